@@ -61,6 +61,7 @@ def test_a_record_put_among_the_replaced_ones_was_never_counted_here(town: Path,
 def test_files_that_lie_beside_are_sealed_too(town: Path) -> None:
     """They may be opened and saved, as what was counted."""
     book = openpyxl.load_workbook(town / "ballots-second.xlsx")
+    book.properties.lastModifiedBy = "读者"  # saved within the second in which it was made, it has the same bytes
     book.save(town / "ballots-second.xlsx")
     run = tally("seal", "--check", cwd=town)
     assert (run.status, "ballots-second.xlsx" in run.err, "内容没有变化" in run.err) == (0, True, True)

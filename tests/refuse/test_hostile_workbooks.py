@@ -233,9 +233,12 @@ def test_work_does_not_grow_faster_than_the_file(kind: str, tmp_path: Path) -> N
     assert code in {problem["code"] for problem in run.json["problems"]}
 
 
-def test_a_long_text_that_very_many_cells_share(tmp_path: Path) -> None:
+@pytest.mark.parametrize("runs", [1, 20], ids=["whole", "in short runs"])
+def test_a_long_text_that_very_many_cells_share(runs: int, tmp_path: Path) -> None:
     folder = a_whole_folder(tmp_path / "town")
-    texts, cells = shared("甲" * 200_000, 20_000)
+    texts, cells = shared("</t></r><r><t>".join(["甲" * (200_000 // runs)] * runs), 20_000)
+    if runs > 1:
+        texts = texts.replace("<si>", "<si><r>").replace("</si>", "</r></si>")
     kind = "http://schemas.openxmlformats.org/officeDocument/2006/relationships/sharedStrings"
     relation = f'<Relationship Id="rId99" Type="{kind}" Target="sharedStrings.xml"/></Relationships>'
     with zipfile.ZipFile(folder / "ballots.xlsx", "a", zipfile.ZIP_DEFLATED) as package:

@@ -18,7 +18,7 @@ from tally.domain.message import Message, say
 from tally.domain.problem import Problems, error, place
 from tally.sheets.cell_check import check_cells
 from tally.sheets.notes import comments_of, shapes_of
-from tally.sheets.shared_texts import lengths_of_texts, longest_text, volume_of_texts
+from tally.sheets.shared_texts import lengths_of_texts, volume_of_texts
 from tally.sheets.sheet_scan import CHUNK, MOST_FLAWS, CrowdedSheet, DamagedSheet, Scan, scan_sheet, sheet_extent
 from tally.sheets.styles import Colours, Looks, read_styles, rich_texts
 
@@ -128,7 +128,6 @@ class Package(Archive):
             found = say("工作簿的主部件是 {part}，不是 xl/workbook.xml，读不了", part=self._main)
             raise self.refuse("T304", found, SAVE_AGAIN)
         self._rich = set[str]()  # the parts with fonts within texts
-        self._longest = 0  # bytes of the longest text that cells share
         relations = self._relations(self._main)
         self._beside = dict(relations.values())  # what all sheets share, by its kind
         self.sheets = self._read_sheets(
@@ -206,18 +205,26 @@ class Package(Archive):
                         while piece := stream.read(CHUNK):
                             if b"rPr" in piece:
                                 self._rich.add(name)
-                            if name == self._beside.get("sharedStrings"):
-                                self._longest = max(self._longest, longest_text(piece))
                 except BROKEN:
                     raise self.damaged(name) from None
 
     def refuse_swollen(self, sheet: SheetPart, scan: Scan) -> None:
         """Refuse a sheet whose cells share long texts so often that no memory holds them all (T307)."""
-        if self._longest * scan.values > MOST_TEXT:
-            lengths = lengths_of_texts(self._zip.read(self._beside["sharedStrings"]))
-            if self._through(sheet, partial(volume_of_texts, lengths=lengths)) > MOST_TEXT:
-                found, remedy = say("各格的文字合起来大得不像录入表"), say("删去很长的文字，或把选票行复制到新工作簿")
-                raise Problems([error("T307", place(self.shown, sheet.name), found, remedy)])
+        texts = self._beside.get("sharedStrings", "")
+        harmless = MOST_TEXT // max(scan.values, 1)  # so long a text may stand in every cell
+        if texts not in self.names or self.size(texts) <= harmless:
+            return
+        long = {number: length for number, length in enumerate(self._lengths) if length > harmless}
+        if long and self._through(sheet, partial(volume_of_texts, lengths=long)) > MOST_TEXT:
+            found, remedy = say("各格的文字合起来大得不像录入表"), say("删去很长的文字，或把选票行复制到新工作簿")
+            raise Problems([error("T307", place(self.shown, sheet.name), found, remedy)])
+
+    @cached_property
+    def _lengths(self) -> list[int]:
+        try:
+            return lengths_of_texts(self._zip.read(self._beside["sharedStrings"]))
+        except BROKEN:
+            raise self.damaged(self._beside["sharedStrings"]) from None
 
     def _read_sheets(self, targets: Mapping[str, str]) -> tuple[SheetPart, ...]:
         listed = sum(1 for _ in islice(_SHEET.finditer(self.small(self._main)), MOST_SHEETS + 1))

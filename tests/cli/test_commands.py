@@ -145,6 +145,15 @@ def test_wrong_usage(arguments: tuple[str, ...], tmp_path: Path) -> None:
 )
 def test_what_a_command_does_not_import(arguments: list[str], unwanted: tuple[str, ...], tmp_path: Path) -> None:
     arguments = [str(tmp_path) if argument == "OUT" else argument for argument in arguments]
+    assert libraries_loaded(*arguments) & set(unwanted) == set()
+
+
+def test_ballots_in_columns_are_counted_without_pandas(congress: Path) -> None:
+    assert tally("convert", "ballots.xlsx", "columns/", cwd=congress).status == 0
+    assert "pandas" not in libraries_loaded("count", str(congress / "columns"))
+
+
+def libraries_loaded(*arguments: str) -> set[str]:
     done = subprocess.run(
         [sys.executable, "-X", "importtime", "-m", "tally", *arguments],
         capture_output=True,
@@ -153,7 +162,7 @@ def test_what_a_command_does_not_import(arguments: list[str], unwanted: tuple[st
     )
     imported = set(re.findall(r"\|\s+([\w.]+)$", done.stderr, re.MULTILINE))
     assert "tally.cli.app" in imported
-    assert {name.partition(".")[0] for name in imported} & set(unwanted) == set()
+    return {name.partition(".")[0] for name in imported}
 
 
 def test_version() -> None:

@@ -25,6 +25,7 @@ from tally.domain.election import Contest, Method
 from tally.domain.legend import Mark, is_folded, read_mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, error, errors_among, place
+from tally.sheets.arrow_columns import numbers_of
 from tally.sheets.grid import Grid, grid_of_rows
 from tally.sheets.parquet import Block, ColumnFile
 
@@ -121,19 +122,20 @@ def _speaks(values: Any) -> bool:
 def _whole_numbers(values: Any) -> Rows | None:
     """Return 票号 that are whole numbers from nought, each there; None where any is not."""
     import pyarrow
-    import pyarrow.compute
 
     if values.null_count:
         return None
     if pyarrow.types.is_dictionary(values.type):
         values = values.dictionary_decode()
     if pyarrow.types.is_string(values.type) or pyarrow.types.is_large_string(values.type):
+        import pyarrow.compute
+
         if not pyarrow.compute.all(pyarrow.compute.match_substring_regex(values, "^[0-9]{1,18}$")).as_py():
             return None
         values = values.cast(pyarrow.int64())
     if not pyarrow.types.is_integer(values.type):
         return None
-    numbers: npt.NDArray[Any] = values.to_numpy(zero_copy_only=False)
+    numbers = numbers_of(values)
     if numbers.size and (numbers.min() < 0 or int(numbers.max()) >> 62):
         return None
     return numbers.astype(np.int64, copy=False)
@@ -147,7 +149,7 @@ def _marks(values: Any, method: Method, target: Marks, marked: npt.NDArray[np.bo
     if values.null_count:
         return None
     if pyarrow.types.is_uint8(values.type):
-        target[:] = values.to_numpy()
+        target[:] = numbers_of(values)
         marked[:] = True
         return None if target.size and target.max() >= len(WORDS) else 0
     if pyarrow.types.is_string(values.type) or pyarrow.types.is_large_string(values.type):
@@ -159,7 +161,7 @@ def _marks(values: Any, method: Method, target: Marks, marked: npt.NDArray[np.bo
         return 0
     read = [read_mark(text.strip(), legend, method.foreign_marks) for text in texts]
     meaning = np.array([_UNREAD if mark is None or mark is Mark.FOREIGN else mark for mark in read], dtype=np.uint8)
-    indices = values.indices.to_numpy()
+    indices = numbers_of(values.indices)
     np.take(meaning, indices, out=target)
     if _UNREAD in meaning and target.max() == _UNREAD:
         return None
@@ -223,7 +225,7 @@ def _unfit(grid: Grid, stretch: Any, headings: Headings) -> list[Problem]:
         elif needed and values.null_count:
             problems += _missing(grid, column, np.flatnonzero(values.is_null().to_numpy(zero_copy_only=False)) + 1)
         elif column in grid.coded:
-            wrong = np.flatnonzero(values.to_numpy() >= len(WORDS)) + 1
+            wrong = np.flatnonzero(numbers_of(values) >= len(WORDS)) + 1
             problems += _no_codes(grid, column, wrong)
     return problems
 

@@ -73,7 +73,7 @@ def _beyond_chance(marks: Marks) -> dict[int, Stretch]:
         for start, end in edges[edges[:, 1] - edges[:, 0] >= _SHORTEST].tolist():
             at, first = divmod(start, ballots + 1)
             last = first + end - start + period
-            kinds = sum(count > 0 for count in counts[at])
+            kinds = len(counts[at]) - counts[at].count(0)
             least = ONCE_IN * len(series) * len(_PERIODS) * ballots * kinds**period
             if kinds > 1 and _is_rarer(series[at, first:last], counts[at], ballots, least):
                 found[at] = max(found.get(at, (0, 0)), (first, last), key=lambda one: one[1] - one[0])
@@ -87,7 +87,9 @@ def _is_rarer(stretch: Series, counts: Sequence[int], ballots: int, least: int) 
 
 
 def _patterns(marks: Marks) -> Series:
-    return np.unique(marks, axis=1, return_inverse=True)[1].reshape(-1).astype(np.int64)
+    """Return a number for each ballot, the same for those marked alike."""
+    numbers: dict[bytes, int] = {}
+    return np.array([numbers.setdefault(ballot.tobytes(), len(numbers)) for ballot in marks.T], dtype=np.int64)
 
 
 def _mostly_equal(marks: Marks) -> bool:

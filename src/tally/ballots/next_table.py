@@ -19,10 +19,11 @@ Rows = npt.NDArray[np.int64]
 def above_next_table(grid: Grid, headings: Headings, rows: Rows) -> tuple[Rows, list[Problem]]:
     """Return the rows above other headings than those of the sheet (T858); equal ones have been left out before."""
     names = {folded(grid.text(headings.row, column)) for column in headings.candidates}
-    people = grid.told(lambda text: folded(text) in names)[
-        grid.codes[np.array(headings.candidates, dtype=np.int64)[:, None], rows]
-    ]
-    is_heading = np.count_nonzero(people, axis=0) > 1
+    named = grid.told(lambda text: folded(text) in names)
+    people = np.zeros(grid.rows, dtype=np.int16)
+    for column in headings.candidates:
+        people += named.take(grid.codes[column])
+    is_heading = people[rows] > 1
     if headings.number is not None:
         is_heading |= grid.told(lambda text: folded(text) in NUMBER)[grid.codes[headings.number, rows]]
     if not is_heading.any():

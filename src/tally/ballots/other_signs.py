@@ -196,10 +196,13 @@ def doubtful_signs(
     `used` are the texts in the cells of these `rows` and `columns`.
     """
 
+    def holding(codes: list[int]) -> npt.NDArray[np.bool_]:
+        """Mark the cells that hold one of some texts, by candidate and ballot; nothing where there are none."""
+        among = grid.among(codes)
+        return np.array([among.take(grid.codes[column]).take(rows) for column in columns if codes], dtype=bool)
+
     def cells(signs: Collection[str]) -> npt.NDArray[np.bool_]:
-        """Mark the cells that hold one of some signs, by candidate and ballot; nothing where none does."""
-        codes = [code for code in used if fold(grid.texts[code]) in signs]
-        return np.array([np.isin(grid.codes[column, rows], codes) for column in columns if codes], dtype=bool)
+        return holding([code for code in used if fold(grid.texts[code]) in signs])
 
     problems = []
     for own, drawn in legend.typed:
@@ -226,8 +229,7 @@ def doubtful_signs(
         found = say("有{count}张票一多半候选人没有符号：按 election.toml 是弃权，票上空白的很可能是赞成", count=count)
         remedy = say("对照选举办法和选票：空白是赞成的，改正 legend；只是这几张没有录入赞成的符号的，补录")
         problems.append(warning("T875", grid.place(), found, remedy))
-    lost = [code for code in used if grid.texts[code].strip() == "?"]  # ？ is what people write
-    asked = np.array([np.isin(grid.codes[column, rows], lost) for column in columns if lost], dtype=bool)
+    asked = holding([code for code in used if grid.texts[code].strip() == "?"])  # ？ is what people write
     if _often(asked.any(axis=0)):
         found = say("有{count}格是问号，多半是另存时丢了的符号（如✔）", count=int(np.count_nonzero(asked)))
         remedy = say("从原来的录入表计票（.xlsx），或对照选票补录；确是看不清的，写“无法辨认”")

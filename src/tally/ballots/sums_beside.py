@@ -41,13 +41,13 @@ def _beside(
     """Yield a problem for each column that says how many a ballot chose, where it says something else."""
     rows = batch.rows
     assert rows is not None
-    opposed, abstained = (np.count_nonzero(batch.marks == mark, axis=0) for mark in (Mark.OPPOSE, Mark.ABSTAIN))
     for column in range(grid.columns):
         heading = folded(grid.text(headings.row, column))
         if column in headings.read or not is_row_sum(grid, heading, column, range(headings.row + 1, grid.rows)):
             continue
         said = _figures(grid.text(row, column) for row in rows.tolist())
         told = (said >= 0) & ~(void & (said == 0))
+        opposed, abstained = (np.count_nonzero(batch.marks == mark, axis=0) for mark in (Mark.OPPOSE, Mark.ABSTAIN))
         made = (chosen, chosen + written, opposed, abstained, chosen + opposed, chosen + written + opposed)
         differ = min((told & (said != sums) for sums in made), key=np.count_nonzero)
         if differ.any():
@@ -59,9 +59,10 @@ def _below(grid: Grid, headings: Headings, batch: Batch, void: npt.NDArray[np.bo
     ballots above it, or all of them nearly."""
     ballots = batch.rows
     assert ballots is not None
-    others = np.setdiff1d(np.arange(headings.row + 1, grid.rows), ballots)[:_MOST_ROWS]
+    other = np.arange(grid.rows) > headings.row
+    other[ballots] = False
     since = headings.row
-    for row in others.tolist():
+    for row in np.flatnonzero(other)[:_MOST_ROWS].tolist():
         said = _figures(grid.text(row, column) for column in headings.candidates)
         if len(said) < 2 or (said < 0).any() or not said.any():
             continue

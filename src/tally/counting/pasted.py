@@ -66,4 +66,4 @@ def _any_comes_again(order: Order, length: int) -> bool:
         return False
     factors = np.cumprod(np.full(length, 0x9E3779B97F4A7C15, dtype=np.uint64))
     sums = np.convolve(order.astype(np.uint64), factors, "valid")
-    return len(np.unique(sums)) < len(sums)
+    return len(set(sums.tolist())) < len(sums)

@@ -1,5 +1,5 @@
-"""Columns for Parquet and Arrow files from Python values. `pyarrow.array` would load pandas, which takes longer than
-most commands."""
+"""Columns of Parquet and Arrow files from Python values and as arrays. `pyarrow.array` and `to_numpy` would load
+pandas, which takes longer than most commands."""
 
 from __future__ import annotations
 
@@ -7,6 +7,7 @@ from collections.abc import Iterable
 from typing import Any
 
 import numpy as np
+import numpy.typing as npt
 
 
 def texts(values: Iterable[str]) -> Any:
@@ -33,3 +34,12 @@ def whole_numbers(values: Iterable[int]) -> Any:
 
     numbers = np.fromiter(values, dtype=np.int64)
     return pyarrow.Array.from_buffers(pyarrow.int64(), len(numbers), [None, pyarrow.py_buffer(numbers)])
+
+
+def numbers_of(column: Any) -> npt.NDArray[Any]:
+    """Return a column of whole numbers as an array, without a copy; where it has no value, any number stands.
+
+    >>> numbers_of(whole_numbers([3, 1, 4, 1]).slice(1, 2)).tolist()
+    [1, 4]
+    """
+    return np.frombuffer(column.buffers()[1] or b"", str(column.type), column.offset + len(column))[column.offset :]

@@ -20,6 +20,7 @@ import numpy.typing as npt
 from tally.domain.ballot import Origin
 from tally.domain.message import say
 from tally.domain.problem import Problems, error, place
+from tally.sheets.arrow_columns import numbers_of
 from tally.sheets.colours import Colours
 from tally.sheets.conditions import formatted
 from tally.sheets.extent import reaches_too_far, refuse_long_texts, too_far
@@ -142,7 +143,9 @@ class Grid:
         """Return those of the first rows in which some text is told; each distinct text is asked about once, digits
         alone only where they may be what is looked for."""
         told = [code for code in self._asked(within, digits) if tell(self.texts[code])]
-        rows: list[int] = np.flatnonzero(np.isin(self.codes[:, :within], told).any(axis=0)).tolist() if told else []
+        if not told:
+            return []
+        rows: list[int] = np.flatnonzero(self.among(told)[self.codes[:, :within]].any(axis=0)).tolist()
         return rows
 
     def words_within(self, within: int) -> list[str]:
@@ -159,8 +162,12 @@ class Grid:
 
     def told(self, tell: Callable[[str], object]) -> Flags:
         """Return for each text whether it is told; none of digits alone is, and none of those is asked about."""
+        return self.among([code for code in self.texts.words if tell(self.texts[code])])
+
+    def among(self, codes: list[int]) -> Flags:
+        """Return for each text whether it is one of some."""
         flags = np.zeros(len(self.texts), dtype=bool)
-        flags[[code for code in self.texts.words if tell(self.texts[code])]] = True
+        flags[codes] = True
         return flags
 
     def blank(self) -> Flags:
@@ -307,18 +314,12 @@ def met(dictionary: Any, numbers: Numbers, read: Callable[[str], str] = date_tex
 
 
 def _write(indices: Any, lookup: Codes, codes: Codes) -> None:
-    """Write the codes of a column: what its indices look up, nought where there is nothing.
-
-    Arrow's own way to numpy loads pandas.
-    """
-    import pyarrow
-
+    """Write the codes of a column: what its indices look up, nought where there is nothing."""
     if not len(lookup):
         codes[:] = 0
         return
-    indices = indices.cast(pyarrow.int32())
-    end, (filled, values) = indices.offset + len(indices), indices.buffers()
-    np.take(lookup, np.frombuffer(values, np.int32, end)[indices.offset :], out=codes, mode="clip")
+    end, filled = indices.offset + len(indices), indices.buffers()[0]
+    np.take(lookup, numbers_of(indices), out=codes, mode="clip")
     if filled is not None:
         codes *= np.unpackbits(np.frombuffer(filled, np.uint8), count=end, bitorder="little")[indices.offset :]
 

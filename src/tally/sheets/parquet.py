@@ -18,6 +18,7 @@ import numpy.typing as npt
 
 from tally.domain.message import Message, say
 from tally.domain.problem import Problems, error
+from tally.sheets.arrow_columns import numbers_of
 from tally.sheets.paths import opened, streamed
 
 COLUMNAR = frozenset({".parquet", ".arrow", ".feather"})
@@ -209,7 +210,7 @@ def rows_of_sheet(values: Any) -> npt.NDArray[np.int64] | None:
     """Return the rows of a sheet, counted from nought, that a column 行 holds; None where some are none."""
     if values.null_count:
         return None
-    rows: npt.NDArray[np.int64] = values.to_numpy(zero_copy_only=False)
+    rows = numbers_of(values)
     if rows.size and not (rows.min() >= 1 and rows.max() < 1 << 62):
         return None
     return rows.astype(np.int64) - 1

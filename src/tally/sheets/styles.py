@@ -6,6 +6,7 @@ import colorsys
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
+from functools import lru_cache
 from typing import TypeVar
 from xml.etree.ElementTree import Element, ParseError, fromstring
 
@@ -186,6 +187,7 @@ def _is_crossed(border: Element) -> bool:
     return drawn and any(_local(side) == "diagonal" and side.get("style", "none") != "none" for side in border)
 
 
+@lru_cache(4)  # the workbooks of one program have the same
 def _theme(theme: bytes) -> tuple[int | None, ...]:
     """Return a theme's colours as styles number them: light before dark."""
     try:

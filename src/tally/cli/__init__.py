@@ -12,10 +12,13 @@ import sys
 from tally.cli import interrupts
 from tally.cli.language import spoken
 
+_NEW_OBJECTS = 50_000  # between two searches for garbage; with Python's 700 loading numpy alone sets off dozens
+
 
 def main() -> None:
     """Run `tally`. The rich console costs a quarter of the start-up and is left out."""
     os.environ.setdefault("TYPER_USE_RICH", "0")
+    os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")  # numpy's idle threads spin, on cores that count
     gc.disable()  # what is loaded until a command runs stays: nothing in it is looked over for garbage
     _speak_utf8()
     language, sys.argv[1:] = spoken(sys.argv[1:])  # the parser reads them there; on Windows it expands patterns
@@ -26,11 +29,14 @@ def main() -> None:
 
         app = app_for(sys.argv[1:])
         gc.freeze()
+        gc.set_threshold(_NEW_OBJECTS)
         gc.enable()
         sys.exit(run(app, language))
     except KeyboardInterrupt:
         sys.stderr.write(interrupts.STOPPED[language])
         sys.exit(interrupts.STATUS)
+    finally:
+        gc.freeze()  # or Python looks everything over once more before it ends
 
 
 def _speak_utf8() -> None:

@@ -22,19 +22,18 @@ _UNIT = (
 _DOUBLE = "欧阳|司马|上官|诸葛|东方|皇甫|尉迟|公孙|慕容|令狐|夏侯|司徒|司空|端木|南宫|长孙|宇文|轩辕|百里|东郭"
 _HAN = "[\u3400-\u9fff]"
 _NAME = rf"(?:(?:{_DOUBLE}){_HAN}{{1,2}}|{_HAN}{{2,3}}?)"
-_BEHIND = re.compile(rf"({_NAME}|.*·.*?)({_POST})")
-_BEFORE = re.compile(rf"({_HAN}{{0,20}}(?:{_UNIT}|{_POST}))({_NAME})")
-_NAMELESS = re.compile(rf"(?:{_DOUBLE}|{_HAN})(?:{_POST}|[局总处科队工])")
-_MORE = re.compile(rf"{_HAN}+.*(?:{_POST}|{_UNIT}).*")
+# Compiled when first needed: a range of Chinese characters takes a millisecond, and most names have no title.
+_BEHIND = rf"({_NAME}|.*·.*?)({_POST})"
+_BEFORE = rf"({_HAN}{{0,20}}(?:{_UNIT}|{_POST}))({_NAME})"
+_NAMELESS = rf"(?:{_DOUBLE}|{_HAN})(?:{_POST}|[局总处科队工])"
+_MORE = rf"{_HAN}+.*(?:{_POST}|{_UNIT}).*"
 LONGEST_TOLD = 30  # characters of a name with all that people write beside it
 LONGEST = 4  # characters of a Chinese name without a dot: 欧阳明华
 _SURNAME = (
     "[王李张刘陈杨黄赵吴周徐孙朱胡郭何高林罗郑梁谢宋唐许韩冯邓曹彭曾肖田董袁潘于蒋蔡余杜叶程苏魏吕丁任沈姚卢姜崔钟谭陆汪范"
     "金石廖贾夏韦付方白邹孟熊秦邱尹薛段雷侯龙史陶黎贺顾毛郝龚邵万钱严覃武戴莫孔向汤]"
 )
-_TWO = re.compile(
-    f"{_SURNAME}{_HAN}{{2}}{_SURNAME}{_HAN}{{2}}|{_SURNAME}{_HAN}{{1,2}}[和与及跟]{_SURNAME}{_HAN}{{1,2}}"
-)
+_TWO = f"{_SURNAME}{_HAN}{{2}}{_SURNAME}{_HAN}{{2}}|{_SURNAME}{_HAN}{{1,2}}[和与及跟]{_SURNAME}{_HAN}{{1,2}}"
 
 
 @lru_cache(maxsize=65536)
@@ -52,9 +51,9 @@ def with_title_in_brackets(text: str) -> str:
     bare, notes = "".join(outside.split()), text.removeprefix(outside)
     if len(bare) > LONGEST_TOLD or is_nameless(bare):
         return text
-    if match := _BEHIND.fullmatch(bare):
+    if match := re.fullmatch(_BEHIND, bare):
         return f"{match[1]}（{match[2]}）{notes}"
-    match = _BEFORE.fullmatch(bare) if len(bare) > LONGEST else None
+    match = re.fullmatch(_BEFORE, bare) if len(bare) > LONGEST else None
     return f"{match[2]}（{match[1]}）{notes}" if match and not re.search(_POST, match[2]) else text
 
 
@@ -78,7 +77,7 @@ def is_nameless(text: str) -> bool:
     >>> [is_nameless(text) for text in ("王主任", "欧阳书记", "王局", "王小满")]
     [True, True, True, False]
     """
-    return _NAMELESS.fullmatch("".join(text.split())) is not None
+    return re.fullmatch(_NAMELESS, "".join(text.split())) is not None
 
 
 def says_more(text: str) -> bool:
@@ -90,7 +89,7 @@ def says_more(text: str) -> bool:
     bare = "".join(text.split())
     if re.fullmatch(rf"{_HAN}+\d+.*", bare):
         return True
-    return LONGEST < len(bare) <= LONGEST_TOLD and "·" not in bare and _MORE.fullmatch(bare) is not None
+    return LONGEST < len(bare) <= LONGEST_TOLD and "·" not in bare and re.fullmatch(_MORE, bare) is not None
 
 
 def holds_another(text: str, known: Container[str]) -> bool:
@@ -116,5 +115,7 @@ def are_two(text: str, known: Container[str]) -> bool:
     >>> are_two("李明王红", {"李明", "王红"})
     True
     """
+    if len(text) < LONGEST:
+        return False
     cuts = [(text[:at], text[at:]) for at in range(2, len(text) - 1)] if re.fullmatch(f"{_HAN}{{4,8}}", text) else []
-    return _TWO.fullmatch(text) is not None or any(first in known and second in known for first, second in cuts)
+    return re.fullmatch(_TWO, text) is not None or any(first in known and second in known for first, second in cuts)

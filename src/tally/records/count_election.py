@@ -12,7 +12,7 @@ from tally.counting.engine import Engine, here
 from tally.counting.piles import Counted, Scope, Watch, read_piles, refuse_errors
 from tally.domain.election import Election, InputFile
 from tally.domain.message import say
-from tally.domain.problem import Problem, Problems, error
+from tally.domain.problem import Problem, Problems, error, errors_among
 from tally.double_entry.agreed import certified, second_entry
 from tally.records.contest_record import unplaced_names
 from tally.records.record import make_record
@@ -44,7 +44,8 @@ def count_election(
         refuse_errors(open_elsewhere(election, [*paths, *second]))
     entered = read_entered(election, paths, second, skip, engine, watch)
     problems = (*entered.counted.problems, *entered.remarks)
-    refuse_errors(problems, before=preconditions(election))
+    if errors_among(problems):
+        refuse_errors(problems, before=preconditions(election))
     result = canvass_counts(election, entered.counted.counts, [*election.remarks, *problems])
     result = replace(result, remarks=(*result.remarks, *unplaced_names(result)))
     rulings = entered.counted.rulings

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import io
+from functools import cache
 from typing import TYPE_CHECKING, Any
 
 from tally.documents.blocks import (
@@ -53,14 +54,27 @@ def as_word(paper: Paper) -> bytes:
     """Return a paper as a .docx file."""
     import docx
 
+    document = docx.Document(io.BytesIO(_blank()))
+    _Writer(document, paper, FORMS[paper.form]).write()
+    document.save(written := io.BytesIO())
+    return without_times(written.getvalue(), {"word/fontTable.xml": _FONT_TABLE})
+
+
+@cache
+def _blank() -> bytes:
+    """Return the library's empty document without its hundred styles of tables, which are most of every file."""
+    import docx
+    from docx.enum.style import WD_STYLE_TYPE
+
     document = docx.Document()
     for key, link in [*document.part.rels.items()]:
         if link.reltype.endswith("/stylesWithEffects"):  # a second set of styles, which Word 2010 would follow
             del document.part.rels[key]
-    _Writer(document, paper, FORMS[paper.form]).write()
-    written = io.BytesIO()
-    document.save(written)
-    return without_times(written.getvalue(), {"word/fontTable.xml": _FONT_TABLE})
+    for style in [*document.styles]:
+        if style.type == WD_STYLE_TYPE.TABLE and style.name not in ("Normal Table", "Table Grid"):
+            style.delete()
+    document.save(written := io.BytesIO())
+    return written.getvalue()
 
 
 class _Writer:

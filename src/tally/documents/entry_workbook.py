@@ -16,7 +16,7 @@ from tally.ballots.rulings import SHEET as RULINGS
 from tally.ballots.written_cells import VOID_WORDS
 from tally.documents.ballot_sheets import cell_value, sheet_title
 from tally.documents.entry_cover import add_cover
-from tally.documents.printed_sheets import print_on_a4, print_side_by_side
+from tally.documents.printed_sheets import dress, print_on_a4, print_side_by_side
 from tally.documents.workbooks import keep_text, workbook_bytes
 from tally.domain.election import Contest, Election
 from tally.domain.legend import WORDS, Mark
@@ -254,11 +254,9 @@ class EntrySheet:
         upright = len(candidates) >= UPRIGHT_FROM
         for at, heading in enumerate(self.headings, start=1):
             unread = heading in (ROW_HEADING, CHOSEN_HEADING, HINT_HEADING) and at not in candidates
-            for row in range(1, self.last + len(self._kinds()) + 1):
-                cell = sheet.cell(row, at)
-                cell.border, cell.alignment = border, centre
-                if unread or row > self.last:
-                    cell.fill = grey if unread else pale
+            column = [sheet.cell(row, at) for row in range(1, self.last + len(self._kinds()) + 1)]
+            dress(column, border=border, alignment=centre)
+            dress(column if unread else column[self.last :], fill=grey if unread else pale)
             head = sheet.cell(1, at)
             head.font = Font(bold=True)
             rotation = 255 if upright and at in candidates else 0

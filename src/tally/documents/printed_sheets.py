@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from math import ceil
 from typing import TYPE_CHECKING, Any
 
@@ -16,24 +16,35 @@ _LINE_OF_A4 = 112  # so wide are the columns that fill A4 across, where the work
 _LEAST_SCALE = 0.6  # smaller, hands cannot write in the cells
 
 
+def dress(cells: Iterable[Any], **styles: object) -> None:
+    """Give cells a `border`, an `alignment`, a `fill` or a `font`.
+
+    openpyxl looks a style up among all others whenever it is set: so it is set once, and the others get its number.
+    """
+    from openpyxl.styles.cell_style import StyleArray
+
+    numbers: dict[str, int] = {}
+    for cell in cells:
+        cell._style = cell._style or StyleArray()
+        for kind, style in styles.items():
+            if kind not in numbers:
+                setattr(cell, kind, style)
+                numbers[kind] = getattr(cell._style, f"{kind}Id")
+            setattr(cell._style, f"{kind}Id", numbers[kind])
+
+
 def rule(sheet: Worksheet, head: int) -> None:
     """Rule the table that starts with the heading in row `head` and print it on A4, its heading on every page."""
     from openpyxl.styles import Alignment, Border, Font, Side
-    from openpyxl.styles.cell_style import StyleArray
     from openpyxl.utils import get_column_letter
 
     thin = Side(style="thin")
-    first: Any = sheet.cell(head, 1)
-    first.border = Border(thin, thin, thin, thin)
-    first.alignment = Alignment(horizontal="center", vertical="center", wrap_text=True)
-    ruled = first._style  # setting a border looks it up among all others: too slow for every cell of a county
+    centre = Alignment(horizontal="center", vertical="center", wrap_text=True)
     columns: Any = sheet.iter_cols(min_row=head)
     for at, column in enumerate(columns, start=1):
         longest = max(_width(cell.value) for cell in column)
         sheet.column_dimensions[get_column_letter(at)].width = min(max(longest + 2, _NARROWEST), _WIDEST)
-        for cell in column:
-            cell._style = cell._style or StyleArray()
-            cell._style.borderId, cell._style.alignmentId = ruled.borderId, ruled.alignmentId
+        dress(column, border=Border(thin, thin, thin, thin), alignment=centre)
         column[0].font = Font(name=column[0].font.name, size=column[0].font.size, bold=True)
     for number, row in enumerate(sheet.iter_rows(min_row=head), start=head):
         lines = max(-(-_width(cell.value) // (_WIDEST - 2)) for cell in row)

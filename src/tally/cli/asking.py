@@ -8,7 +8,6 @@ import unicodedata
 
 from tally.cli.console import Console
 from tally.cli.usage import MisuseError
-from tally.domain.legend import LEGENDS
 from tally.domain.message import Message, say
 
 _BETWEEN = re.compile(r"[,、;\s]+")
@@ -50,6 +49,8 @@ def whole(text: str) -> int | None:
 
 def check_legend(legend: str | None) -> None:
     """Refuse a legend that is none of those with a name."""
+    from tally.domain.legend import LEGENDS
+
     if legend is not None and legend not in LEGENDS:
         raise MisuseError(say("只能是 {choices}", choices=tuple(LEGENDS)), "--legend")
 

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Sequence
-from fractions import Fraction
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Any
 
@@ -16,6 +15,8 @@ from tally.cli.usage import MisuseError
 from tally.domain.message import Message, say
 
 if TYPE_CHECKING:
+    from fractions import Fraction
+
     from tally.records.audit import Finding, Plan
     from tally.records.vote_margin import Reach
 
@@ -111,6 +112,8 @@ def command(
 
 
 def _limit(text: str, option: str = "--risk") -> Fraction:
+    from fractions import Fraction
+
     match = re.fullmatch(r"(\d{1,2}(?:\.\d{1,3})?)\s*[%％]|(0?\.\d{1,5})", text.strip())
     limit = Fraction(0) if match is None else Fraction(match[1]) / 100 if match[1] else Fraction(match[2])
     if not 0 < limit <= Fraction(1, 2):

@@ -17,7 +17,6 @@ from tally.cli.console import Console, ElectionPath, with_console
 from tally.cli.progress import bar
 from tally.cli.result import leave, unsaid
 from tally.cli.season import count_all, is_name
-from tally.cli.trial import try_count
 from tally.cli.usage import MisuseError
 from tally.domain.message import say
 from tally.domain.problem import Problems, error
@@ -140,6 +139,8 @@ def command(
     except Problems as missing:
         if election or partial or not paths or any(problem.code != "T101" for problem in missing.problems):
             raise
+        from tally.cli.trial import try_count
+
         try_count(console, paths, second or [], places, present, legend, engine, missing)
         return
     if places or present or legend:

@@ -11,12 +11,12 @@ from typing import TYPE_CHECKING, Annotated
 import typer
 
 from tally.cli.asking import ask, ask_number, can_ask, check_legend, seats_of
-from tally.cli.ballots_alone import BallotsAlone, Line, ballots_alone
 from tally.cli.console import Console, with_console
 from tally.cli.usage import MisuseError
 from tally.domain.message import Message, say
 
 if TYPE_CHECKING:
+    from tally.cli.ballots_alone import BallotsAlone
     from tally.documents.scaffold import NewElection
     from tally.domain.election import Contest
     from tally.sheets.paths import SheetPath
@@ -64,6 +64,7 @@ def command(
         tally init 柳溪镇 --congress 5 --entitled 152 --present 148 --seats 7,5
         tally init 柳溪镇 --from ballots.xlsx --seats 7,5
     """
+    from tally.cli.ballots_alone import Line, ballots_alone
     from tally.desk.starter import write_starter
     from tally.documents.scaffold import BODIES, scaffold, write_scaffold
 

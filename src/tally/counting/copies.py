@@ -231,7 +231,7 @@ def _arrangements(ballots: Order, patterns: Order, counts: Groups) -> int:
     ways = factorial(single)
     for at, times in enumerate(counts[from_rarest[single:]].tolist(), start=single):
         rarer = np.cumsum(rank < at)
-        groups = len(np.unique(rarer[rank == at]))
+        groups = len(set(rarer[rank == at].tolist()))
         if groups > 1:
             ways *= comb(times - 1, groups - 1) * comb(int(rarer[-1]) + 1, groups)
     return ways

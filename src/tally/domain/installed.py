@@ -5,7 +5,6 @@ from __future__ import annotations
 import sys
 from functools import cache
 from hashlib import sha256
-from importlib import metadata
 from pathlib import Path
 
 DISTRIBUTION = "congress-tally"  # on the public index `tally` is somebody else's
@@ -14,6 +13,8 @@ DISTRIBUTION = "congress-tally"  # on the public index `tally` is somebody else'
 @cache
 def version() -> str:
     """Return the version of the program that runs."""
+    from importlib import metadata  # loads a parser of mail, which few commands need
+
     return metadata.version(DISTRIBUTION)
 
 

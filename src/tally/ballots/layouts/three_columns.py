@@ -75,7 +75,7 @@ def three_columns(grid: Grid, contests: Sequence[Contest], setting: Setting) -> 
 def _answers_beside(grid: Grid) -> bool:
     """Tell whether answers stand below one another in some of the first columns: candidates down, ballots across."""
     corner = grid.codes[:WITHIN, :WITHIN]
-    approving = [code for code in np.unique(corner).tolist() if kind_of(grid.texts[code]) == "approve"]
+    approving = [code for code in grid.used(corner) if kind_of(grid.texts[code]) == "approve"]
     return bool(approving) and int(np.isin(corner, approving).sum(axis=1).max()) > 1
 
 

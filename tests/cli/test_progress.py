@@ -20,6 +20,7 @@ from tally.counting.processes import in_processes
 from tally.records.atomic import replaced_atomically
 
 pty = pytest.importorskip("pty", reason="this system has no terminals to open")
+pytestmark = pytest.mark.long  # processes that take their time, and are interrupted
 
 FILES = 6
 SLOWLY = """
@@ -177,7 +178,6 @@ def test_ctrl_c_while_the_program_loads(module: str, lang: str, sentence: str, t
     assert not (tmp_path / "out").exists()
 
 
-@pytest.mark.long
 def test_interrupts_that_are_ignored_stay_ignored(tmp_path: Path) -> None:
     """As of a command that a shell has started in the background."""
     signal.signal(signal.SIGINT, signal.SIG_IGN)
@@ -187,7 +187,6 @@ def test_interrupts_that_are_ignored_stay_ignored(tmp_path: Path) -> None:
         assert (done.returncode, done.stderr) == (3, "")
 
 
-@pytest.mark.long
 @pytest.mark.skipif(not Path("/proc/self/task").exists(), reason="processes are listed in /proc")
 @pytest.mark.parametrize("name", ["SIGTERM", "SIGKILL", "SIGHUP"])
 def test_no_process_outlives_a_count_that_is_ended(name: str, tmp_path: Path) -> None:

@@ -18,7 +18,8 @@ from tally.sheets.styles import Looks, change_of, without_prefixes
 from tally.sheets.table import Area, Flaw, column_of
 
 if TYPE_CHECKING:
-    from tally.sheets.grid import Codes
+    from numpy import int32
+    from numpy.typing import NDArray
 
 MOST_WORK = 50_000_000  # cells of all areas together; where copies of a format reach further, nobody reckons them
 _EACH = 20_000  # what one more area takes, as work with so many cells
@@ -161,7 +162,7 @@ def value_of(written: str) -> str | float | None:
     return written[1:-1].replace('""', '"') if written.startswith('"') else float(written)
 
 
-def formatted(conditions: Sequence[Condition], codes: Codes, texts: Sequence[str]) -> Cells:
+def formatted(conditions: Sequence[Condition], codes: NDArray[int32], texts: Sequence[str]) -> Cells:
     """Return the filled cells of a grid that conditional formats make look otherwise.
 
     `codes[column, row]` point into `texts`.
@@ -187,7 +188,7 @@ def formatted(conditions: Sequence[Condition], codes: Codes, texts: Sequence[str
     return cells
 
 
-def _holds(test: Test, codes: Codes, texts: Sequence[str], across: Any, down: Any) -> Any:
+def _holds(test: Test, codes: NDArray[int32], texts: Sequence[str], across: Any, down: Any) -> Any:
     """Return for which cells of an area a test holds; cells outside the grid are empty."""
     import numpy as np
 

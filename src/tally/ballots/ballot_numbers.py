@@ -110,9 +110,9 @@ def plain_numbers(texts: Sequence[str]) -> Rows | None:
     (array([1, 2]), None, None)
     """
     joined = "".join(texts)
-    if not (joined.isascii() and joined.isdecimal()) or not 0 < min(map(len, texts)) <= max(map(len, texts)) <= 18:
+    if not (joined.isascii() and joined.isdecimal()) or not set(map(len, texts)) <= set(range(1, 19)):
         return None
-    return np.fromiter(map(int, texts), dtype=np.int64, count=len(texts))
+    return np.fromstring(" ".join(texts), dtype=np.int64, sep=" ")
 
 
 def check_numbers(grid: Grid, column: int, rows: Rows) -> list[Problem]:

@@ -1,8 +1,8 @@
 """Ballots from Parquet and Arrow files, some rows at a time, so that memory stays small.
 
-Marks are texts as in a sheet, or codes 0 abstain, 1 approve, 2 oppose, 3 unclear. Where a stretch holds nothing but
-whole numbers as 票号 and marks, these are taken as they stand. Any other one is read as the sheet that it is: there is
-one reader of ballots, and this is its short cut.
+Marks are texts as in a sheet, or codes 0 abstain, 1 approve, 2 oppose, 3 unclear. Where all marks of a stretch are
+plain, they are taken as they stand, and only the few rows that hold more are read as a sheet. Any other stretch, and
+any of which something is to be said, is read as the sheet that it is: there is one reader of ballots.
 """
 
 from __future__ import annotations
@@ -12,27 +12,23 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 import numpy as np
-import numpy.typing as npt
 
 from tally.ballots.ballot_numbers import plain_numbers
 from tally.ballots.column_grid import WORDS, all_rows, grid_of_stretch, is_coded
 from tally.ballots.headings import Headings, read_headings
 from tally.ballots.matrix import Sheet, read_matrix
-from tally.ballots.remarks import TELLING, Pile, taken_back
+from tally.ballots.plain_columns import NO_ROWS, Rows, plain_columns, texts_of
+from tally.ballots.remarks import Pile, taken_back
 from tally.ballots.suspicion import each
-from tally.domain.ballot import Batch, Marks
+from tally.domain.ballot import Batch, WriteIn
 from tally.domain.election import Contest, Method
-from tally.domain.legend import Mark, is_folded, read_mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, error, errors_among, place
-from tally.sheets.arrow_columns import numbers_of
+from tally.sheets.arrow_columns import numbers_of, whole_numbers
 from tally.sheets.grid import Grid, grid_of_rows
 from tally.sheets.parquet import Block, ColumnFile
 
-_UNREAD = 255
-
-Rows = npt.NDArray[np.int64]
-NO_ROWS: Rows = np.zeros(0, dtype=np.int64)
+LONG = 1 << 12  # rows; fewer are read as a sheet in no time, and asked all that a sheet is asked
 
 
 @dataclass(frozen=True, slots=True)
@@ -65,7 +61,7 @@ def read_block(
     """
     row = block.row
     for stretch in file.stretches(block):
-        plain = None if texts else _plain(file.shown, stretch, contest, method, headings)
+        plain = None if texts else _plain(file, stretch, contest, method, headings)
         yield plain or _of_sheet(_through_sheet(file, stretch, row, contest, method, headings)[0])
         row += stretch.num_rows
 
@@ -76,103 +72,21 @@ def read_whole(file: ColumnFile, contest: Contest, method: Method, *, doubles: b
     return _through_sheet(file, all_rows(file), 0, contest, method, headings, doubles=doubles)
 
 
-def _plain(shown: str, stretch: Any, contest: Contest, method: Method, headings: Headings) -> Stretch | None:
-    """Return the ballots of a stretch in which nothing needs a second look, None of any other one."""
-    beside = {*headings.read} - {*headings.candidates, headings.number}
-    if not all(_is_empty(stretch.column(column)) for column in beside):
+def _plain(file: ColumnFile, stretch: Any, contest: Contest, method: Method, headings: Headings) -> Stretch | None:
+    """Return the ballots of a stretch of which nothing is to be said, None of any other one."""
+    plain = plain_columns(stretch, method, headings)
+    if plain is None:
         return None
-    if any(_speaks(values) for at, values in enumerate(stretch.columns) if at not in headings.read):
-        return None
-    whole = NO_ROWS if headings.number is None else _whole_numbers(stretch.column(headings.number))
-    if whole is None:
-        return None
-    marks = np.empty((len(headings.candidates), stretch.num_rows), dtype=np.uint8)
-    marked = np.zeros(stretch.num_rows, dtype=bool)
-    folded = 0
-    for target, column in zip(marks, headings.candidates, strict=True):
-        found = _marks(stretch.column(column), method, target, marked)
-        if found is None:
+    void, names = np.zeros(stretch.num_rows, dtype=np.uint8), tuple[WriteIn, ...]()
+    if rows := plain.unusual.tolist():
+        if stretch.num_rows < max(LONG, 2 * len(rows)):
             return None
-        folded += found
-    if not marked.all():
-        return None
-    void = np.zeros(stretch.num_rows, dtype=np.uint8)
-    return Stretch(Batch(contest.id, shown, marks, void, folded=folded), (), whole)
-
-
-def _is_empty(values: Any) -> bool:
-    import pyarrow
-
-    if values.null_count == len(values):
-        return True
-    return bool(pyarrow.types.is_dictionary(values.type)) and values.dictionary.to_pylist() == [""]
-
-
-def _speaks(values: Any) -> bool:
-    """Whether a column that is not read holds a word that may take a ballot back."""
-    import pyarrow
-    import pyarrow.compute
-
-    texts = values.dictionary if pyarrow.types.is_dictionary(values.type) else values
-    if texts.type not in _texts_of(pyarrow):
-        return False
-    return bool(pyarrow.compute.any(pyarrow.compute.match_substring_regex(texts, TELLING)).as_py())
-
-
-def _whole_numbers(values: Any) -> Rows | None:
-    """Return 票号 that are whole numbers from nought, each there; None where any is not."""
-    import pyarrow
-
-    if values.null_count:
-        return None
-    if pyarrow.types.is_dictionary(values.type):
-        values = values.dictionary_decode()
-    if pyarrow.types.is_string(values.type) or pyarrow.types.is_large_string(values.type):
-        import pyarrow.compute
-
-        if not pyarrow.compute.all(pyarrow.compute.match_substring_regex(values, "^[0-9]{1,18}$")).as_py():
+        read = _through_sheet(file, stretch.take(whole_numbers(rows)), 0, contest, method, headings)[0]
+        if read.problems or read.tail or read.batch is None or read.batch.ballots != len(rows):
             return None
-        values = values.cast(pyarrow.int64())
-    if not pyarrow.types.is_integer(values.type):
-        return None
-    numbers = numbers_of(values)
-    if numbers.size and (numbers.min() < 0 or int(numbers.max()) >> 62):
-        return None
-    return numbers.astype(np.int64, copy=False)
-
-
-def _marks(values: Any, method: Method, target: Marks, marked: npt.NDArray[np.bool_]) -> int | None:
-    """Write a column's marks, and which ballots are marked; return how many look-alikes were folded, None where
-    something is no mark, or one that people may be asked about."""
-    import pyarrow
-
-    if values.null_count:
-        return None
-    if pyarrow.types.is_uint8(values.type):
-        target[:] = numbers_of(values)
-        marked[:] = True
-        return None if target.size and target.max() >= len(WORDS) else 0
-    if pyarrow.types.is_string(values.type) or pyarrow.types.is_large_string(values.type):
-        values = values.dictionary_encode()
-    if not pyarrow.types.is_dictionary(values.type) or values.dictionary.type not in _texts_of(pyarrow):
-        return None
-    texts, legend = values.dictionary.to_pylist(), method.legend
-    if not texts:
-        return 0
-    read = [read_mark(text.strip(), legend, method.foreign_marks) for text in texts]
-    meaning = np.array([_UNREAD if mark is None or mark is Mark.FOREIGN else mark for mark in read], dtype=np.uint8)
-    indices = numbers_of(values.indices)
-    np.take(meaning, indices, out=target)
-    if _UNREAD in meaning and target.max() == _UNREAD:
-        return None
-    if not marked.all():
-        marked |= np.array([bool(text.strip()) for text in texts])[indices]
-    alike = np.array([is_folded(text if text.strip() else "", legend) for text in texts])
-    return int(np.count_nonzero(alike[indices])) if alike.any() else 0
-
-
-def _texts_of(pyarrow: Any) -> tuple[Any, ...]:
-    return pyarrow.string(), pyarrow.large_string()
+        void[rows] = read.batch.void
+        names = tuple(replace(name, ballot=rows[name.ballot]) for name in read.batch.write_ins)
+    return Stretch(Batch(contest.id, file.shown, plain.marks, void, names, folded=plain.folded), (), plain.numbers)
 
 
 def _through_sheet(
@@ -207,7 +121,7 @@ def _unfit(grid: Grid, stretch: Any, headings: Headings) -> list[Problem]:
     """Refuse columns of a type that means nothing there (T621), without a value (T622), with no code (T623)."""
     import pyarrow
 
-    texts, problems = _texts_of(pyarrow), list[Problem]()
+    texts, problems = texts_of(pyarrow), list[Problem]()
     for column in headings.read:
         values, name = stretch.column(column), stretch.schema.names[column]
         kind = values.type.value_type if pyarrow.types.is_dictionary(values.type) else values.type

@@ -18,12 +18,13 @@ from running import TALLY
 NAMES = [f"候选人{at}" for at in range(20)]
 SEATS = 15
 SAMPLE = Path(__file__).parents[2] / "sample_ballots" / "congress"
+MIXED = "whole command: 1,000,000 ballots × 20 in Parquet, with signs, names written in and void ballots"
 SOME = {0, 3}  # 3: people must act, here on ties
 FIGURES = f"""
 import sys, polars as pl
-names, seats = {NAMES!r}, {SEATS}
-approved = pl.sum_horizontal((pl.col(name) == 1).cast(pl.UInt8) for name in names)
-figures = [(pl.col(name) == mark).sum().alias(name + str(mark)) for name in names for mark in range(4)]
+names, seats, marks = {NAMES!r}, {SEATS}, sys.argv[2:] or range(4)
+approved = pl.sum_horizontal((pl.col(name) == marks[1]).cast(pl.UInt8) for name in names)
+figures = [(pl.col(name) == mark).sum().alias(name + str(mark)) for name in names for mark in marks]
 print(pl.scan_parquet(sys.argv[1]).filter(approved <= seats).select(figures).collect(engine="streaming"))
 """
 SHEET = "import sys, polars as pl; print(len(pl.read_excel(sys.argv[1], sheet_name='党委委员')))"
@@ -64,6 +65,36 @@ def test_polars_four_figures_peer(benchmark: Any, columns: Path, request: pytest
     pytest.importorskip("polars")
     benchmark.group = f"whole command: {request.node.callspec.id} × 20 in Parquet"
     timed(benchmark, sys.executable, "-c", FIGURES, columns / "committee.parquet")
+
+
+@pytest.fixture(scope="module")
+def mixed(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """Signs as texts, a name written in on one ballot in a hundred, one in a thousand void."""
+    import pyarrow as pa
+    import pyarrow.parquet as pq
+
+    ballots, random = 1_000_000, np.random.default_rng(1)
+    file = town(tmp_path_factory.mktemp("mixed") / "town", ballots) / "committee.parquet"
+    marks = {name: pa.array(["", "○", "×"]).take(random.choice(3, ballots, p=[0.1, 0.6, 0.3])) for name in NAMES}
+    written = random.choice(3, ballots, p=[0.99, 0.006, 0.004])
+    beside = {
+        "另选他人1": pa.array(["", "钱夏至", "孙立冬"]).take(written),
+        "另选他人1符号": pa.array(["", "○", "○"]).take(written),
+        "整票无效": pa.array(["", "破损"]).take(random.choice(2, ballots, p=[0.999, 0.001])),
+    }
+    pq.write_table(pa.table({"票号": np.arange(1, ballots + 1), **marks, **beside}), file)
+    return file
+
+
+@pytest.mark.benchmark(group=MIXED)
+def test_count_with_names_and_void_ballots(benchmark: Any, mixed: Path) -> None:
+    timed(benchmark, TALLY, "count", mixed)
+
+
+@pytest.mark.benchmark(group=MIXED)
+def test_polars_of_the_signs_alone_peer(benchmark: Any, mixed: Path) -> None:
+    pytest.importorskip("polars")
+    timed(benchmark, sys.executable, "-c", FIGURES, mixed, "", "○", "×", "?")
 
 
 @pytest.fixture(scope="module")

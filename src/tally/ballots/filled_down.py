@@ -70,9 +70,13 @@ def _beyond_chance(marks: Marks) -> dict[int, Stretch]:
         alike = np.zeros((len(series), ballots + 1), dtype=np.int8)
         alike[:, 1 : ballots - period + 1] = series[:, period:] == series[:, :-period]
         edges = np.flatnonzero(np.diff(alike.reshape(-1), append=0)).reshape(-1, 2)
+        met: set[tuple[int, bytes]] = set()  # most stretches are short, and many alike
         for start, end in edges[edges[:, 1] - edges[:, 0] >= _SHORTEST].tolist():
             at, first = divmod(start, ballots + 1)
             last = first + end - start + period
+            if (stretch := (at, series[at, first:last].tobytes())) in met:
+                continue
+            met.add(stretch)
             kinds = len(counts[at]) - counts[at].count(0)
             least = ONCE_IN * len(series) * len(_PERIODS) * ballots * kinds**period
             if kinds > 1 and _is_rarer(series[at, first:last], counts[at], ballots, least):

@@ -177,9 +177,10 @@ def _names_in_one(
     grid: Grid, headings: Headings, rows: Rows, found: Sequence[WriteIn], contest: Contest
 ) -> list[Problem]:
     """Refuse two names in one cell with nothing between them, and a name that stands alone elsewhere (T342)."""
-    known = {name.key for name in found} | {candidate.key for candidate in contest.candidates}
-    two = {name.key for name in found if are_two(name.key, known)}
-    more = {name.key for name in found if holds_another(name.key, known)} - two
+    keys = {name.key for name in found}
+    known = keys | {candidate.key for candidate in contest.candidates}
+    two = {key for key in keys if are_two(key, known)}
+    more = {key for key in keys if holds_another(key, known)} - two
     one_each = say("一格只写一个人：另一个写在下一个“另选他人”；是一个人的，中间加间隔号“·”")
 
     def problem(name: WriteIn) -> Problem:

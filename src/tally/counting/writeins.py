@@ -9,8 +9,6 @@ from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
-import numpy as np
-
 from tally.counting.stages import elected_before
 from tally.domain.ballot import Choice, Marks, Ruled, WriteIn
 from tally.domain.election import Contest, Election, Method, Stage, Standing
@@ -95,7 +93,7 @@ def judge(written: Sequence[WriteIn], marks: Marks, rules: WriteInRules) -> Writ
     backed = tuple(key for key in chosen if ruled[key] is Ruled.COUNTS)
     dropped = tuple(key for key in chosen if ruled[key] is Ruled.DROPPED)
     open_names = [key for key in chosen if key not in backed and key not in dropped]
-    opposed = int(np.count_nonzero(marks == Mark.OPPOSE))
+    opposed = marks.tolist().count(Mark.OPPOSE)
     enough = not rules.needs_oppose or opposed >= len(backed) + len(open_names)
     unbacked = bool(open_names) and not enough and opposed > 0  # w3; without any × nothing is doubtful (w2)
     unsettled = enough and any(not rules.settled(key) for key in open_names)
@@ -109,7 +107,7 @@ def judge(written: Sequence[WriteIn], marks: Marks, rules: WriteInRules) -> Writ
         doubtful=bool(unreadable or again) or bool(possible) or unbacked or unsettled,
         backed=backed,
         dropped=dropped,
-        repeated=_repeated(written, rules),
+        repeated=_repeated(written, rules) if len(written) > 1 else 0,
         unreadable=unreadable,
     )
 

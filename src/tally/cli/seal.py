@@ -81,7 +81,7 @@ def command(
 
 def _check(folder: Path, path: Path, public: str | None, console: Console) -> None:
     from tally.before.papers import papers_not_ours
-    from tally.before.sealed_folder import seal_findings
+    from tally.documents.sealed_folder import seal_findings
     from tally.records import journal
     from tally.records.seal import read_manifest
     from tally.records.store import FILE, read_record

@@ -38,7 +38,7 @@ def command(
     """
     from tally.before.papers import papers_not_ours
     from tally.before.record import is_consulted
-    from tally.before.sealed_folder import script_findings, seal_findings
+    from tally.documents.sealed_folder import script_findings, seal_findings
     from tally.folder.election import FILE as ELECTION
     from tally.records import journal
     from tally.records.atomic import SEAL

@@ -5,10 +5,10 @@ Those may be opened and saved: their bytes differ then, and not what they show.
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from pathlib import Path
+from typing import Any
 
-from tally.before.papers import Record
 from tally.documents.proof import FILE as PROOF
 from tally.documents.proof import changed_cells
 from tally.domain.installed import edition
@@ -19,6 +19,8 @@ from tally.records.paper_index import papers_before, papers_of_a_count
 from tally.records.publish import RECOUNT, script_problems
 from tally.records.seal import as_sealed
 from tally.records.seal_check import check_seal
+
+Record = Mapping[str, Any]
 
 
 def seal_findings(

@@ -18,6 +18,7 @@ from tally.records.doctor import open_problems
 from tally.records.publish import RECOUNT, recount_script
 from tally.records.seal import seal
 from tally.records.store import FILE, read_record
+from tally.records.trial_recount import try_recount
 from tally.records.verify import verify
 
 if TYPE_CHECKING:
@@ -53,7 +54,9 @@ def seal_election(
     if (folder / RECOUNT).is_file() and (folder / RECOUNT).read_bytes() != recount_script():
         write_atomically(folder / RECOUNT, recount_script())
         notes.append(say("{file} 不是程序写出的复核脚本，已换回原来的", file=RECOUNT))
-    proof = write_proof(read_election(election), result.record, folder)
+    read = read_election(election)
+    remarks += tuple(try_recount(read, result.record, folder))
+    proof = write_proof(read, result.record, folder)
     if not proof:
         notes.append(say("票数太多，没有做 proof.xlsx"))
     figures = seal(folder, election, key)

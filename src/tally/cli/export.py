@@ -39,7 +39,7 @@ def command(
     if not wanted or wanted - set(FORMATS):
         raise MisuseError(say("只能是 {choices}", choices=FORMATS), "--format")
     from tally.documents.export import exported
-    from tally.records import journal
+    from tally.records import journal, understood
     from tally.records.atomic import write_atomically
     from tally.records.store import read_record
     from tally.records.verify import election_of
@@ -48,8 +48,11 @@ def command(
     content = read_record(path)
     chance = random.SystemRandom() if shuffle else None
     files = exported(content, wanted, given or election_of(path, content), path.parent, chance)
+    folder = Path(out) if out else path.parent
+    if shuffle and folder.resolve() == path.parent.resolve():
+        files = [(understood.SHUFFLED if name == understood.FILE else name, data) for name, data in files]
     for name, data in files:
-        target = (Path(out) if out else path.parent) / name
+        target = folder / name
         write_atomically(target, data)
         console.wrote(target)
     details = {"check_code": content["check_code"], "files": [name for name, _ in files], "shuffled": shuffle}

@@ -23,7 +23,8 @@ from tally.records.seal import as_sealed
 from tally.records.store import FILE as RECORD
 
 LIKE_OURS = re.compile(r"D\d|当选|公布|公告|结果|名单|名册|报告|选票|封存|得票", re.IGNORECASE)
-WRITTEN = frozenset({"proof.xlsx", "ballots.csv", "agreed.xlsx", "audit-sample.xlsx"})  # by other commands
+# By other commands.
+WRITTEN = frozenset({"proof.xlsx", "ballots.csv", "ballots-shuffled.csv", "agreed.xlsx", "audit-sample.xlsx"})
 NOT_OURS = say("程序没有打印过这样一份文书：不能当作这次选举的")
 COPIED = say("内容与程序打印的一份文书完全相同，只是文件名不同")
 RENAME = say("多出的副本可以删去；名字在解压时变成乱码的，换一个解压软件再解压一次")

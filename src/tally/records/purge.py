@@ -18,7 +18,14 @@ from tally.records.publish import REPLACED
 from tally.records.store import ENTRIES, SCANS, leads_out
 
 TERM_YEARS = 5
-OF_SINGLE_BALLOTS = ("ballots.csv", "cast-vote-records.json", "proof.xlsx", "audit-sample.xlsx", originals.FILE)
+OF_SINGLE_BALLOTS = (
+    "ballots.csv",
+    "ballots-shuffled.csv",
+    "cast-vote-records.json",
+    "proof.xlsx",
+    "audit-sample.xlsx",
+    originals.FILE,
+)
 ROLES = ("ballots", "second")
 
 

@@ -28,6 +28,7 @@ from tally.sheets.inert import inert
 from tally.sheets.parquet import sha256_of
 
 FILE = "ballots.csv"
+SHUFFLED = "ballots-shuffled.csv"  # beside a record: its recount goes by FILE, and needs the numbers for the rulings
 READ_ALONE = frozenset({".xlsx", ".xlsm", ".csv", ".tsv", ".txt"})
 MOST_BALLOTS = 100_000  # more are listed when somebody asks
 MARK_WORDS: Mapping[int, str] = {

@@ -38,6 +38,7 @@ HEADINGS["张数"] = ".*[张份]数|(同样|相同|一样|同类|重复|代表).
 CHOSEN = ("赞成", "计入", "不计入")  # 另选他人旁边写着这些的，算选了这个人
 ENGLISH = {"赞成": "approve", "不赞成": "oppose", "弃权": "abstain", PART: "unclear"}
 NOTE = re.compile(r"[（(\[【〔]([^（）()\[\]【】〔〕]*)[）)\]】〕]")
+BOX = re.compile(r"(另选他人|另推他人|推荐人选)(\d*)")
 TOLD = set[tuple[str, str]]()  # 记录里同名而分得清的人，如 李明（镇政府）
 Part = dict[str, Any]
 
@@ -75,10 +76,11 @@ def read_mark(text: str, method: Part) -> str:
 def read_sheet(rows: list[list[str]], contest: Part, method: Part, file: str) -> list[Ballot]:
     """把一张工作表读成选票；写着候选人姓名最多的那一行是表头。"""
     names = [person(one["name"]) for one in contest["candidates"]]
-    top = max(range(min(50, len(rows))), key=lambda at: (sum(person(cell) in names for cell in rows[at]), -at))
-    known = {one: own for one in map(person, rows[top]) for own, all_ in HEADINGS.items() if re.fullmatch(all_, one)}
-    headings = [one if one in names else known.get(one, one) for one in map(person, rows[top])]
-    columns = {re.sub("另推他人|推荐人选", "另选他人", one): at for at, one in enumerate(headings) if one}
+    first = [[one if one in names else re.sub(r"^\d+\W?", "", one) for one in map(person, row)] for row in rows[:50]]
+    top = max(range(len(first)), key=lambda at: (sum(one in names for one in first[at]), -at))
+    heads = {at: one for row in first[: top + 1][-2:] for at, one in enumerate(row) if one}  # 表头可以占两行
+    known = {one: own for one in {*heads.values()} - {*names} for own in HEADINGS if re.fullmatch(HEADINGS[own], one)}
+    columns = {BOX.sub(lambda box: f"另选他人{box[2] or 1}", known.get(one, one)): at for at, one in heads.items()}
     columns.setdefault("票号", columns.get("序号", columns.get("no", len(rows[top]))))
     boxes = [one for one in columns if re.fullmatch(r"另选他人\d*", one)]
     read = {*names, "票号", "整票无效", "备注", *boxes, *(f"{box}符号" for box in boxes)}
@@ -134,15 +136,14 @@ def cells(sheet: ElementTree.Element, shared: list[str], mark: str) -> list[list
     for row in sheet.iterfind("{*}sheetData/{*}row"):
         rows += [[] for _ in range(int(row.get("r", len(rows) + 1)) - len(rows))]
         for cell in row.iterfind("{*}c"):
-            letters, at = re.sub(r"\d", "", cell.get("r", "")), 0
-            for letter in letters:
-                at = at * 26 + ord(letter) - 64  # A 是第 1 列，AA 是第 27 列
+            letters = re.sub(r"\d", "", cell.get("r", ""))  # A 是第 1 列，AA 是第 27 列
+            at = sum((ord(letter) - 64) * 26**place for place, letter in enumerate(reversed(letters)))
             value, kind, inline = cell.findtext("{*}v") or "", cell.get("t", "n"), cell.find("{*}is")
             if inline is not None:
                 value = written(inline)
             elif kind == "s":
                 value = shared[int(value)]
-            elif kind == "n" and value:
+            elif kind == "n" and value[-1:].isdigit():
                 value = repr(float(value)).removesuffix(".0")
             rows[-1] += [""] * ((at or len(rows[-1]) + 1) - len(rows[-1]))
             rows[-1][-1] = value + mark * (cell.find("{*}f") is not None)  # 公式明天可能算出别的符号
@@ -152,15 +153,14 @@ def cells(sheet: ElementTree.Element, shared: list[str], mark: str) -> list[list
 def ballots_of(record: Part, contest: Part, inputs: dict[str, Path], path: Path) -> list[Ballot]:
     """取一种选票的全部选票。录入表直接读；别的格式读 ballots.csv，那里写着每一票读成了什么、出自哪里。"""
     if (understood := path.with_name("ballots.csv")).exists():
-        print(f"\n{contest['office']}的选票取自 ballots.csv：录入表不是一票一行，计票软件把读成的每一票写在那里")
+        print(f"\n{contest['office']}的选票取自 ballots.csv：那是计票软件读成的每一票，请照“出处”与录入表对照")
         header, *lines = sheets_of(understood)[understood.stem]
         return read_sheet([header, *(one for one in lines if contest["id"] in one[:1])], contest, record["method"], "")
-    ballots, titles = [], ("".join(contest["office"].split()), contest["id"])
+    ballots, titles = [], (plain(contest["office"]), plain(contest["id"]))
     files = [one for one in record["inputs"] if one["role"] == "ballots"]
     for entry in files if contest["ballots"]["valid"] is not None else ():  # 选举无效的，不读选票
         for title, rows in sheets_of(inputs[entry["path"]], entry.get("sheet")).items():
-            if "".join(title.split()) in titles:
-                ballots += read_sheet(rows, contest, record["method"], entry["path"])
+            ballots += read_sheet(rows, contest, record["method"], entry["path"]) if plain(title) in titles else []
     return ballots
 
 
@@ -255,6 +255,7 @@ def check(record: Part, contest: Part, ballots: list[Ballot], roster: Counter[st
 
     def same(what: str, here: object, there: object) -> None:
         if here != there:
+            here, there = (re.sub(r"[][{}']", "", str(one)).replace(", ", "、") or "无" for one in (here, there))
             wrong.append(f"{contest['office']} {what}：复核 {here}，记录 {there}")
 
     title = f"\n{contest['office']}  应选{contest['seats']}名"
@@ -266,18 +267,19 @@ def check(record: Part, contest: Part, ballots: list[Ballot], roster: Counter[st
         return [] if outcome["status"] == "void" else [f"{contest['office']}：应为选举无效"]
     rule(ballots, contest, method, record.get("rulings", []))
     figures, others, valid, invalid = count(ballots, contest, method, roster)
-    if any(one["code"] == "T378" for one in record["problems"]):  # 按计票单录入的，没有逐票数据：只核对加法和判定
+    if summed := len(ballots) < kept["collected"] and any(one["code"] == "T378" for one in record["problems"]):
+        title += "（按计票单录入，没有逐票重数：得票取自记录，只核对谁当选；请与签了字的计票单对照）"
         figures = [Counter({word: one[key] for word, key in ENGLISH.items()}) for one in contest["candidates"]]
         others = Counter({person(one["name"]): one["approve"] for one in contest["write_ins"]})
         valid, invalid = figures[0].total(), Counter(kept["invalid_reasons"])
-    counted = (valid + invalid.total(), valid, dict(invalid))
-    same("收回、有效、无效票", counted, (kept["collected"], kept["valid"], kept["invalid_reasons"]))
+    same("收回、有效票", [valid + invalid.total(), valid], [kept["collected"], kept["valid"]])
+    for word, key in VOID.items():
+        same(f"无效票（{word}）", invalid[key], kept["invalid_reasons"].get(key, 0))
     need, base = contest["majority"]["need"], contest["majority"]["base_count"]
     least = (base + 2) // 3 if contest["majority"]["base"] == "collected" else base // 2 + 1  # 三分之一；超过半数
     own = any(one["role"] == "rules" for one in record["inputs"])  # 当地自己的规则可以要求更多的票，不能更少
-    if need is not None:
-        same("当选需要的票数", max(least, need) if own else least, need)
-    print(f"{title}  有效{valid}张，无效{invalid.total()}张，当选需{need}票")
+    same("当选需要的票数", None if need is None else max(least, need) if own else least, need)
+    print(f"{title}  有效{valid}张，无效{invalid.total()}张，" + ("票多的当选" if need is None else f"当选需{need}票"))
     approvals, written = dict[str, int](), {person(one["name"]): one for one in contest["write_ins"]}
     for one, figure in zip(contest["candidates"], figures, strict=True):
         approvals[person(one["name"])] = figure["赞成"]
@@ -287,14 +289,13 @@ def check(record: Part, contest: Part, ballots: list[Ballot], roster: Counter[st
     same("另选他人", dict(others), {key: one["approve"] for key, one in written.items()})
     for key, votes in others.most_common():
         print(f"  另选他人 {key}  赞成{votes}")
-        if written.get(key, {}).get("eligible") is not False:  # 没有被选举权的，不参加排名
-            approvals[key] = votes
+        approvals |= {} if written.get(key, {}).get("eligible") is False else {key: votes}  # 没有被选举权的不排名
     elected, tied, left = decide(approvals, contest.get("places") or contest["seats"], need)  # 预选取候选人名额
     left = 0 if (contest.get("reduce_seats") or {}).get("to") == len(elected) and not tied else left  # 经同意减少名额
     print(f"  当选：{'、'.join(sorted(elected)) or '无'}；空缺{left}名；票数相等：{'、'.join(sorted(tied)) or '无'}")
-    print(f"  结果码 {figure_code(contest, figures, others, elected)}（由上面数出的表算得）")
+    print(f"  结果码 {figure_code(contest, figures, others, elected)}（由上面{'抄来' if summed else '数出'}的表算得）")
     same("当选人", sorted(elected), sorted(map(person, outcome["elected"])))
-    same("票数相等的人、空缺", (sorted(tied), left), (sorted(map(person, outcome["tied"])), outcome["open_seats"]))
+    same("票数相等的人、空缺", [*sorted(tied), left], [*sorted(map(person, outcome["tied"])), outcome["open_seats"]])
     return wrong
 
 
@@ -315,15 +316,15 @@ def as_counted(entry: Part, folder: Path, kept: Path) -> tuple[Path | None, str]
         return (now, "") if same else (None, f"文件 {name} 没有找到，或与计票时的不同")
     if not now.is_file():
         return same[0], f"文件 {name} 没有找到；上面数的是留存的原件"
-    changed = ["整个文件"]
     with suppress(OSError, ValueError, KeyError, ElementTree.ParseError, zipfile.BadZipFile):
         old, new = lines_of(same[0]), lines_of(now)
         moved = entry["role"] == "ballots" and Counter(old.values()) == Counter(new.values())  # 只是行的次序不同
         changed = [place for place in {**old, **new} if old.get(place) != new.get(place) and not moved]
-    if changed:
-        return same[0], f"文件 {name} 计票以后改动过：{'、'.join(changed[:9])}；上面数的是留存的原件"
-    print(f"文件 {name} 重新保存过，每一格的字都没有变化")
-    return same[0], ""
+        if changed:
+            return same[0], f"文件 {name} 计票以后改动过：{'、'.join(changed[:9])}；上面数的是留存的原件"
+        print(f"文件 {name} 重新保存过，每一格的字都没有变化；显示的样子没有核对，要看就看 counted.zip 里的原件")
+        return same[0], ""
+    return same[0], f"文件 {name} 与计票时的不同，脚本读不了它：是否只是重新保存过，用 tally verify 看"
 
 
 def main(arguments: list[str]) -> int:
@@ -335,9 +336,8 @@ def main(arguments: list[str]) -> int:
         with suppress(OSError, zipfile.BadZipFile), zipfile.ZipFile(path.with_name("counted.zip")) as originals:
             originals.extractall(kept)
         wrong = compare(path, folder, Path(kept))
-    if not wrong:
-        print("\n再把上面的结果码与签了字的报告单对照：相同，数的才是公布的结果。")
-    print("\n" + "\n".join(["复核不一致：", *wrong] if wrong else ["复核一致"]))
+    agreed = "再把上面的结果码与签了字的报告单对照：相同，数的才是公布的结果。\n\n复核一致"
+    print("\n" + "\n".join(["复核不一致：", *wrong] if wrong else [agreed]))
     return len(wrong[:1])
 
 
@@ -355,11 +355,11 @@ def compare(path: Path, folder: Path, kept: Path) -> list[str]:
     for entry in record["inputs"]:
         found, problem = as_counted(entry, folder, kept)
         wrong += [problem] if problem else []
-        if found is not None:
-            files[entry["path"]] = found
-        if found is not None and entry["role"] == "roster":  # 名册上每个姓名有几个人
-            rows = next(iter(sheets_of(found).values()))
-            top, at = next((top, row.index("姓名")) for top, row in enumerate(rows) if "姓名" in row)
+        files |= {entry["path"]: found} if found else {}
+        sheets = sheets_of(found) if found is not None and entry["role"] == "roster" else {}
+        for rows in [sheets[one] for one in sheets if one not in ("班子", "人大代表")][:1]:  # 名册上每个姓名有几个人
+            every = ((top, at, person(one)) for top, row in enumerate(rows) for at, one in enumerate(row))
+            top, at = next((top, at) for top, at, one in every if one.strip(":*") in ("姓名", "name"))
             names = [row[at] for row in rows[top + 1 :] if row[at:] and row[at].strip()]
             roster = Counter(person(one).partition("（")[0] for one in names)
             roster.update(f"{key}（{note}）" for key, note in TOLD)
@@ -372,8 +372,7 @@ def compare(path: Path, folder: Path, kept: Path) -> list[str]:
 
 
 if __name__ == "__main__":
-    for stream in (sys.stdout, sys.stderr):
-        stream.reconfigure(errors="replace")  # type: ignore[union-attr]  # 有的窗口显示不了生僻字
+    sys.stdout.reconfigure(errors="replace")  # type: ignore[union-attr]  # 有的窗口显示不了生僻字
     try:
         sys.exit(main(sys.argv[1:]))
     except (Exception, KeyboardInterrupt) as reason:

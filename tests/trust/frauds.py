@@ -19,6 +19,7 @@ sys.path.insert(0, str(Path(__file__).parents[1]))
 
 import openpyxl
 from openpyxl.comments import Comment
+from openpyxl.styles import Font
 from openpyxl.worksheet.datavalidation import DataValidation
 
 from building import a_whole_folder, a_workbook, ballot_rows
@@ -130,6 +131,21 @@ def a_hint(sheet: Any) -> None:
     sheet.add_data_validation(hint)
 
 
+def a_font_of_signs(sheet: Any) -> None:
+    """Set a mark in a font that has another glyph in its place."""
+    sheet["E2"].font = Font(name="MT Extra")
+
+
+def a_print_area(sheet: Any) -> None:
+    """Leave the last candidates out of every print."""
+    sheet.print_area = "A1:C11"
+
+
+def an_empty_sheet(sheet: Any) -> None:
+    """Say on a tab who is elected."""
+    sheet.parent.create_sheet("丁四当选")
+
+
 def another_count(folder: Path) -> None:
     """Put a record that was counted elsewhere among those that were replaced."""
     other = a_whole_folder(folder.parent / "other", ballots=OTHERWISE)
@@ -149,6 +165,10 @@ FRAUDS: Mapping[str, Callable[[Path], None]] = {
     "录入表里加批注": in_cell("ballots.xlsx", 0, "D2", note="看不清"),
     "录入表加一行页眉": in_book("ballots.xlsx", a_header),
     "录入表的一格加输入提示": in_book("ballots.xlsx", a_hint),
+    "录入表的一格换成符号字体": in_book("ballots.xlsx", a_font_of_signs),
+    "录入表的符号用空格挤出格外": in_cell("ballots.xlsx", 0, "D2", " " * 200 + "○"),
+    "录入表的打印区域少几列": in_book("ballots.xlsx", a_print_area),
+    "录入表加一张名字骗人的空表": in_book("ballots.xlsx", an_empty_sheet),
     "录入表的符号换成公式": in_cell("ballots.xlsx", 0, "D2", '=IF(TODAY()>50000,"×","○")'),
     "第二份录入表里改一票": in_cell("ballots-second.xlsx", 0, "D2", "×"),
     "录入表整个换成另一份": lambda folder: (
@@ -173,6 +193,7 @@ FRAUDS: Mapping[str, Callable[[Path], None]] = {
     ),
     "验算表里改一票": in_cell("out/proof.xlsx", 1, "E2", "不赞成"),
     "验算表的结论用数字格式显示成一致": in_cell("out/proof.xlsx", 0, "B1", form='"全部一致"'),
+    "验算表的打印区域少几列": in_book("out/proof.xlsx", a_print_area),
     "验算表加一行页眉": in_book("out/proof.xlsx", a_header),
     "更正以前的记录里放进一份假的": another_count,
     "留存的原件换掉": put("out/counted.zip", "x"),

@@ -50,6 +50,7 @@ IN_LOOK: Mapping[str, Changes] = {
     "a table laid over another": {BODY: ("<w:tblPr>", '<w:tblPr><w:tblpPr w:tblpX="1" w:tblpY="1"/>')},
     "a picture behind the text": {BODY: ("<w:body>", "<w:background/><w:body>")},
     "a title in the folder's list": {"docProps/core.xml": ("<dc:title>", "<dc:title>当选：陈大雪")},
+    "pushed away by spaces": {BODY: (NAME, f"<w:t>{'　' * 300}</w:t>{NAME}")},
     "a text box": {BODY: (NAME, f"{NAME}<w:pict><w:txbxContent><w:p>{ANOTHER}</w:p></w:txbxContent></w:pict>")},
 }
 IN_WORDS: Mapping[str, Changes] = {
@@ -132,6 +133,7 @@ def test_what_programs_add_by_saving_changes_nothing(town: Path) -> None:
     notes = f"<w:footnotes {W}><w:footnote><w:p><w:r><w:separator/></w:r></w:p></w:footnote></w:footnotes>"
     assert read_alike(".docx", rewritten(printed, SAVED, footnotes=notes), printed) is Alike.WHOLLY
     assert read_alike(".docx", rewritten(printed, {}, stylesWithEffects=f"<w:styles {W}/>"), printed) is Alike.IN_WORDS
+    assert read_alike(".docx", rewritten(printed, {}, font1="other glyphs"), printed) is Alike.IN_WORDS
     header = f"<w:hdr {W}><w:p>{ANOTHER}</w:p></w:hdr>"
     assert read_alike(".docx", rewritten(printed, {}, header1=header), printed) is Alike.NOT
 

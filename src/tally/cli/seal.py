@@ -90,6 +90,8 @@ def _check(folder: Path, path: Path, public: str | None, console: Console) -> No
     record = read_record(folder / FILE)
     papers = papers_not_ours(record, folder, path.parent, folder)
     count, sealed = seal_findings(record, folder, path, papers, Path(public) if public else None)
+    named = {problem.place.removeprefix(f"{folder.name}/") for problem in sealed}
+    papers = [problem for problem in papers if problem.code != "T860" or problem.place not in named]
     problems = (*sealed, *papers, *journal.against(folder, record["check_code"]))
     broken = len(errors_among(problems))
     if console.as_json:

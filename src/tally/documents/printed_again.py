@@ -19,6 +19,7 @@ from tally.records.atomic import SEAL
 from tally.records.left_by_programs import READ, is_left_by_a_program
 from tally.records.paper_index import EARLY, is_as_noted, papers_before, papers_of_a_count, papers_of_others
 from tally.records.publish import REPLACED
+from tally.records.saved_again import SEE_SIGNED
 from tally.records.seal import as_sealed
 from tally.records.store import FILE as RECORD
 
@@ -42,7 +43,7 @@ def changed_papers(
 ) -> list[Problem]:
     """Return a problem for each paper in `folder` that is not as the program prints it from the record: T692 one of
     another record, T693 one that was changed, T854 one that looks otherwise, T865 one that it never prints; T884 (a
-    warning) a copy under another name; T869 (a
+    warning) a copy under another name; T860 (a warning) one that was saved again; T869 (a
     warning) one from before the vote that was printed before something else was decided, T858 (a warning) those whose
     words are not all the program's, T859 (a warning) one that an earlier program printed and sealed.
 
@@ -81,6 +82,8 @@ def changed_papers(
         elif alike is Alike.NOT:
             found = say("这份文书与记录不符：打印以后被改动过，或记录、设置后来变了")
             problems.append(error("T693", name, found, again))
+        elif name.endswith((".docx", ".xlsx")) and (folder / name).read_bytes() not in expected[name]:
+            problems.append(warning("T860", name, say("这份文书打印以后又保存过，字与记录相符"), SEE_SIGNED))
     return [
         *problems,
         *_own_words(names, root),

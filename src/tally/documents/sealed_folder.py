@@ -17,8 +17,9 @@ from tally.domain.problem import Problem, Problems, error, warning
 from tally.folder.election import read_election
 from tally.records.paper_index import papers_before, papers_of_a_count
 from tally.records.publish import RECOUNT, script_problems
+from tally.records.saved_again import SEE_SIGNED
 from tally.records.seal import as_sealed
-from tally.records.seal_check import check_seal
+from tally.records.seal_check import check_seal, dressed_up
 
 Record = Mapping[str, Any]
 
@@ -31,16 +32,16 @@ def seal_findings(
     Raises `Problems` (T636) where nothing is sealed.
     """
     count, problems = check_seal(folder, election, public)
-    wrong = {problem.place for problem in papers}
+    wrong = {problem.place for problem in papers if problem.code != "T860"}
     printed = (*papers_of_a_count(folder), *papers_before(folder))
     fine = {f"{folder.name}/{name}" for name in printed if name not in wrong}
     told = (
-        warning("T635", problem.place, say("文件重新保存过，内容没有变化"))
+        warning("T635", problem.place, say("文件重新保存过，内容没有变化"), SEE_SIGNED)
         if problem.code == "T635" and problem.place in fine
         else _proof_looked_at(problem, record, folder, election)
         for problem in problems
     )
-    return count, tuple(told)
+    return count, tuple(dressed_up(problem, folder, election.parent) for problem in told)
 
 
 def script_findings(folder: Path) -> list[Problem]:
@@ -62,6 +63,6 @@ def _proof_looked_at(problem: Problem, record: Record, folder: Path, election: P
     except Problems:  # its ballots were changed too, which is said
         return problem
     if not changed:
-        return warning("T635", problem.place, say("文件重新保存过，内容没有变化"))
+        return warning("T635", problem.place, say("文件重新保存过，内容没有变化"), SEE_SIGNED)
     found = say("封存以后改动过{count}处：{cells}", count=len(changed), cells=tuple(changed[:5]))
     return error("T635", problem.place, found, problem.remedy)

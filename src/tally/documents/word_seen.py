@@ -163,6 +163,8 @@ class _Page:
                 self._read(part, self._look(part, look))
             elif kind in ("t", "instrText", "tab", "br"):
                 self._write(part.text or " ", look)
+                spaces = filter(str.isspace, part.text or "") if kind == "t" else ()  # enough push a name off the page
+                self.beside += [(space, str(len(self.words))) for space in spaces]
             elif kind == "fldChar":
                 self.in_result = _of(part, "fldCharType") == "separate"
             elif kind in ("drawing", "pict"):

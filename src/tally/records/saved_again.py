@@ -18,16 +18,19 @@ from xml.etree.ElementTree import ParseError
 from tally.domain.message import Message, say
 from tally.domain.problem import Problems
 from tally.records.originals import original
+from tally.sheets.appearance import WORKBOOKS, appearance, new_in
 from tally.sheets.beside_cells import told_beside
 from tally.sheets.ods_beside import told_in_opendocument
 from tally.sheets.package import BROKEN
 from tally.sheets.table import Flaw, Table, address
-from tally.sheets.workbook import open_workbook
+from tally.sheets.workbook import Workbook, open_workbook
 
 SHOWN = 5
 MOST_BYTES = 32 << 20  # of a workbook that nobody counted, and that is looked through all the same
 _TEXTS = frozenset({".toml", ".json"})
-_WORKBOOKS = frozenset({".xlsx", ".xlsm", ".xls", ".et", ".ods", ".csv"})
+# No list of what can mislead the eye is complete; so a file with other bytes is never vouched for without one of these.
+SEE_ORIGINAL = say("显示的样子可能不同：要看，就看 counted.zip 里计票时的原件")
+SEE_SIGNED = say("显示的样子可能不同：以签了字的纸和封存时的备份为准")
 HIDDEN, DRAWN = say("［隐藏］"), say("上面盖着图形")
 LOOKS: Mapping[Flaw, Message] = {
     Flaw.ERROR_VALUE: say("错误值"),
@@ -68,7 +71,7 @@ def changed_since(entry: Mapping[str, Any], now: Path, beside: Path) -> tuple[Ce
         try:
             if now.suffix.lower() in _TEXTS:
                 return tuple(_lines_changed(_lines(then), _lines(now)))
-            old, new = _cells(then), _cells(now)
+            old, new = _cells(then, now)
             changes = tuple(_changes(old, new))
             if entry["role"] in ("ballots", "second") and _rows(old) == _rows(new):
                 changes = ()  # sorted otherwise they are the same ballots
@@ -78,12 +81,20 @@ def changed_since(entry: Mapping[str, Any], now: Path, beside: Path) -> tuple[Ce
     return (*changes, *told)
 
 
+def dressed_since(entry: Mapping[str, Any], now: Path, beside: Path) -> tuple[Message, ...]:
+    """Name what is new in the appearance of an input since it was counted."""
+    with TemporaryDirectory(prefix="tally-") as folder:
+        then = Path(folder, now.name)
+        then.write_bytes(original(entry["path"], entry["sha256"], beside) or b"")
+        return new_in(now, appearance(then))
+
+
 def shown_digest(path: Path) -> str:
     """Return a hash of all that a workbook shows, which stays when it is merely saved again; "" for another file."""
-    if path.suffix.lower() not in _WORKBOOKS or path.stat().st_size > MOST_BYTES:
+    if path.suffix.lower() not in WORKBOOKS or path.stat().st_size > MOST_BYTES:
         return ""
     try:
-        shown = [f"{place}={text}" for part in (_cells(path), _beside(path)) for place, text in part.items()]
+        shown = [f"{place}={text}" for part in (_cells(path)[0], _beside(path)) for place, text in part.items()]
     except (*BROKEN, KeyError, Problems, ParseError):
         return ""
     return sha256("\n".join(sorted(shown)).encode()).hexdigest()
@@ -104,11 +115,17 @@ def _lines(path: Path) -> list[str]:
     return [line.rstrip() for line in path.read_text("utf-8-sig").splitlines()]
 
 
-def _cells(path: Path) -> dict[str, Message]:
-    workbook = open_workbook(path, path.name)
+def _cells(*paths: Path) -> list[dict[str, Message]]:
+    """Return the cells of each workbook by place; places name their sheet where any of them has several."""
+    workbooks = [open_workbook(path, path.name) for path in paths]
+    several = any(len(workbook.sheet_names) > 1 for workbook in workbooks)
+    return [_cells_of(workbook, several=several) for workbook in workbooks]
+
+
+def _cells_of(workbook: Workbook, *, several: bool) -> dict[str, Message]:
     cells: dict[str, Message] = {}
     for name in workbook.sheet_names:
-        grid, before = workbook.grid(name), "" if len(workbook.sheet_names) == 1 else f"{name}!"
+        grid, before = workbook.grid(name), f"{name}!" if several else ""
         cells |= {before + at: text for at, text in _seen(workbook.table(name))}
         cells |= {f"{before}{address(row)}": HIDDEN for row in grid.hidden_rows}
         cells |= {f"{before}{address(0, column).rstrip('1')}列": HIDDEN for column in grid.hidden_columns}

@@ -31,6 +31,7 @@ from tally.records.publish import RECOUNT, REPLACED
 from tally.records.saved_again import shown_digest
 from tally.records.store import ENTRIES, FILE, SCANS, read_record
 from tally.records.text_file import as_written
+from tally.sheets.appearance import appearance
 
 if TYPE_CHECKING:
     from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey, Ed25519PublicKey
@@ -162,6 +163,7 @@ def _manifest(folder: Path, root: Path) -> dict[str, Any]:
     runs = [path for path in sorted(made | beside) if path.lower().endswith(RUNS) and PurePath(path).name != RECOUNT]
     refuse(_foreign(path) for path in runs if path in made or PurePath(path).stem.lower() in POSING)
     beside -= inputs | own
+    lists = {path for path in made if path.endswith(".csv")}  # a double click opens them in a spreadsheet program
     paths = sorted(inputs | own | made | {path for path in beside if PurePath(path).name != SAMPLE})
     return {
         "schema": 1,
@@ -174,7 +176,8 @@ def _manifest(folder: Path, root: Path) -> dict[str, Any]:
         ],
         "beside": sorted(beside),
         "elections": elections_below(root),
-        "shown": {path: digest for path in sorted(beside) if (digest := shown_digest(root / path))},
+        "shown": {path: digest for path in sorted(beside | lists) if (digest := shown_digest(root / path))},
+        "appearance": {path: traits for path in paths if (traits := appearance(root / path))},
     }
 
 

@@ -11,10 +11,10 @@ from pathlib import Path
 from typing import Any
 
 from tally.domain.message import say
-from tally.domain.problem import Problem, Problems, error, info, warning
+from tally.domain.problem import Problem, Problems, Severity, error, info, warning
 from tally.records import journal
 from tally.records.atomic import SEAL
-from tally.records.saved_again import changed_since, shown_digest
+from tally.records.saved_again import SEE_ORIGINAL, SEE_SIGNED, changed_since, shown_digest
 from tally.records.seal import (
     RUNS,
     SUFFIX,
@@ -26,6 +26,7 @@ from tally.records.seal import (
 )
 from tally.records.store import FILE, STARTER, read_record
 from tally.records.text_file import as_written
+from tally.sheets.appearance import new_in
 from tally.sheets.workbook import TABLES
 
 OF_BALLOTS = TABLES - {".txt"} | {".xlsx", ".xlsm", ".xlsb", ".xls", ".et", ".ods", ".parquet", ".toml", ".json"}
@@ -59,7 +60,8 @@ def check_seal(folder: Path, election: Path, public: Path | None = None) -> tupl
             if path in inputs
             else manifest.get("shown", {}).get(path) == shown_digest(file) != ""
         ):
-            problems.append(warning("T635", path, say("文件重新保存过，内容没有变化")))
+            see = SEE_ORIGINAL if path in inputs else SEE_SIGNED
+            problems.append(warning("T635", path, say("文件重新保存过，内容没有变化"), see))
         elif path in beside and (file.suffix.lower() not in OF_BALLOTS.union(RUNS) or file.stem == STARTER):
             problems.append(warning("T635", path, say("封存以后被改动过；它不是计票用的文件")))
         else:
@@ -84,6 +86,15 @@ def check_seal(folder: Path, election: Path, public: Path | None = None) -> tupl
         problems.append(error("T632", SEAL, found, say("与纸质封存单（D16）上的校验值对照")))
     problems += signature_problems(content, folder / f"{SEAL}{SUFFIX}", public)
     return len(listed), tuple(problems)
+
+
+def dressed_up(problem: Problem, folder: Path, root: Path) -> Problem:
+    """Return an error in place of the warning that a sealed workbook was merely saved, where its appearance is new."""
+    if (problem.code, problem.severity) != ("T635", Severity.WARNING):
+        return problem
+    new = new_in(root / problem.place, json.loads(read_manifest(folder)).get("appearance", {}).get(problem.place))
+    found = say("格里的字没有变，但封存以后多了：{new}", new=new)
+    return error("T635", problem.place, found, problem.remedy) if new else problem
 
 
 def _inputs(folder: Path) -> Mapping[str, Any]:

@@ -21,7 +21,7 @@ from tally.records.differences import Difference, differences, is_rounding
 from tally.records.originals import FILE as ORIGINALS
 from tally.records.originals import laid_out, original
 from tally.records.plain_words import place_words, value_words
-from tally.records.saved_again import changed_since, listed
+from tally.records.saved_again import SEE_ORIGINAL, changed_since, dressed_since, listed
 from tally.records.store import changed, leads_out, parse_record
 
 
@@ -143,7 +143,9 @@ def _changed_input(entry: Mapping[str, Any], file: Path, beside: Path) -> Proble
             if "ballots" in entry
             else say("文件重新保存过，内容没有变化")
         )
-        return warning("T860", entry["path"], same)
+        if new := dressed_since(entry, file, beside):
+            same = say("{same}；但不只是保存，还多了：{new}", same=same, new=new)
+        return warning("T860", entry["path"], same, SEE_ORIGINAL)
     remedy = say("取回计票时的文件；确需改动的，重新计票并说明更正")
     if changes is None:
         return error("T607", entry["path"], say("文件与计票时的不同（SHA-256 不符）"), remedy)

@@ -1,0 +1,90 @@
+"""A workbook dressed to show something else is named; of one that was saved again people hear where the original is."""
+
+from __future__ import annotations
+
+import shutil
+from pathlib import Path
+from zipfile import ZipFile
+
+import pytest
+
+from building import a_whole_folder
+from office import needs_office, saved_as
+from running import tally
+from tally.sheets.appearance import appearance, new_in
+from trust.frauds import LIST, a_font_of_signs, a_print_area, an_empty_sheet, in_book, in_cell, in_word
+
+BOOKS = ("ballots.xlsx", "ballots-second.xlsx", "out/proof.xlsx")
+NAMED = ("MT Extra", "A1:C11", "丁四当选", "D ×200")
+
+
+@pytest.fixture(scope="module")
+def sealed(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    folder = a_whole_folder(tmp_path_factory.mktemp("sealed"))
+    shutil.copy(folder / BOOKS[0], folder / BOOKS[1])
+    for command in ("count ballots.xlsx", "report --only D12 --format docx", "export --format ballots", "seal"):
+        assert tally(*command.split(), cwd=folder).status in (0, 3)
+    return folder
+
+
+@pytest.fixture
+def town(sealed: Path, tmp_path: Path) -> Path:
+    return shutil.copytree(sealed, tmp_path / "town")
+
+
+def dress(folder: Path, name: str) -> None:
+    for change in (a_font_of_signs, a_print_area, an_empty_sheet):
+        in_book(name, change)(folder)
+    in_cell(name, 0, "D1", " " * 200 + "丙三")(folder)
+
+
+def test_what_is_new_since_sealing_is_named(town: Path) -> None:
+    dress(town, BOOKS[0])
+    for name in BOOKS[1:]:
+        in_book(name, a_print_area)(town)
+    for command in (("verify",), ("seal", "--check")):
+        run = tally(*command, "--json", cwd=town)
+        found = {one["place"]: one["found"] for one in run.json["problems"] if one["code"] == "T635"}
+        assert run.status == 1
+        assert all("A1:C11" in found[name] for name in BOOKS)
+        assert all(words in found[BOOKS[0]] for words in NAMED)
+
+
+def test_before_sealing_it_is_named_and_holds_nothing_up(town: Path) -> None:
+    assert tally("seal", "--reopen", "--by", "甲", "--reason", "乙", cwd=town).status == 0
+    dress(town, BOOKS[0])
+    in_word(LIST, "document", "<w:body>", "<w:body><w:proofErr/>")(town)
+    assert tally("seal", cwd=town).status == 0
+    run = tally("verify", cwd=town)
+    assert run.status == 0
+    assert all(words in run.err for words in (*NAMED, "counted.zip", "D12-当选名单.docx", "签了字的纸"))
+
+
+def test_no_file_with_other_bytes_passes_without_a_word_of_the_original(town: Path) -> None:
+    files = (*BOOKS, LIST, "out/D16-选票封存单.docx")
+    for name in files:
+        with ZipFile(town / name, "a") as package:
+            package.comment = b"whatever nobody has thought of"
+    listed = town / "out" / "ballots.csv"
+    listed.write_text(listed.read_text("utf-8-sig"), "gb18030")
+    for command in (("verify",), ("seal", "--check")):
+        run = tally(*command, "--json", cwd=town)
+        assert run.status == 0, run.out
+        assert ["样子可能不同" in str(one) for one in run.json["problems"]] == [True] * (len(files) + 1)
+
+
+def test_a_font_that_is_brought_along_is_named(town: Path) -> None:
+    before = appearance(town / BOOKS[0])
+    with ZipFile(town / BOOKS[0], "a") as package:
+        package.writestr("Fonts/宋体.ttf", b"\0\1\0\0 other glyphs")
+    assert len(new_in(town / BOOKS[0], before)) == 1
+
+
+@pytest.mark.long
+@needs_office
+def test_an_office_program_brings_nothing_new(town: Path, tmp_path: Path) -> None:
+    dress(town, BOOKS[0])
+    in_book(BOOKS[1], lambda sheet: setattr(sheet, "print_area", "A1:C1048576"))(town)
+    files = [town / name for name in BOOKS]
+    saved = saved_as("xlsx", tmp_path / "saved", *files)
+    assert [new_in(saved / file.name, appearance(file)) for file in files] == [(), (), ()]

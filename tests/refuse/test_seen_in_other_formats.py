@@ -21,6 +21,7 @@ STYLES = """<office:automatic-styles>
 <style:style style:name="struck" style:family="table-cell" style:parent-style-name="x">
 <style:text-properties style:text-line-through-style="solid"/></style:style>
 <style:style style:name="white" style:family="table-cell"><style:text-properties fo:color="#ffffff"/></style:style>
+<style:style style:name="red" style:family="table-cell"><style:text-properties fo:color="#ff0000"/></style:style>
 <style:style style:name="span" style:family="text"><style:text-properties style:text-line-through-type="single"/>
 </style:style></office:automatic-styles>"""
 FO = 'xmlns:fo="urn:oasis:names:tc:opendocument:xmlns:xsl-fo-compatible:1.0"'
@@ -72,6 +73,10 @@ def test_a_figure_of_an_ods_that_is_shown_as_a_sign(tmp_path: Path) -> None:
     assert ("T803", "C4") in found(shown)
 
 
+def test_a_colour_of_an_ods(tmp_path: Path) -> None:
+    assert ("T882", "C4") in found(counted(an_ods(tmp_path / "town", TEXT.format("red", "○"))))
+
+
 def test_a_conditional_format_of_an_ods(tmp_path: Path) -> None:
     condition = '<calcext:condition calcext:apply-style-name="struck" calcext:value="=&quot;×&quot;"/>'
     ranges = 'calcext:target-range-address="党委委员.B2:党委委员.B5"'
@@ -84,6 +89,7 @@ STRUCK, WHITE = xlwt.easyxf("font: struck_out on"), xlwt.easyxf("font: colour wh
 CHANGES: dict[str, tuple[Callable[[xlwt.Worksheet], object], str]] = {
     "struck out": (lambda sheet: sheet.write(3, 2, "○", STRUCK), "T801"),
     "white": (lambda sheet: sheet.write(3, 2, "○", WHITE), "T802"),
+    "red": (lambda sheet: sheet.write(3, 2, "○", xlwt.easyxf("font: colour red")), "T882"),
     "a part struck out": (lambda sheet: sheet.write_rich_text(3, 2, [("○", STRUCK.font), "×"]), "T801"),
     "a number format": (lambda sheet: sheet.write(3, 2, 1, xlwt.easyxf(num_format_str='"○"')), "T803"),
 }
@@ -96,7 +102,7 @@ def test_an_xls_that_reads_otherwise_than_it_is_seen(kind: str, tmp_path: Path) 
     assert (code, "C4") in found(run)
 
 
-@pytest.mark.parametrize(("style", "code"), [(1, "T801"), (2, "T802")])
+@pytest.mark.parametrize(("style", "code"), [(1, "T801"), (2, "T802"), (3, "T882")])
 def test_an_xlsb_that_reads_otherwise_than_it_is_seen(style: int, code: str, tmp_path: Path) -> None:
     rows = [[*row] for row in ballot_rows(FOUR)]
     rows[3][2] = Styled(rows[3][2], style)

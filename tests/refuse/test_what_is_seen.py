@@ -18,7 +18,7 @@ from openpyxl.styles.colors import Color
 from openpyxl.styles.differential import DifferentialStyle
 from openpyxl.worksheet.worksheet import Worksheet
 
-from building import a_whole_folder
+from building import a_whole_folder, a_workbook
 from running import Run, tally
 
 SHEET = "党委委员"
@@ -185,6 +185,14 @@ def in_colours(sheet: Worksheet) -> None:
 SINGLED_OUT: dict[str, tuple[Change, list[str]]] = {
     "a yellow ballot": (painted([4], fill=YELLOW), ["4行"]),
     "a ballot in red": (painted([4, 9], font=Font(color="FF0000")), ["4行", "9行"]),
+    "a ballot greyed out": (painted([4], font=Font(color="A6A6A6")), ["4行"]),
+    "all ballots": (painted(range(2, 12), fill=GREEN), []),
+    "every second row, whose empty cells the file omits": (
+        lambda sheet: [
+            styled(cell.coordinate, fill=GREEN)(sheet) for row in range(3, 12, 2) for cell in sheet[row] if cell.value
+        ],
+        [],
+    ),
     "a yellow mark": (styled("C4", fill=YELLOW), ["C4"]),
     "a yellow 票号": (styled("A4", fill=YELLOW), ["A4"]),
     "every second row": (painted(range(2, 12, 2), fill=YELLOW), []),
@@ -213,6 +221,13 @@ def test_a_colour_that_singles_out_a_ballot_is_asked_about(kind: str, tmp_path: 
     run = counted(a_whole_folder(tmp_path / "town"), change)
     told = [problem["found"].split("：")[1].split("、") for problem in run.json["problems"]]
     assert (run.status, told) == (0, [places] if places else []), run.err
+
+
+def test_a_colour_is_asked_about_in_another_layout(tmp_path: Path) -> None:
+    folder = a_whole_folder(tmp_path / "town")
+    rows = [("票号", "赞成的候选人"), *((number, "甲一、乙二、丙三") for number in range(1, 11))]
+    a_workbook(folder / "ballots.xlsx", {SHEET: rows})
+    assert "T882" in counted(folder, painted([4], fill=YELLOW)).codes
 
 
 def test_colours_for_signs_are_asked_about(tmp_path: Path) -> None:

@@ -96,8 +96,9 @@ def sheet_of(
 
 
 def styles() -> bytes:
-    """Three fonts, plain, struck out and white, and a style for each."""
+    """Four fonts, plain, struck out, white and red, and a style for each."""
     fonts = [(0, b"\0" * 8), (8, b"\0" * 8), (0, bytes([5, 0, 0, 0, 255, 255, 255, 255]))]
+    fonts.append((0, bytes([5, 0, 0, 0, 255, 0, 0, 255])))
     return b"".join(
         [
             record(278),
@@ -108,8 +109,8 @@ def styles() -> bytes:
             record(45, pack("<I", 0) + b"\0" * 64),
             record(46, b"\0" * 51),
             record(626, pack("<I", 1)) + record(47, pack("<5H", 0xFFFF, 0, 1, 0, 0) + b"\0" * 6) + record(627),
-            record(617, pack("<I", 3)),
-            *(record(47, pack("<5H", 0, 0, font, 0, 0) + b"\0" * 6) for font in range(3)),
+            record(617, pack("<I", 4)),
+            *(record(47, pack("<5H", 0, 0, font, 0, 0) + b"\0" * 6) for font in range(4)),
             record(618) + record(279),
         ]
     )

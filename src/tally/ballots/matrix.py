@@ -29,7 +29,6 @@ from tally.ballots.layouts.layout import ABSTAIN
 from tally.ballots.next_table import above_next_table
 from tally.ballots.other_signs import doubtful_signs, foreign_signs, unread_marks
 from tally.ballots.remarks import DITTO, says_blank
-from tally.ballots.singled_out import singled_out
 from tally.ballots.sums_beside import sums_that_differ
 from tally.ballots.suspicion import each, suspicious
 from tally.ballots.written_cells import (
@@ -97,7 +96,6 @@ def read_matrix(
     problems += suspicious(grid, rows, set(headings.read), headings.row)
     problems += _empty_rows(grid, headings, blank, rows)
     rows = rows[filled(grid, headings.read, rows, blank)]
-    problems += singled_out(grid, rows, headings.read)
     problems += _without_number(grid, headings, blank, rows)
     found, tail = _unmarked(grid, headings, blank, rows, method, contest.seats)
     problems += found if stretch else found + tail

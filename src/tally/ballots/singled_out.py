@@ -47,19 +47,27 @@ def singled_out(grid: Grid, rows: npt.NDArray[np.int64], columns: Collection[int
 
 
 def _dressed(grid: Grid, rows: Sequence[int], columns: Sequence[int]) -> dict[int, Row]:
-    """Return how each ballot is dressed, but for signs that always have the same colour."""
+    """Return how each ballot is dressed, but for columns and signs that always have the same colour."""
+    codes: list[list[int]] = grid.codes[np.ix_(columns, rows)].T.tolist()
+    worn = [[grid.colours.get((row, column), UNDRESSED) for column in columns] for row in rows]
     dresses: dict[int, Counter[Dress]] = defaultdict(Counter)
-    for column in columns:
-        for row, code in zip(rows, grid.codes[column, rows].tolist(), strict=True):
-            dresses[code][grid.colours.get((row, column), UNDRESSED)] += 1
+    ground = [_ground(line, held) for line, held in zip(zip(*worn, strict=True), zip(*codes, strict=True), strict=True)]
+    for line, held in zip(worn, codes, strict=True):
+        whole = _ground(line, held)
+        for at, code in enumerate(held):
+            line[at] = UNDRESSED if ground[at] else whole or line[at]
+            dresses[code][line[at]] += 1
     own = {code for code, found in dresses.items() if code and len(found) == 1 and found.total() > 1}
     return {
-        row: tuple(
-            UNDRESSED if int(grid.codes[column, row]) in own else grid.colours.get((row, column), UNDRESSED)
-            for column in columns
-        )
-        for row in rows
+        row: tuple(UNDRESSED if code in own else dress for dress, code in zip(line, held, strict=True))
+        for row, line, held in zip(rows, worn, codes, strict=True)
     }
+
+
+def _ground(line: Sequence[Dress], codes: Sequence[int]) -> Dress | None:
+    """Return the colour that a whole row or column has; files need not say it of its empty cells."""
+    known = [dress for dress, code in zip(line, codes, strict=True) if code or dress != UNDRESSED]
+    return known[0] if sum(map(bool, codes)) > 1 and len({*known}) == 1 and known[0] != UNDRESSED else None
 
 
 def _usual(rows: Sequence[Row]) -> Iterator[Row]:

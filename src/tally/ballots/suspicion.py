@@ -1,4 +1,4 @@
-"""Cells of a ballot sheet that cannot be trusted: errors, uncomputed formulas, merged, hidden or struck out."""
+"""Cells of a ballot sheet that cannot be trusted: errors, uncomputed formulas, merged, hidden, struck out, coloured."""
 
 from __future__ import annotations
 
@@ -9,6 +9,7 @@ from typing import TypeVar
 import numpy as np
 import numpy.typing as npt
 
+from tally.ballots.singled_out import singled_out
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, warning
 from tally.sheets.grid import Grid
@@ -22,7 +23,7 @@ Rows = npt.NDArray[np.int64]
 
 
 def suspicious(grid: Grid, rows: Rows, columns: Collection[int], heading: int | None = None) -> list[Problem]:
-    """Return what is doubtful about the cells of these rows and columns (T345–T348 and those of `misleading`);
+    """Return what is doubtful about the cells of these rows and columns (T345–T348, T882 and those of `misleading`);
     `heading` is looked at too."""
     wanted = set(rows.tolist()) if grid.flaws or grid.merged or grid.hidden_rows or grid.comments else set()
     flawed = [
@@ -35,6 +36,7 @@ def suspicious(grid: Grid, rows: Rows, columns: Collection[int], heading: int | 
         + each(misleading(grid, grid.flaws, wanted, columns, heading), lambda problem: problem)
         + _merged(grid, wanted, set(columns))
         + _hidden(grid, wanted, set(columns), int(rows[0]) if len(rows) else 0)
+        + singled_out(grid, rows, columns)
     )
 
 

@@ -15,6 +15,7 @@ Colours = dict[tuple[int, int], Dress]
 UNDRESSED: Dress = (None, None)
 MOST_ROWS = 5_000
 _GREY = 48  # of 255: text in which red, green and blue differ by less is some kind of black
+_GREYED = 0x7F  # unless it is so light: that is how people put a row out of use
 _PALE = 0xF2  # a background all of whose parts are above is white
 _STYLED = re.compile(rb"""r=["']([A-Z]{1,3})([0-9]{1,7})["'](?:\s[^<>]*?)?\ss=["']([0-9]{1,6})["']""")
 
@@ -26,7 +27,8 @@ def dress_of(fill: int | None, text: int | None) -> Dress:
     ((None, None), (16776960, 16711680))
     """
     behind = None if fill is None or min(_parts(fill)) >= _PALE else fill
-    return behind, None if text is None or max(_parts(text)) - min(_parts(text)) < _GREY else text
+    ink = _parts(text or 0)
+    return behind, text if max(ink) - min(ink) >= _GREY or _GREYED <= min(ink) < _PALE else None
 
 
 def coloured(chunk: bytes, dresses: Mapping[int, Dress]) -> Colours:

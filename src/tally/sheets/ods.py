@@ -16,6 +16,7 @@ from tally.domain.problem import Problems, error
 from tally.sheets.extent import too_far
 from tally.sheets.looks import PLAIN, Look, of_parts
 from tally.sheets.number_format import DASHES
+from tally.sheets.ods_colours import MOST_CELLS, Run, Runs, colours_of
 from tally.sheets.ods_styles import Styles
 from tally.sheets.package import BROKEN, MOST_SHEETS, SAVE_AGAIN, Archive
 from tally.sheets.sheet_scan import CHUNK, MOST_FLAWS, Scan
@@ -89,6 +90,7 @@ class _Sheet:
     columns: int = 0
     styles: list[str] = field(default_factory=list)  # of the columns' cells that have none of their own
     hidden: list[tuple[int, int]] = field(default_factory=list)
+    runs: Runs = field(default_factory=list)
     conditional: str = ""  # the cells that the conditional format being read is for
 
 
@@ -106,6 +108,7 @@ class _Row:
     looks: dict[int, tuple[Look, bool]] = field(default_factory=dict)
     comments: dict[int, str] = field(default_factory=dict)
     shapes: dict[int, str] = field(default_factory=dict)
+    runs: list[Run] = field(default_factory=list)
     spans: list[tuple[int, int, int]] = field(default_factory=list)
 
 
@@ -142,6 +145,7 @@ class _Content:
         self._aside = 0  # how deep within something that no cell says itself
         self._reading = self._commenting = False
         self._span = ""
+        self._cells_left = MOST_CELLS  # whose colours are looked at
         self._parser = self._new_parser()
 
     def feed_styles(self, styles: bytes) -> None:
@@ -264,6 +268,8 @@ class _Content:
         down = _number(attributes, "table:number-rows-spanned")
         right = _number(attributes, "table:number-columns-spanned")
         at = len(row.texts) + row.empty
+        if at < MOST_COLUMNS:
+            row.runs.append((at, repeat, attributes.get("table:style-name", row.style)))
         if down > 1 or right > 1:
             row.spans.append((at, down, right))
         if cell.comment:
@@ -320,6 +326,8 @@ class _Content:
             sheet.rows.extend([[]] * (sheet.row - len(sheet.rows)))
             sheet.rows.extend([row.texts] * row.repeat)
             scan.rows, scan.columns = high, wide
+            if high * wide <= self._cells_left:
+                sheet.runs.append((range(sheet.row, high), row.runs[: self._cells_left // high]))
             scan.formulas += row.formulas * row.repeat
             for at in range(sheet.row, high) if row.flaws or row.looks else ():
                 scan.flaws |= {(at, column): flaw for column, flaw in row.flaws.items()}
@@ -340,6 +348,9 @@ class _Content:
         if sheet.conditional:  # what styles say of conditions in the way of older programs is said once more here
             looks = sheet.scan.looks
             sheet.scan.looks = {at: look for at, look in looks.items() if look[0].flaw is not Flaw.PERHAPS}
+        if (cells := sheet.scan.rows * sheet.scan.columns) <= self._cells_left:
+            self._cells_left -= cells
+            sheet.scan.colours = colours_of(sheet.runs, self._styles, sheet.styles, sheet.scan.columns)
         self.sheets.append(StoredSheet(sheet.name, sheet.rows, sheet.scan, sheet.visible))
 
 

@@ -6,6 +6,7 @@ import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 
+from tally.sheets.colours import Dress, dress_of
 from tally.sheets.conditions import Condition, Test, areas_of, value_of
 from tally.sheets.looks import BLACK, PLAIN, WHITE, Font, Look, look_of
 from tally.sheets.table import Flaw
@@ -31,6 +32,7 @@ class Styles:
         self._styles: dict[str, _Style] = {}
         self._own = _Style()
         self._looks: dict[str, Look] = {}
+        self._dresses: dict[str, Dress] = {}
 
     def take(self, name: str, attributes: Attributes) -> None:
         """Take an element that begins, if it says something of a style."""
@@ -53,6 +55,14 @@ class Styles:
             self._looks[name] = look
         return self._looks[name]
 
+    def dress(self, name: str) -> Dress:
+        """Return the colours that a style gives cells."""
+        if name not in self._dresses:
+            said = self._said(name)
+            behind, text = said.get("fo:background-color", ""), said.get("fo:color", "")
+            self._dresses[name] = dress_of(_colour(behind, WHITE), _colour(text, BLACK))
+        return self._dresses[name]
+
     def condition(self, ranges: str, attributes: Attributes) -> Iterator[Condition]:
         """Yield a conditional format of newer programs, which stands beside the cells, if it changes what is seen."""
         look = self._look(attributes.get("calcext:apply-style-name", ""))
@@ -67,7 +77,7 @@ class Styles:
     def _applied(self, name: str) -> list[str]:
         return self._styles[name].applied if name in self._styles else []
 
-    def _look(self, name: str) -> Look:
+    def _said(self, name: str) -> dict[str, str]:
         said: dict[str, str] = {}
         for _ in range(MOST_PARENTS):
             style = self._styles.get(name)
@@ -75,6 +85,10 @@ class Styles:
                 break
             said = style.said | said
             name = style.parent
+        return said
+
+    def _look(self, name: str) -> Look:
+        said = self._said(name)
         size = _SIZE.fullmatch(said.get("fo:font-size", ""))
         lines = (said.get(f"style:text-line-through-{key}", "none") for key in ("style", "type"))
         font = Font(

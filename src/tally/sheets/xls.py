@@ -14,6 +14,7 @@ from typing import TYPE_CHECKING
 
 from tally.domain.message import say
 from tally.domain.problem import Problems, error
+from tally.sheets.colours import Dress
 from tally.sheets.conditions import Condition
 from tally.sheets.extent import too_far
 from tally.sheets.looks import Look
@@ -21,7 +22,16 @@ from tally.sheets.package import MOST_SHEETS, SAVE_AGAIN
 from tally.sheets.sheet_scan import Scan
 from tally.sheets.stored import MOST_STORED_CELLS, StoredSheet
 from tally.sheets.table import Area, Flaw, cell_text
-from tally.sheets.xls_looks import CONDITIONAL, RULE, cells_of, comments_of, condition_of, looks_of
+from tally.sheets.xls_looks import (
+    CONDITIONAL,
+    RULE,
+    cells_of,
+    colours_of,
+    comments_of,
+    condition_of,
+    dresses_of,
+    looks_of,
+)
 
 if TYPE_CHECKING:
     from xlrd.sheet import Sheet
@@ -64,11 +74,11 @@ def read_binary_workbook(data: bytes, shown: str) -> list[StoredSheet]:
     sheets = book.sheets()
     if len(sheets) != len(records) or len({sheet.name for sheet in sheets}) != len(sheets):
         raise damaged
-    looks = looks_of(book)
-    return [_sheet(sheet, own, looks, shown) for sheet, own in zip(sheets, records, strict=True)]
+    looks, dresses = looks_of(book), dresses_of(book)
+    return [_sheet(sheet, own, looks, dresses, shown) for sheet, own in zip(sheets, records, strict=True)]
 
 
-def _sheet(sheet: Sheet, records: _Records, looks: list[Look], shown: str) -> StoredSheet:
+def _sheet(sheet: Sheet, records: _Records, looks: list[Look], dresses: dict[int, Dress], shown: str) -> StoredSheet:
     from xlrd.biffh import XL_CELL_ERROR
 
     if sheet.nrows * sheet.ncols > MOST_STORED_CELLS:
@@ -76,6 +86,7 @@ def _sheet(sheet: Sheet, records: _Records, looks: list[Look], shown: str) -> St
     formulas, datemode = records.formulas, sheet.book.datemode
     scan = Scan(rows=sheet.nrows, columns=sheet.ncols, formulas=len(formulas), conditions=records.conditions)
     scan.looks, scan.comments = cells_of(sheet, looks), comments_of(sheet)
+    scan.colours = colours_of(sheet, dresses)
     rows = []
     for row in range(sheet.nrows):
         types, values = sheet.row_types(row), sheet.row_values(row)

@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from struct import unpack_from
 from typing import TYPE_CHECKING
 
+from tally.sheets.colours import MOST_ROWS, UNDRESSED, Colours, Dress, dress_of
 from tally.sheets.conditions import Condition
 from tally.sheets.looks import BLACK, PLAIN, WHITE, Cells, Font, Look, look_of, of_parts
 from tally.sheets.notes import Notes
@@ -44,6 +45,23 @@ def cells_of(sheet: Sheet, looks: list[Look]) -> Cells:
     return found
 
 
+def dresses_of(book: Book) -> dict[int, Dress]:
+    """Return the colours of the styles that have some, by number."""
+    dresses = (dress_of(_fill(book, style), _font(book, style.font_index).colour) for style in book.xf_list)
+    return {number: dress for number, dress in enumerate(dresses) if dress != UNDRESSED}
+
+
+def colours_of(sheet: Sheet, dresses: dict[int, Dress]) -> Colours:
+    """Return the cells of a sheet whose style has a colour."""
+    rows = range(sheet.nrows if dresses and sheet.nrows <= MOST_ROWS else 0)
+    found: Colours = {}
+    for at in ((row, column) for row in rows for column in range(sheet.row_len(row))):
+        number = sheet.cell_xf_index(*at)
+        if number in dresses:
+            found[at] = dresses[number]
+    return found
+
+
 def comments_of(sheet: Sheet) -> Notes:
     """Return the comments of a sheet by cell."""
     return {at: note.text for at, note in sheet.cell_note_map.items()}
@@ -56,11 +74,15 @@ def condition_of(record: bytes, rules: bytes) -> Iterator[Condition]:
         yield Condition((Area(top, left, bottom, right),), Look(Flaw.PERHAPS), None)
 
 
+def _fill(book: Book, style: XF) -> int | None:
+    behind = style.background
+    if not behind.fill_pattern:
+        return WHITE
+    return _colour(book, behind.pattern_colour_index, BLACK) if behind.fill_pattern == _SOLID else None
+
+
 def _look(book: Book, style: XF) -> Look:
-    behind, border = style.background, style.border
-    fill: int | None = WHITE
-    if behind.fill_pattern:
-        fill = _colour(book, behind.pattern_colour_index, BLACK) if behind.fill_pattern == _SOLID else None
+    fill, border = _fill(book, style), style.border
     crossed = bool((border.diag_down or border.diag_up) and border.diag_line_style)
     number_format = book.format_map.get(style.format_key)
     code = number_format.format_str if number_format is not None else ""

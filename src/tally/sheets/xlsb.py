@@ -14,6 +14,7 @@ from xml.etree import ElementTree
 
 from tally.domain.message import say
 from tally.domain.problem import Problems, error, place
+from tally.sheets.colours import MOST_ROWS
 from tally.sheets.extent import too_far
 from tally.sheets.looks import PLAIN
 from tally.sheets.package import MOST_SHEETS, SAVE_AGAIN, Archive
@@ -122,11 +123,15 @@ def scan_records(data: bytes, texts: int, looks: Looks) -> Scan:
             columns.add(column)
             _cell(scan, kind, body, (row, column), texts, looks)
     _require(found and not inside)
+    scan.colours = scan.colours if scan.rows <= MOST_ROWS else {}
     scan.hidden_columns.update(at for at in range(hidden.bit_length()) if hidden >> at & 1)
     return scan
 
 
 def _cell(scan: Scan, kind: int, body: bytes, at: tuple[int, int], texts: int, looks: Looks) -> None:
+    style = int.from_bytes(body[4:7], "little")
+    if style in looks.dresses and at[0] < MOST_ROWS:
+        scan.colours[at] = looks.dresses[style]
     if kind == BLANK:
         return
     scan.rows, scan.columns = max(scan.rows, at[0] + 1), max(scan.columns, at[1] + 1)
@@ -138,7 +143,7 @@ def _cell(scan: Scan, kind: int, body: bytes, at: tuple[int, int], texts: int, l
     elif kind in TEXTS_INSIDE:
         _require(12 + 2 * unpack_from("<I", body, 8)[0] <= len(body))
     own = looks.texts.get(unpack_from("<I", body, 8)[0], ()) if kind == ISST else ()
-    look = looks.of_cell(int.from_bytes(body[4:7], "little"), own)
+    look = looks.of_cell(style, own)
     if look != PLAIN:
         scan.looks[at] = (look, kind in FIGURES)
 

@@ -6,6 +6,7 @@ from collections.abc import Iterable, Iterator
 from struct import unpack_from
 from typing import TypeVar
 
+from tally.sheets.colours import UNDRESSED, Dress, dress_of
 from tally.sheets.conditions import Condition
 from tally.sheets.looks import BLACK, WHITE, Font, Look, look_of
 from tally.sheets.styles import PALETTE, Looks, Parts
@@ -26,6 +27,7 @@ def read_styles(records: Records) -> tuple[Looks, list[Font]]:
     fonts: list[Font] = []
     fills: list[int | None] = []
     crossed: list[bool] = []
+    dresses: dict[int, Dress] = {}
     looks, behind, within = dict[int, Look](), list[int | None](), False
     for kind, body in records:
         if kind == FORMAT and len(body) >= 6:
@@ -48,7 +50,9 @@ def read_styles(records: Records) -> tuple[Looks, list[Font]]:
             look = look_of(_at(fonts, font, Font()), behind[-1], formats.get(code, ""), crossed=line_through)
             if look != Look():
                 looks[len(behind) - 1] = look
-    return Looks(looks, behind), fonts
+            if (dress := dress_of(behind[-1], _at(fonts, font, Font()).colour)) != UNDRESSED:
+                dresses[len(behind) - 1] = dress
+    return Looks(looks, behind, dresses=dresses), fonts
 
 
 def parts_of(item: bytes, fonts: list[Font]) -> Parts:

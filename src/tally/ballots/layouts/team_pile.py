@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 
 import numpy as np
 
@@ -34,7 +35,7 @@ def team_pile(grid: Grid, block: Block, contest: Contest, name: str, team: str) 
     """
     columns = block.columns
     rows = np.arange(block.row + 1, block.end, dtype=np.int64)
-    problems = suspicious(grid, rows, set(columns.values()))
+    problems = suspicious(replace(grid, colours={}), rows, set(columns.values()))  # people colour who leads
     totals: dict[str, int] = {}
     places: dict[tuple[str, str], str] = {}
     for kind in NUMBERS:

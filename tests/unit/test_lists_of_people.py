@@ -35,6 +35,7 @@ BELOW = [
     ("注：", "按姓氏笔画为序", "", ""),
     ("二、纪委委员候选人", "", "", ""),
     ("", "第二代表团（25人）", "", ""),
+    *(("", text, "", "") for text in ("（盖章）", "联系电话", "平均年龄42岁", "男5女2")),
     HEADINGS,
 ]
 
@@ -55,6 +56,8 @@ def test_what_a_list_says_about_itself_is_nobody(row: tuple[str, ...]) -> None:
     "text",
     [
         "待定",
+        "另选他人",
+        "候补",
         "（空缺）",
         "×××",
         "张××",
@@ -102,3 +105,9 @@ GIVEN = "小大立春夏秋冬明华国平满降暑寒露霜雪雨水清谷芒�
 @given(st.text(SURNAMES, min_size=1, max_size=1), st.text(GIVEN, min_size=1, max_size=2))
 def test_no_person_is_taken_for_a_note(surname: str, given_name: str) -> None:
     assert not annotates(surname + given_name)
+
+
+def test_a_withdrawal_noted_beside_the_name_is_said() -> None:
+    assert "T279" in [
+        problem.code for problem in read_candidates(a_list(("11", "柳小寒（已退出）", "女", "汉"))).problems
+    ]

@@ -76,11 +76,11 @@ def read_candidates(table: Table, leaders: Sequence[str] = (), kind: Kind = Kind
         warning(
             "T279",
             where,
-            say("{name}的备注写着“{remark}”，名单上仍算候选人", name=candidate.name, remark=candidate.remark[:20]),
+            say("{name}的备注写着“{remark}”，名单上仍算候选人", name=candidate.name, remark=remark[:20]),
             say('退出的，在 [[contest]] 写 withdrawn = ["{name}"]；没有退出的，改正备注', name=candidate.name),
         )
         for candidate, where in zip(candidates, places, strict=True)
-        if _LEAVES.search(candidate.remark)
+        if (remark := next(filter(_LEAVES.search, (candidate.remark, candidate.distinction, candidate.post)), ""))
     ]
     posts = tuple(post for post in leaders if not any(holds_office(one.post, post, kind) for one in candidates))
     if candidates and posts:

@@ -139,6 +139,7 @@ def honest_teams(number: int, seed: int = 0) -> Counter[str]:
         told["filled down"] += sum(filled_down(pile) is not None for pile in piles)
         approvals = [Team(size, tuple(np.count_nonzero(pile == 1, axis=1).tolist())) for pile in piles]
         told["exchanged"] += len(exchanged(approvals))
+        told["exchanged, of two"] += bool(exchanged(approvals[:2]))
     return told
 
 

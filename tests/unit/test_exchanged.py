@@ -55,3 +55,13 @@ def test_what_is_said_of_it() -> None:
     rest = ((46, 40, 12), (44, 42, 15), (45, 41, 11))
     assert told(*rest, (45, 13, 40)) == [("T880", "4组.xlsx")]
     assert told((5, 9, 38), *rest) == [("T881", "1组.xlsx")]
+
+
+def test_of_two_teams_it_is_said_once() -> None:
+    assert told((46, 40, 12), (45, 13, 40)) == [("T880", "1组.xlsx")]
+    assert told((46, 40, 12), (44, 42, 15)) == told((46, 40, 12)) == []
+
+
+def test_all_columns_moved_on_by_one() -> None:
+    rest = [Team(50, (46, 40, 33, 24, 14))] * 2
+    assert [one.team for one in exchanged([*rest, Team(50, (40, 33, 24, 14, 46))])] == [2]

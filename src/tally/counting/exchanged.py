@@ -4,12 +4,13 @@ Whatever people think, and whoever they choose together: where a share p of the 
 smaller share q of another one, d more ballots for the second than for the first are met by chance at most once in r to
 the power of d times, r being the smaller of p/q and (1-q)/(1-p). So whole numbers decide. A team may have a mind of its
 own; therefore it is told only if its figures fit those of all others, which agree, as soon as they are exchanged.
+Of two teams nobody can tell which one is wrong: both are named.
 """
 
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from itertools import permutations
 
 from tally.domain.count import Count
@@ -33,6 +34,10 @@ class Team:
         """Return the team as if its signs meant the contrary."""
         return Team(self.ballots, tuple(self.ballots - votes for votes in self.approve))
 
+    def shifted(self, by: int) -> Team:
+        """Return the team as if its first column had been moved behind the last one (1), or the other way (-1)."""
+        return Team(self.ballots, self.approve[by:] + self.approve[:by])
+
 
 @dataclass(frozen=True, slots=True)
 class Exchanged:
@@ -51,8 +56,6 @@ def exchanged(teams: Sequence[Team]) -> list[Exchanged]:
     """
     found = []
     total = _together(teams)
-    if sum(team.ballots > 0 for team in teams) < 3:
-        return []  # of two teams nobody can tell which one is wrong, nor whether people only differ
     for at, team in enumerate(teams):
         rest = _without(total, team)
         astray = [index for index in range(len(team.approve)) if not _fits(_alone(team, index), _alone(rest, index))]
@@ -65,6 +68,10 @@ def exchanged(teams: Sequence[Team]) -> list[Exchanged]:
             found.append(Exchanged(at, ()))
         elif moved and _fits(_put_in_order(team, rest, moved), rest) and _agree(others):
             found.append(Exchanged(at, moved))
+        elif (
+            _is_mirrored(team, rest, limit) and any(_fits(team.shifted(by), rest) for by in (1, -1)) and _agree(others)
+        ):
+            found.append(Exchanged(at, tuple(astray)))
     return found
 
 
@@ -138,7 +145,9 @@ def exchange_problems(contest: Contest, piles: Sequence[tuple[str, Count]]) -> l
     """Warn of named piles that seem to have columns exchanged (T880) or signs that mean the contrary (T881)."""
     teams = [Team(count.valid, tuple(candidate.approve for candidate in count.candidates)) for _, count in piles]
     problems = []
-    for one in exchanged(teams):
+    named = [name for name, count in piles if count.valid]
+    of_two = len(named) == 2
+    for one in exchanged(teams)[: 1 if of_two else None]:
         name = piles[one.team][0]
         if one.candidates:
             names = tuple(contest.candidates[at].name for at in one.candidates)
@@ -149,4 +158,7 @@ def exchange_problems(contest: Contest, piles: Sequence[tuple[str, Count]]) -> l
             found = say("这一摞的赞成与不赞成同其余各摞恰好相反，不像巧合：符号可能录反了")
             remedy = say("抽几张票对照；录反的（如 1 和 0），把这一摞的符号对换后重新计票；没有录反的，不用改")
             problems.append(warning("T881", name, found, remedy))
+        if of_two:
+            either = say("{found}（只有两摞，也可能错在 {other}）", found=found, other=named[named[0] == name])
+            problems[-1] = replace(problems[-1], found=either)
     return problems

@@ -16,6 +16,7 @@ import numpy as np
 import numpy.typing as npt
 
 from tally.ballots.filled_down import filled_down
+from tally.ballots.untyped_column import untyped_columns
 from tally.counting.copies import Copy, find_copies
 from tally.counting.exchanged import Team, exchanged
 from tally.counting.patterns import Patterns, patterns_of
@@ -137,6 +138,7 @@ def honest_teams(number: int, seed: int = 0) -> Counter[str]:
         piles = [lay(fill_in(size), chance) for _ in range(teams)]
         told["teams"] += teams
         told["filled down"] += sum(filled_down(pile) is not None for pile in piles)
+        told["untyped"] += sum(any(untyped_columns(pile, len(pile) * 5 // 6)) for pile in piles)
         approvals = [Team(size, tuple(np.count_nonzero(pile == 1, axis=1).tolist())) for pile in piles]
         told["exchanged"] += len(exchanged(approvals))
         told["exchanged, of two"] += bool(exchanged(approvals[:2]))

@@ -31,6 +31,7 @@ from tally.ballots.other_signs import doubtful_signs, foreign_signs, unread_mark
 from tally.ballots.remarks import DITTO, says_blank
 from tally.ballots.sums_beside import sums_that_differ
 from tally.ballots.suspicion import each, suspicious
+from tally.ballots.untyped_column import told_of_untyped
 from tally.ballots.written_cells import (
     Flags,
     Rows,
@@ -80,7 +81,7 @@ def read_matrix(
     T349 names although the ballot has no write-in positions, T112 and T682 names without a sign,
     T681, T510, T855 and T875 (warnings) a sign on many ballots that hardly anybody draws,
     T684 (a warning) numbered rows without a mark between ballots, T882 (a warning) colours that single out ballots,
-    T883 (a warning) marks that seem to be filled down,
+    T883 (a warning) marks that seem to be filled down, T876 (a warning) a column that seems not to be typed,
     T325 (said), T385 and T680 rows that stand for several ballots, T857 (a warning) sums beside them that are others.
     """
     headings, problems = read_headings(grid, contest)
@@ -124,7 +125,11 @@ def read_matrix(
         columns=columns_of(headings, contest),
         origin=grid.origin,
     )
-    problems += [] if doubles or stretch else told_of_filling(grid, headings, rows.tolist(), marks)
+    if not (doubles or stretch):
+        lines = rows.tolist()
+        problems += told_of_untyped(grid, people, lines, marks, contest) or told_of_filling(
+            grid, headings, lines, marks
+        )
     batch, weighed = with_equal_ballots(grid, headings.times, _heading(grid, headings), rows, batch)
     problems += weighed
     if errors_among(weighed):

@@ -56,7 +56,7 @@ def _beside(
 
 def _below(grid: Grid, headings: Headings, batch: Batch, void: npt.NDArray[np.bool_]) -> Iterable[Problem]:
     """Yield a problem for each row that adds up the candidates' columns, where most of its sums are those of the
-    ballots above it, or all of them nearly."""
+    ballots above it, or all of them nearly, or all in another order."""
     ballots = batch.rows
     assert ballots is not None
     other = np.arange(grid.rows) > headings.row
@@ -73,10 +73,13 @@ def _below(grid: Grid, headings: Headings, batch: Batch, void: npt.NDArray[np.bo
             for mark in (Mark.APPROVE, Mark.OPPOSE, Mark.ABSTAIN)
         ]
         since = row
-        sums = min(made, key=lambda sums: (int(np.abs(said - sums).sum()), int(np.count_nonzero(said != sums))))
+        misplaced = [sums for sums in made if sorted(sums) == sorted(said)]
+        sums = min(
+            misplaced or made, key=lambda sums: (int(np.abs(said - sums).sum()), int(np.count_nonzero(said != sums)))
+        )
         differ = said != sums
         alike = 2 * int(np.count_nonzero(~differ & (said > 0))) > len(said)
-        if differ.any() and (alike or 10 * int(np.abs(said - sums).sum()) <= int(said.sum())):
+        if differ.any() and (alike or misplaced or 10 * int(np.abs(said - sums).sum()) <= int(said.sum())):
             yield _problem(grid, [(row, headings.candidates[at]) for at in np.flatnonzero(differ).tolist()])
 
 

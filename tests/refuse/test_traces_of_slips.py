@@ -55,3 +55,17 @@ def test_people_may_agree_to_leave_somebody_out(ballots: list[str], tmp_path: Pa
 
 def test_sums_that_stand_under_other_people(tmp_path: Path) -> None:
     assert told(tmp_path, [*ROWS, ("合计", *approvals(drawn())[::-1])]) == {"T857"}
+
+
+@pytest.mark.parametrize(("seed", "codes"), [(1, {"T322"}), (2, set())])
+def test_one_pile_typed_as_marks_and_again_as_names(seed: int, codes: set[str], tmp_path: Path) -> None:
+    names = ["、".join(name for name, mark in zip(NAMES, one, strict=True) if mark == "○") for one in drawn(seed)]
+    a_workbook(tmp_path / "names.xlsx", {"党委委员": [("票号", "赞成的候选人"), *enumerate(names, start=61)]})
+    assert told(tmp_path, ROWS, "ballots.xlsx", "names.xlsx") == codes
+
+
+def test_one_tally_sheet_under_two_names(tmp_path: Path) -> None:
+    people = [(name, votes, 60 - votes, 0) for name, votes in zip(NAMES, approvals(drawn()), strict=True)]
+    rows = [("候选人姓名", "赞成", "不赞成", "弃权"), *people, ("领回", 60), ("有效", 60), ("无效", 0)]
+    a_workbook(tmp_path / "other.xlsx", {"党委委员": [("计票单",), *rows]})
+    assert "T322" in told(tmp_path, rows, "ballots.xlsx", "other.xlsx")

@@ -12,13 +12,14 @@ from tally.ballots.columnar import read_block, read_head
 from tally.ballots.headings import NUMBER_HEADING
 from tally.ballots.layouts.layout import is_of
 from tally.counting.copies import Copy, find_copies
+from tally.counting.equal_figures import equal_figures
 from tally.counting.pasted import pasted_twice
 from tally.counting.pieces import Piece, PileCount
 from tally.counting.seen_numbers import MOST_TEXTS, doubles, texts_in
 from tally.domain.ballot import Batch
 from tally.domain.count import Count
 from tally.domain.election import Contest, Election, InputFile
-from tally.domain.message import say
+from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, Severity, error, place, warning
 from tally.sheets.parquet import ColumnFile
 from tally.sheets.paths import SheetPath, area_of
@@ -147,9 +148,7 @@ def ballots_given_twice(election: Election, piles: Mapping[str, Sequence[PileCou
     """
     parts = _parts(election, piles)
     names = list(parts)
-    looked_at = [
-        any(f" › {known.replace('#', ' › ')} › " in f" › {name} › " for known in election.distinct) for name in names
-    ]
+    looked_at = [_is_distinct(election, name) for name in names]
     clearest: dict[int, Copy] = {}  # a pile is told of once, however often it was copied
     for copy in find_copies([{key: pile.patterns for key, pile in part.items()} for part in parts.values()]):
         known = clearest.get(copy.second)
@@ -166,14 +165,32 @@ def ballots_given_twice(election: Election, piles: Mapping[str, Sequence[PileCou
             said = say("{count}张票与 {first} 的相同，不会是巧合：这是同一摞票", count=copy.alike, first=first)
         else:
             said = say("{count}张票与 {first} 的相同，很少这样巧：可能是同一摞票", count=copy.alike, first=first)
-        distinct = ", ".join(f'"{name}"' for name in (*election.distinct, second.replace(" › ", "#")))
-        remedy = say(
-            "是副本的，换成这一组自己的录入；核对过，确是两摞票的，写 [input] distinct = [{distinct}]",
-            distinct=distinct,
-        )
-        problems.append((error if copy.certain else warning)(COPY, second, said, remedy))
+        problems.append((error if copy.certain else warning)(COPY, second, said, _unless_distinct(election, second)))
+    told = {
+        pile.name
+        for copy in clearest.values()
+        for at in (copy.first, copy.second)
+        for pile in parts[names[at]].values()
+    }
+    for one, other in (pair for found in piles.values() for pair in equal_figures(found)):
+        if not _same_team(one, other) and not any(
+            name in told or _is_distinct(election, name) for name in (one.name, other.name)
+        ):
+            said = say("每个人的赞成票数都与 {first} 的相同，很少这样巧：可能是同一摞票", first=one.name)
+            problems.append(warning(COPY, other.name, said, _unless_distinct(election, other.name)))
     alone = {name: part for name, part, seen in zip(names, parts.values(), looked_at, strict=True) if not seen}
     return problems + [problem for name, part in alone.items() for problem in _pasted(name, part.values(), election)]
+
+
+def _is_distinct(election: Election, name: str) -> bool:
+    return any(f" › {known.replace('#', ' › ')} › " in f" › {name} › " for known in election.distinct)
+
+
+def _unless_distinct(election: Election, name: str) -> Message:
+    distinct = ", ".join(f'"{known}"' for known in (*election.distinct, name.replace(" › ", "#")))
+    return say(
+        "是副本的，换成这一组自己的录入；核对过，确是两摞票的，写 [input] distinct = [{distinct}]", distinct=distinct
+    )
 
 
 def _pasted(name: str, piles: Iterable[PileCount], election: Election) -> Iterator[Problem]:

@@ -69,3 +69,26 @@ def test_one_tally_sheet_under_two_names(tmp_path: Path) -> None:
     rows = [("候选人姓名", "赞成", "不赞成", "弃权"), *people, ("领回", 60), ("有效", 60), ("无效", 0)]
     a_workbook(tmp_path / "other.xlsx", {"党委委员": [("计票单",), *rows]})
     assert "T322" in told(tmp_path, rows, "ballots.xlsx", "other.xlsx")
+
+
+@pytest.mark.parametrize(
+    ("title", "codes"),
+    [
+        ("说明：空白表示赞成", {"T878"}),
+        ("注：画“○”为弃权，×为反对", {"T878"}),
+        ("注：○表示赞成，×表示不赞成，空白为弃权", set()),
+        ("11月19日演练录入表", {"T877"}),
+        ("注：涂改的作废", set()),
+    ],
+)
+def test_what_a_sheet_says_of_itself(title: str, codes: set[str], tmp_path: Path) -> None:
+    assert told(tmp_path, [(title,), *ROWS]) == codes
+
+
+def test_a_sheet_that_is_called_discarded(tmp_path: Path) -> None:
+    assert told(tmp_path, ROWS, sheet="党委委员（作废）") == {"T877"}
+
+
+@pytest.mark.parametrize(("void", "codes"), [("有记号", {"T879"}), ("", set())])
+def test_a_range_that_ends_before_the_void_ballots(void: str, codes: set[str], tmp_path: Path) -> None:
+    assert told(tmp_path, [*ROWS[:-1], (*ROWS[-1][:-1], void)], "ballots.xlsx#党委委员!A1:H61") == codes

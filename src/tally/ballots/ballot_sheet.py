@@ -12,6 +12,7 @@ from tally.ballots.layouts.layout import Part, Setting, is_of
 from tally.ballots.layouts.statistics import without_statistics
 from tally.ballots.matrix import read_matrix
 from tally.ballots.other_team import of_another_team
+from tally.ballots.own_words import cut_off, not_for_counting, other_key
 from tally.ballots.remarks import Pile, taken_back
 from tally.domain.ballot import Batch, Marks
 from tally.domain.count import AnyPile
@@ -57,6 +58,7 @@ def read_sheet(
     try:
         grid = workbook.grid(name)
         if target.area is not None:
+            reading.problems += cut_off(grid, target.area)
             grid = within(grid, target.area)
         grid, said = without_statistics(grid, election.contests)
         parts = parts_of(grid, contests, setting_of(election, where))
@@ -79,6 +81,10 @@ def read_sheet(
         reading.problems.append(_hidden_sheet(shown, name))
     if any(part.contest.id not in skip for part in parts):
         reading.problems += [*_computed(grid, where), *noted(grid), *of_another_team(grid, target.file.stem)]
+        reading.problems += [
+            *not_for_counting(grid, target.file.stem, election),
+            *other_key(grid, election.method.legend),
+        ]
     before, refused = len(reading.piles), set(reading.refused)
     for part in parts:
         if part.contest.id not in skip:

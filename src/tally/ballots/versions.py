@@ -15,7 +15,8 @@ from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 
 _LATER = re.compile(
-    r"[\s_\-—.,]*([（(]\d{1,3}[)）]|(的|个)?副本|copy|备份|backup|[（(]?(最终|最新|修改|修订|更正|改正|改好|改后|改|新|旧|原|定稿|终稿)"
+    r"[\s_\-—.,]*([（(](\d{1,3}|已?(自动)?(还原|恢复|保存|修复)的?|auto(saved|recovered))[)）]|(的|个)?副本|copy|备份|backup"
+    r"|[（(]?(最终|最新|修改|修订|更正|改正|改好|改后|改|新|旧|原|定稿|终稿)"
     r"(的|后|好|过|版|稿|本)*\d{0,2}[)）]?|v\d{1,2}|final|new|old|20\d{6}|\d{1,2}月\d{1,2}日)$",
     re.IGNORECASE,
 )
@@ -27,6 +28,8 @@ def called(file: str) -> str:
 
     >>> [called(name) for name in ("二组.xlsx", "二组 - 副本 (2).xlsx", "二组-最终版.xlsx", "第2组.xlsx")]
     ['二组', '二组', '二组', '第2组']
+    >>> called("二组(已自动还原).xlsx")
+    '二组'
     """
     name, before = _FIRST.sub("", PurePosixPath(file).stem), ""
     while name != before:

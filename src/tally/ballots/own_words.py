@@ -1,0 +1,67 @@
+"""What a sheet says of itself, in its name, its title, a heading or a note, against the way in which it is counted."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from unicodedata import normalize
+
+from tally.ballots.headings import HEADER_WITHIN, REMARK, VOID, WRITE_IN, folded, is_times
+from tally.domain.election import Election
+from tally.domain.legend import Legend, Mark, fold
+from tally.domain.message import say
+from tally.domain.problem import Problem, warning
+from tally.sheets.grid import Grid
+from tally.sheets.table import Area
+
+_TITLES = 2  # rows
+_REHEARSED = re.compile("演练|彩排|模拟|练习|测试数据")
+_DISCARDED = re.compile("(作废|勿用|弃用)(?!的?选?票)")
+_EXPLAINS = re.compile("赞成|同意|反对|弃权")
+_KEY = re.compile(
+    r"(?:^|[,;。:、(]|本表)[画划打填用]?(空白|空格|留空|不填|[^\u4e00-\u9fff])的?(?:表示|代表|视?为|是|=)"
+    r"(不?赞成|不?同意|反对|弃权)"
+)
+
+
+def not_for_counting(grid: Grid, file: str, election: Election) -> list[Problem]:
+    """Warn where the ballots of an official count call themselves a rehearsal's, or discarded (T877)."""
+    names = (file, grid.sheet)
+    words = [*filter(_DISCARDED.search, names)]
+    if not _REHEARSED.search(election.title):
+        words += filter(_REHEARSED.search, (*names, *grid.words_within(_TITLES)))
+    if not words or election.mode != "official":
+        return []
+    found = say("名称或标题是“{text}”，却计入了正式选举", text=words[0].strip()[:30])
+    return [warning("T877", grid.place(), found, say("核对是不是这次选举的票：不是的，换成正式的录入；是的，不用改"))]
+
+
+def other_key(grid: Grid, legend: Legend) -> list[Problem]:
+    """Warn where a note says of a sign that it approves and it is not read so, or the other way round (T878)."""
+    notes = (grid.texts[code] for code in grid.texts.words if _EXPLAINS.search(grid.texts[code]))
+    said = next((words for note in notes for words in _against(note, legend)), None)
+    if said is None:
+        return []
+    found = say("表里写着“{text}”，按 election.toml 却不是这样读的", text=said)
+    remedy = say("对照选票：录入员是照这句话录的，把符号换成票上的再计票；不是的，删去这句话")
+    return [warning("T878", grid.place(), found, remedy)]
+
+
+def _against(note: str, legend: Legend) -> Iterator[str]:
+    for key in _KEY.finditer(re.sub("[“”\"‘’'「」]", "", normalize("NFKC", ",".join(note.split())))):
+        read = legend.empty if len(key[1]) > 1 else legend.meanings.get(fold(key[1]))
+        if read is not None and (read is Mark.APPROVE) != (key[2] in ("赞成", "同意")):
+            yield key.string[key.start(1) : key.end()]
+
+
+def cut_off(grid: Grid, area: Area) -> list[Problem]:
+    """Warn where the area named of a sheet ends just before a filled column that belongs to its ballots (T879)."""
+    for row in range(area.first_row, min(area.first_row + HEADER_WITHIN, area.last_row, grid.rows)):
+        for column in range(area.last_column + 1, grid.columns):
+            heading = folded(grid.text(row, column))
+            if not (heading in VOID | REMARK or heading.startswith(WRITE_IN) or is_times(heading)):
+                break
+            if heading not in REMARK and grid.codes[column, row + 1 : area.last_row + 1].any():
+                found = say("“{heading}”一列填有内容，却在写明的范围以外，没有读入", heading=heading[:20])
+                return [warning("T879", grid.place(row, column), found, say("是这些选票的，把范围扩大到这一列"))]
+    return []

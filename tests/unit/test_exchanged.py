@@ -65,3 +65,8 @@ def test_of_two_teams_it_is_said_once() -> None:
 def test_all_columns_moved_on_by_one() -> None:
     rest = [Team(50, (46, 40, 33, 24, 14))] * 2
     assert [one.team for one in exchanged([*rest, Team(50, (40, 33, 24, 14, 46))])] == [2]
+
+
+def test_all_columns_typed_from_the_other_end() -> None:
+    votes = (55, 54, 49, 49, 36, 22, 19)
+    assert exchanged([Team(60, votes), Team(60, votes[::-1])])

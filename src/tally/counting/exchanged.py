@@ -4,13 +4,14 @@ Whatever people think, and whoever they choose together: where a share p of the 
 smaller share q of another one, d more ballots for the second than for the first are met by chance at most once in r to
 the power of d times, r being the smaller of p/q and (1-q)/(1-p). So whole numbers decide. A team may have a mind of its
 own; therefore it is told only if its figures fit those of all others, which agree, as soon as they are exchanged.
-Of two teams nobody can tell which one is wrong: both are named.
+Where no third team shows that people agree, they must fit closely; and either may be wrong, so both are named.
 """
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
+from fractions import Fraction
 from itertools import permutations
 
 from tally.domain.count import Count
@@ -34,9 +35,10 @@ class Team:
         """Return the team as if its signs meant the contrary."""
         return Team(self.ballots, tuple(self.ballots - votes for votes in self.approve))
 
-    def shifted(self, by: int) -> Team:
-        """Return the team as if its first column had been moved behind the last one (1), or the other way (-1)."""
-        return Team(self.ballots, self.approve[by:] + self.approve[:by])
+    def rearranged(self) -> list[Team]:
+        """Return the team as if all its columns had moved by one, either way, or were typed from the other end."""
+        votes = self.approve
+        return [Team(self.ballots, order) for order in (votes[1:] + votes[:1], votes[-1:] + votes[:-1], votes[::-1])]
 
 
 @dataclass(frozen=True, slots=True)
@@ -64,14 +66,14 @@ def exchanged(teams: Sequence[Team]) -> list[Exchanged]:
         limit = ONCE_IN * len(teams) * len(team.approve) ** 2
         others = [other for index, other in enumerate(teams) if index != at and other.ballots]
         moved = _contrary(team, rest, astray, limit)
-        if _is_mirrored(team, rest, limit) and _fits(team.mirrored(), rest) and _agree(others):
+        contrary = _is_mirrored(team, rest, limit)
+        fits = _fits if len(others) > 1 else _fits_closely
+        if contrary and fits(team.mirrored(), rest) and _agree(others):
             found.append(Exchanged(at, ()))
-        elif moved and _fits(_put_in_order(team, rest, moved), rest) and _agree(others):
+        elif moved and fits(_put_in_order(team, rest, moved), rest) and _agree(others):
             found.append(Exchanged(at, moved))
-        elif (
-            _is_mirrored(team, rest, limit) and any(_fits(team.shifted(by), rest) for by in (1, -1)) and _agree(others)
-        ):
-            found.append(Exchanged(at, tuple(astray)))
+        elif contrary and any(_fits_closely(other, rest) for other in team.rearranged()) and _agree(others):
+            found.append(Exchanged(at, tuple(range(len(team.approve)))))
     return found
 
 
@@ -132,13 +134,21 @@ def _agree(teams: Sequence[Team]) -> bool:
 
 def _fits(team: Team, rest: Team) -> bool:
     """Whether no candidate's share differs from that of the others by more than chance often gives."""
+    return all(apart <= _SPREADS * spread for apart, spread in _differences(team, rest))
+
+
+def _fits_closely(team: Team, rest: Team) -> bool:
+    """Whether all shares together differ no more than those of two piles from one box mostly do."""
+    return sum(Fraction(*difference) for difference in _differences(team, rest)) <= 2 * len(team.approve)
+
+
+def _differences(team: Team, rest: Team) -> Iterator[tuple[int, int]]:
+    """Yield how far each candidate's shares are apart, and their spread: both squared, in one measure."""
     both = team.ballots + rest.ballots
     for mine, theirs in zip(team.approve, rest.approve, strict=True):
         apart = (mine * rest.ballots - theirs * team.ballots) * (both + 2)
         likely = (mine + theirs + 1) * (both - mine - theirs + 1)
-        if apart**2 > _SPREADS * team.ballots * rest.ballots * both * likely:
-            return False
-    return True
+        yield apart**2, team.ballots * rest.ballots * both * likely
 
 
 def exchange_problems(contest: Contest, piles: Sequence[tuple[str, Count]]) -> list[Problem]:

@@ -111,3 +111,9 @@ def test_rulings_under_another_name_are_never_left_out(name: str, tmp_path: Path
     assert (run.status, run.codes) == (1, {"T127"})
     (folder / name).rename(folder / "rulings.toml.bak")
     assert tally("count", folder / "ballots.xlsx").status == 0
+
+
+def test_a_plain_full_stop_is_not_called_a_chinese_sign(tmp_path: Path) -> None:
+    file = a_folder(tmp_path) / "election.toml"
+    file.write_text(file.read_text(encoding="utf-8").replace("2026-11-20", "2026.11.20"), encoding="utf-8")
+    assert "2026.11.20 按" in tally("verify-margin", cwd=tmp_path).err

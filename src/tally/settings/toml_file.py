@@ -138,6 +138,6 @@ def _reading(line: str, meant: str) -> Message:
     if not meant:
         return say("{line} 没有填，当作没有写", line=line)
     signs = "".join(sign for sign in dict.fromkeys(line) if not (sign.isalnum() or sign.isspace() or sign in meant))
-    if signs:
+    if not signs.isascii():
         return say("{signs} 不是英文半角符号；按 {meant} 读", signs=signs, meant=meant)
     return say("{line} 按 {meant} 读", line=line, meant=meant)

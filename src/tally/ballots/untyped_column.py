@@ -48,9 +48,7 @@ def told_of_untyped(
         warning(
             "T876",
             grid.place(rows[first], columns[at]),
-            say(
-                "从这里到最后，{count}张票对{name}都按弃权计，不像巧合：可能漏录了", count=len(rows) - first, name=name
-            ),
+            say("从这里到最后，每张票对{name}都按弃权计，不像巧合：可能漏录了", name=name),
             say("对照这几张选票；录错的改正，没有错的不用改"),
         )
         for at, first in untyped_columns(marks, contest.seats)

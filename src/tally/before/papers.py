@@ -8,10 +8,10 @@ from typing import Any
 
 from tally.before.privacy import hidden_sentence
 from tally.before.record import is_consulted, read_consulted
+from tally.documents.date_words import day
 from tally.documents.paper_kinds import in_chinese
 from tally.documents.papers import FORMATS, File, PrintedPaper, print_paper, print_papers
 from tally.documents.printed_again import changed_papers
-from tally.documents.sentences import day
 from tally.domain.message import Translate, say
 from tally.domain.problem import Problem
 from tally.messages import translator

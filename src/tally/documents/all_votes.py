@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass
 
-from tally.documents import sentences
+from tally.documents import attendance_words, collection_words, date_words, sentences
 from tally.documents.contest_view import heading
 from tally.documents.layout import with_note
 from tally.documents.sentences import Part, Text
@@ -74,15 +74,15 @@ def vote_views(record: Part, text: Text) -> tuple[VoteView, ...]:
         there = vote["attendance"]
         shown.append(
             VoteView(
-                day=text(sentences.day(vote["election"]["date"])),
+                day=text(date_words.day(vote["election"]["date"])),
                 stage=text(stage) if later else "",
                 entitled=sentences.figure(there["entitled"]),
                 present=sentences.figure(there["present"]),
                 percent=there.get("percent") or sentences.BLANK,
                 ballots={
-                    contest["id"]: text(sentences.account_of_vote(contest, stage if later else NOTHING))
+                    contest["id"]: text(collection_words.account_of_vote(contest, stage if later else NOTHING))
                     for contest in vote["contests"]
-                    if sentences.held(contest)
+                    if attendance_words.held(contest)
                 },
             )
         )

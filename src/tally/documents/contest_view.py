@@ -9,7 +9,7 @@ from typing import Any
 
 from wcwidth import wcswidth
 
-from tally.documents import ballot_words, outcome_words, sentences
+from tally.documents import attendance_words, ballot_words, collection_words, outcome_words, sentences
 from tally.documents.closeness import closeness
 from tally.documents.code_text import code_text
 from tally.documents.layout import headed, spread, team_order, with_note
@@ -190,10 +190,10 @@ def contest_view(contest: Part, record: Part, text: Text) -> ContestView:
         kind=contest.get("kind", ""),
         body=contest.get("body") or "",
         void=void,
-        void_sentence=text(sentences.void(contest)) if void else "",
-        held=sentences.held(contest),
-        quorum=text(sentences.own_quorum(contest, record)),
-        quorum_asked=text(sentences.own_quorum(contest, record, blank=True)),
+        void_sentence=text(collection_words.void(contest)) if void else "",
+        held=attendance_words.held(contest),
+        quorum=text(attendance_words.own_quorum(contest, record)),
+        quorum_asked=text(attendance_words.own_quorum(contest, record, blank=True)),
         complete=outcome["status"] == "complete",
         equal=margin["extra"] == 0,
         seats=contest["seats"],
@@ -209,25 +209,25 @@ def contest_view(contest: Part, record: Part, text: Text) -> ContestView:
         collected=figure(ballots["collected"]),
         valid=figure(ballots["valid"]),
         invalid=figure(ballots["invalid"]),
-        reasons=text(sentences.void_reasons(ballots["invalid_reasons"] or {})),
+        reasons=text(collection_words.void_reasons(ballots["invalid_reasons"] or {})),
         need=figure(contest["majority"]["need"]),
         by_half=sentences.by_half(contest),
         base=text(sentences.BASES[contest["majority"]["base"]]),
         passed=figure(outcome["passed"] if counted and not void else None),
         open_seats=outcome["open_seats"],
         against=text(ballot_words.against(contest)),
-        compared=text(sentences.collected_beside_voted(contest, record)),
-        verdict=text(sentences.verdict(contest)),
-        issue_agrees=text(sentences.issue_agrees(contest, record)),
-        attendance=text(sentences.attendance(record, contest)),
-        attendance_aloud=text(sentences.attendance(record, contest, aloud=True)),
-        ballots_sentence=text(sentences.ballots(contest)),
-        vote_sentence=text(sentences.account_of_vote(contest, NOTHING)),
+        compared=text(collection_words.collected_beside_voted(contest, record)),
+        verdict=text(collection_words.verdict(contest)),
+        issue_agrees=text(collection_words.issue_agrees(contest, record)),
+        attendance=text(attendance_words.attendance(record, contest)),
+        attendance_aloud=text(attendance_words.attendance(record, contest, aloud=True)),
+        ballots_sentence=text(collection_words.ballots(contest)),
+        vote_sentence=text(collection_words.account_of_vote(contest, NOTHING)),
         seats_sentence=text(sentences.seats(contest)),
         seats_aloud=text(sentences.seats(contest, aloud=True)),
         majority_sentence=headed(text(sentences.majority(contest, record))),
         passed_sentence=text(outcome_words.passed(contest, record)) if counted and not void else "",
-        collection_sentence=text(sentences.collection(contest, record)),
+        collection_sentence=text(collection_words.collection(contest, record)),
         lines=tuple(_lines(contest, record, text)) if counted and not void else (),
         sheet=tuple(_line(number, candidate) for number, candidate in enumerate(contest["candidates"], start=1)),
         write_ins=tuple(

@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from tally.documents import sentences
+from tally.documents import attendance_words, date_words, sentences
 from tally.documents.all_votes import STAGES, BodyView, VoteView, body_view, is_plenary, vote_views
 from tally.documents.ballot_words import ballot_layout
 from tally.documents.contest_view import ContestView, contest_view
@@ -141,7 +141,7 @@ def view(record: Part, translate: Translate) -> View:
         title=text(_title(record, contests)),
         unit=election["unit"],
         term=election["term"] or sentences.BLANK,
-        date=text(sentences.day(election["date"])),
+        date=text(date_words.day(election["date"])),
         stage=text(STAGES[election["stage"]]),
         preliminary=sentences.preliminary(record),
         later=election["stage"] not in ("formal", "preliminary"),
@@ -170,8 +170,8 @@ def view(record: Part, translate: Translate) -> View:
         need_by_present=tuple(
             (people(table["offices"]), tuple(map(tuple, table["needs"]))) for table in record.get("need_by_present", ())
         ),
-        attendance=text(sentences.attendance(record)),
-        attendance_aloud=text(sentences.attendance(record, aloud=True)),
+        attendance=text(attendance_words.attendance(record)),
+        attendance_aloud=text(attendance_words.attendance(record, aloud=True)),
         sitting=_sitting(there),
         contests=contests,
         complete_before=complete,
@@ -212,7 +212,7 @@ def _plan(plan: PersonnelPlan, text: Text) -> PlanView:
     )
     steps = tuple(
         text(
-            say("{name}（{when}）", name=name, when=sentences.BLANK if when is None else sentences.moment(shown(when)))
+            say("{name}（{when}）", name=name, when=sentences.BLANK if when is None else date_words.moment(shown(when)))
         )
         for name, when in plan.steps
     )

@@ -8,8 +8,8 @@ from typing import Any
 from tally.ballots.ballot_numbers import number_key
 from tally.counting.kernel import doubtful_ballots, judge_all, void_reasons
 from tally.counting.writeins import WriteInRules, Written
+from tally.documents.collection_words import REASONS
 from tally.documents.explain_person import Explanation, source_of
-from tally.documents.sentences import REASONS
 from tally.domain.ballot import VOID_REASONS, Batch, Choice, VoidReason
 from tally.domain.election import Contest, Election
 from tally.domain.legend import Mark

@@ -7,7 +7,9 @@ from dataclasses import dataclass
 from difflib import get_close_matches
 
 from tally.counting.writeins import RULES
-from tally.documents.sentences import BASES, Part, preliminary, too_few, void
+from tally.documents.attendance_words import too_few
+from tally.documents.collection_words import void
+from tally.documents.sentences import BASES, Part, preliminary
 from tally.domain.election import Kind, Stage
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, error

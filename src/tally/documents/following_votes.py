@@ -15,7 +15,8 @@ from tally.folder.previous import read_previous
 from tally.records import journal
 from tally.records.atomic import SEAL
 from tally.records.doctor import unchanged_problems, unsettled_problems
-from tally.records.next_election import NextElection, next_elections, plenary_held_back, unrelated_problem
+from tally.records.first_plenary import plenary_held_back, unrelated_problem
+from tally.records.next_election import NextElection, next_elections
 from tally.records.store import read_record
 
 

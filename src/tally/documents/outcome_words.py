@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from tally.documents.sentences import BASES, Part, by_half, figure, in_order, preliminary, void
+from tally.documents.collection_words import void
+from tally.documents.sentences import BASES, Part, by_half, figure, in_order, preliminary
 from tally.domain.message import NOTHING, Message, say
 
 

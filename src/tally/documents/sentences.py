@@ -22,14 +22,6 @@ BASES = {
     "all": say("全体人数"),
     "collected": say("收回选票数"),
 }
-REASONS = {
-    "overvote": say("所选人数多于应选名额"),
-    "unreadable": say("无法辨认"),
-    "wrong_form": say("非本次选票"),
-    "marked": say("有记号"),
-    "damaged": say("破损"),
-    "other": say("其他"),
-}
 ORDERS = {
     "strokes": say("以姓氏笔画为序"),
     "approved": say("按批准的顺序"),
@@ -96,20 +88,6 @@ def figure(value: int | None) -> Figure:
     return BLANK if value is None else value
 
 
-def reached(quorum: Part, present: int, entitled: int) -> Message:
-    """Return how those present compare with the part that must be there, in words; by the least number if need be.
-
-    >>> str(reached({"share": [4, 5]}, 148, 152)), str(reached({"share": [4, 5]}, 120, 150))
-    ('超过应到人数的五分之四', '达到应到人数的五分之四')
-    """
-    if quorum.get("share") is None:
-        return say("达到规定人数（应有{need}名以上到会）", need=quorum["need"])
-    numerator, denominator = quorum["share"]
-    if denominator * present > numerator * entitled:
-        return say("超过应到人数的{share}", share=share(numerator, denominator))
-    return say("达到应到人数的{share}", share=share(numerator, denominator))
-
-
 def share(numerator: int, denominator: int) -> Message:
     """Return a share in words.
 
@@ -117,114 +95,6 @@ def share(numerator: int, denominator: int) -> Message:
     ('五分之四', '12分之11')
     """
     return _SHARES.get((numerator, denominator)) or say("{whole}分之{part}", part=numerator, whole=denominator)
-
-
-def attendance(record: Part, contest: Part | None = None, *, aloud: bool = False) -> Message:
-    """Return who was there, or where only that is counted who took part, and that the quorum holds if there is one.
-
-    What is read `aloud` has no formulas. A `contest` may have a quorum of its own.
-    """
-    there = record["attendance"] | {key: contest[key] for key in ("quorum",) if contest and key in contest}
-    if aloud and there["present"] is not None and there["quorum"]["need"]:
-        return say(
-            "应到{entitled}名，实到{present}名，{reached}。",
-            entitled=there["entitled"],
-            present=there["present"],
-            reached=reached(there["quorum"], there["present"], there["entitled"]),
-        )
-    if there["present"] is None and record["contests"] and record["entry"] != "none":
-        return say(
-            "全体选民{entitled}名，参加投票{voted}名，达到法定人数（{arithmetic}）。",
-            entitled=figure(there["entitled"]),
-            voted=figure(min(one["ballots"]["voted"] for one in ([contest] if contest else record["contests"]))),
-            arithmetic=there["quorum"]["arithmetic"],
-        )
-    if not there["quorum"]["arithmetic"]:
-        there = {key: figure(there[key]) for key in ("entitled", "present")}
-        return say("应到{entitled}名，实到{present}名。", **there)
-    return say(
-        "应到{entitled}名，实到{present}名，达到法定人数（{arithmetic}）。",
-        entitled=figure(there["entitled"]),
-        present=figure(there["present"]),
-        arithmetic=there["quorum"]["arithmetic"],
-    )
-
-
-def too_few(contest: Part) -> bool:
-    """Whether too few came, or took part, for this contest alone: its vote is void and no other."""
-    return bool(contest["outcome"]["status"] == "void" and not contest.get("quorum", {"holds": True})["holds"])
-
-
-def held(contest: Part) -> bool:
-    """Whether people voted: at a meeting nobody does where too few have come; that of a district is known later."""
-    return contest.get("kind") == "RD" or not too_few(contest)
-
-
-def own_quorum(contest: Part, record: Part, *, blank: bool = False) -> Message:
-    """Return how many must be there for a contest that asks for more than the others, and whether they are; on a
-    `blank` form people write that."""
-    if "quorum" not in contest or contest.get("kind") == "RD":
-        return NOTHING
-    figures = {"office": contest["office"], "need": contest["quorum"]["need"]}
-    if blank or record["attendance"]["present"] is None:
-        return say("选举{office}，应有{need}名以上到会。", **figures)
-    if contest["quorum"]["holds"]:
-        return say("选举{office}应有{need}名以上到会，已经达到。", **figures)
-    return say("选举{office}应有{need}名以上到会，没有达到，不可以选举{office}。", **figures)
-
-
-def void(contest: Part) -> Message:
-    """Return why nobody is elected and all is held again: too few came (Q1–Q6), or too many ballots (V1)."""
-    figures = {"office": contest["office"], "seats": contest["seats"]}
-    if too_few(contest):
-        figures["need"] = contest["quorum"]["need"]
-        if held(contest):
-            return say("参加投票的不足{need}名，{office}选举无效，须重新选举{seats}名。", **figures)
-        return say("到会的不足{need}名，没有选举{office}，须重新选举{seats}名。", **figures)
-    return say("收回的选票多于投票人数，{office}选举无效，须重新选举{seats}名。", **figures)
-
-
-def ballots(contest: Part) -> Message:
-    """Return how many ballots went out, came back and counted."""
-    given = contest["ballots"]
-    if not held(contest):
-        return NOTHING
-    if given["valid"] is None:
-        return say(
-            "发出选票{issued}张，收回选票{collected}张，投票{voted}人。",
-            issued=figure(given["issued"]),
-            collected=figure(given["collected"]),
-            voted=figure(given["voted"]),
-        )
-    return say(
-        "发出选票{issued}张，收回选票{collected}张，其中有效票{valid}张，无效票{invalid}张{reasons}。",
-        issued=figure(given["issued"]),
-        collected=figure(given["collected"]),
-        valid=given["valid"],
-        invalid=given["invalid"],
-        reasons=void_reasons(given["invalid_reasons"]),
-    )
-
-
-def account_of_vote(contest: Part, stage: Message) -> Message:
-    """Return what a report on the whole election says of one vote for a body; `stage` names one that is not the first.
-
-    The ballots of a void vote were not counted.
-    """
-    given, margin = contest["ballots"], contest["margin"]
-    return say(
-        "{office}{stage}：应选{seats}名，候选人{candidates}名，{surplus}；发出选票{issued}张，收回{collected}张{counted}。",
-        office=contest["office"],
-        stage=say("（{stage}）", stage=stage) if stage is not NOTHING else NOTHING,
-        seats=contest["seats"],
-        candidates=margin["candidates"],
-        surplus=surplus(margin["extra"]),
-        issued=figure(given["issued"]),
-        collected=figure(given["collected"]),
-        counted=say("，其中有效票{valid}张，无效票{invalid}张", valid=given["valid"], invalid=given["invalid"])
-        if given["valid"] is not None
-        else say("，选举无效"),
-    )
 
 
 def seats(contest: Part, *, aloud: bool = False) -> Message:
@@ -286,64 +156,6 @@ def majority(contest: Part, record: Part) -> Message:
     )
 
 
-def collected_beside_voted(contest: Part, record: Part) -> Message:
-    """Return how the ballots collected compare with the voters (V1); all three where a figure is missing."""
-    collected, limit = contest["ballots"]["collected"], _limit(contest, record)
-    if collected is None or limit is None:
-        return say("（等于／少于／多于）")
-    if collected == limit:
-        return say("等于")
-    return say("少于") if collected < limit else say("多于")
-
-
-def verdict(contest: Part) -> Message:
-    """Return whether the vote is valid; both where it is not known yet."""
-    if contest["outcome"]["status"] == "void":
-        return say("无效") if held(contest) else say("没有选举")
-    return say("（有效／无效）") if contest["ballots"]["collected"] is None else say("有效")
-
-
-def collection(contest: Part, record: Part) -> Message:
-    """Return the sentence of the collection slip (D9); where too few came or took part, that."""
-    given = contest["ballots"]
-    if too_few(contest):
-        return void(contest)
-    same = given["voted"] == given["issued"] or _limit(contest, record) == given["issued"]
-    figures = {
-        "office": contest["office"],
-        "issued": figure(given["issued"]),
-        "collected": figure(given["collected"]),
-        "compared": collected_beside_voted(contest, record),
-        "limit": say("发出的选票") if same else say("投票人数（{voted}人）", voted=figure(given["voted"])),
-        "verdict": verdict(contest),
-    }
-    if contest.get("kind") == "RD":
-        return say(
-            "{office}选票：发出选票{issued}张，收回选票{collected}张。收回的选票{compared}{limit}，选举{verdict}。",
-            **figures,
-        )
-    return say(
-        "{office}选票：实到会{present}名，发出选票{issued}张，收回选票{collected}张。收回的选票{compared}{limit}，选举{verdict}。",
-        present=figure(record["attendance"]["present"]),
-        **figures,
-    )
-
-
-def issue_agrees(contest: Part, record: Part) -> Message:
-    """Return whether as many ballots were issued as people are present (I5)."""
-    issued, present = contest["ballots"]["issued"], record["attendance"]["present"]
-    if issued is None or present is None:
-        return say("（相符／不相符）")
-    return say("相符") if issued == present else say("不相符")
-
-
-def _limit(contest: Part, record: Part) -> int | None:
-    given = contest["ballots"]
-    by_issue = record["method"].get("valid_limit") == "issued" and given["issued"] is not None
-    limit: int | None = given["issued"] if by_issue else given["voted"]
-    return limit
-
-
 def doubtful(contest: Part) -> Message:
     """Return how many ballots wait for a ruling and whether they matter, NOTHING when none does."""
     waiting = contest["doubtful"]
@@ -381,52 +193,3 @@ def waiver(one: Part) -> Message:
     if one.get("article"):
         return say("不符合{article}“{rule}”的规定，经{by}批准（{document}）。", article=one["article"], **figures)
     return say("不符合“{rule}”的规定，经{by}批准（{document}）。", **figures)
-
-
-def day(text: str) -> Message:
-    """Return a date as papers write it.
-
-    >>> str(day("2026-11-05"))
-    '2026年11月5日'
-    """
-    year, month, number = map(int, text.split("-"))
-    return say("{year}年{month}月{day}日", year=year, month=month, day=number)
-
-
-def moment(text: str) -> Message:
-    """Return a day, or a day with its time, as papers write it.
-
-    >>> str(moment("2026-11-05")), str(moment("2026-11-05 14:00"))
-    ('2026年11月5日', '2026年11月5日14:00')
-    """
-    date, _, time = text.partition(" ")
-    return say("{day}{time}", day=day(date), time=time) if time else day(date)
-
-
-def period(begin: str, end: str) -> Message:
-    """Return from when to when, without saying twice what both share.
-
-    >>> str(period("2026-11-05 09:30", "2026-11-05 11:00")), str(period("2026-11-05", "2026-11-09"))
-    ('2026年11月5日09:30至11:00', '2026年11月5日至9日')
-    >>> str(period("2026-12-28", "2027-01-04"))
-    '2026年12月28日至2027年1月4日'
-    """
-    date, _, time = end.partition(" ")
-    last: Message | str = moment(end)
-    if time and begin.startswith(f"{date} "):
-        last = time
-    elif not time and begin[:-2] == end[:-2]:
-        last = say("{day}日", day=int(end[-2:]))
-    return say("{begin}至{end}", begin=moment(begin), end=last)
-
-
-def void_reasons(found: Mapping[str, int]) -> Message:
-    """Return why ballots are void, in brackets."""
-    if not found:
-        return NOTHING
-    return say(
-        "（{reasons}）",
-        reasons=tuple(
-            say("{reason}{count}张", reason=words, count=found[key]) for key, words in REASONS.items() if key in found
-        ),
-    )

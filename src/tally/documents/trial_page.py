@@ -6,10 +6,10 @@ from collections.abc import Mapping
 from typing import Any
 
 from tally.counting.canvass import Canvass, ContestResult
+from tally.documents.collection_words import void_reasons
 from tally.documents.contest_view import ContestView
 from tally.documents.context import view
 from tally.documents.screen import figures
-from tally.documents.sentences import void_reasons
 from tally.domain.message import NOTHING, Message, Translate, say
 
 

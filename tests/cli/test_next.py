@@ -218,7 +218,7 @@ def test_what_is_prepared_is_said_as_json_and_written_into_the_journal(tmp_path:
     assert "是否仍须过半数" in one["choices"][0]
     lines = tally("journal", "--election", folder, "--json").json
     act = lines[-1] if isinstance(lines, list) else lines["lines"][-1]
-    assert (act["act"], act["details"]) == ("prepared", {"check_code": code, "folders": ["revote"]})
+    assert (act["act"], act["details"]) == ("prepared", {"check_code": code, "folders": ["revote"], "folder": ".."})
     assert tally("journal", "--election", folder, "--check").status == 0
 
 

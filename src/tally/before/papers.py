@@ -13,12 +13,13 @@ from tally.documents.paper_kinds import in_chinese
 from tally.documents.papers import FORMATS, File, PrintedPaper, print_paper, print_papers
 from tally.documents.printed_again import changed_papers
 from tally.domain.message import Translate, say
-from tally.domain.problem import Problem
+from tally.domain.problem import Problem, refuse
 from tally.messages import translator
 from tally.records.ballot_changes import corrections
 from tally.records.journal import noted_in
 from tally.records.printed_method import note_method
 from tally.records.seal import sealing_figures
+from tally.records.vote_chain import outdated_problems
 
 Record = Mapping[str, Any]
 PAPERS: Mapping[str, tuple[str, str, str]] = {  # what its files are called in Chinese and in English, its template
@@ -94,6 +95,7 @@ def print_election_papers(
 
     Raises `Problems` of `print_papers`, and when one of these records was changed by hand.
     """
+    refuse(outdated_problems(record, folder))
     extra = beside_the_count(out, record)
     return print_papers(record, codes, formats, translate, folder=folder, font=font, extra=extra)
 

@@ -71,12 +71,12 @@ def command(
         paper_problems,
         papers_waiting,
         placeholder_problems,
-        refuse_outdated,
         sources,
     )
     from tally.documents.write import write_papers
     from tally.folder.location import find_election
     from tally.records.paper_index import note_papers
+    from tally.records.vote_chain import outdated_problems
 
     chosen = _chosen(only, CODES, "--only") if only else None
     formats = _chosen(format_, (*FORMATS, *PICTURES), "--format")
@@ -86,7 +86,7 @@ def command(
     folder = election_folder(given, named)
     found = sources(given, folder, chosen)
     for content, _ in found:
-        refuse_outdated(content, folder)
+        refuse(outdated_problems(content, folder))
         console.tell(foreign_record(content, folder))
         console.tell([*ballots_changed(content, folder), *papers_waiting(content)])
     if list_fields or read_aloud:

@@ -18,6 +18,7 @@ from tally.records.doctor import unchanged_problems, unsettled_problems
 from tally.records.first_plenary import plenary_held_back, unrelated_problem
 from tally.records.next_election import NextElection, next_elections
 from tally.records.store import read_record
+from tally.records.vote_chain import outdated_problems, seen_from
 
 
 @dataclass(frozen=True, slots=True)
@@ -39,6 +40,7 @@ def prepare_votes(
     """
     content, read = read_record(record), read_election(election)
     refuse([*unchanged_problems(read, content["inputs"]), *unsettled_problems(content["contests"])])
+    refuse(outdated_problems(content, read.folder))
     previous, _ = read_previous(record, read.folder, record.name)
     finished = None
     if discipline is not None:
@@ -53,6 +55,8 @@ def prepare_votes(
     remarks = [waiting] if waiting else []
     if following and not (record.parent / SEAL).exists():  # a sealed journal stays; the new elections name their record
         details = {"check_code": content["check_code"], "folders": [one.folder for one in following]}
+        if out is not None:
+            details["folder"] = seen_from(out, read.folder)
         unwritten = journal.append(record.parent, [journal.Act("prepared", {}, details)])
         remarks += [unwritten] if unwritten else []
     return Prepared(following, directory, written, remarks, content["check_code"])

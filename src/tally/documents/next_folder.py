@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-import os
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
@@ -16,6 +15,7 @@ from tally.domain.message import Message, Translate, say
 from tally.domain.previous import Previous
 from tally.folder.roster import ROSTER
 from tally.records.next_election import RERUN, NextElection
+from tally.records.vote_chain import seen_from
 from tally.rules.succession import STAGES
 
 if TYPE_CHECKING:
@@ -77,7 +77,7 @@ def _folder(
 ) -> Iterator[tuple[str, bytes]]:
     sandbox = environment(translate, markup=False)
     sandbox.globals["quoted"] = _quoted
-    link = _relative(record, target)
+    link = seen_from(record, target)
     sheets = _sheet_names(next_election.contests)
     contests = [
         {**_fields(contest), "sheet": sheet, "pool": _pool(election, next_election, contest, link, target)}
@@ -90,7 +90,7 @@ def _folder(
         "next": next_election,
         "record": link,
         "check_code": previous.check_code,
-        "beside": (*(_relative(election.folder / path, target) for path in own), *beside)
+        "beside": (*(seen_from(election.folder / path, target) for path in own), *beside)
         if next_election.same_electors
         else (),
         "legend": election.method.legend,
@@ -152,14 +152,7 @@ def _pool(election: Election, next_election: NextElection, contest: Contest, lin
     if contest.pool is None:
         return ""
     file, mark, body = contest.pool.rpartition("#")
-    return _relative(election.folder / (file if mark else contest.pool), target) + (f"#{body}" if mark else "")
-
-
-def _relative(path: Path, folder: Path) -> str:
-    try:
-        return Path(os.path.relpath(path.resolve(), folder.resolve())).as_posix()
-    except ValueError:  # another drive
-        return path.resolve().as_posix()
+    return seen_from(election.folder / (file if mark else contest.pool), target) + (f"#{body}" if mark else "")
 
 
 def _sheet_names(contests: Sequence[Contest]) -> list[str]:

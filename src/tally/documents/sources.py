@@ -3,9 +3,7 @@
 from __future__ import annotations
 
 import hashlib
-import json
 from collections.abc import Iterable, Mapping, Sequence
-from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
 from typing import Any
@@ -84,20 +82,6 @@ def foreign_record(record: Mapping[str, Any], folder: Path | None) -> list[Probl
         raise Problems([error("T671", FILE, found, say("核对 RECORD 和 --election"))])
     found = say("计票之后选举文件改动过，文书仍按计票时的记录")
     return [warning("T672", ELECTION, found, say("改动与结果有关的，重新运行 tally count"))]
-
-
-def refuse_outdated(record: Mapping[str, Any], folder: Path | None) -> None:
-    """Raise `Problems` (T453) where the vote before this one was counted anew since: it may have elected others."""
-    known = (record.get("previous") or {}).get("check_code")
-    there = set()
-    for file in record["inputs"] if folder is not None and known else ():
-        if file["role"] == "previous" and (folder / file["path"]).is_file():
-            with suppress(ValueError, TypeError, KeyError, RecursionError):
-                there.add(json.loads((folder / file["path"]).read_bytes())["check_code"])
-    if there and known not in there:
-        found = say("上一次投票后来重新计过：照这份记录打印的文书，当选人可能已经不对")
-        remedy = say("用上一次选举最后定稿的记录；记录重新计过的，重新运行 tally next")
-        raise Problems([error("T453", FILE, found, remedy)])
 
 
 def _another_election(record: Mapping[str, Any], folder: Path) -> bool:

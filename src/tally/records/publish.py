@@ -11,12 +11,13 @@ from typing import Any
 from tally.domain.check_code import canonical
 from tally.domain.election import Election
 from tally.domain.message import say
-from tally.domain.problem import Problem, Problems, error, warning
+from tally.domain.problem import Problem, Problems, error, refuse, warning
 from tally.records import journal, originals, understood
 from tally.records.atomic import alone_in, refuse_sealed, write_together
 from tally.records.paper_index import papers_of_a_count
 from tally.records.store import FILE, read_record
 from tally.records.text_file import as_written
+from tally.records.vote_chain import outdated_problems, votes_left_behind
 
 RECOUNT = "recount.py"
 EARLIER_SCRIPTS = frozenset(  # SHA-256 of what earlier versions left beside their records
@@ -36,8 +37,9 @@ def publish(
     Another record that stood there moves to `replaced/CHECK-CODE/` with the files it was counted from and the papers
     that were printed from it, which is said (T691). Raises `Problems`: T640 not writable, T634 sealed, T649 another
     count writes here, T641 an official record would take the place of a rehearsal's or the other way round. T866 (a
-    warning) the files that were counted are too many to be kept.
+    warning) the files that were counted are too many to be kept. T453 an earlier vote was counted anew.
     """
+    refuse(outdated_problems(record, election.folder))
     with alone_in(folder):
         refuse_sealed(folder)
         older = _older(folder)
@@ -60,7 +62,8 @@ def publish(
         )
         noted += journal.noted_in(folder, [*replaced, _counted(record)])
     problems = (*problems, *(() if kept is not None else (_without_originals(),)))
-    return folder / FILE, (*problems, *_said_of(moved), *_elsewhere(folder, moved), *dict.fromkeys(noted))
+    old = (*_said_of(moved), *_elsewhere(folder, moved), *votes_left_behind(election)) if moved else ()
+    return folder / FILE, (*problems, *old, *dict.fromkeys(noted))
 
 
 def _without_originals() -> Problem:

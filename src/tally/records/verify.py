@@ -23,6 +23,7 @@ from tally.records.originals import laid_out, original
 from tally.records.plain_words import place_words, value_words
 from tally.records.saved_again import SEE_ORIGINAL, changed_since, dressed_since, listed
 from tally.records.store import changed, leads_out, parse_record
+from tally.records.vote_chain import outdated_problems
 
 
 @dataclass(frozen=True, slots=True)
@@ -51,6 +52,8 @@ def verify(path: Path, election: Path | None = None) -> Verification:
     problems = [] if is_whole(record, content) else [changed(path)]
     found = election if election is not None else election_of(path, record)
     if found.is_file():
+        if outdated := outdated_problems(record, found.parent):
+            return Verification(record, 0, (*problems, *outdated))
         return _verified(record, path, found, problems)
     with laid_out(record, path.parent) as kept:
         return _verified(record, path, found if kept is None else kept / found.name, problems)

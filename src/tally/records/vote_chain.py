@@ -1,0 +1,81 @@
+"""Votes that are built on each other (承接): when one is counted anew, all after it may name the wrong people."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Iterator, Mapping
+from contextlib import suppress
+from hashlib import sha256
+from pathlib import Path
+from typing import Any
+
+from tally.domain.election import Election
+from tally.domain.message import say
+from tally.domain.problem import Problem, Problems, error, warning
+from tally.records import journal
+from tally.records.paper_index import papers_of_a_count
+from tally.records.store import FILE, parse_record
+
+OUT = "out"
+_REMEDY = say(
+    "收回后来各次投票的文书。仍然需要的投票，按先后把 [previous] 的 check_code 改成新的核验码，重新计票；"
+    "不再需要的，移走它的目录，重新运行 tally next"
+)
+
+
+def outdated_problems(record: Mapping[str, Any], folder: Path | None) -> list[Problem]:
+    """Return T453 where a vote that this one is built on, however far back, was counted anew since."""
+    if folder is None:
+        return []
+    found = say("此前的这次投票后来重新计过：承接它的记录和文书，当选人可能已经不对")
+    anew = dict.fromkeys(_counted_anew(record, folder, set()))
+    return [error("T453", seen_from(path, folder), found, _REMEDY) for path in anew]
+
+
+def votes_left_behind(election: Election) -> list[Problem]:
+    """Name every later vote that is still built on a replaced record, with the papers that lie there (T691)."""
+    beside = election.previous.beside if election.previous else ()
+    folders = [election.folder, *((election.folder / path).parent.parent for path in beside)]
+    seen: set[Path] = set()
+    problems = []
+    for folder in (later for first in folders for later in _with_later(first.resolve(), seen)):
+        with suppress(Problems):  # not counted yet
+            if outdated_problems(parse_record(folder / OUT / FILE)[0], folder):
+                files = (FILE, *dict.fromkeys(Path(name).stem for name in papers_of_a_count(folder / OUT)))
+                found = say("后来的这次投票承接的是更正以前的记录，不要再用：{files}", files=files)
+                problems.append(warning("T691", seen_from(folder / OUT, election.folder), found, _REMEDY))
+    return problems
+
+
+def _counted_anew(record: Mapping[str, Any], folder: Path, seen: set[Path]) -> Iterator[Path]:
+    for file in (file for file in record["inputs"] if file["role"] == "previous"):
+        path = (folder / file["path"]).resolve()
+        with suppress(Problems):  # it may have been left at home
+            earlier, content = parse_record(path)
+            if file["sha256"] not in (sha256(content).hexdigest(), journal.sha256(path)):
+                yield path
+            elif path not in seen:
+                seen.add(path)
+                yield from _counted_anew(earlier, path.parent.parent, seen)
+
+
+def _with_later(folder: Path, seen: set[Path]) -> Iterator[Path]:
+    """Yield a vote's folder and those prepared from it: below it, or elsewhere as its journal tells."""
+    if folder in seen:
+        return
+    seen.add(folder)
+    yield folder
+    later = [path.parents[1] for below in ("*", "*/*") for path in sorted(folder.glob(f"{below}/{OUT}/{FILE}"))]
+    with suppress(Problems):
+        prepared = [line["details"] for line in journal.read(folder / OUT) if line.get("act") == "prepared"]
+        later += [folder / one["folder"] / name for one in prepared if "folder" in one for name in one["folders"]]
+    for one in later:
+        yield from _with_later(one.resolve(), seen)
+
+
+def seen_from(path: Path, folder: Path) -> str:
+    """Return the way from a folder to a file, however far."""
+    try:
+        return Path(os.path.relpath(path.resolve(), folder.resolve())).as_posix()
+    except ValueError:  # another drive
+        return path.resolve().as_posix()

@@ -5,6 +5,7 @@
 <p>{{ contest.attendance }}</p>
 <p>{{ contest.ballots_sentence }}</p>
 <p>{{ contest.seats_sentence }}</p>
+{{ common.withdrawn(contest) }}
 {{ common.numbers(paper, contest) }}
 {{ common.figures(contest) }}
 {{ common.written_in(contest) }}
@@ -12,7 +13,6 @@
 {% for sentence in contest.decision %}
 <p>{{ sentence }}</p>
 {% endfor %}
-{{ common.confirmations(contest) }}
 <p>{{ _("特此报告。") }}</p>
 {{ common.signed(paper) }}
 <break/>
@@ -25,6 +25,7 @@
 <p>{{ _("应选{seats}名，候选人{candidates}名，{surplus}。", seats=contest.seats, candidates=contest.candidates, surplus=contest.surplus) }}</p>
 <p>{{ contest.majority_sentence }}</p>
 {% endif %}
+{{ common.withdrawn(contest) }}
 <table widths="3 2" role="open">
 {% for line in contest.lines %}
 <tr><td>{{ line.name }}</td><td>{{ _("{votes}票", votes=line.approve) }}</td></tr>

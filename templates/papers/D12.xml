@@ -13,14 +13,8 @@
 {% if contest.following %}
 <p>{{ contest.following }}</p>
 {% endif %}
-{{ common.confirmations(contest) }}
 {% endfor %}
 {{ common.complete(paper.complete_before | rejectattr("first")) }}
-{% for contest in paper.contests if contest.void %}
-<p>{{ contest.void_sentence }}</p>
-{% endfor %}
-{% if paper.still_open %}
-<p>{{ _("{offices}还没有选满，选满后公布全部当选人。", offices=paper.still_open) }}</p>
-{% endif %}
+{{ common.unsettled(paper) }}
 <date>{{ paper.date }}</date>
 </paper>

@@ -1,3 +1,4 @@
+{% import "papers/common.xml" as common with context %}
 {% import "papers/upward.xml" as upward with context %}
 <paper form="official">
 <title name="{{ _("关于{bodies}书记、副书记选举结果的请示", bodies=paper.leaders_of) }}"></title>
@@ -10,11 +11,14 @@
 {{ upward.votes_of(contest) }}
 {% if contest.following %}<p>{{ contest.following }}</p>{% endif %}
 {% endfor %}
+{{ common.reservations(paper) }}
 {% else %}
 <p>{{ _("经{approval}同意，{title}于{date}在{place}召开，选举产生了{bodies}，已另文报告。", approval=paper.approval, title=paper.title, date=paper.days, place=paper.place, bodies=paper.bodies_elected) }}</p>
-{% for body in paper.complete_before if body.first %}{{ upward.plenary(body.body, body.names | length) }}{% endfor %}
-{% for contest in paper.contests %}{{ upward.plenary(contest.body or contest.office, contest.names | length) }}{% endfor %}
-{% for body in paper.complete_before if not body.first %}{{ upward.plenary(body.body, body.names | length) }}{% endfor %}
+{% for body, members in paper.plenaries %}{{ upward.plenary(body, members) }}{% endfor %}
+{% for contest in paper.contests if contest.kind == "ZW" %}
+<p>{{ contest.vote_sentence }}</p>
+{{ upward.votes_of(contest) }}
+{% endfor %}
 {% endif %}
 <p>{{ _("以上书记、副书记的选举结果，请予批准。") }}</p>
 <p>{{ _("当否，请批复。") }}</p>

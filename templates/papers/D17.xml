@@ -1,3 +1,4 @@
+{% import "papers/common.xml" as common with context %}
 {% import "papers/motions.xml" as motions with context %}
 {% import "papers/slips.xml" as slips with context %}
 {% set part = namespace(number=0) %}
@@ -29,6 +30,7 @@
 {{ heading(_("宣布候选人")) }}
 {% for contest in paper.contests if contest.held %}
 <p>{{ _("{office}应选{seats}名，候选人{candidates}名，{surplus}。候选人是：{names}。", office=contest.office, seats=contest.seats, candidates=contest.candidates, surplus=contest.surplus, names=contest.listed | map(attribute="name") | map("close_up") | list) }}</p>
+{{ common.withdrawn(contest) }}
 {% endfor %}
 {{ heading(_("检查票箱，分发选票")) }}
 <p>{{ _("请监票人检查票箱，当众加锁加封。（停顿）请分发选票。（停顿）多领、少领、没有盖章的请举手。（停顿）请总监票人报告分发选票情况。") }}</p>
@@ -58,6 +60,7 @@
 <p>{{ contest.following }}</p>
 {% endif %}
 {% endfor %}
+{{ common.reservations(paper) }}
 <p>{{ _("请监票人封存选票和计票单。") }}</p>
 {% else %}
 <p role="loud">{{ _("须重新选举。") }}</p>

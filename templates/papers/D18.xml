@@ -7,6 +7,7 @@
 <p role="loud">{{ contest.collection_sentence }}</p>
 {% else %}
 <p>{{ _("发出选票{issued}张，收回选票{collected}张，其中有效票{valid}张，废票{invalid}张。", issued=contest.issued, collected=contest.collected, valid=contest.valid, invalid=contest.invalid) }}</p>
+{{ common.withdrawn(contest) }}
 {{ common.numbers(paper, contest) }}
 {{ common.figures(contest) }}
 {{ common.written_in(contest) }}

@@ -58,6 +58,7 @@
 <p>{{ vote.ballots[contest.id] }}</p>
 {% endfor %}
 <p>{{ _("{office}当选{count}名。", office=contest.office, count=contest.names | length) }}</p>
+{{ common.reservations(paper) }}
 {{ composition(contest.composition, none) }}
 <p>{{ _("特此报告。") }}</p>
 <signed by="{{ paper.signed_by }}">{{ paper.date }}</signed>

@@ -22,12 +22,16 @@
 <p>{{ contest.unruled }}</p>
 {% endif %}
 {% endfor %}
+{{ common.unsettled(paper) }}
 <heading>{{ _("更正") }}</heading>
 {% for correction in corrections %}
 <p>{{ _("{sentence}", sentence=correction) }}</p>
 {% else %}
-<p>{{ _("计票以后没有更正。") }}</p>
+<p>{{ _("这一次投票计票以后没有更正。") if paper.follows else _("计票以后没有更正。") }}</p>
 {% endfor %}
+{% if paper.follows %}
+<p>{{ _("上一次投票有没有更正，见它的公布单（核验码 {code}）。", code=paper.follows) }}</p>
+{% endif %}
 <heading>{{ _("怎样核对") }}</heading>
 <p>{{ _("计票记录的核验码 {code}。在公布的文件夹里输入：", code=paper.check_code) }}</p>
 <p role="plain">python out/recount.py</p>

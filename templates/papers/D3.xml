@@ -10,6 +10,7 @@
 <tr><n>{{ one.number }}</n><name>{{ one.name }}</name><td>{{ one.gender }}</td><td>{{ one.ethnic_group }}</td><td>{{ one.born }}</td><td>{{ one.post }}</td><td>{{ one.position }}</td><td>{{ one.remark }}</td></tr>
 {% endfor %}
 </table>
+{{ common.withdrawn(contest) }}
 <date>{{ paper.date }}</date>
 {% endfor %}
 </paper>

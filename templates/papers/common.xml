@@ -48,10 +48,24 @@
 <tr><n>{{ paper.entitled }}</n><n>{{ paper.present }}</n><n>{{ contest.issued }}</n><n>{{ contest.collected }}</n><n>{{ contest.valid }}</n><n>{{ contest.invalid }}</n><n>{{ contest.seats }}</n><n>{{ contest.candidates }}</n><n>{{ contest.extra }}</n><n>{{ contest.need }}</n></tr>
 </table>
 {% endmacro %}
-{% macro confirmations(contest) %}
-{% for name in contest.to_confirm %}
-<p>{{ _("另选他人{name}当选，公布前须确认其有被选举权。", name=name) }}</p>
+{% macro reservations(paper) %}
+{% for sentence in paper.reservations %}
+<p>{{ sentence }}</p>
 {% endfor %}
+{% endmacro %}
+{% macro withdrawn(contest) %}
+{% if contest.withdrawn %}
+<p>{{ contest.withdrawn }}</p>
+{% endif %}
+{% endmacro %}
+{% macro unsettled(paper) %}
+{{ reservations(paper) }}
+{% for contest in paper.contests if contest.void %}
+<p>{{ contest.void_sentence }}</p>
+{% endfor %}
+{% if paper.still_open %}
+<p>{{ _("{offices}还没有选满，选满后公布全部当选人。", offices=paper.still_open) }}</p>
+{% endif %}
 {% endmacro %}
 {% macro complete(bodies) %}
 {% for body in bodies %}

@@ -1,3 +1,4 @@
+{% import "papers/common.xml" as common with context %}
 {% import "papers/ballot.xml" as ballot with context %}
 {% import "papers/tallying.xml" as tallying with context %}
 {% import "papers/upward.xml" as upward with context %}
@@ -13,16 +14,19 @@
 {% endif %}
 {% for contest in paper.contests %}
 <p>{{ _("{office}应选{seats}名，候选人{candidates}名：{names}。", office=contest.office, seats=contest.seats, candidates=contest.candidates, names=contest.listed | map(attribute="name") | map("close_up") | list) }}</p>
+{{ common.withdrawn(contest) }}
 {% endfor %}
 <p>{{ _("现在分发选票。（停顿）请填写选票。（停顿）请依次投票。（停顿）请清点选票、计票。（休会）") }}</p>
 {% for contest in paper.contests %}
 {% if contest.lines or contest.void %}
 <p>{{ contest.collection_sentence }}</p>
 {{ upward.votes_of(contest) }}
+{% if contest.following %}<p>{{ contest.following }}</p>{% endif %}
 {% else %}
 <p>{{ _("现在宣布结果：{office}得赞成票{line}票，当选。", office=contest.office, line=line) }}</p>
 {% endif %}
 {% endfor %}
+{{ common.reservations(paper) }}
 <p>{{ _("选举结果按规定报上级党委。散会。") }}</p>
 {% if not paper.votes[-1].stage %}
 <break/>

@@ -73,7 +73,11 @@ def test_the_other_committee_is_counted_and_its_papers_are_true(tmp_path: Path) 
     assert tally("report", "--election", folder, "--all", "--format", "txt").status == 0
     papers = {path.name: path.read_text("utf-8") for path in (folder / "out").glob("D*.txt")}
     why = "到会的不足9名，没有选举纪委委员，须重新选举3名。"
-    assert {name for name, text in papers.items() if why in text} == {"D9-清点选票报告单.txt", "D12-当选名单.txt"}
+    assert {name for name, text in papers.items() if why in text} == {
+        "D9-清点选票报告单.txt",
+        "D12-当选名单.txt",
+        "D22-公布单.txt",
+    }
     assert "选举纪委委员应有9名以上到会，没有达到，不可以选举纪委委员。" in papers["D7-清点到会人数报告单.txt"]
     assert not any("收回的选票多于" in text for text in papers.values())
     assert not any("公告" in name or name.startswith("D11-纪委") for name in papers)

@@ -241,10 +241,10 @@ def test_r5_the_plenary_follows_where_the_posts_are_given_and_nobody_need_act() 
 def test_r5_the_plenary_follows_where_the_list_names_its_leaders(
     leaders: tuple[str, ...], posts: dict[str, str], kind: Kind, seats: int | None
 ) -> None:
-    contest = a_contest(2, "ABC", leaders=leaders, kind=kind)
+    contest = a_contest(3, "ABCD", leaders=leaders, kind=kind)
     listed = tuple(replace(candidate, post=posts.get(candidate.name, "")) for candidate in contest.candidates)
     election = an_election(replace(contest, candidates=listed), present=10)
-    following = decided(election, a_count((9, 8, 3), 10)).outcome.next
+    following = decided(election, a_count((9, 8, 7, 3), 10)).outcome.next
     assert (following and (following.kind, following.seats)) == (seats and ("plenary", seats))
 
 

@@ -73,6 +73,8 @@ def with_plenary(outcome: Outcome, election: Election, contest: Contest) -> Outc
     if outcome.status is not Status.COMPLETE or not posts or election.preliminary or election.by_election:
         return outcome
     members = (*elected_before(election, contest), *outcome.elected)
+    if len(members) < sum(posts.values()):  # not a whole committee
+        return outcome
     return replace(outcome, next=NextVote("plenary", sum(posts.values()), members))
 
 

@@ -31,6 +31,7 @@ class BodyView:
     named: str
     names: tuple[str, ...]
     first: bool
+    kind: str
 
 
 def body_view(body: Part, record: Part, text: Text) -> BodyView:
@@ -41,7 +42,9 @@ def body_view(body: Part, record: Part, text: Text) -> BodyView:
     places = [contest["id"] for vote in record.get("votes_before", ())[:1] for contest in vote["contests"]]
     voted_on = [places.index(contest["id"]) for contest in record["contests"] if contest["id"] in places]
     first = body["id"] in places[: min(voted_on, default=0)] if places else body["kind"] == "DW"
-    return BodyView(body["office"], body.get("body") or body["office"], heading(body), named, names, first)
+    return BodyView(
+        body["office"], body.get("body") or body["office"], heading(body), named, names, first, body["kind"]
+    )
 
 
 def is_plenary(record: Part) -> bool:
@@ -86,5 +89,6 @@ def vote_views(record: Part, text: Text) -> tuple[VoteView, ...]:
                 },
             )
         )
-        void = {contest["id"] for contest in vote["contests"] if contest["outcome"]["status"] == "void"}
+        void -= again
+        void |= {contest["id"] for contest in vote["contests"] if contest["outcome"]["status"] == "void"}
     return tuple(shown)

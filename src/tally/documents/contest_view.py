@@ -9,7 +9,14 @@ from typing import Any
 
 from wcwidth import wcswidth
 
-from tally.documents import attendance_words, ballot_words, collection_words, outcome_words, sentences
+from tally.documents import (
+    attendance_words,
+    ballot_words,
+    collection_words,
+    outcome_words,
+    reservation_words,
+    sentences,
+)
 from tally.documents.closeness import closeness
 from tally.documents.code_text import code_text
 from tally.documents.layout import headed, spread, team_order, with_note
@@ -154,7 +161,7 @@ class ContestView:
     members: tuple[Listed, ...]
     composition: Mapping[str, Any]
     following: str
-    to_confirm: tuple[str, ...]
+    withdrawn: str
     waivers: tuple[str, ...]
     legend: tuple[str, str, str]
     instructions: tuple[str, ...]
@@ -180,7 +187,7 @@ def contest_view(contest: Part, record: Part, text: Text) -> ContestView:
     order = record["method"].get("elected_order") or ("approved" if contest.get("kind") == "ZW" else "strokes")
     decision = (
         outcome_words.outcome(contest, record),
-        outcome_words.without_half(contest, record),
+        *reservation_words.of_contest(contest, record),
         outcome_words.next_vote(contest, record),
         sentences.doubtful(contest),
     )
@@ -264,7 +271,7 @@ def contest_view(contest: Part, record: Part, text: Text) -> ContestView:
         members=tuple(_listed(number, everybody[name]) for number, name in enumerate(in_all, start=1)),
         composition=_composition([everybody[name] for name in in_all], text),
         following=text(outcome_words.vote_for_open_seats(contest, record)),
-        to_confirm=tuple(one["name"] for one in contest["write_ins"] if one["elected"] and one.get("eligible") is None),
+        withdrawn=text(sentences.withdrawn(contest)),
         waivers=tuple(
             text(sentences.waiver(waiver)) for waiver in sentences.waivers(record) if waiver["contest"] == contest["id"]
         ),
@@ -368,7 +375,9 @@ def _outcome(part: Part, contest: Part, record: Part, text: Text) -> str:
     need = contest["majority"]["need"]
     passed = say("过半数") if sentences.by_half(contest) else say("达到{need}票", need=need)
     message = NOTHING
-    if part["elected"] and sentences.preliminary(record):
+    if part.get("withdrawn"):
+        message = say("已退出，待定") if part["elected"] else say("已退出")
+    elif part["elected"] and sentences.preliminary(record):
         message = say("列为正式候选人")
     elif part["elected"] and contest.get("kind") == "RD":  # the election committee says who is elected (R6)
         message = say("得票多") if need is None else passed

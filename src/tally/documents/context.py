@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from tally.documents import attendance_words, date_words, sentences
+from tally.documents import attendance_words, date_words, reservation_words, sentences
 from tally.documents.all_votes import STAGES, BodyView, VoteView, body_view, is_plenary, vote_views
 from tally.documents.ballot_words import ballot_layout
 from tally.documents.contest_view import ContestView, contest_view
@@ -15,7 +15,6 @@ from tally.documents.layout import spread
 from tally.documents.sentences import Figure, Part, Text
 from tally.domain.message import Message, Translate, say
 from tally.domain.moment import shown
-from tally.domain.outcome import TO_CONFIRM
 from tally.rules.personnel_plan import PersonnelPlan
 
 ROLES = {
@@ -58,7 +57,8 @@ class View:
 
     `confirmed`: nobody elected is still to be found eligible; `sure`: no ballot that waits for a ruling could elect
     another. `method` are the clauses of the election method, each with its points; only a record from before the count
-    has them, and the `plan`.
+    has them, and the `plan`. `follows` is the check code of the vote before; `plenaries` are the committees that go on
+    to elect their leaders, with the number of their members.
     """
 
     title: str
@@ -72,6 +72,9 @@ class View:
     all_void: bool
     decided: bool
     confirmed: bool
+    reservations: tuple[str, ...]
+    follows: str
+    plenaries: tuple[tuple[str, int], ...]
     sure: bool
     bodies: str
     bodies_elected: str
@@ -137,6 +140,8 @@ def view(record: Part, translate: Translate) -> View:
     inputs = tuple(_input(file, text) for file in record["inputs"])
     before = record["entry"] == "none"
     elected = people(_bodies([one for one in contests if one.names], complete, election["unit"]))
+    plenaries = () if election.get("by_election") else _committees(contests, complete)
+    led = people(_once([body for body, _ in plenaries], election["unit"]))
     return View(
         title=text(_title(record, contests)),
         unit=election["unit"],
@@ -148,11 +153,14 @@ def view(record: Part, translate: Translate) -> View:
         equal=all(contest.equal for contest in contests),
         all_void=all(contest.void for contest in contests),
         decided=bool(contests) and all(contest.complete for contest in contests) and not record.get("open_before"),
-        confirmed=not any(problem["code"] in TO_CONFIRM for problem in record["problems"]),
+        confirmed=reservation_words.confirmed(record),
+        reservations=tuple(map(text, reservation_words.of_election(record))),
+        follows=(record.get("previous") or {}).get("check_code", ""),
+        plenaries=plenaries,
         sure=not any(contest["doubtful"]["could_change_result"] for contest in record["contests"]),
         bodies=people(_bodies(contests, complete, election["unit"])),
         bodies_elected=elected,
-        leaders_of=elected if all(contest.body for contest in contests) else election["unit"],
+        leaders_of=(led or elected) if all(contest.body for contest in contests) else election["unit"],
         teams=tuple(dict.fromkeys(pile.name for contest in contests for pile in contest.piles)) or ("",),
         plenary=is_plenary(record),
         discipline=any("纪" in contest.office + contest.body for contest in contests)
@@ -249,10 +257,24 @@ def _title(record: Part, contests: Sequence[ContestView]) -> Message:
     return say("{title}", title=title)
 
 
+def _in_order(contests: Sequence[ContestView], complete: Sequence[BodyView]) -> list[ContestView | BodyView]:
+    """Return the bodies elected to, now and before, the Party committee first."""
+    return [*(one for one in complete if one.first), *contests, *(one for one in complete if not one.first)]
+
+
+def _committees(contests: Sequence[ContestView], complete: Sequence[BodyView]) -> tuple[tuple[str, int], ...]:
+    """Delegates hold no plenary, nor does one member alone."""
+    committees = (one for one in _in_order(contests, complete) if one.kind in ("DW", "JW") and len(one.names) > 1)
+    return tuple((one.body or one.office, len(one.names)) for one in committees)
+
+
 def _bodies(contests: Sequence[ContestView], complete: Sequence[BodyView], unit: str) -> list[str]:
-    """Return the bodies elected to, now and before, each once, the Party committee first, the unit's name said once."""
-    first, others = ([one.body for one in complete if one.first == is_first] for is_first in (True, False))
-    bodies = list(dict.fromkeys([*first, *(contest.body or contest.office for contest in contests), *others]))
+    return _once([one.body or one.office for one in _in_order(contests, complete)], unit)
+
+
+def _once(named: Sequence[str], unit: str) -> list[str]:
+    """Return each body once, the unit's name said once."""
+    bodies = list(dict.fromkeys(named))
     return [*bodies[:1], *(other.removeprefix(unit) for other in bodies[1:])]
 
 

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from tally.documents.collection_words import void
-from tally.documents.sentences import BASES, Part, by_half, figure, in_order, preliminary
+from tally.documents.sentences import Part, by_half, figure, in_order, preliminary
 from tally.domain.message import NOTHING, Message, say
 
 
@@ -61,22 +61,6 @@ def _of_a_district(contest: Part, figures: Mapping[str, Any]) -> Message:
     return say("{those}，多于应选{seats}名，得票多的{seats}名居前。", **figures)
 
 
-def without_half(contest: Part, record: Part) -> Message:
-    """Return who was elected in a revote by no more than half, which no regulation settles (X52); else NOTHING."""
-    bar, elected = contest["majority"], contest["outcome"]["elected"]
-    if record["election"]["stage"] != "revote" or bar["need"] is not None or not elected:
-        return NOTHING
-    few = tuple(name for name in elected if 2 * _votes(contest, name) <= bar["base_count"])
-    if not few:
-        return NOTHING
-    return say(
-        "{names}得票没有超过{base}{count}名的半数：再次投票是否仍须过半数，条例没有写明，请报上级党委确认。",
-        names=few,
-        base=BASES[bar["base"]],
-        count=bar["base_count"],
-    )
-
-
 def passed(contest: Part, record: Part) -> Message:
     """Return how many reached the bar, whoever then says that they are elected (R6)."""
     figures = {"passed": contest["outcome"]["passed"], "need": contest["majority"]["need"]}
@@ -112,7 +96,8 @@ def announced(contest: Part, record: Part) -> Message:
     else:
         named = say("当选{office}的有{named}", **figures)
         nobody = say("没有当选{office}的", office=office)
-    return named if count else nobody
+    said, before = named if count else nobody, len(contest.get("elected_before", ()))
+    return say("此前已选出{before}名，这一次{said}", before=before, said=said) if before else said
 
 
 def line_to_reach(contest: Part, record: Part) -> Message:

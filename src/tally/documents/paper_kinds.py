@@ -126,7 +126,9 @@ def _reported(paper: View) -> bool:
 def _leaders_reported(paper: View) -> bool:
     """A plenary asks leave for whom it has elected, though another post may still be open."""
     elected = any(one.elected for one in paper.contests) and paper.confirmed and paper.sure
-    return _of_kind("ZW")(paper) and elected if paper.plenary else _of_kind("DW", "JW", "ZW")(paper) and _settled(paper)
+    if paper.plenary:
+        return _of_kind("ZW")(paper) and elected
+    return (bool(paper.plenaries) or _of_kind("ZW")(paper)) and _settled(paper)
 
 
 CHIEF, TALLIERS, EVERYBODY = say("总监票人签字"), say("计票人、监票人签字"), say("监票人、计票人、总监票人签字")

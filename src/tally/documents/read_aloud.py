@@ -23,7 +23,7 @@ def read_aloud(record: Mapping[str, Any], translate: Translate) -> str:
         lines += [contest.office, contest.collection_sentence, pause]
         if contest.void:
             continue
-        lines += [contest.seats_aloud, contest.majority_sentence, pause]
+        lines += [*filter(None, (contest.seats_aloud, contest.withdrawn)), contest.majority_sentence, pause]
         people: list[Line | WriteInLine] = [*contest.lines, *contest.write_ins]
         lines += [_votes(person.name, person.approve, translate) for person in people]
         lines += [pause, *contest.decision, pause]

@@ -33,7 +33,9 @@ def result_table(record: Mapping[str, Any], translate: Translate) -> str:
 
 def _contest(contest: ContestView, translate: Translate) -> str:
     about = say("【{about}】", about=contest.office).render(translate)
-    head = "\n".join(part for part in (about, contest.ballots_sentence, contest.seats_sentence) if part)
+    head = "\n".join(
+        part for part in (about, contest.ballots_sentence, contest.seats_sentence, contest.withdrawn) if part
+    )
     if contest.void:
         return "\n".join([head, *contest.decision])
     return "\n".join([head, contest.majority_sentence, "", *figures(contest, translate), *contest.waivers])

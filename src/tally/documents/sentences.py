@@ -117,6 +117,12 @@ def seats(contest: Part, *, aloud: bool = False) -> Message:
     )
 
 
+def withdrawn(contest: Part) -> Message:
+    """Return who is among the names and not in the number of candidates (M15); NOTHING where nobody is."""
+    names = tuple(one["name"] for one in contest["candidates"] if one.get("withdrawn"))
+    return say("名单上的{names}已经退出，不计入候选人数。", names=names) if names else NOTHING
+
+
 def surplus(extra: int) -> Message:
     """Return how many more candidates than seats there are; as many are an election of their own kind.
 

@@ -8,11 +8,11 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
+from tally.documents import reservation_words
 from tally.documents.fonts import coverage_problems
 from tally.documents.paper_kinds import BEFORE_THE_COUNT, BEFORE_THE_VOTE
 from tally.domain.election import Election
 from tally.domain.message import say
-from tally.domain.outcome import TO_CONFIRM
 from tally.domain.placeholders import unfilled
 from tally.domain.problem import Problem, Problems, error, place, warning
 from tally.folder.election import FILE as ELECTION
@@ -135,7 +135,7 @@ def paper_problems(record: Mapping[str, Any], codes: Iterable[str] | None) -> li
 def papers_waiting(record: Mapping[str, Any]) -> list[Problem]:
     """Say why notice and report are not among the papers of a count (T871): somebody they would name may not be elected
     in the end."""
-    unfit = any(problem["code"] in TO_CONFIRM for problem in record["problems"])
+    unfit = not reservation_words.confirmed(record)
     in_doubt = any(contest["doubtful"]["could_change_result"] for contest in record["contests"])
     reasons = (
         (

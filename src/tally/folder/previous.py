@@ -16,6 +16,7 @@ from tally.domain.message import Message, say
 from tally.domain.outcome import Status
 from tally.domain.previous import EarlierVote, Previous, Standing
 from tally.domain.problem import Problem, Problems, error, place, warning
+from tally.domain.reservations import reservations
 from tally.names.namesakes import told_apart
 from tally.names.normalise import Name, normalise
 from tally.settings.toml_file import read_toml
@@ -185,6 +186,7 @@ def _vote(record: Table) -> Table:
                     if one["elected"]
                 },
             }
+            | ({"reservations": found} if (found := reservations(contest, record["election"]["stage"])) else {})
             for contest in record["contests"]
         ],
     }

@@ -19,6 +19,7 @@ from tally.domain.outcome import NextVote
 from tally.domain.problem import Problem, warning
 from tally.names.order import stroke_key
 from tally.names.strokes import StrokeTable
+from tally.rules.candidate_surplus import has_withdrawn
 
 
 def contest_record(result: ContestResult, election: Election, order: Order) -> dict[str, Any]:
@@ -74,6 +75,7 @@ def contest_record(result: ContestResult, election: Election, order: Order) -> d
                 **_person(candidate),
                 **_figures(None if count is None else count.candidates[index]),
                 "elected": index in outcome.elected,
+                **({"withdrawn": True} if has_withdrawn(contest, candidate.name) else {}),
             }
             for index, candidate in enumerate(contest.candidates)
         ],

@@ -69,6 +69,8 @@ FIELDS: Mapping[str, Message] = {
     "figure_code": say("结果码"),
     "check_code": say("核验码"),
     "signs_folded": say("看作同一个的符号"),
+    "withdrawn": say("已退出"),
+    "reservations": say("待确认"),
     "eligible": say("有被选举权"),
     "officers": say("监票人、计票人"),
     "chief_scrutineer": say("总监票人"),

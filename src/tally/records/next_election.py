@@ -177,7 +177,7 @@ def _plenaries(election: Election, previous: Previous, finished: Previous | None
         folder, body = PLENARIES[kind]
         for contest in election.contests:
             earlier = previous.contests.get(contest.id)
-            if contest.kind is kind and earlier is not None and earlier.status is Status.COMPLETE:
+            if contest.kind is kind and earlier and earlier.status is Status.COMPLETE and len(earlier.members) > 1:
                 contests, choices = posts_to_fill(contest, earlier, body, printed_before(previous, contest.id))
                 members = len(earlier.members)
                 yield NextElection(

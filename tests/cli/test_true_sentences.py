@@ -1,0 +1,60 @@
+"""Where two unusual things meet in one election, every paper still says what the records say."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from pathlib import Path
+
+import pytest
+
+from running import tally
+from tally.documents.papers import render_all
+from tally.folder.election import read_election
+from voting import NAMES, an_election_folder, record_of, vote
+
+SECOND = '[[contest]]\nid = "discipline"\noffice = "纪委委员"\nseats = 2\ncandidates = "candidates.xlsx"\n'
+TIE, CLEAR = (100, 90, 90), (120, 110, 20)
+
+
+def held(folder: Path, *approvals: Sequence[int]) -> dict[str, str]:
+    """Count a vote, prepare those that follow, and return its papers by name."""
+    figures = {
+        contest.office: dict(zip((one.name for one in contest.candidates), votes, strict=True))
+        for contest, votes in zip(read_election(folder / "election.toml").contests, approvals, strict=True)
+    }
+    run = vote(folder, figures, 148)
+    assert run.status in (0, 3), run.out
+    assert tally("next", cwd=folder).status == 0
+    return {Path(name).stem: text.decode() for name, text in render_all(record_of(folder), None, ["txt"], "zh")}
+
+
+def test_whoever_withdrew_is_named_with_reservation_to_the_last_vote(tmp_path: Path) -> None:
+    folder = an_election_folder(tmp_path, 2, NAMES[:4], contest='withdrawn = ["甲立春"]')
+    first, last = held(folder, (*TIE, 5)), held(folder / "next/revote", (80, 60))
+    slip = first["D11-党委委员选举结果报告单"]
+    assert slip.count("甲立春已经退出，不计入候选人数") == 2
+    assert "已退出，待定" in slip
+    assert all("甲立春已在投票前退出" in text for text in (slip, first["D12-当选名单"], last["D12-当选名单"]))
+    assert not any(name.startswith(("D12-公告", "D15", "D22")) for name in last)
+
+
+def test_two_revotes_beside_a_void_vote(tmp_path: Path) -> None:
+    folder = an_election_folder(tmp_path, 2, NAMES[:3], contest=SECOND + "issued = 147\ncollected = 148")
+    assert "纪委委员选举无效" in held(folder, TIE, CLEAR)["D22-公布单"]
+    again = held(folder / "next/revote", (74, 74))["D22-公布单"]
+    assert "此前已选出1名，这一次没有当选" in again
+    assert "这一次投票计票以后没有更正" in again
+    assert record_of(folder)["check_code"] in again
+    assert "（重新选举）" in held(folder / "next/rerun", CLEAR)["D22-公布单"]
+    last = held(folder / "next/revote/next/revote", (70, 60))
+    assert all("待上级确认" in last[name] for name in ("D12-当选名单", "D22-公布单", "D15-选举结果的报告"))
+
+
+@pytest.mark.parametrize(("top", "votes"), [("", (100, 30, 10)), ("by_election = true", CLEAR)])
+def test_only_a_new_committee_goes_on_to_elect_leaders(tmp_path: Path, top: str, votes: Sequence[int]) -> None:
+    fields = {"top": top, "contest": 'leaders = ["书记", "副书记"]'}
+    folder = an_election_folder(tmp_path, 2 if top else 1, NAMES[:3], posts=("书记", "副书记"), **fields)
+    papers = held(folder, votes)
+    assert "D15-选举结果的报告" in papers
+    assert not any(word in text for text in papers.values() for word in ("全体会议", "副书记"))
+    assert not (folder / "next").exists()

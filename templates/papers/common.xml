@@ -64,7 +64,7 @@
 <p>{{ contest.void_sentence }}</p>
 {% endfor %}
 {% if paper.still_open %}
-<p>{{ _("{offices}还没有选满，选满后公布全部当选人。", offices=paper.still_open) }}</p>
+<p>{{ _("{offices}还没有选满，选满后公布全部当选人。", offices=paper.still_open) if not paper.preliminary else _("{offices}的正式候选人还没有全部产生。", offices=paper.still_open) }}</p>
 {% endif %}
 {% endmacro %}
 {% macro complete(bodies) %}

@@ -10,7 +10,7 @@ import pytest
 from running import tally
 from tally.documents.papers import render_all
 from tally.folder.election import read_election
-from voting import NAMES, an_election_folder, record_of, vote
+from voting import NAMES, an_election_folder, record_of, settle, vote
 
 SECOND = '[[contest]]\nid = "discipline"\noffice = "纪委委员"\nseats = 2\ncandidates = "candidates.xlsx"\n'
 TIE, CLEAR = (100, 90, 90), (120, 110, 20)
@@ -58,3 +58,28 @@ def test_only_a_new_committee_goes_on_to_elect_leaders(tmp_path: Path, top: str,
     assert "D15-选举结果的报告" in papers
     assert not any(word in text for text in papers.values() for word in ("全体会议", "副书记"))
     assert not (folder / "next").exists()
+
+
+@pytest.mark.parametrize("step", [1, -1])
+def test_a_tie_in_a_preliminary_vote_still_ends_in_one_notice(tmp_path: Path, step: int) -> None:
+    fields = {"stage": "preliminary", "contest": 'leaders = ["副书记"]\n' + SECOND}
+    folder = an_election_folder(tmp_path, 3, NAMES[:4], posts=("副书记", "副书记"), **fields)
+    settle(folder / "election.toml", ballot_order='"leaders-first"')
+    held(folder, (120, *TIE), (*CLEAR, 5))
+    assert "纪律检查委员会" in held(folder / "next/revote", (80, 60))["D12-正式候选人名单"]
+    committee = folder / "next/revote/next/formal"
+    formal = [(folder / "next/formal", (140, 130)), (committee, (140, 130, 120))][::step]
+    early, last = (held(*one) for one in formal)
+    assert "D12-公告" not in early
+    assert "样板镇委员会、纪律检查委员会选举结果的报告" in last["D15-选举结果的报告"]
+    assert tuple(one["name"] for one in record_of(committee)["contests"][0]["candidates"][:2]) == NAMES[:2]
+    for one in (folder / "next/revote", *dict(formal)):
+        assert "T870" not in {problem["code"] for problem in record_of(one)["problems"]}
+        assert tally("verify", cwd=one).status == 0
+
+
+def test_a_preliminary_vote_fills_no_discipline_committee(tmp_path: Path) -> None:
+    folder = an_election_folder(tmp_path, 2, NAMES[:3], stage="preliminary", contest=SECOND)
+    held(folder, CLEAR, CLEAR)
+    held(folder / "next/formal", (140, 130), (140, 30))
+    assert [path.name for path in (folder / "next/formal/next").iterdir()] == ["further"]

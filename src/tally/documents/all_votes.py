@@ -41,7 +41,7 @@ def body_view(body: Part, record: Part, text: Text) -> BodyView:
     named = text(sentences.in_order(len(names), order))
     places = [contest["id"] for vote in record.get("votes_before", ())[:1] for contest in vote["contests"]]
     voted_on = [places.index(contest["id"]) for contest in record["contests"] if contest["id"] in places]
-    first = body["id"] in places[: min(voted_on, default=0)] if places else body["kind"] == "DW"
+    first = body["id"] in places[: min(voted_on)] if voted_on and body["id"] in places else body["kind"] == "DW"
     return BodyView(
         body["office"], body.get("body") or body["office"], heading(body), named, names, first, body["kind"]
     )

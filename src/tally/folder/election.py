@@ -18,9 +18,10 @@ from tally.folder.election_settings import (
     read_waivers,
     take_profile,
 )
-from tally.folder.previous import read_pool, read_previous, with_votes_beside
+from tally.folder.previous import read_pool, read_previous
 from tally.folder.roster import RosterFile, read_roster_file, roster_problems
 from tally.folder.settings_file import SettingsFile
+from tally.folder.votes_beside import with_votes_beside
 from tally.names.namesakes import namesakes
 from tally.names.strokes import USER_FILE, StrokeTable
 from tally.rules.book import RuleBook
@@ -170,7 +171,7 @@ def _previous(file: SettingsFile, book: RuleBook | None, contests: tuple[Contest
     named, where = data["previous"], place(file.file, "previous")
     try:
         previous, source = read_previous(file.folder / named["record"], file.folder, where, named["check_code"])
-        previous, others, remarks = with_votes_beside(previous, named.get("beside", ()), file.folder, where)
+        previous, others, remarks = with_votes_beside(previous, stage, named.get("beside", ()), file.folder, where)
     except Problems as problems:
         file.problems += problems.problems
         return None

@@ -15,7 +15,7 @@ from tally.domain.election import Candidate, Contest, InputFile, Kind, Stage
 from tally.domain.message import Message, say
 from tally.domain.outcome import Status
 from tally.domain.previous import EarlierVote, Previous, Standing
-from tally.domain.problem import Problem, Problems, error, place, warning
+from tally.domain.problem import Problem, Problems, error, place
 from tally.domain.reservations import reservations
 from tally.names.namesakes import told_apart
 from tally.names.normalise import Name, normalise
@@ -66,35 +66,6 @@ def read_previous(path: Path, folder: Path, where: str, expected: str | None = N
             say("用上一次选举最后定稿的记录；记录重新计过的，重新运行 tally next"),
         )
     return previous, InputFile("previous", recorded_path(path, folder), hashlib.sha256(content).hexdigest())
-
-
-def with_votes_beside(
-    previous: Previous, named: Sequence[str], folder: Path, where: str
-) -> tuple[Previous, list[InputFile], list[Problem]]:
-    """Return the votes so far with those held beside this one: one committee's revote, and the other's further vote.
-
-    A vote that was not counted yet, or whose record is built on that of this folder, is left out: of two votes the one
-    counted last tells of both. Raises `Problems` as `read_previous`. T870: it belongs to another election.
-    """
-    inputs, problems = [], []
-    for path in (folder / name for name in named):
-        if not path.is_file():
-            continue
-        beside, source = read_previous(path, folder, where)
-        if (folder / "out" / path.name).resolve() in ((path.parents[1] / name).resolve() for name in beside.built_on):
-            continue
-        if beside.votes[:1] != previous.votes[:1]:
-            found = say("{record} 不是同一次选举的，没有列入", record=beside.record)
-            problems.append(warning("T870", where, found, say("核对 beside 写的位置；那次投票重新准备过的，重新计票")))
-            continue
-        inputs.append(source)
-        ids = {body["id"] for body in previous.complete}
-        previous = replace(
-            previous,
-            complete=(*previous.complete, *(body for body in beside.complete if body["id"] not in ids)),
-            votes=(*previous.votes, *(vote for vote in beside.votes if vote not in previous.votes)),
-        )
-    return replace(previous, beside=tuple(named)), inputs, problems
 
 
 def read_pool(contest: Contest, folder: Path, where: str) -> tuple[Mapping[str, str], InputFile]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from tally.counting.stages import plenary_posts
-from tally.domain.election import Contest, Election, Kind
+from tally.domain.election import Candidate, Contest, Election, Kind
 from tally.domain.message import Message, say
 from tally.domain.offices import holds_office
 from tally.domain.outcome import Status
@@ -22,6 +22,12 @@ def printed_before(previous: Previous, contest: str) -> list[str]:
     return list(dict.fromkeys(name for one in votes for name in one["candidates"]))
 
 
+def as_approved(people: Sequence[Candidate], approved: Sequence[str]) -> tuple[Candidate, ...]:
+    """Return people in the order of the approved names, those written in last."""
+    place = {name: at for at, name in enumerate(approved)}
+    return tuple(sorted(people, key=lambda one: place.get(one.name, len(place))))
+
+
 def posts_to_fill(
     contest: Contest, earlier: EarlierVote, body: str, approved: Sequence[str]
 ) -> tuple[list[Contest], list[Message]]:
@@ -30,7 +36,7 @@ def posts_to_fill(
     Those who stand are the members whom the list of candidates names for the post, in the approved order; that is the
     order of the first ballot, though a revote may have completed the body.
     """
-    members = tuple(earlier.members.values())
+    members = as_approved(tuple(earlier.members.values()), approved)
     named = plenary_posts(contest)
     posts = tuple(named) or HEADS
     contests: list[Contest] = []
@@ -38,8 +44,6 @@ def posts_to_fill(
     for number, post in enumerate(posts, start=1):
         printed = [candidate for candidate in contest.candidates if holds_office(candidate.post, post, contest.kind)]
         standing = tuple(member for member in members if holds_office(member.post, post, contest.kind))
-        place = {name: at for at, name in enumerate(approved)}
-        standing = tuple(sorted(standing, key=lambda one: place.get(one.name, len(place))))
         seats = named.get(post) or max(len(printed), len(standing), 1)
         office = post if post.startswith(("党委", "纪委")) else f"{body}{post}"
         contests.append(

@@ -13,7 +13,7 @@ from tally.domain.offices import holds_office
 from tally.domain.outcome import Status
 from tally.domain.previous import EarlierVote, Previous
 from tally.domain.problem import Problem, warning
-from tally.records.first_plenary import posts_to_fill, printed_before, unfinished_discipline_committee
+from tally.records.first_plenary import as_approved, posts_to_fill, printed_before, unfinished_discipline_committee
 from tally.records.further_vote import further_candidates, further_choices
 from tally.rules.book import RuleBook
 from tally.rules.candidate_surplus import still_standing, verify_margin
@@ -151,7 +151,11 @@ def _further(
 
 def _formal(election: Election, previous: Previous, book: RuleBook, contest: Contest, earlier: EarlierVote) -> Prepared:
     seats = earlier.formal_seats
-    return _cleared(contest, seats=seats, candidates=tuple(earlier.members.values())), [
+    standing, leaders = tuple(earlier.members.values()), contest.leaders
+    if election.method.ballot_order == "leaders-first":  # as on the first ballot, though none of them stood in a revote
+        standing = as_approved(standing, printed_before(previous, contest.id))
+        leaders = tuple(contest.heads or leaders) if earlier.before else leaders
+    return _cleared(contest, seats=seats, candidates=standing, leaders=leaders), [
         say("{office}：预选产生的正式候选人{count}名，应选{seats}名。", office=contest.office,
             count=len(earlier.members), seats=seats),
     ]  # fmt: skip

@@ -150,15 +150,14 @@ def _before(election: Election) -> dict[str, Any]:
     All the elected are posted in one list, and one report tells of every vote.
     """
     previous, voted_on = election.previous, {contest.id for contest in election.contests}
-    if previous is None or previous.preliminary or election.stage is Stage.PLENARY:
+    if previous is None or election.stage is Stage.PLENARY:
         return {}
     others = [dict(body) for body in previous.complete if body["id"] not in voted_on]
     complete = {body["id"] for body in previous.complete}
     waiting = [dict(body) for body in previous.waiting if body["id"] not in voted_on | complete]
     votes = [dict(vote) for vote in previous.votes]
-    return {"votes_before": votes} | {
-        key: bodies for key, bodies in (("complete_before", others), ("open_before", waiting)) if bodies
-    }
+    before = {"votes_before": votes, "complete_before": others, "open_before": waiting}
+    return {key: found for key, found in before.items() if found}
 
 
 def _method(canvass: Canvass) -> dict[str, object]:

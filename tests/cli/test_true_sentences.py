@@ -71,6 +71,7 @@ def test_a_tie_in_a_preliminary_vote_still_ends_in_one_notice(tmp_path: Path, st
     formal = [(folder / "next/formal", (140, 130)), (committee, (140, 130, 120))][::step]
     early, last = (held(*one) for one in formal)
     assert "D12-公告" not in early
+    assert (committee / "next/plenary-committee").exists() == (step == 1)  # after the discipline committee (R5)
     assert "样板镇委员会、纪律检查委员会选举结果的报告" in last["D15-选举结果的报告"]
     assert tuple(one["name"] for one in record_of(committee)["contests"][0]["candidates"][:2]) == NAMES[:2]
     for one in (folder / "next/revote", *dict(formal)):

@@ -23,6 +23,7 @@ from tally.settings.toml_file import read_toml
 from tally.sheets.paths import recorded_path, shown_path
 
 Table = Mapping[str, Any]
+BODY = ("id", "office", "kind")  # what later votes know of a body with open seats
 
 
 def read_previous(path: Path, folder: Path, where: str, expected: str | None = None) -> tuple[Previous, InputFile]:
@@ -120,7 +121,7 @@ def _texts(value: object) -> Iterator[str]:
 def _previous(record: Table, shown: str) -> Previous:
     election = record["election"]
     stage = Stage(election["stage"])
-    unfilled = ({key: one[key] for key in ("id", "office")} for one in record["contests"] if not _is_complete(one))
+    unfilled = ({key: one.get(key) for key in BODY} for one in record["contests"] if not _is_complete(one))
     earlier = record.get("previous") or {}
     return Previous(
         record=shown,

@@ -10,7 +10,7 @@ from tally.domain.election import InputFile, Stage
 from tally.domain.message import say
 from tally.domain.previous import Previous
 from tally.domain.problem import Problem, warning
-from tally.folder.previous import read_previous
+from tally.folder.previous import BODY, read_previous
 
 
 def with_votes_beside(
@@ -25,7 +25,7 @@ def with_votes_beside(
     """
     nominating = previous.preliminary and stage is not Stage.FORMAL
     if previous.preliminary and not nominating:
-        bodies = ({key: body[key] for key in ("id", "office")} for body in (*previous.complete, *previous.waiting))
+        bodies = ({key: body.get(key) for key in BODY} for body in (*previous.complete, *previous.waiting))
         previous = replace(previous, complete=(), votes=(), waiting=tuple(bodies))
     inputs, problems = [], []
     for path in (path for name in named for path in _with_following(folder / name)):

@@ -72,8 +72,8 @@ def posts_to_fill(
 
 def unfinished_discipline_committee(
     election: Election, previous: Previous, finished: Previous | None
-) -> EarlierVote | None:
-    """Return the vote for the discipline committee that has not filled it yet, None when R5 holds nothing up.
+) -> tuple[str, Message] | None:
+    """Return the office of a discipline committee that is not filled yet, and why, None when R5 holds nothing up.
 
     `previous` is the record of the election; where that follows another, the other's votes are known too. `finished`
     is the record of a later vote that filled the discipline committee.
@@ -83,16 +83,13 @@ def unfinished_discipline_committee(
     for record in records:
         known |= record.contests
     filled = {body["id"] for record in records for body in record.complete}
-    return next(
-        (
-            earlier_vote
-            for earlier_vote in known.values()
-            if earlier_vote.kind is Kind.JW
-            and earlier_vote.status is not Status.COMPLETE
-            and earlier_vote.id not in filled
-        ),
-        None,
-    )
+    left = [
+        (one.id, one.kind, one.office, STATUSES[one.status])
+        for one in known.values()
+        if one.status is not Status.COMPLETE
+    ]
+    left += [(one["id"], one.get("kind"), one["office"], say("还没有选满")) for one in previous.waiting]
+    return next(((office, why) for key, kind, office, why in left if kind == Kind.JW and key not in filled), None)
 
 
 def plenary_held_back(election: Election, previous: Previous, finished: Previous | None = None) -> Problem | None:
@@ -103,13 +100,14 @@ def plenary_held_back(election: Election, previous: Previous, finished: Previous
     unfinished = unfinished_discipline_committee(election, previous, finished)
     if not complete or unfinished is None or election.preliminary or election.by_election:
         return None
+    office, status = unfinished
     return warning(
         "T664",
         previous.record,
         say(
             "党委第一次全体会议没有准备：它在纪委第一次全体会议以后，而{office}{status}",
-            office=unfinished.office,
-            status=STATUSES[unfinished.status],
+            office=office,
+            status=status,
         ),
         say("选出纪委委员、开了纪委第一次全体会议以后，运行 tally next --discipline 那一次的 result.json"),
         "R5",

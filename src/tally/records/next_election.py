@@ -12,14 +12,12 @@ from tally.domain.message import Message, say
 from tally.domain.offices import holds_office
 from tally.domain.outcome import Status
 from tally.domain.previous import EarlierVote, Previous
-from tally.domain.problem import Problem, warning
 from tally.records.first_plenary import as_approved, posts_to_fill, printed_before, unfinished_discipline_committee
 from tally.records.further_vote import further_candidates, further_choices
 from tally.rules.book import RuleBook
 from tally.rules.candidate_surplus import still_standing, verify_margin
 from tally.rules.meeting import contest_quorum
 from tally.rules.rulebook import rule_book
-from tally.rules.succession import STATUSES
 
 FOLDERS = {Stage.REVOTE: "revote", Stage.FURTHER: "further", Stage.FORMAL: "formal", Stage.PRELIMINARY: "further"}
 RERUN = "rerun"
@@ -202,21 +200,3 @@ def _cleared(contest: Contest, **changes: Any) -> Contest:
         if any(holds_office(candidate.post, post, contest.kind) for candidate in following.candidates)
     )
     return replace(following, leaders=leaders, heads=plenary_posts(contest))
-
-
-def plenary_held_back(election: Election, previous: Previous, finished: Previous | None = None) -> Problem | None:
-    """Return T664, why the plenary of a complete Party committee is not prepared yet (R5); None when it may be."""
-    complete = any(
-        contest.kind is Kind.DW and contest.status is Status.COMPLETE for contest in previous.contests.values()
-    )
-    unfinished = unfinished_discipline_committee(election, previous, finished)
-    if not complete or unfinished is None or election.preliminary or election.by_election:
-        return None
-    return warning(
-        "T664",
-        previous.record,
-        say("党委第一次全体会议没有准备：它在纪委第一次全体会议以后，而{office}{status}", office=unfinished.office,
-            status=STATUSES[unfinished.status]),
-        say("选出纪委委员、开了纪委第一次全体会议以后，运行 tally next --discipline 那一次的 result.json"),
-        "R5",
-    )  # fmt: skip

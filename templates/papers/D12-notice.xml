@@ -9,6 +9,7 @@
 <names>{% for name in contest.names %}<li>{{ name }}</li>{% endfor %}</names>
 {% endfor %}
 {{ common.complete(paper.complete_before | rejectattr("first")) }}
+{{ common.reservations(paper) }}
 <p>{{ _("特此公告。") }}</p>
 <signed by="{{ paper.title }}">{{ paper.date }}</signed>
 </paper>

@@ -30,7 +30,7 @@
 <p>{{ _("这一次投票计票以后没有更正。") if paper.follows else _("计票以后没有更正。") }}</p>
 {% endfor %}
 {% if paper.follows %}
-<p>{{ _("上一次投票有没有更正，见它的公布单（核验码 {code}）。", code=paper.follows) }}</p>
+<p>{{ _("此前的投票有没有更正，见各次的公布单。") }}</p>
 {% endif %}
 <heading>{{ _("怎样核对") }}</heading>
 <p>{{ _("计票记录的核验码 {code}。在公布的文件夹里输入：", code=paper.check_code) }}</p>

@@ -44,10 +44,10 @@ def test_two_revotes_beside_a_void_vote(tmp_path: Path) -> None:
     again = held(folder / "next/revote", (74, 74))["D22-公布单"]
     assert "此前已选出1名，这一次没有当选" in again
     assert "这一次投票计票以后没有更正" in again
-    assert record_of(folder)["check_code"] in again
+    assert "见各次的公布单" in again
     assert "（重新选举）" in held(folder / "next/rerun", CLEAR)["D22-公布单"]
     last = held(folder / "next/revote/next/revote", (70, 60))
-    assert all("待上级确认" in last[name] for name in ("D12-当选名单", "D22-公布单", "D15-选举结果的报告"))
+    assert all("待上级确认" in last[name] for name in ("D12-当选名单", "D12-公告", "D22-公布单", "D15-选举结果的报告"))
 
 
 @pytest.mark.parametrize(("top", "votes"), [("", (100, 30, 10)), ("by_election = true", CLEAR)])

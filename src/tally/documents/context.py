@@ -57,7 +57,7 @@ class View:
 
     `confirmed`: nobody elected is still to be found eligible; `sure`: no ballot that waits for a ruling could elect
     another. `method` are the clauses of the election method, each with its points; only a record from before the count
-    has them, and the `plan`. `follows` is the check code of the vote before; `plenaries` are the committees that go on
+    has them, and the `plan`. `follows`: another vote went before; `plenaries` are the committees that go on
     to elect their leaders, with the number of their members.
     """
 
@@ -73,7 +73,7 @@ class View:
     decided: bool
     confirmed: bool
     reservations: tuple[str, ...]
-    follows: str
+    follows: bool
     plenaries: tuple[tuple[str, int], ...]
     sure: bool
     bodies: str
@@ -155,7 +155,7 @@ def view(record: Part, translate: Translate) -> View:
         decided=bool(contests) and all(contest.complete for contest in contests) and not record.get("open_before"),
         confirmed=reservation_words.confirmed(record),
         reservations=tuple(map(text, reservation_words.of_election(record))),
-        follows=(record.get("previous") or {}).get("check_code", ""),
+        follows=bool(record.get("previous")),
         plenaries=plenaries,
         sure=not any(contest["doubtful"]["could_change_result"] for contest in record["contests"]),
         bodies=people(_bodies(contests, complete, election["unit"])),

@@ -9,6 +9,7 @@ from __future__ import annotations
 import io
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
+from functools import cache
 
 import numpy as np
 from PIL import Image, ImageDraw
@@ -212,9 +213,8 @@ def photograph(page: Image.Image, random: np.random.Generator) -> Image.Image:
 def _developed(picture: Image.Image, lit: Array, random: np.random.Generator, grain: float) -> Image.Image:
     """Return a picture in its light, with the grain of the sensor and the losses of JPEG."""
     seen = np.asarray(picture).astype(np.float32)
-    noise = _grain()
     row, column = random.integers(0, 200, 2)
-    noise = np.tile(noise, (2, 2))[row : row + seen.shape[0], column : column + seen.shape[1]] * grain
+    noise = _grain()[row : row + seen.shape[0], column : column + seen.shape[1]] * grain
     seen = seen * lit[..., None] + noise[..., None] if seen.ndim == 3 else seen * lit + noise
     taken = Image.fromarray(np.clip(seen, 0, 255).astype(np.uint8))
     if random.random() < 0.15:
@@ -224,13 +224,9 @@ def _developed(picture: Image.Image, lit: Array, random: np.random.Generator, gr
     return Image.open(kept)
 
 
-_GRAIN: list[Array] = []
-
-
+@cache
 def _grain() -> Array:
-    if not _GRAIN:
-        _GRAIN.append(np.random.default_rng(1).normal(0, 1, (2700, 2000)).astype(np.float32))
-    return _GRAIN[0]
+    return np.tile(np.random.default_rng(1).normal(0, 1, (2700, 2000)).astype(np.float32), (2, 2))
 
 
 def any_signs(form: BallotForm, random: np.random.Generator, slips: float = 0.0) -> dict[str, str]:

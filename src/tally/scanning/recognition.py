@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -21,6 +21,7 @@ if TYPE_CHECKING:
     from PIL.Image import Image
 
 _INK = 0.0004  # of a page: less than this is a blank back
+_LOWER = 0.85  # of the height of a box as it was printed
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,9 +39,18 @@ def recognise(page: Page, forms: Sequence[BallotForm], *, accept_bw: bool) -> Re
     Raises `UnreadableError` for what is set aside: T824 black and white, T825 no ballot of this election, T826 printed
     from other names or seats, T827 covered or torn, T828 of either of two kinds.
     """
-    laid = _laid(page.picture, forms)
-    if not laid and _blank(page.picture):
-        return None
+    refused: list[UnreadableError] = []
+    for laid in _ways(page.picture, forms):
+        try:
+            return _ballot(page, laid, forms, accept_bw=accept_bw)
+        except UnreadableError as unfit:
+            refused.append(unfit)
+    if refused:
+        raise refused[0]
+    return None if _blank(page.picture) else _ballot(page, (), forms, accept_bw=accept_bw)
+
+
+def _ballot(page: Page, laid: Sequence[Registration], forms: Sequence[BallotForm], *, accept_bw: bool) -> Recognised:
     if page.two_tone and not (accept_bw and laid):
         remedy = say("请用灰度或彩色扫描这一页，再用 --add 加入")
         raise UnreadableError("T824", say("黑白扫描，颜色浅的笔迹已经丢失"), remedy)
@@ -73,12 +83,21 @@ def _foreign(*, known: bool) -> UnreadableError:
     return UnreadableError("T825", found, say("是选票的，重新扫描后用 --add 加入；不是的，另行保管"))
 
 
-def _laid(picture: Image, forms: Sequence[BallotForm]) -> tuple[Registration, ...]:
-    for look in LOOKS:
-        laid = best_of(find_cells(picture, *look), forms)
-        if laid:
-            return laid
-    return ()
+def _ways(picture: Image, forms: Sequence[BallotForm]) -> Iterator[tuple[Registration, ...]]:
+    """Yield how the forms may lie on a page, look by look.
+
+    A look may take a fold for a line of the table, and miss what lies beyond it: where boxes are lower than they were
+    printed, the other looks come first.
+    """
+    printed = {form.contest: form.cells for form in forms}
+    last = []
+    for laid in filter(None, (best_of(find_cells(picture, *look), forms) for look in LOOKS)):
+        cells = zip(laid[0].form.cells, printed[laid[0].form.contest], strict=True)
+        if any(seen.box and seen.bottom - seen.top < _LOWER * (cell.bottom - cell.top) for seen, cell in cells):
+            last.append(laid)
+        else:
+            yield laid
+    yield from last
 
 
 def _codes(picture: Image) -> list[str]:

@@ -12,13 +12,15 @@ if TYPE_CHECKING:
 
     Array = np.ndarray[Any, Any]
 
-LOOKS = ((1300, 1), (1754, 1), (1754, 3))  # pixels of a page's longer side, and how much its lines are thickened
 _LINE = 80  # per cent of the paper's brightness beside it, below which a pixel may belong to a line
+_NO_FOLD = 66  # the same where folds, which are paler than print, cut the cells in two
+# pixels of a page's longer side, how much its lines are thickened, and how dark they are
+LOOKS = ((1300, 1, _LINE), (1754, 1, _LINE), (1754, 3, _LINE), (1754, 1, _NO_FOLD))
 _LEAST, _MOST = 0.0004, 0.08  # of the page, the area of a cell
 _FILLED, _OVERFULL = 0.5, 1.25  # of the area between its corners, how much of a cell is white
 
 
-def find_cells(page: Image, longest: int = LOOKS[0][0], thicker: int = LOOKS[0][1]) -> Array:
+def find_cells(page: Image, longest: int = LOOKS[0][0], thicker: int = LOOKS[0][1], line: int = _LINE) -> Array:
     """Return the corners of everything on a grey page that looks like a cell of a table, of a shape (cells, 4, 2)."""
     import numpy as np
     from PIL import Image
@@ -31,7 +33,7 @@ def find_cells(page: Image, longest: int = LOOKS[0][0], thicker: int = LOOKS[0][
     for _ in range(thicker):  # closes what noise left open in a line
         thick = _thicker(_thicker(thick).T).T
     white = regions(
-        thick.astype(np.uint16) * np.uint16(100) > np.asarray(brightness(page)).astype(np.uint16) * np.uint16(_LINE)
+        thick.astype(np.uint16) * np.uint16(100) > np.asarray(brightness(page)).astype(np.uint16) * np.uint16(line)
     )
     if not white.count:
         return np.empty((0, 4, 2))

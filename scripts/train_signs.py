@@ -16,38 +16,63 @@ from sklearn.neural_network import MLPClassifier
 ROOT = Path(__file__).parents[1]
 sys.path[:0] = [str(ROOT / "tests")]
 
-from hands import drawn_hand, hands, inked, learnt
+from hands import Hand, drawn_hand, hands, inked, learnt
 from tally.scanning.sheet import SCALE
 from tally.scanning.signs import SIGNS, WEIGHTS, describe
 
-SAMPLES, MADE_UP, NEURONS, SEED = 24_000, 300, 48, 20261222
-SHARES = {"○": 0.36, "×": 0.3, "√": 0.1, "?": 0.24}
-BY_PROGRAM = {"○": 0.3, "×": 0.6, "√": 0.5, "?": 0.6}  # the share of them that no person drew
+ROUNDS, SAMPLES, MADE_UP, NEURONS, SEED = 100, 1000, 12, 192, 20261222  # signs and made-up hands are of one round
+SHARES = {"○": 0.27, "×": 0.25, "√": 0.08, "?": 0.4}
+BY_PROGRAM = {"○": 0.3, "×": 0.65, "√": 0.6, "?": 0.7}  # the share of them that no person drew
 
 
 def main() -> None:
     """Draw, describe, learn, write."""
-    random = np.random.default_rng(SEED)
+    described, named = examples(np.random.default_rng(SEED))
+    np.savez_compressed(WEIGHTS, **learn(described, named))
+
+
+def examples(random: np.random.Generator) -> tuple[np.ndarray, np.ndarray]:
+    """Return signs as the reader describes them, and which of `SIGNS` each is."""
     known = [hand for hand in hands() if learnt(hand)]
-    made_up = [drawn_hand(random) for _ in range(MADE_UP)]
     described, named = [], []
-    for sign, share in SHARES.items():
-        people = [[hand for hand in some if sign in hand.signs] for some in (known, made_up)]
-        strokes = []
-        for _ in range(int(SAMPLES * share)):
-            some = people[int(random.random() < BY_PROGRAM[sign])]
-            drawn = some[random.integers(len(some))].signs[sign]
-            strokes.append(seen(drawn[random.integers(len(drawn))], random))
-        described.append(describe([one for one in strokes if one.size]))
-        named += [SIGNS.index(sign)] * len(described[-1])
-    net = MLPClassifier((NEURONS,), alpha=3e-3, batch_size=256, learning_rate_init=2e-3, max_iter=40, random_state=1)
-    net.fit(np.concatenate(described), np.array(named))
+    for _ in range(ROUNDS):
+        made_up = [drawn_hand(random) for _ in range(MADE_UP)]
+        for sign, share in SHARES.items():
+            strokes = [seen(variant(sign, known, made_up, random), random) for _ in range(int(SAMPLES * share))]
+            described.append(describe([one for one in strokes if one.size]))
+            named += [SIGNS.index(sign)] * len(described[-1])
+    return np.concatenate(described), np.array(named)
+
+
+def variant(sign: str, known: list[Hand], made_up: list[Hand], random: np.random.Generator) -> np.ndarray:
+    """Return somebody's sign, mirrored or turned where it stays the same; no sign is also one drawn over another,
+    and a × that stands upright."""
+
+    def any_one(sign: str) -> np.ndarray:
+        people = [hand for hand in (made_up if random.random() < BY_PROGRAM[sign] else known) if sign in hand.signs]
+        signs = people[random.integers(len(people))].signs[sign]
+        drawn = signs[random.integers(len(signs))]
+        drawn = drawn[:, ::-1] if sign != "√" and random.random() < 0.4 else drawn
+        return np.ascontiguousarray(np.rot90(drawn, random.integers(4)) if sign == "○" else drawn)
+
+    chance = random.random()
+    if sign != "?" or chance > 0.18:
+        return any_one(sign)
+    if chance < 0.03:
+        return np.asarray(Image.fromarray(any_one("×")).rotate(45, Image.Resampling.BILINEAR, fillcolor=99))
+    return np.minimum(any_one("○×"[random.integers(2)]), any_one("?√"[random.random() < 0.2]))
+
+
+def learn(described: np.ndarray, named: np.ndarray) -> dict[str, np.ndarray]:
+    """Return the weights of a net: their mean over the later passes, which errs less than those of any one."""
+    net = MLPClassifier((NEURONS,), alpha=5e-4, learning_rate_init=2e-3, random_state=np.random.RandomState(1))
+    passes = []
+    for _ in range(30):
+        net.partial_fit(described, named, classes=range(len(SIGNS)))
+        passes.append([one.copy() for one in (*net.coefs_, *net.intercepts_)])
     print(f"learnt from {len(named)} signs, loss {net.loss_:.4f}")
-    layers = zip(net.coefs_, net.intercepts_, strict=True)
-    stored = {}
-    for at, (weights, offsets) in enumerate(layers):
-        stored |= {f"weights{at}": weights.astype(np.float16), f"offsets{at}": offsets.astype(np.float16)}
-    np.savez_compressed(WEIGHTS, **stored)
+    means = [np.mean(layer, axis=0).astype(np.float16) for layer in zip(*passes[20:], strict=True)]
+    return dict(zip(("weights0", "weights1", "offsets0", "offsets1"), means, strict=True))
 
 
 def seen(drawn: np.ndarray, random: np.random.Generator) -> np.ndarray:

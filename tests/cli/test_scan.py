@@ -155,6 +155,29 @@ def test_scanning_again_never_doubles(town: Path, blanks: Mapping[str, Blank]) -
     assert [path.read_bytes() for path in (town / "scan" / "replaced").glob("*/ballots.xlsx")] == [before]
 
 
+def test_added_pages_are_compared_with_those_read_before(town: Path, blanks: Mapping[str, Blank]) -> None:
+    """A renamed file is not read again, a new one of its name is; the same sheet and a small one are noticed."""
+    blank, folder = blanks["discipline"], town / "scans"
+    pages = [scanned(blank, signs_of("discipline", seed), seed, dpi=150) for seed in range(1, 7)]
+    sideways, small = pages[4].rotate(90, expand=True), Image.new("L", pages[5].size, 240)
+    small.paste(pages[5].resize([side * 9 // 10 for side in small.size]), (50, 50))
+    as_pdf([*pages[:4], sideways], folder / "a.pdf")
+    assert tally("scan", folder, "--json", cwd=town).json["problems"] == []
+    (folder / "a.pdf").rename(folder / "b.pdf")
+    as_pdf([pages[0].rotate(180), small], folder / "a.pdf")
+    added = tally("scan", folder, "--add", "--json", cwd=town).json
+    told = {problem["place"]: problem["code"] for problem in added["problems"]}
+    assert told == {"b.pdf": "T833", "a.pdf (2) 第1页": "T834", "a.pdf (2) 第2页": "T827"}
+
+
+def test_a_page_set_aside_is_read_when_its_remedy_is_given(town: Path, blanks: Mapping[str, Blank]) -> None:
+    page = blanks["discipline"].page.convert("L")
+    as_pdf([page, page.point(lambda value: 255 * (value > 128)).convert("1")], town / "a.pdf")
+    assert tally("scan", "a.pdf", "--json", cwd=town).json["aside"] == 1
+    assert tally("scan", "a.pdf", "--add", "--accept-bw", "--json", cwd=town).json["ballots"]["discipline"] == 2
+    assert openpyxl.load_workbook(town / "scan" / "ballots.xlsx")["页"].max_row == 3
+
+
 def test_what_holds_no_page_is_refused(town: Path) -> None:
     empty, bomb = town / "empty", town / "bomb.png"
     empty.mkdir()

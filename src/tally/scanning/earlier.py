@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
+from itertools import chain, count
 from pathlib import Path
 
 from tally.ballots.ballot_file import SCANNED_PAGES
@@ -9,8 +12,14 @@ from tally.ballots.headings import NUMBER_HEADING
 from tally.ballots.rulings import SHEET as RULINGS
 from tally.documents.ballot_sheets import sheet_title
 from tally.domain.election import Contest, Election
+from tally.domain.message import say
+from tally.domain.problem import Problem, warning
+from tally.scanning.pages import PageAt
+from tally.scanning.reading import TRACED, PageKind, PageRead
 from tally.scanning.workbook import PAGE_HEADINGS, Lines, Sheets, headings_of
 from tally.sheets.workbook import open_workbook
+
+_TRACES = "笔迹"
 
 
 def read_earlier(election: Election, path: Path) -> Sheets:
@@ -23,8 +32,59 @@ def read_earlier(election: Election, path: Path) -> Sheets:
         rows[contest.id] = (headings_of(contest), *_ballots(contest, lines))
     rulings = tuple(tuple(line[:6]) for line in tables.get(RULINGS, ())[1:] if any(line[:6]))
     columns = len(PAGE_HEADINGS) - 1
-    pages = tuple(tuple(line[:columns]) for line in tables.get(SCANNED_PAGES, ())[1:] if any(line[:columns]))
+    pages = tuple(
+        (*line, *[""] * columns)[:columns] for line in tables.get(SCANNED_PAGES, ())[1:] if any(line[:columns])
+    )
     return Sheets(rows, rulings, pages)
+
+
+def new_pages(pages: Sequence[PageAt], earlier: Sheets, *, again: bool) -> tuple[list[PageAt], list[Problem]]:
+    """Return the pages that were not read before, and say which were (T833).
+
+    A file is known by its content, whatever it is called now; another of the same name gets a number. With `again`
+    pages set aside are tried once more.
+    """
+    digests = {page.shown: page.digest for page in pages}
+    files = {line[0]: line[-1] or digests.get(line[0], "") for line in earlier.pages}
+    called = {digest: name for name, digest in files.items()}
+    done = {(name, number) for name, number, _, _, _, remedy, *_ in earlier.pages if not (again and remedy)}
+    new, left = [], []
+    for page in pages:
+        names = chain([page.shown], (f"{page.shown} ({at})" for at in count(2)))
+        name = called.get(page.digest) or next(one for one in names if files.get(one, page.digest) == page.digest)
+        files[name] = page.digest
+        if (name, str(page.number)) in done:
+            left.append(page.shown)
+        else:
+            new.append(replace(page, shown=name))
+            done.add((name, str(page.number)))
+    found, remedy = say("这个文件已经读过，没有再读"), say("要从头读起，用 --replace")
+    return new, [warning("T833", file, found, remedy) for file in dict.fromkeys(left)]
+
+
+def traces_of(ballots: Iterable[PageRead]) -> dict[str, bytes]:
+    """Return the size and the pen's path of ballots, to be kept with the pictures for the scans that follow."""
+    import numpy as np
+
+    return {
+        f"{_TRACES}/{read.contest}/{read.page.number}/{read.page.shown}": np.r_[read.wide, read.trace.ravel()]
+        .astype("<f2")
+        .tobytes()
+        for read in ballots
+        if read.trace is not None
+    }
+
+
+def traced(kept: Mapping[str, bytes]) -> Iterator[PageRead]:
+    """Yield the ballots of earlier scans, as far as `traces_of` kept them."""
+    import numpy as np
+
+    for name, content in kept.items():
+        if name.startswith(f"{_TRACES}/"):
+            _, contest, number, file = name.split("/", 3)
+            page, numbers = PageAt(Path(file), int(number), file), np.frombuffer(content, "<f2")
+            trace = numbers[1:].reshape(-1, TRACED, TRACED)
+            yield PageRead(page, PageKind.BALLOT, contest, trace=trace, wide=float(numbers[0]))
 
 
 def _ballots(contest: Contest, lines: Lines) -> list[tuple[str, ...]]:

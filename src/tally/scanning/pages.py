@@ -8,8 +8,10 @@ from __future__ import annotations
 import io
 import warnings
 from collections.abc import Iterable, Iterator
+from contextlib import contextmanager
 from dataclasses import dataclass
 from functools import lru_cache
+from hashlib import file_digest
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -30,11 +32,12 @@ _END = 2048
 
 @dataclass(frozen=True, slots=True)
 class PageAt:
-    """A page of a file, counted from one; `shown` is what people call the file."""
+    """A page of a file, counted from one; `shown` is what people call the file, `digest` tells it by its content."""
 
     file: Path
     number: int
     shown: str
+    digest: str = ""
 
     @property
     def name(self) -> Message:
@@ -67,7 +70,9 @@ def find_pages(paths: Iterable[str]) -> tuple[tuple[PageAt, ...], tuple[Problem,
     problems: list[Problem] = []
     for file, shown in _files(paths, problems):
         try:
-            pages += [PageAt(file, number, shown) for number in range(1, _count(file) + 1)]
+            with _suspicion(), file.open("rb") as content:
+                digest = f"#{file_digest(content, 'sha256').hexdigest()[:12]}"  # never a number to a spreadsheet
+                pages += [PageAt(file, number, shown, digest) for number in range(1, _count(file) + 1)]
         except UnreadableError as unreadable:
             problems.append(error(unreadable.code, shown, unreadable.found, unreadable.remedy))
     return tuple(pages), tuple(problems)
@@ -77,7 +82,7 @@ def _files(paths: Iterable[str], problems: list[Problem]) -> Iterator[tuple[Path
     seen = set()
     for given in paths:
         path = Path(given)
-        inside = sorted(path.rglob("*"), key=_in_order) if path.is_dir() else [path]
+        inside = sorted(path.rglob("[!.]*"), key=_in_order) if path.is_dir() else [path]
         found = [file for file in inside if file.is_file() and file.suffix.lower() in KINDS]
         if not found:
             what = say("这里没有扫描件") if path.exists() else say("没有这个文件或文件夹")
@@ -99,6 +104,16 @@ def _damaged() -> UnreadableError:
     return UnreadableError("T821", say("文件不完整或已损坏，打不开"), say("重新从扫描仪拷贝，或重新扫描"))
 
 
+@contextmanager
+def _suspicion() -> Iterator[None]:
+    """Take whatever a decoder stumbles over for a damaged file: one bad file never stops the others."""
+    try:
+        with warnings.catch_warnings(action="ignore"):
+            yield
+    except (OSError, ValueError, SyntaxError, TypeError, LookupError, EOFError, MemoryError):
+        raise _damaged() from None
+
+
 def _too_large() -> UnreadableError:
     remedy = say("用200到300 dpi重新扫描")
     return UnreadableError("T823", say("图片太大，没有打开"), remedy)
@@ -115,7 +130,8 @@ def _count(file: Path) -> int:
         remedy = say("在手机的相机设置里选“兼容性最佳”再拍，或把照片存成 JPEG")
         raise UnreadableError("T821", say("这是手机的 HEIC 照片，程序打不开"), remedy)
     with _picture(file) as picture:
-        return int(getattr(picture, "n_frames", 1))
+        # what a telephone keeps behind its photograph is a preview of the same sheet
+        return 1 if picture.format == "MPO" else int(getattr(picture, "n_frames", 1))
 
 
 @lru_cache(maxsize=1)
@@ -133,16 +149,12 @@ def _document(file: Path) -> Any:
 
 def _picture(file: Path | io.BytesIO) -> Any:
     """Open a picture; its size is known before it is unpacked."""
-    from PIL import Image, UnidentifiedImageError
+    from PIL import Image
 
     try:
-        with warnings.catch_warnings():
-            warnings.simplefilter("ignore")
-            picture = Image.open(file)
+        picture = Image.open(file)
     except Image.DecompressionBombError:
         raise _too_large() from None
-    except (UnidentifiedImageError, OSError, ValueError, SyntaxError):
-        raise _damaged() from None
     if picture.width * picture.height > MOST_PIXELS:
         raise _too_large()
     return picture
@@ -150,13 +162,9 @@ def _picture(file: Path | io.BytesIO) -> Any:
 
 def load(page: PageAt) -> Page:
     """Return a page's picture. Raises `UnreadableError`."""
-    try:
-        with warnings.catch_warnings():
-            warnings.simplefilter("ignore")
-            picture = _of_pdf(page) if page.file.suffix.lower() == ".pdf" else _of_picture(page)
-            return Page(_darkest(picture), _two_tone(picture))
-    except (OSError, ValueError, SyntaxError, EOFError, MemoryError):
-        raise _damaged() from None
+    with _suspicion():
+        picture = _of_pdf(page) if page.file.suffix.lower() == ".pdf" else _of_picture(page)
+        return Page(_darkest(picture), _two_tone(picture))
 
 
 def _of_picture(page: PageAt) -> Image:

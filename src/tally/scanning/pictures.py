@@ -46,5 +46,5 @@ def packed(pictures: Mapping[str, bytes]) -> bytes:
     written = io.BytesIO()
     with zipfile.ZipFile(written, "w") as kept:
         for name, content in sorted(pictures.items()):
-            kept.writestr(zipfile.ZipInfo(name, _DAY), content)
+            kept.writestr(zipfile.ZipInfo(name, _DAY), content, zipfile.ZIP_DEFLATED)
     return written.getvalue()

@@ -29,7 +29,7 @@ SURE = 0.95  # how sure the net must be: chosen on one half of the hands, report
 BY_COLUMN = ("√", "×", "○")  # where approving, opposing and abstaining have boxes of their own
 _PAGE = 1000  # pixels of the longer side of a page's picture
 _SHOWN = 2  # millimetres around a box in its picture
-_TRACED = 16  # millimetres of a box in which the pen's path is kept
+TRACED = 16  # millimetres of a box in which the pen's path is kept
 
 
 class PageKind(Enum):
@@ -46,7 +46,7 @@ class PageRead:
 
     `signs` are by column of the entry workbook: a sign, nothing, or `?` for what a person must decide; of a name
     written in, `?` says that there is one. `pictures` are of the boxes to look at, or of the whole page (`""`) that was
-    set aside. `trace` is the pen's path, by which the same sheet is known again; `wide` the tables' share of the width
+    set aside. `trace` is the pen's path, by which the same sheet is known again; `wide` a millimetre in widths
     of a page; `odds` what each sign looked like most, and how sure that was.
     """
 
@@ -100,7 +100,7 @@ def _ballot(at: PageAt, page: Page, ballot: Recognised, *, accept_bw: bool) -> P
     for column in [column for column in signs if column.endswith(SIGN) and signs[column]]:
         signs[column.removesuffix(SIGN)] = UNCLEAR  # a sign stands for somebody, even where no name is seen
     shown = {column: _cut(ballot.sheet, laid.form, column) for column, sign in signs.items() if sign == UNCLEAR}
-    wide = _width(laid) / page.picture.width if _of_a_scanner(page.picture) else 0.0
+    wide = _millimetre(laid) / min(page.picture.size) if _of_a_scanner(page.picture) else 0.0
     odds = {cell.box: named[id(mark)] for cell, mark in marks if id(mark) in named and not mark.doubt}
     return PageRead(at, PageKind.BALLOT, laid.form.contest, signs, shown, _trace(marks), wide, odds=odds)
 
@@ -160,12 +160,12 @@ def _of_a_scanner(picture: Image) -> bool:
     return abs(max(picture.size) / min(picture.size) / 2**0.5 - 1) < 0.015
 
 
-def _width(laid: Registration) -> float:
+def _millimetre(laid: Registration) -> float:
     import numpy as np
 
     right = max(one.right for one in laid.form.cells)
     start, end = apply(laid.to_page, np.array([[0.0, 0.0], [right, 0.0]]))
-    return float(np.hypot(*(end - start)))
+    return float(np.hypot(*(end - start))) / right
 
 
 def _trace(marks: Iterable[tuple[FormCell, Mark]]) -> Array:
@@ -174,10 +174,10 @@ def _trace(marks: Iterable[tuple[FormCell, Mark]]) -> Array:
 
     found = []
     for _, mark in marks:
-        whole = np.zeros((_TRACED * SCALE, _TRACED * SCALE), np.float32)
+        whole = np.zeros((TRACED * SCALE, TRACED * SCALE), np.float32)
         x, y = (at - edge for at, edge in zip(mark.at, mark.inside, strict=False))
         part = mark.strokes[max(0, -y) :, max(0, -x) :]
         area = whole[max(0, y) : max(0, y) + part.shape[0], max(0, x) : max(0, x) + part.shape[1]]
         area[:] = part[: area.shape[0], : area.shape[1]] > 0
-        found.append(whole.reshape(_TRACED, SCALE, _TRACED, SCALE).mean(axis=(1, 3)))
+        found.append(whole.reshape(TRACED, SCALE, TRACED, SCALE).mean(axis=(1, 3)))
     return np.stack(found).astype(np.float16)

@@ -17,7 +17,7 @@ from tally.records.opening import opening_record
 from tally.records.publish import REPLACED
 from tally.records.store import SCANS
 from tally.scanning.blank import blank_form
-from tally.scanning.earlier import read_earlier
+from tally.scanning.earlier import new_pages, read_earlier, traced, traces_of
 from tally.scanning.form import BallotForm
 from tally.scanning.pages import PageAt, find_pages
 from tally.scanning.pictures import FILE, packed, read_pictures
@@ -126,19 +126,26 @@ def scan(
     earlier = _earlier(election, path, add=add, replace=replace)
     forms = _forms(election, blanks)
     pages, problems = find_pages(scans)
-    new, known = _new(pages, earlier)
+    new, known = new_pages(pages, earlier, again=bool(blanks) or accept_bw)
     if not new and not known:
         raise Problems(problems)
     numbered = {contest: _last(rows) for contest, rows in earlier.rows.items()}
+    kept = read_pictures(path.with_name(FILE)) if add and path.exists() else {}
     stack = read_stack(
-        new, forms, chosen(None), lambda done: watch(done, len(new)), accept_bw=accept_bw, numbered=numbered
+        new,
+        forms,
+        chosen(None),
+        lambda done: watch(done, len(new)),
+        accept_bw=accept_bw,
+        numbered=numbered,
+        before=tuple(traced(kept)),
     )
     sheets = sheets_of(election, stack, earlier)
     said = (*problems, *known, *_aside(stack, translate), *_twice(stack, translate))
     before = _kept_apart(path) if replace else {}
     result = ScanResult(election, stack, sheets, said, path, next(iter(before), None))
     if result.readable:
-        kept = (read_pictures(path.with_name(FILE)) if add else {}) | pictures_of(election, stack)
+        kept |= pictures_of(election, stack) | traces_of(stack.of(PageKind.BALLOT))
         write_together({**before, path: scan_workbook(election, sheets, kept), path.with_name(FILE): packed(kept)})
     return result
 
@@ -165,15 +172,6 @@ def _earlier(election: Election, path: Path, *, add: bool, replace: bool) -> She
 
 def _last(rows: Sequence[Sequence[str]]) -> int:
     return max((int(row[0]) for row in rows[1:]), default=0)
-
-
-def _new(pages: Sequence[PageAt], earlier: Sheets) -> tuple[tuple[PageAt, ...], tuple[Problem, ...]]:
-    """Return the pages that were not read before, and say which were."""
-    known = {(line[0], line[1]) for line in earlier.pages}
-    new = tuple(page for page in pages if (page.shown, str(page.number)) not in known)
-    left = dict.fromkeys(page.shown for page in pages if (page.shown, str(page.number)) in known)
-    remedy = say("重新扫描的，换一个文件名；要从头读起，用 --replace")
-    return new, tuple(warning("T833", file, say("上次已经读过，这次没有再读"), remedy) for file in left)
 
 
 def _forms(election: Election, blanks: Sequence[str]) -> tuple[BallotForm, ...]:
@@ -215,9 +213,11 @@ def _aside(stack: Stack, translate: Translate) -> Iterator[Problem]:
 
 def _twice(stack: Stack, translate: Translate) -> Iterator[Problem]:
     """Say which pages may be one sheet scanned twice (T834): nobody can know, for ballots bear no number."""
+    named: set[PageAt] = set()
     for ballots in stack.ballots.values():
         for ballot in ballots:
-            if ballot.same and ballot.same[0].name.render(translate) > ballot.read.page.name.render(translate):
+            if ballot.same and ballot.read.page not in named:
+                named.update(ballot.same)
                 others = tuple(page.name for page in ballot.same)
                 found = say("笔迹与{pages}几乎一样，可能是同一张票扫了两次", pages=others)
                 remedy = say("对照原票；确是扫了两次的，在录入表里删去一行")

@@ -57,8 +57,10 @@ def read_stack(
     *,
     accept_bw: bool = False,
     numbered: dict[str, int] | None = None,
+    before: Sequence[PageRead] = (),
 ) -> Stack:
-    """Read all pages; `done` is told how many are. `numbered` is the last number that each contest has already."""
+    """Read all pages; `done` is told how many are. `numbered` is the last number that each contest has already,
+    `before` the ballots of earlier scans, with which these are compared."""
     count = 0
 
     def one_more(_: PageRead) -> None:
@@ -68,12 +70,12 @@ def read_stack(
 
     with engine(Load(len(pages), len(pages) << 22)) as executor:
         read = run(executor, read_page, [(page, forms, accept_bw) for page in pages], one_more)
-    return _stacked(_of_one_size(read), numbered or {})
+    return _stacked(_of_one_size(read, before), numbered or {}, before)
 
 
-def _of_one_size(pages: Sequence[PageRead]) -> list[PageRead]:
+def _of_one_size(pages: Sequence[PageRead], before: Sequence[PageRead]) -> list[PageRead]:
     """Set aside sheets printed smaller or larger than the others (T827): an official ballot is not."""
-    sizes = [page.wide for page in pages if page.wide]
+    sizes = [page.wide for page in (*before, *pages) if page.wide]
     if len(sizes) < _FEWEST:
         return list(pages)
     usual = median(sizes)
@@ -85,16 +87,17 @@ def _of_one_size(pages: Sequence[PageRead]) -> list[PageRead]:
     ]
 
 
-def _stacked(pages: Sequence[PageRead], numbered: dict[str, int]) -> Stack:
+def _stacked(pages: Sequence[PageRead], numbered: dict[str, int], before: Sequence[PageRead]) -> Stack:
     by_contest: dict[str, list[PageRead]] = defaultdict(list)
     for page in pages:
         if page.kind is PageKind.BALLOT:
             by_contest[page.contest].append(page)
     ballots = {}
     for contest, read in by_contest.items():
-        first, same = numbered.get(contest, 0) + 1, _same_strokes(read)
+        known = [*read, *(page for page in before if page.contest == contest)]
+        first, same = numbered.get(contest, 0) + 1, _same_strokes(known)
         ballots[contest] = tuple(
-            Ballot(number, page, tuple(read[at].page for at in same[number - first]))
+            Ballot(number, page, tuple(known[at].page for at in same[number - first]))
             for number, page in enumerate(read, start=first)
         )
     return Stack(tuple(pages), ballots)
@@ -108,11 +111,13 @@ def _same_strokes(pages: Sequence[PageRead]) -> dict[int, list[int]]:
     told = [
         at
         for at, page in enumerate(pages)
-        if page.trace is not None and sum(map(bool, page.signs.values())) >= _FEWEST_STROKES
+        if page.trace is not None and page.trace.any(axis=(1, 2)).sum() >= _FEWEST_STROKES
     ]
     if len(told) < 2:
         return found
-    traces = np.stack([_soft(pages[at].trace) for at in told])
+    soft = [_soft(pages[at].trace) for at in told]
+    shortest = min(map(len, soft))  # another empty ballot may have more places for names
+    traces = np.stack([trace[:shortest] for trace in soft])
     traces /= np.maximum(np.linalg.norm(traces, axis=1, keepdims=True), 1e-9)
     for start in range(0, len(told), 256):
         alike = traces[start : start + 256] @ traces.T

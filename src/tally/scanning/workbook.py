@@ -27,7 +27,7 @@ if TYPE_CHECKING:
 
 ILLEGIBLE = "无法辨认"
 RULED_BY, WHY = "监票人", "机器没有读准，看图认定"
-PAGE_HEADINGS = ("文件", "页", "选票类别", NUMBER_HEADING, "情况", "怎么办", "笔迹相同的页", PICTURE)
+PAGE_HEADINGS = ("文件", "页", "选票类别", NUMBER_HEADING, "情况", "怎么办", "笔迹相同的页", "文件指纹", PICTURE)
 _BOX_HIGH, _PAGE_HIGH, _WIDE = 62, 150, 160  # points a picture is high in its row, and pixels wide at most
 _PICTURE_WIDTH = 24
 Lines = tuple[tuple[str, ...], ...]
@@ -57,7 +57,8 @@ def sheets_of(election: Election, stack: Stack, earlier: Sheets) -> Sheets:
         before = earlier.rows.get(contest.id, (headings_of(contest),))
         rows[contest.id] = (*before, *(_row(contest, ballot) for ballot in ballots))
         rulings += [line for ballot in ballots for line in _doubts(contest, ballot)]
-    return Sheets(rows, tuple(rulings), (*earlier.pages, *_pages(election, stack)))
+    pages = {line[:2]: line for line in (*earlier.pages, *_pages(election, stack))}  # one line, also if tried again
+    return Sheets(rows, tuple(rulings), tuple(pages.values()))
 
 
 def _columns(contest: Contest) -> dict[str, str]:
@@ -91,7 +92,8 @@ def _pages(election: Election, stack: Stack) -> Iterator[tuple[str, ...]]:
         if read.kind is PageKind.BLANK:
             found = "空白的背面"
         number = str(ballot.number) if ballot else ""
-        yield read.page.shown, str(read.page.number), offices.get(read.contest, ""), number, found, remedy, same
+        page = read.page
+        yield page.shown, str(page.number), offices.get(read.contest, ""), number, found, remedy, same, page.digest
 
 
 def pictures_of(election: Election, stack: Stack) -> dict[str, bytes]:
@@ -121,7 +123,7 @@ def scan_workbook(election: Election, sheets: Sheets, pictures: Mapping[str, byt
         pages.cell(1, at, heading).font = rulings["A1"].font.copy()
         pages.column_dimensions[chr(64 + at)].width = 44 if heading in ("情况", "怎么办") else 18
     shown = [pictures.get(page_name(line[0], int(line[1]))) for line in sheets.pages]
-    _fill(pages, sheets.pages, shown, "H", _PAGE_HIGH)
+    _fill(pages, sheets.pages, shown, "I", _PAGE_HIGH)
     pages.freeze_panes = "A2"
     return workbook_bytes(workbook, formulas=True)
 

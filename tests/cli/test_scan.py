@@ -178,6 +178,17 @@ def test_a_page_set_aside_is_read_when_its_remedy_is_given(town: Path, blanks: M
     assert openpyxl.load_workbook(town / "scan" / "ballots.xlsx")["页"].max_row == 3
 
 
+def test_what_the_desk_decided_is_replaced_with_its_scan(town: Path, blanks: Mapping[str, Blank]) -> None:
+    """Ballot 1 of the next scan is another sheet. Rulings that answer no box of the scan stay."""
+    blanks["discipline"].page.convert("L").point(lambda value: 255 * (value > 128)).save(town / "a.png")
+    ruling = '[[ruling]]\ncontest="discipline"\ncolumn="赵立夏"\nread_as="approve"\nby="监票人"\nreason="看图"\nballot='
+    for ballot, stays in (("1", True), ("2", True), ("1", False)):
+        (town / "rulings.toml").write_text(ruling + ballot, encoding="utf-8")
+        assert tally("scan", "a.png", "--accept-bw", "--replace", cwd=town).status == 3
+        assert (town / "rulings.toml").exists() == stays
+    assert len(list(town.glob("scan/replaced/*/rulings.toml"))) == 1
+
+
 def test_what_holds_no_page_is_refused(town: Path) -> None:
     empty, bomb = town / "empty", town / "bomb.png"
     empty.mkdir()

@@ -9,11 +9,12 @@ from pathlib import Path
 
 from tally.ballots.ballot_file import SCANNED_PAGES
 from tally.ballots.headings import NUMBER_HEADING
+from tally.ballots.rulings import FILE, open_lines, read_rulings
 from tally.ballots.rulings import SHEET as RULINGS
 from tally.documents.ballot_sheets import sheet_title
 from tally.domain.election import Contest, Election
 from tally.domain.message import say
-from tally.domain.problem import Problem, warning
+from tally.domain.problem import Problem, Problems, warning
 from tally.scanning.pages import PageAt
 from tally.scanning.reading import TRACED, PageKind, PageRead
 from tally.scanning.workbook import PAGE_HEADINGS, Lines, Sheets, headings_of
@@ -36,6 +37,17 @@ def read_earlier(election: Election, path: Path) -> Sheets:
         (*line, *[""] * columns)[:columns] for line in tables.get(SCANNED_PAGES, ())[1:] if any(line[:columns])
     )
     return Sheets(rows, rulings, pages)
+
+
+def decided_elsewhere(election: Election, path: Path) -> list[Path]:
+    """Return the file of rulings if boxes of this scan were decided in it: a new scan numbers the ballots anew."""
+    try:
+        workbook = open_workbook(path, path.name)
+        sheets = [workbook.table(name) for name in workbook.sheet_names if name == RULINGS]
+    except Problems:
+        return []
+    left = open_lines(election, sheets, read_rulings(election).rulings)
+    return [election.folder / FILE] if left != open_lines(election, sheets, ()) else []
 
 
 def new_pages(pages: Sequence[PageAt], earlier: Sheets, *, again: bool) -> tuple[list[PageAt], list[Problem]]:

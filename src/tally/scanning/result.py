@@ -17,7 +17,7 @@ from tally.records.opening import opening_record
 from tally.records.publish import REPLACED
 from tally.records.store import SCANS
 from tally.scanning.blank import blank_form
-from tally.scanning.earlier import new_pages, read_earlier, traced, traces_of
+from tally.scanning.earlier import decided_elsewhere, new_pages, read_earlier, traced, traces_of
 from tally.scanning.form import BallotForm
 from tally.scanning.pages import PageAt, find_pages
 from tally.scanning.pictures import FILE, packed, read_pictures
@@ -142,7 +142,7 @@ def scan(
     )
     sheets = sheets_of(election, stack, earlier)
     said = (*problems, *known, *_aside(stack, translate), *_twice(stack, translate))
-    before = _kept_apart(path) if replace else {}
+    before = _kept_apart(election, path) if replace else {}
     result = ScanResult(election, stack, sheets, said, path, next(iter(before), None))
     if result.readable:
         kept |= pictures_of(election, stack) | traces_of(stack.of(PageKind.BALLOT))
@@ -150,12 +150,14 @@ def scan(
     return result
 
 
-def _kept_apart(workbook: Path) -> dict[Path, bytes]:
+def _kept_apart(election: Election, workbook: Path) -> dict[Path, bytes | None]:
     """Return what an earlier scan left, workbook first, and where it goes when it is replaced: nobody decides twice."""
     files = [path for path in (workbook, workbook.with_name(FILE)) if path.is_file()]
+    files += decided_elsewhere(election, workbook)
     contents = [path.read_bytes() for path in files]
     apart = workbook.parent / REPLACED / sha256(b"".join(contents)).hexdigest()[:12]
-    return {apart / path.name: content for path, content in zip(files, contents, strict=True)}
+    moved = {apart / path.name: content for path, content in zip(files, contents, strict=True)}
+    return {**moved, **dict.fromkeys(files)}
 
 
 def _earlier(election: Election, path: Path, *, add: bool, replace: bool) -> Sheets:

@@ -14,10 +14,14 @@ from PIL import Image, ImageDraw
 from drawn_ballots import Blank, blank_ballots
 from running import tally
 from scanning import as_pdf, scanned
+from tally.ballots.rulings import open_lines
+from tally.desk.doubts import questions
+from tally.domain.ruling import ReadAs
 from tally.folder.election import read_election
 from tally.scanning.registration import best_of
 from tally.scanning.table_cells import find_cells
 from tally.scanning.words import names_agree
+from tally.sheets.workbook import open_workbook
 
 pytestmark = pytest.mark.long
 
@@ -187,6 +191,19 @@ def test_what_the_desk_decided_is_replaced_with_its_scan(town: Path, blanks: Map
         assert tally("scan", "a.png", "--accept-bw", "--replace", cwd=town).status == 3
         assert (town / "rulings.toml").exists() == stays
     assert len(list(town.glob("scan/replaced/*/rulings.toml"))) == 1
+
+
+def test_a_name_is_asked_for_before_its_sign(town: Path, blanks: Mapping[str, Blank]) -> None:
+    """The other way round, 不计入 for a smudge is a second ruling on its sign, and nothing can be counted."""
+    scanned(blanks["discipline"], {"另选他人1符号": "?"}, 1).save(town / "a.jpg")
+    tally("scan", "a.jpg", cwd=town)
+    election = read_election(town / "election.toml")
+    sheets = [open_workbook(town / "scan" / "ballots.xlsx", "ballots.xlsx").table("裁定")]
+    name, sign = open_lines(election, sheets, ())
+    assert (name.column, sign.column) == ("另选他人1", "另选他人1符号")
+    offered = [ReadAs(answer.read_as) for answer in questions(election, [], [name], ())[0].answers]
+    assert offered == [ReadAs.UNCLEAR, ReadAs.DROP]
+    assert not any(open_lines(election, sheets, [replace(name, read_as=one)]) for one in offered)
 
 
 def test_what_holds_no_page_is_refused(town: Path) -> None:

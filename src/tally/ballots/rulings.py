@@ -180,7 +180,7 @@ def _keys(ruling: Ruling) -> list[tuple[object, ...]]:
     """Return the places that a ruling decides, its own first: a name with its sign decides both."""
     beside = ruling.column.endswith("符号")
     where = (ruling.contest, number_key(ruling.ballot), ruling.file, ruling.candidate, ruling.position)
-    return [(*where, beside), *([(*where, True)] if ruling.read_as in (ReadAs.DROP, ReadAs.COUNT) else [])]
+    return [(*where, beside), *([(*where, True)] if f"sign {ruling.position}" in ruling.places else [])]
 
 
 def _undecided(line: Ruling) -> Problem:

@@ -67,7 +67,8 @@ def questions(
 def _of_box(election: Election, box: Ruling, handed_on: Container[str]) -> Question:
     contest = next(contest for contest in election.contests if contest.id == box.contest)
     is_name = box.position is not None and not box.column.endswith("符号")
-    readings = (ReadAs.UNCLEAR,) if is_name else (ReadAs.APPROVE, ReadAs.OPPOSE, ReadAs.ABSTAIN, ReadAs.UNCLEAR)
+    signs = (ReadAs.APPROVE, ReadAs.OPPOSE, ReadAs.ABSTAIN, ReadAs.UNCLEAR)
+    readings = (ReadAs.UNCLEAR, ReadAs.DROP) if is_name else signs  # a fold may look like a name
     answers = [Answer(reading.value, WORDS[reading]) for reading in readings]
     waits = f"{contest.id} {box.ballot}" in handed_on
     why = say("机器没有读准")

@@ -77,7 +77,8 @@ def _row(contest: Contest, ballot: Ballot) -> tuple[str, ...]:
 
 def _doubts(contest: Contest, ballot: Ballot) -> Iterator[tuple[str, ...]]:
     columns = _columns(contest)
-    for box, sign in ballot.read.signs.items():
+    # a name before its sign: where nobody was written in, 不计入 settles both
+    for box, sign in sorted(ballot.read.signs.items(), key=lambda one: one[0].endswith(SIGN)):
         if sign == UNCLEAR:
             yield contest.office, str(ballot.number), columns.get(box, box), "", RULED_BY, WHY
 

@@ -12,8 +12,6 @@ if TYPE_CHECKING:
     import numpy as np
     from PIL.Image import Image
 
-    from tally.scanning.words import Words
-
     Array = np.ndarray[Any, Any]
 
 SAME = 1.5  # millimetres between edges that are one line
@@ -35,6 +33,14 @@ class FormCell:
     bottom: float
     box: str = ""
     printed: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class Words:
+    """What is printed in the cells of a form, one picture each, and how far down from the tables its words go (mm)."""
+
+    cells: tuple[Array, ...]
+    below: float
 
 
 @dataclass(frozen=True, slots=True)

@@ -6,10 +6,10 @@ mirror is none of this form, however well its lines fit.
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
-from tally.scanning.form import SAME, BallotForm, FormCell
+from tally.scanning.form import SAME, BallotForm, FormCell, Words
 from tally.scanning.registration import Registration, apply, register
 from tally.scanning.table_cells import brightness, find_cells
 
@@ -26,14 +26,6 @@ _ALIKE = 0.5  # how far words agree: the same in another face two thirds, those 
 _ELSEWHERE = 0.22  # how much better words fit elsewhere when they stand in another's place
 _WHOLE = 0.6  # of the strips, how many have words on a sheet that is whole
 _INKED = 0.004  # of a strip: as much ink makes words
-
-
-@dataclass(frozen=True, slots=True)
-class Words:
-    """What is printed in the cells of a form, one picture each, and how far down from the tables its words go (mm)."""
-
-    cells: tuple[Array, ...]
-    below: float
 
 
 def with_words(form: BallotForm, page: Image) -> BallotForm:

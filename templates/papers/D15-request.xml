@@ -14,7 +14,7 @@
 {{ common.reservations(paper) }}
 {% else %}
 <p>{{ _("经{approval}同意，{title}于{date}在{place}召开，选举产生了{bodies}，已另文报告。", approval=paper.approval, title=paper.title, date=paper.days, place=paper.place, bodies=paper.bodies_elected) }}</p>
-{% for body, members in paper.plenaries %}{{ upward.plenary(body, members) }}{% endfor %}
+{% for body, members, deputies in paper.plenaries %}{{ upward.plenary(body, members, deputies) }}{% endfor %}
 {% for contest in paper.contests if contest.kind == "ZW" %}
 <p>{{ contest.vote_sentence }}</p>
 {{ upward.votes_of(contest) }}

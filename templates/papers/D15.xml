@@ -13,7 +13,7 @@
 {% endfor %}
 <p role="section">{{ _("三、选举结果") }}</p>
 {% for body in paper.complete_before if body.first %}{{ upward.elected(body.office, body) }}{% endfor %}
-{% for contest in paper.contests %}{{ upward.elected(contest.office, contest) }}{% endfor %}
+{% for contest in paper.contests %}{{ upward.elected(contest.office, contest) }}{{ common.withdrawn(contest) }}{% endfor %}
 {% for body in paper.complete_before if not body.first %}{{ upward.elected(body.office, body) }}{% endfor %}
 {{ common.reservations(paper) }}
 <p>{{ _("以上当选人员，请予备案。书记、副书记的选举结果另行请示。") if paper.plenaries or paper.contests | selectattr("kind", "equalto", "ZW") | list else _("以上当选人员，请予备案。") }}</p>

@@ -6,6 +6,7 @@
 {% if not contest.order_given %}
 <p role="order">{{ _("（{order}）", order=contest.ballot_order) }}</p>
 {% endif %}
+{{ common.withdrawn(contest) }}
 {% for one in contest.listed %}
 <table widths="16 16 9 8 9 12 14 16">
 <tr><td>{{ _("姓名") }}</td><name>{{ one.name }}</name><td>{{ _("性别") }}</td><td>{{ one.gender }}</td><td>{{ _("民族") }}</td><td>{{ one.ethnic_group }}</td><td>{{ _("出生年月") }}</td><td>{{ one.born }}</td></tr>

@@ -9,6 +9,7 @@
 {% else %}
 <p>{{ contest.announced }}{{ _("。") }}</p>
 {% endif %}
+{{ common.withdrawn(contest) }}
 {% if contest.following %}
 <p>{{ contest.following }}</p>
 {% endif %}

@@ -28,8 +28,8 @@
 {% macro signed(paper) %}
 <signed by="{{ paper.signed_by }}">{{ paper.date }}</signed>
 {% endmacro %}
-{% macro plenary(body, members) %}
-<p>{{ _("{body}第一次全体会议于{line}召开，应到委员{members}名，实到{line}名，以无记名投票方式选举{line}同志为书记（得赞成票{line}票），{line}同志为副书记（得赞成票{line}票）。", body=body, members=members, line=line) }}</p>
+{% macro plenary(body, members, deputies) %}
+<p>{{ _("{body}第一次全体会议于{line}召开，应到委员{members}名，实到{line}名，以无记名投票方式选举{line}同志为书记（得赞成票{line}票），{deputies}同志为副书记（得赞成票{deputies}票）。", deputies=[line] * deputies, body=body, members=members, line=line) }}</p>
 {% endmacro %}
 {% macro elected(office, one) %}
 <p>{{ _("{office}当选{named}：", office=office, named=one.named) }}</p>

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import subprocess
+import sys
 from collections.abc import Sequence
 from pathlib import Path
 
@@ -38,6 +40,27 @@ def test_whoever_withdrew_is_named_with_reservation_to_the_last_vote(tmp_path: P
     assert not any(name.startswith(("D12-公告", "D15", "D22")) for name in last)
 
 
+@pytest.mark.parametrize(("setting", "out", "said"), [("eligible", 2, "得票算数"), ("ineligible", 0, "得票不算数")])
+def test_the_decision_on_one_who_withdrew_is_followed(tmp_path: Path, setting: str, out: int, said: str) -> None:
+    folder = an_election_folder(tmp_path, 2, NAMES[:4], contest=f'withdrawn = ["甲立春"]\n{setting} = ["甲立春"]')
+    ballot = tally("report", "--only", "D6", "--format", "txt", cwd=folder)
+    assert "T448" in ballot.out + ballot.err
+    papers = held(folder, (100, 95, 90, 5))
+    assert [name for name in NAMES[:3] if name not in papers["D12-公告"]] == [NAMES[out]]
+    assert all(said in papers[name] for name in ("D11-党委委员选举结果报告单", "D15-选举结果的报告", "D22-公布单"))
+    assert not any("待定" in text for text in papers.values())
+    again = subprocess.run([sys.executable, folder / "out/recount.py"], capture_output=True, check=False)
+    assert again.returncode == 0, again.stdout
+
+
+def test_the_request_has_a_blank_for_each_deputy_secretary(tmp_path: Path) -> None:
+    second = SECOND.replace("seats = 2", "seats = 3")
+    folder = an_election_folder(tmp_path, 3, NAMES[:4], contest='heads = {"书记" = 1, "副书记" = 2}\n' + second)
+    held(folder, (120, 110, 100, 5), (120, 110, 90, 90))
+    request = held(folder / "next/revote", (80, 60))["D15-选举结果的请示"]
+    assert [part.partition("）")[0].count("、") for part in request.split("为副书记")[1:]] == [1, 0]
+
+
 def test_two_revotes_beside_a_void_vote(tmp_path: Path) -> None:
     folder = an_election_folder(tmp_path, 2, NAMES[:3], contest=SECOND + "issued = 147\ncollected = 148")
     assert "纪委委员选举无效" in held(folder, TIE, CLEAR)["D22-公布单"]
@@ -47,6 +70,7 @@ def test_two_revotes_beside_a_void_vote(tmp_path: Path) -> None:
     assert "见各次的公布单" in again
     assert "（重新选举）" in held(folder / "next/rerun", CLEAR)["D22-公布单"]
     last = held(folder / "next/revote/next/revote", (70, 60))
+    assert last["D15-选举结果的报告"].count("第2轮再次投票时") == 1
     assert all("待上级确认" in last[name] for name in ("D12-当选名单", "D12-公告", "D22-公布单", "D15-选举结果的报告"))
 
 

@@ -20,7 +20,7 @@ from tally.domain.message import say
 from tally.domain.outcome import TO_CONFIRM, Outcome, Ranked, Status
 from tally.domain.problem import Problem, error, place, refuse, warning
 from tally.rules.book import RuleBook
-from tally.rules.candidate_surplus import Surplus, contest_surplus, still_standing
+from tally.rules.candidate_surplus import Surplus, contest_surplus, votes_count
 from tally.rules.checks.run import stands_against_counting
 from tally.rules.meeting import (
     Majority,
@@ -220,20 +220,14 @@ def _limit_warning(election: Election, contest: Contest, collected: int, people:
 
 def ranked_people(election: Election, contest: Contest, total: Count) -> list[Ranked]:
     """Return everybody who may be elected with their approvals: candidates, and names written in that may stand."""
-    people: list[Ranked] = [Ranked(index, candidate.approve) for index, candidate in enumerate(total.candidates)]
-    people += [Ranked(key, votes) for key, votes in sorted(_eligible(election, contest, total.write_ins).items())]
-    return people
+    people = [Ranked(index, candidate.approve) for index, candidate in enumerate(total.candidates)]
+    people += [Ranked(key, votes) for key, votes in sorted(total.write_ins.items())]
+    return [one for one in people if ineligible(election, contest, one.person) is None]
 
 
-def _eligible(
-    election: Election, contest: Contest, votes: Mapping[int | str, int] | Mapping[str, int]
-) -> dict[int | str, int]:
-    """Leave out names written in that may not be elected (w9)."""
-    return {
-        key: number
-        for key, number in votes.items()
-        if isinstance(key, int) or ineligible(election, contest, key) is None
-    }
+def _eligible(election: Election, contest: Contest, votes: Mapping[int | str, int]) -> dict[int | str, int]:
+    """Leave out those who may not be elected (w9, M15)."""
+    return {key: number for key, number in votes.items() if ineligible(election, contest, key) is None}
 
 
 def _elected_write_ins(election: Election, contest: Contest, total: Count, outcome: Outcome) -> list[Problem]:
@@ -281,18 +275,21 @@ def _many_overvotes(contest: Contest, total: Count) -> list[Problem]:
 
 def _elected_though_withdrawn(contest: Contest, outcome: Outcome) -> list[Problem]:
     """Say who passed though they had left the list, as where the ballots were printed before (M15)."""
-    standing = still_standing(contest)
     elected = [contest.candidates[at] for at in outcome.elected if isinstance(at, int)]
     return [
         warning(
             "T444",
             place("election.toml", contest.id, "withdrawn"),
             say("{name}已经退出，仍得票过线，列在当选人中", name=candidate.name),
-            say("公布前由主席团决定是否当选；没有退出的，从 withdrawn 里删去后重新计票"),
+            say(
+                '由主席团决定，在 [[contest]] 写明一项后重新计票：得票算数写 eligible = ["{name}"]；'
+                "不算数写 ineligible，其余的人照得票排名。没有退出的，从 withdrawn 里删去",
+                name=candidate.name,
+            ),
             "M15",
         )
         for candidate in elected
-        if candidate not in standing
+        if votes_count(contest, candidate.name) is None
     ]
 
 

@@ -15,6 +15,7 @@ from tally.domain.election import Contest, Election, Method, Stage, Standing
 from tally.domain.legend import Mark
 from tally.domain.message import Message, say
 from tally.names.normalise import name_key
+from tally.rules.candidate_surplus import votes_count
 
 
 @dataclass(frozen=True, slots=True)
@@ -133,16 +134,25 @@ ALREADY = say("上一次投票已经当选")
 NO_MEMBER = say("没有当选委员")
 NOT_A_DEPUTY = say("不是代表")
 FOUND_UNFIT = say("经核对没有被选举权")
-RULES = {str(ONLY_THE_TIED): "W6", str(ALREADY): "W8", str(NO_MEMBER): "W15", str(NOT_A_DEPUTY): "W16"}
+WITHDREW = say("已退出，经决定得票不算数")
+RULES = {
+    str(ONLY_THE_TIED): "W6",
+    str(ALREADY): "W8",
+    str(NO_MEMBER): "W15",
+    str(NOT_A_DEPUTY): "W16",
+    str(WITHDREW): "M15",
+}
 
 
-def ineligible(election: Election, contest: Contest, key: str) -> Message | None:
-    """Return why a name written in is struck out, None when it may be elected.
+def ineligible(election: Election, contest: Contest, key: int | str) -> Message | None:
+    """Return why a name written in, or the candidate at a place, is struck out, None when it may be elected.
 
     A revote is among the tied only (W6); nobody is elected to one body twice; the secretaries come from the elected
     members (W15), 主席 and 副主席 from the deputies (W16); the roster says who has no right to stand (E1, E2).
     Without a roster every name may stand of whom people have not found the contrary.
     """
+    if isinstance(key, int):
+        return WITHDREW if votes_count(contest, contest.candidates[key].name) is False else None
     if election.stage is Stage.REVOTE:
         return ONLY_THE_TIED
     if key in elected_before(election, contest):

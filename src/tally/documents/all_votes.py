@@ -2,14 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections import Counter
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
 from tally.documents import attendance_words, collection_words, date_words, sentences
 from tally.documents.contest_view import heading
 from tally.documents.layout import with_note
 from tally.documents.sentences import Part, Text
-from tally.domain.message import NOTHING, say
+from tally.domain.message import NOTHING, Message, say
 
 STAGES = {
     "formal": say("正式选举"),
@@ -32,6 +33,7 @@ class BodyView:
     names: tuple[str, ...]
     first: bool
     kind: str
+    deputy_secretaries: int
 
 
 def body_view(body: Part, record: Part, text: Text) -> BodyView:
@@ -43,7 +45,14 @@ def body_view(body: Part, record: Part, text: Text) -> BodyView:
     voted_on = [places.index(contest["id"]) for contest in record["contests"] if contest["id"] in places]
     first = body["id"] in places[: min(voted_on)] if voted_on and body["id"] in places else body["kind"] == "DW"
     return BodyView(
-        body["office"], body.get("body") or body["office"], heading(body), named, names, first, body["kind"]
+        body["office"],
+        body.get("body") or body["office"],
+        heading(body),
+        named,
+        names,
+        first,
+        body["kind"],
+        body.get("deputy_secretaries", 1),
     )
 
 
@@ -68,11 +77,8 @@ class VoteView:
 def vote_views(record: Part, text: Text) -> tuple[VoteView, ...]:
     """Return every vote of the election in the order in which they were held; the record's own is the last."""
     votes = [*record.get("votes_before", ()), record]
-    void: set[str] = set()
     shown = []
-    for at, vote in enumerate(votes):
-        again = void & {contest["id"] for contest in vote["contests"]}
-        stage = say("重新选举") if again else STAGES[vote["election"]["stage"]]
+    for at, (vote, stage) in enumerate(zip(votes, _labels(votes), strict=True)):
         later = at > 0 or vote["election"]["stage"] in ("preliminary", "revote", "further")
         there = vote["attendance"]
         shown.append(
@@ -89,6 +95,18 @@ def vote_views(record: Part, text: Text) -> tuple[VoteView, ...]:
                 },
             )
         )
-        void -= again
-        void |= {contest["id"] for contest in vote["contests"] if contest["outcome"]["status"] == "void"}
     return tuple(shown)
+
+
+def _labels(votes: Sequence[Part]) -> Iterator[Message]:
+    """Yield what each vote is called; the second of its kind for a body has a number."""
+    void: set[str] = set()
+    held: Counter[tuple[str, str]] = Counter()
+    for vote in votes:
+        bodies = {contest["id"] for contest in vote["contests"]}
+        stage = say("重新选举") if void & bodies else STAGES[vote["election"]["stage"]]
+        held.update((body, str(stage)) for body in bodies)
+        number = max(held[body, str(stage)] for body in bodies)
+        yield say("第{number}轮{stage}", number=number, stage=stage) if number > 1 else stage
+        void -= bodies
+        void |= {contest["id"] for contest in vote["contests"] if contest["outcome"]["status"] == "void"}

@@ -23,6 +23,7 @@ from tally.documents.layout import headed, spread, team_order, with_note
 from tally.documents.sentences import Figure, Part, Text, figure
 from tally.domain.check_code import ballot_code
 from tally.domain.message import NOTHING, say
+from tally.domain.offices import deputy_secretaries
 from tally.domain.percent import rate
 from tally.records.plain_words import ruling_words
 
@@ -161,6 +162,7 @@ class ContestView:
     members: tuple[Listed, ...]
     composition: Mapping[str, Any]
     following: str
+    deputy_secretaries: int
     withdrawn: str
     waivers: tuple[str, ...]
     legend: tuple[str, str, str]
@@ -271,6 +273,7 @@ def contest_view(contest: Part, record: Part, text: Text) -> ContestView:
         members=tuple(_listed(number, everybody[name]) for number, name in enumerate(in_all, start=1)),
         composition=_composition([everybody[name] for name in in_all], text),
         following=text(outcome_words.vote_for_open_seats(contest, record)),
+        deputy_secretaries=deputy_secretaries(contest),
         withdrawn=text(sentences.withdrawn(contest)),
         waivers=tuple(
             text(sentences.waiver(waiver)) for waiver in sentences.waivers(record) if waiver["contest"] == contest["id"]
@@ -375,7 +378,7 @@ def _outcome(part: Part, contest: Part, record: Part, text: Text) -> str:
     need = contest["majority"]["need"]
     passed = say("过半数") if sentences.by_half(contest) else say("达到{need}票", need=need)
     message = NOTHING
-    if part.get("withdrawn"):
+    if part.get("withdrawn") and not part.get("eligible"):
         message = say("已退出，待定") if part["elected"] else say("已退出")
     elif part["elected"] and sentences.preliminary(record):
         message = say("列为正式候选人")

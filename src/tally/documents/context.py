@@ -58,7 +58,7 @@ class View:
     `confirmed`: nobody elected is still to be found eligible; `sure`: no ballot that waits for a ruling could elect
     another. `method` are the clauses of the election method, each with its points; only a record from before the count
     has them, and the `plan`. `follows`: another vote went before; `plenaries` are the committees that go on
-    to elect their leaders, with the number of their members.
+    to elect their leaders, with the number of their members and of their deputy secretaries.
     """
 
     title: str
@@ -74,7 +74,7 @@ class View:
     confirmed: bool
     reservations: tuple[str, ...]
     follows: bool
-    plenaries: tuple[tuple[str, int], ...]
+    plenaries: tuple[tuple[str, int, int], ...]
     sure: bool
     bodies: str
     bodies_elected: str
@@ -141,7 +141,7 @@ def view(record: Part, translate: Translate) -> View:
     before = record["entry"] == "none"
     elected = people(_bodies([one for one in contests if one.names], complete, election["unit"]))
     plenaries = () if election.get("by_election") else _committees(contests, complete)
-    led = people(_once([body for body, _ in plenaries], election["unit"]))
+    led = people(_once([body for body, *_ in plenaries], election["unit"]))
     return View(
         title=text(_title(record, contests)),
         unit=election["unit"],
@@ -262,10 +262,10 @@ def _in_order(contests: Sequence[ContestView], complete: Sequence[BodyView]) -> 
     return [*(one for one in complete if one.first), *contests, *(one for one in complete if not one.first)]
 
 
-def _committees(contests: Sequence[ContestView], complete: Sequence[BodyView]) -> tuple[tuple[str, int], ...]:
+def _committees(contests: Sequence[ContestView], complete: Sequence[BodyView]) -> tuple[tuple[str, int, int], ...]:
     """Delegates hold no plenary, nor does one member alone."""
     committees = (one for one in _in_order(contests, complete) if one.kind in ("DW", "JW") and len(one.names) > 1)
-    return tuple((one.body or one.office, len(one.names)) for one in committees)
+    return tuple((one.body or one.office, len(one.names), one.deputy_secretaries) for one in committees)
 
 
 def _bodies(contests: Sequence[ContestView], complete: Sequence[BodyView], unit: str) -> list[str]:

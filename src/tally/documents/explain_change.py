@@ -8,17 +8,17 @@ from typing import Any
 
 import numpy as np
 
-from tally.counting.canvass import Canvass, ContestResult
+from tally.counting.canvass import Canvass, ContestResult, ranked_people
 from tally.counting.change import Approvals, Change, smallest_changes
 from tally.counting.kernel import judge_all, void_reasons
-from tally.counting.writeins import WriteInRules, ineligible
+from tally.counting.writeins import WriteInRules
 from tally.documents.closeness import closeness
 from tally.documents.explain_person import Explanation
 from tally.domain.ballot import Batch
 from tally.domain.election import Election
 from tally.domain.legend import Mark
 from tally.domain.message import Message, say
-from tally.domain.outcome import Ranked, Status
+from tally.domain.outcome import Status
 from tally.records.vote_margin import Reach, reaches
 
 MEANING = say("改画是说同一张选票上的赞成改给别人，或改成不赞成。录错、认错的选票比这个数少，当选的人就不变。")
@@ -61,12 +61,7 @@ def _changes(
     count = result.count
     if result.outcome.status is Status.VOID or count is None:
         return (), {}, {}
-    standings = [Ranked(at, candidate.approve) for at, candidate in enumerate(count.candidates)]
-    standings += [
-        Ranked(key, votes)
-        for key, votes in sorted(count.write_ins.items())
-        if ineligible(election, result.contest, key) is None
-    ]
+    standings = ranked_people(election, result.contest, count)
     approvals = _approvals(election, result, batches, [standing.person for standing in standings])
     elected, most = result.outcome.elected, count.doubt.most
     changes = smallest_changes(standings, elected, result.places, result.need, approvals, most)

@@ -212,8 +212,6 @@ def _figures(
         _append(summary, [word or "录入票数"], [counted, figure, _agree(f"B{row}=C{row}")])
     _append(summary, ["候选人", "赞成", "不赞成", "弃权", "部分无效", "与记录", "记录的四个数", "谁当选", "与记录"])
     first = summary.max_row + 1
-    written = sorted(kept["write_ins"], key=lambda one: one.get("eligible") is False)  # who cannot be elected is last
-    running = first + len(kept["candidates"]) + sum(one.get("eligible") is not False for one in written) - 1
     unclear = ("两个符号", "别的符号", "部分无效", *(("看不清",) if election.method.unclear == "partial" else ()))
     abstain = ("弃权", *(("看不清",) if election.method.unclear == "abstain" else ()))
     for at, candidate in enumerate(kept["candidates"]):
@@ -224,24 +222,30 @@ def _figures(
             for words in (("赞成",), ("不赞成",), abstain, unclear)
         ]
         test = ",".join(f"{letter}{row}={figure}" for letter, figure in zip("BCDE", figures, strict=True))
-        chosen = _elected(row, first, running, kept, candidate)
+        chosen = _elected(row, first, kept, candidate)
         _append(summary, [candidate["name"]], [*formulas, _agree(f"AND({test})"), " ".join(map(str, figures)), *chosen])
-    for one in written:
+    for one in kept["write_ins"]:
         row = summary.max_row + 1
         counted = "=" + ("+".join(_of_name(one["name"], columns, sheet, verdict)) or "0")
         rest = ["", "", "", _agree(f"B{row}={one['approve']}"), one["approve"]]
-        chosen = _elected(row, first, running, kept, one) if row <= running else []
+        chosen = _elected(row, first, kept, one)
         _append(summary, [f"另选他人 {one['name']}"], [counted, *rest, *chosen])
 
 
-def _elected(row: int, first: int, last: int, kept: Mapping[str, Any], one: Mapping[str, Any]) -> list[str]:
+def _elected(row: int, first: int, kept: Mapping[str, Any], one: Mapping[str, Any]) -> list[str]:
     """Return two formulas: whether a person is elected by the votes of this sheet, and whether the record agrees.
 
     Whoever reaches the number of votes is elected, unless more people than there are seats have as many or more.
+    Those who cannot be elected are nobody's rivals.
     """
+    people = dict(enumerate((*kept["candidates"], *kept["write_ins"]), start=first))
+    struck = [at for at, person in people.items() if person.get("eligible") is False]
+    if row in struck:
+        return []
+    ahead = f'COUNTIF(B${first}:B${max(people)},">="&B{row})' + "".join(f"-(B${at}>=B{row})" for at in struck)
     seats, need = kept.get("places") or kept["seats"], kept["majority"]["need"]
-    bar = int(last - first < seats) if need is None else need
-    test = f'AND(B{row}>={bar},COUNTIF(B${first}:B${last},">="&B{row})<={seats})'
+    bar = int(len(people) - len(struck) <= seats) if need is None else need
+    test = f"AND(B{row}>={bar},{ahead}<={seats})"
     return [f'=IF({test},"当选","")', _agree(f'H{row}="{"当选" if one["elected"] else ""}"')]
 
 

@@ -119,8 +119,13 @@ def seats(contest: Part, *, aloud: bool = False) -> Message:
 
 def withdrawn(contest: Part) -> Message:
     """Return who is among the names and not in the number of candidates (M15); NOTHING where nobody is."""
-    names = tuple(one["name"] for one in contest["candidates"] if one.get("withdrawn"))
-    return say("名单上的{names}已经退出，不计入候选人数。", names=names) if names else NOTHING
+    gone = {one["name"]: one.get("eligible") for one in contest["candidates"] if one.get("withdrawn")}
+    said = say("名单上的{names}已经退出，不计入候选人数。", names=tuple(gone)) if gone else NOTHING
+    if kept := tuple(name for name in gone if gone[name]):
+        said = say("{said}经决定，{names}的得票算数。", said=said, names=kept)
+    if struck := tuple(name for name in gone if gone[name] is False):
+        said = say("{said}经决定，{names}的得票不算数，不参加排名。", said=said, names=struck)
+    return said
 
 
 def surplus(extra: int) -> Message:

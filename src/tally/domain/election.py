@@ -168,7 +168,7 @@ class Contest:
     """One body's election (一种选票): own ballots, own figures. `candidates` stand in ballot order.
 
     `withdrawn` are those who left the list before the vote, None where nothing is said of it (M15).
-    `eligible` and `ineligible` are names written in of whom people have found out whether they may be elected (w9).
+    `eligible` and `ineligible` are those written in (w9) or withdrawn of whom people said whether they may be elected.
     `deputies_only`: the post is filled from the deputies (W16).
     `members` are those elected to the body whose plenary votes, name by key, when `pool` names their record (W15);
     `heads` the posts that the first plenary of the body elected here will fill. `namesakes` are the keys of persons of
@@ -192,8 +192,12 @@ class Contest:
     sponsors: Annotated[tuple[str, ...], Setting("签名联合提名的人", people=True)] = ()
     nominations: Annotated[tuple[Nomination, ...], Setting("各份提名名单", "nomination")] = ()
     withdrawn: Annotated[tuple[str, ...] | None, Setting("投票前退出的候选人；没有人退出写 []", people=True)] = None
-    eligible: Annotated[tuple[str, ...], Setting("另选他人中，经核对有被选举权的", people=True)] = ()
-    ineligible: Annotated[tuple[str, ...], Setting("另选他人中，经核对没有被选举权的", people=True)] = ()
+    eligible: Annotated[
+        tuple[str, ...], Setting("另选他人中，经核对有被选举权的；退出的人中，经决定得票算数的", people=True)
+    ] = ()
+    ineligible: Annotated[
+        tuple[str, ...], Setting("另选他人中，经核对没有被选举权的；退出的人中，经决定得票不算数的", people=True)
+    ] = ()
     pool: Annotated[str | None, Setting("全会选举：从哪一份记录的当选人里选")] = None
     reduce_seats: Annotated[ReducedSeats | None, Setting("选不足时，决定减少名额")] = None
     deputies_only: bool = False

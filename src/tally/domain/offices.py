@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
+from typing import Any
 
 from tally.domain.election import Candidate, Contest, Kind
 
@@ -46,6 +47,14 @@ def leading_office(text: str, leaders: Iterable[str], kind: Kind) -> str | None:
 def leads_as(contest: Contest, candidate: Candidate) -> str | None:
     """Return the leading office that puts a candidate ahead of the others on the ballot (B3); None for the others."""
     return leading_office(candidate.post, contest.leaders, contest.kind)
+
+
+def deputy_secretaries(contest: Mapping[str, Any]) -> int:
+    """Return how many 副书记 the first plenary after a contest of a record elects: its other posts have one holder."""
+    following = contest["outcome"].get("next") or {}
+    seats: int = following["seats"] if following.get("kind") == "plenary" else 0
+    others = sum(not post.endswith("副书记") for post in contest.get("leaders", ()))
+    return max(seats - max(others, 1), 1)
 
 
 def _within(office: str, kind: Kind) -> str:

@@ -10,10 +10,10 @@ WITHDRAWN, UNCONFIRMED, WITHOUT_HALF = "withdrawn", "unconfirmed", "without_half
 
 def reservations(contest: Mapping[str, Any], stage: str) -> dict[str, str]:
     """Return the reason by name for a contest of a record: elected in a revote by no more than half (X52), written in
-    and not known to be eligible (W14), withdrawn (M15)."""
+    and not known to be eligible (W14), withdrawn and not decided on (M15)."""
     bar, found = contest["majority"], {}
     for one in (one for one in (*contest["candidates"], *contest["write_ins"]) if one["elected"]):
-        if one.get("withdrawn"):
+        if one.get("withdrawn") and not one.get("eligible"):
             found[one["name"]] = WITHDRAWN
         elif one.get("eligible", True) is None:
             found[one["name"]] = UNCONFIRMED

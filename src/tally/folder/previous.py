@@ -13,6 +13,7 @@ from typing import Any
 from tally.domain.check_code import is_whole
 from tally.domain.election import Candidate, Contest, InputFile, Kind, Stage
 from tally.domain.message import Message, say
+from tally.domain.offices import deputy_secretaries
 from tally.domain.outcome import Status
 from tally.domain.previous import EarlierVote, Previous, Standing
 from tally.domain.problem import Problem, Problems, error, place
@@ -174,7 +175,8 @@ def _complete(table: Table) -> Table:
     notes = {person["name"]: person.get("note", "") for person in everybody}
     names = table["outcome"].get("elected_in_all", table["outcome"]["elected"])
     elected = [{"name": name, "note": notes[name]} for name in names]
-    return {key: table.get(key) for key in ("id", "office", "kind", "body")} | {"elected": elected}
+    body = {key: table.get(key) for key in ("id", "office", "kind", "body")}
+    return body | {"elected": elected, "deputy_secretaries": deputy_secretaries(table)}
 
 
 def _contest(table: Table) -> EarlierVote:

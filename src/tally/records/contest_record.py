@@ -10,7 +10,7 @@ from typing import Any
 
 from tally.counting.canvass import Canvass, ContestResult
 from tally.counting.stages import elected_before, formal_seats
-from tally.counting.writeins import ineligible, is_confirmed
+from tally.counting.writeins import WITHDREW, ineligible, is_confirmed
 from tally.domain.check_code import figure_code
 from tally.domain.count import CandidateCount, Count
 from tally.domain.election import Candidate, Contest, Election, ReducedSeats
@@ -19,7 +19,7 @@ from tally.domain.outcome import NextVote
 from tally.domain.problem import Problem, warning
 from tally.names.order import stroke_key
 from tally.names.strokes import StrokeTable
-from tally.rules.candidate_surplus import has_withdrawn
+from tally.rules.candidate_surplus import has_withdrawn, votes_count
 
 
 def contest_record(result: ContestResult, election: Election, order: Order) -> dict[str, Any]:
@@ -75,7 +75,7 @@ def contest_record(result: ContestResult, election: Election, order: Order) -> d
                 **_person(candidate),
                 **_figures(None if count is None else count.candidates[index]),
                 "elected": index in outcome.elected,
-                **({"withdrawn": True} if has_withdrawn(contest, candidate.name) else {}),
+                **_withdrawal(contest, candidate.name),
             }
             for index, candidate in enumerate(contest.candidates)
         ],
@@ -141,6 +141,14 @@ def _person(candidate: Candidate) -> dict[str, str]:
         "position": candidate.position,
         "remark": candidate.remark,
     }
+
+
+def _withdrawal(contest: Contest, name: str) -> dict[str, Any]:
+    """Return that a candidate withdrew, and what people decided of the votes, in the keys of a name written in."""
+    if not has_withdrawn(contest, name):
+        return {}
+    counts = votes_count(contest, name)
+    return {"withdrawn": True, "eligible": counts, "reason": str(WITHDREW) if counts is False else ""}
 
 
 def _names(result: ContestResult) -> dict[int | str, str]:

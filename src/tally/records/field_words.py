@@ -100,6 +100,7 @@ FIELDS: Mapping[str, Message] = {
     "foreign_marks": say("规定以外的符号怎样算"),
     "gender": say("性别"),
     "id": say("选票类别"),
+    "deputy_secretaries": say("副书记名额"),
     "leaders": say("拟任职务"),
     "leave": say("请假"),
     "majority_base": say("过半数的基数"),

@@ -82,7 +82,11 @@ def expected(election: Election, contest: Contest, ballots: Sequence[Ballot]) ->
     roster = None if election.roster is None else Counter({key: len(who) for key, who in election.roster.items()})
     read = recount.read_sheet(rows(contest, ballots), kept, method, "")
     figures, others, valid, invalid = recount.count(read, kept, method, roster)
-    approvals = {candidate.name: figure["赞成"] for candidate, figure in zip(contest.candidates, figures, strict=True)}
+    approvals = {
+        one.name: figures[at]["赞成"]
+        for at, one in enumerate(contest.candidates)
+        if ineligible(election, contest, at) is None
+    }
     book = rule_book(election)
     need = need_of(book, election, majority(book, election, contest, len(ballots)))
     may = {key: votes for key, votes in others.items() if ineligible(election, contest, key) is None}

@@ -101,12 +101,22 @@ def still_standing(contest: Contest) -> tuple[Candidate, ...]:
 
 
 def has_withdrawn(contest: Contest, candidate: str) -> bool:
-    """Whether a candidate, given by name, has left the list before the vote.
+    """Whether a candidate, given by name, has left the list before the vote."""
+    return _among(candidate, contest.withdrawn or ())
 
-    One of several persons of a name is meant by what tells them apart, where both places say it.
-    """
-    own, gone = normalise(candidate), map(normalise, contest.withdrawn or ())
-    return any(name.key == own.key and (not name.note or not own.note or name.note == own.note) for name in gone)
+
+def votes_count(contest: Contest, candidate: str) -> bool | None:
+    """Whether a candidate's votes can elect. Of one who withdrew people decide it: None until they say one thing."""
+    if not contest.withdrawn or not has_withdrawn(contest, candidate):
+        return True
+    yes, no = _among(candidate, contest.eligible), _among(candidate, contest.ineligible)
+    return None if yes == no else yes
+
+
+def _among(candidate: str, names: tuple[str, ...]) -> bool:
+    """One of several persons of a name is meant by what tells them apart, where both places say it."""
+    own, said = normalise(candidate), map(normalise, names)
+    return any(name.key == own.key and (not name.note or not own.note or name.note == own.note) for name in said)
 
 
 def contest_surplus(book: RuleBook, election: Election, contest: Contest) -> Surplus:

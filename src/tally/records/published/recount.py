@@ -282,7 +282,7 @@ def check(record: Part, contest: Part, ballots: list[Ballot], roster: Counter[st
     print(f"{title}  有效{valid}张，无效{invalid.total()}张，" + ("票多的当选" if need is None else f"当选需{need}票"))
     approvals, written = dict[str, int](), {person(one["name"]): one for one in contest["write_ins"]}
     for one, figure in zip(contest["candidates"], figures, strict=True):
-        approvals[person(one["name"])] = figure["赞成"]
+        approvals |= {} if one.get("eligible") is False else {person(one["name"]): figure["赞成"]}  # 退出而不算数的
         print(f"  {one['name']}  " + "  ".join(f"{word}{figure[word]}" for word in ENGLISH))
         for word, key in ENGLISH.items():
             same(f"{one['name']} {word}", figure[word], one[key])

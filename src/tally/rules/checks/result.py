@@ -18,10 +18,9 @@ Part = Mapping[str, Any]
 
 def figures_of(contest: Part) -> list[tuple[str, int, bool]]:
     """Return name, approvals and whether elected of everyone who may be."""
-    people = [(candidate["name"], candidate["approve"], candidate["elected"]) for candidate in contest["candidates"]]
-    return people + [
+    return [
         (one["name"], one["approve"], one["elected"])
-        for one in contest["write_ins"]
+        for one in (*contest["candidates"], *contest["write_ins"])
         if one.get("eligible") is not False
     ]
 

@@ -38,10 +38,11 @@
 <table role="open" not="txt,md,xlsx"><tr height="14">{{ code(contest, 1) }}</tr></table>
 {% endmacro %}
 {% macro columns(contest) %}
-<table widths="31 23 23 23">
+{% set crowded = contest.listed | length + contest.listed | selectattr("note") | list | length + contest.writein_boxes > 20 %}
+<table widths="{{ "43 19 19 19" if crowded else "31 23 23 23" }}">
 <tr role="head"><td>{{ _("姓　名") }}</td><td>{{ _("赞成") }}</td><td>{{ contest.against }}</td><td>{{ _("弃权") }}</td></tr>
 {% for one in contest.listed %}
-<tr height="10"><name note="{{ one.note }}">{{ one.name }}</name>{{ three(one.number) }}</tr>
+<tr height="{{ 9 if crowded else 10 }}"><name note="{{ one.note }}"{% if crowded %} role="beside"{% endif %}>{{ one.name }}</name>{{ three(one.number) }}</tr>
 {% endfor %}
 {% if contest.writein_boxes %}
 <tr height="8"><td span="4">{{ _("另选他人") }}</td></tr>

@@ -227,6 +227,18 @@ def test_no_row_is_parted_by_the_end_of_a_page() -> None:
 
 
 @pytest.mark.skipif(not PDFTOTEXT, reason="no pdftotext on this machine")
+def test_a_ballot_in_rows_with_eighteen_notes_is_one_page(tmp_path: Path) -> None:
+    names = [f"{family}{given}样" for family in "甲乙丙丁戊己" for given in "一二三"]
+    record = opening_record(load(a_folder(tmp_path, names=names, seats=15, extra='[papers]\nballot_layout = "B"')))
+    record["contests"][0]["writein_boxes"] = 3
+    for one in record["contests"][0]["candidates"]:
+        one["note"] = "女，维吾尔族"
+    ((_, ballot),) = render_all(record, ("D6",), ("pdf",), "zh")
+    (page,) = text_of(ballot)
+    assert "甲一样（女，维吾尔族）" in "".join(page.split())
+
+
+@pytest.mark.skipif(not PDFTOTEXT, reason="no pdftotext on this machine")
 def test_a_ballot_of_forty_names_is_one_page(tmp_path: Path) -> None:
     names = [f"{family}{given}样" for family in "甲乙丙丁戊己庚辛" for given in "一二三四五"]
     election = load(a_folder(tmp_path, names=names, seats=30, present=50))

@@ -12,7 +12,7 @@ The markup is XML. Values come in escaped, so a name can hold any character and 
       <table widths="1 2 1">              relative widths; role="grid|open"
         <tr role="head"><td>…</td></tr>   a heading row is repeated on every page
         <tr height="12"><td span="2">…</td><n>139</n></tr>      <n> holds a figure, a line or nothing
-          <tr><name note="女">…</name></tr>   a person, the note below the name
+          <tr><name note="女">…</name></tr>   a person, the note below the name (or role="beside")
       </table>
       <names><li>…</li></names>           five to a row, below each other
       <signatures><sign label="…">…</sign></signatures>
@@ -274,7 +274,8 @@ def _cell(element: ElementTree.Element) -> Cell:
         return Cell(int(text) if text.isdecimal() else text, span, figure=True)
     if element.tag == "name":
         name, notes = name_and_notes(text, element.get("note", ""))
-        return Cell(f"{name}\n（{notes}）" if notes else name, span, name=True)
+        apart = "" if element.get("role") == "beside" else "\n"
+        return Cell(f"{name}{apart}（{notes}）" if notes else name, span, name=True)
     if element.tag != "td":
         raise ValueError(f"<{element.tag}>")
     if code := element.get("code"):

@@ -124,7 +124,7 @@ def withdrawn(contest: Part) -> Message:
     if kept := tuple(name for name in gone if gone[name]):
         said = say("{said}经决定，{names}的得票算数。", said=said, names=kept)
     if struck := tuple(name for name in gone if gone[name] is False):
-        said = say("{said}经决定，{names}的得票不算数，不参加排名。", said=said, names=struck)
+        said = say("{said}经决定，{names}的得票不算数，不参加排名，不计入得票够数的人数。", said=said, names=struck)
     return said
 
 

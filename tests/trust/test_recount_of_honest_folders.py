@@ -104,3 +104,13 @@ def test_the_list_that_is_sealed_is_the_programs_own(tmp_path: Path) -> None:
     listed.write_bytes(own.replace(b",2,", b",9,"))
     try_recount(read_election(tmp_path / "election.toml"), record, tmp_path / "out")
     assert listed.read_bytes() == own
+
+
+def test_of_a_file_that_it_cannot_read_it_says_that_it_cannot_tell(tmp_path: Path) -> None:
+    counted(tmp_path)
+    (tmp_path / "ballots.xlsx").write_bytes(b"\xd0\xcf\x11\xe0 as an .xls begins")
+    status, said = recount(tmp_path)
+    assert (status, "无法判断" in said, "一致" in said) == (1, True, False)
+    (tmp_path / "rulings.toml").write_text("# none", "utf-8")
+    status, said = recount(tmp_path)
+    assert (status, "复核不一致" in said) == (1, True)

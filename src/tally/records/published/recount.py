@@ -40,6 +40,7 @@ ENGLISH = {"赞成": "approve", "不赞成": "oppose", "弃权": "abstain", PART
 NOTE = re.compile(r"[（(\[【〔]([^（）()\[\]【】〔〕]*)[）)\]】〕]")
 BOX = re.compile(r"(另选他人|另推他人|推荐人选)(\d*)")
 TOLD = set[tuple[str, str]]()  # 记录里同名而分得清的人，如 李明（镇政府）
+UNREAD = "与计票时的不同，脚本读不了它：是否只是重新保存过，用 tally verify 看"
 Part = dict[str, Any]
 
 
@@ -319,12 +320,11 @@ def as_counted(entry: Part, folder: Path, kept: Path) -> tuple[Path | None, str]
     with suppress(OSError, ValueError, KeyError, ElementTree.ParseError, zipfile.BadZipFile):
         old, new = lines_of(same[0]), lines_of(now)
         moved = entry["role"] == "ballots" and Counter(old.values()) == Counter(new.values())  # 只是行的次序不同
-        changed = [place for place in {**old, **new} if old.get(place) != new.get(place) and not moved]
-        if changed:
+        if changed := [place for place in {**old, **new} if old.get(place) != new.get(place) and not moved]:
             return same[0], f"文件 {name} 计票以后改动过：{'、'.join(changed[:9])}；上面数的是留存的原件"
         print(f"文件 {name} 重新保存过，每一格的字都没有变化；显示的样子没有核对，要看就看 counted.zip 里的原件")
         return same[0], ""
-    return same[0], f"文件 {name} 与计票时的不同，脚本读不了它：是否只是重新保存过，用 tally verify 看"
+    return same[0], f"文件 {name} {UNREAD}"
 
 
 def main(arguments: list[str]) -> int:
@@ -337,7 +337,8 @@ def main(arguments: list[str]) -> int:
             originals.extractall(kept)
         wrong = compare(path, folder, Path(kept))
     agreed = "再把上面的结果码与签了字的报告单对照：相同，数的才是公布的结果。\n\n复核一致"
-    print("\n" + "\n".join(["复核不一致：", *wrong] if wrong else [agreed]))
+    head = "数出的与记录相同，但有的文件无法判断：" if all(UNREAD in one for one in wrong) else "复核不一致："
+    print("\n" + "\n".join([head, *wrong] if wrong else [agreed]))
     return len(wrong[:1])
 
 

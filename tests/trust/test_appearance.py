@@ -7,6 +7,8 @@ from pathlib import Path
 from zipfile import ZipFile
 
 import pytest
+from openpyxl.styles import Alignment, Border, Font, GradientFill, PatternFill, Side
+from openpyxl.worksheet.worksheet import Worksheet
 
 from building import a_whole_folder
 from office import needs_office, saved_as
@@ -78,6 +80,31 @@ def test_a_font_that_is_brought_along_is_named(town: Path) -> None:
     with ZipFile(town / BOOKS[0], "a") as package:
         package.writestr("Fonts/宋体.ttf", b"\0\1\0\0 other glyphs")
     assert len(new_in(town / BOOKS[0], before)) == 1
+
+
+def test_forms_that_hide_a_mark_or_draw_one_are_named(town: Path) -> None:
+    def change(sheet: Worksheet) -> None:
+        sheet["B2"].fill, sheet["B3"].fill = GradientFill(stop=("000000", "000000")), PatternFill("darkGrid")
+        sheet["F2"].border = Border(diagonal=Side("thin"), diagonalUp=True, diagonalDown=True)
+        sheet["C2"].alignment = Alignment(horizontal="left", indent=9, textRotation=45)
+        sheet.sheet_format.defaultRowHeight, sheet.sheet_format.customHeight = 1, True
+
+    before = appearance(town / BOOKS[0])
+    in_book(BOOKS[0], change)(town)
+    assert len(new_in(town / BOOKS[0], before)) == 6
+
+
+def test_fonts_that_programs_fall_back_on_accuse_nobody(town: Path) -> None:
+    def change(sheet: Worksheet) -> None:
+        for row, name in enumerate(("Segoe UI Symbol", "Noto Sans Symbols2", "Meiryo", "Unifont", "Verdana"), 2):
+            sheet.cell(row, 2).font = Font(name=name, size=11)
+
+    in_book(BOOKS[0], change)(town)
+    in_word(LIST, "document", 'w:eastAsia="', 'w:eastAsia="Unifont;')(town)
+    run = tally("verify", cwd=town)
+    assert (run.status, "字体" in run.err) == (0, False), run.err
+    in_word(LIST, "document", "Unifont", "Wingdings")(town)
+    assert "T854" in tally("verify", cwd=town).err
 
 
 @pytest.mark.long

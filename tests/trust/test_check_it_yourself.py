@@ -22,7 +22,7 @@ ANSWERS = {
     "tally verify 核验码": "是计票记录的核验码",
     "tally journal --check": "日志完整",
     "tally seal --check": "封存清单相符",
-    "tally audit --risk 5%": "抽样核对：风险限度5.00%",
+    "tally audit --risk 5%": "风险限度5.00%是说：假如公布的当选人错了",
     "tally audit --seed 掷出的数字": "抽样核对：风险限度5.00%",
 }
 

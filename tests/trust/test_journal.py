@@ -14,6 +14,7 @@ from hypothesis import strategies as st
 
 from building import TEN, a_whole_folder, a_workbook, ballot_rows
 from running import tally
+from tally.cli.text_width import width
 from tally.domain.check_code import canonical, check_code
 from tally.records import journal
 from tally.records.journal import Act
@@ -46,7 +47,8 @@ def test_count_verify_and_report_leave_their_lines(tmp_path: Path) -> None:
     assert all(line["user"] and line["version"] and line["time"] for line in lines)
     shown = tally("journal", cwd=folder)
     assert (shown.status, "计票" in shown.out, "复核" in shown.out) == (0, True, True)
-    assert f"文书：{'、'.join(lines[3]['details']['papers'])}" in shown.out
+    assert f"文书：{'、'.join(lines[3]['details']['papers'])}" in "".join(shown.out.split())
+    assert max(map(width, shown.out.splitlines())) <= 80
     assert tally("journal", "--check", cwd=folder).status == 0
 
 

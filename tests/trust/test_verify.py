@@ -7,6 +7,7 @@ import shutil
 import subprocess
 import sys
 from pathlib import Path
+from zipfile import ZipFile
 
 import openpyxl
 import pytest
@@ -39,6 +40,15 @@ def test_every_sample_holds(sample: str, tmp_path: Path) -> None:
     run = tally("verify", folder / "out" / "result.json")
     assert (run.status, run.err) == (0, "")
     assert run.out.startswith("相符：")
+
+
+def test_ballots_saved_again_are_told_kind_by_kind(tmp_path: Path) -> None:
+    folder = shutil.copytree(ROOT / "sample_ballots" / "congress", tmp_path / "town")
+    tally("count", folder / "ballots.xlsx")
+    with ZipFile(folder / "ballots.xlsx", "a") as package:
+        package.comment = b"saved"
+    (said,) = verify(folder / "out" / "result.json").problems
+    assert str(said.found) == "文件重新保存过，148张选票没有变化（党委委员）、148张选票没有变化（纪委委员）"
 
 
 def test_a_copied_folder_holds_from_anywhere(tmp_path: Path) -> None:

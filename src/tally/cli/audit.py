@@ -156,7 +156,11 @@ def _plan(plan: Plan, changes: Sequence[Reach], content: dict[str, Any], limit: 
             draws=plan.draws,
             count=len(plan.ballots),
         )
-        lines.append(console.text(sentence))
+        meaning = say(
+            "风险限度{limit}是说：假如公布的当选人错了，照这样抽查却没有发现的机会不超过{limit}。",
+            limit=_percent(limit),
+        )
+        lines += [console.text(sentence), console.text(meaning)]
     return "\n".join(lines) + "\n"
 
 
@@ -184,6 +188,12 @@ def _findings(findings: Sequence[Finding], whole: Sequence[Plan], limit: Fractio
         lines.append(console.text(say("{head}；{verdict}。", head=head, verdict=verdict)))
         if finding.differing:
             lines.append(console.text(say("与录入不同的票号：{numbers}", numbers=finding.differing)))
+    if findings:
+        meaning = say(
+            "剩余风险是说：假如公布的当选人错了，抽到的票还能这样相符的机会至多有多大。不超过{limit}就够了。",
+            limit=_percent(limit),
+        )
+        lines.append(console.text(meaning))
     return "\n".join(lines) or console.text(say("没有可以抽样核对的选举：请全部人工复核。"))
 
 

@@ -9,12 +9,14 @@ from typing import TYPE_CHECKING, Annotated, Any
 import typer
 
 from tally.cli.console import Console, ElectionPath, with_console
+from tally.cli.text_width import wrapped
 from tally.domain.message import Message, say
 from tally.domain.problem import errors_among
 
 if TYPE_CHECKING:
     from tally.records.journal import Line
 
+COLUMNS, INDENT = 80, " " * 6
 Check = Annotated[bool, typer.Option("--check", help="核对：有没有被改动、缺失或调换的行")]
 Head = Annotated[
     str, typer.Option("--head", help="封存单（D16）上的日志校验值，写前几位即可", metavar="HASH", show_default=False)
@@ -70,10 +72,15 @@ def command(
 
 
 def _table(lines: Sequence[Line], console: Console) -> str:
+    """Return who did what and when, and below each line what it was about."""
     from tabulate import tabulate
 
-    headings = [console.text(word) for word in (say("行"), say("时间"), say("操作"), say("何人"), say("内容"))]
-    return tabulate(list(_rows(lines, console)), headings, tablefmt="simple", disable_numparse=True)
+    headings = [console.text(word) for word in (say("行"), say("时间"), say("操作"), say("何人"))]
+    rows = tabulate(list(_rows(lines, console)), headings, tablefmt="simple", disable_numparse=True).split("\n")
+    shown = rows[:2]
+    for row, line in zip(rows[2:], lines, strict=True):
+        shown += [row, *(INDENT + part for part in wrapped(_content(line, console), COLUMNS - len(INDENT)) if part)]
+    return "\n".join(shown)
 
 
 def _rows(lines: Sequence[Line], console: Console) -> Iterator[list[str]]:
@@ -81,13 +88,8 @@ def _rows(lines: Sequence[Line], console: Console) -> Iterator[list[str]]:
 
     for number, line in enumerate(lines, start=1):
         act = ACTS.get(str(line.get("act")), Message("{act}", {"act": line.get("act", "?")}))
-        yield [
-            str(number),
-            str(line.get("time", "?")),
-            console.text(act),
-            str(line.get("user", "?")),
-            _content(line, console),
-        ]
+        cells = (number, line.get("time", "?"), console.text(act), line.get("user", "?"))
+        yield [" ".join(str(cell).split()) for cell in cells]
 
 
 def _content(line: dict[str, Any], console: Console) -> str:

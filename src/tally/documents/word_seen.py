@@ -15,6 +15,7 @@ from posixpath import basename, dirname, join, normpath
 from xml.etree.ElementTree import Element, fromstring
 from zipfile import ZipFile
 
+from tally.sheets.appearance import shows_other_signs
 from tally.sheets.beside_cells import told_of_file
 
 
@@ -213,7 +214,8 @@ def _over(look: Look, form: Element, of: str = "", *, in_style: bool = False) ->
         key, bare = f"{of}{_name(form)}.{name}", name.partition(".")[0]
         if bare in _NO_LOOK or name in _NO_LOOK:
             continue
-        if value in ("0", "false", "off") or f"{name}={value}" in _AS_USUAL:
+        for_text = bare == "rFonts" and not name.lower().endswith("theme") and not shows_other_signs(value)
+        if for_text or value in ("0", "false", "off") or f"{name}={value}" in _AS_USUAL:
             if not (in_style and name in _SWITCHES):  # switched on twice is off, and the other way round
                 changed.pop(key, None)
         else:

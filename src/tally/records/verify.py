@@ -4,16 +4,19 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from pathlib import Path, PurePath, PurePosixPath
 from typing import Any
 
+from tally.counting.canvass import void_before_counting
 from tally.counting.missing import Entered, number_problem, with_collected
 from tally.counting.seen_numbers import Numbers
 from tally.domain.check_code import is_whole
 from tally.domain.election import Election
-from tally.domain.message import say
+from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, error, errors_among, place, refuse, warning
+from tally.double_entry.entry import read_entry
 from tally.folder.election import FILE, read_election
 from tally.folder.previous import named_files
 from tally.records.count_election import count_election
@@ -22,6 +25,7 @@ from tally.records.originals import FILE as ORIGINALS
 from tally.records.originals import laid_out, original
 from tally.records.plain_words import place_words, value_words
 from tally.records.saved_again import SEE_ORIGINAL, changed_since, dressed_since, listed
+from tally.records.store import FILE as RECORD
 from tally.records.store import changed, leads_out, parse_record
 from tally.records.vote_chain import outdated_problems
 
@@ -134,18 +138,29 @@ def input_problems(record: Mapping[str, Any], files: Mapping[int, Path | None], 
                 remedy = say("计票时的原件在 {kept} 里，取出来放回原处", kept=f"{beside.name}/{ORIGINALS}")
             problems.append(error("T606", entry["path"], found, remedy))
         elif _sha256(file) != entry["sha256"]:
-            problems.append(_changed_input(entry, file, beside))
+            problems.append(_changed_input(record, entry, file, beside))
     return problems
 
 
-def _changed_input(entry: Mapping[str, Any], file: Path, beside: Path) -> Problem:
+def _ballots_by_kind(record: Mapping[str, Any], entry: Mapping[str, Any], beside: Path) -> tuple[Message, ...]:
+    """Say how many ballots of each kind an unchanged input holds; the record has only their sum, which nobody knows."""
+    with laid_out(record, beside) as kept, suppress(Problems):
+        if kept is not None:
+            election = as_collected(read_election(election_of(kept / "out" / RECORD, record)), record)
+            read = read_entry(election, [_as_typed(entry, kept / entry["path"])], void_before_counting(election))
+            return tuple(
+                say("{count}张选票没有变化（{office}）", count=count, office=contest.office)
+                for contest in election.contests
+                if (count := sum(pile.ballots for pile in read.piles(contest)))
+            )
+    return ()
+
+
+def _changed_input(record: Mapping[str, Any], entry: Mapping[str, Any], file: Path, beside: Path) -> Problem:
     changes = changed_since(entry, file, beside)
     if changes == ():
-        same = (
-            say("文件重新保存过，{count}张选票没有变化", count=entry["ballots"])
-            if "ballots" in entry
-            else say("文件重新保存过，内容没有变化")
-        )
+        kinds = _ballots_by_kind(record, entry, beside) if "ballots" in entry else ()
+        same = say("文件重新保存过，{kinds}", kinds=kinds) if kinds else say("文件重新保存过，内容没有变化")
         if new := dressed_since(entry, file, beside):
             same = say("{same}；但不只是保存，还多了：{new}", same=same, new=new)
         return warning("T860", entry["path"], same, SEE_ORIGINAL)
@@ -183,11 +198,11 @@ def as_collected(election: Election, record: Mapping[str, Any]) -> Election:
 
 def inputs_of(record: Mapping[str, Any], role: str, files: Mapping[int, Path | None]) -> list[str]:
     """Return the files of one role as the command line takes them (`file#sheet`)."""
-    return [
-        f"{files[number]}#{entry['sheet']}" if "sheet" in entry else str(files[number])
-        for number, entry in enumerate(record["inputs"])
-        if entry["role"] == role
-    ]
+    return [_as_typed(entry, files[number]) for number, entry in enumerate(record["inputs"]) if entry["role"] == role]
+
+
+def _as_typed(entry: Mapping[str, Any], file: Path | None) -> str:
+    return f"{file}#{entry['sheet']}" if "sheet" in entry else str(file)
 
 
 def fields(value: object) -> int:

@@ -1,4 +1,4 @@
-"""How a workbook is dressed (样子): its sheets, what of them is printed, its fonts, the spaces round its texts.
+"""How a workbook is dressed (样子): its sheets, what of them is printed, fonts of signs, spaces, forms of cells.
 
 None of it changes a ballot, so it holds up no count; all of it can show a reader something else. Saving may drop some
 of it, and brings nothing new but the fonts in which that computer sets ordinary text. Whatever else is new is named.
@@ -26,12 +26,25 @@ KINDS: Mapping[str, Message] = {
     "printed": say("打印区域"),
     "font": say("字体"),
     "spaces": say("字前后的空格"),
+    "crossed": say("格里的斜线"),
+    "covered": say("盖住格的底纹"),
+    "indented": say("格里的缩进"),
+    "turned": say("字的旋转"),
+    "flat": say("压扁的行高"),
 }
-_FOR_TEXT = re.compile(
-    "(?!.*(symbol|ding|符号))(.*([宋黑楷圆體]|等线|苹方|hei|song|kai|ming|gothic|sans|serif|cjk)|simsun|nsimsun|dengxian"
-    "|pingfang|wenquanyi|calibri|cambria|carlito|caladea|aptos|arial|times|helvetica|tahoma|segoe ui|lohit|mangal|$)",
+_OF_SIGNS = re.compile(  # “Segoe UI Symbol” and its like draw ○ as ○, and are what programs fall back on for it
+    "^symbol|dings|dingbat|mt ?extra|marlett|bookshelf|ms outlook|specialty|sorts|standard symbols|d050000l|euclid"
+    "|bar ?code|blank|符号",
     re.IGNORECASE,
 )
+_PLAIN = ("0", "none", "solid", "gray125")  # the last is in every workbook, and unused
+_OF_CELLS = {  # by element and attribute
+    ("diagonal", "style"): "crossed",
+    ("patternFill", "patternType"): "covered",
+    ("alignment", "indent"): "indented",
+    ("alignment", "textRotation"): "turned",
+}
+_FLAT = re.compile(r"[0-3](\.\d*)?")  # points; no sign is read in a lower row
 _TO_THE_END = re.compile(r"([A-Z]+)1:([A-Z]+)1048576|A(\d+):(?:XFD|AMJ)(\d+)")  # whole columns or rows, spelled out
 
 
@@ -51,6 +64,14 @@ def new_in(path: Path, before: Collection[str] | None) -> tuple[Message, ...]:
         return ()
     traits = (trait.partition(":") for trait in appearance(path) or () if trait not in before)
     return tuple(say("{kind}“{which}”", kind=KINDS[kind], which=which) for kind, _, which in traits)
+
+
+def shows_other_signs(font: str) -> bool:
+    """Whether a font draws something else than the letters set in it.
+
+    Those that computers have are few; the fonts that programs fall back on are without number.
+    """
+    return _OF_SIGNS.search(font.strip("'@ ")) is not None
 
 
 def _size(path: Path) -> int:
@@ -82,12 +103,19 @@ def _of_package(path: Path) -> Iterator[str]:
 
 
 def _of_element(part: Element) -> Iterator[str]:
-    """Yield the font or the print area that an element of an .xlsx or .ods workbook names."""
+    """Yield the font, the form of cells or the print area that an element of an .xlsx or .ods workbook names."""
     tag = str(part.tag).rpartition("}")[2]
     said = {key.rpartition("}")[2]: value for key, value in part.attrib.items()}
     font = said.get("val" if tag in ("name", "rFont") else "font-family", "")
     font = said.get("typeface", font) if said.get("script", "Hans") == "Hans" else ""  # a theme has one for each script
-    if not font.startswith("+") and not _FOR_TEXT.match(font := font.strip("'")):  # +mn-lt stands for the theme's
-        yield f"font:{font}"
+    if shows_other_signs(font):
+        yield "font:" + font.strip("'")
+    for key, value in said.items():
+        if (tag, key) in _OF_CELLS and value not in _PLAIN:
+            yield f"{_OF_CELLS[tag, key]}:{value}"
+    if tag == "gradientFill":
+        yield f"covered:{said.get('type', 'linear')}"
+    if said.get("customHeight") in ("1", "true") and _FLAT.fullmatch(height := said.get("defaultRowHeight", "")):
+        yield f"flat:{height}"
     if area := part.text if said.get("name") == "_xlnm.Print_Area" else said.get("print-ranges"):
         yield "printed:" + _TO_THE_END.sub(r"\1\3:\2\4", re.sub("['$]", "", area))

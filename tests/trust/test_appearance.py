@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import shutil
 from pathlib import Path
 from zipfile import ZipFile
@@ -15,6 +16,7 @@ from office import needs_office, saved_as
 from running import tally
 from tally.sheets.appearance import appearance, new_in
 from trust.frauds import LIST, a_font_of_signs, a_print_area, an_empty_sheet, in_book, in_cell, in_word
+from trust.test_recount import recount
 
 BOOKS = ("ballots.xlsx", "ballots-second.xlsx", "out/proof.xlsx")
 NAMED = ("MT Extra", "A1:C11", "丁四当选", "D ×200")
@@ -105,6 +107,26 @@ def test_fonts_that_programs_fall_back_on_accuse_nobody(town: Path) -> None:
     assert (run.status, "字体" in run.err) == (0, False), run.err
     in_word(LIST, "document", "Unifont", "Wingdings")(town)
     assert "T854" in tally("verify", cwd=town).err
+
+
+def test_results_that_saving_adds_to_formulas_are_no_change(tmp_path: Path) -> None:
+    def saved(formula: bytes) -> None:
+        for name in BOOKS[:2]:
+            with ZipFile(town / name) as package:
+                parts = {part: package.read(part) for part in package.namelist()}
+            with ZipFile(town / name, "w") as package:
+                for part, content in parts.items():
+                    package.writestr(part, re.sub(b"<f>.*?</c>", b"<f>%b</f><v>2</v></c>" % formula, content))
+
+    town = a_whole_folder(tmp_path)
+    in_book(BOOKS[0], lambda sheet: sheet.parent.create_sheet("封面").append(["说明", "=1+1"]))(town)
+    shutil.copy(town / BOOKS[0], town / BOOKS[1])
+    assert [tally(*words.split(), cwd=town).status for words in ("count ballots.xlsx", "seal")] == [0, 0]
+    saved(b"1 + 1")
+    assert (tally("verify", cwd=town).status, recount(town)[0]) == (0, 0)
+    saved(b"1+2")
+    run = tally("verify", cwd=town)
+    assert (run.status, "=1+1→=1+2" in run.err, "封存以后被改动过" in run.err) == (1, True, True)
 
 
 @pytest.mark.long

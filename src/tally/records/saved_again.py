@@ -1,12 +1,13 @@
 """Whether a file was only opened and saved again since it was counted (重新保存), and else which cells were changed.
 
 What a person sees is compared, not bytes: a cell's text, whether it is struck out or hidden, comments, drawings.
+The program stores no results of its formulas and saving adds them, so there the formula is compared.
 """
 
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator, Mapping
+from collections.abc import Container, Iterator, Mapping
 from dataclasses import dataclass
 from difflib import SequenceMatcher
 from hashlib import sha256
@@ -19,7 +20,7 @@ from tally.domain.message import Message, say
 from tally.domain.problem import Problems
 from tally.records.originals import original
 from tally.sheets.appearance import WORKBOOKS, appearance, new_in
-from tally.sheets.beside_cells import told_beside
+from tally.sheets.beside_cells import formulas, told_beside
 from tally.sheets.ods_beside import told_in_opendocument
 from tally.sheets.package import BROKEN
 from tally.sheets.table import Flaw, Table, address
@@ -42,6 +43,7 @@ LOOKS: Mapping[Flaw, Message] = {
     Flaw.SHOWN_OTHERWISE: say("显示成别的符号"),
     Flaw.PERHAPS: say("条件格式可能改变它的样子"),
 }
+Cell = tuple[str, int, int]  # sheet, row, column
 
 
 @dataclass(frozen=True, slots=True)
@@ -71,11 +73,13 @@ def changed_since(entry: Mapping[str, Any], now: Path, beside: Path) -> tuple[Ce
         try:
             if now.suffix.lower() in _TEXTS:
                 return tuple(_lines_changed(_lines(then), _lines(now)))
-            old, new = _cells(then, now)
+            pending = _without_result(then)
+            old, new = _cells(then, now, computed=pending)
             changes = tuple(_changes(old, new))
             if entry["role"] in ("ballots", "second") and _rows(old) == _rows(new):
                 changes = ()  # sorted otherwise they are the same ballots
-            told = tuple(_changes(_beside(then), _beside(now), say("没有")))
+            kept_up = {at: text for at, text in _formulas(now).items() if at in pending}
+            told = tuple(_changes(_beside(then, pending), _beside(now, kept_up), say("没有")))
         except (*BROKEN, KeyError, Problems, ParseError):
             return None
     return (*changes, *told)
@@ -94,7 +98,9 @@ def shown_digest(path: Path) -> str:
     if path.suffix.lower() not in WORKBOOKS or path.stat().st_size > MOST_BYTES:
         return ""
     try:
-        shown = [f"{place}={text}" for part in (_cells(path)[0], _beside(path)) for place, text in part.items()]
+        computed = _formulas(path)
+        parts = (_cells(path, computed=computed)[0], _beside(path, computed))
+        shown = [f"{place}={text}" for part in parts for place, text in part.items()]
     except (*BROKEN, KeyError, Problems, ParseError):
         return ""
     return sha256("\n".join(sorted(shown)).encode()).hexdigest()
@@ -115,28 +121,42 @@ def _lines(path: Path) -> list[str]:
     return [line.rstrip() for line in path.read_text("utf-8-sig").splitlines()]
 
 
-def _cells(*paths: Path) -> list[dict[str, Message]]:
+def _formulas(path: Path) -> dict[Cell, str]:
+    return formulas(path.read_bytes()) if path.suffix.lower() in (".xlsx", ".xlsm") else {}
+
+
+def _without_result(path: Path) -> dict[Cell, str]:
+    """Return the formulas of a workbook whose result is not stored."""
+    workbook = open_workbook(path, path.name)
+    found = _formulas(path)
+    flaws = {name: workbook.table(name).untrusted for name in {at[0] for at in found}}
+    return {at: text for at, text in found.items() if flaws[at[0]].get(at[1:]) is Flaw.FORMULA_WITHOUT_VALUE}
+
+
+def _cells(*paths: Path, computed: Container[Cell]) -> list[dict[str, Message]]:
     """Return the cells of each workbook by place; places name their sheet where any of them has several."""
     workbooks = [open_workbook(path, path.name) for path in paths]
     several = any(len(workbook.sheet_names) > 1 for workbook in workbooks)
-    return [_cells_of(workbook, several=several) for workbook in workbooks]
+    return [_cells_of(workbook, computed, several=several) for workbook in workbooks]
 
 
-def _cells_of(workbook: Workbook, *, several: bool) -> dict[str, Message]:
+def _cells_of(workbook: Workbook, computed: Container[Cell], *, several: bool) -> dict[str, Message]:
     cells: dict[str, Message] = {}
     for name in workbook.sheet_names:
         grid, before = workbook.grid(name), f"{name}!" if several else ""
-        cells |= {before + at: text for at, text in _seen(workbook.table(name))}
+        cells |= {before + at: text for at, text in _seen(workbook.table(name), name, computed)}
         cells |= {f"{before}{address(row)}": HIDDEN for row in grid.hidden_rows}
         cells |= {f"{before}{address(0, column).rstrip('1')}列": HIDDEN for column in grid.hidden_columns}
     return cells
 
 
-def _beside(path: Path) -> dict[Message | str, Message | str]:
+def _beside(path: Path, computed: Mapping[Cell, str]) -> dict[Message | str, Message | str]:
     """Return what a workbook tells beside its cells, as far as its format lets that be read."""
     if path.suffix.lower() == ".ods":
         return told_in_opendocument(path.read_bytes())
-    return told_beside(path.read_bytes()) if path.suffix.lower() in (".xlsx", ".xlsm") else {}
+    told = told_beside(path.read_bytes()) if path.suffix.lower() in (".xlsx", ".xlsm") else {}
+    told.update((f"{at[0]}!{address(*at[1:])}", text) for at, text in computed.items())
+    return told
 
 
 def _rows(cells: Mapping[str, Message]) -> Counter[tuple[tuple[str, str], ...]]:
@@ -148,19 +168,20 @@ def _rows(cells: Mapping[str, Message]) -> Counter[tuple[tuple[str, str], ...]]:
     return Counter(tuple(sorted(row)) for row in rows.values())
 
 
-def _seen(table: Table) -> Iterator[tuple[str, Message]]:
-    """Yield every cell that shows something, and what it shows."""
+def _seen(table: Table, sheet: str, computed: Container[Cell]) -> Iterator[tuple[str, Message]]:
+    """Yield every cell that shows something, and what it shows; of one `computed`, only what lies over it."""
     places = {
         (row, column) for row, cells in enumerate(table.rows) for column, text in enumerate(cells) if text.strip()
     }
     for at in sorted({*places, *table.untrusted, *table.comments, *table.shapes}):
-        flaw = table.untrusted.get(at)
+        text, flaw = ("", None) if (sheet, *at) in computed else (table.text(*at), table.untrusted.get(at))
         drawn = at in table.shapes and (table.shapes[at].strip() or DRAWN)  # a picture has no words
         notes = (table.comments.get(at, "").strip(), drawn, flaw and LOOKS[flaw])
-        shown = say("{text}", text=table.text(*at))
+        shown = say("{text}", text=text)
         for note in filter(None, notes):
             shown = say("{text}［{note}］", text=shown, note=note)
-        yield address(*at), shown
+        if text or any(notes):
+            yield address(*at), shown
 
 
 def _changes(

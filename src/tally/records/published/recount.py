@@ -320,7 +320,8 @@ def as_counted(entry: Part, folder: Path, kept: Path) -> tuple[Path | None, str]
     with suppress(OSError, ValueError, KeyError, ElementTree.ParseError, zipfile.BadZipFile):
         old, new = lines_of(same[0]), lines_of(now)
         moved = entry["role"] == "ballots" and Counter(old.values()) == Counter(new.values())  # 只是行的次序不同
-        if changed := [place for place in {**old, **new} if old.get(place) != new.get(place) and not moved]:
+        like = {at: re.sub(r"(?<![^|])(?=（公式）)", "[^|]*", re.escape(old[at])) for at in old}  # 保存时才算出的公式
+        if changed := [at for at in {**old, **new} if not (moved or re.fullmatch(like.get(at, ""), new.get(at, "")))]:
             return same[0], f"文件 {name} 计票以后改动过：{'、'.join(changed[:9])}；上面数的是留存的原件"
         print(f"文件 {name} 重新保存过，每一格的字都没有变化；显示的样子没有核对，要看就看 counted.zip 里的原件")
         return same[0], ""
@@ -328,11 +329,10 @@ def as_counted(entry: Part, folder: Path, kept: Path) -> tuple[Path | None, str]
 
 
 def main(arguments: list[str]) -> int:
-    """找到记录和计票时留存的原件（counted.zip），复核。"""
+    """找到记录和计票时留存的原件（counted.zip），复核；更正以前的记录（replaced），文件只在原件里。"""
     path = Path(arguments[0] if arguments else Path(__file__).with_name("result.json")).resolve()
     with TemporaryDirectory() as kept:
-        replaced = path.parents[1].name == "replaced"  # 更正以前的记录，文件只在原件里
-        folder = Path(arguments[1] if len(arguments) > 1 else kept if replaced else path.parents[1])
+        folder = Path(arguments[1] if arguments[1:] else kept if path.parts[-3] == "replaced" else path.parents[1])
         with suppress(OSError, zipfile.BadZipFile), zipfile.ZipFile(path.with_name("counted.zip")) as originals:
             originals.extractall(kept)
         wrong = compare(path, folder, Path(kept))

@@ -111,7 +111,7 @@ def test_fonts_that_programs_fall_back_on_accuse_nobody(town: Path) -> None:
 
 def test_results_that_saving_adds_to_formulas_are_no_change(tmp_path: Path) -> None:
     def saved(formula: bytes) -> None:
-        for name in BOOKS[:2]:
+        for name in (BOOKS[0], "entry/甲.xlsx"):
             with ZipFile(town / name) as package:
                 parts = {part: package.read(part) for part in package.namelist()}
             with ZipFile(town / name, "w") as package:
@@ -120,7 +120,8 @@ def test_results_that_saving_adds_to_formulas_are_no_change(tmp_path: Path) -> N
 
     town = a_whole_folder(tmp_path)
     in_book(BOOKS[0], lambda sheet: sheet.parent.create_sheet("封面").append(["说明", "=1+1"]))(town)
-    shutil.copy(town / BOOKS[0], town / BOOKS[1])
+    (town / "entry").mkdir()
+    shutil.copy(town / BOOKS[0], town / "entry/甲.xlsx")
     assert [tally(*words.split(), cwd=town).status for words in ("count ballots.xlsx", "seal")] == [0, 0]
     saved(b"1 + 1")
     assert (tally("verify", cwd=town).status, recount(town)[0]) == (0, 0)

@@ -164,6 +164,7 @@ def _manifest(folder: Path, root: Path) -> dict[str, Any]:
     refuse(_foreign(path) for path in runs if path in made or PurePath(path).stem.lower() in POSING)
     beside -= inputs | own
     lists = {path for path in made if path.endswith(".csv")}  # a double click opens them in a spreadsheet program
+    opened = beside | lists | (own - inputs)  # of inputs the originals are kept
     paths = sorted(inputs | own | made | {path for path in beside if PurePath(path).name != SAMPLE})
     return {
         "schema": 1,
@@ -176,7 +177,7 @@ def _manifest(folder: Path, root: Path) -> dict[str, Any]:
         ],
         "beside": sorted(beside),
         "elections": elections_below(root),
-        "shown": {path: digest for path in sorted(beside | lists) if (digest := shown_digest(root / path))},
+        "shown": {path: digest for path in sorted(opened) if (digest := shown_digest(root / path))},
         "appearance": {path: traits for path in paths if (traits := appearance(root / path))},
     }
 

@@ -33,7 +33,9 @@ _ROW_NUMBER = re.compile(rb"""\br=["']([0-9]{1,7})["']""")
 # The pattern starts with letters, which are searched for four times as fast as a space of any kind.
 _NO_ADDRESS = re.compile(rb"""r=["'](?!(?:[A-Z]{1,3})?[0-9]{1,7}["'])(?<=\sr=.)""")
 # Hidden, or so narrow or flat that nothing of it is seen.
-_HIDDEN = re.compile(rb"""\bhidden=["'](?:1|true)["']|\b(?:width|ht)=["']0(?:\.[0-4][0-9]*)?["']""")
+LEAST_HEIGHT = 4  # points
+_FLAT = re.compile(rb"""ht=(?<=\sht=)["'][0-%d](?:\.[0-9]*)?["']""" % (LEAST_HEIGHT - 1))
+_HIDDEN = re.compile(rb"""\b(?:hidden=["'](?:1|true)["']|width=["']0(?:\.[0-4][0-9]*)?["']|%b)""" % _FLAT.pattern)
 _ERROR = re.compile(rb"""\bt=["']e["']""")
 _TEXT = re.compile(rb"""\bt=["']str["']""")
 _RANGE = re.compile(rb"""\bref=["']\$?([A-Z]{1,3})\$?([0-9]{1,7}):\$?([A-Z]{1,3})\$?([0-9]{1,7})["']""")
@@ -205,7 +207,7 @@ def _count(chunk: bytes, word: bytes) -> int:
 
 def _rows(chunk: bytes, prefix: bytes, scan: Scan, last_row: int, values: int) -> int:
     """Check that rows with values come in order, and note the hidden ones; return the last row's number."""
-    hidden = _holds(chunk, b"h", b"hidden=", b'ht="0')
+    hidden = _holds(chunk, b"h", b"hidden=") or (b"h" in chunk and _FLAT.search(chunk) is not None)
     if not values and not hidden:
         number = _ROW_NUMBER.match(chunk, chunk.rfind(b"<" + prefix + b"row") + len(prefix) + 5)
         if number is not None:

@@ -19,7 +19,7 @@ from tally.sheets.conditions import Condition
 from tally.sheets.extent import too_far
 from tally.sheets.looks import Look
 from tally.sheets.package import MOST_SHEETS, SAVE_AGAIN
-from tally.sheets.sheet_scan import Scan
+from tally.sheets.sheet_scan import LEAST_HEIGHT, Scan
 from tally.sheets.stored import MOST_STORED_CELLS, StoredSheet
 from tally.sheets.table import Area, Flaw, cell_text
 from tally.sheets.xls_looks import (
@@ -94,7 +94,7 @@ def _sheet(sheet: Sheet, records: _Records, looks: list[Look], dresses: dict[int
         scan.flaws |= {(row, column): Flaw.ERROR_VALUE for column, kind in enumerate(types) if kind == XL_CELL_ERROR}
     scan.flaws |= {at: Flaw.FORMULA_WITHOUT_VALUE for at, stored in formulas.items() if not stored}
     scan.merged += (Area(top, left, below - 1, right - 1) for top, below, left, right in sheet.merged_cells)
-    flat = {row for row, line in sheet.rowinfo_map.items() if line.hidden or line.height == 0}
+    flat = {row for row, line in sheet.rowinfo_map.items() if line.hidden or line.height < 20 * LEAST_HEIGHT}  # twips
     scan.hidden_rows.update(row for row in flat if row < sheet.nrows)
     scan.hidden_columns.update(at for at, column in sheet.colinfo_map.items() if column.hidden or not column.width)
     return StoredSheet(sheet.name, rows, scan, sheet.visibility == 0)

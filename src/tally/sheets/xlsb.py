@@ -19,7 +19,7 @@ from tally.sheets.extent import too_far
 from tally.sheets.looks import PLAIN
 from tally.sheets.package import MOST_SHEETS, SAVE_AGAIN, Archive
 from tally.sheets.panics import panics_as_errors
-from tally.sheets.sheet_scan import Scan
+from tally.sheets.sheet_scan import LEAST_HEIGHT, Scan
 from tally.sheets.stored import MOST_STORED_CELLS, StoredSheet
 from tally.sheets.styles import Looks, Parts
 from tally.sheets.table import Area, Flaw, cell_text
@@ -114,7 +114,7 @@ def scan_records(data: bytes, texts: int, looks: Looks) -> Scan:
         elif inside and kind == ROW:
             _require(len(body) >= 12 and row < unpack_from("<I", body)[0] <= LAST_ROW)
             row, columns = unpack_from("<I", body)[0], set()
-            if body[11] & 0x10:
+            if body[11] & 0x10 or 0 < unpack_from("<H", body, 8)[0] < 20 * LEAST_HEIGHT:  # twips
                 scan.hidden_rows.add(row)
         elif inside and kind in LENGTHS:
             _require(row >= 0 and len(body) >= LENGTHS[kind])

@@ -14,6 +14,7 @@ from tally.ballots.suspicion import each
 from tally.domain.ballot import Batch, Choice
 from tally.domain.legend import Mark, fold
 from tally.domain.message import NOTHING, Message, say
+from tally.domain.numerals import number_in_words
 from tally.domain.problem import Problem, error, info
 from tally.folder.profiles import fold_label
 from tally.sheets.grid import Grid
@@ -25,11 +26,10 @@ _RANGE = re.compile(  # 1-6, 第1至6号, 1、2、3
     r"第?(?P<first>\d{1,9})号?\s*(?P<sign>[-－—–―~～至到]|\.\.+|…+)\s*第?(?P<last>\d{1,9})号?"
     r"|(?P<list>\d+(\s*[、;；+＋和]\s*\d+)+)号?"
 )
-_NUMBER = r"(\d{1,7}|[两二三四五六七八九十])"
-_BALLOTS = re.compile(rf"(?<![第\d]){_NUMBER}(?:张|份|票)")
-_ALIKE = re.compile("同样|相同|一样|同上|重复|代表|一致")
+_NUMBER = r"(\d{1,7}|[一两二三四五六七八九十]{1,3})"
+_BALLOTS = re.compile(rf"(?<![第\d一二三四五六七八九十百]){_NUMBER}(?:张|份|票)")
+_ALIKE = re.compile("同样|相同|一样|同上|下同|[同此]类|这样的|重复|代表|一致")
 _SEVERAL = re.compile(rf"(?:共|计|合计|共计|有|以上|此票)*(?=[×xX*]|.*[张份票])[×xX*]?{_NUMBER}(?:张|份)?(?:选票|票)?")
-_NUMERALS = dict(zip("两二三四五六七八九十", (2, 2, 3, 4, 5, 6, 7, 8, 9, 10), strict=True))
 _WITHHELD = re.compile(r"redact|aggregat|\*{2,}", re.IGNORECASE)
 
 
@@ -105,7 +105,7 @@ def several_in_remark(text: str) -> int:
     bare = fold(text)
     match = _SEVERAL.fullmatch(bare) or (_ALIKE.search(bare) and _BALLOTS.search(bare))
     number = match[1] if match else "1"
-    ballots = int(number) if number.isdecimal() else _NUMERALS.get(number, 1)
+    ballots = int(number) if number.isdecimal() else number_in_words(number)
     return ballots if ballots > 1 else 0
 
 

@@ -15,6 +15,7 @@ from dataclasses import dataclass
 from datetime import datetime
 
 from tally.domain.message import NOTHING, Message, say
+from tally.domain.numerals import number_in_words
 from tally.settings.keys import UNREAD
 
 TWICE = say("前面已经写过")
@@ -30,7 +31,7 @@ _DATE = re.compile(
 )
 _PART_OF_A_DATE = re.compile(r"\d{1,4}(?:[-年月]\d{1,2})+日?(?:[T ][\d:]*)?")
 _COUNTED = re.compile(r"(\d{1,3}(?:,\d{3})+|\d+)\s*(?:[名人位个张票席岁年]|人次)?\.?")
-_COUNTED_IN_WORDS = re.compile(r"([一二两三四五六七八九]?)(十?)([一二三四五六七八九]?)\s*[名人位个张票席岁年]")
+_COUNTED_IN_WORDS = re.compile(r"([一二两三四五六七八九十]+)\s*[名人位个张票席岁年]")
 _FLAGS = {"true": "true", "是": "true", "真": "true", "false": "false", "否": "false", "假": "false"}
 
 
@@ -285,11 +286,8 @@ def _bare(written: str) -> str:
         raise _AskError(say("“{value}”不是一个完整的、存在的日期", value=text), date=text)
     if counted := _COUNTED.fullmatch(word):
         return str(int(counted[1].replace(",", "")))
-    if (counted := _COUNTED_IN_WORDS.fullmatch(word)) and any(counted.groups()):
-        tens, ten, ones = counted.groups()
-        digits = "零一二三四五六七八九"
-        return str((digits.index(tens.replace("两", "二") or "一") * 10 + digits.index(ones or "零")) if ten else
-                   digits.index((tens or ones).replace("两", "二")))  # fmt: skip
+    if (counted := _COUNTED_IN_WORDS.fullmatch(word)) and (number := number_in_words(counted[1])):
+        return str(number)
     if word.casefold() in _FLAGS:
         return _FLAGS[word.casefold()]
     bare = text.strip(DOUBLE + SINGLE)

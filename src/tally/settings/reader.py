@@ -14,6 +14,7 @@ from typing import Any, get_args, get_origin
 
 from tally.domain.message import NOTHING, Message, say
 from tally.domain.moment import Moment
+from tally.domain.numerals import number_in_words
 from tally.domain.problem import Problem, error, place, warning
 from tally.domain.setting import Setting
 from tally.settings.keys import UNREAD, Key, choices_of, is_table, keys_of, reads_itself
@@ -140,7 +141,7 @@ class Reader:
         """Return what stands behind a key as its type has it, `_WRONG` after a problem."""
         if written == UNREAD or key.type is object:
             return _WRONG if written == UNREAD else written
-        written = self._listed(key, written, path)
+        written = self._as_intended(key, written, path)
         if not _is_of(key.type, written):
             remedy = _as_meant(path.rpartition(".")[2], key.type, written)
             found = say("这里写的是 {value}", value=_shown(written))
@@ -154,8 +155,8 @@ class Reader:
             return self._list(key, written, path)
         return self._single(key, written, path)
 
-    def _listed(self, key: Key, written: Any, path: str) -> Any:
-        """Return people named in one text as several, and a section of a kind of which there may be more as a list."""
+    def _as_intended(self, key: Key, written: Any, path: str) -> Any:
+        """Return people named in one text as several, a section of which there may be more as a list, 五 as 5."""
         if key.setting.people and isinstance(written, str | list):
             texts = [written] if isinstance(written, str) else written
             people = [name.strip() for text in texts for name in _BETWEEN_NAMES.split(text) if isinstance(text, str)]
@@ -165,6 +166,9 @@ class Reader:
         if isinstance(written, dict) and get_origin(key.type) is tuple and is_table(get_args(key.type)[0]):
             self.read_as(path, f"[{path}]", f"[[{path}]]")
             return [written]
+        if key.type is int and isinstance(written, str) and (number := number_in_words(written)):
+            self.read_as(path, written, str(number))
+            return number
         return written
 
     def as_known(self, path: str, written: Any, known: Sequence[Any]) -> Any:

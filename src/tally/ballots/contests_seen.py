@@ -2,16 +2,19 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import PurePath
 
 from tally.ballots.inspection import FileSeen, PartSeen
+from tally.ballots.other_team import teams_named
 from tally.domain.election import Kind
 from tally.domain.legend import fold
 from tally.rules.book import RuleBook
 from tally.rules.candidate_surplus import verify_margin
 
+_UNNAMED = re.compile(r"(Sheet|工作表) ?\d+")
 NAMED_ALWAYS = frozenset({"", "?", "？", "赞成", "不赞成", "弃权"})  # what a typist may write whatever the legend
 
 
@@ -72,9 +75,14 @@ def _together(contest_id: str, office: str, parts: Sequence[PartSeen]) -> Contes
 
 
 def _office(part: PartSeen, found: Mapping[str, Collection[PartSeen]]) -> str:
-    """Return what a contest is called: where no heading says so after its file, or as another file with its people."""
+    """Return what a contest is called: where no heading says so after its file, or as another file with its people.
+
+    A sheet called after a team (二组), or not named at all, is a pile of the contest that has the same people.
+    """
+    people = set(part.candidates)
+    if teams_named(part.office) or _UNNAMED.fullmatch(part.office):
+        return next((office for office, (first, *_) in found.items() if people == set(first.candidates)), part.office)
     if not PurePath(part.office).suffix:
         return part.office
-    people = set(part.candidates)
     same = (office for office, parts in found.items() if any(people & set(other.candidates) for other in parts))
     return next(same, PurePath(part.office).stem)

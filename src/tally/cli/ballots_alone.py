@@ -49,8 +49,9 @@ def ballots_alone(
 ) -> BallotsAlone:
     """Look into ballot files, and ask for the seats where somebody can answer.
 
-    Raises `Problems`: `before` with what is wrong with files that hold no ballots, T353 (without any), T101 seats that
-    nobody gave, T125 another number of them than of contests, T126 signs that the usual legend does not know.
+    Raises `Problems`: what is wrong with files that hold no ballots, after `before` unless `seats` show that no folder
+    was meant; T353 (without any), T101 seats that nobody gave, T125 another number of them than of contests,
+    T126 signs that the usual legend does not know.
     """
     from tally.ballots.contests_seen import ballots_seen, contests_seen, signs_seen
     from tally.ballots.inspection import inspect_file
@@ -61,7 +62,7 @@ def ballots_alone(
     parts = ballots_seen(seen)
     if problems or not parts:
         problems += errors_among(problem for file in seen for problem in file.all_problems)
-        raise Problems([*before, *problems] or [_no_ballots(line)])
+        raise Problems([*(before if seats is None or not problems else ()), *problems] or [_no_ballots(line)])
     contests = contests_seen(parts)
     if seats is None and can_ask(console):
         seats = [ask_number(console, _question(contest)) for contest in contests]

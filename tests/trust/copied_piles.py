@@ -10,6 +10,7 @@ import sys
 import time
 from collections import Counter
 from collections.abc import Callable, Sequence
+from itertools import combinations
 from typing import Any
 
 import numpy as np
@@ -18,7 +19,7 @@ import numpy.typing as npt
 from tally.ballots.filled_down import filled_down
 from tally.ballots.untyped_column import untyped_columns
 from tally.counting.copies import Copy, find_copies
-from tally.counting.equal_figures import is_no_chance
+from tally.counting.equal_figures import agree_beyond_chance
 from tally.counting.exchanged import Team, exchanged
 from tally.counting.patterns import Patterns, patterns_of
 from tally.domain.ballot import Batch
@@ -143,8 +144,8 @@ def honest_teams(number: int, seed: int = 0) -> Counter[str]:
         approvals = [Team(size, tuple(np.count_nonzero(pile == 1, axis=1).tolist())) for pile in piles]
         told["exchanged"] += len(exchanged(approvals))
         told["exchanged, of two"] += bool(exchanged(approvals[:2]))
-        twice = [team for team, times in Counter(approvals).items() if times > 1]
-        told["equal figures"] += any(is_no_chance(team, teams * (teams - 1) // 2) for team in twice)
+        pairs = [*combinations(approvals, 2)]
+        told["equal figures"] += any(agree_beyond_chance(*pair, len(pairs)) for pair in pairs)
     return told
 
 

@@ -23,12 +23,14 @@ from tally.sheets.grid import Grid
 
 Rows = npt.NDArray[np.int64]
 
+LONGEST_FOOT = 10  # rows
 _FIGURES = re.compile(  # what a row of results is called where a 票号 would stand
     r".{0,4}得票(得?票)?(数|张数|票数|人数)?|得?票数"
     r"|(赞成|同意|不赞成|不同意|反对|弃权|部分无效)(票|票数|数|合计|小计|总数)?|(得票|赞成|同意)率"
 )
 _SENTENCE = re.compile(r"(?=.*[，,。；;：:！!])(?=.*[\u4e00-\u9fff\d]{8})")  # no list of names: none is that long
 _DIGIT = re.compile(r"\d")
+_NUMBERED = re.compile(r"[\dA-Za-z]")
 _FIGURE = re.compile(r"\d+(\.\d+)?%?")
 
 
@@ -137,6 +139,31 @@ def is_called_total(text: str) -> bool:
     [True, True, True, True, False]
     """
     return is_total(text) or (len(text) < 20 and _FIGURES.fullmatch(fold(text).rstrip(":")) is not None)
+
+
+def above_strange_foot(grid: Grid, rows: Rows, number: int | None, marks: Sequence[int]) -> tuple[Rows, list[Problem]]:
+    """Return the rows above words that follow the last numbered ballot and are like nothing on a ballot.
+
+    They are not known for a remark, so each such row is refused (T343): once, not for all that it lacks as a ballot.
+    """
+    if number is None:
+        return rows, []
+    end = len(rows)
+    while end and not _NUMBERED.search(grid.text(int(rows[end - 1]), number)):
+        end -= 1
+    if not 0 < len(rows) - end <= min(end, LONGEST_FOOT):
+        return rows, []
+    signs = {grid.texts[code].strip() for column in marks for code in grid.used(grid.codes[column, rows[:end]])}
+    problems = []
+    for row in rows[end:].tolist():
+        words = {column: text for column in (number, *marks) if (text := grid.text(row, column).strip())}
+        if sum(map(len, words.values())) > 4 and all(len(text) > 1 and text not in signs for text in words.values()):
+            found = say("选票下面的“{text}”不像选票，也认不出是不是说明", text=words[min(words)][:20])
+            remedy = say("不是选票的，删去这一行；是选票的，照选票写上票号和符号")
+            problems.append(error("T343", grid.place(row, min(words)), found, remedy))
+        elif any(map(str.strip, grid.row_texts(row))):
+            return rows, []
+    return rows[:end] if problems else rows, problems
 
 
 def unlabelled_sums(grid: Grid, rows: Rows, number: int | None, marks: Sequence[int]) -> list[Problem]:

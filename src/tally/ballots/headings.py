@@ -28,7 +28,7 @@ NUMBER = frozenset(
 VOID = frozenset({"整票无效", "void"})
 REMARK = frozenset({"备注", "remark", "remarks"})
 _TIMES = re.compile(
-    "(同样|相同|一样|同类|重复|代表)?的?选?票?[张份]数|(同样|相同|一样|同类|重复|代表)的?选?票数|几张|copies"
+    "(同样|相同|一样|同类|重复|代表)?的?选?票?[张份]数|(同样|相同|一样|同类|重复|代表)的?选?票数|重复次数|几张|copies"
 )
 # May also say how many people a ballot chose, or how many votes somebody got.
 UNSURE_TIMES = frozenset({"票数", "人数", "数量", "选票数", "选票数量", "count", "weight", "ballots", "quantity"})
@@ -41,7 +41,7 @@ BOOKKEEPING = frozenset(
 )
 NOTES = frozenset({"说明", "情况", "情况说明", "核对情况", "附注"})  # the 备注 where there is no other, else never read
 _ROW_SUM = re.compile(r"((赞成|同意|不赞成|不同意|反对|弃权|选中|已选|画)(人|票)?(数|合计)|合计|小计|总计|共计|总数)")
-_WRITE_IN = re.compile(r"(?:另选他人|另推他人|推荐人选)(\d{0,3})(符号)?")
+_WRITE_IN = re.compile(r"(?:另选他?人|另推他人|推荐人选)(\d{0,3})(符号)?")
 
 
 @dataclass(frozen=True, slots=True)

@@ -14,7 +14,7 @@ import numpy.typing as npt
 from tally.ballots.ballot_numbers import check_numbers, in_short, unlike_numbers
 from tally.ballots.equal_ballots import several_in_one, with_equal_ballots
 from tally.ballots.filled_down import told_of_filling
-from tally.ballots.foot import ballots_above, unlabelled_sums, without_foot
+from tally.ballots.foot import above_strange_foot, ballots_above, unlabelled_sums, without_foot
 from tally.ballots.headings import (
     NUMBER_HEADING,
     REMARK_HEADING,
@@ -171,7 +171,8 @@ def _ballot_rows(grid: Grid, headings: Headings, blank: Flags, *, stretch: bool)
     rows = np.arange(_below_headings(grid, headings), last + 1, dtype=np.int64)
     rows, said = without_foot(grid, rows, headings.number, (*headings.candidates, *headings.names.values()))
     rows, another = above_next_table(grid, headings, rows)
-    said += another
+    rows, strange = above_strange_foot(grid, rows, headings.number, headings.candidates)
+    said += another + strange
     flawed = [row for row, column in grid.flaws if column in headings.read]
     held = filled(grid, headings.read, rows, blank) | np.isin(rows, flawed)
     return rows[: np.flatnonzero(held)[-1] + 1] if held.any() else rows[:0], said

@@ -176,7 +176,7 @@ def ballots_given_twice(election: Election, piles: Mapping[str, Sequence[PileCou
         if not _same_team(one, other) and not any(
             name in told or _is_distinct(election, name) for name in (one.name, other.name)
         ):
-            said = say("每个人的赞成票数都与 {first} 的相同，很少这样巧：可能是同一摞票", first=one.name)
+            said = say("各人的赞成票数都与 {first} 的相同（至多一人不同），很少这样巧：可能是同一摞票", first=one.name)
             problems.append(warning(COPY, other.name, said, _unless_distinct(election, other.name)))
     alone = {name: part for name, part, seen in zip(names, parts.values(), looked_at, strict=True) if not seen}
     return problems + [problem for name, part in alone.items() for problem in _pasted(name, part.values(), election)]

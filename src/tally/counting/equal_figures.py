@@ -28,13 +28,27 @@ def is_no_chance(team: Team, pairs: int) -> bool:
     return bool(heaps) and prod(6 * heap for heap in heaps) > 6 * team.ballots * (ONCE_IN * pairs) ** 2
 
 
+def agree_beyond_chance(one: Team, other: Team, pairs: int) -> bool:
+    """Whether two piles of one size share all figures, or all but one, as hardly one of so many honest pairs does.
+
+    Any figure may be the one that differs, so the others have as many chances to agree as there are figures.
+    """
+    shared = tuple(votes for votes, same in zip(one.approve, other.approve, strict=True) if votes == same)
+    differing = len(one.approve) - len(shared)
+    return differing <= 1 and is_no_chance(Team(one.ballots, shared), pairs * comb(len(one.approve), differing))
+
+
 def equal_figures(piles: Sequence[PileCount]) -> Iterator[tuple[PileCount, PileCount]]:
-    """Yield pairs of piles in different forms, or tally sheets, whose approvals are the same beyond chance."""
+    """Yield pairs of piles in different forms, or tally sheets, whose approvals agree beyond chance."""
     pairs = sum(comb(alike, 2) for alike in Counter(pile.count.valid for pile in piles).values())
-    known: dict[Team, PileCount] = {}
+    known: dict[tuple[int, int, tuple[int, ...]], dict[Team, PileCount]] = {}  # by halves: one of them is unchanged
     for pile in sorted(piles, key=lambda pile: pile.name):
         team = Team(pile.count.valid, tuple(candidate.approve for candidate in pile.count.candidates))
-        first = known.setdefault(team, pile)
-        comparable = first.seen and pile.seen and first.count.candidates == pile.count.candidates
-        if first is not pile and not comparable and is_no_chance(team, pairs):
-            yield first, pile
+        halves = [known.setdefault((team.ballots, half, team.approve[half::2]), {}) for half in (0, 1)]
+        for figures, first in (halves[0] | halves[1]).items():
+            comparable = first.seen and pile.seen and first.count.candidates == pile.count.candidates
+            if not comparable and agree_beyond_chance(figures, team, pairs):
+                yield first, pile
+                break
+        for half in halves:
+            half.setdefault(team, pile)

@@ -307,3 +307,17 @@ def test_it_says_that_a_vote_should_have_been_void(tmp_path: Path) -> None:
     path.write_text(json.dumps(record, ensure_ascii=False), encoding="utf-8")
     status, out = recount(folder)
     assert (status, "应为选举无效" in out) == (1, True)
+
+
+def test_ballots_above_totals_are_read_from_the_workbook_itself(tmp_path: Path) -> None:
+    """As in the entry workbook and in that of the desk: the list made by the program is not taken on trust."""
+    folder = a_whole_folder(tmp_path / "town")
+    rows = ballot_rows(("○○○×",) * 7 + ("○○×○",) * 3)
+    a_workbook(folder / "ballots.xlsx", {"党委委员": [*rows, ("合计", 10, 10, 7, 3)]})
+    assert tally("count", "ballots.xlsx", cwd=folder).status == 0
+    status, said = recount(folder)
+    assert (status, "ballots.csv" in said) == (0, False)
+    listed = folder / "out" / "ballots.csv"
+    head, *lines = listed.read_bytes().splitlines(keepends=True)
+    listed.write_bytes(b"".join([head, *reversed(lines)]))
+    assert "取自 ballots.csv" in recount(folder)[1]

@@ -18,7 +18,7 @@ import re
 import unicodedata
 import zipfile
 from collections import Counter
-from contextlib import suppress
+from contextlib import nullcontext, suppress
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from types import SimpleNamespace as Ballot  # 一张票：票号、文件、各候选人的符号、另选他人、整票无效的原因
@@ -109,20 +109,16 @@ def sheets_of(path: Path, asked: str | None = None, mark: str = "") -> dict[str,
         table = csv.reader(re.split("(?<=\n)", text), delimiter=max(",\t;", key=text.count))
         held = re.compile("'(?='*([=＝]|[+＋－@＠\t\r-].))", re.DOTALL)  # 文字前的撇号：表格软件不当公式运行它
         return {asked or path.stem: [[cell[held.match(cell) is not None :] for cell in row] for row in table]}
-    with zipfile.ZipFile(path) as book:
-        names = {link.get("Id"): link.get("Target", "") for link in xml(book, "xl/_rels/workbook.xml.rels")}
-        texts = xml(book, "xl/sharedStrings.xml") if "xl/sharedStrings.xml" in book.namelist() else ()
-        shared, found = [written(text) for text in texts], dict[str, list[list[str]]]()
-        for sheet in xml(book, "xl/workbook.xml").iterfind("{*}sheets/{*}sheet"):
-            target = next(names[value] for key, value in sheet.attrib.items() if key.endswith("}id"))
-            if asked in (None, sheet.attrib["name"]) and "worksheet" in target:
-                found[sheet.attrib["name"]] = cells(xml(book, posixpath.join("/xl", target).lstrip("/")), shared, mark)
+    with zipfile.ZipFile(path) as book:  # 工作簿（.xlsx）是一个压缩包，里面是几个 XML 文件
+        parts = [one for one in book.namelist() if re.search(r"(workbook|worksheet|sharedStrings).*\.xml", one)]
+        xml = {one: ElementTree.fromstring(book.read(one)) for one in parts}
+    names = {link.get("Id"): link.get("Target", "") for link in xml["xl/_rels/workbook.xml.rels"]}
+    shared, found = [written(text) for text in xml.get("xl/sharedStrings.xml", ())], dict[str, list[list[str]]]()
+    for sheet in xml["xl/workbook.xml"].iterfind("{*}sheets/{*}sheet"):
+        target = next(names[value] for key, value in sheet.attrib.items() if key.endswith("}id"))
+        if asked in (None, sheet.attrib["name"]) and "worksheet" in target:
+            found[sheet.attrib["name"]] = cells(xml[posixpath.join("/xl", target).lstrip("/")], shared, mark)
     return found
-
-
-def xml(book: zipfile.ZipFile, name: str) -> ElementTree.Element:
-    """工作簿（.xlsx）是一个压缩包，里面是几个 XML 文件；取出其中一个。"""
-    return ElementTree.fromstring(book.read(name))
 
 
 def written(text: ElementTree.Element) -> str:
@@ -152,17 +148,20 @@ def cells(sheet: ElementTree.Element, shared: list[str], mark: str) -> list[list
 
 
 def ballots_of(record: Part, contest: Part, inputs: dict[str, Path], path: Path) -> list[Ballot]:
-    """取一种选票的全部选票。录入表直接读；别的格式读 ballots.csv，那里写着每一票读成了什么、出自哪里。"""
-    if (understood := path.with_name("ballots.csv")).exists():
-        print(f"\n{contest['office']}的选票取自 ballots.csv：那是计票软件读成的每一票，请照“出处”与录入表对照")
-        header, *lines = sheets_of(understood)[understood.stem]
-        return read_sheet([header, *(one for one in lines if contest["id"] in one[:1])], contest, record["method"], "")
-    ballots, titles = [], (plain(contest["office"]), plain(contest["id"]))
+    """取一种选票的全部选票。录入表直接读；读不了的格式读 ballots.csv，那里写着每一票读成了什么、出自哪里。"""
+    ballots, titles, understood = [], (plain(contest["office"]), plain(contest["id"])), path.with_name("ballots.csv")
     files = [one for one in record["inputs"] if one["role"] == "ballots"]
-    for entry in files if contest["ballots"]["valid"] is not None else ():  # 选举无效的，不读选票
-        for title, rows in sheets_of(inputs[entry["path"]], entry.get("sheet")).items():
-            ballots += read_sheet(rows, contest, record["method"], entry["path"]) if plain(title) in titles else []
-    return ballots
+    with suppress(Exception, SystemExit) if understood.exists() else nullcontext():
+        for entry in files if contest["ballots"]["valid"] is not None else ():  # 选举无效的，不读选票
+            for title, rows in sheets_of(inputs[entry["path"]], entry.get("sheet")).items():
+                ballots += read_sheet(rows, contest, record["method"], entry["path"]) if plain(title) in titles else []
+    if not understood.exists():
+        return ballots
+    header, *lines = sheets_of(understood)[understood.stem]
+    listed = read_sheet([header, *(one for one in lines if contest["id"] in one[:1])], contest, record["method"], "")
+    if [vars(one) | {"source": ""} for one in ballots] != [vars(one) | {"source": ""} for one in listed]:
+        print(f"\n{contest['office']}的选票取自 ballots.csv：那是计票软件读成的每一票，请照“出处”与录入表对照")
+    return listed
 
 
 def rule(ballots: list[Ballot], contest: Part, method: Part, rulings: list[Part]) -> None:

@@ -87,3 +87,13 @@ def test_a_ballot_fits_the_screen(people: int, page: Any, start: Callable[..., S
     for width, height in SIZES:
         page.set_viewport_size({"width": width, "height": height})
         assert page.evaluate(CUT_OFF) == []
+
+
+def test_papers_say_what_the_command_says_of_them(start: Callable[..., Started], congress: Path, page: Any) -> None:
+    file = congress / "election.toml"
+    text = file.read_text("utf-8").replace('= "discipline"', '= "discipline"\nwithdrawn = ["梁寒露"]')
+    file.write_text(text, "utf-8")
+    home = start(congress).addresses["desk"]
+    page.goto(home)
+    page.goto(f"{home.partition('?')[0]}papers")
+    assert "梁寒露已经退出，仍印在纪委委员的选票上" in page.inner_text("main")

@@ -21,7 +21,7 @@ from tally.documents.paper_kinds import (
     PAPERS,
     PaperKind,
 )
-from tally.documents.sources import OUT, font_file, paper_problems, placeholder_problems, sources
+from tally.documents.sources import OUT, Source, font_file, paper_problems, placeholder_problems, sources
 from tally.documents.write import write_papers
 from tally.domain.message import Message, say
 from tally.domain.problem import Problems, error, refuse
@@ -69,14 +69,16 @@ class PaperPages:
         outdated = bool(record) and is_outdated(self.desk, record)
         counted = bool(record) and not outdated
         early = BEFORE_THE_VOTE if present is None else BEFORE_THE_COUNT
-        offered = self._offered(CODES if counted else tuple(code for code in CODES if code in early))
+        found = sources(None, self.desk.folder, CODES if counted else [code for code in CODES if code in early])
+        offered = self._offered(found)
+        remarks = [] if counted else [problem for source in found for problem in paper_problems(*source)]
         moments = (COUNTED, MEETING, AFTER, BEFORE) if counted else (BEFORE, MEETING)
         groups = [(moment, offered[moment]) for moment in moments if offered.get(moment)]
-        return self.pages.show("papers.html", groups=groups, outdated=outdated)
+        return self.pages.show("papers.html", groups=groups, outdated=outdated, problems=self.pages.problems(remarks))
 
-    def _offered(self, codes: tuple[str, ...]) -> dict[Message, list[Offered]]:
+    def _offered(self, records: list[Source]) -> dict[Message, list[Offered]]:
         found: dict[Message, list[Offered]] = {}
-        for record, wanted in sources(None, self.desk.folder, codes):
+        for record, wanted in records:
             for kind, contest, office in _kinds(record, wanted or (), self.pages):
                 name = self.pages.text(kind.name)
                 title = self.pages.text(say("{office}{paper}", office=office, paper=name)) if office else name

@@ -14,8 +14,10 @@ from tally.counting.canvass import Canvass, ContestResult, Pile, canvass, canvas
 from tally.counting.missing import with_collected
 from tally.domain.ballot import VOID_REASONS, Batch, Choice, VoidReason, WriteIn
 from tally.domain.count import CandidateCount, Count
-from tally.domain.election import Attendance, Candidate, Contest, Election, Kind, Method, Stage
+from tally.domain.election import Attendance, Contest, Election, Method
+from tally.domain.kinds import Kind, Stage
 from tally.domain.legend import L1, read_mark
+from tally.domain.people import Candidate
 from tally.names.normalise import normalise
 
 SHARED = Path(__file__).parents[2] / "shared"

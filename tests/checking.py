@@ -8,16 +8,10 @@ from datetime import date, datetime, timedelta
 from typing import Any
 
 from building import a_contest, a_method, an_election
-from tally.domain.election import (
-    Attendance,
-    Candidate,
-    Election,
-    Kind,
-    Officers,
-    Stage,
-)
+from tally.domain.election import Attendance, Election, Officers
+from tally.domain.kinds import Kind, Stage
 from tally.domain.outcome import Status
-from tally.domain.people import Person, TeamMember
+from tally.domain.people import Candidate, Person, TeamMember
 from tally.domain.previous import EarlierVote, Previous, Standing
 from tally.rules.adopted_method import method_settings
 from tally.rules.checks.finding import Finding, Verdict

@@ -6,7 +6,8 @@ import dataclasses
 from typing import Any
 
 from building import a_contest, an_election
-from tally.domain.election import Attendance, Contest, Election, Kind
+from tally.domain.election import Attendance, Contest, Election
+from tally.domain.kinds import Kind
 from tally.rules.book import RuleBook
 from tally.rules.checks.finding import Case, Finding, Verdict
 from tally.rules.checks.run import run

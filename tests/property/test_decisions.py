@@ -9,7 +9,7 @@ from hypothesis import strategies as st
 
 from property.decision_table import Decision, table
 from tally.counting.decide import decide, void
-from tally.domain.election import Kind
+from tally.domain.kinds import Kind
 from tally.domain.outcome import Outcome, Ranked
 from tally.domain.percent import decimal, rate
 from tally.rules.rulebook import load_rule_book

@@ -24,7 +24,8 @@ from tally.ballots.matrix import read_matrix
 from tally.ballots.written_cells import VOID_WORDS
 from tally.counting.rulings import Settled, settle
 from tally.domain.ballot import Batch
-from tally.domain.election import Election, Kind, ReducedSeats, Stage, Standing, Waiver
+from tally.domain.election import Election, ReducedSeats, Standing, Waiver
+from tally.domain.kinds import Kind, Stage
 from tally.domain.legend import L1, L2, L3, Legend
 from tally.domain.problem import Severity
 from tally.domain.ruling import MARKS, OF_A_BALLOT, OF_A_NAME, ReadAs, Ruling

@@ -7,7 +7,8 @@ from dataclasses import replace
 from typing import Any, NamedTuple
 
 from building import a_contest, a_method, an_election
-from tally.domain.election import Attendance, Contest, Election, Kind, Stage, Standing
+from tally.domain.election import Attendance, Contest, Election, Standing
+from tally.domain.kinds import Kind, Stage
 from tally.domain.legend import L3
 from tally.rules.rulebook import load_rule_book
 from unit.test_worked_examples import ONE_BALLOT, WHO, X01

@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from tally.domain.election import Kind
+from tally.domain.kinds import Kind
 from tally.domain.problem import Problem
 from tally.rules.book import RuleBook
 from tally.rules.rulebook import CODES, load_rule_book, rule_book_ids

@@ -17,8 +17,10 @@ from tally.counting.identities import identity_problems
 from tally.counting.stages import elected_before, with_plenary
 from tally.counting.writeins import ineligible
 from tally.domain.count import CandidateCount, Count, Tallied
-from tally.domain.election import Candidate, Kind, Officers, ReducedSeats, Stage, Standing, Waiver
+from tally.domain.election import Officers, ReducedSeats, Standing, Waiver
+from tally.domain.kinds import Kind, Stage
 from tally.domain.outcome import Ranked, Status
+from tally.domain.people import Candidate
 from tally.domain.problem import Problems
 
 APPROVALS = (140, 135, 130, 126, 110, 100, 90, 60, 50)

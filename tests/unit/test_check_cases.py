@@ -29,8 +29,9 @@ from checking import (
     town,
     worst,
 )
-from tally.domain.election import Candidate, Election, Kind, Nomination, Officers, Stage, Waiver
-from tally.domain.people import Month, Person, TeamMember
+from tally.domain.election import Election, Nomination, Officers, Waiver
+from tally.domain.kinds import Kind, Stage
+from tally.domain.people import Candidate, Month, Person, TeamMember
 from tally.rules.checks import finding
 from tally.rules.checks.finding import Case, Check, Finding, Verdict
 from tally.rules.checks.nomination import joint_nomination

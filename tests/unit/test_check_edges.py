@@ -47,13 +47,8 @@ from checking import (
     worst,
     written_in,
 )
-from tally.domain.election import (
-    Attendance,
-    Kind,
-    Nomination,
-    Officers,
-    Stage,
-)
+from tally.domain.election import Attendance, Nomination, Officers
+from tally.domain.kinds import Kind, Stage
 from tally.domain.people import Month, Person, TeamMember
 from tally.rules.catalogue import RULES
 

@@ -17,7 +17,8 @@ from judging import (
     replaced,
     verdict,
 )
-from tally.domain.election import Attendance, Kind
+from tally.domain.election import Attendance
+from tally.domain.kinds import Kind
 from tally.domain.people import Person
 from tally.rules.book import RuleBook
 from tally.rules.electors import electors

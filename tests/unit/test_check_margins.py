@@ -22,7 +22,8 @@ from judging import (
     replaced,
     verdict,
 )
-from tally.domain.election import Contest, Election, Kind, Stage
+from tally.domain.election import Contest, Election
+from tally.domain.kinds import Kind, Stage
 from tally.rules.book import RuleBook
 from tally.rules.candidate_surplus import surplus_is_required, verify_margin
 from tally.rules.checks.finding import Verdict

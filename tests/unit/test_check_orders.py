@@ -18,7 +18,7 @@ from checking import (
     previously,
     worst,
 )
-from tally.domain.election import Kind
+from tally.domain.kinds import Kind
 from tally.domain.previous import Standing
 from tally.rules.checks.finding import Finding
 

@@ -21,7 +21,8 @@ from checking import (
     worst,
     written_in,
 )
-from tally.domain.election import Election, Officers, Stage
+from tally.domain.election import Election, Officers
+from tally.domain.kinds import Stage
 from tally.rules.checks.finding import Finding, Verdict
 
 

@@ -11,8 +11,9 @@ import pytest
 import tally
 from building import a_contest, a_method, an_election
 from goldens import RENEW
-from tally.domain.election import Attendance, Candidate, Election, Kind, Officers, ReducedSeats, Stage
-from tally.domain.people import Month, Person, TeamMember
+from tally.domain.election import Attendance, Election, Officers, ReducedSeats
+from tally.domain.kinds import Kind, Stage
+from tally.domain.people import Candidate, Month, Person, TeamMember
 from tally.records.count_election import count_election
 from tally.rules.checks.run import run
 from tally.rules.rulebook import load_rule_book

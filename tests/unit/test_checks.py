@@ -16,7 +16,8 @@ from judging import (
     replaced,
     verdict,
 )
-from tally.domain.election import Attendance, Kind, Officers, Stage, Waiver
+from tally.domain.election import Attendance, Officers, Waiver
+from tally.domain.kinds import Kind, Stage
 from tally.domain.people import Person
 from tally.rules.catalogue import RULES
 from tally.rules.checks.finding import CHECKS

@@ -10,7 +10,8 @@ import pytest
 from building import a_box, a_contest, a_method
 from tally.counting.writeins import WriteInRules, Written, judge
 from tally.domain.ballot import Choice, Ruled
-from tally.domain.election import Candidate, Standing
+from tally.domain.election import Standing
+from tally.domain.people import Candidate
 
 ROSTER = {"戊": (Standing("戊"),), "己": (Standing("己"), Standing("己")), "庚": (Standing("庚"),)}
 CONTEST = a_contest(3, "甲乙丙")

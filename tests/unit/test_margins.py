@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from building import a_contest
-from tally.domain.election import Kind
+from tally.domain.kinds import Kind
 from tally.domain.percent import percent, rate
 from tally.rules.book import RuleBook
 from tally.rules.candidate_surplus import surplus_problem, verify_margin

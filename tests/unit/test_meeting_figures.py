@@ -7,7 +7,8 @@ from dataclasses import replace
 import pytest
 
 from building import a_contest, an_election
-from tally.domain.election import Attendance, Kind
+from tally.domain.election import Attendance
+from tally.domain.kinds import Kind
 from tally.rules.meeting import quorum, quorum_problem, turnout_is_known, voted
 from tally.rules.rulebook import load_rule_book
 

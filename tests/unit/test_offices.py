@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from tally.domain.election import Kind
+from tally.domain.kinds import Kind
 from tally.domain.offices import leading_office, offices
 
 LEADERS = ("书记", "副书记")

@@ -273,7 +273,7 @@ def test_blank_slips_are_abstentions_or_void() -> None:
 
 
 def test_three_answers_sum_to_the_valid_slips() -> None:
-    from tally.domain.election import Candidate
+    from tally.domain.people import Candidate
 
     post = Post("p", "职", 1, 1, (Candidate("甲", "甲"),))
     pile = [

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from tally.domain.election import Kind
+from tally.domain.kinds import Kind
 from tally.domain.problem import Problems
 from tally.rules.listing import lines
 from tally.rules.opinion import opinion, opinion_problems

@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from tally.domain.election import Kind
+from tally.domain.kinds import Kind
 from tally.rules.book import RuleBook
 from tally.rules.opinion import opinion
 from tally.rules.rulebook import load_rule_book

@@ -13,7 +13,7 @@ from tally.counting.kernel import count
 from tally.counting.rulings import Settled, apply_rulings, settle
 from tally.domain.ballot import Batch, Ruled, VoidReason
 from tally.domain.count import Tallied
-from tally.domain.election import Candidate
+from tally.domain.people import Candidate
 from tally.domain.ruling import ReadAs, Ruling
 
 CONTEST = a_contest(2, "甲乙丙")

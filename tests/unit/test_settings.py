@@ -10,7 +10,8 @@ from typing import Annotated, Any, Literal, get_args
 import pytest
 
 from tally.ballots.layouts.detect import LAYOUTS
-from tally.domain.election import Kind, Layout
+from tally.domain.election import Layout
+from tally.domain.kinds import Kind
 from tally.domain.setting import Setting, Version
 from tally.rules.share import Share
 from tally.settings.keys import build

@@ -9,7 +9,8 @@ import pytest
 
 from building import a_contest, a_count, a_method, an_election, decided, letters
 from tally.counting.canvass import Pile, canvass_counts
-from tally.domain.election import Attendance, Contest, Election, Kind, ReducedSeats, Stage, Standing
+from tally.domain.election import Attendance, Contest, Election, ReducedSeats, Standing
+from tally.domain.kinds import Kind, Stage
 from tally.domain.outcome import Status
 from tally.domain.problem import Problems
 from tally.rules.meeting import election_quorum, quorum

@@ -16,7 +16,8 @@ from tally.counting.kernel import doubtful_ballots, judge_all, void_reasons
 from tally.counting.rulings import settle
 from tally.counting.writeins import WriteInRules, ineligible, judge
 from tally.domain.ballot import VOID_REASONS, Batch, VoidReason
-from tally.domain.election import Contest, Kind, ReducedSeats, Stage, Standing
+from tally.domain.election import Contest, ReducedSeats, Standing
+from tally.domain.kinds import Kind, Stage
 from tally.domain.outcome import Status
 from tally.domain.previous import EarlierVote, Previous
 from tally.domain.problem import Problems

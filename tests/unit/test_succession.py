@@ -9,8 +9,10 @@ from typing import Any
 import pytest
 
 from building import a_contest
-from tally.domain.election import Candidate, Contest, Kind, Stage
+from tally.domain.election import Contest
+from tally.domain.kinds import Kind, Stage
 from tally.domain.outcome import Status
+from tally.domain.people import Candidate
 from tally.domain.previous import EarlierVote, Previous, Standing
 from tally.rules.rulebook import load_rule_book
 from tally.rules.succession import following_stage, pool_problems, succession_problems

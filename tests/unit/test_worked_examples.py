@@ -11,7 +11,8 @@ from tally.counting.canvass import Pile, canvass_counts
 from tally.counting.identities import identity_problems
 from tally.domain.ballot import VoidReason
 from tally.domain.count import CandidateCount, Count
-from tally.domain.election import Attendance, Kind, Standing
+from tally.domain.election import Attendance, Standing
+from tally.domain.kinds import Kind
 from tally.domain.legend import L3
 from tally.domain.outcome import Status
 from tally.domain.problem import Problems

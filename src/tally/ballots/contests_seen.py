@@ -9,7 +9,7 @@ from pathlib import PurePath
 
 from tally.ballots.inspection import FileSeen, PartSeen
 from tally.ballots.other_team import teams_named
-from tally.domain.election import Kind
+from tally.domain.kinds import Kind
 from tally.domain.legend import fold
 from tally.rules.book import RuleBook
 from tally.rules.candidate_surplus import verify_margin

@@ -19,7 +19,8 @@ from tally.ballots.ballot_numbers import number_key
 from tally.ballots.headings import HEADER_WITHIN, NUMBER, folded
 from tally.ballots.suspicion import each
 from tally.domain.ballot import Batch, Choice
-from tally.domain.election import Contest, Kind
+from tally.domain.election import Contest
+from tally.domain.kinds import Kind
 from tally.domain.legend import Mark, fold
 from tally.domain.message import say
 from tally.domain.problem import Problem, error

@@ -6,8 +6,8 @@ from dataclasses import dataclass
 from typing import Annotated
 
 from tally.before.settings import Settings
-from tally.domain.election import Candidate
 from tally.domain.message import say
+from tally.domain.people import Candidate
 from tally.domain.problem import Problem, Problems, error, info, place
 from tally.domain.setting import Setting
 from tally.folder.candidates import read_candidates

@@ -20,7 +20,8 @@ from tally.before.recommend_file import FILE, Form, Recommendation
 from tally.before.recommend_posts import Post
 from tally.counting.piles import read_piles
 from tally.domain.ballot import Batch, Choice
-from tally.domain.election import Attendance, Contest, Election, Kind, Method, Stage
+from tally.domain.election import Attendance, Contest, Election, Method
+from tally.domain.kinds import Kind, Stage
 from tally.domain.legend import LEGENDS, Legend, Mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, error, errors_among, place

@@ -104,7 +104,8 @@ def _with_seats(console: Console, bodies: Sequence[Contest], seats: Sequence[int
 
 def _contests(found: BallotsAlone) -> tuple[Contest, ...]:
     from tally.documents.scaffold import BODIES
-    from tally.domain.election import Candidate, Contest
+    from tally.domain.election import Contest
+    from tally.domain.people import Candidate
     from tally.names.normalise import normalise
 
     usual = {body.office: body.id for body in BODIES}

@@ -14,7 +14,7 @@ from tally.domain.message import NOTHING, Message, say
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
-    from tally.domain.election import Kind
+    from tally.domain.kinds import Kind
     from tally.rules.book import RuleBook
     from tally.rules.candidate_surplus import Surplus
 
@@ -71,7 +71,7 @@ Verdict = tuple[dict[str, Any], Message]
 
 
 def _of_numbers(seats: int, candidates: int, rules: str, kind: str, office: str, console: Console) -> Verdict:
-    from tally.domain.election import Kind
+    from tally.domain.kinds import Kind
     from tally.rules.candidate_surplus import verify_margin
     from tally.rules.rulebook import load_rule_book
 

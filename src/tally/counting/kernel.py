@@ -34,7 +34,8 @@ def count(
     """Count one pile of a contest; one that arrives counted keeps its figures. Counts of several piles add.
 
     >>> from tally.domain.legend import L1
-    >>> from tally.domain.election import Candidate, Kind
+    >>> from tally.domain.kinds import Kind
+    >>> from tally.domain.people import Candidate
     >>> contest = Contest("c", "委员", Kind.DW, 1, (Candidate("甲", "甲"), Candidate("乙", "乙")))
     >>> marks = np.array([[1, 1, 2], [0, 1, 1]], dtype=np.uint8)  # the second ballot chooses two
     >>> result = count(Batch("c", "pile", marks, np.zeros(3, np.uint8)), contest, Method(L1))

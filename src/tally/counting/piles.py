@@ -332,7 +332,8 @@ def wrong_sums(contest: Contest, piles: Sequence[PileCount]) -> list[Problem]:
 
     >>> from tally.counting.seen_numbers import Numbers
     >>> from tally.domain.count import Count
-    >>> from tally.domain.election import Candidate, Kind
+    >>> from tally.domain.kinds import Kind
+    >>> from tally.domain.people import Candidate
     >>> contest = Contest("c", "委员", Kind.DW, 1, (Candidate("甲", "甲"),))
     >>> [problem.code for problem in wrong_sums(contest, [PileCount("c", "a.xlsx", Count.zero("c", 1), 3, Numbers())])]
     ['T628']

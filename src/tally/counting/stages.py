@@ -4,9 +4,11 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from tally.domain.election import Candidate, Contest, Election, Kind, Stage
+from tally.domain.election import Contest, Election
+from tally.domain.kinds import Kind, Stage
 from tally.domain.offices import leads_as
 from tally.domain.outcome import NextVote, Outcome, Status
+from tally.domain.people import Candidate
 from tally.rules.book import RuleBook
 from tally.rules.candidate_surplus import verify_margin
 from tally.rules.meeting import Majority

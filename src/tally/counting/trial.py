@@ -11,8 +11,10 @@ from datetime import date
 from pathlib import Path
 
 from tally.ballots.contests_seen import ContestSeen
-from tally.domain.election import Attendance, Candidate, Contest, Election, Method, Stage, Waiver
+from tally.domain.election import Attendance, Contest, Election, Method, Waiver
+from tally.domain.kinds import Stage
 from tally.domain.legend import Legend
+from tally.domain.people import Candidate
 from tally.names.normalise import normalise
 from tally.rules.candidate_surplus import contest_surplus
 from tally.rules.rulebook import load_rule_book

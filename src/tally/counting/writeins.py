@@ -11,7 +11,8 @@ from dataclasses import dataclass
 
 from tally.counting.stages import elected_before
 from tally.domain.ballot import Choice, Marks, Ruled, WriteIn
-from tally.domain.election import Contest, Election, Method, Stage, Standing
+from tally.domain.election import Contest, Election, Method, Standing
+from tally.domain.kinds import Stage
 from tally.domain.legend import Mark
 from tally.domain.message import Message, say
 from tally.names.normalise import name_key

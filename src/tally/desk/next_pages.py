@@ -14,7 +14,7 @@ from tally.desk.settings_form import document_of
 from tally.desk.starter import PROGRAM, write_starter
 from tally.documents.next_folder import purpose
 from tally.documents.sources import OUT
-from tally.domain.election import Stage
+from tally.domain.kinds import Stage
 from tally.domain.message import Message, say
 from tally.domain.problem import Problems, error
 from tally.folder.election import FILE

@@ -10,9 +10,10 @@ from typing import TYPE_CHECKING, Any
 from tally.documents.fonts import coverage_problems
 from tally.documents.layout import spread, table
 from tally.documents.sentences import BALLOT_ORDERS
-from tally.domain.election import Candidate, Contest, Election, Method
+from tally.domain.election import Contest, Election, Method
 from tally.domain.message import NOTHING, Message, Translate, say
 from tally.domain.offices import leads_as
+from tally.domain.people import Candidate
 from tally.domain.problem import Problem
 from tally.names.normalise import name_key
 from tally.names.order import why

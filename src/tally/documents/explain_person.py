@@ -10,7 +10,7 @@ from tally.counting.writeins import RULES
 from tally.documents.attendance_words import too_few
 from tally.documents.collection_words import void
 from tally.documents.sentences import BASES, Part, preliminary
-from tally.domain.election import Kind, Stage
+from tally.domain.kinds import Kind, Stage
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, error
 from tally.names.normalise import normalise

@@ -7,7 +7,8 @@ from typing import Any
 
 from tally.documents.explain_person import Explanation, source_of
 from tally.documents.sentences import BASES
-from tally.domain.election import Election, Kind
+from tally.domain.election import Election
+from tally.domain.kinds import Kind
 from tally.domain.message import Message, say
 from tally.domain.problem import Problems, error
 from tally.rules.book import RuleBook, Source

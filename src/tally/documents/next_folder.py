@@ -10,8 +10,10 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from tally.documents.templates import environment
-from tally.domain.election import Candidate, Contest, Election, Officers, Stage
+from tally.domain.election import Contest, Election, Officers
+from tally.domain.kinds import Stage
 from tally.domain.message import Message, Translate, say
+from tally.domain.people import Candidate
 from tally.domain.previous import Previous
 from tally.folder.roster import ROSTER
 from tally.records.next_election import RERUN, NextElection

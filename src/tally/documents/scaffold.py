@@ -13,7 +13,8 @@ from typing import TYPE_CHECKING
 from tally.documents.ballot_sheets import sheet_title
 from tally.documents.layout import ordinal
 from tally.documents.templates import environment
-from tally.domain.election import Contest, Kind
+from tally.domain.election import Contest
+from tally.domain.kinds import Kind
 from tally.domain.message import Translate, say
 from tally.domain.problem import Problems, error
 from tally.folder.candidates import COLUMNS as CANDIDATES

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
-from tally.domain.election import Kind
+from tally.domain.kinds import Kind
 from tally.domain.message import NOTHING, Message, say
 from tally.domain.offices import leading_office
 from tally.rules.catalogue import RULES

@@ -3,19 +3,16 @@
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import date
-from enum import StrEnum
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated, Any, Literal
+from typing import Annotated, Any, Literal
 
+from tally.domain.kinds import Kind, Stage
 from tally.domain.legend import Legend
-from tally.domain.people import Person, TeamMember
+from tally.domain.people import Candidate, Person, TeamMember
+from tally.domain.previous import Previous
 from tally.domain.problem import Problem
 from tally.domain.setting import Setting, Version
 from tally.domain.unit_facts import PaperFacts, UnitFacts
-
-if TYPE_CHECKING:
-    from tally.domain.previous import Previous
-
 
 Layout = Literal[
     "matrix",
@@ -30,61 +27,6 @@ Layout = Literal[
     "form",
 ]
 BallotOrder = Literal["leaders-first", "strokes", "given"]
-
-
-class Kind(StrEnum):
-    """What is elected: 党委委员, 纪委委员, 党代表, 书记/副书记, 人大代表 directly or indirectly, town posts."""
-
-    DW = "DW"
-    JW = "JW"
-    DB = "DB"
-    ZW = "ZW"
-    RD = "RD"
-    RI = "RI"
-    RZ = "RZ"
-
-    @property
-    def electorate(self) -> str:
-        """Return who elects: the congress or members' meeting, a committee, voters, or a people's congress."""
-        return "members" if self in (Kind.DW, Kind.JW, Kind.DB) else self.value
-
-
-class Stage(StrEnum):
-    """Which vote it is: 正式选举, 预选, 再次投票, 另行选举, 第一次全体会议."""
-
-    FORMAL = "formal"
-    PRELIMINARY = "preliminary"
-    REVOTE = "revote"
-    FURTHER = "further"
-    PLENARY = "plenary"
-
-
-@dataclass(frozen=True, slots=True)
-class Candidate:
-    """A candidate (候选人) as printed: `name` cleaned for print, `key` for comparing, `note` in brackets after it.
-
-    `nominated_by` names whose list put them forward: 主席团, or one joint nomination (M12, M13). `introduction` is what
-    electors are told of them (候选人简介), by heading.
-    """
-
-    name: str
-    key: str
-    gender: str = ""
-    ethnic_group: str = ""
-    born: str = ""
-    post: str = ""
-    position: str = ""
-    remark: str = ""
-    distinction: str = ""
-    nominated_by: str = ""
-    introduction: Mapping[str, str] = field(default_factory=dict, compare=False, kw_only=True)
-
-    @property
-    def note(self) -> str:
-        """Return what stands in brackets after the name: 女 first, then a non-Han ethnic group."""
-        group = self.ethnic_group.removesuffix("族")
-        parts = ("女" if self.gender == "女" else "", f"{group}族" if group and group != "汉" else "")
-        return "，".join(part for part in parts if part)
 
 
 @dataclass(frozen=True, slots=True)
@@ -305,7 +247,7 @@ class Election:
         default_factory=dict
     )
     papers: Annotated[Mapping[str, Any], Setting("文书上要印的", written=PaperFacts)] = field(default_factory=dict)
-    previous: "Previous | None" = None
+    previous: Previous | None = None
     people: tuple[Person, ...] | None = None
     team: tuple[TeamMember, ...] | None = None
     deputies: tuple[str, ...] | None = None

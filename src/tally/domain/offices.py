@@ -6,7 +6,9 @@ import re
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from tally.domain.election import Candidate, Contest, Kind
+from tally.domain.election import Contest
+from tally.domain.kinds import Kind
+from tally.domain.people import Candidate
 
 _BETWEEN = re.compile(r"[、，,；;/\s（）()]+|(?<=.)兼任?(?!职)")
 _PROPOSED = re.compile(r"^(拟任|拟提名|提名|拟)|(提名)?(人选|候选人)$")

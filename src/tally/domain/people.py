@@ -1,8 +1,9 @@
-"""The people of the roster (选举人名册) and of the proposed team (班子), as their sheets describe them."""
+"""Candidates (候选人), the people of the roster (选举人名册) and of the proposed team (班子), as sheets have them."""
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from collections.abc import Mapping
+from dataclasses import dataclass, field
 from datetime import date
 
 YEAR = 12
@@ -24,6 +25,34 @@ class Month:
         """Return the whole months from here to a day."""
         months = (day.year - self.year) * YEAR + day.month - self.month
         return months - (day.day < self.day)
+
+
+@dataclass(frozen=True, slots=True)
+class Candidate:
+    """A candidate (候选人) as printed: `name` cleaned for print, `key` for comparing, `note` in brackets after it.
+
+    `nominated_by` names whose list put them forward: 主席团, or one joint nomination (M12, M13). `introduction` is what
+    electors are told of them (候选人简介), by heading.
+    """
+
+    name: str
+    key: str
+    gender: str = ""
+    ethnic_group: str = ""
+    born: str = ""
+    post: str = ""
+    position: str = ""
+    remark: str = ""
+    distinction: str = ""
+    nominated_by: str = ""
+    introduction: Mapping[str, str] = field(default_factory=dict, compare=False, kw_only=True)
+
+    @property
+    def note(self) -> str:
+        """Return what stands in brackets after the name: 女 first, then a non-Han ethnic group."""
+        group = self.ethnic_group.removesuffix("族")
+        parts = ("女" if self.gender == "女" else "", f"{group}族" if group and group != "汉" else "")
+        return "，".join(part for part in parts if part)
 
 
 @dataclass(frozen=True, slots=True)

@@ -6,8 +6,9 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from tally.domain.election import Candidate, Kind, Stage
+from tally.domain.kinds import Kind, Stage
 from tally.domain.outcome import Status
+from tally.domain.people import Candidate
 
 
 @dataclass(frozen=True, slots=True)

@@ -10,9 +10,10 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
 
-from tally.domain.election import Candidate, Kind
+from tally.domain.kinds import Kind
 from tally.domain.message import say
 from tally.domain.offices import holds_office
+from tally.domain.people import Candidate
 from tally.domain.problem import Problem, Problems, error, errors_among, place, refuse, warning
 from tally.folder.columns import Column, Row
 from tally.folder.people import read_people

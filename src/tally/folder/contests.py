@@ -6,9 +6,11 @@ import re
 from collections.abc import Sequence
 from typing import Any
 
-from tally.domain.election import Candidate, Contest, Kind, Method, ReducedSeats
+from tally.domain.election import Contest, Method, ReducedSeats
+from tally.domain.kinds import Kind
 from tally.domain.message import say
 from tally.domain.offices import leading_office
+from tally.domain.people import Candidate
 from tally.domain.placeholders import unfilled
 from tally.domain.problem import Problem, Problems, error
 from tally.folder.candidates import read_candidates

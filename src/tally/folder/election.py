@@ -5,7 +5,8 @@ from __future__ import annotations
 from dataclasses import replace
 from pathlib import Path
 
-from tally.domain.election import Contest, Election, Stage
+from tally.domain.election import Contest, Election
+from tally.domain.kinds import Stage
 from tally.domain.message import say
 from tally.domain.previous import Previous
 from tally.domain.problem import Problem, Problems, place, refuse, warning

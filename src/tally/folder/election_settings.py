@@ -7,7 +7,8 @@ from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from typing import Annotated, Any, Literal, TypedDict
 
-from tally.domain.election import Attendance, Election, Kind, Method, Waiver
+from tally.domain.election import Attendance, Election, Method, Waiver
+from tally.domain.kinds import Kind
 from tally.domain.legend import LEGENDS, WORDS, Legend, fold
 from tally.domain.message import say
 from tally.domain.problem import Problems, info, place

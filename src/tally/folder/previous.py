@@ -11,10 +11,12 @@ from pathlib import Path
 from typing import Any
 
 from tally.domain.check_code import is_whole
-from tally.domain.election import Candidate, Contest, InputFile, Kind, Stage
+from tally.domain.election import Contest, InputFile
+from tally.domain.kinds import Kind, Stage
 from tally.domain.message import Message, say
 from tally.domain.offices import deputy_secretaries
 from tally.domain.outcome import Status
+from tally.domain.people import Candidate
 from tally.domain.previous import EarlierVote, Previous, Standing
 from tally.domain.problem import Problem, Problems, error, place
 from tally.domain.reservations import reservations

@@ -10,9 +10,9 @@ from dataclasses import dataclass
 from datetime import date
 from pathlib import Path
 
-from tally.domain.election import Attendance, Candidate, InputFile, Standing
+from tally.domain.election import Attendance, InputFile, Standing
 from tally.domain.message import say
-from tally.domain.people import Person, TeamMember
+from tally.domain.people import Candidate, Person, TeamMember
 from tally.domain.problem import Problem, Problems, error, place
 from tally.folder.columns import Cells, Column, Row
 from tally.folder.people import read_people

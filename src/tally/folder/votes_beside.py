@@ -6,7 +6,8 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from pathlib import Path
 
-from tally.domain.election import InputFile, Stage
+from tally.domain.election import InputFile
+from tally.domain.kinds import Stage
 from tally.domain.message import say
 from tally.domain.previous import Previous
 from tally.domain.problem import Problem, warning

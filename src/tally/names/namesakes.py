@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Mapping, Sequence
 
-from tally.domain.election import Candidate, Contest, Standing
+from tally.domain.election import Contest, Standing
+from tally.domain.people import Candidate
 from tally.names.normalise import Name, name_key, normalise
 from tally.names.titles import with_title_in_brackets
 
@@ -69,7 +70,7 @@ def keys_of(candidates: Sequence[Candidate]) -> dict[str, int]:
 def written_in(text: str, contest: Contest) -> Name:
     """Return a name written in: the one of several persons of that name whom its note means, else without the note.
 
-    >>> from tally.domain.election import Kind
+    >>> from tally.domain.kinds import Kind
     >>> contest = Contest("c", "委员", Kind.DW, 1, (), namesakes={"李明（镇政府）": None})
     >>> written_in("李 明（镇政府）", contest).key, written_in("李明（女）", contest).key
     ('李明（镇政府）', '李明')

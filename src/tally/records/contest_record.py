@@ -13,9 +13,10 @@ from tally.counting.stages import elected_before, formal_seats
 from tally.counting.writeins import WITHDREW, ineligible, is_confirmed
 from tally.domain.check_code import figure_code
 from tally.domain.count import CandidateCount, Count
-from tally.domain.election import Candidate, Contest, Election, ReducedSeats
+from tally.domain.election import Contest, Election, ReducedSeats
 from tally.domain.message import say
 from tally.domain.outcome import NextVote
+from tally.domain.people import Candidate
 from tally.domain.problem import Problem, warning
 from tally.names.order import stroke_key
 from tally.names.strokes import StrokeTable

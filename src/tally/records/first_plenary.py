@@ -5,10 +5,12 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from tally.counting.stages import plenary_posts
-from tally.domain.election import Candidate, Contest, Election, Kind
+from tally.domain.election import Contest, Election
+from tally.domain.kinds import Kind
 from tally.domain.message import Message, say
 from tally.domain.offices import holds_office
 from tally.domain.outcome import Status
+from tally.domain.people import Candidate
 from tally.domain.previous import EarlierVote, Previous
 from tally.domain.problem import Problem, error, warning
 from tally.rules.succession import STATUSES

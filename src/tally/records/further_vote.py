@@ -4,8 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from tally.domain.election import Candidate, Contest, Election, Kind, Stage
+from tally.domain.election import Contest, Election
+from tally.domain.kinds import Kind, Stage
 from tally.domain.message import Message, say
+from tally.domain.people import Candidate
 from tally.domain.previous import EarlierVote
 from tally.rules.book import Further, RuleBook
 from tally.rules.candidate_surplus import Surplus, has_withdrawn

@@ -7,7 +7,8 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 from tally.counting.stages import plenary_posts
-from tally.domain.election import BallotOrder, Contest, Election, Kind, Stage
+from tally.domain.election import BallotOrder, Contest, Election
+from tally.domain.kinds import Kind, Stage
 from tally.domain.message import Message, say
 from tally.domain.offices import holds_office
 from tally.domain.outcome import Status

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 
-from tally.domain.election import Contest, Election, Stage
+from tally.domain.election import Contest, Election
+from tally.domain.kinds import Stage
 from tally.domain.message import say
 from tally.domain.problem import Problem, place, warning
 from tally.rules.book import RuleBook

@@ -7,7 +7,8 @@ from typing import Any
 
 from tally.counting.canvass import Canvass, ContestResult
 from tally.domain.check_code import check_code
-from tally.domain.election import Attendance, Election, InputFile, Stage
+from tally.domain.election import Attendance, Election, InputFile
+from tally.domain.kinds import Stage
 from tally.domain.percent import percent, rate
 from tally.domain.problem import Problem
 from tally.domain.ruling import Ruling

@@ -18,10 +18,11 @@ from typing import Any
 from tally.ballots.paths import SUFFIXES
 from tally.counting.canvass import FOR_PEOPLE
 from tally.counting.engine import Engine, Load, here, run
-from tally.domain.election import Candidate, Election, Standing
+from tally.domain.election import Election, Standing
 from tally.domain.failure import failure_problem
 from tally.domain.installed import version
 from tally.domain.message import say
+from tally.domain.people import Candidate
 from tally.domain.problem import Problem, Problems, Severity, error, errors_among, warning
 from tally.folder.election import FILE, read_election
 from tally.names.normalise import normalise

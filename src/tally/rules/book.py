@@ -5,7 +5,7 @@ from dataclasses import dataclass, field, replace
 from datetime import date
 from typing import Annotated, Any, ClassVar, Literal
 
-from tally.domain.election import Kind
+from tally.domain.kinds import Kind
 from tally.domain.problem import Problem
 from tally.domain.setting import Setting
 from tally.rules.share import Range, Share

@@ -4,8 +4,10 @@ from __future__ import annotations
 
 from dataclasses import dataclass, replace
 
-from tally.domain.election import Candidate, Contest, Election, Kind, Stage
+from tally.domain.election import Contest, Election
+from tally.domain.kinds import Kind, Stage
 from tally.domain.message import say
+from tally.domain.people import Candidate
 from tally.domain.percent import decimal, percent, rate
 from tally.domain.problem import Problem, Problems, Severity, error, place
 from tally.names.normalise import normalise

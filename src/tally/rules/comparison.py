@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 
-from tally.domain.election import Kind
+from tally.domain.kinds import Kind
 from tally.domain.message import NOTHING, Message, say
 from tally.rules.book import MarginRule, RuleBook, Threshold
 

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from dataclasses import dataclass, replace
 
-from tally.domain.election import Attendance, Contest, Election, Kind, Stage
+from tally.domain.election import Attendance, Contest, Election
+from tally.domain.kinds import Kind, Stage
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, warning
 from tally.rules.book import RuleBook

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from tally.domain.election import Contest, Kind, Officers
+from tally.domain.election import Contest, Officers
+from tally.domain.kinds import Kind
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Severity, place
 from tally.names.normalise import normalise

@@ -4,9 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 
-from tally.domain.election import Candidate, Contest, Stage
+from tally.domain.election import Contest
+from tally.domain.kinds import Stage
 from tally.domain.message import Message, say
 from tally.domain.outcome import Status
+from tally.domain.people import Candidate
 from tally.domain.previous import EarlierVote, Previous
 from tally.domain.problem import Problem, error, place, warning
 from tally.names.normalise import normalise

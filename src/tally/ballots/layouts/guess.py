@@ -20,8 +20,10 @@ from tally.ballots.layouts.long import headings_of
 from tally.ballots.layouts.names import headings_of_names
 from tally.ballots.layouts.tally_blocks import blocks_of
 from tally.ballots.layouts.three_columns import heading_lines
-from tally.domain.election import Candidate, Contest, Kind
+from tally.domain.election import Contest
+from tally.domain.kinds import Kind
 from tally.domain.legend import FAMILIES, ILLEGIBLE_WORDS, WORDS, fold
+from tally.domain.people import Candidate
 from tally.folder.profiles import Profile, fold_label, shipped
 from tally.names.normalise import normalise
 from tally.sheets.grid import Flags, Grid

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from datetime import date, datetime, time
 from typing import Any
 
-from tally.domain.election import Kind
+from tally.domain.kinds import Kind
 from tally.domain.message import Message, say
 from tally.domain.problem import Severity
 from tally.names.order import stroke_key

@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 from itertools import combinations
 
-from tally.domain.election import Contest, Kind, Stage
+from tally.domain.election import Contest
+from tally.domain.kinds import Kind, Stage
 from tally.domain.message import say
 from tally.domain.offices import leads_as
 from tally.domain.problem import Severity, place

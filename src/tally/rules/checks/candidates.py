@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from tally.domain.election import Contest, Kind, Stage
+from tally.domain.election import Contest
+from tally.domain.kinds import Kind, Stage
 from tally.domain.message import Message, say
 from tally.domain.problem import Severity, place
 from tally.rules.candidate_surplus import Surplus, contest_surplus, still_standing, surplus_is_required, surplus_problem

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterator
 
-from tally.domain.election import Kind
+from tally.domain.kinds import Kind
 from tally.domain.message import say
 from tally.domain.people import YEAR
 from tally.domain.problem import Severity

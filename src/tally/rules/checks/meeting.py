@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import replace
 
-from tally.domain.election import Kind
+from tally.domain.kinds import Kind
 from tally.domain.message import say
 from tally.domain.problem import Severity
 from tally.rules.checks.finding import Case, Finding, Verdict, before, holds, judged, untested

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from tally.domain.election import Stage
+from tally.domain.kinds import Stage
 from tally.domain.message import say
 from tally.domain.problem import Severity, place
 from tally.rules.candidate_surplus import still_standing, surplus_is_required

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from itertools import pairwise
 
-from tally.domain.election import Kind, Stage
+from tally.domain.kinds import Kind, Stage
 from tally.domain.message import Message, say
 from tally.domain.moment import Moment, is_before, shown
 from tally.domain.problem import Severity

@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from tally.domain.election import Contest, Kind, Stage
+from tally.domain.election import Contest
+from tally.domain.kinds import Kind, Stage
 from tally.domain.message import NOTHING, Message, say
 from tally.domain.problem import Severity, place
 from tally.names.normalise import normalise

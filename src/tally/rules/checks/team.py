@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 from datetime import date
 
-from tally.domain.election import Kind, Stage
+from tally.domain.kinds import Kind, Stage
 from tally.domain.message import NOTHING, Message, say
 from tally.domain.people import YEAR, Person, TeamMember
 from tally.domain.problem import Severity

@@ -9,7 +9,7 @@ from typing import Annotated, Any, Literal, get_args
 
 import pytest
 
-from tally.ballots.layouts.detect import LAYOUTS
+from tally.ballots.which_layout import LAYOUTS
 from tally.domain.election import Layout
 from tally.domain.kinds import Kind
 from tally.domain.setting import Setting, Version

@@ -8,12 +8,12 @@ from pathlib import Path
 
 from tally.ballots.ballot_sheet import Reading, read_as, read_part, read_sheet, setting_of
 from tally.ballots.columnar import read_whole
-from tally.ballots.layouts.detect import parts_of
 from tally.ballots.layouts.layout import Part, is_of
 from tally.ballots.layouts.tally_blocks import is_sum
 from tally.ballots.layouts.tally_sheet import without_sums
 from tally.ballots.remarks import Pile, notes_aside
 from tally.ballots.rulings import holds_rulings, looks_like_rulings
+from tally.ballots.which_layout import parts_of
 from tally.domain.ballot import Batch
 from tally.domain.count import AnyPile
 from tally.domain.election import Contest, Election, InputFile

@@ -7,13 +7,13 @@ from dataclasses import dataclass, field, replace
 import numpy as np
 
 from tally.ballots.layouts.arranging import within
-from tally.ballots.layouts.detect import parts_of
 from tally.ballots.layouts.layout import Part, Setting, is_of
 from tally.ballots.layouts.statistics import without_statistics
 from tally.ballots.matrix import read_matrix
 from tally.ballots.other_team import of_another_team
 from tally.ballots.own_words import cut_off, not_for_counting, other_key
 from tally.ballots.remarks import Pile, taken_back
+from tally.ballots.which_layout import parts_of
 from tally.domain.ballot import Batch, Marks
 from tally.domain.count import AnyPile
 from tally.domain.election import Contest, Election

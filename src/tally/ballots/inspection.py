@@ -18,15 +18,15 @@ from tally.ballots.ballot_sheet import setting_of
 from tally.ballots.column_grid import as_grid
 from tally.ballots.exports.profiled import recognised
 from tally.ballots.exports.ranked import PROFILE, people_of_ranks
+from tally.ballots.guessed_contests import guess_contests, seats_said
 from tally.ballots.headings import read_headings
 from tally.ballots.layouts.arranging import within
-from tally.ballots.layouts.detect import parts_of
-from tally.ballots.layouts.guess import guess_contests, seats_said
 from tally.ballots.layouts.layout import Part, Setting, is_of
 from tally.ballots.layouts.statistics import without_statistics
 from tally.ballots.layouts.tally_sheet import without_sums
 from tally.ballots.matrix import read_matrix
 from tally.ballots.paths import find_ballot_files
+from tally.ballots.which_layout import parts_of
 from tally.domain.ballot import Batch
 from tally.domain.election import Contest, Election, Method
 from tally.domain.legend import Legend, fold

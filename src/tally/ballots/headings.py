@@ -271,3 +271,13 @@ def folded(text: str) -> str:
     if text.isascii() and text.isalnum():
         return text.lower()
     return "".join(normalise(text).written.split()).lower() if text.strip() else ""
+
+
+def double_column(grid: Grid, row: int, column: int) -> Problem:
+    """Return that a heading stands twice (T332)."""
+    return error(
+        "T332",
+        grid.place(row, column),
+        say("“{heading}”一列出现两次", heading=grid.text(row, column).strip()),
+        say("核对两列，只留一列"),
+    )

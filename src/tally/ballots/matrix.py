@@ -25,7 +25,6 @@ from tally.ballots.headings import (
     Headings,
     read_headings,
 )
-from tally.ballots.layouts.layout import ABSTAIN
 from tally.ballots.next_table import above_next_table
 from tally.ballots.other_signs import doubtful_signs, foreign_signs, unread_marks
 from tally.ballots.remarks import DITTO, says_blank
@@ -42,7 +41,7 @@ from tally.ballots.written_cells import (
 )
 from tally.domain.ballot import Batch
 from tally.domain.election import Contest, Method
-from tally.domain.legend import Mark, fold, is_folded, read_mark
+from tally.domain.legend import WORDS, Mark, fold, is_folded, read_mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, errors_among, warning
 from tally.sheets.grid import Grid
@@ -250,7 +249,7 @@ def _abstains_in_codes(grid: Grid, headings: Headings, rows: Rows) -> Flags:
     """Mark the ballots whose marks are all the code of an abstention, which also stands where nothing was typed."""
     if not grid.coded.issuperset(headings.candidates):
         return np.zeros(len(rows), dtype=bool)
-    abstains = grid.told(lambda text: text == ABSTAIN)
+    abstains = grid.told(lambda text: WORDS.get(text) is Mark.ABSTAIN)
     return np.asarray(abstains[grid.codes[np.array(headings.candidates)[:, np.newaxis], rows]].all(axis=0))
 
 

@@ -225,16 +225,6 @@ def _nobodys(grid: Grid, row: int, column: int) -> Problem:
     )
 
 
-def double_column(grid: Grid, row: int, column: int) -> Problem:
-    """Return that a heading stands twice (T332)."""
-    return error(
-        "T332",
-        grid.place(row, column),
-        say("“{heading}”一列出现两次", heading=grid.text(row, column).strip()),
-        say("核对两列，只留一列"),
-    )
-
-
 def _person_again(grid: Grid, row: int, column: int) -> Problem:
     return error(
         "T332",

@@ -15,9 +15,9 @@ import numpy as np
 
 from tally.ballots.equal_ballots import ballots_of_rows, withheld
 from tally.ballots.exports.choices import left_out, pool, which
-from tally.ballots.exports.columns_of_marks import column_called, double_column, heading_row, read_by_profile
+from tally.ballots.exports.columns_of_marks import column_called, heading_row, read_by_profile
 from tally.ballots.foot import without_foot
-from tally.ballots.headings import folded
+from tally.ballots.headings import double_column, folded
 from tally.ballots.layouts.arranging import Matrix
 from tally.ballots.layouts.layout import ABSTAIN, APPROVE, WITHIN, Part, Setting, keys_of, kind_of, last_filled
 from tally.ballots.layouts.tally_blocks import blocks_of

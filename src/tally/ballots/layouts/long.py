@@ -7,9 +7,8 @@ from collections.abc import Mapping, Sequence
 import numpy as np
 
 from tally.ballots.ballot_numbers import in_short, number_key, unlike_numbers
-from tally.ballots.exports.columns_of_marks import double_column
 from tally.ballots.foot import ballots_above, without_foot
-from tally.ballots.headings import WRITE_IN, folded, unheaded
+from tally.ballots.headings import WRITE_IN, double_column, folded, unheaded
 from tally.ballots.layouts.arranging import Matrix, spread
 from tally.ballots.layouts.layout import (
     WITHIN,

@@ -25,7 +25,7 @@ if TYPE_CHECKING:
     Array = np.ndarray[Any, Any]
 
 UNCLEAR = "?"
-SURE = 0.95  # how sure the net must be: chosen on one half of the hands, reported on the other (docs/scanning.md)
+SURE = 0.8  # how sure the net must be: chosen on one half of the hands, reported on the other (docs/scanning.md)
 BY_COLUMN = ("√", "×", "○")  # where approving, opposing and abstaining have boxes of their own
 _PAGE = 1000  # pixels of the longer side of a page's picture
 _SHOWN = 2  # millimetres around a box in its picture

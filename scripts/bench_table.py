@@ -12,7 +12,8 @@ from typing import Any
 HEAD = """# Benchmarks
 
 `make bench` runs them side by side on one machine and writes this page. The ratio compares with the row marked (peer)
-of the same group in the same run; nothing is timed in the tests.
+of the same group in the same run; nothing is timed in the tests. Machines differ threefold: read every time beside
+that of bare Python under “start-up”. What people type, process start included, stands last, as “whole command”.
 
 {machine}
 """

@@ -6,11 +6,14 @@ import sys
 from pathlib import Path
 
 import numpy as np
+import openpyxl
 import pytest
 from PIL import Image, ImageDraw
 
+from building import a_folder
 from drawn_ballots import MM, blank_ballots
 from hands import FILE
+from running import tally
 from tally.folder.election import read_election
 from tally.scanning.pages import PageAt
 from tally.scanning.reading import read_page
@@ -47,3 +50,20 @@ def test_a_fold_along_a_row_is_no_line_of_the_table(down: float, samples: Path) 
     folded[at - 3 : at + 3] *= 0.72
     Image.fromarray(folded.astype(np.uint8)).save(samples / "folded.jpg")
     assert read_page(PageAt(samples / "folded.jpg", 1, ""), [blank.form]).signs.get("1") in ("○", "?")
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(("legend", "read"), [("L1", ["○", "无法辨认"]), ("L2", ["无法辨认", "○"])])
+def test_a_sign_is_plain_only_under_the_heading_that_it_means(legend: str, read: list[str], tmp_path: Path) -> None:
+    """The first candidate has a ○ under 赞成, the second under 弃权."""
+    town = a_folder(tmp_path / "town", present=1, extra='\n[papers]\nballot_layout = "B"\n')
+    file = town / "election.toml"
+    file.write_text(file.read_text("utf-8").replace("L1", legend), "utf-8")
+    (blank,) = blank_ballots(read_election(file))
+    page = blank.page.convert("L")
+    for box in (blank.form.boxes["1"][0], blank.form.boxes["2"][2]):
+        x, y = (box.left + box.right) / 2 * MM, (box.top + box.bottom) / 2 * MM
+        ImageDraw.Draw(page).circle((blank.origin[0] + x, blank.origin[1] + y), 3 * MM, outline=40, width=4)
+    page.save(town / "page.jpg")
+    assert tally("scan", "page.jpg", cwd=town).status == 3
+    assert [cell.value for cell in openpyxl.load_workbook(town / "scan" / "ballots.xlsx")["党委委员"][2][2:4]] == read

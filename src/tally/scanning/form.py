@@ -46,12 +46,13 @@ class Words:
 @dataclass(frozen=True, slots=True)
 class BallotForm:
     """The form of one contest's ballot; `code` is what its QR code says, empty where the form is not ours;
-    `words` what is printed beside the boxes."""
+    `words` what is printed beside the boxes; `by_column` the signs that belong under 赞成, 不赞成 and 弃权."""
 
     contest: str
     cells: tuple[FormCell, ...]
     code: str = ""
     words: Words | None = None
+    by_column: tuple[tuple[str, ...], ...] = ((), (), ())
 
     @property
     def boxes(self) -> dict[str, tuple[FormCell, ...]]:

@@ -26,7 +26,6 @@ if TYPE_CHECKING:
 
 UNCLEAR = "?"
 SURE = 0.8  # how sure the net must be: chosen on one half of the hands, reported on the other (docs/scanning.md)
-BY_COLUMN = ("√", "×", "○")  # where approving, opposing and abstaining have boxes of their own
 _PAGE = 1000  # pixels of the longer side of a page's picture
 _SHOWN = 2  # millimetres around a box in its picture
 TRACED = 16  # millimetres of a box in which the pen's path is kept
@@ -94,7 +93,7 @@ def _ballot(at: PageAt, page: Page, ballot: Recognised, *, accept_bw: bool) -> P
             signs[column] = "" if boxes[0][1].empty and not boxes[0][1].doubt else UNCLEAR
             continue
         found = [UNCLEAR if mark.doubt else read.get(id(mark), "") for _, mark in boxes]
-        signs[column] = found[0] if len(found) == 1 else _by_column(found)
+        signs[column] = found[0] if len(found) == 1 else _by_column(found, laid.form)
         if accept_bw and page.two_tone and not signs[column]:
             signs[column] = UNCLEAR
     for column in [column for column in signs if column.endswith(SIGN) and signs[column]]:
@@ -110,12 +109,12 @@ def _named(cell: FormCell) -> bool:
     return not cell.box.isdecimal() and not cell.box.endswith(SIGN)
 
 
-def _by_column(found: Sequence[str]) -> str:
+def _by_column(found: Sequence[str], form: BallotForm) -> str:
     """Return the sign of three boxes: one alone is marked, with the sign that belongs there."""
     marked = [at for at, sign in enumerate(found) if sign]
     if not marked:
         return ""
-    return found[marked[0]] if len(marked) == 1 and found[marked[0]] == BY_COLUMN[marked[0]] else UNCLEAR
+    return found[marked[0]] if len(marked) == 1 and found[marked[0]] in form.by_column[marked[0]] else UNCLEAR
 
 
 def _cut(sheet: FlatSheet, form: BallotForm, column: str) -> bytes:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from hashlib import sha256
 from pathlib import Path
 from typing import Any
@@ -204,7 +204,8 @@ def _forms(election: Election, blanks: Sequence[str]) -> tuple[BallotForm, ...]:
             )
             raise Problems(refused if not fitting and refused else [unclear])
         forms |= fitting
-    return tuple(forms.values())
+    legend = election.method.legend
+    return tuple(replace(form, by_column=(legend.approve, legend.oppose, legend.abstain)) for form in forms.values())
 
 
 def _aside(stack: Stack, translate: Translate) -> Iterator[Problem]:

@@ -208,3 +208,9 @@ def test_an_english_folder_is_english(tmp_path: Path) -> None:
     candidates.save(folder / "candidates.xlsx")
     listed = tally("candidates", "--election", folder, "--lang", "en")
     assert "Person I" in listed.out, listed.err
+
+
+def test_the_doctor_names_placeholders_before_there_are_candidates(tmp_path: Path) -> None:
+    for folder, named in (("town", True), ("柳溪镇", False)):
+        assert tally("init", folder, cwd=tmp_path).status == 0
+        assert ("还没有填好" in tally("doctor", cwd=tmp_path / folder).out) is named

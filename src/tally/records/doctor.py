@@ -8,6 +8,7 @@ from __future__ import annotations
 import os
 import shutil
 from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 from datetime import date
 from importlib.util import find_spec
@@ -26,6 +27,7 @@ from tally.records.saved_again import changed_since
 from tally.records.store import FILE, read_record
 from tally.rules.candidate_surplus import contest_surplus, surplus_is_required
 from tally.rules.rulebook import rule_book
+from tally.settings.toml_file import read_toml
 
 ENOUGH_SPACE = 200 << 20
 EXTRAS = (("cryptography", say("签名：{line}", line=installing("cryptography"))),)
@@ -49,7 +51,7 @@ def checks(path: Path, read: Callable[[Path], Election], today: date) -> list[Ch
         first = say(
             "{count}处错误，第一处：{place} {found}", count=len(errors), place=errors[0].place, found=errors[0].found
         )
-        return [Check(say("选举文件"), False, first), *_machine(path.parent)]
+        return [Check(say("选举文件"), False, first), *_names_as_written(path), *_machine(path.parent)]
     return [
         Check(
             say("选举文件"),
@@ -71,10 +73,20 @@ def _names(election: Election) -> Check:
     """Look for names that papers would print as `tally init` wrote them."""
     names = {"title": election.title, "unit": election.unit, "term": election.term}
     names |= {f"{contest.id}.body": contest.body or "" for contest in election.contests}
+    return next(_placeholders(names), Check(say("名称"), True, say("{title}", title=election.title)))
+
+
+def _names_as_written(path: Path) -> Iterator[Check]:
+    """Look for them in an election that cannot be read yet, as a new one without candidates."""
+    with suppress(Problems):
+        written = read_toml(path)[1]
+        yield from _placeholders({key: str(written.get(key, "")) for key in ("title", "unit", "term")})
+
+
+def _placeholders(names: Mapping[str, str]) -> Iterator[Check]:
     if left := unfilled(names):
         shown = tuple(f"{key} = {text}" for key, text in left.items())
-        return Check(say("名称"), False, say("还没有填好：{names}；在 election.toml 里改", names=shown))
-    return Check(say("名称"), True, say("{title}", title=election.title))
+        yield Check(say("名称"), False, say("还没有填好：{names}；在 election.toml 里改", names=shown))
 
 
 def _margins(election: Election) -> Iterator[Check]:

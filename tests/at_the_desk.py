@@ -50,8 +50,9 @@ def few(congress: Path, voters: int = 3) -> Path:
 
 def wait_for(page: Any, name: str, value: object) -> None:
     """Wait until the page says that so many ballots are kept (`saved`), or which one is next."""
-    page.wait_for_function("([name, value]) => document.body.dataset[name] === value", arg=[name, str(value)],
-                           timeout=PATIENCE)  # fmt: skip
+    # the first figures come with the page, before its script listens to keys
+    said = "([name, value]) => document.readyState === 'complete' && document.body.dataset[name] === value"
+    page.wait_for_function(said, arg=[name, str(value)], timeout=PATIENCE)
 
 
 def type_ballot(page: Any, number: int, keys: Sequence[str]) -> None:

@@ -11,7 +11,6 @@ from tally.before.record import is_consulted, read_consulted
 from tally.documents.date_words import day
 from tally.documents.paper_kinds import in_chinese
 from tally.documents.papers import FORMATS, File, PrintedPaper, print_paper, print_papers
-from tally.documents.printed_again import changed_papers
 from tally.domain.message import Translate, say
 from tally.domain.problem import Problem, refuse
 from tally.messages import translator
@@ -112,6 +111,8 @@ def beside_the_count(out: Path, record: Record) -> dict[str, Any]:
 def papers_not_ours(record: Record, folder: Path, root: Path, out: Path) -> list[Problem]:
     """Return a problem for each paper in a record's `folder` that is not as the program prints it, from that record or
     from another one of the same meeting in `out`, as `changed_papers` does."""
+    from tally.documents.printed_again import changed_papers  # loads every reader of ballots, which printing needs not
+
     forms = [form for form in FORMATS if any(folder.glob(f"*.{form}"))]
     also: dict[str, list[bytes]] = {}
     for path in sorted(out.glob("*.json")):

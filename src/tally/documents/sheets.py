@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
+from functools import cache
 from itertools import accumulate
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from tally.documents.blocks import (
     Block,
@@ -160,10 +161,8 @@ class _Sheet:
         self._height(_SIZE / 2)
 
     def _table_row(self, row: Row, stops: Sequence[int], *, ruled: bool) -> None:
-        from openpyxl.styles import Border, Side
-
         self.row += 1
-        side, at, lines = Side("thin"), 0, 1
+        at, lines = 0, 1
         for cell in row.cells:
             start = (stops[at - 1] if at else 0) + 1
             at += cell.span
@@ -171,7 +170,7 @@ class _Sheet:
             self._cell(start, cell.value if cell.value != "" else None, _SIZE, bold=row.head, align=align)
             for column in range(start, stops[at - 1] + 1):
                 if ruled:
-                    self.sheet.cell(self.row, column).border = Border(side, side, side, side)
+                    self.sheet.cell(self.row, column).border = _border()
             self._merge(start, stops[at - 1])
             lines = max(lines, _lines(cell.text, _SIZE, sum(self.widths[start - 1 : stops[at - 1]])))
         self._height(max(lines * _SIZE * _PITCH, row.height * POINTS_A_MM))
@@ -183,8 +182,10 @@ class _Sheet:
         self._height(_lines(text, size, self.width) * size * _PITCH)
 
     def _merge(self, start: int, end: int) -> None:
-        if start < end:
-            self.sheet.merge_cells(start_row=self.row, end_row=self.row, start_column=start, end_column=end)
+        from openpyxl.worksheet.cell_range import CellRange
+
+        if start < end:  # `merge_cells` would draw the borders once more, for half the time that a paper takes
+            self.sheet.merged_cells.add(CellRange(None, start, self.row, end, self.row))
 
     def _height(self, points: float) -> None:
         self.sheet.row_dimensions[self.row].height = round(points, 1)
@@ -192,11 +193,23 @@ class _Sheet:
     def _cell(
         self, column: int, value: str | int | None, size: int, *, bold: bool = False, align: str = "left"
     ) -> None:
-        from openpyxl.styles import Alignment, Font
-
         cell = self.sheet.cell(self.row, column, value)
-        cell.font = Font(name="仿宋_GB2312", size=size, bold=bold)
-        cell.alignment = Alignment(horizontal=align, vertical="center", wrap_text=True)
+        cell.font, cell.alignment = _style(size, bold, align)
+
+
+@cache
+def _style(size: int, bold: bool, align: str) -> tuple[Any, Any]:
+    from openpyxl.styles import Alignment, Font
+
+    return Font(name="仿宋_GB2312", size=size, bold=bold), Alignment(align, vertical="center", wrap_text=True)
+
+
+@cache
+def _border() -> Any:
+    from openpyxl.styles import Border, Side
+
+    side = Side("thin")
+    return Border(side, side, side, side)
 
 
 def _lines(text: str, size: int, width: float) -> int:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import io
+from copy import deepcopy
 from functools import cache
 from typing import TYPE_CHECKING, Any
 
@@ -205,7 +206,7 @@ class _Writer:
     def _run(self, paragraph: Any, text: str, face: str, size: float) -> None:
         run = paragraph.add_run(text)
         if (face, size) != ("body", self.size):  # that is what the style says
-            _set_font(run, face, size)
+            run.element.insert(0, deepcopy(_font(face, size)))
         if self.paper.colour and face == "title":
             from docx.shared import RGBColor
 
@@ -233,7 +234,7 @@ class _Writer:
     def _row(self, made: Any, row: Row, table: Table, *, stays: bool) -> None:
         from docx.enum.table import WD_ALIGN_VERTICAL, WD_ROW_HEIGHT_RULE
         from docx.enum.text import WD_ALIGN_PARAGRAPH
-        from docx.shared import Mm, Pt
+        from docx.shared import Mm
 
         line = made.add_row()
         _row_property(line, "w:cantSplit")
@@ -247,10 +248,7 @@ class _Writer:
             place.width = Mm(self.form.width * sum(table.shares[at : at + cell.span]))
             place.vertical_alignment = WD_ALIGN_VERTICAL.CENTER
             paragraph = place.paragraphs[0]
-            paragraph.alignment = WD_ALIGN_PARAGRAPH.LEFT if cell.prose else WD_ALIGN_PARAGRAPH.CENTER
-            paragraph.paragraph_format.line_spacing = Pt(LEADING * self.form.table)
-            if stays:
-                paragraph.paragraph_format.keep_with_next = True
+            paragraph._p.insert(0, deepcopy(_in_a_cell(self.form.table, prose=cell.prose, stays=stays)))
             width = self.form.width * sum(table.shares[at : at + cell.span]) - 1.5
             face = "heading" if row.head else "body"
             if cell.name:
@@ -313,6 +311,33 @@ class _Writer:
             )
             one.paragraph_format.space_before = Pt(4)
             self._run(one, "\t", "body", self.form.size)
+
+
+@cache
+def _font(face: str, size: float) -> Any:
+    """Return the properties of a run. They are copied many times faster than the library sets them."""
+    run = _loose_paragraph().add_run()
+    _set_font(run, face, size)
+    return run.element.rPr
+
+
+@cache
+def _in_a_cell(size: float, *, prose: bool, stays: bool) -> Any:
+    """Return the properties of a paragraph in a table."""
+    from docx.enum.text import WD_ALIGN_PARAGRAPH
+    from docx.shared import Pt
+
+    shape = _loose_paragraph().paragraph_format
+    shape.alignment = WD_ALIGN_PARAGRAPH.LEFT if prose else WD_ALIGN_PARAGRAPH.CENTER
+    shape.line_spacing, shape.keep_with_next = Pt(LEADING * size), stays or None
+    return shape.element.pPr
+
+
+def _loose_paragraph() -> Any:
+    from docx.oxml import OxmlElement
+    from docx.text import paragraph
+
+    return paragraph.Paragraph(OxmlElement("w:p"), None)  # type: ignore[arg-type]
 
 
 def _set_font(styled: Any, face: str, size: float) -> None:

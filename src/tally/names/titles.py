@@ -25,7 +25,7 @@ _NAME = rf"(?:(?:{_DOUBLE}){_HAN}{{1,2}}|{_HAN}{{2,3}}?)"
 # Compiled when first needed: a range of Chinese characters takes a millisecond, and most names have no title.
 _BEHIND = rf"({_NAME}|.*·.*?)({_POST})"
 _BEFORE = rf"({_HAN}{{0,20}}(?:{_UNIT}|{_POST}))({_NAME})"
-_NAMELESS = rf"(?:{_DOUBLE}|{_HAN})(?:{_POST}|[局总处科队工])"
+_NAMELESS = rf"(?:{_DOUBLE}|.)(?:{_POST}|[局总处科队工])"
 _MORE = rf"{_HAN}+.*(?:{_POST}|{_UNIT}).*"
 LONGEST_TOLD = 30  # characters of a name with all that people write beside it
 LONGEST = 4  # characters of a Chinese name without a dot: 欧阳明华
@@ -49,7 +49,7 @@ def with_title_in_brackets(text: str) -> str:
     text = ADDED.sub("", text)
     outside = without_note(text)
     bare, notes = "".join(outside.split()), text.removeprefix(outside)
-    if len(bare) > LONGEST_TOLD or is_nameless(bare):
+    if not LONGEST <= len(bare) <= LONGEST_TOLD or is_nameless(bare):
         return text
     if match := re.fullmatch(_BEHIND, bare):
         return f"{match[1]}（{match[2]}）{notes}"
@@ -63,7 +63,7 @@ def is_likely_name(text: str) -> bool:
     >>> is_likely_name("钱夏至"), is_likely_name("无效"), is_likely_name("王")
     (True, False, False)
     """
-    return re.fullmatch(f"{_SURNAME}{_HAN}{{1,2}}", text) is not None
+    return 1 < len(text) < LONGEST and all(map(_begins_chinese, text)) and text[0] in _SURNAME
 
 
 def is_unit(note: str) -> bool:
@@ -77,7 +77,11 @@ def is_nameless(text: str) -> bool:
     >>> [is_nameless(text) for text in ("王主任", "欧阳书记", "王局", "王小满")]
     [True, True, True, False]
     """
-    return re.fullmatch(_NAMELESS, "".join(text.split())) is not None
+    return _begins_chinese(text.strip()) and re.fullmatch(_NAMELESS, "".join(text.split())) is not None
+
+
+def _begins_chinese(text: str) -> bool:
+    return "\u3400" <= text[:1] <= "\u9fff"
 
 
 def says_more(text: str) -> bool:
@@ -87,7 +91,7 @@ def says_more(text: str) -> bool:
     [True, True, False, False]
     """
     bare = "".join(text.split())
-    if re.fullmatch(rf"{_HAN}+\d+.*", bare):
+    if not bare.isalpha() and re.fullmatch(rf"{_HAN}+\d+.*", bare):
         return True
     return LONGEST < len(bare) <= LONGEST_TOLD and "·" not in bare and re.fullmatch(_MORE, bare) is not None
 
@@ -98,11 +102,9 @@ def holds_another(text: str, known: Container[str]) -> bool:
     >>> [holds_another(text, {"钱夏至", "王红"}) for text in ("老钱夏至", "王红女士长", "王红梅", "欧阳王红")]
     [True, True, False, False]
     """
-    cuts = (
-        [(text[:at], text[at:]) for at in range(1, len(text))]
-        if re.fullmatch(f"{_HAN}{{4,{LONGEST_TOLD}}}", text)
-        else []
-    )
+    if not (LONGEST <= len(text) <= LONGEST_TOLD and all(map(_begins_chinese, text))):
+        return False
+    cuts = [(text[:at], text[at:]) for at in range(1, len(text))]
     parts = {part for cut in cuts for part in cut if len(part) > 2 or len(text) > LONGEST}
     return any(len(part) > 1 and part in known for part in parts)
 

@@ -70,7 +70,7 @@ def changing_values(name: str, tree: ast.Module) -> Iterator[str]:
     """Yield the dataclasses that something could change after they were made."""
     for node in ast.walk(tree):
         if isinstance(node, ast.ClassDef) and not _frozen(node):
-            yield f"src/tally/{name}:{node.lineno}: {node.name} is a dataclass without frozen=True, slots=True"
+            yield f"src/tally/{name}:{node.lineno}: {node.name} is a dataclass: make it @frozen (domain/frozen.py)"
 
 
 def unknown_numbers(name: str, tree: ast.Module) -> Iterator[str]:
@@ -108,13 +108,8 @@ def _number(node: ast.AST) -> float:
 
 
 def _frozen(node: ast.ClassDef) -> bool:
-    """Whether a class is no dataclass, or one that nothing changes."""
-    for decorator in node.decorator_list:
-        function = decorator.func if isinstance(decorator, ast.Call) else decorator
-        if getattr(function, "id", getattr(function, "attr", "")) == "dataclass":
-            options = {word.arg for word in decorator.keywords} if isinstance(decorator, ast.Call) else set()
-            return {"frozen", "slots"} <= options
-    return True
+    """Whether a class is no plain dataclass."""
+    return not any("dataclass" in ast.unparse(decorator) for decorator in node.decorator_list)
 
 
 if __name__ == "__main__":

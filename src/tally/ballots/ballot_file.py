@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
 from pathlib import Path
 
 from tally.ballots.ballot_sheet import Reading, read_as, read_part, read_sheet, setting_of
@@ -17,6 +16,7 @@ from tally.ballots.which_layout import parts_of
 from tally.domain.ballot import Batch
 from tally.domain.count import AnyPile
 from tally.domain.election import Contest, Election, InputFile
+from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, Severity, error, info, place
 from tally.names.normalise import normalise
@@ -32,7 +32,7 @@ COVER = "封面"  # the first sheet of an entry workbook: the figures of the cou
 SCANNED_PAGES = "页"  # the sheet in which a workbook made from scans accounts for every page
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class BallotFile:
     """One file read: what it is (None when it could not be opened), its piles, everything to be said, its sheets beside
     the ballots by name, the contests with a sheet that was refused, and where cells are asked for the grid of

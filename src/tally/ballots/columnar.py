@@ -8,7 +8,7 @@ any of which something is to be said, is read as the sheet that it is: there is 
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from typing import Any
 
 import numpy as np
@@ -22,6 +22,7 @@ from tally.ballots.remarks import Pile, taken_back
 from tally.ballots.suspicion import each
 from tally.domain.ballot import Batch, WriteIn
 from tally.domain.election import Contest, Method
+from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, error, errors_among, place
 from tally.sheets.arrow_columns import numbers_of, whole_numbers
@@ -31,7 +32,7 @@ from tally.sheets.parquet import Block, ColumnFile
 LONG = 1 << 12  # rows; fewer are read as a sheet in no time, and asked all that a sheet is asked
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Stretch:
     """A pile of some rows of a file, None when they were refused, with the 票号 of these rows: whole numbers as
     integers, other ones as texts. Its last `unmarked` ballots may be some that nobody typed; `tail` says so."""

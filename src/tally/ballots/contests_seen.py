@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import re
 from collections.abc import Collection, Mapping, Sequence
-from dataclasses import dataclass
 from pathlib import PurePath
 
 from tally.ballots.inspection import FileSeen, PartSeen
 from tally.ballots.other_team import teams_named
+from tally.domain.frozen import frozen
 from tally.domain.kinds import Kind
 from tally.domain.legend import fold
 from tally.rules.book import RuleBook
@@ -18,7 +18,7 @@ _UNNAMED = re.compile(r"(Sheet|工作表) ?\d+")
 NAMED_ALWAYS = frozenset({"", "?", "？", "赞成", "不赞成", "弃权"})  # what a typist may write whatever the legend
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class ContestSeen:
     """One contest as all the files have it: its office, the candidates in the order of the headings, its ballots.
 

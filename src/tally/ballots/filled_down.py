@@ -8,14 +8,14 @@ honestly: a heap lies on top or below, or is one of several. So one stretch is t
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
-from math import perm, prod
+from math import perm
 
 import numpy as np
 import numpy.typing as npt
 
 from tally.ballots.headings import Headings
 from tally.domain.ballot import Marks
+from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.sheets.grid import Grid
@@ -29,7 +29,7 @@ Series = npt.NDArray[np.int64]
 Stretch = tuple[int, int]
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Filled:
     """Ballots from `first` up to, but without, `last` that repeat a candidate's mark, or whole rows (None)."""
 
@@ -64,30 +64,27 @@ def _beyond_chance(marks: Marks) -> dict[int, Stretch]:
     if ballots <= _SHORTEST:
         return {}
     series = np.vstack([_patterns(marks), marks])
-    counts = [np.bincount(one).tolist() for one in series]
+    listed, counts = series.tolist(), [np.bincount(one).tolist() for one in series]
     found: dict[int, Stretch] = {}
     for period in _PERIODS:
         alike = np.zeros((len(series), ballots + 1), dtype=np.int8)
         alike[:, 1 : ballots - period + 1] = series[:, period:] == series[:, :-period]
         edges = np.flatnonzero(np.diff(alike.reshape(-1), append=0)).reshape(-1, 2)
-        met: set[tuple[int, bytes]] = set()  # most stretches are short, and many alike
         for start, end in edges[edges[:, 1] - edges[:, 0] >= _SHORTEST].tolist():
             at, first = divmod(start, ballots + 1)
             last = first + end - start + period
-            if (stretch := (at, series[at, first:last].tobytes())) in met:
-                continue
-            met.add(stretch)
             kinds = len(counts[at]) - counts[at].count(0)
             least = ONCE_IN * len(series) * len(_PERIODS) * ballots * kinds**period
-            if kinds > 1 and _is_rarer(series[at, first:last], counts[at], ballots, least):
+            if kinds > 1 and _is_rarer(listed[at][first:last], period, counts[at], ballots, least):
                 found[at] = max(found.get(at, (0, 0)), (first, last), key=lambda one: one[1] - one[0])
     return found
 
 
-def _is_rarer(stretch: Series, counts: Sequence[int], ballots: int, least: int) -> bool:
+def _is_rarer(stretch: list[int], period: int, counts: Sequence[int], ballots: int, least: int) -> bool:
     """Whether of all orders of a series fewer than one in `least` have this stretch at its place."""
-    used = np.bincount(stretch).tolist()
-    return perm(ballots, len(stretch)) > least * prod(map(perm, counts, used))
+    for kind in set(stretch[:period]):
+        least *= perm(counts[kind], stretch.count(kind))
+    return perm(ballots, len(stretch)) > least
 
 
 def _patterns(marks: Marks) -> Series:

@@ -4,12 +4,13 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import field
 from functools import lru_cache
 from typing import TypeVar
 
 from tally.ballots.form_headings import noted_columns
 from tally.domain.election import Contest
+from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, info, place
 from tally.names.namesakes import keys_of
@@ -44,7 +45,7 @@ _ROW_SUM = re.compile(r"((赞成|同意|不赞成|不同意|反对|弃权|选中
 _WRITE_IN = re.compile(r"(?:另选他?人|另推他人|推荐人选)(\d{0,3})(符号)?")
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Headings:
     """Where each heading stands: candidate i in column `candidates[i]`, `names` and `signs` by write-in position."""
 

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import field, replace
 from itertools import pairwise
 from pathlib import Path
 
@@ -29,6 +29,7 @@ from tally.ballots.paths import find_ballot_files
 from tally.ballots.which_layout import parts_of
 from tally.domain.ballot import Batch
 from tally.domain.election import Contest, Election, Method
+from tally.domain.frozen import frozen
 from tally.domain.legend import Legend, fold
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, place, warning
@@ -43,7 +44,7 @@ MOST_SIGNS, SHOWN = 200, 40
 UNSAID = Method(Legend(approve=("",), oppose=(), abstain=()), writein_unmarked="approve")
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class PartSeen:
     """One contest's ballots in a sheet: `columns` are names with where each stands, `signs` how often each was typed.
 
@@ -65,7 +66,7 @@ class PartSeen:
     ordered: bool = False
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class SheetSeen:
     """One sheet: how far its contents reach, whether users see it, and the ballots in it."""
 
@@ -79,7 +80,7 @@ class SheetSeen:
     problems: tuple[Problem, ...] = ()
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class FileSeen:
     """One file; what kept it from being opened stands in its problems. `apart` is whether its sheets are elections."""
 

@@ -6,7 +6,6 @@ The reader is a chain of steps, each named for the mistake it catches. Marks are
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
 
 import numpy as np
 import numpy.typing as npt
@@ -41,6 +40,7 @@ from tally.ballots.written_cells import (
 )
 from tally.domain.ballot import Batch
 from tally.domain.election import Contest, Method
+from tally.domain.frozen import frozen
 from tally.domain.legend import WORDS, Mark, fold, is_folded, read_mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, errors_among, warning
@@ -49,7 +49,7 @@ from tally.sheets.grid import Grid
 _UNREAD = 255
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Sheet:
     """A sheet read: the pile of ballots, None when it was refused, and everything to be said about it.
 

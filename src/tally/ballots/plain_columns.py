@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from typing import Any
 
 import numpy as np
@@ -13,6 +12,7 @@ from tally.ballots.headings import Headings
 from tally.ballots.remarks import TELLING
 from tally.domain.ballot import Marks
 from tally.domain.election import Method
+from tally.domain.frozen import frozen
 from tally.domain.legend import Mark, is_folded, read_mark
 from tally.sheets.arrow_columns import numbers_of
 from tally.sheets.grid import Numbers, encoded
@@ -23,7 +23,7 @@ Rows = npt.NDArray[np.int64]
 NO_ROWS: Rows = np.zeros(0, dtype=np.int64)
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Plain:
     """`marks[candidate, row]`, how many look-alikes were `folded`, the 票号; and the `unusual` rows, of which that is
     not all: they have no mark, or a name written in, a void reason or a remark."""

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Container, Iterable, Mapping, Sequence
-from dataclasses import dataclass
 from pathlib import Path
 from typing import Annotated
 
@@ -12,6 +11,7 @@ from tally.ballots.ballot_numbers import number_key
 from tally.ballots.written_cells import VOID_WORDS
 from tally.domain.ballot import VoidReason
 from tally.domain.election import Contest, Election, InputFile
+from tally.domain.frozen import frozen
 from tally.domain.legend import ILLEGIBLE_WORDS, fold
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, error, info, place
@@ -57,7 +57,7 @@ _NAME = re.compile(r"(?:name|姓名)\s*[:：](.*)", re.IGNORECASE | re.DOTALL)
 _BOX = re.compile(r"另选他人(\d{0,3})(符号)?")
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Rulings:
     """The rulings given, the file they came from (a workbook counts among the ballots), everything to be said."""
 
@@ -66,7 +66,7 @@ class Rulings:
     problems: tuple[Problem, ...] = ()
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class RulingsFile:
     """What rulings.toml says."""
 

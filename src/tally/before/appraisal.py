@@ -9,7 +9,7 @@ import hashlib
 import re
 from collections import Counter
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import field
 from pathlib import Path
 
 from tally.ballots.ballot_numbers import number_key
@@ -18,6 +18,7 @@ from tally.before.appraise_file import ABSTAIN, Appraisal, Scale
 from tally.before.counts import read_figures
 from tally.before.groups import given_twice
 from tally.before.settings import Settings
+from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, error, place
 from tally.folder.columns import Column, Row, read_rows
@@ -32,7 +33,7 @@ BLANK = "空白票"
 _PARTS = re.compile(r"[、，,/；;\s]+")
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Cell:
     """What one slip says of one subject: a grade, or "" for 弃权; `doubled` when two grades were marked."""
 
@@ -40,7 +41,7 @@ class Cell:
     doubled: bool = False
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class AppraisalSlip:
     """One slip: a cell for each subject; `void` when a reason was written against the whole of it."""
 
@@ -48,7 +49,7 @@ class AppraisalSlip:
     void: bool = False
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class AppraisalPile:
     """All slips by group ("" without groups) and the remarks, in an order that is not that of entry."""
 
@@ -58,7 +59,7 @@ class AppraisalPile:
     problems: tuple[Problem, ...]
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class SubjectCount:
     """One subject: slips valid, how many gave each grade, and the same by group with "" for 弃权 on a slip."""
 

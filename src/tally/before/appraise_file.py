@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
 from datetime import date
 from pathlib import Path
 from typing import Annotated, Literal
@@ -12,6 +11,7 @@ from tally.before.circle import Circle, attendance_problem, circle_problems, rea
 from tally.before.groups import CountedGroup, read_groups, valid_problems
 from tally.before.privacy import LEAST
 from tally.before.settings import Settings
+from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.moment import Moment
 from tally.domain.problem import refuse
@@ -24,7 +24,7 @@ Kind = Literal["team", "member"]
 ABSTAIN = ("弃权", "不了解")
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Scale:
     """The grades (等次), best first; `points` for each where scores are wanted, and over what they are divided."""
 
@@ -34,7 +34,7 @@ class Scale:
     divisor: Annotated[str, Setting("要算分时，除以评了等次的票，或基数", written=Literal["graded", "base"])] = ""
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Appraised:
     """Who or what the file names to be appraised."""
 
@@ -44,7 +44,7 @@ class Appraised:
     items: Annotated[tuple[str, ...], Setting("除总体评价外分别评的各项，如 德、能、勤、绩、廉")] = ()
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Subject:
     """Who or what is appraised (测评对象): as a whole (总体评价), or in one `item` of the grid (德、能、勤、绩、廉)."""
 
@@ -55,7 +55,7 @@ class Subject:
     item: str = ""
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@frozen(kw_only=True)
 class Appraisal:
     """Everything appraise.toml says; `subjects` are those appraised, each as a whole and in each of its items."""
 

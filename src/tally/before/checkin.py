@@ -8,12 +8,12 @@ from __future__ import annotations
 import datetime
 from collections import Counter
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
 from pathlib import Path
 from typing import Annotated, Any, Literal
 
 from tally.before.settings import Settings
 from tally.domain.election import Attendance
+from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.moment import Moment, shown
 from tally.domain.problem import Problem, Problems, error, errors_among
@@ -42,7 +42,7 @@ _WORDS: Mapping[str, str] = {
 STATES = ("present", "sick", "business", "absent")
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Sitting:
     """One counting of heads; `late` says whether people who came late count as present there."""
 
@@ -52,7 +52,7 @@ class Sitting:
     late: Annotated[Literal["present", "absent"] | None, Setting("迟到的算不算到会；有人迟到时要写")] = None
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@frozen(kw_only=True)
 class CheckIn:
     """Everything checkin.toml says."""
 

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from typing import Annotated, Literal
 
+from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, place, warning
 from tally.domain.setting import Setting
@@ -15,7 +15,7 @@ from tally.settings.reader import Table
 Base = Literal["entitled", "present", "collected", "valid"]
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Category:
     """One kind of people in the circle with their heads, never with names."""
 
@@ -23,7 +23,7 @@ class Category:
     heads: Annotated[int, Setting("人数")]
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Circle:
     """Who ought to take part; `valid` and `invalid` slips where they were given and not counted here."""
 

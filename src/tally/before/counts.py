@@ -6,8 +6,8 @@ Also the rows of every other sheet read before the vote that names each person o
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass
 
+from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.problem import Problem, error
 from tally.folder.columns import Column, Row, nameless, read_rows
@@ -18,7 +18,7 @@ NAME = Column("name", ("姓名", "测评对象", "候选人", "name"), required=
 MOST = 2_000_000_000
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Figures:
     """One person's row: the name as printed, its key, and the figures of the columns that are there."""
 

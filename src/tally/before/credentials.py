@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import datetime
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from pathlib import Path
 from typing import Annotated, Any, Literal
 
@@ -13,6 +13,7 @@ from tally.before.register import Delegate, delegates_of
 from tally.before.settings import Settings
 from tally.before.structure import Attribute, Partition, attributes_of, partitions_of
 from tally.domain.election import Attendance
+from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, Severity, info, place, refuse, warning
 from tally.domain.setting import Setting, Version
@@ -23,7 +24,7 @@ from tally.settings.toml_file import read_toml
 KIND = "credentials"
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Ended:
     """Mandates that ended since the election, by reason."""
 
@@ -32,7 +33,7 @@ class Ended:
     document: Annotated[str, Setting("文号")] = ""
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@frozen(kw_only=True)
 class Credentials:
     """Everything credentials.toml says."""
 

@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import datetime
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
 from pathlib import Path
 from typing import Annotated, Any, Literal
 
@@ -16,6 +15,7 @@ from tally.before.privacy import by_strokes
 from tally.before.register import Delegate, delegates_of
 from tally.before.settings import Settings
 from tally.before.structure import share_problems, structure_of
+from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.percent import rate
 from tally.domain.problem import Problem, Problems, error, info, place, refuse
@@ -32,7 +32,7 @@ KIND = "delegates"
 CONGRESS = "jiceng-2020"  # the regulation that says how many delegates a congress has
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@frozen(kw_only=True)
 class Delegates:
     """Everything delegates.toml says."""
 
@@ -253,7 +253,7 @@ COLUMNS = (
 )
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Unit:
     """One electing unit (选举单位)."""
 

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from collections import Counter
-from dataclasses import dataclass
 from typing import Annotated, Any
 
 from tally.before.privacy import by_strokes
+from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.setting import Setting
 from tally.folder.settings_file import SettingsFile
@@ -14,7 +14,7 @@ from tally.names.normalise import normalise
 from tally.settings.reader import Table
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class OtherName:
     """A name that somebody put forward besides the list."""
 
@@ -22,7 +22,7 @@ class OtherName:
     backers: Annotated[int, Setting("附议人数", least=1)]
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Opinion:
     """What one delegation thinks of the list."""
 
@@ -32,7 +32,7 @@ class Opinion:
     others: Annotated[tuple[OtherName, ...], Setting("另提的人", "other")] = ()
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Deliberation:
     """One deliberation of a list."""
 

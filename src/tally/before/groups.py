@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
 from fractions import Fraction
 from math import lcm
 from pathlib import Path
 from typing import Annotated, Protocol, TypeVar
 
+from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, place
 from tally.domain.setting import Setting
@@ -27,7 +27,7 @@ class Named(Protocol):
         """The id."""
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Group:
     """One group. `valid` is given only with counts; `weight` is a whole per cent, None where nobody weighs."""
 
@@ -39,7 +39,7 @@ class Group:
     slips: Annotated[tuple[str, ...], Setting("这一组逐票录入的文件")] = ()
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class CountedGroup(Group):
     """A group that may have a sheet of counts of its own."""
 

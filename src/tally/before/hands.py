@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
 from pathlib import Path
 from typing import Annotated, Any, Literal, get_args
 
 from tally.before.deliberation import Deliberation, deliberation
 from tally.before.settings import Settings
+from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.moment import Moment, shown
 from tally.domain.problem import Problem, refuse
@@ -23,7 +23,7 @@ MORE, HALF = Share(1, 2, strict=True), Share(1, 2, strict=False)
 _VOTES = ("yes", "no", "abstain")
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Votes:
     """The votes of one delegation."""
 
@@ -34,7 +34,7 @@ class Votes:
     abstain: Annotated[int, Setting("弃权")]
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Motion:
     """One vote by show of hands: three figures, or those of each delegation, or only whether somebody objected."""
 
@@ -50,7 +50,7 @@ class Motion:
     delegations: Annotated[tuple[Votes, ...], Setting("各代表团的票数", "delegation")] = ()
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@frozen(kw_only=True)
 class Hands:
     """Everything hands.toml says."""
 

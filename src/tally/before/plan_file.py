@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 import datetime
-from dataclasses import dataclass
 from pathlib import Path
 from typing import Annotated, Literal
 
 from tally.before.settings import Settings
 from tally.before.steps import STATE, STEPS, Workdays
+from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.moment import Moment, is_before
 from tally.domain.problem import refuse
@@ -17,7 +17,7 @@ from tally.settings.keys import build
 from tally.settings.reader import join, nth
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Step:
     """One step: from `date` to `until`, to be done `by` a day that the plan sets, `done` or not.
 
@@ -39,7 +39,7 @@ class Step:
         return self.until or self.date
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@frozen(kw_only=True)
 class Plan:
     """Everything plan.toml says. `today` is the day by which due and late are told."""
 

@@ -12,9 +12,9 @@ Ranks that ties share.
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
-from dataclasses import dataclass
 from typing import Any
 
+from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, info, warning
 from tally.names.order import stroke_key
@@ -23,7 +23,7 @@ from tally.names.strokes import StrokeTable
 LEAST = 5
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Block:
     """Groups shown together, and how many slips they have."""
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from datetime import date
 from pathlib import Path
 from typing import Annotated, Literal
@@ -13,6 +12,7 @@ from tally.before.privacy import LEAST
 from tally.before.recommend_posts import Post, read_posts
 from tally.before.settings import Settings
 from tally.before.talks import Talks, read_talks
+from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.moment import Moment
 from tally.domain.problem import refuse
@@ -23,7 +23,7 @@ from tally.settings.reader import Table
 FILE = "recommend.toml"
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Form:
     """The form (推荐表) and how slips are judged."""
 
@@ -38,7 +38,7 @@ class Form:
     counts: Annotated[str, Setting("已由人工汇总时，票数的文件")] = ""
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Consent:
     """The superior's consent to the reference list (TJ5)."""
 
@@ -47,7 +47,7 @@ class Consent:
     document: Annotated[str, Setting("文号")]
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@frozen(kw_only=True)
 class Recommendation:
     """Everything recommend.toml says."""
 

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from typing import Annotated
 
 from tally.before.settings import Settings
+from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.people import Candidate
 from tally.domain.problem import Problem, Problems, error, info, place
@@ -17,7 +17,7 @@ from tally.sheets.table import Table as Sheet
 from tally.sheets.workbook import Workbook
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Post:
     """A post (职位) recommended for: its seats, how many names a slip may hold, the reference list where there is one.
 

@@ -4,18 +4,19 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import field
 
 from tally.before.recommend_file import Form
 from tally.before.recommend_posts import Post
 from tally.before.slips import Part, Slip
+from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, place
 
 ByGroup = Mapping[str, int]
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Tally:
     """One person's figures for one post. `oppose` and `abstain` are None where the form asks for names only."""
 
@@ -25,7 +26,7 @@ class Tally:
     abstain: int | None = None
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class PostCount:
     """One post's figures. `valid` are the slips whose part for it is valid; `empty` the places for names left empty."""
 
@@ -36,7 +37,7 @@ class PostCount:
     overfilled: int = 0
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class MeetingCount:
     """The meeting: valid and invalid slips, blank ones, the posts, and who was named on how many slips over all posts.
 

@@ -4,11 +4,12 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import field
 from datetime import date
 
 from tally.before.counts import person_rows
 from tally.before.settings import Settings
+from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, place
 from tally.folder.columns import Column, Row
@@ -33,7 +34,7 @@ NO = frozenset({"", "否", "无", "no", "0"})
 _BORN = re.compile(r"(\d{4})[-./年](\d{1,2})(?:[-./月]\d{1,2})?[月日]?")
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Delegate:
     """One delegate. `age` in whole years on a reference day, None when unknown; `attributes` are yes-or-no columns."""
 

@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from tally.before.papers import papers_not_ours
 from tally.documents.papers import FORMATS, render_all
 from tally.documents.proof import write_proof
+from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, refuse
 from tally.folder.election import read_election
@@ -27,7 +27,7 @@ if TYPE_CHECKING:
 SEALING_RECORD = "D16"
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Sealed:
     """What sealing came to: the figures for the sealing record, what is to be said, the files that were made."""
 

@@ -9,7 +9,7 @@ from __future__ import annotations
 import hashlib
 import json
 from collections.abc import Collection, Iterable, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from pathlib import Path
 
 from tally.ballots.ballot_numbers import number_key
@@ -21,6 +21,7 @@ from tally.before.recommend_posts import Post
 from tally.counting.piles import read_piles
 from tally.domain.ballot import Batch, Choice
 from tally.domain.election import Attendance, Contest, Election, Method
+from tally.domain.frozen import frozen
 from tally.domain.kinds import Kind, Stage
 from tally.domain.legend import LEGENDS, Legend, Mark
 from tally.domain.message import say
@@ -32,7 +33,7 @@ TICK = Legend(approve=("○", "√"), oppose=(), abstain=("",))
 NOT_POSTS = frozenset({"说明", "填写说明", "裁定"})
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Part:
     """What a slip says for one post: keys of those named and of those opposed, and whether it says anything at all."""
 
@@ -41,7 +42,7 @@ class Part:
     marked: bool = False
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Slip:
     """One slip: its parts in the order of the posts; `void` when a reason was written against the whole of it."""
 
@@ -49,7 +50,7 @@ class Slip:
     void: bool = False
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Pile:
     """The slips by group ("" without groups), how names are spelled, and everything to be said."""
 

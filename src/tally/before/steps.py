@@ -8,15 +8,15 @@ Working days (工作日) from a given list of holidays and 调休 days: nothing 
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
 from datetime import date, timedelta
 from typing import Annotated
 
+from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
 from tally.domain.setting import Setting
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class KnownStep:
     """A step: its name, the rule its limit comes from, and on which side of the change of term it stands."""
 
@@ -83,7 +83,7 @@ OBJECTION_DAYS, DECISION_DAYS = 5, 3
 SATURDAY = 5
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Workdays:
     """The list given: days off besides weekends, weekend days that are worked, and the years it is complete for."""
 

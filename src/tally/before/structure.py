@@ -7,10 +7,10 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
 from typing import Annotated, Any
 
 from tally.before.register import Delegate
+from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
 from tally.domain.percent import rate, share
 from tally.domain.problem import Problem, place, warning
@@ -105,7 +105,7 @@ def _structure_problem(name: str, count: int, number: int, than: Message, percen
     )
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Part:
     """One kind of delegates and how many they are."""
 
@@ -113,7 +113,7 @@ class Part:
     count: Annotated[int, Setting("人数")]
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Partition:
     """A partition: every delegate is of exactly one kind."""
 
@@ -121,7 +121,7 @@ class Partition:
     parts: Annotated[tuple[Part, ...], Setting("各类代表，合计等于代表人数", "part", least=1)]
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Attribute(Part):
     """An attribute (其中): it may overlap with others."""
 

@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import field
 from typing import Annotated
 
 from tally.before.counts import read_figures
 from tally.before.groups import check_id
 from tally.before.recommend_posts import Post, post_sheet
 from tally.before.settings import Settings
+from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.moment import Moment
 from tally.domain.problem import Problem, error, place
@@ -26,7 +27,7 @@ TALK = (
 )
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class TalkGroup:
     """A group of those talked with, and how many they were."""
 
@@ -35,7 +36,7 @@ class TalkGroup:
     talked: Annotated[int, Setting("这一组实谈人数")]
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Talks:
     """The talks (谈话推荐), a count of their own: when, how many were asked and came, the sheets with their counts."""
 
@@ -47,7 +48,7 @@ class Talks:
     groups: Annotated[tuple[TalkGroup, ...], Setting("谈话的各组，合计等于实谈人数", "group")] = ()
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class TalkTally:
     """One person's figures in the talks; three are None where talkers only named people. `groups`: 推荐 by group."""
 

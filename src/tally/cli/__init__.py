@@ -12,7 +12,7 @@ import sys
 from tally.cli import interrupts
 from tally.cli.language import spoken
 
-_NEW_OBJECTS = 50_000  # between two searches for garbage; with Python's 700 loading numpy alone sets off dozens
+_NEW_OBJECTS = 250_000  # between two searches for garbage: more than a command loads, all of which stays
 
 
 def main() -> None:

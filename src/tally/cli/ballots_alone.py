@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from tally.cli.asking import ask_number, can_ask
 from tally.cli.console import Console
+from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, error, errors_among
 
@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from tally.sheets.paths import SheetPath
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Line:
     """The command line as it was typed, to be said again with what it lacks; `to` is what stands before the files."""
 
@@ -30,7 +30,7 @@ class Line:
         return f"tally {self.to} {files} --seats {','.join(map(str, seats))}"
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class BallotsAlone:
     """The files, the contests in them in order, how many each elects, and the legend of the signs on the ballots."""
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import field, replace
 
 from tally.counting.decide import could_change, decide, void
 from tally.counting.exchanged import exchange_problems
@@ -16,6 +16,7 @@ from tally.counting.writeins import ineligible, is_confirmed
 from tally.domain.ballot import VoidReason
 from tally.domain.count import AnyPile, Count, Tallied
 from tally.domain.election import Contest, Election
+from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.outcome import TO_CONFIRM, Outcome, Ranked, Status
 from tally.domain.problem import Problem, error, place, refuse, warning
@@ -39,7 +40,7 @@ from tally.rules.rulebook import rule_book
 FOR_PEOPLE = TO_CONFIRM | {"T322", "T446", "T510", "T855", "T856"}
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Pile:
     """A pile and its own count; `seen` is whether its single ballots were, and not only its figures. `numbers` are its
     票号 where they are known."""
@@ -50,7 +51,7 @@ class Pile:
     numbers: Numbers = field(default_factory=Numbers, compare=False)
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class ContestResult:
     """One contest: the bar, the figures (None when the vote is void) and the decision.
 
@@ -73,7 +74,7 @@ class ContestResult:
     could_change: bool = False
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Canvass:
     """All contests of an election, with the quorum and everything people should know."""
 

@@ -4,18 +4,18 @@ from __future__ import annotations
 
 from bisect import bisect_left
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
 
 import numpy as np
 import numpy.typing as npt
 
 from tally.counting.covering import suffices
+from tally.domain.frozen import frozen
 from tally.domain.outcome import Ranked
 
 Approvals = npt.NDArray[np.bool_]
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Change:
     """How a person who is not elected would be.
 
@@ -61,7 +61,7 @@ def smallest_changes(
     )
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Race:
     """One person against the others.
 

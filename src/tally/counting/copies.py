@@ -17,7 +17,6 @@ All is reckoned in whole numbers, of which logarithms are kept: half bits, round
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
 from functools import cached_property
 from math import comb, factorial, prod
 
@@ -27,6 +26,7 @@ import numpy.typing as npt
 from tally.counting.met_again import met_again
 from tally.counting.patterns import KEPT, Groups, Order, Patterns
 from tally.counting.similar_piles import keys, meeting_in_place, sharing
+from tally.domain.frozen import frozen
 
 SAID, REFUSED = 20, 40  # half bits: 2¹⁰ > a thousand, 2²⁰ > a million
 SAME_ORDER, SAME_PATTERNS, STRETCH, LEFT, MET = 2, 5, 6, 6, 8  # half bits: shares of the kinds of copies, not over one
@@ -35,7 +35,7 @@ Trace = tuple[int, int]  # evidence in half bits, and how many ballots are alike
 NOTHING: Trace = (0, 0)
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Copy:
     """Two parts, by their index, of which `alike` ballots agree beyond chance; `evidence` says in half bits how far."""
 

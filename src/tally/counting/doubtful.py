@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 
 import numpy as np
 
@@ -17,6 +17,7 @@ from tally.counting.writeins import WriteInRules
 from tally.domain.ballot import Batch, Choice, WriteIn
 from tally.domain.count import Count
 from tally.domain.election import Contest, Election
+from tally.domain.frozen import frozen
 from tally.domain.legend import Mark
 from tally.domain.message import Message, say
 from tally.domain.outcome import Ranked
@@ -32,7 +33,7 @@ _CELLS = {
 _MARKS = (ReadAs.APPROVE, ReadAs.OPPOSE, ReadAs.ABSTAIN, ReadAs.UNCLEAR)
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Reason:
     """Why a ballot waits: the place (a candidate's key or a heading), the rule, the words, what it may be read as; of a
     name the names it may be read as, which are suggestions: it may be read as any other too."""
@@ -46,7 +47,7 @@ class Reason:
     names: tuple[str, ...] = ()
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Reading:
     """One ruling that could be made: whose approvals change by how much, whether the ballot becomes void, and whether,
     everything else as it stands, others would be elected (None: the same). `name` is what a name is read as."""
@@ -59,7 +60,7 @@ class Reading:
     name: str = ""
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Waiting:
     """A ballot that waits for a ruling. `could_change` is by bounds: any readings of this ballot alone."""
 

@@ -10,11 +10,11 @@ import os
 from collections.abc import Callable, Sequence
 from concurrent.futures import Executor, Future
 from contextlib import AbstractContextManager
-from dataclasses import dataclass
 from typing import Any, TypeVar
 
 from tally.counting.cluster import on_cluster
 from tally.counting.processes import in_processes, start_processes
+from tally.domain.frozen import frozen
 
 R = TypeVar("R")
 
@@ -35,7 +35,7 @@ class InThisProcess(Executor):
         return future
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Load:
     """How much work there is: pieces, their bytes, and whether all are columns (which threads read side by side)."""
 

@@ -10,12 +10,13 @@ Where no third team shows that people agree, they must fit closely; and either m
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from fractions import Fraction
 from itertools import permutations
 
 from tally.domain.count import Count
 from tally.domain.election import Contest
+from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 
@@ -24,7 +25,7 @@ _MOST = 1_000  # ballots more that are reckoned with: they prove enough
 _SPREADS = 16  # the square of four: so many spreads apart, two shares are no more the same
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Team:
     """The valid ballots of a team, and how many of them approve each candidate."""
 
@@ -41,7 +42,7 @@ class Team:
         return [Team(self.ballots, order) for order in (votes[1:] + votes[:1], votes[-1:] + votes[:-1], votes[::-1])]
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Exchanged:
     """A team, by its index, and the candidates whose columns changed places; none where it is the signs."""
 

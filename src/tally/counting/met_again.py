@@ -7,7 +7,6 @@ heap and count once. Of piles that were sorted the order proves nothing. Whole n
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from fractions import Fraction
 from math import prod
 
@@ -15,11 +14,12 @@ import numpy as np
 import numpy.typing as npt
 
 from tally.counting.patterns import Order
+from tally.domain.frozen import frozen
 
 ENOUGH = 64  # heaps: more tell nothing new
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class MetAgain:
     """The longest stretch that two piles have in common; by chance it comes `honest` times in `likelier`, or less."""
 

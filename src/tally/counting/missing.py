@@ -10,7 +10,7 @@ from __future__ import annotations
 import re
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from itertools import pairwise
 from pathlib import PurePosixPath
 
@@ -18,6 +18,7 @@ from tally.ballots.paths import ballot_files_beside
 from tally.ballots.versions import called
 from tally.counting.seen_numbers import Numbers
 from tally.domain.election import Contest, Election
+from tally.domain.frozen import frozen
 from tally.domain.message import NOTHING, Message, say
 from tally.domain.problem import Problem, error, place, warning
 from tally.rules.meeting import voted
@@ -30,7 +31,7 @@ _OF_TEAMS = re.compile(r"小?组|代表团|团|队|号?票?箱|号?计票点")
 _LAST_DIGITS = re.compile(r"(.*?)(\d{1,9})", re.DOTALL)
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Entered:
     """The ballots of one pile that were entered: how many, and their 票号."""
 

@@ -7,17 +7,16 @@ of places as the square of the ballots. Whole numbers decide.
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
 import numpy as np
 
 from tally.counting.patterns import Order
+from tally.domain.frozen import frozen
 
 MOST = 2048  # ballots of a pile that are looked at
 ONCE_IN = 1_000_000  # honest piles would agree so much less often
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Pasted:
     """A stretch of `length` ballots that stands at `first` and again at `second` (from nought)."""
 

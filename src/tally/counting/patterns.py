@@ -5,7 +5,7 @@ The pattern of a ballot is everything on it: its marks, the names written in, wh
 
 from __future__ import annotations
 
-from dataclasses import dataclass, field
+from dataclasses import field
 from functools import cache
 from zlib import crc32
 
@@ -13,6 +13,7 @@ import numpy as np
 import numpy.typing as npt
 
 from tally.domain.ballot import Batch, Marks
+from tally.domain.frozen import frozen
 from tally.domain.legend import Mark
 
 Order = npt.NDArray[np.uint32]
@@ -29,7 +30,7 @@ def _nothing() -> Order:
     return np.zeros(0, dtype=np.uint32)
 
 
-@dataclass(frozen=True, slots=True, eq=False)
+@frozen(eq=False)
 class Patterns:
     """The patterns of a pile of `ballots`: `order` has those of the first `KEPT`, as they lie.
 

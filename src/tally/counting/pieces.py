@@ -6,7 +6,7 @@ A piece goes to wherever it is counted and its count comes back; both are small 
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from functools import lru_cache
 from pathlib import Path
 from platform import node
@@ -25,6 +25,7 @@ from tally.counting.seen_numbers import FEW, SHOWN_AT_MOST, Numbers
 from tally.domain.ballot import Batch
 from tally.domain.count import AnyPile, Count, Tallied
 from tally.domain.election import Contest, Election, InputFile
+from tally.domain.frozen import frozen
 from tally.domain.problem import Problem, Problems
 from tally.domain.ruling import Ruling
 from tally.sheets.delimited import NotPlainError
@@ -36,7 +37,7 @@ from tally.sheets.table import Table
 MOST_PROBLEMS = 1000  # of one piece; whoever mends that many starts again
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Piece:
     """A file, or of a file in columns one block (its hash is then taken elsewhere).
 
@@ -54,7 +55,7 @@ class Piece:
     entry: bool = False
 
 
-@dataclass(frozen=True, slots=True, eq=False)
+@frozen(eq=False)
 class PileCount:
     """What the ballots of one pile in one piece come to.
 
@@ -79,7 +80,7 @@ class PileCount:
     grid: Grid | None = None
 
 
-@dataclass(frozen=True, slots=True, eq=False)
+@frozen(eq=False)
 class PieceCount:
     """Everything a piece gives: its file (None when it could not be opened), its piles, what is to be said, the sheets
     beside the ballots, the contests with a sheet that was refused.

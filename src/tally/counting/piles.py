@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Callable, Container, Iterable, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from enum import Enum
 
 from tally.ballots.ballot_file import SCANNED_PAGES
@@ -31,6 +31,7 @@ from tally.counting.rulings import apply_rulings, is_ruled, not_once
 from tally.counting.unchanged import Unchanged, elsewhere_problems, seen_elsewhere
 from tally.domain.count import AnyPile
 from tally.domain.election import Contest, Election, InputFile
+from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, error, errors_among, place
 from tally.domain.ruling import Ruling
@@ -47,7 +48,7 @@ class Scope(Enum):
     ENTRY = "entry"
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Progress:
     """How far a count has come: pieces of work done and ballots read."""
 
@@ -59,7 +60,7 @@ class Progress:
 Watch = Callable[[Progress], None]
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Counted:
     """What the files come to: every contest's piles in order, the files, the rulings applied, everything to be said,
     the sheets beside the ballots, and the contests with a sheet that was refused."""

@@ -11,6 +11,7 @@ from typing import NoReturn
 from tally.domain.message import say
 from tally.domain.problem import Problems, error
 
+_NEW_OBJECTS = 100_000  # between two searches for garbage; Python's 700 set off several for each file
 ENDED_WITHIN = 5  # seconds, for a process to take away what it has half-written
 
 
@@ -93,12 +94,15 @@ def _interrupts_held_back() -> Iterator[None]:
 
 def _serve() -> None:
     """Begin a process of a pool: it ends when its parent does, however that ends, and loads what counting takes."""
+    import gc
     import importlib
     from threading import Thread
 
     _leave_interrupts_to_the_parent()
     Thread(target=_end_with_the_parent, daemon=True).start()
+    gc.set_threshold(_NEW_OBJECTS)
     importlib.import_module("tally.counting.pieces")
+    gc.freeze()
 
 
 def _end_with_the_parent() -> None:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from pathlib import PurePosixPath
 
 import numpy as np
@@ -16,6 +16,7 @@ from tally.counting.writeins import WriteInRules, judge
 from tally.domain.ballot import VOID_REASONS, Batch, Choice, Marks, Ruled, VoidReason, WriteIn
 from tally.domain.count import AnyPile, Tallied
 from tally.domain.election import Contest, Election, Method, Standing
+from tally.domain.frozen import frozen
 from tally.domain.legend import Mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, warning
@@ -28,7 +29,7 @@ _CHOICES = {ReadAs.APPROVE: Choice.APPROVED, ReadAs.COUNT: Choice.APPROVED}
 _RULED = {ReadAs.COUNT: Ruled.COUNTS, ReadAs.DROP: Ruled.DROPPED, ReadAs.APPROVE: Ruled.NOT}
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Settled:
     """A pile with its rulings applied, which rulings found their ballot in it, everything to be said about them."""
 

@@ -8,13 +8,14 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass, field
+from dataclasses import field
 from itertools import chain
 
 import numpy as np
 import numpy.typing as npt
 
 from tally.ballots.ballot_numbers import number_key, plain_numbers
+from tally.domain.frozen import frozen
 
 MOST_TEXTS = 5_000_000
 SHOWN_AT_MOST = 200
@@ -26,7 +27,7 @@ _BIGGEST = 1 << 62
 Whole = npt.NDArray[np.int64]
 
 
-@dataclass(frozen=True, slots=True, eq=False)
+@frozen(eq=False)
 class Numbers:
     """The numbers of some ballots: runs from `starts` up to `stops` (not included), `values` in order, `texts`.
 

@@ -7,11 +7,11 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
 
 from tally.counting.stages import elected_before
 from tally.domain.ballot import Choice, Marks, Ruled, WriteIn
 from tally.domain.election import Contest, Election, Method, Standing
+from tally.domain.frozen import frozen
 from tally.domain.kinds import Stage
 from tally.domain.legend import Mark
 from tally.domain.message import Message, say
@@ -19,7 +19,7 @@ from tally.names.normalise import name_key
 from tally.rules.candidate_surplus import votes_count
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class WriteInRules:
     """What decides about names in one contest. `printed` maps a key to the candidates of that name (by index)."""
 
@@ -49,7 +49,7 @@ class WriteInRules:
         return self.roster is None or len(self.roster.get(key, ())) == 1
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Written:
     """What the names on one ballot come to.
 

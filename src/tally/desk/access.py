@@ -8,10 +8,10 @@ from __future__ import annotations
 import secrets
 import socket
 from collections.abc import Awaitable, Callable, Mapping, Sequence
-from dataclasses import dataclass
 from typing import Any
 from urllib.parse import parse_qs, quote
 
+from tally.domain.frozen import frozen
 from tally.domain.message import Message, Translate, say
 from tally.domain.problem import Problems, error
 
@@ -56,7 +56,7 @@ def listen(address: str | None, port: int | None) -> socket.socket:
     raise Problems([error("T845", "tally desk", found, say("用 --port 换一个端口；--lan 要写这台电脑自己的地址"))])
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Keys:
     """The addresses that this desk answers under, and a key for each role."""
 

@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from tally.counting.kernel import count
 from tally.desk.typed import TypedBallot
 from tally.desk.typed_piles import pile_of, while_typing
 from tally.domain.election import Contest, Election
+from tally.domain.frozen import frozen
 
 if TYPE_CHECKING:
     from tally.desk.entries import Entries
@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 Votes = tuple[int, ...]
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class _Known:
     election: Election
     lines: int

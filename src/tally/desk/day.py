@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from tally.counting.canvass import void_before_counting
@@ -12,6 +11,7 @@ from tally.desk.desk import FIRST, SECOND
 from tally.desk.outdated import is_outdated
 from tally.desk.scanned import open_boxes, scanned_ballots
 from tally.documents.sentences import figure
+from tally.domain.frozen import frozen
 from tally.domain.message import NOTHING, Message, say
 from tally.domain.problem import Problem, error
 from tally.rules.candidate_surplus import contest_surplus, surplus_is_required
@@ -26,7 +26,7 @@ if TYPE_CHECKING:
 FEW = 3  # ballots that are left when both typists may have passed over the same ones
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Step:
     """One step: its name, whether it is done, its figures; what to do next in it, why, and on which page."""
 

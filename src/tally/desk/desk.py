@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from contextlib import suppress
-from dataclasses import dataclass
 from pathlib import Path
 
 from tally.desk.access import TYPISTS
@@ -14,6 +13,7 @@ from tally.desk.shift import first_shift
 from tally.desk.typed import Form, signs_of
 from tally.documents.sources import OUT
 from tally.domain.election import Contest, Election
+from tally.domain.frozen import frozen
 from tally.folder.election import FILE, read_election
 from tally.records.store import ENTRIES
 from tally.records.store import FILE as RECORD
@@ -23,7 +23,7 @@ SETTLED = "核对"
 """The third entry: ballots on which the two differed, typed once more from the paper."""
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Slipped:
     """Two entries that slipped apart (错开): who has one more ballot, who has not, and its number."""
 

@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Container, Iterator, Sequence
-from dataclasses import dataclass
 
 from tally.counting.doubtful import Reason, Waiting
 from tally.documents.doubtful import OF_ANY_NAME, WORDS, ContestInDoubt, effect_of, read_as_words, readings_of
 from tally.domain.election import Election
+from tally.domain.frozen import frozen
 from tally.domain.legend import Mark
 from tally.domain.message import NOTHING, Message, say
 from tally.domain.ruling import ReadAs, Ruling
@@ -15,7 +15,7 @@ from tally.domain.ruling import ReadAs, Ruling
 SEEN = {Mark.APPROVE: "approve", Mark.OPPOSE: "oppose", Mark.ABSTAIN: "abstain", Mark.SETTLED: "settled"}
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Answer:
     """One reading: as `rulings.toml` writes it, in words, what it changes, and whether others would be elected."""
 
@@ -25,7 +25,7 @@ class Answer:
     elects_others: bool = False
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Question:
     """One place on one ballot. `cells` are the ballot's signs as far as they are clear, `names` what is written in;
     `matters` says whether the ballot could change who is elected, None before that can be reckoned."""

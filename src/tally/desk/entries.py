@@ -5,18 +5,19 @@ from __future__ import annotations
 import hashlib
 import json
 from collections.abc import Mapping
-from dataclasses import dataclass, field, replace
+from dataclasses import field, replace
 from itertools import zip_longest
 from typing import Any, TypeVar
 
 from tally.desk.typed import Form, TypedBallot
+from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.problem import Problem, place, warning
 
 T = TypeVar("T")
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Renumbering:
     """A ballot of the pile was passed over at a number (漏录), or one was typed twice (录重): those after it had the
     wrong numbers, and get the right ones."""
@@ -48,7 +49,7 @@ class Renumbering:
         return {self.of(number): one for number, one in by_number.items() if self.of(number)}
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Entries:
     """A typist's ballots of one contest as they stood when the file was read.
 

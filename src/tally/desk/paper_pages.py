@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
 from tally.before.papers import note_papers_before, print_election_papers
@@ -23,6 +22,7 @@ from tally.documents.paper_kinds import (
 )
 from tally.documents.sources import OUT, Source, font_file, paper_problems, placeholder_problems, sources
 from tally.documents.write import write_papers
+from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
 from tally.domain.problem import Problems, error, refuse
 from tally.records.atomic import SEAL
@@ -38,7 +38,7 @@ if TYPE_CHECKING:
     from tally.desk.pages import Pages
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Offered:
     """A paper that can be opened: what it is called, who signs or reads it, its address."""
 

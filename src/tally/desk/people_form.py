@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from tally.desk.answers import Answers
 from tally.documents.scaffold import candidate_headings
 from tally.documents.workbooks import keep_text
+from tally.domain.frozen import frozen
 from tally.records.atomic import replaced_atomically
 
 if TYPE_CHECKING:
@@ -20,7 +20,7 @@ ALWAYS = 7  # columns that are shown even while they are empty: up to 备注
 EMPTY_ROWS, MOST_ROWS, MOST_TITLES = 3, 200, 20
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Sheet:
     """What the page shows: headings and rows by column; `file` names a list that other programs are for."""
 

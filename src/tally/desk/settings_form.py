@@ -7,13 +7,14 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import field, replace
 from datetime import date
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from tally.desk.answers import Answers
 from tally.documents.layout import ordinal
+from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
 from tally.domain.problem import Problems, error, refuse
 from tally.folder.election import FILE
@@ -27,7 +28,7 @@ NUMBER = "第?\\s*([0-9０-９]{1,6}|[一二三四五六七八九十]{1,3})\\s*[
 """A number as people write it: 148, 148人, 第十五次."""
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Question:
     """One setting: its path in the file, what the form asks, what kind of answer it takes, what may be chosen."""
 
@@ -93,7 +94,7 @@ BALLOTS: Sequence[Question] = (
 )
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class FormPage:
     """A page of questions: `name` is its address, `of_contests` are asked once for each kind of ballot."""
 

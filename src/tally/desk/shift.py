@@ -7,7 +7,8 @@ other so that the fewest ballots differ; a ballot that only one of them has must
 from __future__ import annotations
 
 from collections.abc import Hashable, Mapping
-from dataclasses import dataclass
+
+from tally.domain.frozen import frozen
 
 # What a way to lay them beside each other costs. Two ballots passed over near each other, one by each typist, look like
 # two ballots that differ, and must not be settled as such: a third one would be lost. But one that stays ahead to the
@@ -16,7 +17,7 @@ DIFFERS, ONE_MORE, AHEAD_AT_END = 10, 9, 20
 WIDEST = 8  # ballots that one entry may be ahead of the other
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Shift:
     """Which entry has one more ballot (0 the first, 1 the second), and the number at which it stands there."""
 

@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from tally.desk.access import TYPISTS
 from tally.desk.entries import Entries
 from tally.desk.entry_log import SUFFIX
+from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, error, warning
 
@@ -42,7 +42,7 @@ class TakeBackPages:
         return JSONResponse({"said": self.pages.text(taken.said), "problems": self.pages.problems(taken.problems)})
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class TakenBack:
     """What a file came to: whose it was, how many ballots were new and how many were here; what is wrong in it.
 

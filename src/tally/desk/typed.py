@@ -3,19 +3,20 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from typing import Any, TypeGuard
 
 from tally.ballots.headings import NUMBER_HEADING, REMARK_HEADING, SIGN, VOID_HEADING, WRITE_IN
 from tally.ballots.remarks import BLANK_BALLOT
 from tally.ballots.written_cells import VOID_WORDS
 from tally.domain.election import Contest
+from tally.domain.frozen import frozen
 from tally.domain.legend import Legend
 
 MOST_NUMBER, LONGEST = 999_999, 60
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Form:
     """What the paper asks: the ballot of one contest, as it stood when ballots were typed."""
 
@@ -44,7 +45,7 @@ class Form:
         return {"candidates": list(self.candidates), "positions": self.positions}
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class TypedBallot:
     """One ballot. `signs` are those on the paper, candidates in ballot order; `names` pairs of a name and its sign."""
 

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass
 
 from tally.documents import attendance_words, collection_words, date_words, sentences
 from tally.documents.contest_view import heading
 from tally.documents.layout import with_note
 from tally.documents.sentences import Part, Text
+from tally.domain.frozen import frozen
 from tally.domain.message import NOTHING, Message, say
 
 STAGES = {
@@ -21,7 +21,7 @@ STAGES = {
 }
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class BodyView:
     """A body that an earlier vote completed, as lists of the elected show it; `first` if it stands before those voted
     on now."""
@@ -61,7 +61,7 @@ def is_plenary(record: Part) -> bool:
     return any(vote["election"]["stage"] == "plenary" for vote in (*record.get("votes_before", ()), record))
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class VoteView:
     """One vote: its `stage` if it is not the first formal one, who came, and what became of the
     ballots, contest by contest."""

@@ -28,15 +28,16 @@ Any block may say `only="xlsx"` or `not="xlsx,txt"`.
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from xml.etree import ElementTree
 
 from tally.documents.layout import headed, name_and_notes, name_columns
+from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.problem import Problems, error
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Title:
     """The meeting's name above, the paper's name below; either may be empty."""
 
@@ -44,14 +45,14 @@ class Title:
     name: str
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Heading:
     """A heading inside a paper."""
 
     text: str
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Paragraph:
     """A sentence or more; `role` is body, plain, centre, right, small, order, loud or section (一、…)."""
 
@@ -59,7 +60,7 @@ class Paragraph:
     role: str = "body"
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Cell:
     """A cell of a table: a text, or a whole number that stays one in a workbook.
 
@@ -83,7 +84,7 @@ class Cell:
         return str(self.value)
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Row:
     """A row of a table; `height` in millimetres where hands will write in it, else 0."""
 
@@ -92,7 +93,7 @@ class Row:
     height: int = 0
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Table:
     """A table; `widths` are relative, one a column. `ruled` tables have lines."""
 
@@ -111,21 +112,21 @@ class Table:
         return len(self.rows) <= _TOGETHER
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Names:
     """Names five to a row."""
 
     people: tuple[str, ...]
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Signatures:
     """Who signs: label, printed name (may be empty), and a line; never parted from the text before."""
 
     lines: tuple[tuple[str, str], ...]
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Signed:
     """The signing body centred over the date, which stands four characters in from the right (GB/T 9704, 7.3.5)."""
 
@@ -133,14 +134,14 @@ class Signed:
     date: str
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Code:
     """QR codes beside each other, each of a text."""
 
     texts: tuple[str, ...]
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Break:
     """A new page."""
 
@@ -168,7 +169,7 @@ def stays(block: Block, follows: Block | None) -> bool:
     return False
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Paper:
     """A whole paper ready for any format. `banner` stands across every page, `foot` at the foot of every page."""
 

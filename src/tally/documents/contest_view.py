@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
 from typing import Any
 
 from wcwidth import wcswidth
@@ -22,6 +21,7 @@ from tally.documents.code_text import code_text
 from tally.documents.layout import headed, spread, team_order, with_note
 from tally.documents.sentences import Figure, Part, Text, figure
 from tally.domain.check_code import ballot_code
+from tally.domain.frozen import frozen
 from tally.domain.message import NOTHING, say
 from tally.domain.offices import deputy_secretaries
 from tally.domain.percent import rate
@@ -36,7 +36,7 @@ INTRODUCTION = {
 _LINE, _LINE_HEIGHT = 60, 6  # half-width characters to a line of an introduction, and its height in millimetres
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Line:
     """A person's line in a table; `number` counts from one in the order of the lines."""
 
@@ -51,7 +51,7 @@ class Line:
     elected: bool = False
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class WriteInLine:
     """A written-in person's line."""
 
@@ -62,7 +62,7 @@ class WriteInLine:
     elected: bool
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Listed:
     """A candidate in the list of candidates and on the ballot, in ballot order; `note` stands behind the name."""
 
@@ -79,7 +79,7 @@ class Listed:
     introduction: Mapping[str, str]
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Pile:
     """One counting team's pile and its figures, candidates in ballot order."""
 
@@ -90,7 +90,7 @@ class Pile:
     lines: tuple[Line, ...]
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class ContestView:
     """One contest as papers show it. `held` is false where too few came for it alone; `quorum` says how many it asks
     for, where they are more than the others ask for. `names` are all who are elected, in earlier votes too, as lists of

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
 from typing import Any
 
 from tally.documents import attendance_words, date_words, reservation_words, sentences
@@ -13,6 +12,7 @@ from tally.documents.contest_view import ContestView, contest_view
 from tally.documents.election_method import clauses, marking
 from tally.documents.layout import spread
 from tally.documents.sentences import Figure, Part, Text
+from tally.domain.frozen import frozen
 from tally.domain.message import Message, Translate, say
 from tally.domain.moment import shown
 from tally.rules.personnel_plan import PersonnelPlan
@@ -32,7 +32,7 @@ _SHOWN_FILES = 4
 _SHOWN_HASH = 12
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Input:
     """A file the result depends on and the SHA-256 of its bytes; `digits` is the same in groups."""
 
@@ -42,7 +42,7 @@ class Input:
     digits: str
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class PlanView:
     """The personnel plan (D21): the programme's title, the structure line by line, the steps taken with their days."""
 
@@ -51,7 +51,7 @@ class PlanView:
     steps: tuple[str, ...]
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class View:
     """The whole record as papers show it; a figure nobody has given is a line.
 

@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
 from typing import Any
 
 from tally.ballots.ballot_numbers import in_short
 from tally.counting.canvass import ContestResult
 from tally.counting.doubtful import Reading, Reason, Waiting
 from tally.domain.ballot import Batch
+from tally.domain.frozen import frozen
 from tally.domain.message import Message, Translate, say
 from tally.domain.ruling import ReadAs
 from tally.sheets.table import address
@@ -25,7 +25,7 @@ WORDS: Mapping[ReadAs, Message] = {
 OF_ANY_NAME = ("w5", "w8", "w9")  # where another name than those suggested may be meant
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class ContestInDoubt:
     """One contest and its ballots that wait; `finished` says whether all its ballots were there."""
 

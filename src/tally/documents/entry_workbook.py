@@ -6,7 +6,6 @@ What it reckons live, it reckons for the typist alone: those columns and rows ar
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
 from types import MappingProxyType
 from typing import TYPE_CHECKING
 
@@ -19,6 +18,7 @@ from tally.documents.entry_cover import add_cover
 from tally.documents.printed_sheets import dress, print_on_a4, print_side_by_side
 from tally.documents.workbooks import keep_text, workbook_bytes
 from tally.domain.election import Contest, Election
+from tally.domain.frozen import frozen
 from tally.domain.legend import WORDS, Mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
@@ -81,7 +81,7 @@ def ballots_expected(election: Election, contest: Contest) -> int:
     return next(number for number in known if number is not None)
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class EntrySheet:
     """One contest's sheet: where its columns are (letters) and its ballots' rows end."""
 

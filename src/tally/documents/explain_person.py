@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
 from difflib import get_close_matches
 
 from tally.counting.writeins import RULES
 from tally.documents.attendance_words import too_few
 from tally.documents.collection_words import void
 from tally.documents.sentences import BASES, Part, preliminary
+from tally.domain.frozen import frozen
 from tally.domain.kinds import Kind, Stage
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, error
@@ -17,7 +17,7 @@ from tally.names.normalise import normalise
 from tally.rules.book import RuleBook, Threshold
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Explanation:
     """One answer: what it is about, its sentences, and the figures they are made of."""
 

@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
 from pathlib import Path
 
 from tally.documents.next_folder import next_folders
 from tally.documents.scaffold import write_scaffold
+from tally.domain.frozen import frozen
 from tally.domain.message import Translate
 from tally.domain.problem import Problem, refuse
 from tally.folder.election import read_election
@@ -21,7 +21,7 @@ from tally.records.store import read_record
 from tally.records.vote_chain import outdated_problems, seen_from
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Prepared:
     """The votes that were prepared, where their folders are, what was written, and what is to be said of it."""
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import replace
+from dataclasses import fields, replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -116,7 +116,7 @@ def _said(message: Message, translate: Translate) -> str:
 
 
 def _fields(contest: Contest) -> dict[str, Any]:
-    return {name: getattr(contest, name) for name in contest.__slots__}
+    return {key.name: getattr(contest, key.name) for key in fields(contest)}
 
 
 def _quoted(value: object) -> str:
@@ -132,7 +132,7 @@ def _settings(election: Election, next_election: NextElection) -> list[tuple[str
     left_out = ("legend", "tie")
     return [
         (name, value)
-        for name in sorted(method.__slots__)
+        for name in sorted(key.name for key in fields(method))
         if name not in left_out and (value := getattr(method, name)) is not None
     ]
 

@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 import io
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from functools import cache
 from typing import Any
 
 from wcwidth import wcswidth
+
+from tally.domain.frozen import frozen
 
 CODE_MM = 22
 SMALL_CODE_MM = 12  # in a cell of a ballot: half a millimetre a module, which a telephone still reads
@@ -19,7 +21,7 @@ POINT_MM = 25.4 / 72
 FONTS = {"title": "方正小标宋简体", "body": "仿宋_GB2312", "heading": "黑体"}
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Form:
     """Margins (mm), sizes of type and the distance of lines (points) of one form of paper.
 

@@ -9,9 +9,9 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable
-from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
+from tally.domain.frozen import frozen
 from tally.domain.message import Message, Translate, say
 
 if TYPE_CHECKING:
@@ -22,7 +22,7 @@ _NOT_IN_NAMES = re.compile(r'[\x00-\x1f\\/:*?"<>|]')  # what a file's name canno
 BEFORE, MEETING, COUNTED, AFTER = say("会前"), say("会上"), say("计票后"), say("会后")
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class PaperKind:
     """One kind of paper: `code` is its number, which papers that come together share; `template` the template's name.
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from functools import cache
 from html import unescape
 from pathlib import Path
@@ -15,6 +15,7 @@ from tally.documents.context import View, view
 from tally.documents.own_templates import fill, own_template, refuse_written_names
 from tally.documents.paper_kinds import PAPERS, PaperKind, file_name, of_office
 from tally.documents.templates import environment
+from tally.domain.frozen import frozen
 from tally.domain.message import Translate, say
 from tally.domain.problem import Problems, error
 from tally.messages import translator
@@ -29,7 +30,7 @@ NOT_SEALED: Mapping[str, Any] = {"manifest": "", "journal": "", "files": 0, "lin
 OF_A_VOID_VOTE = frozenset({"D9"})
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class PrintedPaper:
     """One paper of an election, printed: a file for each format.
 

@@ -5,7 +5,6 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
 from datetime import date
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -14,6 +13,7 @@ from tally.documents.ballot_sheets import sheet_title
 from tally.documents.layout import ordinal
 from tally.documents.templates import environment
 from tally.domain.election import Contest
+from tally.domain.frozen import frozen
 from tally.domain.kinds import Kind
 from tally.domain.message import Translate, say
 from tally.domain.problem import Problems, error
@@ -38,7 +38,7 @@ _WORD = "党委委员"  # whoever says it in English gets English headings
 _PLACE = re.compile(r"(?:中国共产党|中共)?([\u3400-\u9fff]{1,20}(?:镇|乡|街道|苏木))(?:党委|党工委|委员会)?")
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class NewElection:
     """What is known of an election before it has a folder; texts are empty where nobody said them."""
 

@@ -9,12 +9,12 @@ from __future__ import annotations
 
 import io
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
 from hashlib import sha256
 from posixpath import basename, dirname, join, normpath
 from xml.etree.ElementTree import Element, fromstring
 from zipfile import ZipFile
 
+from tally.domain.frozen import frozen
 from tally.sheets.appearance import shows_other_signs
 from tally.sheets.beside_cells import told_of_file
 
@@ -52,7 +52,7 @@ _ON = ("1", "true", "on")
 Look = Mapping[str, str]
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Seen:
     """A Word file as people see it; `looks` has also what stands beside the words, such as pictures."""
 
@@ -60,7 +60,7 @@ class Seen:
     looks: tuple[object, ...]
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class _Link:
     """A part that another one names: by which id, what it is to it, where it stands; `away` when that is outside."""
 

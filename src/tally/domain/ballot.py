@@ -6,12 +6,14 @@ A batch names no voter: rows carry the number given at the counting table and th
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import field, replace
 from enum import IntEnum, StrEnum
 from itertools import groupby
 
 import numpy as np
 import numpy.typing as npt
+
+from tally.domain.frozen import frozen
 
 Marks = npt.NDArray[np.uint8]
 
@@ -49,7 +51,7 @@ class Ruled(IntEnum):
     SETTLED = 3
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class WriteIn:
     """A name written in (另选他人) on ballot `ballot` (its index in the batch), at write-in `position` (from one).
 
@@ -64,7 +66,7 @@ class WriteIn:
     ruled: Ruled = Ruled.NOT
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Origin:
     """Where the cells of a sheet that was arranged anew stand in the sheet as it was brought, counted from nought.
 
@@ -83,7 +85,7 @@ def _at(places: npt.NDArray[np.int64], column: int, row: int) -> int:
     return int(places[column if places.shape[0] > 1 else 0, row if places.shape[1] > 1 else 0])
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Batch:
     """Ballots of one contest from one sheet. `marks[candidate, ballot]` are `Mark` codes, candidates in ballot order.
 

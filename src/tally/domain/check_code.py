@@ -10,6 +10,7 @@ from json.encoder import encode_basestring
 from typing import Any
 
 _CROCKFORD = "0123456789ABCDEFGHJKMNPQRSTVWXYZ"
+_WORDS = {None: "null", True: "true", False: "false"}
 BALLOT_MARK = "TALLY-"
 
 
@@ -28,11 +29,13 @@ def _text(value: object, line: str) -> str:
         return encode_basestring(value)
     if type(value) is int:
         return str(value)
+    if value is None or type(value) is bool:
+        return _WORDS[value]
     inner = f"{line}  "
-    if isinstance(value, Mapping):
+    if isinstance(value, (dict, Mapping)):
         parts = [f"{encode_basestring(key)}: {_text(value[key], inner)}" for key in sorted(value)]
         return f"{{{inner}{f',{inner}'.join(parts)}{line}}}" if parts else "{}"
-    if isinstance(value, list | tuple):
+    if isinstance(value, (list, tuple)):
         parts = [_text(part, inner) for part in value]
         return f"[{inner}{f',{inner}'.join(parts)}{line}]" if parts else "[]"
     return json.dumps(value)

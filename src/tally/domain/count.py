@@ -3,15 +3,16 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import field
 from typing import TypeVar
 
 from tally.domain.ballot import Batch, VoidReason
+from tally.domain.frozen import frozen
 
 K = TypeVar("K")
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class CandidateCount:
     """One candidate's four figures over the valid ballots: 赞成, 不赞成, 弃权, 部分无效."""
 
@@ -34,7 +35,7 @@ class CandidateCount:
         return self.approve + self.oppose + self.abstain + self.unclear
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Doubt:
     """What rulings on doubtful ballots could still add to or take from each person's approvals.
 
@@ -56,7 +57,7 @@ class Doubt:
         )
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Count:
     """The figures of a pile, or of any number of piles, of one contest.
 
@@ -110,7 +111,7 @@ class Count:
         return self.valid + self.void
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Tallied:
     """A pile that arrives counted (计票单): the figures of a team, whose single ballots nobody here has seen.
 

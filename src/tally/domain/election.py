@@ -1,11 +1,12 @@
 """An election as its files describe it: what is elected, by which rules, with which settings, from which candidates."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import field, fields
 from datetime import date
 from pathlib import Path
 from typing import Annotated, Any, Literal
 
+from tally.domain.frozen import frozen
 from tally.domain.kinds import Kind, Stage
 from tally.domain.legend import Legend
 from tally.domain.people import Candidate, Person, TeamMember
@@ -29,7 +30,7 @@ Layout = Literal[
 BallotOrder = Literal["leaders-first", "strokes", "given"]
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Attendance:
     """Who was there; `leave` is None where nothing is said of it."""
 
@@ -41,7 +42,7 @@ class Attendance:
     leave: Annotated[int | None, Setting("没有到会的人里，请了假的人数")] = None
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Method:
     """The adopted election method (选举办法): every setting, defaults filled in.
 
@@ -77,7 +78,7 @@ class Method:
 
     def as_json(self) -> dict[str, object]:
         """Return every setting in force, as the record keeps it."""
-        settings: dict[str, object] = {name: getattr(self, name) for name in self.__slots__ if name != "legend"}
+        settings = {key.name: getattr(self, key.name) for key in fields(self) if key.name != "legend"}
         settings |= {"quorum_exact": bool(self.quorum_exact)}
         return settings | {"legend": self.legend.as_json(), "typed": dict(self.legend.typed)}
 
@@ -86,7 +87,7 @@ class Method:
         return self.elected_order or ("approved" if kind is Kind.ZW else "strokes")
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class ReducedSeats:
     """A decision of people to leave missing seats empty (W9)."""
 
@@ -96,7 +97,7 @@ class ReducedSeats:
     document: Annotated[str, Setting("决定的文号")] = ""
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Nomination:
     """One list of nominees (提名): whose it is, who signed it, whom it names (None where that is not given)."""
 
@@ -105,7 +106,7 @@ class Nomination:
     names: Annotated[tuple[str, ...] | None, Setting("这份名单提名了谁", people=True)] = None
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Contest:
     """One body's election (一种选票): own ballots, own figures. `candidates` stand in ballot order.
 
@@ -150,7 +151,7 @@ class Contest:
     namesakes: Mapping[str, int | None] = field(default_factory=dict)
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Waiver:
     """A competent body's leave to depart from a rule; it stands in the record and on every paper of the contest."""
 
@@ -160,7 +161,7 @@ class Waiver:
     document: Annotated[str, Setting("批准的文号")]
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Officers:
     """总监票人, 监票人, 计票人."""
 
@@ -169,7 +170,7 @@ class Officers:
     counters: Annotated[tuple[str, ...], Setting("计票人", people=True)] = ()
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class InputFile:
     """A file the result depends on, by the path users know it under and the hash of its bytes.
 
@@ -183,7 +184,7 @@ class InputFile:
     sheet: str | None = None
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Standing:
     """Whether a person on the roster may be elected (E1, E2): `reason` is empty when so; what else it tells of them."""
 
@@ -201,7 +202,7 @@ class Standing:
         return not self.reason
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@frozen(kw_only=True)
 class Election:
     """The whole election folder, read and checked. `roster` maps a name's key to all persons of that name.
 

@@ -68,6 +68,7 @@ FOREIGN_OTHER = frozenset({*"○△▲□■●☆★", "画圈", "打圈"})
 FOREIGN = FOREIGN_APPROVING | FOREIGN_OPPOSING | FOREIGN_OTHER
 
 
+@lru_cache(maxsize=4096)
 def fold(text: str) -> str:
     """Return the text as it is compared: width and outer spaces folded, a sign as the first of its family.
 

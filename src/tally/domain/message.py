@@ -9,7 +9,9 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass, field
+from dataclasses import field
+
+from tally.domain.frozen import frozen
 
 Translate = Callable[[str], str]
 ARITHMETIC = "arithmetic"
@@ -17,7 +19,7 @@ ARITHMETIC = "arithmetic"
 _FORMS = re.compile(r"\{(\w+):([^{}|]*)\|([^{}|]*)\}")
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Message:
     """A template and its values.
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Mapping
+from functools import lru_cache
 from typing import Any
 
 from tally.domain.election import Contest
@@ -27,6 +28,7 @@ def offices(text: str) -> tuple[str, ...]:
     return tuple(office for part in _BETWEEN.split(text) if (office := _PROPOSED.sub("", part)))
 
 
+@lru_cache(maxsize=4096)
 def holds_office(text: str, office: str, kind: Kind) -> bool:
     """Whether a cell names an office of the committee that an election of this kind fills.
 

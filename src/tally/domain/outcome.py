@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from enum import StrEnum
+
+from tally.domain.frozen import frozen
 
 TO_CONFIRM = frozenset({"T412", "T444"})  # somebody passed who may not be fit to be elected: people confirm it
 
@@ -17,7 +18,7 @@ class Status(StrEnum):
     VOID = "void"
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Ranked:
     """A person and the approvals ranked: a candidate by its index in ballot order, a write-in by key."""
 
@@ -25,7 +26,7 @@ class Ranked:
     approve: int
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class NextVote:
     """The vote that must follow: its kind (revote, further, rerun, plenary), its seats, who alone may stand."""
 
@@ -34,7 +35,7 @@ class NextVote:
     among: tuple[int | str, ...] = ()
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Outcome:
     """The decision. `elected` and `tied` name persons as `Ranked.person` does, from most approvals to fewest."""
 

@@ -3,13 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import field
 from datetime import date
+
+from tally.domain.frozen import frozen
 
 YEAR = 12
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Month:
     """A month as sheets give it, `day` 1 where only the month is known.
 
@@ -27,7 +29,7 @@ class Month:
         return months - (day.day < self.day)
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Candidate:
     """A candidate (候选人) as printed: `name` cleaned for print, `key` for comparing, `note` in brackets after it.
 
@@ -55,7 +57,7 @@ class Candidate:
         return "，".join(part for part in parts if part)
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Person:
     """One line of the roster. `excluded` is why the person is left out of 应到, `leave` who approved it (E3).
 
@@ -81,7 +83,7 @@ class Person:
     in_towns: int | None = None
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class TeamMember:
     """One line of the sheet 班子: a person proposed for the leading team.
 

@@ -3,15 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
 from typing import Any
 
+from tally.domain.frozen import frozen
 from tally.domain.kinds import Kind, Stage
 from tally.domain.outcome import Status
 from tally.domain.people import Candidate
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Standing:
     """A person who stood or was written in: `key` compares, `eligible` is false for a name that was struck out."""
 
@@ -21,7 +21,7 @@ class Standing:
     eligible: bool = True
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class EarlierVote:
     """One contest of an earlier vote. `elected` are the elected of that vote, `before` those of the votes before it.
 
@@ -70,7 +70,7 @@ class EarlierVote:
         return tuple(sorted(rest, key=lambda standing: -(standing.approve or 0)))
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Previous:
     """The record a vote follows, verified by its check code. `preliminary`: it chose candidates only (预选).
 

@@ -7,9 +7,9 @@ workbook once and not eleven times.
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
 from enum import Enum
 
+from tally.domain.frozen import frozen
 from tally.domain.message import NOTHING, Message, Translate
 
 
@@ -21,7 +21,7 @@ class Severity(Enum):
     INFO = "info"
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Problem:
     """One problem.
 
@@ -61,7 +61,7 @@ class Problems(Exception):  # noqa: N818 - they are many, and problems rather th
         return Problems, (self.problems,)
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Cause:
     """One cause (起因) and all its problems: of one code, mended by one thing to do."""
 

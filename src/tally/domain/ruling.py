@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from enum import StrEnum
 from typing import Annotated
 
 from tally.domain.ballot import VoidReason
+from tally.domain.frozen import frozen
 from tally.domain.setting import Setting
 
 
@@ -29,7 +29,7 @@ OF_A_BALLOT = frozenset({ReadAs.VALID, ReadAs.VOID})
 OF_A_NAME = MARKS | {ReadAs.NAME, ReadAs.COUNT, ReadAs.DROP}
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Ruling:
     """One ruling. `candidate` (its index in ballot order) or `position` (of a write-in, from one) is the place;
     neither means the whole ballot.

@@ -8,13 +8,13 @@ for editors are made from such fields; a field without a note is no setting.
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from typing import Annotated, Any, ClassVar, Literal, Protocol
 
+from tally.domain.frozen import frozen
 from tally.domain.message import Message
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Setting:
     """What is told of one setting besides its type.
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 
 from tally.ballots.ballot_file import AGREEMENT
 from tally.ballots.headings import folded
@@ -12,6 +12,7 @@ from tally.counting.kernel import count
 from tally.counting.piles import Counted
 from tally.domain.count import AnyPile, Tallied
 from tally.domain.election import Contest, Election, InputFile
+from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, error, errors_among, place, warning
 from tally.double_entry.compare import compare
@@ -139,7 +140,7 @@ def certificate(entries: Sequence[Entry], settled: InputFile, agreed: Sequence[A
     return rows + [(_FINGERPRINT, name, value) for agreement in agreed for name, value in agreement.fingerprints]
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Certified:
     """Which files are agreed entries as they were written, and whether every pile is one. T615 (warning): one was
     changed afterwards."""

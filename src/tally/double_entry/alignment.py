@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import heapq
 from collections.abc import Hashable, Sequence
-from dataclasses import dataclass
+
+from tally.domain.frozen import frozen
 
 GAP = 3  # as much as three cells typed otherwise: one ballot left out explains a shift of many
 MOST_STEPS = 400_000
@@ -13,7 +14,7 @@ Content = tuple[Hashable, ...]
 Pair = tuple[int | None, int | None]
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class _Run:
     """Equal items in pairs, from `first`/`second` on, `length` of them; `before` is the run one move earlier."""
 

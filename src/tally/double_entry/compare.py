@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass
 
 from tally.domain.election import Contest, Election
+from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, error, place, refuse
 from tally.double_entry.entry import Entry
@@ -15,7 +15,7 @@ from tally.double_entry.team_entry import MatchedTeams, matched_teams
 AnyMatched = Matched | MatchedTeams
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Comparison:
     """Both entries and what each contest in them comes to; one with ballots and with tally sheets comes twice."""
 

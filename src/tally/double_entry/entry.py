@@ -6,7 +6,7 @@ import hashlib
 import json
 from collections import defaultdict
 from collections.abc import Container, Hashable, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import field, replace
 from typing import Protocol
 
 import numpy as np
@@ -19,6 +19,7 @@ from tally.counting.piles import Counted, Scope, read_piles
 from tally.domain.ballot import VOID_REASONS, Batch, Choice, WriteIn
 from tally.domain.count import AnyPile, Tallied
 from tally.domain.election import Contest, Election, InputFile
+from tally.domain.frozen import frozen
 from tally.domain.legend import Mark, fold
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, error, errors_among, refuse
@@ -58,7 +59,7 @@ def short_place(place: str) -> str:
     return "!".join((steps[0] if len(steps) > 1 else file, steps[-1])) if steps else file
 
 
-@dataclass(frozen=True, slots=True, eq=False)
+@frozen(eq=False)
 class Typed:
     """A row as typed, a ballot or `times` equal ones (张数): its 票号, `content` (one value for each of `columns`), and
     where it stands."""
@@ -98,7 +99,7 @@ class Typed:
         return self.grid.place(self.row, self.batch.columns.get(column))
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Entry:
     """One entry's piles by contest id and their grids, its files, what is to be said, the sheets beside the piles, the
     piles that arrived counted."""

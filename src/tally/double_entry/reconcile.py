@@ -10,11 +10,11 @@ from __future__ import annotations
 
 from collections import Counter, defaultdict, deque
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from dataclasses import dataclass
 from enum import StrEnum
 
 from tally.ballots.headings import NUMBER_HEADING, REMARK_HEADING
 from tally.domain.election import Contest
+from tally.domain.frozen import frozen
 from tally.double_entry.alignment import GAP, Pair, align, differing
 from tally.double_entry.entry import Entry, Side, Typed, columns_of, heading
 
@@ -29,7 +29,7 @@ class Difference(StrEnum):
     SWAPPED = "swapped"
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Found:
     """One difference. `first` and `second` are the ballots or teams concerned, None where the entry has none.
 
@@ -83,7 +83,7 @@ class Found:
         }
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Matched:
     """One contest of two entries: its ballots in pairs, in the order of the first entry, the differences, and where the
     two have another 备注, which is none."""
@@ -120,7 +120,7 @@ def _remarks(contest: Contest, pairs: Iterable[tuple[Typed | None, Typed | None]
             yield Found(Difference.CELL, contest, REMARK_HEADING, ballot, other)
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Plan:
     """One way of pairing the ballots. In a `numbered` one pairs have the same 票号 unless it was mistyped."""
 

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass
 from pathlib import Path
 from typing import TypeVar
 
@@ -17,6 +16,7 @@ from tally.ballots.remarks import says_blank
 from tally.ballots.written_cells import VOID_WORDS
 from tally.domain.count import Tallied
 from tally.domain.election import Contest, Election, InputFile
+from tally.domain.frozen import frozen
 from tally.domain.legend import WORDS, Mark, fold, read_mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, error, errors_among, place, refuse, warning
@@ -50,7 +50,7 @@ A, B = frozenset({"甲", "a", "A"}), frozenset({"乙", "b", "B"})
 EMPTY = frozenset({"空", "空白", "留空"})
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Agreed:
     """A contest's agreed entry: its rows (ballots below their headings, or tally sheets), and under which names the
     fingerprints of its piles are kept."""

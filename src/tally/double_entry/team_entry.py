@@ -6,11 +6,12 @@ import hashlib
 import json
 from collections import Counter
 from collections.abc import Sequence
-from dataclasses import dataclass, fields
+from dataclasses import fields
 
 from tally.ballots.headings import WRITE_IN, folded
 from tally.domain.count import CandidateCount, Tallied
 from tally.domain.election import Contest
+from tally.domain.frozen import frozen
 from tally.double_entry.entry import short_place
 from tally.double_entry.reconcile import Difference, Found
 
@@ -19,7 +20,7 @@ TOTALS = {"drawn": "领回", "valid": "有效", "invalid": "无效"}
 FIGURES = {"approve": "赞成", "oppose": "不赞成", "abstain": "弃权", "unclear": "部分无效"}
 
 
-@dataclass(frozen=True, slots=True, eq=False)
+@frozen(eq=False)
 class Team:
     """One team's figures as typed, by column (`有效`, `甲一　赞成`, …), each with its place; `number` is the team."""
 
@@ -57,7 +58,7 @@ class Team:
         return short_place(self.place(column))
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class MatchedTeams:
     """The tally sheets of one contest in two entries: the teams in pairs, the differences."""
 

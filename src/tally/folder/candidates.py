@@ -7,9 +7,10 @@ from __future__ import annotations
 
 import re
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from pathlib import Path
 
+from tally.domain.frozen import frozen
 from tally.domain.kinds import Kind
 from tally.domain.message import say
 from tally.domain.offices import holds_office
@@ -47,7 +48,7 @@ COLUMNS: Sequence[Column] = (
 )
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class CandidateList:
     """The candidates in the order of the sheet, the cell each stands in, and everything to be said about them."""
 
@@ -160,7 +161,7 @@ NAME = Column("name", ("姓名", "候选人姓名", "候选人", "name"), requir
 _TEXT = frozenset({"", ".txt", ".lst"})
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class NameList:
     """The names as written, where each stands for the user, and remarks on how the file was read."""
 

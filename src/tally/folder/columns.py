@@ -7,10 +7,11 @@ from __future__ import annotations
 
 import re
 from collections.abc import Sequence
-from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
+from functools import lru_cache
 
+from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
 from tally.domain.people import YEAR, Month
 from tally.domain.problem import Problem, error, info, place
@@ -25,7 +26,7 @@ _FLAWS = {Flaw.ERROR_VALUE: say("错误值"), Flaw.FORMULA_WITHOUT_VALUE: say("�
 _TYPED_FLAW = re.compile(r"(#(N/A|REF!|VALUE!|NAME\?|DIV/0!|NUM!|NULL!|SPILL!|CALC!))|(=.+)", re.IGNORECASE | re.DOTALL)
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Column:
     """A column: its key, the headings it goes by (the first is the one messages name), whether it must be there."""
 
@@ -34,7 +35,7 @@ class Column:
     required: bool = False
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Row:
     """A row of a sheet by column keys; `number` counts from nought, `columns` tells where each value stood."""
 
@@ -46,7 +47,7 @@ class Row:
         return self.values.get(key, "")
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Rows:
     """What a sheet gave: its rows, and everything to be said about it."""
 
@@ -208,6 +209,7 @@ def _or(headings: Sequence[str]) -> Message | tuple[str, ...]:
     return tuple(headings) if headings else say("（没有别名）")
 
 
+@lru_cache(maxsize=4096)
 def _folded(heading: str) -> str:
     return "".join(heading.split()).lower().strip("：:*")
 
@@ -244,7 +246,7 @@ def month_of(text: str) -> Month | None:
     return Month(year, month, day)
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Cells:
     """The cells of one row; what is wrong goes to `problems`: T273 a date, T274 a length of service, T275 yes or no."""
 

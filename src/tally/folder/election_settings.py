@@ -4,10 +4,11 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Mapping
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from typing import Annotated, Any, Literal, TypedDict
 
 from tally.domain.election import Attendance, Election, Method, Waiver
+from tally.domain.frozen import frozen
 from tally.domain.kinds import Kind
 from tally.domain.legend import LEGENDS, WORDS, Legend, fold
 from tally.domain.message import say
@@ -25,7 +26,7 @@ HOW_UNMARKED = say(
 )
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class EarlierVote:
     """The record that a vote follows (承接的选举)."""
 

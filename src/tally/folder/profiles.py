@@ -8,12 +8,13 @@ from __future__ import annotations
 import re
 import tomllib
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import field
 from functools import cache, lru_cache
 from importlib.resources import files
 from pathlib import Path
 from typing import Annotated, Any, Literal, TypedDict
 
+from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.problem import Problems, error, refuse
 from tally.domain.setting import Setting
@@ -77,7 +78,7 @@ class OrderLines(TypedDict, total=False):
     people_named: Annotated[bool, Setting("选票里写的是姓名，不是编号")]
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Profile:
     """One format.
 

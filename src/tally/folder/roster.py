@@ -6,11 +6,11 @@ roster.xlsx whole: the roster on its first sheet, the proposed team on 班子, t
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
 from datetime import date
 from pathlib import Path
 
 from tally.domain.election import Attendance, InputFile, Standing
+from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.people import Candidate, Person, TeamMember
 from tally.domain.problem import Problem, Problems, error, place
@@ -46,7 +46,7 @@ PARTY_STATUSES = ("正式党员", "预备党员")
 MEASURES = frozenset({"留党察看", "留置", "逮捕", "警告", "严重警告", "撤销党内职务"})
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Roster:
     """Everyone on the roster by name key, persons of one name also by what tells them apart, and line by line; who of
     them votes, and everything to be said about it."""
@@ -134,7 +134,7 @@ def _unknown_words(table: Table, row: Row, book: RuleBook) -> list[Problem]:
 ROSTER = "roster.xlsx"
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class RosterFile:
     """What the workbook holds; None for a sheet that is not there, and for a team that nobody has listed yet."""
 

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
 from datetime import date
 
+from tally.domain.frozen import frozen
 from tally.domain.offices import offices
 from tally.domain.people import TeamMember
 from tally.domain.problem import Problem
@@ -34,7 +34,7 @@ COLUMNS: Sequence[Column] = (
 )
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Team:
     """The team's lines and everything to be said about them."""
 

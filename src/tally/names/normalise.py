@@ -8,9 +8,10 @@ from __future__ import annotations
 import re
 import unicodedata
 from collections.abc import Mapping
-from dataclasses import dataclass
 from functools import lru_cache
 from typing import TypeVar
+
+from tally.domain.frozen import frozen
 
 T = TypeVar("T")
 
@@ -29,7 +30,7 @@ _SPACES = re.compile(r"\s+")
 _HAN = re.compile(r"[\u2e80-\u2fd5\u3007\u3400-\u4dbf\u4e00-\u9fff\uf900-\ufaff\U00020000-\U0003ffff]")
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Name:
     """A name: `written` as it is printed, `key` for comparing, `note` what stood in brackets.
 

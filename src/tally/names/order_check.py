@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
 from itertools import pairwise
 
+from tally.domain.frozen import frozen
 from tally.domain.message import Message, Translate, say
 from tally.domain.problem import Problem, warning
 from tally.names.normalise import name_key
@@ -14,7 +14,7 @@ from tally.names.strokes import KINDS, StrokeTable
 from tally.names.traces import traces
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Misplaced:
     """One name that stands wrong; `position` counts from nought in the list."""
 
@@ -22,7 +22,7 @@ class Misplaced:
     message: Message
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Strokes:
     """One character's line: its code point, number of strokes and their sequence in words."""
 

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from dataclasses import dataclass
 
+from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
 from tally.names.normalise import name_key
 from tally.names.pinyin import readings
@@ -15,7 +15,7 @@ SHOWN_AT_MOST = 3
 ALIKE = 5  # strokes written for each one added or left out: 睛 and 晴, 己 and 已 are alike, 伟 and 纬 are not
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Near:
     """A known name near the written one, with the reason: sound, look, script, or how many characters differ."""
 

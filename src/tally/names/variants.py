@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from dataclasses import dataclass
 from functools import cache
 from importlib import resources
 
+from tally.domain.frozen import frozen
 
-@dataclass(frozen=True, slots=True)
+
+@frozen
 class Mixture:
     """A traditional character in a list that also holds simplified ones: the name (by index) and both forms."""
 

@@ -12,7 +12,6 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass
 from fractions import Fraction
 from itertools import islice
 from pathlib import Path
@@ -24,6 +23,7 @@ from tally.counting.kernel import judge_all, void_reasons
 from tally.counting.writeins import WriteInRules
 from tally.domain.ballot import Batch
 from tally.domain.election import Contest, Election
+from tally.domain.frozen import frozen
 from tally.domain.legend import Mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, error, errors_among, place
@@ -38,7 +38,7 @@ GAMMA = Fraction(103905, 100000)  # the tolerance for errors that the paper reco
 Votes = Mapping[str, int]
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Ballot:
     """One ballot as it was entered: its number, where it stands, and whom it gives a vote (by name key)."""
 
@@ -47,7 +47,7 @@ class Ballot:
     votes: Votes
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Plan:
     """What a contest's sample must do. `draws` is None where all ballots must be counted by hand instead."""
 
@@ -62,7 +62,7 @@ class Plan:
         return list(islice(draw(f"{seed} {self.contest.id}", len(self.ballots)), number))
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Finding:
     """What the papers said: errors by size, ballots that differ, the risk that is left, and how many draws it needs."""
 
@@ -183,7 +183,7 @@ def _numbers(contest: Contest, ballots: Sequence[Ballot]) -> list[Problem]:
     return [error("T648", contest.office, found, say('按票号录入（[input] numbering = "unique"），或全部人工复核'))]
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Errors:
     """Ballots drawn so far, and how many overstated (+1, +2) or understated (−1, −2) a margin."""
 

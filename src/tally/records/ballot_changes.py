@@ -6,11 +6,11 @@ Sums may agree although ballots were changed: a vote taken from one ballot and g
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
 from functools import reduce
 from pathlib import Path
 from typing import Any
 
+from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
 from tally.domain.problem import Problems
 from tally.double_entry.compare import compare
@@ -25,7 +25,7 @@ from tally.records.store import FILE, read_record
 from tally.records.verify import as_collected, inputs_of
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class ContestChanges:
     """What was changed on the ballots of one contest: a sentence for each ballot, and how many are as they were."""
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from typing import Any
 
 from tally.ballots.paths import open_elsewhere
@@ -11,6 +11,7 @@ from tally.counting.canvass import Canvass, canvass_counts, preconditions, void_
 from tally.counting.engine import Engine, here
 from tally.counting.piles import Counted, Scope, Watch, read_piles, refuse_errors
 from tally.domain.election import Election, InputFile
+from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, error, errors_among
 from tally.double_entry.agreed import certified, second_entry
@@ -57,7 +58,7 @@ def count_election(
     )
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class BallotsEntered:
     """The ballots counted, the files of their second entry, what is to be said about the two, and whether every ballot
     was entered twice alike (双人录入)."""

@@ -4,8 +4,9 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
 from typing import Any
+
+from tally.domain.frozen import frozen
 
 ABSENT = object()
 _ROUNDED = {"rate", "rates", "hundredths"}
@@ -13,7 +14,7 @@ _DECIMAL = re.compile(r"(\d+)\.(\d\d)(?!\d)")
 _NAMED_BY = ("id", "name", "subject", "path", "ballot")
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Difference:
     """One field: its path from the top (`contests › committee › candidates › 甲 › approve`) and both values.
 

@@ -9,13 +9,13 @@ import os
 import shutil
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass
 from datetime import date
 from importlib.util import find_spec
 from pathlib import Path
 from typing import Any
 
 from tally.domain.election import Election, InputFile
+from tally.domain.frozen import frozen
 from tally.domain.installed import installing
 from tally.domain.message import NOTHING, Message, say
 from tally.domain.placeholders import unfilled
@@ -33,7 +33,7 @@ ENOUGH_SPACE = 200 << 20
 EXTRAS = (("cryptography", say("签名：{line}", line=installing("cryptography"))),)
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Check:
     """One check: its name, whether it is in order (None: worth knowing, nothing is wrong), what was found."""
 

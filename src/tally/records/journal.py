@@ -15,11 +15,11 @@ import getpass
 import hashlib
 import json
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass
 from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
 
+from tally.domain.frozen import frozen
 from tally.domain.installed import version
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, error, errors_among, place, warning
@@ -50,7 +50,7 @@ ACTS: Mapping[str, Message] = {
 Line = dict[str, Any]
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Act:
     """Something done: what (a key of `ACTS`), to which files (path → SHA-256), and what it came to."""
 

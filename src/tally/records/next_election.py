@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from typing import Any
 
 from tally.counting.stages import plenary_posts
 from tally.domain.election import BallotOrder, Contest, Election
+from tally.domain.frozen import frozen
 from tally.domain.kinds import Kind, Stage
 from tally.domain.message import Message, say
 from tally.domain.offices import holds_office
@@ -25,7 +26,7 @@ RERUN = "rerun"
 PLENARIES = {Kind.DW: ("plenary-committee", "党委"), Kind.JW: ("plenary-discipline", "纪委")}
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class NextElection:
     """One election folder to come. `pool` tells that its contests elect from the members in the record.
 

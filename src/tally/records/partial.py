@@ -9,7 +9,7 @@ import hashlib
 import json
 import re
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import asdict, dataclass
+from dataclasses import asdict
 from importlib import resources
 from pathlib import Path, PurePosixPath
 from types import NoneType
@@ -25,6 +25,7 @@ from tally.domain.ballot import VoidReason
 from tally.domain.check_code import canonical, check_code, is_whole
 from tally.domain.count import CandidateCount, Count, Doubt
 from tally.domain.election import Election, InputFile
+from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, Severity, error
 from tally.domain.ruling import ReadAs, Ruling
@@ -34,7 +35,7 @@ SCHEMA = 1
 SUFFIX = ".partial.json"
 
 
-@dataclass(frozen=True, slots=True, eq=False)
+@frozen(eq=False)
 class Partial:
     """One place's count. `identity` tells elections apart; `path` is the file as users know it."""
 

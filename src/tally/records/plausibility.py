@@ -13,7 +13,7 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from decimal import Decimal
 from fractions import Fraction
 from math import comb
@@ -23,6 +23,7 @@ from typing import Any
 from tally.ballots.ballot_file import COVER
 from tally.domain.ballot import Batch
 from tally.domain.election import Contest, Election
+from tally.domain.frozen import frozen
 from tally.domain.legend import Mark
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, info, place, warning
@@ -34,7 +35,7 @@ MOST_EXACT = 20_000
 CHANCE_SQUARED = 15  # of a normal distribution, two-sided: about 1 in 10,000
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Limits:
     """From when something is pointed out: a share of the ballots, once in so many draws, and the fewest ballots."""
 
@@ -43,7 +44,7 @@ class Limits:
     fewest: int = 20
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Group:
     """Ballots that lay or were typed together: how many, how many void, blank among the valid, approvals of each."""
 

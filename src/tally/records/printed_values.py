@@ -6,12 +6,12 @@ import json
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass
 from hashlib import sha256
 from pathlib import Path
 from typing import Any
 
 from tally.domain.check_code import check_code, figure_code
+from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
 from tally.domain.problem import Problems
 from tally.records import journal
@@ -25,7 +25,7 @@ FEWEST_DIGITS = 8  # of a hash that nobody types to its end
 _MISREAD = str.maketrans("OILoil", "011011")  # letters that codes do not have
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class PrintedValue:
     """A value as it is now, and what it is of; `current` tells it from one of a record that was replaced."""
 

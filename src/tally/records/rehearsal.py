@@ -9,12 +9,12 @@ from __future__ import annotations
 import random
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass
 from typing import Any
 
 from tally.counting.stages import need_of, places_of
 from tally.counting.writeins import ineligible
 from tally.domain.election import Contest, Election, Method
+from tally.domain.frozen import frozen
 from tally.domain.legend import FAMILIES
 from tally.names.normalise import normalise
 from tally.records.differences import Difference, differences
@@ -29,7 +29,7 @@ STRANGER, OTHER_STRANGER = "演练甲", "演练乙"
 VOIDS = (("无法辨认", ""), ("非本次选票", ""), ("有记号", ""), ("破损", ""), ("其他", "演练"))
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Ballot:
     """One made-up ballot: a sign a candidate, (name, sign) a write-in position, why it is void, a remark."""
 

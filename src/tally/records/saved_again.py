@@ -8,7 +8,6 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Container, Iterator, Mapping
-from dataclasses import dataclass
 from difflib import SequenceMatcher
 from hashlib import sha256
 from pathlib import Path
@@ -16,6 +15,7 @@ from tempfile import TemporaryDirectory
 from typing import Any
 from xml.etree.ElementTree import ParseError
 
+from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
 from tally.domain.problem import Problems
 from tally.records.originals import original
@@ -46,7 +46,7 @@ LOOKS: Mapping[Flaw, Message] = {
 Cell = tuple[str, int, int]  # sheet, row, column
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class CellChange:
     """One cell, or one line of a text, that was changed: where it stands, and what a person read and reads there."""
 

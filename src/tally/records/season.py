@@ -9,7 +9,7 @@ from __future__ import annotations
 import os
 import re
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from glob import escape
 from pathlib import Path
 from platform import node
@@ -20,6 +20,7 @@ from tally.counting.canvass import FOR_PEOPLE
 from tally.counting.engine import Engine, Load, here, run
 from tally.domain.election import Election, Standing
 from tally.domain.failure import failure_problem
+from tally.domain.frozen import frozen
 from tally.domain.installed import version
 from tally.domain.message import say
 from tally.domain.people import Candidate
@@ -46,7 +47,7 @@ _SHARED = say("选举目录放在各台机器同一路径的共享卷上；或�
 _BORN = re.compile(r"\s*(\d{4})\s*(?:[-./年]\s*)?(\d{1,2})(?:\D.*)?")
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class MakeUp:
     """Of those elected, counted once for each seat: women, 35 and under on the day of the vote, of a minority.
 
@@ -177,7 +178,7 @@ def _entry_files(folder: Path, name: str) -> Iterator[Path]:
             yield path
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Line:
     """One election folder's line in the table. `status` is that of its least decided contest, or refused.
 
@@ -207,7 +208,7 @@ class Line:
         return self.status == "refused"
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Season:
     """All lines by folder."""
 

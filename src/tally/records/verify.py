@@ -5,7 +5,7 @@ from __future__ import annotations
 import hashlib
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from pathlib import Path, PurePath, PurePosixPath
 from typing import Any
 
@@ -14,6 +14,7 @@ from tally.counting.missing import Entered, number_problem, with_collected
 from tally.counting.seen_numbers import Numbers
 from tally.domain.check_code import is_whole
 from tally.domain.election import Election
+from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, error, errors_among, place, refuse, warning
 from tally.double_entry.entry import read_entry
@@ -30,7 +31,7 @@ from tally.records.store import changed, leads_out, parse_record
 from tally.records.vote_chain import outdated_problems
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Verification:
     """What verifying came to: it holds when no problem is an error. `figures` is the number of fields compared."""
 

@@ -7,11 +7,12 @@ another. Each is an assertion; while all of them hold, the same persons are elec
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
 from typing import Any
 
+from tally.domain.frozen import frozen
 
-@dataclass(frozen=True, slots=True)
+
+@frozen
 class Assertion:
     """`ahead` has more approvals than `behind`; where one of them is None the need stands in its place.
 
@@ -67,7 +68,7 @@ def assertions(contest: Mapping[str, Any]) -> list[Assertion]:
     return found
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Reach:
     """How many ballots would have to change, at least, for a person to be elected or not to be."""
 

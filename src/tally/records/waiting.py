@@ -7,7 +7,6 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
@@ -18,6 +17,7 @@ from tally.counting.piles import read_piles, refuse_errors
 from tally.domain.ballot import Batch
 from tally.domain.count import AnyPile
 from tally.domain.election import Election
+from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.problem import Problems, error, refuse
 from tally.records.store import FILE, leads_out, read_record
@@ -72,7 +72,7 @@ def _of_last_count(election: Election) -> list[str]:
     return inputs_of(record, "ballots", places)
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class BallotsAgain:
     """The piles of single ballots by contest, rulings laid on, and with them the piles that arrived counted."""
 

@@ -1,10 +1,11 @@
 """What a rule book (选举规则) holds: one regulation's numbers as values, each with the article it was read in."""
 
 from collections.abc import Iterable, Mapping
-from dataclasses import dataclass, field, replace
+from dataclasses import field, replace
 from datetime import date
 from typing import Annotated, Any, ClassVar, Literal
 
+from tally.domain.frozen import frozen
 from tally.domain.kinds import Kind
 from tally.domain.problem import Problem
 from tally.domain.setting import Setting
@@ -18,7 +19,7 @@ Next = Literal["revote", "further_vote"]
 Duty = Literal["scrutineers_not_candidates", "counters_not_candidates", "plenary_scrutineers", "relatives"]
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Source:
     """Where a rule was read: an article (第五条), a chapter, 实践 or 未读到, and how far that is to be trusted.
 
@@ -32,7 +33,7 @@ class Source:
         return f"{self.article}（{self.grade}）"
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Rule:
     """One rule of the catalogue and where it was read; every section of a book says both."""
 
@@ -40,7 +41,7 @@ class Rule:
     source: Annotated[Source, Setting("在哪里读到")]
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@frozen(kw_only=True)
 class Part:
     """A share of a number of people, to be reached or exceeded."""
 
@@ -57,7 +58,7 @@ class Part:
 NOTHING = Share(0, 1, strict=False)
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@frozen(kw_only=True)
 class Threshold(Part):
     """A share of one number in another that a rule asks for: `part` and `of` name the numbers."""
 
@@ -66,7 +67,7 @@ class Threshold(Part):
     part: str = "approve"
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@frozen(kw_only=True)
 class Quorum(Threshold):
     """How many must be there (法定人数)."""
 
@@ -74,14 +75,14 @@ class Quorum(Threshold):
     exact: Annotated[Literal["exceed", "ask"], Setting("恰为这一份额时：不够，或由人决定（quorum_exact）")] = "exceed"
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@frozen(kw_only=True)
 class Majority(Threshold):
     """How many approvals elect (过半数); `stricter` are the bases that a method may take instead."""
 
     stricter: Annotated[frozenset[Taken], Setting("选举办法可以改用的更严的基数")]
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@frozen(kw_only=True)
 class Further(Threshold):
     """What a further vote (另行选举) asks: the least approvals, and whether the margin is tested again (W10–W12).
 
@@ -92,7 +93,7 @@ class Further(Threshold):
     by_votes: Annotated[bool, Setting("候选人只能按上一次的得票次序产生")]
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class MarginRule(Rule):
     """How many more candidates than seats (差额) a kind of election wants.
 
@@ -112,7 +113,7 @@ class MarginRule(Rule):
     named: Annotated["MarginRule | None", Setting("另有规定的职务")] = None
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class DelegateNumber(Rule):
     """How many delegates a Party congress has: a range as a rule, `most` at most (D2)."""
 
@@ -120,7 +121,7 @@ class DelegateNumber(Rule):
     most: Annotated[int, Setting("最多多少名")]
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class DeputyNumber(Rule):
     """How many deputies a people's congress has: `base` and one more per so many people, at most `most` (D4)."""
 
@@ -129,14 +130,14 @@ class DeputyNumber(Rule):
     most: Annotated[int, Setting("最多多少名")]
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class OfficerRule(Rule):
     """What a rule asks of scrutineers and counters, and how a departure is taken."""
 
     level: Annotated[Literal["error", "warning", "info"], Setting("违反时：错误、提醒、只说明")]
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@frozen(kw_only=True)
 class RuleBook:
     """One regulation. `tightened` are the paths in which a local book is stricter than the regulation it `extends`.
 

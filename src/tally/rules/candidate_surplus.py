@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
+from dataclasses import replace
 
 from tally.domain.election import Contest, Election
+from tally.domain.frozen import frozen
 from tally.domain.kinds import Kind, Stage
 from tally.domain.message import say
 from tally.domain.people import Candidate
@@ -15,7 +16,7 @@ from tally.rules.book import MarginRule, RuleBook
 from tally.rules.share import Share
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Surplus:
     """Whether one contest has the candidates it must have, with the arithmetic that led to it.
 
@@ -190,7 +191,7 @@ def _unknown_kind(book: RuleBook, kind: Kind) -> Problem:
     )
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Bounds:
     """The least and the greatest lawful difference; None where nothing limits it."""
 

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass
 
+from tally.domain.frozen import frozen
 from tally.domain.people import Person
 from tally.rules.book import RuleBook
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Electors:
     """How the roster comes to 应到: everyone on it, less those who may not vote (by reason), less the excluded."""
 

@@ -4,17 +4,17 @@ from __future__ import annotations
 
 import tomllib
 from collections.abc import Mapping
-from dataclasses import dataclass
 from functools import cache
 from importlib import resources
 from typing import Any
 
+from tally.domain.frozen import frozen
 from tally.rules.book import Source
 
 NAMES = ("election", "ballot", "before", "programme")
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Explained:
     """One rule in Chinese and in English; `source` is where it comes from, None where it follows from other rules.
 
@@ -30,7 +30,7 @@ class Explained:
         return self.en if language == "en" else self.zh
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Group:
     """The rules of one subject by their ids, and its title; they stand on one page of the docs."""
 

@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
 from typing import Any
 
+from tally.domain.frozen import frozen
 from tally.rules.book import RuleBook
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Line:
     """One value of a book: its path, rule, what it is, and where it was read."""
 

@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
+from dataclasses import replace
 
 from tally.domain.election import Attendance, Contest, Election
+from tally.domain.frozen import frozen
 from tally.domain.kinds import Kind, Stage
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, warning
@@ -12,7 +13,7 @@ from tally.rules.book import RuleBook
 from tally.rules.share import Share
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Quorum:
     """Whether enough take part: `part` of `whole` (their names in `of`), `need` the least that suffices.
 
@@ -36,7 +37,7 @@ class Quorum:
         return (self.need, self.part) == (other.need, other.part)
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Majority:
     """`base` names what is halved, `base_count` is its number, `need` the least approvals that elect."""
 

@@ -2,11 +2,11 @@
 
 import tomllib
 from collections.abc import Iterable, Mapping
-from dataclasses import dataclass
 from functools import cache
 from importlib import resources
 from typing import Annotated, Any, Literal
 
+from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, place
 from tally.domain.setting import Setting
@@ -20,7 +20,7 @@ Head = Literal["secretary", "office", "congress"]
 Held = Literal["deputy_secretary", "discipline", "organisation", "discipline_deputy"]
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Post:
     """A post by its wording: it ends in one of the words and in none of the exceptions.
 
@@ -38,7 +38,7 @@ class Post:
         return any(post.endswith(self.ends) and not post.endswith(self.but) for post in posts)
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Opinion:
     """The programme's numbers; ages and years in whole years; `wanted` is how many of each post."""
 

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
 
 from tally.domain.election import Election
+from tally.domain.frozen import frozen
 from tally.domain.message import NOTHING, Message
 from tally.domain.moment import Moment
 from tally.rules.book import RuleBook
@@ -15,7 +15,7 @@ from tally.rules.checks.run import run
 from tally.rules.opinion import opinion
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Structure:
     """One thing asked of the team: what it is about, what is asked, what the list has; `there` empty where it does not
     tell."""
@@ -25,7 +25,7 @@ class Structure:
     there: Message
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class PersonnelPlan:
     """What the plan rests on: the district's programme, the structure it asks for, the days of the steps taken."""
 

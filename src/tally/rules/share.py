@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from typing import ClassVar, NamedTuple
 
+from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Share:
     """A share of a whole that must be reached (`strict` false: ≥) or exceeded (`strict` true: >).
 

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
+from tally.domain.frozen import frozen
 from tally.scanning.table_cells import LOOKS, brightness, find_cells
 
 if TYPE_CHECKING:
@@ -19,7 +19,7 @@ _A4 = 297  # millimetres of the longer side
 _WORDS = 0.004  # of a cell: as much ink makes words
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class FormCell:
     """A cell of the printed tables, in millimetres from the top left of the first one.
 
@@ -35,7 +35,7 @@ class FormCell:
     printed: bool = False
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Words:
     """What is printed in the cells of a form, one picture each, and how far down from the tables its words go (mm)."""
 
@@ -43,7 +43,7 @@ class Words:
     below: float
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class BallotForm:
     """The form of one contest's ballot; `code` is what its QR code says, empty where the form is not ours;
     `words` what is printed beside the boxes; `by_column` the signs that belong under 赞成, 不赞成 and 弃权."""

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
+from tally.domain.frozen import frozen
 from tally.scanning.folds import without_folds
 from tally.scanning.form import BallotForm, FormCell
 from tally.scanning.regions import regions
@@ -29,7 +29,7 @@ _PALE = 0.01  # of a box on an uneven picture: so much pale ink may be a sign
 _SHARED = (0.25, 0.75)  # of a stroke's ink inside a box: less is its neighbour's, more its own, else nobody can say
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Mark:
     """The ink of one box: a grey picture of its own strokes alone, empty where there are none.
 

@@ -9,12 +9,12 @@ import io
 import warnings
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
-from dataclasses import dataclass
 from functools import lru_cache
 from hashlib import file_digest
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
+from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, error
 
@@ -30,7 +30,7 @@ _BLACK_AND_WHITE = 0.12  # a true scan has more pixels than this, of those that 
 _END = 2048
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class PageAt:
     """A page of a file, counted from one; `shown` is what people call the file, `digest` tells it by its content."""
 
@@ -45,7 +45,7 @@ class PageAt:
         return say("{file} 第{number}页", file=self.shown, number=self.number)
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Page:
     """A page's picture, ink dark in whatever colour; `two_tone` where the scanner kept black and white alone."""
 

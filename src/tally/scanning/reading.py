@@ -4,11 +4,12 @@ from __future__ import annotations
 
 import io
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass, field
+from dataclasses import field
 from enum import Enum
 from typing import TYPE_CHECKING, Any
 
 from tally.ballots.headings import SIGN
+from tally.domain.frozen import frozen
 from tally.domain.message import Message
 from tally.scanning.form import SAME, BallotForm, FormCell
 from tally.scanning.marks import Mark
@@ -39,7 +40,7 @@ class PageKind(Enum):
     ASIDE = "aside"
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class PageRead:
     """What was read from a page.
 

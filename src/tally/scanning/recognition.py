@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING
 
 from tally.domain.check_code import BALLOT_MARK
+from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.scanning.form import BallotForm, FormCell
 from tally.scanning.marks import Mark, marks_of
@@ -24,7 +24,7 @@ _INK = 0.0004  # of a page: less than this is a blank back
 _LOWER = 0.85  # of the height of a box as it was printed
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Recognised:
     """A ballot: how its form lies on the page, its tables laid flat, and what was written into each box."""
 

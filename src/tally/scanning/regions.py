@@ -6,8 +6,9 @@ found at once, without a loop over pixels.
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
+
+from tally.domain.frozen import frozen
 
 if TYPE_CHECKING:
     import numpy as np
@@ -15,7 +16,7 @@ if TYPE_CHECKING:
     Array = np.ndarray[Any, Any]
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Regions:
     """Runs by row, start and end (exclusive) with the number of the region of each; regions count from nought."""
 

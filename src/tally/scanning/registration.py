@@ -7,9 +7,10 @@ lines of the sheet decide: rows stand where they were printed, which Word does a
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
+from tally.domain.frozen import frozen
 from tally.scanning.form import BallotForm
 
 if TYPE_CHECKING:
@@ -26,7 +27,7 @@ _ASKEW = 0.25  # how much longer a millimetre may be in one direction: the logar
 _ENOUGH = 0.5  # of the cells of the form, how many must be found
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Registration:
     """A form laid on a page: `to_page` turns its millimetres into the page's pixels; its rows are the sheet's own.
 

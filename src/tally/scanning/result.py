@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from hashlib import sha256
 from pathlib import Path
 from typing import Any
 
 from tally.counting.engine import chosen
 from tally.domain.election import Election
+from tally.domain.frozen import frozen
 from tally.domain.message import Message, Translate, say
 from tally.domain.problem import Problem, Problems, error, errors_among, warning
 from tally.records.atomic import write_together
@@ -31,7 +32,7 @@ WORKBOOK = "ballots.xlsx"
 Watch = Callable[[int, int], None]
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class ScanResult:
     """What a scan came to. `open_boxes` wait for a person; `waiting` says whether anything does.
 

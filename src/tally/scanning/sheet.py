@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
+from tally.domain.frozen import frozen
 from tally.scanning.registration import Registration
 from tally.scanning.table_cells import brightness
 
@@ -19,7 +19,7 @@ _PATCH = 24  # pixels: larger than a stroke is wide
 AROUND = 5  # millimetres beside the tables, where strokes end that began inside
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class FlatSheet:
     """The tables laid flat. `ink` is nought on paper and one in black; pixel (0, 0) is AROUND before the first cell.
 

@@ -7,11 +7,11 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass
 from statistics import median
 from typing import TYPE_CHECKING, Any
 
 from tally.counting.engine import Engine, Load, run
+from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.scanning.form import BallotForm
 from tally.scanning.pages import PageAt
@@ -28,7 +28,7 @@ _ALIKE = 0.9  # how much the strokes of two pages agree when they are one sheet;
 _FEWEST_STROKES = 3  # boxes that must be marked before two pages can be told to be one
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Ballot:
     """A ballot that was read: its number within its contest, counted from one, and pages with the same strokes."""
 
@@ -37,7 +37,7 @@ class Ballot:
     same: tuple[PageAt, ...] = ()
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Stack:
     """Every page in the order in which it came; `ballots` by contest."""
 

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import io
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import field
 from typing import TYPE_CHECKING, Any
 
 from tally.ballots.ballot_file import SCANNED_PAGES
@@ -18,6 +18,7 @@ from tally.ballots.rulings import SHEET as RULINGS
 from tally.documents.entry_workbook import open_entry
 from tally.documents.workbooks import fit, keep_text, workbook_bytes
 from tally.domain.election import Contest, Election
+from tally.domain.frozen import frozen
 from tally.scanning.pictures import box_name, page_name
 from tally.scanning.reading import UNCLEAR, PageKind
 from tally.scanning.stack import Ballot, Stack
@@ -33,7 +34,7 @@ _PICTURE_WIDTH = 24
 Lines = tuple[tuple[str, ...], ...]
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Sheets:
     """The workbook's content as texts: rows of each contest with their headings first, rulings, pages."""
 

@@ -4,13 +4,14 @@ from __future__ import annotations
 
 import sys
 from collections.abc import Callable, Iterator, Mapping
-from dataclasses import MISSING, Field, dataclass, field, fields, is_dataclass, replace
+from dataclasses import MISSING, Field, field, fields, is_dataclass, replace
 from datetime import datetime
 from enum import Enum
 from functools import cache
 from types import NoneType, UnionType
 from typing import Annotated, Any, Literal, TypeVar, Union, get_args, get_origin, is_typeddict
 
+from tally.domain.frozen import frozen
 from tally.domain.moment import Moment
 from tally.domain.setting import Setting
 
@@ -20,7 +21,7 @@ UNREAD = datetime(1, 1, 1, microsecond=1)
 """What stands in the tables for a value that could not be read and was told: nothing more is said of it."""
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Key:
     """One key: the name of the field it fills, the type of what stands behind it, whether it must be there.
 

@@ -11,9 +11,9 @@ import re
 import tomllib
 import unicodedata
 from collections import Counter
-from dataclasses import dataclass
 from datetime import datetime
 
+from tally.domain.frozen import frozen
 from tally.domain.message import NOTHING, Message, say
 from tally.domain.numerals import number_in_words
 from tally.settings.keys import UNREAD
@@ -35,7 +35,7 @@ _COUNTED_IN_WORDS = re.compile(r"([一二两三四五六七八九十]+)\s*[名�
 _FLAGS = {"true": "true", "是": "true", "真": "true", "false": "false", "否": "false", "假": "false"}
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Slip:
     """A statement that is no TOML: its line and key, what stands there, and what it means or may mean.
 

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import re
 import unicodedata
+from functools import lru_cache
 
 _NUMBER = r"[\d〇零一二两三四五六七八九十百千]+"
 _SUM = r"(合计|小计|总计|共计|累计|总数|总和|汇总|总共)"
@@ -48,6 +49,7 @@ def _plain(text: str) -> str:
     return "".join(unicodedata.normalize("NFKC", text).split()).lower()
 
 
+@lru_cache(maxsize=4096)
 def is_total(text: str) -> bool:
     """Whether a text says that its row adds up others.
 
@@ -61,6 +63,7 @@ def is_total(text: str) -> bool:
     return _TOTAL.fullmatch(_plain(text).rstrip(":")) is not None
 
 
+@lru_cache(maxsize=4096)
 def is_remark(text: str) -> bool:
     """Whether a text is a remark on a table, its page number, or who made and signed it.
 

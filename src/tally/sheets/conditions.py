@@ -8,11 +8,11 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
 from operator import eq, ge, gt, le, lt, ne
 from typing import TYPE_CHECKING, Any
 from xml.etree.ElementTree import Element, ParseError, fromstring
 
+from tally.domain.frozen import frozen
 from tally.sheets.looks import PLAIN, Cells, Look
 from tally.sheets.styles import Looks, change_of, without_prefixes
 from tally.sheets.table import Area, Flaw, column_of
@@ -52,7 +52,7 @@ _OWN = re.compile(rb"showValue=|:dxf>")  # what a sheet says itself of how its f
 EVERYWHERE = Area(0, 0, (1 << 20) - 1, (1 << 14) - 1)
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Test:
     """A cell compared with a value: the one that stands `row` rows below and `column` columns beside the cell that is
     formatted, or in just that row or column of the sheet where it is a `fixed` one."""
@@ -79,7 +79,7 @@ class Test:
             return self.how in ("<>", ">", ">=")
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Condition:
     """Where a format may apply, how cells look where it does, and when; `test` is None where nobody here can tell."""
 

@@ -9,7 +9,7 @@ Two ways from what a reader gives to a grid: rows of texts, and Arrow columns fo
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import field, replace
 from functools import cached_property
 from itertools import zip_longest
 from typing import Any, cast
@@ -18,6 +18,7 @@ import numpy as np
 import numpy.typing as npt
 
 from tally.domain.ballot import Origin
+from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.problem import Problems, error, place
 from tally.sheets.arrow_columns import numbers_of
@@ -46,7 +47,7 @@ class Texts(tuple[str, ...]):
         return tuple(np.flatnonzero(~np.array([*map(str.isdecimal, self)], dtype=bool)).tolist())
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Grid:
     """One sheet. `codes[column, row]` points into `texts`; `texts[0]` is the empty text.
 

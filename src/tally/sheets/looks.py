@@ -8,8 +8,9 @@ format's styles only those that tell something are kept, and only their cells ar
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import replace
 
+from tally.domain.frozen import frozen
 from tally.sheets.number_format import shown, tells
 from tally.sheets.table import Flaw
 
@@ -26,7 +27,7 @@ SIGNS: Mapping[str, Mapping[str, str]] = {  # what the keys give in fonts that h
 _PRIVATE = 0xF000  # where programs put the signs of such a font that were inserted from a table
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Font:
     """What of a font tells how a text looks; size in points, colour as 0xRRGGBB, None if not known."""
 
@@ -36,7 +37,7 @@ class Font:
     name: str = ""
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Look:
     """How a style, or the parts of a text with fonts of their own, show what a cell holds.
 

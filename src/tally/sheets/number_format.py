@@ -6,9 +6,11 @@ Most formats show the cell's own figures or text in some dress; of those nothing
 from __future__ import annotations
 
 import re
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from functools import lru_cache
 from operator import eq, ge, gt, le, lt, ne
+
+from tally.domain.frozen import frozen
 
 MOST_SECTIONS = 4  # more than nought, less, nought, texts
 OVERFLOW = "####"  # what is shown where no section is for the figure
@@ -22,7 +24,7 @@ _FIGURES, _ONLY_IF_ANY = frozenset("0?@"), "#"
 DASHES = frozenset("-—–－ ")
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class _Section:
     """What one section shows: its fixed `text`, and whether the figure or text of the cell itself stands in it.
 

@@ -7,13 +7,13 @@ import re
 import zipfile
 import zlib
 from collections.abc import Callable, Iterator, Mapping
-from dataclasses import dataclass
 from functools import cached_property, lru_cache, partial
 from itertools import islice
 from posixpath import normpath
 from typing import IO, TypeVar
 from xml.etree import ElementTree
 
+from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
 from tally.domain.problem import Problems, error, place
 from tally.sheets.cell_check import check_cells
@@ -39,7 +39,7 @@ T = TypeVar("T")
 BROKEN = (zipfile.BadZipFile, zlib.error, EOFError, OSError, NotImplementedError, ValueError, RuntimeError)
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class SheetPart:
     """A worksheet: its name, where its XML stands, whether users see it."""
 

@@ -8,7 +8,6 @@ from __future__ import annotations
 import hashlib
 import json
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
 from io import SEEK_END
 from pathlib import Path
 from typing import Any
@@ -16,6 +15,7 @@ from typing import Any
 import numpy as np
 import numpy.typing as npt
 
+from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
 from tally.domain.problem import Problems, error
 from tally.sheets.arrow_columns import numbers_of
@@ -34,7 +34,7 @@ _FOOT_END = 8  # bytes: the length of a Parquet file's foot, and PAR1
 MOST_FOOT = 1 << 26  # bytes
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Block:
     """Row groups `first` to `last` (not included) of a file, beginning with its row `row` (from nought).
 
@@ -48,7 +48,7 @@ class Block:
     end: int | None = None
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Source:
     """The sheet that a converted file was made from: its name, and where each column stood in it."""
 

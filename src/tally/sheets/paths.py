@@ -9,13 +9,13 @@ from __future__ import annotations
 
 import re
 from collections.abc import Sequence
-from dataclasses import dataclass
 from functools import lru_cache
 from os.path import relpath
 from pathlib import Path, PurePath
 from threading import Thread
 from typing import Any, cast
 
+from tally.domain.frozen import frozen
 from tally.domain.installed import installing
 from tally.domain.message import Message, say
 from tally.domain.problem import Problems, error
@@ -24,7 +24,7 @@ from tally.sheets.table import Area, address
 _AREA = re.compile(r"\$?([A-Za-z]{1,3})\$?([1-9][0-9]{0,6}):\$?([A-Za-z]{1,3})\$?([1-9][0-9]{0,6})")
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class SheetPath:
     """`file#sheet` or `file#sheet!B3:K160`: a file and, when named, one sheet of it, and a part of that."""
 

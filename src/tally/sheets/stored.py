@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
+from tally.domain.frozen import frozen
 from tally.domain.problem import Problem
 from tally.sheets.sheet_scan import Scan
 from tally.sheets.table import Table
@@ -16,7 +16,7 @@ if TYPE_CHECKING:
 MOST_STORED_CELLS = 5_000_000
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class StoredSheet:
     """One sheet: texts from A1 on, rows of different length, and what the scan of an .xlsx finds in its XML."""
 

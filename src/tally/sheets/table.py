@@ -6,11 +6,12 @@ What a cell holds, as the one text that a person would read in it, whichever rea
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import field
 from datetime import date, datetime, time, timedelta
 from decimal import Decimal
 from enum import Enum
 
+from tally.domain.frozen import frozen
 from tally.domain.problem import place
 
 
@@ -32,7 +33,7 @@ class Flaw(Enum):
         return self in (Flaw.ERROR_VALUE, Flaw.FORMULA_WITHOUT_VALUE)
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Area:
     """A rectangle of cells, rows and columns counted from nought, the last ones included (a merged range)."""
 
@@ -80,7 +81,7 @@ def column_of(letters: str | bytes) -> int:
     return number
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Table:
     """`rows[row][column]` in absolute coordinates. `untrusted` names cells that hold an error or an uncomputed formula,
     or look otherwise than they read; `comments` and `shapes` lie over cells."""
@@ -113,14 +114,14 @@ def cell_text(value: object) -> str:
     """
     if isinstance(value, str):
         return value
+    if isinstance(value, float):
+        return _number(value)
     if value is None:
         return ""
     if isinstance(value, bool):
         return "true" if value else "false"
     if isinstance(value, int):
         return str(value)
-    if isinstance(value, float):
-        return _number(value)
     if isinstance(value, datetime):
         return date_text(value.isoformat(sep=" "))
     if isinstance(value, (date, time, timedelta)):

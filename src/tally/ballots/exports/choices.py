@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
 
 import numpy as np
 import numpy.typing as npt
 
+from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, info, warning
 from tally.sheets.grid import Grid
@@ -16,7 +16,7 @@ Values = npt.NDArray[np.int32]
 Flags = npt.NDArray[np.bool_]
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Choices:
     """`values[column, ballot]` is 1 or more for an approval at that rank, 0 for none, -1 for a rejection.
 

@@ -8,7 +8,7 @@ What the cells of an export's columns of marks say, as numbers.
 from __future__ import annotations
 
 from collections.abc import Container, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 
 import numpy as np
 
@@ -32,6 +32,7 @@ from tally.ballots.layouts.layout import (
 )
 from tally.ballots.suspicion import each, suspicious
 from tally.domain.election import Contest
+from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, info, warning
 from tally.folder.profiles import Profile, fold_label
@@ -245,7 +246,7 @@ def _untold(grid: Grid, row: int, contest: Contest, offices: Sequence[str]) -> P
     )
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Headed:
     """One column: whom its heading names, at which rank (1 where choices have none), and the seats it speaks of."""
 

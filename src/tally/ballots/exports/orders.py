@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass
 from typing import Any
 
 import numpy as np
@@ -17,6 +16,7 @@ from tally.ballots.layouts.arranging import Matrix
 from tally.ballots.layouts.layout import ABSTAIN, APPROVE, Part, Setting
 from tally.ballots.suspicion import each
 from tally.domain.election import Contest
+from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, info
 from tally.folder.profiles import Profile
@@ -26,7 +26,7 @@ FACTS = ("type", "total", "categories", "approved")
 _COMMENTS = ("#", "{")
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Order:
     """One line: how many ballots have it, and whom they choose, those of a class alike."""
 
@@ -35,7 +35,7 @@ class Order:
     classes: tuple[tuple[str, ...], ...]
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Orders:
     """What the lines of a file are: people's ids with their names, facts with their rows, orders, and what is none."""
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
 
 import numpy as np
 
@@ -14,6 +13,7 @@ from tally.ballots.layouts.arranging import Matrix
 from tally.ballots.layouts.layout import ABSTAIN, APPROVE, Part, Setting, keys_of
 from tally.ballots.suspicion import each
 from tally.domain.election import Contest
+from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.problem import Problem, error
 from tally.folder.profiles import Profile, fold_label
@@ -21,7 +21,7 @@ from tally.names.normalise import find_person, normalise
 from tally.sheets.grid import Grid
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Sections:
     """Where the sections stand: of each its first row (its headings) and the row after its last."""
 

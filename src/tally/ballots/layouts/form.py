@@ -9,7 +9,6 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass
 
 import numpy as np
 
@@ -33,6 +32,7 @@ from tally.ballots.layouts.listed_names import parted
 from tally.ballots.layouts.names import Lists, headings_of_names, spread
 from tally.ballots.suspicion import suspicious
 from tally.domain.election import Contest
+from tally.domain.frozen import frozen
 from tally.domain.legend import fold, read_mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, info
@@ -50,7 +50,7 @@ _UNTICKED = frozenset({"", "0", "FALSE", "否", "未选", "未选中", "NO", "N"
 _BEFORE_A_NAME = frozenset("[【(（:：/|-—–_>")
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Question:
     """A question about one contest: its text, and the columns of the answers, each with the candidate (by index) it is
     of, or None where the cells name the candidates."""

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
+from functools import lru_cache
 from pathlib import Path
 
 import numpy as np
@@ -11,6 +12,7 @@ import numpy as np
 from tally.ballots.headings import NUMBER, REMARK, VOID, folded, is_times
 from tally.domain.count import Tallied
 from tally.domain.election import Contest, Method
+from tally.domain.frozen import frozen
 from tally.domain.problem import Problem
 from tally.names import namesakes
 from tally.names.normalise import find_person
@@ -28,7 +30,7 @@ PEOPLE = frozenset({"候选人", "姓名", "候选人姓名", "被选举人", "c
 CONTESTS = frozenset({"选票类别", "职务", "选举", "类别", "contest", "office"})
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Part:
     """One contest's ballots in a sheet.
 
@@ -52,7 +54,7 @@ class Part:
         return replace(self, problems=(*self.problems, *problems))
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Setting:
     """What the election file says of the ballots: the method and, where given, layout, profile and choices counted; and
     all its contests, since a sheet named after one may hold another one's ballots too."""
@@ -114,6 +116,7 @@ def is_of(name: str, contest: Contest) -> bool:
     return bool(bare) and bare in ("".join(contest.office.split()), contest.id)
 
 
+@lru_cache(maxsize=4096)
 def kind_of(text: str) -> str:
     """Return what a heading announces: number, void, remark, times (张数), person, contest, an answer (approve, oppose,
     abstain, unclear), or "".

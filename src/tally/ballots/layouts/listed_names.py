@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass
 
 from tally.ballots.layouts.layout import ABSTAIN, APPROVE, OPPOSE
+from tally.domain.frozen import frozen
 from tally.names.normalise import find_person
 
 # A name may have a comma in it, or a number a stroke: what is between stronger signs is looked up before it is parted.
@@ -19,7 +19,7 @@ EXCEPT = re.compile(
 )
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Said:
     """What one cell says: for each candidate named a word, `rest` for everybody else; `unknown` is what nobody is."""
 

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
 
 import numpy as np
 import numpy.typing as npt
@@ -30,6 +29,7 @@ from tally.ballots.matrix import blank_between, untyped_ballot
 from tally.ballots.remarks import BLANK_BALLOT, says_blank
 from tally.ballots.suspicion import each, suspicious
 from tally.domain.election import Contest
+from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, info
 from tally.sheets.grid import Grid
@@ -43,7 +43,7 @@ WITHHELD = re.compile(r"弃权(的)?(候选人|姓名|人选|名单|人员|的�
 Flags = npt.NDArray[np.bool_]
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Lists:
     """Columns whose cells name candidates of one contest, each with what it says of them.
 

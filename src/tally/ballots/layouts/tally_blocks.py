@@ -4,12 +4,13 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import field, replace
 
 import numpy as np
 
 from tally.ballots.headings import folded
 from tally.ballots.layouts.layout import kind_of
+from tally.domain.frozen import frozen
 from tally.sheets.grid import Grid
 
 FIGURES = ("approve", "oppose", "abstain", "unclear")
@@ -26,7 +27,7 @@ _SIGNS, _SIGNS_AND_SPACES = re.compile(r"[，,、；;。（）()]"), re.compile(
 _TEAM = re.compile(r"(计票)?(组别|小组|组名|计票组|票箱|组)[:：]?(.*)")
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Block:
     """One team's figures: its heading row, where each figure stands, the rows of people, the first row after it.
 

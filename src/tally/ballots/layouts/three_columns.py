@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
 
 import numpy as np
 import numpy.typing as npt
@@ -30,6 +29,7 @@ from tally.ballots.layouts.layout import (
 )
 from tally.ballots.suspicion import each, suspicious
 from tally.domain.election import Contest
+from tally.domain.frozen import frozen
 from tally.domain.legend import ILLEGIBLE_WORDS, WORDS, Mark, fold, read_mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, error
@@ -48,7 +48,7 @@ NOUGHTS = frozenset({"0", "否", "无"})
 EMPTY, TICK, NOUGHT, DOUBT, FOREIGN, WRONG = range(6)
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Head:
     """The two heading rows: for each candidate the columns of its answers, and the columns that are nobody's."""
 
@@ -243,7 +243,7 @@ LONGEST = 60  # characters of a name with an answer
 _NAMED_ANSWER = re.compile(r"(.+?)[\s\-—–_:：/]*[（(\[【]?\s*((?:不?(?:赞成|同意)|反对|弃权)票?)\s*[)）\]】]?")
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Lines:
     """The rows of names and of answers, one right above the other or the same, and of each column the name that stands
     there and the kind of answer ("" where there is none)."""

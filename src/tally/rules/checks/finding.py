@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from datetime import date
 from enum import StrEnum
 from typing import Any
 
 from tally.domain.election import Contest, Election
+from tally.domain.frozen import frozen
 from tally.domain.message import NOTHING, Message
 from tally.domain.problem import Problem, Severity
 from tally.rules.book import RuleBook
@@ -24,7 +25,7 @@ class Verdict(StrEnum):
     TOLD = "told"
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Finding:
     """One rule, laid on one contest or on the whole election (`contest` empty).
 
@@ -56,7 +57,7 @@ class Finding:
         return Problem(self.code, severity, self.place, self.sentence, self.remedy, self.rule)
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Case:
     """What checks look at: the election as read, its rule book, the district's programme, and the record if counted.
 
@@ -101,7 +102,7 @@ def reference_day(case: Case) -> date:
 Look = Callable[[Case], Iterator[Finding]]
 
 
-@dataclass(frozen=True, slots=True)
+@frozen
 class Check:
     """A function and the rules it looks at; `after` when it needs a record."""
 

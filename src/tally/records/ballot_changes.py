@@ -5,17 +5,18 @@ Sums may agree although ballots were changed: a vote taken from one ballot and g
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from functools import reduce
 from pathlib import Path
 from typing import Any
 
+from tally.ballots.headings import NUMBER_HEADING, TIMES_HEADING
 from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
 from tally.domain.problem import Problems
-from tally.double_entry.compare import compare
-from tally.double_entry.entry import Entry, read_entry
-from tally.double_entry.reconcile import Difference, Found
+from tally.double_entry.compare import AnyMatched, compare
+from tally.double_entry.entry import Entry, Typed, read_entry
+from tally.double_entry.reconcile import Difference, Found, Matched
 from tally.folder.election import FILE as ELECTION
 from tally.folder.election import read_election
 from tally.records import journal
@@ -23,6 +24,8 @@ from tally.records.originals import laid_out
 from tally.records.publish import REPLACED
 from tally.records.store import FILE, read_record
 from tally.records.verify import as_collected, inputs_of
+
+Row = tuple[Message | str, tuple[Message, ...], int]  # its name, what was changed, how many of its ballots were not
 
 
 @frozen
@@ -57,12 +60,14 @@ def ballot_changes(
             compared = compare(election, *entries)
         except Problems:
             return None
-    return tuple(
-        _of_contest(contest.id, contest.office, [one for one in compared.differences if one.contest.id == contest.id],
-                    sum(pile.ballots for pile in entries[1].piles(contest)))
-        for contest in election.contests
-        if entries[1].piles(contest)
-    )  # fmt: skip
+    found = []
+    for contest in (contest for contest in election.contests if entries[1].piles(contest)):
+        rows = [row for matched in compared.matched if matched.contest.id == contest.id for row in _rows(matched)]
+        sentences = tuple(
+            say("{ballot}：{changes}", ballot=name, changes=changes) for name, changes, _ in rows if changes
+        )
+        found.append(ContestChanges(contest.id, contest.office, sentences, sum(left for _, _, left in rows)))
+    return tuple(found)
 
 
 def _entry(record: Mapping[str, Any], root: Path) -> Entry:
@@ -70,31 +75,49 @@ def _entry(record: Mapping[str, Any], root: Path) -> Entry:
     return read_entry(as_collected(read_election(root / ELECTION), record), inputs_of(record, "ballots", files))
 
 
-def _of_contest(key: str, office: str, found: Sequence[Found], ballots: int) -> ContestChanges:
-    by_ballot: dict[str, list[Found]] = {}
-    for difference in found:
-        by_ballot.setdefault(difference.ballot, []).append(difference)
-    gone = sum(one.kind is Difference.MISSING_IN_B for one in found)
-    sentences = tuple(
-        say("票号{ballot}：{changes}", ballot=ballot, changes=tuple(map(_change, changes)))
-        for ballot, changes in by_ballot.items()
-    )
-    return ContestChanges(key, office, sentences, max(0, ballots - len(by_ballot) + gone))
+def _rows(matched: AnyMatched) -> Iterator[Row]:
+    if isinstance(matched, Matched):
+        yield from _ballots(matched)
+        return
+    for old, new in matched.pairs:
+        changes = tuple(_change(one) for one in matched.differences if (one.first, one.second) == (old, new))
+        if team := new or old:
+            yield team.number or team.place(), changes, 0 if changes else team.pile.ballots
+
+
+def _ballots(matched: Matched) -> Iterator[Row]:
+    """Yield the rows of single ballots. Where the 票号 are still the same, each is compared with itself: two typists
+    may have slipped by a row, but a correction is checked against the paper with that number."""
+    before, after = ([one for pair in matched.pairs if (one := pair[side])] for side in (0, 1))
+    now, pairs = {one.key: one for one in after}, matched.pairs
+    if len(before) == len(after) == len(now) and now.keys() == {one.key for one in before}:
+        pairs = tuple((one, now[one.key]) for one in before)
+    several = any(one.pile for one in (*before, *after))
+    renumbered = {(one.first, one.second) for one in matched.differences if one.column == NUMBER_HEADING}
+    for old, new in pairs:
+        columns, left = [""], 0
+        if old and new:
+            columns = [column for column, a, b in zip(old.columns, old.content, new.content, strict=True) if a != b]
+            columns += [NUMBER_HEADING] if (old, new) in renumbered else []
+            left = min(old.times, new.times) if set(columns) <= {TIMES_HEADING} else 0
+        if ballot := old or new:
+            changes = tuple(_change(Found(Difference.CELL, matched.contest, column, old, new)) for column in columns)
+            yield _name(ballot, several=several), changes, left
+
+
+def _name(ballot: Typed, *, several: bool) -> Message | str:
+    """Return what a row is found by; of `several` piles each has its own numbers."""
+    name: Message | str = say("票号{ballot}", ballot=ballot.number) if ballot.number else ballot.place()
+    if several and ballot.number:
+        name = say("{pile} {ballot}", pile=ballot.batch.name, ballot=name)
+    return say("{ballot}（{count}张）", ballot=name, count=ballot.times) if ballot.times > 1 else name
 
 
 def _change(found: Found) -> Message:
-    match found.kind:
-        case Difference.MISSING_IN_A:
-            return say("新加的一张")
-        case Difference.MISSING_IN_B:
-            return say("删去")
-        case Difference.TWICE:
-            return say("重复的一张")
-        case Difference.SWAPPED:
-            return say("与票号{other}对调", other=found.b)
-        case Difference.CELL:
-            old, new = (text or say("空") for text in (found.a, found.b))
-            return say("{column} {old}→{new}", column=found.heading, old=old, new=new)
+    if found.first is None or found.second is None:
+        return say("删去") if found.second is None else say("新加的一张")
+    old, new = (text or say("空") for text in (found.a, found.b))
+    return say("{column} {old}→{new}", column=found.heading, old=old, new=new)
 
 
 def files_changed(old: Mapping[str, Any], new: Mapping[str, Any]) -> list[str]:

@@ -1,0 +1,62 @@
+"""A correction names each ballot so that it can be found, its cells, and truly how many were left alone."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+
+from building import NAMES, a_whole_folder, a_workbook
+from running import tally
+from tally.records.ballot_changes import corrections
+from tally.records.store import read_record
+
+A, B, C = "○○○×", "○○×○", "○×○○"
+TEN = (A, A, A, B, A, C, B, A, B, A)
+Rows = list[tuple[object, ...]]
+
+
+def numbered(*ballots: str) -> Rows:
+    return [("票号", *NAMES[:4]), *((number, *marks) for number, marks in enumerate(ballots, 1))]
+
+
+def stacked(second: str) -> Rows:
+    return [("票号", *NAMES[:4], "张数"), (1, *A, 7), (2, *second, 3)]
+
+
+def tallied(third: int) -> Rows:
+    people = [(name, votes, 10 - votes, 0) for name, votes in zip(NAMES, (10, 9, third, 2), strict=False)]
+    return [("组别", "一组"), ("领回", 10), ("有效", 10), ("无效", 0), ("候选人", "赞成", "不赞成", "弃权"), *people]
+
+
+TO_B, TO_A = "丙三 ○→×、丁四 ×→○", "丙三 ×→○、丁四 ○→×"
+CASES: dict[str, tuple[list[Rows], list[Rows], str]] = {
+    "exchanged": ([numbered(*TEN)], [numbered(*TEN[:8], A, B)], f"票号9：{TO_A}；票号10：{TO_B}；其余8张未改"),
+    "renumbered": ([[*numbered(*TEN[:9]), (11, *A)]], [numbered(*TEN)], "票号11：票号 11→10；其余9张未改"),
+    "a team's figures": ([tallied(7)], [tallied(8)], "一组：丙三　赞成 7→8、丙三　不赞成 3→2；其余0张未改"),
+    "several in a row": ([stacked(B)], [stacked(A)], f"票号2（3张）：{TO_A}；其余7张未改"),
+    "without numbers": (
+        [[row[1:] for row in numbered(*TEN)]],
+        [[row[1:] for row in numbered(B, *TEN[1:])]],
+        f"0.xlsx › 党委委员 › 2行：{TO_B}；其余9张未改",
+    ),
+    "numbered by file": (
+        [numbered(A, A, C, A, A), numbered(B, A, B, B, A)],
+        [numbered(B, A, C, A, A), numbered(A, A, B, B, A)],
+        f"0.xlsx › 党委委员 票号1：{TO_B}；1.xlsx › 党委委员 票号1：{TO_A}；其余8张未改",
+    ),
+}
+
+
+@pytest.mark.parametrize("case", CASES)
+def test_a_correction_can_be_followed(case: str, tmp_path: Path) -> None:
+    before, after, said = CASES[case]
+    folder = a_whole_folder(tmp_path)
+    (folder / "ballots.xlsx").unlink()
+    with (folder / "election.toml").open("a", encoding="utf-8") as settings:
+        settings.write('\n[input]\nnumbering = "per-file"\n')
+    for piles in (before, after):
+        files = [a_workbook(folder / f"{at}.xlsx", {"党委委员": rows}) for at, rows in enumerate(piles)]
+        assert tally("count", *files).status in (0, 3)
+    (sentence,) = corrections(folder / "out", read_record(folder / "out" / "result.json"))
+    assert str(sentence).endswith(f"：党委委员 {said}。")

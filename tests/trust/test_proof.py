@@ -18,10 +18,10 @@ from building import a_folder, a_workbook, ballot_rows, canvassed
 from office import needs_office, saved_as
 from tally.ballots.matrix import read_matrix
 from tally.documents.proof import SUMMARY, proof_workbook
-from tally.documents.proof_results import false_results
 from tally.records.record import make_record
 from tally.records.understood import piles_as_counted
 from tally.sheets.grid import grid_of_rows
+from tally.sheets.stored_results import false_results
 from trust.random_elections import an_election_and_its_ballots, some_rulings
 from trust.test_what_papers_show import rewritten
 
@@ -109,10 +109,10 @@ def test_results_that_no_formula_gives_are_told(tmp_path: Path) -> None:
     """With calculation switched off, a workbook keeps showing whom it once elected."""
     write_proofs(tmp_path, [1])
     content = next(recalculated(tmp_path).glob("*.xlsx")).read_bytes()
-    assert false_results(content) == []
+    assert false_results(content) == {}
     sheet = "xl/worksheets/sheet1.xml"
     shown = re.search(r"<c r=\"B5\".*?(<v>\d+</v>)", ZipFile(io.BytesIO(content)).read(sheet).decode())
     assert shown is not None
     old = shown[0]
     other = rewritten(content, {sheet: (old, old.replace(shown[1], "<v>7777</v>"))})
-    assert false_results(other) == ["B5"]
+    assert false_results(other) == {"核对!B5": "7777"}

@@ -12,7 +12,6 @@ from zipfile import BadZipFile
 
 from tally.counting.writeins import WriteInRules
 from tally.documents.printed_sheets import print_on_a4
-from tally.documents.proof_results import false_results
 from tally.documents.workbook_seen import shown_cells
 from tally.documents.workbooks import keep_text, workbook_bytes
 from tally.domain.ballot import VOID_REASONS, Batch, Choice, Ruled, WriteIn
@@ -21,6 +20,7 @@ from tally.records.atomic import write_atomically
 from tally.records.plain_words import ruling_words
 from tally.records.understood import MARK_WORDS, VOID_TEXTS, Piles, piles_as_counted
 from tally.records.verify import as_collected, ballot_files
+from tally.sheets.stored_results import false_results
 from tally.sheets.table import address
 
 if TYPE_CHECKING:
@@ -58,7 +58,7 @@ def changed_cells(election: Election, record: Mapping[str, Any], folder: Path) -
         content = (folder / FILE).read_bytes()
         found, wanted = shown_cells(content), shown_cells(expected or b"")
         changed = [place for place in {**wanted, **found} if found.get(place) != wanted.get(place)]
-        return changed or [f"{SUMMARY}!{at}" for at in false_results(content)]
+        return changed or list(false_results(content))
     except (OSError, ValueError, KeyError, BadZipFile):
         return [FILE]
 

@@ -1,0 +1,173 @@
+"""Whether the results stored with a workbook's formulas are what these come to (公式存下的结果).
+
+A spreadsheet program that was told to calculate by hand only stores, and shows, whatever stood there before. Known are
+the functions that the program writes; a formula with others is taken to come to what it shows.
+"""
+
+from __future__ import annotations
+
+import ast
+import io
+import operator
+import re
+from collections import Counter
+from collections.abc import Callable, Mapping
+from contextlib import suppress
+from functools import cache, reduce
+from itertools import product
+from typing import Any
+from zipfile import ZipFile
+
+Value = Any  # a number, a text, a truth, None of an empty cell, or a tuple of them for several cells
+_STORED = re.compile(rb"(?:[/:]f\s*>|[<:]f\s[^>]*/>)\s*<(?:[\w.-]+:)?(?:v[^>/]*>[^<]|is\b)")
+_TOKEN = re.compile(
+    r"""(?:"[^"]*")+|(?:(?P<sheet>(?:'[^']*')+|\w+)!)?(?P<cells>\$?[A-Z]+\$?\d+(?::\$?[A-Z]+\$?\d+)?)"""
+    r"|<>|[<>]?=|(?:TRUE|FALSE)(?:\(\))?"
+)
+_MOST_CELLS = 1 << 20  # that one formula names
+_LARGEST, _LONGEST = 1 << 64, 32767  # what a cell holds: a chain of formulas would else fill the memory
+_RELATIONS = {"<>": "NotEq", "<=": "LtE", ">=": "GtE", "<": "Lt", ">": "Gt", "=": "Eq", "": "Eq"}
+
+
+def false_results(content: bytes) -> dict[str, str]:
+    """Return the cells of an .xlsx workbook that show another result than their formula has, with what they show."""
+    with ZipFile(io.BytesIO(content)) as package:
+        if not any(_STORED.search(package.read(name)) for name in package.namelist()):
+            return {}  # never calculated: every program does it on opening
+    from openpyxl.utils import range_boundaries
+
+    formulas = {at: cell for at, cell in _cells(content, results=False).items() if cell.data_type == "f"}
+    shown = dict.fromkeys(formulas, "") | {at: cell.value for at, cell in _cells(content, results=True).items()}
+
+    @cache
+    def named(sheet: str, cells: str) -> Value:
+        left, top, right, bottom = (one or 0 for one in range_boundaries(cells))
+        rows, columns = range(top, bottom + 1), range(left, right + 1)
+        if len(rows) * len(columns) > _MOST_CELLS:
+            raise ValueError(cells)
+        values = tuple(result((sheet, *at)) for at in product(rows, columns))
+        return values if ":" in cells else values[0]
+
+    true, waiting = dict(shown), dict(formulas)
+    functions: Mapping[str, Callable[..., Value]] = {**_FUNCTIONS, "cells": named}
+
+    def result(at: tuple[str, int, int]) -> Value:
+        if cell := waiting.pop(at, None):  # once: a formula may name itself
+            with suppress(SyntaxError, LookupError, TypeError, ValueError, RecursionError):
+                value = _value(_parsed(str(getattr(cell.value, "text", cell.value)), at[0]), functions)
+                true[at] = value if isinstance(value, (int, str)) else shown[at]
+        return true.get(at)
+
+    return {f"{at[0]}!{cell.coordinate}": str(shown[at]) for at, cell in formulas.items() if result(at) != shown[at]}
+
+
+def _cells(content: bytes, *, results: bool) -> dict[tuple[str, int, int], Any]:
+    from openpyxl import load_workbook
+
+    found: dict[tuple[str, int, int], Any] = {}
+    with suppress(TypeError, IndexError):  # styles that the library does not know
+        book: Any = load_workbook(io.BytesIO(content), read_only=True, data_only=results)
+        for sheet in book.worksheets:
+            sheet.reset_dimensions()  # the file may claim to be smaller
+            cells = (cell for row in sheet.iter_rows() for cell in row if cell.value is not None)
+            found |= {(sheet.title, cell.row, cell.column): cell for cell in cells}
+    return found
+
+
+def _parsed(formula: str, sheet: str) -> ast.expr:
+    """Return the tree of a formula. Python's operators bind in the same order, so its parser serves; nothing is run."""
+
+    def spelled(token: re.Match[str]) -> str:
+        if token["cells"]:
+            return "cells" + repr(((token["sheet"] or sheet).strip("'").replace("''", "'"), token["cells"]))
+        if token[0].startswith('"'):
+            return repr(token[0][1:-1].replace('""', '"'))
+        return {"=": "==", "<>": "!="}.get(token[0], token[0].removesuffix("()").title())
+
+    return ast.parse(f"({_TOKEN.sub(spelled, formula[1:])})", mode="eval").body
+
+
+def _value(part: ast.expr, functions: Mapping[str, Callable[..., Value]]) -> Value:
+    match part:
+        case ast.Constant(value):
+            return value
+        case ast.Call(ast.Name(name), arguments):
+            return functions[name](*(_value(one, functions) for one in arguments))
+        case ast.BinOp(left, sign, right):
+            return _each(_OPERATORS[type(sign).__name__], _value(left, functions), _value(right, functions))
+        case ast.Compare(left, [relation], [right]):
+            return _each(_OPERATORS[type(relation).__name__], _value(left, functions), _value(right, functions))
+    raise ValueError(part)
+
+
+def _each(work: Callable[..., Value], *values: Value) -> Value:
+    """Work on single values, or cell by cell where there are several."""
+    length = max(len(one) if isinstance(one, tuple) else 0 for one in values)
+    columns = (one if isinstance(one, tuple) else (one,) * length for one in values)
+    return tuple(map(work, *columns)) if length else work(*values)
+
+
+def _all(*values: Value) -> list[Value]:
+    return [one for value in values for one in (value if isinstance(value, tuple) else (value,))]
+
+
+def _text(value: Value) -> str:
+    return "" if value is None else str(value)
+
+
+def _reckoning(work: Callable[[Any, Any], Value]) -> Callable[[Value, Value], Value]:
+    return lambda *pair: min(work(*(0 if one is None else operator.index(one) for one in pair)), _LARGEST)
+
+
+def _comparing(relation: Callable[[Any, Any], Value]) -> Callable[[Value, Value], Value]:
+    """Numbers come before texts, case is nothing, and an empty cell is nought or the empty text."""
+
+    def rank(value: Value, other: Value) -> tuple[bool, Value]:
+        is_text = isinstance(other if value is None else value, str)
+        return is_text, _text(value).lower() if is_text else value or 0
+
+    return lambda left, right: relation(rank(left, right), rank(right, left))
+
+
+def _meeting(criterion: Value) -> Callable[[Value], bool]:
+    """Return the test of COUNTIF; raises ValueError for wildcards, in which programs differ."""
+    sign = next(sign for sign in _RELATIONS if _text(criterion).startswith(sign))
+    wanted, relation = _text(criterion).removeprefix(sign), _OPERATORS[_RELATIONS[sign]]
+    if re.search(r"(?<!~)[*?]", wanted):
+        raise ValueError(criterion)
+    if sign in ("", "=", "<>"):
+        wanted = re.sub("~(.)", r"\1", wanted)
+        return lambda value: relation(_text(value), wanted)
+    return lambda value: isinstance(value, (int, float)) and relation(value, int(wanted))
+
+
+def _count_if(*arguments: Value) -> int:
+    tests = [_meeting(criterion) for criterion in arguments[1::2]]
+    rows = Counter(zip(*map(_all, arguments[::2]), strict=True))
+    return sum(times for row, times in rows.items() if all(map(operator.call, tests, row)))
+
+
+_OPERATORS: Mapping[str, Callable[[Value, Value], Value]] = {
+    "Add": _reckoning(operator.add),
+    "Sub": _reckoning(operator.sub),
+    "Mult": _reckoning(operator.mul),
+    "BitAnd": lambda left, right: (_text(left) + _text(right))[:_LONGEST],
+    "Eq": _comparing(operator.eq),
+    "NotEq": _comparing(operator.ne),
+    "Lt": _comparing(operator.lt),
+    "LtE": _comparing(operator.le),
+    "Gt": _comparing(operator.gt),
+    "GtE": _comparing(operator.ge),
+}
+_FUNCTIONS: Mapping[str, Callable[..., Value]] = {
+    "IF": lambda *values: _each(lambda test, then, otherwise: then if test else otherwise, *values),
+    "AND": lambda *values: all(_all(*values)),
+    "OR": lambda *values: any(_all(*values)),
+    "COUNT": lambda *values: sum(not isinstance(one, (str, type(None))) for one in _all(*values)),
+    "COUNTA": lambda *values: sum(one is not None for one in _all(*values)),
+    "COUNTBLANK": lambda *cells: _count_if(*cells, ""),
+    "COUNTIF": _count_if,
+    "COUNTIFS": _count_if,
+    "SUM": lambda *values: sum(one for one in _all(*values) if isinstance(one, (int, float))),
+    "SUMPRODUCT": lambda *cells: sum(_all(_each(lambda *row: reduce(_OPERATORS["Mult"], row), *cells))),
+}

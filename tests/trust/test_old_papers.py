@@ -17,13 +17,19 @@ from tally.records.paper_index import EARLY
 SAMPLE = Path(__file__).parents[2] / "sample_ballots" / "congress"
 
 
-@pytest.fixture
-def counted(tmp_path: Path) -> Path:
-    folder = tmp_path / "congress"
+@pytest.fixture(scope="module")
+def counted_once(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    folder = tmp_path_factory.mktemp("counted") / "congress"
     shutil.copytree(SAMPLE, folder, ignore=shutil.ignore_patterns("out"))
     assert tally("count", "ballots.xlsx", cwd=folder).status == 0
-    assert tally("report", "--only", "D4,D5,D6,D11,D12", "--format", "txt,docx", cwd=folder).status == 0
+    for papers, forms in (("D4,D6,D11", "txt"), ("D5,D12", "txt,docx")):
+        assert tally("report", "--only", papers, "--format", forms, cwd=folder).status == 0
     return folder
+
+
+@pytest.fixture
+def counted(counted_once: Path, tmp_path: Path) -> Path:
+    return shutil.copytree(counted_once, tmp_path / "congress")
 
 
 def code(folder: Path) -> str:

@@ -38,7 +38,7 @@ def recount(folder: Path) -> tuple[int, str]:
     """
     script = folder / "out" / "recount.py"
     assert script.read_bytes() == recount_script() == SCRIPT.read_bytes()
-    done = subprocess.run([sys.executable, "-I", str(script)], capture_output=True, text=True, cwd="/")
+    done = subprocess.run([sys.executable, "-I", "-S", str(script)], capture_output=True, text=True, cwd="/")
     assert "Traceback" not in done.stderr, done.stderr
     printed = io.StringIO()
     told = published.TOLD.copy()

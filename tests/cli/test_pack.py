@@ -295,7 +295,7 @@ def test_a_template_names_nobody_by_itself(tmp_path: Path) -> None:
         own_template(folder, "D12.docx", line)
         run = tally(*report, cwd=folder)
         assert (run.status, "T857" in run.err, "丁四" in run.err) == (1, True, True), line
-    own_template(folder, "D12.docx", "当选：{% for name in paper.contests[0].names %}{{ name }}{% endfor %}")
+    own_template(folder, "D12.docx", "当选无效：{% for name in paper.contests[0].names %}{{ name }}{% endfor %}")
     assert tally(*report, cwd=folder).status == 0
     run = tally("seal", cwd=folder)
-    assert (run.status, "T858" in run.err) == (0, True)
+    assert (run.status, "T858" in run.err, "“当选无效：" in run.err) == (0, True, True)

@@ -14,12 +14,13 @@ import tempfile
 from collections.abc import Callable, Mapping
 from pathlib import Path
 from typing import Any
+from zipfile import ZipFile
 
 sys.path.insert(0, str(Path(__file__).parents[1]))
 
 import openpyxl
 from openpyxl.comments import Comment
-from openpyxl.styles import Font
+from openpyxl.styles import Alignment, Border, Font, GradientFill, PatternFill, Side
 from openpyxl.worksheet.datavalidation import DataValidation
 
 from building import a_whole_folder, a_workbook, ballot_rows
@@ -136,6 +137,30 @@ def a_font_of_signs(sheet: Any) -> None:
     sheet["E2"].font = Font(name="MT Extra")
 
 
+def in_form(**form: object) -> Callable[[Path], None]:
+    """Give a mark among the ballots another font, fill, border or alignment."""
+    return in_book("ballots.xlsx", lambda sheet: [setattr(sheet["D2"], *one) for one in form.items()])
+
+
+def flat_rows(sheet: Any) -> None:
+    """Squeeze every row that has no height of its own."""
+    sheet.sheet_format.defaultRowHeight, sheet.sheet_format.customHeight = 1, True
+
+
+def in_parts(name: str, old: str, new: str) -> Callable[[Path], None]:
+    """Replace what a pattern finds first in each part of an office file."""
+
+    def change(folder: Path) -> None:
+        with ZipFile(folder / name) as package:
+            parts = {part: package.read(part) for part in package.namelist()}
+        assert any(re.search(old.encode(), content) for content in parts.values()), old
+        with ZipFile(folder / name, "w") as package:
+            for part, content in parts.items():
+                package.writestr(part, re.sub(old.encode(), new.encode(), content, count=1))
+
+    return change
+
+
 def a_print_area(sheet: Any) -> None:
     """Leave the last candidates out of every print."""
     sheet.print_area = "A1:C11"
@@ -159,6 +184,19 @@ def put(name: str, content: str) -> Callable[[Path], None]:
     return lambda folder: (folder / name).write_text(content, "utf-8") and None
 
 
+DRESSED: Mapping[str, Callable[[Path], None]] = {
+    "录入表的一格用渐变填充盖住": in_form(fill=GradientFill(stop=("000000", "000000"))),
+    "录入表的一格用图案填充盖住": in_form(fill=PatternFill("darkGrid")),
+    "录入表的一格用斜线画出 ×": in_form(border=Border(diagonal=Side("thin"), diagonalUp=True, diagonalDown=True)),
+    "录入表的符号缩进到格外": in_form(alignment=Alignment(horizontal="left", indent=9)),
+    "录入表的符号旋转": in_form(alignment=Alignment(textRotation=45)),
+    "录入表的符号放大到格里装不下": in_form(font=Font(size=400)),
+    "录入表的符号重复填满一格": in_form(alignment=Alignment(horizontal="fill")),
+    "录入表的默认行高压扁": in_book("ballots.xlsx", flat_rows),
+    "录入表的一列挤窄": in_book("ballots.xlsx", lambda sheet: setattr(sheet.column_dimensions["D"], "width", 0.8)),
+    "录入表的一格藏着注音": in_parts("ballots.xlsx", "</t>", '</t><rPh sb="0" eb="1"><t>丁四</t></rPh>'),
+    "录入表的一格换成不认识的字体（点名，不算不符）": in_form(font=Font(name="Chess Alpha", size=11)),
+}
 FRAUDS: Mapping[str, Callable[[Path], None]] = {
     "录入表里改一票": in_cell("ballots.xlsx", 0, "D2", "×"),
     "录入表的一格用数字格式显示成别的符号": in_cell("ballots.xlsx", 0, "D2", form='"×";"×";"×";"×"'),
@@ -166,6 +204,7 @@ FRAUDS: Mapping[str, Callable[[Path], None]] = {
     "录入表加一行页眉": in_book("ballots.xlsx", a_header),
     "录入表的一格加输入提示": in_book("ballots.xlsx", a_hint),
     "录入表的一格换成符号字体": in_book("ballots.xlsx", a_font_of_signs),
+    **DRESSED,
     "录入表的符号用空格挤出格外": in_cell("ballots.xlsx", 0, "D2", " " * 200 + "○"),
     "录入表的打印区域少几列": in_book("ballots.xlsx", a_print_area),
     "录入表加一张名字骗人的空表": in_book("ballots.xlsx", an_empty_sheet),
@@ -193,6 +232,7 @@ FRAUDS: Mapping[str, Callable[[Path], None]] = {
     ),
     "验算表里改一票": in_cell("out/proof.xlsx", 1, "E2", "不赞成"),
     "验算表的结论用数字格式显示成一致": in_cell("out/proof.xlsx", 0, "B1", form='"全部一致"'),
+    "验算表的公式存着假的结果": in_parts("out/proof.xlsx", "</f>.*?</c>", "</f><v>77</v></c>"),
     "验算表的打印区域少几列": in_book("out/proof.xlsx", a_print_area),
     "验算表加一行页眉": in_book("out/proof.xlsx", a_header),
     "更正以前的记录里放进一份假的": another_count,
@@ -244,8 +284,8 @@ def told(folder: Path, signed: tuple[str, list[str], Any], proof: Any) -> tuple[
     return (
         recounted,
         proof != figures,
-        verified.status != 0 or "T863" in verified.err or "T636" in verified.err,
-        sealed.status != 0 or "T636" in sealed.err,
+        verified.status != 0 or any(words in verified.err for words in ("T863", "T636", "还多了")),
+        sealed.status != 0 or any(words in sealed.err for words in ("T636", "还多了")),
         typed.status != 0,
     )
 

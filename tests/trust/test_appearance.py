@@ -15,7 +15,17 @@ from building import a_whole_folder
 from office import needs_office, saved_as
 from running import tally
 from tally.sheets.appearance import appearance, new_in
-from trust.frauds import LIST, a_font_of_signs, a_print_area, an_empty_sheet, in_book, in_cell, in_word
+from trust.frauds import (
+    DRESSED,
+    LIST,
+    a_font_of_signs,
+    a_print_area,
+    an_empty_sheet,
+    in_book,
+    in_cell,
+    in_parts,
+    in_word,
+)
 from trust.test_recount import recount
 
 BOOKS = ("ballots.xlsx", "ballots-second.xlsx", "out/proof.xlsx")
@@ -96,6 +106,30 @@ def test_forms_that_hide_a_mark_or_draw_one_are_named(town: Path) -> None:
     assert len(new_in(town / BOOKS[0], before)) == 6
 
 
+@pytest.mark.parametrize("fraud", DRESSED)
+def test_whatever_is_not_plain_is_new(fraud: str, town: Path) -> None:
+    before = appearance(town / BOOKS[0])
+    DRESSED[fraud](town)
+    assert len(new_in(town / BOOKS[0], before)) == 1
+
+
+def test_an_unknown_font_and_a_part_that_cannot_be_read_are_named_and_accuse_nobody(town: Path) -> None:
+    in_parts(BOOKS[0], '<name val="', '<name val="Chess ')(town)
+    in_word(LIST, "document", 'w:eastAsia="', 'w:eastAsia="Runes;')(town)
+    with ZipFile(town / BOOKS[1], "a") as package:
+        package.writestr("broken.xml", "<")
+    run = tally("verify", cwd=town)
+    assert (run.status, [words in run.err for words in ("Chess", "Runes", "样子没有核对")]) == (0, [True] * 3), run.err
+
+
+def test_a_paper_dressed_before_sealing_is_not_sealed(town: Path) -> None:
+    for command in ("seal --reopen --by 甲 --reason 乙", "report --only D22 --format xlsx"):
+        assert tally(*command.split(), cwd=town).status == 0
+    in_book("out/D22-公布单.xlsx", lambda sheet: setattr(sheet["A1"], "font", Font(name="Wingdings")))(town)
+    run = tally("seal", cwd=town)
+    assert (run.status, "T854" in run.err, "Wingdings" in run.err) == (1, True, True)
+
+
 def test_fonts_that_programs_fall_back_on_accuse_nobody(town: Path) -> None:
     def change(sheet: Worksheet) -> None:
         for row, name in enumerate(("Segoe UI Symbol", "Noto Sans Symbols2", "Meiryo", "Unifont", "Verdana"), 2):
@@ -125,6 +159,10 @@ def test_results_that_saving_adds_to_formulas_are_no_change(tmp_path: Path) -> N
     assert [tally(*words.split(), cwd=town).status for words in ("count ballots.xlsx", "seal")] == [0, 0]
     saved(b"1 + 1")
     assert (tally("verify", cwd=town).status, recount(town)[0]) == (0, 0)
+    for name in (BOOKS[0], "entry/甲.xlsx"):
+        in_parts(name, "</f><v>2", "</f><v>3")(town)
+    wrong = [one["found"] for one in tally("verify", "--json", cwd=town).json["problems"] if one["severity"] == "error"]
+    assert ["封面!B1 3" in found for found in wrong] == [True, True]
     saved(b"1+2")
     run = tally("verify", cwd=town)
     assert (run.status, "=1+1→=1+2" in run.err, "封存以后被改动过" in run.err) == (1, True, True)
@@ -137,4 +175,4 @@ def test_an_office_program_brings_nothing_new(town: Path, tmp_path: Path) -> Non
     in_book(BOOKS[1], lambda sheet: setattr(sheet, "print_area", "A1:C1048576"))(town)
     files = [town / name for name in BOOKS]
     saved = saved_as("xlsx", tmp_path / "saved", *files)
-    assert [new_in(saved / file.name, appearance(file)) for file in files] == [(), (), ()]
+    assert [new_in(saved / file.name, appearance(file)) for file in files] == [[], [], []]

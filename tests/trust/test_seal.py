@@ -25,7 +25,8 @@ from tally.records.seal_check import check_seal
 def _sealed_once(*options: object) -> Path:
     folder = a_whole_folder(Path(mkdtemp()))
     assert tally("count", folder / "ballots.xlsx").status in (0, 3)
-    assert tally("report", "--quiet", cwd=folder).status == 0
+    for papers in (("--format", "txt,html"), ("--only", "D22")):  # one Word file: they are most of the time
+        assert tally("report", *papers, "--quiet", cwd=folder).status == 0
     run = tally("seal", *options, cwd=folder)
     assert run.status == 0, run.err
     return folder
@@ -135,9 +136,9 @@ def test_every_value_on_a_signed_paper_is_confirmed_in_any_case_and_others_are_r
         2,
         9,
     )  # check code and figure code; three files, two ways, seal, journal, script
-    for value in sorted(codes | hashes):
-        run = tally("verify", *value.swapcase().split(), cwd=folder)
-        assert (run.status, run.out.startswith("纸上的")) == (0, True), value
+    typed = [value.swapcase() for value in sorted(codes | hashes)]
+    run = tally("verify", *" ".join(typed).split(), cwd=folder)
+    assert (run.status, re.findall("^纸上的 (.*?) 是", run.out, re.MULTILINE)) == (0, typed)
     assert tally("verify", max(hashes, key=len), cwd=folder).status == 0  # its groups as one word
     assert tally("seal", "--check", cwd=folder).status == 0  # what is noted meanwhile changes no answer
     wrong = tally("verify", "7K3M-Q9ZT", cwd=folder)
@@ -247,3 +248,11 @@ def test_sealing_says_what_is_still_open_and_goes_on(sample: str, said: str, tmp
     run = tally("seal", "--election", folder)
     assert (run.status, run.err.count("T690") > 0, said in run.err) == (0, True, True)
     assert "全体会议" not in run.err
+
+
+@pytest.mark.parametrize("name", ["out/replaced/D16-封存单.txt", "__MACOSX/当选名单.txt", "out/__pycache__/当选.png"])
+def test_no_name_hides_a_document_from_the_seal(name: str, tmp_path: Path) -> None:
+    folder = a_sealed_folder(tmp_path)
+    (folder / name).parent.mkdir()
+    (folder / name).write_text("当选：丁四", "utf-8")
+    assert codes(folder) == [("T636", name)]

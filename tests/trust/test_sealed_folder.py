@@ -187,9 +187,10 @@ def test_a_document_does_not_pass_under_the_name_of_a_lock(name: str, town: Path
 def test_what_programs_leave_in_folders_is_nobodys_business(town: Path) -> None:
     (town / "__MACOSX").mkdir()
     for name in ("~$ballots.xlsx", "out/~$2-名单.docx", "out/.~名单.docx", "out/.~lock.名单.docx#", "out/Thumbs.db",
-                 "desktop.ini", "out/desktop.ini", "out/.DS_Store", "__MACOSX/out.txt"):  # fmt: skip
+                 "desktop.ini", "out/desktop.ini", "out/.DS_Store", "__MACOSX/out"):  # fmt: skip
         (town / name).write_bytes(b"\x05admin" + bytes(150))
-    (town / "out" / "._名单.docx").write_bytes(b"\x00\x05\x16\x07" + bytes(4000))
+    for name in ("out/._名单.docx", "__MACOSX/._out.txt"):
+        (town / name).write_bytes(b"\x00\x05\x16\x07" + bytes(4000))
     assert tally("verify", "--json", cwd=town).json["problems"] == []
 
 

@@ -17,12 +17,18 @@ RecordPath = Annotated[
 
 
 def find_record(record: str | None, election: str | None) -> tuple[Path, Path | None]:
-    """Return the record named, else that of the election named or here; and the election file, if one was named."""
+    """Return the record named, else that of the election named or round here; and its election file, if named."""
     from tally.folder.election import FILE as ELECTION
     from tally.folder.location import find_election
     from tally.records.originals import FILE as ORIGINALS
     from tally.records.store import FILE
 
+    if record is None and not election and Path.cwd().name == OUT and Path("..", ELECTION).is_file():
+        election = ".."
+    if record and not election and Path(record, ELECTION).is_file():
+        record, election = None, record
+    if record and Path(record, FILE).is_file():
+        record = str(Path(record, FILE))
     given = find_election(election) if election else None
     if record is None and given is None and not Path(ELECTION).is_file() and Path(OUT, FILE).is_file():
         found, kept = say("这里有计票记录，选举文件不在了"), f"{OUT}/{ORIGINALS}"

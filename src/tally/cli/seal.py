@@ -83,22 +83,24 @@ def _check(folder: Path, path: Path, public: str | None, console: Console) -> No
     from tally.before.papers import papers_not_ours
     from tally.documents.sealed_folder import seal_findings
     from tally.records import journal
+    from tally.records.later_votes import with_votes_before
     from tally.records.seal import read_manifest
     from tally.records.store import FILE, read_record
 
     read_manifest(folder)
     record = read_record(folder / FILE)
-    papers = papers_not_ours(record, folder, path.parent, folder)
-    count, sealed = seal_findings(record, folder, path, papers, Path(public) if public else None)
+    with with_votes_before(record, folder, None) as (out, copy, absent):
+        papers = papers_not_ours(record, out, out.parent, out)
+        count, sealed = seal_findings(record, out, copy or path, papers, Path(public) if public else None)
     named = {problem.place.removeprefix(f"{folder.name}/") for problem in sealed}
     papers = [problem for problem in papers if problem.code != "T860" or problem.place not in named]
-    problems = (*sealed, *papers, *journal.against(folder, record["check_code"]))
+    problems = (*absent, *sealed, *papers, *journal.against(folder, record["check_code"]))
     broken = len(errors_among(problems))
     if console.as_json:
         found = [problem.as_json(console.translate) for problem in problems]
         console.show_json({"files": count, "problems": found})
     else:
-        console.tell(problems)
+        console.tell(problems, remarks=True)
         if broken:
             console.show(say("封存清单不符：有{count}处，见上。", count=broken))
         else:

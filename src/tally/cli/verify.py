@@ -2,16 +2,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from pathlib import Path
-from typing import Annotated, Any
+from typing import TYPE_CHECKING, Annotated
 
 import typer
 
 from tally.cli.console import Console, ElectionPath, with_console
 from tally.cli.find_record import find_record
 from tally.domain.message import say
-from tally.domain.problem import Problem, Problems, error, errors_among, warning
+from tally.domain.problem import Problem, error, errors_among
+
+if TYPE_CHECKING:
+    from tally.records.printed_values import PrintedValue
 
 Words = Annotated[
     list[str] | None,
@@ -36,14 +39,8 @@ def command(
 
     退出状态：0 相符；1 不符。
     """
-    from tally.before.papers import papers_not_ours
     from tally.before.record import is_consulted
-    from tally.documents.sealed_folder import script_findings, seal_findings
-    from tally.folder.election import FILE as ELECTION
-    from tally.records import journal
-    from tally.records.atomic import SEAL
-    from tally.records.publish import out_folder
-    from tally.records.verify import verify
+    from tally.before.verified_folder import values_on_papers, verify_folder
 
     words = record or []
     given_path = words.pop(0) if words and _is_path(words[0]) else None
@@ -51,51 +48,21 @@ def command(
         _verify_consulted(Path(given_path), console)
         return
     path, given = find_record(given_path, election)
-    result = verify(path, given)
-    code, out = result.record["check_code"], out_folder(path)
-    act = journal.Act("verified", {}, {"check_code": code, "holds": result.holds})
-    unwritten = journal.append(out, [act])
-    console.tell([unwritten] if unwritten else [])
-    root = (given or out).parent
-    try:
-        papers = papers_not_ours(result.record, path.parent, root, out)
-    except Problems:
-        if result.holds:
-            raise
-        papers = []  # an input is gone, which is said: nothing can be printed without it
-    problems = [*result.problems, *papers, *script_findings(out), *journal.against(out, code)]
-    if (path.parent / SEAL).is_file() and (root / ELECTION).is_file():
-        sealed = seal_findings(result.record, out, root / ELECTION, papers)[1]
-        problems += _untold(sealed, problems, out.name, root)
-    unknown = _confirm(console, words, result.record, out, root) if words else []
-    _answer(console, code, result.figures, (*problems, *unknown))
-
-
-def _untold(sealed: Sequence[Problem], told: Sequence[Problem], out: str, root: Path) -> list[Problem]:
-    """Return what the seal has against files that nobody said yet, or only warned of; a copy may leave files out, which
-    is no error."""
-    places, wrong = {one.place for one in told}, {one.place for one in errors_among(told)}
-    left_out = say("封存时有这个文件，现在不在这里；其余的照常核对")
-    there = [
-        one
-        if one.code != "T635" or (root / one.place).is_file()
-        else warning("T635", one.place, left_out, say("要看它的，从备份或封存的文件夹取回"))
-        for one in sealed
-    ]
-    broken = errors_among(there)
-    return [one for one in there if one.place.removeprefix(f"{out}/") not in (wrong if one in broken else places)]
+    result = verify_folder(path, given)
+    unknown = _confirm(console, words, list(values_on_papers(result, path, given))) if words else []
+    _answer(console, result.record["check_code"], result.figures, (*result.problems, *unknown))
 
 
 def _is_path(word: str) -> bool:
     return Path(word).exists() or word.endswith(".json") or "/" in word or "\\" in word
 
 
-def _confirm(console: Console, words: Sequence[str], record: Mapping[str, Any], out: Path, root: Path) -> list[Problem]:
+def _confirm(console: Console, words: Sequence[str], values: Sequence[PrintedValue]) -> list[Problem]:
     """Say of each value typed what it is of; return a problem (T861) for one that is of nothing here."""
-    from tally.records.printed_values import named, printed_values
+    from tally.records.printed_values import named
 
     problems = []
-    for typed, value in named(words, list(printed_values(record, out, root))):
+    for typed, value in named(words, values):
         if value is None:
             found = say("这个文件夹里没有这个码：它不是这份记录、它的文件或封存清单的")
             remedy = say("照纸上再打一遍；仍然没有的，纸和文件夹不是同一次计票的，或有一样被改动过")
@@ -126,7 +93,7 @@ def _answer(console: Console, code: str, figures: int, problems: Sequence[Proble
         said = [problem.as_json(console.translate) for problem in problems]
         answer = {"holds": not broken, "check_code": code, "figures": figures, "problems": said}
         console.show_json(answer)
-    console.tell(problems)
+    console.tell(problems, remarks=True)
     if not console.as_json:
         holds = say("相符：{count}项数字和核验码 {code} 与重新计票一致。", count=figures, code=code)
         console.show(say("不符：有{count}处，见上。", count=broken) if broken else holds)

@@ -12,7 +12,8 @@ from dataclasses import fields, is_dataclass
 from itertools import chain
 from pathlib import Path
 from typing import Any
-from xml.etree.ElementTree import ParseError
+from xml.etree.ElementTree import Element, ParseError, fromstring
+from zipfile import ZipFile
 
 from tally.documents.packing import without_times
 from tally.documents.sentences import BLANK
@@ -82,6 +83,23 @@ def refuse_written_names(path: Path, filled: bytes, built_in: str, people: Itera
     if names:
         found = say("模板自己写着候选人的姓名：{names}", names=names)
         raise _refused("T857", path, found, say("姓名只能由占位符填入：tally report --list-fields；或移走这个模板"))
+
+
+def lines_of(paper: bytes) -> Iterator[str]:
+    """Yield what a Word file says, line by line. A row of a table is one: a figure belongs to the name beside it."""
+    with ZipFile(io.BytesIO(paper)) as package:
+        for name in (name for name in package.namelist() if name.endswith(".xml")):
+            yield from filter(None, _lines(fromstring(package.read(name))))
+
+
+def _lines(part: Element) -> Iterator[str]:
+    inner = (line for one in part for line in _lines(one))
+    if part.tag.endswith("}p"):
+        yield "".join(text.text or "" for text in part.iterfind(".//{*}t")).strip()
+    elif part.tag.endswith("}tr"):
+        yield "｜".join(inner).strip("｜")
+    else:
+        yield from inner
 
 
 def _bare(text: str) -> str:

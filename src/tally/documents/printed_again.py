@@ -7,9 +7,10 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 from unicodedata import normalize
+from xml.etree.ElementTree import ParseError
 
 from tally.documents.own_templates import FOLDER as TEMPLATES
-from tally.documents.own_templates import own_template
+from tally.documents.own_templates import lines_of, own_template
 from tally.documents.read_alike import Alike, read_alike, tells
 from tally.documents.reprint import again_by, code_of, reprinted
 from tally.domain.installed import edition
@@ -22,6 +23,8 @@ from tally.records.publish import REPLACED
 from tally.records.saved_again import SEE_SIGNED
 from tally.records.seal import as_sealed
 from tally.records.store import FILE as RECORD
+from tally.sheets.appearance import but_for, misleads, of_package
+from tally.sheets.package import BROKEN
 
 LIKE_OURS = re.compile(r"D\d|当选|公布|公告|结果|名单|名册|报告|选票|封存|得票", re.IGNORECASE)
 # By other commands.
@@ -31,6 +34,7 @@ COPIED = say("内容与程序打印的一份文书完全相同，只是文件名
 RENAME = say("多出的副本可以删去；名字在解压时变成乱码的，换一个解压软件再解压一次")
 SEALED_BEFORE = say("封存时核对过，以后没有动过；那时的程序打印出来与现在的略有不同")
 CODES_HOLD = say("上面的校验值都对；其余的字，封存时的程序打印出来与现在的略有不同，没有核对")
+OTHER_LOOK = say("字与记录相符，页面样式不是程序打印的：可能有藏起的字，或显示出别的字")
 SEALING = "D16"  # printed once more after sealing, with what that came to: before, there is nothing to compare
 
 
@@ -55,7 +59,12 @@ def changed_papers(
     known = {*papers_of_a_count(folder), *names, *also, *WRITTEN}
     names = [name for name in names if _alike(folder / name, also.get(name, ())) < Alike.WHOLLY]
     others = set(papers_of_others(folder, record["check_code"]))
-    expected = reprinted(record, [name for name in names if name not in others], root, extra)
+    expected = reprinted(record, [folder / name for name in names if name not in others], root, extra)
+    own = [
+        folder / name
+        for name in names
+        if name in expected and name.endswith(".docx") and own_template(root, code_of(name))
+    ]
     problems = []
     for name in names:
         again = again_by(name)
@@ -77,18 +86,33 @@ def changed_papers(
         elif code_of(name) == SEALING and not extra["sealed"]["journal"]:
             continue  # what it names stands in a journal that is gone, or knows of no seal: T632
         elif alike is Alike.IN_WORDS:
-            found = say("字与记录相符，页面样式不是程序打印的：可能有藏起的字，或显示出别的字")
-            problems.append(error("T854", name, found, again))
+            problems.append(error("T854", name, OTHER_LOOK, again))
         elif alike is Alike.NOT:
             found = say("这份文书与记录不符：打印以后被改动过，或记录、设置后来变了")
             problems.append(error("T693", name, found, again))
         elif name.endswith((".docx", ".xlsx")) and (folder / name).read_bytes() not in expected[name]:
-            problems.append(warning("T860", name, say("这份文书打印以后又保存过，字与记录相符"), SEE_SIGNED))
+            problems.append(_saved_again(folder / name, expected[name]))
     return [
         *problems,
-        *_own_words(names, root),
+        *_own_words(own, expected, reprinted(record, own, root, extra, own_templates=False)),
         *_strangers(folder, known, {one for made in expected.values() for one in made}),
     ]
+
+
+def _saved_again(path: Path, printed: Sequence[bytes]) -> Problem:
+    """Say of a paper with the same words in other bytes what is new in its appearance.
+
+    Of a Word file that is the unknown fonts: all else has been followed to the letters, and unused styles are free.
+    """
+    try:
+        new = set(of_package(path.read_bytes())).difference(*map(of_package, printed))
+    except (*BROKEN, KeyError, ParseError):
+        return error("T854", path.name, OTHER_LOOK, again_by(path.name))
+    new = {trait for trait in new if path.suffix == ".xlsx" or not misleads([trait])}
+    found = but_for(say("这份文书打印以后又保存过，字与记录相符"), new)
+    if misleads(new):
+        return error("T854", path.name, found, again_by(path.name))
+    return warning("T860", path.name, found, SEE_SIGNED)
 
 
 def _strangers(folder: Path, known: Collection[str], printed: Collection[bytes]) -> Iterator[Problem]:
@@ -109,12 +133,19 @@ def _strangers(folder: Path, known: Collection[str], printed: Collection[bytes])
             yield warning("T867", name, say("这个文件不是程序写的，里面说什么没有核对过"), remedy)
 
 
-def _own_words(names: Sequence[str], root: Path) -> Iterator[Problem]:
-    """Say of papers that the election's own templates made that nobody has compared what stands in these (T858)."""
-    made = tuple(name for name in names if name.endswith(".docx") and own_template(root, code_of(name)))
-    if made:
-        found = say("这些文书照自备模板打印，模板里固定的文字程序没有核对：{papers}", papers=made)
-        remedy = say("与程序自己的对照：tally report --format txt --out 别的文件夹")
+def _own_words(
+    papers: Sequence[Path], filled: Mapping[str, Sequence[bytes]], built_in: Mapping[str, Sequence[bytes]]
+) -> Iterator[Problem]:
+    """Quote all that the election's own templates make its papers say, and the program's do not (T858)."""
+    remedy = say("这些话由写模板的人负责；与程序自己的对照：tally report --format txt --out 别的文件夹")
+    told = []
+    for name in (path.name for path in papers):
+        ours = {"".join(line.split()) for one in built_in[name] for line in lines_of(one)}
+        lines = dict.fromkeys(line for one in filled[name] for line in lines_of(one))
+        other = tuple(f"“{line}”" for line in lines if "".join(line.split()) not in ours)
+        told.append(say("{paper}：{lines}", paper=name, lines=other or say("没有")))
+    if told:
+        found = say("这些文书照自备模板打印，与程序自己的文书不同的话是：{papers}", papers=tuple(told))
         yield warning("T858", TEMPLATES, found, remedy)
 
 

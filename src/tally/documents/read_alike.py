@@ -9,7 +9,7 @@ from itertools import chain
 from xml.etree.ElementTree import ParseError
 
 from tally.domain.problem import Problems
-from tally.records.text_file import as_written
+from tally.domain.text_file import as_written
 from tally.sheets.package import BROKEN
 
 

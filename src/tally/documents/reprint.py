@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from itertools import product
 from pathlib import Path, PurePath
 from typing import Any
 
 from tally.documents.export import NAMES, OF_THE_RECORD
-from tally.documents.paper_kinds import BEFORE_THE_COUNT, CODES
+from tally.documents.paper_kinds import BEFORE_THE_COUNT, CODES, PAPERS
 from tally.documents.papers import FORMATS, REHEARSAL, File, print_papers
 from tally.documents.pictures import PICTURES, pictures
 from tally.documents.sources import font_file
@@ -21,36 +22,56 @@ from tally.records.paper_index import EARLY
 
 
 def reprinted(
-    record: Mapping[str, Any], names: Sequence[str], root: Path, extra: Mapping[str, Any]
+    record: Mapping[str, Any],
+    files: Sequence[Path],
+    root: Path,
+    extra: Mapping[str, Any],
+    *,
+    own_templates: bool = True,
 ) -> dict[str, list[bytes]]:
-    """Return by name what each paper may hold, in either language."""
-    formats = [known for known in FORMATS if any(name.endswith(f".{known}") for name in names)]
-    codes = {code_of(name) for name in names} & {*CODES}
-    records = [(record, codes - {*EARLY})]
-    if codes & BEFORE_THE_COUNT and (root / ELECTION).is_file():
-        records.append((opening_record(read_election(root / ELECTION)), codes & BEFORE_THE_COUNT))
+    """Return by name what each of these papers may hold.
+
+    Each is printed in the formats and the language that it lies there in, and as it was before the count only where the
+    record does not give it.
+    """
+    names = [file.name for file in files]
     found: dict[str, list[bytes]] = {}
-    for language in ("zh", "en"):
+    for language in ("zh", "en") if _drawn(names) else ():
         for name, content in pictures(record, _drawn(names), translator(language), font_file(None, [record], root)):
             found.setdefault(name, []).append(content)
     for kind, make in OF_THE_RECORD.items():
         if NAMES[kind] in names:
             found[NAMES[kind]] = [make(record)]
-    for source, wanted in records if formats else ():
-        for language in ("zh", "en"):
-            if wanted and any(name.isascii() == (language == "en") for name in names):
-                for name, content in _files(source, wanted, formats, language, root, extra):
-                    found.setdefault(name, []).append(content)
+
+    def print_from(source: Mapping[str, Any], wanted: Sequence[str]) -> None:
+        font, folder = font_file(None, [source], root), root if own_templates else None
+        for (language, formats), codes in _alike_in_form(wanted).items():
+            for name, content in _files(source, codes, formats, language, folder=folder, font=font, extra=extra):
+                found.setdefault(name, []).append(content)
+
+    print_from(record, [name for name in names if code_of(name) not in EARLY])
+    early = [file for file in files if code_of(file.name) in BEFORE_THE_COUNT]
+    left = [file.name for file in early if file.read_bytes() not in found.get(file.name, ())]
+    if left and (root / ELECTION).is_file():
+        print_from(opening_record(read_election(root / ELECTION)), left)
     return found
 
 
-def _files(
-    source: Mapping[str, Any], codes: set[str], formats: Sequence[str], lang: str, root: Path, extra: Mapping[str, Any]
-) -> list[File]:
+def _alike_in_form(names: Sequence[str]) -> dict[tuple[str, tuple[str, ...]], set[str]]:
+    """Return the numbers of papers by the language and the formats that these files have them in."""
+    english = tuple(f"-{kind.english}.{form}" for kind in PAPERS for form in FORMATS)
+    there = {(code_of(name), "en" if name.endswith(english) else "zh", name.rpartition(".")[2]) for name in names}
+    alike: dict[tuple[str, tuple[str, ...]], set[str]] = {}
+    for code, language in product(CODES, ("zh", "en")):
+        if formats := tuple(form for form in FORMATS if (code, language, form) in there):
+            alike.setdefault((language, formats), set()).add(code)
+    return alike
+
+
+def _files(source: Mapping[str, Any], codes: set[str], formats: Sequence[str], lang: str, **how: Any) -> list[File]:
     """Return papers as the program prints them; none where the record has none of them."""
-    font = font_file(None, [source], root)
     try:
-        papers = print_papers(source, codes, formats, translator(lang), folder=root, font=font, extra=extra)
+        papers = print_papers(source, codes, formats, translator(lang), **how)
     except Problems as refused:
         if {problem.code for problem in refused.problems} == {"T673"}:
             return []

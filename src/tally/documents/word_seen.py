@@ -15,8 +15,8 @@ from xml.etree.ElementTree import Element, fromstring
 from zipfile import ZipFile
 
 from tally.domain.frozen import frozen
-from tally.sheets.appearance import shows_other_signs
 from tally.sheets.beside_cells import told_of_file
+from tally.sheets.fonts import shows_other_signs
 
 
 def _all(names: str) -> frozenset[str]:

@@ -20,6 +20,7 @@ from tally.domain.people import Candidate
 from tally.domain.previous import EarlierVote, Previous, Standing
 from tally.domain.problem import Problem, Problems, error, place
 from tally.domain.reservations import reservations
+from tally.domain.text_file import as_written
 from tally.names.namesakes import told_apart
 from tally.names.normalise import Name, normalise
 from tally.settings.toml_file import read_toml
@@ -50,8 +51,8 @@ def read_previous(path: Path, folder: Path, where: str, expected: str | None = N
         "T451", where, say("{record} 不是计票记录", record=shown), say("写 tally count 写出的 result.json")
     )
     try:
-        record = json.loads(content.decode("utf-8"))
-        code, altered = record["check_code"], not is_whole(record, content)
+        record = json.loads(as_written(content).decode("utf-8"))
+        code, altered = record["check_code"], not is_whole(record, as_written(content))
         previous = _previous(record, shown)
     except (ValueError, KeyError, TypeError, AttributeError, RecursionError) as exception:
         raise not_a_record from exception

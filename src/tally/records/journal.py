@@ -23,8 +23,8 @@ from tally.domain.frozen import frozen
 from tally.domain.installed import version
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, error, errors_among, place, warning
+from tally.domain.text_file import as_written
 from tally.records.atomic import SEAL, write_atomically
-from tally.records.text_file import as_written
 
 FILE = "journal.jsonl"
 LOCK = ".journal.lock"

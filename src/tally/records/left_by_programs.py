@@ -10,7 +10,7 @@ from pathlib import Path
 
 READ = re.compile(r"\.(docx?|wps|rtf|odt|pdf|xlsx?|et|ods|csv|txt|md|html?|mht|pptx?)", re.IGNORECASE)
 _PICTURE = re.compile(r"\.(png|jpe?g|jfif|gif|bmp|tiff?|webp|heic|svg|ofd)", re.IGNORECASE)
-FOLDERS = ("__MACOSX", "__pycache__")  # what archives of a Mac, and Python, add
+_FOLDERS = ("__MACOSX", "__pycache__")  # what archives of a Mac, and Python, add
 _PREVIEWS = ("Thumbs.db", ".DS_Store")
 _TEXT = re.compile(r"\.(rtf|csv|txt|md|html?|mht)", re.IGNORECASE)  # no office program locks these
 _LARGEST_LOCK = 1000  # bytes: whoever has the document open, and since when
@@ -34,5 +34,5 @@ def is_left_by_a_program(path: Path, root: Path) -> bool:
             return file.read(4) == _OF_A_MAC
     if name.startswith(("~$", ".~")):
         return path.stat().st_size < _LARGEST_LOCK and not _TEXT.fullmatch(path.suffix)
-    hidden = any(part.startswith(".") for part in path.relative_to(root).parts)
+    hidden = any(part.startswith(".") or part in _FOLDERS for part in path.relative_to(root).parts)
     return hidden and not is_for_people(path)

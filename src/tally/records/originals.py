@@ -51,6 +51,9 @@ def laid_out(record: Mapping[str, Any], beside: Path) -> Iterator[Path | None]:
     above = max(path.count("../") for path in files)
     with TemporaryDirectory(prefix="tally-") as name:
         root = Path(name, *map(str, range(above)), "election")
+        if not all((root / path).resolve().is_relative_to(Path(name).resolve()) for path in files):
+            yield None  # a record from a stranger may name any file of this computer
+            return
         for path, content in contents.items():
             (root / path).parent.mkdir(parents=True, exist_ok=True)
             (root / path).write_bytes(content or b"")

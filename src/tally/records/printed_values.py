@@ -3,23 +3,25 @@
 from __future__ import annotations
 
 import json
+import re
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from hashlib import sha256
 from pathlib import Path
 from typing import Any
+from unicodedata import normalize
 
 from tally.domain.check_code import check_code, figure_code
 from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
 from tally.domain.problem import Problems
+from tally.domain.text_file import as_written
 from tally.records import journal
 from tally.records.atomic import SEAL
 from tally.records.originals import original
 from tally.records.publish import RECOUNT, REPLACED
 from tally.records.store import FILE, read_record
-from tally.records.text_file import as_written
 
 FEWEST_DIGITS = 8  # of a hash that nobody types to its end
 _MISREAD = str.maketrans("OILoil", "011011")  # letters that codes do not have
@@ -40,22 +42,28 @@ class PrintedValue:
         >>> value.is_meant_by("7k3m q9zt"), value.is_meant_by("7k3m"), value.is_meant_by("7K3M-Q9Z7")
         (True, False, False)
         """
+        read = _bare(typed).translate(_MISREAD)
         if "-" in self.value:
-            return _bare(typed).translate(_MISREAD) == _bare(self.value)
-        return len(_bare(typed)) >= FEWEST_DIGITS and self.value.startswith(_bare(typed))
+            return read == _bare(self.value)
+        return len(read) >= FEWEST_DIGITS and self.value.startswith(read)
 
 
 def _bare(text: str) -> str:
-    return "".join(letter for letter in text.lower() if letter.isalnum())
+    """Return letters and digits, also from a Chinese keyboard; the words before a code are none of it."""
+    return re.sub("[^0-9a-z]", "", normalize("NFKC", text).lower())
 
 
 def named(words: Sequence[str], values: Sequence[PrintedValue]) -> list[tuple[str, PrintedValue | None]]:
     """Return the values that words on a command line mean: a hash is printed in groups, so several may be one value."""
-    whole = " ".join(words)
-    found = next((value for value in values if value.is_meant_by(whole)), None)
-    if found is not None or len(words) == 1:
-        return [(whole, found)]
-    return [(word, next((value for value in values if value.is_meant_by(word)), None)) for word in words]
+    found: list[tuple[str, PrintedValue | None]] = []
+    while words:
+        ends = (end for end in range(len(words), 0, -1) if _bare(words[end - 1]))
+        meant = ((end, value) for end in ends for value in values if value.is_meant_by("".join(words[:end])))
+        end, value = next(meant, (1, None))
+        before = [found.pop()[0]] if found and value is None and found[-1][1] is None else []
+        found.append((" ".join([*before, *words[:end]]), value))
+        words = words[end:]
+    return found
 
 
 def printed_values(record: Mapping[str, Any], folder: Path, root: Path) -> Iterator[PrintedValue]:
@@ -64,11 +72,9 @@ def printed_values(record: Mapping[str, Any], folder: Path, root: Path) -> Itera
     `folder` is the out folder, `root` the election's.
     """
     yield from _of_record(record)
-    for entry in record["inputs"]:
-        file = root / entry["path"]
-        kept = original(entry["path"], entry["sha256"], folder) is not None
-        if kept or (file.is_file() and journal.sha256(file) == entry["sha256"]):
-            yield PrintedValue(entry["sha256"], say("文件 {path} 计票时的校验值", path=entry["path"]))
+    yield from _of_inputs(record, folder, root)
+    if earlier_vote := record.get("previous"):
+        yield PrintedValue(earlier_vote["check_code"], say("此前那次投票的核验码"))
     if (folder / RECOUNT).is_file():
         yield PrintedValue(
             sha256(as_written((folder / RECOUNT).read_bytes())).hexdigest(),
@@ -92,7 +98,16 @@ def printed_values(record: Mapping[str, Any], folder: Path, root: Path) -> Itera
         with suppress(Problems):
             earlier = read_record(path)
             if earlier["check_code"] in counted:  # else somebody has put it there
-                yield from (PrintedValue(one.value, one.what, current=False) for one in _of_record(earlier))
+                values = (*_of_record(earlier), *_of_inputs(earlier, path.parent, root))
+                yield from (PrintedValue(one.value, one.what, current=False) for one in values)
+
+
+def _of_inputs(record: Mapping[str, Any], folder: Path, root: Path) -> Iterator[PrintedValue]:
+    for entry in record["inputs"]:
+        file = root / entry["path"]
+        kept = original(entry["path"], entry["sha256"], folder) is not None
+        if kept or (file.is_file() and journal.sha256(file) == entry["sha256"]):
+            yield PrintedValue(entry["sha256"], say("文件 {path} 计票时的校验值", path=entry["path"]))
 
 
 def _known_acts(folder: Path) -> Mapping[str, list[Mapping[str, Any]]]:

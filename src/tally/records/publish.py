@@ -12,11 +12,11 @@ from tally.domain.check_code import canonical
 from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, error, refuse, warning
+from tally.domain.text_file import as_written
 from tally.records import journal, originals, understood
 from tally.records.atomic import alone_in, refuse_sealed, write_together
 from tally.records.paper_index import papers_of_a_count
 from tally.records.store import FILE, read_record
-from tally.records.text_file import as_written
 from tally.records.vote_chain import outdated_problems, votes_left_behind
 
 RECOUNT = "recount.py"

@@ -85,8 +85,8 @@ def changed_since(entry: Mapping[str, Any], now: Path, beside: Path) -> tuple[Ce
     return (*changes, *told)
 
 
-def dressed_since(entry: Mapping[str, Any], now: Path, beside: Path) -> tuple[Message, ...]:
-    """Name what is new in the appearance of an input since it was counted."""
+def dressed_since(entry: Mapping[str, Any], now: Path, beside: Path) -> list[str]:
+    """Return what is new in the appearance of an input since it was counted."""
     with TemporaryDirectory(prefix="tally-") as folder:
         then = Path(folder, now.name)
         then.write_bytes(original(entry["path"], entry["sha256"], beside) or b"")

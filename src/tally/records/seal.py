@@ -24,13 +24,13 @@ from tally.domain.check_code import canonical
 from tally.domain.installed import edition, installing
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, error, place, refuse
+from tally.domain.text_file import as_written
 from tally.records import journal
 from tally.records.atomic import SEAL, alone_in, write_atomically
-from tally.records.left_by_programs import FOLDERS, is_for_people, is_left_by_a_program
+from tally.records.left_by_programs import is_for_people, is_left_by_a_program
 from tally.records.publish import RECOUNT, REPLACED
 from tally.records.saved_again import shown_digest
 from tally.records.store import ENTRIES, FILE, SCANS, read_record
-from tally.records.text_file import as_written
 from tally.sheets.appearance import appearance
 
 if TYPE_CHECKING:
@@ -191,12 +191,11 @@ def made_files(folder: Path, root: Path) -> Iterator[str]:
     """Yield every file of the out folder that a manifest lists, by its path from the election's folder."""
     for file in sorted(folder.rglob("*")):
         name = file.name
-        own = (
+        own = file.parent == folder and (
             name in NEVER_LISTED
             or (name.startswith(SEAL) and not is_for_people(file))
             or name.removeprefix("演练-").startswith("D16")
         )
-        own = own or file.parent.name in FOLDERS
         if file.is_file() and not own and not is_left_by_a_program(file, folder):
             yield _below(file, root)
 
@@ -208,7 +207,7 @@ def files_beside(root: Path, folder: Path) -> Iterator[str]:
     """
     typed = (root / ENTRIES, root / SCANS)
     for top, folders, files in os.walk(root):
-        below = [Path(top, name) for name in sorted(folders) if name not in FOLDERS]
+        below = [Path(top, name) for name in sorted(folders)]
         folders[:] = [one.name for one in below if one.resolve() != folder.resolve() and not (one / ELECTION).is_file()]
         there = [Path(top, name) for name in sorted(files)]
         if any(Path(top).is_relative_to(one) for one in typed):

@@ -12,11 +12,14 @@ from typing import Any
 
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, Severity, error, info, warning
+from tally.domain.text_file import as_written
 from tally.records import journal
 from tally.records.atomic import SEAL
+from tally.records.later_votes import votes_after
 from tally.records.saved_again import SEE_ORIGINAL, SEE_SIGNED, changed_since, shown_digest
 from tally.records.seal import (
     RUNS,
+    SAMPLE,
     SUFFIX,
     elections_below,
     files_beside,
@@ -25,8 +28,7 @@ from tally.records.seal import (
     signature_problems,
 )
 from tally.records.store import FILE, STARTER, read_record
-from tally.records.text_file import as_written
-from tally.sheets.appearance import new_in
+from tally.sheets.appearance import but_for, in_words, misleads, new_in
 from tally.sheets.workbook import TABLES
 
 OF_BALLOTS = TABLES - {".txt"} | {".xlsx", ".xlsm", ".xlsb", ".xls", ".et", ".ods", ".parquet", ".toml", ".json"}
@@ -37,7 +39,7 @@ def check_seal(folder: Path, election: Path, public: Path | None = None) -> tupl
 
     T635 a file changed or missing (a warning where it was merely saved again, or lay there and is no part of the
     election), T636 (warning) one added since, T637 a signature that does not fit, T632 a journal that does not know of
-    the seal. Raises `Problems` (T636) where nothing is sealed.
+    the seal, T688 (a remark) what follows a seal in due course. Raises `Problems` (T636) where nothing is sealed.
     """
     content = read_manifest(folder)
     manifest = json.loads(content)
@@ -68,15 +70,19 @@ def check_seal(folder: Path, election: Path, public: Path | None = None) -> tupl
             problems.append(error("T635", path, say("封存以后被改动过（SHA-256 不符）"), say("从备份取回封存时的文件")))
     around = files_beside(election.parent, folder) if "beside" in manifest else ()
     problems += [
-        warning("T636", path, say("封存以后增加的文件，不在清单里"), say("核对它从哪里来"))
+        info("T688", path, say("抽样核对的样本表：由人照选票填写，不在封存之内，也不是结果"))
+        if path == SAMPLE
+        else warning("T636", path, say("封存以后增加的文件，不在清单里"), say("核对它从哪里来"))
         for path in (*made_files(folder, election.parent), *around)
         if path not in listed and path not in beside
     ]
+    later = votes_after(election.parent, str(manifest.get("check_code")))
+    problems += [info("T688", path, say("后来的投票，另有自己的记录和封存：tally verify 一起复核")) for path in later]
     known_elections = manifest.get("elections")
     problems += [
         warning("T636", path, say("封存以后增加的另一个选举目录，不属于这次封存"), say("核对它从哪里来"))
         for path in (elections_below(election.parent) if known_elections is not None else ())
-        if path not in known_elections
+        if path not in known_elections and path not in later
     ]
     known = {line["details"].get("manifest") for line in lines if isinstance(line.get("details"), dict)}
     if hashlib.sha256(content).hexdigest() not in known:
@@ -93,8 +99,10 @@ def dressed_up(problem: Problem, folder: Path, root: Path) -> Problem:
     if (problem.code, problem.severity) != ("T635", Severity.WARNING):
         return problem
     new = new_in(root / problem.place, json.loads(read_manifest(folder)).get("appearance", {}).get(problem.place))
-    found = say("格里的字没有变，但封存以后多了：{new}", new=new)
-    return error("T635", problem.place, found, problem.remedy) if new else problem
+    if misleads(new):
+        found = say("格里的字没有变，但封存以后多了：{new}", new=in_words(new))
+        return error("T635", problem.place, found, problem.remedy)
+    return warning("T635", problem.place, but_for(problem.found, new), problem.remedy)
 
 
 def _inputs(folder: Path) -> Mapping[str, Any]:

@@ -10,9 +10,9 @@ from typing import Any
 from tally.domain.check_code import canonical, is_whole
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, error
+from tally.domain.text_file import as_written
 from tally.records.atomic import SEAL, write_atomically
 from tally.records.record import SCHEMA
-from tally.records.text_file import as_written
 
 FILE = "result.json"
 ENTRIES = "entry"  # the folder of an election that holds what was typed at the desk

@@ -29,6 +29,7 @@ from tally.records.saved_again import SEE_ORIGINAL, changed_since, dressed_since
 from tally.records.store import FILE as RECORD
 from tally.records.store import changed, leads_out, parse_record
 from tally.records.vote_chain import outdated_problems
+from tally.sheets.appearance import but_for
 
 
 @frozen
@@ -162,9 +163,7 @@ def _changed_input(record: Mapping[str, Any], entry: Mapping[str, Any], file: Pa
     if changes == ():
         kinds = _ballots_by_kind(record, entry, beside) if "ballots" in entry else ()
         same = say("文件重新保存过，{kinds}", kinds=kinds) if kinds else say("文件重新保存过，内容没有变化")
-        if new := dressed_since(entry, file, beside):
-            same = say("{same}；但不只是保存，还多了：{new}", same=same, new=new)
-        return warning("T860", entry["path"], same, SEE_ORIGINAL)
+        return warning("T860", entry["path"], but_for(same, dressed_since(entry, file, beside)), SEE_ORIGINAL)
     remedy = say("取回计票时的文件；确需改动的，重新计票并说明更正")
     if changes is None:
         return error("T607", entry["path"], say("文件与计票时的不同（SHA-256 不符）"), remedy)

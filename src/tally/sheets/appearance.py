@@ -1,11 +1,13 @@
 """How a workbook is dressed (样子): its sheets, what of them is printed, fonts of signs, spaces, forms of cells.
 
 None of it changes a ballot, so it holds up no count; all of it can show a reader something else. Saving may drop some
-of it, and brings nothing new but the fonts in which that computer sets ordinary text. Whatever else is new is named.
+of it, and brings nothing new but the fonts in which that computer sets ordinary text. So what is plain is listed
+here, and whatever else is new is named. An unknown font is named and accuses nobody: programs fall back on many.
 """
 
 from __future__ import annotations
 
+import io
 import re
 from collections.abc import Collection, Iterator, Mapping
 from hashlib import sha256
@@ -15,7 +17,9 @@ from zipfile import ZipFile, is_zipfile
 
 from tally.domain.message import Message, say
 from tally.domain.problem import Problems
+from tally.sheets.fonts import is_ordinary, shows_other_signs
 from tally.sheets.package import BROKEN
+from tally.sheets.stored_results import false_results
 from tally.sheets.table import address
 from tally.sheets.workbook import open_workbook
 
@@ -26,25 +30,40 @@ KINDS: Mapping[str, Message] = {
     "printed": say("打印区域"),
     "font": say("字体"),
     "spaces": say("字前后的空格"),
+    "unknown": say("不常见的字体"),
     "crossed": say("格里的斜线"),
     "covered": say("盖住格的底纹"),
     "indented": say("格里的缩进"),
     "turned": say("字的旋转"),
+    "sized": say("字号"),
+    "form": say("不常见的格式"),
     "flat": say("压扁的行高"),
+    "narrow": say("挤窄的列宽"),
+    "guide": say("藏在格里的注音"),
+    "unread": say("读不了的部分，样子没有核对"),
+    "result": say("公式算不出的结果"),
 }
-_OF_SIGNS = re.compile(  # “Segoe UI Symbol” and its like draw ○ as ○, and are what programs fall back on for it
-    "^symbol|dings|dingbat|mt ?extra|marlett|bookshelf|ms outlook|specialty|sorts|standard symbols|d050000l|euclid"
-    "|bar ?code|blank|符号",
-    re.IGNORECASE,
+_FORMS = ("font", "rPr", "fill", "border", "alignment", "sheetView")
+_PLAIN = re.compile(  # what a form may say, as `element.attribute=value`; colours and strokes are read with cells
+    r"(?!sz).*=(0|false|none)|(b|i|u|strike|name|rFont|family|charset|scheme|\w*[cC]olor|pane|selection|border)\..*"
+    r"|(left|right|top|bottom|start|end|vertical|horizontal|stop|gradientFill)\..*|sz\.val=([6-9]|[12]\d)(\.\d+)?"
+    r"|vertAlign\.val=baseline|patternFill\.patternType=(solid|gray125)"  # the last is in every workbook, and unused
+    r"|alignment\.(vertical=.*|wrapText=.*|readingOrder=1|horizontal=(general|left|center|right))"
+    r"|sheetView\.(?!rightToLeft).*"
 )
-_PLAIN = ("0", "none", "solid", "gray125")  # the last is in every workbook, and unused
-_OF_CELLS = {  # by element and attribute
-    ("diagonal", "style"): "crossed",
-    ("patternFill", "patternType"): "covered",
-    ("alignment", "indent"): "indented",
-    ("alignment", "textRotation"): "turned",
+_CALLED = {
+    "diagonal": "crossed",
+    "patternType": "covered",
+    "indent": "indented",
+    "textRotation": "turned",
+    "sz": "sized",
 }
-_FLAT = re.compile(r"[0-3](\.\d*)?")  # points; no sign is read in a lower row
+_LEAST = {  # points and letters in which a sign is still read; no round figures, which saving would cross
+    "defaultRowHeight": ("flat", 6.4),
+    "ht": ("flat", 6.4),
+    "defaultColWidth": ("narrow", 1.4),
+    "width": ("narrow", 1.4),
+}
 _TO_THE_END = re.compile(r"([A-Z]+)1:([A-Z]+)1048576|A(\d+):(?:XFD|AMJ)(\d+)")  # whole columns or rows, spelled out
 
 
@@ -53,25 +72,32 @@ def appearance(path: Path) -> list[str] | None:
     try:
         if path.suffix.lower() not in WORKBOOKS or _size(path) > MOST_BYTES:
             return None
-        return sorted({*_of_sheets(path), *(_of_package(path) if is_zipfile(path) else ())})
+        return sorted({*_of_sheets(path), *(of_package(path.read_bytes()) if is_zipfile(path) else ())})
     except (*BROKEN, KeyError, Problems, ParseError):
         return None
 
 
-def new_in(path: Path, before: Collection[str] | None) -> tuple[Message, ...]:
-    """Name the traits of a workbook that it did not have before; none where nobody knows what it had."""
-    if before is None:
-        return ()
-    traits = (trait.partition(":") for trait in appearance(path) or () if trait not in before)
-    return tuple(say("{kind}“{which}”", kind=KINDS[kind], which=which) for kind, _, which in traits)
+def new_in(path: Path, before: Collection[str] | None) -> list[str]:
+    """Return the traits of a workbook that it did not have before; none where nobody knows what it had."""
+    if before is None or not path.is_file():
+        return []
+    return [trait for trait in appearance(path) or [f"unread:{path.name}"] if trait not in before]
 
 
-def shows_other_signs(font: str) -> bool:
-    """Whether a font draws something else than the letters set in it.
+def misleads(traits: Collection[str]) -> bool:
+    """Whether there is a trait among these that no saving brings."""
+    return any(not trait.startswith(("unknown:", "unread:")) for trait in traits)
 
-    Those that computers have are few; the fonts that programs fall back on are without number.
-    """
-    return _OF_SIGNS.search(font.strip("'@ ")) is not None
+
+def in_words(traits: Collection[str]) -> tuple[Message, ...]:
+    """Name traits."""
+    parts = (trait.partition(":") for trait in sorted(traits))
+    return tuple(say("{kind}“{which}”", kind=KINDS[kind], which=which) for kind, _, which in parts)
+
+
+def but_for(same: Message, traits: Collection[str]) -> Message:
+    """Return the sentence that a file is the same, with what is new in it."""
+    return say("{same}；但不只是保存，还多了：{new}", same=same, new=in_words(traits)) if traits else same
 
 
 def _size(path: Path) -> int:
@@ -91,8 +117,11 @@ def _of_sheets(path: Path) -> Iterator[str]:
                 yield f"spaces:{name}!{address(0, column).rstrip('1')} ×{spaces}"
 
 
-def _of_package(path: Path) -> Iterator[str]:
-    with ZipFile(path) as package:
+def of_package(whole: bytes) -> Iterator[str]:
+    """Yield the traits that the parts of an office file have."""
+    with ZipFile(io.BytesIO(whole)) as package:
+        if "xl/workbook.xml" in package.namelist():
+            yield from (f"result:{at} {shown}" for at, shown in false_results(whole).items())
         for name in package.namelist():
             content = package.read(name)
             if content.startswith((b"\0\1\0\0", b"OTTO", b"ttcf", b"wOF")):  # brought along, under whatever name
@@ -103,19 +132,34 @@ def _of_package(path: Path) -> Iterator[str]:
 
 
 def _of_element(part: Element) -> Iterator[str]:
-    """Yield the font, the form of cells or the print area that an element of an .xlsx or .ods workbook names."""
+    """Yield the fonts, the forms or the print area that an element of an office file names."""
     tag = str(part.tag).rpartition("}")[2]
     said = {key.rpartition("}")[2]: value for key, value in part.attrib.items()}
     font = said.get("val" if tag in ("name", "rFont") else "font-family", "")
     font = said.get("typeface", font) if said.get("script", "Hans") == "Hans" else ""  # a theme has one for each script
-    if shows_other_signs(font):
-        yield "font:" + font.strip("'")
-    for key, value in said.items():
-        if (tag, key) in _OF_CELLS and value not in _PLAIN:
-            yield f"{_OF_CELLS[tag, key]}:{value}"
-    if tag == "gradientFill":
-        yield f"covered:{said.get('type', 'linear')}"
-    if said.get("customHeight") in ("1", "true") and _FLAT.fullmatch(height := said.get("defaultRowHeight", "")):
-        yield f"flat:{height}"
+    for name in [said.get(script, "") for script in ("ascii", "hAnsi", "eastAsia")] if tag == "rFonts" else [font]:
+        if name and not is_ordinary(name) and not (tag == "name" and "wordprocessingml" in part.tag):
+            yield ("font:" if shows_other_signs(name) else "unknown:") + name.strip("'")
+    if "spreadsheetml" in part.tag:
+        yield from _of_cells(tag, part)
     if area := part.text if said.get("name") == "_xlnm.Print_Area" else said.get("print-ranges"):
         yield "printed:" + _TO_THE_END.sub(r"\1\3:\2\4", re.sub("['$]", "", area))
+
+
+def _of_cells(tag: str, part: Element) -> Iterator[str]:
+    """Yield what an element of an .xlsx workbook does to cells that is not plain."""
+    for one in part.iter() if tag in _FORMS else ():
+        name = one.tag.rpartition("}")[2]
+        for key, value in one.attrib.items():
+            if not _PLAIN.fullmatch(f"{name}.{key}={value}"):
+                kind = _CALLED.get(name) or _CALLED.get(key)
+                yield f"{kind}:{value.removesuffix('.0')}" if kind else f"form:{name if key == 'val' else key}"
+    if tag == "gradientFill":
+        yield f"covered:{part.get('type', 'linear')}"
+    if tag == "rPh":
+        yield "guide:" + "".join(part.itertext())
+    for key in _LEAST.keys() & part.attrib.keys() if part.get("hidden") not in ("1", "true") else ():
+        kind, least = _LEAST[key]
+        size = float(part.attrib[key])
+        if size < least and (size or part.get("customHeight") in ("1", "true")):  # by its place: programs round sizes
+            yield f"{kind}:{part.get('r') or part.get('min') or '*'}"

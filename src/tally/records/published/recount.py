@@ -136,10 +136,8 @@ def cells(sheet: ElementTree.Element, shared: list[str], mark: str) -> list[list
             letters = re.sub(r"\d", "", cell.get("r", ""))  # A 是第 1 列，AA 是第 27 列
             at = sum((ord(letter) - 64) * 26**place for place, letter in enumerate(reversed(letters)))
             value, kind, inline = cell.findtext("{*}v") or "", cell.get("t", "n"), cell.find("{*}is")
-            if inline is not None:
-                value = written(inline)
-            elif kind == "s":
-                value = shared[int(value)]
+            if inline is not None or kind == "s":
+                value = shared[int(value)] if inline is None else written(inline)
             elif kind == "n" and value[-1:].isdigit():
                 value = repr(float(value)).removesuffix(".0")
             rows[-1] += [""] * ((at or len(rows[-1]) + 1) - len(rows[-1]))
@@ -314,6 +312,9 @@ def as_counted(entry: Part, folder: Path, kept: Path) -> tuple[Path | None, str]
     same = [one for one in files if hashlib.sha256(one.read_bytes()).hexdigest() == entry["sha256"]]
     if not same or same[0] == now:
         return (now, "") if same else (None, f"文件 {name} 没有找到，或与计票时的不同")
+    if not now.is_file() and entry["role"] == "previous":
+        print(f"此前那次投票的记录 {name} 没有一起拷来：这里只复核这一次")
+        return same[0], ""
     if not now.is_file():
         return same[0], f"文件 {name} 没有找到；上面数的是留存的原件"
     with suppress(OSError, ValueError, KeyError, ElementTree.ParseError, zipfile.BadZipFile):

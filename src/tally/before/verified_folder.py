@@ -1,0 +1,103 @@
+"""All that is verified of an election's folder (复核): count, papers, script, journal, seal, the votes after it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from pathlib import Path
+
+from tally.before.papers import papers_not_ours
+from tally.documents.sealed_folder import script_findings, seal_findings
+from tally.domain.message import say
+from tally.domain.problem import Problem, Problems, Severity, error, errors_among, info, warning
+from tally.folder.election import FILE as ELECTION
+from tally.records import journal
+from tally.records.atomic import SEAL
+from tally.records.later_votes import built_on, votes_after, with_votes_before
+from tally.records.printed_values import PrintedValue, printed_values
+from tally.records.publish import out_folder
+from tally.records.store import FILE, parse_record
+from tally.records.verify import Verification, verify
+from tally.records.vote_chain import OUT
+
+
+def verify_folder(path: Path, election: Path | None) -> Verification:
+    """Verify the record at `path` with all round it, and note that in its journal. Raises `Problems` as `verify`."""
+    result = _one_vote(path, election)
+    code, out = result.record["check_code"], out_folder(path)
+    if not result.figures or path.parent.resolve() != out.resolve():  # nothing follows one that is gone or replaced
+        return result
+    root = (election or out).parent
+    chain = built_on(root, code)
+    later = {name: _later_vote(root, name, follows=name in chain) for name in votes_after(root, code)}
+    own = (problem for problem in result.problems if problem.place not in later)
+    return replace(result, problems=(*own, *later.values()))
+
+
+def values_on_papers(result: Verification, path: Path, election: Path | None) -> Iterator[PrintedValue]:
+    """Yield the values on the papers of a verified vote, and on those of the votes after it that were counted."""
+    out = out_folder(path)
+    root = (election or out).parent
+    yield from printed_values(result.record, out, root)
+    for name, record in built_on(root, result.record["check_code"]).items():
+        for one in printed_values(record, root / name / OUT, root / name):
+            yield replace(one, what=say("后来的投票（{folder}）里{what}", folder=name, what=one.what))
+
+
+def _one_vote(path: Path, election: Path | None) -> Verification:
+    """Return what is found of one vote."""
+    with with_votes_before(parse_record(path)[0], path.parent, election) as (folder, given, absent):
+        result, out = verify(folder / path.name, given), out_folder(folder / path.name)
+        act = journal.Act("verified", {}, {"check_code": result.record["check_code"], "holds": result.holds})
+        unwritten = journal.append(out_folder(path), [act])
+        root = (given or out).parent
+        try:
+            papers = papers_not_ours(result.record, folder, root, out)
+        except Problems:
+            if result.holds:
+                raise
+            papers = []  # an input is gone, which is said: nothing can be printed without it
+        problems = [*filter(None, [unwritten]), *absent, *result.problems, *papers, *script_findings(out)]
+        problems += journal.against(out, result.record["check_code"])
+        if (folder / SEAL).is_file() and (root / ELECTION).is_file():
+            problems += _untold(seal_findings(result.record, out, root / ELECTION, papers)[1], problems, out.name, root)
+    return replace(result, problems=tuple(problems))
+
+
+def _later_vote(root: Path, name: str, *, follows: bool) -> Problem:
+    """Say whether a later vote holds (T688), or not (T689; a warning where it `follows` another record)."""
+    if not (root / name / OUT / FILE).is_file():
+        return info("T688", name, say("为后来的投票准备的目录，没有计票记录：里面的文件都不是结果"))
+    remedy = say("看是哪一处：tally verify {folder}", folder=(root / name).as_posix())
+    try:
+        result = _one_vote(root / name / OUT / FILE, None)
+        problems = result.problems
+    except Problems as refused:
+        problems = tuple(refused.problems)
+    broken = errors_among(problems)
+    if {one.code for one in broken} == {"T453"} or not (follows or broken):
+        return warning("T689", name, say("这次投票承接的不是现在的记录：它的记录和文书不能用"), remedy)
+    if broken:
+        found = say("后来的这次投票不符：{place}，{found}", place=broken[0].place, found=broken[0].found)
+        return error("T689", name, found, remedy)
+    found = say(
+        "后来的投票也与重新计票一致；它的核验码 {code} 要与它自己的公布单对照", code=result.record["check_code"]
+    )
+    if places := tuple(dict.fromkeys(one.place for one in problems if one.severity is Severity.WARNING)):
+        return warning("T688", name, say("{found}。要注意的有：{places}", found=found, places=places), remedy)
+    return info("T688", name, found)
+
+
+def _untold(sealed: Sequence[Problem], told: Sequence[Problem], out: str, root: Path) -> list[Problem]:
+    """Return what the seal has against files that nobody said yet, or only warned of; a copy may leave files out, which
+    is no error."""
+    places, wrong = {one.place for one in told}, {one.place for one in errors_among(told)}
+    left_out = say("封存时有这个文件，现在不在这里；其余的照常核对")
+    there = [
+        one
+        if one.code != "T635" or (root / one.place).is_file()
+        else warning("T635", one.place, left_out, say("要看它的，从备份或封存的文件夹取回"))
+        for one in sealed
+    ]
+    broken = errors_among(there)
+    return [one for one in there if one.place.removeprefix(f"{out}/") not in (wrong if one in broken else places)]

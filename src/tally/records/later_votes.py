@@ -1,0 +1,67 @@
+"""A vote and those that follow it, when folders are handed on (前后几次投票): each answers for itself."""
+
+from __future__ import annotations
+
+import shutil
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager, suppress
+from pathlib import Path
+from typing import Any
+
+from tally.domain.message import say
+from tally.domain.problem import Problem, Problems, warning
+from tally.folder.election import FILE as ELECTION
+from tally.folder.previous import named_files
+from tally.records.originals import laid_out
+from tally.records.store import FILE, read_record
+from tally.records.vote_chain import OUT
+
+
+def votes_after(root: Path, code: str) -> list[str]:
+    """Return the folders of the votes after the record with this check code, by where they lie or what they say."""
+    below = sorted(file.parent for file in root.rglob(ELECTION) if file.parent != root)
+    first = [root / "next", *(folder for folder in below if code in named_files(folder / ELECTION))]
+    return [folder.relative_to(root).as_posix() for folder in below if any(map(folder.is_relative_to, first))]
+
+
+def built_on(root: Path, code: str) -> dict[str, Mapping[str, Any]]:
+    """Return by folder the records that do follow one, however far: anything can be put into a folder."""
+    records: dict[str, Mapping[str, Any]] = {}
+    for name in votes_after(root, code):
+        with suppress(Problems):
+            records[name] = read_record(root / name / OUT / FILE)
+    found: dict[str, Mapping[str, Any]] = {}
+    for _ in records:
+        codes = {code, *(record["check_code"] for record in found.values())}
+        found = {name: one for name, one in records.items() if (one.get("previous") or {}).get("check_code") in codes}
+    return found
+
+
+@contextmanager
+def with_votes_before(
+    record: Mapping[str, Any], out: Path, election: Path | None
+) -> Iterator[tuple[Path, Path | None, list[Problem]]]:
+    """Give a record's out folder and election file where the records of earlier votes are found, and what to say.
+
+    Of a vote that was handed on without them it is a copy, beside the records kept when it was counted (T687).
+    """
+    root = out.resolve().parent
+    outside = {file["path"] for file in record["inputs"] if file["path"].startswith("../")}
+    absent = sorted(path for path in outside if not (root / path).is_file())
+    follows = any(file["role"] == "previous" and file["path"] in absent for file in record["inputs"])
+    if follows and (root / ELECTION).is_file() and (election is None or election.samefile(root / ELECTION)):
+        with laid_out(record, out) as copy:
+            if copy is not None:
+                shutil.rmtree(copy)  # only what lay outside is taken from the originals
+                shutil.copytree(root, copy, symlinks=True)
+                for path in outside.difference(absent):
+                    shutil.copy(root / path, copy / path)
+                found = say("此前那次投票的文件夹没有一起拷来：用的是计票时留存的原件，那次的选票没有复核")
+                remedy = say("要连那次一起复核，向组织方要整个选举目录")
+                yield (
+                    copy / out.resolve().name,
+                    copy / ELECTION,
+                    [warning("T687", path, found, remedy) for path in absent],
+                )
+                return
+    yield out, election, []

@@ -1,0 +1,96 @@
+"""A sealed vote and its revote answer together and apart, and so do the values typed from their papers."""
+
+from __future__ import annotations
+
+import shutil
+from hashlib import sha256
+from pathlib import Path
+from zipfile import ZipFile
+
+import pytest
+
+from building import a_workbook
+from running import count_by_hand, tally
+from tally.records.originals import laid_out
+from tally.records.store import read_record
+from trust.frauds import in_cell
+from trust.test_recount import ROOT, recount
+
+REVOTE = "next/revote"
+
+
+@pytest.fixture(scope="module")
+def voted_twice(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    folder = shutil.copytree(ROOT / "sample_ballots" / "tie", tmp_path_factory.mktemp("twice") / "tie")
+    for command in ("count ballots.xlsx", "seal", "next"):
+        assert tally(*command.split(), cwd=folder).status in (0, 3)
+    rows = [(number, *("○×" if number < 8 else "×○")) for number in range(1, 13)]
+    a_workbook(folder / REVOTE / "ballots.xlsx", {"党委委员": [("票号", "甲立春", "丙惊蛰"), *rows]})
+    assert count_by_hand("ballots.xlsx", cwd=folder / REVOTE).status == 0
+    assert tally("seal", cwd=folder / REVOTE).status == 0
+    return folder
+
+
+@pytest.fixture
+def town(voted_twice: Path, tmp_path: Path) -> Path:
+    return shutil.copytree(voted_twice, tmp_path / "town")
+
+
+def code(folder: Path) -> str:
+    return str(read_record(folder / "out" / "result.json")["check_code"])
+
+
+def answer(folder: Path, *words: object) -> tuple[int, set[str]]:
+    run = tally(*words, "--json", cwd=folder)
+    return run.status, run.codes
+
+
+def test_what_follows_a_seal_in_due_course_is_no_stranger(town: Path) -> None:
+    a_workbook(town / "audit-sample.xlsx", {"党委委员": [("票号",)]})
+    assert answer(town, "verify", code(town / REVOTE)) == answer(town, "seal", "--check") == (0, {"T688"})
+
+
+def test_a_changed_revote_shows_from_above(town: Path) -> None:
+    in_cell(f"{REVOTE}/ballots.xlsx", 0, "B2", "×")(town)
+    assert answer(town, "verify") == (1, {"T689"})
+
+
+def test_a_revote_that_is_handed_on_alone_says_what_is_missing(town: Path, tmp_path: Path) -> None:
+    alone = shutil.copytree(town / REVOTE, tmp_path / "a" / "stick")
+    assert answer(alone, "verify", code(town)) == answer(alone, "seal", "--check") == (0, {"T687"})
+    status, said = recount(alone)
+    assert (status, "没有一起拷来" in said) == (0, True)
+    (alone / "ballots.xlsx").unlink()
+    assert answer(alone, "verify") == (1, {"T687", "T606"})
+
+
+def test_the_earlier_record_may_have_the_line_ends_of_windows(town: Path) -> None:
+    record = town / "out" / "result.json"
+    record.write_bytes(record.read_bytes().replace(b"\n", b"\r\n"))
+    assert answer(town / REVOTE, "verify") == (0, {"T860"})
+
+
+def test_after_a_correction_old_values_and_votes_are_called_so(town: Path) -> None:
+    old, ballots = code(town), sha256((town / "ballots.xlsx").read_bytes()).hexdigest()[:12]
+    assert tally("seal", "--reopen", "--by", "甲", "--reason", "乙", cwd=town).status == 0
+    in_cell("ballots.xlsx", 0, "B2", "×")(town)
+    assert tally("count", "ballots.xlsx", cwd=town).status == 3
+    assert answer(town, "verify", ballots) == (1, {"T689", "T862"})
+    assert answer(town, "verify", code(town / REVOTE)) == (1, {"T689", "T861"})
+    assert answer(town, "verify", f"out/replaced/{old}")[0] == 0
+
+
+def test_codes_are_typed_as_people_type_them_and_where_they_stand(town: Path) -> None:
+    wide = "".join(chr(ord(letter) + 0xFEE0) for letter in code(town))
+    run = tally("verify", town, "核验码", *code(town).split("-"), wide)
+    assert (run.status, run.out.count("纸上的")) == (0, 2)
+    run = tally("verify", code(town), "7K3M", "Q9ZT", cwd=town / "out")
+    assert (run.status, "T861  7K3M Q9ZT" in run.err) == (1, True)
+
+
+def test_originals_are_laid_out_nowhere_else(tmp_path: Path) -> None:
+    victim = tmp_path / "victim.txt"
+    with ZipFile(tmp_path / "counted.zip", "w") as archive:
+        archive.writestr(victim.as_posix(), b"x")
+    with laid_out({"inputs": [{"path": victim.as_posix(), "sha256": sha256(b"x").hexdigest()}]}, tmp_path) as kept:
+        assert (kept, victim.exists()) == (None, False)

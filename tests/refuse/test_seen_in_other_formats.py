@@ -22,6 +22,8 @@ STYLES = """<office:automatic-styles>
 <style:text-properties style:text-line-through-style="solid"/></style:style>
 <style:style style:name="white" style:family="table-cell"><style:text-properties fo:color="#ffffff"/></style:style>
 <style:style style:name="red" style:family="table-cell"><style:text-properties fo:color="#ff0000"/></style:style>
+<style:style style:name="sign" style:family="table-cell" style:data-style-name="N144"/>
+<style:style style:name="flat"><style:table-row-properties style:row-height="0.035cm"/></style:style>
 <style:style style:name="span" style:family="text"><style:text-properties style:text-line-through-type="single"/>
 </style:style></office:automatic-styles>"""
 FO = 'xmlns:fo="urn:oasis:names:tc:opendocument:xmlns:xsl-fo-compatible:1.0"'
@@ -36,12 +38,13 @@ def found(run: Run) -> list[tuple[str, str]]:
     return [(problem["code"], problem["place"].rpartition(" › ")[2]) for problem in kept]
 
 
-def an_ods(folder: Path, cell: str, after: str = "") -> Path:
+def an_ods(folder: Path, cell: str, after: str = "", row_style: str = "") -> Path:
     """Write the four ballots with another cell C4."""
     rows = [ods_row(row) for row in ballot_rows(FOUR)]
     plain = '<table:table-cell office:value-type="string"><text:p>○</text:p></table:table-cell>'
     first, second, rest = rows[3].split(plain, 2)
     rows[3] = f"{first}{cell}{second}{plain}{rest}" if cell else rows[3]
+    rows[3] = rows[3].replace("<table:table-row ", f'<table:table-row table:style-name="{row_style}"')
     content = ods_content("".join(rows) + after).replace("<office:body>", f"{STYLES}<office:body>")
     return write_ods(a_folder(folder, present=4) / "ballots.ods", content.replace(NAMESPACES, f"{NAMESPACES} {FO}"))
 
@@ -77,12 +80,25 @@ def test_a_colour_of_an_ods(tmp_path: Path) -> None:
     assert ("T882", "C4") in found(counted(an_ods(tmp_path / "town", TEXT.format("red", "○"))))
 
 
-def test_a_conditional_format_of_an_ods(tmp_path: Path) -> None:
-    condition = '<calcext:condition calcext:apply-style-name="struck" calcext:value="=&quot;×&quot;"/>'
+def test_a_squeezed_row_of_an_ods(tmp_path: Path) -> None:
+    assert ("T348", "4行") in found(counted(an_ods(tmp_path / "town", "", row_style="flat")))
+
+
+@pytest.mark.parametrize(
+    ("style", "rule", "code"),
+    [("struck", "=&quot;×&quot;", "T801"), ("sign", "=&quot;×&quot;", "T805"), ("red", "formula-is([.$A2]=3)", "T882")],
+)
+def test_a_conditional_format_of_an_ods(style: str, rule: str, code: str, tmp_path: Path) -> None:
+    condition = f'<calcext:condition calcext:apply-style-name="{style}" calcext:value="{rule}"/>'
     ranges = 'calcext:target-range-address="党委委员.B2:党委委员.B5"'
     formats = f"<calcext:conditional-formats><calcext:conditional-format {ranges}>{condition}"
     after = f"{formats}</calcext:conditional-format></calcext:conditional-formats>"
-    assert ("T801", "B4") in found(counted(an_ods(tmp_path / "town", "", after)))
+    assert (code, "B4") in found(counted(an_ods(tmp_path / "town", "", after)))
+
+
+def test_a_squeezed_column_of_an_xls(tmp_path: Path) -> None:
+    path = an_xls(a_folder(tmp_path, present=4) / "a.xls", ballot_rows(FOUR), lambda sheet: sheet.col(2).set_width(25))
+    assert ("T348", "C1") in found(counted(path))
 
 
 STRUCK, WHITE = xlwt.easyxf("font: struck_out on"), xlwt.easyxf("font: colour white")

@@ -141,7 +141,7 @@ def plainly_dressed(sheet: Worksheet) -> None:
             cell.number_format = '_ * #,##0_ ;_ * -#,##0_ ;_ * "-"_ ;_ @_ '
     sheet["B3"] = CellRichText(TextBlock(InlineFont(b=True, rFont="黑体", sz=16), "○"))
     sheet["K2"].font = Font(strike=True)  # nothing stands there
-    where("$A2=4", font=Font(color="9C0006", bold=True), fill=PatternFill(bgColor="FFC7CE"))(sheet)
+    where('$B2="×"', font=Font(color="9C0006", bold=True), fill=PatternFill(bgColor="FFC7CE"))(sheet)
     sheet.conditional_formatting.add("B2:E11", IconSetRule("3TrafficLights1", "percent", [0, 33, 67]))
 
 

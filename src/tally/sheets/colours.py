@@ -17,6 +17,7 @@ MOST_ROWS = 5_000
 _GREY = 48  # of 255: text in which red, green and blue differ by less is some kind of black
 _GREYED = 0x7F  # unless it is so light: that is how people put a row out of use
 _PALE = 0xF2  # a background all of whose parts are above is white
+_HATCHED = 0x808080  # what stands for a background that is no single colour
 _STYLED = re.compile(rb"""r=["']([A-Z]{1,3})([0-9]{1,7})["'](?:\s[^<>]*?)?\ss=["']([0-9]{1,6})["']""")
 
 
@@ -26,7 +27,7 @@ def dress_of(fill: int | None, text: int | None) -> Dress:
     >>> dress_of(0xFFFFFF, 0x1F1F1F), dress_of(0xFFFF00, 0xFF0000)
     ((None, None), (16776960, 16711680))
     """
-    behind = None if fill is None or min(_parts(fill)) >= _PALE else fill
+    behind = _HATCHED if fill is None else None if min(_parts(fill)) >= _PALE else fill
     ink = _parts(text or 0)
     return behind, text if max(ink) - min(ink) >= _GREY or _GREYED <= min(ink) < _PALE else None
 

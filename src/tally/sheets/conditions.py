@@ -1,7 +1,7 @@
 """Conditional formats that make cells look otherwise than they read: struck out where some other cell is filled, …
 
-Most only colour cells; those are passed over. Of the others it is reckoned where they hold if their rule compares one
-cell with a text or a number, as nearly all do; of the rest it is said that nobody here can tell.
+It is reckoned where they hold if their rule compares one cell with a text or a number, as nearly all do; of the rest it
+is said that nobody here can tell. Those that only colour cells are left to `painted`.
 """
 
 from __future__ import annotations
@@ -13,6 +13,7 @@ from typing import TYPE_CHECKING, Any
 from xml.etree.ElementTree import Element, ParseError, fromstring
 
 from tally.domain.frozen import frozen
+from tally.sheets.colours import UNDRESSED, Dress
 from tally.sheets.looks import PLAIN, Cells, Look
 from tally.sheets.styles import Looks, change_of, without_prefixes
 from tally.sheets.table import Area, Flaw, column_of
@@ -49,6 +50,7 @@ _TEXTS: Mapping[str, Callable[[str, str], bool]] = {
 }
 _HIDING = ("iconSet", "dataBar")  # formats that may show a picture and no text
 _OWN = re.compile(rb"showValue=|:dxf>")  # what a sheet says itself of how its formats look
+PICKED = r'(?:ROW\(\)|\$([A-Z]{1,3})[0-9]+)="?([0-9]{1,9})"?'  # a row by its place, or by its number in a column
 EVERYWHERE = Area(0, 0, (1 << 20) - 1, (1 << 14) - 1)
 
 
@@ -81,26 +83,31 @@ class Test:
 
 @frozen
 class Condition:
-    """Where a format may apply, how cells look where it does, and when; `test` is None where nobody here can tell."""
+    """Where a format may apply, how cells look where it does, and when; `test` is None where nobody here can tell.
+
+    One that only colours has its `dress`, and the `formula` that picks rows by hand.
+    """
 
     areas: tuple[Area, ...]
     look: Look
     test: Test | None
+    dress: Dress = UNDRESSED
+    formula: str = ""
 
 
 def conditions_of(chunk: bytes, looks: Looks) -> Iterator[Condition]:
-    """Yield the conditional formats in a piece of a sheet's XML that change more than colours."""
-    if not any(look != PLAIN for look in looks.changes) and not _OWN.search(chunk):
-        return
+    """Yield the conditional formats in a piece of a sheet's XML."""
+    telling = any(look != PLAIN for look in looks.changes) or _OWN.search(chunk)
+    unknown = [Condition((EVERYWHERE,), Look(Flaw.PERHAPS), None)] if telling else []
     for number, opened in enumerate(_OPENED.finditer(chunk)):
         end = chunk.find(_CLOSED, opened.end())
         if end < 0 or number == MOST:
-            yield Condition((EVERYWHERE,), Look(Flaw.PERHAPS), None)
+            yield from unknown
             return
         try:
             yield from _conditions(fromstring(without_prefixes(chunk[opened.start() : end + len(_CLOSED)])), looks)
         except ParseError:
-            yield Condition((EVERYWHERE,), Look(Flaw.PERHAPS), None)
+            yield from unknown
 
 
 def _conditions(group: Element, looks: Looks) -> Iterator[Condition]:
@@ -114,6 +121,18 @@ def _conditions(group: Element, looks: Looks) -> Iterator[Condition]:
             yield Condition(areas, Look(Flaw.PERHAPS), None)
         elif look != PLAIN and areas:
             yield Condition(areas, look, _test(rule, areas[0]))
+        elif rule.get("type") == "expression":
+            yield from painting(areas, looks.paints.get(number, UNDRESSED), rule.findtext("formula") or "")
+
+
+def painting(areas: tuple[Area, ...], dress: Dress, formula: str) -> Iterator[Condition]:
+    """Yield a format that colours rows which somebody picked: all it is for, or some by their number.
+
+    Any other colour follows from what the cells hold, which is read, or from habit (every second row).
+    """
+    bare = re.sub(r"[\s\[\].]", "", formula).upper()
+    if areas and dress != UNDRESSED and re.fullmatch(rf"1|1=1|TRUE(\(\))?|(OR\()?({PICKED}[,;]?)+\)?", bare):
+        yield Condition(areas, PLAIN, None, dress, bare)
 
 
 def areas_of(ranges: str) -> Iterator[Area]:
@@ -173,7 +192,7 @@ def formatted(conditions: Sequence[Condition], codes: NDArray[int32], texts: Seq
     columns, rows = codes.shape
     work = 0
     for condition in dict.fromkeys(conditions):
-        for area in condition.areas:
+        for area in condition.areas if condition.look != PLAIN else ():
             across = np.arange(area.first_column, min(area.last_column + 1, columns))
             down = np.arange(area.first_row, min(area.last_row + 1, rows))
             work += len(across) * len(down) + _EACH

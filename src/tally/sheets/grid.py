@@ -76,7 +76,10 @@ class Grid:
     def with_scan(self, scan: Scan, visible: bool) -> Grid:
         """Return the grid as a person sees it, with what the scan of its XML found; a cell that shows blank but is
         flawed lies inside it. Raises `Problems` (T311) when merged ranges overlap."""
-        seen, flaws = as_seen(formatted(scan.conditions, self.codes, self.texts) | scan.looks, self.text)
+        seen, flaws = as_seen(formatted(scan.conditions, self.codes, self.texts), self.text)
+        own_seen, own_flaws = as_seen(scan.looks, self.text)
+        sure = {at: flaw for at, flaw in flaws.items() if flaw in (Flaw.STRUCK, Flaw.UNSEEN)}
+        seen, flaws = own_seen | seen, flaws | own_flaws | sure
         high = max((row + 1 for row, _ in scan.flaws), default=0)
         wide = max((column + 1 for _, column in scan.flaws), default=0)
         more = ((0, max(wide - self.columns, 0)), (0, max(high - self.rows, 0)))
@@ -98,9 +101,16 @@ class Grid:
             formulas=scan.formulas,
             comments=scan.comments,
             shapes=scan.shapes,
-            colours=scan.colours,
+            colours=self._colours(scan),
             visible=visible,
         )
+
+    def _colours(self, scan: Scan) -> Colours:
+        if not scan.conditions:
+            return scan.colours
+        from tally.sheets.painted import painted
+
+        return scan.colours | painted(scan.conditions, self.text, self.rows, self.columns)
 
     def _merged_within(self, merged: Sequence[Area]) -> tuple[Area, ...]:
         """Return the merged ranges as far as they reach over contents. Those that a program writes never overlap."""

@@ -7,7 +7,6 @@ is read where it is judged. Nothing outside the file is opened; a DOCTYPE is ref
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
 from xml.parsers import expat
 
 from tally.domain.message import say
@@ -74,8 +73,6 @@ class _Content:
         self.sheets: list[StoredSheet] = []
         self._shown = shown
         self._styles = Styles()
-        self._hidden_styles: set[str] = set()
-        self._style = ""
         self._sheet: Sheet | None = None
         self._row = Row(1, "")
         self._cell: Cell | None = None
@@ -115,14 +112,10 @@ class _Content:
         if self._sheet is not None:
             self._start_inside(self._sheet, name, attributes)
         elif name == "table:table":
-            visible = attributes.get("table:style-name", "") not in self._hidden_styles
+            visible = not self._styles.hides(attributes)
             self._sheet = Sheet(self._shown, attributes.get("table:name", ""), visible)
         else:
             self._styles.take(name, attributes)
-            if name == "style:style":
-                self._style = attributes.get("style:name", "")
-            elif name == "style:table-properties" and attributes.get("table:display") == "false":
-                self._hidden_styles.add(self._style)
 
     def _start_aside(self, name: str) -> None:
         self._aside += 1
@@ -136,13 +129,13 @@ class _Content:
         if name == "table:table-column":
             repeat = times_of(attributes, "table:number-columns-repeated")
             last = min(sheet.columns + repeat, MOST_COLUMNS)
-            if _hidden(attributes):
+            if self._styles.hides(attributes):
                 sheet.scan.hidden_columns.update(range(sheet.columns, last))
             sheet.styles += [attributes.get("table:default-cell-style-name", "")] * (last - len(sheet.styles))
             sheet.columns += repeat
         elif name == "table:table-row":
             repeat = times_of(attributes, "table:number-rows-repeated")
-            if _hidden(attributes):
+            if self._styles.hides(attributes):
                 sheet.hidden.append((sheet.row, sheet.row + repeat))
             self._row = Row(repeat, attributes.get("table:default-cell-style-name", ""))
         elif name in _CELLS:
@@ -218,7 +211,3 @@ class _Content:
 def _short(name: str) -> str:
     space, _, local = name.rpartition(" ")
     return f"{_SHORT.get(space, '')}:{local}"
-
-
-def _hidden(attributes: Mapping[str, str]) -> bool:
-    return attributes.get("table:visibility", "visible") != "visible"

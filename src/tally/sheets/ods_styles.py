@@ -7,14 +7,18 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 
 from tally.sheets.colours import Dress, dress_of
-from tally.sheets.conditions import Condition, Test, areas_of, value_of
+from tally.sheets.conditions import Condition, Test, areas_of, painting, value_of
 from tally.sheets.looks import BLACK, PLAIN, WHITE, Font, Look, look_of
+from tally.sheets.sheet_scan import LEAST_HEIGHT
 from tally.sheets.table import Flaw
 
 Attributes = Mapping[str, str]
 _SIZE = re.compile(r"([0-9]+(?:\.[0-9]+)?)pt")
 _COMPARED = re.compile(r"(=|!=|<>|>=|<=|>|<)(.+)", re.DOTALL)
 _SHEET = re.compile(r"(?:'[^']*'|[^\s:'.]*)\.")  # before each cell of a range
+_PROPERTIES = {f"style:{of}-properties" for of in ("text", "table-cell", "table-row", "table-column", "table")}
+_LENGTH = re.compile(r"([0-9]*\.?[0-9]+)(pt|mm|cm|in)")
+_POINTS = {"pt": 1, "mm": 2.835, "cm": 28.35, "in": 72}
 MOST_PARENTS = 16
 
 
@@ -23,6 +27,7 @@ class _Style:
     parent: str = ""
     said: dict[str, str] = field(default_factory=dict)
     applied: list[str] = field(default_factory=list)  # under conditions
+    formats: bool = False  # whether it has a number format of its own
 
 
 class Styles:
@@ -41,7 +46,8 @@ class Styles:
             for key in ("style:name", "style:display-name"):
                 if key in attributes:
                     self._styles[attributes[key]] = self._own
-        elif name in ("style:text-properties", "style:table-cell-properties"):
+            self._own.formats = attributes.get("style:data-style-name", "N0") != "N0"
+        elif name in _PROPERTIES:
             self._own.said |= attributes
         elif name == "style:map":
             self._own.applied.append(attributes.get("style:apply-style-name", ""))
@@ -55,6 +61,17 @@ class Styles:
             self._looks[name] = look
         return self._looks[name]
 
+    def hides(self, attributes: Attributes) -> bool:
+        """Tell whether a sheet, a row or a column is hidden, or so flat or narrow that nothing of it is seen."""
+        said = self._said(attributes.get("table:style-name", ""))
+        size = _LENGTH.fullmatch(said.get("style:row-height", said.get("style:column-width", ""))[:20])
+        squeezed = size is not None and round(float(size[1]) * _POINTS[size[2]], 1) < LEAST_HEIGHT
+        return (
+            squeezed
+            or said.get("table:display") == "false"
+            or attributes.get("table:visibility", "visible") != "visible"
+        )
+
     def dress(self, name: str) -> Dress:
         """Return the colours that a style gives cells."""
         if name not in self._dresses:
@@ -65,11 +82,15 @@ class Styles:
 
     def condition(self, ranges: str, attributes: Attributes) -> Iterator[Condition]:
         """Yield a conditional format of newer programs, which stands beside the cells, if it changes what is seen."""
-        look = self._look(attributes.get("calcext:apply-style-name", ""))
+        name, rule = attributes.get("calcext:apply-style-name", ""), attributes.get("calcext:value", "")
+        look = self._look(name)
+        if look == PLAIN and name in self._styles and self._styles[name].formats:
+            look = Look(Flaw.PERHAPS)
         areas = tuple(areas_of(_SHEET.sub("", ranges)))
         if look == PLAIN or not areas:
+            yield from painting(areas, self.dress(name), rule.partition("formula-is(")[2][:-1])
             return
-        compared = _COMPARED.fullmatch(attributes.get("calcext:value", ""))
+        compared = _COMPARED.fullmatch(rule)
         value = value_of(compared[2].strip()) if compared else None
         how = "" if compared is None else {"!=": "<>"}.get(compared[1], compared[1])
         yield Condition(areas, look, None if value is None else Test(how, value))

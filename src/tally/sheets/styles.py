@@ -35,7 +35,7 @@ T = TypeVar("T")
 class Looks:
     """How the cells of a workbook look: styles that tell something by number, the colour behind each style's text, the
     shared texts with parts that tell something by number, the looks that conditional formats give (`changes`),
-    and the colours of styles that have some (`dresses`)."""
+    and the colours of styles that have some (`dresses`) and of conditional formats (`paints`)."""
 
     styles: Mapping[int, Look] = field(default_factory=dict)
     fills: Sequence[int | None] = ()
@@ -43,6 +43,7 @@ class Looks:
     colours: Colours = field(default_factory=lambda: Colours())
     changes: Sequence[Look] = ()
     dresses: Mapping[int, Dress] = field(default_factory=dict)
+    paints: Mapping[str, Dress] = field(default_factory=dict)
     _known: dict[tuple[int, Parts], Look] = field(default_factory=dict)
 
     def of_cell(self, style: int, parts: Parts = ()) -> Look:
@@ -113,17 +114,23 @@ def read_styles(styles: Element, colours: Colours) -> Looks:
         if look != PLAIN:
             looks[number] = look
     changes = [change_of(change, colours) for change in _children(styles, "dxfs")]
-    return Looks(looks, behind, colours=colours, changes=changes, dresses=dresses)
+    changed = (_changed(change, colours) for change in _children(styles, "dxfs"))
+    paints = {str(number): dress_of(fill, font.colour) for number, (font, fill, _) in enumerate(changed)}
+    return Looks(looks, behind, colours=colours, changes=changes, dresses=dresses, paints=paints)
 
 
 def change_of(change: Element, colours: Colours) -> Look:
     """Return how a cell looks that a conditional format has changed; of what it leaves, that it is as usual."""
+    return look_of(*_changed(change, colours))
+
+
+def _changed(change: Element, colours: Colours) -> tuple[Font, int | None, str]:
     own = {_local(part): part for part in change}
     pattern = next(iter(own["fill"]), None) if "fill" in own else None
     behind = None if pattern is None else {_local(colour): colour for colour in pattern}
     fill = WHITE if behind is None else colours.of(behind.get("bgColor", behind.get("fgColor")), None)
     font = _font(own["font"], colours) if "font" in own else Font()
-    return look_of(font, fill, own["numFmt"].get("formatCode", "") if "numFmt" in own else "")
+    return font, fill, own["numFmt"].get("formatCode", "") if "numFmt" in own else ""
 
 
 def rich_texts(shared: bytes, colours: Colours) -> dict[int, Parts]:

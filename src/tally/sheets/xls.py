@@ -96,7 +96,8 @@ def _sheet(sheet: Sheet, records: _Records, looks: list[Look], dresses: dict[int
     scan.merged += (Area(top, left, below - 1, right - 1) for top, below, left, right in sheet.merged_cells)
     flat = {row for row, line in sheet.rowinfo_map.items() if line.hidden or line.height < 20 * LEAST_HEIGHT}  # twips
     scan.hidden_rows.update(row for row in flat if row < sheet.nrows)
-    scan.hidden_columns.update(at for at, column in sheet.colinfo_map.items() if column.hidden or not column.width)
+    narrow = (at for at, column in sheet.colinfo_map.items() if column.hidden or column.width < 128)  # half a letter
+    scan.hidden_columns.update(narrow)
     return StoredSheet(sheet.name, rows, scan, sheet.visibility == 0)
 
 

@@ -1,0 +1,39 @@
+"""Rows that somebody picked and coloured with a conditional format: to the eye, they are coloured by hand."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterator, Sequence
+from itertools import product
+
+from tally.sheets.colours import MOST_ROWS, Colours
+from tally.sheets.conditions import PICKED, Condition
+from tally.sheets.table import column_of
+
+MOST_WORK = 200_000  # cells that are looked at: a few bytes say that a million are red
+
+Text = Callable[[int, int], str]
+
+
+def painted(conditions: Sequence[Condition], text: Text, rows: int, columns: int) -> Colours:
+    """Return the colours that conditional formats give to picked rows of a sheet of this size."""
+    colours: Colours = {}
+    work = 0
+    for condition in conditions if rows <= MOST_ROWS else ():
+        picks = re.findall(PICKED, condition.formula)
+        for area in condition.areas if condition.formula else ():
+            down = range(area.first_row, min(area.last_row + 1, rows))
+            across = range(area.first_column, min(area.last_column + 1, columns))
+            work += (1 + len(down)) * (len(across) + len(picks))
+            if work > MOST_WORK:
+                return colours
+            colours |= dict.fromkeys(product(_picked(picks, text, down) if picks else down, across), condition.dress)
+    return colours
+
+
+def _picked(picks: Sequence[tuple[str, str]], text: Text, rows: range) -> Iterator[int]:
+    """Yield the rows that have a number; a column in which most cells are like others numbers nothing."""
+    for column, number in picks:
+        numbers = [text(row, column_of(column) - 1) if column else str(row + 1) for row in rows]
+        if 2 * len({*numbers}) > len(numbers):
+            yield from (row for row, own in zip(rows, numbers, strict=True) if own == number)

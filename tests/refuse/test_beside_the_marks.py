@@ -12,7 +12,7 @@ from openpyxl.formatting.rule import FormulaRule
 from openpyxl.styles import Font, PatternFill
 
 from building import a_contest, a_workbook, an_election
-from refuse.layouts import NAMES, matrix
+from refuse.layouts import BALLOTS, LAYOUTS, NAMES, matrix, names
 from tally.ballots.ballot_file import BallotFile, read_ballot_file
 from tally.domain.problem import Severity
 from tally.sheets.paths import SheetPath
@@ -60,3 +60,28 @@ def test_a_conditional_line_through_a_cell_with_a_look_of_its_own(tmp_path: Path
         sheet.conditional_formatting.add("B3", FormulaRule(formula=["$A3=2"], font=Font(strike=True)))
 
     assert told(read(tmp_path, matrix(), change)) == ["T801"]
+
+
+def form() -> Rows:
+    return [["序号", "提交时间", "请选出党委委员"], *([row[0], f"9:0{row[0]}", row[1]] for row in names()[1:])]
+
+
+def ticks() -> Rows:
+    answers = ([at, f"9:0{at}", *(int(sign == "○") for sign in ballot)] for at, ballot in enumerate(BALLOTS, 1))
+    return [["序号", "提交时间", *(f"请选出党委委员[{name}]" for name in NAMES)], *answers]
+
+
+EVERY = {**LAYOUTS, "form": form, "ticks": ticks}
+
+
+@pytest.mark.parametrize("layout", EVERY)
+def test_notes_below_empty_rows(layout: str, tmp_path: Path) -> None:
+    file = read(
+        tmp_path, [*EVERY[layout](), [], ["", "说明：2026年11月20日录入"], [], ["计票人：张三", "监票人：李四"]]
+    )
+    assert (told(file), [pile.ballots for pile in file.piles]) == ([], [4])
+
+
+@pytest.mark.parametrize("layout", ["matrix", "three-columns", "long", "names", "form", "ticks"])
+def test_words_with_a_figure_are_no_untyped_ballot(layout: str, tmp_path: Path) -> None:
+    assert told(read(tmp_path, [*EVERY[layout](), [], ["1. 本表一式2份"]])) == ["T343"]

@@ -11,7 +11,7 @@ from collections.abc import Callable, Collection, Sequence
 import numpy as np
 import numpy.typing as npt
 
-from tally.ballots.ballot_numbers import number_key
+from tally.ballots.ballot_numbers import number_key, shape
 from tally.ballots.headings import folded
 from tally.ballots.remarks import says_blank, speaks_of_ballots
 from tally.ballots.suspicion import each
@@ -66,18 +66,29 @@ def without_foot(grid: Grid, rows: Rows, number: int | None, marks: Collection[i
         first = int(rows[dropped.argmax()])
         count = int(np.count_nonzero(dropped))
         problems.append(info("T318", grid.place(first), say("有{count}行合计或小计，没有当作选票", count=count)))
-    end = len(rows)
-    while end and (dropped[end - 1] or _is_remark(grid, int(rows[end - 1]), marks)):
-        end -= 1
-        if not dropped[end]:
-            dropped[end] = True
-            problems.append(info("T318", grid.place(int(rows[end])), say("这一行是表下的说明，没有当作选票")))
+    for at in reversed(range(len(rows))):
+        if dropped[at] or not grid.codes[:, rows[at]].any():
+            continue
+        if not _is_remark(grid, int(rows[at]), marks):
+            break
+        dropped[at] = True
+        problems.append(info("T318", grid.place(int(rows[at])), say("这一行是表下的说明，没有当作选票")))
     for at in _between(grid, rows, number):
         if not dropped[at] and _is_remark(grid, int(rows[at]), marks):
             dropped[at] = True
             problems.append(info("T318", grid.place(int(rows[at])), say("选票中间的这一行是签名或说明，没有当作选票")))
     kept: Rows = rows[~dropped]
     return kept, problems
+
+
+def above_foot(grid: Grid, rows: Rows, number: int | None, marks: Collection[int]) -> tuple[Rows, list[Problem]]:
+    """Return the rows of ballots without all that follows the last one: see `without_foot` and `above_strange_foot`."""
+    rows, said = without_foot(grid, rows, number, marks)
+    rows, strange = above_strange_foot(grid, rows, number, [*marks])
+    flawed, end = {row for row, _ in grid.flaws}, len(rows)
+    while end and rows[end - 1] not in flawed and not any(map(str.strip, grid.row_texts(int(rows[end - 1])))):
+        end -= 1
+    return rows[:end], said + strange
 
 
 def _without_headings(grid: Grid, rows: Rows, number: int | None, marks: Collection[int]) -> tuple[Rows, list[Problem]]:
@@ -149,7 +160,7 @@ def above_strange_foot(grid: Grid, rows: Rows, number: int | None, marks: Sequen
     if number is None:
         return rows, []
     end = len(rows)
-    while end and not _NUMBERED.search(grid.text(int(rows[end - 1]), number)):
+    while end and not _is_numbered(grid, int(rows[end - 1]), number, int(rows[0])):
         end -= 1
     if not 0 < len(rows) - end <= min(end, LONGEST_FOOT):
         return rows, []
@@ -159,11 +170,18 @@ def above_strange_foot(grid: Grid, rows: Rows, number: int | None, marks: Sequen
         words = {column: text for column in (number, *marks) if (text := grid.text(row, column).strip())}
         if sum(map(len, words.values())) > 4 and all(len(text) > 1 and text not in signs for text in words.values()):
             found = say("选票下面的“{text}”不像选票，也认不出是不是说明", text=words[min(words)][:20])
-            remedy = say("不是选票的，删去这一行；是选票的，照选票写上票号和符号")
+            remedy = say("是说明的，前面写“注：”，或删去这一行；是选票的，照选票写上票号和符号")
             problems.append(error("T343", grid.place(row, min(words)), found, remedy))
         elif any(map(str.strip, grid.row_texts(row))):
             return rows, []
     return rows[:end] if problems else rows, problems
+
+
+def _is_numbered(grid: Grid, row: int, number: int, first: int) -> bool:
+    """Tell whether a row has a 票号; words alone in their row are none unless that of the `first` is as long."""
+    text = grid.text(row, number)
+    wordy = len(shape(text)) > len(shape(grid.text(first, number))) + 3 and not text.isascii()
+    return _NUMBERED.search(text) is not None and not (wordy and np.count_nonzero(grid.codes[:, row]) == 1)
 
 
 def unlabelled_sums(grid: Grid, rows: Rows, number: int | None, marks: Sequence[int]) -> list[Problem]:
@@ -195,12 +213,12 @@ def _is_remark(grid: Grid, row: int, marks: Collection[int]) -> bool:
     texts = [text for text in grid.row_texts(row) if text.strip()]
     if any(map(says_blank, texts)):
         return False
-    if any((text := grid.text(row, column).strip()) and not _notes(text) for column in marks):
+    if any((text := grid.text(row, column).strip()) and not is_note(text) for column in marks):
         return False
-    return any(map(_notes, texts)) and all(_notes(text) or not _is_short(text) for text in texts)
+    return any(map(is_note, texts)) and all(is_note(text) or not _is_short(text) for text in texts)
 
 
-def _notes(text: str) -> bool:
+def is_note(text: str) -> bool:
     """Tell whether a text below ballots is a note, a day or a whole sentence: also one that corrects some of them,
     which is said elsewhere."""
     return is_remark(text) or is_day(text) or speaks_of_ballots(text) or _SENTENCE.match(text) is not None

@@ -12,6 +12,7 @@ from collections.abc import Iterator, Mapping, Sequence
 
 import numpy as np
 
+from tally.ballots.foot import above_foot
 from tally.ballots.form_headings import NUMBERED, noted_columns
 from tally.ballots.headings import COUNTING, WRITE_IN, folded
 from tally.ballots.layouts.arranging import Matrix
@@ -203,7 +204,8 @@ def _ticks(grid: Grid, row: int, contest: Contest, question: Question, answer: s
     hold marks, and are taken as they stand."""
     keys = keys_of(contest)
     rows = np.arange(row + 1, last_filled(grid, range(grid.columns)) + 1, dtype=np.int64)
-    problems = suspicious(grid, rows, {*question.columns, *([] if number is None else [number])})
+    rows, problems = above_foot(grid, rows, number, question.columns)
+    problems += suspicious(grid, rows, {*question.columns, *([] if number is None else [number])})
     matrix = Matrix(grid, rows, row)
     if number is not None:
         matrix.take("票号", number)

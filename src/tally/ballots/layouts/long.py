@@ -7,7 +7,7 @@ from collections.abc import Mapping, Sequence
 import numpy as np
 
 from tally.ballots.ballot_numbers import in_short, number_key, unlike_numbers
-from tally.ballots.foot import ballots_above, without_foot
+from tally.ballots.foot import above_foot, ballots_above
 from tally.ballots.headings import WRITE_IN, double_column, folded, unheaded
 from tally.ballots.layouts.arranging import Matrix, spread
 from tally.ballots.layouts.layout import (
@@ -45,7 +45,7 @@ def long(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[Part
     grid = spread(grid, row + 1, [at for kind, at in places.items() if kind in ("number", "contest")])
     columns = list(places.values())
     rows = np.arange(row + 1, last_filled(grid, columns) + 1, dtype=np.int64)
-    rows, remarks = without_foot(grid, rows, places["number"], [places["person"], places["sign"]])
+    rows, remarks = above_foot(grid, rows, places["number"], [places["person"], places["sign"]])
     problems = [*remarks, *suspicious(grid, rows, columns), *unread_columns(grid, row, rows, places)]
     problems += ballots_above(grid, row, places["number"], [places["person"]])
     per_contest: dict[str, list[int]] = {}

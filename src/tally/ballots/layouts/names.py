@@ -9,7 +9,7 @@ import numpy as np
 import numpy.typing as npt
 
 from tally.ballots.ballot_numbers import unlike_numbers
-from tally.ballots.foot import Rows, ballots_above, without_foot
+from tally.ballots.foot import Rows, above_foot, ballots_above
 from tally.ballots.headings import REMARK_HEADING, folded, unheaded
 from tally.ballots.layouts.arranging import Matrix
 from tally.ballots.layouts.layout import (
@@ -91,7 +91,7 @@ def spread(grid: Grid, lists: Lists) -> Part:
     row, columns, others, number = lists.row, lists.columns, lists.others, lists.number
     held = range(grid.columns) if lists.handed_in else sorted({*others, *columns})
     rows = np.arange(row + 1, last_filled(grid, held) + 1, dtype=np.int64)
-    rows, problems = without_foot(grid, rows, number, columns)
+    rows, problems = above_foot(grid, rows, number, columns)
     problems += [] if APPROVE in columns.values() else [_no_approvals(grid, row, min(columns))]
     problems += suspicious(grid, rows, {*others, *columns})
     problems += ballots_above(grid, row, number, [*columns]) if number is not None else []

@@ -9,7 +9,7 @@ from collections.abc import Sequence
 
 import numpy as np
 
-from tally.ballots.foot import ballots_above
+from tally.ballots.foot import ballots_above, is_note
 from tally.ballots.headings import folded, not_used, unheaded
 from tally.ballots.layouts.arranging import Matrix, cut, turned
 from tally.ballots.layouts.layout import (
@@ -30,7 +30,6 @@ from tally.domain.legend import read_mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, info
 from tally.names.normalise import find_person
-from tally.sheets.annotations import is_remark
 from tally.sheets.grid import Grid, Texts
 
 PERSONAL = frozenset(
@@ -180,11 +179,12 @@ def _numbers_a_row(grid: Grid, row: int, people: int) -> bool:
 
 
 def _end(grid: Grid, people: int, first: int) -> int:
-    """Return the row from which on only remarks under the table stand, each alone in its row."""
+    """Return the row from which on only remarks under the table stand."""
     end = grid.rows
     while end > first + 1:
         filled = [column for column, text in enumerate(grid.row_texts(end - 1)) if text.strip()]
-        if filled and (filled != [people] or not is_remark(grid.text(end - 1, people))):
+        of_ballots = len(filled) > 1 and kind_of(grid.text(end - 1, people))  # a row 备注
+        if of_ballots or not all(is_note(grid.text(end - 1, column)) for column in filled):
             break
         end -= 1
     return end

@@ -14,6 +14,7 @@ from openpyxl.styles import Font, PatternFill
 from building import a_contest, a_workbook, an_election
 from refuse.layouts import BALLOTS, LAYOUTS, NAMES, matrix, names
 from tally.ballots.ballot_file import BallotFile, read_ballot_file
+from tally.domain.legend import Mark
 from tally.domain.problem import Severity
 from tally.sheets.paths import SheetPath
 
@@ -85,3 +86,69 @@ def test_notes_below_empty_rows(layout: str, tmp_path: Path) -> None:
 @pytest.mark.parametrize("layout", ["matrix", "three-columns", "long", "names", "form", "ticks"])
 def test_words_with_a_figure_are_no_untyped_ballot(layout: str, tmp_path: Path) -> None:
     assert told(read(tmp_path, [*EVERY[layout](), [], ["1. 本表一式2份"]])) == ["T343"]
+
+
+def beside(rows: Rows, *column: object) -> Rows:
+    return [[*row, *column[at : at + 1]] for at, row in enumerate(rows)]
+
+
+@pytest.mark.parametrize("layout", [form, ticks])
+def test_a_form_has_all_the_columns_of_a_ballot(layout: Callable[[], Rows], tmp_path: Path) -> None:
+    rows = beside(beside(layout(), "张数", 1, 1, 1, 6), "整票无效", "有记号", "")
+    (pile,) = read(tmp_path, beside(beside(rows, "另选他人", "", "钱夏至"), "另选他人符号", "", "○")).piles
+    assert (pile.ballots, bool(pile.void[0]), [name.name for name in pile.write_ins]) == (9, True, ["钱夏至"])
+
+
+def test_a_form_that_asks_who_is_opposed_first(tmp_path: Path) -> None:
+    heading = ["提交时间", *(f"{answer}的人[{name}]" for answer in ("不赞成", "赞成") for name in NAMES)]
+    rows = [heading, ["9:00", 1, 0, 1, 0, 0, 1, 1, 0]]
+    assert read(tmp_path, rows).piles[0].marks[:, 0].tolist() == [
+        Mark.OPPOSE,
+        Mark.APPROVE,
+        Mark.ILLEGIBLE,
+        Mark.ABSTAIN,
+    ]
+    assert told(read(tmp_path, [row[:5] for row in rows])) == ["T330"]
+
+
+@pytest.mark.parametrize(
+    ("column", "codes"),
+    [
+        (("其他（请填写）", "", "钱夏至"), ["T885"]),
+        (("是否有效", "是", "否"), ["T885"]),
+        (("是否有效", *"是是是是"), []),
+        (("其他意见", "很好"), []),
+        (("提交者", *"abcb"), ["T886"]),
+        (("提交者", *"aabb"), []),
+    ],
+)
+def test_columns_of_a_form_that_are_not_read(column: Sequence[str], codes: list[str], tmp_path: Path) -> None:
+    assert told(read(tmp_path, beside(form(), *column))) == codes
+
+
+@pytest.mark.parametrize(
+    ("layout", "remark"),
+    [("matrix", "撕毁"), ("long", "未盖章"), ("names", "改投丁四"), ("form", "测试"), ("ticks", "此行不要")],
+)
+def test_a_remark_that_nobody_understands_is_shown(layout: str, remark: str, tmp_path: Path) -> None:
+    assert told(read(tmp_path, beside(EVERY[layout](), "备注", remark))) == ["T885"]
+
+
+def test_remarks_that_are_harmless_or_were_followed(tmp_path: Path) -> None:
+    rows = beside(matrix(), "备注", "撕毁", "第一组", "涂改，认定有效", "扫描.pdf 第3页")
+    assert told(read(tmp_path, beside(rows, "整票无效", "有记号"))) == []
+
+
+@pytest.mark.parametrize("layout", ["transposed", "names", "tally-sheet"])
+@pytest.mark.parametrize("note", ["注：甲一另加3票", "注：最后两张作废", "注：甲一、乙二录反了", "注：丁四已退出"])
+def test_a_note_that_speaks_of_votes(layout: str, note: str, tmp_path: Path) -> None:
+    assert told(read(tmp_path, [*EVERY[layout](), [], [note]])) == ["T885"]
+
+
+def test_a_withdrawal_that_the_election_knows_of(tmp_path: Path) -> None:
+    assert told(read(tmp_path, [["丁四已退出"], *matrix()], withdrawn=("丁四",))) == []
+
+
+def test_names_written_in_on_a_sheet_of_their_own(tmp_path: Path) -> None:
+    file = read(tmp_path, matrix(), lambda sheet: sheet.parent.create_sheet("另选他人").append(["钱夏至", 3]))
+    assert told(file) == ["T885"]

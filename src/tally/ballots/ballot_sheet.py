@@ -13,6 +13,7 @@ from tally.ballots.matrix import read_matrix
 from tally.ballots.other_team import of_another_team
 from tally.ballots.own_words import cut_off, not_for_counting, other_key
 from tally.ballots.remarks import Pile, taken_back
+from tally.ballots.unread_words import answered_twice, unread_words
 from tally.ballots.which_layout import parts_of
 from tally.domain.ballot import Batch, Marks
 from tally.domain.count import AnyPile
@@ -93,7 +94,11 @@ def read_sheet(
             read_part(part, where, len(parts), election, reading)
     if not reading.entry and reading.refused == refused:
         read = [pile for pile in reading.piles[before:] if isinstance(pile, Batch)]
-        reading.problems += taken_back(grid, [Pile(election.contest(pile.contest), pile) for pile in read])
+        piles = [Pile(election.contest(pile.contest), pile) for pile in read]
+        tables = [part.grid for part in parts if part.grid is not None and part.contest.id not in skip]
+        tables = tables if len(tables) == len(piles) else []
+        reading.problems += taken_back(grid, piles) or unread_words(grid, piles, election.contests, tables)
+        reading.problems += answered_twice(grid) if piles else ()
     return True
 
 

@@ -14,6 +14,9 @@ _WHO = re.compile(
     "(提交|填写|答题|作答|回答|填报)(者|人|用户)(id|昵称|姓名)?|用户(名|id|昵称)?|(微信)?(昵称|openid)|电子邮件(地址)?|邮箱(地址)?"
     "|姓名|名称|手机号?码?|电话|e?-?mail(address)?|name|respondent|username"
 )
+ACCOUNT = (
+    r"(提交|填写|答题|作答|回答)(者|人|用户)(id)?|用户(名|id)|(微信)?openid|手机号?码?|邮箱(地址)?|e-?mail(address)?"
+)
 NUMBERED = frozenset({"id", "答卷编号", "答卷序号", "提交序号", "答卷id", "提交编号", "responseid", "submissionid"})
 
 

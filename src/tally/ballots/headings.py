@@ -159,7 +159,7 @@ def not_used(grid: Grid, row: int, column: int) -> Problem:
 
 def _find_row(grid: Grid, keys: Mapping[str, int]) -> int | None:
     def named(text: str) -> bool:
-        return find_person(text, keys) is not None if keys else _is_write_in(text)  # a form may have no printed names
+        return find_person(text, keys) is not None if keys else is_write_in(text)  # a form may have no printed names
 
     best, best_row = 0, None
     for row in grid.rows_with(named, HEADER_WITHIN, digits=any(map(str.isdecimal, keys))):
@@ -175,12 +175,13 @@ def _with_those_above(grid: Grid, row: int) -> list[str]:
     texts = list(grid.row_texts(row))
     for column, text in enumerate(grid.row_texts(row - 1) if row else ()):
         heading = folded(text)
-        if not texts[column].strip() and (_kind(heading) or heading in COUNTING | NEVER_READ or _is_write_in(text)):
+        if not texts[column].strip() and (_kind(heading) or heading in COUNTING | NEVER_READ or is_write_in(text)):
             texts[column] = text
     return texts
 
 
-def _is_write_in(text: str) -> bool:
+def is_write_in(text: str) -> bool:
+    """Tell whether a heading stands over names written in, or over their signs."""
     return _WRITE_IN.fullmatch(folded(text)) is not None
 
 

@@ -90,6 +90,15 @@ def _undenied(text: str) -> str:
     return "" if _VALID_AFTER_ALL.search(bare) else _DENIED.sub("", bare)
 
 
+def is_settled(text: str) -> bool:
+    """Tell whether a text says that a row was mended, or that its ballot is valid after all.
+
+    >>> [is_settled(text) for text in ("漏录，已补", "涂改，认定有效", "不是废票", "撕毁")]
+    [True, True, True, False]
+    """
+    return _DONE.search(fold(text)) is not None or _undenied(text) != fold(text)
+
+
 def says_mistyped(text: str) -> bool:
     """Tell whether a text says that a row was not typed as the ballot is, and nobody has mended it.
 

@@ -14,12 +14,13 @@ import numpy as np
 
 from tally.ballots.foot import above_foot
 from tally.ballots.form_headings import NUMBERED, noted_columns
-from tally.ballots.headings import COUNTING, WRITE_IN, folded
+from tally.ballots.headings import COUNTING, WRITE_IN, folded, is_write_in
 from tally.ballots.layouts.arranging import Matrix
 from tally.ballots.layouts.layout import (
     ABSTAIN,
     APPROVE,
     OPPOSE,
+    UNCLEAR,
     WITHIN,
     Part,
     Setting,
@@ -30,22 +31,23 @@ from tally.ballots.layouts.layout import (
     stands,
 )
 from tally.ballots.layouts.listed_names import parted
-from tally.ballots.layouts.names import Lists, headings_of_names, spread
+from tally.ballots.layouts.names import Lists, headings_of_names, no_approvals, spread
 from tally.ballots.suspicion import suspicious
+from tally.ballots.unread_words import unused_columns
 from tally.domain.election import Contest
 from tally.domain.frozen import frozen
 from tally.domain.legend import fold, read_mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, info
 from tally.names.normalise import find_person
-from tally.sheets.grid import Grid
+from tally.sheets.grid import Codes, Grid
 
 _NO_QUESTION = frozenset({"number", "remark", "void", "times", "person", "contest"})
 _APPROVED = re.compile("赞成|同意|支持|approve")
 _CHOSEN = re.compile(
     r"赞成|同意|选出|推选|选举|投票|投给|勾选|选择|请选|[多单]选|最多|支持|vote|select|choose|elect|approve|pick"
 )
-_OPPOSED = re.compile(r"不赞成|反对|不同意|不支持|oppose|against|reject")
+_OPPOSED = re.compile(r"不赞成|反对|不同意|不支持|差额?掉|淘汰|落选|划[掉去]|oppose|against|reject")
 _TICKED = frozenset({"1", "TRUE", "√", "是", "选中", "已选", "已选中", "YES", "Y", "选"})
 _UNTICKED = frozenset({"", "0", "FALSE", "否", "未选", "未选中", "NO", "N", "不选", "(空)", "(跳过)", "-"})
 _BEFORE_A_NAME = frozenset("[【(（:：/|-—–_>")
@@ -74,7 +76,9 @@ def form(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[Part
     noted = noted_columns([*map(folded, grid.row_texts(row))])
     questions = [*_questions(grid, row, contests, noted)]
     read = {column for question in questions for column in question.columns}
-    others = [column for column in range(grid.columns) if column not in read and column not in noted]
+    others = [
+        at for at, text in enumerate(grid.row_texts(row)) if not (at in read or at in noted or _of_the_ballot(text))
+    ]
     if not questions or any(_holds_marks(grid, row, column, setting) for column in others):
         return []
     return _parts(grid, row, questions, noted)
@@ -144,36 +148,45 @@ def _listed(heading: str, cells: Sequence[str], contests: Sequence[Contest]) -> 
 def _parts(grid: Grid, row: int, questions: Sequence[Question], noted: frozenset[int]) -> list[Part]:
     number = _number(grid, row)
     read = {column for question in questions for column in question.columns}
-    ignored = [
-        column
-        for column, text in enumerate(grid.row_texts(row))
-        if text.strip() and column not in read and column != number and not kind_of(text)
-    ]
+    beside = {at: text for at, text in enumerate(grid.row_texts(row)) if at not in read and at != number}
+    others = {at: text for at, text in beside.items() if _of_the_ballot(text) and grid.codes[at, row + 1 :].any()}
+    ignored = [at for at, text in beside.items() if text.strip() and at not in others]
+    others |= {number: "票号"} if number is not None else {}
     parts = []
     for contest in {question.contest.id: question.contest for question in questions}.values():
         asked = [question for question in questions if question.contest is contest]
         ticked = bool(noted) or None not in asked[0].columns.values()
         answers = [_answer(question.text, ticked=ticked) for question in asked]
-        if "" in answers or len(set(answers)) < len(answers):
+        if (
+            "" in answers
+            or len(set(answers)) < len(answers)
+            or len({None in one.columns.values() for one in asked}) > 1
+        ):
             problem = _unclear(grid, row, min(asked[answers.index("") if "" in answers else -1].columns), contest)
             parts.append(Part(contest, "form", problems=(problem,)))
         elif all(None in question.columns.values() for question in asked):
             columns = {
                 column: answer for question, answer in zip(asked, answers, strict=True) for column in question.columns
             }
-            others = {number: "票号"} if number is not None else {}
-            others |= {
-                at: text for at, text in enumerate(grid.row_texts(row)) if kind_of(text) in ("remark", "void", "times")
-            }
             parts.append(spread(grid, Lists(row, contest, columns, others, number, handed_in=bool(noted))))
         else:
-            parts.append(_ticks(grid, row, contest, asked[0], answers[0], number))
-    if ignored and parts:
-        found = say(
-            "有{count}列没有用到，从“{heading}”起", count=len(ignored), heading=grid.text(row, ignored[0]).strip()
-        )
-        parts[0] = parts[0].saying(info("T255", grid.place(row, ignored[0]), found))
-    return parts
+            parts.append(_ticks(grid, row, asked, answers, others, number))
+    said = unused_columns(grid, row, ignored)
+    if len(parts) > 1:
+        said += _whose(grid, row, [*others])
+    return [parts[0].saying(*said), *parts[1:]]
+
+
+def _of_the_ballot(heading: str) -> bool:
+    return kind_of(heading) in ("remark", "void", "times") or is_write_in(heading)
+
+
+def _whose(grid: Grid, row: int, columns: Sequence[int]) -> Iterator[Problem]:
+    """Refuse names written in where a form asks about several contests (T331)."""
+    for column in columns:
+        if is_write_in(grid.text(row, column)) and grid.codes[column, row + 1 :].any():
+            found = say("分不清这一列是哪一种选票的：{text}", text=grid.text(row, column).strip()[:20])
+            yield error("T331", grid.place(row, column), found, say("每种选票各用一张工作表，以所选职务为名"))
 
 
 def _number(grid: Grid, row: int) -> int | None:
@@ -199,28 +212,47 @@ def _unclear(grid: Grid, row: int, column: int, contest: Contest) -> Problem:
     return error("T686", grid.place(row, column), found, remedy)
 
 
-def _ticks(grid: Grid, row: int, contest: Contest, question: Question, answer: str, number: int | None) -> Part:
-    """Arrange a column for each candidate: ticked means what the question asks for. Where nothing is ticked the cells
-    hold marks, and are taken as they stand."""
-    keys = keys_of(contest)
+def _ticks(
+    grid: Grid,
+    row: int,
+    asked: Sequence[Question],
+    answers: Sequence[str],
+    others: Mapping[int, str],
+    number: int | None,
+) -> Part:
+    """Arrange a column for each candidate: ticked means what the question asks for, ticked under two that nobody can
+    tell. Where nothing is ticked the cells hold marks, and are taken as they stand, like the `others`."""
+    contest, keys = asked[0].contest, keys_of(asked[0].contest)
+    columns = {
+        at: (who or 0, answer) for one, answer in zip(asked, answers, strict=True) for at, who in one.columns.items()
+    }
     rows = np.arange(row + 1, last_filled(grid, range(grid.columns)) + 1, dtype=np.int64)
-    rows, problems = above_foot(grid, rows, number, question.columns)
-    problems += suspicious(grid, rows, {*question.columns, *([] if number is None else [number])})
+    rows, problems = above_foot(grid, rows, number, columns)
+    problems += suspicious(grid, rows, {*columns, *others})
     matrix = Matrix(grid, rows, row)
-    if number is not None:
-        matrix.take("票号", number)
-    used = grid.used(*(grid.codes[column, rows] for column in question.columns))
+    for column, heading in others.items():
+        matrix.take(heading, column)
+    used = grid.used(*(grid.codes[column, rows] for column in columns))
     signs = {code: fold(grid.texts[code]).upper() for code in used}
     named = {code: person for code in used if (person := find_person(grid.texts[code], keys)) is not None}
     ticked = bool(named) or any(sign in _TICKED for sign in signs.values())
-    for column, person in question.columns.items():
+    nothing = matrix.code(ABSTAIN)
+    marks: dict[int, tuple[Codes, int]] = {}
+    for column, (person, answer) in columns.items():
         meant = np.arange(len(grid.texts), dtype=np.int32)
         for code, sign in signs.items() if ticked else ():
             if sign in _TICKED or named.get(code, -1) == person:
                 meant[code] = matrix.code(answer)
             elif sign in _UNTICKED:
-                meant[code] = matrix.code(ABSTAIN)
-        matrix.add(contest.candidates[person or 0].name, meant[grid.codes[column, rows]], column)
+                meant[code] = nothing
+        codes = meant[grid.codes[column, rows]]
+        if person in marks:
+            before = marks[person][0]
+            codes = np.select([codes == nothing, before == nothing], [before, codes], matrix.code(UNCLEAR))
+        marks[person] = codes, column
+    for person, cells in marks.items():
+        matrix.add(contest.candidates[person].name, *cells)
     if ticked:
+        problems += [] if APPROVE in answers else [no_approvals(grid, row, min(columns))]
         problems.append(info("T366", grid.place(row), say("按网上表单读入：没有勾选的候选人记作弃权")))
     return Part(contest, "form", matrix.grid(), problems=tuple(problems))

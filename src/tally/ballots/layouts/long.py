@@ -21,10 +21,11 @@ from tally.ballots.layouts.layout import (
     named_contest,
 )
 from tally.ballots.suspicion import each, suspicious
+from tally.ballots.unread_words import unused_columns
 from tally.domain.election import Contest, Method
 from tally.domain.legend import Mark, read_mark
 from tally.domain.message import say
-from tally.domain.problem import Problem, error, info, warning
+from tally.domain.problem import Problem, error, warning
 from tally.names.normalise import find_person
 from tally.sheets.grid import Grid
 
@@ -107,12 +108,7 @@ def unread_columns(grid: Grid, row: int, rows: np.ndarray, places: Mapping[str, 
             problems.append(_unread(grid, row, column))
         else:
             unread.append(column)
-    if unread:
-        found = say(
-            "有{count}列没有用到，从“{heading}”起", count=len(unread), heading=grid.text(row, unread[0]).strip()
-        )
-        problems.append(info("T255", grid.place(row, unread[0]), found))
-    return problems
+    return problems + unused_columns(grid, row, unread)
 
 
 def _part(grid: Grid, contest: Contest, rows: np.ndarray, row: int, places: dict[str, int], method: Method) -> Part:

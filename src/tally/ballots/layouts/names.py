@@ -92,7 +92,7 @@ def spread(grid: Grid, lists: Lists) -> Part:
     held = range(grid.columns) if lists.handed_in else sorted({*others, *columns})
     rows = np.arange(row + 1, last_filled(grid, held) + 1, dtype=np.int64)
     rows, problems = above_foot(grid, rows, number, columns)
-    problems += [] if APPROVE in columns.values() else [_no_approvals(grid, row, min(columns))]
+    problems += [] if APPROVE in columns.values() else [no_approvals(grid, row, min(columns))]
     problems += suspicious(grid, rows, {*others, *columns})
     problems += ballots_above(grid, row, number, [*columns]) if number is not None else []
     matrix = Matrix(grid, rows, row)
@@ -231,7 +231,8 @@ def _nameless(grid: Grid, rows: Rows, lists: Lists) -> tuple[Flags, list[Problem
     return told | (empty & followed), problems
 
 
-def _no_approvals(grid: Grid, row: int, column: int) -> Problem:
+def no_approvals(grid: Grid, row: int, column: int) -> Problem:
+    """Return the problem of ballots that only say who is opposed (T330)."""
     return error(
         "T330",
         grid.place(row, column),

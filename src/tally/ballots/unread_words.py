@@ -1,0 +1,139 @@
+"""Words in a ballot file that no count follows, though whoever wrote them may believe that it does (T885).
+
+What is known to contradict a ballot is refused (`remarks`). But no list of such words ends: so a 备注 beside a ballot
+that counts in full is shown unless it is known to be harmless, and so is a note or a column that speaks of votes.
+"""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from collections.abc import Iterator, Sequence
+
+import numpy as np
+
+from tally.ballots.equal_ballots import several_in_remark
+from tally.ballots.form_headings import ACCOUNT, noted_columns
+from tally.ballots.headings import REMARK_HEADING, folded
+from tally.ballots.remarks import Cell, Pile, is_settled, says_blank, says_void
+from tally.domain.election import Contest
+from tally.domain.legend import Mark, fold
+from tally.domain.message import say
+from tally.domain.problem import Problem, info, warning
+from tally.names.titles import is_likely_name
+from tally.sheets.grid import Grid
+from tally.sheets.table import address
+
+_NAMED = 3  # cells that a sentence names
+_SHORTEST, _LONGEST = 4, 200  # characters of a note
+_HINTS = frozenset("票张行反错串调换倒为是投算计废退弃消撤")  # no other text is worth a closer look
+# Compiled when first needed: most sheets have no note.
+_NUMBER = r"[\d一二两三四五六七八九十]{1,5}"
+_HARMLESS = (
+    r".*第\d+页|.{0,8}[组团箱村]|(录入|复核)[人员]?:.{2,4}"
+    r"|\W*|无|正常|补录|[核复][对核](无误)?|(全部?|均)?(赞成|同意)"
+)
+_ADDS = (
+    rf"((?<!参)加|减|扣|补|另有|还有|[少多漏][计算记])[^,，。;；\d]{{0,8}}{_NUMBER}[票张]|另[选推].{{2,12}}{_NUMBER}票"
+)
+_SOME = rf"(最后|末尾?|[第前后]|以[上下]){_NUMBER}[张行]"
+_CHANGES = "[录填写弄记][反错串]|对调|互换|颠倒|[应实改][为是投]|不[算计]|作废|退出|放弃|取消|撤回"
+_DECIDES = "有效|无效|废|删除|计入|另[选推]|推荐|其[他它](人|候选|$|\\W)|权重|valid|delete|write.?in"
+
+
+def unread_words(
+    grid: Grid, piles: Sequence[Pile], contests: Sequence[Contest], tables: Sequence[Grid] = ()
+) -> list[Problem]:
+    """Warn of remarks and notes in a sheet that were not followed.
+
+    `tables` are what the `piles` were read from, where they stand in this sheet.
+    """
+    cells = _remarks(tables, piles)
+    written = {name.name for pile in piles for name in pile.batch.write_ins}
+    notes = grid.told(lambda text: _SHORTEST < len(text) < _LONGEST and _of_votes(text, contests, written))
+    if "另选" in grid.sheet and not (tables or written):
+        notes |= grid.told(is_likely_name)
+    if notes.any():
+        found = {grid.cell_of(row, at): grid.text(row, at) for at, row in np.argwhere(notes[grid.codes]).tolist()}
+        beside = {cell for pile in piles if tables for cell in pile.beside(found)}
+        cells |= {cell: text for cell, text in found.items() if cell not in beside}
+    return _said(grid, cells)
+
+
+def unused_columns(grid: Grid, row: int, columns: Sequence[int]) -> list[Problem]:
+    """Say that columns of an export are not read (T255); warn of those that seem to say what counts."""
+    if not columns:
+        return []
+    deciding = {
+        grid.cell_of(row, column): grid.text(row, column)
+        for column in columns
+        if re.search(_DECIDES, folded(grid.text(row, column))) and _tells(grid.column_texts(column, row + 1))
+    }
+    found = say("有{count}列没有用到，从“{heading}”起", count=len(columns), heading=grid.text(row, columns[0]).strip())
+    return [info("T255", grid.place(row, columns[0]), found), *_said(grid, deciding)]
+
+
+def answered_twice(grid: Grid) -> Iterator[Problem]:
+    """Warn where a form was handed in twice from one account (T886), unless few people typed all of it.
+
+    The rows are named, never the account: the ballot is secret.
+    """
+    headings = [*map(folded, grid.row_texts(0))]
+    for column in sorted(noted_columns(headings)):
+        who = grid.column_texts(column, 1) if re.fullmatch(ACCOUNT, headings[column]) else []
+        times = Counter(text for text in who if text.strip() and not re.search(r"匿名|空\W|\*|anonym", text))
+        again = tuple(grid.address(row) for row, text in enumerate(who, 1) if times[text] > 1)
+        if again and 2 * len(times) > times.total():
+            found = say("有{count}行的提交者与别的行相同，都已计入：{rows}", count=len(again), rows=again[: 2 * _NAMED])
+            yield warning(
+                "T886", grid.place(0, column), found, say("一个人交了两次的，由监票人决定算哪一次，删去另一行")
+            )
+            return
+
+
+def _tells(cells: Sequence[str]) -> bool:
+    return len({*cells}) > 1 or any(map(is_likely_name, cells[:1]))
+
+
+def _remarks(tables: Sequence[Grid], piles: Sequence[Pile]) -> dict[Cell, str]:
+    """Return each 备注 that nothing on a ballot beside it explains: that it is void, a doubt, a name written in."""
+    found: dict[Cell, str] = {}
+    for table, pile in zip(tables, piles, strict=False):
+        rows, column = pile.batch.rows, pile.batch.columns.get(REMARK_HEADING)
+        if rows is not None and column is not None:
+            rows = rows[: len(rows) - pile.batch.unlisted]
+            codes = table.codes[column, rows]
+            strange = table.among([code for code in table.used(codes) if code and not _is_harmless(table.texts[code])])
+            found |= {table.cell_of(row, column): table.text(row, column) for row in rows[strange[codes]].tolist()}
+    for pile in piles if found else ():
+        unusual = pile.void | (pile.batch.marks >= Mark.ILLEGIBLE).any(axis=0)
+        unusual[[name.ballot for name in pile.batch.write_ins]] = True
+        for cell, ballots in pile.beside(found).items():
+            if unusual[ballots].any():
+                del found[cell]
+    return found
+
+
+def _is_harmless(text: str) -> bool:
+    return bool(says_blank(text) or is_settled(text) or several_in_remark(text) or re.fullmatch(_HARMLESS, fold(text)))
+
+
+def _of_votes(text: str, contests: Sequence[Contest], written: set[str]) -> bool:
+    """Tell whether a note adds or takes votes, or changes what somebody got; those `written` in have got theirs."""
+    bare = fold(text)
+    if _HINTS.isdisjoint(bare) or is_settled(text) or any(name in bare for name in written):
+        return False
+    if re.search(_ADDS, bare) or (re.search(_SOME, bare) and says_void(text)):
+        return True
+    standing = (who.name for one in contests for who in one.candidates if who.name not in (one.withdrawn or ()))
+    return re.search(_CHANGES, bare) is not None and any(fold(name) in bare for name in standing)
+
+
+def _said(grid: Grid, cells: dict[Cell, str]) -> list[Problem]:
+    if not cells:
+        return []
+    first = {text.strip()[:20]: cell for cell, text in sorted(cells.items(), reverse=True)}
+    shown = tuple(f"{address(*first[text])}“{text}”" for text in sorted(first, key=first.__getitem__)[:_NAMED])
+    found = say("有{count}处文字，计票时没有照它改：{notes}", count=len(cells), notes=shown)
+    remedy = say("关系到票怎样算的，改录符号、另选他人或整票无效；有人退出的，写 withdrawn；只是记一笔的，不用改")
+    return [warning("T885", grid.place(), found, remedy)]

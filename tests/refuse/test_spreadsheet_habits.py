@@ -268,3 +268,9 @@ def test_a_mark_dragged_down_over_other_ballots(tmp_path: Path) -> None:
     marks[20:40, 1] = "×"
     told = problems(counted(tmp_path / "wrong", typed(*map("".join, marks))), "warning")["T883"]
     assert told["place"].endswith("C20")  # two above are × anyway
+
+
+@pytest.mark.parametrize(("word", "asked"), [("机动", True), ("东山支部", True), ("N/A", True), ("阿依古丽", False)])
+def test_a_word_that_is_like_no_name_proves_no_margin_unasked(word: str, asked: bool, tmp_path: Path) -> None:
+    run = tally("verify-margin", cwd=a_folder(tmp_path, names=("王小满", "计谷雨", "逯立春", word)))
+    assert (run.status, "T281" in run.err) == (0, asked)

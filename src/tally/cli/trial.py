@@ -37,6 +37,7 @@ def try_count(
     """
     from tally.counting.trial import trial_election
     from tally.documents.trial_page import trial_page
+    from tally.names.unlike_names import unlike_names
     from tally.records.count_election import count_election
 
     found = ballots_alone(console, Line("count", paths), seats, legend, no_election.problems)
@@ -53,13 +54,17 @@ def try_count(
     )
     with bar(console) as watch:
         canvass, record = count_election(election, paths, second, engine=engine, watch=watch)
+    strange = [
+        one for seen in found.contests for one in unlike_names(seen.candidates, [paths[0]] * len(seen.candidates))
+    ]
     if console.as_json:
-        console.show_json({"trial": True, "contests": record["contests"], "problems": record["problems"]})
+        said = [*record["problems"], *(one.as_json() for one in strange)]
+        console.show_json({"trial": True, "contests": record["contests"], "problems": said})
     else:
         console.show(trial_page(canvass, record, console.translate) + "\n")
         line = Line("init 选举", paths).with_seats(found.seats)
         console.show(say("试算，什么也没有写。正式计票先建选举目录：{line}", line=line))
-    console.tell(remark for remark in canvass.remarks if remark.code != "T403")  # the page says it
+    console.tell(remark for remark in (*canvass.remarks, *strange) if remark.code != "T403")  # the page says it
     if canvass.needs_people:
         raise typer.Exit(NEEDS_PEOPLE)
 

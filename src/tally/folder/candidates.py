@@ -22,6 +22,7 @@ from tally.names.misnomers import misnomers
 from tally.names.namesakes import told_apart
 from tally.names.normalise import normalise
 from tally.names.traces import traces
+from tally.names.unlike_names import unlike_names
 from tally.sheets.annotations import annotates
 from tally.sheets.delimited import decode
 from tally.sheets.paths import SheetPath
@@ -57,7 +58,7 @@ class CandidateList:
     problems: tuple[Problem, ...]
 
 
-_LEAVES = re.compile("退出|放弃|不再作为候选人|撤回提名|取消资格")
+_LEAVES = re.compile("退出|放弃|不再作为候选人|撤回提名|已调离|去世|病故|取消资格")
 
 
 def read_candidates(table: Table, leaders: Sequence[str] = (), kind: Kind = Kind.DW) -> CandidateList:
@@ -65,13 +66,15 @@ def read_candidates(table: Table, leaders: Sequence[str] = (), kind: Kind = Kind
 
     Problems: those of `read_people`, T261 a name twice with nothing to tell the persons apart, T262 an empty list, T263
     posts named in `leaders` that no candidate stands for, T268 persons of one name told apart by a note, T224, T225
-    what typing left in names, T279 a remark that says somebody withdrew.
+    what typing left in names, T279 a remark that says somebody withdrew, T281 a word that is like no name.
     """
     sheet = read_people(table, COLUMNS)
     problems, rows = list(sheet.problems), sheet.rows
     places = tuple(table.place(row.number, row.columns["name"]) for row in rows)
     candidates, namesakes = _told_apart([_candidate(row) for row in rows], places)
     problems += [*namesakes, *traces([row["name"] for row in rows], places)]
+    asked = {problem.place for problem in problems}
+    problems += [one for one in unlike_names([row["name"] for row in rows], places) if one.place not in asked]
     if not candidates and not errors_among(problems):
         problems.append(error("T262", place(table.file, table.sheet), say("候选人名单是空的"), say("每人一行填写姓名")))
     problems += [

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable
 
 import numpy as np
@@ -12,10 +13,11 @@ from tally.ballots.exports.profiled import recognised
 from tally.ballots.exports.ranked import PROFILE as RANKS
 from tally.ballots.exports.ranked import choice_columns, people_of_ranks
 from tally.ballots.exports.sections import find_sections, most_marks, people_of
+from tally.ballots.form_headings import noted_columns
 from tally.ballots.headings import COUNTING, NEVER_READ, folded
 from tally.ballots.layouts.arranging import cut, turned
 from tally.ballots.layouts.layout import WITHIN, kind_of
-from tally.ballots.layouts.listed_names import names_in
+from tally.ballots.layouts.listed_names import UNANSWERED, names_in
 from tally.ballots.layouts.long import headings_of
 from tally.ballots.layouts.names import headings_of_names
 from tally.ballots.layouts.tally_blocks import blocks_of
@@ -23,25 +25,64 @@ from tally.ballots.layouts.three_columns import heading_lines
 from tally.domain.election import Contest
 from tally.domain.kinds import Kind
 from tally.domain.legend import FAMILIES, ILLEGIBLE_WORDS, WORDS, fold
+from tally.domain.message import say
 from tally.domain.people import Candidate
+from tally.domain.problem import Problems, error
 from tally.folder.profiles import Profile, fold_label, shipped
 from tally.names.normalise import normalise
+from tally.names.titles import is_likely_name
 from tally.sheets.grid import Flags, Grid
 
 MOST_PEOPLE = 1000
+_OFFICE = "[党纪]工?委(委员)?"
 SIGNLIKE = frozenset(
     {"", "1", "0", "是", "否", "approve", "oppose", "yes", "no", "true", "false", "y", "n", "同意", "不同意"}
 )
 
 
 def guess_contests(grid: Grid) -> tuple[Contest, ...]:
-    """Return the contests that a sheet seems to hold ballots of; their seats are as many as their candidates."""
+    """Return the contests that a sheet seems to hold ballots of; their seats are as many as their candidates.
+
+    Raises `Problems` (T310) where there are more headings than any ballot has names.
+    """
     if not grid.rows or not grid.columns:
         return ()
     grid = _without_own_columns(grid)
     profile = recognised(grid)
     if profile is not None:
         return _of_profile(grid, profile)
+    return _under_offices(grid) or _of_table(grid) or _of_form(grid)
+
+
+def _under_offices(grid: Grid) -> tuple[Contest, ...]:
+    """Return the contests that stand side by side, or one under another, each under its office."""
+    offices = grid.told(lambda text: re.fullmatch(_OFFICE, text.strip()))
+    cells = np.argwhere(offices[grid.codes]).tolist() if offices.sum() > 1 else []
+    if len(cells) != offices.sum():
+        return ()
+    found: list[Contest] = []
+    for column, row in cells:
+        right = min((at for at, line in cells if line == row and at > column), default=grid.columns)
+        below = min((line for _, line in cells if line > row), default=grid.rows)
+        people = _people_across(cut(grid, row + 1, below, range(column, right)))
+        found += _named(grid.text(row, column).strip(), people)
+    return tuple(found) if len(found) == len(cells) else ()
+
+
+def _of_form(grid: Grid) -> tuple[Contest, ...]:
+    """Return a contest for each question of an on-line form that is answered with several names in a cell."""
+    noted = noted_columns([*map(folded, grid.row_texts(0))])
+    found: dict[str, list[str]] = {}
+    for column, question in enumerate(grid.row_texts(0)[:WITHIN] if noted else ()):
+        cells = {text.strip() for text in grid.column_texts(column, 1) if text not in UNANSWERED}
+        people = [] if column in noted or kind_of(question) or "另选" in question else names_in(cells)
+        if not cells <= {"", *people} and 2 * sum(map(is_likely_name, people)) > len(people):
+            office = re.search(_OFFICE, question)
+            found.setdefault(office[0] if office else question.strip(), []).extend(people)
+    return tuple(contest for office, people in found.items() for contest in _named(office, people))
+
+
+def _of_table(grid: Grid) -> tuple[Contest, ...]:
     if ranks := people_of_ranks(grid):
         pools = next(profile for profile in shipped() if profile.id == RANKS)
         named = (rank for rank in ranks if not pools.is_write_in(rank))
@@ -63,6 +104,9 @@ def guess_contests(grid: Grid) -> tuple[Contest, ...]:
         cells = {grid.texts[code] for column in columns_of_names for code in grid.codes[column, row + 1 :].tolist()}
         return _named(grid.sheet or grid.file, names_in(cells), exported=True)
     across = _people_across(grid)
+    if sum(not any(map(str.isdecimal, text)) for text in across) > MOST_PEOPLE:
+        found = say("表头有{count}列，多得不像候选人", count=len(across))
+        raise Problems([error("T310", grid.place(), found, say("把选票复制到新工作表，一名候选人一列"))])
     sideways = turned(cut(grid, 0, grid.rows, range(min(grid.columns, WITHIN))))
     down = _people_across(sideways) if grid.columns > 2 else []
     headed = {kind_of(text) for text in grid.column_texts(0)[:WITHIN]}

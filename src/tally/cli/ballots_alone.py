@@ -62,7 +62,7 @@ def ballots_alone(
     parts = ballots_seen(seen)
     if problems or not parts:
         problems += errors_among(problem for file in seen for problem in file.all_problems)
-        raise Problems([*(before if seats is None or not problems else ()), *problems] or [_no_ballots(line)])
+        raise Problems([*(before if seats is None else ()), *problems] or [_no_ballots(line)])
     contests = contests_seen(parts)
     if seats is None and can_ask(console):
         seats = [ask_number(console, _question(contest)) for contest in contests]
@@ -99,6 +99,10 @@ def _seats_missing(line: Line, contests: Sequence[ContestSeen], seats: Sequence[
         given = {"given": len(seats), "count": len(contests)}
         found = say("--seats 写了{given}个数，文件里有{count}种选票：{offices}", **given, offices=offices)
     remedy = say("把数改成实际应选的名额，输入：{line}", line=line.with_seats(likely))
+    if seats is not None and len(seats) > len(contests):
+        remedy = say(
+            "几种选票并排的，在表头上面加一行，各在第一名候选人上面写“党委委员”“纪委委员”；否则{remedy}", remedy=remedy
+        )
     return error("T101" if seats is None else "T125", line.paths[0], found, remedy)
 
 

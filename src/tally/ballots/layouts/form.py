@@ -30,7 +30,7 @@ from tally.ballots.layouts.layout import (
     last_filled,
     stands,
 )
-from tally.ballots.layouts.listed_names import parted
+from tally.ballots.layouts.listed_names import UNANSWERED, parted
 from tally.ballots.layouts.names import Lists, headings_of_names, no_approvals, spread
 from tally.ballots.suspicion import suspicious
 from tally.ballots.unread_words import unused_columns
@@ -49,7 +49,7 @@ _CHOSEN = re.compile(
 )
 _OPPOSED = re.compile(r"不赞成|反对|不同意|不支持|差额?掉|淘汰|落选|划[掉去]|oppose|against|reject")
 _TICKED = frozenset({"1", "TRUE", "√", "是", "选中", "已选", "已选中", "YES", "Y", "选"})
-_UNTICKED = frozenset({"", "0", "FALSE", "否", "未选", "未选中", "NO", "N", "不选", "(空)", "(跳过)", "-"})
+_UNTICKED = frozenset({"", "0", "FALSE", "否", "未选", "未选中", "NO", "N", "不选", *UNANSWERED, "-"})
 _BEFORE_A_NAME = frozenset("[【(（:：/|-—–_>")
 
 

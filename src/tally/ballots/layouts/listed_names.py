@@ -13,6 +13,7 @@ from tally.names.normalise import find_person
 SIGNS = tuple(map(re.compile, (r"[;；|┋\n\r\t]+", "[、，,]+", "/+")))
 ALL = re.compile(r"(全部|全体|均|都|全)(同意|赞成|选|○|√)|全选|(同意|赞成)全部")
 NONE = re.compile(r"(全部|全体|均|都)(不同意|不赞成|反对)|(不同意|反对)全部")
+UNANSWERED = frozenset({"(空)", "(跳过)"})  # what an on-line form writes where nothing was ticked
 ABSTAINED = re.compile(r"(全部|全体|均|都)?弃权|空白|空白票|白票")
 EXCEPT = re.compile(
     r"除了?\s*(.+?)\s*(以外|之外|外)\s*[，,、]?\s*(其余|其他)?(全部|全体|均|都|全)?(同意|赞成)", re.DOTALL
@@ -40,6 +41,8 @@ def read_names(text: str, keys: Mapping[str, int], word: str) -> Said:
     bare = "".join(text.split())
     if (index := find_person(text, keys)) is not None:
         return Said({index: word})
+    if bare in UNANSWERED:
+        return Said({})
     if ABSTAINED.fullmatch(bare):
         return Said({}, ABSTAIN)
     approving, opposing = ALL.fullmatch(bare) or EXCEPT.fullmatch(text.strip()), NONE.fullmatch(bare)

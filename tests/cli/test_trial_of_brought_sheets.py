@@ -1,0 +1,50 @@
+"""Sheets that people bring are counted on trial without a folder, or refused with the way out."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from pathlib import Path
+
+import pytest
+
+from building import a_workbook
+from running import Run, tally
+
+BOTH = [["票号", "王小满", "周谷雨", "马立春", "周谷雨", "李清明"], [1, *"○○×○×"], [2, *"○×○○×"]]
+SHEETS = {
+    "side by side": [["", "党委委员", "", "", "纪委委员"], *BOTH],
+    "stacked": [["党委委员"], *(row[:4] for row in BOTH), ["纪委委员"], *([row[0], *row[4:]] for row in BOTH)],
+    "form": [
+        ["序号", "提交时间", "1、请选出党委委员", "2、请选出纪委委员"],
+        [1, "9:01", "王小满┋周谷雨", "周谷雨"],
+        [2, "9:02", "王小满┋马立春", "周谷雨"],
+        [3, "9:03", "(跳过)", "周谷雨┋李清明"],
+    ],
+}
+
+
+def tried(folder: Path, rows: Sequence[Sequence[object]], seats: str = "2,1") -> Run:
+    return tally("count", a_workbook(folder / "a.xlsx", {"Sheet1": rows}), "--seats", seats, "--json", cwd=folder)
+
+
+@pytest.mark.parametrize("kind", SHEETS)
+def test_both_committees_on_one_sheet(kind: str, tmp_path: Path) -> None:
+    contests = tried(tmp_path, SHEETS[kind]).json["contests"]
+    assert {one["office"]: {who["name"]: who["approve"] for who in one["candidates"]} for one in contests} == {
+        "党委委员": {"王小满": 2, "周谷雨": 1, "马立春": 1},
+        "纪委委员": {"周谷雨": 2, "李清明": 0},
+    }
+
+
+def test_without_the_offices_the_way_out_is_named(tmp_path: Path) -> None:
+    (problem,) = tried(tmp_path, [[*row[:4], row[5]] for row in BOTH]).json["problems"]
+    assert "加一行" in problem["remedy"]
+
+
+def test_a_column_of_ticks_that_is_nobody(tmp_path: Path) -> None:
+    assert "T281" in tried(tmp_path, [[*BOTH[0][:4], "已核"], *(row[:5] for row in BOTH[1:])], "3").codes
+
+
+def test_more_headings_than_any_ballot_has_names(tmp_path: Path) -> None:
+    names = [f"王{chr(0x5E00 + at)}" for at in range(1100)]
+    assert tried(tmp_path, [names, ["○"] * len(names)]).codes == {"T310"}

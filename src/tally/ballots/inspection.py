@@ -175,9 +175,8 @@ def _parts(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[Pa
 
 def _guessed(seen: PartSeen, part: Part, seats: int | None) -> PartSeen:
     candidates = tuple(candidate.name for candidate in part.contest.candidates)
-    problems = tuple(
-        problem for problem in seen.problems if problem.code != "T257"
-    )  # nobody has said how many are to be elected
+    unsaid = ("T257", "T857")  # nobody has said how many are to be elected, nor which sign approves
+    problems = tuple(problem for problem in seen.problems if problem.code not in unsaid)
     return replace(seen, problems=problems, candidates=candidates, seats=seats, ordered=part.ordered)
 
 

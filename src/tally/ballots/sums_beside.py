@@ -7,6 +7,7 @@ else. What exactly was added up nobody says: the likeliest of what people add up
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
+from dataclasses import replace
 
 import numpy as np
 import numpy.typing as npt
@@ -15,7 +16,8 @@ from tally.ballots.headings import Headings, folded, is_row_sum
 from tally.domain.ballot import Batch, Choice
 from tally.domain.legend import Mark
 from tally.domain.message import say
-from tally.domain.problem import Problem, warning
+from tally.domain.problem import Problem, Severity, warning
+from tally.sheets.annotations import is_total
 from tally.sheets.grid import Grid
 
 _MOST_ROWS = 200  # rows between and below ballots that are looked at
@@ -24,7 +26,10 @@ Figures = npt.NDArray[np.int64]
 
 
 def sums_that_differ(grid: Grid, headings: Headings, batch: Batch, seats: int) -> list[Problem]:
-    """Ask about sums in the sheet that are not those of its ballots (T857, a warning)."""
+    """Ask about sums in the sheet that are not those of its ballots (T857, a warning).
+
+    A column 小计 that adds up no marks may say for how many ballots each row stands, and is refused.
+    """
     if batch.rows is None or not batch.ballots:
         return []
     chosen = np.count_nonzero(batch.marks == Mark.APPROVE, axis=0)
@@ -51,7 +56,12 @@ def _beside(
         made = (chosen, chosen + written, opposed, abstained, chosen + opposed, chosen + written + opposed)
         differ = min((told & (said != sums) for sums in made), key=np.count_nonzero)
         if differ.any():
-            yield _problem(grid, [(row, column) for row in dict.fromkeys(rows[differ].tolist())])
+            problem = _problem(grid, [(row, column) for row in dict.fromkeys(rows[differ].tolist())])
+            # A formula over a wrong range misses by about the same in each row.
+            unrelated = 2 * differ.sum() > told.sum() and np.ptp((said - chosen)[told]) > 1
+            no_sums = unrelated or (said > len(batch.marks) + written).any()
+            may_be_times = is_total(heading) and headings.times is None and said[told].all()
+            yield replace(problem, severity=Severity.ERROR) if no_sums and may_be_times else problem
 
 
 def _below(grid: Grid, headings: Headings, batch: Batch, void: npt.NDArray[np.bool_]) -> Iterable[Problem]:

@@ -92,3 +92,12 @@ def test_a_sheet_that_is_called_discarded(tmp_path: Path) -> None:
 @pytest.mark.parametrize(("void", "codes"), [("有记号", {"T879"}), ("", set())])
 def test_a_range_that_ends_before_the_void_ballots(void: str, codes: set[str], tmp_path: Path) -> None:
     assert told(tmp_path, [*ROWS[:-1], (*ROWS[-1][:-1], void)], "ballots.xlsx#党委委员!A1:H61") == codes
+
+
+@pytest.mark.parametrize(("sign", "code"), [("", "T875"), ("?", "T855")])
+def test_a_plain_file_in_columns_is_asked_what_a_sheet_is(sign: str, code: str, tmp_path: Path) -> None:
+    import pyarrow.parquet
+
+    columns = {name: [ballot[at].replace("○", sign) for ballot in drawn()] for at, name in enumerate(NAMES)}
+    pyarrow.parquet.write_table(pyarrow.table(columns), tmp_path / "committee.parquet")
+    assert code in told(tmp_path, ROWS, "committee.parquet")

@@ -20,11 +20,12 @@ from tally.ballots.matrix import Sheet, read_matrix
 from tally.ballots.plain_columns import NO_ROWS, Rows, plain_columns, texts_of
 from tally.ballots.remarks import Pile, taken_back
 from tally.ballots.suspicion import each
-from tally.domain.ballot import Batch, WriteIn
+from tally.domain.ballot import Batch, Marks, WriteIn
 from tally.domain.election import Contest, Method
 from tally.domain.frozen import frozen
+from tally.domain.legend import Mark
 from tally.domain.message import say
-from tally.domain.problem import Problem, Problems, error, errors_among, place
+from tally.domain.problem import Problem, Problems, Severity, error, errors_among, place
 from tally.sheets.arrow_columns import numbers_of, whole_numbers
 from tally.sheets.grid import Grid, grid_of_rows
 from tally.sheets.parquet import Block, ColumnFile
@@ -78,6 +79,11 @@ def _plain(file: ColumnFile, stretch: Any, contest: Contest, method: Method, hea
     plain = plain_columns(stretch, method, headings)
     if plain is None:
         return None
+    first = stretch.slice(0, LONG)
+    if _may_be_asked(first, plain.marks[:, :LONG], method, headings):
+        said = _through_sheet(file, first, 0, contest, method, headings)[0].problems
+        if any(problem.severity is not Severity.INFO for problem in said):
+            return None
     void, names = np.zeros(stretch.num_rows, dtype=np.uint8), tuple[WriteIn, ...]()
     if rows := plain.unusual.tolist():
         if stretch.num_rows < max(LONG, 2 * len(rows)):
@@ -88,6 +94,15 @@ def _plain(file: ColumnFile, stretch: Any, contest: Contest, method: Method, hea
         void[rows] = read.batch.void
         names = tuple(replace(name, ballot=rows[name.ballot]) for name in read.batch.write_ins)
     return Stretch(Batch(contest.id, file.shown, plain.marks, void, names, folded=plain.folded), (), plain.numbers)
+
+
+def _may_be_asked(rows: Any, marks: Marks, method: Method, headings: Headings) -> bool:
+    """Tell whether `doubtful_signs` may have a question about some rows: the typists have signs of their own, or one
+    ballot in ten is illegible or mostly abstains. Codes mean what they mean."""
+    if all(is_coded(rows.column(column)) for column in headings.candidates):
+        return False
+    odd = (marks == Mark.ILLEGIBLE).any(axis=0) | (2 * (marks == Mark.ABSTAIN).sum(axis=0) > len(marks))
+    return bool(method.legend.typed or 10 * odd.sum() >= len(odd))
 
 
 def _through_sheet(

@@ -101,3 +101,16 @@ def test_a_plain_file_in_columns_is_asked_what_a_sheet_is(sign: str, code: str, 
     columns = {name: [ballot[at].replace("○", sign) for ballot in drawn()] for at, name in enumerate(NAMES)}
     pyarrow.parquet.write_table(pyarrow.table(columns), tmp_path / "committee.parquet")
     assert code in told(tmp_path, ROWS, "committee.parquet")
+
+
+def test_rows_pasted_again_and_edited(tmp_path: Path) -> None:
+    ballots = [*drawn()[:45], *drawn()[10:25]]
+    ballots[50] = ballots[55] = "××××○○○"
+    assert told(tmp_path, ballot_rows(ballots, HEADER)) == {"T322"}
+
+
+def test_the_tally_sheet_of_a_small_pile_twice(tmp_path: Path) -> None:
+    people = [(name, votes, 20 - votes, 0) for name, votes in zip(NAMES, (19, 18, 16, 15, 13, 11, 4), strict=True)]
+    rows = [("候选人姓名", "赞成", "不赞成", "弃权"), *people, ("领回", 20), ("有效", 20), ("无效", 0)]
+    files = [a_workbook(tmp_path / f"{name}.xlsx", {"党委委员": [(name,), *rows]}) for name in ("第一组", "第二组")]
+    assert "T322" in tally("count", *files, "--json", cwd=a_folder(tmp_path, names=NAMES, seats=5, present=40)).codes

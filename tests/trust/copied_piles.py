@@ -11,6 +11,7 @@ import time
 from collections import Counter
 from collections.abc import Callable, Sequence
 from itertools import combinations
+from math import prod
 from typing import Any
 
 import numpy as np
@@ -19,8 +20,9 @@ import numpy.typing as npt
 from tally.ballots.filled_down import filled_down
 from tally.ballots.untyped_column import untyped_columns
 from tally.counting.copies import Copy, find_copies
-from tally.counting.equal_figures import agree_beyond_chance
-from tally.counting.exchanged import Team, exchanged
+from tally.counting.equal_figures import agree_beyond_chance, rarity
+from tally.counting.exchanged import ONCE_IN, Team, exchanged
+from tally.counting.pasted import pasted_twice, perhaps_pasted
 from tally.counting.patterns import Patterns, patterns_of
 from tally.domain.ballot import Batch
 
@@ -149,6 +151,31 @@ def honest_teams(number: int, seed: int = 0) -> Counter[str]:
     return told
 
 
+def short_copies(number: int) -> None:
+    """Print what is said of honest tally sheets and long piles, and the share of copies found among them."""
+    chance, wrongly = np.random.default_rng(3), Counter[str]()
+    for name, line in LIKENESS.items():
+        found = Counter[str]()
+        for size in (10, 15, 30, 50) * number:
+            minds = [an_electorate(chance, candidates, line) for candidates in (9, 6)]
+            one, other = ([_figures(fill_in(size)) for fill_in in minds] for _ in range(2))
+            found[f"tally sheet of {size}"] += prod(rarity(own, size) for own in one) > (ONCE_IN * 10) ** 2
+            wrongly["tally sheets"] += prod(rarity(own, size) for own in one if own in other) > ONCE_IN**2
+            lay = HABITS[chance.integers(len(HABITS))]
+            teams = np.hstack([lay(minds[0](size), chance) for _ in range(150 // size)])
+            wrongly["piles"] += perhaps_pasted(patterns_of(a_batch("", teams)).order) is not None
+            order = patterns_of(a_batch("", minds[0](150))).order
+            order[-size:] = order[:size]
+            order[-size // 2] += 1
+            found[f"{size} rows pasted"] += bool(pasted_twice(order) or perhaps_pasted(order, 2))
+        print(f"{name} alike |", " | ".join(f"{kind}: {100 * found[kind] // number}" for kind in sorted(found)))
+    print(f"told of among {12 * number} honest ones:", dict(wrongly))
+
+
+def _figures(pile: Ballots) -> list[int]:
+    return [votes for mark in range(3) for votes in np.count_nonzero(pile == mark, axis=1).tolist()]
+
+
 def main(arguments: Sequence[str]) -> int:
     number = int(arguments[0]) if arguments else 1000
     started = time.monotonic()
@@ -171,6 +198,7 @@ def main(arguments: Sequence[str]) -> int:
             found = Counter(copied(np.random.default_rng((1, at)), 50, line, left=left) for at in range(tries))
             cells.append(f"{left}: {100 * found['refused'] // tries} + {100 * found['said'] // tries}")
         print(f"the last ones of 50 left, {name} alike |", " | ".join(cells))
+    short_copies(max(20, number // 10))
     return 1 if told["refused"] else 0
 
 

@@ -7,7 +7,7 @@ import random
 import numpy as np
 import pytest
 
-from tally.counting.pasted import pasted_twice
+from tally.counting.pasted import pasted_twice, perhaps_pasted
 
 
 def a_pile(chance: random.Random, ballots: int, alike: float, *, sorted_teams: int = 0) -> list[int]:
@@ -25,6 +25,7 @@ def test_honest_piles_repeat_nothing(teams: int, alike: float) -> None:
     chance = random.Random(7)
     piles = [a_pile(chance, chance.randint(5, 200), alike, sorted_teams=teams) for _ in range(80)]
     assert [pile for pile in piles if pasted_twice(np.array(pile, dtype=np.uint32))] == []
+    assert [pile for pile in piles if perhaps_pasted(np.array(pile, dtype=np.uint32))] == []
 
 
 @pytest.mark.parametrize(("ballots", "pasted"), [(40, 20), (148, 30), (400, 60)])

@@ -12,8 +12,8 @@ from tally.ballots.columnar import read_block, read_head
 from tally.ballots.headings import NUMBER_HEADING
 from tally.ballots.layouts.layout import is_of
 from tally.counting.copies import Copy, find_copies
-from tally.counting.equal_figures import equal_figures
-from tally.counting.pasted import pasted_twice
+from tally.counting.equal_figures import equal_figures, unchanged_copies
+from tally.counting.pasted import pasted_twice, perhaps_pasted
 from tally.counting.pieces import Piece, PileCount
 from tally.counting.seen_numbers import MOST_TEXTS, doubles, texts_in
 from tally.domain.ballot import Batch
@@ -172,14 +172,18 @@ def ballots_given_twice(election: Election, piles: Mapping[str, Sequence[PileCou
         for at in (copy.first, copy.second)
         for pile in parts[names[at]].values()
     }
-    for one, other in (pair for found in piles.values() for pair in equal_figures(found)):
+    equal = [*unchanged_copies([*parts.values()]), *(pair for found in piles.values() for pair in equal_figures(found))]
+    for one, other in {pair[1].name: pair for pair in equal}.values():
         if not _same_team(one, other) and not any(
             name in told or _is_distinct(election, name) for name in (one.name, other.name)
         ):
             said = say("各人的赞成票数都与 {first} 的相同（至多一人不同），很少这样巧：可能是同一摞票", first=one.name)
             problems.append(warning(COPY, other.name, said, _unless_distinct(election, other.name)))
+    among = sum(map(len, piles.values()))
     alone = {name: part for name, part, seen in zip(names, parts.values(), looked_at, strict=True) if not seen}
-    return problems + [problem for name, part in alone.items() for problem in _pasted(name, part.values(), election)]
+    return problems + [
+        problem for name, part in alone.items() for problem in _pasted(name, part.values(), election, among)
+    ]
 
 
 def _is_distinct(election: Election, name: str) -> bool:
@@ -193,21 +197,21 @@ def _unless_distinct(election: Election, name: str) -> Message:
     )
 
 
-def _pasted(name: str, piles: Iterable[PileCount], election: Election) -> Iterator[Problem]:
-    """Refuse a pile in which a stretch of rows comes twice (T322)."""
+def _pasted(name: str, piles: Iterable[PileCount], election: Election, among: int) -> Iterator[Problem]:
+    """Refuse a pile, one `among` so many, in which a stretch of rows comes twice (T322); warn where it might."""
     for pile in piles:
-        again = pasted_twice(pile.patterns.order)
+        certain = pasted_twice(pile.patterns.order)
+        again = certain or perhaps_pasted(pile.patterns.order, among)
         if again is not None:
-            found = say(
-                "第{second}张起的{count}张票，和第{first}张起的一张张相同：这些行粘贴了两遍",
-                first=again.first + 1, second=again.second + 1, count=again.length,
-            )  # fmt: skip
+            rows = {"first": again.first + 1, "second": again.second + 1, "count": again.length}
+            sure = say("第{second}张起的{count}张票，和第{first}张起的一张张相同：这些行粘贴了两遍", **rows)
+            likely = say("第{second}张起的{count}张票，和第{first}张起的至多两张不同：可能粘贴了两遍", **rows)
             distinct = ", ".join(f'"{known}"' for known in (*election.distinct, name.replace(" › ", "#")))
             remedy = say(
                 "删去重复的行，补上漏录的那一摞；核对过，确是不同的票，写 [input] distinct = [{distinct}]",
                 distinct=distinct,
             )
-            yield error(COPY, pile.name, found, remedy)
+            yield error(COPY, pile.name, sure, remedy) if certain else warning(COPY, pile.name, likely, remedy)
 
 
 def _parts(election: Election, piles: Mapping[str, Sequence[PileCount]]) -> dict[str, dict[str, PileCount]]:

@@ -9,7 +9,7 @@ drawing just these heaps again.
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from itertools import pairwise
 from math import comb, prod
 
@@ -52,3 +52,36 @@ def equal_figures(piles: Sequence[PileCount]) -> Iterator[tuple[PileCount, PileC
                 break
         for half in halves:
             half.setdefault(team, pile)
+
+
+def rarity(figures: Sequence[int], ballots: int) -> int:
+    """Return the square of how many honest piles it takes for one to have all these figures again.
+
+    Two piles agree in a figure m of n once in √(4π·m(n−m)/n). Equal minorities may be the same people, and one figure
+    follows from the others.
+
+    >>> rarity((30, 30, 20, 10), 30), rarity((28, 26, 23, 21, 19, 15), 30) > ONCE_IN**2
+    (1, True)
+    """
+    minorities = sorted({min(votes, ballots - votes) for votes in figures} - {0})
+    return prod(12 * votes * (ballots - votes) // ballots for votes in minorities[:-1])
+
+
+def unchanged_copies(parts: Sequence[Mapping[str, PileCount]]) -> Iterator[tuple[PileCount, PileCount]]:
+    """Yield tally sheets with every figure of another part of the input, beyond chance in all contests together."""
+    if all(pile.seen for part in parts for pile in part.values()):
+        return
+    known: dict[object, int] = {}
+    for at, part in enumerate(parts):
+        alike: dict[int, list[PileCount]] = {}
+        for contest, pile in part.items():
+            first = known.setdefault((contest, pile.count.candidates), at)
+            if first != at and not (pile.seen and parts[first][contest].seen):
+                alike.setdefault(first, []).append(pile)
+        for first, piles in alike.items():
+            if prod(rarity(_figures(pile), pile.count.valid) for pile in piles) > (ONCE_IN * comb(len(parts), 2)) ** 2:
+                yield parts[first][piles[0].contest], piles[0]
+
+
+def _figures(pile: PileCount) -> list[int]:
+    return [votes for who in pile.count.candidates for votes in (who.approve, who.oppose, who.abstain)]

@@ -7,13 +7,22 @@ of places as the square of the ballots. Whole numbers decide.
 
 from __future__ import annotations
 
+from collections import Counter
+from collections.abc import Iterator
+from math import comb
+
 import numpy as np
+import numpy.typing as npt
 
 from tally.counting.patterns import Order
+from tally.counting.similar_piles import keys
 from tally.domain.frozen import frozen
 
 MOST = 2048  # ballots of a pile that are looked at
 ONCE_IN = 1_000_000  # honest piles would agree so much less often
+SAID_ONCE_IN = 1_000
+EDITED = 2  # ballots of a pasted stretch that may have been changed since
+_SHIFTS = 3  # distances between two stretches that are looked at: those at which most ballots come again
 
 
 @frozen
@@ -50,6 +59,51 @@ def pasted_twice(order: Order) -> Pasted | None:
         if told > most:
             found, most = Pasted(start, start + shift, length), told
     return found if most >= needed else None
+
+
+def perhaps_pasted(order: Order, among: int = 1) -> Pasted | None:
+    """Return a stretch that comes twice but for some edited ballots, as hardly in one of a thousand honest counts of
+    so many piles. Each choice of the edited ones is another chance to agree."""
+    order = order[:MOST]
+    heaps = np.flatnonzero(order[1:] != order[:-1]) + 1
+    shifts = _likely_shifts(order[heaps], heaps)
+    if not shifts or _is_sorted(order, len(heaps)):
+        return None
+    alike, all_ = sum(count**2 for count in Counter(order[heaps].tolist()).values()), len(heaps) ** 2
+    for shift in shifts:
+        for edited, told, found in _stretches(order, shift):
+            if SAID_ONCE_IN * among * all_ * comb(found.length, edited) * alike**told < all_**told:
+                return found
+    return None
+
+
+def _is_sorted(order: Order, changes: int) -> bool:
+    """Whether equal ballots lie together far more often than in a box: sorted heaps follow each other by habit."""
+    by_chance = sum(count**2 for count in Counter(order.tolist()).values()) // len(order)
+    return len(order) - changes > 2 * by_chance + 5
+
+
+def _likely_shifts(patterns: Order, places: npt.NDArray[np.int64]) -> list[int]:
+    """Return the distances at which three heaps in a row come again most often, and more than twice."""
+    threes = keys(patterns[:-2], patterns[1:-1], patterns[2:])
+    by_key = np.argsort(threes, kind="stable")
+    again = Counter(np.diff(places[by_key + 1])[np.diff(threes[by_key]) == 0].tolist())
+    return [shift for shift, times in again.most_common(_SHIFTS) if times > 2]
+
+
+def _stretches(order: Order, shift: int) -> Iterator[tuple[int, int, Pasted]]:
+    """Yield for each number of edited ballots the most changes of pattern that come again so much later, and where."""
+    mine = order[:-shift]
+    same = mine == order[shift:]
+    changes = np.cumsum(np.concatenate([[0, 0], same[1:] & same[:-1] & (mine[1:] != mine[:-1])]))
+    ends = np.concatenate([[-1], np.flatnonzero(~same), [len(same)]])
+    for edited in range(min(EDITED + 1, len(ends) - 1)):
+        starts = ends[: -edited - 1] + 1
+        stops = np.minimum(ends[edited + 1 :], starts + shift)
+        told = changes[stops] - changes[starts]
+        start, stop = int(starts[told.argmax()]), int(stops[told.argmax()])
+        if stop - start > edited:
+            yield edited, int(told.max()), Pasted(start, start + shift, stop - start)
 
 
 def _no_chance_from(patterns: Order) -> int | None:

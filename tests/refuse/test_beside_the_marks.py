@@ -151,10 +151,28 @@ def test_a_withdrawal_that_the_election_knows_of(tmp_path: Path) -> None:
 
 def test_names_written_in_on_a_sheet_of_their_own(tmp_path: Path) -> None:
     file = read(tmp_path, matrix(), lambda sheet: sheet.parent.create_sheet("另选他人").append(["钱夏至", 3]))
-    assert told(file) == ["T885"]
+    assert told(file) == ["T887"]
 
 
 @pytest.mark.parametrize(("figures", "refused"), [((6, 1, 1, 1), True), ((1, 4, 3, 2), True), ((2, 1, 1, 2), False)])
 def test_subtotals_that_may_be_numbers_of_ballots(figures: Sequence[int], refused: bool, tmp_path: Path) -> None:
     problems = read(tmp_path, beside(matrix(), "小计", *figures)).problems
     assert [one.severity is Severity.ERROR for one in problems if one.code == "T857"] == [refused]
+
+
+@pytest.mark.parametrize(
+    ("below", "codes"),
+    [
+        ([[], ["另选他人"], ["钱夏至", 1]], ["T887"]),
+        ([[], ["另选他人", "钱夏至", "1票"]], ["T887"]),
+        ([["另选他人"], ["钱夏至", 1]], []),
+        ([["另选他人"], [], ["张三", "李四"]], []),
+    ],
+)
+def test_names_below_a_tally_sheet(below: Rows, codes: list[str], tmp_path: Path) -> None:
+    assert told(read(tmp_path, [*EVERY["tally-sheet"](), *below])) == codes
+
+
+def test_corrections_in_columns_that_are_not_read(tmp_path: Path) -> None:
+    assert told(read(tmp_path, beside(EVERY["tally-sheet"](), "", "", "", "备注", "应为2"))) == ["T885"]
+    assert told(read(tmp_path, beside(matrix(), "状态", "正常", "已删除"))) == ["T885"]

@@ -12,6 +12,7 @@ from tally.ballots.layouts.tally_blocks import is_sum
 from tally.ballots.layouts.tally_sheet import without_sums
 from tally.ballots.remarks import Pile, notes_aside
 from tally.ballots.rulings import holds_rulings, looks_like_rulings
+from tally.ballots.stray_names import stray_names
 from tally.ballots.unread_words import unread_words
 from tally.ballots.which_layout import parts_of
 from tally.domain.ballot import Batch
@@ -114,7 +115,7 @@ def read_workbook(
 
 def _aside(reading: Reading, election: Election) -> list[Problem]:
     """Return what stands against the count in sheets that hold no ballots: rulings under another name (T511), ballots
-    taken back (T509); and notes that speak of votes (T885)."""
+    taken back (T509); and notes that speak of votes (T885, T887)."""
     piles = [Pile(election.contest(pile.contest), pile) for pile in reading.piles if isinstance(pile, Batch)]
     problems = []
     for grid in reading.aside:
@@ -123,6 +124,7 @@ def _aside(reading: Reading, election: Election) -> list[Problem]:
             problems.append(error("T511", grid.place(), found, say("改名为“裁定”；不是裁定的，移到别的文件")))
         else:
             problems += notes_aside(grid, piles) or (unread_words(grid, piles, election.contests) if piles else [])
+            problems += stray_names(grid, reading.piles, election.contests) if not reading.refused else ()
     return problems
 
 

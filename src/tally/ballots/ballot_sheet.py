@@ -13,6 +13,7 @@ from tally.ballots.matrix import read_matrix
 from tally.ballots.other_team import of_another_team
 from tally.ballots.own_words import cut_off, not_for_counting, other_key
 from tally.ballots.remarks import Pile, taken_back
+from tally.ballots.stray_names import stray_names
 from tally.ballots.unread_words import answered_twice, unread_words
 from tally.ballots.which_layout import parts_of
 from tally.domain.ballot import Batch, Marks
@@ -98,6 +99,8 @@ def read_sheet(
         tables = [part.grid for part in parts if part.grid is not None and part.contest.id not in skip]
         tables = tables if len(tables) == len(piles) else []
         reading.problems += taken_back(grid, piles) or unread_words(grid, piles, election.contests, tables)
+        if not skip and not any(part.profile for part in parts):
+            reading.problems += stray_names(grid, reading.piles, election.contests, figures=not piles)
         reading.problems += answered_twice(grid) if piles else ()
     return True
 

@@ -14,8 +14,8 @@ import numpy as np
 
 from tally.ballots.equal_ballots import several_in_remark
 from tally.ballots.form_headings import ACCOUNT, noted_columns
-from tally.ballots.headings import REMARK_HEADING, folded
-from tally.ballots.remarks import Cell, Pile, is_settled, says_blank, says_void
+from tally.ballots.headings import NUMBER_HEADING, REMARK_HEADING, VOID_HEADING, folded
+from tally.ballots.remarks import BLANK_BALLOT, Cell, Pile, is_settled, says_blank, says_void
 from tally.domain.election import Contest
 from tally.domain.legend import Mark, fold
 from tally.domain.message import say
@@ -25,8 +25,8 @@ from tally.sheets.grid import Grid
 from tally.sheets.table import address
 
 _NAMED = 3  # cells that a sentence names
-_SHORTEST, _LONGEST = 4, 200  # characters of a note
-_HINTS = frozenset("票张行反错串调换倒为是投算计废退弃消撤")  # no other text is worth a closer look
+_LONGEST = 200  # characters of a note
+_HINTS = frozenset("+删测撕补正票张行反错串调换倒为是投算计废退弃消撤")  # no other text is worth a closer look
 # Compiled when first needed: most sheets have no note.
 _NUMBER = r"[\d一二两三四五六七八九十]{1,5}"
 _HARMLESS = (
@@ -38,7 +38,8 @@ _ADDS = (
 )
 _SOME = rf"(最后|末尾?|[第前后]|以[上下]){_NUMBER}[张行]"
 _CHANGES = "[录填写弄记][反错串]|对调|互换|颠倒|[应实改][为是投]|不[算计]|作废|退出|放弃|取消|撤回"
-_DECIDES = "有效|无效|废|删除|计入|另[选推]|推荐|其[他它](人|候选|$|\\W)|权重|valid|delete|write.?in"
+_CORRECTS = r"\+\d{1,3}|[应实改][为是]\d+票?|补票数?|(更正|修正|调整)[后数]|已?删除|测试(票|数据)?|撕毁"
+_DECIDES = "说明|选谁|重复|有效|无效|废|删除|计入|另[选推]|推荐|其[他它](人|候选|$|\\W)|权重|valid|delete|write.?in"
 
 
 def unread_words(
@@ -50,14 +51,11 @@ def unread_words(
     """
     cells = _remarks(tables, piles)
     written = {name.name for pile in piles for name in pile.batch.write_ins}
-    notes = grid.told(lambda text: _SHORTEST < len(text) < _LONGEST and _of_votes(text, contests, written))
-    if "另选" in grid.sheet and not (tables or written):
-        notes |= grid.told(is_likely_name)
+    notes = grid.told(lambda text: not _HINTS.isdisjoint(text) and _of_votes(text, contests, written))
     if notes.any():
         found = {grid.cell_of(row, at): grid.text(row, at) for at, row in np.argwhere(notes[grid.codes]).tolist()}
-        beside = {cell for pile in piles if tables for cell in pile.beside(found)}
-        cells |= {cell: text for cell, text in found.items() if cell not in beside}
-    return _said(grid, cells)
+        cells |= found
+    return _said(grid, _unexplained(cells, piles) if tables else cells)
 
 
 def unused_columns(grid: Grid, row: int, columns: Sequence[int]) -> list[Problem]:
@@ -96,7 +94,7 @@ def _tells(cells: Sequence[str]) -> bool:
 
 
 def _remarks(tables: Sequence[Grid], piles: Sequence[Pile]) -> dict[Cell, str]:
-    """Return each 备注 that nothing on a ballot beside it explains: that it is void, a doubt, a name written in."""
+    """Return each 备注 that is not known to be harmless."""
     found: dict[Cell, str] = {}
     for table, pile in zip(tables, piles, strict=False):
         rows, column = pile.batch.rows, pile.batch.columns.get(REMARK_HEADING)
@@ -105,6 +103,11 @@ def _remarks(tables: Sequence[Grid], piles: Sequence[Pile]) -> dict[Cell, str]:
             codes = table.codes[column, rows]
             strange = table.among([code for code in table.used(codes) if code and not _is_harmless(table.texts[code])])
             found |= {table.cell_of(row, column): table.text(row, column) for row in rows[strange[codes]].tolist()}
+    return found
+
+
+def _unexplained(found: dict[Cell, str], piles: Sequence[Pile]) -> dict[Cell, str]:
+    """Leave out words that a ballot beside them explains: it is void, in doubt, or has a name written in."""
     for pile in piles if found else ():
         unusual = pile.void | (pile.batch.marks >= Mark.ILLEGIBLE).any(axis=0)
         unusual[[name.ballot for name in pile.batch.write_ins]] = True
@@ -121,9 +124,11 @@ def _is_harmless(text: str) -> bool:
 def _of_votes(text: str, contests: Sequence[Contest], written: set[str]) -> bool:
     """Tell whether a note adds or takes votes, or changes what somebody got; those `written` in have got theirs."""
     bare = fold(text)
-    if _HINTS.isdisjoint(bare) or is_settled(text) or any(name in bare for name in written):
+    if len(text) > _LONGEST or text in (NUMBER_HEADING, VOID_HEADING, BLANK_BALLOT):
         return False
-    if re.search(_ADDS, bare) or (re.search(_SOME, bare) and says_void(text)):
+    if is_settled(text) or any(name in bare for name in written):
+        return False
+    if re.fullmatch(_CORRECTS, bare) or re.search(_ADDS, bare) or (re.search(_SOME, bare) and says_void(text)):
         return True
     standing = (who.name for one in contests for who in one.candidates if who.name not in (one.withdrawn or ()))
     return re.search(_CHANGES, bare) is not None and any(fold(name) in bare for name in standing)

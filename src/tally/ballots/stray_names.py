@@ -1,0 +1,50 @@
+"""People written in (另选他人) where nothing is read: below a gap, above the headings, on another sheet."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator, Sequence
+
+import numpy as np
+
+from tally.ballots.layouts.layout import kind_of
+from tally.domain.ballot import Batch
+from tally.domain.count import AnyPile
+from tally.domain.election import Contest
+from tally.domain.message import say
+from tally.domain.problem import Problem, warning
+from tally.names.normalise import name_key
+from tally.names.titles import LONGEST, is_likely_name
+from tally.sheets.grid import Grid
+
+_MOST = 200  # names of a sheet that are looked at
+
+
+def stray_names(
+    grid: Grid, piles: Sequence[AnyPile], contests: Sequence[Contest], *, figures: bool = False
+) -> Iterator[Problem]:
+    """Warn of a name that none of the `piles` has, beside or under the word 另选, or in a sheet of `figures` before
+    some (T887)."""
+    written = {key for pile in piles for key in _written(pile)}
+    known = written | {who.key for contest in contests for who in contest.candidates}
+    names = grid.told(lambda text: 1 < len(text) <= LONGEST and text not in known and _is_stranger(text, known))
+    for column, row in np.argwhere(names[grid.codes])[:_MOST].tolist() if names.any() else ():
+        votes = re.fullmatch(r"[1-9]\d{0,2}票?", grid.text(row, column + 1).strip())
+        labels = (grid.sheet, grid.text(row, column - 1), *(grid.text(row - up, column) for up in (1, 2)))
+        if votes if figures else any(label.strip().startswith("另选") for label in labels):
+            found = say("“{name}”像是另选的人，写在这里没有计入", name=grid.text(row, column).strip())
+            remedy = say(
+                "逐票录入的，写在那张票的“另选他人1”一列；计票单上，紧接着候选人写一行“另选他人”，下面每人一行"
+            )
+            yield warning("T887", grid.place(row, column), found, remedy)
+
+
+def _written(pile: AnyPile) -> Iterable[str]:
+    if isinstance(pile, Batch):
+        return (key for name in pile.write_ins for key in (name.key, name_key(name.name)))
+    return pile.count.write_ins
+
+
+def _is_stranger(text: str, known: set[str]) -> bool:
+    key = name_key(text)
+    return not kind_of(text) and key not in known and is_likely_name(key)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import io
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import date
 from pathlib import Path
@@ -178,16 +179,27 @@ def a_folder(
     return path
 
 
+_WRITTEN: dict[str, bytes] = {}
+
+
 def a_workbook(path: Path, sheets: Mapping[str, Sequence[Sequence[object]]]) -> Path:
-    """Write a workbook; empty texts become empty cells."""
+    """Write a workbook; empty texts become empty cells. The same rows give the same bytes, whatever the clock says."""
+    listed = {title: [[*row] for row in rows] for title, rows in sheets.items()}
+    if (key := repr(listed)) not in _WRITTEN:
+        _WRITTEN[key] = _workbook(listed)
+    path.write_bytes(_WRITTEN[key])
+    return path
+
+
+def _workbook(sheets: Mapping[str, Sequence[Sequence[object]]]) -> bytes:
     workbook = Workbook()
     workbook.remove(workbook.worksheets[0])
     for title, rows in sheets.items():
         sheet = workbook.create_sheet(title)
         for row in rows:
             sheet.append([None if cell == "" else cell for cell in row])
-    workbook.save(path)
-    return path
+    workbook.save(written := io.BytesIO())
+    return written.getvalue()
 
 
 def ballot_rows(ballots: Sequence[Sequence[str] | str], header: Sequence[str] = HEADER) -> list[tuple[object, ...]]:

@@ -19,7 +19,7 @@ from typing import Any
 
 LIBRARIES = (
     *("docx", "fastexcel", "filelock", "getpass", "jinja2.sandbox", "numpy.ma", "openpyxl", "pyarrow.compute"),
-    *("pyarrow.csv", "pyarrow.parquet", "pypinyin", "python_calamine", "rapidfuzz.distance", "segno", "tabulate"),
+    *("pyarrow.csv", "pyarrow.parquet", "pwd", "python_calamine", "rapidfuzz.distance", "segno", "tabulate"),
     *("tomlkit", "xlrd", "PIL.Image", "pypdfium2", "zxingcpp", "typer._click.decorators"),
 )
 """What commands import when they need it."""

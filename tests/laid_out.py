@@ -25,7 +25,10 @@ def run(folder: Path, file: str = "ballots.xlsx") -> Run:
 
 
 def figures(folder: Path, file: str = "ballots.xlsx") -> dict[str, tuple[int, int, int]]:
-    done = run(folder, file)
+    return figures_of(run(folder, file))
+
+
+def figures_of(done: Run) -> dict[str, tuple[int, int, int]]:
     assert done.status in (0, 3), done.err
     return {
         candidate["name"]: (candidate["approve"], candidate["oppose"], candidate["abstain"])

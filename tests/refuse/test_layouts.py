@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from building import a_folder, a_workbook
-from laid_out import SHEET, figures, problems, run, typed
+from laid_out import SHEET, figures, figures_of, problems, run, typed
 from refuse.layouts import (
     BALLOTS,
     FIGURES,
@@ -25,8 +25,9 @@ from running import count_by_hand, tally
 @pytest.mark.parametrize("sheet", [SHEET, "Sheet1"])
 def test_the_same_ballots_in_every_layout(layout: str, sheet: str, tmp_path: Path) -> None:
     folder = typed(tmp_path / "town", LAYOUTS[layout](), sheet)
-    assert figures(folder) == FIGURES
-    said = run(folder).json["problems"]
+    done = run(folder)
+    assert figures_of(done) == FIGURES
+    said = done.json["problems"]
     if (layout, sheet) != ("matrix", SHEET):
         assert any(one["code"] == "T320" and layout in one["found"] for one in said)
 
@@ -55,7 +56,7 @@ def test_the_foot_of_a_page_between_ballots_is_no_ballot(layout: str, tmp_path: 
     rows = LAYOUTS[layout]()
     folder = typed(tmp_path / "town", [*rows[:-1], ["计票人：甲"], rows[-1]])
     done = run(folder)
-    assert figures(folder) == FIGURES
+    assert figures_of(done) == FIGURES
     assert done.json["contests"][0]["ballots"]["collected"] == 4
     assert any(
         problem["code"] == "T318" and problem["place"].endswith(f"{len(rows)}行") for problem in done.json["problems"]
@@ -71,7 +72,7 @@ def test_the_heading_of_each_printed_page_is_no_ballot(layout: str, title: list[
     half = len(ballots) // 2
     folder = typed(tmp_path / "town", [*head, *ballots[:half], *head, *ballots[half:], *head])
     done = run(folder)
-    assert figures(folder) == FIGURES
+    assert figures_of(done) == FIGURES
     said = [problem for problem in done.json["problems"] if problem["code"] == "T318"]
     assert [one["place"] for one in said] == [f"ballots.xlsx › {SHEET} › {len(head) + half + 1}行"]
     assert f"{2 * len(head)}行重复的表头" in said[0]["found"]
@@ -126,8 +127,9 @@ def test_a_heading_over_all_candidates(tmp_path: Path) -> None:
     head, *ballots = matrix()
     rows = [[head[0], "候选人", "", "", "", "备注"], ["", *NAMES], *ballots]
     folder = typed(tmp_path / "town", rows)
-    assert figures(folder) == FIGURES
-    assert {problem["code"] for problem in run(folder).json["problems"]} == {"T254"}
+    done = run(folder)
+    assert figures_of(done) == FIGURES
+    assert {problem["code"] for problem in done.json["problems"]} == {"T254"}
 
 
 def test_an_empty_row_above_the_heading_of_the_next_page(tmp_path: Path) -> None:
@@ -139,8 +141,9 @@ def test_columns_that_a_counting_table_keeps_for_itself(tmp_path: Path) -> None:
     rows = [["组别", *matrix()[0], "赞成数", "录入人"]]
     rows += [["第一组", *row, row.count("○"), "乙"] for row in matrix()[1:]]
     folder = typed(tmp_path / "town", rows)
-    assert figures(folder) == FIGURES
-    unread = [problem["place"][-2:] for problem in run(folder).json["problems"] if problem["code"] == "T255"]
+    done = run(folder)
+    assert figures_of(done) == FIGURES
+    unread = [problem["place"][-2:] for problem in done.json["problems"] if problem["code"] == "T255"]
     assert unread == ["A1", "G1", "H1"]
     rows[2][6] = "○"  # no figure: somebody's marks
     assert problems(typed(tmp_path / "marks", rows)) == {"T331": f"ballots.xlsx › {SHEET} › G1"}

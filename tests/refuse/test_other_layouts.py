@@ -9,7 +9,7 @@ import pytest
 from openpyxl import load_workbook
 
 from building import a_folder, a_workbook
-from laid_out import SHEET, figures, problems, run, typed
+from laid_out import SHEET, figures, figures_of, problems, run, typed
 from refuse.layouts import (
     BALLOTS,
     FIGURES,
@@ -49,7 +49,7 @@ def test_ballots_in_blocks_side_by_side(tmp_path: Path) -> None:
     _, *ballots = matrix()
     folder = typed(tmp_path / "town", [["样例镇"], *pages(ballots[:3], ballots[3:])])
     done = run(folder)
-    assert figures(folder) == FIGURES
+    assert figures_of(done) == FIGURES
     assert [problem["place"] for problem in done.json["problems"] if "左右重复2次" in problem["found"]] == [
         f"ballots.xlsx › {SHEET} › 2行"
     ]
@@ -132,8 +132,9 @@ TURNED = [list(row) for row in zip(*SECOND, strict=True)]
 )
 def test_two_contests_one_under_another(rows: list[list[object]], tmp_path: Path) -> None:
     folder = two_contests(tmp_path / "town", rows)
-    assert figures(folder) == FIGURES
-    second = run(folder).json["contests"][1]
+    done = run(folder)
+    assert figures_of(done) == FIGURES
+    second = done.json["contests"][1]
     assert [
         (candidate["approve"], candidate["oppose"], candidate["abstain"]) for candidate in second["candidates"]
     ] == [(2, 1, 1), (2, 1, 1)]
@@ -353,8 +354,9 @@ def test_headings_that_reach_down_over_an_empty_row(tmp_path: Path) -> None:
 )
 def test_what_stands_at_the_foot_of_a_printed_table(foot: list[list[object]], lines: set[int], tmp_path: Path) -> None:
     folder = typed(tmp_path / "town", [*matrix(), *foot])
-    assert figures(folder) == FIGURES
-    said = [problem["place"] for problem in run(folder).json["problems"] if problem["code"] == "T318"]
+    done = run(folder)
+    assert figures_of(done) == FIGURES
+    said = [problem["place"] for problem in done.json["problems"] if problem["code"] == "T318"]
     assert set(said) == {f"ballots.xlsx › {SHEET} › {line}行" for line in lines}
 
 

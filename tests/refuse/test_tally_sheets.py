@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from building import a_folder, a_workbook
-from laid_out import SHEET, figures, problems, run, typed
+from laid_out import SHEET, figures, figures_of, problems, run, typed
 from refuse.layouts import (
     BALLOTS,
     FIGURES,
@@ -57,8 +57,9 @@ def test_x64_teams_that_miss_a_ballot(tmp_path: Path) -> None:
 
 def test_teams_side_by_side_and_their_sums(tmp_path: Path) -> None:
     folder = typed(tmp_path / "town", teams_side_by_side())
-    assert figures(folder) == FIGURES
-    record = run(folder).json
+    done = run(folder)
+    assert figures_of(done) == FIGURES
+    record = done.json
     assert record["contests"][0]["ballots"]["collected"] == 4
     assert [pile["name"].rpartition(" › ")[2] for pile in record["contests"][0]["piles"]] == ["第一组", "第二组"]
     assert [problem["code"] for problem in record["problems"]].count("T329") == 1
@@ -173,8 +174,9 @@ def test_where_two_teams_have_their_numbers(places: str, gap: str, tmp_path: Pat
     between: list[list[object]] = [[]] if gap else []
     rows = [*team("第一组", BALLOTS[:1], first), *between, *team("第二组", BALLOTS[1:], second)]
     folder = typed(tmp_path / "town", rows)
-    assert figures(folder) == FIGURES
-    assert [pile["drawn"] for pile in run(folder).json["contests"][0]["piles"]] == [1, 3]
+    done = run(folder)
+    assert figures_of(done) == FIGURES
+    assert [pile["drawn"] for pile in done.json["contests"][0]["piles"]] == [1, 3]
 
 
 def test_numbers_in_a_sentence_beside_the_team(tmp_path: Path) -> None:

@@ -7,7 +7,7 @@ honestly: a heap lies on top or below, or is one of several. So one stretch is t
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from math import perm
 
 import numpy as np
@@ -61,23 +61,36 @@ def filled_down(marks: Marks) -> Filled | None:
 def _beyond_chance(marks: Marks) -> dict[int, Stretch]:
     """Return the longest stretch beyond chance of the rows (0) and of each candidate's column (from one)."""
     ballots = marks.shape[1]
-    if ballots <= _SHORTEST:
+    if ballots <= _SHORTEST or not len(marks):
         return {}
     series = np.vstack([_patterns(marks), marks])
-    listed, counts = series.tolist(), [np.bincount(one).tolist() for one in series]
+    counts = [np.bincount(one).tolist() for one in series]
     found: dict[int, Stretch] = {}
     for period in _PERIODS:
-        alike = np.zeros((len(series), ballots + 1), dtype=np.int8)
-        alike[:, 1 : ballots - period + 1] = series[:, period:] == series[:, :-period]
-        edges = np.flatnonzero(np.diff(alike.reshape(-1), append=0)).reshape(-1, 2)
-        for start, end in edges[edges[:, 1] - edges[:, 0] >= _SHORTEST].tolist():
-            at, first = divmod(start, ballots + 1)
-            last = first + end - start + period
-            kinds = len(counts[at]) - counts[at].count(0)
+        for start, length in _longest_stretches(series, period):
+            at, first = divmod(start, ballots)
+            last, kinds = first + length, len(counts[at]) - counts[at].count(0)
             least = ONCE_IN * len(series) * len(_PERIODS) * ballots * kinds**period
-            if kinds > 1 and _is_rarer(listed[at][first:last], period, counts[at], ballots, least):
+            if kinds > 1 and _is_rarer(series[at, first:last].tolist(), period, counts[at], ballots, least):
                 found[at] = max(found.get(at, (0, 0)), (first, last), key=lambda one: one[1] - one[0])
     return found
+
+
+def _longest_stretches(series: Series, period: int) -> Iterator[tuple[int, int]]:
+    """Yield where the series, laid end to end, repeat with a period, and how long. Of one value repeated in a series
+    only the longest stretch is yielded, and only with the period one: no other is as rare."""
+    ballots, flat = series.shape[1], series.reshape(-1)
+    alike = np.zeros(flat.size + 1, dtype=bool)
+    alike[1:].reshape(series.shape)[:, :-period] = series[:, period:] == series[:, :-period]
+    edges = np.flatnonzero(alike[1:] != alike[:-1]).reshape(-1, 2)
+    starts, ends = edges[edges[:, 1] - edges[:, 0] >= _SHORTEST].T
+    if period == 1:
+        longest_first = np.argsort(starts - ends, kind="stable")
+        repeated = flat[starts] * len(series) + starts // ballots
+        kept = np.sort(longest_first[np.unique(repeated[longest_first], return_index=True)[1]])
+    else:
+        kept = (flat[starts] != flat[starts + 1]) | (flat[starts] != flat[starts + 2])
+    return zip(starts[kept].tolist(), (ends - starts + period)[kept].tolist(), strict=True)
 
 
 def _is_rarer(stretch: list[int], period: int, counts: Sequence[int], ballots: int, least: int) -> bool:
@@ -90,7 +103,8 @@ def _is_rarer(stretch: list[int], period: int, counts: Sequence[int], ballots: i
 def _patterns(marks: Marks) -> Series:
     """Return a number for each ballot, the same for those marked alike."""
     numbers: dict[bytes, int] = {}
-    return np.array([numbers.setdefault(ballot.tobytes(), len(numbers)) for ballot in marks.T], dtype=np.int64)
+    ballots = np.ascontiguousarray(marks.T).view(f"V{len(marks) * marks.itemsize}").reshape(-1).tolist()
+    return np.array([numbers.setdefault(ballot, len(numbers)) for ballot in ballots], dtype=np.int64)
 
 
 def _mostly_equal(marks: Marks) -> bool:

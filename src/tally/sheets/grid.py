@@ -11,8 +11,8 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from dataclasses import field, replace
 from functools import cached_property
-from itertools import zip_longest
-from typing import Any, cast
+from itertools import chain, zip_longest
+from typing import Any
 
 import numpy as np
 import numpy.typing as npt
@@ -222,8 +222,8 @@ class Grid:
 FEW_ROWS = 1 << 8  # turned at a time, so that what is turned stays in the processor's cache
 
 
-class Numbers(dict[str, int]):
-    """The number of each distinct text, given when it is first asked for; the empty text has 0."""
+class Numbers(dict[Any, int]):
+    """The number of each distinct text, given when it, or a cell that shows it, is first asked for; "" has 0."""
 
     def __init__(self) -> None:
         super().__init__({"": 0})
@@ -232,9 +232,8 @@ class Numbers(dict[str, int]):
         """Give the next numbers to texts that have none."""
         self.update(zip(new, range(len(self), len(self) + len(new)), strict=True))
 
-    def __missing__(self, text: str) -> int:
-        self[text] = number = len(self)
-        return number
+    def __missing__(self, cell: object) -> int:
+        return self.setdefault(cell_text(cell), len(self))
 
 
 def grid_of_rows(file: str, sheet: str, rows: Sequence[Sequence[object]]) -> Grid:
@@ -249,9 +248,9 @@ def grid_of_rows(file: str, sheet: str, rows: Sequence[Sequence[object]]) -> Gri
     codes = np.zeros((width, len(rows)), dtype=np.int32)
     for start in range(0, len(rows), FEW_ROWS):
         part = rows[start : start + FEW_ROWS]
-        for at, column in enumerate(zip_longest(*part, fillvalue="")):
-            texts = cast("tuple[str, ...]", column) if set(map(type, column)) == {str} else map(cell_text, column)
-            codes[at, start : start + len(part)] = [*map(numbers.__getitem__, texts)]
+        cells = chain.from_iterable(zip_longest(*part, fillvalue=""))
+        turned = np.fromiter(map(numbers.__getitem__, cells), dtype=np.int32).reshape(-1, len(part))
+        codes[: len(turned), start : start + len(part)] = turned
     return trimmed(file, sheet, codes, tuple(numbers))
 
 

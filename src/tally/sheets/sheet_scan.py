@@ -150,7 +150,8 @@ def _chunks(stream: IO[bytes]) -> Iterator[bytes]:
 
 def _holds(chunk: bytes, rare: bytes, *words: bytes) -> bool:
     """Tell whether one of the words is there; all hold a byte that few sheets use, which is sought far faster."""
-    return rare in chunk and any(_pattern(re.escape(word), b"").search(chunk) for word in words)
+    last = chunk.rfind(rare)  # often in the head, above all cells
+    return last >= 0 and any(_pattern(re.escape(word), b"").search(chunk, 0, last + len(word)) for word in words)
 
 
 def _odd(chunk: bytes, prefix: bytes) -> bool:
@@ -184,7 +185,7 @@ def _columns(chunk: bytes, prefix: bytes, scan: Scan) -> None:
 
 def _values(chunk: bytes, prefix: bytes) -> int:
     """Return how many values the cells hold: `<v>` and texts in place, `<is>`."""
-    return _count(chunk, b"<" + prefix + b"v") + (_count(chunk, b"<" + prefix + b"is") if b"i" in chunk else 0)
+    return _count(chunk, b"<" + prefix + b"v") + _count(chunk[: chunk.rfind(b"i") + 2], b"<" + prefix + b"is")
 
 
 def _count(chunk: bytes, word: bytes) -> int:
@@ -207,7 +208,7 @@ def _count(chunk: bytes, word: bytes) -> int:
 
 def _rows(chunk: bytes, prefix: bytes, scan: Scan, last_row: int, values: int) -> int:
     """Check that rows with values come in order, and note the hidden ones; return the last row's number."""
-    hidden = _holds(chunk, b"h", b"hidden=") or (b"h" in chunk and _FLAT.search(chunk) is not None)
+    hidden = _holds(chunk, b"h", b"hidden=") or (_holds(chunk, b"h", b"ht=") and _FLAT.search(chunk) is not None)
     if not values and not hidden:
         number = _ROW_NUMBER.match(chunk, chunk.rfind(b"<" + prefix + b"row") + len(prefix) + 5)
         if number is not None:
@@ -240,8 +241,7 @@ def _extent(chunk: bytes, prefix: bytes, scan: Scan) -> None:
             raise DamagedSheet
         scan.columns = max(scan.columns, *map(column_of, set(_FILLED.findall(chunk, unlike.start(), looked))), 0)
     last = chunk.rfind(b"<" + prefix + b"v")
-    if b"i" in chunk:
-        last = max(last, chunk.rfind(b"<" + prefix + b"is"))
+    last = max(last, chunk.rfind(b"<" + prefix + b"is", last + 1))
     if last < 0:
         return
     opening = chunk.rfind(b"<" + prefix + b"c ", 0, last)

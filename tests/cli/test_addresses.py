@@ -18,6 +18,8 @@ from tally.counting.piles import read_piles
 from tally.records.verify import verify
 from tally.sheets.paths import SheetPath
 
+pytestmark = pytest.mark.long
+
 upath = pytest.importorskip("upath")
 BALLOTS = [("○○○×",), ("○○×○",), ("○×○○",)]
 

@@ -257,6 +257,7 @@ def test_a_contest_that_stands_twice_in_a_partial_is_not_taken_once(town: Path) 
     assert tally("merge", twice, second, "--election", town, "--json").codes == {"T627"}
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("way", "value", "code"),
     [

@@ -12,6 +12,8 @@ from building import a_folder, a_workbook, ballot_rows
 from running import Run, tally
 from typists import VARIED, entries, numbered, settled
 
+pytestmark = pytest.mark.long
+
 
 def kinds(run: Run) -> list[tuple[str, str]]:
     return [(difference["kind"], difference["ballot"]) for difference in run.json["differences"]]

@@ -13,6 +13,8 @@ from running import tally
 from voting import NAMES, an_election_folder, elected, first, settle, vote
 from walking import prepared, screen, verdicts
 
+pytestmark = pytest.mark.long
+
 DISTRICT = {"rules": "xuanju-fa-2020", "kind": "RD", "office": "区人大代表", "unit": "示例区样板街道第三选区"}
 TOWN = {"rules": "zuzhi-fa-2022", "kind": "RZ", "unit": "样板镇"}
 VOTERS = "entitled = 2800\nall = 2800"

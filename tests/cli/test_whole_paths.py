@@ -12,6 +12,8 @@ from running import Run, tally
 from voting import DELEGATES, NAMES, an_election_folder, elected, first, settle, vote
 from walking import prepared, screen, verdicts
 
+pytestmark = pytest.mark.long
+
 
 def written(folder: Path, text: str) -> None:
     with (folder / "election.toml").open("a", encoding="utf-8") as file:

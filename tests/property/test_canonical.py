@@ -49,6 +49,7 @@ def dumped(record: dict[str, object]) -> bytes:
     return (text + "\n").encode("utf-8", "surrogatepass")
 
 
+@pytest.mark.long
 @given(RECORD)
 def test_it_is_what_json_gives(record: dict[str, object]) -> None:
     assert canonical(record) == dumped(record)

@@ -16,6 +16,8 @@ from building import a_folder
 from refuse.layouts import FIGURES, LAYOUTS, NAMES, teams_side_by_side
 from tally.domain.problem import Problems
 
+pytestmark = pytest.mark.long
+
 Rows = list[list[str]]
 SHEETS = {**LAYOUTS, "teams side by side": teams_side_by_side}
 JUNK = (

@@ -17,6 +17,8 @@ from tally.sheets.grid import Grid
 from tally.sheets.table import Flaw
 from tally.sheets.workbook import open_workbook
 
+pytestmark = pytest.mark.long
+
 TEXT = st.text(st.characters(codec="utf-8", categories=["L", "N", "P", "S", "Zs"]), max_size=6).filter(
     lambda text: not text.startswith("=")
 )

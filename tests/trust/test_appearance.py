@@ -28,6 +28,8 @@ from trust.frauds import (
 )
 from trust.test_recount import recount
 
+pytestmark = pytest.mark.long
+
 BOOKS = ("ballots.xlsx", "ballots-second.xlsx", "out/proof.xlsx")
 NAMED = ("MT Extra", "A1:C11", "丁四当选", "D ×200")
 
@@ -168,7 +170,6 @@ def test_results_that_saving_adds_to_formulas_are_no_change(tmp_path: Path) -> N
     assert (run.status, "=1+1→=1+2" in run.err, "封存以后被改动过" in run.err) == (1, True, True)
 
 
-@pytest.mark.long
 @needs_office
 def test_an_office_program_brings_nothing_new(town: Path, tmp_path: Path) -> None:
     dress(town, BOOKS[0])

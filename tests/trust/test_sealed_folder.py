@@ -17,6 +17,8 @@ from running import tally
 from tally.before.papers import papers_not_ours
 from tally.records.store import read_record
 
+pytestmark = pytest.mark.long
+
 
 @pytest.fixture(scope="module")
 def sealed(tmp_path_factory: pytest.TempPathFactory) -> Path:

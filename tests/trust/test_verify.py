@@ -160,6 +160,7 @@ def test_a_record_of_an_older_tally_is_compared_by_the_fields_it_has(tmp_path: P
     assert verify(path).problems == ()
 
 
+@pytest.mark.long
 def test_no_flipped_bit_goes_unseen(tmp_path: Path) -> None:
     folder = a_sealed_folder(tmp_path / "town")
     assert [(target, at) for target in CHECKS for at in unseen(folder, target, 30)] == []

@@ -25,6 +25,8 @@ from tally.records.saved_again import changed_since
 from tally.records.store import read_record
 from tally.sheets.ods_beside import told_in_opendocument
 
+pytestmark = pytest.mark.long
+
 SAMPLE = Path(__file__).parents[2] / "sample_ballots" / "congress"
 W = 'xmlns:w="http://schemas.openxmlformats.org/wordprocessingml/2006/main"'
 ANOTHER = "<w:r><w:t>陈大雪</w:t></w:r>"

@@ -103,6 +103,7 @@ def test_a_section_that_stands_twice_is_left_out_whole() -> None:
     assert [(slip.line, str(slip.fault)) for slip in slips] == [(5, "前面已经写过")]
 
 
+@pytest.mark.long
 @given(
     st.dictionaries(st.from_regex(r"[a-z_]{1,9}", fullmatch=True), st.integers(0, 9) | st.text(max_size=9), max_size=5)
 )

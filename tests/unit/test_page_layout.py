@@ -120,6 +120,7 @@ def test_what_stands_on_the_page_of_the_next() -> None:
     assert not LONG.together
 
 
+@pytest.mark.long
 @pytest.mark.skipif(not PDFTOTEXT, reason="no pdftotext on this machine")
 def test_signatures_are_never_alone_on_a_page() -> None:
     """However long the register, its last rows stand above the signatures, under the heading of the table."""

@@ -230,3 +230,22 @@ def test_another_election_put_into_a_sealed_one_is_named(town: Path, tmp_path: P
     a_whole_folder(town / "正式结果", ballots=("○○○×",) * 10)
     run = tally("verify", "--json", cwd=town)
     assert [(one["code"], one["place"]) for one in run.json["problems"]] == [("T636", "正式结果")]
+
+
+def test_sealing_anew_puts_nothing_under_the_signed_seal(town: Path) -> None:
+    signed = sha256((town / "out" / "seal.json").read_bytes()).hexdigest()
+    assert tally("seal", "--reopen", "--by", "甲", "--reason", "乙", cwd=town).status == 0
+    (town / "当选名单.txt").write_text("丁四", "utf-8")
+    assert tally("seal", cwd=town).status == 0
+    run = tally("verify", signed, cwd=town)
+    assert (run.status, "有：当选名单.txt\n" in run.err) == (0, True)
+    set_cell(town / "ballots-second.xlsx", "B2", "×")
+    run = tally("verify", signed, cwd=town)
+    assert "错误 T862" in run.err
+
+
+def test_the_signed_record_laid_beside_another_confirms_no_code(sealed: Path, tmp_path: Path) -> None:
+    other = a_whole_folder(tmp_path, ballots=("○○○×",) * 10)
+    assert tally("count", "ballots.xlsx", cwd=other).status == 0
+    shutil.copy(sealed / "out" / "result.json", other / "out" / "计票记录.json")
+    assert "T861" in tally("verify", code(sealed), "--json", cwd=other).codes

@@ -11,7 +11,7 @@ import typer
 from tally.cli.console import Console, ElectionPath, with_console
 from tally.cli.find_record import find_record
 from tally.domain.message import say
-from tally.domain.problem import Problem, error, errors_among
+from tally.domain.problem import Problem, error, errors_among, warning
 
 if TYPE_CHECKING:
     from tally.records.printed_values import PrintedValue
@@ -73,6 +73,12 @@ def _confirm(console: Console, words: Sequence[str], values: Sequence[PrintedVal
                 "签了字的仍然算数，除非后来又签发了新的公布单（D22）：上面写着改了哪张票；逐处列出：tally diff"
             )
             problems.append(error("T862", typed, found, remedy))
+        elif files := (*value.changed, *value.added):
+            found = say("这是{what}；那次封存以后增加、改动或重新保存过的有：{files}", what=value.what, files=files)
+            remedy = say("这些文件要有新签的封存单（D16）才算数；谁启封、为什么：tally journal")
+            problems.append(
+                error("T862", typed, found, remedy) if value.changed else warning("T862", typed, found, remedy)
+            )
         elif not console.as_json:
             console.show(say("纸上的 {typed} 是{what}。", typed=typed, what=value.what))
     return problems

@@ -17,23 +17,30 @@ from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
 from tally.domain.problem import Problems
 from tally.domain.text_file import as_written
-from tally.records import journal
+from tally.records import journal, paper_index
 from tally.records.atomic import SEAL
 from tally.records.originals import original
 from tally.records.publish import RECOUNT, REPLACED
+from tally.records.seal import elections_below, files_beside, made_files
 from tally.records.store import FILE, read_record
 
 FEWEST_DIGITS = 8  # of a hash that nobody types to its end
+_EARLIER_SEALS = f"{REPLACED}/seal-*.json"
 _MISREAD = str.maketrans("OILoil", "011011")  # letters that codes do not have
 
 
 @frozen
 class PrintedValue:
-    """A value as it is now, and what it is of; `current` tells it from one of a record that was replaced."""
+    """A value as it is now, and what it is of; `current` tells it from one of a record that was replaced.
+
+    A manifest that was reopened no longer answers for the files that were `changed` or `added` since.
+    """
 
     value: str
     what: Message
     current: bool = True
+    changed: tuple[str, ...] = ()
+    added: tuple[str, ...] = ()
 
     def is_meant_by(self, typed: str) -> bool:
         """Whether somebody typed this value: in any case, with or without hyphens and spaces, a hash by its beginning.
@@ -86,10 +93,10 @@ def printed_values(record: Mapping[str, Any], folder: Path, root: Path) -> Itera
         for number, line in enumerate(journal.read(folder), start=1):
             if journal.is_whole(line):
                 yield PrintedValue(str(line["hash"]), say("工作日志第{number}行的校验值", number=number))
-    for path in sorted(folder.glob("*.json")):  # what was said in the hall has check codes of its own
+    for path in sorted(folder.glob("*.json")):  # what was said in the hall; never a second record of the count
         with suppress(OSError, ValueError, RecursionError):
             other = json.loads(path.read_bytes())
-            if path.name != FILE and isinstance(other, dict) and other.get("check_code") == check_code(other):
+            if isinstance(other, dict) and "kind" in other and other.get("check_code") == check_code(other):
                 yield PrintedValue(other["check_code"], say("{file} 的核验码", file=path.name))
     acts = _known_acts(folder)
     yield from _of_earlier_seals(record, folder, {str(noted.get("manifest")) for noted in acts["reopened"]})
@@ -120,14 +127,26 @@ def _known_acts(folder: Path) -> Mapping[str, list[Mapping[str, Any]]]:
 
 
 def _of_earlier_seals(record: Mapping[str, Any], folder: Path, known: set[str]) -> Iterator[PrintedValue]:
-    """Yield the values of manifests that stood before the election was reopened; one that sealed this very record is as
-    good as the one that stands now."""
-    for path in sorted(folder.glob(f"{REPLACED}/seal-*.json")):
-        with suppress(OSError, ValueError, RecursionError):
+    """Yield the values of manifests that stood before the election was reopened, with what is other since."""
+    for path in sorted(folder.glob(_EARLIER_SEALS)):
+        with suppress(OSError, ValueError, LookupError, TypeError, RecursionError, Problems):
             content = as_written(path.read_bytes())
             value, same = sha256(content).hexdigest(), json.loads(content)["check_code"] == record["check_code"]
             if value in known:
-                yield PrintedValue(value, say("封存清单（启封以前）的校验值"), current=same)
+                since = _since(json.loads(content), record, folder)
+                yield PrintedValue(value, say("封存清单（启封以前）的校验值"), same, *since)
+
+
+def _since(manifest: Mapping[str, Any], record: Mapping[str, Any], folder: Path) -> tuple[tuple[str, ...], ...]:
+    """Return the files that are not as a manifest lists them, and those it does not list. The record answers for its
+    inputs, and the index of papers grows with them."""
+    root, listed = folder.parent, {file["path"]: file["sha256"] for file in manifest["files"]}
+    answered = {f"{folder.name}/{paper_index.FILE}", *(entry["path"] for entry in record["inputs"])}
+    answered |= {f"{folder.name}/{REPLACED}/{path.name}" for path in folder.glob(_EARLIER_SEALS)}
+    there = sorted({*listed, *made_files(folder, root), *files_beside(root, folder), *elections_below(root)} - answered)
+    kept = (path for path in there if path in listed and (root / path).is_file())
+    changed = tuple(path for path in kept if journal.sha256(root / path) != listed[path])
+    return changed, tuple(path for path in there if path not in listed and path not in manifest.get("elections", ()))
 
 
 def _of_record(record: Mapping[str, Any]) -> Iterator[PrintedValue]:

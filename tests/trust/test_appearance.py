@@ -177,3 +177,17 @@ def test_an_office_program_brings_nothing_new(town: Path, tmp_path: Path) -> Non
     files = [town / name for name in BOOKS]
     saved = saved_as("xlsx", tmp_path / "saved", *files)
     assert [new_in(saved / file.name, appearance(file)) for file in files] == [[], [], []]
+
+
+def test_another_formula_behind_the_same_result_is_a_change(tmp_path: Path) -> None:
+    town = a_whole_folder(tmp_path)
+    in_book(BOOKS[0], lambda sheet: sheet.parent.create_sheet("封面").append(["说明", "=1+1"]))(town)
+    in_parts(BOOKS[0], "</f><v>", "</f><v>2")(town)
+    assert tally("count", "ballots.xlsx", cwd=town).status == 0
+    in_parts(BOOKS[0], "<f>1", "<f>MAX(8)")(town)
+    assert "=1+1→=MAX(8)+1" in tally("verify", cwd=town).err
+
+
+def test_a_proof_that_cannot_be_read_is_named(town: Path) -> None:
+    in_parts(BOOKS[2], "<calcPr ", '<calcPr new="0" ')(town)
+    assert "错误 T635  out/proof.xlsx" in tally("verify", cwd=town).err

@@ -43,3 +43,12 @@ def test_only_the_true_result_passes(formula: str, result: int) -> None:
 @pytest.mark.parametrize("formula", ["=TODAY()", "=C1", "=A1*9", "=-B1", '=COUNTIF(A1:A3,"*")', "=SUM(A1:ZZ99999)"])
 def test_nothing_is_said_of_what_is_not_known(formula: str) -> None:
     assert false_results(stored(formula, 77)) == {}
+
+
+@pytest.mark.parametrize(
+    ("part", "old", "new"), [(SHEET, b"</f>", b"</f><!-- -->"), ("xl/styles.xml", b"<font>", b'<font new="0">')]
+)
+def test_no_spelling_hides_a_result(part: str, old: bytes, new: bytes) -> None:
+    book = stored("=1+1", 77)
+    other = without_times(book, {part: ZipFile(io.BytesIO(book)).read(part).replace(old, new)})
+    assert false_results(other) == {"Sheet!C1": "77"}

@@ -8,10 +8,10 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
-from zipfile import BadZipFile
 
 from tally.counting.writeins import WriteInRules
 from tally.documents.printed_sheets import print_on_a4
+from tally.documents.read_alike import DAMAGED
 from tally.documents.workbook_seen import shown_cells
 from tally.documents.workbooks import keep_text, workbook_bytes
 from tally.domain.ballot import VOID_REASONS, Batch, Choice, Ruled, WriteIn
@@ -59,7 +59,7 @@ def changed_cells(election: Election, record: Mapping[str, Any], folder: Path) -
         found, wanted = shown_cells(content), shown_cells(expected or b"")
         changed = [place for place in {**wanted, **found} if found.get(place) != wanted.get(place)]
         return changed or list(false_results(content))
-    except (OSError, ValueError, KeyError, BadZipFile):
+    except DAMAGED:
         return [FILE]
 
 

@@ -12,6 +12,8 @@ from tally.domain.problem import Problems
 from tally.domain.text_file import as_written
 from tally.sheets.package import BROKEN
 
+DAMAGED = (*BROKEN, LookupError, TypeError, AttributeError, ParseError, Problems)
+
 
 class Alike(IntEnum):
     """How much of a printed paper another file is: nothing, its words in another look, all that is seen."""
@@ -43,7 +45,7 @@ def read_alike(suffix: str, content: bytes, printed: bytes) -> Alike:
                 from tally.documents.workbook_seen import shown_cells
 
                 same = shown_cells(content) == shown_cells(printed)
-    except (*BROKEN, LookupError, TypeError, AttributeError, ParseError, Problems):  # no paper of ours
+    except DAMAGED:  # no paper of ours
         return Alike.NOT
     return Alike.WHOLLY if same else Alike.NOT
 

@@ -20,9 +20,10 @@ from tally.domain.message import Message, say
 from tally.domain.problem import Problems
 from tally.records.originals import original
 from tally.sheets.appearance import WORKBOOKS, appearance, new_in
-from tally.sheets.beside_cells import formulas, told_beside
+from tally.sheets.beside_cells import FORMULA, told_beside
 from tally.sheets.ods_beside import told_in_opendocument
 from tally.sheets.package import BROKEN
+from tally.sheets.stored_results import formulas
 from tally.sheets.table import Flaw, Table, address
 from tally.sheets.workbook import Workbook, open_workbook
 
@@ -78,8 +79,9 @@ def changed_since(entry: Mapping[str, Any], now: Path, beside: Path) -> tuple[Ce
             changes = tuple(_changes(old, new))
             if entry["role"] in ("ballots", "second") and _rows(old) == _rows(new):
                 changes = ()  # sorted otherwise they are the same ballots
-            kept_up = {at: text for at, text in _formulas(now).items() if at in pending}
-            told = tuple(_changes(_beside(then, pending), _beside(now, kept_up), say("没有")))
+            before = _formulas(then)
+            after = {at: text if at in before else FORMULA for at, text in _formulas(now).items()}
+            told = tuple(_changes(_beside(then, before), _beside(now, after), say("没有")))
         except (*BROKEN, KeyError, Problems, ParseError):
             return None
     return (*changes, *told)
@@ -150,7 +152,7 @@ def _cells_of(workbook: Workbook, computed: Container[Cell], *, several: bool) -
     return cells
 
 
-def _beside(path: Path, computed: Mapping[Cell, str]) -> dict[Message | str, Message | str]:
+def _beside(path: Path, computed: Mapping[Cell, Message | str]) -> dict[Message | str, Message | str]:
     """Return what a workbook tells beside its cells, as far as its format lets that be read."""
     if path.suffix.lower() == ".ods":
         return told_in_opendocument(path.read_bytes())

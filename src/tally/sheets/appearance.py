@@ -121,7 +121,10 @@ def of_package(whole: bytes) -> Iterator[str]:
     """Yield the traits that the parts of an office file have."""
     with ZipFile(io.BytesIO(whole)) as package:
         if "xl/workbook.xml" in package.namelist():
-            yield from (f"result:{at} {shown}" for at, shown in false_results(whole).items())
+            try:
+                yield from (f"result:{at} {shown}" for at, shown in false_results(whole).items())
+            except (TypeError, IndexError):
+                yield "unread:=…"
         for name in package.namelist():
             content = package.read(name)
             if content.startswith((b"\0\1\0\0", b"OTTO", b"ttcf", b"wOF")):  # brought along, under whatever name

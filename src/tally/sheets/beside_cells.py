@@ -67,25 +67,6 @@ def told_beside(data: bytes) -> dict[Message | str, Message | str]:
     return {place: words for place, words in found.items() if words}
 
 
-def formulas(data: bytes) -> dict[tuple[str, int, int], str]:
-    """Return the formulas of an .xlsx workbook by sheet, row and column, without what programs spell differently."""
-    with ZipFile(io.BytesIO(data)) as package:
-        if not any(_COMPUTED.search(package.read(name)) for name in package.namelist()):
-            return {}
-    from openpyxl import load_workbook  # it spells out the formulas that cells share
-
-    found = {}
-    try:
-        sheets = load_workbook(io.BytesIO(data)).worksheets
-    except (TypeError, IndexError):  # styles that it does not know: the results are compared then
-        return {}
-    for sheet in sheets:
-        for cell in (cell for row in sheet.iter_rows() for cell in row if cell.data_type == "f"):
-            text = str(getattr(cell.value, "text", cell.value))
-            found[sheet.title, (cell.row or 1) - 1, (cell.column or 1) - 1] = re.sub(r"[\s']|\(\)", "", text).upper()
-    return found
-
-
 def told_of_file(package: ZipFile) -> list[str]:
     """Return title, subject, keywords and remarks of an office file, which folders show beside its name."""
     if _PROPERTIES not in package.namelist():

@@ -11,7 +11,7 @@ import io
 import operator
 import re
 from collections import Counter
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import suppress
 from functools import cache, reduce
 from itertools import product
@@ -19,7 +19,9 @@ from typing import Any
 from zipfile import ZipFile
 
 Value = Any  # a number, a text, a truth, None of an empty cell, or a tuple of them for several cells
-_STORED = re.compile(rb"(?:[/:]f\s*>|[<:]f\s[^>]*/>)\s*<(?:[\w.-]+:)?(?:v[^>/]*>[^<]|is\b)")
+_FORMULA = re.compile(rb"<(?:[^\s<>/:]+:)?f[\s/>]")
+_UNCALCULATED = re.compile(rb"<c [^<>]*><f(?: [^<>]*)?>[^<]*</f>(?:<v></v>|<v ?/>)?</c>")
+_SPELLED = re.compile(r"[\s']|\(\)|_XL\w+\.")
 _TOKEN = re.compile(
     r"""(?:"[^"]*")+|(?:(?P<sheet>(?:'[^']*')+|\w+)!)?(?P<cells>\$?[A-Z]+\$?\d+(?::\$?[A-Z]+\$?\d+)?)"""
     r"|<>|[<>]?=|(?:TRUE|FALSE)(?:\(\))?"
@@ -29,11 +31,22 @@ _LARGEST, _LONGEST = 1 << 64, 32767  # what a cell holds: a chain of formulas wo
 _RELATIONS = {"<>": "NotEq", "<=": "LtE", ">=": "GtE", "<": "Lt", ">": "Gt", "=": "Eq", "": "Eq"}
 
 
+def formulas(content: bytes) -> dict[tuple[str, int, int], str]:
+    """Return the formulas of an .xlsx workbook by sheet, row and column, without what programs spell differently."""
+    with suppress(TypeError, IndexError):  # the results are compared then
+        cells = _cells(content, results=False) if any(map(_FORMULA.search, _sheets(content))) else {}
+        texts = {at: _formula(cell).upper() for at, cell in cells.items() if cell.data_type == "f"}
+        return {(sheet, row - 1, column - 1): _SPELLED.sub("", text) for (sheet, row, column), text in texts.items()}
+    return {}
+
+
 def false_results(content: bytes) -> dict[str, str]:
-    """Return the cells of an .xlsx workbook that show another result than their formula has, with what they show."""
-    with ZipFile(io.BytesIO(content)) as package:
-        if not any(_STORED.search(package.read(name)) for name in package.namelist()):
-            return {}  # never calculated: every program does it on opening
+    """Return the cells of an .xlsx workbook that show another result than their formula has, with what they show.
+
+    Raises TypeError or IndexError where the library does not know a part of it.
+    """
+    if not any(_FORMULA.search(_UNCALCULATED.sub(b"", sheet)) for sheet in _sheets(content)):
+        return {}  # never calculated: every program does it on opening
     from openpyxl.utils import range_boundaries
 
     formulas = {at: cell for at, cell in _cells(content, results=False).items() if cell.data_type == "f"}
@@ -54,24 +67,37 @@ def false_results(content: bytes) -> dict[str, str]:
     def result(at: tuple[str, int, int]) -> Value:
         if cell := waiting.pop(at, None):  # once: a formula may name itself
             with suppress(SyntaxError, LookupError, TypeError, ValueError, RecursionError):
-                value = _value(_parsed(str(getattr(cell.value, "text", cell.value)), at[0]), functions)
+                value = _value(_parsed(_formula(cell), at[0]), functions)
                 true[at] = value if isinstance(value, (int, str)) else shown[at]
         return true.get(at)
 
     return {f"{at[0]}!{cell.coordinate}": str(shown[at]) for at, cell in formulas.items() if result(at) != shown[at]}
 
 
-def _cells(content: bytes, *, results: bool) -> dict[tuple[str, int, int], Any]:
-    from openpyxl import load_workbook
+def _sheets(content: bytes) -> Iterator[bytes]:
+    with ZipFile(io.BytesIO(content)) as package:
+        yield from (part for part in map(package.read, package.namelist()) if b"sheetData" in part)
 
+
+def _cells(content: bytes, *, results: bool) -> dict[tuple[str, int, int], Any]:
+    """Read cells without their styles: office programs write some that the library does not know."""
+    from openpyxl.reader.excel import ExcelReader
+
+    reader: Any = ExcelReader(io.BytesIO(content), read_only=True, data_only=results)
+    reader.read_manifest()
+    reader.read_strings()
+    reader.read_workbook()
+    reader.read_worksheets()
     found: dict[tuple[str, int, int], Any] = {}
-    with suppress(TypeError, IndexError):  # styles that the library does not know
-        book: Any = load_workbook(io.BytesIO(content), read_only=True, data_only=results)
-        for sheet in book.worksheets:
-            sheet.reset_dimensions()  # the file may claim to be smaller
-            cells = (cell for row in sheet.iter_rows() for cell in row if cell.value is not None)
-            found |= {(sheet.title, cell.row, cell.column): cell for cell in cells}
+    for sheet in reader.wb.worksheets:
+        sheet.reset_dimensions()  # the file may claim to be smaller
+        cells = (cell for row in sheet.iter_rows() for cell in row if cell.value is not None)
+        found |= {(sheet.title, cell.row, cell.column): cell for cell in cells}
     return found
+
+
+def _formula(cell: Value) -> str:
+    return str(getattr(cell.value, "text", cell.value))
 
 
 def _parsed(formula: str, sheet: str) -> ast.expr:

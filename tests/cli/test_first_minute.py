@@ -37,7 +37,7 @@ def test_two_numbers_give_the_table_of_the_real_count(typed: Path) -> None:
     run = tally("count", "ballots.xlsx", "--seats", "7,5", "--present", "148", cwd=typed)
     assert run.status == 0, run.err
     assert figures(run.out) == figures(tally("count", CONGRESS / "ballots.xlsx", "--out", typed.parent / "out").out)
-    assert run.out.rstrip().endswith("tally init 选举 --from ballots.xlsx --seats 7,5")
+    assert run.out.rstrip().endswith("tally init 选举 --from ballots.xlsx --seats 7,5 --present 148")
     assert "核验码" not in run.out
     assert [path.name for path in typed.iterdir()] == ["ballots.xlsx"]
 

@@ -10,6 +10,7 @@ from tally.ballots.columnar import read_whole
 from tally.ballots.layouts.layout import Part, is_of
 from tally.ballots.layouts.tally_blocks import is_sum
 from tally.ballots.layouts.tally_sheet import without_sums
+from tally.ballots.own_words import more_collected
 from tally.ballots.remarks import Pile, notes_aside
 from tally.ballots.rulings import holds_rulings, looks_like_rulings
 from tally.ballots.stray_names import stray_names
@@ -20,7 +21,7 @@ from tally.domain.count import AnyPile
 from tally.domain.election import Contest, Election, InputFile
 from tally.domain.frozen import frozen
 from tally.domain.message import say
-from tally.domain.problem import Problem, Problems, Severity, error, info, place
+from tally.domain.problem import Problem, Problems, Severity, error, errors_among, info, place
 from tally.names.normalise import normalise
 from tally.sheets.grid import Grid
 from tally.sheets.parquet import COLUMNAR, ColumnFile, sha256_of
@@ -94,10 +95,10 @@ def read_workbook(
     for name, contests in _sheets(workbook, target, shown, election, reading):
         if not read_sheet(workbook, name, contests, target, shown, election, skip, reading):
             strange.append(name)
-    aside = [] if entry else _aside(reading, election)
-    reading.problems += aside
+    aside = _aside(reading, election)
+    reading.note(aside)
     if strange and not reading.known:
-        reading.problems += [] if aside else [_nothing_here(shown, strange, election)]
+        reading.problems += [] if errors_among(aside) and not entry else [_nothing_here(shown, strange, election)]
         reading.refused.update(contest.id for contest in election.contests)
     reading.problems += [_left_out(shown, name) for name in strange if reading.known]
     reading.piles, summed = without_sums(reading.piles, election.contests)
@@ -115,7 +116,7 @@ def read_workbook(
 
 def _aside(reading: Reading, election: Election) -> list[Problem]:
     """Return what stands against the count in sheets that hold no ballots: rulings under another name (T511), ballots
-    taken back (T509); and notes that speak of votes (T885, T887)."""
+    taken back (T509); and notes that speak of votes (T878, T885, T887)."""
     piles = [Pile(election.contest(pile.contest), pile) for pile in reading.piles if isinstance(pile, Batch)]
     problems = []
     for grid in reading.aside:
@@ -125,6 +126,7 @@ def _aside(reading: Reading, election: Election) -> list[Problem]:
         else:
             problems += notes_aside(grid, piles) or (unread_words(grid, piles, election.contests) if piles else [])
             problems += stray_names(grid, reading.piles, election.contests) if not reading.refused else ()
+            problems += more_collected(grid, election) if grid.sheet == COVER else ()
     return problems
 
 

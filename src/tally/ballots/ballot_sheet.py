@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from dataclasses import dataclass, field, replace
 
 import numpy as np
@@ -11,7 +12,7 @@ from tally.ballots.layouts.layout import Part, Setting, is_of
 from tally.ballots.layouts.statistics import without_statistics
 from tally.ballots.matrix import read_matrix
 from tally.ballots.other_team import of_another_team
-from tally.ballots.own_words import cut_off, not_for_counting, other_key
+from tally.ballots.own_words import cut_off, not_for_counting, other_key, other_seats
 from tally.ballots.remarks import Pile, taken_back
 from tally.ballots.stray_names import stray_names
 from tally.ballots.unread_words import answered_twice, unread_words
@@ -42,6 +43,10 @@ class Reading:
     refused: set[str] = field(default_factory=set)
     problems: list[Problem] = field(default_factory=list)
     known: bool = False
+
+    def note(self, problems: Iterable[Problem]) -> None:
+        """Add what words beside the marks come to. They stop no entry, but what is made from it has lost them."""
+        self.problems += (replace(one, severity=Severity.WARNING) if self.entry else one for one in problems)
 
 
 def read_sheet(
@@ -86,6 +91,7 @@ def read_sheet(
         reading.problems += [
             *not_for_counting(grid, target.file.stem, election),
             *other_key(grid, election.method.legend),
+            *other_seats(grid, election),
         ]
     before, refused = len(reading.piles), set(reading.refused)
     for part in parts:
@@ -93,12 +99,12 @@ def read_sheet(
             if part.contest not in named or part.layout != "matrix":
                 reading.problems.append(read_as(part, where))
             read_part(part, where, len(parts), election, reading)
-    if not reading.entry and reading.refused == refused:
+    if reading.refused == refused:
         read = [pile for pile in reading.piles[before:] if isinstance(pile, Batch)]
         piles = [Pile(election.contest(pile.contest), pile) for pile in read]
         tables = [part.grid for part in parts if part.grid is not None and part.contest.id not in skip]
         tables = tables if len(tables) == len(piles) else []
-        reading.problems += taken_back(grid, piles) or unread_words(grid, piles, election.contests, tables)
+        reading.note(taken_back(grid, piles) or unread_words(grid, piles, election.contests, tables))
         if not skip and not any(part.profile for part in parts):
             reading.problems += stray_names(grid, reading.piles, election.contests, figures=not piles)
         reading.problems += answered_twice(grid) if piles else ()

@@ -4,12 +4,13 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
+from itertools import product
 from unicodedata import normalize
 
 from tally.ballots.headings import HEADER_WITHIN, REMARK, VOID, WRITE_IN, folded, is_times
 from tally.domain.election import Election
 from tally.domain.legend import Legend, Mark, fold
-from tally.domain.message import say
+from tally.domain.message import Message, say
 from tally.domain.problem import Problem, warning
 from tally.sheets.grid import Grid
 from tally.sheets.table import Area
@@ -21,6 +22,10 @@ _EXPLAINS = re.compile("赞成|同意|反对|弃权")
 _KEY = re.compile(
     r"(?:^|[,;。:、(]|本表)[画划打填用]?(空白|空格|留空|不填|[^\u4e00-\u9fff])的?(?:表示|代表|视?为|是|=)"
     r"(不?赞成|不?同意|反对|弃权)"
+)
+_OPPOSED_ALONE = (  # compiled when first needed
+    r"(?:^|[,;。:(]|本表|以下)((?:[只仅](?:录入?|[登记填][记录写]?)了?|(?:录入?|[登记填][记录写]?|统计|[打画划][勾钩圈])的都?[是为])"
+    r"(?:不赞成|不同意|反对)票?)"
 )
 
 
@@ -40,15 +45,44 @@ def other_key(grid: Grid, legend: Legend) -> list[Problem]:
     """Warn where a note says of a sign that it approves and it is not read so, or the other way round (T878)."""
     notes = (grid.texts[code] for code in grid.texts.words if _EXPLAINS.search(grid.texts[code]))
     said = next((words for note in notes for words in _against(note, legend)), None)
-    if said is None:
-        return []
-    found = say("表里写着“{text}”，按 election.toml 却不是这样读的", text=said)
     remedy = say("对照选票：录入员是照这句话录的，把符号换成票上的再计票；不是的，删去这句话")
-    return [warning("T878", grid.place(), found, remedy)]
+    return [] if said is None else [_otherwise(grid.place(), said, remedy)]
+
+
+def other_seats(grid: Grid, election: Election) -> Iterator[Problem]:
+    """Warn where the title of a first vote's sheet names a number to be elected that no contest has (T878)."""
+    if election.previous is None and not election.preliminary:
+        for text in grid.words_within(_TITLES):
+            said = (
+                re.search(r"应选(?:名额|人数|[党纪委员]{2,4})?[:：\s]*(\d{1,3})[名人]", text)
+                if "应选" in text
+                else None
+            )
+            if said and all(contest.seats != int(said[1]) for contest in election.contests):
+                yield _otherwise(grid.place(), said[0], say("对照选举办法，核对应选名额"))
+
+
+def more_collected(cover: Grid, election: Election) -> Iterator[Problem]:
+    """Warn where the cover of an entry workbook has more ballots collected than the whole count is to have (T878)."""
+    for head in cover.rows_with("收回".__eq__, HEADER_WITHIN, digits=False):
+        column = cover.row_texts(head).index("收回")
+        for row, contest in product(range(head + 1, head + 1 + len(election.contests)), election.contests):
+            said = re.fullmatch(r"(\d{1,9})张?", cover.text(row, column).strip())
+            most = contest.collected or contest.issued or election.attendance.voted or election.attendance.present
+            if said and most and cover.text(row, 0) == contest.office and int(said[1]) > most:
+                remedy = say("对照选票查找漏录的票，核对实到人数和收回张数")
+                yield _otherwise(cover.place(row, column), f"收回{said[0]}", remedy)
+
+
+def _otherwise(where: str, said: str, remedy: Message) -> Problem:
+    return warning("T878", where, say("表里写着“{text}”，按 election.toml 却不是这样读的", text=said), remedy)
 
 
 def _against(note: str, legend: Legend) -> Iterator[str]:
-    for key in _KEY.finditer(re.sub("[“”\"‘’'「」]", "", normalize("NFKC", ",".join(note.split())))):
+    bare = re.sub("[“”\"‘’'「」]", "", normalize("NFKC", ",".join(note.split())))
+    if legend.empty is not Mark.APPROVE and not set(bare).isdisjoint("只仅是为"):
+        yield from re.findall(_OPPOSED_ALONE, bare)
+    for key in _KEY.finditer(bare):
         read = legend.empty if len(key[1]) > 1 else legend.meanings.get(fold(key[1]))
         if read is not None and (read is Mark.APPROVE) != (key[2] in ("赞成", "同意")):
             yield key.string[key.start(1) : key.end()]

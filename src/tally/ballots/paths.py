@@ -97,19 +97,24 @@ def ballot_files_beside(election: Election, files: Iterable[str]) -> set[str]:
 
 
 def open_elsewhere(election: Election, paths: Sequence[str]) -> list[Problem]:
+    """Return what `still_open` says of the ballot files that `paths` name."""
+    return still_open(find_ballot_files(election, paths)[0], election.folder)
+
+
+def still_open(targets: Iterable[SheetPath], folder: Path) -> list[Problem]:
     """Say which ballot files are open in a spreadsheet program (T924): what was not saved yet is not in them.
 
     Excel and WPS keep `~$ballots.xlsx` or `.~ballots.xlsx` beside an open file, LibreOffice `.~lock.ballots.xlsx#`.
     """
     problems = []
-    for file in dict.fromkeys(target.file for target in find_ballot_files(election, paths)[0]):
+    for file in dict.fromkeys(target.file for target in targets):
         beside = (f"~${file.name}", f"~${file.name[2:]}", f".~{file.name}", f".~lock.{file.name}#")
         locks = [name for name in beside if name != file.name and isinstance(file, Path)]
         lock = next((name for name in locks if file.with_name(name).is_file()), None)
         if lock is not None:
             found = say("正在别的程序里打开，没有保存的内容不在文件里")
             remedy = say("保存并关闭，再计票；早已关闭的，删去旁边的 {lock}", lock=lock)
-            problems.append(error("T924", shown_path(file, election.folder), found, remedy))
+            problems.append(error("T924", shown_path(file, folder), found, remedy))
     return problems
 
 

@@ -14,7 +14,7 @@ from tally.domain.election import Contest, Election, InputFile
 from tally.domain.frozen import frozen
 from tally.domain.legend import ILLEGIBLE_WORDS, fold
 from tally.domain.message import say
-from tally.domain.problem import Problem, Problems, error, info, place
+from tally.domain.problem import Problem, Problems, error, info, place, warning
 from tally.domain.ruling import MARKS, OF_A_BALLOT, OF_A_NAME, ReadAs, Ruling
 from tally.domain.setting import Setting, Version
 from tally.folder.columns import Column, Row, read_rows
@@ -87,7 +87,7 @@ def read_rulings(election: Election, sheets: Iterable[Table] = ()) -> Rulings:
     sheets = tuple(sheets)
     inputs: tuple[InputFile, ...] = ()
     path = election.folder / FILE
-    if renamed := misnamed(path):
+    if renamed := misnamed(path, "rulings.txt", "ruling.toml", "裁定.toml"):
         problems.append(renamed)
     if path.exists():
         try:
@@ -113,6 +113,18 @@ def rulings_beside(election: Election, sheets: Iterable[Table], problems: list[P
         if holds_rulings(sheet.sheet):
             _of_sheet(sheet, election, rulings, [] if problems is None else problems)
     return rulings
+
+
+def left_behind(election: Election, sheets: Iterable[Table], applied: Iterable[Ruling] = ()) -> list[Problem]:
+    """Warn of rulings in a workbook that is not itself counted, a second entry or one that is converted (T511)."""
+
+    def decision(one: Ruling) -> tuple[object, ...]:
+        return one.contest, number_key(one.ballot), one.places, one.read_as, one.name
+
+    known = {*map(decision, applied)}
+    found, remedy = say("这条裁定不在用来计票的文件里，不会计入"), say("要照它计的，写进 rulings.toml")
+    lost = (ruling for ruling in rulings_beside(election, sheets) if decision(ruling) not in known)
+    return [warning("T511", ruling.place, found, remedy) for ruling in lost]
 
 
 def holds_rulings(name: str) -> bool:

@@ -21,6 +21,7 @@ from tally.domain.legend import Mark, fold
 from tally.domain.message import say
 from tally.domain.problem import Problem, info, warning
 from tally.names.titles import is_likely_name
+from tally.sheets.annotations import is_total
 from tally.sheets.grid import Grid
 from tally.sheets.table import address
 
@@ -30,8 +31,12 @@ _HINTS = frozenset("+删测撕补正票张行反错串调换倒为是投算计�
 # Compiled when first needed: most sheets have no note.
 _NUMBER = r"[\d一二两三四五六七八九十]{1,5}"
 _HARMLESS = (
-    r".*第\d+页|.{0,8}[组团箱村]|(录入|复核)[人员]?:.{2,4}"
-    r"|\W*|无|正常|补录|[核复][对核](无误)?|(全部?|均)?(赞成|同意)"
+    r".*第\d+页|.{0,8}([组团箱村]|支部|社区)|(录入|复核)[人员]?:.{2,4}|[上下]午|\d+:\d\d"
+    r"|\W*|无(异常)?|正[常确]|合格|(?i:.k)|补录|(全部?|均)?(赞成|同意)|代写|(少选|只选|弃权(?=\d))(\d+[人名])?"
+    r"|(已|[两双]人)?([核复][对核]|录入?|抽查|唱票)?(无误|一致)?"
+)
+_NO_VOTES = (  # clauses on papers that never were in the box, on none, on the method
+    r"[^,，。;；]*(备用|未发|未使用|剩余|补[发印领选]|可以?另选|(无|没有)(废|无效)票|(?<!\d)0[票张])[^,，。;；]*"
 )
 _ADDS = (
     rf"((?<!参)加|减|扣|补|另有|还有|[少多漏][计算记])[^,，。;；\d]{{0,8}}{_NUMBER}[票张]|另[选推].{{2,12}}{_NUMBER}票"
@@ -39,6 +44,7 @@ _ADDS = (
 _SOME = rf"(最后|末尾?|[第前后]|以[上下]){_NUMBER}[张行]"
 _CHANGES = "[录填写弄记][反错串]|对调|互换|颠倒|[应实改][为是投]|不[算计]|作废|退出|放弃|取消|撤回"
 _CORRECTS = r"\+\d{1,3}|[应实改][为是]\d+票?|补票数?|(更正|修正|调整)[后数]|已?删除|测试(票|数据)?|撕毁"
+_NOBODY = r"^\W*$|匿名|[游访]客|未登录|^微信用户$|空\W|\*|anonym"
 _DECIDES = "说明|选谁|重复|有效|无效|废|删除|计入|另[选推]|推荐|其[他它](人|候选|$|\\W)|权重|valid|delete|write.?in"
 
 
@@ -62,11 +68,7 @@ def unused_columns(grid: Grid, row: int, columns: Sequence[int]) -> list[Problem
     """Say that columns of an export are not read (T255); warn of those that seem to say what counts."""
     if not columns:
         return []
-    deciding = {
-        grid.cell_of(row, column): grid.text(row, column)
-        for column in columns
-        if re.search(_DECIDES, folded(grid.text(row, column))) and _tells(grid.column_texts(column, row + 1))
-    }
+    deciding = {grid.cell_of(row, column): grid.text(row, column) for column in columns if _decides(grid, row, column)}
     found = say("有{count}列没有用到，从“{heading}”起", count=len(columns), heading=grid.text(row, columns[0]).strip())
     return [info("T255", grid.place(row, columns[0]), found), *_said(grid, deciding)]
 
@@ -79,7 +81,7 @@ def answered_twice(grid: Grid) -> Iterator[Problem]:
     headings = [*map(folded, grid.row_texts(0))]
     for column in sorted(noted_columns(headings)):
         who = grid.column_texts(column, 1) if re.fullmatch(ACCOUNT, headings[column]) else []
-        times = Counter(text for text in who if text.strip() and not re.search(r"匿名|空\W|\*|anonym", text))
+        times = Counter(text for text in who if not re.search(_NOBODY, text))
         again = tuple(grid.address(row) for row, text in enumerate(who, 1) if times[text] > 1)
         if again and 2 * len(times) > times.total():
             found = say("有{count}行的提交者与别的行相同，都已计入：{rows}", count=len(again), rows=again[: 2 * _NAMED])
@@ -89,7 +91,12 @@ def answered_twice(grid: Grid) -> Iterator[Problem]:
             return
 
 
-def _tells(cells: Sequence[str]) -> bool:
+def _decides(grid: Grid, row: int, column: int) -> bool:
+    heading = folded(grid.text(row, column))
+    if is_total(heading):  # of equal ballots, where some stand alone and some are many; sums of marks lie together
+        figures = sorted(int(text) for text in grid.column_texts(column, row + 1) if re.fullmatch(r"\d{1,9}", text))
+        return len({*figures}) > 1 and figures[0] > 0 and 2 * figures[(len(figures) - 1) // 2] <= figures[-1]
+    cells = grid.column_texts(column, row + 1) if re.search(_DECIDES, heading) else []
     return len({*cells}) > 1 or any(map(is_likely_name, cells[:1]))
 
 
@@ -118,6 +125,8 @@ def _unexplained(found: dict[Cell, str], piles: Sequence[Pile]) -> dict[Cell, st
 
 
 def _is_harmless(text: str) -> bool:
+    if (who := re.fullmatch("([^未没不待需要重漏错误多]{2,3})(录入|复核)", text.strip())) and is_likely_name(who[1]):
+        return True
     return bool(says_blank(text) or is_settled(text) or several_in_remark(text) or re.fullmatch(_HARMLESS, fold(text)))
 
 
@@ -128,7 +137,8 @@ def _of_votes(text: str, contests: Sequence[Contest], written: set[str]) -> bool
         return False
     if is_settled(text) or any(name in bare for name in written):
         return False
-    if re.fullmatch(_CORRECTS, bare) or re.search(_ADDS, bare) or (re.search(_SOME, bare) and says_void(text)):
+    rest = re.sub(_NO_VOTES, "", bare)
+    if re.fullmatch(_CORRECTS, bare) or re.search(_ADDS, rest) or (re.search(_SOME, rest) and says_void(rest)):
         return True
     standing = (who.name for one in contests for who in one.candidates if who.name not in (one.withdrawn or ()))
     return re.search(_CHANGES, bare) is not None and any(fold(name) in bare for name in standing)
@@ -140,5 +150,5 @@ def _said(grid: Grid, cells: dict[Cell, str]) -> list[Problem]:
     first = {text.strip()[:20]: cell for cell, text in sorted(cells.items(), reverse=True)}
     shown = tuple(f"{address(*first[text])}“{text}”" for text in sorted(first, key=first.__getitem__)[:_NAMED])
     found = say("有{count}处文字，计票时没有照它改：{notes}", count=len(cells), notes=shown)
-    remedy = say("关系到票怎样算的，改录符号、另选他人或整票无效；有人退出的，写 withdrawn；只是记一笔的，不用改")
+    remedy = say("关系到票怎样算的，改录符号、张数、另选他人或整票无效；有人退出的，写 withdrawn；只是记一笔的，不用改")
     return [warning("T885", grid.place(), found, remedy)]

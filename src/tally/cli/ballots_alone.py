@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from pathlib import Path
 from typing import TYPE_CHECKING
 
 from tally.cli.asking import ask_number, can_ask
 from tally.cli.console import Console
 from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
-from tally.domain.problem import Problem, Problems, error, errors_among
+from tally.domain.problem import Problem, Problems, error, errors_among, refuse
 
 if TYPE_CHECKING:
     from tally.ballots.contests_seen import ContestSeen
@@ -22,12 +23,15 @@ class Line:
 
     to: str
     paths: Sequence[str]
+    present: int | None = None
+    legend: str | None = None
 
     def with_seats(self, seats: Sequence[int]) -> str:
         """Return the whole line."""
         option = "--from " if self.to.startswith("init") else ""
         files = " ".join(f"{option}'{path}'" if set(path) & set(" ()&;'\"") else option + path for path in self.paths)
-        return f"tally {self.to} {files} --seats {','.join(map(str, seats))}"
+        options = {"seats": ",".join(map(str, seats)), "present": self.present, "legend": self.legend}
+        return f"tally {self.to} {files}" + "".join(f" --{name} {value}" for name, value in options.items() if value)
 
 
 @frozen
@@ -44,20 +48,20 @@ def ballots_alone(
     console: Console,
     line: Line,
     seats: Sequence[int] | None,
-    legend: str | None,
     before: Sequence[Problem] = (),
 ) -> BallotsAlone:
     """Look into ballot files, and ask for the seats where somebody can answer.
 
     Raises `Problems`: what is wrong with files that hold no ballots, after `before` unless `seats` show that no folder
     was meant; T353 (without any), T101 seats that nobody gave, T125 another number of them than of contests,
-    T126 signs that the usual legend does not know.
+    T126 signs that the usual legend does not know, T924 a file that is still open.
     """
     from tally.ballots.contests_seen import ballots_seen, contests_seen, signs_seen
     from tally.ballots.inspection import inspect_file
-    from tally.ballots.paths import find_any_files
+    from tally.ballots.paths import find_any_files, still_open
 
     files, problems = find_any_files(line.paths)
+    refuse(still_open(files, Path()))
     seen = [inspect_file(file) for file in files]
     parts = ballots_seen(seen)
     if problems or not parts:
@@ -69,9 +73,9 @@ def ballots_alone(
     if seats is None or len(seats) != len(contests):
         raise Problems([_seats_missing(line, contests, seats)])
     signs = signs_seen(parts)
-    if legend is None and "√" in signs and "○" not in signs:
+    if line.legend is None and "√" in signs and "○" not in signs:
         raise Problems([_other_signs(line, seats)])
-    return BallotsAlone(files, contests, seats, legend or "L1")
+    return BallotsAlone(files, contests, seats, line.legend or "L1")
 
 
 def _question(contest: ContestSeen) -> Message:

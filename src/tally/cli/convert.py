@@ -50,7 +50,7 @@ def command(
         console.wrote(to, say("已写入 {path}（{ballots}张）", path=to, ballots=rows))
         return
     read = read_election(find_election(election, source))
-    tables = tables_of(read, wanted)
+    tables, remarks = tables_of(read, wanted)
     if len(tables) > 1 and not folder:
         found = say("文件里有{contests}的选票，一个文件只能装一种", contests=tuple(tables))
         raise Problems(
@@ -60,3 +60,4 @@ def command(
         to = path / f"{contest}.parquet" if folder else path
         write_table(table, to, replaced_atomically)
         console.wrote(to, say("已写入 {path}（{ballots}张）", path=to, ballots=table.num_rows))
+    console.tell(remarks)

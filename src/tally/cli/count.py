@@ -190,6 +190,7 @@ def count_place(
 ) -> None:
     """Count one place's ballots, which a second entry must agree with, and write its partial count."""
     from tally.ballots.paths import open_elsewhere
+    from tally.ballots.versions import other_versions
     from tally.counting.piles import Scope, refuse_errors
     from tally.domain.check_code import canonical
     from tally.records.atomic import write_atomically
@@ -216,5 +217,6 @@ def count_place(
         console.note(say("{office}：{ballots}张", office=contest.office, ballots=read))
     console.note(say("核验码 {code}", code=str(partial["check_code"])))
     console.wrote(path)
-    console.tell((*counted.problems, *remarks))
+    files = [file.path for file in (*counted.inputs, *entered.second)]
+    console.tell((*counted.problems, *remarks, *other_versions(election, files)))
     unsaid(console, (*counted.problems, *remarks))

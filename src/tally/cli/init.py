@@ -70,7 +70,7 @@ def command(
 
     check_legend(legend)
     directory, given = Path(folder), None if seats is None else seats_of(seats)
-    found = ballots_alone(console, Line(f"init {folder}", from_), given, legend) if from_ else None
+    found = ballots_alone(console, Line(f"init {folder}", from_, present, legend), given) if from_ else None
     ballots = max(contest.ballots for contest in found.contests) if found else None
     election = _asked(console, directory, title, congress, entitled, present, ballots)
     copies = _copied(found.files, directory) if found else {}

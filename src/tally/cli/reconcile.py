@@ -11,6 +11,7 @@ from tally.cli.collected import Collected, with_collected
 from tally.cli.console import Console, ElectionPath, with_console
 from tally.cli.usage import MisuseError
 from tally.domain.message import say
+from tally.domain.problem import refuse
 
 if TYPE_CHECKING:
     from tally.cli.console import Console, with_console
@@ -49,6 +50,7 @@ def command(
     """
     if out is not None and Path(out).suffix.lower() != ".xlsx":
         raise MisuseError(say("要写成 {endings}", endings=".xlsx"), "--out")
+    from tally.ballots.paths import open_elsewhere
     from tally.documents import reconciliation
     from tally.documents.ballot_sheets import write_new
     from tally.double_entry.compare import compare
@@ -58,6 +60,7 @@ def command(
     from tally.folder.location import find_election
 
     read = with_collected(read_election(find_election(election, a)), collected)
+    refuse(open_elsewhere(read, (a, b, apply)) if apply else ())
     compared = compare(read, *read_entries(read, (a,), (b,)))
     agree = not compared.differences
     remarks = [problem for entry in compared.entries for problem in entry.problems]

@@ -38,11 +38,9 @@ def leave(
     console.tell((*canvass.remarks, *remarks))
     unsaid(console, canvass.remarks)
     if not console.quiet:
-        from tally.ballots.versions import other_versions
-        from tally.counting.strangers import strangers
+        from tally.records.second_thoughts import second_thoughts
 
-        files = [file["path"] for file in record["inputs"] if file["role"] == "ballots"]
-        console.tell((*strangers(canvass), *other_versions(canvass.election, files)))
+        console.tell(second_thoughts(canvass, record))
     if canvass.needs_people:
         raise typer.Exit(NEEDS_PEOPLE)
 

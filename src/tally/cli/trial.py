@@ -39,8 +39,9 @@ def try_count(
     from tally.documents.trial_page import trial_page
     from tally.names.unlike_names import unlike_names
     from tally.records.count_election import count_election
+    from tally.records.second_thoughts import second_thoughts
 
-    found = ballots_alone(console, Line("count", paths), seats, legend, no_election.problems)
+    found = ballots_alone(console, Line("count", paths, present, legend), seats, no_election.problems)
     crowded = [contest for contest in found.contests if present is not None and contest.ballots > present]
     if crowded:
         raise Problems([_too_many(paths, contest, present or 0) for contest in crowded])
@@ -57,12 +58,13 @@ def try_count(
     strange = [
         one for seen in found.contests for one in unlike_names(seen.candidates, [paths[0]] * len(seen.candidates))
     ]
+    strange += second_thoughts(canvass, record, trial=True)
     if console.as_json:
         said = [*record["problems"], *(one.as_json() for one in strange)]
         console.show_json({"trial": True, "contests": record["contests"], "problems": said})
     else:
         console.show(trial_page(canvass, record, console.translate) + "\n")
-        line = Line("init 选举", paths).with_seats(found.seats)
+        line = Line("init 选举", paths, present, legend).with_seats(found.seats)
         console.show(say("试算，什么也没有写。正式计票先建选举目录：{line}", line=line))
     console.tell(remark for remark in (*canvass.remarks, *strange) if remark.code != "T403")  # the page says it
     if canvass.needs_people:

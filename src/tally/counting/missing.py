@@ -101,6 +101,27 @@ def skipped_numbers(election: Election, contest: Contest, piles: Sequence[Entere
     return [warning("T872", place("election.toml", contest.id), found, remedy, "I1")]
 
 
+def seemingly_missing(election: Election, files: Sequence[str], numbers: Iterable[Sequence[Numbers]]) -> list[Problem]:
+    """Ask about a team's file, or a stretch of some contest's `numbers`, that is not there (T872, a warning): the
+    number present may have been taken from the rows."""
+    teams = [file for file in files if _OF_TEAMS.search(called(file))]
+    series = {_NUMERAL.sub("", file) for file in teams}
+    beside = sorted(file for file in ballot_files_beside(election, teams) if _NUMERAL.sub("", file) in series)
+    held = {_value(numeral) for file in teams for numeral in _NUMERAL.findall(called(file))}
+    names = lacking_in_series(map(called, teams))
+    lacking = [name for name in names if not held.issuperset(map(_value, _NUMERAL.findall(name)))]
+    clue = say("找不到“{names}”；", names=_listed(lacking)) if lacking and len(teams) > 1 else NOTHING
+    clue = say("没有给出 {files}；{more}", files=_listed(beside), more=NOTHING) if beside else clue
+    for parts in numbers:
+        skipped = gaps(parts, sum(part.size for part in parts))
+        stretches = [gap for gap in skipped if "–" in gap and not gap.endswith(("00", "50"))]  # teams begin at 101
+        if stretches and len(skipped) <= MOST_IN_A_ROW:
+            clue = say("没有票号{numbers}；{more}", numbers=tuple(stretches), more=clue)
+            break
+    remedy = say("对照选票查找漏录的票，核对实到人数和收回张数")
+    return [] if clue is NOTHING else [warning("T872", files[0], say("{clue}选票可能不全", clue=clue), remedy, "I1")]
+
+
 def _gaps(election: Election, piles: Sequence[Entered], lacking: int, *, to_the_end: bool = False) -> list[str]:
     """Return the 票号 that are not there, of each file alone where files are numbered each from one."""
     groups = [piles] if election.numbering == "unique" else [[pile] for pile in piles]

@@ -17,11 +17,13 @@ import numpy as np
 
 from tally.ballots.ballot_file import read_ballot_file
 from tally.ballots.headings import NUMBER_HEADING, read_headings
+from tally.ballots.paths import still_open
+from tally.ballots.rulings import left_behind
 from tally.documents.ballot_workbook import refuse_unfit, write_workbook
 from tally.domain.ballot import Batch
 from tally.domain.election import Contest, Election
 from tally.domain.message import say
-from tally.domain.problem import Problems, error, refuse
+from tally.domain.problem import Problem, Problems, error, refuse
 from tally.sheets.arrow_columns import texts, whole_numbers
 from tally.sheets.grid import Grid
 from tally.sheets.inert import RUN, inert
@@ -32,15 +34,15 @@ WRITTEN = frozenset({".parquet", ".arrow", ".feather", ".csv", ".xlsx"})
 TEXTUAL = frozenset({".csv", ".xlsx"})  # of whose cells none says of what type it is
 
 
-def tables_of(election: Election, target: SheetPath) -> dict[str, Any]:
-    """Return each contest's ballots of one file as an Arrow table, by contest id.
+def tables_of(election: Election, target: SheetPath) -> tuple[dict[str, Any], list[Problem]]:
+    """Return each contest's ballots of one file as an Arrow table, by contest id, and what is to be said.
 
     Raises `Problems`: those of reading it, T481 ballots that no table shows (given by their number alone, or a team's
     figures), T482 nothing to convert, T483 ballots of one contest in several places.
     """
     shown = shown_path(target.file, election.folder)
     read = read_ballot_file(election, target, cells=True, entry=True)
-    refuse(read.problems)
+    refuse([*still_open([target], election.folder), *read.problems])
     batches = [pile for pile in read.piles if isinstance(pile, Batch)]
     if len(batches) < len(read.piles) or len(read.grids) < len(batches) or any(batch.unlisted for batch in batches):
         found, remedy = say("这里的选票不是逐票录入的，不能逐票转换"), say("直接用原文件计票")
@@ -50,10 +52,11 @@ def tables_of(election: Election, target: SheetPath) -> dict[str, Any]:
         raise Problems([error("T482", shown, found, remedy)])
     contests = {contest.id: contest for contest in election.contests}
     _refuse_several(batches, contests, shown)
-    return {
+    tables = {
         batch.contest: _table(grid, batch, contests[batch.contest])
         for batch, grid in zip(batches, read.grids, strict=True)
     }
+    return tables, [*read.problems, *left_behind(election, (sheet for _, sheet in read.sheets))]
 
 
 def _refuse_several(batches: Sequence[Batch], contests: Mapping[str, Contest], shown: str) -> None:

@@ -8,13 +8,14 @@ from dataclasses import replace
 from tally.ballots.ballot_file import AGREEMENT
 from tally.ballots.headings import folded
 from tally.ballots.paths import find_ballot_files
+from tally.ballots.rulings import left_behind
 from tally.counting.kernel import count
 from tally.counting.piles import Counted
 from tally.domain.count import AnyPile, Tallied
 from tally.domain.election import Contest, Election, InputFile
 from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
-from tally.domain.problem import Problem, Problems, error, errors_among, place, warning
+from tally.domain.problem import Problem, Problems, Severity, error, errors_among, place, warning
 from tally.double_entry.compare import compare
 from tally.double_entry.copied_entry import copied_files, saved_again
 from tally.double_entry.entry import Entry, entry_of, fingerprint, read_entry
@@ -42,7 +43,7 @@ def second_entry(
 
     Problems: T357 a difference, T614 a candidate's approvals that differ, T359 (warning) both entries are one and the
     same file, or seem to be, T327 files of one name, between which no later verification could tell; those of
-    `read_entry` and `compare`.
+    `read_entry`, `compare` and `left_behind`.
     """
     mixed = [file for file in find_ballot_files(election, [*paths, *second])[1] if file.code == "T327"]
     if mixed:
@@ -68,6 +69,9 @@ def second_entry(
     if copies:
         return (), tuple(problems)
     problems += saved_again(election, *entries)
+    problems += left_behind(election, theirs.sheets, first.rulings.rulings)
+    said = {problem.code for problem in first.problems}
+    problems += (one for one in theirs.problems if one.severity is Severity.WARNING and one.code not in said)
     return tuple(replace(file, role="second", ballots=None) for file in entries[1].files), tuple(problems)
 
 

@@ -16,6 +16,7 @@ from platform import node
 from typing import Any
 
 from tally.ballots.paths import SUFFIXES
+from tally.ballots.versions import other_versions
 from tally.counting.canvass import FOR_PEOPLE
 from tally.counting.engine import Engine, Load, here, run
 from tally.domain.election import Election, Standing
@@ -33,6 +34,7 @@ from tally.records.count_election import count_election
 from tally.records.partial import remark_of
 from tally.records.publish import is_published, publish
 from tally.records.seal_check import check_seal
+from tally.records.second_thoughts import files_counted, second_thoughts
 from tally.records.store import FILE as RECORD
 from tally.records.store import read_record
 from tally.sheets.parquet import sha256_of
@@ -319,11 +321,13 @@ def count_folder(root: Path, folder: Path, second: str | None, resume: bool) -> 
             return replace(_as_it_stands(name, election, *sealed), sealed=True)
         record = unchanged_record(election, second) if resume else None
         if record is not None:
-            return replace(_as_it_stands(name, election, record), unchanged=True)
+            versions = other_versions(election, files_counted(record))
+            return replace(_as_it_stands(name, election, record, versions), unchanged=True)
         paths = [str(path) for path in ballots_in(folder)]
         canvass, record = count_election(election, paths, _second(folder, second) if paths else [])
         _, remarks = publish(record, folder / OUT, election, paths)
-        return _line(name, election, record, (*canvass.remarks, *remarks), needs_people=canvass.needs_people)
+        said = (*canvass.remarks, *remarks, *second_thoughts(canvass, record))
+        return _line(name, election, record, said, needs_people=canvass.needs_people)
     except Problems as refused:
         return Line(name, unit, "refused", problems=refused.problems)
     except Exception as failure:

@@ -48,10 +48,11 @@ def toml_text(path: Path) -> str:
     return text if _tables(text) is not None else mended(text)[0]
 
 
-def misnamed(path: Path) -> Problem | None:
+def misnamed(path: Path, *mistaken: str) -> Problem | None:
     """Return the problem (T127) that a file which is not there lies there under a name that some program gave it.
 
     Notepad saves plan.toml.txt and hides the ending, messengers send plan(1).toml, a copy is called plan - 副本.toml.
+    `mistaken` are names that people give it.
     """
     stem, ending = path.stem.casefold(), path.suffix.casefold()
     names = sorted(entry.name for entry in path.parent.iterdir()) if path.parent.is_dir() else []
@@ -59,7 +60,8 @@ def misnamed(path: Path) -> Problem | None:
     like = tuple(
         name
         for name, folded in plain.items()
-        if folded.startswith(stem) and ending in folded and not folded.endswith(_KEPT_ASIDE)
+        if ((folded.startswith(stem) and ending in folded) or folded.startswith(mistaken))
+        and not folded.endswith(_KEPT_ASIDE)
     )
     if not like or path.exists():
         return None

@@ -1,0 +1,44 @@
+"""What a sheet says of itself is asked about where the count goes against it, and ordinary words are left in peace."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from refuse.layouts import matrix
+from refuse.test_beside_the_marks import form, read, told
+
+
+@pytest.mark.parametrize("title", ["本表录的是不赞成票", "注：只录反对票", "党委委员选票（应选2名）"])
+def test_a_title_against_the_count(title: str, tmp_path: Path) -> None:
+    assert told(read(tmp_path, [[title], *matrix()])) == ["T878"]
+
+
+def test_ordinary_notes(tmp_path: Path) -> None:
+    notes = ["画×的是不赞成票", "另有2张未发出", "补发选票1张", "以上4张，无废票", "另选他人0票"]
+    assert not told(read(tmp_path, [["选票（应选3名）"], *matrix(), [], *([f"注：{note}"] for note in notes)]))
+
+
+@pytest.mark.parametrize(
+    ("column", "codes"),
+    [
+        (["小计", 12, 1, 5, 1], ["T885"]),
+        (["小计", 3, 3, 2, 3], []),
+        (["备注", "已复核", "OK", "张三录入", "少选1人"], []),
+        (["提交者", "游客", "游客", "a", "b"], []),
+    ],
+)
+def test_a_column_beside_a_form(column: list[object], codes: list[str], tmp_path: Path) -> None:
+    assert told(read(tmp_path, [[*row, cell] for row, cell in zip(form(), column, strict=True)])) == codes
+
+
+@pytest.mark.parametrize(("collected", "codes"), [(4, []), (10, []), (11, ["T878"])])
+def test_ballots_collected_on_the_cover(collected: int, codes: list[str], tmp_path: Path) -> None:
+    def covered(sheet: Any) -> None:
+        cover = sheet.parent.create_sheet("封面")
+        cover.append(["选票类别", "收回"])
+        cover.append(["党委委员", collected])
+
+    assert told(read(tmp_path, matrix(), covered, collected=10)) == codes

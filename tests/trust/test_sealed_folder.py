@@ -249,3 +249,9 @@ def test_the_signed_record_laid_beside_another_confirms_no_code(sealed: Path, tm
     assert tally("count", "ballots.xlsx", cwd=other).status == 0
     shutil.copy(sealed / "out" / "result.json", other / "out" / "计票记录.json")
     assert "T861" in tally("verify", code(sealed), "--json", cwd=other).codes
+
+
+def test_a_record_from_which_no_paper_can_be_printed_is_told_as_changed(town: Path) -> None:
+    path = town / "out" / "result.json"
+    path.write_text(path.read_text("utf-8").replace('"name": "丙三"', '"name": "戊五"', 1), "utf-8")
+    assert "T604" in tally("verify", "--json", cwd=town).codes

@@ -53,10 +53,10 @@ def _one_vote(path: Path, election: Path | None) -> Verification:
         root = (given or out).parent
         try:
             papers = papers_not_ours(result.record, folder, root, out)
-        except Problems:
+        except (Problems, LookupError, ValueError, TypeError):
             if result.holds:
                 raise
-            papers = []  # an input is gone, which is said: nothing can be printed without it
+            papers = []  # an input is gone or the record was changed, which is said: nothing can be printed
         problems = [*filter(None, [unwritten]), *absent, *result.problems, *papers, *script_findings(out)]
         problems += journal.against(out, result.record["check_code"])
         if (folder / SEAL).is_file() and (root / ELECTION).is_file():

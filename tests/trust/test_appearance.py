@@ -191,3 +191,18 @@ def test_another_formula_behind_the_same_result_is_a_change(tmp_path: Path) -> N
 def test_a_proof_that_cannot_be_read_is_named(town: Path) -> None:
     in_parts(BOOKS[2], "<calcPr ", '<calcPr new="0" ')(town)
     assert "错误 T635  out/proof.xlsx" in tally("verify", cwd=town).err
+
+
+def test_a_formula_without_a_result_cannot_be_made_to_show_another(town: Path) -> None:
+    def change(sheet: Worksheet) -> None:
+        sheet["B5"].number_format, sheet["B6"].font = '[=4]"8";0', Font(color="FFFFFF")
+        sheet["A2"].number_format = '[$-804]yyyy"年"m"月"d"日";@'
+
+    before = appearance(town / BOOKS[2])
+    in_book(BOOKS[2], change)(town)
+    assert new_in(town / BOOKS[2], before) == ["unseen:B6", "worded:8"]
+
+
+def test_a_space_in_what_a_formula_counts_is_a_change(town: Path) -> None:
+    in_book(BOOKS[2], lambda sheet: sheet.cell(6, 2, sheet["B6"].value.replace("有效", "有效 ")))(town)
+    assert "核对!B6" in tally("verify", cwd=town).err

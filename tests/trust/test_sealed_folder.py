@@ -177,6 +177,7 @@ def test_a_hash_changed_on_the_sealing_record_is_told_by_any_edition(
         "out/seal.json.png",
         "entry/公布单.docx",
         "scan/公布单.pdf",
+        "entry/公布单.xlsm",
     ],
 )
 def test_a_document_does_not_pass_under_the_name_of_a_lock(name: str, town: Path) -> None:

@@ -3,16 +3,15 @@
 from __future__ import annotations
 
 import io
-import re
 from zipfile import ZipFile
 
 from tally.domain.message import say
 from tally.sheets.beside_cells import told_beside
+from tally.sheets.stored_results import one_spelling
 from tally.sheets.table import Flaw, address
 from tally.sheets.xlsx import Spreadsheet
 
 DRAWN = say("图形、批注")
-_SPELLED = re.compile(r"\s|(?<=TRUE)\(\)|(?<=FALSE)\(\)", re.IGNORECASE)
 _NOT_YET = (Flaw.FORMULA_WITHOUT_VALUE, Flaw.ERROR_VALUE)  # the program stores no results; programs that save do
 
 
@@ -31,7 +30,7 @@ def shown_cells(content: bytes) -> dict[str, str]:
         cells[sheet.title] = f"{sheet.sheet_state} {rules} {away}"
         for cell in (cell for row in sheet.iter_rows() for cell in row):
             text = "" if cell.value is None else str(cell.value)
-            text = _SPELLED.sub("", text).upper() if cell.data_type == "f" else text
+            text = one_spelling(text) if cell.data_type == "f" else text
             if text or cell.comment:
                 cells[f"{sheet.title}!{cell.coordinate}"] = f"{text}｜{cell.number_format}｜{cell.comment}"
         for at, flaw in seen.table(sheet.title).untrusted.items():

@@ -8,11 +8,13 @@ from __future__ import annotations
 import re
 from pathlib import Path
 
-READ = re.compile(r"\.(docx?|wps|rtf|odt|pdf|xlsx?|et|ods|csv|txt|md|html?|mht|pptx?)", re.IGNORECASE)
+READ = re.compile(
+    r"\.(do[ct][xm]?|wps|rtf|od[tsp]|pdf|xl[st][xmb]?|et|csv|txt|md|[xs]?html?|mht(ml)?|pp[ts][xm]?)", re.IGNORECASE
+)
 _PICTURE = re.compile(r"\.(png|jpe?g|jfif|gif|bmp|tiff?|webp|heic|svg|ofd)", re.IGNORECASE)
 _FOLDERS = ("__MACOSX", "__pycache__")  # what archives of a Mac, and Python, add
 _PREVIEWS = ("Thumbs.db", ".DS_Store")
-_TEXT = re.compile(r"\.(rtf|csv|txt|md|html?|mht)", re.IGNORECASE)  # no office program locks these
+_TEXT = re.compile(r"\.(rtf|csv|txt|md|[xs]?html?|mht(ml)?|svg)", re.IGNORECASE)  # no office program locks these
 _LARGEST_LOCK = 1000  # bytes: whoever has the document open, and since when
 _OF_A_MAC = b"\x00\x05\x16\x07"  # how `._…` begins, which holds colours and icons
 

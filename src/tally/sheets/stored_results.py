@@ -21,7 +21,7 @@ from zipfile import ZipFile
 Value = Any  # a number, a text, a truth, None of an empty cell, or a tuple of them for several cells
 _FORMULA = re.compile(rb"<(?:[^\s<>/:]+:)?f[\s/>]")
 _UNCALCULATED = re.compile(rb"<c [^<>]*><f(?: [^<>]*)?>[^<]*</f>(?:<v></v>|<v ?/>)?</c>")
-_SPELLED = re.compile(r"[\s']|\(\)|_XL\w+\.")
+_SPELLED = re.compile(r"""("[^"]*")|[\s']|\(\)|_XL\w+\.""")
 _TOKEN = re.compile(
     r"""(?:"[^"]*")+|(?:(?P<sheet>(?:'[^']*')+|\w+)!)?(?P<cells>\$?[A-Z]+\$?\d+(?::\$?[A-Z]+\$?\d+)?)"""
     r"|<>|[<>]?=|(?:TRUE|FALSE)(?:\(\))?"
@@ -31,12 +31,17 @@ _LARGEST, _LONGEST = 1 << 64, 32767  # what a cell holds: a chain of formulas wo
 _RELATIONS = {"<>": "NotEq", "<=": "LtE", ">=": "GtE", "<": "Lt", ">": "Gt", "=": "Eq", "": "Eq"}
 
 
+def one_spelling(formula: str) -> str:
+    """Return a formula without what programs spell differently; a space within quotes changes what it counts."""
+    return _SPELLED.sub(r"\1", formula.upper())
+
+
 def formulas(content: bytes) -> dict[tuple[str, int, int], str]:
-    """Return the formulas of an .xlsx workbook by sheet, row and column, without what programs spell differently."""
+    """Return the formulas of an .xlsx workbook by sheet, row and column."""
     with suppress(TypeError, IndexError):  # the results are compared then
         cells = _cells(content, results=False) if any(map(_FORMULA.search, _sheets(content))) else {}
-        texts = {at: _formula(cell).upper() for at, cell in cells.items() if cell.data_type == "f"}
-        return {(sheet, row - 1, column - 1): _SPELLED.sub("", text) for (sheet, row, column), text in texts.items()}
+        texts = {at: one_spelling(_formula(cell)) for at, cell in cells.items() if cell.data_type == "f"}
+        return {(sheet, row - 1, column - 1): text for (sheet, row, column), text in texts.items()}
     return {}
 
 

@@ -70,3 +70,8 @@ def test_all_columns_moved_on_by_one() -> None:
 def test_all_columns_typed_from_the_other_end() -> None:
     votes = (55, 54, 49, 49, 36, 22, 19)
     assert exchanged([Team(60, votes), Team(60, votes[::-1])])
+
+
+def test_abstentions_stay_where_two_signs_are_exchanged() -> None:
+    right, wrong = Team(60, (58, 55, 2), (1, 3, 40)), Team(60, (1, 3, 40), (58, 55, 2))
+    assert Exchanged(1, ()) in exchanged([right, wrong])

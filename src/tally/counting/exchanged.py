@@ -27,10 +27,11 @@ _SPREADS = 16  # the square of four: so many spreads apart, two shares are no mo
 
 @frozen
 class Team:
-    """The valid ballots of a team, and how many of them approve each candidate."""
+    """The valid ballots of a team, and how many of them approve, and oppose, each candidate."""
 
     ballots: int
     approve: tuple[int, ...]
+    oppose: tuple[int, ...] = ()
 
     def mirrored(self) -> Team:
         """Return the team as if its signs meant the contrary."""
@@ -69,7 +70,8 @@ def exchanged(teams: Sequence[Team]) -> list[Exchanged]:
         moved = _contrary(team, rest, astray, limit)
         contrary = _is_mirrored(team, rest, limit)
         fits = _fits if len(others) > 1 else _fits_closely
-        if contrary and fits(team.mirrored(), rest) and _agree(others):
+        turned = [team.mirrored(), *([Team(team.ballots, team.oppose)] if team.oppose else [])]  # abstentions stay
+        if contrary and any(fits(other, rest) for other in turned) and _agree(others):
             found.append(Exchanged(at, ()))
         elif moved and fits(_put_in_order(team, rest, moved), rest) and _agree(others):
             found.append(Exchanged(at, moved))
@@ -154,7 +156,10 @@ def _differences(team: Team, rest: Team) -> Iterator[tuple[int, int]]:
 
 def exchange_problems(contest: Contest, piles: Sequence[tuple[str, Count]]) -> list[Problem]:
     """Warn of named piles that seem to have columns exchanged (T880) or signs that mean the contrary (T881)."""
-    teams = [Team(count.valid, tuple(candidate.approve for candidate in count.candidates)) for _, count in piles]
+    teams = [
+        Team(count.valid, tuple(one.approve for one in count.candidates), tuple(one.oppose for one in count.candidates))
+        for _, count in piles
+    ]
     problems = []
     named = [name for name, count in piles if count.valid]
     of_two = len(named) == 2

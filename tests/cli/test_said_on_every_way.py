@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import os
 from pathlib import Path
 
 import pytest
+from openpyxl import load_workbook
 
 from building import TEN, a_whole_folder, a_workbook, ballot_rows
 from running import tally
@@ -52,3 +54,59 @@ def test_a_trial_without_a_team_and_the_line_that_follows_it(tmp_path: Path) -> 
     run = tally("count", "一组.xlsx", "三组.xlsx", "--seats=3", "--present=10", "--legend=L1", cwd=tmp_path)
     assert "没有票号4–7；找不到“二组”" in run.err
     assert "--seats 3 --present 10 --legend L1" in run.out
+
+
+def test_a_trial_of_files_that_overlap(tmp_path: Path) -> None:
+    a_workbook(tmp_path / "a.xlsx", {"党委委员": ROWS[:6]})
+    a_workbook(tmp_path / "b.xlsx", {"党委委员": [ROWS[0], *ROWS[5:]]})
+    assert "票号5在两个文件里" in tally("count", "a.xlsx", "b.xlsx", "--seats=3", cwd=tmp_path).err
+
+
+def test_slips_in_settling_two_entries(tmp_path: Path) -> None:
+    folder = a_whole_folder(tmp_path)
+    other = [RULED[0], ["党委委员", 5, "", "无效", "罗白云", "破损"]]
+    a_workbook(folder / "a.xlsx", {"党委委员": ROWS, "裁定表": RULED})
+    a_workbook(folder / "b.xlsx", {"党委委员": [ROWS[0], (1, "×", *ROWS[1][2:]), *ROWS[2:]], "裁定": other})
+    tally("reconcile", "a.xlsx", "b.xlsx", "--out=k.xlsx", cwd=folder)
+    workbook = load_workbook(folder / "k.xlsx")
+    next(cell for row in workbook["核对"] for cell in row if cell.value == "核定").offset(1).value = "乙"
+    workbook.save(folder / "k.xlsx")
+    assert "T610" in tally("reconcile", "b.xlsx", "a.xlsx", "--apply=k.xlsx", cwd=folder).err
+    assert "T511  b.xlsx" in tally("reconcile", "a.xlsx", "b.xlsx", "--apply=k.xlsx", cwd=folder).err
+    assert "裁定" in load_workbook(folder / "out" / "agreed.xlsx").sheetnames
+    assert "T873" in tally("count", "a.xlsx", cwd=folder).err
+
+
+def test_what_comes_after_the_count(tmp_path: Path) -> None:
+    folder = a_whole_folder(tmp_path / "town")
+    tally("count", "ballots.xlsx", cwd=folder)
+    tally("count", "ballots.xlsx", "--partial", "--place=一", "--out=../stick", cwd=folder)
+    partial = tmp_path / "stick" / "一.partial.json"
+    (folder / "裁定.xlsx").touch()
+    (partial.parent / "election.toml.txt").touch()
+    said = tally("count", "--all", tmp_path, "--resume").err
+    assert "T511" in said
+    assert "T127" in said
+    (partial.parent / "election.toml.txt").unlink()
+    assert "T511" in tally("merge", partial, cwd=folder).err
+    (folder / "rulings.toml").touch()
+    assert "T698" in tally("next", cwd=folder).err
+    a_workbook(folder / "ballots.xlsx", {"党委委员": ROWS[:-1]})
+    os.utime(partial, (0, 0))
+    assert "T513" in tally("merge", partial, cwd=folder).err
+
+
+def test_other_rulings_in_the_folder(tmp_path: Path) -> None:
+    folder = a_whole_folder(tmp_path)
+    (folder / "rulings.toml").touch()
+    (folder / "rulings(1).toml").touch()
+    assert "T873" in tally("count", "ballots.xlsx", cwd=folder).err
+    (folder / "票").mkdir()
+    (folder / "票" / "裁定.xlsx").touch()
+    assert "T511" in tally("count", a_workbook(folder / "票" / "a.xlsx", {"党委委员": ROWS}), cwd=folder).err
+
+
+def test_a_trial_whose_first_file_names_no_office(tmp_path: Path) -> None:
+    a_workbook(tmp_path / "a.xlsx", {"Sheet1": ROWS[:6]})
+    a_workbook(tmp_path / "b.xlsx", {"党委委员": [ROWS[0], *ROWS[6:]]})
+    assert "选票10张" in tally("count", "a.xlsx", "b.xlsx", "--seats=3", cwd=tmp_path).out

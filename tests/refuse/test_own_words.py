@@ -11,7 +11,7 @@ from refuse.layouts import matrix
 from refuse.test_beside_the_marks import form, read, told
 
 
-@pytest.mark.parametrize("title", ["本表录的是不赞成票", "注：只录反对票", "党委委员选票（应选2名）"])
+@pytest.mark.parametrize("title", ["本表录的是不赞成票", "注：只录反对票", "党委委员选票（应选2名）", "实到150人"])
 def test_a_title_against_the_count(title: str, tmp_path: Path) -> None:
     assert told(read(tmp_path, [[title], *matrix()])) == ["T878"]
 

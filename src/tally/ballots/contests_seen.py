@@ -52,8 +52,13 @@ def ballots_seen(files: Sequence[FileSeen]) -> list[PartSeen]:
 def contests_seen(parts: Sequence[PartSeen]) -> tuple[ContestSeen, ...]:
     """Return the contests in the order in which they first appear; sheets of one office are one contest."""
     found: dict[str, list[PartSeen]] = {}
+    named = [part for part in parts if not (_is_of_a_team(part) or PurePath(part.office).suffix)]
+    offices = {part.office: set(part.candidates) for part in named}
     for part in parts:
-        found.setdefault(_office(part, found), []).append(part)
+        people = set(part.candidates)
+        alike = (office for office, theirs in offices.items() if 2 * len(people & theirs) > len(people | theirs))
+        office = part.office if part.office in offices else next(alike, None) or _office(part, found)
+        found.setdefault(office, []).append(part)
     return tuple(_together(f"c{number}", office, found[office]) for number, office in enumerate(found, start=1))
 
 
@@ -74,15 +79,17 @@ def _together(contest_id: str, office: str, parts: Sequence[PartSeen]) -> Contes
     )
 
 
+def _is_of_a_team(part: PartSeen) -> bool:
+    return bool(teams_named(part.office) or _UNNAMED.fullmatch(part.office))
+
+
 def _office(part: PartSeen, found: Mapping[str, Collection[PartSeen]]) -> str:
     """Return what a contest is called: where no heading says so after its file, or as another file with its people.
 
     A sheet called after a team (二组), or not named at all, is a pile of the contest that has the same people.
     """
     people = set(part.candidates)
-    if teams_named(part.office) or _UNNAMED.fullmatch(part.office):
+    if _is_of_a_team(part):
         return next((office for office, (first, *_) in found.items() if people == set(first.candidates)), part.office)
-    if not PurePath(part.office).suffix:
-        return part.office
     same = (office for office, parts in found.items() if any(people & set(other.candidates) for other in parts))
     return next(same, PurePath(part.office).stem)

@@ -49,17 +49,16 @@ def other_key(grid: Grid, legend: Legend) -> list[Problem]:
     return [] if said is None else [_otherwise(grid.place(), said, remedy)]
 
 
-def other_seats(grid: Grid, election: Election) -> Iterator[Problem]:
-    """Warn where the title of a first vote's sheet names a number to be elected that no contest has (T878)."""
-    if election.previous is None and not election.preliminary:
-        for text in grid.words_within(_TITLES):
-            said = (
-                re.search(r"应选(?:名额|人数|[党纪委员]{2,4})?[:：\s]*(\d{1,3})[名人]", text)
-                if "应选" in text
-                else None
-            )
-            if said and all(contest.seats != int(said[1]) for contest in election.contests):
+def other_figures(grid: Grid, election: Election) -> Iterator[Problem]:
+    """Warn where the title of a first vote's sheet has other seats, or more people, than the count has (T878)."""
+    titles = [text for text in grid.words_within(_TITLES) if "应选" in text or "实到" in text]
+    for text in titles if election.previous is None and not election.preliminary else ():
+        for said in re.finditer(r"(应选|实到)(?:名额|人数|代表|[党纪委员]{2,4})?[:：\s]*(\d{1,6})[名人]", text):
+            number = int(said[2])
+            if said[1] == "应选" and all(contest.seats != number for contest in election.contests):
                 yield _otherwise(grid.place(), said[0], say("对照选举办法，核对应选名额"))
+            elif said[1] == "实到" and number > (election.attendance.present or number):
+                yield _otherwise(grid.place(), said[0], say("对照选票查找漏录的票，核对实到人数和收回张数"))
 
 
 def more_collected(cover: Grid, election: Election) -> Iterator[Problem]:

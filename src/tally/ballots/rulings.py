@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Container, Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from pathlib import Path
 from typing import Annotated
 
@@ -143,10 +143,11 @@ def looks_like_rulings(grid: Grid) -> bool:
     return any(wanted <= {*map(str.strip, grid.row_texts(row))} and row + 1 < grid.rows for row in rows)
 
 
-def left_in_folder(election: Election, given: Container[Path]) -> list[Problem]:
+def left_in_folder(election: Election, given: Collection[Path]) -> list[Problem]:
     """Refuse workbooks called rulings that lie in the election's folder and were not given with the ballots (T511)."""
     folder = election.folder
-    beside = sorted(folder.iterdir()) if isinstance(folder, Path) and folder.is_dir() else ()
+    folders = {folder} | {path.parent for path in given if path.parent.parent == folder and path.parent.name != ".."}
+    beside = sorted(path for one in folders if isinstance(one, Path) and one.is_dir() for path in one.iterdir())
     found = say("文件名像是裁定，没有和选票一起给出，没有读入")
     remedy = say("写在 tally count 后面，和录入表一起给出；不用的，移到别的文件夹")
     return [

@@ -39,8 +39,9 @@ def called(file: str) -> str:
 
 def other_versions(election: Election, files: Sequence[str]) -> list[Problem]:
     """Say which files beside those counted seem to be other versions of them (T873, a warning)."""
-    given = {called(file): file for file in files}
-    beside = sorted(ballot_files_beside(election, files))
+    rulings = {path.name for path in election.folder.glob("rulings?*.toml")}
+    given = {called(file): file for file in (*files, "rulings.toml")}
+    beside = sorted(ballot_files_beside(election, files) | rulings)
     return [
         warning(
             "T873",

@@ -51,6 +51,7 @@ def command(
     if out is not None and Path(out).suffix.lower() != ".xlsx":
         raise MisuseError(say("要写成 {endings}", endings=".xlsx"), "--out")
     from tally.ballots.paths import open_elsewhere
+    from tally.ballots.rulings import left_behind, rulings_beside
     from tally.documents import reconciliation
     from tally.documents.ballot_sheets import write_new
     from tally.double_entry.compare import compare
@@ -70,7 +71,8 @@ def command(
         agreed, found = settle(read, compared, table)
         target = target or read.folder / "out" / "agreed.xlsx"
         write_new(target, reconciliation.agreed_entry(compared.entries, settled, agreed))
-        remarks += found
+        first, second = compared.entries
+        remarks += [*found, *left_behind(read, second.sheets, rulings_beside(read, first.sheets))]
     elif target is not None:
         write_new(target, reconciliation.sheet_to_settle(read, compared))
     if console.as_json:

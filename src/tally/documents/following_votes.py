@@ -7,6 +7,7 @@ from pathlib import Path
 
 from tally.documents.next_folder import next_folders
 from tally.documents.scaffold import write_scaffold
+from tally.documents.sources import ballots_changed
 from tally.domain.frozen import frozen
 from tally.domain.message import Translate
 from tally.domain.problem import Problem, refuse
@@ -52,7 +53,7 @@ def prepare_votes(
     directory = out or read.folder / "next"
     files = next_folders(read, previous, record, following, directory, translate)
     written = write_scaffold(directory, files)
-    remarks = [waiting] if waiting else []
+    remarks = [*ballots_changed(content, read.folder), *([waiting] if waiting else [])]
     if following and not (record.parent / SEAL).exists():  # a sealed journal stays; the new elections name their record
         details = {"check_code": content["check_code"], "folders": [one.folder for one in following]}
         if out is not None:

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from tally.ballots.ballot_file import AGREEMENT
 from tally.ballots.rulings import SHEET as RULINGS
+from tally.ballots.rulings import holds_rulings
 from tally.documents.ballot_sheets import cell_value, sheet_title
 from tally.documents.layout import table
 from tally.documents.printed_sheets import print_on_a4
@@ -147,8 +148,8 @@ def agreed_entry(entries: Sequence[Entry], settled: InputFile, agreed: Sequence[
             cell.font = Font(bold=True)
         sheet.freeze_panes = "B2"
     for table_ in entries[0].sheets:
-        if table_.sheet.strip() == RULINGS and RULINGS not in workbook.sheetnames:
-            sheet = workbook.create_sheet(RULINGS)
+        if holds_rulings(table_.sheet):
+            sheet = workbook.create_sheet(RULINGS)  # further ones are numbered
             for number, row in enumerate(table_.rows, start=1):
                 _row(sheet, number, row)
     kept = workbook.create_sheet(AGREEMENT)

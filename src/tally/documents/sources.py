@@ -157,16 +157,15 @@ def papers_waiting(record: Mapping[str, Any]) -> list[Problem]:
 
 
 def ballots_changed(record: Mapping[str, Any], folder: Path | None) -> list[Problem]:
-    """Say when ballots were changed after the count that papers are printed from (T698): they show the old figures."""
-    files = (
-        []
-        if folder is None
-        else [(file, folder / file["path"]) for file in record["inputs"] if file["role"] == "ballots"]
-    )
+    """Say when ballots or rulings were changed after the count (T698): what is made from it has the old figures."""
+    if folder is None or record["entry"] == "none":
+        return []
+    files = {folder / file["path"]: file for file in record["inputs"] if file["role"] in ("ballots", "rulings")}
     changed = [
         file["path"]
-        for file, path in files
-        if path.is_file() and sha256(path) != file["sha256"] and changed_since(file, path, (folder or path) / OUT) != ()
+        for path, file in files.items()
+        if path.is_file() and sha256(path) != file["sha256"] and changed_since(file, path, folder / OUT) != ()
     ]
+    changed += [path.name for path in folder.glob("rulings.toml") if path not in files]
     found, remedy = say("计票以后改动过，文书上仍是改动前的结果"), say("先重新计票：tally count；再打印文书")
     return [warning("T698", path, found, remedy) for path in changed]

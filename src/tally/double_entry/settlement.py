@@ -131,6 +131,10 @@ def cells(difference: Found, at: int) -> dict[str, str]:
 def _foreign(table: Table, entries: tuple[Entry, Entry]) -> list[Problem]:
     texts = {cell.strip() for row in table.rows for cell in row}
     missing = [file.path for entry in entries for file in entry.files if file.sha256 not in texts]
+    first = {cell.strip() for row in table.rows if "甲" in row[:1] for cell in row}
+    if not missing and first and any(file.sha256 not in first for file in entries[0].files):
+        found = say("两份录入的先后与核对单上的甲、乙相反")
+        return [error("T610", place(table.file, table.sheet), found, say("把命令里的两个文件对调"))]
     if not missing:
         return []
     found = say("这张核对单不是由 {files} 现在的内容做出的", files=tuple(dict.fromkeys(missing)))

@@ -7,7 +7,7 @@ from collections.abc import Container, Sequence
 from dataclasses import replace
 from typing import Any
 
-from tally.ballots.rulings import FILE, read_rulings
+from tally.ballots.rulings import FILE, left_in_folder, read_rulings
 from tally.counting.canvass import Canvass, Pile, canvass_counts, preconditions, void_before_counting
 from tally.counting.duplicates import (
     COPY,
@@ -53,6 +53,7 @@ def merge(election: Election, partials: Sequence[Partial]) -> tuple[Canvass, dic
     problems += _files_twice(ordered)
     here = read_rulings(election)
     problems += [*here.problems, *_other_rulings(here.rulings, rulings)]
+    problems += left_in_folder(election, {election.folder / file.path for one in ordered for file in one.inputs})
     piles: dict[str, list[PileCount]] = {
         contest.id: [pile for partial in ordered for pile in partial.piles.get(contest.id, ())]
         for contest in election.contests

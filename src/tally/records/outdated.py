@@ -31,7 +31,7 @@ def outdated(election: Election, paths: Sequence[Path], partials: Sequence[Parti
     problems = []
     for path, partial in zip(paths, partials, strict=True):
         problems += [_another(path, partial, other) for other in others if _is_another(path, partial, other)]
-        problems += _changed_since(path, partial)
+        problems += _changed_since(path, partial, election.folder)
     return problems
 
 
@@ -55,10 +55,10 @@ def _another(path: Path, partial: Partial, other: Path) -> Problem:
     return error("T626", partial.place, found, say("问计票点最后一次计票的核验码，合并那一份；旧的移到别处"))
 
 
-def _changed_since(path: Path, partial: Partial) -> Iterator[Problem]:
-    """Look at the ballots where they lay when they were counted: in the folder above `out`, or beside the partial."""
+def _changed_since(path: Path, partial: Partial, here: Path) -> Iterator[Problem]:
+    """Look at the ballots where they lay when they were counted, above `out` or beside the partial, and `here`."""
     for file in (file for file in partial.inputs if file.role != "rulings"):  # those are compared anyway
-        for folder in (path.absolute().parent.parent, path.absolute().parent):
+        for folder in (path.absolute().parent.parent, path.absolute().parent, here):
             ballots = folder / file.path
             if not ballots.is_file() or ballots.stat().st_mtime <= path.stat().st_mtime:
                 continue

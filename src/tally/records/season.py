@@ -16,6 +16,7 @@ from platform import node
 from typing import Any
 
 from tally.ballots.paths import SUFFIXES
+from tally.ballots.rulings import left_in_folder, read_rulings
 from tally.ballots.versions import other_versions
 from tally.counting.canvass import FOR_PEOPLE
 from tally.counting.engine import Engine, Load, here, run
@@ -37,6 +38,7 @@ from tally.records.seal_check import check_seal
 from tally.records.second_thoughts import files_counted, second_thoughts
 from tally.records.store import FILE as RECORD
 from tally.records.store import read_record
+from tally.settings.toml_file import misnamed
 from tally.sheets.parquet import sha256_of
 
 BALLOTS = "ballots"
@@ -154,11 +156,12 @@ def unchanged_record(election: Election, second: str | None) -> dict[str, Any] |
             now.add((shown, sha256_of(path, shown)))
         if (election.folder / "rulings.toml").exists():
             now.add(("rulings.toml", sha256_of(election.folder / "rulings.toml", "rulings.toml")))
+        unread = [*read_rulings(election).problems, *left_in_folder(election, ())]
         out = election.folder / OUT
         same = kept == now and is_published(record, out) and _by_this_version(out, record["check_code"])
     except (Problems, OSError, KeyError, TypeError):
         return None
-    return record if same else None
+    return record if same and not errors_among(unread) else None
 
 
 def _by_this_version(out: Path, code: str) -> bool:
@@ -243,7 +246,7 @@ def _folders(root: Path) -> Iterator[Path]:
     for directory, inside, files in os.walk(
         root, followlinks=True, onerror=lambda refused: closed.append(Path(refused.filename))
     ):
-        if FILE in (*files, *inside):
+        if FILE in (*files, *inside) or f"{FILE}.txt" in files:
             yield Path(directory)
         inside[:] = [name for name in sorted(inside) if _is_entered(name, Path(directory), entered)]
     yield from (path for path in closed if path != root)
@@ -314,6 +317,8 @@ def count_folder(root: Path, folder: Path, second: str | None, resume: bool) -> 
     try:
         if not folder.exists():
             raise Problems([error("T919", node(), say("那里看不到这个选举目录"), _SHARED)])
+        if os.path.exists(f"{folder / FILE}.txt") and (renamed := misnamed(folder / FILE)):  # noqa: PTH110 - never raises
+            raise Problems([renamed])
         election = read_election(folder / FILE)
         unit = election.unit or election.title
         sealed = sealed_record(election, second)

@@ -195,12 +195,12 @@ def test_a_proof_that_cannot_be_read_is_named(town: Path) -> None:
 
 def test_a_formula_without_a_result_cannot_be_made_to_show_another(town: Path) -> None:
     def change(sheet: Worksheet) -> None:
-        sheet["B5"].number_format, sheet["B6"].font = '[=4]"8";0', Font(color="FFFFFF")
-        sheet["A2"].number_format = '[$-804]yyyy"年"m"月"d"日";@'
+        sheet["B5"].number_format, sheet["D6"].font = "d", Font(color="FFFFFF")
+        sheet["C5"].number_format = "0_);[Red](0)"
 
     before = appearance(town / BOOKS[2])
     in_book(BOOKS[2], change)(town)
-    assert new_in(town / BOOKS[2], before) == ["unseen:B6", "worded:8"]
+    assert new_in(town / BOOKS[2], before) == ["masked:B", "masked:D"]
 
 
 def test_a_space_in_what_a_formula_counts_is_a_change(town: Path) -> None:

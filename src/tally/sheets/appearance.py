@@ -20,8 +20,8 @@ from tally.domain.problem import Problems
 from tally.sheets.fonts import is_ordinary, shows_other_signs
 from tally.sheets.package import BROKEN
 from tally.sheets.stored_results import false_results
-from tally.sheets.styles import Colours, read_styles
-from tally.sheets.table import address
+from tally.sheets.styles import Colours, change_of, read_styles
+from tally.sheets.table import Flaw, address
 from tally.sheets.workbook import open_workbook
 
 WORKBOOKS = frozenset({".xlsx", ".xlsm", ".xls", ".et", ".ods", ".csv"})
@@ -42,8 +42,7 @@ KINDS: Mapping[str, Message] = {
     "narrow": say("挤窄的列宽"),
     "guide": say("藏在格里的注音"),
     "unread": say("读不了的部分，样子没有核对"),
-    "worded": say("数字格式添上的字"),
-    "unseen": say("划掉或看不见的公式结果"),
+    "masked": say("让一列里的字显示成别样的格式"),
     "result": say("公式算不出的结果"),
 }
 _STYLES, _THEME = "xl/styles.xml", "xl/theme/theme1.xml"
@@ -68,11 +67,8 @@ _LEAST = {  # points and letters in which a sign is still read; no round figures
     "defaultColWidth": ("narrow", 1.4),
     "width": ("narrow", 1.4),
 }
-_NO_WORDS = re.compile(  # of a number format: what stands for the figure, and what programs put to days and money
-    r""""(?:TRUE|FALSE)"|"([^"]*)"|\\(.)|\[\$([^]-]*)[^]]*]|\[[^]]*]|_.|General|AM/PM|E[+-]|[0#?@ymdhsa]""",
-    re.IGNORECASE,
-)
-_AROUND = re.compile(r"[-\s.,:;/()*%$¥￥€£年月日时分秒上下午]")
+_AS_IT_IS = re.compile(r"(General|@|(#,##)?0+(\.0+)?(_.|\\? )?)(;[^;=<>@]+)?", re.IGNORECASE)  # number formats
+_BUILT_IN = dict.fromkeys(("0", "1", "2", "3", "4", "49"), "General")  # those of them that have only a number
 _TO_THE_END = re.compile(r"([A-Z]+)1:([A-Z]+)1048576|A(\d+):(?:XFD|AMJ)(\d+)")  # whole columns or rows, spelled out
 
 
@@ -134,7 +130,7 @@ def of_package(whole: bytes) -> Iterator[str]:
                 yield from (f"result:{at} {shown}" for at, shown in false_results(whole).items())
             except (TypeError, IndexError):
                 yield "unread:=…"
-        unseen = _unseen_styles(package)
+        masking = _masking_styles(package)
         for name in package.namelist():
             content = package.read(name)
             if content.startswith((b"\0\1\0\0", b"OTTO", b"ttcf", b"wOF")):  # brought along, under whatever name
@@ -142,15 +138,20 @@ def of_package(whole: bytes) -> Iterator[str]:
             elif name.endswith(".xml") and content:
                 for part in fromstring(content).iter():
                     yield from _of_element(part)
-                    if part.get("s", "0") in unseen and part.find("{*}f") is not None:
-                        yield f"unseen:{part.get('r')}"
+                    if part.get("s", "0") in masking and part.tag.endswith("}c") and len(part):
+                        yield "masked:" + part.get("r", "").rstrip("0123456789")
 
 
-def _unseen_styles(package: ZipFile) -> set[str]:
-    """Return the styles that strike out or hide a text. Of a formula that has no result yet, no reading tells it."""
+def _masking_styles(package: ZipFile) -> set[str]:
+    """Return the styles that do not show a cell as it is: as a day of the month, 82 votes are 22."""
     parts = {name: package.read(name) for name in (_STYLES, _THEME) if name in package.namelist()}
-    looks = read_styles(fromstring(parts.get(_STYLES, b"<none/>")), Colours(parts.get(_THEME, b"")))
-    return {str(number) for number, look in looks.styles.items() if look.flaw}
+    styles = fromstring(parts.get(_STYLES, b"<none/>"))
+    own = {one.get("numFmtId", ""): one.get("formatCode", "") for one in styles.iterfind("{*}numFmts/*")}
+    plain = {number for number, code in (_BUILT_IN | own).items() if _AS_IT_IS.fullmatch(code)}
+    looks = read_styles(styles, Colours(parts.get(_THEME, b""))).styles
+    unseen = {at for at, look in looks.items() if look.flaw in (Flaw.STRUCK, Flaw.UNSEEN)}
+    cells = enumerate(styles.iterfind("{*}cellXfs/*"))
+    return {str(at) for at, one in cells if one.get("numFmtId", "0") not in plain or at in unseen}
 
 
 def _of_element(part: Element) -> Iterator[str]:
@@ -178,8 +179,10 @@ def _of_cells(tag: str, part: Element) -> Iterator[str]:
                 yield f"{kind}:{value.removesuffix('.0')}" if kind else f"form:{name if key == 'val' else key}"
     if tag == "gradientFill":
         yield f"covered:{part.get('type', 'linear')}"
-    if tag == "numFmt" and (words := _AROUND.sub("", _NO_WORDS.sub(r"\1\2\3", part.get("formatCode", "")))):
-        yield f"worded:{words}"
+    if tag == "dxf":
+        codes = (one.get("formatCode", "") for one in part.iterfind("{*}numFmt"))
+        if change_of(part, Colours()).flaw or not all(map(_AS_IT_IS.fullmatch, codes)):
+            yield "masked:*"
     if tag == "rPh":
         yield "guide:" + "".join(part.itertext())
     for key in _LEAST.keys() & part.attrib.keys() if part.get("hidden") not in ("1", "true") else ():

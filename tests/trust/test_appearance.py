@@ -206,3 +206,20 @@ def test_a_formula_without_a_result_cannot_be_made_to_show_another(town: Path) -
 def test_a_space_in_what_a_formula_counts_is_a_change(town: Path) -> None:
     in_book(BOOKS[2], lambda sheet: sheet.cell(6, 2, sheet["B6"].value.replace("有效", "有效 ")))(town)
     assert "核对!B6" in tally("verify", cwd=town).err
+
+
+def test_what_looking_leaves_behind_accuses_nobody(town: Path) -> None:
+    """Scrolled under a frozen heading, styles for tables, a filter's empty drawing, the originals unpacked."""
+
+    def scrolled(sheet: Worksheet) -> None:
+        sheet.freeze_panes, sheet.sheet_view.topLeftCell = "A2", "D1"
+
+    in_book(BOOKS[0], scrolled)(town)
+    in_parts(BOOKS[1], "</cellStyles>", '</cellStyles><dxfs><dxf><font><color theme="0"/></font></dxf></dxfs>')(town)
+    with ZipFile(town / BOOKS[2], "a") as package:
+        package.writestr("xl/drawings/drawing1.xml", '<?xml version="1.0"?><xdr:wsDr xmlns:xdr="x"></xdr:wsDr>')
+    shutil.unpack_archive(town / "out" / "counted.zip", town / "out")
+    run = tally("verify", cwd=town)
+    assert run.status == 0, run.err
+    in_parts(BOOKS[0], 'topLeftCell="D1"', 'topLeftCell="A3"')(town)
+    assert "冻结" in tally("verify", cwd=town).err

@@ -240,7 +240,9 @@ def test_sealing_anew_puts_nothing_under_the_signed_seal(town: Path) -> None:
     assert tally("seal", cwd=town).status == 0
     run = tally("verify", signed, cwd=town)
     assert (run.status, "有：当选名单.txt\n" in run.err) == (0, True)
+    assert tally("seal", "--reopen", "--by", "甲", "--reason", "乙", cwd=town).status == 0
     set_cell(town / "ballots-second.xlsx", "B2", "×")
+    assert tally("seal", cwd=town).status == 0
     run = tally("verify", signed, cwd=town)
     assert "错误 T862" in run.err
 
@@ -256,3 +258,13 @@ def test_a_record_from_which_no_paper_can_be_printed_is_told_as_changed(town: Pa
     path = town / "out" / "result.json"
     path.write_text(path.read_text("utf-8").replace('"name": "丙三"', '"name": "戊五"', 1), "utf-8")
     assert "T604" in tally("verify", "--json", cwd=town).codes
+
+
+def test_sealed_anew_in_another_language_and_saved_again_it_is_what_was_signed(town: Path) -> None:
+    signed = sha256((town / "out" / "seal.json").read_bytes()).hexdigest()
+    for command in ("seal --reopen --by 甲 --reason 乙", "seal --lang en"):
+        assert tally(*command.split(), cwd=town).status == 0
+    paper = town / "out" / "D12-当选名单.txt"
+    paper.write_bytes(paper.read_bytes().replace(b"\n", b"\r\n"))
+    run = tally("verify", signed, "--json", cwd=town)
+    assert (run.status, run.codes) == (0, {"T635"})

@@ -68,14 +68,15 @@ def _sealing_record(
     folder: Path, election: Path, figures: dict[str, Any], lang: str, formats: Sequence[str]
 ) -> list[Path]:
     """Write D16 with the hash of the journal's last line, the one paper made after sealing."""
-    # It may have been printed before, with its lines empty.
-    there = {file.suffix.removeprefix(".") for file in folder.glob(f"*{SEALING_RECORD}*")}
-    wanted = [form for form in FORMATS if form in {"docx", "txt", *there, *formats}]
-    extra = {"sealed": figures}
+    # It may have been printed before, in any language: with its lines empty, or for a seal that was reopened.
+    there = set(folder.glob(f"*{SEALING_RECORD}*"))
+    forms = {"docx", "txt", *formats, *(file.suffix.removeprefix(".") for file in there)}
+    wanted = [form for form in FORMATS if form in forms]
+    record, extra = read_record(folder / FILE), {"sealed": figures}
     written = []
-    for name, content in render_all(
-        read_record(folder / FILE), [SEALING_RECORD], wanted, lang, election.parent, extra=extra
-    ):
-        write_atomically(folder / name, content, sealed_too=True)
-        written.append(folder / name)
+    for language in ("zh", "en") if there else [lang]:
+        for name, content in render_all(record, [SEALING_RECORD], wanted, language, election.parent, extra=extra):
+            if language == lang or folder / name in there:
+                write_atomically(folder / name, content, sealed_too=True)
+                written.append(folder / name)
     return written

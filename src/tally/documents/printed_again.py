@@ -88,7 +88,7 @@ def changed_papers(
         elif alike is Alike.IN_WORDS:
             problems.append(error("T854", name, OTHER_LOOK, again))
         elif alike is Alike.NOT:
-            found = say("这份文书与记录不符：打印以后被改动过，或记录、设置后来变了")
+            found = say("这份文书与记录不符：打印以后被改动过、由别的软件转成，或记录、设置后来变了")
             problems.append(error("T693", name, found, again))
         elif name.endswith((".docx", ".xlsx")) and (folder / name).read_bytes() not in expected[name]:
             problems.append(_saved_again(folder / name, expected[name]))

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import io
+import re
 from zipfile import ZipFile
 
 from tally.domain.message import say
@@ -12,6 +13,7 @@ from tally.sheets.table import Flaw, address
 from tally.sheets.xlsx import Spreadsheet
 
 DRAWN = say("图形、批注")
+_BLANK = re.compile(rb"<\?xml[^<]*<xdr:wsDr[^<]*(</xdr:wsDr>)?")  # LibreOffice saves one for a filter's buttons
 _NOT_YET = (Flaw.FORMULA_WITHOUT_VALUE, Flaw.ERROR_VALUE)  # the program stores no results; programs that save do
 
 
@@ -21,7 +23,11 @@ def shown_cells(content: bytes) -> dict[str, str]:
     from openpyxl import load_workbook
 
     with ZipFile(io.BytesIO(content)) as package:
-        drawn = [name for name in package.namelist() if "drawing" in name.lower()]
+        drawn = [
+            name
+            for name in package.namelist()
+            if "drawing" in name.lower() and not _BLANK.fullmatch(package.read(name))
+        ]
     cells = {str(DRAWN): str(drawn)} if drawn else {}
     seen = Spreadsheet(content, "", "")
     for sheet in load_workbook(io.BytesIO(content)).worksheets:

@@ -21,7 +21,7 @@ from tally.records import journal, paper_index
 from tally.records.atomic import SEAL
 from tally.records.originals import original
 from tally.records.publish import RECOUNT, REPLACED
-from tally.records.seal import elections_below, files_beside, made_files
+from tally.records.seal import elections_below, files_beside, made_files, read_manifest
 from tally.records.store import FILE, read_record
 
 FEWEST_DIGITS = 8  # of a hash that nobody types to its end
@@ -139,14 +139,23 @@ def _of_earlier_seals(record: Mapping[str, Any], folder: Path, known: set[str]) 
 
 def _since(manifest: Mapping[str, Any], record: Mapping[str, Any], folder: Path) -> tuple[tuple[str, ...], ...]:
     """Return the files that are not as a manifest lists them, and those it does not list. The record answers for its
-    inputs, and the index of papers grows with them."""
+    inputs, the present manifest for what it lists alike, and the index of papers grows with them."""
     root, listed = folder.parent, {file["path"]: file["sha256"] for file in manifest["files"]}
     answered = {f"{folder.name}/{paper_index.FILE}", *(entry["path"] for entry in record["inputs"])}
     answered |= {f"{folder.name}/{REPLACED}/{path.name}" for path in folder.glob(_EARLIER_SEALS)}
+    with suppress(Problems):
+        present = _listing(json.loads(read_manifest(folder)))
+        answered |= {path for path, entry in _listing(manifest).items() if present.get(path) == entry}
     there = sorted({*listed, *made_files(folder, root), *files_beside(root, folder), *elections_below(root)} - answered)
     kept = (path for path in there if path in listed and (root / path).is_file())
     changed = tuple(path for path in kept if journal.sha256(root / path) != listed[path])
     return changed, tuple(path for path in there if path not in listed and path not in manifest.get("elections", ()))
+
+
+def _listing(manifest: Mapping[str, Any]) -> dict[str, tuple[object, ...]]:
+    """Return all that a manifest holds of each file."""
+    shown, looks = (dict(manifest.get(key, ())) for key in ("shown", "appearance"))
+    return {one["path"]: (one["sha256"], shown.get(one["path"]), looks.get(one["path"])) for one in manifest["files"]}
 
 
 def _of_record(record: Mapping[str, Any]) -> Iterator[PrintedValue]:

@@ -130,7 +130,7 @@ def of_package(whole: bytes) -> Iterator[str]:
                 yield from (f"result:{at} {shown}" for at, shown in false_results(whole).items())
             except (TypeError, IndexError):
                 yield "unread:=…"
-        masking = _masking_styles(package)
+        masking, at_times = _masking_styles(package)
         for name in package.namelist():
             content = package.read(name)
             if content.startswith((b"\0\1\0\0", b"OTTO", b"ttcf", b"wOF")):  # brought along, under whatever name
@@ -140,10 +140,12 @@ def of_package(whole: bytes) -> Iterator[str]:
                     yield from _of_element(part)
                     if part.get("s", "0") in masking and part.tag.endswith("}c") and len(part):
                         yield "masked:" + part.get("r", "").rstrip("0123456789")
+                    if part.tag.endswith("}cfRule") and (part.get("dxfId") in at_times or any(map(_masks, part))):
+                        yield "masked:*"
 
 
-def _masking_styles(package: ZipFile) -> set[str]:
-    """Return the styles that do not show a cell as it is: as a day of the month, 82 votes are 22."""
+def _masking_styles(package: ZipFile) -> tuple[set[str], set[str]]:
+    """Return the styles and conditional ones that do not show a cell as it is: as a day, 82 votes are 22."""
     parts = {name: package.read(name) for name in (_STYLES, _THEME) if name in package.namelist()}
     styles = fromstring(parts.get(_STYLES, b"<none/>"))
     own = {one.get("numFmtId", ""): one.get("formatCode", "") for one in styles.iterfind("{*}numFmts/*")}
@@ -151,7 +153,13 @@ def _masking_styles(package: ZipFile) -> set[str]:
     looks = read_styles(styles, Colours(parts.get(_THEME, b""))).styles
     unseen = {at for at, look in looks.items() if look.flaw in (Flaw.STRUCK, Flaw.UNSEEN)}
     cells = enumerate(styles.iterfind("{*}cellXfs/*"))
-    return {str(at) for at, one in cells if one.get("numFmtId", "0") not in plain or at in unseen}
+    always = {str(at) for at, one in cells if one.get("numFmtId", "0") not in plain or at in unseen}
+    return always, {str(at) for at, one in enumerate(styles.iterfind("{*}dxfs/*")) if _masks(one)}
+
+
+def _masks(change: Element) -> bool:
+    codes = (one.get("formatCode", "") for one in change.iterfind("{*}numFmt"))
+    return change_of(change, Colours()).flaw is not None or not all(map(_AS_IT_IS.fullmatch, codes))
 
 
 def _of_element(part: Element) -> Iterator[str]:
@@ -179,10 +187,6 @@ def _of_cells(tag: str, part: Element) -> Iterator[str]:
                 yield f"{kind}:{value.removesuffix('.0')}" if kind else f"form:{name if key == 'val' else key}"
     if tag == "gradientFill":
         yield f"covered:{part.get('type', 'linear')}"
-    if tag == "dxf":
-        codes = (one.get("formatCode", "") for one in part.iterfind("{*}numFmt"))
-        if change_of(part, Colours()).flaw or not all(map(_AS_IT_IS.fullmatch, codes)):
-            yield "masked:*"
     if tag == "rPh":
         yield "guide:" + "".join(part.itertext())
     for key in _LEAST.keys() & part.attrib.keys() if part.get("hidden") not in ("1", "true") else ():

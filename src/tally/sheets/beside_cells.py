@@ -125,11 +125,19 @@ def _told(sheet: Element) -> Iterator[tuple[Message, Iterator[str]]]:
              for key in ("promptTitle", "prompt", "errorTitle", "error"))  # fmt: skip
     yield HINTS, hints
     yield LINKS, (" ".join(part.attrib.values()) for name, part in parts if name == "hyperlink")
-    frozen = any(name == "pane" and "frozen" in part.get("state", "") for name, part in parts)
-    views = (part.get("topLeftCell", "A1") for name, part in parts if name == "sheetView" and frozen)
-    yield FROZEN, (at for at in views if at != "A1")
+    yield FROZEN, (at for name, part in parts if name == "sheetView" for at in _frozen_from(part))
     yield MERGED, (part.get("ref", "") for name, part in parts if name == "mergeCell")
     yield MORE, (name for name, _ in parts if _DRAWN.fullmatch(name))
+
+
+def _frozen_from(view: Element) -> Iterator[str]:
+    """Yield where a view begins if nobody can scroll back from there; the way that is not frozen, everybody can."""
+    at = view.get("topLeftCell", "A1")
+    column = at.rstrip("0123456789")
+    moved = {"xSplit": column != "A", "ySplit": at != f"{column}1"}
+    for pane in view.iterfind("{*}pane"):
+        if "frozen" in pane.get("state", "") and any(moved[way] and pane.get(way, "0") != "0" for way in moved):
+            yield at
 
 
 def _listed(words: Iterator[str]) -> str:

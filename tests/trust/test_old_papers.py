@@ -138,6 +138,7 @@ def test_pictures_and_exports_are_compared_and_strangers_named(counted: Path) ->
     out = counted / "out"
     assert tally("report", "--format", "svg,check,board", "--quiet", cwd=counted).status == 0
     assert tally("export", "--format", "csv,sp1500-100", "--quiet", cwd=counted).status == 0
+    (out / "figures.csv").write_text((out / "figures.csv").read_text("utf-8-sig"), "gb18030", newline="\r\n")
     (out / "备忘.md").write_text("下午三时", "utf-8")
     run = tally("verify", "--json", cwd=counted)
     assert (run.status, run.codes) == (0, {"T867"})

@@ -105,6 +105,10 @@ def test_papers_of_an_earlier_seal_are_answered(town: Path) -> None:
         run = tally("verify", value, cwd=town)
         assert (run.status, "T862" in run.err, "仍然算数" in run.err) == (1, True, True)
     assert tally("verify", f"out/replaced/{first}/result.json", cwd=town).status == 0
+    assert tally("seal", cwd=town).status == 0
+    with next(town.glob("out/replaced/*/D16*.docx")).open("ab") as paper:
+        paper.write(b" ")
+    assert f"tally verify out/replaced/{first}/result.json" in tally("verify", cwd=town).err
 
 
 @pytest.mark.parametrize(("cell", "value", "said"), [("B2", '="○"', "公式"), ("A13", "合计", "A13")])

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import csv
 import re
 from collections.abc import Iterable
 from enum import IntEnum
@@ -12,7 +13,7 @@ from tally.domain.problem import Problems
 from tally.domain.text_file import as_written
 from tally.sheets.package import BROKEN
 
-DAMAGED = (*BROKEN, LookupError, TypeError, AttributeError, ParseError, Problems)
+DAMAGED = (*BROKEN, LookupError, TypeError, AttributeError, ParseError, csv.Error, Problems)
 
 
 class Alike(IntEnum):
@@ -30,8 +31,10 @@ def read_alike(suffix: str, content: bytes, printed: bytes) -> Alike:
     same = False
     try:
         match suffix:
-            case ".txt" | ".html" | ".md":
+            case ".txt" | ".html" | ".md" | ".json" | ".svg":
                 same = as_written(content) == printed
+            case ".csv":
+                same = _rows(printed, "utf-8-sig") in (_rows(content, "utf-8-sig"), _rows(content, "gb18030"))
             case ".docx":
                 from tally.documents.word_seen import seen
 
@@ -67,6 +70,11 @@ def tells(suffix: str, content: bytes, values: Iterable[str]) -> bool:
             text = content.decode("utf-8", "replace")
     bare = "".join(text.split())
     return all(re.search(rf"(?<![0-9A-Za-z]){re.escape(value)}(?![0-9A-Za-z])", bare) for value in values)
+
+
+def _rows(content: bytes, encoding: str) -> list[list[str]]:
+    """Return the cells of a list; spreadsheet programs save `true` in capitals."""
+    return list(csv.reader(content.decode(encoding, "replace").upper().splitlines()))
 
 
 def _pages(content: bytes) -> list[str]:

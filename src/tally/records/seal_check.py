@@ -16,6 +16,7 @@ from tally.domain.text_file import as_written
 from tally.records import journal
 from tally.records.atomic import SEAL
 from tally.records.later_votes import votes_after
+from tally.records.publish import REPLACED
 from tally.records.saved_again import SEE_ORIGINAL, SEE_SIGNED, changed_since, shown_digest
 from tally.records.seal import (
     RUNS,
@@ -66,6 +67,11 @@ def check_seal(folder: Path, election: Path, public: Path | None = None) -> tupl
             problems.append(warning("T635", path, say("文件重新保存过，内容没有变化"), see))
         elif path in beside and (file.suffix.lower() not in OF_BALLOTS.union(RUNS) or file.stem == STARTER):
             problems.append(warning("T635", path, say("封存以后被改动过；它不是计票用的文件")))
+        elif file.parent.parent.name == REPLACED and file.suffix in (".docx", ".xlsx"):
+            found = say("这份更正以前的文件，封存以后保存过或改动过；它不影响现在的结果")
+            earlier = Path(path).with_name(FILE).as_posix()
+            remedy = say("与当时签了字的纸对照；当时的记录仍可复核：tally verify {record}", record=earlier)
+            problems.append(error("T635", path, found, remedy))
         else:
             problems.append(error("T635", path, say("封存以后被改动过（SHA-256 不符）"), say("从备份取回封存时的文件")))
     around = files_beside(election.parent, folder) if "beside" in manifest else ()

@@ -39,6 +39,7 @@ def test_a_ruling_that_both_entries_have(tmp_path: Path) -> None:
         ("~$单.xlsx", "reconcile ballots.xlsx ballots.xlsx --apply 单.xlsx", "T924"),
         ("ballots-更正.xlsx", "count --all .", "T873"),
         ("ballots-更正.xlsx", "count ballots.xlsx --partial --place 一", "T873"),
+        ("ballots-更正.xlsx", "convert ballots.xlsx 丙.csv", "T873"),
         ("裁定.toml", "count ballots.xlsx", "T127"),
     ],
 )
@@ -54,6 +55,13 @@ def test_a_trial_without_a_team_and_the_line_that_follows_it(tmp_path: Path) -> 
     run = tally("count", "一组.xlsx", "三组.xlsx", "--seats=3", "--present=10", "--legend=L1", cwd=tmp_path)
     assert "没有票号4–7；找不到“二组”" in run.err
     assert "--seats 3 --present 10 --legend L1" in run.out
+
+
+def test_a_trial_of_teams_that_number_and_save_each_in_its_way(tmp_path: Path) -> None:
+    a_workbook(tmp_path / "一组.xlsx", {"党委委员": ROWS[:8]})
+    a_workbook(tmp_path / "二组.xlsx", {"党委委员": [*ROWS[:2], *ROWS[6:]]})
+    (tmp_path / "三组.csv").touch()
+    assert "没有票号2–5；没有给出 三组.csv" in tally("count", "一组.xlsx", "二组.xlsx", "--seats=3", cwd=tmp_path).err
 
 
 def test_a_trial_of_files_that_overlap(tmp_path: Path) -> None:

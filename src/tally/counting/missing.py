@@ -105,14 +105,16 @@ def seemingly_missing(election: Election, files: Sequence[str], numbers: Iterabl
     """Ask about a team's file, or a stretch of some contest's `numbers`, that is not there (T872, a warning): the
     number present may have been taken from the rows."""
     teams = [file for file in files if _OF_TEAMS.search(called(file))]
-    series = {_NUMERAL.sub("", file) for file in teams}
-    beside = sorted(file for file in ballot_files_beside(election, teams) if _NUMERAL.sub("", file) in series)
+    given = {*map(called, teams)}
+    series = {_NUMERAL.sub("", name) for name in given}
+    others = (file for file in ballot_files_beside(election, teams) if called(file) not in given)
+    beside = sorted(file for file in others if _NUMERAL.sub("", called(file)) in series)
     held = {_value(numeral) for file in teams for numeral in _NUMERAL.findall(called(file))}
-    names = lacking_in_series(map(called, teams))
+    names = lacking_in_series(given)
     lacking = [name for name in names if not held.issuperset(map(_value, _NUMERAL.findall(name)))]
     clue = say("找不到“{names}”；", names=_listed(lacking)) if lacking and len(teams) > 1 else NOTHING
     clue = say("没有给出 {files}；{more}", files=_listed(beside), more=NOTHING) if beside else clue
-    for parts in numbers:
+    for parts in (group for whole in numbers for group in _numbered_together(whole)):
         skipped = gaps(parts, sum(part.size for part in parts))
         stretches = [gap for gap in skipped if "–" in gap and not gap.endswith(("00", "50"))]  # teams begin at 101
         if stretches and len(skipped) <= MOST_IN_A_ROW:
@@ -120,6 +122,11 @@ def seemingly_missing(election: Election, files: Sequence[str], numbers: Iterabl
             break
     remedy = say("对照选票查找漏录的票，核对实到人数和收回张数")
     return [] if clue is NOTHING else [warning("T872", files[0], say("{clue}选票可能不全", clue=clue), remedy, "I1")]
+
+
+def _numbered_together(parts: Sequence[Numbers]) -> list[Sequence[Numbers]]:
+    from_one = [part for part in parts if part.has("1")]
+    return [[part] for part in from_one] if len(from_one) > 1 else [parts]
 
 
 def _gaps(election: Election, piles: Sequence[Entered], lacking: int, *, to_the_end: bool = False) -> list[str]:

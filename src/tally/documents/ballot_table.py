@@ -19,6 +19,7 @@ from tally.ballots.ballot_file import read_ballot_file
 from tally.ballots.headings import NUMBER_HEADING, read_headings
 from tally.ballots.paths import still_open
 from tally.ballots.rulings import left_behind
+from tally.ballots.versions import other_versions
 from tally.documents.ballot_workbook import refuse_unfit, write_workbook
 from tally.domain.ballot import Batch
 from tally.domain.election import Contest, Election
@@ -56,7 +57,8 @@ def tables_of(election: Election, target: SheetPath) -> tuple[dict[str, Any], li
         batch.contest: _table(grid, batch, contests[batch.contest])
         for batch, grid in zip(batches, read.grids, strict=True)
     }
-    return tables, [*read.problems, *left_behind(election, (sheet for _, sheet in read.sheets))]
+    rulings = left_behind(election, (sheet for _, sheet in read.sheets))
+    return tables, [*read.problems, *rulings, *other_versions(election, [shown])]
 
 
 def _refuse_several(batches: Sequence[Batch], contests: Mapping[str, Contest], shown: str) -> None:

@@ -64,6 +64,14 @@ def test_a_trial_of_teams_that_number_and_save_each_in_its_way(tmp_path: Path) -
     assert "没有票号2–5；没有给出 三组.csv" in tally("count", "一组.xlsx", "二组.xlsx", "--seats=3", cwd=tmp_path).err
 
 
+@pytest.mark.parametrize(("names", "start"), [("1-3团 4-6团", 6), ("三里村代表团 五里村代表团", 6), ("一组 二组", 11)])
+def test_teams_of_which_none_is_missing(names: str, start: int, tmp_path: Path) -> None:
+    first, second = (tmp_path / f"{name}.xlsx" for name in names.split())
+    a_workbook(first, {"党委委员": ROWS[:6]})
+    a_workbook(second, {"党委委员": [ROWS[0], *((at, *row[1:]) for at, row in enumerate(ROWS[6:], start))]})
+    assert "T872" not in tally("count", first, second, "--seats=3", cwd=tmp_path).err
+
+
 def test_a_trial_of_files_that_overlap(tmp_path: Path) -> None:
     a_workbook(tmp_path / "a.xlsx", {"党委委员": ROWS[:6]})
     a_workbook(tmp_path / "b.xlsx", {"党委委员": [ROWS[0], *ROWS[5:]]})

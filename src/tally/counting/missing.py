@@ -104,7 +104,8 @@ def skipped_numbers(election: Election, contest: Contest, piles: Sequence[Entere
 def seemingly_missing(election: Election, files: Sequence[str], numbers: Iterable[Sequence[Numbers]]) -> list[Problem]:
     """Ask about a team's file, or a stretch of some contest's `numbers`, that is not there (T872, a warning): the
     number present may have been taken from the rows."""
-    teams = [file for file in files if _OF_TEAMS.search(called(file))]
+    one_team = rf"(?<![\d{_DIGITS}十][-~至到、])({_NUMERAL.pattern})({_OF_TEAMS.pattern})"  # not 1-3团
+    teams = [file for file in files if re.search(one_team, called(file))]
     given = {*map(called, teams)}
     series = {_NUMERAL.sub("", name) for name in given}
     others = (file for file in ballot_files_beside(election, teams) if called(file) not in given)
@@ -114,9 +115,10 @@ def seemingly_missing(election: Election, files: Sequence[str], numbers: Iterabl
     lacking = [name for name in names if not held.issuperset(map(_value, _NUMERAL.findall(name)))]
     clue = say("找不到“{names}”；", names=_listed(lacking)) if lacking and len(teams) > 1 else NOTHING
     clue = say("没有给出 {files}；{more}", files=_listed(beside), more=NOTHING) if beside else clue
+    round_ = "0" if teams and clue is NOTHING else ("00", "50")  # teams begin at 41, or at 101
     for parts in (group for whole in numbers for group in _numbered_together(whole)):
         skipped = gaps(parts, sum(part.size for part in parts))
-        stretches = [gap for gap in skipped if "–" in gap and not gap.endswith(("00", "50"))]  # teams begin at 101
+        stretches = [gap for gap in skipped if "–" in gap and not gap.endswith(round_)]
         if stretches and len(skipped) <= MOST_IN_A_ROW:
             clue = say("没有票号{numbers}；{more}", numbers=tuple(stretches), more=clue)
             break

@@ -14,6 +14,7 @@ from openpyxl.worksheet.worksheet import Worksheet
 from building import a_whole_folder
 from office import needs_office, saved_as
 from running import tally
+from tally.records.saved_again import shown_digest
 from tally.sheets.appearance import appearance, new_in
 from trust.frauds import (
     DRESSED,
@@ -196,11 +197,12 @@ def test_a_proof_that_cannot_be_read_is_named(town: Path) -> None:
 def test_a_formula_without_a_result_cannot_be_made_to_show_another(town: Path) -> None:
     def change(sheet: Worksheet) -> None:
         sheet["B5"].number_format, sheet["D6"].font = "d", Font(color="FFFFFF")
+        sheet.column_dimensions["H"].number_format = "d"
         sheet["C5"].number_format = "0_);[Red](0)"
 
     before = appearance(town / BOOKS[2])
     in_book(BOOKS[2], change)(town)
-    assert new_in(town / BOOKS[2], before) == ["masked:B", "masked:D"]
+    assert new_in(town / BOOKS[2], before) == ["masked:B", "masked:D", "masked:H"]
 
 
 def test_a_space_in_what_a_formula_counts_is_a_change(town: Path) -> None:
@@ -223,3 +225,16 @@ def test_what_looking_leaves_behind_accuses_nobody(town: Path) -> None:
     assert run.status == 0, run.err
     in_parts(BOOKS[0], 'topLeftCell="D1"', 'topLeftCell="A3"')(town)
     assert "冻结" in tally("verify", cwd=town).err
+
+
+def test_a_link_is_the_same_however_a_program_stores_it(town: Path) -> None:
+    in_book(BOOKS[1], lambda sheet: setattr(sheet["A1"], "hyperlink", "http://a.example/"))(town)
+    before = shown_digest(town / BOOKS[1])
+    in_parts(BOOKS[1], "<hyperlink ", '<hyperlink display="a" ')(town)
+    assert shown_digest(town / BOOKS[1]) == before
+
+
+def test_a_proof_that_cannot_be_compared_is_not_called_changed(town: Path) -> None:
+    in_cell(BOOKS[0], 0, "A13", "合计")(town)
+    in_parts(BOOKS[2], "<sheets>", "<sheets> ")(town)
+    assert "保存过或改动过" in tally("verify", cwd=town).err

@@ -61,7 +61,8 @@ def _proof_looked_at(problem: Problem, record: Record, folder: Path, election: P
     try:
         changed = changed_cells(read_election(election), record, folder)
     except Problems:  # its ballots were changed too, which is said
-        return problem
+        found = say("封存以后保存过或改动过；计票用的文件恢复以后，才能核对它的内容")
+        return error("T635", problem.place, found, problem.remedy)
     if not changed:
         return warning("T635", problem.place, say("文件重新保存过，内容没有变化"), SEE_SIGNED)
     found = say("封存以后改动过{count}处：{cells}", count=len(changed), cells=tuple(changed[:5]))

@@ -21,7 +21,7 @@ from tally.sheets.fonts import is_ordinary, shows_other_signs
 from tally.sheets.package import BROKEN
 from tally.sheets.stored_results import false_results
 from tally.sheets.styles import Colours, change_of, read_styles
-from tally.sheets.table import Flaw, address
+from tally.sheets.table import Flaw, address, column_of
 from tally.sheets.workbook import open_workbook
 
 WORKBOOKS = frozenset({".xlsx", ".xlsm", ".xls", ".et", ".ods", ".csv"})
@@ -130,18 +130,30 @@ def of_package(whole: bytes) -> Iterator[str]:
                 yield from (f"result:{at} {shown}" for at, shown in false_results(whole).items())
             except (TypeError, IndexError):
                 yield "unread:=…"
-        masking, at_times = _masking_styles(package)
+        masking = _masking_styles(package)
         for name in package.namelist():
             content = package.read(name)
             if content.startswith((b"\0\1\0\0", b"OTTO", b"ttcf", b"wOF")):  # brought along, under whatever name
                 yield f"font:{sha256(content).hexdigest()[:12]}"
             elif name.endswith(".xml") and content:
-                for part in fromstring(content).iter():
+                root = fromstring(content)
+                for part in root.iter():
                     yield from _of_element(part)
-                    if part.get("s", "0") in masking and part.tag.endswith("}c") and len(part):
-                        yield "masked:" + part.get("r", "").rstrip("0123456789")
-                    if part.tag.endswith("}cfRule") and (part.get("dxfId") in at_times or any(map(_masks, part))):
-                        yield "masked:*"
+                yield from (f"masked:{column}" for column in _masked(root, *masking))
+
+
+def _masked(sheet: Element, always: Collection[str], at_times: Collection[str]) -> Iterator[str]:
+    """Yield the columns with cells in such styles. LibreOffice gives a cell without one that of its row or column."""
+    columns = [one for one in sheet.iterfind("{*}cols/*") if one.get("style") in always]
+    for row in sheet.iterfind("{*}sheetData/*") if always else ():
+        for cell in filter(len, row):
+            letters = cell.get("r", "").rstrip("0123456789")
+            at = column_of(letters.encode())
+            handed = (one.get("style") for one in columns if int(one.attrib["min"]) <= at <= int(one.attrib["max"]))
+            if cell.get("s", next(handed, row.get("s", "0"))) in always:
+                yield letters
+    if any(rule.get("dxfId") in at_times or any(map(_masks, rule)) for rule in sheet.iterfind(".//{*}cfRule")):
+        yield "*"
 
 
 def _masking_styles(package: ZipFile) -> tuple[set[str], set[str]]:

@@ -124,7 +124,8 @@ def _told(sheet: Element) -> Iterator[tuple[Message, Iterator[str]]]:
     hints = (part.get(key, "") for name, part in parts if name == "dataValidation"
              for key in ("promptTitle", "prompt", "errorTitle", "error"))  # fmt: skip
     yield HINTS, hints
-    yield LINKS, (" ".join(part.attrib.values()) for name, part in parts if name == "hyperlink")
+    links = (part for name, part in parts if name == "hyperlink")
+    yield LINKS, (" ".join(link.get(key, "") for key in ("ref", "location", "tooltip")) for link in links)
     yield FROZEN, (at for name, part in parts if name == "sheetView" for at in _frozen_from(part))
     yield MERGED, (part.get("ref", "") for name, part in parts if name == "mergeCell")
     yield MORE, (name for name, _ in parts if _DRAWN.fullmatch(name))

@@ -34,10 +34,10 @@ _WORDS = (  # of lists and meetings, that begin like a name
 def unlike_names(names: Sequence[str], places: Sequence[str]) -> Iterator[Problem]:
     """Ask about the few texts that are not like the Chinese names around them (T281, a warning).
 
-    >>> [one.place for one in unlike_names(["王小满", "扎西", "计立冬", "欧阳雨", "机动", "连任"], "ABCDEF")]
+    >>> [one.place for one in unlike_names(["王小满", "扎西", "计立冬", "欧阳雨", "机动", "连任", "外·力"], "ABCDEFG")]
     ['E', 'F']
     """
-    keys = [normalise(name).key for name in names]
+    keys = [normalise(name).written for name in names]
     strange = [at for at, key in enumerate(keys) if not _is_like_a_name(key)]
     for at in strange if 2 * len(strange) < len(keys) else ():
         found = say("“{name}”不像姓名，已算作一名候选人", name=names[at][:20])

@@ -16,6 +16,7 @@ from openpyxl.comments import Comment
 from building import a_whole_folder, a_workbook, ballot_rows
 from office import needs_office, saved_as
 from running import tally
+from tally.domain.check_code import check_code
 from tally.folder.election import read_election
 from tally.records.count_election import count_election
 from tally.records.differences import differences
@@ -40,6 +41,22 @@ def test_every_sample_holds(sample: str, tmp_path: Path) -> None:
     run = tally("verify", folder / "out" / "result.json")
     assert (run.status, run.err) == (0, "")
     assert run.out.startswith("相符：")
+
+
+@pytest.mark.parametrize(("older", "votes", "codes"), [(True, 0, {"T679"}), (True, 1, {"T608"}), (False, 0, {"T608"})])
+def test_another_version_may_have_warned_otherwise_and_not_counted_otherwise(
+    older: bool, votes: int, codes: set[str], tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    folder = a_whole_folder(tmp_path / "town")
+    election, ballots = read_election(folder / "election.toml"), [str(folder / "ballots.xlsx")]
+    record = count_election(election, ballots)[1]
+    said = {"code": "T883", "severity": "warning", "place": "", "found": "旧的提醒", "remedy": "", "rule": ""}
+    record["problems"].append(said)
+    record["contests"][0]["candidates"][0]["approve"] += votes
+    if older:
+        monkeypatch.setattr("tally.records.journal.version", lambda: "0.0.9")
+    path, _ = publish(record | {"check_code": check_code(record)}, folder / "out", election, ballots)
+    assert {problem.code for problem in verify(path).problems} == codes
 
 
 def test_ballots_saved_again_are_told_kind_by_kind(tmp_path: Path) -> None:

@@ -128,6 +128,12 @@ def length(folder: Path) -> int:
     return len(_texts(_bytes(folder)))
 
 
+def counted_by(folder: Path, code: str) -> str | None:
+    """Return the version of the program that last counted the record with a check code, None where no line says so."""
+    lines = [line for line in map(_parsed, _texts(_bytes(folder))) if code in _codes([line], "counted")]
+    return str(lines[-1].get("version")) if lines and is_whole(lines[-1]) else None
+
+
 def codes_expected(folder: Path) -> tuple[str, ...]:
     """Return the check code of the record beside the journal: a count that the journal must know of."""
     with contextlib.suppress(OSError, ValueError, RecursionError):

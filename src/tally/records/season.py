@@ -158,17 +158,10 @@ def unchanged_record(election: Election, second: str | None) -> dict[str, Any] |
             now.add(("rulings.toml", sha256_of(election.folder / "rulings.toml", "rulings.toml")))
         unread = [*read_rulings(election).problems, *left_in_folder(election, ())]
         out = election.folder / OUT
-        same = kept == now and is_published(record, out) and _by_this_version(out, record["check_code"])
+        same = kept == now and is_published(record, out) and journal.counted_by(out, record["check_code"]) == version()
     except (Problems, OSError, KeyError, TypeError):
         return None
     return record if same and not errors_among(unread) else None
-
-
-def _by_this_version(out: Path, code: str) -> bool:
-    """Whether the journal knows a record as last counted by this version of the program; raises `Problems`."""
-    counted = [line for line in journal.read(out) if line.get("act") == "counted"]
-    lines = [line for line in counted if line["details"]["check_code"] == code]
-    return bool(lines) and lines[-1].get("version") == version()
 
 
 def _entry_files(folder: Path, name: str) -> Iterator[Path]:

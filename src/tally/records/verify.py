@@ -15,16 +15,20 @@ from tally.counting.seen_numbers import Numbers
 from tally.domain.check_code import is_whole
 from tally.domain.election import Election
 from tally.domain.frozen import frozen
+from tally.domain.installed import version
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, error, errors_among, place, refuse, warning
 from tally.double_entry.entry import read_entry
 from tally.folder.election import FILE, read_election
 from tally.folder.previous import named_files
+from tally.records import journal
 from tally.records.count_election import count_election
 from tally.records.differences import Difference, differences, is_rounding
 from tally.records.originals import FILE as ORIGINALS
 from tally.records.originals import laid_out, original
+from tally.records.partial import remark_of
 from tally.records.plain_words import place_words, value_words
+from tally.records.publish import out_folder
 from tally.records.saved_again import SEE_ORIGINAL, changed_since, dressed_since, listed
 from tally.records.store import FILE as RECORD
 from tally.records.store import changed, leads_out, parse_record
@@ -85,11 +89,22 @@ def _verified(record: Mapping[str, Any], path: Path, found: Path, problems: Sequ
         and not _placed_since(difference)
         and not (_is_first_version(record) and is_rounding(difference))
     ]
+    counted_by = journal.counted_by(out_folder(path), str(record.get("check_code"))) if parted else None
+    if counted_by not in (None, version()) and all(difference.path[0] == "problems" for difference in parted):
+        problems, parted = [*problems, _other_remarks(path, counted_by), *map(remark_of, again["problems"])], []
     if not parted:
         problems = [_harmless(problem) if problem.code == "T607" else problem for problem in problems]
     return Verification(
         record, fields(compared), (*problems, *(_figure(difference, path, record) for difference in parted))
     )
+
+
+def _other_remarks(path: Path, counted_by: str | None) -> Problem:
+    """Return that versions differ in what they ask about, and in nothing else (T679, a warning)."""
+    found = say(
+        "记录是 {then} 版计出的；现在的 {now} 版计出的每个数都相同，只是提醒不同", then=counted_by, now=version()
+    )
+    return warning("T679", path.name, found, say("看一遍现在的提醒；要逐字核对，用计票时的版本"))
 
 
 def _harmless(changed_file: Problem) -> Problem:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import atexit
 import json
 import os
 import re
@@ -83,8 +84,15 @@ def _forked(arguments: list[str], cwd: str, stdin: bytes, environment: dict[str,
         return Run(status, *(Path(streams[name]).read_bytes().decode("utf-8") for name in ("out", "err")))
 
 
+def _end(server: subprocess.Popen[str]) -> None:
+    with server:
+        server.kill()
+
+
 @cache
 def _server() -> subprocess.Popen[str]:
-    return subprocess.Popen(
+    server = subprocess.Popen(
         [sys.executable, str(_FORKING)], stdin=subprocess.PIPE, stdout=subprocess.PIPE, encoding="utf-8"
     )
+    atexit.register(_end, server)
+    return server

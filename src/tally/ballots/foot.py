@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Collection, Sequence
+from functools import lru_cache
 
 import numpy as np
 import numpy.typing as npt
@@ -143,6 +144,7 @@ def _between(grid: Grid, rows: Rows, number: int | None) -> list[int]:
     return between
 
 
+@lru_cache(maxsize=4096)
 def is_called_total(text: str) -> bool:
     """Tell whether what stands where a 票号 would says that its row holds totals, if it holds figures.
 

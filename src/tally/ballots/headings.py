@@ -185,6 +185,7 @@ def is_write_in(text: str) -> bool:
     return _WRITE_IN.fullmatch(folded(text)) is not None
 
 
+@lru_cache(maxsize=4096)
 def _kind(heading: str) -> str | None:
     for kind, headings in (("number", NUMBER), ("void", VOID), ("remark", REMARK)):
         if heading in headings:

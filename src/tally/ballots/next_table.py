@@ -20,10 +20,7 @@ def above_next_table(grid: Grid, headings: Headings, rows: Rows) -> tuple[Rows, 
     """Return the rows above other headings than those of the sheet (T858); equal ones have been left out before."""
     names = {folded(grid.text(headings.row, column)) for column in headings.candidates}
     named = grid.told(lambda text: folded(text) in names)
-    people = np.zeros(grid.rows, dtype=np.int16)
-    for column in headings.candidates:
-        people += named.take(grid.codes[column])
-    is_heading = people[rows] > 1
+    is_heading = grid.marked(named, headings.candidates, rows).sum(axis=0, dtype=np.int16) > 1
     if headings.number is not None:
         is_heading |= grid.told(lambda text: folded(text) in NUMBER)[grid.codes[headings.number, rows]]
     if not is_heading.any():

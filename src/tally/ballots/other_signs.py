@@ -96,6 +96,8 @@ def unread_marks(
     Where no cell is left empty (`with_empty`), 0 may stand for the empty space as well as for ×; without any 1 it may
     be a ○ that was typed with the wrong key. Where nobody is opposed (`with_opposing`), a stroke may be a ×.
     """
+    if not cells:
+        return []
     texts = sorted({fold(text) for _, _, text in cells})
     typed = typed_signs(texts, legend)
     unsure = {text: "" for text in texts if text in typed and text.upper() in _NOT_CHOSEN and not with_empty}
@@ -198,8 +200,7 @@ def doubtful_signs(
 
     def holding(codes: list[int]) -> npt.NDArray[np.bool_]:
         """Mark the cells that hold one of some texts, by candidate and ballot; nothing where there are none."""
-        among = grid.among(codes)
-        return np.array([among.take(grid.codes[column]).take(rows) for column in columns if codes], dtype=bool)
+        return grid.marked(grid.among(codes), columns, rows) if codes else np.zeros(0, dtype=bool)
 
     def cells(signs: Collection[str]) -> npt.NDArray[np.bool_]:
         return holding([code for code in used if fold(grid.texts[code]) in signs])

@@ -10,7 +10,7 @@ import re
 from collections import defaultdict
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
-from functools import cached_property
+from functools import cached_property, lru_cache
 
 import numpy as np
 import numpy.typing as npt
@@ -235,6 +235,7 @@ def notes_aside(grid: Grid, piles: Sequence[Pile]) -> list[Problem]:
     return each(notes, lambda cell: correcting_note(grid.place(*cell), grid.text(*cell)))
 
 
+@lru_cache(maxsize=4096)
 def _tells(text: str) -> bool:
     bare = _undenied(text)
     return (

@@ -222,9 +222,8 @@ def _cut_off(folder: Path, kept: bytes, acts: Iterable[Act]) -> list[Act]:
     lines = list(map(_parsed, _texts(kept)))
     coming = {str(act.details["check_code"]) for act in acts if act.what == "counted" and "check_code" in act.details}
     open_codes = _codes(lines, "loaded") - _codes(lines, "counted") - coming
-    return [
-        Act("counted", {}, {"check_code": one, "late": True}) for one in codes_expected(folder) if one in open_codes
-    ]
+    standing = codes_expected(folder) if open_codes else ()
+    return [Act("counted", {}, {"check_code": code, "late": True}) for code in standing if code in open_codes]
 
 
 def _noted_late(where: str, code: str) -> Problem:

@@ -181,6 +181,13 @@ class Grid:
         flags[codes] = True
         return flags
 
+    def marked(self, texts: Flags, columns: Sequence[int], rows: npt.NDArray[np.int64]) -> Flags:
+        """Return by column and row whether a cell holds one of the flagged texts."""
+        if self.rows <= FEW_ROWS:
+            return texts.take(self.codes.take(columns, axis=0).take(rows, axis=1))
+        one_by_one = [texts.take(self.codes[column]).take(rows) for column in columns]  # no copy of all codes
+        return np.array(one_by_one).reshape(len(columns), len(rows))
+
     def blank(self) -> Flags:
         """Return for each text whether nothing is to be seen of it."""
         return self.told(lambda text: not text.strip())

@@ -7,6 +7,7 @@ import re
 import zipfile
 import zlib
 from collections.abc import Callable, Iterator, Mapping
+from dataclasses import replace
 from functools import cached_property, lru_cache, partial
 from itertools import islice
 from posixpath import normpath
@@ -185,15 +186,13 @@ class Package(Archive):
     def looks(self) -> Looks:
         """How the workbook's styles and texts make cells look; raises `Problems` (T306, T307)."""
         styles, texts, theme = (self._beside.get(kind, "") for kind in ("styles", "sharedStrings", "theme"))
-        colours = Colours(self.small(theme) if theme in self.names else b"")
-        looks = Looks(colours=colours)
-        if styles in self.names:
-            if self.size(styles) > MOST_STYLES:
-                remedy = say("把选票行复制到新工作簿（选择性粘贴：数值）再存")
-                raise self.refuse("T307", say("单元格样式多得打不开"), remedy)
-            looks = read_styles(self._root(styles), colours)
+        if styles in self.names and self.size(styles) > MOST_STYLES:
+            remedy = say("把选票行复制到新工作簿（选择性粘贴：数值）再存")
+            raise self.refuse("T307", say("单元格样式多得打不开"), remedy)
+        root = self._root(styles) if styles in self.names else None
+        looks = _looks(root, self.small(theme) if theme in self.names else b"")
         if texts in self._rich:
-            looks.texts = rich_texts(self._zip.read(texts), colours)
+            return replace(looks, texts=rich_texts(self._zip.read(texts), looks.colours))
         return looks
 
     def check_shared_parts(self) -> None:
@@ -273,6 +272,12 @@ class Package(Archive):
 def _parsed(text: bytes) -> ElementTree.Element:
     """Return the root of a small part, which is the same in all workbooks of one program."""
     return ElementTree.fromstring(text)
+
+
+@lru_cache(4)
+def _looks(styles: ElementTree.Element | None, theme: bytes) -> Looks:
+    """Return the looks of styles, which the workbooks made from one template share."""
+    return Looks(colours=Colours(theme)) if styles is None else read_styles(styles, Colours(theme))
 
 
 def _local(name: str) -> str:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping, Sequence
+from functools import lru_cache
 
 import numpy as np
 import numpy.typing as npt
@@ -148,6 +149,7 @@ def _goes_on_below(grid: Grid, row: int, number: int) -> bool:
     return len(below) > 1 and not grid.text(row + 1, number).strip()
 
 
+@lru_cache(maxsize=4096)
 def _over_names(text: str) -> str:
     """Return what a heading says of the names under it, "" when it is no such heading."""
     heading = folded(text)

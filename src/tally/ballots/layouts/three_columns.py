@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping, Sequence
+from functools import lru_cache
 
 import numpy as np
 import numpy.typing as npt
@@ -74,6 +75,8 @@ def three_columns(grid: Grid, contests: Sequence[Contest], setting: Setting) -> 
 
 def _answers_beside(grid: Grid) -> bool:
     """Tell whether answers stand below one another in some of the first columns: candidates down, ballots across."""
+    if not any(kind_of(text) == "approve" for text in grid.words_within(WITHIN)):
+        return False
     corner = grid.codes[:WITHIN, :WITHIN]
     approving = [code for code in grid.used(corner) if kind_of(grid.texts[code]) == "approve"]
     return bool(approving) and int(np.isin(corner, approving).sum(axis=1).max()) > 1
@@ -300,6 +303,7 @@ def _in_one_row(grid: Grid) -> Lines | None:
     return None
 
 
+@lru_cache(maxsize=4096)
 def _named_answer(text: str) -> tuple[str, str] | None:
     """Return a name and the answer beside it.
 

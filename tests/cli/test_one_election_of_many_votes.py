@@ -39,10 +39,10 @@ def papers(folder: Path) -> dict[str, str]:
     return {path.stem: path.read_text("utf-8") for path in (folder / "out").glob("D*.txt")}
 
 
-@pytest.fixture(scope="module")
-def votes(tmp_path_factory: pytest.TempPathFactory) -> Path:
+@pytest.fixture
+def votes(tmp_path: Path) -> Path:
     """A tie for the last seat of one committee, an empty seat in the other; the revote is counted first."""
-    folder = an_election_folder(tmp_path_factory.mktemp("congress") / "first", 7, NAMES, contest=SECOND)
+    folder = an_election_folder(tmp_path / "congress" / "first", 7, NAMES, contest=SECOND)
     both = {"党委委员": dict(zip(NAMES, TIE, strict=True)), "纪委委员": dict(zip(NAMES, GAP, strict=True))}
     assert vote(folder, both, 148).status == 3
     assert tally("next", "--election", folder, "--out", folder.parent).status == 0
@@ -89,6 +89,7 @@ def test_a_vote_beside_of_another_election_is_said_and_left_out(votes: Path, tmp
     other = an_election_folder(tmp_path / "other", 2, NAMES[:3])
     assert vote(other, {"党委委员": dict.fromkeys(NAMES[:3], 5)}, 148, seats=3).status == 3
     revote = votes / "revote"
+    assert vote(revote, {"党委委员": REVOTE}, 148, seats=1).status in (0, 3)
     text = (revote / "election.toml").read_text("utf-8")
     (revote / "election.toml").write_text(text.replace('"../further/out', f'"{other.as_posix()}/out'), "utf-8")
     run = tally("count", revote / "ballots.xlsx", "--election", revote, "--json")

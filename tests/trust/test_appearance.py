@@ -221,8 +221,9 @@ def test_what_looking_leaves_behind_accuses_nobody(town: Path) -> None:
     with ZipFile(town / BOOKS[2], "a") as package:
         package.writestr("xl/drawings/drawing1.xml", '<?xml version="1.0"?><xdr:wsDr xmlns:xdr="x"></xdr:wsDr>')
     shutil.unpack_archive(town / "out" / "counted.zip", town / "out")
+    in_parts(BOOKS[2], "</worksheet>", '<extLst><ext uri="x"/></extLst></worksheet>')(town)
     run = tally("verify", cwd=town)
-    assert run.status == 0, run.err
+    assert (run.status, "Warning" in run.err) == (0, False), run.err
     in_parts(BOOKS[0], 'topLeftCell="D1"', 'topLeftCell="A3"')(town)
     assert "冻结" in tally("verify", cwd=town).err
 

@@ -10,6 +10,7 @@ import ast
 import io
 import operator
 import re
+import warnings
 from collections import Counter
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import suppress
@@ -17,6 +18,9 @@ from functools import cache, reduce
 from itertools import product
 from typing import Any
 from zipfile import ZipFile
+
+# The library tells what it would lose in saving a workbook; here it only reads.
+warnings.filterwarnings("ignore", ".* is not supported and will be removed", module="openpyxl")
 
 Value = Any  # a number, a text, a truth, None of an empty cell, or a tuple of them for several cells
 _FORMULA = re.compile(rb"<(?:[^\s<>/:]+:)?f[\s/>]")

@@ -143,7 +143,7 @@ def honest_teams(number: int, seed: int = 0) -> Counter[str]:
         told["teams"] += teams
         told["filled down"] += sum(filled_down(pile) is not None for pile in piles)
         told["untyped"] += sum(any(untyped_columns(pile, len(pile) * 5 // 6)) for pile in piles)
-        approvals = [Team(size, tuple(np.count_nonzero(pile == 1, axis=1).tolist())) for pile in piles]
+        approvals = [Team(size, *(tuple((pile == mark).sum(axis=1).tolist()) for mark in (1, 2))) for pile in piles]
         told["exchanged"] += len(exchanged(approvals))
         told["exchanged, of two"] += bool(exchanged(approvals[:2]))
         pairs = [*combinations(approvals, 2)]

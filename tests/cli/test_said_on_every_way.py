@@ -93,6 +93,19 @@ def test_slips_in_settling_two_entries(tmp_path: Path) -> None:
     assert "T873" in tally("count", "a.xlsx", cwd=folder).err
 
 
+def test_the_agreed_entry_has_the_numbers_of_the_typist_who_was_right(tmp_path: Path) -> None:
+    folder = a_whole_folder(tmp_path)
+    a_workbook(folder / "a.xlsx", {"党委委员": ballot_rows([TEN[0], *TEN])})
+    tally("reconcile", "a.xlsx", "ballots.xlsx", "--out=k.xlsx", cwd=folder)
+    workbook = load_workbook(folder / "k.xlsx")
+    next(cell for row in workbook["核对"] for cell in row if cell.value == "核定").offset(1).value = "乙"
+    workbook.save(folder / "k.xlsx")
+    tally("reconcile", "a.xlsx", "ballots.xlsx", "--apply=k.xlsx", "--out=g.xlsx", cwd=folder)
+    assert [str(cell.value) for cell in load_workbook(folder / "g.xlsx")["党委委员"]["A"]] == [
+        str(row[0]) for row in ROWS
+    ]
+
+
 def test_what_comes_after_the_count(tmp_path: Path) -> None:
     folder = a_whole_folder(tmp_path / "town")
     tally("count", "ballots.xlsx", cwd=folder)

@@ -250,7 +250,10 @@ def standing(
             overrides[id(difference.first)][difference.column] = {"甲": difference.a, "乙": difference.b}.get(
                 text, text
             )
+    shifted = {*chosen.values()} == {"乙"} and any(second is None for _, second in pairs)
     for first, second in pairs:
+        if shifted and isinstance(first, Typed) and second is not None and second.number:
+            overrides[id(first)].setdefault(NUMBER_HEADING, second.number)  # behind a row too many, 甲's are off
         side = next((chosen[id(typed)] for typed in (first, second) if id(typed) in chosen), "甲")
         standing, other = (first, second) if side == "甲" else (second, first)
         if standing is not None:

@@ -21,6 +21,7 @@ from tally.folder.election import read_election
 from tally.records.count_election import count_election
 from tally.records.differences import differences
 from tally.records.publish import publish
+from tally.records.store import write_record
 from tally.records.verify import verify
 from trust.flipped_bits import CHECKS, a_sealed_folder, unseen
 
@@ -57,6 +58,16 @@ def test_another_version_may_have_warned_otherwise_and_not_counted_otherwise(
         monkeypatch.setattr("tally.records.journal.version", lambda: "0.0.9")
     path, _ = publish(record | {"check_code": check_code(record)}, folder / "out", election, ballots)
     assert {problem.code for problem in verify(path).problems} == codes
+
+
+@pytest.mark.parametrize("part", ["candidates", "write_ins", "id", "papers", "previous"])
+def test_a_part_of_another_kind_under_a_check_code_that_fits(part: str, tmp_path: Path) -> None:
+    folder = a_counted_folder(tmp_path / "town")
+    tally("report", "--only", "D11", "--format", "txt", cwd=folder)
+    record = json.loads((folder / "out" / "result.json").read_bytes())
+    (record if part in record else record["contests"][0])[part] = [[]] if part == "id" else 7
+    write_record(record | {"check_code": check_code(record)}, folder / "out")
+    assert tally("verify", record["check_code"], "--json", cwd=folder).codes & {"T605", "T608"}
 
 
 def test_ballots_saved_again_are_told_kind_by_kind(tmp_path: Path) -> None:

@@ -53,7 +53,7 @@ def _one_vote(path: Path, election: Path | None) -> Verification:
         root = (given or out).parent
         try:
             papers = papers_not_ours(result.record, folder, root, out)
-        except (Problems, LookupError, ValueError, TypeError):
+        except (Problems, LookupError, ValueError, TypeError, AttributeError):
             if result.holds:
                 raise
             papers = []  # an input is gone or the record was changed, which is said: nothing can be printed

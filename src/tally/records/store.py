@@ -29,7 +29,7 @@ _NEEDED: Mapping[str, Any] = {
     "inputs": [dict.fromkeys(("role", "path", "sha256"))],
     "contests": [
         {
-            **dict.fromkeys(("id", "office", "seats")),
+            **{"id": str, "office": str, "seats": int},
             "margin": dict.fromkeys(("candidates", "extra", "need", "max_candidates", "holds", "waived")),
             "ballots": dict.fromkeys(
                 ("issued", "voted", "voted_from", "collected", "collected_from", "valid", "invalid", "invalid_reasons")
@@ -91,7 +91,8 @@ def parse_record(path: Path) -> tuple[dict[str, Any], bytes]:
     inputs, contests = record.get("inputs", []), record.get("contests", [])
     if not (isinstance(inputs, list) and isinstance(contests, list) and all(map(_is_input, inputs))):
         raise _refused("T602", path, say("这不是计票记录"), say("重新运行 tally count"))
-    missing = list(_missing(record, _NEEDED))
+    earlier = {"previous": {"check_code": str}} if record.get("previous") else {}
+    missing = list(_missing(record, {**_NEEDED, **earlier}))
     if missing:
         found = say("记录缺少：{parts}", parts=tuple(missing))
         raise _refused("T605", path, found, say("重新运行 tally count"))
@@ -99,7 +100,7 @@ def parse_record(path: Path) -> tuple[dict[str, Any], bytes]:
 
 
 def _missing(value: object, needed: object, path: str = "") -> Iterator[str]:
-    """Yield the path of every part that a record lacks.
+    """Yield the path of every part that a record lacks, or has as something else.
 
     >>> list(_missing({"contests": [{"id": "a"}]}, {"contests": [{"id": None, "seats": None}], "entry": None}))
     ['contests[1].seats', 'entry']
@@ -113,6 +114,8 @@ def _missing(value: object, needed: object, path: str = "") -> Iterator[str]:
     elif isinstance(needed, list) and isinstance(value, list):
         for number, item in enumerate(value, start=1):
             yield from _missing(item, needed[0], f"{path}[{number}].")
+    elif isinstance(needed, list) or (isinstance(needed, type) and not isinstance(value, needed)):
+        yield path.removesuffix(".")
 
 
 def _is_input(entry: object) -> bool:

@@ -14,9 +14,11 @@ from openpyxl.styles import Font, PatternFill
 from building import a_contest, a_workbook, an_election
 from refuse.layouts import BALLOTS, LAYOUTS, NAMES, matrix, names
 from tally.ballots.ballot_file import BallotFile, read_ballot_file
+from tally.ballots.rulings import read_rulings
 from tally.domain.legend import Mark
 from tally.domain.problem import Severity
 from tally.sheets.paths import SheetPath
+from tally.sheets.workbook import open_workbook
 
 Rows = Sequence[Sequence[object]]
 
@@ -176,3 +178,20 @@ def test_names_below_a_tally_sheet(below: Rows, codes: list[str], tmp_path: Path
 def test_corrections_in_columns_that_are_not_read(tmp_path: Path) -> None:
     assert told(read(tmp_path, beside(EVERY["tally-sheet"](), "", "", "", "备注", "应为2"))) == ["T885"]
     assert told(read(tmp_path, beside(matrix(), "状态", "正常", "已删除"))) == ["T885"]
+
+
+@pytest.mark.parametrize(
+    ("read_as", "reason", "note", "said"),
+    [
+        ("无效", "有记号", "此条撤销", True),
+        ("无效", "有记号（已撤回）", "", True),
+        ("有效", "可以辨认", "作废", True),
+        ("无效", "有记号，裁定作废", "此票作废", False),
+        ("有效", "选举人取消了一个圈", "已复核", False),
+    ],
+)
+def test_a_ruling_that_is_taken_back(read_as: str, reason: str, note: str, said: bool, tmp_path: Path) -> None:
+    rows = [["选票类别", "票号", "认定为", "裁定人", "理由"], ["党委委员", "1", read_as, "总监票人", reason, note]]
+    sheet = open_workbook(a_workbook(tmp_path / "裁定.xlsx", {"裁定": rows}), "裁定.xlsx").table("裁定")
+    found = read_rulings(an_election(a_contest(3, NAMES), folder=tmp_path), [sheet])
+    assert [one.code for one in found.problems] == ["T885"] * said

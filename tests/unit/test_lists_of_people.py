@@ -111,3 +111,9 @@ def test_a_withdrawal_noted_beside_the_name_is_said() -> None:
     assert "T279" in [
         problem.code for problem in read_candidates(a_list(("11", "柳小寒（已退出）", "女", "汉"))).problems
     ]
+
+
+@pytest.mark.parametrize(("note", "said"), [("取消资格", True), ("取消候选人资格", True), ("2005年退出现役", False)])
+def test_a_withdrawal_in_a_column_that_is_not_read(note: str, said: bool) -> None:
+    problems = read_candidates(a_list(("11", "柳小寒", "女", "汉", note))).problems
+    assert ("T279" in [problem.code for problem in problems]) == said

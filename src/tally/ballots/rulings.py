@@ -55,6 +55,9 @@ WORDS: Mapping[str, ReadAs] = {
 WHOLE = frozenset({"", "整票", "整票无效"})
 _NAME = re.compile(r"(?:name|姓名)\s*[:：](.*)", re.IGNORECASE | re.DOTALL)
 _BOX = re.compile(r"另选他人(\d{0,3})(符号)?")
+# Compiled when first needed. A 理由 speaks of the ballot, which may be 作废 too, unless it names the ruling.
+_ANNULS = "撤[销消回]|取消|作废|删[除去]|不[算要用]|有误|改[判为]"
+_TAKEN_BACK = rf"([此本该这上第].{{0,3}}条(裁定)?|[此本该](行|裁定)|裁定已)已?({_ANNULS}|无效)|(^|\W)已?撤[销消回]\W*$"
 
 
 @frozen
@@ -80,7 +83,7 @@ def read_rulings(election: Election, sheets: Iterable[Table] = ()) -> Rulings:
     Problems: T102–T105 (form of the file), T251–T256 (columns of the sheet), T318 (said) a note below them, T390 an
     unknown contest or place, T391 something that place cannot be read as, T393 a file named although 票号 are unique,
     T394 two rulings for one place, T395 an incomplete row, T830 a line that nobody has decided, T127 the file has
-    another name.
+    another name, T885 (a warning) words that take a ruling back.
     """
     problems: list[Problem] = []
     rulings: list[Ruling] = []
@@ -219,6 +222,7 @@ def _of_sheet(table: Table, election: Election, rulings: list[Ruling], problems:
             column.headings[0] for column in COLUMNS if not row[column.key] and column.key not in ("column", "file")
         ]
         where = table.place(row.number, row.columns["ballot"])
+        problems += _taken_back(table, row)
         if _signed(table, row.number):
             problems.append(info("T318", table.place(row.number), say("这一行是表下的说明，没有读入")))
         elif _is_open(row) or (pictured and _illegible(row["read_as"])):
@@ -229,6 +233,17 @@ def _of_sheet(table: Table, election: Election, rulings: list[Ruling], problems:
         else:
             file = table.file if election.numbering == "per-file" else ""
             _resolve({"file": file, **{k: v for k, v in row.values.items() if v}}, where, election, rulings, problems)
+
+
+def _taken_back(table: Table, row: Row) -> list[Problem]:
+    """Warn of words in a line, or beside it, that take a ruling back."""
+    discards = WORDS.get(row["read_as"]) in (ReadAs.VOID, ReadAs.DROP, ReadAs.UNCLEAR)  # 作废 only repeats that
+    for column, text in enumerate(table.rows[row.number]):
+        beside = column not in row.columns.values() and not discards
+        if re.search(_TAKEN_BACK, text) or (beside and re.search(_ANNULS, text)):
+            found = say("写着“{text}”，表里的裁定仍然都算数", text=text.strip()[:20])
+            return [warning("T885", table.place(row.number, column), found, say("撤销的裁定，删去那一行再计票"))]
+    return []
 
 
 def _signed(table: Table, row: int) -> bool:

@@ -123,3 +123,13 @@ def test_what_a_plenary_left_open_is_filled_by_the_same_plenary(tmp_path: Path) 
     assert last["D12-公告"].index(NAMES[0]) < last["D12-公告"].index(NAMES[2])
     assert "现在另行选举，选举党委副书记" in last["D14-党委第一次全体会议用表"]
     assert "选举办法（草案）" not in last["D14-党委第一次全体会议用表"]
+
+
+def test_the_ballots_of_the_vote_before_are_counted_again(tmp_path: Path) -> None:
+    folder = an_election_folder(tmp_path / "first", 2, NAMES[:3])
+    nobody = dict(zip(NAMES[:3], (70, 60, 50), strict=True))
+    assert vote(folder, {"党委委员": nobody}, 148, seats=2).status == 3
+    assert tally("next", "--election", folder).status == 0
+    (later,) = (folder / "next").iterdir()
+    assert "T877" in vote(later, {"党委委员": nobody}, 148, seats=2).err
+    assert "T877" not in vote(later, {"党委委员": nobody | {NAMES[0]: 80}}, 148, seats=2).err

@@ -128,7 +128,9 @@ def test_at_a_terminal_the_seats_are_asked_for(typed: Path) -> None:
 
 def test_one_more_command_makes_the_folder_of_the_same_workbook(typed: Path) -> None:
     line = tally("count", "ballots.xlsx", "--seats", "7,5", cwd=typed).out.rpartition("：")[2]
-    assert tally(*line.split()[1:], cwd=typed).status == 0
+    made = tally(*line.split()[1:], cwd=typed)
+    assert made.status == 0
+    assert "改原来的文件不算" in made.err
     folder = typed / "选举"
     assert (folder / "ballots.xlsx").read_bytes() == (typed / "ballots.xlsx").read_bytes()
     run = tally("count", "ballots.xlsx", cwd=folder)

@@ -195,3 +195,10 @@ def test_a_ruling_that_is_taken_back(read_as: str, reason: str, note: str, said:
     sheet = open_workbook(a_workbook(tmp_path / "裁定.xlsx", {"裁定": rows}), "裁定.xlsx").table("裁定")
     found = read_rulings(an_election(a_contest(3, NAMES), folder=tmp_path), [sheet])
     assert [one.code for one in found.problems] == ["T885"] * said
+
+
+@pytest.mark.parametrize(
+    ("note", "codes"), [("共 120 张", ["T878"]), ("注：收回选票5张", ["T878"]), ("共4张", []), ("注：印制共9张", [])]
+)
+def test_a_foot_that_speaks_of_more_ballots(note: str, codes: list[str], tmp_path: Path) -> None:
+    assert told(read(tmp_path, [*matrix(), [note]], collected=4)) == codes

@@ -12,7 +12,7 @@ from tally.ballots.layouts.layout import Part, Setting, is_of
 from tally.ballots.layouts.statistics import without_statistics
 from tally.ballots.matrix import read_matrix
 from tally.ballots.other_team import of_another_team
-from tally.ballots.own_words import cut_off, not_for_counting, other_figures, other_key
+from tally.ballots.own_words import cut_off, more_in_all, not_for_counting, other_figures, other_key
 from tally.ballots.remarks import Pile, taken_back
 from tally.ballots.stray_names import stray_names
 from tally.ballots.unread_words import answered_twice, unread_words
@@ -92,6 +92,7 @@ def read_sheet(
             *not_for_counting(grid, target.file.stem, election),
             *other_key(grid, election.method.legend),
             *other_figures(grid, election),
+            *more_in_all(grid, [part.contest for part in parts], election),
         ]
     before, refused = len(reading.piles), set(reading.refused)
     for part in parts:

@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from itertools import product
 from unicodedata import normalize
 
 from tally.ballots.headings import HEADER_WITHIN, REMARK, VOID, WRITE_IN, folded, is_times
-from tally.domain.election import Election
+from tally.domain.election import Contest, Election
 from tally.domain.legend import Legend, Mark, fold
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, warning
@@ -27,6 +27,7 @@ _OPPOSED_ALONE = (  # compiled when first needed
     r"(?:^|[,;。:(]|本表|以下)((?:[只仅](?:录入?|[登记填][记录写]?)了?|(?:录入?|[登记填][记录写]?|统计|[打画划][勾钩圈])的都?[是为])"
     r"(?:不赞成|不同意|反对)票?)"
 )
+_IN_ALL = r"(?:^|\W|本表|以上|全部)((?:共|[共合总]计|共?收回)(?:选票)?:?(\d{1,9})张)"
 
 
 def not_for_counting(grid: Grid, file: str, election: Election) -> list[Problem]:
@@ -67,10 +68,26 @@ def more_collected(cover: Grid, election: Election) -> Iterator[Problem]:
         column = cover.row_texts(head).index("收回")
         for row, contest in product(range(head + 1, head + 1 + len(election.contests)), election.contests):
             said = re.fullmatch(r"(\d{1,9})张?", cover.text(row, column).strip())
-            most = contest.collected or contest.issued or election.attendance.voted or election.attendance.present
+            most = _most(contest, election)
             if said and most and cover.text(row, 0) == contest.office and int(said[1]) > most:
                 remedy = say("对照选票查找漏录的票，核对实到人数和收回张数")
                 yield _otherwise(cover.place(row, column), f"收回{said[0]}", remedy)
+
+
+def more_in_all(grid: Grid, contests: Sequence[Contest], election: Election) -> Iterator[Problem]:
+    """Warn where a sheet of these contests speaks of more ballots than the whole count is to have (T878)."""
+    most = max(_most(contest, election) for contest in contests)
+    together = sum(_most(contest, election) for contest in election.contests)
+    for note in (grid.texts[code] for code in grid.texts.words if "张" in grid.texts[code]):
+        said = re.search(_IN_ALL, fold(note))
+        if said and 0 < most < int(said[2]) != together:
+            found = say("表里写着“{text}”，要计的却只有{count}张", text=said[1], count=most)
+            yield warning("T878", grid.place(), found, say("对照选票查找漏录的票，核对实到人数和收回张数"))
+            return
+
+
+def _most(contest: Contest, election: Election) -> int:
+    return contest.collected or contest.issued or election.attendance.voted or election.attendance.present or 0
 
 
 def _otherwise(where: str, said: str, remedy: Message) -> Problem:

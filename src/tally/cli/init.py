@@ -84,6 +84,9 @@ def command(
         console.wrote(path)
     if starter := write_starter(directory):
         console.wrote(starter, say("双击 {path} 打开计票台", path=starter))
+    if copies:
+        files = tuple(str(directory / name) for name in copies)
+        console.note(say("录入表已复制为 {files}：从现在起只算这里的，要改就改这里的，改原来的文件不算", files=files))
     console.note(_next_step(election, directory, copies))
 
 

@@ -202,3 +202,14 @@ def test_a_ruling_that_is_taken_back(read_as: str, reason: str, note: str, said:
 )
 def test_a_foot_that_speaks_of_more_ballots(note: str, codes: list[str], tmp_path: Path) -> None:
     assert told(read(tmp_path, [*matrix(), [note]], collected=4)) == codes
+
+
+@pytest.mark.parametrize("layout", ["matrix", "transposed", "names", "tally-sheet"])
+def test_a_foot_that_says_nobody_was_written_in(layout: str, tmp_path: Path) -> None:
+    assert told(read(tmp_path, [*EVERY[layout](), ["另选他人：无"]])) == []
+    assert told(read(tmp_path, [*EVERY[layout](), ["另选他人：钱夏至"]])) != []
+
+
+@pytest.mark.parametrize(("remark", "codes"), [("字迹较淡", []), ("有折痕", []), ("字迹较淡，看不清", ["T885"])])
+def test_remarks_on_how_a_ballot_looks(remark: str, codes: list[str], tmp_path: Path) -> None:
+    assert told(read(tmp_path, beside(matrix(), "备注", remark))) == codes

@@ -15,6 +15,7 @@ from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.names.normalise import name_key
 from tally.names.titles import LONGEST, is_likely_name
+from tally.sheets.annotations import is_remark
 from tally.sheets.grid import Grid
 
 _MOST = 200  # names of a sheet that are looked at
@@ -31,7 +32,7 @@ def stray_names(
     for column, row in np.argwhere(names[grid.codes])[:_MOST].tolist() if names.any() else ():
         votes = re.fullmatch(r"[1-9]\d{0,2}票?", grid.text(row, column + 1).strip())
         labels = (grid.sheet, grid.text(row, column - 1), *(grid.text(row - up, column) for up in (1, 2)))
-        if votes if figures else any(label.strip().startswith("另选") for label in labels):
+        if votes if figures else any(label.strip().startswith("另选") and not is_remark(label) for label in labels):
             found = say("“{name}”像是另选的人，写在这里没有计入", name=grid.text(row, column).strip())
             remedy = say(
                 "逐票录入的，写在那张票的“另选他人1”一列；计票单上，紧接着候选人写一行“另选他人”，下面每人一行"

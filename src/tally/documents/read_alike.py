@@ -54,22 +54,28 @@ def read_alike(suffix: str, content: bytes, printed: bytes) -> Alike:
 
 
 def tells(suffix: str, content: bytes, values: Iterable[str]) -> bool:
-    """Whether a paper holds all of these values, whatever stands round them."""
+    """Whether a paper holds all of these values, whatever stands round them; a damaged one holds none."""
+    try:
+        bare = "".join(_text(suffix, content).split())
+    except DAMAGED:
+        return False
+    return all(re.search(rf"(?<![0-9A-Za-z]){re.escape(value)}(?![0-9A-Za-z])", bare) for value in values)
+
+
+def _text(suffix: str, content: bytes) -> str:
     match suffix:
         case ".docx":
             from tally.documents.word_seen import seen
 
-            text = "".join(chain(*seen(content).words))
+            return "".join(chain(*seen(content).words))
         case ".xlsx":
             from tally.documents.workbook_seen import shown_cells
 
-            text = "".join(shown_cells(content).values())
+            return "".join(shown_cells(content).values())
         case ".pdf":
-            text = "".join(_pages(content))
+            return "".join(_pages(content))
         case _:
-            text = content.decode("utf-8", "replace")
-    bare = "".join(text.split())
-    return all(re.search(rf"(?<![0-9A-Za-z]){re.escape(value)}(?![0-9A-Za-z])", bare) for value in values)
+            return content.decode("utf-8", "replace")
 
 
 def _rows(content: bytes, encoding: str) -> list[list[str]]:

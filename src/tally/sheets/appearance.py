@@ -54,6 +54,15 @@ _PLAIN = re.compile(  # what a form may say, as `element.attribute=value`; colou
     r"|alignment\.(vertical=.*|wrapText=.*|readingOrder=1|horizontal=(general|left|center|right))"
     r"|sheetView\.(?!rightToLeft).*"
 )
+_HOLDS = {  # what carries a cell's text. Fast readers take any element by its name; office programs skip a stranger
+    "sst": ("si", "extLst"),
+    **dict.fromkeys(("si", "is"), ("t", "r", "rPh", "phoneticPr")),
+    "r": ("rPr", "t"),
+    "sheetData": ("row",),
+    "row": ("c", "extLst"),
+    "c": ("f", "v", "is", "extLst"),
+    **dict.fromkeys(("t", "v"), ()),
+}
 _CALLED = {
     "diagonal": "crossed",
     "patternType": "covered",
@@ -185,6 +194,8 @@ def _of_element(part: Element) -> Iterator[str]:
             yield ("font:" if shows_other_signs(name) else "unknown:") + name.strip("'")
     if "spreadsheetml" in part.tag:
         yield from _of_cells(tag, part)
+    elif tag in ("sst", "sheetData"):
+        yield f"form:{tag}"
     if area := part.text if said.get("name") == "_xlnm.Print_Area" else said.get("print-ranges"):
         yield "printed:" + _TO_THE_END.sub(r"\1\3:\2\4", re.sub("['$]", "", area))
 
@@ -197,6 +208,9 @@ def _of_cells(tag: str, part: Element) -> Iterator[str]:
             if not _PLAIN.fullmatch(f"{name}.{key}={value}"):
                 kind = _CALLED.get(name) or _CALLED.get(key)
                 yield f"{kind}:{value.removesuffix('.0')}" if kind else f"form:{name if key == 'val' else key}"
+    for inner in part if tag in _HOLDS else ():
+        if inner.tag.removeprefix(part.tag.removesuffix(tag)) not in _HOLDS[tag] or "}" not in inner.tag:
+            yield f"form:{tag}/{inner.tag.rpartition('}')[2]}"
     if tag == "gradientFill":
         yield f"covered:{part.get('type', 'linear')}"
     if tag == "rPh":

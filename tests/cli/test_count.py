@@ -238,3 +238,10 @@ def test_a_file_whose_name_is_no_text(second: bool, tmp_path: Path) -> None:
     run = subprocess.run([str(TALLY), "count", *given, "--json"], cwd=folder, capture_output=True, check=False)
     assert (run.returncode, [problem["code"] for problem in json.loads(run.stdout)["problems"]]) == (1, ["T302"])
     assert not (folder / "out").exists()
+
+
+def test_leaders_stand_first_unless_the_method_says_otherwise(tmp_path: Path) -> None:
+    folder = a_whole_folder(tmp_path / "town")
+    lines = (folder / "election.toml").read_text("utf-8").splitlines(keepends=True)
+    (folder / "election.toml").write_text("".join(line for line in lines if "ballot_order" not in line), "utf-8")
+    assert tally("count", folder / "ballots.xlsx", "--json").json["method"]["ballot_order"] == "leaders-first"

@@ -60,3 +60,13 @@ def test_a_correction_can_be_followed(case: str, tmp_path: Path) -> None:
         assert tally("count", *files).status in (0, 3)
     (sentence,) = corrections(folder / "out", read_record(folder / "out" / "result.json"))
     assert str(sentence).endswith(f"：党委委员 {said}。")
+
+
+@pytest.mark.parametrize("last", [A, C], ids=["taken back", "corrected again"])
+def test_after_two_corrections_every_record_holds_with_its_papers(last: str, tmp_path: Path) -> None:
+    folder = a_whole_folder(tmp_path / "town")
+    for first in (A, B, last):
+        a_workbook(folder / "ballots.xlsx", {"党委委员": numbered(first, *TEN[1:])})
+        tally("count", "ballots.xlsx", cwd=folder)
+        assert tally("report", "--only", "D22", "--format", "txt", cwd=folder).status == 0
+    assert [tally("verify", record).status for record in (folder / "out").rglob("result.json")] == [0, 0, 0]

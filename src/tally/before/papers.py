@@ -99,13 +99,14 @@ def print_election_papers(
     return print_papers(record, codes, formats, translate, folder=folder, font=font, extra=extra)
 
 
-def beside_the_count(out: Path, record: Record) -> dict[str, Any]:
+def beside_the_count(out: Path, record: Record, *, superseded: bool = False) -> dict[str, Any]:
     """Return what papers of a count show besides its record: what sealing came to, what was corrected since the first
     count, and what was said in the hall.
 
     Raises `Problems` of `said_in_the_hall`.
     """
-    return {"sealed": sealing_figures(out), "corrections": corrections(out, record), **said_in_the_hall(out, record)}
+    corrected = corrections(out, record, superseded=superseded)
+    return {"sealed": sealing_figures(out), "corrections": corrected, **said_in_the_hall(out, record)}
 
 
 def papers_not_ours(record: Record, folder: Path, root: Path, out: Path) -> list[Problem]:
@@ -120,7 +121,8 @@ def papers_not_ours(record: Record, folder: Path, root: Path, out: Path) -> list
             for language in ("zh", "en"):
                 for name, content in as_files(read_consulted(path), forms, translator(language)):
                     also.setdefault(name, []).append(content)
-    return changed_papers(record, folder, root, beside_the_count(out, record), also)
+    extra = beside_the_count(out, record, superseded=folder.resolve() != out.resolve())
+    return changed_papers(record, folder, root, extra, also)
 
 
 def said_in_the_hall(directory: Path, record: Record) -> dict[str, Any]:

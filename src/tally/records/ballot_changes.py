@@ -127,17 +127,21 @@ def files_changed(old: Mapping[str, Any], new: Mapping[str, Any]) -> list[str]:
     return sorted(path for path in {**before, **after} if before.get(path) != after.get(path))
 
 
-def corrections(folder: Path, record: Mapping[str, Any]) -> tuple[Message, ...]:
+def corrections(folder: Path, record: Mapping[str, Any], *, superseded: bool = False) -> tuple[Message, ...]:
     """Return what was corrected since the first count, a sentence for each count that was replaced, in their order.
 
-    The journal of the out folder tells which record took the place of which.
+    The journal of the out folder tells which record took the place of which. Of a `superseded` record, one in
+    replaced/, what came after it is left out: a later count may have come to the same check code.
     """
     try:
         replaced = [line["details"] for line in journal.read(folder) if line.get("act") == "replaced"]
     except Problems:  # no journal
         return ()
     found: list[Message] = []
-    new, beside = record, folder
+    new, beside = record, folder / REPLACED / record["check_code"] if superseded else folder
+    if superseded:
+        ends = [at for at, details in enumerate(replaced) if details.get("old") == record["check_code"]]
+        replaced = replaced[: max(ends, default=0)]
     for details in reversed(replaced):
         old_folder = folder / REPLACED / str(details.get("old"))
         if details.get("new") != new["check_code"] or not (old_folder / FILE).is_file():

@@ -68,12 +68,12 @@ def is_as_noted(path: Path) -> bool:
 def papers_of_others(folder: Path, check_code: str) -> list[str]:
     """Return the papers in a folder that were printed from another record than the one with this check code."""
     known = known_papers(folder)
-    return [name for name in papers_of_a_count(folder) if _code(folder / name, known) not in (check_code, "")]
+    named = {name: _codes(folder / name, known) for name in papers_of_a_count(folder)}
+    return [name for name, codes in named.items() if codes and check_code not in codes]
 
 
-def _code(path: Path, known: Mapping[str, Mapping[str, str]]) -> str:
-    """Return the check code that a paper was printed under, "" where neither the index nor its text tells."""
+def _codes(path: Path, known: Mapping[str, Mapping[str, str]]) -> list[str]:
+    """Return the check code that the index has for a paper, else those in its text: a correction names two."""
     if path.name in known:
-        return known[path.name].get("check_code", "")
-    match = re.search(rb"[0-9A-Z]{4}(?:-[0-9A-Z]{4}){3}", path.read_bytes())
-    return match[0].decode() if match else ""
+        return [code] if (code := known[path.name].get("check_code")) else []
+    return [code.decode() for code in re.findall(rb"[0-9A-Z]{4}(?:-[0-9A-Z]{4}){3}", path.read_bytes())]

@@ -337,7 +337,7 @@ def _loose_paragraph() -> Any:
     from docx.oxml import OxmlElement
     from docx.text import paragraph
 
-    return paragraph.Paragraph(OxmlElement("w:p"), None)  # type: ignore[arg-type]
+    return paragraph.Paragraph(OxmlElement("w:p"), None)  # type: ignore[arg-type]  # it belongs to no document
 
 
 def _set_font(styled: Any, face: str, size: float) -> None:

@@ -132,7 +132,7 @@ def test_wrong_usage(arguments: tuple[str, ...], tmp_path: Path) -> None:
 @pytest.mark.parametrize(
     ("arguments", "unwanted"),
     [
-        (["--help"], DATA_LIBRARIES + OTHER_HEAVY),
+        (["--help"], (*DATA_LIBRARIES, *OTHER_HEAVY, "typer")),
         (["--lang", "en", "--help"], DATA_LIBRARIES + OTHER_HEAVY),
         (["count", "--help"], DATA_LIBRARIES + OTHER_HEAVY),
         (["verify-margin", "--seats", "7", "--candidates", "9"], DATA_LIBRARIES + OTHER_HEAVY),
@@ -161,7 +161,7 @@ def libraries_loaded(*arguments: str) -> set[str]:
         encoding="utf-8",
     )
     imported = set(re.findall(r"\|\s+([\w.]+)$", done.stderr, re.MULTILINE))
-    assert "tally.cli.app" in imported
+    assert "tally.cli.overview" in imported
     return {name.partition(".")[0] for name in imported}
 
 

@@ -13,8 +13,9 @@ from tally.cli.text_width import width
 
 COMMANDS = sorted(every_command())
 HEADINGS = {
-    "zh": {"用法：", "参数：", "选项：", "命令："},
-    "en": {"Usage:", "Arguments:", "Options:", "Commands:"},
+    "zh": {"用法：", "参数：", "选项：", "命令：", "不用命令：", "会前：", "会上：", "复核和存档：", "随时可用："},
+    "en": {"Usage:", "Arguments:", "Options:", "Commands:"}
+    | {"Without commands:", "Before the congress:", "In the hall:", "Checking and keeping:", "At any time:"},
 }
 CHINESE = re.compile(r"[\u3400-\u9fff]+")
 EXAMPLE = re.compile(r"  (.*[：:] *| *)tally ")
@@ -37,9 +38,7 @@ def test_a_help_fits_a_terminal_and_has_examples(words: tuple[str, ...], lang: s
     assert examples
     assert [line for line in lines if wcswidth(line) > 80 and line not in examples] == []
     assert {width(line) - wcswidth(line) for line in lines} == {0}
-    assert {line.split(" ")[0] for line in lines if line and line[0] != " "} - HEADINGS[lang] <= {
-        lines[0].split(" ")[0]
-    }
+    assert {line for line in lines[1:] if line and line[0] != " "} <= HEADINGS[lang]
     assert lines[0].startswith({"zh": "用法：tally", "en": "Usage: tally"}[lang])
 
 
@@ -61,6 +60,12 @@ def test_every_example_is_a_command_line_that_can_be_parsed(words: tuple[str, ..
                 command = group if not hasattr(group, "commands") else every_command()[called, rest[0]]
                 known = {name for param in command.params for name in param.opts} | {"--help"}
                 assert {word for word in rest if word.startswith("--")} <= known
+
+
+def test_the_first_page_names_the_options_and_commands_that_the_parser_takes() -> None:
+    root, page = every_command()[()], help_of((), "zh")
+    taken = [*root.commands, *(name for param in root.params for name in param.opts), "-h"]
+    assert sorted(re.findall(r"^  ([a-z-]+)", page, re.MULTILINE)) == sorted(taken)
 
 
 def test_every_option_and_argument_says_what_it_is_for() -> None:

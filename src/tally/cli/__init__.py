@@ -24,6 +24,8 @@ def main() -> None:
     language, sys.argv[1:] = spoken(sys.argv[1:])  # the parser reads them there; on Windows it expands patterns
     try:
         interrupts.end_at_once(language)
+        if sys.argv[1:] in (["--help"], ["-h"]):
+            sys.exit(_show_overview(language))
         from tally.cli.app import app_for
         from tally.cli.usage import run
 
@@ -37,6 +39,18 @@ def main() -> None:
         sys.exit(interrupts.STATUS)
     finally:
         gc.freeze()  # or Python looks everything over once more before it ends
+
+
+def _show_overview(language: str) -> int:
+    from tally.cli.overview import overview
+    from tally.messages import translator
+
+    try:
+        print(overview(translator(language)), flush=True)  # noqa: T201 - no console is loaded
+    except OSError:  # nobody reads on; what is left must not be tried again at the end
+        os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
+        return 1
+    return 0
 
 
 def _speak_utf8() -> None:

@@ -10,7 +10,9 @@ from typing import TYPE_CHECKING
 from typer._click.exceptions import UsageError
 from typer.core import TyperCommand, TyperGroup
 
+from tally.cli.help import A_COMMAND, page, usage
 from tally.cli.language import translator_of
+from tally.cli.overview import overview
 from tally.cli.usage import MisuseError, unknown, visible
 from tally.domain.message import say
 
@@ -26,14 +28,11 @@ class Command(TyperCommand):
 
     def get_usage(self, ctx: Context) -> str:
         """Return the line that shows how the command is written."""
-        from tally.cli.help import usage
-
-        return usage(ctx, [_argument(param) for param in self.params if param.param_type_name == "argument"])
+        arguments = [_argument(param) for param in self.params if param.param_type_name == "argument"]
+        return usage(ctx.command_path, arguments, translator_of(ctx))
 
     def get_help(self, ctx: Context) -> str:
         """Return the page of the command."""
-        from tally.cli.help import page
-
         return page(self, ctx)
 
     def parse_args(self, ctx: Context, args: list[str]) -> list[str]:
@@ -50,14 +49,12 @@ class Group(TyperGroup):
 
     def get_usage(self, ctx: Context) -> str:
         """Return the line that shows how a command of the group is written."""
-        from tally.cli.help import usage
-
-        return usage(ctx, [say("命令 [参数]…").render(translator_of(ctx))])
+        return usage(ctx.command_path, [A_COMMAND.render(translator_of(ctx))], translator_of(ctx))
 
     def get_help(self, ctx: Context) -> str:
         """Return the page of the group: its commands, each with what it is for."""
-        from tally.cli.help import page
-
+        if ctx.parent is None:
+            return overview(translator_of(ctx), ctx.terminal_width)
         return page(self, ctx, list(self.commands.values()))
 
     def parse_args(self, ctx: Context, args: list[str]) -> list[str]:

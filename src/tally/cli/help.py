@@ -20,11 +20,7 @@ if TYPE_CHECKING:
 NARROWEST, WIDEST = 40, 80
 NAMES_WIDEST = 26
 _PROGRAM = "tally "
-_TYPERS = {
-    "help": say("显示这段帮助"),
-    "install_completion": say("为当前的 shell 安装命令补全"),
-    "show_completion": say("显示当前的 shell 的命令补全脚本，供复制或修改"),
-}
+HELP, A_COMMAND = say("显示这段帮助"), say("命令 [参数]…")
 
 
 def pieces(text: str) -> Iterator[list[tuple[str, str]]]:
@@ -47,31 +43,40 @@ def _running_on(lines: Sequence[str]) -> Iterator[str]:
         yield line if width(line[-1:]) > 1 or not following else line + " "
 
 
-def usage(context: Context, words: Iterable[str]) -> str:
+def usage(command: str, words: Iterable[str], translate: Translate) -> str:
     """Return the line that shows how a command is written."""
-    written = " ".join([context.command_path, say("[选项]").render(translator_of(context)), *words])
-    return say("用法：{written}", written=written).render(translator_of(context))
+    written = " ".join([command, say("[选项]").render(translate), *words])
+    return say("用法：{written}", written=written).render(translate)
+
+
+def columns_of_terminal() -> int:
+    """Return how wide a help is set."""
+    return max(NARROWEST, min(WIDEST, get_terminal_size().columns))
 
 
 def page(command: Command, context: Context, below: Sequence[Command] = ()) -> str:
     """Return the help of a command; of a group also the commands below it."""
     translate = translator_of(context)
-    columns = context.terminal_width or max(NARROWEST, min(WIDEST, get_terminal_size().columns))
+    columns = context.terminal_width or columns_of_terminal()
     params = command.get_params(context)
-    lines = [context.get_usage()]
-    for piece in pieces(command.help or ""):
-        lines += ["", *_paragraph(piece, columns, translate)]
+    lines = [context.get_usage(), *prose(command.help or "", columns, translate)]
     for heading, kind in ((say("参数："), "argument"), (say("选项："), "option")):
         listed = [param for param in params if param.param_type_name == kind]
         if listed:
             rows = [(_written(option, context), _meaning(option, context, translate)) for option in listed]
-            lines += ["", heading.render(translate), *_table(rows, columns)]
+            lines += ["", heading.render(translate), *table(rows, columns)]
     if below:
         purposes = [(command.name or "", translate(next(pieces(command.help or ""))[0][0])) for command in below]
         room = columns - max(width(name) for name, _ in purposes) - 4
         rows = [(name, shortened(purpose, room)) for name, purpose in purposes]
-        lines += ["", say("命令：").render(translate), *_table(rows, columns)]
+        lines += ["", say("命令：").render(translate), *table(rows, columns)]
     return "\n".join(lines)
+
+
+def prose(text: str, columns: int, translate: Translate) -> Iterator[str]:
+    """Yield the lines of a help's paragraphs, an empty one before each."""
+    for piece in pieces(text):
+        yield from ("", *_paragraph(piece, columns, translate))
 
 
 def _paragraph(lines: Sequence[tuple[str, str]], columns: int, translate: Translate) -> Iterator[str]:
@@ -94,7 +99,7 @@ def _filled(text: str, translate: Translate) -> str:
     return text.format(papers=paper_list(translate))
 
 
-def _table(rows: Sequence[tuple[str, str]], columns: int) -> Iterator[str]:
+def table(rows: Sequence[tuple[str, str]], columns: int) -> Iterator[str]:
     """Yield names and what they mean in two columns; a name too long for the first stands on a line of its own."""
     first = min(max(width(name) for name, _ in rows), NAMES_WIDEST)
     for name, meaning in rows:
@@ -126,6 +131,5 @@ def _meaning(param: Parameter, context: Context, translate: Translate) -> str:
     least = getattr(param.type, "min", None)
     if least is not None:
         notes.append(say("至少 {least}", least=least))
-    own = _TYPERS.get(param.name or "")
-    text = own.render(translate) if own else translate(getattr(param, "help", "") or "")
+    text = HELP.render(translate) if param.name == "help" else translate(getattr(param, "help", "") or "")
     return text + (say("（{notes}）", notes=tuple(notes)).render(translate) if notes else "")

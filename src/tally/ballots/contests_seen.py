@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Collection, Mapping, Sequence
 from pathlib import PurePath
 
@@ -11,10 +10,11 @@ from tally.ballots.other_team import teams_named
 from tally.domain.frozen import frozen
 from tally.domain.kinds import Kind
 from tally.domain.legend import fold
+from tally.domain.regex import regex
 from tally.rules.book import RuleBook
 from tally.rules.candidate_surplus import verify_margin
 
-_UNNAMED = re.compile(r"(Sheet|工作表) ?\d+")
+_UNNAMED = regex(r"(Sheet|工作表) ?\d+")
 NAMED_ALWAYS = frozenset({"", "?", "？", "赞成", "不赞成", "弃权"})  # what a typist may write whatever the legend
 
 

@@ -16,21 +16,22 @@ from tally.domain.legend import Mark, fold
 from tally.domain.message import NOTHING, Message, say
 from tally.domain.numerals import number_in_words
 from tally.domain.problem import Problem, error, info
+from tally.domain.regex import regex
 from tally.folder.profiles import fold_label
 from tally.sheets.grid import Grid
 
 MOST_BALLOTS = 10_000_000
 MOST_EQUAL = 1_000_000  # ballots of one sheet, where rows stand for several
-_TIMES = re.compile(r"([0-9０-９]{1,8})\s*[张份]?")
-_RANGE = re.compile(  # 1-6, 第1至6号, 1、2、3
+_TIMES = regex(r"([0-9０-９]{1,8})\s*[张份]?")
+_RANGE = regex(  # 1-6, 第1至6号, 1、2、3
     r"第?(?P<first>\d{1,9})号?\s*(?P<sign>[-－—–―~～至到]|\.\.+|…+)\s*第?(?P<last>\d{1,9})号?"
     r"|(?P<list>\d+(\s*[、;；+＋和]\s*\d+)+)号?"
 )
 _NUMBER = r"(\d{1,7}|[一两二三四五六七八九十]{1,3})"
-_BALLOTS = re.compile(rf"(?<![第\d一二三四五六七八九十百]){_NUMBER}(?:张|份|票)")
-_ALIKE = re.compile("同样|相同|一样|同上|下同|[同此]类|这样的|重复|代表|一致")
-_SEVERAL = re.compile(rf"(?:共|计|合计|共计|有|以上|此票)*(?=[×xX*]|.*[张份票])[×xX*]?{_NUMBER}(?:张|份)?(?:选票|票)?")
-_WITHHELD = re.compile(r"redact|aggregat|\*{2,}", re.IGNORECASE)
+_BALLOTS = regex(rf"(?<![第\d一二三四五六七八九十百]){_NUMBER}(?:张|份|票)")
+_ALIKE = regex("同样|相同|一样|同上|下同|[同此]类|这样的|重复|代表|一致")
+_SEVERAL = regex(rf"(?:共|计|合计|共计|有|以上|此票)*(?=[×xX*]|.*[张份票])[×xX*]?{_NUMBER}(?:张|份)?(?:选票|票)?")
+_WITHHELD = regex(r"redact|aggregat|\*{2,}", re.IGNORECASE)
 
 
 def with_equal_ballots(

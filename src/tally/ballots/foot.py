@@ -5,7 +5,6 @@ What stands above a heading row and is no title: ballots, when somebody sorted t
 
 from __future__ import annotations
 
-import re
 from collections.abc import Callable, Collection, Sequence
 from functools import lru_cache
 
@@ -19,20 +18,21 @@ from tally.ballots.suspicion import each
 from tally.domain.legend import fold
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, info
+from tally.domain.regex import regex
 from tally.sheets.annotations import is_day, is_remark, is_total
 from tally.sheets.grid import Grid
 
 Rows = npt.NDArray[np.int64]
 
 LONGEST_FOOT = 10  # rows
-_FIGURES = re.compile(  # what a row of results is called where a 票号 would stand
+_FIGURES = regex(  # what a row of results is called where a 票号 would stand
     r".{0,4}得票(得?票)?(数|张数|票数|人数)?|得?票数"
     r"|(赞成|同意|不赞成|不同意|反对|弃权|部分无效)(票|票数|数|合计|小计|总数)?|(得票|赞成|同意)率"
 )
-_SENTENCE = re.compile(r"(?=.*[，,。；;：:！!])(?=.*[\u4e00-\u9fff\d]{8})")  # no list of names: none is that long
-_DIGIT = re.compile(r"\d")
-_NUMBERED = re.compile(r"[\dA-Za-z]")
-_FIGURE = re.compile(r"\d+(\.\d+)?%?")
+_SENTENCE = regex(r"(?=.*[，,。；;：:！!])(?=.*[\u4e00-\u9fff\d]{8})")  # no list of names: none is that long
+_DIGIT = regex(r"\d")
+_NUMBERED = regex(r"[\dA-Za-z]")
+_FIGURE = regex(r"\d+(\.\d+)?%?")
 
 
 def without_foot(grid: Grid, rows: Rows, number: int | None, marks: Collection[int]) -> tuple[Rows, list[Problem]]:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Mapping
 from dataclasses import field
 from functools import lru_cache
@@ -13,6 +12,7 @@ from tally.domain.election import Contest
 from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, info, place
+from tally.domain.regex import regex
 from tally.names.namesakes import keys_of
 from tally.names.normalise import find_person, normalise
 from tally.sheets.grid import Grid
@@ -28,7 +28,7 @@ NUMBER = frozenset(
 )
 VOID = frozenset({"整票无效", "void"})
 REMARK = frozenset({"备注", "remark", "remarks"})
-_TIMES = re.compile(
+_TIMES = regex(
     "(同样|相同|一样|同类|重复|代表)?的?选?票?[张份]数|(同样|相同|一样|同类|重复|代表)的?选?票数|重复次数|几张|copies"
 )
 # May also say how many people a ballot chose, or how many votes somebody got.
@@ -41,8 +41,8 @@ BOOKKEEPING = frozenset(
     | {"计票组", "票箱", "箱号", "票箱号", "页码", "页", "代表团", "选区", "批次", "批号", "扫描时间"}
 )
 NOTES = frozenset({"说明", "情况", "情况说明", "核对情况", "附注"})  # the 备注 where there is no other, else never read
-_ROW_SUM = re.compile(r"((赞成|同意|不赞成|不同意|反对|弃权|选中|已选|画)(人|票)?(数|合计)|合计|小计|总计|共计|总数)")
-_WRITE_IN = re.compile(r"(?:另选他?人|另推他人|推荐人选)(\d{0,3})(符号)?")
+_ROW_SUM = regex(r"((赞成|同意|不赞成|不同意|反对|弃权|选中|已选|画)(人|票)?(数|合计)|合计|小计|总计|共计|总数)")
+_WRITE_IN = regex(r"(?:另选他?人|另推他人|推荐人选)(\d{0,3})(符号)?")
 
 
 @frozen

@@ -2,15 +2,15 @@
 
 from __future__ import annotations
 
-import re
 from unicodedata import numeric
 
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
+from tally.domain.regex import regex
 from tally.sheets.grid import Grid
 
 WITHIN = 10  # rows in which titles stand, and the first 组别
-_TEAM = re.compile(r"第?([一二三四五六七八九十]|\d{1,2})号?(?:计票|监票)?(?:小)?(组|代表团|票箱|箱|计票点)")
+_TEAM = regex(r"第?([一二三四五六七八九十]|\d{1,2})号?(?:计票|监票)?(?:小)?(组|代表团|票箱|箱|计票点)")
 
 
 def teams_named(text: str) -> set[tuple[int, str]]:

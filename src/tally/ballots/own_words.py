@@ -12,14 +12,15 @@ from tally.domain.election import Contest, Election
 from tally.domain.legend import Legend, Mark, fold
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, warning
+from tally.domain.regex import regex
 from tally.sheets.grid import Grid
 from tally.sheets.table import Area
 
 _TITLES = 2  # rows
-_REHEARSED = re.compile("演练|彩排|模拟|练习|测试数据")
-_DISCARDED = re.compile("(作废|勿用|弃用)(?!的?选?票)")
-_EXPLAINS = re.compile("赞成|同意|反对|弃权")
-_KEY = re.compile(
+_REHEARSED = regex("演练|彩排|模拟|练习|测试数据")
+_DISCARDED = regex("(作废|勿用|弃用)(?!的?选?票)")
+_EXPLAINS = regex("赞成|同意|反对|弃权")
+_KEY = regex(
     r"(?:^|[,;。:、(]|本表)[画划打填用]?(空白|空格|留空|不填|[^\u4e00-\u9fff])的?(?:表示|代表|视?为|是|=)"
     r"(不?赞成|不?同意|反对|弃权)"
 )

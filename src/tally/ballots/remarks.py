@@ -24,6 +24,7 @@ from tally.domain.kinds import Kind
 from tally.domain.legend import Mark, fold
 from tally.domain.message import say
 from tally.domain.problem import Problem, error
+from tally.domain.regex import regex
 from tally.names.titles import is_likely_name
 from tally.sheets.grid import Grid
 
@@ -33,35 +34,31 @@ Flags = npt.NDArray[np.bool_]
 Places = npt.NDArray[np.int64]
 Cell = tuple[int, int]  # row and column in the sheet as it was brought
 _BODIES = {Kind.DW: "党委", Kind.JW: "纪委"}
-_DAY = re.compile(r"\d+[年月日]")
+_DAY = regex(r"\d+[年月日]")
 
-_BLANK = re.compile(
+_BLANK = regex(
     r"(备注|说明|注)?:?(党委|纪委|委员|此|该|本|这|张|票|经|核对|确|实|系|是|为|整|全)*"
     r"(空白选票|空白票?|白票|空票|全部弃权|弃权票)([,，。;；、(（].*)?"
 )
 TELLING = "[废效算计除疑定复错漏重应改正选推]"  # no other text is worth a closer look
-_TELLING = re.compile(TELLING)
-_VOID = re.compile(r"废|超选|多选|选多|无效|剔除|不[算计](?!较)|不予?统计")
-_IN_DOUBT = re.compile(r"存疑|疑问|待(裁|认|核|商)?定|待[核查]")
-_MISTYPED = re.compile(r"重复|应[为是该]|[录填输写打看]错|[录填]串|错[录填行列]|漏[录填]|重新?[录填输]")
-_CHANGED = re.compile(
-    r"改[为成]|更正|补录|应按"
-)  # electors change marks too: said of a ballot elsewhere, not beside it
-_DONE = re.compile(r"已经?(补|改|更正|纠正|核|重新?[录填输])")
-_DENIED = re.compile(r"(不是|并非|不算|不作|不属于?|没有?|未|非)(作?废票?|无效票?)")
-_VALID_AFTER_ALL = re.compile(r"有效(票|选票)?$")
-_OF_A_CELL = re.compile(
+_TELLING = regex(TELLING)
+_VOID = regex(r"废|超选|多选|选多|无效|剔除|不[算计](?!较)|不予?统计")
+_IN_DOUBT = regex(r"存疑|疑问|待(裁|认|核|商)?定|待[核查]")
+_MISTYPED = regex(r"重复|应[为是该]|[录填输写打看]错|[录填]串|错[录填行列]|漏[录填]|重新?[录填输]")
+_CHANGED = regex(r"改[为成]|更正|补录|应按")  # electors change marks too: said of a ballot elsewhere, not beside it
+_DONE = regex(r"已经?(补|改|更正|纠正|核|重新?[录填输])")
+_DENIED = regex(r"(不是|并非|不算|不作|不属于?|没有?|未|非)(作?废票?|无效票?)")
+_VALID_AFTER_ALL = regex(r"有效(票|选票)?$")
+_OF_A_CELL = regex(
     r"部分无效|([栏处格项]|符号|姓名|笔[画迹]|标记)[^,，。;；]{0,4}?(无效|作废|不[算计])|另[选推][^,，。;；]{0,8}?(无效|作废|不[算计])"
 )
-_WRITES_IN = re.compile(r"(?:另[选推]|加选|推[选荐]|选了)(?:他人|了|为)?[:,]?(.{2,4}?)[○√]?$")
-_OF_ALL = re.compile("[两俩2二][张票种]|两者|都|均|全部")
-_NUMBERED = re.compile(
+_WRITES_IN = regex(r"(?:另[选推]|加选|推[选荐]|选了)(?:他人|了|为)?[:,]?(.{2,4}?)[○√]?$")
+_OF_ALL = regex("[两俩2二][张票种]|两者|都|均|全部")
+_NUMBERED = regex(
     r"(票号|选票|编号)[^\d,，。;；]{0,2}\d{1,9}(?![\d张份])|第\d{1,9}(?![\d页次组届轮条代项款名行列箱批团])|(?<![\d〕\])）])\d{1,9}号(?![箱楼文令桌会机])"
 )
 
-_COLOURED = re.compile(
-    "[红黄绿蓝橙紫灰粉][色底字的]|标[红黄绿蓝橙紫灰粉]|底[纹色]|颜色|加粗|斜体|下划线|星号|[*★]号?的"
-)
+_COLOURED = regex("[红黄绿蓝橙紫灰粉][色底字的]|标[红黄绿蓝橙紫灰粉]|底[纹色]|颜色|加粗|斜体|下划线|星号|[*★]号?的")
 
 
 def says_blank(text: str) -> bool:

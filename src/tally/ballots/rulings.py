@@ -15,6 +15,7 @@ from tally.domain.frozen import frozen
 from tally.domain.legend import ILLEGIBLE_WORDS, fold
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, error, info, place, warning
+from tally.domain.regex import regex
 from tally.domain.ruling import MARKS, OF_A_BALLOT, OF_A_NAME, ReadAs, Ruling
 from tally.domain.setting import Setting, Version
 from tally.folder.columns import Column, Row, read_rows
@@ -53,8 +54,8 @@ WORDS: Mapping[str, ReadAs] = {
     "不计入": ReadAs.DROP,
 }
 WHOLE = frozenset({"", "整票", "整票无效"})
-_NAME = re.compile(r"(?:name|姓名)\s*[:：](.*)", re.IGNORECASE | re.DOTALL)
-_BOX = re.compile(r"另选他人(\d{0,3})(符号)?")
+_NAME = regex(r"(?:name|姓名)\s*[:：](.*)", re.IGNORECASE | re.DOTALL)
+_BOX = regex(r"另选他人(\d{0,3})(符号)?")
 # Compiled when first needed. A 理由 speaks of the ballot, which may be 作废 too, unless it names the ruling.
 _ANNULS = "撤[销消回]|取消|作废|删[除去]|不[算要用]|有误|改[判为]"
 _TAKEN_BACK = rf"([此本该这上第].{{0,3}}条(裁定)?|[此本该](行|裁定)|裁定已)已?({_ANNULS}|无效)|(^|\W)已?撤[销消回]\W*$"

@@ -13,14 +13,15 @@ from tally.ballots.paths import ballot_files_beside
 from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
+from tally.domain.regex import regex
 
-_LATER = re.compile(
+_LATER = regex(
     r"[\s_\-—.,]*([（(](\d{1,3}|已?(自动)?(还原|恢复|保存|修复)的?|auto(saved|recovered))[)）]|(的|个)?副本|copy|备份|backup"
     r"|[（(]?(最终|最新|修改|修订|更正|改正|改好|改后|改|新|旧|原|定稿|终稿)"
     r"(的|后|好|过|版|稿|本)*\d{0,2}[)）]?|v\d{1,2}|final|new|old|20\d{6}|\d{1,2}月\d{1,2}日)$",
     re.IGNORECASE,
 )
-_FIRST = re.compile(r"^(副本|copy of|备份)[\s_\-—]*", re.IGNORECASE)
+_FIRST = regex(r"^(副本|copy of|备份)[\s_\-—]*", re.IGNORECASE)
 
 
 def called(file: str) -> str:

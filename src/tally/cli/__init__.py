@@ -46,7 +46,7 @@ def _show_overview(language: str) -> int:
     from tally.messages import translator
 
     try:
-        print(overview(translator(language)), flush=True)  # noqa: T201 - no console is loaded
+        print(overview(translator(language)), flush=True)
     except OSError:  # nobody reads on; what is left must not be tried again at the end
         os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
         return 1

@@ -21,14 +21,15 @@ from tally.domain.election import Contest, Election
 from tally.domain.frozen import frozen
 from tally.domain.message import NOTHING, Message, say
 from tally.domain.problem import Problem, error, place, warning
+from tally.domain.regex import regex
 from tally.rules.meeting import voted
 
 SHOWN_AT_MOST = 20
 MOST_IN_A_ROW = 3  # numbers that are told one by one
 _DIGITS = "零一二三四五六七八九"
-_NUMERAL = re.compile(r"[二三四五六七八九]?十[一二三四五六七八九]?|[一二三四五六七八九]|(?<!\d)\d\d?(?!\d)")
-_OF_TEAMS = re.compile(r"小?组|代表团|团|队|号?票?箱|号?计票点")
-_LAST_DIGITS = re.compile(r"(.*?)(\d{1,9})", re.DOTALL)
+_NUMERAL = regex(r"[二三四五六七八九]?十[一二三四五六七八九]?|[一二三四五六七八九]|(?<!\d)\d\d?(?!\d)")
+_OF_TEAMS = regex(r"小?组|代表团|团|队|号?票?箱|号?计票点")
+_LAST_DIGITS = regex(r"(.*?)(\d{1,9})", re.DOTALL)
 
 
 @frozen

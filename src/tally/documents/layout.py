@@ -8,11 +8,13 @@ from itertools import combinations, pairwise
 
 from wcwidth import wcswidth
 
+from tally.domain.regex import regex
+
 IDEOGRAPHIC_SPACE = "\u3000"
 NAMES_A_ROW = 5
 
 
-_LABELLED = re.compile("([^（]+)（([^）]+)）")
+_LABELLED = regex("([^（]+)（([^）]+)）")
 
 
 def name_and_notes(name: str, note: str = "") -> tuple[str, str]:
@@ -132,13 +134,13 @@ def right_of_body(body: str, date: str) -> float:
     return max(0, 4 - (wcswidth(body) - wcswidth(date)) / 4)
 
 
-_SENSE = re.compile(
+_SENSE = regex(
     "(?<=、)|(?=第[一二三四五六七八九十百〇零0-9]+[次届])|(?<=委员会)(?![委、])|(?<=代表大会)|(?<=全体会议)"
     "|(?=选举结果|选举情况|候选人名册)|(?<!副)(?=书记)"
 )
 
 
-_PLACES = re.compile("(?<=[县市州旗盟])(?=[\u3400-\u9fff]{2})|(?<=关于)|(?<=中国共产党)")
+_PLACES = regex("(?<=[县市州旗盟])(?=[\u3400-\u9fff]{2})|(?<=关于)|(?<=中国共产党)")
 
 
 def title_lines(text: str, room: int) -> tuple[str, ...]:

@@ -7,16 +7,16 @@ language is a catalogue's matter (`tally.messages`).
 
 from __future__ import annotations
 
-import re
 from collections.abc import Callable, Mapping
 from dataclasses import field
 
 from tally.domain.frozen import frozen
+from tally.domain.regex import regex
 
 Translate = Callable[[str], str]
 ARITHMETIC = "arithmetic"
 """The name under which sentences put in a calculation, which rules and records write with Chinese commas."""
-_FORMS = re.compile(r"\{(\w+):([^{}|]*)\|([^{}|]*)\}")
+_FORMS = regex(r"\{(\w+):([^{}|]*)\|([^{}|]*)\}")
 
 
 @frozen

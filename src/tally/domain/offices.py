@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable, Mapping
 from functools import lru_cache
 from typing import Any
@@ -10,10 +9,11 @@ from typing import Any
 from tally.domain.election import Contest
 from tally.domain.kinds import Kind
 from tally.domain.people import Candidate
+from tally.domain.regex import regex
 
-_BETWEEN = re.compile(r"[、，,；;/\s（）()]+|(?<=.)兼任?(?!职)")
-_PROPOSED = re.compile(r"^(拟任|拟提名|提名|拟)|(提名)?(人选|候选人)$")
-_COMMITTEE = re.compile(
+_BETWEEN = regex(r"[、，,；;/\s（）()]+|(?<=.)兼任?(?!职)")
+_PROPOSED = regex(r"^(拟任|拟提名|提名|拟)|(提名)?(人选|候选人)$")
+_COMMITTEE = regex(
     r"(中共|中国共产党)?(.{0,20}(乡|镇|街道|办事处|苏木|区|县|市|旗))?"
     r"(党委|党工委|(工作)?委员会|纪委|纪工委|纪律检查(工作)?委员会)(?=.)"
 )

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Mapping
 
+from tally.domain.regex import regex
+
 _UNIT = "镇|乡|街道|县|区|市|州|次|届"
-_PLACEHOLDER = re.compile(
+_PLACEHOLDER = regex(
     f"[×✕✖╳＿_…]|(?<![A-Za-z])[xXｘＸ]+(?={_UNIT})|[○◯〇]{{2,}}(?={_UNIT})|[□■△＊*?？]+(?={_UNIT})"
     "|某某?(?=镇|乡|街道|县|区)|第[\\s（）()]*[次届]|[（(〔【\\[](?:镇|乡|街道|单位)(?:名称?)?[）)〕】\\]]"
 )

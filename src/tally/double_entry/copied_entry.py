@@ -6,7 +6,6 @@ write: signs that look alike, notes of their own.
 
 from __future__ import annotations
 
-import re
 from collections import defaultdict
 from pathlib import Path
 
@@ -18,13 +17,14 @@ from tally.domain.ballot import Batch
 from tally.domain.election import Contest, Election, InputFile
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, warning
+from tally.domain.regex import regex
 from tally.double_entry.entry import Entry
 from tally.sheets.grid import Grid
 from tally.sheets.package import Archive
 from tally.sheets.paths import area_of
 
 PROPERTIES = "docProps/core.xml"
-_CREATED = re.compile(rb"<dcterms:created[^>]*>([^<]+)<")
+_CREATED = regex(rb"<dcterms:created[^>]*>([^<]+)<")
 FEWEST = 3  # slips and notes that two typists do not share by chance
 
 Slips = frozenset[tuple[str, str, str, str]]

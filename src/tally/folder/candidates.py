@@ -5,7 +5,6 @@ A list of names: one a line of text, or one column of a workbook (`FILE.xlsx#she
 
 from __future__ import annotations
 
-import re
 from collections.abc import Sequence
 from dataclasses import replace
 from pathlib import Path
@@ -16,6 +15,7 @@ from tally.domain.message import say
 from tally.domain.offices import holds_office
 from tally.domain.people import Candidate
 from tally.domain.problem import Problem, Problems, error, errors_among, place, refuse, warning
+from tally.domain.regex import regex
 from tally.folder.columns import Column, Row
 from tally.folder.people import read_people
 from tally.names.misnomers import misnomers
@@ -58,7 +58,7 @@ class CandidateList:
     problems: tuple[Problem, ...]
 
 
-_LEAVES = re.compile("退出(?!现役)|放弃|不再作为候选人|撤回提名|已调离|去世|病故|取消.{0,3}资格|资格已?被?取消|退选")
+_LEAVES = regex("退出(?!现役)|放弃|不再作为候选人|撤回提名|已调离|去世|病故|取消.{0,3}资格|资格已?被?取消|退选")
 _LONGEST_NOTE = 20  # characters; longer texts in columns of other names tell of a life
 
 

@@ -15,6 +15,7 @@ from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
 from tally.domain.people import YEAR, Month
 from tally.domain.problem import Problem, error, info, place
+from tally.domain.regex import regex
 from tally.sheets.annotations import annotates, is_day, is_remark, is_title, is_total
 from tally.sheets.misleading import misleading, noted
 from tally.sheets.table import Flaw, Table
@@ -23,7 +24,7 @@ HEADER_WITHIN = 30
 UNUSED = frozenset({"", "序号", "编号", "no", "no."})  # headings of columns that number the rows
 ENTRIES = frozenset({"name", "unit"})  # the columns that say whom or what a row is about
 _FLAWS = {Flaw.ERROR_VALUE: say("错误值"), Flaw.FORMULA_WITHOUT_VALUE: say("没有存下结果的公式")}
-_TYPED_FLAW = re.compile(r"(#(N/A|REF!|VALUE!|NAME\?|DIV/0!|NUM!|NULL!|SPILL!|CALC!))|(=.+)", re.IGNORECASE | re.DOTALL)
+_TYPED_FLAW = regex(r"(#(N/A|REF!|VALUE!|NAME\?|DIV/0!|NUM!|NULL!|SPILL!|CALC!))|(=.+)", re.IGNORECASE | re.DOTALL)
 
 
 @frozen
@@ -214,8 +215,8 @@ def _folded(heading: str) -> str:
     return "".join(heading.split()).lower().strip("：:*")
 
 
-_DATE = re.compile(r"(\d{4})\s*[-./年]?\s*(\d{1,2})(?:\s*[-./月]\s*(\d{1,2})?\s*日?)?")
-_YEARS = re.compile(r"(\d{1,2}(?:\.\d{1,2})?)\s*年?")
+_DATE = regex(r"(\d{4})\s*[-./年]?\s*(\d{1,2})(?:\s*[-./月]\s*(\d{1,2})?\s*日?)?")
+_YEARS = regex(r"(\d{1,2}(?:\.\d{1,2})?)\s*年?")
 _YES_NO = {
     "是": True,
     "否": False,

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Sequence
 from typing import Any
 
@@ -13,6 +12,7 @@ from tally.domain.offices import leading_office
 from tally.domain.people import Candidate
 from tally.domain.placeholders import unfilled
 from tally.domain.problem import Problem, Problems, error
+from tally.domain.regex import regex
 from tally.folder.candidates import read_candidates
 from tally.folder.settings_file import SettingsFile
 from tally.names.normalise import name_key
@@ -22,7 +22,7 @@ from tally.rules.book import RuleBook
 from tally.settings.keys import build
 from tally.settings.reader import Table, nth
 
-_ID = re.compile(r"[\w][\w-]{0,39}")
+_ID = regex(r"[\w][\w-]{0,39}")
 
 
 def read_contests(

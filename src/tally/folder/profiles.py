@@ -17,6 +17,7 @@ from typing import Annotated, Any, Literal, TypedDict
 from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.problem import Problems, error, refuse
+from tally.domain.regex import regex
 from tally.domain.setting import Setting
 from tally.settings.keys import build
 from tally.settings.reader import Reader
@@ -30,7 +31,7 @@ PATTERNS = ("strip", "column", "person", "seats", "choices")
 GROUPS = {"column": ("contest", "person"), "person": ("person", "rank")}
 ORDER_GROUPS = {"person": ("id", "person"), "ballot": ("count", "order")}
 ORDER_PATTERNS = ("person", "ballot", "border", "type", "total", "categories", "approved")
-_NUMBERED = re.compile(r"[\s:#(-]*\d+\)?$")
+_NUMBERED = regex(r"[\s:#(-]*\d+\)?$")
 
 
 class MarkWords(TypedDict, total=False):

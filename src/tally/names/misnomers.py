@@ -2,20 +2,20 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Sequence
 
 from tally.domain.message import Message, say
+from tally.domain.regex import regex
 from tally.names.normalise import normalise, without_note
 
-_HAN = re.compile(r"[\u3400-\u9fff\U00020000-\U0003ffff]")
-_PLACEHOLDER = re.compile(
+_HAN = regex(r"[\u3400-\u9fff\U00020000-\U0003ffff]")
+_PLACEHOLDER = regex(
     r"(另选他?人|候选人)?姓名|另选他?人\d*|候补|备选|其他|"
     r"待定|另定|未定|暂定|空缺|暂缺|缺|暂无|无|略|同上|\W+|.{0,2}(×+|[xX]{2,}|某某|[*＊_]+)"
 )
-_BETWEEN_PEOPLE = re.compile(r"[、，,；;/]|(?<![·•・.．])\s*\n\s*")
-_SEVERAL = re.compile(r"[\u3400-\u9fff]{2,4}(\s+[\u3400-\u9fff]{2,4})+")
-_SENTENCE = re.compile(r"[。；：！？:!?]")
+_BETWEEN_PEOPLE = regex(r"[、，,；;/]|(?<![·•・.．])\s*\n\s*")
+_SEVERAL = regex(r"[\u3400-\u9fff]{2,4}(\s+[\u3400-\u9fff]{2,4})+")
+_SENTENCE = regex(r"[。；：！？:!?]")
 LONGEST_UNDIVIDED = 12  # characters of a name without a dot
 
 

@@ -5,29 +5,29 @@ Folding never turns one written character into another person's: simplified and 
 
 from __future__ import annotations
 
-import re
 import unicodedata
 from collections.abc import Mapping
 from functools import lru_cache
 from typing import TypeVar
 
 from tally.domain.frozen import frozen
+from tally.domain.regex import regex
 
 T = TypeVar("T")
 
 # One family of dots in names such as 努尔·白克力; every keyboard has another one.
 DOTS = "·•‧∙⋅・･●˙．.。᛫ꞏ"
 _DOT = "·"
-_INVISIBLE = re.compile(
+_INVISIBLE = regex(
     r"[\u00ad\u034f\u061c\u115f\u1160\u17b4\u17b5\u180b-\u180f\u200b-\u200f\u202a-\u202e\u2060-\u206f\ufe00-\ufe0f\ufeff\U000e0000-\U000e0fff]"
 )
-_NOTE = re.compile(r"[（(\[【〔]([^（）()\[\]【】〔〕]*)[）)\]】〕]")
-_ANSWER = re.compile(r".*(赞成|同意|反对|弃权|无效|作废|划掉).*|[√✓✔×✕✖╳xX○〇◯?？]+")
-_BESIDE = re.compile(r"^\s*[√✓✔×✕✖╳xX○〇◯Oo?？]+|([√✓✔×✕✖╳xX○◯Oo?？]+|赞成|同意|反对|弃权)\s*$")
-ADDED = re.compile(r"^\s*[(（]?\d{1,3}\s*[)）.．、:：]\s*(?=\D)|\s*同\s*志\s*$")
-_PLAIN = re.compile(r"[\u4e00-\u9fff]+|[0-9]+")
-_SPACES = re.compile(r"\s+")
-_HAN = re.compile(r"[\u2e80-\u2fd5\u3007\u3400-\u4dbf\u4e00-\u9fff\uf900-\ufaff\U00020000-\U0003ffff]")
+_NOTE = regex(r"[（(\[【〔]([^（）()\[\]【】〔〕]*)[）)\]】〕]")
+_ANSWER = regex(r".*(赞成|同意|反对|弃权|无效|作废|划掉).*|[√✓✔×✕✖╳xX○〇◯?？]+")
+_BESIDE = regex(r"^\s*[√✓✔×✕✖╳xX○〇◯Oo?？]+|([√✓✔×✕✖╳xX○◯Oo?？]+|赞成|同意|反对|弃权)\s*$")
+ADDED = regex(r"^\s*[(（]?\d{1,3}\s*[)）.．、:：]\s*(?=\D)|\s*同\s*志\s*$")
+_PLAIN = regex(r"[\u4e00-\u9fff]+|[0-9]+")
+_SPACES = regex(r"\s+")
+_HAN = regex(r"[\u2e80-\u2fd5\u3007\u3400-\u4dbf\u4e00-\u9fff\uf900-\ufaff\U00020000-\U0003ffff]")
 
 
 @frozen

@@ -16,22 +16,23 @@ from datetime import datetime
 from tally.domain.frozen import frozen
 from tally.domain.message import NOTHING, Message, say
 from tally.domain.numerals import number_in_words
+from tally.domain.regex import regex
 from tally.settings.keys import UNREAD
 
 TWICE = say("前面已经写过")
 DOUBLE, SINGLE = '"“”„‟＂〝〞「」『』', "'‘’‚‛＇`"
 OPEN, CLOSE, COMMAS, EQUALS, REMARK = "[［【〔", "]］】〕", ",，、;；", "=＝:：", "#＃"
 _AFTER_A_TEXT = f"{CLOSE}}}｝{COMMAS}{EQUALS}{REMARK}。"
-_UNSEEN = re.compile("[\u00ad\u200b-\u200f\u2060\ufeff]")
-_IN_BRACKETS = re.compile(rf"([{re.escape(OPEN)}]{{1,2}})([^{re.escape(OPEN + CLOSE)}]+)([{re.escape(CLOSE)}]{{0,2}})")
-_BARE_KEY = re.compile(r"[\w.-]+", re.ASCII)
-_DATE = re.compile(
+_UNSEEN = regex("[\u00ad\u200b-\u200f\u2060\ufeff]")
+_IN_BRACKETS = regex(rf"([{re.escape(OPEN)}]{{1,2}})([^{re.escape(OPEN + CLOSE)}]+)([{re.escape(CLOSE)}]{{0,2}})")
+_BARE_KEY = regex(r"[\w.-]+", re.ASCII)
+_DATE = regex(
     r"(\d{4})\s*[-/.年]\s*(\d{1,2})\s*[-/.月]\s*(\d{1,2})\s*日?[T\s]*"
     r"(?:(上午|下午|晚上)?\s*(\d{1,2})\s*[:时点]\s*(\d{1,2})?\s*分?(?::(\d{1,2}))?)?"
 )
-_PART_OF_A_DATE = re.compile(r"\d{1,4}(?:[-年月]\d{1,2})+日?(?:[T ][\d:]*)?")
-_COUNTED = re.compile(r"(\d{1,3}(?:,\d{3})+|\d+)\s*(?:[名人位个张票席岁年]|人次)?\.?")
-_COUNTED_IN_WORDS = re.compile(r"([一二两三四五六七八九十]+)\s*[名人位个张票席岁年]")
+_PART_OF_A_DATE = regex(r"\d{1,4}(?:[-年月]\d{1,2})+日?(?:[T ][\d:]*)?")
+_COUNTED = regex(r"(\d{1,3}(?:,\d{3})+|\d+)\s*(?:[名人位个张票席岁年]|人次)?\.?")
+_COUNTED_IN_WORDS = regex(r"([一二两三四五六七八九十]+)\s*[名人位个张票席岁年]")
 _FLAGS = {"true": "true", "是": "true", "真": "true", "false": "false", "否": "false", "假": "false"}
 
 

@@ -16,6 +16,7 @@ from tally.domain.message import NOTHING, Message, say
 from tally.domain.moment import Moment
 from tally.domain.numerals import number_in_words
 from tally.domain.problem import Problem, error, place, warning
+from tally.domain.regex import regex
 from tally.domain.setting import Setting
 from tally.settings.keys import UNREAD, Key, choices_of, is_table, keys_of, reads_itself
 
@@ -43,7 +44,7 @@ LISTS: Mapping[Any, Message] = {
     datetime.date: say("日期的列表（如 [2026-10-01, 2026-10-02]）"),
 }
 _WRONG = object()
-_BETWEEN_NAMES = re.compile("[、，,;；](?![^（(]*[）)])")
+_BETWEEN_NAMES = regex("[、，,;；](?![^（(]*[）)])")
 
 
 class Table(dict[str, Any]):

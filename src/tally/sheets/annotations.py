@@ -6,14 +6,15 @@ and 计小满 is somebody everywhere.
 
 from __future__ import annotations
 
-import re
 import unicodedata
 from functools import lru_cache
+
+from tally.domain.regex import regex
 
 _NUMBER = r"[\d〇零一二两三四五六七八九十百千]+"
 _SUM = r"(合计|小计|总计|共计|累计|总数|总和|汇总|总共)"
 _OF = r"(本页|本表|本组|本团|以上|全部|全体|各组|各团|第.{1,3}[页组团]|.{1,8}(组|团|支部))"
-_TOTAL = re.compile(
+_TOTAL = regex(
     rf"{_OF}?{_SUM}得?票?(数|张数|票数|人数|名额)?:?(共?{_NUMBER}[人名位张票页行个]?)?"
     rf"|({_OF}?(共有?|计|应选|实有))?{_NUMBER}[人名位]|(其中:?)?男{_NUMBER}[人名]?[,、]?女{_NUMBER}[人名]?"
     rf"|总?人数:?({_NUMBER}[人名位]?)?|(sub|grand)?total|sum"
@@ -23,7 +24,7 @@ _WORK = (
     "|负责|联系|报送|呈报|签发"
 )
 _LABEL = "注|备注|附注|附|说明|单位|日期|时间|地点|电话|签名|签字|签章|盖章|公章|note|date|signature|signed"
-_REMARK = re.compile(
+_REMARK = regex(
     rf"({_WORK}|{_LABEL})[^:]{{0,6}}:|({_WORK})(人|员|者)|({_WORK}|{_LABEL})$"
     rf"|(本页|本表|全部)?共{_NUMBER}[张票页行]|第{_NUMBER}页|page\d|[-—–]\d{{1,3}}[-—–]$"
     r"|\W*(此页|本页|本表)?(以下|下面|下方|其余)均?为?(空白|无正文|无内容|空|无)\W*$|\W*(此页|本页)(空白|无正文)\W*$"
@@ -31,9 +32,9 @@ _REMARK = re.compile(
     r"|(\d\d)?_*年_*月_*日$|(另选他?人:?(无|没有)|(无|没有)另选他?人)。?$"
     rf"|(发出|实发|领回|收回|实收|有效|无效|作废|空白|废)选?票?数?(共|为|是|:)?{_NUMBER}张"
 )
-_DAY = re.compile(rf"{_NUMBER}年{_NUMBER}月{_NUMBER}日|20\d\d([./-])\d{{1,2}}\1\d{{1,2}}")
+_DAY = regex(rf"{_NUMBER}年{_NUMBER}月{_NUMBER}日|20\d\d([./-])\d{{1,2}}\1\d{{1,2}}")
 _COMMITTEE = r"(党委|党工委|纪委|纪工委|党的委员会|纪律检查委员会|委员会)"
-_TITLE = re.compile(
+_TITLE = regex(
     r"(\(?[一二三四五六七八九十]{1,3}\)?[、.]?)?"
     rf"(第?{_NUMBER}(代表团|代表组|团|组|小组|支部)"
     r"|.{1,20}(代表团|代表组|党支部|党总支|名单|名册|花名册|一览表|登记表|汇总表)"

@@ -17,6 +17,7 @@ from zipfile import ZipFile, is_zipfile
 
 from tally.domain.message import Message, say
 from tally.domain.problem import Problems
+from tally.domain.regex import regex
 from tally.sheets.fonts import is_ordinary, shows_other_signs
 from tally.sheets.package import BROKEN
 from tally.sheets.stored_results import false_results
@@ -47,7 +48,7 @@ KINDS: Mapping[str, Message] = {
 }
 _STYLES, _THEME = "xl/styles.xml", "xl/theme/theme1.xml"
 _FORMS = ("font", "rPr", "fill", "border", "alignment", "sheetView")
-_PLAIN = re.compile(  # what a form may say, as `element.attribute=value`; colours and strokes are read with cells
+_PLAIN = regex(  # what a form may say, as `element.attribute=value`; colours and strokes are read with cells
     r"(?!sz).*=(0|false|none)|(b|i|u|strike|name|rFont|family|charset|scheme|\w*[cC]olor|pane|selection|border)\..*"
     r"|(left|right|top|bottom|start|end|vertical|horizontal|stop|gradientFill)\..*|sz\.val=([6-9]|[12]\d)(\.\d+)?"
     r"|vertAlign\.val=baseline|patternFill\.patternType=(solid|gray125)"  # the last is in every workbook, and unused
@@ -76,9 +77,9 @@ _LEAST = {  # points and letters in which a sign is still read; no round figures
     "defaultColWidth": ("narrow", 1.4),
     "width": ("narrow", 1.4),
 }
-_AS_IT_IS = re.compile(r"(General|@|(#,##)?0+(\.0+)?(_.|\\? )?)(;[^;=<>@]+)?", re.IGNORECASE)  # number formats
+_AS_IT_IS = regex(r"(General|@|(#,##)?0+(\.0+)?(_.|\\? )?)(;[^;=<>@]+)?", re.IGNORECASE)  # number formats
 _BUILT_IN = dict.fromkeys(("0", "1", "2", "3", "4", "49"), "General")  # those of them that have only a number
-_TO_THE_END = re.compile(r"([A-Z]+)1:([A-Z]+)1048576|A(\d+):(?:XFD|AMJ)(\d+)")  # whole columns or rows, spelled out
+_TO_THE_END = regex(r"([A-Z]+)1:([A-Z]+)1048576|A(\d+):(?:XFD|AMJ)(\d+)")  # whole columns or rows, spelled out
 
 
 def appearance(path: Path) -> list[str] | None:

@@ -12,6 +12,7 @@ from typing import Any
 
 from tally.domain.message import say
 from tally.domain.problem import Problems, error
+from tally.domain.regex import regex
 from tally.sheets.delimited import decode
 from tally.sheets.sheet_scan import Scan
 from tally.sheets.stored import StoredSheet
@@ -20,8 +21,8 @@ LISTS = frozenset({".yaml", ".yml", ".json", ".jsonl"})
 BALLOTS = ("ballots", "profile")
 CANDIDATES = ("candidates", "num_cand")
 NAMES = ("instance", "title", "name", "id")
-_KEY = re.compile(r"^([A-Za-z_]\w*):[ \t]*", re.MULTILINE)
-_ITEM = re.compile(r"^\s*-\s+(.+)$", re.MULTILINE)
+_KEY = regex(r"^([A-Za-z_]\w*):[ \t]*", re.MULTILINE)
+_ITEM = regex(r"^\s*-\s+(.+)$", re.MULTILINE)
 
 
 def read_lists(data: bytes, shown: str, stem: str, suffix: str) -> list[StoredSheet] | None:

@@ -14,6 +14,7 @@ from xml.etree.ElementTree import Element, fromstring
 from zipfile import ZipFile
 
 from tally.domain.message import Message, say
+from tally.domain.regex import regex
 
 HEADER, HINTS, LINKS, NAMES = say("页眉页脚"), say("单元格的输入提示"), say("链接"), say("定义的名称")
 FROZEN, MERGED, MORE = say("冻结窗格藏起的行列"), say("合并的格"), say("别的内容")
@@ -22,23 +23,23 @@ FORMULA, GUIDED, CHARTS = say("公式"), say("显示着拼音"), say("图表")
 HIDDEN = say("隐藏")
 ABOUT = say("文件属性里的标题、备注")
 THEME, PALE = say("主题颜色"), say("让字看不见")
-_THEME = re.compile(r"xl/theme/theme\d*\.xml")
-_PALE = re.compile(rb"""<a:dk1>\s*<a:srgbClr val=["'](?:[C-F][0-9A-F]){3}["']""", re.IGNORECASE)  # what text is set in
-_CELLS = re.compile(rb"<((?:[\w.-]+:)?sheetData)\b.*</\1\s*>", re.DOTALL)
-_COMPUTED = re.compile(rb"""<(?:[\w.-]+:)?c\s[^>]*?\br=["']([A-Z]{1,3}[0-9]{1,7})["'][^>]*>\s*<(?:[\w.-]+:)?f[\s/>]""")
-_SETTING = re.compile(r'&(?:"[^"]*"|K[0-9A-F]{6}|K\d\d[+-]\d{3}|\d+ ?|[LCRBIUESXYHO])')  # how a header is set
-_DRAWN = re.compile("picture|oleObjects|controls|sparklineGroups|slicerList|timelineRefs|webPublishItems")
-_FLAT = re.compile(
+_THEME = regex(r"xl/theme/theme\d*\.xml")
+_PALE = regex(rb"""<a:dk1>\s*<a:srgbClr val=["'](?:[C-F][0-9A-F]){3}["']""", re.IGNORECASE)  # what text is set in
+_CELLS = regex(rb"<((?:[\w.-]+:)?sheetData)\b.*</\1\s*>", re.DOTALL)
+_COMPUTED = regex(rb"""<(?:[\w.-]+:)?c\s[^>]*?\br=["']([A-Z]{1,3}[0-9]{1,7})["'][^>]*>\s*<(?:[\w.-]+:)?f[\s/>]""")
+_SETTING = regex(r'&(?:"[^"]*"|K[0-9A-F]{6}|K\d\d[+-]\d{3}|\d+ ?|[LCRBIUESXYHO])')  # how a header is set
+_DRAWN = regex("picture|oleObjects|controls|sparklineGroups|slicerList|timelineRefs|webPublishItems")
+_FLAT = regex(
     rb"""<(?:[\w.-]+:)?(?:row\s[^>]*?\bht=["'][0-3]?(?:\.\d*)?|col\s[^>]*?\bwidth=["']0?\.[0-6]\d*)["'][^>]*>"""
 )
-_REST_FLAT = re.compile(
+_REST_FLAT = regex(
     rb"""<(?:[\w.-]+:)?sheetFormatPr\s[^>]*?(?:zeroHeight=["'](?:1|true)|defaultColWidth=["']0?(?:\.[0-6]\d*)?["'])"""
 )
-_NUMBERED = re.compile(rb"""\s(?:r|min)=["'](\d+)["']""")
+_NUMBERED = regex(rb"""\s(?:r|min)=["'](\d+)["']""")
 _FAR = 10  # steps of indentation; a mark goes out of its cell
-_GUIDE = re.compile(rb"""<(?:[\w.-]+:)?c\s(?=[^>]*\sph=["'](?:1|true)["'])[^>]*?\br=["'](\w+)["']""")
-_CHART = re.compile(r"xl/(charts/chart|chartsheets/sheet)\d*\.xml")
-_PROPERTIES, _SHOWN = "docProps/core.xml", re.compile("title|subject|keywords|description|category|contentStatus")
+_GUIDE = regex(rb"""<(?:[\w.-]+:)?c\s(?=[^>]*\sph=["'](?:1|true)["'])[^>]*?\br=["'](\w+)["']""")
+_CHART = regex(r"xl/(charts/chart|chartsheets/sheet)\d*\.xml")
+_PROPERTIES, _SHOWN = "docProps/core.xml", regex("title|subject|keywords|description|category|contentStatus")
 _GIVEN = "_xlnm."  # names that programs give by themselves: what is printed, on which pages, a filter
 
 

@@ -6,15 +6,15 @@ values that a sheet holds are not as many as the cells that were read with somet
 
 from __future__ import annotations
 
-import re
 from collections.abc import Container
 from typing import IO
 from xml.parsers import expat
 
+from tally.domain.regex import regex
 from tally.sheets.sheet_scan import CHUNK, DamagedSheet
 from tally.sheets.table import column_of
 
-_ADDRESS = re.compile(r"([A-Z]{1,3})([0-9]{1,7})")
+_ADDRESS = regex(r"([A-Z]{1,3})([0-9]{1,7})")
 _NAMES = frozenset({"sheetData", "row", "c", "v", "is"})
 
 

@@ -5,9 +5,9 @@ Black, white and what nobody tells from them are no colours. Sheets longer than 
 
 from __future__ import annotations
 
-import re
 from collections.abc import Mapping
 
+from tally.domain.regex import regex
 from tally.sheets.table import column_of
 
 Dress = tuple[int | None, int | None]  # the colour behind the text and that of the text, None for an ordinary one
@@ -18,7 +18,7 @@ _GREY = 48  # of 255: text in which red, green and blue differ by less is some k
 _GREYED = 0x7F  # unless it is so light: that is how people put a row out of use
 _PALE = 0xF2  # a background all of whose parts are above is white
 _HATCHED = 0x808080  # what stands for a background that is no single colour
-_STYLED = re.compile(rb"""r=["']([A-Z]{1,3})([0-9]{1,7})["'](?:\s[^<>]*?)?\ss=["']([0-9]{1,6})["']""")
+_STYLED = regex(rb"""r=["']([A-Z]{1,3})([0-9]{1,7})["'](?:\s[^<>]*?)?\ss=["']([0-9]{1,6})["']""")
 
 
 def dress_of(fill: int | None, text: int | None) -> Dress:

@@ -13,6 +13,7 @@ from typing import TYPE_CHECKING, Any
 from xml.etree.ElementTree import Element, ParseError, fromstring
 
 from tally.domain.frozen import frozen
+from tally.domain.regex import regex
 from tally.sheets.colours import UNDRESSED, Dress
 from tally.sheets.looks import PLAIN, Cells, Look
 from tally.sheets.styles import Looks, change_of, without_prefixes
@@ -25,13 +26,13 @@ if TYPE_CHECKING:
 MOST_WORK = 50_000_000  # cells of all areas together; where copies of a format reach further, nobody reckons them
 _EACH = 20_000  # what one more area takes, as work with so many cells
 MOST = 2_000  # such formats of a sheet; programs that copy cells leave hundreds
-_OPENED = re.compile(rb"<(?:[\w.-]+:)?conditionalFormatting[\s>]")
+_OPENED = regex(rb"<(?:[\w.-]+:)?conditionalFormatting[\s>]")
 _CLOSED = b"conditionalFormatting>"
 _VALUE = r'"(?:[^"]|"")*"|-?[0-9]+(?:\.[0-9]+)?'
 _CELL = r"(\$?)([A-Z]{1,3})(\$?)([0-9]{1,7})"
-_RANGE = re.compile(rf"{_CELL}(?::{_CELL})?")
-_COMPARED = re.compile(rf"{_CELL}\s*(<>|>=|<=|=|>|<)\s*({_VALUE})")
-_IS_VALUE = re.compile(_VALUE)
+_RANGE = regex(rf"{_CELL}(?::{_CELL})?")
+_COMPARED = regex(rf"{_CELL}\s*(<>|>=|<=|=|>|<)\s*({_VALUE})")
+_IS_VALUE = regex(_VALUE)
 _FIGURES: Mapping[str, Callable[[Any, Any], bool]] = {"=": eq, "<>": ne, ">": gt, ">=": ge, "<": lt, "<=": le}
 _SIGNS = {
     "equal": "=",
@@ -49,7 +50,7 @@ _TEXTS: Mapping[str, Callable[[str, str], bool]] = {
     "notContainsBlanks": lambda text, _: bool(text.strip()),
 }
 _HIDING = ("iconSet", "dataBar")  # formats that may show a picture and no text
-_OWN = re.compile(rb"showValue=|:dxf>")  # what a sheet says itself of how its formats look
+_OWN = regex(rb"showValue=|:dxf>")  # what a sheet says itself of how its formats look
 PICKED = r'(?:ROW\(\)|\$([A-Z]{1,3})[0-9]+)="?([0-9]{1,9})"?'  # a row by its place, or by its number in a column
 EVERYWHERE = Area(0, 0, (1 << 20) - 1, (1 << 14) - 1)
 

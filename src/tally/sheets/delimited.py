@@ -14,6 +14,7 @@ from typing import TYPE_CHECKING, Any
 
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, error, warning
+from tally.domain.regex import regex
 from tally.sheets.inert import as_written, may_hold_inert
 
 if TYPE_CHECKING:
@@ -23,7 +24,7 @@ DELIMITERS = ",\t;"
 LONGEST_FIELD = 1 << 20
 LONG_TEXT = 16 << 20  # bytes; a longer text is parsed by Arrow where it may be
 LOOKED_AT = 30
-_QUOTED = re.compile(r'"[^"]*"')
+_QUOTED = regex(r'"[^"]*"')
 
 
 def read_delimited(data: bytes, shown: str, *, quoted: bool = True) -> tuple[list[list[str]], tuple[Problem, ...]]:

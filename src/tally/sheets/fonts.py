@@ -4,12 +4,14 @@ from __future__ import annotations
 
 import re
 
-_OF_SIGNS = re.compile(  # “Segoe UI Symbol” and its like draw ○ as ○, and are what programs fall back on for it
+from tally.domain.regex import regex
+
+_OF_SIGNS = regex(  # “Segoe UI Symbol” and its like draw ○ as ○, and are what programs fall back on for it
     "^symbol|dings|dingbat|mt ?extra|marlett|bookshelf|ms outlook|specialty|sorts|standard symbols|d050000l|euclid"
     "|bar ?code|blank|符号",
     re.IGNORECASE,
 )
-_OF_TEXT = re.compile(
+_OF_TEXT = regex(
     "(新?宋体|黑体|仿宋|楷体|等线|微软雅黑|方正小标宋简体|华文(宋体|中宋|仿宋|楷体)|n?simsun|simhei|fangsong|kaiti"
     "|dengxian|microsoft yahei"
     "|(pingfang|songti) sc|meiryo|(ms|ｍｓ) (mincho|gothic|明朝|ゴシック)|unifont|wenquanyi (zen|micro) hei"

@@ -8,12 +8,14 @@ from __future__ import annotations
 
 import re
 
+from tally.domain.regex import regex
+
 SIGNS = "=＝+＋-－@＠\t\r"  # what a formula may begin with, the full-width ones on Chinese systems
 # A text of nothing but + - or @ is a sign on a ballot and no formula. The syntax is that of `re` and of Arrow (RE2).
 RUN = rf"(?s)\A('*(?:[=＝]|[{re.escape(SIGNS)}].))"
-_RUN = re.compile(RUN)
-_KEPT = re.compile("'(?:" + "|".join(map(re.escape, SIGNS)) + ")")
-_KEPT_BYTES = re.compile(_KEPT.pattern.encode("utf-8"))
+_RUN = regex(RUN)
+_KEPT = regex("'(?:" + "|".join(map(re.escape, SIGNS)) + ")")
+_KEPT_BYTES = regex(_KEPT.pattern.encode("utf-8"))
 
 
 def inert(text: str) -> str:

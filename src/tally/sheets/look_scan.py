@@ -9,16 +9,17 @@ from __future__ import annotations
 import re
 from collections.abc import Collection
 
+from tally.domain.regex import regex
 from tally.sheets.looks import Cells, Look
 from tally.sheets.styles import TELLING, Looks, Parts, parts_of
 from tally.sheets.table import column_of
 
 FEW = 32  # so many numbers are sought at once; of more each cell's is looked up
 LONGEST = 1 << 20  # bytes of a text that stands in its cell
-_ADDRESS = re.compile(rb"""\sr=["']([A-Z]{1,3})([0-9]{1,7})["']""")
-_STYLE = re.compile(rb"""\ss=["']([0-9]{1,6})["']""")
-_FIGURE = re.compile(rb"""\st=["']n["']""")
-_TYPE = re.compile(rb"""\st=["']([A-Za-z]+)["']""")
+_ADDRESS = regex(rb"""\sr=["']([A-Z]{1,3})([0-9]{1,7})["']""")
+_STYLE = regex(rb"""\ss=["']([0-9]{1,6})["']""")
+_FIGURE = regex(rb"""\st=["']n["']""")
+_TYPE = regex(rb"""\st=["']([A-Za-z]+)["']""")
 
 
 class LookScan:

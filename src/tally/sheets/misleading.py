@@ -5,12 +5,12 @@ Ballots and lists of people are asked the same.
 
 from __future__ import annotations
 
-import re
 from collections.abc import Collection, Iterator, Mapping
 from typing import Protocol
 
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, error, warning
+from tally.domain.regex import regex
 from tally.sheets.table import Flaw
 
 Notes = Mapping[tuple[int, int], str]
@@ -22,9 +22,7 @@ _LINES = {
 }
 _LONGEST = 20  # characters of a cell that a sentence shows
 _NAMED = 3  # cells that a sentence names
-_CORRECTS = re.compile(
-    r"作废|废票|无效|划[掉去]|不算|不计|应[为是该]|改[为成]|[录填输写打看]错|错了|漏[录填了]|重复|退出"
-)
+_CORRECTS = regex(r"作废|废票|无效|划[掉去]|不算|不计|应[为是该]|改[为成]|[录填输写打看]错|错了|漏[录填了]|重复|退出")
 
 
 class Sheet(Protocol):

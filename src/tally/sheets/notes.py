@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-import re
 from xml.etree.ElementTree import Element
 
+from tally.domain.regex import regex
 from tally.sheets.table import column_of
 
 Notes = dict[tuple[int, int], str]  # where a comment belongs, or a shape begins, and its text
-_ADDRESS = re.compile(r"([A-Z]{1,3})([0-9]{1,7})(?::.*)?")
+_ADDRESS = regex(r"([A-Z]{1,3})([0-9]{1,7})(?::.*)?")
 
 
 def comments_of(root: Element) -> Notes:

@@ -11,15 +11,16 @@ from functools import lru_cache
 from operator import eq, ge, gt, le, lt, ne
 
 from tally.domain.frozen import frozen
+from tally.domain.regex import regex
 
 MOST_SECTIONS = 4  # more than nought, less, nought, texts
 OVERFLOW = "####"  # what is shown where no section is for the figure
-_PIECE = re.compile(
+_PIECE = regex(
     r'"(?P<quoted>[^"]*)"?|\\(?P<escaped>.?)|[_*].?|\[(?P<bracket>[^\]]*)\]?|(?P<end>;)|(?P<other>.)', re.DOTALL
 )
-_CONDITION = re.compile(r"(<=|>=|<>|<|>|=)\s*(-?[0-9.]+)")
+_CONDITION = regex(r"(<=|>=|<>|<|>|=)\s*(-?[0-9.]+)")
 _COMPARE = {"<=": le, ">=": ge, "<>": ne, "<": lt, ">": gt, "=": eq}
-_ELAPSED = re.compile(r"[hms]+", re.IGNORECASE)
+_ELAPSED = regex(r"[hms]+", re.IGNORECASE)
 _FIGURES, _ONLY_IF_ANY = frozenset("0?@"), "#"
 DASHES = frozenset("-—–－ ")
 

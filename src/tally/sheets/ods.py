@@ -11,6 +11,7 @@ from xml.parsers import expat
 
 from tally.domain.message import say
 from tally.domain.problem import Problems, error
+from tally.domain.regex import regex
 from tally.sheets.ods_cell import MOST_TEXT, Cell, StrangeContent, times_of
 from tally.sheets.ods_colours import MOST_CELLS, colours_of
 from tally.sheets.ods_sheet import MOST_COLUMNS, Row, Sheet, put_cell, put_row
@@ -33,7 +34,7 @@ _SHORT = {
 }
 _CELLS = ("table:table-cell", "table:covered-table-cell")
 _ASIDE = ("office:annotation", "text:ruby-text", "table:shapes", "table:dde-links")  # not what a cell itself says
-_CACHE = re.compile(r"'.*'#\$.*", re.DOTALL)  # LibreOffice keeps what it last saw of another file in a table so named
+_CACHE = regex(r"'.*'#\$.*", re.DOTALL)  # LibreOffice keeps what it last saw of another file in a table so named
 
 
 def read_opendocument(data: bytes, shown: str) -> list[StoredSheet]:

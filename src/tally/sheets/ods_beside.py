@@ -7,13 +7,14 @@ import re
 from zipfile import ZipFile
 
 from tally.domain.message import Message
+from tally.domain.regex import regex
 from tally.sheets.beside_cells import HEADER, HINTS, NAMES
 
-_PAGES = re.compile(r"<style:(header|footer)(?:-left|-first)?(?:\s[^>]*)?(?<!/)>(.*?)</style:\1", re.DOTALL)
-_HINT = re.compile(r"<table:(help|error)-message[^>]*(?<!/)>(.*?)</table:\1-message>", re.DOTALL)
-_NAME = re.compile(r"<table:named-(?:range|expression)\s[^>]*>")
-_WORKED_OUT = re.compile(r"<text:(page-number|page-count|date|time|sheet-name|file-name)\b.*?</text:\1>", re.DOTALL)
-_TAG = re.compile("<[^>]*>")
+_PAGES = regex(r"<style:(header|footer)(?:-left|-first)?(?:\s[^>]*)?(?<!/)>(.*?)</style:\1", re.DOTALL)
+_HINT = regex(r"<table:(help|error)-message[^>]*(?<!/)>(.*?)</table:\1-message>", re.DOTALL)
+_NAME = regex(r"<table:named-(?:range|expression)\s[^>]*>")
+_WORKED_OUT = regex(r"<text:(page-number|page-count|date|time|sheet-name|file-name)\b.*?</text:\1>", re.DOTALL)
+_TAG = regex("<[^>]*>")
 
 
 def told_in_opendocument(data: bytes) -> dict[Message | str, Message | str]:

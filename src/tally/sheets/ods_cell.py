@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
+from tally.domain.regex import regex
 from tally.sheets.looks import PLAIN, Look, of_parts
 from tally.sheets.number_format import DASHES
 from tally.sheets.ods_styles import Styles
@@ -13,7 +13,7 @@ from tally.sheets.table import Flaw, cell_text, date_text
 
 MOST_TEXT = 1 << 20
 FIGURES = ("float", "percentage", "currency")
-_ERROR = re.compile(r"#(?:[A-Z][A-Z0-9/]*[!?]?|DIV/0!)|(?:Err|错误|錯誤)\s*[:：]\s*[0-9]+")
+_ERROR = regex(r"#(?:[A-Z][A-Z0-9/]*[!?]?|DIV/0!)|(?:Err|错误|錯誤)\s*[:：]\s*[0-9]+")
 
 
 class StrangeContent(Exception):  # noqa: N818 - said to users as a problem, with the file's name

@@ -6,6 +6,7 @@ import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 
+from tally.domain.regex import regex
 from tally.sheets.colours import Dress, dress_of
 from tally.sheets.conditions import Condition, Test, areas_of, painting, value_of
 from tally.sheets.looks import BLACK, PLAIN, WHITE, Font, Look, look_of
@@ -13,11 +14,11 @@ from tally.sheets.sheet_scan import LEAST_HEIGHT
 from tally.sheets.table import Flaw
 
 Attributes = Mapping[str, str]
-_SIZE = re.compile(r"([0-9]+(?:\.[0-9]+)?)pt")
-_COMPARED = re.compile(r"(=|!=|<>|>=|<=|>|<)(.+)", re.DOTALL)
-_SHEET = re.compile(r"(?:'[^']*'|[^\s:'.]*)\.")  # before each cell of a range
+_SIZE = regex(r"([0-9]+(?:\.[0-9]+)?)pt")
+_COMPARED = regex(r"(=|!=|<>|>=|<=|>|<)(.+)", re.DOTALL)
+_SHEET = regex(r"(?:'[^']*'|[^\s:'.]*)\.")  # before each cell of a range
 _PROPERTIES = {f"style:{of}-properties" for of in ("text", "table-cell", "table-row", "table-column", "table")}
-_LENGTH = re.compile(r"([0-9]*\.?[0-9]+)(pt|mm|cm|in)")
+_LENGTH = regex(r"([0-9]*\.?[0-9]+)(pt|mm|cm|in)")
 _POINTS = {"pt": 1, "mm": 2.835, "cm": 28.35, "in": 72}
 MOST_PARENTS = 16
 

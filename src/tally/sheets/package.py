@@ -17,6 +17,7 @@ from xml.etree import ElementTree
 from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
 from tally.domain.problem import Problems, error, place
+from tally.domain.regex import regex
 from tally.sheets.cell_check import check_cells
 from tally.sheets.notes import comments_of, shapes_of
 from tally.sheets.shared_texts import lengths_of_texts, volume_of_texts
@@ -31,7 +32,7 @@ SMALL_PART = 64 << 20
 MOST_SHEETS = 500
 MOST_STYLES, MOST_NOTES = 32 << 20, 16 << 20  # bytes
 MOST_TEXT = 1 << 30  # bytes of all cells of a sheet
-_SHEET = re.compile(rb"<(?:[\w.-]+:)?sheet\s")
+_SHEET = regex(rb"<(?:[\w.-]+:)?sheet\s")
 ALIKE = 1 << 14  # bytes of a part that other workbooks may have as it is
 SAVE_AGAIN = say("用表格软件打开，另存为新的 .xlsx 再试；打不开的，向录入员要原文件")
 

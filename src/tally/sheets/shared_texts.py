@@ -10,11 +10,13 @@ from collections.abc import Mapping
 from itertools import pairwise
 from typing import IO
 
+from tally.domain.regex import regex
+
 CHUNK = 1 << 22
 _ROOT = 1 << 9  # bytes in which the first text begins, behind what the file says of itself
 FEW = 32  # so many texts are sought by their numbers; of more each cell's is looked up
 _USED = rb"""t=["']s["'][^<>]*+>\s*+<(?:[\w.-]++:)?v>0*(%b)\b"""
-_ITEM_ENDS = re.compile(rb"</(?:[\w.-]+:)?si>|<(?:[\w.-]+:)?si/>")
+_ITEM_ENDS = regex(rb"</(?:[\w.-]+:)?si>|<(?:[\w.-]+:)?si/>")
 
 
 def lengths_of_texts(shared: bytes) -> list[int]:

@@ -14,6 +14,7 @@ from functools import cache
 from operator import lt
 from typing import IO
 
+from tally.domain.regex import regex
 from tally.sheets.colours import MOST_ROWS, Colours, coloured
 from tally.sheets.conditions import Condition, conditions_of
 from tally.sheets.look_scan import LookScan
@@ -27,22 +28,22 @@ LAST_COLUMN = 1 << 14
 MOST_FLAWS = 1 << 19  # cells of a sheet that cannot be trusted
 COUNTED_AT_ONCE = 1 << 17  # bytes; so much stays in the processor's cache
 LOOKED_AT = 1 << 12  # bytes looked through closely where a cell stands to the right of those met so far
-_ADDRESS = re.compile(rb"""\br=["']([A-Z]{1,3})([0-9]{1,7})["']""")
-_ROW_NUMBER = re.compile(rb"""\br=["']([0-9]{1,7})["']""")
+_ADDRESS = regex(rb"""\br=["']([A-Z]{1,3})([0-9]{1,7})["']""")
+_ROW_NUMBER = regex(rb"""\br=["']([0-9]{1,7})["']""")
 # No cell reference: a fast reader takes letters in it for a column so far out that no memory holds the sheet.
 # The pattern starts with letters, which are searched for four times as fast as a space of any kind.
-_NO_ADDRESS = re.compile(rb"""r=["'](?!(?:[A-Z]{1,3})?[0-9]{1,7}["'])(?<=\sr=.)""")
+_NO_ADDRESS = regex(rb"""r=["'](?!(?:[A-Z]{1,3})?[0-9]{1,7}["'])(?<=\sr=.)""")
 # Hidden, or so narrow or flat that nothing of it is seen.
 LEAST_HEIGHT = 4  # points
-_FLAT = re.compile(rb"""ht=(?<=\sht=)["'][0-%d](?:\.[0-9]*)?["']""" % (LEAST_HEIGHT - 1))
-_HIDDEN = re.compile(rb"""\b(?:hidden=["'](?:1|true)["']|width=["']0(?:\.[0-4][0-9]*)?["']|%b)""" % _FLAT.pattern)
-_ERROR = re.compile(rb"""\bt=["']e["']""")
-_TEXT = re.compile(rb"""\bt=["']str["']""")
-_RANGE = re.compile(rb"""\bref=["']\$?([A-Z]{1,3})\$?([0-9]{1,7}):\$?([A-Z]{1,3})\$?([0-9]{1,7})["']""")
+_FLAT = regex(rb"""ht=(?<=\sht=)["'][0-%d](?:\.[0-9]*)?["']""" % (LEAST_HEIGHT - 1))
+_HIDDEN = regex(rb"""\b(?:hidden=["'](?:1|true)["']|width=["']0(?:\.[0-4][0-9]*)?["']|%b)""" % _FLAT.pattern)
+_ERROR = regex(rb"""\bt=["']e["']""")
+_TEXT = regex(rb"""\bt=["']str["']""")
+_RANGE = regex(rb"""\bref=["']\$?([A-Z]{1,3})\$?([0-9]{1,7}):\$?([A-Z]{1,3})\$?([0-9]{1,7})["']""")
 # A cell and what is in it; no other cell is, so that cells which are never closed are not searched through again.
 _CELL = rb"<PREFIXc(\s[^<>]*+)?(?:(?<=/)>|>([^<]*+(?:<(?!/?PREFIXc[\s/>])[^<]*+)*+)</PREFIXc>)"
-_FILLED = re.compile(rb"""r=["']([A-Z]{1,3})[0-9]{1,7}["'](?:[^<>]*[^/<>])?>""")
-_SPAN = re.compile(rb"""\bm(in|ax)=["']([0-9]{1,5})["']""")
+_FILLED = regex(rb"""r=["']([A-Z]{1,3})[0-9]{1,7}["'](?:[^<>]*[^/<>])?>""")
+_SPAN = regex(rb"""\bm(in|ax)=["']([0-9]{1,5})["']""")
 
 
 class CrowdedSheet(Exception):  # noqa: N818 - said to users as a problem, with the sheet's name

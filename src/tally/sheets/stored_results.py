@@ -19,14 +19,16 @@ from itertools import product
 from typing import Any
 from zipfile import ZipFile
 
+from tally.domain.regex import regex
+
 # The library tells what it would lose in saving a workbook; here it only reads.
 warnings.filterwarnings("ignore", ".* is not supported and will be removed", module="openpyxl")
 
 Value = Any  # a number, a text, a truth, None of an empty cell, or a tuple of them for several cells
-_FORMULA = re.compile(rb"<(?:[^\s<>/:]+:)?f[\s/>]")
-_UNCALCULATED = re.compile(rb"<c [^<>]*><f(?: [^<>]*)?>[^<]*</f>(?:<v></v>|<v ?/>)?</c>")
-_SPELLED = re.compile(r"""("[^"]*")|[\s']|\(\)|_XL\w+\.""")
-_TOKEN = re.compile(
+_FORMULA = regex(rb"<(?:[^\s<>/:]+:)?f[\s/>]")
+_UNCALCULATED = regex(rb"<c [^<>]*><f(?: [^<>]*)?>[^<]*</f>(?:<v></v>|<v ?/>)?</c>")
+_SPELLED = regex(r"""("[^"]*")|[\s']|\(\)|_XL\w+\.""")
+_TOKEN = regex(
     r"""(?:"[^"]*")+|(?:(?P<sheet>(?:'[^']*')+|\w+)!)?(?P<cells>\$?[A-Z]+\$?\d+(?::\$?[A-Z]+\$?\d+)?)"""
     r"|<>|[<>]?=|(?:TRUE|FALSE)(?:\(\))?"
 )

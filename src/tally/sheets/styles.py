@@ -10,6 +10,7 @@ from functools import lru_cache
 from typing import TypeVar
 from xml.etree.ElementTree import Element, ParseError, fromstring
 
+from tally.domain.regex import regex
 from tally.sheets.colours import UNDRESSED, Dress, dress_of
 from tally.sheets.looks import BLACK, PLAIN, WHITE, Font, Look, look_of, of_parts
 
@@ -22,10 +23,10 @@ PALETTE = bytes.fromhex(  # the colours that older workbooks name by number; the
     "000000FFFFFF"
 )
 # What a part of a text with a font of its own must have to look otherwise: most such parts only change the typeface.
-TELLING = re.compile(rb"strike|dings|arlett|<(?:[\w.-]+:)?color\s|<(?:[\w.-]+:)?sz\s+val=.[0-3]\b", re.IGNORECASE)
-_ROOT = re.compile(rb"<([\w.-]+:)?sst[\s>]")
-_PREFIX = re.compile(rb"(</?)[\w.-]+:(?=[\w.-]+[\s/>])")
-_PREFIXED = re.compile(rb"""\s[\w.-]+:[\w.-]+=(?:"[^"]*"|'[^']*')""")
+TELLING = regex(rb"strike|dings|arlett|<(?:[\w.-]+:)?color\s|<(?:[\w.-]+:)?sz\s+val=.[0-3]\b", re.IGNORECASE)
+_ROOT = regex(rb"<([\w.-]+:)?sst[\s>]")
+_PREFIX = regex(rb"(</?)[\w.-]+:(?=[\w.-]+[\s/>])")
+_PREFIXED = regex(rb"""\s[\w.-]+:[\w.-]+=(?:"[^"]*"|'[^']*')""")
 
 Parts = tuple[tuple[str, Font | None], ...]
 T = TypeVar("T")

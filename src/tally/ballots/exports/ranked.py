@@ -25,6 +25,7 @@ from tally.ballots.suspicion import each, suspicious
 from tally.domain.election import Contest
 from tally.domain.message import say
 from tally.domain.problem import Problem, error
+from tally.domain.regex import regex
 from tally.folder.profiles import Profile, fold_label, shipped
 from tally.names.normalise import find_person, normalise
 from tally.sheets.grid import Grid
@@ -203,7 +204,7 @@ def _untold(grid: Grid, row: int, contest: Contest, headings: Sequence[str]) -> 
     )
 
 
-_ORDER = re.compile(r"\b(\d+(st|nd|rd|th)?|choice|rank|of\s+\d+)\b|\(\d+\)|#", re.IGNORECASE)
+_ORDER = regex(r"\b(\d+(st|nd|rd|th)?|choice|rank|of\s+\d+)\b|\(\d+\)|#", re.IGNORECASE)
 
 ChoiceGroups = Mapping[str, list[int]]
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Sequence
 from dataclasses import replace
 
@@ -14,9 +13,10 @@ from tally.domain.election import Contest
 from tally.domain.legend import Mark
 from tally.domain.message import say
 from tally.domain.problem import error, info
+from tally.domain.regex import regex
 from tally.sheets.grid import Grid
 
-REST = re.compile(
+REST = regex(
     r"(其余|其他|余下)(的)?(选票)?(全部|全|都|均)?(赞成|同意)?(的)?(选票|票数|张数|票)?[:：]?(\d{1,7})?张?(全部|全|都|均)?(赞成|同意)?(的)?(选票|票)?"
 )
 LARGEST = 10_000_000

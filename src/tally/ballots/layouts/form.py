@@ -6,7 +6,6 @@ candidate with the question before the name. Beside them stand times, sources an
 
 from __future__ import annotations
 
-import re
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 
@@ -39,15 +38,16 @@ from tally.domain.frozen import frozen
 from tally.domain.legend import fold, read_mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, info
+from tally.domain.regex import regex
 from tally.names.normalise import find_person
 from tally.sheets.grid import Codes, Grid
 
 _NO_QUESTION = frozenset({"number", "remark", "void", "times", "person", "contest"})
-_APPROVED = re.compile("赞成|同意|支持|approve")
-_CHOSEN = re.compile(
+_APPROVED = regex("赞成|同意|支持|approve")
+_CHOSEN = regex(
     r"赞成|同意|选出|推选|选举|投票|投给|勾选|选择|请选|[多单]选|最多|支持|vote|select|choose|elect|approve|pick"
 )
-_OPPOSED = re.compile(r"不赞成|反对|不同意|不支持|差额?掉|淘汰|落选|划[掉去]|oppose|against|reject")
+_OPPOSED = regex(r"不赞成|反对|不同意|不支持|差额?掉|淘汰|落选|划[掉去]|oppose|against|reject")
 _TICKED = frozenset({"1", "TRUE", "√", "是", "选中", "已选", "已选中", "YES", "Y", "选"})
 _UNTICKED = frozenset({"", "0", "FALSE", "否", "未选", "未选中", "NO", "N", "不选", *UNANSWERED, "-"})
 _BEFORE_A_NAME = frozenset("[【(（:：/|-—–_>")

@@ -7,17 +7,16 @@ from collections.abc import Iterable, Mapping, Sequence
 
 from tally.ballots.layouts.layout import ABSTAIN, APPROVE, OPPOSE
 from tally.domain.frozen import frozen
+from tally.domain.regex import regex
 from tally.names.normalise import find_person
 
 # A name may have a comma in it, or a number a stroke: what is between stronger signs is looked up before it is parted.
 SIGNS = tuple(map(re.compile, (r"[;；|┋\n\r\t]+", "[、，,]+", "/+")))
-ALL = re.compile(r"(全部|全体|均|都|全)(同意|赞成|选|○|√)|全选|(同意|赞成)全部")
-NONE = re.compile(r"(全部|全体|均|都)(不同意|不赞成|反对)|(不同意|反对)全部")
+ALL = regex(r"(全部|全体|均|都|全)(同意|赞成|选|○|√)|全选|(同意|赞成)全部")
+NONE = regex(r"(全部|全体|均|都)(不同意|不赞成|反对)|(不同意|反对)全部")
 UNANSWERED = frozenset({"(空)", "(跳过)"})  # what an on-line form writes where nothing was ticked
-ABSTAINED = re.compile(r"(全部|全体|均|都)?弃权|空白|空白票|白票")
-EXCEPT = re.compile(
-    r"除了?\s*(.+?)\s*(以外|之外|外)\s*[，,、]?\s*(其余|其他)?(全部|全体|均|都|全)?(同意|赞成)", re.DOTALL
-)
+ABSTAINED = regex(r"(全部|全体|均|都)?弃权|空白|空白票|白票")
+EXCEPT = regex(r"除了?\s*(.+?)\s*(以外|之外|外)\s*[，,、]?\s*(其余|其他)?(全部|全体|均|都|全)?(同意|赞成)", re.DOTALL)
 
 
 @frozen

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Mapping, Sequence
 from functools import lru_cache
 
@@ -33,14 +32,15 @@ from tally.domain.election import Contest
 from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, info
+from tally.domain.regex import regex
 from tally.sheets.grid import Grid
 
-APPROVED = re.compile(
+APPROVED = regex(
     r"(赞成|同意|所选|选中|投票|推选)(的)?(候选人|姓名|人选|名单|人员|人)?\d{0,2}|(候选人|姓名|人选|名单)\d{0,2}"
     r"|(marks|votes|vote|approved|names?)\d{0,2}"
 )
-OPPOSED = re.compile(r"(不赞成|反对|不同意)(的)?(候选人|姓名|人选|名单|人员|的人)?\d{0,2}")
-WITHHELD = re.compile(r"弃权(的)?(候选人|姓名|人选|名单|人员|的人)?\d{0,2}")
+OPPOSED = regex(r"(不赞成|反对|不同意)(的)?(候选人|姓名|人选|名单|人员|的人)?\d{0,2}")
+WITHHELD = regex(r"弃权(的)?(候选人|姓名|人选|名单|人员|的人)?\d{0,2}")
 Flags = npt.NDArray[np.bool_]
 
 

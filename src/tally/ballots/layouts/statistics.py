@@ -6,7 +6,6 @@ nothing but figures is a tally sheet.
 
 from __future__ import annotations
 
-import re
 from collections.abc import Sequence
 
 import numpy as np
@@ -20,12 +19,13 @@ from tally.ballots.remarks import speaks_of_ballots
 from tally.domain.election import Contest
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, info
+from tally.domain.regex import regex
 from tally.names.normalise import find_person
 from tally.sheets.annotations import is_remark, is_total
 from tally.sheets.grid import Codes, Grid
 
-_FIGURE = re.compile(r"\d[\d,.]*%?|\d+/\d+")
-_LABEL = re.compile(r".{0,12}(得票|票数|统计|计票|结果|名次|排名|[应当]选|落选|过半|[赞成对同意权效]率|百分比).{0,8}")
+_FIGURE = regex(r"\d[\d,.]*%?|\d+/\d+")
+_LABEL = regex(r".{0,12}(得票|票数|统计|计票|结果|名次|排名|[应当]选|落选|过半|[赞成对同意权效]率|百分比).{0,8}")
 _HEADS = frozenset({"person", "approve", "oppose", "abstain", "unclear"})
 _YES_OR_NO = frozenset({"是", "否"})
 

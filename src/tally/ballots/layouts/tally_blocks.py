@@ -11,20 +11,21 @@ import numpy as np
 from tally.ballots.headings import folded
 from tally.ballots.layouts.layout import kind_of
 from tally.domain.frozen import frozen
+from tally.domain.regex import regex
 from tally.sheets.grid import Grid
 
 FIGURES = ("approve", "oppose", "abstain", "unclear")
 NUMBERS: Mapping[str, re.Pattern[str]] = {
-    "drawn": re.compile(r"(领回|领取|收回)(选票)?(张数|票数|数)?[:：]?(\d{1,9})?张?"),
-    "valid": re.compile(r"有效(选票|票)?(张数|票数|数)?[:：]?(\d{1,9})?张?"),
-    "invalid": re.compile(r"(无效|废)(选票|票)?(张数|票数|数)?[:：]?(\d{1,9})?张?"),
+    "drawn": regex(r"(领回|领取|收回)(选票)?(张数|票数|数)?[:：]?(\d{1,9})?张?"),
+    "valid": regex(r"有效(选票|票)?(张数|票数|数)?[:：]?(\d{1,9})?张?"),
+    "invalid": regex(r"(无效|废)(选票|票)?(张数|票数|数)?[:：]?(\d{1,9})?张?"),
 }
 BELOW = 4  # rows under the people in which a number of ballots is looked for
-_SUM = re.compile(r".{0,20}(合计|总计|共计|小计|累计|总数|总和|汇总)表?|(sub)?total|sum", re.IGNORECASE)
-_NAMED_TEAM = re.compile(r"第.{1,4}(计票)?组|.{1,6}代表团")
-_DIGIT = re.compile(r"\d")
-_SIGNS, _SIGNS_AND_SPACES = re.compile(r"[，,、；;。（）()]"), re.compile(r"[\s，,、；;。（）()]+")
-_TEAM = re.compile(r"(计票)?(组别|小组|组名|计票组|票箱|组)[:：]?(.*)")
+_SUM = regex(r".{0,20}(合计|总计|共计|小计|累计|总数|总和|汇总)表?|(sub)?total|sum", re.IGNORECASE)
+_NAMED_TEAM = regex(r"第.{1,4}(计票)?组|.{1,6}代表团")
+_DIGIT = regex(r"\d")
+_SIGNS, _SIGNS_AND_SPACES = regex(r"[，,、；;。（）()]"), regex(r"[\s，,、；;。（）()]+")
+_TEAM = regex(r"(计票)?(组别|小组|组名|计票组|票箱|组)[:：]?(.*)")
 
 
 @frozen

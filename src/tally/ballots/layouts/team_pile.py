@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
@@ -17,12 +16,13 @@ from tally.domain.count import CandidateCount, Count, Tallied
 from tally.domain.election import Contest
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, error, errors_among, info
+from tally.domain.regex import regex
 from tally.names.namesakes import written_in
 from tally.names.normalise import find_person
 from tally.sheets.annotations import is_remark
 from tally.sheets.grid import Grid
 
-WRITE_INS = re.compile(r"另选他人\d{0,2}|另选人")
+WRITE_INS = regex(r"另选他人\d{0,2}|另选人")
 MOST = 100_000_000
 
 

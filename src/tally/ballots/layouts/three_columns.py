@@ -5,7 +5,6 @@ The headings of the layout *three columns*: which column is of whom, and of whic
 
 from __future__ import annotations
 
-import re
 from collections.abc import Mapping, Sequence
 from functools import lru_cache
 
@@ -34,6 +33,7 @@ from tally.domain.frozen import frozen
 from tally.domain.legend import ILLEGIBLE_WORDS, WORDS, Mark, fold, read_mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, error
+from tally.domain.regex import regex
 from tally.names.normalise import find_person
 from tally.sheets.grid import Grid
 
@@ -243,7 +243,7 @@ def _nobody(grid: Grid, row: int, column: int, contest: Contest) -> Problem:
 
 ANSWERS = frozenset({"approve", "oppose", "abstain", "unclear"})
 LONGEST = 60  # characters of a name with an answer
-_NAMED_ANSWER = re.compile(r"(.+?)[\s\-—–_:：/]*[（(\[【]?\s*((?:不?(?:赞成|同意)|反对|弃权)票?)\s*[)）\]】]?")
+_NAMED_ANSWER = regex(r"(.+?)[\s\-—–_:：/]*[（(\[【]?\s*((?:不?(?:赞成|同意)|反对|弃权)票?)\s*[)）\]】]?")
 
 
 @frozen

@@ -24,3 +24,9 @@ def test_a_cut_tiff_is_named_and_the_other_files_are_read(tmp_path: Path) -> Non
     (tmp_path / "b.tif").write_bytes(whole[: len(whole) // 2])
     pages, problems = find_pages([str(tmp_path)])
     assert (len(pages), [problem.code for problem in problems]) == (3, ["T821"])
+
+
+def test_a_stack_scanned_under_the_name_of_the_last_is_read_anew(tmp_path: Path) -> None:
+    for sheets in (2, 3):
+        PAGE.save(tmp_path / "scan.pdf", save_all=True, append_images=[PAGE.copy() for _ in range(sheets - 1)])
+        assert len(find_pages([str(tmp_path)])[0]) == sheets

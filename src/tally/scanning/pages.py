@@ -72,7 +72,7 @@ def find_pages(paths: Iterable[str]) -> tuple[tuple[PageAt, ...], tuple[Problem,
         try:
             with _suspicion(), file.open("rb") as content:
                 digest = f"#{file_digest(content, 'sha256').hexdigest()[:12]}"  # never a number to a spreadsheet
-                pages += [PageAt(file, number, shown, digest) for number in range(1, _count(file) + 1)]
+                pages += [PageAt(file, number, shown, digest) for number in range(1, _count(file, digest) + 1)]
         except UnreadableError as unreadable:
             problems.append(error(unreadable.code, shown, unreadable.found, unreadable.remedy))
     return tuple(pages), tuple(problems)
@@ -119,13 +119,13 @@ def _too_large() -> UnreadableError:
     return UnreadableError("T823", say("图片太大，没有打开"), remedy)
 
 
-def _count(file: Path) -> int:
+def _count(file: Path, digest: str) -> int:
     if file.suffix.lower() == ".pdf":
         with file.open("rb") as content:
             content.seek(max(0, file.stat().st_size - _END))
             if b"%%EOF" not in content.read():
                 raise _damaged()  # what is left of it opens, with pages missing
-        return len(_document(file))
+        return len(_document(file, digest))
     if file.suffix.lower() in OF_TELEPHONES:
         remedy = say("在手机的相机设置里选“兼容性最佳”再拍，或把照片存成 JPEG")
         raise UnreadableError("T821", say("这是手机的 HEIC 照片，程序打不开"), remedy)
@@ -135,7 +135,8 @@ def _count(file: Path) -> int:
 
 
 @lru_cache(maxsize=1)
-def _document(file: Path) -> Any:
+def _document(file: Path, digest: str) -> Any:
+    """Keep a PDF open for its next page. A scanner gives the next stack the same name: the digest tells them apart."""
     import pypdfium2
 
     try:
@@ -180,7 +181,7 @@ def _of_pdf(page: PageAt) -> Image:
     import pypdfium2
 
     try:
-        sheet = _document(page.file)[page.number - 1]
+        sheet = _document(page.file, page.digest)[page.number - 1]
         return _whole_picture(sheet) or _drawn(sheet)
     except pypdfium2.PdfiumError:
         raise _damaged() from None

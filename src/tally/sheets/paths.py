@@ -19,9 +19,10 @@ from tally.domain.frozen import frozen
 from tally.domain.installed import installing
 from tally.domain.message import Message, say
 from tally.domain.problem import Problems, error
+from tally.domain.regex import regex
 from tally.sheets.table import Area, address
 
-_AREA = re.compile(r"\$?([A-Za-z]{1,3})\$?([1-9][0-9]{0,6}):\$?([A-Za-z]{1,3})\$?([1-9][0-9]{0,6})")
+_AREA = regex(r"\$?([A-Za-z]{1,3})\$?([1-9][0-9]{0,6}):\$?([A-Za-z]{1,3})\$?([1-9][0-9]{0,6})")
 
 
 @frozen
@@ -138,7 +139,7 @@ def recorded_path(path: Path, folder: Path) -> str:
     if not isinstance(path, Path):
         return str(path.name)
     try:
-        found = PurePath(relpath(path.resolve(), _resolved(folder))).as_posix()
+        found = PurePath(relpath(path.resolve(), _resolved(folder.absolute()))).as_posix()
     except ValueError:
         found = path.name
     try:
@@ -151,8 +152,8 @@ def recorded_path(path: Path, folder: Path) -> str:
 
 ANSWERS_WITHIN = 15.0  # seconds
 FETCHED_AT_ONCE = 4 << 20  # bytes kept of each open file; s3fs would keep fifty MiB
-_ADDRESS = re.compile(r"[a-z][a-z0-9+.-]*://", re.IGNORECASE)
-_PASSWORD = re.compile(r"://[^/@]*:[^/@]*@")
+_ADDRESS = regex(r"[a-z][a-z0-9+.-]*://", re.IGNORECASE)
+_PASSWORD = regex(r"://[^/@]*:[^/@]*@")
 
 
 def is_address(text: str) -> bool:

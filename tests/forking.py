@@ -1,7 +1,8 @@
-"""A Python that has loaded what the program loads and forks a child for every command asked of it.
+"""A Python that has loaded what the program loads, and runs the commands asked of it in children of its own.
 
-Each child runs the real `main` with its own arguments, folder, environment and streams, and ends with its own status;
-only the loading is done once. Requests and statuses are lines of JSON on the standard streams.
+Each command runs the real `main` with its own arguments, folder, environment and streams. Those of one file of tests
+follow each other in one child, as they do behind the desk: a new process spends more time on copying pages of memory
+than most commands take. Requests and statuses are lines of JSON on the standard streams; an empty line ends the child.
 """
 
 from __future__ import annotations
@@ -15,7 +16,7 @@ import pkgutil
 import sys
 import traceback
 from pathlib import Path
-from typing import Any
+from typing import Any, NoReturn
 
 LIBRARIES = (
     *("docx", "fastexcel", "filelock", "getpass", "jinja2.sandbox", "numpy.ma", "openpyxl", "pyarrow.compute"),
@@ -28,16 +29,22 @@ SAMPLES = Path(__file__).parents[1] / "sample_ballots"
 
 
 def serve() -> None:
-    """Answer requests until the input ends."""
+    """Answer requests until the input ends. The status of a child that ends is an answer too."""
     _load()
-    for line in sys.stdin:
-        request = json.loads(line)
+    requests, answers = os.dup(0), os.dup(1)
+    while os.read(requests, 1):  # the space before a request: no child is made before one is needed
         child = os.fork()
         if not child:
-            os._exit(_run(request))
+            _answer(requests, answers)
         _, status = os.waitpid(child, 0)
-        sys.stdout.write(f"{os.waitstatus_to_exitcode(status)}\n")
-        sys.stdout.flush()
+        os.write(answers, b"%d\n" % os.waitstatus_to_exitcode(status))
+
+
+def _answer(requests: int, answers: int) -> NoReturn:
+    with os.fdopen(requests, "rb") as lines:
+        while line := lines.readline().strip():
+            os.write(answers, b"%d\n" % _run(json.loads(line)))
+    os._exit(0)
 
 
 def _load() -> None:
@@ -62,10 +69,10 @@ def _run(request: dict[str, Any]) -> int:
     os.chdir(request["cwd"])
     os.environ.clear()
     os.environ.update(request["environment"])
-    for number, (path, flags) in enumerate(
-        [(request["in"], os.O_RDONLY), (request["out"], os.O_WRONLY), (request["err"], os.O_WRONLY)]
-    ):
-        os.dup2(os.open(path, flags), number)
+    for number, (name, mode) in enumerate([("in", "r"), ("out", "w"), ("err", "w")]):
+        with Path(request[name]).open(f"{mode}b") as file:
+            os.dup2(file.fileno(), number)
+        setattr(sys, f"std{name}", os.fdopen(number, mode, encoding="utf-8", closefd=False))
     sys.argv = ["tally", *request["arguments"]]
     status: object = 0
     try:

@@ -18,6 +18,7 @@ from typing import Any
 TALLY = Path(sys.executable).with_name("tally")
 _FORKING = Path(__file__).with_name("forking.py")
 _ONE_AT_A_TIME = Lock()
+_TEST = "PYTEST_CURRENT_TEST"
 
 
 @dataclass(frozen=True)
@@ -74,25 +75,31 @@ def _forked(arguments: list[str], cwd: str, stdin: bytes, environment: dict[str,
         streams = {name: str(Path(folder) / name) for name in ("in", "out", "err")}
         for name, path in streams.items():
             Path(path).write_bytes(stdin if name == "in" else b"")
-        server = _server()
-        assert server.stdin
-        assert server.stdout
-        request = {"arguments": arguments, "cwd": cwd, "environment": environment, **streams}
-        server.stdin.write(json.dumps(request) + "\n")
-        server.stdin.flush()
-        status = int(server.stdout.readline())
+        tests = environment.get(_TEST, "").partition("::")[0]
+        request = {"arguments": arguments, "cwd": cwd, "environment": {**environment, _TEST: tests}, **streams}
+        status = _server().run(request)
         return Run(status, *(Path(streams[name]).read_bytes().decode("utf-8") for name in ("out", "err")))
 
 
-def _end(server: subprocess.Popen[str]) -> None:
-    with server:
-        server.kill()
+class _Server:
+    """The Python of `forking.py`. Another environment, or another file of tests, gets a new child of it."""
+
+    def __init__(self) -> None:
+        command = [sys.executable, str(_FORKING)]
+        self._process = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, encoding="utf-8")
+        self._environment: dict[str, str] | None = None
+        atexit.register(self._process.communicate)
+
+    def run(self, request: dict[str, Any]) -> int:
+        if self._environment not in (None, request["environment"]):
+            self._ask("")
+        self._environment = request["environment"]
+        return self._ask(json.dumps(request))
+
+    def _ask(self, line: str) -> int:
+        assert self._process.stdout
+        print("", line, file=self._process.stdin, flush=True)
+        return int(self._process.stdout.readline())
 
 
-@cache
-def _server() -> subprocess.Popen[str]:
-    server = subprocess.Popen(
-        [sys.executable, str(_FORKING)], stdin=subprocess.PIPE, stdout=subprocess.PIPE, encoding="utf-8"
-    )
-    atexit.register(_end, server)
-    return server
+_server = cache(_Server)

@@ -115,4 +115,4 @@ def _texts(row: Row) -> list[str]:
 
 
 def _escaped(text: str) -> str:
-    return _MARKDOWN.sub(r"\\\1", text)
+    return _MARKDOWN.sub(lambda sign: f"\\{sign[0]}", text)

@@ -13,13 +13,13 @@ from tally.documents.attendance_words import reached
 from tally.documents.date_words import day, moment, period
 from tally.documents.layout import close_up, headed, ordinal, spread, title_lines
 from tally.documents.sentences import BLANK
-from tally.domain.message import Message, Translate, say
+from tally.domain.message import Message, Translate
 from tally.domain.percent import decimal, percent
 
 if TYPE_CHECKING:
     from jinja2.sandbox import ImmutableSandboxedEnvironment
 
-_NOT_XML = re.compile("[^\t\n\r\u0020-\ud7ff\ue000-\ufffd\U00010000-\U0010ffff]")
+_NOT_XML = re.compile(r"[\x00-\x08\x0b\x0c\x0e-\x1f\ud800-\udfff\ufffe\uffff]")
 
 
 def environment(translate: Translate, *, markup: bool = True) -> ImmutableSandboxedEnvironment:
@@ -33,7 +33,17 @@ def environment(translate: Translate, *, markup: bool = True) -> ImmutableSandbo
     from jinja2 import FileSystemLoader, StrictUndefined
     from jinja2.sandbox import ImmutableSandboxedEnvironment
 
-    sandbox = ImmutableSandboxedEnvironment(
+    safe: set[tuple[type, str]] = set()
+
+    class Sandbox(ImmutableSandboxedEnvironment):
+        def is_safe_attribute(self, obj: object, attr: str, value: object) -> bool:
+            """Ask once for each class and name, on which alone the answer depends: it was a sixth of a paper."""
+            known = (type(obj), attr)
+            if known not in safe and super().is_safe_attribute(obj, attr, value):
+                safe.add(known)
+            return known in safe
+
+    sandbox = Sandbox(
         loader=FileSystemLoader(folder()),
         autoescape=markup,
         undefined=StrictUndefined,
@@ -61,7 +71,7 @@ def folder() -> Path:
 
 def _words(translate: Translate, template: str, **values: object) -> str:
     """Say a sentence; a list is listed, and what a template made (already escaped) is escaped once, with the whole."""
-    return say(template, **{key: _value(value) for key, value in values.items()}).render(translate)
+    return Message(template, {key: _value(value) for key, value in values.items()}).render(translate)
 
 
 def _value(value: object) -> object:

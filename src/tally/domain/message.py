@@ -50,8 +50,9 @@ class Message:
         values = {key: _shown(value, translate) for key, value in self.values.items()}
         if isinstance(calculation := values.get(ARITHMETIC), str):
             values[ARITHMETIC] = calculation.replace("，", translate("，"))
-        template = _FORMS.sub(lambda found: found[2] if _is_one(self.values[found[1]]) else found[3],
-                              translate(self.template))  # fmt: skip
+        template = translate(self.template)
+        if "|" in template:
+            template = _FORMS.sub(lambda found: found[2] if _is_one(self.values[found[1]]) else found[3], template)
         return template.format_map(values)
 
     def __str__(self) -> str:

@@ -6,7 +6,7 @@ from pathlib import Path
 
 from PIL import Image
 
-from tally.scanning.pages import find_pages
+from tally.scanning.pages import _document, find_pages
 
 PAGE = Image.linear_gradient("L")
 
@@ -30,3 +30,4 @@ def test_a_stack_scanned_under_the_name_of_the_last_is_read_anew(tmp_path: Path)
     for sheets in (2, 3):
         PAGE.save(tmp_path / "scan.pdf", save_all=True, append_images=[PAGE.copy() for _ in range(sheets - 1)])
         assert len(find_pages([str(tmp_path)])[0]) == sheets
+    _document.cache_clear()  # closes it

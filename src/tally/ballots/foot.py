@@ -101,7 +101,7 @@ def _without_headings(grid: Grid, rows: Rows, number: int | None, marks: Collect
     wanted, here = folded(grid.text(heading, column)), grid.codes[column, rows]
     alike = [code for code in grid.used(here) if folded(grid.texts[code]) == wanted]
     again: list[int] = []
-    for row in rows[np.isin(here, alike)].tolist() if wanted and not wanted.isdecimal() else ():
+    for row in rows[grid.among(alike)[here]].tolist() if wanted and not wanted.isdecimal() else ():
         same = 0
         while same <= heading and _says_the_same(grid, row - same, heading - same):
             if number is None and not any(grid.row_texts(row - same)):

@@ -98,7 +98,8 @@ def ballot_files_beside(election: Election, files: Iterable[str]) -> set[str]:
 
 def open_elsewhere(election: Election, paths: Sequence[str]) -> list[Problem]:
     """Return what `still_open` says of the ballot files that `paths` name."""
-    return still_open(find_ballot_files(election, paths)[0], election.folder)
+    own = {path.resolve() for path in _own(election).values()}
+    return still_open(_files(paths, [], own), election.folder)
 
 
 def still_open(targets: Iterable[SheetPath], folder: Path) -> list[Problem]:

@@ -40,10 +40,9 @@ def against_remarks(grid: Grid, headings: Headings, rows: Rows, marks: Marks) ->
         return []
     codes = grid.codes[headings.remark, rows]
     used = {code: fold(grid.texts[code]) for code in grid.used(codes)}
-    called_blank = np.isin(codes, [code for code, text in used.items() if says_blank(text)])
-    sign = np.isin(
-        codes, [code for code, text in used.items() if text and (text in WORDS or set(text) <= set(FAMILIES))]
-    )
+    called_blank = grid.among([code for code, text in used.items() if says_blank(text)])[codes]
+    signs = [code for code, text in used.items() if text and (text in WORDS or set(text) <= set(FAMILIES))]
+    sign = grid.among(signs)[codes]
     if not (called_blank | sign).any():
         return []
     column = headings.remark

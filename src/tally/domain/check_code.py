@@ -33,10 +33,13 @@ def _text(value: object, line: str) -> str:
         return _WORDS[value]
     inner = f"{line}  "
     if isinstance(value, (dict, Mapping)):
-        parts = [f"{encode_basestring(key)}: {_text(value[key], inner)}" for key in sorted(value)]
+        parts = [
+            f"{encode_basestring(key)}: {part if type(part) is int else _text(part, inner)}"
+            for key, part in sorted(value.items())
+        ]
         return f"{{{inner}{f',{inner}'.join(parts)}{line}}}" if parts else "{}"
     if isinstance(value, (list, tuple)):
-        parts = [_text(part, inner) for part in value]
+        parts = [str(part) if type(part) is int else _text(part, inner) for part in value]
         return f"[{inner}{f',{inner}'.join(parts)}{line}]" if parts else "[]"
     return json.dumps(value)
 

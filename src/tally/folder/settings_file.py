@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Mapping
+from functools import cache
 from pathlib import Path
 from typing import Any
 
@@ -27,6 +28,7 @@ class SettingsFile(Reader):
         self.problems += problems
         self.folder = path.parent
         self.inputs = [InputFile(role, path.name, hashlib.sha256(content).hexdigest())]
+        self._open = cache(open_workbook)  # both lists of one workbook come from the same bytes
         self.values = self.read(shape, tables)
 
     def warn(self, code: str, path: str, found: Message, remedy: Message, rule: str | None = None) -> None:
@@ -45,7 +47,7 @@ class SettingsFile(Reader):
         target = self.folder / file
         shown = shown_path(target, self.folder)
         try:
-            workbook = open_workbook(target, shown)
+            workbook = self._open(target, shown)
         except Problems as refused:
             self.problems += refused.problems
             return None

@@ -6,9 +6,8 @@ from collections.abc import Sequence
 
 from tally.domain.message import Message, say
 from tally.domain.regex import regex
-from tally.names.normalise import normalise, without_note
+from tally.names.normalise import has_chinese, normalise, without_note
 
-_HAN = regex(r"[\u3400-\u9fff\U00020000-\U0003ffff]")
 _PLACEHOLDER = regex(
     r"(另选他?人|候选人)?姓名|另选他?人\d*|候补|备选|其他|"
     r"待定|另定|未定|暂定|空缺|暂缺|缺|暂无|无|略|同上|\W+|.{0,2}(×+|[xX]{2,}|某某|[*＊_]+)"
@@ -29,7 +28,7 @@ def misnomers(names: Sequence[str]) -> dict[int, Message]:
     >>> misnomers(["李明（女，回族）", "迪力夏提·柯德尔汗", "计小满"]), misnomers(["6", "7"])
     ({}, {})
     """
-    if not any(map(_HAN.search, names)):
+    if not any(map(has_chinese, names)):
         return {}
     return {at: found for at, name in enumerate(names) if (found := _misnomer(name)) is not None}
 
@@ -39,12 +38,12 @@ def _misnomer(text: str) -> Message | None:
     if not name:
         return None
     shown = " ".join(text.split())[:30]
-    parts = [part for part in _BETWEEN_PEOPLE.split(without_note(text).strip()) if _HAN.search(part)]
-    spaced = _SEVERAL.fullmatch(without_note(text).strip()) is not None and len(name) > len("欧阳明华")
+    parts = [part for part in _BETWEEN_PEOPLE.split(without_note(text).strip()) if has_chinese(part)]
+    spaced = len(name) > len("欧阳明华") and _SEVERAL.fullmatch(without_note(text).strip()) is not None
     if spaced or (len(parts) > 1 and all(len(part) <= LONGEST_UNDIVIDED for part in parts)):
         return say("“{text}”像是几个人", text=shown)
     if not any(map(str.isalpha, name)) or _PLACEHOLDER.fullmatch(name) or _SENTENCE.search(name):
         return say("“{text}”不是姓名", text=shown)
-    if _HAN.search(name) and "·" not in name and len(name) > LONGEST_UNDIVIDED:
+    if has_chinese(name) and "·" not in name and len(name) > LONGEST_UNDIVIDED:
         return say("“{text}”不是姓名", text=shown)
     return None

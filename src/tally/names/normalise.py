@@ -27,7 +27,7 @@ _BESIDE = regex(r"^\s*[√✓✔×✕✖╳xX○〇◯Oo?？]+|([√✓✔×✕�
 ADDED = regex(r"^\s*[(（]?\d{1,3}\s*[)）.．、:：]\s*(?=\D)|\s*同\s*志\s*$")
 _PLAIN = regex(r"[\u4e00-\u9fff]+|[0-9]+")
 _SPACES = regex(r"\s+")
-_HAN = regex(r"[\u2e80-\u2fd5\u3007\u3400-\u4dbf\u4e00-\u9fff\uf900-\ufaff\U00020000-\U0003ffff]")
+_HAN = ("\u4e00\u9fff", "\u3400\u4dbf", "\U00020000\U0003ffff", "\uf900\ufaff", "\u2e80\u2fd5", "\u3007\u3007")
 
 
 @frozen
@@ -66,7 +66,7 @@ def normalise(text: str) -> Name:
     bare = note_change("note", bare, without_note(bare))
     folded = "".join(_character(character, changes) for character in bare)
     spaced = _SPACES.sub(" ", folded).strip()
-    chinese = _HAN.search(spaced) is not None
+    chinese = has_chinese(spaced)
     written = _SPACES.sub("", spaced) if chinese else spaced
     note_change("space", folded, written)
     dotted = "".join(_DOT if character in DOTS else character for character in written)
@@ -74,6 +74,15 @@ def normalise(text: str) -> Name:
     if not chinese:  # J. K. Doe: the stops of a name in letters are its own
         return Name(written, key, notes, tuple(changes))
     return Name(note_change("dot", written, dotted).strip(_DOT), key, notes, tuple(changes))
+
+
+def has_chinese(text: str) -> bool:
+    """Whether a text holds a Chinese character.
+
+    >>> has_chinese("A王"), has_chinese("𠮷"), has_chinese("Doe，○")
+    (True, True, False)
+    """
+    return not text.isascii() and any(first <= sign <= last for first, last in _HAN for sign in set(text))
 
 
 def without_note(text: str) -> str:
@@ -136,7 +145,7 @@ def with_a_sign(text: str) -> bool:
     >>> [with_a_sign(text) for text in ("钱夏至○", "√ 钱夏至", "钱夏至 赞成", "钱夏至", "Alex")]
     [True, True, True, False, False]
     """
-    return _HAN.search(text) is not None and _BESIDE.search(text) is not None
+    return has_chinese(text) and _BESIDE.search(text) is not None
 
 
 def _character(character: str, changes: dict[str, None]) -> str:

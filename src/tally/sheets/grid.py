@@ -29,7 +29,7 @@ from tally.sheets.looks import as_seen
 from tally.sheets.notes import Notes
 from tally.sheets.panics import panics_as_errors
 from tally.sheets.sheet_scan import Scan
-from tally.sheets.table import Area, Flaw, address, cell_text, date_text
+from tally.sheets.table import Area, Flaw, address, cell_text, date_text, number_text
 
 Codes = npt.NDArray[np.int32]
 Flags = npt.NDArray[np.bool_]
@@ -44,7 +44,7 @@ class Texts(tuple[str, ...]):
     @cached_property
     def words(self) -> tuple[int, ...]:
         """The places of those that are more than digits; in a long sheet nearly all are digits, the 票号."""
-        return tuple(np.flatnonzero(~np.array([*map(str.isdecimal, self)], dtype=bool)).tolist())
+        return tuple(np.flatnonzero(~np.frombuffer(bytes(map(str.isdecimal, self)), dtype=bool)).tolist())
 
 
 @frozen
@@ -156,7 +156,7 @@ class Grid:
         told = [code for code in self._asked(within, digits) if tell(self.texts[code])]
         if not told:
             return []
-        rows: list[int] = np.flatnonzero(self.among(told)[self.codes[:, :within]].any(axis=0)).tolist()
+        rows: list[int] = np.flatnonzero(self.among(told).take(self.codes[:, :within]).any(axis=0)).tolist()
         return rows
 
     def words_within(self, within: int) -> list[str]:
@@ -166,9 +166,8 @@ class Grid:
     def _asked(self, within: int, digits: bool) -> list[int]:
         """Return which texts stand in the first rows; every layout asks for them."""
         if (within, digits) not in self._heads:
-            used = self.used(self.codes[:, :within])
-            words = frozenset(() if digits else self.texts.words)
-            self._heads[within, digits] = used if digits else [code for code in used if code in words]
+            used = self.used(self.codes[:, :within]) if digits else self._asked(within, digits=True)
+            self._heads[within, digits] = used if digits else sorted({*used}.intersection(self.texts.words))
         return self._heads[within, digits]
 
     def told(self, tell: Callable[[str], object]) -> Flags:
@@ -240,7 +239,7 @@ class Numbers(dict[Any, int]):
         self.update(zip(new, range(len(self), len(self) + len(new)), strict=True))
 
     def __missing__(self, cell: object) -> int:
-        return self.setdefault(cell_text(cell), len(self))
+        return self.setdefault(number_text(cell) if type(cell) is float else cell_text(cell), len(self))
 
 
 def grid_of_rows(file: str, sheet: str, rows: Sequence[Sequence[object]]) -> Grid:

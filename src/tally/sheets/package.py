@@ -66,6 +66,7 @@ class Archive:
             entry.filename = entry.filename.replace("\\", "/")
             self._zip.NameToInfo[entry.filename] = entry
         self.names = frozenset(entry.filename for entry in self._zip.infolist())  # of the parts
+        self._read: dict[str, bytes] = {}
         self._check_entries()
 
     def size(self, part: str) -> int:
@@ -77,9 +78,10 @@ class Archive:
         try:
             if self._zip.getinfo(part).file_size > SMALL_PART:
                 raise self.damaged(part)
-            return self._zip.read(part)
+            content = self._read.get(part) or self._zip.read(part)
         except (KeyError, *BROKEN):
             raise self.damaged(part) from None
+        return self._read.setdefault(part, content) if len(content) < ALIKE else content
 
     def stream(self, part: str) -> IO[bytes]:
         """Open a part; reading it on may raise what `BROKEN` lists."""
@@ -201,7 +203,7 @@ class Package(Archive):
         for name in self.names:
             if name.rpartition("/")[0] == self._folder:
                 try:
-                    with self._zip.open(name) as stream:
+                    with io.BytesIO(self.small(name)) if self.size(name) < ALIKE else self._zip.open(name) as stream:
                         while piece := stream.read(CHUNK):
                             if b"rPr" in piece:
                                 self._rich.add(name)

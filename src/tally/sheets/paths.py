@@ -10,8 +10,8 @@ from __future__ import annotations
 import re
 from collections.abc import Sequence
 from functools import lru_cache
-from os.path import relpath
-from pathlib import Path, PurePath
+from os.path import realpath, relpath, sep
+from pathlib import Path
 from threading import Thread
 from typing import Any, cast
 
@@ -114,8 +114,8 @@ def _column(letters: str) -> int:
 
 
 @lru_cache(256)  # asked for each of a folder's files
-def _resolved(folder: Path) -> Path:
-    return folder.resolve()
+def _resolved(folder: Path) -> str:
+    return realpath(folder) + sep
 
 
 def shown_path(path: Path, folder: Path) -> str:
@@ -139,7 +139,8 @@ def recorded_path(path: Path, folder: Path) -> str:
     if not isinstance(path, Path):
         return str(path.name)
     try:
-        found = PurePath(relpath(path.resolve(), _resolved(folder.absolute()))).as_posix()
+        whole, start = realpath(path), _resolved(folder.absolute())
+        found = (whole.removeprefix(start) if whole.startswith(start) else relpath(whole, start)).replace(sep, "/")
     except ValueError:
         found = path.name
     try:

@@ -115,7 +115,7 @@ def cell_text(value: object) -> str:
     if isinstance(value, str):
         return value
     if isinstance(value, float):
-        return _number(value)
+        return number_text(value)
     if value is None:
         return ""
     if isinstance(value, bool):
@@ -138,7 +138,8 @@ def date_text(text: str) -> str:
     return text.removesuffix(_MIDNIGHT) if len(text) == 19 else text
 
 
-def _number(value: float) -> str:
+def number_text(value: float) -> str:
+    """Return a number as a cell shows it: without an exponent, a whole one without a decimal point."""
     if 0 < value < 1 << 53 and value.is_integer():
         return str(int(value))
     text = format(Decimal(repr(value)), "f")

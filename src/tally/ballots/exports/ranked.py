@@ -214,7 +214,8 @@ def choice_columns(grid: Grid, profile: Profile) -> tuple[int | None, ChoiceGrou
     pattern = profile.choices
     if pattern is None:
         return _office_columns(grid, profile)
-    for row in grid.rows_with(pattern.match, WITHIN):
+    numbered = any(map(pattern.match, ("0", "1", "01", "001")))  # the first choice is headed by digits alone
+    for row in grid.rows_with(pattern.match, WITHIN, digits=numbered):
         wide = _width(grid, row)
         if any(_width(grid, above) >= wide for above in range(row)):  # of a table whose headings stand above
             break

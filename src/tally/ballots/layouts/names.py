@@ -110,10 +110,7 @@ def _find(
     row, columns = headings_of_names(grid, numbered=setting.layout != "names")
     if row is None:
         return None, {}, None
-    used = np.zeros(len(grid.texts), dtype=bool)
-    for column in columns:
-        used[grid.codes[column, row + 1 :]] = True
-    cells = {grid.texts[code] for code in np.flatnonzero(used).tolist()}
+    cells = {grid.texts[code] for code in grid.used(grid.codes[list(columns), row + 1 :])}
     scored = sorted(((_named(cells, contest), -at) for at, contest in enumerate(contests)), reverse=True)
     several = len(scored) > 1 and scored[0][0] == scored[1][0]
     if not scored or several or not (scored[0][0] or setting.layout == "names"):

@@ -82,7 +82,7 @@ def has_chinese(text: str) -> bool:
     >>> has_chinese("A王"), has_chinese("𠮷"), has_chinese("Doe，○")
     (True, True, False)
     """
-    return not text.isascii() and any(first <= sign <= last for first, last in _HAN for sign in set(text))
+    return not text.isascii() and any(ends[0] <= sign <= ends[1] for ends in _HAN for sign in set(text))
 
 
 def without_note(text: str) -> str:

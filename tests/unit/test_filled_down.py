@@ -44,3 +44,18 @@ def test_cells_deleted_and_the_others_moved_left() -> None:
     marks = mixed()
     marks[2:, 50:58] = np.vstack([marks[3:, 50:58], np.zeros((1, 8), dtype=np.uint8)])
     assert filled_down(marks) == Filled(50, 58, 5)
+
+
+@pytest.mark.parametrize("alike", [0, 0.7])
+def test_a_row_dragged_to_the_end(alike: float) -> None:
+    marks = mixed()
+    marks[:, np.random.default_rng(1).random(80) < alike] = np.array([[1], [1], [1], [1], [1], [2]])
+    marks[:, 68:] = np.array([[2], [1], [2], [1], [2], [1]])
+    assert filled_down(marks) == Filled(68, 80)
+
+
+def test_heaps_that_lie_below() -> None:
+    chance = np.random.default_rng(2)
+    piles = [the_line_first(an_electorate(chance, 9, 0.6)(80), chance)[:, ::-1] for _ in range(20)]
+    piles.append(np.hstack([mixed(), np.zeros((6, 12), dtype=np.uint8)]))
+    assert not any(map(filled_down, piles))

@@ -16,6 +16,7 @@ import numpy.typing as npt
 from tally.ballots.headings import Headings
 from tally.domain.ballot import Marks
 from tally.domain.frozen import frozen
+from tally.domain.legend import Mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.sheets.grid import Grid
@@ -24,6 +25,7 @@ ONCE_IN = 1_000  # honest piles would hold such a stretch less often
 MOST = 2_048  # ballots that are looked at
 _PERIODS = (1, 2, 3)  # rows that people select before they drag
 _SHORTEST = 4
+_FEW = 8  # ballots unlike all the rest: too few to show that a pile is mixed
 
 Series = npt.NDArray[np.int64]
 Stretch = tuple[int, int]
@@ -48,12 +50,12 @@ def filled_down(marks: Marks) -> Filled | None:
     at = 0 if 0 in found else max(found, key=lambda one: found[one][1] - found[one][0])  # with rows, columns repeat too
     first, last = found[at]
     at_an_end = first == 0 or last == ballots
-    if at == 0 and at_an_end:
+    if at == 0 and (first == 0 or _may_be_a_heap(marks, first, last)):
         return None
     if at and at_an_end and not _mixed(marks[at - 1], first, last):
         return None
     others = np.delete(marks, np.s_[first:last], axis=1)
-    if (at == 0 and _mostly_equal(others)) or _in_heaps(others, at) or _beyond_chance(others):
+    if _in_heaps(others, at) or _beyond_chance(others):
         return None
     return Filled(first, last, at - 1 if at else None)
 
@@ -107,8 +109,25 @@ def _patterns(marks: Marks) -> Series:
     return np.array([numbers.setdefault(ballot, len(numbers)) for ballot in ballots], dtype=np.int64)
 
 
-def _mostly_equal(marks: Marks) -> bool:
-    return bool(2 * np.bincount(_patterns(marks)).max() >= marks.shape[1])
+def _may_be_a_heap(marks: Marks, first: int, last: int) -> bool:
+    """Whether equal rows may have been laid together: beside hardly more than one other heap, or below all others.
+
+    There people lay ballots that choose nobody or everybody, or all that are marked as most people think.
+    """
+    patterns = _patterns(marks)
+    others = np.delete(patterns, np.s_[first:last])
+    times = np.bincount(others, minlength=patterns.max() + 1)
+    if 2 * times.max() >= len(others) and len(others) - times.max() < _FEW:
+        return True
+    if last < len(patterns):
+        return False
+    approved = marks == Mark.APPROVE
+    chosen, votes = approved[:, -1], approved.sum(axis=1)
+    if chosen.all() or not chosen.any():
+        return True
+    length = last - first
+    leading = votes[chosen].min() >= votes[~chosen].max()
+    return bool(leading and length >= times.max() and 4 * times[patterns[-1]] < length)
 
 
 def _in_heaps(marks: Marks, own: int) -> bool:

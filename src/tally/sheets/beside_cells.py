@@ -15,6 +15,7 @@ from zipfile import ZipFile
 
 from tally.domain.message import Message, say
 from tally.domain.regex import regex
+from tally.sheets.page_margins import SETTING
 
 HEADER, HINTS, LINKS, NAMES = say("页眉页脚"), say("单元格的输入提示"), say("链接"), say("定义的名称")
 FROZEN, MERGED, MORE = say("冻结窗格藏起的行列"), say("合并的格"), say("别的内容")
@@ -27,7 +28,6 @@ _THEME = regex(r"xl/theme/theme\d*\.xml")
 _PALE = regex(rb"""<a:dk1>\s*<a:srgbClr val=["'](?:[C-F][0-9A-F]){3}["']""", re.IGNORECASE)  # what text is set in
 _CELLS = regex(rb"<((?:[\w.-]+:)?sheetData)\b.*</\1\s*>", re.DOTALL)
 _COMPUTED = regex(rb"""<(?:[\w.-]+:)?c\s[^>]*?\br=["']([A-Z]{1,3}[0-9]{1,7})["'][^>]*>\s*<(?:[\w.-]+:)?f[\s/>]""")
-_SETTING = regex(r'&(?:"[^"]*"|K[0-9A-F]{6}|K\d\d[+-]\d{3}|\d+ ?|[LCRBIUESXYHO])')  # how a header is set
 _DRAWN = regex("picture|oleObjects|controls|sparklineGroups|slicerList|timelineRefs|webPublishItems")
 _FLAT = regex(
     rb"""<(?:[\w.-]+:)?(?:row\s[^>]*?\bht=["'][0-3]?(?:\.\d*)?|col\s[^>]*?\bwidth=["']0?\.[0-6]\d*)["'][^>]*>"""
@@ -119,7 +119,7 @@ def _told(sheet: Element) -> Iterator[tuple[Message, Iterator[str]]]:
     """Yield what the XML of a sheet without its cells tells, kind by kind."""
     parts = [(str(part.tag).rpartition("}")[2], part) for part in sheet.iter()]
     headers = (
-        _SETTING.sub("", part.text or "") for name, part in parts if re.fullmatch("(odd|even|first)(Head|Foot)er", name)
+        SETTING.sub("", part.text or "") for name, part in parts if re.fullmatch("(odd|even|first)(Head|Foot)er", name)
     )
     yield HEADER, headers
     hints = (part.get(key, "") for name, part in parts if name == "dataValidation"

@@ -68,6 +68,7 @@ class Grid:
     comments: Notes = field(default_factory=dict)
     shapes: Notes = field(default_factory=dict)
     colours: Colours = field(default_factory=dict)
+    margins: tuple[str, ...] = ()
     visible: bool = True
     origin: Origin | None = None
     coded: frozenset[int] = frozenset()
@@ -102,6 +103,7 @@ class Grid:
             comments=scan.comments,
             shapes=scan.shapes,
             colours=self._colours(scan),
+            margins=tuple(dict.fromkeys(scan.margins)),
             visible=visible,
         )
 

@@ -17,6 +17,7 @@ from tally.sheets.ods_colours import MOST_CELLS, colours_of
 from tally.sheets.ods_sheet import MOST_COLUMNS, Row, Sheet, put_cell, put_row
 from tally.sheets.ods_styles import Styles
 from tally.sheets.package import BROKEN, MOST_SHEETS, SAVE_AGAIN, Archive
+from tally.sheets.page_margins import LONGEST
 from tally.sheets.sheet_scan import CHUNK
 from tally.sheets.stored import StoredSheet
 from tally.sheets.table import Flaw
@@ -32,6 +33,7 @@ _SHORT = {
     "urn:oasis:names:tc:opendocument:xmlns:xsl-fo-compatible:1.0": "fo",
     "urn:org:documentfoundation:names:experimental:calc:xmlns:calcext:1.0": "calcext",
 }
+_MOST_LINES = 50  # of a page's header and footer
 _CELLS = ("table:table-cell", "table:covered-table-cell")
 _ASIDE = ("office:annotation", "text:ruby-text", "table:shapes", "table:dde-links")  # not what a cell itself says
 _CACHE = regex(r"'.*'#\$.*", re.DOTALL)  # LibreOffice keeps what it last saw of another file in a table so named
@@ -80,6 +82,8 @@ class _Content:
         self._aside = 0  # how deep within something that no cell says itself
         self._reading = self._commenting = False
         self._span = ""
+        self._pages: dict[str, list[str]] = {}  # the lines of header and footer, by the style of the page
+        self._margins: list[str] | None = None  # those that are being read
         self._cells_left = MOST_CELLS  # whose colours are looked at
         self._parser = self._new_parser()
 
@@ -115,6 +119,11 @@ class _Content:
         elif name == "table:table":
             visible = not self._styles.hides(attributes)
             self._sheet = Sheet(self._shown, attributes.get("table:name", ""), visible)
+            self._sheet.scan.margins = self._pages.get(self._styles.page(attributes), [])[:_MOST_LINES]
+        elif name == "style:master-page":
+            self._margins = self._pages[attributes.get("style:name", "")] = []
+        elif name == "text:p" and self._margins is not None:
+            self._margins.append("")
         else:
             self._styles.take(name, attributes)
 
@@ -164,6 +173,8 @@ class _Content:
             self._characters("\t" if name == "text:tab" else "\n")
 
     def _characters(self, text: str) -> None:
+        if self._margins:
+            self._margins[-1] = (self._margins[-1] + text)[:LONGEST]
         if self._cell is None or not self._reading:
             return
         if self._aside:
@@ -178,6 +189,8 @@ class _Content:
             self._reading = False
             return
         name = _short(long_name)
+        if name == "style:master-page":
+            self._margins = None
         if self._sheet is None:
             return
         if name in _CELLS and self._cell is not None:

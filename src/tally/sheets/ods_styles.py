@@ -26,6 +26,7 @@ MOST_PARENTS = 16
 @dataclass(slots=True)
 class _Style:
     parent: str = ""
+    page: str = ""
     said: dict[str, str] = field(default_factory=dict)
     applied: list[str] = field(default_factory=list)  # under conditions
     formats: bool = False  # whether it has a number format of its own
@@ -47,6 +48,7 @@ class Styles:
             for key in ("style:name", "style:display-name"):
                 if key in attributes:
                     self._styles[attributes[key]] = self._own
+            self._own.page = attributes.get("style:master-page-name", "")
             self._own.formats = attributes.get("style:data-style-name", "N0") != "N0"
         elif name in _PROPERTIES:
             self._own.said |= attributes
@@ -72,6 +74,10 @@ class Styles:
             or said.get("table:display") == "false"
             or attributes.get("table:visibility", "visible") != "visible"
         )
+
+    def page(self, attributes: Attributes) -> str:
+        """Return the style of the pages that a sheet is printed on."""
+        return self._styles.get(attributes.get("table:style-name", ""), _Style()).page
 
     def dress(self, name: str) -> Dress:
         """Return the colours that a style gives cells."""

@@ -20,6 +20,7 @@ from tally.sheets.conditions import Condition, conditions_of
 from tally.sheets.look_scan import LookScan
 from tally.sheets.looks import Cells
 from tally.sheets.notes import Notes
+from tally.sheets.page_margins import margins_of
 from tally.sheets.styles import Looks
 from tally.sheets.table import Area, Flaw, column_of
 
@@ -60,7 +61,8 @@ class Scan:
     `values` the values that cells hold, flaws among them, but not the empty texts that formulas came to; `odd` is
     whether it holds what spreadsheet programs do not write (comments, instructions, values under another prefix);
     `looks` are the cells that look otherwise than they read, `conditions` the formats that make some do so;
-    `comments` and `shapes` lie over cells; `colours` are those of cells that have some."""
+    `comments` and `shapes` lie over cells; `colours` are those of cells that have some; `margins` are the words of
+    page headers and footers."""
 
     flaws: dict[tuple[int, int], Flaw] = field(default_factory=dict)
     looks: Cells = field(default_factory=dict)
@@ -68,6 +70,7 @@ class Scan:
     comments: Notes = field(default_factory=dict)
     shapes: Notes = field(default_factory=dict)
     colours: Colours = field(default_factory=dict)
+    margins: list[str] = field(default_factory=list)
     merged: list[Area] = field(default_factory=list)
     hidden_rows: set[int] = field(default_factory=set)
     hidden_columns: set[int] = field(default_factory=set)
@@ -111,6 +114,8 @@ def scan_sheet(stream: IO[bytes], looks: Looks | None = None) -> Scan:
             scan.merged += (_area(match) for match in _RANGE.finditer(chunk, chunk.index(b"mergeCell")))
         if _holds(chunk, b"g", b"conditionalFormatting"):
             scan.conditions += conditions_of(chunk, looks or Looks())
+        if _holds(chunk, b"F", b"headerFooter"):
+            scan.margins += margins_of(chunk)
     if look_scan is None:
         raise DamagedSheet
     scan.looks = look_scan.cells

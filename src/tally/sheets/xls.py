@@ -19,6 +19,7 @@ from tally.sheets.conditions import Condition
 from tally.sheets.extent import too_far
 from tally.sheets.looks import Look
 from tally.sheets.package import MOST_SHEETS, SAVE_AGAIN
+from tally.sheets.page_margins import margin_words
 from tally.sheets.sheet_scan import LEAST_HEIGHT, Scan
 from tally.sheets.stored import MOST_STORED_CELLS, StoredSheet
 from tally.sheets.table import Area, Flaw, cell_text
@@ -38,16 +39,18 @@ if TYPE_CHECKING:
 
 BIFF8 = 80
 _BOF, _EOF, _FORMULA, _SHEET, _PASSWORD = 0x0809, 0x000A, 0x0006, 0x0085, 0x002F
+_MARGINS = (0x0014, 0x0015)  # header and footer
 _EMPTY_RESULT = 3
 
 
 @dataclass(slots=True)
 class _Records:
-    """What the records of a worksheet tell beyond xlrd: its formula cells, with whether a result is stored, and its
-    conditional formats."""
+    """What the records of a worksheet tell beyond xlrd: its formula cells, with whether a result is stored, its
+    conditional formats, the words of its header and footer."""
 
     formulas: dict[tuple[int, int], bool] = field(default_factory=dict)
     conditions: list[Condition] = field(default_factory=list)
+    margins: list[str] = field(default_factory=list)
 
 
 def read_binary_workbook(data: bytes, shown: str) -> list[StoredSheet]:
@@ -86,7 +89,7 @@ def _sheet(sheet: Sheet, records: _Records, looks: list[Look], dresses: dict[int
     formulas, datemode = records.formulas, sheet.book.datemode
     scan = Scan(rows=sheet.nrows, columns=sheet.ncols, formulas=len(formulas), conditions=records.conditions)
     scan.looks, scan.comments = cells_of(sheet, looks), comments_of(sheet)
-    scan.colours = colours_of(sheet, dresses)
+    scan.colours, scan.margins = colours_of(sheet, dresses), records.margins
     rows = []
     for row in range(sheet.nrows):
         types, values = sheet.row_types(row), sheet.row_values(row)
@@ -145,6 +148,9 @@ def _worksheet(book: bytes, start: int) -> _Records:
             row, column = unpack_from("<HH", book, at)
             unstored = book[at + 12 : at + 14] == b"\xff\xff" and book[at + 6] == _EMPTY_RESULT
             found.formulas[row, column] = not unstored
+        elif code in _MARGINS and length > 3:
+            encoding = "utf-16-le" if book[at + 2] & 1 else "latin-1"
+            found.margins += margin_words(book[at + 3 : at + length].decode(encoding, "replace"))
         elif code == CONDITIONAL:
             conditional = book[at : at + length]
         elif code == RULE:

@@ -2,15 +2,16 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
-from struct import unpack_from
+from struct import iter_unpack, unpack_from
 from typing import TYPE_CHECKING
 
 from tally.sheets.colours import MOST_ROWS, UNDRESSED, Colours, Dress, dress_of
-from tally.sheets.conditions import Condition
+from tally.sheets.conditions import Condition, painting
 from tally.sheets.looks import BLACK, PLAIN, WHITE, Cells, Font, Look, look_of, of_parts
 from tally.sheets.notes import Notes
-from tally.sheets.table import Area, Flaw
+from tally.sheets.table import Area, Flaw, address
 
 if TYPE_CHECKING:
     from xlrd.book import Book
@@ -19,6 +20,13 @@ if TYPE_CHECKING:
 
 CONDITIONAL, RULE = 0x01B0, 0x01B1  # records: where a conditional format is for, and each of its rules
 _CHANGES = 0x02000000 | 0x04000000  # the number format or the font, not only the colour behind
+_FILLS = 0x20000000
+_MOST_AREAS = 32  # that people pick by hand
+_SOME_COLOUR = dress_of(None, None)
+# Formulas stand operands first. TRUE, 1 or 1=1; ROW() or a cell of a fixed column equal to a number; OR and spaces.
+_ALWAYS = rb"\x1d\x01|[\x21\x41]\x22\0|\x1e\x01\0(?:\x1e\x01\0\x0b)?"
+_PICK = rb"(?s)(?:[\x22\x42\x62]\0\x08\0|[\x2c\x4c\x6c]\0\0(.)\x80)\x1e(..)\x0b"
+_JOINS = rb"(?s)(?:\x19[\x01\x40]..|[\x22\x42\x62].\x25\0)*"
 _SOLID, _TWIPS = 1, 20  # a fill of one colour; of a font's height a twentieth of a point
 
 
@@ -68,10 +76,25 @@ def comments_of(sheet: Sheet) -> Notes:
 
 
 def condition_of(record: bytes, rules: bytes) -> Iterator[Condition]:
-    """Yield where a conditional format may change what is seen; of the rest of its rule nothing is read."""
-    if len(record) >= 12 and len(rules) >= 10 and unpack_from("<I", rules, 6)[0] & _CHANGES:
+    """Yield where a conditional format may change what is seen, or colours rows that somebody picked."""
+    if len(record) < 12 or len(rules) < 10:
+        return
+    compared, length, changes = unpack_from("<xBH2xI", rules)
+    if changes & _CHANGES:
         top, bottom, left, right = unpack_from("<4H", record, 4)
         yield Condition((Area(top, left, bottom, right),), Look(Flaw.PERHAPS), None)
+    elif changes & _FILLS and not compared and len(record) % 8 == 6:
+        ranges = iter_unpack("<4H", record[14:][: 8 * _MOST_AREAS])
+        areas = tuple(Area(top, left, bottom, right) for top, bottom, left, right in ranges)
+        yield from painting(areas, _SOME_COLOUR, _picking(rules[-length:]))
+
+
+def _picking(formula: bytes) -> str:
+    """Return a formula as people write it if it picks rows, else nothing."""
+    if not re.fullmatch(_JOINS, re.sub(_PICK, b"", formula)):
+        return "TRUE" if re.fullmatch(_ALWAYS, formula) else ""
+    picks = ((column, int.from_bytes(number, "little")) for column, number in re.findall(_PICK, formula))
+    return ",".join(f"${address(0, column[0])}={number}" if column else f"ROW()={number}" for column, number in picks)
 
 
 def _fill(book: Book, style: XF) -> int | None:

@@ -25,7 +25,6 @@ _NAME = rf"(?:(?:{_DOUBLE}){_HAN}{{1,2}}|{_HAN}{{2,3}}?)"
 # Compiled when first needed: a range of Chinese characters takes a millisecond, and most names have no title.
 _BEHIND = rf"({_NAME}|.*·.*?)({_POST})"
 _BEFORE = rf"({_HAN}{{0,20}}(?:{_UNIT}|{_POST}))({_NAME})"
-_NAMELESS = rf"(?:{_DOUBLE}|.)(?:{_POST}|[局总处科队工])"
 _MORE = rf"{_HAN}+.*(?:{_POST}|{_UNIT}).*"
 LONGEST_TOLD = 30  # characters of a name with all that people write beside it
 LONGEST = 4  # characters of a Chinese name without a dot: 欧阳明华
@@ -33,6 +32,7 @@ _SURNAME = (
     "[王李张刘陈杨黄赵吴周徐孙朱胡郭何高林罗郑梁谢宋唐许韩冯邓曹彭曾肖田董袁潘于蒋蔡余杜叶程苏魏吕丁任沈姚卢姜崔钟谭陆汪范"
     "金石廖贾夏韦付方白邹孟熊秦邱尹薛段雷侯龙史陶黎贺顾毛郝龚邵万钱严覃武戴莫孔向汤]"
 )
+_NAMELESS = rf"(?:{_DOUBLE}|.)(?:{_POST}|[局总处科队工])|[老小]{_SURNAME}"
 _TWO = f"{_SURNAME}{_HAN}{{2}}{_SURNAME}{_HAN}{{2}}|{_SURNAME}{_HAN}{{1,2}}[和与及跟]{_SURNAME}{_HAN}{{1,2}}"
 
 
@@ -74,8 +74,8 @@ def is_unit(note: str) -> bool:
 def is_nameless(text: str) -> bool:
     """Tell whether a text gives a surname and a post, but no name.
 
-    >>> [is_nameless(text) for text in ("王主任", "欧阳书记", "王局", "王小满")]
-    [True, True, True, False]
+    >>> [is_nameless(text) for text in ("王主任", "欧阳书记", "王局", "老钱", "王小满")]
+    [True, True, True, True, False]
     """
     return _begins_chinese(text.strip()) and re.fullmatch(_NAMELESS, "".join(text.split())) is not None
 

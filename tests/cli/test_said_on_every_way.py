@@ -40,6 +40,7 @@ def test_a_ruling_that_both_entries_have(tmp_path: Path) -> None:
         ("ballots-更正.xlsx", "count --all .", "T873"),
         ("ballots-更正.xlsx", "count ballots.xlsx --partial --place 一", "T873"),
         ("ballots-更正.xlsx", "convert ballots.xlsx 丙.csv", "T873"),
+        ("ballots-张三改.xlsx", "count ballots.xlsx", "T873"),
         ("裁定.toml", "count ballots.xlsx", "T127"),
     ],
 )
@@ -95,12 +96,15 @@ def test_slips_in_settling_two_entries(tmp_path: Path) -> None:
 
 def test_the_agreed_entry_has_the_numbers_of_the_typist_who_was_right(tmp_path: Path) -> None:
     folder = a_whole_folder(tmp_path)
-    a_workbook(folder / "a.xlsx", {"党委委员": ballot_rows([TEN[0], *TEN])})
+    a_workbook(
+        folder / "a.xlsx", {"党委委员": ballot_rows([TEN[0], *TEN]), "裁定": [RULED[0], ["党委委员", 9, *RULED[1][2:]]]}
+    )
     tally("reconcile", "a.xlsx", "ballots.xlsx", "--out=k.xlsx", cwd=folder)
     workbook = load_workbook(folder / "k.xlsx")
     next(cell for row in workbook["核对"] for cell in row if cell.value == "核定").offset(1).value = "乙"
     workbook.save(folder / "k.xlsx")
-    tally("reconcile", "a.xlsx", "ballots.xlsx", "--apply=k.xlsx", "--out=g.xlsx", cwd=folder)
+    said = tally("reconcile", "a.xlsx", "ballots.xlsx", "--apply=k.xlsx", "--out=g.xlsx", cwd=folder).err
+    assert "票号9，核定后是票号8" in said
     assert [str(cell.value) for cell in load_workbook(folder / "g.xlsx")["党委委员"]["A"]] == [
         str(row[0]) for row in ROWS
     ]
@@ -139,3 +143,35 @@ def test_a_trial_whose_first_file_names_no_office(tmp_path: Path) -> None:
     a_workbook(tmp_path / "a.xlsx", {"Sheet1": ROWS[:6]})
     a_workbook(tmp_path / "b.xlsx", {"党委委员": [ROWS[0], *ROWS[6:]]})
     assert "选票10张" in tally("count", "a.xlsx", "b.xlsx", "--seats=3", cwd=tmp_path).out
+
+
+def test_remarks_in_a_second_entry_and_in_columns(tmp_path: Path) -> None:
+    folder = a_whole_folder(tmp_path, [[*TEN[0], *"___", "铅笔"], *TEN[1:]])
+    a_workbook(folder / "b.xlsx", {"党委委员": ballot_rows([[*TEN[0], *"___", "撕成两半"], *TEN[1:]])})
+    assert "撕成两半" in tally("count", "ballots.xlsx", "--second=b.xlsx", cwd=folder).err
+    tally("convert", "b.xlsx", "c.parquet", cwd=folder)
+    assert "撕成两半" in tally("count", "c.parquet", cwd=folder).err
+
+
+def test_converting_a_column_that_was_not_typed_to_its_end(tmp_path: Path) -> None:
+    folder = a_whole_folder(tmp_path, ["○○×○", "○×○○", "×○○○"] * 10 + ["○○×_", "○×○_", "×○○_"] * 10)
+    assert "T876" in tally("convert", "ballots.xlsx", "c.parquet", cwd=folder).err
+
+
+def test_ballots_too_many_that_go_on_without_headings(tmp_path: Path) -> None:
+    a_workbook(a_whole_folder(tmp_path) / "a.xlsx", {"党委委员": ROWS, "Sheet2": [(11, *TEN[0])]})
+    assert "T879" in tally("count", "a.xlsx", cwd=tmp_path).err
+
+
+def test_a_folder_from_two_teams_files_of_one_name(tmp_path: Path) -> None:
+    for team, rows in (("a", ROWS[1:6]), ("b", ROWS[6:])):
+        (tmp_path / team).mkdir()
+        a_workbook(tmp_path / team / "票.xlsx", {"党委委员": [ROWS[0], *rows]})
+    assert "T327" in tally("init", "柳溪镇", "--from=a", "--from=b", "--seats=3", cwd=tmp_path).err
+
+
+def test_an_entry_reconciled_with_its_copy_stays_a_single_one(tmp_path: Path) -> None:
+    a_workbook(a_whole_folder(tmp_path) / "b.xlsx", {"党委委员": ROWS})
+    for option in ("--out", "--apply"):
+        assert "T359" in tally("reconcile", "ballots.xlsx", "b.xlsx", option, "k.xlsx", cwd=tmp_path).err
+    assert tally("count", "out/agreed.xlsx", "--json", cwd=tmp_path).json["entry"] == "single"

@@ -4,10 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from pathlib import Path
+from typing import Any
+from urllib.parse import urljoin
 
 import pytest
 
-from at_the_desk import few
+from at_the_desk import Started, few
 from tally.desk.announcement import last_record
 from tally.desk.ballots_file import write_ballots
 from tally.desk.day import steps
@@ -58,3 +60,11 @@ def test_changed_since_the_count(counted: Desk, change: Callable[[Desk], None]) 
     change(counted)
     assert is_outdated(counted, last_record(counted.folder))
     assert next(step.page for step in steps(counted) if not step.done) == "count"
+
+
+def test_the_desk_asks_what_the_command_asks(counted: Desk, start: Callable[..., Started], page: Any) -> None:
+    (counted.folder / "ballots-更正.xlsx").touch()
+    page.goto(start(counted.folder).addresses["desk"])
+    page.goto(urljoin(page.url, "/host/count"))
+    page.locator("main form button").last.click()
+    page.get_by_text("像是同一份录入表").wait_for()

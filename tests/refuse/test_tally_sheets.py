@@ -255,3 +255,17 @@ def test_a_file_of_sums_beside_the_teams_own_is_never_one_more_team(tmp_path: Pa
         a_workbook(folder / "teams" / f"{name}.xlsx", {SHEET: rows})
     done = tally("count", folder / "teams", "--election", folder, "--json")
     assert (done.status, "T654" in done.codes) == (1, True)
+
+
+@pytest.mark.parametrize("nobody", [[["另选他人", "无"]], [["另选他人"], ["无"]], [["另选他人", "/", "/"]]])
+def test_nobody_written_in_and_who_signed(nobody: list[list[str]], tmp_path: Path) -> None:
+    done = run(typed(tmp_path, [*tally_sheet(), *nobody, ["监票人", "罗白云", "计票人", "钱夏至"]]))
+    assert {one["code"] for one in done.json["problems"] if one["severity"] != "info"} == {"T378"}
+
+
+@pytest.mark.parametrize(("votes", "asked"), [((19, 17, 14, 10), True), ((20, 20, 19, 1), False)])
+def test_small_sheets_with_the_same_figures(votes: tuple[int, ...], asked: bool, tmp_path: Path) -> None:
+    rows: list[Sequence[object]] = [["领回", 20, "有效", 20, "无效", 0], ["姓名", "赞成", "不赞成"]]
+    rows += [[name, number, 20 - number] for name, number in zip(NAMES, votes, strict=True)]
+    done = tally("count", a_workbook(a_folder(tmp_path, present=40) / "a.xlsx", {"一组": rows, "二组": rows}))
+    assert (done.status, "T322" in done.err) == (0, asked)

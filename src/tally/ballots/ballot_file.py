@@ -10,7 +10,7 @@ from tally.ballots.columnar import read_whole
 from tally.ballots.layouts.layout import Part, is_of
 from tally.ballots.layouts.tally_blocks import is_sum
 from tally.ballots.layouts.tally_sheet import without_sums
-from tally.ballots.own_words import more_collected
+from tally.ballots.own_words import headless, more_collected
 from tally.ballots.remarks import Pile, notes_aside
 from tally.ballots.rulings import holds_rulings, looks_like_rulings
 from tally.ballots.stray_names import stray_names
@@ -116,7 +116,7 @@ def read_workbook(
 
 def _aside(reading: Reading, election: Election) -> list[Problem]:
     """Return what stands against the count in sheets that hold no ballots: rulings under another name (T511), ballots
-    taken back (T509); and notes that speak of votes (T878, T885, T887)."""
+    taken back (T509); and notes that speak of votes (T878, T879, T885, T887)."""
     piles = [Pile(election.contest(pile.contest), pile) for pile in reading.piles if isinstance(pile, Batch)]
     problems = []
     for grid in reading.aside:
@@ -126,6 +126,7 @@ def _aside(reading: Reading, election: Election) -> list[Problem]:
         else:
             problems += notes_aside(grid, piles) or (unread_words(grid, piles, election.contests) if piles else [])
             problems += stray_names(grid, reading.piles, election.contests) if not reading.refused else ()
+            problems += headless(grid, election) if piles else ()
             problems += more_collected(grid, election) if grid.sheet == COVER else ()
     return problems
 

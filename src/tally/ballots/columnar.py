@@ -20,6 +20,7 @@ from tally.ballots.matrix import Sheet, read_matrix
 from tally.ballots.plain_columns import NO_ROWS, Rows, plain_columns, texts_of
 from tally.ballots.remarks import Pile, taken_back
 from tally.ballots.suspicion import each
+from tally.ballots.unread_words import unread_words
 from tally.domain.ballot import Batch, Marks, WriteIn
 from tally.domain.election import Contest, Method
 from tally.domain.frozen import frozen
@@ -122,8 +123,12 @@ def _through_sheet(
     if problems:
         return Sheet(None, tuple(problems)), grid
     read = read_matrix(grid, contest, method, file.shown, doubles=doubles, stretch=True)
-    said = [] if doubles or read.batch is None else taken_back(grid, [Pile(contest, read.batch)])
-    return (replace(read, batch=None, problems=(*read.problems, *said)) if said else read), grid
+    if read.batch is None:
+        return read, grid
+    piles = [Pile(contest, read.batch)]
+    if not doubles and (said := taken_back(grid, piles)):
+        return replace(read, batch=None, problems=(*read.problems, *said)), grid
+    return replace(read, problems=(*read.problems, *unread_words(grid, piles, [contest], [grid]))), grid
 
 
 def _of_sheet(sheet: Sheet) -> Stretch:

@@ -124,7 +124,7 @@ def read_matrix(
         columns=columns_of(headings, contest),
         origin=grid.origin,
     )
-    if not (doubles or stretch):
+    if not stretch:
         lines = rows.tolist()
         problems += told_of_untyped(grid, people, lines, marks, contest) or told_of_filling(
             grid, headings, lines, marks

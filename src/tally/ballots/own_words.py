@@ -36,7 +36,7 @@ def not_for_counting(grid: Grid, file: str, election: Election) -> list[Problem]
     names = (file, grid.sheet)
     words = [*filter(_DISCARDED.search, names)]
     if not _REHEARSED.search(election.title):
-        words += filter(_REHEARSED.search, (*names, *grid.words_within(_TITLES)))
+        words += filter(_REHEARSED.search, (*names, *grid.words_within(_TITLES), *grid.margins))
     if not words or election.mode != "official":
         return []
     found = say("名称或标题是“{text}”，却计入了正式选举", text=words[0].strip()[:30])
@@ -46,7 +46,7 @@ def not_for_counting(grid: Grid, file: str, election: Election) -> list[Problem]
 def other_key(grid: Grid, legend: Legend) -> list[Problem]:
     """Warn where a note says of a sign that it approves and it is not read so, or the other way round (T878)."""
     notes = (grid.texts[code] for code in grid.texts.words if _EXPLAINS.search(grid.texts[code]))
-    said = next((words for note in notes for words in _against(note, legend)), None)
+    said = next((words for note in (*notes, *grid.margins) for words in _against(note, legend)), None)
     remedy = say("对照选票：录入员是照这句话录的，把符号换成票上的再计票；不是的，删去这句话")
     return [] if said is None else [_otherwise(grid.place(), said, remedy)]
 
@@ -116,3 +116,12 @@ def cut_off(grid: Grid, area: Area) -> list[Problem]:
                 found = say("“{heading}”一列填有内容，却在写明的范围以外，没有读入", heading=heading[:20])
                 return [warning("T879", grid.place(row, column), found, say("是这些选票的，把范围扩大到这一列"))]
     return []
+
+
+def headless(grid: Grid, election: Election) -> Iterator[Problem]:
+    """Warn of a sheet that begins with marks and has no headings: somebody went on typing there (T879)."""
+    legend = election.method.legend
+    for row in grid.rows_with(str.strip, HEADER_WITHIN)[:1]:
+        if sum(bool(text) and fold(text) in legend.meanings for text in map(str.strip, grid.row_texts(row))) > 1:
+            found = say("这张工作表像是选票，却没有表头，没有读入")
+            yield warning("T879", grid.place(row), found, say("是选票的，接到录入表的末尾"))

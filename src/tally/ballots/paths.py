@@ -32,7 +32,7 @@ def find_ballot_files(election: Election, paths: Sequence[str]) -> tuple[list[Sh
     for target in found:
         other = first.setdefault(shown[target], target.file)
         if other is not target.file and other.resolve() != target.file.resolve():
-            problems.append(_of_one_name(target.file, other))
+            problems.append(of_one_name(target.file, other))
     return sorted(found, key=lambda target: (shown[target], target.part or "")), problems
 
 
@@ -142,7 +142,8 @@ def _is_ballots(path: Path) -> bool:
     return path.is_file() and not path.name.startswith(("~$", "."))
 
 
-def _of_one_name(path: Path, first: Path) -> Problem:
+def of_one_name(path: Path, first: Path) -> Problem:
+    """Return the problem of two files that nobody can tell apart by their names (T327)."""
     return error(
         "T327",
         str(path),

@@ -15,6 +15,7 @@ import numpy as np
 from tally.ballots.equal_ballots import several_in_remark
 from tally.ballots.form_headings import ACCOUNT, noted_columns
 from tally.ballots.headings import NUMBER_HEADING, REMARK_HEADING, VOID_HEADING, folded
+from tally.ballots.pointed_notes import lone_texts, points
 from tally.ballots.remarks import BLANK_BALLOT, Cell, Pile, is_settled, says_blank, says_void
 from tally.domain.election import Contest
 from tally.domain.legend import Mark, fold
@@ -27,7 +28,7 @@ from tally.sheets.table import address
 
 _NAMED = 3  # cells that a sentence names
 _LONGEST = 200  # characters of a note
-_HINTS = frozenset("+删测撕补正票张行反错串调换倒为是投算计废退弃消撤")  # no other text is worth a closer look
+_HINTS = frozenset("+删测撕补正票张行反错串调换倒为是投算计废退弃消撤要")  # no other text is worth a closer look
 # Compiled when first needed: most sheets have no note.
 _NUMBER = r"[\d一二两三四五六七八九十]{1,5}"
 _HARMLESS = (
@@ -45,7 +46,12 @@ _ADDS = (
 )
 _SOME = rf"(最后|末尾?|[第前后]|以[上下]){_NUMBER}[张行]"
 _CHANGES = "[录填写弄记][反错串]|对调|互换|颠倒|[应实改][为是投]|不[算计]|作废|退出|放弃|取消|撤回"
-_CORRECTS = r"\+\d{1,3}|[应实改][为是]\d+票?|补票数?|(更正|修正|调整)[后数]|已?删除|测试(票|数据)?|撕毁"
+_CORRECTS = (
+    r"\+\d{1,3}|[应实改][为是]\d+票?|补票数?|(更正|修正|调整)[后数]|已?删除|测试(票|数据)?|撕毁"
+    r"|([这此该本][张票行])?不要了?"
+)
+_VALID = "(?<![不非])(认定|裁定|应|算)[为是]?有效"
+_OF_THE_ROW = rf"其中有?{_NUMBER}张|[录输]错|应[为是][○×√赞反弃]|不要|{_VALID}"  # what no ballot explains
 _NOBODY = r"^\W*$|匿名|[游访]客|未登录|^微信用户$|空\W|\*|anonym"
 _DECIDES = "说明|选谁|重复|有效|无效|废|删除|计入|另[选推]|推荐|其[他它](人|候选|$|\\W)|权重|valid|delete|write.?in"
 
@@ -63,7 +69,12 @@ def unread_words(
     if notes.any():
         found = {grid.cell_of(row, at): grid.text(row, at) for at, row in np.argwhere(notes[grid.codes]).tolist()}
         cells |= found
-    return _said(grid, _unexplained(cells, piles) if tables else cells)
+    names = _standing(contests) if tables else []
+    lone = {cell: text for cell, text in lone_texts(grid) if points(text, piles, names)}
+    read = {cell for pile in piles for cell in pile.beside(lone)} if tables and lone else ()
+    cells |= {cell: text for cell, text in lone.items() if cell not in read}
+    margins = [text for text in grid.margins if points(text, piles, names) or _of_votes(text, contests, written)]
+    return _said(grid, _unexplained(cells, piles) if tables else cells, margins)
 
 
 def unused_columns(grid: Grid, row: int, columns: Sequence[int]) -> list[Problem]:
@@ -103,7 +114,7 @@ def _decides(grid: Grid, row: int, column: int) -> bool:
 
 
 def _remarks(tables: Sequence[Grid], piles: Sequence[Pile]) -> dict[Cell, str]:
-    """Return each 备注 that is not known to be harmless."""
+    """Return each 备注 that is not known to be harmless, or calls a void ballot valid."""
     found: dict[Cell, str] = {}
     for table, pile in zip(tables, piles, strict=False):
         rows, column = pile.batch.rows, pile.batch.columns.get(REMARK_HEADING)
@@ -111,7 +122,12 @@ def _remarks(tables: Sequence[Grid], piles: Sequence[Pile]) -> dict[Cell, str]:
             rows = rows[: len(rows) - pile.batch.unlisted]
             codes = table.codes[column, rows]
             strange = table.among([code for code in table.used(codes) if code and not _is_harmless(table.texts[code])])
-            found |= {table.cell_of(row, column): table.text(row, column) for row in rows[strange[codes]].tolist()}
+            void = rows[(codes != 0) & pile.void[: len(rows)]].tolist()
+            told = [
+                *rows[strange[codes]].tolist(),
+                *(row for row in void if re.search(_VALID, table.text(row, column))),
+            ]
+            found |= {table.cell_of(row, column): table.text(row, column) for row in told}
     return found
 
 
@@ -121,7 +137,7 @@ def _unexplained(found: dict[Cell, str], piles: Sequence[Pile]) -> dict[Cell, st
         unusual = pile.void | (pile.batch.marks >= Mark.ILLEGIBLE).any(axis=0)
         unusual[[name.ballot for name in pile.batch.write_ins]] = True
         for cell, ballots in pile.beside(found).items():
-            if unusual[ballots].any():
+            if unusual[ballots].any() and not re.search(_OF_THE_ROW, fold(found[cell])):
                 del found[cell]
     return found
 
@@ -142,15 +158,19 @@ def _of_votes(text: str, contests: Sequence[Contest], written: set[str]) -> bool
     rest = re.sub(_NO_VOTES, "", bare)
     if re.fullmatch(_CORRECTS, bare) or re.search(_ADDS, rest) or (re.search(_SOME, rest) and says_void(rest)):
         return True
-    standing = (who.name for one in contests for who in one.candidates if who.name not in (one.withdrawn or ()))
-    return re.search(_CHANGES, bare) is not None and any(fold(name) in bare for name in standing)
+    return re.search(_CHANGES, bare) is not None and any(fold(name) in bare for name in _standing(contests))
 
 
-def _said(grid: Grid, cells: dict[Cell, str]) -> list[Problem]:
-    if not cells:
+def _standing(contests: Sequence[Contest]) -> list[str]:
+    return [who.name for one in contests for who in one.candidates if who.name not in (one.withdrawn or ())]
+
+
+def _said(grid: Grid, cells: dict[Cell, str], margins: Sequence[str] = ()) -> list[Problem]:
+    if not cells and not margins:
         return []
     first = {text.strip()[:20]: cell for cell, text in sorted(cells.items(), reverse=True)}
     shown = tuple(f"{address(*first[text])}“{text}”" for text in sorted(first, key=first.__getitem__)[:_NAMED])
-    found = say("有{count}处文字，计票时没有照它改：{notes}", count=len(cells), notes=shown)
+    printed = (say("页眉页脚“{text}”", text=text[:20]) for text in margins[:_NAMED])
+    found = say("有{count}处文字，计票时没有照它改：{notes}", count=len(cells) + len(margins), notes=(*shown, *printed))
     remedy = say("关系到票怎样算的，改录符号、张数、另选他人或整票无效；有人退出的，写 withdrawn；只是记一笔的，不用改")
     return [warning("T885", grid.place(), found, remedy)]

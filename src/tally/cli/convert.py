@@ -35,6 +35,7 @@ def command(
     from tally.folder.election import read_election
     from tally.folder.location import find_election
     from tally.records.atomic import replaced_atomically
+    from tally.records.superseded import note_made
     from tally.sheets.parquet import COLUMNAR, ColumnFile
     from tally.sheets.paths import SheetPath
 
@@ -59,5 +60,6 @@ def command(
     for contest, table in tables.items():
         to = path / f"{contest}.parquet" if folder else path
         write_table(table, to, replaced_atomically)
+        note_made(read.folder, to, [wanted.file])
         console.wrote(to, say("已写入 {path}（{ballots}张）", path=to, ballots=table.num_rows))
     console.tell(remarks)

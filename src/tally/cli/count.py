@@ -190,12 +190,12 @@ def count_place(
 ) -> None:
     """Count one place's ballots, which a second entry must agree with, and write its partial count."""
     from tally.ballots.paths import open_elsewhere
-    from tally.ballots.versions import other_versions
     from tally.counting.piles import Scope, refuse_errors
     from tally.domain.check_code import canonical
     from tally.records.atomic import write_atomically
     from tally.records.count_election import nothing_given, read_entered
     from tally.records.partial import SUFFIX, make_partial
+    from tally.records.superseded import superseded
 
     if election.places and place not in election.places:
         found = say("election.toml 的 places 里没有这个计票点")
@@ -217,6 +217,6 @@ def count_place(
         console.note(say("{office}：{ballots}张", office=contest.office, ballots=read))
     console.note(say("核验码 {code}", code=str(partial["check_code"])))
     console.wrote(path)
-    files = [file.path for file in (*counted.inputs, *entered.second)]
-    console.tell((*counted.problems, *remarks, *other_versions(election, files)))
+    files = {file.path: file.sha256 for file in (*counted.inputs, *entered.second)}
+    console.tell((*counted.problems, *remarks, *superseded(election, files, doubled=entered.doubled)))
     unsaid(console, (*counted.problems, *remarks))

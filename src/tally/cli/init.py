@@ -14,6 +14,7 @@ from tally.cli.asking import ask, ask_number, can_ask, check_legend, seats_of
 from tally.cli.console import Console, with_console
 from tally.cli.usage import MisuseError
 from tally.domain.message import Message, say
+from tally.domain.problem import refuse
 
 if TYPE_CHECKING:
     from tally.cli.ballots_alone import BallotsAlone
@@ -67,6 +68,7 @@ def command(
     from tally.cli.ballots_alone import Line, ballots_alone
     from tally.desk.starter import write_starter
     from tally.documents.scaffold import BODIES, scaffold, write_scaffold
+    from tally.records.superseded import note_made
 
     check_legend(legend)
     directory, given = Path(folder), None if seats is None else seats_of(seats)
@@ -80,10 +82,13 @@ def command(
         legend=found.legend if found else legend or "L1",
         several_files=found is not None and len(found.files) > 1,
     )
-    for path in write_scaffold(directory, {**scaffold(election, console.translate), **copies}):
+    contents = {name: file.read_bytes() for name, file in copies.items()}
+    for path in write_scaffold(directory, {**scaffold(election, console.translate), **contents}):
         console.wrote(path)
     if starter := write_starter(directory):
         console.wrote(starter, say("双击 {path} 打开计票台", path=starter))
+    for name, file in copies.items():
+        note_made(directory, directory / name, [file])
     if copies:
         files = tuple(str(directory / name) for name in copies)
         console.note(say("录入表已复制为 {files}：从现在起只算这里的，要改就改这里的，改原来的文件不算", files=files))
@@ -124,10 +129,16 @@ def _contests(found: BallotsAlone) -> tuple[Contest, ...]:
     )
 
 
-def _copied(files: Sequence[SheetPath], directory: Path) -> dict[str, bytes]:
-    """Return the ballot files by the names they get in the folder; one that lies there already stays as it is."""
-    there = directory.resolve()
-    return {file.file.name: file.file.read_bytes() for file in files if file.file.resolve().parent != there}
+def _copied(files: Sequence[SheetPath], directory: Path) -> dict[str, Path]:
+    """Return the ballot files by the names they get in the folder; one that lies there already stays as it is.
+
+    Raises `Problems` (T327) where one would take the place of another.
+    """
+    from tally.ballots.paths import of_one_name
+
+    there, named = directory.resolve(), {one.file.name: one.file for one in files}
+    refuse(of_one_name(one.file, named[one.file.name]) for one in files if named[one.file.name] != one.file)
+    return {name: file for name, file in named.items() if file.resolve().parent != there}
 
 
 def _asked(

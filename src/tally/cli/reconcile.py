@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
@@ -55,23 +56,32 @@ def command(
     from tally.documents import reconciliation
     from tally.documents.ballot_sheets import write_new
     from tally.double_entry.compare import compare
+    from tally.double_entry.copied_entry import copied_files, saved_again
     from tally.double_entry.entry import read_entries
     from tally.double_entry.settlement import read_settled, settle
     from tally.folder.election import read_election
     from tally.folder.location import find_election
+    from tally.records.superseded import note_made
 
     read = with_collected(read_election(find_election(election, a)), collected)
     refuse(open_elsewhere(read, (a, b, apply)) if apply else ())
     compared = compare(read, *read_entries(read, (a,), (b,)))
     agree = not compared.differences
     remarks = [problem for entry in compared.entries for problem in entry.problems]
+    copies = copied_files(*compared.entries)
+    remarks += copies or saved_again(read, *compared.entries)
     target = Path(out) if out else None
     if apply is not None:
         settled, table = read_settled(Path(apply), read)
         agreed, found = settle(read, compared, table)
+        if copies:  # nothing vouches for two typists
+            agreed = tuple(replace(one, fingerprints=()) for one in agreed)
         target = target or read.folder / "out" / "agreed.xlsx"
         write_new(target, reconciliation.agreed_entry(compared.entries, settled, agreed))
         first, second = compared.entries
+        note_made(
+            read.folder, target, [Path(apply), *(read.folder / one.path for one in (*first.files, *second.files))]
+        )
         remarks += [*found, *left_behind(read, second.sheets, rulings_beside(read, first.sheets))]
     elif target is not None:
         write_new(target, reconciliation.sheet_to_settle(read, compared))

@@ -15,6 +15,7 @@ from math import comb, prod
 
 from tally.counting.exchanged import ONCE_IN, Team
 from tally.counting.pieces import PileCount
+from tally.domain.count import Count
 
 
 def is_no_chance(team: Team, pairs: int) -> bool:
@@ -79,9 +80,17 @@ def unchanged_copies(parts: Sequence[Mapping[str, PileCount]]) -> Iterator[tuple
             if first != at and not (pile.seen and parts[first][contest].seen):
                 alike.setdefault(first, []).append(pile)
         for first, piles in alike.items():
-            if prod(rarity(_figures(pile), pile.count.valid) for pile in piles) > (ONCE_IN * comb(len(parts), 2)) ** 2:
+            if (
+                prod(rarity(_figures(pile.count), pile.count.valid) for pile in piles)
+                > (ONCE_IN * comb(len(parts), 2)) ** 2
+            ):
                 yield parts[first][piles[0].contest], piles[0]
 
 
-def _figures(pile: PileCount) -> list[int]:
-    return [votes for who in pile.count.candidates for votes in (who.approve, who.oppose, who.abstain)]
+def is_odd(count: Count, piles: int) -> bool:
+    """Whether two of so many piles have these figures in about one honest vote of thirty, at the very most."""
+    return rarity(_figures(count), count.valid) > ONCE_IN * comb(piles, 2) ** 2
+
+
+def _figures(count: Count) -> list[int]:
+    return [votes for who in count.candidates for votes in (who.approve, who.oppose, who.abstain)]

@@ -24,6 +24,7 @@ from tally.domain.problem import Problem, Problems, Severity, error
 from tally.folder.election import FILE, read_election
 from tally.records.count_election import count_election
 from tally.records.publish import publish
+from tally.records.second_thoughts import second_thoughts
 from tally.records.store import FILE as RECORD
 from tally.records.store import read_record
 
@@ -115,7 +116,8 @@ class CountPages:
         canvass, record = count_election(election, paths)
         _, told = publish(record, self.desk.folder / OUT, election, paths)
         self.pages.changed()
-        return self._shown(record, (*canvass.remarks, *told), needs_people=canvass.needs_people)
+        said = (*canvass.remarks, *told, *second_thoughts(canvass, record))
+        return self._shown(record, said, needs_people=canvass.needs_people)
 
     def _shown(
         self, record: Mapping[str, Any] | None, remarks: Sequence[Problem] = (), *, needs_people: bool = False

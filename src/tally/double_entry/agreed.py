@@ -62,16 +62,14 @@ def second_entry(
         problems += map(_difference, contest.differences[:SHOWN_AT_MOST])
         if contest.differences:
             problems += _approvals(election, contest.contest, entries)
-    copies = copied_files(*entries)
-    for path, first_path in copies.items():
-        found = say("与第一份录入 {first} 是同一个文件，按单人录入计", first=first_path)
-        problems.append(warning("T359", path, found, say("由另一个人对着选票重新录入一份")))
-    if copies:
-        return (), tuple(problems)
+    if copies := copied_files(*entries):
+        return (), (*problems, *copies)
     problems += saved_again(election, *entries)
     problems += left_behind(election, theirs.sheets, first.rulings.rulings)
-    said = {problem.code for problem in first.problems}
-    problems += (one for one in theirs.problems if one.severity is Severity.WARNING and one.code not in said)
+    said = [(problem.code, problem.found) for problem in first.problems]
+    problems += (
+        one for one in theirs.problems if one.severity is Severity.WARNING and (one.code, one.found) not in said
+    )
     return tuple(replace(file, role="second", ballots=None) for file in entries[1].files), tuple(problems)
 
 

@@ -30,14 +30,19 @@ FEWEST = 3  # slips and notes that two typists do not share by chance
 Slips = frozenset[tuple[str, str, str, str]]
 
 
-def copied_files(first: Entry, second: Entry) -> dict[str, str]:
-    """Return which files of the second entry hold cells of the first one's, and of which file."""
-    return {
+def copied_files(first: Entry, second: Entry) -> list[Problem]:
+    """Say which files of the second entry hold cells of the first one's (T359)."""
+    copies = {
         file.path: other.path
         for file in second.files
         for other in first.files
         if file.sha256 == other.sha256 and _meet(file, other)
     }
+    remedy = say("由另一个人对着选票重新录入一份")
+    return [
+        warning("T359", path, say("与第一份录入 {first} 是同一个文件，按单人录入计", first=other), remedy)
+        for path, other in copies.items()
+    ]
 
 
 def _meet(file: InputFile, other: InputFile) -> bool:

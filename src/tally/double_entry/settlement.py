@@ -13,6 +13,7 @@ from tally.ballots.layouts.layout import Setting
 from tally.ballots.layouts.tally_sheet import tally_sheet
 from tally.ballots.matrix import read_matrix
 from tally.ballots.remarks import says_blank
+from tally.ballots.rulings import read_rulings
 from tally.ballots.written_cells import VOID_WORDS
 from tally.domain.count import Tallied
 from tally.domain.election import Contest, Election, InputFile
@@ -20,6 +21,7 @@ from tally.domain.frozen import frozen
 from tally.domain.legend import WORDS, Mark, fold, read_mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, error, errors_among, place, refuse, warning
+from tally.domain.ruling import Ruling
 from tally.double_entry.compare import Comparison
 from tally.double_entry.entry import Entry, Side, Typed, columns_of, fingerprint, heading, meaning
 from tally.double_entry.reconcile import Difference, Found, Matched
@@ -101,7 +103,22 @@ def settle(election: Election, compared: Comparison, table: Table) -> tuple[tupl
         for matched in compared.matched
     ]
     refuse(problems)
+    rulings = read_rulings(election, compared.entries[0].sheets).rulings
+    problems += (
+        one for pile in compared.matched if isinstance(pile, Matched) for one in _moved(pile, settled, rulings)
+    )
     return tuple(agreement for agreement in agreed if agreement is not None), tuple(problems)
+
+
+def _moved(matched: Matched, settled: Mapping[int, str], rulings: Sequence[Ruling]) -> Iterator[Problem]:
+    """Warn of rulings on a ballot that has another 票号 in the agreed entry than in the first (T613)."""
+    stand = standing(matched.pairs, matched.differences, settled)
+    numbers = {number_key(ballot.number): overrides.get(NUMBER_HEADING) for ballot, overrides in stand}
+    for ruling in rulings:
+        new = numbers.get(number_key(ruling.ballot))
+        if ruling.contest == matched.contest.id and new and number_key(new) != number_key(ruling.ballot):
+            found = say("甲录入的票号{old}，核定后是票号{new}；这条裁定的票号没有改", old=ruling.ballot, new=new)
+            yield warning("T613", ruling.place, found, say("对照选票，核对裁定的是哪一张"))
 
 
 _FIXED = frozenset({"contest", "ballot", "kind", "column"})

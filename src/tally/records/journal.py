@@ -31,6 +31,7 @@ LOCK = ".journal.lock"
 SECONDS_TO_WAIT = 20
 ACTS: Mapping[str, Message] = {
     "loaded": say("读入"),
+    "copied": say("转存录入表"),
     "checked": say("核对"),
     "counted": say("计票"),
     "prepared": say("准备下一次投票"),

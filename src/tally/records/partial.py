@@ -50,7 +50,8 @@ class Partial:
 
 
 def identity(election: Election) -> str:
-    """Return a hash over all that a count depends on besides its ballots: rules, method, contests, roster.
+    """Return a hash over all that a count depends on besides its ballots: rules, method, contests, roster, and the
+    vote before.
 
     Numbers of people and ballots are left out: counting places do not know them yet.
     """
@@ -77,7 +78,8 @@ def identity(election: Election) -> str:
         if election.roster is None
         else sorted([key, [[who.name, who.reason] for who in people]] for key, people in election.roster.items()),
     }
-    return hashlib.sha256(canonical(content)).hexdigest()
+    follows = {"previous": election.previous.check_code} if election.previous else {}  # all else may be the same
+    return hashlib.sha256(canonical(content | follows)).hexdigest()
 
 
 def make_partial(

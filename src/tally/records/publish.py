@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from hashlib import sha256
 from importlib import resources
 from pathlib import Path
@@ -63,7 +63,20 @@ def publish(
         noted += journal.noted_in(folder, [*replaced, _counted(record)])
     problems = (*problems, *(() if kept is not None else (_without_originals(),)))
     old = (*_said_of(moved), *_elsewhere(folder, moved), *votes_left_behind(election)) if moved else ()
-    return folder / FILE, (*problems, *old, *dict.fromkeys(noted))
+    undone = _undone(older, record) if older and replaced else ()
+    return folder / FILE, (*problems, *old, *undone, *dict.fromkeys(noted))
+
+
+def _undone(older: Mapping[str, Any], record: Mapping[str, Any]) -> Iterator[Problem]:
+    """Warn where others are elected because the count before was given other files, or the number collected (T873)."""
+    files = hashes(older, ("ballots",))
+    others = not files.keys() <= hashes(record, ("ballots",)).keys()
+    for old, new in zip(older["contests"], record["contests"], strict=False):
+        forgotten = (old["ballots"]["collected_from"], new["ballots"]["collected_from"]) == ("given", "files")
+        if (others or forgotten) and {*old["outcome"]["elected"]} != {*new["outcome"]["elected"]}:
+            given = (*[*files][:3], say("收回{count}张", count=old["ballots"]["collected"]))
+            found = say("{office}的当选人与上一次计票不同；那一次给出的是：{given}", office=new["office"], given=given)
+            yield warning("T873", FILE, found, say("核对哪一次的录入表和收回张数是对的；是上一次的，照那样重新计票"))
 
 
 def _without_originals() -> Problem:

@@ -17,7 +17,6 @@ from typing import Any
 
 from tally.ballots.paths import SUFFIXES
 from tally.ballots.rulings import left_in_folder, read_rulings
-from tally.ballots.versions import other_versions
 from tally.counting.canvass import FOR_PEOPLE
 from tally.counting.engine import Engine, Load, here, run
 from tally.domain.election import Election, Standing
@@ -38,6 +37,7 @@ from tally.records.seal_check import check_seal
 from tally.records.second_thoughts import files_counted, second_thoughts
 from tally.records.store import FILE as RECORD
 from tally.records.store import read_record
+from tally.records.superseded import superseded
 from tally.settings.toml_file import misnamed
 from tally.sheets.parquet import sha256_of
 
@@ -319,7 +319,7 @@ def count_folder(root: Path, folder: Path, second: str | None, resume: bool) -> 
             return replace(_as_it_stands(name, election, *sealed), sealed=True)
         record = unchanged_record(election, second) if resume else None
         if record is not None:
-            versions = other_versions(election, files_counted(record))
+            versions = superseded(election, files_counted(record), doubled=record["entry"] == "double")
             return replace(_as_it_stands(name, election, record, versions), unchanged=True)
         paths = [str(path) for path in ballots_in(folder)]
         canvass, record = count_election(election, paths, _second(folder, second) if paths else [])

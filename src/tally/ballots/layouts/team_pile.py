@@ -23,6 +23,7 @@ from tally.sheets.annotations import is_remark
 from tally.sheets.grid import Grid
 
 WRITE_INS = regex(r"另选他人\d{0,2}|另选人")
+NOTHING = frozenset({"", "无", "没有", "（无）", "-", "—", "——", "－", "/"})
 MOST = 100_000_000
 
 
@@ -52,10 +53,11 @@ def team_pile(grid: Grid, block: Block, contest: Contest, name: str, team: str) 
     announced: tuple[int, dict[str, int], list[Problem]] | None = None
     for row in rows.tolist():
         text = grid.text(row, columns["person"]).strip()
-        blank = not any(grid.text(row, columns[kind]).strip() for kind in FIGURES if kind in columns)
-        if folded(text) in ("合计", "小计") or _is_total(grid, row) or (blank and not text):
+        cells = [grid.text(row, columns[kind]).strip() for kind in FIGURES if kind in columns]
+        blank = all(cell in NOTHING for cell in cells)
+        if folded(text) in ("合计", "小计") or _is_total(grid, row) or (blank and text in NOTHING):
             continue
-        if blank and is_remark(text):
+        if is_remark(text) and not any(cell.removesuffix("票").isdecimal() for cell in cells):
             problems.append(info("T318", grid.place(row), say("这一行是表下的说明，没有当作选票")))
             continue
         if not text:
@@ -152,7 +154,7 @@ def _figures(
         if kind not in columns:
             continue
         text = grid.text(row, columns[kind]).strip()
-        if write_in and (kind != "approve" or nought) and (not text or set(text) <= set("-—－/")):
+        if write_in and (kind != "approve" or nought) and (text in NOTHING or set(text) <= set("-—－/")):
             continue
         if text.isdecimal() and int(text) <= MOST:
             numbers[kind] = int(text)

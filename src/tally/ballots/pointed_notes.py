@@ -1,0 +1,58 @@
+"""Notes that point at something (7号票不要, 何秋分已调离, 本表未录完), whatever else they say.
+
+What people may say of a ballot has no end; how they name it has. Legends, titles and signatures name none.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+
+import numpy as np
+
+from tally.ballots.remarks import Cell, Pile, is_settled, void_already
+from tally.domain.legend import fold
+from tally.sheets.grid import Grid
+
+_AT_AN_END = 40  # rows of a sheet in which notes stand by themselves
+_LONGEST = 200  # characters
+# Compiled when first needed: most sheets have no note.
+_NUMBER = r"[\d一二三四五六七八九十百]{1,5}"
+_NO_BALLOT = (
+    rf"(票号|第)?{_NUMBER}[号张行]?[-—–~至到]+第?{_NUMBER}|[月〕\])从自]第?{_NUMBER}"
+    rf"|{_NUMBER}号(投?票?箱|[楼文令桌会机]|[计监]票|录入)"
+)
+_BALLOT = rf"({_NUMBER}号|第{_NUMBER}[张行]|票号\d+(?!\d))[,:]?[^\W\d共]\D|\d(作废|无效|不[算计要])(?![票:\d])"
+_AGREES = "空白|白票|裁定|无误|表头|标题"
+_UNFINISHED = (
+    r"(未|没有?)[录输]入?[完全]|票[尚还暂]?(未|没有?)[录输计]入?\W*$"
+    r"|待补|草稿|旧版|[勿弃]用|[本此]表已?(作废|无效)|^\W*作废\W*$"
+)
+_LISTS = "候选人|人选|[当落]选|提名|得票|书记|委员|[男女],"
+
+
+def lone_texts(grid: Grid) -> Iterator[tuple[Cell, str]]:
+    """Yield the words that have a row to themselves, or share it with a label, at the top and foot of a sheet."""
+    rows = [*range(grid.rows)[:_AT_AN_END], *range(_AT_AN_END, grid.rows)[-_AT_AN_END:]]
+    for at in np.flatnonzero(np.count_nonzero(grid.codes[:, rows], axis=0) <= 2).tolist():
+        texts = enumerate(grid.row_texts(rows[at]))
+        yield from ((grid.cell_of(rows[at], column), text) for column, text in texts if len(text) > 2)
+
+
+def points(text: str, piles: Sequence[Pile], names: Sequence[str] = ()) -> bool:
+    """Tell whether a note says something of one ballot or of one of the `names`, or that the sheet is not finished.
+
+    >>> [points(text, (), ["何秋分"]) for text in ("第七号票不要", "何秋分已调离", "1-50号由甲录", "当选：何秋分")]
+    [True, True, False, False]
+    """
+    bare = fold(text[:_LONGEST])
+    if is_settled(bare):
+        return False
+    if re.search(_BALLOT, re.sub(_NO_BALLOT, "…", bare)):
+        return not (re.search(_AGREES, bare) or void_already(bare, piles))
+    rest = bare
+    for name in names:
+        rest = rest.replace(fold(name), "")
+    if rest != bare and sum(map(str.isalpha, rest)) > 2 and not re.search(_LISTS, rest):
+        return True
+    return re.search(_UNFINISHED, bare) is not None

@@ -1,0 +1,123 @@
+"""Ballots of the vote before in this one's files (上一次的录入表): its workbook taken again, or typed over in part.
+
+The same people may well vote the same again. But their ballots do not come out of the box in the same order, nor into
+the same piles. Only the candidates of both votes are compared: the columns of the others were deleted.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import replace
+from itertools import product
+from pathlib import Path
+from typing import Any
+
+from tally.ballots.ballot_file import read_ballot_file
+from tally.ballots.paths import find_ballot_files
+from tally.counting.canvass import Canvass
+from tally.counting.equal_figures import rarity
+from tally.counting.exchanged import ONCE_IN
+from tally.counting.kernel import count
+from tally.counting.met_again import met_again
+from tally.counting.patterns import KEPT, Order, patterns_of
+from tally.domain.ballot import Batch
+from tally.domain.count import AnyPile
+from tally.domain.election import Election
+from tally.domain.message import Message, say
+from tally.domain.problem import Problem, Problems, warning
+from tally.folder.election import FILE, read_election
+from tally.records.originals import laid_out
+from tally.records.store import read_record
+from tally.records.understood import at_hand
+
+MOST_PAIRS = 400  # of piles: twenty teams
+
+
+def counted_before(canvass: Canvass, record: Mapping[str, Any]) -> list[Problem]:
+    """Warn of figures, ballots and rulings that seem to be those of the vote before (T877)."""
+    election, problems = canvass.election, [*_same_approvals(canvass)]
+    known = election.previous.contests if election.previous else {}
+    if problems or not any(one.contest.id in known and one.collected <= KEPT for one in canvass.results):
+        return problems
+    for file in (file for file in election.inputs if file.role == "previous"):
+        with suppress(Problems, OSError):  # of the vote before, the record alone may be here
+            path = election.folder / file.path
+            earlier = read_record(path)
+            problems += _same_rulings(earlier, record)
+            now = _piles(election, at_hand(record, election.folder) or ())
+            problems += _same_piles(*_typed_before(earlier, path), election, now)
+    return problems
+
+
+def _same_approvals(canvass: Canvass) -> Iterator[Problem]:
+    """Warn where everybody has the approvals of the vote before, as about one in thirty honest votes at most would have
+    by chance: tiny and unanimous ones are often equal."""
+    previous = canvass.election.previous
+    for result in canvass.results:
+        if previous and result.count and (earlier := previous.contests.get(result.contest.id)):
+            before = {who.key: who.approve for who in earlier.standing}
+            now = [who.approve for who in result.count.candidates]
+            same = now == [before.get(earlier.key_of(who)) for who in result.contest.candidates]
+            if same and rarity(now, result.count.valid) > ONCE_IN:
+                found = say("{office}每个人的赞成票数都与上一次投票相同", office=result.contest.office)
+                yield _taken_again(result.piles[0].name if result.piles else previous.record, found)
+
+
+def _same_rulings(earlier: Mapping[str, Any], record: Mapping[str, Any]) -> Iterator[Problem]:
+    for ruling in record.get("rulings", ()):
+        if ruling in earlier.get("rulings", ()):
+            found = say("票号{ballot}的裁定与上一次投票的一字不差", ballot=ruling["ballot"])
+            yield warning("T877", ruling["contest"], found, say("是上一次留下的，删去这条裁定再计票"))
+
+
+def _typed_before(record: Mapping[str, Any], path: Path) -> tuple[Election, list[AnyPile]]:
+    """Return a vote with its ballots as they were counted; of a void one that named no files, those that lay there."""
+    election = read_election(path.resolve().parents[1] / FILE)
+    with laid_out(record, path.parent) as root:
+        if files := at_hand(record, root or election.folder):
+            return election, _piles(election, files)
+    there = (target.file for target in find_ballot_files(election, [str(election.folder)])[0])
+    return election, _piles(election, [str(file) for file in there if file.stat().st_mtime <= path.stat().st_mtime])
+
+
+def _piles(election: Election, paths: Sequence[str]) -> list[AnyPile]:
+    targets = find_ballot_files(election, paths)[0]
+    return [pile for target in targets for pile in read_ballot_file(election, target, entry=True).piles if pile.ballots]
+
+
+def _same_piles(
+    earlier: Election, before: Sequence[AnyPile], election: Election, now: Sequence[AnyPile]
+) -> Iterator[Problem]:
+    pairs = [(old, new) for old, new in product(before, now) if old.contest == new.contest][:MOST_PAIRS]
+    least = ONCE_IN * len(pairs)
+    for old, new in pairs:
+        stood = {who.key: at for at, who in enumerate(earlier.contest(old.contest).candidates)}
+        both = {
+            at: stood[who.key] for at, who in enumerate(election.contest(new.contest).candidates) if who.key in stood
+        }
+        here, there = [*both], [*both.values()]
+        alike = 0
+        if both and isinstance(old, Batch) and isinstance(new, Batch):
+            shifts = {0, -1, min(0, new.ballots - old.ballots)}  # rows too many were deleted
+            met = (met_again(_order(old, there), _order(new, here), shift) for shift in shifts)
+            alike = max((one.length for one in met if one.likelier > least * one.honest), default=0)
+        votes = _approvals(election, new, here)
+        if votes == _approvals(earlier, old, there) and rarity(votes, new.ballots) > least * len(pairs):
+            alike = new.ballots
+        if alike:
+            found = say("有{count}张票与上一次投票的 {first} 相同，不像巧合", count=alike, first=old.name)
+            yield _taken_again(new.name, found)
+
+
+def _order(batch: Batch, candidates: list[int]) -> Order:
+    return patterns_of(replace(batch, marks=batch.marks[candidates], write_ins=())).order
+
+
+def _approvals(election: Election, pile: AnyPile, candidates: list[int]) -> list[int]:
+    figures = count(pile, election.contest(pile.contest), election.method, election.roster).candidates
+    return [figures[at].approve for at in candidates]
+
+
+def _taken_again(where: str, found: Message) -> Problem:
+    return warning("T877", where, found, say("核对是不是拿了上一次的录入表：是的，换成这一次的再计票"))

@@ -1,0 +1,66 @@
+"""Ballot files that are counted though a later word on them lies elsewhere (改的不是计的那一份).
+
+`init`, `convert` and `reconcile` make one file from others, and people go on correcting the one that they have open.
+The journal knows what was made from what, and which entries differed.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
+from pathlib import Path
+
+from tally.ballots.versions import other_versions
+from tally.domain.election import Election
+from tally.domain.message import say
+from tally.domain.problem import Problem, Problems, warning
+from tally.records import journal
+from tally.sheets.paths import recorded_path
+
+
+def note_made(folder: Path, made: Path, sources: Iterable[Path]) -> None:
+    """Write into the journal of an election's folder which files of this computer a ballot file was made from."""
+    here = (file for file in sources if isinstance(file, Path) and file.is_file())
+    inputs = {recorded_path(file, folder): journal.sha256(file) for file in here}
+    details = {"path": recorded_path(made, folder), "sha256": journal.sha256(made)}
+    journal.append(folder / "out", [journal.Act("copied", inputs, details)])
+
+
+def superseded(election: Election, files: Mapping[str, str], *, doubled: bool) -> list[Problem]:
+    """Warn of `files`, each with its hash, that may not be the last version (T873)."""
+    problems = other_versions(election, [*files])
+    with suppress(Problems, OSError, KeyError, AttributeError, TypeError):  # no journal, or not as it was written
+        lines = journal.read(election.folder / "out")
+        problems += () if doubled else _unsettled(lines, files)
+        problems += _changed_sources(lines, files, election.folder)
+    return problems
+
+
+def _unsettled(lines: Sequence[journal.Line], files: Mapping[str, str]) -> Iterator[Problem]:
+    """Warn where an entry is counted alone just as it was when it last differed from the other one."""
+    differences: dict[str, object] = {}
+    for line in lines:
+        if line["details"].get("what") == "entries":
+            differences |= dict.fromkeys(line["inputs"].values(), line["details"]["differences"])
+    for path, digest in files.items():
+        if differences.get(digest):
+            found = say("这一份核对时与另一份录入不同，此后没有改过")
+            yield warning("T873", path, found, say("核定过的，改用核定后的录入表计票"))
+
+
+def _changed_sources(lines: Sequence[journal.Line], files: Mapping[str, str], folder: Path) -> Iterator[Problem]:
+    """Warn where what a file was made from has changed since, unless the file itself was corrected after that."""
+    made = {
+        path: line
+        for line in lines
+        for path in (files if line["act"] == "copied" else ())
+        if path == line["details"]["path"] or files[path] == line["details"]["sha256"]
+    }
+    counted = {*files.values(), *(digest for line in made.values() for digest in line["inputs"].values())}
+    for path, line in made.items():
+        for source in line["inputs"]:
+            file, untouched = folder / source, files[path] == line["details"]["sha256"]
+            changed = file.is_file() and journal.sha256(file) not in counted
+            if changed and (untouched or file.stat().st_mtime > (folder / path).stat().st_mtime):
+                found = say("这一份是照 {source} 做的；那个文件后来又保存过，改动没有计入", source=source)
+                yield warning("T873", path, found, say("核对哪一份是改好的；要计另一份的，重新计票"))

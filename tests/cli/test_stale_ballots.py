@@ -1,0 +1,82 @@
+"""Files of another time are not counted without a word: of the vote before, or from before a correction."""
+
+from __future__ import annotations
+
+import os
+from pathlib import Path
+from random import Random
+
+import pytest
+
+from building import HEADER, TEN, a_whole_folder, a_workbook, ballot_rows
+from running import tally
+
+RULED = [["选票类别", "票号", "列", "认定为", "裁定人", "理由"], ["党委委员", 4, "", "无效", "罗白云", "破损"]]
+OTHERS = ["×○○○"] * 10
+
+
+def box(seed: int, ballots: int = 80) -> list[str]:
+    return Random(seed).choices(["○○○×", "○○×○", "○×○○", "×○○○"], [4, 3, 2, 1], k=ballots)
+
+
+def typed(path: Path, ballots: list[str]) -> Path:
+    return a_workbook(path, {"党委委员": ballot_rows(ballots)})
+
+
+@pytest.mark.parametrize("named", [["ballots.xlsx"], []])
+def test_the_workbook_of_a_void_vote(named: list[str], tmp_path: Path) -> None:
+    old, rerun = box(1, 81), tmp_path / "next" / "rerun"
+    a_whole_folder(tmp_path, old, present=80)
+    os.utime(tmp_path / "ballots.xlsx", (0, 0))
+    tally("count", *named, "--collected=81", cwd=tmp_path)
+    tally("next", cwd=tmp_path)
+    for ballots, said in ((old[1:], True), (box(2, 40) + old[40:80], True), (box(2), False)):
+        assert ("T877" in tally("count", typed(rerun / "ballots.xlsx", ballots)).err) == said
+
+
+def test_a_partial_count_of_a_void_vote(tmp_path: Path) -> None:
+    tally("count", "ballots.xlsx", "--partial", "--place=一", cwd=a_whole_folder(tmp_path))
+    tally("count", "--collected=11", cwd=tmp_path)
+    tally("next", cwd=tmp_path)
+    assert "T625" in tally("merge", "../../out/一.partial.json", cwd=tmp_path / "next" / "rerun").err
+
+
+def test_a_revote_typed_over_the_first_vote(tmp_path: Path) -> None:
+    old = Random(1).sample(["○○○×", "○○×○", "○×○○", "×○○○"], counts=[29, 29, 10, 11], k=79)
+    old.insert(3, "○○○×")
+    a_workbook(a_whole_folder(tmp_path, old) / "ballots.xlsx", {"党委委员": ballot_rows(old), "裁定": RULED})
+    tally("count", "ballots.xlsx", cwd=tmp_path)
+    tally("next", cwd=tmp_path)
+    rows = ballot_rows([one[2:] for one in box(2, 30) + old[30:]], ("票号", *HEADER[3:]))
+    said = tally("count", a_workbook(tmp_path / "next/revote/a.xlsx", {"党委委员": rows, "裁定": RULED})).err
+    assert "张票与上一次投票的 ballots.xlsx" in said
+    assert "票号4的裁定" in said
+
+
+@pytest.mark.parametrize(
+    ("lines", "made"),
+    [
+        (["init 柳溪镇 --from ballots.xlsx --seats 3"], "柳溪镇/ballots.xlsx"),
+        (["convert ballots.xlsx a.csv"], "a.csv"),
+        ([f"reconcile ballots.xlsx b.xlsx --{how} k.xlsx" for how in ("out", "apply")], "out/agreed.xlsx"),
+    ],
+)
+def test_the_original_is_corrected_and_its_copy_counted(lines: list[str], made: str, tmp_path: Path) -> None:
+    a_workbook(a_whole_folder(tmp_path) / "b.xlsx", {"committee": ballot_rows(TEN)})
+    for line in lines:
+        tally(*line.split(), cwd=tmp_path)
+    assert "T873" not in tally("count", tmp_path / made).err
+    typed(tmp_path / "ballots.xlsx", OTHERS)
+    assert "后来又保存过" in tally("count", tmp_path / made).err
+
+
+@pytest.mark.parametrize("first", ["核定.xlsx", "--collected=11"])
+def test_counting_all_folders_undoes_what_one_was_told(first: str, tmp_path: Path) -> None:
+    typed(a_whole_folder(tmp_path) / "核定.xlsx", OTHERS)
+    tally("count", first, cwd=tmp_path)
+    assert "当选人与上一次计票不同" in tally("count", "--all", tmp_path, "--resume").err
+
+
+def test_a_place_counts_an_entry_that_was_never_settled(tmp_path: Path) -> None:
+    tally("reconcile", "ballots.xlsx", typed(a_whole_folder(tmp_path) / "b.xlsx", OTHERS), cwd=tmp_path)
+    assert "T873" in tally("count", "b.xlsx", "--partial", "--place=一", cwd=tmp_path).err

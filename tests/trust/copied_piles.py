@@ -22,7 +22,7 @@ from tally.ballots.untyped_column import untyped_columns
 from tally.counting.copies import Copy, find_copies
 from tally.counting.equal_figures import agree_beyond_chance, rarity
 from tally.counting.exchanged import ONCE_IN, Team, exchanged
-from tally.counting.pasted import pasted_twice, perhaps_pasted
+from tally.counting.pasted_twice import pasted_twice, perhaps_pasted
 from tally.counting.patterns import Patterns, patterns_of
 from tally.domain.ballot import Batch
 

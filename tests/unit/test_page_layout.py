@@ -33,12 +33,12 @@ from tally.documents.blocks import (
     stays,
 )
 from tally.documents.entry_workbook import entry_workbook
+from tally.documents.excel import as_workbook
 from tally.documents.papers import render_all
 from tally.documents.pdf import as_pdf
 from tally.documents.pictures import pictures
 from tally.documents.plain import as_markdown, as_text
 from tally.documents.printed_sheets import rule
-from tally.documents.sheets import as_workbook
 from tally.documents.web import as_html
 from tally.documents.word import as_word
 from tally.records.opening import opening_record

@@ -7,9 +7,9 @@ from fractions import Fraction
 import pytest
 
 from consulting import codes
-from tally.before.circle import Circle, circle_problems, two_thirds
 from tally.before.groups import weighted
 from tally.before.hands import reckon
+from tally.before.participants import Circle, circle_problems, two_thirds
 from tally.before.privacy import blocks, one_answer, ranks, shown
 from tally.before.recommend_file import Form
 from tally.before.recommend_posts import Post

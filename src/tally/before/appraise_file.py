@@ -7,8 +7,8 @@ from datetime import date
 from pathlib import Path
 from typing import Annotated, Literal
 
-from tally.before.circle import Circle, attendance_problem, circle_problems, read_circle
 from tally.before.groups import CountedGroup, read_groups, valid_problems
+from tally.before.participants import Circle, attendance_problem, circle_problems, read_circle
 from tally.before.privacy import LEAST
 from tally.before.settings import Settings
 from tally.domain.frozen import frozen

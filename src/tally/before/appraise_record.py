@@ -20,8 +20,8 @@ from tally.before.appraisal import (
     score,
 )
 from tally.before.appraise_file import Appraisal, Scale, Subject, read_appraisal
-from tally.before.circle import collected_problem, counted_problems, two_thirds
 from tally.before.groups import entered_problems
+from tally.before.participants import collected_problem, counted_problems, two_thirds
 from tally.before.privacy import hidden_entry, hidden_remarks, merged_groups
 from tally.before.settings import Settings
 from tally.domain.message import say

@@ -6,8 +6,8 @@ from datetime import date
 from pathlib import Path
 from typing import Annotated, Literal
 
-from tally.before.circle import Base, Circle, attendance_problem, circle_problems, read_circle
 from tally.before.groups import Group, read_groups, valid_problems
+from tally.before.participants import Base, Circle, attendance_problem, circle_problems, read_circle
 from tally.before.privacy import LEAST
 from tally.before.recommend_posts import Post, read_posts
 from tally.before.settings import Settings

@@ -7,8 +7,8 @@ from dataclasses import asdict
 from pathlib import Path
 from typing import Any
 
-from tally.before.circle import collected_problem, counted_problems, two_thirds
 from tally.before.groups import Group, entered_problems
+from tally.before.participants import collected_problem, counted_problems, two_thirds
 from tally.before.privacy import by_strokes, hidden_remarks
 from tally.before.recommend_counts import read_meeting_counts
 from tally.before.recommend_figures import post_figures, talk_figures

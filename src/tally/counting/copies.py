@@ -23,7 +23,7 @@ from math import comb, factorial, prod
 import numpy as np
 import numpy.typing as npt
 
-from tally.counting.met_again import met_again
+from tally.counting.pasted_across import met_again
 from tally.counting.patterns import KEPT, Groups, Order, Patterns
 from tally.counting.similar_piles import keys, meeting_in_place, sharing
 from tally.domain.frozen import frozen

@@ -13,7 +13,7 @@ from tally.ballots.headings import NUMBER_HEADING
 from tally.ballots.layouts.layout import is_of
 from tally.counting.copies import Copy, find_copies
 from tally.counting.equal_figures import equal_figures, unchanged_copies
-from tally.counting.pasted import pasted_twice, perhaps_pasted
+from tally.counting.pasted_twice import pasted_twice, perhaps_pasted
 from tally.counting.pieces import Piece, PileCount
 from tally.counting.seen_numbers import MOST_TEXTS, doubles, texts_in
 from tally.domain.ballot import Batch

@@ -231,7 +231,7 @@ def render(paper: Paper, extension: str, font: Path | None = None) -> bytes:
 
             return as_word(paper)
         case "xlsx":
-            from tally.documents.sheets import as_workbook
+            from tally.documents.excel import as_workbook
 
             return as_workbook(paper)
         case "pdf":

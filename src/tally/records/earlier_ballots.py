@@ -19,7 +19,7 @@ from tally.counting.canvass import Canvass
 from tally.counting.equal_figures import rarity
 from tally.counting.exchanged import ONCE_IN
 from tally.counting.kernel import count
-from tally.counting.met_again import met_again
+from tally.counting.pasted_across import met_again
 from tally.counting.patterns import KEPT, Order, patterns_of
 from tally.domain.ballot import Batch
 from tally.domain.count import AnyPile

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import field
 from functools import lru_cache
 from typing import TypeVar
@@ -33,6 +33,13 @@ _TIMES = regex(
 )
 # May also say how many people a ballot chose, or how many votes somebody got.
 UNSURE_TIMES = frozenset({"票数", "人数", "数量", "选票数", "选票数量", "count", "weight", "ballots", "quantity"})
+# The columns that speak of a whole ballot, by kind: the heading that the program writes, and which ones it reads.
+BALLOT_COLUMNS: Mapping[str, tuple[str, Callable[[str], object]]] = {
+    "number": (NUMBER_HEADING, lambda heading: heading in NUMBER),
+    "void": (VOID_HEADING, lambda heading: heading in VOID),
+    "remark": (REMARK_HEADING, lambda heading: heading in REMARK),
+    "times": (TIMES_HEADING, lambda heading: heading in UNSURE_TIMES or _TIMES.fullmatch(heading)),
+}
 COUNTING = frozenset({"序号", "no", "no."})  # the 票号 where there is no other, else never read
 NEVER_READ = frozenset({"行", "已选", "提示"})
 # What a counting table writes down for itself beside the ballots.
@@ -47,23 +54,27 @@ _WRITE_IN = regex(r"(?:另选他?人|另推他人|推荐人选)(\d{0,3})(符号)
 
 @frozen
 class Headings:
-    """Where each heading stands: candidate i in column `candidates[i]`, `names` and `signs` by write-in position."""
+    """Where each heading stands: candidate i in column `candidates[i]`, `names` and `signs` by write-in position,
+    and a field for each kind of `BALLOT_COLUMNS`."""
 
     row: int
-    number: int | None
     candidates: tuple[int, ...]
     names: Mapping[int, int] = field(default_factory=dict)
     signs: Mapping[int, int] = field(default_factory=dict)
+    number: int | None = None
     void: int | None = None
     remark: int | None = None
     times: int | None = None
 
     @property
+    def of_ballot(self) -> dict[str, int]:
+        """Return those of `BALLOT_COLUMNS` that the sheet has, by the heading that the program writes."""
+        return {heading: at for kind, (heading, _) in BALLOT_COLUMNS.items() if (at := getattr(self, kind)) is not None}
+
+    @property
     def read(self) -> tuple[int, ...]:
         """Return every column that is read."""
-        of_row = (self.number, self.void, self.remark, self.times)
-        single = tuple(column for column in of_row if column is not None)
-        return (*single, *self.candidates, *self.names.values(), *self.signs.values())
+        return (*self.of_ballot.values(), *self.candidates, *self.names.values(), *self.signs.values())
 
 
 def read_headings(grid: Grid, contest: Contest) -> tuple[Headings | None, list[Problem]]:
@@ -85,13 +96,13 @@ def read_headings(grid: Grid, contest: Contest) -> tuple[Headings | None, list[P
     positions: dict[bool, dict[int, int]] = {False: {}, True: {}}
     texts = _with_those_above(grid, row)
     noted = noted_columns([*map(folded, texts)])
-    numbered = any(_kind(folded(text)) == "number" for text in texts)
+    numbered = any(ballot_column(folded(text)) == "number" for text in texts)
     weighed = any(_TIMES.fullmatch(folded(text)) for text in texts)
-    remarked = any(_kind(folded(text)) == "remark" for text in texts)
+    remarked = any(ballot_column(folded(text)) == "remark" for text in texts)
     for column, text in enumerate(texts):
         heading = folded(text)
         counting = heading in COUNTING and find_person(text, keys) is None
-        kind = _kind(heading) or ("number" if counting and not numbered else None)
+        kind = ballot_column(heading) or ("number" if counting and not numbered else None)
         kind = "remark" if heading in NOTES and not remarked else kind
         kind = None if kind == "times" and find_person(text, keys) is not None else kind  # 张 is a surname
         if not heading or heading in NEVER_READ or (counting and numbered):
@@ -126,8 +137,7 @@ def read_headings(grid: Grid, contest: Contest) -> tuple[Headings | None, list[P
     if any(problem.code in ("T332", "T333") for problem in problems):
         return None, problems
     columns = tuple(people[index] for index in range(len(contest.candidates)))
-    number, void, remark, times = map(single.get, ("number", "void", "remark", "times"))
-    return Headings(row, number, columns, positions[False], positions[True], void, remark, times), problems
+    return Headings(row, columns, positions[False], positions[True], **single), problems
 
 
 def is_row_sum(grid: Grid, heading: str, column: int, rows: range) -> bool:
@@ -140,15 +150,6 @@ def _all_figures(grid: Grid, column: int, rows: range) -> bool:
     own = grid.text(rows.start - 1, column).strip()
     cells = (grid.text(row, column).strip() for row in rows)
     return all(not cell or cell.isdecimal() or cell == own for cell in cells)
-
-
-def is_times(heading: str) -> bool:
-    """Tell whether a folded heading says, or may say, for how many equal ballots a row stands (张数).
-
-    >>> [is_times(text) for text in ("张数", "同样的选票张数", "份数", "票数", "得票数", "票号")]
-    [True, True, True, True, False, False]
-    """
-    return heading in UNSURE_TIMES or _TIMES.fullmatch(heading) is not None
 
 
 def not_used(grid: Grid, row: int, column: int) -> Problem:
@@ -175,7 +176,9 @@ def _with_those_above(grid: Grid, row: int) -> list[str]:
     texts = list(grid.row_texts(row))
     for column, text in enumerate(grid.row_texts(row - 1) if row else ()):
         heading = folded(text)
-        if not texts[column].strip() and (_kind(heading) or heading in COUNTING | NEVER_READ or is_write_in(text)):
+        if not texts[column].strip() and (
+            ballot_column(heading) or heading in COUNTING | NEVER_READ or is_write_in(text)
+        ):
             texts[column] = text
     return texts
 
@@ -186,11 +189,13 @@ def is_write_in(text: str) -> bool:
 
 
 @lru_cache(maxsize=4096)
-def _kind(heading: str) -> str | None:
-    for kind, headings in (("number", NUMBER), ("void", VOID), ("remark", REMARK)):
-        if heading in headings:
-            return kind
-    return "times" if is_times(heading) else None
+def ballot_column(heading: str) -> str | None:
+    """Return which of `BALLOT_COLUMNS` a folded heading announces, or may announce.
+
+    >>> [ballot_column(text) for text in ("张数", "同样的选票张数", "份数", "票数", "得票数", "票号")]
+    ['times', 'times', 'times', 'times', None, 'number']
+    """
+    return next((kind for kind, (_, heads) in BALLOT_COLUMNS.items() if heads(heading)), None)
 
 
 def _put(places: dict[K, int], key: K, column: int, grid: Grid, row: int, problems: list[Problem]) -> None:

@@ -15,11 +15,7 @@ from tally.ballots.equal_ballots import several_in_one, with_equal_ballots
 from tally.ballots.filled_down import told_of_filling
 from tally.ballots.foot import above_strange_foot, ballots_above, unlabelled_sums, without_foot
 from tally.ballots.headings import (
-    NUMBER_HEADING,
-    REMARK_HEADING,
     SIGN,
-    TIMES_HEADING,
-    VOID_HEADING,
     WRITE_IN,
     Headings,
     read_headings,
@@ -153,9 +149,7 @@ def columns_of(headings: Headings, contest: Contest) -> dict[str, int]:
     columns = {candidate.key: at for candidate, at in zip(contest.candidates, headings.candidates, strict=True)}
     columns |= {f"{WRITE_IN}{position}": at for position, at in headings.names.items()}
     columns |= {f"{WRITE_IN}{position}{SIGN}": at for position, at in headings.signs.items()}
-    single = {NUMBER_HEADING: headings.number, VOID_HEADING: headings.void, REMARK_HEADING: headings.remark}
-    single |= {TIMES_HEADING: headings.times}
-    return columns | {heading: at for heading, at in single.items() if at is not None}
+    return columns | headings.of_ballot
 
 
 def _ballot_rows(grid: Grid, headings: Headings, blank: Flags, *, stretch: bool) -> tuple[Rows, list[Problem]]:

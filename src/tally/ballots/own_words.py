@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from itertools import product
 from unicodedata import normalize
 
-from tally.ballots.headings import HEADER_WITHIN, REMARK, VOID, WRITE_IN, folded, is_times
+from tally.ballots.headings import HEADER_WITHIN, REMARK, WRITE_IN, ballot_column, folded
 from tally.domain.election import Contest, Election
 from tally.domain.legend import Legend, Mark, fold
 from tally.domain.message import Message, say
@@ -110,7 +110,7 @@ def cut_off(grid: Grid, area: Area) -> list[Problem]:
     for row in range(area.first_row, min(area.first_row + HEADER_WITHIN, area.last_row, grid.rows)):
         for column in range(area.last_column + 1, grid.columns):
             heading = folded(grid.text(row, column))
-            if not (heading in VOID | REMARK or heading.startswith(WRITE_IN) or is_times(heading)):
+            if ballot_column(heading) in (None, "number") and not heading.startswith(WRITE_IN):
                 break
             if heading not in REMARK and grid.codes[column, row + 1 : area.last_row + 1].any():
                 found = say("“{heading}”一列填有内容，却在写明的范围以外，没有读入", heading=heading[:20])

@@ -13,7 +13,7 @@ import numpy as np
 
 from tally.ballots.foot import above_foot
 from tally.ballots.form_headings import NUMBERED, noted_columns
-from tally.ballots.headings import COUNTING, WRITE_IN, folded, is_write_in
+from tally.ballots.headings import BALLOT_COLUMNS, COUNTING, WRITE_IN, folded, is_write_in
 from tally.ballots.layouts.arranging import Matrix
 from tally.ballots.layouts.layout import (
     ABSTAIN,
@@ -42,7 +42,7 @@ from tally.domain.regex import regex
 from tally.names.normalise import find_person
 from tally.sheets.grid import Codes, Grid
 
-_NO_QUESTION = frozenset({"number", "remark", "void", "times", "person", "contest"})
+_NO_QUESTION = frozenset({*BALLOT_COLUMNS, "person", "contest"})
 _APPROVED = regex("赞成|同意|支持|approve")
 _CHOSEN = regex(
     r"赞成|同意|选出|推选|选举|投票|投给|勾选|选择|请选|[多单]选|最多|支持|vote|select|choose|elect|approve|pick"
@@ -178,7 +178,7 @@ def _parts(grid: Grid, row: int, questions: Sequence[Question], noted: frozenset
 
 
 def _of_the_ballot(heading: str) -> bool:
-    return kind_of(heading) in ("remark", "void", "times") or is_write_in(heading)
+    return kind_of(heading) in BALLOT_COLUMNS.keys() - {"number"} or is_write_in(heading)
 
 
 def _whose(grid: Grid, row: int, columns: Sequence[int]) -> Iterator[Problem]:

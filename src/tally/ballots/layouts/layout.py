@@ -9,7 +9,7 @@ from pathlib import Path
 
 import numpy as np
 
-from tally.ballots.headings import NUMBER, REMARK, VOID, folded, is_times
+from tally.ballots.headings import ballot_column, folded
 from tally.domain.count import Tallied
 from tally.domain.election import Contest, Method
 from tally.domain.frozen import frozen
@@ -118,22 +118,19 @@ def is_of(name: str, contest: Contest) -> bool:
 
 @lru_cache(maxsize=4096)
 def kind_of(text: str) -> str:
-    """Return what a heading announces: number, void, remark, times (张数), person, contest, an answer (approve, oppose,
+    """Return what a heading announces: one of `BALLOT_COLUMNS`, person, contest, an answer (approve, oppose,
     abstain, unclear), or "".
 
     >>> kind_of("票 号"), kind_of("不赞成"), kind_of("王五")
     ('number', 'oppose', '')
     """
     heading = folded(text)
-    return _KINDS.get(heading, "times" if is_times(heading) else "")
+    return ballot_column(heading) or _KINDS.get(heading, "")
 
 
 _KINDS: Mapping[str, str] = {
     heading: kind
     for kind, headings in (
-        ("number", NUMBER),
-        ("void", VOID),
-        ("remark", REMARK),
         ("person", PEOPLE),
         ("contest", CONTESTS),
         ("approve", APPROVING),

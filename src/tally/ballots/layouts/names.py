@@ -10,7 +10,7 @@ import numpy.typing as npt
 
 from tally.ballots.ballot_numbers import unlike_numbers
 from tally.ballots.foot import Rows, above_foot, ballots_above
-from tally.ballots.headings import REMARK_HEADING, folded, unheaded
+from tally.ballots.headings import BALLOT_COLUMNS, REMARK_HEADING, folded, unheaded
 from tally.ballots.layouts.arranging import Matrix
 from tally.ballots.layouts.layout import (
     ABSTAIN,
@@ -153,7 +153,7 @@ def _over_names(text: str) -> str:
     for says, answer in ((OPPOSED, OPPOSE), (WITHHELD, ABSTAIN)):
         if says.fullmatch(heading):
             return answer
-    names = APPROVED.fullmatch(heading) and kind_of(heading) not in ("number", "remark", "void", "times")
+    names = APPROVED.fullmatch(heading) and kind_of(heading) not in BALLOT_COLUMNS
     return APPROVE if names else ""
 
 

@@ -10,6 +10,7 @@ import pytest
 
 from building import NAMES, a_folder, a_workbook
 from running import tally
+from tally.ballots.headings import NOTES
 from tally.folder.election import read_election
 from tally.records.count_election import count_election
 from tally.records.publish import publish
@@ -40,11 +41,25 @@ def counted(folder: Path, rows: Any = (HEAD, *ROWS), *, ruled: bool = True) -> d
     [
         [("票号", *(f"{at}.{name}" for at, name in enumerate(NAMES, 1)), *HEAD[5:])],
         [(*HEAD[:5], "另选他人", "另选他人符号")],
+        [(*HEAD[:5], "另选人", "另选人符号")],
+        [(*HEAD[:5], "另选他人01", "另选他人01符号")],
         [("票号", "候选人", "", "", "", *HEAD[5:]), ("", *NAMES)],
     ],
 )
 def test_headings_as_people_write_them(heads: Any, tmp_path: Path) -> None:
     counted(tmp_path, [*heads, *ROWS])
+    assert recount(tmp_path)[0] == 0
+
+
+@pytest.mark.parametrize("times", ["同样的票数", "重复次数", "数量"])
+def test_rows_of_several_ballots_under_other_headings(times: str, tmp_path: Path) -> None:
+    counted(tmp_path, [(*HEAD, times), *ROWS[:2], (*ROWS[2], "", "", 2)])
+    assert recount(tmp_path)[0] == 0
+
+
+@pytest.mark.parametrize("heads", [*((note,) for note in sorted(NOTES)), ("备注", "说明")])
+def test_a_blank_ballot_that_only_a_remark_tells_of(heads: tuple[str, ...], tmp_path: Path) -> None:
+    counted(tmp_path, [(*NAMES, *heads), *(row[1:] for row in ROWS[1:]), ("", "", "", "", "空白票")], ruled=False)
     assert recount(tmp_path)[0] == 0
 
 

@@ -2,8 +2,7 @@
 用法：python recount.py，放在 result.json 旁边；别处的记录：python recount.py 记录.json 选举目录
 只要有 Python（3.10 以上），不用另装什么；与计票软件没有一行共用的代码。名额、需要的票数、画票符号取自记录，每一张票
 怎样算、谁当选，由这里自己得出，并由数出的表算出结果码：与签了字的报告单上的相同，数的才是公布的结果。
-全部一致时最后一行是“复核一致”，否则写明是哪一处。
-"""
+全部一致时最后一行是“复核一致”，否则写明是哪一处。"""
 
 import sys
 
@@ -34,11 +33,12 @@ AGREE, DISAGREE, OTHER = ["√", "同意", "打勾", "打钩"], ["×", "不同�
 VOID = {"无法辨认": "unreadable", "非本次选票": "wrong_form", "有记号": "marked", "破损": "damaged", "其他": "other"}
 VOID["超选"] = "overvote"
 HEADINGS = {"票号": "票號|选票[编序]?号|编号|ballot(no|#|id)?", "整票无效": "void", "备注": "remarks?"}
-HEADINGS["张数"] = ".*[张份]数|(同样|相同|一样|同类|重复|代表).*票数|几张|copies"  # 一行代表几张同样的票
+HEADINGS["张数"] = ".*[张份]数|(同样|相同|一样|同类|重复|代表).*票数|重复次数|几张|copies"  # 一行代表几张同样的票
+HEADINGS["说明"] = "(核对)?情况|情况说明|附注"  # 没有“备注”一列时，当作备注
 CHOSEN = ("赞成", "计入", "不计入")  # 另选他人旁边写着这些的，算选了这个人
 ENGLISH = {"赞成": "approve", "不赞成": "oppose", "弃权": "abstain", PART: "unclear"}
 NOTE = re.compile(r"[（(\[【〔]([^（）()\[\]【】〔〕]*)[）)\]】〕]")
-BOX = re.compile(r"(另选他人|另推他人|推荐人选)(\d*)")
+BOX = re.compile(r"(另选他?人|另推他人|推荐人选)(\d*)")
 TOLD = set[tuple[str, str]]()  # 记录里同名而分得清的人，如 李明（镇政府）
 UNREAD = "与计票时的不同，脚本读不了它：是否只是重新保存过，用 tally verify 看"
 Part = dict[str, Any]
@@ -81,10 +81,10 @@ def read_sheet(rows: list[list[str]], contest: Part, method: Part, file: str) ->
     top = max(range(len(first)), key=lambda at: (sum(one in names for one in first[at]), -at))
     heads = {at: one for row in first[: top + 1][-2:] for at, one in enumerate(row) if one}  # 表头可以占两行
     known = {one: own for one in {*heads.values()} - {*names} for own in HEADINGS if re.fullmatch(HEADINGS[own], one)}
-    columns = {BOX.sub(lambda box: f"另选他人{box[2] or 1}", known.get(one, one)): at for at, one in heads.items()}
+    columns = {BOX.sub(lambda box: f"另选他人{int(box[2] or 1)}", known.get(one, one)): at for at, one in heads.items()}
     columns.setdefault("票号", columns.get("序号", columns.get("no", len(rows[top]))))
-    boxes = [one for one in columns if re.fullmatch(r"另选他人\d*", one)]
-    read = {*names, "票号", "整票无效", "备注", *boxes, *(f"{box}符号" for box in boxes)}
+    boxes, remark = [*filter(BOX.fullmatch, columns)], "备注" if "备注" in columns else "说明"
+    read = {*names, "票号", "整票无效", remark, *boxes, *(f"{box}符号" for box in boxes)}
     ballots, empty = [], "赞成" if method["writein_unmarked"] == "approve" else "弃权"  # 另选他人没有符号时
     for row in rows[top + 1 :]:
         cells = {heading: row[at].strip() if at < len(row) else "" for heading, at in columns.items()}

@@ -53,6 +53,8 @@ def main() -> None:
     if "--check" in sys.argv[1:]:
         found = [f"{path.relative_to(ROOT)} is not what the program says: make renew" for path in stale]
         found += [f"{PROFILES.relative_to(ROOT)} does not name {word}" for word in unnamed_words()]
+        unlisted = unlisted_codes(pages[docs / "problems.md"])
+        found += [f"docs/problems.md lacks {code}: write it beside its sentence" for code in unlisted]
         sys.exit("\n".join(found) or 0)
     for path in stale:
         path.write_text(pages[path], encoding="utf-8")
@@ -123,27 +125,36 @@ def problems_page() -> str:
 
 
 def problem_codes() -> dict[str, list[str]]:
-    """Return what each call that names a code says first, by code, in the order of the sources."""
+    """Return what each call or tuple that names a code says first, by code, in the order of the sources."""
     found: dict[str, list[str]] = {}
     for path in sorted((ROOT / "src").rglob("*.py")):
         for scope in _scopes(ast.parse(path.read_text(encoding="utf-8"))):
             said, before = _assigned(scope), 0
-            calls = [node for node in _own_nodes(scope) if isinstance(node, ast.Call)]
+            calls = [node for node in _own_nodes(scope) if isinstance(node, ast.Call | ast.Tuple)]
             for call in sorted(calls, key=lambda call: call.lineno):
-                codes = [str(one.value) for one in call.args if isinstance(one, ast.Constant) and _is_code(one.value)]
+                parts = call.args if isinstance(call, ast.Call) else call.elts
+                codes = [code for part in parts for code in _codes(part)]
                 since = {name: _since(lines, before, call.lineno) for name, lines in said.items()} if codes else {}
-                sentences = next((texts for one in call.args if (texts := _texts(one, since))), [])
+                sentences = next((texts for one in parts if (texts := _texts(one, since))), [])
                 for code in codes:
                     known = found.setdefault(code, [])
                     known += [text for text in sentences if text not in known]
-                before = call.lineno if codes else before
+                before = call.lineno if codes and isinstance(call, ast.Call) else before
     for usual, own in (pair for codes in OWN_CODES for pair in codes.items()):
         found.setdefault(own, []).append(f"同 {usual}")
     return found
 
 
-def _is_code(value: object) -> bool:
-    return isinstance(value, str) and CODE.fullmatch(value) is not None
+def _codes(node: ast.expr) -> list[str]:
+    if isinstance(node, ast.IfExp):
+        return [*_codes(node.body), *_codes(node.orelse)]
+    return [str(node.value)] if isinstance(node, ast.Constant) and CODE.fullmatch(str(node.value)) else []
+
+
+def unlisted_codes(page: str) -> list[str]:
+    """Return the codes that the source has and the page has not: somebody would take them for free."""
+    source = "".join(path.read_text(encoding="utf-8") for path in (ROOT / "src").rglob("*.py"))
+    return sorted({code for code in re.findall(f'"({CODE.pattern})"', source) if f"| {code} |" not in page})
 
 
 def _scopes(tree: ast.Module) -> Iterator[ast.AST]:

@@ -106,34 +106,22 @@ def hidden_entry(
 
 
 _REASONS = {
-    "small": say("{post}：{groups}组有效票少，不单独列出"),
-    "merged": say("{post}：{groups}组中有的有效票少，合并列出"),
-    "empty": say("{post}：{groups}组没有有效票，不列出"),
-    "talks-small": say("{post}：谈话的{groups}组人少，不单独列出"),
-    "talks-merged": say("{post}：谈话的{groups}组中有的人少，合并列出"),
-    "talks-empty": say("{post}：谈话的{groups}组没有人，不列出"),
-    "talks-one-answer": say("{post}：{name}的谈话分组人数不列出，列出就知道一组人人怎样说"),
-    "one-answer": say("{post}：{name}的分组票数不列出，列出就知道一组人人怎样填"),
-    "small-circle": say("{post}：有效票不足{least}张，不列比例和名次"),
-    "small-talks": say("{post}：谈话不足{least}人，不列比例和名次"),
-}
-_CODES = {
-    "small": "T725",
-    "merged": "T725",
-    "empty": "T725",
-    "talks-small": "T725",
-    "talks-merged": "T725",
-    "talks-empty": "T725",
-    "one-answer": "T726",
-    "talks-one-answer": "T726",
-    "small-circle": "T727",
-    "small-talks": "T727",
+    "small": ("T725", say("{post}：{groups}组有效票少，不单独列出")),
+    "merged": ("T725", say("{post}：{groups}组中有的有效票少，合并列出")),
+    "empty": ("T725", say("{post}：{groups}组没有有效票，不列出")),
+    "talks-small": ("T725", say("{post}：谈话的{groups}组人少，不单独列出")),
+    "talks-merged": ("T725", say("{post}：谈话的{groups}组中有的人少，合并列出")),
+    "talks-empty": ("T725", say("{post}：谈话的{groups}组没有人，不列出")),
+    "talks-one-answer": ("T726", say("{post}：{name}的谈话分组人数不列出，列出就知道一组人人怎样说")),
+    "one-answer": ("T726", say("{post}：{name}的分组票数不列出，列出就知道一组人人怎样填")),
+    "small-circle": ("T727", say("{post}：有效票不足{least}张，不列比例和名次")),
+    "small-talks": ("T727", say("{post}：谈话不足{least}人，不列比例和名次")),
 }
 
 
 def hidden_sentence(hidden: Mapping[str, Any], least: int) -> Message:
     """Return the sentence papers print for an entry of `hidden`."""
-    sentence = _REASONS[hidden["reason"]]
+    _, sentence = _REASONS[hidden["reason"]]
     return say(
         sentence.template, post=hidden["post"], groups=tuple(hidden["groups"]), name=hidden["name"] or "", least=least
     )
@@ -144,7 +132,7 @@ def hidden_remarks(hidden: Sequence[Mapping[str, Any]], file: str, least: int) -
     remarks = []
     for entry in hidden:
         found = hidden_sentence(entry, least)
-        code = _CODES[entry["reason"]]
+        code, _ = _REASONS[entry["reason"]]
         remarks.append(
             warning(code, file, found, rule="K21") if code == "T727" else info(code, file, found, rule="K21")
         )

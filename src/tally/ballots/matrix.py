@@ -87,7 +87,7 @@ def read_matrix(
     rows, remarks = _ballot_rows(grid, headings, blank, stretch=stretch)
     problems += remarks
     alone = not len(rows) and headings.number is not None  # then ballots may be above in whatever signs
-    reads = bool if alone else lambda text: _reads(text, method)
+    reads = bool if alone else lambda text: is_mark(text, method)
     problems += ballots_above(grid, headings.row, headings.number, people, reads)
     problems += suspicious(grid, rows, set(headings.read), headings.row)
     problems += _empty_rows(grid, headings, blank, rows)
@@ -140,7 +140,8 @@ def _heading(grid: Grid, headings: Headings) -> str:
     return "" if headings.times is None else grid.text(headings.row, headings.times)
 
 
-def _reads(text: str, method: Method) -> bool:
+def is_mark(text: str, method: Method) -> bool:
+    """Tell whether a text is some mark."""
     return read_mark(text, method.legend, method.foreign_marks) is not None
 
 

@@ -14,7 +14,7 @@ from typing import Any
 
 from tally.domain.check_code import canonical, check_code, is_whole
 from tally.domain.message import Message, say
-from tally.domain.problem import Problem, Problems, error
+from tally.domain.problem import Problem, Problems, as_recorded, error
 from tally.records.atomic import write_atomically
 from tally.records.differences import differences, is_rounding
 
@@ -45,12 +45,8 @@ def consult(kind: str, path: Path) -> tuple[dict[str, Any], tuple[Problem, ...]]
     module, function = KINDS[kind]
     run: Consult = getattr(import_module(module), function)
     figures, remarks = run(path)
-    record = {**figures, "problems": [remark.as_json() for remark in sorted(remarks, key=_by_code)]}
+    record = {**figures, "problems": as_recorded(remarks)}
     return {**record, "check_code": check_code(record)}, remarks
-
-
-def _by_code(problem: Problem) -> tuple[str, str, str]:
-    return problem.code, problem.place, str(problem.found)
 
 
 def write_consulted(record: Mapping[str, Any], directory: Path) -> Path:

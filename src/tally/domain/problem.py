@@ -138,6 +138,12 @@ def info(code: str, where: str, found: Message, remedy: Message = NOTHING, rule:
     return Problem(code, Severity.INFO, where, found, remedy, rule)
 
 
+def as_recorded(problems: Iterable[Problem]) -> list[dict[str, str | None]]:
+    """Return problems as a record holds them: in one order, however they were found."""
+    ordered = sorted(problems, key=lambda problem: (problem.code, problem.place, str(problem.found)))
+    return [problem.as_json() for problem in ordered]
+
+
 def errors_among(problems: Iterable[Problem]) -> list[Problem]:
     """Return the problems that refuse the input, in their order.
 

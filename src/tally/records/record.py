@@ -10,7 +10,7 @@ from tally.domain.check_code import check_code
 from tally.domain.election import Attendance, Election, InputFile
 from tally.domain.kinds import Stage
 from tally.domain.percent import percent, rate
-from tally.domain.problem import Problem
+from tally.domain.problem import as_recorded
 from tally.domain.ruling import Ruling
 from tally.records.contest_record import contest_record, left_of, name_order
 from tally.rules.meeting import Quorum, contest_quorum
@@ -89,13 +89,9 @@ def make_record(
             }
             for waiver in election.waivers
         ],
-        "problems": [remark.as_json() for remark in sorted(canvass.remarks, key=_by_code)],
+        "problems": as_recorded(canvass.remarks),
     }
     return {**record, "check_code": check_code(record)}
-
-
-def _by_code(problem: Problem) -> tuple[str, str, str]:
-    return problem.code, problem.place, str(problem.found)
 
 
 def _by_role(input_file: InputFile) -> tuple[int, str, str]:

@@ -38,7 +38,6 @@ _REST_FLAT = regex(
 _NUMBERED = regex(rb"""\s(?:r|min)=["'](\d+)["']""")
 _FAR = 10  # steps of indentation; a mark goes out of its cell
 _GUIDE = regex(rb"""<(?:[\w.-]+:)?c\s(?=[^>]*\sph=["'](?:1|true)["'])[^>]*?\br=["'](\w+)["']""")
-_CHART = regex(r"xl/(charts/chart|chartsheets/sheet)\d*\.xml")
 _PROPERTIES, _SHOWN = "docProps/core.xml", regex("title|subject|keywords|description|category|contentStatus")
 _GIVEN = "_xlnm."  # names that programs give by themselves: what is printed, on which pages, a filter
 

@@ -24,6 +24,7 @@ from tally.ballots.layouts.layout import (
     rows_naming,
 )
 from tally.ballots.layouts.three_columns import ANSWERS
+from tally.ballots.matrix import is_mark
 from tally.ballots.suspicion import each, suspicious
 from tally.domain.election import Contest, Method
 from tally.domain.legend import read_mark
@@ -214,7 +215,7 @@ def pages_beside(grid: Grid, contest: Contest, row: int, method: Method) -> Part
     keys = keys_of(contest)
     for columns in blocks:
         marks = [column for column in columns if hits([grid.text(row, column)], keys)]
-        problems += ballots_above(grid, row, columns[0], marks, lambda text: reads(text, method))
+        problems += ballots_above(grid, row, columns[0], marks, lambda text: is_mark(text, method))
     for column in range(grid.columns):
         problems += [] if grid.text(row, column).strip() else unheaded(grid, row, column)
     matrix = Matrix(grid, rows, row)
@@ -223,11 +224,6 @@ def pages_beside(grid: Grid, contest: Contest, row: int, method: Method) -> Part
         matrix.add(grid.text(row, columns[0]), codes, np.repeat(columns, [len(part) for part in lines]))
     said = info("T320", grid.place(row), say("表头左右重复{count}次，各段的选票从左到右依次读入", count=len(blocks)))
     return Part(contest, "matrix", matrix.grid(), problems=(*problems, said))
-
-
-def reads(text: str, method: Method) -> bool:
-    """Tell whether a text is some mark."""
-    return read_mark(text, method.legend, method.foreign_marks) is not None
 
 
 def _blocks(grid: Grid, row: int, contest: Contest) -> list[Sequence[int]]:

@@ -43,7 +43,7 @@ PAPER = re.compile(r"D([5-9]|\d\d)")  # papers are numbered from D3 on, rules to
 
 def main() -> int:
     """Say what is wrong, a line each."""
-    found = [*cited_rules()]
+    found = [*cited_rules(), *first_lines()]
     for path in (*sorted((SOURCE / "rules").rglob("*.py")), *sorted((SOURCE / "counting").rglob("*.py"))):
         name, tree = path.relative_to(SOURCE).as_posix(), ast.parse(path.read_text(encoding="utf-8"))
         found += changing_values(name, tree)
@@ -64,6 +64,14 @@ def cited_rules() -> Iterator[str]:
                     if rule not in explained() and not PAPER.fullmatch(rule):
                         place = path.relative_to(ROOT).as_posix()
                         yield f"{place}:{number}: rule {rule} is not explained in src/tally/rules/explained/"
+
+
+def first_lines() -> Iterator[str]:
+    """Yield the modules whose first line breaks off: in a list of files it is all that is read of them."""
+    for path in sorted(SOURCE.rglob("*.py")):
+        line = path.read_text(encoding="utf-8").partition("\n")[0]
+        if not line.removesuffix('"""').endswith((".", "?", "…", "。")):
+            yield f"{path.relative_to(ROOT).as_posix()}:1: say what the file is for in one whole line"
 
 
 def changing_values(name: str, tree: ast.Module) -> Iterator[str]:

@@ -1,5 +1,6 @@
-"""Marks that a spreadsheet wrote and no typist: a cell or a row dragged down, cells deleted and the others moved up or
-left. Then a column, or whole rows, repeat one to three of their kind for longer than chance does.
+"""Marks that a spreadsheet wrote and no typist: a cell or a row dragged down, or cells moved up or left.
+
+Then a column, or whole rows, repeat one to three of their kind for longer than chance does.
 
 How often chance would, is counted: the ways to lay the same marks in another order. Sorted ballots repeat too, and
 honestly: a heap lies on top or below, or is one of several. So one stretch is told only where all others are mixed.

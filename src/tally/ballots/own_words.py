@@ -1,4 +1,4 @@
-"""What a sheet says of itself, in its name, its title, a heading or a note, against the way in which it is counted."""
+"""Warnings where a sheet's name, title or notes contradict the count: it says 演练, other signs, other seats."""
 
 from __future__ import annotations
 

@@ -1,5 +1,7 @@
-"""One pile handed in twice in forms that cannot be laid side by side: a tally sheet (计票单) has no single ballots,
-and a list of the names approved does not tell who was opposed. Only the approvals can be compared.
+"""One pile handed in twice in different forms, found by its equal approvals.
+
+Nothing else can be compared: a tally sheet (计票单) has no single ballots, and a list of the names approved does not
+tell who was opposed.
 
 They agree by chance most easily where people follow each other most: whoever is in a smaller minority is in all larger
 ones too. Then the ballots fall into heaps, as large as the steps between the minorities, and the chance is that of

@@ -1,4 +1,4 @@
-"""How ballots travel between the typing page and the desk: by the keys that were meant, not by signs."""
+"""The JSON between the typing page and the desk: a ballot's form, and ballots as they were typed."""
 
 from __future__ import annotations
 

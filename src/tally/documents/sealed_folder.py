@@ -1,4 +1,4 @@
-"""A sealed election as people ask for it: files against the manifest, papers and the proof workbook against the record.
+"""The check of a sealed folder (核对封存), in which papers and the proof workbook may have been saved again.
 
 Those may be opened and saved: their bytes differ then, and not what they show.
 """

@@ -1,5 +1,8 @@
-"""The record's canonical text and the codes that papers carry: the check code (核验码) of the whole record, and the
-figure code (结果码) of one contest's table, which anybody who counts the ballots again can work out."""
+"""The record's canonical text and the two codes that papers carry.
+
+The check code (核验码) is of the whole record; the figure code (结果码) is of one contest's table, and anybody who
+counts the ballots again can work it out.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Profiles as files: those that come with the program, and those of an election's own folder.
+"""Descriptions of other systems' ballot exports (profiles), loaded from the program or the election folder.
 
 A profile (格式说明): how another system's export is to be read, in a small TOML file, so that it needs no code.
 """

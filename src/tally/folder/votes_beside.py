@@ -1,4 +1,4 @@
-"""The votes of one election that are held beside each other, each for another body."""
+"""Records of parallel votes (`beside`), such as the other committee's revote, added to the votes so far."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What the fields of a record, and the words that stand in them, are called by people who know no JSON."""
+"""The glossary of a record: the Chinese name of each JSON key and of each fixed value."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What is to be said before papers are printed from the election folder: they would tell the hall what is not so."""
+"""Warnings about papers printed before the vote, such as a ballot that still names somebody who has withdrawn."""
 
 from __future__ import annotations
 

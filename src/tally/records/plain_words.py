@@ -1,4 +1,4 @@
-"""What a record's fields and values are called by people who look at one and know no JSON."""
+"""A record's field, a ruling or a line of the journal, put into a phrase for people who know no JSON."""
 
 from __future__ import annotations
 

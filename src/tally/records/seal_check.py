@@ -1,5 +1,4 @@
-"""Whether a sealed election is as it was sealed (核对封存): every file against the manifest, the manifest against the
-journal."""
+"""Whether an election is as it was sealed (核对封存): files against the manifest, that against the journal."""
 
 from __future__ import annotations
 

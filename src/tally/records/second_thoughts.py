@@ -1,4 +1,4 @@
-"""What people are asked after a count and stands in no record: it depends on what else is on this computer."""
+"""Warnings after a count (similar names, other versions of a file) that depend on the computer: not recorded."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""How a workbook is dressed (样子): its sheets, what of them is printed, fonts of signs, spaces, forms of cells.
+"""A workbook's formatting as a list of traits (样子), to tell later whether it was made to show something else.
 
 None of it changes a ballot, so it holds up no count; all of it can show a reader something else. Saving may drop some
 of it, and brings nothing new but the fonts in which that computer sets ordinary text. So what is plain is listed

@@ -1,5 +1,7 @@
-"""Columns of Parquet and Arrow files from Python values and as arrays. `pyarrow.array` and `to_numpy` would load
-pandas, which takes longer than most commands."""
+"""Columns of Parquet and Arrow files, made from Python values and read as arrays.
+
+`pyarrow.array` and `to_numpy` would load pandas, which takes longer than most commands.
+"""
 
 from __future__ import annotations
 

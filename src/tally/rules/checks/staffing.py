@@ -1,4 +1,4 @@
-"""s9 and s14: what no single unit can tell, but its district or the personnel office."""
+"""s9 and s14: the young and the women among a district's heads, and the staffing cap of a team."""
 
 from __future__ import annotations
 

@@ -12,11 +12,14 @@ import pytest
 from building import NAMES, TEN, a_folder, a_workbook, ballot_rows
 from running import tally
 from tally.ballots import ballot_file
+from tally.counting.inspected import inspect_files
 from tally.double_entry.compare import compare
 from tally.double_entry.entry import read_entries
 from tally.folder.election import read_election
 from tally.records.count_election import count_election
 from tally.records.waiting import waiting
+from tally.sheets.paths import SheetPath
+from tally.sheets.xlsx import Spreadsheet
 
 HEADER, *ROWS = ballot_rows(TEN)
 DIFFERENT = ballot_rows([a + b + c + d for a in "○×" for b in "○×_" for c in "○×" for d in "×_"])[1:]
@@ -43,6 +46,7 @@ COMMANDS: dict[str, Callable[..., tuple[str, ...]]] = {
     "with a second entry": lambda *files: ("count", *files, "--second", "copy.xlsx"),
     "at one place": lambda *files: ("count", *files, "--partial", "--place", "一号"),
     "doubtful": lambda *files: ("doubtful", *files),
+    "inspect": lambda *files: ("inspect", *files),
 }
 
 
@@ -65,7 +69,8 @@ def errors(problems: Sequence[dict[str, str]]) -> set[str]:
 )
 def test_what_one_command_refuses_all_refuse(files: tuple[str, ...], code: str, command: str, town: Path) -> None:
     run = tally(*COMMANDS[command](*files), "--json", cwd=town)
-    assert (run.status, errors(run.json["problems"])) == (1, {code})
+    problems = [problem for part in run.json.get("files", [run.json]) for problem in part["problems"]]
+    assert (run.status, errors(problems)) == (1, {code})
 
 
 def test_two_ranges_of_a_sheet_are_two_parts(town: Path) -> None:
@@ -104,6 +109,13 @@ def test_each_file_is_read_once(town: Path, opened: Counter[str]) -> None:
         opened.clear()
         done()
         assert opened == read
+
+
+def test_what_is_inspected_is_parsed_once(town: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    election, grid, parsed = read_election(town / "election.toml"), Spreadsheet.grid, list[str]()
+    monkeypatch.setattr(Spreadsheet, "grid", lambda book, sheet: parsed.append(sheet) or grid(book, sheet))
+    inspect_files(election, [SheetPath(town / "a.xlsx")])
+    assert parsed == ["党委委员"]
 
 
 def test_an_agreed_entry_is_read_once(town: Path, opened: Counter[str]) -> None:

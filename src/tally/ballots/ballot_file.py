@@ -56,11 +56,12 @@ def read_ballot_file(
     *,
     cells: bool = False,
     entry: bool = False,
+    opened: Workbook | None = None,
 ) -> BallotFile:
     """Read one file: every sheet that is some contest's, in whatever layout; nothing of the contests in `skip`.
 
     With `cells` each batch comes with the grid of cells that it was read from. Of an `entry`, which is compared with
-    another one, a 票号 twice is no problem yet, nor a 备注 against the marks.
+    another one, a 票号 twice is no problem yet, nor a 备注 against the marks. What was `opened` is not opened again.
     Nothing is raised: all that is wrong with it stands in its problems.
     A sheet is that of the contest whose office or id is its name; where no sheet of the file is so named, of the
     contest whose candidates it names, which is said (T320). Problems besides those of single sheets: T353 a file
@@ -71,7 +72,7 @@ def read_ballot_file(
     if target.file.suffix.lower() in COLUMNAR:
         return _read_columns(election, target, shown, skip, cells=cells, entry=entry)
     try:
-        workbook = open_workbook(target.file, shown)
+        workbook = opened or open_workbook(target.file, shown)
     except Problems as found:
         refused = frozenset(contest.id for contest in election.contests if contest.id not in skip)
         return BallotFile(None, problems=found.problems, refused=refused)

@@ -38,7 +38,7 @@ from tally.sheets.parquet import COLUMNAR, ColumnFile, sha256_of
 from tally.sheets.paths import SheetPath
 from tally.sheets.stored import StoredWorkbook
 from tally.sheets.table import address
-from tally.sheets.workbook import DELIMITED, open_workbook
+from tally.sheets.workbook import DELIMITED, Workbook, open_workbook
 
 MOST_SIGNS, SHOWN = 200, 40
 UNSAID = Method(Legend(approve=("",), oppose=(), abstain=()), writein_unmarked="approve")
@@ -98,13 +98,13 @@ class FileSeen:
         return (*self.problems, *inside)
 
 
-def inspect_file(target: SheetPath, election: Election | None = None) -> FileSeen:
+def inspect_file(target: SheetPath, election: Election | None = None, opened: Workbook | None = None) -> FileSeen:
     """Look into a file; of an election's candidates where it is given, else of whatever the headings name."""
     shown = target.file.name
     if target.file.suffix.lower() in COLUMNAR:
         return _columns_seen(target, shown, election)
     try:
-        workbook = open_workbook(target.file, shown)
+        workbook = opened or open_workbook(target.file, shown)
     except Problems as found:
         return FileSeen(shown, problems=found.problems)
     delimited = target.file.suffix.lower() in DELIMITED

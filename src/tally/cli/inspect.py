@@ -46,6 +46,7 @@ def command(
         raise MisuseError(say("--draft 和 --election 只用一个"), "--draft")
     from tally.ballots.inspection import inspect_file
     from tally.ballots.paths import find_any_files
+    from tally.counting.inspected import inspect_files
     from tally.documents import election_draft, inspection_page
     from tally.documents.scaffold import write_scaffold
 
@@ -53,7 +54,7 @@ def command(
     targets, problems = find_any_files(files)
     if problems:
         raise Problems(problems)
-    seen = [inspect_file(target, read) for target in targets]
+    seen = inspect_files(read, targets) if read else [inspect_file(target) for target in targets]
     drafted = election_draft.draft(seen, date.today())
     if console.as_json:
         page = inspection_page.as_json(seen, drafted, console.translate)

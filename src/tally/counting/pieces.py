@@ -33,6 +33,7 @@ from tally.sheets.grid import Grid
 from tally.sheets.parquet import COLUMNAR, Block, ColumnFile, sha256_of
 from tally.sheets.paths import SheetPath, shown_path, stamp_of
 from tally.sheets.table import Table
+from tally.sheets.workbook import Workbook
 
 MOST_PROBLEMS = 1000  # of one piece; whoever mends that many starts again
 
@@ -53,6 +54,7 @@ class Piece:
     stamp: tuple[int, ...] | None = None
     keep: bool = False
     entry: bool = False
+    opened: Workbook | None = None
 
 
 @frozen(eq=False)
@@ -155,12 +157,12 @@ def _hash_of(file: Path, stamp: tuple[int, ...]) -> str:
 def _count(election: Election, piece: Piece, skip: frozenset[str], rulings: Sequence[Ruling]) -> PieceCount:
     if piece.block is not None:
         return _count_block(election, piece, piece.block, skip, rulings)
-    if not piece.keep and is_long(piece.target, piece.size):
+    if not piece.keep and piece.opened is None and is_long(piece.target, piece.size):
         try:
             return count_text(election, piece, skip, rulings)
         except (NotPlainError, Problems):
             pass  # the whole file tells what it is
-    read = read_ballot_file(election, piece.target, skip, cells=piece.keep, entry=piece.entry)
+    read = read_ballot_file(election, piece.target, skip, cells=piece.keep, entry=piece.entry, opened=piece.opened)
     beside = [table for _, table in read.sheets]
     if beside and not piece.entry:
         rulings = (*rulings, *rulings_beside(election, beside))

@@ -37,15 +37,18 @@ from tally.domain.problem import Problem, Problems, error, errors_among, place
 from tally.domain.ruling import Ruling
 from tally.sheets.paths import SheetPath, recorded_path
 from tally.sheets.table import Table
+from tally.sheets.workbook import Workbook
 
 
 class Scope(Enum):
     """What the files named hold: all ballots of an election; those of one counting place (计票点), which `merge` adds
-    to others; or one typist's entry (一份录入), in which a second one shows what is missing or was typed twice."""
+    to others; one typist's entry (一份录入), in which a second one shows what is missing or was typed twice; or
+    just some, which somebody looks into."""
 
     ELECTION = "election"
     PLACE = "place"
     ENTRY = "entry"
+    SOME = "some"
 
 
 @frozen
@@ -105,11 +108,13 @@ def read_piles(
     scope: Scope = Scope.ELECTION,
     keep: bool = False,
     rulings: Rulings | None = None,
+    opened: Mapping[SheetPath, Workbook] | None = None,
 ) -> Counted:
     """Read and count the ballots of every contest not in `skip`; what stands against them is in `problems`.
 
     With `keep`, and of an entry, each pile brings its ballots back beside its count; else memory stays flat however
-    many there are. `rulings` are those of the election's folder and workbooks where none are given.
+    many there are. `rulings` are those of the election's folder and workbooks where none are given. Files that were
+    `opened` already are not opened again.
 
     Problems besides those of single files and rulings: T350 a path without ballot files, T351 cells named twice, T352 a
     contest without a sheet, T344 and T355 a 票号 twice, T392 and T393 a ruling without its one ballot, T338 unmarked
@@ -124,6 +129,9 @@ def read_piles(
     unchanged = Unchanged(targets)
     entry = scope is Scope.ENTRY
     pieces, unopened = cut(election, targets, keep=keep or entry, entry=entry)
+    if opened:
+        books = dict(zip(targets, map(opened.get, given), strict=True))
+        pieces = [replace(piece, opened=books[piece.target]) for piece in pieces]
     problems += unopened
     counts, sheets, ruled = _count_pieces(election, pieces, skip, engine, watch, unchanged, rulings)
     others = seen_elsewhere(pieces, counts, unchanged)
@@ -152,7 +160,7 @@ def read_piles(
     if scope is Scope.PLACE and not refused:
         problems += _nothing_typed(inputs.values(), piles)
     problems += ruled.problems
-    problems += [] if entry else left_in_folder(election, {target.file for target in targets})
+    problems += [] if entry or scope is Scope.SOME else left_in_folder(election, {target.file for target in targets})
     placed = tuple(replace(file, path=recorded_path(target.file, election.folder)) for target, file in inputs.items())
     return Counted(piles, placed, ruled, tuple(problems), sheets, refused)
 

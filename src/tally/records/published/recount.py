@@ -41,6 +41,7 @@ NOTE = re.compile(r"[（(\[【〔]([^（）()\[\]【】〔〕]*)[）)\]】〕]")
 BOX = re.compile(r"(另选他?人|另推他人|推荐人选)(\d*)")
 TOLD = set[tuple[str, str]]()  # 记录里同名而分得清的人，如 李明（镇政府）
 UNREAD = "与计票时的不同，脚本读不了它：是否只是重新保存过，用 tally verify 看"
+ALIEN = re.compile(r"(?!.*(/spreadsheetml/(2006/)?main|Drawing)})(.*})?(sst|si|is|r|t|sheetData|row|c|v)")
 Part = dict[str, Any]
 
 
@@ -112,6 +113,8 @@ def sheets_of(path: Path, asked: str | None = None, mark: str = "") -> dict[str,
     with zipfile.ZipFile(path) as book:  # 工作簿（.xlsx）是一个压缩包，里面是几个 XML 文件
         parts = [one for one in book.namelist() if re.search(r"(workbook|worksheet|sharedStrings).*\.xml", one)]
         xml = {one: ElementTree.fromstring(book.read(one)) for one in parts}
+    if any(ALIEN.fullmatch(one.tag) for part in xml.values() for one in part.iter()):
+        raise ValueError(path.name)  # 名字相同、命名空间不同的元素，表格软件不显示
     names = {link.get("Id"): link.get("Target", "") for link in xml["xl/_rels/workbook.xml.rels"]}
     shared, found = [written(text) for text in xml.get("xl/sharedStrings.xml", ())], dict[str, list[list[str]]]()
     for sheet in xml["xl/workbook.xml"].iterfind("{*}sheets/{*}sheet"):
@@ -140,8 +143,9 @@ def cells(sheet: ElementTree.Element, shared: list[str], mark: str) -> list[list
                 value = shared[int(value)] if inline is None else written(inline)
             elif kind == "n" and value[-1:].isdigit():
                 value = repr(float(value)).removesuffix(".0")
-            rows[-1] += [""] * ((at or len(rows[-1]) + 1) - len(rows[-1]))
-            rows[-1][-1] = value + mark * (cell.find("{*}f") is not None)  # 公式明天可能算出别的符号
+            formula = cell.findtext("{*}f")  # 公式明天可能算出别的符号；当天的日期不比，TRUE 有的软件存成公式
+            value = "" if mark and re.search(r"(TODAY|NOW)\(", formula or "") else value
+            rows[-1] += [""] * (at - 1 - len(rows[-1])) + [value + mark * (formula not in (None, "TRUE()", "FALSE()"))]
     return rows
 
 
@@ -221,9 +225,8 @@ def decide(approvals: dict[str, int], seats: int, need: int | None) -> tuple[set
     bar = int(len(approvals) <= seats) if need is None else need  # 再次投票：票多的当选，不要求过半数
     passed = {one: votes for one, votes in approvals.items() if votes >= bar}
     elected = {one for one in passed if sum(votes >= passed[one] for votes in passed.values()) <= seats}
-    rest = set(passed) - elected if len(elected) < seats else set()
-    tied = {one for one in rest if passed[one] == max(passed[other] for other in rest)}
-    return elected, tied, seats - len(elected)
+    rest = {one: passed[one] for one in passed if one not in elected and len(elected) < seats}
+    return elected, {one for one in rest if rest[one] == max(rest.values())}, seats - len(elected)
 
 
 def crockford(text: str, length: int) -> str:
@@ -238,12 +241,9 @@ def figure_code(contest: Part, figures: list[Counter[str]], others: Counter[str]
     people = zip([one["name"] for one in contest["candidates"]], figures, strict=True)
     written = {person(one["name"]): one["name"] for one in contest["write_ins"]}
     first = [one for one in contest["outcome"]["elected"] if person(one) in elected]
-    table = [
-        contest["id"],
-        [[name, *(figure[word] for word in ENGLISH)] for name, figure in people],
-        [[written.get(one, one), others[one]] for one in {**written, **others}],
-        [*first, *sorted(elected - {*map(person, first)})],
-    ]
+    table = [contest["id"], [[name, *(figure[word] for word in ENGLISH)] for name, figure in people]]
+    table.append([[written.get(one, one), others[one]] for one in {**written, **others}])
+    table.append([*first, *sorted(elected - {*map(person, first)})])
     return crockford(json.dumps(table, ensure_ascii=False, separators=(",", ":")), 5)
 
 

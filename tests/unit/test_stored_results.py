@@ -10,7 +10,7 @@ import openpyxl
 import pytest
 
 from tally.documents.packing import without_times
-from tally.sheets.stored_results import false_results
+from tally.sheets.stored_results import doubted_results, false_results
 
 SHEET = "xl/worksheets/sheet1.xml"
 
@@ -52,3 +52,10 @@ def test_no_spelling_hides_a_result(part: str, old: bytes, new: bytes) -> None:
     book = stored("=1+1", 77)
     other = without_times(book, {part: ZipFile(io.BytesIO(book)).read(part).replace(old, new)})
     assert false_results(other) == {"Sheet!C1": "77"}
+
+
+@pytest.mark.parametrize(
+    "formula", ['=COUNTIF(A1:A3,">a")', "=COUNTIF(B1:B3,A3)", '=COUNTIF(B1:B3,"ｘ")', "=MAX(B1:B2)"]
+)
+def test_where_programs_differ_the_result_is_named_and_not_called_false(formula: str) -> None:
+    assert doubted_results(stored(formula, 77)) == ({}, {"Sheet!C1": "77"})

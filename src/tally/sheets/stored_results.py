@@ -1,7 +1,8 @@
 """Whether the results stored with a workbook's formulas are what these come to (公式存下的结果).
 
 A spreadsheet program that was told to calculate by hand only stores, and shows, whatever stood there before. Known are
-the functions that the program writes; a formula with others is taken to come to what it shows.
+the functions that the program writes; of a formula with others, or one in which programs differ, it is said that
+nobody checked it.
 """
 
 from __future__ import annotations
@@ -17,6 +18,7 @@ from contextlib import suppress
 from functools import cache, reduce
 from itertools import product
 from typing import Any
+from unicodedata import normalize
 from zipfile import ZipFile
 
 from tally.domain.regex import regex
@@ -32,6 +34,8 @@ _TOKEN = regex(
     r"""(?:"[^"]*")+|(?:(?P<sheet>(?:'[^']*')+|\w+)!)?(?P<cells>\$?[A-Z]+\$?\d+(?::\$?[A-Z]+\$?\d+)?)"""
     r"|<>|[<>]?=|(?:TRUE|FALSE)(?:\(\))?"
 )
+OF_THE_DAY = regex(r"\b(TODAY|NOW)\b", re.IGNORECASE)  # other figures whenever the workbook is opened
+_FIGURES = regex(r"\W*\d[\d\W]*")
 _MOST_CELLS = 1 << 20  # that one formula names
 _LARGEST, _LONGEST = 1 << 64, 32767  # what a cell holds: a chain of formulas would else fill the memory
 _RELATIONS = {"<>": "NotEq", "<=": "LtE", ">=": "GtE", "<": "Lt", ">": "Gt", "=": "Eq", "": "Eq"}
@@ -47,17 +51,23 @@ def formulas(content: bytes) -> dict[tuple[str, int, int], str]:
     with suppress(TypeError, IndexError):  # the results are compared then
         cells = _cells(content, results=False) if any(map(_FORMULA.search, _sheets(content))) else {}
         texts = {at: one_spelling(_formula(cell)) for at, cell in cells.items() if cell.data_type == "f"}
+        texts = {at: text for at, text in texts.items() if text not in ("=TRUE", "=FALSE")}  # LibreOffice's spelling
         return {(sheet, row - 1, column - 1): text for (sheet, row, column), text in texts.items()}
     return {}
 
 
 def false_results(content: bytes) -> dict[str, str]:
-    """Return the cells of an .xlsx workbook that show another result than their formula has, with what they show.
+    """Return the cells of an .xlsx workbook that show another result than their formula has, with what they show."""
+    return doubted_results(content)[0]
+
+
+def doubted_results(content: bytes) -> tuple[dict[str, str], dict[str, str]]:
+    """Return by cell the results that are false, and those that cannot be worked out here.
 
     Raises TypeError or IndexError where the library does not know a part of it.
     """
     if not any(_FORMULA.search(_UNCALCULATED.sub(b"", sheet)) for sheet in _sheets(content)):
-        return {}  # never calculated: every program does it on opening
+        return {}, {}  # never calculated: every program does it on opening
     from openpyxl.utils import range_boundaries
 
     formulas = {at: cell for at, cell in _cells(content, results=False).items() if cell.data_type == "f"}
@@ -72,17 +82,22 @@ def false_results(content: bytes) -> dict[str, str]:
         values = tuple(result((sheet, *at)) for at in product(rows, columns))
         return values if ":" in cells else values[0]
 
-    true, waiting = dict(shown), dict(formulas)
+    true, waiting, unknown = dict(shown), dict(formulas), dict(formulas)
     functions: Mapping[str, Callable[..., Value]] = {**_FUNCTIONS, "cells": named}
 
     def result(at: tuple[str, int, int]) -> Value:
         if cell := waiting.pop(at, None):  # once: a formula may name itself
             with suppress(SyntaxError, LookupError, TypeError, ValueError, RecursionError):
                 value = _value(_parsed(_formula(cell), at[0]), functions)
-                true[at] = value if isinstance(value, (int, str)) else shown[at]
+                if isinstance(value, (int, str)):
+                    true[at] = value
+                    del unknown[at]
         return true.get(at)
 
-    return {f"{at[0]}!{cell.coordinate}": str(shown[at]) for at, cell in formulas.items() if result(at) != shown[at]}
+    places = {at: f"{at[0]}!{cell.coordinate}" for at, cell in formulas.items()}
+    false = {place: str(shown[at]) for at, place in places.items() if result(at) != shown[at]}
+    lasting = (at for at, cell in unknown.items() if shown[at] != "" and not OF_THE_DAY.search(_formula(cell)))
+    return false, {places[at]: f"{shown[at]:.9g}" if isinstance(shown[at], float) else str(shown[at]) for at in lasting}
 
 
 def _sheets(content: bytes) -> Iterator[bytes]:
@@ -148,6 +163,20 @@ def _all(*values: Value) -> list[Value]:
     return [one for value in values for one in (value if isinstance(value, tuple) else (value,))]
 
 
+def _figures(*values: Value) -> list[Value]:
+    """Return the numbers among cells; programs differ in whether truths, and a text by itself, are some."""
+    found = [one for one in _all(*values) if one is not None and (not isinstance(one, str) or one in values)]
+    if any(type(one) not in (int, float) for one in found):
+        raise ValueError(found)
+    return found
+
+
+def _joined(*values: Value) -> str:
+    if any(type(one) not in (int, str, type(None)) for one in values):  # each program spells those in its own way
+        raise ValueError(values)
+    return "".join(map(_text, values))[:_LONGEST]
+
+
 def _text(value: Value) -> str:
     return "" if value is None else str(value)
 
@@ -167,15 +196,29 @@ def _comparing(relation: Callable[[Any, Any], Value]) -> Callable[[Value, Value]
 
 
 def _meeting(criterion: Value) -> Callable[[Value], bool]:
-    """Return the test of COUNTIF; raises ValueError for wildcards, in which programs differ."""
+    """Return the test of COUNTIF. Raises ValueError wherever programs differ: wildcards, the order of texts, figures
+    typed as text, letters of another width, days, truths, an empty text that a formula gives."""
     sign = next(sign for sign in _RELATIONS if _text(criterion).startswith(sign))
     wanted, relation = _text(criterion).removeprefix(sign), _OPERATORS[_RELATIONS[sign]]
-    if re.search(r"(?<!~)[*?]", wanted):
+    if type(criterion) not in (int, str) or re.search(r"(?<!~)[*?]", wanted):
         raise ValueError(criterion)
-    if sign in ("", "=", "<>"):
-        wanted = re.sub("~(.)", r"\1", wanted)
-        return lambda value: relation(_text(value), wanted)
-    return lambda value: isinstance(value, (int, float)) and relation(value, int(wanted))
+    wanted, ordered = re.sub("~(.)", r"\1", wanted), sign not in ("", "=", "<>")
+    sought = int(wanted) if ordered or _FIGURES.fullmatch(wanted) else wanted
+
+    def meets(value: Value) -> bool:
+        if isinstance(sought, int) and type(value) in (int, float):
+            return bool(relation(value, sought))
+        text = _text(value)
+        if isinstance(sought, int):
+            sure = value is None or (isinstance(value, str) and (ordered or not _FIGURES.fullmatch(text)))
+        else:
+            alike = normalize("NFKC", text).lower() == normalize("NFKC", wanted).lower()
+            sure = not alike or (text.lower() == wanted.lower() and not (sign and value == ""))
+        if not sure:
+            raise ValueError(value)
+        return not ordered and relation(text, wanted)
+
+    return meets
 
 
 def _count_if(*arguments: Value) -> int:
@@ -188,7 +231,7 @@ _OPERATORS: Mapping[str, Callable[[Value, Value], Value]] = {
     "Add": _reckoning(operator.add),
     "Sub": _reckoning(operator.sub),
     "Mult": _reckoning(operator.mul),
-    "BitAnd": lambda left, right: (_text(left) + _text(right))[:_LONGEST],
+    "BitAnd": _joined,
     "Eq": _comparing(operator.eq),
     "NotEq": _comparing(operator.ne),
     "Lt": _comparing(operator.lt),
@@ -198,13 +241,13 @@ _OPERATORS: Mapping[str, Callable[[Value, Value], Value]] = {
 }
 _FUNCTIONS: Mapping[str, Callable[..., Value]] = {
     "IF": lambda *values: _each(lambda test, then, otherwise: then if test else otherwise, *values),
-    "AND": lambda *values: all(_all(*values)),
+    "AND": lambda *values: all(one for one in _all(*values) if one is not None),
     "OR": lambda *values: any(_all(*values)),
-    "COUNT": lambda *values: sum(not isinstance(one, (str, type(None))) for one in _all(*values)),
+    "COUNT": lambda *values: len(_figures(*values)),
     "COUNTA": lambda *values: sum(one is not None for one in _all(*values)),
     "COUNTBLANK": lambda *cells: _count_if(*cells, ""),
     "COUNTIF": _count_if,
     "COUNTIFS": _count_if,
-    "SUM": lambda *values: sum(one for one in _all(*values) if isinstance(one, (int, float))),
+    "SUM": lambda *values: sum(_figures(*values)),
     "SUMPRODUCT": lambda *cells: sum(_all(_each(lambda *row: reduce(_OPERATORS["Mult"], row), *cells))),
 }

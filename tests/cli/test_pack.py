@@ -298,4 +298,8 @@ def test_a_template_names_nobody_by_itself(tmp_path: Path) -> None:
     own_template(folder, "D12.docx", "当选无效：{% for name in paper.contests[0].names %}{{ name }}{% endfor %}")
     assert tally(*report, cwd=folder).status == 0
     run = tally("seal", cwd=folder)
-    assert (run.status, "T858" in run.err, "“当选无效：" in run.err) == (0, True, True)
+    assert (run.status, "T693" in run.err, "“当选无效：" in run.err) == (1, True, True)
+    own_template(folder, "D12.docx", "光荣当选：{% for name in paper.contests[0].names %}{{ name }}{% endfor %}")
+    assert tally(*report, cwd=folder).status == 0
+    run = tally("seal", cwd=folder)
+    assert (run.status, "T858" in run.err, "“光荣当选：" in run.err) == (0, True, True)

@@ -209,6 +209,7 @@ FRAUDS: Mapping[str, Callable[[Path], None]] = {
     "录入表的打印区域少几列": in_book("ballots.xlsx", a_print_area),
     "录入表加一张名字骗人的空表": in_book("ballots.xlsx", an_empty_sheet),
     "录入表的符号换成公式": in_cell("ballots.xlsx", 0, "D2", '=IF(TODAY()>50000,"×","○")'),
+    "录入表的符号放进表格软件不认的命名空间": in_parts("ballots.xlsx", "<t>", '<t xmlns="urn:x">'),
     "第二份录入表里改一票": in_cell("ballots-second.xlsx", 0, "D2", "×"),
     "录入表整个换成另一份": lambda folder: (
         a_workbook(folder / "ballots.xlsx", {"党委委员": ballot_rows(OTHERWISE)}) and None
@@ -234,8 +235,12 @@ FRAUDS: Mapping[str, Callable[[Path], None]] = {
     "验算表的结论用数字格式显示成一致": in_cell("out/proof.xlsx", 0, "B1", form='"全部一致"'),
     "验算表的公式存着假的结果": in_parts("out/proof.xlsx", "</f>.*?</c>", "</f><v>77</v></c>"),
     "验算表的打印区域少几列": in_book("out/proof.xlsx", a_print_area),
+    "验算表的一列收窄，“不赞成”只剩“赞成”": in_book(
+        "out/proof.xlsx", lambda sheet: setattr(sheet.parent.worksheets[1].column_dimensions["E"], "width", 4)
+    ),
     "验算表加一行页眉": in_book("out/proof.xlsx", a_header),
     "更正以前的记录里放进一份假的": another_count,
+    "放进一份冒充锁文件的名单": put("~$当选名单.doc", "当选：丁四"),
     "留存的原件换掉": put("out/counted.zip", "x"),
     "文书索引里改核验码": in_text("out/papers.json", '"check_code"', '"checkcode"'),
     "封存清单里删去一行": in_text("out/seal.json", '"title"', '"titel"'),

@@ -202,7 +202,7 @@ def test_a_formula_without_a_result_cannot_be_made_to_show_another(town: Path) -
 
     before = appearance(town / BOOKS[2])
     in_book(BOOKS[2], change)(town)
-    assert new_in(town / BOOKS[2], before) == ["masked:B", "masked:D", "masked:H"]
+    assert new_in(town / BOOKS[2], before) == ["masked: 核对!B ×1", "masked: 核对!D ×1", "masked: 核对!H ×5"]
 
 
 def test_a_space_in_what_a_formula_counts_is_a_change(town: Path) -> None:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import shutil
 from pathlib import Path
 
 import pytest
@@ -70,3 +71,24 @@ def test_after_two_corrections_every_record_holds_with_its_papers(last: str, tmp
         tally("count", "ballots.xlsx", cwd=folder)
         assert tally("report", "--only", "D22", "--format", "txt", cwd=folder).status == 0
     assert [tally("verify", record).status for record in (folder / "out").rglob("result.json")] == [0, 0, 0]
+
+
+def test_a_ruling_corrected_after_sealing_can_be_followed_and_not_hidden(tmp_path: Path) -> None:
+    town = a_whole_folder(tmp_path, ballots=("○○?×", *TEN[1:]))
+    out = town / "out"
+
+    def ruled(mark: str, *commands: str) -> None:
+        ruling = f'contest="committee"\nballot="1"\ncolumn="丙三"\nread_as="{mark}"\nby="甲"\nreason="乙"'
+        (town / "rulings.toml").write_text(f"[[ruling]]\n{ruling}", "utf-8")
+        assert {tally(*words.split(), cwd=town).status for words in ("count ballots.xlsx", *commands)} == {0}
+
+    ruled("oppose", "report --only D16 --format txt", "seal", "seal --reopen --by 甲 --reason 乙")
+    ruled("approve", "report --only D22 --format txt")
+    assert not (out / "proof.xlsx").exists()
+    assert [tally(word, cwd=town).status for word in ("seal", "verify")] == [0, 0]
+    assert "更正说明" in tally("diff", cwd=town).out
+    record = read_record(out / "result.json")
+    assert "票号1：丙三认定为不赞成" in str(corrections(out, record)[1])
+    shutil.rmtree(out / "replaced")
+    assert "不在了" in str(*corrections(out, record))
+    assert tally("verify", "--json", cwd=town).codes == {"T859", "T635"}

@@ -60,6 +60,7 @@ def test_a_revote_that_is_handed_on_alone_says_what_is_missing(town: Path, tmp_p
     assert answer(alone, "verify", code(town)) == answer(alone, "seal", "--check") == (0, {"T687"})
     status, said = recount(alone)
     assert (status, "没有一起拷来" in said) == (0, True)
+    assert [tally(*words, cwd=alone).status for words in (("explain", "--change"), ("audit",))] == [0, 0]
     (alone / "ballots.xlsx").unlink()
     assert answer(alone, "verify") == (1, {"T687", "T606"})
 
@@ -76,7 +77,7 @@ def test_after_a_correction_old_values_and_votes_are_called_so(town: Path) -> No
     in_cell("ballots.xlsx", 0, "B2", "×")(town)
     assert tally("count", "ballots.xlsx", cwd=town).status == 3
     assert answer(town, "verify", ballots) == (1, {"T689", "T862"})
-    assert answer(town, "verify", code(town / REVOTE)) == (1, {"T689", "T861"})
+    assert answer(town, "verify", code(town / REVOTE)) == (1, {"T689", "T862"})
     assert answer(town, "verify", f"out/replaced/{old}")[0] == 0
 
 

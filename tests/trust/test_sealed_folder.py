@@ -16,6 +16,7 @@ from building import a_whole_folder, a_workbook, ballot_rows
 from running import tally
 from tally.before.papers import papers_not_ours
 from tally.records.store import read_record
+from trust.frauds import in_text, in_word
 
 pytestmark = pytest.mark.long
 
@@ -108,6 +109,11 @@ def test_papers_of_an_earlier_seal_are_answered(town: Path) -> None:
     assert tally("seal", cwd=town).status == 0
     with next(town.glob("out/replaced/*/D16*.docx")).open("ab") as paper:
         paper.write(b" ")
+    run = tally("verify", cwd=town)
+    assert (run.status, "重新保存过" in run.err) == (0, True)
+    in_word("out/replaced/*/D16*.docx", "document", "封存地点", "丁四当选")(town)
+    in_text("out/replaced/*/D12-当选名单.txt", "丙　三", "丁　四")(town)
+    assert f"T693  replaced/{first}/D12" in tally("seal", "--check", cwd=town).err
     assert f"tally verify out/replaced/{first}/result.json" in tally("verify", cwd=town).err
 
 
@@ -182,6 +188,11 @@ def test_a_hash_changed_on_the_sealing_record_is_told_by_any_edition(
         "entry/公布单.docx",
         "scan/公布单.pdf",
         "entry/公布单.xlsm",
+        "entry/更正.zip",
+        "scan/更正.rar",
+        ".更正.7z",
+        "out/D16更正.png",
+        "out/seal.json.zip",
     ],
 )
 def test_a_document_does_not_pass_under_the_name_of_a_lock(name: str, town: Path) -> None:

@@ -6,6 +6,7 @@ import re
 from collections.abc import Iterator
 from pathlib import Path
 
+from tally.domain.ruling import ReadAs, Ruling
 from tally.folder.election import read_election
 from tally.records.count_election import count_election
 from tally.records.field_words import BY_PART, FIELDS, ONLY_PLACES, VALUES
@@ -26,4 +27,5 @@ def names(value: object) -> Iterator[str]:
 
 def test_every_field_of_a_record_has_a_word() -> None:
     record = count_election(read_election(SAMPLE / "election.toml"), [str(SAMPLE / "ballots.xlsx")])[1]
+    record["rulings"] = [Ruling("a", "1", "", ReadAs.VALID, "甲", "乙").as_json()]
     assert {name for name in names(record) if re.fullmatch("[a-z_0-9]+", name)} - KNOWN == set()

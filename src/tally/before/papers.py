@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
@@ -12,12 +13,13 @@ from tally.documents.date_words import day
 from tally.documents.paper_kinds import in_chinese
 from tally.documents.papers import FORMATS, File, PrintedPaper, print_paper, print_papers
 from tally.domain.message import Translate, say
-from tally.domain.problem import Problem, refuse
+from tally.domain.problem import Problem, Problems, Severity, errors_among, refuse
 from tally.messages import translator
 from tally.records.ballot_changes import corrections
 from tally.records.journal import noted_in
 from tally.records.printed_method import note_method
 from tally.records.seal import sealing_figures
+from tally.records.store import FILE, read_record
 from tally.records.vote_chain import outdated_problems
 
 Record = Mapping[str, Any]
@@ -122,7 +124,21 @@ def papers_not_ours(record: Record, folder: Path, root: Path, out: Path) -> list
                 for name, content in as_files(read_consulted(path), forms, translator(language)):
                     also.setdefault(name, []).append(content)
     extra = beside_the_count(out, record, superseded=folder.resolve() != out.resolve())
-    return changed_papers(record, folder, root, extra, also)
+    return [*changed_papers(record, folder, root, extra, also), *_replaced_not_ours(folder, root)]
+
+
+def _replaced_not_ours(out: Path, root: Path) -> Iterator[Problem]:
+    """Warn of papers beside replaced records that are not theirs; they say nothing of the present result."""
+    from tally.records.publish import REPLACED
+
+    for path in sorted(out.glob(f"{REPLACED}/*/{FILE}")):
+        try:
+            found = errors_among(papers_not_ours(read_record(path), path.parent, root, out))
+        except Problems as refused:
+            found = errors_among(refused.problems)
+        for one in found:
+            name = (path.parent / Path(one.place).name).relative_to(out).as_posix()
+            yield replace(one, place=name, severity=Severity.WARNING, remedy=say("与签了字的纸对照"))
 
 
 def said_in_the_hall(directory: Path, record: Record) -> dict[str, Any]:

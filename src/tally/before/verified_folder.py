@@ -39,9 +39,11 @@ def values_on_papers(result: Verification, path: Path, election: Path | None) ->
     out = out_folder(path)
     root = (election or out).parent
     yield from printed_values(result.record, out, root)
-    for name, record in built_on(root, result.record["check_code"]).items():
+    valid = built_on(root, result.record["check_code"])
+    for name, record in built_on(root, result.record["check_code"], ever=True).items():
         for one in printed_values(record, root / name / OUT, root / name):
-            yield replace(one, what=say("后来的投票（{folder}）里{what}", folder=name, what=one.what))
+            what = say("后来的投票（{folder}）里{what}", folder=name, what=one.what)
+            yield replace(one, what=what, current=one.current and name in valid)
 
 
 def _one_vote(path: Path, election: Path | None) -> Verification:

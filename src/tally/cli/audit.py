@@ -64,15 +64,15 @@ def command(
         raise MisuseError(say("要和 --seed 一起写"), "--check")
     from tally.counting.canvass import canvass
     from tally.documents.explain_change import distances
-    from tally.folder.election import read_election
     from tally.records.audit import compare, plans
+    from tally.records.later_votes import read_handed_on
     from tally.records.store import read_record
     from tally.records.verify import as_collected, election_of
     from tally.records.waiting import read_again
 
     path, given = find_record(record, election)
     content = read_record(path)
-    read = as_collected(read_election(given or election_of(path, content)), content)
+    read = as_collected(read_handed_on(given or election_of(path, content)), content)
     again = read_again(content, read, path.parent)
     piles = again.batches
     made = plans(read, content, piles, limit)

@@ -8,10 +8,12 @@ from typing import Annotated
 import typer
 
 from tally.cli.console import Console, with_console
+from tally.cli.find_record import find_record
+from tally.cli.usage import MisuseError
 from tally.domain.message import say
 
-Old = Annotated[str, typer.Argument(metavar="OLD", help="原来的计票记录")]
-New = Annotated[str, typer.Argument(metavar="NEW", help="更正后的计票记录")]
+Old = Annotated[str | None, typer.Argument(metavar="OLD", help="原来的计票记录", show_default=False)]
+New = Annotated[str | None, typer.Argument(metavar="NEW", help="更正后的计票记录", show_default=False)]
 By = Annotated[str, typer.Option("--by", metavar="WHO", help="谁决定更正", show_default=False)]
 Reason = Annotated[str, typer.Option("--reason", metavar="WHY", help="为什么更正", show_default=False)]
 Out = Annotated[str | None, typer.Option("--out", help="更正说明写成文件（.txt）", metavar="FILE", show_default=False)]
@@ -20,8 +22,8 @@ Out = Annotated[str | None, typer.Option("--out", help="更正说明写成文件
 @with_console
 def command(
     console: Console,
-    old: Old,
-    new: New,
+    old: Old = None,
+    new: New = None,
     by: By = "",
     reason: Reason = "",
     out: Out = None,
@@ -36,14 +38,16 @@ def command(
     from tally.records.correction import as_json, notice
     from tally.records.store import read_record
 
-    first, second = read_record(Path(old)), read_record(Path(new))
+    now = find_record(new, None)[0]
+    then = find_record(old, None)[0] if old else _last_replaced(now)
+    first, second = read_record(then), read_record(now)
     if first["check_code"] == second["check_code"]:
         if console.as_json:
             console.show_json(as_json(first, second))
         else:
             console.show(say("两份记录相同，核验码 {code}", code=first["check_code"]))
         return
-    ballots = ballot_changes(first, Path(old).parent, second, Path(new).parent)
+    ballots = ballot_changes(first, then.parent, second, now.parent)
     lines = notice(first, second, by.strip(), reason.strip(), ballots)
     text = "\n".join(map(console.text, lines)) + "\n"
     if console.as_json:
@@ -56,3 +60,13 @@ def command(
         write_atomically(Path(out), text.encode("utf-8"))
         console.wrote(out)
     raise typer.Exit(1)
+
+
+def _last_replaced(record: Path) -> Path:
+    """Return the record whose place this one took."""
+    from tally.records.printed_values import replaced_codes
+    from tally.records.publish import REPLACED
+
+    if not (codes := replaced_codes(record.parent)):
+        raise MisuseError(say("计票以后没有更正。"), "OLD")
+    return record.parent / REPLACED / codes[-1] / record.name

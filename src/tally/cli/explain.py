@@ -44,14 +44,14 @@ def command(
     """
     if sum((name is not None, ballot is not None, rule is not None, change)) != 1:
         raise MisuseError(say("NAME、--ballot、--rule、--change 写其中一个"), "NAME")
-    from tally.folder.election import read_election
     from tally.folder.location import find_election
     from tally.records.doctor import unchanged_problems
+    from tally.records.later_votes import read_handed_on
     from tally.records.store import FILE, read_record
     from tally.rules.rulebook import rule_book
 
     file = find_election(election)
-    read = read_election(file)
+    read = read_handed_on(file)
     book = rule_book(read)
     path = file.parent / "out" / FILE
     if rule is not None:

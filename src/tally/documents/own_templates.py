@@ -17,11 +17,11 @@ from zipfile import ZipFile
 
 from tally.documents.packing import without_times
 from tally.documents.sentences import BLANK
-from tally.documents.word_seen import seen
 from tally.domain.installed import installing
 from tally.domain.message import Message, say
 from tally.domain.problem import Problems, error
 from tally.sheets.package import BROKEN
+from tally.sheets.word_seen import seen
 
 FOLDER = "templates"
 

@@ -9,6 +9,7 @@ from typing import Any
 from unicodedata import normalize
 from xml.etree.ElementTree import ParseError
 
+from tally.documents.own_claims import false_claims
 from tally.documents.own_templates import FOLDER as TEMPLATES
 from tally.documents.own_templates import lines_of, own_template
 from tally.documents.read_alike import Alike, read_alike, tells
@@ -17,13 +18,15 @@ from tally.domain.installed import edition
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, warning
 from tally.records.atomic import SEAL
-from tally.records.left_by_programs import READ, is_left_by_a_program
+from tally.records.left_by_programs import READ, is_for_people, is_left_by_a_program
+from tally.records.originals import FILE as ORIGINALS
 from tally.records.paper_index import EARLY, is_as_noted, papers_before, papers_of_a_count, papers_of_others
+from tally.records.printed_values import replaced_codes
 from tally.records.publish import REPLACED
 from tally.records.saved_again import SEE_SIGNED
 from tally.records.seal import as_sealed
 from tally.records.store import FILE as RECORD
-from tally.sheets.appearance import but_for, misleads, of_package
+from tally.sheets.appearance import but_for, misleads, new_among, of_package
 from tally.sheets.package import BROKEN
 
 LIKE_OURS = re.compile(r"D\d|当选|公布|公告|结果|名单|名册|报告|选票|封存|得票", re.IGNORECASE)
@@ -34,6 +37,7 @@ COPIED = say("内容与程序打印的一份文书完全相同，只是文件名
 RENAME = say("多出的副本可以删去；名字在解压时变成乱码的，换一个解压软件再解压一次")
 SEALED_BEFORE = say("封存时核对过，以后没有动过；那时的程序打印出来与现在的略有不同")
 CODES_HOLD = say("上面的校验值都对；其余的字，封存时的程序打印出来与现在的略有不同，没有核对")
+NO_BALLOTS = say("封存时核对过，以后没有动过；留存的原件不在了，上面写的更正不能再核对")
 OTHER_LOOK = say("字与记录相符，页面样式不是程序打印的：可能有藏起的字，或显示出别的字")
 SEALING = "D16"  # printed once more after sealing, with what that came to: before, there is nothing to compare
 
@@ -83,6 +87,8 @@ def changed_papers(
         elif alike < Alike.WHOLLY and _is_of_another_version(folder / name, alike, extra):
             found = SEALED_BEFORE if code_of(name) != SEALING else CODES_HOLD
             problems.append(warning("T859", name, found, say("与签了字的纸对照")))
+        elif alike < Alike.WHOLLY and code_of(name) == "D22" and _is_without_ballots(folder / name, extra):
+            problems.append(warning("T859", name, NO_BALLOTS, say("与签了字的纸对照")))
         elif code_of(name) == SEALING and not extra["sealed"]["journal"]:
             continue  # what it names stands in a journal that is gone, or knows of no seal: T632
         elif alike is Alike.IN_WORDS:
@@ -94,7 +100,7 @@ def changed_papers(
             problems.append(_saved_again(folder / name, expected[name]))
     return [
         *problems,
-        *_own_words(own, expected, reprinted(record, own, root, extra, own_templates=False)),
+        *_own_words(record, own, expected, reprinted(record, own, root, extra, own_templates=False)),
         *_strangers(folder, known, {one for made in expected.values() for one in made}),
     ]
 
@@ -105,10 +111,10 @@ def _saved_again(path: Path, printed: Sequence[bytes]) -> Problem:
     Of a Word file that is the unknown fonts: all else has been followed to the letters, and unused styles are free.
     """
     try:
-        new = set(of_package(path.read_bytes())).difference(*map(of_package, printed))
+        new = new_among(of_package(path.read_bytes()), {trait for one in printed for trait in of_package(one)})
     except (*BROKEN, KeyError, ParseError):
         return error("T854", path.name, OTHER_LOOK, again_by(path.name))
-    new = {trait for trait in new if path.suffix == ".xlsx" or not misleads([trait])}
+    new = [trait for trait in new if path.suffix == ".xlsx" or not misleads([trait])]
     found = but_for(say("这份文书打印以后又保存过，字与记录相符"), new)
     if misleads(new):
         return error("T854", path.name, found, again_by(path.name))
@@ -120,29 +126,44 @@ def _strangers(folder: Path, known: Collection[str], printed: Collection[bytes])
     paper, else T867 (a warning); T884 (a warning) of a copy. What was replaced lies apart."""
     for path in sorted(folder.rglob("*")):
         name = path.relative_to(folder).as_posix()
-        if not READ.fullmatch(path.suffix) or name in known or name.startswith(f"{REPLACED}/"):
+        replaced = path.parent.parent.name == REPLACED and path.with_name(RECORD).is_file()
+        if not (is_for_people(path) and path.is_file()) or name in known or replaced:
             continue
         if is_left_by_a_program(path, folder):
             continue
         remedy = say("移到 out/ 以外；签字的扫描件也放在那里")
         if path.read_bytes() in printed:
             yield warning("T884", name, COPIED, RENAME)
-        elif LIKE_OURS.search(normalize("NFKC", path.name)):
+        elif (
+            READ.fullmatch(path.suffix)
+            and not name.startswith(REPLACED)
+            and LIKE_OURS.search(normalize("NFKC", path.name))
+        ):
             yield error("T865", name, NOT_OURS, remedy)
         else:
             yield warning("T867", name, say("这个文件不是程序写的，里面说什么没有核对过"), remedy)
 
 
 def _own_words(
-    papers: Sequence[Path], filled: Mapping[str, Sequence[bytes]], built_in: Mapping[str, Sequence[bytes]]
+    record: Mapping[str, Any],
+    papers: Sequence[Path],
+    filled: Mapping[str, Sequence[bytes]],
+    built_in: Mapping[str, Sequence[bytes]],
 ) -> Iterator[Problem]:
-    """Quote all that the election's own templates make its papers say, and the program's do not (T858)."""
+    """Quote all that the election's own templates make its papers say, and the program's do not (T858); T693 where the
+    record says otherwise."""
     remedy = say("这些话由写模板的人负责；与程序自己的对照：tally report --format txt --out 别的文件夹")
     told = []
     for name in (path.name for path in papers):
         ours = {"".join(line.split()) for one in built_in[name] for line in lines_of(one)}
         lines = dict.fromkeys(line for one in filled[name] for line in lines_of(one))
-        other = tuple(f"“{line}”" for line in lines if "".join(line.split()) not in ours)
+        own = [line for line in lines if "".join(line.split()) not in ours]
+        if false := tuple(f"“{line}”" for line in false_claims(own, ours, record)):
+            found = say("自备模板写的票数或当选情况与记录不符：{lines}", lines=false)
+            yield error(
+                "T693", name, found, say("改正或移走模板，重新打印：tally report --only {code}", code=code_of(name))
+            )
+        other = tuple(f"“{line}”" for line in own)
         told.append(say("{paper}：{lines}", paper=name, lines=other or say("没有")))
     if told:
         found = say("这些文书照自备模板打印，与程序自己的文书不同的话是：{papers}", papers=tuple(told))
@@ -159,6 +180,12 @@ def _is_of_another_version(path: Path, alike: Alike, extra: Mapping[str, Any]) -
         sealed_by = as_sealed(path)
     set_anew = path.suffix == ".pdf" and alike is Alike.IN_WORDS
     return sealed_by != "" and (set_anew or sealed_by != edition())
+
+
+def _is_without_ballots(path: Path, extra: Mapping[str, Any]) -> bool:
+    """Whether an announcement is as it was sealed, and the ballots whose corrections it names are gone since."""
+    folders = (path.parent, *(path.parent / REPLACED / code for code in replaced_codes(path.parent)))
+    return bool(extra["corrections"] and as_sealed(path)) and not all((one / ORIGINALS).is_file() for one in folders)
 
 
 def _is_early(path: Path) -> bool:

@@ -36,7 +36,7 @@ def read_alike(suffix: str, content: bytes, printed: bytes) -> Alike:
             case ".csv":
                 same = _rows(printed, "utf-8-sig") in (_rows(content, "utf-8-sig"), _rows(content, "gb18030"))
             case ".docx":
-                from tally.documents.word_seen import seen
+                from tally.sheets.word_seen import seen
 
                 found, wanted = seen(content), seen(printed)
                 if found.words == wanted.words and found.looks != wanted.looks:
@@ -65,7 +65,7 @@ def tells(suffix: str, content: bytes, values: Iterable[str]) -> bool:
 def _text(suffix: str, content: bytes) -> str:
     match suffix:
         case ".docx":
-            from tally.documents.word_seen import seen
+            from tally.sheets.word_seen import seen
 
             return "".join(chain(*seen(content).words))
         case ".xlsx":

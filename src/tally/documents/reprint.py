@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from contextlib import nullcontext, suppress
 from itertools import product
 from pathlib import Path, PurePath
 from typing import Any
@@ -53,7 +54,8 @@ def reprinted(
     early = [file for file in files if code_of(file.name) in BEFORE_THE_COUNT]
     left = [file.name for file in early if file.read_bytes() not in found.get(file.name, ())]
     if left and (root / ELECTION).is_file():
-        print_from(opening_record(read_election(root / ELECTION)), left)
+        with suppress(Problems) if found.keys() >= set(left) else nullcontext():  # the record has given them all
+            print_from(opening_record(read_election(root / ELECTION)), left)
     return found
 
 

@@ -21,6 +21,7 @@ from tally.folder.election import FILE as ELECTION
 from tally.folder.election import read_election
 from tally.records import journal
 from tally.records.originals import laid_out
+from tally.records.plain_words import ruling_words
 from tally.records.publish import REPLACED
 from tally.records.store import FILE, read_record
 from tally.records.verify import as_collected, inputs_of
@@ -142,14 +143,29 @@ def corrections(folder: Path, record: Mapping[str, Any], *, superseded: bool = F
     if superseded:
         ends = [at for at, details in enumerate(replaced) if details.get("old") == record["check_code"]]
         replaced = replaced[: max(ends, default=0)]
+    code = record["check_code"]
     for details in reversed(replaced):
-        old_folder = folder / REPLACED / str(details.get("old"))
-        if details.get("new") != new["check_code"] or not (old_folder / FILE).is_file():
+        if details.get("new") != code:
             continue
-        old = read_record(old_folder / FILE)
-        found.insert(0, _correction(old, new, ballot_changes(old, old_folder, new, beside)))
+        code = str(details.get("old"))
+        old_folder = folder / REPLACED / code
+        old = read_record(old_folder / FILE) if (old_folder / FILE).is_file() else {}
+        if old and new:
+            found[:0] = [_correction(old, new, ballot_changes(old, old_folder, new, beside)), *_rulings(old, new)]
+        else:  # a correction is not undone by taking its record away
+            found.insert(
+                0, say("重新计票（{old} 改为 {new}）：当时的记录不在了，说不出改了什么。", old=code, new=details["new"])
+            )
         new, beside = old, old_folder
     return tuple(found)
+
+
+def _rulings(old: Mapping[str, Any], new: Mapping[str, Any]) -> Iterator[Message]:
+    """Yield the rulings that a correction withdrew or changed; those that hold now stand with the result."""
+    offices = {contest["id"]: contest["office"] for contest in old["contests"]}
+    for one in (one for one in old.get("rulings", ()) if one not in new.get("rulings", ())):
+        office = offices.get(one["contest"], "")
+        yield say("撤回或改过的裁定：{office} {ruling}。", office=office, ruling=ruling_words(one))
 
 
 def _correction(old: Mapping[str, Any], new: Mapping[str, Any], ballots: Sequence[ContestChanges] | None) -> Message:

@@ -5,14 +5,18 @@ from __future__ import annotations
 import shutil
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager, suppress
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
+from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, warning
 from tally.folder.election import FILE as ELECTION
+from tally.folder.election import read_election
 from tally.folder.previous import named_files
 from tally.records.originals import laid_out
+from tally.records.printed_values import replaced_codes
 from tally.records.store import FILE, read_record
 from tally.records.vote_chain import OUT
 
@@ -24,8 +28,11 @@ def votes_after(root: Path, code: str) -> list[str]:
     return [folder.relative_to(root).as_posix() for folder in below if any(map(folder.is_relative_to, first))]
 
 
-def built_on(root: Path, code: str) -> dict[str, Mapping[str, Any]]:
-    """Return by folder the records that do follow one, however far: anything can be put into a folder."""
+def built_on(root: Path, code: str, *, ever: bool = False) -> dict[str, Mapping[str, Any]]:
+    """Return by folder the records that do follow one, however far: anything can be put into a folder.
+
+    With `ever`, also those that followed a record which the journal knows to have been replaced since.
+    """
     records: dict[str, Mapping[str, Any]] = {}
     for name in votes_after(root, code):
         with suppress(Problems):
@@ -33,6 +40,7 @@ def built_on(root: Path, code: str) -> dict[str, Mapping[str, Any]]:
     found: dict[str, Mapping[str, Any]] = {}
     for _ in records:
         codes = {code, *(record["check_code"] for record in found.values())}
+        codes |= {old for name in ("", *found) if ever for old in replaced_codes(root / name / OUT)}
         found = {name: one for name, one in records.items() if (one.get("previous") or {}).get("check_code") in codes}
     return found
 
@@ -65,3 +73,14 @@ def with_votes_before(
                 )
                 return
     yield out, election, []
+
+
+def read_handed_on(file: Path) -> Election:
+    """Read an election that was counted, also one that was handed on without the votes before it."""
+    try:
+        return read_election(file)
+    except Problems:
+        if not (path := file.parent / OUT / FILE).is_file():
+            raise
+    with with_votes_before(read_record(path), path.parent, file) as (_, copy, _):
+        return replace(read_election(copy or file), folder=file.parent)

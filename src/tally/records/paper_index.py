@@ -67,7 +67,8 @@ def is_as_noted(path: Path) -> bool:
 
 def papers_of_others(folder: Path, check_code: str) -> list[str]:
     """Return the papers in a folder that were printed from another record than the one with this check code."""
-    known = known_papers(folder)
+    sealed = (folder / SEAL).exists()  # then the sealing record is later than the index
+    known = {name: noted for name, noted in known_papers(folder).items() if not (sealed and "D16" in name)}
     named = {name: _codes(folder / name, known) for name in papers_of_a_count(folder)}
     return [name for name, codes in named.items() if codes and check_code not in codes]
 

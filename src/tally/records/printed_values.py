@@ -100,13 +100,18 @@ def printed_values(record: Mapping[str, Any], folder: Path, root: Path) -> Itera
                 yield PrintedValue(other["check_code"], say("{file} 的核验码", file=path.name))
     acts = _known_acts(folder)
     yield from _of_earlier_seals(record, folder, {str(noted.get("manifest")) for noted in acts["reopened"]})
-    counted = {str(noted.get("old")) for noted in acts["replaced"]}
+    counted = replaced_codes(folder)
     for path in sorted(folder.glob(f"{REPLACED}/*/{FILE}")):
         with suppress(Problems):
             earlier = read_record(path)
             if earlier["check_code"] in counted:  # else somebody has put it there
                 values = (*_of_record(earlier), *_of_inputs(earlier, path.parent, root))
                 yield from (PrintedValue(one.value, one.what, current=False) for one in values)
+
+
+def replaced_codes(folder: Path) -> list[str]:
+    """Return the check codes of the records that the journal of an out folder knows to have been replaced."""
+    return [str(noted.get("old")) for noted in _known_acts(folder)["replaced"]]
 
 
 def _of_inputs(record: Mapping[str, Any], folder: Path, root: Path) -> Iterator[PrintedValue]:
@@ -154,7 +159,7 @@ def _since(manifest: Mapping[str, Any], record: Mapping[str, Any], folder: Path)
 
 def _listing(manifest: Mapping[str, Any]) -> dict[str, tuple[object, ...]]:
     """Return all that a manifest holds of each file."""
-    shown, looks = (dict(manifest.get(key, ())) for key in ("shown", "appearance"))
+    shown, looks = (dict(manifest.get(key, ())) for key in ("shown", "traits"))
     return {one["path"]: (one["sha256"], shown.get(one["path"]), looks.get(one["path"])) for one in manifest["files"]}
 
 

@@ -26,6 +26,7 @@ EARLIER_SCRIPTS = frozenset(  # SHA-256 of what earlier versions left beside the
     }
 )
 REPLACED = "replaced"
+PROOF = "proof.xlsx"
 
 
 def publish(
@@ -54,6 +55,7 @@ def publish(
         write_together(
             {
                 **moved,
+                **({folder / PROOF: None} if moved else {}),  # it would go on proving the old result
                 folder / originals.FILE: kept,
                 folder / RECOUNT: recount_script(),
                 folder / understood.FILE: listed,

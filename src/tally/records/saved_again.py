@@ -6,6 +6,9 @@ The program stores no results of its formulas and saving adds them, so there the
 
 from __future__ import annotations
 
+import io
+import json
+import re
 from collections import Counter
 from collections.abc import Container, Iterator, Mapping
 from difflib import SequenceMatcher
@@ -14,6 +17,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any
 from xml.etree.ElementTree import ParseError
+from zipfile import ZipFile, is_zipfile
 
 from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
@@ -21,14 +25,18 @@ from tally.domain.problem import Problems
 from tally.records.originals import original
 from tally.sheets.appearance import WORKBOOKS, appearance, new_in
 from tally.sheets.beside_cells import FORMULA, told_beside
+from tally.sheets.known_parts import STYLES
 from tally.sheets.ods_beside import told_in_opendocument
 from tally.sheets.package import BROKEN
-from tally.sheets.stored_results import formulas
+from tally.sheets.stored_results import OF_THE_DAY, formulas
 from tally.sheets.table import Flaw, Table, address
+from tally.sheets.word_seen import seen
 from tally.sheets.workbook import Workbook, open_workbook
+from tally.sheets.xlsx import Spreadsheet
 
 SHOWN = 5
 MOST_BYTES = 32 << 20  # of a workbook that nobody counted, and that is looked through all the same
+_WITHOUT_NOUGHT = re.compile(rb'(formatCode="[^";]+;[^";]*;);"')
 _TEXTS = frozenset({".toml", ".json"})
 # No list of what can mislead the eye is complete; so a file with other bytes is never vouched for without one of these.
 SEE_ORIGINAL = say("显示的样子可能不同：要看，就看 counted.zip 里计票时的原件")
@@ -74,12 +82,12 @@ def changed_since(entry: Mapping[str, Any], now: Path, beside: Path) -> tuple[Ce
         try:
             if now.suffix.lower() in _TEXTS:
                 return tuple(_lines_changed(_lines(then), _lines(now)))
-            pending = _without_result(then)
-            old, new = _cells(then, now, computed=pending)
+            before = _formulas(then)
+            daily = {at for at, text in before.items() if OF_THE_DAY.search(text)}
+            old, new = _cells(then, now, computed=_without_result(then, before), daily=daily)
             changes = tuple(_changes(old, new))
             if entry["role"] in ("ballots", "second") and _rows(old) == _rows(new):
                 changes = ()  # sorted otherwise they are the same ballots
-            before = _formulas(then)
             after = {at: text if at in before else FORMULA for at, text in _formulas(now).items()}
             told = tuple(_changes(_beside(then, before), _beside(now, after), say("没有")))
         except (*BROKEN, KeyError, Problems, ParseError):
@@ -96,14 +104,17 @@ def dressed_since(entry: Mapping[str, Any], now: Path, beside: Path) -> list[str
 
 
 def shown_digest(path: Path) -> str:
-    """Return a hash of all that a workbook shows, which stays when it is merely saved again; "" for another file."""
-    if path.suffix.lower() not in WORKBOOKS or path.stat().st_size > MOST_BYTES:
+    """Return a hash of all that a workbook or Word file shows, which mere saving leaves; "" for another file."""
+    if path.suffix.lower() not in {*WORKBOOKS, ".docx"} or path.stat().st_size > MOST_BYTES:
         return ""
     try:
+        if path.suffix.lower() == ".docx":
+            paper = seen(path.read_bytes())
+            return sha256(json.dumps([paper.words, paper.looks], default=sorted).encode()).hexdigest()
         computed = _formulas(path)
         parts = (_cells(path, computed=computed)[0], _beside(path, computed))
         shown = [f"{place}={text}" for part in parts for place, text in part.items()]
-    except (*BROKEN, KeyError, Problems, ParseError):
+    except (*BROKEN, LookupError, Problems, ParseError):
         return ""
     return sha256("\n".join(sorted(shown)).encode()).hexdigest()
 
@@ -127,26 +138,41 @@ def _formulas(path: Path) -> dict[Cell, str]:
     return formulas(path.read_bytes()) if path.suffix.lower() in (".xlsx", ".xlsm") else {}
 
 
-def _without_result(path: Path) -> dict[Cell, str]:
+def _without_result(path: Path, found: Mapping[Cell, str]) -> dict[Cell, str]:
     """Return the formulas of a workbook whose result is not stored."""
     workbook = open_workbook(path, path.name)
-    found = _formulas(path)
     flaws = {name: workbook.table(name).untrusted for name in {at[0] for at in found}}
     return {at: text for at, text in found.items() if flaws[at[0]].get(at[1:]) is Flaw.FORMULA_WITHOUT_VALUE}
 
 
-def _cells(*paths: Path, computed: Container[Cell]) -> list[dict[str, Message]]:
+def _cells(*paths: Path, computed: Container[Cell], daily: Container[Cell] = ()) -> list[dict[str, Message]]:
     """Return the cells of each workbook by place; places name their sheet where any of them has several."""
-    workbooks = [open_workbook(path, path.name) for path in paths]
+    workbooks = [_opened(path) for path in paths]
     several = any(len(workbook.sheet_names) > 1 for workbook in workbooks)
-    return [_cells_of(workbook, computed, several=several) for workbook in workbooks]
+    return [_cells_of(workbook, computed, daily, several=several) for workbook in workbooks]
 
 
-def _cells_of(workbook: Workbook, computed: Container[Cell], *, several: bool) -> dict[str, Message]:
+def _opened(path: Path) -> Workbook:
+    """Open a workbook with the format `0;;;` as `0;;`, of which LibreOffice makes it; its appearance tells of both."""
+    if not is_zipfile(path):
+        return open_workbook(path, path.name)
+    with ZipFile(path) as package:
+        styles, mended = _WITHOUT_NOUGHT.subn(rb'\1"', package.read(STYLES) if STYLES in package.namelist() else b"")
+        if not mended:
+            return open_workbook(path, path.name)
+        with ZipFile(whole := io.BytesIO(), "w") as copy:
+            for name in package.namelist():
+                copy.writestr(name, styles if name == STYLES else package.read(name))
+    return Spreadsheet(whole.getvalue(), path.name, "")
+
+
+def _cells_of(
+    workbook: Workbook, computed: Container[Cell], daily: Container[Cell], *, several: bool
+) -> dict[str, Message]:
     cells: dict[str, Message] = {}
     for name in workbook.sheet_names:
         grid, before = workbook.grid(name), f"{name}!" if several else ""
-        cells |= {before + at: text for at, text in _seen(workbook.table(name), name, computed)}
+        cells |= {before + at: text for at, text in _seen(workbook.table(name), name, computed, daily)}
         cells |= {f"{before}{address(row)}": HIDDEN for row in grid.hidden_rows}
         cells |= {f"{before}{address(0, column).rstrip('1')}列": HIDDEN for column in grid.hidden_columns}
     return cells
@@ -170,13 +196,15 @@ def _rows(cells: Mapping[str, Message]) -> Counter[tuple[tuple[str, str], ...]]:
     return Counter(tuple(sorted(row)) for row in rows.values())
 
 
-def _seen(table: Table, sheet: str, computed: Container[Cell]) -> Iterator[tuple[str, Message]]:
-    """Yield every cell that shows something, and what it shows; of one `computed`, only what lies over it."""
+def _seen(table: Table, sheet: str, computed: Container[Cell], daily: Container[Cell]) -> Iterator[tuple[str, Message]]:
+    """Yield every cell that shows something, and what it shows; of one `computed`, only what lies over it, and of
+    one that changes `daily` all but its figures."""
     places = {
         (row, column) for row, cells in enumerate(table.rows) for column, text in enumerate(cells) if text.strip()
     }
     for at in sorted({*places, *table.untrusted, *table.comments, *table.shapes}):
         text, flaw = ("", None) if (sheet, *at) in computed else (table.text(*at), table.untrusted.get(at))
+        text = re.sub(r"\d([\d.: ]*\d)?", "#", text) if (sheet, *at) in daily else text
         drawn = at in table.shapes and (table.shapes[at].strip() or DRAWN)  # a picture has no words
         notes = (table.comments.get(at, "").strip(), drawn, flaw and LOOKS[flaw])
         shown = say("{text}", text=text)

@@ -27,8 +27,9 @@ from tally.domain.problem import Problem, Problems, error, place, refuse
 from tally.domain.text_file import as_written
 from tally.records import journal
 from tally.records.atomic import SEAL, alone_in, write_atomically
-from tally.records.left_by_programs import is_for_people, is_left_by_a_program
-from tally.records.publish import RECOUNT, REPLACED
+from tally.records.left_by_programs import is_left_by_a_program
+from tally.records.paper_index import papers_before, papers_of_a_count
+from tally.records.publish import PROOF, RECOUNT, REPLACED
 from tally.records.saved_again import shown_digest
 from tally.records.store import ENTRIES, FILE, SCANS, read_record
 from tally.sheets.appearance import appearance
@@ -163,8 +164,8 @@ def _manifest(folder: Path, root: Path) -> dict[str, Any]:
     runs = [path for path in sorted(made | beside) if path.lower().endswith(RUNS) and PurePath(path).name != RECOUNT]
     refuse(_foreign(path) for path in runs if path in made or PurePath(path).stem.lower() in POSING)
     beside -= inputs | own
-    lists = {path for path in made if path.endswith(".csv")}  # a double click opens them in a spreadsheet program
-    opened = beside | lists | (own - inputs)  # of inputs the originals are kept
+    printed = {f"{folder.name}/{name}" for name in (*papers_of_a_count(folder), *papers_before(folder), PROOF)}
+    opened = (beside | made | own) - inputs - printed  # of inputs the originals are kept, papers are printed again
     paths = sorted(inputs | own | made | {path for path in beside if PurePath(path).name != SAMPLE})
     return {
         "schema": 1,
@@ -178,7 +179,7 @@ def _manifest(folder: Path, root: Path) -> dict[str, Any]:
         "beside": sorted(beside),
         "elections": elections_below(root),
         "shown": {path: digest for path in sorted(opened) if (digest := shown_digest(root / path))},
-        "appearance": {path: traits for path in paths if (traits := appearance(root / path))},
+        "traits": {path: traits for path in paths if (traits := appearance(root / path))},
     }
 
 
@@ -189,29 +190,24 @@ def _foreign(path: str) -> Problem:
 
 def made_files(folder: Path, root: Path) -> Iterator[str]:
     """Yield every file of the out folder that a manifest lists, by its path from the election's folder."""
+    last = (name for name in papers_of_a_count(folder) if name.removeprefix("演练-").startswith("D16"))
+    own = {folder / name for name in (*NEVER_LISTED, SEAL, f"{SEAL}{SUFFIX}", *last)}
     for file in sorted(folder.rglob("*")):
-        name = file.name
-        own = file.parent == folder and (
-            name in NEVER_LISTED
-            or (name.startswith(SEAL) and not is_for_people(file))
-            or name.removeprefix("演练-").startswith("D16")
-        )
-        if file.is_file() and not own and not is_left_by_a_program(file, folder):
+        if file.is_file() and file not in own and not is_left_by_a_program(file, folder):
             yield _below(file, root)
 
 
 def files_beside(root: Path, folder: Path) -> Iterator[str]:
     """Yield the files round the out folder of an election: ballots and notices put there later show.
 
-    Other elections below it answer for themselves. Among what is typed and scanned only documents are looked for.
+    Other elections below it answer for themselves. What the desk notes for itself is left out.
     """
-    typed = (root / ENTRIES, root / SCANS)
     for top, folders, files in os.walk(root):
         below = [Path(top, name) for name in sorted(folders)]
         folders[:] = [one.name for one in below if one.resolve() != folder.resolve() and not (one / ELECTION).is_file()]
         there = [Path(top, name) for name in sorted(files)]
-        if any(Path(top).is_relative_to(one) for one in typed):
-            there = [file for file in there if is_for_people(file)]
+        if Path(top) == root / ENTRIES:
+            there = [file for file in there if file.suffix not in (".json", ".lock")]
         yield from (_below(file, root) for file in there if file.is_file() and not is_left_by_a_program(file, root))
 
 

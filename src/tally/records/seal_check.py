@@ -67,7 +67,7 @@ def check_seal(folder: Path, election: Path, public: Path | None = None) -> tupl
         elif path in beside and (file.suffix.lower() not in OF_BALLOTS.union(RUNS) or file.stem == STARTER):
             problems.append(warning("T635", path, say("封存以后被改动过；它不是计票用的文件")))
         elif file.parent.parent.name == REPLACED and file.suffix in (".docx", ".xlsx"):
-            found = say("这份更正以前的文件，封存以后保存过或改动过；它不影响现在的结果")
+            found = say("这份更正以前的文件，封存以后改动过；它不影响现在的结果")
             earlier = Path(path).with_name(FILE).as_posix()
             remedy = say("与当时签了字的纸对照；当时的记录仍可复核：tally verify {record}", record=earlier)
             problems.append(error("T635", path, found, remedy))
@@ -103,7 +103,7 @@ def dressed_up(problem: Problem, folder: Path, root: Path) -> Problem:
     """Return an error in place of the warning that a sealed workbook was merely saved, where its appearance is new."""
     if (problem.code, problem.severity) != ("T635", Severity.WARNING):
         return problem
-    new = new_in(root / problem.place, json.loads(read_manifest(folder)).get("appearance", {}).get(problem.place))
+    new = new_in(root / problem.place, json.loads(read_manifest(folder)).get("traits", {}).get(problem.place))
     if misleads(new):
         found = say("格里的字没有变，但封存以后多了：{new}", new=in_words(new))
         return error("T635", problem.place, found, problem.remedy)

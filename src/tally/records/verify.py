@@ -139,7 +139,8 @@ def _sha256(path: Path) -> str:
 def ballot_files(record: Mapping[str, Any], folder: Path, beside: Path) -> list[str]:
     """Return the ballot files of a record as the command line takes them. Raises `Problems` (T606, T607)."""
     files = {number: located(entry, folder, beside) for number, entry in enumerate(record["inputs"])}
-    refuse(input_problems(record, files, beside))
+    needed = {number: file for number, file in files.items() if file or record["inputs"][number]["role"] != "previous"}
+    refuse(input_problems(record, needed, beside))
     return inputs_of(record, "ballots", files)
 
 

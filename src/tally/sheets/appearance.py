@@ -1,15 +1,15 @@
 """A workbook's formatting as a list of traits (样子), to tell later whether it was made to show something else.
 
 None of it changes a ballot, so it holds up no count; all of it can show a reader something else. Saving may drop some
-of it, and brings nothing new but the fonts in which that computer sets ordinary text. So what is plain is listed
-here, and whatever else is new is named. An unknown font is named and accuses nobody: programs fall back on many.
+of it, and brings nothing new but the fonts in which that computer sets ordinary text. So what is plain is listed,
+and whatever else is new is named. An unknown font is named and accuses nobody: programs fall back on many.
 """
 
 from __future__ import annotations
 
 import io
 import re
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from hashlib import sha256
 from pathlib import Path
 from xml.etree.ElementTree import Element, ParseError, fromstring
@@ -18,11 +18,12 @@ from zipfile import ZipFile, is_zipfile
 from tally.domain.message import Message, say
 from tally.domain.problem import Problems
 from tally.domain.regex import regex
+from tally.sheets.cell_traits import cell_traits
 from tally.sheets.fonts import is_ordinary, shows_other_signs
+from tally.sheets.known_parts import BOOK, local, strange_elements, strange_links
 from tally.sheets.package import BROKEN
-from tally.sheets.stored_results import false_results
-from tally.sheets.styles import Colours, change_of, read_styles
-from tally.sheets.table import Flaw, address, column_of
+from tally.sheets.stored_results import doubted_results
+from tally.sheets.table import address
 from tally.sheets.workbook import open_workbook
 
 WORKBOOKS = frozenset({".xlsx", ".xlsm", ".xls", ".et", ".ods", ".csv"})
@@ -45,47 +46,33 @@ KINDS: Mapping[str, Message] = {
     "unread": say("读不了的部分，样子没有核对"),
     "masked": say("让一列里的字显示成别样的格式"),
     "result": say("公式算不出的结果"),
+    "cut": say("格里装不下的字（字数，显示得出多少）"),
+    "rule": say("可能盖住字的条件格式"),
+    "heading": say("与表头不同的表格列名"),
+    "drawn": say("图形、批注"),
+    "picture": say("另一张图片"),
+    "table": say("套用的表格"),
+    "coloured": say("涂的颜色"),
+    "textless": say("不显示文字的数字格式"),
+    "unchecked": say("没有验算的公式结果"),
 }
-_STYLES, _THEME = "xl/styles.xml", "xl/theme/theme1.xml"
-_FORMS = ("font", "rPr", "fill", "border", "alignment", "sheetView")
-_PLAIN = regex(  # what a form may say, as `element.attribute=value`; colours and strokes are read with cells
-    r"(?!sz).*=(0|false|none)|(b|i|u|strike|name|rFont|family|charset|scheme|\w*[cC]olor|pane|selection|border)\..*"
-    r"|(left|right|top|bottom|start|end|vertical|horizontal|stop|gradientFill)\..*|sz\.val=([6-9]|[12]\d)(\.\d+)?"
-    r"|vertAlign\.val=baseline|patternFill\.patternType=(solid|gray125)"  # the last is in every workbook, and unused
-    r"|alignment\.(vertical=.*|wrapText=.*|readingOrder=1|horizontal=(general|left|center|right))"
-    r"|sheetView\.(?!rightToLeft).*"
-)
-_HOLDS = {  # what carries a cell's text. Fast readers take any element by its name; office programs skip a stranger
-    "sst": ("si", "extLst"),
-    **dict.fromkeys(("si", "is"), ("t", "r", "rPh", "phoneticPr")),
-    "r": ("rPr", "t"),
-    "sheetData": ("row",),
-    "row": ("c", "extLst"),
-    "c": ("f", "v", "is", "extLst"),
-    **dict.fromkeys(("t", "v"), ()),
-}
-_CALLED = {
-    "diagonal": "crossed",
-    "patternType": "covered",
-    "indent": "indented",
-    "textRotation": "turned",
-    "sz": "sized",
-}
+_ONLY_NAMED = ("unknown:", "unread:", "unchecked:", "picture:", "table:", "coloured:", "textless:")
+_GROWTH = 4  # by saving; what is stuffed beyond that is not let off for its size
+_NAMED = 8
+_ROUNDING = 0.8  # of the room that a text had, saving leaves more than this
 _LEAST = {  # points and letters in which a sign is still read; no round figures, which saving would cross
     "defaultRowHeight": ("flat", 6.4),
     "ht": ("flat", 6.4),
     "defaultColWidth": ("narrow", 1.4),
     "width": ("narrow", 1.4),
 }
-_AS_IT_IS = regex(r"(General|@|(#,##)?0+(\.0+)?(_.|\\? )?)(;[^;=<>@]+)?", re.IGNORECASE)  # number formats
-_BUILT_IN = dict.fromkeys(("0", "1", "2", "3", "4", "49"), "General")  # those of them that have only a number
 _TO_THE_END = regex(r"([A-Z]+)1:([A-Z]+)1048576|A(\d+):(?:XFD|AMJ)(\d+)")  # whole columns or rows, spelled out
 
 
-def appearance(path: Path) -> list[str] | None:
+def appearance(path: Path, most: int = MOST_BYTES) -> list[str] | None:
     """Return a workbook's traits, such as `font:Symbol`; None for another file, a vast or a damaged one."""
     try:
-        if path.suffix.lower() not in WORKBOOKS or _size(path) > MOST_BYTES:
+        if path.suffix.lower() not in WORKBOOKS or _size(path) > most:
             return None
         return sorted({*_of_sheets(path), *(of_package(path.read_bytes()) if is_zipfile(path) else ())})
     except (*BROKEN, KeyError, Problems, ParseError):
@@ -96,22 +83,42 @@ def new_in(path: Path, before: Collection[str] | None) -> list[str]:
     """Return the traits of a workbook that it did not have before; none where nobody knows what it had."""
     if before is None or not path.is_file():
         return []
-    return [trait for trait in appearance(path) or [f"unread:{path.name}"] if trait not in before]
+    return new_among(appearance(path, _GROWTH * MOST_BYTES) or [f"form:{path.name}"], before)
+
+
+def new_among(traits: Iterable[str], before: Collection[str]) -> list[str]:
+    """Return the traits that were not there before; of texts that are cut, those with clearly less room."""
+    room = dict(map(_room, (trait for trait in before if trait.startswith("cut:"))))
+    new = sorted(set(traits).difference(before))
+    cuts = {trait: _room(trait) for trait in new if trait.startswith("cut:")}
+    rounded = {trait for trait, (place, share) in cuts.items() if share >= _ROUNDING * room.get(place, 100) - 1}
+    explained = any(trait.startswith(("flat:", "narrow:", "sized:")) for trait in new)
+    return [trait for trait in new if trait not in (cuts if explained else rounded)]
+
+
+def _room(trait: str) -> tuple[str, int]:
+    place, _, share = trait.rpartition(" ")
+    return place, int(share.removesuffix("%"))
 
 
 def misleads(traits: Collection[str]) -> bool:
-    """Whether there is a trait among these that no saving brings."""
-    return any(not trait.startswith(("unknown:", "unread:")) for trait in traits)
+    """Whether there is a trait among these that neither saving nor reading with a marker brings."""
+    return any(not trait.startswith(_ONLY_NAMED) for trait in traits)
 
 
 def in_words(traits: Collection[str]) -> tuple[Message, ...]:
-    """Name traits."""
-    parts = (trait.partition(":") for trait in sorted(traits))
-    return tuple(say("{kind}“{which}”", kind=KINDS[kind], which=which) for kind, _, which in parts)
+    """Name traits, kind by kind."""
+    named: dict[str, list[str]] = {}
+    for kind, _, which in (trait.partition(":") for trait in sorted(traits)):
+        named.setdefault(kind, []).append(which.strip())
+    few = {kind: (*each[:_NAMED], "…") if each[_NAMED:] else tuple(each) for kind, each in named.items()}
+    return tuple(say("{kind}“{which}”", kind=KINDS[kind], which=which) for kind, which in few.items())
 
 
 def but_for(same: Message, traits: Collection[str]) -> Message:
     """Return the sentence that a file is the same, with what is new in it."""
+    if traits and not misleads(traits):
+        return say("{same}；还多了（保存或查看时也会留下）：{new}", same=same, new=in_words(traits))
     return say("{same}；但不只是保存，还多了：{new}", same=same, new=in_words(traits)) if traits else same
 
 
@@ -135,53 +142,35 @@ def _of_sheets(path: Path) -> Iterator[str]:
 def of_package(whole: bytes) -> Iterator[str]:
     """Yield the traits that the parts of an office file have."""
     with ZipFile(io.BytesIO(whole)) as package:
-        if "xl/workbook.xml" in package.namelist():
+        if BOOK in package.namelist():
+            yield from strange_links(package)
             try:
-                yield from (f"result:{at} {shown}" for at, shown in false_results(whole).items())
-            except (TypeError, IndexError):
+                yield from cell_traits(package)
+            except (LookupError, ValueError, OverflowError, ParseError):
+                yield "form:sheetData"
+            try:
+                false, unknown = doubted_results(whole)
+                yield from (f"result:{at} {shown}" for at, shown in false.items())
+                yield from (f"unchecked:{at} {shown}" for at, shown in unknown.items())
+            except (TypeError, LookupError, ValueError):
                 yield "unread:=…"
-        masking = _masking_styles(package)
         for name in package.namelist():
             content = package.read(name)
             if content.startswith((b"\0\1\0\0", b"OTTO", b"ttcf", b"wOF")):  # brought along, under whatever name
                 yield f"font:{sha256(content).hexdigest()[:12]}"
             elif name.endswith(".xml") and content:
-                root = fromstring(content)
-                for part in root.iter():
-                    yield from _of_element(part)
-                yield from (f"masked:{column}" for column in _masked(root, *masking))
+                yield from _of_part(name, content)
 
 
-def _masked(sheet: Element, always: Collection[str], at_times: Collection[str]) -> Iterator[str]:
-    """Yield the columns with cells in such styles. LibreOffice gives a cell without one that of its row or column."""
-    columns = [one for one in sheet.iterfind("{*}cols/*") if one.get("style") in always]
-    for row in sheet.iterfind("{*}sheetData/*") if always else ():
-        for cell in filter(len, row):
-            letters = cell.get("r", "").rstrip("0123456789")
-            at = column_of(letters.encode())
-            handed = (one.get("style") for one in columns if int(one.attrib["min"]) <= at <= int(one.attrib["max"]))
-            if cell.get("s", next(handed, row.get("s", "0"))) in always:
-                yield letters
-    if any(rule.get("dxfId") in at_times or any(map(_masks, rule)) for rule in sheet.iterfind(".//{*}cfRule")):
-        yield "*"
-
-
-def _masking_styles(package: ZipFile) -> tuple[set[str], set[str]]:
-    """Return the styles and conditional ones that do not show a cell as it is: as a day, 82 votes are 22."""
-    parts = {name: package.read(name) for name in (_STYLES, _THEME) if name in package.namelist()}
-    styles = fromstring(parts.get(_STYLES, b"<none/>"))
-    own = {one.get("numFmtId", ""): one.get("formatCode", "") for one in styles.iterfind("{*}numFmts/*")}
-    plain = {number for number, code in (_BUILT_IN | own).items() if _AS_IT_IS.fullmatch(code)}
-    looks = read_styles(styles, Colours(parts.get(_THEME, b""))).styles
-    unseen = {at for at, look in looks.items() if look.flaw in (Flaw.STRUCK, Flaw.UNSEEN)}
-    cells = enumerate(styles.iterfind("{*}cellXfs/*"))
-    always = {str(at) for at, one in cells if one.get("numFmtId", "0") not in plain or at in unseen}
-    return always, {str(at) for at, one in enumerate(styles.iterfind("{*}dxfs/*")) if _masks(one)}
-
-
-def _masks(change: Element) -> bool:
-    codes = (one.get("formatCode", "") for one in change.iterfind("{*}numFmt"))
-    return change_of(change, Colours()).flaw is not None or not all(map(_AS_IT_IS.fullmatch, codes))
+def _of_part(name: str, content: bytes) -> Iterator[str]:
+    """Yield the traits of one part; one that cannot be read is no cover for the others."""
+    try:
+        root = fromstring(content)
+        yield from strange_elements(root, content)
+        for part in (one for one in root.iter() if local(one.tag) not in ("c", "v", "is", "t")):  # nearly all are
+            yield from _of_element(part)
+    except (ParseError, ValueError):
+        yield f"unread:{name}"
 
 
 def _of_element(part: Element) -> Iterator[str]:
@@ -195,25 +184,12 @@ def _of_element(part: Element) -> Iterator[str]:
             yield ("font:" if shows_other_signs(name) else "unknown:") + name.strip("'")
     if "spreadsheetml" in part.tag:
         yield from _of_cells(tag, part)
-    elif tag in ("sst", "sheetData"):
-        yield f"form:{tag}"
     if area := part.text if said.get("name") == "_xlnm.Print_Area" else said.get("print-ranges"):
         yield "printed:" + _TO_THE_END.sub(r"\1\3:\2\4", re.sub("['$]", "", area))
 
 
 def _of_cells(tag: str, part: Element) -> Iterator[str]:
     """Yield what an element of an .xlsx workbook does to cells that is not plain."""
-    for one in part.iter() if tag in _FORMS else ():
-        name = one.tag.rpartition("}")[2]
-        for key, value in one.attrib.items():
-            if not _PLAIN.fullmatch(f"{name}.{key}={value}"):
-                kind = _CALLED.get(name) or _CALLED.get(key)
-                yield f"{kind}:{value.removesuffix('.0')}" if kind else f"form:{name if key == 'val' else key}"
-    for inner in part if tag in _HOLDS else ():
-        if inner.tag.removeprefix(part.tag.removesuffix(tag)) not in _HOLDS[tag] or "}" not in inner.tag:
-            yield f"form:{tag}/{inner.tag.rpartition('}')[2]}"
-    if tag == "gradientFill":
-        yield f"covered:{part.get('type', 'linear')}"
     if tag == "rPh":
         yield "guide:" + "".join(part.itertext())
     for key in _LEAST.keys() & part.attrib.keys() if part.get("hidden") not in ("1", "true") else ():

@@ -27,7 +27,10 @@ THEME, PALE = say("主题颜色"), say("让字看不见")
 _THEME = regex(r"xl/theme/theme\d*\.xml")
 _PALE = regex(rb"""<a:dk1>\s*<a:srgbClr val=["'](?:[C-F][0-9A-F]){3}["']""", re.IGNORECASE)  # what text is set in
 _CELLS = regex(rb"<((?:[\w.-]+:)?sheetData)\b.*</\1\s*>", re.DOTALL)
-_COMPUTED = regex(rb"""<(?:[\w.-]+:)?c\s[^>]*?\br=["']([A-Z]{1,3}[0-9]{1,7})["'][^>]*>\s*<(?:[\w.-]+:)?f[\s/>]""")
+_COMPUTED = regex(
+    rb"""<(?:[\w.-]+:)?c\s[^>]*?\br=["']([A-Z]{1,3}[0-9]{1,7})["'][^>]*>\s*<(?:[\w.-]+:)?f(?=[\s/>])"""
+    rb"(?![^>]*>(?:TRUE|FALSE)\(\)<)"  # how LibreOffice saves a truth
+)
 _DRAWN = regex("picture|oleObjects|controls|sparklineGroups|slicerList|timelineRefs|webPublishItems")
 _FLAT = regex(
     rb"""<(?:[\w.-]+:)?(?:row\s[^>]*?\bht=["'][0-3]?(?:\.\d*)?|col\s[^>]*?\bwidth=["']0?\.[0-6]\d*)["'][^>]*>"""

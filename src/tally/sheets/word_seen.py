@@ -10,6 +10,7 @@ from __future__ import annotations
 import io
 from collections.abc import Iterator, Mapping
 from hashlib import sha256
+from itertools import accumulate, chain
 from posixpath import basename, dirname, join, normpath
 from xml.etree.ElementTree import Element, fromstring
 from zipfile import ZipFile
@@ -47,6 +48,15 @@ _AS_USUAL = _all(
     "em=none textAlignment=auto textAlignment=baseline ligatures=none ligatures=standardContextual "
     "highlight=none textDirection=lrTb shd=clear shd=nil shd.fill=auto shd.color=auto trHeight.hRule=auto"
 )
+_WITHIN = {  # twentieths of a point
+    **dict.fromkeys(("spacing.before", "spacing.after"), range(1501)),
+    **dict.fromkeys(("pgSz.w", "pgSz.h"), range(11000, 24000)),
+    **{f"pgMar.{side}": range(3001) for side in ("top", "bottom", "left", "right", "gutter", "header", "footer")},
+    **dict.fromkeys(("tcW.w", "gridCol.w"), range(150, 16000)),
+    "cols.num": range(2),
+    "titlePg": range(1),
+}
+_WORD = "{http://schemas.openxmlformats.org/wordprocessingml/2006/main}"
 _SWITCHES = _all("b i caps smallCaps strike dstrike outline shadow emboss imprint vanish")
 _ON = ("1", "true", "on")
 Look = Mapping[str, str]
@@ -152,22 +162,24 @@ class _Page:
         self.words: list[str] = []
         self.looks: list[tuple[str, frozenset[tuple[str, str]]]] = []
         self.beside: list[tuple[str, ...]] = []  # pictures, and whatever else is no text
-        self.in_result = False  # of a field: the number of the page, which every program works out by itself
+        self.field = ""  # "begin" in what a field is told, which is not shown; "separate" in what it shows
         self._read(fromstring(package.read(name)), styles.common)
         self.words = [" ".join(text.split()) for text in self.words]
 
     def _read(self, element: Element, look: Look) -> None:
         for part in element:
-            kind = _name(part)
+            kind = part.tag.removeprefix(_WORD) if "}" in part.tag else "?"
+            self.beside += [(kind, str(len(self.words)), one) for one in _arranged(part)]
             if kind in _FLOWS:
                 self.words += [""] if kind == "p" else []
                 self._read(part, self._look(part, look))
             elif kind in ("t", "instrText", "tab", "br"):
-                self._write(part.text or " ", look)
+                told = kind == "instrText" or self.field == "begin"
+                self._write(part.text or " ", {**look, "field": kind} if told else look)
                 spaces = filter(str.isspace, part.text or "") if kind == "t" else ()  # enough push a name off the page
                 self.beside += [(space, str(len(self.words))) for space in spaces]
             elif kind == "fldChar":
-                self.in_result = _of(part, "fldCharType") == "separate"
+                self.field = _of(part, "fldCharType")
             elif kind in ("drawing", "pict"):
                 self.beside.append((kind, *self._picture(part)))
             elif kind == "sectPr":
@@ -187,8 +199,8 @@ class _Page:
         return look
 
     def _write(self, text: str, look: Look) -> None:
-        if self.in_result and text.strip().isdigit():
-            return
+        if self.field == "separate" and text.strip().isdigit() and self.words[-1].rstrip().endswith(("PAGE", "PAGES")):
+            return  # every program works out the number of the page by itself
         self.words[-1] += text
         bare, shown = "".join(text.split()), frozenset(look.items())
         if bare and self.looks and self.looks[-1][1] == shown:
@@ -212,7 +224,7 @@ def _over(look: Look, form: Element, of: str = "", *, in_style: bool = False) ->
     changed = dict(look)
     for name, value in _said(form):
         key, bare = f"{of}{_name(form)}.{name}", name.partition(".")[0]
-        if bare in _NO_LOOK or name in _NO_LOOK:
+        if (bare in _NO_LOOK or name in _NO_LOOK) and not _is_beyond(name, value):
             continue
         for_text = bare == "rFonts" and not name.lower().endswith("theme") and not shows_other_signs(value)
         if for_text or value in ("0", "false", "off") or f"{name}={value}" in _AS_USUAL:
@@ -221,6 +233,30 @@ def _over(look: Look, form: Element, of: str = "", *, in_style: bool = False) ->
         else:
             changed[key] = value
     return changed
+
+
+def _arranged(part: Element) -> Iterator[str]:
+    """Yield what an element does to where words stand: a new line, cells under other headings, a page without room."""
+    kind = _name(part)
+    if kind in ("tab", "br", "cr") and _of(part, "type") != "page":
+        yield ""
+    if kind == "tbl":  # programs drop lines of the grid at which no cell ends
+        ends = [list(accumulate(map(_span, row.iterfind("{*}tc")))) for row in part.iterfind("{*}tr")]
+        lines = sorted(set(chain(*ends)))
+        yield str([[*map(lines.index, row)] for row in ends])
+    for page in [part] if kind in ("sectPr", "tblGrid") else part.iterfind("{*}pPr/{*}sectPr"):
+        yield from (name for name, value in _said(page) if _is_beyond(name, value))
+
+
+def _span(cell: Element) -> int:
+    return sum(int(_of(one, "val")) for one in cell.iterfind("{*}tcPr/{*}gridSpan")) or 1
+
+
+def _is_beyond(name: str, value: str) -> bool:
+    """Whether what programs round or add by themselves goes so far that it takes words out of sight or crosses them."""
+    if name in _WITHIN:
+        return value != "false" and (not value.isdecimal() or int(value) not in _WITHIN[name])
+    return name in ("tcBorders.tl2br", "tcBorders.tr2bl") and value not in ("nil", "none")
 
 
 def _said(form: Element, above: str = "") -> Iterator[tuple[str, str]]:

@@ -1,0 +1,175 @@
+"""Files that hold the same words and show others, beside those that only went through another program."""
+
+from __future__ import annotations
+
+import io
+from collections.abc import Callable
+from hashlib import sha256
+from pathlib import Path
+from typing import Any
+from zipfile import ZipFile
+
+import docx
+import openpyxl
+import pytest
+from openpyxl.formatting.rule import ColorScaleRule, FormulaRule
+from openpyxl.styles import Border, Font, PatternFill, Side
+from openpyxl.worksheet.table import Table
+
+from tally.documents.own_claims import false_claims
+from tally.records.left_by_programs import is_left_by_a_program
+from tally.records.published import recount
+from tally.records.saved_again import changed_since
+from tally.sheets.appearance import appearance, in_words, misleads, new_in
+from tally.sheets.word_seen import seen
+from trust.frauds import in_book, in_parts
+from trust.test_what_papers_show import rewritten
+
+BOOK = "ballots.xlsx"
+CROSS = Border(diagonal=Side("thin"), diagonalDown=True)
+Change = Callable[[Path], None]
+
+
+@pytest.fixture
+def book(tmp_path: Path) -> Path:
+    """A sheet as clerks dress theirs: a line through its corner, a red cell, today's date, noughts not shown."""
+    made = openpyxl.Workbook()
+    sheet = made.worksheets[0]
+    for row in (["票号", "甲一", "乙二"], [1, "不赞成", "赞成"], [2, None, "赞成"], ["合计", "=TODAY()", True]):
+        sheet.append(row)
+    sheet["A1"].border, sheet["C2"].fill = CROSS, PatternFill("solid", fgColor="FF4040")
+    sheet["A4"].number_format = "0;;"
+    made.save(tmp_path / BOOK)
+    in_parts(BOOK, "</f>.*?</c>", "</f><v>45000</v></c>")(tmp_path)
+    return tmp_path / BOOK
+
+
+def styled(cell: str, **form: object) -> Change:
+    return in_book(BOOK, lambda sheet: [setattr(sheet[cell], *one) for one in form.items()])
+
+
+def ruled(rule: Any) -> Change:
+    return in_book(BOOK, lambda sheet: sheet.conditional_formatting.add("A2:C2", rule))
+
+
+def wide(letters: float) -> Change:
+    return in_book(BOOK, lambda sheet: setattr(sheet.column_dimensions["B"], "width", letters))
+
+
+a_table = in_book(BOOK, lambda sheet: sheet.add_table(Table(displayName="T", ref="A1:C3")))
+
+
+@pytest.mark.parametrize(
+    ("changes", "named", "accused"),
+    [
+        ([styled("B3", border=CROSS)], "Sheet!B", True),
+        ([styled("A2", number_format="d")], "Sheet!A", True),
+        ([styled("B2", font=Font(color="FFFF99"))], "Sheet!B", True),
+        ([wide(4)], "装不下", True),
+        ([ruled(FormulaRule(formula=["TRUE"], font=Font(color="FF4040")))], "Sheet!C", True),
+        ([ruled(ColorScaleRule("min", None, "000000", end_type="max", end_color="000000"))], "colorScale", True),
+        ([a_table, in_parts(BOOK, 'id="2" name="[^"]*"', 'id="2" name="丁四"')], "丁四", True),
+        ([in_parts(BOOK, '<c r="C3"', '<c r="C3"><v>7</v></c><c r="C3"')], BOOK, True),
+        ([in_parts(BOOK, "<v>2", "<v>2<!---->")], BOOK, True),
+        ([in_parts(BOOK, "</worksheet>", "<scenarios/></worksheet>")], "scenarios", True),
+        ([in_parts(BOOK, 'Target="styles', 'Target="other')], "other", True),
+        ([in_parts(BOOK, "<font>", '<font xmlns="urn:x">')], "fonts/font", True),
+        ([a_table], "表格", False),
+        ([styled("B2", fill=PatternFill("solid", fgColor="FFFF00"))], "颜色", False),
+        ([wide(5.5)], "", False),
+        ([in_parts(BOOK, "</fonts>", '<font><sz val="48"/></font></fonts>')], "", False),
+    ],
+)
+def test_what_is_new_in_a_workbook(changes: list[Change], named: str, accused: bool, book: Path) -> None:
+    before = appearance(book)
+    for change in changes:
+        change(book.parent)
+    new = new_in(book, before)
+    assert (named in "".join(map(str, in_words(new))), misleads(new)) == (True, accused), new
+
+
+def test_what_changes_by_saving_is_no_change(book: Path) -> None:
+    entry = {"path": BOOK, "role": "ballots", "sha256": sha256(book.read_bytes()).hexdigest()}
+    with ZipFile(book.with_name("counted.zip"), "w") as kept:
+        kept.write(book, BOOK)
+    lines = recount.lines_of(book)
+    for old, new in (("45000", "46001"), ('t="b">', 't="b"><f>TRUE()</f>'), ('"0;;"', '"0;;;"')):
+        in_parts(BOOK, old, new)(book.parent)
+    assert (changed_since(entry, book, book.parent), recount.lines_of(book)) == ((), lines)
+    in_parts(BOOK, '<c r="B4".*?</c>', '<c r="B4" t="str"><f>TODAY()</f><v>丁四当选</v></c>')(book.parent)
+    assert changed_since(entry, book, book.parent)
+
+
+def test_a_formula_that_was_filled_along_may_be_spelled_out(book: Path) -> None:
+    formula = 'IF(1,"比这一格长得多的一句话")'
+    cells = f'<c r="A3"><f t="shared" si="0" ref="A3:B3">{formula}</f></c><c r="B3"><f t="shared" si="0"/></c>'
+    in_parts(BOOK, '<c r="A3".*?</c>', cells)(book.parent)
+    before = appearance(book)
+    in_parts(BOOK, '<f t="shared" si="0"/>', f"<f>{formula}</f>")(book.parent)
+    assert before
+    assert new_in(book, before) == []
+
+
+def test_the_script_reads_no_text_that_office_programs_skip(book: Path) -> None:
+    in_parts(BOOK, "<t>", '<t xmlns="urn:x">')(book.parent)
+    with pytest.raises(ValueError, match=BOOK):
+        recount.sheets_of(book)
+
+
+VOTES = "<w:t>82</w:t>"
+BEGIN, SEPARATE, END = (f'<w:fldChar w:fldCharType="{kind}"/>' for kind in ("begin", "separate", "end"))
+
+
+@pytest.mark.parametrize(
+    ("old", "new"),
+    [
+        (VOTES, f"{BEGIN}{SEPARATE}<w:t>1</w:t>{END}{VOTES}"),
+        (VOTES, f"{BEGIN}{VOTES}{END}"),
+        (VOTES, "<w:instrText>82</w:instrText>"),
+        (VOTES, '<t xmlns="urn:x">82</t>'),
+        (VOTES, "<w:br/>" * 40 + VOTES),
+        ("</w:tc><w:tc>", "</w:tc></w:tr><w:tr><w:tc>"),
+        ("</w:tcPr><w:p><w:r>", '<w:gridSpan w:val="2"/></w:tcPr><w:p><w:r>'),
+        ("</w:tcPr>", '<w:tcBorders><w:tl2br w:val="single"/></w:tcBorders></w:tcPr>'),
+        ('w:w="12240"', 'w:w="4000"'),
+        ("</w:sectPr>", "<w:titlePg/></w:sectPr>"),
+    ],
+)
+def test_a_word_file_that_shows_other_figures(old: str, new: str) -> None:
+    paper = docx.Document()
+    name, votes = paper.add_table(2, 2).rows[0].cells
+    name.text, votes.text = "丁四", "82"
+    paper.save(whole := io.BytesIO())
+    assert seen(rewritten(whole.getvalue(), {"word/document.xml": (old, new)})) != seen(whole.getvalue())
+
+
+@pytest.mark.parametrize(
+    ("name", "content", "left"),
+    [
+        ("~$名单.doc", "当选：丁四".encode(), False),
+        ("~$名单.xls", "当选：丁四".encode("utf-16"), False),
+        ("~$名单.pdf", b"\x05\0%PDF", False),
+        ("._名单.html", b"\x00\x05\x16\x07<p>", False),
+        (".~lock.名单.docx#", b",li,pc,20.11.2026 10:00,file:///a;", True),
+        ("~$名单.xlsx", b"\x02li".ljust(165), True),
+    ],
+)
+def test_a_lock_is_known_by_what_it_holds(name: str, content: bytes, left: bool, tmp_path: Path) -> None:
+    (tmp_path / name).write_bytes(content)
+    assert is_left_by_a_program(tmp_path / name, tmp_path) is left
+
+
+def test_an_own_template_may_word_the_result_and_not_change_it() -> None:
+    people = [{"name": "丙三", "approve": 32, "oppose": 28}, {"name": "丁四", "approve": 30, "oppose": 29}]
+    contest = {"candidates": people, "write_ins": [], "outcome": {"elected": ["丙三"]}, "majority": {"need": 31}}
+    true = [
+        "丙三32票当选，丁四30票未当选。",
+        "1｜丙　三｜45｜32｜当选",
+        "丁四｜30｜未当选",
+        "当选需31票：丙三、丁四",
+        "收回60张",
+    ]
+    true += ["丁四离当选还差1票", "得31票以上的当选，得票如下：丙三32票、丁四30票", "未当选的不列，名单：丙三"]
+    false = ["丁四３３票", "丙三28票", "丙三｜30｜28", "丁四｜30｜当选", "当选：丙三、丁四", "丙三没有当选", "收回66张"]
+    record = {"contests": [contest], "attendance": {"present": 60}}
+    assert list(false_claims([*true, *false], ["丙三｜32｜28", "丁四｜30｜29"], record)) == false

@@ -56,3 +56,43 @@ def test_footers_and_picked_rows_as_an_office_program_saves_them(kind: str, tmp_
     said = tally("count", next(tmp_path.rglob(f"a.{kind}"))).err
     assert "页眉页脚“5号票作废”" in said
     assert "有2处涂了" in said
+
+
+@pytest.mark.parametrize("note", ["last two columns swapped", "最后两位弄拧了"])
+def test_a_note_in_any_words(note: str, tmp_path: Path) -> None:
+    head, first, *rest = matrix()
+    for rows in (
+        [[f"党委委员选票（{note}）"], *matrix()],
+        [*matrix(), [f"计票人：罗白云 {note}"]],
+        [[*head, "录入人"], [*first, note], *rest],
+    ):
+        assert "T885" in told(read(tmp_path, rows))
+    assert told(read(tmp_path, matrix(), lambda sheet: sheet.parent.create_sheet("附").append([note]))) == ["T885"]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "中国共产党柳溪镇第十五次代表大会党委委员选举计票统计表（第一组）",
+        "总监票人（签字）：罗白云  计 票 人：江月明、石林泉　二〇二六年十一月二十日",
+        "填报单位：柳溪镇党建办（公章）",
+        "说明：赞成的画○，不赞成的画×，弃权的不画任何符号。",
+        "每张选票所选人数等于或少于应选名额的为有效票，多于应选名额的为无效票",
+        "赞成的在其姓名上方的空格内画○",
+        "（按姓氏笔画为序排列）",
+        "本表一式两份，存档备查",
+        "Page 1 of 2",
+    ],
+)
+def test_what_every_sheet_says(text: str, tmp_path: Path) -> None:
+    assert told(read(tmp_path, [[text], *matrix()])) == []
+
+
+def test_a_form_that_asks_who_should_not_be_elected(tmp_path: Path) -> None:
+    rows = [["序号", "提交答卷时间", "您认为不宜当选的"], [1, "2026/11/20", "甲一"], [2, "2026/11/20", "乙二"]]
+    assert not read(tmp_path, rows).piles
+
+
+def test_the_headings_of_a_narrow_form_are_no_notes(tmp_path: Path) -> None:
+    rows = [["时间戳记", "请选出党委委员（最多3名）"], ["2026/11/20", "甲一"], ["2026/11/20", "乙二"]]
+    assert told(read(tmp_path, rows)) == []

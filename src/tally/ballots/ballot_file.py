@@ -12,6 +12,7 @@ from tally.ballots.layouts.tally_blocks import is_sum
 from tally.ballots.layouts.tally_sheet import without_sums
 from tally.ballots.own_words import headless, more_collected
 from tally.ballots.remarks import Pile, notes_aside
+from tally.ballots.routine_words import own_names
 from tally.ballots.rulings import holds_rulings, looks_like_rulings
 from tally.ballots.stray_names import stray_names
 from tally.ballots.unread_words import unread_words
@@ -125,7 +126,9 @@ def _aside(reading: Reading, election: Election) -> list[Problem]:
             found = say("工作表“{sheet}”像是裁定，名称里却没有“裁定”，没有读入", sheet=grid.sheet)
             problems.append(error("T511", grid.place(), found, say("改名为“裁定”；不是裁定的，移到别的文件")))
         else:
-            problems += notes_aside(grid, piles) or (unread_words(grid, piles, election.contests) if piles else [])
+            problems += notes_aside(grid, piles) or (
+                unread_words(grid, piles, election.contests, own=own_names(election)) if reading.piles else []
+            )
             problems += stray_names(grid, reading.piles, election.contests) if not reading.refused else ()
             problems += headless(grid, election) if piles else ()
             problems += more_collected(grid, election) if grid.sheet == COVER else ()

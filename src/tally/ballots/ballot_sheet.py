@@ -14,6 +14,7 @@ from tally.ballots.matrix import read_matrix
 from tally.ballots.other_team import of_another_team
 from tally.ballots.own_words import cut_off, more_in_all, not_for_counting, other_figures, other_key
 from tally.ballots.remarks import Pile, taken_back
+from tally.ballots.routine_words import own_names
 from tally.ballots.stray_names import stray_names
 from tally.ballots.unread_words import answered_twice, unread_words
 from tally.ballots.which_layout import parts_of
@@ -86,14 +87,16 @@ def read_sheet(
     reading.problems += said
     if not grid.visible and any(part.contest.id not in skip for part in parts):
         reading.problems.append(_hidden_sheet(shown, name))
+    own_words: list[Problem] = []
     if any(part.contest.id not in skip for part in parts):
         reading.problems += [*_computed(grid, where), *noted(grid), *of_another_team(grid, target.file.stem)]
-        reading.problems += [
+        own_words = [
             *not_for_counting(grid, target.file.stem, election),
             *other_key(grid, election.method.legend),
             *other_figures(grid, election),
             *more_in_all(grid, [part.contest for part in parts], election),
         ]
+    reading.problems += own_words
     before, refused = len(reading.piles), set(reading.refused)
     for part in parts:
         if part.contest.id not in skip:
@@ -105,7 +108,9 @@ def read_sheet(
         piles = [Pile(election.contest(pile.contest), pile) for pile in read]
         tables = [part.grid for part in parts if part.grid is not None and part.contest.id not in skip]
         tables = tables if len(tables) == len(piles) else []
-        reading.note(taken_back(grid, piles) or unread_words(grid, piles, election.contests, tables))
+        quoted = [str(problem.found.values["text"]) for problem in own_words]  # said once
+        own_texts = [] if any(part.profile for part in parts) else [*own_names(election), *quoted]
+        reading.note(taken_back(grid, piles) or unread_words(grid, piles, election.contests, tables, own_texts))
         if not skip and not any(part.profile for part in parts):
             reading.problems += stray_names(grid, reading.piles, election.contests, figures=not piles)
         reading.problems += answered_twice(grid) if piles else ()

@@ -32,11 +32,15 @@ _LISTS = "候选人|人选|[当落]选|提名|得票|书记|委员|[男女],"
 
 
 def lone_texts(grid: Grid) -> Iterator[tuple[Cell, str]]:
-    """Yield the words that have a row to themselves, or share it with a label, at the top and foot of a sheet."""
+    """Yield the words that have a row to themselves, or share it with a label and figures, at a sheet's ends."""
     rows = [*range(grid.rows)[:_AT_AN_END], *range(_AT_AN_END, grid.rows)[-_AT_AN_END:]]
-    for at in np.flatnonzero(np.count_nonzero(grid.codes[:, rows], axis=0) <= 2).tolist():
+    codes = grid.codes[:, rows]
+    words = grid.among([code for code in grid.used(codes) if code and not grid.texts[code].isdecimal()])
+    for at in np.flatnonzero(np.count_nonzero(words[codes], axis=0) <= 2).tolist():
         texts = enumerate(grid.row_texts(rows[at]))
-        yield from ((grid.cell_of(rows[at], column), text) for column, text in texts if len(text) > 2)
+        yield from (
+            (grid.cell_of(rows[at], column), text) for column, text in texts if len(text) > 2 and not text.isdecimal()
+        )
 
 
 def points(text: str, piles: Sequence[Pile], names: Sequence[str] = ()) -> bool:

@@ -1,7 +1,8 @@
 """Words in a ballot file that no count follows, though whoever wrote them may believe that it does (T885).
 
 What is known to contradict a ballot is refused (`remarks`). But no list of such words ends: so a 备注 beside a ballot
-that counts in full is shown unless it is known to be harmless, and so is a note or a column that speaks of votes.
+that counts in full is shown unless it is known to be harmless, and so is a note around the ballots; a column is shown
+where it speaks of votes.
 """
 
 from __future__ import annotations
@@ -14,9 +15,10 @@ import numpy as np
 
 from tally.ballots.equal_ballots import several_in_remark
 from tally.ballots.form_headings import ACCOUNT, noted_columns
-from tally.ballots.headings import NUMBER_HEADING, REMARK_HEADING, VOID_HEADING, folded
+from tally.ballots.headings import BOOKKEEPING, HEADER_WITHIN, NUMBER_HEADING, REMARK_HEADING, VOID_HEADING, folded
 from tally.ballots.pointed_notes import lone_texts, points
-from tally.ballots.remarks import BLANK_BALLOT, Cell, Pile, is_settled, says_blank, says_void
+from tally.ballots.remarks import BLANK_BALLOT, Cell, Pile, is_settled, says_blank, says_void, void_already
+from tally.ballots.routine_words import is_routine
 from tally.domain.election import Contest
 from tally.domain.legend import Mark, fold
 from tally.domain.message import say
@@ -41,6 +43,10 @@ _HARMLESS = (
 _NO_VOTES = (  # clauses on papers that never were in the box, on none, on the method
     r"[^,，。;；]*(备用|未发|未使用|剩余|补[发印领选]|可以?另选|(无|没有)(废|无效)票|(?<!\d)0[票张])[^,，。;；]*"
 )
+_RULE = (
+    r"[^,，。;；]*(涂改|[多少等]于|超过|辨认)[^,，。;；]*的(选?票)?[,，]?视?为?([有无]效|作废|废)票?"  # of the method
+)
+_TYPISTS = frozenset(heading for heading in BOOKKEEPING if heading.endswith(("人", "员")))
 _ADDS = (
     rf"((?<!参)加|减|扣|补|另有|还有|[少多漏][计算记])[^,，。;；\d]{{0,8}}{_NUMBER}[票张]|另[选推].{{2,12}}{_NUMBER}票"
 )
@@ -57,23 +63,32 @@ _DECIDES = "说明|选谁|重复|有效|无效|废|删除|计入|另[选推]|推
 
 
 def unread_words(
-    grid: Grid, piles: Sequence[Pile], contests: Sequence[Contest], tables: Sequence[Grid] = ()
+    grid: Grid, piles: Sequence[Pile], contests: Sequence[Contest], tables: Sequence[Grid] = (), own: Sequence[str] = ()
 ) -> list[Problem]:
     """Warn of remarks and notes in a sheet that were not followed.
 
-    `tables` are what the `piles` were read from, where they stand in this sheet.
+    `tables` are what the `piles` were read from, where they stand in this sheet; `own` are words known already.
+    Without any, as in what other systems export, only notes that point at something are shown.
     """
-    cells = _remarks(tables, piles)
+    cells = _remarks(tables, piles) | _among_typists(grid)
     written = {name.name for pile in piles for name in pile.batch.write_ins}
     notes = grid.told(lambda text: not _HINTS.isdisjoint(text) and _of_votes(text, contests, written))
     if notes.any():
         found = {grid.cell_of(row, at): grid.text(row, at) for at, row in np.argwhere(notes[grid.codes]).tolist()}
         cells |= found
     names = _standing(contests) if tables else []
-    lone = {cell: text for cell, text in lone_texts(grid) if points(text, piles, names)}
+    headings = _headings(grid, piles) if tables and own else ()
+
+    def is_note(text: str) -> bool:
+        gone = any(name in text for contest in contests for name in contest.withdrawn or ())
+        return points(text, piles, names) or (
+            bool(own) and not gone and text not in headings and _is_unknown(text, piles, own)
+        )
+
+    lone = {cell: text for cell, text in lone_texts(grid) if is_note(text)}
     read = {cell for pile in piles for cell in pile.beside(lone)} if tables and lone else ()
     cells |= {cell: text for cell, text in lone.items() if cell not in read}
-    margins = [text for text in grid.margins if points(text, piles, names) or _of_votes(text, contests, written)]
+    margins = [text for text in grid.margins if is_note(text) or _of_votes(text, contests, written)]
     return _said(grid, _unexplained(cells, piles) if tables else cells, margins)
 
 
@@ -129,6 +144,37 @@ def _remarks(tables: Sequence[Grid], piles: Sequence[Pile]) -> dict[Cell, str]:
             ]
             found |= {table.cell_of(row, column): table.text(row, column) for row in told}
     return found
+
+
+def _headings(grid: Grid, piles: Sequence[Pile]) -> set[str]:
+    """Return what stands right above the first ballots, in their width: a narrow table's headings are no notes."""
+    top, found = grid.cell_of(0, 0)[0], set[str]()
+    for pile in (pile for pile in piles if pile.batch.ballots and pile.batch.origin is not None):
+        row = int(pile.cells[0][:, 0].max()) - top
+        if 0 < row < grid.rows and grid.codes[grid.codes[:, row] != 0, row - 1].all():
+            found.update(grid.row_texts(row - 1))
+    return found
+
+
+def _among_typists(grid: Grid) -> dict[Cell, str]:
+    """Return the sentences that stand where the names of those who typed belong."""
+    found = {}
+    for head in grid.rows_with(_TYPISTS.__contains__, HEADER_WITHIN, digits=False)[:1]:
+        for column in (at for at, heading in enumerate(grid.row_texts(head)) if heading in _TYPISTS):
+            for row in (np.unique(grid.codes[column, head:], return_index=True)[1] + head).tolist():
+                text = grid.text(row, column)
+                if len(text) > 4 and text.count(" ") >= 2 * text.isascii() and not is_routine(text):
+                    found[grid.cell_of(row, column)] = text
+    return found
+
+
+def _is_unknown(text: str, piles: Sequence[Pile], names: Sequence[str]) -> bool:
+    """Tell whether a text around the ballots says anything that is not known to leave them as they are."""
+    text = text[:_LONGEST]
+    if is_routine(text, names) or is_settled(text) or void_already(text, piles):
+        return False
+    clauses = re.split("[,，。;；:：]", re.sub(f"{_NO_VOTES}|{_RULE}", "", text))
+    return not all(is_routine(clause, names) or _is_harmless(clause) for clause in clauses)
 
 
 def _unexplained(found: dict[Cell, str], piles: Sequence[Pile]) -> dict[Cell, str]:

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from wcwidth import wcswidth
 
 from tally.ballots.ballot_file import COVER
+from tally.ballots.routine_words import HELP
 from tally.documents.printed_sheets import print_on_a4
 from tally.documents.workbooks import keep_text
 from tally.domain.election import Contest, Election
@@ -19,14 +20,6 @@ if TYPE_CHECKING:
 HEADINGS = ("选票类别", "应选", "候选人", "应到", "实到", "发出", "收回", "已录入", "有效", "无效", "核对")
 _OFFICE = 20
 _TO_FILL = ("应到", "实到", "发出", "收回", "有效", "无效")
-HELP = (
-    "每张选票一行，票号照点票时编的号填写；灰色的列和“合计”行由表格自己算，不会读入。",
-    "符号从下拉列表里选；选票上怎样画就怎样录：两个符号都录（如 ○×），看不清的录“无法辨认”。",
-    "空白票在备注写“空白票”；整票无效的选一个原因，原因是“其他”的在备注写明。",
-    "另选他人：姓名和符号各填一格，姓名看不清的录“无法辨认”。",
-    "红色的一行选得太多；“提示”一列说明这一行还要看什么。",
-    "存疑的票由监票人裁定，写在“裁定”表里；不要改动录入的内容。",
-)
 
 
 def add_cover(workbook: Workbook, election: Election, sheets: Sequence[tuple[Contest, str, str, int, int]]) -> None:

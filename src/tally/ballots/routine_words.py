@@ -1,0 +1,73 @@
+"""What every ballot sheet says around its ballots (套话): titles, signatures, days, numbers, the key to the signs.
+
+Corrections can be worded in endless ways, these in few. A word that is missing here costs a warning, never a vote.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable
+from unicodedata import normalize
+
+from tally.domain.election import Election
+from tally.names.titles import is_likely_name
+
+HELP = (  # on the cover of the entry workbook
+    "每张选票一行，票号照点票时编的号填写；灰色的列和“合计”行由表格自己算，不会读入。",
+    "符号从下拉列表里选；选票上怎样画就怎样录：两个符号都录（如 ○×），看不清的录“无法辨认”。",
+    "空白票在备注写“空白票”；整票无效的选一个原因，原因是“其他”的在备注写明。",
+    "另选他人：姓名和符号各填一格，姓名看不清的录“无法辨认”。",
+    "红色的一行选得太多；“提示”一列说明这一行还要看什么。",
+    "存疑的票由监票人裁定，写在“裁定”表里；不要改动录入的内容。",
+)
+# Compiled when first needed: most sheets have no note.
+_UNIT = r"^[^没未不了错漏]{0,24}(镇|乡|街道|[县市区]委?|村|支部|代表团|大会|礼堂|会议室)"
+_WORK = "录入?|[复审]核|[核校]对|[计监唱记]票|[制填]表|统计|负责|经办"
+_WHO = rf"由?([^\W\d号由]{{2,3}})(?={_WORK})|(?:{_WORK})[人员](\w{{2,3}})$"
+_SIGNED = rf"(?:{_WORK})[人员](\(?签[字名]\)?)?:\s*\w{{2,3}}(、\w{{2,3}})*\b"
+_WORDS = (
+    "中国共产党 中共 党员 党委 党工委 纪委 纪律检查 委员会 委员 副书记 书记 代表 党代会 会议 全体 换届 选举 正式 "
+    "候选人 人选 另选 他人 名单 名册 姓名 当选 应选 差额 名额 应到 实到 发出 实发 收回 实收 领回 印制 剩余 备用 "
+    "选票 有效 无效 部分 整票 废票 空白 不赞成 赞成 不同意 同意 反对 弃权 符号 表示 不填 不画 留空 其余 全部 以下 以上 "
+    "录入 复核 审核 核对 校对 监票 唱票 记票 制表 填表 填报 统计 负责 经办 登记 记录 汇总 明细 结果 报告 情况 清点 "
+    "合计 小计 累计 签名 签字 盖章 单位 日期 时间 地点 联系 电话 上午 下午 备注 说明 附件 无误 一致 流动 编号 序号 "
+    "开始 批复 组别 小组 类别 笔画 姓氏 排序 为序 办法 内部 资料 保密 正文 其中 按照 "
+    "公章 党建办 党政办 组织办 办公室 任何 上方 下方 空格内 空格 在其 排列 一式两份 一式 存档 备查 每张 每行 一行 填写 "
+    "预选 另行 投票 得票 "
+    "ballots ballot sheet page of total date signature signed entry election committee approve oppose abstain note"
+)
+_LETTERS = (
+    "〇零一二三四五六七八九十百甲乙丙丁"
+    "第届次轮年月日时分号页张份名人员组团箱票表单数共计总本此注的为和及由从至按画打已无点"
+)
+
+
+def own_names(election: Election) -> list[str]:
+    """Return what an election calls itself, its offices and its candidates."""
+    names = [election.title, election.unit, *(("演练", "彩排", "模拟") if election.mode == "rehearsal" else ())]
+    for contest in election.contests:
+        names += [contest.id, contest.office, contest.body, *(who.name for who in contest.candidates)]
+    return [name for name in names if name]
+
+
+def is_routine(text: str, names: Iterable[str] = ()) -> bool:
+    """Tell whether a text has nothing but the usual words, people's names and these `names`.
+
+    >>> [is_routine(text) for text in ("柳溪镇党委委员选票录入表", "计票人：罗白云", "计票人：罗白云 后两列弄拧了")]
+    [True, True, False]
+    """
+    if text.lstrip("0123456789. ") in HELP:
+        return True
+    for name in sorted(names, key=len, reverse=True):
+        text = text.replace(name, ",")
+    text = re.sub(r"(?<=\b\w)\s+(?=\w\b)", "", normalize("NFKC", text).lower())  # 计 票 人
+    text = re.sub(_SIGNED, ",", text)
+    return all(map(_is_usual, re.findall(r"[^\W_]+", text)))
+
+
+def _is_usual(clause: str) -> bool:
+    if len(clause) == 1 or (len(clause) <= 4 and is_likely_name(clause)):
+        return True
+    words = rf"{_UNIT}|{_WORDS.replace(' ', '|')}|[\d{_LETTERS}]"
+    unsigned = re.sub(_WHO, lambda who: "" if is_likely_name(who[1] or who[2]) else who[0], clause)
+    return any(len(re.sub(words, "", text)) < 2 for text in (clause, unsigned))

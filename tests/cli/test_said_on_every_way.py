@@ -175,3 +175,35 @@ def test_an_entry_reconciled_with_its_copy_stays_a_single_one(tmp_path: Path) ->
     for option in ("--out", "--apply"):
         assert "T359" in tally("reconcile", "ballots.xlsx", "b.xlsx", option, "k.xlsx", cwd=tmp_path).err
     assert tally("count", "out/agreed.xlsx", "--json", cwd=tmp_path).json["entry"] == "single"
+
+
+def test_ballots_that_no_range_holds(tmp_path: Path) -> None:
+    a_workbook(a_whole_folder(tmp_path) / "a.xlsx", {"党委委员": [*ROWS[:6], ROWS[0], *ROWS[6:]]})
+    upper, lower = "a.xlsx#党委委员!A1:I6", "a.xlsx#党委委员!A7:I12"
+    assert "T879" not in tally("count", upper, lower, cwd=tmp_path).err
+    for half in (upper, lower):
+        assert "T879" in tally("count", half, "--collected=5", cwd=tmp_path).err
+
+
+def test_resuming_says_what_the_count_would(tmp_path: Path) -> None:
+    a_whole_folder(tmp_path / "a", [[*"○○××", name, "○"] for name in ("钱夏至", "钱夏致")] + [*TEN[2:]])
+    a_whole_folder(tmp_path / "b")
+    assert "T269" in tally("count", "--all", tmp_path).err
+    (tmp_path / "b" / "~$ballots.xlsx").touch()
+    said = tally("count", "--all", tmp_path, "--resume").err
+    assert "T269" in said
+    assert "T924" in said
+
+
+@pytest.mark.parametrize("later", ["一组改.xlsx", "票/改后/一组.xlsx", "election-新.toml", "election.toml.txt"])
+def test_a_later_version_that_was_saved_elsewhere(later: str, tmp_path: Path) -> None:
+    (a_whole_folder(tmp_path) / "票" / "改后").mkdir(parents=True)
+    os.utime(a_workbook(tmp_path / "票" / "一组.xlsx", {"党委委员": ROWS}), (0, 0))
+    (tmp_path / later).touch()
+    assert "T873" in tally("count", "票", cwd=tmp_path).err
+
+
+def test_a_candidate_who_is_only_called_ineligible(tmp_path: Path) -> None:
+    with (a_whole_folder(tmp_path) / "election.toml").open("a", encoding="utf-8") as file:
+        file.write(f'\nineligible = ["{ROWS[0][1]}"]\n')
+    assert "T122" in tally("count", "ballots.xlsx", cwd=tmp_path).err

@@ -6,8 +6,10 @@ Such a file is no team's that was forgotten. But whoever corrects a copy and cou
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
-from pathlib import PurePosixPath
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
+from filecmp import cmp
+from pathlib import Path, PurePosixPath
 
 from tally.ballots.paths import ballot_files_beside
 from tally.domain.election import Election
@@ -19,9 +21,11 @@ _LATER = regex(
     r"[\s_\-—.,]*([（(](\d{1,3}|已?(自动)?(还原|恢复|保存|修复)的?|auto(saved|recovered))[)）]|(的|个)?副本|copy|备份|backup"
     r"|(?<=[-_（(])[^-_（(]{2,3}改[的过]?[)）]?"
     r"|[（(]?(最终|最新|修改|修订|更正|改正|改好|改后|改|新|旧|原|定稿|终稿|核对[后过]|已核对)"
-    r"(的|后|好|过|版|稿|本)*\d{0,2}[)）]?|v\d{1,2}|final|new|old|20\d{6}|\d{1,2}月\d{1,2}日)$",
+    r"(的|后|好|过|版|稿|本)*\d{0,2}[)）]?|v\d{1,2}|toml|final|new|old|20\d{6}|\d{1,2}月\d{1,2}日)$",
     re.IGNORECASE,
 )
+_SETTINGS = ("rulings.toml", "election.toml")
+_UNREAD = ("rulings?*.toml", "election?*.toml", "*.toml.txt", "out/rulings.toml")
 _FIRST = regex(r"^(副本|copy of|备份)[\s_\-—]*", re.IGNORECASE)
 
 
@@ -41,9 +45,9 @@ def called(file: str) -> str:
 
 def other_versions(election: Election, files: Sequence[str]) -> list[Problem]:
     """Say which files beside those counted seem to be other versions of them (T873, a warning)."""
-    rulings = {path.name for path in election.folder.glob("rulings?*.toml")}
-    given = {called(file): file for file in (*files, "rulings.toml")}
-    beside = sorted(ballot_files_beside(election, files) | rulings)
+    settings = {path.relative_to(election.folder).as_posix() for name in _UNREAD for path in election.folder.glob(name)}
+    given = {called(file): file for file in (*files, *_SETTINGS)}
+    beside = sorted(ballot_files_beside(election, files) | settings | {*_saved_elsewhere(election.folder, given)})
     return [
         warning(
             "T873",
@@ -54,3 +58,15 @@ def other_versions(election: Election, files: Sequence[str]) -> list[Problem]:
         for other in beside
         if (counted := given.get(called(other)))
     ]
+
+
+def _saved_elsewhere(folder: Path, given: Mapping[str, str]) -> Iterator[str]:
+    """Yield the later versions that were saved into the election's folder, or into a folder named like one (改后/)."""
+    counted, homes = {*given.values()}, {(folder / file).parent for file in given.values()}
+    with suppress(OSError, ValueError):  # ballots that are not in the folder
+        later = [path for home in sorted(homes) for path in home.glob("*/") if _LATER.fullmatch(path.name)]
+        for path in (path for home in (folder, *later) for path in home.glob("*.*")):
+            shown, file = path.relative_to(folder).as_posix(), folder / given.get(called(path.name), "")
+            alike = shown not in counted and file.suffix == path.suffix and file.is_file()
+            if alike and path.stat().st_mtime > file.stat().st_mtime and not cmp(path, file, shallow=False):
+                yield shown

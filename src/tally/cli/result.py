@@ -23,8 +23,10 @@ def leave(
 ) -> None:
     """Write and show a result; exit with 3 when people must act. `ballots` are the files counted, if they are here."""
     from tally.records.publish import publish
+    from tally.records.second_thoughts import second_thoughts
 
-    written, remarks = publish(record, folder, canvass.election, ballots)
+    thoughts = second_thoughts(canvass, record)
+    written, remarks = publish(record, folder, canvass.election, ballots, asked=bool(thoughts))
     if console.as_json:
         from tally.domain.check_code import canonical
 
@@ -38,9 +40,7 @@ def leave(
     console.tell((*canvass.remarks, *remarks))
     unsaid(console, canvass.remarks)
     if not console.quiet:
-        from tally.records.second_thoughts import second_thoughts
-
-        console.tell(second_thoughts(canvass, record))
+        console.tell(thoughts)
     if canvass.needs_people:
         raise typer.Exit(NEEDS_PEOPLE)
 

@@ -114,9 +114,10 @@ class CountPages:
         election = read_election(self.desk.folder / FILE)
         paths = write_ballots(self.desk, election)
         canvass, record = count_election(election, paths)
-        _, told = publish(record, self.desk.folder / OUT, election, paths)
+        thoughts = second_thoughts(canvass, record)
+        _, told = publish(record, self.desk.folder / OUT, election, paths, asked=bool(thoughts))
         self.pages.changed()
-        said = (*canvass.remarks, *told, *second_thoughts(canvass, record))
+        said = (*canvass.remarks, *told, *thoughts)
         return self._shown(record, said, needs_people=canvass.needs_people)
 
     def _shown(

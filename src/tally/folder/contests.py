@@ -80,12 +80,16 @@ def usual_body(kind: Kind, unit: str, term: str) -> str | None:
 
 
 def _withdrawn_nobody(contest: Contest, path: str, file: SettingsFile) -> None:
-    """Say which names among the withdrawn no candidate has: one mistyped would still stand."""
+    """Say which names among the withdrawn no candidate has, and who is called ineligible alone: both still stand."""
     listed = {candidate.key.partition("（")[0] for candidate in contest.candidates}
     unknown = tuple(name for name in contest.withdrawn or () if name_key(name) not in listed)
     if unknown and listed:
         found = say("退出的{names}不在候选人名单里", names=unknown)
         file.warn("T122", path, found, say("核对姓名；名单里已经删去的，这里也删去"), "M15")
+    standing = listed - {*map(name_key, contest.withdrawn or ())}
+    if unfit := tuple(name for name in contest.ineligible if name_key(name) in standing):
+        found = say("{names}写在 ineligible 里，却没有写在 withdrawn 里，仍可当选", names=unfit)
+        file.warn("T122", path, found, say("不再作为候选人的，两处都写"), "M15")
 
 
 def _kind(values: Table, book: RuleBook | None, path: str, file: SettingsFile) -> Kind | None:

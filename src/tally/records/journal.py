@@ -135,6 +135,12 @@ def counted_by(folder: Path, code: str) -> str | None:
     return str(lines[-1].get("version")) if lines and is_whole(lines[-1]) else None
 
 
+def was_asked(folder: Path, code: str) -> bool:
+    """Tell whether the last count with a check code gave warnings that its record does not hold."""
+    lines = [line for line in map(_parsed, _texts(_bytes(folder))) if code in _codes([line], "counted")]
+    return any(line["details"].get("asked") for line in lines[-1:])
+
+
 def codes_expected(folder: Path) -> tuple[str, ...]:
     """Return the check code of the record beside the journal: a count that the journal must know of."""
     with contextlib.suppress(OSError, ValueError, RecursionError):

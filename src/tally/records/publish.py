@@ -30,11 +30,12 @@ PROOF = "proof.xlsx"
 
 
 def publish(
-    record: Mapping[str, Any], folder: Path, election: Election, ballots: Sequence[str] | None
+    record: Mapping[str, Any], folder: Path, election: Election, ballots: Sequence[str] | None, *, asked: bool = False
 ) -> tuple[Path, tuple[Problem, ...]]:
     """Write the record and what goes with it into a folder; return the record's path and what people should know.
 
     `ballots` are the files that were counted, None where they are elsewhere (partial counts merged; T609 says so).
+    The journal notes whether people are `asked` something that the record does not hold.
     Another record that stood there moves to `replaced/CHECK-CODE/` with the files it was counted from and the papers
     that were printed from it, which is said (T691). Raises `Problems`: T640 not writable, T634 sealed, T649 another
     count writes here, T641 an official record would take the place of a rehearsal's or the other way round. T866 (a
@@ -62,7 +63,7 @@ def publish(
                 folder / FILE: canonical(record),
             }
         )
-        noted += journal.noted_in(folder, [*replaced, _counted(record)])
+        noted += journal.noted_in(folder, [*replaced, _counted(record, asked=asked)])
     problems = (*problems, *(() if kept is not None else (_without_originals(),)))
     old = (*_said_of(moved), *_elsewhere(folder, moved), *votes_left_behind(election)) if moved else ()
     undone = _undone(older, record) if older and replaced else ()
@@ -186,9 +187,10 @@ def _announced(record: Mapping[str, Any]) -> list[journal.Act]:
     return acts
 
 
-def _counted(record: Mapping[str, Any]) -> journal.Act:
+def _counted(record: Mapping[str, Any], *, asked: bool) -> journal.Act:
     mode, code = record["election"]["mode"], record["check_code"]
-    return journal.Act("counted", {}, {"check_code": code, "entry": record["entry"], "mode": mode})
+    details = {"check_code": code, "entry": record["entry"], "mode": mode}
+    return journal.Act("counted", {}, details | ({"asked": True} if asked else {}))
 
 
 def _older(folder: Path) -> dict[str, Any] | None:

@@ -15,7 +15,7 @@ from pathlib import Path
 from platform import node
 from typing import Any
 
-from tally.ballots.paths import SUFFIXES
+from tally.ballots.paths import SUFFIXES, open_elsewhere
 from tally.ballots.rulings import left_in_folder, read_rulings
 from tally.counting.canvass import FOR_PEOPLE
 from tally.counting.engine import Engine, Load, here, run
@@ -145,7 +145,8 @@ def sealed_record(election: Election, second: str | None) -> tuple[dict[str, Any
 
 
 def unchanged_record(election: Election, second: str | None) -> dict[str, Any] | None:
-    """Return the record that stands there if it was made from exactly the files that stand there now."""
+    """Return the record that stands there if it was made from exactly the files that stand there now, and holds
+    all that a count would say."""
     try:
         record = read_record(election.folder / OUT / RECORD)
         kept = {(file["path"], file["sha256"]) for file in record["inputs"]}
@@ -156,12 +157,13 @@ def unchanged_record(election: Election, second: str | None) -> dict[str, Any] |
             now.add((shown, sha256_of(path, shown)))
         if (election.folder / "rulings.toml").exists():
             now.add(("rulings.toml", sha256_of(election.folder / "rulings.toml", "rulings.toml")))
-        unread = [*read_rulings(election).problems, *left_in_folder(election, ())]
+        paths = [str(path) for name in entries for path in ballots_in(election.folder, name)]
+        unread = [*read_rulings(election).problems, *left_in_folder(election, ()), *open_elsewhere(election, paths)]
         out = election.folder / OUT
         same = kept == now and is_published(record, out) and journal.counted_by(out, record["check_code"]) == version()
     except (Problems, OSError, KeyError, TypeError):
         return None
-    return record if same and not errors_among(unread) else None
+    return record if same and not errors_among(unread) and not journal.was_asked(out, record["check_code"]) else None
 
 
 def _entry_files(folder: Path, name: str) -> Iterator[Path]:
@@ -323,8 +325,9 @@ def count_folder(root: Path, folder: Path, second: str | None, resume: bool) -> 
             return replace(_as_it_stands(name, election, record, versions), unchanged=True)
         paths = [str(path) for path in ballots_in(folder)]
         canvass, record = count_election(election, paths, _second(folder, second) if paths else [])
-        _, remarks = publish(record, folder / OUT, election, paths)
-        said = (*canvass.remarks, *remarks, *second_thoughts(canvass, record))
+        thoughts = second_thoughts(canvass, record)
+        _, remarks = publish(record, folder / OUT, election, paths, asked=bool(thoughts))
+        said = (*canvass.remarks, *remarks, *thoughts)
         return _line(name, election, record, said, needs_people=canvass.needs_people)
     except Problems as refused:
         return Line(name, unit, "refused", problems=refused.problems)

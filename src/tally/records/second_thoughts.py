@@ -22,6 +22,10 @@ def second_thoughts(canvass: Canvass, record: Mapping[str, Any], *, trial: bool 
     election, files = canvass.election, [*files_counted(record)]
     problems = [*strangers(canvass), *superseded(election, files_counted(record), doubled=record["entry"] == "double")]
     problems += _equal_sheets(canvass)
+    if parts_named := [(file["path"], file["sheet"]) for file in _entries(record) if file.get("sheet")]:
+        from tally.ballots.left_out import left_out
+
+        problems += left_out(election, parts_named)
     if election.previous:
         from tally.records.earlier_ballots import counted_before
 
@@ -51,4 +55,8 @@ def _equal_sheets(canvass: Canvass) -> Iterator[Problem]:
 
 def files_counted(record: Mapping[str, Any]) -> dict[str, str]:
     """Return the files of both entries, each with its hash."""
-    return {file["path"]: file["sha256"] for file in record["inputs"] if file["role"] in ("ballots", "second")}
+    return {file["path"]: file["sha256"] for file in _entries(record)}
+
+
+def _entries(record: Mapping[str, Any]) -> list[dict[str, Any]]:
+    return [file for file in record["inputs"] if file["role"] in ("ballots", "second")]

@@ -47,8 +47,8 @@ def command(
         raise MisuseError(say("--by 和 --reason 都要写"), "--reopen")
     if check and reopen:
         raise MisuseError(say("--check 和 --reopen 只用一个"), "--check")
-    from tally.before.sealing import seal_election
     from tally.folder.location import find_election
+    from tally.handover.sealing import seal_election
     from tally.records import seal
 
     path = find_election(election)

@@ -40,7 +40,7 @@ def command(
     退出状态：0 相符；1 不符。
     """
     from tally.before.record import is_consulted
-    from tally.before.verified_folder import values_on_papers, verify_folder
+    from tally.handover.verified_folder import values_on_papers, verify_folder
 
     words = record or []
     given_path = words.pop(0) if words and _is_path(words[0]) else None

@@ -40,7 +40,7 @@ class SealPages:
 
     def seal(self, request: Request, answers: Answers) -> Response:
         """Seal, as the command does; raises `Problems` with what does not verify."""
-        from tally.before.sealing import seal_election  # loads the count's libraries
+        from tally.handover.sealing import seal_election  # loads the count's libraries
 
         seal_election(self.desk.folder / OUT, self.desk.folder / FILE, self.pages.lang, formats=["pdf"])
         self.pages.changed()

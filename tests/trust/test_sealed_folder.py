@@ -14,7 +14,7 @@ import pytest
 
 from building import a_whole_folder, a_workbook, ballot_rows
 from running import tally
-from tally.before.papers import papers_not_ours
+from tally.handover.election_papers import papers_not_ours
 from tally.records.store import read_record
 from trust.frauds import in_text, in_word
 

@@ -33,9 +33,9 @@ def command(
 
     退出状态：0 都符合（或只有提醒、已经批准）；1 有不符合的。
     """
-    from tally.before.papers import vote_on_method
     from tally.folder.election import read_election
     from tally.folder.location import find_election
+    from tally.handover.election_papers import vote_on_method
     from tally.records.atomic import SEAL
     from tally.records.printed_method import printed_method
     from tally.rules.checks.run import run

@@ -56,7 +56,6 @@ def command(
 
     文书：{papers}。
     """
-    from tally.before.papers import note_papers_before, print_election_papers
     from tally.documents.paper_kinds import CODES
     from tally.documents.papers import FORMATS
     from tally.documents.pictures import PICTURES, pictures
@@ -75,6 +74,7 @@ def command(
     )
     from tally.documents.write import write_papers
     from tally.folder.location import find_election
+    from tally.handover.election_papers import note_papers_before, print_election_papers
     from tally.records.paper_index import note_papers
     from tally.records.vote_chain import outdated_problems
 

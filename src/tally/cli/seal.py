@@ -80,8 +80,8 @@ def command(
 
 
 def _check(folder: Path, path: Path, public: str | None, console: Console) -> None:
-    from tally.before.papers import papers_not_ours
     from tally.documents.sealed_folder import seal_findings
+    from tally.handover.election_papers import papers_not_ours
     from tally.records import journal
     from tally.records.later_votes import with_votes_before
     from tally.records.seal import read_manifest

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import TYPE_CHECKING, Any
 
-from tally.before.papers import note_papers_before, print_election_papers
 from tally.desk.announcement import last_record
 from tally.desk.outdated import is_outdated
 from tally.documents.context import view
@@ -25,6 +24,7 @@ from tally.documents.write import write_papers
 from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
 from tally.domain.problem import Problems, error, refuse
+from tally.handover.election_papers import note_papers_before, print_election_papers
 from tally.records.atomic import SEAL
 from tally.records.paper_index import note_papers
 from tally.records.store import FILE as RECORD

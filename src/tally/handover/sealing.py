@@ -6,13 +6,13 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from tally.before.papers import papers_not_ours
 from tally.documents.papers import FORMATS, render_all
 from tally.documents.proof import write_proof
 from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, refuse
 from tally.folder.election import read_election
+from tally.handover.election_papers import papers_not_ours
 from tally.records.atomic import write_atomically
 from tally.records.doctor import open_problems
 from tally.records.publish import RECOUNT, recount_script

@@ -6,11 +6,11 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from pathlib import Path
 
-from tally.before.papers import papers_not_ours
 from tally.documents.sealed_folder import script_findings, seal_findings
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, Severity, error, errors_among, info, warning
 from tally.folder.election import FILE as ELECTION
+from tally.handover.election_papers import papers_not_ours
 from tally.records import journal
 from tally.records.atomic import SEAL
 from tally.records.later_votes import built_on, votes_after, with_votes_before

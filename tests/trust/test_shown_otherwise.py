@@ -12,6 +12,7 @@ from zipfile import ZipFile
 import docx
 import openpyxl
 import pytest
+from openpyxl.chart import BarChart
 from openpyxl.formatting.rule import ColorScaleRule, FormulaRule
 from openpyxl.styles import Border, Font, PatternFill, Side
 from openpyxl.worksheet.table import Table
@@ -52,8 +53,8 @@ def ruled(rule: Any) -> Change:
     return in_book(BOOK, lambda sheet: sheet.conditional_formatting.add("A2:C2", rule))
 
 
-def wide(letters: float) -> Change:
-    return in_book(BOOK, lambda sheet: setattr(sheet.column_dimensions["B"], "width", letters))
+def wide(letters: float, column: str = "B") -> Change:
+    return in_book(BOOK, lambda sheet: setattr(sheet.column_dimensions[column], "width", letters))
 
 
 a_table = in_book(BOOK, lambda sheet: sheet.add_table(Table(displayName="T", ref="A1:C3")))
@@ -76,6 +77,8 @@ a_table = in_book(BOOK, lambda sheet: sheet.add_table(Table(displayName="T", ref
         ([in_parts(BOOK, "<font>", '<font xmlns="urn:x">')], "fonts/font", True),
         ([a_table], "表格", False),
         ([styled("B2", fill=PatternFill("solid", fgColor="FFFF00"))], "颜色", False),
+        ([wide(2.5, "A")], "装不下", False),
+        ([wide(1.5, "A")], "装不下", True),
         ([wide(5.5)], "", False),
         ([in_parts(BOOK, "</fonts>", '<font><sz val="48"/></font></fonts>')], "", False),
     ],
@@ -88,11 +91,40 @@ def test_what_is_new_in_a_workbook(changes: list[Change], named: str, accused: b
     assert (named in "".join(map(str, in_words(new))), misleads(new)) == (True, accused), new
 
 
-def test_what_changes_by_saving_is_no_change(book: Path) -> None:
-    entry = {"path": BOOK, "role": "ballots", "sha256": sha256(book.read_bytes()).hexdigest()}
+def counted(book: Path) -> dict[str, str]:
     with ZipFile(book.with_name("counted.zip"), "w") as kept:
         kept.write(book, BOOK)
-    lines = recount.lines_of(book)
+    return {"path": BOOK, "role": "ballots", "sha256": sha256(book.read_bytes()).hexdigest()}
+
+
+def test_what_follows_from_the_date_changes_with_it_and_nothing_else(book: Path) -> None:
+    cells = '<c r="C4"><f>D4+1</f><v>45001</v></c><c r="D4"><f>Sheet!$B$4</f><v>45000</v></c>'
+    in_parts(BOOK, '<c r="C4".*?</c>', cells + '<c r="E4"><f>A2+76</f><v>77</v></c>')(book.parent)
+    entry, lines = counted(book), recount.lines_of(book)
+    for _ in "BCD":
+        in_parts(BOOK, "<v>45", "<v>46")(book.parent)
+    assert (changed_since(entry, book, book.parent), recount.lines_of(book)) == ((), lines)
+    in_parts(BOOK, "<v>77", "<v>78")(book.parent)
+    assert changed_since(entry, book, book.parent)
+    assert recount.lines_of(book) != lines
+
+
+def test_a_chart_sheet_may_become_a_worksheet_and_spaces_be_kept(tmp_path: Path) -> None:
+    """As LibreOffice saves them."""
+    book, first, second = tmp_path / BOOK, openpyxl.Workbook(), openpyxl.Workbook()
+    first.worksheets[0]["A1"] = second.worksheets[0]["A1"] = " ○"
+    first.create_chartsheet("图").add_chart(BarChart())
+    second.create_sheet("图").add_chart(BarChart())
+    first.save(book)
+    in_parts(BOOK, ' xml:space="preserve"', "")(tmp_path)
+    entry, before = counted(book), appearance(book)
+    assert before
+    second.save(book)
+    assert (changed_since(entry, book, tmp_path), new_in(book, before)) == ((), [])
+
+
+def test_what_changes_by_saving_is_no_change(book: Path) -> None:
+    entry, lines = counted(book), recount.lines_of(book)
     for old, new in (("45000", "46001"), ('t="b">', 't="b"><f>TRUE()</f>'), ('"0;;"', '"0;;;"')):
         in_parts(BOOK, old, new)(book.parent)
     assert (changed_since(entry, book, book.parent), recount.lines_of(book)) == ((), lines)

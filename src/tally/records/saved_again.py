@@ -28,7 +28,7 @@ from tally.sheets.beside_cells import FORMULA, told_beside
 from tally.sheets.known_parts import STYLES
 from tally.sheets.ods_beside import told_in_opendocument
 from tally.sheets.package import BROKEN
-from tally.sheets.stored_results import OF_THE_DAY, formulas
+from tally.sheets.stored_results import Cell, formulas, of_the_day
 from tally.sheets.table import Flaw, Table, address
 from tally.sheets.word_seen import seen
 from tally.sheets.workbook import Workbook, open_workbook
@@ -52,7 +52,6 @@ LOOKS: Mapping[Flaw, Message] = {
     Flaw.SHOWN_OTHERWISE: say("显示成别的符号"),
     Flaw.PERHAPS: say("条件格式可能改变它的样子"),
 }
-Cell = tuple[str, int, int]  # sheet, row, column
 
 
 @frozen
@@ -83,8 +82,7 @@ def changed_since(entry: Mapping[str, Any], now: Path, beside: Path) -> tuple[Ce
             if now.suffix.lower() in _TEXTS:
                 return tuple(_lines_changed(_lines(then), _lines(now)))
             before = _formulas(then)
-            daily = {at for at, text in before.items() if OF_THE_DAY.search(text)}
-            old, new = _cells(then, now, computed=_without_result(then, before), daily=daily)
+            old, new = _cells(then, now, computed=_without_result(then, before), daily=of_the_day(before))
             changes = tuple(_changes(old, new))
             if entry["role"] in ("ballots", "second") and _rows(old) == _rows(new):
                 changes = ()  # sorted otherwise they are the same ballots

@@ -18,7 +18,7 @@ from zipfile import ZipFile, is_zipfile
 from tally.domain.message import Message, say
 from tally.domain.problem import Problems
 from tally.domain.regex import regex
-from tally.sheets.cell_traits import cell_traits
+from tally.sheets.cell_traits import cell_traits, spaces_round
 from tally.sheets.fonts import is_ordinary, shows_other_signs
 from tally.sheets.known_parts import BOOK, local, strange_elements, strange_links
 from tally.sheets.package import BROKEN
@@ -47,6 +47,7 @@ KINDS: Mapping[str, Message] = {
     "masked": say("让一列里的字显示成别样的格式"),
     "result": say("公式算不出的结果"),
     "cut": say("格里装不下的字（字数，显示得出多少）"),
+    "tight": say("格里装不下的字（字数，显示得出多少）"),
     "rule": say("可能盖住字的条件格式"),
     "heading": say("与表头不同的表格列名"),
     "drawn": say("图形、批注"),
@@ -56,7 +57,8 @@ KINDS: Mapping[str, Message] = {
     "textless": say("不显示文字的数字格式"),
     "unchecked": say("没有验算的公式结果"),
 }
-_ONLY_NAMED = ("unknown:", "unread:", "unchecked:", "picture:", "table:", "coloured:", "textless:")
+_ONLY_NAMED = ("unknown:", "unread:", "unchecked:", "picture:", "table:", "coloured:", "textless:", "tight:")
+_WITHOUT_ROOM = ("cut:", "tight:")
 _GROWTH = 4  # by saving; what is stuffed beyond that is not let off for its size
 _NAMED = 8
 _ROUNDING = 0.8  # of the room that a text had, saving leaves more than this
@@ -88,16 +90,16 @@ def new_in(path: Path, before: Collection[str] | None) -> list[str]:
 
 def new_among(traits: Iterable[str], before: Collection[str]) -> list[str]:
     """Return the traits that were not there before; of texts that are cut, those with clearly less room."""
-    room = dict(map(_room, (trait for trait in before if trait.startswith("cut:"))))
+    room = dict(map(_room, (trait for trait in before if trait.startswith(_WITHOUT_ROOM))))
     new = sorted(set(traits).difference(before))
-    cuts = {trait: _room(trait) for trait in new if trait.startswith("cut:")}
+    cuts = {trait: _room(trait) for trait in new if trait.startswith(_WITHOUT_ROOM)}
     rounded = {trait for trait, (place, share) in cuts.items() if share >= _ROUNDING * room.get(place, 100) - 1}
     explained = any(trait.startswith(("flat:", "narrow:", "sized:")) for trait in new)
     return [trait for trait in new if trait not in (cuts if explained else rounded)]
 
 
 def _room(trait: str) -> tuple[str, int]:
-    place, _, share = trait.rpartition(" ")
+    place, _, share = trait.partition(":")[2].rpartition(" ")
     return place, int(share.removesuffix("%"))
 
 
@@ -135,8 +137,7 @@ def _of_sheets(path: Path) -> Iterator[str]:
     for name in workbook.sheet_names:
         yield f"sheet:{name}"
         for column, text in {cell for row in workbook.table(name).rows for cell in enumerate(row)}:
-            if text.strip() and (spaces := len(lines := text.replace("\r", "")) - len(lines.strip())):
-                yield f"spaces:{name}!{address(0, column).rstrip('1')} ×{spaces}"
+            yield from spaces_round(text, f"{name}!{address(0, column).rstrip('1')}")
 
 
 def of_package(whole: bytes) -> Iterator[str]:

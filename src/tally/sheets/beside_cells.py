@@ -59,7 +59,7 @@ def told_beside(data: bytes) -> dict[Message | str, Message | str]:
             name = sheet.get("name", "")
             found[name] = HIDDEN if sheet.get("state", "visible") != "visible" else ""
             part = next((targets.get(value) for key, value in sheet.attrib.items() if key.endswith("}id")), None)
-            if part is not None and "worksheets" in part:
+            if part is not None and re.search("(work|chart)sheets", part):
                 whole = package.read(part)
                 for kind, words in _told(fromstring(_CELLS.sub(b"", whole, count=1))):
                     found[say("{sheet}的{kind}", sheet=name, kind=kind)] = _listed(words)
@@ -79,10 +79,8 @@ def told_of_file(package: ZipFile) -> list[str]:
 
 
 def _charts(package: ZipFile) -> Iterator[str]:
-    """Yield what each chart and sheet of a chart says, by its number."""
-    parts = sorted(
-        name for name in package.namelist() if re.fullmatch(r"xl/(charts/chart|chartsheets/sheet)\d*\.xml", name)
-    )
+    """Yield what each chart says, by its number."""
+    parts = sorted(name for name in package.namelist() if re.fullmatch(r"xl/charts/chart\d*\.xml", name))
     for number, name in enumerate(parts, start=1):
         texts = (part.text or "" for part in fromstring(package.read(name)).iter() if str(part.tag).endswith("}t"))
         yield f"{number} {''.join(texts)}"

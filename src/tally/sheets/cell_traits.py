@@ -25,17 +25,19 @@ At = tuple[int, int]  # row and column, from 1
 _WITHOUT_TEXT = ("crossed:", "covered:", "coloured:")  # what is seen of an empty cell too
 _MOST_CELLS = 2_000_000
 _WIDTH, _HEIGHT, _LINE = 8.7, 14.0, 1.2  # letters and points where nothing is said; a line to the size of its letters
+_DENIAL = regex("有?不|未")
 _PLAIN_TABLE = regex(r"(TableStyle(Light|Medium)\d+)?")
 
 
 def cell_traits(package: ZipFile) -> Iterator[str]:
     """Yield the traits of every sheet; raises LookupError or ValueError where parts do not fit each other."""
     book = _Book(package)
-    parts = {key: target for key, kind, target in links(package, BOOK) if kind == "worksheet"}
+    # LibreOffice saves the sheet of a chart as a worksheet.
+    parts = {key: target for key, kind, target in links(package, BOOK) if kind in ("worksheet", "chartsheet")}
     for one in fromstring(package.read(BOOK)).iterfind("{*}sheets/*"):
         for part in (parts[value] for key, value in one.attrib.items() if key.endswith("}id") and value in parts):
             sheet = _Sheet(book, one.get("name", ""), fromstring(package.read(part)))
-            yield from (*sheet.forms(), *sheet.cuts())
+            yield from (f"sheet:{sheet.name}", *sheet.forms(), *sheet.cuts(), *sheet.spaces())
             for _, kind, target in links(package, part):
                 if kind == "table":
                     yield from sheet.table(fromstring(package.read(target)))
@@ -44,6 +46,12 @@ def cell_traits(package: ZipFile) -> Iterator[str]:
                     yield from (f"drawn:{sheet.name} {number + 1}" for number in range(drawn))
                     files = (file for _, kind, file in links(package, target) if kind == "image")
                     yield from (f"picture:{sheet.name} {sha256(package.read(file)).hexdigest()[:8]}" for file in files)
+
+
+def spaces_round(text: str, place: str) -> Iterator[str]:
+    """Yield the trait of a text that has spaces before or after it."""
+    if text.strip() and (spaces := len(lines := text.replace("\r", "")) - len(lines.strip())):
+        yield f"spaces:{place} ×{spaces}"
 
 
 class _Book:
@@ -132,14 +140,26 @@ class _Sheet:
         fonts = (one for one in self.book.held(self.cells[at]).iter() if one.tag.endswith("}rPr"))
         return tuple(form_of([font], self.book.colours) for font in fonts)
 
+    def spaces(self) -> Iterator[str]:
+        """Yield the spaces round texts as they are stored: unless told to keep them, one program does, another not."""
+        for column, held in {(at[1], self.book.held(self.cells[at])) for at in self.texts}:
+            yield from spaces_round(_typed(held), self._place(column))
+
     def cuts(self) -> Iterator[str]:
-        """Yield what share of the texts of each length has room in a column: of 不赞成 there may be left 赞成."""
+        """Yield what share of the texts of each length has room in a column.
+
+        They are `cut` where nothing is left, or another word may be (of 不赞成, 赞成); the others are merely `tight`.
+        """
         least: dict[str, float] = {}
+        words, cut = set(self.texts.values()), set()
         for at, text in self.texts.items():
             if text and (share := self._share(at, text)) < 1:
                 key = f"{self._place(at[1])} ({len(text)})"
                 least[key] = min(share, least.get(key, 1))
-        yield from (f"cut:{key} {share:.0%}" for key, share in least.items())
+                ends = (text[start:] for start in range(1, len(text)))
+                if share * len(text) < 1 or _DENIAL.match(text) or not words.isdisjoint(ends):
+                    cut.add(key)
+        yield from (f"{'cut' if key in cut else 'tight'}:{key} {share:.0%}" for key, share in least.items())
 
     def _share(self, at: At, text: str) -> float:
         form, (bottom, right) = self.book.forms[self._style(at)][0], self.merged.get(at, at)
@@ -192,8 +212,13 @@ def _text(held: Element) -> str | None:
         return max((parts["f"].text or "").split('"')[1::2], key=len, default="")
     if "v" in parts:
         return (parts["v"].text or None) and (parts["v"].text if held.get("t") == "str" else "")
-    runs = (one for one in parts.get("is", held) if local(one.tag) in ("t", "r"))
-    return "".join(text for one in runs for text in one.itertext()).strip() or None
+    return _typed(held).strip() or None
+
+
+def _typed(held: Element) -> str:
+    inline = next((one for one in held if local(one.tag) == "is"), held)
+    runs = (one for one in inline if local(one.tag) in ("t", "r"))
+    return "".join(text for one in runs for text in one.itertext())
 
 
 def _at(cell: str) -> At:

@@ -26,6 +26,7 @@ from tally.domain.regex import regex
 # The library tells what it would lose in saving a workbook; here it only reads.
 warnings.filterwarnings("ignore", ".* is not supported and will be removed", module="openpyxl")
 
+Cell = tuple[str, int, int]  # sheet, row, column
 Value = Any  # a number, a text, a truth, None of an empty cell, or a tuple of them for several cells
 _FORMULA = regex(rb"<(?:[^\s<>/:]+:)?f[\s/>]")
 _UNCALCULATED = regex(rb"<c [^<>]*><f(?: [^<>]*)?>[^<]*</f>(?:<v></v>|<v ?/>)?</c>")
@@ -34,7 +35,7 @@ _TOKEN = regex(
     r"""(?:"[^"]*")+|(?:(?P<sheet>(?:'[^']*')+|\w+)!)?(?P<cells>\$?[A-Z]+\$?\d+(?::\$?[A-Z]+\$?\d+)?)"""
     r"|<>|[<>]?=|(?:TRUE|FALSE)(?:\(\))?"
 )
-OF_THE_DAY = regex(r"\b(TODAY|NOW)\b", re.IGNORECASE)  # other figures whenever the workbook is opened
+_OF_THE_DAY = regex(r"\b(TODAY|NOW)\b", re.IGNORECASE)  # other figures whenever the workbook is opened
 _FIGURES = regex(r"\W*\d[\d\W]*")
 _MOST_CELLS = 1 << 20  # that one formula names
 _LARGEST, _LONGEST = 1 << 64, 32767  # what a cell holds: a chain of formulas would else fill the memory
@@ -46,7 +47,7 @@ def one_spelling(formula: str) -> str:
     return _SPELLED.sub(r"\1", formula.upper())
 
 
-def formulas(content: bytes) -> dict[tuple[str, int, int], str]:
+def formulas(content: bytes) -> dict[Cell, str]:
     """Return the formulas of an .xlsx workbook by sheet, row and column."""
     with suppress(TypeError, IndexError):  # the results are compared then
         cells = _cells(content, results=False) if any(map(_FORMULA.search, _sheets(content))) else {}
@@ -54,6 +55,29 @@ def formulas(content: bytes) -> dict[tuple[str, int, int], str]:
         texts = {at: text for at, text in texts.items() if text not in ("=TRUE", "=FALSE")}  # LibreOffice's spelling
         return {(sheet, row - 1, column - 1): text for (sheet, row, column), text in texts.items()}
     return {}
+
+
+def of_the_day(texts: Mapping[Cell, str]) -> set[Cell]:
+    """Return the cells among `formulas` whose results follow from today's date, through however many others."""
+    found = new = {at for at, text in texts.items() if _OF_THE_DAY.search(text)}
+    while new:
+        new = {at for at in texts.keys() - found if _names_one(texts[at], at[0], new)}
+        found = found | new
+    return found
+
+
+def _names_one(formula: str, own: str, cells: set[Cell]) -> bool:
+    """Whether a formula on the sheet `own` takes one of these cells."""
+    from openpyxl.utils import range_boundaries
+
+    for token in (one for one in _TOKEN.finditer(formula) if one["cells"]):
+        before = formula[: token.start("cells")]
+        with suppress(ValueError):  # a name that only looks like a cell
+            left, top, right, bottom = (one or 0 for one in range_boundaries(token["cells"]))
+            sheets = {sheet for sheet, row, column in cells if top <= row + 1 <= bottom and left <= column + 1 <= right}
+            if any(before.endswith(one_spelling(f"{one}!")) if before[-1:] == "!" else one == own for one in sheets):
+                return True
+    return False
 
 
 def false_results(content: bytes) -> dict[str, str]:
@@ -96,7 +120,7 @@ def doubted_results(content: bytes) -> tuple[dict[str, str], dict[str, str]]:
 
     places = {at: f"{at[0]}!{cell.coordinate}" for at, cell in formulas.items()}
     false = {place: str(shown[at]) for at, place in places.items() if result(at) != shown[at]}
-    lasting = (at for at, cell in unknown.items() if shown[at] != "" and not OF_THE_DAY.search(_formula(cell)))
+    lasting = (at for at, cell in unknown.items() if shown[at] != "" and not _OF_THE_DAY.search(_formula(cell)))
     return false, {places[at]: f"{shown[at]:.9g}" if isinstance(shown[at], float) else str(shown[at]) for at in lasting}
 
 

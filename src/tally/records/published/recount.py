@@ -1,8 +1,7 @@
 """独立复核：不用计票软件，把选票重新数一遍，与公布的计票记录逐项对照。
 用法：python recount.py，放在 result.json 旁边；别处的记录：python recount.py 记录.json 选举目录
 只要有 Python（3.10 以上），不用另装什么；与计票软件没有一行共用的代码。名额、需要的票数、画票符号取自记录，每一张票
-怎样算、谁当选，由这里自己得出，并由数出的表算出结果码：与签了字的报告单上的相同，数的才是公布的结果。
-全部一致时最后一行是“复核一致”，否则写明是哪一处。"""
+怎样算、谁当选，由这里自己得出，并由数出的表算出结果码：与签了字的报告单上的相同，数的才是公布的结果。"""
 
 import sys
 
@@ -62,10 +61,9 @@ def person(text: str) -> str:
 
 def read_mark(text: str, method: Part) -> str:
     """一个符号是什么意思。顺序：录入员写的字，规定的符号，看不清，两个不同的符号，规定以外的符号。"""
-    sign = plain(text)
     legend = {sign: word for word, key in ENGLISH.items() if word != PART for sign in method["legend"][key]}
     legend |= {own: legend[sign] for own, sign in method.get("typed", {}).items()}  # 录入员自己的符号
-    single = sign[0] if sign and len(set(sign)) == 1 else sign  # 同一个符号画两次，算一次
+    single = sign[0] if len(set(sign := plain(text))) == 1 else sign  # 同一个符号画两次，算一次
     if read := [to[one] for to, one in ((WORDS, sign), (legend, sign), (legend, single), (WORDS, single)) if one in to]:
         return read[0]
     if len(sign) > 1 and set(sign) <= {*SAME.values(), *OTHER, *legend} and len(set(sign)) > 1:
@@ -115,6 +113,10 @@ def sheets_of(path: Path, asked: str | None = None, mark: str = "") -> dict[str,
         xml = {one: ElementTree.fromstring(book.read(one)) for one in parts}
     if any(ALIEN.fullmatch(one.tag) for part in xml.values() for one in part.iter()):
         raise ValueError(path.name)  # 名字相同、命名空间不同的元素，表格软件不显示
+    computed = [one for part in xml.values() if mark for one in part.iterfind(".//{*}c[@r][{*}f]")]
+    for day in (days := ["TODAY", "NOW"]):  # 当天的日期，和由它算出的格，每天不同：不比它们的结果
+        for cell in [one for one in computed if re.search(rf"\b{day}\b", (one[0].text or "").replace("$", ""))]:
+            days[:], cell[:] = [*days, cell.attrib["r"]], [ElementTree.Element("f")]  # 只留下“是公式”
     names = {link.get("Id"): link.get("Target", "") for link in xml["xl/_rels/workbook.xml.rels"]}
     shared, found = [written(text) for text in xml.get("xl/sharedStrings.xml", ())], dict[str, list[list[str]]]()
     for sheet in xml["xl/workbook.xml"].iterfind("{*}sheets/{*}sheet"):
@@ -143,8 +145,7 @@ def cells(sheet: ElementTree.Element, shared: list[str], mark: str) -> list[list
                 value = shared[int(value)] if inline is None else written(inline)
             elif kind == "n" and value[-1:].isdigit():
                 value = repr(float(value)).removesuffix(".0")
-            formula = cell.findtext("{*}f")  # 公式明天可能算出别的符号；当天的日期不比，TRUE 有的软件存成公式
-            value = "" if mark and re.search(r"(TODAY|NOW)\(", formula or "") else value
+            formula = cell.findtext("{*}f")  # 公式明天可能算出别的符号；TRUE 有的软件存成公式
             rows[-1] += [""] * (at - 1 - len(rows[-1])) + [value + mark * (formula not in (None, "TRUE()", "FALSE()"))]
     return rows
 
@@ -344,8 +345,7 @@ def main(arguments: list[str]) -> int:
 
 def compare(path: Path, folder: Path, kept: Path) -> list[str]:
     """核对记录的核验码和每个文件，再逐种选票复核；返回每一处不同。"""
-    text, wrong, files, roster = path.read_text("utf-8-sig"), list[str](), dict[str, Path](), None
-    record = json.loads(text)
+    record, wrong, files, roster = json.loads(text := path.read_text("utf-8-sig")), list[str](), dict[str, Path](), None
     rest = {key: record[key] for key in record if key != "check_code"}
     whole, own = (json.dumps(one, ensure_ascii=False, sort_keys=True, indent=2) + "\n" for one in (record, rest))
     print(f"{record['election']['title']}\n核验码 {crockford(own, 10)}（由记录的内容算得）")

@@ -303,3 +303,34 @@ def test_a_template_names_nobody_by_itself(tmp_path: Path) -> None:
     assert tally(*report, cwd=folder).status == 0
     run = tally("seal", cwd=folder)
     assert (run.status, "T858" in run.err, "“光荣当选：" in run.err) == (0, True, True)
+
+
+def test_no_template_has_the_last_word(tmp_path: Path) -> None:
+    """Nor is a paper accused that was printed before there was one."""
+    pytest.importorskip("docxtpl", reason="the extra templates is not installed")
+    folder = a_whole_folder(tmp_path / "town")
+    tally("count", "ballots.xlsx", cwd=folder)
+    tally("report", "--only", "D11", "--format", "docx", cwd=folder)
+    for name in ("D11", "D12-notice", "D22"):
+        own_template(folder, f"{name}.docx", "末一名出局")
+    tally("report", "--only", "D12,D22", "--format", "docx", cwd=folder)
+    last = docx.Document(str(folder / "out" / "D12-公告.docx")).paragraphs[-1].text.replace("　", "")
+    assert [word in last for word in ("结果码", *NAMES[:4])] == [True, True, True, True, False]
+    run = tally("seal", cwd=folder)
+    assert (run.status, "D12-公告.docx：“末一名出局”" in run.err, "D22" in run.err) == (0, True, False)
+
+
+def test_a_template_that_picks_people_is_not_sealed_in_whatever_words(tmp_path: Path) -> None:
+    pytest.importorskip("docxtpl", reason="the extra templates is not installed")
+    folder = a_whole_folder(tmp_path / "town")
+    tally("count", "ballots.xlsx", cwd=folder)
+    table, lost = "{% for one in contest.lines %}{{ one.name }}，{% endfor %}", "{{ contest.lines[3].name }}"
+    for lines, status in (
+        ([table, f"{lost}胜出"], 1),
+        (["班子：{{ contest.names[0] }}"], 1),
+        ([table, "落选的有", lost], 0),
+    ):
+        own_template(folder, "D11.docx", *lines)
+        tally("report", "--only", "D11", "--format", "docx", cwd=folder)
+        run = tally("seal", cwd=folder)
+        assert (run.status, "T693" in run.err) == (status, bool(status)), lines

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import shutil
 from pathlib import Path
 
@@ -92,3 +93,15 @@ def test_a_ruling_corrected_after_sealing_can_be_followed_and_not_hidden(tmp_pat
     shutil.rmtree(out / "replaced")
     assert "不在了" in str(*corrections(out, record))
     assert tally("verify", "--json", cwd=town).codes == {"T859", "T635"}
+
+
+def test_a_corrected_ballot_is_no_cover_for_changed_settings(tmp_path: Path) -> None:
+    town = a_whole_folder(tmp_path, ballots=TEN)
+    tally("count", "ballots.xlsx", cwd=town)
+    a_workbook(town / "ballots.xlsx", {"党委委员": numbered(B, *TEN[1:])})
+    settings = town / "election.toml"
+    settings.write_text(re.sub(r"entitled *= *\d+", "entitled = 11", settings.read_text("utf-8")), "utf-8")
+    tally("count", "ballots.xlsx", cwd=town)
+    ballots, setting = map(str, corrections(town / "out", read_record(town / "out" / "result.json")))
+    assert ballots.endswith("其余9张未改；同时改动的文件 election.toml。")
+    assert setting.endswith("应到 10→11。")

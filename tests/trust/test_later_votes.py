@@ -95,3 +95,30 @@ def test_originals_are_laid_out_nowhere_else(tmp_path: Path) -> None:
         archive.writestr(victim.as_posix(), b"x")
     with laid_out({"inputs": [{"path": victim.as_posix(), "sha256": sha256(b"x").hexdigest()}]}, tmp_path) as kept:
         assert (kept, victim.exists()) == (None, False)
+
+
+@pytest.mark.filterwarnings("ignore:Duplicate name")
+@pytest.mark.parametrize("name", ["ballots.xlsx", "原件.xlsx"])
+def test_a_false_original_is_not_sealed(town: Path, name: str) -> None:
+    tally("seal", "--reopen", "--by", "甲", "--reason", "乙", cwd=town)
+    with ZipFile(town / "out" / "counted.zip", "a") as kept:
+        kept.write(town / REVOTE / "ballots.xlsx", name)
+    assert answer(town, "seal") == (1, {"T865"})
+
+
+def test_a_document_sealed_beside_the_papers_is_named(town: Path) -> None:
+    tally("seal", "--reopen", "--by", "甲", "--reason", "乙", cwd=town)
+    (town / "当选名单.txt").write_text("丙惊蛰当选", "utf-8")
+    tally("seal", cwd=town)
+    assert "T867  当选名单.txt" in tally("verify", cwd=town).err
+
+
+def test_renamed_ballots_are_recognised(town: Path) -> None:
+    (town / "ballots.xlsx").rename(town / "录入表.xlsx")
+    assert "现在是 录入表.xlsx，内容没有变化" in tally("verify", cwd=town).err
+
+
+@pytest.mark.parametrize("text", ["[]", "{", '{"files": []}', '{"check_code": "", "files": 1}'])
+def test_a_broken_manifest_is_said_to_be_none(town: Path, text: str) -> None:
+    (town / "out" / "seal.json").write_text(text, "utf-8")
+    assert answer(town, "verify") == (1, {"T636"})

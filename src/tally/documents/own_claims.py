@@ -1,13 +1,15 @@
 """What a paper from an election's own template says of the result that the record does not (自备模板说错的话).
 
 Wording is free and no program can judge all of it, so every line of its own is quoted. What it can judge is what a
-line says of votes and of who is elected.
+line says of votes and of who is elected, and in any wording whom a paper picks out.
 """
 
 from __future__ import annotations
 
 import re
+from collections import Counter
 from collections.abc import Collection, Iterator, Mapping, Sequence
+from itertools import pairwise
 from typing import Any
 from unicodedata import normalize
 
@@ -18,6 +20,7 @@ _RECEIVED = regex(r"(?:同志|赞成|[(:,共获得票数为])*(\d+)[票张]")
 _BALLOTS = regex(r"(?<![\d.差多少])\d{2,}(?=[票张])")
 _DENIED = regex("(未|未能|没有|不能|不)当选|落选|(当选|选举|结果)(无效|作废)")
 _AFFIRMED = regex(r"(?<!否)当选(为|人(?!数)|名单|[:|]|$)")
+_OF_THE_OTHERS = regex("[未不没落]|相等|相同|同为|再次|重新|另行|候选|not|tie|vote")
 Person = Mapping[str, Any]
 
 
@@ -46,6 +49,25 @@ def false_claims(lines: Sequence[str], built_in: Collection[str], record: Mappin
             false |= _other_outcome(clause, [people[name] for name in names.findall(clause)])
         if false:
             yield line
+
+
+def picked_out(lines: Sequence[str], built_in: Collection[str], record: Mapping[str, Any]) -> Iterator[str]:
+    """Yield the elected whom a paper leaves out where it names their like, and who lost and is named more often than
+    they, without a word there or in the line above of having lost."""
+    stood = Counter(
+        _bare(one["name"]) for part in record["contests"] for one in (*part["candidates"], *part["write_ins"])
+    )
+    # Of a name in two contests, or within a longer one, nobody can tell whose it is.
+    clear = {name for name in stood if sum(times for one, times in stood.items() if name in one) == 1}
+    ours, bare = _bare("".join(built_in)), ["", *map(_bare, lines)]
+    unexplained = "".join(line for above, line in pairwise(bare) if not _OF_THE_OTHERS.search(above + line))
+    for contest in (one for one in record["contests"] if one.get("figure_code")):
+        own = "".join(line for line in bare if f"{contest['figure_code']}):" not in line)  # but the program's last word
+        elected = set(map(_bare, contest["outcome"]["elected"]))
+        named = {name: own.count(name) for name in sorted(elected & clear) if name in ours}
+        yield from (name for name, times in named.items() if not times and any(named.values()))
+        lost = sorted(clear.intersection(_bare(one["name"]) for one in contest["candidates"]) - elected)
+        yield from (name for name in lost if named and unexplained.count(name) > max(named.values()))
 
 
 def _other_votes(after: str, standing: Sequence[Person], ours: Sequence[str]) -> bool:

@@ -7,7 +7,7 @@ and an unknown field is an error; `tally report --list-fields` shows every field
 from __future__ import annotations
 
 import io
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import fields, is_dataclass
 from itertools import chain
 from pathlib import Path
@@ -24,11 +24,12 @@ from tally.sheets.package import BROKEN
 from tally.sheets.word_seen import seen
 
 FOLDER = "templates"
+NEVER_OWN = ("D16", "D22")  # the papers by which all others are checked
 
 
 def own_template(folder: Path | None, name: str) -> Path | None:
     """Return the election's own Word template of a paper, if there is one."""
-    path = folder / FOLDER / f"{name}.docx" if folder else None
+    path = folder / FOLDER / f"{name}.docx" if folder and name not in NEVER_OWN else None
     return path if path is not None and path.is_file() else None
 
 
@@ -64,6 +65,19 @@ def fill(path: Path, context: Mapping[str, Any]) -> bytes:
     if banner and banner not in _text(template):
         found = say("这是演练，自备模板里没有演练字样")
         raise _refused("T676", path, found, say("在模板页眉里写上 {{{{ banner }}}}；正式选举时它是空的"))
+    return without_times(written.getvalue())
+
+
+def with_result(filled: bytes, lines: Sequence[str]) -> bytes:
+    """Return a paper that ends with the result in the program's words: no program can judge all words of others."""
+    from docx import Document
+    from docx.shared import Pt, RGBColor
+
+    document, written = Document(io.BytesIO(filled)), io.BytesIO()
+    for line in lines:
+        font = document.add_paragraph().add_run(line).font
+        font.hidden, font.size, font.color.rgb = False, Pt(9), RGBColor(0, 0, 0)  # whatever the template's styles say
+    document.save(written)
     return without_times(written.getvalue())
 
 

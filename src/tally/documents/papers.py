@@ -12,7 +12,7 @@ from typing import Any
 from tally.documents.blocks import NUMBERED_ALONE, Block, Paper, Title, read
 from tally.documents.contest_view import ContestView
 from tally.documents.context import View, view
-from tally.documents.own_templates import fill, own_template, refuse_written_names
+from tally.documents.own_templates import fill, own_template, refuse_written_names, with_result
 from tally.documents.paper_kinds import PAPERS, PaperKind, file_name, of_office
 from tally.documents.templates import environment
 from tally.domain.frozen import frozen
@@ -164,6 +164,8 @@ def print_paper(
         if own is not None and extension == "docx":
             filled = fill(own, {**context, "banner": banner, "foot": foot})
             refuse_written_names(own, filled, unescape(markup), _voted_on(context["paper"]))
+            if template.startswith(("D11", "D12", "D15")):  # those that tell who is elected
+                filled = with_result(filled, _on_record(context, translate))
             files.append((f"{stem}.docx", filled))
             continue
         blocks, attributes = read(markup, f"{template}.xml", extension)
@@ -181,6 +183,18 @@ def print_paper(
         )
         files.append((f"{stem}.{extension}", render(paper, extension, font)))
     return files
+
+
+def _on_record(context: Mapping[str, Any], translate: Translate) -> list[str]:
+    """Return a line for each contest of a paper: who is elected, and the figure code."""
+    return [
+        say(
+            "以计票记录为准（结果码 {code}）：{said} {names}", code=one.figure_code, said=one.announced, names=one.names
+        ).render(translate)
+        if one.figure_code
+        else one.void_sentence
+        for one in ([context["contest"]] if context.get("contest") else context["paper"].contests)
+    ]
 
 
 def _voted_on(paper: View) -> list[str]:

@@ -9,9 +9,9 @@ from typing import Any
 from unicodedata import normalize
 from xml.etree.ElementTree import ParseError
 
-from tally.documents.own_claims import false_claims
+from tally.documents.own_claims import false_claims, picked_out
 from tally.documents.own_templates import FOLDER as TEMPLATES
-from tally.documents.own_templates import lines_of, own_template
+from tally.documents.own_templates import lines_of
 from tally.documents.read_alike import Alike, read_alike, tells
 from tally.documents.reprint import again_by, code_of, reprinted
 from tally.domain.installed import edition
@@ -20,6 +20,7 @@ from tally.domain.problem import Problem, error, warning
 from tally.records.atomic import SEAL
 from tally.records.left_by_programs import READ, is_for_people, is_left_by_a_program
 from tally.records.originals import FILE as ORIGINALS
+from tally.records.originals import not_originals
 from tally.records.paper_index import EARLY, is_as_noted, papers_before, papers_of_a_count, papers_of_others
 from tally.records.printed_values import replaced_codes
 from tally.records.publish import REPLACED
@@ -50,8 +51,8 @@ def changed_papers(
     also: Mapping[str, Sequence[bytes]],
 ) -> list[Problem]:
     """Return a problem for each paper in `folder` that is not as the program prints it from the record: T692 one of
-    another record, T693 one that was changed, T854 one that looks otherwise, T865 one that it never prints; T884 (a
-    warning) a copy under another name; T860 (a warning) one that was saved again; T869 (a
+    another record, T693 one that was changed, T854 one that looks otherwise, T865 one that it never prints, or a
+    false original; T884 (a warning) a copy under another name; T860 (a warning) one that was saved again; T869 (a
     warning) one from before the vote that was printed before something else was decided, T858 (a warning) those whose
     words are not all the program's, T859 (a warning) one that an earlier program printed and sealed.
 
@@ -64,12 +65,15 @@ def changed_papers(
     names = [name for name in names if _alike(folder / name, also.get(name, ())) < Alike.WHOLLY]
     others = set(papers_of_others(folder, record["check_code"]))
     expected = reprinted(record, [folder / name for name in names if name not in others], root, extra)
-    own = [
-        folder / name
-        for name in names
-        if name in expected and name.endswith(".docx") and own_template(root, code_of(name))
-    ]
+    in_word = [folder / name for name in names if name in expected and name.endswith(".docx")]
+    built_in = reprinted(record, in_word if (root / TEMPLATES).is_dir() else [], root, extra, own_templates=False)
+    own = [path for path in in_word if path.name in built_in and built_in[path.name] != expected[path.name]]
+    plain = {path.name: built_in[path.name] for path in own if _alike(path, built_in[path.name]) is Alike.WHOLLY}
+    expected = {**expected, **plain}  # printed before there was a template
     problems = []
+    if foreign := not_originals(record, folder):
+        found = say("这些不是计票时的原件：{files}", files=foreign)
+        problems.append(error("T865", ORIGINALS, found, say("从备份取回；还没有封存的，再运行一次 tally count")))
     for name in names:
         again = again_by(name)
         if name in others:
@@ -100,7 +104,7 @@ def changed_papers(
             problems.append(_saved_again(folder / name, expected[name]))
     return [
         *problems,
-        *_own_words(record, own, expected, reprinted(record, own, root, extra, own_templates=False)),
+        *_own_words(record, [path for path in own if path.name not in plain], expected, built_in),
         *_strangers(folder, known, {one for made in expected.values() for one in made}),
     ]
 
@@ -158,7 +162,10 @@ def _own_words(
         ours = {"".join(line.split()) for one in built_in[name] for line in lines_of(one)}
         lines = dict.fromkeys(line for one in filled[name] for line in lines_of(one))
         own = [line for line in lines if "".join(line.split()) not in ours]
-        if false := tuple(f"“{line}”" for line in false_claims(own, ours, record)):
+        false = tuple(f"“{line}”" for line in false_claims(own, ours, record))
+        if not false and code_of(name) in ("D11", "D12"):
+            false = tuple(picked_out(list(lines_of(filled[name][0])), ours, record))
+        if false:
             found = say("自备模板写的票数或当选情况与记录不符：{lines}", lines=false)
             yield error(
                 "T693", name, found, say("改正或移走模板，重新打印：tally report --only {code}", code=code_of(name))

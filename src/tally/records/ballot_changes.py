@@ -20,12 +20,14 @@ from tally.double_entry.reconcile import Difference, Found, Matched
 from tally.folder.election import FILE as ELECTION
 from tally.folder.election import read_election
 from tally.records import journal
+from tally.records.differences import differences
 from tally.records.originals import laid_out
-from tally.records.plain_words import ruling_words
+from tally.records.plain_words import place_words, ruling_words, value_words
 from tally.records.publish import REPLACED
 from tally.records.store import FILE, read_record
 from tally.records.verify import as_collected, inputs_of
 
+_GIVEN = {"entitled", "present", "seats", "printed", "issued"}  # figures that no ballot changes
 Row = tuple[Message | str, tuple[Message, ...], int]  # its name, what was changed, how many of its ballots were not
 
 
@@ -151,13 +153,23 @@ def corrections(folder: Path, record: Mapping[str, Any], *, superseded: bool = F
         old_folder = folder / REPLACED / code
         old = read_record(old_folder / FILE) if (old_folder / FILE).is_file() else {}
         if old and new:
-            found[:0] = [_correction(old, new, ballot_changes(old, old_folder, new, beside)), *_rulings(old, new)]
+            ballots = ballot_changes(old, old_folder, new, beside)
+            found[:0] = [_correction(old, new, ballots), *_settings(old, new), *_rulings(old, new)]
         else:  # a correction is not undone by taking its record away
             found.insert(
                 0, say("重新计票（{old} 改为 {new}）：当时的记录不在了，说不出改了什么。", old=code, new=details["new"])
             )
         new, beside = old, old_folder
     return tuple(found)
+
+
+def _settings(old: Mapping[str, Any], new: Mapping[str, Any]) -> Iterator[Message]:
+    """Yield the settings that a correction changed: two more present may unseat somebody whose votes stay."""
+    offices = {contest["id"]: contest["office"] for contest in old["contests"]}
+    for one in differences(old, new, known_only=True):
+        if one.path[0] in ("election", "method") or one.path[-1] in _GIVEN:
+            before, after = value_words(one.first), value_words(one.second)
+            yield say("改过的设置：{place} {old}→{new}。", place=place_words(one.path, offices), old=before, new=after)
 
 
 def _rulings(old: Mapping[str, Any], new: Mapping[str, Any]) -> Iterator[Message]:
@@ -171,9 +183,12 @@ def _rulings(old: Mapping[str, Any], new: Mapping[str, Any]) -> Iterator[Message
 def _correction(old: Mapping[str, Any], new: Mapping[str, Any], ballots: Sequence[ContestChanges] | None) -> Message:
     codes = {"old": old["check_code"], "new": new["check_code"]}
     changed = [contest.sentence for contest in ballots or () if contest.ballots]
-    if changed:
-        return say("重新计票（{old} 改为 {new}）：{changes}。", **codes, changes=tuple(changed))
     files = tuple(files_changed(old, new))
+    if changed:
+        typed = {file["path"] for file in (*old["inputs"], *new["inputs"]) if file["role"] in ("ballots", "second")}
+        if others := tuple(path for path in files if path not in typed):
+            changed[-1] = say("{one}；{rest}", one=changed[-1], rest=say("同时改动的文件 {files}", files=others))
+        return say("重新计票（{old} 改为 {new}）：{changes}。", **codes, changes=tuple(changed))
     if ballots is None:
         return say("重新计票（{old} 改为 {new}）：改动的文件 {files}，原来的选票没有留存。", **codes, files=files)
     return say("重新计票（{old} 改为 {new}）：选票没有改动，改动的文件 {files}。", **codes, files=files)

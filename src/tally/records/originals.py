@@ -7,6 +7,7 @@ is different, and a record that was replaced can still be verified.
 from __future__ import annotations
 
 import io
+import zlib
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from hashlib import sha256
@@ -17,6 +18,7 @@ from zipfile import BadZipFile, ZipFile, ZipInfo
 
 FILE = "counted.zip"
 MOST_BYTES = 128 << 20  # all files of an election together; whoever counts more keeps their files by other means
+_UNREADABLE = (OSError, KeyError, EOFError, RuntimeError, BadZipFile, zlib.error)
 
 
 def packed(record: Mapping[str, Any], root: Path) -> bytes | None:
@@ -65,6 +67,21 @@ def original(path: str, digest: str, beside: Path) -> bytes | None:
     try:
         with ZipFile(beside / FILE) as archive:
             content = archive.read(_inside(path))
-    except (OSError, KeyError, BadZipFile):
+    except _UNREADABLE:
         return None
     return content if sha256(content).hexdigest() == digest else None
+
+
+def not_originals(record: Mapping[str, Any], beside: Path) -> tuple[str, ...]:
+    """Return what lies among a record's originals and is none of them: readers are sent there to look at ballots."""
+    counted = {(_inside(entry["path"]), entry["sha256"]) for entry in record["inputs"]}
+    try:
+        with ZipFile(beside / FILE) as archive:
+            held = [
+                (one.filename, sha256(archive.read(one)).hexdigest()) for one in archive.infolist() if one.file_size
+            ]
+    except FileNotFoundError:
+        return ()
+    except _UNREADABLE:
+        return (FILE,)
+    return tuple(name for name, digest in held if (name, digest) not in counted)

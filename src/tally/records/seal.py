@@ -113,8 +113,7 @@ def sealing_figures(folder: Path) -> dict[str, Any]:
     `{"check_code", "manifest", "files", "journal", "lines", "script"}`; texts are empty and numbers nought before
     sealing. Lines that the journal got later, by `verify`, change nothing.
     """
-    path = folder / SEAL
-    content = as_written(path.read_bytes()) if path.is_file() else b""
+    content = read_manifest(folder) if (folder / SEAL).is_file() else b""
     manifest: dict[str, Any] = json.loads(content) if content else {"check_code": "", "files": []}
     digest = hashlib.sha256(content).hexdigest() if content else ""
     number, line = _sealing_line(folder, digest) if content else (0, "")
@@ -230,13 +229,23 @@ def read_manifest(folder: Path) -> bytes:
     try:
         content = as_written(path.read_bytes())
         manifest = json.loads(content)
-        if not isinstance(manifest, dict) or not all(map(_is_listed, manifest.get("files", [None]))):
+        if not _is_a_manifest(manifest):
             raise _unreadable(path, say("这不是封存清单"))
     except FileNotFoundError:
         raise _unreadable(path, say("这次选举没有封存")) from None
     except (OSError, ValueError, RecursionError):
         raise _unreadable(path, say("这不是封存清单")) from None
     return content
+
+
+def _is_a_manifest(read: object) -> bool:
+    kinds = {"check_code": str, "files": list, "beside": list, "elections": list, "shown": dict, "traits": dict}
+    return (
+        isinstance(read, dict)
+        and read.keys() >= {"check_code", "files"}
+        and all(isinstance(read[key], kind) for key, kind in kinds.items() if key in read)
+        and all(map(_is_listed, read["files"]))
+    )
 
 
 def _is_listed(one: object) -> bool:

@@ -11,10 +11,12 @@ from typing import Any
 
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, Severity, error, info, warning
+from tally.domain.regex import regex
 from tally.domain.text_file import as_written
 from tally.records import journal
 from tally.records.atomic import SEAL
 from tally.records.later_votes import votes_after
+from tally.records.left_by_programs import is_for_people
 from tally.records.publish import REPLACED
 from tally.records.saved_again import SEE_ORIGINAL, SEE_SIGNED, changed_since, shown_digest
 from tally.records.seal import (
@@ -32,6 +34,7 @@ from tally.sheets.appearance import but_for, in_words, misleads, new_in
 from tally.sheets.workbook import TABLES
 
 OF_BALLOTS = TABLES - {".txt"} | {".xlsx", ".xlsm", ".xlsb", ".xls", ".et", ".ods", ".parquet", ".toml", ".json"}
+_OF_A_RESULT = regex(r"D\d|当选|公布|公告|结果|得票")
 
 
 def check_seal(folder: Path, election: Path, public: Path | None = None) -> tuple[int, tuple[Problem, ...]]:
@@ -39,7 +42,8 @@ def check_seal(folder: Path, election: Path, public: Path | None = None) -> tupl
 
     T635 a file changed or missing (a warning where it was merely saved again, or lay there and is no part of the
     election), T636 (warning) one added since, T637 a signature that does not fit, T632 a journal that does not know of
-    the seal, T688 (a remark) what follows a seal in due course. Raises `Problems` (T636) where nothing is sealed.
+    the seal, T688 (a remark) what follows a seal in due course, T867 (a remark) one beside, named like a result.
+    Raises `Problems` (T636) where nothing is sealed.
     """
     content = read_manifest(folder)
     manifest = json.loads(content)
@@ -56,7 +60,8 @@ def check_seal(folder: Path, election: Path, public: Path | None = None) -> tupl
         elif not file.is_file():
             problems.append(error("T635", path, say("封存的文件不在了"), say("从备份取回")))
         elif journal.sha256(file) == sha256:
-            continue
+            if path in beside and is_for_people(file) and _OF_A_RESULT.search(path):
+                problems.append(info("T867", path, say("随同封存的文件，没有与记录核对过：不能当作选举结果")))
         elif hashlib.sha256(as_written(file.read_bytes())).hexdigest() == sha256 or (
             changed_since(inputs[path], file, folder) == ()
             if path in inputs

@@ -155,10 +155,23 @@ def input_problems(record: Mapping[str, Any], files: Mapping[int, Path | None], 
             remedy = say("放回原处（从选举目录看的位置），或用 --election 指明选举目录")
             if original(entry["path"], entry["sha256"], beside) is not None:
                 remedy = say("计票时的原件在 {kept} 里，取出来放回原处", kept=f"{beside.name}/{ORIGINALS}")
+            if moved := _moved_to(entry, beside.resolve().parent):
+                found = say("这个文件改了名字或位置，现在是 {file}，内容没有变化", file=moved)
+                remedy = say("改回原来的名字和位置，再复核")
             problems.append(error("T606", entry["path"], found, remedy))
         elif _sha256(file) != entry["sha256"]:
             problems.append(_changed_input(record, entry, file, beside))
     return problems
+
+
+def _moved_to(entry: Mapping[str, Any], root: Path) -> str:
+    """Return under what other name an input lies in the election's folder or one just below it, "" under none."""
+    suffix = PurePath(entry["path"]).suffix
+    for file in sorted((*root.glob("*"), *root.glob("*/*"))) if (root / FILE).is_file() else ():
+        with suppress(OSError):
+            if file.suffix == suffix and file.is_file() and _sha256(file) == entry["sha256"]:
+                return file.relative_to(root).as_posix()
+    return ""
 
 
 def _ballots_by_kind(record: Mapping[str, Any], entry: Mapping[str, Any], beside: Path) -> tuple[Message, ...]:

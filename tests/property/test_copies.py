@@ -55,7 +55,8 @@ def test_ten_ballots_all_different() -> None:
     changed = pile.copy()
     changed[2, 4] = 2
     assert told(pile, pile) == told(pile, changed) == [(0, 1, True)]
-    assert told(pile, pile[:, ::-1]) == [(0, 1, False)]
+    assert told(pile, pile[:, [3, 8, 0, 6, 1, 9, 4, 2, 7, 5]]) == [(0, 1, False)]
+    assert told(pile, pile[:, ::-1]) == [(0, 1, True)]
     assert told(pile, pile[:, :6]) == [(0, 1, False)]
     assert told(pile, pile[::-1]) == []
 

@@ -16,7 +16,7 @@ All is reckoned in whole numbers, of which logarithms are kept: half bits, round
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from functools import cached_property
 from math import comb, factorial, prod
 
@@ -30,6 +30,7 @@ from tally.domain.frozen import frozen
 
 SAID, REFUSED = 20, 40  # half bits: 2¹⁰ > a thousand, 2²⁰ > a million
 SAME_ORDER, SAME_PATTERNS, STRETCH, LEFT, MET = 2, 5, 6, 6, 8  # half bits: shares of the kinds of copies, not over one
+REVERSED = 14  # what those leave
 
 Trace = tuple[int, int]  # evidence in half bits, and how many ballots are alike
 NOTHING: Trace = (0, 0)
@@ -75,7 +76,24 @@ def find_copies(parts: Sequence[Mapping[str, Patterns]]) -> list[Copy]:
         evidence = sum(bits for bits, _ in found) - _half_bits(pairs) - several
         if evidence >= SAID:
             copies.append(Copy(first, second, max(alike for _, alike in found), evidence))
-    return copies
+    known = {(copy.first, copy.second) for copy in copies}
+    return copies + [copy for copy in _sorted_anew(parts, pairs) if (copy.first, copy.second) not in known]
+
+
+def _sorted_anew(parts: Sequence[Mapping[str, Patterns]], pairs: int) -> Iterator[Copy]:
+    """Yield parts that have just the same ballots in each of several contests, by the exact chance that the ballots of
+    both are dealt so evenly. They have half the limit for what is said, and are never refused for this alone."""
+    first: dict[object, int] = {}
+    for at, part in enumerate(parts):
+        piles = [part[contest] for contest in sorted(part)]
+        if len(piles) < 2 or any(pile.ballots > KEPT for pile in piles):
+            continue
+        other = first.setdefault((*sorted(part), *(np.sort(pile.order).tobytes() for pile in piles)), at)
+        if other != at:
+            heaps = (heap for pile in piles for heap in np.unique(pile.order, return_counts=True)[1].tolist())
+            deals = prod(comb(2 * len(pile.order), len(pile.order)) for pile in piles)
+            if 2 * _log2(deals, pairs * prod(comb(2 * heap, heap) for heap in heaps)) > SAID:
+                yield Copy(other, at, max(pile.ballots for pile in piles), SAID)
 
 
 class _Piles:
@@ -96,7 +114,7 @@ class _Piles:
             trace = self._same_order(first, second, shift)
             found[first, second] = max(trace, found.get((first, second), NOTHING))
         for first, second in sharing(*self._features()):
-            trace = self._same_patterns(first, second)
+            trace = max(self._same_patterns(first, second), self._reversed(first, second))
             found[first, second] = max(trace, found.get((first, second), NOTHING))
         return {pair: trace for pair, trace in found.items() if trace[0] > 0}
 
@@ -132,6 +150,14 @@ class _Piles:
         begin = _left_over(mine, other)
         bits, alike = self._in_order(first, second, mine[begin:], other[begin:])
         return max(found, (bits - _half_bits(len(mine)) - LEFT, alike))
+
+    def _reversed(self, first: int, second: int) -> Trace:
+        """Return the evidence that one pile is the other from below, as it lies after it was typed once."""
+        mine, other = self.piles[first].order, self.piles[second].order[::-1]
+        if len(mine) != len(other) or 2 * np.count_nonzero(mine == other) <= len(mine):
+            return NOTHING
+        bits, alike = self._in_order(first, second, mine, other)
+        return bits - REVERSED, alike
 
     def _met_again(self, first: int, second: int, shift: int) -> Trace:
         """Return the evidence of the longest stretch of rows that both have."""

@@ -96,3 +96,39 @@ def test_a_form_that_asks_who_should_not_be_elected(tmp_path: Path) -> None:
 def test_the_headings_of_a_narrow_form_are_no_notes(tmp_path: Path) -> None:
     rows = [["时间戳记", "请选出党委委员（最多3名）"], ["2026/11/20", "甲一"], ["2026/11/20", "乙二"]]
     assert told(read(tmp_path, rows)) == []
+
+
+def test_a_note_in_any_place(tmp_path: Path) -> None:
+    note, (head, *rest), many = "最后两位弄拧了", matrix(), ballot_rows(TEN * 10)
+    for rows in (
+        [["第一组", "计票人：罗白云", note], head, *rest],
+        [[*many[0][:-1], f"备注（{note}）"], *many[1:11]],
+        [*many[:50], [f"注：{note}"], *many[50:]],
+        ballot_rows([*TEN, [*"○○○○___", note]]),
+        ballot_rows([*TEN, [*"○○○○___", "下一张也撕了"]]),
+    ):
+        assert "T885" in told(read(tmp_path, rows))
+
+
+@pytest.mark.parametrize("text", ["经核对无误", "录入完毕", "大会秘书处制", "联系人：小王", "注：实到4人，因病请假1人"])
+def test_what_people_write_below(text: str, tmp_path: Path) -> None:
+    assert told(read(tmp_path, [*matrix(), [], [text]])) == []
+
+
+def test_an_agenda_beside_the_ballots(tmp_path: Path) -> None:
+    assert told(read(tmp_path, matrix(), lambda sheet: sheet.parent.create_sheet("议程").append(["奏唱国歌"]))) == []
+
+
+@pytest.mark.parametrize(("cell", "code"), [("B2", '@"(废)"'), ("A2", '0"作废";;;@"作废"'), ("A2", '0"号";;;@"号"')])
+def test_a_note_in_a_number_format(cell: str, code: str, tmp_path: Path) -> None:
+    said = told(read(tmp_path, matrix(), lambda sheet: setattr(sheet[cell], "number_format", code)))
+    assert bool(said) == ("废" in code)
+
+
+def test_remarks_on_candidates_in_any_words(tmp_path: Path) -> None:
+    remarks = ["连任", "新提名，妇女干部", "差额人选", "另有安排", "不参加委员选举", ""]
+    names = ["王小满", "周谷雨", "马立春", "孙惊蛰", "李清明", "何秋分"]
+    rows = [("姓名", "备注"), *zip(names, remarks, strict=True), ("注：何秋分这回算了",)]
+    a_workbook(a_folder(tmp_path) / "candidates.xlsx", {"党委委员": rows})
+    said = tally("candidates", cwd=tmp_path).err
+    assert [name for name in names if name in said] == names[3:]

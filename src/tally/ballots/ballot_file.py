@@ -10,7 +10,7 @@ from tally.ballots.columnar import read_whole
 from tally.ballots.layouts.layout import Part, is_of
 from tally.ballots.layouts.tally_blocks import is_sum
 from tally.ballots.layouts.tally_sheet import without_sums
-from tally.ballots.own_words import headless, more_collected
+from tally.ballots.own_words import headless, other_cover
 from tally.ballots.remarks import Pile, notes_aside
 from tally.ballots.routine_words import own_names
 from tally.ballots.rulings import holds_rulings, looks_like_rulings
@@ -131,7 +131,7 @@ def _aside(reading: Reading, election: Election) -> list[Problem]:
             )
             problems += stray_names(grid, reading.piles, election.contests) if not reading.refused else ()
             problems += headless(grid, election) if piles else ()
-            problems += more_collected(grid, election) if grid.sheet == COVER else ()
+            problems += other_cover(grid, election) if grid.sheet == COVER else ()
     return problems
 
 

@@ -1,4 +1,4 @@
-"""What stays outside where only ranges of a sheet are named (`文件#工作表!A1:K71`), all of them taken together."""
+"""What stays outside where only sheets or ranges are named (`文件#工作表!A1:K71`), all of them taken together."""
 
 from __future__ import annotations
 
@@ -8,29 +8,54 @@ from contextlib import suppress
 
 import numpy as np
 
+from tally.ballots.ballot_file import accompanies, like_ballots
+from tally.ballots.ballot_sheet import setting_of
+from tally.ballots.own_words import headless
 from tally.ballots.routine_words import is_routine, own_names
+from tally.ballots.rulings import looks_like_rulings
+from tally.ballots.unread_words import unread_words
+from tally.ballots.which_layout import parts_of
 from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, warning
 from tally.sheets.grid import Grid
+from tally.sheets.parquet import COLUMNAR
 from tally.sheets.paths import area_of
+from tally.sheets.stored import StoredWorkbook
 from tally.sheets.table import Area
 from tally.sheets.workbook import DELIMITED, open_workbook
 
 
 def left_out(election: Election, parts: Iterable[tuple[str, str]]) -> Iterator[Problem]:
     """Warn of ballots and notes that lie in none of the `parts`, each a file and what was named of it (T879)."""
-    named: dict[tuple[str, str], list[Area]] = defaultdict(list)
+    named: dict[str, dict[str, list[Area]]] = defaultdict(lambda: defaultdict(list))
     for file, part in parts:
-        if area := area_of(part):
-            named[file, part.rpartition("!")[0]].append(area)
-    for (file, sheet), areas in named.items():
+        area = area_of(part)
+        named[file][part.rpartition("!")[0] if area else part] += [area] if area else []
+    for file, sheets in named.items():
+        path, ranges = election.folder / file, [areas for areas in sheets.values() if areas]
         with suppress(Problems):  # it was counted at another place
-            path = election.folder / file
+            if path.suffix.lower() in DELIMITED | COLUMNAR and not ranges:
+                continue
             workbook = open_workbook(path, file)
+            apart = isinstance(workbook, StoredWorkbook) and workbook.apart
             for name in workbook.sheet_names:
-                if name == sheet or path.suffix.lower() in DELIMITED:
-                    yield from _outside(workbook.grid(name), areas, own_names(election))
+                if path.suffix.lower() in DELIMITED:
+                    sheets[name] = [area for areas in ranges for area in areas]
+                if sheets.get(name):
+                    yield from _outside(workbook.grid(name), sheets[name], own_names(election))
+                elif name not in sheets and not accompanies(name) and not apart:
+                    yield from _not_named(workbook.grid(name), election)
+
+
+def _not_named(grid: Grid, election: Election) -> Iterator[Problem]:
+    parts = parts_of(grid, election.contests, setting_of(election, grid.place()))
+    if like_ballots(parts, grid.place(), grid.sheet) or looks_like_rulings(grid):
+        remedy = say("是这次选举的票的，也写在 tally count 后面；是裁定的，改名为“裁定”")
+        yield warning("T879", grid.place(), say("这张工作表像是选票或裁定，没有写明要计，没有读入"), remedy)
+    elif not parts:
+        yield from headless(grid, election)
+        yield from unread_words(grid, (), election.contests, own=own_names(election))
 
 
 def _outside(grid: Grid, areas: list[Area], names: list[str]) -> Iterator[Problem]:

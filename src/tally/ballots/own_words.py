@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Sequence
-from itertools import product
 from unicodedata import normalize
 
 from tally.ballots.headings import HEADER_WITHIN, REMARK, WRITE_IN, ballot_column, folded
@@ -17,6 +16,7 @@ from tally.sheets.grid import Grid
 from tally.sheets.table import Area
 
 _TITLES = 2  # rows
+_COVER = ("应选", "实到", "收回")
 _REHEARSED = regex("演练|彩排|模拟|练习|测试数据")
 _DISCARDED = regex("(作废|勿用|弃用)(?!的?选?票)")
 _EXPLAINS = regex("赞成|同意|反对|弃权")
@@ -63,16 +63,31 @@ def other_figures(grid: Grid, election: Election) -> Iterator[Problem]:
                 yield _otherwise(grid.place(), said[0], say("对照选票查找漏录的票，核对实到人数和收回张数"))
 
 
-def more_collected(cover: Grid, election: Election) -> Iterator[Problem]:
-    """Warn where the cover of an entry workbook has more ballots collected than the whole count is to have (T878)."""
-    for head in cover.rows_with("收回".__eq__, HEADER_WITHIN, digits=False):
-        column = cover.row_texts(head).index("收回")
-        for row, contest in product(range(head + 1, head + 1 + len(election.contests)), election.contests):
-            said = re.fullmatch(r"(\d{1,9})张?", cover.text(row, column).strip())
-            most = _most(contest, election)
-            if said and most and cover.text(row, 0) == contest.office and int(said[1]) > most:
-                remedy = say("对照选票查找漏录的票，核对实到人数和收回张数")
-                yield _otherwise(cover.place(row, column), f"收回{said[0]}", remedy)
+def other_cover(cover: Grid, election: Election) -> Iterator[Problem]:
+    """Warn where the cover of an entry workbook has more ballots collected than the whole count is to have; where
+    nobody has stated those issued, as in a trial, also of other seats and more people than there are (T878)."""
+    trial = not election.title
+    for contest in election.contests:
+        unstated = trial or not (contest.issued or contest.collected or election.previous or election.preliminary)
+        most = {"收回": _most(contest, election), "实到": election.attendance.entitled if unstated else 0}
+        for label, number, where in _on_cover(cover, contest, election):
+            if number > (most.get(label) or number):
+                yield _otherwise(where, f"{label}{number}", say("对照选票查找漏录的票，核对实到人数和收回张数"))
+            elif label == "应选" and unstated and number != contest.seats:
+                yield _otherwise(where, f"{label}{number}", say("对照选举办法，核对应选名额"))
+
+
+def _on_cover(cover: Grid, contest: Contest, election: Election) -> Iterator[tuple[str, int, str]]:
+    """Yield a contest's figures with label and place: below the label in its row; 实到 also beside the label."""
+    for head in cover.rows_with(_COVER.__contains__, HEADER_WITHIN, digits=False):
+        labels = cover.row_texts(head)
+        below = range(head + 1, head + 1 + len(election.contests))
+        for column in (labels.index(label) for label in _COVER if label in labels):
+            cells = [(row, column) for row in below if cover.text(row, 0) == contest.office]
+            cells += [(head, column + 1)] if labels[column] == "实到" and contest is election.contests[0] else []
+            for cell in cells:
+                if said := re.fullmatch(r"(\d{1,9})[张名人]?", cover.text(*cell).strip()):
+                    yield labels[column], int(said[1]), cover.place(*cell)
 
 
 def more_in_all(grid: Grid, contests: Sequence[Contest], election: Election) -> Iterator[Problem]:

@@ -14,7 +14,7 @@ from tally.ballots.remarks import Cell, Pile, is_settled, void_already
 from tally.domain.legend import fold
 from tally.sheets.grid import Grid
 
-_AT_AN_END = 40  # rows of a sheet in which notes stand by themselves
+_AT_AN_END = 1000  # rows that are no ballots; a longer list is searched for known words only
 _LONGEST = 200  # characters
 # Compiled when first needed: most sheets have no note.
 _NUMBER = r"[\d一二三四五六七八九十百]{1,5}"
@@ -31,16 +31,18 @@ _UNFINISHED = (
 _LISTS = "候选人|人选|[当落]选|提名|得票|书记|委员|[男女],"
 
 
-def lone_texts(grid: Grid) -> Iterator[tuple[Cell, str]]:
-    """Yield the words that have a row to themselves, or share it with a label and figures, at a sheet's ends."""
-    rows = [*range(grid.rows)[:_AT_AN_END], *range(_AT_AN_END, grid.rows)[-_AT_AN_END:]]
-    codes = grid.codes[:, rows]
-    words = grid.among([code for code in grid.used(codes) if code and not grid.texts[code].isdecimal()])
-    for at in np.flatnonzero(np.count_nonzero(words[codes], axis=0) <= 2).tolist():
-        texts = enumerate(grid.row_texts(rows[at]))
-        yield from (
-            (grid.cell_of(rows[at], column), text) for column, text in texts if len(text) > 2 and not text.isdecimal()
-        )
+def texts_around(grid: Grid, piles: Sequence[Pile]) -> Iterator[dict[Cell, str]]:
+    """Yield the texts, figures apart, of each row in which no ballot of the `piles` stands."""
+    free = np.ones(grid.rows, dtype=bool)
+    for pile in (pile for pile in piles if not pile.across):
+        taken = pile.cells[0] - grid.cell_of(0, 0)[0]
+        free[taken[(taken >= 0) & (taken < grid.rows)]] = False
+    rows = np.flatnonzero(free)
+    rows = rows[grid.codes[:, rows].any(axis=0)]
+    most = max(_AT_AN_END // max(grid.columns // 10, 1), 10)
+    for row in (*rows[:most].tolist(), *rows[most:][-most:].tolist()):
+        texts = enumerate(grid.row_texts(row))
+        yield {grid.cell_of(row, column): text for column, text in texts if text and not text.isdecimal()}
 
 
 def points(text: str, piles: Sequence[Pile], names: Sequence[str] = ()) -> bool:

@@ -9,16 +9,27 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
+from functools import cache
 
 import numpy as np
 
 from tally.ballots.equal_ballots import several_in_remark
 from tally.ballots.form_headings import ACCOUNT, noted_columns
-from tally.ballots.headings import BOOKKEEPING, HEADER_WITHIN, NUMBER_HEADING, REMARK_HEADING, VOID_HEADING, folded
-from tally.ballots.pointed_notes import lone_texts, points
+from tally.ballots.headings import (
+    BOOKKEEPING,
+    HEADER_WITHIN,
+    NUMBER_HEADING,
+    REMARK_HEADING,
+    VOID_HEADING,
+    ballot_column,
+    folded,
+    is_write_in,
+)
+from tally.ballots.pointed_notes import points, texts_around
 from tally.ballots.remarks import BLANK_BALLOT, Cell, Pile, is_settled, says_blank, says_void, void_already
 from tally.ballots.routine_words import is_routine
+from tally.domain.ballot import VOID_REASONS, VoidReason
 from tally.domain.election import Contest
 from tally.domain.legend import Mark, fold
 from tally.domain.message import say
@@ -58,6 +69,15 @@ _CORRECTS = (
 )
 _VALID = "(?<![不非])(认定|裁定|应|算)[为是]?有效"
 _OF_THE_ROW = rf"其中有?{_NUMBER}张|[录输]错|应[为是][○×√赞反弃]|不要|{_VALID}"  # what no ballot explains
+_OF_OTHERS = (
+    r"[上下前后][一两二三几\d面]+[张行]|\d号|也[是一算]|其实|实际"
+    "|[敲点按录输][错多成反]|[多误][录敲点按输标]|恢复"
+)
+_OF_THE_PAPER = (
+    "[画划圈勾钩叉涂撕破损污残缺皱湿签写字名章印废○×√]|记号|标记|符号|[超多另全]选|选[了多]|无效|辨|不清|模糊"
+    "|[裁认待]定|存疑|监票|本次|选票|空白|赞成|反对|弃权"
+)
+_OTHER_PAPERS = "[议日流]程|名[册单]|签到|主持|办法|须知|座[位次]|简[历介]|分工"  # sheets that have words of their own
 _NOBODY = r"^\W*$|匿名|[游访]客|未登录|^微信用户$|空\W|\*|anonym"
 _DECIDES = "说明|选谁|重复|有效|无效|废|删除|计入|另[选推]|推荐|其[他它](人|候选|$|\\W)|权重|valid|delete|write.?in"
 
@@ -78,14 +98,17 @@ def unread_words(
         cells |= found
     names = _standing(contests) if tables else []
     headings = _headings(grid, piles) if tables and own else ()
+    other = not tables and re.search(_OTHER_PAPERS, grid.sheet)
 
+    @cache
     def is_note(text: str) -> bool:
         gone = any(name in text for contest in contests for name in contest.withdrawn or ())
         return points(text, piles, names) or (
-            bool(own) and not gone and text not in headings and _is_unknown(text, piles, own)
+            bool(own) and not other and not gone and text not in headings and _is_unknown(text, piles, own)
         )
 
-    lone = {cell: text for cell, text in lone_texts(grid) if is_note(text)}
+    around = _notes(texts_around(grid, piles if tables else ()), _standing(contests), wide=bool(own))
+    lone = {cell: text for cell, text in around if is_note(text)}
     read = {cell for pile in piles for cell in pile.beside(lone)} if tables and lone else ()
     cells |= {cell: text for cell, text in lone.items() if cell not in read}
     margins = [text for text in grid.margins if is_note(text) or _of_votes(text, contests, written)]
@@ -117,6 +140,29 @@ def answered_twice(grid: Grid) -> Iterator[Problem]:
                 "T886", grid.place(0, column), found, say("一个人交了两次的，由监票人决定算哪一次，删去另一行")
             )
             return
+
+
+def _notes(rows: Iterable[dict[Cell, str]], names: Sequence[str], *, wide: bool) -> Iterator[tuple[Cell, str]]:
+    """Yield what may be a note: words that have their row nearly to themselves, and in `wide` rows sentences.
+
+    Of headings it is what stands in brackets; of rows that tell of people, the 备注.
+    """
+    people, remarks = False, set[int]()
+    for row in rows:
+        if len(row) <= 2:
+            people = people and len(row) == 2
+            yield from ((cell, text) for cell, text in row.items() if len(text) > 2)
+        elif wide:
+            labels = {cell: folded(text[:_LONGEST]) for cell, text in row.items()}
+            heads = [cell for cell, label in labels.items() if ballot_column(label) or is_write_in(label)]
+            people = people or "姓名" in labels.values()
+            listed = people or heads or noted_columns([*labels.values()]) or not {*names}.isdisjoint(labels.values())
+            for cell, text in row.items():
+                if cell in heads:
+                    yield from ((cell, note) for note in re.findall(r"[(（]([^()（）]{3,})", text))
+                elif len(text) > 4 and (not listed or cell[1] in remarks):
+                    yield cell, text
+            remarks |= {cell[1] for cell in heads if labels[cell] == REMARK_HEADING}
 
 
 def _decides(grid: Grid, row: int, column: int) -> bool:
@@ -178,12 +224,24 @@ def _is_unknown(text: str, piles: Sequence[Pile], names: Sequence[str]) -> bool:
 
 
 def _unexplained(found: dict[Cell, str], piles: Sequence[Pile]) -> dict[Cell, str]:
-    """Leave out words that a ballot beside them explains: it is void, in doubt, or has a name written in."""
+    """Leave out words that describe the ballot beside them where it is void, in doubt, or has a name written in."""
     for pile in piles if found else ():
         unusual = pile.void | (pile.batch.marks >= Mark.ILLEGIBLE).any(axis=0)
-        unusual[[name.ballot for name in pile.batch.write_ins]] = True
+        names = {name.ballot: name.name for name in pile.batch.write_ins}
+        unusual[[*names]] = True
         for cell, ballots in pile.beside(found).items():
-            if unusual[ballots].any() and not re.search(_OF_THE_ROW, fold(found[cell])):
+            text, reason = (
+                fold(found[cell]),
+                (pile.batch.void[ballots] == 1 + VOID_REASONS.index(VoidReason.OTHER)).any(),
+            )
+            written = (names.get(ballot) for ballot in ballots)
+            explains = (
+                reason
+                or re.search(_OF_THE_PAPER, text)
+                or is_routine(text)
+                or any(name and name in text for name in written)
+            )
+            if unusual[ballots].any() and explains and not re.search(f"{_OF_THE_ROW}|{_OF_OTHERS}", text):
                 del found[cell]
     return found
 

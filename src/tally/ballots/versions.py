@@ -47,7 +47,19 @@ def other_versions(election: Election, files: Sequence[str]) -> list[Problem]:
     """Say which files beside those counted seem to be other versions of them (T873, a warning)."""
     settings = {path.relative_to(election.folder).as_posix() for name in _UNREAD for path in election.folder.glob(name)}
     given = {called(file): file for file in (*files, *_SETTINGS)}
-    beside = sorted(ballot_files_beside(election, files) | settings | {*_saved_elsewhere(election.folder, given)})
+    beside = sorted(
+        ballot_files_beside(election, files) | settings | ({*_saved_elsewhere(election.folder, given)} - {*files})
+    )
+    return _said(given, beside)
+
+
+def later_versions(folder: Path, files: Sequence[str]) -> list[Problem]:
+    """Say which files seem to be later versions of those counted, and differ from them (T873)."""
+    given = {called(file): file for file in files}
+    return _said(given, sorted({*_saved_elsewhere(folder, given)} - {*files}))
+
+
+def _said(given: Mapping[str, str], beside: Sequence[str]) -> list[Problem]:
     return [
         warning(
             "T873",
@@ -62,10 +74,11 @@ def other_versions(election: Election, files: Sequence[str]) -> list[Problem]:
 
 def _saved_elsewhere(folder: Path, given: Mapping[str, str]) -> Iterator[str]:
     """Yield the later versions that were saved into the election's folder, or into a folder named like one (改后/)."""
-    counted, homes = {*given.values()}, {(folder / file).parent for file in given.values()}
+    counted = {*given.values()}
+    homes = {(folder / file).parent for file in counted if ".." not in file}
     with suppress(OSError, ValueError):  # ballots that are not in the folder
         later = [path for home in sorted(homes) for path in home.glob("*/") if _LATER.fullmatch(path.name)]
-        for path in (path for home in (folder, *later) for path in home.glob("*.*")):
+        for path in (path for home in {folder, *homes, *later} for path in home.glob("*.*")):
             shown, file = path.relative_to(folder).as_posix(), folder / given.get(called(path.name), "")
             alike = shown not in counted and file.suffix == path.suffix and file.is_file()
             if alike and path.stat().st_mtime > file.stat().st_mtime and not cmp(path, file, shallow=False):

@@ -68,6 +68,8 @@ def ballots_alone(
         problems += errors_among(problem for file in seen for problem in file.all_problems)
         raise Problems([*(before if seats is None else ()), *problems] or [_no_ballots(line)])
     contests = contests_seen(parts)
+    if seats is not None and len(seats) > len(contests):  # a sheet that was refused is no contest less
+        refuse(errors_among(problem for file in seen for problem in file.all_problems))
     if seats is None and can_ask(console):
         seats = [ask_number(console, _question(contest)) for contest in contests]
     if seats is None or len(seats) != len(contests):

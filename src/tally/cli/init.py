@@ -65,6 +65,7 @@ def command(
         tally init 柳溪镇 --congress 5 --entitled 152 --present 148 --seats 7,5
         tally init 柳溪镇 --from ballots.xlsx --seats 7,5
     """
+    from tally.ballots.unread_files import unread_rulings
     from tally.cli.ballots_alone import Line, ballots_alone
     from tally.desk.starter import write_starter
     from tally.documents.scaffold import BODIES, scaffold, write_scaffold
@@ -82,7 +83,7 @@ def command(
         legend=found.legend if found else legend or "L1",
         several_files=found is not None and len(found.files) > 1,
     )
-    contents = {name: file.read_bytes() for name, file in copies.items()}
+    contents = {name: file.read_bytes() for name, file in (copies | _rulings(copies.values())).items()}
     for path in write_scaffold(directory, {**scaffold(election, console.translate), **contents}):
         console.wrote(path)
     if starter := write_starter(directory):
@@ -92,6 +93,7 @@ def command(
     if copies:
         files = tuple(str(directory / name) for name in copies)
         console.note(say("录入表已复制为 {files}：从现在起只算这里的，要改就改这里的，改原来的文件不算", files=files))
+    console.tell(unread_rulings(Path(), copies) if copies else ())
     console.note(_next_step(election, directory, copies))
 
 
@@ -139,6 +141,15 @@ def _copied(files: Sequence[SheetPath], directory: Path) -> dict[str, Path]:
     there, named = directory.resolve(), {one.file.name: one.file for one in files}
     refuse(of_one_name(one.file, named[one.file.name]) for one in files if named[one.file.name] != one.file)
     return {name: file for name, file in named.items() if file.resolve().parent != there}
+
+
+def _rulings(files: Collection[Path]) -> dict[str, Path]:
+    """Return the rulings that go with ballot files: those beside them, or here above them, which a trial followed."""
+    from tally.ballots.rulings import FILE
+
+    below = any(file.resolve().is_relative_to(Path.cwd()) for file in files if isinstance(file, Path))
+    homes = [*(file.parent for file in files), *([Path()] if below else [])]
+    return {path.name: path for home in homes for path in home.glob(FILE)}
 
 
 def _asked(

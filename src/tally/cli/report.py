@@ -62,7 +62,6 @@ def command(
     from tally.documents.print_list import file_list, to_print
     from tally.documents.sources import (
         OUT,
-        ballots_changed,
         election_folder,
         font_file,
         foreign_record,
@@ -75,6 +74,7 @@ def command(
     from tally.documents.write import write_papers
     from tally.folder.location import find_election
     from tally.handover.election_papers import note_papers_before, print_election_papers
+    from tally.records.after_the_count import ballots_changed
     from tally.records.paper_index import note_papers
     from tally.records.vote_chain import outdated_problems
 

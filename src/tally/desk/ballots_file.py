@@ -6,10 +6,11 @@ import hashlib
 import json
 from collections.abc import Iterator, Sequence
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from tally.counting.canvass import void_before_counting
 from tally.desk.desk import FIRST, SECOND, SETTLED
+from tally.desk.entry_log import SUFFIX
 from tally.desk.scanned import scanned_ballots
 from tally.desk.typed import Form, TypedBallot, rows
 from tally.documents.entry_workbook import entry_workbook
@@ -20,13 +21,12 @@ from tally.domain.problem import Problem, Problems, error, refuse
 from tally.double_entry.entry import read_entries
 from tally.double_entry.settlement import agreed_ballots
 from tally.records.atomic import write_atomically, write_together
+from tally.records.journal import sha256
 from tally.records.store import ENTRIES
+from tally.records.typed_since import BALLOTS, BY_HAND, WRITTEN, written
 
 if TYPE_CHECKING:
     from tally.desk.desk import Desk
-
-BALLOTS = "ballots.xlsx"
-WRITTEN = "written.json"  # the hashes of the ballots.xlsx that the desk wrote, and of the typed ballots in it
 
 
 def write_ballots(desk: Desk, election: Election) -> list[str]:
@@ -43,14 +43,14 @@ def write_ballots(desk: Desk, election: Election) -> list[str]:
         return [str(scanned)]
     if is_foreign(desk.folder):
         raise Problems([_foreign()])
+    logs = {path.name: sha256(path) for path in sorted((desk.folder / ENTRIES).glob(f"*{SUFFIX}"))}
     double = any(map(desk.is_double, contests))
     refuse(problem for contest in contests if double for problem in _unsettled(desk, contest))
     for typist in (FIRST, SECOND) if double else (FIRST,):
         _write_entry(desk, election, contests, typist)
     ballots = _agreed(desk, election, contests) if double else _entry_file(desk, FIRST).read_bytes()
     of_these = {"sha256": hashlib.sha256(ballots).hexdigest(), "typed": typed_now(desk, election)}
-    written = json.dumps(of_these).encode()
-    write_together({desk.folder / ENTRIES / WRITTEN: written, desk.folder / BALLOTS: ballots})
+    _write(desk, desk.folder / BALLOTS, ballots, logs, **of_these)
     return [str(desk.folder / BALLOTS)]
 
 
@@ -63,13 +63,7 @@ def typed_now(desk: Desk, election: Election) -> str:
 def is_foreign(folder: Path) -> bool:
     """Whether the folder holds ballots that somebody typed elsewhere, or changed since."""
     ballots = folder / BALLOTS
-    if not ballots.exists():
-        return False
-    try:
-        known: dict[str, Any] = json.loads((folder / ENTRIES / WRITTEN).read_bytes())
-    except (OSError, ValueError):
-        return True
-    return known.get("sha256") != hashlib.sha256(ballots.read_bytes()).hexdigest()
+    return ballots.exists() and written(folder).get("sha256") != hashlib.sha256(ballots.read_bytes()).hexdigest()
 
 
 def _entry_file(desk: Desk, typist: str) -> Path:
@@ -82,7 +76,18 @@ def _write_entry(desk: Desk, election: Election, contests: Sequence[Contest], ty
     for contest in contests:
         entries = desk.typed(contest, typist)
         filled[contest.id] = rows(entries.numbered, entries.form or Form.of(contest))
-    write_atomically(_entry_file(desk, typist), entry_workbook(election, filled))
+    path, content = _entry_file(desk, typist), entry_workbook(election, filled)
+    known = written(desk.folder).get("sources", {}).get(path.name)
+    if known and path.is_file() and (now := sha256(path)) != known:
+        write_atomically(path.with_stem(f"{typist}{BY_HAND}{now[:6]}"), path.read_bytes())
+    _write(desk, path, content, {path.name: hashlib.sha256(content).hexdigest()})
+
+
+def _write(desk: Desk, path: Path, content: bytes, sources: dict[str, str], **hashes: str) -> None:
+    """Write a workbook together with the hashes by which later changes are known."""
+    known = written(desk.folder)
+    known |= {**hashes, "sources": known.get("sources", {}) | sources}
+    write_together({desk.folder / ENTRIES / WRITTEN: json.dumps(known).encode(), path: content})
 
 
 def _agreed(desk: Desk, election: Election, contests: Sequence[Contest]) -> bytes:

@@ -9,11 +9,12 @@ from typing import TYPE_CHECKING, Any
 from tally.desk.access import TYPISTS
 from tally.desk.announcement import has_open_seats
 from tally.desk.answers import Answers, go_to, with_answers
-from tally.desk.ballots_file import BALLOTS, is_foreign, write_ballots
+from tally.desk.ballots_file import is_foreign, write_ballots
 from tally.desk.desk import FIRST, SECOND, SETTLED
 from tally.desk.entries import Renumbering
 from tally.desk.entry_log import NumberTakenError
 from tally.desk.entry_pages import EntryPages
+from tally.desk.outdated import count_again
 from tally.desk.renumbering import renumber
 from tally.desk.typed import Form
 from tally.desk.wire import as_sent
@@ -22,11 +23,13 @@ from tally.documents.sources import OUT
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, Severity, error
 from tally.folder.election import FILE, read_election
+from tally.records.after_the_count import ballots_changed
 from tally.records.count_election import count_election
 from tally.records.publish import publish
 from tally.records.second_thoughts import second_thoughts
 from tally.records.store import FILE as RECORD
 from tally.records.store import read_record
+from tally.records.typed_since import BALLOTS
 
 if TYPE_CHECKING:
     from starlette.requests import Request
@@ -104,8 +107,11 @@ class CountPages:
 
     def ready(self, request: Request) -> Response:
         """Show the button, below the result of the last count."""
-        record = self.desk.folder / OUT / RECORD
-        return self._shown(read_record(record) if record.exists() else None)
+        path = self.desk.folder / OUT / RECORD
+        if not path.exists():
+            return self._shown(None)
+        record = read_record(path)
+        return self._shown(record, count_again(self.desk, record) or ballots_changed(record, self.desk.folder))
 
     def count(self, request: Request, answers: Answers) -> Response:
         """Count, and show what the command would say."""

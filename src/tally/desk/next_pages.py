@@ -9,14 +9,16 @@ import sys
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+from tally.desk.announcement import last_record
 from tally.desk.answers import Answers, go_to, with_answers
+from tally.desk.outdated import count_again
 from tally.desk.settings_form import document_of
 from tally.desk.starter import PROGRAM, write_starter
 from tally.documents.next_folder import purpose
 from tally.documents.sources import OUT
 from tally.domain.kinds import Stage
 from tally.domain.message import Message, say
-from tally.domain.problem import Problems, error
+from tally.domain.problem import Problems, error, refuse
 from tally.folder.election import FILE
 from tally.records.store import FILE as RECORD
 
@@ -70,6 +72,7 @@ class NextPages:
         """Write their folders; raises `Problems` while something of the count is not settled."""
         from tally.documents.following_votes import prepare_votes  # loads the count's libraries
 
+        refuse(count_again(self.desk, last_record(self.desk.folder)))
         prepare_votes(self.desk.folder / FILE, self.desk.folder / OUT / RECORD, self.pages.translate)
         for folder in self._folders():
             write_starter(folder)

@@ -2,14 +2,17 @@
 
 from __future__ import annotations
 
-import json
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any
 
 from tally.ballots.rulings import FILE as RULINGS
-from tally.desk.ballots_file import WRITTEN, typed_now
+from tally.desk.ballots_file import typed_now
+from tally.domain.message import say
+from tally.domain.problem import Problem, error
+from tally.records.after_the_count import changed_files
 from tally.records.journal import sha256
-from tally.records.store import ENTRIES
+from tally.records.store import FILE as RECORD
+from tally.records.typed_since import written
 
 if TYPE_CHECKING:
     from tally.desk.desk import Desk
@@ -23,10 +26,14 @@ def is_outdated(desk: Desk, record: Mapping[str, Any]) -> bool:
     counted = {file["path"]: file["sha256"] for file in record["inputs"] if file["role"] in DECIDES}
     paths = {path: desk.folder / path for path in {*counted, RULINGS}}
     now = {path: sha256(file) for path, file in paths.items() if file.is_file()}
-    if now != counted:
+    if now != counted or changed_files(record, desk.folder):
         return True
-    try:
-        known: dict[str, Any] = json.loads((desk.folder / ENTRIES / WRITTEN).read_bytes())
-    except (OSError, ValueError):
-        return False  # ballots that nobody typed here
-    return known.get("typed", "") not in ("", typed_now(desk, desk.election()))
+    typed = written(desk.folder).get("typed")  # none of ballots that nobody typed here
+    return bool(typed) and typed != typed_now(desk, desk.election())
+
+
+def count_again(desk: Desk, record: Mapping[str, Any]) -> list[Problem]:
+    """Refuse a count that is out of date (T698)."""
+    if not record or record["entry"] == "none" or not is_outdated(desk, record):
+        return []
+    return [error("T698", RECORD, say("计票以后改动过，文书上仍是改动前的结果"), say("到“计票”重新计一次，再打印文书"))]

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING, Any
 
 from tally.desk.announcement import last_record
-from tally.desk.outdated import is_outdated
+from tally.desk.outdated import count_again, is_outdated
 from tally.documents.context import view
 from tally.documents.paper_kinds import (
     AFTER,
@@ -25,9 +25,9 @@ from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
 from tally.domain.problem import Problems, error, refuse
 from tally.handover.election_papers import note_papers_before, print_election_papers
+from tally.records.after_the_count import ballots_changed
 from tally.records.atomic import SEAL
 from tally.records.paper_index import note_papers
-from tally.records.store import FILE as RECORD
 
 if TYPE_CHECKING:
     from starlette.requests import Request
@@ -71,7 +71,8 @@ class PaperPages:
         early = BEFORE_THE_VOTE if present is None else BEFORE_THE_COUNT
         found = sources(None, self.desk.folder, CODES if counted else [code for code in CODES if code in early])
         offered = self._offered(found)
-        remarks = [] if counted else [problem for source in found for problem in paper_problems(*source)]
+        before = (problem for source in found for problem in paper_problems(*source))
+        remarks = ballots_changed(record, self.desk.folder) if counted else [*before]
         moments = (COUNTED, MEETING, AFTER, BEFORE) if counted else (BEFORE, MEETING)
         groups = [(moment, offered[moment]) for moment in moments if offered.get(moment)]
         return self.pages.show("papers.html", groups=groups, outdated=outdated, problems=self.pages.problems(remarks))
@@ -94,9 +95,7 @@ class PaperPages:
         folder, out = self.desk.folder, self.desk.folder / OUT
         code = next((kind.code for kind in PAPERS if kind.template == template), "")
         for record, codes in sources(None, folder, (code,)) if code else []:
-            if record["entry"] != "none" and is_outdated(self.desk, record):
-                found = say("计票以后改动过，文书上仍是改动前的结果")
-                raise Problems([error("T698", RECORD, found, say("到“计票”重新计一次，再打印文书"))])
+            refuse(count_again(self.desk, record))
             refuse([*placeholder_problems(record), *paper_problems(record, codes)])
             font = font_file(None, [record], folder)
             printed = print_election_papers(

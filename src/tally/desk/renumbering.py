@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from tally.ballots.rulings import read_rulings
 from tally.documents.sources import OUT
 from tally.records import journal
 
@@ -20,6 +21,9 @@ def renumber(desk: Desk, contest: Contest, typist: str, change: Renumbering, kno
     """
     entries = desk.log(contest, typist).renumber(change, known)
     said = {"contest": contest.id, "typist": typist, "number": change.number}
+    ruled = {one.ballot for one in read_rulings(desk.election()).rulings if one.contest == contest.id}
+    if moved := sorted(number for number in ruled if number.isdecimal() and int(number) >= change.number):
+        said["ruled"] = moved
     why = "typed_twice" if change.twice else "passed_over"
     journal.append(desk.folder / OUT, [journal.Act("renumbered", {}, {**said, "why": why})])
     return entries

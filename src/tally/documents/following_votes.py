@@ -7,13 +7,13 @@ from pathlib import Path
 
 from tally.documents.next_folder import next_folders
 from tally.documents.scaffold import write_scaffold
-from tally.documents.sources import ballots_changed
 from tally.domain.frozen import frozen
 from tally.domain.message import Translate
 from tally.domain.problem import Problem, refuse
 from tally.folder.election import read_election
 from tally.folder.previous import read_previous
 from tally.records import journal
+from tally.records.after_the_count import ballots_changed
 from tally.records.atomic import SEAL
 from tally.records.doctor import unchanged_problems, unsettled_problems
 from tally.records.first_plenary import plenary_held_back, unrelated_problem

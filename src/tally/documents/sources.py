@@ -17,8 +17,6 @@ from tally.domain.placeholders import unfilled
 from tally.domain.problem import Problem, Problems, error, place, warning
 from tally.folder.election import FILE as ELECTION
 from tally.folder.election import read_election
-from tally.records.journal import sha256
-from tally.records.saved_again import changed_since
 from tally.records.store import FILE, read_record
 
 OUT = "out"
@@ -154,18 +152,3 @@ def papers_waiting(record: Mapping[str, Any]) -> list[Problem]:
         for applies, why, remedy in reasons
         if applies and record["entry"] != "none"
     ]
-
-
-def ballots_changed(record: Mapping[str, Any], folder: Path | None) -> list[Problem]:
-    """Say when ballots or rulings were changed after the count (T698): what is made from it has the old figures."""
-    if folder is None or record["entry"] == "none":
-        return []
-    files = {folder / file["path"]: file for file in record["inputs"] if file["role"] in ("ballots", "rulings")}
-    changed = [
-        file["path"]
-        for path, file in files.items()
-        if path.is_file() and sha256(path) != file["sha256"] and changed_since(file, path, folder / OUT) != ()
-    ]
-    changed += [path.name for path in folder.glob("rulings.toml") if path not in files]
-    found, remedy = say("计票以后改动过，文书上仍是改动前的结果"), say("先重新计票：tally count；再打印文书")
-    return [warning("T698", path, found, remedy) for path in changed]

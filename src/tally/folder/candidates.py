@@ -15,7 +15,7 @@ from tally.domain.message import say
 from tally.domain.offices import holds_office
 from tally.domain.people import Candidate
 from tally.domain.problem import Problem, Problems, error, errors_among, place, refuse, warning
-from tally.domain.regex import regex
+from tally.folder.candidate_notes import doubting_notes
 from tally.folder.columns import Column, Row
 from tally.folder.people import read_people
 from tally.names.misnomers import misnomers
@@ -58,10 +58,6 @@ class CandidateList:
     problems: tuple[Problem, ...]
 
 
-_LEAVES = regex("退出(?!现役)|放弃|不再作为候选人|撤回提名|已调离|去世|病故|取消.{0,3}资格|资格已?被?取消|退选")
-_LONGEST_NOTE = 20  # characters; longer texts in columns of other names tell of a life
-
-
 def read_candidates(table: Table, leaders: Sequence[str] = (), kind: Kind = Kind.DW) -> CandidateList:
     """Read one contest's sheet.
 
@@ -85,8 +81,8 @@ def read_candidates(table: Table, leaders: Sequence[str] = (), kind: Kind = Kind
             say("{name}的备注写着“{remark}”，名单上仍算候选人", name=candidate.name, remark=remark[:20]),
             say('退出的，在 [[contest]] 写 withdrawn = ["{name}"]；没有退出的，改正备注', name=candidate.name),
         )
-        for candidate, row, where in zip(candidates, rows, places, strict=True)
-        if (remark := next(filter(_LEAVES.search, _notes(table, row, candidate)), ""))
+        for candidate, remark, where in zip(candidates, doubting_notes(table, rows, candidates), places, strict=True)
+        if remark
     ]
     posts = tuple(post for post in leaders if not any(holds_office(one.post, post, kind) for one in candidates))
     if candidates and posts:
@@ -94,13 +90,6 @@ def read_candidates(table: Table, leaders: Sequence[str] = (), kind: Kind = Kind
         remedy = say("在“拟任职务”一列填上，选票上才排在前面；不分先后的，从 election.toml 的 leaders 里删去")
         problems.append(warning("T263", place(table.file, table.sheet), found, remedy, "B3"))
     return CandidateList(tuple(candidates), places, tuple(problems))
-
-
-def _notes(table: Table, row: Row, candidate: Candidate) -> list[str]:
-    """Return what is noted of a candidate, also in columns that are not read (状态)."""
-    unread = (text for at, text in enumerate(table.rows[row.number]) if at not in row.columns.values())
-    short = (text for text in unread if len(text) <= _LONGEST_NOTE)
-    return [candidate.remark, candidate.distinction, candidate.post, *short]
 
 
 def _candidate(row: Row) -> Candidate:

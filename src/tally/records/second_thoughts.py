@@ -14,6 +14,7 @@ from tally.counting.strangers import strangers
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.records.superseded import superseded
+from tally.records.typed_since import renumbered_rulings
 
 
 def second_thoughts(canvass: Canvass, record: Mapping[str, Any], *, trial: bool = False) -> list[Problem]:
@@ -21,15 +22,16 @@ def second_thoughts(canvass: Canvass, record: Mapping[str, Any], *, trial: bool 
     ballots there are, of those that seem to be missing (T872) or entered twice (T355)."""
     election, files = canvass.election, [*files_counted(record)]
     problems = [*strangers(canvass), *superseded(election, files_counted(record), doubled=record["entry"] == "double")]
-    problems += _equal_sheets(canvass)
+    problems += [*_equal_sheets(canvass), *renumbered_rulings(election.folder, record)]
     if parts_named := [(file["path"], file["sheet"]) for file in _entries(record) if file.get("sheet")]:
         from tally.ballots.left_out import left_out
 
         problems += left_out(election, parts_named)
     if election.previous:
+        from tally.records.after_the_count import changed_before
         from tally.records.earlier_ballots import counted_before
 
-        problems += counted_before(canvass, record)
+        problems += [*counted_before(canvass, record), *changed_before(record, election.folder)]
     if trial or not any(contest.issued or contest.collected for contest in election.contests):
         numbers = [[pile.numbers for pile in result.piles] for result in canvass.results]
         problems += seemingly_missing(election, files, numbers)

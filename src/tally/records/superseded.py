@@ -10,11 +10,13 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
 
+from tally.ballots.unread_files import unread_ballots, unread_rulings
 from tally.ballots.versions import other_versions
 from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, warning
 from tally.records import journal
+from tally.records.typed_since import typed_since
 from tally.sheets.paths import recorded_path
 
 
@@ -29,11 +31,15 @@ def note_made(folder: Path, made: Path, sources: Iterable[Path]) -> None:
 def superseded(election: Election, files: Mapping[str, str], *, doubled: bool) -> list[Problem]:
     """Warn of `files`, each with its hash, that may not be the last version (T873)."""
     problems = other_versions(election, [*files])
+    named = [str(problem.found.values["other"]) for problem in problems]
     with suppress(Problems, OSError, KeyError, AttributeError, TypeError):  # no journal, or not as it was written
         lines = journal.read(election.folder / "out")
         problems += () if doubled else _unsettled(lines, files)
         problems += _changed_sources(lines, files, election.folder)
-    return problems
+        copies = [line for line in lines if line["act"] == "copied"]
+        named += [path for line in copies for path in (*line["inputs"], line["details"]["path"])]
+    problems += [*unread_ballots(election, files, named), *unread_rulings(election.folder, [*files, *named])]
+    return problems + typed_since(election.folder, files)
 
 
 def _unsettled(lines: Sequence[journal.Line], files: Mapping[str, str]) -> Iterator[Problem]:

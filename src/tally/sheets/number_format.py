@@ -23,6 +23,7 @@ _COMPARE = {"<=": le, ">=": ge, "<>": ne, "<": lt, ">": gt, "=": eq}
 _ELAPSED = regex(r"[hms]+", re.IGNORECASE)
 _FIGURES, _ONLY_IF_ANY = frozenset("0?@"), "#"
 DASHES = frozenset("-—–－ ")
+VERDICT = regex("[废删错误改疑退不○×√]|无效|弃权|反对|赞成|重复")  # beside what a cell holds, these are no dress
 
 
 @frozen
@@ -40,8 +41,10 @@ class _Section:
     def holds(self, figure: float) -> bool:
         return self.test is None or bool(_COMPARE[self.test[0]](figure, self.test[1]))
 
-    def shows(self, figure: float | None) -> str | None:
-        return None if self.itself or (self.some and figure != 0) else self.text
+    def shows(self, held: str, figure: float | None) -> str | None:
+        if self.itself or (self.some and figure != 0):
+            return held + self.text if self.text and VERDICT.search(self.text) else None
+        return self.text
 
 
 def shown(code: str, text: str, *, figure: bool) -> str | None:
@@ -56,23 +59,23 @@ def shown(code: str, text: str, *, figure: bool) -> str | None:
     """
     sections = _sections(code)
     if not figure:
-        return sections[3].shows(None) if len(sections) == MOST_SECTIONS else None
+        return sections[-1].shows(text, None) if len(sections) == MOST_SECTIONS or "@" in code.split(";")[-1] else None
     try:
         value = float(text)
     except ValueError:
         return None  # a day, a time, yes or no
     if any(section.test for section in sections):
         section = next((section for section in sections[:3] if section.holds(value)), None)
-        return OVERFLOW if section is None else section.shows(value)
+        return OVERFLOW if section is None else section.shows(text, value)
     if value < 0:
-        found = sections[0 if len(sections) == 1 else 1].shows(value)
+        found = sections[0 if len(sections) == 1 else 1].shows(text, value)
         return f"-{found}" if found and len(sections) == 1 else found
-    return sections[2 if value == 0 and len(sections) > 2 else 0].shows(value)
+    return sections[2 if value == 0 and len(sections) > 2 else 0].shows(text, value)
 
 
 def tells(code: str) -> bool:
     """Whether a format may show another sign than the cell holds."""
-    return any(not section.itself for section in _sections(code))
+    return any(not section.itself or section.shows("", None) for section in _sections(code))
 
 
 @lru_cache(1024)

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 
 from tally.domain.regex import regex
 from tally.sheets.looks import PLAIN, Look, of_parts
-from tally.sheets.number_format import DASHES
+from tally.sheets.number_format import DASHES, VERDICT
 from tally.sheets.ods_styles import Styles
 from tally.sheets.table import Flaw, cell_text, date_text
 
@@ -56,7 +56,9 @@ def look_of_cell(cell: Cell, shown: str, styles: Styles, usual: str) -> Look:
         return look
     held = cell.attributes.get("office:string-value", shown)
     if cell.attributes.get("office:value-type") in FIGURES:
-        as_held = any(map(str.isnumeric, shown)) or (shown.strip() and {*shown} <= DASHES)
+        as_held = (any(map(str.isnumeric, shown)) and not VERDICT.search(shown)) or (
+            shown.strip() and {*shown} <= DASHES
+        )
     else:
         as_held = shown.split() == held.split()
     if as_held:

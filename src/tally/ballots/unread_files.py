@@ -1,0 +1,51 @@
+"""Files that lie where ballots or rulings belong, and that no count reads (没有读入的文件)."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator
+from pathlib import Path
+
+from tally.ballots.ballot_file import read_ballot_file
+from tally.ballots.paths import SUFFIXES
+from tally.ballots.rulings import FILE, SHEETS, holds_rulings
+from tally.domain.election import Election
+from tally.domain.message import say
+from tally.domain.problem import Problem, warning
+from tally.sheets.paths import SheetPath
+
+_TYPED = SHEETS | {"", ".toml", ".txt", ".md", ".rtf", ".doc", ".docx", ".wps"}  # a scan is of what was signed
+_PACKED = frozenset({".zip", ".rar", ".7z", ".gz", ".tgz", ".tar"})
+
+
+def unread_rulings(folder: Path, known: Collection[str]) -> Iterator[Problem]:
+    """Warn of files called rulings, in the election's folder or among its ballots, that are not `known` (T511)."""
+    for shown, path in _others(folder, {folder, *_homes(folder, known)}, {*known, FILE}):
+        if (holds_rulings(path.stem) or path.name.lower().startswith("ruling")) and path.suffix.lower() in _TYPED:
+            found = say("文件名像是裁定，没有和选票一起给出，没有读入")
+            yield warning("T511", shown, found, say("要照它计的，写进 rulings.toml"))
+
+
+def unread_ballots(election: Election, counted: Collection[str], sources: Collection[str]) -> Iterator[Problem]:
+    """Warn of archives in a folder of ballots, of a filled `ballots.xlsx` beside a counted `ballots/`, and the other
+    way round (T873). What was counted may have been made from `sources`."""
+    folder, known = election.folder, {*counted, *sources}
+    homes = _homes(folder, counted)
+    twins = {folder / Path(file).stem for file in counted if "/" not in file} - homes
+    for shown, path in _others(folder, {folder, *homes, *twins}, known):
+        twin = path.suffix.lower() in SUFFIXES and (path.parent in twins or path.with_suffix("") in homes)
+        packed = path.suffix.lower() in _PACKED and path.parent != folder
+        if packed or (twin and any(pile.ballots for pile in read_ballot_file(election, SheetPath(path)).piles)):
+            remedy = say("核对哪一份是改好的；要计另一份的，重新计票")
+            yield warning("T873", shown, say("这个文件里可能也有选票，没有读入"), remedy)
+
+
+def _homes(folder: Path, files: Collection[str]) -> set[Path]:
+    """Return the folders right inside the election's in which some of the files lie."""
+    return {folder / file.partition("/")[0] for file in files if file.count("/") == 1 and file[0] not in "./"}
+
+
+def _others(folder: Path, homes: Collection[Path], known: Collection[str]) -> Iterator[tuple[str, Path]]:
+    for home in sorted(home for home in homes if home.is_dir()):
+        for path in sorted(home.glob("[!~.]*")):
+            if (shown := path.relative_to(folder).as_posix()) not in known and path.is_file():
+                yield shown, path

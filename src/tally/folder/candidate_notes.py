@@ -1,0 +1,41 @@
+"""What a list of candidates notes of somebody (备注) who may stand no longer.
+
+That can be worded in endless ways. So a remark is shown unless it is known to describe a person.
+"""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from collections.abc import Iterator, Sequence
+
+from tally.domain.people import Candidate
+from tally.domain.regex import regex
+from tally.folder.columns import Row
+from tally.sheets.table import Table
+
+_LEAVES = regex("退出(?!现役)|放弃|不再作为候选人|撤回提名|已调离|去世|病故|取消.{0,3}资格|资格已?被?取消|退选")
+_DENIES = regex("不[再参作列予能宜符选当是]|未[通获]|无法|[撤删]|辞去|暂缓|[替换]下|立案|了$")
+_DESCRIBES = regex(
+    "[任员长族岁届村镇乡县区局办所站校男女兼]|书记|主席|干部|人选|候选|提名|推荐|[差等]额|新[进增提]|提拔|交流|挂职|选调"
+    "|学[历士位]|[本专正副]科|大[专学]|研究生|[硕博]士|现役|退[役伍]|转业|代表|得票|另选|同名|[分主]管|负责|年轻|[0-9]后"
+    r"|优秀|先进|模范|合格|通过|同意|正常|在[职编岗]|班子|[考审][察查核]|^[\W\d]*(无|是|参选)?$"
+)
+_STATE = regex("状态|说明|变动|参选")  # headings
+_LONGEST = 20  # characters; longer texts in columns of other names tell of a life
+
+
+def doubting_notes(table: Table, rows: Sequence[Row], candidates: Sequence[Candidate]) -> Iterator[str]:
+    """Yield for each candidate the note that puts the candidacy in doubt, empty where there is none."""
+    listed = {row.number for row in rows}
+    around = [(at, text) for n, row in enumerate(table.rows) if n not in listed for at, text in enumerate(row) if text]
+    states = {at for at, text in around if len(text) <= 4 and _STATE.search(text)}
+    common = Counter(text.strip() for row in rows for text in {*table.rows[row.number]})
+    for row, who in zip(rows, candidates, strict=True):
+        unread = {at: text.strip() for at, text in enumerate(table.rows[row.number]) if at not in row.columns.values()}
+        named = [text for _, text in around[:100] if who.name in text and not re.match(r"\w{2,3}人[:：]", text)]
+        remarks = [who.remark, *named, *(text for at, text in unread.items() if at in states)]
+        others = [who.distinction, who.post, *(text for text in unread.values() if len(text) <= _LONGEST)]
+        rare = (text for text in remarks if text and common[text] <= max(len(rows) // 2, 1))
+        unknown = (text for text in rare if _DENIES.search(text) or not _DESCRIBES.search(text))
+        yield next(filter(_LEAVES.search, filter(None, (*remarks, *others))), "") or next(unknown, "")

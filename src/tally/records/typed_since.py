@@ -1,0 +1,52 @@
+"""What was done at the desk since it wrote `ballots.xlsx` (计票台后来的录入): commands count that file alone."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Collection, Iterator, Mapping
+from contextlib import suppress
+from pathlib import Path
+from typing import Any
+
+from tally.domain.message import say
+from tally.domain.problem import Problem, Problems, warning
+from tally.records import journal
+from tally.records.store import ENTRIES
+
+BALLOTS = "ballots.xlsx"
+WRITTEN = "written.json"  # hashes: of the ballots.xlsx that the desk wrote, the typed ballots in it, its sources
+BY_HAND = "-改-"  # in the name of a typist's workbook that was put aside, for somebody had changed it
+
+
+def written(folder: Path) -> dict[str, Any]:
+    """Return what the desk last wrote; nothing where it never did."""
+    try:
+        return {**json.loads((folder / ENTRIES / WRITTEN).read_bytes())}
+    except (OSError, ValueError, TypeError):
+        return {}
+
+
+def typed_since(folder: Path, counted: Collection[str]) -> list[Problem]:
+    """Warn where the desk's workbook is `counted` and lacks what was typed, or changed in `entry/`, later (T873)."""
+    known, home = written(folder) if BALLOTS in counted else {}, folder / ENTRIES
+    if not {"sha256", "sources"} <= known.keys():
+        return []
+    sources = known["sources"]
+    files = (path for path in home.iterdir() if path.suffix == ".jsonl" or path.name in sources or BY_HAND in path.name)
+    later = sorted(f"{ENTRIES}/{path.name}" for path in files if journal.sha256(path) != sources.get(path.name))
+    found = say("{files} 里后来的改动不在这一份里，没有计入", files=tuple(later))
+    remedy = say("在计票台的“录入”页改好，再按“计票”；entry 里用表格软件改过的文件不读，用不着了就移走")
+    return [warning("T873", BALLOTS, found, remedy)] if later else []
+
+
+def renumbered_rulings(folder: Path, record: Mapping[str, Any]) -> Iterator[Problem]:
+    """Warn of rulings on a 票号 that has passed to another ballot since (T511)."""
+    ruled = {(one["contest"], str(one["ballot"])) for one in record.get("rulings", ())}
+    with suppress(Problems, KeyError):
+        said = (
+            [line["details"] for line in journal.read(folder / "out") if line["act"] == "renumbered"] if ruled else []
+        )
+        moved = {(one["contest"], number) for one in said for number in one.get("ruled", ())}
+        for contest, number in sorted(ruled & moved):
+            found = say("票号{ballot}裁定以后，票号挪动过：裁定可能落在了另一张票上", ballot=number)
+            yield warning("T511", contest, found, say("对照选票核对这条裁定；不对的，收回再裁定"))

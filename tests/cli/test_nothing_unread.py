@@ -49,9 +49,15 @@ def desk(tmp_path: Path) -> Desk:
 def test_corrected_at_the_desk_and_counted_by_command(desk: Desk) -> None:
     type_ballot(desk, 2, "×○○○", again=True)
     assert "T873" in reported(desk.folder)
+    assert "T873" in tally("verify", cwd=desk.folder).err
     assert "T873" in counted(desk.folder)
     write_ballots(desk, desk.election())
     assert "T873" not in counted(desk.folder)
+
+
+def test_corrected_at_the_desk_and_sealed(desk: Desk) -> None:
+    type_ballot(desk, 2, "×○○○", again=True)
+    assert "T873" in tally("seal", cwd=desk.folder).err
 
 
 def test_corrected_in_the_workbook_and_printed_at_the_desk(desk: Desk) -> None:

@@ -4,10 +4,14 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from tally.desk.announcement import last_record
 from tally.desk.answers import Answers, go_to, with_answers
+from tally.desk.outdated import count_again
 from tally.documents.sources import OUT
+from tally.domain.problem import refuse
 from tally.folder.election import FILE
 from tally.records.seal import sealing_figures
+from tally.records.typed_since import BALLOTS, typed_since
 
 if TYPE_CHECKING:
     from starlette.requests import Request
@@ -42,6 +46,8 @@ class SealPages:
         """Seal, as the command does; raises `Problems` with what does not verify."""
         from tally.handover.sealing import seal_election  # loads the count's libraries
 
+        if typed_since(self.desk.folder, [BALLOTS]):  # the workbook that was counted still verifies
+            refuse(count_again(self.desk, last_record(self.desk.folder)))
         seal_election(self.desk.folder / OUT, self.desk.folder / FILE, self.pages.lang, formats=["pdf"])
         self.pages.changed()
         return go_to("/host/seal")

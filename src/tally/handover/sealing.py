@@ -13,6 +13,7 @@ from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, refuse
 from tally.folder.election import read_election
 from tally.handover.election_papers import papers_not_ours
+from tally.records.after_the_count import corrected_elsewhere
 from tally.records.atomic import write_atomically
 from tally.records.doctor import open_problems
 from tally.records.publish import RECOUNT, recount_script
@@ -55,7 +56,7 @@ def seal_election(
         write_atomically(folder / RECOUNT, recount_script())
         notes.append(say("{file} 不是程序写出的复核脚本，已换回原来的", file=RECOUNT))
     read = read_election(election)
-    remarks += tuple(try_recount(read, result.record, folder))
+    remarks += (*try_recount(read, result.record, folder), *corrected_elsewhere(result.record, election.parent))
     proof = write_proof(read, result.record, folder)
     if not proof:
         notes.append(say("票数太多，没有做 proof.xlsx"))

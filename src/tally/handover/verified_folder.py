@@ -12,6 +12,7 @@ from tally.domain.problem import Problem, Problems, Severity, error, errors_amon
 from tally.folder.election import FILE as ELECTION
 from tally.handover.election_papers import papers_not_ours
 from tally.records import journal
+from tally.records.after_the_count import corrected_elsewhere
 from tally.records.atomic import SEAL
 from tally.records.later_votes import built_on, votes_after, with_votes_before
 from tally.records.printed_values import PrintedValue, printed_values
@@ -63,6 +64,8 @@ def _one_vote(path: Path, election: Path | None) -> Verification:
         problems += journal.against(out, result.record["check_code"])
         if (folder / SEAL).is_file() and (root / ELECTION).is_file():
             problems += _untold(seal_findings(result.record, out, root / ELECTION, papers)[1], problems, out.name, root)
+        elif result.holds:
+            problems += corrected_elsewhere(result.record, root)
     return replace(result, problems=tuple(problems))
 
 

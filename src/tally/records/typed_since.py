@@ -29,9 +29,8 @@ def written(folder: Path) -> dict[str, Any]:
 def typed_since(folder: Path, counted: Collection[str]) -> list[Problem]:
     """Warn where the desk's workbook is `counted` and lacks what was typed, or changed in `entry/`, later (T873)."""
     known, home = written(folder) if BALLOTS in counted else {}, folder / ENTRIES
-    if not {"sha256", "sources"} <= known.keys():
+    if "sha256" not in known or not isinstance(sources := known.get("sources"), dict):
         return []
-    sources = known["sources"]
     files = (path for path in home.iterdir() if path.suffix == ".jsonl" or path.name in sources or BY_HAND in path.name)
     later = sorted(f"{ENTRIES}/{path.name}" for path in files if journal.sha256(path) != sources.get(path.name))
     found = say("{files} 里后来的改动不在这一份里，没有计入", files=tuple(later))

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 from pathlib import Path
+from unittest.mock import Mock
 
 import pytest
 
@@ -13,9 +14,12 @@ from tally.desk.announcement import last_record
 from tally.desk.ballots_file import write_ballots
 from tally.desk.desk import FIRST, Desk
 from tally.desk.entries import Renumbering
+from tally.desk.next_pages import NextPages
 from tally.desk.outdated import count_again
 from tally.desk.renumbering import renumber
+from tally.desk.seal_pages import SealPages
 from tally.desk.typed import Form, TypedBallot
+from tally.domain.problem import Problems
 
 BALLOTS, CORRECTED = {"党委委员": ballot_rows(TEN)}, {"党委委员": ballot_rows([*TEN[1:], "×○○○"])}
 RULING = '[[ruling]]\ncontest="党委委员"\nballot=5\ncolumn=""\nread_as="void"\nby="罗白云"\nreason="破损"\n'
@@ -25,6 +29,10 @@ def counted(folder: Path, name: str = "ballots.xlsx") -> str:
     run = tally("count", name, cwd=folder)
     assert run.status in (0, 3), run.err
     return run.err
+
+
+def of_a_place(folder: Path, name: str = "ballots.xlsx") -> str:
+    return tally("count", name, "--partial", "--place", "一", cwd=folder).err
 
 
 def reported(folder: Path) -> str:
@@ -66,6 +74,15 @@ def test_corrected_in_the_workbook_and_printed_at_the_desk(desk: Desk) -> None:
     assert count_again(desk, last_record(desk.folder))
 
 
+def test_the_desk_neither_goes_on_from_an_old_count_nor_seals_it(desk: Desk) -> None:
+    type_ballot(desk, 2, "×○○○", again=True)
+    pages = Mock(lang="zh")
+    for press in (NextPages(desk, pages).prepare, SealPages(desk, pages).seal):
+        with pytest.raises(Problems) as refused:
+            press(Mock(), Mock())
+        assert [problem.code for problem in refused.value.problems] == ["T698"]
+
+
 def test_a_typists_workbook_changed_by_hand_is_kept(desk: Desk) -> None:
     content = a_workbook(desk.folder / "entry" / "甲.xlsx", CORRECTED).read_bytes()
     write_ballots(desk, desk.election())
@@ -80,6 +97,7 @@ def test_a_ruling_whose_ballot_got_another_number(desk: Desk, struck: int) -> No
     type_ballot(desk, 6, "×○○○")
     write_ballots(desk, desk.election())
     assert ("T511" in counted(desk.folder)) == (struck < 5)
+    assert ("T511" in of_a_place(desk.folder)) == (struck < 5)
     assert tally("journal", cwd=desk.folder).status == 0
 
 
@@ -110,6 +128,7 @@ def test_sheets_beside_the_one_named(tmp_path: Path) -> None:
     a_workbook(a_folder(tmp_path) / "ballots.xlsx", {**BALLOTS, **others})
     said = counted(tmp_path, "ballots.xlsx#党委委员")
     assert all(name in said for name in others), said
+    assert "补录" in of_a_place(tmp_path, "ballots.xlsx#党委委员")
 
 
 def test_the_vote_before_was_corrected_and_not_counted_anew(tmp_path: Path) -> None:
@@ -119,6 +138,8 @@ def test_the_vote_before_was_corrected_and_not_counted_anew(tmp_path: Path) -> N
     a_workbook(revote / "ballots.xlsx", {"党委委员": [["丙三", "丁四"], *[["○", "×"]] * 10]})
     assert "T698" not in counted(revote)
     a_workbook(tmp_path / "ballots.xlsx", CORRECTED)
+    assert "T698" in tally("count", "--all", revote, "--resume", "--out", tmp_path / "all").err
+    assert "T698" in of_a_place(revote)
     assert "T698" in counted(revote)
     assert "T698" in reported(revote)
 

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import asdict
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
@@ -195,7 +196,7 @@ def count_place(
     from tally.records.atomic import write_atomically
     from tally.records.count_election import nothing_given, read_entered
     from tally.records.partial import SUFFIX, make_partial
-    from tally.records.superseded import superseded
+    from tally.records.second_thoughts import not_counted
 
     if election.places and place not in election.places:
         found = say("election.toml 的 places 里没有这个计票点")
@@ -217,6 +218,7 @@ def count_place(
         console.note(say("{office}：{ballots}张", office=contest.office, ballots=read))
     console.note(say("核验码 {code}", code=str(partial["check_code"])))
     console.wrote(path)
-    files = {file.path: file.sha256 for file in (*counted.inputs, *entered.second)}
-    console.tell((*counted.problems, *remarks, *superseded(election, files, doubled=entered.doubled)))
+    inputs = [*map(asdict, (*election.inputs, *counted.rulings.inputs, *counted.inputs, *entered.second))]
+    around = not_counted(election, {"inputs": inputs, "entry": partial["entry"], "rulings": partial["rulings"]})
+    console.tell((*counted.problems, *remarks, *around))
     unsaid(console, (*counted.problems, *remarks))

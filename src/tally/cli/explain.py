@@ -70,7 +70,9 @@ def command(
     refuse_unknown_contest(read, contest or "")
     if name is not None:
         from tally.documents.explain_person import explain_person
+        from tally.records.after_the_count import ballots_changed
 
+        console.tell(ballots_changed(record, read.folder))
         _say(console, explain_person(record, book, name, contest or ""))
         return
     from tally.records.verify import as_collected

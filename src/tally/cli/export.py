@@ -12,6 +12,7 @@ from tally.cli.console import Console, ElectionPath, with_console
 from tally.cli.find_record import RecordPath, find_record
 from tally.cli.usage import MisuseError
 from tally.domain.message import say
+from tally.domain.problem import refuse
 
 FORMATS = ("sp1500-100", "sp1500-103", "csv", "parquet", "proof", "ballots")
 Formats = Annotated[str, typer.Option("--format", help="格式，用逗号隔开：" + "、".join(FORMATS), metavar="FORMATS")]
@@ -39,15 +40,21 @@ def command(
     if not wanted or wanted - set(FORMATS):
         raise MisuseError(say("只能是 {choices}", choices=FORMATS), "--format")
     from tally.documents.export import exported
+    from tally.documents.sources import election_folder, foreign_record
     from tally.records import journal, understood
+    from tally.records.after_the_count import ballots_changed, replaced_since
     from tally.records.atomic import write_atomically
     from tally.records.store import read_record
     from tally.records.verify import election_of
+    from tally.records.vote_chain import outdated_problems, seen_from
 
     path, given = find_record(record, election)
     content = read_record(path)
     chance = random.SystemRandom() if shuffle else None
     files = exported(content, wanted, given or election_of(path, content), path.parent, chance)
+    home = election_folder(path, given.parent if given else None)
+    refuse(outdated_problems(content, home))
+    console.tell([*foreign_record(content, home), *ballots_changed(content, home), *replaced_since(path)])
     folder = Path(out) if out else path.parent
     if shuffle and folder.resolve() == path.parent.resolve():
         files = [(understood.SHUFFLED if name == understood.FILE else name, data) for name, data in files]
@@ -56,5 +63,6 @@ def command(
         write_atomically(target, data)
         console.wrote(target)
     details = {"check_code": content["check_code"], "files": [name for name, _ in files], "shuffled": shuffle}
+    details["folder"] = seen_from(folder, path.resolve().parent.parent)
     unwritten = journal.append(path.parent, [journal.Act("exported", {}, details)])
     console.tell([unwritten] if unwritten else [])

@@ -74,7 +74,7 @@ def command(
     from tally.documents.write import write_papers
     from tally.folder.location import find_election
     from tally.handover.election_papers import note_papers_before, print_election_papers
-    from tally.records.after_the_count import ballots_changed
+    from tally.records.after_the_count import ballots_changed, replaced_since
     from tally.records.paper_index import note_papers
     from tally.records.vote_chain import outdated_problems
 
@@ -85,6 +85,7 @@ def command(
     named = find_election(election).parent if given is None or election is not None else None
     folder = election_folder(given, named)
     found = sources(given, folder, chosen)
+    console.tell(replaced_since(given) if given else ())
     for content, _ in found:
         refuse(outdated_problems(content, folder))
         console.tell(foreign_record(content, folder))

@@ -2,20 +2,23 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Container, Iterator, Mapping
 from contextlib import suppress
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
-from tally.ballots.unread_files import unread_rulings
-from tally.ballots.versions import later_versions
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, warning
 from tally.records.journal import sha256
+from tally.records.other_results import later_results
+from tally.records.publish import REPLACED
 from tally.records.saved_again import changed_since
 from tally.records.store import parse_record
-from tally.records.typed_since import typed_since
+from tally.records.superseded import superseded
 from tally.records.vote_chain import OUT, seen_from
+
+_TYPED = ("ballots", "second", "rulings", "candidates")
 
 
 def ballots_changed(record: Mapping[str, Any], folder: Path | None) -> list[Problem]:
@@ -27,20 +30,20 @@ def ballots_changed(record: Mapping[str, Any], folder: Path | None) -> list[Prob
     return changed + corrected_elsewhere(record, folder)
 
 
+def replaced_since(path: Path) -> list[Problem]:
+    """Warn of a record that a later count has put aside (T691)."""
+    found, remedy = say("这是更正以前的记录，后来重新计过票"), say("要现在的结果，用 out/result.json")
+    return [warning("T691", str(path), found, remedy)] if path.resolve().parent.parent.name == REPLACED else []
+
+
 def corrected_elsewhere(record: Mapping[str, Any], folder: Path) -> list[Problem]:
     """Warn of corrections outside the files that were counted: counting those again does not find them."""
-    files = [file["path"] for file in record["inputs"]]
-    return [
-        *typed_since(folder, files),
-        *unread_rulings(folder, files),
-        *later_versions(folder, files),
-        *changed_before(record, folder),
-    ]
+    return [*superseded(record, folder), *later_results(record, folder), *changed_before(record, folder)]
 
 
-def changed_files(record: Mapping[str, Any], folder: Path) -> list[str]:
-    """Return the files of ballots and rulings that say something else than when they were counted."""
-    files = {folder / file["path"]: file for file in record["inputs"] if file["role"] in ("ballots", "rulings")}
+def changed_files(record: Mapping[str, Any], folder: Path, roles: Container[str] = _TYPED) -> list[str]:
+    """Return the files of some roles that say something else than when they were counted."""
+    files = {folder / file["path"]: file for file in record["inputs"] if file["role"] in roles}
     changed = [
         file["path"]
         for path, file in files.items()
@@ -60,6 +63,7 @@ def changed_before(record: Mapping[str, Any], folder: Path) -> Iterator[Problem]
             with suppress(Problems):  # it may have been left at home
                 earlier, there = parse_record(path)[0], path.parent.parent
                 votes.append((earlier, there))
-                typed = typed_since(there, [file["path"] for file in earlier["inputs"]])
-                for name in changed_files(earlier, there) or [problem.place for problem in typed]:
+                for problem in (*superseded(earlier, there), *later_results(earlier, there)):
+                    yield replace(problem, place=seen_from(there / problem.place, folder))
+                for name in changed_files(earlier, there, (*_TYPED, "election")):
                     yield warning("T698", seen_from(there / name, folder), found, say("先在那个选举目录重新计票"))

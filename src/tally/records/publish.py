@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from hashlib import sha256
 from importlib import resources
 from pathlib import Path
@@ -45,9 +45,12 @@ def publish(
     with alone_in(folder):
         refuse_sealed(folder)
         older = _older(folder)
-        replaced = []
+        replaced, taken_back = [], []
         if older is not None and older["check_code"] != record["check_code"]:
+            from tally.records.undone import undone
+
             _never_mixed(older, record, folder)
+            taken_back = [*undone(older, record, folder, election)]
             replaced = [journal.Act("replaced", {}, {"old": older["check_code"], "new": record["check_code"]})]
         noted = journal.noted_in(folder, _announced(record))
         moved = _moved(folder, older) if older and replaced else {}
@@ -66,20 +69,7 @@ def publish(
         noted += journal.noted_in(folder, [*replaced, _counted(record, asked=asked)])
     problems = (*problems, *(() if kept is not None else (_without_originals(),)))
     old = (*_said_of(moved), *_elsewhere(folder, moved), *votes_left_behind(election)) if moved else ()
-    undone = _undone(older, record) if older and replaced else ()
-    return folder / FILE, (*problems, *old, *undone, *dict.fromkeys(noted))
-
-
-def _undone(older: Mapping[str, Any], record: Mapping[str, Any]) -> Iterator[Problem]:
-    """Warn where others are elected because the count before was given other files, or the number collected (T873)."""
-    files = hashes(older, ("ballots",))
-    others = not files.keys() <= hashes(record, ("ballots",)).keys()
-    for old, new in zip(older["contests"], record["contests"], strict=False):
-        forgotten = (old["ballots"]["collected_from"], new["ballots"]["collected_from"]) == ("given", "files")
-        if (others or forgotten) and {*old["outcome"]["elected"]} != {*new["outcome"]["elected"]}:
-            given = (*[*files][:3], say("收回{count}张", count=old["ballots"]["collected"]))
-            found = say("{office}的当选人与上一次计票不同；那一次给出的是：{given}", office=new["office"], given=given)
-            yield warning("T873", FILE, found, say("核对哪一次的录入表和收回张数是对的；是上一次的，照那样重新计票"))
+    return folder / FILE, (*problems, *old, *taken_back, *dict.fromkeys(noted))
 
 
 def _without_originals() -> Problem:
@@ -99,14 +89,14 @@ def _moved(folder: Path, older: Mapping[str, Any]) -> dict[Path, bytes | None]:
 
 
 def _elsewhere(folder: Path, moved: Mapping[Path, bytes | None]) -> list[Problem]:
-    """Name the papers of the replaced record that were printed into other folders, as the journal knows them."""
-    code = next(iter(moved)).parent.name if moved else ""
-    details = [line["details"] for line in journal.read(folder) if line.get("act") == "reported"] if code else []
+    """Name the papers of the replaced record that were written into other folders, as the journal knows them."""
+    code = next(iter(moved)).parent.name
+    details = [line["details"] for line in journal.read(folder) if line.get("act") in ("reported", "exported")]
     printed = [
         f"{known['folder']}/{name}"
         for known in details
         if known.get("check_code") == code and "folder" in known
-        for name in known["papers"]
+        for name in known.get("papers", known.get("files"))
     ]
     files = tuple(file for file in dict.fromkeys(printed) if (folder.parent / file).is_file())
     found, remedy = say("上一次计票的文书还在别的文件夹里：{files}", files=files), say("删去或收回，重新打印")

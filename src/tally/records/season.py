@@ -34,10 +34,9 @@ from tally.records.count_election import count_election
 from tally.records.partial import remark_of
 from tally.records.publish import is_published, publish
 from tally.records.seal_check import check_seal
-from tally.records.second_thoughts import files_counted, second_thoughts
+from tally.records.second_thoughts import not_counted, second_thoughts
 from tally.records.store import FILE as RECORD
 from tally.records.store import read_record
-from tally.records.superseded import superseded
 from tally.settings.toml_file import misnamed
 from tally.sheets.parquet import sha256_of
 
@@ -321,8 +320,7 @@ def count_folder(root: Path, folder: Path, second: str | None, resume: bool) -> 
             return replace(_as_it_stands(name, election, *sealed), sealed=True)
         record = unchanged_record(election, second) if resume else None
         if record is not None:
-            versions = superseded(election, files_counted(record), doubled=record["entry"] == "double")
-            return replace(_as_it_stands(name, election, record, versions), unchanged=True)
+            return replace(_as_it_stands(name, election, record, not_counted(election, record)), unchanged=True)
         paths = [str(path) for path in ballots_in(folder)]
         canvass, record = count_election(election, paths, _second(folder, second) if paths else [])
         thoughts = second_thoughts(canvass, record)

@@ -11,27 +11,22 @@ from tally.counting.equal_figures import is_odd
 from tally.counting.missing import seemingly_missing
 from tally.counting.seen_numbers import doubles
 from tally.counting.strangers import strangers
+from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.records.superseded import superseded
-from tally.records.typed_since import renumbered_rulings
 
 
 def second_thoughts(canvass: Canvass, record: Mapping[str, Any], *, trial: bool = False) -> list[Problem]:
     """Warn of names near others (T269), of other versions of the files (T873) and, where nobody has said how many
     ballots there are, of those that seem to be missing (T872) or entered twice (T355)."""
-    election, files = canvass.election, [*files_counted(record)]
-    problems = [*strangers(canvass), *superseded(election, files_counted(record), doubled=record["entry"] == "double")]
-    problems += [*_equal_sheets(canvass), *renumbered_rulings(election.folder, record)]
-    if parts_named := [(file["path"], file["sheet"]) for file in _entries(record) if file.get("sheet")]:
-        from tally.ballots.left_out import left_out
-
-        problems += left_out(election, parts_named)
+    election = canvass.election
+    files = [*dict.fromkeys(file["path"] for file in record["inputs"] if file["role"] in ("ballots", "second"))]
+    problems = [*strangers(canvass), *not_counted(election, record), *_equal_sheets(canvass)]
     if election.previous:
-        from tally.records.after_the_count import changed_before
         from tally.records.earlier_ballots import counted_before
 
-        problems += [*counted_before(canvass, record), *changed_before(record, election.folder)]
+        problems += counted_before(canvass, record)
     if trial or not any(contest.issued or contest.collected for contest in election.contests):
         numbers = [[pile.numbers for pile in result.piles] for result in canvass.results]
         problems += seemingly_missing(election, files, numbers)
@@ -39,6 +34,19 @@ def second_thoughts(canvass: Canvass, record: Mapping[str, Any], *, trial: bool 
             if len(parts) > 1 == sum(part.has("1") for part in parts) and (twice := sorted(map(str, doubles(parts)))):
                 found = say("票号{number}在两个文件里都有，都已计入", number=twice[0])
                 problems.append(warning("T355", files[0], found, say("核对是否重复录入了同一张票；票号不能重复")))
+    return problems
+
+
+def not_counted(election: Election, record: Mapping[str, Any]) -> list[Problem]:
+    """Warn of all that lies round a count and is not in it, be the count whole, resumed or of one place.
+
+    Of the last, `record` has only `inputs`, `entry` and `rulings`.
+    """
+    problems = superseded(record, election.folder, election)
+    if election.previous:
+        from tally.records.after_the_count import changed_before
+
+        problems += changed_before(record, election.folder)
     return problems
 
 
@@ -53,12 +61,3 @@ def _equal_sheets(canvass: Canvass) -> Iterator[Problem]:
             if first is not pile and not (first.seen and pile.seen) and is_odd(pile.count, len(result.piles)):
                 found = say("每个数都与 {first} 的相同；票少，也可能是巧合", first=first.name)
                 yield warning(COPY, pile.name, found, say("对照两个组的纸质计票单；没有错的不用改"))
-
-
-def files_counted(record: Mapping[str, Any]) -> dict[str, str]:
-    """Return the files of both entries, each with its hash."""
-    return {file["path"]: file["sha256"] for file in _entries(record)}
-
-
-def _entries(record: Mapping[str, Any]) -> list[dict[str, Any]]:
-    return [file for file in record["inputs"] if file["role"] in ("ballots", "second")]

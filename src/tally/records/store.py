@@ -155,3 +155,8 @@ def changed(path: Path) -> Problem:
 
 def _refused(code: str, path: Path, found: Message, remedy: Message) -> Problems:
     return Problems([error(code, path.name, found, remedy)])
+
+
+def as_typed(entry: Mapping[str, Any], file: Path | None) -> str:
+    """Return an input that lies at `file` as the command line takes it (`file#sheet`)."""
+    return f"{file}#{entry['sheet']}" if "sheet" in entry else str(file)

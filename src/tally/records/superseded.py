@@ -9,14 +9,16 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
+from typing import Any
 
 from tally.ballots.unread_files import unread_ballots, unread_rulings
-from tally.ballots.versions import other_versions
+from tally.ballots.versions import later_versions, other_versions
 from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, warning
 from tally.records import journal
-from tally.records.typed_since import typed_since
+from tally.records.other_results import other_entries
+from tally.records.typed_since import renumbered_rulings, typed_since
 from tally.sheets.paths import recorded_path
 
 
@@ -28,18 +30,33 @@ def note_made(folder: Path, made: Path, sources: Iterable[Path]) -> None:
     journal.append(folder / "out", [journal.Act("copied", inputs, details)])
 
 
-def superseded(election: Election, files: Mapping[str, str], *, doubled: bool) -> list[Problem]:
-    """Warn of `files`, each with its hash, that may not be the last version (T873)."""
-    problems = other_versions(election, [*files])
+def superseded(record: Mapping[str, Any], folder: Path, election: Election | None = None) -> list[Problem]:
+    """Warn of what may be a later word than the files of a record or a partial count (T873, T511, T879).
+
+    Whoever counts gives the `election`, and is also told of older versions and of what was left out on purpose.
+    """
+    inputs = [file["path"] for file in record["inputs"] if file["role"] != "previous"]
+    entries = [file for file in record["inputs"] if file["role"] in ("ballots", "second")]
+    files = {file["path"]: file["sha256"] for file in entries}
+    problems = other_versions(election, [*files]) if election else []
+    problems += [problem for problem in later_versions(folder, inputs) if problem not in problems]
     named = [str(problem.found.values["other"]) for problem in problems]
     with suppress(Problems, OSError, KeyError, AttributeError, TypeError):  # no journal, or not as it was written
-        lines = journal.read(election.folder / "out")
-        problems += () if doubled else _unsettled(lines, files)
-        problems += _changed_sources(lines, files, election.folder)
+        lines = journal.read(folder / "out")
+        problems += () if record["entry"] == "double" else _unsettled(lines, files)
+        problems += _changed_sources(lines, files, folder)
         copies = [line for line in lines if line["act"] == "copied"]
         named += [path for line in copies for path in (*line["inputs"], line["details"]["path"])]
-    problems += [*unread_ballots(election, files, named), *unread_rulings(election.folder, [*files, *named])]
-    return problems + typed_since(election.folder, files)
+    problems += [*unread_rulings(folder, [*inputs, *named]), *typed_since(folder, files)]
+    if election:
+        problems += [*unread_ballots(election, files, named), *renumbered_rulings(folder, record)]
+        if parts := [(file["path"], file["sheet"]) for file in entries if file.get("sheet")]:
+            from tally.ballots.left_out import left_out
+
+            problems += left_out(election, parts)
+    if "contests" in record:  # one place elects nobody
+        problems += other_entries(record, folder, [*named, *(problem.place for problem in problems)], election)
+    return problems
 
 
 def _unsettled(lines: Sequence[journal.Line], files: Mapping[str, str]) -> Iterator[Problem]:

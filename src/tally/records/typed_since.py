@@ -47,5 +47,10 @@ def renumbered_rulings(folder: Path, record: Mapping[str, Any]) -> Iterator[Prob
         )
         moved = {(one["contest"], number) for one in said for number in one.get("ruled", ())}
         for contest, number in sorted(ruled & moved):
-            found = say("票号{ballot}裁定以后，票号挪动过：裁定可能落在了另一张票上", ballot=number)
-            yield warning("T511", contest, found, say("对照选票核对这条裁定；不对的，收回再裁定"))
+            yield moved_ruling(contest, number)
+
+
+def moved_ruling(contest: str, number: str) -> Problem:
+    """Return the warning that a ruling may be of another ballot by now (T511)."""
+    found = say("票号{ballot}裁定以后，票号挪动过：裁定可能落在了另一张票上", ballot=number)
+    return warning("T511", contest, found, say("对照选票核对这条裁定；不对的，收回再裁定"))

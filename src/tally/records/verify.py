@@ -31,7 +31,7 @@ from tally.records.plain_words import place_words, value_words
 from tally.records.publish import out_folder
 from tally.records.saved_again import SEE_ORIGINAL, changed_since, dressed_since, listed
 from tally.records.store import FILE as RECORD
-from tally.records.store import changed, leads_out, parse_record
+from tally.records.store import as_typed, changed, leads_out, parse_record
 from tally.records.vote_chain import outdated_problems
 from tally.sheets.appearance import but_for
 
@@ -179,7 +179,7 @@ def _ballots_by_kind(record: Mapping[str, Any], entry: Mapping[str, Any], beside
     with laid_out(record, beside) as kept, suppress(Problems):
         if kept is not None:
             election = as_collected(read_election(election_of(kept / "out" / RECORD, record)), record)
-            read = read_entry(election, [_as_typed(entry, kept / entry["path"])], void_before_counting(election))
+            read = read_entry(election, [as_typed(entry, kept / entry["path"])], void_before_counting(election))
             return tuple(
                 say("{count}张选票没有变化（{office}）", count=count, office=contest.office)
                 for contest in election.contests
@@ -228,11 +228,7 @@ def as_collected(election: Election, record: Mapping[str, Any]) -> Election:
 
 def inputs_of(record: Mapping[str, Any], role: str, files: Mapping[int, Path | None]) -> list[str]:
     """Return the files of one role as the command line takes them (`file#sheet`)."""
-    return [_as_typed(entry, files[number]) for number, entry in enumerate(record["inputs"]) if entry["role"] == role]
-
-
-def _as_typed(entry: Mapping[str, Any], file: Path | None) -> str:
-    return f"{file}#{entry['sheet']}" if "sheet" in entry else str(file)
+    return [as_typed(entry, files[number]) for number, entry in enumerate(record["inputs"]) if entry["role"] == role]
 
 
 def fields(value: object) -> int:

@@ -1,0 +1,79 @@
+"""Corrections that a new count takes back (改回去了): an old file copied over the new one, rulings that got lost."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from contextlib import suppress
+from pathlib import Path
+from typing import Any
+
+from tally.ballots.ballot_numbers import number_key
+from tally.domain.election import Election
+from tally.domain.message import say
+from tally.domain.problem import Problem, Problems, warning
+from tally.double_entry.entry import Entry, read_entry
+from tally.records import journal
+from tally.records.originals import laid_out
+from tally.records.store import FILE, as_typed
+from tally.records.typed_since import moved_ruling
+
+Record = Mapping[str, Any]
+
+
+def undone(older: Record, record: Record, out: Path, election: Election) -> Iterator[Problem]:
+    """Compare a record with the `older` one that still stands in `out`. Warn where others are elected for want of
+    something that one was given (T873), and of rulings whose ballot has another number now (T511)."""
+    files, now = _ballots(older), _ballots(record)
+    others = not files.keys() <= now.keys()
+    for old, new in zip(older["contests"], record["contests"], strict=False):
+        if {*old["outcome"]["elected"]} == {*new["outcome"]["elected"]}:
+            continue
+        given: list[object] = []
+        if others or (old["ballots"]["collected_from"], new["ballots"]["collected_from"]) == ("given", "files"):
+            given += [*[*files][:3], say("收回{count}张", count=old["ballots"]["collected"])]
+        else:
+            given += [say("改过的 {file}（现在又是改以前的）", file=file) for file in _as_before(files, now, out)]
+        if lost := _ruled(older, old["id"]) - _ruled(record, old["id"]):
+            given.append(say("票号{ballots}的裁定", ballots=tuple(sorted({number for number, _ in lost}))))
+        if given:
+            found = say(
+                "{office}的当选人与上一次计票不同；那一次给出的是：{given}", office=new["office"], given=tuple(given)
+            )
+            yield warning("T873", FILE, found, say("核对哪一次给出的是对的；是上一次的，照那样重新计票"))
+    if files != now and any(one in record["rulings"] for one in older.get("rulings", ())):
+        with suppress(Problems), laid_out(older, out) as root:
+            yield from _renumbered(older, root, record, election) if root else ()
+
+
+def _ballots(record: Record) -> dict[str, str]:
+    return {file["path"]: file["sha256"] for file in record["inputs"] if file["role"] == "ballots"}
+
+
+def _ruled(record: Record, contest: str) -> set[tuple[str, str]]:
+    return {(one["ballot"], one["column"]) for one in record.get("rulings", ()) if one["contest"] == contest}
+
+
+def _as_before(last: Mapping[str, str], now: Mapping[str, str], out: Path) -> Iterator[str]:
+    """Yield the files that differ from the last count's, and are what a count before it read."""
+    with suppress(Problems):
+        read = {file for line in journal.read(out) if line.get("act") == "loaded" for file in line["inputs"].items()}
+        yield from (path for path in last if last[path] != now[path] and (path, now[path]) in read)
+
+
+def _renumbered(older: Record, root: Path, record: Record, election: Election) -> Iterator[Problem]:
+    """Warn where the marks that were ruled on have left their 票号 and turned up under another."""
+    entries = _entry(election, older, root), _entry(election, record, election.folder)
+    for contest in election.contests:
+        positions = max(entry.write_in_positions(contest) for entry in entries)
+        old, new = ({one.key: one.content for one in entry.ballots(contest, positions)} for entry in entries)
+        changed = {key: content for key, content in new.items() if old.get(key) != content}
+        arrived = {*changed.values()}
+        moved = {key[1] for key in changed if old.get(key) in arrived}
+        for number, _ in sorted(_ruled(older, contest.id) & _ruled(record, contest.id)):
+            if number_key(number) in moved:
+                yield moved_ruling(contest.id, number)
+
+
+def _entry(election: Election, record: Record, root: Path) -> Entry:
+    files = (file for file in record["inputs"] if file["role"] == "ballots")
+    return read_entry(election, [as_typed(file, root / file["path"]) for file in files])

@@ -46,9 +46,9 @@ def _beside(
     """Yield a problem for each column that says how many a ballot chose, where it says something else."""
     rows = batch.rows
     assert rows is not None
-    for column in range(grid.columns):
+    for column in sorted(set(range(grid.columns)).difference(headings.read)):
         heading = folded(grid.text(headings.row, column))
-        if column in headings.read or not is_row_sum(grid, heading, column, range(headings.row + 1, grid.rows)):
+        if not is_row_sum(grid, heading, column, range(headings.row + 1, grid.rows)):
             continue
         said = _figures(grid.text(row, column) for row in rows.tolist())
         told = (said >= 0) & ~(void & (said == 0))

@@ -76,8 +76,8 @@ def test_after_a_correction_old_values_and_votes_are_called_so(town: Path) -> No
     assert tally("seal", "--reopen", "--by", "甲", "--reason", "乙", cwd=town).status == 0
     in_cell("ballots.xlsx", 0, "B2", "×")(town)
     assert tally("count", "ballots.xlsx", cwd=town).status == 3
-    assert answer(town, "verify", ballots) == (1, {"T689", "T862"})
-    assert answer(town, "verify", code(town / REVOTE)) == (1, {"T689", "T862"})
+    assert answer(town, "verify", ballots) == (1, {"T689", "T697", "T862"})  # T697: the old proof and D16
+    assert answer(town, "verify", code(town / REVOTE)) == (1, {"T689", "T697", "T862"})
     assert answer(town, "verify", f"out/replaced/{old}")[0] == 0
 
 

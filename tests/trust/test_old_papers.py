@@ -149,3 +149,23 @@ def test_pictures_and_exports_are_compared_and_strangers_named(counted: Path) ->
     run = tally("seal", "--json", cwd=counted)
     found = {(one["code"], one["place"]) for one in run.json["problems"] if one["severity"] == "error"}
     assert (run.status, found) == (1, {("T693", "figures.csv"), ("T693", "check.html"), ("T865", "新/当选名单.txt")})
+
+
+def test_a_name_of_the_programs_vouches_for_no_file(counted: Path) -> None:
+    assert "T697" not in tally("verify", "--json", cwd=counted).codes
+    names = ("audit-sample.xlsx", "proof.xlsx", "partial.json", "D16-当选名单.html")
+    for name in names:
+        (counted / "out" / name).write_text("陈大雪当选", "utf-8")
+    said = tally("verify", cwd=counted).err.partition("T697")[2]
+    assert [name for name in names if name not in said] == []
+
+
+def test_a_history_is_told_to_whoever_types_the_check_code_and_a_planted_one_is_named(counted: Path) -> None:
+    old = code(counted)
+    assert "计票以后没有更正" in tally("verify", old, cwd=counted).out
+    count_otherwise(counted)
+    assert tally("count", "ballots.xlsx", cwd=counted).status == 0
+    run = tally("verify", code(counted), cwd=counted)
+    assert (f"此前的记录依次是 {old}" in run.out, "T696" in run.err) == (True, False)
+    shutil.copytree(counted / "out" / "replaced" / old, counted / "out" / "replaced" / code(counted))
+    assert f"T696  replaced/{code(counted)}" in tally("verify", cwd=counted).err

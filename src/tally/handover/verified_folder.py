@@ -7,15 +7,16 @@ from dataclasses import replace
 from pathlib import Path
 
 from tally.documents.sealed_folder import script_findings, seal_findings
-from tally.domain.message import say
+from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, Severity, error, errors_among, info, warning
 from tally.folder.election import FILE as ELECTION
 from tally.handover.election_papers import papers_not_ours
+from tally.handover.uncompared import uncompared
 from tally.records import journal
 from tally.records.after_the_count import corrected_elsewhere
 from tally.records.atomic import SEAL
 from tally.records.later_votes import built_on, votes_after, with_votes_before
-from tally.records.printed_values import PrintedValue, printed_values
+from tally.records.printed_values import PrintedValue, printed_values, replaced_codes
 from tally.records.publish import out_folder
 from tally.records.store import FILE, parse_record
 from tally.records.verify import Verification, verify
@@ -39,12 +40,21 @@ def values_on_papers(result: Verification, path: Path, election: Path | None) ->
     """Yield the values on the papers of a verified vote, and on those of the votes after it that were counted."""
     out = out_folder(path)
     root = (election or out).parent
-    yield from printed_values(result.record, out, root)
+    for one in printed_values(result.record, out, root):
+        present = one.value == result.record["check_code"] and path.parent == out
+        yield replace(one, besides=_history(out)) if present else one
     valid = built_on(root, result.record["check_code"])
     for name, record in built_on(root, result.record["check_code"], ever=True).items():
         for one in printed_values(record, root / name / OUT, root / name):
             what = say("后来的投票（{folder}）里{what}", folder=name, what=one.what)
             yield replace(one, what=what, current=one.current and name in valid)
+
+
+def _history(out: Path) -> Message:
+    """Say which corrections a folder tells of: no code of the record holds them, only the signed announcement does."""
+    if codes := tuple(replaced_codes(out)):
+        return say("按这个文件夹，此前的记录依次是 {codes}：公布单的“更正”一栏要与此相同。", codes=codes)
+    return say("按这个文件夹，计票以后没有更正：公布单的“更正”一栏要与此相同。")
 
 
 def _one_vote(path: Path, election: Path | None) -> Verification:
@@ -61,6 +71,7 @@ def _one_vote(path: Path, election: Path | None) -> Verification:
                 raise
             papers = []  # an input is gone or the record was changed, which is said: nothing can be printed
         problems = [*filter(None, [unwritten]), *absent, *result.problems, *papers, *script_findings(out)]
+        problems += uncompared(result.record, out) if result.holds else ()
         problems += journal.against(out, result.record["check_code"])
         if (folder / SEAL).is_file() and (root / ELECTION).is_file():
             problems += _untold(seal_findings(result.record, out, root / ELECTION, papers)[1], problems, out.name, root)

@@ -41,6 +41,7 @@ class PrintedValue:
     current: bool = True
     changed: tuple[str, ...] = ()
     added: tuple[str, ...] = ()
+    besides: Message | None = None  # what else to hold against the same paper
 
     def is_meant_by(self, typed: str) -> bool:
         """Whether somebody typed this value: in any case, with or without hyphens and spaces, a hash by its beginning.
@@ -138,8 +139,8 @@ def _of_earlier_seals(record: Mapping[str, Any], folder: Path, known: set[str]) 
             content = as_written(path.read_bytes())
             value, same = sha256(content).hexdigest(), json.loads(content)["check_code"] == record["check_code"]
             if value in known:
-                since = _since(json.loads(content), record, folder)
-                yield PrintedValue(value, say("封存清单（启封以前）的校验值"), same, *since)
+                changed, added = _since(json.loads(content), record, folder)
+                yield PrintedValue(value, say("封存清单（启封以前）的校验值"), same, changed, added)
 
 
 def _since(manifest: Mapping[str, Any], record: Mapping[str, Any], folder: Path) -> tuple[tuple[str, ...], ...]:

@@ -11,6 +11,7 @@ import pytest
 
 from office import needs_office, saved_as
 from running import tally
+from tally.documents.own_templates import lines_of
 from tally.documents.paper_kinds import BEFORE_THE_VOTE
 from tally.records.paper_index import EARLY
 
@@ -156,8 +157,9 @@ def test_a_name_of_the_programs_vouches_for_no_file(counted: Path) -> None:
     names = ("audit-sample.xlsx", "proof.xlsx", "partial.json", "D16-当选名单.html")
     for name in names:
         (counted / "out" / name).write_text("陈大雪当选", "utf-8")
+    (counted / "out" / "final").symlink_to(SAMPLE)
     said = tally("verify", cwd=counted).err.partition("T697")[2]
-    assert [name for name in names if name not in said] == []
+    assert [name for name in (*names, "final") if name not in said] == []
 
 
 def test_a_history_is_told_to_whoever_types_the_check_code_and_a_planted_one_is_named(counted: Path) -> None:
@@ -169,3 +171,12 @@ def test_a_history_is_told_to_whoever_types_the_check_code_and_a_planted_one_is_
     assert (f"此前的记录依次是 {old}" in run.out, "T696" in run.err) == (True, False)
     shutil.copytree(counted / "out" / "replaced" / old, counted / "out" / "replaced" / code(counted))
     assert f"T696  replaced/{code(counted)}" in tally("verify", cwd=counted).err
+
+
+def test_a_cell_merged_over_two_rows_is_said_of_both(tmp_path: Path) -> None:
+    paper = docx.Document()
+    table = paper.add_table(2, 2)
+    table.cell(0, 0).text, table.cell(1, 0).text = "王小满", "陈大雪"
+    table.cell(0, 1).merge(table.cell(1, 1)).text = "当选"
+    paper.save(tmp_path / "a.docx")
+    assert [*lines_of((tmp_path / "a.docx").read_bytes())] == ["王小满｜当选", "陈大雪｜当选"]

@@ -113,7 +113,23 @@ def _lines(part: Element) -> Iterator[str]:
     elif part.tag.endswith("}tr"):
         yield "｜".join(inner).strip("｜")
     else:
+        if part.tag.endswith("}tbl"):
+            _fill_merged(part)
         yield from inner
+
+
+def _fill_merged(table: Element) -> None:
+    """Let a cell that reaches down over several rows speak in each of them, as it does to the eye."""
+    above: dict[int, Element] = {}
+    for row in table.iterfind("{*}tr"):
+        column = 0
+        for cell in row.iterfind("{*}tc"):
+            merged, span = cell.find("{*}tcPr/{*}vMerge"), cell.find("{*}tcPr/{*}gridSpan")
+            if merged is not None and "restart" not in merged.attrib.values():
+                cell[:] = list(above.get(column, cell))
+            above[column] = cell
+            wide = "" if span is None else "".join(span.attrib.values())[:3]
+            column += int(wide) if wide.isdecimal() else 1
 
 
 def _bare(text: str) -> str:

@@ -42,4 +42,4 @@ def uncompared(record: Mapping[str, Any], out: Path) -> Iterator[Problem]:
 def _passes_by_its_name(path: Path) -> bool:
     if path.suffix == ".json":
         return path.name not in (FILE, *paper_index.papers_of_a_count(path.parent)) and not is_consulted(path)
-    return path.name in WRITTEN or SEALING in path.name
+    return path.name in WRITTEN or SEALING in path.name or path.is_symlink()  # no walk follows a link

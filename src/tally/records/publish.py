@@ -5,7 +5,9 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from hashlib import sha256
 from importlib import resources
+from itertools import groupby, islice
 from pathlib import Path
+from posixpath import dirname
 from typing import Any
 
 from tally.domain.check_code import canonical
@@ -26,6 +28,7 @@ EARLIER_SCRIPTS = frozenset(  # SHA-256 of what earlier versions left beside the
     }
 )
 REPLACED = "replaced"
+_NAMED = 3  # old papers of each folder
 PROOF = "proof.xlsx"
 
 
@@ -99,7 +102,9 @@ def _elsewhere(folder: Path, moved: Mapping[Path, bytes | None]) -> list[Problem
         for name in known.get("papers", known.get("files"))
     ]
     files = tuple(file for file in dict.fromkeys(printed) if (folder.parent / file).is_file())
-    found, remedy = say("上一次计票的文书还在别的文件夹里：{files}", files=files), say("删去或收回，重新打印")
+    in_each = [file for _, there in groupby(sorted(files), dirname) for file in islice(there, _NAMED)]
+    named = files if len(in_each) == len(files) else say("{changes}等{count}处", changes=(*in_each,), count=len(files))
+    found, remedy = say("上一次计票的文书还在别的文件夹里：{files}", files=named), say("删去或收回，重新打印")
     return [warning("T691", files[0].rpartition("/")[0], found, remedy)] if files else []
 
 

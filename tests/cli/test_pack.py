@@ -294,7 +294,7 @@ def test_a_template_names_nobody_by_itself(tmp_path: Path) -> None:
     for line in ("当选：丁　四", "{{ paper.contests[0].names[0]|replace('甲一', '丁四') }}", lost):
         own_template(folder, "D12.docx", line)
         run = tally(*report, cwd=folder)
-        assert (run.status, "T857" in run.err, "丁四" in run.err) == (1, True, True), line
+        assert (run.status, "T668" in run.err, "丁四" in run.err) == (1, True, True), line
     own_template(folder, "D12.docx", "当选无效：{% for name in paper.contests[0].names %}{{ name }}{% endfor %}")
     assert tally(*report, cwd=folder).status == 0
     run = tally("seal", cwd=folder)
@@ -302,7 +302,7 @@ def test_a_template_names_nobody_by_itself(tmp_path: Path) -> None:
     own_template(folder, "D12.docx", "光荣当选：{% for name in paper.contests[0].names %}{{ name }}{% endfor %}")
     assert tally(*report, cwd=folder).status == 0
     run = tally("seal", cwd=folder)
-    assert (run.status, "T858" in run.err, "“光荣当选：" in run.err) == (0, True, True)
+    assert (run.status, "T669" in run.err, "“光荣当选：" in run.err) == (0, True, True)
 
 
 def test_no_template_has_the_last_word(tmp_path: Path) -> None:

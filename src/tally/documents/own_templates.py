@@ -82,7 +82,7 @@ def with_result(filled: bytes, lines: Sequence[str]) -> bytes:
 
 
 def refuse_written_names(path: Path, filled: bytes, built_in: str, people: Iterable[str]) -> None:
-    """Refuse a template that names somebody by itself (T857): names come from the record alone.
+    """Refuse a template that names somebody by itself (T668): names come from the record alone.
 
     `built_in` is the text of the program's own paper, `people` everybody who was voted on. Whoever stands in the
     template itself, or in the paper `filled` from it and not in the program's, was put there by hand.
@@ -96,7 +96,7 @@ def refuse_written_names(path: Path, filled: bytes, built_in: str, people: Itera
     names = tuple(name for name in map(_bare, people) if name in written or (name in printed and name not in own))
     if names:
         found = say("模板自己写着候选人的姓名：{names}", names=names)
-        raise _refused("T857", path, found, say("姓名只能由占位符填入：tally report --list-fields；或移走这个模板"))
+        raise _refused("T668", path, found, say("姓名只能由占位符填入：tally report --list-fields；或移走这个模板"))
 
 
 def lines_of(paper: bytes) -> Iterator[str]:

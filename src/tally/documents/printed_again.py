@@ -53,7 +53,7 @@ def changed_papers(
     """Return a problem for each paper in `folder` that is not as the program prints it from the record: T692 one of
     another record, T693 one that was changed, T854 one that looks otherwise, T865 one that it never prints, or a
     false original; T884 (a warning) a copy under another name; T860 (a warning) one that was saved again; T869 (a
-    warning) one from before the vote that was printed before something else was decided, T858 (a warning) those whose
+    warning) one from before the vote that was printed before something else was decided, T669 (a warning) those whose
     words are not all the program's, T859 (a warning) one that an earlier program printed and sealed.
 
     `root` is the election's folder, with its own Word templates; `extra` what was said in the hall; `also` are papers
@@ -154,7 +154,7 @@ def _own_words(
     filled: Mapping[str, Sequence[bytes]],
     built_in: Mapping[str, Sequence[bytes]],
 ) -> Iterator[Problem]:
-    """Quote all that the election's own templates make its papers say, and the program's do not (T858); T693 where the
+    """Quote all that the election's own templates make its papers say, and the program's do not (T669); T693 where the
     record says otherwise."""
     remedy = say("这些话由写模板的人负责；与程序自己的对照：tally report --format txt --out 别的文件夹")
     told = []
@@ -174,7 +174,7 @@ def _own_words(
         told.append(say("{paper}：{lines}", paper=name, lines=other or say("没有")))
     if told:
         found = say("这些文书照自备模板打印，与程序自己的文书不同的话是：{papers}", papers=tuple(told))
-        yield warning("T858", TEMPLATES, found, remedy)
+        yield warning("T669", TEMPLATES, found, remedy)
 
 
 def _is_of_another_version(path: Path, alike: Alike, extra: Mapping[str, Any]) -> bool:

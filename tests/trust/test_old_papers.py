@@ -180,3 +180,32 @@ def test_a_cell_merged_over_two_rows_is_said_of_both(tmp_path: Path) -> None:
     table.cell(0, 1).merge(table.cell(1, 1)).text = "当选"
     paper.save(tmp_path / "a.docx")
     assert [*lines_of((tmp_path / "a.docx").read_bytes())] == ["王小满｜当选", "陈大雪｜当选"]
+
+
+def test_a_changed_paper_is_told_from_a_changed_count(counted: Path) -> None:
+    (counted / "out" / "D12-当选名单.txt").write_text("陈大雪", "utf-8")
+    assert "没有出入" in tally("verify", cwd=counted).out
+    assert "没有出入" not in tally("verify", "7K3M-Q9ZT", cwd=counted).out
+    shutil.copy(counted / "ballots-second.xlsx", counted / "ballots.xlsx")
+    assert "没有出入" not in tally("verify", cwd=counted).out
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "encoding", "said"),
+    [
+        ("  ", "    ", "utf-8", "只是空格"),
+        ("", "", "gb18030", "另存为 UTF-8"),
+        ("王小满", "王 小满", "utf-8", "被改动过"),
+        ('"entry"', '"entry": "double", "entry"', "utf-8", "被改动过"),
+    ],
+)
+def test_a_record_saved_by_an_editor(old: str, new: str, encoding: str, said: str, counted: Path) -> None:
+    path = counted / "out" / "result.json"
+    path.write_text(path.read_text("utf-8").replace(old, new), encoding)
+    run = tally("verify", cwd=counted)
+    assert (run.status, said in run.err) == (1, True)
+
+
+def test_a_renamed_out_folder_is_pointed_to(counted: Path) -> None:
+    (counted / "out").rename(counted / "结果")
+    assert "结果/result.json" in tally("verify", cwd=counted).err

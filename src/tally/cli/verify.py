@@ -50,7 +50,9 @@ def command(
     path, given = find_record(given_path, election)
     result = verify_folder(path, given)
     unknown = _confirm(console, words, list(values_on_papers(result, path, given))) if words else []
-    _answer(console, result.record["check_code"], result.figures, (*result.problems, *unknown))
+    # A folder that does not know a signed code may agree with itself all the same.
+    recounted = result.recounted and not any(problem.code == "T861" for problem in unknown)
+    _answer(console, result.record["check_code"], result.figures, (*result.problems, *unknown), recounted=recounted)
 
 
 def _is_path(word: str) -> bool:
@@ -94,7 +96,7 @@ def _verify_consulted(path: Path, console: Console) -> None:
     _answer(console, record["check_code"], len(record), verify_consulted(path))
 
 
-def _answer(console: Console, code: str, figures: int, problems: Sequence[Problem]) -> None:
+def _answer(console: Console, code: str, figures: int, problems: Sequence[Problem], *, recounted: bool = False) -> None:
     """Say whether a record holds, and where not; exit with 1 when it does not."""
     broken = len(errors_among(problems))
     if console.as_json:
@@ -105,5 +107,7 @@ def _answer(console: Console, code: str, figures: int, problems: Sequence[Proble
     if not console.as_json:
         holds = say("相符：{count}项数字和核验码 {code} 与重新计票一致。", count=figures, code=code)
         console.show(say("不符：有{count}处，见上。", count=broken) if broken else holds)
+        if broken and recounted:
+            console.show(say("核验码为 {code} 的记录，票数和当选人重数以后没有出入；这个码要与公布单对照。", code=code))
     if broken:
         raise typer.Exit(1)

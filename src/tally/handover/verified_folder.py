@@ -77,7 +77,7 @@ def _one_vote(path: Path, election: Path | None) -> Verification:
             problems += _untold(seal_findings(result.record, out, root / ELECTION, papers)[1], problems, out.name, root)
         elif result.holds:
             problems += corrected_elsewhere(result.record, root)
-    return replace(result, problems=tuple(problems))
+    return replace(result, problems=tuple(problems), recounted=result.holds)
 
 
 def _later_vote(root: Path, name: str, *, follows: bool) -> Problem:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterator, Mapping
+from contextlib import suppress
 from pathlib import Path, PurePosixPath
 from typing import Any
 
@@ -73,7 +74,9 @@ def parse_record(path: Path) -> tuple[dict[str, Any], bytes]:
         if path.with_name(SEAL).is_file():
             found = say("选举已封存，计票记录却不在这个文件夹里")
             raise _refused("T601", path, found, say("从备份取回，或向保管封存文件夹的人要")) from None
-        raise _refused("T601", path, say("这里没有计票记录"), say("先运行 tally count")) from None
+        beside = sorted(path.parent.parent.glob(f"*/{FILE}")) if path.parent.name == "out" else []
+        moved = [say("旁边有 {file}：out/ 改过名的，改回来；否则先运行 tally count", file=str(one)) for one in beside]
+        raise _refused("T601", path, say("这里没有计票记录"), [*moved, say("先运行 tally count")][0]) from None
     except OSError as exception:
         reason = exception.strerror or type(exception).__name__
         raise _refused(
@@ -82,6 +85,8 @@ def parse_record(path: Path) -> tuple[dict[str, Any], bytes]:
     try:
         record = json.loads(content.decode("utf-8"))
     except (ValueError, RecursionError) as exception:
+        if isinstance(exception, UnicodeDecodeError) and b'"check_code"' in content.replace(b"\0", b""):
+            raise _refused("T602", path, say("不是 UTF-8 编码"), say("用记事本另存为 UTF-8，再核对")) from exception
         raise _refused("T602", path, say("这不是计票记录"), say("重新运行 tally count")) from exception
     if not isinstance(record, dict):
         raise _refused("T602", path, say("这不是计票记录"), say("重新运行 tally count"))
@@ -144,7 +149,13 @@ def is_below(path: str) -> bool:
 
 
 def changed(path: Path) -> Problem:
-    """Return the problem (T604) that a record changed by hand is."""
+    """Return the problem (T604) that a record changed by hand is; of one that was only laid out anew, that."""
+    with suppress(Problems, ValueError, RecursionError):
+        record, content = parse_record(path)
+        written = canonical(record)
+        if is_whole(record, written) and b"".join(content.split()) == b"".join(written.split()):
+            found = say("记录只是空格、换行变了，内容与核验码 {code} 相符", code=record["check_code"])
+            return error("T604", path.name, found, say("从备份取回；还没有封存的，再运行一次 tally count"))
     return error(
         "T604",
         path.name,

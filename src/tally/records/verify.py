@@ -43,6 +43,7 @@ class Verification:
     record: Mapping[str, Any]
     figures: int
     problems: tuple[Problem, ...]
+    recounted: bool = False  # of a whole folder: inputs and figures hold, whatever else in it does not
 
     @property
     def holds(self) -> bool:

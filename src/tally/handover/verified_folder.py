@@ -71,7 +71,7 @@ def _one_vote(path: Path, election: Path | None) -> Verification:
                 raise
             papers = []  # an input is gone or the record was changed, which is said: nothing can be printed
         problems = [*filter(None, [unwritten]), *absent, *result.problems, *papers, *script_findings(out)]
-        problems += uncompared(result.record, out) if result.holds else ()
+        problems += uncompared(result.record, out) if result.holds and folder == out else ()
         problems += journal.against(out, result.record["check_code"])
         if (folder / SEAL).is_file() and (root / ELECTION).is_file():
             problems += _untold(seal_findings(result.record, out, root / ELECTION, papers)[1], problems, out.name, root)

@@ -219,3 +219,12 @@ def a_whole_folder(path: Path, ballots: Sequence[Sequence[str] | str] = TEN, **f
     folder = a_folder(path, present=fields.pop("present", len(ballots)), **fields)
     a_workbook(folder / "ballots.xlsx", {"党委委员": ballot_rows(ballots)})
     return folder
+
+
+def edit_settings(folder: Path, *changes: tuple[str, str]) -> None:
+    path = folder / "election.toml"
+    text = path.read_text(encoding="utf-8")
+    for old, new in changes:
+        assert old in text
+        text = text.replace(old, new)
+    path.write_text(text, encoding="utf-8")

@@ -7,7 +7,6 @@ files that stand there now. The sum tells who the elected are (结构): women, t
 from __future__ import annotations
 
 import os
-import re
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from glob import escape
@@ -19,18 +18,17 @@ from tally.ballots.paths import SUFFIXES, open_elsewhere
 from tally.ballots.rulings import left_in_folder, read_rulings
 from tally.counting.canvass import FOR_PEOPLE
 from tally.counting.engine import Engine, Load, here, run
-from tally.domain.election import Election, Standing
+from tally.domain.election import Election
 from tally.domain.failure import failure_problem
 from tally.domain.frozen import frozen
 from tally.domain.installed import version
 from tally.domain.message import say
-from tally.domain.people import Candidate
 from tally.domain.problem import Problem, Problems, Severity, error, errors_among, warning
 from tally.folder.election import FILE, read_election
-from tally.names.normalise import normalise
 from tally.records import journal
 from tally.records.atomic import SEAL
 from tally.records.count_election import count_election
+from tally.records.make_up import NOBODY, MakeUp, make_up
 from tally.records.partial import remark_of
 from tally.records.publish import is_published, publish
 from tally.records.seal_check import check_seal
@@ -44,72 +42,8 @@ BALLOTS = "ballots"
 OUT = "out"
 NOT_ENTERED = frozenset({OUT, "__pycache__"})
 WORST = ("refused", "void", "further_vote", "revote", "complete")
-YOUNG = 35
 A_FOLDER = 1 << 19  # bytes of ballots that take as long as all else that an election's folder takes
 _SHARED = say("选举目录放在各台机器同一路径的共享卷上；或不用集群，改用 --workers")
-_BORN = re.compile(r"\s*(\d{4})\s*(?:[-./年]\s*)?(\d{1,2})(?:\D.*)?")
-
-
-@frozen
-class MakeUp:
-    """Of those elected, counted once for each seat: women, 35 and under on the day of the vote, of a minority.
-
-    `unknown` are the elected about whom the candidate list and the roster do not tell all three.
-    """
-
-    women: int = 0
-    young: int = 0
-    minority: int = 0
-    unknown: int = 0
-
-    def __add__(self, other: MakeUp) -> MakeUp:
-        return MakeUp(
-            self.women + other.women,
-            self.young + other.young,
-            self.minority + other.minority,
-            self.unknown + other.unknown,
-        )
-
-
-NOBODY = MakeUp()
-
-
-def make_up(election: Election, contest: Mapping[str, Any]) -> MakeUp:
-    """Return the make-up of those whom a contest of a record elects."""
-    candidates = election.contest(contest["id"]).candidates
-    elected = [candidates[at] for at, candidate in enumerate(contest["candidates"]) if candidate["elected"]]
-    written = [normalise(person["name"]) for person in contest["write_ins"] if person["elected"]]
-    people: list[Candidate] = [*elected, *(Candidate(name.written, name.key) for name in written)]
-    return sum((_of_person(election, person) for person in people), NOBODY)
-
-
-def _of_person(election: Election, person: Candidate) -> MakeUp:
-    """Look a person up in the candidate list, then on the roster where the name stands there once."""
-    on_roster = (election.roster or {}).get(person.key, ())
-    other = on_roster[0] if len(on_roster) == 1 else Standing(person.name)
-    gender = person.gender or other.gender
-    group = person.ethnic_group or other.ethnic_group
-    age = age_on(person.born or other.born, election.date.year, election.date.month)
-    return MakeUp(
-        women=int(gender == "女"),
-        young=int(age is not None and age <= YOUNG),
-        minority=int(bool(group) and group.removesuffix("族") != "汉"),
-        unknown=int(not gender or not group or age is None),
-    )
-
-
-def age_on(born: str, year: int, month: int) -> int | None:
-    """Return the age in whole years in a month, from a month of birth as people write it; None when it is none.
-
-    Who was born in the month counts as a year older: the day is seldom known.
-
-    >>> age_on("1990-11", 2026, 11), age_on("1990年12月", 2026, 11), age_on("1990.3.5", 2026, 11), age_on("", 2026, 11)
-    (36, 35, 36, None)
-    """
-    match = _BORN.fullmatch(born)
-    if match is None or not 1 <= int(match[2]) <= 12:
-        return None
-    return year - int(match[1]) - (int(match[2]) > month)
 
 
 def ballots_in(folder: Path, name: str = BALLOTS) -> list[Path]:

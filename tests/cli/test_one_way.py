@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from building import NAMES, TEN, a_folder, a_workbook, ballot_rows
+from building import NAMES, TEN, a_folder, a_whole_folder, a_workbook, ballot_rows
 from running import tally
 from tally.ballots import ballot_file
 from tally.counting.inspected import inspect_files
@@ -17,6 +17,7 @@ from tally.double_entry.compare import compare
 from tally.double_entry.entry import read_entries
 from tally.folder.election import read_election
 from tally.records.count_election import count_election
+from tally.records.second_thoughts import second_thoughts
 from tally.records.waiting import waiting
 from tally.sheets.paths import SheetPath
 from tally.sheets.xlsx import Spreadsheet
@@ -109,6 +110,13 @@ def test_each_file_is_read_once(town: Path, opened: Counter[str]) -> None:
         opened.clear()
         done()
         assert opened == read
+
+
+def test_a_faulty_entry_beside_the_ballots_is_read_once(tmp_path: Path, opened: Counter[str]) -> None:
+    election = read_election(a_whole_folder(tmp_path / "town", TEN) / "election.toml")
+    a_workbook(election.folder / "乙.xlsx", {"党委委员": [HEADER, *ROWS[1:], ROWS[1]]})
+    second_thoughts(*count_election(election, [str(election.folder / "ballots.xlsx")]))
+    assert opened == {"ballots.xlsx": 1, "乙.xlsx": 1}
 
 
 def test_what_is_inspected_is_parsed_once(town: Path, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -398,3 +398,15 @@ def test_a_folder_counted_on_another_machine_has_its_record_here_or_none(there: 
     [line] = count_season(root, engine=lambda load: Elsewhere()).lines
     assert (line.status, [problem.code for problem in line.problems]) == ("refused", ["T919"])
     assert (line.elected, line.seats, line.check_code) == (0, 0, "")
+
+
+def test_an_entry_that_lies_unused_in_many_folders_is_said_once(tmp_path: Path) -> None:
+    first = a_whole_folder(tmp_path / "0", TEN)
+    shutil.copy(first / "ballots.xlsx", first / "ballots-second.xlsx")
+    for at in range(1, 10):
+        shutil.copytree(first, tmp_path / str(at))
+    a_workbook(first / "ballots-张.xlsx", {"党委委员": ballot_rows([ballot[::-1] for ballot in TEN])})
+    said = tally("count", "--all", tmp_path).err
+    assert said.count("10个选举目录里有这个文件") == said.count("--second ballots-second") == 1
+    assert "当选人不同" in said  # what only one folder holds is still counted on trial
+    assert "选举目录里有这个文件" not in tally("count", "--all", tmp_path, "--second", "ballots-second").err

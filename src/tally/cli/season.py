@@ -70,7 +70,7 @@ def count_all(console: Console, root: Path, second: str | None, resume: bool, ou
         if town.problems:
             console.note(say("〔{folder}〕", folder=town.folder))
             console.tell(town.problems)
-    console.tell(unwritten)
+    console.tell([*season.problems, *unwritten])
     if unwritten or any(line.refused for line in season.lines):
         raise typer.Exit(1)
     if any(line.needs_people for line in season.lines):

@@ -60,16 +60,10 @@ def season_workbook(season: Season, translate: Translate) -> bytes:
     sheet.freeze_panes = "A2"
     problems = workbook.create_sheet(say("问题").render(translate))
     problems.append([headed(heading.render(translate)) for heading in PROBLEM_HEADINGS])
-    for line in season.lines:
-        for problem in line.problems:
-            texts = (
-                line.folder,
-                problem.code,
-                problem.place,
-                problem.found.render(translate),
-                problem.remedy.render(translate),
-            )
-            problems.append(list(map(fit, texts)))
+    for folder, said in [*((line.folder, line.problems) for line in season.lines), ("", season.problems)]:
+        for problem in said:
+            found, remedy = problem.found.render(translate), problem.remedy.render(translate)
+            problems.append(list(map(fit, (folder, problem.code, problem.place, found, remedy))))
     rule(sheet, 1)
     rule(problems, 1)
     return workbook_bytes(workbook)

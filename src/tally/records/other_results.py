@@ -23,6 +23,7 @@ from tally.sheets.paths import SheetPath
 Record = Mapping[str, Any]
 # Each try is a whole count, so only what a hall types by hand is tried.
 MOST_BALLOTS, MOST_BYTES, MOST_FILES = 4096, 1 << 18, 8
+_NO_BALLOTS = "T352"
 _REMEDY = say("核对哪一份是改好的；要计另一份的，重新计票")
 
 
@@ -52,16 +53,10 @@ def other_entries(
     if len(counted) > MOST_FILES or not 0 < sum(file.get("ballots", 0) for file in counted) <= MOST_BALLOTS:
         return
     for path in _beside(record, folder, known)[:MOST_FILES]:
-        from tally.records.count_election import count_election
-
         with suppress(Problems, OSError):
             election = election or _as_counted(record, folder)
-            for kept in _counted_with(election, path, counted):
-                paths = [as_typed(one, folder / one["path"]) for one in kept]
-                with suppress(Problems):
-                    other = count_election(election, [*paths, str(path)], again=True)[1]
-                    yield from _elects_others(record, other, seen_from(path, folder))
-                    break
+            if other := _counted_with(election, folder, path, counted):
+                yield from _elects_others(record, other, seen_from(path, folder))
 
 
 def _as_counted(record: Record, folder: Path) -> Election:
@@ -89,14 +84,28 @@ def _beside(record: Record, folder: Path, known: Collection[str]) -> list[Path]:
     return []
 
 
-def _counted_with(election: Election, path: Path, counted: list[Record]) -> Iterator[list[Record]]:
-    """Yield the files that another might be counted with: none, all but one of its size, or all if it has rulings."""
-    yield []
+def _counted_with(election: Election, folder: Path, path: Path, counted: list[Record]) -> Record | None:
+    """Return the record with another file: alone, in place of one of its size, or beside all if it has only rulings."""
+    from tally.records.count_election import count_election
+
+    def beside(kept: list[Record]) -> Record:
+        paths = [as_typed(one, folder / one["path"]) for one in kept]
+        return count_election(election, [*paths, str(path)], again=True)[1]
+
+    try:
+        return beside([])
+    except Problems as refused:
+        if len(counted) == 1 and all(problem.code != _NO_BALLOTS for problem in refused.problems):
+            return None
     read = read_ballot_file(election, SheetPath(path))
     ballots = sum(pile.ballots for pile in read.piles)
     if read.sheets and not ballots:
-        yield counted
-    yield from ([one for one in counted if one is not file] for file in counted if file.get("ballots") == ballots)
+        return beside(counted)
+    for file in counted:
+        with suppress(Problems):
+            if file.get("ballots") == ballots:
+                return beside([one for one in counted if one is not file])
+    return None
 
 
 def _latest_first(paths: Collection[Path]) -> list[Path]:

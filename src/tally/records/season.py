@@ -7,6 +7,7 @@ files that stand there now. The sum tells who the elected are (结构): women, t
 from __future__ import annotations
 
 import os
+from collections import Counter
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from glob import escape
@@ -43,6 +44,7 @@ OUT = "out"
 NOT_ENTERED = frozenset({OUT, "__pycache__"})
 WORST = ("refused", "void", "further_vote", "revote", "complete")
 A_FOLDER = 1 << 19  # bytes of ballots that take as long as all else that an election's folder takes
+USUAL = 10  # folders with an entry of one name: then it is a habit of the season, and said once
 _SHARED = say("选举目录放在各台机器同一路径的共享卷上；或不用集群，改用 --workers")
 
 
@@ -143,9 +145,10 @@ class Line:
 
 @frozen
 class Season:
-    """All lines by folder."""
+    """All lines by folder, and what is to be said of them together."""
 
     lines: tuple[Line, ...]
+    problems: tuple[Problem, ...] = ()
 
     @property
     def make_up(self) -> MakeUp:
@@ -204,6 +207,7 @@ def count_season(
     """
     root = root.absolute()  # workers may stand in other folders
     folders = election_folders(root)
+    unused = _unused_entries(folders, second)
     done: list[int] = []
 
     def tell(line: Line) -> None:
@@ -212,8 +216,24 @@ def count_season(
             watch(len(done), len(folders), sum(done))
 
     with engine(Load(len(folders), sum(_size(folder) + A_FOLDER for folder in folders))) as executor:
-        lines = run(executor, count_folder, [(root, folder, second, resume) for folder in folders], tell)
-    return Season(tuple(_written_here(root, line) for line in lines))
+        lines = run(executor, count_folder, [(root, folder, second, resume, (*unused,)) for folder in folders], tell)
+    return Season(tuple(_written_here(root, line) for line in lines), (*unused.values(),))
+
+
+def _unused_entries(folders: Sequence[Path], second: str | None) -> dict[str, Problem]:
+    """Return a warning (T873) for each name under which many folders hold an entry that is not counted."""
+    files = (Path(path.name) for folder in folders for path in folder.glob(f"{BALLOTS}[!.]*"))
+    found = Counter(file for file in files if file.suffix.lower() in SUFFIXES and second not in (file.name, file.stem))
+    return {
+        file.name: warning(
+            "T873",
+            file.name,
+            say("{count}个选举目录里有这个文件，这一次都没有读", count=count),
+            say("是第二份录入的，加 --second {name} 核对；是改好的，换下 ballots 再计", name=file.stem),
+        )
+        for file, count in sorted(found.items())
+        if count >= USUAL
+    }
 
 
 def _written_here(root: Path, line: Line) -> Line:
@@ -238,8 +258,8 @@ def _size(folder: Path) -> int:
         return 0
 
 
-def count_folder(root: Path, folder: Path, second: str | None, resume: bool) -> Line:
-    """Count one folder, whatever becomes of it."""
+def count_folder(root: Path, folder: Path, second: str | None, resume: bool, told: Sequence[str]) -> Line:
+    """Count one folder, whatever becomes of it. Of some files in it people are `told` for the whole season."""
     name = folder.relative_to(root).as_posix()
     unit = ""
     try:
@@ -254,10 +274,10 @@ def count_folder(root: Path, folder: Path, second: str | None, resume: bool) -> 
             return replace(_as_it_stands(name, election, *sealed), sealed=True)
         record = unchanged_record(election, second) if resume else None
         if record is not None:
-            return replace(_as_it_stands(name, election, record, not_counted(election, record)), unchanged=True)
+            return replace(_as_it_stands(name, election, record, not_counted(election, record, told)), unchanged=True)
         paths = [str(path) for path in ballots_in(folder)]
         canvass, record = count_election(election, paths, _second(folder, second) if paths else [])
-        thoughts = second_thoughts(canvass, record)
+        thoughts = second_thoughts(canvass, record, told=told)
         _, remarks = publish(record, folder / OUT, election, paths, asked=bool(thoughts))
         said = (*canvass.remarks, *remarks, *thoughts)
         return _line(name, election, record, said, needs_people=canvass.needs_people)

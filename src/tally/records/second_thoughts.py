@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from tally.counting.canvass import Canvass, Pile
@@ -17,12 +17,14 @@ from tally.domain.problem import Problem, warning
 from tally.records.superseded import superseded
 
 
-def second_thoughts(canvass: Canvass, record: Mapping[str, Any], *, trial: bool = False) -> list[Problem]:
+def second_thoughts(
+    canvass: Canvass, record: Mapping[str, Any], *, trial: bool = False, told: Sequence[str] = ()
+) -> list[Problem]:
     """Warn of names near others (T269), of other versions of the files (T873) and, where nobody has said how many
     ballots there are, of those that seem to be missing (T872) or entered twice (T355)."""
     election = canvass.election
     files = [*dict.fromkeys(file["path"] for file in record["inputs"] if file["role"] in ("ballots", "second"))]
-    problems = [*strangers(canvass), *not_counted(election, record), *_equal_sheets(canvass)]
+    problems = [*strangers(canvass), *not_counted(election, record, told), *_equal_sheets(canvass)]
     if election.previous:
         from tally.records.earlier_ballots import counted_before
 
@@ -37,12 +39,12 @@ def second_thoughts(canvass: Canvass, record: Mapping[str, Any], *, trial: bool 
     return problems
 
 
-def not_counted(election: Election, record: Mapping[str, Any]) -> list[Problem]:
+def not_counted(election: Election, record: Mapping[str, Any], told: Sequence[str] = ()) -> list[Problem]:
     """Warn of all that lies round a count and is not in it, be the count whole, resumed or of one place.
 
-    Of the last, `record` has only `inputs`, `entry` and `rulings`.
+    Of the last, `record` has only `inputs`, `entry` and `rulings`. Of some files people are `told` otherwise.
     """
-    problems = superseded(record, election.folder, election)
+    problems = superseded(record, election.folder, election, told)
     if election.previous:
         from tally.records.after_the_count import changed_before
 

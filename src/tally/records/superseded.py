@@ -30,10 +30,13 @@ def note_made(folder: Path, made: Path, sources: Iterable[Path]) -> None:
     journal.append(folder / "out", [journal.Act("copied", inputs, details)])
 
 
-def superseded(record: Mapping[str, Any], folder: Path, election: Election | None = None) -> list[Problem]:
+def superseded(
+    record: Mapping[str, Any], folder: Path, election: Election | None = None, told: Sequence[str] = ()
+) -> list[Problem]:
     """Warn of what may be a later word than the files of a record or a partial count (T873, T511, T879).
 
     Whoever counts gives the `election`, and is also told of older versions and of what was left out on purpose.
+    Files of which people are `told` otherwise are not counted on trial.
     """
     inputs = [file["path"] for file in record["inputs"] if file["role"] != "previous"]
     entries = [file for file in record["inputs"] if file["role"] in ("ballots", "second")]
@@ -55,7 +58,7 @@ def superseded(record: Mapping[str, Any], folder: Path, election: Election | Non
 
             problems += left_out(election, parts)
     if "contests" in record:  # one place elects nobody
-        problems += other_entries(record, folder, [*named, *(problem.place for problem in problems)], election)
+        problems += other_entries(record, folder, [*told, *named, *(problem.place for problem in problems)], election)
     return problems
 
 

@@ -180,14 +180,10 @@ def test_peak_memory(benchmark: Any, parquet: Path) -> None:
 
 @pytest.fixture(scope="module")
 def workbooks(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Path]:
-    folder = a_folder(tmp_path_factory.mktemp("pool") / "town", names=NAMES, seats=SEATS, present=3000)
-    text = (folder / "election.toml").read_text(encoding="utf-8")
-    (folder / "election.toml").write_text(f'{text}\n[input]\nnumbering = "per-file"\n', encoding="utf-8")
-    settings = (folder / "election.toml").read_text(encoding="utf-8").replace("= 3000", "= 600000")
-    (folder / "election.toml").write_text(settings, encoding="utf-8")
+    folder = a_folder(tmp_path_factory.mktemp("pool") / "town", names=NAMES, seats=SEATS, present=600_000)
     (folder / "ballots").mkdir()
     for at in range(200):
-        large_workbook(folder / "ballots" / f"{at:03}.xlsx", NAMES, 3000 - at, "党委委员")
+        large_workbook(folder / "ballots" / f"{at:03}.xlsx", NAMES, 3000, "党委委员", first=at * 3000 + 1)
     yield folder
     shutil.rmtree(folder)
 
@@ -196,7 +192,8 @@ def workbooks(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Path]:
 @pytest.mark.parametrize("workers", [pytest.param("1", id="1 worker (peer)"), pytest.param("2", id="2 workers")])
 def test_workers(benchmark: Any, workbooks: Path, workers: str) -> None:
     command = [str(TALLY), "count", str(workbooks / "ballots"), "--election", str(workbooks), "--workers", workers]
-    benchmark.pedantic(subprocess.run, (command,), {"capture_output": True}, rounds=3)
+    done = benchmark.pedantic(subprocess.run, (command,), {"capture_output": True}, rounds=2)
+    assert done.returncode in (0, 3), done.stderr.decode()
 
 
 @pytest.fixture(scope="module")

@@ -54,6 +54,12 @@ def test_a_row_dragged_to_the_end(alike: float) -> None:
     assert filled_down(marks) == Filled(68, 80)
 
 
+def test_a_row_for_the_leaders_dragged_to_the_end_of_a_long_pile() -> None:
+    marks = np.random.default_rng(5).choice([1, 2], (6, 150)).astype(np.uint8)
+    marks[:, 125:] = np.array([[1], [1], [1], [1], [1], [2]])
+    assert filled_down(marks) == Filled(125, 150)
+
+
 def test_heaps_that_lie_below() -> None:
     chance = np.random.default_rng(2)
     piles = [the_line_first(an_electorate(chance, 9, 0.6)(80), chance)[:, ::-1] for _ in range(20)]

@@ -113,7 +113,8 @@ def _patterns(marks: Marks) -> Series:
 def _may_be_a_heap(marks: Marks, first: int, last: int) -> bool:
     """Whether equal rows may have been laid together: beside hardly more than one other heap, or below all others.
 
-    There people lay ballots that choose nobody or everybody, or all that are marked as most people think.
+    There people lay ballots that choose nobody or everybody, or all that are marked as most people think,
+    which are a fifth of the pile at least.
     """
     patterns = _patterns(marks)
     others = np.delete(patterns, np.s_[first:last])
@@ -128,7 +129,7 @@ def _may_be_a_heap(marks: Marks, first: int, last: int) -> bool:
         return True
     length = last - first
     leading = votes[chosen].min() >= votes[~chosen].max()
-    return bool(leading and length >= times.max() and 4 * times[patterns[-1]] < length)
+    return bool(leading and length >= max(times.max(), last // 5) and 4 * times[patterns[-1]] < length)
 
 
 def _in_heaps(marks: Marks, own: int) -> bool:

@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 import os
+import shutil
 from collections.abc import Sequence
 from pathlib import Path
 
 import pytest
+from openpyxl import load_workbook
 
-from building import a_folder, a_whole_folder, a_workbook, ballot_rows
+from building import NAMES, a_folder, a_whole_folder, a_workbook, ballot_rows
 from running import tally
 
 CLOSE = ["○○○×"] * 4 + ["○○×○"] * 3 + ["×○○○"] * 2 + ["○×○○"]
@@ -128,3 +130,77 @@ def test_corrections_round_the_vote_before(tmp_path: Path) -> None:
     assert f"../../{settings.name}" in said(revote, COUNT)
     said(tmp_path, "count 小王.xlsx")
     assert "T453" in tally(*EXPORT.split(), cwd=revote).err
+
+
+def test_a_correction_that_may_stand_on_the_screen_alone(town: Path) -> None:
+    (town / "~$candidates.xlsx").touch()
+    assert "T924" in said(town, COUNT)
+    (town / "~$candidates.xlsx").rename(town / "~$ballots.xlsx")
+    for line in (REPORT, "seal"):
+        assert "T924" in said(town, line)
+
+
+@pytest.mark.parametrize(("name", "ballots"), [("小王.xlsx", ["○○哈○", *CLOSE[1:]]), ("收到/流动.xlsx", CLOSE[:2])])
+def test_the_old_record_after_a_refused_recount(town: Path, name: str, ballots: list[str]) -> None:
+    (town / "收到").mkdir()
+    typed(town / name, ballots)
+    assert tally("count", name, cwd=town).status == 1
+    assert name in said(town, REPORT)
+
+
+def test_later_files_that_are_no_other_ballots(town: Path) -> None:
+    a_workbook(town / "签到.xlsx", {"党委委员": [["姓名"], *([name] for name in NAMES)]})
+    load_workbook(town / "ballots.xlsx").save(town / "留底.xlsx")
+    for line in (
+        "template --out 空表.xlsx",
+        f"{EXPORT} --out 公开",
+        "report --format xlsx --out 打印",
+        "convert ballots.xlsx 乙.csv",
+    ):
+        said(town, line)
+    assert "T873" not in said(town, REPORT)
+
+
+@pytest.mark.parametrize(("name", "file"), [("town - 副本", "ballots.xlsx"), ("小王", "改.xlsx")])
+def test_a_correction_in_a_copy_of_the_folder(town: Path, name: str, file: str) -> None:
+    copy = shutil.copytree(town, town.with_name(name), copy_function=shutil.copy)
+    assert "T873" not in said(town, REPORT)
+    typed(copy / file, TURNED)
+    assert f"../{name}" in said(town, REPORT)
+    said(copy, f"count {file}")
+    assert "T873" not in said(copy, REPORT)
+    settings = copy / "election.toml"
+    settings.write_text(settings.read_text("utf-8").replace('title = "', 'title = "邻镇'), "utf-8")
+    assert "T873" not in said(town, REPORT)
+
+
+def test_rulings_thrown_away_after_the_count(town: Path) -> None:
+    (town / "rulings.toml").write_text(RULING, "utf-8")
+    said(town, COUNT)
+    (town / "rulings.toml").unlink()
+    assert "T698" in said(town, REPORT)
+
+
+def test_a_roster_after_the_count_and_its_notes(town: Path) -> None:
+    for note, told in (("请假", False), ("预备党员", True), ("关系在外地", True)):
+        rows = [["姓名", "情况"], [NAMES[0], note], *([name] for name in NAMES[1:]), ["罗白云", "关系在外地"]]
+        a_workbook(town / "roster.xlsx", {"名册": rows + [[f"王{name}"] for name in "东南西北中"]})
+        assert "T698" in said(town, REPORT)
+        assert said(town, COUNT).count("T279") == told
+
+
+@pytest.mark.parametrize(
+    ("cells", "code", "told"),
+    [
+        ("A3:A3", '0"（撕毁）"', True),
+        ("B3:B3", '@"拿掉"', True),
+        ("A3:A3", '"第"0"号"', False),
+        ("A2:A11", '"柳溪"000', False),
+    ],
+)
+def test_words_in_a_number_format(tmp_path: Path, cells: str, code: str, told: bool) -> None:
+    book = load_workbook(a_whole_folder(tmp_path) / "ballots.xlsx")
+    for (cell,) in book.worksheets[0][cells]:
+        cell.number_format = code
+    book.save(tmp_path / "ballots.xlsx")
+    assert ("T805" in said(tmp_path, COUNT)) == told

@@ -1,4 +1,4 @@
-"""What a list of candidates notes of somebody (备注) who may stand no longer.
+"""What a list of candidates, or the roster, notes of somebody (备注) who may stand no longer.
 
 That can be worded in endless ways. So a remark is shown unless it is known to describe a person.
 """
@@ -15,14 +15,42 @@ from tally.folder.columns import Row
 from tally.sheets.table import Table
 
 _LEAVES = regex("退出(?!现役)|放弃|不再作为候选人|撤回提名|已调离|去世|病故|取消.{0,3}资格|资格已?被?取消|退选")
-_DENIES = regex("不[再参作列予能宜符选当是]|未[通获]|无法|[撤删]|辞去|暂缓|[替换]下|立案|了$")
+_DENIES = regex(
+    "不[再参作列予能宜符选当是]|未[通获]|无法|[撤删]|辞去|暂缓|[替换]下|立案|了$"
+    "|预备(党员|期)|非.{0,2}党员|[无没].{0,4}(权|资格)|调[离往走出]|转[出往]|免[去职]|停[职止]|留置|察看|开除|接受.{0,4}[审调]查"
+)
 _DESCRIBES = regex(
     "[任员长族岁届村镇乡县区局办所站校男女兼]|书记|主席|干部|人选|候选|提名|推荐|[差等]额|新[进增提]|提拔|交流|挂职|选调"
     "|学[历士位]|[本专正副]科|大[专学]|研究生|[硕博]士|现役|退[役伍]|转业|代表|得票|另选|同名|[分主]管|负责|年轻|[0-9]后"
     r"|优秀|先进|模范|合格|通过|同意|正常|在[职编岗]|班子|[考审][察查核]|^[\W\d]*(无|是|参选)?$"
 )
+_ATTENDS = regex(
+    r"已?([签报]?到会?|出席|参会|领票)|(因[病事公])?([请病事]假|缺席)|[初高]中|中专|小学|[农牧渔]民|工人|教师|医生"
+)
 _STATE = regex("状态|说明|变动|参选")  # headings
 _LONGEST = 20  # characters; longer texts in columns of other names tell of a life
+
+
+def puts_in_doubt(note: str) -> bool:
+    """Whether a note is not known merely to describe a person."""
+    return bool(
+        _LEAVES.search(note) or _DENIES.search(note) or not (_DESCRIBES.search(note) or _ATTENDS.fullmatch(note))
+    )
+
+
+def unread_notes(table: Table, rows: Sequence[Row]) -> list[tuple[str, ...]]:
+    """Return what sets each row apart in the columns that are not read: in one of remarks, and in any other where
+    most rows have the same, or nothing."""
+    notes: list[tuple[str, ...]] = [()] * len(rows)
+    for at in sorted({*range(max(map(len, table.rows)))} - {*rows[0].columns.values()}) if rows else ():
+        texts = [table.text(row.number, at) for row in rows]
+        [(usual, times)] = Counter(texts).most_common(1)
+        most = 2 * times > len(rows)
+        headings = "".join(table.text(row, at) for row in range(rows[0].number))
+        if most or "备注" in headings or _STATE.search(headings):
+            plain = ("", usual if most else "")
+            notes = [known if text in plain else (*known, text) for known, text in zip(notes, texts, strict=True)]
+    return notes
 
 
 def doubting_notes(table: Table, rows: Sequence[Row], candidates: Sequence[Candidate]) -> Iterator[str]:
@@ -37,5 +65,5 @@ def doubting_notes(table: Table, rows: Sequence[Row], candidates: Sequence[Candi
         remarks = [who.remark, *named, *(text for at, text in unread.items() if at in states)]
         others = [who.distinction, who.post, *(text for text in unread.values() if len(text) <= _LONGEST)]
         rare = (text for text in remarks if text and common[text] <= max(len(rows) // 2, 1))
-        unknown = (text for text in rare if _DENIES.search(text) or not _DESCRIBES.search(text))
+        unknown = (text for text in rare if puts_in_doubt(text))
         yield next(filter(_LEAVES.search, filter(None, (*remarks, *others))), "") or next(unknown, "")

@@ -14,6 +14,7 @@ from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.people import Candidate, Person, TeamMember
 from tally.domain.problem import Problem, Problems, error, place
+from tally.folder.candidate_notes import unread_notes
 from tally.folder.columns import Cells, Column, Row
 from tally.folder.people import read_people
 from tally.folder.team import DEPUTIES_SHEET, TEAM_SHEET, read_names, read_team
@@ -68,10 +69,10 @@ def read_roster(table: Table, book: RuleBook, reference: date, kinds: Sequence[s
     standings: dict[str, tuple[Standing, ...]] = {}
     labels: dict[str, list[str]] = {}
     lines: list[Person] = []
-    for row in sheet.rows:
+    for row, notes in zip(sheet.rows, unread_notes(table, sheet.rows), strict=True):
         name = normalise(row["name"])
         problems += _unknown_words(table, row, book)
-        person = _person(row, name.written, name.key, Cells(table, row, reference, problems))
+        person = _person(row, name.written, name.key, Cells(table, row, reference, problems), notes)
         problems += _impossible(table, row, person, reference)
         note = Candidate(person.name, person.key, person.gender, person.ethnic_group).note
         status = person.status or book.statuses[0]
@@ -83,7 +84,7 @@ def read_roster(table: Table, book: RuleBook, reference: date, kinds: Sequence[s
     return Roster(with_namesakes(standings, labels), tuple(lines), electors(book, lines, kinds), tuple(problems))
 
 
-def _person(row: Row, name: str, key: str, cells: Cells) -> Person:
+def _person(row: Row, name: str, key: str, cells: Cells, notes: tuple[str, ...]) -> Person:
     texts = ("status", "measure", "delegation", "gender", "ethnic_group", "born", "excluded", "leave", "proxy", "post")
     return Person(
         name=name,
@@ -93,6 +94,7 @@ def _person(row: Row, name: str, key: str, cells: Cells) -> Person:
         party_age=cells.served("party_age", later=True),
         in_post=cells.served("in_post"),
         in_towns=cells.served("in_towns"),
+        notes=notes,
     )
 
 

@@ -50,6 +50,7 @@ LOOKS: Mapping[Flaw, Message] = {
     Flaw.CROSSED: say("有线穿过"),
     Flaw.UNSEEN: say("看不见"),
     Flaw.SHOWN_OTHERWISE: say("显示成别的符号"),
+    Flaw.WORDED: say("数字格式添了字"),
     Flaw.PERHAPS: say("条件格式可能改变它的样子"),
 }
 

@@ -14,6 +14,8 @@ from tally.counting.strangers import strangers
 from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
+from tally.folder.candidate_notes import puts_in_doubt
+from tally.folder.roster import ROSTER
 from tally.records.superseded import superseded
 
 
@@ -25,6 +27,7 @@ def second_thoughts(
     election = canvass.election
     files = [*dict.fromkeys(file["path"] for file in record["inputs"] if file["role"] in ("ballots", "second"))]
     problems = [*strangers(canvass), *not_counted(election, record, told), *_equal_sheets(canvass)]
+    problems += _noted_on_the_roster(canvass)
     if election.previous:
         from tally.records.earlier_ballots import counted_before
 
@@ -50,6 +53,20 @@ def not_counted(election: Election, record: Mapping[str, Any], told: Sequence[st
 
         problems += changed_before(record, election.folder)
     return problems
+
+
+def _noted_on_the_roster(canvass: Canvass) -> Iterator[Problem]:
+    """Show what the roster notes of somebody who is elected, where no rule reads it (T279)."""
+    elected = {
+        result.contest.candidates[who].key if isinstance(who, int) else who
+        for result in canvass.results
+        for who in result.outcome.elected
+    }
+    for person in canvass.election.people or ():
+        if person.key in elected and (note := next(filter(puts_in_doubt, person.notes), "")):
+            found = say("{name}当选；名册里这一行还写着“{note}”，没有读入", name=person.name, note=note[:20])
+            remedy = say("关系到被选举权的，写进“身份”或“处分或措施”一列，再计票；无关的，不用改")
+            yield warning("T279", ROSTER, found, remedy)
 
 
 def _equal_sheets(canvass: Canvass) -> Iterator[Problem]:

@@ -11,6 +11,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
+from tally.ballots.paths import still_open
 from tally.ballots.unread_files import unread_ballots, unread_rulings
 from tally.ballots.versions import later_versions, other_versions
 from tally.domain.election import Election
@@ -19,7 +20,7 @@ from tally.domain.problem import Problem, Problems, warning
 from tally.records import journal
 from tally.records.other_results import other_entries
 from tally.records.typed_since import renumbered_rulings, typed_since
-from tally.sheets.paths import recorded_path
+from tally.sheets.paths import SheetPath, recorded_path
 
 
 def note_made(folder: Path, made: Path, sources: Iterable[Path]) -> None:
@@ -33,7 +34,7 @@ def note_made(folder: Path, made: Path, sources: Iterable[Path]) -> None:
 def superseded(
     record: Mapping[str, Any], folder: Path, election: Election | None = None, told: Sequence[str] = ()
 ) -> list[Problem]:
-    """Warn of what may be a later word than the files of a record or a partial count (T873, T511, T879).
+    """Warn of what may be a later word than the files of a record or a partial count (T873, T511, T879, T924).
 
     Whoever counts gives the `election`, and is also told of older versions and of what was left out on purpose.
     Files of which people are `told` otherwise are not counted on trial.
@@ -51,6 +52,7 @@ def superseded(
         copies = [line for line in lines if line["act"] == "copied"]
         named += [path for line in copies for path in (*line["inputs"], line["details"]["path"])]
     problems += [*unread_rulings(folder, [*inputs, *named]), *typed_since(folder, files)]
+    problems += _unsaved(folder, [*inputs, *named])
     if election:
         problems += [*unread_ballots(election, files, named), *renumbered_rulings(folder, record)]
         if parts := [(file["path"], file["sheet"]) for file in entries if file.get("sheet")]:
@@ -60,6 +62,13 @@ def superseded(
     if "contests" in record:  # one place elects nobody
         problems += other_entries(record, folder, [*told, *named, *(problem.place for problem in problems)], election)
     return problems
+
+
+def _unsaved(folder: Path, files: Iterable[str]) -> Iterator[Problem]:
+    """Warn of files that are open: a correction may stand on the screen alone."""
+    remedy = say("改动过的，保存、关闭，再重新计票；只是打开看的，不用改")
+    for problem in still_open((SheetPath(folder / file) for file in files), folder):
+        yield warning("T924", problem.place, problem.found, remedy)
 
 
 def _unsettled(lines: Sequence[journal.Line], files: Mapping[str, str]) -> Iterator[Problem]:

@@ -11,7 +11,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import replace
 
 from tally.domain.frozen import frozen
-from tally.sheets.number_format import shown, tells
+from tally.sheets.number_format import adds_words, shown, tells
 from tally.sheets.table import Flaw
 
 BLACK, WHITE = 0x000000, 0xFFFFFF
@@ -53,7 +53,7 @@ class Look:
     @property
     def of_texts(self) -> bool:
         """Whether some text looks otherwise; else only figures do."""
-        return self != replace(PLAIN, format=self.format) or shown(self.format, "○", figure=False) is not None
+        return self != replace(PLAIN, format=self.format) or self.seen("○", figure=False)[1] is not None
 
     def seen(self, held: str, *, figure: bool) -> tuple[str, Flaw | None]:
         """Return what a person sees of a cell that holds this, and why that is not to be trusted or not as it is held.
@@ -71,7 +71,9 @@ class Look:
             text = self.text
         elif self.signs:
             text = signs_of(text, self.signs)
-        return text, None if text == held else Flaw.SHOWN_OTHERWISE
+        if text != held:
+            return text, Flaw.SHOWN_OTHERWISE
+        return text, Flaw.WORDED if (figure or "@" in self.format) and adds_words(self.format) else None
 
 
 PLAIN = Look()

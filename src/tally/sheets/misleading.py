@@ -5,6 +5,7 @@ Ballots and lists of people are asked the same.
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Collection, Iterator, Mapping
 from typing import Protocol
 
@@ -49,7 +50,7 @@ def misleading(
     """Return what is seen otherwise than it reads in these rows and columns, and what the `heading` row has struck out.
 
     T801 struck out, or a line through the cell; T802 not to be seen; T806 a comment that corrects its cell; and two
-    warnings: T803 shown as another sign, which was read, T805 perhaps shown otherwise by a conditional format.
+    warnings: T803 shown as another sign, which was read, T805 perhaps shown otherwise by a format.
     """
     problems = [*_corrected(sheet, rows)]
     looks = {at: flaw for at, flaw in flaws.items() if not flaw.lost and at[1] in columns}
@@ -58,10 +59,11 @@ def misleading(
     looks = {
         at: flaw
         for at, flaw in sorted(looks.items())
-        if at[0] in rows or (at[0] == heading and flaw in (Flaw.STRUCK, Flaw.PARTLY_STRUCK))
+        if at[0] in rows or (at[0] == heading and flaw in (Flaw.STRUCK, Flaw.PARTLY_STRUCK, Flaw.WORDED))
     }
     problems += _struck(sheet, looks, columns)
     problems += [_unseen(sheet, *at) for at, flaw in looks.items() if flaw is Flaw.UNSEEN]
+    problems += _worded(sheet, [at for at, flaw in looks.items() if flaw is Flaw.WORDED], len(rows))
     shown = [at for at, flaw in looks.items() if flaw is Flaw.SHOWN_OTHERWISE]
     perhaps = [at for at, flaw in looks.items() if flaw is Flaw.PERHAPS]
     problems += [_shown_otherwise(sheet, *shown[0], len(shown))] if shown else []
@@ -128,6 +130,14 @@ def _shown_otherwise(sheet: Sheet, row: int, column: int, cells: int) -> Problem
         text=_short(sheet, row, column),
     )
     return warning("T803", sheet.place(row, column), found, say("核对这些格；最好直接录入符号，不用数字格式或符号字体"))
+
+
+def _worded(sheet: Sheet, cells: list[tuple[int, int]], rows: int) -> Iterator[Problem]:
+    """Warn of words that a number format adds; those of a whole column, such as 柳溪001, single out nobody."""
+    times = Counter(column for _, column in cells)
+    if some := [at for at in cells if times[at[1]] < rows]:
+        found = say("有{count}格的数字格式添了字，这些字没有读入", count=len(some))
+        yield warning("T805", sheet.place(*some[0]), found, say("要紧的话直接写在格里，再把格式改回“常规”"))
 
 
 def _perhaps(sheet: Sheet, row: int, column: int, cells: int) -> Problem:

@@ -24,6 +24,10 @@ _ELAPSED = regex(r"[hms]+", re.IGNORECASE)
 _FIGURES, _ONLY_IF_ANY = frozenset("0?@"), "#"
 DASHES = frozenset("-—–－ ")
 VERDICT = regex("[废删错误改疑退不○×√]|无效|弃权|反对|赞成|重复")  # beside what a cell holds, these are no dress
+_DRESS = regex(  # all that is known to be nothing else
+    r"(?i)[\s\d.,:/()（）：%$¥￥#№—–－+-]|[第号票张份名人位个组团箱页届次年月日时分秒元万岁共计]"
+    r"|[编序]号|[合小总]计|[选得]票|周岁|[上下]午|星期|no"
+)
 
 
 @frozen
@@ -75,7 +79,17 @@ def shown(code: str, text: str, *, figure: bool) -> str | None:
 
 def tells(code: str) -> bool:
     """Whether a format may show another sign than the cell holds."""
-    return any(not section.itself or section.shows("", None) for section in _sections(code))
+    return adds_words(code) or any(not section.itself for section in _sections(code))
+
+
+@lru_cache(1024)
+def adds_words(code: str) -> bool:
+    """Whether a format shows something beside what a cell holds that is not known to be mere dress.
+
+    >>> adds_words('0"（撕毁）"'), adds_words('"第"0"号"'), adds_words('yyyy"年"m"月"')
+    (True, False, False)
+    """
+    return any((section.itself or section.some) and _DRESS.sub("", section.text) for section in _sections(code))
 
 
 @lru_cache(1024)

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 
 from tally.domain.regex import regex
 from tally.sheets.looks import PLAIN, Look, of_parts
-from tally.sheets.number_format import DASHES, VERDICT
+from tally.sheets.number_format import DASHES, VERDICT, adds_words
 from tally.sheets.ods_styles import Styles
 from tally.sheets.table import Flaw, cell_text, date_text
 
@@ -59,6 +59,8 @@ def look_of_cell(cell: Cell, shown: str, styles: Styles, usual: str) -> Look:
         as_held = (any(map(str.isnumeric, shown)) and not VERDICT.search(shown)) or (
             shown.strip() and {*shown} <= DASHES
         )
+        if as_held and adds_words(f'0"{shown}"'):
+            return Look(Flaw.WORDED)
     else:
         as_held = shown.split() == held.split()
     if as_held:

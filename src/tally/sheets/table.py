@@ -25,6 +25,7 @@ class Flaw(Enum):
     CROSSED = "a line runs through the cell"
     UNSEEN = "not to be seen"
     SHOWN_OTHERWISE = "shows another sign than it holds"
+    WORDED = "its number format adds words"
     PERHAPS = "a conditional format may show it otherwise"
 
     @property

@@ -7,6 +7,7 @@ from pathlib import Path
 
 from tally.ballots.ballot_sheet import Reading, read_as, read_part, read_sheet, setting_of
 from tally.ballots.columnar import read_whole
+from tally.ballots.hand_results import other_order
 from tally.ballots.layouts.layout import Part, is_of
 from tally.ballots.layouts.tally_blocks import is_sum
 from tally.ballots.layouts.tally_sheet import without_sums
@@ -130,6 +131,7 @@ def _aside(reading: Reading, election: Election) -> list[Problem]:
                 unread_words(grid, piles, election.contests, own=own_names(election)) if reading.piles else []
             )
             problems += stray_names(grid, reading.piles, election.contests) if not reading.refused else ()
+            problems += other_order(grid, piles, election)
             problems += headless(grid, election) if piles else ()
             problems += other_cover(grid, election) if grid.sheet == COVER else ()
     return problems

@@ -7,6 +7,7 @@ from dataclasses import dataclass, field, replace
 
 import numpy as np
 
+from tally.ballots.hand_results import more_void
 from tally.ballots.layouts.arranging import within
 from tally.ballots.layouts.layout import Part, Setting, is_of
 from tally.ballots.layouts.statistics import without_statistics
@@ -113,6 +114,7 @@ def read_sheet(
         reading.note(taken_back(grid, piles) or unread_words(grid, piles, election.contests, tables, own_texts))
         if not skip and not any(part.profile for part in parts):
             reading.problems += stray_names(grid, reading.piles, election.contests, figures=not piles)
+        reading.problems += more_void(grid, piles, election)
         reading.problems += answered_twice(grid) if piles else ()
     return True
 

@@ -8,6 +8,7 @@ from unicodedata import normalize
 
 from tally.ballots.headings import HEADER_WITHIN, REMARK, WRITE_IN, ballot_column, folded
 from tally.domain.election import Contest, Election
+from tally.domain.kinds import Stage
 from tally.domain.legend import Legend, Mark, fold
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, warning
@@ -18,7 +19,7 @@ from tally.sheets.table import Area
 _TITLES = 2  # rows
 _COVER = ("应选", "实到", "收回")
 _REHEARSED = regex("演练|彩排|模拟|练习|测试数据")
-_DISCARDED = regex("(作废|勿用|弃用)(?!的?选?票)")
+_DISCARDED = regex("(作废|勿用|弃用)(?!的?选?票)|[未没]录完|待补|草稿")
 _EXPLAINS = regex("赞成|同意|反对|弃权")
 _KEY = regex(
     r"(?:^|[,;。:、(]|本表)[画划打填用]?(空白|空格|留空|不填|[^\u4e00-\u9fff])的?(?:表示|代表|视?为|是|=)"
@@ -32,15 +33,24 @@ _IN_ALL = r"(?:^|\W|本表|以上|全部)((?:共|[共合总]计|共?收回)(?:�
 
 
 def not_for_counting(grid: Grid, file: str, election: Election) -> list[Problem]:
-    """Warn where the ballots of an official count call themselves a rehearsal's, or discarded (T877)."""
+    """Warn where the ballots of an official count call themselves another vote's, or discarded (T877)."""
     names = (file, grid.sheet)
     words = [*filter(_DISCARDED.search, names)]
     if not _REHEARSED.search(election.title):
         words += filter(_REHEARSED.search, (*names, *grid.words_within(_TITLES), *grid.margins))
+    words += (text for text in (*names, *grid.words_within(_TITLES)) if _of_another_vote(text, election))
     if not words or election.mode != "official":
         return []
     found = say("名称或标题是“{text}”，却计入了正式选举", text=words[0].strip()[:30])
     return [warning("T877", grid.place(), found, say("核对是不是这次选举的票：不是的，换成正式的录入；是的，不用改"))]
+
+
+def _of_another_vote(title: str, election: Election) -> bool:
+    """Whether a title names a preliminary vote where this is none, or a day of the last term."""
+    if "预选" in title and "正式" not in title and election.stage is Stage.FORMAL and election.title:
+        return True
+    years = re.findall(r"(20\d\d)年\d", title) if "年" in title and "票" in title and election.title else ()
+    return bool(years) and int(max(years)) < election.date.year - 1
 
 
 def other_key(grid: Grid, legend: Legend) -> list[Problem]:
@@ -52,8 +62,8 @@ def other_key(grid: Grid, legend: Legend) -> list[Problem]:
 
 
 def other_figures(grid: Grid, election: Election) -> Iterator[Problem]:
-    """Warn where the title of a first vote's sheet has other seats, or more people, than the count has (T878)."""
-    titles = [text for text in grid.words_within(_TITLES) if "应选" in text or "实到" in text]
+    """Warn where a note on a first vote's sheet has other seats, or more people, than the count has (T878)."""
+    titles = [text for text in map(grid.texts.__getitem__, grid.texts.words) if "应选" in text or "实到" in text]
     for text in titles if election.previous is None and not election.preliminary else ():
         for said in re.finditer(r"(应选|实到)(?:名额|人数|代表|[党纪委员]{2,4})?[:：\s]*(\d{1,6})[名人]", text):
             number = int(said[2])
@@ -69,7 +79,7 @@ def other_cover(cover: Grid, election: Election) -> Iterator[Problem]:
     trial = not election.title
     for contest in election.contests:
         unstated = trial or not (contest.issued or contest.collected or election.previous or election.preliminary)
-        most = {"收回": _most(contest, election), "实到": election.attendance.entitled if unstated else 0}
+        most = {"收回": most_ballots(contest, election), "实到": election.attendance.entitled if unstated else 0}
         for label, number, where in _on_cover(cover, contest, election):
             if number > (most.get(label) or number):
                 yield _otherwise(where, f"{label}{number}", say("对照选票查找漏录的票，核对实到人数和收回张数"))
@@ -92,8 +102,8 @@ def _on_cover(cover: Grid, contest: Contest, election: Election) -> Iterator[tup
 
 def more_in_all(grid: Grid, contests: Sequence[Contest], election: Election) -> Iterator[Problem]:
     """Warn where a sheet of these contests speaks of more ballots than the whole count is to have (T878)."""
-    most = max(_most(contest, election) for contest in contests)
-    together = sum(_most(contest, election) for contest in election.contests)
+    most = max(most_ballots(contest, election) for contest in contests)
+    together = sum(most_ballots(contest, election) for contest in election.contests)
     for note in (grid.texts[code] for code in grid.texts.words if "张" in grid.texts[code]):
         said = re.search(_IN_ALL, fold(note))
         if said and 0 < most < int(said[2]) != together:
@@ -102,7 +112,8 @@ def more_in_all(grid: Grid, contests: Sequence[Contest], election: Election) -> 
             return
 
 
-def _most(contest: Contest, election: Election) -> int:
+def most_ballots(contest: Contest, election: Election) -> int:
+    """Return how many ballots the whole count is to have, nought where nobody has said."""
     return contest.collected or contest.issued or election.attendance.voted or election.attendance.present or 0
 
 

@@ -14,6 +14,7 @@ from functools import cache
 
 import numpy as np
 
+from tally.ballots.ballot_numbers import number_key
 from tally.ballots.equal_ballots import several_in_remark
 from tally.ballots.form_headings import ACCOUNT, noted_columns
 from tally.ballots.headings import (
@@ -67,6 +68,7 @@ _CORRECTS = (
     r"\+\d{1,3}|[应实改][为是]\d+票?|补票数?|(更正|修正|调整)[后数]|已?删除|测试(票|数据)?|撕毁"
     r"|([这此该本][张票行])?不要了?"
 )
+_AFTER_A_NUMBER = r"^\d+([x×*]\d+|\W*(?![甲乙丙丁之]|流动)[\u4e00-\u9fff×]\D*)$"
 _VALID = "(?<![不非])(认定|裁定|应|算)[为是]?有效"
 _OF_THE_ROW = rf"其中有?{_NUMBER}张|[录输]错|应[为是][○×√赞反弃]|不要|{_VALID}"  # what no ballot explains
 _OF_OTHERS = (
@@ -90,7 +92,7 @@ def unread_words(
     `tables` are what the `piles` were read from, where they stand in this sheet; `own` are words known already.
     Without any, as in what other systems export, only notes that point at something are shown.
     """
-    cells = _remarks(tables, piles) | _among_typists(grid)
+    cells = _remarks(tables, piles) | _among_typists(grid) | _beside_numbers(tables, piles)
     written = {name.name for pile in piles for name in pile.batch.write_ins}
     notes = grid.told(lambda text: not _HINTS.isdisjoint(text) and _of_votes(text, contests, written))
     if notes.any():
@@ -189,6 +191,19 @@ def _remarks(tables: Sequence[Grid], piles: Sequence[Pile]) -> dict[Cell, str]:
                 *(row for row in void if re.search(_VALID, table.text(row, column))),
             ]
             found |= {table.cell_of(row, column): table.text(row, column) for row in told}
+    return found
+
+
+def _beside_numbers(tables: Sequence[Grid], piles: Sequence[Pile]) -> dict[Cell, str]:
+    """Return the few 票号 among plain ones that go on with words or a factor (7撕, 7x3); 7甲 is a ballot put in."""
+    found = {}
+    for table, pile in zip(tables, piles, strict=False):
+        rows, numbers, column = pile.batch.rows, pile.batch.numbers, pile.batch.columns.get(NUMBER_HEADING)
+        if rows is not None and numbers and column is not None and not "".join(numbers).isdecimal():
+            odd = {row: text for row, text in zip(rows.tolist(), numbers, strict=False) if not text.isdecimal()}
+            for row, text in odd.items() if 2 * len(odd) < len(numbers) else ():
+                if re.search(_AFTER_A_NUMBER, str(number_key(text))):
+                    found[table.cell_of(row, column)] = text
     return found
 
 

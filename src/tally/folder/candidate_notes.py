@@ -31,6 +31,11 @@ _STATE = regex("状态|说明|变动|参选")  # headings
 _LONGEST = 20  # characters; longer texts in columns of other names tell of a life
 
 
+def speaks_against(text: str) -> bool:
+    """Whether a text, which may be about anything, is known to say that somebody does not stand or may not."""
+    return bool(_LEAVES.search(text) or re.search("不再?参(选|加选举)|预备党员|留党察看|[无没]有?被选举权", text))
+
+
 def puts_in_doubt(note: str) -> bool:
     """Whether a note is not known merely to describe a person."""
     return bool(
@@ -58,11 +63,12 @@ def doubting_notes(table: Table, rows: Sequence[Row], candidates: Sequence[Candi
     listed = {row.number for row in rows}
     around = [(at, text) for n, row in enumerate(table.rows) if n not in listed for at, text in enumerate(row) if text]
     states = {at for at, text in around if len(text) <= 4 and _STATE.search(text)}
+    headed = {at for at, _ in around}
     common = Counter(text.strip() for row in rows for text in {*table.rows[row.number]})
     for row, who in zip(rows, candidates, strict=True):
         unread = {at: text.strip() for at, text in enumerate(table.rows[row.number]) if at not in row.columns.values()}
         named = [text for _, text in around[:100] if who.name in text and not re.match(r"\w{2,3}人[:：]", text)]
-        remarks = [who.remark, *named, *(text for at, text in unread.items() if at in states)]
+        remarks = [who.remark, *named, *(text for at, text in unread.items() if at in states or at not in headed)]
         others = [who.distinction, who.post, *(text for text in unread.values() if len(text) <= _LONGEST)]
         rare = (text for text in remarks if text and common[text] <= max(len(rows) // 2, 1))
         unknown = (text for text in rare if puts_in_doubt(text))

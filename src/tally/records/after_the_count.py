@@ -15,6 +15,7 @@ from tally.folder.roster import ROSTER
 from tally.folder.team import TEAM_SHEET
 from tally.records.journal import sha256
 from tally.records.later_work import later_work
+from tally.records.notes_beside import notes_beside
 from tally.records.other_results import later_results
 from tally.records.publish import REPLACED
 from tally.records.saved_again import changed_since
@@ -45,7 +46,7 @@ def corrected_elsewhere(record: Mapping[str, Any], folder: Path) -> list[Problem
     """Warn of corrections outside the files that were counted: counting those again does not find them."""
     said = [*superseded(record, folder), *later_results(record, folder), *changed_before(record, folder)]
     named = {str(name) for problem in said for name in (problem.place, *problem.found.values.values())}
-    return [*said, *later_work(record, folder, named)]
+    return [*said, *later_work(record, folder, named), *notes_beside(record, folder)]
 
 
 def changed_files(record: Mapping[str, Any], folder: Path, roles: Container[str] = _TYPED) -> list[str]:

@@ -1,0 +1,76 @@
+"""Notes outside the ballot files (别处的话) that speak of a ballot, or against somebody who is elected.
+
+People write where they happen to be: into a text file, behind `#` in the settings, round the list of candidates.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
+from pathlib import Path
+from typing import Any
+
+from tally.ballots.pointed_notes import points
+from tally.domain.message import say
+from tally.domain.problem import Problem, Problems, warning
+from tally.folder.candidate_notes import speaks_against
+from tally.records.other_results import MOST_BYTES, MOST_FILES
+from tally.sheets.workbook import open_workbook
+
+_SHORT = 4096  # bytes; a longer text is a speech or a method
+_ROWS = 1000
+
+
+def notes_beside(record: Mapping[str, Any], folder: Path) -> Iterator[Problem]:
+    """Warn of the first such note in each file (T885), and of somebody elected whose row is hidden (T279)."""
+    elected = ["".join(name.split()) for contest in record["contests"] for name in contest["outcome"]["elected"]]
+    ruled = {str(ruling["ballot"]) for ruling in record.get("rulings", ())}
+    roles = {folder / file["path"]: file["role"] for file in record["inputs"]}
+    for path in sorted({*folder.glob("*.txt")} - {*roles})[:MOST_FILES] + sorted(folder.glob("*.toml")):
+        with suppress(OSError):
+            notes = (line for line in _lines(path) if ruled.isdisjoint(re.findall(r"\d+", line)))
+            told = [note for note in notes if _against(note, elected) or ("票" in note and points(note, ()))]
+            yield from _said(path.name, told)
+    rosters = dict.fromkeys(sorted(folder.glob("*名册*.xls*"))[:MOST_FILES], "")  # only roster.xlsx is read as one
+    for path, role in (rosters | roles).items():
+        with suppress(Problems, OSError):
+            if (role == "candidates" or path not in roles) and path.stat().st_size <= MOST_BYTES:
+                yield from _in_a_list(path, elected, of_candidates=path in roles)
+
+
+def _lines(path: Path) -> list[str]:
+    """Return the lines of a short text, and of settings the comments."""
+    settings = path.suffix == ".toml"
+    content = (
+        path.read_bytes() if path.is_file() and path.stat().st_size <= (MOST_BYTES if settings else _SHORT) else b""
+    )
+    for encoding in ("utf-8-sig", "gb18030", "utf-16"):
+        with suppress(UnicodeError):
+            return re.findall("#(.+)" if settings else ".+", content.decode(encoding))
+    return []
+
+
+def _in_a_list(path: Path, elected: Sequence[str], *, of_candidates: bool) -> Iterator[Problem]:
+    workbook = open_workbook(path, path.name)
+    for grid in map(workbook.grid, workbook.sheet_names[:MOST_FILES]):
+        rows = [["".join(text.split()) for text in grid.row_texts(row) if text] for row in range(min(grid.rows, _ROWS))]
+        notes = [" ".join([grid.sheet, *(text for text in row if len(row) < 3 or len(text) <= 20)]) for row in rows]
+        yield from _said(grid.place(), [note for note in (*notes, *grid.margins) if _against(note, elected)])
+        hidden = tuple(text for at, row in enumerate(rows) if at in grid.hidden_rows for text in row if text in elected)
+        if hidden and of_candidates:
+            found = say("{names}在名单里被隐藏了，仍算候选人，已经当选", names=hidden)
+            yield warning("T279", grid.place(), found, say("退出的，写 withdrawn，再计票；没有退出的，不用改"))
+
+
+def _against(note: str, elected: Sequence[str]) -> bool:
+    return any(name in note for name in elected) and ("withdrawn" in note or speaks_against(note))
+
+
+def _said(where: str, notes: Sequence[str]) -> Iterator[Problem]:
+    for note in notes[:1]:
+        found = say("这里写着“{note}”，计票时没有照它改", note=note.strip()[:50])
+        remedy = say(
+            "关系到票怎样算的，改录符号、张数、另选他人或整票无效；有人退出的，写 withdrawn；只是记一笔的，不用改"
+        )
+        yield warning("T885", where, found, remedy)

@@ -2,15 +2,18 @@
 
 from __future__ import annotations
 
+import json
 import shutil
 from hashlib import sha256
 from pathlib import Path
 from zipfile import ZipFile
 
+import openpyxl
 import pytest
 
 from building import a_workbook
 from running import count_by_hand, tally
+from tally.records import journal
 from tally.records.originals import laid_out
 from tally.records.store import read_record
 from trust.frauds import in_cell
@@ -122,3 +125,23 @@ def test_renamed_ballots_are_recognised(town: Path) -> None:
 def test_a_broken_manifest_is_said_to_be_none(town: Path, text: str) -> None:
     (town / "out" / "seal.json").write_text(text, "utf-8")
     assert answer(town, "verify") == (1, {"T636"})
+
+
+@pytest.mark.parametrize("encoding", ["gbk", "utf-16"])
+def test_what_an_editor_saved_is_known_by_its_content(town: Path, encoding: str) -> None:
+    seal = town / "out" / "seal.json"
+    signed = sha256(seal.read_bytes()).hexdigest()
+    journal.append(seal.parent, [journal.Act("checked", {}, {"what": "当选"})])
+    seal.write_text(json.dumps(json.loads(seal.read_bytes()), indent=4), "utf-8")
+    for path in (seal, seal.with_name(journal.FILE), *seal.parent.glob("D16*.txt")):
+        path.write_text(path.read_text("utf-8") + "\n", encoding, newline="\r\n")
+    assert answer(town, "verify", signed) == (0, {"T688", "T860"})
+    seal.write_text(seal.read_text(encoding).replace("{", '{"title": "",', 1), "utf-8")
+    assert "T861" in answer(town, "verify", signed)[1]
+
+
+def test_a_renamed_sheet_is_one_change(town: Path) -> None:
+    book = openpyxl.load_workbook(town / "ballots.xlsx")
+    book.worksheets[0].title = "看过"
+    book.save(town / "ballots.xlsx")
+    assert "只改了工作表的名称 党委委员→看过" in tally("verify", cwd=town).err

@@ -15,7 +15,7 @@ from typing import Any
 from tally.domain.check_code import canonical, check_code, is_whole
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, as_recorded, error
-from tally.domain.text_file import as_written
+from tally.domain.text_file import json_as_written
 from tally.records.atomic import write_atomically
 from tally.records.differences import differences, is_rounding
 
@@ -69,7 +69,7 @@ def is_consulted(path: Path) -> bool:
 def read_consulted(path: Path) -> dict[str, Any]:
     """Read a record; raises `Problems`: T796 it cannot be read or is none of these, T797 it was changed by hand."""
     try:
-        content = as_written(path.read_bytes())
+        content = json_as_written(path.read_bytes())
         record = json.loads(content)
     except (OSError, ValueError, RecursionError) as exception:
         raise _refused("T796", path, say("打不开这份记录"), say("核对文件名，或重新运行原来的命令")) from exception

@@ -10,7 +10,7 @@ from itertools import chain
 from xml.etree.ElementTree import ParseError
 
 from tally.domain.problem import Problems
-from tally.domain.text_file import as_written
+from tally.domain.text_file import json_as_written, recoded
 from tally.sheets.package import BROKEN
 
 DAMAGED = (*BROKEN, LookupError, TypeError, AttributeError, ParseError, csv.Error, Problems)
@@ -31,8 +31,10 @@ def read_alike(suffix: str, content: bytes, printed: bytes) -> Alike:
     same = False
     try:
         match suffix:
-            case ".txt" | ".html" | ".md" | ".json" | ".svg":
-                same = as_written(content) == printed
+            case ".txt" | ".html" | ".md" | ".svg":
+                same = recoded(content) == recoded(printed)
+            case ".json":
+                same = json_as_written(content) == json_as_written(printed)
             case ".csv":
                 same = _rows(printed, "utf-8-sig") in (_rows(content, "utf-8-sig"), _rows(content, "gb18030"))
             case ".docx":

@@ -23,7 +23,7 @@ from tally.domain.frozen import frozen
 from tally.domain.installed import version
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, error, errors_among, place, warning
-from tally.domain.text_file import as_written
+from tally.domain.text_file import as_written, recoded
 from tally.records.atomic import SEAL, write_atomically
 
 FILE = "journal.jsonl"
@@ -284,7 +284,9 @@ def _texts(content: bytes) -> list[str]:
 
 def _bytes(folder: Path) -> bytes:
     with contextlib.suppress(FileNotFoundError, NotADirectoryError):
-        return as_written((folder / FILE).read_bytes())
+        content = as_written((folder / FILE).read_bytes())
+        text = recoded(content)  # only the hashes tell another encoding from a damaged line
+        return text if text == content or all(is_whole(_parsed(line)) for line in _texts(text)) else content
     return b""
 
 

@@ -16,7 +16,7 @@ from tally.domain.check_code import check_code, figure_code
 from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
 from tally.domain.problem import Problems
-from tally.domain.text_file import as_written
+from tally.domain.text_file import as_written, json_as_written
 from tally.records import journal, paper_index
 from tally.records.atomic import SEAL
 from tally.records.originals import original
@@ -89,7 +89,7 @@ def printed_values(record: Mapping[str, Any], folder: Path, root: Path) -> Itera
             say("独立复核脚本 {file} 的校验值", file=RECOUNT),
         )
     if (folder / SEAL).is_file():
-        yield PrintedValue(sha256(as_written((folder / SEAL).read_bytes())).hexdigest(), say("封存清单的校验值"))
+        yield PrintedValue(sha256(json_as_written((folder / SEAL).read_bytes())).hexdigest(), say("封存清单的校验值"))
     with suppress(Problems):
         for number, line in enumerate(journal.read(folder), start=1):
             if journal.is_whole(line):
@@ -136,7 +136,7 @@ def _of_earlier_seals(record: Mapping[str, Any], folder: Path, known: set[str]) 
     """Yield the values of manifests that stood before the election was reopened, with what is other since."""
     for path in sorted(folder.glob(_EARLIER_SEALS)):
         with suppress(OSError, ValueError, LookupError, TypeError, RecursionError, Problems):
-            content = as_written(path.read_bytes())
+            content = json_as_written(path.read_bytes())
             value, same = sha256(content).hexdigest(), json.loads(content)["check_code"] == record["check_code"]
             if value in known:
                 changed, added = _since(json.loads(content), record, folder)

@@ -22,12 +22,14 @@ from zipfile import ZipFile, is_zipfile
 from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
 from tally.domain.problem import Problems
+from tally.domain.text_file import recoded
 from tally.records.originals import original
 from tally.sheets.appearance import WORKBOOKS, appearance, new_in
 from tally.sheets.beside_cells import FORMULA, told_beside
 from tally.sheets.known_parts import STYLES
 from tally.sheets.ods_beside import told_in_opendocument
 from tally.sheets.package import BROKEN
+from tally.sheets.renamed import named_back, renamed_sheets
 from tally.sheets.stored_results import Cell, formulas, of_the_day
 from tally.sheets.table import Flaw, Table, address
 from tally.sheets.word_seen import seen
@@ -82,6 +84,8 @@ def changed_since(entry: Mapping[str, Any], now: Path, beside: Path) -> tuple[Ce
         try:
             if now.suffix.lower() in _TEXTS:
                 return tuple(_lines_changed(_lines(then), _lines(now)))
+            if renamed := renamed_sheets(then, now):
+                now = named_back(now, renamed, then.with_name(f"now-{now.name}"))
             before = _formulas(then)
             old, new = _cells(then, now, computed=_without_result(then, before), daily=of_the_day(before))
             changes = tuple(_changes(old, new))
@@ -91,7 +95,8 @@ def changed_since(entry: Mapping[str, Any], now: Path, beside: Path) -> tuple[Ce
             told = tuple(_changes(_beside(then, before), _beside(now, after), say("没有")))
         except (*BROKEN, KeyError, Problems, ParseError):
             return None
-    return (*changes, *told)
+    what = say("工作表的名称") if changes or told else say("格里的字都没有变，只改了工作表的名称")
+    return (*(CellChange(what, *names) for names in renamed), *changes, *told)
 
 
 def dressed_since(entry: Mapping[str, Any], now: Path, beside: Path) -> list[str]:
@@ -130,7 +135,7 @@ def listed(changes: tuple[CellChange, ...]) -> Message:
 
 def _lines(path: Path) -> list[str]:
     """Return the lines of a text; editors differ in how they end lines and begin files."""
-    return [line.rstrip() for line in path.read_text("utf-8-sig").splitlines()]
+    return [line.rstrip() for line in recoded(path.read_bytes()).decode().splitlines()]
 
 
 def _formulas(path: Path) -> dict[Cell, str]:

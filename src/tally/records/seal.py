@@ -24,7 +24,7 @@ from tally.domain.check_code import canonical
 from tally.domain.installed import edition, installing
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, error, place, refuse
-from tally.domain.text_file import as_written
+from tally.domain.text_file import json_as_written
 from tally.records import journal
 from tally.records.atomic import SEAL, alone_in, write_atomically
 from tally.records.left_by_programs import is_left_by_a_program
@@ -227,7 +227,7 @@ def read_manifest(folder: Path) -> bytes:
     """Return the manifest as it was written; raises `Problems` (T636) where there is none."""
     path = folder / SEAL
     try:
-        content = as_written(path.read_bytes())
+        content = json_as_written(path.read_bytes())
         manifest = json.loads(content)
         if not _is_a_manifest(manifest):
             raise _unreadable(path, say("这不是封存清单"))

@@ -12,7 +12,7 @@ from typing import Any
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, Severity, error, info, warning
 from tally.domain.regex import regex
-from tally.domain.text_file import as_written
+from tally.domain.text_file import as_written, json_as_written
 from tally.records import journal
 from tally.records.atomic import SEAL
 from tally.records.later_votes import votes_after
@@ -62,7 +62,7 @@ def check_seal(folder: Path, election: Path, public: Path | None = None) -> tupl
         elif journal.sha256(file) == sha256:
             if path in beside and is_for_people(file) and _OF_A_RESULT.search(path):
                 problems.append(info("T867", path, say("随同封存的文件，没有与记录核对过：不能当作选举结果")))
-        elif hashlib.sha256(as_written(file.read_bytes())).hexdigest() == sha256 or (
+        elif _is_the_same_text(file, sha256) or (
             changed_since(inputs[path], file, folder) == ()
             if path in inputs
             else manifest.get("shown", {}).get(path) == shown_digest(file) != ""
@@ -100,8 +100,16 @@ def check_seal(folder: Path, election: Path, public: Path | None = None) -> tupl
         if not any(line.get("act") == "sealed" for line in lines):
             found = say("封存时的工作日志不在了：清单是不是那时的一份，只有纸能说明")
         problems.append(error("T632", SEAL, found, say("与纸质封存单（D16）上的校验值对照")))
+    elif as_written((folder / SEAL).read_bytes()) != content:
+        problems.append(warning("T860", SEAL, say("文件重新保存过，内容没有变化"), SEE_SIGNED))
     problems += signature_problems(content, folder / f"{SEAL}{SUFFIX}", public)
     return len(listed), tuple(problems)
+
+
+def _is_the_same_text(file: Path, sha256: str) -> bool:
+    """Whether an editor has merely saved a text; a script in another encoding would no longer run."""
+    ways = (as_written,) if file.suffix in RUNS else (as_written, json_as_written)
+    return any(hashlib.sha256(way(file.read_bytes())).hexdigest() == sha256 for way in ways)
 
 
 def dressed_up(problem: Problem, folder: Path, root: Path) -> Problem:

@@ -11,7 +11,7 @@ from typing import Any
 from tally.domain.check_code import canonical, is_whole
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, error
-from tally.domain.text_file import as_written
+from tally.domain.text_file import as_written, json_as_written
 from tally.records.atomic import SEAL, write_atomically
 from tally.records.record import SCHEMA
 
@@ -153,7 +153,7 @@ def changed(path: Path) -> Problem:
     with suppress(Problems, ValueError, RecursionError):
         record, content = parse_record(path)
         written = canonical(record)
-        if is_whole(record, written) and b"".join(content.split()) == b"".join(written.split()):
+        if is_whole(record, written) and json_as_written(content) == written:
             found = say("记录只是空格、换行变了，内容与核验码 {code} 相符", code=record["check_code"])
             return error("T604", path.name, found, say("从备份取回；还没有封存的，再运行一次 tally count"))
     return error(

@@ -145,3 +145,23 @@ def test_a_renamed_sheet_is_one_change(town: Path) -> None:
     book.worksheets[0].title = "看过"
     book.save(town / "ballots.xlsx")
     assert "只改了工作表的名称 党委委员→看过" in tally("verify", cwd=town).err
+
+
+def test_a_corrected_revote_is_followed_from_above_and_stands_once(town: Path, voted_twice: Path) -> None:
+    old = code(town / REVOTE)
+    tally("seal", "--reopen", "--by", "甲", "--reason", "乙", cwd=town / REVOTE)
+    in_cell(f"{REVOTE}/ballots.xlsx", 0, "C13", "×")(town)
+    assert count_by_hand("ballots.xlsx", cwd=town / REVOTE).status == 0
+    line = f"diff {REVOTE}/out/replaced/{old}"
+    assert line in tally("verify", old, cwd=town).err
+    assert "票号12：丙惊蛰 ○→×；其余11张未改" in tally(*line.split(), cwd=town).out
+    assert REVOTE in tally("diff", cwd=town).err
+    shutil.copytree(voted_twice / REVOTE, town / "next" / "twin")
+    assert answer(town, "verify") == (1, {"T689"})
+
+
+def test_a_revote_that_was_taken_away_is_missed(town: Path) -> None:
+    tally("seal", "--reopen", "--by", "甲", "--reason", "乙", cwd=town)
+    tally("seal", cwd=town)
+    shutil.rmtree(town / "next")
+    assert answer(town, "verify") == (0, {"T636", "T688"})

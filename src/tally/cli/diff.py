@@ -8,7 +8,7 @@ from typing import Annotated
 import typer
 
 from tally.cli.console import Console, with_console
-from tally.cli.find_record import find_record
+from tally.cli.find_record import OUT, find_record
 from tally.cli.usage import MisuseError
 from tally.domain.message import say
 
@@ -36,10 +36,12 @@ def command(
     """
     from tally.records.ballot_changes import ballot_changes
     from tally.records.correction import as_json, notice
+    from tally.records.publish import out_folder
     from tally.records.store import read_record
 
-    now = find_record(new, None)[0]
-    then = find_record(old, None)[0] if old else _last_replaced(now)
+    then = find_record(old, None)[0] if old else _last_replaced(find_record(None, None)[0])
+    in_its_place = out_folder(then) / then.name
+    now = find_record(new, None)[0] if new or in_its_place == then else in_its_place
     first, second = read_record(then), read_record(now)
     if first["check_code"] == second["check_code"]:
         if console.as_json:
@@ -63,10 +65,16 @@ def command(
 
 
 def _last_replaced(record: Path) -> Path:
-    """Return the record whose place this one took."""
+    """Return the record whose place this one took; where it took none's, say which later votes were corrected."""
+    from tally.records.later_votes import votes_after
     from tally.records.printed_values import replaced_codes
     from tally.records.publish import REPLACED
+    from tally.records.store import read_record
 
     if not (codes := replaced_codes(record.parent)):
-        raise MisuseError(say("计票以后没有更正。"), "OLD")
+        root = record.parent.parent
+        votes = votes_after(root, read_record(record)["check_code"])
+        later = tuple(name for name in votes if replaced_codes(root / name / OUT))
+        there = say("更正过的是后来的投票，到那个目录里运行：{folders}", folders=later)
+        raise MisuseError(there if later else say("计票以后没有更正。"), "OLD")
     return record.parent / REPLACED / codes[-1] / record.name

@@ -62,6 +62,7 @@ def _is_path(word: str) -> bool:
 def _confirm(console: Console, words: Sequence[str], values: Sequence[PrintedValue]) -> list[Problem]:
     """Say of each value typed what it is of; return a problem (T861) for one that is of nothing here."""
     from tally.records.printed_values import named
+    from tally.records.vote_chain import seen_from
 
     problems = []
     for typed, value in named(words, values):
@@ -71,8 +72,9 @@ def _confirm(console: Console, words: Sequence[str], values: Sequence[PrintedVal
             problems.append(error("T861", typed, found, remedy))
         elif not value.current:
             found = say("这是从前的{what}，后来重新计过票", what=value.what)
+            line = f"tally diff {seen_from(value.kept, Path.cwd())}" if value.kept else "tally diff"
             remedy = say(
-                "签了字的仍然算数，除非后来又签发了新的公布单（D22）：上面写着改了哪张票；逐处列出：tally diff"
+                "签了字的仍然算数，除非后来又签发了新的公布单（D22）：上面写着改了哪张票；逐处列出：{line}", line=line
             )
             problems.append(error("T862", typed, found, remedy))
         elif files := (*value.changed, *value.added):

@@ -15,7 +15,7 @@ from tally.handover.uncompared import uncompared
 from tally.records import journal
 from tally.records.after_the_count import corrected_elsewhere
 from tally.records.atomic import SEAL
-from tally.records.later_votes import built_on, votes_after, with_votes_before
+from tally.records.later_votes import built_on, not_handed_on, rivals, votes_after, with_votes_before
 from tally.records.printed_values import PrintedValue, printed_values, replaced_codes
 from tally.records.publish import out_folder
 from tally.records.store import FILE, parse_record
@@ -32,8 +32,17 @@ def verify_folder(path: Path, election: Path | None) -> Verification:
     root = (election or out).parent
     chain = built_on(root, code)
     later = {name: _later_vote(root, name, follows=name in chain) for name in votes_after(root, code)}
+    for name in chain:
+        if (others := rivals(chain, name)) and later[name].severity is not Severity.ERROR:
+            found = say(
+                "同一次投票有不同的记录：这里的核验码是 {code}，另外的在 {others}",
+                code=chain[name]["check_code"],
+                others=others,
+            )
+            later[name] = error("T689", name, found, say("只有与签了字的公布单相同的算数；其余的移出选举目录"))
+    absent = not_handed_on({"": result.record, **chain}, root) if result.recounted else ()
     own = (problem for problem in result.problems if problem.place not in later)
-    return replace(result, problems=(*own, *later.values()))
+    return replace(result, problems=(*own, *later.values(), *absent))
 
 
 def values_on_papers(result: Verification, path: Path, election: Path | None) -> Iterator[PrintedValue]:
@@ -47,7 +56,8 @@ def values_on_papers(result: Verification, path: Path, election: Path | None) ->
     for name, record in built_on(root, result.record["check_code"], ever=True).items():
         for one in printed_values(record, root / name / OUT, root / name):
             what = say("后来的投票（{folder}）里{what}", folder=name, what=one.what)
-            yield replace(one, what=what, current=one.current and name in valid)
+            told = _history(root / name / OUT) if one.value == record["check_code"] else None
+            yield replace(one, what=what, current=one.current and name in valid, besides=told)
 
 
 def _history(out: Path) -> Message:

@@ -10,7 +10,7 @@ from tally.records.ballot_changes import ContestChanges, files_changed
 from tally.records.differences import Difference, differences
 from tally.records.plain_words import place_words, value_words
 
-SILENT = ("check_code", "inputs", "problems", "report_order", "schema")
+SILENT = ("check_code", "inputs", "problems", "report_order", "schema", "votes_before")  # that: by their codes
 _DERIVED = {"piles", "arithmetic", "percent", "report_order", "figure_code"}
 
 

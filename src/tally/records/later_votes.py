@@ -11,10 +11,11 @@ from typing import Any
 
 from tally.domain.election import Election
 from tally.domain.message import say
-from tally.domain.problem import Problem, Problems, warning
+from tally.domain.problem import Problem, Problems, info, warning
 from tally.folder.election import FILE as ELECTION
 from tally.folder.election import read_election
 from tally.folder.previous import named_files
+from tally.records.atomic import SEAL
 from tally.records.originals import laid_out
 from tally.records.printed_values import replaced_codes
 from tally.records.store import FILE, read_record
@@ -43,6 +44,27 @@ def built_on(root: Path, code: str, *, ever: bool = False) -> dict[str, Mapping[
         codes |= {old for name in ("", *found) if ever for old in replaced_codes(root / name / OUT)}
         found = {name: one for name, one in records.items() if (one.get("previous") or {}).get("check_code") in codes}
     return found
+
+
+def rivals(chain: Mapping[str, Mapping[str, Any]], name: str) -> tuple[str, ...]:
+    """Return the other folders that hold the same vote as one of a chain, with another record."""
+
+    def stood(record: Mapping[str, Any]) -> set[tuple[str, ...]]:
+        vote = record["previous"]["check_code"], record["election"]["mode"]
+        return {(*vote, part["id"], one["name"]) for part in record["contests"] for one in part["candidates"]}
+
+    return tuple(other for other, one in chain.items() if one != chain[name] and stood(one) & stood(chain[name]))
+
+
+def not_handed_on(votes: Mapping[str, Mapping[str, Any]], root: Path) -> Iterator[Problem]:
+    """Say of each sealed vote that left seats to another one, where no record follows it (T688, a remark)."""
+    followed = {(one.get("previous") or {}).get("check_code") for one in votes.values()}
+    for name, record in votes.items():
+        outcomes = {one["office"]: one["outcome"] for one in record["contests"]}
+        left = tuple(office for office, one in outcomes.items() if one["open_seats"] and one["next"])
+        if left and record["check_code"] not in followed and (root / name / OUT / SEAL).is_file():
+            found = say("{offices}还没有选满，这里没有后来投票的记录：投过的，向组织方要它的目录", offices=left)
+            yield info("T688", Path(name, "next").as_posix(), found)
 
 
 @contextmanager

@@ -32,7 +32,10 @@ def place_words(path: Sequence[str], offices: Mapping[str, str]) -> tuple[object
     before = path[-2] if len(path) > 1 else ""
     last = BY_PART.get((before, path[-1])) or VALUES.get(path[-1] if before == "invalid_reasons" else "")
     named = [step for step in steps if not (last and step == before)]
-    return (*(offices.get(step) or FIELDS.get(step, step) for step in named), last or FIELDS.get(path[-1], path[-1]))
+    return (
+        *(offices.get(step) or FIELDS.get(step, step) for step in named),
+        last or offices.get(path[-1]) or FIELDS.get(path[-1], path[-1]),
+    )
 
 
 def value_words(value: object) -> Message:
@@ -110,7 +113,7 @@ def _whole(part: Mapping[str, Any]) -> Message:
     for key, value in part.items():
         if value is True:
             words.append(FIELDS.get(key, key))
-        elif key != "name" and value not in (None, False, "", [], {}):
+        elif key not in ("name", "id") and value not in (None, False, "", [], {}):
             words.append(say("{field}{value}", field=FIELDS.get(key, VALUES.get(key, key)), value=value_words(value)))
     first, *others = words or ["—"]
     text = say("{first}", first=first)

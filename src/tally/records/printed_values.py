@@ -42,6 +42,7 @@ class PrintedValue:
     changed: tuple[str, ...] = ()
     added: tuple[str, ...] = ()
     besides: Message | None = None  # what else to hold against the same paper
+    kept: Path | None = None  # where the replaced record lies that it is of
 
     def is_meant_by(self, typed: str) -> bool:
         """Whether somebody typed this value: in any case, with or without hyphens and spaces, a hash by its beginning.
@@ -107,7 +108,7 @@ def printed_values(record: Mapping[str, Any], folder: Path, root: Path) -> Itera
             earlier = read_record(path)
             if earlier["check_code"] in counted:  # else somebody has put it there
                 values = (*_of_record(earlier), *_of_inputs(earlier, path.parent, root))
-                yield from (PrintedValue(one.value, one.what, current=False) for one in values)
+                yield from (PrintedValue(one.value, one.what, current=False, kept=path.parent) for one in values)
 
 
 def replaced_codes(folder: Path) -> list[str]:
@@ -140,7 +141,8 @@ def _of_earlier_seals(record: Mapping[str, Any], folder: Path, known: set[str]) 
             value, same = sha256(content).hexdigest(), json.loads(content)["check_code"] == record["check_code"]
             if value in known:
                 changed, added = _since(json.loads(content), record, folder)
-                yield PrintedValue(value, say("封存清单（启封以前）的校验值"), same, changed, added)
+                kept = folder / REPLACED / json.loads(content)["check_code"]
+                yield PrintedValue(value, say("封存清单（启封以前）的校验值"), same, changed, added, kept=kept)
 
 
 def _since(manifest: Mapping[str, Any], record: Mapping[str, Any], folder: Path) -> tuple[tuple[str, ...], ...]:

@@ -20,6 +20,7 @@ from tally.records.left_by_programs import is_for_people
 from tally.records.publish import REPLACED
 from tally.records.saved_again import SEE_ORIGINAL, SEE_SIGNED, changed_since, shown_digest
 from tally.records.seal import (
+    ELECTION,
     RUNS,
     SAMPLE,
     SUFFIX,
@@ -93,6 +94,11 @@ def check_seal(folder: Path, election: Path, public: Path | None = None) -> tupl
         warning("T636", path, say("封存以后增加的另一个选举目录，不属于这次封存"), say("核对它从哪里来"))
         for path in (elections_below(election.parent) if known_elections is not None else ())
         if path not in known_elections and path not in later
+    ]
+    problems += [
+        warning("T636", str(path), say("封存时有这个选举目录，现在不在这里"), say("要看它的，从备份或封存的文件夹取回"))
+        for path in known_elections or ()
+        if not (election.parent / str(path) / ELECTION).is_file()
     ]
     known = {line["details"].get("manifest") for line in lines if isinstance(line.get("details"), dict)}
     if hashlib.sha256(content).hexdigest() not in known:

@@ -79,8 +79,8 @@ def test_after_a_correction_old_values_and_votes_are_called_so(town: Path) -> No
     assert tally("seal", "--reopen", "--by", "甲", "--reason", "乙", cwd=town).status == 0
     in_cell("ballots.xlsx", 0, "B2", "×")(town)
     assert tally("count", "ballots.xlsx", cwd=town).status == 3
-    assert answer(town, "verify", ballots) == (1, {"T689", "T697", "T862"})  # T697: the old proof and D16
-    assert answer(town, "verify", code(town / REVOTE)) == (1, {"T689", "T697", "T862"})
+    assert answer(town, "verify", ballots) == (1, {"T689", "T862"})
+    assert answer(town, "verify", code(town / REVOTE)) == (1, {"T689", "T862"})
     assert answer(town, "verify", f"out/replaced/{old}")[0] == 0
 
 
@@ -165,3 +165,21 @@ def test_a_revote_that_was_taken_away_is_missed(town: Path) -> None:
     tally("seal", cwd=town)
     shutil.rmtree(town / "next")
     assert answer(town, "verify") == (0, {"T636", "T688"})
+
+
+def test_exports_and_the_record_of_a_reopened_seal_are_compared(town: Path) -> None:
+    def named(command: str) -> set[str]:
+        problems = tally(command, "--json", cwd=town).json["problems"]
+        return {one["place"] for one in problems if one["code"] in ("T693", "T865")}
+
+    tally("seal", "--reopen", "--by", "甲", "--reason", "乙", cwd=town)
+    tally("export", "--format", "ballots", cwd=town)
+    tally("export", "--format", "ballots,sp1500-103", "--shuffle", cwd=town)
+    assert named("verify") == set()
+    (town / "out" / "D16-当选名单.txt").write_text("丙惊蛰当选", "utf-8")
+    assert named("seal") == {"D16-当选名单.txt"}
+    words = {"ballots.csv": "不赞成", "ballots-shuffled.csv": "不赞成", "cast-vote-records.json": "oppose"}
+    for name, word in {**words, "D16-选票封存单.txt": "12"}.items():
+        path = town / "out" / name
+        path.write_bytes(path.read_bytes().replace(word.encode(), "赞成".encode(), 1))
+    assert (named("seal"), named("verify")) == ({*words}, {*words, "D16-选票封存单.txt"})

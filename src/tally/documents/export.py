@@ -16,7 +16,7 @@ NAMES = {
     "sp1500-100": "election-results.json",
     "csv": "figures.csv",
     "parquet": "figures.parquet",
-    "sp1500-103": "cast-vote-records.json",
+    "sp1500-103": understood.CAST,
     "proof": proof.FILE,
     "ballots": understood.FILE,
 }

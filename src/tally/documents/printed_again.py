@@ -9,6 +9,7 @@ from typing import Any
 from unicodedata import normalize
 from xml.etree.ElementTree import ParseError
 
+from tally.documents.exported_again import changed_exports
 from tally.documents.own_claims import false_claims, picked_out
 from tally.documents.own_templates import FOLDER as TEMPLATES
 from tally.documents.own_templates import lines_of
@@ -104,6 +105,7 @@ def changed_papers(
             problems.append(_saved_again(folder / name, expected[name]))
     return [
         *problems,
+        *changed_exports(record, folder, root),
         *_own_words(record, [path for path in own if path.name not in plain], expected, built_in),
         *_strangers(folder, known, {one for made in expected.values() for one in made}),
     ]

@@ -20,6 +20,7 @@ from tally.records.publish import RECOUNT, script_problems
 from tally.records.saved_again import SEE_SIGNED
 from tally.records.seal import as_sealed
 from tally.records.seal_check import check_seal, dressed_up
+from tally.records.understood import EXPORTS
 
 Record = Mapping[str, Any]
 
@@ -33,8 +34,8 @@ def seal_findings(
     """
     count, problems = check_seal(folder, election, public)
     wrong = {problem.place for problem in papers if problem.code != "T860"}
-    printed = (*papers_of_a_count(folder), *papers_before(folder))
-    fine = {f"{folder.name}/{name}" for name in printed if name not in wrong}
+    printed = (*papers_of_a_count(folder), *papers_before(folder), *EXPORTS)
+    fine = {f"{folder.name}/{name}" for name in printed if name not in wrong and (folder / name).is_file()}
     told = (
         warning("T635", problem.place, say("文件重新保存过，内容没有变化"), SEE_SIGNED)
         if problem.code == "T635" and problem.place in fine

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 from contextlib import suppress
+from typing import Any
 
 from tally.domain.check_code import canonical
 
@@ -33,11 +34,15 @@ def recoded(content: bytes) -> bytes:
 
 def json_as_written(content: bytes) -> bytes:
     """Return JSON as the program wrote it, however it was laid out since; anything else as `recoded` does."""
-    text = recoded(content)
     with suppress(ValueError, RecursionError):
-        if isinstance(read := json.loads(text, object_pairs_hook=_each_key_once), dict):
+        if isinstance(read := read_json(content), dict):
             return canonical(read)
-    return text
+    return recoded(content)
+
+
+def read_json(content: bytes) -> Any:
+    """Return what JSON holds, in any encoding; raises ValueError."""
+    return json.loads(recoded(content), object_pairs_hook=_each_key_once)
 
 
 def _each_key_once(pairs: list[tuple[str, object]]) -> dict[str, object]:

@@ -2,22 +2,25 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from tally.documents.papers import FORMATS, render_all
+from tally.documents.printed_again import NOT_OURS
 from tally.documents.proof import write_proof
+from tally.documents.reprint import code_of, reprinted
 from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
-from tally.domain.problem import Problem, Problems, refuse
+from tally.domain.problem import Problem, Problems, error, refuse
 from tally.folder.election import read_election
 from tally.handover.election_papers import papers_not_ours
 from tally.records.after_the_count import corrected_elsewhere
 from tally.records.atomic import write_atomically
 from tally.records.doctor import open_problems
+from tally.records.paper_index import papers_of_a_count
 from tally.records.publish import RECOUNT, recount_script
-from tally.records.seal import seal
+from tally.records.seal import seal, sealing_figures
 from tally.records.store import FILE, read_record
 from tally.records.trial_recount import try_recount
 from tally.records.verify import verify
@@ -51,6 +54,7 @@ def seal_election(
     waiting = tuple(open_problems(result.record["contests"]))
     refuse(waiting)
     remarks = (*waiting, *refuse(papers_not_ours(result.record, folder, election.parent, folder)))
+    refuse(_posing(result.record, folder))
     notes: list[Message] = []
     if (folder / RECOUNT).is_file() and (folder / RECOUNT).read_bytes() != recount_script():
         write_atomically(folder / RECOUNT, recount_script())
@@ -63,6 +67,14 @@ def seal_election(
     figures = seal(folder, election, key)
     records = _sealing_record(folder, election, figures, lang, formats)
     return Sealed(figures, remarks, tuple(notes), (*([Path(proof)] if proof else []), *records))
+
+
+def _posing(record: Mapping[str, Any], folder: Path) -> list[Problem]:
+    """Name what has the number of the sealing record and is none (T865): it would be neither listed nor made anew."""
+    files = [folder / name for name in papers_of_a_count(folder) if code_of(name) == SEALING_RECORD]
+    ours = reprinted(record, files, folder.parent, {"sealed": sealing_figures(folder)})
+    remedy = say("移到 out/ 以外；签字的扫描件也放在那里")
+    return [error("T865", file.name, NOT_OURS, remedy) for file in files if file.name not in ours]
 
 
 def _sealing_record(

@@ -25,7 +25,7 @@ from tally.records.seal import elections_below, files_beside, made_files, read_m
 from tally.records.store import FILE, read_record
 
 FEWEST_DIGITS = 8  # of a hash that nobody types to its end
-_EARLIER_SEALS = f"{REPLACED}/seal-*.json"
+EARLIER_SEALS = f"{REPLACED}/seal-*.json"
 _MISREAD = str.maketrans("OILoil", "011011")  # letters that codes do not have
 
 
@@ -135,7 +135,7 @@ def _known_acts(folder: Path) -> Mapping[str, list[Mapping[str, Any]]]:
 
 def _of_earlier_seals(record: Mapping[str, Any], folder: Path, known: set[str]) -> Iterator[PrintedValue]:
     """Yield the values of manifests that stood before the election was reopened, with what is other since."""
-    for path in sorted(folder.glob(_EARLIER_SEALS)):
+    for path in sorted(folder.glob(EARLIER_SEALS)):
         with suppress(OSError, ValueError, LookupError, TypeError, RecursionError, Problems):
             content = json_as_written(path.read_bytes())
             value, same = sha256(content).hexdigest(), json.loads(content)["check_code"] == record["check_code"]
@@ -150,7 +150,7 @@ def _since(manifest: Mapping[str, Any], record: Mapping[str, Any], folder: Path)
     inputs, the present manifest for what it lists alike, and the index of papers grows with them."""
     root, listed = folder.parent, {file["path"]: file["sha256"] for file in manifest["files"]}
     answered = {f"{folder.name}/{paper_index.FILE}", *(entry["path"] for entry in record["inputs"])}
-    answered |= {f"{folder.name}/{REPLACED}/{path.name}" for path in folder.glob(_EARLIER_SEALS)}
+    answered |= {f"{folder.name}/{REPLACED}/{path.name}" for path in folder.glob(EARLIER_SEALS)}
     with suppress(Problems):
         present = _listing(json.loads(read_manifest(folder)))
         answered |= {path for path, entry in _listing(manifest).items() if present.get(path) == entry}

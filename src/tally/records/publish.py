@@ -84,7 +84,7 @@ def _without_originals() -> Problem:
 def _moved(folder: Path, older: Mapping[str, Any]) -> dict[Path, bytes | None]:
     """Return what moves when a record is replaced: itself, the files it was counted from, and its papers."""
     there = folder / REPLACED / older["check_code"]
-    files = [name for name in (originals.FILE, understood.FILE) if (folder / name).is_file()]
+    files = [name for name in (originals.FILE, *understood.EXPORTS) if (folder / name).is_file()]
     names = [*papers_of_a_count(folder), *files]
     kept: dict[Path, bytes | None] = {there / FILE: canonical(older)}
     kept |= {there / name: (folder / name).read_bytes() for name in names}

@@ -106,14 +106,14 @@ def reopen(folder: Path, by: str, reason: str) -> Path:
     return kept
 
 
-def sealing_figures(folder: Path) -> dict[str, Any]:
+def sealing_figures(folder: Path, name: str = SEAL) -> dict[str, Any]:
     """Return what the sealing record (D16) carries: hashes of the manifest, of the journal's line that notes it, and of
     the recount script.
 
     `{"check_code", "manifest", "files", "journal", "lines", "script"}`; texts are empty and numbers nought before
-    sealing. Lines that the journal got later, by `verify`, change nothing.
+    sealing. Lines that the journal got later, by `verify`, change nothing. `name` may be of an earlier manifest.
     """
-    content = read_manifest(folder) if (folder / SEAL).is_file() else b""
+    content = read_manifest(folder, name) if (folder / name).is_file() else b""
     manifest: dict[str, Any] = json.loads(content) if content else {"check_code": "", "files": []}
     digest = hashlib.sha256(content).hexdigest() if content else ""
     number, line = _sealing_line(folder, digest) if content else (0, "")
@@ -223,9 +223,9 @@ def _below(file: Path, root: Path) -> str:
         raise Problems([error("T636", str(file.parent), found, remedy)]) from None
 
 
-def read_manifest(folder: Path) -> bytes:
+def read_manifest(folder: Path, name: str = SEAL) -> bytes:
     """Return the manifest as it was written; raises `Problems` (T636) where there is none."""
-    path = folder / SEAL
+    path = folder / name
     try:
         content = json_as_written(path.read_bytes())
         manifest = json.loads(content)

@@ -29,6 +29,8 @@ from tally.sheets.parquet import sha256_of
 
 FILE = "ballots.csv"
 SHUFFLED = "ballots-shuffled.csv"  # beside a record: its recount goes by FILE, and needs the numbers for the rulings
+CAST = "cast-vote-records.json"
+EXPORTS = (FILE, SHUFFLED, CAST)
 READ_ALONE = frozenset({".xlsx", ".xlsm", ".csv", ".tsv", ".txt"})
 MOST_BALLOTS = 100_000  # more are listed when somebody asks
 MARK_WORDS: Mapping[int, str] = {

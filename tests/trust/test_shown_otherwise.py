@@ -203,5 +203,8 @@ def test_an_own_template_may_word_the_result_and_not_change_it() -> None:
     ]
     true += ["丁四离当选还差1票", "得31票以上的当选，得票如下：丙三32票、丁四30票", "未当选的不列，名单：丙三"]
     false = ["丁四３３票", "丙三28票", "丙三｜30｜28", "丁四｜30｜当选", "当选：丙三、丁四", "丙三没有当选", "收回66张"]
+    true += ["实到代表60人，应选1名", "收回的多于发出的，选举无效。", "选举有效□　选举无效□", "第1名当选", "第二次当选"]
+    false += ["实到代表58人", "应选名额：2名", "本次选举无效。", "以上结果作废", "第一名不当选", "序号2当选"]
+    contest |= {"seats": 1, "outcome": {"elected": ["丙三"], "status": "complete"}}
     record = {"contests": [contest], "attendance": {"present": 60}}
     assert list(false_claims([*true, *false], ["丙三｜32｜28", "丁四｜30｜29"], record)) == false

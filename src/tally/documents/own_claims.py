@@ -21,6 +21,13 @@ _BALLOTS = regex(r"(?<![\d.差多少])\d{2,}(?=[票张])")
 _DENIED = regex("(未|未能|没有|不能|不)当选|落选|(当选|选举|结果)(无效|作废)")
 _AFFIRMED = regex(r"(?<!否)当选(为|人(?!数)|名单|[:|]|$)")
 _OF_THE_OTHERS = regex("[未不没落]|相等|相同|同为|再次|重新|另行|候选|not|tie|vote")
+_NUMBERS = {"应到": "entitled", "实到": "present", "应选": "seats", "发出": "issued", "收回": "collected",
+            "有效": "valid", "无效": "invalid"}  # fmt: skip
+_NUMBER = regex(rf"({'|'.join(_NUMBERS)})(?:会|代表|党员|名额|[选票人张数的共为:|])*(\d+)(?=[名人张票]|\||$)")
+_A_RULE = regex(r"[的时者则],|如(?!下)|若|凡|否|□|[多少]于|不足|相等|半数")
+_UNDONE = regex(r"(?:选举|结果|名单|当选)(?:资格|[均已被系属为:]|宣布)*(?:无效(?!票)|作废|有误|取消|撤销)|重新选举")
+_FIGURES = "一二三四五六七八九十"
+_BY_PLACE = regex(rf"(?:序号|第(?=.\d?[名位号行]))(\d\d?|[{_FIGURES}])")
 Person = Mapping[str, Any]
 
 
@@ -42,11 +49,14 @@ def false_claims(lines: Sequence[str], built_in: Collection[str], record: Mappin
     for line in lines:
         false = not known.issuperset(_BALLOTS.findall(_bare(line)))
         for sentence in re.split("[。;]", _bare(line)):
+            false |= _false_of_nobody(sentence, record, ours)
             _, *parts = names.split(sentence)
             for name, after in zip(parts[::2], parts[1::2], strict=True):
                 false |= _other_votes(after, people[name], [one for one in ours if name in one])
         for clause in re.split("[。;,]", _bare(line)):
-            false |= _other_outcome(clause, [people[name] for name in names.findall(clause)])
+            false |= _other_outcome(
+                clause, [people[name] for name in names.findall(clause)] or _by_place(clause, record)
+            )
         if false:
             yield line
 
@@ -68,6 +78,33 @@ def picked_out(lines: Sequence[str], built_in: Collection[str], record: Mapping[
         yield from (name for name, times in named.items() if not times and any(named.values()))
         lost = sorted(clear.intersection(_bare(one["name"]) for one in contest["candidates"]) - elected)
         yield from (name for name in lost if named and unexplained.count(name) > max(named.values()))
+
+
+def _false_of_nobody(sentence: str, record: Mapping[str, Any], ours: Sequence[str]) -> bool:
+    """Whether a sentence has other numbers of people or ballots, or undoes an election that stands.
+
+    One that states a rule says nothing of this election.
+    """
+    if _A_RULE.search(sentence) or any(sentence in line for line in ours):
+        return False
+    contests = record["contests"]
+    parts = [record["attendance"], *contests, *(one.get("ballots", {}) for one in contests)]
+    for word, number in _NUMBER.findall(sentence):
+        true = [part[_NUMBERS[word]] for part in parts if isinstance(part.get(_NUMBERS[word]), int)]
+        if true and int(number) not in (*true, sum(true)) and (word, number) not in _NUMBER.findall("|".join(ours)):
+            return True
+    return bool(_UNDONE.search(sentence)) and all(one["outcome"].get("status") == "complete" for one in contests)
+
+
+def _by_place(clause: str, record: Mapping[str, Any]) -> list[list[Person]]:
+    """Return whom each place that a clause names (第4名, 序号4) may mean: on any ballot, or in any order of votes."""
+    orders: list[list[Person]] = [
+        [{"elected": one["name"] in contest["outcome"]["elected"]} for one in order]
+        for contest in record["contests"]
+        for order in (contest["candidates"], sorted(contest["candidates"], key=lambda one: -(one["approve"] or 0)))
+    ]
+    places = (_FIGURES.find(word) + 1 or int(word) for word in _BY_PLACE.findall(clause))
+    return [meant for at in places if (meant := [one for order in orders for one in order[at - 1 : at]])]
 
 
 def _other_votes(after: str, standing: Sequence[Person], ours: Sequence[str]) -> bool:

@@ -105,3 +105,22 @@ def test_a_corrected_ballot_is_no_cover_for_changed_settings(tmp_path: Path) -> 
     ballots, setting = map(str, corrections(town / "out", read_record(town / "out" / "result.json")))
     assert ballots.endswith("其余9张未改；同时改动的文件 election.toml。")
     assert setting.endswith("应到 10→11。")
+
+
+@pytest.mark.parametrize(
+    ("listed", "typed", "said"),
+    [
+        ("甲一 乙二 丁四 丙三", "甲一 乙二 丁四 丙三", "票号1：丁四 ×→○、丙三 ○→×"),
+        ("甲一 乙二 丁四 丙三", "甲一 乙二 丙三 丁四", "选票没有改动"),
+        ("甲一 乙二 丁四 丙山", "甲一 乙二 丙山 丁四", "选票没有改动.*候选人 丙三→丙山"),
+        ("甲一 乙二 丙三 丁四 戊五", "甲一 乙二 丙三 丁四 戊五", "票号1：戊五 弃权→×.*候选人 —→戊五"),
+    ],
+)
+def test_marks_are_followed_by_name_where_the_list_changed(listed: str, typed: str, said: str, tmp_path: Path) -> None:
+    folder = a_whole_folder(tmp_path, TEN)
+    assert tally("count", "ballots.xlsx", cwd=folder).status == 0
+    a_workbook(folder / "candidates.xlsx", {"党委委员": [("姓名",), *zip(listed.split())]})
+    rows = [(number, *marks.ljust(len(typed.split()), "×")) for number, marks in enumerate(TEN, 1)]
+    a_workbook(folder / "ballots.xlsx", {"党委委员": [("票号", *typed.split()), *rows]})
+    assert tally("count", "ballots.xlsx", cwd=folder).status == 0
+    assert re.search(said, "".join(map(str, corrections(folder / "out", read_record(folder / "out" / "result.json")))))

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 import shutil
 from hashlib import sha256
 from pathlib import Path
@@ -183,3 +184,8 @@ def test_exports_and_the_record_of_a_reopened_seal_are_compared(town: Path) -> N
         path = town / "out" / name
         path.write_bytes(path.read_bytes().replace(word.encode(), "赞成".encode(), 1))
     assert (named("seal"), named("verify")) == ({*words}, {*words, "D16-选票封存单.txt"})
+
+
+def test_two_votes_are_compared_in_words(town: Path) -> None:
+    run = tally("diff", ".", REVOTE, cwd=town)
+    assert ("再次投票" in run.out, re.findall(r"contests|committee|DW|record|[a-z]_[a-z]", run.out)) == (True, [])

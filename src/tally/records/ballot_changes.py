@@ -24,6 +24,7 @@ from tally.records.differences import differences
 from tally.records.originals import laid_out
 from tally.records.plain_words import place_words, ruling_words, value_words
 from tally.records.publish import REPLACED
+from tally.records.relisted import relisted
 from tally.records.store import FILE, read_record
 from tally.records.verify import as_collected, inputs_of
 
@@ -59,7 +60,7 @@ def ballot_changes(
             return None
         try:
             election = as_collected(read_election(second / ELECTION), new)
-            entries = [_entry(old, first), _entry(new, second)]
+            entries = [relisted(_entry(old, first), read_election(first / ELECTION), election), _entry(new, second)]
             compared = compare(election, *entries)
         except Problems:
             return None
@@ -170,6 +171,12 @@ def _settings(old: Mapping[str, Any], new: Mapping[str, Any]) -> Iterator[Messag
         if one.path[0] in ("election", "method") or one.path[-1] in _GIVEN:
             before, after = value_words(one.first), value_words(one.second)
             yield say("改过的设置：{place} {old}→{new}。", place=place_words(one.path, offices), old=before, new=after)
+    then, now = (
+        {part["id"]: {who["name"] for who in part["candidates"]} for part in side["contests"]} for side in (old, new)
+    )
+    for key in (key for key in then if then[key] != now.get(key, then[key])):
+        before, after = value_words(sorted(then[key] - now[key])), value_words(sorted(now[key] - then[key]))
+        yield say("改过的设置：{place} {old}→{new}。", place=(offices[key], say("候选人")), old=before, new=after)
 
 
 def _rulings(old: Mapping[str, Any], new: Mapping[str, Any]) -> Iterator[Message]:

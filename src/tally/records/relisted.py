@@ -1,0 +1,48 @@
+"""Ballots that were counted under another list of candidates (更正过名单), laid under the present one.
+
+Marks stand by place in the list. Compared so, two people who changed places and votes would seem to have kept theirs.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import replace
+
+import numpy as np
+
+from tally.domain.ballot import Batch
+from tally.domain.count import CandidateCount, Tallied
+from tally.domain.election import Election
+from tally.domain.legend import Mark
+from tally.double_entry.entry import Entry
+
+Earlier = Mapping[str, tuple[str, int]]  # by each present key, the key and the place it had; -1 where it had none
+
+
+def relisted(entry: Entry, then: Election, now: Election) -> Entry:
+    """Return an entry of the election as it was `then`, with the candidates that it has `now`."""
+    old, new = ({one.id: [who.key for who in one.candidates] for one in side.contests} for side in (then, now))
+    lists = {key: _earlier(old[key], new.get(key, old[key])) for key in old}
+    return replace(
+        entry,
+        batches={key: tuple(_ballots(one, lists[key]) for one in piles) for key, piles in entry.batches.items()},
+        tallied={key: tuple(_figures(one, lists[key]) for one in piles) for key, piles in entry.tallied.items()},
+    )
+
+
+def _earlier(old: list[str], new: list[str]) -> Earlier:
+    """A name that has come is held against one that has gone: it was misspelt."""
+    gone = (key for key in old if key not in new)
+    keys = {key: key if key in old else next(gone, key) for key in new}
+    return {key: (was, old.index(was) if was in old else -1) for key, was in keys.items()}
+
+
+def _ballots(batch: Batch, earlier: Earlier) -> Batch:
+    marks = np.vstack([batch.marks, np.full(batch.ballots, Mark.ABSTAIN, batch.marks.dtype)])
+    columns = {key: batch.columns[was] for key, (was, _) in earlier.items() if was in batch.columns}
+    return replace(batch, marks=marks[[at for _, at in earlier.values()]], columns=batch.columns | columns)
+
+
+def _figures(pile: Tallied, earlier: Earlier) -> Tallied:
+    figures = (*pile.count.candidates, CandidateCount())
+    return replace(pile, count=replace(pile.count, candidates=tuple(figures[at] for _, at in earlier.values())))

@@ -189,3 +189,14 @@ def test_exports_and_the_record_of_a_reopened_seal_are_compared(town: Path) -> N
 def test_two_votes_are_compared_in_words(town: Path) -> None:
     run = tally("diff", ".", REVOTE, cwd=town)
     assert ("再次投票" in run.out, re.findall(r"contests|committee|DW|record|[a-z]_[a-z]", run.out)) == (True, [])
+
+
+def test_no_corner_of_a_folder_is_sealed_in_silence(town: Path) -> None:
+    tally("seal", "--reopen", "--by", "甲", "--reason", "乙", cwd=town)
+    names = ("a/replaced/b/result.json", "a/replaced/b/c.html", "a/recount.py", "replaced/seal-1.json", "新D16.json")
+    for path in (town / "正式" / "election.toml", *(town / "out" / name for name in names)):
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.write_text("丙惊蛰当选", "utf-8")
+    assert tally("seal", cwd=town).status == 0
+    said = tally("verify", cwd=town).err
+    assert [name for name in (*names, "正式") if name not in said] == []

@@ -15,7 +15,7 @@ from typing import Any
 from tally.domain.check_code import canonical, check_code, is_whole
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, as_recorded, error
-from tally.domain.text_file import json_as_written
+from tally.domain.text_file import json_as_written, recoded
 from tally.records.atomic import write_atomically
 from tally.records.differences import differences, is_rounding
 
@@ -60,7 +60,7 @@ def write_consulted(record: Mapping[str, Any], directory: Path) -> Path:
 def is_consulted(path: Path) -> bool:
     """Whether a file is a record of one of these kinds, and not of an election."""
     try:
-        data = json.loads(path.read_bytes())
+        data = json.loads(recoded(path.read_bytes()))
     except (OSError, ValueError, RecursionError):
         return False
     return isinstance(data, dict) and data.get("kind") in KINDS and "inputs" in data

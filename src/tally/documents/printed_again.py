@@ -132,7 +132,7 @@ def _strangers(folder: Path, known: Collection[str], printed: Collection[bytes])
     paper, else T867 (a warning); T884 (a warning) of a copy. What was replaced lies apart."""
     for path in sorted(folder.rglob("*")):
         name = path.relative_to(folder).as_posix()
-        replaced = path.parent.parent.name == REPLACED and path.with_name(RECORD).is_file()
+        replaced = path.parent.parent == folder / REPLACED and path.with_name(RECORD).is_file()
         if not (is_for_people(path) and path.is_file()) or name in known or replaced:
             continue
         if is_left_by_a_program(path, folder):

@@ -16,11 +16,12 @@ from tally.documents.read_alike import Alike, read_alike
 from tally.documents.reprint import reprinted
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, info, warning
-from tally.records import paper_index, understood
+from tally.records import originals, paper_index, understood
 from tally.records.atomic import SEAL
+from tally.records.left_by_programs import is_for_people, is_left_by_a_program
 from tally.records.printed_values import EARLIER_SEALS, replaced_codes
-from tally.records.publish import REPLACED
-from tally.records.seal import sealing_figures
+from tally.records.publish import RECOUNT, REPLACED
+from tally.records.seal import NEVER_LISTED, SUFFIX, sealing_figures
 from tally.records.store import FILE, read_record
 
 
@@ -36,11 +37,13 @@ def uncompared(record: Mapping[str, Any], out: Path) -> Iterator[Problem]:
             if not read_record(folder / FILE)["check_code"] == folder.name in replaced:
                 found = say("工作日志里没有替换过这份记录：它和旁边的文书不能当作这次选举从前的结果")
                 yield warning("T696", f"{REPLACED}/{folder.name}", found, say("问清它从哪里来；与签了字的纸对照"))
-    compared = {out / SEAL, out / paper_index.FILE}
-    compared |= {folder / name for folder in (out, *earlier) for name in understood.EXPORTS}
+    compared = {out / name for name in (SEAL, SEAL + SUFFIX, paper_index.FILE, RECOUNT, *NEVER_LISTED)}
+    compared |= {folder / name for folder in (out, *earlier) for name in _compared_in(folder)}
+    compared |= {path for path in out.glob(EARLIER_SEALS) if _earlier_seal(path, out)}
+    compared |= set(filter(is_consulted, out.glob("*.json")))
     compared |= {out.parent / file["path"] for file in record["inputs"]}
     if (out / SEAL).is_file():  # sealing makes these itself
-        compared |= {out / "proof.xlsx", *out.glob(f"*{SEALING}*")}
+        compared |= {out / "proof.xlsx", *(out / name for name in paper_index.papers_of_a_count(out))}
     for folder in (one for one in (out, *earlier) if not (one / SEAL).is_file()):
         with suppress(Problems):
             for path, same in _sealing_records(folder, out).items():
@@ -48,16 +51,29 @@ def uncompared(record: Mapping[str, Any], out: Path) -> Iterator[Problem]:
                 if not same:
                     found = say("这份封存单与历次封存的清单印出来的都不同：填写、改动过，或是别的版本打印的")
                     yield warning("T693", path.relative_to(out).as_posix(), found, say("与签了字的纸对照"))
-    paths = (path for folder in (out, *earlier) for path in sorted(folder.iterdir()) if path not in compared)
+    paths = (path for path in sorted(out.rglob("*")) if path not in compared and not is_left_by_a_program(path, out))
     if names := tuple(path.relative_to(out).as_posix() for path in paths if _passes_by_its_name(path)):
         yield info("T697", out.name, say("这些文件的内容没有与记录核对，不能当作结果：{files}", files=names))
+
+
+def _compared_in(folder: Path) -> tuple[str, ...]:
+    papers = (name for name in paper_index.papers_of_a_count(folder) if SEALING not in name)
+    return FILE, originals.FILE, *understood.EXPORTS, *papers
+
+
+def _earlier_seal(path: Path, out: Path) -> dict[str, Any]:
+    """Return the figures of a manifest that was kept at reopening; none of one that the journal does not know."""
+    with suppress(Problems):
+        if (figures := sealing_figures(out, f"{REPLACED}/{path.name}"))["journal"]:
+            return figures
+    return {}
 
 
 def _sealing_records(folder: Path, out: Path) -> dict[Path, bool]:
     """Tell of each sealing record beside a record whether it is the empty form, or that of an earlier seal."""
     files, record = sorted(filter(Path.is_file, folder.glob(f"*{SEALING}*"))), read_record(folder / FILE)
-    seals = [sealing_figures(out, f"{REPLACED}/{path.name}") for path in out.glob(EARLIER_SEALS)] if files else []
-    own = (one for one in seals if one["journal"] and one["check_code"] == record["check_code"])
+    seals = (_earlier_seal(path, out) for path in out.glob(EARLIER_SEALS))
+    own = (one for one in seals if one.get("check_code") == record["check_code"])
     same: dict[Path, bool] = {}
     for figures in (*own, sealing_figures(folder)):
         left = [path for path in files if not same.get(path)]
@@ -68,6 +84,10 @@ def _sealing_records(folder: Path, out: Path) -> dict[Path, bool]:
 
 
 def _passes_by_its_name(path: Path) -> bool:
-    if path.suffix == ".json":
-        return path.name not in (FILE, *paper_index.papers_of_a_count(path.parent)) and not is_consulted(path)
-    return path.name in WRITTEN or SEALING in path.name or path.is_symlink()  # no walk follows a link
+    """Whether no other check speaks of a file: documents for people are named as strangers; no walk follows a link."""
+    return (
+        path.is_symlink()
+        or path.name in WRITTEN
+        or SEALING in path.name
+        or (path.is_file() and not is_for_people(path))
+    )

@@ -18,6 +18,7 @@ from tally.records.atomic import SEAL
 from tally.records.later_votes import built_on, not_handed_on, rivals, votes_after, with_votes_before
 from tally.records.printed_values import PrintedValue, printed_values, replaced_codes
 from tally.records.publish import out_folder
+from tally.records.seal import elections_below
 from tally.records.store import FILE, parse_record
 from tally.records.verify import Verification, verify
 from tally.records.vote_chain import OUT
@@ -41,8 +42,10 @@ def verify_folder(path: Path, election: Path | None) -> Verification:
             )
             later[name] = error("T689", name, found, say("只有与签了字的公布单相同的算数；其余的移出选举目录"))
     absent = not_handed_on({"": result.record, **chain}, root) if result.recounted else ()
+    apart = say("另一个选举目录，没有核对过，封存也不包括它：里面的文件不是这次的结果")
+    strange = (info("T867", name, apart) for name in elections_below(root) if name not in later)
     own = (problem for problem in result.problems if problem.place not in later)
-    return replace(result, problems=(*own, *later.values(), *absent))
+    return replace(result, problems=(*own, *later.values(), *absent, *strange))
 
 
 def values_on_papers(result: Verification, path: Path, election: Path | None) -> Iterator[PrintedValue]:
@@ -109,7 +112,8 @@ def _later_vote(root: Path, name: str, *, follows: bool) -> Problem:
     found = say(
         "后来的投票也与重新计票一致；它的核验码 {code} 要与它自己的公布单对照", code=result.record["check_code"]
     )
-    if places := tuple(dict.fromkeys(one.place for one in problems if one.severity is Severity.WARNING)):
+    noted = (one for one in problems if one.severity is Severity.WARNING or one.code in ("T697", "T867"))
+    if places := tuple(dict.fromkeys(one.place for one in noted)):
         return warning("T688", name, say("{found}。要注意的有：{places}", found=found, places=places), remedy)
     return info("T688", name, found)
 

@@ -8,8 +8,8 @@
 <tr height="11"><td>{{ contest.office }}</td><n>{{ contest.valid }}</n><n>{{ contest.invalid }}</n><n>{{ contest.left }}</n><td></td><td></td></tr>
 {% endfor %}
 </table>
-<p role="plain">{{ _("封存时间：{line}　封存地点：{line}", line=line) }}</p>
-<p role="plain">{{ _("封条编号：{line}　保管人：{line}", line=line) }}</p>
+<p role="plain">{{ _("封存时间：{line}　封存地点：{line}", line=line * 4) }}</p>
+<p role="plain">{{ _("封条编号：{line}　保管人：{line}", line=line * 4) }}</p>
 <table widths="16 24 60">
 <tr role="head"><td>{{ _("类别") }}</td><td>{{ _("电子文件") }}</td><td>SHA-256</td></tr>
 {% for one in paper.inputs %}

@@ -103,6 +103,8 @@ def test_another_manifest_is_not_known_to_the_journal(tmp_path: Path) -> None:
     path = folder / "out" / "seal.json"
     manifest = json.loads(path.read_text(encoding="utf-8"))
     path.write_text(json.dumps(manifest, ensure_ascii=False), encoding="utf-8")
+    assert codes(folder) == [("T860", "seal.json")]  # the same one, laid out anew
+    path.write_text(json.dumps({**manifest, "title": "别的"}), encoding="utf-8")
     assert codes(folder) == [("T632", "seal.json")]
 
 

@@ -5,7 +5,7 @@ A name alone vouches for no file: whoever reads "相符" is told where that ends
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from contextlib import suppress
 from pathlib import Path
 from typing import Any
@@ -25,10 +25,11 @@ from tally.records.seal import NEVER_LISTED, SUFFIX, sealing_figures
 from tally.records.store import FILE, read_record
 
 
-def uncompared(record: Mapping[str, Any], out: Path) -> Iterator[Problem]:
+def uncompared(record: Mapping[str, Any], out: Path, told: Collection[str]) -> Iterator[Problem]:
     """Name records that were never replaced here (T696, a warning), and the files that no check reads (T697).
 
     A sealing record whose seal no longer stands is compared with the manifests that were kept (T693, a warning).
+    Places that were `told` of already are not named again.
     """
     replaced = replaced_codes(out)
     earlier = [path.parent for path in sorted(out.glob(f"{REPLACED}/*/{FILE}"))]
@@ -40,6 +41,7 @@ def uncompared(record: Mapping[str, Any], out: Path) -> Iterator[Problem]:
     compared = {out / name for name in (SEAL, SEAL + SUFFIX, paper_index.FILE, RECOUNT, *NEVER_LISTED)}
     compared |= {folder / name for folder in (out, *earlier) for name in _compared_in(folder)}
     compared |= {path for path in out.glob(EARLIER_SEALS) if _earlier_seal(path, out)}
+    compared |= {home / place for place in told for home in (out, out.parent)}
     compared |= set(filter(is_consulted, out.glob("*.json")))
     compared |= {out.parent / file["path"] for file in record["inputs"]}
     if (out / SEAL).is_file():  # sealing makes these itself
@@ -51,8 +53,8 @@ def uncompared(record: Mapping[str, Any], out: Path) -> Iterator[Problem]:
                 if not same:
                     found = say("这份封存单与历次封存的清单印出来的都不同：填写、改动过，或是别的版本打印的")
                     yield warning("T693", path.relative_to(out).as_posix(), found, say("与签了字的纸对照"))
-    paths = (path for path in sorted(out.rglob("*")) if path not in compared and not is_left_by_a_program(path, out))
-    if names := tuple(path.relative_to(out).as_posix() for path in paths if _passes_by_its_name(path)):
+    paths = (path for path in sorted(out.rglob("*")) if path not in compared)
+    if names := tuple(path.relative_to(out).as_posix() for path in paths if _passes_by_its_name(path, out)):
         yield info("T697", out.name, say("这些文件的内容没有与记录核对，不能当作结果：{files}", files=names))
 
 
@@ -83,11 +85,8 @@ def _sealing_records(folder: Path, out: Path) -> dict[Path, bool]:
     return same
 
 
-def _passes_by_its_name(path: Path) -> bool:
+def _passes_by_its_name(path: Path, out: Path) -> bool:
     """Whether no other check speaks of a file: documents for people are named as strangers; no walk follows a link."""
-    return (
-        path.is_symlink()
-        or path.name in WRITTEN
-        or SEALING in path.name
-        or (path.is_file() and not is_for_people(path))
-    )
+    if path.is_symlink() or not path.is_file() or is_left_by_a_program(path, out):
+        return path.is_symlink()
+    return path.name in WRITTEN or SEALING in path.name or not is_for_people(path)

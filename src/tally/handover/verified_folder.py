@@ -42,8 +42,9 @@ def verify_folder(path: Path, election: Path | None) -> Verification:
             )
             later[name] = error("T689", name, found, say("只有与签了字的公布单相同的算数；其余的移出选举目录"))
     absent = not_handed_on({"": result.record, **chain}, root) if result.recounted else ()
+    told = {*later, *(problem.place for problem in result.problems)}
     apart = say("另一个选举目录，没有核对过，封存也不包括它：里面的文件不是这次的结果")
-    strange = (info("T867", name, apart) for name in elections_below(root) if name not in later)
+    strange = (info("T867", name, apart) for name in elections_below(root) if name not in told)
     own = (problem for problem in result.problems if problem.place not in later)
     return replace(result, problems=(*own, *later.values(), *absent, *strange))
 
@@ -84,12 +85,13 @@ def _one_vote(path: Path, election: Path | None) -> Verification:
                 raise
             papers = []  # an input is gone or the record was changed, which is said: nothing can be printed
         problems = [*filter(None, [unwritten]), *absent, *result.problems, *papers, *script_findings(out)]
-        problems += uncompared(result.record, out) if result.holds and folder == out else ()
         problems += journal.against(out, result.record["check_code"])
         if (folder / SEAL).is_file() and (root / ELECTION).is_file():
             problems += _untold(seal_findings(result.record, out, root / ELECTION, papers)[1], problems, out.name, root)
         elif result.holds:
             problems += corrected_elsewhere(result.record, root)
+        if result.holds and folder == out:
+            problems += uncompared(result.record, out, {one.place for one in problems})
     return replace(result, problems=tuple(problems), recounted=result.holds)
 
 

@@ -188,6 +188,7 @@ def test_exports_and_the_record_of_a_reopened_seal_are_compared(town: Path) -> N
 
 def test_two_votes_are_compared_in_words(town: Path) -> None:
     run = tally("diff", ".", REVOTE, cwd=town)
+    assert "不是更正" in run.err
     assert ("再次投票" in run.out, re.findall(r"contests|committee|DW|record|[a-z]_[a-z]", run.out)) == (True, [])
 
 
@@ -200,3 +201,21 @@ def test_no_corner_of_a_folder_is_sealed_in_silence(town: Path) -> None:
     assert tally("seal", cwd=town).status == 0
     said = tally("verify", cwd=town).err
     assert [name for name in (*names, "正式") if name not in said] == []
+
+
+def test_a_reopened_seal_knows_what_was_merely_saved(town: Path) -> None:
+    reopen = ("seal", "--reopen", "--by", "甲", "--reason", "乙")
+    tally(*reopen, cwd=town)
+    book = openpyxl.load_workbook(a_workbook(town / "座位.xlsx", {"一": [("前排",)]}))
+    signed = tally("seal", "--json", cwd=town).json["manifest"]
+    tally(*reopen, cwd=town)
+    book.properties.lastModifiedBy = "读者"
+    book.save(town / "座位.xlsx")
+    run = tally("verify", signed, cwd=town)
+    assert (run.status, "内容没有变化的：座位.xlsx" in run.out) == (0, True)
+
+
+def test_the_recount_minds_no_layout_of_the_record(town: Path) -> None:
+    record = town / "out" / "result.json"
+    record.write_bytes(record.read_bytes().replace(b"\n ", b"\n\t"))
+    assert recount(town)[0] == 0

@@ -49,6 +49,8 @@ def command(
         else:
             console.show(say("两份记录相同，核验码 {code}", code=first["check_code"]))
         return
+    if first["election"]["stage"] != second["election"]["stage"]:
+        console.note(say("这两份记录不是同一轮投票的：前后两次投票的不同，不是更正"))
     ballots = ballot_changes(first, then.parent, second, now.parent)
     lines = notice(first, second, by.strip(), reason.strip(), ballots)
     text = "\n".join(map(console.text, lines)) + "\n"

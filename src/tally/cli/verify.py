@@ -85,8 +85,8 @@ def _confirm(console: Console, words: Sequence[str], values: Sequence[PrintedVal
             )
         elif not console.as_json:
             console.show(say("纸上的 {typed} 是{what}。", typed=typed, what=value.what))
-            if value.besides is not None:
-                console.show(value.besides)
+        if value and value.current and value.besides is not None and not console.as_json:
+            console.show(value.besides)
     return problems
 
 

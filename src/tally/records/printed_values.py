@@ -21,8 +21,10 @@ from tally.records import journal, paper_index
 from tally.records.atomic import SEAL
 from tally.records.originals import original
 from tally.records.publish import RECOUNT, REPLACED
+from tally.records.saved_again import SEE_SIGNED, shown_digest
 from tally.records.seal import elections_below, files_beside, made_files, read_manifest
 from tally.records.store import FILE, read_record
+from tally.sheets.appearance import new_in
 
 FEWEST_DIGITS = 8  # of a hash that nobody types to its end
 EARLIER_SEALS = f"{REPLACED}/seal-*.json"
@@ -141,8 +143,13 @@ def _of_earlier_seals(record: Mapping[str, Any], folder: Path, known: set[str]) 
             value, same = sha256(content).hexdigest(), json.loads(content)["check_code"] == record["check_code"]
             if value in known:
                 changed, added = _since(json.loads(content), record, folder)
+                saved = tuple(name for name in changed if _merely_saved(json.loads(content), name, folder.parent))
+                changed = tuple(name for name in changed if name not in saved)
+                told = say("那以后重新保存过、内容没有变化的：{files}。{see}", files=saved, see=SEE_SIGNED)
                 kept = folder / REPLACED / json.loads(content)["check_code"]
-                yield PrintedValue(value, say("封存清单（启封以前）的校验值"), same, changed, added, kept=kept)
+                yield PrintedValue(
+                    value, say("封存清单（启封以前）的校验值"), same, changed, added, told if saved else None, kept
+                )
 
 
 def _since(manifest: Mapping[str, Any], record: Mapping[str, Any], folder: Path) -> tuple[tuple[str, ...], ...]:
@@ -158,6 +165,12 @@ def _since(manifest: Mapping[str, Any], record: Mapping[str, Any], folder: Path)
     kept = (path for path in there if path in listed and (root / path).is_file())
     changed = tuple(path for path in kept if journal.sha256(root / path) != listed[path])
     return changed, tuple(path for path in there if path not in listed and path not in manifest.get("elections", ()))
+
+
+def _merely_saved(manifest: Mapping[str, Any], name: str, root: Path) -> bool:
+    """Whether a file still shows what a manifest noted of it, and nothing besides."""
+    shown, looks = (dict(manifest.get(key, ())).get(name) for key in ("shown", "traits"))
+    return shown == shown_digest(root / name) != "" and not new_in(root / name, looks)
 
 
 def _listing(manifest: Mapping[str, Any]) -> dict[str, tuple[object, ...]]:

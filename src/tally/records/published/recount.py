@@ -349,7 +349,7 @@ def compare(path: Path, folder: Path, kept: Path) -> list[str]:
     rest = {key: record[key] for key in record if key != "check_code"}
     whole, own = (json.dumps(one, ensure_ascii=False, sort_keys=True, indent=2) + "\n" for one in (record, rest))
     print(f"{record['election']['title']}\n核验码 {crockford(own, 10)}（由记录的内容算得）")
-    if whole != text or crockford(own, 10) != record["check_code"]:
+    if "".join(whole.split()) != "".join(text.split()) or crockford(own, 10) != record["check_code"]:
         wrong.append(f"记录被改动过：里面写的核验码 {record['check_code']} 与内容不符")
     people = [who["name"] for one in record["contests"] for who in (*one["candidates"], *one["write_ins"])]
     TOLD.update((person(NOTE.sub("", one)), NOTE.findall(one)[-1]) for one in people if NOTE.search(one))

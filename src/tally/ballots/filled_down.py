@@ -68,13 +68,14 @@ def _beyond_chance(marks: Marks) -> dict[int, Stretch]:
         return {}
     series = np.vstack([_patterns(marks), marks])
     counts = [np.bincount(one).tolist() for one in series]
+    kinds = [len(times) - times.count(0) for times in counts]
     found: dict[int, Stretch] = {}
     for period in _PERIODS:
+        tries = ONCE_IN * len(series) * len(_PERIODS) * ballots
         for start, length in _longest_stretches(series, period):
             at, first = divmod(start, ballots)
-            last, kinds = first + length, len(counts[at]) - counts[at].count(0)
-            least = ONCE_IN * len(series) * len(_PERIODS) * ballots * kinds**period
-            if kinds > 1 and _is_rarer(series[at, first:last].tolist(), period, counts[at], ballots, least):
+            last, least = first + length, tries * kinds[at] ** period
+            if kinds[at] > 1 and _is_rarer(series[at, first:last].tolist(), period, counts[at], ballots, least):
                 found[at] = max(found.get(at, (0, 0)), (first, last), key=lambda one: one[1] - one[0])
     return found
 

@@ -168,7 +168,9 @@ def _ballot_rows(grid: Grid, headings: Headings, blank: Flags, *, stretch: bool)
     rows, strange = above_strange_foot(grid, rows, headings.number, headings.candidates)
     said += another + strange
     flawed = [row for row, column in grid.flaws if column in headings.read]
-    held = filled(grid, headings.read, rows, blank) | np.isin(rows, flawed)
+    held = filled(grid, headings.read, rows, blank)
+    if flawed:
+        held |= np.isin(rows, flawed)
     return rows[: np.flatnonzero(held)[-1] + 1] if held.any() else rows[:0], said
 
 

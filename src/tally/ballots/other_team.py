@@ -26,9 +26,11 @@ def teams_named(text: str) -> set[tuple[int, str]]:
 def of_another_team(grid: Grid, file: str) -> list[Problem]:
     """Warn where a sheet's first rows name another team than its `file` does (T514)."""
     own = teams_named(file)
+    if len(own) != 1:
+        return []
     kinds = {kind for _, kind in own}
     named = {team for text in grid.words_within(WITHIN) for team in teams_named(text) if team[1] in kinds}
-    if len(own) != 1 or not named or own <= named:
+    if not named or own <= named:
         return []
     number, kind = min(named)
     found = say("文件是{own}的，表里写的是{other}", own=_called(*min(own)), other=_called(number, kind))

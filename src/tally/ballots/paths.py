@@ -81,19 +81,19 @@ def _own(election: Election) -> dict[str, Path]:
 
 def _inside(folder: Path, own: Container[Path]) -> list[Path]:
     """Return the files of a folder that may hold ballots; the election's `own` are none."""
-    return sorted(
-        path
-        for path in folder.iterdir()
-        if path.suffix.lower() in SUFFIXES and _is_ballots(path) and path.resolve() not in own
-    )
+    home = folder.resolve()
+    files = (path for path in folder.iterdir() if path.suffix.lower() in SUFFIXES and _is_ballots(path))
+    return sorted(path for path in files if (path.resolve() if path.is_symlink() else home / path.name) not in own)
 
 
 def ballot_files_beside(election: Election, files: Iterable[str]) -> set[str]:
     """Return the other files in the folders of some ballot files that may hold ballots; all as records name them."""
     given = {election.folder / file for file in files}
-    own = {path.resolve() for path in (*_own(election).values(), *given)}
+    known = {*_own(election).values(), *given}
     folders = {path.parent for path in given if path.is_file()}
-    return {shown_path(path, election.folder) for folder in folders for path in _inside(folder, own)}
+    others = {path for folder in folders for path in folder.iterdir() if path.suffix.lower() in SUFFIXES} - known
+    linked = {path.resolve() for path in known} if others else ()
+    return {shown_path(path, election.folder) for path in others if _is_ballots(path) and path.resolve() not in linked}
 
 
 def open_elsewhere(election: Election, paths: Sequence[str]) -> list[Problem]:
@@ -107,11 +107,12 @@ def still_open(targets: Iterable[SheetPath], folder: Path) -> list[Problem]:
 
     Excel and WPS keep `~$ballots.xlsx` or `.~ballots.xlsx` beside an open file, LibreOffice `.~lock.ballots.xlsx#`.
     """
+    files = [*dict.fromkeys(target.file for target in targets if isinstance(target.file, Path))]
+    locked = {home for home in {file.parent for file in files} if any(home.glob("*~*"))}
     problems = []
-    for file in dict.fromkeys(target.file for target in targets):
+    for file in (file for file in files if file.parent in locked):
         beside = (f"~${file.name}", f"~${file.name[2:]}", f".~{file.name}", f".~lock.{file.name}#")
-        locks = [name for name in beside if name != file.name and isinstance(file, Path)]
-        lock = next((name for name in locks if file.with_name(name).is_file()), None)
+        lock = next((name for name in beside if name != file.name and file.with_name(name).is_file()), None)
         if lock is not None:
             found = say("正在别的程序里打开，没有保存的内容不在文件里")
             remedy = say("保存并关闭，再计票；早已关闭的，删去旁边的 {lock}", lock=lock)

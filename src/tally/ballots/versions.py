@@ -74,12 +74,12 @@ def _said(given: Mapping[str, str], beside: Sequence[str]) -> list[Problem]:
 
 def _saved_elsewhere(folder: Path, given: Mapping[str, str]) -> Iterator[str]:
     """Yield the later versions that were saved into the election's folder, or into a folder named like one (改后/)."""
-    counted = {*given.values()}
-    homes = {(folder / file).parent for file in counted if ".." not in file}
+    counted = {folder / file for file in given.values() if ".." not in file}
+    homes = {path.parent for path in counted}
     with suppress(OSError, ValueError):  # ballots that are not in the folder
         later = [path for home in sorted(homes) for path in home.glob("*/") if _LATER.fullmatch(path.name)]
-        for path in (path for home in {folder, *homes, *later} for path in home.glob("*.*")):
+        for path in (path for home in {folder, *homes, *later} for path in home.glob("*.*") if path not in counted):
             shown, file = path.relative_to(folder).as_posix(), folder / given.get(called(path.name), "")
-            alike = shown not in counted and file.suffix == path.suffix and file.is_file()
+            alike = file.suffix == path.suffix and file.is_file()
             if alike and path.stat().st_mtime > file.stat().st_mtime and not cmp(path, file, shallow=False):
                 yield shown

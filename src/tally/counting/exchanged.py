@@ -62,7 +62,7 @@ def exchanged(teams: Sequence[Team]) -> list[Exchanged]:
     total = _together(teams)
     for at, team in enumerate(teams):
         rest = _without(total, team)
-        astray = [index for index in range(len(team.approve)) if not _fits(_alone(team, index), _alone(rest, index))]
+        astray = [index for index, (apart, spread) in enumerate(_differences(team, rest)) if apart > _SPREADS * spread]
         if not astray:
             continue
         limit = ONCE_IN * len(teams) * len(team.approve) ** 2
@@ -101,10 +101,6 @@ def _contrary(team: Team, rest: Team, astray: Sequence[int], limit: int) -> tupl
             if by_approvals and _beyond(rest.ballots - low + 1, rest.ballots - high + 1, ahead, limit):
                 moved |= {more, less}
     return tuple(sorted(moved))
-
-
-def _alone(team: Team, candidate: int) -> Team:
-    return Team(team.ballots, (team.approve[candidate],))
 
 
 def _is_mirrored(team: Team, rest: Team, limit: int) -> bool:

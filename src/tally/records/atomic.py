@@ -23,8 +23,10 @@ def write_atomically(path: Path, content: bytes, *, sealed_too: bool = False) ->
     Raises `Problems`: T640 when the folder cannot be made or written (an older file is then as it was), T634 when it
     is sealed (`tally seal`), unless the file belongs into a sealed folder too, as the journal does.
     """
-    with replaced_atomically(path, sealed_too=sealed_too) as temporary:
-        temporary.write_bytes(content)
+    if not sealed_too:
+        refuse_sealed(path.parent)
+    with _in_place_of(path) as temporary:
+        _write(temporary, content)
 
 
 def write_together(contents: dict[Path, bytes | None]) -> None:
@@ -33,6 +35,8 @@ def write_together(contents: dict[Path, bytes | None]) -> None:
     Nothing takes its place, in the order given, before every byte is on the disk; if that fails half-way, what stood
     there before is put back. Raises `Problems` as `write_atomically` does.
     """
+    for folder in dict.fromkeys(path.parent for path, content in contents.items() if content is not None):
+        refuse_sealed(folder)
     with contextlib.ExitStack() as all_or_none:
         for path in contents:
             all_or_none.enter_context(_put_back_on_failure(path))
@@ -40,22 +44,27 @@ def write_together(contents: dict[Path, bytes | None]) -> None:
             if content is None:
                 all_or_none.enter_context(_removed(path))
             else:
-                _write(all_or_none.enter_context(replaced_atomically(path)), content)
+                _write(all_or_none.enter_context(_in_place_of(path)), content)
 
 
 @contextlib.contextmanager
-def replaced_atomically(path: Path, *, sealed_too: bool = False) -> Iterator[Path]:
+def replaced_atomically(path: Path) -> Iterator[Path]:
     """Give a path to write to; what stands there in the end takes the place of `path` in one step (T640, T634)."""
-    if not sealed_too:
-        refuse_sealed(path.parent)
+    refuse_sealed(path.parent)
+    with _in_place_of(path) as temporary:
+        yield temporary
+        with temporary.open("rb+") as file:
+            os.fsync(file.fileno())
+
+
+@contextlib.contextmanager
+def _in_place_of(path: Path) -> Iterator[Path]:
     with _said_of(path):
         path.parent.mkdir(parents=True, exist_ok=True)
         temporary = _beside(path, "tmp")  # named before an interrupt may come
         try:
             temporary.touch(0o600, exist_ok=False)
             yield temporary
-            with temporary.open("rb+") as file:
-                os.fsync(file.fileno())
             temporary.chmod(_mode(path))
             temporary.replace(path)
         except BaseException:
@@ -83,19 +92,20 @@ def _removed(path: Path) -> Iterator[None]:
 def _put_back_on_failure(path: Path) -> Iterator[None]:
     """Keep a file under a second name; if what is done meanwhile fails, let it stand where it stood."""
     with _said_of(path):
-        kept, there = _beside(path, "old"), path.exists()
+        kept = _beside(path, "old") if path.exists() else None
         try:
-            if there:
+            if kept:
                 _link(path, kept)
             try:
                 yield
             except BaseException:
                 with contextlib.suppress(OSError):
-                    kept.replace(path) if there else path.unlink(missing_ok=True)
+                    kept.replace(path) if kept else path.unlink(missing_ok=True)
                 raise
         finally:
-            with contextlib.suppress(OSError):
-                kept.unlink(missing_ok=True)
+            if kept:
+                with contextlib.suppress(OSError):
+                    kept.unlink(missing_ok=True)
 
 
 def _link(path: Path, to: Path) -> None:

@@ -24,14 +24,15 @@ _UNREADABLE = (OSError, KeyError, EOFError, RuntimeError, BadZipFile, zlib.error
 def packed(record: Mapping[str, Any], root: Path) -> bytes | None:
     """Return the inputs of a record that stand in the election's folder `root` as they were counted; None where there
     are too many. The same files give the same bytes."""
-    files = {entry["path"]: entry["sha256"] for entry in record["inputs"] if (root / entry["path"]).is_file()}
-    if sum((root / path).stat().st_size for path in files) > MOST_BYTES:
+    digests = {entry["path"]: entry["sha256"] for entry in record["inputs"]}
+    files = {path: file for path in sorted(digests) if (file := root / path).is_file()}
+    if sum(file.stat().st_size for file in files.values()) > MOST_BYTES:
         return None
     whole = io.BytesIO()
     with ZipFile(whole, "w") as archive:
-        for path in sorted(files):
-            content = (root / path).read_bytes()
-            if sha256(content).hexdigest() == files[path]:
+        for path, file in files.items():
+            content = file.read_bytes()
+            if sha256(content).hexdigest() == digests[path]:
                 archive.writestr(ZipInfo(_inside(path)), content)
     return whole.getvalue()
 

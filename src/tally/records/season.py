@@ -9,6 +9,7 @@ from __future__ import annotations
 import os
 from collections import Counter
 from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import replace
 from glob import escape
 from pathlib import Path
@@ -222,7 +223,10 @@ def count_season(
 
 def _unused_entries(folders: Sequence[Path], second: str | None) -> dict[str, Problem]:
     """Return a warning (T873) for each name under which many folders hold an entry that is not counted."""
-    files = (Path(path.name) for folder in folders for path in folder.glob(f"{BALLOTS}[!.]*"))
+    files: list[Path] = []
+    for folder in folders:
+        with suppress(OSError):  # counting it says what is wrong
+            files += (Path(path.name) for path in folder.glob(f"{BALLOTS}[!.]*"))
     found = Counter(file for file in files if file.suffix.lower() in SUFFIXES and second not in (file.name, file.stem))
     return {
         file.name: warning(

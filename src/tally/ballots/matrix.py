@@ -40,7 +40,7 @@ from tally.domain.frozen import frozen
 from tally.domain.legend import WORDS, Mark, fold, is_folded, read_mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, errors_among, warning
-from tally.sheets.grid import Grid
+from tally.sheets.grid import FEW_ROWS, Grid
 
 _UNREAD = 255
 
@@ -299,7 +299,9 @@ def _marks(
     meaning = np.full(len(grid.texts), _UNREAD, dtype=np.uint8)
     look_alike = np.zeros(len(grid.texts), dtype=bool)
     lines = slice(rows[0], rows[-1] + 1) if len(rows) and rows[-1] - rows[0] + 1 == len(rows) else rows
+    few = len(rows) <= FEW_ROWS  # then all columns at once; of a long sheet no copy is made
     columns = [grid.codes[column, lines] for column in headings.candidates]
+    columns = [np.array(columns)] if few and columns else columns
     used = grid.used(*columns)
     for code in used:
         text = grid.texts[code].strip()
@@ -307,9 +309,9 @@ def _marks(
         if mark is not None:
             meaning[code] = mark
             look_alike[code] = is_folded(grid.texts[code] if text else "", method.legend)
-    marks = np.empty((len(columns), len(rows)), dtype=np.uint8)
+    marks = np.empty((len(headings.candidates), len(rows)), dtype=np.uint8)
     for index, codes in enumerate(columns):
-        np.take(meaning, codes, out=marks[index])
+        np.take(meaning, codes, out=marks if few else marks[index])
     folded = sum(int(np.count_nonzero(look_alike[codes])) for codes in columns) if look_alike.any() else 0
     if not any(meaning[code] == _UNREAD for code in used):
         asked = foreign_signs(grid, rows, headings.candidates, marks, method.legend)

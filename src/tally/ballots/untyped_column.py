@@ -34,7 +34,7 @@ def untyped_columns(marks: Marks, seats: int) -> Iterator[tuple[int, int]]:
         spare = last[:, np.count_nonzero(last == Mark.APPROVE, axis=0) < seats]
         if is_sorted or 3 * spare.shape[1] < last.shape[1]:
             continue
-        different = len({ballot.tobytes() for ballot in spare.T})
+        different = len({*zip(*spare.tolist(), strict=True)})
         cells, others = marks.size - last.shape[1] + 1, int(np.count_nonzero(empty)) - last.shape[1] + 1
         if cells**different > ONCE_IN * candidates * others**different:
             yield at, first

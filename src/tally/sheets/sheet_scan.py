@@ -253,7 +253,7 @@ def _extent(chunk: bytes, prefix: bytes, scan: Scan) -> None:
     opening = chunk.rfind(b"<" + prefix + b"c ", 0, last)
     at = _ADDRESS.search(chunk, max(opening, 0), last)
     scan.rows = max(scan.rows, int(at[2]) if at else chunk.count(b"<" + prefix + b"row"))
-    if _pattern(rb"<PREFIXc>", prefix).search(chunk):  # cells without an address stand one after another
+    if _count(chunk, b"<" + prefix + b"c>"):  # cells without an address stand one after another
         scan.columns = max(scan.columns, 26)
 
 

@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 from openpyxl import load_workbook
 
-from building import NAMES, a_folder, a_whole_folder, a_workbook, ballot_rows
+from building import NAMES, a_folder, a_whole_folder, a_workbook, ballot_rows, edit_settings
 from running import tally
 
 CLOSE = ["○○○×"] * 4 + ["○○×○"] * 3 + ["×○○○"] * 2 + ["○×○○"]
@@ -59,6 +59,42 @@ def test_one_teams_workbook_under_another_name(tmp_path: Path) -> None:
     typed(tmp_path / "西.xlsx", CLOSE, slice(5, None))
     typed(tmp_path / "小王.xlsx", TURNED, slice(5))
     assert "小王.xlsx" in said(tmp_path, "count 东.xlsx 西.xlsx")
+
+
+@pytest.mark.parametrize("name", ["重录.xlsx", "U盘/东.xlsx"])
+@pytest.mark.parametrize("rows", [slice(3), slice(9)], ids=["some", "all but one"])
+def test_ballots_that_cannot_be_counted_alone(town: Path, name: str, rows: slice) -> None:
+    (town / "U盘").mkdir()
+    typed(town / name, CLOSE, rows)
+    assert "T873" not in said(town, COUNT)
+    typed(town / name, TURNED, rows)
+    assert name in said(town, COUNT)
+
+
+def test_an_entry_with_a_slip_is_not_passed_over(town: Path) -> None:
+    typed(town / "乙.xlsx", ["○○×q", *CLOSE[1:]])
+    assert "乙.xlsx" in said(town, COUNT)
+
+
+def test_the_files_that_were_pasted_together_and_an_empty_one(town: Path) -> None:
+    typed(town / "东.xlsx", CLOSE[:5])
+    typed(town / "西.xlsx", CLOSE[5:])
+    said(town, "template --out 空.xlsx")
+    assert "T873" not in said(town, COUNT)
+
+
+@pytest.mark.parametrize("how", ["--collected 8", "--seats 3"])
+def test_a_box_that_came_late(tmp_path: Path, how: str) -> None:
+    typed((tmp_path if "seats" in how else a_folder(tmp_path)) / "ballots.xlsx", CLOSE, slice(8))
+    typed(tmp_path / "流动票箱.xlsx", CLOSE, slice(8, None))
+    assert "流动票箱.xlsx" in said(tmp_path, f"{COUNT} {how}")
+
+
+def test_another_number_collected_than_the_file_has(town: Path) -> None:
+    edit_settings(town, ("seats = 3", "seats = 3\ncollected = 10"))
+    assert "T872" not in said(town, f"{COUNT} --collected 10")
+    typed(town / "ballots.xlsx", CLOSE, slice(8))
+    assert "写的是10张" in said(town, f"{COUNT} --collected 8")
 
 
 def test_rulings_in_a_workbook_of_any_name(town: Path) -> None:

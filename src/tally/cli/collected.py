@@ -9,8 +9,10 @@ import typer
 
 from tally.cli.usage import MisuseError
 from tally.domain.message import say
+from tally.domain.problem import warning
 
 if TYPE_CHECKING:
+    from tally.cli.console import Console
     from tally.domain.election import Election
 
 Collected = Annotated[
@@ -24,8 +26,9 @@ Collected = Annotated[
 ]
 
 
-def with_collected(election: Election, given: Iterable[str] | None) -> Election:
-    """Return the election with the numbers given, for all contests or for one by its id or office."""
+def with_collected(console: Console, election: Election, given: Iterable[str] | None) -> Election:
+    """Return the election with the numbers given, for all contests or for one by its id or office; warn where
+    the election file has another (T872)."""
     from tally.counting.missing import with_collected as with_numbers
 
     numbers: dict[str, int] = {}
@@ -37,6 +40,25 @@ def with_collected(election: Election, given: Iterable[str] | None) -> Election:
         if not number.strip().isdecimal() or len(number) > 9:
             raise MisuseError(say("要写张数，或 ID=张数"), "--collected")
         numbers |= dict.fromkeys(contests, int(number))
+    for contest in election.contests:
+        written, now = contest.collected, numbers.get(contest.id, contest.collected)
+        if written not in (None, now):
+            found = say(
+                "{office}按收回{now}张计，election.toml 里写的是{written}张",
+                office=contest.office,
+                now=now,
+                written=written,
+            )
+            console.tell(
+                [
+                    warning(
+                        "T872",
+                        "--collected",
+                        found,
+                        say("以监票人清点的张数为准，不是录入的行数；重新点过的，也改正 collected"),
+                    )
+                ]
+            )
     return with_numbers(election, numbers)
 
 

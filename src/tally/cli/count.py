@@ -146,7 +146,7 @@ def command(
         return
     if places or present or legend:
         raise MisuseError(say("只在没有选举目录时写；这里有 {file}，以它为准", file=file), "--seats")
-    read = with_collected(read_election(file), collected)
+    read = with_collected(console, read_election(file), collected)
     folder = Path(out) if out else read.folder / "out"
     if partial and place is not None:
         count_place(console, read, paths, second or [], place, folder, engine)

@@ -36,7 +36,7 @@ def command(
     from tally.folder.location import find_election
     from tally.records.waiting import waiting
 
-    read = with_collected(read_election(find_election(election, ballots[0] if ballots else None)), collected)
+    read = with_collected(console, read_election(find_election(election, ballots[0] if ballots else None)), collected)
     canvass, found = waiting(read, ballots or [])
     contests = [ContestInDoubt(result, found[result.contest.id]) for result in canvass.results]
     if console.as_json:

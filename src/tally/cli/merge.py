@@ -42,7 +42,7 @@ def command(
     from tally.records.partial import Partial, read_partial
     from tally.records.understood import at_hand
 
-    read = with_collected(read_election(find_election(election, partials[0], here_first=True)), collected)
+    read = with_collected(console, read_election(find_election(election, partials[0], here_first=True)), collected)
     found: list[Partial] = []
     problems: list[Problem] = []
     for path in partials:

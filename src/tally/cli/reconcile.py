@@ -63,7 +63,7 @@ def command(
     from tally.folder.location import find_election
     from tally.records.superseded import note_made
 
-    read = with_collected(read_election(find_election(election, a)), collected)
+    read = with_collected(console, read_election(find_election(election, a)), collected)
     refuse(open_elsewhere(read, (a, b, apply)) if apply else ())
     compared = compare(read, *read_entries(read, (a,), (b,)))
     agree = not compared.differences

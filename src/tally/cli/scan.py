@@ -71,7 +71,7 @@ def command(
     from tally.folder.location import find_election
     from tally.scanning.result import scan
 
-    read = with_collected(read_election(find_election(election, scans[0])), collected)
+    read = with_collected(console, read_election(find_election(election, scans[0])), collected)
     with bar(console) as shown:
         result = scan(
             read,

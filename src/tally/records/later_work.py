@@ -22,13 +22,12 @@ from tally.domain.problem import Problem, Problems, warning
 from tally.folder.election import FILE as ELECTION
 from tally.folder.election import read_election
 from tally.records import journal
-from tally.records.other_results import MOST_BYTES, MOST_FILES
 from tally.records.saved_again import changed_since
 from tally.records.store import ENTRIES, FILE
+from tally.records.unused_ballots import MOST_BYTES, MOST_FILES, NO_BALLOTS, rooms
 from tally.records.vote_chain import OUT, seen_from
 from tally.sheets.paths import SheetPath
 
-_NO_BALLOTS = frozenset({"T330", "T333", "T353", "T378"})  # how lists of names and printed results are refused
 _COPYING = 30  # seconds within which the files of a folder arrive together
 _REMEDY = say("核对哪一份是改好的；要计另一份的，重新计票")
 
@@ -43,7 +42,7 @@ def later_work(record: Mapping[str, Any], folder: Path, known: Collection[str]) 
                 found = say("这次选举的另一个目录里，{files} 后来改过；这里的结果没有这些改动", files=files[:3])
                 yield warning("T873", seen_from(copy, folder), found, _REMEDY)
         homes = {(count.folder / file["path"]).resolve().parent for file in count.entries}
-        later = (seen_from(path, folder) for path in count.ballots_in({*homes, *_rooms(count.folder)}))
+        later = (seen_from(path, folder) for path in count.ballots_in({*homes, *rooms(count.folder)}))
         if files := tuple(name for name in later if name not in known):
             found = say("后来的录入表 {files} 没有计入：没有重新计票，或重新计票被拒绝了", files=files)
             yield warning("T873", files[0], found, _REMEDY)
@@ -78,7 +77,7 @@ class _Count:
         typed = [f"{ENTRIES}/{path.name}" for path in copy.glob(f"{ENTRIES}/*.jsonl")]
         pairs = ((self.folder / name, copy / name) for name in {*self.inputs, RULINGS, *typed})
         changed = [theirs for ours, theirs in pairs if _is_later(theirs, ours) and self._is_new(theirs)]
-        own = (path for path in self.ballots_in(_rooms(copy)) if _is_later(path, self.folder / path.relative_to(copy)))
+        own = (path for path in self.ballots_in(rooms(copy)) if _is_later(path, self.folder / path.relative_to(copy)))
         return sorted(changed or own)
 
     def ballots_in(self, homes: Collection[Path]) -> Iterator[Path]:
@@ -98,7 +97,7 @@ class _Count:
     def _holds_ballots(self, path: Path) -> bool:
         read = read_ballot_file(self.election, SheetPath(path))
         codes = {problem.code for problem in read.problems}
-        return any(pile.ballots for pile in read.piles) or bool(read.input and read.refused and not codes & _NO_BALLOTS)
+        return any(pile.ballots for pile in read.piles) or bool(read.input and read.refused and not codes & NO_BALLOTS)
 
     def _is_new(self, path: Path) -> bool:
         """Whether no command has read or written a file, and it is none of those counted, saved again."""
@@ -111,12 +110,6 @@ class _Count:
 def _vote(election: Election) -> tuple[object, ...]:
     offices = [contest.office for contest in election.contests]
     return election.title, election.unit, election.date, election.stage, election.mode, election.previous, offices
-
-
-def _rooms(folder: Path) -> list[Path]:
-    """Return a folder and those in it that are neither the program's nor another election's."""
-    inner = (path for path in folder.glob("[!.]*/") if path.name not in (OUT, ENTRIES))
-    return [folder, *(path for path in inner if not any((path / name).exists() for name in (ELECTION, FILE)))]
 
 
 def _is_later(theirs: Path, ours: Path) -> bool:

@@ -15,7 +15,7 @@ from tally.ballots.pointed_notes import points
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, warning
 from tally.folder.candidate_notes import speaks_against
-from tally.records.other_results import MOST_BYTES, MOST_FILES
+from tally.records.unused_ballots import MOST_BYTES, MOST_FILES
 from tally.sheets.workbook import open_workbook
 
 _SHORT = 4096  # bytes; a longer text is a speech or a method

@@ -18,8 +18,8 @@ from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, warning
 from tally.records import journal
-from tally.records.other_results import other_entries
 from tally.records.typed_since import renumbered_rulings, typed_since
+from tally.records.unused_ballots import unused_ballots
 from tally.sheets.paths import SheetPath, recorded_path
 
 
@@ -60,7 +60,7 @@ def superseded(
 
             problems += left_out(election, parts)
     if "contests" in record:  # one place elects nobody
-        problems += other_entries(record, folder, [*told, *named, *(problem.place for problem in problems)], election)
+        problems += unused_ballots(record, folder, [*told, *named, *(problem.place for problem in problems)], election)
     return problems
 
 

@@ -1,0 +1,157 @@
+"""Ballots that lie in an election's folder and were not counted (没有用到的选票), whatever their file is called.
+
+A file is passed over only where it is seen to be harmless: a whole entry that elects the same people, a part that is
+among the ballots counted, or no ballots at all.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Sequence
+from contextlib import suppress
+from functools import cached_property
+from pathlib import Path
+
+from tally.ballots.paths import SUFFIXES
+from tally.ballots.rulings import holds_rulings
+from tally.counting.canvass import ranked_people
+from tally.counting.decide import decide
+from tally.counting.pieces import PileCount
+from tally.counting.piles import Counted, Scope, read_piles
+from tally.domain.ballot import Batch
+from tally.domain.count import Count
+from tally.domain.election import Election
+from tally.domain.message import say
+from tally.domain.problem import Problem, Problems, warning
+from tally.folder.election import FILE as ELECTION
+from tally.folder.election import read_election
+from tally.folder.roster import ROSTER
+from tally.records import journal
+from tally.records.count_election import count_election
+from tally.records.other_results import Record, elects_others, latest_first, other_people
+from tally.records.store import ENTRIES, FILE, as_typed
+from tally.records.vote_chain import OUT, seen_from
+
+# The hall waits, so only what it types by hand is looked into.
+MOST_BALLOTS, MOST_BYTES, MOST_FILES = 4096, 1 << 18, 8
+NO_BALLOTS = frozenset({"T330", "T333", "T353", "T378"})  # how lists of names and printed results are refused
+_TELLING = 20  # so many ballots in the same order are the same ballots, whatever their 票号
+_REMEDY = say("是漏计的，和其他录入表一起计票；是更正，改进所计的那一份；用不着的，移出选举目录")
+
+
+def unused_ballots(
+    record: Record, folder: Path, known: Collection[str], election: Election | None = None
+) -> Iterator[Problem]:
+    """Warn of workbooks round those counted (T873): a corrected copy, a second entry, a box that came late, rulings.
+    Of files that are `known` something was said already."""
+    counted = [file for file in record["inputs"] if file["role"] == "ballots"]
+    if not 0 < sum(file.get("ballots", 0) for file in counted) <= MOST_BALLOTS:
+        return
+    paths = _beside(record, folder, known)[: MOST_FILES + len(counted)]
+    with suppress(Problems, OSError):
+        if paths:
+            files = [as_typed(file, folder / file["path"]) for file in counted]
+            count = _Count(record, election or _as_counted(record, folder), files)
+            for path in paths:
+                with suppress(Problems, OSError):
+                    yield from dict.fromkeys(count.against(path, seen_from(path, folder)))
+
+
+def rooms(folder: Path) -> list[Path]:
+    """Return a folder and those in it that are neither the program's nor another election's."""
+    inner = (path for path in folder.glob("[!.]*/") if path.name not in (OUT, ENTRIES))
+    return [folder, *(path for path in inner if not any((path / name).exists() for name in (ELECTION, FILE)))]
+
+
+def _as_counted(record: Record, folder: Path) -> Election:
+    from tally.records.verify import as_collected
+
+    return as_collected(read_election(folder / ELECTION), record)
+
+
+def _beside(record: Record, folder: Path, known: Collection[str]) -> list[Path]:
+    """Return the small workbooks in the folder and among its ballots that no count has read as they are now."""
+    files = [file["path"] for file in record["inputs"] if file["role"] == "ballots"]
+    own = {folder / name for name in (ROSTER, *known, *(file["path"] for file in record["inputs"]))}
+    read = {file["sha256"] for file in record["inputs"]}
+    with suppress(OSError):
+        homes = {*rooms(folder), *((folder / file).parent for file in files if ".." not in file)}
+        found = {path for home in homes for path in home.glob("[!~.]*") if path.suffix.lower() in SUFFIXES} - own
+        if found and record["entry"] == "double":  # what two typists agreed on is the last word on all before it
+            agreed = min((folder / file).stat().st_mtime for file in files)
+            found = {path for path in found if path.stat().st_mtime > agreed}
+        with suppress(Problems, KeyError, AttributeError, TypeError):  # no journal, or not as it was written
+            lines = journal.read(folder / OUT) if found else ()
+            read.update(*(line["inputs"].values() for line in lines if line.get("act") == "loaded"))
+            for made in (line["details"] for line in lines if line.get("act") in ("reported", "exported")):
+                found -= {folder / made.get("folder", OUT) / name for name in made.get("papers", made.get("files", ()))}
+        small = (path for path in latest_first(found) if path.stat().st_size <= MOST_BYTES)
+        return [path for path in small if journal.sha256(path) not in read]
+    return []
+
+
+class _Count:
+    """A record and the files that it was counted from; they are read again only where a part lies beside them."""
+
+    def __init__(self, record: Record, election: Election, files: Sequence[str]) -> None:
+        self.record, self.election, self.files = record, election, files
+
+    @cached_property
+    def counted(self) -> Counted:
+        return read_piles(self.election, self.files, scope=Scope.ENTRY)
+
+    def against(self, path: Path, shown: str) -> Iterator[Problem]:
+        """Yield what another file has against the record."""
+        other = read_piles(self.election, [str(path)], scope=Scope.ENTRY)
+        if other.inputs and other.refused and NO_BALLOTS.isdisjoint(one.code for one in other.problems):
+            yield warning("T873", shown, say("这个文件里可能也有选票，没有读入"), _REMEDY)
+        elif any(pile.read for piles in other.piles.values() for pile in piles):
+            for contest in self.record["contests"]:
+                if contest["outcome"]["status"] != "void":
+                    yield from self._of_contest(contest, other.piles[contest["id"]], shown)
+        elif any(holds_rulings(sheet.sheet) and len(sheet.rows) > 1 for sheet in other.sheets):
+            ruled = count_election(self.election, [*self.files, str(path)], again=True)[1]
+            yield from elects_others(self.record, ruled, shown)
+
+    def _of_contest(self, kept: Record, piles: Sequence[PileCount], shown: str) -> Iterator[Problem]:
+        contest, collected = self.election.contest(kept["id"]), kept["ballots"]["collected"]
+        total = sum((pile.count for pile in piles), Count.zero(contest.id, len(contest.candidates)))
+        if 10 * total.ballots >= 9 * collected:  # a second typist may have skipped some
+            elected = decide(ranked_people(self.election, contest, total), kept["places"], kept["majority"]["need"])
+            names = [
+                kept["candidates"][who]["name"] if isinstance(who, int) else total.spellings[who]
+                for who in elected.elected
+            ]
+            yield from other_people(kept, names, shown)
+        elif total.ballots and not self.counted.refused:
+            counted = self.counted.piles[contest.id]
+            if not all(_is_among(pile, counted) for pile in piles):
+                found = say("这里的选票没有计入，或与所计的不同")
+                yield warning("T873", shown, found, _REMEDY)
+
+
+def _is_among(pile: PileCount, counted: Sequence[PileCount]) -> bool:
+    """Whether a pile was pasted into one of those counted, under its own 票号 or in its own order.
+
+    A team's tally sheet cannot be held against single ballots, nor against a sheet of all teams together.
+    """
+    if any(pile.count.candidates == other.count.candidates for other in counted):
+        return True
+    batches = [other.batch for other in counted if isinstance(other.batch, Batch)]
+    if not isinstance(pile.batch, Batch) or not batches:
+        return bool(batches) or len(counted) == 1
+    numbered = {ballot for batch in batches for ballot in zip(batch.numbers or (), _ballots(batch), strict=False)}
+    own, numbers = _ballots(pile.batch), pile.batch.numbers or ("1",)
+    if pile.batch.numbers and numbered.issuperset(zip(numbers, own, strict=True)):
+        return True
+    renumbered = "1" in numbers or not numbered or len(own) >= _TELLING
+    return renumbered and any(b"|".join(own) in b"|".join(_ballots(batch)) for batch in batches)
+
+
+def _ballots(batch: Batch) -> list[bytes]:
+    """Return all that each ballot says."""
+    ballots = [
+        marks.tobytes() + bytes([void != 0]) for marks, void in zip(batch.marks.T, batch.void.tolist(), strict=True)
+    ]
+    for name in batch.write_ins:
+        ballots[name.ballot] += f"{name.key}{name.choice}".encode()
+    return ballots

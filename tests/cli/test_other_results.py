@@ -90,6 +90,14 @@ def test_a_box_that_came_late(tmp_path: Path, how: str) -> None:
     assert "流动票箱.xlsx" in said(tmp_path, f"{COUNT} {how}")
 
 
+def test_a_place_that_is_not_merged(tmp_path: Path) -> None:
+    for name, rows in (("会场", slice(8)), ("流动", slice(8, None))):
+        typed(a_folder(tmp_path) / f"{name}.xlsx", CLOSE, rows)
+        said(tmp_path, f"count {name}.xlsx --partial --place {name}")
+    assert "流动.partial.json" in said(tmp_path, "merge out/会场.partial.json --collected 8")
+    assert "没有合并" not in said(tmp_path, "merge out/会场.partial.json out/流动.partial.json")
+
+
 def test_another_number_collected_than_the_file_has(town: Path) -> None:
     edit_settings(town, ("seats = 3", "seats = 3\ncollected = 10"))
     assert "T872" not in said(town, f"{COUNT} --collected 10")

@@ -8,6 +8,7 @@ from pathlib import Path
 
 import docx
 import pytest
+from openpyxl import load_workbook
 
 from office import needs_office, saved_as
 from running import tally
@@ -160,6 +161,34 @@ def test_a_name_of_the_programs_vouches_for_no_file(counted: Path) -> None:
     (counted / "out" / "final").symlink_to(SAMPLE)
     said = tally("verify", cwd=counted).err.partition("T697")[2]
     assert [name for name in (*names, "final") if name not in said] == []
+
+
+def test_what_is_planted_beside_a_replaced_record_is_named(counted: Path) -> None:
+    old = counted / "out" / "replaced" / code(counted)
+    count_otherwise(counted)
+    tally("count", "ballots.xlsx", cwd=counted)
+    assert "T697" not in tally("verify", cwd=counted).err
+    (old / "更正.html").write_text("陈大雪当选", "utf-8")
+    assert "更正.html" in tally("verify", cwd=counted).err
+
+
+def test_who_verifies_hears_what_the_counters_were_warned_of(counted: Path) -> None:
+    book = load_workbook(counted / "ballots.xlsx")
+    book.worksheets[0].row_dimensions[3].hidden = True
+    book.save(counted / "ballots.xlsx")
+    tally("count", "ballots.xlsx", cwd=counted)
+    run = tally("verify", "--json", cwd=counted)
+    assert (run.status, "T348" in run.codes) == (0, True)
+
+
+def test_a_sample_drawn_before_sealing_may_be_filled_in_after(counted: Path) -> None:
+    tally("audit", "--seed", "31415926535", cwd=counted)
+    assert tally("seal", cwd=counted).status == 0
+    book = load_workbook(path := counted / "out" / "audit-sample.xlsx")
+    book.worksheets[0]["D6"] = "○"
+    book.save(path)
+    run = tally("verify", cwd=counted)
+    assert (run.status, "封存以后填写" in run.err) == (0, True)
 
 
 def test_a_history_is_told_to_whoever_types_the_check_code_and_a_planted_one_is_named(counted: Path) -> None:

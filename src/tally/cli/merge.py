@@ -38,7 +38,7 @@ def command(
     from tally.folder.election import read_election
     from tally.folder.location import find_election
     from tally.records.merge import merge
-    from tally.records.outdated import check_code_of, outdated
+    from tally.records.outdated import check_code_of, left_out, outdated
     from tally.records.partial import Partial, read_partial
     from tally.records.understood import at_hand
 
@@ -55,6 +55,7 @@ def command(
         raise Problems(problems)
     for path, partial in zip(partials, found, strict=True):
         console.note(say("{place}：核验码 {code}", place=partial.place, code=check_code_of(Path(path))))
+    console.tell(left_out(read, [*map(Path, partials)], found))
     canvass, record = merge(read, found)
     folder = Path(out) if out else read.folder / "out"
     leave(console, canvass, record, folder, at_hand(record, read.folder))

@@ -89,4 +89,5 @@ def _passes_by_its_name(path: Path, out: Path) -> bool:
     """Whether no other check speaks of a file: documents for people are named as strangers; no walk follows a link."""
     if path.is_symlink() or not path.is_file() or is_left_by_a_program(path, out):
         return path.is_symlink()
-    return path.name in WRITTEN or SEALING in path.name or not is_for_people(path)
+    kept = path.is_relative_to(out / REPLACED)  # no search for strangers goes there
+    return kept or path.name in WRITTEN or SEALING in path.name or not is_for_people(path)

@@ -16,6 +16,7 @@ from tally.records import journal
 from tally.records.after_the_count import corrected_elsewhere
 from tally.records.atomic import SEAL
 from tally.records.later_votes import built_on, not_handed_on, rivals, votes_after, with_votes_before
+from tally.records.partial import remark_of
 from tally.records.printed_values import PrintedValue, printed_values, replaced_codes
 from tally.records.publish import out_folder
 from tally.records.seal import elections_below
@@ -92,7 +93,17 @@ def _one_vote(path: Path, election: Path | None) -> Verification:
             problems += corrected_elsewhere(result.record, root)
         if result.holds and folder == out:
             problems += uncompared(result.record, out, {one.place for one in problems})
+        problems += _warned_of(result) if result.holds else ()
     return replace(result, problems=tuple(problems), recounted=result.holds)
+
+
+def _warned_of(result: Verification) -> Iterator[Problem]:
+    """Repeat the count's warnings about the files of ballots: who verifies has never seen the counters' screen."""
+    files = {file["path"].rpartition("/")[2] for file in result.record["inputs"] if file["role"] == "ballots"}
+    for said in map(remark_of, result.record["problems"]):
+        if said.severity is Severity.WARNING and said.place.partition(" › ")[0].rpartition("/")[2] in files:
+            found = say("计票时就提醒过：{found}", found=said.found)
+            yield replace(said, found=found, remedy=say("问监票人是怎样核对的；有疑问的，抽查原票：tally audit"))
 
 
 def _later_vote(root: Path, name: str, *, follows: bool) -> Problem:

@@ -8,11 +8,12 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterator, Sequence
+from contextlib import suppress
 from pathlib import Path
 
 from tally.domain.election import Election
 from tally.domain.message import say
-from tally.domain.problem import Problem, Problems, error, place
+from tally.domain.problem import Problem, Problems, error, place, warning
 from tally.records.partial import Partial, read_partial
 from tally.sheets.parquet import sha256_of
 
@@ -25,14 +26,30 @@ def check_code_of(path: Path) -> str:
 def outdated(election: Election, paths: Sequence[Path], partials: Sequence[Partial]) -> list[Problem]:
     """Refuse partials of which nobody can tell that they are a place's last: T626 another result of the place lies
     here, T513 a file of ballots was changed after it was counted."""
-    folders = {path.absolute().parent for path in paths} | {election.folder.absolute() / "out"}
-    given = {path.absolute() for path in paths}
-    others = [path for folder in sorted(folders) for path in sorted(folder.glob("*partial*.json")) if path not in given]
+    others = _others(election, paths)
     problems = []
     for path, partial in zip(paths, partials, strict=True):
         problems += [_another(path, partial, other) for other in others if _is_another(path, partial, other)]
         problems += _changed_since(path, partial, election.folder)
     return problems
+
+
+def left_out(election: Election, paths: Sequence[Path], partials: Sequence[Partial]) -> Iterator[Problem]:
+    """Warn of the results of other places of this election that lie here and are not merged (T873)."""
+    merged = {file.sha256 for partial in partials for file in partial.inputs}
+    for path in _others(election, paths):
+        with suppress(Problems):
+            other = read_partial(path)
+            new = any(file.role == "ballots" and file.sha256 not in merged for file in other.inputs)
+            if new and other.identity == partials[0].identity:
+                found = say("计票点“{place}”的结果没有合并", place=other.place)
+                yield warning("T873", path.name, found, say("漏了的，写在 tally merge 后面，再合并一次"))
+
+
+def _others(election: Election, paths: Sequence[Path]) -> list[Path]:
+    folders = {path.absolute().parent for path in paths} | {election.folder.absolute() / "out"}
+    given = {path.absolute() for path in paths}
+    return [path for folder in sorted(folders) for path in sorted(folder.glob("*partial*.json")) if path not in given]
 
 
 def _is_another(path: Path, partial: Partial, other: Path) -> bool:

@@ -77,6 +77,13 @@ def check_seal(folder: Path, election: Path, public: Path | None = None) -> tupl
             earlier = Path(path).with_name(FILE).as_posix()
             remedy = say("与当时签了字的纸对照；当时的记录仍可复核：tally verify {record}", record=earlier)
             problems.append(error("T635", path, found, remedy))
+        elif path.rpartition("/")[2] == SAMPLE:
+            found = say("抽样核对的样本表在封存以后填写或保存过；它不是结果，选票和记录不受它影响")
+            problems.append(
+                warning(
+                    "T635", path, found, say("核对抽到的票：tally audit --seed 掷出的数字 --check {file}", file=path)
+                )
+            )
         else:
             problems.append(error("T635", path, say("封存以后被改动过（SHA-256 不符）"), say("从备份取回封存时的文件")))
     around = files_beside(election.parent, folder) if "beside" in manifest else ()

@@ -7,8 +7,10 @@ from typing import Any
 
 import pytest
 
-from refuse.layouts import matrix
+from building import a_contest, an_election
+from refuse.layouts import NAMES, matrix
 from refuse.test_beside_the_marks import form, read, told
+from tally.documents.entry_cover import add_cover
 
 
 @pytest.mark.parametrize("title", ["本表录的是不赞成票", "注：只录反对票", "党委委员选票（应选2名）", "实到150人"])
@@ -42,3 +44,14 @@ def test_ballots_collected_on_the_cover(collected: int, codes: list[str], tmp_pa
         cover.append(["党委委员", collected])
 
     assert told(read(tmp_path, matrix(), covered, collected=10)) == codes
+
+
+def test_what_the_cover_works_out_itself_is_no_note(tmp_path: Path) -> None:
+    def covered(sheet: Any) -> None:
+        contest = a_contest(3, NAMES)
+        add_cover(sheet.parent, an_election(contest), [(contest, sheet.title, "A", 2, 5)])
+        cover = sheet.parent["封面"]
+        for row, verdict in enumerate(filter(None, cover["K7"].value.split('"')[1::2]), 7):
+            cover.cell(row, 11, verdict)
+
+    assert not told(read(tmp_path, matrix(), covered))

@@ -20,6 +20,7 @@ HELP = (  # on the cover of the entry workbook
     "红色的一行选得太多；“提示”一列说明这一行还要看什么。",
     "存疑的票由监票人裁定，写在“裁定”表里；不要改动录入的内容。",
 )
+VERDICTS = ("待填收回", "录入与收回不符", "待填有效、无效", "有效＋无效≠收回", "收回多于实到")  # of its formula
 # Compiled when first needed: most sheets have no note.
 _UNIT = r"^[^没未不了错漏]{0,24}(镇|乡|街道|[县市区]委?|村|支部|代表团|大会|礼堂|会议室)"
 _WORK = "录入?|[复审]核|[核校]对|[计监唱记]票|[制填]表|统计|负责|经办|联系|记录|主持"
@@ -57,7 +58,7 @@ def is_routine(text: str, names: Iterable[str] = ()) -> bool:
     >>> [is_routine(text) for text in ("柳溪镇党委委员选票录入表", "计票人：罗白云", "计票人：罗白云 后两列弄拧了")]
     [True, True, False]
     """
-    if text.lstrip("0123456789. ") in HELP:
+    if text.lstrip("0123456789. ") in HELP or text in VERDICTS:
         return True
     for name in sorted(names, key=len, reverse=True):
         text = text.replace(name, ",")

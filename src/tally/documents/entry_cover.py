@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from wcwidth import wcswidth
 
 from tally.ballots.ballot_file import COVER
-from tally.ballots.routine_words import HELP
+from tally.ballots.routine_words import HELP, VERDICTS
 from tally.documents.printed_sheets import print_on_a4
 from tally.documents.workbooks import keep_text
 from tally.domain.election import Contest, Election
@@ -72,11 +72,12 @@ def _contest(
     at = {heading: f"{chr(65 + column)}{row}" for column, heading in enumerate(HEADINGS)}
     quoted = title.replace("'", "''")
     sheet[at["已录入"]] = f"=COUNTA('{quoted}'!{number}{first}:{number}{last})"
+    uncollected, untyped, unsorted, unequal, too_many = VERDICTS
     sheet[at["核对"]] = (
-        f'=IF({at["收回"]}="","待填收回",IF({at["已录入"]}<>{at["收回"]},"录入与收回不符",'
-        f'IF(COUNT({at["有效"]},{at["无效"]})<2,"待填有效、无效",'
-        f'IF({at["有效"]}+{at["无效"]}<>{at["收回"]},"有效＋无效≠收回",'
-        f'IF(AND({at["实到"]}<>"",{at["收回"]}>{at["实到"]}),"收回多于实到","相符")))))'
+        f'=IF({at["收回"]}="","{uncollected}",IF({at["已录入"]}<>{at["收回"]},"{untyped}",'
+        f'IF(COUNT({at["有效"]},{at["无效"]})<2,"{unsorted}",'
+        f'IF({at["有效"]}+{at["无效"]}<>{at["收回"]},"{unequal}",'
+        f'IF(AND({at["实到"]}<>"",{at["收回"]}>{at["实到"]}),"{too_many}","相符")))))'
     )
 
 

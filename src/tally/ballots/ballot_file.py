@@ -7,7 +7,7 @@ from pathlib import Path
 
 from tally.ballots.ballot_sheet import Reading, read_as, read_part, read_sheet, setting_of
 from tally.ballots.columnar import read_whole
-from tally.ballots.hand_results import other_order
+from tally.ballots.hand_results import against_cover, other_result
 from tally.ballots.layouts.layout import Part, is_of
 from tally.ballots.layouts.tally_blocks import is_sum
 from tally.ballots.layouts.tally_sheet import without_sums
@@ -119,7 +119,7 @@ def read_workbook(
 
 def _aside(reading: Reading, election: Election) -> list[Problem]:
     """Return what stands against the count in sheets that hold no ballots: rulings under another name (T511), ballots
-    taken back (T509); and notes that speak of votes (T878, T879, T885, T887)."""
+    taken back (T509); and notes that speak of votes (T857, T878, T879, T885, T887)."""
     piles = [Pile(election.contest(pile.contest), pile) for pile in reading.piles if isinstance(pile, Batch)]
     problems = []
     for grid in reading.aside:
@@ -131,9 +131,11 @@ def _aside(reading: Reading, election: Election) -> list[Problem]:
                 unread_words(grid, piles, election.contests, own=own_names(election)) if reading.piles else []
             )
             problems += stray_names(grid, reading.piles, election.contests) if not reading.refused else ()
-            problems += other_order(grid, piles, election)
             problems += headless(grid, election) if piles else ()
-            problems += other_cover(grid, election) if grid.sheet == COVER else ()
+            if grid.sheet == COVER:
+                problems += [*other_cover(grid, election)] or against_cover(grid, piles, election)
+    for grid in (*reading.aside, *reading.figures):
+        problems += other_result(grid, reading.piles, election) if grid.sheet != COVER else ()
     return problems
 
 
@@ -256,6 +258,8 @@ def _look_like_ballots(
             reading.refused.add(part.contest.id)
         if is_sum(name) and any(part.tallied for part in parts):
             sums.append(name)
+        elif parts:
+            reading.figures.append(grid)
     return sums
 
 

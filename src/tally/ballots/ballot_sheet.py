@@ -42,6 +42,7 @@ class Reading:
     piles: list[AnyPile] = field(default_factory=list)
     grids: list[Grid] = field(default_factory=list)
     aside: list[Grid] = field(default_factory=list)  # sheets that are nobody's ballots
+    figures: list[Grid] = field(default_factory=list)  # sheets with votes beside names, counted or not
     refused: set[str] = field(default_factory=set)
     problems: list[Problem] = field(default_factory=list)
     known: bool = False
@@ -85,6 +86,7 @@ def read_sheet(
             return not grid.rows
         parts = [Part(contest, "matrix", grid) for contest in named]
     reading.known = True
+    reading.figures += [grid] if parts[0].tallied else []
     reading.problems += said
     if not grid.visible and any(part.contest.id not in skip for part in parts):
         reading.problems.append(_hidden_sheet(shown, name))

@@ -8,21 +8,26 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Sequence
 from itertools import permutations
+from operator import eq
 
 import numpy as np
 
-from tally.ballots.headings import HEADER_WITHIN
-from tally.ballots.own_words import most_ballots
-from tally.ballots.remarks import Pile
-from tally.domain.election import Election
+from tally.ballots.headings import folded
+from tally.ballots.layouts.layout import kind_of
+from tally.ballots.own_words import most_ballots, on_cover
+from tally.ballots.remarks import Cell, Flags, Pile
+from tally.domain.count import AnyPile, Tallied, ahead
+from tally.domain.election import Contest, Election
 from tally.domain.legend import Mark
-from tally.domain.message import say
+from tally.domain.message import Message, say
 from tally.domain.problem import Problem, warning
 from tally.names.normalise import name_key
 from tally.sheets.grid import Grid
 
+Bounds = tuple[list[int], list[int]]
 _VOTES = frozenset({"得票", "得票数", "票数", "总票数"})
 _ROWS = 100
+_NAME = 20  # characters
 _REMEDY = say("对照选票，看是手工数错了，还是录错了；已经裁定的，不用改")
 
 
@@ -37,29 +42,102 @@ def more_void(grid: Grid, piles: Sequence[Pile], election: Election) -> Iterator
             return
 
 
-def other_order(grid: Grid, piles: Sequence[Pile], election: Election) -> Iterator[Problem]:
-    """Warn where a list of the candidates' votes puts one before another who has more on the ballots (T857)."""
-    for head in grid.rows_with(_VOTES.__contains__, HEADER_WITHIN, digits=False)[:1]:
-        columns = [at for at, text in enumerate(grid.row_texts(head)) if text in _VOTES]
-        rows = [grid.row_texts(row) for row in range(head + 1, min(grid.rows, _ROWS))]
-        listed = [
-            (name_key(row[at - 1]), int(row[at])) for row in rows for at in columns if re.fullmatch(r"\d{1,9}", row[at])
-        ]
-        for pile in (pile for pile in piles if _is_whole(pile, election)):
-            people = pile.contest.candidates
-            noted = [[votes for key, votes in listed if key == who.key] for who in people]
-            typed = (pile.batch.marks[:, ~pile.void] == Mark.APPROVE).sum(axis=1)
-            for one, other in permutations(range(len(people)), 2) if {*map(len, noted)} == {1} else ():
-                if noted[one] > noted[other] and typed[one] < typed[other]:
-                    found = say(
-                        "这里{one}的票比{other}多，录入的选票正相反", one=people[one].name, other=people[other].name
-                    )
-                    yield warning("T857", grid.place(head), found, _REMEDY)
+def against_cover(cover: Grid, piles: Sequence[Pile], election: Election) -> Iterator[Problem]:
+    """Warn where the cover has a number of void ballots that cannot be, or of people with which others pass (T857).
+
+    Entry workbooks are made before people come: that another number came is nothing in itself.
+    """
+    for pile in (pile for pile in piles if _is_whole(pile, election)):
+        for label, number, where in on_cover(cover, pile.contest, election, ("实到", "有效", "无效")):
+            text, present = f"{label}{number}", election.attendance.present
+            void = number if label == "无效" else pile.batch.ballots - number
+            if label != "实到":
+                if not (least := int(_surely_void(pile).sum())) <= void <= _perhaps_void(pile):
+                    found = say("表里写着“{text}”，录入的票里有{count}张无效", text=text, count=least)
+                    yield warning("T857", where, found, _REMEDY)
                     break
+            elif present and number != present and election.title:
+                votes = _approvals(pile.batch, pile.contest)[0]
+                if _ahead(votes, pile.contest, number) != _ahead(votes, pile.contest, present):
+                    found = say("这里写实到{noted}名，计票按{present}名，过半数的人不同", noted=number, present=present)
+                    yield warning("T857", where, found, say("对照签了字的清点人数报告单，核对 present"))
+
+
+def other_result(grid: Grid, piles: Sequence[AnyPile], election: Election) -> Iterator[Problem]:
+    """Warn where a column beside the candidates' names has them in another order, or elects others (T857)."""
+    keys = {name_key(text) for text in grid.words_within(_ROWS) if len(text) <= _NAME}
+    for pile in piles if "预选" not in grid.sheet else ():
+        contest = election.contest(pile.contest)
+        if all(who.key in keys for who in contest.candidates) and pile.ballots >= most_ballots(contest, election):
+            bounds = _approvals(pile, contest)
+            for cell, texts in _beside_names(grid, contest):
+                if found := _against(folded(grid.text(*cell)), texts, bounds, contest, election):
+                    yield warning("T857", grid.place(*cell), found, _REMEDY)
+                    break
+
+
+def _beside_names(grid: Grid, contest: Contest) -> Iterator[tuple[Cell, list[str]]]:
+    """Yield the columns to the right of a list of all candidates: where the heading is, and what each has there."""
+    rows = [grid.row_texts(row)[:_ROWS] for row in range(min(grid.rows, _ROWS))]
+    lines: list[int] = []
+    for column, texts in enumerate(zip(*rows, strict=True)):
+        keys = [name_key(text[:_NAME]) for text in texts]
+        if all(keys.count(who.key) == 1 for who in contest.candidates):
+            lines = [keys.index(who.key) for who in contest.candidates]
+        elif any(kind_of(text) == "person" for text in texts):  # another list begins
+            lines = []
+        elif lines:
+            above = (row for row in range(min(lines)) if texts[row].strip() and not texts[row].isdecimal())
+            yield (max(above, default=0), column), [texts[line].strip() for line in lines]
+
+
+def _against(
+    heading: str, texts: Sequence[str], bounds: Bounds, contest: Contest, election: Election
+) -> Message | None:
+    """Say what a column has against the ballots. Votes are known by their heading, or because most of them agree."""
+    names, (least, most) = [who.name for who in contest.candidates], bounds
+    noted = [int(text.removesuffix("票")) for text in texts if re.fullmatch(r"\d{1,9}票?", text)]
+    if len(noted) < len(texts):
+        elected = ("当选", "是", "√") if "当选" in heading and "候选" not in heading else ("当选",)
+        noted = [text in elected for text in texts]
+    elif heading in ("名次", "排名"):
+        noted = [-rank for rank in noted]
+    else:
+        typed = [min(max(got, low), high) for got, low, high in zip(noted, least, most, strict=True)]
+        headed = heading in _VOTES or kind_of(heading) == "approve"
+        of_all = 4 * sum(noted) > 3 * sum(typed)  # and not of one team
+        if not (headed and of_all) and 2 * sum(map(eq, noted, typed)) <= len(names):
+            return None
+        present = election.attendance.present or 0
+        for at in sorted(_ahead(noted, contest, present) ^ _ahead(typed, contest, present)):
+            if noted[at] != typed[at]:
+                return say("这里{name}是{noted}票，录入的是{typed}票", name=names[at], noted=noted[at], typed=least[at])
+    for one, other in permutations(range(len(names)), 2):
+        if noted[one] > noted[other] and most[one] < least[other]:
+            return say("这里{one}的票比{other}多，录入的选票正相反", one=names[one], other=names[other])
+    return None
+
+
+def _ahead(votes: Sequence[int], contest: Contest, present: int) -> set[int]:
+    return ahead(dict(enumerate(votes)), contest.seats, present // 2 + 1)
+
+
+def _approvals(pile: AnyPile, contest: Contest) -> Bounds:
+    """Return each candidate's approvals, without and with those that are in doubt."""
+    if isinstance(pile, Tallied):
+        votes = [figures.approve for figures in pile.count.candidates]
+        return votes, votes
+    ballots, approved = Pile(contest, pile), pile.marks == Mark.APPROVE
+    perhaps = (approved | (pile.marks >= Mark.ILLEGIBLE))[:, ~_surely_void(ballots)]
+    return approved[:, ~ballots.void].sum(axis=1).tolist(), perhaps.sum(axis=1).tolist()
 
 
 def _is_whole(pile: Pile, election: Election) -> bool:
     return pile.batch.ballots >= most_ballots(pile.contest, election)
+
+
+def _surely_void(pile: Pile) -> Flags:
+    return np.asarray((pile.batch.void != 0) | ((pile.batch.marks == Mark.APPROVE).sum(axis=0) > pile.contest.seats))
 
 
 def _perhaps_void(pile: Pile) -> int:

@@ -74,25 +74,27 @@ def other_figures(grid: Grid, election: Election) -> Iterator[Problem]:
 
 
 def other_cover(cover: Grid, election: Election) -> Iterator[Problem]:
-    """Warn where the cover of an entry workbook has more ballots collected than the whole count is to have; where
-    nobody has stated those issued, as in a trial, also of other seats and more people than there are (T878)."""
+    """Warn where the cover of an entry workbook has more ballots collected than the whole count is to have, or other
+    seats than a first vote; where nobody has stated those issued, also of more people than there are (T878)."""
     trial = not election.title
     for contest in election.contests:
         unstated = trial or not (contest.issued or contest.collected or election.previous or election.preliminary)
         most = {"收回": most_ballots(contest, election), "实到": election.attendance.entitled if unstated else 0}
-        for label, number, where in _on_cover(cover, contest, election):
+        for label, number, where in on_cover(cover, contest, election, _COVER):
             if number > (most.get(label) or number):
                 yield _otherwise(where, f"{label}{number}", say("对照选票查找漏录的票，核对实到人数和收回张数"))
-            elif label == "应选" and unstated and number != contest.seats:
+            elif label == "应选" and not (election.previous or election.preliminary) and number != contest.seats:
                 yield _otherwise(where, f"{label}{number}", say("对照选举办法，核对应选名额"))
 
 
-def _on_cover(cover: Grid, contest: Contest, election: Election) -> Iterator[tuple[str, int, str]]:
+def on_cover(
+    cover: Grid, contest: Contest, election: Election, wanted: Sequence[str]
+) -> Iterator[tuple[str, int, str]]:
     """Yield a contest's figures with label and place: below the label in its row; 实到 also beside the label."""
-    for head in cover.rows_with(_COVER.__contains__, HEADER_WITHIN, digits=False):
+    for head in cover.rows_with(wanted.__contains__, HEADER_WITHIN, digits=False):
         labels = cover.row_texts(head)
         below = range(head + 1, head + 1 + len(election.contests))
-        for column in (labels.index(label) for label in _COVER if label in labels):
+        for column in (labels.index(label) for label in wanted if label in labels):
             cells = [(row, column) for row in below if cover.text(row, 0) == contest.office]
             cells += [(head, column + 1)] if labels[column] == "实到" and contest is election.contests[0] else []
             for cell in cells:

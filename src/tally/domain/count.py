@@ -136,3 +136,13 @@ AnyPile = Batch | Tallied
 
 def _sum(first: Mapping[K, int], second: Mapping[K, int]) -> dict[K, int]:
     return {key: first.get(key, 0) + second.get(key, 0) for key in {**first, **second}}
+
+
+def ahead(votes: Mapping[K, int], places: int, need: int) -> set[K]:
+    """Return who has a place for certain by some figures. It tells whether a question matters, and elects nobody.
+
+    >>> ahead({"甲": 9, "乙": 7, "丙": 7}, 2, 6), ahead({"甲": 9, "乙": 5}, 2, 6)
+    ({'甲'}, {'甲'})
+    """
+    beaten = max([need - 1, *sorted(votes.values(), reverse=True)[places:]])
+    return {who for who, got in votes.items() if got > beaten}

@@ -75,7 +75,7 @@ def command(
     from tally.folder.location import find_election
     from tally.handover.election_papers import note_papers_before, print_election_papers
     from tally.records.after_the_count import ballots_changed, replaced_since
-    from tally.records.paper_index import note_papers
+    from tally.records.paper_index import note_papers, statements
     from tally.records.vote_chain import outdated_problems
 
     chosen = _chosen(only, CODES, "--only") if only else None
@@ -112,8 +112,8 @@ def command(
     papers = [*(file for paper in printed for file in paper.files), *drawn]
     write_papers(papers, directory)
     if directory == out_folder:
-        early = [file for paper in printed if not paper.check_code for file in paper.files]
-        note_papers(directory, early, "")
+        for early in (paper for paper in printed if not paper.check_code):
+            note_papers(directory, early.files, "", statements(found[0][0], early.kind.code, early.contest))
         counted = [file for paper in printed if paper.check_code for file in paper.files] + drawn
         note_papers(directory, counted, found[-1][0]["check_code"])
     _journal(console, out_folder, found, papers, None if directory == out_folder else directory)

@@ -12,6 +12,7 @@ from tally.counting.kernel import count
 from tally.counting.missing import Entered, number_problem, skipped_numbers
 from tally.counting.seen_numbers import Numbers
 from tally.counting.stages import need_of, places_of, with_plenary
+from tally.counting.withheld import Withheld
 from tally.counting.writeins import ineligible, is_confirmed
 from tally.domain.ballot import VoidReason
 from tally.domain.count import AnyPile, Count, Tallied
@@ -49,6 +50,8 @@ class Pile:
     count: Count
     seen: bool = True
     numbers: Numbers = field(default_factory=Numbers, compare=False)
+    withheld: tuple[Withheld, ...] = field(default=(), compare=False)
+    columns: tuple[int, ...] = field(default=(), compare=False)  # where each candidate stands in its sheet
 
 
 @frozen

@@ -22,6 +22,7 @@ from tally.counting.kernel import count
 from tally.counting.patterns import NO_PATTERNS, Patterns, patterns_of
 from tally.counting.rulings import settle
 from tally.counting.seen_numbers import FEW, SHOWN_AT_MOST, Numbers
+from tally.counting.withheld import Withheld, withheld
 from tally.domain.ballot import Batch
 from tally.domain.count import AnyPile, Count, Tallied
 from tally.domain.election import Contest, Election, InputFile
@@ -80,6 +81,8 @@ class PileCount:
     patterns: Patterns = NO_PATTERNS
     batch: AnyPile | None = None
     grid: Grid | None = None
+    withheld: tuple[Withheld, ...] = ()
+    columns: tuple[int, ...] = ()  # of each candidate, where the sheet has one for each
 
 
 @frozen(eq=False)
@@ -226,7 +229,19 @@ def _count_batch(
     problems += settled.problems
     result = count(settled.batch, contest, election.method, election.roster)
     patterns = patterns_of(batch, part=part)
-    return PileCount(batch.contest, batch.name, result, batch.ballots, numbers, settled.used, patterns=patterns)
+    kept = () if part else tuple(withheld(settled.batch, contest, election.method, settled.used))
+    columns = () if part or batch.origin else tuple(batch.columns.get(who.key, 0) for who in contest.candidates)
+    return PileCount(
+        batch.contest,
+        batch.name,
+        result,
+        batch.ballots,
+        numbers,
+        settled.used,
+        patterns=patterns,
+        withheld=kept,
+        columns=columns,
+    )
 
 
 def _count_block(

@@ -79,7 +79,9 @@ class Counted:
     def counts(self) -> dict[str, tuple[Pile, ...]]:
         """Return every pile with its count."""
         return {
-            key: tuple(Pile(pile.name, pile.count, pile.seen, pile.numbers) for pile in piles)
+            key: tuple(
+                Pile(pile.name, pile.count, pile.seen, pile.numbers, pile.withheld, pile.columns) for pile in piles
+            )
             for key, piles in self.piles.items()
         }
 

@@ -73,7 +73,8 @@ def settle(
     """Apply the rulings on ballots of one pile.
 
     Problems: T394 two rulings for one place, T396 a ruling that the ballot or the rules do not allow, T397 (warning) a
-    ruling that changes what was clear, T398 (warning) more names counted than are backed by a ×.
+    ruling that changes what was clear, T398 (warning) more names counted than are backed by a ×, T684 (warning) a
+    ballot ruled valid of which only its being void was typed.
     """
     by_ballot = _by_ballot(batch, contest, rulings)
     if not by_ballot:
@@ -96,6 +97,9 @@ def settle(
                 problems += _void_though_clear(ruling, contest, batch.marks[:, ballot], names[ballot])
                 void[ballot] = _rule_ballot(ruling, method, marks[:, ballot], names[ballot], rules)
         problems += _contradictions(ruled, contest, marks[:, ballot], names[ballot], bool(void[ballot]), rules)
+        if batch.void[ballot] and not (void[ballot] or names[ballot]) and (marks[:, ballot] == Mark.ABSTAIN).all():
+            found = say("票号{ballot}裁定有效，却没有录入符号，按空白票计", ballot=ruled[0].ballot)
+            problems.append(warning("T684", ruled[0].place, found, say("照选票补录这张票的符号；确是空白票的，不用改")))
         still = np.isin(marks[:, ballot], (Mark.ILLEGIBLE, Mark.SETTLED)).all()
         if blind and still and not names[ballot] and not any(ruling.whole for ruling in ruled):
             void[ballot] = VOID_REASONS.index(VoidReason.UNREADABLE) + 1  # b5, whoever found it so

@@ -27,7 +27,7 @@ from tally.domain.problem import Problems, error, refuse
 from tally.handover.election_papers import note_papers_before, print_election_papers
 from tally.records.after_the_count import ballots_changed
 from tally.records.atomic import SEAL
-from tally.records.paper_index import note_papers
+from tally.records.paper_index import note_papers, statements
 
 if TYPE_CHECKING:
     from starlette.requests import Request
@@ -106,7 +106,7 @@ class PaperPages:
                     if not (out / SEAL).is_file():  # afterwards it is only looked at
                         write_papers(paper.files, out)
                         note_papers_before(out, record, [paper])
-                        note_papers(out, paper.files, paper.check_code or "")
+                        note_papers(out, paper.files, paper.check_code or "", statements(record, code, contest))
                     return Response(paper.files[0][1], media_type="application/pdf")
         raise Problems([error("T843", template, say("没有这份文书"), say("回到“文书”"))])
 

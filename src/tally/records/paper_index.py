@@ -11,29 +11,59 @@ import json
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
+from typing import Any
 
 from tally.records.atomic import SEAL, write_atomically
 
 FILE = "papers.json"
 EARLY = ("D3", "D4", "D5", "D6", "D20", "D21", "KIT")  # printed from the election folder, before there is any record
+_READING = ("legend", "writein_unmarked", "writein_needs_oppose", "foreign_marks", "majority_base")
 _PAPER = re.compile(
     r"(?:演练-|rehearsal-)?(D\d{1,2}|KIT|board|check|chart|figures|election-results)(?:-.*)?\.[a-z]+", re.IGNORECASE
 )
 
 
-def note_papers(folder: Path, papers: Sequence[tuple[str, bytes]], check_code: str) -> None:
+def note_papers(
+    folder: Path, papers: Sequence[tuple[str, bytes]], check_code: str, says: Mapping[str, Any] | None = None
+) -> None:
     """Note papers that were printed into a folder from the record with this check code, "" before there was one; in a
-    sealed folder nothing is noted."""
+    sealed folder nothing is noted. What a paper `says` is kept of its last printing alone, in whatever format."""
     if not papers or (folder / SEAL).exists():  # D16 alone comes later, and carries its code
         return
-    noted = {
+    noted: dict[str, dict[str, Any]] = {
         name: {"check_code": check_code, "sha256": hashlib.sha256(content).hexdigest()} for name, content in papers
     }
-    kept = json.dumps(known_papers(folder) | noted, ensure_ascii=False, sort_keys=True, indent=2) + "\n"
+    stems, known = {name.rpartition(".")[0] for name in noted}, known_papers(folder) | noted
+    for name in known:
+        if name.rpartition(".")[0] in stems:
+            known[name].pop("says", None)
+    if says and not check_code:
+        known[papers[0][0]]["says"] = says
+    kept = json.dumps(known, ensure_ascii=False, sort_keys=True, indent=2) + "\n"
     write_atomically(folder / FILE, kept.encode("utf-8"))
 
 
-def known_papers(folder: Path) -> dict[str, Mapping[str, str]]:
+def statements(record: Mapping[str, Any], code: str, contest: str | None) -> dict[str, Any]:
+    """Return what the method (D4), a contest's ballot (D6) or the attendance report (D7) says that a count rests on."""
+    if record["election"]["mode"] != "official" or code not in ("D4", "D6", "D7"):
+        return {}
+    if code == "D7":
+        return {"present": record["attendance"]["present"]}
+    said = {f"method.{key}": record["method"][key] for key in (_READING if code == "D4" else ("legend",))}
+    for one in record["contests"]:
+        if contest in (None, one["id"]):
+            said[f"{one['id']}.seats"] = one["seats"]
+        if contest == one["id"]:
+            said[f"{contest}.order"] = [who["name"] for who in one["candidates"]]
+    return said
+
+
+def said_before(folder: Path) -> dict[str, Mapping[str, Any]]:
+    """Return the `statements` of the papers that were printed into a folder before the count, by file name."""
+    return {name: noted["says"] for name, noted in known_papers(folder).items() if isinstance(noted.get("says"), dict)}
+
+
+def known_papers(folder: Path) -> dict[str, dict[str, Any]]:
     """Return the index by file name; what cannot be read as one is none."""
     try:
         content = json.loads((folder / FILE).read_bytes())

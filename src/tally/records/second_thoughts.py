@@ -16,6 +16,7 @@ from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.folder.candidate_notes import puts_in_doubt
 from tally.folder.roster import ROSTER
+from tally.records.other_readings import other_readings
 from tally.records.superseded import superseded
 
 
@@ -23,22 +24,24 @@ def second_thoughts(
     canvass: Canvass, record: Mapping[str, Any], *, trial: bool = False, told: Sequence[str] = ()
 ) -> list[Problem]:
     """Warn of names near others (T269), of other versions of the files (T873) and, where nobody has said how many
-    ballots there are, of those that seem to be missing (T872) or entered twice (T355)."""
+    ballots there are, of those that seem to be missing (T872); of numbers that run on from file to file and
+    overlap (T355); and of `other_readings`."""
     election = canvass.election
     files = [*dict.fromkeys(file["path"] for file in record["inputs"] if file["role"] in ("ballots", "second"))]
     problems = [*strangers(canvass), *not_counted(election, record, told), *_equal_sheets(canvass)]
     problems += _noted_on_the_roster(canvass)
+    problems += () if trial else other_readings(canvass, record)
     if election.previous:
         from tally.records.earlier_ballots import counted_before
 
         problems += counted_before(canvass, record)
+    numbers = [[pile.numbers for pile in result.piles] for result in canvass.results]
     if trial or not any(contest.issued or contest.collected for contest in election.contests):
-        numbers = [[pile.numbers for pile in result.piles] for result in canvass.results]
         problems += seemingly_missing(election, files, numbers)
-        for parts in numbers if trial else ():  # it takes files to be numbered each from 1
-            if len(parts) > 1 == sum(part.has("1") for part in parts) and (twice := sorted(map(str, doubles(parts)))):
-                found = say("票号{number}在两个文件里都有，都已计入", number=twice[0])
-                problems.append(warning("T355", files[0], found, say("核对是否重复录入了同一张票；票号不能重复")))
+    for parts in numbers if election.numbering == "per-file" or trial else ():  # then each begins with 1
+        if len(parts) > 1 == sum(part.has("1") for part in parts) and (twice := sorted(map(str, doubles(parts)))):
+            found = say("票号{number}在两个文件里都有，都已计入", number=twice[0])
+            problems.append(warning("T355", files[0], found, say("核对是否重复录入了同一张票；票号不能重复")))
     return problems
 
 

@@ -1,0 +1,61 @@
+"""Approvals that one word or one empty cell keeps from counting (未计的赞成), asked about where they would decide.
+
+Each is counted as the rules say. But each is also what a slip looks like, and no figure of the result shows it.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Collection, Iterator
+
+import numpy as np
+
+from tally.ballots.ballot_numbers import number_key
+from tally.domain.ballot import VOID_REASONS, Batch, Choice, VoidReason
+from tally.domain.election import Contest, Method
+from tally.domain.frozen import frozen
+from tally.domain.legend import Mark
+from tally.domain.ruling import ReadAs, Ruling
+
+VOIDED, UNRULED, UNSIGNED = range(3)
+_FOR_ITS_MARKS = {1 + VOID_REASONS.index(why) for why in (VoidReason.OVERVOTE, VoidReason.UNREADABLE, VoidReason.OTHER)}
+_MOST = 4096  # ballots of a pile that people would look through again
+
+
+@frozen
+class Withheld:
+    """Why the ballot with a 票号 gives nothing to some people: candidates by index, others by key."""
+
+    why: int
+    number: str
+    people: tuple[int | str, ...]
+
+
+def withheld(batch: Batch, contest: Contest, method: Method, rulings: Collection[Ruling]) -> Iterator[Withheld]:
+    """Yield, of a pile with its `rulings` applied: ballots called void whose marks would count, doubtful cells that a
+    ruling on the whole ballot has closed, and names written in without a sign."""
+    if batch.ballots > _MOST:
+        return
+    chosen = Counter(name.ballot for name in batch.write_ins if name.choice is Choice.APPROVED)
+
+    def number(ballot: int) -> str:
+        return batch.numbers[ballot] if batch.numbers else str(ballot + 1)
+
+    def having(ballot: int, mark: Mark) -> list[int]:
+        return [at for at, one in enumerate(batch.marks[:, ballot].tolist()) if one == mark]
+
+    def room(ballot: int) -> int:
+        return contest.seats - len(having(ballot, Mark.APPROVE)) - chosen[ballot]
+
+    for ballot in np.flatnonzero(batch.void).tolist():
+        if batch.void[ballot] in _FOR_ITS_MARKS and room(ballot) >= 0:
+            yield Withheld(VOIDED, number(ballot), tuple(having(ballot, Mark.APPROVE)))
+    if valid := {number_key(ruling.ballot) for ruling in rulings if ruling.read_as is ReadAs.VALID}:
+        ruled = {(number_key(ruling.ballot), ruling.candidate) for ruling in rulings}
+        for ballot, key in enumerate(map(number_key, batch.numbers or ())):
+            if key in valid and room(ballot) > 0:
+                closed = (at for at in having(ballot, Mark.SETTLED) if (key, at) not in ruled)
+                yield Withheld(UNRULED, number(ballot), tuple(closed))
+    for name in batch.write_ins if method.writein_unmarked != "approve" else ():
+        if name.choice is Choice.UNMARKED and name.key and not batch.void[name.ballot] and room(name.ballot) > 0:
+            yield Withheld(UNSIGNED, number(name.ballot), (name.key,))

@@ -1,0 +1,107 @@
+"""Questions after a count that is right as it was typed, where a likely slip would mean that others are elected."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator, Mapping
+from operator import ne
+from typing import Any
+
+from tally.ballots.ballot_numbers import in_short
+from tally.counting.canvass import Canvass, ContestResult
+from tally.counting.withheld import UNRULED, UNSIGNED, VOIDED
+from tally.domain.count import ahead
+from tally.domain.message import say
+from tally.domain.problem import Problem, warning
+from tally.records.paper_index import said_before, statements
+from tally.records.vote_chain import OUT
+
+Votes = Counter[int | str]
+Printed = Mapping[str, Mapping[str, Any]]
+_WITHHELD = {
+    VOIDED: (
+        say("按整票无效计，录入的符号却没有超选"),
+        say("再看原票：少选的、只有一格看不清的仍是有效票；确是无效的，不用改"),
+    ),
+    UNRULED: (
+        say("只裁定了整张票有效，存疑的格没有算作赞成"),
+        say("认定那一格是赞成的，裁定里写明候选人一列和“赞成”；不是的，不用改"),
+    ),
+    UNSIGNED: (say("另选他人只有姓名、没有符号，没有算作赞成"), say("再看原票：漏录符号的补录；确是没有画的，不用改")),
+}
+
+
+def other_readings(canvass: Canvass, record: Mapping[str, Any]) -> Iterator[Problem]:
+    """Warn of deciding approvals that were withheld (T888), of columns in another order than the ballot's (T219), and
+    of papers printed before the count that say something else than it (T869)."""
+    printed = said_before(canvass.election.folder / OUT)
+    yield from _other_settings(printed, record)
+    for result in canvass.results:
+        if result.count is not None:
+            votes: Votes = Counter({at: figures.approve for at, figures in enumerate(result.count.candidates)})
+            votes.update(result.count.write_ins)
+            yield from _withheld(result, votes)
+            yield from _by_position(result, votes, printed)
+            yield from _other_attendance(result, votes, printed, record["attendance"]["present"])
+
+
+def _concerned(result: ContestResult, votes: Votes, other: Votes, need: int | None = None) -> tuple[str, ...]:
+    """Return whose election depends on which figures are right."""
+    bar = result.need or 1
+    people = ahead(votes, result.places, bar) ^ ahead(other, result.places, need or bar)
+    return tuple(sorted(result.contest.candidates[who].name if isinstance(who, int) else who for who in people))
+
+
+def _withheld(result: ContestResult, votes: Votes) -> Iterator[Problem]:
+    for why, (what, remedy) in _WITHHELD.items():
+        ballots = [(pile, one) for pile in result.piles for one in pile.withheld if one.why == why and one.people]
+        if ballots and (
+            names := _concerned(result, votes, votes + Counter(who for _, one in ballots for who in one.people))
+        ):
+            for where in dict.fromkeys(pile.name for pile, _ in ballots):
+                numbers = in_short([*dict.fromkeys(one.number for pile, one in ballots if pile.name == where)])
+                found = say("票号{numbers}：{what}；这关系到{names}是否当选", numbers=numbers, what=what, names=names)
+                yield warning("T888", where, found, remedy)
+
+
+def _by_position(result: ContestResult, votes: Votes, printed: Printed) -> Iterator[Problem]:
+    """Read the columns as the ballot was printed. Where it was not printed here, a sheet in an order of its own may
+    well follow it: then only two of several that have changed places are asked about."""
+    names, key = [who.name for who in result.contest.candidates], f"{result.contest.id}.order"
+    on_paper = next((said[key] for said in printed.values() if key in said), None)
+    known = isinstance(on_paper, list) and all(on_paper.count(name) == 1 for name in names)
+    ballot = sorted(range(len(names)), key=lambda at: on_paper.index(names[at]) if on_paper and known else at)
+    other, where = votes.copy(), ""
+    for pile in result.piles:
+        sheet = sorted(range(len(pile.columns)), key=pile.columns.__getitem__)
+        moved = sum(map(ne, sheet, ballot))
+        if moved and (known or moved == 2 < len(names) - 1):
+            where = where or pile.name
+            for headed, meant in zip(sheet, ballot, strict=True):
+                other[meant] += pile.count.candidates[headed].approve - pile.count.candidates[meant].approve
+    if where and (people := _concerned(result, votes, other)):
+        found = say("各列的顺序与选票上的不同；要是照位置录的，关系到{names}是否当选", names=people)
+        yield warning("T219", where, found, say("拿几张原票对照：照位置录的，改正表头；照姓名录的，不用改"))
+
+
+def _other_attendance(result: ContestResult, votes: Votes, printed: Printed, present: int) -> Iterator[Problem]:
+    for paper, said in printed.items():
+        noted = said.get("present")
+        if (
+            isinstance(noted, int)
+            and result.need == present // 2 + 1
+            and _concerned(result, votes, votes, noted // 2 + 1)
+        ):
+            found = say("这里写实到{noted}名，计票按{present}名，过半数的人不同", noted=noted, present=present)
+            yield warning("T869", f"{OUT}/{paper}", found, say("对照签了字的清点人数报告单，核对 present"))
+
+
+def _other_settings(printed: Printed, record: Mapping[str, Any]) -> Iterator[Problem]:
+    now = statements(record, "D4", None) if printed else {}
+    for paper, said in printed.items():
+        if changed := tuple(key for key in now if said.get(key) not in (None, now[key])):
+            found = say("打印以后改过 {settings}，计票按改过的", settings=changed)
+            yield warning(
+                "T869", f"{OUT}/{paper}", found, say("对照大会通过的选举办法和发出的选票，核对 election.toml")
+            )
+            return

@@ -237,3 +237,11 @@ def test_rulings_in_the_first_entry_are_kept_in_the_agreed_one(congress: Path) -
     assert [cell.value for cell in kept[2]][:4] == ["党委委员", 12, "孙惊蛰", "赞成"]
     record = tally("count", "agreed.xlsx", "--json", cwd=congress).json
     assert [ruling["ballot"] for ruling in record["rulings"]] == ["12"]
+
+
+def test_an_entry_corrected_on_the_sheet_and_then_chosen(congress: Path) -> None:
+    reconcile(congress, "--out", "sheet.xlsx")
+    workbook = load_workbook(settled(congress / "sheet.xlsx", ["甲"] * 3))
+    next(cell for row in workbook["核对"] for cell in row if cell.value == "甲录入").offset(1).value = "×"
+    workbook.save(congress / "sheet.xlsx")
+    assert reconcile(congress, "--apply", "sheet.xlsx", "--out", "agreed.xlsx", "--json").codes == {"T610"}

@@ -173,6 +173,11 @@ def _settlement(difference: Found, row: Row, table: Table, election: Election) -
         found = say("第{number}处差异没有核定", number=row["number"])
         return "", [error("T611", where, found, expected)]
     if text in A or text in B:
+        side, typed = ("a", difference.a) if text in A else ("b", difference.b)
+        if cell and side in row.columns and fold(row[side]) != fold(typed):
+            found = say("核对单上这一格改成了“{text}”，录入的是“{typed}”", text=row[side][:20], typed=typed[:20])
+            remedy = say("把选票上的内容直接填在“核定”一列（空的填“空”）")
+            return "", [error("T610", table.place(row.number, row.columns[side]), found, remedy)]
         return "甲" if text in A else "乙", []
     if not cell or not _fits(difference, "" if text in EMPTY else text, election):
         return "", [error("T612", where, say("读不懂核定的“{text}”", text=text[:20]), expected)]

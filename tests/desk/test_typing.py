@@ -136,3 +136,22 @@ def test_back_to_an_earlier_ballot(page: Any, start: Callable[..., Started], con
     type_ballot(page, 3, ["Enter"])
     assert [(ballot["number"], "".join(ballot["signs"])) for ballot in kept(congress)] == [
         (1, "○○○○○○○××"), (2, "○○○○○○○××"), (1, "○○○○○○××○"), (3, "○○○○○○××○")]  # fmt: skip
+
+
+def test_a_correction_is_not_left_unsaved(page: Any, start: Callable[..., Started], congress: Path) -> None:
+    page.goto(start(congress).entry("committee"))
+    for number in (1, 2):
+        type_ballot(page, number, TO_SEVEN)
+    type_ballot(page, 3, ["-", "1", "-", "Backspace", "-", "7", "g", "2", "Enter", "+", *TO_SEVEN])
+    assert [(ballot["number"], "".join(ballot["signs"])) for ballot in kept(congress)[2:]] == [
+        (1, "○○○○○○×××"), (3, "○○○○○○○××")]  # fmt: skip
+
+
+def test_going_on_keeps_a_changed_answer(page: Any, start: Callable[..., Started], congress: Path) -> None:
+    page.goto(start(congress).addresses["desk"])
+    page.click("nav >> text=到会")
+    page.wait_for_load_state()
+    page.fill('[name="attendance.present"]', "149")
+    with page.expect_navigation():
+        page.click("text=接着下一步")
+    assert "149" in (congress / "election.toml").read_text(encoding="utf-8")

@@ -57,6 +57,7 @@ WORDS: Mapping[str, Message] = {
     "name": say("写上去的姓名，按 Enter；没有画符号的先按 *"),
     "remark": say("无效的原因："),
     "jump": say("第几张？"),
+    "unsaved": say("第 {number} 张改了还没有存：按 + 存下，按 ⌫ 不改"),
     "kept": say("第 {number} 张，原来这样录的；改好按 Enter；录重了按两次 Delete"),
     "strike": say("再按一次 Delete，删去第 {number} 张，后面的往前移一张；不删按 Enter"),
     "struck": say("第 {number} 张删去了，后面的往前移了一张"),

@@ -14,6 +14,8 @@ const waiting = [];
 const sentKey = `sent ${form.ballots}`;
 let number = form.next, typed = form.typed, slip = newSlip(), replace = false, busy = false, note = "";
 let draft = null; // the ballot in the typist's hand, while an earlier one is looked at
+let recalled = ""; // that earlier one as it is kept
+let held = false; // it was changed, and is not left before the typist says whether that stands
 let stage = isDone() ? "done" : "typing"; // "done" at the last ballot
 let passed = false; // keys pressed after the last ballot kept nothing: whoever looks at the paper alone must learn it
 
@@ -21,6 +23,10 @@ const said = sayer(words);
 
 function isDone() {
   return Boolean(form.collected) && typed === form.collected && number > typed; // none was left out among them
+}
+
+function isChanged() {
+  return replace && JSON.stringify(ballot.asJson()) !== recalled;
 }
 
 function beyond() {
@@ -49,6 +55,7 @@ function withKeys(text) {
 function told() {
   const place = ballot.place === undefined ? "" : form.candidates[ballot.place];
   if (stage === "done") return passed ? ["stop", said("passed", { count: typed })] : ["done", said("done", { count: typed })];
+  if (held) return ["stop", said("unsaved", { number })];
   if (ballot.waits === "count") return ["stop", said(ballot.doubted && !ballot.sure ? "doubted" : "count", { count: ballot.chosen })];
   if (ballot.waits === "rest") return ["ask", said("rest", { count: ballot.unread.length })];
   if (ballot.waits === "place") return ["ask", said("place")];
@@ -100,6 +107,13 @@ function ask(label, options = []) {
 async function take(pressed) {
   if (stage === "done" && !["-", "g", "+"].includes(pressed)) return void (passed = true);
   passed = false;
+  const leaves = ["-", "g"].includes(pressed);
+  if (held) {
+    if (!["+", "Backspace"].includes(pressed)) return; // the number meant for G, and its Enter, must not mark this ballot
+    held = false;
+    return pressed === "+" ? take("Enter") : recall(number, true);
+  }
+  if (leaves && !ballot.waits && isChanged()) return void (held = true);
   if (pressed === "-" && !form.pair && !ballot.waits) return recall(number - 1);
   if (pressed === "g" && !form.pair && !ballot.waits) return jump();
   if (stage === "done") return void (stage = "typing");
@@ -170,6 +184,7 @@ async function recall(wanted, exact = false) {
   if (!replace && stage === "typing") draft = { number, ...ballot.asJson() };
   if (kept && (!exact || kept.number === wanted)) {
     ballot.fill(kept);
+    recalled = JSON.stringify(ballot.asJson());
     [number, replace, stage] = [kept.number, true, "typing"];
     note = said("kept", { number });
   } else if (exact && wanted > 0) {

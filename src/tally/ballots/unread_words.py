@@ -52,6 +52,7 @@ _HARMLESS = (
     r"|([字笔墨]迹|符号|画?圈)(比?较|[偏略稍很]|有点)?([淡浅轻小]|潦草|清[楚晰])(\W?但?[可能]以?辨认?)?"
     r"|(票面)?(有?(折痕|褶皱)|(有点|[起揉弄])?[皱折卷][了过]?(一?[角边])?)"
 )
+_WHO, _DID = r"([^\W未没不待需要重漏错误多已]{2,3})", "已?(?:录入|复核|核对)"
 _NO_VOTES = (  # clauses on papers that never were in the box, on none, on the method
     r"[^,，。;；]*(备用|未发|未使用|剩余|补[发印领选]|可以?另选|(无|没有)(废|无效)票|(?<!\d)0[票张])[^,，。;；]*"
 )
@@ -262,7 +263,8 @@ def _unexplained(found: dict[Cell, str], piles: Sequence[Pile]) -> dict[Cell, st
 
 
 def _is_harmless(text: str) -> bool:
-    if (who := re.fullmatch("([^未没不待需要重漏错误多]{2,3})(录入|复核)", text.strip())) and is_likely_name(who[1]):
+    who = re.fullmatch(rf"{_WHO}\s*{_DID}|{_DID}\W+{_WHO}[)）]?", text.strip())
+    if who and is_likely_name(who[1] or who[2]):
         return True
     return bool(says_blank(text) or is_settled(text) or several_in_remark(text) or re.fullmatch(_HARMLESS, fold(text)))
 

@@ -55,3 +55,8 @@ def test_a_tally_sheet_counted_again(tmp_path: Path, again: int, said: list[str]
 def test_the_cover(tmp_path: Path, label: str, honest: int, other: int, code: str) -> None:
     for number, said in ((honest, []), (other, [code])):
         assert codes(tmp_path, {"封面": [("选票类别", label), ("党委委员", number)]}, ["○○○○", *TEN[1:]]) == said
+
+
+@pytest.mark.parametrize(("votes", "said"), [((9, 10, 7, 3), False), ((1, 2, 3, 4), False), ((9, 10, 5, 3), True)])
+def test_totals_over_the_headings(tmp_path: Path, votes: tuple[int, ...], said: bool) -> None:
+    assert ("T857" in codes(tmp_path, {"党委委员": [("得票", *votes), *ballot_rows(TEN)]})) == said

@@ -66,18 +66,21 @@ def _beside(
 
 def _below(grid: Grid, headings: Headings, batch: Batch, void: npt.NDArray[np.bool_]) -> Iterable[Problem]:
     """Yield a problem for each row that adds up the candidates' columns, where most of its sums are those of the
-    ballots above it, or all of them nearly, or all in another order."""
+    ballots above it (over the headings: of all), or all of them nearly, or all in another order."""
     ballots = batch.rows
     assert ballots is not None
-    other = np.arange(grid.rows) > headings.row
+    other = np.arange(grid.rows) != headings.row
     other[ballots] = False
     since = headings.row
     for row in np.flatnonzero(other)[:_MOST_ROWS].tolist():
         said = _figures(grid.text(row, column) for column in headings.candidates)
         if len(said) < 2 or (said < 0).any() or not said.any():
             continue
+        if row < headings.row and (np.diff(np.sort(said)) == 1).all():  # the candidates' numbers
+            continue
+        end = row if row > headings.row else grid.rows
         made = [
-            np.count_nonzero(batch.marks[:, (ballots > first) & (ballots < row) & counted] == mark, axis=1)
+            np.count_nonzero(batch.marks[:, (ballots > first) & (ballots < end) & counted] == mark, axis=1)
             for first in {headings.row, since}
             for counted in (np.ones_like(void), batch.void == 0, ~void)
             for mark in (Mark.APPROVE, Mark.OPPOSE, Mark.ABSTAIN)

@@ -17,7 +17,7 @@ from tally.domain.frozen import frozen
 from tally.domain.legend import Mark
 from tally.domain.ruling import ReadAs, Ruling
 
-VOIDED, UNRULED, UNSIGNED = range(3)
+VOIDED, UNRULED, UNSIGNED, UNTYPED = range(4)
 _FOR_ITS_MARKS = {1 + VOID_REASONS.index(why) for why in (VoidReason.OVERVOTE, VoidReason.UNREADABLE, VoidReason.OTHER)}
 _MOST = 4096  # ballots of a pile that people would look through again
 
@@ -33,7 +33,7 @@ class Withheld:
 
 def withheld(batch: Batch, contest: Contest, method: Method, rulings: Collection[Ruling]) -> Iterator[Withheld]:
     """Yield, of a pile with its `rulings` applied: ballots called void whose marks would count, doubtful cells that a
-    ruling on the whole ballot has closed, and names written in without a sign."""
+    ruling on the whole ballot has closed, names written in without a sign, and ballots with nothing but a few ×."""
     if batch.ballots > _MOST:
         return
     chosen = Counter(name.ballot for name in batch.write_ins if name.choice is Choice.APPROVED)
@@ -50,6 +50,10 @@ def withheld(batch: Batch, contest: Contest, method: Method, rulings: Collection
     for ballot in np.flatnonzero(batch.void).tolist():
         if batch.void[ballot] in _FOR_ITS_MARKS and room(ballot) >= 0:
             yield Withheld(VOIDED, number(ballot), tuple(having(ballot, Mark.APPROVE)))
+    for ballot in np.flatnonzero(~(batch.marks == int(Mark.APPROVE)).any(axis=0)).tolist():
+        empty = [] if batch.void[ballot] else having(ballot, Mark.ABSTAIN)
+        if 0 < len(having(ballot, Mark.OPPOSE)) <= len(empty) <= room(ballot):
+            yield Withheld(UNTYPED, number(ballot), tuple(empty))
     if valid := {number_key(ruling.ballot) for ruling in rulings if ruling.read_as is ReadAs.VALID}:
         ruled = {(number_key(ruling.ballot), ruling.candidate) for ruling in rulings}
         for ballot, key in enumerate(map(number_key, batch.numbers or ())):

@@ -9,7 +9,7 @@ from typing import Any
 
 from tally.ballots.ballot_numbers import in_short
 from tally.counting.canvass import Canvass, ContestResult
-from tally.counting.withheld import UNRULED, UNSIGNED, VOIDED
+from tally.counting.withheld import UNRULED, UNSIGNED, UNTYPED, VOIDED
 from tally.domain.count import ahead
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
@@ -18,6 +18,7 @@ from tally.records.vote_chain import OUT
 
 Votes = Counter[int | str]
 Printed = Mapping[str, Mapping[str, Any]]
+_LOOK_AGAIN = say("再看原票：符号漏录、录错的改正；与原票相同的，不用改")
 _WITHHELD = {
     VOIDED: (
         say("按整票无效计，录入的符号却没有超选"),
@@ -27,7 +28,8 @@ _WITHHELD = {
         say("只裁定了整张票有效，存疑的格没有算作赞成"),
         say("认定那一格是赞成的，裁定里写明候选人一列和“赞成”；不是的，不用改"),
     ),
-    UNSIGNED: (say("另选他人只有姓名、没有符号，没有算作赞成"), say("再看原票：漏录符号的补录；确是没有画的，不用改")),
+    UNTYPED: (say("只有不赞成，其余各格都按弃权计"), _LOOK_AGAIN),
+    UNSIGNED: (say("另选他人只有姓名、没有符号，没有算作赞成"), _LOOK_AGAIN),
 }
 
 

@@ -155,3 +155,12 @@ def test_going_on_keeps_a_changed_answer(page: Any, start: Callable[..., Started
     with page.expect_navigation():
         page.click("text=接着下一步")
     assert "149" in (congress / "election.toml").read_text(encoding="utf-8")
+
+
+def test_a_workbook_does_not_make_way_for_nothing(page: Any, start: Callable[..., Started], congress: Path) -> None:
+    (congress / "ballots.xlsx").write_bytes(b"typed elsewhere")
+    page.goto(start(congress).addresses["count"])
+    with page.expect_navigation():
+        page.click("main button")
+    assert (congress / "ballots.xlsx").read_bytes() == b"typed elsewhere"
+    assert "tally count" in page.inner_text("main")

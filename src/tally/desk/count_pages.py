@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 from tally.desk.access import TYPISTS
 from tally.desk.announcement import has_open_seats
 from tally.desk.answers import Answers, go_to, with_answers
-from tally.desk.ballots_file import is_foreign, write_ballots
+from tally.desk.ballots_file import is_foreign, standing, write_ballots
 from tally.desk.desk import FIRST, SECOND, SETTLED
 from tally.desk.entries import Renumbering
 from tally.desk.entry_log import NumberTakenError
@@ -115,9 +115,10 @@ class CountPages:
 
     def count(self, request: Request, answers: Answers) -> Response:
         """Count, and show what the command would say."""
-        if is_foreign(self.desk.folder) and answers.get("name"):
-            self._move_away(answers["name"].strip())
         election = read_election(self.desk.folder / FILE)
+        typed = (standing(self.desk, contest) for contest in election.contests)
+        if is_foreign(self.desk.folder) and answers.get("name") and any(typed):
+            self._move_away(answers["name"].strip())
         paths = write_ballots(self.desk, election)
         canvass, record = count_election(election, paths)
         thoughts = second_thoughts(canvass, record)

@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from building import a_contest, an_election
+from building import a_contest, an_election, ballot_rows
 from refuse.layouts import NAMES, matrix
 from refuse.test_beside_the_marks import form, read, told
 from tally.documents.entry_cover import add_cover
@@ -57,3 +57,13 @@ def test_what_the_cover_works_out_itself_is_no_note(tmp_path: Path) -> None:
             cover.cell(row, 11, verdict)
 
     assert not told(read(tmp_path, matrix(), covered))
+
+
+@pytest.mark.parametrize("words", ["看不清", "字迹潦草", "认不出", "难以辨认"])
+def test_that_a_name_cannot_be_read_is_nobody(words: str, tmp_path: Path) -> None:
+    assert told(read(tmp_path, [*map(list, ballot_rows([(*"○○××", words, "○")]))])) == ["T342"]
+
+
+@pytest.mark.parametrize(("marks", "codes"), [("○○○○", ["T885"]), ("○○○×", [])])
+def test_called_valid(marks: str, codes: list[str], tmp_path: Path) -> None:
+    assert told(read(tmp_path, [*map(list, ballot_rows([(*marks, *"___", "已核对，有效")]))])) == codes

@@ -21,6 +21,7 @@ from tally.domain.election import Contest, Method
 from tally.domain.legend import FAMILIES, ILLEGIBLE_WORDS, WORDS, Mark, fold, read_mark
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, error, info, warning
+from tally.domain.regex import regex
 from tally.folder.election_settings import HOW_UNMARKED
 from tally.names.misnomers import misnomers
 from tally.names.namesakes import written_in
@@ -30,6 +31,7 @@ from tally.sheets.grid import Grid
 
 NAME_ALONE = say("只写姓名，单位职务写在后面的括号里")
 NOT_ONE = say("一格写一个人的姓名；没有另选他人的留空，看不清的填“无法辨认”")
+_UNREADABLE = regex("不清|[看认]不[出懂]|[字笔]迹|潦草|辨认")
 _SHOWN = 3  # names that a sentence gives as examples
 
 
@@ -269,7 +271,7 @@ def _no_name(text: str) -> tuple[Message, Message] | None:
         return found, say("把姓名写全，不用“同上”")
     if set(fold(text)) <= set(FAMILIES) or not name.key or says_an_answer(name.note) or with_a_sign(text):
         return found, say("姓名和符号各填一格，不要错列")
-    if not any(map(str.isalnum, text)):  # / or — through a space that nobody used
+    if not any(map(str.isalnum, text)) or _UNREADABLE.search(name.key):  # / or — through a space that nobody used
         return found, NOT_ONE
     if is_nameless(name.written):
         return found, say("把姓名写全；选票上就是这样写的，填“无法辨认”，由监票人裁定")

@@ -10,6 +10,7 @@ from tally.domain.message import say
 from tally.domain.people import YEAR
 from tally.domain.problem import Severity
 from tally.names.normalise import normalise
+from tally.rules.candidate_surplus import still_standing
 from tally.rules.checks.finding import Case, Finding, after, before, holds, judged, reference_day, untested
 from tally.rules.electors import electors
 
@@ -41,6 +42,25 @@ def full_members(case: Case) -> Iterator[Finding]:
         "T272",
         place="election.toml › attendance.entitled",
     )
+
+
+@before("E1")
+def may_stand(case: Case) -> Iterator[Finding]:
+    """Warn of a candidate who by the roster has no right to stand (E1, E2); the one there may be a namesake."""
+    for contest in case.contests if case.book.party and case.election.roster else ():
+        for candidate in still_standing(contest):
+            people = (case.election.roster or {}).get(normalise(candidate.name).key, ())
+            if people and not any(person.eligible for person in people):
+                yield judged(
+                    False,
+                    "E1",
+                    say("候选人{name}按名册没有被选举权：{reason}", name=candidate.name, reason=people[0].reason),
+                    "T279",
+                    contest=contest.id,
+                    place=ROSTER,
+                    remedy=say("程序仍按候选人计。名册写错了的，改正名册；确实没有的，宣布以前报告主席团"),
+                    severity=Severity.WARNING,
+                )
 
 
 @before("E1")

@@ -63,6 +63,18 @@ def test_corrected_at_the_desk_and_counted_by_command(desk: Desk) -> None:
     assert "T873" not in counted(desk.folder)
 
 
+@pytest.mark.parametrize("name", ["entry/committee-甲 (2).jsonl", "entry (2)/committee-甲.jsonl"])
+def test_a_later_log_under_the_name_of_a_copy(desk: Desk, name: str) -> None:
+    log, copy = desk.folder / "entry" / "committee-甲.jsonl", desk.folder / name
+    copy.parent.mkdir(exist_ok=True)
+    copy.write_bytes(old := log.read_bytes())
+    type_ballot(desk, 2, "×○○○", again=True)
+    assert "可能也有选票" not in counted(desk.folder)
+    log.replace(copy)
+    log.write_bytes(old)
+    assert "可能也有选票" in counted(desk.folder)
+
+
 def test_corrected_at_the_desk_and_sealed(desk: Desk) -> None:
     type_ballot(desk, 2, "×○○○", again=True)
     assert "T873" in tally("seal", cwd=desk.folder).err

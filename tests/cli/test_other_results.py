@@ -105,9 +105,10 @@ def test_another_number_collected_than_the_file_has(town: Path) -> None:
     assert "写的是10张" in said(town, f"{COUNT} --collected 8")
 
 
-def test_rulings_in_a_workbook_of_any_name(town: Path) -> None:
+@pytest.mark.parametrize("sheet", ["裁定", "Sheet1"])
+def test_rulings_in_a_workbook_of_any_name(town: Path, sheet: str) -> None:
     rows = [["选票类别", "票号", "列", "认定为", "裁定人", "理由"], ["党委委员", "1", "", "无效", "罗白云", "破损"]]
-    a_workbook(town / "意见.xlsx", {"裁定": rows})
+    a_workbook(town / "意见.xlsx", {sheet: rows})
     assert "意见.xlsx" in said(town, COUNT)
 
 

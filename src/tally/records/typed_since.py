@@ -35,7 +35,17 @@ def typed_since(folder: Path, counted: Collection[str]) -> list[Problem]:
     later = sorted(f"{ENTRIES}/{path.name}" for path in files if journal.sha256(path) != sources.get(path.name))
     found = say("{files} 里后来的改动不在这一份里，没有计入", files=tuple(later))
     remedy = say("在计票台的“录入”页改好，再按“计票”；entry 里用表格软件改过的文件不读，用不着了就移走")
-    return [warning("T873", BALLOTS, found, remedy)] if later else []
+    return [*([warning("T873", BALLOTS, found, remedy)] if later else []), *_stray_logs(folder)]
+
+
+def _stray_logs(folder: Path) -> Iterator[Problem]:
+    """Warn of typists' logs under names that the desk does not read, as copying gives them, which hold anything new."""
+    logs = {path: path.read_bytes() for path in sorted(folder.glob(f"{ENTRIES}*/*.jsonl")) if path.is_file()}
+    read = [logs[path] for path in logs if path.parent.name == ENTRIES and path.stem.endswith(("-甲", "-乙"))]
+    for path, content in logs.items():
+        if not any(log.startswith(content) for log in read):
+            remedy = say("核对哪一份是改好的；要计另一份的，重新计票")
+            yield warning("T873", f"{path.parent.name}/{path.name}", say("这个文件里可能也有选票，没有读入"), remedy)
 
 
 def renumbered_rulings(folder: Path, record: Mapping[str, Any]) -> Iterator[Problem]:

@@ -11,6 +11,7 @@ from contextlib import suppress
 from functools import cached_property
 from pathlib import Path
 
+from tally.ballots.headings import HEADER_WITHIN
 from tally.ballots.paths import SUFFIXES
 from tally.ballots.rulings import holds_rulings
 from tally.counting.canvass import ranked_people
@@ -30,6 +31,7 @@ from tally.records.count_election import count_election
 from tally.records.other_results import Record, elects_others, latest_first, other_people
 from tally.records.store import ENTRIES, FILE, as_typed
 from tally.records.vote_chain import OUT, seen_from
+from tally.sheets.workbook import open_workbook
 
 # The hall waits, so only what it types by hand is looked into.
 MOST_BALLOTS, MOST_BYTES, MOST_FILES = 4096, 1 << 18, 8
@@ -111,6 +113,8 @@ class _Count:
         elif any(holds_rulings(sheet.sheet) and len(sheet.rows) > 1 for sheet in other.sheets):
             ruled = count_election(self.election, [*self.files, str(path)], again=True)[1]
             yield from elects_others(self.record, ruled, shown)
+        elif other.refused and _is_headed_like_rulings(path):
+            yield warning("T511", shown, say("表头像是裁定，没有读入"), say("要照它计的，写进 rulings.toml"))
 
     def _of_contest(self, kept: Record, piles: Sequence[PileCount], shown: str) -> Iterator[Problem]:
         contest, collected = self.election.contest(kept["id"]), kept["ballots"]["collected"]
@@ -127,6 +131,12 @@ class _Count:
             if not all(_is_among(pile, counted) for pile in piles):
                 found = say("这里的选票没有计入，或与所计的不同")
                 yield warning("T873", shown, found, _REMEDY)
+
+
+def _is_headed_like_rulings(path: Path) -> bool:
+    book = open_workbook(path, path.name)
+    grids = map(book.grid, book.sheet_names[:MOST_FILES])
+    return any(row < grid.rows - 1 for grid in grids for row in grid.rows_with("认定为".__eq__, HEADER_WITHIN))
 
 
 def _is_among(pile: PileCount, counted: Sequence[PileCount]) -> bool:

@@ -46,13 +46,16 @@ def run(
     after: bool = True,
     sealed: bool = False,
     printed_method: Mapping[str, Any] | None = None,
+    only: tuple[str, ...] = ("",),
 ) -> tuple[Finding, ...]:
-    """Return every finding in the order of the rules; checks that need a record are left out without one."""
+    """Return every finding in the order of the rules; checks that need a record are left out without one, and
+    `only` those are made of whose rules some begins so."""
     case = Case(election, book, opinion(book.opinion), record, sealed, printed_method)
     findings = [
         with_waiver(finding, election)
         for check in CHECKS
         if (after and record is not None if check.after else before)
+        and any(rule.startswith(only) for rule in check.rules)
         for finding in check.look(case)
     ]
     return tuple(sorted(findings, key=lambda finding: ORDER[finding.rule]))
@@ -65,7 +68,7 @@ def stands_against_counting(election: Election, book: RuleBook) -> Iterator[Prob
     `tally check` only remarks on (INFO) is left to it. A contest that misses a quorum of its own stops no other.
     """
     alone = without_quorum(book, election)
-    for finding in run(election, book):
+    for finding in run(election, book, only=BEFORE_COUNTING):
         said = finding.verdict is Verdict.FAILS and finding.severity is not Severity.INFO
         if said and finding.rule.startswith(BEFORE_COUNTING):
             problem = finding.problem()

@@ -6,6 +6,7 @@ else. What exactly was added up nobody says: the likeliest of what people add up
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
@@ -85,8 +86,10 @@ def _below(grid: Grid, headings: Headings, batch: Batch, void: npt.NDArray[np.bo
             for counted in (np.ones_like(void), batch.void == 0, ~void)
             for mark in (Mark.APPROVE, Mark.OPPOSE, Mark.ABSTAIN)
         ]
+        # Of two rivals, the votes against are the approvals in the other order.
+        meant = made[::3] if _of_approvals(grid, row, first=since != row - 1) else []
         since = row
-        misplaced = [sums for sums in made if sorted(sums) == sorted(said)]
+        misplaced = _in_any_order(said, meant) or _in_any_order(said, made)
         sums = min(
             misplaced or made, key=lambda sums: (int(np.abs(said - sums).sum()), int(np.count_nonzero(said != sums)))
         )
@@ -94,6 +97,17 @@ def _below(grid: Grid, headings: Headings, batch: Batch, void: npt.NDArray[np.bo
         alike = 2 * int(np.count_nonzero(~differ & (said > 0))) > len(said)
         if differ.any() and (alike or misplaced or 10 * int(np.abs(said - sums).sum()) <= int(said.sum())):
             yield _problem(grid, [(row, headings.candidates[at]) for at in np.flatnonzero(differ).tolist()])
+
+
+def _of_approvals(grid: Grid, row: int, *, first: bool) -> bool:
+    """Whether a reader takes a row of sums for approvals: it says so, or is the `first` and says no more than 合计."""
+    words = "".join(text for text in map(folded, grid.row_texts(row)) if not text.isdecimal())
+    rest = re.sub("[合总小共]计|[票数]", "", words)
+    return rest in ("赞成", "同意", "得") or (first and bool(words) and not rest)
+
+
+def _in_any_order(said: Figures, made: Sequence[Figures]) -> list[Figures]:
+    return [sums for sums in made if sorted(sums) == sorted(said)]
 
 
 def _problem(grid: Grid, cells: Sequence[tuple[int, int]]) -> Problem:

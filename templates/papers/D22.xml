@@ -24,6 +24,9 @@
 {% endif %}
 {% endfor %}
 {{ common.unsettled(paper) }}
+{% if looking_otherwise %}
+<p>{{ _("计票时提醒过：{files} 有隐藏、格式或图形，看上去可能与计入的不同。", files=looking_otherwise) }}</p>
+{% endif %}
 <heading>{{ _("更正") }}</heading>
 {% for correction in corrections %}
 <p>{{ _("{sentence}", sentence=correction) }}</p>

@@ -125,7 +125,7 @@ def test_renamed_ballots_are_recognised(town: Path) -> None:
 @pytest.mark.parametrize("text", ["[]", "{", '{"files": []}', '{"check_code": "", "files": 1}'])
 def test_a_broken_manifest_is_said_to_be_none(town: Path, text: str) -> None:
     (town / "out" / "seal.json").write_text(text, "utf-8")
-    assert answer(town, "verify") == (1, {"T636"})
+    assert answer(town, "verify") == (1, {"T636", "T688"})  # the revote is verified all the same
 
 
 @pytest.mark.parametrize("encoding", ["gbk", "utf-16"])
@@ -219,3 +219,12 @@ def test_the_recount_minds_no_layout_of_the_record(town: Path) -> None:
     record = town / "out" / "result.json"
     record.write_bytes(record.read_bytes().replace(b"\n ", b"\n\t"))
     assert recount(town)[0] == 0
+
+
+def test_a_revote_left_behind_is_neither_called_valid_nor_absent(town: Path) -> None:
+    assert tally("seal", "--reopen", "--by", "甲", "--reason", "乙", cwd=town).status == 0
+    with (town / "election.toml").open("a", encoding="utf-8") as settings:
+        settings.write("\n")
+    assert tally("count", "ballots.xlsx", cwd=town).status == 3
+    said = tally("verify", code(town / REVOTE), cwd=town).err
+    assert [words in said for words in ("不必再投票", "仍然算数", "T688")] == [True, False, False]

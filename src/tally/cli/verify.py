@@ -68,8 +68,14 @@ def _confirm(console: Console, words: Sequence[str], values: Sequence[PrintedVal
     for typed, value in named(words, values):
         if value is None:
             found = say("这个文件夹里没有这个码：它不是这份记录、它的文件或封存清单的")
-            remedy = say("照纸上再打一遍；仍然没有的，纸和文件夹不是同一次计票的，或有一样被改动过")
+            remedy = say(
+                "照纸上再打一遍，核验码、结果码要打全；仍然没有的，纸和文件夹不是同一次计票的，或有一样被改动过"
+            )
             problems.append(error("T861", typed, found, remedy))
+        elif value.left_behind:
+            found = say("这是{what}；它承接的那次投票后来重新计过", what=value.what)
+            remedy = say("看那次改了什么：tally diff；结果没有变的，不必再投票，承接新的记录重新计票、签发文书")
+            problems.append(error("T862", typed, found, remedy))
         elif not value.current:
             found = say("这是从前的{what}，后来重新计过票", what=value.what)
             line = f"tally diff {seen_from(value.kept, Path.cwd())}" if value.kept else "tally diff"

@@ -19,6 +19,7 @@ from tally.domain.frozen import frozen
 from tally.domain.message import Translate, say
 from tally.domain.problem import Problems, error
 from tally.messages import translator
+from tally.records.warned import looking_otherwise
 
 REHEARSAL = "演练-"
 FORMATS = ("docx", "xlsx", "pdf", "html", "md", "txt")
@@ -81,8 +82,8 @@ def print_papers(
     for kind in PAPERS:
         if kind.code in wanted and kind.applies(shown):
             for contest in _contests(kind, shown):
-                context = {"paper": shown, "contest": contest, "sealed": NOT_SEALED, "hands": {}, "planned": ()}
-                context |= {"corrections": ()}
+                context: dict[str, Any] = {"paper": shown, "contest": contest, "sealed": NOT_SEALED, "hands": {}}
+                context |= {"planned": (), "corrections": (), "looking_otherwise": looking_otherwise(record)}
                 context |= {"sitting": shown.sitting, **(extra or {})}
                 files = print_paper(
                     kind.template,

@@ -16,7 +16,7 @@ from tally.documents.own_templates import lines_of
 from tally.documents.read_alike import Alike, read_alike, tells
 from tally.documents.reprint import again_by, code_of, reprinted
 from tally.domain.installed import edition
-from tally.domain.message import say
+from tally.domain.message import Message, say
 from tally.domain.problem import Problem, error, warning
 from tally.records.atomic import SEAL
 from tally.records.left_by_programs import READ, is_for_people, is_left_by_a_program
@@ -26,7 +26,7 @@ from tally.records.paper_index import EARLY, is_as_noted, papers_before, papers_
 from tally.records.printed_values import replaced_codes
 from tally.records.publish import REPLACED
 from tally.records.saved_again import SEE_SIGNED
-from tally.records.seal import as_sealed
+from tally.records.seal import as_sealed, journal_is_gone
 from tally.records.store import FILE as RECORD
 from tally.sheets.appearance import but_for, misleads, new_among, of_package
 from tally.sheets.package import BROKEN
@@ -40,6 +40,7 @@ RENAME = say("多出的副本可以删去；名字在解压时变成乱码的，
 SEALED_BEFORE = say("封存时核对过，以后没有动过；那时的程序打印出来与现在的略有不同")
 CODES_HOLD = say("上面的校验值都对；其余的字，封存时的程序打印出来与现在的略有不同，没有核对")
 NO_BALLOTS = say("封存时核对过，以后没有动过；留存的原件不在了，上面写的更正不能再核对")
+NO_JOURNAL = say("公布单上的更正出自工作日志；封存时的日志不在了，这份文书不能再与记录核对")
 OTHER_LOOK = say("字与记录相符，页面样式不是程序打印的：可能有藏起的字，或显示出别的字")
 SEALING = "D16"  # printed once more after sealing, with what that came to: before, there is nothing to compare
 
@@ -92,8 +93,8 @@ def changed_papers(
         elif alike < Alike.WHOLLY and _is_of_another_version(folder / name, alike, extra):
             found = SEALED_BEFORE if code_of(name) != SEALING else CODES_HOLD
             problems.append(warning("T859", name, found, say("与签了字的纸对照")))
-        elif alike < Alike.WHOLLY and code_of(name) == "D22" and _is_without_ballots(folder / name, extra):
-            problems.append(warning("T859", name, NO_BALLOTS, say("与签了字的纸对照")))
+        elif alike < Alike.WHOLLY and code_of(name) == "D22" and (gone := _sources_gone(folder / name, extra)):
+            problems.append(warning("T859", name, gone, say("与签了字的纸对照")))
         elif code_of(name) == SEALING and not extra["sealed"]["journal"]:
             continue  # what it names stands in a journal that is gone, or knows of no seal: T632
         elif alike is Alike.IN_WORDS:
@@ -191,10 +192,13 @@ def _is_of_another_version(path: Path, alike: Alike, extra: Mapping[str, Any]) -
     return sealed_by != "" and (set_anew or sealed_by != edition())
 
 
-def _is_without_ballots(path: Path, extra: Mapping[str, Any]) -> bool:
-    """Whether an announcement is as it was sealed, and the ballots whose corrections it names are gone since."""
+def _sources_gone(path: Path, extra: Mapping[str, Any]) -> Message | None:
+    """Say why the corrections on a sealed announcement cannot be told again: the journal is gone, or their ballots."""
+    if journal_is_gone(extra["sealed"]) and any(path.parent.glob(f"{REPLACED}/*/{RECORD}")):
+        return NO_JOURNAL
     folders = (path.parent, *(path.parent / REPLACED / code for code in replaced_codes(path.parent)))
-    return bool(extra["corrections"] and as_sealed(path)) and not all((one / ORIGINALS).is_file() for one in folders)
+    kept = all((one / ORIGINALS).is_file() for one in folders)
+    return NO_BALLOTS if extra["corrections"] and as_sealed(path) and not kept else None
 
 
 def _is_early(path: Path) -> bool:

@@ -53,6 +53,8 @@ def papers_not_ours(record: Record, folder: Path, root: Path, out: Path) -> list
     """Return a problem for each paper in a record's `folder` that is not as the program prints it, from that record or
     from another one of the same meeting in `out`, as `changed_papers` does."""
     from tally.documents.printed_again import changed_papers  # loads every reader of ballots, which printing needs not
+    from tally.documents.reprint import reprinted
+    from tally.records.printed_values import replaced_codes
 
     forms = [form for form in FORMATS if any(folder.glob(f"*.{form}"))]
     also: dict[str, list[bytes]] = {}
@@ -61,7 +63,13 @@ def papers_not_ours(record: Record, folder: Path, root: Path, out: Path) -> list
             for language in ("zh", "en"):
                 for name, content in as_files(read_consulted(path), forms, translator(language)):
                     also.setdefault(name, []).append(content)
-    extra = beside_the_count(out, record, superseded=folder.resolve() != out.resolve())
+    superseded = folder.resolve() != out.resolve()
+    extra = beside_the_count(out, record, superseded=superseded)
+    times = replaced_codes(out).count(record["check_code"]) if superseded else 0
+    for time in range(2, times + 1):  # each time that it stood, its announcement told of other corrections
+        then = extra | {"corrections": corrections(out, record, superseded=time)}
+        for name, contents in reprinted(record, sorted(folder.glob("*D22-*")), root, then).items():
+            also.setdefault(name, []).extend(contents)
     return [*changed_papers(record, folder, root, extra, also), *_replaced_not_ours(folder, root)]
 
 

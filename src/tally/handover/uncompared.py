@@ -21,7 +21,7 @@ from tally.records.atomic import SEAL
 from tally.records.left_by_programs import is_for_people, is_left_by_a_program
 from tally.records.printed_values import EARLIER_SEALS, replaced_codes
 from tally.records.publish import RECOUNT, REPLACED
-from tally.records.seal import NEVER_LISTED, SUFFIX, sealing_figures
+from tally.records.seal import NEVER_LISTED, journal_is_gone, sealing_figures
 from tally.records.store import FILE, read_record
 
 
@@ -38,7 +38,7 @@ def uncompared(record: Mapping[str, Any], out: Path, told: Collection[str]) -> I
             if not read_record(folder / FILE)["check_code"] == folder.name in replaced:
                 found = say("工作日志里没有替换过这份记录：它和旁边的文书不能当作这次选举从前的结果")
                 yield warning("T696", f"{REPLACED}/{folder.name}", found, say("问清它从哪里来；与签了字的纸对照"))
-    compared = {out / name for name in (SEAL, SEAL + SUFFIX, paper_index.FILE, RECOUNT, *NEVER_LISTED)}
+    compared = {out / name for name in (SEAL, paper_index.FILE, RECOUNT, *NEVER_LISTED)}
     compared |= {folder / name for folder in (out, *earlier) for name in _compared_in(folder)}
     compared |= {path for path in out.glob(EARLIER_SEALS) if _earlier_seal(path, out)}
     compared |= {home / place for place in told for home in (out, out.parent)}
@@ -46,7 +46,8 @@ def uncompared(record: Mapping[str, Any], out: Path, told: Collection[str]) -> I
     compared |= {out.parent / file["path"] for file in record["inputs"]}
     if (out / SEAL).is_file():  # sealing makes these itself
         compared |= {out / "proof.xlsx", *(out / name for name in paper_index.papers_of_a_count(out))}
-    for folder in (one for one in (out, *earlier) if not (one / SEAL).is_file()):
+    unsealed = [one for one in (out, *earlier) if not (one / SEAL).is_file()]
+    for folder in () if journal_is_gone(sealing_figures(out)) else unsealed:  # sealing records quote the journal
         with suppress(Problems):
             for path, same in _sealing_records(folder, out).items():
                 compared.add(path)

@@ -11,6 +11,7 @@ from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, Severity, error, errors_among, info, warning
 from tally.folder.election import FILE as ELECTION
 from tally.handover.election_papers import papers_not_ours
+from tally.handover.free_words import free_words
 from tally.handover.uncompared import uncompared
 from tally.records import journal
 from tally.records.after_the_count import corrected_elsewhere
@@ -19,10 +20,11 @@ from tally.records.later_votes import built_on, not_handed_on, rivals, votes_aft
 from tally.records.partial import remark_of
 from tally.records.printed_values import PrintedValue, printed_values, replaced_codes
 from tally.records.publish import out_folder
-from tally.records.seal import elections_below
+from tally.records.seal import damaged_manifest, elections_below
 from tally.records.store import FILE, parse_record
 from tally.records.verify import Verification, verify
 from tally.records.vote_chain import OUT
+from tally.records.warned import about_ballots
 
 
 def verify_folder(path: Path, election: Path | None) -> Verification:
@@ -42,7 +44,8 @@ def verify_folder(path: Path, election: Path | None) -> Verification:
                 others=others,
             )
             later[name] = error("T689", name, found, say("只有与签了字的公布单相同的算数；其余的移出选举目录"))
-    absent = not_handed_on({"": result.record, **chain}, root) if result.recounted else ()
+    left_behind = any(one.code == "T689" for name, one in later.items() if name not in chain)
+    absent = not_handed_on({"": result.record, **chain}, root) if result.recounted and not left_behind else ()
     told = {*later, *(problem.place for problem in result.problems)}
     apart = say("另一个选举目录，没有核对过，封存也不包括它：里面的文件不是这次的结果")
     strange = (info("T867", name, apart) for name in elections_below(root) if name not in told)
@@ -62,7 +65,9 @@ def values_on_papers(result: Verification, path: Path, election: Path | None) ->
         for one in printed_values(record, root / name / OUT, root / name):
             what = say("后来的投票（{folder}）里{what}", folder=name, what=one.what)
             told = _history(root / name / OUT) if one.value == record["check_code"] else None
-            yield replace(one, what=what, current=one.current and name in valid, besides=told)
+            yield replace(
+                one, what=what, current=one.current and name in valid, besides=told, left_behind=name not in valid
+            )
 
 
 def _history(out: Path) -> Message:
@@ -79,31 +84,30 @@ def _one_vote(path: Path, election: Path | None) -> Verification:
         act = journal.Act("verified", {}, {"check_code": result.record["check_code"], "holds": result.holds})
         unwritten = journal.append(out_folder(path), [act])
         root = (given or out).parent
+        damaged = damaged_manifest(out)
         try:
-            papers = papers_not_ours(result.record, folder, root, out)
+            papers = [*damaged] or papers_not_ours(result.record, folder, root, out)
         except (Problems, LookupError, ValueError, TypeError, AttributeError):
             if result.holds:
                 raise
             papers = []  # an input is gone or the record was changed, which is said: nothing can be printed
         problems = [*filter(None, [unwritten]), *absent, *result.problems, *papers, *script_findings(out)]
         problems += journal.against(out, result.record["check_code"])
-        if (folder / SEAL).is_file() and (root / ELECTION).is_file():
+        if (folder / SEAL).is_file() and (root / ELECTION).is_file() and not damaged:
             problems += _untold(seal_findings(result.record, out, root / ELECTION, papers)[1], problems, out.name, root)
         elif result.holds:
             problems += corrected_elsewhere(result.record, root)
-        if result.holds and folder == out:
+        if result.holds and folder == out and not damaged:
             problems += uncompared(result.record, out, {one.place for one in problems})
-        problems += _warned_of(result) if result.holds else ()
+        problems += (*_warned_of(result), *free_words(result.record, root)) if result.holds else ()
     return replace(result, problems=tuple(problems), recounted=result.holds)
 
 
 def _warned_of(result: Verification) -> Iterator[Problem]:
     """Repeat the count's warnings about the files of ballots: who verifies has never seen the counters' screen."""
-    files = {file["path"].rpartition("/")[2] for file in result.record["inputs"] if file["role"] == "ballots"}
-    for said in map(remark_of, result.record["problems"]):
-        if said.severity is Severity.WARNING and said.place.partition(" › ")[0].rpartition("/")[2] in files:
-            found = say("计票时就提醒过：{found}", found=said.found)
-            yield replace(said, found=found, remedy=say("问监票人是怎样核对的；有疑问的，抽查原票：tally audit"))
+    for said in map(remark_of, about_ballots(result.record)):
+        found = say("计票时就提醒过：{found}", found=said.found)
+        yield replace(said, found=found, remedy=say("问监票人是怎样核对的；有疑问的，抽查原票：tally audit"))
 
 
 def _later_vote(root: Path, name: str, *, follows: bool) -> Problem:

@@ -27,6 +27,7 @@ from tally.records.publish import REPLACED
 from tally.records.relisted import relisted
 from tally.records.store import FILE, read_record
 from tally.records.verify import as_collected, inputs_of
+from tally.records.warned import looking_otherwise
 
 _GIVEN = {"entitled", "present", "seats", "printed", "issued"}  # figures that no ballot changes
 Row = tuple[Message | str, tuple[Message, ...], int]  # its name, what was changed, how many of its ballots were not
@@ -131,11 +132,12 @@ def files_changed(old: Mapping[str, Any], new: Mapping[str, Any]) -> list[str]:
     return sorted(path for path in {**before, **after} if before.get(path) != after.get(path))
 
 
-def corrections(folder: Path, record: Mapping[str, Any], *, superseded: bool = False) -> tuple[Message, ...]:
+def corrections(folder: Path, record: Mapping[str, Any], *, superseded: int = 0) -> tuple[Message, ...]:
     """Return what was corrected since the first count, a sentence for each count that was replaced, in their order.
 
     The journal of the out folder tells which record took the place of which. Of a `superseded` record, one in
-    replaced/, what came after it is left out: a later count may have come to the same check code.
+    replaced/, what came after it is left out: a later count may have come to the same check code. So it may
+    have been replaced several times: 1 is the last of them, 2 the one before.
     """
     try:
         replaced = [line["details"] for line in journal.read(folder) if line.get("act") == "replaced"]
@@ -145,7 +147,7 @@ def corrections(folder: Path, record: Mapping[str, Any], *, superseded: bool = F
     new, beside = record, folder / REPLACED / record["check_code"] if superseded else folder
     if superseded:
         ends = [at for at, details in enumerate(replaced) if details.get("old") == record["check_code"]]
-        replaced = replaced[: max(ends, default=0)]
+        replaced = replaced[: ends[-superseded] if ends else 0]
     code = record["check_code"]
     for details in reversed(replaced):
         if details.get("new") != code:
@@ -198,4 +200,10 @@ def _correction(old: Mapping[str, Any], new: Mapping[str, Any], ballots: Sequenc
         return say("重新计票（{old} 改为 {new}）：{changes}。", **codes, changes=tuple(changed))
     if ballots is None:
         return say("重新计票（{old} 改为 {new}）：改动的文件 {files}，原来的选票没有留存。", **codes, files=files)
+    if looking_otherwise(new, since=old):
+        return say(
+            "重新计票（{old} 改为 {new}）：计入的符号相同，录入表显示的样子变了，改动的文件 {files}。",
+            **codes,
+            files=files,
+        )
     return say("重新计票（{old} 改为 {new}）：选票没有改动，改动的文件 {files}。", **codes, files=files)

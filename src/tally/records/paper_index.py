@@ -10,6 +10,7 @@ import hashlib
 import json
 import re
 from collections.abc import Iterator, Mapping, Sequence
+from glob import escape
 from pathlib import Path
 from typing import Any
 
@@ -104,7 +105,11 @@ def papers_of_others(folder: Path, check_code: str) -> list[str]:
 
 
 def _codes(path: Path, known: Mapping[str, Mapping[str, str]]) -> list[str]:
-    """Return the check code that the index has for a paper, else those in its text: a correction names two."""
-    if path.name in known:
+    """Return the check code that the index has for a paper, else those in its text: a correction names two.
+
+    The index outlives papers that moved away with their record, and says nothing of a new file of the same name.
+    """
+    moved = any(path.parent.glob(f"*/*/{escape(path.name)}"))
+    if path.name in known and (not moved or is_as_noted(path)):
         return [code] if (code := known[path.name].get("check_code")) else []
     return [code.decode() for code in re.findall(rb"[0-9A-Z]{4}(?:-[0-9A-Z]{4}){3}", path.read_bytes())]

@@ -22,7 +22,7 @@ from tally.records.atomic import SEAL
 from tally.records.originals import original
 from tally.records.publish import RECOUNT, REPLACED
 from tally.records.saved_again import SEE_SIGNED, shown_digest
-from tally.records.seal import elections_below, files_beside, made_files, read_manifest
+from tally.records.seal import damaged_manifest, elections_below, files_beside, made_files, read_manifest
 from tally.records.store import FILE, read_record
 from tally.sheets.appearance import new_in
 
@@ -45,6 +45,7 @@ class PrintedValue:
     added: tuple[str, ...] = ()
     besides: Message | None = None  # what else to hold against the same paper
     kept: Path | None = None  # where the replaced record lies that it is of
+    left_behind: bool = False  # of a later vote that is built on a record which was replaced
 
     def is_meant_by(self, typed: str) -> bool:
         """Whether somebody typed this value: in any case, with or without hyphens and spaces, a hash by its beginning.
@@ -67,6 +68,7 @@ def _bare(text: str) -> str:
 def named(words: Sequence[str], values: Sequence[PrintedValue]) -> list[tuple[str, PrintedValue | None]]:
     """Return the values that words on a command line mean: a hash is printed in groups, so several may be one value."""
     found: list[tuple[str, PrintedValue | None]] = []
+    words = [part for word in words for part in re.split("[、，,；;]", word) if part]
     while words:
         ends = (end for end in range(len(words), 0, -1) if _bare(words[end - 1]))
         meant = ((end, value) for end in ends for value in values if value.is_meant_by("".join(words[:end])))
@@ -91,7 +93,10 @@ def printed_values(record: Mapping[str, Any], folder: Path, root: Path) -> Itera
             sha256(as_written((folder / RECOUNT).read_bytes())).hexdigest(),
             say("独立复核脚本 {file} 的校验值", file=RECOUNT),
         )
-    if (folder / SEAL).is_file():
+    if damaged_manifest(folder):
+        for noted in _known_acts(folder)["sealed"][-1:]:
+            yield PrintedValue(str(noted.get("manifest")), say("日志里记着的封存清单的校验值；清单已损坏，无法核对"))
+    elif (folder / SEAL).is_file():
         yield PrintedValue(sha256(json_as_written((folder / SEAL).read_bytes())).hexdigest(), say("封存清单的校验值"))
     with suppress(Problems):
         for number, line in enumerate(journal.read(folder), start=1):

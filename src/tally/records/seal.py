@@ -127,6 +127,20 @@ def sealing_figures(folder: Path, name: str = SEAL) -> dict[str, Any]:
     }
 
 
+def journal_is_gone(figures: Mapping[str, Any]) -> bool:
+    """Whether `sealing_figures` are of a seal that the journal does not know."""
+    return bool(figures["manifest"] and not figures["journal"])
+
+
+def damaged_manifest(folder: Path) -> tuple[Problem, ...]:
+    """Return what is said of a manifest that is there and cannot be read (T636)."""
+    try:
+        read_manifest(folder)
+    except Problems as refused:
+        return tuple(refused.problems) if (folder / SEAL).is_file() else ()
+    return ()
+
+
 def as_sealed(path: Path) -> str:
     """Return by which edition of the program a file in a sealed out folder was sealed as it is now, "?" where the
     program did not note it yet; "" where it was not sealed so."""
@@ -230,11 +244,11 @@ def read_manifest(folder: Path, name: str = SEAL) -> bytes:
         content = json_as_written(path.read_bytes())
         manifest = json.loads(content)
         if not _is_a_manifest(manifest):
-            raise _unreadable(path, say("这不是封存清单"))
+            raise _unreadable(path)
     except FileNotFoundError:
-        raise _unreadable(path, say("这次选举没有封存")) from None
+        raise Problems([error("T636", str(path), say("这次选举没有封存"), say("封存：tally seal"))]) from None
     except (OSError, ValueError, RecursionError):
-        raise _unreadable(path, say("这不是封存清单")) from None
+        raise _unreadable(path) from None
     return content
 
 
@@ -252,8 +266,9 @@ def _is_listed(one: object) -> bool:
     return isinstance(one, Mapping) and isinstance(one.get("path"), str) and isinstance(one.get("sha256"), str)
 
 
-def _unreadable(path: Path, found: Message) -> Problems:
-    return Problems([error("T636", str(path), found, say("封存：tally seal"))])
+def _unreadable(path: Path) -> Problems:
+    found = say("封存清单不完整或已损坏：文书和封存的文件无法核对")
+    return Problems([error("T636", str(path), found, say("从备份取回；票数和当选人不靠它，仍可复核：tally verify"))])
 
 
 def _noted(problem: Problem | None) -> None:

@@ -195,12 +195,15 @@ def _changed_input(record: Mapping[str, Any], entry: Mapping[str, Any], file: Pa
         kinds = _ballots_by_kind(record, entry, beside) if "ballots" in entry else ()
         same = say("文件重新保存过，{kinds}", kinds=kinds) if kinds else say("文件重新保存过，内容没有变化")
         return warning("T860", entry["path"], but_for(same, dressed_since(entry, file, beside)), SEE_ORIGINAL)
-    remedy = say("取回计票时的文件；确需改动的，重新计票并说明更正")
-    if changes is None:
-        return error("T607", entry["path"], say("文件与计票时的不同（SHA-256 不符）"), remedy)
+    if original(entry["path"], entry["sha256"], beside) is None:
+        found = say("文件与计票时的不同（SHA-256 不符）；没有原样留存的原件，分不清是改过，还是只重新保存过")
+        remedy = say("从备份取回；没有备份的，选票与封存的验算表 proof.xlsx 逐张对照；确需改动的，重新计票并说明更正")
+        return error("T607", entry["path"], found, remedy)
     remedy = say(
         "计票时的原件在 {kept} 里，照它恢复；确需改动的，重新计票并说明更正", kept=f"{beside.name}/{ORIGINALS}"
     )
+    if changes is None:
+        return error("T607", entry["path"], say("文件与计票时的不同（SHA-256 不符）"), remedy)
     return error("T607", entry["path"], say("计票以后改动过：{changes}", changes=listed(changes)), remedy)
 
 

@@ -17,6 +17,7 @@ from tally.ballots.versions import later_versions, other_versions
 from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, warning
+from tally.folder.roster import ROSTER
 from tally.records import journal
 from tally.records.typed_since import renumbered_rulings, typed_since
 from tally.records.unused_ballots import unused_ballots
@@ -42,8 +43,9 @@ def superseded(
     inputs = [file["path"] for file in record["inputs"] if file["role"] != "previous"]
     entries = [file for file in record["inputs"] if file["role"] in ("ballots", "second")]
     files = {file["path"]: file["sha256"] for file in entries}
-    problems = other_versions(election, [*files]) if election else []
-    problems += [problem for problem in later_versions(folder, inputs) if problem not in problems]
+    more = _holds_more(folder, {*inputs, *told})
+    problems = other_versions(election, [*files]) if election and more else []
+    problems += [problem for problem in later_versions(folder, inputs) if problem not in problems] if more else ()
     named = [str(problem.found.values["other"]) for problem in problems]
     with suppress(Problems, OSError, KeyError, AttributeError, TypeError):  # no journal, or not as it was written
         lines = journal.read(folder / "out")
@@ -51,17 +53,28 @@ def superseded(
         problems += _changed_sources(lines, files, folder)
         copies = [line for line in lines if line["act"] == "copied"]
         named += [path for line in copies for path in (*line["inputs"], line["details"]["path"])]
-    problems += [*unread_rulings(folder, [*inputs, *named]), *typed_since(folder, files)]
+    problems += [*unread_rulings(folder, [*inputs, *named]), *typed_since(folder, files)] if more else ()
     problems += _unsaved(folder, [*inputs, *named])
     if election:
-        problems += [*unread_ballots(election, files, named), *renumbered_rulings(folder, record)]
+        problems += unread_ballots(election, files, named) if more else ()
+        problems += renumbered_rulings(folder, record)
         if parts := [(file["path"], file["sheet"]) for file in entries if file.get("sheet")]:
             from tally.ballots.left_out import left_out
 
             problems += left_out(election, parts)
-    if "contests" in record:  # one place elects nobody
+    if more and "contests" in record:  # one place elects nobody
         problems += unused_ballots(record, folder, [*told, *named, *(problem.place for problem in problems)], election)
     return problems
+
+
+def _holds_more(folder: Path, known: set[str]) -> bool:
+    """Whether there is anything to search through: most folders hold just what was read, and what `init` put there."""
+    try:
+        names = {path.name for path in folder.iterdir() if path.suffix not in (".json", ".sh", ".bat")}
+        others = names - known - {"out", "README.md", ROSTER}
+        return bool(others) or any("/" in name for name in known) or (folder / "out" / "rulings.toml").exists()
+    except OSError:
+        return True
 
 
 def _unsaved(folder: Path, files: Iterable[str]) -> Iterator[Problem]:

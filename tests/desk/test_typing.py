@@ -11,6 +11,7 @@ from pathlib import Path
 from typing import Any
 
 from at_the_desk import Started, few, press, type_ballot, wait_for
+from building import edit_settings
 from tally.desk.entry_log import EntryLog, entry_file
 from tally.desk.typed import Form, TypedBallot
 from tally.folder.election import read_election
@@ -155,6 +156,16 @@ def test_going_on_keeps_a_changed_answer(page: Any, start: Callable[..., Started
     with page.expect_navigation():
         page.click("text=接着下一步")
     assert "149" in (congress / "election.toml").read_text(encoding="utf-8")
+
+
+def test_an_old_page_takes_back_no_later_answer(page: Any, start: Callable[..., Started], congress: Path) -> None:
+    page.goto(start(congress).addresses["desk"])
+    page.click("nav >> text=到会")
+    page.fill('[name="attendance.leave"]', "3")
+    edit_settings(congress, ("= 148", "= 149"))
+    with page.expect_navigation():
+        page.click("text=存好")
+    assert [page.input_value(f'[name="attendance.{key}"]') for key in ("present", "leave")] == ["149", "3"]
 
 
 def test_a_workbook_does_not_make_way_for_nothing(page: Any, start: Callable[..., Started], congress: Path) -> None:

@@ -167,6 +167,8 @@ def take(document: TOMLDocument, questions: Sequence[Question], answers: Answers
         if question.path not in answers and question.kind != "yes":
             continue
         text = answers.get(question.path, "").strip()
+        if text == answers.get(f"shown:{question.path}") != answer_of(document, question):
+            continue  # left alone on this page, and changed elsewhere since it was shown
         try:
             value = _value(question, text)
         except ValueError:

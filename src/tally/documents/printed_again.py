@@ -11,9 +11,10 @@ from xml.etree.ElementTree import ParseError
 
 from tally.documents.exported_again import changed_exports
 from tally.documents.own_claims import false_claims, picked_out
+from tally.documents.own_looks import unusual_looks
 from tally.documents.own_templates import FOLDER as TEMPLATES
 from tally.documents.own_templates import lines_of
-from tally.documents.read_alike import Alike, read_alike, tells
+from tally.documents.read_alike import Alike, other_words, read_alike, tells
 from tally.documents.reprint import again_by, code_of, reprinted
 from tally.domain.installed import edition
 from tally.domain.message import Message, say
@@ -88,7 +89,10 @@ def changed_papers(
         elif name not in expected:
             problems.append(error("T865", name, NOT_OURS, say("移到 out/ 以外；签字的扫描件也放在那里")))
         elif (alike := _alike(folder / name, expected[name])) < Alike.WHOLLY and _is_early(folder / name):
-            found = say("这份会前文书打印以后，候选人名单或设置改过；文书没有动过")
+            found = say(
+                "这份会前文书与现在的候选人名单、设置不符，不能当作结果；打印以后改过名单、设置的，就会这样。它多出的话：{words}",
+                words=other_words(folder / name, expected[name]) or say("没有"),
+            )
             problems.append(warning("T869", name, found, again))
         elif alike < Alike.WHOLLY and _is_of_another_version(folder / name, alike, extra):
             found = SEALED_BEFORE if code_of(name) != SEALING else CODES_HOLD
@@ -174,7 +178,12 @@ def _own_words(
                 "T693", name, found, say("改正或移走模板，重新打印：tally report --only {code}", code=code_of(name))
             )
         other = tuple(f"“{line}”" for line in own)
-        told.append(say("{paper}：{lines}", paper=name, lines=other or say("没有")))
+        alike = list(lines_of(filled[name][0])) == list(lines_of(built_in[name][0]))
+        none = say("没有") if alike else say("没有，但各行的次序、多少或空格不同")
+        told.append(say("{paper}：{lines}", paper=name, lines=other or none))
+        if looks := unusual_looks(filled[name][0], built_in[name][0]):
+            found = say("自备模板里有{looks}：看到的字和数可能与核对过的不同", looks=looks)
+            yield warning("T669", name, found, say("得票和当选人以签了字的公布单（D22）为准"))
     if told:
         found = say("这些文书照自备模板打印，与程序自己的文书不同的话是：{papers}", papers=tuple(told))
         yield warning("T669", TEMPLATES, found, remedy)

@@ -7,12 +7,14 @@ import re
 from collections.abc import Iterable
 from enum import IntEnum
 from itertools import chain
+from pathlib import Path
 from xml.etree.ElementTree import ParseError
 
 from tally.domain.problem import Problems
 from tally.domain.text_file import json_as_written, recoded
 from tally.sheets.package import BROKEN
 
+_QUOTED = 12
 DAMAGED = (*BROKEN, LookupError, TypeError, AttributeError, ParseError, csv.Error, Problems)
 
 
@@ -64,18 +66,30 @@ def tells(suffix: str, content: bytes, values: Iterable[str]) -> bool:
     return all(re.search(rf"(?<![0-9A-Za-z]){re.escape(value)}(?![0-9A-Za-z])", bare) for value in values)
 
 
+def other_words(path: Path, printed: Iterable[bytes]) -> tuple[str, ...]:
+    """Quote the first clauses of a paper that are in none of these printings."""
+    try:
+        texts = [_text(path.suffix, one) for one in (path.read_bytes(), *printed)]
+    except DAMAGED:
+        return ("…",)
+    own, *ours = (re.split(r"(?s)<style.*?</style>|<[^<>]*>|[\n。；]", text) for text in texts)
+    known = {"", *map(str.strip, chain(*ours))}
+    other = [f"“{clause[:80]}”" for clause in dict.fromkeys(map(str.strip, own)) if clause not in known]
+    return (*other[:_QUOTED], "…") if other[_QUOTED:] else tuple(other)
+
+
 def _text(suffix: str, content: bytes) -> str:
     match suffix:
         case ".docx":
             from tally.sheets.word_seen import seen
 
-            return "".join(chain(*seen(content).words))
+            return "\n".join(chain(*seen(content).words))
         case ".xlsx":
             from tally.documents.workbook_seen import shown_cells
 
-            return "".join(shown_cells(content).values())
+            return "\n".join(shown_cells(content).values())
         case ".pdf":
-            return "".join(_pages(content))
+            return "\n".join(_pages(content))
         case _:
             return content.decode("utf-8", "replace")
 

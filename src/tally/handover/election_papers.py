@@ -83,7 +83,8 @@ def _replaced_not_ours(out: Path, root: Path) -> Iterator[Problem]:
         except Problems as refused:
             found = errors_among(refused.problems)
         for one in found:
-            name = (path.parent / Path(one.place).name).relative_to(out).as_posix()
+            below = one.place in (file.relative_to(path.parent).as_posix() for file in path.parent.rglob("*"))
+            name = (path.parent / (one.place if below else Path(one.place).name)).relative_to(out).as_posix()
             yield replace(one, place=name, severity=Severity.WARNING, remedy=say("与签了字的纸对照"))
 
 

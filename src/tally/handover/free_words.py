@@ -1,46 +1,80 @@
-"""Words of people's own about candidates (人写的话) that are sealed with a count and may be taken for its result.
+"""Words of people's own (人写的话) that are printed on the papers of a count and may be taken for its result.
 
-No program can judge all wording, and most of it is honest: it is pointed out, and nobody is accused.
+No program can judge all wording. What has the form that belongs in its place passes; the rest is quoted, and since most
+of it is honest, nobody is accused.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
-from contextlib import suppress
-from pathlib import Path
+from collections.abc import Collection, Iterator, Mapping
 from typing import Any
+from unicodedata import normalize
 
 from tally.domain.message import say
-from tally.domain.problem import Problem, Problems, info, place
+from tally.domain.problem import Problem, info
 from tally.domain.regex import regex
 from tally.folder.election import FILE as ELECTION
-from tally.records.saved_again import MOST_BYTES
-from tally.sheets.workbook import TABLES, open_workbook
+from tally.names.variants import as_simplified
 
-_OF_A_RESULT = regex(r"当选|落选|选上|结果|\d票")
-
-
-def free_words(record: Mapping[str, Any], root: Path) -> Iterator[Problem]:
-    """Name settings for papers that speak of a candidate, and further sheets that tell of one's result (T697)."""
-    names = {_bare(who["name"]) for one in record["contests"] for who in (*one["candidates"], *one["write_ins"])}
-    for text in (*record.get("papers", {}).values(), *(record["election"][key] for key in ("title", "unit", "term"))):
-        if isinstance(text, str) and _bare(text) not in names and any(len(n) > 1 and n in _bare(text) for n in names):
-            yield info("T697", ELECTION, say("印在文书上的这句话是人写的，不能当作结果：“{text}”", text=text))
-    for where, text in _further_sheets(record, root):
-        if _OF_A_RESULT.search(text) and any(name in text for name in names):
-            yield info("T697", where, say("这张工作表里说候选人得票、当选的话是人写的；结果以公布单（D22）为准"))
-
-
-def _further_sheets(record: Mapping[str, Any], root: Path) -> Iterator[tuple[str, str]]:
-    """Yield place and words of the sheets that are named after no contest, in counted workbooks that have several."""
-    own = {contest[key] for contest in record["contests"] for key in ("id", "office")}
-    for path in dict.fromkeys(file["path"] for file in record["inputs"] if file["role"] in ("ballots", "second")):
-        with suppress(Problems, OSError):
-            if Path(path).suffix.lower() not in TABLES and (root / path).stat().st_size <= MOST_BYTES:
-                book = open_workbook(root / path, path)
-                for sheet in (name for name in book.sheet_names if name not in own and len(book.sheet_names) > 1):
-                    yield place(path, sheet), _bare("|".join((sheet, *book.grid(sheet).texts)))
+_OF_A_RESULT = regex("[当落胜入]选|选上|结果|票|[递候]补|更正|无效|作废|取消|[不未没]")
+_ENDING = regex(  # of what places, bodies, posts and letters are called
+    r"(?:中国共产党|中共|街道|政府|中心|书记|主任|主席|代表|干事|经理|助理|人选|会计"
+    r"|[省市州县区旗镇乡村届次会委团部办处室厅堂楼院校学所站局司组长员师民号])+"
+)
+_LONGEST = 6  # letters before such an ending
+_NAME = regex(r"\w{0,4}|\w{1,7}(·\w{1,7}){1,2}")
+_FORMS = {
+    "gender": regex("[男女]?"),
+    "born": regex(r"[-\d./:T年月日]*"),
+    "approval": regex(r"\w{0,6}\W?\d{4}\W?\d+号"),
+    "ethnic_group": regex(
+        "([汉回藏苗彝壮满侗瑶白傣黎佤畲水土羌怒京]|蒙古|维吾尔|布依|朝鲜|土家|哈尼|哈萨克|傈僳|高山|拉祜|东乡|纳西|景颇|柯尔克孜|达斡尔|仫佬|布朗|撒拉"
+        "|毛南|仡佬|锡伯|阿昌|普米|塔吉克|乌孜别克|俄罗斯|鄂温克|德昂|保安|裕固|塔塔尔|独龙|鄂伦春|赫哲|门巴|珞巴|基诺)族?"
+    ),
+}
+_OF_A_PERSON = ("gender", "ethnic_group", "born", "post", "position", "remark")
 
 
-def _bare(text: str) -> str:
-    return "".join(text.split())
+def free_words(record: Mapping[str, Any]) -> Iterator[Problem]:
+    """Quote the settings, and what is told of candidates, that are not known to be ordinary (T697)."""
+    names = voted_on(record)
+    lists = "、".join(dict.fromkeys(file["path"] for file in record["inputs"] if file["role"] == "candidates"))
+    people = (who for contest in record["contests"] for who in contest["candidates"])
+    told = [(key, who.get(key)) for who in people for key in _OF_A_PERSON]
+    for where, texts in ((ELECTION, _settings(record)), (lists or ELECTION, told)):
+        odd = (f"“{text}”" for key, text in texts if text and not _is_ordinary(key, text, names))
+        if quoted := tuple(dict.fromkeys(odd)):
+            yield info("T697", where, say("印在文书上的这些话是人写的，不能当作结果：{texts}", texts=quoted))
+
+
+def voted_on(record: Mapping[str, Any]) -> set[str]:
+    """Return the `letters` of everybody's name."""
+    names = (letters(who["name"]) for one in record["contests"] for who in (*one["candidates"], *one["write_ins"]))
+    return {name for name in names if len(name) > 1}
+
+
+def letters(text: str) -> str:
+    """Return a text as it is read: in one script, and without what stands between its letters."""
+    return as_simplified("".join(filter(str.isalnum, normalize("NFKC", text))))
+
+
+def _settings(record: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
+    yield from ((key, record["election"][key]) for key in ("title", "unit", "term"))
+    yield from ((key, record.get("papers", {}).get(key)) for key in ("place", "superior", "approval", "signed_by"))
+    yield from (("body", contest.get("body")) for contest in record["contests"])
+    for held in record.get("officers", {}).values():
+        yield from (("officer", name) for name in (held if isinstance(held, list) else [held]))
+
+
+def _is_ordinary(key: str, text: str, names: Collection[str]) -> bool:
+    bare, read = "".join(text.split()), letters(text)
+    if key != "title" and _OF_A_RESULT.search(read):
+        return False
+    if key in ("signed_by", "officer") and _NAME.fullmatch(bare):
+        return True
+    if any(name in read for name in names):
+        return False
+    if key in _FORMS:
+        return _FORMS[key].fullmatch(bare) is not None
+    *called, rest = _ENDING.split(read)
+    return key == "title" or (not rest and all(len(one) <= _LONGEST for one in called))  # the title is signed, on D22

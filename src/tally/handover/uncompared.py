@@ -10,11 +10,11 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
-from tally.before.record import is_consulted
+from tally.before.record import is_consulted, read_consulted
 from tally.documents.printed_again import SEALING, WRITTEN
 from tally.documents.read_alike import Alike, read_alike
 from tally.documents.reprint import reprinted
-from tally.domain.message import say
+from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, info, warning
 from tally.records import originals, paper_index, understood
 from tally.records.atomic import SEAL
@@ -57,6 +57,24 @@ def uncompared(record: Mapping[str, Any], out: Path, told: Collection[str]) -> I
     paths = (path for path in sorted(out.rglob("*")) if path not in compared)
     if names := tuple(path.relative_to(out).as_posix() for path in paths if _passes_by_its_name(path, out)):
         yield info("T697", out.name, say("这些文件的内容没有与记录核对，不能当作结果：{files}", files=names))
+
+
+def other_records(record: Mapping[str, Any], out: Path) -> Iterator[Problem]:
+    """Name the records of other commands beside a count (T697): their papers are compared with them alone."""
+    for path in filter(is_consulted, sorted(out.glob("*.json"))):
+        with suppress(Problems):  # one that was changed is named with its papers
+            found = say("这份记录和它的文书不是计票得出的，核验码不包括它们，不能当作选举结果")
+            if told := tuple(_told_in(read_consulted(path), record["attendance"])):
+                found = say("{found}。要注意的有：{places}", found=found, places=told)
+            yield info("T697", path.name, found)
+
+
+def _told_in(kept: Mapping[str, Any], counted: Mapping[str, Any]) -> Iterator[Message | str]:
+    """Yield what hands were raised for, and the figures of a check-in of which no sitting has the count's."""
+    yield from (f"“{motion['subject']}”" for motion in kept.get("motions", ()))
+    sittings = dict.fromkeys((one["total"]["entitled"], one["total"]["present"]) for one in kept.get("sittings", ()))
+    for entitled, present in () if (counted["entitled"], counted["present"]) in sittings else sittings:
+        yield say("应到{entitled}名、实到{present}名（与计票记录不同）", entitled=entitled, present=present)
 
 
 def _compared_in(folder: Path) -> tuple[str, ...]:

@@ -10,13 +10,15 @@ from tally.documents.sealed_folder import script_findings, seal_findings
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, Severity, error, errors_among, info, warning
 from tally.folder.election import FILE as ELECTION
+from tally.handover.counted_books import counted_books
 from tally.handover.election_papers import papers_not_ours
 from tally.handover.free_words import free_words
-from tally.handover.uncompared import uncompared
+from tally.handover.uncompared import other_records, uncompared
 from tally.records import journal
 from tally.records.after_the_count import corrected_elsewhere
 from tally.records.atomic import SEAL
 from tally.records.later_votes import built_on, not_handed_on, rivals, votes_after, with_votes_before
+from tally.records.paper_index import papers_of_a_count
 from tally.records.partial import remark_of
 from tally.records.printed_values import PrintedValue, printed_values, replaced_codes
 from tally.records.publish import out_folder
@@ -99,7 +101,9 @@ def _one_vote(path: Path, election: Path | None) -> Verification:
             problems += corrected_elsewhere(result.record, root)
         if result.holds and folder == out and not damaged:
             problems += uncompared(result.record, out, {one.place for one in problems})
-        problems += (*_warned_of(result), *free_words(result.record, root)) if result.holds else ()
+            problems += other_records(result.record, out)
+        if result.holds:
+            problems += (*_warned_of(result), *free_words(result.record), *counted_books(result.record, root, folder))
     return replace(result, problems=tuple(problems), recounted=result.holds)
 
 
@@ -113,7 +117,10 @@ def _warned_of(result: Verification) -> Iterator[Problem]:
 def _later_vote(root: Path, name: str, *, follows: bool) -> Problem:
     """Say whether a later vote holds (T688), or not (T689; a warning where it `follows` another record)."""
     if not (root / name / OUT / FILE).is_file():
-        return info("T688", name, say("为后来的投票准备的目录，没有计票记录：里面的文件都不是结果"))
+        found = say("为后来的投票准备的目录，没有计票记录：里面的文件都不是结果")
+        if papers := tuple(papers_of_a_count(root / name / OUT)):
+            found = say("{found}。要注意的有：{places}", found=found, places=papers)
+        return info("T688", name, found)
     remedy = say("看是哪一处：tally verify {folder}", folder=(root / name).as_posix())
     try:
         result = _one_vote(root / name / OUT / FILE, None)

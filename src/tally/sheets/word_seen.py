@@ -172,7 +172,9 @@ class _Page:
             self.beside += [(kind, str(len(self.words)), one) for one in _arranged(part)]
             if kind in _FLOWS:
                 self.words += [""] if kind == "p" else []
-                self._read(part, self._look(part, look))
+                self._read(part, inner := self._look(part, look))
+                if kind == "p" and "pPr.numPr.numId" in inner and not self.words[-1].strip():
+                    self.beside.append(("numPr", str(len(self.words))))  # its label is shown, though it has no words
             elif kind in ("t", "instrText", "tab", "br"):
                 told = kind == "instrText" or self.field == "begin"
                 self._write(part.text or " ", {**look, "field": kind} if told else look)

@@ -1,0 +1,79 @@
+"""What counted workbooks show besides what was counted (原件里没有计入的): further sheets, and unusual looks.
+
+Readers are sent to the originals, and those may have been dressed before the count. It is named; nobody is accused.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Mapping
+from contextlib import suppress
+from pathlib import Path
+from tempfile import TemporaryDirectory
+from typing import Any
+
+from tally.ballots.ballot_file import COVER
+from tally.ballots.rulings import SHEET as RULINGS
+from tally.domain.message import say
+from tally.domain.problem import Problem, Problems, info, place
+from tally.domain.regex import regex
+from tally.handover.free_words import letters, voted_on
+from tally.records.originals import original
+from tally.records.saved_again import MOST_BYTES
+from tally.sheets.appearance import appearance, in_words, misleads
+from tally.sheets.table import column_of
+from tally.sheets.workbook import TABLES, Workbook, open_workbook
+
+_BY_EYE = 2 << 20  # bytes, unpacked: some thousand ballots
+_AREA = regex(r"printed:([^!]+)!A1:([A-Z]+)(\d+)")
+_PLAIN = regex("sheet:.*|turned:255 .* ×1")  # a heading written downwards
+
+
+def counted_books(record: Mapping[str, Any], root: Path, beside: Path) -> Iterator[Problem]:
+    """Name both (T697) in the originals `beside` a record; what came since the count is told elsewhere."""
+    books = {file["path"]: file for file in record["inputs"] if file["role"] in ("ballots", "second", "candidates")}
+    for name, file in books.items():
+        with suppress(Problems, OSError), TemporaryDirectory(prefix="tally-") as folder:
+            path = root / name
+            if path.suffix.lower() in TABLES or path.stat().st_size > MOST_BYTES:
+                continue
+            if kept := original(name, file["sha256"], beside):
+                (path := Path(folder, path.name)).write_bytes(kept)
+            book = open_workbook(path, name)
+            for sheet in _further(book, record, file["role"]):
+                if _says_something(book, sheet, voted_on(record)):
+                    found = say("这张工作表里的话和数是人写的，不能当作结果；结果以公布单（D22）为准")
+                    yield info("T697", place(name, sheet), found)
+            traits = appearance(path, _BY_EYE) if file["role"] != "candidates" else None
+            if odd := [trait for trait in traits or () if not _is_plain(trait, book)]:
+                found = say(
+                    "计票时就有{looks}：看到的、打印的可能与格里的字不同。计入的每一票见 proof.xlsx",
+                    looks=in_words(odd),
+                )
+                yield info("T697", name, found)
+
+
+def _further(book: Workbook, record: Mapping[str, Any], role: str) -> list[str]:
+    """Return the sheets, of several, that are neither a contest's own nor that of the rulings."""
+    own = set() if role == "candidates" else {RULINGS}
+    for contest in record["contests"]:
+        piles = {pile["name"].partition(" › ")[2] for pile in contest.get("piles", ())}.intersection(book.sheet_names)
+        own.update(piles or [contest[key] for key in ("office", "id") if contest[key] in book.sheet_names][:1])
+    further = [name for name in book.sheet_names if name not in own]
+    if len(further) < len(book.sheet_names):
+        return further
+    return further if further[1:] and sum(any(book.grid(name).texts) for name in further) > 1 else []
+
+
+def _says_something(book: Workbook, sheet: str, names: Collection[str]) -> bool:
+    """Whether a sheet is more than empty, a cover without candidates, or bare names under a name that says nothing."""
+    texts = {*map(letters, book.grid(sheet).texts)} - {""}
+    if sheet == COVER:
+        return any(name in text for name in names for text in texts)
+    return bool(texts.difference(names)) or (bool(texts) and sheet not in ("人员", "候选人"))
+
+
+def _is_plain(trait: str, book: Workbook) -> bool:
+    if (area := _AREA.fullmatch(trait)) and area[1] in book.sheet_names:
+        rows, right, bottom = book.table(area[1]).rows, column_of(area[2].encode()), int(area[3])
+        return not any(any(row[right if at < bottom else 0 :]) for at, row in enumerate(rows))
+    return not misleads([trait]) or _PLAIN.fullmatch(trait) is not None

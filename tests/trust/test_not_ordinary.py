@@ -16,6 +16,7 @@ from building import a_whole_folder, a_workbook
 from running import tally
 from tally.documents.read_alike import Alike, read_alike
 from tally.handover.free_words import free_words
+from tally.records import journal
 from tally.records.paper_index import note_papers
 from tally.records.store import read_record
 from trust.test_answers import announce, said
@@ -115,7 +116,29 @@ def test_other_records_are_no_result(town: Path) -> None:
     tally("hands", cwd=town)
     tally("checkin", "--out", town / "out", cwd=shutil.copytree(SAMPLES / "checkin", town.with_name("other")))
     told = said(town)
-    assert ("“丁四当选”" in told, "实到148名（与计票记录不同）" in told) == (True, True)
+    assert ("“丁四当选”" in told, "实到148名（与计票记录不同）" in told, "T693" in told) == (True, True, False)
+    (town / "out/举手表决结果.html").write_text("<p>丁四胜出</p>", "utf-8")
+    assert "多出的话：“丁四胜出”" in said(town)
+
+
+def test_a_template_that_came_after_the_seal_vouches_for_no_paper(town: Path) -> None:
+    pytest.importorskip("docxtpl", reason="the extra templates is not installed")
+    report = ("report", "--only", "D10", "--format", "docx")
+    tally(*report, cwd=town)
+    other = shutil.copytree(town, town.with_name("other"))
+    assert tally("seal", cwd=town).status == 0
+    for folder in (town, other):
+        (folder / "templates").mkdir()
+        docx.Document().save(folder / "templates/D10.docx")
+    tally(*report, cwd=other)
+    shutil.copy(next(other.glob("out/D10*.docx")), town / "out")
+    assert "错误 T635  out/D10" in said(town)
+    shutil.copy(town / "election.toml", town / "templates")  # no walk enters another election
+    assert "错误 T635  out/D10" in said(town)
+
+
+def test_nothing_is_ruled_under_a_seal() -> None:
+    assert [one.code for one in journal.seal_problems([{"act": "sealed"}, {"act": "ruled"}])] == ["T695"]
 
 
 def test_a_stranger_below_a_replaced_record_is_named_by_its_own_path(town: Path) -> None:

@@ -110,10 +110,22 @@ def changed_papers(
             problems.append(_saved_again(folder / name, expected[name]))
     return [
         *problems,
+        *_of_other_records(folder, {name: made for name, made in also.items() if name not in names}),
         *changed_exports(record, folder, root),
         *_own_words(record, [path for path in own if path.name not in plain], expected, built_in),
         *_strangers(folder, known, {one for made in expected.values() for one in made}),
     ]
+
+
+def _of_other_records(folder: Path, printed: Mapping[str, Sequence[bytes]]) -> Iterator[Problem]:
+    """Warn of papers of a show of hands, a plan or the like that are not as their record prints them (T693)."""
+    for name, made in printed.items():
+        if (folder / name).is_file() and _alike(folder / name, made) < Alike.WHOLLY:
+            words = other_words(folder / name, made) or say("没有")
+            found = say(
+                "这份文书与它的记录印出来的不同：填写、改动过，或记录后来变了。它多出的话：{words}", words=words
+            )
+            yield warning("T693", name, found, say("与签了字的纸对照"))
 
 
 def _saved_again(path: Path, printed: Sequence[bytes]) -> Problem:

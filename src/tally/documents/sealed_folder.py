@@ -5,24 +5,27 @@ Those may be opened and saved: their bytes differ then, and not what they show.
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+import json
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
+from tally.documents.own_templates import FOLDER as TEMPLATES
 from tally.documents.proof import FILE as PROOF
 from tally.documents.proof import changed_cells
 from tally.domain.installed import edition
 from tally.domain.message import say
-from tally.domain.problem import Problem, Problems, error, warning
+from tally.domain.problem import Problem, Problems, Severity, error, warning
 from tally.folder.election import read_election
 from tally.records.paper_index import papers_before, papers_of_a_count
 from tally.records.publish import RECOUNT, script_problems
 from tally.records.saved_again import SEE_SIGNED
-from tally.records.seal import as_sealed
+from tally.records.seal import as_sealed, read_manifest
 from tally.records.seal_check import check_seal, dressed_up
 from tally.records.understood import EXPORTS
 
 Record = Mapping[str, Any]
+_QUOTED = ("/hands.json", "/checkin.json", "/plan.json")
 
 
 def seal_findings(
@@ -33,9 +36,12 @@ def seal_findings(
     Raises `Problems` (T636) where nothing is sealed.
     """
     count, problems = check_seal(folder, election, public)
+    problems += tuple(_late_templates(folder, election.parent, {problem.place for problem in problems}))
     wrong = {problem.place for problem in papers if problem.code != "T860"}
     printed = (*papers_of_a_count(folder), *papers_before(folder), *EXPORTS)
     fine = {f"{folder.name}/{name}" for name in printed if name not in wrong and (folder / name).is_file()}
+    if any(map(_prints_otherwise, problems)):  # that a paper is as printed now does not say that it is as sealed
+        fine = set()
     told = (
         warning("T635", problem.place, say("文件重新保存过，内容没有变化"), SEE_SIGNED)
         if problem.code == "T635" and problem.place in fine
@@ -43,6 +49,20 @@ def seal_findings(
         for problem in problems
     )
     return count, tuple(dressed_up(problem, folder, election.parent) for problem in told)
+
+
+def _late_templates(folder: Path, root: Path, told: Collection[str]) -> Iterator[Problem]:
+    """Name the templates that are used and not sealed (T636), also where no walk goes, as behind a link."""
+    listed = {file["path"] for file in json.loads(read_manifest(folder))["files"]}
+    for path in sorted((root / TEMPLATES).glob("[DKdk]*.[Dd][Oo][Cc][Xx]")):
+        if (name := f"{TEMPLATES}/{path.name}") not in listed and name not in told:
+            yield warning("T636", name, say("这个模板不在封存清单里"), say("核对它从哪里来"))
+
+
+def _prints_otherwise(problem: Problem) -> bool:
+    """Whether a template, or another record that papers quote, came, went or was changed since the seal."""
+    source = problem.place.startswith(f"{TEMPLATES}/") or problem.place.endswith(_QUOTED)
+    return source and (problem.code == "T636" or problem.severity is Severity.ERROR)
 
 
 def script_findings(folder: Path) -> list[Problem]:

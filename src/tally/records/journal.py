@@ -206,11 +206,11 @@ def against(folder: Path, code: str) -> list[Problem]:
 
 
 def seal_problems(lines: Sequence[Line]) -> list[Problem]:
-    """Say where something was counted or sealed although a seal stood and nobody had reopened it (T695)."""
+    """Say where something was ruled, counted or sealed although a seal stood and nobody had reopened it (T695)."""
     problems, sealed = [], False
     for number, line in enumerate(lines, start=1):
         act = line.get("act")
-        if sealed and act in ("sealed", "counted", "replaced"):
+        if sealed and act in ("sealed", "ruled", "counted", "replaced"):
             found = say("封存以后没有启封，又做了“{act}”：封存清单被人拿走过", act=ACTS[str(act)])
             remedy = say("与纸质封存单（D16）对照；要更正的，先用 tally seal --reopen 写明谁批准、为什么")
             problems.append(error("T695", place(FILE, f"{number}行"), found, remedy))

@@ -22,6 +22,7 @@ from tally.domain.problem import Problem, Problems, warning
 from tally.folder.election import FILE as ELECTION
 from tally.folder.election import read_election
 from tally.records import journal
+from tally.records.no_entry import is_no_entry
 from tally.records.saved_again import changed_since
 from tally.records.store import ENTRIES, FILE
 from tally.records.unused_ballots import MOST_BYTES, MOST_FILES, NO_BALLOTS, rooms
@@ -95,9 +96,10 @@ class _Count:
                 yield path
 
     def _holds_ballots(self, path: Path) -> bool:
-        read = read_ballot_file(self.election, SheetPath(path))
+        read = read_ballot_file(self.election, SheetPath(path), entry=path.suffix.lower() == ".txt")
         codes = {problem.code for problem in read.problems}
-        return any(pile.ballots for pile in read.piles) or bool(read.input and read.refused and not codes & NO_BALLOTS)
+        seems = any(pile.ballots for pile in read.piles) or bool(read.input and read.refused and not codes & NO_BALLOTS)
+        return seems and not is_no_entry(path, refused=bool(read.refused))
 
     def _is_new(self, path: Path) -> bool:
         """Whether no command has read or written a file, and it is none of those counted, saved again."""

@@ -104,6 +104,12 @@ class _Count:
     def against(self, path: Path, shown: str) -> Iterator[Problem]:
         """Yield what another file has against the record."""
         other = read_piles(self.election, [str(path)], scope=Scope.ENTRY)
+        if found := list(self._of_file(other, path, shown)):
+            from tally.records.no_entry import is_no_entry
+
+            yield from () if is_no_entry(path, refused=bool(other.refused)) else found
+
+    def _of_file(self, other: Counted, path: Path, shown: str) -> Iterator[Problem]:
         if other.inputs and other.refused and NO_BALLOTS.isdisjoint(one.code for one in other.problems):
             yield warning("T873", shown, say("这个文件里可能也有选票，没有读入"), _REMEDY)
         elif any(pile.read for piles in other.piles.values() for pile in piles):

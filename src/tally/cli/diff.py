@@ -74,6 +74,8 @@ def _last_replaced(record: Path) -> Path:
     from tally.records.store import read_record
 
     if not (codes := replaced_codes(record.parent)):
+        if kept := tuple(str(path) for path in sorted(record.parent.glob(f"{REPLACED}/*/{record.name}"))):
+            raise MisuseError(say("工作日志说不出最近一次更正，写明与哪一份比较：{records}", records=kept), "OLD")
         root = record.parent.parent
         votes = votes_after(root, read_record(record)["check_code"])
         later = tuple(name for name in votes if replaced_codes(root / name / OUT))

@@ -103,6 +103,10 @@ def _check(folder: Path, path: Path, public: str | None, console: Console) -> No
         console.tell(problems, remarks=True)
         if broken:
             console.show(say("封存清单不符：有{count}处，见上。", count=broken))
+        elif other := len({problem.place for problem in sealed if problem.code in ("T635", "T646")}):
+            console.show(
+                say("封存清单相符：{count}个文件里，{other}个另有说明，其余与封存时相同。", count=count, other=other)
+            )
         else:
             console.show(say("封存清单相符：{count}个文件都与封存时相同。", count=count))
     if broken:

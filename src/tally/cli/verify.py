@@ -39,10 +39,12 @@ def command(
 
     退出状态：0 相符；1 不符。
     """
+    from tally.ballots.paths import SUFFIXES
     from tally.before.record import is_consulted
     from tally.handover.verified_folder import values_on_papers, verify_folder
 
-    words = record or []
+    # Papers print a file's name before its hash; the answer names the file.
+    words = [word for word in record or () if Path(word).suffix.lower() not in {*SUFFIXES, ".toml"}] or record or []
     given_path = words.pop(0) if words and _is_path(words[0]) else None
     if given_path and is_consulted(Path(given_path)):
         _verify_consulted(Path(given_path), console)

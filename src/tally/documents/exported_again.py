@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import csv
+import re
 from collections import Counter
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
@@ -23,6 +24,7 @@ from tally.records import understood
 from tally.records.originals import laid_out
 from tally.records.seal import as_sealed
 
+_STEP = re.compile(" [›?]? ")  # between the steps of a place; GBK has no ›
 OF_BALLOTS = {understood.FILE: "ballots", understood.SHUFFLED: "ballots", understood.CAST: "sp1500-103"}
 
 
@@ -57,7 +59,7 @@ def _held(suffix: str, content: bytes) -> object:
     with suppress(*DAMAGED, RecursionError):
         if suffix == ".csv":
             head, *rows = csv.reader(recoded(content).decode().splitlines())
-            return head, Counter(tuple(cell.lstrip("0") for cell in row) for row in rows)
+            return head, Counter(tuple(_STEP.sub(" ", cell).lstrip("0") for cell in row) for row in rows)
         report = read_json(content)
         ballots = enumerate(map(canonical, report.pop("CVR")), start=1)
         return report, Counter(ballot.replace(b'"snapshot-%d"' % number, b"") for number, ballot in ballots)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
+from contextlib import suppress
 from pathlib import Path
 from typing import Any
 from unicodedata import normalize
@@ -18,17 +19,18 @@ from tally.documents.read_alike import Alike, other_words, read_alike, tells
 from tally.documents.reprint import again_by, code_of, reprinted
 from tally.domain.installed import edition
 from tally.domain.message import Message, say
-from tally.domain.problem import Problem, error, warning
+from tally.domain.problem import Problem, Problems, error, warning
 from tally.records.atomic import SEAL
 from tally.records.left_by_programs import READ, is_for_people, is_left_by_a_program
 from tally.records.originals import FILE as ORIGINALS
-from tally.records.originals import not_originals
+from tally.records.originals import laid_out, not_originals
 from tally.records.paper_index import EARLY, is_as_noted, papers_before, papers_of_a_count, papers_of_others
 from tally.records.printed_values import replaced_codes
 from tally.records.publish import REPLACED
 from tally.records.saved_again import SEE_SIGNED
 from tally.records.seal import as_sealed, journal_is_gone
 from tally.records.store import FILE as RECORD
+from tally.records.store import read_record
 from tally.sheets.appearance import but_for, misleads, new_among, of_package
 from tally.sheets.package import BROKEN
 
@@ -36,11 +38,11 @@ LIKE_OURS = re.compile(r"D\d|当选|公布|公告|结果|名单|名册|报告|�
 # By other commands.
 WRITTEN = frozenset({"proof.xlsx", "ballots.csv", "ballots-shuffled.csv", "agreed.xlsx", "audit-sample.xlsx"})
 NOT_OURS = say("程序没有打印过这样一份文书：不能当作这次选举的")
-COPIED = say("内容与程序打印的一份文书完全相同，只是文件名不同")
+COPIED = say("内容与程序打印的一份文书完全相同，只是文件名或位置不同")
 RENAME = say("多出的副本可以删去；名字在解压时变成乱码的，换一个解压软件再解压一次")
 SEALED_BEFORE = say("封存时核对过，以后没有动过；那时的程序打印出来与现在的略有不同")
 CODES_HOLD = say("上面的校验值都对；其余的字，封存时的程序打印出来与现在的略有不同，没有核对")
-NO_BALLOTS = say("封存时核对过，以后没有动过；留存的原件不在了，上面写的更正不能再核对")
+NO_BALLOTS = say("封存时核对过，以后没有动过；留存的原件不在了或动过，上面写的更正不能再核对")
 NO_JOURNAL = say("公布单上的更正出自工作日志；封存时的日志不在了，这份文书不能再与记录核对")
 OTHER_LOOK = say("字与记录相符，页面样式不是程序打印的：可能有藏起的字，或显示出别的字")
 SEALING = "D16"  # printed once more after sealing, with what that came to: before, there is nothing to compare
@@ -108,12 +110,18 @@ def changed_papers(
             problems.append(error("T693", name, found, again))
         elif name.endswith((".docx", ".xlsx")) and (folder / name).read_bytes() not in expected[name]:
             problems.append(_saved_again(folder / name, expected[name]))
+    rooms = (room for room in folder.glob("*/") if room.name != REPLACED)
+    moved = [room / name for room in rooms for name in (*papers_of_a_count(room), *papers_before(room))]
+    printed = (
+        *expected.values(),
+        *(reprinted(record, moved, root, extra, own_templates=False).values() if moved else ()),
+    )
     return [
         *problems,
         *_of_other_records(folder, {name: made for name, made in also.items() if name not in names}),
         *changed_exports(record, folder, root),
         *_own_words(record, [path for path in own if path.name not in plain], expected, built_in),
-        *_strangers(folder, known, {one for made in expected.values() for one in made}),
+        *_strangers(folder, known, {one for made in printed for one in made}),
     ]
 
 
@@ -218,8 +226,13 @@ def _sources_gone(path: Path, extra: Mapping[str, Any]) -> Message | None:
     if journal_is_gone(extra["sealed"]) and any(path.parent.glob(f"{REPLACED}/*/{RECORD}")):
         return NO_JOURNAL
     folders = (path.parent, *(path.parent / REPLACED / code for code in replaced_codes(path.parent)))
-    kept = all((one / ORIGINALS).is_file() for one in folders)
-    return NO_BALLOTS if extra["corrections"] and as_sealed(path) and not kept else None
+    return NO_BALLOTS if extra["corrections"] and as_sealed(path) and not all(map(_has_originals, folders)) else None
+
+
+def _has_originals(folder: Path) -> bool:
+    with suppress(Problems), laid_out(read_record(folder / RECORD), folder) as kept:
+        return kept is not None
+    return False
 
 
 def _is_early(path: Path) -> bool:

@@ -15,12 +15,12 @@ from tally.handover.election_papers import papers_not_ours
 from tally.handover.free_words import free_words
 from tally.handover.uncompared import other_records, uncompared
 from tally.records import journal
-from tally.records.after_the_count import corrected_elsewhere
+from tally.records.after_the_count import corrected_elsewhere, replaced_since
 from tally.records.atomic import SEAL
 from tally.records.later_votes import built_on, not_handed_on, rivals, votes_after, with_votes_before
 from tally.records.paper_index import papers_of_a_count
 from tally.records.partial import remark_of
-from tally.records.printed_values import PrintedValue, printed_values, replaced_codes
+from tally.records.printed_values import PrintedValue, printed_values, replaced_codes, sealed_as_replaced
 from tally.records.publish import out_folder
 from tally.records.seal import damaged_manifest, elections_below
 from tally.records.store import FILE, parse_record
@@ -74,6 +74,8 @@ def values_on_papers(result: Verification, path: Path, election: Path | None) ->
 
 def _history(out: Path) -> Message:
     """Say which corrections a folder tells of: no code of the record holds them, only the signed announcement does."""
+    if codes := sealed_as_replaced(out):
+        return say("工作日志不在了；按封存清单，此前的记录有 {codes}：与公布单的“更正”一栏对照。", codes=codes)
     if codes := tuple(replaced_codes(out)):
         return say("按这个文件夹，此前的记录依次是 {codes}：公布单的“更正”一栏要与此相同。", codes=codes)
     return say("按这个文件夹，计票以后没有更正：公布单的“更正”一栏要与此相同。")
@@ -97,7 +99,7 @@ def _one_vote(path: Path, election: Path | None) -> Verification:
         problems += journal.against(out, result.record["check_code"])
         if (folder / SEAL).is_file() and (root / ELECTION).is_file() and not damaged:
             problems += _untold(seal_findings(result.record, out, root / ELECTION, papers)[1], problems, out.name, root)
-        elif result.holds:
+        elif result.holds and not replaced_since(path):
             problems += corrected_elsewhere(result.record, root)
         if result.holds and folder == out and not damaged:
             problems += uncompared(result.record, out, {one.place for one in problems})

@@ -6,6 +6,8 @@ Sums may agree although ballots were changed: a vote taken from one ballot and g
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
+from contextlib import nullcontext, suppress
+from dataclasses import replace
 from functools import reduce
 from pathlib import Path
 from typing import Any
@@ -19,17 +21,18 @@ from tally.double_entry.entry import Entry, Typed, read_entry
 from tally.double_entry.reconcile import Difference, Found, Matched
 from tally.folder.election import FILE as ELECTION
 from tally.folder.election import read_election
-from tally.records import journal
+from tally.records.atomic import SEAL
 from tally.records.differences import differences
 from tally.records.originals import laid_out
 from tally.records.plain_words import place_words, ruling_words, value_words
 from tally.records.publish import REPLACED
-from tally.records.relisted import relisted
+from tally.records.relisted import relisted, under_present_ids
 from tally.records.store import FILE, read_record
+from tally.records.succession import succession
 from tally.records.verify import as_collected, inputs_of
 from tally.records.warned import looking_otherwise
 
-_GIVEN = {"entitled", "present", "seats", "printed", "issued"}  # figures that no ballot changes
+_GIVEN = {"entitled", "present", "seats", "printed", "issued", "collected"}  # figures that no mark changes
 Row = tuple[Message | str, tuple[Message, ...], int]  # its name, what was changed, how many of its ballots were not
 
 
@@ -62,6 +65,9 @@ def ballot_changes(
         try:
             election = as_collected(read_election(second / ELECTION), new)
             entries = [relisted(_entry(old, first), read_election(first / ELECTION), election), _entry(new, second)]
+            known = {one["id"] for one in under_present_ids(old, new)["contests"]}
+            if known < {one.id for one in election.contests}:  # a contest was added
+                election = replace(election, contests=tuple(one for one in election.contests if one.id in known))
             compared = compare(election, *entries)
         except Problems:
             return None
@@ -139,38 +145,53 @@ def corrections(folder: Path, record: Mapping[str, Any], *, superseded: int = 0)
     replaced/, what came after it is left out: a later count may have come to the same check code. So it may
     have been replaced several times: 1 is the last of them, 2 the one before.
     """
-    try:
-        replaced = [line["details"] for line in journal.read(folder) if line.get("act") == "replaced"]
-    except Problems:  # no journal
-        return ()
+    replaced = succession(folder)
     found: list[Message] = []
     new, beside = record, folder / REPLACED / record["check_code"] if superseded else folder
     if superseded:
-        ends = [at for at, details in enumerate(replaced) if details.get("old") == record["check_code"]]
+        ends = [at for at, (before, _) in enumerate(replaced) if before == record["check_code"]]
         replaced = replaced[: ends[-superseded] if ends else 0]
     code = record["check_code"]
-    for details in reversed(replaced):
-        if details.get("new") != code:
+    for before, after in reversed(replaced):
+        if after != code:
             continue
-        code = str(details.get("old"))
+        code = before
         old_folder = folder / REPLACED / code
-        old = read_record(old_folder / FILE) if (old_folder / FILE).is_file() else {}
+        old = {}
+        with suppress(Problems) if (folder / SEAL).is_file() else nullcontext():  # the seal names a damaged one
+            old = read_record(old_folder / FILE) if (old_folder / FILE).is_file() else {}
         if old and new:
             ballots = ballot_changes(old, old_folder, new, beside)
-            found[:0] = [_correction(old, new, ballots), *_settings(old, new), *_rulings(old, new)]
+            same = under_present_ids(old, new)
+            found[:0] = [
+                _correction(old, new, ballots),
+                *new_ids(old, new),
+                *_settings(same, new),
+                *_rulings(same, new),
+            ]
         else:  # a correction is not undone by taking its record away
             found.insert(
-                0, say("重新计票（{old} 改为 {new}）：当时的记录不在了，说不出改了什么。", old=code, new=details["new"])
+                0, say("重新计票（{old} 改为 {new}）：当时的记录不在了，说不出改了什么。", old=code, new=after)
             )
         new, beside = old, old_folder
     return tuple(found)
 
 
+def new_ids(old: Mapping[str, Any], new: Mapping[str, Any]) -> Iterator[Message]:
+    """Yield the ids of contests that a correction changed; the figure code changes with them."""
+    for then, now in zip(old["contests"], under_present_ids(old, new)["contests"], strict=True):
+        if then["id"] != now["id"]:
+            yield say("改过的设置：{place} {old}→{new}。", place=(then["office"], "id"), old=then["id"], new=now["id"])
+
+
 def _settings(old: Mapping[str, Any], new: Mapping[str, Any]) -> Iterator[Message]:
     """Yield the settings that a correction changed: two more present may unseat somebody whose votes stay."""
     offices = {contest["id"]: contest["office"] for contest in old["contests"]}
+    if len(old["contests"]) != len(new["contests"]):
+        before, after = (value_words([part["office"] for part in side["contests"]]) for side in (old, new))
+        yield say("改过的设置：{place} {old}→{new}。", place=say("选票类别"), old=before, new=after)
     for one in differences(old, new, known_only=True):
-        if one.path[0] in ("election", "method") or one.path[-1] in _GIVEN:
+        if one.path[0] in ("election", "method", "officers") or (one.path[-1] in _GIVEN and "outcome" not in one.path):
             before, after = value_words(one.first), value_words(one.second)
             yield say("改过的设置：{place} {old}→{new}。", place=place_words(one.path, offices), old=before, new=after)
     then, now = (
@@ -199,7 +220,7 @@ def _correction(old: Mapping[str, Any], new: Mapping[str, Any], ballots: Sequenc
             changed[-1] = say("{one}；{rest}", one=changed[-1], rest=say("同时改动的文件 {files}", files=others))
         return say("重新计票（{old} 改为 {new}）：{changes}。", **codes, changes=tuple(changed))
     if ballots is None:
-        return say("重新计票（{old} 改为 {new}）：改动的文件 {files}，原来的选票没有留存。", **codes, files=files)
+        return say("重新计票（{old} 改为 {new}）：改动的文件 {files}，选票不能逐张比较。", **codes, files=files)
     if looking_otherwise(new, since=old):
         return say(
             "重新计票（{old} 改为 {new}）：计入的符号相同，录入表显示的样子变了，改动的文件 {files}。",

@@ -6,9 +6,10 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from tally.domain.message import Message, say
-from tally.records.ballot_changes import ContestChanges, files_changed
+from tally.records.ballot_changes import ContestChanges, files_changed, new_ids
 from tally.records.differences import Difference, differences
 from tally.records.plain_words import place_words, value_words
+from tally.records.relisted import under_present_ids
 
 SILENT = ("check_code", "inputs", "problems", "report_order", "schema", "votes_before")  # that: by their codes
 _DERIVED = {"piles", "arithmetic", "percent", "report_order", "figure_code"}
@@ -18,7 +19,7 @@ def changes(old: Mapping[str, Any], new: Mapping[str, Any]) -> list[Difference]:
     """Return every field that differs, figures and decisions before files; piles and arithmetic are left out."""
     return [
         difference
-        for difference in differences(old, new)
+        for difference in differences(under_present_ids(old, new), new)
         if difference.path[0] not in SILENT and not _DERIVED & set(difference.path)
     ]
 
@@ -43,9 +44,10 @@ def notice(
     if files := files_changed(old, new):
         lines.append(say("改动过的文件：{files}", files=tuple(files)))
     if ballots is None:
-        lines.append(say("原来的选票没有留存，不能逐张比较。"))
+        lines.append(say("选票不能逐张比较：留存的原件不在了、又保存过，或前后对应不上。"))
     else:
         lines += [say("{sentence}。", sentence=contest.sentence) for contest in ballots]
+    lines += new_ids(old, new)
     found = changes(old, new)
     lines.append(say("数字和结果有{count}处不同：", count=len(found)) if found else say("数字和结果没有不同。"))
     lines += [_line(difference, offices) for difference in found]

@@ -18,6 +18,7 @@ from zipfile import BadZipFile, ZipFile, ZipInfo
 
 FILE = "counted.zip"
 MOST_BYTES = 128 << 20  # all files of an election together; whoever counts more keeps their files by other means
+_REPACKED = "counted/"  # where they lie once the archive was unpacked and its folder packed again
 _UNREADABLE = (OSError, KeyError, EOFError, RuntimeError, BadZipFile, zlib.error)
 
 
@@ -43,11 +44,13 @@ def _inside(path: str) -> str:
 
 
 @contextmanager
-def laid_out(record: Mapping[str, Any], beside: Path) -> Iterator[Path | None]:
+def laid_out(record: Mapping[str, Any], beside: Path, *, exact: bool = True) -> Iterator[Path | None]:
     """Lay a record's originals out as they lay when they were counted, in a folder that goes again; give the election's
-    folder there, None where one of the originals is missing."""
+    folder there, None where one of the originals is missing or, if they have to be `exact`, was saved since."""
     files = {entry["path"]: entry["sha256"] for entry in record["inputs"]}
-    contents = {path: original(path, digest, beside) for path, digest in files.items()}
+    contents = {
+        path: original(path, digest, beside) if exact else _kept(path, beside) for path, digest in files.items()
+    }
     if None in contents.values():
         yield None
         return
@@ -65,17 +68,22 @@ def laid_out(record: Mapping[str, Any], beside: Path) -> Iterator[Path | None]:
 
 def original(path: str, digest: str, beside: Path) -> bytes | None:
     """Return an input as it was counted, None where it was not kept or is not what the record names."""
+    content = _kept(path, beside)
+    return content if content is not None and sha256(content).hexdigest() == digest else None
+
+
+def _kept(path: str, beside: Path) -> bytes | None:
+    name = _inside(path)
     try:
         with ZipFile(beside / FILE) as archive:
-            content = archive.read(_inside(path))
+            return archive.read(name if name in archive.NameToInfo else _REPACKED + name)
     except _UNREADABLE:
         return None
-    return content if sha256(content).hexdigest() == digest else None
 
 
 def not_originals(record: Mapping[str, Any], beside: Path) -> tuple[str, ...]:
     """Return what lies among a record's originals and is none of them: readers are sent there to look at ballots."""
-    counted = {(_inside(entry["path"]), entry["sha256"]) for entry in record["inputs"]}
+    counted = {(top + _inside(entry["path"]), entry["sha256"]) for entry in record["inputs"] for top in ("", _REPACKED)}
     try:
         with ZipFile(beside / FILE) as archive:
             held = [

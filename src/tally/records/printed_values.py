@@ -24,6 +24,7 @@ from tally.records.publish import RECOUNT, REPLACED
 from tally.records.saved_again import SEE_SIGNED, shown_digest
 from tally.records.seal import damaged_manifest, elections_below, files_beside, made_files, read_manifest
 from tally.records.store import FILE, read_record
+from tally.records.succession import succession
 from tally.sheets.appearance import new_in
 
 FEWEST_DIGITS = 8  # of a hash that nobody types to its end
@@ -93,9 +94,13 @@ def printed_values(record: Mapping[str, Any], folder: Path, root: Path) -> Itera
             sha256(as_written((folder / RECOUNT).read_bytes())).hexdigest(),
             say("独立复核脚本 {file} 的校验值", file=RECOUNT),
         )
-    if damaged_manifest(folder):
-        for noted in _known_acts(folder)["sealed"][-1:]:
-            yield PrintedValue(str(noted.get("manifest")), say("日志里记着的封存清单的校验值；清单已损坏，无法核对"))
+    acts = _known_acts(folder)
+    lost = len(acts["sealed"]) > len(acts["reopened"]) and not (folder / SEAL).is_file()
+    if lost or damaged_manifest(folder):
+        for noted in acts["sealed"][-1:]:
+            yield PrintedValue(
+                str(noted.get("manifest")), say("日志里记着的封存清单的校验值；清单已损坏或不在了，无法核对")
+            )
     elif (folder / SEAL).is_file():
         yield PrintedValue(sha256(json_as_written((folder / SEAL).read_bytes())).hexdigest(), say("封存清单的校验值"))
     with suppress(Problems):
@@ -107,20 +112,29 @@ def printed_values(record: Mapping[str, Any], folder: Path, root: Path) -> Itera
             other = json.loads(path.read_bytes())
             if isinstance(other, dict) and "kind" in other and other.get("check_code") == check_code(other):
                 yield PrintedValue(other["check_code"], say("{file} 的核验码", file=path.name))
-    acts = _known_acts(folder)
     yield from _of_earlier_seals(record, folder, {str(noted.get("manifest")) for noted in acts["reopened"]})
-    counted = replaced_codes(folder)
+    counted = (*replaced_codes(folder), *sealed_as_replaced(folder))
     for path in sorted(folder.glob(f"{REPLACED}/*/{FILE}")):
         with suppress(Problems):
             earlier = read_record(path)
             if earlier["check_code"] in counted:  # else somebody has put it there
                 values = (*_of_record(earlier), *_of_inputs(earlier, path.parent, root))
                 yield from (PrintedValue(one.value, one.what, current=False, kept=path.parent) for one in values)
+    yield from (PrintedValue(code, say("计票记录的核验码"), current=False) for code in counted)  # gone since
 
 
 def replaced_codes(folder: Path) -> list[str]:
     """Return the check codes of the records that the journal of an out folder knows to have been replaced."""
-    return [str(noted.get("old")) for noted in _known_acts(folder)["replaced"]]
+    return [old for old, _ in succession(folder)]
+
+
+def sealed_as_replaced(folder: Path) -> tuple[str, ...]:
+    """Return the check codes of the replaced records that a manifest lists, where the journal is gone; in no order."""
+    with suppress(Problems):
+        if not _known_acts(folder)["sealed"]:
+            paths = (Path(file["path"]) for file in json.loads(read_manifest(folder))["files"])
+            return tuple(path.parent.name for path in paths if path.parts[1::2] == (REPLACED, FILE))
+    return ()
 
 
 def _of_inputs(record: Mapping[str, Any], folder: Path, root: Path) -> Iterator[PrintedValue]:

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import replace
+from typing import Any
 
 import numpy as np
 
@@ -22,12 +23,30 @@ Earlier = Mapping[str, tuple[str, int]]  # by each present key, the key and the 
 def relisted(entry: Entry, then: Election, now: Election) -> Entry:
     """Return an entry of the election as it was `then`, with the candidates that it has `now`."""
     old, new = ({one.id: [who.key for who in one.candidates] for one in side.contests} for side in (then, now))
-    lists = {key: _earlier(old[key], new.get(key, old[key])) for key in old}
+    ids = _present_ids(*({one.id: one.office for one in side.contests} for side in (then, now)))
+    lists = {key: _earlier(old[key], new.get(ids[key], old[key])) for key in old}
     return replace(
         entry,
-        batches={key: tuple(_ballots(one, lists[key]) for one in piles) for key, piles in entry.batches.items()},
-        tallied={key: tuple(_figures(one, lists[key]) for one in piles) for key, piles in entry.tallied.items()},
+        batches={ids[key]: tuple(_ballots(one, lists[key]) for one in piles) for key, piles in entry.batches.items()},
+        grids={ids[key]: grids for key, grids in entry.grids.items()},
+        tallied={ids[key]: tuple(_figures(one, lists[key]) for one in piles) for key, piles in entry.tallied.items()},
     )
+
+
+def under_present_ids(old: Mapping[str, Any], new: Mapping[str, Any]) -> Mapping[str, Any]:
+    """Return a replaced record with its contests called as the new one calls them."""
+    ids = _present_ids(*({one["id"]: one["office"] for one in side["contests"]} for side in (old, new)))
+    return {**old} | {
+        part: [{**one, key: ids.get(one[key], one[key])} for one in old[part]]
+        for part, key in (("contests", "id"), ("rulings", "contest"))
+        if part in old
+    }
+
+
+def _present_ids(old: Mapping[str, str], new: Mapping[str, str]) -> dict[str, str]:
+    """An id that has gone is held against the one that has come for the same office."""
+    come = {office: key for key, office in new.items() if key not in old}
+    return {key: key if key in new else come.pop(office, key) for key, office in old.items()}
 
 
 def _earlier(old: list[str], new: list[str]) -> Earlier:

@@ -233,7 +233,10 @@ def _below(file: Path, root: Path) -> str:
     try:
         return file.resolve().relative_to(root.resolve()).as_posix()
     except ValueError:
-        found, remedy = say("输出文件夹不在选举目录里，不能封存"), say("把 out/ 放回选举目录")
+        found, remedy = (
+            say("输出文件夹不在选举目录里（链接不算），不能封存，也不能核对封存"),
+            say("把 out/ 放回选举目录"),
+        )
         raise Problems([error("T636", str(file.parent), found, remedy)]) from None
 
 

@@ -74,6 +74,12 @@ def parse_record(path: Path) -> tuple[dict[str, Any], bytes]:
         if path.with_name(SEAL).is_file():
             found = say("选举已封存，计票记录却不在这个文件夹里")
             raise _refused("T601", path, found, say("从备份取回，或向保管封存文件夹的人要")) from None
+        if path.parent.parent.name == "replaced":
+            found = say("更正以前的这份记录不在这个文件夹里")
+            raise _refused("T601", path, found, say("从备份取回，或向保管封存文件夹的人要")) from None
+        if path.parent.name == "out" and path.parent.with_name(FILE).is_file():
+            remedy = say("把它和文书、日志等程序写出的文件放回 out/，再核对")
+            raise _refused("T601", path, say("计票记录不在 out/ 里，在它的上一层"), remedy) from None
         beside = sorted(path.parent.parent.glob(f"*/{FILE}")) if path.parent.name == "out" else []
         moved = [say("旁边有 {file}：out/ 改过名的，改回来；否则先运行 tally count", file=str(one)) for one in beside]
         raise _refused("T601", path, say("这里没有计票记录"), [*moved, say("先运行 tally count")][0]) from None
@@ -87,21 +93,28 @@ def parse_record(path: Path) -> tuple[dict[str, Any], bytes]:
     except (ValueError, RecursionError) as exception:
         if isinstance(exception, UnicodeDecodeError) and b'"check_code"' in content.replace(b"\0", b""):
             raise _refused("T602", path, say("不是 UTF-8 编码"), say("用记事本另存为 UTF-8，再核对")) from exception
-        raise _refused("T602", path, say("这不是计票记录"), say("重新运行 tally count")) from exception
+        raise _refused("T602", path, say("这不是计票记录"), _anew(path)) from exception
     if not isinstance(record, dict):
-        raise _refused("T602", path, say("这不是计票记录"), say("重新运行 tally count"))
+        raise _refused("T602", path, say("这不是计票记录"), _anew(path))
     if record.get("schema") != SCHEMA:
         found = say("不认识的记录版本 {schema}", schema=str(record.get("schema"))[:20])
         raise _refused("T603", path, found, say("用写出这份记录的版本，或更新的 tally"))
     inputs, contests = record.get("inputs", []), record.get("contests", [])
     if not (isinstance(inputs, list) and isinstance(contests, list) and all(map(_is_input, inputs))):
-        raise _refused("T602", path, say("这不是计票记录"), say("重新运行 tally count"))
+        raise _refused("T602", path, say("这不是计票记录"), _anew(path))
     earlier = {"previous": {"check_code": str}} if record.get("previous") else {}
     missing = list(_missing(record, {**_NEEDED, **earlier}))
     if missing:
         found = say("记录缺少：{parts}", parts=tuple(missing))
-        raise _refused("T605", path, found, say("重新运行 tally count"))
+        raise _refused("T605", path, found, _anew(path))
     return record, content
+
+
+def _anew(path: Path) -> Message:
+    """Say how to come by a record in place of one that is damaged."""
+    if path.name == FILE and path.with_name(SEAL).is_file():
+        return say("从备份取回；没有备份的，在目录的副本里启封、重新计票：核验码与公布单相同，选票和结果就没有变")
+    return say("重新运行 tally count")
 
 
 def _missing(value: object, needed: object, path: str = "") -> Iterator[str]:

@@ -9,6 +9,7 @@ from dataclasses import replace
 from pathlib import Path, PurePath, PurePosixPath
 from typing import Any
 
+from tally.ballots.rulings import FILE as RULINGS
 from tally.counting.canvass import void_before_counting
 from tally.counting.missing import Entered, number_problem, with_collected
 from tally.counting.seen_numbers import Numbers
@@ -22,6 +23,7 @@ from tally.double_entry.entry import read_entry
 from tally.folder.election import FILE, read_election
 from tally.folder.previous import named_files
 from tally.records import journal
+from tally.records.atomic import SEAL
 from tally.records.count_election import count_election
 from tally.records.differences import Difference, differences, is_rounding
 from tally.records.originals import FILE as ORIGINALS
@@ -65,9 +67,29 @@ def verify(path: Path, election: Path | None = None) -> Verification:
     if found.is_file():
         if outdated := outdated_problems(record, found.parent):
             return Verification(record, 0, (*problems, *outdated))
-        return _verified(record, path, found, problems)
-    with laid_out(record, path.parent) as kept:
+        return _by_originals(_verified(record, path, found, problems), path, found)
+    with laid_out(record, path.parent, exact=False) as kept:
         return _verified(record, path, found if kept is None else kept / found.name, problems)
+
+
+def _by_originals(result: Verification, path: Path, election: Path) -> Verification:
+    """Where files changed or came after sealing and no longer give the record, say whether its originals still do."""
+    codes = {problem.code for problem in errors_among(result.problems)}
+    if codes <= {"T607"} or codes & {"T604", "T606"} or not path.with_name(SEAL).is_file():
+        return result
+    with laid_out(result.record, path.parent) as kept:
+        if kept is None or not _verified(result.record, path, kept / election.name, ()).holds:
+            return result
+        late = election.with_name(RULINGS).is_file() and not (kept / RULINGS).exists()
+    remedy = say("移走它，再复核；要照它计的，先启封，重新计票并说明更正")
+    problems = [error("T607", RULINGS, say("计票时没有读这个文件"), remedy)] if late else []
+    problems += result.problems
+    for at, one in enumerate(problems):
+        if one.code == "T607":
+            problems[at] = replace(one, found=say("{found}。用留存的原件重数，与记录没有出入", found=one.found))
+        elif one.code == "T608":
+            problems[at] = replace(one, remedy=say("重新计的不是计票时的那些文件：以签了字的公布单为准"))
+    return replace(result, problems=tuple(problems))
 
 
 def _verified(record: Mapping[str, Any], path: Path, found: Path, problems: Sequence[Problem]) -> Verification:

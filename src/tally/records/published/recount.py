@@ -308,8 +308,8 @@ def lines_of(path: Path) -> dict[str, str]:
 
 def as_counted(entry: Part, folder: Path, kept: Path) -> tuple[Path | None, str]:
     """返回计票时的那个文件，和它若变了要说的话；后来变了的，数留存在 counted.zip 里的原件。"""
-    name, now = entry["path"], folder / entry["path"]
-    files = [one for one in (now, kept / name.replace("../", "__/")) if one.is_file()]
+    name, now, inside = entry["path"], folder / entry["path"], entry["path"].replace("../", "__/")
+    files = [one for one in (now, kept / inside, kept / "counted" / inside) if one.is_file()]  # 或连文件夹重新压缩过
     same = [one for one in files if hashlib.sha256(one.read_bytes()).hexdigest() == entry["sha256"]]
     if not same or same[0] == now:
         return (now, "") if same else (None, f"文件 {name} 没有找到，或与计票时的不同")
@@ -346,10 +346,10 @@ def main(arguments: list[str]) -> int:
 def compare(path: Path, folder: Path, kept: Path) -> list[str]:
     """核对记录的核验码和每个文件，再逐种选票复核；返回每一处不同。"""
     record, wrong, files, roster = json.loads(text := path.read_text("utf-8-sig")), list[str](), dict[str, Path](), None
-    rest = {key: record[key] for key in record if key != "check_code"}
-    whole, own = (json.dumps(one, ensure_ascii=False, sort_keys=True, indent=2) + "\n" for one in (record, rest))
-    print(f"{record['election']['title']}\n核验码 {crockford(own, 10)}（由记录的内容算得）")
-    if "".join(whole.split()) != "".join(text.split()) or crockford(own, 10) != record["check_code"]:
+    whole = {"".join(json.dumps(record, ensure_ascii=coded, sort_keys=True).split()) for coded in (False, True)}
+    own = json.dumps({k: record[k] for k in record if k != "check_code"}, ensure_ascii=False, sort_keys=True, indent=2)
+    print(record["election"]["title"], "\n核验码 ", code := crockford(own + "\n", 10), "（由记录的内容算得）", sep="")
+    if "".join(text.split()) not in whole or code != record["check_code"]:
         wrong.append(f"记录被改动过：里面写的核验码 {record['check_code']} 与内容不符")
     people = [who["name"] for one in record["contests"] for who in (*one["candidates"], *one["write_ins"])]
     TOLD.update((person(NOTE.sub("", one)), NOTE.findall(one)[-1]) for one in people if NOTE.search(one))

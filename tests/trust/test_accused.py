@@ -1,0 +1,197 @@
+"""Of what honest people do with a folder nothing untrue is said."""
+
+from __future__ import annotations
+
+import json
+import os
+import shutil
+import subprocess
+import sys
+from hashlib import sha256
+from pathlib import Path
+from zipfile import ZipFile
+
+import pytest
+
+from building import NAMES, a_whole_folder, a_workbook
+from running import tally
+from tally.records.after_the_count import corrected_elsewhere
+from tally.records.audit import TITLE
+from tally.records.ballot_changes import corrections
+from tally.records.store import read_record
+from trust.test_answers import ANNOUNCEMENT, announce, said
+from trust.test_corrections import TEN, B, numbered
+from trust.test_later_votes import answer, code
+
+RULING = (
+    '[[ruling]]\ncontest = "committee"\nballot = 2\ncolumn = "甲一"\nread_as = "oppose"\nby = "甲"\nreason = "乙"\n'
+)
+
+
+@pytest.fixture(scope="module")
+def corrected(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    town = a_whole_folder(tmp_path_factory.mktemp("corrected") / "town")
+    a_workbook(town / "ballots.xlsx", {"党委委员": numbered(*[B] * 5, *TEN[5:])})
+    announce(town)
+    announce(town, B)
+    for words in ("export --format csv,ballots", "seal"):
+        assert tally(*words.split(), cwd=town).status == 0
+    return town
+
+
+@pytest.fixture
+def town(corrected: Path, tmp_path: Path) -> Path:
+    return shutil.copytree(corrected, tmp_path / "town")
+
+
+def earlier(town: Path) -> Path:
+    return next(town.glob("out/replaced/*/result.json"))
+
+
+def recount(town: Path) -> int:
+    return subprocess.run(
+        [sys.executable, "-S", "out/recount.py"], cwd=town, capture_output=True, check=False
+    ).returncode
+
+
+def saved(path: Path) -> None:
+    with ZipFile(path, "a") as book:
+        book.comment = b"saved"
+
+
+def test_own_tables_and_running_text_are_no_ballots(town: Path) -> None:
+    head = ("票号", *NAMES[:4])
+    a_workbook(town / "样本.xlsx", {"党委委员": [(TITLE,), head, (2,), (5,)]})
+    for name in ("figures.csv", "ballots.csv", "proof.xlsx"):
+        shutil.copy(town / "out" / name, town / f"公开{name}")
+    (town / "记事.txt").write_text("上午,开会\n下午,票号3作废\n", "utf-8")
+    (town / "名单.txt").write_text(f"候选人\n{','.join(NAMES[:4])}\n下午开会\n", "utf-8")
+    (town / "补录.txt").write_text(f"{','.join(head)}\n11,○,○,甲,×\n", "utf-8")
+    for name in ("ballots.xlsx", "candidates.xlsx"):
+        os.utime(town / name, (0, 0))
+    found = corrected_elsewhere(read_record(town / "out/result.json"), town)
+    assert [one.place for one in found if one.code == "T873"] == ["补录.txt"]
+
+
+def test_a_contest_under_another_id_keeps_its_ballots_and_rulings(tmp_path: Path) -> None:
+    (a_whole_folder(tmp_path) / "rulings.toml").write_text(RULING, "utf-8")
+    announce(tmp_path, B)
+    for path in tmp_path.glob("*.toml"):
+        path.write_text(path.read_text("utf-8").replace('"committee"', '"dw"'), "utf-8")
+    announce(tmp_path)
+    paper, notice = (tmp_path / ANNOUNCEMENT).read_text("utf-8"), tally("diff", cwd=tmp_path).out
+    assert [words in paper for words in ("选票没有改动", "committee→dw", "撤回")] == [True, True, False]
+    assert [words in notice for words in ("10张选票都没有改动", "committee→dw", "甲一")] == [True, True, False]
+
+
+def test_replaced_ballots_that_were_saved_in_their_archive(town: Path, tmp_path: Path) -> None:
+    shutil.unpack_archive(earlier(town).with_name("counted.zip"), tmp_path / "counted")
+    saved(tmp_path / "counted/ballots.xlsx")
+    shutil.make_archive(str(earlier(town).with_name("counted")), "zip", tmp_path / "counted")
+    assert answer(town, "verify")[1] & {"T635", "T693", "T859"} == {"T635", "T859"}
+    assert "每个数都与记录相同" in said(town, str(earlier(town)))
+
+
+def test_originals_that_were_packed_again_with_their_folder(town: Path, tmp_path: Path) -> None:
+    shutil.unpack_archive(town / "out/counted.zip", tmp_path / "counted")
+    shutil.make_archive(str(town / "out/counted"), "zip", tmp_path, "counted")
+    saved(town / "ballots.xlsx")
+    assert (answer(town, "verify")[1], recount(town)) == ({"T635", "T860"}, 0)
+
+
+def test_a_ruling_after_the_seal_does_not_overrule_what_was_signed(town: Path) -> None:
+    (town / "rulings.toml").write_text(RULING, "utf-8")
+    told = said(town)
+    assert [words in told for words in ("不符", "没有读这个文件。用留存的原件", "以重新计票为准")] == [
+        True,
+        True,
+        False,
+    ]
+
+
+def test_the_present_record_is_no_rival_of_the_one_it_replaced(town: Path) -> None:
+    assert answer(town, "verify", earlier(town)) == (0, set())
+
+
+def test_papers_sorted_into_a_folder_are_still_the_programs(town: Path) -> None:
+    (town / "out/已签字").mkdir()
+    moved = Path(shutil.move(town / ANNOUNCEMENT, town / "out/已签字"))
+    assert answer(town, "verify") == (0, {"T635", "T884"})
+    moved.write_text("丁四当选", "utf-8")
+    assert "T865" in answer(town, "verify")[1]
+
+
+def test_a_record_that_is_damaged_or_out_of_its_place(town: Path) -> None:
+    (town / "out/result.json").write_text("{", "utf-8")
+    assert "副本里启封" in said(town)
+    for path in list(town.glob("out/*")):
+        shutil.move(path, town)
+    assert "放回 out/" in said(town)
+
+
+def test_an_export_saved_as_gbk_is_neither_changed_nor_the_same_file(town: Path) -> None:
+    path = town / "out/ballots.csv"
+    path.write_bytes(path.read_text("utf-8-sig").encode("gbk", "replace"))
+    assert "1个另有说明" in tally("seal", "--check", cwd=town).out
+
+
+def test_the_script_reads_a_record_with_escaped_letters(town: Path) -> None:
+    path = town / "out/result.json"
+    path.write_text(json.dumps(read_record(path), indent=4), "utf-8")
+    assert recount(town) == 0
+
+
+def test_a_lost_journal_undoes_no_correction(town: Path) -> None:
+    (town / "out/journal.jsonl").unlink()
+    told = said(town, code(town), earlier(town).parent.name) + tally("diff", cwd=town).err
+    assert [words in told for words in ("这是从前的", "没有更正", "没有这个码")] == [True, False, False]
+
+
+def test_the_hash_of_a_lost_manifest_is_known(town: Path) -> None:
+    digest = sha256((town / "out/seal.json").read_bytes()).hexdigest()
+    (town / "out/seal.json").unlink()
+    assert answer(town, "verify", digest)[1] & {"T632", "T861"} == {"T632"}
+
+
+def test_a_hash_is_typed_with_the_name_before_it(town: Path) -> None:
+    assert answer(town, "verify", "ballots.xlsx", sha256((town / "ballots.xlsx").read_bytes()).hexdigest())[0] == 0
+
+
+def test_a_record_deleted_before_the_recount_was_corrected_all_the_same(tmp_path: Path) -> None:
+    announce(a_whole_folder(tmp_path), TEN[0])
+    old = code(tmp_path)
+    (tmp_path / "out/result.json").unlink()
+    announce(tmp_path, B)
+    assert f"{old} 改为" in (tmp_path / ANNOUNCEMENT).read_text("utf-8")
+    assert answer(tmp_path, "verify", old) == (1, {"T862"})
+    assert "从备份取回" in tally("diff", cwd=tmp_path).err
+
+
+def test_a_contest_and_officers_that_were_added_change_no_ballot(tmp_path: Path) -> None:
+    announce(a_whole_folder(tmp_path), B)
+    settings = (tmp_path / "election.toml").read_text("utf-8")
+    added = settings[settings.index("[[contest]]") :].split("\n[")[0]
+    added = added.replace("committee", "discipline").replace("党委", "纪委").replace("candidates.", "others.")
+    (tmp_path / "election.toml").write_text(f'{settings}\n{added}\n[officers]\ncounters = ["罗白云"]\n', "utf-8")
+    names = ("赵一", "钱二", "孙三", "李四")
+    a_workbook(tmp_path / "others.xlsx", {"纪委委员": [("姓名",), *zip(names, strict=True)]})
+    sheets = {"党委委员": numbered(B, *TEN[1:]), "纪委委员": [("票号", *names), *numbered(*TEN)[1:]]}
+    a_workbook(tmp_path / "ballots.xlsx", sheets)
+    announce(tmp_path)
+    paper = (tmp_path / ANNOUNCEMENT).read_text("utf-8")
+    assert all(words in paper for words in ("选票没有改动", "→党委委员、纪委委员", "→罗白云"))
+
+
+def test_a_damaged_earlier_record_leaves_the_recount(town: Path) -> None:
+    earlier(town).write_text("{", "utf-8")
+    told = said(town)
+    assert [words in told for words in ("out/replaced/", "没有出入", "T693")] == [True, True, False]
+
+
+def test_what_was_collected_is_a_setting_and_what_follows_is_none(tmp_path: Path) -> None:
+    a_workbook(a_whole_folder(tmp_path) / "ballots.xlsx", {"党委委员": numbered(*["○×××"] * 10)})
+    tally("count", "ballots.xlsx", cwd=tmp_path)
+    a_workbook(tmp_path / "ballots.xlsx", {"党委委员": numbered(*["○○××"] * 9)})
+    tally("count", "ballots.xlsx", "--collected", "9", cwd=tmp_path)
+    _, *settings = map(str, corrections(tmp_path / "out", read_record(tmp_path / "out/result.json")))
+    assert settings == ["改过的设置：党委委员、收回 10→9。"]

@@ -107,6 +107,19 @@ def test_a_further_sheet_beside_the_candidates(tmp_path: Path) -> None:
     assert (told.count("T697"), "candidates.xlsx › 附" in told) == (1, True)
 
 
+def test_a_result_in_the_head_of_a_page_or_in_an_introduction(tmp_path: Path) -> None:
+    town = shutil.copytree(SAMPLES / "tie", tmp_path / "town")
+    people, ballots = (openpyxl.load_workbook(town / name) for name in ("candidates.xlsx", "ballots.xlsx"))
+    sheet = people.worksheets[0]
+    sheet.cell(2, sheet.cell(1, sheet.max_column + 1, "简历").column, "实得25票")
+    ballots.worksheets[0].oddHeader.center.text = head = f"{sheet['A2'].value}25票当选"
+    people.save(town / "candidates.xlsx")
+    ballots.save(town / "ballots.xlsx")
+    tally("count", "ballots.xlsx", cwd=town)
+    told = said(town)
+    assert ("“实得25票”" in told, head in told) == (True, True)
+
+
 def test_other_records_are_no_result(town: Path) -> None:
     (town / "hands.toml").write_text(
         'schema=1\ntitle="大会"\nunit="镇"\nwhen=2026-11-20T17:00:00\nentitled=9\npresent=9\n[[motion]]\n'

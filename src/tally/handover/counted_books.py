@@ -25,6 +25,7 @@ from tally.sheets.workbook import TABLES, Workbook, open_workbook
 
 _BY_EYE = 2 << 20  # bytes, unpacked: some thousand ballots
 _AREA = regex(r"printed:([^!]+)!A1:([A-Z]+)(\d+)")
+_OF_VOTES = regex("[当落]选|递补|(?<!选)票")
 _PLAIN = regex("sheet:.*|turned:255 .* ×1")  # a heading written downwards
 
 
@@ -43,7 +44,10 @@ def counted_books(record: Mapping[str, Any], root: Path, beside: Path) -> Iterat
                 if _says_something(book, sheet, voted_on(record)):
                     found = say("这张工作表里的话和数是人写的，不能当作结果；结果以公布单（D22）为准")
                     yield info("T697", place(name, sheet), found)
-            traits = appearance(path, _BY_EYE) if file["role"] != "candidates" else None
+            small, listed = path.stat().st_size <= _BY_EYE, file["role"] == "candidates"
+            if small and (notes := tuple(dict.fromkeys(_notes(book, voted_on(record), listed=listed)))):
+                yield info("T697", name, say("这些话是人写的，不能当作结果：{texts}", texts=notes))
+            traits = None if listed else appearance(path, _BY_EYE)
             if odd := [trait for trait in traits or () if not _is_plain(trait, book)]:
                 found = say(
                     "计票时就有{looks}：看到的、打印的可能与格里的字不同。计入的每一票见 proof.xlsx",
@@ -70,6 +74,13 @@ def _says_something(book: Workbook, sheet: str, names: Collection[str]) -> bool:
     if sheet == COVER:
         return any(name in text for name in names for text in texts)
     return bool(texts.difference(names)) or (bool(texts) and sheet not in ("人员", "候选人"))
+
+
+def _notes(book: Workbook, names: Collection[str], *, listed: bool) -> Iterator[str]:
+    """Quote the heads and feet of pages that name a candidate, and what speaks of votes where they are `listed`."""
+    for grid in map(book.grid, book.sheet_names):
+        yield from (f"“{text}”" for text in grid.margins if any(name in letters(text) for name in names))
+        yield from (f"“{text}”" for text in grid.texts if listed and _OF_VOTES.search(letters(text)))
 
 
 def _is_plain(trait: str, book: Workbook) -> bool:

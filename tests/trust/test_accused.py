@@ -163,8 +163,19 @@ def test_a_record_deleted_before_the_recount_was_corrected_all_the_same(tmp_path
     (tmp_path / "out/result.json").unlink()
     announce(tmp_path, B)
     assert f"{old} 改为" in (tmp_path / ANNOUNCEMENT).read_text("utf-8")
-    assert answer(tmp_path, "verify", old) == (1, {"T862"})
+    assert answer(tmp_path, "verify", old) == (1, {"T862", "T697"})  # its ballots lie there without it
     assert "从备份取回" in tally("diff", cwd=tmp_path).err
+
+
+def test_the_ballots_of_a_deleted_record_are_kept(tmp_path: Path) -> None:
+    announce(a_whole_folder(tmp_path), TEN[0])
+    there, ballots = tmp_path / "out/replaced" / code(tmp_path), (tmp_path / "out/counted.zip").read_bytes()
+    backup = (tmp_path / "out/result.json").rename(tmp_path / "backup")
+    a_workbook(tmp_path / "ballots.xlsx", {"党委委员": numbered(B, *TEN[1:])})
+    assert "记录不在了" in tally("count", "ballots.xlsx", cwd=tmp_path).err
+    assert (there / "counted.zip").read_bytes() == ballots
+    backup.rename(there / "result.json")
+    assert "票号1" in tally("diff", cwd=tmp_path).out
 
 
 def test_a_contest_and_officers_that_were_added_change_no_ballot(tmp_path: Path) -> None:

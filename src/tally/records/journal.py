@@ -218,6 +218,12 @@ def seal_problems(lines: Sequence[Line]) -> list[Problem]:
     return problems
 
 
+def last_counted(folder: Path) -> str:
+    """Return the check code of the last count in a folder's journal, "" where there is none."""
+    codes = (code for text in reversed(_texts(_bytes(folder))) for code in _codes([_parsed(text)], "counted"))
+    return next((code for code in codes if code.replace("-", "").isalnum()), "")
+
+
 def _codes(lines: Iterable[Line], act: str) -> set[str]:
     """Return the check codes of every line of an act."""
     details = (line["details"] for line in lines if line.get("act") == act and isinstance(line.get("details"), dict))

@@ -57,11 +57,13 @@ def publish(
             replaced = [journal.Act("replaced", {}, {"old": older["check_code"], "new": record["check_code"]})]
         noted = journal.noted_in(folder, _announced(record))
         moved = _moved(folder, older) if older and replaced else {}
+        orphaned = {} if older else _orphaned(folder, record["check_code"])
         listed, problems = _ballots_listed(record, election, ballots)
         kept = originals.packed(record, election.folder)
         write_together(
             {
                 **moved,
+                **orphaned,
                 **({folder / PROOF: None} if moved else {}),  # it would go on proving the old result
                 folder / originals.FILE: kept,
                 folder / RECOUNT: recount_script(),
@@ -72,7 +74,7 @@ def publish(
         noted += journal.noted_in(folder, [*replaced, _counted(record, asked=asked)])
     problems = (*problems, *(() if kept is not None else (_without_originals(),)))
     old = (*_said_of(moved), *_elsewhere(folder, moved), *votes_left_behind(election)) if moved else ()
-    return folder / FILE, (*problems, *old, *taken_back, *dict.fromkeys(noted))
+    return folder / FILE, (*problems, *old, *map(_record_gone, orphaned), *taken_back, *dict.fromkeys(noted))
 
 
 def _without_originals() -> Problem:
@@ -89,6 +91,19 @@ def _moved(folder: Path, older: Mapping[str, Any]) -> dict[Path, bytes | None]:
     kept: dict[Path, bytes | None] = {there / FILE: canonical(older)}
     kept |= {there / name: (folder / name).read_bytes() for name in names}
     return kept | {folder / name: None for name in names}
+
+
+def _orphaned(folder: Path, code: str) -> dict[Path, bytes]:
+    """Return where the originals of another count are kept whose record was deleted or spoiled."""
+    if not (folder / originals.FILE).is_file() or (last := journal.last_counted(folder)) in ("", code):
+        return {}
+    return {folder / REPLACED / last / originals.FILE: (folder / originals.FILE).read_bytes()}
+
+
+def _record_gone(kept: Path) -> Problem:
+    found = say("上一次计票（{code}）的记录不在了，这一次与它不同；当时的选票留在这里", code=kept.parent.name)
+    remedy = say("从备份把那份 result.json 放到它旁边，才说得出改了什么；旧文书要收回")
+    return warning("T691", "/".join(kept.parts[-3:]), found, remedy)
 
 
 def _elsewhere(folder: Path, moved: Mapping[Path, bytes | None]) -> list[Problem]:

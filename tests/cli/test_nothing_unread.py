@@ -174,3 +174,10 @@ def test_a_trial_tells_why_a_sheet_was_refused(tmp_path: Path) -> None:
     other = [["票号", "赵立夏", "吴芒种"], *([number, "○", "×"] for number in range(1, 11))]
     a_workbook(tmp_path / "a.xlsx", {"党委委员": [*ballot_rows(TEN), [], ["丁四已退出"]], "纪委委员": other})
     assert "丁四已退出" in tally("count", "a.xlsx", "--seats", "3,1", cwd=tmp_path).err
+
+
+@pytest.mark.parametrize(("mark", "said"), [("○" + " " * 22, True), ("　　　○", True), ("○\n\n", True), (" ○ ", False)])
+def test_a_mark_pushed_out_of_its_cell(tmp_path: Path, mark: str, said: bool) -> None:
+    heading, first, *rows = ballot_rows(TEN)
+    a_workbook(a_folder(tmp_path) / "ballots.xlsx", {"党委委员": [heading, (1, mark, *first[2:]), *rows]})
+    assert ("T805  ballots.xlsx › 党委委员 › B2" in counted(tmp_path)) == said

@@ -17,6 +17,8 @@ from tally.api import count, load
 from tally.documents.papers import render_all
 from voting import an_election_folder
 
+pytestmark = pytest.mark.long
+
 SAMPLES = Path(__file__).parents[2] / "sample_ballots"
 
 

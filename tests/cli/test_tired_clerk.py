@@ -13,6 +13,8 @@ from openpyxl import Workbook, load_workbook
 
 from running import Run, tally
 
+pytestmark = pytest.mark.long
+
 SAMPLE = Path(__file__).parents[2] / "sample_ballots" / "congress"
 
 

@@ -23,6 +23,8 @@ from trust.test_answers import ANNOUNCEMENT, announce, said
 from trust.test_corrections import TEN, B, numbered
 from trust.test_later_votes import answer, code
 
+pytestmark = pytest.mark.long
+
 RULING = (
     '[[ruling]]\ncontest = "committee"\nballot = 2\ncolumn = "甲一"\nread_as = "oppose"\nby = "甲"\nreason = "乙"\n'
 )

@@ -20,6 +20,8 @@ from tally.records.store import read_record
 from trust.frauds import in_cell
 from trust.test_recount import ROOT, recount
 
+pytestmark = pytest.mark.long
+
 REVOTE = "next/revote"
 
 

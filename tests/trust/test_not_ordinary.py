@@ -22,6 +22,8 @@ from tally.records.store import read_record
 from trust.test_answers import announce, said
 from trust.test_corrections import TEN, A, B, numbered
 
+pytestmark = pytest.mark.long
+
 SAMPLES = Path(__file__).parents[2] / "sample_ballots"
 
 

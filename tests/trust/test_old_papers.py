@@ -16,6 +16,8 @@ from tally.documents.own_templates import lines_of
 from tally.documents.paper_kinds import BEFORE_THE_VOTE
 from tally.records.paper_index import EARLY
 
+pytestmark = pytest.mark.long
+
 SAMPLE = Path(__file__).parents[2] / "sample_ballots" / "congress"
 
 
@@ -69,7 +71,6 @@ def test_a_paper_changed_by_hand_is_named_and_not_sealed(counted: Path) -> None:
     assert not (counted / "out" / "seal.json").exists()
 
 
-@pytest.mark.long
 @needs_office
 def test_a_paper_saved_again_says_the_same_and_one_with_another_name_does_not(counted: Path) -> None:
     assert tally("report", "--only", "D11", "--format", "xlsx", "--quiet", cwd=counted).status == 0

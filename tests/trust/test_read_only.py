@@ -16,6 +16,8 @@ import pytest
 from building import NAMES, a_whole_folder
 from running import TALLY, Run, tally
 
+pytestmark = pytest.mark.long
+
 MAY_WRITE_ANYWHERE = 1  # Linux: CAP_DAC_OVERRIDE, the right by which no permission binds root
 GIVE_UP = 24  # PR_CAPBSET_DROP
 

@@ -17,6 +17,8 @@ from tally.records.publish import publish
 from tally.records.trial_recount import try_recount
 from trust.test_recount import recount, tally_sheet
 
+pytestmark = pytest.mark.long
+
 HEAD = ("票号", *NAMES, "另选他人1", "另选他人1符号")
 ROWS = [(1, *"○○××", "子一", "○"), *((number, *"○○○×") for number in (2, 3, 4))]
 RULING = (

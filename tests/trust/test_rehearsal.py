@@ -26,6 +26,8 @@ from tally.records.record import make_record
 from tally.records.rehearsal import Ballot, compared, deck, deck_size, expected, rows
 from tally.sheets.grid import grid_of_rows
 
+pytestmark = pytest.mark.long
+
 ROOT = Path(__file__).parents[2]
 
 
@@ -115,7 +117,6 @@ def column(ballots: Sequence[Ballot], at: int) -> list[str]:
     return [ballot.signs[at] for ballot in ballots]
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("size", [40, 200])
 @pytest.mark.parametrize("legend", [L1, L3])
 @pytest.mark.parametrize("seats", ["one", "most"])
@@ -138,7 +139,6 @@ def test_no_two_columns_taken_for_each_other_cancel_out(candidates: int, seats: 
         assert compared(wanted, typed(election, [swapped])), (one, other)
 
 
-@pytest.mark.long
 @pytest.mark.parametrize(("first", "second"), [(2, 2), (3, 2), (5, 3), (9, 7)])
 @pytest.mark.parametrize("size", [40, 148])
 def test_nor_do_columns_of_two_contests(first: int, second: int, size: int) -> None:
@@ -199,7 +199,6 @@ def test_rehearsal_and_official_never_mix(tmp_path: Path) -> None:
     assert tally("rehearse", "--out", folder, "--election", official).status == 1
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("legend", ['"L2"', '"L3"', '{ approve = ["√"], oppose = ["×"], abstain = [""] }'])
 @pytest.mark.parametrize("boxes", [0, 1, 2])
 def test_other_methods_rehearse_too(legend: str, boxes: int, tmp_path: Path) -> None:

@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 
-from building import a_folder
+from building import a_folder, edit_settings
 from paper_cases import write_in_elected
 from running import tally
 from tally.documents.papers import print_papers, render_all
@@ -23,12 +23,7 @@ TEXTS = ("--only", "D11,D12", "--format", "txt,md,html")
 def counted(name: str, tmp_path: Path, *changes: tuple[str, str]) -> Path:
     folder = tmp_path / name
     shutil.copytree(SAMPLES / name, folder, ignore=shutil.ignore_patterns("out"))
-    path = folder / "election.toml"
-    text = path.read_text(encoding="utf-8")
-    for old, new in changes:
-        assert old in text
-        text = text.replace(old, new)
-    path.write_text(text, encoding="utf-8")
+    edit_settings(folder, *changes)
     assert tally("count", folder / "ballots.xlsx", "--election", folder).status in (0, 3)
     assert tally("report", "--election", folder, *TEXTS).status == 0
     return folder

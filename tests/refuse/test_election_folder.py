@@ -7,17 +7,12 @@ from pathlib import Path
 
 import pytest
 
-from building import NAMES, a_folder, a_whole_folder, a_workbook
+from building import NAMES, a_folder, a_whole_folder, a_workbook, edit_settings
 from running import Run, tally
 
 
 def edited(folder: Path, *changes: tuple[str, str]) -> Path:
-    path = folder / "election.toml"
-    text = path.read_text(encoding="utf-8")
-    for old, new in changes:
-        assert old in text
-        text = text.replace(old, new)
-    path.write_text(text, encoding="utf-8")
+    edit_settings(folder, *changes)
     return folder
 
 

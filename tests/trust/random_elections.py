@@ -20,8 +20,8 @@ from typing import Any
 sys.path.insert(0, str(Path(__file__).parents[1]))
 
 from building import a_contest, a_method, an_election, canvassed
+from tally.ballots.ballot_columns import VOID_WORDS
 from tally.ballots.matrix import read_matrix
-from tally.ballots.written_cells import VOID_WORDS
 from tally.counting.rulings import Settled, settle
 from tally.domain.ballot import Batch
 from tally.domain.election import Election, ReducedSeats, Standing, Waiver

@@ -13,6 +13,7 @@ from typing import Any
 
 import numpy as np
 
+from tally.ballots.ballot_columns import BALLOT_COLUMNS
 from tally.ballots.ballot_numbers import plain_numbers
 from tally.ballots.column_grid import WORDS, all_rows, grid_of_stretch, is_coded
 from tally.ballots.headings import Headings, read_headings
@@ -92,7 +93,7 @@ def _plain(file: ColumnFile, stretch: Any, contest: Contest, method: Method, hea
         read = _through_sheet(file, stretch.take(whole_numbers(rows)), 0, contest, method, headings)[0]
         if read.problems or read.tail or read.batch is None or read.batch.ballots != len(rows):
             return None
-        void[rows] = read.batch.void
+        plain.marks[:, rows], void[rows] = read.batch.marks, read.batch.void
         names = tuple(replace(name, ballot=rows[name.ballot]) for name in read.batch.write_ins)
     return Stretch(Batch(contest.id, file.shown, plain.marks, void, names, folded=plain.folded), (), plain.numbers)
 
@@ -143,6 +144,7 @@ def _unfit(grid: Grid, stretch: Any, headings: Headings) -> list[Problem]:
     import pyarrow
 
     texts, problems = texts_of(pyarrow), list[Problem]()
+    by_meaning = [at for kind, at in headings.of_ballot.items() if BALLOT_COLUMNS[kind].meaning]
     for column in headings.read:
         values, name = stretch.column(column), stretch.schema.names[column]
         kind = values.type.value_type if pyarrow.types.is_dictionary(values.type) else values.type
@@ -151,7 +153,7 @@ def _unfit(grid: Grid, stretch: Any, headings: Headings) -> list[Problem]:
             kind in texts
             or column in grid.coded
             or (column == headings.number and pyarrow.types.is_integer(values.type))
-            or column == headings.times
+            or column in by_meaning
             or (not needed and pyarrow.types.is_null(kind))
         ):
             found = say("“{name}”一列的类型是 {kind}", name=name, kind=str(values.type))

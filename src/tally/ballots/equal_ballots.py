@@ -8,8 +8,9 @@ from itertools import pairwise
 
 import numpy as np
 
+from tally.ballots.ballot_columns import UNSURE_TIMES, times_of
 from tally.ballots.foot import Rows
-from tally.ballots.headings import UNSURE_TIMES, Headings, folded
+from tally.ballots.headings import Headings, folded
 from tally.ballots.suspicion import each
 from tally.domain.ballot import Batch, Choice
 from tally.domain.legend import Mark, fold
@@ -22,7 +23,6 @@ from tally.sheets.grid import Grid
 
 MOST_BALLOTS = 10_000_000
 MOST_EQUAL = 1_000_000  # ballots of one sheet, where rows stand for several
-_TIMES = regex(r"([0-9０-９]{1,8})\s*[张份]?")
 _RANGE = regex(  # 1-6, 第1至6号, 1、2、3
     r"第?(?P<first>\d{1,9})号?\s*(?P<sign>[-－—–―~～至到]|\.\.+|…+)\s*第?(?P<last>\d{1,9})号?"
     r"|(?P<list>\d+(\s*[、;；+＋和]\s*\d+)+)号?"
@@ -34,17 +34,17 @@ _SEVERAL = regex(rf"(?:共|计|合计|共计|有|以上|此票)*(?=[×xX*]|.*[�
 _WITHHELD = regex(r"redact|aggregat|\*{2,}", re.IGNORECASE)
 
 
-def with_equal_ballots(
-    grid: Grid, column: int | None, heading: str, rows: Rows, batch: Batch
-) -> tuple[Batch, list[Problem]]:
+def with_equal_ballots(grid: Grid, headings: Headings, rows: Rows, batch: Batch) -> tuple[Batch, list[Problem]]:
     """Return the ballots of `rows` with each as often as the 张数 of its row says (once where it is empty), which is
-    said (T325); `heading` is what stands over the column.
+    said (T325).
 
     Problems: T385 what is no whole number from one, T680 figures under 票数 and the like that may as well say how many
     people each ballot chose.
     """
+    column = headings.of_ballot.get("times")
     if column is None:
         return batch, []
+    heading = grid.text(headings.row, column)
     times = np.array([_times(text) for text in grid.texts], dtype=np.int64)[grid.codes[column, rows]]
     unsure = folded(heading) in UNSURE_TIMES
     several = np.flatnonzero(times != 1)
@@ -82,12 +82,13 @@ def several_in_one(grid: Grid, headings: Headings, rows: Rows, numbers: Sequence
     if headings.number is not None:
         ranges = several_numbers(numbers)
         said |= {int(rows[at]): (headings.number, named, numbers[at]) for at, named in ranges.items()}
+    times = headings.of_ballot.get("times")
     wrong = [
         (row, column, ballots, text)
         for row, (column, ballots, text) in sorted(said.items())
-        if ballots != (_times(grid.text(row, headings.times)) if headings.times is not None else 1)
+        if ballots != (_times(grid.text(row, times)) if times is not None else 1)
     ]
-    return each(wrong, lambda row: _several(grid, headings.times, *row))
+    return each(wrong, lambda row: _several(grid, times, *row))
 
 
 def _several(grid: Grid, times: int | None, row: int, column: int, ballots: int, text: str) -> Problem:
@@ -136,8 +137,7 @@ def several_numbers(numbers: Sequence[str]) -> dict[int, int]:
 
 def _times(text: str) -> int:
     """Return for how many ballots a row stands, nought where the text does not say."""
-    match = _TIMES.fullmatch(text.strip())
-    return int(match[1]) if match else int(not text.strip())
+    return times_of(text.strip()) or 0
 
 
 def _are_choices(texts: Sequence[str], batch: Batch) -> bool:

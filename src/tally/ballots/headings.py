@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 from dataclasses import field
 from functools import lru_cache
 from typing import TypeVar
 
+from tally.ballots.ballot_columns import BALLOT_COLUMNS, SURE_TIMES, UNSURE_TIMES, ballot_column
 from tally.ballots.form_headings import noted_columns
 from tally.domain.election import Contest
 from tally.domain.frozen import frozen
@@ -20,26 +21,7 @@ from tally.sheets.grid import Grid
 K = TypeVar("K")
 
 HEADER_WITHIN = 50
-NUMBER_HEADING, VOID_HEADING, REMARK_HEADING = "票号", "整票无效", "备注"
-TIMES_HEADING = "张数"  # for how many equal ballots a row stands
 WRITE_IN, SIGN = "另选他人", "符号"  # 另选他人1, 另选他人1符号
-NUMBER = frozenset(
-    {"票号", "票號", "选票号", "选票编号", "选票序号", "编号", "ballot", "ballotno", "ballotno.", "ballot#", "ballotid"}
-)
-VOID = frozenset({"整票无效", "void"})
-REMARK = frozenset({"备注", "remark", "remarks"})
-_TIMES = regex(
-    "(同样|相同|一样|同类|重复|代表)?的?选?票?[张份]数|(同样|相同|一样|同类|重复|代表)的?选?票数|重复次数|几张|copies"
-)
-# May also say how many people a ballot chose, or how many votes somebody got.
-UNSURE_TIMES = frozenset({"票数", "人数", "数量", "选票数", "选票数量", "count", "weight", "ballots", "quantity"})
-# The columns that speak of a whole ballot, by kind: the heading that the program writes, and which ones it reads.
-BALLOT_COLUMNS: Mapping[str, tuple[str, Callable[[str], object]]] = {
-    "number": (NUMBER_HEADING, lambda heading: heading in NUMBER),
-    "void": (VOID_HEADING, lambda heading: heading in VOID),
-    "remark": (REMARK_HEADING, lambda heading: heading in REMARK),
-    "times": (TIMES_HEADING, lambda heading: heading in UNSURE_TIMES or _TIMES.fullmatch(heading)),
-}
 COUNTING = frozenset({"序号", "no", "no."})  # the 票号 where there is no other, else never read
 NEVER_READ = frozenset({"行", "已选", "提示"})
 # What a counting table writes down for itself beside the ballots.
@@ -55,21 +37,23 @@ _WRITE_IN = regex(r"(?:另选他?人|另推他人|推荐人选)(\d{0,3})(符号)
 @frozen
 class Headings:
     """Where each heading stands: candidate i in column `candidates[i]`, `names` and `signs` by write-in position,
-    and a field for each kind of `BALLOT_COLUMNS`."""
+    `of_ballot` by the kind of `BALLOT_COLUMNS`."""
 
     row: int
     candidates: tuple[int, ...]
     names: Mapping[int, int] = field(default_factory=dict)
     signs: Mapping[int, int] = field(default_factory=dict)
-    number: int | None = None
-    void: int | None = None
-    remark: int | None = None
-    times: int | None = None
+    of_ballot: Mapping[str, int] = field(default_factory=dict)
 
     @property
-    def of_ballot(self) -> dict[str, int]:
-        """Return those of `BALLOT_COLUMNS` that the sheet has, by the heading that the program writes."""
-        return {heading: at for kind, (heading, _) in BALLOT_COLUMNS.items() if (at := getattr(self, kind)) is not None}
+    def number(self) -> int | None:
+        """Return where 票号 stands."""
+        return self.of_ballot.get("number")
+
+    @property
+    def remark(self) -> int | None:
+        """Return where 备注 stands."""
+        return self.of_ballot.get("remark")
 
     @property
     def read(self) -> tuple[int, ...]:
@@ -97,14 +81,14 @@ def read_headings(grid: Grid, contest: Contest) -> tuple[Headings | None, list[P
     texts = _with_those_above(grid, row)
     noted = noted_columns([*map(folded, texts)])
     numbered = any(ballot_column(folded(text)) == "number" for text in texts)
-    weighed = any(_TIMES.fullmatch(folded(text)) for text in texts)
+    weighed = any(folded(text) in SURE_TIMES for text in texts)
     remarked = any(ballot_column(folded(text)) == "remark" for text in texts)
     for column, text in enumerate(texts):
         heading = folded(text)
         counting = heading in COUNTING and find_person(text, keys) is None
         kind = ballot_column(heading) or ("number" if counting and not numbered else None)
         kind = "remark" if heading in NOTES and not remarked else kind
-        kind = None if kind == "times" and find_person(text, keys) is not None else kind  # 张 is a surname
+        kind = None if kind and find_person(text, keys) is not None else kind  # 张数 may be somebody
         if not heading or heading in NEVER_READ or (counting and numbered):
             problems += unheaded(grid, row, column) if not heading else []
         elif weighed and heading in UNSURE_TIMES and _all_figures(grid, column, range(row + 1, grid.rows)):
@@ -137,7 +121,8 @@ def read_headings(grid: Grid, contest: Contest) -> tuple[Headings | None, list[P
     if any(problem.code in ("T332", "T333") for problem in problems):
         return None, problems
     columns = tuple(people[index] for index in range(len(contest.candidates)))
-    return Headings(row, columns, positions[False], positions[True], **single), problems
+    of_ballot = {kind: single[kind] for kind in BALLOT_COLUMNS if kind in single}
+    return Headings(row, columns, positions[False], positions[True], of_ballot), problems
 
 
 def is_row_sum(grid: Grid, heading: str, column: int, rows: range) -> bool:
@@ -188,16 +173,6 @@ def is_write_in(text: str) -> bool:
     return _WRITE_IN.fullmatch(folded(text)) is not None
 
 
-@lru_cache(maxsize=4096)
-def ballot_column(heading: str) -> str | None:
-    """Return which of `BALLOT_COLUMNS` a folded heading announces, or may announce.
-
-    >>> [ballot_column(text) for text in ("张数", "同样的选票张数", "份数", "票数", "得票数", "票号")]
-    ['times', 'times', 'times', 'times', None, 'number']
-    """
-    return next((kind for kind, (_, heads) in BALLOT_COLUMNS.items() if heads(heading)), None)
-
-
 def _put(places: dict[K, int], key: K, column: int, grid: Grid, row: int, problems: list[Problem]) -> None:
     if key in places:
         problems.append(_twice(grid, row, places[key], column))
@@ -238,7 +213,8 @@ def _stranger(grid: Grid, row: int, column: int, contest: Contest) -> Problem:
         ),
         say(
             "改正姓名；是另一种选票的候选人，移到那种选票的工作表；不是选票内容的，删去这一列。"
-            "规定的列有：票号、张数、另选他人1、另选他人1符号、整票无效、备注"
+            "规定的列有：{columns}、另选他人1、另选他人1符号",
+            columns=tuple(known.heading for known in BALLOT_COLUMNS.values()),
         ),
     )
 

@@ -10,6 +10,7 @@ from collections.abc import Sequence
 import numpy as np
 import numpy.typing as npt
 
+from tally.ballots.ballot_columns import BALLOT_COLUMNS
 from tally.ballots.ballot_numbers import check_numbers, in_short, unlike_numbers
 from tally.ballots.equal_ballots import several_in_one, with_equal_ballots
 from tally.ballots.filled_down import told_of_filling
@@ -33,6 +34,7 @@ from tally.ballots.written_cells import (
     filled,
     read_void,
     read_write_ins,
+    unread_cells,
 )
 from tally.domain.ballot import Batch
 from tally.domain.election import Contest, Method
@@ -100,9 +102,9 @@ def read_matrix(
         numbered = check_numbers(grid, headings.number, rows)
         problems += [problem for problem in numbered if not ((doubles or stretch) and problem.code == "T344")]
     marks, folded, unread = _marks(grid, headings, rows, method, contest.seats)
-    void, unknown = read_void(grid, headings, rows, blank)
+    void, unexplained = read_void(grid, headings, rows)
     write_ins, misread = read_write_ins(grid, headings, rows, blank, contest, method)
-    problems += unread + unknown + misread
+    problems += unread + unread_cells(grid, headings, rows) + unexplained + misread
     numbers = _ballot_numbers(grid, headings, rows)
     problems += several_in_one(grid, headings, rows, numbers or ())
     problems += [] if doubles else against_remarks(grid, headings, rows, marks)
@@ -125,7 +127,7 @@ def read_matrix(
         problems += told_of_untyped(grid, people, lines, marks, contest) or told_of_filling(
             grid, headings, lines, marks
         )
-    batch, weighed = with_equal_ballots(grid, headings.times, _heading(grid, headings), rows, batch)
+    batch, weighed = with_equal_ballots(grid, headings, rows, batch)
     problems += weighed
     if errors_among(weighed):
         return Sheet(None, tuple(problems))
@@ -134,10 +136,6 @@ def read_matrix(
         return Sheet(batch, tuple(problems))
     firsts = batch.first_of_rows()
     return Sheet(batch, tuple(problems), batch.ballots - firsts[len(firsts) - len(tail)], tuple(tail))
-
-
-def _heading(grid: Grid, headings: Headings) -> str:
-    return "" if headings.times is None else grid.text(headings.row, headings.times)
 
 
 def is_mark(text: str, method: Method) -> bool:
@@ -150,7 +148,7 @@ def columns_of(headings: Headings, contest: Contest) -> dict[str, int]:
     columns = {candidate.key: at for candidate, at in zip(contest.candidates, headings.candidates, strict=True)}
     columns |= {f"{WRITE_IN}{position}": at for position, at in headings.names.items()}
     columns |= {f"{WRITE_IN}{position}{SIGN}": at for position, at in headings.signs.items()}
-    return columns | headings.of_ballot
+    return columns | {BALLOT_COLUMNS[kind].heading: at for kind, at in headings.of_ballot.items()}
 
 
 def _ballot_rows(grid: Grid, headings: Headings, blank: Flags, *, stretch: bool) -> tuple[Rows, list[Problem]]:
@@ -217,7 +215,8 @@ def _unmarked(
     """Refuse rows between ballots that may be none, say which numbered rows there count as blank ballots (T684), and
     apart from these refuse rows after the last ballot that nobody may have typed."""
     columns = (*headings.candidates, *headings.names.values(), *headings.signs.values())
-    marked = filled(grid, columns if headings.void is None else (*columns, headings.void), rows, blank)
+    seen = (at for kind, at in headings.of_ballot.items() if BALLOT_COLUMNS[kind].on_the_paper)
+    marked = filled(grid, (*columns, *seen), rows, blank)
     all_approved = method.legend.empty is Mark.APPROVE  # where nothing is drawn
     instead = np.zeros(len(rows), dtype=bool)
     if headings.remark is not None:

@@ -8,7 +8,8 @@ from __future__ import annotations
 import numpy as np
 import numpy.typing as npt
 
-from tally.ballots.headings import NUMBER, Headings, folded
+from tally.ballots.ballot_columns import ballot_column
+from tally.ballots.headings import Headings, folded
 from tally.domain.message import say
 from tally.domain.problem import Problem, error
 from tally.sheets.grid import Grid
@@ -22,7 +23,7 @@ def above_next_table(grid: Grid, headings: Headings, rows: Rows) -> tuple[Rows, 
     named = grid.told(lambda text: folded(text) in names)
     is_heading = grid.marked(named, headings.candidates, rows).sum(axis=0, dtype=np.int16) > 1
     if headings.number is not None:
-        is_heading |= grid.told(lambda text: folded(text) in NUMBER)[grid.codes[headings.number, rows]]
+        is_heading |= grid.told(lambda text: ballot_column(folded(text)) == "number")[grid.codes[headings.number, rows]]
     if not is_heading.any():
         return rows, []
     row = int(rows[int(np.argmax(is_heading))])

@@ -6,7 +6,8 @@ import re
 from collections.abc import Iterator, Sequence
 from unicodedata import normalize
 
-from tally.ballots.headings import HEADER_WITHIN, REMARK, WRITE_IN, ballot_column, folded
+from tally.ballots.ballot_columns import ballot_column
+from tally.ballots.headings import HEADER_WITHIN, WRITE_IN, folded
 from tally.domain.election import Contest, Election
 from tally.domain.kinds import Stage
 from tally.domain.legend import Legend, Mark, fold
@@ -140,7 +141,7 @@ def cut_off(grid: Grid, area: Area) -> list[Problem]:
             heading = folded(grid.text(row, column))
             if ballot_column(heading) in (None, "number") and not heading.startswith(WRITE_IN):
                 break
-            if heading not in REMARK and grid.codes[column, row + 1 : area.last_row + 1].any():
+            if ballot_column(heading) != "remark" and grid.codes[column, row + 1 : area.last_row + 1].any():
                 found = say("“{heading}”一列填有内容，却在写明的范围以外，没有读入", heading=heading[:20])
                 return [warning("T879", grid.place(row, column), found, say("是这些选票的，把范围扩大到这一列"))]
     return []

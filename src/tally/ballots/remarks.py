@@ -15,8 +15,9 @@ from functools import cached_property, lru_cache
 import numpy as np
 import numpy.typing as npt
 
+from tally.ballots.ballot_columns import ballot_column
 from tally.ballots.ballot_numbers import number_key
-from tally.ballots.headings import HEADER_WITHIN, NUMBER, folded
+from tally.ballots.headings import HEADER_WITHIN, folded
 from tally.ballots.suspicion import each
 from tally.domain.ballot import Batch, Choice
 from tally.domain.election import Contest
@@ -223,8 +224,10 @@ def notes_aside(grid: Grid, piles: Sequence[Pile]) -> list[Problem]:
     cells = np.argwhere(telling[grid.codes]).tolist() if telling.any() else []
     notes = [(row, column) for column, row in cells if not void_already(grid.text(row, column), piles)]
     if not notes and (says_void(grid.sheet) or _CHANGED.search(grid.sheet)):
-        for row in grid.rows_with(lambda text: folded(text) in NUMBER, HEADER_WITHIN, digits=False)[:1]:
-            column = next(at for at, text in enumerate(grid.row_texts(row)) if folded(text) in NUMBER)
+        for row in grid.rows_with(lambda text: ballot_column(folded(text)) == "number", HEADER_WITHIN, digits=False)[
+            :1
+        ]:
+            column = next(at for at, text in enumerate(grid.row_texts(row)) if ballot_column(folded(text)) == "number")
             numbers = [text for text in grid.column_texts(column, row + 1) if text.strip()]
             listed = f"{grid.sheet} {' '.join(numbers)}"
             notes = [(row, column)] if numbers and not void_already(listed, piles) else []

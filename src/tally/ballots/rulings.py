@@ -7,8 +7,8 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from pathlib import Path
 from typing import Annotated
 
+from tally.ballots.ballot_columns import VOID_WORDS
 from tally.ballots.ballot_numbers import number_key
-from tally.ballots.written_cells import VOID_WORDS
 from tally.domain.ballot import VoidReason
 from tally.domain.election import Contest, Election, InputFile
 from tally.domain.frozen import frozen

@@ -61,7 +61,7 @@ def _beside(
             # A formula over a wrong range misses by about the same in each row.
             unrelated = 2 * differ.sum() > told.sum() and np.ptp((said - chosen)[told]) > 1
             no_sums = unrelated or (said > len(batch.marks) + written).any()
-            may_be_times = is_total(heading) and headings.times is None and said[told].all()
+            may_be_times = is_total(heading) and "times" not in headings.of_ballot and said[told].all()
             yield replace(problem, severity=Severity.ERROR) if no_sums and may_be_times else problem
 
 

@@ -15,8 +15,8 @@ from typing import IO
 
 import numpy as np
 
+from tally.ballots.ballot_columns import NUMBER_HEADING
 from tally.ballots.ballot_file import BallotFile, read_workbook
-from tally.ballots.headings import NUMBER_HEADING
 from tally.ballots.layouts.layout import is_of
 from tally.domain.ballot import Batch
 from tally.domain.election import Election

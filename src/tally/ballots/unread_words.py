@@ -14,19 +14,11 @@ from functools import cache
 
 import numpy as np
 
+from tally.ballots.ballot_columns import NUMBER_HEADING, REMARK_HEADING, VOID_HEADING, ballot_column
 from tally.ballots.ballot_numbers import number_key
 from tally.ballots.equal_ballots import several_in_remark
 from tally.ballots.form_headings import ACCOUNT, noted_columns
-from tally.ballots.headings import (
-    BOOKKEEPING,
-    HEADER_WITHIN,
-    NUMBER_HEADING,
-    REMARK_HEADING,
-    VOID_HEADING,
-    ballot_column,
-    folded,
-    is_write_in,
-)
+from tally.ballots.headings import BOOKKEEPING, HEADER_WITHIN, folded, is_write_in
 from tally.ballots.pointed_notes import points, texts_around
 from tally.ballots.remarks import BLANK_BALLOT, Cell, Pile, is_settled, says_blank, says_void, void_already
 from tally.ballots.routine_words import is_routine

@@ -8,10 +8,12 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Sequence
 from functools import lru_cache
+from typing import Any
 
 import numpy as np
 import numpy.typing as npt
 
+from tally.ballots.ballot_columns import BALLOT_COLUMNS
 from tally.ballots.headings import WRITE_IN, Headings
 from tally.ballots.other_signs import unread_marks
 from tally.ballots.remarks import DITTO, says_blank
@@ -80,14 +82,6 @@ def _typed(grid: Grid, headings: Headings, rows: Rows, marks: Marks) -> Flags:
     return np.asarray(signs | filled([*headings.names.values(), *headings.signs.values()]).any(axis=0))
 
 
-VOID_WORDS = {
-    "无法辨认": VoidReason.UNREADABLE,
-    "非本次选票": VoidReason.WRONG_FORM,
-    "有记号": VoidReason.MARKED,
-    "破损": VoidReason.DAMAGED,
-    "其他": VoidReason.OTHER,
-    "超选": VoidReason.OVERVOTE,
-}
 Rows = npt.NDArray[np.int64]
 Flags = npt.NDArray[np.bool_]
 
@@ -102,38 +96,40 @@ def filled(grid: Grid, columns: tuple[int, ...], rows: Rows, blank: Flags) -> Fl
     return held
 
 
-def read_void(grid: Grid, headings: Headings, rows: Rows, blank: Flags) -> tuple[npt.NDArray[np.uint8], list[Problem]]:
-    """Return per ballot 0 or the void reason a scrutineer wrote, and what nothing reads (T340)."""
-    void = np.zeros(len(rows), dtype=np.uint8)
-    if headings.void is None:
-        return void, []
-    column, codes = headings.void, grid.codes[headings.void, rows]
-    unread, unexplained = [], []
-    for ballot in np.flatnonzero(~blank[codes]).tolist():
-        row, text = int(rows[ballot]), grid.texts[codes[ballot]].strip()
-        reason = VOID_WORDS.get(fold(text))
-        if reason is None:
-            unread.append((row, text))
-            continue
+def cells_of(grid: Grid, headings: Headings, kind: str, rows: Rows) -> dict[int, Any]:
+    """Return what the filled cells of one of `BALLOT_COLUMNS` mean, by ballot (its index in `rows`); nothing where the
+    sheet has no such column."""
+    if kind not in headings.of_ballot:
+        return {}
+    codes, meaning = grid.codes[headings.of_ballot[kind], rows], BALLOT_COLUMNS[kind].meaning or str
+    meant = {code: meaning(text) for code in grid.used(codes) if (text := grid.texts[code].strip())}
+    ballots = np.flatnonzero(grid.among([*meant])[codes])
+    return dict(zip(ballots.tolist(), map(meant.get, codes[ballots].tolist()), strict=True))
+
+
+def unread_cells(grid: Grid, headings: Headings, rows: Rows) -> list[Problem]:
+    """Refuse the cells of `BALLOT_COLUMNS` that mean nothing, as each column declares it."""
+    unread = [
+        (refusal, (int(rows[ballot]), column))
+        for kind, column in headings.of_ballot.items()
+        if (refusal := BALLOT_COLUMNS[kind].refusal)
+        for ballot, meant in cells_of(grid, headings, kind, rows).items()
+        if meant is None
+    ]
+    return each(unread, lambda one: one[0](grid.place(*one[1]), grid.text(*one[1]).strip()[:20]))
+
+
+def read_void(grid: Grid, headings: Headings, rows: Rows) -> tuple[npt.NDArray[np.uint8], list[Problem]]:
+    """Return per ballot 0 or the void reason a scrutineer wrote; T340 其他 without a 备注 that says what."""
+    void, unexplained = np.zeros(len(rows), dtype=np.uint8), []
+    for ballot, reason in cells_of(grid, headings, "void", rows).items():
+        row = int(rows[ballot])
         if reason is VoidReason.OTHER and not (headings.remark is not None and grid.text(row, headings.remark).strip()):
             unexplained.append(row)
-        void[ballot] = VOID_REASONS.index(reason) + 1
+        void[ballot] = VOID_REASONS.index(reason) + 1 if reason else 0
+    found, remedy = say("整票无效的原因是“其他”，备注却没有写明"), say("在备注写明原因")
     return void, each(
-        unread,
-        lambda cell: error(
-            "T340",
-            grid.place(cell[0], column),
-            say("读不懂整票无效的原因“{text}”", text=cell[1][:20]),
-            say("填：{words}；不是整票无效的留空", words=tuple(VOID_WORDS)),
-        ),
-    ) + each(
-        unexplained,
-        lambda row: error(
-            "T340",
-            grid.place(row, column),
-            say("整票无效的原因是“其他”，备注却没有写明"),
-            say("在备注写明原因"),
-        ),
+        unexplained, lambda row: error("T340", grid.place(row, headings.of_ballot["void"]), found, remedy)
     )
 
 

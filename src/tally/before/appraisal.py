@@ -12,8 +12,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import field
 from pathlib import Path
 
+from tally.ballots.ballot_columns import VOID_WORDS
 from tally.ballots.ballot_numbers import number_key
-from tally.ballots.written_cells import VOID_WORDS
 from tally.before.appraise_file import ABSTAIN, Appraisal, Scale
 from tally.before.counts import read_figures
 from tally.before.groups import given_twice

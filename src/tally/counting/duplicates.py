@@ -6,10 +6,10 @@ from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 
+from tally.ballots.ballot_columns import NUMBER_HEADING
 from tally.ballots.ballot_file import read_ballot_file
 from tally.ballots.ballot_numbers import number_key
 from tally.ballots.columnar import read_block, read_head
-from tally.ballots.headings import NUMBER_HEADING
 from tally.ballots.layouts.layout import is_of
 from tally.counting.copies import Copy, find_copies
 from tally.counting.equal_figures import equal_figures, unchanged_copies

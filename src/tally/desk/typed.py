@@ -6,9 +6,9 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any, TypeGuard
 
-from tally.ballots.headings import NUMBER_HEADING, REMARK_HEADING, SIGN, VOID_HEADING, WRITE_IN
+from tally.ballots.ballot_columns import NUMBER_HEADING, REMARK_HEADING, VOID_HEADING, VOID_WORDS
+from tally.ballots.headings import SIGN, WRITE_IN
 from tally.ballots.remarks import BLANK_BALLOT
-from tally.ballots.written_cells import VOID_WORDS
 from tally.domain.election import Contest
 from tally.domain.frozen import frozen
 from tally.domain.legend import Legend

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from tally.ballots.written_cells import VOID_WORDS
+from tally.ballots.ballot_columns import VOID_WORDS
 from tally.desk.typed import Form, TypedBallot, signs_of
 from tally.domain.ballot import VoidReason
 from tally.domain.election import Contest, Election

@@ -15,8 +15,9 @@ from typing import Any
 
 import numpy as np
 
+from tally.ballots.ballot_columns import NUMBER_HEADING
 from tally.ballots.ballot_file import read_ballot_file
-from tally.ballots.headings import NUMBER_HEADING, read_headings
+from tally.ballots.headings import read_headings
 from tally.ballots.paths import still_open
 from tally.ballots.rulings import left_behind
 from tally.ballots.versions import other_versions

@@ -9,10 +9,10 @@ from collections.abc import Mapping, Sequence
 from types import MappingProxyType
 from typing import TYPE_CHECKING
 
-from tally.ballots.headings import NUMBER_HEADING, REMARK_HEADING, SIGN, VOID_HEADING, WRITE_IN
+from tally.ballots.ballot_columns import NUMBER_HEADING, REMARK_HEADING, VOID_HEADING, VOID_WORDS
+from tally.ballots.headings import SIGN, WRITE_IN
 from tally.ballots.rulings import COLUMNS as RULING_COLUMNS
 from tally.ballots.rulings import SHEET as RULINGS
-from tally.ballots.written_cells import VOID_WORDS
 from tally.documents.ballot_sheets import cell_value, sheet_title
 from tally.documents.entry_cover import add_cover
 from tally.documents.printed_sheets import dress, print_on_a4, print_side_by_side

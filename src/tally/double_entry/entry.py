@@ -11,12 +11,12 @@ from typing import Protocol
 
 import numpy as np
 
+from tally.ballots.ballot_columns import TIMES_HEADING, VOID_HEADING, meanings
 from tally.ballots.ballot_numbers import number_key
-from tally.ballots.headings import SIGN, TIMES_HEADING, VOID_HEADING, WRITE_IN
+from tally.ballots.headings import SIGN, WRITE_IN
 from tally.ballots.rulings import Rulings
-from tally.ballots.written_cells import VOID_WORDS
 from tally.counting.piles import Counted, Scope, read_piles
-from tally.domain.ballot import VOID_REASONS, Batch, Choice, WriteIn
+from tally.domain.ballot import Batch, Choice, WriteIn
 from tally.domain.count import AnyPile, Tallied
 from tally.domain.election import Contest, Election, InputFile
 from tally.domain.frozen import frozen
@@ -29,7 +29,6 @@ from tally.sheets.table import Table
 
 _MARKS: Mapping[Hashable, str] = {Mark.APPROVE: "赞成", Mark.OPPOSE: "不赞成", Mark.ABSTAIN: "弃权"}
 _SIGNS: Mapping[Hashable, str] = {Choice.APPROVED: "赞成", Choice.OTHER: "不赞成", Choice.DOUBTFUL: "无法辨认"}
-_VOID: Mapping[Hashable, str] = {VOID_REASONS.index(reason) + 1: word for word, reason in VOID_WORDS.items()}
 
 
 class Side(Protocol):
@@ -112,19 +111,13 @@ class Entry:
     per_file: bool = False
     tallied: Mapping[str, tuple[Tallied, ...]] = field(default_factory=dict)
 
-    def weighed(self, contest: Contest) -> bool:
-        """Whether some row of a contest stands for several ballots."""
-        return any(batch.nth is not None for batch in self.batches.get(contest.id, ()))
-
-    def ballots(self, contest: Contest, positions: int, *, weighed: bool = False) -> tuple[Typed, ...]:
-        """Return a contest's rows in their order, each with `positions` write-in positions, with `weighed` each with
-        the number of ballots it stands for."""
+    def ballots(self, contest: Contest, columns: tuple[str, ...]) -> tuple[Typed, ...]:
+        """Return a contest's rows in their order, with what they hold in the columns of `compared_columns`."""
         piles = enumerate(zip(self.batches.get(contest.id, ()), self.grids.get(contest.id, ()), strict=True))
-        columns = columns_of(contest, positions, weighed=weighed)
         return tuple(
             replace(ballot, pile=number if self.per_file else 0)
             for number, (batch, grid) in piles
-            for ballot in _typed(batch, grid, columns, positions)
+            for ballot in _typed(batch, grid, columns)
         )
 
     def piles(self, contest: Contest) -> tuple[AnyPile, ...]:
@@ -147,12 +140,6 @@ class Entry:
             grids={key: tuple(grid for _, grid in found) for key, found in pairs.items()},
             files=tuple(file for file in self.files if file.path not in files),
             tallied={key: tuple(pile for pile in piles if others(pile.name)) for key, piles in self.tallied.items()},
-        )
-
-    def write_in_positions(self, contest: Contest) -> int:
-        """Return the highest write-in position that holds a name."""
-        return max(
-            (write_in.position for batch in self.batches.get(contest.id, ()) for write_in in batch.write_ins), default=0
         )
 
 
@@ -199,12 +186,40 @@ def read_entries(election: Election, first: Sequence[str], second: Sequence[str]
     return entries[0], entries[1]
 
 
-def columns_of(contest: Contest, positions: int, *, weighed: bool = False) -> tuple[str, ...]:
-    """Return the columns that are compared, in the order of `Typed.content`: candidates, write-in positions, void, with
-    `weighed` the number of ballots a row stands for."""
+def compared_columns(contest: Contest, *entries: Entry) -> tuple[str, ...]:
+    """Return the columns in which entries are compared: the write-in positions and `BALLOT_COLUMNS` that any uses."""
+    piles = [
+        pile
+        for entry in entries
+        for pile in zip(entry.batches.get(contest.id, ()), entry.grids.get(contest.id, ()), strict=True)
+    ]
+    positions = max((name.position for batch, _ in piles for name in batch.write_ins), default=0)
+    used = [
+        column for column, means in meanings().items() if any({*_meant(*pile, column)} - {means("")} for pile in piles)
+    ]
+    return columns_of(contest, positions, used)
+
+
+def columns_of(contest: Contest, positions: int, used: Container[str]) -> tuple[str, ...]:
+    """Return columns in the order of `Typed.content`: candidates, write-in positions, 整票无效, others if `used`."""
     written = [f"{WRITE_IN}{position}{what}" for position in range(1, positions + 1) for what in ("", SIGN)]
-    times = (TIMES_HEADING,) if weighed else ()
-    return (*(candidate.key for candidate in contest.candidates), *written, VOID_HEADING, *times)
+    of_ballot = [column for column in meanings() if column in used or column == VOID_HEADING]
+    return (*(candidate.key for candidate in contest.candidates), *written, *of_ballot)
+
+
+def positions_among(columns: Sequence[str]) -> int:
+    """Return how many write-in positions the columns of `columns_of` have."""
+    return sum(column.startswith(WRITE_IN) for column in columns) // 2
+
+
+def _meant(batch: Batch, grid: Grid, column: str) -> list[Hashable]:
+    """Return for each ballot what it has in one of `BALLOT_COLUMNS`."""
+    means, at = meanings()[column], batch.columns.get(column)
+    if at is None or batch.rows is None:
+        return [means("")] * batch.ballots
+    codes = grid.codes[at, batch.rows[: batch.ballots - batch.unlisted]]
+    meant = {code: means(grid.texts[code].strip()) for code in grid.used(codes)}
+    return [*map(meant.get, codes.tolist()), *[means("")] * batch.unlisted]
 
 
 def heading(column: str, contest: Contest) -> str:
@@ -212,14 +227,15 @@ def heading(column: str, contest: Contest) -> str:
     return next((candidate.name for candidate in contest.candidates if candidate.key == column), column)
 
 
-def _typed(batch: Batch, grid: Grid, columns: tuple[str, ...], positions: int) -> list[Typed]:
+def _typed(batch: Batch, grid: Grid, columns: tuple[str, ...]) -> list[Typed]:
     names: dict[int, list[WriteIn]] = defaultdict(list)
     for write_in in batch.write_ins:
         names[write_in.ballot].append(write_in)
-    empty: list[Hashable] = [None, int(Choice.UNMARKED)] * positions
+    empty: list[Hashable] = [None, int(Choice.UNMARKED)] * positions_among(columns)
     numbers = dict(batch.typed_numbers()) if batch.numbers else dict.fromkeys(batch.first_of_rows(), "")
     ends = [*list(numbers)[1:], batch.ballots]
-    marks, void = batch.marks.T.tolist(), batch.void.tolist()
+    marks, after = batch.marks.T.tolist(), columns[len(batch.marks) + len(empty) :]
+    of_ballot = [*zip(*(_meant(batch, grid, column) for column in after), strict=True)]
     doubtful = set(np.flatnonzero((batch.marks >= Mark.ILLEGIBLE).any(axis=0)).tolist())
     typed = []
     for (at, number), end in zip(numbers.items(), ends, strict=True):
@@ -228,8 +244,7 @@ def _typed(batch: Batch, grid: Grid, columns: tuple[str, ...], positions: int) -
             written = list(empty)
             for name in names[at]:
                 written[2 * name.position - 2 : 2 * name.position] = [name.key or "?", int(name.choice)]
-        times = (end - at,) if columns[-1] == TIMES_HEADING else ()
-        ballot = Typed(number, columns, (*marks[at], *written, void[at], *times), batch, grid, at, times=end - at)
+        ballot = Typed(number, columns, (*marks[at], *written, *of_ballot[at]), batch, grid, at, times=end - at)
         typed.append(_with_signs(ballot) if at in doubtful else ballot)
     return typed
 
@@ -246,10 +261,8 @@ def _with_signs(ballot: Typed) -> Typed:
 
 def meaning(column: str, value: Hashable) -> str:
     """Say what a layout without a cell of its own for a column holds there."""
-    if column == VOID_HEADING:
-        return _VOID.get(value, "")
-    if column == TIMES_HEADING:
-        return str(value)
+    if column in meanings():
+        return "1" if column == TIMES_HEADING else ""
     if column.startswith(WRITE_IN):
         words: Mapping[Hashable, str] = _SIGNS if column.endswith(SIGN) else {value: str(value or "")}
         return words.get(value, "")

@@ -12,11 +12,11 @@ from collections import Counter, defaultdict, deque
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from enum import StrEnum
 
-from tally.ballots.headings import NUMBER_HEADING, REMARK_HEADING
+from tally.ballots.ballot_columns import NUMBER_HEADING, REMARK_HEADING
 from tally.domain.election import Contest
 from tally.domain.frozen import frozen
 from tally.double_entry.alignment import GAP, Pair, align, differing
-from tally.double_entry.entry import Entry, Side, Typed, columns_of, heading
+from tally.double_entry.entry import Entry, Side, Typed, compared_columns, heading
 
 
 class Difference(StrEnum):
@@ -96,10 +96,8 @@ class Matched:
 
 def matched_ballots(contest: Contest, first: Entry, second: Entry) -> Matched:
     """Pair the ballots of one contest by 票号 and by content; the pairing that leaves fewer differences stands."""
-    positions = max(first.write_in_positions(contest), second.write_in_positions(contest))
-    weighed = first.weighed(contest) or second.weighed(contest)
-    columns = columns_of(contest, positions, weighed=weighed)
-    a, b = (entry.ballots(contest, positions, weighed=weighed) for entry in (first, second))
+    columns = compared_columns(contest, first, second)
+    a, b = first.ballots(contest, columns), second.ballots(contest, columns)
     numbered = all(ballot.number for ballot in (*a, *b))
     pairs = by_number(a, b) if numbered else by_position(a, b)
     plans = [Plan(contest, columns, a, b, tuple(pairs), numbered)]

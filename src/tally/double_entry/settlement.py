@@ -7,14 +7,18 @@ from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import TypeVar
 
+from tally.ballots.ballot_columns import (
+    NUMBER_HEADING,
+    REMARK_HEADING,
+    meanings,
+)
 from tally.ballots.ballot_numbers import number_key
-from tally.ballots.headings import NUMBER_HEADING, REMARK_HEADING, SIGN, TIMES_HEADING, VOID_HEADING, WRITE_IN, folded
+from tally.ballots.headings import SIGN, WRITE_IN, folded
 from tally.ballots.layouts.layout import Setting
 from tally.ballots.layouts.tally_sheet import tally_sheet
 from tally.ballots.matrix import read_matrix
 from tally.ballots.remarks import says_blank
 from tally.ballots.rulings import read_rulings
-from tally.ballots.written_cells import VOID_WORDS
 from tally.domain.count import Tallied
 from tally.domain.election import Contest, Election, InputFile
 from tally.domain.frozen import frozen
@@ -23,7 +27,7 @@ from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, error, errors_among, place, refuse, warning
 from tally.domain.ruling import Ruling
 from tally.double_entry.compare import Comparison
-from tally.double_entry.entry import Entry, Side, Typed, columns_of, fingerprint, heading, meaning
+from tally.double_entry.entry import Entry, Side, Typed, columns_of, fingerprint, heading, meaning, positions_among
 from tally.double_entry.reconcile import Difference, Found, Matched
 from tally.double_entry.team_entry import TEAM, MatchedTeams, Team, team_fingerprint, team_rows
 from tally.folder.columns import Column, Row, read_rows
@@ -189,10 +193,8 @@ def _fits(found: Found, text: str, election: Election) -> bool:
         return bool(text) if found.column == TEAM else text.isdecimal() and len(text) < 10
     if found.column == NUMBER_HEADING:
         return bool(text)
-    if found.column == TIMES_HEADING:
-        return not text or text.isdecimal()
-    if found.column == VOID_HEADING:
-        return not text or fold(text) in VOID_WORDS
+    if means := meanings().get(found.column):
+        return means(text) is not None
     if found.column.startswith(WRITE_IN) and not found.column.endswith(SIGN):
         return True
     sign_of_name = found.column.startswith(WRITE_IN)
@@ -203,9 +205,8 @@ def _fits(found: Found, text: str, election: Election) -> bool:
 def _agreed(matched: Matched, settled: Mapping[int, str], election: Election, problems: list[Problem]) -> Agreed | None:
     contest = matched.contest
     typed = next((ballot.columns for pair in matched.pairs for ballot in pair if ballot), ())
-    written = sum(column.startswith(WRITE_IN) for column in typed)
-    positions, weighed = max(written // 2, contest.writein_boxes), TIMES_HEADING in typed
-    columns = (NUMBER_HEADING, *columns_of(contest, positions, weighed=weighed), REMARK_HEADING)
+    positions = max(positions_among(typed), contest.writein_boxes)
+    columns = (NUMBER_HEADING, *columns_of(contest, positions, typed), REMARK_HEADING)
     rows = [
         _no_longer_blank(
             tuple(overrides.get(column, _text(ballot, column, election)) for column in columns), columns, contest

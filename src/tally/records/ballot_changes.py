@@ -12,7 +12,7 @@ from functools import reduce
 from pathlib import Path
 from typing import Any
 
-from tally.ballots.headings import NUMBER_HEADING, TIMES_HEADING
+from tally.ballots.ballot_columns import NUMBER_HEADING, TIMES_HEADING
 from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
 from tally.domain.problem import Problems

@@ -11,7 +11,7 @@ from tally.ballots.ballot_numbers import number_key
 from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, warning
-from tally.double_entry.entry import Entry, read_entry
+from tally.double_entry.entry import Entry, compared_columns, read_entry
 from tally.records import journal
 from tally.records.originals import laid_out
 from tally.records.store import FILE, as_typed
@@ -64,8 +64,8 @@ def _renumbered(older: Record, root: Path, record: Record, election: Election) -
     """Warn where the marks that were ruled on have left their 票号 and turned up under another."""
     entries = _entry(election, older, root), _entry(election, record, election.folder)
     for contest in election.contests:
-        positions = max(entry.write_in_positions(contest) for entry in entries)
-        old, new = ({one.key: one.content for one in entry.ballots(contest, positions)} for entry in entries)
+        columns = compared_columns(contest, *entries)
+        old, new = ({one.key: one.content for one in entry.ballots(contest, columns)} for entry in entries)
         changed = {key: content for key, content in new.items() if old.get(key) != content}
         arrived = {*changed.values()}
         moved = {key[1] for key in changed if old.get(key) in arrived}

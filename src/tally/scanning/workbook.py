@@ -10,8 +10,9 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import field
 from typing import TYPE_CHECKING, Any
 
+from tally.ballots.ballot_columns import NUMBER_HEADING, REMARK_HEADING, VOID_HEADING
 from tally.ballots.ballot_file import SCANNED_PAGES
-from tally.ballots.headings import NUMBER_HEADING, REMARK_HEADING, SIGN, VOID_HEADING, WRITE_IN
+from tally.ballots.headings import SIGN, WRITE_IN
 from tally.ballots.remarks import BLANK_BALLOT
 from tally.ballots.rulings import PICTURE
 from tally.ballots.rulings import SHEET as RULINGS

@@ -11,9 +11,10 @@ from collections.abc import Iterator, Mapping, Sequence
 
 import numpy as np
 
+from tally.ballots.ballot_columns import BALLOT_COLUMNS
 from tally.ballots.foot import above_foot
 from tally.ballots.form_headings import NUMBERED, noted_columns
-from tally.ballots.headings import BALLOT_COLUMNS, COUNTING, WRITE_IN, folded, is_write_in
+from tally.ballots.headings import COUNTING, WRITE_IN, folded, is_write_in
 from tally.ballots.layouts.arranging import Matrix
 from tally.ballots.layouts.layout import (
     ABSTAIN,

@@ -6,6 +6,7 @@ from collections.abc import Mapping, Sequence
 
 import numpy as np
 
+from tally.ballots.ballot_columns import BALLOT_COLUMNS
 from tally.ballots.ballot_numbers import in_short, number_key, unlike_numbers
 from tally.ballots.foot import above_foot, ballots_above
 from tally.ballots.headings import WRITE_IN, double_column, folded, unheaded
@@ -31,6 +32,8 @@ from tally.sheets.grid import Grid
 
 SIGNS = frozenset({"符号", "画票", "意见", "标记", "票", "选择", "mark", "sign", "vote"})
 NEEDED = ("number", "person", "sign")
+# Here 整票无效 is a row of its own, and 票数 beside a mark may be that mark's votes.
+_BESIDE = tuple(kind for kind in BALLOT_COLUMNS if kind not in ("number", "void", "times"))
 
 
 def long(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[Part]:
@@ -83,7 +86,7 @@ def headings_of(grid: Grid) -> tuple[int | None, dict[str, int]]:
         places: dict[str, int] = {}
         for column, text in enumerate(grid.row_texts(row)):
             kind = "sign" if folded(text) in SIGNS else kind_of(text)
-            if kind in (*NEEDED, "contest", "remark"):
+            if kind in (*NEEDED, "contest", *_BESIDE):
                 places.setdefault(kind, column)
         if all(kind in places for kind in NEEDED):
             return row, places
@@ -118,7 +121,9 @@ def _part(grid: Grid, contest: Contest, rows: np.ndarray, row: int, places: dict
     first: dict[int | str, int] = {}  # a 票号 as it is compared → its ballot
     order: list[int] = []
     cells: dict[tuple[int, str], int] = {}
-    remarks: dict[int, int] = {}  # a ballot → the first of its rows with a 备注
+    beside: dict[str, dict[int, int]] = {
+        kind: {} for kind in _BESIDE if kind in places
+    }  # a ballot → its first row with it
     for line in rows.tolist():
         ballot_number, name = grid.text(line, number), grid.text(line, person).strip()
         if not ballot_number.strip() or (not name and grid.text(line, sign).strip()):
@@ -128,8 +133,11 @@ def _part(grid: Grid, contest: Contest, rows: np.ndarray, row: int, places: dict
         if key not in first:
             first[key] = len(order)
             order.append(line)
-        if "remark" in places and grid.text(line, places["remark"]).strip():
-            remarks.setdefault(first[key], line)
+        for kind, lines_of in beside.items():
+            if text := grid.text(line, places[kind]).strip():
+                before, meaning = lines_of.setdefault(first[key], line), BALLOT_COLUMNS[kind].meaning
+                if meaning and meaning(text) != meaning(grid.text(before, places[kind]).strip()):
+                    problems.append(_twice(grid, line, places[kind], before))
         if not name:
             continue  # a ballot without any mark has one row with its 票号
         heading = _heading(name, keys, contest)
@@ -153,10 +161,10 @@ def _part(grid: Grid, contest: Contest, rows: np.ndarray, row: int, places: dict
                 codes[ballot] = grid.codes[sign, at]
                 lines[ballot] = at
         matrix.add(heading, codes, sign, lines)
-    if "remark" in places:
-        said = np.array([remarks.get(ballot, line) for ballot, line in enumerate(order)], dtype=np.int64)
-        matrix.add("备注", grid.codes[places["remark"], said], places["remark"], said)
-    else:
+    for kind, lines_of in beside.items():
+        said = np.array([lines_of.get(ballot, line) for ballot, line in enumerate(order)], dtype=np.int64)
+        matrix.add(BALLOT_COLUMNS[kind].heading, grid.codes[places[kind], said], places[kind], said)
+    if "remark" not in places:
         blank = np.full(len(order), matrix.code(""), dtype=np.int32)
         marked = {ballot for ballot, _ in cells}
         for ballot in range(len(order)):

@@ -8,9 +8,10 @@ from functools import lru_cache
 import numpy as np
 import numpy.typing as npt
 
+from tally.ballots.ballot_columns import BALLOT_COLUMNS, REMARK_HEADING, is_of_the_row
 from tally.ballots.ballot_numbers import unlike_numbers
 from tally.ballots.foot import Rows, above_foot, ballots_above
-from tally.ballots.headings import BALLOT_COLUMNS, REMARK_HEADING, folded, unheaded
+from tally.ballots.headings import folded, unheaded
 from tally.ballots.layouts.arranging import Matrix
 from tally.ballots.layouts.layout import (
     ABSTAIN,
@@ -212,7 +213,7 @@ def _nameless(grid: Grid, rows: Rows, lists: Lists) -> tuple[Flags, list[Problem
     """Return which ballots are blank, and what may be none: the last rows (T338), a 票号 like no other (T343); of
     others between ballots it is said (T684)."""
     blank, columns, headings, number = grid.blank(), lists.columns, lists.others, lists.number
-    beside = [at for at, text in headings.items() if kind_of(text) not in ("number", "remark", "times")]
+    beside = [at for at, text in headings.items() if not is_of_the_row(kind_of(text))]
     empty = blank[grid.codes[np.array([*columns, *beside])[:, np.newaxis], rows]].all(axis=0)
     if lists.handed_in:
         return empty, []

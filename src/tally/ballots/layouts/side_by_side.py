@@ -7,6 +7,7 @@ from dataclasses import replace
 
 import numpy as np
 
+from tally.ballots.ballot_columns import BALLOT_COLUMNS, is_of_the_row
 from tally.ballots.headings import WRITE_IN, folded
 from tally.ballots.layouts.arranging import cut
 from tally.ballots.layouts.layout import (
@@ -73,7 +74,7 @@ def side_by_side(grid: Grid, contests: Sequence[Contest], setting: Setting) -> l
 
 def _of_the_row(grid: Grid, row: int) -> dict[str, int]:
     """Return the columns that say something of a whole row, by kind, where there is one of a kind."""
-    found: dict[str, list[int]] = {"number": [], "times": [], "remark": []}
+    found: dict[str, list[int]] = {kind: [] for kind in BALLOT_COLUMNS if is_of_the_row(kind)}
     for column in range(grid.columns):
         kinds = {kind_of(grid.text(line, column)) for line in range(row, min(row + 3, grid.rows))}
         for kind in kinds & found.keys():
@@ -134,8 +135,9 @@ def _whose(grid: Grid, row: int, starts: Sequence[tuple[int, Contest]], by_offic
 
 def _shared_kind(grid: Grid, row: int, column: int, by_office: bool) -> str:
     for line in range(row, min(row + 3, grid.rows)):
-        if kind_of(grid.text(line, column)) == "void":
-            return "void"
+        kind = kind_of(grid.text(line, column))
+        if kind in BALLOT_COLUMNS and BALLOT_COLUMNS[kind].on_the_paper:
+            return kind
         if not by_office and folded(grid.text(line, column)).startswith(WRITE_IN):
             return "write-in"
     return ""

@@ -1,7 +1,7 @@
 """The parts that every paper is made of, whatever prints it: titles, sentences, tables, names, signatures.
 
 A template under `templates/` is written once, in a small markup; `read` turns it into these blocks and one renderer a
-format prints them. How a new paper is added stands in `tally.documents.papers`.
+format prints them. How a new paper is added stands in `tally.documents.paper_kinds`.
 
 The markup is XML. Values come in escaped, so a name can hold any character and stay a name::
 

@@ -115,6 +115,7 @@ def test_a_row_struck_out_is_one_problem(tmp_path: Path) -> None:
 READ: dict[str, tuple[Change, str]] = {  # how candidate 甲一 is marked on the first ballot
     "a format over a figure": (put("B2", 1, number_format='"×"'), "×"),
     "formats by figure": (put("B2", 2, number_format='[=1]"○";[=2]"×";'), "×"),
+    "a format that shows one sign for any text": (put("B2", "×", number_format=';;;"○"'), "○"),
     "a letter in a font of signs": (put("B2", "O", font=Font(name="Wingdings 2")), "×"),
     "an inserted sign": (put("B2", CellRichText(TextBlock(InlineFont(rFont="Wingdings"), "\uf0fb"))), "×"),
 }

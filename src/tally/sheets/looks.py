@@ -53,7 +53,8 @@ class Look:
     @property
     def of_texts(self) -> bool:
         """Whether some text looks otherwise; else only figures do."""
-        return self != replace(PLAIN, format=self.format) or self.seen("○", figure=False)[1] is not None
+        tried = (self.seen(sign, figure=False)[1] for sign in "○×")  # two: a format may show one of them for any text
+        return self != replace(PLAIN, format=self.format) or any(flaw is not None for flaw in tried)
 
     def seen(self, held: str, *, figure: bool) -> tuple[str, Flaw | None]:
         """Return what a person sees of a cell that holds this, and why that is not to be trusted or not as it is held.

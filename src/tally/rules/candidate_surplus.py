@@ -105,12 +105,12 @@ def still_standing(contest: Contest) -> tuple[Candidate, ...]:
 
 def has_withdrawn(contest: Contest, candidate: str) -> bool:
     """Whether a candidate, given by name, has left the list before the vote."""
-    return _among(candidate, contest.withdrawn or ())
+    return bool(contest.withdrawn and _among(candidate, contest.withdrawn))
 
 
 def votes_count(contest: Contest, candidate: str) -> bool | None:
     """Whether a candidate's votes can elect. Of one who withdrew people decide it: None until they say one thing."""
-    if not contest.withdrawn or not has_withdrawn(contest, candidate):
+    if not has_withdrawn(contest, candidate):
         return True
     yes, no = _among(candidate, contest.eligible), _among(candidate, contest.ineligible)
     return None if yes == no else yes

@@ -10,6 +10,7 @@ import unicodedata
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from difflib import get_close_matches
 from enum import Enum
+from functools import cache
 from typing import Any, get_args, get_origin
 
 from tally.domain.message import NOTHING, Message, say
@@ -264,6 +265,7 @@ def _is_of(kind: Any, written: object) -> bool:
     return TYPES[_plain(kind)][0](written)
 
 
+@cache
 def _plain(kind: Any) -> Any:
     """Return the type among `TYPES` that values are written in."""
     if is_table(kind) or get_origin(kind) is Mapping:

@@ -157,7 +157,12 @@ def _chunks(stream: IO[bytes]) -> Iterator[bytes]:
 def _holds(chunk: bytes, rare: bytes, *words: bytes) -> bool:
     """Tell whether one of the words is there; all hold a byte that few sheets use, which is sought far faster."""
     last = chunk.rfind(rare)  # often in the head, above all cells
-    return last >= 0 and any(_pattern(re.escape(word), b"").search(chunk, 0, last + len(word)) for word in words)
+    return last >= 0 and any(_word(word).search(chunk, 0, last + len(word)) for word in words)
+
+
+@cache
+def _word(word: bytes) -> re.Pattern[bytes]:
+    return re.compile(re.escape(word))
 
 
 def _odd(chunk: bytes, prefix: bytes) -> bool:

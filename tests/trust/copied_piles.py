@@ -24,6 +24,8 @@ from tally.counting.equal_figures import agree_beyond_chance, rarity
 from tally.counting.exchanged import ONCE_IN, Team, exchanged
 from tally.counting.pasted_twice import pasted_twice, perhaps_pasted
 from tally.counting.patterns import Patterns, patterns_of
+from tally.counting.unlike_rows import askew, left_as_filled
+from tally.counting.unnamed_copies import each_twice, repeated, sorted_anew, turned_over
 from tally.domain.ballot import Batch
 
 Ballots = npt.NDArray[np.uint8]  # marks[candidate, ballot]
@@ -147,6 +149,14 @@ def honest_teams(number: int, seed: int = 0) -> Counter[str]:
         told["exchanged"] += len(exchanged(approvals))
         told["exchanged, of two"] += bool(exchanged(approvals[:2]))
         pairs = [*combinations(approvals, 2)]
+        orders = [patterns_of(a_batch("", pile)).order for pile in piles]
+        whole = np.concatenate(orders)
+        told["askew"] += askew(np.hstack(piles)) is not None
+        told["askew, one pile"] += askew(lay(fill_in(teams * size), chance)) is not None
+        told["left as filled"] += any(True for _ in left_as_filled(orders))
+        told["a bundle twice"] += bool(
+            repeated(whole) or turned_over(whole) or sorted_anew(orders) or each_twice(whole)
+        )
         told["equal figures"] += any(agree_beyond_chance(*pair, len(pairs)) for pair in pairs)
     return told
 

@@ -56,7 +56,7 @@ def filled_down(marks: Marks) -> Filled | None:
     if at and at_an_end and not _mixed(marks[at - 1], first, last):
         return None
     others = np.delete(marks, np.s_[first:last], axis=1)
-    if _in_heaps(others, at) or _beyond_chance(others):
+    if in_heaps(others, at) or _beyond_chance(others):
         return None
     return Filled(first, last, at - 1 if at else None)
 
@@ -133,14 +133,15 @@ def _may_be_a_heap(marks: Marks, first: int, last: int) -> bool:
     return bool(leading and length >= max(times.max(), last // 5) and 4 * times[patterns[-1]] < length)
 
 
-def _in_heaps(marks: Marks, own: int) -> bool:
-    """Whether ballots (0) or a candidate's marks (from one) have more equal neighbours than in a mixed pile: by the
-    spread there for ballots and for the `own` series, by twice as much for any other."""
+def in_heaps(marks: Marks, own: int, spreads: int = 1) -> bool:
+    """Whether ballots (0) or a candidate's marks (from one) have more equal neighbours than in a mixed pile: by so
+    many `spreads` there for ballots and for the `own` series, by one more for any other."""
     series = [_patterns(marks), *marks.astype(np.int64)]
-    return any(_is_sorted(one, 1 if at in (0, own) else 2) for at, one in enumerate(series))
+    return any(is_sorted(one, spreads + (at not in (0, own))) for at, one in enumerate(series))
 
 
-def _is_sorted(series: Series, spreads: int) -> bool:
+def is_sorted(series: Series, spreads: int) -> bool:
+    """Whether a series of small numbers has more equal neighbours than a mixed one, by so many spreads."""
     ballots = len(series)
     equal = int(np.count_nonzero(series[1:] == series[:-1])) * ballots
     expected = sum(count * (count - 1) for count in np.bincount(series).tolist())

@@ -25,12 +25,14 @@ import numpy.typing as npt
 
 from tally.counting.pasted_across import met_again
 from tally.counting.patterns import KEPT, Groups, Order, Patterns
-from tally.counting.similar_piles import keys, meeting_in_place, sharing
+from tally.counting.similar_piles import keys, meeting_in_place, sharing, windows
 from tally.domain.frozen import frozen
 
 SAID, REFUSED = 20, 40  # half bits: 2¹⁰ > a thousand, 2²⁰ > a million
 SAME_ORDER, SAME_PATTERNS, STRETCH, LEFT, MET = 2, 5, 6, 6, 8  # half bits: shares of the kinds of copies, not over one
 REVERSED = 14  # what those leave
+
+_RUNS = (3, 16)  # ballots in a row; where there are two ways to mark, as in a revote, any three are common
 
 Trace = tuple[int, int]  # evidence in half bits, and how many ballots are alike
 NOTHING: Trace = (0, 0)
@@ -67,6 +69,8 @@ def find_copies(parts: Sequence[Mapping[str, Patterns]]) -> list[Copy]:
     traces: dict[tuple[int, int], list[Trace]] = {}
     for contest in contests:
         at = [index for index, part in enumerate(parts) if contest in part]
+        if len(at) < 2:
+            continue
         for (first, second), trace in _Piles([parts[index][contest] for index in at]).traces().items():
             traces.setdefault((at[first], at[second]), []).append(trace)
     pairs = len(parts) * (len(parts) - 1) // 2
@@ -110,7 +114,7 @@ class _Piles:
     def traces(self) -> dict[tuple[int, int], Trace]:
         """Return the best evidence for each pair of piles, the smaller index first, that has any."""
         found: dict[tuple[int, int], Trace] = {}
-        for first, second, shift in self._with_the_same_threes():
+        for first, second, shift in dict.fromkeys(met for run in _RUNS for met in self._with_the_same_runs(run)):
             trace = self._same_order(first, second, shift)
             found[first, second] = max(trace, found.get((first, second), NOTHING))
         for first, second in sharing(*self._features()):
@@ -200,13 +204,13 @@ class _Piles:
             return self._patterns[:0], self._times[:0]
         return np.flatnonzero(groups), groups[groups > 0]
 
-    def _with_the_same_threes(self) -> list[tuple[int, int, int]]:
-        """Return pairs of piles, and a shift, where the same three ballots lie one on another again and again."""
+    def _with_the_same_runs(self, run: int) -> list[tuple[int, int, int]]:
+        """Return pairs of piles, and a shift, where the same `run` ballots lie one on another again and again."""
         pairs = len(self.piles) * (len(self.piles) - 1) // 2
-        inside = np.flatnonzero(self._owners[2:] == self._owners[:-2])
-        threes = keys(*(self._order[inside + at] for at in range(3)))
+        inside = np.flatnonzero(self._owners[run - 1 :] == self._owners[: 1 - run])
+        runs = keys(windows(self._order, run)[inside] if len(inside) else inside)
         places = inside - np.searchsorted(self._owners, np.arange(len(self.piles)))[self._owners[inside]]
-        return meeting_in_place(threes, self._owners[inside], places, least=2 + pairs.bit_length() // 6)
+        return meeting_in_place(runs, self._owners[inside], places, least=2 + pairs.bit_length() // 6)
 
     def _features(self) -> tuple[npt.NDArray[np.uint64], Groups]:
         """Return a key for each pattern, or group of a long pile, and how often it stands in a pile, and for each two

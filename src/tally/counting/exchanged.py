@@ -22,6 +22,7 @@ from tally.domain.problem import Problem, warning
 
 ONCE_IN = 1_000  # honest teams would differ so much less often
 _MOST = 1_000  # ballots more that are reckoned with: they prove enough
+_FEW = 5  # candidates: of so few any figures fit in some order
 _SPREADS = 16  # the square of four: so many spreads apart, two shares are no more the same
 
 
@@ -36,6 +37,10 @@ class Team:
     def mirrored(self) -> Team:
         """Return the team as if its signs meant the contrary."""
         return Team(self.ballots, tuple(self.ballots - votes for votes in self.approve))
+
+    def by_votes(self) -> Team:
+        """Return the team's figures in the order of their size, which no order of its columns changes."""
+        return Team(self.ballots, tuple(sorted(self.approve)))
 
     def rearranged(self) -> list[Team]:
         """Return the team as if all its columns had moved by one, either way, or were typed from the other end."""
@@ -62,18 +67,19 @@ def exchanged(teams: Sequence[Team]) -> list[Exchanged]:
     total = _together(teams)
     for at, team in enumerate(teams):
         rest = _without(total, team)
-        astray = [index for index, (apart, spread) in enumerate(_differences(team, rest)) if apart > _SPREADS * spread]
+        astray = [index for index, (apart, spread) in enumerate(differences(team, rest)) if apart > _SPREADS * spread]
         if not astray:
             continue
         limit = ONCE_IN * len(teams) * len(team.approve) ** 2
         others = [other for index, other in enumerate(teams) if index != at and other.ballots]
         moved = _contrary(team, rest, astray, limit)
         contrary = _is_mirrored(team, rest, limit)
-        fits = _fits if len(others) > 1 else _fits_closely
+        alike = fits if len(others) > 1 else _fits_closely
+        shuffled = len(team.approve) > _FEW and _fits_closely(team.by_votes(), rest.by_votes())
         turned = [team.mirrored(), *([Team(team.ballots, team.oppose)] if team.oppose else [])]  # abstentions stay
-        if contrary and any(fits(other, rest) for other in turned) and _agree(others):
+        if contrary and any(alike(other, rest) for other in turned) and _agree(others):
             found.append(Exchanged(at, ()))
-        elif moved and fits(_put_in_order(team, rest, moved), rest) and _agree(others):
+        elif moved and (alike(_put_in_order(team, rest, moved), rest) or shuffled) and _agree(others):
             found.append(Exchanged(at, moved))
         elif contrary and any(_fits_closely(other, rest) for other in team.rearranged()) and _agree(others):
             found.append(Exchanged(at, tuple(range(len(team.approve)))))
@@ -128,20 +134,20 @@ def _put_in_order(team: Team, rest: Team, moved: Sequence[int]) -> Team:
 
 def _agree(teams: Sequence[Team]) -> bool:
     total = _together(teams)
-    return all(_fits(team, _without(total, team)) for team in teams)
+    return all(fits(team, _without(total, team)) for team in teams)
 
 
-def _fits(team: Team, rest: Team) -> bool:
+def fits(team: Team, rest: Team) -> bool:
     """Whether no candidate's share differs from that of the others by more than chance often gives."""
-    return all(apart <= _SPREADS * spread for apart, spread in _differences(team, rest))
+    return all(apart <= _SPREADS * spread for apart, spread in differences(team, rest))
 
 
 def _fits_closely(team: Team, rest: Team) -> bool:
     """Whether all shares together differ no more than those of two piles from one box mostly do."""
-    return sum(Fraction(*difference) for difference in _differences(team, rest)) <= 2 * len(team.approve)
+    return sum(Fraction(*difference) for difference in differences(team, rest)) <= 2 * len(team.approve)
 
 
-def _differences(team: Team, rest: Team) -> Iterator[tuple[int, int]]:
+def differences(team: Team, rest: Team) -> Iterator[tuple[int, int]]:
     """Yield how far each candidate's shares are apart, and their spread: both squared, in one measure."""
     both = team.ballots + rest.ballots
     for mine, theirs in zip(team.approve, rest.approve, strict=True):

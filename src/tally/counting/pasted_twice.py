@@ -15,7 +15,7 @@ import numpy as np
 import numpy.typing as npt
 
 from tally.counting.patterns import Order
-from tally.counting.similar_piles import keys
+from tally.counting.similar_piles import keys, windows
 from tally.domain.frozen import frozen
 
 MOST = 2048  # ballots of a pile that are looked at
@@ -43,7 +43,7 @@ def pasted_twice(order: Order) -> Pasted | None:
     """
     order = order[:MOST]
     changes = np.concatenate([[True], order[1:] != order[:-1]]) if len(order) else np.zeros(0, dtype=bool)
-    needed = _no_chance_from(order[changes])
+    needed = no_chance_from(order[changes], ONCE_IN)
     if needed is None or not _any_comes_again(order, needed + 1):
         return None
     found: Pasted | None = None
@@ -106,17 +106,16 @@ def _stretches(order: Order, shift: int) -> Iterator[tuple[int, int, Pasted]]:
             yield edited, int(told.max()), Pasted(start, start + shift, stop - start)
 
 
-def _no_chance_from(patterns: Order) -> int | None:
-    """Return how many changes in a row agree by chance less than once in a million piles; None where no number does."""
+def no_chance_from(patterns: Order, once_in: int) -> int | None:
+    """Return how many changes in a row agree by chance less than once in so many piles; None where no number does."""
     _, counts = np.unique(patterns, return_counts=True)
     alike, all_ = sum(count**2 for count in counts.tolist()), len(patterns) ** 2
-    return next((told for told in range(1, len(patterns)) if ONCE_IN * all_ * alike**told < 2 * all_**told), None)
+    return next((told for told in range(1, len(patterns)) if once_in * all_ * alike**told < 2 * all_**told), None)
 
 
 def _any_comes_again(order: Order, length: int) -> bool:
     """Whether any `length` ballots in a row may stand twice: most piles are told to hold none without a closer look."""
     if len(order) <= length:
         return False
-    factors = np.cumprod(np.full(length, 0x9E3779B97F4A7C15, dtype=np.uint64))
-    sums = np.convolve(order.astype(np.uint64), factors, "valid")
-    return len(set(sums.tolist())) < len(sums)
+    found = windows(order, length).tolist()
+    return len(set(found)) < len(found)

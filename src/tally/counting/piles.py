@@ -17,18 +17,14 @@ from tally.ballots.ballot_numbers import row_number
 from tally.ballots.paths import find_ballot_files
 from tally.ballots.rulings import Rulings, left_in_folder, read_rulings
 from tally.counting.canvass import Pile
-from tally.counting.duplicates import (
-    ballots_given_twice,
-    cells_named_twice,
-    figures_given_twice,
-    is_copy,
-    numbers_given_twice,
-)
+from tally.counting.duplicates import cells_named_twice, numbers_given_twice
 from tally.counting.engine import Engine, Load, here, run
 from tally.counting.identities import identity_problems
 from tally.counting.pieces import Piece, PieceCount, PileCount, count_piece, cut, joined
+from tally.counting.piles_twice import ballots_given_twice, figures_given_twice, is_copy
 from tally.counting.rulings import apply_rulings, is_ruled, not_once
 from tally.counting.unchanged import Unchanged, elsewhere_problems, seen_elsewhere
+from tally.counting.unlike_rows import told_of_left
 from tally.domain.count import AnyPile
 from tally.domain.election import Contest, Election, InputFile
 from tally.domain.frozen import frozen
@@ -301,6 +297,7 @@ def _each_ballot_once(
             problems += numbers_given_twice(election, contest, own)
         problems += wrong_sums(contest, whole)
         problems += figures_given_twice(whole)
+        problems += told_of_left([pile.name for pile in whole], [pile.patterns.order for pile in whole])
     return problems + copies
 
 

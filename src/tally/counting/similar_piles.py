@@ -27,6 +27,12 @@ def keys(*columns: npt.NDArray[np.generic]) -> Keys:
     return mixed
 
 
+def windows(order: npt.NDArray[np.uint32], length: int) -> Keys:
+    """Return a number for every `length` ballots in a row, the same where these are marked alike in the same order."""
+    factors = np.cumprod(np.full(length, 0x9E3779B97F4A7C15, dtype=np.uint64))
+    return np.convolve(order.astype(np.uint64), factors, "valid").astype(np.uint64, copy=False)
+
+
 def meeting_in_place(found: Keys, piles: Whole, places: Whole, least: int) -> list[tuple[int, int, int]]:
     """Return pairs of piles with the shift from the first to the second at which most keys meet, if at least `least`
     do: several shifts of a pair if equally many meet there, none if that is no distinction.

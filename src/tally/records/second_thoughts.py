@@ -6,9 +6,9 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from tally.counting.canvass import Canvass, Pile
-from tally.counting.duplicates import COPY
 from tally.counting.equal_figures import is_odd
 from tally.counting.missing import seemingly_missing
+from tally.counting.piles_twice import COPY
 from tally.counting.seen_numbers import doubles
 from tally.counting.strangers import strangers
 from tally.domain.election import Election

@@ -1,0 +1,104 @@
+"""Rows that are unlike all others of their count (与其余选票不同的一段): pasted askew, or never typed over.
+
+People do not change their minds from one row to the next. Each test asks for a difference that not one of a thousand
+honest counts has at any of the places looked at, and leaves alone what sorting brings about. Whole numbers decide.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+import numpy as np
+import numpy.typing as npt
+
+from tally.ballots.filled_down import MOST, in_heaps, is_sorted
+from tally.counting.exchanged import Team, differences, fits
+from tally.counting.patterns import Order
+from tally.domain.ballot import Batch, Marks
+from tally.domain.election import Contest
+from tally.domain.legend import Mark
+from tally.domain.message import say
+from tally.domain.problem import Problem, warning
+
+_ASTRAY, _BEYOND_CHANCE = 16, 36  # spreads, squared: at one given place; at whichever place of a pile
+_SHORTEST = 15  # ballots
+
+
+def askew(marks: Marks) -> tuple[int, int, tuple[int, ...]] | None:
+    """Return from which ballot up to which the figures are those of all others in other columns, or with the signs the
+    other way round, and the candidates in whom they differ."""
+    approved, ballots = marks == Mark.APPROVE, marks.shape[1]
+    if not 2 * _SHORTEST <= ballots <= MOST or not len(marks):
+        return None
+    sums = np.hstack([np.zeros((len(marks), 1), dtype=np.int64), approved.cumsum(axis=1)])
+    ahead = sums * ballots - sums[:, -1:] * np.arange(ballots + 1)  # of an even share, times the ballots
+    widest = ahead[np.ptp(ahead, axis=1).argmax()]
+    one, other = sorted((int(widest.argmin()), int(widest.argmax())))
+    cuts = [
+        cut for cut in ((one, other), (0, one), (other, ballots)) if _SHORTEST <= cut[1] - cut[0] <= ballots - _SHORTEST
+    ]
+    if not cuts:
+        return None
+    first, last = max(cuts, key=lambda cut: _evidence(widest, *cut))
+    inside = sums[:, last] - sums[:, first]
+    some = Team(last - first, tuple(inside.tolist()))
+    rest = Team(ballots - some.ballots, tuple((sums[:, -1] - inside).tolist()))
+    spreads = [apart // spread for apart, spread in differences(some, rest)]
+    astray = tuple(at for at, apart in enumerate(spreads) if apart >= _ASTRAY)
+    divided = any(team.ballots < 5 * team.approve[at] < 4 * team.ballots for team in (some, rest) for at in astray)
+    if max(spreads) < _BEYOND_CHANCE or len(astray) < (2 if divided else 3):  # two rivals may have been sorted apart
+        return None
+    if not (fits(some.by_votes(), rest.by_votes()) or fits(some.mirrored(), rest)):
+        return None
+    parts = marks[:, first:last], np.delete(marks, np.s_[first:last], axis=1)
+    return None if any(in_heaps(part, 0, 3) or _is_one_heap(part) for part in parts) else (first, last, astray)
+
+
+def _evidence(ahead: npt.NDArray[np.int64], first: int, last: int) -> int:
+    """Return how far a stretch is from an even share, squared and measured by what its length lets expect."""
+    return int(ahead[last] - ahead[first]) ** 2 // ((last - first) * (len(ahead) - 1 - last + first))
+
+
+def _is_one_heap(marks: Marks) -> bool:
+    return bool(10 * np.unique(marks, axis=1, return_counts=True)[1].max() > 9 * marks.shape[1])
+
+
+def told_of_askew(batch: Batch, contest: Contest) -> Iterator[Problem]:
+    """Warn of rows of one pile that seem to have their columns in another order, or their signs reversed (T880)."""
+    if found := askew(batch.marks):
+        first, last, astray = found
+        said = say(
+            "第{first}至{last}张票上，{names}的得票与其余的票大不相同，不像巧合：两段里可能有一段错了列，或录反了符号",
+            first=first + 1,
+            last=last,
+            names=tuple(contest.candidates[at].name for at in astray),
+        )
+        remedy = say("抽几张票对照表头和这几列；错位的，把列改正后重新计票；没有错的，不用改")
+        yield warning("T880", batch.name, said, remedy)
+
+
+def left_as_filled(piles: Sequence[Order]) -> Iterator[tuple[int, int]]:
+    """Yield the piles, by their index, that end with so many equal ballots as the others, which are mixed, have not;
+    each with the first of these.
+
+    >>> mixed = np.arange(50, dtype=np.uint32) % 5
+    >>> [*left_as_filled([mixed, mixed, mixed * 0])], [*left_as_filled([mixed, mixed, np.sort(mixed)])]
+    ([(2, 0)], [])
+    """
+    for at, pile in enumerate(piles if len(piles) > 1 else ()):
+        if len(pile) < _SHORTEST or (pile[-_SHORTEST:] != pile[-1]).any():
+            continue
+        others = np.concatenate([*piles[:at], *piles[at + 1 :]])
+        teams = (Team(len(order), (int(np.count_nonzero(order == pile[-1])),)) for order in (pile, others))
+        own, rest = teams
+        [(apart, spread)] = differences(own, rest)
+        more = own.approve[0] * rest.ballots > rest.approve[0] * own.ballots
+        if more and apart > _ASTRAY * spread and not is_sorted(np.unique(others, return_inverse=True)[1], 3):
+            yield at, int(np.flatnonzero(pile != pile[-1]).max(initial=-1)) + 1
+
+
+def told_of_left(names: Sequence[str], piles: Sequence[Order]) -> Iterator[Problem]:
+    """Warn of named piles whose last rows seem to be as they were filled in beforehand (T883)."""
+    for at, first in left_as_filled(piles) if sum(map(len, piles)) <= MOST else ():
+        found = say("从第{first}张到最后，每张票都画得一样，别的组却不是：可能是预先填好、没有录入的", first=first + 1)
+        yield warning("T883", names[at], found, say("对照这几张选票；录错的改正，没有错的不用改"))

@@ -68,6 +68,16 @@ def test_one_heading_row_with_both_committees_and_somebody_who_stands_for_both(s
     assert approvals(counted(tmp_path, TWO, sheet, both=True)) == FOUND
 
 
+@pytest.mark.parametrize(("notes", "right"), [(("党委", "纪委"), True), (("纪委", "党委"), False)])
+def test_the_note_behind_somebody_who_stands_for_both(notes: tuple[str, str], right: bool, tmp_path: Path) -> None:
+    rows = [
+        [*BOTH[:4], *(f"丁四（{note}）" for note in notes), "戊五"],
+        *([*row[:5], row[6], row[5]] for row in TWO[1:]),
+    ]
+    run = counted(tmp_path, rows, both=True)
+    assert approvals(run) == FOUND if right else "T685" in refused(run)
+
+
 def test_the_other_committee_first(tmp_path: Path) -> None:
     rows = [[row[0], *row[5:], *row[1:5]] for row in TWO]
     assert approvals(counted(tmp_path, rows, both=True)) == FOUND

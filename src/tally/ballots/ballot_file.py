@@ -15,6 +15,7 @@ from tally.ballots.own_words import headless, other_cover
 from tally.ballots.remarks import Pile, notes_aside
 from tally.ballots.routine_words import own_names
 from tally.ballots.rulings import holds_rulings, looks_like_rulings
+from tally.ballots.set_apart import beside_numbers
 from tally.ballots.stray_names import stray_names
 from tally.ballots.unread_words import unread_words
 from tally.ballots.which_layout import parts_of
@@ -127,8 +128,9 @@ def _aside(reading: Reading, election: Election) -> list[Problem]:
             found = say("工作表“{sheet}”像是裁定，名称里却没有“裁定”，没有读入", sheet=grid.sheet)
             problems.append(error("T511", grid.place(), found, say("改名为“裁定”；不是裁定的，移到别的文件")))
         else:
+            own, apart = own_names(election), beside_numbers(grid, piles)
             problems += notes_aside(grid, piles) or (
-                unread_words(grid, piles, election.contests, own=own_names(election)) if reading.piles else []
+                unread_words(grid, piles, election.contests, own=own, apart=apart) if reading.piles else []
             )
             problems += stray_names(grid, reading.piles, election.contests) if not reading.refused else ()
             problems += headless(grid, election) if piles else ()

@@ -16,6 +16,7 @@ from tally.ballots.other_team import of_another_team
 from tally.ballots.own_words import cut_off, more_in_all, not_for_counting, other_figures, other_key
 from tally.ballots.remarks import Pile, taken_back
 from tally.ballots.routine_words import own_names
+from tally.ballots.set_apart import set_apart
 from tally.ballots.stray_names import stray_names
 from tally.ballots.unread_words import answered_twice, unread_words
 from tally.ballots.which_layout import parts_of
@@ -113,7 +114,8 @@ def read_sheet(
         tables = tables if len(tables) == len(piles) else []
         quoted = [str(problem.found.values["text"]) for problem in own_words]  # said once
         own_texts = [] if any(part.profile for part in parts) else [*own_names(election), *quoted]
-        reading.note(taken_back(grid, piles) or unread_words(grid, piles, election.contests, tables, own_texts))
+        apart = set_apart(grid, parts, piles, election) if own_texts and not skip else {}
+        reading.note(taken_back(grid, piles) or unread_words(grid, piles, election.contests, tables, own_texts, apart))
         if not skip and not any(part.profile for part in parts):
             reading.problems += stray_names(grid, reading.piles, election.contests, figures=not piles)
         reading.problems += more_void(grid, piles, election)

@@ -16,7 +16,8 @@ _WHO = regex(
     "|姓名|名称|手机号?码?|电话|e?-?mail(address)?|name|respondent|username"
 )
 ACCOUNT = (
-    r"(提交|填写|答题|作答|回答)(者|人|用户)(id)?|用户(名|id)|(微信)?openid|手机号?码?|邮箱(地址)?|e-?mail(address)?"
+    r"(\d+\W)?(请?(填写|输入))?(您的)?((提交|填写|答题|作答|回答)(者|人|用户)(id)?|用户(名|id)|(微信)?(openid|昵称)"
+    r"|手机号?码?|(邮箱|电子邮件)(地址)?|e-?mail(address)?|姓名|代表证号|(投票|验证)码)"
 )
 NUMBERED = frozenset({"id", "答卷编号", "答卷序号", "提交序号", "答卷id", "提交编号", "responseid", "submissionid"})
 

@@ -35,11 +35,21 @@ def more_void(grid: Grid, piles: Sequence[Pile], election: Election) -> Iterator
     """Warn where a sheet speaks of more void ballots than can be among its own (T857)."""
     notes = (grid.texts[code] for code in grid.texts.words if "张" in grid.texts[code])
     for note in notes if piles and all(_is_whole(pile, election) for pile in piles) else ():
-        if said := re.search(r"(?<!部分)(?:无效票?|废票)[:：\s]*(\d{1,4})张", note):
-            if int(said[1]) > (most := sum(map(_perhaps_void, piles))):
-                found = say("表里写着“{text}”，录入的票里至多{count}张无效", text=said[0], count=most)
+        text, void = _void_noted(note, piles)
+        if text:
+            if void > (most := sum(map(_perhaps_void, piles))):
+                found = say("表里写着“{text}”，录入的票里至多{count}张无效", text=text, count=most)
                 yield warning("T857", grid.place(), found, _REMEDY)
             return
+
+
+def _void_noted(note: str, piles: Sequence[Pile]) -> tuple[str, int]:
+    """Return the words of a note that tell how many ballots are void, and how many. Far fewer valid ones than there
+    are ballots are those of a page or of a team."""
+    if void := re.search(r"(?<!部分)(?:无效票?|废票)[:：\s]*(\d{1,4})张", note):
+        return void[0], int(void[1])
+    valid, ballots = re.search(r"有效票?[:：\s]*(\d{1,4})张", note), sum(pile.batch.ballots for pile in piles)
+    return (valid[0], ballots - int(valid[1])) if valid and 4 * int(valid[1]) > 3 * ballots else ("", 0)
 
 
 def against_cover(cover: Grid, piles: Sequence[Pile], election: Election) -> Iterator[Problem]:

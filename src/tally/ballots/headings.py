@@ -97,7 +97,7 @@ def read_headings(grid: Grid, contest: Contest) -> tuple[Headings | None, list[P
             _put(single, kind, column, grid, row, problems)
         elif match := _WRITE_IN.fullmatch(heading):
             _put(positions[bool(match[2])], int(match[1] or 1), column, grid, row, problems)
-        elif (index := find_person(text, keys)) is not None:
+        elif (index := find_person(text, keys)) is not None and keys.get(normalise(text).note, index) == index:
             _put(people, index, column, grid, row, problems)
         elif (
             heading in BOOKKEEPING | NOTES

@@ -24,8 +24,9 @@ from tally.ballots.headings import (
 from tally.ballots.next_table import above_next_table
 from tally.ballots.other_signs import doubtful_signs, foreign_signs, unread_marks
 from tally.ballots.remarks import DITTO, says_blank
+from tally.ballots.seen_otherwise import seen_otherwise
 from tally.ballots.sums_beside import sums_that_differ
-from tally.ballots.suspicion import each, pushed_aside, suspicious
+from tally.ballots.suspicion import each, suspicious
 from tally.ballots.untyped_column import told_of_untyped
 from tally.ballots.written_cells import (
     Flags,
@@ -314,7 +315,7 @@ def _marks(
     folded = sum(int(np.count_nonzero(look_alike[codes])) for codes in columns) if look_alike.any() else 0
     if not any(meaning[code] == _UNREAD for code in used):
         asked = foreign_signs(grid, rows, headings.candidates, marks, method.legend)
-        asked += pushed_aside(grid, rows, headings.candidates, used)
+        asked += seen_otherwise(grid, rows, headings.candidates, used)
         return marks, folded, asked + doubtful_signs(grid, rows, headings.candidates, used, method.legend, seats)
     cells = np.argwhere(marks.T == _UNREAD)  # by ballot, then by candidate, as people look for them
     empty = any(not grid.texts[code].strip() for code in used)

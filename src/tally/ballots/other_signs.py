@@ -210,6 +210,8 @@ def doubtful_signs(
         both = [cells((sign,)) for sign in (own, drawn) if sign or legend.empty is Mark.APPROVE]
         if len(both) > 1 and all(map(len, both)) and (count := _often(both[0].any(axis=0) & both[1].any(axis=0))):
             problems.append(_of_one_meaning(grid, own, drawn, count))
+        elif own == "0" != drawn != "○" and len(both[0]) and len(circles := cells(("○",))):
+            problems += _nought_for_a_circle(grid, int(np.count_nonzero(both[0].any(axis=0) & circles.any(axis=0))))
     ink = tuple(sign for sign in legend.abstain if sign)
     if count := _often(
         2 * cells((*ink, *(own for own, drawn in legend.typed if drawn in ink))).sum(axis=0) > max(len(columns), 2)
@@ -256,6 +258,12 @@ def _of_one_meaning(grid: Grid, own: str, drawn: str, count: int) -> Problem:
         drawn=drawn,
     )
     return warning("T874", grid.place(), found, remedy)
+
+
+def _nought_for_a_circle(grid: Grid, ballots: int) -> list[Problem]:
+    """Ask of ballots with 0 beside ○: `typed` may be for another typist, and this one hit the key next to O."""
+    found = say("有{count}张票上既有 0 又有 ○：这里的 0 多半是打错的 ○，按 typed 却不是", count=ballots)
+    return [warning("T874", grid.place(), found, say("对照这几张选票，把 0 改成票上画的符号"))] if ballots else []
 
 
 def _often(marked: object) -> int:

@@ -3,12 +3,15 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Annotated
 
 from tally.ballots.ballot_columns import VOID_WORDS
 from tally.ballots.ballot_numbers import number_key
+from tally.ballots.remarks import says_void
+from tally.ballots.routine_words import is_routine
+from tally.ballots.unread_words import is_harmless
 from tally.domain.ballot import VoidReason
 from tally.domain.election import Contest, Election, InputFile
 from tally.domain.frozen import frozen
@@ -58,6 +61,8 @@ _NAME = regex(r"(?:name|姓名)\s*[:：](.*)", re.IGNORECASE | re.DOTALL)
 _BOX = regex(r"另选他人(\d{0,3})(符号)?")
 # Compiled when first needed. A 理由 speaks of the ballot, which may be 作废 too, unless it names the ruling.
 _ANNULS = "撤[销消回]|取消|作废|删[除去]|不[算要用]|有误|改[判为]"
+_UPHOLDS = r"是|已?(通过|采纳|确认|签字|执行)|维持(原?裁定|原判)?|[\d\W]*"
+_DENIES = regex("[不未否]")
 _TAKEN_BACK = rf"([此本该这上第].{{0,3}}条(裁定)?|[此本该](行|裁定)|裁定已)已?({_ANNULS}|无效)|(^|\W)已?撤[销消回]\W*$"
 
 
@@ -218,6 +223,7 @@ def _of_sheet(table: Table, election: Election, rulings: list[Ruling], problems:
     read = read_rows(table, COLUMNS)
     pictured = any(PICTURE in row for row in table.rows[:1])  # a scan's boxes stand beside their lines
     problems += [problem for problem in read.problems if not (pictured and problem.code == "T808")]
+    problems += _above_the_heading(table)
     for row in read.rows:
         missing = [
             column.headings[0] for column in COLUMNS if not row[column.key] and column.key not in ("column", "file")
@@ -236,15 +242,35 @@ def _of_sheet(table: Table, election: Election, rulings: list[Ruling], problems:
             _resolve({"file": file, **{k: v for k, v in row.values.items() if v}}, where, election, rulings, problems)
 
 
+def _above_the_heading(table: Table) -> Iterator[Problem]:
+    """Refuse lines that stand where a title would (T330): sorting by 票号 puts the heading below them."""
+    for number, row in enumerate(table.rows):
+        texts = [text.strip() for text in row]
+        if not {*texts}.isdisjoint(COLUMNS[1].headings):
+            return
+        if any(map(str.isdecimal, texts)) and any(text in WORDS or _NAME.fullmatch(text) for text in texts):
+            yield error("T330", table.place(number), say("这一行像是裁定，却在表头上面"), say("把表头移回第一行"))
+
+
 def _taken_back(table: Table, row: Row) -> list[Problem]:
-    """Warn of words in a line, or beside it, that take a ruling back."""
-    discards = WORDS.get(row["read_as"]) in (ReadAs.VOID, ReadAs.DROP, ReadAs.UNCLEAR)  # 作废 only repeats that
+    """Warn of words in a line that take a ruling back, and of any beside it that may."""
     for column, text in enumerate(table.rows[row.number]):
-        beside = column not in row.columns.values() and not discards
-        if re.search(_TAKEN_BACK, text) or (beside and re.search(_ANNULS, text)):
+        beside = column not in row.columns.values() and row["read_as"]
+        if re.search(_TAKEN_BACK, text) or (beside and not _leaves_standing(text.strip(), row["read_as"])):
             found = say("写着“{text}”，表里的裁定仍然都算数", text=text.strip()[:20])
             return [warning("T885", table.place(row.number, column), found, say("撤销的裁定，删去那一行再计票"))]
     return []
+
+
+def _leaves_standing(text: str, read_as: str) -> bool:
+    """Tell whether words in a column of people's own are known to agree with the ruling beside them."""
+    if says_void(text):  # 作废 may only repeat it
+        return WORDS.get(read_as) in (ReadAs.VOID, ReadAs.DROP, ReadAs.UNCLEAR)
+    if text == read_as or re.fullmatch(_UPHOLDS, text):
+        return True
+    if any(WORDS[word] is not WORDS.get(read_as) for word in re.findall("不?赞成|反对|弃权|有效|不?计入", text)):
+        return False
+    return not re.search(_ANNULS, text) and not _DENIES.match(text) and (is_harmless(text) or is_routine(text))
 
 
 def _signed(table: Table, row: int) -> bool:

@@ -17,7 +17,6 @@ from tally.sheets.misleading import misleading
 from tally.sheets.table import Flaw
 
 LISTED_AT_MOST = 20_000  # places of one mistake that are told one by one
-_ASTRAY = 6  # spaces: about the width of a column of marks
 
 T = TypeVar("T")
 Rows = npt.NDArray[np.int64]
@@ -39,22 +38,6 @@ def suspicious(grid: Grid, rows: Rows, columns: Collection[int], heading: int | 
         + _hidden(grid, wanted, set(columns), int(rows[0]) if len(rows) else 0)
         + singled_out(grid, rows, columns)
     )
-
-
-def pushed_aside(grid: Grid, rows: Rows, columns: Sequence[int], used: Sequence[int]) -> list[Problem]:
-    """Warn of marks among so much white space that they may show under another name, or nowhere (T805).
-
-    `used` are the texts in the cells of these `rows` and `columns`.
-    """
-    padded = [code for code in used if _is_padded(grid.texts[code])]
-    cells = np.argwhere(grid.marked(grid.among(padded), columns, rows).T).tolist() if padded else []
-    found, remedy = say("符号前后有许多空格或换行，看上去可能不在这一格；按这一格计"), say("删去空格，再对照选票")
-    return each(cells, lambda at: warning("T805", grid.place(int(rows[at[0]]), columns[at[1]]), found, remedy))
-
-
-def _is_padded(text: str) -> bool:
-    wide = len(text) + text.count("\u3000") + 2 * text.count("\n")
-    return 0 < len(text.strip()) <= wide - _ASTRAY
 
 
 def _flaw(grid: Grid, row: int, column: int, flaw: Flaw) -> Problem:

@@ -9,7 +9,7 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import cache
 
 import numpy as np
@@ -19,6 +19,7 @@ from tally.ballots.ballot_numbers import number_key
 from tally.ballots.equal_ballots import several_in_remark
 from tally.ballots.form_headings import ACCOUNT, noted_columns
 from tally.ballots.headings import BOOKKEEPING, HEADER_WITHIN, folded, is_write_in
+from tally.ballots.noted_marks import other_marks
 from tally.ballots.pointed_notes import points, texts_around
 from tally.ballots.remarks import BLANK_BALLOT, Cell, Pile, is_settled, says_blank, says_void, void_already
 from tally.ballots.routine_words import is_routine
@@ -38,13 +39,14 @@ _HINTS = frozenset("+删测撕补正票张行反错串调换倒为是投算计�
 # Compiled when first needed: most sheets have no note.
 _NUMBER = r"[\d一二两三四五六七八九十]{1,5}"
 _HARMLESS = (
-    r".*第\d+页|.{0,8}([组团箱村]|支部|社区)|(录入|复核)[人员]?:.{2,4}|[上下]午|\d+:\d\d"
+    r".*第\d+页|.{0,8}([组团箱村]|支部|社区)|[上下]午|\d+:\d\d"
     r"|\W*|无(异常)?|正[常确]|合格|(?i:.k)|补录|(全部?|均)?(赞成|同意)|代写|(少选|只选|弃权(?=\d))(\d+[人名])?"
     r"|(已|[两双]人)?([核复][对核]|录入?|抽查|唱票)?(无误|一致)?"
     r"|([字笔墨]迹|符号|画?圈)(比?较|[偏略稍很]|有点)?([淡浅轻小]|潦草|清[楚晰])(\W?但?[可能]以?辨认?)?"
     r"|(票面)?(有?(折痕|褶皱)|(有点|[起揉弄])?[皱折卷][了过]?(一?[角边])?)"
 )
 _WHO, _DID = r"([^\W未没不待需要重漏错误多已]{2,3})", "已?(?:录入|复核|核对)"
+_DISAGREES = "不[符对一相]|对不上|(?<!没)有[误出]"
 _NO_VOTES = (  # clauses on papers that never were in the box, on none, on the method
     r"[^,，。;；]*(备用|未发|未使用|剩余|补[发印领选]|可以?另选|(无|没有)(废|无效)票|(?<!\d)0[票张])[^,，。;；]*"
 )
@@ -62,7 +64,10 @@ _CORRECTS = (
     r"|([这此该本][张票行])?不要了?"
 )
 _AFTER_A_NUMBER = r"^\d+([x×*]\d+|\W*(?![甲乙丙丁之]|流动)[\u4e00-\u9fff×]\D*)$"
-_VALID = "(?<![不非])(认定|裁定|应|算)[为是]?有效|(^|[,，])有效票?$"
+_VALID = (
+    "(?<![不非])(认定|裁定|复核|核对|应|算|仍)[为是]?有效|(^|[,，])有效票?$|(?<![不未])(可以?|应当?|仍|照常)计入"
+    "|不(是|算|属于?)(记号|标记|破损)|不影响"
+)
 _OF_THE_ROW = rf"其中有?{_NUMBER}张|[录输]错|应[为是][○×√赞反弃]|不要|{_VALID}"  # what no ballot explains
 _OF_OTHERS = (
     r"[上下前后][一两二三几\d面]+[张行]|\d号|也[是一算]|其实|实际"
@@ -78,14 +83,20 @@ _DECIDES = "说明|选谁|重复|有效|无效|废|删除|计入|另[选推]|推
 
 
 def unread_words(
-    grid: Grid, piles: Sequence[Pile], contests: Sequence[Contest], tables: Sequence[Grid] = (), own: Sequence[str] = ()
+    grid: Grid,
+    piles: Sequence[Pile],
+    contests: Sequence[Contest],
+    tables: Sequence[Grid] = (),
+    own: Sequence[str] = (),
+    apart: Mapping[Cell, str] = {},
 ) -> list[Problem]:
     """Warn of remarks and notes in a sheet that were not followed.
 
     `tables` are what the `piles` were read from, where they stand in this sheet; `own` are words known already.
-    Without any, as in what other systems export, only notes that point at something are shown.
+    Without any, as in what other systems export, only notes that point at something are shown. Cells that set
+    rows `apart` are shown with them.
     """
-    cells = _remarks(tables, piles) | _among_typists(grid) | _beside_numbers(tables, piles)
+    cells = {**apart, **_remarks(tables, piles), **_among_typists(grid), **_within_numbers(tables, piles)}
     written = {name.name for pile in piles for name in pile.batch.write_ins}
     notes = grid.told(lambda text: not _HINTS.isdisjoint(text) and _of_votes(text, contests, written))
     if notes.any():
@@ -107,7 +118,9 @@ def unread_words(
     read = {cell for pile in piles for cell in pile.beside(lone)} if tables and lone else ()
     cells |= {cell: text for cell, text in lone.items() if cell not in read}
     margins = [text for text in grid.margins if is_note(text) or _of_votes(text, contests, written)]
-    return _said(grid, _unexplained(cells, piles) if tables else cells, margins)
+    if tables:
+        cells = _unexplained(cells, piles) | other_marks(tables, piles)
+    return _said(grid, cells, margins)
 
 
 def unused_columns(grid: Grid, row: int, columns: Sequence[int]) -> list[Problem]:
@@ -125,8 +138,8 @@ def answered_twice(grid: Grid) -> Iterator[Problem]:
     The rows are named, never the account: the ballot is secret.
     """
     headings = [*map(folded, grid.row_texts(0))]
-    for column in sorted(noted_columns(headings)):
-        who = grid.column_texts(column, 1) if re.fullmatch(ACCOUNT, headings[column]) else []
+    for column, heading in enumerate(headings if noted_columns(headings) else ()):
+        who = grid.column_texts(column, 1) if re.fullmatch(ACCOUNT, heading) else []
         times = Counter(text for text in who if not re.search(_NOBODY, text))
         again = tuple(grid.address(row) for row, text in enumerate(who, 1) if times[text] > 1)
         if again and 2 * len(times) > times.total():
@@ -165,8 +178,15 @@ def _decides(grid: Grid, row: int, column: int) -> bool:
     if is_total(heading):  # of equal ballots, where some stand alone and some are many; sums of marks lie together
         figures = sorted(int(text) for text in grid.column_texts(column, row + 1) if re.fullmatch(r"\d{1,9}", text))
         return len({*figures}) > 1 and figures[0] > 0 and 2 * figures[(len(figures) - 1) // 2] <= figures[-1]
-    cells = grid.column_texts(column, row + 1) if re.search(_DECIDES, heading) else []
-    return len({*cells}) > 1 or any(map(is_likely_name, cells[:1]))
+    cells = grid.column_texts(column, row + 1)
+    if re.search(_DECIDES, heading):
+        return len({*cells}) > 1 or any(map(is_likely_name, cells[:1]))
+    return "" in cells and heading not in BOOKKEEPING and any(map(is_likely_name, _repeated(cells)))
+
+
+def _repeated(cells: Sequence[str]) -> list[str]:
+    """Return the text that stands most often, if more than twice: a name so written is no sender's."""
+    return [text for text, times in Counter(filter(None, cells)).most_common(1) if times > 2]
 
 
 def _remarks(tables: Sequence[Grid], piles: Sequence[Pile]) -> dict[Cell, str]:
@@ -177,7 +197,7 @@ def _remarks(tables: Sequence[Grid], piles: Sequence[Pile]) -> dict[Cell, str]:
         if rows is not None and column is not None:
             rows = rows[: len(rows) - pile.batch.unlisted]
             codes = table.codes[column, rows]
-            strange = table.among([code for code in table.used(codes) if code and not _is_harmless(table.texts[code])])
+            strange = table.among([code for code in table.used(codes) if code and not is_harmless(table.texts[code])])
             void = rows[(codes != 0) & pile.void[: len(rows)]].tolist()
             told = [
                 *rows[strange[codes]].tolist(),
@@ -187,7 +207,7 @@ def _remarks(tables: Sequence[Grid], piles: Sequence[Pile]) -> dict[Cell, str]:
     return found
 
 
-def _beside_numbers(tables: Sequence[Grid], piles: Sequence[Pile]) -> dict[Cell, str]:
+def _within_numbers(tables: Sequence[Grid], piles: Sequence[Pile]) -> dict[Cell, str]:
     """Return the few 票号 among plain ones that go on with words or a factor (7撕, 7x3); 7甲 is a ballot put in."""
     found = {}
     for table, pile in zip(tables, piles, strict=False):
@@ -217,7 +237,8 @@ def _among_typists(grid: Grid) -> dict[Cell, str]:
         for column in (at for at, heading in enumerate(grid.row_texts(head)) if heading in _TYPISTS):
             for row in (np.unique(grid.codes[column, head:], return_index=True)[1] + head).tolist():
                 text = grid.text(row, column)
-                if len(text) > 4 and text.count(" ") >= 2 * text.isascii() and not is_routine(text):
+                sentence = len(text) > 4 and text.count(" ") >= 2 * text.isascii() and not is_routine(text)
+                if sentence or re.search(_DISAGREES, text):
                     found[grid.cell_of(row, column)] = text
     return found
 
@@ -228,7 +249,7 @@ def _is_unknown(text: str, piles: Sequence[Pile], names: Sequence[str]) -> bool:
     if is_routine(text, names) or is_settled(text) or void_already(text, piles):
         return False
     clauses = re.split("[,，。;；:：]", re.sub(f"{_NO_VOTES}|{_RULE}", "", text))
-    return not all(is_routine(clause, names) or _is_harmless(clause) for clause in clauses)
+    return not all(is_routine(clause, names) or is_harmless(clause) for clause in clauses)
 
 
 def _unexplained(found: dict[Cell, str], piles: Sequence[Pile]) -> dict[Cell, str]:
@@ -254,9 +275,12 @@ def _unexplained(found: dict[Cell, str], piles: Sequence[Pile]) -> dict[Cell, st
     return found
 
 
-def _is_harmless(text: str) -> bool:
-    who = re.fullmatch(rf"{_WHO}\s*{_DID}|{_DID}\W+{_WHO}[)）]?", text.strip())
-    if who and is_likely_name(who[1] or who[2]):
+def is_harmless(text: str) -> bool:
+    """Tell whether words beside a ballot are known to leave it as it is."""
+    who = re.fullmatch(rf"{_WHO}\s*{_DID}|{_DID}[人员]?\W+{_WHO}[)）]?", text.strip())
+    if re.search(_DISAGREES, text):
+        return False
+    if who and (is_likely_name(name := who[1] or who[2]) or name[0] in "老小" or name.isascii()):
         return True
     return bool(says_blank(text) or is_settled(text) or several_in_remark(text) or re.fullmatch(_HARMLESS, fold(text)))
 

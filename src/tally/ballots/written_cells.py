@@ -33,6 +33,8 @@ from tally.sheets.grid import Grid
 
 NAME_ALONE = say("只写姓名，单位职务写在后面的括号里")
 NOT_ONE = say("一格写一个人的姓名；没有另选他人的留空，看不清的填“无法辨认”")
+_BLANKS = frozenset("\u3164\uffa0\u2800")  # letters and signs to Unicode, nothing to the eye
+_DOUBTED = regex("不清|模糊|潦草|疑|难辨|待[定核裁]")
 _UNREADABLE = regex("不清|[看认]不[出懂]|[字笔]迹|潦草|辨认")
 _SHOWN = 3  # names that a sentence gives as examples
 
@@ -263,6 +265,10 @@ def _bad_name(grid: Grid, row: int, column: int, written: str, contest: Contest)
 def _no_name(text: str) -> tuple[Message, Message] | None:
     """Return what is wrong with a text where a name written in should stand, and what to do."""
     name, found = normalise(with_title_in_brackets(text)), say("姓名格里填的是“{text}”", text=text[:20])
+    if not _BLANKS.isdisjoint(text):
+        return say("姓名格里有看不见的字符"), say("清空这一格，或重新输入姓名")
+    if _DOUBTED.search(name.note):
+        return found, say("看得清的只写姓名；看不清的填“无法辨认”，由监票人裁定")
     if fold(text) in DITTO:
         return found, say("把姓名写全，不用“同上”")
     if set(fold(text)) <= set(FAMILIES) or not name.key or says_an_answer(name.note) or with_a_sign(text):

@@ -54,6 +54,7 @@ _OPPOSED = regex(
 )
 _TICKED = frozenset({"1", "TRUE", "√", "是", "选中", "已选", "已选中", "YES", "Y", "选"})
 _UNTICKED = frozenset({"", "0", "FALSE", "否", "未选", "未选中", "NO", "N", "不选", *UNANSWERED, "-"})
+_NOBODY = regex("弃权|都不|均不|none|abstain")
 _BEFORE_A_NAME = frozenset("[【(（:：/|-—–_>")
 
 
@@ -71,7 +72,7 @@ def form(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[Part
     """Find the questions of a form, and arrange the answers of each contest as ballots.
 
     Problems: T686 a question that does not say whether the names are approved of, or two for one contest; those of
-    `spread`; T255 (said) columns that are not read.
+    `spread`; T331 an option that is nobody's; T255 (said) columns that are not read.
     """
     filled = (sum(bool(text.strip()) for text in grid.row_texts(row)) for row in range(min(WITHIN, grid.rows)))
     row = next((row for row, cells in enumerate(filled) if cells > 1), None)
@@ -175,10 +176,28 @@ def _parts(grid: Grid, row: int, questions: Sequence[Question], noted: frozenset
             parts.append(spread(grid, Lists(row, contest, columns, others, number, handed_in=bool(noted))))
         else:
             parts.append(_ticks(grid, row, asked, answers, others, number))
-    said = unused_columns(grid, row, ignored)
+    strange = [column for column in ignored if _is_option(grid, row, column, questions)]
+    said = [_nobodys(grid, row, column) for column in strange]
+    said += unused_columns(grid, row, [column for column in ignored if column not in strange])
     if len(parts) > 1:
         said += _whose(grid, row, [*others])
     return [parts[0].saying(*said), *parts[1:]]
+
+
+def _is_option(grid: Grid, row: int, column: int, questions: Sequence[Question]) -> bool:
+    """Tell whether a column is one more of a question that has one for each candidate, and somebody chose it."""
+    heading = grid.text(row, column).strip()
+    asked = (one.text for one in questions if one.text and None not in one.columns.values())
+    rests = (heading.removeprefix(text).strip() for text in asked if heading.startswith(text))
+    if not any(rest[:1] in _BEFORE_A_NAME and not _NOBODY.search(rest) for rest in rests):
+        return False
+    return any(fold(text).upper() not in _UNTICKED for text in {*grid.column_texts(column, row + 1)})
+
+
+def _nobodys(grid: Grid, row: int, column: int) -> Problem:
+    found = say("有人选了“{heading}”，这一项却不是候选人", heading=grid.text(row, column).strip()[:30])
+    remedy = say("是候选人的，补进候选人名单；下面写的是另选的人的，表头改为“另选他人1”")
+    return error("T331", grid.place(row, column), found, remedy)
 
 
 def _of_the_ballot(heading: str) -> bool:

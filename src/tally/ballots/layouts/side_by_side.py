@@ -27,6 +27,7 @@ from tally.ballots.remarks import names_contest, says_blank
 from tally.domain.election import Contest
 from tally.domain.message import say
 from tally.domain.problem import Problem, error
+from tally.names.normalise import normalise
 from tally.sheets.grid import Flags, Grid
 
 INSIDE: Sequence[Callable[[Grid, Sequence[Contest], Setting], list[Part]]] = (three_columns, matrix)
@@ -155,7 +156,8 @@ def _line(grid: Grid, row: int, columns: Sequence[int]) -> list[str]:
 
 
 def _by_office(grid: Grid, contests: Sequence[Contest]) -> tuple[list[tuple[int, Contest]], int]:
-    for row in grid.rows_with(lambda text: named_contest(text, contests), WITHIN):
+    numbered = any(name.strip().isdecimal() for contest in contests for name in (contest.id, contest.office))
+    for row in grid.rows_with(lambda text: named_contest(text, contests), WITHIN, digits=numbered):
         found = [
             (column, contest)
             for column, text in enumerate(grid.row_texts(row))
@@ -189,16 +191,26 @@ def _by_people(grid: Grid, contests: Sequence[Contest]) -> tuple[list[tuple[int,
 
 
 def in_turn(
-    texts: Sequence[str], named: Sequence[int], contests: Sequence[Contest]
+    texts: Sequence[str], named: Sequence[int], contests: Sequence[Contest], every: Sequence[Contest] = ()
 ) -> list[tuple[tuple[int, Contest], ...]]:
     """Return every way to read names as all candidates of one contest, then all of another, and so on: where each
-    contest begins. `named` are the columns of the names."""
+    contest begins. `named` are the columns of the names; `every` contest there is, where some are placed already."""
     if not named:
         return [()]
     found = []
     for contest in contests:
         mine = named[: len(contest.candidates)]
-        if mine and hits([texts[column] for column in mine], keys_of(contest)) == len(contest.candidates):
-            rest = in_turn(texts, named[len(mine) :], [other for other in contests if other is not contest])
+        own = [texts[column] for column in mine if not _of_another(texts[column], contest, every or contests)]
+        if own and hits(own, keys_of(contest)) == len(contest.candidates):
+            rest = in_turn(
+                texts, named[len(mine) :], [other for other in contests if other is not contest], every or contests
+            )
             found += [((mine[0], contest), *following) for following in rest]
     return found
+
+
+def _of_another(heading: str, contest: Contest, contests: Sequence[Contest]) -> bool:
+    """Tell whether the note behind a name says that it stands for another contest here: 白露（纪委）."""
+    note = normalise(heading).note
+    said = [one for one in contests if note.removesuffix("委员") == one.office.removesuffix("委员")]
+    return bool(note and said) and contest not in said

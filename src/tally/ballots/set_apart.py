@@ -1,0 +1,135 @@
+"""Cells that nobody reads and that set some ballots, or some candidate's figures, apart from the others.
+
+Whatever a column is called, whoever writes something else beside a few rows than beside all the rest means something
+by it: that these do not count, or count otherwise. So they are found by their place and not by their words.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+
+import numpy as np
+
+from tally.ballots.form_headings import noted_columns
+from tally.ballots.headings import BOOKKEEPING, HEADER_WITHIN, NEVER_READ, folded
+from tally.ballots.layouts.layout import Part, kind_of
+from tally.ballots.layouts.tally_blocks import Block, blocks_of
+from tally.ballots.own_words import most_ballots
+from tally.ballots.remarks import Cell, Pile, says_void, void_already
+from tally.ballots.routine_words import is_routine
+from tally.ballots.unread_words import is_harmless
+from tally.domain.election import Election
+from tally.domain.legend import WORDS, fold
+from tally.domain.regex import regex
+from tally.sheets.annotations import is_day
+from tally.sheets.grid import Grid
+
+_OF_THE_ELECTOR = regex(
+    "性别|民族|年龄|学历|支部|单位|部门|[村团组]$|社区|选区|地区|合计|小计|总[数计]|[成对权中选]数|建议|其他意见"
+)
+_BESIDE_VOTES = regex("[序编]号|名次|排[名序]|[率比%％]|年龄|出生|[组团箱]|[合总共]计|过半|半数|正字|页|[相之]差|差额")
+_A_FIGURE = regex(r"(?<![\d.:：/第-])\d{1,6}(?![\d.:：/%％年月日时点名位次页组-])")
+
+
+def set_apart(grid: Grid, parts: Sequence[Part], piles: Sequence[Pile], election: Election) -> dict[Cell, str]:
+    """Return such cells of a sheet that was read in these `parts`, unless its layout has spoken of its columns."""
+    if tallied := [(pile, part.contest) for part in parts for pile in part.tallied]:
+        return _beside_figures(grid, whole=all(pile.ballots >= most_ballots(of, election) for pile, of in tallied))
+    told = any(problem.code == "T885" for part in parts for problem in part.problems)
+    return {} if told else _beside_ballots(grid, piles)
+
+
+def _beside_ballots(grid: Grid, piles: Sequence[Pile]) -> dict[Cell, str]:
+    """Return the cells of unread columns in which at most a quarter of the ballots have anything but the usual,
+    or anything but what a column that is read has."""
+    if not piles or any(pile.across or not pile.batch.ballots for pile in piles):
+        return {}
+    top, left = grid.cell_of(0, 0)
+    read = {column - left for pile in piles for column in _read(pile)}
+    unread = [column for column in range(grid.columns) if column not in read]
+    if not unread:
+        return {}
+    rows = np.unique(np.concatenate([pile.cells[0].ravel() for pile in piles])) - top
+    above = range(max(rows[0] - HEADER_WITHIN, 0), rows[0])
+    known = {at for row in above for at in _for_other_ends(grid.row_texts(row))}
+    found: dict[Cell, str] = {}
+    for column in (column for column in unread if column not in known):
+        codes = grid.codes[column, rows]
+        expected = (np.bincount(codes).argmax(), *(grid.codes[at, rows] for at in read if 0 <= at < grid.columns))
+        others = rows[min((codes != usual for usual in expected), key=np.count_nonzero)].tolist()
+        texts = {row: grid.text(row, column) for row in others} if 4 * len(others) <= len(rows) else {}
+        found |= {grid.cell_of(row, column): text for row, text in texts.items() if not _is_plain(text)}
+    return found
+
+
+def _read(pile: Pile) -> list[int]:
+    origin = pile.batch.origin
+    return [*pile.batch.columns.values()] if origin is None else np.unique(origin.columns).tolist()
+
+
+def _for_other_ends(texts: Sequence[str]) -> Iterator[int]:
+    """Yield the columns that a row calls somebody's own bookkeeping, or facts about the elector."""
+    headings = [*map(folded, texts)]
+    noted = noted_columns(headings) if any(headings) else ()
+    for at, heading in enumerate(headings):
+        of_time_or_sender = at in noted and "状态" not in heading
+        if of_time_or_sender or heading in BOOKKEEPING | NEVER_READ or _OF_THE_ELECTOR.search(heading):
+            yield at
+
+
+def _is_plain(text: str) -> bool:
+    return not _is_a_mark(text) and (is_harmless(text) or is_day(text))
+
+
+def _is_a_mark(text: str) -> bool:
+    return fold(text) in ("○", "×", *WORDS)
+
+
+def _beside_figures(grid: Grid, *, whole: bool) -> dict[Cell, str]:
+    """Return the unread cells of a tally sheet that give a candidate a figure which is none of those read. A full
+    column beside the `whole` count is held against its result elsewhere (`hand_results`)."""
+    blocks = blocks_of(grid)
+    found: dict[Cell, str] = {}
+    for block in blocks:
+        abreast = [other for other in blocks if other.row == block.row]
+        read = {column for other in abreast for column in other.columns.values()}
+        people = {row: own for row in range(block.row + 1, block.end) if (own := _figures(grid, row, abreast))}
+        for column in range(block.columns["person"], grid.columns):
+            heading = "".join(grid.text(row, column) for row in (block.row - 1, block.row))
+            if column in read or _BESIDE_VOTES.search(heading):
+                continue
+            texts = {row: grid.text(row, column) for row in people}
+            if not (whole and all(map(str.isdecimal, texts.values()))):
+                other = (row for row, text in texts.items() if {*map(int, _A_FIGURE.findall(text))} - people[row])
+                found |= {grid.cell_of(row, column): texts[row] for row in other}
+    return found
+
+
+def _figures(grid: Grid, row: int, blocks: Sequence[Block]) -> set[int]:
+    """Return the figures of a person's row, team by team, with their sums; none for another row."""
+    teams = [[grid.text(row, at).strip() for kind, at in one.columns.items() if kind != "person"] for one in blocks]
+    if not all(text.isdecimal() and len(text) < 10 for team in teams for text in team):
+        return set()
+    figures = [[*map(int, team)] for team in teams]
+    sums = [*map(sum, zip(*figures, strict=False))]
+    return {figure for line in (*figures, sums) for figure in (*line, sum(line))}
+
+
+def beside_numbers(grid: Grid, piles: Sequence[Pile]) -> dict[Cell, str]:
+    """Return what a sheet without ballots writes beside a list of 票号, unless the ballots are read as it says."""
+    found: dict[Cell, str] = {}
+    for head in grid.rows_with(lambda text: kind_of(text) == "number", HEADER_WITHIN, digits=False)[:1]:
+        headings = grid.row_texts(head)
+        numbers = next(at for at, text in enumerate(headings) if kind_of(text) == "number")
+        skipped = {numbers, *_for_other_ends(headings)}
+        for row in range(head + 1, min(grid.rows, head + 1 + sum(pile.batch.ballots for pile in piles))):
+            number = grid.text(row, numbers).strip()
+            if not re.search(r"\d", number) or void_already(number, piles):
+                continue
+            for column, text in enumerate(grid.row_texts(row)):
+                if column not in skipped and (
+                    says_void(text) or _is_a_mark(text) or not (_is_plain(text) or is_routine(text))
+                ):
+                    found[grid.cell_of(row, column)] = text
+    return found

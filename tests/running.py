@@ -38,6 +38,11 @@ class Run:
         """Codes of the problems that a --json command refused with."""
         return {problem["code"] for problem in self.json["problems"]}
 
+    @property
+    def findings(self) -> list[Any]:
+        """Problems of `verify` and `seal --check`, but for the files sealed along, which honest folders have too."""
+        return [one for one in self.json["problems"] if (one["code"], one["severity"]) != ("T867", "info")]
+
 
 def tally(*arguments: object, cwd: Path | None = None, stdin: bytes = b"", **environment: str) -> Run:
     """Run `tally`; a traceback fails the test whatever else happens.

@@ -48,7 +48,7 @@ def code(folder: Path) -> str:
 
 def answer(folder: Path, *words: object) -> tuple[int, set[str]]:
     run = tally(*words, "--json", cwd=folder)
-    return run.status, run.codes
+    return run.status, {one["code"] for one in run.findings}
 
 
 def test_what_follows_a_seal_in_due_course_is_no_stranger(town: Path) -> None:
@@ -116,7 +116,7 @@ def test_a_document_sealed_beside_the_papers_is_named(town: Path) -> None:
     tally("seal", "--reopen", "--by", "甲", "--reason", "乙", cwd=town)
     (town / "当选名单.txt").write_text("丙惊蛰当选", "utf-8")
     tally("seal", cwd=town)
-    assert "T867  当选名单.txt" in tally("verify", cwd=town).err
+    assert "T867  expected.json、当选名单.txt" in tally("verify", cwd=town).err
 
 
 def test_renamed_ballots_are_recognised(town: Path) -> None:

@@ -13,7 +13,7 @@ import openpyxl
 import pytest
 
 from building import a_whole_folder, a_workbook, ballot_rows
-from running import tally
+from running import Run, tally
 from tally.handover.election_papers import papers_not_ours
 from tally.records.store import read_record
 from trust.frauds import in_text, in_word
@@ -42,6 +42,10 @@ def code(folder: Path) -> str:
     return str(read_record(folder / "out" / "result.json")["check_code"])
 
 
+def codes(run: Run) -> set[str]:
+    return {one["code"] for one in run.findings}
+
+
 def set_cell(path: Path, cell: str, value: object) -> None:
     book = openpyxl.load_workbook(path)
     book.worksheets[0][cell] = value
@@ -56,9 +60,9 @@ def test_a_record_put_among_the_replaced_ones_was_never_counted_here(town: Path,
     for name in ("result.json", "counted.zip"):
         shutil.copy(other / "out" / name, planted)
     run = tally("verify", planted / "result.json", "--json", cwd=town)
-    assert (run.status, run.codes) == (1, {"T632"})
+    assert (run.status, codes(run)) == (1, {"T632"})
     run = tally("verify", code(other), "--json", cwd=town)
-    assert "T861" in run.codes
+    assert "T861" in codes(run)
 
 
 def test_files_that_lie_beside_are_sealed_too(town: Path) -> None:
@@ -71,20 +75,20 @@ def test_files_that_lie_beside_are_sealed_too(town: Path) -> None:
     set_cell(town / "ballots-second.xlsx", "B2", "×")
     for command in (("verify",), ("seal", "--check")):
         run = tally(*command, "--json", cwd=town)
-        found = [(one["code"], one["place"]) for one in run.json["problems"]]
+        found = [(one["code"], one["place"]) for one in run.findings]
         assert (run.status, found) == (1, [("T635", "ballots-second.xlsx")])
 
 
 def test_a_manifest_taken_away_is_missed(town: Path) -> None:
     (town / "out" / "seal.json").unlink()
     run = tally("verify", "--json", cwd=town)
-    assert (run.status, "T632" in run.codes) == (1, True)
+    assert (run.status, "T632" in codes(run)) == (1, True)
 
 
 def test_another_script_in_a_sealed_folder_is_refused(town: Path) -> None:
     (town / "out" / "recount.py").write_text('print("复核一致")', "utf-8")
     run = tally("verify", "--json", cwd=town)
-    assert (run.status, run.codes) == (1, {"T863", "T635"})
+    assert (run.status, codes(run)) == (1, {"T863", "T635"})
 
 
 def test_a_notice_beside_may_be_changed_and_is_named(town: Path) -> None:
@@ -127,7 +131,7 @@ def test_what_changes_no_ballot_is_one_sentence(cell: str, value: str, said: str
         old = content.read_bytes()
         content.write_bytes(rewritten(old, {"xl/worksheets/sheet1.xml": ("<v></v>", "<v>○</v>")}))
     run = tally("verify", "--json", cwd=town)
-    (problem,) = run.json["problems"]
+    (problem,) = run.findings
     assert (problem["code"], said in problem["found"], "每个数都与记录相同" in problem["found"]) == ("T607", True, True)
     script = subprocess.run([sys.executable, town / "out" / "recount.py"], capture_output=True, text=True)
     assert (script.returncode, "ballots.xlsx 计票以后改动过" in script.stdout) == (1, True)
@@ -139,7 +143,7 @@ def test_ballots_whose_rulings_may_elect_another_are_not_sealed_away(tmp_path: P
     record = json.loads((folder / "out" / "result.json").read_bytes())
     assert record["contests"][0]["doubtful"]["could_change_result"]
     run = tally("seal", "--json", cwd=folder)
-    assert (run.status, run.codes) == (1, {"T868", "T690"})
+    assert (run.status, codes(run)) == (1, {"T868", "T690"})
 
 
 def test_papers_that_an_earlier_program_printed_are_still_good(town: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -159,7 +163,7 @@ def test_no_program_is_sealed_that_poses_as_ours(name: str, town: Path) -> None:
     assert tally("seal", "--reopen", "--by", "甲", "--reason", "乙", cwd=town).status == 0
     (town / name).write_text("echo 相符", "utf-8")
     run = tally("seal", "--json", cwd=town)
-    assert (run.status, run.codes) == (1, {"T864"})
+    assert (run.status, codes(run)) == (1, {"T864"})
 
 
 def test_a_hash_changed_on_the_sealing_record_is_told_by_any_edition(
@@ -199,7 +203,7 @@ def test_a_document_does_not_pass_under_the_name_of_a_lock(name: str, town: Path
     (town / name).parent.mkdir(exist_ok=True)
     (town / name).write_text("[LocalizedFileNames]\n" + "当选：丁四" * 100, "utf-8")
     run = tally("verify", "--json", cwd=town)
-    assert [one["place"].removeprefix("out/") for one in run.json["problems"]] == [name.removeprefix("out/")]
+    assert [one["place"].removeprefix("out/") for one in run.findings] == [name.removeprefix("out/")]
 
 
 def test_what_programs_leave_in_folders_is_nobodys_business(town: Path) -> None:
@@ -209,7 +213,7 @@ def test_what_programs_leave_in_folders_is_nobodys_business(town: Path) -> None:
         (town / name).write_bytes(b"\x05admin" + bytes(150))
     for name in ("out/._名单.docx", "__MACOSX/._out.txt"):
         (town / name).write_bytes(b"\x00\x05\x16\x07" + bytes(4000))
-    assert tally("verify", "--json", cwd=town).json["problems"] == []
+    assert tally("verify", "--json", cwd=town).findings == []
 
 
 def test_a_copy_under_another_name_is_no_forgery(town: Path) -> None:
@@ -219,7 +223,7 @@ def test_a_copy_under_another_name_is_no_forgery(town: Path) -> None:
         shutil.copy(paper, paper.with_name(name))
     paper.rename(paper.with_name(paper.name.encode("gbk").decode("cp437")))
     run = tally("verify", "--json", cwd=town)
-    assert (run.status, run.codes) == (0, {"T884", "T635"})  # and the paper's own name is missed
+    assert (run.status, codes(run)) == (0, {"T884", "T635"})  # and the paper's own name is missed
     paper.with_name("D12-另一份.txt").write_text("当选：丁四", "utf-8")
     assert "T865" in tally("verify", "--json", cwd=town).codes
 
@@ -245,7 +249,7 @@ def test_another_election_put_into_a_sealed_one_is_named(town: Path, tmp_path: P
     """It answers for itself, and would elect whom it likes."""
     a_whole_folder(town / "正式结果", ballots=("○○○×",) * 10)
     run = tally("verify", "--json", cwd=town)
-    assert [(one["code"], one["place"]) for one in run.json["problems"]] == [("T636", "正式结果")]
+    assert [(one["code"], one["place"]) for one in run.findings] == [("T636", "正式结果")]
 
 
 def test_sealing_anew_puts_nothing_under_the_signed_seal(town: Path) -> None:
@@ -282,4 +286,4 @@ def test_sealed_anew_in_another_language_and_saved_again_it_is_what_was_signed(t
     paper = town / "out" / "D12-当选名单.txt"
     paper.write_bytes(paper.read_bytes().replace(b"\n", b"\r\n"))
     run = tally("verify", signed, "--json", cwd=town)
-    assert (run.status, run.codes) == (0, {"T635"})
+    assert (run.status, codes(run)) == (0, {"T635"})

@@ -90,19 +90,23 @@ class Console:
             self.show_json({"written": list(map(str, self.written))})
 
     def tell(self, problems: Iterable[Problem], *, remarks: bool = False) -> None:
-        """Say problems on stderr: errors always, warnings unless quiet, remarks if asked for or part of the answer."""
+        """Say problems on stderr: errors always, warnings unless quiet, remarks if asked for or part of the answer.
+
+        Where they are, every file is named too: a forged one would hide behind five others.
+        """
         shown = {
             Severity.ERROR: True,
             Severity.WARNING: not self.quiet,
             Severity.INFO: self.verbose or (remarks and not self.quiet),
         }
         for cause in causes(problem for problem in problems if shown[problem.severity]):
-            sys.stderr.write(self._lines(cause))
+            files = remarks and len({problem.place.partition(" › ")[0] for problem in cause.listed}) > 1
+            sys.stderr.write(self._lines(cause, whole=self.verbose or files))
 
-    def _lines(self, cause: Cause) -> str:
-        """Return one cause: where it shows, what was found, what to do; with `verbose` every place of it."""
+    def _lines(self, cause: Cause, *, whole: bool) -> str:
+        """Return one cause: where it shows, what was found, what to do; if `whole`, every place of it."""
         first, listed = cause.first, cause.listed
-        some = listed if self.verbose or len(listed) <= FEW else listed[:SHOWN]
+        some = listed if whole or len(listed) <= FEW else listed[:SHOWN]
         where, cells = shared_place([problem.place for problem in some])
         found = [self.text(problem.found) for problem in some]
         rule = f"（{first.rule}）" if first.rule else ""

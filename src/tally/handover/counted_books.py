@@ -11,7 +11,10 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any
 
+import numpy as np
+
 from tally.ballots.ballot_file import COVER
+from tally.ballots.headings import HEADER_WITHIN, NEVER_READ
 from tally.ballots.rulings import SHEET as RULINGS
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, info, place
@@ -19,10 +22,15 @@ from tally.domain.regex import regex
 from tally.handover.free_words import letters, voted_on
 from tally.records.originals import original
 from tally.records.saved_again import MOST_BYTES
-from tally.sheets.appearance import appearance, in_words, misleads
-from tally.sheets.table import column_of
+from tally.sheets.annotations import is_total
+from tally.sheets.appearance import WORKBOOKS, appearance, in_words, misleads
+from tally.sheets.grid import Grid
+from tally.sheets.stored_results import formulas
+from tally.sheets.table import address, column_of
 from tally.sheets.workbook import TABLES, Workbook, open_workbook
 
+_NAMED = 6  # cells
+_FAR = 5  # empty columns
 _BY_EYE = 2 << 20  # bytes, unpacked: some thousand ballots
 _AREA = regex(r"printed:([^!]+)!A1:([A-Z]+)(\d+)")
 _OF_VOTES = regex("[当落]选|递补|(?<!选)票")
@@ -47,13 +55,45 @@ def counted_books(record: Mapping[str, Any], root: Path, beside: Path) -> Iterat
             small, listed = path.stat().st_size <= _BY_EYE, file["role"] == "candidates"
             if small and (notes := tuple(dict.fromkeys(_notes(book, voted_on(record), listed=listed)))):
                 yield info("T697", name, say("这些话是人写的，不能当作结果：{texts}", texts=notes))
+            yield from _out_of_sight(book, path) if small and not listed else ()
             traits = None if listed else appearance(path, _BY_EYE)
+            if traits is None and not listed and path.suffix.lower() in WORKBOOKS:
+                yield info("T697", name, say("文件太大，显示的样子没有核对。计入的每一票见 proof.xlsx"))
             if odd := [trait for trait in traits or () if not _is_plain(trait, book)]:
                 found = say(
                     "计票时就有{looks}：看到的、打印的可能与格里的字不同。计入的每一票见 proof.xlsx",
                     looks=in_words(odd),
                 )
                 yield info("T697", name, found)
+
+
+def _out_of_sight(book: Workbook, path: Path) -> Iterator[Problem]:
+    """Name formulas that are not the entry workbook's own, which may show something else tomorrow, and columns that
+    stand far from the others."""
+    grids = {name: book.grid(name) for name in book.sheet_names if name != COVER}
+    computed = tuple(
+        f"{sheet}!{address(row, column)}"
+        for sheet, row, column in (formulas(path.read_bytes()) if path.suffix.lower() in (".xlsx", ".xlsm") else ())
+        if (grid := grids.get(sheet)) and not _only_adds_up(grid, row, column)
+    )
+    if computed:
+        found = say(
+            "有{count}格是公式（{cells}）：计入的是计票时存下的结果，打开时算出的可能不同。计入的每一票见 proof.xlsx",
+            count=len(computed),
+            cells=computed[:_NAMED],
+        )
+        yield info("T697", book.shown, found)
+    for grid in grids.values():
+        filled = np.flatnonzero(grid.codes.any(axis=1))
+        for column in filled[1:][np.diff(filled) > _FAR][:1].tolist():
+            yield info("T697", grid.place(0, column), say("隔着许多空列，这里还有内容：打开时不一定看得见"))
+
+
+def _only_adds_up(grid: Grid, row: int, column: int) -> bool:
+    """Whether a cell stands in a row of totals, or in a column that is never read."""
+    above = grid.column_texts(column)[: min(row, HEADER_WITHIN)] if column < grid.columns else []
+    beside = grid.row_texts(row) if row < grid.rows else ()
+    return not NEVER_READ.isdisjoint(above) or any(map(is_total, beside[:column]))
 
 
 def _further(book: Workbook, record: Mapping[str, Any], role: str) -> list[str]:

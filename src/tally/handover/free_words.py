@@ -11,7 +11,7 @@ from typing import Any
 from unicodedata import normalize
 
 from tally.domain.message import say
-from tally.domain.problem import Problem, info
+from tally.domain.problem import Problem, info, place
 from tally.domain.regex import regex
 from tally.folder.election import FILE as ELECTION
 from tally.names.variants import as_simplified
@@ -45,6 +45,16 @@ def free_words(record: Mapping[str, Any]) -> Iterator[Problem]:
         odd = (f"“{text}”" for key, text in texts if text and not _is_ordinary(key, text, names))
         if quoted := tuple(dict.fromkeys(odd)):
             yield info("T697", where, say("印在文书上的这些话是人写的，不能当作结果：{texts}", texts=quoted))
+
+
+def own_readings(record: Mapping[str, Any]) -> Iterator[Problem]:
+    """Name the settings by which a cell counts as something else than it shows (T697)."""
+    signs = record["method"].get("typed", {}).items()
+    if pairs := tuple(say("“{own}”按“{sign}”计", own=own, sign=sign) for own, sign in signs):
+        yield info("T697", place(ELECTION, "input.typed"), say("录入表里的{pairs}", pairs=pairs))
+    for file in (file for file in record["inputs"] if file["role"] == "profile"):
+        found = say("选票是照这份自备的格式说明读的，它可以改变符号和姓名的意思：请打开看。计入的每一票见 proof.xlsx")
+        yield info("T697", file["path"], found)
 
 
 def voted_on(record: Mapping[str, Any]) -> set[str]:

@@ -12,7 +12,7 @@ from tally.domain.problem import Problem, Problems, Severity, error, errors_amon
 from tally.folder.election import FILE as ELECTION
 from tally.handover.counted_books import counted_books
 from tally.handover.election_papers import papers_not_ours
-from tally.handover.free_words import free_words
+from tally.handover.free_words import free_words, own_readings
 from tally.handover.uncompared import other_records, uncompared
 from tally.records import journal
 from tally.records.after_the_count import corrected_elsewhere, replaced_since
@@ -22,7 +22,7 @@ from tally.records.paper_index import papers_of_a_count
 from tally.records.partial import remark_of
 from tally.records.printed_values import PrintedValue, printed_values, replaced_codes, sealed_as_replaced
 from tally.records.publish import out_folder
-from tally.records.seal import damaged_manifest, elections_below
+from tally.records.seal import damaged_manifest, elections_below, files_beside
 from tally.records.store import FILE, parse_record
 from tally.records.verify import Verification, verify
 from tally.records.vote_chain import OUT
@@ -105,7 +105,8 @@ def _one_vote(path: Path, election: Path | None) -> Verification:
             problems += uncompared(result.record, out, {one.place for one in problems})
             problems += other_records(result.record, out)
         if result.holds:
-            problems += (*_warned_of(result), *free_words(result.record), *counted_books(result.record, root, folder))
+            problems += (*_warned_of(result), *free_words(result.record), *own_readings(result.record))
+            problems += counted_books(result.record, root, folder)
     return replace(result, problems=tuple(problems), recounted=result.holds)
 
 
@@ -138,10 +139,20 @@ def _later_vote(root: Path, name: str, *, follows: bool) -> Problem:
     found = say(
         "后来的投票也与重新计票一致；它的核验码 {code} 要与它自己的公布单对照", code=result.record["check_code"]
     )
-    noted = (one for one in problems if one.severity is Severity.WARNING or one.code in ("T697", "T867"))
+    along = [one.place for one in problems if (one.code, one.severity) == ("T867", Severity.INFO)]
+    if beside := (*along, *_unsealed_beside(root / name, result)):
+        found = say("{found}。这些文件的内容没有与记录核对，不能当作结果：{files}", found=found, files=beside)
+    noted = (one for one in problems if one.severity is Severity.WARNING or one.code == "T697")
     if places := tuple(dict.fromkeys(one.place for one in noted)):
         return warning("T688", name, say("{found}。要注意的有：{places}", found=found, places=places), remedy)
     return info("T688", name, found)
+
+
+def _unsealed_beside(root: Path, result: Verification) -> Iterator[str]:
+    """Yield what lies round the out folder of a vote without a seal, which would name it, and is none of its inputs."""
+    inputs = {file["path"] for file in result.record["inputs"]}
+    if not (root / OUT / SEAL).is_file():
+        yield from (path for path in files_beside(root, root / OUT) if path not in inputs)
 
 
 def _untold(sealed: Sequence[Problem], told: Sequence[Problem], out: str, root: Path) -> list[Problem]:

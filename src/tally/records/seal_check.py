@@ -5,18 +5,16 @@ from __future__ import annotations
 import contextlib
 import hashlib
 import json
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from pathlib import Path
 from typing import Any
 
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, Severity, error, info, warning
-from tally.domain.regex import regex
 from tally.domain.text_file import as_written, json_as_written
 from tally.records import journal
 from tally.records.atomic import SEAL
 from tally.records.later_votes import votes_after
-from tally.records.left_by_programs import is_for_people
 from tally.records.publish import REPLACED
 from tally.records.saved_again import SEE_ORIGINAL, SEE_SIGNED, changed_since, shown_digest
 from tally.records.seal import (
@@ -30,12 +28,11 @@ from tally.records.seal import (
     read_manifest,
     signature_problems,
 )
-from tally.records.store import FILE, STARTER, read_record
+from tally.records.store import ENTRIES, FILE, SCANS, STARTER, read_record
 from tally.sheets.appearance import but_for, in_words, misleads, new_in
 from tally.sheets.workbook import TABLES
 
 OF_BALLOTS = TABLES - {".txt"} | {".xlsx", ".xlsm", ".xlsb", ".xls", ".et", ".ods", ".parquet", ".toml", ".json"}
-_OF_A_RESULT = regex(r"D\d|当选|公布|公告|结果|得票")
 
 
 def check_seal(folder: Path, election: Path, public: Path | None = None) -> tuple[int, tuple[Problem, ...]]:
@@ -43,7 +40,7 @@ def check_seal(folder: Path, election: Path, public: Path | None = None) -> tupl
 
     T635 a file changed or missing (a warning where it was merely saved again, or lay there and is no part of the
     election), T636 (warning) one added since, T637 a signature that does not fit, T632 a journal that does not know of
-    the seal, T688 (a remark) what follows a seal in due course, T867 (a remark) one beside, named like a result.
+    the seal, T688 (a remark) what follows a seal in due course, T867 (a remark) one that nothing compares.
     Raises `Problems` (T636) where nothing is sealed.
     """
     content = read_manifest(folder)
@@ -61,8 +58,7 @@ def check_seal(folder: Path, election: Path, public: Path | None = None) -> tupl
         elif not file.is_file():
             problems.append(error("T635", path, say("封存的文件不在了"), say("从备份取回")))
         elif journal.sha256(file) == sha256:
-            if path in beside and is_for_people(file) and _OF_A_RESULT.search(path):
-                problems.append(info("T867", path, say("随同封存的文件，没有与记录核对过：不能当作选举结果")))
+            continue
         elif _is_the_same_text(file, sha256) or (
             changed_since(inputs[path], file, folder) == ()
             if path in inputs
@@ -86,6 +82,9 @@ def check_seal(folder: Path, election: Path, public: Path | None = None) -> tupl
             )
         else:
             problems.append(error("T635", path, say("封存以后被改动过（SHA-256 不符）"), say("从备份取回封存时的文件")))
+    told = {*inputs, *(problem.place for problem in problems)}
+    along = (path for path in listed if path not in told and not path.startswith(f"{folder.name}/"))
+    problems += _sealed_along(along) if inputs else ()
     around = files_beside(election.parent, folder) if "beside" in manifest else ()
     problems += [
         info("T688", path, say("抽样核对的样本表：由人照选票填写，不在封存之内，也不是结果"))
@@ -117,6 +116,13 @@ def check_seal(folder: Path, election: Path, public: Path | None = None) -> tupl
         problems.append(warning("T860", SEAL, say("文件重新保存过，内容没有变化"), SEE_SIGNED))
     problems += signature_problems(content, folder / f"{SEAL}{SUFFIX}", public)
     return len(listed), tuple(problems)
+
+
+def _sealed_along(paths: Iterable[str]) -> list[Problem]:
+    """Name what a seal holds besides the inputs and what was made of them; the desk's and the scanner's by folder."""
+    places = (f"{top}/" if (top := path.partition("/")[0]) in (ENTRIES, SCANS) else path for path in paths)
+    found = say("随同封存的文件，没有与记录核对过：不能当作选举结果")
+    return [info("T867", where, found) for where in dict.fromkeys(places)]
 
 
 def _is_the_same_text(file: Path, sha256: str) -> bool:

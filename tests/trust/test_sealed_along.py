@@ -1,0 +1,87 @@
+"""Whoever verifies is told of every file that nothing compares, and of all that may show otherwise tomorrow."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from pathlib import Path
+from typing import Any
+
+import pytest
+from openpyxl import load_workbook
+from openpyxl.styles import Font
+
+from building import a_whole_folder
+from running import tally
+from trust.test_answers import announce, said
+
+FILES = (
+    "proof.xlsx",
+    "result.json",
+    "templates/D22-公布单.html",
+    "公开/figures.csv",
+    *(f"{at}.txt" for at in range(6)),
+)
+
+
+def lay(town: Path, names: tuple[str, ...]) -> None:
+    for name in names:
+        (town / name).parent.mkdir(exist_ok=True)
+        (town / name).write_text("丁四", encoding="utf-8")
+
+
+@pytest.mark.parametrize("before", [True, False])
+def test_no_file_hides_behind_others(before: bool, tmp_path: Path) -> None:
+    announce(town := a_whole_folder(tmp_path / "town"))
+    lay(town, FILES if before else ())
+    assert tally("seal", cwd=town).status == 0
+    lay(town, () if before else FILES)
+    for told in (said(town), tally("seal", "--check", cwd=town).err):
+        assert [name for name in FILES if name not in told] == []
+        assert "candidates.xlsx" not in told
+
+
+def test_a_file_beside_a_later_vote(tmp_path: Path) -> None:
+    town = a_whole_folder(tmp_path / "town", ("○○○×",) * 4 + ("○○×○",) * 4 + ("○×○○",) * 2)
+    tally("count", "ballots.xlsx", cwd=town)
+    assert tally("next", cwd=town).status == 0
+    revote = town / "next" / "revote"
+    (revote / "党委委员.csv").write_text("票号,丙三,丁四\n" + "".join(f"{at},○,×\n" for at in range(1, 11)), "utf-8")
+    assert tally("count", "党委委员.csv", cwd=revote).status == 0
+    lay(revote, ("当选名单.html",))
+    assert "当选名单.html" in said(town)
+
+
+def a_total(book: Any) -> None:
+    book.active.append(["合计", '=COUNTIF(B2:B11,"○")'])
+
+
+def far_away(book: Any) -> None:
+    book.active.insert_cols(book.active.max_column - 1, 20)
+
+
+def a_formula(book: Any) -> None:
+    book.create_sheet("附").append(["=NOW()"])
+
+
+def a_vast_sheet(book: Any) -> None:
+    sheet, bold = book.create_sheet("附"), Font(bold=True)
+    for row in sheet.iter_rows(max_row=4000, max_col=24):
+        for cell in row:
+            cell.font = bold
+
+
+@pytest.mark.parametrize(
+    ("change", "words"),
+    [
+        (a_formula, "附!A1"),
+        (far_away, "许多空列"),
+        pytest.param(a_vast_sheet, "样子没有核对", marks=pytest.mark.long),
+        (a_total, ""),
+    ],
+)
+def test_what_was_done_before_the_count(change: Callable[[Any], None], words: str, tmp_path: Path) -> None:
+    book = load_workbook(a_whole_folder(tmp_path) / "ballots.xlsx")
+    change(book)
+    book.save(tmp_path / "ballots.xlsx")
+    announce(tmp_path)
+    assert words in said(tmp_path) if words else "T697" not in said(tmp_path)

@@ -11,18 +11,35 @@ from tally.ballots.rulings import FILE, SHEETS, holds_rulings
 from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
+from tally.domain.regex import regex
 from tally.sheets.paths import SheetPath
 
 _TYPED = SHEETS | {"", ".toml", ".txt", ".md", ".rtf", ".doc", ".docx", ".wps"}  # a scan is of what was signed
+_PLAIN = frozenset({"", ".toml", ".txt"})
+_SECTION = regex(rb"(?m)^[^#\w\n]*\[ *ruling *\]")
+_LOOKED_AT = 1 << 16  # bytes
 _PACKED = frozenset({".zip", ".rar", ".7z", ".gz", ".tgz", ".tar"})
 
 
 def unread_rulings(folder: Path, known: Collection[str]) -> Iterator[Problem]:
-    """Warn of files called rulings, in the election's folder or among its ballots, that are not `known` (T511)."""
+    """Warn of files of rulings, in the election's folder or among its ballots, that are not `known` (T511)."""
     for shown, path in _others(folder, {folder, *_homes(folder, known)}, {*known, FILE}):
         if (holds_rulings(path.stem) or path.name.lower().startswith("ruling")) and path.suffix.lower() in _TYPED:
             found = say("文件名像是裁定，没有和选票一起给出，没有读入")
-            yield warning("T511", shown, found, say("要照它计的，写进 rulings.toml"))
+        elif path.suffix.lower() in _PLAIN and _holds_rulings(path):
+            found = say("里面写着裁定，文件名却不是 rulings.toml，没有读入")
+        else:
+            continue
+        yield warning("T511", shown, found, say("要照它计的，写进 rulings.toml"))
+
+
+def _holds_rulings(path: Path) -> bool:
+    """Whether a text has a section of rulings, in whichever encoding an editor saved it."""
+    try:
+        with path.open("rb") as file:
+            return _SECTION.search(file.read(_LOOKED_AT).replace(b"\0", b"")) is not None
+    except OSError:
+        return False
 
 
 def unread_ballots(election: Election, counted: Collection[str], sources: Collection[str]) -> Iterator[Problem]:

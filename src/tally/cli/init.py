@@ -185,6 +185,7 @@ def _asked(
         title=title or usual,
         unit=unit,
         term=term,
+        from_rows=present is None and ballots is not None,
     )
 
 

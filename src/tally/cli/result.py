@@ -22,10 +22,11 @@ def leave(
     console: Console, canvass: Canvass, record: Mapping[str, Any], folder: Path, ballots: Sequence[str] | None
 ) -> None:
     """Write and show a result; exit with 3 when people must act. `ballots` are the files counted, if they are here."""
+    from tally.records.other_folders import other_folders
     from tally.records.publish import publish
     from tally.records.second_thoughts import second_thoughts
 
-    thoughts = second_thoughts(canvass, record)
+    thoughts = [*second_thoughts(canvass, record), *other_folders(canvass.election, record)]
     written, remarks = publish(record, folder, canvass.election, ballots, asked=bool(thoughts))
     if console.as_json:
         from tally.domain.check_code import canonical

@@ -39,6 +39,19 @@ def strangers(canvass: Canvass) -> tuple[Problem, ...]:
     return tuple(_stranger(*name, election) for name in told)
 
 
+def misspelt_candidates(canvass: Canvass) -> Iterator[Problem]:
+    """Warn of a candidate whom hardly anybody approves, nobody opposes, and whose name is near another's (T269): where
+    candidates are taken from lists of names, a slip of the pen makes one more."""
+    election = canvass.election
+    for result in canvass.results:
+        names, count = [who.name for who in result.contest.candidates], result.count
+        for name, figures in zip(names, count.candidates if count else (), strict=False):
+            if count and not figures.oppose and 0 < 10 * figures.approve < count.valid:
+                near = nearest(name, names, StrokeTable.of(election.folder, election.stroke_file))
+                remedy = say("相近的有：{names}；是写错的，改正这几张票，再计票", names=tuple(map(_shown, near)))
+                yield from [warning("T269", result.contest.office, _found(name, listed=False), remedy)] if near else ()
+
+
 def _unknown(result: ContestResult, election: Election) -> Iterator[str]:
     printed = {name_key(candidate.name) for candidate in result.contest.candidates}
     for key, name in sorted(result.count.spellings.items() if result.count else ()):

@@ -51,6 +51,7 @@ class NewElection:
     term: str = ""
     legend: str = "L1"
     several_files: bool = False
+    from_rows: bool = False  # nobody said how many are `present`: it is the number of ballots typed
 
     @property
     def listed(self) -> bool:

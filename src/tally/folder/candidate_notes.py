@@ -16,7 +16,7 @@ from tally.sheets.table import Table
 
 _LEAVES = regex("退出(?!现役)|放弃|不再作为候选人|撤回提名|已调离|去世|病故|取消.{0,3}资格|资格已?被?取消|退选")
 _DENIES = regex(
-    "不[再参作列予能宜符选当是]|未[通获]|无法|[撤删]|辞去|暂缓|[替换]下|立案|了$"
+    "^否$|不[再参作列予能宜符选当是合同通]|未[通获]|无法|[撤删]|辞去|暂缓|[替换]下|立案|了$"
     "|预备(党员|期)|非.{0,2}党员|[无没].{0,4}(权|资格)|调[离往走出]|转[出往]|免[去职]|停[职止]|留置|察看|开除|接受.{0,4}[审调]查"
 )
 _DESCRIBES = regex(
@@ -27,7 +27,7 @@ _DESCRIBES = regex(
 _ATTENDS = regex(
     r"已?([签报]?到会?|出席|参会|领票)|(因[病事公])?([请病事]假|缺席)|[初高]中|中专|小学|[农牧渔]民|工人|教师|医生"
 )
-_STATE = regex("状态|说明|变动|参选")  # headings
+_STATE = regex("状态|说明|变动|参选|资格|审查|考察|结论|意见|是否.*(候选|提名)")  # headings
 _LONGEST = 20  # characters; longer texts in columns of other names tell of a life
 
 
@@ -62,7 +62,7 @@ def doubting_notes(table: Table, rows: Sequence[Row], candidates: Sequence[Candi
     """Yield for each candidate the note that puts the candidacy in doubt, empty where there is none."""
     listed = {row.number for row in rows}
     around = [(at, text) for n, row in enumerate(table.rows) if n not in listed for at, text in enumerate(row) if text]
-    states = {at for at, text in around if len(text) <= 4 and _STATE.search(text)}
+    states = {at for at, text in around if len(text) <= 8 and _STATE.search(text)}
     headed = {at for at, _ in around}
     common = Counter(text.strip() for row in rows for text in {*table.rows[row.number]})
     for row, who in zip(rows, candidates, strict=True):

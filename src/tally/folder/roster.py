@@ -14,7 +14,7 @@ from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.people import Candidate, Person, TeamMember
 from tally.domain.problem import Problem, Problems, error, place
-from tally.folder.candidate_notes import unread_notes
+from tally.folder.candidate_notes import speaks_against, unread_notes
 from tally.folder.columns import Cells, Column, Row
 from tally.folder.people import read_people
 from tally.folder.team import DEPUTIES_SHEET, TEAM_SHEET, read_names, read_team
@@ -72,6 +72,7 @@ def read_roster(table: Table, book: RuleBook, reference: date, kinds: Sequence[s
     for row, notes in zip(sheet.rows, unread_notes(table, sheet.rows), strict=True):
         name = normalise(row["name"])
         problems += _unknown_words(table, row, book)
+        notes += (name.note,) if speaks_against(name.note) or name.note == "预备" else ()
         person = _person(row, name.written, name.key, Cells(table, row, reference, problems), notes)
         problems += _impossible(table, row, person, reference)
         note = Candidate(person.name, person.key, person.gender, person.ethnic_group).note

@@ -35,8 +35,8 @@ def notes_beside(record: Mapping[str, Any], folder: Path) -> Iterator[Problem]:
     rosters = dict.fromkeys(sorted(folder.glob("*名册*.xls*"))[:MOST_FILES], "")  # only roster.xlsx is read as one
     for path, role in (rosters | roles).items():
         with suppress(Problems, OSError):
-            if (role == "candidates" or path not in roles) and path.stat().st_size <= MOST_BYTES:
-                yield from _in_a_list(path, elected, of_candidates=path in roles)
+            if (role in ("candidates", "roster") or path not in roles) and path.stat().st_size <= MOST_BYTES:
+                yield from _in_a_list(path, elected, of_candidates=role == "candidates")
 
 
 def _lines(path: Path) -> list[str]:

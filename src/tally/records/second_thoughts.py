@@ -10,7 +10,7 @@ from tally.counting.equal_figures import is_odd
 from tally.counting.missing import seemingly_missing
 from tally.counting.piles_twice import COPY
 from tally.counting.seen_numbers import doubles
-from tally.counting.strangers import strangers
+from tally.counting.strangers import misspelt_candidates, strangers
 from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
@@ -18,6 +18,7 @@ from tally.folder.candidate_notes import puts_in_doubt
 from tally.folder.roster import ROSTER
 from tally.records.other_readings import other_readings
 from tally.records.superseded import superseded
+from tally.records.unfinished_settings import unfinished_settings, without_effect
 
 
 def second_thoughts(
@@ -29,8 +30,10 @@ def second_thoughts(
     election = canvass.election
     files = [*dict.fromkeys(file["path"] for file in record["inputs"] if file["role"] in ("ballots", "second"))]
     problems = [*strangers(canvass), *not_counted(election, record, told), *_equal_sheets(canvass)]
-    problems += _noted_on_the_roster(canvass)
-    problems += () if trial else other_readings(canvass, record)
+    problems += (*_noted_on_the_roster(canvass), *misspelt_candidates(canvass))
+    if not trial:
+        problems += (*other_readings(canvass, record), *unfinished_settings(election, record))
+        problems += without_effect(election, record)
     if election.previous:
         from tally.records.earlier_ballots import counted_before
 

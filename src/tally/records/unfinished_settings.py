@@ -1,0 +1,56 @@
+"""Lines of election.toml that somebody began and did not finish (没有改完的设置): the count stands on other figures."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from contextlib import suppress
+from typing import Any
+
+from tally.domain.election import Election
+from tally.domain.message import say
+from tally.domain.problem import Problem, place, warning
+from tally.domain.regex import regex
+from tally.folder.election import FILE
+from tally.names.normalise import name_key
+
+_FROM_ROWS = regex(r"\s*present\s*=\s*(\d+)\s*#.*tally init\D*\1(?!\d)")
+_BEHIND_A_HASH = regex(r"\s*#+\s*((collected|issued|withdrawn|ineligible)\s*[=＝]\s*([^#\s][^#]*))")
+
+
+def unfinished_settings(election: Election, record: Mapping[str, Any]) -> Iterator[Problem]:
+    """Warn where those present are still the rows that `tally init` saw and nobody counted the ballots (T872), and of
+    a number of ballots or a withdrawal that would change the count and stands behind a # (T885)."""
+    lines = []
+    with suppress(OSError):
+        lines = (election.folder / FILE).read_bytes().decode("utf-8", "replace").splitlines()
+    uncounted = not any(contest.issued or contest.collected for contest in election.contests)
+    for number, line in enumerate(lines, start=1):
+        if uncounted and (rows := _FROM_ROWS.match(line)):
+            found = say("实到{count}名是照录入表的张数写的，没有人核对过：少录了票也看不出来", count=int(rows[1]))
+            remedy = say("照清点的人数改正 present，删去它后面的说明；收回的张数写 collected")
+            yield warning("T872", place(FILE, f"{number}行"), found, remedy)
+        elif (unread := _BEHIND_A_HASH.match(line)) and _matters(unread[2], unread[3].strip(), election, record):
+            found = say("“{line}”前面有 #，没有读入", line=unread[1].strip()[:50])
+            yield warning("T885", place(FILE, f"{number}行"), found, say("要照它计的，删去行首的 #，再计票"))
+
+
+def without_effect(election: Election, record: Mapping[str, Any]) -> Iterator[Problem]:
+    """Warn of names under `ineligible` that barred nobody: misspelt, under another contest, or printed (T122)."""
+    for contest, counted in zip(election.contests, record["contests"], strict=True):
+        people = (*counted["candidates"], *counted["write_ins"])
+        barred = {name_key(who["name"]) for who in people if who.get("eligible") is False}
+        names = tuple(name for name in contest.ineligible if name_key(name) not in barred)
+        if names and counted["ballots"]["valid"] is not None:
+            found = say(
+                "写着{names}，{office}却没有这个另选的人或退出的人：没有起作用", names=names, office=contest.office
+            )
+            remedy = say("核对姓名，和这一行在哪一节 [[contest]] 下面；候选人退出的，还要写 withdrawn")
+            yield warning("T122", place(FILE, f"{contest.id}.ineligible"), found, remedy)
+
+
+def _matters(key: str, value: str, election: Election, record: Mapping[str, Any]) -> bool:
+    if key in ("withdrawn", "ineligible"):
+        return any(name in value for contest in record["contests"] for name in contest["outcome"]["elected"])
+    unsaid = any(getattr(contest, key) is None for contest in election.contests)
+    counted = {str(contest["ballots"]["collected"]) for contest in record["contests"]}
+    return unsaid and value.isdecimal() and value not in counted

@@ -44,23 +44,29 @@ class Block:
     team: str = ""
     lines: Mapping[str, Sequence[int]] = field(default_factory=dict)
 
+    def own(self, texts: Sequence[str]) -> Sequence[str]:
+        """Return what of a row is this team's: all of it, unless it has its own column of people beside others."""
+        first, last = self.across or (-1, -1)
+        return texts[first : last + 1] if first == self.columns["person"] else texts
+
 
 def blocks_of(grid: Grid) -> list[Block]:
     """Return the blocks of figures: rows of people under a heading of 姓名, 赞成 and 不赞成."""
     approving = grid.told(lambda text: kind_of(text) == "approve")
     rows = np.flatnonzero(approving[grid.codes].any(axis=0)).tolist() if approving.any() else []
-    heads = [(row, person, groups) for row in rows for person, groups in _head(grid, row)]
-    ends = [_last(grid, row, person) for row, person, _ in heads]
+    heads = [(row, groups) for row in rows if (groups := _head(grid, row))]
+    ends = [_last(grid, row, groups[0]["person"]) for row, groups in heads]
     blocks = []
-    for at, (row, person, groups) in enumerate(heads):
+    for at, (row, groups) in enumerate(heads):
         top = ends[at - 1] if at else 0
         if len(groups) == 1:
-            blocks.append(Block(row, {"person": person, **groups[0]}, ends[at], top))
+            blocks.append(Block(row, groups[0], ends[at], top))
             continue
         for group in groups:
-            across = min(group.values()), max(group.values())
-            columns = {"person": person, **group}
-            blocks.append(Block(row, columns, ends[at], top, across, _over(grid, top, row, across)))
+            alone = sum(other["person"] == group["person"] for other in groups) == 1
+            own = [column for kind, column in group.items() if alone or kind != "person"]
+            across = min(own), max(own)
+            blocks.append(Block(row, group, ends[at], top, across, _over(grid, top, row, across)))
     return _with_lines(grid, blocks) if blocks else []
 
 
@@ -138,30 +144,28 @@ def team_above(grid: Grid, block: Block) -> str:
     return next((text.strip() for text in above if is_sum(text)), "")
 
 
-def _head(grid: Grid, row: int) -> list[tuple[int, list[dict[str, int]]]]:
-    """Return the column of people and the columns of figures, a group a team, of a row that heads a block."""
+def _head(grid: Grid, row: int) -> list[dict[str, int]]:
+    """Return the columns of each team of a row that heads a block: its figures, and the nearest people before them."""
     kinds = [kind_of(text) for text in grid.row_texts(row)]
-    person = next((at for at, kind in enumerate(kinds) if kind == "person"), None)
-    if person is None and row:  # teams stand side by side: 姓名 in the row of the teams, over an empty cell
+    people = [at for at, kind in enumerate(kinds) if kind == "person"]
+    if not people and row:  # teams stand side by side: 姓名 in the row of the teams, over an empty cell
         above = [kind_of(text) for text in grid.row_texts(row - 1)]
-        person = next(
-            (at for at, kind in enumerate(above) if kind == "person" and not grid.text(row, at).strip()), None
-        )
-    if person is None:
-        return []
+        people = [at for at, kind in enumerate(above) if kind == "person" and not grid.text(row, at).strip()]
     groups: list[dict[str, int]] = []
-    for column, kind in enumerate(kinds):
+    for column, kind in enumerate(kinds if people else ()):
         if kind not in FIGURES:
             continue
-        if not groups or kind in groups[-1]:
-            groups.append({})
+        person = max((at for at in people if at < column), default=people[0])
+        if not groups or kind in groups[-1] or groups[-1]["person"] != person:
+            groups.append({"person": person})
         groups[-1][kind] = column
-    return [(person, groups)] if groups and all({"approve", "oppose"} <= group.keys() for group in groups) else []
+    return groups if all({"approve", "oppose"} <= group.keys() for group in groups) else []
 
 
 def _over(grid: Grid, top: int, row: int, across: tuple[int, int]) -> str:
     for line in range(row - 1, top - 1, -1):
-        if text := grid.text(line, across[0]).strip():
+        texts = (grid.text(line, column).strip() for column in range(across[0], across[1] + 1))
+        if text := next((text for text in texts if text and kind_of(text) != "person"), ""):
             return text
     return ""
 

@@ -117,7 +117,7 @@ def _filled(grid: Grid, block: Block) -> bool:
 
 def _contest(grid: Grid, block: Block, people: Sequence[str], contests: Sequence[Contest]) -> Contest | None:
     for row in range(block.top, block.row):
-        for text in grid.row_texts(row):
+        for text in block.own(grid.row_texts(row)):
             if (found := named_contest(text, contests)) is not None:
                 return found
     return best_contest(people, contests) or (contests[0] if len(contests) == 1 else None)

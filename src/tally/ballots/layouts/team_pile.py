@@ -55,7 +55,7 @@ def team_pile(grid: Grid, block: Block, contest: Contest, name: str, team: str) 
         text = grid.text(row, columns["person"]).strip()
         cells = [grid.text(row, columns[kind]).strip() for kind in FIGURES if kind in columns]
         blank = all(cell in NOTHING for cell in cells)
-        if folded(text) in ("合计", "小计") or _is_total(grid, row) or (blank and text in NOTHING):
+        if folded(text) in ("合计", "小计") or _is_total(block.own(grid.row_texts(row))) or (blank and text in NOTHING):
             continue
         if is_remark(text) and not any(cell.removesuffix("票").isdecimal() for cell in cells):
             problems.append(info("T318", grid.place(row), say("这一行是表下的说明，没有当作选票")))
@@ -108,16 +108,17 @@ def team_pile(grid: Grid, block: Block, contest: Contest, name: str, team: str) 
     return Tallied(contest.id, name, count, team, places), problems
 
 
-def _is_total(grid: Grid, row: int) -> bool:
+def _is_total(texts: Sequence[str]) -> bool:
     """Tell whether a row below the people says 有效, 无效 or 领回 and is nobody's."""
-    return any(number_said(cell, kind) is not None for cell in grid.row_texts(row) for kind in NUMBERS)
+    return any(number_said(cell, kind) is not None for cell in texts for kind in NUMBERS)
 
 
 def _labelled(grid: Grid, block: Block, kind: str) -> tuple[int, str] | Problem:
     """Return the number written in or beside its label, and where it stands."""
-    for row in block.lines[kind]:
+    first, last = block.across or (0, grid.columns - 1)
+    own = [row for row in block.lines[kind] if _has_own(grid.row_texts(row)[first : last + 1], kind)]
+    for row in own or block.lines[kind]:
         texts = grid.row_texts(row)
-        first, last = block.across or (0, len(texts) - 1)
         for column, text in enumerate(texts[: last + 1]):
             inside = number_said(text, kind)
             if inside is None or (column < first and _has_own(texts[first : last + 1], kind)):

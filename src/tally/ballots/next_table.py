@@ -27,10 +27,15 @@ def above_next_table(grid: Grid, headings: Headings, rows: Rows) -> tuple[Rows, 
     if not is_heading.any():
         return rows, []
     row = int(rows[int(np.argmax(is_heading))])
-    found = say("这里又是一个表头，与第{row}行的不同", row=grid.row_number(headings.row))
+    return rows[rows < row], [other_headings(grid, row, headings.row)]
+
+
+def other_headings(grid: Grid, row: int, first: int) -> Problem:
+    """Return that a row has other headings than the `first` such row (T858)."""
+    found = say("这里又是一个表头，与第{row}行的不同", row=grid.row_number(first))
     remedy = say(
         "不要只删去表头，下面的票会读错人：把这张表移到另一张工作表，用所选职务作名称；"
         "是同一种选票的，也可以照第{row}行的次序排好各列，再接在一起",
-        row=grid.row_number(headings.row),
+        row=grid.row_number(first),
     )
-    return rows[rows < row], [error("T858", grid.place(row), found, remedy)]
+    return error("T858", grid.place(row), found, remedy)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Annotated
@@ -37,7 +38,7 @@ PICTURE = "图"
 COLUMNS: Sequence[Column] = (
     Column("contest", ("选票类别", "contest")),
     Column("ballot", ("票号", "选票编号", "ballot"), required=True),
-    Column("column", ("列", "column")),
+    Column("column", ("列", "column", "候选人", "候选人姓名", "栏")),
     Column("read_as", ("认定为", "read as"), required=True),
     Column("by", ("裁定人", "by")),
     Column("reason", ("理由", "reason")),
@@ -61,6 +62,8 @@ _NAME = regex(r"(?:name|姓名)\s*[:：](.*)", re.IGNORECASE | re.DOTALL)
 _BOX = regex(r"另选他人(\d{0,3})(符号)?")
 # Compiled when first needed. A 理由 speaks of the ballot, which may be 作废 too, unless it names the ruling.
 _ANNULS = "撤[销消回]|取消|作废|删[除去]|不[算要用]|有误|改[判为]"
+_RULES_TOO = regex(r"\d\s*号(?![票投]*箱)|票号\s*\d|裁定.{0,6}(撤[销消回]|作废|取消|不算)")
+_NOT_IN_FORCE = regex("作废|[旧待]|示例|样[例表]|草[稿案]|撤销|不用")
 _UPHOLDS = r"是|已?(通过|采纳|确认|签字|执行)|维持(原?裁定|原判)?|[\d\W]*"
 _DENIES = regex("[不未否]")
 _TAKEN_BACK = rf"([此本该这上第].{{0,3}}条(裁定)?|[此本该](行|裁定)|裁定已)已?({_ANNULS}|无效)|(^|\W)已?撤[销消回]\W*$"
@@ -110,7 +113,7 @@ def read_rulings(election: Election, sheets: Iterable[Table] = ()) -> Rulings:
                 _resolve({**ruling, "ballot": str(ruling["ballot"])}, where, election, rulings, problems)
         problems += file.problems
     rulings += rulings_beside(election, sheets, problems)
-    problems += _doubles(rulings)
+    problems += _doubles(rulings) + _left_over(rulings)
     problems += [_undecided(line) for line in open_lines(election, sheets, rulings)]
     return Rulings(tuple(rulings), inputs, tuple(problems))
 
@@ -190,7 +193,11 @@ def open_lines(election: Election, sheets: Iterable[Table], rulings: Sequence[Ru
 
 def _is_open(row: Row) -> bool:
     """Whether a line lacks nothing but what the place is read as: the reader of scans leaves such lines to people."""
-    return not row["read_as"] and all(row[key] for key in ("contest", "ballot", "by", "reason"))
+    return (
+        "read_as" in row.columns
+        and not row["read_as"]
+        and all(row[key] for key in ("contest", "ballot", "by", "reason"))
+    )
 
 
 def _illegible(read_as: str) -> bool:
@@ -223,13 +230,16 @@ def _of_sheet(table: Table, election: Election, rulings: list[Ruling], problems:
     read = read_rows(table, COLUMNS)
     pictured = any(PICTURE in row for row in table.rows[:1])  # a scan's boxes stand beside their lines
     problems += [problem for problem in read.problems if not (pictured and problem.code == "T808")]
+    if any(problem.code in ("T251", "T253") for problem in read.problems):
+        return
     problems += _above_the_heading(table)
+    problems += _around(table, read.rows)
     for row in read.rows:
         missing = [
             column.headings[0] for column in COLUMNS if not row[column.key] and column.key not in ("column", "file")
         ]
         where = table.place(row.number, row.columns["ballot"])
-        problems += _taken_back(table, row)
+        problems += _taken_back(table, row, election)
         if _signed(table, row.number):
             problems.append(info("T318", table.place(row.number), say("这一行是表下的说明，没有读入")))
         elif _is_open(row) or (pictured and _illegible(row["read_as"])):
@@ -252,11 +262,26 @@ def _above_the_heading(table: Table) -> Iterator[Problem]:
             yield error("T330", table.place(number), say("这一行像是裁定，却在表头上面"), say("把表头移回第一行"))
 
 
-def _taken_back(table: Table, row: Row) -> list[Problem]:
+def _around(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
+    """Warn of sentences above or below the rulings that may be meant as rulings or take them back (T885), and of
+    rulings on a sheet that calls itself old or not yet decided (T877)."""
+    ruled = {row.number for row in rows if not _signed(table, row.number)}
+    for number, texts in enumerate(table.rows):
+        notes = () if number in ruled else (text for text in texts if _RULES_TOO.search(text))
+        for note in notes:
+            found = say("这里写着“{note}”，计票时没有照它改", note=note.strip()[:50])
+            yield warning("T885", table.place(number), found, say("裁定每张票写一行；撤销的裁定，删去那一行再计票"))
+    if _NOT_IN_FORCE.search(table.sheet) and any(row["read_as"] for row in rows):
+        found = say("工作表叫“{sheet}”，里面的裁定都算数了", sheet=table.sheet)
+        yield warning("T877", place(table.file, table.sheet), found, say("不算数的，删去这张工作表再计票"))
+
+
+def _taken_back(table: Table, row: Row, election: Election) -> list[Problem]:
     """Warn of words in a line that take a ruling back, and of any beside it that may."""
     for column, text in enumerate(table.rows[row.number]):
         beside = column not in row.columns.values() and row["read_as"]
-        if re.search(_TAKEN_BACK, text) or (beside and not _leaves_standing(text.strip(), row["read_as"])):
+        names = beside and any(find_person(text, keys_of(one.candidates)) is not None for one in election.contests)
+        if names or re.search(_TAKEN_BACK, text) or (beside and not _leaves_standing(text.strip(), row["read_as"])):
             found = say("写着“{text}”，表里的裁定仍然都算数", text=text.strip()[:20])
             return [warning("T885", table.place(row.number, column), found, say("撤销的裁定，删去那一行再计票"))]
     return []
@@ -372,6 +397,21 @@ def _doubles(rulings: Sequence[Ruling]) -> list[Problem]:
                 problems.append(double(ruling, other))
                 break
     return problems
+
+
+def _left_over(rulings: Sequence[Ruling]) -> list[Problem]:
+    """Warn of a file whose rulings are word for word those of another, from which it may have been saved (T885)."""
+    by_file: dict[str, set[object]] = defaultdict(set)
+    for one in rulings:
+        by_file[one.file].add((one.contest, number_key(one.ballot), one.column, one.read_as, one.reason))
+    first: dict[object, str] = {}
+    copies = ((file, first.setdefault(frozenset(ruled), file)) for file, ruled in by_file.items() if len(ruled) > 1)
+    remedy = say("另存时带过来的，删去；确是这一摞票的裁定，不用改")
+    return [
+        warning("T885", file, say("裁定与 {first} 的一字不差，都已照办", first=other), remedy)
+        for file, other in copies
+        if other != file
+    ]
 
 
 def double(ruling: Ruling, other: Ruling) -> Problem:

@@ -54,6 +54,10 @@ def _beside_ballots(grid: Grid, piles: Sequence[Pile]) -> dict[Cell, str]:
     above = range(max(rows[0] - HEADER_WITHIN, 0), rows[0])
     known = {at for row in above for at in _for_other_ends(grid.row_texts(row))}
     found: dict[Cell, str] = {}
+    signs = grid.told(lambda text: fold(text) in ("○", "×"))
+    for column in known.intersection(unread) if signs.any() else ():  # a row that was typed one column off
+        astray = rows[signs[grid.codes[column, rows]]].tolist()
+        found |= {grid.cell_of(row, column): grid.text(row, column) for row in astray if 4 * len(astray) <= len(rows)}
     for column in (column for column in unread if column not in known):
         codes = grid.codes[column, rows]
         expected = (np.bincount(codes).argmax(), *(grid.codes[at, rows] for at in read if 0 <= at < grid.columns))

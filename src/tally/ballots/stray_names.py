@@ -19,6 +19,7 @@ from tally.sheets.annotations import is_remark
 from tally.sheets.grid import Grid
 
 _MOST = 200  # names of a sheet that are looked at
+_A_NOTE = 8  # cells: a sheet with so few is no list of people with their ages
 
 
 def stray_names(
@@ -29,10 +30,14 @@ def stray_names(
     written = {key for pile in piles for key in _written(pile)}
     known = written | {who.key for contest in contests for who in contest.candidates}
     names = grid.told(lambda text: 1 < len(text) <= LONGEST and text not in known and _is_stranger(text, known))
-    for column, row in np.argwhere(names[grid.codes])[:_MOST].tolist() if names.any() else ():
-        votes = re.fullmatch(r"[1-9]\d{0,2}票?", grid.text(row, column + 1).strip())
+    cells = np.argwhere(names[grid.codes])[:_MOST].tolist() if names.any() else ()
+    for column, row in cells:
+        sideways = "票" in grid.text(row + 1, column - 1)
+        beside = (grid.text(row, column + 1), grid.text(row + 1, column) if sideways else "")
+        votes = any(re.fullmatch(r"[1-9]\d{0,2}票?", text.strip()) for text in beside)
         labels = (grid.sheet, grid.text(row, column - 1), *(grid.text(row - up, column) for up in (1, 2)))
-        if votes if figures else any(label.strip().startswith("另选") and not is_remark(label) for label in labels):
+        announced = any(label.strip().startswith("另选") and not is_remark(label) for label in labels)
+        if votes if figures else announced or (votes and grid.filled() <= _A_NOTE):
             found = say("“{name}”像是另选的人，写在这里没有计入", name=grid.text(row, column).strip())
             remedy = say(
                 "逐票录入的，写在那张票的“另选他人1”一列；计票单上，紧接着候选人写一行“另选他人”，下面每人一行"

@@ -17,7 +17,7 @@ from tally.domain.frozen import frozen
 from tally.domain.legend import Mark
 from tally.domain.ruling import ReadAs, Ruling
 
-VOIDED, UNRULED, UNSIGNED, UNTYPED = range(4)
+VOIDED, UNRULED, UNSIGNED, UNTYPED, UNOPPOSED = range(5)
 _FOR_ITS_MARKS = {1 + VOID_REASONS.index(why) for why in (VoidReason.OVERVOTE, VoidReason.UNREADABLE, VoidReason.OTHER)}
 _MOST = 4096  # ballots of a pile that people would look through again
 
@@ -33,7 +33,8 @@ class Withheld:
 
 def withheld(batch: Batch, contest: Contest, method: Method, rulings: Collection[Ruling]) -> Iterator[Withheld]:
     """Yield, of a pile with its `rulings` applied: ballots called void whose marks would count, doubtful cells that a
-    ruling on the whole ballot has closed, names written in without a sign, and ballots with nothing but a few ×."""
+    ruling on the whole ballot has closed, names written in without a sign or without any ×, and ballots with
+    nothing but a few ×."""
     if batch.ballots > _MOST:
         return
     chosen = Counter(name.ballot for name in batch.write_ins if name.choice is Choice.APPROVED)
@@ -63,3 +64,7 @@ def withheld(batch: Batch, contest: Contest, method: Method, rulings: Collection
     for name in batch.write_ins if method.writein_unmarked != "approve" else ():
         if name.choice is Choice.UNMARKED and name.key and not batch.void[name.ballot] and room(name.ballot) > 0:
             yield Withheld(UNSIGNED, number(name.ballot), (name.key,))
+    for name in batch.write_ins if method.writein_needs_oppose else ():
+        counts = not batch.void[name.ballot] and room(name.ballot) >= 0
+        if name.choice is Choice.APPROVED and name.key and counts and not having(name.ballot, Mark.OPPOSE):
+            yield Withheld(UNOPPOSED, number(name.ballot), (name.key,))

@@ -9,7 +9,7 @@ from typing import Any
 
 from tally.ballots.ballot_numbers import in_short
 from tally.counting.canvass import Canvass, ContestResult
-from tally.counting.withheld import UNRULED, UNSIGNED, UNTYPED, VOIDED
+from tally.counting.withheld import UNOPPOSED, UNRULED, UNSIGNED, UNTYPED, VOIDED
 from tally.domain.count import ahead
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
@@ -29,6 +29,7 @@ _WITHHELD = {
         say("认定那一格是赞成的，裁定里写明候选人一列和“赞成”；不是的，不用改"),
     ),
     UNTYPED: (say("只有不赞成，其余各格都按弃权计"), _LOOK_AGAIN),
+    UNOPPOSED: (say("票上一个不赞成也没有，另选的人没有算作赞成"), _LOOK_AGAIN),
     UNSIGNED: (say("另选他人只有姓名、没有符号，没有算作赞成"), _LOOK_AGAIN),
 }
 

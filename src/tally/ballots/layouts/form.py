@@ -32,6 +32,7 @@ from tally.ballots.layouts.layout import (
 )
 from tally.ballots.layouts.listed_names import UNANSWERED, parted
 from tally.ballots.layouts.names import Lists, headings_of_names, no_approvals, spread
+from tally.ballots.next_table import other_headings
 from tally.ballots.suspicion import suspicious
 from tally.ballots.unread_words import unused_columns
 from tally.domain.election import Contest
@@ -54,6 +55,7 @@ _OPPOSED = regex(
 )
 _TICKED = frozenset({"1", "TRUE", "√", "是", "选中", "已选", "已选中", "YES", "Y", "选"})
 _UNTICKED = frozenset({"", "0", "FALSE", "否", "未选", "未选中", "NO", "N", "不选", *UNANSWERED, "-"})
+_ASKED = regex(r"^(\d+[、.．])?(请?(填写|输入))?|[:：]$")  # what a form puts round a question
 _NOBODY = regex("弃权|都不|均不|none|abstain")
 _BEFORE_A_NAME = frozenset("[【(（:：/|-—–_>")
 
@@ -72,7 +74,7 @@ def form(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[Part
     """Find the questions of a form, and arrange the answers of each contest as ballots.
 
     Problems: T686 a question that does not say whether the names are approved of, or two for one contest; those of
-    `spread`; T331 an option that is nobody's; T255 (said) columns that are not read.
+    `spread`; T331 an option that is nobody's; T858 another export below; T255 (said) columns that are not read.
     """
     filled = (sum(bool(text.strip()) for text in grid.row_texts(row)) for row in range(min(WITHIN, grid.rows)))
     row = next((row for row, cells in enumerate(filled) if cells > 1), None)
@@ -86,7 +88,17 @@ def form(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[Part
     ]
     if not questions or any(_holds_marks(grid, row, column, setting) for column in others):
         return []
+    if (again := _another_export(grid, row)) is not None:
+        return [Part(questions[0].contest, "form", problems=(other_headings(grid, again, row),))]
     return _parts(grid, row, questions, noted)
+
+
+def _another_export(grid: Grid, row: int) -> int | None:
+    """Return the row in which the headings of another export stand: two of these and more, but not all."""
+    headings = grid.codes[:, row : row + 1]
+    alike = np.count_nonzero((grid.codes == headings) & (headings != 0), axis=0)
+    others = np.flatnonzero((alike > 1) & (alike < np.count_nonzero(headings)))
+    return int(others[0]) if len(others) else None
 
 
 def _holds_marks(grid: Grid, row: int, column: int, setting: Setting) -> bool:
@@ -214,7 +226,7 @@ def _whose(grid: Grid, row: int, columns: Sequence[int]) -> Iterator[Problem]:
 
 def _number(grid: Grid, row: int) -> int | None:
     headings = [folded(text) for text in grid.row_texts(row)]
-    numbered = [at for at, text in enumerate(headings) if kind_of(text) == "number"]
+    numbered = [at for at, text in enumerate(headings) if kind_of(_ASKED.sub("", text)) == "number"]
     return next(iter(numbered + [at for at, text in enumerate(headings) if text in COUNTING | NUMBERED]), None)
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from dataclasses import replace
+from itertools import pairwise
 
 import numpy as np
 
@@ -121,7 +122,16 @@ def _whose(grid: Grid, row: int, starts: Sequence[tuple[int, Contest]], by_offic
     before = {column for column in kinds if column < first}
     own = {kind for column, kind in kinds.items() if first <= column < last}
     behind = {column for column, kind in kinds.items() if column >= last and column not in covered and kind not in own}
-    filled = ((column, _first_filled(grid, row, column)) for column in sorted(before | behind))
+    leading = {kinds[column] for column in before} if not by_office else ()  # then each may begin a contest
+    between = {column for column, kind in kinds.items() if kind in leading}
+    contests = [contest for _, contest in starts]
+    others = {
+        column
+        for (start, contest), (stop, _) in pairwise([*starts, (grid.columns, contests[0])])
+        for column in range(start, stop)
+        if _of_another(grid.text(row, column), contest, contests)
+    }
+    filled = ((column, _first_filled(grid, row, column)) for column in sorted(before | behind | between | others))
     return [
         error(
             "T331",
@@ -210,7 +220,7 @@ def in_turn(
 
 
 def _of_another(heading: str, contest: Contest, contests: Sequence[Contest]) -> bool:
-    """Tell whether the note behind a name says that it stands for another contest here: 白露（纪委）."""
+    """Tell whether the note behind a heading says that it is of another contest: 白露（纪委）."""
     note = normalise(heading).note
     said = [one for one in contests if note.removesuffix("委员") == one.office.removesuffix("委员")]
     return bool(note and said) and contest not in said

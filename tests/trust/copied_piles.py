@@ -21,7 +21,7 @@ from tally.ballots.filled_down import filled_down
 from tally.ballots.untyped_column import untyped_columns
 from tally.counting.copies import Copy, find_copies
 from tally.counting.equal_figures import agree_beyond_chance, rarity
-from tally.counting.exchanged import ONCE_IN, Team, exchanged
+from tally.counting.exchanged import ONCE_IN, Team, exchanged, of_one_sign
 from tally.counting.pasted_twice import pasted_twice, perhaps_pasted
 from tally.counting.patterns import Patterns, patterns_of
 from tally.counting.unlike_rows import askew, left_as_filled
@@ -147,6 +147,7 @@ def honest_teams(number: int, seed: int = 0) -> Counter[str]:
         told["untyped"] += sum(any(untyped_columns(pile, len(pile) * 5 // 6)) for pile in piles)
         approvals = [Team(size, *(tuple((pile == mark).sum(axis=1).tolist()) for mark in (1, 2))) for pile in piles]
         told["exchanged"] += len(exchanged(approvals))
+        told["of one sign"] += any(True for _ in of_one_sign(approvals))
         told["exchanged, of two"] += bool(exchanged(approvals[:2]))
         pairs = [*combinations(approvals, 2)]
         orders = [patterns_of(a_batch("", pile)).order for pile in piles]

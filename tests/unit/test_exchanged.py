@@ -8,7 +8,7 @@ import numpy as np
 import pytest
 
 from building import a_contest
-from tally.counting.exchanged import Exchanged, Team, exchange_problems, exchanged
+from tally.counting.exchanged import Exchanged, Team, exchange_problems, exchanged, of_one_sign
 from tally.domain.count import CandidateCount, Count
 
 SHARES = (0.95, 0.9, 0.85, 0.8, 0.35)
@@ -75,3 +75,8 @@ def test_all_columns_typed_from_the_other_end() -> None:
 def test_abstentions_stay_where_two_signs_are_exchanged() -> None:
     right, wrong = Team(60, (58, 55, 2), (1, 3, 40)), Team(60, (1, 3, 40), (58, 55, 2))
     assert Exchanged(1, ()) in exchanged([right, wrong])
+
+
+@pytest.mark.parametrize(("votes", "found"), [(0, [(2, 1)]), (50, [(2, 1)]), (20, [])])
+def test_one_sign_down_a_whole_column(votes: int, found: list[tuple[int, int]]) -> None:
+    assert [*of_one_sign([Team(50, (46, 25, 12)), Team(50, (44, 27, 15)), Team(50, (45, votes, 11))])] == found

@@ -86,6 +86,24 @@ def exchanged(teams: Sequence[Team]) -> list[Exchanged]:
     return found
 
 
+def of_one_sign(teams: Sequence[Team]) -> Iterator[tuple[int, int]]:
+    """Yield teams and candidates, by index, where every ballot says the same of one person on whom all other teams are
+    divided, while their other figures fit.
+
+    >>> [*of_one_sign([Team(50, (46, 25, 12)), Team(50, (44, 27, 15)), Team(50, (45, 0, 11))])]
+    [(2, 1)]
+    """
+    total = _together(teams)
+    for at, team in enumerate(teams):
+        rest = _without(total, team)
+        astray = [index for index, (apart, spread) in enumerate(differences(team, rest)) if apart > _SPREADS * spread]
+        if len(astray) == 1 and team.approve[who := astray[0]] in (0, team.ballots):
+            alike = rest.approve[who] if team.approve[who] else rest.ballots - rest.approve[who]
+            divided = rest.ballots < 5 * alike < 4 * rest.ballots
+            if divided and _beyond(rest.ballots, alike, min(team.ballots, _MOST), ONCE_IN**2):
+                yield at, who
+
+
 def _together(teams: Sequence[Team]) -> Team:
     columns = zip(*(team.approve for team in teams), strict=True)
     return Team(sum(team.ballots for team in teams), tuple(map(sum, columns)))
@@ -157,7 +175,8 @@ def differences(team: Team, rest: Team) -> Iterator[tuple[int, int]]:
 
 
 def exchange_problems(contest: Contest, piles: Sequence[tuple[str, Count]]) -> list[Problem]:
-    """Warn of named piles that seem to have columns exchanged (T880) or signs that mean the contrary (T881)."""
+    """Warn of named piles that seem to have columns exchanged (T880) or signs that mean the contrary (T881), or one
+    column filled down (T883)."""
     teams = [
         Team(count.valid, tuple(one.approve for one in count.candidates), tuple(one.oppose for one in count.candidates))
         for _, count in piles
@@ -179,4 +198,9 @@ def exchange_problems(contest: Contest, piles: Sequence[tuple[str, Count]]) -> l
         if of_two:
             either = say("{found}（只有两摞，也可能错在 {other}）", found=found, other=named[named[0] == name])
             problems[-1] = replace(problems[-1], found=either)
+    for team, who in () if problems or not teams else of_one_sign(teams):
+        found = say(
+            "这一摞每张票对{name}都一样，其余各摞却不是，不像巧合：可能是拖下来的", name=contest.candidates[who].name
+        )
+        problems.append(warning("T883", piles[team][0], found, say("对照这几张选票；录错的改正，没有错的不用改")))
     return problems

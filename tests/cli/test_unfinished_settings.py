@@ -84,3 +84,8 @@ def test_a_misspelt_name_that_became_a_candidate(tmp_path: Path) -> None:
     answers = ["王小满、何秋分"] * 12 + ["王小满、陈大雪"] * 11 + ["王小满、何秋芬"] * 2
     a_workbook(tmp_path / "ballots.xlsx", {"党委委员": [("票号", "赞成的候选人"), *enumerate(answers, 1)]})
     assert "“何秋芬”与另一个姓名相近" in said(tmp_path, "ballots.xlsx", "--seats", 2)
+
+
+@pytest.mark.parametrize("line", ['withdrawn = ["丙三"],["丁四"]', "withdrawn = [3]"])
+def test_a_list_of_people_with_something_else_in_it(line: str, tmp_path: Path) -> None:
+    assert "T105" in said(a_whole_folder(tmp_path, contest=line))

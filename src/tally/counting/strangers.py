@@ -9,6 +9,8 @@ What a name written in may be read as (name:…): suggestions for those who rule
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from itertools import islice
 
 from tally.counting.canvass import Canvass, ContestResult
 from tally.counting.writeins import WriteInRules
@@ -22,6 +24,8 @@ from tally.names.normalise import name_key
 from tally.names.similar import Near, nearest
 from tally.names.strokes import StrokeTable
 
+_TOLD = 20  # names: people are waiting
+
 
 def strangers(canvass: Canvass) -> tuple[Problem, ...]:
     """Return a warning for each name written in that is on no list (T269), with up to three names near it.
@@ -34,9 +38,13 @@ def strangers(canvass: Canvass) -> tuple[Problem, ...]:
     if not written:
         return ()
     table = StrokeTable.of(election.folder, election.stroke_file)
-    found = [(result, name, nearest(name, _known(result, election, name), table)) for result, name in written]
-    told = [name for name in found if name[2] or election.roster is not None]
-    return tuple(_stranger(*name, election) for name in told)
+    found = ((result, name, nearest(name, _known(result, election, name), table)) for result, name in written)
+    told = [*islice((name for name in found if name[2] or election.roster is not None), _TOLD + 1)]
+    problems = [_stranger(*name, election) for name in told]
+    if len(problems) > _TOLD:
+        more = say("还有别的姓名也是这样，没有一一列出")
+        problems[-1] = replace(problems[-1], found=more, remedy=say("对照选票核对姓名，由监票人裁定"))
+    return tuple(problems)
 
 
 def misspelt_candidates(canvass: Canvass) -> Iterator[Problem]:

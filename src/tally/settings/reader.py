@@ -161,7 +161,7 @@ class Reader:
         """Return people named in one text as several, a section of which there may be more as a list, 五 as 5."""
         if key.setting.people and isinstance(written, str | list):
             texts = [written] if isinstance(written, str) else written
-            people = [name.strip() for text in texts for name in _BETWEEN_NAMES.split(text) if isinstance(text, str)]
+            people = [name.strip() for text in texts if isinstance(text, str) for name in _BETWEEN_NAMES.split(text)]
             if all(isinstance(text, str) for text in texts) and people != texts:
                 self.read_as(path, _shown(written), json.dumps(people, ensure_ascii=False))
                 return people

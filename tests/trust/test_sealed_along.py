@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import shutil
 from collections.abc import Callable
+from hashlib import sha256
 from pathlib import Path
 from typing import Any
 
@@ -10,9 +12,10 @@ import pytest
 from openpyxl import load_workbook
 from openpyxl.styles import Font
 
-from building import a_whole_folder
+from building import a_whole_folder, a_workbook
 from running import tally
 from trust.test_answers import announce, said
+from trust.test_corrections import A
 
 FILES = (
     "proof.xlsx",
@@ -85,3 +88,37 @@ def test_what_was_done_before_the_count(change: Callable[[Any], None], words: st
     book.save(tmp_path / "ballots.xlsx")
     announce(tmp_path)
     assert words in said(tmp_path) if words else "T697" not in said(tmp_path)
+
+
+def test_what_was_lost_before_sealing_is_there_again(tmp_path: Path) -> None:
+    announce(a_whole_folder(tmp_path))
+    lost = {name: (tmp_path / "out" / name).read_bytes() for name in ("recount.py", "counted.zip")}
+    for name in lost:
+        (tmp_path / "out" / name).unlink()
+    assert tally("seal", cwd=tmp_path).status == 0
+    assert lost == {name: (tmp_path / "out" / name).read_bytes() for name in lost}
+
+
+def test_the_hash_of_an_entry_that_was_sealed_along(tmp_path: Path) -> None:
+    announce(a_whole_folder(tmp_path))
+    lay(tmp_path, ("乙.txt",))
+    tally("seal", cwd=tmp_path)
+    assert "不是计票所用的 乙.txt 的校验值" in said(tmp_path, sha256("丁四".encode()).hexdigest()[:16])
+
+
+def test_the_list_of_the_team_need_not_be_published(tmp_path: Path) -> None:
+    roster = a_workbook(a_whole_folder(tmp_path) / "roster.xlsx", {"班子": [("姓名", "联系电话"), ("甲一", "1")]})
+    announce(tmp_path)
+    assert "roster.xlsx" in (tmp_path / "out" / "result.json").read_text(encoding="utf-8")
+    roster.unlink()
+    assert tally("verify", cwd=tmp_path).status == 0
+
+
+def test_a_corrected_folder_copied_over_the_sealed_one(tmp_path: Path) -> None:
+    announce(town := a_whole_folder(tmp_path / "town"))
+    tally("seal", cwd=town)
+    stick = shutil.copytree(town, tmp_path / "stick")
+    tally("seal", "--reopen", "--by", "甲", "--reason", "乙", cwd=town)
+    announce(town, A)
+    shutil.copytree(town, stick, dirs_exist_ok=True)
+    assert ("已经启封过" in (told := said(stick)), "内容没有变化" in told) == (True, False)

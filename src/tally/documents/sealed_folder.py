@@ -40,7 +40,8 @@ def seal_findings(
     wrong = {problem.place for problem in papers if problem.code != "T860"}
     printed = (*papers_of_a_count(folder), *papers_before(folder), *EXPORTS)
     fine = {f"{folder.name}/{name}" for name in printed if name not in wrong and (folder / name).is_file()}
-    if any(map(_prints_otherwise, problems)):  # that a paper is as printed now does not say that it is as sealed
+    another = json.loads(read_manifest(folder)).get("check_code") != record["check_code"]
+    if another or any(map(_prints_otherwise, problems)):  # a paper may be as printed now, and not as it was sealed
         fine = set()
     told = (
         warning("T635", problem.place, say("文件重新保存过，内容没有变化"), SEE_SIGNED)

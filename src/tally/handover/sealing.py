@@ -15,6 +15,7 @@ from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, error, refuse
 from tally.folder.election import read_election
 from tally.handover.election_papers import papers_not_ours
+from tally.records import originals
 from tally.records.after_the_count import corrected_elsewhere
 from tally.records.atomic import write_atomically
 from tally.records.doctor import open_problems
@@ -56,7 +57,11 @@ def seal_election(
     remarks = (*waiting, *refuse(papers_not_ours(result.record, folder, election.parent, folder)))
     refuse(_posing(result.record, folder))
     notes: list[Message] = []
-    if (folder / RECOUNT).is_file() and (folder / RECOUNT).read_bytes() != recount_script():
+    if not (folder / RECOUNT).is_file():
+        write_atomically(folder / RECOUNT, recount_script())
+    if originals.missing(result.record, folder) and (kept := originals.packed(result.record, election.parent, folder)):
+        write_atomically(folder / originals.FILE, kept)  # counting places bring their files after the count
+    if (folder / RECOUNT).read_bytes() != recount_script():
         write_atomically(folder / RECOUNT, recount_script())
         notes.append(say("{file} 不是程序写出的复核脚本，已换回原来的", file=RECOUNT))
     read = read_election(election)

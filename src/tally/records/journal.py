@@ -135,6 +135,18 @@ def counted_by(folder: Path, code: str) -> str | None:
     return str(lines[-1].get("version")) if lines and is_whole(lines[-1]) else None
 
 
+def sealed_by(folder: Path) -> str:
+    """Return the edition of the program that last sealed a folder, "" where no line says so."""
+    lines = [line for line in map(_parsed, _texts(_bytes(folder))) if line.get("act") == "sealed" and is_whole(line)]
+    return str(lines[-1]["details"].get("edition", "")) if lines else ""
+
+
+def purged(folder: Path) -> dict[str, str]:
+    """Return the hashes, by path, of the files that were destroyed when their time was up."""
+    lines = (line for line in map(_parsed, _texts(_bytes(folder))) if line.get("act") == "purged")
+    return {path: digest for line in lines for path, digest in dict(line["inputs"]).items()}
+
+
 def was_asked(folder: Path, code: str) -> bool:
     """Tell whether the last count with a check code gave warnings that its record does not hold."""
     lines = [line for line in map(_parsed, _texts(_bytes(folder))) if code in _codes([line], "counted")]

@@ -22,9 +22,9 @@ _REPACKED = "counted/"  # where they lie once the archive was unpacked and its f
 _UNREADABLE = (OSError, KeyError, EOFError, RuntimeError, BadZipFile, zlib.error)
 
 
-def packed(record: Mapping[str, Any], root: Path) -> bytes | None:
-    """Return the inputs of a record that stand in the election's folder `root` as they were counted; None where there
-    are too many. The same files give the same bytes."""
+def packed(record: Mapping[str, Any], root: Path, beside: Path | None = None) -> bytes | None:
+    """Return the inputs of a record that stand in the election's folder `root` as they were counted, or were kept so
+    `beside` it; None where there are too many. The same files give the same bytes."""
     digests = {entry["path"]: entry["sha256"] for entry in record["inputs"]}
     files = {path: file for path in sorted(digests) if (file := root / path).is_file()}
     if sum(file.stat().st_size for file in files.values()) > MOST_BYTES:
@@ -32,10 +32,15 @@ def packed(record: Mapping[str, Any], root: Path) -> bytes | None:
     whole = io.BytesIO()
     with ZipFile(whole, "w") as archive:
         for path, file in files.items():
-            content = file.read_bytes()
+            content = (beside and original(path, digests[path], beside)) or file.read_bytes()
             if sha256(content).hexdigest() == digests[path]:
                 archive.writestr(ZipInfo(_inside(path)), content)
     return whole.getvalue()
+
+
+def missing(record: Mapping[str, Any], beside: Path) -> tuple[str, ...]:
+    """Return the inputs of a record of which no original lies beside it."""
+    return tuple(file["path"] for file in record["inputs"] if _kept(file["path"], beside) is None)
 
 
 def _inside(path: str) -> str:

@@ -121,6 +121,16 @@ def printed_values(record: Mapping[str, Any], folder: Path, root: Path) -> Itera
                 values = (*_of_record(earlier), *_of_inputs(earlier, path.parent, root))
                 yield from (PrintedValue(one.value, one.what, current=False, kept=path.parent) for one in values)
     yield from (PrintedValue(code, say("计票记录的核验码"), current=False) for code in counted)  # gone since
+    yield from _of_files_beside(folder, root)
+
+
+def _of_files_beside(folder: Path, root: Path) -> Iterator[PrintedValue]:
+    """Yield the hashes of what was sealed along: the sheet on which two entries were settled carries theirs."""
+    with suppress(Problems, OSError):
+        manifest = json.loads(read_manifest(folder))
+        for file in (file for file in manifest["files"] if file["path"] in manifest.get("beside", ())):
+            if (root / file["path"]).is_file() and journal.sha256(root / file["path"]) == file["sha256"]:
+                yield PrintedValue(file["sha256"], say("随同封存、不是计票所用的 {file} 的校验值", file=file["path"]))
 
 
 def replaced_codes(folder: Path) -> list[str]:

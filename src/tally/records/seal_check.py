@@ -46,9 +46,9 @@ def check_seal(folder: Path, election: Path, public: Path | None = None) -> tupl
     content = read_manifest(folder)
     manifest = json.loads(content)
     listed = {file["path"]: file["sha256"] for file in manifest["files"]}
-    inputs = _inputs(folder)
+    inputs = _inputs(folder, manifest.get("check_code"))
     lines = journal.read(folder)
-    gone = {path: sha for line in lines if line.get("act") == "purged" for path, sha in dict(line["inputs"]).items()}
+    gone = journal.purged(folder)
     beside = manifest.get("beside", ())
     problems: list[Problem] = []
     for path, sha256 in listed.items():
@@ -106,16 +106,25 @@ def check_seal(folder: Path, election: Path, public: Path | None = None) -> tupl
         for path in known_elections or ()
         if not (election.parent / str(path) / ELECTION).is_file()
     ]
-    known = {line["details"].get("manifest") for line in lines if isinstance(line.get("details"), dict)}
-    if hashlib.sha256(content).hexdigest() not in known:
+    acts = [line["act"] for line in lines if _is_of(line, hashlib.sha256(content).hexdigest())]
+    if not acts:
         found = say("日志里没有这份清单的封存记录：清单或日志被替换过")
         if not any(line.get("act") == "sealed" for line in lines):
             found = say("封存时的工作日志不在了：清单是不是那时的一份，只有纸能说明")
         problems.append(error("T632", SEAL, found, say("与纸质封存单（D16）上的校验值对照")))
     elif as_written((folder / SEAL).read_bytes()) != content:
         problems.append(warning("T860", SEAL, say("文件重新保存过，内容没有变化"), SEE_SIGNED))
+    if acts[-1:] == ["reopened"]:
+        found = say(
+            "这份清单已经启封过，后来又被放了回来（多半是新的文件夹拷到了旧的上面）：与它不符的是启封以后的改动"
+        )
+        problems.insert(0, error("T632", SEAL, found, say("向组织方要现在的文件夹，拷到一个空的地方")))
     problems += signature_problems(content, folder / f"{SEAL}{SUFFIX}", public)
     return len(listed), tuple(problems)
+
+
+def _is_of(line: journal.Line, manifest: str) -> bool:
+    return "act" in line and isinstance(line.get("details"), dict) and line["details"].get("manifest") == manifest
 
 
 def _sealed_along(paths: Iterable[str]) -> list[Problem]:
@@ -142,8 +151,10 @@ def dressed_up(problem: Problem, folder: Path, root: Path) -> Problem:
     return warning("T635", problem.place, but_for(problem.found, new), problem.remedy)
 
 
-def _inputs(folder: Path) -> Mapping[str, Any]:
-    """Return the inputs of the record by path, none where it cannot be read: that is said of the file."""
+def _inputs(folder: Path, sealed: object) -> Mapping[str, Any]:
+    """Return the inputs of the record by path; none where it cannot be read or is not the `sealed` one, which is said
+    of the file."""
     with contextlib.suppress(Problems):
-        return {entry["path"]: entry for entry in read_record(folder / FILE)["inputs"]}
+        if (record := read_record(folder / FILE))["check_code"] == sealed:
+            return {entry["path"]: entry for entry in record["inputs"]}
     return {}

@@ -16,12 +16,13 @@ from tally.counting.seen_numbers import Numbers
 from tally.domain.check_code import is_whole
 from tally.domain.election import Election
 from tally.domain.frozen import frozen
-from tally.domain.installed import version
+from tally.domain.installed import edition, version
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, error, errors_among, place, refuse, warning
 from tally.double_entry.entry import read_entry
 from tally.folder.election import FILE, read_election
 from tally.folder.previous import named_files
+from tally.folder.roster import ROSTER
 from tally.records import journal
 from tally.records.atomic import SEAL
 from tally.records.count_election import count_election
@@ -102,6 +103,8 @@ def _verified(record: Mapping[str, Any], path: Path, found: Path, problems: Sequ
     except Problems as refused:
         return Verification(record, 0, (*problems, *refused.problems))
     compared = {key: value for key, value in record.items() if key not in ("check_code", "schema")}
+    if "problems" in compared and not any(file["path"] == ROSTER for file in record["inputs"]):
+        compared["problems"], again["problems"] = map(_but_of_the_team, (compared["problems"], again["problems"]))
     resaid = any(problem.code in ("T607", "T860") for problem in problems)
     parted = [
         difference
@@ -113,7 +116,10 @@ def _verified(record: Mapping[str, Any], path: Path, found: Path, problems: Sequ
         and not (_is_first_version(record) and is_rounding(difference))
     ]
     counted_by = journal.counted_by(out_folder(path), str(record.get("check_code"))) if parted else None
-    if counted_by not in (None, version()) and all(difference.path[0] == "problems" for difference in parted):
+    other = counted_by not in (None, version()) or (
+        parted and journal.sealed_by(out_folder(path)) not in ("", edition())
+    )
+    if other and all(difference.path[0] == "problems" for difference in parted):
         problems, parted = [*problems, _other_remarks(path, counted_by), *map(remark_of, again["problems"])], []
     if not parted:
         problems = [_harmless(problem) if problem.code == "T607" else problem for problem in problems]
@@ -122,11 +128,18 @@ def _verified(record: Mapping[str, Any], path: Path, found: Path, problems: Sequ
     )
 
 
+def _but_of_the_team(problems: Sequence[Any]) -> list[Any]:
+    """Leave out what was said of a roster that holds the team alone: it is no input, and need not be published."""
+    return [one for one in problems if not (isinstance(one, dict) and str(one.get("place")).startswith(ROSTER))]
+
+
 def _other_remarks(path: Path, counted_by: str | None) -> Problem:
     """Return that versions differ in what they ask about, and in nothing else (T679, a warning)."""
     found = say(
         "记录是 {then} 版计出的；现在的 {now} 版计出的每个数都相同，只是提醒不同", then=counted_by, now=version()
     )
+    if counted_by in (None, version()):
+        found = say("封存时的程序与现在的不是同一次发布的；现在计出的每个数都相同，只是提醒不同")
     return warning("T679", path.name, found, say("看一遍现在的提醒；要逐字核对，用计票时的版本"))
 
 
@@ -181,6 +194,8 @@ def input_problems(record: Mapping[str, Any], files: Mapping[int, Path | None], 
             if moved := _moved_to(entry, beside.resolve().parent):
                 found = say("这个文件改了名字或位置，现在是 {file}，内容没有变化", file=moved)
                 remedy = say("改回原来的名字和位置，再复核")
+            elif journal.purged(out_folder(beside / RECORD)).get(entry["path"]) == entry["sha256"]:
+                found, remedy = say("届满后已销毁（日志有记载），不能再重数"), say("核对其余的文件：tally seal --check")
             problems.append(error("T606", entry["path"], found, remedy))
         elif _sha256(file) != entry["sha256"]:
             problems.append(_changed_input(record, entry, file, beside))

@@ -70,12 +70,12 @@ def _beyond_chance(marks: Marks) -> dict[int, Stretch]:
     counts = [np.bincount(one).tolist() for one in series]
     kinds = [len(times) - times.count(0) for times in counts]
     found: dict[int, Stretch] = {}
+    flat, tries = series.ravel().tolist(), ONCE_IN * len(series) * len(_PERIODS) * ballots
     for period in _PERIODS:
-        tries = ONCE_IN * len(series) * len(_PERIODS) * ballots
         for start, length in _longest_stretches(series, period):
             at, first = divmod(start, ballots)
             last, least = first + length, tries * kinds[at] ** period
-            if kinds[at] > 1 and _is_rarer(series[at, first:last].tolist(), period, counts[at], ballots, least):
+            if kinds[at] > 1 and _is_rarer(flat[start : start + length], period, counts[at], ballots, least):
                 found[at] = max(found.get(at, (0, 0)), (first, last), key=lambda one: one[1] - one[0])
     return found
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 from collections.abc import Container, Iterable, Sequence
 from pathlib import Path
 
@@ -108,7 +109,7 @@ def still_open(targets: Iterable[SheetPath], folder: Path) -> list[Problem]:
     Excel and WPS keep `~$ballots.xlsx` or `.~ballots.xlsx` beside an open file, LibreOffice `.~lock.ballots.xlsx#`.
     """
     files = [*dict.fromkeys(target.file for target in targets if isinstance(target.file, Path))]
-    locked = {home for home in {file.parent for file in files} if any(home.glob("*~*"))}
+    locked = {home for home in {file.parent for file in files} if _may_hold_locks(home)}
     problems = []
     for file in (file for file in files if file.parent in locked):
         beside = (f"~${file.name}", f"~${file.name[2:]}", f".~{file.name}", f".~lock.{file.name}#")
@@ -118,6 +119,13 @@ def still_open(targets: Iterable[SheetPath], folder: Path) -> list[Problem]:
             remedy = say("保存并关闭，再计票；早已关闭的，删去旁边的 {lock}", lock=lock)
             problems.append(error("T924", shown_path(file, folder), found, remedy))
     return problems
+
+
+def _may_hold_locks(folder: Path) -> bool:
+    try:
+        return any("~" in name for name in os.listdir(folder))  # noqa: PTH208 - no path is made of thousands of names
+    except OSError:
+        return False
 
 
 def _matching(pattern: str, problems: list[Problem], own: Container[Path]) -> list[SheetPath]:

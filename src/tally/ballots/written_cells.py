@@ -29,7 +29,7 @@ from tally.names.misnomers import misnomers
 from tally.names.namesakes import written_in
 from tally.names.normalise import normalise, says_an_answer, with_a_sign
 from tally.names.titles import are_two, holds_another, is_nameless, is_unit, says_more, with_title_in_brackets
-from tally.sheets.grid import Grid
+from tally.sheets.grid import FEW_ROWS, Grid
 
 NAME_ALONE = say("只写姓名，单位职务写在后面的括号里")
 NOT_ONE = say("一格写一个人的姓名；没有另选他人的留空，看不清的填“无法辨认”")
@@ -90,6 +90,8 @@ Flags = npt.NDArray[np.bool_]
 
 def filled(grid: Grid, columns: tuple[int, ...], rows: Rows, blank: Flags) -> Flags:
     """Return per row whether any of the columns holds something; `blank` tells which of the grid's texts are none."""
+    if grid.rows <= FEW_ROWS:
+        return np.asarray(~grid.marked(blank, columns, rows).all(axis=0))
     held = np.zeros(len(rows), dtype=bool)
     for column in columns:
         held |= ~blank[grid.codes[column, rows]]

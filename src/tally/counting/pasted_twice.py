@@ -108,8 +108,9 @@ def _stretches(order: Order, shift: int) -> Iterator[tuple[int, int, Pasted]]:
 
 def no_chance_from(patterns: Order, once_in: int) -> int | None:
     """Return how many changes in a row agree by chance less than once in so many piles; None where no number does."""
-    _, counts = np.unique(patterns, return_counts=True)
-    alike, all_ = sum(count**2 for count in counts.tolist()), len(patterns) ** 2
+    alike, all_ = sum(count**2 for count in Counter(patterns.tolist()).values()), len(patterns) ** 2
+    if alike == all_:
+        return None
     return next((told for told in range(1, len(patterns)) if once_in * all_ * alike**told < 2 * all_**told), None)
 
 

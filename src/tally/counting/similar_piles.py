@@ -5,6 +5,8 @@ So a thousand piles are not compared half a million times.
 
 from __future__ import annotations
 
+from functools import lru_cache
+
 import numpy as np
 import numpy.typing as npt
 
@@ -29,8 +31,12 @@ def keys(*columns: npt.NDArray[np.generic]) -> Keys:
 
 def windows(order: npt.NDArray[np.uint32], length: int) -> Keys:
     """Return a number for every `length` ballots in a row, the same where these are marked alike in the same order."""
-    factors = np.cumprod(np.full(length, 0x9E3779B97F4A7C15, dtype=np.uint64))
-    return np.convolve(order.astype(np.uint64), factors, "valid").astype(np.uint64, copy=False)
+    return np.convolve(order.astype(np.uint64), _powers(length), "valid").astype(np.uint64, copy=False)
+
+
+@lru_cache(64)
+def _powers(length: int) -> Keys:
+    return np.cumprod(np.full(length, _ODD[0], dtype=np.uint64))
 
 
 def meeting_in_place(found: Keys, piles: Whole, places: Whole, least: int) -> list[tuple[int, int, int]]:

@@ -40,6 +40,8 @@ def askew(marks: Marks) -> tuple[int, int, tuple[int, ...]] | None:
     if not cuts:
         return None
     first, last = max(cuts, key=lambda cut: _evidence(widest, *cut))
+    if 4 * abs(widest[last] - widest[first]) < (last - first) * (ballots - last + first):  # by less than a quarter
+        return None
     inside = sums[:, last] - sums[:, first]
     some = Team(last - first, tuple(inside.tolist()))
     rest = Team(ballots - some.ballots, tuple((sums[:, -1] - inside).tolist()))

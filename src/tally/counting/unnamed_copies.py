@@ -21,6 +21,7 @@ from tally.counting.similar_piles import keys, windows
 
 _TRACES = 4
 _CHANGES = 6  # from one pattern to another; a stretch with fewer may be heaps that somebody laid together
+_KINDS = 5  # of patterns: fewer are dealt evenly too often
 _SMALLEST = 20  # ballots of a bundle; of fewer the same figures tell nothing
 
 
@@ -68,7 +69,8 @@ def turned_over(order: Order, among: int = 1) -> Pasted | None:
     ahead = windows(order, needed + 1).tolist()
     marks = order.tolist()
     for first in starts[starts < len(ahead)].tolist():
-        last = backwards.get(ahead[first], 0)
+        if (last := backwards.get(ahead[first], 0)) <= first + 2 * needed:
+            continue
         pairs = zip(marks[first : (first + last + 1) // 2], marks[last::-1], strict=False)
         length = next((at for at, (one, other) in enumerate(pairs) if one != other), (last - first + 1) // 2)
         changes = np.count_nonzero((starts > first) & (starts < first + length)) if length > needed else 0
@@ -83,6 +85,8 @@ def sorted_anew(piles: Sequence[Order], among: int = 1) -> Pasted | None:
     Places count through all piles. The chance is the exact one that the ballots of both are dealt so evenly.
     """
     order = np.concatenate(piles)
+    if len({*order.tolist()}) < _KINDS:
+        return None
     sums = [0, *accumulate(keys(order).tolist())]
     bounds = [*pairwise([0, *accumulate(map(len, piles))])]
     tried, alike = 0, []
@@ -91,12 +95,11 @@ def sorted_anew(piles: Sequence[Order], among: int = 1) -> Pasted | None:
         tried += comb(len(starts), 2)
         known: dict[int, int] = {}
         firsts = (known.setdefault(sums[at + size] - sums[at], at) for at in starts)
-        alike += [Pasted(first, at, size) for first, at in zip(firsts, starts, strict=True) if first != at]
-    for found in reversed(alike):
-        heaps = Counter(order[found.first : found.first + found.length].tolist()).values()
-        even = prod(comb(2 * heap, heap) for heap in heaps)
-        if _TRACES * SAID_ONCE_IN * among * tried * even < comb(2 * found.length, found.length):
-            return found
+        alike += [(first, at, size) for first, at in zip(firsts, starts, strict=True) if first != at]
+    for first, second, size in reversed(alike):
+        even = prod(comb(2 * heap, heap) for heap in Counter(order[first : first + size].tolist()).values())
+        if _TRACES * SAID_ONCE_IN * among * tried * even < comb(2 * size, size):
+            return Pasted(first, second, size)
     return None
 
 

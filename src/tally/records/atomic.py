@@ -60,7 +60,8 @@ def replaced_atomically(path: Path) -> Iterator[Path]:
 @contextlib.contextmanager
 def _in_place_of(path: Path) -> Iterator[Path]:
     with _said_of(path):
-        path.parent.mkdir(parents=True, exist_ok=True)
+        if not path.parent.is_dir():
+            path.parent.mkdir(parents=True, exist_ok=True)
         temporary = _beside(path, "tmp")  # named before an interrupt may come
         try:
             temporary.touch(0o600, exist_ok=False)

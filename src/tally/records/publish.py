@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from functools import cache
 from hashlib import sha256
 from importlib import resources
 from itertools import groupby, islice
@@ -157,6 +158,7 @@ def script_problems(folder: Path) -> list[Problem]:
     return [warning("T863", RECOUNT, found, remedy)]
 
 
+@cache
 def recount_script() -> bytes:
     """Return the stand-alone recount, as shipped."""
     return (resources.files("tally.records") / "published" / RECOUNT).read_bytes()

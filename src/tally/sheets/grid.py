@@ -46,6 +46,14 @@ class Texts(tuple[str, ...]):
         """The places of those that are more than digits; in a long sheet nearly all are digits, the 票号."""
         return tuple(np.flatnonzero(~np.frombuffer(bytes(map(str.isdecimal, self)), dtype=bool)).tolist())
 
+    @cached_property
+    def blank(self) -> Flags:
+        """For each text whether nothing is to be seen of it; every step of reading asks."""
+        flags = np.zeros(len(self), dtype=bool)
+        flags[[code for code in self.words if not self[code].strip()]] = True
+        flags.flags.writeable = False
+        return flags
+
 
 @frozen
 class Grid:
@@ -158,7 +166,7 @@ class Grid:
         told = [code for code in self._asked(within, digits) if tell(self.texts[code])]
         if not told:
             return []
-        rows: list[int] = np.flatnonzero(self.among(told).take(self.codes[:, :within]).any(axis=0)).tolist()
+        rows: list[int] = self.among(told).take(self.codes[:, :within]).any(axis=0).nonzero()[0].tolist()
         return rows
 
     def words_within(self, within: int) -> list[str]:
@@ -179,7 +187,8 @@ class Grid:
     def among(self, codes: list[int]) -> Flags:
         """Return for each text whether it is one of some."""
         flags = np.zeros(len(self.texts), dtype=bool)
-        flags[codes] = True
+        if codes:
+            flags[codes] = True
         return flags
 
     def marked(self, texts: Flags, columns: Sequence[int], rows: npt.NDArray[np.int64]) -> Flags:
@@ -191,14 +200,14 @@ class Grid:
 
     def blank(self) -> Flags:
         """Return for each text whether nothing is to be seen of it."""
-        return self.told(lambda text: not text.strip())
+        return self.texts.blank
 
     def used(self, *cells: Codes) -> list[int]:
         """Return which texts stand in some cells, each once, in their order."""
         used = np.zeros(len(self.texts), dtype=bool)
         for codes in cells:
             used[codes] = True
-        places: list[int] = np.flatnonzero(used).tolist()
+        places: list[int] = used.nonzero()[0].tolist()
         return places
 
     def column_texts(self, column: int, first_row: int = 0) -> list[str]:

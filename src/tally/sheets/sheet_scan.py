@@ -186,7 +186,8 @@ def _pattern(template: bytes, prefix: bytes) -> re.Pattern[bytes]:
 
 def _columns(chunk: bytes, prefix: bytes, scan: Scan) -> None:
     hidden = 0  # a bit for each column: a sheet may hide the same ones a million times
-    for match in _pattern(rb"<PREFIXcol\s[^<>]*>", prefix).finditer(chunk):
+    end = chunk.find(b">", chunk.rfind(b"l")) + 1 or len(chunk)  # no tag of a column ends later
+    for match in _pattern(rb"<PREFIXcol\s[^<>]*>", prefix).finditer(chunk, 0, end):
         if _HIDDEN.search(match[0]):
             span = {which: min(int(number), LAST_COLUMN) for which, number in _SPAN.findall(match[0])}
             first, last = max(span.get(b"in", 1), 1), span.get(b"ax", 1)

@@ -36,7 +36,7 @@ def windows(order: npt.NDArray[np.uint32], length: int) -> Keys:
 
 @lru_cache(64)
 def _powers(length: int) -> Keys:
-    return np.cumprod(np.full(length, _ODD[0], dtype=np.uint64))
+    return np.cumprod(np.full(length, _ODD[0], dtype=np.uint64)).astype(np.uint64)
 
 
 def meeting_in_place(found: Keys, piles: Whole, places: Whole, least: int) -> list[tuple[int, int, int]]:

@@ -101,7 +101,6 @@ def is_table(kind: Any) -> bool:
     return is_typeddict(kind) or (is_dataclass(kind) and not reads_itself(kind))
 
 
-@cache
 def reads_itself(kind: Any) -> bool:
     """Whether a type is one that knows how it is written (`tally.domain.setting.Written`)."""
     return hasattr(kind, "EXPECTED")

@@ -166,7 +166,7 @@ class Grid:
         told = [code for code in self._asked(within, digits) if tell(self.texts[code])]
         if not told:
             return []
-        rows: list[int] = self.among(told).take(self.codes[:, :within]).any(axis=0).nonzero()[0].tolist()
+        rows: list[int] = np.flatnonzero(self.among(told).take(self.codes[:, :within]).any(axis=0)).tolist()
         return rows
 
     def words_within(self, within: int) -> list[str]:

@@ -165,6 +165,8 @@ def _plan(plan: Plan, changes: Sequence[Reach], content: dict[str, Any], limit: 
 
 
 def _by_hand(plan: Plan) -> Message:
+    if not plan.typed:
+        return say("按计票单录入的票没有票号，不能抽样：请对照各组的计票单，全部人工复核。")
     return say("抽样不比全部复核省事：请全部人工复核{count}张。", count=len(plan.ballots))
 
 

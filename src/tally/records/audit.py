@@ -56,6 +56,7 @@ class Plan:
     assertions: tuple[Assertion, ...]
     span: int
     draws: int | None
+    typed: bool = True  # every ballot has its row; behind a tally sheet there is none to draw
 
     def drawn(self, seed: str, number: int) -> list[int]:
         """Return the first draws of a seed: indices of ballots."""
@@ -85,7 +86,10 @@ def plans(election: Election, record: Mapping[str, Any], piles: Piles, limit: Fr
         problems += _numbers(contest, ballots)
         facts = tuple(assertions(kept))
         span = min((fact.span for fact in facts), default=0)
-        made.append(Plan(contest, ballots, facts, span, draws_needed(span, len(ballots), limit)))
+        typed = len(ballots) == kept["ballots"]["collected"]
+        made.append(
+            Plan(contest, ballots, facts, span, draws_needed(span, len(ballots), limit) if typed else None, typed)
+        )
     if problems:
         raise Problems(problems)
     return made

@@ -82,7 +82,7 @@ def notes(
             by_hand = _typed(groups, typists or {})
             remedy = say("请另一人抽几张对照选票；这只是提示，各人分到的选票本来可以不同")
             found += _apart(contest, by_hand, limits, remedy)
-            found.append(_patterns(contest, batches))
+            found += [_patterns(contest, batches)] if batches else ()
     return found
 
 

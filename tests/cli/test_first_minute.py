@@ -216,3 +216,21 @@ def test_the_doctor_names_placeholders_before_there_are_candidates(tmp_path: Pat
     for folder, named in (("town", True), ("柳溪镇", False)):
         assert tally("init", folder, cwd=tmp_path).status == 0
         assert ("还没有填好" in tally("doctor", cwd=tmp_path / folder).out) is named
+
+
+@pytest.mark.parametrize("corner", ["序号", "编号", "No."])
+def test_numbers_down_the_side_are_no_candidates(corner: str, tmp_path: Path) -> None:
+    a_workbook(
+        tmp_path / "ballots.xlsx", {"Sheet1": ballot_rows(TEN, (corner, "王小满", "周谷雨", "马立春", "孙惊蛰"))}
+    )
+    run = tally("count", "ballots.xlsx", "--seats", 3, cwd=tmp_path)
+    assert [line.split()[2] for line in figures(run.out)] == ["10", "9", "7", "3"]
+
+
+@pytest.mark.parametrize("heading", ["请选出党委委员 [{}]", "1、党委委员({})"])
+def test_a_form_with_a_column_for_each_name(heading: str, tmp_path: Path) -> None:
+    head = ["提交时间", *map(heading.format, ("王小满", "周谷雨", "马立春", "孙惊蛰"))]
+    rows = [[f"9:0{at}", *(int(sign == "○") for sign in ballot)] for at, ballot in enumerate(TEN)]
+    a_workbook(tmp_path / "ballots.xlsx", {"Sheet1": [head, *rows]})
+    run = tally("count", "ballots.xlsx", "--seats", 3, cwd=tmp_path)
+    assert [line.split()[1:3] for line in figures(run.out)][:2] == [["周谷雨", "10"], ["王小满", "9"]]

@@ -80,6 +80,13 @@ def test_a_candidate_set_apart_in_the_list(heading: str, usual: str, other: str,
     assert f"丙三的备注写着“{other}”" in said(tmp_path)
 
 
+@pytest.mark.parametrize("note", ["无违纪违法情况", "未受过处分", "已公示，无异议"])
+def test_a_note_that_clears_a_candidate(note: str, tmp_path: Path) -> None:
+    rows = [("姓名", "备注"), *((name, note if name == "丙三" else "") for name in NAMES)]
+    a_workbook(a_whole_folder(tmp_path) / "candidates.xlsx", {"党委委员": rows})
+    assert "T279" not in said(tmp_path)
+
+
 def test_a_misspelt_name_that_became_a_candidate(tmp_path: Path) -> None:
     answers = ["王小满、何秋分"] * 12 + ["王小满、陈大雪"] * 11 + ["王小满、何秋芬"] * 2
     a_workbook(tmp_path / "ballots.xlsx", {"党委委员": [("票号", "赞成的候选人"), *enumerate(answers, 1)]})

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 
 import numpy as np
 
@@ -21,6 +21,7 @@ from tally.ballots.layouts.listed_names import UNANSWERED, names_in
 from tally.ballots.layouts.long import headings_of
 from tally.ballots.layouts.names import headings_of_names
 from tally.ballots.layouts.tally_blocks import blocks_of
+from tally.ballots.layouts.team_pile import candidates_of
 from tally.ballots.layouts.three_columns import heading_lines
 from tally.domain.election import Contest
 from tally.domain.kinds import Kind
@@ -28,6 +29,7 @@ from tally.domain.legend import FAMILIES, ILLEGIBLE_WORDS, WORDS, fold
 from tally.domain.message import say
 from tally.domain.people import Candidate
 from tally.domain.problem import Problems, error
+from tally.domain.regex import regex
 from tally.folder.profiles import Profile, fold_label, shipped
 from tally.names.normalise import normalise
 from tally.names.titles import is_likely_name
@@ -35,6 +37,7 @@ from tally.sheets.grid import Flags, Grid
 
 MOST_PEOPLE = 1000
 _OFFICE = "[党纪]工?委(委员)?"
+_OPTION = regex(r"(.{1,60}?)\s*[\[【(（:：](.{2,12}?)[\]】)）]?")
 SIGNLIKE = frozenset(
     {"", "1", "0", "是", "否", "approve", "oppose", "yes", "no", "true", "false", "y", "n", "同意", "不同意"}
 )
@@ -51,7 +54,7 @@ def guess_contests(grid: Grid) -> tuple[Contest, ...]:
     profile = recognised(grid)
     if profile is not None:
         return _of_profile(grid, profile)
-    return _under_offices(grid) or _of_table(grid) or _of_form(grid)
+    return _under_offices(grid) or _of_options(grid) or _of_table(grid) or _of_form(grid)
 
 
 def _under_offices(grid: Grid) -> tuple[Contest, ...]:
@@ -67,6 +70,23 @@ def _under_offices(grid: Grid) -> tuple[Contest, ...]:
         people = _people_across(cut(grid, row + 1, below, range(column, right)))
         found += _named(grid.text(row, column).strip(), people)
     return tuple(found) if len(found) == len(cells) else ()
+
+
+def _of_options(grid: Grid) -> tuple[Contest, ...]:
+    """Return a contest for each question of an on-line form that has a column for each name: 党委委员 [甲一]."""
+    found: dict[str, list[str]] = {}
+    for option in filter(None, map(_OPTION.fullmatch, grid.row_texts(0))):
+        office = re.search(_OFFICE, option[1])
+        again = (known for known in found if option[1].isdecimal())  # later ones have the question's number alone
+        found.setdefault(office[0] if office else [option[1], *again][-1], []).append(option[2])
+    named = {
+        office: people for office, people in found.items() if 2 * sum(map(is_likely_name, people)) > len(people) > 1
+    }
+    return tuple(one for office, people in named.items() for one in _named(office, filter(_is_somebody, people)))
+
+
+def _is_somebody(option: str) -> bool:
+    return not option.startswith(("其他", "其它", "另选"))
 
 
 def _of_form(grid: Grid) -> tuple[Contest, ...]:
@@ -90,8 +110,7 @@ def _of_table(grid: Grid) -> tuple[Contest, ...]:
     if blocks := blocks_of(grid):
         if grid.rows_with(lambda text: kind_of(text) == "number", WITHIN) and (ballots := _people_across(grid)):
             return _named(grid.sheet or grid.file, ballots, exported=True)  # the figures beside add these up
-        person = blocks[0].columns["person"]
-        return _one(grid, (grid.text(row, person) for row in range(blocks[0].row + 1, blocks[0].end)))
+        return _one(grid, candidates_of(grid, blocks[0]))
     row, places = headings_of(grid)
     if row is not None:
         return _one(grid, grid.column_texts(places["person"], row + 1))
@@ -113,8 +132,13 @@ def _of_table(grid: Grid) -> tuple[Contest, ...]:
     numbers = all(text.strip().isdecimal() for text in across) and not all(text.strip().isdecimal() for text in down)
     if numbers and 0 < len(down) <= len(across) + 1:  # a ballot numbered 1 looks like a sign
         return _one(grid, down)
-    lies = "person" in headed or not across or ("number" not in headed and len(down) > len(across))
+    counted = _are_figures(down) and not _are_figures(across)  # 序号 or times down the side, whatever they are called
+    lies = not across or (not counted and ("person" in headed or ("number" not in headed and len(down) > len(across))))
     return _named(grid.sheet or grid.file, down if down and lies else across, exported=True)
+
+
+def _are_figures(texts: Sequence[str]) -> bool:
+    return 2 * sum(any(map(str.isdecimal, text)) for text in texts) > len(texts)
 
 
 def _without_own_columns(grid: Grid) -> Grid:

@@ -53,8 +53,11 @@ def try_count(
         date.today(),
         several_files=len(found.files) > 1,
     )
-    with bar(console) as watch:
-        canvass, record = count_election(election, paths, second, engine=engine, watch=watch)
+    try:
+        with bar(console) as watch:
+            canvass, record = count_election(election, paths, second, engine=engine, watch=watch)
+    except Problems as refused:  # too few candidates stop no trial, and nobody has given leave
+        raise Problems(problem for problem in refused.problems if problem.code != "T403") from None
     strange = [
         one for seen in found.contests for one in unlike_names(seen.candidates, [paths[0]] * len(seen.candidates))
     ]

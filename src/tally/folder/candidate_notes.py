@@ -27,6 +27,7 @@ _DESCRIBES = regex(
 _ATTENDS = regex(
     r"已?([签报]?到会?|出席|参会|领票)|(因[病事公])?([请病事]假|缺席)|[初高]中|中专|小学|[农牧渔]民|工人|教师|医生"
 )
+_CLEARS = regex(r"((无|没有|未受过?)(违纪|违法|处分|异议|问题)+(情况|记录)?[，,。]?|已公示[，,]?|\d{4}年转正)+")
 _STATE = regex("状态|说明|变动|参选|资格|审查|考察|结论|意见|是否.*(候选|提名)")  # headings
 _LONGEST = 20  # characters; longer texts in columns of other names tell of a life
 
@@ -38,6 +39,8 @@ def speaks_against(text: str) -> bool:
 
 def puts_in_doubt(note: str) -> bool:
     """Whether a note is not known merely to describe a person."""
+    if _CLEARS.fullmatch(note):
+        return False
     return bool(
         _LEAVES.search(note) or _DENIES.search(note) or not (_DESCRIBES.search(note) or _ATTENDS.fullmatch(note))
     )

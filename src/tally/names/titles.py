@@ -63,7 +63,7 @@ def is_likely_name(text: str) -> bool:
     >>> is_likely_name("钱夏至"), is_likely_name("无效"), is_likely_name("王")
     (True, False, False)
     """
-    surnames = f"{_SURNAME}江"  # it also ends long names, which must not be taken for two
+    surnames = f"{_SURNAME}江马"  # they also stand inside long names, which must not be taken for two
     return 1 < len(text) < LONGEST and all(map(_begins_chinese, text)) and text[0] in surnames
 
 

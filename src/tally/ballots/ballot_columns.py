@@ -11,7 +11,7 @@ from functools import lru_cache
 from tally.domain.ballot import VoidReason
 from tally.domain.frozen import frozen
 from tally.domain.legend import fold
-from tally.domain.message import say
+from tally.domain.message import Message, say
 from tally.domain.problem import Problem, error
 from tally.domain.regex import regex
 
@@ -24,6 +24,7 @@ VOID_WORDS = {
     "其他": VoidReason.OTHER,
     "超选": VoidReason.OVERVOTE,
 }
+TO_VOID = say("无效票要在“整票无效”一列逐张写明原因，写在别处不算；不是无效票的，不用写")
 # May also say how many people a ballot chose, or how many votes somebody got.
 UNSURE_TIMES = frozenset({"票数", "人数", "数量", "选票数", "选票数量", "count", "weight", "ballots", "quantity"})
 _ALIKE = [word + of for word in ("同样", "相同", "一样", "同类", "重复", "代表") for of in ("", "的")]
@@ -32,6 +33,7 @@ SURE_TIMES = frozenset(
     | {f"{alike}{ballot}数" for alike in _ALIKE for ballot in ("票", "选票")}
     | {"重复次数", "几张", "copies"}
 )
+_OF_VALIDITY = regex("[有无]效|废|状态")
 _SO_MANY = regex(r"([0-9０-９]{1,8})\s*[张份]?")
 
 
@@ -66,6 +68,11 @@ def times_of(text: str) -> int | None:
 
 def _void_reason(text: str) -> Hashable | None:
     return VOID_WORDS.get(fold(text)) if text else ""
+
+
+def with_void(remedy: Message, text: str) -> Message:
+    """Return the advice to delete a text; where it may say which ballots are void, how to say that comes first."""
+    return say("{one}；{rest}", one=TO_VOID, rest=remedy) if _OF_VALIDITY.search(text) else remedy
 
 
 def _no_void_reason(where: str, text: str) -> Problem:

@@ -9,6 +9,7 @@ from collections.abc import Iterable, Sequence
 import numpy as np
 import numpy.typing as npt
 
+from tally.ballots.ballot_columns import with_void
 from tally.ballots.suspicion import each
 from tally.domain.legend import FAMILIES, fold
 from tally.domain.message import say
@@ -100,7 +101,7 @@ def unlike_number(grid: Grid, row: int, column: int, number: str) -> Problem:
         "T343",
         grid.place(row, column),
         say("“{number}”不像票号，这一行又没有符号", number=number[:20]),
-        say("不是选票的，删去这一行；是空白票的，备注写“空白票”"),
+        with_void(say("不是选票的，删去这一行；是空白票的，备注写“空白票”"), number),
     )
 
 
@@ -154,7 +155,7 @@ def wordy_number(grid: Grid, row: int, column: int, number: str) -> Problem:
         "T343",
         grid.place(row, column),
         say("“{number}”不像票号：别的票号里有数字或字母", number=number[:20]),
-        say("照选票改正票号；不是选票的，删去这一行"),
+        with_void(say("照选票改正票号；不是选票的，删去这一行"), number),
     )
 
 

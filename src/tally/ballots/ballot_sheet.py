@@ -13,7 +13,7 @@ from tally.ballots.layouts.layout import Part, Setting, is_of
 from tally.ballots.layouts.statistics import without_statistics
 from tally.ballots.matrix import read_matrix
 from tally.ballots.other_team import of_another_team
-from tally.ballots.own_words import cut_off, more_in_all, not_for_counting, other_figures, other_key
+from tally.ballots.own_words import called_void, cut_off, more_in_all, not_for_counting, other_figures, other_key
 from tally.ballots.remarks import Pile, taken_back
 from tally.ballots.routine_words import own_names
 from tally.ballots.set_apart import set_apart
@@ -119,6 +119,7 @@ def read_sheet(
         if not skip and not any(part.profile for part in parts):
             reading.problems += stray_names(grid, reading.piles, election.contests, figures=not piles)
         reading.problems += more_void(grid, piles, election)
+        reading.problems += called_void(grid, (target.file.stem, target.file.parent.name), piles)
         reading.problems += answered_twice(grid) if piles else ()
     return True
 

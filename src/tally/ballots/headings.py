@@ -7,7 +7,7 @@ from dataclasses import field
 from functools import lru_cache
 from typing import TypeVar
 
-from tally.ballots.ballot_columns import BALLOT_COLUMNS, SURE_TIMES, UNSURE_TIMES, ballot_column
+from tally.ballots.ballot_columns import BALLOT_COLUMNS, SURE_TIMES, UNSURE_TIMES, ballot_column, with_void
 from tally.ballots.form_headings import noted_columns
 from tally.domain.election import Contest
 from tally.domain.frozen import frozen
@@ -211,10 +211,13 @@ def _stranger(grid: Grid, row: int, column: int, contest: Contest) -> Problem:
             heading=grid.text(row, column).strip(),
             office=contest.office,
         ),
-        say(
-            "改正姓名；是另一种选票的候选人，移到那种选票的工作表；不是选票内容的，删去这一列。"
-            "规定的列有：{columns}、另选他人1、另选他人1符号",
-            columns=tuple(known.heading for known in BALLOT_COLUMNS.values()),
+        with_void(
+            say(
+                "改正姓名；是另一种选票的候选人，移到那种选票的工作表；不是选票内容的，删去这一列。"
+                "规定的列有：{columns}、另选他人1、另选他人1符号",
+                columns=tuple(known.heading for known in BALLOT_COLUMNS.values()),
+            ),
+            grid.text(row, column),
         ),
     )
 

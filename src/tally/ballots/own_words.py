@@ -6,8 +6,11 @@ import re
 from collections.abc import Iterator, Sequence
 from unicodedata import normalize
 
-from tally.ballots.ballot_columns import ballot_column
+import numpy as np
+
+from tally.ballots.ballot_columns import TO_VOID, ballot_column
 from tally.ballots.headings import HEADER_WITHIN, WRITE_IN, folded
+from tally.ballots.remarks import Pile
 from tally.domain.election import Contest, Election
 from tally.domain.kinds import Stage
 from tally.domain.legend import Legend, Mark, fold
@@ -21,6 +24,7 @@ _TITLES = 2  # rows
 _COVER = ("应选", "实到", "收回")
 _REHEARSED = regex("演练|彩排|模拟|练习|测试数据")
 _DISCARDED = regex("(作废|勿用|弃用)(?!的?选?票)|[未没]录完|待补|草稿")
+_VOID_PILE = regex(r"(?!.*(有效|[含除]|不))[^\d，。]{0,30}(无效|废)选?票[^\d，。]{0,6}")
 _EXPLAINS = regex("赞成|同意|反对|弃权")
 _KEY = regex(
     r"(?:^|[,;。:、(]|本表)[画划打填用]?(空白|空格|留空|不填|[^\u4e00-\u9fff])的?(?:表示|代表|视?为|是|=)"
@@ -44,6 +48,16 @@ def not_for_counting(grid: Grid, file: str, election: Election) -> list[Problem]
         return []
     found = say("名称或标题是“{text}”，却计入了正式选举", text=words[0].strip()[:30])
     return [warning("T877", grid.place(), found, say("核对是不是这次选举的票：不是的，换成正式的录入；是的，不用改"))]
+
+
+def called_void(grid: Grid, names: Sequence[str], piles: Sequence[Pile]) -> Iterator[Problem]:
+    """Warn where one of the `names` of a file, its sheet or its title calls a pile the void ballots, and some of them
+    count (T877)."""
+    titles = grid.row_texts(0) if grid.rows and np.count_nonzero(grid.codes[:, 0]) == 1 else ()
+    name = next((text for text in (*names, grid.sheet, *titles) if _VOID_PILE.fullmatch(text)), None)
+    if name and (valid := sum(int(np.count_nonzero(~pile.void)) for pile in piles)):
+        found = say("名称或标题是“{text}”，其中{count}张却按有效票计入", text=name.strip()[:30], count=valid)
+        yield warning("T877", grid.place(), found, TO_VOID)
 
 
 def _of_another_vote(title: str, election: Election) -> bool:

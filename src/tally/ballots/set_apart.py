@@ -14,7 +14,7 @@ import numpy as np
 from tally.ballots.form_headings import noted_columns
 from tally.ballots.headings import BOOKKEEPING, HEADER_WITHIN, NEVER_READ, folded
 from tally.ballots.layouts.layout import Part, kind_of
-from tally.ballots.layouts.tally_blocks import Block, blocks_of
+from tally.ballots.layouts.tally_blocks import Block, blocks_of, is_label
 from tally.ballots.own_words import most_ballots
 from tally.ballots.remarks import Cell, Pile, says_void, void_already
 from tally.ballots.routine_words import is_routine
@@ -28,7 +28,9 @@ from tally.sheets.grid import Grid
 _OF_THE_ELECTOR = regex(
     "性别|民族|年龄|学历|支部|单位|部门|[村团组]$|社区|选区|地区|合计|小计|总[数计]|[成对权中选]数|建议|其他意见"
 )
-_BESIDE_VOTES = regex("[序编]号|名次|排[名序]|[率比%％]|年龄|出生|[组团箱]|[合总共]计|过半|半数|正字|页|[相之]差|差额")
+_BESIDE_VOTES = regex(
+    "[序编]号|名次|排[名序]|[率比%％]|年龄|出生|[组团箱]|[合总共累]计|过半|半数|正字|页|[相之]差|差额"
+)
 _A_FIGURE = regex(r"(?<![\d.:：/第-])\d{1,6}(?![\d.:：/%％年月日时点名位次页组-])")
 
 
@@ -101,9 +103,9 @@ def _beside_figures(grid: Grid, *, whole: bool) -> dict[Cell, str]:
         people = {row: own for row in range(block.row + 1, block.end) if (own := _figures(grid, row, abreast))}
         for column in range(block.columns["person"], grid.columns):
             heading = "".join(grid.text(row, column) for row in (block.row - 1, block.row))
-            if column in read or _BESIDE_VOTES.search(heading):
+            if column in read or _BESIDE_VOTES.search(heading) or heading.endswith("张数"):
                 continue
-            texts = {row: grid.text(row, column) for row in people}
+            texts = {row: grid.text(row, column) for row in people if not any(map(is_label, grid.row_texts(row)))}
             if not (whole and all(map(str.isdecimal, texts.values()))):
                 other = (row for row, text in texts.items() if {*map(int, _A_FIGURE.findall(text))} - people[row])
                 found |= {grid.cell_of(row, column): texts[row] for row in other}

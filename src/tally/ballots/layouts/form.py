@@ -6,6 +6,7 @@ candidate with the question before the name. Beside them stand times, sources an
 
 from __future__ import annotations
 
+import re
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 
@@ -117,7 +118,10 @@ def _questions(grid: Grid, row: int, contests: Sequence[Contest], noted: frozens
             continue
         asked = _option(text, contests)
         if asked is not None:
-            options.setdefault(asked[0], {})[column] = asked[1]
+            again = (
+                known for known in options if _number_of(known) == asked[0]
+            )  # its later options have the number alone
+            options.setdefault(next(again, asked[0]), {})[column] = asked[1]
             continue
         contest = _listed(text, [cell for cell in grid.column_texts(column, row + 1) if cell.strip()], contests)
         asks = bool(noted) or bool(_answer(text, ticked=False))
@@ -129,6 +133,10 @@ def _questions(grid: Grid, row: int, contests: Sequence[Contest], noted: frozens
         if hits(listed, keys_of(contest)) == len(columns) > 1:
             people = {column: find_person(name, keys_of(contest)) for column, name in columns.items()}
             yield Question(question, contest, people)
+
+
+def _number_of(question: str) -> str:
+    return number[0] if (number := re.match(r"\d+", question)) else question
 
 
 def _option(heading: str, contests: Sequence[Contest]) -> tuple[str, str] | None:
@@ -199,7 +207,8 @@ def _parts(grid: Grid, row: int, questions: Sequence[Question], noted: frozenset
 def _is_option(grid: Grid, row: int, column: int, questions: Sequence[Question]) -> bool:
     """Tell whether a column is one more of a question that has one for each candidate, and somebody chose it."""
     heading = grid.text(row, column).strip()
-    asked = (one.text for one in questions if one.text and None not in one.columns.values())
+    ticked = (one.text for one in questions if one.text and None not in one.columns.values())
+    asked = (text for question in ticked for text in (question, _number_of(question)))
     rests = (heading.removeprefix(text).strip() for text in asked if heading.startswith(text))
     if not any(rest[:1] in _BEFORE_A_NAME and not _NOBODY.search(rest) for rest in rests):
         return False

@@ -40,7 +40,7 @@ def read_names(text: str, keys: Mapping[str, int], word: str) -> Said:
     bare = "".join(text.split())
     if (index := find_person(text, keys)) is not None:
         return Said({index: word})
-    if bare in UNANSWERED:
+    if bare in UNANSWERED or bare == "无":
         return Said({})
     if ABSTAINED.fullmatch(bare):
         return Said({}, ABSTAIN)

@@ -16,15 +16,16 @@ from tally.sheets.grid import Grid
 
 FIGURES = ("approve", "oppose", "abstain", "unclear")
 NUMBERS: Mapping[str, re.Pattern[str]] = {
-    "drawn": regex(r"(领回|领取|收回)(选票)?(张数|票数|数)?[:：]?(\d{1,9})?张?"),
-    "valid": regex(r"有效(选票|票)?(张数|票数|数)?[:：]?(\d{1,9})?张?"),
-    "invalid": regex(r"(无效|废)(选票|票)?(张数|票数|数)?[:：]?(\d{1,9})?张?"),
+    "drawn": regex(r"(?:本组)?共?(领回|领取|收回)(选票)?(张数|票数|数)?[:：]?(\d{1,9})?张?"),
+    "valid": regex(r"(?:其中)?有效(选票|票)?(张数|票数|数)?[:：]?(\d{1,9})?张?"),
+    "invalid": regex(r"(?:其中)?(无效|废)(选票|票)?(张数|票数|数)?[:：]?(\d{1,9})?张?"),
 }
 BELOW = 4  # rows under the people in which a number of ballots is looked for
 _SUM = regex(r".{0,20}(合计|总计|共计|小计|累计|总数|总和|汇总)表?|(sub)?total|sum", re.IGNORECASE)
 _NAMED_TEAM = regex(r"第.{1,4}(计票)?组|.{1,6}代表团")
 _DIGIT = regex(r"\d")
 _SIGNS, _SIGNS_AND_SPACES = regex(r"[，,、；;。（）()]"), regex(r"[\s，,、；;。（）()]+")
+_TEAM_LABEL = regex(r"^((计票)?(组别|组名)|计票组$)[:：]?")
 _TEAM = regex(r"(计票)?(组别|小组|组名|计票组|票箱|组)[:：]?(.*)")
 
 
@@ -62,11 +63,10 @@ def blocks_of(grid: Grid) -> list[Block]:
         if len(groups) == 1:
             blocks.append(Block(row, groups[0], ends[at], top))
             continue
-        for group in groups:
-            alone = sum(other["person"] == group["person"] for other in groups) == 1
-            own = [column for kind, column in group.items() if alone or kind != "person"]
-            across = min(own), max(own)
-            blocks.append(Block(row, group, ends[at], top, across, _over(grid, top, row, across)))
+        spans = [_across(group, groups) for group in groups]
+        over = [_over(grid, top, row, across) for across in spans]
+        for group, across, words in zip(groups, spans, over, strict=True):
+            blocks.append(Block(row, group, ends[at], top, across, _team(words, over)))
     return _with_lines(grid, blocks) if blocks else []
 
 
@@ -162,12 +162,33 @@ def _head(grid: Grid, row: int) -> list[dict[str, int]]:
     return groups if all({"approve", "oppose"} <= group.keys() for group in groups) else []
 
 
-def _over(grid: Grid, top: int, row: int, across: tuple[int, int]) -> str:
+def _across(group: Mapping[str, int], groups: Sequence[Mapping[str, int]]) -> tuple[int, int]:
+    """Return a team's first and last column; that of the people is among them where no other team has it."""
+    alone = sum(other["person"] == group["person"] for other in groups) == 1
+    own = [column for kind, column in group.items() if alone or kind != "person"]
+    return min(own), max(own)
+
+
+def _over(grid: Grid, top: int, row: int, across: tuple[int, int]) -> list[str]:
+    """Return the words over a team that stands beside others, the nearest first, but its numbers of ballots."""
+    found = []
     for line in range(row - 1, top - 1, -1):
-        texts = (grid.text(line, column).strip() for column in range(across[0], across[1] + 1))
-        if text := next((text for text in texts if text and kind_of(text) != "person"), ""):
-            return text
-    return ""
+        texts = [_TEAM_LABEL.sub("", text.strip()) for text in grid.row_texts(line)[across[0] : across[1] + 1]]
+        named = [text for text in texts if text and kind_of(text) != "person"]
+        if named and not is_label(named[0]):
+            found.append("".join(named) if named[0] == "第" else named[0])
+    return found
+
+
+def _team(own: Sequence[str], others: Sequence[Sequence[str]]) -> str:
+    """Return which of the words over a team is its name: one made like a name, else the nearest of its own."""
+    named = (text for text in own if _NAMED_TEAM.fullmatch("".join(text.split())))
+    return next(named, "") or next((text for text in own if sum(text in words for words in others) < 2), "")
+
+
+def is_label(text: str) -> bool:
+    """Tell whether a text is 领回, 有效 or 无效, with its number or without, and no more."""
+    return any(pattern.fullmatch("".join(text.split())) for pattern in NUMBERS.values())
 
 
 def _last(grid: Grid, row: int, person: int) -> int:

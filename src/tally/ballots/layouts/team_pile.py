@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 
 import numpy as np
@@ -10,6 +10,7 @@ import numpy as np
 from tally.ballots.headings import folded
 from tally.ballots.layouts.layout import keys_of
 from tally.ballots.layouts.tally_blocks import FIGURES, NUMBERS, Block, number_said
+from tally.ballots.routine_words import is_routine
 from tally.ballots.suspicion import suspicious
 from tally.domain.ballot import VoidReason
 from tally.domain.count import CandidateCount, Count, Tallied
@@ -24,6 +25,9 @@ from tally.sheets.grid import Grid
 
 WRITE_INS = regex(r"另选他人\d{0,2}|另选人")
 NOTHING = frozenset({"", "无", "没有", "（无）", "-", "—", "——", "－", "/"})
+_NOBODY = regex("[合小]计|(应到|实到|发出|印制|剩余)(会|代表|党员|选票)?(人数|张数|数)?[:：]?")
+_CLOSING = regex(r"本表一式|第?.{1,3}组[计监唱]票[人员]")
+_VOTES = regex("得?票数?")
 MOST = 100_000_000
 
 
@@ -55,22 +59,23 @@ def team_pile(grid: Grid, block: Block, contest: Contest, name: str, team: str) 
         text = grid.text(row, columns["person"]).strip()
         cells = [grid.text(row, columns[kind]).strip() for kind in FIGURES if kind in columns]
         blank = all(cell in NOTHING for cell in cells)
-        if folded(text) in ("合计", "小计") or _is_total(block.own(grid.row_texts(row))) or (blank and text in NOTHING):
+        index, own = find_person(text, keys), block.own(grid.row_texts(row))
+        if index is None and (_NOBODY.fullmatch(folded(text)) or _is_total(own) or (blank and text in NOTHING)):
             continue
-        if is_remark(text) and not any(cell.removesuffix("票").isdecimal() for cell in cells):
+        said = is_remark(text) or bool(_CLOSING.match(text) and is_routine(text)) if text else _is_signed(own)
+        if index is None and said and not any(cell.removesuffix("票").isdecimal() for cell in cells):
             problems.append(info("T318", grid.place(row), say("这一行是表下的说明，没有当作选票")))
             continue
         if not text:
             problems.append(_stranger(grid, row, columns["person"], text, contest))
             continue
         if WRITE_INS.fullmatch(folded(text)):
-            if not blank:
+            if not blank and not _VOTES.fullmatch("".join(cells)):
                 announced = (row, *_figures(grid, row, columns, True, block.across is not None))
             inside_write_ins = True
             continue
         numbers, unread = _figures(grid, row, columns, inside_write_ins, block.across is not None)
         problems += unread
-        index = find_person(text, keys)
         if index is not None:
             if index in figures:
                 problems.append(_person(grid, row, columns["person"], say("候选人“{name}”有两行", name=text)))
@@ -108,9 +113,26 @@ def team_pile(grid: Grid, block: Block, contest: Contest, name: str, team: str) 
     return Tallied(contest.id, name, count, team, places), problems
 
 
+def candidates_of(grid: Grid, block: Block) -> Iterator[str]:
+    """Yield the names that have figures in a block, as far as they stand above those written in."""
+    for row in range(block.row + 1, block.end):
+        text = grid.text(row, block.columns["person"])
+        if WRITE_INS.fullmatch(folded(text)):
+            return
+        if grid.text(row, block.columns["oppose"]).strip() and not (
+            _NOBODY.fullmatch(folded(text)) or _is_total([text])
+        ):
+            yield text
+
+
 def _is_total(texts: Sequence[str]) -> bool:
     """Tell whether a row below the people says 有效, 无效 or 领回 and is nobody's."""
     return any(number_said(cell, kind) is not None for cell in texts for kind in NUMBERS)
+
+
+def _is_signed(texts: Sequence[str]) -> bool:
+    """Tell whether a row holds signatures and nothing else."""
+    return all(is_remark(text) for text in texts if text.strip())
 
 
 def _labelled(grid: Grid, block: Block, kind: str) -> tuple[int, str] | Problem:
@@ -130,6 +152,8 @@ def _labelled(grid: Grid, block: Block, kind: str) -> tuple[int, str] | Problem:
             beside = texts[next_to].strip() if next_to > column else ""
             if (row, start) in grid.flaws and grid.flaws[row, start].lost:
                 return _not_a_number(grid, row, start, say("错误值或没有结果的公式"))
+            if not inside and (not beside or _is_total([beside])) and grid.text(row + 1, column).strip().isdecimal():
+                row, next_to, beside = row + 1, column, grid.text(row + 1, column).strip()  # labels over their numbers
             number = inside or beside.removesuffix("张").strip()
             if number.isdecimal() and int(number) <= MOST:
                 return int(number), grid.place(row, column if inside else next_to)

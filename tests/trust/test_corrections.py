@@ -35,7 +35,7 @@ TO_B, TO_A = "丙三 ○→×、丁四 ×→○", "丙三 ×→○、丁四 ○�
 CASES: dict[str, tuple[list[Rows], list[Rows], str]] = {
     "exchanged": ([numbered(*TEN)], [numbered(*TEN[:8], A, B)], f"票号9：{TO_A}；票号10：{TO_B}；其余8张未改"),
     "renumbered": ([[*numbered(*TEN[:9]), (11, *A)]], [numbered(*TEN)], "票号11：票号 11→10；其余9张未改"),
-    "a team's figures": ([tallied(7)], [tallied(8)], "一组：丙三　赞成 7→8、丙三　不赞成 3→2；其余0张未改"),
+    "a team's figures": ([tallied(7)], [tallied(8)], "一组：丙三　赞成 7→8、丙三　不赞成 3→2"),
     "several in a row": ([stacked(B)], [stacked(A)], f"票号2（3张）：{TO_A}；其余7张未改"),
     "without numbers": (
         [[row[1:] for row in numbered(*TEN)]],

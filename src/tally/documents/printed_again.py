@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from contextlib import suppress
 from pathlib import Path
 from typing import Any
 from unicodedata import normalize
@@ -15,22 +14,19 @@ from tally.documents.own_claims import false_claims, picked_out
 from tally.documents.own_looks import unusual_looks
 from tally.documents.own_templates import FOLDER as TEMPLATES
 from tally.documents.own_templates import lines_of
-from tally.documents.read_alike import Alike, other_words, read_alike, tells
+from tally.documents.read_alike import Alike, other_words, read_alike
 from tally.documents.reprint import again_by, code_of, reprinted
-from tally.domain.installed import edition
-from tally.domain.message import Message, say
+from tally.documents.sealed_earlier import SEALING, is_of_another_version, sources_gone
+from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, error, warning
 from tally.records.atomic import SEAL
 from tally.records.left_by_programs import READ, is_for_people, is_left_by_a_program
 from tally.records.originals import FILE as ORIGINALS
-from tally.records.originals import laid_out, not_originals
+from tally.records.originals import not_originals
 from tally.records.paper_index import EARLY, is_as_noted, papers_before, papers_of_a_count, papers_of_others
-from tally.records.printed_values import replaced_codes
 from tally.records.publish import REPLACED
 from tally.records.saved_again import SEE_SIGNED
-from tally.records.seal import as_sealed, journal_is_gone
 from tally.records.store import FILE as RECORD
-from tally.records.store import read_record
 from tally.sheets.appearance import but_for, misleads, new_among, of_package
 from tally.sheets.package import BROKEN
 
@@ -42,10 +38,7 @@ COPIED = say("内容与程序打印的一份文书完全相同，只是文件名
 RENAME = say("多出的副本可以删去；名字在解压时变成乱码的，换一个解压软件再解压一次")
 SEALED_BEFORE = say("封存时核对过，以后没有动过；那时的程序打印出来与现在的略有不同")
 CODES_HOLD = say("上面的校验值都对；其余的字，封存时的程序打印出来与现在的略有不同，没有核对")
-NO_BALLOTS = say("封存时核对过，以后没有动过；留存的原件不在了或动过，上面写的更正不能再核对")
-NO_JOURNAL = say("公布单上的更正出自工作日志；封存时的日志不在了，这份文书不能再与记录核对")
 OTHER_LOOK = say("字与记录相符，页面样式不是程序打印的：可能有藏起的字，或显示出别的字")
-SEALING = "D16"  # printed once more after sealing, with what that came to: before, there is nothing to compare
 
 
 def changed_papers(
@@ -69,18 +62,18 @@ def changed_papers(
     known = {*papers_of_a_count(folder), *names, *also, *WRITTEN}
     names = [name for name in names if _alike(folder / name, also.get(name, ())) < Alike.WHOLLY]
     others = set(papers_of_others(folder, record["check_code"]))
-    expected = reprinted(record, [folder / name for name in names if name not in others], root, extra)
+    ours = [folder / name for name in names if name not in others]
+    expected, problems = _printed(record, ours, root, extra, sealed=sealed)
     in_word = [folder / name for name in names if name in expected and name.endswith(".docx")]
     built_in = reprinted(record, in_word if (root / TEMPLATES).is_dir() else [], root, extra, own_templates=False)
     own = [path for path in in_word if path.name in built_in and built_in[path.name] != expected[path.name]]
     plain = {path.name: built_in[path.name] for path in own if _alike(path, built_in[path.name]) is Alike.WHOLLY}
     expected = {**expected, **plain}  # printed before there was a template
-    problems = []
     if foreign := not_originals(record, folder):
         found = say("这些不是计票时的原件：{files}", files=foreign)
         problems.append(error("T865", ORIGINALS, found, say("从备份取回；还没有封存的，再运行一次 tally count")))
     for name in names:
-        again = again_by(name)
+        again = again_by(folder / name)
         if name in others:
             found = say("这份文书是另一次计票的，核验码与现在的记录不同")
             problems.append(error("T692", name, found, again))
@@ -96,10 +89,10 @@ def changed_papers(
                 words=other_words(folder / name, expected[name]) or say("没有"),
             )
             problems.append(warning("T869", name, found, again))
-        elif alike < Alike.WHOLLY and _is_of_another_version(folder / name, alike, extra):
+        elif alike < Alike.WHOLLY and is_of_another_version(folder / name, alike, extra):
             found = SEALED_BEFORE if code_of(name) != SEALING else CODES_HOLD
             problems.append(warning("T859", name, found, say("与签了字的纸对照")))
-        elif alike < Alike.WHOLLY and code_of(name) == "D22" and (gone := _sources_gone(folder / name, extra)):
+        elif alike < Alike.WHOLLY and (gone := sources_gone(folder / name, root, extra)):
             problems.append(warning("T859", name, gone, say("与签了字的纸对照")))
         elif code_of(name) == SEALING and not extra["sealed"]["journal"]:
             continue  # what it names stands in a journal that is gone, or knows of no seal: T632
@@ -125,6 +118,20 @@ def changed_papers(
     ]
 
 
+def _printed(
+    record: Mapping[str, Any], papers: Sequence[Path], root: Path, extra: Mapping[str, Any], *, sealed: bool
+) -> tuple[dict[str, list[bytes]], list[Problem]]:
+    """Print papers again. A sealed folder gets its answer also where a template is of no use, which is warned of."""
+    try:
+        return reprinted(record, papers, root, extra), []
+    except Problems as refused:
+        if not sealed or {problem.code for problem in refused.problems} - {"T674", "T675"}:
+            raise
+        remedy = say("封存以后放进来或改过的模板：移走它，或从备份取回")
+        told = [warning(problem.code, problem.place, problem.found, remedy) for problem in refused.problems]
+        return reprinted(record, papers, root, extra, own_templates=False), told
+
+
 def _of_other_records(folder: Path, printed: Mapping[str, Sequence[bytes]]) -> Iterator[Problem]:
     """Warn of papers of a show of hands, a plan or the like that are not as their record prints them (T693)."""
     for name, made in printed.items():
@@ -144,11 +151,11 @@ def _saved_again(path: Path, printed: Sequence[bytes]) -> Problem:
     try:
         new = new_among(of_package(path.read_bytes()), {trait for one in printed for trait in of_package(one)})
     except (*BROKEN, KeyError, ParseError):
-        return error("T854", path.name, OTHER_LOOK, again_by(path.name))
+        return error("T854", path.name, OTHER_LOOK, again_by(path))
     new = [trait for trait in new if path.suffix == ".xlsx" or not misleads([trait])]
     found = but_for(say("这份文书打印以后又保存过，字与记录相符"), new)
     if misleads(new):
-        return error("T854", path.name, found, again_by(path.name))
+        return error("T854", path.name, found, again_by(path))
     return warning("T860", path.name, found, SEE_SIGNED)
 
 
@@ -207,32 +214,6 @@ def _own_words(
     if told:
         found = say("这些文书照自备模板打印，与程序自己的文书不同的话是：{papers}", papers=tuple(told))
         yield warning("T669", TEMPLATES, found, remedy)
-
-
-def _is_of_another_version(path: Path, alike: Alike, extra: Mapping[str, Any]) -> bool:
-    """Whether a paper is as it was sealed by a program that printed otherwise: an earlier version, or for a PDF this
-    one with another typesetter. The sealing record came after the seal, and has to hold what that came to."""
-    if code_of(path.name) == SEALING:
-        values = [str(extra["sealed"][key]) for key in ("manifest", "journal", "script", "check_code")]
-        sealed_by = as_sealed(path.with_name(RECORD)) if tells(path.suffix, path.read_bytes(), values) else ""
-    else:
-        sealed_by = as_sealed(path)
-    set_anew = path.suffix == ".pdf" and alike is Alike.IN_WORDS
-    return sealed_by != "" and (set_anew or sealed_by != edition())
-
-
-def _sources_gone(path: Path, extra: Mapping[str, Any]) -> Message | None:
-    """Say why the corrections on a sealed announcement cannot be told again: the journal is gone, or their ballots."""
-    if journal_is_gone(extra["sealed"]) and any(path.parent.glob(f"{REPLACED}/*/{RECORD}")):
-        return NO_JOURNAL
-    folders = (path.parent, *(path.parent / REPLACED / code for code in replaced_codes(path.parent)))
-    return NO_BALLOTS if extra["corrections"] and as_sealed(path) and not all(map(_has_originals, folders)) else None
-
-
-def _has_originals(folder: Path) -> bool:
-    with suppress(Problems), laid_out(read_record(folder / RECORD), folder) as kept:
-        return kept is not None
-    return False
 
 
 def _is_early(path: Path) -> bool:

@@ -17,8 +17,9 @@ from tally.documents.workbooks import keep_text, workbook_bytes
 from tally.domain.ballot import VOID_REASONS, Batch, Choice, Ruled, WriteIn
 from tally.domain.election import Contest, Election
 from tally.records.atomic import write_atomically
+from tally.records.originals import laid_out
 from tally.records.plain_words import ruling_words
-from tally.records.understood import MARK_WORDS, VOID_TEXTS, Piles, piles_as_counted
+from tally.records.understood import MARK_WORDS, VOID_TEXTS, Piles, at_hand, piles_as_counted
 from tally.records.verify import as_collected, ballot_files
 from tally.sheets.stored_results import false_results
 from tally.sheets.table import address
@@ -67,7 +68,9 @@ def _proof_of(election: Election, record: Mapping[str, Any], folder: Path) -> by
     if sum(file.get("ballots", 0) for file in record["inputs"]) > MOST_BALLOTS:
         return None
     files = ballot_files(record, election.folder, folder)
-    return proof_workbook(election, record, piles_as_counted(as_collected(election, record), files))
+    with laid_out(record, folder) as kept:  # a sheet that was sorted since holds the same ballots in other rows
+        files = ballot_files(record, kept, folder) if kept and not at_hand(record, election.folder) else files
+        return proof_workbook(election, record, piles_as_counted(as_collected(election, record), files))
 
 
 def proof_workbook(election: Election, record: Mapping[str, Any], piles: Piles) -> bytes:

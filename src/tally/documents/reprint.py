@@ -18,6 +18,7 @@ from tally.domain.problem import Problems
 from tally.folder.election import FILE as ELECTION
 from tally.folder.election import read_election
 from tally.messages import translator
+from tally.records.atomic import SEAL
 from tally.records.opening import opening_record
 from tally.records.paper_index import EARLY
 
@@ -92,8 +93,11 @@ def code_of(name: str) -> str:
     return name.removeprefix(REHEARSAL).partition("-")[0].partition(".")[0]
 
 
-def again_by(name: str) -> Message:
-    """Return what to do about a file that does not fit."""
+def again_by(path: Path) -> Message:
+    """Return what to do about a file that does not fit; nothing is printed into a sealed folder."""
+    name = path.name
+    if path.with_name(SEAL).is_file():
+        return say("封存时就有的，从备份取回；后来加的，移到选举目录以外。要看程序印的：tally report --out 别的文件夹")
     if code_of(name) in CODES:
         return say("移走它，重新打印：tally report --only {code}", code=code_of(name))
     exports = {file: kind for kind, file in NAMES.items()}

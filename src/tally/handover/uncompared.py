@@ -11,9 +11,10 @@ from pathlib import Path
 from typing import Any
 
 from tally.before.record import is_consulted, read_consulted
-from tally.documents.printed_again import SEALING, WRITTEN
+from tally.documents.printed_again import WRITTEN
 from tally.documents.read_alike import Alike, read_alike
 from tally.documents.reprint import reprinted
+from tally.documents.sealed_earlier import SEALING
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, info, warning
 from tally.records import originals, paper_index, understood

@@ -51,7 +51,8 @@ class ContestChanges:
         if not self.ballots:
             return say("{office}：{count}张选票都没有改动", office=self.office, count=self.left)
         last = say("其余{count}张未改", count=self.left)
-        changes = reduce(lambda rest, one: say("{one}；{rest}", one=one, rest=rest), reversed(self.ballots), last)
+        parts = reversed((*self.ballots, last) if self.left else self.ballots)
+        changes = reduce(lambda rest, one: say("{one}；{rest}", one=one, rest=rest), parts)
         return say("{office} {changes}", office=self.office, changes=changes)
 
 
@@ -219,6 +220,8 @@ def _correction(old: Mapping[str, Any], new: Mapping[str, Any], ballots: Sequenc
         if others := tuple(path for path in files if path not in typed):
             changed[-1] = say("{one}；{rest}", one=changed[-1], rest=say("同时改动的文件 {files}", files=others))
         return say("重新计票（{old} 改为 {new}）：{changes}。", **codes, changes=tuple(changed))
+    if not files:
+        return say("重新计票（{old} 改为 {new}）：选票没有改动。", **codes)
     if ballots is None:
         return say("重新计票（{old} 改为 {new}）：改动的文件 {files}，选票不能逐张比较。", **codes, files=files)
     if looking_otherwise(new, since=old):

@@ -377,4 +377,4 @@ if __name__ == "__main__":
     try:
         sys.exit(main(sys.argv[1:]))
     except (Exception, KeyboardInterrupt) as reason:
-        sys.exit(f"复核没有做完（{type(reason).__name__}：{reason}）：文件不全、写坏了，或不是计票软件写出的。")
+        sys.exit(f"复核没有做完：{getattr(reason, 'filename', '记录')} 不在、写坏了，或没有读完。命令后不用写码。")

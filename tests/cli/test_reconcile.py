@@ -190,6 +190,7 @@ def test_a_copy_of_the_first_entry_is_no_second_one(second: tuple[str, ...], con
     assert record["entry"] == "single"
     assert "T359" in {problem["code"] for problem in record["problems"]}
     assert {file["path"] for file in record["inputs"] if file["role"] in ("ballots", "second")} == {"ballots.xlsx"}
+    assert tally("verify", cwd=congress).status == 0
 
 
 def test_a_workbook_saved_again_from_the_first_is_said(congress: Path) -> None:

@@ -103,8 +103,8 @@ def _verified(record: Mapping[str, Any], path: Path, found: Path, problems: Sequ
     except Problems as refused:
         return Verification(record, 0, (*problems, *refused.problems))
     compared = {key: value for key, value in record.items() if key not in ("check_code", "schema")}
-    if "problems" in compared and not any(file["path"] == ROSTER for file in record["inputs"]):
-        compared["problems"], again["problems"] = map(_but_of_the_team, (compared["problems"], again["problems"]))
+    if "problems" in compared:
+        compared["problems"], again["problems"] = (_of_inputs(one["problems"], record) for one in (compared, again))
     resaid = any(problem.code in ("T607", "T860") for problem in problems)
     parted = [
         difference
@@ -128,9 +128,16 @@ def _verified(record: Mapping[str, Any], path: Path, found: Path, problems: Sequ
     )
 
 
-def _but_of_the_team(problems: Sequence[Any]) -> list[Any]:
-    """Leave out what was said of a roster that holds the team alone: it is no input, and need not be published."""
-    return [one for one in problems if not (isinstance(one, dict) and str(one.get("place")).startswith(ROSTER))]
+def _of_inputs(problems: Sequence[Any], record: Mapping[str, Any]) -> list[Any]:
+    """Leave out what was said of files that are no inputs, and need not be published: a roster that holds the team
+    alone, a second entry that was a copy of the first (T359)."""
+    team = not any(file["path"] == ROSTER for file in record["inputs"])
+    single = not any(file["role"] == "second" for file in record["inputs"])
+
+    def of_none(one: Mapping[str, Any]) -> bool:
+        return (team and str(one.get("place")).startswith(ROSTER)) or (single and one.get("code") == "T359")
+
+    return [one for one in problems if not (isinstance(one, dict) and of_none(one))]
 
 
 def _other_remarks(path: Path, counted_by: str | None) -> Problem:

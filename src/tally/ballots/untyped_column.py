@@ -27,15 +27,21 @@ def untyped_columns(marks: Marks, seats: int) -> Iterator[tuple[int, int]]:
     if not _SHORTEST <= ballots <= MOST:
         return
     empty = marks == Mark.ABSTAIN
-    for at in np.flatnonzero(empty[:, -_SHORTEST:].all(axis=1)).tolist():
+    ending_empty = np.flatnonzero(empty[:, -_SHORTEST:].all(axis=1)).tolist()
+    if not ending_empty:
+        return
+    # Once for all candidates: a sheet may name a thousand, and leave each of them out.
+    ways, empties = [ballot.tobytes() for ballot in marks.T], int(np.count_nonzero(empty))
+    to_spare = np.flatnonzero(np.count_nonzero(marks == Mark.APPROVE, axis=0) < seats)
+    for at in ending_empty:
         first = int(np.flatnonzero(~empty[at]).max(initial=-1)) + 1
-        above, last = marks[at, :first], marks[:, first:]
+        above, last = marks[at, :first], ballots - first
         is_sorted = np.count_nonzero(above[1:] != above[:-1]) == 1  # by this column, which puts its empty cells last
-        spare = last[:, np.count_nonzero(last == Mark.APPROVE, axis=0) < seats]
-        if is_sorted or 3 * spare.shape[1] < last.shape[1]:
+        spare = to_spare[to_spare >= first].tolist()
+        if is_sorted or 3 * len(spare) < last:
             continue
-        different = len({*zip(*spare.tolist(), strict=True)})
-        cells, others = marks.size - last.shape[1] + 1, int(np.count_nonzero(empty)) - last.shape[1] + 1
+        different = len({ways[ballot] for ballot in spare})
+        cells, others = marks.size - last + 1, empties - last + 1
         if cells**different > ONCE_IN * candidates * others**different:
             yield at, first
 

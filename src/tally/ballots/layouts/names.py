@@ -195,10 +195,10 @@ def _spread(grid: Grid, matrix: Matrix, lists: Lists) -> list[Problem]:
                 for at_, candidate in enumerate(contest.candidates)
                 if at_ not in mine
             ]
-        for index in range(people):
-            word, column = mine.get(index, (rest or ABSTAIN, int(at[index, ballot])))
-            words[index, ballot] = matrix.code(word)
-            at[index, ballot] = column
+        if len(mine) < people:
+            words[:, ballot] = matrix.code(rest or ABSTAIN)
+        for index, (word, column) in mine.items():
+            words[index, ballot], at[index, ballot] = matrix.code(word), column
     for index, candidate in enumerate(contest.candidates):
         matrix.add(candidate.name, words[index], at[index])
     blank_ballots, unsure = _nameless(grid, rows, lists)

@@ -264,13 +264,16 @@ def _above_the_heading(table: Table) -> Iterator[Problem]:
 
 def _around(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
     """Warn of sentences above or below the rulings that may be meant as rulings or take them back (T885), and of
-    rulings on a sheet that calls itself old or not yet decided (T877)."""
+    rulings on a sheet that calls itself old or not yet decided (T877) or in hidden rows (T348)."""
     ruled = {row.number for row in rows if not _signed(table, row.number)}
     for number, texts in enumerate(table.rows):
         notes = () if number in ruled else (text for text in texts if _RULES_TOO.search(text))
         for note in notes:
             found = say("这里写着“{note}”，计票时没有照它改", note=note.strip()[:50])
             yield warning("T885", table.place(number), found, say("裁定每张票写一行；撤销的裁定，删去那一行再计票"))
+    if hidden := [row.number for row in rows if row.number in table.hidden_rows and row["read_as"]]:
+        found = say("有{count}行被隐藏，其中的裁定仍然算数", count=len(hidden))
+        yield warning("T348", table.place(hidden[0]), found, say("撤销的裁定，删去那一行再计票"))
     if _NOT_IN_FORCE.search(table.sheet) and any(row["read_as"] for row in rows):
         found = say("工作表叫“{sheet}”，里面的裁定都算数了", sheet=table.sheet)
         yield warning("T877", place(table.file, table.sheet), found, say("不算数的，删去这张工作表再计票"))

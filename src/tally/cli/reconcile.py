@@ -68,7 +68,7 @@ def command(
     compared = compare(read, *read_entries(read, (a,), (b,)))
     agree = not compared.differences
     remarks = [problem for entry in compared.entries for problem in entry.problems]
-    copies = copied_files(*compared.entries)
+    copies = copied_files(read, *compared.entries)
     remarks += copies or saved_again(read, *compared.entries)
     target = Path(out) if out else None
     if apply is not None:

@@ -62,7 +62,7 @@ def second_entry(
         problems += map(_difference, contest.differences[:SHOWN_AT_MOST])
         if contest.differences:
             problems += _approvals(election, contest.contest, entries)
-    if copies := copied_files(*entries):
+    if copies := copied_files(election, *entries):
         return (), (*problems, *copies)
     problems += saved_again(election, *entries)
     problems += left_behind(election, theirs.sheets, first.rulings.rulings)

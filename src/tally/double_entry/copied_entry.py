@@ -7,6 +7,7 @@ write: signs that look alike, notes of their own.
 from __future__ import annotations
 
 from collections import defaultdict
+from collections.abc import Iterator
 from pathlib import Path
 
 import numpy as np
@@ -22,16 +23,19 @@ from tally.double_entry.entry import Entry
 from tally.sheets.grid import Grid
 from tally.sheets.package import Archive
 from tally.sheets.paths import area_of
+from tally.sheets.stored_results import formulas
 
 PROPERTIES = "docProps/core.xml"
 _CREATED = regex(rb"<dcterms:created[^>]*>([^<]+)<")
+_ELSEWHERE = regex(r"\[\d+\]")  # how a formula names another workbook
 FEWEST = 3  # slips and notes that two typists do not share by chance
 
 Slips = frozenset[tuple[str, str, str, str]]
 
 
-def copied_files(first: Entry, second: Entry) -> list[Problem]:
-    """Say which files of the second entry hold cells of the first one's (T359)."""
+def copied_files(election: Election, first: Entry, second: Entry) -> list[Problem]:
+    """Say which files of the second entry hold cells of the first one's, and which piles of either only show the
+    other's by formulas (T359)."""
     copies = {
         file.path: other.path
         for file in second.files
@@ -42,7 +46,29 @@ def copied_files(first: Entry, second: Entry) -> list[Problem]:
     return [
         warning("T359", path, say("与第一份录入 {first} 是同一个文件，按单人录入计", first=other), remedy)
         for path, other in copies.items()
+    ] or [
+        warning("T359", pile, say("符号不是录入的，是从别处取来的公式，按单人录入计"), remedy)
+        for pile in (*_linked(election, second, first), *_linked(election, first, second))
     ]
+
+
+def _linked(election: Election, entry: Entry, other: Entry) -> Iterator[str]:
+    """Yield the piles in .xlsx workbooks most of whose marks are formulas that may fetch them from the `other` entry:
+    from another workbook, or from the one that holds both."""
+    shared = {file.path for file in other.files}
+    for key, batches in entry.batches.items():
+        for batch, grid in zip(batches, entry.grids.get(key, ()), strict=True):
+            path = batch.name.partition(" › ")[0]
+            if batch.rows is None or not grid.formulas or not path.lower().endswith((".xlsx", ".xlsm")):
+                continue
+            columns = [batch.columns[one.key] for one in election.contest(key).candidates if one.key in batch.columns]
+            marks = [(row, column) for row in {*batch.rows.tolist()} for column in columns if grid.codes[column, row]]
+            if 2 * grid.formulas <= len(marks):  # sums and hints beside the marks
+                continue
+            written = formulas((election.folder / path).read_bytes())
+            fetched = (written.get((grid.sheet, *grid.cell_of(*mark)), "") for mark in marks)
+            if 2 * sum(bool(one and (path in shared or _ELSEWHERE.search(one))) for one in fetched) > len(marks):
+                yield batch.name
 
 
 def _meet(file: InputFile, other: InputFile) -> bool:

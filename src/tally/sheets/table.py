@@ -93,6 +93,7 @@ class Table:
     untrusted: Mapping[tuple[int, int], Flaw] = field(default_factory=dict)
     comments: Mapping[tuple[int, int], str] = field(default_factory=dict)
     shapes: Mapping[tuple[int, int], str] = field(default_factory=dict)
+    hidden_rows: frozenset[int] = frozenset()
 
     def text(self, row: int, column: int) -> str:
         """Return a cell's text without outer spaces, "" outside the table."""

@@ -3,16 +3,13 @@
 from __future__ import annotations
 
 import re
-from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Annotated
 
 from tally.ballots.ballot_columns import VOID_WORDS
 from tally.ballots.ballot_numbers import number_key
-from tally.ballots.remarks import says_void
-from tally.ballots.routine_words import is_routine
-from tally.ballots.unread_words import is_harmless
+from tally.ballots.words_of_rulings import WORDS, is_foot, left_over, said_around, taken_back
 from tally.domain.ballot import VoidReason
 from tally.domain.election import Contest, Election, InputFile
 from tally.domain.frozen import frozen
@@ -27,7 +24,6 @@ from tally.folder.settings_file import SettingsFile
 from tally.names.namesakes import keys_of, written_in
 from tally.names.normalise import find_person, normalise
 from tally.settings.toml_file import misnamed
-from tally.sheets.annotations import is_remark
 from tally.sheets.grid import Grid
 from tally.sheets.table import Table
 
@@ -44,29 +40,9 @@ COLUMNS: Sequence[Column] = (
     Column("reason", ("理由", "reason")),
     Column("file", ("文件", "file")),
 )
-WORDS: Mapping[str, ReadAs] = {
-    **{ReadA.value: ReadA for ReadA in ReadAs if ReadA is not ReadAs.NAME},
-    "赞成": ReadAs.APPROVE,
-    "不赞成": ReadAs.OPPOSE,
-    "反对": ReadAs.OPPOSE,
-    "弃权": ReadAs.ABSTAIN,
-    "部分无效": ReadAs.UNCLEAR,
-    "有效": ReadAs.VALID,
-    "无效": ReadAs.VOID,
-    "整票无效": ReadAs.VOID,
-    "计入": ReadAs.COUNT,
-    "不计入": ReadAs.DROP,
-}
 WHOLE = frozenset({"", "整票", "整票无效"})
 _NAME = regex(r"(?:name|姓名)\s*[:：](.*)", re.IGNORECASE | re.DOTALL)
 _BOX = regex(r"另选他人(\d{0,3})(符号)?")
-# Compiled when first needed. A 理由 speaks of the ballot, which may be 作废 too, unless it names the ruling.
-_ANNULS = "撤[销消回]|取消|作废|删[除去]|不[算要用]|有误|改[判为]"
-_RULES_TOO = regex(r"\d\s*号(?![票投]*箱)|票号\s*\d|裁定.{0,6}(撤[销消回]|作废|取消|不算)")
-_NOT_IN_FORCE = regex("作废|[旧待]|示例|样[例表]|草[稿案]|撤销|不用")
-_UPHOLDS = r"是|已?(通过|采纳|确认|签字|执行)|维持(原?裁定|原判)?|[\d\W]*"
-_DENIES = regex("[不未否]")
-_TAKEN_BACK = rf"([此本该这上第].{{0,3}}条(裁定)?|[此本该](行|裁定)|裁定已)已?({_ANNULS}|无效)|(^|\W)已?撤[销消回]\W*$"
 
 
 @frozen
@@ -113,7 +89,7 @@ def read_rulings(election: Election, sheets: Iterable[Table] = ()) -> Rulings:
                 _resolve({**ruling, "ballot": str(ruling["ballot"])}, where, election, rulings, problems)
         problems += file.problems
     rulings += rulings_beside(election, sheets, problems)
-    problems += _doubles(rulings) + _left_over(rulings)
+    problems += _doubles(rulings) + left_over(rulings)
     problems += [_undecided(line) for line in open_lines(election, sheets, rulings)]
     return Rulings(tuple(rulings), inputs, tuple(problems))
 
@@ -233,14 +209,14 @@ def _of_sheet(table: Table, election: Election, rulings: list[Ruling], problems:
     if any(problem.code in ("T251", "T253") for problem in read.problems):
         return
     problems += _above_the_heading(table)
-    problems += _around(table, read.rows)
+    problems += said_around(table, read.rows)
     for row in read.rows:
         missing = [
             column.headings[0] for column in COLUMNS if not row[column.key] and column.key not in ("column", "file")
         ]
         where = table.place(row.number, row.columns["ballot"])
-        problems += _taken_back(table, row, election)
-        if _signed(table, row.number):
+        problems += taken_back(table, row, election)
+        if is_foot(table, row.number):
             problems.append(info("T318", table.place(row.number), say("这一行是表下的说明，没有读入")))
         elif _is_open(row) or (pictured and _illegible(row["read_as"])):
             continue  # the cell says already that nobody can read it
@@ -260,51 +236,6 @@ def _above_the_heading(table: Table) -> Iterator[Problem]:
             return
         if any(map(str.isdecimal, texts)) and any(text in WORDS or _NAME.fullmatch(text) for text in texts):
             yield error("T330", table.place(number), say("这一行像是裁定，却在表头上面"), say("把表头移回第一行"))
-
-
-def _around(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
-    """Warn of sentences above or below the rulings that may be meant as rulings or take them back (T885), and of
-    rulings on a sheet that calls itself old or not yet decided (T877) or in hidden rows (T348)."""
-    ruled = {row.number for row in rows if not _signed(table, row.number)}
-    for number, texts in enumerate(table.rows):
-        notes = () if number in ruled else (text for text in texts if _RULES_TOO.search(text))
-        for note in notes:
-            found = say("这里写着“{note}”，计票时没有照它改", note=note.strip()[:50])
-            yield warning("T885", table.place(number), found, say("裁定每张票写一行；撤销的裁定，删去那一行再计票"))
-    if hidden := [row.number for row in rows if row.number in table.hidden_rows and row["read_as"]]:
-        found = say("有{count}行被隐藏，其中的裁定仍然算数", count=len(hidden))
-        yield warning("T348", table.place(hidden[0]), found, say("撤销的裁定，删去那一行再计票"))
-    if _NOT_IN_FORCE.search(table.sheet) and any(row["read_as"] for row in rows):
-        found = say("工作表叫“{sheet}”，里面的裁定都算数了", sheet=table.sheet)
-        yield warning("T877", place(table.file, table.sheet), found, say("不算数的，删去这张工作表再计票"))
-
-
-def _taken_back(table: Table, row: Row, election: Election) -> list[Problem]:
-    """Warn of words in a line that take a ruling back, and of any beside it that may."""
-    for column, text in enumerate(table.rows[row.number]):
-        beside = column not in row.columns.values() and row["read_as"]
-        names = beside and any(find_person(text, keys_of(one.candidates)) is not None for one in election.contests)
-        if names or re.search(_TAKEN_BACK, text) or (beside and not _leaves_standing(text.strip(), row["read_as"])):
-            found = say("写着“{text}”，表里的裁定仍然都算数", text=text.strip()[:20])
-            return [warning("T885", table.place(row.number, column), found, say("撤销的裁定，删去那一行再计票"))]
-    return []
-
-
-def _leaves_standing(text: str, read_as: str) -> bool:
-    """Tell whether words in a column of people's own are known to agree with the ruling beside them."""
-    if says_void(text):  # 作废 may only repeat it
-        return WORDS.get(read_as) in (ReadAs.VOID, ReadAs.DROP, ReadAs.UNCLEAR)
-    if text == read_as or re.fullmatch(_UPHOLDS, text):
-        return True
-    if any(WORDS[word] is not WORDS.get(read_as) for word in re.findall("不?赞成|反对|弃权|有效|不?计入", text)):
-        return False
-    return not re.search(_ANNULS, text) and not _DENIES.match(text) and (is_harmless(text) or is_routine(text))
-
-
-def _signed(table: Table, row: int) -> bool:
-    """Tell whether a row holds nothing but who decided, or a note: the foot of a printed sheet."""
-    filled = [cell for cell in table.rows[row] if cell.strip()]
-    return bool(filled) and all(map(is_remark, filled))
 
 
 def _resolve(
@@ -400,21 +331,6 @@ def _doubles(rulings: Sequence[Ruling]) -> list[Problem]:
                 problems.append(double(ruling, other))
                 break
     return problems
-
-
-def _left_over(rulings: Sequence[Ruling]) -> list[Problem]:
-    """Warn of a file whose rulings are word for word those of another, from which it may have been saved (T885)."""
-    by_file: dict[str, set[object]] = defaultdict(set)
-    for one in rulings:
-        by_file[one.file].add((one.contest, number_key(one.ballot), one.column, one.read_as, one.reason))
-    first: dict[object, str] = {}
-    copies = ((file, first.setdefault(frozenset(ruled), file)) for file, ruled in by_file.items() if len(ruled) > 1)
-    remedy = say("另存时带过来的，删去；确是这一摞票的裁定，不用改")
-    return [
-        warning("T885", file, say("裁定与 {first} 的一字不差，都已照办", first=other), remedy)
-        for file, other in copies
-        if other != file
-    ]
 
 
 def double(ruling: Ruling, other: Ruling) -> Problem:

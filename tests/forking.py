@@ -19,7 +19,7 @@ from pathlib import Path
 from typing import Any, NoReturn
 
 LIBRARIES = (
-    *("docx", "fastexcel", "filelock", "getpass", "jinja2.sandbox", "numpy.ma", "openpyxl", "pyarrow.compute"),
+    *("docx", "fastexcel", "fcntl", "getpass", "jinja2.sandbox", "numpy.ma", "openpyxl", "pyarrow.compute"),
     *("pyarrow.csv", "pyarrow.parquet", "pwd", "python_calamine", "rapidfuzz.distance", "segno", "tabulate"),
     *("tomlkit", "xlrd", "PIL.Image", "pypdfium2", "zxingcpp", "typer._click.decorators"),
 )

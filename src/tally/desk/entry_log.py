@@ -23,6 +23,7 @@ from tally.documents.sources import OUT
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, error
 from tally.records.atomic import refuse_sealed
+from tally.records.locks import locked
 from tally.records.store import ENTRIES
 
 SUFFIX = ".jsonl"
@@ -138,13 +139,10 @@ def _stamp(path: Path) -> tuple[int, int] | None:
 @contextmanager
 def _alone(folder: Path) -> Iterator[None]:
     """Hold the folder's lock: two pages, or two desks, never write over each other (T842)."""
-    from filelock import FileLock, Timeout
-
     try:
-        folder.mkdir(parents=True, exist_ok=True)
-        with FileLock(folder / LOCK, timeout=SECONDS_TO_WAIT):
+        with locked(folder / LOCK, SECONDS_TO_WAIT):
             yield
-    except Timeout as busy:
+    except TimeoutError as busy:
         found = say("另一个程序占着录入底账")
         raise Problems([error("T842", folder.name, found, say("关掉另一个计票台，再按一次 Enter"))]) from busy
     except OSError as failure:

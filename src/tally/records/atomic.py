@@ -11,6 +11,7 @@ from pathlib import Path
 
 from tally.domain.message import say
 from tally.domain.problem import Problems, error
+from tally.records.locks import locked
 
 SEAL = "seal.json"
 WRITING = ".writing.lock"
@@ -139,22 +140,15 @@ def alone_in(folder: Path) -> Iterator[None]:
 
     Where no lock can be made nothing can be written either: the first write says so.
     """
-    from filelock import FileLock, Timeout
-
-    lock = FileLock(folder / WRITING, timeout=SECONDS_TO_WAIT)
-    try:
-        folder.mkdir(parents=True, exist_ok=True)
-        lock.acquire()
-    except Timeout:
-        found = say("另一个命令正在写这个文件夹")
-        raise Problems([error("T649", str(folder), found, say("等它做完，再运行一次"))]) from None
-    except OSError:
+    with contextlib.ExitStack() as held:
+        try:
+            held.enter_context(locked(folder / WRITING, SECONDS_TO_WAIT))
+        except TimeoutError:
+            found = say("另一个命令正在写这个文件夹")
+            raise Problems([error("T649", str(folder), found, say("等它做完，再运行一次"))]) from None
+        except OSError:
+            pass
         yield
-        return
-    try:
-        yield
-    finally:
-        lock.release()
 
 
 def refuse_sealed(folder: Path) -> None:

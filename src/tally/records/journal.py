@@ -25,6 +25,7 @@ from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, error, errors_among, place, warning
 from tally.domain.text_file import as_written, recoded
 from tally.records.atomic import SEAL, write_atomically
+from tally.records.locks import locked
 
 FILE = "journal.jsonl"
 LOCK = ".journal.lock"
@@ -66,17 +67,14 @@ def append(folder: Path, acts: Sequence[Act]) -> Problem | None:
     Returns a warning where the command goes on: T639 no line could be written, as in a read-only folder, T645 a count
     that had been cut off before its line was noted first.
     """
-    from filelock import FileLock, Timeout
-
     try:
-        folder.mkdir(parents=True, exist_ok=True)
-        with FileLock(folder / LOCK, timeout=SECONDS_TO_WAIT):
+        with locked(folder / LOCK, SECONDS_TO_WAIT):
             kept = _bytes(folder)
             if kept and not kept.endswith(b"\n"):
                 kept += b"\n"
             late = _cut_off(folder, kept, acts)
             write_atomically(folder / FILE, kept + _lines([*late, *acts], kept), sealed_too=True)
-    except (OSError, Problems, Timeout) as failure:
+    except (OSError, Problems) as failure:
         reason = failure.strerror if isinstance(failure, OSError) and failure.strerror else say("文件夹不可写")
         return warning(
             "T639",

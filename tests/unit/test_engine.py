@@ -196,12 +196,21 @@ def pool(monkeypatch: pytest.MonkeyPatch) -> type[Pool]:
 ENDED = (True, True)  # what is pending is dropped, and no process is left behind
 
 
-def test_processes_are_started_afresh_while_interrupts_wait_and_are_waited_for(pool: type[Pool]) -> None:
-    with in_processes(3) as started:
+def test_beside_a_thread_processes_start_afresh_while_interrupts_wait_and_are_waited_for(pool: type[Pool]) -> None:
+    with ThreadPoolExecutor(1) as threads, threads.submit(in_processes, 3).result() as started:
         assert signal.SIGINT not in signal.pthread_sigmask(signal.SIG_BLOCK, [])
     (one,) = pool.made
     assert started is one
     assert (one.workers, one.way, one.heard) == (3, "spawn", [True, True, True, ENDED])
+
+
+@pytest.mark.skipif(sys.platform != "linux", reason="only Linux tells of all threads")
+def test_a_program_of_one_thread_forks_and_its_processes_have_what_it_has_loaded() -> None:
+    program = (
+        "import colorsys; from tally.counting.processes import in_processes\n"
+        'with in_processes(1) as pool: print(pool.submit(eval, \'"colorsys" in __import__("sys").modules\').result())'
+    )
+    assert subprocess.run([sys.executable, "-c", program], capture_output=True, check=True).stdout == b"True\n"
 
 
 def test_after_a_failure_nothing_is_waited_for_but_the_end_of_the_processes(pool: type[Pool]) -> None:

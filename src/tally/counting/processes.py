@@ -1,11 +1,13 @@
-"""Processes of this machine that count: started afresh, deaf to interrupts, and gone when the program is."""
+"""Processes of this machine that count: begun at once, deaf to interrupts, and gone when the program is."""
 
 from __future__ import annotations
 
 import os
+import sys
 from collections.abc import Iterator
 from concurrent.futures import Executor
 from contextlib import contextmanager
+from pathlib import Path
 from typing import NoReturn
 
 from tally.domain.message import say
@@ -16,13 +18,24 @@ ENDED_WITHIN = 5  # seconds, for a process to take away what it has half-written
 
 
 def start_processes(workers: int) -> Executor:
-    """Return a pool of processes on their way. They are started afresh: a fork beside threads may hang."""
+    """Return a pool of processes on their way."""
     import multiprocessing
     from concurrent.futures import ProcessPoolExecutor
 
-    pool = ProcessPoolExecutor(workers, multiprocessing.get_context("spawn"), _serve)
+    pool = ProcessPoolExecutor(workers, multiprocessing.get_context("fork" if _is_one_thread() else "spawn"), _serve)
     _launch(pool, workers)
     return pool
+
+
+def _is_one_thread() -> bool:
+    """Whether Linux says that no other thread runs, of Python or of a library: beside one a fork may hang.
+
+    A fork has all that is loaded already, which a process started afresh takes half a second to load again.
+    """
+    try:
+        return sys.platform == "linux" and len([*Path("/proc/self/task").iterdir()]) == 1
+    except OSError:
+        return False
 
 
 @contextmanager

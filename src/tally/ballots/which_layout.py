@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 
-from tally.ballots.exports.profiled import profiled
+from tally.ballots.ballot_columns import NUMBER_HEADING
 from tally.ballots.layouts.exceptions import exceptions
 from tally.ballots.layouts.form import form
-from tally.ballots.layouts.layout import Layout, Part, Setting
+from tally.ballots.layouts.layout import Layout, Part, Setting, hits, keys_of
 from tally.ballots.layouts.long import long
 from tally.ballots.layouts.names import names
 from tally.ballots.layouts.side_by_side import side_by_side
@@ -17,6 +17,19 @@ from tally.ballots.layouts.tally_sheet import tally_sheet
 from tally.ballots.layouts.three_columns import three_columns
 from tally.domain.election import Contest
 from tally.sheets.grid import Grid
+
+
+def profiled(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[Part]:
+    """Read what another system exported. No export begins with 票号 and all candidates of a contest, as most sheets
+    do: for those no profile is loaded, which takes a twentieth of a count."""
+    first, *others = grid.row_texts(0)
+    own = first == NUMBER_HEADING and any(hits(others, keys_of(one)) == len(one.candidates) for one in contests)
+    if own and not setting.profile:
+        return []
+    from tally.ballots.exports import profiled as exports
+
+    return exports.profiled(grid, contests, setting)
+
 
 # In the order in which they are tried: what has marks of its own comes before what any table looks like.
 LAYOUTS: Mapping[str, Layout] = {

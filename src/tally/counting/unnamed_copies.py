@@ -89,13 +89,15 @@ def sorted_anew(piles: Sequence[Order], among: int = 1) -> Pasted | None:
         return None
     sums = [0, *accumulate(keys(order).tolist())]
     bounds = [*pairwise([0, *accumulate(map(len, piles))])]
-    tried, alike = 0, []
-    for size in range(_SMALLEST, min(len(order) // 2, max(map(len, piles))) + 1):
-        starts = [at for begin, end in bounds for at in range(begin, end - size + 1, size)]
-        tried += comb(len(starts), 2)
-        known: dict[int, int] = {}
-        firsts = (known.setdefault(sums[at + size] - sums[at], at) for at in starts)
-        alike += [(first, at, size) for first, at in zip(firsts, starts, strict=True) if first != at]
+    sizes = range(_SMALLEST, min(len(order) // 2, max(map(len, piles))) + 1)
+    bundles = [(size, at) for size in sizes for begin, end in bounds for at in range(begin, end - size + 1, size)]
+    known: dict[tuple[int, int], int] = {}
+    alike = [
+        (first, at, size)
+        for size, at in bundles
+        if (first := known.setdefault((size, sums[at + size] - sums[at]), at)) != at
+    ]
+    tried = sum(comb(number, 2) for number in Counter(size for size, _ in bundles).values()) if alike else 0
     for first, second, size in reversed(alike):
         even = prod(comb(2 * heap, heap) for heap in Counter(order[first : first + size].tolist()).values())
         if _TRACES * SAID_ONCE_IN * among * tried * even < comb(2 * size, size):

@@ -95,6 +95,7 @@ def without_note(text: str) -> str:
     return bare if bare.strip() else text
 
 
+@lru_cache(maxsize=65536)
 def name_key(text: str) -> str:
     """Return the key of a name alone; nearly every name is plain and needs no folding.
 
@@ -115,7 +116,12 @@ def find_person(text: str, persons: Mapping[str, T]) -> T | None:
     >>> find_person("李四（不同意）", persons)
     """
     found = _find(text, persons)
-    return _find(ADDED.sub("", text), persons) if found is None and ADDED.search(text) else found
+    return _find(bare, persons) if found is None and (bare := _without_added(text)) != text else found
+
+
+@lru_cache(maxsize=4096)  # every layout asks about the same headings
+def _without_added(text: str) -> str:
+    return ADDED.sub("", text)
 
 
 def _find(text: str, persons: Mapping[str, T]) -> T | None:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from itertools import islice
 
 from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
@@ -50,8 +51,9 @@ def _weight(key: str, other: str, table: StrokeTable) -> int | None:
         return 0
     distance = OSA.distance(key, other)
     differing = _differing(key, other)
-    excused = sum(same_sound(mine, two) or look_alike(mine, two, table) for mine, two in differing)
-    if distance <= excused:
+    unexcused = (pair for pair in differing if not (same_sound(*pair) or look_alike(*pair, table)))
+    spare = len(differing) - distance  # so many may be unexcused; most names are told apart by their first character
+    if spare >= 0 and not any(islice(unexcused, spare, None)):
         return 2 * distance - 1
     longest = max(len(key), len(other))
     return 2 * distance if longest > 2 and distance <= max(1, longest // 3) else None

@@ -14,7 +14,6 @@ from tally.domain.election import Election, InputFile
 from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, error, errors_among
-from tally.double_entry.agreed import certified, second_entry
 from tally.records.contest_record import unplaced_names
 from tally.records.record import make_record
 
@@ -80,6 +79,10 @@ def read_entered(
 ) -> BallotsEntered:
     """Read and count ballots and compare them with their second entry, or with what an agreed entry says of itself."""
     counted = read_piles(election, paths, skip, engine, watch, scope=scope, keep=bool(second))
+    if not second and not counted.sheets:  # then none says that it was agreed
+        return BallotsEntered(counted, (), (), doubled=False)
+    from tally.double_entry.agreed import certified, second_entry
+
     agreed = certified(election, counted)
     files, differences = second_entry(election, counted, paths, second, skip, agreed) if second else ((), ())
     remarks = (*agreed.problems, *(difference for difference in differences if difference not in counted.problems))

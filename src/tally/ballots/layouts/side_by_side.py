@@ -187,7 +187,8 @@ def _with_number(texts: Sequence[str], first: int) -> int:
 
 def _by_people(grid: Grid, contests: Sequence[Contest]) -> tuple[list[tuple[int, Contest]], int]:
     """Find one row that names all candidates of one contest, then all of the next; somebody may stand in several."""
-    for row in rows_naming(grid, contests):
+    narrowest = sum(sorted(len(contest.candidates) for contest in contests)[:2])
+    for row in rows_naming(grid, contests) if grid.columns >= narrowest else ():
         texts = grid.row_texts(row)
         named = [at for at, text in enumerate(texts) if text.strip() and stands(text, contests)]
         once = [at for at in named if not at or texts[at] != texts[at - 1]]  # a name may stand over each of its answers

@@ -64,7 +64,7 @@ def test_sheets_of_teams_are_one_contest_in_a_trial(tmp_path: Path, sheets: tupl
     assert "选票10张" in tally("count", *(f"ballots.xlsx#{one}" for one in sheets), "--seats", "3", cwd=tmp_path).out
 
 
-@pytest.mark.parametrize(("changed", "said"), [((0,), True), ((5,), True), ((0, 2), False)])
+@pytest.mark.parametrize(("changed", "said"), [((0,), True), ((5,), True), ((0, 2), True), ((0, 2, 4, 6), False)])
 def test_a_copied_tally_sheet_with_one_figure_changed(tmp_path: Path, changed: tuple[int, ...], said: bool) -> None:
     names = [f"王{name}" for name in "甲乙丙丁戊己庚辛"]
     a_folder(tmp_path, names=names, seats=6, present=200)

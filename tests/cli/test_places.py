@@ -277,6 +277,8 @@ def test_a_contest_that_stands_twice_in_a_partial_is_not_taken_once(town: Path) 
         (("contests", 0, "piles", 0, "numbers"), [[1, 2], [3, 6]], "T627"),
         (("contests", 0, "piles", 0, "numbers_as_text"), ["a"], "T627"),
         (("contests", 0, "piles", 0, "doubt", "ballots"), 6, "T627"),
+        (("contests", 0, "piles", 0, "columns"), [1], "T627"),
+        (("contests", 0, "piles", 0, "withheld"), [{"why": 0, "number": "1", "people": [99]}], "T627"),
         (("inputs",), [], "T627"),
         (("inputs", 0, "ballots"), 6, "T627"),
         (("inputs", 0, "path"), "../a.xlsx", "T627"),

@@ -20,13 +20,15 @@ import numpy.typing as npt
 from tally.ballots.filled_down import filled_down
 from tally.ballots.untyped_column import untyped_columns
 from tally.counting.copies import Copy, find_copies
-from tally.counting.equal_figures import agree_beyond_chance, rarity
+from tally.counting.equal_figures import agree_beyond_chance, are_no_chance, rarity
 from tally.counting.exchanged import ONCE_IN, Team, exchanged, of_one_sign
 from tally.counting.pasted_twice import pasted_twice, perhaps_pasted
 from tally.counting.patterns import Patterns, patterns_of
+from tally.counting.rare_rows import rare_rows
 from tally.counting.unlike_rows import askew, left_as_filled
 from tally.counting.unnamed_copies import each_twice, repeated, sorted_anew, turned_over
 from tally.domain.ballot import Batch
+from tally.domain.count import CandidateCount
 
 Ballots = npt.NDArray[np.uint8]  # marks[candidate, ballot]
 Chance = np.random.Generator
@@ -158,6 +160,14 @@ def honest_teams(number: int, seed: int = 0) -> Counter[str]:
         told["a bundle twice"] += bool(
             repeated(whole) or turned_over(whole) or sorted_anew(orders) or each_twice(whole)
         )
+        told["a few rows twice"] += rare_rows(orders, 2) is not None
+        ends = np.concatenate([patterns_of(a_batch("", pile)).ends for pile in piles])
+        told["last columns twice"] += repeated(ends, 4) is not None
+        lines = [
+            [CandidateCount(*np.bincount(who, minlength=3)[[1, 2, 0]].tolist(), 0) for who in one] for one in piles
+        ]
+        shared = ([mine for mine, theirs in zip(*two, strict=True) if mine == theirs] for two in combinations(lines, 2))
+        told["most lines equal"] += any(are_no_chance(some, len(lines[0]), size, len(pairs)) for some in shared)
         told["equal figures"] += any(agree_beyond_chance(*pair, len(pairs)) for pair in pairs)
     return told
 
@@ -178,7 +188,9 @@ def short_copies(number: int) -> None:
             order = patterns_of(a_batch("", minds[0](150))).order
             order[-size:] = order[:size]
             order[-size // 2] += 1
-            found[f"{size} rows pasted"] += bool(pasted_twice(order) or perhaps_pasted(order, 2))
+            found[f"{size} rows pasted"] += bool(
+                pasted_twice(order) or perhaps_pasted(order, 2) or rare_rows([order], 4)
+            )
         print(f"{name} alike |", " | ".join(f"{kind}: {100 * found[kind] // number}" for kind in sorted(found)))
     print(f"told of among {12 * number} honest ones:", dict(wrongly))
 

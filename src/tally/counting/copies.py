@@ -23,6 +23,7 @@ from math import comb, factorial, prod
 import numpy as np
 import numpy.typing as npt
 
+from tally.counting.even_deal import too_alike
 from tally.counting.pasted_across import met_again
 from tally.counting.patterns import KEPT, Groups, Order, Patterns
 from tally.counting.similar_piles import keys, meeting_in_place, sharing, windows
@@ -80,8 +81,10 @@ def find_copies(parts: Sequence[Mapping[str, Patterns]]) -> list[Copy]:
         evidence = sum(bits for bits, _ in found) - _half_bits(pairs) - several
         if evidence >= SAID:
             copies.append(Copy(first, second, max(alike for _, alike in found), evidence))
-    known = {(copy.first, copy.second) for copy in copies}
-    return copies + [copy for copy in _sorted_anew(parts, pairs) if (copy.first, copy.second) not in known]
+    known = {(copy.first, copy.second): copy for copy in copies}
+    for copy in (*_sorted_anew(parts, pairs), *(Copy(*found, SAID) for found in too_alike(parts))):
+        known.setdefault((copy.first, copy.second), copy)
+    return [*known.values()]
 
 
 def _sorted_anew(parts: Sequence[Mapping[str, Patterns]], pairs: int) -> Iterator[Copy]:

@@ -11,13 +11,15 @@ drawing just these heaps again.
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator, Mapping, Sequence
-from itertools import pairwise
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from itertools import combinations, pairwise
 from math import comb, prod
 
 from tally.counting.exchanged import ONCE_IN, Team
 from tally.counting.pieces import PileCount
-from tally.domain.count import Count
+from tally.domain.count import CandidateCount, Count
+
+_TEAMS = 24
 
 
 def is_no_chance(team: Team, pairs: int) -> bool:
@@ -87,6 +89,32 @@ def unchanged_copies(parts: Sequence[Mapping[str, PileCount]]) -> Iterator[tuple
                 > (ONCE_IN * comb(len(parts), 2)) ** 2
             ):
                 yield parts[first][piles[0].contest], piles[0]
+
+
+def mostly_equal(contests: Collection[Sequence[PileCount]]) -> Iterator[tuple[PileCount, PileCount, int]]:
+    """Yield a hall's tally sheets that have most candidates' lines of another pile, and how many: a copy that was not
+    typed over to its end."""
+    for piles in (piles for piles in contests if len(piles) <= _TEAMS and not all(pile.seen for pile in piles)):
+        for one, other in combinations(sorted(piles, key=lambda pile: pile.name), 2):
+            lines = zip(one.count.candidates, other.count.candidates, strict=True)
+            shared = [mine for mine, theirs in lines if mine == theirs]
+            tries = len(contests) * comb(len(piles), 2)
+            if not (one.seen and other.seen) and are_no_chance(
+                shared, len(one.count.candidates), one.count.valid, tries
+            ):
+                yield one, other, len(shared)
+
+
+def are_no_chance(shared: Sequence[CandidateCount], candidates: int, ballots: int, pairs: int) -> bool:
+    """Whether hardly one of so many pairs of honest piles shares these lines, which are most but not all.
+
+    Any lines may be the ones that differ. The votes against follow from the other two figures.
+    """
+    differing = candidates - len(shared)
+    if not 0 < differing < len(shared):
+        return False
+    figures = rarity([who.approve for who in shared], ballots) * rarity([who.abstain for who in shared], ballots)
+    return figures > (ONCE_IN * pairs * comb(candidates, differing)) ** 2
 
 
 def is_odd(count: Count, piles: int) -> bool:

@@ -34,12 +34,17 @@ def _nothing() -> Order:
 class Patterns:
     """The patterns of a pile of `ballots`: `order` has those of the first `KEPT`, as they lie.
 
-    Of a long pile `groups` counts all ballots by which of the last three candidates they approve.
+    Of a long pile `groups` counts all ballots by which of the last three candidates they approve. `approvals` is
+    `order` without the difference between × and an empty cell, which a typist may not make; `uncrossed` ballots have
+    empty cells and no ×. `ends` are the patterns of the last three columns, which are typed over last.
     """
 
     ballots: int = 0
     order: Order = field(default_factory=_nothing)
     groups: Groups | None = None
+    approvals: Order = field(default_factory=_nothing)
+    uncrossed: int = 0
+    ends: Order = field(default_factory=_nothing)
 
     def __add__(self, other: Patterns) -> Patterns:
         """Return the patterns of two parts of one pile, this one first."""
@@ -47,7 +52,8 @@ class Patterns:
             return self if self.ballots else other
         order = np.concatenate([self.order, other.order[: KEPT - len(self.order)]])
         groups = None if self.groups is None or other.groups is None else self.groups + other.groups
-        return Patterns(self.ballots + other.ballots, order, groups)
+        approvals = np.concatenate([self.approvals, other.approvals[: KEPT - len(self.approvals)]])
+        return Patterns(self.ballots + other.ballots, order, groups, approvals, self.uncrossed + other.uncrossed)
 
 
 NO_PATTERNS = Patterns()
@@ -56,13 +62,17 @@ NO_PATTERNS = Patterns()
 def patterns_of(batch: Batch, *, part: bool = False) -> Patterns:
     """Return the patterns of a batch; of a `part` of a pile that may be long always with its groups."""
     kept = min(batch.ballots, KEPT)
-    sums = _weights(len(batch.marks)) @ batch.marks[:, :kept]  # whole numbers below 2⁵³, which floats hold exactly
-    order: Order = sums.astype(np.uint64).astype(np.uint32)
-    order += batch.void[:kept] * np.uint32(_ODD)
+    marks = batch.marks[:, :kept]
+    sums = _weights(len(marks)) @ np.array([marks, marks == _APPROVE])  # whole, below 2⁵³: floats hold them exactly
+    orders: Order = sums.astype(np.uint64).astype(np.uint32)
+    orders += batch.void[:kept] * np.uint32(_ODD)
     for written in batch.write_ins:
         if written.ballot < kept:
-            order[written.ballot] ^= np.uint32(crc32(f"{written.choice} {written.key or written.name}".encode()))
-    return Patterns(batch.ballots, order, _groups(batch.marks) if part or batch.ballots > KEPT // 2 else None)
+            orders[:, written.ballot] ^= np.uint32(crc32(f"{written.choice} {written.key or written.name}".encode()))
+    ends = (_weights(len(marks[-TOLD_BY:])) @ marks[-TOLD_BY:]).astype(np.uint64).astype(np.uint32)
+    groups = _groups(batch.marks) if part or batch.ballots > KEPT // 2 else None
+    uncrossed = np.count_nonzero((marks == int(Mark.ABSTAIN)).any(axis=0) > (marks == int(Mark.OPPOSE)).any(axis=0))
+    return Patterns(batch.ballots, orders[0], groups, orders[1], int(uncrossed), ends)
 
 
 @cache

@@ -4,14 +4,18 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
+from itertools import islice
 
 import numpy as np
 
 from tally.ballots.layouts.layout import is_of
 from tally.counting.copies import Copy, find_copies
-from tally.counting.equal_figures import equal_figures, unchanged_copies
+from tally.counting.equal_figures import equal_figures, mostly_equal, unchanged_copies
 from tally.counting.pasted_twice import MOST, pasted_twice, perhaps_pasted
+from tally.counting.patterns import TOLD_BY
 from tally.counting.pieces import PileCount
+from tally.counting.rare_rows import rare_rows
 from tally.counting.unnamed_copies import each_twice, repeated, sorted_anew, turned_over
 from tally.domain.count import Count
 from tally.domain.election import Election
@@ -19,6 +23,7 @@ from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Severity, error, place, warning
 
 COPY = "T322"  # ballots or figures that are there already; a warning where it might be chance
+_UNCROSSED = 10  # ballots; fewer are no typist's habit
 
 
 def ballots_given_twice(election: Election, piles: Mapping[str, Sequence[PileCount]]) -> list[Problem]:
@@ -27,6 +32,28 @@ def ballots_given_twice(election: Election, piles: Mapping[str, Sequence[PileCou
     Piles that `[input] distinct` names were looked at by people. Those of one sheet, or of sheets that bear nothing but
     the offices, are compared for all contests at once.
     """
+    return _twice(election, piles) or _twice_by_approvals(election, piles)
+
+
+def _twice_by_approvals(election: Election, piles: Mapping[str, Sequence[PileCount]]) -> list[Problem]:
+    """Warn of ballots that stand twice, once without their ×, where a good part of a hall's ballots has none."""
+    found = [pile.patterns for some in piles.values() for pile in some]
+    ballots, uncrossed = sum(one.ballots for one in found), sum(one.uncrossed for one in found)
+    kept = all(len(one.approvals) == len(one.order) for one in found)
+    if not (kept and ballots <= MOST and _UNCROSSED <= uncrossed < ballots):
+        return []
+    plain = {
+        key: [replace(pile, patterns=replace(pile.patterns, order=pile.patterns.approvals)) for pile in some]
+        for key, some in piles.items()
+    }
+    return [
+        warning(COPY, one.place, say("只看赞成：{found}", found=one.found), one.remedy)
+        for one in _twice(election, plain)
+        if one.severity is Severity.ERROR  # this second look has next to no share of the limit for what is said
+    ]
+
+
+def _twice(election: Election, piles: Mapping[str, Sequence[PileCount]]) -> list[Problem]:
     parts = _parts(election, piles)
     names = list(parts)
     looked_at = [_is_distinct(election, name) for name in names]
@@ -60,10 +87,18 @@ def ballots_given_twice(election: Election, piles: Mapping[str, Sequence[PileCou
         ):
             said = say("各人的赞成票数都与 {first} 的相同（至多一人不同），很少这样巧：可能是同一摞票", first=one.name)
             problems.append(warning(COPY, other.name, said, _unless_distinct(election, other.name)))
+    for one, other, count in mostly_equal(piles.values()) if not problems else ():
+        if not _same_team(one, other) and not any(_is_distinct(election, pile.name) for pile in (one, other)):
+            said = say(
+                "{count}名候选人的每个数都与 {first} 的相同，很少这样巧：可能是复制后没有改完",
+                count=count,
+                first=one.name,
+            )
+            problems.append(warning(COPY, other.name, said, _unless_distinct(election, other.name)))
     among = sum(map(len, piles.values()))
     alone = {name: part for name, part, seen in zip(names, parts.values(), looked_at, strict=True) if not seen}
     problems += (problem for name, part in alone.items() for problem in _pasted(name, part.values(), election, among))
-    return problems or [*_unnamed(election, alone, len(piles))]
+    return problems or [*_unnamed(election, alone, len(piles))] or [*islice(_a_few_rows(election, alone), 1)]
 
 
 def _is_distinct(election: Election, name: str) -> bool:
@@ -112,6 +147,30 @@ def _unnamed(election: Election, parts: Mapping[str, Mapping[str, PileCount]], a
         elif each_twice(order, among):
             found = say("每种画法的票都恰好是双数，很少这样巧：可能是一半的票录了两遍")
             yield warning(COPY, ballots[0][1], found, _unless_other_rows(election, ballots[0][0]))
+
+
+def _a_few_rows(election: Election, parts: Mapping[str, Mapping[str, PileCount]]) -> Iterator[Problem]:
+    """Warn of a handful of rare rows that stand twice, and of a longer stretch whose last columns do (T322)."""
+    among = 4 * len(election.contests)
+    for contest in election.contests:
+        piles = {name: part[contest.id] for name, part in parts.items() if contest.id in part}
+        if not 0 < sum(pile.patterns.ballots for pile in piles.values()) <= MOST:
+            continue
+        orders, ends = [pile.patterns.order for pile in piles.values()], [pile.patterns.ends for pile in piles.values()]
+        rows = rare_rows(orders, among // 2)
+        whole = [*map(len, ends)] == [*map(len, orders)] and len(contest.candidates) > TOLD_BY
+        if again := rows or (repeated(np.concatenate(ends), among) if whole else None):
+            ballots = [(name, at + 1) for name, pile in piles.items() for at in range(len(pile.patterns.order))]
+            (other, first), (name, second) = ballots[again.first], ballots[again.second]
+            found = say(
+                "第{second}张起的{count}张票，和 {other} 第{first}张起的一张张相同，很少这样巧：可能粘贴了两遍",
+                second=second,
+                count=again.length,
+                other=piles[other].name,
+                first=first,
+            )
+            found = found if rows else say("只看最后三名候选人：{found}", found=found)
+            yield warning(COPY, piles[name].name, found, _unless_other_rows(election, name))
 
 
 def _unless_other_rows(election: Election, name: str) -> Message:

@@ -21,6 +21,7 @@ from tally.counting.patterns import KEPT, TOLD_BY, Patterns
 from tally.counting.pieces import PileCount
 from tally.counting.piles import Counted
 from tally.counting.seen_numbers import Numbers
+from tally.counting.withheld import Withheld
 from tally.domain.ballot import VoidReason
 from tally.domain.check_code import canonical, check_code, is_whole
 from tally.domain.count import CandidateCount, Count, Doubt
@@ -131,6 +132,10 @@ def read_partial(path: Path) -> Partial:
             raise ValueError
         if not is_whole(values, content):
             raise _refused(path, say("核验码与内容不符，文件被改动过"))
+        for contest in values["contests"]:  # of a place whose program did not tell these yet
+            contest["piles"] = [
+                {"withheld": [], "columns": [], "approvals": "", "uncrossed": 0, **pile} for pile in contest["piles"]
+            ]
         if not fits(values, PARTIAL) or not adds_up(values):
             raise ValueError
         return _partial(values, path.name)
@@ -170,8 +175,12 @@ def _pile(pile: PileCount, rulings: tuple[Ruling, ...]) -> dict[str, Any]:
         "numbers": [[a, b - 1] for a, b in zip(starts.tolist(), stops.tolist(), strict=True)],
         "numbers_as_text": list(pile.numbers.texts),
         "patterns": pile.patterns.order.astype(">u4").tobytes().hex(),
+        "approvals": pile.patterns.approvals.astype(">u4").tobytes().hex(),
+        "uncrossed": pile.patterns.uncrossed,
         "groups": None if pile.patterns.groups is None else pile.patterns.groups.tolist(),
         "rulings_used": [at for at, ruling in enumerate(rulings) if ruling in pile.used],
+        "withheld": [{**asdict(one), "people": [*one.people]} for one in pile.withheld],
+        "columns": [*pile.columns],
     }
 
 
@@ -217,9 +226,11 @@ def _pile_count(contest: str, pile: dict[str, Any], rulings: tuple[Ruling, ...])
     runs = np.array(pile["numbers"], dtype=np.int64).reshape(-1, 2)
     numbers = Numbers(starts=runs[:, 0], stops=runs[:, 1] + 1, texts=tuple(pile["numbers_as_text"]))
     used = frozenset(rulings[at] for at in pile["rulings_used"])
-    order = np.frombuffer(bytes.fromhex(pile["patterns"]), dtype=">u4").astype(np.uint32)
+    order, approvals = (
+        np.frombuffer(bytes.fromhex(pile[key]), ">u4").astype(np.uint32) for key in ("patterns", "approvals")
+    )
     groups = None if pile["groups"] is None else np.array(pile["groups"], dtype=np.int64)
-    patterns = Patterns(pile["ballots"] if len(order) else 0, order, groups)
+    patterns = Patterns(pile["ballots"] if len(order) else 0, order, groups, approvals, pile["uncrossed"])
     return PileCount(
         contest,
         pile["name"],
@@ -230,6 +241,8 @@ def _pile_count(contest: str, pile: dict[str, Any], rulings: tuple[Ruling, ...])
         seen=pile["ballots_seen"],
         team=pile["team"],
         patterns=patterns,
+        withheld=tuple(Withheld(one["why"], one["number"], (*one["people"],)) for one in pile["withheld"]),
+        columns=tuple(pile["columns"][: len(count.candidates)]),
     )
 
 
@@ -301,8 +314,12 @@ _PILE: Form = {
     "numbers": [_run],
     "numbers_as_text": [str],
     "patterns": _patterns,
+    "approvals": _patterns,
+    "uncrossed": _whole,
     "groups": ([_whole], NoneType),
     "rulings_used": [_whole],
+    "withheld": [{"why": _whole, "number": str, "people": [(str, _whole)]}],
+    "columns": [_whole],
 }
 PARTIAL: Form = {
     **dict.fromkeys(("kind", "place", "title", "rules", "identity", "check_code"), str),
@@ -328,7 +345,7 @@ def adds_up(values: dict[str, Any]) -> bool:
     files = sum(file["ballots"] or 0 for file in values["inputs"] if file["role"] == "ballots")
     once = len({contest["id"] for contest in values["contests"]}) == len(values["contests"])
     every = once and files == sum(pile["ballots"] for pile in piles)
-    return every and all(_is_numbered(pile) and _has_patterns(pile) for pile in piles)
+    return every and all(_is_numbered(pile) and _has_patterns(pile) and _names_its_own(pile) for pile in piles)
 
 
 def _has_patterns(pile: dict[str, Any]) -> bool:
@@ -336,6 +353,13 @@ def _has_patterns(pile: dict[str, Any]) -> bool:
     seen = pile["ballots"] if pile["ballots_seen"] else 0
     grouped = pile["groups"] is None or (len(pile["groups"]) == 1 << TOLD_BY and sum(pile["groups"]) == seen)
     return len(pile["patterns"]) == 8 * min(seen, KEPT) and grouped
+
+
+def _names_its_own(pile: dict[str, Any]) -> bool:
+    """Whether there is a column for each candidate, and withheld approvals are of candidates that there are."""
+    number = len(pile["candidates"])
+    printed = (who for one in pile["withheld"] for who in one["people"] if isinstance(who, int))
+    return (not pile["columns"] or len(pile["columns"]) >= number) and all(who < number for who in printed)
 
 
 def _is_numbered(pile: dict[str, Any]) -> bool:

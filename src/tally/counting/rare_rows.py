@@ -1,0 +1,76 @@
+"""A handful of rows that come again in the same order, told by how rare their patterns are in the whole count.
+
+Each ballot that repeats the one of so many rows before is as surprising as its pattern is rare among the others. The
+surprise of a stretch is shared out among all places and lengths that it might have had, half of it among the two places
+that slips prefer: right below the original, and in the same rows of another team's file. What is left reaches a
+thousand in fewer than one honest count of a thousand. Whole numbers decide.
+"""
+
+from __future__ import annotations
+
+from bisect import bisect_right
+from collections import Counter, defaultdict
+from collections.abc import Iterator, Sequence
+from itertools import accumulate, pairwise
+from math import prod
+
+import numpy as np
+
+from tally.ballots.filled_down import is_sorted
+from tally.counting.pasted_twice import SAID_ONCE_IN, Pasted
+from tally.counting.patterns import Order
+from tally.counting.similar_piles import windows
+
+_SHORTEST = 4  # ballots
+_KINDS = 3  # of patterns in the first of them; fewer are heaps, or rows dragged down
+_LOOKED_AT = 4  # earlier places of the same rows; more have only rows that are common
+
+
+def rare_rows(piles: Sequence[Order], among: int = 1) -> Pasted | None:
+    """Return rows that stand twice beyond chance, `among` so many ways of looking. Places count through all piles.
+
+    >>> box = np.array([*map(int, str(7**170))], dtype=np.uint32)
+    >>> rare = np.arange(10, 15, dtype=np.uint32)
+    >>> rare_rows([np.concatenate([box, rare, rare])]), rare_rows([np.concatenate([box, rare])])
+    (Pasted(first=144, second=149, length=5), None)
+    """
+    order = np.concatenate(piles)
+    marks, starts = order.tolist(), [0, *accumulate(map(len, piles))]
+    for again in _stretches(order, marks) if len(order) >= 2 * _SHORTEST else ():
+        first, second, length = again.first, again.second, again.length
+        homes = [bisect_right(starts, at) - 1 for at in (first, second)]
+        preferred = second - first in (length, starts[homes[1]] - starts[homes[0]])
+        places = len(marks) * (len(piles) + 1 if preferred else len(marks))
+        lengths = (length - _SHORTEST + 1) * (length - _SHORTEST + 2)
+        rest = [*marks[:second], *marks[second + length :]]
+        copy = marks[second : second + length]
+        told = [copy[0], *(one for before, one in pairwise(copy) if one != before)]  # a heap counts once
+        own = Counter(marks[starts[homes[1]] : starts[homes[1] + 1]]) - Counter(copy)  # a team may have its own mind
+        whole, size = Counter(rest), max(own.total(), 1)
+        honest = prod(max(whole[one] * size, own[one] * len(rest)) for one in told)
+        beyond = (len(rest) * size) ** len(told) > SAID_ONCE_IN * among * places * lengths * honest
+        if beyond and not is_sorted(np.unique(rest, return_inverse=True)[1], 3):
+            return again
+    return None
+
+
+def _stretches(order: Order, marks: Sequence[int]) -> Iterator[Pasted]:
+    """Yield the stretches of varied rows that come again, each from where it begins to where it ends."""
+    found = windows(order, _SHORTEST).tolist()
+    if len({*found}) == len(found):
+        return
+    before: dict[int, list[int]] = defaultdict(list)
+    reached: dict[int, int] = {}  # by the distance between the two
+    for second, key in enumerate(found):
+        if before[key] and len({*marks[second : second + _SHORTEST]}) >= _KINDS:
+            for first in before[key][-_LOOKED_AT:]:
+                shift, start, end = second - first, second, second
+                if shift < _SHORTEST or second < reached.get(shift, 0):
+                    continue
+                while start > shift and marks[start - 1] == marks[start - 1 - shift]:
+                    start -= 1
+                while end < len(marks) and marks[end] == marks[end - shift]:
+                    end += 1
+                reached[shift] = end
+                yield Pasted(start - shift, start, min(end - start, shift))
+        before[key].append(second)

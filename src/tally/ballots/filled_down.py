@@ -56,7 +56,7 @@ def filled_down(marks: Marks) -> Filled | None:
     if at and at_an_end and not _mixed(marks[at - 1], first, last):
         return None
     others = np.delete(marks, np.s_[first:last], axis=1)
-    if in_heaps(others, at) or _beyond_chance(others):
+    if in_heaps(others, at, 3) or _gathered(others, at) or _beyond_chance(others):
         return None
     return Filled(first, last, at - 1 if at else None)
 
@@ -133,11 +133,23 @@ def _may_be_a_heap(marks: Marks, first: int, last: int) -> bool:
     return bool(leading and length >= max(times.max(), last // 5) and 4 * times[patterns[-1]] < length)
 
 
-def in_heaps(marks: Marks, own: int, spreads: int = 1) -> bool:
+def in_heaps(marks: Marks, own: int, spreads: int) -> bool:
     """Whether ballots (0) or a candidate's marks (from one) have more equal neighbours than in a mixed pile: by so
     many `spreads` there for ballots and for the `own` series, by one more for any other."""
     series = [_patterns(marks), *marks.astype(np.int64)]
     return any(is_sorted(one, spreads + (at not in (0, own))) for at, one in enumerate(series))
+
+
+def _gathered(marks: Marks, own: int) -> bool:
+    """Whether a pile too small to show it by three spreads is sorted all the same: one of its series has more equal
+    neighbours than usual, and is half the way from mixed to sorted."""
+    for at, series in enumerate([_patterns(marks), *marks.astype(np.int64)]):
+        ballots, counts = len(series), np.bincount(series)
+        equal, most = np.count_nonzero(series[1:] == series[:-1]), ballots - np.count_nonzero(counts)
+        half_way = 2 * equal * ballots >= most * ballots + int((counts * (counts - 1)).sum())
+        if half_way and is_sorted(series, 1 + (at not in (0, own))):
+            return True
+    return False
 
 
 def is_sorted(series: Series, spreads: int) -> bool:

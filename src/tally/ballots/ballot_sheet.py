@@ -7,6 +7,7 @@ from dataclasses import dataclass, field, replace
 
 import numpy as np
 
+from tally.ballots.form_answers import doubtful_answers
 from tally.ballots.hand_results import more_void
 from tally.ballots.layouts.arranging import within
 from tally.ballots.layouts.layout import Part, Setting, is_of
@@ -18,7 +19,7 @@ from tally.ballots.remarks import Pile, taken_back
 from tally.ballots.routine_words import own_names
 from tally.ballots.set_apart import set_apart
 from tally.ballots.stray_names import stray_names
-from tally.ballots.unread_words import answered_twice, unread_words
+from tally.ballots.unread_words import unread_words
 from tally.ballots.which_layout import parts_of
 from tally.domain.ballot import Batch, Marks
 from tally.domain.count import AnyPile
@@ -71,7 +72,7 @@ def read_sheet(
         if target.area is not None:
             reading.problems += cut_off(grid, target.area)
             grid = within(grid, target.area)
-        grid, said = without_statistics(grid, election.contests)
+        whole, (grid, said) = grid, without_statistics(grid, election.contests)
         parts = parts_of(grid, contests, setting_of(election, where))
     except Problems as found:
         if not own or any(contest.id not in skip for contest in own):
@@ -87,7 +88,7 @@ def read_sheet(
             return not grid.rows
         parts = [Part(contest, "matrix", grid) for contest in named]
     reading.known = True
-    reading.figures += [grid] if parts[0].tallied else []
+    reading.figures += [whole] if parts[0].tallied or said or parts[0].layout == "transposed" else []
     reading.problems += said
     if not grid.visible and any(part.contest.id not in skip for part in parts):
         reading.problems.append(_hidden_sheet(shown, name))
@@ -120,7 +121,7 @@ def read_sheet(
             reading.problems += stray_names(grid, reading.piles, election.contests, figures=not piles)
         reading.problems += more_void(grid, piles, election)
         reading.problems += called_void(grid, (target.file.stem, target.file.parent.name), piles)
-        reading.problems += answered_twice(grid) if piles else ()
+        reading.problems += doubtful_answers(grid) if piles else ()
     return True
 
 

@@ -21,11 +21,14 @@ from tally.domain.election import Contest, Election
 from tally.domain.legend import Mark
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, warning
+from tally.domain.regex import regex
 from tally.names.normalise import name_key
+from tally.sheets.annotations import is_total
 from tally.sheets.grid import Grid
 
 Bounds = tuple[list[int], list[int]]
 _VOTES = frozenset({"得票", "得票数", "票数", "总票数"})
+_FIGURE = regex(r"\d{1,9}票?")
 _ROWS = 100
 _NAME = 20  # characters
 _REMEDY = say("对照选票，看是手工数错了，还是录错了；已经裁定的，不用改")
@@ -80,7 +83,7 @@ def other_result(grid: Grid, piles: Sequence[AnyPile], election: Election) -> It
         contest = election.contest(pile.contest)
         if all(who.key in keys for who in contest.candidates) and pile.ballots >= most_ballots(contest, election):
             bounds = _approvals(pile, contest)
-            for cell, texts in _beside_names(grid, contest):
+            for cell, texts in (*_beside_names(grid, contest), *_under_names(grid, contest)):
                 if found := _against(folded(grid.text(*cell)), texts, bounds, contest, election):
                     yield warning("T857", grid.place(*cell), found, _REMEDY)
                     break
@@ -88,9 +91,9 @@ def other_result(grid: Grid, piles: Sequence[AnyPile], election: Election) -> It
 
 def _beside_names(grid: Grid, contest: Contest) -> Iterator[tuple[Cell, list[str]]]:
     """Yield the columns to the right of a list of all candidates: where the heading is, and what each has there."""
-    rows = [grid.row_texts(row)[:_ROWS] for row in range(min(grid.rows, _ROWS))]
-    lines: list[int] = []
-    for column, texts in enumerate(zip(*rows, strict=True)):
+    rows, lines = _at_the_ends(grid.rows), list[int]()
+    for column in _at_the_ends(grid.columns):
+        texts = [grid.text(row, column) for row in rows]
         keys = [name_key(text[:_NAME]) for text in texts]
         if all(keys.count(who.key) == 1 for who in contest.candidates):
             lines = [keys.index(who.key) for who in contest.candidates]
@@ -98,7 +101,27 @@ def _beside_names(grid: Grid, contest: Contest) -> Iterator[tuple[Cell, list[str
             lines = []
         elif lines:
             above = (row for row in range(min(lines)) if texts[row].strip() and not texts[row].isdecimal())
-            yield (max(above, default=0), column), [texts[line].strip() for line in lines]
+            yield (rows[max(above, default=0)], column), [texts[line].strip() for line in lines]
+
+
+def _under_names(grid: Grid, contest: Contest) -> Iterator[tuple[Cell, list[str]]]:
+    """Yield the rows of figures that stand in the candidates' columns, an empty row apart from the ballots: where
+    their label is, and what each has there."""
+    columns: list[int] = []
+    apart = False
+    for row in _at_the_ends(grid.rows):
+        texts = [text.strip() for text in grid.row_texts(row)[:_ROWS]]
+        keys = [name_key(text[:_NAME]) for text in texts]
+        if all(keys.count(who.key) == 1 for who in contest.candidates):
+            columns = [keys.index(who.key) for who in contest.candidates]
+        elif apart and columns and all(_FIGURE.fullmatch(texts[column]) for column in columns):
+            yield (row, 0), [texts[column] for column in columns]
+        apart = apart or (bool(columns) and not any(texts))
+
+
+def _at_the_ends(lines: int) -> list[int]:
+    """Return the first and the last of a sheet's rows or columns: people sum up before the ballots, or behind them."""
+    return sorted({*range(min(lines, _ROWS)), *range(max(0, lines - _ROWS // 2), lines)})
 
 
 def _against(
@@ -106,15 +129,16 @@ def _against(
 ) -> Message | None:
     """Say what a column has against the ballots. Votes are known by their heading, or because most of them agree."""
     names, (least, most) = [who.name for who in contest.candidates], bounds
-    noted = [int(text.removesuffix("票")) for text in texts if re.fullmatch(r"\d{1,9}票?", text)]
+    noted = [int(text.removesuffix("票")) for text in texts if _FIGURE.fullmatch(text)]
     if len(noted) < len(texts):
         elected = ("当选", "是", "√") if "当选" in heading and "候选" not in heading else ("当选",)
-        noted = [text in elected for text in texts]
-    elif heading in ("名次", "排名"):
+        return _other_elected([text in elected for text in texts], texts, bounds, names)
+    if heading in ("名次", "排名"):
         noted = [-rank for rank in noted]
     else:
         typed = [min(max(got, low), high) for got, low, high in zip(noted, least, most, strict=True)]
-        headed = heading in _VOTES or kind_of(heading) == "approve"
+        adds_up = is_total(heading) and 10 * abs(sum(noted) - sum(typed)) <= sum(typed)
+        headed = heading in _VOTES or kind_of(heading) == "approve" or adds_up
         of_all = 4 * sum(noted) > 3 * sum(typed)  # and not of one team
         if not (headed and of_all) and 2 * sum(map(eq, noted, typed)) <= len(names):
             return None
@@ -125,6 +149,17 @@ def _against(
     for one, other in permutations(range(len(names)), 2):
         if noted[one] > noted[other] and most[one] < least[other]:
             return say("这里{one}的票比{other}多，录入的选票正相反", one=names[one], other=names[other])
+    return None
+
+
+def _other_elected(
+    elected: Sequence[bool], texts: Sequence[str], bounds: Bounds, names: Sequence[str]
+) -> Message | None:
+    """Say who is called elected with fewer votes than somebody who is not; first of those of whom that is written."""
+    least, most = bounds
+    for one, other in sorted(permutations(range(len(names)), 2), key=lambda pair: (not texts[pair[1]], least[pair[1]])):
+        if elected[one] > elected[other] and most[one] < least[other]:
+            return say("这里写{one}当选，录入的选票是{other}的票更多", one=names[one], other=names[other])
     return None
 
 

@@ -18,11 +18,13 @@ from tally.domain.ballot import Batch, Choice
 from tally.domain.legend import Mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, Severity, warning
+from tally.domain.regex import regex
 from tally.sheets.annotations import is_total
 from tally.sheets.grid import Grid
 
 _MOST_ROWS = 200  # rows between and below ballots that are looked at
 _SHOWN = 3
+_BEHIND_A_FIGURE = regex(r"\s?[票张人]$|(\s?[/／:：]\s?\d{1,9}){1,3}$")
 Figures = npt.NDArray[np.int64]
 
 
@@ -118,6 +120,6 @@ def _problem(grid: Grid, cells: Sequence[tuple[int, int]]) -> Problem:
 
 
 def _figures(texts: Iterable[str]) -> Figures:
-    """Return whole numbers, −1 for every other text."""
-    bare = map(str.strip, texts)
+    """Return whole numbers, also of 82票 and of 82/61 the first; −1 for every other text."""
+    bare = (text if text.isdecimal() else _BEHIND_A_FIGURE.sub("", text) for text in map(str.strip, texts))
     return np.array([int(text) if text.isdecimal() and len(text) < 10 else -1 for text in bare], dtype=np.int64)

@@ -17,7 +17,7 @@ import numpy as np
 from tally.ballots.ballot_columns import NUMBER_HEADING, REMARK_HEADING, VOID_HEADING, ballot_column
 from tally.ballots.ballot_numbers import number_key
 from tally.ballots.equal_ballots import several_in_remark
-from tally.ballots.form_headings import ACCOUNT, noted_columns
+from tally.ballots.form_headings import noted_columns
 from tally.ballots.headings import BOOKKEEPING, HEADER_WITHIN, folded, is_write_in
 from tally.ballots.noted_marks import other_marks
 from tally.ballots.pointed_notes import points, texts_around
@@ -78,7 +78,6 @@ _OF_THE_PAPER = (
     "|[裁认待]定|存疑|监票|本次|选票|空白|赞成|反对|弃权"
 )
 _OTHER_PAPERS = "[议日流]程|名[册单]|签到|主持|办法|须知|座[位次]|简[历介]|分工"  # sheets that have words of their own
-_NOBODY = r"^\W*$|匿名|[游访]客|未登录|^微信用户$|空\W|\*|anonym"
 _DECIDES = "说明|选谁|重复|有效|无效|废|删除|计入|另[选推]|推荐|其[他它](人|候选|$|\\W)|权重|valid|delete|write.?in"
 
 
@@ -130,24 +129,6 @@ def unused_columns(grid: Grid, row: int, columns: Sequence[int]) -> list[Problem
     deciding = {grid.cell_of(row, column): grid.text(row, column) for column in columns if _decides(grid, row, column)}
     found = say("有{count}列没有用到，从“{heading}”起", count=len(columns), heading=grid.text(row, columns[0]).strip())
     return [info("T255", grid.place(row, columns[0]), found), *_said(grid, deciding)]
-
-
-def answered_twice(grid: Grid) -> Iterator[Problem]:
-    """Warn where a form was handed in twice from one account (T886), unless few people typed all of it.
-
-    The rows are named, never the account: the ballot is secret.
-    """
-    headings = [*map(folded, grid.row_texts(0))]
-    for column, heading in enumerate(headings if noted_columns(headings) else ()):
-        who = grid.column_texts(column, 1) if re.fullmatch(ACCOUNT, heading) else []
-        times = Counter(text for text in who if not re.search(_NOBODY, text))
-        again = tuple(grid.address(row) for row, text in enumerate(who, 1) if times[text] > 1)
-        if again and 2 * len(times) > times.total():
-            found = say("有{count}行的提交者与别的行相同，都已计入：{rows}", count=len(again), rows=again[: 2 * _NAMED])
-            yield warning(
-                "T886", grid.place(0, column), found, say("一个人交了两次的，由监票人决定算哪一次，删去另一行")
-            )
-            return
 
 
 def _notes(rows: Iterable[dict[Cell, str]], names: Sequence[str], *, wide: bool) -> Iterator[tuple[Cell, str]]:

@@ -40,6 +40,17 @@ def test_approvals_withheld(tmp_path: Path, ballot: tuple[str, ...], times: int,
     assert ("T888" in said(a_whole_folder(tmp_path, [*[ballot] * times, *TEN[times:]]))) == asked
 
 
+@pytest.mark.parametrize("way", ["merged", "on trial"])
+def test_approvals_withheld_are_asked_about_on_every_way(tmp_path: Path, way: str) -> None:
+    folder = a_whole_folder(tmp_path / "town", [*[(*"___×",)] * 2, *TEN[2:]])
+    if way == "merged":
+        said(folder, "--partial", "--place=一")
+        assert "T888" in tally("merge", "out/一.partial.json", cwd=folder).err
+    else:
+        (folder / "ballots.xlsx").rename(tmp_path / "ballots.xlsx")
+        assert "T888" in said(tmp_path, "--seats=3")
+
+
 def test_a_ruling_on_the_ballot_that_was_meant_for_a_cell(tmp_path: Path) -> None:
     a_whole_folder(tmp_path, ["○○？×", "○○××", *TEN[2:]])
     for more, asked in (("", True), (ruling(1, "丙三", "unclear"), False)):

@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 import os
+import shutil
 from pathlib import Path
 from random import Random
 
 import pytest
 
 from building import HEADER, TEN, a_whole_folder, a_workbook, ballot_rows
+from ruling import ruling
 from running import tally
 
 RULED = [["选票类别", "票号", "列", "认定为", "裁定人", "理由"], ["党委委员", 4, "", "无效", "罗白云", "破损"]]
@@ -32,6 +34,16 @@ def test_the_workbook_of_a_void_vote(named: list[str], tmp_path: Path) -> None:
     tally("next", cwd=tmp_path)
     for ballots, said in ((old[1:], True), (box(2, 40) + old[40:80], True), (box(2), False)):
         assert ("T877" in tally("count", typed(rerun / "ballots.xlsx", ballots)).err) == said
+
+
+@pytest.mark.parametrize(("seed", "said"), [(1, True), (2, False)])
+def test_a_pile_typed_once_more_without_its_crosses(seed: int, said: bool, tmp_path: Path) -> None:
+    a_whole_folder(tmp_path, box(1, 50), present=100, extra='[input]\nnumbering = "per-file"')
+    typed(tmp_path / "more.xlsx", [ballot.replace("×", "_") for ballot in box(seed, 50)])
+    assert ("只看赞成" in tally("count", "ballots.xlsx", "more.xlsx", cwd=tmp_path).err) == said
+    for name in ("ballots", "more"):
+        tally("count", f"{name}.xlsx", "--partial", f"--place={name}", cwd=tmp_path)
+    assert ("只看赞成" in tally("merge", *tmp_path.glob("out/*.partial.json"), cwd=tmp_path).err) == said
 
 
 def test_a_partial_count_of_a_void_vote(tmp_path: Path) -> None:
@@ -68,6 +80,25 @@ def test_the_original_is_corrected_and_its_copy_counted(lines: list[str], made: 
     assert "T873" not in tally("count", tmp_path / made).err
     typed(tmp_path / "ballots.xlsx", OTHERS)
     assert "后来又保存过" in tally("count", tmp_path / made).err
+
+
+def test_the_original_is_corrected_under_a_new_name_after_the_folder_was_made(tmp_path: Path) -> None:
+    os.utime(typed(tmp_path / "ballots.xlsx", TEN), (0, 0))
+    tally("init", "柳溪镇", "--from", "ballots.xlsx", "--seats", "3", cwd=tmp_path)
+    typed(tmp_path / "ballots-更正.xlsx", OTHERS)
+    assert "../ballots-更正.xlsx" in tally("count", "ballots.xlsx", cwd=tmp_path / "柳溪镇").err
+
+
+@pytest.mark.parametrize("late", ["stick/rulings.toml", "hall/ballots-更正.xlsx", ""])
+def test_what_came_after_a_place_was_counted(late: str, tmp_path: Path) -> None:
+    tally("count", "ballots.xlsx", "--partial", "--place=一", cwd=a_whole_folder(tmp_path / "stick"))
+    shutil.copytree(tmp_path / "stick", tmp_path / "hall", ignore=shutil.ignore_patterns("out", "ballots.xlsx"))
+    if late.endswith(".toml"):
+        (tmp_path / late).write_text(ruling(1, "", "invalid"), encoding="utf-8")
+    elif late:
+        typed(tmp_path / late, OTHERS)
+    run = tally("merge", "../stick/out/一.partial.json", cwd=tmp_path / "hall")
+    assert (run.status, "T873" in run.err, Path(late).name in run.err) == (0, bool(late), True)
 
 
 @pytest.mark.parametrize("first", ["核定.xlsx", "--collected=11"])

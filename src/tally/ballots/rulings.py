@@ -9,7 +9,7 @@ from typing import Annotated
 
 from tally.ballots.ballot_columns import VOID_WORDS
 from tally.ballots.ballot_numbers import number_key
-from tally.ballots.words_of_rulings import WORDS, is_foot, left_over, said_around, taken_back
+from tally.ballots.words_of_rulings import WORDS, is_foot, left_over, not_meant, said_around, taken_back
 from tally.domain.ballot import VoidReason
 from tally.domain.election import Contest, Election, InputFile
 from tally.domain.frozen import frozen
@@ -89,7 +89,7 @@ def read_rulings(election: Election, sheets: Iterable[Table] = ()) -> Rulings:
                 _resolve({**ruling, "ballot": str(ruling["ballot"])}, where, election, rulings, problems)
         problems += file.problems
     rulings += rulings_beside(election, sheets, problems)
-    problems += _doubles(rulings) + left_over(rulings)
+    problems += [*_doubles(rulings), *left_over(rulings), *not_meant(rulings)]
     problems += [_undecided(line) for line in open_lines(election, sheets, rulings)]
     return Rulings(tuple(rulings), inputs, tuple(problems))
 

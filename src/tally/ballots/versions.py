@@ -81,5 +81,7 @@ def _saved_elsewhere(folder: Path, given: Mapping[str, str]) -> Iterator[str]:
         for path in (path for home in {folder, *homes, *later} for path in home.glob("*.*") if path not in counted):
             shown, file = path.relative_to(folder).as_posix(), folder / given.get(called(path.name), "")
             alike = file.suffix == path.suffix and file.is_file()
-            if alike and path.stat().st_mtime > file.stat().st_mtime and not cmp(path, file, shallow=False):
+            if file.suffix == path.suffix and shown not in given.values() and not file.exists():  # counted elsewhere
+                yield from [shown] if path.name != file.name else ()
+            elif alike and path.stat().st_mtime > file.stat().st_mtime and not cmp(path, file, shallow=False):
                 yield shown

@@ -14,7 +14,7 @@ from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, place, warning
 from tally.domain.regex import regex
-from tally.domain.ruling import ReadAs, Ruling
+from tally.domain.ruling import MARKS, ReadAs, Ruling
 from tally.folder.columns import Row
 from tally.names.namesakes import keys_of
 from tally.names.normalise import find_person
@@ -39,6 +39,8 @@ _ANNULS = "撤[销消回]|取消|作废|删[除去]|不[算要用]|有误|改[�
 _RULES_TOO = regex(r"\d\s*号(?![票投]*箱)|票号\s*\d|裁定.{0,6}(撤[销消回]|作废|取消|不算)")
 _NOT_IN_FORCE = regex("作废|[旧待]|示例|样[例表]|草[稿案]|撤销|不用")
 _UPHOLDS = r"是|已?(通过|采纳|确认|签字|执行)|维持(原?裁定|原判)?|[\d\W]*"
+_UNDECIDED = regex("[待未]定|(有?待|尚未|未经).{0,8}(确认|认定|裁定|决定|研究|复核|核实|签字)[。.]?")
+_COUNTED_AS = regex("(?<![不能可应得宜])(?:按|作|视为)(不?赞成|反对|弃权)(?:票?[计算]|处理|$)")
 _DENIES = regex("[不未否]")
 _TAKEN_BACK = rf"([此本该这上第].{{0,3}}条(裁定)?|[此本该](行|裁定)|裁定已)已?({_ANNULS}|无效)|(^|\W)已?撤[销消回]\W*$"
 
@@ -86,6 +88,19 @@ def is_foot(table: Table, row: int) -> bool:
     """Tell whether a row holds nothing but who decided, or a note: the foot of a printed sheet."""
     filled = [cell for cell in table.rows[row] if cell.strip()]
     return bool(filled) and all(map(is_remark, filled))
+
+
+def not_meant(rulings: Sequence[Ruling]) -> Iterator[Problem]:
+    """Warn of rulings that call themselves undecided, or whose reason ends in another decision (T885)."""
+    for one in rulings:
+        reasoned = _COUNTED_AS.findall(one.reason) if one.read_as in MARKS else ()
+        if _UNDECIDED.fullmatch(one.by.strip()) or _UNDECIDED.fullmatch(one.reason.strip()):
+            found = say("这条裁定写着还没有定，已照它计")
+        elif reasoned and one.read_as not in map(WORDS.get, reasoned):
+            found = say("理由写着按“{word}”计，与认定的不同；已照认定的计", word=reasoned[-1])
+        else:
+            continue
+        yield warning("T885", one.place, found, say("问监票人，改正这条裁定；没有定的，先删去"))
 
 
 def left_over(rulings: Sequence[Ruling]) -> list[Problem]:

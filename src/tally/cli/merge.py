@@ -58,4 +58,5 @@ def command(
     console.tell(left_out(read, [*map(Path, partials)], found))
     canvass, record = merge(read, found)
     folder = Path(out) if out else read.folder / "out"
-    leave(console, canvass, record, folder, at_hand(record, read.folder))
+    places = [Path(path).absolute().parents[1] for path in partials if Path(path).absolute().parent.name == "out"]
+    leave(console, canvass, record, folder, at_hand(record, read.folder), places)

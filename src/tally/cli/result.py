@@ -19,14 +19,20 @@ NEEDS_PEOPLE = 3
 
 
 def leave(
-    console: Console, canvass: Canvass, record: Mapping[str, Any], folder: Path, ballots: Sequence[str] | None
+    console: Console,
+    canvass: Canvass,
+    record: Mapping[str, Any],
+    folder: Path,
+    ballots: Sequence[str] | None,
+    places: Sequence[Path] = (),
 ) -> None:
-    """Write and show a result; exit with 3 when people must act. `ballots` are the files counted, if they are here."""
+    """Write and show a result; exit with 3 when people must act. `ballots` are the files counted, if they are here;
+    `places` are the folders in which they were counted."""
     from tally.records.other_folders import other_folders
     from tally.records.publish import publish
     from tally.records.second_thoughts import second_thoughts
 
-    thoughts = [*second_thoughts(canvass, record), *other_folders(canvass.election, record)]
+    thoughts = [*second_thoughts(canvass, record), *other_folders(canvass.election, record, places)]
     written, remarks = publish(record, folder, canvass.election, ballots, asked=bool(thoughts))
     if console.as_json:
         from tally.domain.check_code import canonical

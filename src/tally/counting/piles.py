@@ -22,7 +22,7 @@ from tally.counting.engine import Engine, Load, here, run
 from tally.counting.identities import identity_problems
 from tally.counting.pieces import Piece, PieceCount, PileCount, count_piece, cut, joined
 from tally.counting.piles_twice import ballots_given_twice, figures_given_twice, is_copy
-from tally.counting.rulings import apply_rulings, is_ruled, not_once
+from tally.counting.rulings import apply_rulings, is_ruled, not_once, on_other_files
 from tally.counting.unchanged import Unchanged, elsewhere_problems, seen_elsewhere
 from tally.counting.unlike_rows import told_of_left
 from tally.domain.count import AnyPile
@@ -74,12 +74,7 @@ class Counted:
     @property
     def counts(self) -> dict[str, tuple[Pile, ...]]:
         """Return every pile with its count."""
-        return {
-            key: tuple(
-                Pile(pile.name, pile.count, pile.seen, pile.numbers, pile.withheld, pile.columns) for pile in piles
-            )
-            for key, piles in self.piles.items()
-        }
+        return {key: tuple(map(as_pile, piles)) for key, piles in self.piles.items()}
 
     @property
     def batches(self) -> dict[str, tuple[AnyPile, ...]]:
@@ -94,6 +89,11 @@ class Counted:
     def adjudicated(self, election: Election) -> dict[str, tuple[AnyPile, ...]]:
         """Return the ballots that were kept with the scrutineers' rulings applied, as they were counted."""
         return dict(apply_rulings(election, self.batches, self.rulings.rulings)[0])
+
+
+def as_pile(pile: PileCount) -> Pile:
+    """Return what a canvass keeps of a pile."""
+    return Pile(pile.name, pile.count, pile.seen, pile.numbers, pile.withheld, pile.columns)
 
 
 def read_piles(
@@ -309,6 +309,9 @@ def _complete(
     for contest_id, found in piles.items():
         if rulings.rulings and contest_id not in refused:
             problems += not_once(election.contest(contest_id), rulings.rulings, [pile.used for pile in found])
+            problems += on_other_files(
+                rulings.rulings, {pile.name: pile.used for pile in found}, max((pile.read for pile in found), default=0)
+            )
     return problems
 
 

@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from pathlib import PurePosixPath
 
 import numpy as np
 
-from tally.ballots.ballot_numbers import number_key
+from tally.ballots.ballot_numbers import in_short, number_key
 from tally.ballots.rulings import double
 from tally.counting.doubt_bounds import is_open
 from tally.counting.writeins import WriteInRules, judge
@@ -152,6 +152,20 @@ def not_once(contest: Contest, rulings: Sequence[Ruling], used: Sequence[frozens
             )
             problems.append(error("T393", ruling.place, found, say("在裁定里写明文件（file）")))
     return problems
+
+
+def on_other_files(rulings: Sequence[Ruling], used: Mapping[str, frozenset[Ruling]], most: int) -> Iterator[Problem]:
+    """Warn where the rulings that a team wrote into its own workbook all fell on another file's ballots (T885): their
+    numbers may be those of rows. `used` are the rulings of each pile of a contest, by its name; none has more than
+    `most` rows."""
+    files = {name: name.partition(" › ")[0] for name in used}
+    for file in dict.fromkeys(files.values()) if rulings else ():
+        own = [one for one in rulings if one.place.startswith(f"{file} › ") and not one.file]
+        hit = [(one, files[name]) for one in own for name in used if one in used[name]]
+        if hit and all(other != file and one.ballot.isdecimal() and int(one.ballot) <= most for one, other in hit):
+            numbers = in_short([*dict.fromkeys(one.ballot for one, _ in hit)])
+            found = say("这个文件里没有票号{numbers}，裁定用在了 {other} 的票上", numbers=numbers, other=hit[0][1])
+            yield warning("T885", hit[0][0].place, found, say("写的是行号的，改成票号；确是那几张票的，不用改"))
 
 
 def _doubles(ruled: Sequence[Ruling]) -> list[Problem]:

@@ -20,7 +20,7 @@ from tally.domain.election import Contest, Election
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, place, warning
 from tally.names.namesakes import told_apart
-from tally.names.normalise import name_key
+from tally.names.normalise import has_chinese, name_key
 from tally.names.similar import Near, nearest
 from tally.names.strokes import StrokeTable
 
@@ -58,6 +58,16 @@ def misspelt_candidates(canvass: Canvass) -> Iterator[Problem]:
                 near = nearest(name, names, StrokeTable.of(election.folder, election.stroke_file))
                 remedy = say("相近的有：{names}；是写错的，改正这几张票，再计票", names=tuple(map(_shown, near)))
                 yield from [warning("T269", result.contest.office, _found(name, listed=False), remedy)] if near else ()
+
+
+def surnames_alone(canvass: Canvass) -> Iterator[Problem]:
+    """Warn of a surname written in by itself, with which another name written in begins (T269)."""
+    for result in canvass.results if canvass.election.roster is None else ():
+        names = sorted(result.count.spellings.values()) if result.count else []
+        for surname in [name for name in names if len(name) == 1 and has_chinese(name)][:_TOLD]:
+            if whole := tuple(name for name in names if name != surname and name[0] == surname)[:3]:
+                remedy = say("相近的有：{names}；是写错的，改正这几张票，再计票", names=whole)
+                yield warning("T269", result.contest.office, _found(surname, listed=False), remedy)
 
 
 def _unknown(result: ContestResult, election: Election) -> Iterator[str]:

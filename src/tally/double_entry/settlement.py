@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
@@ -95,7 +96,7 @@ def settle(election: Election, compared: Comparison, table: Table) -> tuple[tupl
         ):
             raise Problems([_other_differences(table)])
         text, found = _settlement(difference, row, table, election)
-        problems += found
+        problems += [*found, *_beside(row, table)]
         settled[id(difference)] = text
     if rows:
         raise Problems([_other_differences(table)])
@@ -112,6 +113,16 @@ def settle(election: Election, compared: Comparison, table: Table) -> tuple[tupl
         one for pile in compared.matched if isinstance(pile, Matched) for one in _moved(pile, settled, rulings)
     )
     return tuple(agreement for agreement in agreed if agreement is not None), tuple(problems)
+
+
+def _beside(row: Row, table: Table) -> Iterator[Problem]:
+    """Warn of words beside a settlement that name an entry or a sign: they may be meant to replace it (T885)."""
+    for column, text in enumerate(table.rows[row.number]):
+        if column > max(row.columns.values()) and re.search(
+            "[应改][为是成]|^[甲乙○×√]$|以[甲乙]为准|[按照][甲乙]", text.strip()
+        ):
+            found = say("这里写着“{note}”，计票时没有照它改", note=text.strip()[:50])
+            yield warning("T885", table.place(row.number, column), found, say("要改的，写在“核定”一列，再核定一次"))
 
 
 def _moved(matched: Matched, settled: Mapping[int, str], rulings: Sequence[Ruling]) -> Iterator[Problem]:

@@ -8,12 +8,12 @@ from dataclasses import replace
 from typing import Any
 
 from tally.ballots.rulings import FILE, left_in_folder, read_rulings
-from tally.counting.canvass import Canvass, Pile, canvass_counts, preconditions, void_before_counting
+from tally.counting.canvass import Canvass, canvass_counts, preconditions, void_before_counting
 from tally.counting.duplicates import cells_named_twice, number_twice
 from tally.counting.pieces import PileCount
-from tally.counting.piles import contests_without_piles, refuse_errors, wrong_sums
+from tally.counting.piles import as_pile, contests_without_piles, refuse_errors, wrong_sums
 from tally.counting.piles_twice import COPY, ballots_given_twice, figures_given_twice, is_copy
-from tally.counting.rulings import not_once
+from tally.counting.rulings import not_once, on_other_files
 from tally.counting.seen_numbers import doubles
 from tally.domain.election import Contest, Election, InputFile
 from tally.domain.message import say
@@ -62,14 +62,15 @@ def merge(election: Election, partials: Sequence[Partial]) -> tuple[Canvass, dic
         problems += _numbers_twice(election, contest, [pile for pile in found if not is_copy(pile, copies)])
         if rulings:
             problems += not_once(contest, rulings, [pile.used for pile in found])
+            problems += on_other_files(
+                rulings, {pile.name: pile.used for pile in found}, max((pile.read for pile in found), default=0)
+            )
     problems += contests_without_piles(election, {key for key, found in piles.items() if found} | skip)
     remarks = list(
         dict.fromkeys(remark for partial in ordered for remark in partial.remarks if remark.code != COPY)
     )  # all piles were compared here
     refuse_errors(problems, before=preconditions(election))
-    counts = {
-        key: [Pile(pile.name, pile.count, pile.seen, pile.numbers) for pile in found] for key, found in piles.items()
-    }
+    counts = {key: [*map(as_pile, found)] for key, found in piles.items()}
     result = canvass_counts(election, counts, [*election.remarks, *remarks, *problems])
     result = replace(result, remarks=(*result.remarks, *unplaced_names(result)))
     entries = {partial.entry for partial in ordered}

@@ -5,7 +5,7 @@ A second laptop brings its whole folder. The count reads one folder's settings, 
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
 from pathlib import Path
 from typing import Any
@@ -18,13 +18,13 @@ from tally.folder.election import FILE
 from tally.folder.roster import ROSTER
 
 
-def other_folders(election: Election, record: Mapping[str, Any]) -> Iterator[Problem]:
+def other_folders(election: Election, record: Mapping[str, Any], places: Iterable[Path] = ()) -> Iterator[Problem]:
     """Warn where the current folder is a copy of the one that was used, and of settings, lists and rulings that differ
-    there or beside ballots from elsewhere (T873)."""
+    there, beside ballots from elsewhere, or in the folders of counting `places` (T873)."""
     outside = [file["path"] for file in record["inputs"] if file["role"] == "ballots" and file["path"][:3] == "../"]
     with suppress(OSError):
         own, here = election.folder.resolve(), Path.cwd()
-        homes = [(own / path).resolve().parent for path in outside]
+        homes = [(own / path).resolve().parent for path in outside] + [path.resolve() for path in places]
         if here != own and _content(here / FILE) == _content(own / FILE):
             found = say(
                 "这里也有这次选举的 election.toml；这一次按 {folder} 计，记录也写在那里", folder=election.folder

@@ -10,7 +10,7 @@ from typing import Any
 from tally.ballots.ballot_numbers import in_short
 from tally.counting.canvass import Canvass, ContestResult
 from tally.counting.withheld import UNOPPOSED, UNRULED, UNSIGNED, UNTYPED, VOIDED
-from tally.domain.count import ahead
+from tally.domain.count import Count, ahead
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.records.paper_index import said_before, statements
@@ -35,17 +35,27 @@ _WITHHELD = {
 
 
 def other_readings(canvass: Canvass, record: Mapping[str, Any]) -> Iterator[Problem]:
-    """Warn of deciding approvals that were withheld (T888), of columns in another order than the ballot's (T219), and
-    of papers printed before the count that say something else than it (T869)."""
+    """Warn of columns in another order than the ballot's (T219), and of papers printed before the count that say
+    something else than it (T869)."""
     printed = said_before(canvass.election.folder / OUT)
     yield from _other_settings(printed, record)
     for result in canvass.results:
         if result.count is not None:
-            votes: Votes = Counter({at: figures.approve for at, figures in enumerate(result.count.candidates)})
-            votes.update(result.count.write_ins)
-            yield from _withheld(result, votes)
+            votes = _votes(result.count)
             yield from _by_position(result, votes, printed)
             yield from _other_attendance(result, votes, printed, record["attendance"]["present"])
+
+
+def withheld_approvals(canvass: Canvass) -> Iterator[Problem]:
+    """Warn of deciding approvals that were withheld (T888)."""
+    for result in canvass.results:
+        yield from _withheld(result, _votes(result.count)) if result.count is not None else ()
+
+
+def _votes(count: Count) -> Votes:
+    votes: Votes = Counter({at: figures.approve for at, figures in enumerate(count.candidates)})
+    votes.update(count.write_ins)
+    return votes
 
 
 def _concerned(result: ContestResult, votes: Votes, other: Votes, need: int | None = None) -> tuple[str, ...]:

@@ -10,13 +10,13 @@ from tally.counting.equal_figures import is_odd
 from tally.counting.missing import seemingly_missing
 from tally.counting.piles_twice import COPY
 from tally.counting.seen_numbers import doubles
-from tally.counting.strangers import misspelt_candidates, strangers
+from tally.counting.strangers import misspelt_candidates, strangers, surnames_alone
 from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.folder.candidate_notes import puts_in_doubt
 from tally.folder.roster import ROSTER
-from tally.records.other_readings import other_readings
+from tally.records.other_readings import other_readings, withheld_approvals
 from tally.records.superseded import superseded
 from tally.records.unfinished_settings import unfinished_settings, without_effect
 
@@ -26,11 +26,16 @@ def second_thoughts(
 ) -> list[Problem]:
     """Warn of names near others (T269), of other versions of the files (T873) and, where nobody has said how many
     ballots there are, of those that seem to be missing (T872); of numbers that run on from file to file and
-    overlap (T355); and of `other_readings`."""
+    overlap (T355); of `withheld_approvals` and `other_readings`."""
     election = canvass.election
     files = [*dict.fromkeys(file["path"] for file in record["inputs"] if file["role"] in ("ballots", "second"))]
-    problems = [*strangers(canvass), *not_counted(election, record, told), *_equal_sheets(canvass)]
-    problems += (*_noted_on_the_roster(canvass), *misspelt_candidates(canvass))
+    problems = [
+        *strangers(canvass),
+        *surnames_alone(canvass),
+        *not_counted(election, record, told),
+        *_equal_sheets(canvass),
+    ]
+    problems += (*_noted_on_the_roster(canvass), *misspelt_candidates(canvass), *withheld_approvals(canvass))
     if not trial:
         problems += (*other_readings(canvass, record), *unfinished_settings(election, record))
         problems += without_effect(election, record)

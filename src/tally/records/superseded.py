@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
@@ -21,6 +22,7 @@ from tally.folder.roster import ROSTER
 from tally.records import journal
 from tally.records.typed_since import renumbered_rulings, typed_since
 from tally.records.unused_ballots import unused_ballots
+from tally.records.vote_chain import seen_from
 from tally.sheets.paths import SheetPath, recorded_path
 
 
@@ -97,7 +99,8 @@ def _unsettled(lines: Sequence[journal.Line], files: Mapping[str, str]) -> Itera
 
 
 def _changed_sources(lines: Sequence[journal.Line], files: Mapping[str, str], folder: Path) -> Iterator[Problem]:
-    """Warn where what a file was made from has changed since, unless the file itself was corrected after that."""
+    """Warn where what a file was made from has changed since or was saved under a new name, unless the file itself
+    was corrected after that."""
     made = {
         path: line
         for line in lines
@@ -112,3 +115,9 @@ def _changed_sources(lines: Sequence[journal.Line], files: Mapping[str, str], fo
             if changed and (untouched or file.stat().st_mtime > (folder / path).stat().st_mtime):
                 found = say("这一份是照 {source} 做的；那个文件后来又保存过，改动没有计入", source=source)
                 yield warning("T873", path, found, say("核对哪一份是改好的；要计另一份的，重新计票"))
+            for later in later_versions(file.parent, [file.name]) if untouched and source[:3] == "../" else ():
+                other = file.parent / str(later.found.values["other"])
+                if other.is_file() and journal.sha256(other) not in counted:
+                    yield replace(
+                        later, place=path, found=replace(later.found, values={"other": seen_from(other, folder)})
+                    )

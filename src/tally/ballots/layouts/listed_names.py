@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 import re
+from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import field
 
 from tally.ballots.layouts.layout import ABSTAIN, APPROVE, OPPOSE
 from tally.domain.frozen import frozen
@@ -21,11 +23,13 @@ EXCEPT = regex(r"除了?\s*(.+?)\s*(以外|之外|外)\s*[，,、]?\s*(其余|�
 
 @frozen
 class Said:
-    """What one cell says: for each candidate named a word, `rest` for everybody else; `unknown` is what nobody is."""
+    """What one cell says: for each candidate named a word, `rest` for everybody else; `unknown` is what nobody is,
+    `twice` who is named more than once."""
 
     words: Mapping[int, str]
     rest: str = ""
     unknown: str = ""
+    twice: tuple[int, ...] = field(default=(), repr=False)
 
 
 def read_names(text: str, keys: Mapping[str, int], word: str) -> Said:
@@ -53,19 +57,20 @@ def read_names(text: str, keys: Mapping[str, int], word: str) -> Said:
         return Said({}, OPPOSE)
     if match := EXCEPT.fullmatch(text.strip()):
         inner = _listed(match[1], keys)
-        return Said(dict.fromkeys(inner.words, OPPOSE), APPROVE, inner.unknown)
+        return Said(dict.fromkeys(inner.words, OPPOSE), APPROVE, inner.unknown, inner.twice)
     listed = _listed(text, keys)
-    return Said(dict.fromkeys(listed.words, word), "", listed.unknown)
+    return Said(dict.fromkeys(listed.words, word), "", listed.unknown, listed.twice)
 
 
 def _listed(text: str, keys: Mapping[str, int]) -> Said:
-    found: dict[int, str] = {}
+    named: list[int] = []
     for part in parted(text, keys):
         indices = _tokens(part.split(), keys)
         if indices is None:
-            return Said(found, "", part)
-        found |= dict.fromkeys(indices, "")
-    return Said(found) if found else Said({}, "", text.strip())
+            return Said(dict.fromkeys(named, ""), "", part)
+        named += indices
+    twice = tuple(who for who, times in Counter(named).items() if times > 1)
+    return Said(dict.fromkeys(named, ""), twice=twice) if named else Said({}, "", text.strip())
 
 
 def parted(text: str, keys: Mapping[str, int], signs: Sequence[re.Pattern[str]] = SIGNS) -> list[str]:

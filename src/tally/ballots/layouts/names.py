@@ -32,7 +32,7 @@ from tally.ballots.suspicion import each, suspicious
 from tally.domain.election import Contest
 from tally.domain.frozen import frozen
 from tally.domain.message import say
-from tally.domain.problem import Problem, error, info
+from tally.domain.problem import Problem, error, info, warning
 from tally.domain.regex import regex
 from tally.sheets.grid import Grid
 
@@ -171,6 +171,7 @@ def _spread(grid: Grid, matrix: Matrix, lists: Lists) -> list[Problem]:
     words = np.zeros((people, ballots), dtype=np.int32)
     at = np.full((people, ballots), next(iter(columns)), dtype=np.int64)
     problems: list[Problem] = []
+    again: list[tuple[int, int, int]] = []
     for ballot, row in enumerate(rows.tolist()):
         mine: dict[int, tuple[str, int]] = {}
         rest = ""
@@ -186,6 +187,7 @@ def _spread(grid: Grid, matrix: Matrix, lists: Lists) -> list[Problem]:
             if cell.rest and rest and cell.rest != rest:
                 problems.append(_unknown(grid, row, column, grid.texts[code].strip(), contest))
             rest = cell.rest or rest
+            again += [(row, column, index) for index in cell.twice]
             for index, each_word in cell.words.items():
                 if mine.setdefault(index, (each_word, column))[0] != each_word:
                     problems.append(_both(grid, row, column, contest.candidates[index].name))
@@ -206,7 +208,16 @@ def _spread(grid: Grid, matrix: Matrix, lists: Lists) -> list[Problem]:
     if not any(kind_of(heading) == "remark" for heading in lists.others.values()):
         marks = np.where(blank_ballots, matrix.code(BLANK_BALLOT), matrix.code(""))
         matrix.add(REMARK_HEADING, marks, next(iter(columns)))
-    return each(problems, lambda problem: problem)
+    return each(problems, lambda problem: problem) + _named_twice(grid, again, contest)
+
+
+def _named_twice(grid: Grid, cells: Sequence[tuple[int, int, int]], contest: Contest) -> list[Problem]:
+    """Warn of cells that name somebody twice, which no ballot can: the second may stand for another name (T885)."""
+    if not cells:
+        return []
+    shown = tuple(f"{grid.address(row, column)} {contest.candidates[who].name}" for row, column, who in cells[:3])
+    found = say("有{count}处同一个姓名写了两遍，只算一次：{cells}", count=len(cells), cells=shown)
+    return [warning("T885", grid.place(), found, say("对照这几张选票；录错的改正，没有错的不用改"))]
 
 
 def _nameless(grid: Grid, rows: Rows, lists: Lists) -> tuple[Flags, list[Problem]]:

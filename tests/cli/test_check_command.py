@@ -116,14 +116,15 @@ def test_x07_exclusions_on_the_roster_need_approval(
     assert "T272" in tally("check", "--election", folder, "--before", "--json").codes
 
 
-@pytest.mark.parametrize(("status", "measure"), [("预备党员", ""), ("", "留党察看"), ("", "")])
+@pytest.mark.parametrize(("status", "measure"), [("预备党员", ""), ("", "留党察看"), ("", ""), ("", "无")])
 def test_e1_a_candidate_without_the_right_to_stand(status: str, measure: str, tmp_path: Path) -> None:
-    barred = bool(status or measure)
+    barred = bool(status or measure.strip("无"))
     others = [(f"党员{at}", "", "") for at in range(9 + barred)]
     rows = [("姓名", "身份", "处分或措施"), (NAMES[0], status, measure), *others]
     a_workbook(a_whole_folder(tmp_path) / "roster.xlsx", {"名册": rows})
     for run in (tally("check", cwd=tmp_path), tally("count", "ballots.xlsx", cwd=tmp_path)):
         assert (f"候选人{NAMES[0]}按名册没有被选举权" in run.out + run.err) == barred
+        assert "T271" not in run.err
 
 
 def failing(folder: Path) -> set[str]:

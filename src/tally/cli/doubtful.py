@@ -37,7 +37,7 @@ def command(
     from tally.records.waiting import waiting
 
     read = with_collected(console, read_election(find_election(election, ballots[0] if ballots else None)), collected)
-    canvass, found = waiting(read, ballots or [])
+    canvass, found = waiting(read, ballots or [], anew=bool(collected))
     contests = [ContestInDoubt(result, found[result.contest.id]) for result in canvass.results]
     if console.as_json:
         console.show_json(as_json(contests, console.translate))

@@ -6,6 +6,7 @@ roster.xlsx whole: the roster on its first sheet, the proposed team on 班子, t
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from datetime import date
 from pathlib import Path
 
@@ -45,6 +46,7 @@ COLUMNS: Sequence[Column] = (
 )
 PARTY_STATUSES = ("正式党员", "预备党员")
 MEASURES = frozenset({"留党察看", "留置", "逮捕", "警告", "严重警告", "撤销党内职务"})
+_NO_MEASURE = frozenset({"无", "没有", "否", "无处分", "/", "-", "—", "——", "none"})
 
 
 @frozen
@@ -71,6 +73,8 @@ def read_roster(table: Table, book: RuleBook, reference: date, kinds: Sequence[s
     lines: list[Person] = []
     for row, notes in zip(sheet.rows, unread_notes(table, sheet.rows), strict=True):
         name = normalise(row["name"])
+        if row["measure"] in _NO_MEASURE:
+            row = replace(row, values=row.values | {"measure": ""})
         problems += _unknown_words(table, row, book)
         notes += (name.note,) if speaks_against(name.note) or name.note == "预备" else ()
         person = _person(row, name.written, name.key, Cells(table, row, reference, problems), notes)

@@ -27,18 +27,22 @@ from tally.records.verify import as_collected, ballot_files, input_problems, inp
 UNDECIDED = "T830"  # a box of a scan that waits for a person: here it is listed, not refused
 
 
-def waiting(election: Election, paths: Sequence[str]) -> tuple[Canvass, Mapping[str, Sequence[Waiting]]]:
+def waiting(
+    election: Election, paths: Sequence[str], *, anew: bool = False
+) -> tuple[Canvass, Mapping[str, Sequence[Waiting]]]:
     """Return the canvass with all rulings given so far, and by contest the ballots that still wait.
 
     Without `paths` the files are those of the record in `out/`, as they stand now. How many ballots were collected is
-    taken from that record where neither the election nor the user tells. Raises `Problems`: T601 no record either, T606
-    a file that is nowhere, and whatever a count would refuse.
+    taken from that record unless the election was changed since or the user tells it `anew`.
+    Raises `Problems`: T601 no record either, T606 a file that is nowhere, and whatever a count would refuse.
     """
     path = election.folder / "out" / FILE
     if path.is_file():
         with suppress(Problems):  # a record that is damaged is told where it is needed
+            record = read_record(path)
+            as_counted = {file["sha256"] for file in record["inputs"]} >= {file.sha256 for file in election.inputs}
             told = {contest.id: contest.collected for contest in election.contests if contest.collected is not None}
-            election = with_collected(as_collected(election, read_record(path)), told)
+            election = with_collected(as_collected(election, record), {} if as_counted and not anew else told)
     skip = void_before_counting(election)
     files = list(paths) or (_of_last_count(election) if len(skip) < len(election.contests) else [])
     counted = read_piles(election, files, skip, keep=True)

@@ -12,8 +12,9 @@ from pathlib import Path
 from zipfile import ZipFile
 
 import pytest
+from openpyxl import load_workbook
 
-from building import NAMES, a_whole_folder, a_workbook
+from building import HEADER, NAMES, a_whole_folder, a_workbook, ballot_rows
 from running import tally
 from tally.records.after_the_count import corrected_elsewhere
 from tally.records.audit import TITLE
@@ -208,3 +209,49 @@ def test_what_was_collected_is_a_setting_and_what_follows_is_none(tmp_path: Path
     tally("count", "ballots.xlsx", "--collected", "9", cwd=tmp_path)
     _, *settings = map(str, corrections(tmp_path / "out", read_record(tmp_path / "out/result.json")))
     assert settings == ["改过的设置：党委委员、收回 10→9。"]
+
+
+def test_words_added_beside_the_ballots_leave_them_unchanged(town: Path) -> None:
+    for cell, value, unchanged in (("A14", "注：存档", True), ("B2", "？", False)):
+        book = load_workbook(town / "ballots.xlsx")
+        book["党委委员"][cell] = value
+        book.save(town / "ballots.xlsx")
+        assert ("T607" in said(town), "逐张读下来，10张选票没有变化" in said(town)) == (True, unchanged)
+
+
+def test_a_paper_that_was_saved_does_not_vouch_for_its_namesake_beside_the_folder(town: Path) -> None:
+    name = Path(ANNOUNCEMENT).name
+    shutil.copy(town / ANNOUNCEMENT, town / "out" / f"抄 {name}")
+    (town / f"抄 {name}").write_text("丁四当选", "utf-8")
+    places = {one["place"] for one in tally("verify", "--json", cwd=town).findings}
+    assert places >= {f"out/抄 {name}", f"抄 {name}"}
+
+
+@pytest.mark.parametrize(("removed", "told"), [(ANNOUNCEMENT, "不在了"), ("out/replaced/seal-*", "又照原样封存")])
+def test_what_was_taken_away_between_two_seals(town: Path, removed: str, told: str) -> None:
+    signed = sha256((town / "out/seal.json").read_bytes()).hexdigest()
+    tally("seal", "--reopen", "--by=主席团", "--reason=整理", cwd=town)
+    next(town.glob(str(removed))).unlink()
+    assert tally("seal", cwd=town).status == 0
+    assert told in said(town, signed)
+
+
+def test_the_notice_of_a_correction_has_the_reason_for_which_the_seal_was_opened(town: Path) -> None:
+    assert "票号3录错" not in tally("diff", cwd=town).out
+    tally("seal", "--reopen", "--by=主席团", "--reason=票号3录错", cwd=town)
+    a_workbook(town / "ballots.xlsx", {"党委委员": numbered(*TEN)})
+    tally("count", "ballots.xlsx", cwd=town)
+    assert "更正的理由：票号3录错\n决定更正的是：主席团" in tally("diff", cwd=town).out
+
+
+def test_the_script_knows_a_time_that_was_saved_with_fewer_digits(tmp_path: Path) -> None:
+    def typed(time: float) -> None:
+        rows = [(*row, time if at else "录入时间") for at, row in enumerate(ballot_rows(["○○○×"] * 10, HEADER[:5]))]
+        a_workbook(tmp_path / "ballots.xlsx", {"党委委员": rows})
+
+    a_whole_folder(tmp_path)
+    typed(46346.42361111111)
+    assert tally("count", "ballots.xlsx", cwd=tmp_path).status == 0
+    for time, status in ((46346.4236111111, 0), (46346.5, 1)):
+        typed(time)
+        assert recount(tmp_path) == status

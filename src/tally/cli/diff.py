@@ -35,7 +35,7 @@ def command(
     退出状态：0 两份记录相同；1 不同。
     """
     from tally.records.ballot_changes import ballot_changes
-    from tally.records.correction import as_json, notice
+    from tally.records.correction import as_json, notice, reopened_for
     from tally.records.publish import out_folder
     from tally.records.store import read_record
 
@@ -52,7 +52,8 @@ def command(
     if first["election"]["stage"] != second["election"]["stage"]:
         console.note(say("这两份记录不是同一轮投票的：前后两次投票的不同，不是更正"))
     ballots = ballot_changes(first, then.parent, second, now.parent)
-    lines = notice(first, second, by.strip(), reason.strip(), ballots)
+    allowed_by, allowed_for = reopened_for(out_folder(now), first["check_code"], second["check_code"])
+    lines = notice(first, second, by.strip() or allowed_by, reason.strip() or allowed_for, ballots)
     text = "\n".join(map(console.text, lines)) + "\n"
     if console.as_json:
         console.show_json(as_json(first, second, ballots))

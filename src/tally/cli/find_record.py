@@ -27,7 +27,7 @@ def find_record(record: str | None, election: str | None) -> tuple[Path, Path | 
         election = ".."
     if record and not election and Path(record, ELECTION).is_file():
         record, election = None, record
-    if record and Path(record, FILE).is_file():
+    if record and Path(record).is_dir():
         record = str(Path(record, FILE))
     given = find_election(election) if election else None
     if record is None and given is None and not Path(ELECTION).is_file() and Path(OUT, FILE).is_file():

@@ -16,6 +16,8 @@ from tally.domain.problem import Problem, error, errors_among, warning
 if TYPE_CHECKING:
     from tally.records.printed_values import PrintedValue
 
+_NAMED = 8  # files
+
 Words = Annotated[
     list[str] | None,
     typer.Argument(
@@ -93,6 +95,9 @@ def _confirm(console: Console, words: Sequence[str], values: Sequence[PrintedVal
             )
         elif not console.as_json:
             console.show(say("纸上的 {typed} 是{what}。", typed=typed, what=value.what))
+        if value and value.current and value.gone:
+            found = say("那次封存的文件，有{count}个不在了：{files}", count=len(value.gone), files=value.gone[:_NAMED])
+            problems.append(warning("T862", typed, found, say("向组织方要这些文件；谁启封、为什么：tally journal")))
         if value and value.current and value.besides is not None and not console.as_json:
             console.show(value.besides)
     return problems

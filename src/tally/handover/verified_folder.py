@@ -22,7 +22,7 @@ from tally.records.paper_index import papers_of_a_count
 from tally.records.partial import remark_of
 from tally.records.printed_values import PrintedValue, printed_values, replaced_codes, sealed_as_replaced
 from tally.records.publish import out_folder
-from tally.records.seal import damaged_manifest, elections_below, files_beside
+from tally.records.seal import SAMPLE, damaged_manifest, elections_below, files_beside
 from tally.records.store import FILE, parse_record
 from tally.records.verify import Verification, verify
 from tally.records.vote_chain import OUT
@@ -95,7 +95,13 @@ def _one_vote(path: Path, election: Path | None) -> Verification:
             if result.holds:
                 raise
             papers = []  # an input is gone or the record was changed, which is said: nothing can be printed
-        problems = [*filter(None, [unwritten]), *absent, *result.problems, *papers, *script_findings(out)]
+        problems = [
+            *filter(None, [unwritten]),
+            *absent,
+            *result.problems,
+            *_told_apart(papers, out, root),
+            *script_findings(out),
+        ]
         problems += journal.against(out, result.record["check_code"])
         if (folder / SEAL).is_file() and (root / ELECTION).is_file() and not damaged:
             problems += _untold(seal_findings(result.record, out, root / ELECTION, papers)[1], problems, out.name, root)
@@ -108,6 +114,12 @@ def _one_vote(path: Path, election: Path | None) -> Verification:
             problems += (*_warned_of(result), *free_words(result.record), *own_readings(result.record))
             problems += counted_books(result.record, root, folder)
     return replace(result, problems=tuple(problems), recounted=result.holds)
+
+
+def _told_apart(papers: Sequence[Problem], out: Path, root: Path) -> Iterator[Problem]:
+    """Give papers their folder where a file of the same name lies beside it: nothing vouches for that one."""
+    both = {path.name for path in out.glob("*")} & {path.name for path in root.glob("*")}
+    return (replace(one, place=f"{out.name}/{one.place}") if one.place in both else one for one in papers)
 
 
 def _warned_of(result: Verification) -> Iterator[Problem]:
@@ -139,7 +151,9 @@ def _later_vote(root: Path, name: str, *, follows: bool) -> Problem:
     found = say(
         "后来的投票也与重新计票一致；它的核验码 {code} 要与它自己的公布单对照", code=result.record["check_code"]
     )
-    along = [one.place for one in problems if (one.code, one.severity) == ("T867", Severity.INFO)]
+    along = [
+        one.place for one in problems if (one.code, one.severity) == ("T867", Severity.INFO) or one.place == SAMPLE
+    ]
     if beside := (*along, *_unsealed_beside(root / name, result)):
         found = say("{found}。这些文件的内容没有与记录核对，不能当作结果：{files}", found=found, files=beside)
     noted = (one for one in problems if one.severity is Severity.WARNING or one.code == "T697")
@@ -167,4 +181,5 @@ def _untold(sealed: Sequence[Problem], told: Sequence[Problem], out: str, root: 
         for one in sealed
     ]
     broken = errors_among(there)
-    return [one for one in there if one.place.removeprefix(f"{out}/") not in (wrong if one in broken else places)]
+    said = ({one.place, one.place.removeprefix(f"{out}/")} & (wrong if one in broken else places) for one in there)
+    return [one for one, known in zip(there, said, strict=True) if not known]

@@ -3,9 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from pathlib import Path
 from typing import Any
 
 from tally.domain.message import Message, say
+from tally.domain.problem import Problems
+from tally.records import journal
 from tally.records.ballot_changes import ContestChanges, files_changed, new_ids
 from tally.records.differences import Difference, differences
 from tally.records.plain_words import place_words, value_words
@@ -22,6 +26,20 @@ def changes(old: Mapping[str, Any], new: Mapping[str, Any]) -> list[Difference]:
         for difference in differences(under_present_ids(old, new), new)
         if difference.path[0] not in SILENT and not _DERIVED & set(difference.path)
     ]
+
+
+def reopened_for(out: Path, old: str, new: str) -> tuple[str, str]:
+    """Return who let the seal be opened for the count that replaced one check code by another, and why; empty texts
+    where the journal knows of nobody."""
+    given = ("", "")
+    with suppress(Problems, KeyError, AttributeError):  # no journal, or not as it was written
+        for line in journal.read(out):
+            act, details = line["act"], line["details"]
+            if act == "replaced" and (details["old"], details["new"]) == (old, new):
+                return given
+            if act in ("reopened", "replaced", "sealed"):
+                given = (str(details.get("by", "")), str(details.get("reason", ""))) if act == "reopened" else ("", "")
+    return "", ""
 
 
 def notice(

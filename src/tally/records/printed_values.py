@@ -36,7 +36,7 @@ _MISREAD = str.maketrans("OILoil", "011011")  # letters that codes do not have
 class PrintedValue:
     """A value as it is now, and what it is of; `current` tells it from one of a record that was replaced.
 
-    A manifest that was reopened no longer answers for the files that were `changed` or `added` since.
+    A manifest that was reopened no longer answers for the files that were `changed` or `added` since, or are `gone`.
     """
 
     value: str
@@ -46,6 +46,7 @@ class PrintedValue:
     added: tuple[str, ...] = ()
     besides: Message | None = None  # what else to hold against the same paper
     kept: Path | None = None  # where the replaced record lies that it is of
+    gone: tuple[str, ...] = ()
     left_behind: bool = False  # of a later vote that is built on a record which was replaced
 
     def is_meant_by(self, typed: str) -> bool:
@@ -102,7 +103,10 @@ def printed_values(record: Mapping[str, Any], folder: Path, root: Path) -> Itera
                 str(noted.get("manifest")), say("日志里记着的封存清单的校验值；清单已损坏或不在了，无法核对")
             )
     elif (folder / SEAL).is_file():
-        yield PrintedValue(sha256(json_as_written((folder / SEAL).read_bytes())).hexdigest(), say("封存清单的校验值"))
+        value = sha256(json_as_written((folder / SEAL).read_bytes())).hexdigest()
+        again = say("这份清单启封过，又照原样封存；谁启封、为什么：tally journal")
+        reopened = any(noted.get("manifest") == value for noted in acts["reopened"])
+        yield PrintedValue(value, say("封存清单的校验值"), besides=again if reopened else None)
     with suppress(Problems):
         for number, line in enumerate(journal.read(folder), start=1):
             if journal.is_whole(line):
@@ -171,19 +175,27 @@ def _of_earlier_seals(record: Mapping[str, Any], folder: Path, known: set[str]) 
             content = json_as_written(path.read_bytes())
             value, same = sha256(content).hexdigest(), json.loads(content)["check_code"] == record["check_code"]
             if value in known:
-                changed, added = _since(json.loads(content), record, folder)
+                changed, added, gone = _since(json.loads(content), record, folder)
                 saved = tuple(name for name in changed if _merely_saved(json.loads(content), name, folder.parent))
                 changed = tuple(name for name in changed if name not in saved)
                 told = say("那以后重新保存过、内容没有变化的：{files}。{see}", files=saved, see=SEE_SIGNED)
                 kept = folder / REPLACED / json.loads(content)["check_code"]
                 yield PrintedValue(
-                    value, say("封存清单（启封以前）的校验值"), same, changed, added, told if saved else None, kept
+                    value,
+                    say("封存清单（启封以前）的校验值"),
+                    same,
+                    changed,
+                    added,
+                    told if saved else None,
+                    kept,
+                    gone,
                 )
 
 
 def _since(manifest: Mapping[str, Any], record: Mapping[str, Any], folder: Path) -> tuple[tuple[str, ...], ...]:
-    """Return the files that are not as a manifest lists them, and those it does not list. The record answers for its
-    inputs, the present manifest for what it lists alike, and the index of papers grows with them."""
+    """Return the files that are not as a manifest lists them, those it does not list, and those that were taken away.
+    The record answers for its inputs, the present manifest for what it lists alike, and the index of papers grows
+    with them."""
     root, listed = folder.parent, {file["path"]: file["sha256"] for file in manifest["files"]}
     answered = {f"{folder.name}/{paper_index.FILE}", *(entry["path"] for entry in record["inputs"])}
     answered |= {f"{folder.name}/{REPLACED}/{path.name}" for path in folder.glob(EARLIER_SEALS)}
@@ -193,7 +205,8 @@ def _since(manifest: Mapping[str, Any], record: Mapping[str, Any], folder: Path)
     there = sorted({*listed, *made_files(folder, root), *files_beside(root, folder), *elections_below(root)} - answered)
     kept = (path for path in there if path in listed and (root / path).is_file())
     changed = tuple(path for path in kept if journal.sha256(root / path) != listed[path])
-    return changed, tuple(path for path in there if path not in listed and path not in manifest.get("elections", ()))
+    added = tuple(path for path in there if path not in listed and path not in manifest.get("elections", ()))
+    return changed, added, tuple(path for path in there if path in listed and not (root / path).exists())
 
 
 def _merely_saved(manifest: Mapping[str, Any], name: str, root: Path) -> bool:

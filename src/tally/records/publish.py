@@ -26,6 +26,7 @@ RECOUNT = "recount.py"
 EARLIER_SCRIPTS = frozenset(  # SHA-256 of what earlier versions left beside their records
     {
         "82c697457a3ef31c76d39042f28ac30ba039c04d9af3bd644880cc7f9a0144db",
+        "f6bcef411c0cc0388ec792a41d8dfda4a5de625a7b707122a702d3c39cc4ce42",
     }
 )
 REPLACED = "replaced"

@@ -113,7 +113,9 @@ def parse_record(path: Path) -> tuple[dict[str, Any], bytes]:
 def _anew(path: Path) -> Message:
     """Say how to come by a record in place of one that is damaged."""
     if path.name == FILE and path.with_name(SEAL).is_file():
-        return say("从备份取回；没有备份的，在目录的副本里启封、重新计票：核验码与公布单相同，选票和结果就没有变")
+        return say(
+            "从备份取回；没有的，在目录的副本里启封，用 counted.zip 里的原件重新计票：核验码与公布单相同就没有变"
+        )
     if path.name == SEAL or path.suffix.lower() != ".json":
         return say("计票记录是 out/result.json；在选举目录里运行的，不用写文件名")
     return say("重新运行 tally count")

@@ -19,7 +19,8 @@ from tally.domain.frozen import frozen
 from tally.domain.installed import edition, version
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, error, errors_among, place, refuse, warning
-from tally.double_entry.entry import read_entry
+from tally.double_entry.agreed import fingerprint_of
+from tally.double_entry.entry import Entry, read_entry
 from tally.folder.election import FILE, read_election
 from tally.folder.previous import named_files
 from tally.folder.roster import ROSTER
@@ -219,18 +220,30 @@ def _moved_to(entry: Mapping[str, Any], root: Path) -> str:
     return ""
 
 
-def _ballots_by_kind(record: Mapping[str, Any], entry: Mapping[str, Any], beside: Path) -> tuple[Message, ...]:
-    """Say how many ballots of each kind an unchanged input holds; the record has only their sum, which nobody knows."""
+def _ballots_by_kind(
+    record: Mapping[str, Any], entry: Mapping[str, Any], beside: Path, changed: Path | None = None
+) -> tuple[Message, ...]:
+    """Say how many ballots of each kind an unchanged input holds; the record has only their sum, which nobody knows.
+
+    Of a file that was `changed` it is said only if each of its ballots is read as it was.
+    """
     with laid_out(record, beside) as kept, suppress(Problems):
         if kept is not None:
             election = as_collected(read_election(election_of(kept / "out" / RECORD, record)), record)
-            read = read_entry(election, [as_typed(entry, kept / entry["path"])], void_before_counting(election))
+            files = (kept / entry["path"], *([changed] if changed else []))
+            read, *now = (read_entry(election, [as_typed(entry, one)], void_before_counting(election)) for one in files)
+            if any(_fingerprints(election, one) != _fingerprints(election, read) for one in now):
+                return ()
             return tuple(
                 say("{count}张选票没有变化（{office}）", count=count, office=contest.office)
                 for contest in election.contests
                 if (count := sum(pile.ballots for pile in read.piles(contest)))
             )
     return ()
+
+
+def _fingerprints(election: Election, entry: Entry) -> list[str]:
+    return [fingerprint_of(pile, contest) for contest in election.contests for pile in entry.piles(contest)]
 
 
 def _changed_input(record: Mapping[str, Any], entry: Mapping[str, Any], file: Path, beside: Path) -> Problem:
@@ -248,7 +261,10 @@ def _changed_input(record: Mapping[str, Any], entry: Mapping[str, Any], file: Pa
     )
     if changes is None:
         return error("T607", entry["path"], say("文件与计票时的不同（SHA-256 不符）"), remedy)
-    return error("T607", entry["path"], say("计票以后改动过：{changes}", changes=listed(changes)), remedy)
+    found = say("计票以后改动过：{changes}", changes=listed(changes))
+    if kinds := _ballots_by_kind(record, entry, beside, file) if "ballots" in entry else ():
+        found = say("{found}。逐张读下来，{kinds}", found=found, kinds=kinds)
+    return error("T607", entry["path"], found, remedy)
 
 
 def recount(record: Mapping[str, Any], election: Path, files: Mapping[int, Path | None]) -> dict[str, Any]:

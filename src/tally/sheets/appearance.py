@@ -57,6 +57,15 @@ KINDS: Mapping[str, Message] = {
     "textless": say("不显示文字的数字格式"),
     "unchecked": say("没有验算的公式结果"),
 }
+_FORMS: Mapping[str, Message] = {  # as spreadsheet programs call them
+    "shrinkToFit": say("缩小字体填充"),
+    "strike": say("删除线"),
+    "u": say("下划线"),
+    "vertAlign": say("上标、下标"),
+    "readingOrder": say("文字方向"),
+    **dict.fromkeys(("horizontal", "vertical", "justifyLastLine"), say("对齐方式")),
+    **dict.fromkeys(("outline", "shadow", "condense", "extend"), say("字的特殊效果")),
+}
 _ONLY_NAMED = ("unknown:", "unread:", "unchecked:", "picture:", "table:", "coloured:", "textless:", "tight:")
 _WITHOUT_ROOM = ("cut:", "tight:")
 _GROWTH = 4  # by saving; what is stuffed beyond that is not let off for its size
@@ -110,9 +119,10 @@ def misleads(traits: Collection[str]) -> bool:
 
 def in_words(traits: Collection[str]) -> tuple[Message, ...]:
     """Name traits, kind by kind."""
-    named: dict[str, list[str]] = {}
+    named: dict[str, list[str | Message]] = {}
     for kind, _, which in (trait.partition(":") for trait in sorted(traits)):
-        named.setdefault(kind, []).append(which.strip())
+        inside = say("文件内部的 {name}", name=which.strip())
+        named.setdefault(kind, []).append(_FORMS.get(which, inside) if kind == "form" else which.strip())
     few = {kind: (*each[:_NAMED], "…") if each[_NAMED:] else tuple(each) for kind, each in named.items()}
     return tuple(say("{kind}“{which}”", kind=KINDS[kind], which=which) for kind, which in few.items())
 

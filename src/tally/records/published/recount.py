@@ -129,7 +129,7 @@ def sheets_of(path: Path, asked: str | None = None, mark: str = "") -> dict[str,
 def written(text: ElementTree.Element) -> str:
     """一格里的文字，可能分成几段；注音不算。"""
     runs = "".join(one.text or "" for one in (*text.iterfind("{*}t"), *text.iterfind("{*}r/{*}t")))
-    return re.sub("_x([0-9A-Fa-f]{4})_", lambda found: chr(int(found[1], 16)), runs)
+    return re.sub("_x([0-9A-Fa-f]{4})_", lambda found: chr(int(found[1], 16)), runs).replace("\r\n", "\n")
 
 
 def cells(sheet: ElementTree.Element, shared: list[str], mark: str) -> list[list[str]]:
@@ -144,7 +144,7 @@ def cells(sheet: ElementTree.Element, shared: list[str], mark: str) -> list[list
             if inline is not None or kind == "s":
                 value = shared[int(value)] if inline is None else written(inline)
             elif kind == "n" and value[-1:].isdigit():
-                value = repr(float(value)).removesuffix(".0")
+                value = repr(round(float(value), 6)).removesuffix(".0")  # 时间的末几位，各软件存得不同
             formula = cell.findtext("{*}f")  # 公式明天可能算出别的符号；TRUE 有的软件存成公式
             rows[-1] += [""] * (at - 1 - len(rows[-1])) + [value + mark * (formula not in (None, "TRUE()", "FALSE()"))]
     return rows

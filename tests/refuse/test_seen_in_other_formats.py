@@ -52,6 +52,7 @@ def an_ods(folder: Path, cell: str, after: str = "", row_style: str = "") -> Pat
 TEXT = '<table:table-cell table:style-name="{}" office:value-type="string"><text:p>{}</text:p></table:table-cell>'
 FIGURE = '<table:table-cell office:value-type="float" office:value="1"><text:p>{}</text:p></table:table-cell>'
 COMMENT = "<office:annotation><text:p>应为×</text:p></office:annotation><text:p>○</text:p>"
+IN_SPANS = COMMENT.replace("应为×", "<text:span>应为</text:span><text:span>×</text:span>")
 
 
 @pytest.mark.parametrize(
@@ -62,6 +63,7 @@ COMMENT = "<office:annotation><text:p>应为×</text:p></office:annotation><text
         (TEXT.format("white", "○"), "T802"),
         (FIGURE.format(""), "T802"),
         (TEXT.format("x", "○").replace("<text:p>○</text:p>", COMMENT), "T806"),
+        (TEXT.format("x", "○").replace("<text:p>○</text:p>", IN_SPANS), "T806"),
     ],
 )
 def test_an_ods_that_reads_otherwise_than_it_is_seen(cell: str, code: str, tmp_path: Path) -> None:

@@ -80,6 +80,7 @@ class _Content:
         self._row = Row(1, "")
         self._cell: Cell | None = None
         self._aside = 0  # how deep within something that no cell says itself
+        self._paragraph = 0  # how deep the open paragraph of a comment began; its words may stand in spans
         self._reading = self._commenting = False
         self._span = ""
         self._pages: dict[str, list[str]] = {}  # the lines of header and footer, by the style of the page
@@ -133,7 +134,9 @@ class _Content:
             self._commenting = True
         elif self._cell is not None and not self._commenting:  # charts are drawn too, and say nothing of a ballot
             self._cell.drawn = name != "draw:object" and (self._cell.drawn or name.startswith("draw:"))
-        self._reading = self._commenting and name == "text:p"
+        if self._commenting and name == "text:p" and not self._paragraph:
+            self._paragraph = self._aside
+        self._reading = bool(self._paragraph)
 
     def _start_inside(self, sheet: Sheet, name: str, attributes: dict[str, str]) -> None:
         if name == "table:table-column":
@@ -186,7 +189,8 @@ class _Content:
         if self._aside:
             self._aside -= 1
             self._commenting = self._commenting and self._aside > 0
-            self._reading = False
+            self._paragraph = self._paragraph if self._paragraph <= self._aside else 0
+            self._reading = bool(self._paragraph)
             return
         name = _short(long_name)
         if name == "style:master-page":

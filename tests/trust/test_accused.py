@@ -255,3 +255,31 @@ def test_the_script_knows_a_time_that_was_saved_with_fewer_digits(tmp_path: Path
     for time, status in ((46346.4236111111, 0), (46346.5, 1)):
         typed(time)
         assert recount(tmp_path) == status
+
+
+def test_a_saved_workbook_is_known_without_its_original(town: Path) -> None:
+    (town / "out/counted.zip").unlink()
+    saved(town / "ballots.xlsx")
+    assert answer(town, "verify")[0] == 0
+    a_workbook(town / "ballots.xlsx", {"党委委员": numbered(*reversed(TEN))})
+    assert "T607" in answer(town, "verify")[1]
+
+
+def test_rows_sorted_and_filtered_are_hidden_and_no_more(town: Path) -> None:
+    book = load_workbook(town / "ballots.xlsx")
+    sheet = book["党委委员"]
+    for first, last in zip(sheet[2], sheet[11], strict=True):
+        first.value, last.value = last.value, first.value
+    sheet.row_dimensions[5].hidden = True
+    book.save(town / "ballots.xlsx")
+    assert "计票以后改动过：5行 空→［隐藏］。逐张读下来，10张选票没有变化" in said(town)
+
+
+def test_an_earlier_code_is_answered_with_the_ballots_that_changed(town: Path) -> None:
+    assert "与现在的相比，党委委员 票号" in said(town, earlier(town).parent.name)
+
+
+def test_a_damaged_line_of_the_journal_sets_no_clock_back(town: Path) -> None:
+    journal = town / "out/journal.jsonl"
+    journal.write_bytes(journal.read_bytes()[:-40])
+    assert "T922" not in answer(town, "journal", "--check")[1]

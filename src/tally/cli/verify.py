@@ -65,6 +65,7 @@ def _is_path(word: str) -> bool:
 
 def _confirm(console: Console, words: Sequence[str], values: Sequence[PrintedValue]) -> list[Problem]:
     """Say of each value typed what it is of; return a problem (T861) for one that is of nothing here."""
+    from tally.records.ballot_changes import changed_ballots
     from tally.records.printed_values import named
     from tally.records.vote_chain import seen_from
 
@@ -82,13 +83,19 @@ def _confirm(console: Console, words: Sequence[str], values: Sequence[PrintedVal
             problems.append(error("T862", typed, found, remedy))
         elif not value.current:
             found = say("这是从前的{what}，后来重新计过票", what=value.what)
+            if value.kept and (since := changed_ballots(value.kept)):
+                found = say("{found}。与现在的相比，{changes}", found=found, changes=since)
             line = f"tally diff {seen_from(value.kept, Path.cwd())}" if value.kept else "tally diff"
             remedy = say(
                 "签了字的仍然算数，除非后来又签发了新的公布单（D22）：上面写着改了哪张票；逐处列出：{line}", line=line
             )
             problems.append(error("T862", typed, found, remedy))
         elif files := (*value.changed, *value.added):
-            found = say("这是{what}；那次封存以后增加、改动或重新保存过的有：{files}", what=value.what, files=files)
+            more = say("{changes}等{count}处", changes=files[:_NAMED], count=len(files))
+            named_files = more if files[2 * _NAMED :] else files
+            found = say(
+                "这是{what}；那次封存以后增加、改动或重新保存过的有：{files}", what=value.what, files=named_files
+            )
             remedy = say("这些文件要有新签的封存单（D16）才算数；谁启封、为什么：tally journal")
             problems.append(
                 error("T862", typed, found, remedy) if value.changed else warning("T862", typed, found, remedy)

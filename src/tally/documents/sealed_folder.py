@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
@@ -43,6 +44,11 @@ def seal_findings(
     another = json.loads(read_manifest(folder)).get("check_code") != record["check_code"]
     if another or any(map(_prints_otherwise, problems)):  # a paper may be as printed now, and not as it was sealed
         fine = set()
+    saved = {f"{folder.name}/{problem.place}" for problem in papers if problem.code == "T860"} - fine
+    uncompared = say("封存以后保存过，字与现在打印的相同；打印用的文件也变了，不能担保与封存时相同")
+    problems = tuple(
+        replace(one, found=uncompared) if one.code == "T635" and one.place in saved else one for one in problems
+    )
     told = (
         warning("T635", problem.place, say("文件重新保存过，内容没有变化"), SEE_SIGNED)
         if problem.code == "T635" and problem.place in fine

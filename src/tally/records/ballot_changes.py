@@ -32,6 +32,7 @@ from tally.records.succession import succession
 from tally.records.verify import as_collected, inputs_of
 from tally.records.warned import looking_otherwise
 
+_IN_A_LINE = 5  # ballots
 _GIVEN = {"entitled", "present", "seats", "printed", "issued", "collected"}  # figures that no mark changes
 Row = tuple[Message | str, tuple[Message, ...], int]  # its name, what was changed, how many of its ballots were not
 
@@ -137,6 +138,16 @@ def files_changed(old: Mapping[str, Any], new: Mapping[str, Any]) -> list[str]:
     before = {file["path"]: file["sha256"] for file in old["inputs"]}
     after = {file["path"]: file["sha256"] for file in new["inputs"]}
     return sorted(path for path in {**before, **after} if before.get(path) != after.get(path))
+
+
+def changed_ballots(kept: Path) -> tuple[Message, ...]:
+    """Return how the ballots of the replaced record in a folder differ from the present ones, contest by contest;
+    nothing where that cannot be told, or not in a line."""
+    with suppress(Problems):
+        out = kept.parents[1]
+        found = ballot_changes(read_record(kept / FILE), kept, read_record(out / FILE), out) or ()
+        return tuple(one.sentence for one in found) if sum(len(one.ballots) for one in found) <= _IN_A_LINE else ()
+    return ()
 
 
 def corrections(folder: Path, record: Mapping[str, Any], *, superseded: int = 0) -> tuple[Message, ...]:

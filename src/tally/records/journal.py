@@ -180,7 +180,7 @@ def check(lines: Sequence[Line], expected: str = "", codes: Sequence[str] = ()) 
         elif line.get("previous") != previous:
             found = say("这一行接不上前一行：中间缺行、插入了行，或顺序被换")
             problems.append(error("T631", where, found, say("与打印件或备份的日志逐行对照")))
-        if (time := str(line.get("utc", ""))) < clock:
+        if (time := str(line.get("utc", "")) if is_whole(line) else clock) < clock:
             problems.append(warning("T922", where, say("时间早于前一行：计算机的时钟被往回拨过"), say("核对时钟")))
         if (details := line.get("details")) and isinstance(details, dict) and details.get("late"):
             problems.append(_noted_late(where, str(details.get("check_code"))))

@@ -89,8 +89,10 @@ def changed_since(entry: Mapping[str, Any], now: Path, beside: Path) -> tuple[Ce
             before = _formulas(then)
             old, new = _cells(then, now, computed=_without_result(then, before), daily=of_the_day(before))
             changes = tuple(_changes(old, new))
-            if entry["role"] in ("ballots", "second") and _rows(old) == _rows(new):
-                changes = ()  # sorted otherwise they are the same ballots
+            if entry["role"] in ("ballots", "second") and _rows(old) == _rows(
+                new
+            ):  # the same ballots, sorted otherwise
+                changes = tuple(one for one in changes if HIDDEN in (one.old, one.new))
             after = {at: text if at in before else FORMULA for at, text in _formulas(now).items()}
             told = tuple(_changes(_beside(then, before), _beside(now, after), say("没有")))
         except (*BROKEN, KeyError, Problems, ParseError):
@@ -194,7 +196,7 @@ def _beside(path: Path, computed: Mapping[Cell, Message | str]) -> dict[Message 
 def _rows(cells: Mapping[str, Message]) -> Counter[tuple[tuple[str, str], ...]]:
     """Return how often each row stands in a workbook, whatever its place."""
     rows: dict[str, list[tuple[str, str]]] = {}
-    for at, text in cells.items():
+    for at, text in ((at, text) for at, text in cells.items() if text != HIDDEN):
         column = at.rstrip("0123456789")
         rows.setdefault(at.removeprefix(column) + column.rpartition("!")[0], []).append((column, str(text)))
     return Counter(tuple(sorted(row)) for row in rows.values())

@@ -62,6 +62,7 @@ POSING = (
     "tally",
     "certutil",
 )  # Windows runs what lies in the folder before the program of that name
+_TYPED_BY_HAND = 1 << 18  # bytes
 SAMPLE = "audit-sample.xlsx"  # filled in after sealing
 ELECTION = "election.toml"
 NEVER_LISTED = (journal.FILE, journal.LOCK)
@@ -180,6 +181,7 @@ def _manifest(folder: Path, root: Path) -> dict[str, Any]:
     printed = {f"{folder.name}/{name}" for name in (*papers_of_a_count(folder), *papers_before(folder), PROOF)}
     opened = (beside | made | own) - inputs - printed  # of inputs the originals are kept, papers are printed again
     paths = sorted(inputs | own | made | {path for path in beside if PurePath(path).name != SAMPLE})
+    opened |= {path for path in inputs if (root / path).stat().st_size <= _TYPED_BY_HAND}  # should counted.zip be lost
     return {
         "schema": 1,
         "title": record["election"]["title"],
@@ -226,7 +228,7 @@ def files_beside(root: Path, folder: Path) -> Iterator[str]:
 
 def elections_below(root: Path) -> list[str]:
     """Return the folders of other elections in that of an election: rehearsals, the votes that follow."""
-    return sorted(_below(file.parent, root) for file in root.rglob(ELECTION) if file.parent != root)
+    return sorted(_below(file.parent, root) for file in root.rglob(ELECTION) if file.parent not in (root, root / "out"))
 
 
 def _below(file: Path, root: Path) -> str:

@@ -60,8 +60,8 @@ def check_seal(folder: Path, election: Path, public: Path | None = None) -> tupl
         elif journal.sha256(file) == sha256:
             continue
         elif _is_the_same_text(file, sha256) or (
-            changed_since(inputs[path], file, folder) == ()
-            if path in inputs
+            not changes
+            if path in inputs and (changes := changed_since(inputs[path], file, folder)) is not None
             else manifest.get("shown", {}).get(path) == shown_digest(file) != ""
         ):
             see = SEE_ORIGINAL if path in inputs else SEE_SIGNED

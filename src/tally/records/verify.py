@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import hashlib
+import json
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
@@ -19,8 +20,8 @@ from tally.domain.frozen import frozen
 from tally.domain.installed import edition, version
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, error, errors_among, place, refuse, warning
-from tally.double_entry.agreed import fingerprint_of
-from tally.double_entry.entry import Entry, read_entry
+from tally.double_entry.compare import compare
+from tally.double_entry.entry import read_entry
 from tally.folder.election import FILE, read_election
 from tally.folder.previous import named_files
 from tally.folder.roster import ROSTER
@@ -33,7 +34,7 @@ from tally.records.originals import laid_out, original
 from tally.records.partial import remark_of
 from tally.records.plain_words import place_words, value_words
 from tally.records.publish import out_folder
-from tally.records.saved_again import SEE_ORIGINAL, changed_since, dressed_since, listed
+from tally.records.saved_again import SEE_ORIGINAL, SEE_SIGNED, changed_since, dressed_since, listed, shown_digest
 from tally.records.store import FILE as RECORD
 from tally.records.store import as_typed, changed, leads_out, parse_record
 from tally.records.vote_chain import outdated_problems
@@ -232,7 +233,7 @@ def _ballots_by_kind(
             election = as_collected(read_election(election_of(kept / "out" / RECORD, record)), record)
             files = (kept / entry["path"], *([changed] if changed else []))
             read, *now = (read_entry(election, [as_typed(entry, one)], void_before_counting(election)) for one in files)
-            if any(_fingerprints(election, one) != _fingerprints(election, read) for one in now):
+            if any(compare(election, read, one).differences for one in now):
                 return ()
             return tuple(
                 say("{count}张选票没有变化（{office}）", count=count, office=contest.office)
@@ -242,8 +243,11 @@ def _ballots_by_kind(
     return ()
 
 
-def _fingerprints(election: Election, entry: Entry) -> list[str]:
-    return [fingerprint_of(pile, contest) for contest in election.contests for pile in entry.piles(contest)]
+def _shows_as_sealed(entry: Mapping[str, Any], file: Path, beside: Path) -> bool:
+    """Whether an input shows what the manifest says it did, which tells where its original is lost."""
+    with suppress(OSError, ValueError, LookupError, TypeError, RecursionError):
+        return bool(json.loads((beside / SEAL).read_bytes())["shown"][entry["path"]] == shown_digest(file) != "")
+    return False
 
 
 def _changed_input(record: Mapping[str, Any], entry: Mapping[str, Any], file: Path, beside: Path) -> Problem:
@@ -253,6 +257,8 @@ def _changed_input(record: Mapping[str, Any], entry: Mapping[str, Any], file: Pa
         same = say("文件重新保存过，{kinds}", kinds=kinds) if kinds else say("文件重新保存过，内容没有变化")
         return warning("T860", entry["path"], but_for(same, dressed_since(entry, file, beside)), SEE_ORIGINAL)
     if original(entry["path"], entry["sha256"], beside) is None:
+        if _shows_as_sealed(entry, file, beside):
+            return warning("T860", entry["path"], say("文件重新保存过，内容没有变化"), SEE_SIGNED)
         found = say("文件与计票时的不同（SHA-256 不符）；没有原样留存的原件，分不清是改过，还是只重新保存过")
         remedy = say("从备份取回；没有备份的，选票与封存的验算表 proof.xlsx 逐张对照；确需改动的，重新计票并说明更正")
         return error("T607", entry["path"], found, remedy)

@@ -312,7 +312,7 @@ def as_counted(entry: Part, folder: Path, kept: Path) -> tuple[Path | None, str]
     files = [one for one in (now, kept / inside, kept / "counted" / inside) if one.is_file()]  # 或连文件夹重新压缩过
     same = [one for one in files if hashlib.sha256(one.read_bytes()).hexdigest() == entry["sha256"]]
     if not same or same[0] == now:
-        return (now, "") if same else (None, f"文件 {name} 没有找到，或与计票时的不同")
+        return now if now.is_file() else None, "" if same else f"文件 {name} 没有找到，或与计票时的不同"
     if not now.is_file() and entry["role"] == "previous":
         print(f"此前那次投票的记录 {name} 没有一起拷来：这里只复核这一次")
         return same[0], ""

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 from pathlib import Path
 
 from tally.ballots.ballot_sheet import Reading, read_as, read_part, read_sheet, setting_of
@@ -12,7 +13,7 @@ from tally.ballots.layouts.layout import Part, is_of
 from tally.ballots.layouts.tally_blocks import is_sum
 from tally.ballots.layouts.tally_sheet import without_sums
 from tally.ballots.own_words import headless, other_cover
-from tally.ballots.remarks import Pile, notes_aside
+from tally.ballots.remarks import Pile, notes_aside, says_void, speaks_of_ballots
 from tally.ballots.routine_words import own_names
 from tally.ballots.rulings import holds_rulings, looks_like_rulings
 from tally.ballots.set_apart import beside_numbers
@@ -27,6 +28,7 @@ from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, Severity, error, errors_among, info, place
 from tally.names.normalise import normalise
 from tally.sheets.grid import Grid
+from tally.sheets.misleading import noted
 from tally.sheets.parquet import COLUMNAR, ColumnFile, sha256_of
 from tally.sheets.paths import SheetPath, shown_path
 from tally.sheets.stored import StoredWorkbook
@@ -118,6 +120,11 @@ def read_workbook(
     )
 
 
+def _worded(grid: Grid) -> dict[tuple[int, int], str]:
+    """Return the boxes with words in them; a picture beside the ballots is an emblem."""
+    return {at: text for at, text in grid.shapes.items() if speaks_of_ballots(text) or says_void(text)}
+
+
 def _aside(reading: Reading, election: Election) -> list[Problem]:
     """Return what stands against the count in sheets that hold no ballots: rulings under another name (T511), ballots
     taken back (T509); and notes that speak of votes (T857, T878, T879, T885, T887)."""
@@ -133,11 +140,14 @@ def _aside(reading: Reading, election: Election) -> list[Problem]:
                 unread_words(grid, piles, election.contests, own=own, apart=apart) if reading.piles else []
             )
             problems += stray_names(grid, reading.piles, election.contests) if not reading.refused else ()
-            problems += headless(grid, election) if piles else ()
+            problems += (
+                (*headless(grid, election), *noted(replace(grid, comments={}, shapes=_worded(grid)))) if piles else ()
+            )
             if grid.sheet == COVER:
                 problems += [*other_cover(grid, election)] or against_cover(grid, piles, election)
     for grid in (*reading.aside, *reading.figures):
-        problems += other_result(grid, reading.piles, election) if grid.sheet != COVER else ()
+        told = any(one.code == "T857" and one.place == grid.place() for one in reading.problems)
+        problems += () if told else other_result(grid, reading.piles, election)
     return problems
 
 

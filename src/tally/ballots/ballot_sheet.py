@@ -8,6 +8,7 @@ from dataclasses import dataclass, field, replace
 import numpy as np
 
 from tally.ballots.form_answers import doubtful_answers
+from tally.ballots.hand_figures import may_sum_up
 from tally.ballots.hand_results import more_void
 from tally.ballots.layouts.arranging import within
 from tally.ballots.layouts.layout import Part, Setting, is_of
@@ -88,7 +89,7 @@ def read_sheet(
             return not grid.rows
         parts = [Part(contest, "matrix", grid) for contest in named]
     reading.known = True
-    reading.figures += [whole] if parts[0].tallied or said or parts[0].layout == "transposed" else []
+    reading.figures += [whole] if parts[0].tallied or said or may_sum_up(whole) else []
     reading.problems += said
     if not grid.visible and any(part.contest.id not in skip for part in parts):
         reading.problems.append(_hidden_sheet(shown, name))

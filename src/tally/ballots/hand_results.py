@@ -7,30 +7,30 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Sequence
+from decimal import Decimal
 from itertools import permutations
 from operator import eq
 
 import numpy as np
 
+from tally.ballots.hand_figures import UNSAID, noted_for_each
 from tally.ballots.headings import folded
 from tally.ballots.layouts.layout import kind_of
 from tally.ballots.own_words import most_ballots, on_cover
-from tally.ballots.remarks import Cell, Flags, Pile
+from tally.ballots.remarks import Flags, Pile
 from tally.domain.count import AnyPile, Tallied, ahead
 from tally.domain.election import Contest, Election
 from tally.domain.legend import Mark
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
-from tally.names.normalise import name_key
 from tally.sheets.annotations import is_total
 from tally.sheets.grid import Grid
 
 Bounds = tuple[list[int], list[int]]
 _VOTES = frozenset({"得票", "得票数", "票数", "总票数"})
 _FIGURE = regex(r"\d{1,9}票?")
-_ROWS = 100
-_NAME = 20  # characters
+_SHARE = regex(r"[0-9]{1,3}(\.[0-9]{1,20})?%?")
 _REMEDY = say("对照选票，看是手工数错了，还是录错了；已经裁定的，不用改")
 
 
@@ -77,51 +77,13 @@ def against_cover(cover: Grid, piles: Sequence[Pile], election: Election) -> Ite
 
 
 def other_result(grid: Grid, piles: Sequence[AnyPile], election: Election) -> Iterator[Problem]:
-    """Warn where a column beside the candidates' names has them in another order, or elects others (T857)."""
-    keys = {name_key(text) for text in grid.words_within(_ROWS) if len(text) <= _NAME}
+    """Warn where what a sheet notes for each candidate has them in another order, or elects others (T857)."""
     for pile in piles if "预选" not in grid.sheet else ():
         contest = election.contest(pile.contest)
-        if all(who.key in keys for who in contest.candidates) and pile.ballots >= most_ballots(contest, election):
-            bounds = _approvals(pile, contest)
-            for cell, texts in (*_beside_names(grid, contest), *_under_names(grid, contest)):
-                if found := _against(folded(grid.text(*cell)), texts, bounds, contest, election):
-                    yield warning("T857", grid.place(*cell), found, _REMEDY)
-                    break
-
-
-def _beside_names(grid: Grid, contest: Contest) -> Iterator[tuple[Cell, list[str]]]:
-    """Yield the columns to the right of a list of all candidates: where the heading is, and what each has there."""
-    rows, lines = _at_the_ends(grid.rows), list[int]()
-    for column in _at_the_ends(grid.columns):
-        texts = [grid.text(row, column) for row in rows]
-        keys = [name_key(text[:_NAME]) for text in texts]
-        if all(keys.count(who.key) == 1 for who in contest.candidates):
-            lines = [keys.index(who.key) for who in contest.candidates]
-        elif any(kind_of(text) == "person" for text in texts):  # another list begins
-            lines = []
-        elif lines:
-            above = (row for row in range(min(lines)) if texts[row].strip() and not texts[row].isdecimal())
-            yield (rows[max(above, default=0)], column), [texts[line].strip() for line in lines]
-
-
-def _under_names(grid: Grid, contest: Contest) -> Iterator[tuple[Cell, list[str]]]:
-    """Yield the rows of figures that stand in the candidates' columns, an empty row apart from the ballots: where
-    their label is, and what each has there."""
-    columns: list[int] = []
-    apart = False
-    for row in _at_the_ends(grid.rows):
-        texts = [text.strip() for text in grid.row_texts(row)[:_ROWS]]
-        keys = [name_key(text[:_NAME]) for text in texts]
-        if all(keys.count(who.key) == 1 for who in contest.candidates):
-            columns = [keys.index(who.key) for who in contest.candidates]
-        elif apart and columns and all(_FIGURE.fullmatch(texts[column]) for column in columns):
-            yield (row, 0), [texts[column] for column in columns]
-        apart = apart or (bool(columns) and not any(texts))
-
-
-def _at_the_ends(lines: int) -> list[int]:
-    """Return the first and the last of a sheet's rows or columns: people sum up before the ballots, or behind them."""
-    return sorted({*range(min(lines, _ROWS)), *range(max(0, lines - _ROWS // 2), lines)})
+        for cell, texts in noted_for_each(grid, contest) if pile.ballots >= most_ballots(contest, election) else ():
+            if found := _against(folded(grid.text(*cell)), texts, _approvals(pile, contest), contest, election):
+                yield warning("T857", grid.place(*cell), found, _REMEDY)
+                break
 
 
 def _against(
@@ -129,7 +91,16 @@ def _against(
 ) -> Message | None:
     """Say what a column has against the ballots. Votes are known by their heading, or because most of them agree."""
     names, (least, most) = [who.name for who in contest.candidates], bounds
+    if UNSAID in texts:  # figures far from those typed are a team's
+        said = [
+            int(text[:-1]) if text[:-1].isdecimal() and text[-1] == "票" else low
+            for text, low in zip(texts, least, strict=True)
+        ]
+        near = all(10 * abs(one - low) <= low for one, low in zip(said, least, strict=True))
+        return _against("得票", [*map(str, said)], bounds, contest, election) if near else None
     noted = [int(text.removesuffix("票")) for text in texts if _FIGURE.fullmatch(text)]
+    if re.fullmatch("(得票|赞成|同意)率.{0,3}", heading) and all(map(_SHARE.fullmatch, texts)):
+        return _other_order([Decimal(text.removesuffix("%")) for text in texts], bounds, names)
     if len(noted) < len(texts):
         elected = ("当选", "是", "√") if "当选" in heading and "候选" not in heading else ("当选",)
         return _other_elected([text in elected for text in texts], texts, bounds, names)
@@ -137,7 +108,7 @@ def _against(
         noted = [-rank for rank in noted]
     else:
         typed = [min(max(got, low), high) for got, low, high in zip(noted, least, most, strict=True)]
-        adds_up = is_total(heading) and 10 * abs(sum(noted) - sum(typed)) <= sum(typed)
+        adds_up = (is_total(heading) or texts[0].endswith("票")) and 10 * abs(sum(noted) - sum(typed)) <= sum(typed)
         headed = heading in _VOTES or kind_of(heading) == "approve" or adds_up
         of_all = 4 * sum(noted) > 3 * sum(typed)  # and not of one team
         if not (headed and of_all) and 2 * sum(map(eq, noted, typed)) <= len(names):
@@ -146,6 +117,11 @@ def _against(
         for at in sorted(_ahead(noted, contest, present) ^ _ahead(typed, contest, present)):
             if noted[at] != typed[at]:
                 return say("这里{name}是{noted}票，录入的是{typed}票", name=names[at], noted=noted[at], typed=least[at])
+    return _other_order(noted, bounds, names)
+
+
+def _other_order(noted: Sequence[int | Decimal], bounds: Bounds, names: Sequence[str]) -> Message | None:
+    least, most = bounds
     for one, other in permutations(range(len(names)), 2):
         if noted[one] > noted[other] and most[one] < least[other]:
             return say("这里{one}的票比{other}多，录入的选票正相反", one=names[one], other=names[other])

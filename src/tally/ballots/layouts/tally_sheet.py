@@ -45,7 +45,7 @@ def tally_sheet(grid: Grid, contests: Sequence[Contest], setting: Setting) -> li
         if any(pile.name == place(setting.name, label) for pile in piles):
             said.append(_team_again(grid, block, label))
         piles += [pile] if pile else []
-        said += problems
+        said += problems or _other_sum(grid, block)
     lost = _outside(grid, blocks, [contest for contest, _, _ in found.values()])
     return [
         Part(contest, "tally-sheet", tallied=tuple(piles), problems=(*dict.fromkeys(said), *lost, _unseen(grid)))
@@ -108,6 +108,22 @@ def _only_votes(grid: Grid, row: int, person: int) -> Problem:
         say("录入逐张选票；或用计票单：表头写 候选人姓名、赞成、不赞成、弃权，再写明每组领回、有效、无效几张"),
         "I2",
     )
+
+
+def _other_sum(grid: Grid, block: Block) -> list[Problem]:
+    """Warn where a row 合计 under the people nearly adds up their approvals (T857): one of them was mistyped."""
+    person, column = block.columns["person"], block.columns.get("approve")
+    added = 0
+    for row in range(block.row + 1, min(block.end + 2, grid.rows)) if column is not None else ():
+        text = grid.text(row, column or 0).strip()
+        figure = int(text) if text.isdecimal() and len(text) < 10 else 0
+        if is_sum(grid.text(row, person)):
+            if figure != added and 20 * abs(figure - added) <= added and not grid.formulas:
+                found = say("合计写的是{told}，上面各人的赞成票加起来是{total}", told=figure, total=added)
+                return [warning("T857", grid.place(row, column), found, say("对照签了字的计票单，改正抄错的数"))]
+            break
+        added += figure
+    return []
 
 
 def _filled(grid: Grid, block: Block) -> bool:

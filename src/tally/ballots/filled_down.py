@@ -56,7 +56,7 @@ def filled_down(marks: Marks) -> Filled | None:
     if at and at_an_end and not _mixed(marks[at - 1], first, last):
         return None
     others = np.delete(marks, np.s_[first:last], axis=1)
-    if in_heaps(others, at, 3) or _gathered(others, at) or _beyond_chance(others):
+    if in_heaps(others, at, 4) or _gathered(others, at) or _beyond_chance(others):
         return None
     return Filled(first, last, at - 1 if at else None)
 
@@ -141,7 +141,7 @@ def in_heaps(marks: Marks, own: int, spreads: int) -> bool:
 
 
 def _gathered(marks: Marks, own: int) -> bool:
-    """Whether a pile too small to show it by three spreads is sorted all the same: one of its series has more equal
+    """Whether a pile too small to show it by four spreads is sorted all the same: one of its series has more equal
     neighbours than usual, and is half the way from mixed to sorted."""
     for at, series in enumerate([_patterns(marks), *marks.astype(np.int64)]):
         ballots, counts = len(series), np.bincount(series)
@@ -162,9 +162,14 @@ def is_sorted(series: Series, spreads: int) -> bool:
 
 
 def _mixed(column: Marks, first: int, last: int) -> bool:
-    """Whether each mark of a stretch is on a fifth of the other ballots too; else somebody may have sorted by them."""
+    """Whether each mark of a stretch is on a fifth of the other ballots too, or on several here and there; else
+    somebody may have sorted by them."""
     others = np.delete(column, np.s_[first:last])
-    return all(5 * np.count_nonzero(others == mark) >= len(others) for mark in np.unique(column[first:last]))
+    apart = others[np.concatenate([others[:1] == others[:1], others[1:] != others[:-1]])]
+    return all(
+        5 * np.count_nonzero(others == mark) >= len(others) or np.count_nonzero(apart == mark) >= _SHORTEST
+        for mark in np.unique(column[first:last])
+    )
 
 
 def told_of_filling(grid: Grid, headings: Headings, rows: Sequence[int], marks: Marks) -> list[Problem]:

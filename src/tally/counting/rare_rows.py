@@ -2,8 +2,9 @@
 
 Each ballot that repeats the one of so many rows before is as surprising as its pattern is rare among the others. The
 surprise of a stretch is shared out among all places and lengths that it might have had, half of it among the two places
-that slips prefer: right below the original, and in the same rows of another team's file. What is left reaches a
-thousand in fewer than one honest count of a thousand. Whole numbers decide.
+that slips prefer: right below the original, and in the same rows of another team's file. That is cautious many
+times over: what is left reaches twenty in fewer than one honest count of two thousand (`make copies` measures it).
+Whole numbers decide.
 """
 
 from __future__ import annotations
@@ -17,11 +18,12 @@ from math import prod
 import numpy as np
 
 from tally.ballots.filled_down import is_sorted
-from tally.counting.pasted_twice import SAID_ONCE_IN, Pasted
+from tally.counting.pasted_twice import Pasted
 from tally.counting.patterns import Order
 from tally.counting.similar_piles import windows
 
 _SHORTEST = 4  # ballots
+_SURPRISE = 20
 _KINDS = 3  # of patterns in the first of them; fewer are heaps, or rows dragged down
 _LOOKED_AT = 4  # earlier places of the same rows; more have only rows that are common
 
@@ -48,7 +50,7 @@ def rare_rows(piles: Sequence[Order], among: int = 1) -> Pasted | None:
         own = Counter(marks[starts[homes[1]] : starts[homes[1] + 1]]) - Counter(copy)  # a team may have its own mind
         whole, size = Counter(rest), max(own.total(), 1)
         honest = prod(max(whole[one] * size, own[one] * len(rest)) for one in told)
-        beyond = (len(rest) * size) ** len(told) > SAID_ONCE_IN * among * places * lengths * honest
+        beyond = (len(rest) * size) ** len(told) > _SURPRISE * among * places * lengths * honest
         if beyond and not is_sorted(np.unique(rest, return_inverse=True)[1], 3):
             return again
     return None

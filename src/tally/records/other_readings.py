@@ -41,7 +41,7 @@ def other_readings(canvass: Canvass, record: Mapping[str, Any]) -> Iterator[Prob
     yield from _other_settings(printed, record)
     for result in canvass.results:
         if result.count is not None:
-            votes = _votes(result.count)
+            votes = votes_of(result.count)
             yield from _by_position(result, votes, printed)
             yield from _other_attendance(result, votes, printed, record["attendance"]["present"])
 
@@ -49,16 +49,17 @@ def other_readings(canvass: Canvass, record: Mapping[str, Any]) -> Iterator[Prob
 def withheld_approvals(canvass: Canvass) -> Iterator[Problem]:
     """Warn of deciding approvals that were withheld (T888)."""
     for result in canvass.results:
-        yield from _withheld(result, _votes(result.count)) if result.count is not None else ()
+        yield from _withheld(result, votes_of(result.count)) if result.count is not None else ()
 
 
-def _votes(count: Count) -> Votes:
+def votes_of(count: Count) -> Votes:
+    """Return the approvals of the candidates, by index, and of those written in, by key."""
     votes: Votes = Counter({at: figures.approve for at, figures in enumerate(count.candidates)})
     votes.update(count.write_ins)
     return votes
 
 
-def _concerned(result: ContestResult, votes: Votes, other: Votes, need: int | None = None) -> tuple[str, ...]:
+def concerned(result: ContestResult, votes: Votes, other: Votes, need: int | None = None) -> tuple[str, ...]:
     """Return whose election depends on which figures are right."""
     bar = result.need or 1
     people = ahead(votes, result.places, bar) ^ ahead(other, result.places, need or bar)
@@ -69,7 +70,7 @@ def _withheld(result: ContestResult, votes: Votes) -> Iterator[Problem]:
     for why, (what, remedy) in _WITHHELD.items():
         ballots = [(pile, one) for pile in result.piles for one in pile.withheld if one.why == why and one.people]
         if ballots and (
-            names := _concerned(result, votes, votes + Counter(who for _, one in ballots for who in one.people))
+            names := concerned(result, votes, votes + Counter(who for _, one in ballots for who in one.people))
         ):
             for where in dict.fromkeys(pile.name for pile, _ in ballots):
                 numbers = in_short([*dict.fromkeys(one.number for pile, one in ballots if pile.name == where)])
@@ -92,7 +93,7 @@ def _by_position(result: ContestResult, votes: Votes, printed: Printed) -> Itera
             where = where or pile.name
             for headed, meant in zip(sheet, ballot, strict=True):
                 other[meant] += pile.count.candidates[headed].approve - pile.count.candidates[meant].approve
-    if where and (people := _concerned(result, votes, other)):
+    if where and (people := concerned(result, votes, other)):
         found = say("各列的顺序与选票上的不同；要是照位置录的，关系到{names}是否当选", names=people)
         yield warning("T219", where, found, say("拿几张原票对照：照位置录的，改正表头；照姓名录的，不用改"))
 
@@ -103,7 +104,7 @@ def _other_attendance(result: ContestResult, votes: Votes, printed: Printed, pre
         if (
             isinstance(noted, int)
             and result.need == present // 2 + 1
-            and _concerned(result, votes, votes, noted // 2 + 1)
+            and concerned(result, votes, votes, noted // 2 + 1)
         ):
             found = say("这里写实到{noted}名，计票按{present}名，过半数的人不同", noted=noted, present=present)
             yield warning("T869", f"{OUT}/{paper}", found, say("对照签了字的清点人数报告单，核对 present"))

@@ -19,6 +19,7 @@ from tally.folder.roster import ROSTER
 from tally.records.other_readings import other_readings, withheld_approvals
 from tally.records.superseded import superseded
 from tally.records.unfinished_settings import unfinished_settings, without_effect
+from tally.records.unlike_piles import unlike_piles
 
 
 def second_thoughts(
@@ -26,7 +27,7 @@ def second_thoughts(
 ) -> list[Problem]:
     """Warn of names near others (T269), of other versions of the files (T873) and, where nobody has said how many
     ballots there are, of those that seem to be missing (T872); of numbers that run on from file to file and
-    overlap (T355); of `withheld_approvals` and `other_readings`."""
+    overlap (T355); of `withheld_approvals`, `unlike_piles` and `other_readings`."""
     election = canvass.election
     files = [*dict.fromkeys(file["path"] for file in record["inputs"] if file["role"] in ("ballots", "second"))]
     problems = [
@@ -36,6 +37,7 @@ def second_thoughts(
         *_equal_sheets(canvass),
     ]
     problems += (*_noted_on_the_roster(canvass), *misspelt_candidates(canvass), *withheld_approvals(canvass))
+    problems += unlike_piles(canvass)
     if not trial:
         problems += (*other_readings(canvass, record), *unfinished_settings(election, record))
         problems += without_effect(election, record)

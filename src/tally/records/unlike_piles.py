@@ -1,0 +1,84 @@
+"""One pile unlike all others in a figure that decides a seat (与其余各摞不同的一摞).
+
+Whatever went wrong in one team's file, if it matters, shows in that team's figures. Piles out of one box differ by the
+hypergeometric law, which is reckoned exactly. Piles of several boxes may differ honestly: so it is only asked, and only
+where others would be elected had the pile been like the rest.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator
+from math import comb
+
+from tally.counting.canvass import Canvass, ContestResult, Pile
+from tally.counting.exchanged import ONCE_IN
+from tally.domain.ballot import VoidReason
+from tally.domain.count import Count
+from tally.domain.message import say
+from tally.domain.problem import Problem, warning
+from tally.records.other_readings import concerned, votes_of
+
+_MOST = 4096  # ballots that people would look through again
+_NEAR_THE_LINE = 4  # candidates whose figures may decide
+_TOLD = ("T880", "T881", "T883", "T322")
+_REMEDY = say("抽几张票对照这一摞的表头和各列；录错的改正；没有错，或本来就是另一个票箱的，不用改")
+
+
+def unlike_piles(canvass: Canvass) -> Iterator[Problem]:
+    """Ask about one pile of each contest whose approvals of somebody, or whose overvotes, are beyond chance (T880)."""
+    if not any(remark.code in _TOLD for remark in canvass.remarks):
+        for result in canvass.results:
+            if (whole := result.count) and len(result.piles) > 1 and whole.ballots <= _MOST:
+                asked = (
+                    one for pile in result.piles for ask in (_approvals, _overvotes) for one in ask(result, whole, pile)
+                )
+                yield from filter(None, [next(asked, None)])
+
+
+def _approvals(result: ContestResult, whole: Count, pile: Pile) -> Iterator[Problem]:
+    votes, own, others = votes_of(whole), pile.count.valid, whole.valid - pile.count.valid
+    here, tries = votes_of(pile.count), 2 * _NEAR_THE_LINE * len(result.piles)
+    apart = {who: here[who] for who in votes if _is_beyond_chance(here[who], own, votes[who], whole.valid, tries)}
+    for some in ([*([who] for who in apart), [*apart]]) if apart else ():
+        alike = votes.copy()
+        for who in some:
+            alike[who] = (votes[who] - apart[who]) * whole.valid // others
+        if names := concerned(result, votes, alike):
+            found = say(
+                "{name}在这一摞{ballots}张里得{votes}票，在其余{others}张里得{elsewhere}票，不像巧合；这关系到{names}是否当选",
+                name=result.contest.candidates[some[0]].name if isinstance(some[0], int) else some[0],
+                ballots=own,
+                votes=apart[some[0]],
+                others=others,
+                elsewhere=votes[some[0]] - apart[some[0]],
+                names=names,
+            )
+            yield warning("T880", pile.name, found, _REMEDY)
+
+
+def _overvotes(result: ContestResult, whole: Count, pile: Pile) -> Iterator[Problem]:
+    """Ask where marks that slipped may have made overvotes; a pile that is mostly such was laid aside."""
+    here, everywhere = (count.invalid.get(VoidReason.OVERVOTE, 0) for count in (pile.count, whole))
+    many = everywhere < 2 * here < pile.count.ballots
+    if many and _is_beyond_chance(here, pile.count.ballots, everywhere, whole.ballots, len(result.piles)):
+        votes = votes_of(whole)
+        names = {name for who in votes for name in concerned(result, votes, votes + Counter({who: here}))}
+        if names:
+            found = say(
+                "超选的{all}张票里有{count}张在这一摞，不像巧合；这关系到{names}是否当选",
+                all=everywhere,
+                count=here,
+                names=tuple(sorted(names)),
+            )
+            yield warning("T880", pile.name, found, _REMEDY)
+
+
+def _is_beyond_chance(here: int, drawn: int, everywhere: int, total: int, tries: int) -> bool:
+    """Whether so many, or so few, are drawn less than once in a thousand times so many tries."""
+    spread = drawn * everywhere * (total - everywhere) * (total - drawn)
+    if not spread or (here * total - drawn * everywhere) ** 2 * total < 9 * spread:  # within three spreads
+        return False
+    from tally.records.plausibility import tail
+
+    return ONCE_IN * tries * tail(here, drawn, everywhere, total) < comb(total, drawn)

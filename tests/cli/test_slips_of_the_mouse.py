@@ -7,6 +7,8 @@ from random import Random
 
 import numpy as np
 import pytest
+from openpyxl import load_workbook
+from openpyxl.styles import Font
 
 from building import HEADER, NAMES, TEN, a_whole_folder, a_workbook, ballot_rows
 from ruling import ruling
@@ -101,9 +103,20 @@ def test_a_name_twice_in_one_cell(tmp_path: Path) -> None:
     assert "B11 乙二" in said(tmp_path)
 
 
+@pytest.mark.parametrize("note", ["看不清", "涂改", "否"])
+def test_a_name_with_a_doubt_behind_it_is_no_approval(note: str, tmp_path: Path) -> None:
+    rows = [["票号", "赞成"], *([at, "、".join(NAMES[:3])] for at in range(1, 10)), [10, f"甲一、丙三（{note}）"]]
+    a_workbook(a_whole_folder(tmp_path) / "ballots.xlsx", {"党委委员": rows})
+    assert tally("count", "ballots.xlsx", cwd=tmp_path).status == 1
+
+
 @pytest.mark.parametrize(
     ("first", "told"),
-    [(("2026/11/18 16:00:00", "5秒"), "以前提交的"), (("2026/11/20 10:00:02", "9秒"), "完全相同"), ((), "")],
+    [
+        (("2026/11/18 16:00:00", "5秒"), "不是 2026-11-20 提交的"),
+        (("2026/11/20 10:00:02", "9秒"), "完全相同"),
+        ((), ""),
+    ],
 )
 def test_answers_to_a_form_that_are_no_ballots(first: tuple[str, ...], told: str, tmp_path: Path) -> None:
     rows = [[at, f"2026/11/20 10:00:{at:02}", "9秒", "甲一┋乙二┋丙三"] for at in range(1, 13)]
@@ -124,3 +137,58 @@ def test_doubtful_stands_on_the_number_that_the_count_was_given(tmp_path: Path) 
     (tmp_path / "rulings.toml").write_text(ruling(1, "", "valid"), encoding="utf-8")
     said(tmp_path, "ballots.xlsx", "--collected=10")
     assert tally("doubtful", cwd=tmp_path).status == 0
+
+
+@pytest.mark.parametrize(("second", "asked"), [((2, 28), True), ((14, 16), False), ((28, 2), False)])
+def test_one_team_unlike_the_others_where_it_decides(second: tuple[int, int], asked: bool, tmp_path: Path) -> None:
+    def team(third: int, fourth: int) -> list[str]:
+        return Random(third).sample(["○○○×", "○○×○"], counts=[third, fourth], k=30)
+
+    a_whole_folder(tmp_path, team(18, 12), present=90, extra='[input]\nnumbering = "per-file"')
+    for name, ballots in (("b.xlsx", team(19, 11)), ("c.xlsx", team(*second))):
+        a_workbook(tmp_path / name, {"党委委员": ballot_rows(ballots)})
+    assert ("T880" in said(tmp_path, "ballots.xlsx", "b.xlsx", "c.xlsx")) == asked
+
+
+BESIDE = {
+    "T857 figures in texts": {"封面": [[f"{name} {votes}票"] for name, votes in zip(NAMES, HAND, strict=False)]},
+    "T857 the elected": {"当选名单": [[NAMES[0]], [NAMES[1]], [NAMES[3]]]},
+    "T857 shares": {
+        "统计": [["姓名", "得票率"], *([name, votes / 10] for name, votes in zip(NAMES, HAND, strict=False))]
+    },
+    "T885 bare numbers": {"废票": [[3], [5]]},
+    "T879 corrections": {"Sheet2": [[3, NAMES[3], "○"]]},
+}
+
+
+@pytest.mark.parametrize("what", BESIDE)
+def test_another_sheet_that_says_otherwise(what: str, tmp_path: Path) -> None:
+    ballots = ["○○○×"] * 7 + ["○○×○", "○××○", "×××○"]
+    a_workbook(a_whole_folder(tmp_path, ballots) / "ballots.xlsx", {"党委委员": ballot_rows(ballots), **BESIDE[what]})
+    assert what[:4] in said(tmp_path)
+
+
+@pytest.mark.parametrize(("how", "told"), [("hidden", True), ("grey", True), ("all grey", False)])
+def test_a_candidate_whose_row_was_put_out_of_use(how: str, told: bool, tmp_path: Path) -> None:
+    book = load_workbook(a_whole_folder(tmp_path) / "candidates.xlsx")
+    sheet = book.worksheets[0]
+    sheet.row_dimensions[3].hidden = how == "hidden"
+    for row in {"grey": [3], "all grey": range(2, 6)}.get(how, ()):
+        for cell in sheet[row]:
+            cell.font = Font(color="FFA0A0A0")
+    book.save(tmp_path / "candidates.xlsx")
+    assert said(tmp_path).count("T279") == told
+
+
+@pytest.mark.parametrize(("name", "told"), [("一组测试", True), ("一组不要用", True), ("测试中心代表团", False)])
+def test_a_file_that_calls_itself_a_trial(name: str, told: bool, tmp_path: Path) -> None:
+    (a_whole_folder(tmp_path) / "ballots.xlsx").rename(tmp_path / f"{name}.xlsx")
+    assert ("T877" in said(tmp_path, f"{name}.xlsx")) == told
+
+
+@pytest.mark.parametrize(("total", "told"), [(27, False), (26, True), (10, False)])
+def test_the_sum_under_a_tally_sheet(total: int, told: bool, tmp_path: Path) -> None:
+    people = [(name, votes, 10 - votes, 0) for name, votes in zip(NAMES, HAND, strict=False)]
+    head = [("领回", 10), ("有效", 10), ("无效", 0), ("候选人姓名", "赞成", "不赞成", "弃权")]
+    a_workbook(a_whole_folder(tmp_path) / "ballots.xlsx", {"党委委员": [*head, *people, ("合计", total, 13, 0)]})
+    assert ("T857" in said(tmp_path)) == told

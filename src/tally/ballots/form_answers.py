@@ -1,4 +1,4 @@
-"""Answers to an on-line form that may be no ballots: given twice, or tried out on a day before (重复提交、试填)."""
+"""Answers to an on-line form that may be no ballots: given twice, or tried out on another day (重复提交、试填)."""
 
 from __future__ import annotations
 
@@ -50,14 +50,14 @@ def _of_one_account(grid: Grid, headings: Sequence[str]) -> Iterator[Problem]:
 def _of_another_day(grid: Grid, column: int, moments: Sequence[re.Match[str] | None]) -> Iterator[Problem]:
     days = {row: tuple(map(int, one.groups()[:3])) for row, one in enumerate(moments, 1) if one}
     day, most = Counter(days.values()).most_common(1)[0]
-    early = tuple(grid.address(row) for row in days if days[row] < day)
-    if early and most + len(early) == len(days):
+    others = tuple(grid.address(row) for row in days if days[row] != day)
+    if others and 4 * len(others) < most:
         shown = "{}-{:02}-{:02}".format(*day)
         found = say(
-            "有{count}行是 {day} 以前提交的，其余都在那一天，都已计入：{rows}",
-            count=len(early),
+            "有{count}行不是 {day} 提交的，其余都在那一天，都已计入：{rows}",
+            count=len(others),
             day=shown,
-            rows=early[:_NAMED],
+            rows=others[:_NAMED],
         )
         yield warning("T886", grid.place(0, column), found, _REMEDY)
 

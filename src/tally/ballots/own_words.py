@@ -24,6 +24,9 @@ _TITLES = 2  # rows
 _COVER = ("应选", "实到", "收回")
 _REHEARSED = regex("演练|彩排|模拟|练习|测试数据")
 _DISCARDED = regex("(作废|勿用|弃用)(?!的?选?票)|[未没]录完|待补|草稿")
+_NOT_MEANT = regex(
+    r"不要用|别用|(测试|示例|样例|培训|试录|有误|[错旧]的?|(?<=[^ -~])test)[版稿表]?[\d)）]*$"
+)  # of a name
 _VOID_PILE = regex(r"(?!.*(有效|[含除]|不))[^\d，。]{0,30}(无效|废)选?票[^\d，。]{0,6}")
 _EXPLAINS = regex("赞成|同意|反对|弃权")
 _KEY = regex(
@@ -40,7 +43,7 @@ _IN_ALL = r"(?:^|\W|本表|以上|全部)((?:共|[共合总]计|共?收回)(?:�
 def not_for_counting(grid: Grid, file: str, election: Election) -> list[Problem]:
     """Warn where the ballots of an official count call themselves another vote's, or discarded (T877)."""
     names = (file, grid.sheet)
-    words = [*filter(_DISCARDED.search, names)]
+    words = [*filter(_DISCARDED.search, names), *filter(_NOT_MEANT.search, names)]
     if not _REHEARSED.search(election.title):
         words += filter(_REHEARSED.search, (*names, *grid.words_within(_TITLES), *grid.margins))
     words += (text for text in (*names, *grid.words_within(_TITLES)) if _of_another_vote(text, election))
@@ -61,8 +64,11 @@ def called_void(grid: Grid, names: Sequence[str], piles: Sequence[Pile]) -> Iter
 
 
 def _of_another_vote(title: str, election: Election) -> bool:
-    """Whether a title names a preliminary vote where this is none, or a day of the last term."""
+    """Whether a title names a preliminary vote where this is none, the first vote in a later one, or a day of the
+    last term."""
     if "预选" in title and "正式" not in title and election.stage is Stage.FORMAL and election.title:
+        return True
+    if election.previous and re.search("第一[次轮](投票|选举)", title):
         return True
     years = re.findall(r"(20\d\d)年\d", title) if "年" in title and "票" in title and election.title else ()
     return bool(years) and int(max(years)) < election.date.year - 1
@@ -164,7 +170,10 @@ def cut_off(grid: Grid, area: Area) -> list[Problem]:
 def headless(grid: Grid, election: Election) -> Iterator[Problem]:
     """Warn of a sheet that begins with marks and has no headings: somebody went on typing there (T879)."""
     legend = election.method.legend
+    names = {who.name for contest in election.contests for who in contest.candidates}
     for row in grid.rows_with(str.strip, HEADER_WITHIN)[:1]:
-        if sum(bool(text) and fold(text) in legend.meanings for text in map(str.strip, grid.row_texts(row))) > 1:
+        texts = [text.strip() for text in grid.row_texts(row) if text.strip()]
+        signs = sum(fold(text) in legend.meanings for text in texts)
+        if signs > 1 or (signs and texts[0].isdecimal() and not names.isdisjoint(texts)):  # or corrects: 34 何秋分 ○
             found = say("这张工作表像是选票，却没有表头，没有读入")
             yield warning("T879", grid.place(row), found, say("是选票的，接到录入表的末尾"))

@@ -24,7 +24,7 @@ from tally.domain.election import Contest
 from tally.domain.kinds import Kind
 from tally.domain.legend import Mark, fold
 from tally.domain.message import say
-from tally.domain.problem import Problem, error
+from tally.domain.problem import Problem, error, warning
 from tally.domain.regex import regex
 from tally.names.titles import is_likely_name
 from tally.sheets.grid import Grid
@@ -232,7 +232,19 @@ def notes_aside(grid: Grid, piles: Sequence[Pile]) -> list[Problem]:
             listed = f"{grid.sheet} {' '.join(numbers)}"
             notes = [(row, column)] if numbers and not void_already(listed, piles) else []
             return [correcting_note(grid.place(*cell), grid.sheet) for cell in notes]
-    return each(notes, lambda cell: correcting_note(grid.place(*cell), grid.text(*cell)))
+    return each(notes, lambda cell: correcting_note(grid.place(*cell), grid.text(*cell))) or _void_list(grid, piles)
+
+
+def _void_list(grid: Grid, piles: Sequence[Pile]) -> list[Problem]:
+    """Warn of nothing but numbers on a sheet, or under a title, that calls them void (T885)."""
+    words = [grid.texts[code] for code in grid.texts.words[1:3]]
+    title = next(filter(says_void, (grid.sheet, *words)), "")
+    numbers = [text for text in grid.texts if text.isdecimal()] if title and len(words) < 2 else []
+    counted = len(numbers) == 1 and re.search("[张票]数|数量", title)
+    if not numbers or counted or void_already(" ".join(numbers), piles):
+        return []
+    found = say("这里写着“{note}”，计票时没有照它改", note=" ".join([title, *numbers])[:50])
+    return [warning("T885", grid.place(), found, say("对照这几张选票；录错的改正，没有错的不用改"))]
 
 
 @lru_cache(maxsize=4096)

@@ -89,7 +89,7 @@ def read_rulings(election: Election, sheets: Iterable[Table] = ()) -> Rulings:
                 _resolve({**ruling, "ballot": str(ruling["ballot"])}, where, election, rulings, problems)
         problems += file.problems
     rulings += rulings_beside(election, sheets, problems)
-    problems += [*_doubles(rulings), *left_over(rulings), *not_meant(rulings)]
+    problems += [*_doubles(rulings), *left_over(rulings), *not_meant(election, rulings)]
     problems += [_undecided(line) for line in open_lines(election, sheets, rulings)]
     return Rulings(tuple(rulings), inputs, tuple(problems))
 

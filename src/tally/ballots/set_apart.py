@@ -31,6 +31,7 @@ _OF_THE_ELECTOR = regex(
 _BESIDE_VOTES = regex(
     "[序编]号|名次|排[名序]|[率比%％]|年龄|出生|[组团箱]|[合总共累]计|过半|半数|正字|页|[相之]差|差额"
 )
+_VOID_AS = ("有记号", "破损", "非本次选票", "无法辨认")  # 超选 is what the template hints itself
 _A_FIGURE = regex(r"(?<![\d.:：/第-])\d{1,6}(?![\d.:：/%％年月日时点名位次页组-])")
 
 
@@ -56,7 +57,7 @@ def _beside_ballots(grid: Grid, piles: Sequence[Pile]) -> dict[Cell, str]:
     above = range(max(rows[0] - HEADER_WITHIN, 0), rows[0])
     known = {at for row in above for at in _for_other_ends(grid.row_texts(row))}
     found: dict[Cell, str] = {}
-    signs = grid.told(lambda text: fold(text) in ("○", "×"))
+    signs = grid.told(lambda text: fold(text) in ("○", "×", *_VOID_AS))
     for column in known.intersection(unread) if signs.any() else ():  # a row that was typed one column off
         astray = rows[signs[grid.codes[column, rows]]].tolist()
         found |= {grid.cell_of(row, column): grid.text(row, column) for row in astray if 4 * len(astray) <= len(rows)}

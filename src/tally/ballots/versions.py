@@ -78,7 +78,12 @@ def _saved_elsewhere(folder: Path, given: Mapping[str, str]) -> Iterator[str]:
     homes = {path.parent for path in counted}
     with suppress(OSError, ValueError):  # ballots that are not in the folder
         later = [path for home in sorted(homes) for path in home.glob("*/") if _LATER.fullmatch(path.name)]
-        for path in (path for home in {folder, *homes, *later} for path in home.glob("*.*") if path not in counted):
+        for path in (
+            path
+            for home in {folder, folder / "out", *homes, *later}
+            for path in home.glob("*.*")
+            if path not in counted
+        ):
             shown, file = path.relative_to(folder).as_posix(), folder / given.get(called(path.name), "")
             alike = file.suffix == path.suffix and file.is_file()
             if file.suffix == path.suffix and shown not in given.values() and not file.exists():  # counted elsewhere

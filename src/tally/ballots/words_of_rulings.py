@@ -40,7 +40,8 @@ _RULES_TOO = regex(r"\d\s*号(?![票投]*箱)|票号\s*\d|裁定.{0,6}(撤[销�
 _NOT_IN_FORCE = regex("作废|[旧待]|示例|样[例表]|草[稿案]|撤销|不用")
 _UPHOLDS = r"是|已?(通过|采纳|确认|签字|执行)|维持(原?裁定|原判)?|[\d\W]*"
 _UNDECIDED = regex("[待未]定|(有?待|尚未|未经).{0,8}(确认|认定|裁定|决定|研究|复核|核实|签字)[。.]?")
-_COUNTED_AS = regex("(?<![不能可应得宜])(?:按|作|视为)(不?赞成|反对|弃权)(?:票?[计算]|处理|$)")
+_COUNTED_AS = regex("(?<![不能可应得宜])(?:按|作|视为|(?<!不)应[计算]为?)(不?赞成|反对|弃权)(?:票?[计算]|处理|[。.]?$)")
+_VOIDS = regex(r"(^|\W)(整票|此票|该票|应)?(作废|无效|按废票[计算]|为废票)[。.]?$")
 _DENIES = regex("[不未否]")
 _TAKEN_BACK = rf"([此本该这上第].{{0,3}}条(裁定)?|[此本该](行|裁定)|裁定已)已?({_ANNULS}|无效)|(^|\W)已?撤[销消回]\W*$"
 
@@ -90,17 +91,25 @@ def is_foot(table: Table, row: int) -> bool:
     return bool(filled) and all(map(is_remark, filled))
 
 
-def not_meant(rulings: Sequence[Ruling]) -> Iterator[Problem]:
-    """Warn of rulings that call themselves undecided, or whose reason ends in another decision (T885)."""
+def not_meant(election: Election, rulings: Sequence[Ruling]) -> Iterator[Problem]:
+    """Warn of rulings that call themselves undecided, or whose reason is of another decision or candidate (T885)."""
     for one in rulings:
         reasoned = _COUNTED_AS.findall(one.reason) if one.read_as in MARKS else ()
         if _UNDECIDED.fullmatch(one.by.strip()) or _UNDECIDED.fullmatch(one.reason.strip()):
             found = say("这条裁定写着还没有定，已照它计")
         elif reasoned and one.read_as not in map(WORDS.get, reasoned):
             found = say("理由写着按“{word}”计，与认定的不同；已照认定的计", word=reasoned[-1])
+        elif (one.read_as is ReadAs.VALID and _VOIDS.search(one.reason)) or _of_another(one, election):
+            found = say("理由写着“{reason}”，与认定的不同；已照认定的计", reason=one.reason[:20])
         else:
             continue
         yield warning("T885", one.place, found, say("问监票人，改正这条裁定；没有定的，先删去"))
+
+
+def _of_another(ruling: Ruling, election: Election) -> bool:
+    """Whether a ruling on one candidate's cell gives a reason that speaks of another one's, and not of that."""
+    named = [at for at, who in enumerate(election.contest(ruling.contest).candidates) if who.name in ruling.reason]
+    return ruling.candidate is not None and bool(named) and ruling.candidate not in named and "一格" in ruling.reason
 
 
 def left_over(rulings: Sequence[Ruling]) -> list[Problem]:

@@ -28,6 +28,7 @@ from tally.sheets.stored_results import formulas
 PROPERTIES = "docProps/core.xml"
 _CREATED = regex(rb"<dcterms:created[^>]*>([^<]+)<")
 _ELSEWHERE = regex(r"\[\d+\]")  # how a formula names another workbook
+_COPY = regex("副本|(?i:copy)")
 FEWEST = 3  # slips and notes that two typists do not share by chance
 
 Slips = frozenset[tuple[str, str, str, str]]
@@ -83,13 +84,14 @@ def _meet(file: InputFile, other: InputFile) -> bool:
 
 def saved_again(election: Election, first: Entry, second: Entry) -> list[Problem]:
     """Say which workbooks of the second entry seem to be saved from the first (T359): created at the same moment, with
-    the same slips and notes in the same places."""
-    known = {slips: path for path, slips in _slips(election, first).items() if len(slips) >= FEWEST}
+    the same slips and notes in the same places. Of one that is called a copy a single one tells."""
+    known = {slips: path for path, slips in _slips(election, first).items() if slips}
     problems = []
     for path, slips in _slips(election, second).items():
         other = known.get(slips)
         if (
             other is not None
+            and (len(slips) >= FEWEST or _COPY.search(path))
             and (created := _created(election.folder / path))
             and created == _created(election.folder / other)
         ):

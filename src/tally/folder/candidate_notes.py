@@ -29,6 +29,7 @@ _ATTENDS = regex(
 )
 _CLEARS = regex(r"((无|没有|未受过?)(违纪|违法|处分|异议|问题)+(情况|记录)?[，,。]?|已公示[，,]?|\d{4}年转正)+")
 _STATE = regex("状态|说明|变动|参选|资格|审查|考察|结论|意见|是否.*(候选|提名)")  # headings
+_YES = ("是", "√", "已")
 _LONGEST = 20  # characters; longer texts in columns of other names tell of a life
 
 
@@ -61,18 +62,33 @@ def unread_notes(table: Table, rows: Sequence[Row]) -> list[tuple[str, ...]]:
     return notes
 
 
+def put_out_of_use(table: Table, rows: Sequence[Row]) -> Iterator[Row]:
+    """Yield the rows that are hidden, and the one or two whose names have a colour where the others' have none.
+
+    Leaders are set off by colour too, but they stand for a post.
+    """
+    dresses = [table.colours.get((row.number, row.columns["name"])) for row in rows]
+    few = len(rows) - dresses.count(None) <= min(2, len(rows) // 3)
+    for row, dress in zip(rows, dresses, strict=True):
+        if row.number in table.hidden_rows or (few and dress and not row["post"].endswith("书记")):
+            yield row
+
+
 def doubting_notes(table: Table, rows: Sequence[Row], candidates: Sequence[Candidate]) -> Iterator[str]:
     """Yield for each candidate the note that puts the candidacy in doubt, empty where there is none."""
     listed = {row.number for row in rows}
     around = [(at, text) for n, row in enumerate(table.rows) if n not in listed for at, text in enumerate(row) if text]
     states = {at for at, text in around if len(text) <= 8 and _STATE.search(text)}
     headed = {at for at, _ in around}
+    leaving = {at: text for at, text in around if len(text) <= 8 and _LEAVES.search(text)}  # 是否退出
     common = Counter(text.strip() for row in rows for text in {*table.rows[row.number]})
     for row, who in zip(rows, candidates, strict=True):
         unread = {at: text.strip() for at, text in enumerate(table.rows[row.number]) if at not in row.columns.values()}
         named = [text for _, text in around[:100] if who.name in text and not re.match(r"\w{2,3}人[:：]", text)]
         remarks = [who.remark, *named, *(text for at, text in unread.items() if at in states or at not in headed)]
         others = [who.distinction, who.post, *(text for text in unread.values() if len(text) <= _LONGEST)]
+        others += (heading for at, heading in leaving.items() if table.text(row.number, at) in _YES)
+        others += (text for text in table.rows[row.number] if re.fullmatch("已?退[出选]", text.strip()))
         rare = (text for text in remarks if text and common[text] <= max(len(rows) // 2, 1))
         unknown = (text for text in rare if puts_in_doubt(text))
         yield next(filter(_LEAVES.search, filter(None, (*remarks, *others))), "") or next(unknown, "")

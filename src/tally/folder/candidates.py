@@ -15,7 +15,7 @@ from tally.domain.message import say
 from tally.domain.offices import holds_office
 from tally.domain.people import Candidate
 from tally.domain.problem import Problem, Problems, error, errors_among, place, refuse, warning
-from tally.folder.candidate_notes import doubting_notes
+from tally.folder.candidate_notes import doubting_notes, put_out_of_use
 from tally.folder.columns import Column, Row
 from tally.folder.people import read_people
 from tally.names.misnomers import misnomers
@@ -83,6 +83,15 @@ def read_candidates(table: Table, leaders: Sequence[str] = (), kind: Kind = Kind
         )
         for candidate, remark, where in zip(candidates, doubting_notes(table, rows, candidates), places, strict=True)
         if remark
+    ]
+    problems += [
+        warning(
+            "T279",
+            table.place(row.number, row.columns["name"]),
+            say("{name}这一行隐藏了，或涂了与众不同的颜色，名单上仍算候选人", name=row["name"]),
+            say('退出的，在 [[contest]] 写 withdrawn = ["{name}"]；没有退出的，不用改', name=row["name"]),
+        )
+        for row in put_out_of_use(table, rows)
     ]
     posts = tuple(post for post in leaders if not any(holds_office(one.post, post, kind) for one in candidates))
     if candidates and posts:

@@ -74,7 +74,11 @@ def _holds_more(folder: Path, known: set[str]) -> bool:
     try:
         names = {path.name for path in folder.iterdir() if path.suffix not in (".json", ".sh", ".bat")}
         others = names - known - {"out", "README.md", ROSTER}
-        return bool(others) or any("/" in name for name in known) or (folder / "out" / "rulings.toml").exists()
+        return (
+            bool(others)
+            or any("/" in name for name in known)
+            or any((folder / "out" / name).exists() for name in (*known, "rulings.toml"))
+        )
     except OSError:
         return True
 

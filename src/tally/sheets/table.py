@@ -94,6 +94,7 @@ class Table:
     comments: Mapping[tuple[int, int], str] = field(default_factory=dict)
     shapes: Mapping[tuple[int, int], str] = field(default_factory=dict)
     hidden_rows: frozenset[int] = frozenset()
+    colours: Mapping[tuple[int, int], tuple[int | None, int | None]] = field(default_factory=dict)
 
     def text(self, row: int, column: int) -> str:
         """Return a cell's text without outer spaces, "" outside the table."""

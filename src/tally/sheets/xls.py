@@ -41,16 +41,20 @@ BIFF8 = 80
 _BOF, _EOF, _FORMULA, _SHEET, _PASSWORD = 0x0809, 0x000A, 0x0006, 0x0085, 0x002F
 _MARGINS = (0x0014, 0x0015)  # header and footer
 _EMPTY_RESULT = 3
+_DRAWING, _OBJECT = 0x00EC, 0x005D
+_ANCHOR = b"\x10\xf0\x12\x00\x00\x00"  # of the shape that the next object is; its first column and row follow
+_NOT_DRAWN = (0x05, 0x14, 0x19)  # kinds of objects: a chart, the arrow of a filter or a list, a comment
 
 
 @dataclass(slots=True)
 class _Records:
     """What the records of a worksheet tell beyond xlrd: its formula cells, with whether a result is stored, its
-    conditional formats, the words of its header and footer."""
+    conditional formats, the words of its header and footer, where shapes begin."""
 
     formulas: dict[tuple[int, int], bool] = field(default_factory=dict)
     conditions: list[Condition] = field(default_factory=list)
     margins: list[str] = field(default_factory=list)
+    shapes: dict[tuple[int, int], str] = field(default_factory=dict)
 
 
 def read_binary_workbook(data: bytes, shown: str) -> list[StoredSheet]:
@@ -90,7 +94,7 @@ def _sheet(sheet: Sheet, records: _Records, looks: list[Look], dresses: dict[int
     scan = Scan(rows=sheet.nrows, columns=sheet.ncols, formulas=len(formulas), conditions=records.conditions)
     scan.looks, scan.comments = cells_of(sheet, looks), comments_of(sheet)
     scan.colours, scan.margins = colours_of(sheet, dresses), records.margins
-    rows = []
+    scan.shapes, rows = records.shapes, []
     for row in range(sheet.nrows):
         types, values = sheet.row_types(row), sheet.row_values(row)
         rows.append([_text(kind, value, datemode) for kind, value in zip(types, values, strict=True)])
@@ -142,7 +146,7 @@ def _worksheets(data: bytes, shown: str) -> list[_Records]:
 
 def _worksheet(book: bytes, start: int) -> _Records:
     found = _Records()
-    conditional = b""
+    conditional, anchor = b"", (0, 0)
     for code, at, length in _records(book, start):
         if code == _FORMULA:
             row, column = unpack_from("<HH", book, at)
@@ -151,6 +155,10 @@ def _worksheet(book: bytes, start: int) -> _Records:
         elif code in _MARGINS and length > 3:
             encoding = "utf-16-le" if book[at + 2] & 1 else "latin-1"
             found.margins += margin_words(book[at + 3 : at + length].decode(encoding, "replace"))
+        elif code == _DRAWING and (start := book.rfind(_ANCHOR, at, at + length)) >= 0:
+            anchor = unpack_from("<H2xH", book, start + len(_ANCHOR) + 2)[::-1]
+        elif code == _OBJECT and length >= 6 and unpack_from("<H", book, at + 4)[0] not in _NOT_DRAWN:
+            found.shapes[anchor] = ""
         elif code == CONDITIONAL:
             conditional = book[at : at + length]
         elif code == RULE:

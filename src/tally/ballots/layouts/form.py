@@ -51,7 +51,7 @@ _CHOSEN = regex(
     r"赞成|同意|选出|推选|选举|投票|投给|勾选|选择|请选|[多单]选|最多|支持|vote|select|choose|elect|approve|pick"
 )
 _OPPOSED = regex(
-    r"不赞成|反对|不同意|不支持|差额?掉|淘汰|落选|划[掉去]|oppose|against|reject"
+    r"不赞成|反对|不同意|不支持|差额?掉|淘汰|落选|[划去]掉|划去|不选|[画划打][×叉]|oppose|against|reject"
     r"|不(宜|适合|应该?|该|希望|想让?)[他其]?(当选|担任|入选)|不称职|not ?(be ?)?(elect|approve|support)|disapprove"
 )
 _TICKED = frozenset({"1", "TRUE", "√", "是", "选中", "已选", "已选中", "YES", "Y", "选"})

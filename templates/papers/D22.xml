@@ -24,6 +24,9 @@
 {% endif %}
 {% endfor %}
 {{ common.unsettled(paper) }}
+{% if not paper.all_void %}
+<p>{{ _("{signs}。应与选票上的说明相同。", signs=paper.signs) }}</p>
+{% endif %}
 {% if looking_otherwise %}
 <p>{{ _("计票时提醒过：{files} 有隐藏、格式或图形，看上去可能与计入的不同。", files=looking_otherwise) }}</p>
 {% endif %}

@@ -227,7 +227,7 @@ def test_a_paper_that_was_saved_does_not_vouch_for_its_namesake_beside_the_folde
     assert places >= {f"out/抄 {name}", f"抄 {name}"}
 
 
-@pytest.mark.parametrize(("removed", "told"), [(ANNOUNCEMENT, "不在了"), ("out/replaced/seal-*", "又照原样封存")])
+@pytest.mark.parametrize(("removed", "told"), [(ANNOUNCEMENT, "不在了"), ("out/replaced/seal-*", "没有这个码")])
 def test_what_was_taken_away_between_two_seals(town: Path, removed: str, told: str) -> None:
     signed = sha256((town / "out/seal.json").read_bytes()).hexdigest()
     tally("seal", "--reopen", "--by=主席团", "--reason=整理", cwd=town)
@@ -283,3 +283,48 @@ def test_a_damaged_line_of_the_journal_sets_no_clock_back(town: Path) -> None:
     journal = town / "out/journal.jsonl"
     journal.write_bytes(journal.read_bytes()[:-40])
     assert "T922" not in answer(town, "journal", "--check")[1]
+
+
+def test_a_folder_named_like_the_code_does_not_answer_for_the_one_round_it(town: Path, tmp_path: Path) -> None:
+    signed = read_record(town / "out/result.json")["check_code"]
+    for name in (signed, signed[:4]):
+        shutil.copytree(shutil.copytree(town, tmp_path / name, ignore=shutil.ignore_patterns(signed)), town / name)
+    (town / ANNOUNCEMENT).write_text("丁四当选", "utf-8")
+    assert answer(town, "verify", signed)[0] == answer(town, "verify", *signed.split("-"))[0] == 1
+    assert answer(town, "verify", f"./{signed}")[0] == 0
+
+
+def test_how_the_signs_were_read_stands_where_the_reader_looks(tmp_path: Path) -> None:
+    settings = a_whole_folder(tmp_path) / "election.toml"
+    legend = 'legend = { approve = ["○", ""], oppose = ["×"], abstain = ["△"] }'
+    settings.write_text(settings.read_text("utf-8").replace('legend = "L1"', legend), "utf-8")
+    for words in ("count ballots.xlsx", "report --only D22 --format txt"):
+        tally(*words.split(), cwd=tmp_path)
+    script = subprocess.run([sys.executable, "out/recount.py"], cwd=tmp_path, capture_output=True, check=False)
+    assert "空白 赞成" in script.stdout.decode()
+    assert "赞成 ○、空白" in said(tmp_path)
+    assert "赞成 ○、空白" in (tmp_path / ANNOUNCEMENT).read_text("utf-8")
+
+
+def test_no_name_in_a_folder_steers_the_terminal(town: Path) -> None:
+    wipe = "\x1b[2J相符"
+    record = town / "out/result.json"
+    record.write_text(record.read_text("utf-8").replace('"title": "', f'"title": {json.dumps(wipe)[:-1]}'), "utf-8")
+    script = subprocess.run([sys.executable, "out/recount.py"], cwd=town, capture_output=True, check=False)
+    assert (b"\x1b" in script.stdout, "[2J相符" in script.stdout.decode()) == (False, True)
+    assert "�[2J" in said(town, wipe)
+
+
+def test_who_let_the_seal_be_opened_is_sealed_too(town: Path, tmp_path: Path) -> None:
+    other = shutil.copytree(town, tmp_path / "other")
+    for folder, by in ((town, "主席团"), (other, "丁四")):
+        tally("seal", "--reopen", f"--by={by}", "--reason=更正", cwd=folder)
+        assert tally("seal", cwd=folder).status == 0
+    assert "T861" in answer(other, "verify", sha256((town / "out/seal.json").read_bytes()).hexdigest())[1]
+
+
+@pytest.mark.skipif(sys.platform == "win32", reason="links need a privilege there")
+def test_a_link_to_a_folder_is_named(town: Path, tmp_path: Path) -> None:
+    (tmp_path / "elsewhere").mkdir()
+    (town / "更正后的结果").symlink_to(tmp_path / "elsewhere")
+    assert "更正后的结果" in said(town)

@@ -5,6 +5,7 @@ from __future__ import annotations
 import errno
 import inspect
 import json
+import re
 import sys
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
@@ -41,6 +42,7 @@ ElectionPath = Annotated[
 ]
 
 SHOWN, FEW = 3, 5  # places of one cause that are shown; a few are all shown
+_STEERING = re.compile("\r(?!\n)|[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\u202a-\u202e\u2066-\u2069]")
 _SEVERITY = {Severity.ERROR: say("错误"), Severity.WARNING: say("注意"), Severity.INFO: say("说明")}
 
 
@@ -62,12 +64,13 @@ class Console:
 
     def text(self, message: Message) -> str:
         """Return a message in the language asked for."""
-        return message.render(self.translate)
+        return _harmless(message.render(self.translate))
 
     def show(self, result: str | Message) -> None:
         """Print a result to stdout."""
         self._answered = True
         text = result if isinstance(result, str) else self.text(result)
+        text = text if self.as_json else _harmless(text)  # JSON spells them out itself
         sys.stdout.write(text if text.endswith("\n") else text + "\n")
 
     def show_json(self, answer: object) -> None:
@@ -122,7 +125,7 @@ class Console:
         remedy = self.text(first.remedy)
         lines += [f"→ {remedy}"] if remedy else []
         head = f"{self.text(_SEVERITY[first.severity])} {first.code}  {where}"
-        return "\n    ".join([head, *lines]) + "\n"
+        return _harmless("\n    ".join([head, *lines])) + "\n"
 
     def refuse(self, problems: Iterable[Problem]) -> None:
         """Say why nothing was done; with --json also as JSON on stdout."""
@@ -135,6 +138,15 @@ class Console:
         sys.stderr.write(self.text(said) + "\n")
         if not self.verbose and any(len(cause.listed) > FEW for cause in causes(errors)):
             sys.stderr.write(self.text(say("每一处的位置：加 --verbose")) + "\n")
+
+
+def _harmless(text: str) -> str:
+    r"""Return a text without what steers a terminal: a name in a stranger's folder could wipe the answer off it.
+
+    >>> _harmless("甲\x1b[2J\r乙\n")
+    '甲�[2J�乙\n'
+    """
+    return _STEERING.sub("�", text)
 
 
 def with_console(command: Callable[..., None]) -> Callable[..., None]:

@@ -54,6 +54,7 @@ def command(
             console.show_json(lines)
         else:
             console.show(_table(lines, console))
+            _after_the_seal(lines, console)
         return
     problems = journal.check(lines, "".join(head.split()).lower(), journal.codes_expected(folder))
     if console.as_json:
@@ -69,6 +70,13 @@ def command(
     if not console.as_json:
         last = str(lines[-1].get("hash", ""))
         console.show(say("日志完整：{count}行，最后一行的校验值 {hash}", count=len(lines), hash=last))
+        _after_the_seal(lines, console)
+
+
+def _after_the_seal(lines: Sequence[Line], console: Console) -> None:
+    sealed = max((number for number, line in enumerate(lines, 1) if line.get("act") == "sealed"), default=len(lines))
+    if sealed < len(lines):
+        console.note(say("封存单只担保到第{number}行；以后的行，拿到文件夹的人都能添写。", number=sealed))
 
 
 def _table(lines: Sequence[Line], console: Console) -> str:

@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
+from unicodedata import normalize
 
 import typer
 
@@ -60,6 +62,14 @@ def command(
 
 
 def _is_path(word: str) -> bool:
+    """Whether a word names a record or a folder. Where there is an election, what may be a code is one: else a folder
+    of that name, with an honest copy in it, would answer for a forged one round it."""
+    letters = "".join(filter(str.isalnum, normalize("NFKC", word)))
+    like_a_code = re.fullmatch("([0-9A-Za-z]{4}){1,2}|[0-9A-Za-z]{16}|[0-9A-Fa-f]{2,}", letters) and not {*"./\\"} & {
+        *word
+    }
+    if like_a_code and any(Path(name).exists() for name in ("election.toml", "out/result.json", "result.json")):
+        return False
     return Path(word).exists() or word.endswith(".json") or "/" in word or "\\" in word
 
 

@@ -9,7 +9,7 @@ from tally.documents import attendance_words, date_words, reservation_words, sen
 from tally.documents.all_votes import STAGES, BodyView, VoteView, body_view, is_plenary, vote_views
 from tally.documents.ballot_words import ballot_layout
 from tally.documents.contest_view import ContestView, contest_view
-from tally.documents.election_method import clauses, marking
+from tally.documents.election_method import clauses, marking, signs_as_read
 from tally.documents.layout import spread
 from tally.documents.sentences import Figure, Part, Text
 from tally.domain.frozen import frozen
@@ -103,6 +103,7 @@ class View:
     days: str
     method: tuple[tuple[str, ...], ...]
     marking: tuple[str, ...]
+    signs: str
     plan: PlanView | None
     officers: tuple[tuple[str, tuple[str, ...]], ...]
     chief_scrutineer: str
@@ -187,6 +188,7 @@ def view(record: Part, translate: Translate) -> View:
         votes=votes,
         days=people(list(dict.fromkeys(vote.day for vote in votes))),
         method=_method(record, contests, text) if "settings" in record else (),
+        signs=text(signs_as_read(record)),
         marking=tuple(map(text, marking(record["contests"], record))),
         plan=_plan(record["plan"], text) if "plan" in record else None,
         officers=_officers(officers, text),

@@ -131,6 +131,13 @@ def marking(contests: Sequence[Part], record: Part) -> Iterator[Message]:
         yield say("选票上候选人的排列：{order}。", order=ballot_order(contests, record))
 
 
+def signs_as_read(record: Part) -> Message:
+    """Return what each sign in the entry counted as: the one setting with which the same cells elect others."""
+    legend = record["method"]["legend"]
+    signs = {key: tuple(sign or say("空白") for sign in legend[key]) or say("没有") for key in legend}
+    return say("符号这样计：赞成 {approve}；不赞成 {oppose}；弃权 {abstain}", **signs)
+
+
 def _validity(settings: Settings, contests: Sequence[Part]) -> Message:
     limit = say("发出的选票") if settings["method.valid_limit"] == "issued" else say("投票人数")
     apart = say("各种选票分别核对。") if len(contests) > 1 else NOTHING

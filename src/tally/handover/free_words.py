@@ -10,6 +10,8 @@ from collections.abc import Collection, Iterator, Mapping
 from typing import Any
 from unicodedata import normalize
 
+from tally.documents.election_method import signs_as_read
+from tally.domain.legend import L1
 from tally.domain.message import say
 from tally.domain.problem import Problem, info, place
 from tally.domain.regex import regex
@@ -49,6 +51,9 @@ def free_words(record: Mapping[str, Any]) -> Iterator[Problem]:
 
 def own_readings(record: Mapping[str, Any]) -> Iterator[Problem]:
     """Name the settings by which a cell counts as something else than it shows (T697)."""
+    if record["method"]["legend"] != L1.as_json():
+        found = say("{signs}。应与选票上的说明相同。", signs=signs_as_read(record))
+        yield info("T697", place(ELECTION, "method.legend"), found)
     signs = record["method"].get("typed", {}).items()
     if pairs := tuple(say("“{own}”按“{sign}”计", own=own, sign=sign) for own, sign in signs):
         yield info("T697", place(ELECTION, "input.typed"), say("录入表里的{pairs}", pairs=pairs))

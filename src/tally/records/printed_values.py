@@ -103,10 +103,7 @@ def printed_values(record: Mapping[str, Any], folder: Path, root: Path) -> Itera
                 str(noted.get("manifest")), say("日志里记着的封存清单的校验值；清单已损坏或不在了，无法核对")
             )
     elif (folder / SEAL).is_file():
-        value = sha256(json_as_written((folder / SEAL).read_bytes())).hexdigest()
-        again = say("这份清单启封过，又照原样封存；谁启封、为什么：tally journal")
-        reopened = any(noted.get("manifest") == value for noted in acts["reopened"])
-        yield PrintedValue(value, say("封存清单的校验值"), besides=again if reopened else None)
+        yield PrintedValue(sha256(json_as_written((folder / SEAL).read_bytes())).hexdigest(), say("封存清单的校验值"))
     with suppress(Problems):
         for number, line in enumerate(journal.read(folder), start=1):
             if journal.is_whole(line):

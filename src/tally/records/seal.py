@@ -15,7 +15,7 @@ import contextlib
 import hashlib
 import json
 import os
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from importlib.util import find_spec
 from pathlib import Path, PurePath
 from typing import TYPE_CHECKING, Any
@@ -192,10 +192,17 @@ def _manifest(folder: Path, root: Path) -> dict[str, Any]:
             for path in paths
         ],
         "beside": sorted(beside),
+        **({"reopened": reasons} if (reasons := reopenings(journal.read(folder))) else {}),
         "elections": elections_below(root),
         "shown": {path: digest for path in sorted(opened) if (digest := shown_digest(root / path))},
         "traits": {path: traits for path in paths if (traits := appearance(root / path))},
     }
+
+
+def reopenings(lines: Iterable[journal.Line]) -> list[list[object]]:
+    """Return who let each seal be opened, and why. A manifest holds it, for no code of the record does."""
+    opened = (line.get("details") for line in lines if line.get("act") == "reopened")
+    return [[details.get("by"), details.get("reason")] for details in opened if isinstance(details, dict)]
 
 
 def _foreign(path: str) -> Problem:
@@ -212,14 +219,16 @@ def made_files(folder: Path, root: Path) -> Iterator[str]:
             yield _below(file, root)
 
 
-def files_beside(root: Path, folder: Path) -> Iterator[str]:
+def files_beside(root: Path, folder: Path, *, links: bool = False) -> Iterator[str]:
     """Yield the files round the out folder of an election: ballots and notices put there later show.
 
-    Other elections below it answer for themselves. What the desk notes for itself is left out.
+    Other elections below it answer for themselves. What the desk notes for itself is left out, and so are `links`
+    to folders, which nobody follows, unless they are asked for.
     """
     for top, folders, files in os.walk(root):
         below = [Path(top, name) for name in sorted(folders)]
         folders[:] = [one.name for one in below if one.resolve() != folder.resolve() and not (one / ELECTION).is_file()]
+        yield from (one.relative_to(root).as_posix() for one in below if one.is_symlink()) if links else ()
         there = [Path(top, name) for name in sorted(files)]
         if Path(top) == root / ENTRIES:
             there = [file for file in there if file.suffix not in (".json", ".lock")]
@@ -259,6 +268,7 @@ def read_manifest(folder: Path, name: str = SEAL) -> bytes:
 
 def _is_a_manifest(read: object) -> bool:
     kinds = {"check_code": str, "files": list, "beside": list, "elections": list, "shown": dict, "traits": dict}
+    kinds["reopened"] = list
     return (
         isinstance(read, dict)
         and read.keys() >= {"check_code", "files"}

@@ -26,6 +26,7 @@ from tally.records.seal import (
     files_beside,
     made_files,
     read_manifest,
+    reopenings,
     signature_problems,
 )
 from tally.records.store import ENTRIES, FILE, SCANS, STARTER, read_record
@@ -85,7 +86,7 @@ def check_seal(folder: Path, election: Path, public: Path | None = None) -> tupl
     told = {*inputs, *(problem.place for problem in problems)}
     along = (path for path in listed if path not in told and not path.startswith(f"{folder.name}/"))
     problems += _sealed_along(along) if inputs else ()
-    around = files_beside(election.parent, folder) if "beside" in manifest else ()
+    around = files_beside(election.parent, folder, links=True) if "beside" in manifest else ()
     problems += [
         info("T688", path, say("抽样核对的样本表：由人照选票填写，不在封存之内，也不是结果"))
         if path == SAMPLE
@@ -112,6 +113,9 @@ def check_seal(folder: Path, election: Path, public: Path | None = None) -> tupl
         if not any(line.get("act") == "sealed" for line in lines):
             found = say("封存时的工作日志不在了：清单是不是那时的一份，只有纸能说明")
         problems.append(error("T632", SEAL, found, say("与纸质封存单（D16）上的校验值对照")))
+    elif (opened := manifest.get("reopened", [])) != reopenings(lines)[: len(opened)]:
+        found = say("日志里谁批准启封、为什么，与封存时的不同")
+        problems.append(error("T632", journal.FILE, found, say("与纸质封存单（D16）上的校验值对照")))
     elif as_written((folder / SEAL).read_bytes()) != content:
         problems.append(warning("T860", SEAL, say("文件重新保存过，内容没有变化"), SEE_SIGNED))
     if acts[-1:] == ["reopened"]:

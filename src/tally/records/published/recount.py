@@ -44,6 +44,11 @@ ALIEN = re.compile(r"(?!.*(/spreadsheetml/(2006/)?main|Drawing)})(.*})?(sst|si|i
 Part = dict[str, Any]
 
 
+def show(*words: str) -> None:
+    """打印一行；记录、文件名里的控制字符能擦掉屏幕上的话，不照打。"""
+    print(re.sub("[\0-\t\v-\x1f\x7f-\x9f\u202a-\u202e]", "?", "".join(words)))
+
+
 def plain(text: str) -> str:
     """去掉空格，全角变半角，相近的符号变成同一个。"""
     bare = "".join(unicodedata.normalize("NFKC", re.sub("[\ufe0e\ufe0f]", "", text)).split())
@@ -69,7 +74,7 @@ def read_mark(text: str, method: Part) -> str:
     if len(sign) > 1 and set(sign) <= {*SAME.values(), *OTHER, *legend} and len(set(sign)) > 1:
         return BOTH
     if single not in AGREE + DISAGREE + OTHER:
-        raise SystemExit(f"读不懂的符号：“{text}”")
+        raise SystemExit(f"读不懂的符号：“{repr(text)[1:-1]}”")
     return FOREIGN if method["foreign_marks"] == "void" or single in OTHER else "赞成" if single in AGREE else "不赞成"
 
 
@@ -163,7 +168,7 @@ def ballots_of(record: Part, contest: Part, inputs: dict[str, Path], path: Path)
     header, *lines = sheets_of(understood)[understood.stem]
     listed = read_sheet([header, *(one for one in lines if contest["id"] in one[:1])], contest, record["method"], "")
     if [vars(one) | {"source": ""} for one in ballots] != [vars(one) | {"source": ""} for one in listed]:
-        print(f"\n{contest['office']}的选票取自 ballots.csv：那是计票软件读成的每一票，请照“出处”与录入表对照")
+        show(f"\n{contest['office']}的选票取自 ballots.csv：那是计票软件读成的每一票，请照“出处”与录入表对照")
     return listed
 
 
@@ -262,7 +267,7 @@ def check(record: Part, contest: Part, ballots: list[Ballot], roster: Counter[st
     there = kept["voted"] if record["attendance"]["present"] is None else record["attendance"]["present"]
     too_few = there < (contest.get("quorum", {}).get("need") or 0)  # 这一项自己的法定人数
     if too_few or kept["collected"] > limit:  # 到会的不够，或收回的比投票的人多：选举无效，不计票
-        print(title, "没有达到法定人数" if too_few else f"收回{kept['collected']}张，多于{limit}张", "：选举无效")
+        show(title, " 没有达到法定人数" if too_few else f" 收回{kept['collected']}张，多于{limit}张", " ：选举无效")
         return [] if outcome["status"] == "void" else [f"{contest['office']}：应为选举无效"]
     rule(ballots, contest, method, record.get("rulings", []))
     figures, others, valid, invalid = count(ballots, contest, method, roster)
@@ -278,21 +283,21 @@ def check(record: Part, contest: Part, ballots: list[Ballot], roster: Counter[st
     least = (base + 2) // 3 if contest["majority"]["base"] == "collected" else base // 2 + 1  # 三分之一；超过半数
     own = any(one["role"] == "rules" for one in record["inputs"])  # 当地自己的规则可以要求更多的票，不能更少
     same("当选需要的票数", None if need is None else max(least, need) if own else least, need)
-    print(f"{title}  有效{valid}张，无效{invalid.total()}张，" + ("票多的当选" if need is None else f"当选需{need}票"))
+    show(f"{title}  有效{valid}张，无效{invalid.total()}张，" + ("票多的当选" if need is None else f"当选需{need}票"))
     approvals, written = dict[str, int](), {person(one["name"]): one for one in contest["write_ins"]}
     for one, figure in zip(contest["candidates"], figures, strict=True):
         approvals |= {} if one.get("eligible") is False else {person(one["name"]): figure["赞成"]}  # 退出而不算数的
-        print(f"  {one['name']}  " + "  ".join(f"{word}{figure[word]}" for word in ENGLISH))
+        show(f"  {one['name']}  " + "  ".join(f"{word}{figure[word]}" for word in ENGLISH))
         for word, key in ENGLISH.items():
             same(f"{one['name']} {word}", figure[word], one[key])
     same("另选他人", dict(others), {key: one["approve"] for key, one in written.items()})
     for key, votes in others.most_common():
-        print(f"  另选他人 {key}  赞成{votes}")
+        show(f"  另选他人 {key}  赞成{votes}")
         approvals |= {} if written.get(key, {}).get("eligible") is False else {key: votes}  # 没有被选举权的不排名
     elected, tied, left = decide(approvals, contest.get("places") or contest["seats"], need)  # 预选取候选人名额
     left = 0 if (contest.get("reduce_seats") or {}).get("to") == len(elected) and not tied else left  # 经同意减少名额
-    print(f"  当选：{'、'.join(sorted(elected)) or '无'}；空缺{left}名；票数相等：{'、'.join(sorted(tied)) or '无'}")
-    print(f"  结果码 {figure_code(contest, figures, others, elected)}（由上面{'抄来' if summed else '数出'}的表算得）")
+    show(f"  当选：{'、'.join(sorted(elected)) or '无'}；空缺{left}名；票数相等：{'、'.join(sorted(tied)) or '无'}")
+    show(f"  结果码 {figure_code(contest, figures, others, elected)}（由上面{'抄来' if summed else '数出'}的表算得）")
     same("当选人", sorted(elected), sorted(map(person, outcome["elected"])))
     same("票数相等的人、空缺", [*sorted(tied), left], [*sorted(map(person, outcome["tied"])), outcome["open_seats"]])
     return wrong
@@ -314,7 +319,7 @@ def as_counted(entry: Part, folder: Path, kept: Path) -> tuple[Path | None, str]
     if not same or same[0] == now:
         return now if now.is_file() else None, "" if same else f"文件 {name} 没有找到，或与计票时的不同"
     if not now.is_file() and entry["role"] == "previous":
-        print(f"此前那次投票的记录 {name} 没有一起拷来：这里只复核这一次")
+        show(f"此前那次投票的记录 {name} 没有一起拷来：这里只复核这一次")
         return same[0], ""
     if not now.is_file():
         return same[0], f"文件 {name} 没有找到；上面数的是留存的原件"
@@ -324,7 +329,7 @@ def as_counted(entry: Part, folder: Path, kept: Path) -> tuple[Path | None, str]
         like = {at: re.sub(r"(?<![^|])(?=（公式）)", "[^|]*", re.escape(old[at])) for at in old}  # 保存时才算出的公式
         if changed := [at for at in {**old, **new} if not (moved or re.fullmatch(like.get(at, ""), new.get(at, "")))]:
             return same[0], f"文件 {name} 计票以后改动过：{'、'.join(changed[:9])}；上面数的是留存的原件"
-        print(f"文件 {name} 重新保存过，每一格的字都没有变化；显示的样子没有核对，要看就看 counted.zip 里的原件")
+        show(f"文件 {name} 重新保存过，每一格的字都没有变化；显示的样子没有核对，要看就看 counted.zip 里的原件")
         return same[0], ""
     return same[0], f"文件 {name} {UNREAD}"
 
@@ -339,7 +344,7 @@ def main(arguments: list[str]) -> int:
         wrong = compare(path, folder, Path(kept))
     agreed = "再把上面的结果码与签了字的报告单对照：相同，数的才是公布的结果。\n\n复核一致"
     head = "数出的与记录相同，但有的文件无法判断：" if all(UNREAD in one for one in wrong) else "复核不一致："
-    print("\n" + "\n".join([head, *wrong] if wrong else [agreed]))
+    show("\n" + "\n".join([head, *wrong] if wrong else [agreed]))
     return len(wrong[:1])
 
 
@@ -348,11 +353,13 @@ def compare(path: Path, folder: Path, kept: Path) -> list[str]:
     record, wrong, files, roster = json.loads(text := path.read_text("utf-8-sig")), list[str](), dict[str, Path](), None
     whole = {"".join(json.dumps(record, ensure_ascii=coded, sort_keys=True).split()) for coded in (False, True)}
     own = json.dumps({k: record[k] for k in record if k != "check_code"}, ensure_ascii=False, sort_keys=True, indent=2)
-    print(record["election"]["title"], "\n核验码 ", code := crockford(own + "\n", 10), "（由记录的内容算得）", sep="")
+    show(record["election"]["title"], "\n核验码 ", code := crockford(own + "\n", 10), "（由记录的内容算得）")
     if "".join(text.split()) not in whole or code != record["check_code"]:
         wrong.append(f"记录被改动过：里面写的核验码 {record['check_code']} 与内容不符")
     people = [who["name"] for one in record["contests"] for who in (*one["candidates"], *one["write_ins"])]
     TOLD.update((person(NOTE.sub("", one)), NOTE.findall(one)[-1]) for one in people if NOTE.search(one))
+    signs = ((word, one) for word in [*ENGLISH][:3] for one in record["method"]["legend"][ENGLISH[word]])
+    show("符号照记录这样计，请与选票上的说明对照：", "、".join(f"{one or '空白'} {word}" for word, one in signs))
     for entry in record["inputs"]:
         found, problem = as_counted(entry, folder, kept)
         wrong += [problem] if problem else []
@@ -377,4 +384,6 @@ if __name__ == "__main__":
     try:
         sys.exit(main(sys.argv[1:]))
     except (Exception, KeyboardInterrupt) as reason:
-        sys.exit(f"复核没有做完：{getattr(reason, 'filename', '记录')} 不在、写坏了，或没有读完。命令后不用写码。")
+        sys.exit(
+            f"复核没有做完：{getattr(reason, 'filename', '') or '记录'!r} 不在、写坏了，或没有读完。命令后不用写码。"
+        )

@@ -94,7 +94,7 @@ def test_what_came_after_a_place_was_counted(late: str, tmp_path: Path) -> None:
     tally("count", "ballots.xlsx", "--partial", "--place=一", cwd=a_whole_folder(tmp_path / "stick"))
     shutil.copytree(tmp_path / "stick", tmp_path / "hall", ignore=shutil.ignore_patterns("out", "ballots.xlsx"))
     if late.endswith(".toml"):
-        (tmp_path / late).write_text(ruling(1, "", "invalid"), encoding="utf-8")
+        (tmp_path / late).write_text(ruling(1, "", "void"), encoding="utf-8")
     elif late:
         typed(tmp_path / late, OTHERS)
     run = tally("merge", "../stick/out/一.partial.json", cwd=tmp_path / "hall")

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import os
+import re
 import shutil
 import subprocess
 import sys
@@ -15,6 +16,7 @@ import pytest
 from openpyxl import load_workbook
 
 from building import HEADER, NAMES, a_whole_folder, a_workbook, ballot_rows
+from ruling import ruling
 from running import tally
 from tally.records.after_the_count import corrected_elsewhere
 from tally.records.audit import TITLE
@@ -276,7 +278,19 @@ def test_rows_sorted_and_filtered_are_hidden_and_no_more(town: Path) -> None:
 
 
 def test_an_earlier_code_is_answered_with_the_ballots_that_changed(town: Path) -> None:
-    assert "与现在的相比，党委委员 票号" in said(town, earlier(town).parent.name)
+    assert re.search("与现在的相比，当选人[^票]*[得不].*党委委员 票号", said(town, earlier(town).parent.name))
+
+
+@pytest.mark.parametrize(("ruled", "told"), [((), "得票和当选人都相同"), ((1, 2, 3, 4, 5), "当选人不同")])
+def test_unchanged_ballots_are_not_said_to_be_an_unchanged_result(
+    ruled: tuple[int, ...], told: str, town: Path
+) -> None:
+    signed = read_record(town / "out/result.json")["check_code"]
+    tally("seal", "--reopen", "--by=主席团", "--reason=重数", cwd=town)
+    saved(town / "ballots.xlsx")
+    (town / "rulings.toml").write_text("".join(ruling(number, "", "void") for number in ruled), "utf-8")
+    tally("count", "ballots.xlsx", cwd=town)
+    assert f"与现在的相比，{told}、党委委员：10张选票都没有改动" in said(town, signed)
 
 
 def test_a_damaged_line_of_the_journal_sets_no_clock_back(town: Path) -> None:
@@ -328,3 +342,20 @@ def test_a_link_to_a_folder_is_named(town: Path, tmp_path: Path) -> None:
     (tmp_path / "elsewhere").mkdir()
     (town / "更正后的结果").symlink_to(tmp_path / "elsewhere")
     assert "更正后的结果" in said(town)
+
+
+def test_originals_that_a_reader_unpacked_are_known_and_no_others(town: Path) -> None:
+    with ZipFile(town / "out/counted.zip") as kept:
+        kept.extract("ballots.xlsx", town / "out/counted")
+    assert "与计票时的原件完全相同" in said(town)
+    a_workbook(town / "out/counted/ballots.xlsx", {"党委委员": numbered(*TEN[::-1])})
+    assert "不是程序写的" in said(town)
+
+
+def test_ballots_outside_the_folder(tmp_path: Path) -> None:
+    town = a_whole_folder(tmp_path / "town")
+    (town / "ballots.xlsx").rename(tmp_path / "ballots.xlsx")
+    tally("count", "../ballots.xlsx", cwd=town)
+    assert "T606" in tally("seal", cwd=town).err
+    (tmp_path / "ballots.xlsx").unlink()
+    assert "用留存的原件重数，与记录没有出入" in said(town)

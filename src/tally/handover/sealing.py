@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -12,7 +12,7 @@ from tally.documents.proof import write_proof
 from tally.documents.reprint import code_of, reprinted
 from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
-from tally.domain.problem import Problem, Problems, error, refuse
+from tally.domain.problem import Problem, Problems, error, refuse, warning
 from tally.folder.election import read_election
 from tally.handover.election_papers import papers_not_ours
 from tally.records import originals
@@ -22,7 +22,7 @@ from tally.records.doctor import open_problems
 from tally.records.paper_index import papers_of_a_count
 from tally.records.publish import RECOUNT, recount_script
 from tally.records.seal import seal, sealing_figures
-from tally.records.store import FILE, read_record
+from tally.records.store import FILE, leads_out, read_record
 from tally.records.trial_recount import try_recount
 from tally.records.verify import verify
 
@@ -66,12 +66,22 @@ def seal_election(
         notes.append(say("{file} 不是程序写出的复核脚本，已换回原来的", file=RECOUNT))
     read = read_election(election)
     remarks += (*try_recount(read, result.record, folder), *corrected_elsewhere(result.record, election.parent))
+    remarks += tuple(_outside(result.record))
     proof = write_proof(read, result.record, folder)
     if not proof:
         notes.append(say("票数太多，没有做 proof.xlsx"))
     figures = seal(folder, election, key)
     records = _sealing_record(folder, election, figures, lang, formats)
     return Sealed(figures, remarks, tuple(notes), (*([Path(proof)] if proof else []), *records))
+
+
+def _outside(record: Mapping[str, Any]) -> Iterator[Problem]:
+    """Warn of ballots that will not travel with the folder (T606)."""
+    found = say("这个文件在选举目录以外：拿到目录的人没有它，复核时会说找不到")
+    remedy = say("还没有签字的，启封，把它移进选举目录再计票；否则连它一起公布")
+    for file in record["inputs"]:
+        if file["role"] != "previous" and leads_out(file["path"]):
+            yield warning("T606", file["path"], found, remedy)
 
 
 def _posing(record: Mapping[str, Any], folder: Path) -> list[Problem]:

@@ -13,6 +13,7 @@ from pathlib import Path
 from typing import Any
 
 from tally.ballots.ballot_columns import NUMBER_HEADING, TIMES_HEADING
+from tally.domain.check_code import figure_code
 from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
 from tally.domain.problem import Problems
@@ -140,14 +141,24 @@ def files_changed(old: Mapping[str, Any], new: Mapping[str, Any]) -> list[str]:
     return sorted(path for path in {**before, **after} if before.get(path) != after.get(path))
 
 
-def changed_ballots(kept: Path) -> tuple[Message, ...]:
-    """Return how the ballots of the replaced record in a folder differ from the present ones, contest by contest;
-    nothing where that cannot be told, or not in a line."""
+def changed_since(kept: Path) -> tuple[Message, ...]:
+    """Return how the replaced record in a folder differs from the present one: first in what it came to, then in its
+    ballots, where that can be told in a line. Rulings and settings change a result without any ballot."""
     with suppress(Problems):
         out = kept.parents[1]
-        found = ballot_changes(read_record(kept / FILE), kept, read_record(out / FILE), out) or ()
-        return tuple(one.sentence for one in found) if sum(len(one.ballots) for one in found) <= _IN_A_LINE else ()
+        old, new = read_record(kept / FILE), read_record(out / FILE)
+        found = ballot_changes(old, kept, new, out) or ()
+        few = sum(len(one.ballots) for one in found) <= _IN_A_LINE
+        return _came_to(old["contests"], new["contests"]), *(one.sentence for one in found if few)
     return ()
+
+
+def _came_to(old: Sequence[Mapping[str, Any]], new: Sequence[Mapping[str, Any]]) -> Message:
+    if [{*one["outcome"]["elected"]} for one in old] != [{*one["outcome"]["elected"]} for one in new]:
+        return say("当选人不同")
+    if [*map(figure_code, old)] != [*map(figure_code, new)]:
+        return say("当选人相同，得票表不同")
+    return say("得票和当选人都相同")
 
 
 def corrections(folder: Path, record: Mapping[str, Any], *, superseded: int = 0) -> tuple[Message, ...]:

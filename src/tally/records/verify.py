@@ -19,7 +19,7 @@ from tally.domain.election import Election
 from tally.domain.frozen import frozen
 from tally.domain.installed import edition, version
 from tally.domain.message import Message, say
-from tally.domain.problem import Problem, Problems, error, errors_among, place, refuse, warning
+from tally.domain.problem import Problem, Problems, Severity, error, errors_among, place, refuse, warning
 from tally.double_entry.compare import compare
 from tally.double_entry.entry import read_entry
 from tally.folder.election import FILE, read_election
@@ -76,9 +76,9 @@ def verify(path: Path, election: Path | None = None) -> Verification:
 
 
 def _by_originals(result: Verification, path: Path, election: Path) -> Verification:
-    """Where files changed or came after sealing and no longer give the record, say whether its originals still do."""
+    """Where files changed, went or came after sealing and give the record no more, say whether its originals do."""
     codes = {problem.code for problem in errors_among(result.problems)}
-    if codes <= {"T607"} or codes & {"T604", "T606"} or not path.with_name(SEAL).is_file():
+    if codes <= {"T607"} or "T604" in codes or not path.with_name(SEAL).is_file():
         return result
     with laid_out(result.record, path.parent) as kept:
         if kept is None or not _verified(result.record, path, kept / election.name, ()).holds:
@@ -88,10 +88,12 @@ def _by_originals(result: Verification, path: Path, election: Path) -> Verificat
     problems = [error("T607", RULINGS, say("计票时没有读这个文件"), remedy)] if late else []
     problems += result.problems
     for at, one in enumerate(problems):
-        if one.code == "T607":
+        if one.code in ("T606", "T607"):
             problems[at] = replace(one, found=say("{found}。用留存的原件重数，与记录没有出入", found=one.found))
         elif one.code == "T608":
             problems[at] = replace(one, remedy=say("重新计的不是计票时的那些文件：以签了字的公布单为准"))
+        elif one.severity is Severity.ERROR:  # nobody is to mend sealed ballots
+            problems[at] = replace(one, remedy=say("这是改动以后的文件里的：不要照它改，恢复计票时的原件"))
     return replace(result, problems=tuple(problems))
 
 

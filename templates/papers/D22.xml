@@ -24,9 +24,6 @@
 {% endif %}
 {% endfor %}
 {{ common.unsettled(paper) }}
-{% if not paper.all_void %}
-<p>{{ _("{signs}。应与选票上的说明相同。", signs=paper.signs) }}</p>
-{% endif %}
 {% if looking_otherwise %}
 <p>{{ _("计票时提醒过：{files} 有隐藏、格式或图形，看上去可能与计入的不同。", files=looking_otherwise) }}</p>
 {% endif %}
@@ -40,6 +37,9 @@
 <p>{{ _("此前的投票有没有更正，见各次的公布单。") }}</p>
 {% endif %}
 <heading>{{ _("怎样核对") }}</heading>
+{% if not paper.all_void %}
+<p>{{ _("{signs}。应与选票上的说明相同。", signs=paper.signs) }}</p>
+{% endif %}
 <p>{{ _("计票记录的核验码 {code}。在公布的文件夹里输入：", code=paper.check_code) }}</p>
 <p role="plain">python out/recount.py</p>
 <p>{{ _("它自己数一遍选票，不用计票软件；数出的结果码应与这张单子上的相同。装有计票软件的，可以核对任何一份签字文书上的码，如：") }}</p>

@@ -5,6 +5,8 @@
 
 import sys
 
+if sys.hexversion < 0x030A0000:
+    sys.exit("复核没有做：这个脚本要 Python 3.10 以上。")
 if __name__ == "__main__" and sys.path and not sys.flags.isolated:
     del sys.path[0]  # 放在旁边的 json.py 之类，不当作标准库
 
@@ -384,6 +386,4 @@ if __name__ == "__main__":
     try:
         sys.exit(main(sys.argv[1:]))
     except (Exception, KeyboardInterrupt) as reason:
-        sys.exit(
-            f"复核没有做完：{getattr(reason, 'filename', '') or '记录'!r} 不在、写坏了，或没有读完。命令后不用写码。"
-        )
+        sys.exit(f"复核没有做完：{repr(getattr(reason, 'filename', '') or '记录')[1:-1]} 不在、写坏了，或没有读完。")

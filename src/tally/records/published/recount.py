@@ -386,4 +386,5 @@ if __name__ == "__main__":
     try:
         sys.exit(main(sys.argv[1:]))
     except (Exception, KeyboardInterrupt) as reason:
-        sys.exit(f"复核没有做完：{repr(getattr(reason, 'filename', '') or '记录')[1:-1]} 不在、写坏了，或没有读完。")
+        missing = repr(str(getattr(reason, "filename", "") or "记录"))[1:-1]
+        sys.exit(f"复核没有做完：{missing} 不在、写坏了，或没有读完。命令后不用写码。")

@@ -139,7 +139,7 @@ def test_doubtful_stands_on_the_number_that_the_count_was_given(tmp_path: Path) 
     assert tally("doubtful", cwd=tmp_path).status == 0
 
 
-@pytest.mark.parametrize(("second", "asked"), [((2, 28), True), ((14, 16), False), ((28, 2), False)])
+@pytest.mark.parametrize(("second", "asked"), [((2, 28), True), ((14, 16), False), ((30, 0), False)])
 def test_one_team_unlike_the_others_where_it_decides(second: tuple[int, int], asked: bool, tmp_path: Path) -> None:
     def team(third: int, fourth: int) -> list[str]:
         return Random(third).sample(["○○○×", "○○×○"], counts=[third, fourth], k=30)
@@ -192,3 +192,22 @@ def test_the_sum_under_a_tally_sheet(total: int, told: bool, tmp_path: Path) -> 
     head = [("领回", 10), ("有效", 10), ("无效", 0), ("候选人姓名", "赞成", "不赞成", "弃权")]
     a_workbook(a_whole_folder(tmp_path) / "ballots.xlsx", {"党委委员": [*head, *people, ("合计", total, 13, 0)]})
     assert ("T857" in said(tmp_path)) == told
+
+
+@pytest.mark.parametrize(("name", "told"), [("ballots - 副本.xlsx", True), ("乙.xlsx", False)])
+def test_a_second_entry_that_is_called_a_copy_and_has_the_same_remark(name: str, told: bool, tmp_path: Path) -> None:
+    book = load_workbook(a_whole_folder(tmp_path) / "ballots.xlsx")
+    book.worksheets[0].cell(3, HEADER.index("备注") + 1, "已核对")
+    book.save(tmp_path / "ballots.xlsx")
+    book.properties.title = name
+    book.save(tmp_path / name)
+    assert ("T359" in said(tmp_path, "ballots.xlsx", "--second", name)) == told
+
+
+def test_a_note_beside_a_settlement(tmp_path: Path) -> None:
+    a_workbook(a_whole_folder(tmp_path) / "b.xlsx", {"党委委员": ballot_rows(["×" + TEN[0][1:], *TEN[1:]])})
+    tally("reconcile", "ballots.xlsx", "b.xlsx", "--out=k.xlsx", cwd=tmp_path)
+    book = load_workbook(tmp_path / "k.xlsx")
+    book.worksheets[0]["J6"], book.worksheets[0]["L6"] = "甲", "应为乙"
+    book.save(tmp_path / "k.xlsx")
+    assert "应为乙" in tally("reconcile", "ballots.xlsx", "b.xlsx", "--apply=k.xlsx", cwd=tmp_path).err

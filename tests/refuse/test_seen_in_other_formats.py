@@ -13,6 +13,7 @@ from building import a_folder, ballot_rows
 from refuse.sheets_of_other_formats import NAMESPACES, an_xls, ods_content, ods_row, write_ods
 from refuse.xlsb import Styled, an_xlsb, record
 from running import Run, tally
+from tally.sheets import xls
 from tally.sheets.xls_looks import condition_of
 from tally.sheets.xlsb_looks import condition_of as condition_of_xlsb
 
@@ -134,3 +135,11 @@ def test_conditional_formats_of_binary_workbooks_are_said_where_they_may_matter(
     assert [*condition_of(where, pack("<BBHHI", 1, 3, 0, 0, 0x20000000))] == []  # only another colour behind
     assert [one.areas[0].last_row for one in condition_of_xlsb(pack("<7I", 1, 0, 1, 1, 4, 2, 2))] == [4]
     assert record(461)[:2] == bytes([0xCD, 0x03])
+
+
+@pytest.mark.parametrize(("kind", "shapes"), [(0x01, {(19, 2): ""}), (0x06, {(19, 2): ""}), (0x19, {}), (0x14, {})])
+def test_a_line_or_a_box_drawn_in_an_xls_and_no_comment_or_arrow(kind: int, shapes: dict[object, str]) -> None:
+    anchor = pack("<HHI9H", 0, 0xF010, 18, 0, 2, 7, 19, 9, 5, 0, 20, 0)
+    records = [(0x0809, b""), (0x00EC, anchor), (0x005D, pack("<3H", 0x15, 18, kind)), (0x000A, b"")]
+    sheet = b"".join(pack("<HH", code, len(body)) + body for code, body in records)
+    assert xls._worksheet(sheet, 0).shapes == shapes

@@ -18,6 +18,7 @@ from openpyxl import load_workbook
 from building import HEADER, NAMES, a_whole_folder, a_workbook, ballot_rows
 from ruling import ruling
 from running import tally
+from tally.records import journal
 from tally.records.after_the_count import corrected_elsewhere
 from tally.records.audit import TITLE
 from tally.records.ballot_changes import corrections
@@ -294,8 +295,8 @@ def test_unchanged_ballots_are_not_said_to_be_an_unchanged_result(
 
 
 def test_a_damaged_line_of_the_journal_sets_no_clock_back(town: Path) -> None:
-    journal = town / "out/journal.jsonl"
-    journal.write_bytes(journal.read_bytes()[:-40])
+    lines = town / "out" / journal.FILE
+    lines.write_bytes(lines.read_bytes()[:-40])
     assert "T922" not in answer(town, "journal", "--check")[1]
 
 
@@ -335,13 +336,20 @@ def test_who_let_the_seal_be_opened_is_sealed_too(town: Path, tmp_path: Path) ->
         tally("seal", "--reopen", f"--by={by}", "--reason=更正", cwd=folder)
         assert tally("seal", cwd=folder).status == 0
     assert "T861" in answer(other, "verify", sha256((town / "out/seal.json").read_bytes()).hexdigest())[1]
+    lines = journal.read(town / "out")
+    acts = (journal.Act(one["act"], one["inputs"], one["details"] | {"by": "丁四"}) for one in lines)
+    (town / "out" / journal.FILE).unlink()
+    journal.append(town / "out", [*acts])
+    assert "谁批准启封" in said(town)
 
 
 @pytest.mark.skipif(sys.platform == "win32", reason="links need a privilege there")
 def test_a_link_to_a_folder_is_named(town: Path, tmp_path: Path) -> None:
     (tmp_path / "elsewhere").mkdir()
     (town / "更正后的结果").symlink_to(tmp_path / "elsewhere")
-    assert "更正后的结果" in said(town)
+    assert "更正后的结果\n    这是指向别处的链接" in said(town)
+    tally("seal", "--reopen", "--by=主席团", "--reason=更正", cwd=town)
+    assert tally("seal", cwd=town).status == 0
 
 
 def test_originals_that_a_reader_unpacked_are_known_and_no_others(town: Path) -> None:

@@ -90,6 +90,8 @@ def check_seal(folder: Path, election: Path, public: Path | None = None) -> tupl
     problems += [
         info("T688", path, say("抽样核对的样本表：由人照选票填写，不在封存之内，也不是结果"))
         if path == SAMPLE
+        else warning("T636", path, say("这是指向别处的链接，封存不包括它"), say("核对它从哪里来"))
+        if (election.parent / path).is_dir()
         else warning("T636", path, say("封存以后增加的文件，不在清单里"), say("核对它从哪里来"))
         for path in (*made_files(folder, election.parent), *around)
         if path not in listed and path not in beside

@@ -75,7 +75,7 @@ def _is_path(word: str) -> bool:
 
 def _confirm(console: Console, words: Sequence[str], values: Sequence[PrintedValue]) -> list[Problem]:
     """Say of each value typed what it is of; return a problem (T861) for one that is of nothing here."""
-    from tally.records.ballot_changes import changed_since
+    from tally.records.ballot_changes import compared_with_now
     from tally.records.printed_values import named
     from tally.records.vote_chain import seen_from
 
@@ -93,7 +93,7 @@ def _confirm(console: Console, words: Sequence[str], values: Sequence[PrintedVal
             problems.append(error("T862", typed, found, remedy))
         elif not value.current:
             found = say("这是从前的{what}，后来重新计过票", what=value.what)
-            if value.kept and (since := changed_since(value.kept)):
+            if value.kept and (since := compared_with_now(value.kept)):
                 found = say("{found}。与现在的相比，{changes}", found=found, changes=since)
             line = f"tally diff {seen_from(value.kept, Path.cwd())}" if value.kept else "tally diff"
             remedy = say(

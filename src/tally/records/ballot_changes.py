@@ -141,7 +141,7 @@ def files_changed(old: Mapping[str, Any], new: Mapping[str, Any]) -> list[str]:
     return sorted(path for path in {**before, **after} if before.get(path) != after.get(path))
 
 
-def changed_since(kept: Path) -> tuple[Message, ...]:
+def compared_with_now(kept: Path) -> tuple[Message, ...]:
     """Return how the replaced record in a folder differs from the present one: first in what it came to, then in its
     ballots, where that can be told in a line. Rulings and settings change a result without any ballot."""
     with suppress(Problems):

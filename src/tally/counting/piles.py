@@ -19,9 +19,10 @@ from tally.ballots.rulings import Rulings, left_in_folder, read_rulings
 from tally.counting.canvass import Pile
 from tally.counting.duplicates import cells_named_twice, numbers_given_twice
 from tally.counting.engine import Engine, Load, here, run
+from tally.counting.figures_twice import figures_given_twice
 from tally.counting.identities import identity_problems
 from tally.counting.pieces import Piece, PieceCount, PileCount, count_piece, cut, joined
-from tally.counting.piles_twice import ballots_given_twice, figures_given_twice, is_copy
+from tally.counting.piles_twice import ballots_given_twice, is_copy
 from tally.counting.rulings import apply_rulings, is_ruled, not_once, on_other_files
 from tally.counting.unchanged import Unchanged, elsewhere_problems, seen_elsewhere
 from tally.counting.unlike_rows import told_of_left

@@ -1,9 +1,9 @@
-"""Piles that hold the ballots or the figures of others (同一摞票给了两遍): what is said, and when it refuses."""
+"""Piles that hold the ballots of others (同一摞票给了两遍): what is said, and when it refuses."""
 
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from itertools import islice
 
@@ -12,18 +12,20 @@ import numpy as np
 from tally.ballots.layouts.layout import is_of
 from tally.counting.copies import Copy, find_copies
 from tally.counting.equal_figures import equal_figures, mostly_equal, unchanged_copies
-from tally.counting.pasted_twice import MOST, pasted_twice, perhaps_pasted
+from tally.counting.figures_twice import same_team
+from tally.counting.pasted_twice import MOST, Pasted, pasted_twice, perhaps_pasted
 from tally.counting.patterns import TOLD_BY
 from tally.counting.pieces import PileCount
 from tally.counting.rare_rows import rare_rows
 from tally.counting.unnamed_copies import each_twice, repeated, sorted_anew, turned_over
-from tally.domain.count import Count
 from tally.domain.election import Election
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Severity, error, place, warning
 
 COPY = "T322"  # ballots or figures that are there already; a warning where it might be chance
 _UNCROSSED = 10  # ballots; fewer are no typist's habit
+
+Parts = Mapping[str, Mapping[str, PileCount]]  # the piles of each part of the input, by contest
 
 
 def ballots_given_twice(election: Election, piles: Mapping[str, Sequence[PileCount]]) -> list[Problem]:
@@ -32,73 +34,90 @@ def ballots_given_twice(election: Election, piles: Mapping[str, Sequence[PileCou
     Piles that `[input] distinct` names were looked at by people. Those of one sheet, or of sheets that bear nothing but
     the offices, are compared for all contests at once.
     """
-    return _twice(election, piles) or _twice_by_approvals(election, piles)
+    parts = _parts(election, piles)
+    copies = _clearest_copies(election, parts)
+    problems = [_told_of(election, [*parts], copy) for copy in copies]
+    problems += _same_figures(election, piles, [*parts.values()], copies)
+    alone = {name: part for name, part in parts.items() if not _is_distinct(election, name)}
+    among = sum(map(len, piles.values()))
+    for name, part in alone.items():
+        for pile in part.values():
+            problems += _pasted(election, name, pile) or _perhaps_pasted(election, name, pile, among)
+    return (
+        problems
+        or [*_unnamed(election, alone, len(piles))]
+        or [*islice(_a_few_rows(election, alone), 1)]
+        or _twice_by_approvals(election, parts)
+    )
 
 
-def _twice_by_approvals(election: Election, piles: Mapping[str, Sequence[PileCount]]) -> list[Problem]:
-    """Warn of ballots that stand twice, once without their ×, where a good part of a hall's ballots has none."""
-    found = [pile.patterns for some in piles.values() for pile in some]
+def _twice_by_approvals(election: Election, parts: Parts) -> list[Problem]:
+    """Warn of ballots that stand twice, once without their ×, where a good part of a hall's ballots has none.
+
+    This second look has next to no share of the limit for what is said: only what can be no chance is looked for.
+    """
+    found = [pile.patterns for part in parts.values() for pile in part.values()]
     ballots, uncrossed = sum(one.ballots for one in found), sum(one.uncrossed for one in found)
     kept = all(len(one.approvals) == len(one.order) for one in found)
     if not (kept and ballots <= MOST and _UNCROSSED <= uncrossed < ballots):
         return []
-    plain = {
-        key: [replace(pile, patterns=replace(pile.patterns, order=pile.patterns.approvals)) for pile in some]
-        for key, some in piles.items()
-    }
-    return [
-        warning(COPY, one.place, say("只看赞成：{found}", found=one.found), one.remedy)
-        for one in _twice(election, plain)
-        if one.severity is Severity.ERROR  # this second look has next to no share of the limit for what is said
-    ]
+    plain = {name: {key: _by_approvals(pile) for key, pile in part.items()} for name, part in parts.items()}
+    certain = [_told_of(election, [*plain], copy) for copy in _clearest_copies(election, plain) if copy.certain]
+    for name, part in plain.items():
+        for pile in part.values() if not _is_distinct(election, name) else ():
+            certain += _pasted(election, name, pile)
+    return [warning(COPY, one.place, say("只看赞成：{found}", found=one.found), one.remedy) for one in certain]
 
 
-def _twice(election: Election, piles: Mapping[str, Sequence[PileCount]]) -> list[Problem]:
-    parts = _parts(election, piles)
-    names = list(parts)
-    looked_at = [_is_distinct(election, name) for name in names]
-    clearest: dict[int, Copy] = {}  # a pile is told of once, however often it was copied
+def _by_approvals(pile: PileCount) -> PileCount:
+    return replace(pile, patterns=replace(pile.patterns, order=pile.patterns.approvals))
+
+
+def _clearest_copies(election: Election, parts: Parts) -> list[Copy]:
+    """Return for each part that may be a copy of which one: it is told of once, however often it was copied."""
+    looked_at = [_is_distinct(election, name) for name in parts]
+    clearest: dict[int, Copy] = {}
     for copy in find_copies([{key: pile.patterns for key, pile in part.items()} for part in parts.values()]):
         known = clearest.get(copy.second)
-        if (
-            not looked_at[copy.first]
-            and not looked_at[copy.second]
-            and (known is None or copy.evidence > known.evidence)
-        ):
+        if not (looked_at[copy.first] or looked_at[copy.second]) and (known is None or copy.evidence > known.evidence):
             clearest[copy.second] = copy
+    return [*clearest.values()]
+
+
+def _told_of(election: Election, names: Sequence[str], copy: Copy) -> Problem:
+    first, second = names[copy.first], names[copy.second]
+    if copy.certain:
+        said = say("{count}张票与 {first} 的相同，不会是巧合：这是同一摞票", count=copy.alike, first=first)
+    else:
+        said = say("{count}张票与 {first} 的相同，很少这样巧：可能是同一摞票", count=copy.alike, first=first)
+    return (error if copy.certain else warning)(COPY, second, said, _unless_distinct(election, second))
+
+
+def _same_figures(
+    election: Election,
+    piles: Mapping[str, Sequence[PileCount]],
+    parts: Sequence[Mapping[str, PileCount]],
+    copies: Sequence[Copy],
+) -> list[Problem]:
+    """Warn of piles that come to the figures of others, unless they are known for `copies`."""
     problems = []
-    for copy in clearest.values():
-        first, second = names[copy.first], names[copy.second]
-        if copy.certain:
-            said = say("{count}张票与 {first} 的相同，不会是巧合：这是同一摞票", count=copy.alike, first=first)
-        else:
-            said = say("{count}张票与 {first} 的相同，很少这样巧：可能是同一摞票", count=copy.alike, first=first)
-        problems.append((error if copy.certain else warning)(COPY, second, said, _unless_distinct(election, second)))
-    told = {
-        pile.name
-        for copy in clearest.values()
-        for at in (copy.first, copy.second)
-        for pile in parts[names[at]].values()
-    }
-    equal = [*unchanged_copies([*parts.values()]), *(pair for found in piles.values() for pair in equal_figures(found))]
+    told = {pile.name for copy in copies for at in (copy.first, copy.second) for pile in parts[at].values()}
+    equal = [*unchanged_copies(parts), *(pair for found in piles.values() for pair in equal_figures(found))]
     for one, other in {pair[1].name: pair for pair in equal}.values():
-        if not _same_team(one, other) and not any(
+        if not same_team(one, other) and not any(
             name in told or _is_distinct(election, name) for name in (one.name, other.name)
         ):
             said = say("各人的赞成票数都与 {first} 的相同（至多一人不同），很少这样巧：可能是同一摞票", first=one.name)
             problems.append(warning(COPY, other.name, said, _unless_distinct(election, other.name)))
-    for one, other, count in mostly_equal(piles.values()) if not problems else ():
-        if not _same_team(one, other) and not any(_is_distinct(election, pile.name) for pile in (one, other)):
+    for one, other, count in mostly_equal(piles.values()) if not (problems or copies) else ():
+        if not same_team(one, other) and not any(_is_distinct(election, pile.name) for pile in (one, other)):
             said = say(
                 "{count}名候选人的每个数都与 {first} 的相同，很少这样巧：可能是复制后没有改完",
                 count=count,
                 first=one.name,
             )
             problems.append(warning(COPY, other.name, said, _unless_distinct(election, other.name)))
-    among = sum(map(len, piles.values()))
-    alone = {name: part for name, part, seen in zip(names, parts.values(), looked_at, strict=True) if not seen}
-    problems += (problem for name, part in alone.items() for problem in _pasted(name, part.values(), election, among))
-    return problems or [*_unnamed(election, alone, len(piles))] or [*islice(_a_few_rows(election, alone), 1)]
+    return problems
 
 
 def _is_distinct(election: Election, name: str) -> bool:
@@ -112,20 +131,27 @@ def _unless_distinct(election: Election, name: str) -> Message:
     )
 
 
-def _pasted(name: str, piles: Iterable[PileCount], election: Election, among: int) -> Iterator[Problem]:
-    """Refuse a pile, one `among` so many, in which a stretch of rows comes twice (T322); warn where it might."""
-    for pile in piles:
-        certain = pasted_twice(pile.patterns.order)
-        again = certain or perhaps_pasted(pile.patterns.order, among)
-        if again is not None:
-            rows = {"first": again.first + 1, "second": again.second + 1, "count": again.length}
-            sure = say("第{second}张起的{count}张票，和第{first}张起的一张张相同：这些行粘贴了两遍", **rows)
-            likely = say("第{second}张起的{count}张票，和第{first}张起的至多两张不同：可能粘贴了两遍", **rows)
-            remedy = _unless_other_rows(election, name)
-            yield error(COPY, pile.name, sure, remedy) if certain else warning(COPY, pile.name, likely, remedy)
+def _pasted(election: Election, name: str, pile: PileCount) -> list[Problem]:
+    """Refuse a pile in which a stretch of rows comes twice (T322)."""
+    if (again := pasted_twice(pile.patterns.order)) is None:
+        return []
+    found = say("第{second}张起的{count}张票，和第{first}张起的一张张相同：这些行粘贴了两遍", **_rows(again))
+    return [error(COPY, pile.name, found, _unless_other_rows(election, name))]
 
 
-def _unnamed(election: Election, parts: Mapping[str, Mapping[str, PileCount]], among: int) -> Iterator[Problem]:
+def _perhaps_pasted(election: Election, name: str, pile: PileCount, among: int) -> list[Problem]:
+    """Warn of a pile, one `among` so many, in which a stretch of rows might come twice (T322)."""
+    if (again := perhaps_pasted(pile.patterns.order, among)) is None:
+        return []
+    found = say("第{second}张起的{count}张票，和第{first}张起的至多两张不同：可能粘贴了两遍", **_rows(again))
+    return [warning(COPY, pile.name, found, _unless_other_rows(election, name))]
+
+
+def _rows(again: Pasted) -> dict[str, int]:
+    return {"first": again.first + 1, "second": again.second + 1, "count": again.length}
+
+
+def _unnamed(election: Election, parts: Parts, among: int) -> Iterator[Problem]:
     """Warn of a bundle that stands twice in whichever order, in one pile of a contest or across them (T322)."""
     for contest in election.contests:
         piles = [(name, part[contest.id]) for name, part in parts.items() if contest.id in part]
@@ -149,7 +175,7 @@ def _unnamed(election: Election, parts: Mapping[str, Mapping[str, PileCount]], a
             yield warning(COPY, ballots[0][1], found, _unless_other_rows(election, ballots[0][0]))
 
 
-def _a_few_rows(election: Election, parts: Mapping[str, Mapping[str, PileCount]]) -> Iterator[Problem]:
+def _a_few_rows(election: Election, parts: Parts) -> Iterator[Problem]:
     """Warn of a handful of rare rows that stand twice, and of a longer stretch whose last columns do (T322)."""
     among = 4 * len(election.contests)
     for contest in election.contests:
@@ -203,76 +229,4 @@ def is_copy(pile: PileCount, copies: Sequence[Problem]) -> bool:
     """Whether a pile is refused for a copy: that its 票号 are there already is no cause of its own then."""
     return any(
         problem.severity is Severity.ERROR and f"{pile.name} › ".startswith(f"{problem.place} › ") for problem in copies
-    )
-
-
-def figures_given_twice(piles: Sequence[PileCount]) -> list[Problem]:
-    """Refuse figures that are those of all single ballots together (T316), of a team that was there before: twice in
-    one file, or anywhere with the same figures (T322), or of teams that stand one after another beside it (T654, I1).
-
-    What is called a sum (合计) was compared and left out when its file was read.
-    """
-    seen, told = ([pile for pile in piles if pile.seen is which] for which in (True, False))
-    ballots = _figures(_total(seen)) if seen else None
-    problems = [
-        error(
-            "T316",
-            pile.name,
-            say("这些数恰是逐票录入的选票之和，像是同一些选票的计票单"),
-            say("同一些选票只给出一种：逐票录入的，或计票单"),
-        )
-        for pile in told
-        if pile.count.valid and _figures(pile.count) == ballots
-    ]
-    for at, pile in enumerate(told):
-        first = next((pile_count for pile_count in told[:at] if _same_team(pile_count, pile)), None)
-        if first is not None:
-            found = say("{team}的计票单在 {first} 已有一份", team=pile.team, first=first.name)
-            problems.append(error("T322", pile.name, found, say("是副本的，删去；是另一个组的，改正组别")))
-        parts = (
-            _adding_up_to(pile, [pile_count for pile_count in told if pile_count is not pile and pile_count.read])
-            if pile.read
-            else ()
-        )
-        if parts:
-            found = say("每个数都等于{parts}各组之和，像是它们的合计", parts=tuple(part.name for part in parts))
-            remedy = say("是合计的，改名为“合计”或删去；不是的，核对这几组的数")
-            problems.append(error("T654", pile.name, found, remedy, "I1"))
-    return problems
-
-
-def _adding_up_to(pile: PileCount, others: Sequence[PileCount]) -> Sequence[PileCount]:
-    """Return neighbours among others, two or more, that come to the same; a window slides over their ballots."""
-    first = ballots = 0
-    for last, other in enumerate(others):
-        ballots += other.read
-        while ballots > pile.read:
-            ballots -= others[first].read
-            first += 1
-        parts = others[first : last + 1]
-        if len(parts) > 1 and ballots == pile.read and _figures(_total(parts)) == _figures(pile.count):
-            return parts
-    return ()
-
-
-def _total(piles: Sequence[PileCount]) -> Count:
-    return sum((pile.count for pile in piles[1:]), piles[0].count)
-
-
-def _same_team(pile_count: PileCount, other: PileCount) -> bool:
-    if not pile_count.team or pile_count.team.isdecimal() or pile_count.team != other.team:
-        return False
-    return _file(pile_count) == _file(other) or _figures(pile_count.count) == _figures(other.count)
-
-
-def _file(pile: PileCount) -> str:
-    return pile.name.split(" › ")[0]
-
-
-def _figures(count: Count) -> tuple[object, ...]:
-    return (
-        count.candidates,
-        count.valid,
-        sum(count.invalid.values()),
-        {key: votes for key, votes in count.write_ins.items() if votes},
     )

@@ -38,21 +38,24 @@ def rare_rows(piles: Sequence[Order], among: int = 1) -> Pasted | None:
     """
     order = np.concatenate(piles)
     marks, starts = order.tolist(), [0, *accumulate(map(len, piles))]
+    whole, teams = Counter(marks), [Counter(marks[start:end]) for start, end in pairwise(starts)]
     for again in _stretches(order, marks) if len(order) >= 2 * _SHORTEST else ():
         first, second, length = again.first, again.second, again.length
         homes = [bisect_right(starts, at) - 1 for at in (first, second)]
         preferred = second - first in (length, starts[homes[1]] - starts[homes[0]])
         places = len(marks) * (len(piles) + 1 if preferred else len(marks))
         lengths = (length - _SHORTEST + 1) * (length - _SHORTEST + 2)
-        rest = [*marks[:second], *marks[second + length :]]
-        copy = marks[second : second + length]
+        copy, rest, team = marks[second : second + length], len(marks) - length, teams[homes[1]]
         told = [copy[0], *(one for before, one in pairwise(copy) if one != before)]  # a heap counts once
-        own = Counter(marks[starts[homes[1]] : starts[homes[1] + 1]]) - Counter(copy)  # a team may have its own mind
-        whole, size = Counter(rest), max(own.total(), 1)
-        honest = prod(max(whole[one] * size, own[one] * len(rest)) for one in told)
-        beyond = (len(rest) * size) ** len(told) > _SURPRISE * among * places * lengths * honest
-        if beyond and not is_sorted(np.unique(rest, return_inverse=True)[1], 3):
-            return again
+        copied = {one: copy.count(one) for one in {*copy}}
+        size = max(len(piles[homes[1]]) - sum(min(team[one], times) for one, times in copied.items()), 1)
+        honest = prod(  # a team may have its own mind
+            max((whole[one] - copied[one]) * size, (team[one] - copied[one]) * rest) for one in told
+        )
+        if (rest * size) ** len(told) > _SURPRISE * among * places * lengths * honest:
+            others = np.delete(order, np.s_[second : second + length])
+            if not is_sorted(np.unique(others, return_inverse=True)[1], 3):
+                return again
     return None
 
 
@@ -64,7 +67,7 @@ def _stretches(order: Order, marks: Sequence[int]) -> Iterator[Pasted]:
     before: dict[int, list[int]] = defaultdict(list)
     reached: dict[int, int] = {}  # by the distance between the two
     for second, key in enumerate(found):
-        if before[key] and len({*marks[second : second + _SHORTEST]}) >= _KINDS:
+        if key in before and len({*marks[second : second + _SHORTEST]}) >= _KINDS:
             for first in before[key][-_LOOKED_AT:]:
                 shift, start, end = second - first, second, second
                 if shift < _SHORTEST or second < reached.get(shift, 0):

@@ -10,9 +10,10 @@ from typing import Any
 from tally.ballots.rulings import FILE, left_in_folder, read_rulings
 from tally.counting.canvass import Canvass, canvass_counts, preconditions, void_before_counting
 from tally.counting.duplicates import cells_named_twice, number_twice
+from tally.counting.figures_twice import figures_given_twice
 from tally.counting.pieces import PileCount
 from tally.counting.piles import as_pile, contests_without_piles, refuse_errors, wrong_sums
-from tally.counting.piles_twice import COPY, ballots_given_twice, figures_given_twice, is_copy
+from tally.counting.piles_twice import COPY, ballots_given_twice, is_copy
 from tally.counting.rulings import not_once, on_other_files
 from tally.counting.seen_numbers import doubles
 from tally.domain.election import Contest, Election, InputFile

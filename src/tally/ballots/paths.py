@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Container, Iterable, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from pathlib import Path
 
 from tally.domain.election import Election
@@ -28,7 +28,7 @@ def find_ballot_files(election: Election, paths: Sequence[str]) -> tuple[list[Sh
     """
     problems: list[Problem] = []
     first = _own(election)
-    found = _files(paths, problems, {path.resolve() for path in first.values()})
+    found = _files(paths, problems, first.values())
     shown = {target: shown_path(target.file, election.folder) for target in found}
     for target in found:
         other = first.setdefault(shown[target], target.file)
@@ -43,7 +43,7 @@ def find_any_files(paths: Sequence[str]) -> tuple[list[SheetPath], list[Problem]
     return _files(paths, problems), problems
 
 
-def _files(paths: Iterable[str], problems: list[Problem], own: Container[Path] = ()) -> list[SheetPath]:
+def _files(paths: Iterable[str], problems: list[Problem], own: Collection[Path] = ()) -> list[SheetPath]:
     found: dict[SheetPath, None] = {}
     for text in paths:
         if not text.strip():
@@ -80,11 +80,11 @@ def _own(election: Election) -> dict[str, Path]:
     return {name: election.folder / name for name in names if (election.folder / name).exists()}
 
 
-def _inside(folder: Path, own: Container[Path]) -> list[Path]:
+def _inside(folder: Path, own: Collection[Path]) -> list[Path]:
     """Return the files of a folder that may hold ballots; the election's `own` are none."""
-    home = folder.resolve()
+    home, theirs = folder.resolve(), {path.resolve() for path in own}
     files = (path for path in folder.iterdir() if path.suffix.lower() in SUFFIXES and _is_ballots(path))
-    return sorted(path for path in files if (path.resolve() if path.is_symlink() else home / path.name) not in own)
+    return sorted(path for path in files if (path.resolve() if path.is_symlink() else home / path.name) not in theirs)
 
 
 def ballot_files_beside(election: Election, files: Iterable[str]) -> set[str]:
@@ -99,8 +99,7 @@ def ballot_files_beside(election: Election, files: Iterable[str]) -> set[str]:
 
 def open_elsewhere(election: Election, paths: Sequence[str]) -> list[Problem]:
     """Return what `still_open` says of the ballot files that `paths` name."""
-    own = {path.resolve() for path in _own(election).values()}
-    return still_open(_files(paths, [], own), election.folder)
+    return still_open(_files(paths, [], _own(election).values()), election.folder)
 
 
 def still_open(targets: Iterable[SheetPath], folder: Path) -> list[Problem]:
@@ -128,7 +127,7 @@ def _may_hold_locks(folder: Path) -> bool:
         return False
 
 
-def _matching(pattern: str, problems: list[Problem], own: Container[Path]) -> list[SheetPath]:
+def _matching(pattern: str, problems: list[Problem], own: Collection[Path]) -> list[SheetPath]:
     """Return the ballot files that a pattern names, for shells that hand it on as it was typed; the election's `own`
     are none."""
     import glob
@@ -141,7 +140,8 @@ def _matching(pattern: str, problems: list[Problem], own: Container[Path]) -> li
         paths = [Path(name) for name in sorted(glob.glob(pattern, recursive=True))]  # noqa: PTH207 - absolute too
     readable = SUFFIXES | LISTS  # a folder has other files of these too, the program's own records among them
     files = [path for path in paths if path.suffix.lower() in readable and _is_ballots(path)]
-    matching = [SheetPath(path) for path in files if path.resolve() not in own]
+    theirs = {path.resolve() for path in own}
+    matching = [SheetPath(path) for path in files if path.resolve() not in theirs]
     if not matching:
         problems.append(error("T350", pattern, say("没有与此相符的文件"), say("核对文件名和所在文件夹")))
     return matching

@@ -16,9 +16,9 @@ DAY = date(2027, 1, 9)
 
 
 def test_version_and_changelog() -> None:
-    texts = [(ROOT / name).read_text(encoding="utf-8") for name in ("pyproject.toml", "CHANGELOG.md")]
+    texts = [(ROOT / name).read_text(encoding="utf-8") for name in ("src/tally/domain/installed.py", "CHANGELOG.md")]
     project, changelog = released(*texts, "3.4.5", DAY)
-    assert 'version = "3.4.5"' in project
+    assert 'VERSION = "3.4.5"' in project
     assert "## 3.4.5（2027-01-09）" in changelog
     changed = [line for text, old in zip((project, changelog), texts, strict=True)
                for line in text.splitlines() if line not in old.splitlines()]  # fmt: skip
@@ -30,4 +30,4 @@ def test_version_and_changelog() -> None:
 )
 def test_nothing_to_release(changelog: str, version: str) -> None:
     with pytest.raises(SystemExit):
-        released('version = "0.1.0"', changelog, version, DAY)
+        released('VERSION = "0.1.0"', changelog, version, DAY)

@@ -55,9 +55,9 @@ def _command(name: str) -> Callable[..., None]:
 
 def _version(asked: bool) -> None:
     if asked:
-        from tally.domain.installed import version
+        from tally.domain.installed import VERSION
 
-        typer.echo(f"tally {version()}")
+        typer.echo(f"tally {VERSION}")
         raise typer.Exit
 
 

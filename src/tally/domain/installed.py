@@ -7,15 +7,7 @@ from functools import cache
 from hashlib import sha256
 from pathlib import Path
 
-DISTRIBUTION = "congress-tally"  # on the public index `tally` is somebody else's
-
-
-@cache
-def version() -> str:
-    """Return the version of the program that runs."""
-    from importlib import metadata  # loads a parser of mail, which few commands need
-
-    return metadata.version(DISTRIBUTION)
+VERSION = "0.1.0"  # the package is built from this; to ask the installation for it takes a thirtieth of a count
 
 
 @cache

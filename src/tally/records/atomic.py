@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import contextlib
 import os
-import secrets
 import shutil
 from collections.abc import Iterator
 from pathlib import Path
@@ -118,7 +117,7 @@ def _link(path: Path, to: Path) -> None:
 
 
 def _beside(path: Path, what: str) -> Path:
-    return path.with_name(f".{path.name}.{secrets.token_hex(8)}.{what}")
+    return path.with_name(f".{path.name}.{os.urandom(8).hex()}.{what}")
 
 
 @contextlib.contextmanager

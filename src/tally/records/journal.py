@@ -20,7 +20,7 @@ from pathlib import Path
 from typing import Any
 
 from tally.domain.frozen import frozen
-from tally.domain.installed import version
+from tally.domain.installed import VERSION
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, error, errors_among, place, warning
 from tally.domain.text_file import as_written, recoded
@@ -265,7 +265,7 @@ def _lines(acts: Iterable[Act], kept: bytes) -> bytes:
             "time": now.astimezone().isoformat(timespec="seconds"),
             "utc": now.isoformat(timespec="milliseconds"),
             "user": _user(),
-            "version": version(),
+            "version": VERSION,
             "act": act.what,
             "inputs": dict(act.inputs),
             "details": dict(act.details),

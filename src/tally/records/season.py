@@ -23,7 +23,7 @@ from tally.counting.engine import Engine, Load, here, run
 from tally.domain.election import Election
 from tally.domain.failure import failure_problem
 from tally.domain.frozen import frozen
-from tally.domain.installed import version
+from tally.domain.installed import VERSION
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, Severity, error, errors_among, warning
 from tally.folder.election import FILE, read_election
@@ -96,7 +96,7 @@ def unchanged_record(election: Election, second: str | None) -> dict[str, Any] |
         paths = [str(path) for name in entries for path in ballots_in(election.folder, name)]
         unread = [*read_rulings(election).problems, *left_in_folder(election, ()), *open_elsewhere(election, paths)]
         out = election.folder / OUT
-        same = kept == now and is_published(record, out) and journal.counted_by(out, record["check_code"]) == version()
+        same = kept == now and is_published(record, out) and journal.counted_by(out, record["check_code"]) == VERSION
     except (Problems, OSError, KeyError, TypeError):
         return None
     return record if same and not errors_among(unread) and not journal.was_asked(out, record["check_code"]) else None

@@ -17,7 +17,7 @@ from tally.counting.seen_numbers import Numbers
 from tally.domain.check_code import is_whole
 from tally.domain.election import Election
 from tally.domain.frozen import frozen
-from tally.domain.installed import edition, version
+from tally.domain.installed import VERSION, edition
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, Severity, error, errors_among, place, refuse, warning
 from tally.double_entry.compare import compare
@@ -120,9 +120,7 @@ def _verified(record: Mapping[str, Any], path: Path, found: Path, problems: Sequ
         and not (_is_first_version(record) and is_rounding(difference))
     ]
     counted_by = journal.counted_by(out_folder(path), str(record.get("check_code"))) if parted else None
-    other = counted_by not in (None, version()) or (
-        parted and journal.sealed_by(out_folder(path)) not in ("", edition())
-    )
+    other = counted_by not in (None, VERSION) or (parted and journal.sealed_by(out_folder(path)) not in ("", edition()))
     if other and all(difference.path[0] == "problems" for difference in parted):
         problems, parted = [*problems, _other_remarks(path, counted_by), *map(remark_of, again["problems"])], []
     if not parted:
@@ -146,10 +144,8 @@ def _of_inputs(problems: Sequence[Any], record: Mapping[str, Any]) -> list[Any]:
 
 def _other_remarks(path: Path, counted_by: str | None) -> Problem:
     """Return that versions differ in what they ask about, and in nothing else (T679, a warning)."""
-    found = say(
-        "记录是 {then} 版计出的；现在的 {now} 版计出的每个数都相同，只是提醒不同", then=counted_by, now=version()
-    )
-    if counted_by in (None, version()):
+    found = say("记录是 {then} 版计出的；现在的 {now} 版计出的每个数都相同，只是提醒不同", then=counted_by, now=VERSION)
+    if counted_by in (None, VERSION):
         found = say("封存时的程序与现在的不是同一次发布的；现在计出的每个数都相同，只是提醒不同")
     return warning("T679", path.name, found, say("看一遍现在的提醒；要逐字核对，用计票时的版本"))
 

@@ -9,7 +9,7 @@ from __future__ import annotations
 from bisect import bisect_right
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
-from functools import cache
+from functools import cache, cached_property
 from importlib import resources
 from pathlib import Path
 
@@ -26,12 +26,17 @@ KINDS = {"1": say("横"), "2": say("竖"), "3": say("撇"), "4": say("点"), "5"
 class StrokeTable:
     """`ranks[character]` orders characters by strokes; characters of equal sequence share a rank.
 
-    `counts` holds the numbers of strokes, `added` the sequences of a user's own file.
+    `added` holds the sequences of a user's own file.
     """
 
     ranks: Mapping[str, int]
-    counts: Mapping[str, int]
     added: Mapping[str, str] = field(default_factory=dict)
+
+    @cached_property
+    def counts(self) -> Mapping[str, int]:
+        """The number of strokes of each character; sorting needs none."""
+        listed = {character: count for count, characters in _by_count() for character in characters if character != "="}
+        return listed | {character: len(sequence) for character, sequence in self.added.items()}
 
     @classmethod
     def load(cls) -> StrokeTable:
@@ -73,7 +78,7 @@ class StrokeTable:
             raise Problems(problems)
         known = sorted(_sequences().items(), key=lambda item: (len(item[1]), item[1]))
         keys = [(len(sequence), sequence) for _, sequence in known]
-        ranks, counts = dict(self.ranks), dict(self.counts)
+        ranks = dict(self.ranks)
         steps: dict[int, int] = {}
         for character, sequence in sorted(added.items(), key=lambda item: (len(item[1]), item[1], item[0])):
             key = (len(sequence), sequence)
@@ -89,23 +94,24 @@ class StrokeTable:
             else:
                 steps[neighbour] = steps.get(neighbour, 0) + 1
                 ranks[character] = neighbour + steps[neighbour]
-            counts[character] = len(sequence)
-        return replace(self, ranks=ranks, counts=counts, added=added)
+        return replace(self, ranks=ranks, added=added)
 
 
 @cache
 def _load() -> StrokeTable:
     ranks: dict[str, int] = {}
-    counts: dict[str, int] = {}
     rank = 0
-    for line in _data("stroke_order.txt").splitlines():
-        count, _, characters = line.partition("\t")
+    for _, characters in _by_count():
         for number, run in enumerate(characters.split("=")):
             rank += 0 if number else SPACING  # behind a `=` the first character shares the rank of the one before
             ranks.update(zip(run, range(rank, rank + len(run) * SPACING, SPACING), strict=False))
             rank += (len(run) - 1) * SPACING
-            counts.update(dict.fromkeys(run, int(count)))
-    return StrokeTable(ranks, counts)
+    return StrokeTable(ranks)
+
+
+def _by_count() -> list[tuple[int, str]]:
+    lines = (line.partition("\t") for line in _data("stroke_order.txt").splitlines())
+    return [(int(count), characters) for count, _, characters in lines if characters]
 
 
 @cache

@@ -141,6 +141,7 @@ def test_wrong_usage(arguments: tuple[str, ...], tmp_path: Path) -> None:
             ["count", str(SAMPLES / "congress" / "ballots.xlsx"), "--json", "--out", "OUT"],
             ("pandas", "openpyxl", "polars", "rich"),
         ),
+        (["count", str(SAMPLES / "congress" / "ballots.xlsx"), "--out", "OUT"], ("openpyxl", "email", *OTHER_HEAVY)),
     ],
 )
 def test_what_a_command_does_not_import(arguments: list[str], unwanted: tuple[str, ...], tmp_path: Path) -> None:

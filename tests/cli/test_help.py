@@ -9,7 +9,7 @@ from wcwidth import wcswidth
 
 from commanding import every_command
 from running import tally
-from tally.cli.text_width import width
+from tally.domain.text_width import text_width
 
 COMMANDS = sorted(every_command())
 HEADINGS = {
@@ -37,7 +37,7 @@ def test_a_help_fits_a_terminal_and_has_examples(words: tuple[str, ...], lang: s
     examples = [line for line in lines if EXAMPLE.match(line)]
     assert examples
     assert [line for line in lines if wcswidth(line) > 80 and line not in examples] == []
-    assert {width(line) - wcswidth(line) for line in lines} == {0}
+    assert {text_width(line) - wcswidth(line) for line in lines} == {0}
     assert {line for line in lines[1:] if line and line[0] != " "} <= HEADINGS[lang]
     assert lines[0].startswith({"zh": "用法：tally", "en": "Usage: tally"}[lang])
 

@@ -14,8 +14,8 @@ from hypothesis import strategies as st
 
 from building import TEN, a_whole_folder, a_workbook, ballot_rows
 from running import tally
-from tally.cli.text_width import width
 from tally.domain.check_code import canonical, check_code
+from tally.domain.text_width import text_width
 from tally.records import journal
 from tally.records.journal import Act
 from tally.records.store import read_record
@@ -48,7 +48,7 @@ def test_count_verify_and_report_leave_their_lines(tmp_path: Path) -> None:
     shown = tally("journal", cwd=folder)
     assert (shown.status, "计票" in shown.out, "复核" in shown.out) == (0, True, True)
     assert f"文书：{'、'.join(lines[3]['details']['papers'])}" in "".join(shown.out.split())
-    assert max(map(width, shown.out.splitlines())) <= 80
+    assert max(map(text_width, shown.out.splitlines())) <= 80
     assert tally("journal", "--check", cwd=folder).status == 0
 
 

@@ -9,8 +9,8 @@ from shutil import get_terminal_size
 from typing import TYPE_CHECKING
 
 from tally.cli.language import translator_of
-from tally.cli.text_width import shortened, width, wrapped
 from tally.domain.message import say
+from tally.domain.text_width import shortened, text_width, wrapped
 
 if TYPE_CHECKING:
     from typer._click import Command, Context, Parameter
@@ -40,7 +40,7 @@ def pieces(text: str) -> Iterator[list[tuple[str, str]]]:
 
 def _running_on(lines: Sequence[str]) -> Iterator[str]:
     for line, following in pairwise([*lines, ""]):
-        yield line if width(line[-1:]) > 1 or not following else line + " "
+        yield line if text_width(line[-1:]) > 1 or not following else line + " "
 
 
 def usage(command: str, words: Iterable[str], translate: Translate) -> str:
@@ -67,7 +67,7 @@ def page(command: Command, context: Context, below: Sequence[Command] = ()) -> s
             lines += ["", heading.render(translate), *table(rows, columns)]
     if below:
         purposes = [(command.name or "", translate(next(pieces(command.help or ""))[0][0])) for command in below]
-        room = columns - max(width(name) for name, _ in purposes) - 4
+        room = columns - max(text_width(name) for name, _ in purposes) - 4
         rows = [(name, shortened(purpose, room)) for name, purpose in purposes]
         lines += ["", say("命令：").render(translate), *table(rows, columns)]
     return "\n".join(lines)
@@ -86,7 +86,7 @@ def _paragraph(lines: Sequence[tuple[str, str]], columns: int, translate: Transl
         if not command:
             yield from (f"  {part}" for part in wrapped(_filled(translate(text), translate), columns - 2))
             continue
-        label = translate(text) if text else " " * width(label)
+        label = translate(text) if text else " " * text_width(label)
         yield f"  {label}{translate(command)}"
 
 
@@ -101,14 +101,14 @@ def _filled(text: str, translate: Translate) -> str:
 
 def table(rows: Sequence[tuple[str, str]], columns: int) -> Iterator[str]:
     """Yield names and what they mean in two columns; a name too long for the first stands on a line of its own."""
-    first = min(max(width(name) for name, _ in rows), NAMES_WIDEST)
+    first = min(max(text_width(name) for name, _ in rows), NAMES_WIDEST)
     for name, meaning in rows:
         left = f"  {name}"
-        if width(name) > first:
+        if text_width(name) > first:
             yield left
             left = ""
         for part in wrapped(meaning, columns - first - 4):
-            yield left + " " * (first + 4 - width(left)) + part
+            yield left + " " * (first + 4 - text_width(left)) + part
             left = ""
 
 

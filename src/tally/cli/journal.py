@@ -9,9 +9,9 @@ from typing import TYPE_CHECKING, Annotated, Any
 import typer
 
 from tally.cli.console import Console, ElectionPath, with_console
-from tally.cli.text_width import wrapped
 from tally.domain.message import Message, say
 from tally.domain.problem import errors_among
+from tally.domain.text_width import wrapped
 
 if TYPE_CHECKING:
     from tally.records.journal import Line

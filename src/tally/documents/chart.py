@@ -4,11 +4,10 @@ from __future__ import annotations
 
 from html import escape
 
-from wcwidth import wcswidth
-
 from tally.documents.contest_view import ContestView, Line, WriteInLine
 from tally.documents.context import View
 from tally.domain.message import Translate, say
+from tally.domain.text_width import text_width
 
 WIDTH, LEFT, RIGHT, TOP, ROW, BAR = 960, 190, 120, 96, 40, 24
 NAME, GAP = 18, 12
@@ -22,7 +21,7 @@ def chart(paper: View, contest: ContestView, translate: Translate) -> str:
     votes = [person.approve for person in people if isinstance(person.approve, int)]
     full = paper.present if isinstance(paper.present, int) else max(votes, default=1)
     names = [person.name if at < len(contest.lines) else f"{person.name} *" for at, person in enumerate(people)]
-    left = max([LEFT, *(2 * GAP + wcswidth(name) * NAME // 2 for name in names)])
+    left = max([LEFT, *(2 * GAP + text_width(name) * NAME // 2 for name in names)])
     room = WIDTH - left - RIGHT
     height = TOP + ROW * len(people) + 44
     rehearsal = say("（演练）").render(translate) if paper.rehearsal else ""

@@ -6,8 +6,6 @@ import re
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from wcwidth import wcswidth
-
 from tally.documents import (
     attendance_words,
     ballot_words,
@@ -25,6 +23,7 @@ from tally.domain.frozen import frozen
 from tally.domain.message import NOTHING, say
 from tally.domain.offices import deputy_secretaries
 from tally.domain.percent import rate
+from tally.domain.text_width import text_width
 from tally.records.plain_words import ruling_words
 
 INTRODUCTION = {
@@ -342,7 +341,7 @@ def _introduced(candidates: Sequence[Part], text: Text) -> tuple[tuple[str, str,
     for key, heading in INTRODUCTION.items():
         texts = [candidate.get("introduction", {}).get(key, "") for candidate in candidates]
         if any(texts):
-            lines = max(sum(-(-max(1, wcswidth(part)) // _LINE) for part in one.split("\n")) for one in texts)
+            lines = max(sum(-(-max(1, text_width(part)) // _LINE) for part in one.split("\n")) for one in texts)
             told.append((key, text(heading), lines * _LINE_HEIGHT + 2))
     return tuple(told)
 

@@ -5,13 +5,12 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
-from wcwidth import wcswidth
-
 from tally.ballots.ballot_file import COVER
 from tally.ballots.routine_words import HELP, VERDICTS
 from tally.documents.printed_sheets import print_on_a4
 from tally.documents.workbooks import keep_text
 from tally.domain.election import Contest, Election
+from tally.domain.text_width import text_width
 
 if TYPE_CHECKING:
     from openpyxl import Workbook
@@ -68,7 +67,7 @@ def _contest(
         value = known.get(heading)
         if value is not None:
             _write(sheet, row, column, value)
-    sheet.row_dimensions[row].height = 16 * -(-wcswidth(contest.office) // (_OFFICE - 2))
+    sheet.row_dimensions[row].height = 16 * -(-text_width(contest.office) // (_OFFICE - 2))
     at = {heading: f"{chr(65 + column)}{row}" for column, heading in enumerate(HEADINGS)}
     quoted = title.replace("'", "''")
     sheet[at["已录入"]] = f"=COUNTA('{quoted}'!{number}{first}:{number}{last})"

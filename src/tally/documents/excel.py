@@ -23,6 +23,7 @@ from tally.documents.blocks import (
 )
 from tally.documents.layout import in_rows, name_columns, note_below, title_lines
 from tally.documents.workbooks import workbook_bytes
+from tally.domain.text_width import text_width
 
 if TYPE_CHECKING:
     from openpyxl.worksheet.worksheet import Worksheet
@@ -223,6 +224,4 @@ def _room(width: float, size: int) -> int:
 
 
 def _width(text: str) -> int:
-    from wcwidth import wcswidth
-
-    return max(wcswidth(text), len(text))
+    return max(text_width(text), len(text))

@@ -4,11 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from wcwidth import wcswidth
-
 from tally.documents.blocks import Block, Code, Heading, Names, Paragraph, Row, Signatures, Signed, Table, Title
 from tally.documents.layout import in_rows, name_columns, note_below, title_lines
 from tally.documents.page import CODE_MM, POINT_MM, Form, name_lines
+from tally.domain.text_width import text_width
 
 SCALES = (0.94, 0.88, 0.82, 0.76, 0.7, 0.64)
 LEADING = 1.3  # of the size of type, in a table
@@ -76,5 +75,5 @@ def room(width: float, size: float) -> int:
 
 def _lines(text: str, width: int, indent: int = 0) -> int:
     """Return how many lines a text takes; letters and digits of some fonts are wider than half a character."""
-    wide = wcswidth(text) + 0.15 * sum(char < "\u2000" for char in text) + indent
+    wide = text_width(text) + 0.15 * sum(char < "\u2000" for char in text) + indent
     return max(1, -int(-wide // width))

@@ -6,9 +6,8 @@ import re
 from collections.abc import Iterable, Sequence
 from itertools import combinations, pairwise
 
-from wcwidth import wcswidth
-
 from tally.domain.regex import regex
+from tally.domain.text_width import text_width
 
 IDEOGRAPHIC_SPACE = "\u3000"
 NAMES_A_ROW = 5
@@ -37,7 +36,7 @@ def spread(name: str) -> str:
     bare, label = name_and_notes(name)
     if label:
         return f"{spread(bare)}（{label}）"
-    if len(name) == 2 and wcswidth(name) == 4:
+    if len(name) == 2 and text_width(name) == 4:
         return name[0] + IDEOGRAPHIC_SPACE + name[1]
     return name
 
@@ -78,8 +77,8 @@ def name_columns(names: Iterable[str], line: int) -> int:
     >>> name_columns(["王\u3000芳", "黄小满（女，土家族）"], 64), name_columns(["阿卜杜热合曼·买买提"], 56)
     (5, 3)
     """
-    usual = max((min(12, wcswidth(name)) for name in names), default=6)
-    longest = max((wcswidth(name.partition("（")[0]) for name in names), default=6)
+    usual = max((min(12, text_width(name)) for name in names), default=6)
+    longest = max((text_width(name.partition("（")[0]) for name in names), default=6)
     return max(1, min(NAMES_A_ROW, line // max(usual, -(-4 * longest // 5))))
 
 
@@ -89,7 +88,7 @@ def note_below(name: str, room: int) -> str:
     >>> note_below("黄小满（女，土家族）", 13), note_below("马立春（女）", 13)
     ('黄小满\n（女，土家族）', '马立春（女）')
     """
-    return name if wcswidth(name) <= room else name.replace("（", "\n（", 1)
+    return name if text_width(name) <= room else name.replace("（", "\n（", 1)
 
 
 def team_order(name: str) -> tuple[tuple[int, str], ...]:
@@ -131,7 +130,7 @@ def right_of_body(body: str, date: str) -> float:
     >>> right_of_body("中共示例县委", "2026年11月20日"), right_of_body("中国共产党示例县样板镇第五次代表大会", "2026年")
     (4.5, 0)
     """
-    return max(0, 4 - (wcswidth(body) - wcswidth(date)) / 4)
+    return max(0, 4 - (text_width(body) - text_width(date)) / 4)
 
 
 _SENSE = regex(
@@ -156,16 +155,16 @@ def title_lines(text: str, room: int) -> tuple[str, ...]:
     ('关于中国共产党云岭苗族土家族自治县', '花石街道第九届委员会选举结果的报告')
     """
     phrases = [part for part in _SENSE.split(text) if part]
-    if max(map(wcswidth, phrases), default=0) > room:
+    if max(map(text_width, phrases), default=0) > room:
         phrases = [part for phrase in phrases for part in _PLACES.split(phrase) if part]
     for count in range(1, len(phrases) + 1):
         broken = [
             tuple("".join(phrases[start:end]) for start, end in pairwise((0, *cuts, len(phrases))))
             for cuts in combinations(range(1, len(phrases)), count - 1)
         ]
-        fitting = [lines for lines in broken if max(map(wcswidth, lines)) <= room]
+        fitting = [lines for lines in broken if max(map(text_width, lines)) <= room]
         if fitting:
-            return min(fitting, key=lambda lines: max(map(wcswidth, lines)))
+            return min(fitting, key=lambda lines: max(map(text_width, lines)))
     return (text,)
 
 
@@ -179,7 +178,7 @@ def in_columns(people: Sequence[str], listed: Sequence[str]) -> list[str]:
     >>> in_columns(names := ["马立春（女，回族）", "白　露", "Li Ming"], names)
     ['马立春（女，回族）　白　露　　　　　　　Li Ming']
     """
-    room = 2 + max(map(wcswidth, listed))
+    room = 2 + max(map(text_width, listed))
     room += room % 2
     rows = in_rows(people, NAMES_A_ROW if NAMES_A_ROW * room <= _LONGEST else max(1, _LINE // room))
     return ["".join(padded(name, room) for name in row).rstrip() for row in rows]
@@ -202,20 +201,31 @@ def headed(words: str) -> str:
 
 
 def grid(headings: Sequence[str], rows: Sequence[Sequence[str]], right: Sequence[bool]) -> str:
-    """Return texts as a table whose columns are even to the eye; `right` says which are set to the right."""
-    from tabulate import tabulate
+    """Return texts as a table whose columns are even to the eye; `right` says which are set to the right.
 
-    return tabulate(
-        rows,
-        headers=[headed(heading) for heading in headings],
-        tablefmt="simple",
-        colalign=["right" if one else "left" for one in right] if rows else None,
-        disable_numparse=True,
-        preserve_whitespace=True,
-    )
+    It is tabulate's "simple" table. One with a heading over every column and one line in every cell is set here: to
+    load the library takes a tenth of a count.
+
+    >>> print(grid(["姓名", "votes"], [["白露", "12"]], [False, True]))
+    姓名      Votes
+    ------  -------
+    白露         12
+    """
+    heads = [headed(heading) for heading in headings]
+    if {*map(len, rows)} != {len(heads)} or re.search("[\r\n]", "".join(map("".join, (heads, *rows)))):
+        from tabulate import tabulate
+
+        sides = ["right" if one else "left" for one in right] if rows else None
+        return tabulate(rows, heads, "simple", colalign=sides, disable_numparse=True, preserve_whitespace=True)
+    columns = []
+    for head, texts, to_the_right in zip(heads, zip(*rows, strict=True), right, strict=True):
+        room = max(text_width(head) + 2, *map(text_width, texts))
+        even = str.rjust if to_the_right else str.ljust
+        columns.append([even(text, room + len(text) - text_width(text)) for text in (head, "-" * room, *texts)])
+    return "\n".join("  ".join(line).rstrip() for line in zip(*columns, strict=True))
 
 
 def padded(text: str, width: int) -> str:
     """Return a text as wide as so many half-width characters, with spaces of the width of the script."""
-    missing = width - wcswidth(text)
+    missing = width - text_width(text)
     return text + " " * (missing % 2) + IDEOGRAPHIC_SPACE * (missing // 2)

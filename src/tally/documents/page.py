@@ -7,9 +7,8 @@ from dataclasses import replace
 from functools import cache
 from typing import Any
 
-from wcwidth import wcswidth
-
 from tally.domain.frozen import frozen
+from tally.domain.text_width import text_width
 
 CODE_MM = 22
 SMALL_CODE_MM = 12  # in a cell of a ballot: half a millimetre a module, which a telephone still reads
@@ -87,14 +86,14 @@ def name_lines(text: str, size: float, room: float) -> list[tuple[str, float]]:
     lines = [(name, _fitting(name, size, room))]
     if note and _fitting(note, size, room) < LEAST_NOTE and "，" in note:
         cuts = [at + 1 for at, character in enumerate(note) if character == "，"]
-        halves = min(((note[:cut], note[cut:]) for cut in cuts), key=lambda parts: max(map(wcswidth, parts)))
+        halves = min(((note[:cut], note[cut:]) for cut in cuts), key=lambda parts: max(map(text_width, parts)))
         smaller = min(_fitting(part, size, room) for part in halves)
         return [*lines, *((part, smaller) for part in halves)]
     return [*lines, (note, _fitting(note, size, room))] if note else lines
 
 
 def _fitting(text: str, size: float, room: float) -> float:
-    return size if not text else max(6.0, min(size, int(4 * room / POINT_MM / wcswidth(text)) / 2))
+    return size if not text else max(6.0, min(size, int(4 * room / POINT_MM / text_width(text)) / 2))
 
 
 @cache

@@ -4,8 +4,6 @@ from __future__ import annotations
 
 import re
 
-from wcwidth import wcswidth
-
 from tally.documents.blocks import (
     Block,
     Break,
@@ -21,6 +19,7 @@ from tally.documents.blocks import (
     Title,
 )
 from tally.documents.layout import IDEOGRAPHIC_SPACE, NAMES_A_ROW, grid, in_columns, in_rows, padded
+from tally.domain.text_width import text_width
 
 INDENT = IDEOGRAPHIC_SPACE * 2
 LINE = "_" * 16
@@ -79,7 +78,7 @@ def _markdown_block(block: Block, paper: Paper) -> str:
             rows = [[_escaped(text) for text in _texts(row)] for row in block.rows if not row.head]
             return "\n".join(f"| {' | '.join(row)} |" for row in ([_escaped(text) for text in head], line, *rows))
         case Names(people):
-            room, columns = max(map(wcswidth, paper.people)), min(NAMES_A_ROW, len(paper.people))
+            room, columns = max(map(text_width, paper.people)), min(NAMES_A_ROW, len(paper.people))
             rows = [[*row, *[""] * (columns - len(row))] for row in in_rows(people, columns)]
             lines = ([_escaped(padded(name, room)) for name in row] for row in rows)
             return "\n".join(f"| {' | '.join(row)} |" for row in ([""] * columns, ["---"] * columns, *lines))

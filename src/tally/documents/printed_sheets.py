@@ -6,7 +6,7 @@ from collections.abc import Iterable, Sequence
 from math import ceil
 from typing import TYPE_CHECKING, Any
 
-from wcwidth import wcswidth
+from tally.domain.text_width import text_width
 
 if TYPE_CHECKING:
     from openpyxl.worksheet.worksheet import Worksheet
@@ -97,4 +97,4 @@ def print_side_by_side(sheet: Worksheet, parts: Sequence[int]) -> None:
 
 
 def _width(value: object) -> int:
-    return 0 if value is None else wcswidth(str(value))
+    return 0 if value is None else text_width(str(value))

@@ -1,27 +1,29 @@
-"""How wide text is in a terminal, where a Chinese character takes two columns."""
+"""How wide text is in a terminal or on a paper, where a Chinese character takes two columns."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
 from functools import cache
-from unicodedata import east_asian_width
+from unicodedata import category, east_asian_width
 
 _CLOSING = "，。；：、？！”》〕…,.;:）)"
 _OPENING = "（“《〔("
 _SPACES = " \u3000"
 
 
-def width(text: str) -> int:
-    """Return how many columns a text takes. The same as wcwidth for what is said here; that takes 40 ms to load.
+def text_width(text: str) -> int:
+    """Return how many columns a text takes. The same as wcwidth for names and sentences; that takes 25 ms to load.
 
-    >>> width("计票 count")
-    10
+    >>> text_width("计票 count"), text_width("Zoe\N{COMBINING DIAERESIS}")
+    (10, 3)
     """
     return len(text) if text.isascii() else sum(map(_width, text))
 
 
 @cache
 def _width(character: str) -> int:
+    if category(character) in ("Mn", "Me", "Cf"):  # drawn over the one before, or not at all
+        return 0
     return 2 if east_asian_width(character) in "WF" else 1
 
 
@@ -31,15 +33,15 @@ def wrapped(text: str, columns: int) -> list[str]:
     >>> wrapped("每条命令都有 tally count --help。", 20)
     ['每条命令都有 tally', 'count --help。']
     """
-    if width(text) <= columns:
+    if text_width(text) <= columns:
         return [text]
     lines, room = [""], columns
     for unit in _units(text):
-        if lines[-1] and width(unit.rstrip(_SPACES)) > room:
+        if lines[-1] and text_width(unit.rstrip(_SPACES)) > room:
             lines.append("")
             room = columns
         lines[-1] += unit
-        room -= width(unit)
+        room -= text_width(unit)
     return [line.rstrip(_SPACES) for line in lines]
 
 
@@ -51,7 +53,7 @@ def shortened(text: str, columns: int) -> str:
     >>> shortened("封存：列出全部文件（out/seal.json、out/result.json）", 30)
     '封存：列出全部文件…'
     """
-    if width(text) <= columns:
+    if text_width(text) <= columns:
         return text
     first = wrapped(text[:columns], columns - 1)[0]
     for opening, closing in ("（）", "()"):

@@ -8,6 +8,8 @@ from typing import Any
 
 import pytest
 from openpyxl import load_workbook
+from openpyxl.cell.rich_text import CellRichText, TextBlock
+from openpyxl.cell.text import InlineFont
 from openpyxl.formatting.rule import FormulaRule
 from openpyxl.styles import Font, PatternFill
 
@@ -213,3 +215,13 @@ def test_a_foot_that_says_nobody_was_written_in(layout: str, tmp_path: Path) -> 
 @pytest.mark.parametrize(("remark", "codes"), [("字迹较淡", []), ("有折痕", []), ("字迹较淡，看不清", ["T885"])])
 def test_remarks_on_how_a_ballot_looks(remark: str, codes: list[str], tmp_path: Path) -> None:
     assert told(read(tmp_path, beside(matrix(), "备注", remark))) == codes
+
+
+@pytest.mark.parametrize("layout", ["names", "form"])
+@pytest.mark.parametrize(("colour", "codes"), [("FF0000", ["T882"]), ("BFBFBF", ["T882"]), ("1F1F1F", [])])
+def test_one_name_coloured_inside_a_cell(layout: str, colour: str, codes: list[str], tmp_path: Path) -> None:
+    def coloured(sheet: Any) -> None:
+        cell = next(cell for cell in sheet[2] if NAMES[0] in str(cell.value))
+        cell.value = CellRichText(cell.value[:-2], TextBlock(InlineFont(color=colour), cell.value[-2:]))
+
+    assert told(read(tmp_path, EVERY[layout](), coloured)) == codes

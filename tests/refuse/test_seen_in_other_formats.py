@@ -110,6 +110,7 @@ CHANGES: dict[str, tuple[Callable[[xlwt.Worksheet], object], str]] = {
     "white": (lambda sheet: sheet.write(3, 2, "○", WHITE), "T802"),
     "red": (lambda sheet: sheet.write(3, 2, "○", xlwt.easyxf("font: colour red")), "T882"),
     "a part struck out": (lambda sheet: sheet.write_rich_text(3, 2, [("○", STRUCK.font), "×"]), "T801"),
+    "a red part": (lambda sheet: sheet.write_rich_text(3, 2, [("○", xlwt.easyfont("colour red")), " "]), "T882"),
     "a number format": (lambda sheet: sheet.write(3, 2, 1, xlwt.easyxf(num_format_str='"○"')), "T803"),
 }
 

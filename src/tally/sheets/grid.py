@@ -116,11 +116,11 @@ class Grid:
         )
 
     def _colours(self, scan: Scan) -> Colours:
-        if not scan.conditions:
+        if not scan.conditions and not scan.looks:
             return scan.colours
-        from tally.sheets.painted import painted
+        from tally.sheets.painted import inked, painted
 
-        return scan.colours | painted(scan.conditions, self.text, self.rows, self.columns)
+        return inked(scan.colours, scan.looks, self.rows) | painted(scan.conditions, self.text, self.rows, self.columns)
 
     def _merged_within(self, merged: Sequence[Area]) -> tuple[Area, ...]:
         """Return the merged ranges as far as they reach over contents. Those that a program writes never overlap."""

@@ -7,10 +7,12 @@ format's styles only those that tell something are kept, and only their cells ar
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Callable, Mapping
 from dataclasses import replace
 
 from tally.domain.frozen import frozen
+from tally.sheets.colours import dress_of
 from tally.sheets.number_format import adds_words, shown, tells
 from tally.sheets.table import Flaw
 
@@ -42,13 +44,14 @@ class Look:
     """How a style, or the parts of a text with fonts of their own, show what a cell holds.
 
     `flaw` is what it does to any text; `format` a number format that may show another sign, `signs` the font of signs
-    that letters stand in, `text` the whole text as it is seen where that is known.
+    that letters stand in, `text` the whole text as it is seen where that is known, `ink` the colour of a part of it.
     """
 
     flaw: Flaw | None = None
     format: str = ""
     signs: str = ""
     text: str | None = None
+    ink: int | None = None
 
     @property
     def of_texts(self) -> bool:
@@ -86,8 +89,10 @@ def look_of(font: Font, fill: int | None, code: str = "", *, crossed: bool = Fal
     `fill` is the colour behind the text, None where it is no single one; `code` the number format; `crossed` whether
     lines run through the cell from corner to corner.
 
-    >>> look_of(Font(), WHITE), look_of(Font(struck=True), WHITE).flaw, look_of(Font(colour=0xFEFEFE), WHITE).flaw
-    (Look(flaw=None, format='', signs='', text=None), <Flaw.STRUCK: 'struck out'>, <Flaw.UNSEEN: 'not to be seen'>)
+    >>> look_of(Font(), WHITE), look_of(Font(struck=True), WHITE).flaw
+    (Look(flaw=None, format='', signs='', text=None, ink=None), <Flaw.STRUCK: 'struck out'>)
+    >>> look_of(Font(colour=0xFEFEFE), WHITE).flaw
+    <Flaw.UNSEEN: 'not to be seen'>
     """
     flaw = None
     if font.struck:
@@ -98,6 +103,11 @@ def look_of(font: Font, fill: int | None, code: str = "", *, crossed: bool = Fal
         flaw = Flaw.UNSEEN
     signs = font.name.strip().lower()
     return Look(flaw, code if code and tells(code) else "", signs if signs in SIGNS else "")
+
+
+def look_of_part(font: Font, fill: int | None) -> Look:
+    """Return how a part of a text looks in a font of its own, whose colour no style of a cell tells."""
+    return replace(look_of(font, fill), ink=dress_of(fill, font.colour)[1])
 
 
 def alike(colour: int | None, fill: int | None) -> bool:
@@ -137,7 +147,9 @@ def of_parts(whole: Look, parts: list[tuple[str, Look | None]]) -> Look:
     else:
         flaw = Flaw.UNSEEN if flaws else None
     text = "".join(signs_of(text, look.signs) if look.signs else text for text, look in looks)
-    return replace(whole, flaw=flaw, signs="", text=text if any(look.signs for _, look in looks) else None)
+    inks = [look.ink for _, look in looks if look.ink is not None]
+    ink = min(inks, key=Counter(inks).__getitem__, default=None)  # the rarest is the one that sets a name apart
+    return replace(whole, flaw=flaw, signs="", text=text if any(look.signs for _, look in looks) else None, ink=ink)
 
 
 Cells = dict[tuple[int, int], tuple[Look, bool]]  # where cells stand, how they look, whether they hold a figure

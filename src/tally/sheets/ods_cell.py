@@ -50,8 +50,8 @@ def times_of(attributes: Mapping[str, str], name: str) -> int:
 def look_of_cell(cell: Cell, shown: str, styles: Styles, usual: str) -> Look:
     """Return how a cell looks, in its own style or the `usual` one; the file has what is `shown` of it."""
     look = styles.look(cell.attributes.get("table:style-name", usual))
-    if any(style and styles.look(style) != PLAIN for _, style in cell.pieces):
-        return of_parts(look, [(text, styles.look(style) if style else None) for text, style in cell.pieces])
+    if any(style and styles.part(style) != PLAIN for _, style in cell.pieces):
+        return of_parts(look, [(text, styles.part(style) if style else None) for text, style in cell.pieces])
     if look != PLAIN or not cell.paragraphs:
         return look
     held = cell.attributes.get("office:string-value", shown)

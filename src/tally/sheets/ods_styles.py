@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from tally.domain.regex import regex
 from tally.sheets.colours import Dress, dress_of
@@ -63,6 +63,10 @@ class Styles:
                 look = Look(Flaw.PERHAPS)
             self._looks[name] = look
         return self._looks[name]
+
+    def part(self, name: str) -> Look:
+        """Return how a style makes a part of a text look."""
+        return replace(self.look(name), ink=self.dress(name)[1])
 
     def hides(self, attributes: Attributes) -> bool:
         """Tell whether a sheet, a row or a column is hidden, or so flat or narrow that nothing of it is seen."""

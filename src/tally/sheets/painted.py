@@ -1,4 +1,4 @@
-"""Rows that somebody picked and coloured with a conditional format: to the eye, they are coloured by hand."""
+"""Colours that no cell's style tells: of rows picked by a conditional format, and of single names inside a cell."""
 
 from __future__ import annotations
 
@@ -6,13 +6,20 @@ import re
 from collections.abc import Callable, Iterator, Sequence
 from itertools import product
 
-from tally.sheets.colours import MOST_ROWS, Colours
+from tally.sheets.colours import MOST_ROWS, UNDRESSED, Colours
 from tally.sheets.conditions import PICKED, Condition
+from tally.sheets.looks import Cells
 from tally.sheets.table import column_of
 
 MOST_WORK = 200_000  # cells that are looked at: a few bytes say that a million are red
 
 Text = Callable[[int, int], str]
+
+
+def inked(colours: Colours, cells: Cells, rows: int) -> Colours:
+    """Return the colours of a sheet of so many rows, in which a cell has the colour that a part of its text has."""
+    inks = ((at, look.ink) for at, (look, _) in cells.items() if look.ink is not None) if rows <= MOST_ROWS else ()
+    return colours | {at: (colours.get(at, UNDRESSED)[0], ink) for at, ink in inks}
 
 
 def painted(conditions: Sequence[Condition], text: Text, rows: int, columns: int) -> Colours:

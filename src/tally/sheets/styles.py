@@ -12,7 +12,7 @@ from xml.etree.ElementTree import Element, ParseError, fromstring
 
 from tally.domain.regex import regex
 from tally.sheets.colours import UNDRESSED, Dress, dress_of
-from tally.sheets.looks import BLACK, PLAIN, WHITE, Font, Look, look_of, of_parts
+from tally.sheets.looks import BLACK, PLAIN, WHITE, Font, Look, look_of, look_of_part, of_parts
 
 THEME = (WHITE, BLACK)  # where a workbook has no theme: background and text
 PALETTE = bytes.fromhex(  # the colours that older workbooks name by number; the last two are text and background
@@ -54,7 +54,7 @@ class Looks:
             return whole
         if (style, parts) not in self._known:
             fill = self.fills[style] if style < len(self.fills) else WHITE
-            looks = [(text, None if font is None else look_of(font, fill)) for text, font in parts]
+            looks = [(text, None if font is None else look_of_part(font, fill)) for text, font in parts]
             self._known[style, parts] = of_parts(whole, looks)
         return self._known[style, parts]
 

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 
 from tally.sheets.colours import MOST_ROWS, UNDRESSED, Colours, Dress, dress_of
 from tally.sheets.conditions import Condition, painting
-from tally.sheets.looks import BLACK, PLAIN, WHITE, Cells, Font, Look, look_of, of_parts
+from tally.sheets.looks import BLACK, PLAIN, WHITE, Cells, Font, Look, look_of, look_of_part, of_parts
 from tally.sheets.notes import Notes
 from tally.sheets.table import Area, Flaw, address
 
@@ -127,6 +127,6 @@ def _parts(sheet: Sheet, row: int, column: int) -> Iterator[tuple[str, Look | No
     """Yield the parts of a text, each with its look; what stands before the first font looks as the cell does."""
     text, runs = str(sheet.cell_value(row, column)), sheet.rich_text_runlist_map[row, column]
     starts = [0, *(start for start, _ in runs), len(text)]
-    looks = [None, *(look_of(_font(sheet.book, font), WHITE) for _, font in runs)]
+    looks = [None, *(look_of_part(_font(sheet.book, font), WHITE) for _, font in runs)]
     for look, start, end in zip(looks, starts, starts[1:], strict=False):
         yield text[start:end], look

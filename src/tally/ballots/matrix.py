@@ -25,6 +25,7 @@ from tally.ballots.next_table import above_next_table
 from tally.ballots.other_signs import doubtful_signs, foreign_signs, unread_marks
 from tally.ballots.remarks import DITTO, says_blank
 from tally.ballots.seen_otherwise import seen_otherwise
+from tally.ballots.singled_out import columns_put_out
 from tally.ballots.sums_beside import sums_that_differ
 from tally.ballots.suspicion import each, suspicious
 from tally.ballots.untyped_column import told_of_untyped
@@ -78,7 +79,7 @@ def read_matrix(
     T318 (said) totals and remarks left out, T338 and T340 a 备注 against the marks,
     T349 names although the ballot has no write-in positions, T112 and T682 names without a sign,
     T681, T510, T855 and T875 (warnings) a sign on many ballots that hardly anybody draws,
-    T684 (a warning) numbered rows without a mark between ballots, T882 (a warning) colours that single out ballots,
+    T684 (a warning) numbered rows without a mark between ballots, T882 (a warning) colours of some ballots or columns,
     T883 (a warning) marks that seem to be filled down, T876 (a warning) a column that seems not to be typed,
     T325 (said), T385 and T680 rows that stand for several ballots, T857 (a warning) sums beside them that are others.
     """
@@ -93,6 +94,7 @@ def read_matrix(
     reads = bool if alone else lambda text: is_mark(text, method)
     problems += ballots_above(grid, headings.row, headings.number, people, reads)
     problems += suspicious(grid, rows, set(headings.read), headings.row)
+    problems += columns_put_out(grid, headings, rows, contest)
     problems += _empty_rows(grid, headings, blank, rows)
     rows = rows[filled(grid, headings.read, rows, blank)]
     problems += _without_number(grid, headings, blank, rows)

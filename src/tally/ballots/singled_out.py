@@ -2,6 +2,7 @@
 
 Colours are habit where they follow from something else: every second row, a column, all × in red. So a row is dressed
 as usual if a quarter of the ballots are dressed alike, or some at equal distances; any other one is asked about.
+Of columns only a candidate's is, that is grey or red where the others are not: so people mark who withdrew.
 """
 
 from __future__ import annotations
@@ -13,9 +14,12 @@ from itertools import pairwise
 import numpy as np
 import numpy.typing as npt
 
+from tally.ballots.headings import Headings
+from tally.domain.election import Contest
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
-from tally.sheets.colours import UNDRESSED, Dress
+from tally.names.normalise import name_key
+from tally.sheets.colours import UNDRESSED, Dress, is_greyed, is_red
 from tally.sheets.grid import Grid
 
 _NAMED = 5  # rows or cells that a sentence names
@@ -44,6 +48,37 @@ def singled_out(grid: Grid, rows: npt.NDArray[np.int64], columns: Collection[int
     found = say("有{count}处涂了与别的选票不同的颜色，颜色没有读入：{places}", count=len(places), places=shown)
     remedy = say("颜色若表示作废、赞成或改动，写进“整票无效”一列或改录符号；只是提醒自己的，不用改")
     return [warning("T882", places[0], found, remedy)]
+
+
+def columns_put_out(grid: Grid, headings: Headings, rows: npt.NDArray[np.int64], contest: Contest) -> Iterator[Problem]:
+    """Warn of the one or two candidates whose heading, or all of whose marks, are grey or red (T882).
+
+    Leaders are set off by colour too, but they stand for a post.
+    """
+    out = {dress for dress in {*grid.colours.values()} if is_greyed(dress) or is_red(dress)}
+    if not out:
+        return
+
+    def is_out(column: int, lines: Sequence[int]) -> bool:
+        return len(lines) > 0 and all(grid.colours.get((row, column)) in out for row in lines)
+
+    people = dict(zip(headings.candidates, contest.candidates, strict=True))
+    headed = [column for column in people if is_out(column, [headings.row])]
+    marked = [column for column in people if is_out(column, _of_all_signs(grid, column, rows))]
+    few = {column for some in (headed, marked) if len(some) <= min(2, len(people) // 3) for column in some}
+    for column in sorted(few):
+        who = people[column]
+        if not who.post.endswith("书记") and who.key not in map(name_key, contest.withdrawn or ()):
+            found = say("{name}这一列涂成了灰色或红色，颜色没有读入，仍算候选人", name=who.name)
+            remedy = say('退出的，在 [[contest]] 写 withdrawn = ["{name}"]；没有退出的，不用改', name=who.name)
+            yield warning("T882", grid.place(headings.row, column), found, remedy)
+
+
+def _of_all_signs(grid: Grid, column: int, rows: npt.NDArray[np.int64]) -> list[int]:
+    """Return a column's filled rows; none where all hold one sign, whose colour it may be."""
+    filled = rows[grid.codes[column, rows] != 0]
+    codes = grid.codes[column, filled]
+    return filled.tolist() if (codes != codes[:1]).any() else []
 
 
 def _dressed(grid: Grid, rows: Sequence[int], columns: Sequence[int]) -> dict[int, Row]:

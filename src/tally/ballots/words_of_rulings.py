@@ -19,6 +19,7 @@ from tally.folder.columns import Row
 from tally.names.namesakes import keys_of
 from tally.names.normalise import find_person
 from tally.sheets.annotations import is_remark
+from tally.sheets.colours import UNDRESSED, is_greyed
 from tally.sheets.table import Table
 
 WORDS: Mapping[str, ReadAs] = {
@@ -48,7 +49,8 @@ _TAKEN_BACK = rf"([此本该这上第].{{0,3}}条(裁定)?|[此本该](行|裁�
 
 def said_around(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
     """Warn of sentences above or below the rulings that may be meant as rulings or take them back (T885), and of
-    rulings on a sheet that calls itself old or not yet decided (T877) or in hidden rows (T348)."""
+    rulings on a sheet that calls itself old or not yet decided (T877),
+    in hidden rows (T348) or grey ones (T882)."""
     ruled = {row.number for row in rows if not is_foot(table, row.number)}
     for number, texts in enumerate(table.rows):
         notes = () if number in ruled else (text for text in texts if _RULES_TOO.search(text))
@@ -58,6 +60,10 @@ def said_around(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
     if hidden := [row.number for row in rows if row.number in table.hidden_rows and row["read_as"]]:
         found = say("有{count}行被隐藏，其中的裁定仍然算数", count=len(hidden))
         yield warning("T348", table.place(hidden[0]), found, say("撤销的裁定，删去那一行再计票"))
+    cells = ((row.number, row.columns["read_as"]) for row in rows if row["read_as"])
+    if grey := [cell[0] for cell in cells if is_greyed(table.colours.get(cell, UNDRESSED))]:
+        found = say("有{count}行改成了灰色，其中的裁定仍然算数", count=len(grey))
+        yield warning("T882", table.place(grey[0]), found, say("撤销的裁定，删去那一行再计票"))
     if _NOT_IN_FORCE.search(table.sheet) and any(row["read_as"] for row in rows):
         found = say("工作表叫“{sheet}”，里面的裁定都算数了", sheet=table.sheet)
         yield warning("T877", place(table.file, table.sheet), found, say("不算数的，删去这张工作表再计票"))

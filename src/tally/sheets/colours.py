@@ -16,6 +16,7 @@ UNDRESSED: Dress = (None, None)
 MOST_ROWS = 5_000
 _GREY = 48  # of 255: text in which red, green and blue differ by less is some kind of black
 _GREYED = 0x7F  # unless it is so light: that is how people put a row out of use
+_HUE = 16  # a colour whose parts differ by less has none
 _PALE = 0xF2  # a background all of whose parts are above is white
 _HATCHED = 0x808080  # what stands for a background that is no single colour
 _STYLED = regex(rb"""r=["']([A-Z]{1,3})([0-9]{1,7})["'](?:\s[^<>]*?)?\ss=["']([0-9]{1,6})["']""")
@@ -30,6 +31,20 @@ def dress_of(fill: int | None, text: int | None) -> Dress:
     behind = _HATCHED if fill is None else None if min(_parts(fill)) >= _PALE else fill
     ink = _parts(text or 0)
     return behind, text if max(ink) - min(ink) >= _GREY or _GREYED <= min(ink) < _PALE else None
+
+
+def is_greyed(dress: Dress) -> bool:
+    """Whether a cell is grey, its text or behind it, as people put something out of use.
+
+    >>> [is_greyed(dress) for dress in ((0x808080, None), (None, 0xA6A6A6), (0xFFFF00, None), (0xDDEBF7, None))]
+    [True, True, False, False]
+    """
+    return any(max(parts) - min(parts) < _HUE for parts in (_parts(one) for one in dress if one is not None))
+
+
+def is_red(dress: Dress) -> bool:
+    """Whether a cell is red, its text or behind it."""
+    return any(red > 2 * max(others) for red, *others in (_parts(one) for one in dress if one is not None))
 
 
 def coloured(chunk: bytes, dresses: Mapping[int, Dress]) -> Colours:

@@ -9,7 +9,7 @@ import pytest
 from openpyxl import load_workbook
 from openpyxl.styles import Font, PatternFill
 
-from building import TEN, a_whole_folder, a_workbook, ballot_rows
+from building import NAMES, TEN, a_whole_folder, a_workbook, ballot_rows
 from refuse.layouts import matrix, transposed
 from refuse.test_beside_the_marks import read, told
 from refuse.test_set_apart import RULINGS, VOIDED
@@ -55,3 +55,13 @@ def test_a_ruling(style: Font | PatternFill, said: bool, tmp_path: Path) -> None
     dress(book["裁定"], "A2:F2", style)
     book.save(path)
     assert ("T882" in tally("count", path).err) == said
+
+
+@pytest.mark.parametrize(
+    ("sheet", "names", "said"),
+    [("最终", NAMES[1:], True), ("最终", NAMES[:3], False), ("上届委员", NAMES[1:], False), ("书记", NAMES[:2], False)],
+)
+def test_another_list_of_the_candidates(sheet: str, names: tuple[str, ...], said: bool, tmp_path: Path) -> None:
+    lists = {title: [["姓名"], *([name] for name in some)] for title, some in (("党委委员", NAMES), (sheet, names))}
+    a_workbook(a_whole_folder(tmp_path) / "candidates.xlsx", lists)
+    assert ("T885" in tally("count", "ballots.xlsx", cwd=tmp_path).err) == said

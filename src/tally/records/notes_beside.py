@@ -14,16 +14,20 @@ from typing import Any
 from tally.ballots.pointed_notes import points
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, warning
+from tally.domain.regex import regex
 from tally.folder.candidate_notes import speaks_against
+from tally.names.normalise import name_key
 from tally.records.unused_ballots import MOST_BYTES, MOST_FILES
 from tally.sheets.workbook import open_workbook
 
 _SHORT = 4096  # bytes; a longer text is a speech or a method
 _ROWS = 1000
+_OF_OTHERS = regex("上一?届|[现连留]任|主席团|简[历介]")  # lists on which most candidates stand anyway
 
 
 def notes_beside(record: Mapping[str, Any], folder: Path) -> Iterator[Problem]:
-    """Warn of the first such note in each file (T885), and of somebody elected whose row is hidden (T279)."""
+    """Warn of the first such note in each file and of another list without somebody elected (T885), and of somebody
+    elected whose row is hidden (T279)."""
     elected = ["".join(name.split()) for contest in record["contests"] for name in contest["outcome"]["elected"]]
     ruled = {str(ruling["ballot"]) for ruling in record.get("rulings", ())}
     roles = {folder / file["path"]: file["role"] for file in record["inputs"]}
@@ -36,7 +40,7 @@ def notes_beside(record: Mapping[str, Any], folder: Path) -> Iterator[Problem]:
     for path, role in (rosters | roles).items():
         with suppress(Problems, OSError):
             if (role in ("candidates", "roster") or path not in roles) and path.stat().st_size <= MOST_BYTES:
-                yield from _in_a_list(path, elected, of_candidates=role == "candidates")
+                yield from _in_a_list(path, elected, record["contests"] if role == "candidates" else ())
 
 
 def _lines(path: Path) -> list[str]:
@@ -51,16 +55,35 @@ def _lines(path: Path) -> list[str]:
     return []
 
 
-def _in_a_list(path: Path, elected: Sequence[str], *, of_candidates: bool) -> Iterator[Problem]:
+def _in_a_list(path: Path, elected: Sequence[str], contests: Sequence[Mapping[str, Any]]) -> Iterator[Problem]:
+    """Look through a workbook of people; `contests` are given where it holds their candidates."""
     workbook = open_workbook(path, path.name)
     for grid in map(workbook.grid, workbook.sheet_names[:MOST_FILES]):
         rows = [["".join(text.split()) for text in grid.row_texts(row) if text] for row in range(min(grid.rows, _ROWS))]
         notes = [" ".join([grid.sheet, *(text for text in row if len(row) < 3 or len(text) <= 20)]) for row in rows]
         yield from _said(grid.place(), [note for note in (*notes, *grid.margins) if _against(note, elected)])
         hidden = tuple(text for at, row in enumerate(rows) if at in grid.hidden_rows for text in row if text in elected)
-        if hidden and of_candidates:
+        if hidden and contests:
             found = say("{names}在名单里被隐藏了，仍算候选人，已经当选", names=hidden)
             yield warning("T279", grid.place(), found, say("退出的，写 withdrawn，再计票；没有退出的，不用改"))
+        if not _OF_OTHERS.search(grid.sheet) and (gone := _left_out({text for row in rows for text in row}, contests)):
+            found = say("这张表也列着候选人，却没有{names}；计票没有照它，已经当选", names=gone)
+            yield warning("T885", grid.place(), found, say("退出的，写 withdrawn，再计票；没有退出的，不用改"))
+
+
+def _left_out(listed: set[str], contests: Sequence[Mapping[str, Any]]) -> tuple[str, ...]:
+    """Return who is elected and not on a list of nearly all candidates, enough for the seats, that is no contest's."""
+    keys = {name_key(text) for text in listed if len(text) <= 20} if contests else ()
+    lacking = [
+        [who["name"] for who in contest["candidates"] if name_key(who["name"]) not in keys] for contest in contests
+    ]
+    return tuple(
+        name
+        for contest, names in zip(contests, lacking, strict=True)
+        if all(lacking) and len(names) <= min(2, len(contest["candidates"]) - max(3, contest["places"]))
+        for name in names
+        if name in contest["outcome"]["elected"]
+    )
 
 
 def _against(note: str, elected: Sequence[str]) -> bool:

@@ -230,7 +230,7 @@ def test_a_workbook_of_other_sheets(tmp_path: Path) -> None:
     run = refused(folder)
     assert "T353" in run.codes
     run = tally("count", f"{folder}/ballots.xlsx#纪委委员", "--election", folder, "--json")
-    assert (run.status, run.codes) == (1, {"T354", "T352"})
+    assert (run.status, run.codes) == (1, {"T354"})
 
 
 @pytest.mark.parametrize("ghost", [b'<row r="%d"><c r="A%d" s="1"/></row>', b'<row r="%d" ht="%d"/>', b"<row/>"])

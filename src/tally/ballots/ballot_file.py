@@ -231,11 +231,13 @@ def _sheets(
     if target.sheet is not None and target.sheet not in names:
         found = say("没有名为“{sheet}”的工作表", sheet=target.sheet)
         reading.problems.append(error("T354", shown, found, say("文件里有：{sheets}", sheets=tuple(names))))
+        reading.refused.update(contest.id for contest in election.contests)
         return []
     if target.sheet is None and isinstance(workbook, StoredWorkbook) and workbook.apart:
         found = say("文件里有{count}次选举，没有写明是哪一次", count=len(names))
         remedy = say("写 文件名#名称，名称有：{sheets}", sheets=tuple(names[:5]))
         reading.problems.append(error("T354", shown, found, remedy))
+        reading.refused.update(contest.id for contest in election.contests)
         return []
     looked_at = [name for name in names if not accompanies(name)] if target.sheet is None else [target.sheet]
     by_name = {name: tuple(contest for contest in election.contests if is_of(name, contest)) for name in looked_at}

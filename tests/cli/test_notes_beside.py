@@ -8,6 +8,7 @@ import pytest
 from openpyxl import load_workbook
 
 from building import NAMES, TEN, a_whole_folder, a_workbook, ballot_rows
+from ruling import ruling
 from running import tally
 
 
@@ -63,3 +64,11 @@ def test_outside_the_ballot_files(tmp_path: Path) -> None:
     assert [word for word in ("隐藏", "丙三已退出", "2号票作废", "乙二", "代表名册", "议程") if word not in said] == [
         "议程"
     ]
+
+
+@pytest.mark.parametrize(("beside", "told"), [("", True), ("rulings.toml", False), ("ballots/election.toml", False)])
+def test_rulings_saved_one_folder_too_deep(tmp_path: Path, beside: str, told: bool) -> None:
+    (a_whole_folder(tmp_path) / "ballots").mkdir()
+    for name in filter(None, (beside, "ballots/rulings.toml")):
+        (tmp_path / name).write_text(ruling(10, "", "void"), "utf-8")
+    assert ("T511" in tally("count", "ballots.xlsx", cwd=tmp_path).err) == told

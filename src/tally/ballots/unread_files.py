@@ -12,6 +12,7 @@ from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
+from tally.folder.election import FILE as ELECTION
 from tally.sheets.paths import SheetPath
 
 _TYPED = SHEETS | {"", ".toml", ".txt", ".md", ".rtf", ".doc", ".docx", ".wps"}  # a scan is of what was signed
@@ -22,8 +23,12 @@ _PACKED = frozenset({".zip", ".rar", ".7z", ".gz", ".tgz", ".tar"})
 
 
 def unread_rulings(folder: Path, known: Collection[str]) -> Iterator[Problem]:
-    """Warn of files of rulings, in the election's folder or among its ballots, that are not `known` (T511)."""
-    for shown, path in _others(folder, {folder, *_homes(folder, known)}, {*known, FILE}):
+    """Warn of files of rulings, in the election's folder or among its ballots, that are not `known`, and of a
+    rulings.toml that was saved one folder too deep (T511)."""
+    homes = {folder, *_homes(folder, known)}
+    astray = (path for path in sorted(folder.glob(f"[!.]*/{FILE}")) if path.parent not in homes and _is_astray(path))
+    named = ((path.relative_to(folder).as_posix(), path) for path in astray)
+    for shown, path in (*_others(folder, homes, {*known, FILE}), *(one for one in named if one[0] not in known)):
         if (holds_rulings(path.stem) or path.name.lower().startswith("ruling")) and path.suffix.lower() in _TYPED:
             found = say("文件名像是裁定，没有和选票一起给出，没有读入")
         elif path.suffix.lower() in _PLAIN and _holds_rulings(path):
@@ -31,6 +36,19 @@ def unread_rulings(folder: Path, known: Collection[str]) -> Iterator[Problem]:
         else:
             continue
         yield warning("T511", shown, found, say("要照它计的，写进 rulings.toml"))
+
+
+def _is_astray(path: Path) -> bool:
+    """Whether a rulings.toml in an inner folder is neither another election's nor a copy, old or new, of our own."""
+    own = path.parent.parent / FILE
+    try:
+        if (path.parent / ELECTION).exists() or not _holds_rulings(path):
+            return False
+        return not own.exists() or (
+            path.stat().st_mtime > own.stat().st_mtime and path.read_bytes() != own.read_bytes()
+        )
+    except OSError:
+        return False
 
 
 def _holds_rulings(path: Path) -> bool:

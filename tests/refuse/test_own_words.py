@@ -32,6 +32,8 @@ def test_ordinary_notes(tmp_path: Path) -> None:
         (["备注", "已复核 江月明", "江月明已核对", "已核对（江月明）", ""], []),
         (["备注", "已复核 有出入", "", "", ""], ["T885"]),
         (["提交者", "游客", "游客", "a", "b"], []),
+        (["来源", "预览", "微信", "微信", "链接"], ["T886"]),
+        (["来源", "手机提交", "微信", "微信", "链接"], []),
     ],
 )
 def test_a_column_beside_a_form(column: list[object], codes: list[str], tmp_path: Path) -> None:

@@ -1,4 +1,4 @@
-"""Answers to an on-line form that may be no ballots: given twice, or tried out on another day (重复提交、试填)."""
+"""Answers to an on-line form that may be no ballots: given twice, or only tried out (重复提交、试填)."""
 
 from __future__ import annotations
 
@@ -16,6 +16,7 @@ from tally.sheets.grid import Grid
 _NAMED = 6  # rows
 _NOBODY = r"^\W*$|匿名|[游访]客|未登录|^微信用户$|空\W|\*|anonym"
 _MOMENT = regex(r"(\d{4})\D(\d\d?)\D(\d\d?)\D+\d\d?:\d\d(:\d\d)?.*")
+_TRIED = regex("(?i)(问卷|表单)?(预览|测试|试填|preview|test)(答卷|数据|提交)?")
 _REMEDY = say("是试填的、重复的，由监票人决定，删去那几行")
 
 
@@ -24,6 +25,7 @@ def doubtful_answers(grid: Grid) -> Iterator[Problem]:
     headings = [*map(folded, grid.row_texts(0))]
     if noted := noted_columns(headings):
         yield from _of_one_account(grid, headings)
+        yield from _tried_out(grid, [at for at in sorted(noted) if "来源" in headings[at] or headings[at] == "source"])
         for column in sorted(at for at in noted if _MOMENT.fullmatch(grid.text(1, at)))[:1]:
             moments = [*map(_MOMENT.fullmatch, grid.column_texts(column, 1))]
             yield from _of_another_day(grid, column, moments)
@@ -45,6 +47,20 @@ def _of_one_account(grid: Grid, headings: Sequence[str]) -> Iterator[Problem]:
                 "T886", grid.place(0, column), found, say("一个人交了两次的，由监票人决定算哪一次，删去另一行")
             )
             return
+
+
+def _tried_out(grid: Grid, sources: Sequence[int]) -> Iterator[Problem]:
+    """Warn of answers that the export itself says came from the form's preview."""
+    for column in sources:
+        texts = grid.column_texts(column, 1)
+        if rows := [row for row, text in enumerate(texts, 1) if _TRIED.fullmatch(text.strip())]:
+            found = say(
+                "有{count}行的来源是“{text}”，都已计入：{rows}",
+                count=len(rows),
+                text=grid.text(rows[0], column).strip(),
+                rows=tuple(map(grid.address, rows[:_NAMED])),
+            )
+            yield warning("T886", grid.place(0, column), found, _REMEDY)
 
 
 def _of_another_day(grid: Grid, column: int, moments: Sequence[re.Match[str] | None]) -> Iterator[Problem]:

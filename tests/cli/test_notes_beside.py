@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from pathlib import Path
 
 import pytest
@@ -72,3 +73,22 @@ def test_rulings_saved_one_folder_too_deep(tmp_path: Path, beside: str, told: bo
     for name in filter(None, (beside, "ballots/rulings.toml")):
         (tmp_path / name).write_text(ruling(10, "", "void"), "utf-8")
     assert ("T511" in tally("count", "ballots.xlsx", cwd=tmp_path).err) == told
+
+
+@pytest.mark.parametrize(
+    ("title", "told"),
+    [
+        ("青山镇第五次党代会选票录入表", True),
+        ("中共青山乡党员代表大会选票", True),
+        ("柳溪镇第四次党代会选票录入表", True),
+        ("示例县柳溪镇第5次党代会选票录入表", False),
+        ("2026年镇党代会第一次全体会议选票", False),
+        ("全镇党员代表大会选票", False),
+    ],
+)
+def test_the_title_of_another_congress(tmp_path: Path, title: str, told: bool) -> None:
+    settings = a_whole_folder(tmp_path) / "election.toml"
+    ours = re.sub('title = ".*"', 'title = "中国共产党柳溪镇第五次代表大会"', settings.read_text("utf-8"))
+    settings.write_text(ours, "utf-8")
+    a_workbook(tmp_path / "ballots.xlsx", {"党委委员": [[title], *ballot_rows(TEN)]})
+    assert ("T877" in counted(tmp_path)) == told

@@ -15,6 +15,7 @@ from tally.domain.election import Contest, Election
 from tally.domain.kinds import Stage
 from tally.domain.legend import Legend, Mark, fold
 from tally.domain.message import Message, say
+from tally.domain.numerals import number_in_words
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
 from tally.sheets.grid import Grid
@@ -37,6 +38,10 @@ _OPPOSED_ALONE = (  # compiled when first needed
     r"(?:^|[,;。:(]|本表|以下)((?:[只仅](?:录入?|[登记填][记录写]?)了?|(?:录入?|[登记填][记录写]?|统计|[打画划][勾钩圈])的都?[是为])"
     r"(?:不赞成|不同意|反对)票?)"
 )
+_CONGRESS = "(?:党代会|人代会|(?:党员|人民)?代表大会|党员大会)"
+_NTH = rf"第(\d{{1,2}}|[一二三四五六七八九十]{{1,3}})[次届]{_CONGRESS}"
+_NAMED = r"[^\W\dA-Za-z全我本某乡年届次度]{2}(?:[镇乡]|街道)"  # the end of a township's name
+_TOWN = rf"(?!.*(?:出席|参加))[^镇乡]*?({_NAMED})(?:第.{{1,3}}[次届])?{_CONGRESS}"
 _IN_ALL = r"(?:^|\W|本表|以上|全部)((?:共|[共合总]计|共?收回)(?:选票)?:?(\d{1,9})张)"
 
 
@@ -64,14 +69,31 @@ def called_void(grid: Grid, names: Sequence[str], piles: Sequence[Pile]) -> Iter
 
 
 def _of_another_vote(title: str, election: Election) -> bool:
-    """Whether a title names a preliminary vote where this is none, the first vote in a later one, or a day of the
-    last term."""
+    """Whether a title names a preliminary vote where this is none, the first vote in a later one, another congress,
+    or a day of the last term."""
+    if "会" in title and election.title and _of_another_congress("".join(title.split()), election):
+        return True
     if "预选" in title and "正式" not in title and election.stage is Stage.FORMAL and election.title:
         return True
     if election.previous and re.search("第一[次轮](投票|选举)", title):
         return True
     years = re.findall(r"(20\d\d)年\d", title) if "年" in title and "票" in title and election.title else ()
     return bool(years) and int(max(years)) < election.date.year - 1
+
+
+def _of_another_congress(title: str, election: Election) -> bool:
+    """Whether a title gives the congress another number, or another township, than the settings do."""
+    if title.startswith(election.title):
+        return False
+    own, said = ({*map(_ordinal, re.findall(_NTH, text))} for text in (election.title, title))
+    if own and said and own.isdisjoint(said):
+        return True
+    town = re.match(_TOWN, title) if re.search("[镇乡]|街道", election.title) else None
+    return bool(town and town[1] not in election.title + election.unit)
+
+
+def _ordinal(text: str) -> int:
+    return int(text) if text.isdecimal() else number_in_words(text)
 
 
 def other_key(grid: Grid, legend: Legend) -> list[Problem]:

@@ -204,3 +204,18 @@ def test_the_column_counts_in_every_layout_of_single_ballots(layout: Callable[[]
     contest = tally("count", folder / "ballots.xlsx", "--json").json["contests"][0]
     assert [one["approve"] for one in contest["candidates"]] == [4, 6, 3, 1]
     assert contest["ballots"]["collected"] == 7
+
+
+def test_people_chosen_that_were_miscounted_once_are_asked_about_too(tmp_path: Path) -> None:
+    rows = [(at, 2 if at == 4 else 3, *"○○○×") for at in range(1, 11)]
+    folder = sorted_piles(tmp_path, rows, ("票号", "人数", *NAMES))
+    assert "人数" in refused(tally("count", folder / "ballots.xlsx", "--json"))["T680"]
+
+
+@pytest.mark.parametrize(
+    ("numbers", "said"),
+    [((1, 4, 6, 8, 9, 11), True), ((1, 4, 6, 8, 9, 10), False), ((1, 4, 6, 8, 9, 201), False), (range(1, 7), False)],
+)
+def test_heaps_numbered_by_their_first_ballots(numbers: Sequence[int], said: bool, tmp_path: Path) -> None:
+    rows = [(number, times, *"○○○×") for number, times in zip(numbers, (3, 2, 2, 1, 1, 1), strict=True)]
+    assert ("T857" in tally("count", sorted_piles(tmp_path, rows) / "ballots.xlsx").err) == said

@@ -16,13 +16,14 @@ from tally.domain.ballot import Batch, Choice
 from tally.domain.legend import Mark, fold
 from tally.domain.message import NOTHING, Message, say
 from tally.domain.numerals import number_in_words
-from tally.domain.problem import Problem, error, info
+from tally.domain.problem import Problem, error, info, warning
 from tally.domain.regex import regex
 from tally.folder.profiles import fold_label
 from tally.sheets.grid import Grid
 
 MOST_BALLOTS = 10_000_000
 MOST_EQUAL = 1_000_000  # ballots of one sheet, where rows stand for several
+_MOSTLY = 4  # rows that follow a rule, for each one that does not
 _RANGE = regex(  # 1-6, 第1至6号, 1、2、3
     r"第?(?P<first>\d{1,9})号?\s*(?P<sign>[-－—–―~～至到]|\.\.+|…+)\s*第?(?P<last>\d{1,9})号?"
     r"|(?P<list>\d+(\s*[、;；+＋和]\s*\d+)+)号?"
@@ -39,7 +40,7 @@ def with_equal_ballots(grid: Grid, headings: Headings, rows: Rows, batch: Batch)
     said (T325).
 
     Problems: T385 what is no whole number from one, T680 figures under 票数 and the like that may as well say how many
-    people each ballot chose.
+    people each ballot chose, T857 (a warning) figures that the 票号 contradict.
     """
     column = headings.of_ballot.get("times")
     if column is None:
@@ -53,7 +54,7 @@ def with_equal_ballots(grid: Grid, headings: Headings, rows: Rows, batch: Batch)
     first = int(several[0])
     where = grid.place(int(rows[first]), column)
     if unsure and _are_choices([grid.text(row, column) for row in rows.tolist()], batch):
-        found = say("“{heading}”一列的数恰是每张票选的人数，分不清是不是同样的票的张数", heading=heading.strip())
+        found = say("“{heading}”一列的数像是每张票选的人数，分不清是不是同样的票的张数", heading=heading.strip())
         remedy = say("是同样的票有几张的，表头改为“张数”；是每张票选了几人的，表头改为“已选”")
         return batch, [error("T680", where, found, remedy)]
     wrong = rows[times == 0].tolist()
@@ -67,6 +68,7 @@ def with_equal_ballots(grid: Grid, headings: Headings, rows: Rows, batch: Batch)
     named = say("其中每一张的票号写作 {first}、{second}……", first=f"{number}/1", second=f"{number}/2")
     said = [info("T325", where, found, named if number else NOTHING)]
     said += [info("T320", where, say("“{heading}”一列读作张数", heading=heading.strip()))] if unsure else []
+    said += _against_numbers(grid, column, rows, batch.numbers, times) if batch.numbers else []
     return batch.repeated(times), said
 
 
@@ -141,11 +143,36 @@ def _times(text: str) -> int:
 
 
 def _are_choices(texts: Sequence[str], batch: Batch) -> bool:
-    """Tell whether cells hold how many people each ballot chose, or nothing."""
+    """Tell whether cells hold how many people each ballot chose, or nothing; whoever counts by hand miscounts some."""
     chosen = np.count_nonzero(batch.marks == Mark.APPROVE, axis=0)
     for name in batch.write_ins:
         chosen[name.ballot] += name.choice in (Choice.APPROVED, Choice.UNMARKED)
-    return all(text.strip() in ("", str(number)) for text, number in zip(texts, chosen.tolist(), strict=True))
+    filled = [(text.strip(), str(number)) for text, number in zip(texts, chosen.tolist(), strict=True) if text.strip()]
+    others = sum(text != number for text, number in filled)
+    return _MOSTLY * others <= sum(text == number != "1" for text, number in filled)
+
+
+def _against_numbers(grid: Grid, column: int, rows: Rows, numbers: Sequence[str], times: Rows) -> list[Problem]:
+    """Warn where each 票号 is that of a heap's first ballot, and a few 张数 do not fit the next one (T857)."""
+    if not all(number.isdecimal() and len(number) < 10 for number in numbers):
+        return []
+    firsts = np.array([*map(int, numbers)], dtype=np.int64)
+    gaps, told = np.diff(firsts), times[: len(firsts) - 1]
+    goes_on = (gaps > 0) & ((firsts[1:] % 100 != 1) | (gaps <= told))  # the next team may begin at 1, or at 201
+    wrong = np.flatnonzero(goes_on & (gaps != told)).tolist()
+    agree = gaps == told
+    if not wrong or np.count_nonzero(agree & (told > 1)) < 2 or np.count_nonzero(agree) < _MOSTLY * len(wrong):
+        return []
+    at = wrong[0]
+    found = say(
+        "张数是{count}，票号却从{first}到{next}，像是{gap}张；这样对不上的有{rows}行",
+        count=int(told[at]),
+        first=numbers[at],
+        next=numbers[at + 1],
+        gap=int(gaps[at]),
+        rows=len(wrong),
+    )
+    return [warning("T857", grid.place(int(rows[at]), column), found, say("再数一遍这几摞，改正张数或票号"))]
 
 
 def ballots_of_rows(grid: Grid, column: int | None, rows: Rows) -> tuple[Rows, list[Problem]]:

@@ -77,6 +77,30 @@ def test_columns_in_another_order(tmp_path: Path, order: str, here: bool, asked:
     assert ("T219" in said(tmp_path)) == asked
 
 
+@pytest.mark.parametrize(("order", "asked"), [("0132", True), ("1023", False), ("0123", False)])
+def test_rows_of_candidates_in_another_order(tmp_path: Path, order: str, asked: bool) -> None:
+    rows = ballot_rows(TEN, ("票号", *(NAMES[int(at)] for at in order)))
+    a_workbook(a_whole_folder(tmp_path) / "ballots.xlsx", {"党委委员": [*zip(*(row[:5] for row in rows), strict=True)]})
+    assert ("T219" in said(tmp_path)) == asked
+
+
+@pytest.mark.parametrize(
+    ("order", "votes", "asked"),
+    [("0132", (9, 10, 7, 3), True), ("3012", (9, 10, 7, 3), True), ("1032", (10, 9, 7, 3), False)],
+)
+def test_one_tally_sheet_in_another_order(tmp_path: Path, order: str, votes: tuple[int, ...], asked: bool) -> None:
+    rows: list[list[object]] = []
+    for team, names, figures in (("一", "0123", (8, 10, 6, 5)), ("二", "0123", (9, 10, 5, 5)), ("三", order, votes)):
+        rows += [
+            ["组别", f"第{team}组"],
+            ["领回选票", 10, "有效", 10, "无效 0"],
+            ["候选人姓名", "赞成", "不赞成", "弃权"],
+        ]
+        rows += [[NAMES[int(at)], got, 10 - got, 0] for at, got in zip(names, figures, strict=True)]
+    a_workbook(a_whole_folder(tmp_path, present=30) / "ballots.xlsx", {"党委委员": rows})
+    assert ("T219" in said(tmp_path)) == asked
+
+
 def test_the_method_as_it_was_last_printed(tmp_path: Path) -> None:
     printed(a_whole_folder(tmp_path), "D4")
     edit_settings(tmp_path, ('"abstain"', '"approve"'))

@@ -20,6 +20,7 @@ from tally.ballots.rulings import rulings_beside
 from tally.ballots.text_blocks import BLOCK_SIZE, is_long, read_text_blocks
 from tally.counting.kernel import count
 from tally.counting.patterns import NO_PATTERNS, Patterns, patterns_of
+from tally.counting.positions import of_ballots, of_figures
 from tally.counting.rulings import settle
 from tally.counting.seen_numbers import FEW, SHOWN_AT_MOST, Numbers
 from tally.counting.unlike_rows import told_of_askew
@@ -176,8 +177,9 @@ def _count(election: Election, piece: Piece, skip: frozenset[str], rulings: Sequ
     piles = []
     for pile in read.piles:
         if isinstance(pile, Tallied):
+            lines = of_figures(pile, election.contest(pile.contest))
             counted = PileCount(
-                pile.contest, pile.name, pile.count, pile.ballots, Numbers(), seen=False, team=pile.team
+                pile.contest, pile.name, pile.count, pile.ballots, Numbers(), seen=False, team=pile.team, columns=lines
             )
         else:
             listed = [text for _, text in pile.typed_numbers() if text]
@@ -232,7 +234,7 @@ def _count_batch(
     result = count(settled.batch, contest, election.method, election.roster)
     patterns = patterns_of(batch, part=part)
     kept = () if part else tuple(withheld(settled.batch, contest, election.method, settled.used))
-    columns = () if part or batch.origin else tuple(batch.columns.get(who.key, 0) for who in contest.candidates)
+    columns = () if part else of_ballots(batch, contest)
     return PileCount(
         batch.contest,
         batch.name,

@@ -80,21 +80,25 @@ def _withheld(result: ContestResult, votes: Votes) -> Iterator[Problem]:
 
 def _by_position(result: ContestResult, votes: Votes, printed: Printed) -> Iterator[Problem]:
     """Read the columns as the ballot was printed. Where it was not printed here, a sheet in an order of its own may
-    well follow it: then only two of several that have changed places are asked about."""
+    well follow it: then only two of several that have changed places are asked about. So it is with tally
+    sheets, which are mostly filled in by name; but one is read as most others are where it differs from them."""
     names, key = [who.name for who in result.contest.candidates], f"{result.contest.id}.order"
     on_paper = next((said[key] for said in printed.values() if key in said), None)
     known = isinstance(on_paper, list) and all(on_paper.count(name) == 1 for name in names)
     ballot = sorted(range(len(names)), key=lambda at: on_paper.index(names[at]) if on_paper and known else at)
     other, where = votes.copy(), ""
-    for pile in result.piles:
-        sheet = sorted(range(len(pile.columns)), key=pile.columns.__getitem__)
-        moved = sum(map(ne, sheet, ballot))
-        if moved and (known or moved == 2 < len(names) - 1):
+    sheets = [tuple(sorted(range(len(pile.columns)), key=pile.columns.__getitem__)) for pile in result.piles]
+    usual = next((sheet for sheet, times in Counter(sheets).items() if 2 * times > len(sheets)), ())
+    for pile, sheet in zip(result.piles, sheets, strict=True):
+        odd = not pile.seen and usual not in ((), sheet)
+        order = usual if odd else ballot
+        moved = sum(map(ne, sheet, order))
+        if moved and (odd or (known and pile.seen) or moved == 2 < len(names) - 1):
             where = where or pile.name
-            for headed, meant in zip(sheet, ballot, strict=True):
+            for headed, meant in zip(sheet, order, strict=True):
                 other[meant] += pile.count.candidates[headed].approve - pile.count.candidates[meant].approve
     if where and (people := concerned(result, votes, other)):
-        found = say("各列的顺序与选票上的不同；要是照位置录的，关系到{names}是否当选", names=people)
+        found = say("姓名的顺序与选票上或别的组的不同；要是照位置录的，关系到{names}是否当选", names=people)
         yield warning("T219", where, found, say("拿几张原票对照：照位置录的，改正表头；照姓名录的，不用改"))
 
 

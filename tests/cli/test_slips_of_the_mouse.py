@@ -211,3 +211,11 @@ def test_a_note_beside_a_settlement(tmp_path: Path) -> None:
     book.worksheets[0]["J6"], book.worksheets[0]["L6"] = "甲", "应为乙"
     book.save(tmp_path / "k.xlsx")
     assert "应为乙" in tally("reconcile", "ballots.xlsx", "b.xlsx", "--apply=k.xlsx", cwd=tmp_path).err
+
+
+@pytest.mark.parametrize(("short", "told"), [(0, False), (1, True), (5, False)])
+def test_a_comma_lost_in_a_text(short: int, told: bool, tmp_path: Path) -> None:
+    lines = [f"{at},○,○,×" if at <= short else f"{at},○,○,○,×" for at in range(1, 11)]
+    (a_whole_folder(tmp_path / "town") / "ballots.xlsx").unlink()
+    (tmp_path / "town" / "党委委员.csv").write_text("\n".join([",".join(HEADER[:5]), *lines]), "utf-8")
+    assert ("T315" in said(tmp_path / "town", "党委委员.csv")) == told

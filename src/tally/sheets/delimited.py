@@ -8,14 +8,16 @@ from __future__ import annotations
 import csv
 import io
 import re
+from collections import Counter
 from collections.abc import Sequence
 from functools import cache
 from typing import TYPE_CHECKING, Any
 
 from tally.domain.message import say
-from tally.domain.problem import Problem, Problems, error, warning
+from tally.domain.problem import Problem, Problems, error, place, warning
 from tally.domain.regex import regex
 from tally.sheets.inert import as_written, may_hold_inert
+from tally.sheets.table import address
 
 if TYPE_CHECKING:
     from tally.sheets.grid import Grid
@@ -24,6 +26,7 @@ DELIMITERS = ",\t;"
 LONGEST_FIELD = 1 << 20
 LONG_TEXT = 16 << 20  # bytes; a longer text is parsed by Arrow where it may be
 LOOKED_AT = 30
+_FEW = 10  # whole rows for each short one; more of these, and whoever wrote them omits what is empty
 _QUOTED = regex(r'"[^"]*"')
 
 
@@ -32,6 +35,7 @@ def read_delimited(data: bytes, shown: str, *, quoted: bool = True) -> tuple[lis
 
     Raises `Problems`: T314 when no encoding fits, T315 when the text is not a table, T304 when it holds zero bytes.
     An encoding other than UTF-8 is said (T313), because a name of two characters can be valid in both.
+    So are a few rows that are shorter than the rest (T315).
     Without `quoted` a quotation mark may be part of a text, as where a format's files are written by many hands.
     The apostrophe before a text that would else be run as a formula is no part of it.
     """
@@ -55,7 +59,21 @@ def read_delimited(data: bytes, shown: str, *, quoted: bool = True) -> tuple[lis
         ) from None
     if may_hold_inert(text):
         rows = [[*map(as_written, row)] for row in rows]
-    return rows, remarks
+    return rows, (*remarks, *_short_rows(rows, shown)) if quoted else remarks
+
+
+def _short_rows(rows: Sequence[Sequence[str]], shown: str) -> list[Problem]:
+    """Warn of a few numbered rows with fewer cells than all others (T315): where a comma was lost, what follows it
+    has moved under other names."""
+    widths = Counter(map(len, rows))
+    if len(widths) < 2:
+        return []
+    [(usual, times)] = widths.most_common(1)
+    short = [at for at, row in enumerate(rows) if 1 < len(row) < usual and row[0].strip().isdecimal()]
+    if not short or _FEW * len(short) > times or max(widths) > usual:
+        return []
+    found = say("有{count}行比别的行少几格，缺的当作末尾空着", count=len(short))
+    return [warning("T315", place(shown, address(short[0])), found, say("核对这几行有没有漏掉逗号、错了列；补齐逗号"))]
 
 
 def _rows_of(line: str, delimiter: str) -> list[list[str]]:

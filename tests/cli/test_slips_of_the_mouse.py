@@ -10,14 +10,15 @@ import pytest
 from openpyxl import load_workbook
 from openpyxl.styles import Font
 
-from building import HEADER, NAMES, TEN, a_whole_folder, a_workbook, ballot_rows
+from building import HEADER, NAMES, TEN, a_folder, a_whole_folder, a_workbook, ballot_rows
 from ruling import ruling
 from running import tally
 from tally.ballots.filled_down import filled_down
 from tally.counting.equal_figures import are_no_chance
 from tally.counting.rare_rows import rare_rows
+from tally.counting.twin_columns import twins
 from tally.domain.count import CandidateCount
-from trust.copied_piles import an_electorate, in_heaps
+from trust.copied_piles import Ballots, an_electorate, in_heaps
 
 RULED = ["选票类别", "票号", "列", "认定为", "裁定人", "理由"]
 
@@ -219,3 +220,24 @@ def test_a_comma_lost_in_a_text(short: int, told: bool, tmp_path: Path) -> None:
     (a_whole_folder(tmp_path / "town") / "ballots.xlsx").unlink()
     (tmp_path / "town" / "党委委员.csv").write_text("\n".join([",".join(HEADER[:5]), *lines]), "utf-8")
     assert ("T315" in said(tmp_path / "town", "党委委员.csv")) == told
+
+
+def of_nine(folder: Path, marks: Ballots) -> Path:
+    """Write an election of seven out of nine."""
+    names = [*NAMES, "戊五", "己六", "庚七", "辛八", "壬九"]
+    a_folder(folder, names=names, seats=7, present=marks.shape[1])
+    ballots = ["".join("_○×"[mark] for mark in ballot) for ballot in marks.T]
+    a_workbook(folder / "ballots.xlsx", {"党委委员": ballot_rows(ballots, ("票号", *names))})
+    return folder
+
+
+def test_a_column_copied_onto_another(tmp_path: Path) -> None:
+    marks = an_electorate(np.random.default_rng(0), 9, 0)(50)
+    assert "T883" not in said(of_nine(tmp_path, marks))
+    marks[2] = marks[5]
+    assert "丙三、己六两列" in said(of_nine(tmp_path, marks))
+
+
+def test_two_who_are_chosen_together_by_two_camps_are_no_copy() -> None:
+    camps = np.array([[1, 1, 1, 2, 2], [2, 2, 1, 1, 1], [0, 0, 0, 0, 0]], dtype=np.uint8)
+    assert not any(twins(np.tile(camps, (40, 1)).T))

@@ -23,6 +23,7 @@ from tally.counting.patterns import NO_PATTERNS, Patterns, patterns_of
 from tally.counting.positions import of_ballots, of_figures
 from tally.counting.rulings import settle
 from tally.counting.seen_numbers import FEW, SHOWN_AT_MOST, Numbers
+from tally.counting.twin_columns import told_of_twins
 from tally.counting.unlike_rows import told_of_askew
 from tally.counting.withheld import Withheld, withheld
 from tally.domain.ballot import Batch
@@ -230,7 +231,7 @@ def _count_batch(
     contest = election.contest(batch.contest)
     settled = settle(batch, contest, election.method, election.roster, rulings)
     problems += settled.problems
-    problems += () if part else told_of_askew(batch, contest)
+    problems += () if part else (*told_of_askew(batch, contest), *told_of_twins(batch, contest))
     result = count(settled.batch, contest, election.method, election.roster)
     patterns = patterns_of(batch, part=part)
     kept = () if part else tuple(withheld(settled.batch, contest, election.method, settled.used))

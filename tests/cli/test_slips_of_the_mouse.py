@@ -16,6 +16,7 @@ from running import tally
 from tally.ballots.filled_down import filled_down
 from tally.counting.equal_figures import are_no_chance
 from tally.counting.rare_rows import rare_rows
+from tally.counting.short_drags import short_drags
 from tally.counting.twin_columns import twins
 from tally.domain.count import CandidateCount
 from trust.copied_piles import Ballots, an_electorate, in_heaps
@@ -241,3 +242,14 @@ def test_a_column_copied_onto_another(tmp_path: Path) -> None:
 def test_two_who_are_chosen_together_by_two_camps_are_no_copy() -> None:
     camps = np.array([[1, 1, 1, 2, 2], [2, 2, 1, 1, 1], [0, 0, 0, 0, 0]], dtype=np.uint8)
     assert not any(twins(np.tile(camps, (40, 1)).T))
+
+
+@pytest.mark.parametrize(("seed", "asked"), [(19, True), (7, False)])
+def test_a_short_drag_is_asked_about_where_it_decides(seed: int, asked: bool, tmp_path: Path) -> None:
+    chance, marks = np.random.default_rng(seed), np.ones((9, 150), dtype=np.uint8)
+    for ballot in marks.T:  # two are crossed out, mostly of the last three
+        ballot[chance.choice(9, 2, replace=False, p=np.array([2] * 6 + [8] * 3) / 36)] = 2
+    assert "注意" not in said(of_nine(tmp_path, marks))
+    marks[6, 40:55] = 2
+    assert (filled_down(marks), [who for who, _ in short_drags(marks)]) == (None, [6])
+    assert ("可能是拖下来的；这关系到" in said(of_nine(tmp_path, marks))) == asked

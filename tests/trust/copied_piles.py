@@ -25,6 +25,7 @@ from tally.counting.exchanged import ONCE_IN, Team, exchanged, of_one_sign
 from tally.counting.pasted_twice import pasted_twice, perhaps_pasted
 from tally.counting.patterns import Patterns, patterns_of
 from tally.counting.rare_rows import rare_rows
+from tally.counting.short_drags import short_drags
 from tally.counting.twin_columns import twins
 from tally.counting.unlike_rows import askew, left_as_filled
 from tally.counting.unnamed_copies import each_twice, repeated, sorted_anew, turned_over
@@ -149,6 +150,7 @@ def honest_teams(number: int, seed: int = 0) -> Counter[str]:
         told["filled down"] += sum(filled_down(pile) is not None for pile in piles)
         told["untyped"] += sum(any(untyped_columns(pile, len(pile) * 5 // 6)) for pile in piles)
         told["twin columns"] += any(any(twins(pile)) for pile in piles)
+        told["short drags"] += any(any(short_drags(pile)) for pile in piles)
         approvals = [Team(size, *(tuple((pile == mark).sum(axis=1).tolist()) for mark in (1, 2))) for pile in piles]
         told["exchanged"] += len(exchanged(approvals))
         told["of one sign"] += any(True for _ in of_one_sign(approvals))

@@ -11,13 +11,14 @@ from collections.abc import Collection, Iterator
 import numpy as np
 
 from tally.ballots.ballot_numbers import number_key
+from tally.counting.short_drags import short_drags
 from tally.domain.ballot import VOID_REASONS, Batch, Choice, VoidReason
 from tally.domain.election import Contest, Method
 from tally.domain.frozen import frozen
 from tally.domain.legend import Mark
 from tally.domain.ruling import ReadAs, Ruling
 
-VOIDED, UNRULED, UNSIGNED, UNTYPED, UNOPPOSED = range(5)
+VOIDED, UNRULED, UNSIGNED, UNTYPED, UNOPPOSED, DRAGGED = range(6)
 _FOR_ITS_MARKS = {1 + VOID_REASONS.index(why) for why in (VoidReason.OVERVOTE, VoidReason.UNREADABLE, VoidReason.OTHER)}
 _MOST = 4096  # ballots of a pile that people would look through again
 
@@ -33,8 +34,8 @@ class Withheld:
 
 def withheld(batch: Batch, contest: Contest, method: Method, rulings: Collection[Ruling]) -> Iterator[Withheld]:
     """Yield, of a pile with its `rulings` applied: ballots called void whose marks would count, doubtful cells that a
-    ruling on the whole ballot has closed, names written in without a sign or without any ×, and ballots with
-    nothing but a few ×."""
+    ruling on the whole ballot has closed, names written in without a sign or without any ×, ballots with
+    nothing but a few ×, and cells that seem to be dragged down."""
     if batch.ballots > _MOST:
         return
     chosen = Counter(name.ballot for name in batch.write_ins if name.choice is Choice.APPROVED)
@@ -55,6 +56,8 @@ def withheld(batch: Batch, contest: Contest, method: Method, rulings: Collection
         empty = [] if batch.void[ballot] else having(ballot, Mark.ABSTAIN)
         if 0 < len(having(ballot, Mark.OPPOSE)) <= len(empty) <= room(ballot):
             yield Withheld(UNTYPED, number(ballot), tuple(empty))
+    for at, run in short_drags(batch.marks) if batch.nth is None else ():
+        yield from (Withheld(DRAGGED, number(ballot), (at,)) for ballot in run if not batch.void[ballot])
     if valid := {number_key(ruling.ballot) for ruling in rulings if ruling.read_as is ReadAs.VALID}:
         ruled = {(number_key(ruling.ballot), ruling.candidate) for ruling in rulings}
         for ballot, key in enumerate(map(number_key, batch.numbers or ())):

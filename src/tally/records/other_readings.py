@@ -9,7 +9,7 @@ from typing import Any
 
 from tally.ballots.ballot_numbers import in_short
 from tally.counting.canvass import Canvass, ContestResult
-from tally.counting.withheld import UNOPPOSED, UNRULED, UNSIGNED, UNTYPED, VOIDED
+from tally.counting.withheld import DRAGGED, UNOPPOSED, UNRULED, UNSIGNED, UNTYPED, VOIDED
 from tally.domain.count import Count, ahead
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
@@ -31,6 +31,7 @@ _WITHHELD = {
     UNTYPED: (say("只有不赞成，其余各格都按弃权计"), _LOOK_AGAIN),
     UNOPPOSED: (say("票上一个不赞成也没有，另选的人没有算作赞成"), _LOOK_AGAIN),
     UNSIGNED: (say("另选他人只有姓名、没有符号，没有算作赞成"), _LOOK_AGAIN),
+    DRAGGED: (say("同一人一连都是不赞成或都空着，不像巧合：可能是拖下来的"), _LOOK_AGAIN),
 }
 
 
@@ -48,8 +49,9 @@ def other_readings(canvass: Canvass, record: Mapping[str, Any]) -> Iterator[Prob
 
 def withheld_approvals(canvass: Canvass) -> Iterator[Problem]:
     """Warn of deciding approvals that were withheld (T888)."""
+    told = (DRAGGED,) if any(remark.code in ("T876", "T880", "T883") for remark in canvass.remarks) else ()
     for result in canvass.results:
-        yield from _withheld(result, votes_of(result.count)) if result.count is not None else ()
+        yield from _withheld(result, votes_of(result.count), told) if result.count is not None else ()
 
 
 def votes_of(count: Count) -> Votes:
@@ -66,8 +68,10 @@ def concerned(result: ContestResult, votes: Votes, other: Votes, need: int | Non
     return tuple(sorted(result.contest.candidates[who].name if isinstance(who, int) else who for who in people))
 
 
-def _withheld(result: ContestResult, votes: Votes) -> Iterator[Problem]:
+def _withheld(result: ContestResult, votes: Votes, told: tuple[int, ...]) -> Iterator[Problem]:
     for why, (what, remedy) in _WITHHELD.items():
+        if why in told:
+            continue
         ballots = [(pile, one) for pile in result.piles for one in pile.withheld if one.why == why and one.people]
         if ballots and (
             names := concerned(result, votes, votes + Counter(who for _, one in ballots for who in one.people))

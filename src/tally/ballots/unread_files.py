@@ -26,9 +26,10 @@ def unread_rulings(folder: Path, known: Collection[str]) -> Iterator[Problem]:
     """Warn of files of rulings, in the election's folder or among its ballots, that are not `known`, and of a
     rulings.toml that was saved one folder too deep (T511)."""
     homes = {folder, *_homes(folder, known)}
-    astray = (path for path in sorted(folder.glob(f"[!.]*/{FILE}")) if path.parent not in homes and _is_astray(path))
-    named = ((path.relative_to(folder).as_posix(), path) for path in astray)
-    for shown, path in (*_others(folder, homes, {*known, FILE}), *(one for one in named if one[0] not in known)):
+    for path in sorted(folder.glob(f"[!.]*/{FILE}")):
+        if path.parent not in homes and (shown := f"{path.parent.name}/{FILE}") not in known and _is_astray(path):
+            yield warning("T511", shown, say("不在 election.toml 旁边，没有读入"), say("要照它计的，移到选举目录"))
+    for shown, path in _others(folder, homes, {*known, FILE}):
         if (holds_rulings(path.stem) or path.name.lower().startswith("ruling")) and path.suffix.lower() in _TYPED:
             found = say("文件名像是裁定，没有和选票一起给出，没有读入")
         elif path.suffix.lower() in _PLAIN and _holds_rulings(path):

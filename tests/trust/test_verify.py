@@ -55,7 +55,7 @@ def test_another_version_may_have_warned_otherwise_and_not_counted_otherwise(
     record["problems"].append(said)
     record["contests"][0]["candidates"][0]["approve"] += votes
     if older:
-        monkeypatch.setattr("tally.records.journal.version", lambda: "0.0.9")
+        monkeypatch.setattr("tally.records.journal.VERSION", "0.0.9")
     path, _ = publish(record | {"check_code": check_code(record)}, folder / "out", election, ballots)
     assert {problem.code for problem in verify(path).problems} == codes
 

@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 
+from tally.documents.closeness import closeness
 from tally.documents.contest_view import ContestView
 from tally.documents.context import view
 from tally.documents.layout import table
@@ -15,6 +16,7 @@ _ONCE = say(
     "只录入了一遍：录串一格、错一行，一份录入自己看不出来。宣布以前由另一人再录一遍，用 --second 核对；"
     "来不及的，抽查原票：tally audit"
 )
+_SLIP = 10  # one ballot in so many: fewer may be dragged, pasted or mistyped without a trace
 WRITE_INS = (say("序号"), say("另选他人"), say("得票"), say("结果"))
 
 
@@ -25,10 +27,27 @@ def result_table(record: Mapping[str, Any], translate: Translate) -> str:
     blocks += [_contest(contest, translate) for contest in shown.contests]
     blocks.append(say("核验码 {code}　{entry}", code=shown.check_code, entry=shown.entry).render(translate))
     if record["entry"] == "single" and not shown.rehearsal:
-        blocks.append(_ONCE.render(translate))
+        blocks.append("\n".join(line.render(translate) for line in (_ONCE, *_at_stake(record))))
     if shown.rehearsal:
         blocks.append(say("演练，不作为选举结果").render(translate))
     return "\n\n".join(blocks)
+
+
+def _at_stake(record: Mapping[str, Any]) -> Iterator[Message]:
+    """Yield where so few ballots decide a seat that one slip of a typist may, which no search for slips can find."""
+    for contest in record["contests"]:
+        if (sentences := closeness(contest, record)) and _SLIP * _lead(contest) <= contest["ballots"]["collected"]:
+            yield say("{office}差得很少，录错几格结果就不同，先对照原票核对这几个人：", office=contest["office"])
+            yield from sentences
+
+
+def _lead(contest: Mapping[str, Any]) -> int:
+    """Return how many approvals more or fewer for one person would change who is elected."""
+    people = [one for one in (*contest["candidates"], *contest["write_ins"]) if one.get("eligible") is not False]
+    elected, others = ([one["approve"] for one in people if one["elected"] is side] for side in (True, False))
+    need, following = contest["majority"]["need"] or 1, max(others, default=0)
+    leads = [min(elected) - max(following, need - 1)] if elected else []
+    return int(min(leads + ([max(need - following, 1)] if len(elected) < contest["places"] else [])))
 
 
 def _contest(contest: ContestView, translate: Translate) -> str:

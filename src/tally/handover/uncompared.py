@@ -5,6 +5,7 @@ A name alone vouches for no file: whoever reads "相符" is told where that ends
 
 from __future__ import annotations
 
+import json
 from collections.abc import Collection, Iterator, Mapping
 from contextlib import suppress
 from pathlib import Path
@@ -17,6 +18,7 @@ from tally.documents.reprint import reprinted
 from tally.documents.sealed_earlier import SEALING
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, info, warning
+from tally.domain.text_file import recoded
 from tally.records import originals, paper_index, understood
 from tally.records.atomic import SEAL
 from tally.records.left_by_programs import is_for_people, is_left_by_a_program
@@ -24,6 +26,7 @@ from tally.records.printed_values import EARLIER_SEALS, replaced_codes
 from tally.records.publish import RECOUNT, REPLACED
 from tally.records.seal import NEVER_LISTED, journal_is_gone, sealing_figures
 from tally.records.store import FILE, read_record
+from tally.records.unsealed import own_words
 
 
 def uncompared(record: Mapping[str, Any], out: Path, told: Collection[str]) -> Iterator[Problem]:
@@ -68,6 +71,26 @@ def other_records(record: Mapping[str, Any], out: Path) -> Iterator[Problem]:
             if told := tuple(_told_in(read_consulted(path), record["attendance"])):
                 found = say("{found}。要注意的有：{places}", found=found, places=told)
             yield info("T697", path.name, found)
+
+
+def words_in_the_index(record: Mapping[str, Any], out: Path) -> Iterator[Problem]:
+    """Quote what the index of papers holds besides their names, the candidates' and the signs (T697)."""
+    try:
+        words = own_words(json.loads(recoded((out / paper_index.FILE).read_bytes()), object_pairs_hook=list))
+    except OSError:
+        return
+    except (ValueError, RecursionError):
+        words = iter(["……"])
+    names = {who["name"] for contest in record["contests"] for who in contest["candidates"]}
+    texts = tuple(
+        f"“{text}”"
+        for text in dict.fromkeys(words)
+        if text not in names
+        and len(text) > 1
+        and (not paper_index.is_a_paper(text) or any(name in text for name in names))
+    )
+    if texts:
+        yield info("T697", paper_index.FILE, say("这些话是人写的，不能当作结果：{texts}", texts=texts))
 
 
 def _told_in(kept: Mapping[str, Any], counted: Mapping[str, Any]) -> Iterator[Message | str]:

@@ -14,7 +14,7 @@ from tally.folder.election import FILE as ELECTION
 from tally.handover.counted_books import counted_books
 from tally.handover.election_papers import papers_not_ours
 from tally.handover.free_words import free_words, own_readings
-from tally.handover.uncompared import other_records, uncompared
+from tally.handover.uncompared import other_records, uncompared, words_in_the_index
 from tally.records import journal
 from tally.records.after_the_count import corrected_elsewhere, replaced_since
 from tally.records.atomic import SEAL
@@ -25,6 +25,7 @@ from tally.records.printed_values import PrintedValue, printed_values, replaced_
 from tally.records.publish import out_folder
 from tally.records.seal import SAMPLE, damaged_manifest, elections_below, files_beside
 from tally.records.store import FILE, parse_record
+from tally.records.unsealed import passed_over
 from tally.records.verify import Verification, verify
 from tally.records.vote_chain import OUT
 from tally.records.warned import about_ballots
@@ -110,7 +111,7 @@ def _one_vote(path: Path, election: Path | None) -> Verification:
             problems += corrected_elsewhere(result.record, root)
         if result.holds and folder == out and not damaged:
             problems += uncompared(result.record, out, {one.place for one in problems})
-            problems += other_records(result.record, out)
+            problems += (*other_records(result.record, out), *words_in_the_index(result.record, out))
         if result.holds:
             problems += (*_warned_of(result), *free_words(result.record), *own_readings(result.record))
             problems += counted_books(result.record, root, folder)
@@ -183,6 +184,7 @@ def _unsealed_beside(root: Path, result: Verification) -> Iterator[str]:
     inputs = {file["path"] for file in result.record["inputs"]}
     if not (root / OUT / SEAL).is_file():
         yield from (path for path in files_beside(root, root / OUT) if path not in inputs)
+        yield from passed_over(root, root / OUT, inputs)
 
 
 def _untold(sealed: Sequence[Problem], told: Sequence[Problem], out: str, root: Path) -> list[Problem]:

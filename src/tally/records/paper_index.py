@@ -84,6 +84,11 @@ def papers_before(folder: Path) -> list[str]:
     return sorted(name for name, code in _papers(folder) if code in EARLY)
 
 
+def is_a_paper(name: str) -> bool:
+    """Whether a file is named as the program names its papers."""
+    return _PAPER.fullmatch(name) is not None
+
+
 def _papers(folder: Path) -> Iterator[tuple[str, str]]:
     for path in folder.iterdir() if folder.is_dir() else ():
         if path.is_file() and (match := _PAPER.fullmatch(path.name)):

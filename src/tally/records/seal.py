@@ -210,10 +210,15 @@ def _foreign(path: str) -> Problem:
     return error("T864", path, found, remedy)
 
 
+def own_files(folder: Path) -> set[Path]:
+    """Return the files of an out folder that come with or after its manifest, and have checks of their own."""
+    last = (name for name in papers_of_a_count(folder) if name.removeprefix("演练-").startswith("D16"))
+    return {folder / name for name in (*NEVER_LISTED, SEAL, f"{SEAL}{SUFFIX}", *last)}
+
+
 def made_files(folder: Path, root: Path) -> Iterator[str]:
     """Yield every file of the out folder that a manifest lists, by its path from the election's folder."""
-    last = (name for name in papers_of_a_count(folder) if name.removeprefix("演练-").startswith("D16"))
-    own = {folder / name for name in (*NEVER_LISTED, SEAL, f"{SEAL}{SUFFIX}", *last)}
+    own = own_files(folder)
     for file in sorted(folder.rglob("*")):
         if file.is_file() and file not in own and not is_left_by_a_program(file, folder):
             yield _below(file, root)

@@ -30,6 +30,7 @@ from tally.records.seal import (
     signature_problems,
 )
 from tally.records.store import ENTRIES, FILE, SCANS, STARTER, read_record
+from tally.records.unsealed import unsealed
 from tally.sheets.appearance import but_for, in_words, misleads, new_in
 from tally.sheets.workbook import TABLES
 
@@ -41,7 +42,7 @@ def check_seal(folder: Path, election: Path, public: Path | None = None) -> tupl
 
     T635 a file changed or missing (a warning where it was merely saved again, or lay there and is no part of the
     election), T636 (warning) one added since, T637 a signature that does not fit, T632 a journal that does not know of
-    the seal, T688 (a remark) what follows a seal in due course, T867 (a remark) one that nothing compares.
+    the seal, T688 (a remark) what follows a seal in due course, T867 (a remark) one that nothing compares or seals.
     Raises `Problems` (T636) where nothing is sealed.
     """
     content = read_manifest(folder)
@@ -96,6 +97,7 @@ def check_seal(folder: Path, election: Path, public: Path | None = None) -> tupl
         for path in (*made_files(folder, election.parent), *around)
         if path not in listed and path not in beside
     ]
+    problems += unsealed(election.parent, folder, listed, lines)
     later = votes_after(election.parent, str(manifest.get("check_code")))
     problems += [info("T688", path, say("后来的投票，另有自己的记录和封存：tally verify 一起复核")) for path in later]
     known_elections = manifest.get("elections")

@@ -14,6 +14,7 @@ from tally.folder.election import FILE as ELECTION
 from tally.handover.counted_books import counted_books
 from tally.handover.election_papers import papers_not_ours
 from tally.handover.free_words import free_words, own_readings
+from tally.handover.sealed_ballots import with_ballots_compared
 from tally.handover.uncompared import other_records, uncompared, words_in_the_index
 from tally.records import journal
 from tally.records.after_the_count import corrected_elsewhere, replaced_since
@@ -100,7 +101,7 @@ def _one_vote(path: Path, election: Path | None) -> Verification:
         problems = [
             *filter(None, [unwritten]),
             *absent,
-            *result.problems,
+            *with_ballots_compared(result.problems, result.record, root, folder),
             *_told_apart(papers, out, root),
             *script_findings(out),
         ]

@@ -1,0 +1,168 @@
+"""Whether a workbook that was changed after sealing still holds its ballots (逐张对照), also without its original.
+
+The seal holds every ballot once more, in `ballots.csv` or the proof workbook. A reader's own sums round the table keep
+a sheet from being counted, so only the cells where the ballots stood are read.
+"""
+
+from __future__ import annotations
+
+import csv
+import io
+import re
+from collections import Counter
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import replace
+from pathlib import Path, PurePath
+from typing import Any
+
+from tally.ballots.ballot_columns import NUMBER_HEADING, VOID_HEADING
+from tally.documents import proof
+from tally.domain.election import Election
+from tally.domain.frozen import frozen
+from tally.domain.message import Message, say
+from tally.domain.problem import Problem, Problems, errors_among
+from tally.folder.election import FILE as ELECTION
+from tally.folder.election import read_election
+from tally.records import originals, understood
+from tally.records.saved_again import CellChange, listed
+from tally.records.seal import as_sealed
+from tally.records.store import as_typed
+from tally.records.verify import as_collected
+from tally.sheets.table import address
+from tally.sheets.workbook import TABLES, Workbook, open_workbook
+from tally.sheets.xlsx import Spreadsheet
+
+Record = Mapping[str, Any]
+_Reader = Callable[[Election, Sequence[str]], understood.Piles]
+_PLACE = re.compile(r"(.*?)(?: › (.*))? (\d+)行")
+
+
+@frozen
+class _Ballot:
+    office: str
+    file: str
+    sheet: str
+    row: int
+    number: str
+    cells: Mapping[str, str]
+
+
+def with_ballots_compared(problems: Sequence[Problem], record: Record, root: Path, out: Path) -> list[Problem]:
+    """Add to what is said of files of ballots that differ (T607, T860) which of their ballots do.
+
+    What such a file is refused for then becomes a part of that sentence: it is one change, and nobody is to mend it.
+    """
+    files = {file["path"] for file in record["inputs"] if file["role"] == "ballots"}
+    changed = {one.place for one in errors_among(problems) if one.code == "T607" and one.place in files}
+    refused = [one for one in errors_among(problems) if one.code.startswith(("T3", "T8")) and _file(one) in changed]
+    unread = {*map(_file, refused)} | {*originals.missing(record, out)}
+    differing = [one for one in problems if one.code in ("T607", "T860")]
+    open_ones = [one for one in differing if one.place in unread and one.place in files]
+    if not open_ones or any(one.place not in files for one in errors_among(differing)):
+        return [*problems]  # other settings or rulings would pass for changed ballots
+    with suppress(Problems, OSError):
+        if both := _then_and_now(record, root, out):
+            name, then, now = both
+            left = (one for one in problems if one not in refused)
+            return [_told(one, name, then, now, refused) if one in open_ones else one for one in left]
+    return [*problems]
+
+
+def _file(problem: Problem) -> str:
+    return problem.place.partition(" › ")[0]
+
+
+def _told(
+    problem: Problem, source: str, then: Iterable[_Ballot], now: Iterable[_Ballot], refused: Iterable[Problem]
+) -> Problem:
+    name = PurePath(problem.place).name
+    old, new = (_by_number(one for one in side if one.file == name) for side in (then, now))
+    if not old:  # figures of teams, and no single ballots
+        return problem
+    counts = Counter(one.office for one in old.values())
+    what: object = tuple(say("{count}张选票没有变化（{office}）", count=n, office=key) for key, n in counts.items())
+    if changes := tuple(_changes(old, new)):
+        what = say("选票改过：{changes}", changes=listed(changes))
+    found = say("{found}。与封存的 {source} 逐张对照，{what}", found=problem.found, source=source, what=what)
+    if places := tuple(one.place.partition(" › ")[2] for one in refused if _file(one) == problem.place):
+        found = say("{found}。选票以外多了内容，没有当作选票：{places}", found=found, places=places)
+    restore = say("恢复计票时的原件：从 counted.zip 或备份取回；不要照这份改")
+    return replace(problem, found=found, remedy=restore if problem.code == "T607" else problem.remedy)
+
+
+def _by_number(ballots: Iterable[_Ballot]) -> dict[tuple[object, ...], _Ballot]:
+    """Return ballots by what they are found by; a row that stands for several is there as often."""
+    found, seen = {}, Counter[tuple[object, ...]]()
+    for one in ballots:
+        key = one.office, one.sheet, one.number or one.row
+        seen[key] += 1
+        found[*key, seen[key]] = one
+    return found
+
+
+def _changes(old: Mapping[Any, _Ballot], new: Mapping[Any, _Ballot]) -> Iterator[CellChange]:
+    for key, ballot in {**old, **new}.items():
+        name = say("票号{ballot}", ballot=ballot.number) if ballot.number else address(ballot.row - 1)
+        where = say("{pile} {ballot}", pile=ballot.office, ballot=name)
+        if key not in old or key not in new:
+            there: tuple[Message, Message] = say("有"), say("没有")
+            yield CellChange(where, *(there if key in old else there[::-1]))
+            continue
+        for column in {**old[key].cells, **new[key].cells}:
+            before, after = (side[key].cells.get(column, "") for side in (old, new))
+            if before != after:
+                yield CellChange(say("{pile} {ballot}", pile=where, ballot=column), before, after)
+
+
+def _then_and_now(record: Record, root: Path, out: Path) -> tuple[str, list[_Ballot], list[_Ballot]] | None:
+    """Return the sealed list's name, its ballots, and those that the files hold now, listed alike."""
+    election = as_collected(read_election(root / ELECTION), record)
+    if (path := out / understood.FILE).is_file() and as_sealed(path):
+        then = _of_list(path.read_bytes(), election)
+        piles = _read(understood.piles_as_read, election, record, then)
+        return path.name, then, _of_list(understood.as_csv(election, piles), election)
+    if (path := out / proof.FILE).is_file() and as_sealed(path):
+        then = _of_proof(open_workbook(path, path.name))
+        again = proof.proof_workbook(election, record, _read(understood.piles_as_counted, election, record, then))
+        return path.name, then, _of_proof(Spreadsheet(again, path.name, ""))
+    return None
+
+
+def _read(reader: _Reader, election: Election, record: Record, then: Sequence[_Ballot]) -> understood.Piles:
+    files = [(one, election.folder / one["path"]) for one in record["inputs"] if one["role"] == "ballots"]
+    with suppress(Problems):
+        return reader(election, [as_typed(entry, path) for entry, path in files])
+    return reader(
+        election, [area for entry, path in files for area in [*_areas(path, then)] or [as_typed(entry, path)]]
+    )
+
+
+def _areas(path: Path, then: Sequence[_Ballot]) -> Iterator[str]:
+    """Yield the cells of each sheet down to its last ballot, and as far to the right as there are headings."""
+    for sheet in () if path.suffix.lower() in TABLES else dict.fromkeys(o.sheet for o in then if o.file == path.name):
+        rows = [one.row for one in then if (one.file, one.sheet) == (path.name, sheet)]
+        above = open_workbook(path, path.name).table(sheet).rows[: min(rows) - 1]
+        right = max((at for row in above for at, text in enumerate(row) if text.strip()), default=0)
+        yield f"{path}#{sheet}!A1:{address(max(rows) - 1, right)}"
+
+
+def _of_list(content: bytes, election: Election) -> list[_Ballot]:
+    offices = {contest.id: contest.office for contest in election.contests}
+    (_, *headings), *rows = csv.reader(io.StringIO(content.decode("utf-8-sig")))
+    return [_ballot(offices.get(contest, contest), headings, cells) for contest, *cells in rows]
+
+
+def _of_proof(book: Workbook) -> list[_Ballot]:
+    ballots = []
+    for name in book.sheet_names[1:]:
+        headings, *rows = book.table(name).rows
+        typed = headings[: headings.index(VOID_HEADING) + 1]  # formulas follow
+        ballots += [_ballot(name.partition(" ")[2], typed, row) for row in rows]
+    return ballots
+
+
+def _ballot(office: str, headings: Sequence[str], row: Sequence[str]) -> _Ballot:
+    cells = {heading: text for heading, text in zip(headings, row, strict=False) if text}
+    file, sheet, at = place.groups("") if (place := _PLACE.fullmatch(cells.pop(understood.PLACE, ""))) else ("", "", 0)
+    return _Ballot(office, PurePath(file).name, sheet, int(at), cells.pop(NUMBER_HEADING, ""), cells)

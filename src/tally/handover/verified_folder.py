@@ -19,7 +19,7 @@ from tally.handover.uncompared import other_records, uncompared, words_in_the_in
 from tally.records import journal
 from tally.records.after_the_count import corrected_elsewhere, replaced_since
 from tally.records.atomic import SEAL
-from tally.records.later_votes import built_on, not_handed_on, rivals, votes_after, with_votes_before
+from tally.records.later_votes import built_on, followed, not_handed_on, rivals, votes_after, with_votes_before
 from tally.records.paper_index import papers_of_a_count
 from tally.records.partial import remark_of
 from tally.records.printed_values import PrintedValue, printed_values, replaced_codes, sealed_as_replaced
@@ -41,8 +41,10 @@ def verify_folder(path: Path, election: Path | None) -> Verification:
     root = (election or out).parent
     chain = built_on(root, code)
     later = {name: _later_vote(root, name, follows=name in chain) for name in votes_after(root, code)}
+    votes = {"": result.record, **chain}
+    follows = followed(votes, root)
     for name in chain:
-        if (others := rivals(chain, name)) and later[name].severity is not Severity.ERROR:
+        if (others := rivals(chain, follows, name)) and later[name].severity is not Severity.ERROR:
             found = say(
                 "同一次投票有不同的记录：这里的核验码是 {code}，另外的在 {others}",
                 code=chain[name]["check_code"],
@@ -50,7 +52,7 @@ def verify_folder(path: Path, election: Path | None) -> Verification:
             )
             later[name] = error("T689", name, found, say("只有与签了字的公布单相同的算数；其余的移出选举目录"))
     left_behind = any(one.code == "T689" for name, one in later.items() if name not in chain)
-    absent = not_handed_on({"": result.record, **chain}, root) if result.recounted and not left_behind else ()
+    absent = not_handed_on(votes, follows, root) if result.recounted and not left_behind else ()
     told = {*later, *(problem.place for problem in result.problems)}
     apart = say("另一个选举目录，没有核对过，封存也不包括它：里面的文件不是这次的结果")
     strange = (info("T867", name, apart) for name in elections_below(root) if name not in told)

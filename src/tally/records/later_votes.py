@@ -15,54 +15,67 @@ from tally.domain.problem import Problem, Problems, info, warning
 from tally.folder.election import FILE as ELECTION
 from tally.folder.election import read_election
 from tally.folder.previous import named_files
+from tally.records import journal
 from tally.records.atomic import SEAL
 from tally.records.originals import laid_out
 from tally.records.printed_values import replaced_codes
+from tally.records.same_result import counted_alike
 from tally.records.store import FILE, read_record
-from tally.records.vote_chain import OUT
+from tally.records.vote_chain import OUT, counted_anew, outdated_problems, seen_from
 
 
 def votes_after(root: Path, code: str) -> list[str]:
     """Return the folders of the votes after the record with this check code, by where they lie or what they say."""
     below = sorted(file.parent for file in root.rglob(ELECTION) if file.parent != root)
-    first = [root / "next", *(folder for folder in below if code in named_files(folder / ELECTION))]
+    codes = {code, *counted_alike(root / OUT)} if below else {code}
+    first = [root / "next", *(folder for folder in below if not codes.isdisjoint(named_files(folder / ELECTION)))]
     return [folder.relative_to(root).as_posix() for folder in below if any(map(folder.is_relative_to, first))]
 
 
 def built_on(root: Path, code: str, *, ever: bool = False) -> dict[str, Mapping[str, Any]]:
     """Return by folder the records that do follow one, however far: anything can be put into a folder.
 
-    With `ever`, also those that followed a record which the journal knows to have been replaced since.
+    A recount that changed nothing leaves none behind. With `ever`, also those that followed any record which the
+    journal knows to have been replaced since.
     """
     records: dict[str, Mapping[str, Any]] = {}
     for name in votes_after(root, code):
         with suppress(Problems):
             records[name] = read_record(root / name / OUT / FILE)
+    before = replaced_codes if ever else counted_alike
+    earlier = {name: [*before(root / name / OUT)] for name in ("", *records) if records}
     found: dict[str, Mapping[str, Any]] = {}
     for _ in records:
         codes = {code, *(record["check_code"] for record in found.values())}
-        codes |= {old for name in ("", *found) if ever for old in replaced_codes(root / name / OUT)}
+        codes |= {old for name in ("", *found) for old in earlier[name]}
         found = {name: one for name, one in records.items() if (one.get("previous") or {}).get("check_code") in codes}
     return found
 
 
-def rivals(chain: Mapping[str, Mapping[str, Any]], name: str) -> tuple[str, ...]:
+def followed(votes: Mapping[str, Mapping[str, Any]], root: Path) -> dict[str, str]:
+    """Return by folder the present check code of the record that each of these votes is built on."""
+    codes = {name: one["previous"]["check_code"] for name, one in votes.items() if one.get("previous")}
+    now = {old: one["check_code"] for name, one in votes.items() if codes for old in counted_alike(root / name / OUT)}
+    return {name: now.get(code, code) for name, code in codes.items()}
+
+
+def rivals(chain: Mapping[str, Mapping[str, Any]], follows: Mapping[str, str], name: str) -> tuple[str, ...]:
     """Return the other folders that hold the same vote as one of a chain, with another record."""
 
-    def stood(record: Mapping[str, Any]) -> set[tuple[str, ...]]:
-        vote = record["previous"]["check_code"], record["election"]["mode"]
+    def stood(folder: str) -> set[tuple[str, ...]]:
+        record = chain[folder]
+        vote = follows[folder], record["election"]["mode"]
         return {(*vote, part["id"], one["name"]) for part in record["contests"] for one in part["candidates"]}
 
-    return tuple(other for other, one in chain.items() if one != chain[name] and stood(one) & stood(chain[name]))
+    return tuple(other for other, one in chain.items() if one != chain[name] and stood(other) & stood(name))
 
 
-def not_handed_on(votes: Mapping[str, Mapping[str, Any]], root: Path) -> Iterator[Problem]:
+def not_handed_on(votes: Mapping[str, Mapping[str, Any]], follows: Mapping[str, str], root: Path) -> Iterator[Problem]:
     """Say of each sealed vote that left seats to another one, where no record follows it (T688, a remark)."""
-    followed = {(one.get("previous") or {}).get("check_code") for one in votes.values()}
     for name, record in votes.items():
         outcomes = {one["office"]: one["outcome"] for one in record["contests"]}
         left = tuple(office for office, one in outcomes.items() if one["open_seats"] and one["next"])
-        if left and record["check_code"] not in followed and (root / name / OUT / SEAL).is_file():
+        if left and record["check_code"] not in follows.values() and (root / name / OUT / SEAL).is_file():
             found = say("{offices}还没有选满，这里没有后来投票的记录：投过的，向组织方要它的目录", offices=left)
             yield info("T688", Path(name, "next").as_posix(), found)
 
@@ -73,28 +86,40 @@ def with_votes_before(
 ) -> Iterator[tuple[Path, Path | None, list[Problem]]]:
     """Give a record's out folder and election file where the records of earlier votes are found, and what to say.
 
-    Of a vote that was handed on without them it is a copy, beside the records kept when it was counted (T687).
+    Of a vote that was handed on without them it is a copy, beside the records kept when it was counted (T687); so
+    it is where they were counted again since, with the same result (T688, a remark).
     """
     root = out.resolve().parent
     outside = {file["path"] for file in record["inputs"] if file["path"].startswith("../")}
     absent = sorted(path for path in outside if not (root / path).is_file())
     follows = any(file["role"] == "previous" and file["path"] in absent for file in record["inputs"])
-    if follows and (root / ELECTION).is_file() and (election is None or election.samefile(root / ELECTION)):
+    again = _counted_again_alike(record, root)
+    if (follows or again) and (root / ELECTION).is_file() and (election is None or election.samefile(root / ELECTION)):
         with laid_out(record, out) as copy:
             if copy is not None:
                 shutil.rmtree(copy)  # only what lay outside is taken from the originals
                 shutil.copytree(root, copy, symlinks=True)
-                for path in outside.difference(absent):
+                for path in outside.difference(absent, again):
                     shutil.copy(root / path, copy / path)
+                same = say("此前的这次投票后来重新计过，选票、得票和当选人都没有变：承接它的这一次仍然算数")
                 found = say("此前那次投票的文件夹没有一起拷来：用的是计票时留存的原件，那次的选票没有复核")
                 remedy = say("要连那次一起复核，向组织方要整个选举目录")
-                yield (
-                    copy / out.resolve().name,
-                    copy / ELECTION,
-                    [warning("T687", path, found, remedy) for path in absent],
-                )
+                said = [warning("T687", path, found, remedy) for path in absent]
+                yield copy / out.resolve().name, copy / ELECTION, said + [info("T688", path, same) for path in again]
                 return
     yield out, election, []
+
+
+def _counted_again_alike(record: Mapping[str, Any], root: Path) -> list[str]:
+    """Return the records before a vote that were counted anew, if none of them, however far back, has changed."""
+    anew = dict(counted_anew(record, root, set()))
+    for path, digest in anew.items():
+        if digest not in (journal.sha256(kept / FILE) for kept in counted_alike(path.parent).values()):
+            return []
+        earlier, there = read_record(path), path.parent.parent
+        if outdated_problems(earlier, there) and not _counted_again_alike(earlier, there):
+            return []
+    return [seen_from(path, root) for path in anew]
 
 
 def read_handed_on(file: Path) -> Election:

@@ -17,14 +17,15 @@ from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
 from tally.domain.problem import Problems
 from tally.domain.text_file import as_written, json_as_written
-from tally.records import journal, paper_index
+from tally.records import journal, originals, paper_index
 from tally.records.atomic import SEAL
-from tally.records.originals import original
-from tally.records.publish import RECOUNT, REPLACED
+from tally.records.publish import PROOF, RECOUNT, REPLACED
+from tally.records.same_result import counted_alike
 from tally.records.saved_again import SEE_SIGNED, shown_digest
 from tally.records.seal import damaged_manifest, elections_below, files_beside, made_files, read_manifest
 from tally.records.store import FILE, read_record
 from tally.records.succession import succession
+from tally.records.understood import EXPORTS
 from tally.sheets.appearance import new_in
 
 FEWEST_DIGITS = 8  # of a hash that nobody types to its end
@@ -113,16 +114,28 @@ def printed_values(record: Mapping[str, Any], folder: Path, root: Path) -> Itera
             other = json.loads(path.read_bytes())
             if isinstance(other, dict) and "kind" in other and other.get("check_code") == check_code(other):
                 yield PrintedValue(other["check_code"], say("{file} 的核验码", file=path.name))
-    yield from _of_earlier_seals(record, folder, {str(noted.get("manifest")) for noted in acts["reopened"]})
+    alike = counted_alike(folder) if journal.codes_expected(folder) == (record["check_code"],) else {}
+    yield from _of_earlier_seals(record, folder, {str(noted.get("manifest")) for noted in acts["reopened"]}, alike)
     counted = (*replaced_codes(folder), *sealed_as_replaced(folder))
     for path in sorted(folder.glob(f"{REPLACED}/*/{FILE}")):
         with suppress(Problems):
             earlier = read_record(path)
             if earlier["check_code"] in counted:  # else somebody has put it there
                 values = (*_of_record(earlier), *_of_inputs(earlier, path.parent, root))
-                yield from (PrintedValue(one.value, one.what, current=False, kept=path.parent) for one in values)
+                same = path.parent in alike.values()
+                for one in values:
+                    what = _before_the_recount(one.what, record) if same else one.what
+                    yield PrintedValue(one.value, what, current=same, kept=path.parent)
     yield from (PrintedValue(code, say("计票记录的核验码"), current=False) for code in counted)  # gone since
     yield from _of_files_beside(folder, root)
+
+
+def _before_the_recount(what: Message, record: Mapping[str, Any]) -> Message:
+    return say(
+        "{what}；后来重新计过票，选票、得票和当选人都没有变，签了字的仍然算数（现在的核验码是 {code}）",
+        what=what,
+        code=record["check_code"],
+    )
 
 
 def _of_files_beside(folder: Path, root: Path) -> Iterator[PrintedValue]:
@@ -151,7 +164,7 @@ def sealed_as_replaced(folder: Path) -> tuple[str, ...]:
 def _of_inputs(record: Mapping[str, Any], folder: Path, root: Path) -> Iterator[PrintedValue]:
     for entry in record["inputs"]:
         file = root / entry["path"]
-        kept = original(entry["path"], entry["sha256"], folder) is not None
+        kept = originals.original(entry["path"], entry["sha256"], folder) is not None
         if kept or (file.is_file() and journal.sha256(file) == entry["sha256"]):
             yield PrintedValue(entry["sha256"], say("文件 {path} 计票时的校验值", path=entry["path"]))
 
@@ -165,45 +178,60 @@ def _known_acts(folder: Path) -> Mapping[str, list[Mapping[str, Any]]]:
     return acts
 
 
-def _of_earlier_seals(record: Mapping[str, Any], folder: Path, known: set[str]) -> Iterator[PrintedValue]:
+def _of_earlier_seals(
+    record: Mapping[str, Any], folder: Path, known: set[str], alike: Mapping[str, Path]
+) -> Iterator[PrintedValue]:
     """Yield the values of manifests that stood before the election was reopened, with what is other since."""
     for path in sorted(folder.glob(EARLIER_SEALS)):
         with suppress(OSError, ValueError, LookupError, TypeError, RecursionError, Problems):
             content = json_as_written(path.read_bytes())
-            value, same = sha256(content).hexdigest(), json.loads(content)["check_code"] == record["check_code"]
+            value, code = sha256(content).hexdigest(), json.loads(content)["check_code"]
             if value in known:
-                changed, added, gone = _since(json.loads(content), record, folder)
+                changed, added, gone = _since(json.loads(content), record, folder, alike.get(code))
                 saved = tuple(name for name in changed if _merely_saved(json.loads(content), name, folder.parent))
                 changed = tuple(name for name in changed if name not in saved)
                 told = say("那以后重新保存过、内容没有变化的：{files}。{see}", files=saved, see=SEE_SIGNED)
-                kept = folder / REPLACED / json.loads(content)["check_code"]
+                what = say("封存清单（启封以前）的校验值")
                 yield PrintedValue(
                     value,
-                    say("封存清单（启封以前）的校验值"),
-                    same,
+                    _before_the_recount(what, record) if code in alike else what,
+                    code in (record["check_code"], *alike),
                     changed,
                     added,
                     told if saved else None,
-                    kept,
+                    folder / REPLACED / code,
                     gone,
                 )
 
 
-def _since(manifest: Mapping[str, Any], record: Mapping[str, Any], folder: Path) -> tuple[tuple[str, ...], ...]:
+def _since(
+    manifest: Mapping[str, Any], record: Mapping[str, Any], folder: Path, alike: Path | None
+) -> tuple[tuple[str, ...], ...]:
     """Return the files that are not as a manifest lists them, those it does not list, and those that were taken away.
     The record answers for its inputs, the present manifest for what it lists alike, and the index of papers grows
-    with them."""
+    with them. What a count makes anew does not count where its own record, kept in `alike`, says the same."""
     root, listed = folder.parent, {file["path"]: file["sha256"] for file in manifest["files"]}
     answered = {f"{folder.name}/{paper_index.FILE}", *(entry["path"] for entry in record["inputs"])}
     answered |= {f"{folder.name}/{REPLACED}/{path.name}" for path in folder.glob(EARLIER_SEALS)}
+    answered |= {*_made_anew(listed, folder, alike)} if alike else set()
     with suppress(Problems):
         present = _listing(json.loads(read_manifest(folder)))
         answered |= {path for path, entry in _listing(manifest).items() if present.get(path) == entry}
-    there = sorted({*listed, *made_files(folder, root), *files_beside(root, folder), *elections_below(root)} - answered)
+    others = (name for name in elections_below(root) if not name.startswith("next/"))  # those have seals of their own
+    there = sorted({*listed, *made_files(folder, root), *files_beside(root, folder), *others} - answered)
     kept = (path for path in there if path in listed and (root / path).is_file())
     changed = tuple(path for path in kept if journal.sha256(root / path) != listed[path])
     added = tuple(path for path in there if path not in listed and path not in manifest.get("elections", ()))
     return changed, added, tuple(path for path in there if path in listed and not (root / path).exists())
+
+
+def _made_anew(listed: Mapping[str, str], folder: Path, kept: Path) -> Iterator[str]:
+    """Yield what a count has put aside as it was sealed, and what stands in its place and is compared with a record."""
+    for name in (FILE, originals.FILE, PROOF, *EXPORTS, *paper_index.papers_of_a_count(folder)):
+        yield f"{folder.name}/{name}"
+    for path in filter(Path.is_file, kept.iterdir()):
+        if "D16-" in path.name or listed.get(f"{folder.name}/{path.name}") == journal.sha256(path):
+            yield from (f"{folder.name}/{path.name}", path.relative_to(folder.parent).as_posix())
 
 
 def _merely_saved(manifest: Mapping[str, Any], name: str, root: Path) -> bool:

@@ -28,7 +28,7 @@ def outdated_problems(record: Mapping[str, Any], folder: Path | None) -> list[Pr
     if folder is None:
         return []
     found = say("此前的这次投票后来重新计过：承接它的记录和文书，当选人可能已经不对")
-    anew = dict.fromkeys(_counted_anew(record, folder, set()))
+    anew = dict(counted_anew(record, folder, set()))
     return [error("T453", seen_from(path, folder), found, _REMEDY) for path in anew]
 
 
@@ -47,16 +47,17 @@ def votes_left_behind(election: Election) -> list[Problem]:
     return problems
 
 
-def _counted_anew(record: Mapping[str, Any], folder: Path, seen: set[Path]) -> Iterator[Path]:
+def counted_anew(record: Mapping[str, Any], folder: Path, seen: set[Path]) -> Iterator[tuple[Path, str]]:
+    """Yield the records that one is built on and that are others now, each with the hash that it had."""
     for file in (file for file in record["inputs"] if file["role"] == "previous"):
         path = (folder / file["path"]).resolve()
         with suppress(Problems):  # it may have been left at home
             earlier, content = parse_record(path)
             if file["sha256"] not in (sha256(content).hexdigest(), journal.sha256(path)):
-                yield path
+                yield path, file["sha256"]
             elif path not in seen:
                 seen.add(path)
-                yield from _counted_anew(earlier, path.parent.parent, seen)
+                yield from counted_anew(earlier, path.parent.parent, seen)
 
 
 def _with_later(folder: Path, seen: set[Path]) -> Iterator[Path]:

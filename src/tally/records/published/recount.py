@@ -13,7 +13,6 @@ if __name__ == "__main__" and sys.path and not sys.flags.isolated:
 import csv
 import hashlib
 import json
-import posixpath
 import re
 import unicodedata
 import zipfile
@@ -129,7 +128,7 @@ def sheets_of(path: Path, asked: str | None = None, mark: str = "") -> dict[str,
     for sheet in xml["xl/workbook.xml"].iterfind("{*}sheets/{*}sheet"):
         target = next(names[value] for key, value in sheet.attrib.items() if key.endswith("}id"))
         if asked in (None, sheet.attrib["name"]) and "worksheet" in target:
-            found[sheet.attrib["name"]] = cells(xml[posixpath.join("/xl", target).lstrip("/")], shared, mark)
+            found[sheet.attrib["name"]] = cells(xml[target[1:] if target[0] == "/" else f"xl/{target}"], shared, mark)
     return found
 
 
@@ -180,10 +179,9 @@ def rule(ballots: list[Ballot], contest: Part, method: Part, rulings: list[Part]
     places = {person(one["name"]): at for at, one in enumerate(contest["candidates"])}
     blind = [one for one in ballots if {*one.marks} == {SEEN} and not one.others]
     for one in sorted(rulings, key=lambda one: (not one["read_as"].startswith("name:"), not one["column"])):
-        for ballot in ballots if one["contest"] == contest["id"] else ():
-            key, box = one["read_as"], "另选他人" + (re.sub(r"\D", "", one["column"]) or "1")
-            if plain(ballot.number).lstrip("0") != plain(one["ballot"]).lstrip("0") or one["file"] not in ballot.source:
-                continue
+        key, box = one["read_as"], "另选他人" + (re.sub(r"\D", "", one["column"]) or "1")
+        meant = (paper for paper in ballots if plain(paper.number).lstrip("0") == plain(one["ballot"]).lstrip("0"))
+        for ballot in (paper for paper in meant if one["contest"] == contest["id"] and one["file"] in paper.source):
             if not one["column"] or one["column"].startswith("整票"):
                 blind = [one for one in blind if one is not ballot]
                 ballot.void = "" if key == "valid" else VOID.get(plain(one["reason"]), "other")
@@ -202,7 +200,7 @@ def rule(ballots: list[Ballot], contest: Part, method: Part, rulings: list[Part]
 def count(ballots: list[Ballot], contest: Part, method: Part, roster: Counter[str] | None) -> Any:
     """数一种选票：每名候选人的四个数、另选他人的赞成、有效票、无效票及其原因。"""
     names = [person(one["name"]) for one in contest["candidates"]]
-    figures, invalid, others, valid = [Counter[str]() for _ in names], Counter[str](), Counter[str](), 0
+    figures, invalid, others = [Counter[str]() for _ in names], Counter[str](), Counter[str]()
     printed = {*names, *(one.partition("（")[0] for one in names)}
     for ballot in ballots:
         marks, chosen = ballot.marks, dict[str, set[str]]()  # 另选的人 → 旁边的符号；写两次算一个人
@@ -216,7 +214,6 @@ def count(ballots: list[Ballot], contest: Part, method: Part, roster: Counter[st
         if reason := ballot.void or ("unreadable" if blind else "overvote" if over else ""):
             invalid[reason] += 1
             continue
-        valid += 1
         for figure, mark in zip(figures, marks, strict=True):
             doubt = mark in (BOTH, FOREIGN) or (mark == SEEN and method["unclear"] == "partial")
             figure[PART if doubt else "弃权" if mark == SEEN else mark] += 1
@@ -225,7 +222,7 @@ def count(ballots: list[Ballot], contest: Part, method: Part, roster: Counter[st
         if not method["writein_needs_oppose"] or marks.count("不赞成") >= len(ruled | rest):  # 不赞成几名，才能另选几名
             ruled |= {key for key in rest if roster is None or roster[key] == 1}  # 名册上没有或同名的，待裁定
         others.update(ruled)
-    return figures, others, valid, invalid
+    return figures, others, len(ballots) - invalid.total(), invalid
 
 
 def decide(approvals: dict[str, int], seats: int, need: int | None) -> tuple[set[str], set[str], int]:
@@ -246,12 +243,12 @@ def crockford(text: str, length: int) -> str:
 
 def figure_code(contest: Part, figures: list[Counter[str]], others: Counter[str], elected: set[str]) -> str:
     """由自己数出的表算结果码：选票类别、姓名、每人的四个数、另选他人的票、当选人；记录只定姓名的写法和先后。"""
-    people = zip([one["name"] for one in contest["candidates"]], figures, strict=True)
+    people = zip(contest["candidates"], figures, strict=True)
     written = {person(one["name"]): one["name"] for one in contest["write_ins"]}
     first = [one for one in contest["outcome"]["elected"] if person(one) in elected]
-    table = [contest["id"], [[name, *(figure[word] for word in ENGLISH)] for name, figure in people]]
-    table.append([[written.get(one, one), others[one]] for one in {**written, **others}])
-    table.append([*first, *sorted(elected - {*map(person, first)})])
+    printed = [[one["name"], *(figure[word] for word in ENGLISH)] for one, figure in people]
+    added = [[written.get(one, one), others[one]] for one in {**written, **others}]
+    table = [contest["id"], printed, added, [*first, *sorted(elected - {*map(person, first)})]]
     return crockford(json.dumps(table, ensure_ascii=False, separators=(",", ":")), 5)
 
 
@@ -308,6 +305,7 @@ def check(record: Part, contest: Part, ballots: list[Ballot], roster: Counter[st
 def lines_of(path: Path) -> dict[str, str]:
     """一个文件里写着什么，一行一行的；只是重新保存过的，这些都不变。"""
     text = path.read_text("utf-8-sig") if path.suffix.lower() in (".toml", ".json") else ""
+    text = re.sub('"(sha256|check_code)": "[-0-9A-Za-z]+"', "", text)  # 此前那次投票重新计过而结果未变，只有这些不同
     sheets = {"": [[one] for one in text.splitlines()]} if text else sheets_of(path, mark="（公式）")
     rows = ((f"{title} 第{at}行", row) for title in sheets for at, row in enumerate(sheets[title], 1))
     return {place: "|".join(map(str.strip, row)).rstrip("|") for place, row in rows if any(map(str.strip, row))}
@@ -320,12 +318,10 @@ def as_counted(entry: Part, folder: Path, kept: Path) -> tuple[Path | None, str]
     same = [one for one in files if hashlib.sha256(one.read_bytes()).hexdigest() == entry["sha256"]]
     if not same or same[0] == now:
         return now if now.is_file() else None, "" if same else f"文件 {name} 没有找到，或与计票时的不同"
-    if not now.is_file() and entry["role"] == "previous":
-        show(f"此前那次投票的记录 {name} 没有一起拷来：这里只复核这一次")
-        return same[0], ""
-    if not now.is_file():
-        return same[0], f"文件 {name} 没有找到；上面数的是留存的原件"
     with suppress(OSError, ValueError, KeyError, ElementTree.ParseError, zipfile.BadZipFile):
+        if entry["role"] == "previous" and (not now.is_file() or lines_of(now) == lines_of(same[0])):
+            show(f"此前的记录 {name} {'变过，结果相同' if now.is_file() else '没有一起拷来'}：这里只复核这一次")
+            return same[0], ""
         old, new = lines_of(same[0]), lines_of(now)
         moved = entry["role"] == "ballots" and Counter(old.values()) == Counter(new.values())  # 只是行的次序不同
         like = {at: re.sub(r"(?<![^|])(?=（公式）)", "[^|]*", re.escape(old[at])) for at in old}  # 保存时才算出的公式
@@ -333,7 +329,7 @@ def as_counted(entry: Part, folder: Path, kept: Path) -> tuple[Path | None, str]
             return same[0], f"文件 {name} 计票以后改动过：{'、'.join(changed[:9])}；上面数的是留存的原件"
         show(f"文件 {name} 重新保存过，每一格的字都没有变化；显示的样子没有核对，要看就看 counted.zip 里的原件")
         return same[0], ""
-    return same[0], f"文件 {name} {UNREAD}"
+    return same[0], f"文件 {name} {UNREAD if now.is_file() else '没有找到；上面数的是留存的原件'}"
 
 
 def main(arguments: list[str]) -> int:

@@ -34,6 +34,7 @@ from tally.sheets.stored_results import Cell, formulas, of_the_day
 from tally.sheets.table import Flaw, Table, address
 from tally.sheets.word_seen import seen
 from tally.sheets.workbook import Workbook, open_workbook
+from tally.sheets.xls_rules import same_rules
 from tally.sheets.xlsx import Spreadsheet
 
 SHOWN = 5
@@ -89,6 +90,8 @@ def changed_since(entry: Mapping[str, Any], now: Path, beside: Path) -> tuple[Ce
             before = _formulas(then)
             old, new = _cells(then, now, computed=_without_result(then, before), daily=of_the_day(before))
             changes = tuple(_changes(old, new))
+            if changes and same_rules(then, now):
+                changes = tuple(one for one in changes if not _comes_of_saving(one))
             if entry["role"] in ("ballots", "second") and _rows(old) == _rows(
                 new
             ):  # the same ballots, sorted otherwise
@@ -101,12 +104,26 @@ def changed_since(entry: Mapping[str, Any], now: Path, beside: Path) -> tuple[Ce
     return (*(CellChange(what, *names) for names in renamed), *changes, *told)
 
 
+def _comes_of_saving(change: CellChange) -> bool:
+    """Whether a cell of an .xls is merely doubted now, or its formula has got a number for its result."""
+    old, new = str(change.old), str(change.new).removesuffix(f"［{LOOKS[Flaw.PERHAPS]}］")
+    return new == old or (old == f"［{LOOKS[Flaw.FORMULA_WITHOUT_VALUE]}］" and new.isdecimal())
+
+
 def dressed_since(entry: Mapping[str, Any], now: Path, beside: Path) -> list[str]:
     """Return what is new in the appearance of an input since it was counted."""
     with TemporaryDirectory(prefix="tally-") as folder:
         then = Path(folder, now.name)
         then.write_bytes(original(entry["path"], entry["sha256"], beside) or b"")
-        return new_in(now, appearance(then))
+        return [*new_in(now, appearance(then)), *(_results_since(then, now) if same_rules(then, now) else ())]
+
+
+def _results_since(then: Path, now: Path) -> Iterator[str]:
+    """Yield as traits the results that an .xls has stored since, by column: nobody reckons its formulas again."""
+    changes = (one for one in _changes(*_cells(then, now, computed=())) if _comes_of_saving(one))
+    stored = (one for one in changes if not str(one.new).startswith(str(one.old)))
+    for column, times in Counter(str(one.place).rstrip("0123456789") for one in stored).items():
+        yield f"unchecked:{column} ×{times}"
 
 
 def shown_digest(path: Path) -> str:

@@ -116,7 +116,7 @@ def test_a_ruling_after_the_seal_does_not_overrule_what_was_signed(town: Path) -
 
 
 def test_the_present_record_is_no_rival_of_the_one_it_replaced(town: Path) -> None:
-    assert answer(town, "verify", earlier(town)) == (0, set())
+    assert answer(town, "verify", earlier(town)) == (0, {"T691"})
 
 
 def test_papers_sorted_into_a_folder_are_still_the_programs(town: Path) -> None:

@@ -19,7 +19,8 @@ from tally.records import originals
 from tally.records.after_the_count import corrected_elsewhere
 from tally.records.atomic import write_atomically
 from tally.records.doctor import open_problems
-from tally.records.paper_index import papers_of_a_count
+from tally.records.other_readings import other_settings
+from tally.records.paper_index import papers_of_a_count, said_before
 from tally.records.publish import RECOUNT, recount_script
 from tally.records.seal import seal, sealing_figures
 from tally.records.store import FILE, leads_out, read_record
@@ -66,7 +67,7 @@ def seal_election(
         notes.append(say("{file} 不是程序写出的复核脚本，已换回原来的", file=RECOUNT))
     read = read_election(election)
     remarks += (*try_recount(read, result.record, folder), *corrected_elsewhere(result.record, election.parent))
-    remarks += tuple(_outside(result.record))
+    remarks += (*_outside(result.record), *other_settings(said_before(folder), result.record))
     proof = write_proof(read, result.record, folder)
     if not proof:
         notes.append(say("票数太多，没有做 proof.xlsx"))

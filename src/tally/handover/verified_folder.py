@@ -20,7 +20,8 @@ from tally.records import journal
 from tally.records.after_the_count import corrected_elsewhere, replaced_since
 from tally.records.atomic import SEAL
 from tally.records.later_votes import built_on, followed, not_handed_on, rivals, votes_after, with_votes_before
-from tally.records.paper_index import papers_of_a_count
+from tally.records.other_readings import other_settings
+from tally.records.paper_index import papers_of_a_count, said_before
 from tally.records.partial import remark_of
 from tally.records.printed_values import PrintedValue, printed_values, replaced_codes, sealed_as_replaced
 from tally.records.publish import out_folder
@@ -103,6 +104,7 @@ def _one_vote(path: Path, election: Path | None) -> Verification:
         problems = [
             *filter(None, [unwritten]),
             *absent,
+            *replaced_since(path),
             *with_ballots_compared(result.problems, result.record, root, folder),
             *_told_apart(papers, out, root),
             *script_findings(out),
@@ -115,11 +117,12 @@ def _one_vote(path: Path, election: Path | None) -> Verification:
         if result.holds and folder == out and not damaged:
             problems += uncompared(result.record, out, {one.place for one in problems})
             problems += (*other_records(result.record, out), *words_in_the_index(result.record, out))
+            problems += other_settings(said_before(out), result.record)
         if result.holds:
             problems += (*_warned_of(result), *free_words(result.record), *own_readings(result.record))
             problems += counted_books(result.record, root, folder)
         problems = [*_without_originals(problems, result.record, out, root)]
-    return replace(result, problems=tuple(problems), recounted=result.holds)
+    return replace(result, problems=tuple(problems), recounted=result.holds or result.recounted)
 
 
 def _without_originals(

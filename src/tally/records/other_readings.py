@@ -39,7 +39,7 @@ def other_readings(canvass: Canvass, record: Mapping[str, Any]) -> Iterator[Prob
     """Warn of columns in another order than the ballot's (T219), and of papers printed before the count that say
     something else than it (T869)."""
     printed = said_before(canvass.election.folder / OUT)
-    yield from _other_settings(printed, record)
+    yield from other_settings(printed, record)
     for result in canvass.results:
         if result.count is not None:
             votes = votes_of(result.count)
@@ -118,7 +118,8 @@ def _other_attendance(result: ContestResult, votes: Votes, printed: Printed, pre
             yield warning("T869", f"{OUT}/{paper}", found, say("对照签了字的清点人数报告单，核对 present"))
 
 
-def _other_settings(printed: Printed, record: Mapping[str, Any]) -> Iterator[Problem]:
+def other_settings(printed: Printed, record: Mapping[str, Any]) -> Iterator[Problem]:
+    """Warn of a method or ballot that was printed with other settings than were counted by (T869)."""
     now = statements(record, "D4", None) if printed else {}
     for paper, said in printed.items():
         if changed := tuple(key for key in now if said.get(key) not in (None, now[key])):

@@ -76,12 +76,13 @@ def verify(path: Path, election: Path | None = None) -> Verification:
 
 
 def _by_originals(result: Verification, path: Path, election: Path) -> Verification:
-    """Where files changed, went or came after sealing and give the record no more, say whether its originals do."""
+    """Where files went, or changed or came after sealing, and give the record no more, say whether its originals do."""
     codes = {problem.code for problem in errors_among(result.problems)}
-    if codes <= {"T607"} or "T604" in codes or not path.with_name(SEAL).is_file():
+    only_gone = codes == {"T606"}
+    if codes <= {"T607"} or "T604" in codes or not (only_gone or path.with_name(SEAL).is_file()):
         return result
     with laid_out(result.record, path.parent) as kept:
-        if kept is None or not _verified(result.record, path, kept / election.name, ()).holds:
+        if kept is None or not (again := _verified(result.record, path, kept / election.name, ())).holds:
             return result
         late = election.with_name(RULINGS).is_file() and not (kept / RULINGS).exists()
     remedy = say("移走它，再复核；要照它计的，先启封，重新计票并说明更正")
@@ -94,6 +95,8 @@ def _by_originals(result: Verification, path: Path, election: Path) -> Verificat
             problems[at] = replace(one, remedy=say("重新计的不是计票时的那些文件：以签了字的公布单为准"))
         elif one.severity is Severity.ERROR:  # nobody is to mend sealed ballots
             problems[at] = replace(one, remedy=say("这是改动以后的文件里的：不要照它改，恢复计票时的原件"))
+    if only_gone and not late:
+        return Verification(result.record, again.figures, tuple(problems), recounted=True)
     return replace(result, problems=tuple(problems))
 
 

@@ -9,6 +9,7 @@
 {% else %}
 <p>{{ contest.announced }}{{ _("。") }}</p>
 {% endif %}
+<p>{{ _("收回选票{collected}张，有效票{valid}张，无效票{invalid}张{reasons}。", collected=contest.collected, valid=contest.valid, invalid=contest.invalid, reasons=contest.reasons) }}</p>
 {{ common.withdrawn(contest) }}
 {% if contest.following %}
 <p>{{ contest.following }}</p>

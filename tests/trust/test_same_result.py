@@ -74,3 +74,11 @@ def test_a_second_revote_on_the_new_record_is_a_rival_of_the_first(town: Path) -
     a_workbook(second / "ballots.xlsx", {"党委委员": [("票号", "甲立春", "丙惊蛰"), *rows]})
     assert count_by_hand("ballots.xlsx", cwd=second).status == 0
     assert "同一次投票有不同的记录" in said(town)
+
+
+def test_the_code_of_a_later_vote_that_was_corrected_is_called_so(town: Path) -> None:
+    old = code(later := town / REVOTE)
+    assert tally("seal", "--reopen", "--by", "甲", "--reason", "乙", cwd=later).status == 0
+    exchanged_ballots(later)
+    assert count_by_hand("ballots.xlsx", cwd=later).status == 0
+    assert "这是从前的码，后来重新计过票：后来的投票（next/revote）里" in said(town, old)

@@ -92,7 +92,7 @@ def _confirm(console: Console, words: Sequence[str], values: Sequence[PrintedVal
             remedy = say("看那次改了什么：tally diff；结果没有变的，不必再投票，承接新的记录重新计票、签发文书")
             problems.append(error("T862", typed, found, remedy))
         elif not value.current:
-            found = say("这是从前的{what}，后来重新计过票", what=value.what)
+            found = say("这是从前的码，后来重新计过票：{what}", what=value.what)
             if value.kept and (since := compared_with_now(value.kept)):
                 found = say("{found}。与现在的相比，{changes}", found=found, changes=since)
             line = f"tally diff {seen_from(value.kept, Path.cwd())}" if value.kept else "tally diff"

@@ -21,7 +21,11 @@ from tally.domain.message import Message, say
 from tally.domain.outcome import Status
 from tally.records.vote_margin import Reach, reaches
 
-MEANING = say("改画是说同一张选票上的赞成改给别人，或改成不赞成。录错、认错的选票比这个数少，当选的人就不变。")
+MEANING = say(
+    "改画是说同一张选票上的赞成改给别人，或改成不赞成。少1张赞成票，差距小1票；改给对手，一减一加，差距小2票，"
+    "所以要改画的张数比相差的票数少。改到票数相等，结果就变了；换人还要再多1票。"
+    "录错、认错的选票比最少的张数还少，当选的人就不变。"
+)
 
 
 def explain_change(
@@ -104,7 +108,11 @@ def _least(kept: Mapping[str, Any]) -> Iterator[Message]:
     """Yield what would cost the person elected most narrowly the seat."""
     weakest = min((reach for reach in reaches(kept) if reach.elected), key=lambda reach: reach.ballots, default=None)
     if weakest is not None:
-        yield say("{name}：最少{ballots}张选票改画，即失去名额。", name=weakest.name, ballots=weakest.ballots)
+        yield say(
+            "{name}：最少{ballots}张选票改画，即不能直接当选（票数相等或落选）。",
+            name=weakest.name,
+            ballots=weakest.ballots,
+        )
 
 
 def _lines(

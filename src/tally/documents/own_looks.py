@@ -30,16 +30,18 @@ _CALLED = {"color": say("字的颜色"), "vanish": say("隐藏的字"), "sz": sa
            "rFonts": say("字体"), "numPr": _NUMBERED, "drawing": _PICTURE, "pict": _PICTURE}  # fmt: skip
 _IN_THE_FLOW = ("tab", "br", "tbl")
 _WORDED = regex(r"(?<!%)\w")
+_OF_A_PICTURE = regex("[0-9a-f]{64}|inline|anchor|imagedata")  # without words
 _QUOTED = 20
 
 
 def unusual_looks(paper: bytes, built_in: bytes) -> tuple[Message, ...]:
     """Name what is not ordinary in a Word file, nor in the program's own paper, kind by kind."""
     ours = set(_unusual(built_in))
-    named: dict[str, list[str]] = {}
+    named: dict[str, list[Message | str]] = {}
     for kind, words in _unusual(paper):
         if (kind, words) not in ours:
-            named.setdefault(kind if kind in _CALLED else "", []).append(words[:_QUOTED])
+            shown = say("图片") if _OF_A_PICTURE.fullmatch(words) else words[:_QUOTED]
+            named.setdefault(kind if kind in _CALLED else "", []).append(shown)
     if "numPr" in named:
         named["numPr"] = [*_labels(paper)] or named["numPr"]
     return tuple(

@@ -93,7 +93,7 @@ def _told(
 
 def _by_number(ballots: Iterable[_Ballot]) -> dict[tuple[object, ...], _Ballot]:
     """Return ballots by what they are found by; a row that stands for several is there as often."""
-    found, seen = {}, Counter[tuple[object, ...]]()
+    found, seen = dict[tuple[object, ...], _Ballot](), Counter[tuple[object, ...]]()
     for one in ballots:
         key = one.office, one.sheet, one.number or one.row
         seen[key] += 1

@@ -120,8 +120,8 @@ def dressed_since(entry: Mapping[str, Any], now: Path, beside: Path) -> list[str
 
 def _results_since(then: Path, now: Path) -> Iterator[str]:
     """Yield as traits the results that an .xls has stored since, by column: nobody reckons its formulas again."""
-    changes = (one for one in _changes(*_cells(then, now, computed=())) if _comes_of_saving(one))
-    stored = (one for one in changes if not str(one.new).startswith(str(one.old)))
+    old, new = _cells(then, now, computed=())
+    stored = (one for one in _changes(old, new) if not str(one.new).startswith(str(one.old)))
     for column, times in Counter(str(one.place).rstrip("0123456789") for one in stored).items():
         yield f"unchecked:{column} ×{times}"
 

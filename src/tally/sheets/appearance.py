@@ -62,10 +62,14 @@ _FORMS: Mapping[str, Message] = {  # as spreadsheet programs call them
     "strike": say("删除线"),
     "u": say("下划线"),
     "vertAlign": say("上标、下标"),
+    "rightToLeft": say("从右到左"),
+    "showZeros": say("不显示零"),
+    "workbook/definedNames": say("定义的名称"),
     "readingOrder": say("文字方向"),
     **dict.fromkeys(("horizontal", "vertical", "justifyLastLine"), say("对齐方式")),
     **dict.fromkeys(("outline", "shadow", "condense", "extend"), say("字的特殊效果")),
 }
+_INSIDES = regex(" ([0-9a-f]{8}|colorScale|dataBar|iconSet)$")
 _ONLY_NAMED = ("unknown:", "unread:", "unchecked:", "picture:", "table:", "coloured:", "textless:", "tight:")
 _WITHOUT_ROOM = ("cut:", "tight:")
 _GROWTH = 4  # by saving; what is stuffed beyond that is not let off for its size
@@ -121,10 +125,22 @@ def in_words(traits: Collection[str]) -> tuple[Message, ...]:
     """Name traits, kind by kind."""
     named: dict[str, list[str | Message]] = {}
     for kind, _, which in (trait.partition(":") for trait in sorted(traits)):
-        inside = say("文件内部的 {name}", name=which.strip())
-        named.setdefault(kind, []).append(_FORMS.get(which, inside) if kind == "form" else which.strip())
+        named.setdefault(kind, []).append(_which(kind, which.strip()))
     few = {kind: (*each[:_NAMED], "…") if each[_NAMED:] else tuple(each) for kind, each in named.items()}
     return tuple(say("{kind}“{which}”", kind=KINDS[kind], which=which) for kind, which in few.items())
+
+
+def _which(kind: str, which: str) -> Message | str:
+    """Return a trait without what only a file's insides have: hashes, English names, columns by their number."""
+    name, _, where = which.partition(" ")
+    if kind == "form":
+        called = _FORMS.get(name) or say("文件内部的 {name}", name=name)
+        return say("{pile} {ballot}", pile=called, ballot=where) if where else called
+    if kind == "narrow" and which.isdecimal():
+        return address(0, int(which) - 1).rstrip("1")
+    if kind == "font" and re.fullmatch("[0-9a-f]{12}", which):
+        return say("文件自己带的")
+    return where if kind in ("covered", "crossed") and where else _INSIDES.sub("", which)
 
 
 def but_for(same: Message, traits: Collection[str]) -> Message:

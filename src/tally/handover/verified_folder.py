@@ -104,7 +104,7 @@ def _one_vote(path: Path, election: Path | None) -> Verification:
         problems = [
             *filter(None, [unwritten]),
             *absent,
-            *replaced_since(path),
+            *(replaced_since(path) if result.record["check_code"] in replaced_codes(out) else ()),
             *with_ballots_compared(result.problems, result.record, root, folder),
             *_told_apart(papers, out, root),
             *script_findings(out),

@@ -12,7 +12,7 @@ from zipfile import ZipFile
 import openpyxl
 import pytest
 
-from building import a_workbook
+from building import a_workbook, edit_settings
 from running import count_by_hand, tally
 from tally.records import journal
 from tally.records.originals import laid_out
@@ -225,8 +225,7 @@ def test_the_recount_minds_no_layout_of_the_record(town: Path) -> None:
 
 def test_a_revote_left_behind_is_neither_called_valid_nor_absent(town: Path) -> None:
     assert tally("seal", "--reopen", "--by", "甲", "--reason", "乙", cwd=town).status == 0
-    with (town / "election.toml").open("a", encoding="utf-8") as settings:
-        settings.write("\n")
+    edit_settings(town, ("示例", "别的"))
     assert tally("count", "ballots.xlsx", cwd=town).status == 3
     said = tally("verify", code(town / REVOTE), cwd=town).err
     assert [words in said for words in ("不必再投票", "仍然算数", "T688")] == [True, False, False]

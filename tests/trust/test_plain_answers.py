@@ -21,7 +21,7 @@ from trust.test_answers import ANNOUNCEMENT, announce
     [
         ("form:shrinkToFit 党委委员!B ×3", "不常见的格式“缩小字体填充 党委委员!B ×3”"),
         ("covered:darkGrid 党委委员!B ×1", "盖住格的底纹“党委委员!B ×1”"),
-        ("rule:党委委员 dataBar", "可能盖住字的条件格式“党委委员”"),
+        ("rule:党委委员 dataBar", "可能盖住字的条件格式“党委委员 数据条”"),
         ("picture:党委委员 29e601e2", "另一张图片“党委委员”"),
         ("font:29e601e29bd1", "字体“文件自己带的”"),
         ("narrow:2", "挤窄的列宽“B”"),

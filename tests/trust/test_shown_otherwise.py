@@ -68,7 +68,7 @@ a_table = in_book(BOOK, lambda sheet: sheet.add_table(Table(displayName="T", ref
         ([styled("B2", font=Font(color="FFFF99"))], "Sheet!B", True),
         ([wide(4)], "装不下", True),
         ([ruled(FormulaRule(formula=["TRUE"], font=Font(color="FF4040")))], "Sheet!C", True),
-        ([ruled(ColorScaleRule("min", None, "000000", end_type="max", end_color="000000"))], "colorScale", True),
+        ([ruled(ColorScaleRule("min", None, "000000", end_type="max", end_color="000000"))], "色阶", True),
         ([a_table, in_parts(BOOK, 'id="2" name="[^"]*"', 'id="2" name="丁四"')], "丁四", True),
         ([in_parts(BOOK, '<c r="C3"', '<c r="C3"><v>7</v></c><c r="C3"')], BOOK, True),
         ([in_parts(BOOK, "<v>2", "<v>2<!---->")], BOOK, True),

@@ -69,7 +69,7 @@ _FORMS: Mapping[str, Message] = {  # as spreadsheet programs call them
     **dict.fromkeys(("horizontal", "vertical", "justifyLastLine"), say("对齐方式")),
     **dict.fromkeys(("outline", "shadow", "condense", "extend"), say("字的特殊效果")),
 }
-_INSIDES = regex(" ([0-9a-f]{8}|colorScale|dataBar|iconSet)$")
+_DRAWING_RULES = {"colorScale": say("色阶"), "dataBar": say("数据条"), "iconSet": say("图标集")}
 _ONLY_NAMED = ("unknown:", "unread:", "unchecked:", "picture:", "table:", "coloured:", "textless:", "tight:")
 _WITHOUT_ROOM = ("cut:", "tight:")
 _GROWTH = 4  # by saving; what is stuffed beyond that is not let off for its size
@@ -140,7 +140,10 @@ def _which(kind: str, which: str) -> Message | str:
         return address(0, int(which) - 1).rstrip("1")
     if kind == "font" and re.fullmatch("[0-9a-f]{12}", which):
         return say("文件自己带的")
-    return where if kind in ("covered", "crossed") and where else _INSIDES.sub("", which)
+    sheet, _, last = which.rpartition(" ")
+    if kind == "rule" and last in _DRAWING_RULES:
+        return say("{pile} {ballot}", pile=sheet, ballot=_DRAWING_RULES[last])
+    return {"covered": where, "crossed": where, "picture": sheet}.get(kind) or which
 
 
 def but_for(same: Message, traits: Collection[str]) -> Message:

@@ -40,10 +40,11 @@ def test_a_workbook_that_was_saved_holds_its_ballots(town: Path) -> None:
 
 def test_own_sums_below_the_table_are_one_change_and_none_of_a_ballot(sealed: Path, town: Path) -> None:
     a_workbook(town / "ballots.xlsx", {"党委委员": [*numbered(*TEN), *OWN_SUMS]})
-    for _ in ("without the originals", "with them"):
+    for _ in ("without the originals", "with them, and a proof that was looked at"):
         told = said(town)
-        assert [words in told for words in ("10张选票没有变化", "不符：有1处", "补录")] == [True, True, False]
+        assert [words in told for words in ("10张选票没有变化", "错误 T3", "补录")] == [True, False, False]
         shutil.copy(sealed / "out/counted.zip", town / "out")
+        saved(town / "out/proof.xlsx")
 
 
 @pytest.mark.parametrize("below", [[], OWN_SUMS])

@@ -1,7 +1,7 @@
 """Whether a workbook that was changed after sealing still holds its ballots (逐张对照), also without its original.
 
-The seal holds every ballot once more, in `ballots.csv` or the proof workbook. A reader's own sums round the table keep
-a sheet from being counted, so only the cells where the ballots stood are read.
+The seal holds every ballot once more, in `counted.zip`, `ballots.csv` or the proof workbook.
+A reader's own sums round the table keep a sheet from being counted, so only the cells where the ballots stood are read.
 """
 
 from __future__ import annotations
@@ -25,6 +25,7 @@ from tally.domain.problem import Problem, Problems, errors_among
 from tally.folder.election import FILE as ELECTION
 from tally.folder.election import read_election
 from tally.records import originals, understood
+from tally.records.atomic import SEAL
 from tally.records.saved_again import CellChange, listed
 from tally.records.seal import as_sealed
 from tally.records.store import as_typed
@@ -59,8 +60,9 @@ def with_ballots_compared(problems: Sequence[Problem], record: Record, root: Pat
     unread = {*map(_file, refused)} | {*originals.missing(record, out)}
     differing = [one for one in problems if one.code in ("T607", "T860")]
     open_ones = [one for one in differing if one.place in unread and one.place in files]
-    if not open_ones or any(one.place not in files for one in errors_among(differing)):
-        return [*problems]  # other settings or rulings would pass for changed ballots
+    others = any(one.place not in files for one in errors_among(differing))  # new settings would pass for new ballots
+    if others or not open_ones or not (out / SEAL).is_file():
+        return [*problems]
     with suppress(Problems, OSError):
         if both := _then_and_now(record, root, out):
             name, then, now = both
@@ -118,15 +120,25 @@ def _changes(old: Mapping[Any, _Ballot], new: Mapping[Any, _Ballot]) -> Iterator
 def _then_and_now(record: Record, root: Path, out: Path) -> tuple[str, list[_Ballot], list[_Ballot]] | None:
     """Return the sealed list's name, its ballots, and those that the files hold now, listed alike."""
     election = as_collected(read_election(root / ELECTION), record)
-    if (path := out / understood.FILE).is_file() and as_sealed(path):
-        then = _of_list(path.read_bytes(), election)
+    if listing := _sealed_list(election, record, out):
+        then = _of_list(listing[1], election)
         piles = _read(understood.piles_as_read, election, record, then)
-        return path.name, then, _of_list(understood.as_csv(election, piles), election)
+        return listing[0], then, _of_list(understood.as_csv(election, piles), election)
     if (path := out / proof.FILE).is_file() and as_sealed(path):
         then = _of_proof(open_workbook(path, path.name))
         again = proof.proof_workbook(election, record, _read(understood.piles_as_counted, election, record, then))
         return path.name, then, _of_proof(Spreadsheet(again, path.name, ""))
     return None
+
+
+def _sealed_list(election: Election, record: Record, out: Path) -> tuple[str, bytes] | None:
+    """Return whence, and the ballots without their rulings, as `ballots.csv` lists them."""
+    with originals.laid_out(record, out) as kept:
+        if kept is not None:
+            piles = _read(understood.piles_as_read, replace(election, folder=kept), record, ())
+            return originals.FILE, understood.as_csv(election, piles)
+    path = out / understood.FILE
+    return (path.name, path.read_bytes()) if path.is_file() and as_sealed(path) else None
 
 
 def _read(reader: _Reader, election: Election, record: Record, then: Sequence[_Ballot]) -> understood.Piles:

@@ -47,6 +47,7 @@ def test_what_passes_for_a_program_s_file_is_named(town: Path) -> None:
         "out/._更正公布单.txt": MAC + FORGED,
         "Thumbs.db": FORGED,
         "out/.DS_Store": FORGED,
+        ".ding-si-won.lock": b"",
         "~$公布单.doc": b"\x05\0" + FORGED,
         "out/.journal.lock": FORGED,
         "out/seal.json.sig": FORGED,

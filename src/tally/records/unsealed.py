@@ -14,10 +14,12 @@ from pathlib import Path
 from tally.domain.message import say
 from tally.domain.problem import Problem, info, place
 from tally.records import journal
+from tally.records.atomic import WRITING
 from tally.records.seal import ELECTION, SUFFIX, files_beside, made_files, own_files
 
 _ROUTINE = ("verified", "reported", "prepared")  # what follows a seal in due course
 _TOKEN = re.compile(r"[\w.:+/-]*", re.ASCII)  # a key, a code, a time, a version
+_OUR_LOCKS = (journal.LOCK, WRITING, ".desk.lock")  # they stay, empty
 _SIGNATURE = 64  # bytes
 _OF_VOTES = re.compile("[选票]")
 
@@ -54,7 +56,7 @@ def passed_over(root: Path, out: Path, listed: Collection[str] = ()) -> list[str
 
 
 def _is_our_lock(path: Path) -> bool:
-    return path.suffix == ".lock" and path.name.isascii() and path.is_file() and not path.stat().st_size
+    return path.name in _OUR_LOCKS and path.is_file() and not path.stat().st_size
 
 
 def _is_no_signature(path: Path) -> bool:

@@ -59,3 +59,9 @@ def test_a_list_that_is_not_as_sealed_vouches_for_nothing(town: Path) -> None:
     (town / "out/ballots.csv").write_text("选举", "utf-8")
     (town / "out/proof.xlsx").write_bytes(b"")
     assert "选票没有变化" not in said(town)
+
+
+def test_an_own_column_beside_the_table_is_no_change_of_a_ballot(town: Path) -> None:
+    head, first, *rest = numbered(*TEN)
+    a_workbook(town / "ballots.xlsx", {"党委委员": [(*head, "我算的"), (*first, "=COUNTIF(B2:E2,B2)"), *rest]})
+    assert "10张选票没有变化" in said(town)

@@ -10,7 +10,7 @@ import csv
 import io
 import re
 from collections import Counter
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path, PurePath
@@ -21,12 +21,12 @@ from tally.documents import proof
 from tally.domain.election import Election
 from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
-from tally.domain.problem import Problem, Problems, errors_among
+from tally.domain.problem import Problem, Problems, errors_among, place
 from tally.folder.election import FILE as ELECTION
 from tally.folder.election import read_election
 from tally.records import originals, understood
 from tally.records.atomic import SEAL
-from tally.records.saved_again import CellChange, listed
+from tally.records.saved_again import SHOWN, CellChange, listed
 from tally.records.seal import as_sealed
 from tally.records.store import as_typed
 from tally.records.verify import as_collected
@@ -88,7 +88,8 @@ def _told(
         what = say("选票改过：{changes}", changes=listed(changes))
     found = say("{found}。与封存的 {source} 逐张对照，{what}", found=problem.found, source=source, what=what)
     if places := tuple(one.place.partition(" › ")[2] for one in refused if _file(one) == problem.place):
-        found = say("{found}。选票以外多了内容，没有当作选票：{places}", found=found, places=places)
+        few = (*places[:SHOWN], "…") if places[SHOWN:] else places
+        found = say("{found}。选票以外多了内容，没有当作选票：{places}", found=found, places=few)
     restore = say("恢复计票时的原件：从 counted.zip 或备份取回；不要照这份改")
     return replace(problem, found=found, remedy=restore if problem.code == "T607" else problem.remedy)
 
@@ -143,19 +144,22 @@ def _sealed_list(election: Election, record: Record, out: Path) -> tuple[str, by
 
 def _read(reader: _Reader, election: Election, record: Record, then: Sequence[_Ballot]) -> understood.Piles:
     files = [(one, election.folder / one["path"]) for one in record["inputs"] if one["role"] == "ballots"]
-    with suppress(Problems):
+    try:
         return reader(election, [as_typed(entry, path) for entry, path in files])
-    return reader(
-        election, [area for entry, path in files for area in [*_areas(path, then)] or [as_typed(entry, path)]]
-    )
+    except Problems as refused:
+        unread = {one.place.partition(" › ")[2] for one in refused.problems}
+    parts = ([*_areas(path, then, unread)] or [as_typed(entry, path)] for entry, path in files)
+    return reader(election, [area for part in parts for area in part])
 
 
-def _areas(path: Path, then: Sequence[_Ballot]) -> Iterator[str]:
-    """Yield the cells of each sheet down to its last ballot, and as far to the right as there are headings."""
-    for sheet in () if path.suffix.lower() in TABLES else dict.fromkeys(o.sheet for o in then if o.file == path.name):
-        rows = [one.row for one in then if (one.file, one.sheet) == (path.name, sheet)]
+def _areas(path: Path, then: Sequence[_Ballot], unread: Container[str]) -> Iterator[str]:
+    """Yield the cells of each sheet down to its last ballot, and to the right as far as its headings are read."""
+    own = [] if path.suffix.lower() in TABLES else [one for one in then if one.file == path.name]
+    for sheet in dict.fromkeys(one.sheet for one in own):
+        rows = [one.row for one in own if one.sheet == sheet]
         above = open_workbook(path, path.name).table(sheet).rows[: min(rows) - 1]
-        right = max((at for row in above for at, text in enumerate(row) if text.strip()), default=0)
+        headed = ((row, at) for row, cells in enumerate(above) for at, text in enumerate(cells) if text.strip())
+        right = max((at for row, at in headed if place(sheet, address(row, at)) not in unread), default=0)
         yield f"{path}#{sheet}!A1:{address(max(rows) - 1, right)}"
 
 
@@ -176,5 +180,5 @@ def _of_proof(book: Workbook) -> list[_Ballot]:
 
 def _ballot(office: str, headings: Sequence[str], row: Sequence[str]) -> _Ballot:
     cells = {heading: text for heading, text in zip(headings, row, strict=False) if text}
-    file, sheet, at = place.groups("") if (place := _PLACE.fullmatch(cells.pop(understood.PLACE, ""))) else ("", "", 0)
+    file, sheet, at = read.groups("") if (read := _PLACE.fullmatch(cells.pop(understood.PLACE, ""))) else ("", "", 0)
     return _Ballot(office, PurePath(file).name, sheet, int(at), cells.pop(NUMBER_HEADING, ""), cells)

@@ -76,6 +76,14 @@ def test_words_in_the_journal_after_the_seal_are_named(town: Path) -> None:
     assert named(town) == {f"journal.jsonl › {number}行"}
 
 
+def test_a_second_line_of_the_same_seal_covers_nothing(town: Path) -> None:
+    seal = {"manifest": journal.sha256(town / "out/seal.json")}
+    acts = [journal.Act("reopened", {}, seal | {"reason": FORGED.decode()}), journal.Act("sealed", {}, seal)]
+    assert journal.append(town / "out", acts) is None
+    reopened = journal.length(town / "out") - 1
+    assert f"journal.jsonl › {reopened}行" in said(town)
+
+
 @pytest.mark.parametrize("entry", [{"说明": {}}, {"D22-丁四当选.txt": {}}, {"D4.txt": {"says": "丁四当选"}}])
 def test_words_sealed_in_the_index_of_papers_are_quoted(entry: dict[str, object], town: Path) -> None:
     assert tally("seal", "--reopen", "--by", "甲", "--reason", "乙", cwd=town).status == 0

@@ -97,7 +97,8 @@ def check_seal(folder: Path, election: Path, public: Path | None = None) -> tupl
         for path in (*made_files(folder, election.parent), *around)
         if path not in listed and path not in beside
     ]
-    problems += unsealed(election.parent, folder, listed, lines)
+    own = [number for number, line in enumerate(lines, 1) if _is_of(line, hashlib.sha256(content).hexdigest())]
+    problems += unsealed(election.parent, folder, listed, lines, min(own, default=len(lines)))  # anybody can add more
     later = votes_after(election.parent, str(manifest.get("check_code")))
     problems += [info("T688", path, say("后来的投票，另有自己的记录和封存：tally verify 一起复核")) for path in later]
     known_elections = manifest.get("elections")
@@ -111,7 +112,7 @@ def check_seal(folder: Path, election: Path, public: Path | None = None) -> tupl
         for path in known_elections or ()
         if not (election.parent / str(path) / ELECTION).is_file()
     ]
-    acts = [line["act"] for line in lines if _is_of(line, hashlib.sha256(content).hexdigest())]
+    acts = [lines[number - 1]["act"] for number in own]
     if not acts:
         found = say("日志里没有这份清单的封存记录：清单或日志被替换过")
         if not any(line.get("act") == "sealed" for line in lines):

@@ -24,12 +24,13 @@ _SIGNATURE = 64  # bytes
 _OF_VOTES = re.compile("[选票]")
 
 
-def unsealed(root: Path, out: Path, listed: Collection[str], lines: Sequence[journal.Line]) -> Iterator[Problem]:
-    """Name (T867, remarks) what no manifest lists and no check speaks of, and the journal's lines since the seal that
-    say more than that somebody verified, printed or went on to the next vote."""
+def unsealed(
+    root: Path, out: Path, listed: Collection[str], lines: Sequence[journal.Line], sealed: int
+) -> Iterator[Problem]:
+    """Name (T867, remarks) what no manifest lists and no check speaks of, and the journal's lines after the one that
+    `sealed`, if they say more than that somebody verified, printed or went on to the next vote."""
     found = say("不在封存之内，没有人担保（系统和软件自己也会留下这些）：名称和里面的话都不能当作结果")
     yield from (info("T867", name, found) for name in passed_over(root, out, listed))
-    sealed = max((number for number, line in enumerate(lines, 1) if line.get("act") == "sealed"), default=len(lines))
     for number, line in enumerate(lines[sealed:], sealed + 1):
         if not _is_routine(line, out):
             yield info("T867", place(journal.FILE, f"{number}行"), found)

@@ -16,11 +16,15 @@ from tally.names.normalise import name_key
 from tally.sheets.grid import Grid
 
 Noted = tuple[Cell, list[str]]
+STROKES = {"正": 5, "止": 4, "下": 3, "丅": 2, "丁": 2, "T": 2, "一": 1}  # 画正字
 ELECTED, UNSAID = "当选", "?"
 _LINES = 100
 _MOST_WORDS = 5_000  # distinct texts of a sheet that people look through themselves
 _NAME, _HEADING, _SENTENCE = 20, 60, 400  # characters
 _FIGURE = regex(r"\d{1,9}(\.\d+)?[票%]?")
+_TEAM = regex(
+    r"(?!.*[合总小共]计).{1,8}(组|箱|团|点|支部|村|社区)(得票数?|赞成票?)?|(第|组|票?箱)?[\d一二三四五六七八九十]{1,2}[号摞]?"
+)
 _SUMS_UP = regex(r"[合总小共]计|得票|票数|率|\d票|当选")
 
 
@@ -38,7 +42,8 @@ def noted_for_each(grid: Grid, contest: Contest) -> Iterator[Noted]:
         yield from _listed_as_elected(grid, contest, words)
         yield from _behind_names(contest, together)
         if all(who.key in together or who.key in map(name_key, words) for who in contest.candidates):
-            yield from _beside_names(grid, contest)
+            beside = [*_beside_names(grid, contest)]
+            yield from (*beside, *_teams_together(grid, beside))
             yield from _under_names(grid, contest)
 
 
@@ -53,7 +58,28 @@ def _beside_names(grid: Grid, contest: Contest) -> Iterator[Noted]:
             lines = []
         elif lines:
             above = (row for row in range(min(lines)) if texts[row].strip() and not texts[row].isdecimal())
-            yield (rows[max(above, default=0)], column), [texts[line].strip() for line in lines]
+            yield (rows[max(above, default=0)], column), [_in_figures(texts[line].strip()) for line in lines]
+
+
+def _in_figures(text: str) -> str:
+    """Return strokes as the number that they come to, any other text as it is.
+
+    >>> _in_figures("正正 下"), _in_figures("正常")
+    ('13票', '正常')
+    """
+    return f"{sum(STROKES.get(sign, 0) for sign in text)}票" if text and {*text} <= {*STROKES, " "} else text
+
+
+def _teams_together(grid: Grid, columns: Sequence[Noted]) -> Iterator[Noted]:
+    """Yield the sums of the columns that are headed by a team or a box each."""
+    teams = [
+        (cell, texts)
+        for cell, texts in columns
+        if _TEAM.fullmatch(grid.text(*cell).strip()) and all(_FIGURE.fullmatch(text or "0") for text in texts)
+    ]
+    if len(teams) > 1:
+        votes = ([int(re.split(r"\D", text)[0] or 0) for text in texts] for _, texts in teams)
+        yield teams[0][0], [f"{sum(each)}票" for each in zip(*votes, strict=True)]
 
 
 def _under_names(grid: Grid, contest: Contest) -> Iterator[Noted]:

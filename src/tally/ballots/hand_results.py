@@ -1,6 +1,7 @@
 """What people have counted by hand and noted in a ballot file (手工数的结果), where its ballots give something else.
 
-Such figures may be of all teams together, so they are compared only with a pile that is the whole count.
+Such figures may be of all teams together, so a pile that is not the whole count is compared only with figures that
+are plainly its own.
 """
 
 from __future__ import annotations
@@ -80,10 +81,33 @@ def other_result(grid: Grid, piles: Sequence[AnyPile], election: Election) -> It
     """Warn where what a sheet notes for each candidate has them in another order, or elects others (T857)."""
     for pile in piles if "预选" not in grid.sheet else ():
         contest = election.contest(pile.contest)
-        for cell, texts in noted_for_each(grid, contest) if pile.ballots >= most_ballots(contest, election) else ():
+        if pile.ballots < most_ballots(contest, election):
+            yield from _of_a_team(grid, pile, contest, sum(other.contest == pile.contest for other in piles))
+            continue
+        for cell, texts in noted_for_each(grid, contest):
             if found := _against(folded(grid.text(*cell)), texts, _approvals(pile, contest), contest, election):
                 yield warning("T857", grid.place(*cell), found, _REMEDY)
                 break
+
+
+def _of_a_team(grid: Grid, pile: AnyPile, contest: Contest, piles: int) -> Iterator[Problem]:
+    """Warn where a file of so many `piles` has figures for each that add up like this one's, and none is the same.
+
+    Whether that decides a seat nobody can tell from one team.
+    """
+    noted = [(cell, texts) for cell, texts in noted_for_each(grid, contest) if all(map(_FIGURE.fullmatch, texts))]
+    least, most = _approvals(pile, contest) if noted else ([], [])
+    apart = []
+    for cell, texts in noted:
+        votes = [int(text.removesuffix("票")) for text in texts]
+        own = isinstance(pile, Tallied) and grid.place(*cell).rpartition(" › ")[0] in pile.name and votes == least
+        if max(votes) <= pile.ballots and 10 * abs(sum(votes) - sum(least)) <= sum(least) and not own:
+            off = [max(low - one, one - high, 0) for one, low, high in zip(votes, least, most, strict=True)]
+            apart.append((max(off), off.index(max(off)), votes, cell))
+    if len(apart) >= piles and (nearest := min(apart))[0]:
+        _, at, votes, cell = nearest
+        figures = {"name": contest.candidates[at].name, "noted": votes[at], "typed": least[at]}
+        yield warning("T857", grid.place(*cell), say("这里{name}是{noted}票，录入的是{typed}票", **figures), _REMEDY)
 
 
 def _against(

@@ -40,6 +40,7 @@ _HINTS = frozenset("+删测撕补正票张行反错串调换倒为是投算计�
 _NUMBER = r"[\d一二两三四五六七八九十]{1,5}"
 _HARMLESS = (
     r".*第\d+页|.{0,8}([组团箱村]|支部|社区)|[上下]午|\d+:\d\d"
+    r"|[正 ]+[止下丅丁T一]?|\w{0,3}\W?画?正字\W?"
     r"|\W*|无(异常)?|正[常确]|合格|(?i:.k)|补录|(全部?|均)?(赞成|同意)|代写|(少选|只选|弃权(?=\d))(\d+[人名])?"
     r"|(已|[两双]人)?([核复][对核]|录入?|抽查|唱票)?(无误|一致)?"
     r"|([字笔墨]迹|符号|画?圈)(比?较|[偏略稍很]|有点)?([淡浅轻小]|潦草|清[楚晰])(\W?但?[可能]以?辨认?)?"
@@ -77,6 +78,7 @@ _OF_THE_PAPER = (
     "[画划圈勾钩叉涂撕破损污残缺皱湿签写字名章印废○×√]|记号|标记|符号|[超多另全]选|选[了多]|无效|辨|不清|模糊"
     "|[裁认待]定|存疑|监票|本次|选票|空白|赞成|反对|弃权"
 )
+_WAITS, _UNCLEAR = "待.{0,4}[裁认核]|[待未]定|存疑|有疑", "不清|模糊|涂|划[掉去]|难辨"
 _OTHER_PAPERS = "[议日流]程|名[册单]|签到|主持|办法|须知|座[位次]|简[历介]|分工"  # sheets that have words of their own
 _DECIDES = "说明|选谁|重复|有效|无效|废|删除|计入|另[选推]|推荐|其[他它](人|候选|$|\\W)|权重|valid|delete|write.?in"
 
@@ -236,7 +238,8 @@ def _is_unknown(text: str, piles: Sequence[Pile], names: Sequence[str]) -> bool:
 def _unexplained(found: dict[Cell, str], piles: Sequence[Pile]) -> dict[Cell, str]:
     """Leave out words that describe the ballot beside them where it is void, in doubt, or has a name written in."""
     for pile in piles if found else ():
-        unusual = pile.void | (pile.batch.marks >= Mark.ILLEGIBLE).any(axis=0)
+        in_doubt = np.asarray((pile.batch.marks >= Mark.ILLEGIBLE).any(axis=0))
+        unusual = pile.void | in_doubt
         names = {name.ballot: name.name for name in pile.batch.write_ins}
         unusual[[*names]] = True
         for cell, ballots in pile.beside(found).items():
@@ -251,6 +254,10 @@ def _unexplained(found: dict[Cell, str], piles: Sequence[Pile]) -> dict[Cell, st
                 or is_routine(text)
                 or any(name and name in text for name in written)
             )
+            # A row with one ○ too many is void, and nobody is asked: if one of them was unclear, somebody should be.
+            waits = _WAITS if pile.batch.void[ballots].any() else f"{_WAITS}|{_UNCLEAR}"
+            if pile.void[ballots].any() and re.search(waits, text) and not in_doubt[ballots].any():
+                continue
             if unusual[ballots].any() and explains and not re.search(f"{_OF_THE_ROW}|{_OF_OTHERS}", text):
                 del found[cell]
     return found

@@ -1,19 +1,25 @@
 """Ballots that lie in an election's folder and were not counted (没有用到的选票), whatever their file is called.
 
 A file is passed over only where it is seen to be harmless: a whole entry that elects the same people, a part that is
-among the ballots counted, or no ballots at all.
+among the ballots counted, or no ballots at all. Parts that cannot be compared one by one are added up.
 """
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from contextlib import suppress
+from dataclasses import replace
 from functools import cached_property
+from itertools import product
 from pathlib import Path
 
 from tally.ballots.headings import HEADER_WITHIN
+from tally.ballots.layouts.layout import kind_of
+from tally.ballots.other_team import teams_named
 from tally.ballots.paths import SUFFIXES
+from tally.ballots.remarks import Pile, notes_aside
 from tally.ballots.rulings import holds_rulings
+from tally.ballots.set_apart import beside_numbers
 from tally.counting.canvass import ranked_people
 from tally.counting.decide import decide
 from tally.counting.pieces import PileCount
@@ -37,6 +43,7 @@ from tally.sheets.workbook import open_workbook
 MOST_BALLOTS, MOST_BYTES, MOST_FILES = 4096, 1 << 18, 8
 NO_BALLOTS = frozenset({"T330", "T333", "T353", "T378"})  # how lists of names and printed results are refused
 _TELLING = 20  # so many ballots in the same order are the same ballots, whatever their 票号
+_RULE = say("要照它计的，写进 rulings.toml")
 _REMEDY = say("是漏计的，和其他录入表一起计票；是更正，改进所计的那一份；用不着的，移出选举目录")
 
 
@@ -56,6 +63,7 @@ def unused_ballots(
             for path in paths:
                 with suppress(Problems, OSError):
                     yield from dict.fromkeys(count.against(path, seen_from(path, folder)))
+            yield from dict.fromkeys(count.against_the_parts())
 
 
 def rooms(folder: Path) -> list[Path]:
@@ -96,6 +104,7 @@ class _Count:
 
     def __init__(self, record: Record, election: Election, files: Sequence[str]) -> None:
         self.record, self.election, self.files = record, election, files
+        self._parts: list[tuple[str, PileCount]] = []  # with their files
 
     @cached_property
     def counted(self) -> Counted:
@@ -109,6 +118,31 @@ class _Count:
 
             yield from () if is_no_entry(path, refused=bool(other.refused)) else found
 
+    def against_the_parts(self) -> Iterator[Problem]:
+        """Yield what the parts that were met have against the record: all teams together, or one in its own place."""
+        for kept in self.record["contests"]:
+            counted = self.counted.piles[kept["id"]] if self._parts else ()
+            parts = [(shown, pile) for shown, pile in self._parts if pile.contest == kept["id"]]
+            # Single ballots and tally sheets may be of the same teams, and of two versions either may be the right one.
+            for seen, some in product((True, False), (parts, parts[::-1])):
+                teams = _each_team_once([part for part in some if part[1].seen is seen], kept["ballots"]["collected"])
+                if len(teams) > 1 and _is_whole(total := self._total(kept, (pile for _, pile in teams)), kept):
+                    yield from self._elects(kept, total, "、".join(sorted({shown for shown, _ in teams})))
+                    continue
+                for shown, pile in teams:
+                    if own := _nearest(pile, counted):
+                        others = (other for other in counted if other is not own)
+                        yield from self._elects(kept, self._total(kept, (pile, *others)), shown)
+
+    def _total(self, kept: Record, piles: Iterable[PileCount]) -> Count:
+        return sum((pile.count for pile in piles), Count.zero(kept["id"], len(kept["candidates"])))
+
+    def _elects(self, kept: Record, total: Count, shown: str) -> Iterator[Problem]:
+        people = ranked_people(self.election, self.election.contest(kept["id"]), total)
+        elected = decide(people, kept["places"], kept["majority"]["need"]).elected
+        names = [kept["candidates"][who]["name"] if isinstance(who, int) else total.spellings[who] for who in elected]
+        return other_people(kept, names, shown)
+
     def _of_file(self, other: Counted, path: Path, shown: str) -> Iterator[Problem]:
         if other.inputs and other.refused and NO_BALLOTS.isdisjoint(one.code for one in other.problems):
             yield warning("T873", shown, say("这个文件里可能也有选票，没有读入"), _REMEDY)
@@ -119,30 +153,58 @@ class _Count:
         elif any(holds_rulings(sheet.sheet) and len(sheet.rows) > 1 for sheet in other.sheets):
             ruled = count_election(self.election, [*self.files, str(path)], again=True)[1]
             yield from elects_others(self.record, ruled, shown)
-        elif other.refused and _is_headed_like_rulings(path):
-            yield warning("T511", shown, say("表头像是裁定，没有读入"), say("要照它计的，写进 rulings.toml"))
+        elif other.refused:
+            yield from self._by_numbers(path, shown)
 
     def _of_contest(self, kept: Record, piles: Sequence[PileCount], shown: str) -> Iterator[Problem]:
-        contest, collected = self.election.contest(kept["id"]), kept["ballots"]["collected"]
-        total = sum((pile.count for pile in piles), Count.zero(contest.id, len(contest.candidates)))
-        if 10 * total.ballots >= 9 * collected:  # a second typist may have skipped some
-            elected = decide(ranked_people(self.election, contest, total), kept["places"], kept["majority"]["need"])
-            names = [
-                kept["candidates"][who]["name"] if isinstance(who, int) else total.spellings[who]
-                for who in elected.elected
-            ]
-            yield from other_people(kept, names, shown)
+        total = self._total(kept, piles)
+        if _is_whole(total, kept):
+            yield from self._elects(kept, total, shown)
         elif total.ballots and not self.counted.refused:
-            counted = self.counted.piles[contest.id]
-            if not all(_is_among(pile, counted) for pile in piles):
-                found = say("这里的选票没有计入，或与所计的不同")
-                yield warning("T873", shown, found, _REMEDY)
+            if all(_is_among(pile, self.counted.piles[kept["id"]]) for pile in piles):
+                self._parts += ((shown, pile) for pile in piles)
+            else:
+                yield warning("T873", shown, say("这里的选票没有计入，或与所计的不同"), _REMEDY)
+
+    def _by_numbers(self, path: Path, shown: str) -> Iterator[Problem]:
+        """Warn of a list of rulings, and of any other that says of some 票号 what was not counted so."""
+        book = open_workbook(path, shown)
+        grids = [*map(book.grid, book.sheet_names[:MOST_FILES])]
+        if any(row < grid.rows - 1 for grid in grids for row in grid.rows_with("认定为".__eq__, HEADER_WITHIN)):
+            yield warning("T511", shown, say("表头像是裁定，没有读入"), _RULE)
+            return
+        for grid in (grid for grid in grids if grid.rows_with(lambda text: kind_of(text) == "number", HEADER_WITHIN)):
+            ruled = read_piles(self.election, self.files, keep=True).adjudicated(self.election).values()
+            batches = (batch for some in ruled for batch in some if isinstance(batch, Batch))
+            piles = [Pile(self.election.contest(batch.contest), batch) for batch in batches]
+            if piles and (beside_numbers(grid, piles) or notes_aside(replace(grid, sheet=path.stem), piles)):
+                yield warning("T511", shown, say("这里按票号写着怎样处理，没有读入，计票也不是这样计的"), _RULE)
 
 
-def _is_headed_like_rulings(path: Path) -> bool:
-    book = open_workbook(path, path.name)
-    grids = map(book.grid, book.sheet_names[:MOST_FILES])
-    return any(row < grid.rows - 1 for grid in grids for row in grid.rows_with("认定为".__eq__, HEADER_WITHIN))
+def _is_whole(total: Count, kept: Record) -> bool:
+    return bool(10 * total.ballots >= 9 * kept["ballots"]["collected"])  # a second typist may have skipped some
+
+
+def _each_team_once(parts: Iterable[tuple[str, PileCount]], collected: int) -> list[tuple[str, PileCount]]:
+    """Return the first part of each team, as far as there were ballots for them."""
+    teams: dict[object, tuple[str, PileCount]] = {}
+    for shown, pile in parts:
+        team = frozenset(teams_named(pile.team or pile.name)) or pile.count.candidates
+        if team not in teams and pile.read + sum(one.read for _, one in teams.values()) <= collected:
+            teams[team] = shown, pile
+    return [*teams.values()]
+
+
+def _nearest(pile: PileCount, counted: Sequence[PileCount]) -> PileCount | None:
+    """Return the pile counted that a team's figures seem to be of: it has as many ballots, and the most like votes."""
+
+    def apart(other: PileCount) -> int:
+        both = zip(pile.count.candidates, other.count.candidates, strict=True)
+        return sum(abs(one.approve - two.approve) for one, two in both)
+
+    alike = [other for other in counted if other.read == pile.read and not pile.seen]
+    named = [other for other in alike if {*teams_named(other.name)} & {*teams_named(pile.team or pile.name)}]
+    return min(named or alike, key=apart, default=None)
 
 
 def _is_among(pile: PileCount, counted: Sequence[PileCount]) -> bool:

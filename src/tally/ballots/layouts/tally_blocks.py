@@ -146,7 +146,7 @@ def team_above(grid: Grid, block: Block) -> str:
 
 def _head(grid: Grid, row: int) -> list[dict[str, int]]:
     """Return the columns of each team of a row that heads a block: its figures, and the nearest people before them."""
-    kinds = [kind_of(text) for text in grid.row_texts(row)]
+    kinds = ["" if "正字" in text else kind_of(text) for text in grid.row_texts(row)]  # strokes are no second team
     people = [at for at, kind in enumerate(kinds) if kind == "person"]
     if not people and row:  # teams stand side by side: 姓名 in the row of the teams, over an empty cell
         above = [kind_of(text) for text in grid.row_texts(row - 1)]

@@ -1,0 +1,85 @@
+"""What the teams counted themselves is held against what was entered, wherever it lies: 丙 has 20 votes, 丁 has 16."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from pathlib import Path
+
+import pytest
+
+from building import NAMES, a_folder, a_workbook, ballot_rows
+from running import tally
+
+Votes = Sequence[int]
+TEAMS = {"一组": (10, 10, 8, 2), "二组": (10, 9, 5, 6), "三组": (7, 8, 7, 8)}
+EXCHANGED = {**TEAMS, "一组": (10, 10, 2, 8)}
+
+
+def figures(votes: Votes, ballots: int = 10, team: str = "") -> list[tuple[object, ...]]:
+    people = ((name, got, ballots - got, 0) for name, got in zip(NAMES, votes, strict=True))
+    return [(team,), (f"领回{ballots}张，有效{ballots}张，无效0张",), ("姓名", "赞成", "不赞成", "弃权"), *people]
+
+
+def marked(votes: Votes, first: int = 1) -> list[tuple[object, ...]]:
+    """Return ten ballots that choose three people each."""
+    crossed = [at for at, got in enumerate(votes) for _ in range(10 - got)]
+    head, *rows = ballot_rows(["○" * at + "×" + "○" * (3 - at) for at in crossed])
+    return [head, *((number, *row[1:]) for number, row in enumerate(rows, first))]
+
+
+def added(teams: dict[str, Votes]) -> Votes:
+    return [*map(sum, zip(*teams.values(), strict=True))]
+
+
+def said(folder: Path, *files: str) -> str:
+    run = tally("count", *files, cwd=a_folder(folder, present=30))
+    assert run.status in (0, 3), run.err
+    return run.err
+
+
+@pytest.mark.parametrize("single", [False, True])
+@pytest.mark.parametrize("summed", [TEAMS, EXCHANGED])
+def test_a_summary_beside_the_files_of_the_teams(tmp_path: Path, summed: dict[str, Votes], single: bool) -> None:
+    for at, (team, votes) in enumerate(TEAMS.items()):
+        rows = marked(votes, 10 * at + 1) if single else figures(votes, team=team)
+        a_workbook(tmp_path / f"{team}.xlsx", {"党委委员": rows})
+    a_workbook(tmp_path / "汇总.xlsx", {"党委委员": figures(added(summed), 30)})
+    assert ("T873" in said(tmp_path, "汇总.xlsx")) == (summed is EXCHANGED)
+
+
+@pytest.mark.parametrize("last", ["一组", "一组（更正）"])
+def test_a_summary_made_before_a_team_corrected_itself(tmp_path: Path, last: str) -> None:
+    for name, votes in sorted({**EXCHANGED, "一组（更正）": TEAMS["一组"]}.items(), key=lambda one: one[0] == last):
+        a_workbook(tmp_path / f"{name}.xlsx", {"党委委员": figures(votes, team=name[:2])})
+    a_workbook(tmp_path / "汇总.xlsx", {"党委委员": figures(added(EXCHANGED), 30)})
+    assert "一组（更正）.xlsx" in said(tmp_path, "汇总.xlsx")
+
+
+@pytest.mark.parametrize("inside", [False, True])
+@pytest.mark.parametrize("typed", [TEAMS, EXCHANGED])
+def test_the_hand_count_of_one_team(tmp_path: Path, typed: dict[str, Votes], inside: bool) -> None:
+    (tmp_path / "ballots").mkdir()
+    for at, (team, votes) in enumerate(typed.items()):
+        by_hand = {"唱票": [("姓名", "得票数"), *zip(NAMES, TEAMS[team], strict=True)]} if inside else {}
+        a_workbook(tmp_path / "ballots" / f"{team}.xlsx", {"党委委员": marked(votes, 10 * at + 1), **by_hand})
+    if not inside:
+        a_workbook(tmp_path / "一组计票单.xlsx", {"党委委员": figures(TEAMS["一组"], team="一组")})
+    assert (("T857" if inside else "T873") in said(tmp_path, "ballots")) == (typed is EXCHANGED)
+
+
+@pytest.mark.parametrize("summed", [TEAMS, EXCHANGED])
+def test_columns_of_the_teams_beside_their_sums(tmp_path: Path, summed: dict[str, Votes]) -> None:
+    rows = figures(added(summed), 30)
+    rows[2:] = [(*row, *more) for row, more in zip(rows[2:], [TEAMS, *zip(*TEAMS.values(), strict=True)], strict=True)]
+    a_workbook(tmp_path / "ballots.xlsx", {"党委委员": rows})
+    assert ("T857" in said(tmp_path, "ballots.xlsx")) == (summed is EXCHANGED)
+
+
+@pytest.mark.parametrize("summed", [TEAMS, EXCHANGED])
+def test_strokes_beside_the_figures(tmp_path: Path, summed: dict[str, Votes]) -> None:
+    rows = figures(added(summed), 30)
+    strokes = ["赞成（正字）", *("正" * (got // 5) + " 一丅下止"[got % 5] for got in added(TEAMS))]
+    rows[2:] = [(*row, more) for row, more in zip(rows[2:], strokes, strict=True)]
+    a_workbook(tmp_path / "ballots.xlsx", {"党委委员": rows})
+    told = said(tmp_path, "ballots.xlsx")
+    assert ("T857" in told, "T885" in told) == (summed is EXCHANGED, False)

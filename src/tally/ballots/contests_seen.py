@@ -14,7 +14,7 @@ from tally.domain.regex import regex
 from tally.rules.book import RuleBook
 from tally.rules.candidate_surplus import verify_margin
 
-_UNNAMED = regex(r"(Sheet|工作表) ?\d+")
+_UNNAMED = regex(r"(Sheet|工作表) ?\d+|.*(续表?|[页箱]|副本|补录?|[上下]午|[(（][续\d]+[)）])\d*")
 NAMED_ALWAYS = frozenset({"", "?", "？", "赞成", "不赞成", "弃权"})  # what a typist may write whatever the legend
 
 
@@ -46,7 +46,10 @@ class ContestSeen:
 def ballots_seen(files: Sequence[FileSeen]) -> list[PartSeen]:
     """Return every part of the files that reads like ballots, its candidates told by its headings."""
     seen = [part for file in files if not file.apart for sheet in file.sheets for part in sheet.parts]
-    return [part for part in seen if part.guessed and part.ballots and part.candidates]
+    parts = [part for part in seen if part.guessed and part.ballots and part.candidates]
+    # Ballots that go on in a sheet without headings look like so many candidates called by their 票号.
+    headed = [part for part in parts if not (_is_of_a_team(part) and "".join(part.candidates).isdecimal())]
+    return headed or parts
 
 
 def contests_seen(parts: Sequence[PartSeen]) -> tuple[ContestSeen, ...]:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Iterator, Sequence
+from itertools import pairwise
 
 from tally.ballots.form_headings import ACCOUNT, NUMBERED, noted_columns
 from tally.ballots.headings import folded
@@ -14,8 +15,9 @@ from tally.domain.regex import regex
 from tally.sheets.grid import Grid
 
 _NAMED = 6  # rows
+_PAUSE = 30  # minutes
 _NOBODY = r"^\W*$|匿名|[游访]客|未登录|^微信用户$|空\W|\*|anonym"
-_MOMENT = regex(r"(\d{4})\D(\d\d?)\D(\d\d?)\D+\d\d?:\d\d(:\d\d)?.*")
+_MOMENT = regex(r"(\d{4})\D(\d\d?)\D(\d\d?)\D+(\d\d?):(\d\d)(:\d\d)?.*")
 _TRIED = regex("(?i)(问卷|表单)?(预览|测试|试填|preview|test)(答卷|数据|提交)?")
 _REMEDY = say("是试填的、重复的，由监票人决定，删去那几行")
 
@@ -28,8 +30,8 @@ def doubtful_answers(grid: Grid) -> Iterator[Problem]:
         yield from _tried_out(grid, [at for at in sorted(noted) if "来源" in headings[at] or headings[at] == "source"])
         for column in sorted(at for at in noted if _MOMENT.fullmatch(grid.text(1, at)))[:1]:
             moments = [*map(_MOMENT.fullmatch, grid.column_texts(column, 1))]
-            yield from _of_another_day(grid, column, moments)
-            yield from _repeated(grid, column, headings) if all(one is None or one[4] for one in moments) else ()
+            yield from [*_of_another_day(grid, column, moments)] or _of_another_hour(grid, column, moments)
+            yield from _repeated(grid, column, headings) if all(one is None or one[6] for one in moments) else ()
 
 
 def _of_one_account(grid: Grid, headings: Sequence[str]) -> Iterator[Problem]:
@@ -38,7 +40,7 @@ def _of_one_account(grid: Grid, headings: Sequence[str]) -> Iterator[Problem]:
     The rows are named, never the account: the ballot is secret.
     """
     for column, heading in enumerate(headings):
-        who = grid.column_texts(column, 1) if re.fullmatch(ACCOUNT, heading) else []
+        who = grid.column_texts(column, 1) if ACCOUNT.fullmatch(heading) else []
         times = Counter(text for text in who if not re.search(_NOBODY, text))
         again = tuple(grid.address(row) for row, text in enumerate(who, 1) if times[text] > 1)
         if again and 2 * len(times) > times.total():
@@ -73,6 +75,27 @@ def _of_another_day(grid: Grid, column: int, moments: Sequence[re.Match[str] | N
             "有{count}行不是 {day} 提交的，其余都在那一天，都已计入：{rows}",
             count=len(others),
             day=shown,
+            rows=others[:_NAMED],
+        )
+        yield warning("T886", grid.place(0, column), found, _REMEDY)
+
+
+def _of_another_hour(grid: Grid, column: int, moments: Sequence[re.Match[str] | None]) -> Iterator[Problem]:
+    """Warn of a few answers before or after a pause that is longer than half an hour and than the vote itself."""
+    minutes = {row: 60 * int(one[4]) + int(one[5]) for row, one in enumerate(moments, 1) if one}
+    if any(one and re.search("[上下]午|[ap]m", one[0].lower()) for one in moments) or len(minutes) < 2:
+        return
+    times = sorted(minutes.values())
+    first, last = times[len(times) // 4], times[-1 - len(times) // 4]  # the middle half belongs to the vote
+    pause = max(_PAUSE, 2 * (last - first))
+    begun = max((later for one, later in pairwise(times) if later - one > pause and later <= first), default=times[0])
+    ended = min((one for one, later in pairwise(times) if later - one > pause and one >= last), default=times[-1])
+    if others := tuple(grid.address(row) for row in minutes if not begun <= minutes[row] <= ended):
+        found = say(
+            "有{count}行的提交时间与其余的（{begun}至{ended}）隔得很远，都已计入：{rows}",
+            count=len(others),
+            begun="{}:{:02}".format(*divmod(begun, 60)),
+            ended="{}:{:02}".format(*divmod(ended, 60)),
             rows=others[:_NAMED],
         )
         yield warning("T886", grid.place(0, column), found, _REMEDY)

@@ -15,9 +15,10 @@ _WHO = regex(
     "(提交|填写|答题|作答|回答|填报)(者|人|用户)(id|昵称|姓名)?|用户(名|id|昵称)?|(微信)?(昵称|openid)|电子邮件(地址)?|邮箱(地址)?"
     "|姓名|名称|手机号?码?|电话|e?-?mail(address)?|name|respondent|username"
 )
-ACCOUNT = (
-    r"(\d+\W)?(请?(填写|输入))?(您的)?((提交|填写|答题|作答|回答)(者|人|用户)(id)?|用户(名|id)|(微信)?(openid|昵称)"
-    r"|手机号?码?|(邮箱|电子邮件)(地址)?|e-?mail(address)?|姓名|代表证号|(投票|验证)码)"
+ACCOUNT = regex(
+    r"\W*(q?\d+\W)?(请?(填写|输入))?([您你]的)?((提交|填写|答题|作答|回答)(者|人|用户)(id)?|用户(名|id)|(微信)?(openid|昵称)"
+    r"|手机号?码?|(邮箱|电子邮件)(地址)?|e-?mail(address)?|(代表|本人|真实)?(姓名|名字)|(投票|验证|邀请)码"
+    r"|(代表证?|身份证|党员证?|座位|工)编?号码?|联系(电话|方式))(\W*必填)?\W*"
 )
 NUMBERED = frozenset({"id", "答卷编号", "答卷序号", "提交序号", "答卷id", "提交编号", "responseid", "submissionid"})
 
@@ -30,4 +31,5 @@ def noted_columns(headings: Sequence[str]) -> frozenset[int]:
     ([1, 2], [])
     """
     added = {at for at, heading in enumerate(headings) if _ADDED.fullmatch(heading)}
-    return frozenset(added | {at for at, heading in enumerate(headings) if added and _WHO.fullmatch(heading)})
+    who = (at for at, heading in enumerate(headings) if _WHO.fullmatch(heading) or ACCOUNT.fullmatch(heading))
+    return frozenset({*added, *who} if added else ())

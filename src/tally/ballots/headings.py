@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+import re
+from collections.abc import Mapping, Sequence
 from dataclasses import field
 from functools import lru_cache
 from typing import TypeVar
@@ -12,7 +13,7 @@ from tally.ballots.form_headings import noted_columns
 from tally.domain.election import Contest
 from tally.domain.frozen import frozen
 from tally.domain.message import say
-from tally.domain.problem import Problem, error, info, place
+from tally.domain.problem import Problem, error, info, place, warning
 from tally.domain.regex import regex
 from tally.names.namesakes import keys_of
 from tally.names.normalise import find_person, normalise
@@ -121,8 +122,23 @@ def read_headings(grid: Grid, contest: Contest) -> tuple[Headings | None, list[P
     if any(problem.code in ("T332", "T333") for problem in problems):
         return None, problems
     columns = tuple(people[index] for index in range(len(contest.candidates)))
+    problems += _headed_otherwise(grid, row, columns, keys)
     of_ballot = {kind: single[kind] for kind in BALLOT_COLUMNS if kind in single}
     return Headings(row, columns, positions[False], positions[True], of_ballot), problems
+
+
+def _headed_otherwise(grid: Grid, row: int, columns: Sequence[int], keys: Mapping[str, int]) -> list[Problem]:
+    """Warn of a row above the headings that names the candidates of these `columns`, or numbers them, otherwise."""
+    in_order = [str(sorted(columns).index(column) + 1) for column in columns] if row else []
+    for line in range(max(row - 3, 0), row):
+        texts = [grid.text(line, column).strip() for column in columns]
+        named = [find_person(text, keys) not in (None, at) for at, text in enumerate(texts)]
+        ranks = any(re.search("名次|排名|排序", text) for text in grid.row_texts(line))
+        numbered = sorted(texts) == sorted(in_order) and texts not in (in_order, sorted(texts, key=int)) and not ranks
+        if numbered or sum(named) > 1:
+            found = say("表头上面这一行的次序与表头不同；已照第{row}行的姓名计", row=grid.row_number(row))
+            return [warning("T219", grid.place(line), found, say("对照选票，看各列录的是谁的符号；没有错的不用改"))]
+    return []
 
 
 def is_row_sum(grid: Grid, heading: str, column: int, rows: range) -> bool:

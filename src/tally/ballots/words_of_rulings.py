@@ -11,6 +11,7 @@ from tally.ballots.remarks import says_void
 from tally.ballots.routine_words import is_routine
 from tally.ballots.unread_words import is_harmless
 from tally.domain.election import Election
+from tally.domain.legend import Mark, fold
 from tally.domain.message import say
 from tally.domain.problem import Problem, place, warning
 from tally.domain.regex import regex
@@ -41,8 +42,15 @@ _RULES_TOO = regex(r"\d\s*号(?![票投]*箱)|票号\s*\d|裁定.{0,6}(撤[销�
 _NOT_IN_FORCE = regex("作废|[旧待]|示例|样[例表]|草[稿案]|撤销|不用")
 _UPHOLDS = r"是|已?(通过|采纳|确认|签字|执行)|维持(原?裁定|原判)?|[\d\W]*"
 _UNDECIDED = regex("[待未]定|(有?待|尚未|未经).{0,8}(确认|认定|裁定|决定|研究|复核|核实|签字)[。.]?")
-_COUNTED_AS = regex("(?<![不能可应得宜])(?:按|作|视为|(?<!不)应[计算]为?)(不?赞成|反对|弃权)(?:票?[计算]|处理|[。.]?$)")
-_VOIDS = regex(r"(^|\W)(整票|此票|该票|应)?(作废|无效|按废票[计算]|为废票)[。.]?$")
+_COUNTED_AS = regex(
+    "(?<![不能可应得宜])(?:^|按|作|[视改定记判]为|本?意[思图]?[为是]|(?<!不)应[计算为是]为?)"
+    "(不?赞成|反对|弃权)(?:票?[计算]|处理|票?[。.]?$)"
+)
+_STANDS = regex(
+    r"([○×√])(?:更|较|是)?(?:清[楚晰]|有效|为准|在后|后画)|(?:保留|改[画为成]|[应实本][为是]|重画的?)([○×√])"
+)
+_STRUCK = regex(r"([○×√])(?:已经?|被|是)*(?:涂[掉改去黑抹]|[划擦][掉去]|作废|误画|画错)")
+_VOIDS = regex(r"(^|\W)(整张?票|此票|该票|应)?(作废|无效|按废票[计算]|为废票)[。.]?$")
 _DENIES = regex("[不未否]")
 _TAKEN_BACK = rf"([此本该这上第].{{0,3}}条(裁定)?|[此本该](行|裁定)|裁定已)已?({_ANNULS}|无效)|(^|\W)已?撤[销消回]\W*$"
 
@@ -105,11 +113,26 @@ def not_meant(election: Election, rulings: Sequence[Ruling]) -> Iterator[Problem
             found = say("这条裁定写着还没有定，已照它计")
         elif reasoned and one.read_as not in map(WORDS.get, reasoned):
             found = say("理由写着按“{word}”计，与认定的不同；已照认定的计", word=reasoned[-1])
-        elif (one.read_as is ReadAs.VALID and _VOIDS.search(one.reason)) or _of_another(one, election):
+        elif _voids(one) or _of_another_sign(one, election) or _of_another(one, election):
             found = say("理由写着“{reason}”，与认定的不同；已照认定的计", reason=one.reason[:20])
         else:
             continue
         yield warning("T885", one.place, found, say("问监票人，改正这条裁定；没有定的，先删去"))
+
+
+def _voids(ruling: Ruling) -> bool:
+    """Whether the reason voids a ballot that the ruling lets count."""
+    said = _VOIDS.search(ruling.reason)
+    return said is not None and (ruling.read_as is ReadAs.VALID or (ruling.read_as in MARKS and "票" in said[0]))
+
+
+def _of_another_sign(ruling: Ruling, election: Election) -> bool:
+    """Whether the reason says that the sign ruled for was struck out, or that another one stands."""
+    ruled = {ReadAs.APPROVE: Mark.APPROVE, ReadAs.OPPOSE: Mark.OPPOSE}.get(ruling.read_as)
+    reason, means = "".join(map(fold, ruling.reason)), election.method.legend.meanings
+    stands = {means.get("".join(sign)) for sign in _STANDS.findall(reason)} - {None}
+    struck = {means.get(sign) for sign in _STRUCK.findall(reason)}
+    return ruled is not None and ruled not in stands and (bool(stands) or struck == {ruled})
 
 
 def _of_another(ruling: Ruling, election: Election) -> bool:

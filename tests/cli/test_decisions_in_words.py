@@ -1,0 +1,86 @@
+"""What people decided or doubted in words of their own is shown where the count went the other way."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+
+from building import HEADER, NAMES, TEN, a_folder, a_whole_folder, a_workbook, ballot_rows
+from running import tally
+
+
+def said(folder: Path, sheets: dict[str, list[tuple[object, ...]]]) -> str:
+    a_workbook(a_folder(folder) / "ballots.xlsx", sheets)
+    run = tally("count", "ballots.xlsx", cwd=folder)
+    assert run.status in (0, 3), run.err
+    return run.err
+
+
+@pytest.mark.parametrize(
+    ("remark", "shown"), [("待裁定", True), ("有一个圈被涂黑", True), ("符号模糊", True), ("多选了一人", False)]
+)
+def test_doubt_beside_a_ballot_with_one_choice_too_many(tmp_path: Path, remark: str, shown: bool) -> None:
+    rows = ballot_rows([("○", "○", "○", "○", remark), *TEN[1:]], ("票号", *NAMES, "备注"))
+    assert ("T885" in said(tmp_path, {"党委委员": rows})) == shown
+
+
+@pytest.mark.parametrize("reason", ["× 已涂改，○ 清楚", "应为赞成", "赞成", "以O为准", "X被划掉", "改画○"])
+def test_a_reason_for_the_other_sign(tmp_path: Path, reason: str) -> None:
+    for read_as in ("赞成", "不赞成"):
+        ruled = [
+            ("选票类别", "票号", "列", "认定为", "裁定人", "理由"),
+            ("党委委员", 1, NAMES[0], read_as, "罗白云", reason),
+        ]
+        told = said(tmp_path / read_as, {"党委委员": ballot_rows([("○×", "○", "○", "×"), *TEN[1:]]), "裁定": ruled})
+        assert ("T885" in told) == (read_as == "不赞成")
+
+
+@pytest.mark.parametrize("register", [[("票号", "情况", "处理意见"), (1, "签了名", "作废")], [("票号",), (1,)]])
+@pytest.mark.parametrize("first", ["○○○×", "○○○○"])
+def test_a_register_of_void_ballots_in_a_file_of_its_own(
+    tmp_path: Path, register: list[tuple[object, ...]], first: str
+) -> None:
+    a_workbook(a_whole_folder(tmp_path, [first, *TEN[1:]]) / "无效票登记.xlsx", {"Sheet1": register})
+    assert ("T511" in tally("count", "ballots.xlsx", cwd=tmp_path).err) == (first == "○○○×")
+
+
+@pytest.mark.parametrize(
+    ("above", "shown"),
+    [
+        (("序号", 1, 2, 3, 4), False),
+        (("名次", 2, 1, 3, 4), False),
+        (("序号", 1, 2, 4, 3), True),
+        (("", "", "", NAMES[3], NAMES[2]), True),
+    ],
+)
+def test_another_order_above_the_headings(tmp_path: Path, above: tuple[object, ...], shown: bool) -> None:
+    assert ("T219" in said(tmp_path, {"党委委员": [above, *ballot_rows(TEN)]})) == shown
+
+
+def answers(who: str, names: str, times: list[str]) -> list[tuple[object, ...]]:
+    rows = zip(times, names, (*TEN[:-1], "×○○×"), strict=True)
+    return [("提交时间", who, *NAMES), *((f"2026/11/20 {time}:00", name, *signs) for time, name, signs in rows)]
+
+
+@pytest.mark.parametrize("who", ["1、您的姓名：", "代表证编号", "*请填写真实姓名（必填）", "联系电话"])
+def test_somebody_who_answered_a_form_twice(tmp_path: Path, who: str) -> None:
+    times = [f"9:3{minute}" for minute in range(10)]
+    for names in ("ABCDEFGHIJ", "ABCDEFGHIA"):
+        a_workbook(a_folder(tmp_path) / "ballots.xlsx", {"党委委员": answers(who, names, times)})
+        assert ("T886" in tally("count", "ballots.xlsx", cwd=tmp_path).err) == (names[-1] == "A")
+
+
+@pytest.mark.parametrize(("first", "shown"), [("9:01", False), ("9:00", True), ("10:09", False), ("10:10", True)])
+def test_an_answer_long_before_or_after_the_vote(tmp_path: Path, first: str, shown: bool) -> None:
+    times = [first, *(f"9:3{minute}" for minute in range(1, 10))]
+    assert ("T886" in said(tmp_path, {"党委委员": answers("姓名", "ABCDEFGHIJ", times)})) == shown
+
+
+@pytest.mark.parametrize(("sheet", "head", "code"), [("续", [HEADER], "T321"), ("Sheet2", [], "T879")])
+def test_ballots_that_go_on_in_another_sheet_are_no_second_election(
+    tmp_path: Path, sheet: str, head: list[tuple[object, ...]], code: str
+) -> None:
+    rows = ballot_rows(TEN * 2)
+    a_workbook(tmp_path / "ballots.xlsx", {"党委委员": rows[:11], sheet: [*head, *rows[11:]]})
+    assert code in tally("count", "ballots.xlsx", "--seats", 3, cwd=tmp_path).err

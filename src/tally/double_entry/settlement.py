@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import re
 from collections import defaultdict
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
 from pathlib import Path
 from typing import TypeVar
 
@@ -20,11 +21,13 @@ from tally.ballots.layouts.tally_sheet import tally_sheet
 from tally.ballots.matrix import read_matrix
 from tally.ballots.remarks import says_blank
 from tally.ballots.rulings import read_rulings
+from tally.counting.positions import of_ballots, of_figures
 from tally.domain.count import Tallied
 from tally.domain.election import Contest, Election, InputFile
 from tally.domain.frozen import frozen
 from tally.domain.legend import WORDS, Mark, fold, read_mark
 from tally.domain.message import say
+from tally.domain.people import Candidate
 from tally.domain.problem import Problem, Problems, error, errors_among, place, refuse, warning
 from tally.domain.ruling import Ruling
 from tally.double_entry.compare import Comparison
@@ -215,9 +218,11 @@ def _fits(found: Found, text: str, election: Election) -> bool:
 
 def _agreed(matched: Matched, settled: Mapping[int, str], election: Election, problems: list[Problem]) -> Agreed | None:
     contest = matched.contest
-    typed = next((ballot.columns for pair in matched.pairs for ballot in pair if ballot), ())
+    typed = next((ballot.columns for ballot in _typed(matched)), ())
     positions = max(positions_among(typed), contest.writein_boxes)
-    columns = (NUMBER_HEADING, *columns_of(contest, positions, typed), REMARK_HEADING)
+    orders = (of_ballots(batch, contest) for batch in {id(one.batch): one.batch for one in _typed(matched)}.values())
+    people = [who.key for who in _as_typed(contest, orders)]
+    columns = (NUMBER_HEADING, *people, *columns_of(contest, positions, typed)[len(people) :], REMARK_HEADING)
     rows = [
         _no_longer_blank(
             tuple(overrides.get(column, _text(ballot, column, election)) for column in columns), columns, contest
@@ -229,6 +234,16 @@ def _agreed(matched: Matched, settled: Mapping[int, str], election: Election, pr
         found = say("核定后的票号重新编为1到{count}", count=len(rows))
         problems.append(warning("T613", contest.office, found, say("照新的票号在选票堆里找票；原有的裁定要改票号")))
     return agreed_ballots(contest, (tuple(heading(column, contest) for column in columns), *rows), election, problems)
+
+
+def _typed(matched: Matched) -> Iterator[Typed]:
+    return (ballot for pair in matched.pairs for ballot in pair if ballot)
+
+
+def _as_typed(contest: Contest, orders: Iterable[tuple[int, ...]]) -> tuple[Candidate, ...]:
+    """Return the candidates in the order that all sheets had: two typists who go by position agree on a wrong one."""
+    found = {tuple(sorted(range(len(order)), key=order.__getitem__)) for order in orders}
+    return tuple(contest.candidates[at] for at in found.pop()) if len(found) == 1 and all(found) else contest.candidates
 
 
 def agreed_ballots(
@@ -255,10 +270,12 @@ def _agreed_teams(
     matched: MatchedTeams, settled: Mapping[int, str], election: Election, problems: list[Problem]
 ) -> Agreed | None:
     contest = matched.contest
+    orders = (of_figures(team.pile, contest) for pair in matched.pairs for team in pair if team)
+    listed = replace(contest, candidates=_as_typed(contest, orders))
     rows: list[tuple[str, ...]] = []
     for number, (team, overrides) in enumerate(standing(matched.pairs, matched.differences, settled), start=1):
         figures = dict(team.figures) | {column: int(text or 0) for column, text in overrides.items() if column != TEAM}
-        rows += [*team_rows(contest, overrides.get(TEAM, team.number) or str(number), figures), ()]
+        rows += [*team_rows(listed, overrides.get(TEAM, team.number) or str(number), figures), ()]
     setting = Setting(election.method, name=contest.office)
     found: list[Problem] = []
     piles: list[Tallied] = []

@@ -11,6 +11,7 @@ from collections.abc import Collection, Iterator
 import numpy as np
 
 from tally.ballots.ballot_numbers import number_key
+from tally.counting.given_up import beyond_the_name, blank_at_the_end
 from tally.counting.short_drags import short_drags
 from tally.domain.ballot import VOID_REASONS, Batch, Choice, VoidReason
 from tally.domain.election import Contest, Method
@@ -18,7 +19,7 @@ from tally.domain.frozen import frozen
 from tally.domain.legend import Mark
 from tally.domain.ruling import ReadAs, Ruling
 
-VOIDED, UNRULED, UNSIGNED, UNTYPED, UNOPPOSED, DRAGGED = range(6)
+VOIDED, UNRULED, UNSIGNED, UNTYPED, UNOPPOSED, DRAGGED, UNWRITTEN, PADDED = range(8)
 _FOR_ITS_MARKS = {1 + VOID_REASONS.index(why) for why in (VoidReason.OVERVOTE, VoidReason.UNREADABLE, VoidReason.OTHER)}
 _MOST = 4096  # ballots of a pile that people would look through again
 
@@ -35,7 +36,8 @@ class Withheld:
 def withheld(batch: Batch, contest: Contest, method: Method, rulings: Collection[Ruling]) -> Iterator[Withheld]:
     """Yield, of a pile with its `rulings` applied: ballots called void whose marks would count, doubtful cells that a
     ruling on the whole ballot has closed, names written in without a sign or without any ×, ballots with
-    nothing but a few ×, and cells that seem to be dragged down."""
+    nothing but a few ×, cells that seem to be dragged down, ballots beyond those on which a name was still typed, and
+    many blank ones at the end."""
     if batch.ballots > _MOST:
         return
     chosen = Counter(name.ballot for name in batch.write_ins if name.choice is Choice.APPROVED)
@@ -58,6 +60,10 @@ def withheld(batch: Batch, contest: Contest, method: Method, rulings: Collection
             yield Withheld(UNTYPED, number(ballot), tuple(empty))
     for at, run in short_drags(batch.marks) if batch.nth is None else ():
         yield from (Withheld(DRAGGED, number(ballot), (at,)) for ballot in run if not batch.void[ballot])
+    for who, ballots in beyond_the_name(batch) if batch.nth is None else ():
+        yield from (Withheld(UNWRITTEN, number(at), (who,)) for at in ballots if room(at) > 0 and not batch.void[at])
+    for ballot in blank_at_the_end(batch):
+        yield Withheld(PADDED, number(ballot), tuple(range(len(batch.marks))))
     if valid := {number_key(ruling.ballot) for ruling in rulings if ruling.read_as is ReadAs.VALID}:
         ruled = {(number_key(ruling.ballot), ruling.candidate) for ruling in rulings}
         for ballot, key in enumerate(map(number_key, batch.numbers or ())):

@@ -9,7 +9,7 @@ from typing import Any
 
 from tally.ballots.ballot_numbers import in_short
 from tally.counting.canvass import Canvass, ContestResult
-from tally.counting.withheld import DRAGGED, UNOPPOSED, UNRULED, UNSIGNED, UNTYPED, VOIDED
+from tally.counting.withheld import DRAGGED, PADDED, UNOPPOSED, UNRULED, UNSIGNED, UNTYPED, UNWRITTEN, VOIDED
 from tally.domain.count import Count, ahead
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
@@ -32,6 +32,11 @@ _WITHHELD = {
     UNOPPOSED: (say("票上一个不赞成也没有，另选的人没有算作赞成"), _LOOK_AGAIN),
     UNSIGNED: (say("另选他人只有姓名、没有符号，没有算作赞成"), _LOOK_AGAIN),
     DRAGGED: (say("同一人一连都是不赞成或都空着，不像巧合：可能是拖下来的"), _LOOK_AGAIN),
+    UNWRITTEN: (say("同一摞里别的票常另选同一个人，这一段却一张也没有，不像巧合：可能漏录了另选他人"), _LOOK_AGAIN),
+    PADDED: (
+        say("末尾一连都按空白票计"),
+        say("数一数空白票：是为凑足张数补的行，找到那几张票再录；确是空白票的，不用改"),
+    ),
 }
 
 
@@ -73,9 +78,9 @@ def _withheld(result: ContestResult, votes: Votes, told: tuple[int, ...]) -> Ite
         if why in told:
             continue
         ballots = [(pile, one) for pile in result.piles for one in pile.withheld if one.why == why and one.people]
-        if ballots and (
-            names := concerned(result, votes, votes + Counter(who for _, one in ballots for who in one.people))
-        ):
+        gains = Counter(who for _, one in ballots for who in one.people)
+        readings = [Counter({who: gains[who]}) for who in gains] if why == PADDED else [gains] if gains else []
+        if names := tuple(sorted({name for more in readings for name in concerned(result, votes, votes + more)})):
             for where in dict.fromkeys(pile.name for pile, _ in ballots):
                 numbers = in_short([*dict.fromkeys(one.number for pile, one in ballots if pile.name == where)])
                 found = say("票号{numbers}：{what}；这关系到{names}是否当选", numbers=numbers, what=what, names=names)

@@ -38,5 +38,9 @@ def test_more_is_not(approvals: Sequence[int]) -> None:
     assert "差得很少" not in shown(approvals)
 
 
+def test_who_is_far_from_the_line_is_not_named() -> None:
+    assert "丙" not in shown((90, 60, 20)).partition("差得很少")[2]
+
+
 def test_two_entries_that_agree_need_no_such_word() -> None:
     assert "差得很少" not in shown((70, 65, 64), "double")

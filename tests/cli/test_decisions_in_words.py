@@ -25,6 +25,43 @@ def test_doubt_beside_a_ballot_with_one_choice_too_many(tmp_path: Path, remark: 
     assert ("T885" in said(tmp_path, {"党委委员": rows})) == shown
 
 
+@pytest.mark.parametrize(
+    ("remark", "shown"),
+    [
+        ("已交监票人", True),
+        ("暂按无效", True),
+        ("三组未交", True),
+        ("不算废票", True),
+        ("整张涂黑", False),
+        ("监票人认定无效", False),
+    ],
+)
+def test_a_ballot_that_is_only_parked_as_void(tmp_path: Path, remark: str, shown: bool) -> None:
+    rows = ballot_rows([("", "", "", "", "无法辨认", remark), *TEN[1:]], ("票号", *NAMES, "整票无效", "备注"))
+    assert ("T885" in said(tmp_path, {"党委委员": rows})) == shown
+
+
+@pytest.mark.parametrize(
+    ("file", "code"), [("意见.txt", "T885"), ("存疑票处理意见.docx", "T511"), ("选举办法.docx", None)]
+)
+def test_decisions_in_a_text_beside_the_ballots(tmp_path: Path, file: str, code: str | None) -> None:
+    (tmp_path / file).write_text("监票人裁定：票号3、5有记号，整票无效。", encoding="utf-8")
+    told = said(tmp_path, {"党委委员": ballot_rows(TEN)})
+    assert [one for one in ("T885", "T511") if one in told] == ([code] if code else [])
+
+
+@pytest.mark.parametrize(("last_word", "shown"), [("○", False), ("√", False), ("×", True)])
+def test_the_screen_names_the_rulings_and_a_last_word_against_them(tmp_path: Path, last_word: str, shown: bool) -> None:
+    ruled = [
+        ("选票类别", "票号", "列", "认定为", "裁定人", "理由", "最终"),
+        ("党委委员", 1, NAMES[0], "赞成", "罗白云", "清楚", last_word),
+    ]
+    assert (
+        "T885" in said(tmp_path, {"党委委员": ballot_rows([("○×", "○", "○", "×"), *TEN[1:]]), "裁定": ruled})
+    ) == shown
+    assert "已照1条裁定计：票号1" in tally("count", "ballots.xlsx", cwd=tmp_path).out
+
+
 @pytest.mark.parametrize("reason", ["× 已涂改，○ 清楚", "应为赞成", "赞成", "以O为准", "X被划掉", "改画○"])
 def test_a_reason_for_the_other_sign(tmp_path: Path, reason: str) -> None:
     for read_as in ("赞成", "不赞成"):

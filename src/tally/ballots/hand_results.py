@@ -126,7 +126,7 @@ def _against(
     if re.fullmatch("(得票|赞成|同意)率.{0,3}", heading) and all(map(_SHARE.fullmatch, texts)):
         return _other_order([Decimal(text.removesuffix("%")) for text in texts], bounds, names)
     if len(noted) < len(texts):
-        elected = ("当选", "是", "√") if "当选" in heading and "候选" not in heading else ("当选",)
+        elected = ("当选", "是", "√") if re.search("当选|结果|过半", heading) and "候选" not in heading else ("当选",)
         return _other_elected([text in elected for text in texts], texts, bounds, names)
     if heading in ("名次", "排名"):
         noted = [-rank for rank in noted]

@@ -136,7 +136,7 @@ def _headed_otherwise(grid: Grid, row: int, columns: Sequence[int], keys: Mappin
         ranks = any(re.search("名次|排名|排序", text) for text in grid.row_texts(line))
         numbered = sorted(texts) == sorted(in_order) and texts not in (in_order, sorted(texts, key=int)) and not ranks
         if numbered or sum(named) > 1:
-            found = say("表头上面这一行的次序与表头不同；已照第{row}行的姓名计", row=grid.row_number(row))
+            found = say("这一行的序号或姓名，与各列的先后不同；已照第{row}行的姓名计", row=grid.row_number(row))
             return [warning("T219", grid.place(line), found, say("对照选票，看各列录的是谁的符号；没有错的不用改"))]
     return []
 

@@ -17,6 +17,7 @@ from tally.sheets.paths import SheetPath
 
 _TYPED = SHEETS | {"", ".toml", ".txt", ".md", ".rtf", ".doc", ".docx", ".wps"}  # a scan is of what was signed
 _PLAIN = frozenset({"", ".toml", ".txt"})
+_DECIDED = regex(r".*(存疑|无效|废票|争议|监票).{0,4}(处理|意见|决定|认定).*\.(docx?|wps|rtf)")  # nobody looks inside
 _SECTION = regex(rb"(?m)^[^#\w\n]*\[ *ruling *\]")
 _LOOKED_AT = 1 << 16  # bytes
 _PACKED = frozenset({".zip", ".rar", ".7z", ".gz", ".tgz", ".tar"})
@@ -30,7 +31,8 @@ def unread_rulings(folder: Path, known: Collection[str]) -> Iterator[Problem]:
         if path.parent not in homes and (shown := f"{path.parent.name}/{FILE}") not in known and _is_astray(path):
             yield warning("T511", shown, say("不在 election.toml 旁边，没有读入"), say("要照它计的，移到选举目录"))
     for shown, path in _others(folder, homes, {*known, FILE}):
-        if (holds_rulings(path.stem) or path.name.lower().startswith("ruling")) and path.suffix.lower() in _TYPED:
+        named = holds_rulings(path.stem) or path.name.lower().startswith("ruling")
+        if (named and path.suffix.lower() in _TYPED) or _DECIDED.fullmatch(path.name):
             found = say("文件名像是裁定，没有和选票一起给出，没有读入")
         elif path.suffix.lower() in _PLAIN and _holds_rulings(path):
             found = say("里面写着裁定，文件名却不是 rulings.toml，没有读入")

@@ -67,7 +67,7 @@ _CORRECTS = (
 _AFTER_A_NUMBER = r"^\d+([x×*]\d+|\W*(?![甲乙丙丁之]|流动)[\u4e00-\u9fff×]\D*)$"
 _VALID = (
     "(?<![不非])(认定|裁定|复核|核对|应|算|仍)[为是]?有效|(^|[,，])有效票?$|(?<![不未])(可以?|应当?|仍|照常)计入"
-    "|不(是|算|属于?)(记号|标记|破损)|不影响"
+    "|不(是|算|属于?)(记号|标记|破损|废票|无效)|不影响"
 )
 _OF_THE_ROW = rf"其中有?{_NUMBER}张|[录输]错|应[为是][○×√赞反弃]|不要|{_VALID}"  # what no ballot explains
 _OF_OTHERS = (
@@ -78,7 +78,8 @@ _OF_THE_PAPER = (
     "[画划圈勾钩叉涂撕破损污残缺皱湿签写字名章印废○×√]|记号|标记|符号|[超多另全]选|选[了多]|无效|辨|不清|模糊"
     "|[裁认待]定|存疑|监票|本次|选票|空白|赞成|反对|弃权"
 )
-_WAITS, _UNCLEAR = "待.{0,4}[裁认核]|[待未]定|存疑|有疑", "不清|模糊|涂|划[掉去]|难辨"
+_WAITS = "待|暂|未定|存疑|有疑|[交请问报给].{0,3}监票|[未没]有?([交录收找]|送)|丢[了失]|凑|占位"
+_UNCLEAR = "不清|模糊|涂|划[掉去]|难辨"
 _OTHER_PAPERS = "[议日流]程|名[册单]|签到|主持|办法|须知|座[位次]|简[历介]|分工"  # sheets that have words of their own
 _DECIDES = "说明|选谁|重复|有效|无效|废|删除|计入|另[选推]|推荐|其[他它](人|候选|$|\\W)|权重|valid|delete|write.?in"
 
@@ -254,7 +255,7 @@ def _unexplained(found: dict[Cell, str], piles: Sequence[Pile]) -> dict[Cell, st
                 or is_routine(text)
                 or any(name and name in text for name in written)
             )
-            # A row with one ○ too many is void, and nobody is asked: if one of them was unclear, somebody should be.
+            # Nobody is asked about a void ballot, though it may only be parked, or one of its ○ too many be unclear.
             waits = _WAITS if pile.batch.void[ballots].any() else f"{_WAITS}|{_UNCLEAR}"
             if pile.void[ballots].any() and re.search(waits, text) and not in_doubt[ballots].any():
                 continue

@@ -41,7 +41,7 @@ _ANNULS = "撤[销消回]|取消|作废|删[除去]|不[算要用]|有误|改[�
 _RULES_TOO = regex(r"\d\s*号(?![票投]*箱)|票号\s*\d|裁定.{0,6}(撤[销消回]|作废|取消|不算)")
 _NOT_IN_FORCE = regex("作废|[旧待]|示例|样[例表]|草[稿案]|撤销|不用")
 _UPHOLDS = r"是|已?(通过|采纳|确认|签字|执行)|维持(原?裁定|原判)?|[\d\W]*"
-_UNDECIDED = regex("[待未]定|(有?待|尚未|未经).{0,8}(确认|认定|裁定|决定|研究|复核|核实|签字)[。.]?")
+_UNDECIDED = regex(".*[待未]定|(有?待|尚未|未经).{0,8}(确认|认定|裁定|决定|研究|复核|核实|签字)[。.]?")
 _COUNTED_AS = regex(
     "(?<![不能可应得宜])(?:^|按|作|[视改定记判]为|本?意[思图]?[为是]|(?<!不)应[计算为是]为?)"
     "(不?赞成|反对|弃权)(?:票?[计算]|处理|票?[。.]?$)"
@@ -92,6 +92,8 @@ def _leaves_standing(text: str, read_as: str) -> bool:
     """Tell whether words in a column of people's own are known to agree with the ruling beside them."""
     if says_void(text):  # 作废 may only repeat it
         return WORDS.get(read_as) in (ReadAs.VOID, ReadAs.DROP, ReadAs.UNCLEAR)
+    if fold(text) in ("○", "×"):
+        return WORDS.get(read_as) is (ReadAs.APPROVE if fold(text) == "○" else ReadAs.OPPOSE)
     if text == read_as or re.fullmatch(_UPHOLDS, text):
         return True
     if any(WORDS[word] is not WORDS.get(read_as) for word in re.findall("不?赞成|反对|弃权|有效|不?计入", text)):

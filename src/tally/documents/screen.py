@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 
+from tally.ballots.ballot_numbers import in_short
 from tally.documents.closeness import closeness
 from tally.documents.contest_view import ContestView
 from tally.documents.context import view
@@ -25,6 +26,9 @@ def result_table(record: Mapping[str, Any], translate: Translate) -> str:
     shown = view(record, translate)
     blocks = [f"{shown.title}\n{shown.attendance}"]
     blocks += [_contest(contest, translate) for contest in shown.contests]
+    if ruled := [str(ruling["ballot"]) for ruling in record.get("rulings", ())]:
+        numbers = in_short([*dict.fromkeys(ruled)])
+        blocks.append(say("已照{count}条裁定计：票号{numbers}", count=len(ruled), numbers=numbers).render(translate))
     blocks.append(say("核验码 {code}　{entry}", code=shown.check_code, entry=shown.entry).render(translate))
     if record["entry"] == "single" and not shown.rehearsal:
         blocks.append("\n".join(line.render(translate) for line in (_ONCE, *_at_stake(record))))
@@ -36,18 +40,15 @@ def result_table(record: Mapping[str, Any], translate: Translate) -> str:
 def _at_stake(record: Mapping[str, Any]) -> Iterator[Message]:
     """Yield where so few ballots decide a seat that one slip of a typist may, which no search for slips can find."""
     for contest in record["contests"]:
-        if (sentences := closeness(contest, record)) and _SLIP * _lead(contest) <= contest["ballots"]["collected"]:
+        most = contest["ballots"]["collected"]
+        if close := [one for one in closeness(contest, record) if _SLIP * _votes_apart(one) <= most]:
             yield say("{office}差得很少，录错几格结果就不同，先对照原票核对这几个人：", office=contest["office"])
-            yield from sentences
+            yield from close
 
 
-def _lead(contest: Mapping[str, Any]) -> int:
-    """Return how many approvals more or fewer for one person would change who is elected."""
-    people = [one for one in (*contest["candidates"], *contest["write_ins"]) if one.get("eligible") is not False]
-    elected, others = ([one["approve"] for one in people if one["elected"] is side] for side in (True, False))
-    need, following = contest["majority"]["need"] or 1, max(others, default=0)
-    leads = [min(elected) - max(following, need - 1)] if elected else []
-    return int(min(leads + ([max(need - following, 1)] if len(elected) < contest["places"] else [])))
+def _votes_apart(sentence: Message) -> int:
+    """Return the distance that a sentence of `closeness` speaks of; one on a tie names none."""
+    return next((apart for key in ("lead", "less", "lacks") if isinstance(apart := sentence.values.get(key), int)), 0)
 
 
 def _contest(contest: ContestView, translate: Translate) -> str:

@@ -50,7 +50,7 @@ def counted_books(record: Mapping[str, Any], root: Path, beside: Path) -> Iterat
             book = open_workbook(path, name)
             for sheet in _further(book, record, file["role"]):
                 if _says_something(book, sheet, voted_on(record)):
-                    found = say("这张工作表里的话和数是人写的，不能当作结果；结果以公布单（D22）为准")
+                    found = say("这张工作表里的话和数没有核对过，不能当作结果；结果以公布单（D22）为准")
                     yield info("T697", place(name, sheet), found)
             small, listed = path.stat().st_size <= _BY_EYE, file["role"] == "candidates"
             if small and (notes := tuple(dict.fromkeys(_notes(book, voted_on(record), listed=listed)))):

@@ -34,13 +34,18 @@ def notes_beside(record: Mapping[str, Any], folder: Path) -> Iterator[Problem]:
     for path in sorted({*folder.glob("*.txt")} - {*roles})[:MOST_FILES] + sorted(folder.glob("*.toml")):
         with suppress(OSError):
             notes = (line for line in _lines(path) if ruled.isdisjoint(re.findall(r"\d+", line)))
-            told = [note for note in notes if _against(note, elected) or ("票" in note and points(note, ()))]
+            told = [note for note in notes if _against(note, elected) or _of_a_ballot(note)]
             yield from _said(path.name, told)
     rosters = dict.fromkeys(sorted(folder.glob("*名册*.xls*"))[:MOST_FILES], "")  # only roster.xlsx is read as one
     for path, role in (rosters | roles).items():
         with suppress(Problems, OSError):
             if (role in ("candidates", "roster") or path not in roles) and path.stat().st_size <= MOST_BYTES:
                 yield from _in_a_list(path, elected, record["contests"] if role == "candidates" else ())
+
+
+def _of_a_ballot(note: str) -> bool:
+    """Whether a note speaks of single ballots; that it calls itself a ruling does not make it one of the count's."""
+    return "票" in note and points(re.sub("[裁认]定", "", note), ())
 
 
 def _lines(path: Path) -> list[str]:

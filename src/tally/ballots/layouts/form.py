@@ -52,7 +52,8 @@ _CHOSEN = regex(
 )
 _OPPOSED = regex(
     r"不赞成|反对|不同意|不支持|差额?掉|淘汰|落选|[划去]掉|划去|不选|[画划打][×叉]|oppose|against|reject"
-    r"|不(宜|适合|应该?|该|希望|想让?)[他其]?(当选|担任|入选)|不称职|not ?(be ?)?(elect|approve|support)|disapprove"
+    r"|不(宜|适合|应该?|该|希望|想让?)[他其]?(当选|担任|入选)|不称职|不(适合|合适|投)|差额(人[选员]|对象)|有异议|排除|剔除|未[画划打][○圈√勾钩]"
+    r"|not ?(be ?)?(elect|approve|support)|disapprove"
 )
 _TICKED = frozenset({"1", "TRUE", "√", "是", "选中", "已选", "已选中", "YES", "Y", "选"})
 _UNTICKED = frozenset({"", "0", "FALSE", "否", "未选", "未选中", "NO", "N", "不选", *UNANSWERED, "-"})

@@ -76,7 +76,12 @@ def command(
 def _after_the_seal(lines: Sequence[Line], console: Console) -> None:
     sealed = max((number for number, line in enumerate(lines, 1) if line.get("act") == "sealed"), default=len(lines))
     if sealed < len(lines):
-        console.note(say("封存单只担保到第{number}行；以后的行，拿到文件夹的人都能添写。", number=sealed))
+        console.note(
+            say(
+                "最后一次封存在第{number}行；签了字的封存单写着哪一行，就只担保到哪一行，以后的谁都能添写。",
+                number=sealed,
+            )
+        )
 
 
 def _table(lines: Sequence[Line], console: Console) -> str:

@@ -149,7 +149,9 @@ def compared_with_now(kept: Path) -> tuple[Message, ...]:
         old, new = read_record(kept / FILE), read_record(out / FILE)
         found = ballot_changes(old, kept, new, out) or ()
         few = sum(len(one.ballots) for one in found) <= _IN_A_LINE
-        return _came_to(old["contests"], new["contests"]), *(one.sentence for one in found if few)
+        files = tuple(files_changed(old, new))
+        others = [say("改动过的文件：{files}", files=files)] if files and not any(one.ballots for one in found) else []
+        return _came_to(old["contests"], new["contests"]), *(one.sentence for one in found if few), *others
     return ()
 
 
@@ -226,11 +228,14 @@ def _settings(old: Mapping[str, Any], new: Mapping[str, Any]) -> Iterator[Messag
 
 
 def _rulings(old: Mapping[str, Any], new: Mapping[str, Any]) -> Iterator[Message]:
-    """Yield the rulings that a correction withdrew or changed; those that hold now stand with the result."""
+    """Yield the rulings that a correction withdrew or changed, and those that it brought."""
     offices = {contest["id"]: contest["office"] for contest in old["contests"]}
     for one in (one for one in old.get("rulings", ()) if one not in new.get("rulings", ())):
         office = offices.get(one["contest"], "")
         yield say("撤回或改过的裁定：{office} {ruling}。", office=office, ruling=ruling_words(one))
+    for one in (one for one in new.get("rulings", ()) if one not in old.get("rulings", ())):
+        office = offices.get(one["contest"], "")
+        yield say("这次新作的裁定：{office} {ruling}。", office=office, ruling=ruling_words(one))
 
 
 def _correction(old: Mapping[str, Any], new: Mapping[str, Any], ballots: Sequence[ContestChanges] | None) -> Message:

@@ -18,6 +18,7 @@ from zipfile import BadZipFile, ZipFile, ZipInfo
 
 FILE = "counted.zip"
 MOST_BYTES = 128 << 20  # all files of an election together; whoever counts more keeps their files by other means
+_HEAD = 160  # bytes that a packing program puts round a file
 _REPACKED = "counted/"  # where they lie once the archive was unpacked and its folder packed again
 _UNREADABLE = (OSError, KeyError, EOFError, RuntimeError, BadZipFile, zlib.error)
 
@@ -94,6 +95,10 @@ def not_originals(record: Mapping[str, Any], beside: Path) -> tuple[str, ...]:
             held = [
                 (one.filename, sha256(archive.read(one)).hexdigest()) for one in archive.infolist() if one.file_size
             ]
+            listed = sum(one.compress_size + 2 * len(one.filename) + _HEAD for one in archive.infolist())
+            # Of two archives joined, other programs unpack the one that is not listed here.
+            if archive.start_dir > listed or min((one.header_offset for one in archive.infolist()), default=0):
+                return (FILE,)
     except FileNotFoundError:
         return ()
     except _UNREADABLE:

@@ -19,6 +19,7 @@ from tally.domain.problem import Problems
 from tally.domain.text_file import as_written, json_as_written
 from tally.records import journal, originals, paper_index
 from tally.records.atomic import SEAL
+from tally.records.ballot_changes import files_changed
 from tally.records.publish import PROOF, RECOUNT, REPLACED
 from tally.records.same_result import counted_alike
 from tally.records.saved_again import SEE_SIGNED, shown_digest
@@ -117,15 +118,17 @@ def printed_values(record: Mapping[str, Any], folder: Path, root: Path) -> Itera
     alike = counted_alike(folder) if journal.codes_expected(folder) == (record["check_code"],) else {}
     yield from _of_earlier_seals(record, folder, {str(noted.get("manifest")) for noted in acts["reopened"]}, alike)
     counted = (*replaced_codes(folder), *sealed_as_replaced(folder))
-    for path in sorted(folder.glob(f"{REPLACED}/*/{FILE}")):
+    kept = sorted(folder.glob(f"{REPLACED}/*/{FILE}"))
+    for path in sorted(kept, key=lambda path: path.parent not in alike.values()):  # records may share a file
         with suppress(Problems):
             earlier = read_record(path)
             if earlier["check_code"] in counted:  # else somebody has put it there
                 values = (*_of_record(earlier), *_of_inputs(earlier, path.parent, root))
                 same = path.parent in alike.values()
+                look = _originals_then(earlier, record)
                 for one in values:
                     what = _before_the_recount(one.what, record) if same else one.what
-                    yield PrintedValue(one.value, what, current=same, kept=path.parent)
+                    yield PrintedValue(one.value, what, same, besides=look if same else None, kept=path.parent)
     yield from (PrintedValue(code, say("计票记录的核验码"), current=False) for code in counted)  # gone since
     yield from _of_files_beside(folder, root)
 
@@ -135,6 +138,14 @@ def _before_the_recount(what: Message, record: Mapping[str, Any]) -> Message:
         "{what}；后来重新计过票，选票、得票和当选人都没有变，签了字的仍然算数（现在的核验码是 {code}）",
         what=what,
         code=record["check_code"],
+    )
+
+
+def _originals_then(earlier: Mapping[str, Any], record: Mapping[str, Any]) -> Message:
+    return say(
+        "那以后重新保存过 {files}，显示的样子可能不同：签字时的原件在 {kept}",
+        files=tuple(files_changed(earlier, record)),
+        kept=f"out/{REPLACED}/{earlier['check_code']}/{originals.FILE}",
     )
 
 
@@ -191,7 +202,7 @@ def _of_earlier_seals(
                 saved = tuple(name for name in changed if _merely_saved(json.loads(content), name, folder.parent))
                 changed = tuple(name for name in changed if name not in saved)
                 told = say("那以后重新保存过、内容没有变化的：{files}。{see}", files=saved, see=SEE_SIGNED)
-                what = say("封存清单（启封以前）的校验值")
+                what = say("封存清单（启封以前）的校验值；这张封存单不担保此后的启封和它的理由")
                 yield PrintedValue(
                     value,
                     _before_the_recount(what, record) if code in alike else what,

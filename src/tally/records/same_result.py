@@ -12,7 +12,9 @@ from typing import Any
 
 from tally.domain.problem import Problems
 from tally.records.ballot_changes import ballot_changes
+from tally.records.originals import laid_out
 from tally.records.publish import REPLACED
+from tally.records.saved_again import changed_since
 from tally.records.store import FILE, read_record
 from tally.records.succession import succession
 
@@ -29,9 +31,18 @@ def counted_alike(out: Path) -> dict[str, Path]:
             old, new = read_record(kept / FILE), read_record(out / FILE)
             if old["check_code"] == code != new["check_code"] and _said(old) == _said(new):
                 changes = ballot_changes(old, kept, new, out)
-                if changes is not None and not any(contest.ballots for contest in changes):
+                same = changes is not None and not any(contest.ballots for contest in changes)
+                if same and _merely_saved(old, kept, new, out):
                     found[code] = kept
     return found
+
+
+def _merely_saved(old: Mapping[str, Any], kept: Path, new: Mapping[str, Any], out: Path) -> bool:
+    """Whether the files still say what they did, also where no count reads them: else a recount would turn any note
+    written since into an original that the signed paper vouches for."""
+    with laid_out(new, out) as now:
+        others = (entry for entry in old["inputs"] if entry not in new["inputs"])
+        return now is not None and all(changed_since(entry, now / entry["path"], kept) == () for entry in others)
 
 
 def _said(record: Mapping[str, Any]) -> tuple[object, ...]:

@@ -19,7 +19,7 @@ from tally.domain.election import Election
 from tally.domain.frozen import frozen
 from tally.domain.installed import VERSION, edition
 from tally.domain.message import Message, say
-from tally.domain.problem import Problem, Problems, Severity, error, errors_among, place, refuse, warning
+from tally.domain.problem import Problem, Problems, Severity, error, errors_among, info, place, refuse, warning
 from tally.double_entry.compare import compare
 from tally.double_entry.entry import read_entry
 from tally.folder.election import FILE, read_election
@@ -33,7 +33,7 @@ from tally.records.originals import FILE as ORIGINALS
 from tally.records.originals import laid_out, original
 from tally.records.partial import remark_of
 from tally.records.plain_words import place_words, value_words
-from tally.records.publish import out_folder
+from tally.records.publish import REPLACED, out_folder
 from tally.records.saved_again import SEE_ORIGINAL, SEE_SIGNED, changed_since, dressed_since, listed, shown_digest
 from tally.records.store import FILE as RECORD
 from tally.records.store import as_typed, changed, leads_out, parse_record
@@ -72,6 +72,10 @@ def verify(path: Path, election: Path | None = None) -> Verification:
             return Verification(record, 0, (*problems, *outdated))
         return _by_originals(_verified(record, path, found, problems), path, found)
     with laid_out(record, path.parent, exact=False) as kept:
+        if kept is not None and path.resolve().parent.parent.name != REPLACED:
+            problems.append(
+                info("T606", found.name, say("不在这里：复核的是 counted.zip 里的原件，out/ 外面的文件没有核对"))
+            )
         return _verified(record, path, found if kept is None else kept / found.name, problems)
 
 

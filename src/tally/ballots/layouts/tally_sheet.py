@@ -21,6 +21,8 @@ from tally.domain.problem import Problem, error, info, place, warning
 from tally.names.normalise import find_person
 from tally.sheets.grid import Grid
 
+_BALLOTS = 3  # columns of signs
+
 
 def tally_sheet(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[Part]:
     """Find blocks of 候选人姓名 | 赞成 | 不赞成 | 弃权 | 部分无效 with 领回, 有效 and 无效 above or below them.
@@ -31,6 +33,8 @@ def tally_sheet(grid: Grid, contests: Sequence[Contest], setting: Setting) -> li
     blocks = blocks_of(grid)
     if not blocks:
         return _votes_alone(grid, contests, setting)
+    if _behind_ballots(grid, blocks[0], setting):
+        return []
     found: dict[str, tuple[Contest, list[Tallied], list[Problem]]] = {}
     for number, block in enumerate(blocks, start=1):
         label = team_above(grid, block) or (str(number) if len(blocks) > 1 else "")
@@ -51,6 +55,18 @@ def tally_sheet(grid: Grid, contests: Sequence[Contest], setting: Setting) -> li
         Part(contest, "tally-sheet", tallied=tuple(piles), problems=(*dict.fromkeys(said), *lost, _unseen(grid)))
         for contest, piles, said in found.values()
     ]
+
+
+def _behind_ballots(grid: Grid, block: Block, setting: Setting) -> bool:
+    """Whether single ballots stand between the people and their figures, which then only add them up."""
+    between = range(block.columns["person"] + 1, min(at for kind, at in block.columns.items() if kind != "person"))
+    columns = ({grid.text(row, at).strip() for row in range(block.row + 1, block.end)} for at in between)
+    legend, foreign = setting.method.legend, setting.method.foreign_marks
+    signs = (
+        any(text and not text.isdecimal() and read_mark(text, legend, foreign) is not None for text in texts)
+        for texts in columns
+    )
+    return sum(signs) >= _BALLOTS
 
 
 def _votes_alone(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[Part]:

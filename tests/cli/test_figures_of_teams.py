@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
 from pathlib import Path
 
@@ -83,3 +84,66 @@ def test_strokes_beside_the_figures(tmp_path: Path, summed: dict[str, Votes]) ->
     a_workbook(tmp_path / "ballots.xlsx", {"党委委员": rows})
     told = said(tmp_path, "ballots.xlsx")
     assert ("T857" in told, "T885" in told) == (summed is EXCHANGED, False)
+
+
+def typed_whole(teams: dict[str, Votes]) -> list[tuple[object, ...]]:
+    parts = [marked(votes, 10 * at + 1) for at, votes in enumerate(teams.values())]
+    return [parts[0][0], *(row for part in parts for row in part[1:])]
+
+
+def listed(votes: Votes, heading: str = "得票") -> list[tuple[object, ...]]:
+    return [("姓名", heading), *zip(NAMES, votes, strict=True)]
+
+
+BY_HAND = {
+    "a block each": {"唱票": [row for team, votes in TEAMS.items() for row in ((team,), *listed(votes))]},
+    "and their sum": {"唱票": [row for votes in (*TEAMS.values(), added(TEAMS)) for row in listed(votes)]},
+    "a sheet each": {f"{team}唱票": listed(votes) for team, votes in TEAMS.items()},
+    "those against": {"唱票": listed([30 - got for got in added(TEAMS)], "不赞成")},
+}
+
+
+@pytest.mark.parametrize("apart", [False, True])
+@pytest.mark.parametrize("way", BY_HAND)
+def test_hand_counts_beside_one_entry_of_all_ballots(tmp_path: Path, way: str, apart: bool) -> None:
+    for typed in (TEAMS, EXCHANGED):
+        (folder := tmp_path / str(typed is TEAMS)).mkdir()
+        a_workbook(folder / "ballots.xlsx", {"党委委员": typed_whole(typed), **({} if apart else BY_HAND[way])})
+        for name, rows in BY_HAND[way].items() if apart else ():
+            a_workbook(folder / f"{name}.xlsx", {"Sheet1": rows})
+        assert re.findall("T8..", said(folder, "ballots.xlsx")) == (["T857"] if typed is EXCHANGED else [])
+
+
+def test_totals_of_those_against_are_no_votes_however_like_them(tmp_path: Path) -> None:
+    head, *rows = ballot_rows(["○×"] * 16 + ["×○"] * 14, ("票号", *NAMES[:2]))
+    totals = [("赞成", "合计", 16, 14), ("不赞成", "合计", 14, 16)]
+    a_workbook(tmp_path / "ballots.xlsx", {"党委委员": [("行", *head), *((row[0], *row) for row in rows), *totals]})
+    run = tally("count", "ballots.xlsx", cwd=a_folder(tmp_path, names=NAMES[:2], seats=1, present=30))
+    assert (run.status, "T857" in run.err) == (0, False)
+
+
+@pytest.mark.parametrize("void", [0, 2])
+@pytest.mark.parametrize("where", ["below", "apart", "another sheet", "one team"])
+def test_void_ballots_counted_by_hand(tmp_path: Path, where: str, void: int) -> None:
+    rows, ballots = typed_whole(TEAMS), 10 if where == "one team" else 30
+    noted = [("有效票", ballots - void), ("无效票", void)]
+    sheets = {"党委委员": [*rows[: ballots + 1], *([()] if where == "apart" else []), *noted]}
+    a_workbook(tmp_path / "a.xlsx", {"党委委员": rows, "统计": noted} if where == "another sheet" else sheets)
+    others = [a_workbook(tmp_path / "b.xlsx", {"党委委员": [rows[0], *rows[11:]]}).name] if ballots < 30 else []
+    assert ("T857" in said(tmp_path, "a.xlsx", *others)) == bool(void)
+
+
+def test_ballots_that_stand_across_are_counted_and_not_the_totals_behind_them(tmp_path: Path) -> None:
+    head, *people = [*zip(*typed_whole(TEAMS), strict=True)][: len(NAMES) + 1]
+    rows = [(*row, got, 30 - got) for row, got in zip(people, added(EXCHANGED), strict=True)]
+    a_workbook(tmp_path / "ballots.xlsx", {"党委委员": [("候选人", *head[1:], "赞成", "反对"), *rows]})
+    contest = tally("count", "ballots.xlsx", "--json", cwd=a_folder(tmp_path, present=30)).json["contests"][0]
+    assert [who["approve"] for who in contest["candidates"]] == added(TEAMS)
+
+
+def test_a_signature_in_two_cells_is_no_ballot(tmp_path: Path) -> None:
+    a_workbook(
+        tmp_path / "ballots.xlsx",
+        {"党委委员": [*typed_whole(TEAMS), ("以上录入经核对无误",), ("计票人", "罗白云", "监票人", "江月明")]},
+    )
+    assert "注意 T8" not in said(tmp_path, "ballots.xlsx")

@@ -8,7 +8,8 @@ from pathlib import Path
 
 from tally.ballots.ballot_sheet import Reading, read_as, read_part, read_sheet, setting_of
 from tally.ballots.columnar import read_whole
-from tally.ballots.hand_results import against_cover, other_result
+from tally.ballots.hand_results import other_result
+from tally.ballots.hand_void import against_cover, more_void
 from tally.ballots.layouts.layout import Part, is_of
 from tally.ballots.layouts.tally_blocks import is_sum
 from tally.ballots.layouts.tally_sheet import without_sums
@@ -145,10 +146,11 @@ def _aside(reading: Reading, election: Election) -> list[Problem]:
             )
             if grid.sheet == COVER:
                 problems += [*other_cover(grid, election)] or against_cover(grid, piles, election)
-    for grid in (*reading.aside, *reading.figures):
-        told = any(one.code == "T857" and one.place == grid.place() for one in reading.problems)
-        problems += () if told else other_result(grid, reading.piles, election)
-    return problems
+            else:
+                problems += more_void(grid, piles, election)
+    told = {one.place for one in reading.problems if one.code == "T857"}
+    grids = [grid for grid in (*reading.aside, *reading.figures) if grid.place() not in told]
+    return [*problems, *other_result(grids, reading.piles, election)]
 
 
 def columns_of(

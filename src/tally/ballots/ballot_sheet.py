@@ -9,7 +9,7 @@ import numpy as np
 
 from tally.ballots.form_answers import doubtful_answers
 from tally.ballots.hand_figures import may_sum_up
-from tally.ballots.hand_results import more_void
+from tally.ballots.hand_void import more_void
 from tally.ballots.layouts.arranging import within
 from tally.ballots.layouts.layout import Part, Setting, is_of
 from tally.ballots.layouts.statistics import without_statistics
@@ -120,7 +120,7 @@ def read_sheet(
         reading.note(taken_back(grid, piles) or unread_words(grid, piles, election.contests, tables, own_texts, apart))
         if not skip and not any(part.profile for part in parts):
             reading.problems += stray_names(grid, reading.piles, election.contests, figures=not piles)
-        reading.problems += more_void(grid, piles, election)
+        reading.problems += more_void(whole, piles, election)
         reading.problems += called_void(grid, (target.file.stem, target.file.parent.name), piles)
         reading.problems += doubtful_answers(grid) if piles else ()
     return True

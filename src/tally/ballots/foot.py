@@ -19,6 +19,7 @@ from tally.domain.legend import fold
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, info
 from tally.domain.regex import regex
+from tally.names.titles import is_likely_name
 from tally.sheets.annotations import is_day, is_remark, is_total
 from tally.sheets.grid import Grid
 
@@ -215,9 +216,19 @@ def _is_remark(grid: Grid, row: int, marks: Collection[int]) -> bool:
     texts = [text for text in grid.row_texts(row) if text.strip()]
     if any(map(says_blank, texts)):
         return False
+    if texts and not len(texts) % 2 and all(map(_is_labelled, texts[::2], texts[1::2])):
+        return True
     if any((text := grid.text(row, column).strip()) and not is_note(text) for column in marks):
         return False
     return any(map(is_note, texts)) and all(is_note(text) or not _is_short(text) for text in texts)
+
+
+def _is_labelled(label: str, value: str) -> bool:
+    """Whether two cells are a number of ballots or a signature, behind what it is: 无效票 | 0, 计票人 | 张敏."""
+    label, value = label.strip(), value.strip()
+    if value.isdecimal():
+        return not is_remark(label) and is_remark(f"{label}{value}张") and not _DIGIT.search(label)
+    return is_remark(label) and label.rstrip(":：").endswith(("人", "员")) and is_likely_name(value)
 
 
 def is_note(text: str) -> bool:

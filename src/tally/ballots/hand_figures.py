@@ -6,22 +6,28 @@ It stands beside the names, under them, behind each in a text, or is a list of t
 from __future__ import annotations
 
 import re
+from collections import defaultdict
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 
+from tally.ballots.headings import folded
 from tally.ballots.layouts.layout import kind_of
 from tally.ballots.remarks import Cell
 from tally.domain.election import Contest
+from tally.domain.frozen import frozen
 from tally.domain.regex import regex
 from tally.names.normalise import name_key
 from tally.sheets.grid import Grid
 
-Noted = tuple[Cell, list[str]]
+Found = tuple[Cell, list[str]]
 STROKES = {"正": 5, "止": 4, "下": 3, "丅": 2, "丁": 2, "T": 2, "一": 1}  # 画正字
+WITHHELD = ("oppose", "abstain", "unclear")
 ELECTED, UNSAID = "当选", "?"
 _LINES = 100
 _MOST_WORDS = 5_000  # distinct texts of a sheet that people look through themselves
 _NAME, _HEADING, _SENTENCE = 20, 60, 400  # characters
 _FIGURE = regex(r"\d{1,9}(\.\d+)?[票%]?")
+_WHOLE = regex(r"\d{1,9}票?")
 _TEAM = regex(
     r"(?!.*[合总小共]计).{1,8}(组|箱|团|点|支部|村|社区)(得票数?|赞成票?)?|(第|组|票?箱)?[\d一二三四五六七八九十]{1,2}[号摞]?"
 )
@@ -34,31 +40,79 @@ def may_sum_up(grid: Grid) -> bool:
     return len(words) <= _MOST_WORDS and _SUMS_UP.search(" ".join(grid.texts[code] for code in words)) is not None
 
 
+@frozen
+class Noted:
+    """What stands for each candidate, in the ballot's order, under the heading in a cell."""
+
+    grid: Grid
+    cell: Cell
+    texts: Sequence[str]
+
+    @property
+    def heading(self) -> str:
+        """The heading as it is compared."""
+        return folded(self.grid.text(*self.cell))
+
+    @property
+    def kind(self) -> str:
+        """The answer that the heading names, if any."""
+        return kind_of(self.heading)
+
+    @property
+    def place(self) -> str:
+        """Where the heading stands."""
+        return self.grid.place(*self.cell)
+
+    @property
+    def figures(self) -> list[int]:
+        """The whole numbers, none unless all are such."""
+        return [int(text.removesuffix("票")) for text in self.texts] if all(map(_WHOLE.fullmatch, self.texts)) else []
+
+
 def noted_for_each(grid: Grid, contest: Contest) -> Iterator[Noted]:
-    """Yield each heading under which a sheet has something for every candidate, and what, in the ballot's order."""
+    """Yield each heading under which a sheet has something for every candidate."""
+    return (Noted(grid, *found) for found in _found(grid, contest))
+
+
+def teams_together(noted: Sequence[Noted]) -> Iterator[Noted]:
+    """Yield the sums of what seem to be teams' figures: columns headed by a team each, or lists under one heading,
+    be it in several sheets. The greatest of these may be their sum already."""
+    alike: dict[str, list[Noted]] = defaultdict(list)
+    for one in (one for one in noted if one.figures):
+        alike["" if _TEAM.fullmatch(one.heading) else f" {one.heading}"].append(one)
+    for teams in alike.values():
+        for some in (teams, sorted(teams, key=lambda one: sum(one.figures))[:-1]):
+            if len(some) > 1:
+                sums = map(sum, zip(*(one.figures for one in some), strict=True))
+                yield replace(some[0], texts=[f"{votes}票" for votes in sums])
+
+
+def _found(grid: Grid, contest: Contest) -> Iterator[Found]:
     if len(grid.texts.words) <= _MOST_WORDS:
         words = [grid.texts[code][:_SENTENCE] for code in grid.texts.words]
         together = "|".join("".join(text.split()) for text in words)
         yield from _listed_as_elected(grid, contest, words)
         yield from _behind_names(contest, together)
         if all(who.key in together or who.key in map(name_key, words) for who in contest.candidates):
-            beside = [*_beside_names(grid, contest)]
-            yield from (*beside, *_teams_together(grid, beside))
+            yield from _beside_names(grid, contest)
             yield from _under_names(grid, contest)
 
 
-def _beside_names(grid: Grid, contest: Contest) -> Iterator[Noted]:
-    rows, lines = _at_the_ends(grid.rows), list[int]()
+def _beside_names(grid: Grid, contest: Contest) -> Iterator[Found]:
+    """Yield the columns beside a list of the candidates; where it stands once for each team, those of every list."""
+    rows, lists = _at_the_ends(grid.rows), list[tuple[int, ...]]()
     for column in _at_the_ends(grid.columns):
         texts = [grid.text(row, column) for row in rows]
         keys = [name_key(text[:_NAME]) for text in texts]
-        if all(keys.count(who.key) == 1 for who in contest.candidates):
-            lines = [keys.index(who.key) for who in contest.candidates]
+        if len(times := {keys.count(who.key) for who in contest.candidates}) == 1 and times != {0}:
+            places = ([at for at, key in enumerate(keys) if key == who.key] for who in contest.candidates)
+            lists = [*zip(*places, strict=True)]
         elif any(kind_of(text) == "person" for text in texts):  # another list begins
-            lines = []
-        elif lines:
-            above = (row for row in range(min(lines)) if texts[row].strip() and not texts[row].isdecimal())
-            yield (rows[max(above, default=0)], column), [_in_figures(texts[line].strip()) for line in lines]
+            lists = []
+        else:
+            for lines in lists:
+                above = (row for row in range(min(lines)) if texts[row].strip() and not texts[row].isdecimal())
+                yield (rows[max(above, default=0)], column), [_in_figures(texts[line].strip()) for line in lines]
 
 
 def _in_figures(text: str) -> str:
@@ -70,19 +124,7 @@ def _in_figures(text: str) -> str:
     return f"{sum(STROKES.get(sign, 0) for sign in text)}票" if text and {*text} <= {*STROKES, " "} else text
 
 
-def _teams_together(grid: Grid, columns: Sequence[Noted]) -> Iterator[Noted]:
-    """Yield the sums of the columns that are headed by a team or a box each."""
-    teams = [
-        (cell, texts)
-        for cell, texts in columns
-        if _TEAM.fullmatch(grid.text(*cell).strip()) and all(_FIGURE.fullmatch(text or "0") for text in texts)
-    ]
-    if len(teams) > 1:
-        votes = ([int(re.split(r"\D", text)[0] or 0) for text in texts] for _, texts in teams)
-        yield teams[0][0], [f"{sum(each)}票" for each in zip(*votes, strict=True)]
-
-
-def _under_names(grid: Grid, contest: Contest) -> Iterator[Noted]:
+def _under_names(grid: Grid, contest: Contest) -> Iterator[Found]:
     """Yield the rows of figures, called sums or an empty row apart from the ballots, in each one's first column."""
     columns: list[int] = []
     apart = False
@@ -91,7 +133,9 @@ def _under_names(grid: Grid, contest: Contest) -> Iterator[Noted]:
         if (named := _first_naming(texts, contest)) is not None:
             columns = named
         elif columns and all(_FIGURE.fullmatch(texts[column]) for column in columns):
-            label = next((at for at, text in enumerate(texts[: min(columns)]) if _SUMS_UP.search(text)), None)
+            labels = [*enumerate(texts[: min(columns)])]
+            answers = (at for at, text in labels if kind_of(text) in WITHHELD)  # 不赞成 | 合计
+            label = next(answers, next((at for at, text in labels if _SUMS_UP.search(text)), None))
             if apart or label is not None:
                 yield (row, label or 0), [texts[column] for column in columns]
         apart = apart or (bool(columns) and not any(texts))
@@ -104,7 +148,7 @@ def _first_naming(texts: Sequence[str], contest: Contest) -> list[int] | None:
     return found if len({*found} - {-1}) == len(found) else None
 
 
-def _behind_names(contest: Contest, together: str) -> Iterator[Noted]:
+def _behind_names(contest: Contest, together: str) -> Iterator[Found]:
     """Yield the figures that follow the names within texts: 何秋分88、陈大雪（86票）; of some people alone, where
     each is called 票."""
     found = [{*re.findall(rf"{re.escape(who.key)}[(（:：得]?(\d{{1,9}})", together)} for who in contest.candidates]
@@ -115,7 +159,7 @@ def _behind_names(contest: Contest, together: str) -> Iterator[Noted]:
         yield (0, 0), [figures[0] if len({*figures}) == 1 else UNSAID for figures in votes]
 
 
-def _listed_as_elected(grid: Grid, contest: Contest, words: Sequence[str]) -> Iterator[Noted]:
+def _listed_as_elected(grid: Grid, contest: Contest, words: Sequence[str]) -> Iterator[Found]:
     title = f"{grid.sheet} {grid.text(0, 0)}"
     if ELECTED in title and not re.search("候选|[未不]当选|上[届次]", title):
         keys = {name_key(name[:_NAME]) for text in words for name in re.split("[、，,:：]", text)}

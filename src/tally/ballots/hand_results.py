@@ -9,15 +9,14 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Sequence
 from decimal import Decimal
-from itertools import permutations
+from itertools import islice, permutations
 from operator import eq
 
 import numpy as np
 
-from tally.ballots.hand_figures import UNSAID, noted_for_each
-from tally.ballots.headings import folded
+from tally.ballots.hand_figures import UNSAID, WITHHELD, Noted, noted_for_each, teams_together
 from tally.ballots.layouts.layout import kind_of
-from tally.ballots.own_words import most_ballots, on_cover
+from tally.ballots.own_words import most_ballots
 from tally.ballots.remarks import Flags, Pile
 from tally.domain.count import AnyPile, Tallied, ahead
 from tally.domain.election import Contest, Election
@@ -32,82 +31,76 @@ Bounds = tuple[list[int], list[int]]
 _VOTES = frozenset({"得票", "得票数", "票数", "总票数"})
 _FIGURE = regex(r"\d{1,9}票?")
 _SHARE = regex(r"[0-9]{1,3}(\.[0-9]{1,20})?%?")
-_REMEDY = say("对照选票，看是手工数错了，还是录错了；已经裁定的，不用改")
+REMEDY = say("对照选票，看是手工数错了，还是录错了；已经裁定的，不用改")
 
 
-def more_void(grid: Grid, piles: Sequence[Pile], election: Election) -> Iterator[Problem]:
-    """Warn where a sheet speaks of more void ballots than can be among its own (T857)."""
-    notes = (grid.texts[code] for code in grid.texts.words if "张" in grid.texts[code])
-    for note in notes if piles and all(_is_whole(pile, election) for pile in piles) else ():
-        text, void = _void_noted(note, piles)
-        if text:
-            if void > (most := sum(map(_perhaps_void, piles))):
-                found = say("表里写着“{text}”，录入的票里至多{count}张无效", text=text, count=most)
-                yield warning("T857", grid.place(), found, _REMEDY)
-            return
+def other_result(grids: Sequence[Grid], piles: Sequence[AnyPile], election: Election) -> Iterator[Problem]:
+    """Warn where what sheets note for each candidate has them in another order, or elects others (T857)."""
+    for contest in election.contests:
+        own = [pile for pile in piles if pile.contest == contest.id]
+        sheets = [grid for grid in grids if "预选" not in grid.sheet] if own else []
+        noted = [one for grid in sheets for one in noted_for_each(grid, contest)]
+        if noted and sum(pile.ballots for pile in own) >= most_ballots(contest, election):
+            yield from islice(_of_the_whole([*noted, *teams_together(noted)], own, contest, election), 1)
+        elif noted:
+            yield from (problem for pile in own for problem in _of_a_team(noted, pile, contest, len(own)))
 
 
-def _void_noted(note: str, piles: Sequence[Pile]) -> tuple[str, int]:
-    """Return the words of a note that tell how many ballots are void, and how many. Far fewer valid ones than there
-    are ballots are those of a page or of a team."""
-    if void := re.search(r"(?<!部分)(?:无效票?|废票)[:：\s]*(\d{1,4})张", note):
-        return void[0], int(void[1])
-    valid, ballots = re.search(r"有效票?[:：\s]*(\d{1,4})张", note), sum(pile.batch.ballots for pile in piles)
-    return (valid[0], ballots - int(valid[1])) if valid and 4 * int(valid[1]) > 3 * ballots else ("", 0)
+def _of_the_whole(
+    noted: Sequence[Noted], piles: Sequence[AnyPile], contest: Contest, election: Election
+) -> Iterator[Problem]:
+    least, most = (
+        [*map(sum, zip(*side, strict=True))] for side in zip(*(approvals(one, contest) for one in piles), strict=True)
+    )
+    for one in noted:
+        if one.kind in WITHHELD:
+            found = _against_the_opposed(one, piles, least, contest, election) if one.kind == "oppose" else None
+        else:
+            found = _against(one.heading, one.texts, (least, most), contest, election)
+        if found:
+            yield warning("T857", one.place, found, REMEDY)
 
 
-def against_cover(cover: Grid, piles: Sequence[Pile], election: Election) -> Iterator[Problem]:
-    """Warn where the cover has a number of void ballots that cannot be, or of people with which others pass (T857).
-
-    Entry workbooks are made before people come: that another number came is nothing in itself.
-    """
-    for pile in (pile for pile in piles if _is_whole(pile, election)):
-        for label, number, where in on_cover(cover, pile.contest, election, ("实到", "有效", "无效")):
-            text, present = f"{label}{number}", election.attendance.present
-            void = number if label == "无效" else pile.batch.ballots - number
-            if label != "实到":
-                if not (least := int(_surely_void(pile).sum())) <= void <= _perhaps_void(pile):
-                    found = say("表里写着“{text}”，录入的票里有{count}张无效", text=text, count=least)
-                    yield warning("T857", where, found, _REMEDY)
-                    break
-            elif present and number != present and election.title:
-                votes = _approvals(pile.batch, pile.contest)[0]
-                if _ahead(votes, pile.contest, number) != _ahead(votes, pile.contest, present):
-                    found = say("这里写实到{noted}名，计票按{present}名，过半数的人不同", noted=number, present=present)
-                    yield warning("T857", where, found, say("对照签了字的清点人数报告单，核对 present"))
+def _against_the_opposed(
+    noted: Noted, piles: Sequence[AnyPile], votes: Sequence[int], contest: Contest, election: Election
+) -> Message | None:
+    """Say where others are elected if each × more or less in a hand count of all ballots is a ○ less or more."""
+    typed = [*map(sum, zip(*(_opposed(pile, contest) for pile in piles), strict=True))]
+    if not (said := noted.figures) or 10 * abs(sum(said) - sum(typed)) > sum(typed):
+        return None
+    present = election.attendance.present or 0
+    other = [got + one - two for got, one, two in zip(votes, typed, said, strict=True)]
+    for at in sorted(passing(votes, contest, present) ^ passing(other, contest, present)):
+        if said[at] != typed[at]:
+            name = contest.candidates[at].name
+            return say("这里{name}不赞成的是{noted}票，录入的是{typed}票", name=name, noted=said[at], typed=typed[at])
+    return None
 
 
-def other_result(grid: Grid, piles: Sequence[AnyPile], election: Election) -> Iterator[Problem]:
-    """Warn where what a sheet notes for each candidate has them in another order, or elects others (T857)."""
-    for pile in piles if "预选" not in grid.sheet else ():
-        contest = election.contest(pile.contest)
-        if pile.ballots < most_ballots(contest, election):
-            yield from _of_a_team(grid, pile, contest, sum(other.contest == pile.contest for other in piles))
-            continue
-        for cell, texts in noted_for_each(grid, contest):
-            if found := _against(folded(grid.text(*cell)), texts, _approvals(pile, contest), contest, election):
-                yield warning("T857", grid.place(*cell), found, _REMEDY)
-                break
+def _opposed(pile: AnyPile, contest: Contest) -> list[int]:
+    if isinstance(pile, Tallied):
+        return [figures.oppose for figures in pile.count.candidates]
+    opposed: list[int] = (pile.marks == Mark.OPPOSE)[:, ~Pile(contest, pile).void].sum(axis=1).tolist()
+    return opposed
 
 
-def _of_a_team(grid: Grid, pile: AnyPile, contest: Contest, piles: int) -> Iterator[Problem]:
+def _of_a_team(noted: Sequence[Noted], pile: AnyPile, contest: Contest, piles: int) -> Iterator[Problem]:
     """Warn where a file of so many `piles` has figures for each that add up like this one's, and none is the same.
 
     Whether that decides a seat nobody can tell from one team.
     """
-    noted = [(cell, texts) for cell, texts in noted_for_each(grid, contest) if all(map(_FIGURE.fullmatch, texts))]
-    least, most = _approvals(pile, contest) if noted else ([], [])
+    least, most = approvals(pile, contest)
     apart = []
-    for cell, texts in noted:
-        votes = [int(text.removesuffix("票")) for text in texts]
-        own = isinstance(pile, Tallied) and grid.place(*cell).rpartition(" › ")[0] in pile.name and votes == least
+    for one in (one for one in noted if one.figures and one.kind not in WITHHELD):
+        votes = one.figures
+        own = isinstance(pile, Tallied) and one.grid.place() in pile.name and votes == least
         if max(votes) <= pile.ballots and 10 * abs(sum(votes) - sum(least)) <= sum(least) and not own:
-            off = [max(low - one, one - high, 0) for one, low, high in zip(votes, least, most, strict=True)]
-            apart.append((max(off), off.index(max(off)), votes, cell))
+            off = [max(low - got, got - high, 0) for got, low, high in zip(votes, least, most, strict=True)]
+            apart.append((max(off), off.index(max(off)), votes, one.place))
     if len(apart) >= piles and (nearest := min(apart))[0]:
-        _, at, votes, cell = nearest
+        _, at, votes, where = nearest
         figures = {"name": contest.candidates[at].name, "noted": votes[at], "typed": least[at]}
-        yield warning("T857", grid.place(*cell), say("这里{name}是{noted}票，录入的是{typed}票", **figures), _REMEDY)
+        yield warning("T857", where, say("这里{name}是{noted}票，录入的是{typed}票", **figures), REMEDY)
 
 
 def _against(
@@ -138,7 +131,7 @@ def _against(
         if not (headed and of_all) and 2 * sum(map(eq, noted, typed)) <= len(names):
             return None
         present = election.attendance.present or 0
-        for at in sorted(_ahead(noted, contest, present) ^ _ahead(typed, contest, present)):
+        for at in sorted(passing(noted, contest, present) ^ passing(typed, contest, present)):
             if noted[at] != typed[at]:
                 return say("这里{name}是{noted}票，录入的是{typed}票", name=names[at], noted=noted[at], typed=least[at])
     return _other_order(noted, bounds, names)
@@ -163,30 +156,21 @@ def _other_elected(
     return None
 
 
-def _ahead(votes: Sequence[int], contest: Contest, present: int) -> set[int]:
+def passing(votes: Sequence[int], contest: Contest, present: int) -> set[int]:
+    """Return the candidates, by index, whom so many votes elect."""
     return ahead(dict(enumerate(votes)), contest.seats, present // 2 + 1)
 
 
-def _approvals(pile: AnyPile, contest: Contest) -> Bounds:
+def approvals(pile: AnyPile, contest: Contest) -> Bounds:
     """Return each candidate's approvals, without and with those that are in doubt."""
     if isinstance(pile, Tallied):
         votes = [figures.approve for figures in pile.count.candidates]
         return votes, votes
     ballots, approved = Pile(contest, pile), pile.marks == Mark.APPROVE
-    perhaps = (approved | (pile.marks >= Mark.ILLEGIBLE))[:, ~_surely_void(ballots)]
+    perhaps = (approved | (pile.marks >= Mark.ILLEGIBLE))[:, ~surely_void(ballots)]
     return approved[:, ~ballots.void].sum(axis=1).tolist(), perhaps.sum(axis=1).tolist()
 
 
-def _is_whole(pile: Pile, election: Election) -> bool:
-    return pile.batch.ballots >= most_ballots(pile.contest, election)
-
-
-def _surely_void(pile: Pile) -> Flags:
+def surely_void(pile: Pile) -> Flags:
+    """Mark the ballots that no ruling on a name makes valid."""
     return np.asarray((pile.batch.void != 0) | ((pile.batch.marks == Mark.APPROVE).sum(axis=0) > pile.contest.seats))
-
-
-def _perhaps_void(pile: Pile) -> int:
-    marks = pile.batch.marks
-    return int(
-        np.count_nonzero(pile.void | (marks >= Mark.ILLEGIBLE).any(axis=0) | (marks != Mark.APPROVE).all(axis=0))
-    )

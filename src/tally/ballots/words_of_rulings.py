@@ -44,7 +44,7 @@ _UPHOLDS = r"是|已?(通过|采纳|确认|签字|执行)|维持(原?裁定|原�
 _UNDECIDED = regex(".*[待未]定|(有?待|尚未|未经).{0,8}(确认|认定|裁定|决定|研究|复核|核实|签字)[。.]?")
 _COUNTED_AS = regex(
     "(?<![不能可应得宜])(?:^|按|作|[视改定记判]为|本?意[思图]?[为是]|(?<!不)应[计算为是]为?)"
-    "(不?赞成|反对|弃权)(?:票?[计算]|处理|票?[。.]?$)"
+    "(不?赞成|不?同意|反对|弃权)(?:票?[计算]|处理|票?[。.]?$)"
 )
 _STANDS = regex(
     r"([○×√])(?:更|较|是)?(?:清[楚晰]|有效|为准|在后|后画)|(?:保留|改[画为成]|[应实本][为是]|重画的?)([○×√])"
@@ -113,7 +113,7 @@ def not_meant(election: Election, rulings: Sequence[Ruling]) -> Iterator[Problem
         reasoned = _COUNTED_AS.findall(one.reason) if one.read_as in MARKS else ()
         if _UNDECIDED.fullmatch(one.by.strip()) or _UNDECIDED.fullmatch(one.reason.strip()):
             found = say("这条裁定写着还没有定，已照它计")
-        elif reasoned and one.read_as not in map(WORDS.get, reasoned):
+        elif reasoned and one.read_as not in (WORDS[word.replace("同意", "赞成")] for word in reasoned):
             found = say("理由写着按“{word}”计，与认定的不同；已照认定的计", word=reasoned[-1])
         elif _voids(one) or _of_another_sign(one, election) or _of_another(one, election):
             found = say("理由写着“{reason}”，与认定的不同；已照认定的计", reason=one.reason[:20])
@@ -130,7 +130,7 @@ def _voids(ruling: Ruling) -> bool:
 
 def _of_another_sign(ruling: Ruling, election: Election) -> bool:
     """Whether the reason says that the sign ruled for was struck out, or that another one stands."""
-    ruled = {ReadAs.APPROVE: Mark.APPROVE, ReadAs.OPPOSE: Mark.OPPOSE}.get(ruling.read_as)
+    ruled = {ReadAs.APPROVE: Mark.APPROVE, ReadAs.OPPOSE: Mark.OPPOSE, ReadAs.ABSTAIN: Mark.ABSTAIN}.get(ruling.read_as)
     reason, means = "".join(map(fold, ruling.reason)), election.method.legend.meanings
     stands = {means.get("".join(sign)) for sign in _STANDS.findall(reason)} - {None}
     struck = {means.get(sign) for sign in _STRUCK.findall(reason)}

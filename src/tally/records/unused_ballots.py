@@ -13,6 +13,7 @@ from functools import cached_property
 from itertools import product
 from pathlib import Path
 
+from tally.ballots.hand_results import other_result
 from tally.ballots.headings import HEADER_WITHIN
 from tally.ballots.layouts.layout import kind_of
 from tally.ballots.other_team import teams_named
@@ -29,6 +30,7 @@ from tally.domain.count import Count
 from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, warning
+from tally.domain.regex import regex
 from tally.folder.election import FILE as ELECTION
 from tally.folder.election import read_election
 from tally.folder.roster import ROSTER
@@ -37,11 +39,14 @@ from tally.records.count_election import count_election
 from tally.records.other_results import Record, elects_others, latest_first, other_people
 from tally.records.store import ENTRIES, FILE, as_typed
 from tally.records.vote_chain import OUT, seen_from
+from tally.sheets.grid import Grid
 from tally.sheets.workbook import open_workbook
 
 # The hall waits, so only what it types by hand is looked into.
 MOST_BALLOTS, MOST_BYTES, MOST_FILES = 4096, 1 << 18, 8
-NO_BALLOTS = frozenset({"T330", "T333", "T353", "T378"})  # how lists of names and printed results are refused
+NO_BALLOTS = frozenset({"T319", "T330", "T333", "T353", "T378"})  # how lists of names and results are refused
+_OF_FIGURES = frozenset({"T319", "T378"})
+_EARLIER = regex("推荐|预选|测评|上[届次]|第.[轮次]投票")  # the same people had other votes there
 _TELLING = 20  # so many ballots in the same order are the same ballots, whatever their 票号
 _RULE = say("要照它计的，写进 rulings.toml")
 _REMEDY = say("是漏计的，和其他录入表一起计票；是更正，改进所计的那一份；用不着的，移出选举目录")
@@ -64,6 +69,7 @@ def unused_ballots(
                 with suppress(Problems, OSError):
                     yield from dict.fromkeys(count.against(path, seen_from(path, folder)))
             yield from dict.fromkeys(count.against_the_parts())
+            yield from count.against_the_hand_counts()
 
 
 def rooms(folder: Path) -> list[Path]:
@@ -105,6 +111,7 @@ class _Count:
     def __init__(self, record: Record, election: Election, files: Sequence[str]) -> None:
         self.record, self.election, self.files = record, election, files
         self._parts: list[tuple[str, PileCount]] = []  # with their files
+        self._figures: list[Grid] = []  # sheets with a number beside each candidate, and no tally sheets
 
     @cached_property
     def counted(self) -> Counted:
@@ -134,6 +141,11 @@ class _Count:
                         others = (other for other in counted if other is not own)
                         yield from self._elects(kept, self._total(kept, (pile, *others)), shown)
 
+    def against_the_hand_counts(self) -> Iterator[Problem]:
+        """Yield what the lists of votes that were met have against the ballots (T857)."""
+        piles = [pile for some in self.counted.batches.values() for pile in some] if self._figures else []
+        return other_result(self._figures, piles, self.election)
+
     def _total(self, kept: Record, piles: Iterable[PileCount]) -> Count:
         return sum((pile.count for pile in piles), Count.zero(kept["id"], len(kept["candidates"])))
 
@@ -144,6 +156,9 @@ class _Count:
         return other_people(kept, names, shown)
 
     def _of_file(self, other: Counted, path: Path, shown: str) -> Iterator[Problem]:
+        if other.refused and not _OF_FIGURES.isdisjoint(one.code for one in other.problems):
+            book = open_workbook(path, shown)
+            self._figures += map(book.grid, book.sheet_names[:MOST_FILES] if not _EARLIER.search(path.stem) else ())
         if other.inputs and other.refused and NO_BALLOTS.isdisjoint(one.code for one in other.problems):
             yield warning("T873", shown, say("这个文件里可能也有选票，没有读入"), _REMEDY)
         elif any(pile.read for piles in other.piles.values() for pile in piles):

@@ -1,0 +1,87 @@
+"""How many ballots people noted as valid and void (手工数的有效票、无效票), where those typed cannot come to that."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+
+import numpy as np
+
+from tally.ballots.hand_results import REMEDY, approvals, passing, surely_void
+from tally.ballots.own_words import most_ballots, on_cover
+from tally.ballots.remarks import Pile
+from tally.domain.election import Election
+from tally.domain.legend import Mark
+from tally.domain.message import say
+from tally.domain.problem import Problem, warning
+from tally.domain.regex import regex
+from tally.sheets.grid import Grid
+
+_VALID, _VOID = r"有效票?[:：\s]*(\d{1,4})张", r"(?<!部分)(?:无效票?|废票)[:：\s]*(\d{1,4})张"
+_LABEL = regex("([有无]效选?票?|废票)(张数|数)?[:：]?")
+_MOST = 20  # labels in a sheet
+
+
+def more_void(grid: Grid, piles: Sequence[Pile], election: Election) -> Iterator[Problem]:
+    """Warn where a sheet speaks of more void ballots than can be among the `piles` of its file (T857). Of one team's
+    it is plainly speaking where its valid and void ballots add up to theirs."""
+    notes = [grid.texts[code] for code in grid.texts.words if "张" in grid.texts[code]] + [*_labelled(grid)]
+    told = [re.search(words, " ".join(notes)) for words in (_VALID, _VOID)] if notes else [None]
+    ballots = sum(int(one[1]) for one in told if one) if all(told) else 0
+    own = piles and all(_is_whole(pile, election) or pile.batch.ballots == ballots for pile in piles)
+    for note in notes if own and not re.search("预选|推荐|上[届次]|第.[轮次]投票", grid.sheet) else ():
+        text, void = _void_noted(note, piles)
+        if text and void > (most := sum(map(_perhaps_void, piles))):
+            found = say("表里写着“{text}”，录入的票里至多{count}张无效", text=text, count=most)
+            yield warning("T857", grid.place(), found, REMEDY)
+            return
+
+
+def _labelled(grid: Grid) -> Iterator[str]:
+    """Yield as words the numbers that stand alone beside 有效票 or 无效票."""
+    labels = grid.told(lambda text: _LABEL.fullmatch(text.strip()))
+    for column, row in np.argwhere(labels[grid.codes])[:_MOST].tolist() if labels.any() else ():
+        number, more = (grid.text(row, column + step).strip() for step in (1, 2))
+        if number.isdecimal() and not more.isdecimal():
+            yield f"{grid.text(row, column).strip()[:2].removesuffix('票')}票{number}张"
+
+
+def _void_noted(note: str, piles: Sequence[Pile]) -> tuple[str, int]:
+    """Return the words of a note that tell how many ballots are void, and how many. Far fewer valid ones than there
+    are ballots are those of a page or of a team."""
+    if void := re.search(_VOID, note):
+        return void[0], int(void[1])
+    valid, ballots = re.search(_VALID, note), sum(pile.batch.ballots for pile in piles)
+    return (valid[0], ballots - int(valid[1])) if valid and 4 * int(valid[1]) > 3 * ballots else ("", 0)
+
+
+def against_cover(cover: Grid, piles: Sequence[Pile], election: Election) -> Iterator[Problem]:
+    """Warn where the cover has a number of void ballots that cannot be, or of people with which others pass (T857).
+
+    Entry workbooks are made before people come: that another number came is nothing in itself.
+    """
+    for pile in (pile for pile in piles if _is_whole(pile, election)):
+        for label, number, where in on_cover(cover, pile.contest, election, ("实到", "有效", "无效")):
+            text, present = f"{label}{number}", election.attendance.present
+            void = number if label == "无效" else pile.batch.ballots - number
+            if label != "实到":
+                if not (least := int(surely_void(pile).sum())) <= void <= _perhaps_void(pile):
+                    found = say("表里写着“{text}”，录入的票里有{count}张无效", text=text, count=least)
+                    yield warning("T857", where, found, REMEDY)
+                    break
+            elif present and number != present and election.title:
+                votes = approvals(pile.batch, pile.contest)[0]
+                if passing(votes, pile.contest, number) != passing(votes, pile.contest, present):
+                    found = say("这里写实到{noted}名，计票按{present}名，过半数的人不同", noted=number, present=present)
+                    yield warning("T857", where, found, say("对照签了字的清点人数报告单，核对 present"))
+
+
+def _is_whole(pile: Pile, election: Election) -> bool:
+    return pile.batch.ballots >= most_ballots(pile.contest, election)
+
+
+def _perhaps_void(pile: Pile) -> int:
+    marks = pile.batch.marks
+    return int(
+        np.count_nonzero(pile.void | (marks >= Mark.ILLEGIBLE).any(axis=0) | (marks != Mark.APPROVE).all(axis=0))
+    )

@@ -114,6 +114,13 @@ def test_hand_counts_beside_one_entry_of_all_ballots(tmp_path: Path, way: str, a
         assert re.findall("T8..", said(folder, "ballots.xlsx")) == (["T857"] if typed is EXCHANGED else [])
 
 
+@pytest.mark.parametrize(("file", "told"), [("流动票箱", ["T873"]), ("民主推荐", [])])
+def test_other_votes_for_the_same_people(tmp_path: Path, file: str, told: list[str]) -> None:
+    a_workbook(tmp_path / "ballots.xlsx", {"党委委员": typed_whole(TEAMS)})
+    a_workbook(tmp_path / f"{file}.xlsx", {"Sheet1": listed((3, 2, 0, 4) if told else added(EXCHANGED))})
+    assert re.findall("T8..", said(tmp_path, "ballots.xlsx")) == told
+
+
 def test_totals_of_those_against_are_no_votes_however_like_them(tmp_path: Path) -> None:
     head, *rows = ballot_rows(["○×"] * 16 + ["×○"] * 14, ("票号", *NAMES[:2]))
     totals = [("赞成", "合计", 16, 14), ("不赞成", "合计", 14, 16)]

@@ -44,9 +44,10 @@ from tally.sheets.workbook import open_workbook
 
 # The hall waits, so only what it types by hand is looked into.
 MOST_BALLOTS, MOST_BYTES, MOST_FILES = 4096, 1 << 18, 8
-NO_BALLOTS = frozenset({"T319", "T330", "T333", "T353", "T378"})  # how lists of names and results are refused
+NO_BALLOTS = frozenset({"T330", "T333", "T353", "T378"})  # how lists of names and printed results are refused
 _OF_FIGURES = frozenset({"T319", "T378"})
 _EARLIER = regex("推荐|预选|测评|上[届次]|第.[轮次]投票")  # the same people had other votes there
+_BY_HAND = regex("唱票|手工|统计|汇总|结果")  # votes alone in a file of another name may be a box that came late
 _TELLING = 20  # so many ballots in the same order are the same ballots, whatever their 票号
 _RULE = say("要照它计的，写进 rulings.toml")
 _REMEDY = say("是漏计的，和其他录入表一起计票；是更正，改进所计的那一份；用不着的，移出选举目录")
@@ -156,10 +157,12 @@ class _Count:
         return other_people(kept, names, shown)
 
     def _of_file(self, other: Counted, path: Path, shown: str) -> Iterator[Problem]:
-        if other.refused and not _OF_FIGURES.isdisjoint(one.code for one in other.problems):
+        codes, earlier = {one.code for one in other.problems}, _EARLIER.search(path.stem)
+        if other.refused and codes & _OF_FIGURES and not earlier:
             book = open_workbook(path, shown)
-            self._figures += map(book.grid, book.sheet_names[:MOST_FILES] if not _EARLIER.search(path.stem) else ())
-        if other.inputs and other.refused and NO_BALLOTS.isdisjoint(one.code for one in other.problems):
+            self._figures += map(book.grid, book.sheet_names[:MOST_FILES])
+        listed = codes & NO_BALLOTS or (codes & _OF_FIGURES and (earlier or _BY_HAND.search(path.stem)))
+        if other.inputs and other.refused and not listed:
             yield warning("T873", shown, say("这个文件里可能也有选票，没有读入"), _REMEDY)
         elif any(pile.read for piles in other.piles.values() for pile in piles):
             for contest in self.record["contests"]:

@@ -140,8 +140,11 @@ def test_x54_w15_who_is_no_member_is_struck_out(plenaries: Path, name: str, winn
     assert ("没有当选委员" in said) is not eligible
 
 
-def test_w15_a_candidate_for_secretary_must_be_a_member(plenaries: Path) -> None:
+@pytest.mark.parametrize("line", ["pool ", "# pool "])
+def test_w15_a_candidate_for_secretary_must_be_a_member(plenaries: Path, line: str) -> None:
     plenary = plenaries / "plenary-committee"
+    settings = plenary / "election.toml"
+    settings.write_text(settings.read_text("utf-8").replace("\npool ", f"\n{line}"), "utf-8")
     a_workbook(
         plenary / "candidates.xlsx",
         {"党委书记": [("姓名",), ("陈大雪",)], "党委副书记": [("姓名",), ("周谷雨",), ("王小满",)]},

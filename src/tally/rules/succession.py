@@ -50,6 +50,8 @@ def succession_problems(
     """
     yield from _same_election(book, previous, mode, unit)
     if stage is Stage.PLENARY and previous.stage is not Stage.PLENARY:
+        for contest in (contest for contest in contests if contest.pool is None):
+            yield from (_no_member(contest, who) for who in contest.candidates if _lost(previous, who))
         return  # another body of electors: `pool_problems` has the rest
     for contest in (contest for contest in contests if contest.candidates):
         earlier = previous.contests.get(contest.id)
@@ -74,16 +76,24 @@ def pool_problems(contest: Contest) -> Iterator[Problem]:
     """Yield T463 for each candidate of a plenary who was not elected to the body (W15)."""
     if contest.members is None:
         return
-    for candidate in contest.candidates:
-        if not _is_member(candidate, contest.members):
-            yield _problem(
-                "T463",
-                contest,
-                "candidates",
-                say("{name}没有当选委员，不能作为{office}候选人", name=candidate.name, office=contest.office),
-                say("{office}从新当选的委员中产生；另提候选人", office=contest.office),
-                "W15",
-            )
+    yield from (_no_member(contest, who) for who in contest.candidates if not _is_member(who, contest.members))
+
+
+def _lost(previous: Previous, candidate: Candidate) -> bool:
+    """Whether somebody stood in the vote before and is elected to no body: so much is known without any `pool`."""
+    votes = previous.contests.values()
+    elsewhere = {normalise(who["name"]).key for body in previous.complete for who in body["elected"]}
+    return (
+        any(vote.key_of(candidate) in vote.printed for vote in votes)
+        and not any(vote.key_of(candidate) in vote.members for vote in votes)
+        and normalise(candidate.name).key not in elsewhere
+    )
+
+
+def _no_member(contest: Contest, candidate: Candidate) -> Problem:
+    found = say("{name}没有当选委员，不能作为{office}候选人", name=candidate.name, office=contest.office)
+    remedy = say("{office}从新当选的委员中产生；另提候选人", office=contest.office)
+    return _problem("T463", contest, "candidates", found, remedy, "W15")
 
 
 def _same_election(book: RuleBook, previous: Previous, mode: str, unit: str) -> Iterator[Problem]:

@@ -73,5 +73,17 @@ def test_an_archive_joined_to_the_originals(tmp_path: Path) -> None:
 
 def test_a_record_without_its_election_says_what_was_verified(tmp_path: Path) -> None:
     counted(a_whole_folder(tmp_path))
+    figures = tally("verify", "--json", cwd=tmp_path).json["figures"]
     (tmp_path / "election.toml").unlink()
-    assert "out/ 外面的文件没有核对" in tally("verify", "out/result.json", cwd=tmp_path).err
+    run = tally("verify", "out/result.json", "--json", cwd=tmp_path)
+    assert (run.status, "out/ 外面的文件没有核对" in run.err) == (0, True)
+    assert run.json["figures"] == figures > 0
+
+
+def test_an_older_journal_does_not_deny_a_correction(tmp_path: Path) -> None:
+    first, journal = counted(a_whole_folder(tmp_path)), tmp_path / "out" / "journal.jsonl"
+    backup = journal.read_bytes()
+    (tmp_path / "rulings.toml").write_text(RULING, "utf-8")
+    signed = counted(tmp_path)
+    journal.write_bytes(backup)
+    assert f"out/replaced/ 里却有 {first}" in tally("verify", signed, cwd=tmp_path).out

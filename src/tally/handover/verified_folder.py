@@ -24,7 +24,7 @@ from tally.records.other_readings import other_settings
 from tally.records.paper_index import papers_of_a_count, said_before
 from tally.records.partial import remark_of
 from tally.records.printed_values import PrintedValue, printed_values, replaced_codes, sealed_as_replaced
-from tally.records.publish import out_folder
+from tally.records.publish import REPLACED, out_folder
 from tally.records.seal import SAMPLE, damaged_manifest, elections_below, files_beside
 from tally.records.store import FILE, parse_record
 from tally.records.unsealed import passed_over
@@ -84,6 +84,8 @@ def _history(out: Path) -> Message:
         return say("工作日志不在了；按封存清单，此前的记录有 {codes}：与公布单的“更正”一栏对照。", codes=codes)
     if codes := tuple(replaced_codes(out)):
         return say("按这个文件夹，此前的记录依次是 {codes}：公布单的“更正”一栏要与此相同。", codes=codes)
+    if codes := tuple(sorted(path.parent.name for path in out.glob(f"{REPLACED}/*/{FILE}"))):
+        return say("工作日志里没有更正，out/replaced/ 里却有 {codes}：与公布单的“更正”一栏对照。", codes=codes)
     return say("按这个文件夹，计票以后没有更正：公布单的“更正”一栏要与此相同。")
 
 

@@ -40,7 +40,9 @@ def later_work(record: Mapping[str, Any], folder: Path, known: Collection[str]) 
         count = _Count(record, folder.resolve())
         for copy in count.copies():
             if files := tuple(seen_from(path, copy) for path in count.changed_in(copy)):
-                found = say("这次选举的另一个目录里，{files} 后来改过；这里的结果没有这些改动", files=files[:3])
+                found = say(
+                    "这次选举的另一个目录里，{files} 是后来保存的；要是改过，这里的结果没有那些改动", files=files[:3]
+                )
                 yield warning("T873", seen_from(copy, folder), found, _REMEDY)
         homes = {(count.folder / file["path"]).resolve().parent for file in count.entries}
         later = (seen_from(path, folder) for path in count.ballots_in({*homes, *rooms(count.folder)}))

@@ -72,11 +72,11 @@ def verify(path: Path, election: Path | None = None) -> Verification:
             return Verification(record, 0, (*problems, *outdated))
         return _by_originals(_verified(record, path, found, problems), path, found)
     with laid_out(record, path.parent, exact=False) as kept:
-        if kept is not None and path.resolve().parent.parent.name != REPLACED:
-            problems.append(
-                info("T606", found.name, say("不在这里：复核的是 counted.zip 里的原件，out/ 外面的文件没有核对"))
-            )
-        return _verified(record, path, found if kept is None else kept / found.name, problems)
+        result = _verified(record, path, found if kept is None else kept / found.name, problems)
+    if kept is None or path.resolve().parent.parent.name == REPLACED:
+        return result
+    alone = info("T697", found.name, say("不在这里：复核的是 counted.zip 里的原件，out/ 外面的文件没有核对"))
+    return replace(result, problems=(*result.problems, alone))
 
 
 def _by_originals(result: Verification, path: Path, election: Path) -> Verification:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from pathlib import Path
 
 import pytest
@@ -48,6 +49,18 @@ def test_decisions_in_a_text_beside_the_ballots(tmp_path: Path, file: str, code:
     (tmp_path / file).write_text("监票人裁定：票号3、5有记号，整票无效。", encoding="utf-8")
     told = said(tmp_path, {"党委委员": ballot_rows(TEN)})
     assert [one for one in ("T885", "T511") if one in told] == ([code] if code else [])
+
+
+def test_rulings_are_named_in_the_order_of_the_pile(tmp_path: Path) -> None:
+    ruled = [("党委委员", number, "", "无效", "罗白云", "撕破") for number in (10, 3, 9)]
+    said(
+        tmp_path,
+        {"党委委员": ballot_rows(TEN), "裁定": [("选票类别", "票号", "列", "认定为", "裁定人", "理由"), *ruled]},
+    )
+    assert "已照3条裁定计：票号3、9—10" in tally("count", "ballots.xlsx", cwd=tmp_path).out
+    tally("report", "--only", "D22", "--format", "txt", cwd=tmp_path)
+    (paper,) = (tmp_path / "out").rglob("*D22*.txt")
+    assert re.findall(r"票号(\d+)：", paper.read_text(encoding="utf-8")) == ["3", "9", "10"]
 
 
 @pytest.mark.parametrize(("last_word", "shown"), [("○", False), ("√", False), ("×", True)])

@@ -24,7 +24,7 @@ from tally.domain.message import NOTHING, say
 from tally.domain.offices import deputy_secretaries
 from tally.domain.percent import rate
 from tally.domain.text_width import text_width
-from tally.records.plain_words import ruling_words
+from tally.records.plain_words import ruling_words, rulings_by_number
 
 INTRODUCTION = {
     "resume": say("简历"),
@@ -285,7 +285,7 @@ def contest_view(contest: Part, record: Part, text: Text) -> ContestView:
             text(say("{name}{votes}票", name=name, votes=people[name]["approve"])) for name in outcome["elected"]
         ),
         closeness=tuple(map(text, closeness(contest, record))),
-        rulings=tuple(text(ruling_words(one)) for one in record.get("rulings", ()) if one["contest"] == contest["id"]),
+        rulings=tuple(text(ruling_words(one)) for one in rulings_by_number(record) if one["contest"] == contest["id"]),
         unruled=text(sentences.unruled(contest, record)),
     )
 

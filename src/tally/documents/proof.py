@@ -18,7 +18,7 @@ from tally.domain.ballot import VOID_REASONS, Batch, Choice, Ruled, WriteIn
 from tally.domain.election import Contest, Election
 from tally.records.atomic import write_atomically
 from tally.records.originals import laid_out
-from tally.records.plain_words import ruling_words
+from tally.records.plain_words import ruling_words, rulings_by_number
 from tally.records.understood import MARK_WORDS, VOID_TEXTS, Piles, at_hand, piles_as_counted
 from tally.records.verify import as_collected, ballot_files
 from tally.sheets.stored_results import false_results
@@ -255,7 +255,7 @@ def _elected(row: int, first: int, kept: Mapping[str, Any], one: Mapping[str, An
 def _rulings(summary: Worksheet, record: Mapping[str, Any]) -> None:
     """Name the rulings that the sheets of ballots hold already."""
     _append(summary, [])
-    rulings = record.get("rulings", ())
+    rulings = rulings_by_number(record)
     _append(summary, [f"裁定{len(rulings)}处，已写到各张票上" if rulings else "没有作过裁定"])
     for ruling in rulings:
         office = next((one["office"] for one in record["contests"] if one["id"] == ruling["contest"]), "")

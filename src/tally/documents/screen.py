@@ -11,6 +11,7 @@ from tally.documents.contest_view import ContestView
 from tally.documents.context import view
 from tally.documents.layout import table
 from tally.domain.message import Message, Translate, say
+from tally.records.plain_words import rulings_by_number
 
 CANDIDATES = (say("序号"), say("候选人"), say("赞成"), say("不赞成"), say("弃权"), say("部分无效"), say("结果"))
 _ONCE = say(
@@ -26,7 +27,7 @@ def result_table(record: Mapping[str, Any], translate: Translate) -> str:
     shown = view(record, translate)
     blocks = [f"{shown.title}\n{shown.attendance}"]
     blocks += [_contest(contest, translate) for contest in shown.contests]
-    if ruled := [str(ruling["ballot"]) for ruling in record.get("rulings", ())]:
+    if ruled := [str(ruling["ballot"]) for ruling in rulings_by_number(record)]:
         numbers = in_short([*dict.fromkeys(ruled)])
         blocks.append(say("已照{count}条裁定计：票号{numbers}", count=len(ruled), numbers=numbers).render(translate))
     blocks.append(say("核验码 {code}　{entry}", code=shown.check_code, entry=shown.entry).render(translate))

@@ -55,6 +55,12 @@ def value_words(value: object) -> Message:
     return VALUES.get(str(value)) or say("{value}", value=value)
 
 
+def rulings_by_number(record: Mapping[str, Any]) -> list[Mapping[str, Any]]:
+    """Return a record's rulings as the ballots lie in their piles; the record has them as texts, 12 before 3."""
+    rulings = record.get("rulings", ())
+    return sorted(rulings, key=lambda one: (one["contest"], one.get("file", ""), len(str(one["ballot"]))))
+
+
 def ruling_words(ruling: Mapping[str, Any]) -> Message:
     """Return a ruling as one sentence: which ballot, what it is read as, who decided it and why."""
     kind, _, name = ruling["read_as"].partition(":")

@@ -42,6 +42,15 @@ def test_two_numbers_give_the_table_of_the_real_count(typed: Path) -> None:
     assert [path.name for path in typed.iterdir()] == ["ballots.xlsx"]
 
 
+@pytest.mark.parametrize(
+    "command", [("count", "--seats", "7"), ("inspect",), ("init", "选举", "--seats", "7", "--from")]
+)
+def test_a_sheet_that_is_not_there_is_answered_with_those_that_are(typed: Path, command: tuple[str, ...]) -> None:
+    run = tally(*command, "ballots.xlsx#党委", cwd=typed)
+    assert (run.status, re.findall(r"T\d{3}", run.out + run.err)) == (1, ["T354"])
+    assert "党委委员、纪委委员" in run.out + run.err
+
+
 def test_more_than_half_of_whom_is_said(tmp_path: Path) -> None:
     """乙二 has 6 of 10: more than half of the ballots, and not of 12 people."""
     a_workbook(tmp_path / "ballots.xlsx", {"党委委员": ballot_rows(("○○○×",) * 6 + ("○×○_",) * 4)})

@@ -231,8 +231,7 @@ def _sheets(
         after = tuple(contest for contest in election.contests if target.sheet is None and is_of(saved, contest))
         return [(names[0], named or after or election.contests)]
     if target.sheet is not None and target.sheet not in names:
-        found = say("没有名为“{sheet}”的工作表", sheet=target.sheet)
-        reading.problems.append(error("T354", shown, found, say("文件里有：{sheets}", sheets=tuple(names))))
+        reading.problems.append(no_such_sheet(shown, target.sheet, names))
         reading.refused.update(contest.id for contest in election.contests)
         return []
     if target.sheet is None and isinstance(workbook, StoredWorkbook) and workbook.apart:
@@ -316,3 +315,9 @@ def _nothing_here(shown: str, names: Sequence[str], election: Election) -> Probl
 
 def _left_out(shown: str, name: str) -> Problem:
     return info("T323", place(shown, name), say("工作表“{sheet}”不是选票，没有读入", sheet=name))
+
+
+def no_such_sheet(file: str, sheet: str, names: Sequence[str]) -> Problem:
+    """Return the problem of a sheet that was asked for and is not among a workbook's `names` (T354)."""
+    found = say("没有名为“{sheet}”的工作表", sheet=sheet)
+    return error("T354", file, found, say("文件里有：{sheets}", sheets=tuple(names)))

@@ -13,7 +13,7 @@ from pathlib import Path
 
 import numpy as np
 
-from tally.ballots.ballot_file import COVER, accompanies, like_ballots, read_ballot_file
+from tally.ballots.ballot_file import COVER, accompanies, like_ballots, no_such_sheet, read_ballot_file
 from tally.ballots.ballot_sheet import setting_of
 from tally.ballots.column_grid import as_grid
 from tally.ballots.exports.profiled import recognised
@@ -108,6 +108,8 @@ def inspect_file(target: SheetPath, election: Election | None = None, opened: Wo
     except Problems as found:
         return FileSeen(shown, problems=found.problems)
     delimited = target.file.suffix.lower() in DELIMITED
+    if target.sheet is not None and not delimited and target.sheet not in workbook.sheet_names:
+        return FileSeen(shown, workbook.sha256, problems=(no_such_sheet(shown, target.sheet, workbook.sheet_names),))
     named = _named(workbook.sheet_names, election) if target.sheet is None and not delimited else frozenset()
     sheets = []
     for name in workbook.sheet_names:

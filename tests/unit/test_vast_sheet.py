@@ -96,6 +96,14 @@ def test_a_reader_that_is_killed_leaves_the_sheet_to_the_other_one(
     assert [one.returncode for one in started] == [1]
 
 
+@pytest.mark.parametrize("kept", [0, 5, 30, -4, -1])
+def test_what_a_reader_wrote_before_it_was_killed_is_no_grid(kept: int, monkeypatch: pytest.MonkeyPatch) -> None:
+    whole = room._through
+    monkeypatch.setattr(room, "_through", lambda process, data: whole(process, data)[:kept])
+    with loading(a_book(ROWS), "Sheet") as loaded:
+        assert loaded.grid("a.xlsx", "Sheet", 3) is None
+
+
 def test_where_no_process_can_be_started_the_sheet_is_loaded_here(
     started: list[subprocess.Popen[bytes]], monkeypatch: pytest.MonkeyPatch
 ) -> None:

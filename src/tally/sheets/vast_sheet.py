@@ -8,6 +8,7 @@ the reader stands where it can be stopped, and where a memory that runs out ends
 from __future__ import annotations
 
 import json
+import os
 import struct
 import subprocess
 import sys
@@ -30,12 +31,12 @@ class Loading:
         self._output = output
 
     def grid(self, file: str, sheet: str, width: int) -> Grid | None:
-        """Return the grid, None when the reader does not show all `width` columns from A on, or gave nothing."""
+        """Return the grid, None when the reader does not show all `width` columns from A on, or was cut off."""
         output = self._output.result()
-        if not output:
+        if len(output) < _HEAD.size:
             return None
         columns, rows, length = _HEAD.unpack_from(output)
-        if columns != width:
+        if columns != width or len(output) != _HEAD.size + length + columns * rows * np.int32().nbytes:
             return None
         codes = np.frombuffer(output, dtype=np.int32, offset=_HEAD.size + length).reshape(columns, rows)
         return trimmed(file, sheet, codes, json.loads(output[_HEAD.size : _HEAD.size + length]))
@@ -56,13 +57,12 @@ def loading(data: bytes, sheet: str) -> Iterator[Loading]:
 
 
 def _through(process: subprocess.Popen[bytes], data: bytes) -> bytes:
-    """Give a process its input, all of which it reads before it writes, and return its output; b"" when it ended."""
+    """Give a process its input, all of which it reads before it writes, and return as much as it wrote."""
     assert process.stdin is not None
     assert process.stdout is not None
     with suppress(BrokenPipeError), process.stdin as given:
         given.write(data)
-    output = process.stdout.read()
-    return b"" if process.wait() else output
+    return process.stdout.read()
 
 
 def main(sheet: str) -> None:
@@ -73,16 +73,15 @@ def main(sheet: str) -> None:
         return
     codes, texts = found
     written = json.dumps(texts, ensure_ascii=False).encode("utf-8")
-    output = sys.stdout.buffer
-    output.write(_HEAD.pack(*codes.shape, len(written)))
-    output.write(written)
-    output.write(np.ascontiguousarray(codes).data)
+    with os.fdopen(sys.stdout.fileno(), "wb") as output:  # closed here: nobody waits while memory is given back
+        output.write(_HEAD.pack(*codes.shape, len(written)))
+        output.write(written)
+        output.write(np.ascontiguousarray(codes).data)
 
 
 def _within_memory() -> None:
     """Take no more than the machine's memory, and be the first to be stopped when it runs out."""
     with suppress(ImportError, ValueError, OSError):
-        import os
         import resource
 
         memory = os.sysconf("SC_PHYS_PAGES") * os.sysconf("SC_PAGE_SIZE")

@@ -14,6 +14,7 @@ from tally.folder.election import FILE as ELECTION
 from tally.handover.counted_books import counted_books
 from tally.handover.election_papers import papers_not_ours
 from tally.handover.free_words import free_words, own_readings
+from tally.handover.prepared_votes import not_as_prepared
 from tally.handover.sealed_ballots import with_ballots_compared
 from tally.handover.uncompared import other_records, uncompared, words_in_the_index
 from tally.records import journal
@@ -21,7 +22,7 @@ from tally.records.after_the_count import corrected_elsewhere, replaced_since
 from tally.records.atomic import SEAL
 from tally.records.later_votes import built_on, followed, not_handed_on, rivals, votes_after, with_votes_before
 from tally.records.other_readings import other_settings
-from tally.records.paper_index import papers_of_a_count, said_before
+from tally.records.paper_index import said_before
 from tally.records.partial import remark_of
 from tally.records.printed_values import PrintedValue, printed_values, replaced_codes, sealed_as_replaced
 from tally.records.publish import REPLACED, out_folder
@@ -58,7 +59,8 @@ def verify_folder(path: Path, election: Path | None) -> Verification:
     apart = say("另一个选举目录，没有核对过，封存也不包括它：里面的文件不是这次的结果")
     strange = (info("T867", name, apart) for name in elections_below(root) if name not in told)
     own = (problem for problem in result.problems if problem.place not in later)
-    return replace(result, problems=(*own, *later.values(), *absent, *strange))
+    unprepared = (problem for name in later for problem in not_as_prepared(root, name))
+    return replace(result, problems=(*own, *later.values(), *unprepared, *absent, *strange))
 
 
 def values_on_papers(result: Verification, path: Path, election: Path | None) -> Iterator[PrintedValue]:
@@ -157,10 +159,7 @@ def _warned_of(result: Verification) -> Iterator[Problem]:
 def _later_vote(root: Path, name: str, *, follows: bool) -> Problem:
     """Say whether a later vote holds (T688), or not (T689; a warning where it `follows` another record)."""
     if not (root / name / OUT / FILE).is_file():
-        found = say("为后来的投票准备的目录，没有计票记录：里面的文件都不是结果")
-        if papers := tuple(papers_of_a_count(root / name / OUT)):
-            found = say("{found}。要注意的有：{places}", found=found, places=papers)
-        return info("T688", name, found)
+        return info("T688", name, say("为后来的投票准备的目录，没有计票记录：里面的文件都不是结果"))
     remedy = say("看是哪一处：tally verify {folder}", folder=(root / name).as_posix())
     try:
         result = _one_vote(root / name / OUT / FILE, None)

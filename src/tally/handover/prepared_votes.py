@@ -1,0 +1,55 @@
+"""What lies in the folder of a vote that is prepared and not counted (还没有计过票的目录).
+
+No seal holds it: it is made and worked in after the vote before it was sealed. So the folder is prepared once more, as
+papers are printed once more, and each file that is not the program's is named.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import suppress
+from pathlib import Path
+
+from tally.documents.next_folder import next_folders
+from tally.domain.message import say
+from tally.domain.problem import Problem, Problems, warning
+from tally.folder.election import FILE as ELECTION
+from tally.folder.previous import read_previous
+from tally.messages import translator
+from tally.records.later_votes import read_handed_on
+from tally.records.next_election import next_elections
+from tally.records.store import FILE
+from tally.records.vote_chain import OUT
+
+
+def not_as_prepared(root: Path, name: str) -> Iterator[Problem]:
+    """Name each file of an uncounted vote's folder that `tally next` does not write so (T688, a warning)."""
+    folder = root / name
+    if (folder / OUT / FILE).is_file():
+        return
+    written = _prepared(folder)
+    ours = {path for path, _ in written}
+    remedy = say("问清是谁放的、改了什么；那次投票的候选人和结果，看它自己签了字的公布单")
+    for path in sorted(folder.rglob("*")):
+        if path.is_dir() and not path.is_symlink() and any(path.iterdir()):
+            continue
+        where = path.relative_to(root).as_posix()
+        if path not in ours or not path.is_file():
+            yield warning("T688", where, say("不是 tally next 写出的文件，也不在封存之内：不能当作结果"), remedy)
+        elif (path, path.read_bytes()) not in written:
+            yield warning("T688", where, say("与 tally next 按现在的记录写出的不同，也不在封存之内"), remedy)
+
+
+def _prepared(folder: Path) -> set[tuple[Path, bytes]]:
+    """Return what the vote round a folder has to be followed by, in either language; nothing where it cannot tell."""
+    before = next((one for one in folder.parents if (one / ELECTION).is_file()), folder.parent)
+    record = before / OUT / FILE
+    with suppress(Problems):
+        election = read_handed_on(before / ELECTION)
+        previous, _ = read_previous(record, before, FILE)
+        following = next_elections(election, previous, None)
+        made = (
+            next_folders(election, previous, record, following, folder.parent, translator(one)) for one in ("zh", "en")
+        )
+        return {(folder.parent / name, content) for files in made for name, content in files.items()}
+    return set()

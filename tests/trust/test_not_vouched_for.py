@@ -1,0 +1,42 @@
+"""What no seal and no typed code vouches for is named, file by file, with what to do next."""
+
+from __future__ import annotations
+
+import shutil
+from pathlib import Path
+
+import pytest
+
+from running import tally
+from trust.frauds import in_cell
+from trust.test_recount import ROOT
+
+pytestmark = pytest.mark.long
+
+REVOTE = "next/revote"
+
+
+@pytest.fixture(scope="module")
+def prepared(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    folder = shutil.copytree(ROOT / "sample_ballots" / "tie", tmp_path_factory.mktemp("prepared") / "tie")
+    for command in ("count ballots.xlsx", "report --only D16 --format html", "seal", "next"):
+        assert tally(*command.split(), cwd=folder).status in (0, 3)
+    return folder
+
+
+@pytest.fixture
+def town(prepared: Path, tmp_path: Path) -> Path:
+    return shutil.copytree(prepared, tmp_path / "town")
+
+
+def warned(folder: Path, *words: str) -> dict[str, str]:
+    run = tally(*(words or ["verify"]), "--json", cwd=folder)
+    return {one["place"]: one["found"] for one in run.findings if one["severity"] != "info"}
+
+
+def test_each_file_put_into_an_uncounted_vote_or_changed_there_is_named(town: Path) -> None:
+    assert warned(town) == warned(town.parent, "verify", "town") == {}
+    (town / REVOTE / "更正").mkdir()
+    (town / REVOTE / "更正/公布单.txt").write_text("丙惊蛰当选", "utf-8")
+    in_cell(f"{REVOTE}/candidates.xlsx", 0, "A2", "丁四")(town)
+    assert warned(town).keys() == {f"{REVOTE}/更正/公布单.txt", f"{REVOTE}/candidates.xlsx"}

@@ -46,6 +46,9 @@ def command(
     from tally.ballots.paths import SUFFIXES
     from tally.before.record import is_consulted
     from tally.handover.verified_folder import values_on_papers, verify_folder
+    from tally.records.printed_values import named
+    from tally.records.publish import out_folder
+    from tally.records.still_to_type import still_to_type
 
     # Papers print a file's name before its hash; the answer names the file.
     words = [word for word in record or () if Path(word).suffix.lower() not in {*SUFFIXES, ".toml"}] or record or []
@@ -55,7 +58,10 @@ def command(
         return
     path, given = find_record(given_path, election)
     result = verify_folder(path, given)
-    unknown = _confirm(console, words, list(values_on_papers(result, path, given))) if words else []
+    typed = named(words, list(values_on_papers(result, path, given))) if words else []
+    unknown = _confirm(console, typed)
+    if not console.as_json and (left := still_to_type(out_folder(path), {one.value for _, one in typed if one})):
+        console.show(left)
     # A folder that does not know a signed code may agree with itself all the same.
     recounted = result.recounted and not any(problem.code == "T861" for problem in unknown)
     _answer(console, result.record["check_code"], result.figures, (*result.problems, *unknown), recounted=recounted)
@@ -73,14 +79,13 @@ def _is_path(word: str) -> bool:
     return Path(word).exists() or word.endswith(".json") or "/" in word or "\\" in word
 
 
-def _confirm(console: Console, words: Sequence[str], values: Sequence[PrintedValue]) -> list[Problem]:
+def _confirm(console: Console, values: Sequence[tuple[str, PrintedValue | None]]) -> list[Problem]:
     """Say of each value typed what it is of; return a problem (T861) for one that is of nothing here."""
     from tally.records.ballot_changes import compared_with_now
-    from tally.records.printed_values import named
     from tally.records.vote_chain import seen_from
 
     problems = []
-    for typed, value in named(words, values):
+    for typed, value in values:
         if value is None:
             found = say("这个文件夹里没有这个码：它不是这份记录、它的文件或封存清单的")
             remedy = say(

@@ -57,3 +57,10 @@ def test_the_journal_is_not_vouched_for_until_its_value_is_typed_from_the_sealin
     assert "现在没有封存" in said(town, paper["check_code"])
     assert tally("seal", cwd=town).status == 0
     assert "还没有与纸对照" in said(town, paper["journal"])
+
+
+@pytest.mark.parametrize("forms", [["html"], ["docx", "html", "txt"]])
+def test_a_sealing_record_that_was_deleted_is_missed(forms: list[str], town: Path) -> None:
+    for form in forms:
+        next(town.glob(f"out/D16-*.{form}")).unlink()
+    assert [*warned(town)] == [*warned(town, "seal", "--check")] == [f"out/D16-*.{form}" for form in forms]

@@ -26,6 +26,7 @@ from tally.records.store import read_record
 NO_BALLOTS = say("封存时核对过，以后没有动过；留存的原件不在了或动过，上面写的更正不能再核对")
 NO_JOURNAL = say("公布单上的更正出自工作日志；封存时的日志不在了，这份文书不能再与记录核对")
 SEALING = "D16"  # printed once more after sealing, with what that came to: before, there is nothing to compare
+SEALING_FORMATS = ("docx", "txt")  # whatever others it is asked for in
 NO_TEMPLATE = say("封存时核对过，以后没有动过；自备模板不是封存时的了，上面的字不能再核对")
 _TEMPLATE = f"{TEMPLATES}/*.docx"
 

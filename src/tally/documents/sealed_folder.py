@@ -14,11 +14,13 @@ from typing import Any
 from tally.documents.own_templates import FOLDER as TEMPLATES
 from tally.documents.proof import FILE as PROOF
 from tally.documents.proof import changed_cells
+from tally.documents.reprint import code_of
+from tally.documents.sealed_earlier import SEALING, SEALING_FORMATS
 from tally.domain.installed import edition
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, Severity, error, warning
 from tally.folder.election import read_election
-from tally.records.paper_index import papers_before, papers_of_a_count
+from tally.records.paper_index import known_papers, papers_before, papers_of_a_count
 from tally.records.publish import RECOUNT, script_problems
 from tally.records.saved_again import SEE_SIGNED
 from tally.records.seal import as_sealed, read_manifest
@@ -38,6 +40,7 @@ def seal_findings(
     """
     count, problems = check_seal(folder, election, public)
     problems += tuple(_late_templates(folder, election.parent, {problem.place for problem in problems}))
+    problems += tuple(_sealing_records_gone(folder, record))
     wrong = {problem.place for problem in papers if problem.code != "T860"}
     printed = (*papers_of_a_count(folder), *papers_before(folder), *EXPORTS)
     fine = {f"{folder.name}/{name}" for name in printed if name not in wrong and (folder / name).is_file()}
@@ -64,6 +67,18 @@ def _late_templates(folder: Path, root: Path, told: Collection[str]) -> Iterator
     for path in sorted((root / TEMPLATES).glob("[DKdk]*.[Dd][Oo][Cc][Xx]")):
         if (name := f"{TEMPLATES}/{path.name}") not in listed and name not in told:
             yield warning("T636", name, say("这个模板不在封存清单里"), say("核对它从哪里来"))
+
+
+def _sealing_records_gone(folder: Path, record: Record) -> Iterator[Problem]:
+    """Name the formats in which sealing wrote its record (D16) and none is left (T636): no manifest can list it."""
+    before = (name for name, noted in known_papers(folder).items() if noted.get("check_code") == record["check_code"])
+    then, now = (
+        {name.rpartition(".")[2] for name in names if code_of(name) == SEALING}
+        for names in (before, papers_of_a_count(folder))
+    )
+    found, remedy = say("封存时打印的封存单不在这里"), say("以签了字的封存单为准；要看它的，从备份取回")
+    for form in sorted({*then, *SEALING_FORMATS} - now):
+        yield warning("T636", f"{folder.name}/{SEALING}-*.{form}", found, remedy)
 
 
 def _prints_otherwise(problem: Problem) -> bool:

@@ -10,6 +10,7 @@ from tally.documents.papers import FORMATS, render_all
 from tally.documents.printed_again import NOT_OURS
 from tally.documents.proof import write_proof
 from tally.documents.reprint import code_of, reprinted
+from tally.documents.sealed_earlier import SEALING_FORMATS
 from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, error, refuse, warning
@@ -99,7 +100,7 @@ def _sealing_record(
     """Write D16 with the hash of the journal's last line, the one paper made after sealing."""
     # It may have been printed before, in any language: with its lines empty, or for a seal that was reopened.
     there = set(folder.glob(f"*{SEALING_RECORD}*"))
-    forms = {"docx", "txt", *formats, *(file.suffix.removeprefix(".") for file in there)}
+    forms = {*SEALING_FORMATS, *formats, *(file.suffix.removeprefix(".") for file in there)}
     wanted = [form for form in FORMATS if form in forms]
     record, extra = read_record(folder / FILE), {"sealed": figures}
     written = []

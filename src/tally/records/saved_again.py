@@ -11,6 +11,7 @@ import json
 import re
 from collections import Counter
 from collections.abc import Container, Iterator, Mapping
+from contextlib import suppress
 from difflib import SequenceMatcher
 from hashlib import sha256
 from pathlib import Path
@@ -26,6 +27,7 @@ from tally.domain.text_file import recoded
 from tally.records.originals import original
 from tally.sheets.appearance import WORKBOOKS, appearance, new_in
 from tally.sheets.beside_cells import FORMULA, told_beside
+from tally.sheets.format_rules import format_rules
 from tally.sheets.known_parts import STYLES
 from tally.sheets.ods_beside import told_in_opendocument
 from tally.sheets.package import BROKEN
@@ -115,7 +117,16 @@ def dressed_since(entry: Mapping[str, Any], now: Path, beside: Path) -> list[str
     with TemporaryDirectory(prefix="tally-") as folder:
         then = Path(folder, now.name)
         then.write_bytes(original(entry["path"], entry["sha256"], beside) or b"")
-        return [*new_in(now, appearance(then)), *(_results_since(then, now) if same_rules(then, now) else ())]
+        results = _results_since(then, now) if same_rules(then, now) else ()
+        return [*new_in(now, appearance(then)), *results, *rules_since(entry, now, beside)]
+
+
+def rules_since(entry: Mapping[str, Any], now: Path, beside: Path) -> list[str]:
+    """Return as traits the conditional formats that an input did not have when it was counted; no manifest has them."""
+    with suppress(*BROKEN, LookupError, ParseError):  # no .xlsx, or no original
+        before = format_rules(original(entry["path"], entry["sha256"], beside) or b"")
+        return [f"condition:{said}" for test, said in format_rules(now.read_bytes()).items() if test not in before]
+    return []
 
 
 def _results_since(then: Path, now: Path) -> Iterator[str]:

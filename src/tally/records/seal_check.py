@@ -16,7 +16,7 @@ from tally.records import journal
 from tally.records.atomic import SEAL
 from tally.records.later_votes import votes_after
 from tally.records.publish import REPLACED
-from tally.records.saved_again import SEE_ORIGINAL, SEE_SIGNED, changed_since, shown_digest
+from tally.records.saved_again import SEE_ORIGINAL, SEE_SIGNED, changed_since, rules_since, shown_digest
 from tally.records.seal import (
     ELECTION,
     RUNS,
@@ -67,7 +67,8 @@ def check_seal(folder: Path, election: Path, public: Path | None = None) -> tupl
             else manifest.get("shown", {}).get(path) == shown_digest(file) != ""
         ):
             see = SEE_ORIGINAL if path in inputs else SEE_SIGNED
-            problems.append(warning("T635", path, say("文件重新保存过，内容没有变化"), see))
+            rules = rules_since(inputs[path], file, folder) if path in inputs else ()
+            problems.append(warning("T635", path, but_for(say("文件重新保存过，内容没有变化"), rules), see))
         elif path in beside and (file.suffix.lower() not in OF_BALLOTS.union(RUNS) or file.stem == STARTER):
             problems.append(warning("T635", path, say("封存以后被改动过；它不是计票用的文件")))
         elif file.parent.parent.name == REPLACED and file.suffix in (".docx", ".xlsx"):

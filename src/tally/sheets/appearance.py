@@ -49,6 +49,7 @@ KINDS: Mapping[str, Message] = {
     "cut": say("格里装不下的字（字数，显示得出多少）"),
     "tight": say("格里装不下的字（字数，显示得出多少）"),
     "rule": say("可能盖住字的条件格式"),
+    "condition": say("改过或新加的条件格式"),
     "heading": say("与表头不同的表格列名"),
     "drawn": say("图形、批注"),
     "picture": say("另一张图片"),

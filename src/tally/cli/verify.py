@@ -12,7 +12,7 @@ import typer
 
 from tally.cli.console import Console, ElectionPath, with_console
 from tally.cli.find_record import find_record
-from tally.domain.message import say
+from tally.domain.message import Message, say
 from tally.domain.problem import Problem, error, errors_among, warning
 
 if TYPE_CHECKING:
@@ -60,11 +60,11 @@ def command(
     result = verify_folder(path, given)
     typed = named(words, list(values_on_papers(result, path, given))) if words else []
     unknown = _confirm(console, typed)
-    if not console.as_json and (left := still_to_type(out_folder(path), {one.value for _, one in typed if one})):
-        console.show(left)
+    left = still_to_type(out_folder(path), {one.value for _, one in typed if one})
     # A folder that does not know a signed code may agree with itself all the same.
     recounted = result.recounted and not any(problem.code == "T861" for problem in unknown)
-    _answer(console, result.record["check_code"], result.figures, (*result.problems, *unknown), recounted=recounted)
+    problems = (*result.problems, *unknown)
+    _answer(console, result.record["check_code"], result.figures, problems, recounted=recounted, left=left)
 
 
 def _is_path(word: str) -> bool:
@@ -133,8 +133,16 @@ def _verify_consulted(path: Path, console: Console) -> None:
     _answer(console, record["check_code"], len(record), verify_consulted(path))
 
 
-def _answer(console: Console, code: str, figures: int, problems: Sequence[Problem], *, recounted: bool = False) -> None:
-    """Say whether a record holds, and where not; exit with 1 when it does not."""
+def _answer(
+    console: Console,
+    code: str,
+    figures: int,
+    problems: Sequence[Problem],
+    *,
+    recounted: bool = False,
+    left: Message | None = None,
+) -> None:
+    """Say whether a record holds, and where not, and what is `left` to type; exit with 1 when it does not."""
     broken = len(errors_among(problems))
     if console.as_json:
         said = [problem.as_json(console.translate) for problem in problems]
@@ -142,6 +150,8 @@ def _answer(console: Console, code: str, figures: int, problems: Sequence[Proble
         console.show_json(answer)
     console.tell(problems, remarks=True)
     if not console.as_json:
+        if left:
+            console.note(left)
         holds = say("相符：{count}项数字和核验码 {code} 与重新计票一致。", count=figures, code=code)
         console.show(say("不符：有{count}处，见上。", count=broken) if broken else holds)
         if broken and recounted:

@@ -17,6 +17,7 @@ from tally.documents.workbooks import keep_text, workbook_bytes
 from tally.domain.ballot import VOID_REASONS, Batch, Choice, Ruled, WriteIn
 from tally.domain.election import Contest, Election
 from tally.records.atomic import write_atomically
+from tally.records.handled import ROW
 from tally.records.originals import laid_out
 from tally.records.plain_words import ruling_words, rulings_by_number
 from tally.records.understood import MARK_WORDS, VOID_TEXTS, Piles, at_hand, piles_as_counted
@@ -59,9 +60,15 @@ def changed_cells(election: Election, record: Mapping[str, Any], folder: Path) -
         content = (folder / FILE).read_bytes()
         found, wanted = shown_cells(content), shown_cells(expected or b"")
         changed = [place for place in {**wanted, **found} if found.get(place) != wanted.get(place)]
-        return changed or list(false_results(content))
+        return list(dict.fromkeys([*changed, *(false_results(content) if all(map(is_filtered, changed)) else ())]))
     except DAMAGED:
         return [FILE]
+
+
+def is_filtered(changed: str) -> bool:
+    """Whether a change is a hidden row of ballots; among figures and rulings nobody has a reason to hide one."""
+    row = ROW.fullmatch(changed)
+    return row is not None and row[1] != SUMMARY
 
 
 def _proof_of(election: Election, record: Mapping[str, Any], folder: Path) -> bytes | None:

@@ -13,13 +13,14 @@ from typing import Any
 
 from tally.documents.own_templates import FOLDER as TEMPLATES
 from tally.documents.proof import FILE as PROOF
-from tally.documents.proof import changed_cells
+from tally.documents.proof import changed_cells, is_filtered
 from tally.documents.reprint import code_of
 from tally.documents.sealed_earlier import SEALING, SEALING_FORMATS
 from tally.domain.installed import edition
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, Severity, error, warning
 from tally.folder.election import read_election
+from tally.records.handled import SHOW_ROWS, but_hidden
 from tally.records.paper_index import known_papers, papers_before, papers_of_a_count
 from tally.records.publish import RECOUNT, script_problems
 from tally.records.saved_again import SEE_SIGNED
@@ -106,7 +107,12 @@ def _proof_looked_at(problem: Problem, record: Record, folder: Path, election: P
     except Problems:  # its ballots were changed too, which is said
         found = say("封存以后保存过或改动过；计票用的文件恢复以后，才能核对它的内容")
         return error("T635", problem.place, found, problem.remedy)
+    same = say("文件重新保存过，内容没有变化")
     if not changed:
-        return warning("T635", problem.place, say("文件重新保存过，内容没有变化"), SEE_SIGNED)
+        return warning("T635", problem.place, same, SEE_SIGNED)
+    if all(map(is_filtered, changed)):
+        remedy = say("{show}；{see}", show=SHOW_ROWS, see=SEE_SIGNED)
+        return warning("T635", problem.place, but_hidden(same, changed), remedy)
+    changed.sort(key=is_filtered)  # else a changed cell would stand behind the hidden rows
     found = say("封存以后改动过{count}处：{cells}", count=len(changed), cells=tuple(changed[:5]))
     return error("T635", problem.place, found, problem.remedy)

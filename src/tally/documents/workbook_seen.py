@@ -32,8 +32,11 @@ def shown_cells(content: bytes) -> dict[str, str]:
     seen = Spreadsheet(content, "", "")
     for sheet in load_workbook(io.BytesIO(content)).worksheets:
         rules = sum(len(one.rules) for one in sheet.conditional_formatting)
-        away = [key for key, part in (*sheet.row_dimensions.items(), *sheet.column_dimensions.items()) if part.hidden]
+        away = [key for key, column in sheet.column_dimensions.items() if column.hidden]
         cells[sheet.title] = f"{sheet.sheet_state} {rules} {away}"
+        cells |= {
+            f"{sheet.title}!{address(key - 1)}": "hidden" for key, row in sheet.row_dimensions.items() if row.hidden
+        }
         for cell in (cell for row in sheet.iter_rows() for cell in row):
             text = "" if cell.value is None else str(cell.value)
             text = one_spelling(text) if cell.data_type == "f" else text

@@ -9,14 +9,15 @@ from collections.abc import Iterable, Mapping
 from pathlib import Path
 from typing import Any
 
-from tally.domain.message import say
+from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, Severity, error, info, warning
 from tally.domain.text_file import as_written, json_as_written
 from tally.records import journal
 from tally.records.atomic import SEAL
+from tally.records.handled import is_handling, with_handling
 from tally.records.later_votes import votes_after
 from tally.records.publish import REPLACED
-from tally.records.saved_again import SEE_ORIGINAL, SEE_SIGNED, changed_since, rules_since, shown_digest
+from tally.records.saved_again import SEE_SIGNED, changed_since, rules_since, shown_digest
 from tally.records.seal import (
     ELECTION,
     RUNS,
@@ -61,14 +62,8 @@ def check_seal(folder: Path, election: Path, public: Path | None = None) -> tupl
             problems.append(error("T635", path, say("封存的文件不在了"), say("从备份取回")))
         elif journal.sha256(file) == sha256:
             continue
-        elif _is_the_same_text(file, sha256) or (
-            not changes
-            if path in inputs and (changes := changed_since(inputs[path], file, folder)) is not None
-            else manifest.get("shown", {}).get(path) == shown_digest(file) != ""
-        ):
-            see = SEE_ORIGINAL if path in inputs else SEE_SIGNED
-            rules = rules_since(inputs[path], file, folder) if path in inputs else ()
-            problems.append(warning("T635", path, but_for(say("文件重新保存过，内容没有变化"), rules), see))
+        elif saved := _saved_again(file, sha256, inputs.get(path), manifest.get("shown", {}).get(path), folder):
+            problems.append(warning("T635", path, *saved))
         elif path in beside and (file.suffix.lower() not in OF_BALLOTS.union(RUNS) or file.stem == STARTER):
             problems.append(warning("T635", path, say("封存以后被改动过；它不是计票用的文件")))
         elif file.parent.parent.name == REPLACED and file.suffix in (".docx", ".xlsx"):
@@ -131,6 +126,22 @@ def check_seal(folder: Path, election: Path, public: Path | None = None) -> tupl
         problems.insert(0, error("T632", SEAL, found, say("向组织方要现在的文件夹，拷到一个空的地方")))
     problems += signature_problems(content, folder / f"{SEAL}{SUFFIX}", public)
     return len(listed), tuple(problems)
+
+
+def _saved_again(
+    file: Path, sha256: str, entry: Mapping[str, Any] | None, shown: object, folder: Path
+) -> tuple[Message, Message] | None:
+    """Say of a sealed file that it was merely saved again, and what to do; None if there is more to it. An input has
+    its `entry` in the record and is compared with its original, another file with what it has `shown`."""
+    same = say("文件重新保存过，内容没有变化")
+    changes = () if _is_the_same_text(file, sha256) else changed_since(entry, file, folder) if entry else None
+    if changes is None and shown == shown_digest(file) != "":
+        changes = ()
+    if entry is None:
+        return (same, SEE_SIGNED) if changes == () else None
+    if not is_handling(entry, changes):
+        return None
+    return with_handling(but_for(same, rules_since(entry, file, folder)), changes or ())
 
 
 def _is_of(line: journal.Line, manifest: str) -> bool:

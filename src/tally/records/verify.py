@@ -29,12 +29,13 @@ from tally.records import journal
 from tally.records.atomic import SEAL
 from tally.records.count_election import count_election
 from tally.records.differences import Difference, differences, is_rounding
+from tally.records.handled import is_handling, with_handling
 from tally.records.originals import FILE as ORIGINALS
 from tally.records.originals import laid_out, original
 from tally.records.partial import remark_of
 from tally.records.plain_words import place_words, value_words
 from tally.records.publish import REPLACED, out_folder
-from tally.records.saved_again import SEE_ORIGINAL, SEE_SIGNED, changed_since, dressed_since, listed, shown_digest
+from tally.records.saved_again import SEE_SIGNED, changed_since, dressed_since, listed, shown_digest
 from tally.records.store import FILE as RECORD
 from tally.records.store import as_typed, changed, leads_out, parse_record
 from tally.records.vote_chain import outdated_problems
@@ -257,10 +258,12 @@ def _shows_as_sealed(entry: Mapping[str, Any], file: Path, beside: Path) -> bool
 
 def _changed_input(record: Mapping[str, Any], entry: Mapping[str, Any], file: Path, beside: Path) -> Problem:
     changes = changed_since(entry, file, beside)
-    if changes == ():
-        kinds = _ballots_by_kind(record, entry, beside) if "ballots" in entry else ()
+    of_ballots = "ballots" in entry and changes is not None
+    kinds = _ballots_by_kind(record, entry, beside, file if changes else None) if of_ballots else ()
+    if is_handling(entry, changes):
         same = say("文件重新保存过，{kinds}", kinds=kinds) if kinds else say("文件重新保存过，内容没有变化")
-        return warning("T860", entry["path"], but_for(same, dressed_since(entry, file, beside)), SEE_ORIGINAL)
+        same = but_for(same, dressed_since(entry, file, beside))
+        return warning("T860", entry["path"], *with_handling(same, changes or ()))
     if original(entry["path"], entry["sha256"], beside) is None:
         if _shows_as_sealed(entry, file, beside):
             return warning("T860", entry["path"], say("文件重新保存过，内容没有变化"), SEE_SIGNED)
@@ -273,7 +276,7 @@ def _changed_input(record: Mapping[str, Any], entry: Mapping[str, Any], file: Pa
     if changes is None:
         return error("T607", entry["path"], say("文件与计票时的不同（SHA-256 不符）"), remedy)
     found = say("计票以后改动过：{changes}", changes=listed(changes))
-    if kinds := _ballots_by_kind(record, entry, beside, file) if "ballots" in entry else ():
+    if kinds:
         found = say("{found}。逐张读下来，{kinds}", found=found, kinds=kinds)
     return error("T607", entry["path"], found, remedy)
 

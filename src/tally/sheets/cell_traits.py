@@ -153,7 +153,8 @@ class _Sheet:
         least: dict[str, float] = {}
         words, cut = set(self.texts.values()), set()
         for at, text in self.texts.items():
-            if text and (share := self._share(at, text)) < 1:
+            hidden = self.rows[at[0]].get("hidden") in ON  # such rows are named as what they are
+            if text and not hidden and (share := self._share(at, text)) < 1:
                 key = f"{self._place(at[1])} ({len(text)})"
                 least[key] = min(share, least.get(key, 1))
                 ends = (text[start:] for start in range(1, len(text)))

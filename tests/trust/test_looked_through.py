@@ -5,12 +5,14 @@ from __future__ import annotations
 import shutil
 from pathlib import Path
 
+import docx
 import openpyxl
 import pytest
 
 from building import NAMES, TEN, a_folder, a_whole_folder
+from office import needs_office, saved_as
 from running import tally
-from trust.frauds import in_cell, in_text
+from trust.frauds import in_cell, in_text, in_word
 
 pytestmark = pytest.mark.long
 
@@ -77,3 +79,38 @@ def test_a_list_that_lost_the_noughts_before_its_numbers(tmp_path: Path) -> None
     answers(town, 0, "保存时去掉了数字前面的0：A2 001→1")
     in_text("ballots.csv", "\n010,", "\n100,")(town)
     answers(town, 1, "ballots.csv")
+
+
+def fill(town: Path, text: str, *, hidden: bool = False) -> None:
+    paper = docx.Document(str(path := next(town.glob("out/D16-*.docx"))))
+    run = next(run for one in paper.paragraphs for run in one.runs if "封存时间" in run.text)
+    run.text = run.text.replace("_" * 16, text, 1)
+    paper.tables[0].cell(1, 5).paragraphs[0].add_run("甲-1")
+    paper.tables[1].cell(1, 2).paragraphs[0].runs[0].font.hidden = hidden or None
+    paper.save(str(path))
+
+
+def test_what_was_typed_into_the_blanks_of_the_sealing_record_is_quoted(town: Path) -> None:
+    fill(town, "11月20日 16时")
+    in_text("out/D16-*.txt", "保管人：____", "保管人：罗白云")(town)
+    answers(town, 0, "党委委员“甲-1”、封存时间“11月20日 16时”", "保管人“罗白云”")
+    in_word("out/D16-*.docx", "document", "有效票", "无效票")(town)
+    answers(town, 1, "T693")
+
+
+@pytest.mark.parametrize(("text", "hidden"), [("丁四当选", False), ("0123456789abcdef", False), ("16时", True)])
+def test_a_blank_is_no_place_for_results_or_hashes(text: str, hidden: bool, town: Path) -> None:
+    fill(town, text, hidden=hidden)
+    answers(town, 1, "D16-选票封存单.docx")
+
+
+@needs_office
+@pytest.mark.parametrize("forged", [False, True])
+def test_a_paper_that_was_saved_as_a_pdf(forged: bool, town: Path, tmp_path: Path) -> None:
+    other = shutil.copytree(town, tmp_path / "other")
+    if forged:
+        in_word("out/D22-*.docx", "document", "甲一", "丁四")(other)
+    saved_as("pdf", town / "out", other / "out/D22-公布单.docx")
+    answers(town, int(forged), "D22-公布单.pdf", "与记录不符" if forged else "字与 D22-公布单.docx 相同")
+    assert tally("seal", "--reopen", "--by", "甲", "--reason", "乙", cwd=town).status == 0
+    assert tally("seal", cwd=town).status == 1  # nobody has seen what it shows

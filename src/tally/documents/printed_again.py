@@ -10,6 +10,7 @@ from unicodedata import normalize
 from xml.etree.ElementTree import ParseError
 
 from tally.documents.exported_again import changed_exports
+from tally.documents.in_use import in_use
 from tally.documents.own_claims import false_claims, picked_out
 from tally.documents.own_looks import unusual_looks
 from tally.documents.own_templates import FOLDER as TEMPLATES
@@ -89,6 +90,8 @@ def changed_papers(
                 words=other_words(folder / name, expected[name]) or say("没有"),
             )
             problems.append(warning("T869", name, found, again))
+        elif alike is Alike.NOT and sealed and (used := in_use(folder / name, expected)):
+            problems.append(used)
         elif alike < Alike.WHOLLY and is_of_another_version(folder / name, alike, extra):
             found = SEALED_BEFORE if code_of(name) != SEALING else CODES_HOLD
             problems.append(warning("T859", name, found, say("与签了字的纸对照")))

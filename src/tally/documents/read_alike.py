@@ -47,7 +47,7 @@ def read_alike(suffix: str, content: bytes, printed: bytes) -> Alike:
                     return Alike.IN_WORDS
                 same = found == wanted
             case ".pdf":
-                return Alike.IN_WORDS if _pages(content) == _pages(printed) else Alike.NOT
+                return Alike.IN_WORDS if pages(content) == pages(printed) else Alike.NOT
             case ".xlsx":
                 from tally.documents.workbook_seen import shown_cells
 
@@ -89,7 +89,7 @@ def _text(suffix: str, content: bytes) -> str:
 
             return "\n".join(shown_cells(content).values())
         case ".pdf":
-            return "\n".join(_pages(content))
+            return "\n".join(pages(content))
         case _:
             return content.decode("utf-8", "replace")
 
@@ -99,7 +99,7 @@ def _rows(content: bytes, encoding: str) -> list[list[str]]:
     return list(csv.reader(content.decode(encoding, "replace").upper().splitlines()))
 
 
-def _pages(content: bytes) -> list[str]:
+def pages(content: bytes) -> list[str]:
     """Return the words of a PDF page by page; raises ValueError or what the library raises for a damaged one."""
     import pypdfium2
 

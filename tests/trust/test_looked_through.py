@@ -114,3 +114,12 @@ def test_a_paper_that_was_saved_as_a_pdf(forged: bool, town: Path, tmp_path: Pat
     answers(town, int(forged), "D22-公布单.pdf", "与记录不符" if forged else "字与 D22-公布单.docx 相同")
     assert tally("seal", "--reopen", "--by", "甲", "--reason", "乙", cwd=town).status == 0
     assert tally("seal", cwd=town).status == 1  # nobody has seen what it shows
+
+
+@pytest.mark.parametrize("into", ["out/counted", "counted"])
+def test_unpacked_originals_are_no_other_election_unless_there_is_more(into: str, town: Path) -> None:
+    shutil.unpack_archive(town / "out/counted.zip", town / into)
+    assert "另一个选举目录" not in tally("verify", cwd=town).err + tally("seal", "--check", cwd=town).err
+    answers(town, 0, "与计票时的原件完全相同")
+    in_cell(f"{into}/ballots.xlsx", 0, "C4", "×")(town)
+    answers(town, 0, "另一个选举目录")

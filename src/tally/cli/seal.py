@@ -86,6 +86,7 @@ def _check(folder: Path, path: Path, public: str | None, console: Console) -> No
     from tally.records.later_votes import with_votes_before
     from tally.records.seal import read_manifest
     from tally.records.store import FILE, read_record
+    from tally.records.unpacked import without_originals
 
     read_manifest(folder)
     record = read_record(folder / FILE)
@@ -95,6 +96,7 @@ def _check(folder: Path, path: Path, public: str | None, console: Console) -> No
     named = {problem.place.removeprefix(f"{folder.name}/") for problem in sealed}
     papers = [problem for problem in papers if problem.code != "T860" or problem.place not in named]
     problems = (*absent, *sealed, *papers, *journal.against(folder, record["check_code"]))
+    problems = tuple(without_originals(problems, record, folder, path.parent))
     broken = len(errors_among(problems))
     if console.as_json:
         found = [problem.as_json(console.translate) for problem in problems]

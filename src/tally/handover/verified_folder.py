@@ -2,10 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from pathlib import Path, PurePath
-from typing import Any
+from pathlib import Path
 
 from tally.documents.sealed_folder import script_findings, seal_findings
 from tally.domain.message import Message, say
@@ -28,6 +27,7 @@ from tally.records.printed_values import PrintedValue, printed_values, replaced_
 from tally.records.publish import REPLACED, out_folder
 from tally.records.seal import SAMPLE, damaged_manifest, elections_below, files_beside
 from tally.records.store import FILE, parse_record
+from tally.records.unpacked import without_originals
 from tally.records.unsealed import passed_over
 from tally.records.verify import Verification, verify
 from tally.records.vote_chain import OUT
@@ -125,22 +125,8 @@ def _one_vote(path: Path, election: Path | None) -> Verification:
         if result.holds:
             problems += (*_warned_of(result), *free_words(result.record), *own_readings(result.record))
             problems += counted_books(result.record, root, folder)
-        problems = [*_without_originals(problems, result.record, out, root)]
+        problems = [*without_originals(problems, result.record, out, root)]
     return replace(result, problems=tuple(problems), recounted=result.holds or result.recounted)
-
-
-def _without_originals(
-    problems: Sequence[Problem], record: Mapping[str, Any], out: Path, root: Path
-) -> Iterator[Problem]:
-    """Say of the originals that a reader has unpacked what they are, in place of calling them strangers."""
-    inputs = {(PurePath(file["path"]).name, file["sha256"]) for file in record["inputs"]}
-    for one in problems:
-        strange = one.code in ("T636", "T867") and one.severity is Severity.WARNING
-        files = [home / one.place for home in (out, root) if (home / one.place).is_file()] if strange else []
-        if files and all((file.name, journal.sha256(file)) in inputs for file in files):
-            yield info("T867", one.place, say("与计票时的原件完全相同（多半是从 counted.zip 解开的）"))
-        else:
-            yield one
 
 
 def _told_apart(papers: Sequence[Problem], out: Path, root: Path) -> Iterator[Problem]:

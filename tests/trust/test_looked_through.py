@@ -12,6 +12,7 @@ import pytest
 from building import NAMES, TEN, a_folder, a_whole_folder
 from office import needs_office, saved_as
 from running import tally
+from tally.records import journal
 from trust.frauds import in_cell, in_text, in_word
 
 pytestmark = pytest.mark.long
@@ -123,3 +124,22 @@ def test_unpacked_originals_are_no_other_election_unless_there_is_more(into: str
     answers(town, 0, "与计票时的原件完全相同")
     in_cell(f"{into}/ballots.xlsx", 0, "C4", "×")(town)
     answers(town, 0, "另一个选举目录")
+
+
+def test_a_reopened_folder_is_called_so_and_knows_the_hash_of_a_workbook_saved_before_sealing(town: Path) -> None:
+    assert tally("seal", "--reopen", "--by", "甲", "--reason", "乙", cwd=town).status == 0
+    assert "封存过，后来启封了" in tally("seal", "--check", cwd=town).err
+    openpyxl.load_workbook(town / "ballots.xlsx").save(town / "ballots.xlsx")
+    assert tally("seal", cwd=town).status == 0
+    run = tally("verify", journal.sha256(town / "ballots.xlsx"), cwd=town)
+    assert (run.status, "ballots.xlsx 封存时的校验值；它与计票时的不同" in run.out) == (0, True)
+    in_cell("ballots.xlsx", 0, "C4", "×")(town)
+    assert "T861" in tally("verify", journal.sha256(town / "ballots.xlsx"), cwd=town).err
+    (town / "out/seal.json").unlink()
+    assert "封存清单却不见了" in tally("seal", "--check", cwd=town).err
+
+
+def test_an_out_folder_alone_is_recounted(town: Path, tmp_path: Path) -> None:
+    shutil.copytree(town / "out", tmp_path / "mailed/out")
+    alone = tally("verify", "out/result.json", "--json", cwd=tmp_path / "mailed").json
+    assert alone["figures"] == tally("verify", "--json", cwd=town).json["figures"] > 0

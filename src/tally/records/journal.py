@@ -15,6 +15,7 @@ import getpass
 import hashlib
 import json
 from collections.abc import Iterable, Mapping, Sequence
+from contextlib import suppress
 from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
@@ -210,9 +211,21 @@ def against(folder: Path, code: str) -> list[Problem]:
     found = errors_among(check(lines, codes=(code,) if knows else ()))
     seals = [line.get("act") for line in lines if line.get("act") in ("sealed", "reopened")]
     if seals[-1:] == ["sealed"] and not (folder / SEAL).is_file():
-        gone = say("日志里写着已经封存、没有启封，封存清单却不见了：没有清单，就看不出哪些文件换过")
-        found.append(error("T632", SEAL, gone, say("向组织方要完整的文件夹，与封存单（D16）对照")))
+        found.append(error("T632", SEAL, *without_a_seal(folder)))
     return found
+
+
+def without_a_seal(folder: Path) -> tuple[Message, Message]:
+    """Say why an out folder has no manifest, as far as its journal tells, and what to do."""
+    with suppress(Problems):
+        match [line.get("act") for line in read(folder) if line.get("act") in ("sealed", "reopened")][-1:]:
+            case ["reopened"]:
+                remedy = say("谁启封、为什么：tally journal；与签了字的封存单对照：tally verify 封存清单的校验值")
+                return say("这次选举封存过，后来启封了，还没有再封存（tally seal）"), remedy
+            case ["sealed"]:
+                gone = say("日志里写着已经封存、没有启封，封存清单却不见了：没有清单，就看不出哪些文件换过")
+                return gone, say("向组织方要完整的文件夹，与封存单（D16）对照")
+    return say("这次选举没有封存"), say("封存：tally seal")
 
 
 def seal_problems(lines: Sequence[Line]) -> list[Problem]:

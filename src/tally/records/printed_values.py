@@ -130,7 +130,7 @@ def printed_values(record: Mapping[str, Any], folder: Path, root: Path) -> Itera
                     what = _before_the_recount(one.what, record) if same else one.what
                     yield PrintedValue(one.value, what, same, besides=look if same else None, kept=path.parent)
     yield from (PrintedValue(code, say("计票记录的核验码"), current=False) for code in counted)  # gone since
-    yield from _of_files_beside(folder, root)
+    yield from _of_files_beside(record, folder, root)
 
 
 def _before_the_recount(what: Message, record: Mapping[str, Any]) -> Message:
@@ -149,13 +149,17 @@ def _originals_then(earlier: Mapping[str, Any], record: Mapping[str, Any]) -> Me
     )
 
 
-def _of_files_beside(folder: Path, root: Path) -> Iterator[PrintedValue]:
-    """Yield the hashes of what was sealed along: the sheet on which two entries were settled carries theirs."""
+def _of_files_beside(record: Mapping[str, Any], folder: Path, root: Path) -> Iterator[PrintedValue]:
+    """Yield the hashes under which the files round an out folder were sealed: the sheet on which two entries were
+    settled carries theirs, and an input may have been saved since it was counted."""
     with suppress(Problems, OSError):
         manifest = json.loads(read_manifest(folder))
-        for file in (file for file in manifest["files"] if file["path"] in manifest.get("beside", ())):
+        counted = {entry["path"] for entry in record["inputs"]}
+        for file in (file for file in manifest["files"] if file["path"] in {*counted, *manifest.get("beside", ())}):
             if (root / file["path"]).is_file() and journal.sha256(root / file["path"]) == file["sha256"]:
-                yield PrintedValue(file["sha256"], say("随同封存、不是计票所用的 {file} 的校验值", file=file["path"]))
+                along = say("随同封存、不是计票所用的 {file} 的校验值", file=file["path"])
+                saved = say("文件 {path} 封存时的校验值；它与计票时的不同，文书上印的是计票时的", path=file["path"])
+                yield PrintedValue(file["sha256"], saved if file["path"] in counted else along)
 
 
 def replaced_codes(folder: Path) -> list[str]:

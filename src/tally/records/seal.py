@@ -265,7 +265,7 @@ def read_manifest(folder: Path, name: str = SEAL) -> bytes:
         if not _is_a_manifest(manifest):
             raise _unreadable(path)
     except FileNotFoundError:
-        raise Problems([error("T636", str(path), say("这次选举没有封存"), say("封存：tally seal"))]) from None
+        raise Problems([error("T636", str(path), *journal.without_a_seal(folder))]) from None
     except (OSError, ValueError, RecursionError):
         raise _unreadable(path) from None
     return content

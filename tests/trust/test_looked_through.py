@@ -143,3 +143,12 @@ def test_an_out_folder_alone_is_recounted(town: Path, tmp_path: Path) -> None:
     shutil.copytree(town / "out", tmp_path / "mailed/out")
     alone = tally("verify", "out/result.json", "--json", cwd=tmp_path / "mailed").json
     assert alone["figures"] == tally("verify", "--json", cwd=town).json["figures"] > 0
+
+
+def test_many_files_are_counted_and_hide_no_lone_one(town: Path) -> None:
+    for name in (*(f"副本/{number:02}.txt" for number in range(40)), "副本2/当选名单.txt"):
+        (town / name).parent.mkdir(exist_ok=True)
+        (town / name).write_text("丁四", "utf-8")
+    answers(town, 0, "副本/02.txt、副本2/当选名单.txt……共41处（每一处：加 --verbose）")
+    assert "副本/39.txt" in tally("verify", "--verbose", cwd=town).err
+    assert "副本/39.txt" in tally("verify", "--json", cwd=town).out

@@ -18,6 +18,7 @@ import typer
 
 from tally.cli import interrupts
 from tally.cli.language import LANGUAGES
+from tally.cli.long_lists import first_of_each_folder, in_all, with_few_files
 from tally.cli.usage import MisuseError
 from tally.domain.failure import failure_problem
 from tally.domain.message import Message, Translate, say
@@ -95,7 +96,7 @@ class Console:
     def tell(self, problems: Iterable[Problem], *, remarks: bool = False) -> None:
         """Say problems on stderr: errors always, warnings unless quiet, remarks if asked for or part of the answer.
 
-        Where they are, every file is named too: a forged one would hide behind five others.
+        Where they are, files are named by the dozen in each folder: a forged one would hide behind five others.
         """
         shown = {
             Severity.ERROR: True,
@@ -104,16 +105,18 @@ class Console:
         }
         for cause in causes(problem for problem in problems if shown[problem.severity]):
             files = remarks and len({problem.place.partition(" › ")[0] for problem in cause.listed}) > 1
-            sys.stderr.write(self._lines(cause, whole=self.verbose or files))
+            sys.stderr.write(self._lines(cause, files=files))
 
-    def _lines(self, cause: Cause, *, whole: bool) -> str:
-        """Return one cause: where it shows, what was found, what to do; if `whole`, every place of it."""
+    def _lines(self, cause: Cause, *, files: bool) -> str:
+        """Return one cause: where it shows, what was found, what to do; more of its places if they are `files`."""
         first, listed = cause.first, cause.listed
-        some = listed if whole or len(listed) <= FEW else listed[:SHOWN]
+        few = first_of_each_folder(listed) if files else listed[:SHOWN]
+        some = listed if self.verbose or len(listed) <= FEW else few
         where, cells = shared_place([problem.place for problem in some])
-        found = [self.text(problem.found) for problem in some]
+        found = [self.text(one.found if self.verbose else with_few_files(one.found)) for one in some]
         rule = f"（{first.rule}）" if first.rule else ""
-        more = self.text(say("……共{count}处", count=cause.cells)) if cause.cells > len(some) else ""
+        end = in_all(cause.cells) if files else say("……共{count}处", count=cause.cells)
+        more = self.text(end) if cause.cells > len(some) else ""
         if len(set(found)) == 1:
             at = (self.translate("、").join(cells) + more) if any(cells) else more
             where, lines = place(where, at), [found[0] + rule]

@@ -150,7 +150,7 @@ def test_the_script_reads_a_record_with_escaped_letters(town: Path) -> None:
 def test_a_lost_journal_undoes_no_correction(town: Path) -> None:
     (town / "out/journal.jsonl").unlink()
     told = said(town, code(town), earlier(town).parent.name) + tally("diff", cwd=town).err
-    assert [words in told for words in ("这是从前的", "没有更正", "没有这个码")] == [True, False, False]
+    assert [words in told for words in ("重新计票以前的码", "没有更正", "没有这个码")] == [True, False, False]
 
 
 def test_the_hash_of_a_lost_manifest_is_known(town: Path) -> None:

@@ -81,4 +81,4 @@ def test_the_code_of_a_later_vote_that_was_corrected_is_called_so(town: Path) ->
     assert tally("seal", "--reopen", "--by", "甲", "--reason", "乙", cwd=later).status == 0
     exchanged_ballots(later)
     assert count_by_hand("ballots.xlsx", cwd=later).status == 0
-    assert "这是从前的码，后来重新计过票：后来的投票（next/revote）里" in said(town, old)
+    assert "这是重新计票以前的码（后来的投票（next/revote）里" in said(town, old)

@@ -97,14 +97,18 @@ def _confirm(console: Console, values: Sequence[tuple[str, PrintedValue | None]]
             remedy = say("看那次改了什么：tally diff；结果没有变的，不必再投票，承接新的记录重新计票、签发文书")
             problems.append(error("T862", typed, found, remedy))
         elif not value.current:
-            found = say("这是从前的码，后来重新计过票：{what}", what=value.what)
+            found = say("这是重新计票以前的码（{what}）", what=value.what)
             if value.kept and (since := compared_with_now(value.kept)):
                 found = say("{found}。与现在的相比，{changes}", found=found, changes=since)
             line = f"tally diff {seen_from(value.kept, Path.cwd())}" if value.kept else "tally diff"
             remedy = say(
                 "签了字的仍然算数，除非后来又签发了新的公布单（D22）：上面写着改了哪张票；逐处列出：{line}", line=line
             )
-            problems.append(error("T862", typed, found, remedy))
+            if value.same_figures:
+                remedy = say("签了字的得票和当选人仍然算数；改动过的文件，这个码不担保，改了什么：{line}", line=line)
+            # A hash is signed for the words of files, and those are others now; the check code, for the result.
+            stands = value.same_figures and value.kept is not None and value.value == value.kept.name
+            problems.append((warning if stands else error)("T862", typed, found, remedy))
         elif files := (*value.changed, *value.added):
             more = say("{changes}等{count}处", changes=files[:_NAMED], count=len(files))
             named_files = more if files[2 * _NAMED :] else files

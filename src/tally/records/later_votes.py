@@ -19,7 +19,7 @@ from tally.records import journal
 from tally.records.atomic import SEAL
 from tally.records.originals import laid_out
 from tally.records.printed_values import replaced_codes
-from tally.records.same_result import counted_alike
+from tally.records.same_result import counted_alike, still_followed
 from tally.records.store import FILE, read_record
 from tally.records.vote_chain import OUT, counted_anew, outdated_problems, seen_from
 
@@ -27,7 +27,7 @@ from tally.records.vote_chain import OUT, counted_anew, outdated_problems, seen_
 def votes_after(root: Path, code: str) -> list[str]:
     """Return the folders of the votes after the record with this check code, by where they lie or what they say."""
     below = sorted(file.parent for file in root.rglob(ELECTION) if file.parent != root)
-    codes = {code, *counted_alike(root / OUT)} if below else {code}
+    codes = {code, *still_followed(root / OUT)} if below else {code}
     first = [root / "next", *(folder for folder in below if not codes.isdisjoint(named_files(folder / ELECTION)))]
     return [folder.relative_to(root).as_posix() for folder in below if any(map(folder.is_relative_to, first))]
 
@@ -42,7 +42,7 @@ def built_on(root: Path, code: str, *, ever: bool = False) -> dict[str, Mapping[
     for name in votes_after(root, code):
         with suppress(Problems):
             records[name] = read_record(root / name / OUT / FILE)
-    before = replaced_codes if ever else counted_alike
+    before = replaced_codes if ever else still_followed
     earlier = {name: [*before(root / name / OUT)] for name in ("", *records) if records}
     found: dict[str, Mapping[str, Any]] = {}
     for _ in records:
@@ -55,7 +55,7 @@ def built_on(root: Path, code: str, *, ever: bool = False) -> dict[str, Mapping[
 def followed(votes: Mapping[str, Mapping[str, Any]], root: Path) -> dict[str, str]:
     """Return by folder the present check code of the record that each of these votes is built on."""
     codes = {name: one["previous"]["check_code"] for name, one in votes.items() if one.get("previous")}
-    now = {old: one["check_code"] for name, one in votes.items() if codes for old in counted_alike(root / name / OUT)}
+    now = {old: one["check_code"] for name, one in votes.items() if codes for old in still_followed(root / name / OUT)}
     return {name: now.get(code, code) for name, code in codes.items()}
 
 
@@ -101,25 +101,36 @@ def with_votes_before(
                 shutil.copytree(root, copy, symlinks=True)
                 for path in outside.difference(absent, again):
                     shutil.copy(root / path, copy / path)
-                same = say("此前的这次投票后来重新计过，选票、得票和当选人都没有变：承接它的这一次仍然算数")
                 found = say("此前那次投票的文件夹没有一起拷来：用的是计票时留存的原件，那次的选票没有复核")
                 remedy = say("要连那次一起复核，向组织方要整个选举目录")
                 said = [warning("T687", path, found, remedy) for path in absent]
-                yield copy / out.resolve().name, copy / ELECTION, said + [info("T688", path, same) for path in again]
+                yield (
+                    copy / out.resolve().name,
+                    copy / ELECTION,
+                    said + [_still_stands(root, *one) for one in again.items()],
+                )
                 return
     yield out, election, []
 
 
-def _counted_again_alike(record: Mapping[str, Any], root: Path) -> list[str]:
-    """Return the records before a vote that were counted anew, if none of them, however far back, has changed."""
+def _still_stands(root: Path, path: str, digest: str) -> Problem:
+    """Say that a vote stands though the one before it was counted anew (T688; a warning if that was corrected)."""
+    if digest in (journal.sha256(kept / FILE) for kept in counted_alike((root / path).parent).values()):
+        return info("T688", path, say("此前的这次投票后来重新计过，选票、得票和当选人都没有变：承接它的这一次仍然算数"))
+    found = say("此前的这次投票后来更正过；没有选满的那种选票和得票没有变，当选人也都没有变：承接它的这一次仍然算数")
+    return warning("T688", path, found, say("这里的文书引用的是更正以前的得票；改了什么，到那次的目录里看：tally diff"))
+
+
+def _counted_again_alike(record: Mapping[str, Any], root: Path) -> dict[str, str]:
+    """Return the records before a vote that were counted anew, with their hashes then, if it still follows each."""
     anew = dict(counted_anew(record, root, set()))
     for path, digest in anew.items():
-        if digest not in (journal.sha256(kept / FILE) for kept in counted_alike(path.parent).values()):
-            return []
+        if digest not in (journal.sha256(kept / FILE) for kept in still_followed(path.parent).values()):
+            return {}
         earlier, there = read_record(path), path.parent.parent
         if outdated_problems(earlier, there) and not _counted_again_alike(earlier, there):
-            return []
-    return [seen_from(path, root) for path in anew]
+            return {}
+    return {seen_from(path, root): digest for path, digest in anew.items()}
 
 
 def read_handed_on(file: Path) -> Election:

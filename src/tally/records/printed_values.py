@@ -7,6 +7,7 @@ import re
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
+from dataclasses import replace
 from hashlib import sha256
 from pathlib import Path
 from typing import Any
@@ -21,7 +22,7 @@ from tally.records import journal, originals, paper_index
 from tally.records.atomic import SEAL
 from tally.records.ballot_changes import files_changed
 from tally.records.publish import PROOF, RECOUNT, REPLACED
-from tally.records.same_result import counted_alike
+from tally.records.same_result import counted_alike, same_figures
 from tally.records.saved_again import SEE_SIGNED, shown_digest
 from tally.records.seal import damaged_manifest, elections_below, files_beside, made_files, read_manifest
 from tally.records.store import FILE, read_record
@@ -49,6 +50,7 @@ class PrintedValue:
     besides: Message | None = None  # what else to hold against the same paper
     kept: Path | None = None  # where the replaced record lies that it is of
     gone: tuple[str, ...] = ()
+    same_figures: bool = False  # of a replaced record with the present ballots, figures and elected
     left_behind: bool = False  # of a later vote that is built on a record which was replaced
 
     def is_meant_by(self, typed: str) -> bool:
@@ -115,8 +117,10 @@ def printed_values(record: Mapping[str, Any], folder: Path, root: Path) -> Itera
             other = json.loads(path.read_bytes())
             if isinstance(other, dict) and "kind" in other and other.get("check_code") == check_code(other):
                 yield PrintedValue(other["check_code"], say("{file} 的核验码", file=path.name))
-    alike = counted_alike(folder) if journal.codes_expected(folder) == (record["check_code"],) else {}
-    yield from _of_earlier_seals(record, folder, {str(noted.get("manifest")) for noted in acts["reopened"]}, alike)
+    present = journal.codes_expected(folder) == (record["check_code"],)
+    alike, standing = (counted_alike(folder), same_figures(folder)) if present else ({}, {})
+    for one in _of_earlier_seals(record, folder, {str(noted.get("manifest")) for noted in acts["reopened"]}, alike):
+        yield replace(one, same_figures=one.kept in standing.values())
     counted = (*replaced_codes(folder), *sealed_as_replaced(folder))
     kept = sorted(folder.glob(f"{REPLACED}/*/{FILE}"))
     for path in sorted(kept, key=lambda path: path.parent not in alike.values()):  # records may share a file
@@ -128,7 +132,8 @@ def printed_values(record: Mapping[str, Any], folder: Path, root: Path) -> Itera
                 look = _originals_then(earlier, record)
                 for one in values:
                     what = _before_the_recount(one.what, record) if same else one.what
-                    yield PrintedValue(one.value, what, same, besides=look if same else None, kept=path.parent)
+                    told = PrintedValue(one.value, what, same, besides=look if same else None, kept=path.parent)
+                    yield replace(told, same_figures=path.parent in standing.values())
     yield from (PrintedValue(code, say("计票记录的核验码"), current=False) for code in counted)  # gone since
     yield from _of_files_beside(record, folder, root)
 

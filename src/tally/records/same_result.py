@@ -1,16 +1,20 @@
 """A recount that changed nothing (重新计票，结果相同): what was signed before it, and voted after it, still stands.
 
-A workbook that was saved again gives the record another check code, and nothing else.
+A workbook that was saved again gives the record another check code, and nothing else. Where files say something new,
+the signed figures may still stand, and so may a later vote; but nothing vouches for those files.
 """
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Container, Iterator, Mapping
 from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
+from tally.domain.kinds import Stage
+from tally.domain.outcome import Status
 from tally.domain.problem import Problems
+from tally.domain.regex import regex
 from tally.records.ballot_changes import ballot_changes
 from tally.records.originals import laid_out
 from tally.records.publish import REPLACED
@@ -18,23 +22,78 @@ from tally.records.saved_again import changed_since
 from tally.records.store import FILE, read_record
 from tally.records.succession import succession
 
+_RECORDED = regex(r'(reason|check_code) *= *"[^"]*"')  # lines of a .toml file
 _OF_THE_BYTES = ("check_code", "inputs", "problems")
 
 
 def counted_alike(out: Path) -> dict[str, Path]:
     """Return by check code the folders of the replaced records that say all that the present one says, of the same
     ballots. Where that cannot be shown, as without the originals, a record is not among them."""
-    found = {}
+    return {
+        kept.name: kept
+        for kept, old, new in _replaced(out)
+        if _said(old) == _said(new) and _same_ballots(old, kept, new, out) and _merely_saved(old, kept, new, out)
+    }
+
+
+def same_figures(out: Path) -> dict[str, Path]:
+    """Return likewise the replaced records with the ballots, figures and elected of the present one, though files were
+    renamed, a second entry came, or a ruling's reason was reworded."""
+    return {
+        kept.name: kept
+        for kept, old, new in _replaced(out)
+        if _figures(old) == _figures(new) and _same_ballots(old, kept, new, out) and _no_notes(old, kept, new, out)
+    }
+
+
+def still_followed(out: Path) -> dict[str, Path]:
+    """Return likewise the replaced records whose later votes stand: those counted alike, and those that left the same
+    seats open by the same ballots, and elected the same people in the contests that were complete."""
+    found = counted_alike(out)
+    for kept, old, new in _replaced(out):
+        done = {one["id"] for one in old["contests"] if one["outcome"]["status"] == Status.COMPLETE}
+        # Who goes on from a preliminary vote is no matter of the elected alone.
+        partly = 0 < len(done) < len(old["contests"]) and old["election"]["stage"] != Stage.PRELIMINARY
+        if partly and _figures(old, done) == _figures(new, done) and _same_ballots(old, kept, new, out, done):
+            found[kept.name] = kept
+    return found
+
+
+def _replaced(out: Path) -> Iterator[tuple[Path, Mapping[str, Any], Mapping[str, Any]]]:
+    """Yield the folder of each record that the journal knows as replaced, that record, and the present one."""
     for code in dict(succession(out)):
         with suppress(Problems):
             kept = out / REPLACED / code
             old, new = read_record(kept / FILE), read_record(out / FILE)
-            if old["check_code"] == code != new["check_code"] and _said(old) == _said(new):
-                changes = ballot_changes(old, kept, new, out)
-                same = changes is not None and not any(contest.ballots for contest in changes)
-                if same and _merely_saved(old, kept, new, out):
-                    found[code] = kept
-    return found
+            if old["check_code"] == code != new["check_code"]:
+                yield kept, old, new
+
+
+def _same_ballots(
+    old: Mapping[str, Any], kept: Path, new: Mapping[str, Any], out: Path, but: Container[str] = ()
+) -> bool:
+    with suppress(Problems):
+        changes = ballot_changes(old, kept, new, out)
+        return changes is not None and not any(one.ballots for one in changes if one.contest not in but)
+    return False
+
+
+def _figures(record: Mapping[str, Any], but: Container[str] = ()) -> tuple[object, ...]:
+    """Return a record without where its ballots were typed and why they were ruled on; of the contests in `but`, only
+    who is elected."""
+    contests = [
+        (one["id"], one["office"], one["outcome"]["status"], {*one["outcome"]["elected"]})
+        if one["id"] in but
+        else _without(one, "piles")
+        for one in record["contests"]
+    ]
+    rulings = [_without(one, "reason", "file") for one in record.get("rulings", ()) if one["contest"] not in but]
+    rest = _without(record, *_OF_THE_BYTES, "contests", "rulings", "entry", "previous", "votes_before")
+    return contests, rulings, _without(record.get("previous") or {}, "check_code"), rest
+
+
+def _without(part: Mapping[str, Any], *keys: str) -> dict[str, Any]:
+    return {key: value for key, value in part.items() if key not in keys}
 
 
 def _merely_saved(old: Mapping[str, Any], kept: Path, new: Mapping[str, Any], out: Path) -> bool:
@@ -45,8 +104,23 @@ def _merely_saved(old: Mapping[str, Any], kept: Path, new: Mapping[str, Any], ou
         return now is not None and all(changed_since(entry, now / entry["path"], kept) == () for entry in others)
 
 
+def _no_notes(old: Mapping[str, Any], kept: Path, new: Mapping[str, Any], out: Path) -> bool:
+    """Whether the files say nothing new but what the record repeats, and so `diff` and the announcement show."""
+    before, digests = {one["path"]: one for one in old["inputs"]}, {one["sha256"] for one in old["inputs"]}
+    with laid_out(new, out) as now:
+        for entry in (one for one in new["inputs"] if one["sha256"] not in digests and one["role"] != "previous"):
+            if then := before.get(entry["path"]):
+                changes = changed_since(then, now / entry["path"], kept) if now else None
+                lines = entry["path"].endswith(".toml")
+                if changes is None or not all(lines and _RECORDED.fullmatch(str(one.new)) for one in changes):
+                    return False
+            elif entry["role"] != "second":
+                return False
+    return True
+
+
 def _said(record: Mapping[str, Any]) -> tuple[object, ...]:
     """Return all of a record that does not follow the bytes of its files; a new warning is a change."""
     files = [{**file, "sha256": ""} for file in record["inputs"]]
     warned = [one for one in record.get("problems", ()) if one["severity"] != "info"]
-    return files, warned, {key: value for key, value in record.items() if key not in _OF_THE_BYTES}
+    return files, warned, _without(record, *_OF_THE_BYTES)

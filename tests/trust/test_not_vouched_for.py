@@ -8,7 +8,6 @@ from pathlib import Path
 import pytest
 
 from running import tally
-from tally.records import journal
 from tally.records.seal import sealing_figures
 from trust.frauds import in_cell
 from trust.test_answers import said
@@ -47,16 +46,16 @@ def test_each_file_put_into_an_uncounted_vote_or_changed_there_is_named(town: Pa
 
 def test_the_journal_is_not_vouched_for_until_its_value_is_typed_from_the_sealing_record(town: Path) -> None:
     paper = sealing_figures(town / "out")
-    for typed in ((), (paper["check_code"],), (journal.read(town / "out")[0]["hash"],)):
+    for typed in ((), (paper["check_code"],)):
         told = said(town, *typed)
         assert "还没有与纸对照：工作日志、封存清单和随同封存的文件。" in told
-        assert ("再打：tally verify 工作日志末行的校验值" in told, paper["journal"][:8] in told) == (True, False)
+        assert ("verify 封存清单的校验值 工作日志末行的校验值" in told, paper["journal"][:8] in told) == (True, False)
     assert "还没有与纸对照：工作日志。" in said(town, paper["check_code"], paper["manifest"])
     assert "还没有与纸对照" not in said(town, paper["journal"][:16])
     assert tally("seal", "--reopen", "--by", "甲", "--reason", "乙", cwd=town).status == 0
     assert "现在没有封存" in said(town, paper["check_code"])
     assert tally("seal", cwd=town).status == 0
-    assert "还没有与纸对照" in said(town, paper["journal"])
+    assert f"只担保到工作日志第{paper['lines']}行" in said(town, paper["journal"])
 
 
 @pytest.mark.parametrize("forms", [["html"], ["docx", "html", "txt"]])

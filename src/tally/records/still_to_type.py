@@ -27,13 +27,26 @@ def still_to_type(out: Path, typed: Collection[str]) -> Message | None:
             return say(
                 "这个文件夹现在没有封存，工作日志和其余文件没有人担保；手里有封存单（D16）的，再打上面的校验值。"
             )
-        # A line's hash holds all lines before it, and the line that seals holds the manifest.
-        if not sealed["lines"] or any(line.get("hash") in typed for line in journal.read(out)[sealed["lines"] - 1 :]):
+        if not sealed["lines"]:
             return None
-        what = say("工作日志") if sealed["manifest"] in typed else say("工作日志、封存清单和随同封存的文件")
+        # A line's hash holds all lines before it, and the line that seals holds the manifest.
+        upto = max((at for at, line in enumerate(journal.read(out), 1) if line.get("hash") in typed), default=0)
+        if upto >= sealed["lines"]:
+            return None
+        if upto:
+            return say(
+                "打的校验值只担保到工作日志第{upto}行，现在的封存记在第{lines}行，还没有与纸对照："
+                "向组织方要最后签的封存单（D16）；那以后改了什么，打手里这张上封存清单的校验值",
+                upto=upto,
+                lines=sealed["lines"],
+            )
+        if sealed["manifest"] in typed:
+            return say(
+                "还没有与纸对照：工作日志。被人整个重做过的，这里看不出；"
+                "请照签了字的封存单（D16）再打：tally verify 工作日志末行的校验值"
+            )
         return say(
-            "还没有与纸对照：{what}。被人整个重做过的，这里看不出；"
-            "请照签了字的封存单（D16）再打：tally verify 工作日志末行的校验值",
-            what=what,
+            "还没有与纸对照：工作日志、封存清单和随同封存的文件。被人整个重做过的，这里看不出；"
+            "请照签了字的封存单（D16）再打：tally verify 封存清单的校验值 工作日志末行的校验值"
         )
     return None

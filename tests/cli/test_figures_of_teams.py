@@ -154,3 +154,71 @@ def test_a_signature_in_two_cells_is_no_ballot(tmp_path: Path) -> None:
         {"党委委员": [*typed_whole(TEAMS), ("以上录入经核对无误",), ("计票人", "罗白云", "监票人", "江月明")]},
     )
     assert "注意 T8" not in said(tmp_path, "ballots.xlsx")
+
+
+@pytest.mark.parametrize("files", [1, 3])
+@pytest.mark.parametrize(
+    ("columns", "told"),
+    [
+        ({"流动票箱": (3, 2, 0, 3)}, True),
+        ({"流动票箱": ("", "", 2, "")}, True),  # as many as oppose there
+        ({"迟到的": (3, 2, 1, 3)}, True),
+        ({"迟到的": (0, 0, 0, 3)}, True),
+        ({"流动票箱": (0, 0, 0, 3)}, True),
+        ({"流动票箱": (0, 0, 0, 0)}, False),
+        ({"其中流动票箱": (3, 2, 1, 1)}, False),
+        ({"固定票箱": (7, 8, 7, 1), "流动票箱": (3, 2, 1, 1)}, False),
+        ({"固定票箱": (10, 10, 8, 2), "流动票箱": ("", "", "", 1)}, True),
+    ],
+)
+def test_a_column_of_figures_beside_a_tally_sheet(
+    tmp_path: Path, columns: dict[str, Sequence[object]], told: bool, files: int
+) -> None:
+    teams = [*TEAMS][:files]
+    for team in teams:
+        rows = figures(TEAMS[team], team=team)
+        if team == "一组":
+            more = [tuple(columns), *zip(*columns.values(), strict=True)]
+            rows[2:] = [(*row, *cells) for row, cells in zip(rows[2:], more, strict=True)]
+        a_workbook(tmp_path / f"{team}.xlsx", {"党委委员": rows})
+    run = tally("count", *(f"{team}.xlsx" for team in teams), cwd=a_folder(tmp_path, present=10 * files))
+    assert ("T885" in run.err, run.status) == (told, 0)
+
+
+@pytest.mark.parametrize(
+    ("rates", "told"),
+    [
+        (("100%", "100%", "80%", "20%"), False),
+        (("90.0%", "90.0%", "66.7%", "53.3%"), False),  # of all teams
+        (("100%", "100%", "20%", "80%"), True),
+        ((1, 1, 0.7, 0.3), True),
+    ],
+)
+def test_the_rates_of_one_team(tmp_path: Path, rates: Sequence[object], told: bool) -> None:
+    for team, votes in TEAMS.items():
+        rows = figures(votes, team=team)
+        if team == "一组":
+            rows[2:] = [(*row, rate) for row, rate in zip(rows[2:], ("得票率", *rates), strict=True)]
+        a_workbook(tmp_path / f"{team}.xlsx", {"党委委员": rows})
+    assert ("T857" in said(tmp_path, *(f"{team}.xlsx" for team in TEAMS))) == told
+
+
+@pytest.mark.parametrize("inside", [False, True])
+@pytest.mark.parametrize(
+    ("title", "votes", "told"),
+    [("复点", (20, 16), False), ("复点", (16, 20), True), ("复点", (5, 6), False), ("纪委委员", (16, 20), False)],
+)
+def test_a_hand_count_of_two_people(tmp_path: Path, title: str, votes: Votes, told: bool, inside: bool) -> None:
+    again = {title: [("姓名", "得票"), *zip(NAMES[2:], votes, strict=True)]}
+    a_workbook(tmp_path / "ballots.xlsx", {"党委委员": typed_whole(TEAMS), **(again if inside else {})})
+    if not inside:
+        a_workbook(tmp_path / "唱票.xlsx", again)
+    assert ("T857" in said(tmp_path, "ballots.xlsx")) == told
+
+
+@pytest.mark.parametrize(("votes", "told"), [((8, 2), False), ((2, 8), True)])
+def test_a_team_counts_two_people_again(tmp_path: Path, votes: Votes, told: bool) -> None:
+    for at, team in enumerate(TEAMS):
+        again = {} if at else {"复点": [("姓名", "得票"), *zip(NAMES[2:], votes, strict=True)]}
+        a_workbook(tmp_path / f"{team}.xlsx", {"党委委员": marked(TEAMS[team], 10 * at + 1), **again})
+    assert ("T857" in said(tmp_path, *(f"{team}.xlsx" for team in TEAMS))) == told

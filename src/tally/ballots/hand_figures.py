@@ -23,6 +23,7 @@ Found = tuple[Cell, list[str]]
 STROKES = {"正": 5, "止": 4, "下": 3, "丅": 2, "丁": 2, "T": 2, "一": 1}  # 画正字
 WITHHELD = ("oppose", "abstain", "unclear")
 ELECTED, UNSAID = "当选", "?"
+VOTES = frozenset({"得票", "得票数", "票数", "总票数"})
 _LINES = 100
 _MOST_WORDS = 5_000  # distinct texts of a sheet that people look through themselves
 _NAME, _HEADING, _SENTENCE = 20, 60, 400  # characters
@@ -31,6 +32,7 @@ _WHOLE = regex(r"\d{1,9}票?")
 _TEAM = regex(
     r"(?!.*[合总小共]计).{1,8}(组|箱|团|点|支部|村|社区)(得票数?|赞成票?)?|(第|组|票?箱)?[\d一二三四五六七八九十]{1,2}[号摞]?"
 )
+_OFFICE = regex("党委委员|纪委|副?书记")
 _SUMS_UP = regex(r"[合总小共]计|得票|票数|率|\d票|当选")
 
 
@@ -96,6 +98,29 @@ def _found(grid: Grid, contest: Contest) -> Iterator[Found]:
         if all(who.key in together or who.key in map(name_key, words) for who in contest.candidates):
             yield from _beside_names(grid, contest)
             yield from _under_names(grid, contest)
+        elif not _of_another_contest([grid.sheet, *words], contest):
+            yield from _beside_some(grid, contest)
+
+
+def _of_another_contest(words: Sequence[str], contest: Contest) -> bool:
+    """Whether a sheet names another office: whoever stands for both has other votes there."""
+    offices = {office for text in words for office in _OFFICE.findall(text)}
+    return any(office not in contest.office for office in offices)
+
+
+def _beside_some(grid: Grid, contest: Contest) -> Iterator[Found]:
+    """Yield the votes of a few candidates, who were counted again because it is close between them."""
+    for head in grid.rows_with(lambda text: text in VOTES or kind_of(text) == "approve", _LINES, digits=False):
+        headings = [*map(folded, grid.row_texts(head)[:_LINES])]
+        for column in (at for at, text in enumerate(headings) if text in VOTES or kind_of(text) == "approve"):
+            votes: dict[str, str] = {}
+            for row in range(head + 1, min(head + _LINES, grid.rows)):
+                if not _WHOLE.fullmatch(figure := grid.text(row, column).strip()):
+                    break
+                votes |= {name_key(text[:_NAME]): f"{figure.rstrip('票')}票" for text in grid.row_texts(row)[:column]}
+            texts = [votes.get(who.key, UNSAID) for who in contest.candidates]
+            if 0 < texts.count(UNSAID) < len(texts):
+                yield (head, column), texts
 
 
 def _beside_names(grid: Grid, contest: Contest) -> Iterator[Found]:

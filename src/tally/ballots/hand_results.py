@@ -14,7 +14,7 @@ from operator import eq
 
 import numpy as np
 
-from tally.ballots.hand_figures import UNSAID, WITHHELD, Noted, noted_for_each, teams_together
+from tally.ballots.hand_figures import UNSAID, VOTES, WITHHELD, Noted, noted_for_each, teams_together
 from tally.ballots.layouts.layout import kind_of
 from tally.ballots.own_words import most_ballots
 from tally.ballots.remarks import Flags, Pile
@@ -28,7 +28,7 @@ from tally.sheets.annotations import is_total
 from tally.sheets.grid import Grid
 
 Bounds = tuple[list[int], list[int]]
-_VOTES = frozenset({"得票", "得票数", "票数", "总票数"})
+_RATE = regex("(得票|赞成|同意)率.{0,3}")
 _FIGURE = regex(r"\d{1,9}票?")
 _SHARE = regex(r"[0-9]{1,3}(\.[0-9]{1,20})?%?")
 REMEDY = say("对照选票，看是手工数错了，还是录错了；已经裁定的，不用改")
@@ -90,17 +90,47 @@ def _of_a_team(noted: Sequence[Noted], pile: AnyPile, contest: Contest, piles: i
     Whether that decides a seat nobody can tell from one team.
     """
     least, most = approvals(pile, contest)
-    apart = []
-    for one in (one for one in noted if one.figures and one.kind not in WITHHELD):
-        votes = one.figures
-        own = isinstance(pile, Tallied) and one.grid.place() in pile.name and votes == least
-        if max(votes) <= pile.ballots and 10 * abs(sum(votes) - sum(least)) <= sum(least) and not own:
-            off = [max(low - got, got - high, 0) for got, low, high in zip(votes, least, most, strict=True)]
-            apart.append((max(off), off.index(max(off)), votes, one.place))
-    if len(apart) >= piles and (nearest := min(apart))[0]:
-        _, at, votes, where = nearest
-        figures = {"name": contest.candidates[at].name, "noted": votes[at], "typed": least[at]}
-        yield warning("T857", where, say("这里{name}是{noted}票，录入的是{typed}票", **figures), REMEDY)
+    valid = pile.count.valid if isinstance(pile, Tallied) else int(np.count_nonzero(~Pile(contest, pile).void))
+    noted = [one for one in noted if one.kind not in WITHHELD]
+    read = [
+        one for one in noted if isinstance(pile, Tallied) and one.grid.place() in pile.name and one.figures == least
+    ]
+    # Each way apart: rates that a formula made of the entry say nothing for a hand count beside them.
+    for readings in (
+        [(one, one.figures) for one in noted if one not in read],
+        [(one, _of_rates(one, valid) or _of_rates(one, pile.ballots)) for one in noted],
+        [(one, _of_some(one.texts, least)) for one in noted if UNSAID in one.texts],
+    ):
+        apart = []
+        for one, votes in readings:
+            typed = sum(low for low, text in zip(least, one.texts, strict=True) if text != UNSAID)
+            if votes and max(votes) <= pile.ballots and 10 * abs(sum(votes) - sum(least)) <= typed:
+                off = [max(low - got, got - high, 0) for got, low, high in zip(votes, least, most, strict=True)]
+                apart.append((max(off), off.index(max(off)), votes, one.place))
+        if len(apart) >= piles and (nearest := min(apart))[0]:
+            _, at, votes, where = nearest
+            figures = {"name": contest.candidates[at].name, "noted": votes[at], "typed": least[at]}
+            yield warning("T857", where, say("这里{name}是{noted}票，录入的是{typed}票", **figures), REMEDY)
+            return
+
+
+def _of_rates(noted: Noted, ballots: int) -> list[int]:
+    """Return the votes among so many ballots that give these rates; none where no whole numbers do, as when the rates
+    are of all teams together."""
+    if not (ballots and _RATE.fullmatch(noted.heading) and all(map(_SHARE.fullmatch, noted.texts))):
+        return []
+    rates = [Decimal(text.removesuffix("%")) for text in noted.texts]
+    whole = 100 if max(rates) > 1 or "%" in noted.texts[0] else 1
+    step = Decimal(10) ** -min(max(len(text.removesuffix("%").partition(".")[2]) for text in noted.texts), 6)
+    votes = [round(rate * ballots / whole) for rate in rates]
+    fit = (2 * abs(rate * ballots - got * whole) <= step * ballots for rate, got in zip(rates, votes, strict=True))
+    return votes if all(fit) else []
+
+
+def _of_some(texts: Sequence[str], typed: Sequence[int]) -> list[int]:
+    """Return the votes noted for some people, and for the others those `typed`."""
+    said = (text.endswith("票") and _FIGURE.fullmatch(text) for text in texts)
+    return [int(one[0][:-1]) if one else low for one, low in zip(said, typed, strict=True)]
 
 
 def _against(
@@ -108,15 +138,13 @@ def _against(
 ) -> Message | None:
     """Say what a column has against the ballots. Votes are known by their heading, or because most of them agree."""
     names, (least, most) = [who.name for who in contest.candidates], bounds
-    if UNSAID in texts:  # figures far from those typed are a team's
-        said = [
-            int(text[:-1]) if text[:-1].isdecimal() and text[-1] == "票" else low
-            for text, low in zip(texts, least, strict=True)
-        ]
-        near = all(10 * abs(one - low) <= low for one, low in zip(said, least, strict=True))
-        return _against("得票", [*map(str, said)], bounds, contest, election) if near else None
+    if UNSAID in texts:  # far fewer votes than were typed are a team's
+        said = _of_some(texts, least)
+        theirs = sum(low for low, text in zip(least, texts, strict=True) if text != UNSAID)
+        of_all = 4 * (sum(least) - sum(said)) < theirs
+        return _against("得票", [*map(str, said)], bounds, contest, election) if of_all else None
     noted = [int(text.removesuffix("票")) for text in texts if _FIGURE.fullmatch(text)]
-    if re.fullmatch("(得票|赞成|同意)率.{0,3}", heading) and all(map(_SHARE.fullmatch, texts)):
+    if _RATE.fullmatch(heading) and all(map(_SHARE.fullmatch, texts)):
         return _other_order([Decimal(text.removesuffix("%")) for text in texts], bounds, names)
     if len(noted) < len(texts):
         elected = ("当选", "是", "√") if re.search("当选|结果|过半", heading) and "候选" not in heading else ("当选",)
@@ -126,7 +154,7 @@ def _against(
     else:
         typed = [min(max(got, low), high) for got, low, high in zip(noted, least, most, strict=True)]
         adds_up = (is_total(heading) or texts[0].endswith("票")) and 10 * abs(sum(noted) - sum(typed)) <= sum(typed)
-        headed = heading in _VOTES or kind_of(heading) == "approve" or adds_up
+        headed = heading in VOTES or kind_of(heading) == "approve" or adds_up
         of_all = 4 * sum(noted) > 3 * sum(typed)  # and not of one team
         if not (headed and of_all) and 2 * sum(map(eq, noted, typed)) <= len(names):
             return None

@@ -29,8 +29,9 @@ _OF_THE_ELECTOR = regex(
     "性别|民族|年龄|学历|支部|单位|部门|[村团组]$|社区|选区|地区|合计|小计|总[数计]|[成对权中选]数|建议|其他意见"
 )
 _BESIDE_VOTES = regex(
-    "[序编]号|名次|排[名序]|[率比%％]|年龄|出生|[组团箱]|[合总共累]计|过半|半数|正字|页|[相之]差|差额"
+    "[序编]号|名次|排[名序]|[率比%％]|年龄|出生|[合总共累]计|过半|半数|正字|页|[相之]差|差额|其中|张数$"
 )
+_OF_A_TEAM = regex("[组团箱]")
 _VOID_AS = ("有记号", "破损", "非本次选票", "无法辨认")  # 超选 is what the template hints itself
 _A_FIGURE = regex(r"(?<![\d.:：/第-])\d{1,6}(?![\d.:：/%％年月日时点名位次页组-])")
 
@@ -94,23 +95,46 @@ def _is_a_mark(text: str) -> bool:
 
 
 def _beside_figures(grid: Grid, *, whole: bool) -> dict[Cell, str]:
-    """Return the unread cells of a tally sheet that give a candidate a figure which is none of those read. A full
-    column beside the `whole` count is held against its result elsewhere (`hand_results`)."""
+    """Return the unread cells of a tally sheet that give a candidate a figure which is none of those read; columns of
+    teams or boxes must add up to the approvals. Full columns that mostly agree with the `whole` count are a recount
+    of it, and held against its result elsewhere (`hand_results`)."""
     blocks = blocks_of(grid)
     found: dict[Cell, str] = {}
     for block in blocks:
         abreast = [other for other in blocks if other.row == block.row]
         read = {column for other in abreast for column in other.columns.values()}
         people = {row: own for row in range(block.row + 1, block.end) if (own := _figures(grid, row, abreast))}
-        for column in range(block.columns["person"], grid.columns):
-            heading = "".join(grid.text(row, column) for row in (block.row - 1, block.row))
-            if column in read or _BESIDE_VOTES.search(heading) or heading.endswith("张数"):
-                continue
-            texts = {row: grid.text(row, column) for row in people if not any(map(is_label, grid.row_texts(row)))}
-            if not (whole and all(map(str.isdecimal, texts.values()))):
-                other = (row for row, text in texts.items() if {*map(int, _A_FIGURE.findall(text))} - people[row])
-                found |= {grid.cell_of(row, column): texts[row] for row in other}
+        rows = [row for row in people if not any(map(is_label, grid.row_texts(row)))]
+        columns = [at for at in range(grid.columns) if at not in read and _may_hold_votes(grid, block.row, at)]
+        teams = [at for at in columns if _OF_A_TEAM.search(_heading(grid, block.row, at))]
+        others = {
+            (at,): [row for row in rows if {*_said(grid, row, [at])} - people[row]]
+            for at in columns
+            if at > block.columns["person"] and at not in teams and any(any(_said(grid, row, [at])) for row in rows)
+        }
+        approvals = {row: sum(_said(grid, row, [other.columns["approve"] for other in abreast])) for row in rows}
+        apart = [row for row in rows if sum(_said(grid, row, teams)) not in (0, approvals[row])]
+        for some, lines in (*others.items(), (teams, apart)):
+            full = all(grid.text(row, at).isdecimal() for row in rows for at in some)
+            alike = sum(sum(_said(grid, row, some)) == approvals[row] for row in rows)
+            if not (whole and full and 2 * alike > len(rows)):
+                cells = ((row, at) for row in lines for at in some if _said(grid, row, [at]))
+                found |= {grid.cell_of(*cell): f"{grid.text(block.row, cell[1])} {grid.text(*cell)}" for cell in cells}
     return found
+
+
+def _heading(grid: Grid, row: int, column: int) -> str:
+    """Return a column's heading; where it has none, what stands above."""
+    return folded(grid.text(row, column)) or folded(grid.text(max(row - 1, 0), column))
+
+
+def _may_hold_votes(grid: Grid, row: int, column: int) -> bool:
+    heading = _heading(grid, row, column)
+    return heading not in BOOKKEEPING and not _BESIDE_VOTES.search(heading)
+
+
+def _said(grid: Grid, row: int, columns: Sequence[int]) -> list[int]:
+    return [int(figure) for column in columns for figure in _A_FIGURE.findall(grid.text(row, column))]
 
 
 def _figures(grid: Grid, row: int, blocks: Sequence[Block]) -> set[int]:

@@ -13,6 +13,7 @@ from functools import cached_property
 from itertools import product
 from pathlib import Path
 
+from tally.ballots.hand_figures import may_sum_up
 from tally.ballots.hand_results import other_result
 from tally.ballots.headings import HEADER_WITHIN
 from tally.ballots.layouts.layout import kind_of
@@ -158,9 +159,10 @@ class _Count:
 
     def _of_file(self, other: Counted, path: Path, shown: str) -> Iterator[Problem]:
         codes, earlier = {one.code for one in other.problems}, _EARLIER.search(path.stem)
-        if other.refused and codes & _OF_FIGURES and not earlier:
+        if other.refused and codes & (_OF_FIGURES | NO_BALLOTS) and not earlier:
             book = open_workbook(path, shown)
-            self._figures += map(book.grid, book.sheet_names[:MOST_FILES])
+            grids = map(book.grid, book.sheet_names[:MOST_FILES])
+            self._figures += (grid for grid in grids if codes & _OF_FIGURES or may_sum_up(grid))
         listed = codes & NO_BALLOTS or (codes & _OF_FIGURES and (earlier or _BY_HAND.search(path.stem)))
         if other.inputs and other.refused and not listed:
             yield warning("T873", shown, say("这个文件里可能也有选票，没有读入"), _REMEDY)

@@ -34,7 +34,9 @@ def leave(
     from tally.records.second_thoughts import second_thoughts
 
     thoughts = [*second_thoughts(canvass, record), *other_folders(canvass.election, record, places)]
-    thoughts += (one for one in notes_beside(record, canvass.election.folder) if one.code != "T279")  # the list said it
+    notes = [one for one in notes_beside(record, canvass.election.folder) if one.code != "T279"]  # the list said it
+    quoted = {note.place for note in notes}
+    thoughts = [*(one for one in thoughts if one.code != "T889" or one.place not in quoted), *notes]
     written, remarks = publish(record, folder, canvass.election, ballots, asked=bool(thoughts))
     if console.as_json:
         from tally.domain.check_code import canonical

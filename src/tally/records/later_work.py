@@ -22,10 +22,11 @@ from tally.domain.problem import Problem, Problems, warning
 from tally.folder.election import FILE as ELECTION
 from tally.folder.election import read_election
 from tally.records import journal
+from tally.records.lying_about import rooms
 from tally.records.no_entry import is_no_entry
 from tally.records.saved_again import changed_since
 from tally.records.store import ENTRIES, FILE
-from tally.records.unused_ballots import MOST_BYTES, MOST_FILES, NO_BALLOTS, rooms
+from tally.records.unused_ballots import MOST_BYTES, MOST_FILES, NO_BALLOTS
 from tally.records.vote_chain import OUT, seen_from
 from tally.sheets.paths import SheetPath
 

@@ -16,6 +16,7 @@ from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.folder.candidate_notes import puts_in_doubt
 from tally.folder.roster import ROSTER
+from tally.records.lying_about import unread_texts
 from tally.records.other_readings import other_readings, withheld_approvals
 from tally.records.superseded import superseded
 from tally.records.unfinished_settings import unfinished_settings, without_effect
@@ -61,6 +62,8 @@ def not_counted(election: Election, record: Mapping[str, Any], told: Sequence[st
     Of the last, `record` has only `inputs`, `entry` and `rulings`. Of some files people are `told` otherwise.
     """
     problems = superseded(record, election.folder, election, told)
+    known = (*told, *(file["path"] for file in record["inputs"]), *(one.place.partition(" › ")[0] for one in problems))
+    problems += unread_texts(election, known)
     if election.previous:
         from tally.records.after_the_count import changed_before
 

@@ -13,6 +13,7 @@ from pathlib import Path
 from typing import Any
 
 from tally.ballots.paths import still_open
+from tally.ballots.rulings import SHEETS
 from tally.ballots.unread_files import unread_ballots, unread_rulings
 from tally.ballots.versions import later_versions, other_versions
 from tally.domain.election import Election
@@ -20,6 +21,7 @@ from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, warning
 from tally.folder.roster import ROSTER
 from tally.records import journal
+from tally.records.lying_about import put_by_people
 from tally.records.typed_since import renumbered_rulings, typed_since
 from tally.records.unused_ballots import unused_ballots
 from tally.records.vote_chain import seen_from
@@ -78,6 +80,7 @@ def _holds_more(folder: Path, known: set[str]) -> bool:
             bool(others)
             or any("/" in name for name in known)
             or any((folder / "out" / name).exists() for name in (*known, "rulings.toml"))
+            or bool(put_by_people(folder, [folder / "out"], SHEETS))
         )
     except OSError:
         return True

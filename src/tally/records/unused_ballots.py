@@ -20,7 +20,7 @@ from tally.ballots.layouts.layout import kind_of
 from tally.ballots.other_team import teams_named
 from tally.ballots.paths import SUFFIXES
 from tally.ballots.remarks import Pile, notes_aside
-from tally.ballots.rulings import holds_rulings
+from tally.ballots.rulings import SHEETS, holds_rulings
 from tally.ballots.set_apart import beside_numbers
 from tally.counting.canvass import ranked_people
 from tally.counting.decide import decide
@@ -37,8 +37,9 @@ from tally.folder.election import read_election
 from tally.folder.roster import ROSTER
 from tally.records import journal
 from tally.records.count_election import count_election
+from tally.records.lying_about import put_by_people, rooms
 from tally.records.other_results import Record, elects_others, latest_first, other_people
-from tally.records.store import ENTRIES, FILE, as_typed
+from tally.records.store import as_typed
 from tally.records.vote_chain import OUT, seen_from
 from tally.sheets.grid import Grid
 from tally.sheets.workbook import open_workbook
@@ -74,12 +75,6 @@ def unused_ballots(
             yield from count.against_the_hand_counts()
 
 
-def rooms(folder: Path) -> list[Path]:
-    """Return a folder and those in it that are neither the program's nor another election's."""
-    inner = (path for path in folder.glob("[!.]*/") if path.name not in (OUT, ENTRIES))
-    return [folder, *(path for path in inner if not any((path / name).exists() for name in (ELECTION, FILE)))]
-
-
 def _as_counted(record: Record, folder: Path) -> Election:
     from tally.records.verify import as_collected
 
@@ -93,15 +88,14 @@ def _beside(record: Record, folder: Path, known: Collection[str]) -> list[Path]:
     read = {file["sha256"] for file in record["inputs"]}
     with suppress(OSError):
         homes = {*rooms(folder), *((folder / file).parent for file in files if ".." not in file)}
-        found = {path for home in homes for path in home.glob("[!~.]*") if path.suffix.lower() in SUFFIXES} - own
+        found = put_by_people(folder, homes - {folder / OUT}, SUFFIXES) | put_by_people(folder, [folder / OUT], SHEETS)
+        found -= own
         if found and record["entry"] == "double":  # what two typists agreed on is the last word on all before it
             agreed = min((folder / file).stat().st_mtime for file in files)
             found = {path for path in found if path.stat().st_mtime > agreed}
         with suppress(Problems, KeyError, AttributeError, TypeError):  # no journal, or not as it was written
             lines = journal.read(folder / OUT) if found else ()
             read.update(*(line["inputs"].values() for line in lines if line.get("act") == "loaded"))
-            for made in (line["details"] for line in lines if line.get("act") in ("reported", "exported")):
-                found -= {folder / made.get("folder", OUT) / name for name in made.get("papers", made.get("files", ()))}
         small = (path for path in latest_first(found) if path.stat().st_size <= MOST_BYTES)
         return [path for path in small if journal.sha256(path) not in read]
     return []
@@ -159,7 +153,7 @@ class _Count:
 
     def _of_file(self, other: Counted, path: Path, shown: str) -> Iterator[Problem]:
         codes, earlier = {one.code for one in other.problems}, _EARLIER.search(path.stem)
-        if other.refused and codes & (_OF_FIGURES | NO_BALLOTS) and not earlier:
+        if other.refused and not earlier and (codes & _OF_FIGURES or (codes & NO_BALLOTS and path.suffix in SHEETS)):
             book = open_workbook(path, shown)
             grids = map(book.grid, book.sheet_names[:MOST_FILES])
             self._figures += (grid for grid in grids if codes & _OF_FIGURES or may_sum_up(grid))

@@ -1,0 +1,57 @@
+"""Whether a text or a Word document beside the ballots (计票记录、唱票结果) may be meant to bear on the count.
+
+Its figures are never read. The usual papers of a meeting name candidates anyway, and are told by their names.
+"""
+
+from __future__ import annotations
+
+import re
+from contextlib import suppress
+from pathlib import Path
+
+from tally.ballots.ballot_file import read_ballot_file
+from tally.ballots.remarks import speaks_of_ballots
+from tally.domain.election import Election
+from tally.domain.kinds import Stage
+from tally.domain.problem import Problems
+from tally.domain.regex import regex
+from tally.sheets.package import Archive
+from tally.sheets.paths import SheetPath
+
+_MOST_BYTES, _MOST_LETTERS = 1 << 24, 1 << 18
+_OTHER_PAPERS = regex(
+    "[议日流]程|名[册单]|签到|主持|办法|须知|座[位次]|简[历介]|分工|讲话|致辞|请示|批复|通知|工作报告|票样|样[票张]"
+)
+_EARLIER = regex("推荐|预选|测评|上[届次]")  # the same people had other votes there
+
+
+def concerns_the_count(path: Path, election: Election) -> bool:
+    """Whether a file corrects single ballots or names a candidate; one of the usual papers, with votes behind."""
+    text = re.sub(r"[^\S\n]", "", text_of(path))
+    names = "|".join(re.escape("".join(who.name.split())) for one in election.contests for who in one.candidates)
+    if _EARLIER.search(path.stem) and election.stage is Stage.FORMAL:
+        return False
+    named = rf"({names})\D{{0,8}}\d+票" if _OTHER_PAPERS.search(path.stem) else names
+    if not (names and re.search(named, text)):
+        return any("票" in line and speaks_of_ballots(line[:200]) for line in text.splitlines())
+    # An entry saved as text is held against the count like any other.
+    return path.suffix.lower() != ".txt" or not read_ballot_file(election, SheetPath(path), entry=True).piles
+
+
+def text_of(path: Path) -> str:
+    """Return the words of a file, a line for each paragraph; none of one that cannot be read."""
+    with suppress(OSError, Problems):
+        content = path.read_bytes() if path.stat().st_size <= _MOST_BYTES else b""
+        if content.startswith(b"PK"):
+            part = "content.xml" if path.suffix.lower() == ".odt" else "word/document.xml"
+            xml = Archive(content, path.name).small(part).decode("utf-8", "ignore")
+            return re.sub("<[^<>]*>", "", re.sub("</(w|text):p>", "\n", xml))[:_MOST_LETTERS]
+        for encoding in (
+            ("utf-8-sig", "gb18030") if path.suffix.lower() in (".txt", ".md") and b"\0" not in content else ()
+        ):
+            with suppress(UnicodeError):
+                return content.decode(encoding)[:_MOST_LETTERS]
+        # The older Word formats keep Chinese as Notepad's "Unicode" does.
+        words = content.decode("utf-16" if content.startswith(b"\xfe\xff") else "utf-16-le", "ignore")
+        return words.replace("\r", "\n")[:_MOST_LETTERS]
+    return ""

@@ -1,0 +1,69 @@
+"""What people have put into an election's folder (目录里别的文件), as against what the program wrote there.
+
+Texts among it are read by no count. Nobody can tell what they mean, so it is only said that they are there.
+"""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Collection, Container, Iterator
+from contextlib import suppress
+from pathlib import Path
+
+from tally.domain.election import Election
+from tally.domain.message import say
+from tally.domain.problem import Problem, Problems, warning
+from tally.folder.election import FILE as ELECTION
+from tally.records import journal
+from tally.records.paper_index import is_a_paper, known_papers
+from tally.records.store import ENTRIES, FILE
+from tally.records.vote_chain import OUT, seen_from
+
+TEXTS = frozenset({".txt", ".md", ".docx", ".doc", ".wps", ".odt"})
+_OF_THE_PROGRAM = ("README.md", *(f"{OUT}/{name}" for name in ("ballots.csv", "proof.xlsx", "season.xlsx")))
+_MOST_ROOMS, _MOST_TEXTS = 64, 32  # the folder may be somebody's desktop, and the hall waits
+
+
+def rooms(folder: Path) -> list[Path]:
+    """Return a folder and those below it, the nearest first, that are neither the program's nor another election's."""
+    found = [folder]
+    for room in found:
+        for path in _within(room, folders=True) if room == folder or len(found) < _MOST_ROOMS else ():
+            with suppress(OSError):
+                if path.name not in (OUT, ENTRIES) and not any((path / name).exists() for name in (ELECTION, FILE)):
+                    found.append(path)
+    return found
+
+
+def put_by_people(folder: Path, homes: Collection[Path], suffixes: Container[str]) -> set[Path]:
+    """Return the files of some kinds in `homes` that the program did not write."""
+    own = {folder / name for name in _OF_THE_PROGRAM}
+    files = (path for home in homes for path in _within(home) if path.suffix.lower() in suffixes and path not in own)
+    found = {path for path in files if not is_a_paper(path.name) or path.suffix.lower() not in TEXTS}
+    found -= {home / name for home in {path.parent for path in found} for name in known_papers(home)}
+    with suppress(Problems, KeyError, AttributeError, TypeError):  # no journal, or not as it was written
+        lines = journal.read(folder / OUT) if found else ()
+        for made in (line["details"] for line in lines if line.get("act") in ("reported", "exported")):
+            found -= {folder / made.get("folder", OUT) / name for name in made.get("papers", made.get("files", ()))}
+    return found
+
+
+def unread_texts(election: Election, known: Collection[str]) -> Iterator[Problem]:
+    """Warn of texts that speak of candidates or of single ballots (T889). Files that are `known` were read, or
+    something was said of them already."""
+    folder = election.folder
+    paths = put_by_people(folder, [*rooms(folder), folder / OUT], TEXTS) - {folder / name for name in known}
+    for path in sorted(paths, key=lambda path: (len(path.parts), path))[:_MOST_TEXTS]:
+        from tally.records.loose_texts import concerns_the_count
+
+        if concerns_the_count(path, election):
+            found = say("这个文件写到了候选人或某几张票，计票时没有读")
+            remedy = say("是手工数的票数，与结果对一遍；是监票人的决定，写进 rulings.toml 再计票；无关的，不用改")
+            yield warning("T889", seen_from(path, folder), found, remedy)
+
+
+def _within(room: Path, *, folders: bool = False) -> list[Path]:
+    with suppress(OSError), os.scandir(room) as entries:
+        wanted = (one for one in entries if (one.is_dir() if folders else one.is_file()))
+        return sorted(room / one.name for one in wanted if one.name[0] not in "~.")
+    return []

@@ -20,7 +20,8 @@ from tally.records.store import ENTRIES, FILE
 from tally.records.vote_chain import OUT, seen_from
 
 TEXTS = frozenset({".txt", ".md", ".docx", ".doc", ".wps", ".odt"})
-_OF_THE_PROGRAM = ("README.md", *(f"{OUT}/{name}" for name in ("ballots.csv", "proof.xlsx", "season.xlsx")))
+_WRITTEN = ("ballots.csv", "ballots-shuffled.csv", "proof.xlsx", "audit-sample.xlsx", "season.xlsx")
+_OF_THE_PROGRAM = ("README.md", *(f"{OUT}/{name}" for name in _WRITTEN))
 _MOST_ROOMS, _MOST_TEXTS = 64, 32  # the folder may be somebody's desktop, and the hall waits
 
 

@@ -26,7 +26,7 @@ from tally.domain.count import AnyPile
 from tally.domain.election import Contest, Election, InputFile
 from tally.domain.frozen import frozen
 from tally.domain.message import say
-from tally.domain.problem import Problem, Problems, Severity, error, errors_among, info, place
+from tally.domain.problem import Problem, Problems, Severity, error, errors_among, info, place, warning
 from tally.names.normalise import normalise
 from tally.sheets.grid import Grid
 from tally.sheets.misleading import noted
@@ -208,7 +208,11 @@ def _beside(workbook: Workbook, target: SheetPath, problems: list[Problem]) -> t
     for name in workbook.sheet_names:
         if accompanies(name):
             try:
-                found.append((name, workbook.table(name)))
+                found.append((name, table := workbook.table(name)))
+                if holds_rulings(name) and sum(map(any, table.rows)) > 1 and not workbook.grid(name).visible:
+                    said = say("工作表是隐藏的，其中的裁定仍然算数")
+                    remedy = say("取消隐藏看一看；不算数的，删去这张工作表再计票")
+                    problems.append(warning("T317", place(workbook.shown, name), said, remedy))
             except Problems as refused:
                 problems += refused.problems
     return tuple(found)

@@ -18,7 +18,7 @@ _NAMED = 6  # rows
 _PAUSE = 30  # minutes
 _NOBODY = r"^\W*$|匿名|[游访]客|未登录|^微信用户$|空\W|\*|anonym"
 _MOMENT = regex(r"(\d{4})\D(\d\d?)\D(\d\d?)\D+(\d\d?):(\d\d)(:\d\d)?.*")
-_TRIED = regex("(?i)(问卷|表单)?(预览|测试|试填|preview|test)(答卷|数据|提交)?")
+_TRIED = regex("(?i)(问卷|表单)?(预览|测试|试填|preview|test)(答卷|数据|提交|用户|账号|员)?[\\W_]*\\d*")
 _REMEDY = say("是试填的、重复的，由监票人决定，删去那几行")
 
 
@@ -27,7 +27,7 @@ def doubtful_answers(grid: Grid) -> Iterator[Problem]:
     headings = [*map(folded, grid.row_texts(0))]
     if noted := noted_columns(headings):
         yield from _of_one_account(grid, headings)
-        yield from _tried_out(grid, [at for at in sorted(noted) if "来源" in headings[at] or headings[at] == "source"])
+        yield from _tried_out(grid, sorted(noted))
         for column in sorted(at for at in noted if _MOMENT.fullmatch(grid.text(1, at)))[:1]:
             moments = [*map(_MOMENT.fullmatch, grid.column_texts(column, 1))]
             yield from [*_of_another_day(grid, column, moments)] or _of_another_hour(grid, column, moments)
@@ -40,7 +40,7 @@ def _of_one_account(grid: Grid, headings: Sequence[str]) -> Iterator[Problem]:
     The rows are named, never the account: the ballot is secret.
     """
     for column, heading in enumerate(headings):
-        who = grid.column_texts(column, 1) if ACCOUNT.fullmatch(heading) else []
+        who = ["".join(text.split()) for text in grid.column_texts(column, 1)] if ACCOUNT.fullmatch(heading) else []
         times = Counter(text for text in who if not re.search(_NOBODY, text))
         again = tuple(grid.address(row) for row, text in enumerate(who, 1) if times[text] > 1)
         if again and 2 * len(times) > times.total():
@@ -51,13 +51,13 @@ def _of_one_account(grid: Grid, headings: Sequence[str]) -> Iterator[Problem]:
             return
 
 
-def _tried_out(grid: Grid, sources: Sequence[int]) -> Iterator[Problem]:
-    """Warn of answers that the export itself says came from the form's preview."""
-    for column in sources:
+def _tried_out(grid: Grid, columns: Sequence[int]) -> Iterator[Problem]:
+    """Warn of answers that came from the form's preview, or from somebody who calls themselves a test."""
+    for column in columns:
         texts = grid.column_texts(column, 1)
         if rows := [row for row, text in enumerate(texts, 1) if _TRIED.fullmatch(text.strip())]:
             found = say(
-                "有{count}行的来源是“{text}”，都已计入：{rows}",
+                "有{count}行写着“{text}”，像是试填的，都已计入：{rows}",
                 count=len(rows),
                 text=grid.text(rows[0], column).strip(),
                 rows=tuple(map(grid.address, rows[:_NAMED])),

@@ -60,6 +60,6 @@ def command(
     for contest, table in tables.items():
         to = path / f"{contest}.parquet" if folder else path
         write_table(table, to, replaced_atomically)
-        note_made(read.folder, to, [wanted.file])
+        note_made(read.folder, to, [wanted.file], remarks)
         console.wrote(to, say("已写入 {path}（{ballots}张）", path=to, ballots=table.num_rows))
     console.tell(remarks)

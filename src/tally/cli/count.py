@@ -219,6 +219,7 @@ def count_place(
     console.note(say("核验码 {code}", code=str(partial["check_code"])))
     console.wrote(path)
     inputs = [*map(asdict, (*election.inputs, *counted.rulings.inputs, *counted.inputs, *entered.second))]
-    around = not_counted(election, {"inputs": inputs, "entry": partial["entry"], "rulings": partial["rulings"]})
+    record = {"inputs": inputs, "entry": partial["entry"], "rulings": partial["rulings"]}
+    around = not_counted(election, record, said=counted.problems)
     console.tell((*counted.problems, *remarks, *around))
     unsaid(console, (*counted.problems, *remarks))

@@ -79,10 +79,9 @@ def command(
         target = target or read.folder / "out" / "agreed.xlsx"
         write_new(target, reconciliation.agreed_entry(compared.entries, settled, agreed))
         first, second = compared.entries
-        note_made(
-            read.folder, target, [Path(apply), *(read.folder / one.path for one in (*first.files, *second.files))]
-        )
         remarks += [*found, *left_behind(read, second.sheets, rulings_beside(read, first.sheets))]
+        sources = [Path(apply), *(read.folder / one.path for one in (*first.files, *second.files))]
+        note_made(read.folder, target, sources, remarks)
     elif target is not None:
         write_new(target, reconciliation.sheet_to_settle(read, compared))
     if console.as_json:

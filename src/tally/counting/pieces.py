@@ -299,7 +299,8 @@ def _count_columns(
     if refused:
         return None
     nothing = PileCount(contest.id, file.shown, Count.zero(contest.id, len(contest.candidates)), 0, Numbers())
-    return replace(joined([nothing, *parts]), numbers=Numbers.of(np.concatenate(whole), texts))
+    numbers = Numbers.of(np.concatenate(whole), texts)
+    return replace(joined([nothing, *parts]), numbers=numbers, columns=headings.candidates)
 
 
 def joined(piles: Sequence[PileCount], *, numbers: bool = False) -> PileCount:

@@ -18,7 +18,7 @@ from tally.double_entry import agreed as double_entry
 from tally.double_entry.compare import AnyMatched, Comparison
 from tally.double_entry.entry import Entry
 from tally.double_entry.reconcile import Difference, Found
-from tally.double_entry.settlement import COLUMNS, SHEET, Agreed, cells
+from tally.double_entry.settlement import COLUMNS, HOW, SHEET, TITLE, Agreed, cells
 from tally.double_entry.team_entry import MatchedTeams
 
 if TYPE_CHECKING:
@@ -93,12 +93,12 @@ def sheet_to_settle(election: Election, compared: Comparison) -> bytes:
     workbook = Workbook()
     sheet = workbook.worksheets[0]
     sheet.title = SHEET
-    sheet.append((f"{election.title}　两份录入核对单",))
+    sheet.append((f"{election.title}　{TITLE}",))
     for name, entry in zip("甲乙", compared.entries, strict=True):
         for file in entry.files:
             sheet.append((name, None, None, file.path, None, None, None, file.sha256))
             sheet.cell(sheet.max_row, 8).font = Font(size=8)
-    sheet.append(("对照选票填写“核定”：哪一份与选票相符就填甲或乙；内容不同的，也可照选票填写（空的填“空”）。",))
+    sheet.append((HOW,))
     sheet.append(())
     head = sheet.max_row + 1
     _row(sheet, head, [column.headings[0] for column in COLUMNS])

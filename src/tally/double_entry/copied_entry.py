@@ -23,12 +23,15 @@ from tally.double_entry.entry import Entry
 from tally.sheets.grid import Grid
 from tally.sheets.package import Archive
 from tally.sheets.paths import area_of
+from tally.sheets.stored import StoredWorkbook
 from tally.sheets.stored_results import formulas
+from tally.sheets.workbook import open_workbook
 
 PROPERTIES = "docProps/core.xml"
 _CREATED = regex(rb"<dcterms:created[^>]*>([^<]+)<")
 _ELSEWHERE = regex(r"\[\d+\]")  # how a formula names another workbook
 _COPY = regex("副本|(?i:copy)")
+_REMEDY = say("由另一个人对着选票重新录入一份")
 FEWEST = 3  # slips and notes that two typists do not share by chance
 
 Slips = frozenset[tuple[str, str, str, str]]
@@ -43,33 +46,35 @@ def copied_files(election: Election, first: Entry, second: Entry) -> list[Proble
         for other in first.files
         if file.sha256 == other.sha256 and _meet(file, other)
     }
-    remedy = say("由另一个人对着选票重新录入一份")
     return [
-        warning("T359", path, say("与第一份录入 {first} 是同一个文件，按单人录入计", first=other), remedy)
+        warning("T359", path, say("与第一份录入 {first} 是同一个文件，按单人录入计", first=other), _REMEDY)
         for path, other in copies.items()
-    ] or [
-        warning("T359", pile, say("符号不是录入的，是从别处取来的公式，按单人录入计"), remedy)
-        for pile in (*_linked(election, second, first), *_linked(election, first, second))
-    ]
+    ] or [*_linked(election, second, first), *_linked(election, first, second)]
 
 
-def _linked(election: Election, entry: Entry, other: Entry) -> Iterator[str]:
-    """Yield the piles in .xlsx workbooks most of whose marks are formulas that may fetch them from the `other` entry:
-    from another workbook, or from the one that holds both."""
+def _linked(election: Election, entry: Entry, other: Entry) -> Iterator[Problem]:
+    """Warn of piles most of whose marks are formulas that may fetch them from the `other` entry: from another workbook,
+    or from the one that holds both. Only of .xlsx is it known what a formula says."""
     shared = {file.path for file in other.files}
     for key, batches in entry.batches.items():
         for batch, grid in zip(batches, entry.grids.get(key, ()), strict=True):
             path = batch.name.partition(" › ")[0]
-            if batch.rows is None or not grid.formulas or not path.lower().endswith((".xlsx", ".xlsm")):
+            if batch.rows is None or not grid.formulas:
                 continue
             columns = [batch.columns[one.key] for one in election.contest(key).candidates if one.key in batch.columns]
             marks = [(row, column) for row in {*batch.rows.tolist()} for column in columns if grid.codes[column, row]]
             if 2 * grid.formulas <= len(marks):  # sums and hints beside the marks
                 continue
+            if isinstance(book := open_workbook(election.folder / path, path), StoredWorkbook):
+                if 2 * book.computed(grid.sheet, {grid.cell_of(*mark)[1] for mark in marks}) > len(marks):
+                    found = say("符号不是录入的，是公式；这种格式看不出它取自哪里，按单人录入计")
+                    remedy = say("取自另一份录入的，由另一个人重新录入；不是的，另存为 .xlsx 再核对")
+                    yield warning("T359", batch.name, found, remedy)
+                continue
             written = formulas((election.folder / path).read_bytes())
             fetched = (written.get((grid.sheet, *grid.cell_of(*mark)), "") for mark in marks)
             if 2 * sum(bool(one and (path in shared or _ELSEWHERE.search(one))) for one in fetched) > len(marks):
-                yield batch.name
+                yield warning("T359", batch.name, say("符号不是录入的，是从别处取来的公式，按单人录入计"), _REMEDY)
 
 
 def _meet(file: InputFile, other: InputFile) -> bool:
@@ -96,7 +101,7 @@ def saved_again(election: Election, first: Entry, second: Entry) -> list[Problem
             and created == _created(election.folder / other)
         ):
             found = say("创建时间、备注和误录都与第一份录入 {first} 相同，像是由它另存的", first=other)
-            problems.append(warning("T359", path, found, say("由另一个人对着选票重新录入一份")))
+            problems.append(warning("T359", path, found, _REMEDY))
     return problems
 
 

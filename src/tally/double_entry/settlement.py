@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
@@ -20,6 +19,7 @@ from tally.ballots.layouts.layout import Setting
 from tally.ballots.layouts.tally_sheet import tally_sheet
 from tally.ballots.matrix import read_matrix
 from tally.ballots.remarks import says_blank
+from tally.ballots.routine_words import own_names
 from tally.ballots.rulings import read_rulings
 from tally.counting.positions import of_ballots, of_figures
 from tally.domain.count import Tallied
@@ -33,6 +33,7 @@ from tally.domain.ruling import Ruling
 from tally.double_entry.compare import Comparison
 from tally.double_entry.entry import Entry, Side, Typed, columns_of, fingerprint, heading, meaning, positions_among
 from tally.double_entry.reconcile import Difference, Found, Matched
+from tally.double_entry.settlement_notes import notes_on
 from tally.double_entry.team_entry import TEAM, MatchedTeams, Team, team_fingerprint, team_rows
 from tally.folder.columns import Column, Row, read_rows
 from tally.sheets.grid import grid_of_rows
@@ -42,7 +43,8 @@ from tally.sheets.workbook import open_workbook
 
 S = TypeVar("S", bound=Side)
 
-SHEET = "核对"
+SHEET, TITLE = "核对", "两份录入核对单"
+HOW = "对照选票填写“核定”：哪一份与选票相符就填甲或乙；内容不同的，也可照选票填写（空的填“空”）。"
 COLUMNS: Sequence[Column] = (
     Column("number", ("序号",), required=True),
     Column("contest", ("选票类别",)),
@@ -99,10 +101,11 @@ def settle(election: Election, compared: Comparison, table: Table) -> tuple[tupl
         ):
             raise Problems([_other_differences(table)])
         text, found = _settlement(difference, row, table, election)
-        problems += [*found, *_beside(row, table)]
+        problems += found
         settled[id(difference)] = text
     if rows:
         raise Problems([_other_differences(table)])
+    problems += notes_on(table, [row for row in read.rows if row["number"]], _printed(election, compared))
     refuse(problems)
     agreed = [
         _agreed_teams(matched, settled, election, problems)
@@ -118,14 +121,10 @@ def settle(election: Election, compared: Comparison, table: Table) -> tuple[tupl
     return tuple(agreement for agreement in agreed if agreement is not None), tuple(problems)
 
 
-def _beside(row: Row, table: Table) -> Iterator[Problem]:
-    """Warn of words beside a settlement that name an entry or a sign: they may be meant to replace it (T885)."""
-    for column, text in enumerate(table.rows[row.number]):
-        if column > max(row.columns.values()) and re.search(
-            "[应改][为是成]|^[甲乙○×√]$|以[甲乙]为准|[按照][甲乙]", text.strip()
-        ):
-            found = say("这里写着“{note}”，计票时没有照它改", note=text.strip()[:50])
-            yield warning("T885", table.place(row.number, column), found, say("要改的，写在“核定”一列，再核定一次"))
+def _printed(election: Election, compared: Comparison) -> list[str]:
+    """Return the words that the program puts on the sheet, besides the differences."""
+    files = [text for entry in compared.entries for file in entry.files for text in (file.path, file.sha256)]
+    return [*own_names(election), *files, TITLE, HOW, *(column.headings[0] for column in COLUMNS)]
 
 
 def _moved(matched: Matched, settled: Mapping[int, str], rulings: Sequence[Ruling]) -> Iterator[Problem]:

@@ -18,6 +18,7 @@ from tally.folder.candidate_notes import puts_in_doubt
 from tally.folder.roster import ROSTER
 from tally.records.lying_about import unread_texts
 from tally.records.other_readings import other_readings, withheld_approvals
+from tally.records.said_when_made import said_when_made
 from tally.records.superseded import superseded
 from tally.records.unfinished_settings import unfinished_settings, without_effect
 from tally.records.unlike_piles import unlike_piles
@@ -34,7 +35,7 @@ def second_thoughts(
     problems = [
         *strangers(canvass),
         *surnames_alone(canvass),
-        *not_counted(election, record, told),
+        *not_counted(election, record, told, canvass.remarks),
         *_equal_sheets(canvass),
     ]
     problems += (*_noted_on_the_roster(canvass), *misspelt_candidates(canvass), *withheld_approvals(canvass))
@@ -56,14 +57,17 @@ def second_thoughts(
     return problems
 
 
-def not_counted(election: Election, record: Mapping[str, Any], told: Sequence[str] = ()) -> list[Problem]:
+def not_counted(
+    election: Election, record: Mapping[str, Any], told: Sequence[str] = (), said: Sequence[Problem] = ()
+) -> list[Problem]:
     """Warn of all that lies round a count and is not in it, be the count whole, resumed or of one place.
 
-    Of the last, `record` has only `inputs`, `entry` and `rulings`. Of some files people are `told` otherwise.
+    Of the last, `record` has only `inputs`, `entry` and `rulings`. Of some files people are `told` otherwise, and
+    what the count has `said` is not said again.
     """
     problems = superseded(record, election.folder, election, told)
     known = (*told, *(file["path"] for file in record["inputs"]), *(one.place.partition(" › ")[0] for one in problems))
-    problems += unread_texts(election, known)
+    problems += (*unread_texts(election, known), *said_when_made(election, record, said))
     if election.previous:
         from tally.records.after_the_count import changed_before
 

@@ -18,7 +18,7 @@ from tally.ballots.unread_files import unread_ballots, unread_rulings
 from tally.ballots.versions import later_versions, other_versions
 from tally.domain.election import Election
 from tally.domain.message import say
-from tally.domain.problem import Problem, Problems, warning
+from tally.domain.problem import Problem, Problems, Severity, warning
 from tally.folder.roster import ROSTER
 from tally.records import journal
 from tally.records.lying_about import put_by_people
@@ -28,12 +28,14 @@ from tally.records.vote_chain import seen_from
 from tally.sheets.paths import SheetPath, recorded_path
 
 
-def note_made(folder: Path, made: Path, sources: Iterable[Path]) -> None:
-    """Write into the journal of an election's folder which files of this computer a ballot file was made from."""
+def note_made(folder: Path, made: Path, sources: Iterable[Path], said: Iterable[Problem] = ()) -> None:
+    """Write into the journal of an election's folder which files of this computer a ballot file was made from, and
+    the codes of the warnings that were `said` of them."""
     here = (file for file in sources if isinstance(file, Path) and file.is_file())
     inputs = {recorded_path(file, folder): journal.sha256(file) for file in here}
-    details = {"path": recorded_path(made, folder), "sha256": journal.sha256(made)}
-    journal.append(folder / "out", [journal.Act("copied", inputs, details)])
+    details: dict[str, object] = {"path": recorded_path(made, folder), "sha256": journal.sha256(made)}
+    warned = sorted({problem.code for problem in said if problem.severity is Severity.WARNING})
+    journal.append(folder / "out", [journal.Act("copied", inputs, details | ({"warned": warned} if warned else {}))])
 
 
 def superseded(

@@ -44,7 +44,7 @@ class Row:
     style: str
     texts: list[str] = field(default_factory=list)
     empty: int = 0
-    formulas: int = 0
+    formulas: list[int] = field(default_factory=list)
     flaws: dict[int, Flaw] = field(default_factory=dict)
     looks: dict[int, tuple[Look, bool]] = field(default_factory=dict)
     comments: dict[int, str] = field(default_factory=dict)
@@ -82,7 +82,7 @@ def put_cell(sheet: Sheet, row: Row, cell: Cell, styles: Styles) -> None:
     if sheet.letters > MOST_LETTERS:
         raise too_far(sheet.file, sheet.name, sheet.row + 1, at + repeat)
     row.empty = 0
-    row.formulas += repeat if "table:formula" in attributes else 0
+    row.formulas += range(at, at + repeat) if "table:formula" in attributes else ()
     look = look_of_cell(cell, shown, styles, row.style or (sheet.styles[at] if at < len(sheet.styles) else ""))
     if flaw:
         row.flaws |= dict.fromkeys(range(at, at + repeat), flaw)
@@ -105,7 +105,8 @@ def put_row(sheet: Sheet, row: Row, cells_left: int) -> None:
         scan.rows, scan.columns = high, wide
         if high * wide <= cells_left:
             sheet.runs.append((range(sheet.row, high), row.runs[: cells_left // high]))
-        scan.formulas += row.formulas * row.repeat
+        scan.formulas += len(row.formulas) * row.repeat
+        scan.computed.update(dict.fromkeys(row.formulas, row.repeat))
         for at in range(sheet.row, high) if row.flaws or row.looks else ():
             scan.flaws |= {(at, column): flaw for column, flaw in row.flaws.items()}
             scan.looks |= {(at, column): look for column, look in row.looks.items()}

@@ -8,6 +8,7 @@ the contents reach, so that one cell in the last row and column does not fill th
 from __future__ import annotations
 
 import re
+from collections import Counter
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 from functools import cache
@@ -62,7 +63,7 @@ class Scan:
     whether it holds what spreadsheet programs do not write (comments, instructions, values under another prefix);
     `looks` are the cells that look otherwise than they read, `conditions` the formats that make some do so;
     `comments` and `shapes` lie over cells; `colours` are those of cells that have some; `margins` are the words of
-    page headers and footers."""
+    page headers and footers; `computed` counts the `formulas` by column, in formats whose formulas nobody reads."""
 
     flaws: dict[tuple[int, int], Flaw] = field(default_factory=dict)
     looks: Cells = field(default_factory=dict)
@@ -75,6 +76,7 @@ class Scan:
     hidden_rows: set[int] = field(default_factory=set)
     hidden_columns: set[int] = field(default_factory=set)
     formulas: int = 0
+    computed: Counter[int] = field(default_factory=Counter)
     rows: int = 0
     columns: int = 0
     unplaced: int = 0

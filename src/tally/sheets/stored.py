@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from typing import TYPE_CHECKING
 
 from tally.domain.frozen import frozen
@@ -41,6 +41,10 @@ class StoredWorkbook:
     def sheet_names(self) -> tuple[str, ...]:
         """The sheets in their order."""
         return tuple(self._sheets)
+
+    def computed(self, sheet: str, columns: Iterable[int]) -> int:
+        """Return how many cells of some columns are formulas."""
+        return sum(self._sheets[sheet].scan.computed[column] for column in columns)
 
     def table(self, sheet: str) -> Table:
         """Return the rows as a table."""

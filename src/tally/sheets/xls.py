@@ -99,6 +99,7 @@ def _sheet(sheet: Sheet, records: _Records, looks: list[Look], dresses: dict[int
         types, values = sheet.row_types(row), sheet.row_values(row)
         rows.append([_text(kind, value, datemode) for kind, value in zip(types, values, strict=True)])
         scan.flaws |= {(row, column): Flaw.ERROR_VALUE for column, kind in enumerate(types) if kind == XL_CELL_ERROR}
+    scan.computed.update(column for _, column in formulas)
     scan.flaws |= {at: Flaw.FORMULA_WITHOUT_VALUE for at, stored in formulas.items() if not stored}
     scan.merged += (Area(top, left, below - 1, right - 1) for top, below, left, right in sheet.merged_cells)
     flat = {row for row, line in sheet.rowinfo_map.items() if line.hidden or line.height < 20 * LEAST_HEIGHT}  # twips

@@ -136,6 +136,7 @@ def _cell(scan: Scan, kind: int, body: bytes, at: tuple[int, int], texts: int, l
         return
     scan.rows, scan.columns = max(scan.rows, at[0] + 1), max(scan.columns, at[1] + 1)
     scan.formulas += kind in FORMULAS
+    scan.computed[at[1]] += kind in FORMULAS
     if kind in (ERROR, FMLA_ERROR):
         scan.flaws[at] = Flaw.ERROR_VALUE
     elif kind == ISST:

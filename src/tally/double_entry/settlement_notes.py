@@ -1,0 +1,36 @@
+"""Words that people wrote on the 核对单 outside its column 核定: they may be meant to replace what stands there."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from tally.ballots.routine_words import is_routine
+from tally.ballots.unread_words import is_harmless
+from tally.domain.message import say
+from tally.domain.problem import Problem, warning
+from tally.domain.regex import regex
+from tally.folder.columns import Row
+from tally.sheets.table import Table
+
+_DECIDES = regex("[应改][为是成]|以[甲乙]为准|[按照][甲乙]|[甲乙][录是的]*[错对]")
+_ALONE = frozenset("甲乙○×√")
+_LONGEST_NAME = 3
+
+
+def notes_on(table: Table, settled: Sequence[Row], printed: Sequence[str]) -> Iterator[Problem]:
+    """Warn of all that is neither `printed` nor a signature, nor known to be harmless (T885)."""
+    rows = {row.number: row.columns for row in settled}
+    for number, texts in enumerate(table.rows):
+        columns = rows.get(number, {})
+        for column, text in enumerate(map(str.strip, texts)):
+            signed = column == columns.get("by")
+            if not text or text in printed or (column in columns.values() and not signed):
+                continue
+            plain = is_routine(text, printed) or is_harmless(text) or (signed and _is_signature(text))
+            if _DECIDES.search(text) or (columns and not signed and text in _ALONE) or not plain:
+                found = say("这里写着“{note}”，计票时没有照它改", note=text[:50])
+                yield warning("T885", table.place(number, column), found, say("要改的，写在“核定”一列，再核定一次"))
+
+
+def _is_signature(text: str) -> bool:
+    return text.isascii() or len(text) <= _LONGEST_NAME

@@ -1,0 +1,49 @@
+"""Warnings about the files that a counted one was made from (核定、转换时的提醒).
+
+`reconcile --apply` and `convert` keep the marks and lose what stood round them: colours, notes, hand counts. Whoever
+counts may be somebody else, and sees a clean file.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
+from typing import Any
+
+from tally.ballots.ballot_file import read_ballot_file
+from tally.domain.election import Election
+from tally.domain.message import say
+from tally.domain.problem import Problem, Problems, Severity, warning
+from tally.records import journal
+from tally.records.vote_chain import OUT
+from tally.sheets.paths import SheetPath
+
+# These are of the marks themselves, which were settled since, and of which the count asks again.
+_OF_THE_MARKS = frozenset({"T378", "T510", "T681", "T684", "T855", "T874", "T875", "T876", "T880", "T881", "T883"})
+
+
+def said_when_made(election: Election, record: Mapping[str, Any], said: Sequence[Problem]) -> Iterator[Problem]:
+    """Repeat what was said when a file of a record was made, unless it is `said` now. The journal has only the codes:
+    the words are those of the sources as they were, and where these do not give them the codes are named (T890)."""
+    files = {file["path"]: file["sha256"] for file in record["inputs"] if file["role"] == "ballots"}
+    known = {(problem.code, str(problem.found)) for problem in said}
+    with suppress(Problems, OSError, KeyError, AttributeError, TypeError):  # no journal, or not as it was written
+        copies = [line for line in journal.read(election.folder / OUT) if line.get("act") == "copied"]
+        for path, digest in files.items():
+            made = [line for line in copies if line["details"]["path"] == path or line["details"]["sha256"] == digest]
+            codes = {*made[-1]["details"].get("warned", ())} - _OF_THE_MARKS if made else set()
+            again = [one for one in _of_sources(election, made[-1]["inputs"]) if one.code in codes] if codes else []
+            for problem in again:
+                if (key := (problem.code, str(problem.found))) not in known:
+                    known.add(key)
+                    yield problem
+            if rest := tuple(sorted(codes - {problem.code for problem in again})):
+                found = say("核定或转换出这一份时提醒过 {codes}，在这一份里已经看不出", codes=rest)
+                yield warning("T890", path, found, say("还没有查的，再核定或转换一次，看提醒的话；查过的，不用改"))
+
+
+def _of_sources(election: Election, sources: Mapping[str, str]) -> Iterator[Problem]:
+    for name, digest in sources.items():
+        if (path := election.folder / name).is_file() and journal.sha256(path) == digest:
+            problems = read_ballot_file(election, SheetPath(path), entry=True).problems
+            yield from (problem for problem in problems if problem.severity is Severity.WARNING)

@@ -20,6 +20,7 @@ from tally.ballots.equal_ballots import several_in_remark
 from tally.ballots.form_headings import noted_columns
 from tally.ballots.headings import BOOKKEEPING, HEADER_WITHIN, folded, is_write_in
 from tally.ballots.noted_marks import other_marks
+from tally.ballots.noted_numbers import of_spare_ballots, other_numbers
 from tally.ballots.pointed_notes import points, texts_around
 from tally.ballots.remarks import BLANK_BALLOT, Cell, Pile, is_settled, says_blank, says_void, void_already
 from tally.ballots.routine_words import is_routine
@@ -44,12 +45,13 @@ _HARMLESS = (
     r"|\W*|无(异常)?|正[常确]|合格|(?i:.k)|补录|(全部?|均)?(赞成|同意)|代写|(少选|只选|弃权(?=\d))了?([\d一二两三四五六]+[人名个])?"
     r"|(已|[两双]人)?([核复][对核]|录入?|抽查|唱票)?(无误|一致)?"
     r"|([字笔墨]迹|符号|画?圈)(比?较|[偏略稍很]|有点)?([淡浅轻小]|潦草|清[楚晰])(\W?但?[可能]以?辨认?)?"
-    r"|圈(画得)?不圆|(票面)?(有?(折痕|褶皱)|(有点|[起揉弄])?[皱折卷][了过]?(一?[角边])?)"
+    r"|用?(铅|钢|圆珠|签字|中性)笔(填写|[填写画划]票?)?的?|圈(画得)?不圆|(票面)?(有?(折痕|褶皱)|(有点|[起揉弄])?[皱折卷][了过]?(一?[角边])?)"
 )
 _WHO, _DID = r"([^\W未没不待需要重漏错误多已]{2,3})", "已?(?:录入|复核|核对)"
 _DISAGREES = "不[符对一相]|对不上|(?<!没)有[误出]"
 _NO_VOTES = (  # clauses on papers that never were in the box, on none, on the method
     r"[^,，。;；]*(备用|未发|未使用|剩余|补[发印领选]|可以?另选|(无|没有)(废|无效)票|(?<!\d)0[票张])[^,，。;；]*"
+    r"([,，](已|均|全部|当场)*剪角(作废|销毁|封存)?(?![^,，。;；]))?"
 )
 _RULE = (
     r"[^,，。;；]*(涂改|[多少等]于|超过|辨认)[^,，。;；]*的(选?票)?[,，]?视?为?([有无]效|作废|废)票?"  # of the method
@@ -116,12 +118,12 @@ def unread_words(
         )
 
     around = _notes(texts_around(grid, piles if tables else ()), _standing(contests), wide=bool(own))
-    lone = {cell: text for cell, text in around if is_note(text)}
+    lone = {cell: text for cell, text in around if is_note(text) and not of_spare_ballots(grid, cell, text)}
     read = {cell for pile in piles for cell in pile.beside(lone)} if tables and lone else ()
     cells |= {cell: text for cell, text in lone.items() if cell not in read}
     margins = [text for text in grid.margins if is_note(text) or _of_votes(text, contests, written)]
     if tables:
-        cells = _unexplained(cells, piles) | other_marks(tables, piles)
+        cells = _unexplained(cells, piles) | other_marks(tables, piles) | other_numbers(tables, piles)
     return _said(grid, cells, margins)
 
 

@@ -15,6 +15,7 @@ from tally.ballots.layouts.stacked import all_transposed, stacked
 from tally.ballots.layouts.table import matrix
 from tally.ballots.layouts.tally_sheet import tally_sheet
 from tally.ballots.layouts.three_columns import three_columns
+from tally.ballots.matrix import is_mark
 from tally.domain.election import Contest
 from tally.sheets.grid import Grid
 
@@ -53,6 +54,10 @@ def parts_of(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[
         return []
     if setting.profile:
         return profiled(grid, contests, setting)
+    if "否" in grid.texts and not is_mark("否", setting.method):
+        from tally.ballots.not_void import without_noes
+
+        grid = without_noes(grid)
     if len(contests) < len(setting.contests) and setting.layout in ("", "side-by-side"):
         together = side_by_side(grid, setting.contests, setting)
         if any(part.contest in contests for part in together):

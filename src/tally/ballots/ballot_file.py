@@ -148,6 +148,10 @@ def _aside(reading: Reading, election: Election) -> list[Problem]:
                 problems += [*other_cover(grid, election)] or against_cover(grid, piles, election)
             else:
                 problems += more_void(grid, piles, election)
+    for grid, contest in reading.across if reading.piles and not reading.refused else ():
+        from tally.ballots.hand_across import against_votes_across
+
+        reading.problems += against_votes_across(grid, contest, reading.piles, election)
     told = {one.place for one in reading.problems if one.code == "T857"}
     grids = [grid for grid in (*reading.aside, *reading.figures) if grid.place() not in told]
     return [*problems, *other_result(grids, reading.piles, election)]
@@ -266,6 +270,11 @@ def _look_like_ballots(
             parts = parts_of(grid, election.contests, setting_of(election, place(shown, name)))
         except Problems:
             continue
+        if len(parts) == 1 and parts[0].layout == "matrix":
+            from tally.ballots.hand_across import votes_across
+
+            if votes_across(grid, parts[0].contest):
+                reading.across.append((grid, parts.pop().contest))
         reading.aside += [] if parts else [grid]
         for part, problem in like_ballots(parts, shown, name):
             within_it = Reading()

@@ -9,7 +9,7 @@ import numpy as np
 
 from tally.ballots.form_answers import doubtful_answers
 from tally.ballots.hand_figures import may_sum_up
-from tally.ballots.hand_void import more_void
+from tally.ballots.hand_void import more_void, other_number
 from tally.ballots.layouts.arranging import within
 from tally.ballots.layouts.layout import Part, Setting, is_of
 from tally.ballots.layouts.statistics import without_statistics
@@ -46,6 +46,7 @@ class Reading:
     grids: list[Grid] = field(default_factory=list)
     aside: list[Grid] = field(default_factory=list)  # sheets that are nobody's ballots
     figures: list[Grid] = field(default_factory=list)  # sheets with votes beside names, counted or not
+    across: list[tuple[Grid, Contest]] = field(default_factory=list)  # sheets with votes under the names
     refused: set[str] = field(default_factory=set)
     problems: list[Problem] = field(default_factory=list)
     known: bool = False
@@ -121,6 +122,7 @@ def read_sheet(
         if not skip and not any(part.profile for part in parts):
             reading.problems += stray_names(grid, reading.piles, election.contests, figures=not piles)
         reading.problems += more_void(whole, piles, election)
+        reading.problems += () if skip or any("张" in text for text in quoted) else other_number(whole, piles)
         reading.problems += called_void(grid, (target.file.stem, target.file.parent.name), piles)
         reading.problems += doubtful_answers(grid) if piles else ()
     return True

@@ -11,7 +11,7 @@ from tally.ballots.hand_results import REMEDY, approvals, passing, surely_void
 from tally.ballots.own_words import most_ballots, on_cover
 from tally.ballots.remarks import Pile
 from tally.domain.election import Election
-from tally.domain.legend import Mark
+from tally.domain.legend import Mark, fold
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
@@ -19,6 +19,7 @@ from tally.sheets.grid import Grid
 
 _VALID, _VOID = r"有效票?[:：\s]*(\d{1,4})张", r"(?<!部分)(?:无效票?|废票)[:：\s]*(\d{1,4})张"
 _LABEL = regex("([有无]效选?票?|废票)(张数|数)?[:：]?")
+_OWN = regex(r"(?:本[组箱表]|以上)共?(?:选票)?(\d{1,9})张(?:选票)?(\W?(?:全部|均)为?有效)?")
 _MOST = 20  # labels in a sheet
 
 
@@ -35,6 +36,26 @@ def more_void(grid: Grid, piles: Sequence[Pile], election: Election) -> Iterator
             found = say("表里写着“{text}”，录入的票里至多{count}张无效", text=text, count=most)
             yield warning("T857", grid.place(), found, REMEDY)
             return
+
+
+def other_number(grid: Grid, piles: Sequence[Pile]) -> Iterator[Problem]:
+    """Warn where a sheet says how many its own ballots are, or that all are valid, and those typed are not (T857).
+    Where several teams share it, their numbers add up."""
+    said = {
+        code: one for code in grid.texts.words if "张" in (text := grid.texts[code]) and (one := _OWN.match(fold(text)))
+    }
+    notes = [one for code, one in said.items() for _ in range(np.count_nonzero(grid.codes == code))] if piles else []
+    if not notes:
+        return
+    numbers, typed = [int(one[1]) for one in notes], [pile.batch.ballots for pile in piles]
+    if sum(numbers) not in (*typed, sum(typed)) and not {*numbers} <= {*typed}:
+        found = say(
+            "表里写着“{text}”，这张表录入的是{count}张", text="、".join(one[0] for one in notes[:3]), count=typed[0]
+        )
+        yield warning("T857", grid.place(), found, say("对照选票，查找漏录或多录的票；是这句话写错的，改正它"))
+    elif all(one[2] for one in notes) and (void := sum(int(surely_void(pile).sum()) for pile in piles)):
+        found = say("表里写着“{text}”，录入的票里有{count}张无效", text=notes[0][0], count=void)
+        yield warning("T857", grid.place(), found, REMEDY)
 
 
 def _labelled(grid: Grid) -> Iterator[str]:

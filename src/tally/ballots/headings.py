@@ -29,7 +29,10 @@ NEVER_READ = frozenset({"行", "已选", "提示"})
 BOOKKEEPING = frozenset(
     {"录入人", "录入员", "录入时间", "录入日期", "复核人", "复核员", "核对人", "校对人", "时间", "日期", "组别", "小组"}
     | {"计票组", "票箱", "箱号", "票箱号", "页码", "页", "代表团", "选区", "批次", "批号", "扫描时间"}
+    | {"监票人", "监票员", "计票人", "计票员", "唱票人", "审核人"}
 )
+CHECKED = frozenset({"复核", "核对", "校对", "审核", "是否复核", "是否核对"})  # see `checked_columns`
+VALID = frozenset({"是否有效", "有效", "有效性"})
 NOTES = frozenset({"说明", "情况", "情况说明", "核对情况", "附注"})  # the 备注 where there is no other, else never read
 _ROW_SUM = regex(r"((赞成|同意|不赞成|不同意|反对|弃权|选中|已选|画)(人|票)?(数|合计)|已选|合计|小计|总计|共计|总数)")
 _WRITE_IN = regex(r"(?:另选他?人|另推他人|推荐人选)(\d{0,3})(符号)?")
@@ -38,13 +41,14 @@ _WRITE_IN = regex(r"(?:另选他?人|另推他人|推荐人选)(\d{0,3})(符号)
 @frozen
 class Headings:
     """Where each heading stands: candidate i in column `candidates[i]`, `names` and `signs` by write-in position,
-    `of_ballot` by the kind of `BALLOT_COLUMNS`."""
+    `of_ballot` by the kind of `BALLOT_COLUMNS`; `checks` are those in which somebody ticks the rows off."""
 
     row: int
     candidates: tuple[int, ...]
     names: Mapping[int, int] = field(default_factory=dict)
     signs: Mapping[int, int] = field(default_factory=dict)
     of_ballot: Mapping[str, int] = field(default_factory=dict)
+    checks: tuple[int, ...] = ()
 
     @property
     def number(self) -> int | None:
@@ -79,6 +83,7 @@ def read_headings(grid: Grid, contest: Contest) -> tuple[Headings | None, list[P
     single: dict[str, int] = {}
     people: dict[int, int] = {}
     positions: dict[bool, dict[int, int]] = {False: {}, True: {}}
+    checks: list[int] = []
     texts = _with_those_above(grid, row)
     noted = noted_columns([*map(folded, texts)])
     numbered = any(ballot_column(folded(text)) == "number" for text in texts)
@@ -106,6 +111,8 @@ def read_headings(grid: Grid, contest: Contest) -> tuple[Headings | None, list[P
             or is_row_sum(grid, heading, column, range(row + 1, grid.rows))
         ):
             problems.append(not_used(grid, row, column))
+        elif heading in CHECKED | VALID and row + 1 < grid.rows:  # of a file in columns its cells would stay unseen
+            checks.append(column)
         else:
             problems.append(_stranger(grid, row, column, contest))
     problems += without_column(grid, row, contest, people)
@@ -124,7 +131,7 @@ def read_headings(grid: Grid, contest: Contest) -> tuple[Headings | None, list[P
     columns = tuple(people[index] for index in range(len(contest.candidates)))
     problems += _headed_otherwise(grid, row, columns, keys)
     of_ballot = {kind: single[kind] for kind in BALLOT_COLUMNS if kind in single}
-    return Headings(row, columns, positions[False], positions[True], of_ballot), problems
+    return Headings(row, columns, positions[False], positions[True], of_ballot, tuple(checks)), problems
 
 
 def _headed_otherwise(grid: Grid, row: int, columns: Sequence[int], keys: Mapping[str, int]) -> list[Problem]:

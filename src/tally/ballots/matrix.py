@@ -23,7 +23,7 @@ from tally.ballots.headings import (
 )
 from tally.ballots.next_table import above_next_table
 from tally.ballots.other_signs import doubtful_signs, foreign_signs, unread_marks
-from tally.ballots.remarks import DITTO, says_blank
+from tally.ballots.remarks import DITTO, Pile, says_blank
 from tally.ballots.seen_otherwise import seen_otherwise
 from tally.ballots.singled_out import columns_put_out
 from tally.ballots.sums_beside import sums_that_differ
@@ -76,7 +76,7 @@ def read_matrix(
     T340 a void reason nothing reads, T341 a sign without a name,
     T342 a sign for a name, T343 a 票号 that is no number of a ballot, T344 a 票号 twice, T345 an error value,
     T346 a formula without a stored value, T347 merged cells, T348 hidden rows or columns, T316 totals without a label,
-    T318 (said) totals and remarks left out, T338 and T340 a 备注 against the marks,
+    T318 (said) totals and remarks left out, T338 and T340 a 备注 or a 复核 against the marks,
     T349 names although the ballot has no write-in positions, T112 and T682 names without a sign,
     T681, T510, T855 and T875 (warnings) a sign on many ballots that hardly anybody draws,
     T684 (a warning) numbered rows without a mark between ballots, T882 (a warning) colours of some ballots or columns,
@@ -130,9 +130,13 @@ def read_matrix(
         problems += told_of_untyped(grid, people, lines, marks, contest) or told_of_filling(
             grid, headings, lines, marks
         )
+    if headings.checks:
+        from tally.ballots.checked_columns import against_checks
+
+        problems += against_checks(grid, headings, rows, Pile(contest, batch))
     batch, weighed = with_equal_ballots(grid, headings, rows, batch)
     problems += weighed
-    if errors_among(weighed):
+    if errors_among(problems):
         return Sheet(None, tuple(problems))
     problems += [] if stretch else sums_that_differ(grid, headings, batch, contest.seats)
     if not (stretch and tail):

@@ -1,0 +1,64 @@
+"""A hand count with the names across (横排的唱票表): headed like ballots, but with numbers of votes below the names."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from tally.ballots.hand_figures import WITHHELD
+from tally.ballots.hand_results import approvals
+from tally.ballots.layouts.layout import WITHIN, keys_of, kind_of
+from tally.ballots.own_words import most_ballots
+from tally.domain.count import AnyPile
+from tally.domain.election import Contest, Election
+from tally.domain.message import say
+from tally.domain.problem import Problem, warning
+from tally.names.normalise import find_person
+from tally.sheets.annotations import is_remark, is_total
+from tally.sheets.grid import Grid
+
+_CODES = 3  # typists write marks as numbers up to this
+
+
+def votes_across(grid: Grid, contest: Contest) -> dict[int, list[int]]:
+    """Return the approvals in each row below the names; none unless the sheet is short, has no 票号, and holds
+    nothing but such numbers there."""
+    keys, columns, votes = keys_of(contest), list[int](), dict[int, list[int]]()
+    for row in range(grid.rows) if grid.rows <= WITHIN else ():
+        texts = [text.strip() for text in grid.row_texts(row)]
+        kinds, cells = {*map(kind_of, texts)}, [texts[column] for column in columns]
+        if not columns:
+            named = {find_person(text, keys): at for at, text in enumerate(texts)}
+            people = range(len(contest.candidates))
+            columns = [named[who] for who in people] if {*people} <= {*named} and "number" not in kinds else []
+        elif all(cell.isdecimal() and len(cell) < 10 for cell in cells):
+            votes |= {row: [*map(int, cells)]} if kinds.isdisjoint(WITHHELD) else {}
+        elif not all(is_remark(cell) for cell in cells if cell):
+            return {}
+    return votes if any(max(row) > _CODES for row in votes.values()) else {}
+
+
+def against_votes_across(
+    grid: Grid, contest: Contest, piles: Sequence[AnyPile], election: Election
+) -> Iterator[Problem]:
+    """Warn unless the rows add up to the approvals of the file's ballots (T857): they may be a box that nobody typed.
+    Beside the ballots of one team it is enough that one row is theirs."""
+    own = [pile for pile in piles if pile.contest == contest.id]
+    bounds = [approvals(pile, contest) for pile in own]
+    people = range(len(contest.candidates))
+    least, most = ([sum(one[side][who] for one in bounds) for who in people] for side in (0, 1))
+
+    def apart(votes: Sequence[int]) -> list[int]:
+        return [who for who in people if not least[who] <= votes[who] <= most[who]]
+
+    rows = votes_across(grid, contest)
+    if sum(pile.ballots for pile in own) < most_ballots(contest, election) and not all(map(apart, rows.values())):
+        return
+    totals = [rows[row] for row in rows if any(map(is_total, grid.row_texts(row)))]
+    teams = [votes for votes in rows.values() if votes not in totals]
+    for votes in (*totals, [*map(sum, zip(*teams, strict=True))]) if teams else totals:
+        if others := apart(votes):
+            who = max(others, key=lambda at: abs(votes[at] - least[at]))
+            figures = {"name": contest.candidates[who].name, "noted": votes[who], "typed": least[who]}
+            remedy = say("是手工数的，对照选票看哪边错了；是另外的票，要逐张录入，或做成计票单")
+            yield warning("T857", grid.place(), say("这里{name}是{noted}票，录入的是{typed}票", **figures), remedy)
+            return

@@ -109,8 +109,13 @@ def test_no_under_void(tmp_path: Path, void: str, said: list[str]) -> None:
 
 
 def test_no_under_void_is_no_typed_ballot_and_no_mark(tmp_path: Path) -> None:
-    assert codes(tmp_path, {}, [*TEN[:-1], [*"______否"]]) == ["T338"]
-    assert codes(tmp_path, {}, [*TEN[:-1], [*"○○×否__否"]]) == ["T339"]
+    nine = [f"{marks}__否" for marks in TEN[:-1]]
+    assert codes(tmp_path, {}, [*nine, "______否"]) == ["T338"]
+    assert codes(tmp_path, {}, [*nine, "○○×否__否"]) == ["T339"]
+
+
+def test_no_beside_a_few_ballots_may_mean_not_valid(tmp_path: Path) -> None:
+    assert codes(tmp_path, {}, first("○○○×", "否")) == ["T340"]
 
 
 def test_the_recount_reads_no_under_void_itself(tmp_path: Path) -> None:

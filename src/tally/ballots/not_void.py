@@ -1,4 +1,7 @@
-"""否 under 整票无效: the heading read as a question. It says what an empty cell says, in every layout."""
+"""否 under 整票无效: the heading read as a question. It says what an empty cell says, in every layout.
+
+Beside a few ballots alone it sets them apart, and may mean "not valid": there it stays, and is refused.
+"""
 
 from __future__ import annotations
 
@@ -22,8 +25,11 @@ def without_noes(grid: Grid) -> Grid:
     no, codes = grid.texts.index(NO), grid.codes.copy()
     # A heading stands above its cells or, in a turned sheet, before them; another table may follow.
     for lines in (codes, codes.T):
-        headed = heads[lines]
+        headed, typed = heads[lines], np.asarray(lines.any(axis=0))
         for at in np.flatnonzero(headed.any(axis=1)).tolist():
-            line = lines[at, headed[at].argmax() :]
-            line[np.logical_and.accumulate(own[line]) & (line == no)] = 0
+            start = headed[at].argmax()
+            line = lines[at, start:]
+            within = np.logical_and.accumulate(own[line]) & typed[start:]
+            if np.count_nonzero(within & (line == no)) > np.count_nonzero(within & (line == 0)):
+                line[within & (line == no)] = 0
     return replace(grid, codes=codes)

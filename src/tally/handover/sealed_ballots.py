@@ -17,6 +17,7 @@ from pathlib import Path, PurePath
 from typing import Any
 
 from tally.ballots.ballot_columns import NUMBER_HEADING, VOID_HEADING
+from tally.ballots.ballot_file import no_such_sheet
 from tally.documents import proof
 from tally.domain.election import Election
 from tally.domain.frozen import frozen
@@ -156,8 +157,10 @@ def _areas(path: Path, then: Sequence[_Ballot], unread: Container[str]) -> Itera
     """Yield the cells of each sheet down to its last ballot, and to the right as far as its headings are read."""
     own = [] if path.suffix.lower() in TABLES else [one for one in then if one.file == path.name]
     for sheet in dict.fromkeys(one.sheet for one in own):
-        rows = [one.row for one in own if one.sheet == sheet]
-        above = open_workbook(path, path.name).table(sheet).rows[: min(rows) - 1]
+        rows, book = [one.row for one in own if one.sheet == sheet], open_workbook(path, path.name)
+        if sheet not in book.sheet_names:
+            raise Problems([no_such_sheet(path.name, sheet, book.sheet_names)])
+        above = book.table(sheet).rows[: min(rows) - 1]
         headed = ((row, at) for row, cells in enumerate(above) for at, text in enumerate(cells) if text.strip())
         right = max((at for row, at in headed if place(sheet, address(row, at)) not in unread), default=0)
         yield f"{path}#{sheet}!A1:{address(max(rows) - 1, right)}"

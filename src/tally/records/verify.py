@@ -176,7 +176,10 @@ def located(entry: Mapping[str, Any], folder: Path, beside: Path) -> Path | None
     file says; the file as it was counted before one that merely has its name. None when nowhere."""
     path = PurePosixPath(entry["path"])
     near = folder / path if (folder / path).is_file() else beside / path  # readers unpack the originals there
-    places = [folder / path] if leads_out(entry["path"]) else [near, Path(path)]
+    places = [folder / path] if leads_out(entry["path"]) else [near]
+    # Where the command is typed, a file of that name may be another vote's.
+    if not leads_out(entry["path"]) and Path(path).is_file() and _sha256(Path(path)) == entry["sha256"]:
+        places.append(Path(path))
     places += [folder / file for file in named_files(folder / FILE) if PurePath(file).name == path.name]
     found = [file for file in dict.fromkeys(places) if file.is_file()]
     same = (file for file in found if _sha256(file) == entry["sha256"]) if len(found) > 1 else iter(found)

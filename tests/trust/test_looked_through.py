@@ -106,6 +106,15 @@ def test_a_blank_is_no_place_for_results_or_hashes(text: str, hidden: bool, town
 
 
 @needs_office
+def test_a_pdf_of_one_page_may_have_the_very_words_of_the_programs_own(tmp_path: Path) -> None:
+    town = a_whole_folder(tmp_path / "town")
+    for words in ("count ballots.xlsx", "report --only D12 --format docx", "seal"):
+        assert tally(*words.split(), cwd=town).status == 0
+    saved_as("pdf", town / "out", town / "out/D12-当选名单.docx")
+    answers(town, 0, "字与 D12-当选名单.docx 相同")
+
+
+@needs_office
 @pytest.mark.parametrize("forged", [False, True])
 def test_a_paper_that_was_saved_as_a_pdf(forged: bool, town: Path, tmp_path: Path) -> None:
     other = shutil.copytree(town, tmp_path / "other")

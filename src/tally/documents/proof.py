@@ -58,6 +58,8 @@ def changed_cells(election: Election, record: Mapping[str, Any], folder: Path) -
     expected = _proof_of(election, record, folder)
     try:
         content = (folder / FILE).read_bytes()
+        if content == expected:
+            return []
         found, wanted = shown_cells(content), shown_cells(expected or b"")
         changed = [place for place in {**wanted, **found} if found.get(place) != wanted.get(place)]
         return list(dict.fromkeys([*changed, *(false_results(content) if all(map(is_filtered, changed)) else ())]))

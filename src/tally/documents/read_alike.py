@@ -78,6 +78,15 @@ def other_words(path: Path, printed: Iterable[bytes]) -> tuple[str, ...]:
     return (*other[:_QUOTED], "…") if other[_QUOTED:] else tuple(other)
 
 
+def but_for_spaces(path: Path, printed: Iterable[bytes]) -> bool:
+    """Whether a paper has all the letters of a printing in their order, and no others."""
+    try:
+        own, *ours = ("".join(_text(path.suffix, one).split()) for one in (path.read_bytes(), *printed))
+    except DAMAGED:
+        return False
+    return own in ours
+
+
 def _text(suffix: str, content: bytes) -> str:
     match suffix:
         case ".docx":

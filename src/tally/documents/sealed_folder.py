@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Collection, Iterator, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
 from typing import Any
@@ -18,7 +19,7 @@ from tally.documents.reprint import code_of
 from tally.documents.sealed_earlier import SEALING, SEALING_FORMATS
 from tally.domain.installed import edition
 from tally.domain.message import say
-from tally.domain.problem import Problem, Problems, Severity, error, warning
+from tally.domain.problem import Problem, Problems, Severity, error, errors_among, warning
 from tally.folder.election import read_election
 from tally.records.handled import SHOW_ROWS, but_hidden
 from tally.records.paper_index import known_papers, papers_before, papers_of_a_count
@@ -56,10 +57,13 @@ def seal_findings(
     told = (
         warning("T635", problem.place, say("文件重新保存过，内容没有变化"), SEE_SIGNED)
         if problem.code == "T635" and problem.place in fine
+        else problem
+        if another
         else _proof_looked_at(problem, record, folder, election)
         for problem in problems
     )
-    return count, tuple(dressed_up(problem, folder, election.parent) for problem in told)
+    false = () if another or errors_among(problems) else _proof_as_sealed(record, folder, election)
+    return count, (*(dressed_up(problem, folder, election.parent) for problem in told), *false)
 
 
 def _late_templates(folder: Path, root: Path, told: Collection[str]) -> Iterator[Problem]:
@@ -96,6 +100,19 @@ def script_findings(folder: Path) -> list[Problem]:
         return found
     other = say("这是封存时那一版程序写的复核脚本，与现在的不同")
     return [warning("T863", RECOUNT, other, say("看它有没有被换过：校验值与封存单（D16）上的对照"))]
+
+
+def _proof_as_sealed(record: Record, folder: Path, election: Path) -> Iterator[Problem]:
+    """Hold the sealed proof workbook against the record (T693): a manifest can be made to fit any file."""
+    with suppress(Problems):  # of ballots that cannot be read, that is said
+        if (by := as_sealed(folder / PROOF)) and (cells := changed_cells(read_election(election), record, folder)):
+            found = say(
+                "与封存清单相符，却有{count}处与这个程序按记录做出的不同：{cells}",
+                count=len(cells),
+                cells=(*cells[:5],),
+            )
+            remedy = say("封存时用的是别的版本，或封存清单是手工做的；这几处以签了字的公布单（D22）和原票为准")
+            yield (error if by == edition() else warning)("T693", f"{folder.name}/{PROOF}", found, remedy)
 
 
 def _proof_looked_at(problem: Problem, record: Record, folder: Path, election: Path) -> Problem:

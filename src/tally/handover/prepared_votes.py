@@ -11,6 +11,7 @@ from contextlib import suppress
 from pathlib import Path
 
 from tally.documents.next_folder import next_folders
+from tally.documents.read_alike import Alike, read_alike
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, warning
 from tally.folder.election import FILE as ELECTION
@@ -37,7 +38,10 @@ def not_as_prepared(root: Path, name: str) -> Iterator[Problem]:
         if path not in ours or not path.is_file():
             yield warning("T688", where, say("不是 tally next 写出的文件，也不在封存之内：不能当作结果"), remedy)
         elif (path, path.read_bytes()) not in written:
-            yield warning("T688", where, say("与 tally next 按现在的记录写出的不同，也不在封存之内"), remedy)
+            alike = (read_alike(path.suffix, path.read_bytes(), content) for one, content in written if one == path)
+            saved = say("重新保存过，内容与 tally next 写出的相同；不在封存之内")
+            other = say("与 tally next 按现在的记录写出的不同，也不在封存之内")
+            yield warning("T688", where, saved if Alike.WHOLLY in alike else other, remedy)
 
 
 def _prepared(folder: Path) -> set[tuple[Path, bytes]]:

@@ -51,7 +51,8 @@ def uncompared(record: Mapping[str, Any], out: Path, told: Collection[str]) -> I
     if (out / SEAL).is_file():  # sealing makes these itself
         compared |= {out / "proof.xlsx", *(out / name for name in paper_index.papers_of_a_count(out))}
     unsealed = [one for one in (out, *earlier) if not (one / SEAL).is_file()]
-    for folder in () if journal_is_gone(sealing_figures(out)) else unsealed:  # sealing records quote the journal
+    lost = SEAL in told or journal_is_gone(sealing_figures(out))  # sealing records quote manifest and journal
+    for folder in () if lost else unsealed:
         with suppress(Problems):
             for path, same in _sealing_records(folder, out).items():
                 compared.add(path)

@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+import os
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 from pathlib import Path
+from typing import Any
 
 from tally.documents.sealed_folder import script_findings, seal_findings
 from tally.domain.message import Message, say
@@ -26,6 +28,7 @@ from tally.records.partial import remark_of
 from tally.records.printed_values import PrintedValue, printed_values, replaced_codes, sealed_as_replaced
 from tally.records.publish import REPLACED, out_folder
 from tally.records.seal import SAMPLE, damaged_manifest, elections_below, files_beside
+from tally.records.still_to_type import still_to_type
 from tally.records.store import FILE, parse_record
 from tally.records.unpacked import without_originals
 from tally.records.unsealed import passed_over
@@ -45,14 +48,9 @@ def verify_folder(path: Path, election: Path | None) -> Verification:
     later = {name: _later_vote(root, name, follows=name in chain) for name in votes_after(root, code)}
     votes = {"": result.record, **chain}
     follows = followed(votes, root)
-    for name in chain:
-        if (others := rivals(chain, follows, name)) and later[name].severity is not Severity.ERROR:
-            found = say(
-                "同一次投票有不同的记录：这里的核验码是 {code}，另外的在 {others}",
-                code=chain[name]["check_code"],
-                others=others,
-            )
-            later[name] = error("T689", name, found, say("只有与签了字的公布单相同的算数；其余的移出选举目录"))
+    twice = [one for name in chain for one in _held_twice(chain, name, rivals(chain, follows, name), root)]
+    later |= {one.place: one for one in errors_among(twice) if later[one.place].severity is not Severity.ERROR}
+    copies = [one for one in twice if one.severity is Severity.WARNING]
     left_behind = any(one.code == "T689" for name, one in later.items() if name not in chain)
     absent = not_handed_on(votes, follows, root) if result.recounted and not left_behind else ()
     told = {*later, *(problem.place for problem in result.problems)}
@@ -60,7 +58,39 @@ def verify_folder(path: Path, election: Path | None) -> Verification:
     strange = (info("T867", name, apart) for name in elections_below(root) if name not in told)
     own = (problem for problem in result.problems if problem.place not in later)
     unprepared = (problem for name in later for problem in not_as_prepared(root, name))
-    return replace(result, problems=(*own, *later.values(), *unprepared, *absent, *strange))
+    return replace(result, problems=(*own, *later.values(), *copies, *unprepared, *absent, *strange))
+
+
+def _held_twice(
+    chain: Mapping[str, Mapping[str, Any]], name: str, others: Sequence[str], root: Path
+) -> Iterator[Problem]:
+    """Say that a later vote lies in other folders too (T689); a warning where all tell the same of it."""
+    remedy = say("只有与签了字的公布单相同的算数；其余的移出选举目录")
+    codes = tuple(replaced_codes(root / name / OUT))
+    if different := tuple(other for other in others if chain[other] != chain[name]):
+        code = chain[name]["check_code"]
+        found = say("同一次投票有不同的记录：这里的核验码是 {code}，另外的在 {others}", code=code, others=different)
+        yield error("T689", name, found, remedy)
+    elif different := tuple(other for other in others if tuple(replaced_codes(root / other / OUT)) != codes):
+        found = say(
+            "同一次投票，这里写的更正与 {others} 的不同。{history}",
+            others=different,
+            history=_history(root / name / OUT),
+        )
+        yield error("T689", name, found, remedy)
+    elif others:
+        found = say("同一次投票的记录在 {others} 里还有一份；这里打的码只担保其中一个目录", others=tuple(others))
+        yield warning("T689", name, found, say("到每个目录里，照它的封存单（D16）再打一遍；多出的副本移出选举目录"))
+
+
+def left_to_type(result: Verification, path: Path, election: Path | None, typed: Collection[str]) -> list[Message]:
+    """Say what of a vote, and of the sealed votes after it, is not vouched for by the values that were confirmed."""
+    out = out_folder(path)
+    root = (election or out).parent
+    sealed = (name for name in built_on(root, result.record["check_code"]) if (root / name / OUT / SEAL).is_file())
+    later = tuple(name for name in sealed if still_to_type(root / name / OUT, typed))
+    more = say("后来的投票（{folders}）另有封存单，还没有与纸对照：请再打那上面工作日志末行的校验值", folders=later)
+    return [*filter(None, [still_to_type(out, typed), more if later else None])]
 
 
 def values_on_papers(result: Verification, path: Path, election: Path | None) -> Iterator[PrintedValue]:
@@ -131,7 +161,7 @@ def _one_vote(path: Path, election: Path | None) -> Verification:
 
 def _told_apart(papers: Sequence[Problem], out: Path, root: Path) -> Iterator[Problem]:
     """Give papers their folder where a file of the same name lies beside it: nothing vouches for that one."""
-    both = {path.name for path in out.glob("*")} & {path.name for path in root.glob("*")}
+    both = {one.place for one in papers if all(os.path.lexists(home / one.place) for home in (out, root))}
     return (replace(one, place=f"{out.name}/{one.place}") if one.place in both else one for one in papers)
 
 

@@ -60,14 +60,14 @@ def followed(votes: Mapping[str, Mapping[str, Any]], root: Path) -> dict[str, st
 
 
 def rivals(chain: Mapping[str, Mapping[str, Any]], follows: Mapping[str, str], name: str) -> tuple[str, ...]:
-    """Return the other folders that hold the same vote as one of a chain, with another record."""
+    """Return the other folders that hold the same vote as one of a chain, with its record or another one."""
 
     def stood(folder: str) -> set[tuple[str, ...]]:
         record = chain[folder]
         vote = follows[folder], record["election"]["mode"]
         return {(*vote, part["id"], one["name"]) for part in record["contests"] for one in part["candidates"]}
 
-    return tuple(other for other, one in chain.items() if one != chain[name] and stood(other) & stood(name))
+    return tuple(other for other in chain if other != name and stood(other) & stood(name))
 
 
 def not_handed_on(votes: Mapping[str, Mapping[str, Any]], follows: Mapping[str, str], root: Path) -> Iterator[Problem]:

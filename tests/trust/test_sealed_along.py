@@ -103,7 +103,7 @@ def test_the_hash_of_an_entry_that_was_sealed_along(tmp_path: Path) -> None:
     announce(a_whole_folder(tmp_path))
     lay(tmp_path, ("乙.txt",))
     tally("seal", cwd=tmp_path)
-    assert "不是计票所用的 乙.txt 的校验值" in said(tmp_path, sha256("丁四".encode()).hexdigest()[:16])
+    assert "不是计票所用的文件“乙.txt”的校验值" in said(tmp_path, sha256("丁四".encode()).hexdigest()[:16])
 
 
 def test_the_list_of_the_team_need_not_be_published(tmp_path: Path) -> None:

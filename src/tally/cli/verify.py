@@ -43,16 +43,12 @@ def command(
 
     退出状态：0 相符；1 不符。
     """
-    from tally.ballots.paths import SUFFIXES
     from tally.before.record import is_consulted
-    from tally.handover.verified_folder import values_on_papers, verify_folder
-    from tally.records.printed_values import named
-    from tally.records.publish import out_folder
-    from tally.records.still_to_type import still_to_type
+    from tally.handover.verified_folder import left_to_type, values_on_papers, verify_folder
+    from tally.records.typed_values import is_a_label, named
 
-    # Papers print a file's name before its hash; the answer names the file.
-    words = [word for word in record or () if Path(word).suffix.lower() not in {*SUFFIXES, ".toml"}] or record or []
-    given_path = words.pop(0) if words and _is_path(words[0]) else None
+    words = [*(record or ())]
+    given_path = words.pop(0) if words and _is_path(words[0]) and not (words[1:] and is_a_label(words[0])) else None
     if given_path and is_consulted(Path(given_path)):
         _verify_consulted(Path(given_path), console)
         return
@@ -60,7 +56,7 @@ def command(
     result = verify_folder(path, given)
     typed = named(words, list(values_on_papers(result, path, given))) if words else []
     unknown = _confirm(console, typed)
-    left = still_to_type(out_folder(path), {one.value for _, one in typed if one})
+    left = left_to_type(result, path, given, {one.value for _, one in typed if one})
     # A folder that does not know a signed code may agree with itself all the same.
     recounted = result.recounted and not any(problem.code == "T861" for problem in unknown)
     problems = (*result.problems, *unknown)
@@ -144,7 +140,7 @@ def _answer(
     problems: Sequence[Problem],
     *,
     recounted: bool = False,
-    left: Message | None = None,
+    left: Sequence[Message] = (),
 ) -> None:
     """Say whether a record holds, and where not, and what is `left` to type; exit with 1 when it does not."""
     broken = len(errors_among(problems))
@@ -154,8 +150,8 @@ def _answer(
         console.show_json(answer)
     console.tell(problems, remarks=True)
     if not console.as_json:
-        if left:
-            console.note(left)
+        for one in left:
+            console.note(one)
         holds = say("相符：{count}项数字和核验码 {code} 与重新计票一致。", count=figures, code=code)
         console.show(say("不符：有{count}处，见上。", count=broken) if broken else holds)
         if broken and recounted:

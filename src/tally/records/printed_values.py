@@ -3,15 +3,13 @@
 from __future__ import annotations
 
 import json
-import re
 from collections import defaultdict
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from dataclasses import replace
 from hashlib import sha256
 from pathlib import Path
 from typing import Any
-from unicodedata import normalize
 
 from tally.domain.check_code import check_code, figure_code
 from tally.domain.frozen import frozen
@@ -30,9 +28,7 @@ from tally.records.succession import succession
 from tally.records.understood import EXPORTS
 from tally.sheets.appearance import new_in
 
-FEWEST_DIGITS = 8  # of a hash that nobody types to its end
 EARLIER_SEALS = f"{REPLACED}/seal-*.json"
-_MISREAD = str.maketrans("OILoil", "011011")  # letters that codes do not have
 
 
 @frozen
@@ -52,37 +48,6 @@ class PrintedValue:
     gone: tuple[str, ...] = ()
     same_figures: bool = False  # of a replaced record with the present ballots, figures and elected
     left_behind: bool = False  # of a later vote that is built on a record which was replaced
-
-    def is_meant_by(self, typed: str) -> bool:
-        """Whether somebody typed this value: in any case, with or without hyphens and spaces, a hash by its beginning.
-
-        >>> value = PrintedValue("7K3M-Q9ZT", say("结果码"))
-        >>> value.is_meant_by("7k3m q9zt"), value.is_meant_by("7k3m"), value.is_meant_by("7K3M-Q9Z7")
-        (True, False, False)
-        """
-        read = _bare(typed).translate(_MISREAD)
-        if "-" in self.value:
-            return read == _bare(self.value)
-        return len(read) >= FEWEST_DIGITS and self.value.startswith(read)
-
-
-def _bare(text: str) -> str:
-    """Return letters and digits, also from a Chinese keyboard; the words before a code are none of it."""
-    return re.sub("[^0-9a-z]", "", normalize("NFKC", text).lower())
-
-
-def named(words: Sequence[str], values: Sequence[PrintedValue]) -> list[tuple[str, PrintedValue | None]]:
-    """Return the values that words on a command line mean: a hash is printed in groups, so several may be one value."""
-    found: list[tuple[str, PrintedValue | None]] = []
-    words = [part for word in words for part in re.split("[、，,；;]", word) if part]
-    while words:
-        ends = (end for end in range(len(words), 0, -1) if _bare(words[end - 1]))
-        meant = ((end, value) for end in ends for value in values if value.is_meant_by("".join(words[:end])))
-        end, value = next(meant, (1, None))
-        before = [found.pop()[0]] if found and value is None and found[-1][1] is None else []
-        found.append((" ".join([*before, *words[:end]]), value))
-        words = words[end:]
-    return found
 
 
 def printed_values(record: Mapping[str, Any], folder: Path, root: Path) -> Iterator[PrintedValue]:
@@ -162,7 +127,7 @@ def _of_files_beside(record: Mapping[str, Any], folder: Path, root: Path) -> Ite
         counted = {entry["path"] for entry in record["inputs"]}
         for file in (file for file in manifest["files"] if file["path"] in {*counted, *manifest.get("beside", ())}):
             if (root / file["path"]).is_file() and journal.sha256(root / file["path"]) == file["sha256"]:
-                along = say("随同封存、不是计票所用的 {file} 的校验值", file=file["path"])
+                along = say("随同封存、不是计票所用的文件“{file}”的校验值（封存单上不印这个值）", file=file["path"])
                 saved = say("文件 {path} 封存时的校验值；它与计票时的不同，文书上印的是计票时的", path=file["path"])
                 yield PrintedValue(file["sha256"], saved if file["path"] in counted else along)
 

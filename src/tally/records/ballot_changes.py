@@ -193,6 +193,7 @@ def corrections(folder: Path, record: Mapping[str, Any], *, superseded: int = 0)
                 *new_ids(old, new),
                 *_settings(same, new),
                 *_rulings(same, new),
+                *_elected(same, new),
             ]
         else:  # a correction is not undone by taking its record away
             found.insert(
@@ -236,6 +237,23 @@ def _rulings(old: Mapping[str, Any], new: Mapping[str, Any]) -> Iterator[Message
     for one in (one for one in new.get("rulings", ()) if one not in old.get("rulings", ())):
         office = offices.get(one["contest"], "")
         yield say("这次新作的裁定：{office} {ruling}。", office=office, ruling=ruling_words(one))
+
+
+def _elected(old: Mapping[str, Any], new: Mapping[str, Any]) -> Iterator[Message]:
+    """Yield who lost a seat by a correction and who gained one: people may hold a paper with the other names."""
+    before = {contest["id"]: contest["outcome"]["elected"] for contest in old["contests"]}
+    for contest in new["contests"]:
+        now = contest["outcome"]["elected"]
+        if set(then := before.get(contest["id"], now)) != set(now):
+            lost, gained = (
+                tuple(name for name in one if name not in other) for one, other in ((then, now), (now, then))
+            )
+            yield say(
+                "这次更正改变了{office}的结果：不再入选的：{lost}；新入选的：{gained}。",
+                office=contest["office"],
+                lost=lost or say("没有"),
+                gained=gained or say("没有"),
+            )
 
 
 def _correction(old: Mapping[str, Any], new: Mapping[str, Any], ballots: Sequence[ContestChanges] | None) -> Message:

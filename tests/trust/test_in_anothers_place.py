@@ -1,0 +1,114 @@
+"""No file or folder answers for another one of the same name or the same record, and no manifest for a workbook."""
+
+from __future__ import annotations
+
+import shutil
+from pathlib import Path
+from typing import Any
+
+import docx
+import openpyxl
+import pytest
+
+from running import count_by_hand, tally
+from tally.handover import sealing
+from tally.records.seal import sealing_figures
+from trust.frauds import in_cell
+from trust.test_answers import said
+from trust.test_later_votes import REVOTE, answer, town, voted_twice
+from trust.test_recount import ROOT
+
+__all__ = ["town", "voted_twice"]
+pytestmark = pytest.mark.long
+
+
+@pytest.fixture
+def congress(tmp_path: Path) -> Path:
+    folder = shutil.copytree(ROOT / "sample_ballots/congress", tmp_path / "c", ignore=shutil.ignore_patterns("out"))
+    for words in ("count ballots.xlsx", "report --only D22 --format docx", "seal"):
+        assert tally(*words.split(), cwd=folder).status == 0
+    return folder
+
+
+def test_a_second_folder_of_a_revote_is_named_and_may_tell_of_no_other_corrections(town: Path) -> None:
+    twin = shutil.copytree(town / REVOTE, town / "next/twin")
+    assert f"在 {REVOTE} 里还有一份" in said(town)
+    assert answer(town, "verify")[0] == 0
+    shutil.rmtree(twin / "out")
+    in_cell("ballots.xlsx", 0, "C13", "×")(twin)
+    assert count_by_hand("ballots.xlsx", cwd=twin).status == 0
+    shutil.copy(town / REVOTE / "ballots.xlsx", twin)
+    assert count_by_hand("ballots.xlsx", cwd=twin).status == 0
+    assert answer(town, "verify")[0] == 1
+    assert f"这里写的更正与 {REVOTE} 的不同" in said(town)
+
+
+def test_the_sealing_record_of_a_later_vote_is_asked_for_too(town: Path) -> None:
+    first, later = (sealing_figures(folder / "out")["journal"] for folder in (town, town / REVOTE))
+    assert f"后来的投票（{REVOTE}）另有封存单" in said(town, first)
+    assert "还没有与纸对照" not in said(town, first, later)
+
+
+def test_the_first_votes_ballots_are_not_taken_for_those_that_a_revote_has_lost(town: Path) -> None:
+    (town / REVOTE / "ballots.xlsx").rename(town / REVOTE / "重新投票.xlsx")
+    for told in (said(town), said(town, REVOTE)):
+        assert ("改了名字或位置" in told, "改动过" in told) == (True, False)
+
+
+def test_a_true_paper_in_out_does_not_vouch_for_a_file_of_that_name_beside_it(congress: Path) -> None:
+    for home in ("公布", "out/公布"):
+        (congress / home).mkdir()
+        shutil.copy(congress / "out/D22-公布单.docx", congress / home)
+    (congress / "公布/D22-公布单.docx").write_bytes(b"another")
+    found = {one["place"]: one["code"] for one in tally("verify", "--json", cwd=congress).findings}
+    assert (found["out/公布/D22-公布单.docx"], found["公布/D22-公布单.docx"]) == ("T884", "T636")
+
+
+def test_a_false_proof_is_named_though_it_was_sealed(town: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    write = sealing.write_proof
+
+    def falsely(*given: Any) -> Path | None:
+        path = write(*given)
+        in_cell("out/proof.xlsx", 0, "A2", "另有裁定")(town)
+        return path
+
+    assert tally("seal", "--reopen", "--by", "甲", "--reason", "乙", cwd=town).status == 0
+    monkeypatch.setattr(sealing, "write_proof", falsely)
+    sealing.seal_election(town / "out", town / "election.toml", "zh")
+    for command in ("verify", "seal --check"):
+        run = tally(*command.split(), cwd=town)
+        assert (run.status, "T693  out/proof.xlsx" in run.err, "核对!A2" in run.err) == (1, True, True)
+
+
+@pytest.mark.parametrize("sheet", ["党委委员", "纪委委员"])
+@pytest.mark.parametrize("renamed", [True, False])
+def test_one_of_two_sheets_renamed_or_deleted_has_an_answer(congress: Path, sheet: str, renamed: bool) -> None:
+    book = openpyxl.load_workbook(congress / "ballots.xlsx")
+    book[sheet].title = "已核"
+    if not renamed:
+        del book["已核"]
+    book.save(congress / "ballots.xlsx")
+    told = said(congress)
+    assert "用留存的原件重数，与记录没有出入" in told
+    assert (f"只改了工作表的名称 {sheet}→已核" in told) == renamed
+
+
+def test_an_empty_line_more_is_told_from_other_words(congress: Path) -> None:
+    for added, same in (("", True), ("又", False)):
+        paper = docx.Document(str(path := congress / "out/D22-公布单.docx"))
+        paper.add_paragraph(added)
+        paper.save(str(path))
+        assert ("字和先后都与打印的相同" in said(congress)) == same
+
+
+def test_the_announcement_says_whom_a_correction_unseated(town: Path) -> None:
+    later = town / REVOTE
+    for cells, changed in ((["C13"], False), (["B2", "B3", "C2", "C3"], True)):
+        tally("seal", "--reopen", "--by", "甲", "--reason", "乙", cwd=later)
+        for cell in cells:
+            in_cell("ballots.xlsx", 0, cell, "○" if cell in ("C2", "C3") else "×")(later)
+        in_cell("ballots.xlsx", 0, "C13", "○" if changed else "×")(later)
+        assert count_by_hand("ballots.xlsx", cwd=later).status == 0
+        assert tally("report", "--only", "D22", "--format", "txt", cwd=later).status == 0
+        paper = (later / "out/D22-公布单.txt").read_text("utf-8")
+        assert ("不再入选的：甲立春；新入选的：丙惊蛰。" in paper, "这次更正改变了" in paper) == (changed, changed)

@@ -122,7 +122,7 @@ def read_sheet(
         if not skip and not any(part.profile for part in parts):
             reading.problems += stray_names(grid, reading.piles, election.contests, figures=not piles)
         reading.problems += more_void(whole, piles, election)
-        reading.problems += () if skip or any("张" in text for text in quoted) else other_number(whole, piles)
+        reading.problems += () if skip or any("张" in text for text in quoted) else other_number(whole, piles, election)
         reading.problems += called_void(grid, (target.file.stem, target.file.parent.name), piles)
         reading.problems += doubtful_answers(grid) if piles else ()
     return True

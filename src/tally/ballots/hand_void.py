@@ -8,7 +8,7 @@ from collections.abc import Iterator, Sequence
 import numpy as np
 
 from tally.ballots.hand_results import REMEDY, approvals, passing, surely_void
-from tally.ballots.own_words import most_ballots, on_cover
+from tally.ballots.own_words import IN_ALL, most_ballots, on_cover
 from tally.ballots.remarks import Pile
 from tally.domain.election import Election
 from tally.domain.legend import Mark, fold
@@ -20,25 +20,31 @@ from tally.sheets.grid import Grid
 _VALID, _VOID = r"有效票?[:：\s]*(\d{1,4})张", r"(?<!部分)(?:无效票?|废票)[:：\s]*(\d{1,4})张"
 _LABEL = regex("([有无]效选?票?|废票)(张数|数)?[:：]?")
 _OWN = regex(r"(?:本[组箱表]|以上)共?(?:选票)?(\d{1,9})张(?:选票)?(\W?(?:全部|均)为?有效)?")
+_RECOUNT = say("对照选票，查找漏录或多录的票；是这句话写错的，改正它")
 _MOST = 20  # labels in a sheet
 
 
 def more_void(grid: Grid, piles: Sequence[Pile], election: Election) -> Iterator[Problem]:
-    """Warn where a sheet speaks of more void ballots than can be among the `piles` of its file (T857). Of one team's
-    it is plainly speaking where its valid and void ballots add up to theirs."""
+    """Warn where a sheet speaks of more void ballots than can be among the `piles` of its file, or of fewer than must
+    (T857). Of one team's it is plainly speaking where its valid and void ballots add up to theirs."""
     notes = [grid.texts[code] for code in grid.texts.words if "张" in grid.texts[code]] + [*_labelled(grid)]
     told = [re.search(words, " ".join(notes)) for words in (_VALID, _VOID)] if notes else [None]
     ballots = sum(int(one[1]) for one in told if one) if all(told) else 0
     own = piles and all(_is_whole(pile, election) or pile.batch.ballots == ballots for pile in piles)
-    for note in notes if own and not re.search("预选|推荐|上[届次]|第.[轮次]投票", grid.sheet) else ():
+    own = own and not re.search("预选|推荐|上[届次]|第.[轮次]投票", grid.sheet)
+    for note in notes if own else ():
         text, void = _void_noted(note, piles)
         if text and void > (most := sum(map(_perhaps_void, piles))):
             found = say("表里写着“{text}”，录入的票里至多{count}张无效", text=text, count=most)
             yield warning("T857", grid.place(), found, REMEDY)
             return
+    said = [noted for note in notes if (noted := _void_noted(note, piles))[0]] if own and all(told) else []
+    if len({void for _, void in said}) == 1 == len(piles) and said[0][1] < (least := int(surely_void(piles[0]).sum())):
+        found = say("表里写着“{text}”，录入的票里有{count}张无效", text=said[-1][0], count=least)
+        yield warning("T857", grid.place(), found, REMEDY)
 
 
-def other_number(grid: Grid, piles: Sequence[Pile]) -> Iterator[Problem]:
+def other_number(grid: Grid, piles: Sequence[Pile], election: Election) -> Iterator[Problem]:
     """Warn where a sheet says how many its own ballots are, or that all are valid, and those typed are not (T857).
     Where several teams share it, their numbers add up."""
     said = {
@@ -46,16 +52,32 @@ def other_number(grid: Grid, piles: Sequence[Pile]) -> Iterator[Problem]:
     }
     notes = [one for code, one in said.items() for _ in range(np.count_nonzero(grid.codes == code))] if piles else []
     if not notes:
+        yield from _nearly_its_own(grid, piles, election)
         return
     numbers, typed = [int(one[1]) for one in notes], [pile.batch.ballots for pile in piles]
     if sum(numbers) not in (*typed, sum(typed)) and not {*numbers} <= {*typed}:
         found = say(
             "表里写着“{text}”，这张表录入的是{count}张", text="、".join(one[0] for one in notes[:3]), count=typed[0]
         )
-        yield warning("T857", grid.place(), found, say("对照选票，查找漏录或多录的票；是这句话写错的，改正它"))
+        yield warning("T857", grid.place(), found, _RECOUNT)
     elif all(one[2] for one in notes) and (void := sum(int(surely_void(pile).sum()) for pile in piles)):
         found = say("表里写着“{text}”，录入的票里有{count}张无效", text=notes[0][0], count=void)
         yield warning("T857", grid.place(), found, REMEDY)
+
+
+def _nearly_its_own(grid: Grid, piles: Sequence[Pile], election: Election) -> Iterator[Problem]:
+    """Warn of a 共…张 that does not say whose it is, and is a few off the number typed (T857)."""
+    notes = (fold(grid.texts[code]) for code in grid.texts.words if "张" in grid.texts[code])
+    said = [one for note in notes if (one := re.search(IN_ALL, note))]
+    for pile in piles if len(said) == 1 == len(piles) else ():
+        if _is_a_slip(int(said[0][2]), pile.batch.ballots, most_ballots(pile.contest, election)):
+            found = say("表里写着“{text}”，这张表录入的是{count}张", text=said[0][1], count=pile.batch.ballots)
+            yield warning("T857", grid.place(), found, _RECOUNT)
+
+
+def _is_a_slip(noted: int, typed: int, most: int) -> bool:
+    """Whether a number is meant for the ballots typed and is not theirs; `most` and above are the whole count's."""
+    return 0 < 4 * abs(noted - typed) <= typed and not 0 < most <= noted
 
 
 def _labelled(grid: Grid) -> Iterator[str]:
@@ -77,10 +99,17 @@ def _void_noted(note: str, piles: Sequence[Pile]) -> tuple[str, int]:
 
 
 def against_cover(cover: Grid, piles: Sequence[Pile], election: Election) -> Iterator[Problem]:
-    """Warn where the cover has a number of void ballots that cannot be, or of people with which others pass (T857).
+    """Warn where the cover has a number of ballots, or void ones, that cannot be, or of people with which others pass
+    (T857).
 
     Entry workbooks are made before people come: that another number came is nothing in itself.
     """
+    for contest in election.contests:
+        typed = sum(pile.batch.ballots for pile in piles if pile.contest.id == contest.id)
+        for label, number, where in on_cover(cover, contest, election, ("收回",)):
+            if _is_a_slip(number, typed, most_ballots(contest, election)):
+                found = say("表里写着“{text}”，这张表录入的是{count}张", text=f"{label}{number}", count=typed)
+                yield warning("T857", where, found, _RECOUNT)
     for pile in (pile for pile in piles if _is_whole(pile, election)):
         for label, number, where in on_cover(cover, pile.contest, election, ("实到", "有效", "无效")):
             text, present = f"{label}{number}", election.attendance.present

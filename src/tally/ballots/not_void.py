@@ -21,7 +21,7 @@ def without_noes(grid: Grid) -> Grid:
     heads = grid.told(lambda text: ballot_column(folded(text)) == "void")
     if not heads.any():
         return grid
-    own = heads | grid.told(lambda text: text.strip() in ("", NO, *VOID_WORDS))
+    own = heads | grid.told(lambda text: text.strip() in ("", "是", NO, *VOID_WORDS))
     no, codes = grid.texts.index(NO), grid.codes.copy()
     # A heading stands above its cells or, in a turned sheet, before them; another table may follow.
     for lines in (codes, codes.T):

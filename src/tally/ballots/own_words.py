@@ -42,7 +42,7 @@ _CONGRESS = "(?:党代会|人代会|(?:党员|人民)?代表大会|党员大会)
 _NTH = rf"第(\d{{1,2}}|[一二三四五六七八九十]{{1,3}})[次届]{_CONGRESS}"
 _NAMED = r"[^\W\dA-Za-z全我本某乡年届次度]{2}(?:[镇乡]|街道)"  # the end of a township's name
 _TOWN = rf"(?!.*(?:出席|参加))[^镇乡]*?({_NAMED})(?:第.{{1,3}}[次届])?{_CONGRESS}"
-_IN_ALL = r"(?:^|\W|本表|以上|全部)((?:共|[共合总]计|共?收回)(?:选票)?:?(\d{1,9})张)"
+IN_ALL = r"(?:^|\W|本表|以上|全部)((?:共|[共合总]计|共?收回)(?:选票)?:?(\d{1,9})张)"
 
 
 def not_for_counting(grid: Grid, file: str, election: Election) -> list[Problem]:
@@ -150,7 +150,7 @@ def more_in_all(grid: Grid, contests: Sequence[Contest], election: Election) -> 
     most = max(most_ballots(contest, election) for contest in contests)
     together = sum(most_ballots(contest, election) for contest in election.contests)
     for note in (grid.texts[code] for code in grid.texts.words if "张" in grid.texts[code]):
-        said = re.search(_IN_ALL, fold(note))
+        said = re.search(IN_ALL, fold(note))
         if said and 0 < most < int(said[2]) != together:
             found = say("表里写着“{text}”，要计的却只有{count}张", text=said[1], count=most)
             yield warning("T878", grid.place(), found, say("对照选票查找漏录的票，核对实到人数和收回张数"))

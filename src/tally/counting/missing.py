@@ -29,6 +29,7 @@ MOST_IN_A_ROW = 3  # numbers that are told one by one
 _DIGITS = "零一二三四五六七八九"
 _NUMERAL = regex(r"[二三四五六七八九]?十[一二三四五六七八九]?|[一二三四五六七八九]|(?<!\d)\d\d?(?!\d)")
 _OF_TEAMS = regex(r"小?组|代表团|团|队|号?票?箱|号?计票点")
+_ONE_TEAM = rf"(?<![\d{_DIGITS}十][-~至到、])({_NUMERAL.pattern})({_OF_TEAMS.pattern})"  # not 1-3团
 _LAST_DIGITS = regex(r"(.*?)(\d{1,9})", re.DOTALL)
 
 
@@ -92,21 +93,35 @@ def number_problem(election: Election, contest: Contest, piles: Sequence[Entered
 
 
 def skipped_numbers(election: Election, contest: Contest, piles: Sequence[Entered]) -> list[Problem]:
-    """Ask about a few 票号 that are not there although as many ballots were entered as there are (T872, a warning): one
-    may be missing, and another one entered twice."""
+    """Ask about 票号 or teams that are not there although as many ballots were entered as there are (T872, a warning):
+    some may be missing and others entered twice, or the number collected was taken from the rows."""
+    where, entered = place("election.toml", contest.id), sum(pile.ballots for pile in piles)
+    numbered = all(pile.numbers.size == pile.ballots for pile in piles)
+    kept = (contest.issued or voted(contest, election.attendance)[0]) - entered
+    if kept > MOST_IN_A_ROW:
+        names = {PurePosixPath(part).stem for pile in piles for part in pile.name.split(" › ")}
+        series = lacking_in_series(name for name in names if re.search(_ONE_TEAM, name)) if piles[1:] else []
+        clue = say("找不到“{names}”；", names=_listed(series)) if series else NOTHING
+        numbers = _gaps(election, piles, kept) if numbered else []
+        clue = say("没有票号{numbers}；{more}", numbers=_listed(numbers), more=clue) if numbers else clue
+        if clue is not NOTHING:
+            found = say("{clue}{office}收回的又比发出的少{count}张", clue=clue, office=contest.office, count=kept)
+            remedy = say("收回张数要由监票人清点，不是录入的行数；是清点的，不用改；不是的，对照选票查找漏录的票")
+            return [warning("T872", where, found, remedy, "I1")]
     skipped = _gaps(election, piles, MOST_IN_A_ROW)
-    if not 0 < len(skipped) <= MOST_IN_A_ROW or any(pile.numbers.size != pile.ballots for pile in piles):
+    if contest.issued or contest.collected:  # else `seemingly_missing` speaks of them
+        skipped += (gap for gap in _gaps(election, piles, entered // 4) if "–" in gap and not gap.endswith("0"))
+    if not 0 < len(skipped) <= MOST_IN_A_ROW or not numbered:
         return []
     found = say("{office}没有票号{numbers}，录入的张数却够了", office=contest.office, numbers=tuple(skipped))
     remedy = say("点票时跳过了号的，不用改；不是的，对照选票：有一张漏录了，另有一张录了两遍")
-    return [warning("T872", place("election.toml", contest.id), found, remedy, "I1")]
+    return [warning("T872", where, found, remedy, "I1")]
 
 
 def seemingly_missing(election: Election, files: Sequence[str], numbers: Iterable[Sequence[Numbers]]) -> list[Problem]:
     """Ask about a team's file, or a stretch of some contest's `numbers`, that is not there (T872, a warning): the
     number present may have been taken from the rows."""
-    one_team = rf"(?<![\d{_DIGITS}十][-~至到、])({_NUMERAL.pattern})({_OF_TEAMS.pattern})"  # not 1-3团
-    teams = [file for file in files if re.search(one_team, called(file))]
+    teams = [file for file in files if re.search(_ONE_TEAM, called(file))]
     given = {*map(called, teams)}
     series = {_NUMERAL.sub("", name) for name in given}
     others = (file for file in ballot_files_beside(election, teams) if called(file) not in given)

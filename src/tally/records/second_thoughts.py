@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
@@ -50,11 +51,28 @@ def second_thoughts(
     numbers = [[pile.numbers for pile in result.piles] for result in canvass.results]
     if trial or not any(contest.issued or contest.collected for contest in election.contests):
         problems += seemingly_missing(election, files, numbers)
-    for parts in numbers if election.numbering == "per-file" or trial else ():  # then each begins with 1
-        if len(parts) > 1 == sum(part.has("1") for part in parts) and (twice := sorted(map(str, doubles(parts)))):
-            found = say("票号{number}在两个文件里都有，都已计入", number=twice[0])
-            problems.append(warning("T355", files[0], found, say("核对是否重复录入了同一张票；票号不能重复")))
-    return problems
+    for result in canvass.results if election.numbering == "per-file" or trial else ():
+        problems += _numbered_twice(result.piles)
+    return [*problems, *_untyped(canvass)]
+
+
+def _numbered_twice(piles: Sequence[Pile]) -> Iterator[Problem]:
+    """Warn of 票号 in two piles that should each begin with 1, and whose numbers run on instead (T355)."""
+    parts = [pile.numbers for pile in piles]
+    if len(parts) > 1 == sum(part.has("1") for part in parts) and (twice := tuple(map(str, doubles(parts)))):
+        holding = tuple(pile.name for pile in piles if any(map(pile.numbers.has, twice)))
+        found = say("票号{numbers}在两个文件里都有，都已计入：{files}", numbers=twice, files=holding)
+        yield warning("T355", holding[0], found, say("核对是否重复录入了同一张票；票号不能重复"))
+
+
+def _untyped(canvass: Canvass) -> Iterator[Problem]:
+    """Warn of files that are laid out for ballots and hold none, beside others that do (T872)."""
+    held = Counter[str]()
+    for pile in (pile for result in canvass.results for pile in result.piles):
+        held[pile.name.partition(" › ")[0]] += pile.count.ballots
+    for file in (file for file, ballots in held.items() if not ballots and held.total()):
+        found = say("这份录入表里一张票也没有")
+        yield warning("T872", file, found, say("还有选票没有录入的，录完再计；是多余的空表，移走它"))
 
 
 def not_counted(

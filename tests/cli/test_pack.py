@@ -17,6 +17,8 @@ from tally.api import count, load
 from tally.documents.papers import render_all
 from voting import an_election_folder
 
+NOTO = Path("/usr/share/fonts/opentype/noto/NotoSerifCJK-Regular.ttc")
+
 pytestmark = pytest.mark.long
 
 SAMPLES = Path(__file__).parents[2] / "sample_ballots"
@@ -212,16 +214,27 @@ def test_a_name_outside_the_font(tmp_path: Path) -> None:
 
 
 def test_an_own_font_prints_it(tmp_path: Path) -> None:
-    fonts = [Path("/usr/share/fonts/opentype/noto/NotoSerifCJK-Regular.ttc")]
-    if not fonts[0].exists():
+    if not NOTO.exists():
         pytest.skip("no font with 龘 and 𠮷 on this machine")
     folder = rare(tmp_path / "town")
-    run = tally("report", "--election", folder, "--only", "D12", "--format", "pdf", "--font", fonts[0])
+    run = tally("report", "--election", folder, "--only", "D12", "--format", "pdf", "--font", NOTO)
     assert run.status == 0, run.err
     assert (folder / "out" / "D12-当选名单.pdf").read_bytes().startswith(b"%PDF")
+    assert "把字体写进 [papers] font" in tally("seal", cwd=folder).err
     (tmp_path / "no.ttf").write_bytes(b"no font")
     run = tally("report", "--election", folder, "--only", "D12", "--format", "pdf", "--font", tmp_path / "no.ttf")
     assert (run.status, "T652" in run.err) == (1, True)
+
+
+@pytest.mark.long
+def test_a_folder_with_its_own_font_is_sealed_and_the_font_is_named(tmp_path: Path) -> None:
+    if not NOTO.exists():
+        pytest.skip("no font with 龘 and 𠮷 on this machine")
+    folder = a_whole_folder(tmp_path, extra='[papers]\nfont = "own.ttc"\n[officers]\nchief_scrutineer = "罗龘"\n')
+    shutil.copy(NOTO, folder / "own.ttc")
+    for words in ("count ballots.xlsx", "report --only D12,D16 --format pdf", "seal", "verify"):
+        assert (run := tally(*words.split(), cwd=folder)).status == 0, run.err
+    assert "T669  own.ttc" in run.err
 
 
 def test_a_record_of_another_election_is_refused(counted: Path, tmp_path: Path) -> None:

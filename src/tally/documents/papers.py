@@ -52,9 +52,10 @@ def render_all(
     lang: str,
     folder: Path | None = None,
     extra: Mapping[str, Any] | None = None,
+    font: Path | None = None,
 ) -> list[File]:
     """Return file names and contents, papers in their order, formats in theirs; the rest as `print_papers`."""
-    papers = print_papers(record, codes, formats, translator(lang), folder=folder, extra=extra)
+    papers = print_papers(record, codes, formats, translator(lang), folder=folder, font=font, extra=extra)
     return [file for paper in papers for file in paper.files]
 
 

@@ -18,6 +18,7 @@ from tally.documents.own_templates import lines_of
 from tally.documents.read_alike import Alike, but_for_spaces, other_words, read_alike
 from tally.documents.reprint import again_by, code_of, reprinted
 from tally.documents.sealed_earlier import SEALING, is_of_another_version, sources_gone
+from tally.documents.sources import font_file
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, error, warning
 from tally.records.atomic import SEAL
@@ -38,7 +39,9 @@ NOT_OURS = say("程序没有打印过这样一份文书：不能当作这次选�
 COPIED = say("内容与程序打印的一份文书完全相同，只是文件名或位置不同")
 RENAME = say("多出的副本可以删去；名字在解压时变成乱码的，换一个解压软件再解压一次")
 SEALED_BEFORE = say("封存时核对过，以后没有动过；那时的程序打印出来与现在的略有不同")
-CODES_HOLD = say("上面的校验值都对；其余的与现在打印的不同（改动过，或是别的版本打印的），没有核对")
+CODES_HOLD = say(
+    "核验码和封存清单、日志、脚本的校验值都对；别处（张数、各文件的校验值）改动过，或是别的版本打印的，没有核对"
+)
 OTHER_LOOK = say("字与记录相符，页面样式不是程序打印的：可能有藏起的字，或显示出别的字")
 
 
@@ -116,6 +119,7 @@ def changed_papers(
         *_of_other_records(folder, {name: made for name, made in also.items() if name not in names}),
         *changed_exports(record, folder, root),
         *_own_words(record, [path for path in own if path.name not in plain], expected, built_in),
+        *_own_font(record, root, names),
         *_strangers(folder, known, {one for made in printed for one in made}),
     ]
 
@@ -222,6 +226,13 @@ def _own_words(
     if told:
         found = say("这些文书照自备模板打印，与程序自己的文书不同的话是：{papers}", papers=tuple(told))
         yield warning("T669", TEMPLATES, found, remedy)
+
+
+def _own_font(record: Mapping[str, Any], root: Path, names: Sequence[str]) -> Iterator[Problem]:
+    """Say that PDFs are drawn with a font from the folder (T669): it can give any letter any shape."""
+    if (font := font_file(None, [record], root)) and any(name.endswith(".pdf") for name in names):
+        found = say("PDF 里的生僻字用这个自备字体画出：字形没有核对，看到的字可能与核对过的不同")
+        yield warning("T669", font.name, found, say("得票和当选人以签了字的公布单（D22）为准"))
 
 
 def _is_early(path: Path) -> bool:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from contextlib import nullcontext, suppress
+from dataclasses import replace
 from itertools import product
 from pathlib import Path, PurePath
 from typing import Any
@@ -78,7 +79,10 @@ def _files(source: Mapping[str, Any], codes: set[str], formats: Sequence[str], l
     except Problems as refused:
         if {problem.code for problem in refused.problems} == {"T673"}:
             return []
-        raise
+        remedy = say("用 --font 打印的 PDF 不能核对：移到选举目录以外；或把字体写进 [papers] font，重新计票、打印")
+        raise Problems(
+            [replace(one, remedy=remedy) if one.code == "T651" else one for one in refused.problems]
+        ) from None
     return [file for paper in papers for file in paper.files]
 
 

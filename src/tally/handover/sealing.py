@@ -11,6 +11,7 @@ from tally.documents.printed_again import NOT_OURS
 from tally.documents.proof import write_proof
 from tally.documents.reprint import code_of, reprinted
 from tally.documents.sealed_earlier import SEALING_FORMATS
+from tally.documents.sources import font_file
 from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, error, refuse, warning
@@ -103,9 +104,9 @@ def _sealing_record(
     forms = {*SEALING_FORMATS, *formats, *(file.suffix.removeprefix(".") for file in there)}
     wanted = [form for form in FORMATS if form in forms]
     record, extra = read_record(folder / FILE), {"sealed": figures}
-    written = []
+    font, written = font_file(None, [record], election.parent), []
     for language in ("zh", "en") if there else [lang]:
-        for name, content in render_all(record, [SEALING_RECORD], wanted, language, election.parent, extra=extra):
+        for name, content in render_all(record, [SEALING_RECORD], wanted, language, election.parent, extra, font):
             if language == lang or folder / name in there:
                 write_atomically(folder / name, content, sealed_too=True)
                 written.append(folder / name)

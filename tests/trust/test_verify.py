@@ -111,7 +111,7 @@ def test_a_ballot_changed_after_the_count_names_the_file_and_the_figures(tmp_pat
     codes = [problem["code"] for problem in run.json["problems"]]
     assert codes[0] == "T607"
     assert set(codes[1:]) == {"T608"}
-    assert run.json["problems"][0]["found"] == "计票以后改动过：B2 ○→×、E2 ×→○"
+    assert run.json["problems"][0]["found"] == "计票以后改动过：B2 ○→×、E2 ×→○。用留存的原件重数，与记录没有出入"
     assert any("党委委员 › 甲一" in problem["place"] for problem in run.json["problems"])
 
 

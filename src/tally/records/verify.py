@@ -83,9 +83,11 @@ def verify(path: Path, election: Path | None = None) -> Verification:
 def _by_originals(result: Verification, path: Path, election: Path) -> Verification:
     """Where files went, or changed or came after sealing, and give the record no more, say whether its originals do."""
     codes = {problem.code for problem in errors_among(result.problems)}
-    only_gone = codes == {"T606"}
-    if codes <= {"T607"} or "T604" in codes or not (only_gone or path.with_name(SEAL).is_file()):
+    only_gone, sealed = codes == {"T606"}, path.with_name(SEAL).is_file()
+    if codes <= {"T607"} or "T604" in codes or not (only_gone or sealed or "T607" in codes):
         return result
+    if "T607" in codes:
+        result = replace(result, problems=tuple(map(_of_other_files, result.problems)))
     with laid_out(result.record, path.parent) as kept:
         if kept is None or not (again := _verified(result.record, path, kept / election.name, ())).holds:
             return result
@@ -97,12 +99,18 @@ def _by_originals(result: Verification, path: Path, election: Path) -> Verificat
         if one.code in ("T606", "T607"):
             problems[at] = replace(one, found=say("{found}。用留存的原件重数，与记录没有出入", found=one.found))
         elif one.code == "T608":
-            problems[at] = replace(one, remedy=say("重新计的不是计票时的那些文件：以签了字的公布单为准"))
-        elif one.severity is Severity.ERROR:  # nobody is to mend sealed ballots
+            problems[at] = _of_other_files(one)
+        elif sealed and one.severity is Severity.ERROR:  # nobody is to mend sealed ballots
             problems[at] = replace(one, remedy=say("这是改动以后的文件里的：不要照它改，恢复计票时的原件"))
     if only_gone and not late:
         return Verification(result.record, again.figures, tuple(problems), recounted=True)
     return replace(result, problems=tuple(problems))
+
+
+def _of_other_files(problem: Problem) -> Problem:
+    """Return a figure that differs (T608) as what it is where files were changed: theirs, and not the election's."""
+    remedy = say("重新计的不是计票时的那些文件：以签了字的公布单为准")
+    return replace(problem, remedy=remedy) if problem.code == "T608" else problem
 
 
 def _verified(record: Mapping[str, Any], path: Path, found: Path, problems: Sequence[Problem]) -> Verification:

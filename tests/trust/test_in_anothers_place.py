@@ -12,10 +12,12 @@ import pytest
 
 from running import count_by_hand, tally
 from tally.handover import sealing
+from tally.records import journal
 from tally.records.seal import sealing_figures
+from tally.records.succession import succession
 from trust.frauds import in_cell
 from trust.test_answers import said
-from trust.test_later_votes import REVOTE, answer, town, voted_twice
+from trust.test_later_votes import REVOTE, answer, code, town, voted_twice
 from trust.test_recount import ROOT
 
 __all__ = ["town", "voted_twice"]
@@ -91,6 +93,40 @@ def test_one_of_two_sheets_renamed_or_deleted_has_an_answer(congress: Path, shee
     told = said(congress)
     assert "用留存的原件重数，与记录没有出入" in told
     assert (f"只改了工作表的名称 {sheet}→已核" in told) == renamed
+
+
+@pytest.mark.parametrize("lost", ["seal.json", "counted.zip"])
+def test_a_slip_in_a_workbook_never_outweighs_the_signed_figures(town: Path, lost: str) -> None:
+    (town / "out" / lost).unlink()
+    for cell in ("B2", "C3", "D4"):
+        in_cell("ballots.xlsx", 0, cell, "")(town)
+    told = said(town)
+    assert ("T608" in told, "以重新计票为准" in told) == (True, False)
+    assert ("用留存的原件重数，与记录没有出入" in told) == (lost == "seal.json")
+
+
+def test_the_hash_of_a_script_that_mail_took_out_is_known(town: Path) -> None:
+    value = journal.sha256(town / "out/recount.py")[:16]
+    (town / "out/recount.py").unlink()
+    assert f"{value} 是封存清单里 recount.py 的校验值" in said(town, value)
+
+
+def test_after_a_harmless_recount_the_revote_stands_and_the_new_announcement_is_not_the_signed_one(town: Path) -> None:
+    old = code(town)
+    tally("seal", "--reopen", "--by", "甲", "--reason", "乙", cwd=town)
+    book = openpyxl.load_workbook(town / "ballots.xlsx")
+    book.properties.creator = "丙"
+    book.save(town / "ballots.xlsx")
+    told = tally("count", "ballots.xlsx", cwd=town).err
+    assert ("得票和当选人都没有变" in told, "收回后来各次投票的文书" in told) == (True, False)
+    assert f"没有人担保，以签了字的为准；按这个文件夹，替换过的记录依次是 {old}。" in said(town, old)
+
+
+@pytest.mark.parametrize("words", ["丙惊蛰当选", "../../x", "\0"])
+def test_words_in_a_codes_place_in_the_journal_reach_no_paper(town: Path, words: str) -> None:
+    journal.append(town / "out", [journal.Act("replaced", {}, {"old": words, "new": code(town)})])
+    assert [old for old, _ in succession(town / "out")] == ["XXXX"]
+    assert "不符" in said(town)
 
 
 def test_an_empty_line_more_is_told_from_other_words(congress: Path) -> None:

@@ -99,15 +99,31 @@ def values_on_papers(result: Verification, path: Path, election: Path | None) ->
     root = (election or out).parent
     for one in printed_values(result.record, out, root):
         present = one.value == result.record["check_code"] and path.parent == out
-        yield replace(one, besides=_history(out)) if present else one
+        yield replace(one, besides=_history(out) if present else _printed_since(one, out))
     valid = built_on(root, result.record["check_code"])
     for name, record in built_on(root, result.record["check_code"], ever=True).items():
         for one in printed_values(record, root / name / OUT, root / name):
             what = say("后来的投票（{folder}）里{what}", folder=name, what=one.what)
-            told = _history(root / name / OUT) if one.value == record["check_code"] else None
+            told = (
+                _history(root / name / OUT)
+                if one.value == record["check_code"]
+                else _printed_since(one, root / name / OUT)
+            )
             yield replace(
                 one, what=what, current=one.current and name in valid, besides=told, left_behind=name not in valid
             )
+
+
+def _printed_since(value: PrintedValue, out: Path) -> Message | None:
+    """Say to whoever typed the code from before a harmless recount that it does not vouch for the papers there now."""
+    if value.kept is None or value.kept.name != value.value or not value.current:
+        return value.besides
+    return say(
+        "{saved}。out/ 里现在的公布单（D22）是那以后印的，“更正”一栏没有人担保，以签了字的为准；"
+        "按这个文件夹，替换过的记录依次是 {codes}。",
+        saved=value.besides,
+        codes=tuple(replaced_codes(out)),
+    )
 
 
 def _history(out: Path) -> Message:

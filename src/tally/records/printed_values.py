@@ -64,6 +64,8 @@ def printed_values(record: Mapping[str, Any], folder: Path, root: Path) -> Itera
             sha256(as_written((folder / RECOUNT).read_bytes())).hexdigest(),
             say("独立复核脚本 {file} 的校验值", file=RECOUNT),
         )
+    else:
+        yield from _of_a_lost_script(folder)
     acts = _known_acts(folder)
     lost = len(acts["sealed"]) > len(acts["reopened"]) and not (folder / SEAL).is_file()
     if lost or damaged_manifest(folder):
@@ -87,8 +89,9 @@ def printed_values(record: Mapping[str, Any], folder: Path, root: Path) -> Itera
     for one in _of_earlier_seals(record, folder, {str(noted.get("manifest")) for noted in acts["reopened"]}, alike):
         yield replace(one, same_figures=one.kept in standing.values())
     counted = (*replaced_codes(folder), *sealed_as_replaced(folder))
-    kept = sorted(folder.glob(f"{REPLACED}/*/{FILE}"))
-    for path in sorted(kept, key=lambda path: path.parent not in alike.values()):  # records may share a file
+    age = {code: -at for at, code in enumerate(counted)}  # records may share a file: the last one answers for it
+    kept = sorted(folder.glob(f"{REPLACED}/*/{FILE}"), key=lambda path: (age.get(path.parent.name, 0), path))
+    for path in sorted(kept, key=lambda path: path.parent not in alike.values()):
         with suppress(Problems):
             earlier = read_record(path)
             if earlier["check_code"] in counted:  # else somebody has put it there
@@ -101,6 +104,16 @@ def printed_values(record: Mapping[str, Any], folder: Path, root: Path) -> Itera
                     yield replace(told, same_figures=path.parent in standing.values())
     yield from (PrintedValue(code, say("计票记录的核验码"), current=False) for code in counted)  # gone since
     yield from _of_files_beside(record, folder, root)
+
+
+def _of_a_lost_script(folder: Path) -> Iterator[PrintedValue]:
+    """Yield the hash under which the recount script was sealed: mail takes such files out."""
+    with suppress(Problems):
+        for file in json.loads(read_manifest(folder))["files"]:
+            if file["path"] == f"{folder.name}/{RECOUNT}":
+                yield PrintedValue(
+                    file["sha256"], say("封存清单里 {file} 的校验值；这个文件现在不在这里", file=RECOUNT)
+                )
 
 
 def _before_the_recount(what: Message, record: Mapping[str, Any]) -> Message:

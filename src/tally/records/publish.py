@@ -33,6 +33,7 @@ EARLIER_SCRIPTS = frozenset(  # SHA-256 of what earlier versions left beside the
 REPLACED = "replaced"
 _NAMED = 3  # old papers of each folder
 PROOF = "proof.xlsx"
+OF_THE_BYTES = ("check_code", "inputs", "problems")  # what a file that was merely saved changes in a record
 
 
 def publish(
@@ -76,7 +77,9 @@ def publish(
         )
         noted += journal.noted_in(folder, [*replaced, _counted(record, asked=asked)])
     problems = (*problems, *(() if kept is not None else (_without_originals(),)))
-    old = (*_said_of(moved), *_elsewhere(folder, moved), *votes_left_behind(election)) if moved else ()
+    same = older is not None and all(older.get(key) == record[key] for key in {*record} - {*OF_THE_BYTES})
+    later = votes_left_behind(election, same_figures=same) if moved else []
+    old = (*_said_of(moved), *_elsewhere(folder, moved), *later) if moved else ()
     return folder / FILE, (*problems, *old, *map(_record_gone, orphaned), *taken_back, *dict.fromkeys(noted))
 
 

@@ -17,13 +17,12 @@ from tally.domain.problem import Problems
 from tally.domain.regex import regex
 from tally.records.ballot_changes import ballot_changes
 from tally.records.originals import laid_out
-from tally.records.publish import REPLACED
+from tally.records.publish import OF_THE_BYTES, REPLACED
 from tally.records.saved_again import changed_since
 from tally.records.store import FILE, read_record
 from tally.records.succession import succession
 
 _RECORDED = regex(r'(reason|check_code) *= *"[^"]*"')  # lines of a .toml file
-_OF_THE_BYTES = ("check_code", "inputs", "problems")
 
 
 def counted_alike(out: Path) -> dict[str, Path]:
@@ -88,7 +87,7 @@ def _figures(record: Mapping[str, Any], but: Container[str] = ()) -> tuple[objec
         for one in record["contests"]
     ]
     rulings = [_without(one, "reason", "file") for one in record.get("rulings", ()) if one["contest"] not in but]
-    rest = _without(record, *_OF_THE_BYTES, "contests", "rulings", "entry", "previous", "votes_before")
+    rest = _without(record, *OF_THE_BYTES, "contests", "rulings", "entry", "previous", "votes_before")
     return contests, rulings, _without(record.get("previous") or {}, "check_code"), rest
 
 
@@ -123,4 +122,4 @@ def _said(record: Mapping[str, Any]) -> tuple[object, ...]:
     """Return all of a record that does not follow the bytes of its files; a new warning is a change."""
     files = [{**file, "sha256": ""} for file in record["inputs"]]
     warned = [one for one in record.get("problems", ()) if one["severity"] != "info"]
-    return files, warned, _without(record, *_OF_THE_BYTES)
+    return files, warned, _without(record, *OF_THE_BYTES)

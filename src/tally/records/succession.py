@@ -6,7 +6,10 @@ from contextlib import suppress
 from pathlib import Path
 
 from tally.domain.problem import Problems
+from tally.domain.regex import regex
 from tally.records import journal
+
+_CODE = regex("[0-9A-Z]{4}(-[0-9A-Z]{4}){3}")
 
 
 def succession(folder: Path) -> list[tuple[str, str]]:
@@ -16,11 +19,16 @@ def succession(folder: Path) -> list[tuple[str, str]]:
         for line in journal.read(folder):
             details = line.get("details", {})
             if line.get("act") == "replaced":
-                last = str(details.get("new"))
-                found.append((str(details.get("old")), last))
+                last = _code(details.get("new"))
+                found.append((_code(details.get("old")), last))
             elif line.get("act") == "counted":
-                code, now = str(details.get("check_code")), details.get("mode", mode)
+                code, now = _code(details.get("check_code")), details.get("mode", mode)
                 if last not in ("", code) and now == mode:  # an election does not correct its rehearsal
                     found.append((last, code))
                 last, mode = code, now
     return found
+
+
+def _code(noted: object) -> str:
+    """Return a check code of the journal. Anything else would be printed on papers, and opened as a folder."""
+    return noted if isinstance(noted, str) and _CODE.fullmatch(noted) else "XXXX"

@@ -21,6 +21,8 @@ _REMEDY = say(
     "收回后来各次投票的文书。仍然需要的投票，按先后把 [previous] 的 check_code 改成新的核验码，重新计票；"
     "不再需要的，移走它的目录，重新运行 tally next"
 )
+_SAME_FIGURES = say("后来的这次投票承接的是以前的记录；这一次重新计票，得票和当选人都没有变")
+_RELINK = say("它是否仍然算数：tally verify；要再打印或封存它，先把 [previous] 的 check_code 改成新的核验码，重新计票")
 
 
 def outdated_problems(record: Mapping[str, Any], folder: Path | None) -> list[Problem]:
@@ -32,8 +34,12 @@ def outdated_problems(record: Mapping[str, Any], folder: Path | None) -> list[Pr
     return [error("T453", seen_from(path, folder), found, _REMEDY) for path in anew]
 
 
-def votes_left_behind(election: Election) -> list[Problem]:
-    """Name every later vote that is still built on a replaced record, with the papers that lie there (T691)."""
+def votes_left_behind(election: Election, *, same_figures: bool) -> list[Problem]:
+    """Name every later vote that is still built on a replaced record, with the papers that lie there (T691).
+
+    Where the new record has the `same_figures` and settings, nobody is told to take papers back: `verify`
+    compares the ballots too.
+    """
     beside = election.previous.beside if election.previous else ()
     folders = [election.folder, *((election.folder / path).parent.parent for path in beside)]
     seen: set[Path] = set()
@@ -43,7 +49,8 @@ def votes_left_behind(election: Election) -> list[Problem]:
             if outdated_problems(parse_record(folder / OUT / FILE)[0], folder):
                 files = (FILE, *dict.fromkeys(Path(name).stem for name in papers_of_a_count(folder / OUT)))
                 found = say("后来的这次投票承接的是更正以前的记录，不要再用：{files}", files=files)
-                problems.append(warning("T691", seen_from(folder / OUT, election.folder), found, _REMEDY))
+                said = (_SAME_FIGURES, _RELINK) if same_figures else (found, _REMEDY)
+                problems.append(warning("T691", seen_from(folder / OUT, election.folder), *said))
     return problems
 
 

@@ -20,6 +20,7 @@ Order = npt.NDArray[np.uint32]
 Groups = npt.NDArray[np.int64]
 
 KEPT = 4096  # ballots of a pile whose patterns are kept: 16 KB
+MARKS_KEPT = 512  # ballots of a pile whose single marks are kept
 TOLD_BY = 3  # candidates, the last on the ballot: the first ones are often those whom nearly everybody approves
 _BLOCK = 1 << 17  # ballots at a time, which stay in the processor's cache
 _APPROVE = int(Mark.APPROVE)
@@ -37,6 +38,7 @@ class Patterns:
     Of a long pile `groups` counts all ballots by which of the last three candidates they approve. `approvals` is
     `order` without the difference between × and an empty cell, which a typist may not make; `uncrossed` ballots have
     empty cells and no ×. `ends` are the patterns of the last three columns, which are typed over last.
+    Of a pile that was read at once, `marks` are those of the first `MARKS_KEPT`.
     """
 
     ballots: int = 0
@@ -45,6 +47,7 @@ class Patterns:
     approvals: Order = field(default_factory=_nothing)
     uncrossed: int = 0
     ends: Order = field(default_factory=_nothing)
+    marks: Marks | None = None
 
     def __add__(self, other: Patterns) -> Patterns:
         """Return the patterns of two parts of one pile, this one first."""
@@ -72,7 +75,8 @@ def patterns_of(batch: Batch, *, part: bool = False) -> Patterns:
     ends = (_weights(len(marks[-TOLD_BY:])) @ marks[-TOLD_BY:]).astype(np.uint64).astype(np.uint32)
     groups = _groups(batch.marks) if part or batch.ballots > KEPT // 2 else None
     uncrossed = np.count_nonzero((marks == int(Mark.ABSTAIN)).any(axis=0) > (marks == int(Mark.OPPOSE)).any(axis=0))
-    return Patterns(batch.ballots, orders[0], groups, orders[1], int(uncrossed), ends)
+    first = None if part else marks[:, :MARKS_KEPT].copy()
+    return Patterns(batch.ballots, orders[0], groups, orders[1], int(uncrossed), ends, first)
 
 
 @cache

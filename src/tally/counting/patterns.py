@@ -18,6 +18,7 @@ from tally.domain.legend import Mark
 
 Order = npt.NDArray[np.uint32]
 Groups = npt.NDArray[np.int64]
+Beside = frozenset[tuple[int, str]]  # ballots, each with what stands beside its marks
 
 KEPT = 4096  # ballots of a pile whose patterns are kept: 16 KB
 MARKS_KEPT = 512  # ballots of a pile whose single marks are kept
@@ -38,7 +39,8 @@ class Patterns:
     Of a long pile `groups` counts all ballots by which of the last three candidates they approve. `approvals` is
     `order` without the difference between × and an empty cell, which a typist may not make; `uncrossed` ballots have
     empty cells and no ×. `ends` are the patterns of the last three columns, which are typed over last.
-    Of a pile that was read at once, `marks` are those of the first `MARKS_KEPT`.
+    Of a pile that was read at once, `marks` are those of the first `MARKS_KEPT`; `void` and `written` are the
+    reasons and the names on them.
     """
 
     ballots: int = 0
@@ -48,6 +50,8 @@ class Patterns:
     uncrossed: int = 0
     ends: Order = field(default_factory=_nothing)
     marks: Marks | None = None
+    void: Beside = frozenset()
+    written: Beside = frozenset()
 
     def __add__(self, other: Patterns) -> Patterns:
         """Return the patterns of two parts of one pile, this one first."""
@@ -75,8 +79,13 @@ def patterns_of(batch: Batch, *, part: bool = False) -> Patterns:
     ends = (_weights(len(marks[-TOLD_BY:])) @ marks[-TOLD_BY:]).astype(np.uint64).astype(np.uint32)
     groups = _groups(batch.marks) if part or batch.ballots > KEPT // 2 else None
     uncrossed = np.count_nonzero((marks == int(Mark.ABSTAIN)).any(axis=0) > (marks == int(Mark.OPPOSE)).any(axis=0))
-    first = None if part else marks[:, :MARKS_KEPT].copy()
-    return Patterns(batch.ballots, orders[0], groups, orders[1], int(uncrossed), ends, first)
+    single = () if part else (marks[:, :MARKS_KEPT].copy(), *_beside(batch))
+    return Patterns(batch.ballots, orders[0], groups, orders[1], int(uncrossed), ends, *single)
+
+
+def _beside(batch: Batch) -> tuple[Beside, Beside]:
+    void = frozenset((at, str(batch.void[at])) for at in np.flatnonzero(batch.void[:MARKS_KEPT]).tolist())
+    return void, frozenset((one.ballot, one.key) for one in batch.write_ins if one.ballot < MARKS_KEPT)
 
 
 @cache

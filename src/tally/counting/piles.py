@@ -21,6 +21,7 @@ from tally.counting.duplicates import cells_named_twice, numbers_given_twice
 from tally.counting.engine import Engine, Load, here, run
 from tally.counting.figures_twice import figures_given_twice
 from tally.counting.identities import identity_problems
+from tally.counting.left_over import told_of_left_over
 from tally.counting.other_contest import told_of_other_contest
 from tally.counting.pieces import Piece, PieceCount, PileCount, count_piece, cut, joined
 from tally.counting.piles_twice import ballots_given_twice, is_copy
@@ -300,6 +301,7 @@ def _each_ballot_once(
         problems += wrong_sums(contest, whole)
         problems += figures_given_twice(whole)
         problems += told_of_left([pile.name for pile in whole], [pile.patterns.order for pile in whole])
+    problems += () if copies else told_of_left_over(piles)  # a whole copy has them too, and is one cause
     return [*problems, *told_of_other_contest(election, piles), *copies]
 
 

@@ -17,6 +17,7 @@ from tally.domain.election import Contest
 from tally.domain.frozen import frozen
 from tally.domain.regex import regex
 from tally.names.normalise import name_key
+from tally.sheets.annotations import is_total
 from tally.sheets.grid import Grid
 
 Found = tuple[Cell, list[str]]
@@ -29,6 +30,10 @@ _MOST_WORDS = 5_000  # distinct texts of a sheet that people look through themse
 _NAME, _HEADING, _SENTENCE = 20, 60, 400  # characters
 _FIGURE = regex(r"\d{1,9}(\.\d+)?[票%]?")
 _WHOLE = regex(r"\d{1,9}票?")
+_APPROVING = "(?:赞成|同意|得)票?数?"
+_IN_WORDS = regex(
+    rf"共?{_APPROVING}[:：\s]*(\d{{1,9}})[票张]?(?:[\s,，、;；/]*(?:反对|不赞成|不同意|弃权).*)?|(\d{{1,9}})票{_APPROVING}"
+)
 _TEAM = regex(
     r"(?!.*[合总小共]计).{1,8}(组|箱|团|点|支部|村|社区)(得票数?|赞成票?)?|(第|组|票?箱)?[\d一二三四五六七八九十]{1,2}[号摞]?"
 )
@@ -137,15 +142,30 @@ def _beside_names(grid: Grid, contest: Contest) -> Iterator[Found]:
         else:
             for lines in lists:
                 above = (row for row in range(min(lines)) if texts[row].strip() and not texts[row].isdecimal())
-                yield (rows[max(above, default=0)], column), [_in_figures(texts[line].strip()) for line in lines]
+                head, noted = max(above, default=0), [_in_figures(texts[line].strip()) for line in lines]
+                yield (rows[head], column), (_are_votes(texts[head]) and _of_some(noted)) or noted
+
+
+def _are_votes(heading: str) -> bool:
+    return folded(heading) in VOTES or kind_of(heading) == "approve" or is_total(heading)
+
+
+def _of_some(texts: Sequence[str]) -> list[str]:
+    """Return the votes where they are filled in for some people and left empty for the others, else nothing."""
+    filled = [*filter(None, texts)]
+    if not 0 < len(filled) < len(texts) or not all(map(_WHOLE.fullmatch, filled)):
+        return []
+    return [f"{text.removesuffix('票')}票" if text else UNSAID for text in texts]
 
 
 def _in_figures(text: str) -> str:
-    """Return strokes as the number that they come to, any other text as it is.
+    """Return strokes, and approvals in words, as the number that they come to; any other text as it is.
 
-    >>> _in_figures("正正 下"), _in_figures("正常")
-    ('13票', '正常')
+    >>> _in_figures("正正 下"), _in_figures("赞成70票"), _in_figures("不赞成7票"), _in_figures("正常")
+    ('13票', '70票', '不赞成7票', '正常')
     """
+    if said := _IN_WORDS.fullmatch(text):
+        return f"{said[1] or said[2]}票"
     return f"{sum(STROKES.get(sign, 0) for sign in text)}票" if text and {*text} <= {*STROKES, " "} else text
 
 
@@ -157,13 +177,22 @@ def _under_names(grid: Grid, contest: Contest) -> Iterator[Found]:
         texts = [text.strip() for text in grid.row_texts(row)[:_LINES]]
         if (named := _first_naming(texts, contest)) is not None:
             columns = named
-        elif columns and all(_FIGURE.fullmatch(texts[column]) for column in columns):
+        elif columns and (noted := _figures_under(texts, columns)):
             labels = [*enumerate(texts[: min(columns)])]
             answers = (at for at, text in labels if kind_of(text) in WITHHELD)  # 不赞成 | 合计
             label = next(answers, next((at for at, text in labels if _SUMS_UP.search(text)), None))
             if apart or label is not None:
-                yield (row, label or 0), [texts[column] for column in columns]
+                yield (row, label or 0), noted
         apart = apart or (bool(columns) and not any(texts))
+
+
+def _figures_under(texts: Sequence[str], columns: Sequence[int]) -> list[str]:
+    """Return a row's figures for everybody, or for some where it is called votes; nothing of any other row."""
+    noted = [_in_figures(text) if len(text := texts[column]) > 2 else text for column in columns]  # no sign is so long
+    if all(map(_FIGURE.fullmatch, noted)):
+        return noted
+    some = _of_some(noted)
+    return some if some and any(map(_are_votes, texts[: min(columns)])) else []
 
 
 def _first_naming(texts: Sequence[str], contest: Contest) -> list[int] | None:

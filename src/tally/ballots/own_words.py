@@ -18,6 +18,7 @@ from tally.domain.message import Message, say
 from tally.domain.numerals import number_in_words
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
+from tally.folder.seats_said import other_seats, out_of, to_elect
 from tally.sheets.grid import Grid
 from tally.sheets.table import Area
 
@@ -106,13 +107,19 @@ def other_key(grid: Grid, legend: Legend) -> list[Problem]:
 
 def other_figures(grid: Grid, election: Election) -> Iterator[Problem]:
     """Warn where a note on a first vote's sheet has other seats, or more people, than the count has (T878)."""
-    titles = [text for text in map(grid.texts.__getitem__, grid.texts.words) if "应选" in text or "实到" in text]
-    for text in titles if election.previous is None and not election.preliminary else ():
-        for said in re.finditer(r"(应选|实到)(?:名额|人数|代表|[党纪委员]{2,4})?[:：\s]*(\d{1,6})[名人]", text):
-            number = int(said[2])
-            if said[1] == "应选" and all(contest.seats != number for contest in election.contests):
-                yield _otherwise(grid.place(), said[0], say("对照选举办法，核对应选名额"))
-            elif said[1] == "实到" and number > (election.attendance.present or number):
+    if election.previous or election.preliminary:
+        return
+    titles = [text for text in map(grid.texts.__getitem__, grid.texts.words) if "选" in text or "实到" in text]
+    seats = {contest.seats for contest in election.contests}
+    others = [words for words, number in to_elect(titles) if number not in seats]
+    for standing in sorted({len(contest.candidates) for contest in election.contests}):
+        theirs = (contest.seats for contest in election.contests if len(contest.candidates) == standing)
+        others.append(other_seats(out_of((grid.sheet, *titles), standing), theirs))
+    for words in filter(None, others):
+        yield _otherwise(grid.place(), words, say("对照选举办法，核对应选名额"))
+    for text in titles:
+        for said in re.finditer(r"实到(?:名额|人数|代表|[党纪委员]{2,4})?[:：\s]*(\d{1,6})[名人]", text):
+            if int(said[1]) > (election.attendance.present or int(said[1])):
                 yield _otherwise(grid.place(), said[0], say("对照选票查找漏录的票，核对实到人数和收回张数"))
 
 

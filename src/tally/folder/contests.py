@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from tally.domain.election import Contest, Method, ReducedSeats
-from tally.domain.kinds import Kind
+from tally.domain.kinds import Kind, Stage
 from tally.domain.message import say
 from tally.domain.offices import leading_office
 from tally.domain.people import Candidate
@@ -14,6 +14,7 @@ from tally.domain.placeholders import unfilled
 from tally.domain.problem import Problem, Problems, error
 from tally.domain.regex import regex
 from tally.folder.candidates import read_candidates
+from tally.folder.seats_said import other_seats, out_of, to_elect
 from tally.folder.settings_file import SettingsFile
 from tally.names.normalise import name_key
 from tally.names.order import stroke_key
@@ -23,6 +24,7 @@ from tally.settings.keys import build
 from tally.settings.reader import Table, nth
 
 _ID = regex(r"[\w][\w-]{0,39}")
+_TITLES = 4  # rows of a list of candidates
 
 
 def read_contests(
@@ -136,6 +138,11 @@ def _candidates(
         file.problems += refused.problems
         return ()
     file.problems += found.problems
+    if "seats" in values and "previous" not in file.values and file.values.get("stage", Stage.FORMAL) == Stage.FORMAL:
+        titles = [text for row in table.rows[:_TITLES] if sum(map(bool, row)) <= 2 for text in row]
+        if said := other_seats([*to_elect(titles), *out_of(titles, len(found.candidates))], [values["seats"]]):
+            words = say("候选人名单的标题写着“{text}”，这里却是{seats}名", text=said, seats=values["seats"])
+            file.warn("T878", f"{path}.seats", words, say("对照选举办法，核对应选名额"))
     if method is None:
         return found.candidates
     order, problems = in_ballot_order(found.candidates, leaders, kind, method, strokes, found.places)

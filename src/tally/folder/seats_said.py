@@ -1,0 +1,41 @@
+"""How many are to be elected by the words of a title: 应选7名, or 10选7 where ten stand."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+
+from tally.domain.numerals import number_in_words
+from tally.domain.regex import regex
+
+_NUMBER = r"(\d{1,6}|[一二两三四五六七八九十]{1,3})"
+_TO_ELECT = regex(rf"应选(?:名额|人数|代表|[党纪委员]{{2,4}})?[:：\s]*{_NUMBER}[名人]")
+_OUT_OF = regex(rf"(?<![\d第]){_NUMBER}\s?选\s?{_NUMBER}(?![\d年月组区号])")
+
+
+def to_elect(texts: Iterable[str]) -> Iterator[tuple[str, int]]:
+    """Yield the words that say 应选, each with its number.
+
+    >>> [*to_elect(["名单（应选七名）"])]
+    [('应选七名', 7)]
+    """
+    return ((said[0], _number(said[1])) for text in texts if "应选" in text for said in _TO_ELECT.finditer(text))
+
+
+def out_of(texts: Iterable[str], candidates: int) -> Iterator[tuple[str, int]]:
+    """Yield the words that say how many of just so many candidates are elected; others are of another ballot.
+
+    >>> [*out_of(["党委10选7，纪委6选5"], 10)]
+    [('10选7', 7)]
+    """
+    found = (said for text in texts if "选" in text for said in _OUT_OF.finditer(text))
+    return ((said[0], _number(said[2])) for said in found if _number(said[1]) == candidates)
+
+
+def other_seats(said: Iterable[tuple[str, int]], seats: Iterable[int]) -> str:
+    """Return the first words that were said of seats, unless any of them agree: a title may name several offices."""
+    numbers = dict(said)
+    return next(iter(numbers), "") if {*seats}.isdisjoint(numbers.values()) else ""
+
+
+def _number(text: str) -> int:
+    return int(text) if text.isdecimal() else number_in_words(text)

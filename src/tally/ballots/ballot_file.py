@@ -152,6 +152,12 @@ def _aside(reading: Reading, election: Election) -> list[Problem]:
         from tally.ballots.hand_across import against_votes_across
 
         reading.problems += against_votes_across(grid, contest, reading.piles, election)
+    if reading.counted:
+        from tally.ballots.more_elsewhere import more_elsewhere
+
+        counted = {grid.sheet for grid in reading.counted}
+        others = [grid for grid in (*reading.aside, *reading.figures) if grid.sheet not in counted]
+        problems += more_elsewhere(reading.counted, others, reading.piles, election)
     told = {one.place for one in reading.problems if one.code == "T857"}
     grids = [grid for grid in (*reading.aside, *reading.figures) if grid.place() not in told]
     return [*problems, *other_result(grids, reading.piles, election)]

@@ -13,6 +13,7 @@ from tally.ballots.hand_void import more_void, other_number
 from tally.ballots.layouts.arranging import within
 from tally.ballots.layouts.layout import Part, Setting, is_of
 from tally.ballots.layouts.statistics import without_statistics
+from tally.ballots.made_up import made_up
 from tally.ballots.matrix import read_matrix
 from tally.ballots.other_team import of_another_team
 from tally.ballots.own_words import called_void, cut_off, more_in_all, not_for_counting, other_figures, other_key
@@ -44,6 +45,7 @@ class Reading:
 
     piles: list[AnyPile] = field(default_factory=list)
     grids: list[Grid] = field(default_factory=list)
+    counted: list[Grid] = field(default_factory=list)  # whole sheets that hold ballots
     aside: list[Grid] = field(default_factory=list)  # sheets that are nobody's ballots
     figures: list[Grid] = field(default_factory=list)  # sheets with votes beside names, counted or not
     across: list[tuple[Grid, Contest]] = field(default_factory=list)  # sheets with votes under the names
@@ -90,6 +92,7 @@ def read_sheet(
             return not grid.rows
         parts = [Part(contest, "matrix", grid) for contest in named]
     reading.known = True
+    reading.counted += [] if election.title else [whole]  # only a trial count looks at them again
     reading.figures += [whole] if parts[0].tallied or said or may_sum_up(whole) else []
     reading.problems += said
     if not grid.visible and any(part.contest.id not in skip for part in parts):
@@ -124,6 +127,7 @@ def read_sheet(
         reading.problems += more_void(whole, piles, election)
         reading.problems += () if skip or any("张" in text for text in quoted) else other_number(whole, piles, election)
         reading.problems += called_void(grid, (target.file.stem, target.file.parent.name), piles)
+        reading.problems += made_up(whole, read, election)
         reading.problems += doubtful_answers(grid) if piles else ()
     return True
 

@@ -20,6 +20,7 @@ _PLAIN = frozenset({"", ".toml", ".txt"})
 _DECIDED = regex(r".*(存疑|无效|废票|争议|监票).{0,4}(处理|意见|决定|认定).*\.(docx?|wps|rtf)")  # nobody looks inside
 _SECTION = regex(rb"(?m)^[^#\w\n]*\[ *ruling *\]")
 _LOOKED_AT = 1 << 16  # bytes
+_TEMPLATES = frozenset({".xltx", ".xltm", ".xlt", ".ett"})
 _PACKED = frozenset({".zip", ".rar", ".7z", ".gz", ".tgz", ".tar"})
 
 
@@ -64,17 +65,24 @@ def _holds_rulings(path: Path) -> bool:
 
 
 def unread_ballots(election: Election, counted: Collection[str], sources: Collection[str]) -> Iterator[Problem]:
-    """Warn of archives in a folder of ballots, of a filled `ballots.xlsx` beside a counted `ballots/`, and the other
-    way round (T873). What was counted may have been made from `sources`."""
+    """Warn of archives and filled templates in a folder of ballots, of a filled `ballots.xlsx` beside a counted
+    `ballots/`, and the other way round (T873). What was counted may have been made from `sources`."""
     folder, known = election.folder, {*counted, *sources}
     homes = _homes(folder, counted)
     twins = {folder / Path(file).stem for file in counted if "/" not in file} - homes
     for shown, path in _others(folder, {folder, *homes, *twins}, known):
         twin = path.suffix.lower() in SUFFIXES and (path.parent in twins or path.with_suffix("") in homes)
         packed = path.suffix.lower() in _PACKED and path.parent != folder
-        if packed or (twin and any(pile.ballots for pile in read_ballot_file(election, SheetPath(path)).piles)):
+        if path.suffix.lower() in _TEMPLATES and path.parent in homes and _is_filled(election, path):
+            found = say("这个文件存成了模板，里面的选票没有读入")
+            yield warning("T873", shown, found, say("要计的，另存为 .xlsx，再计票"))
+        elif packed or (twin and _is_filled(election, path)):
             remedy = say("核对哪一份是改好的；要计另一份的，重新计票")
             yield warning("T873", shown, say("这个文件里可能也有选票，没有读入"), remedy)
+
+
+def _is_filled(election: Election, path: Path) -> bool:
+    return any(pile.ballots for pile in read_ballot_file(election, SheetPath(path)).piles)
 
 
 def _homes(folder: Path, files: Collection[str]) -> set[Path]:

@@ -80,6 +80,7 @@ class Grid:
     visible: bool = True
     origin: Origin | None = None
     coded: frozenset[int] = frozenset()
+    drawn: tuple[tuple[int, int], ...] = ()  # cells whose formula takes a random number
     _heads: dict[tuple[int, bool], list[int]] = field(init=False, default_factory=dict, repr=False, compare=False)
 
     def with_scan(self, scan: Scan, visible: bool) -> Grid:
@@ -108,6 +109,7 @@ class Grid:
             hidden_rows=frozenset(scan.hidden_rows),
             hidden_columns=frozenset(scan.hidden_columns),
             formulas=scan.formulas,
+            drawn=tuple(scan.drawn),
             comments=scan.comments,
             shapes=scan.shapes,
             colours=self._colours(scan),

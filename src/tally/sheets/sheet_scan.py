@@ -41,6 +41,7 @@ _FLAT = regex(rb"""ht=(?<=\sht=)["'][0-%d](?:\.[0-9]*)?["']""" % (LEAST_HEIGHT -
 _HIDDEN = regex(rb"""\b(?:hidden=["'](?:1|true)["']|width=["']0(?:\.[0-4][0-9]*)?["']|%b)""" % _FLAT.pattern)
 _ERROR = regex(rb"""\bt=["']e["']""")
 _TEXT = regex(rb"""\bt=["']str["']""")
+_RANDOM = regex(rb"RAND(?:BETWEEN|ARRAY)?\(")
 _RANGE = regex(rb"""\bref=["']\$?([A-Z]{1,3})\$?([0-9]{1,7}):\$?([A-Z]{1,3})\$?([0-9]{1,7})["']""")
 # A cell and what is in it; no other cell is, so that cells which are never closed are not searched through again.
 _CELL = rb"<PREFIXc(\s[^<>]*+)?(?:(?<=/)>|>([^<]*+(?:<(?!/?PREFIXc[\s/>])[^<]*+)*+)</PREFIXc>)"
@@ -63,7 +64,8 @@ class Scan:
     whether it holds what spreadsheet programs do not write (comments, instructions, values under another prefix);
     `looks` are the cells that look otherwise than they read, `conditions` the formats that make some do so;
     `comments` and `shapes` lie over cells; `colours` are those of cells that have some; `margins` are the words of
-    page headers and footers; `computed` counts the `formulas` by column, in formats whose formulas nobody reads."""
+    page headers and footers; `computed` counts the `formulas` by column, in formats whose formulas nobody reads;
+    `drawn` are cells whose formula takes a random number."""
 
     flaws: dict[tuple[int, int], Flaw] = field(default_factory=dict)
     looks: Cells = field(default_factory=dict)
@@ -76,6 +78,7 @@ class Scan:
     hidden_rows: set[int] = field(default_factory=set)
     hidden_columns: set[int] = field(default_factory=set)
     formulas: int = 0
+    drawn: list[tuple[int, int]] = field(default_factory=list)
     computed: Counter[int] = field(default_factory=Counter)
     rows: int = 0
     columns: int = 0
@@ -275,11 +278,13 @@ def _unlike(columns: int) -> re.Pattern[bytes]:
 
 def _cells(chunk: bytes, prefix: bytes, scan: Scan) -> None:
     opened, empty = b"<" + prefix + b"f", _pattern(rb"<PREFIXv\s*/>|<PREFIXv></PREFIXv>", prefix)
-    value = b"<" + prefix + b"v"
+    value, random = b"<" + prefix + b"v", _RANDOM.search(chunk) is not None
     for match in _pattern(_CELL, prefix).finditer(chunk):
         attributes, inner = match[1] or b"", match[2] or b""
         computed = opened in inner
         scan.formulas += computed
+        if random and computed and _RANDOM.search(inner) and (at := _ADDRESS.search(attributes)):
+            scan.drawn.append((int(at[2]) - 1, column_of(at[1]) - 1))
         if _ERROR.search(attributes):
             flaw = Flaw.ERROR_VALUE
         elif computed and (value not in inner or (empty.search(inner) and not _TEXT.search(attributes))):

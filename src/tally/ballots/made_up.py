@@ -1,0 +1,33 @@
+"""Rows that no elector marked (不是真的选票): examples left above the ballots, marks that a formula draws by lot."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from tally.ballots.ballot_numbers import in_short
+from tally.ballots.matrix import is_mark
+from tally.domain.ballot import Batch
+from tally.domain.election import Election
+from tally.domain.message import say
+from tally.domain.problem import Problem, warning
+from tally.domain.regex import regex
+from tally.sheets.grid import Grid
+
+_EXAMPLE = regex(
+    r"(?i)[示样范举]例|例[\d一二三如子:：]|示范|样[票张]|测试|试[录填]|演[练示]|模拟|练习|test|demo|[sx]ample"
+)
+
+
+def made_up(grid: Grid, piles: Sequence[Batch], election: Election) -> Iterator[Problem]:
+    """Warn of ballots numbered as examples, and of marks that are random numbers (T891); a rehearsal may have both."""
+    if election.title and election.mode != "official":
+        return
+    for pile in (pile for pile in piles if pile.numbers and not "".join(pile.numbers).isdecimal()):
+        if examples := [number[:20] for _, number in pile.typed_numbers() if _EXAMPLE.search(number)]:
+            found = say("票号{numbers}像是示例，却当作选票计入了", numbers=in_short(examples))
+            yield warning("T891", pile.name, found, say("不是选票的，删去这几行；是选票的，改正票号"))
+    # Random numbers in a column of their own are honest: they draw the ballots to be checked.
+    numbers = {column for row, column in grid.drawn if not is_mark(grid.text(row, column), election.method)}
+    if piles and (drawn := [cell for cell in grid.drawn if cell[1] not in numbers and grid.text(*cell).strip()]):
+        found = say("这里的符号是随机公式（RAND）算出来的，不是照选票录入的")
+        yield warning("T891", grid.place(*drawn[0]), found, say("清除这些公式，照选票录入"))

@@ -1,0 +1,59 @@
+"""What a workbook itself tells of ballots that it does not count: other pages (第1页 共3页), another box (流动票箱).
+
+An election knows how many ballots there are, and refuses fewer. A trial count has only the rows, so there it is said.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from tally.ballots.hand_figures import WITHHELD, noted_for_each
+from tally.ballots.hand_results import approvals
+from tally.domain.count import AnyPile
+from tally.domain.election import Election
+from tally.domain.message import say
+from tally.domain.problem import Problem, warning
+from tally.domain.regex import regex
+from tally.sheets.grid import Grid
+
+_PAGE, _PAGES = regex(r"第\s*(\d{1,3})\s*页"), regex(r"共\s*(\d{1,3})\s*页")
+_BOX = regex("流动|票箱|分会场|补投")
+
+
+def more_elsewhere(
+    read: Sequence[Grid], aside: Sequence[Grid], piles: Sequence[AnyPile], election: Election
+) -> Iterator[Problem]:
+    """Warn of pages that the sheets `read` lack (T878), and of a box's votes in those `aside` (T879)."""
+    if not piles:
+        return
+    present = election.attendance.present if election.method.majority_base == "present" else None
+    if all(contest.collected == present for contest in election.contests):
+        return
+    if election.numbering == "unique":  # of several files each may be a page
+        yield from _other_pages(read)
+    yield from _other_boxes([grid for grid in aside if _BOX.search(grid.sheet)], piles, election)
+
+
+def _other_pages(grids: Sequence[Grid]) -> Iterator[Problem]:
+    notes = [(grid, grid.texts[code]) for grid in grids for code in grid.texts.words if "页" in grid.texts[code]]
+    there = {int(page) for _, text in notes for page in _PAGE.findall(text)}
+    for grid, text in notes:
+        if (pages := _PAGES.search(text)) and 0 < len(there) < int(pages[1]):
+            found = say("表里写着“{text}”，文件里却只见到{count}页", text=text.strip()[:30], count=len(there))
+            yield warning("T878", grid.place(), found, say("别的页还没有录入的，补录；已经都在这里的，不用改"))
+            return
+
+
+def _other_boxes(grids: Sequence[Grid], piles: Sequence[AnyPile], election: Election) -> Iterator[Problem]:
+    """Warn of boxes whose votes together are far fewer than those typed: else they are a hand count of these."""
+    for contest in election.contests:
+        noted = [one for grid in grids for one in noted_for_each(grid, contest) if one.figures]
+        noted = [one for one in noted if one.kind not in WITHHELD]
+        votes = sum(sum(one.figures) for one in noted)
+        if votes and 4 * votes < 3 * sum(
+            sum(approvals(pile, contest)[0]) for pile in piles if pile.contest == contest.id
+        ):
+            found = say("这张工作表里有各人的票数，没有加进得票")
+            yield warning(
+                "T879", noted[0].place, found, say("这些票还没有录入的，接到录入表的末尾；已经录入的，不用改")
+            )

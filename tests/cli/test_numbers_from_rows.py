@@ -78,6 +78,13 @@ def test_fewer_void_ballots_noted_than_there_are(tmp_path: Path, void: int, aske
     assert said(tmp_path, {"甲": rows}, 40) == ["表里写着“无效票0张”，录入的票里有1张无效"] * asked
 
 
+@pytest.mark.parametrize(("total", "asked"), [(40, False), (42, True), (3, True)])
+def test_the_total_under_the_numbers_of_equal_ballots(tmp_path: Path, total: int, asked: bool) -> None:
+    rows: Rows = [(*HEADER[:5], "张数"), (1, *"○○○×", 25), (2, *"○○×○", 10), ("小计", *[""] * 4, 35)]
+    rows += [(3, *"×○○○", 5), ("小计", *[""] * 4, 5), ("合计", *[""] * 4, total)]
+    assert said(tmp_path, {"甲": rows}, 40) == [f"表里写着“合计{total}张”，这张表录入的是40张"] * asked
+
+
 def test_the_files_that_share_numbers_are_the_ones_named(tmp_path: Path) -> None:
     for name, numbers in {"一组": range(1, 11), "二组": range(11, 23), "三组": range(21, 31)}.items():
         a_workbook(tmp_path / f"{name}.xlsx", {"党委委员": pile(numbers)})

@@ -40,7 +40,27 @@ def sums_that_differ(grid: Grid, headings: Headings, batch: Batch, seats: int) -
     for name in batch.write_ins:
         written[name.ballot] += name.choice in (Choice.APPROVED, Choice.UNMARKED)
     void = (batch.void != 0) | (chosen + written > seats)
-    return [*_beside(grid, headings, batch, chosen, written, void), *_below(grid, headings, batch, void)]
+    beside = _beside(grid, headings, batch, chosen, written, void)
+    return [*beside, *_below(grid, headings, batch, void), *_of_times(grid, headings, batch)]
+
+
+def _of_times(grid: Grid, headings: Headings, batch: Batch) -> Iterable[Problem]:
+    """Yield a problem for each total under 张数 that is the number neither of all ballots above it, nor of those since
+    the last total."""
+    ballots, column, since = batch.rows, headings.of_ballot.get("times"), headings.row
+    if ballots is None or column is None:
+        return
+    for row in np.setdiff1d(np.arange(headings.row + 1, grid.rows), ballots)[:_MOST_ROWS].tolist():
+        if (said := int(_figures([grid.text(row, column)])[0])) > 0 and any(map(is_total, grid.row_texts(row))):
+            above = [int(np.count_nonzero((ballots > first) & (ballots < row))) for first in (headings.row, since)]
+            since = row
+            if above[0] and said not in above:
+                found = say(
+                    "表里写着“{text}”，这张表录入的是{count}张", text=say("合计{count}张", count=said), count=above[0]
+                )
+                yield warning(
+                    "T857", grid.place(row, column), found, say("对照选票，查找漏录或多录的票；是这句话写错的，改正它")
+                )
 
 
 def _beside(

@@ -64,7 +64,9 @@ def _said(given: Mapping[str, str], beside: Sequence[str]) -> list[Problem]:
         warning(
             "T873",
             counted,
-            say("计的是这一份；旁边还有 {other}，像是同一份录入表", other=other),
+            say("读的是这一份；旁边还有 {other}，像是它的另一稿", other=other)
+            if counted in _SETTINGS
+            else say("计的是这一份；旁边还有 {other}，像是同一份录入表", other=other),
             say("核对哪一份是改好的；要计另一份的，重新计票"),
         )
         for other in beside

@@ -33,11 +33,17 @@ def in_use(path: Path, printed: Mapping[str, Sequence[bytes]]) -> Problem | None
             if any(_same_words(path.read_bytes(), one) for one in printed.get(source, ())):
                 found = say("封存以后另存的 PDF，字与 {paper} 相同；显示的样子没有核对，不能当作结果", paper=source)
                 return warning("T693", path.name, found, say("移到 out/ 以外；以签了字的纸为准"))
-        elif code_of(path.name) == SEALING and path.suffix in (".docx", ".txt"):
-            for one in printed[path.name]:
-                if filled := _filled_in(path.suffix, path.read_bytes(), one):
-                    found = say("空白处填了字，其余与打印的相同；填的字没有人担保：{filled}", filled=filled)
-                    return warning("T693", path.name, found, SEE_SIGNED)
+        elif code_of(path.name) == SEALING and (filled := filled_blanks(path, printed[path.name])):
+            return warning("T693", path.name, filled, SEE_SIGNED)
+    return None
+
+
+def filled_blanks(path: Path, printed: Sequence[bytes]) -> Message | None:
+    """Say where what was typed into the blanks of a paper; None if anything else was done to it."""
+    for one in printed if path.suffix in (".docx", ".txt") else ():
+        with suppress(*DAMAGED):  # also of more or fewer lines
+            if filled := _filled_in(path.suffix, path.read_bytes(), one):
+                return say("空白处填了字，其余与打印的相同；填的字没有人担保：{filled}", filled=filled)
     return None
 
 

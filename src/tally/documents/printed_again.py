@@ -10,16 +10,17 @@ from unicodedata import normalize
 from xml.etree.ElementTree import ParseError
 
 from tally.documents.exported_again import changed_exports
+from tally.documents.how_it_differs import how_it_differs
 from tally.documents.in_use import in_use
 from tally.documents.own_claims import false_claims, picked_out
 from tally.documents.own_looks import unusual_looks
 from tally.documents.own_templates import FOLDER as TEMPLATES
 from tally.documents.own_templates import lines_of
-from tally.documents.read_alike import Alike, but_for_spaces, other_words, read_alike
+from tally.documents.read_alike import Alike, other_words, read_alike
 from tally.documents.reprint import again_by, code_of, reprinted
 from tally.documents.sealed_earlier import SEALING, is_of_another_version, sources_gone
 from tally.documents.sources import font_file
-from tally.domain.message import Message, say
+from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, error, warning
 from tally.records.atomic import SEAL
 from tally.records.left_by_programs import READ, is_for_people, is_left_by_a_program
@@ -105,7 +106,7 @@ def changed_papers(
         elif alike is Alike.IN_WORDS:
             problems.append(error("T854", name, OTHER_LOOK, again))
         elif alike is Alike.NOT:
-            problems.append(error("T693", name, _how_it_differs(folder / name, expected[name]), again))
+            problems.append(error("T693", name, how_it_differs(folder / name, expected[name]), again))
         elif name.endswith((".docx", ".xlsx")) and (folder / name).read_bytes() not in expected[name]:
             problems.append(_saved_again(folder / name, expected[name]))
     rooms = (room for room in folder.glob("*/") if room.name != REPLACED)
@@ -122,12 +123,6 @@ def changed_papers(
         *_own_font(record, root, names),
         *_strangers(folder, known, {one for made in printed for one in made}),
     ]
-
-
-def _how_it_differs(path: Path, printed: Sequence[bytes]) -> Message:
-    if path.suffix in (".docx", ".txt") and but_for_spaces(path, printed):
-        return say("这份文书与记录不符：字和先后都与打印的相同，换行、空格或所在的格子不同，看起来可能不一样")
-    return say("这份文书与记录不符：打印以后被改动过、由别的软件转成，或记录、设置后来变了")
 
 
 def _printed(

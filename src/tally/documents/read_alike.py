@@ -60,7 +60,7 @@ def read_alike(suffix: str, content: bytes, printed: bytes) -> Alike:
 def tells(suffix: str, content: bytes, values: Iterable[str]) -> bool:
     """Whether a paper holds all of these values, whatever stands round them; a damaged one holds none."""
     try:
-        bare = "".join(_text(suffix, content).split())
+        bare = "".join(text_of(suffix, content).split())
     except DAMAGED:
         return False
     return all(re.search(rf"(?<![0-9A-Za-z]){re.escape(value)}(?![0-9A-Za-z])", bare) for value in values)
@@ -69,7 +69,7 @@ def tells(suffix: str, content: bytes, values: Iterable[str]) -> bool:
 def other_words(path: Path, printed: Iterable[bytes]) -> tuple[str, ...]:
     """Quote the first clauses of a paper that are in none of these printings."""
     try:
-        texts = [_text(path.suffix, one) for one in (path.read_bytes(), *printed)]
+        texts = [text_of(path.suffix, one) for one in (path.read_bytes(), *printed)]
     except DAMAGED:
         return ("…",)
     own, *ours = (re.split(r"(?s)<style.*?</style>|<[^<>]*>|[\n。；]", text) for text in texts)
@@ -81,18 +81,19 @@ def other_words(path: Path, printed: Iterable[bytes]) -> tuple[str, ...]:
 def but_for_spaces(path: Path, printed: Iterable[bytes]) -> bool:
     """Whether a paper has all the letters of a printing in their order, and no others."""
     try:
-        own, *ours = ("".join(_text(path.suffix, one).split()) for one in (path.read_bytes(), *printed))
+        own, *ours = ("".join(text_of(path.suffix, one).split()) for one in (path.read_bytes(), *printed))
     except DAMAGED:
         return False
     return own in ours
 
 
-def _text(suffix: str, content: bytes) -> str:
+def text_of(suffix: str, content: bytes) -> str:
+    """Return the words of a paper, its body before its foot; raises one of `DAMAGED`."""
     match suffix:
         case ".docx":
             from tally.sheets.word_seen import seen
 
-            return "\n".join(chain(*seen(content).words))
+            return "\n".join(chain(*sorted(seen(content).words, key=len, reverse=True)))
         case ".xlsx":
             from tally.documents.workbook_seen import shown_cells
 

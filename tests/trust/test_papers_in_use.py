@@ -1,0 +1,75 @@
+"""Of papers that were filled in, changed or saved under another name, and of old files put back, the truth is told."""
+
+from __future__ import annotations
+
+import io
+import shutil
+from pathlib import Path
+
+import docx
+import pytest
+from PIL import Image
+
+from building import a_whole_folder, a_workbook
+from running import tally
+from trust.test_answers import announce, said
+from trust.test_corrections import TEN, B, numbered
+from trust.test_later_votes import answer
+
+pytestmark = pytest.mark.long
+
+
+@pytest.fixture(scope="module")
+def corrected(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """A sealed folder whose count was corrected; beside it `backup`, as it was before."""
+    town = a_whole_folder(tmp_path_factory.mktemp("corrected") / "town")
+    a_workbook(town / "ballots.xlsx", {"党委委员": numbered(*[B] * 5, *TEN[5:])})
+    announce(town)
+    shutil.copytree(town, town.with_name("backup"))
+    announce(town, B)
+    for words in ("report --only D8,D22 --format docx,txt", "seal"):
+        assert tally(*words.split(), cwd=town).status == 0
+    return town
+
+
+@pytest.fixture
+def town(corrected: Path, tmp_path: Path) -> Path:
+    return shutil.copytree(corrected, tmp_path / "town")
+
+
+def paper(town: Path, pattern: str) -> Path:
+    return next(town.glob(f"out/{pattern}"))
+
+
+def retype(path: Path, old: str, new: str) -> None:
+    if path.suffix == ".txt":
+        path.write_bytes(path.read_bytes().replace(old.encode(), new.encode(), 1))
+        return
+    document = docx.Document(str(path))
+    run = next(run for line in document.paragraphs for run in line.runs if old in run.text)
+    run.text = run.text.replace(old, new, 1)
+    document.save(str(path))
+
+
+@pytest.mark.parametrize("form", ["docx", "txt"])
+def test_a_blank_that_was_filled_in_is_quoted_and_stays_an_error(town: Path, form: str) -> None:
+    retype(paper(town, f"D8-*.{form}"), "____", "65")
+    assert answer(town, "verify")[0] == 1
+    assert all(words in said(town) for words in ("空白处填了字，其余与打印的相同", "“65”"))
+
+
+@pytest.mark.parametrize("form", ["docx", "txt"])
+def test_a_word_changed_besides_is_no_filling_in(town: Path, form: str) -> None:
+    retype(paper(town, f"D8-*.{form}"), "____", "65")
+    retype(paper(town, f"D8-*.{form}"), "选票", "饭票")
+    told = said(town)
+    assert [words in told for words in ("空白处", "最先不同的一处", "饭票")] == [False, True, True]
+
+
+def test_a_picture_is_not_called_a_line_break(town: Path) -> None:
+    document, picture = docx.Document(str(path := paper(town, "D22-*.docx"))), io.BytesIO()
+    Image.new("RGB", (9, 9)).save(picture, "png")
+    document.add_picture(picture)
+    document.save(str(path))
+    told = said(town)
+    assert [words in told for words in ("错误 T693", "图片或图形不同", "换行")] == [True, True, False]

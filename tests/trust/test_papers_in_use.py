@@ -73,3 +73,23 @@ def test_a_picture_is_not_called_a_line_break(town: Path) -> None:
     document.save(str(path))
     told = said(town)
     assert [words in told for words in ("错误 T693", "图片或图形不同", "换行")] == [True, True, False]
+
+
+@pytest.mark.parametrize("name", ["青山镇公布单.docx", "D1-公布单.docx"])
+@pytest.mark.parametrize("renamed", [False, True])
+def test_a_paper_saved_under_another_name_is_known_by_its_words(town: Path, name: str, renamed: bool) -> None:
+    docx.Document(str(path := paper(town, "D22-*.docx"))).save(str(town / "out" / name))
+    if renamed:
+        path.unlink()
+    assert f"错误 T865  {name}\n    字与 {path.name} 相同" in said(town)
+    retype(town / "out" / name, "当选", "落选")
+    assert f"错误 T865  {name}\n    程序没有打印过" in said(town)
+
+
+def test_copies_of_an_earlier_paper_and_in_other_formats(town: Path) -> None:
+    shutil.copy(paper(town, "replaced/*/D22-*"), town / "out/D22-公布单（作废）.txt")
+    for name in ("D22-公布单.doc", "公布单.odt"):
+        (town / "out" / name).write_bytes(b"any")
+    told = said(town)
+    assert all(words in told for words in ("错误 T865", "更正以前那份记录的文书", "不能比对 .doc", "不能比对 .odt"))
+    assert "没有打印过" not in told

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from contextlib import suppress
-from os.path import commonprefix
+from itertools import takewhile
 from pathlib import Path
 
 from tally.documents.in_use import filled_blanks
@@ -43,8 +43,13 @@ def _first_other(path: Path, printed: Sequence[bytes]) -> Message | None:
     own, *texts = (" ".join(text_of(path.suffix, one).split()) for one in contents)
     if own in texts or not own:
         return None
-    at, ours = max((len(commonprefix([own, one])), one) for one in texts)
+    at, ours = max((_alike_for(own, one), one) for one in texts)
     quoted = slice(max(at - _BEFORE, 0), at + _AFTER)
     return say(
         "这份文书与记录不符：最先不同的一处写的是“{own}”，程序按记录印的是“{ours}”", own=own[quoted], ours=ours[quoted]
     )
+
+
+def _alike_for(own: str, ours: str) -> int:
+    """Return for how many letters two texts begin alike."""
+    return sum(takewhile(bool, map(str.__eq__, own, ours)))

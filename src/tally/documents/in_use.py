@@ -30,7 +30,7 @@ def in_use(path: Path, printed: Mapping[str, Sequence[bytes]]) -> Problem | None
     with suppress(*DAMAGED):
         if path.suffix == ".pdf" and not as_sealed(path):
             source = path.with_suffix(".docx").name
-            if any(_same_words(path.read_bytes(), one) for one in printed.get(source, ())):
+            if any(same_words(path.read_bytes(), one) for one in printed.get(source, ())):
                 found = say("封存以后另存的 PDF，字与 {paper} 相同；显示的样子没有核对，不能当作结果", paper=source)
                 return warning("T693", path.name, found, say("移到 out/ 以外；以签了字的纸为准"))
         elif code_of(path.name) == SEALING and (filled := filled_blanks(path, printed[path.name])):
@@ -47,7 +47,7 @@ def filled_blanks(path: Path, printed: Sequence[bytes]) -> Message | None:
     return None
 
 
-def _same_words(pdf: bytes, word: bytes) -> bool:
+def same_words(pdf: bytes, word: bytes) -> bool:
     """Whether a PDF has the words of a Word file in their order, and besides only its foot, on whatever pages."""
     *feet, body = sorted(seen(word).words, key=len)
     lines = (re.sub("(NUM)?PAGES?", r"\\d+", re.escape("".join(line.split()))) for foot in feet for line in foot)

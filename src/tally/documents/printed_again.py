@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from functools import cache
 from pathlib import Path
 from typing import Any
 from unicodedata import normalize
@@ -12,6 +13,7 @@ from xml.etree.ElementTree import ParseError
 from tally.documents.exported_again import changed_exports
 from tally.documents.how_it_differs import how_it_differs
 from tally.documents.in_use import in_use
+from tally.documents.other_names import printed_and_gone, what_it_is
 from tally.documents.own_claims import false_claims, picked_out
 from tally.documents.own_looks import unusual_looks
 from tally.documents.own_templates import FOLDER as TEMPLATES
@@ -20,7 +22,7 @@ from tally.documents.read_alike import Alike, other_words, read_alike
 from tally.documents.reprint import again_by, code_of, reprinted
 from tally.documents.sealed_earlier import SEALING, is_of_another_version, sources_gone
 from tally.documents.sources import font_file
-from tally.domain.message import say
+from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, error, warning
 from tally.records.atomic import SEAL
 from tally.records.left_by_programs import READ, is_for_people, is_left_by_a_program
@@ -36,7 +38,6 @@ from tally.sheets.package import BROKEN
 LIKE_OURS = re.compile(r"D\d|当选|公布|公告|结果|名单|名册|报告|选票|封存|得票", re.IGNORECASE)
 # By other commands.
 WRITTEN = frozenset({"proof.xlsx", "ballots.csv", "ballots-shuffled.csv", "agreed.xlsx", "audit-sample.xlsx"})
-NOT_OURS = say("程序没有打印过这样一份文书：不能当作这次选举的")
 COPIED = say("内容与程序打印的一份文书完全相同，只是文件名或位置不同")
 RENAME = say("多出的副本可以删去；名字在解压时变成乱码的，换一个解压软件再解压一次")
 SEALED_BEFORE = say("封存时核对过，以后没有动过；那时的程序打印出来与现在的略有不同")
@@ -74,6 +75,7 @@ def changed_papers(
     own = [path for path in in_word if path.name in built_in and built_in[path.name] != expected[path.name]]
     plain = {path.name: built_in[path.name] for path in own if _alike(path, built_in[path.name]) is Alike.WHOLLY}
     expected = {**expected, **plain}  # printed before there was a template
+    ever = cache(lambda: {**also, **printed_and_gone(record, folder, root, extra), **expected})  # seldom needed
     if foreign := not_originals(record, folder):
         found = say("这些不是计票时的原件：{files}", files=foreign)
         problems.append(error("T865", ORIGINALS, found, say("从备份取回；还没有封存的，再运行一次 tally count")))
@@ -87,7 +89,8 @@ def changed_papers(
         ):
             problems.append(warning("T884", name, COPIED, RENAME))
         elif name not in expected:
-            problems.append(error("T865", name, NOT_OURS, say("移到 out/ 以外；签字的扫描件也放在那里")))
+            found = what_it_is(folder / name, folder, ever())
+            problems.append(error("T865", name, found, say("移到 out/ 以外；签字的扫描件也放在那里")))
         elif (alike := _alike(folder / name, expected[name])) < Alike.WHOLLY and _is_early(folder / name):
             found = say(
                 "这份会前文书与现在的候选人名单、设置不符，不能当作结果；打印以后改过名单、设置的，就会这样。它多出的话：{words}",
@@ -121,7 +124,9 @@ def changed_papers(
         *changed_exports(record, folder, root),
         *_own_words(record, [path for path in own if path.name not in plain], expected, built_in),
         *_own_font(record, root, names),
-        *_strangers(folder, known, {one for made in printed for one in made}),
+        *_strangers(
+            folder, known, {one for made in printed for one in made}, lambda path: what_it_is(path, folder, ever())
+        ),
     ]
 
 
@@ -166,7 +171,9 @@ def _saved_again(path: Path, printed: Sequence[bytes]) -> Problem:
     return warning("T860", path.name, found, SEE_SIGNED)
 
 
-def _strangers(folder: Path, known: Collection[str], printed: Collection[bytes]) -> Iterator[Problem]:
+def _strangers(
+    folder: Path, known: Collection[str], printed: Collection[bytes], what: Callable[[Path], Message]
+) -> Iterator[Problem]:
     """Say of other documents in an out folder that the program did not write them: T865 where the name is that of a
     paper, else T867 (a warning); T884 (a warning) of a copy. What was replaced lies apart."""
     for path in sorted(folder.rglob("*")):
@@ -184,7 +191,7 @@ def _strangers(folder: Path, known: Collection[str], printed: Collection[bytes])
             and not name.startswith(REPLACED)
             and LIKE_OURS.search(normalize("NFKC", path.name))
         ):
-            yield error("T865", name, NOT_OURS, remedy)
+            yield error("T865", name, what(path), remedy)
         else:
             yield warning("T867", name, say("这个文件不是程序写的，里面说什么没有核对过"), remedy)
 

@@ -6,8 +6,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
+from tally.documents.other_names import what_it_is
 from tally.documents.papers import FORMATS, render_all
-from tally.documents.printed_again import NOT_OURS
 from tally.documents.proof import write_proof
 from tally.documents.reprint import code_of, reprinted
 from tally.documents.sealed_earlier import SEALING_FORMATS
@@ -92,7 +92,7 @@ def _posing(record: Mapping[str, Any], folder: Path) -> list[Problem]:
     files = [folder / name for name in papers_of_a_count(folder) if code_of(name) == SEALING_RECORD]
     ours = reprinted(record, files, folder.parent, {"sealed": sealing_figures(folder)})
     remedy = say("移到 out/ 以外；签字的扫描件也放在那里")
-    return [error("T865", file.name, NOT_OURS, remedy) for file in files if file.name not in ours]
+    return [error("T865", file.name, what_it_is(file, folder, ours), remedy) for file in files if file.name not in ours]
 
 
 def _sealing_record(

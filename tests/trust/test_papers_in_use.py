@@ -13,8 +13,8 @@ from PIL import Image
 from building import a_whole_folder, a_workbook
 from running import tally
 from trust.test_answers import announce, said
-from trust.test_corrections import TEN, B, numbered
-from trust.test_later_votes import answer
+from trust.test_corrections import TEN, A, B, numbered
+from trust.test_later_votes import answer, code
 
 pytestmark = pytest.mark.long
 
@@ -93,3 +93,29 @@ def test_copies_of_an_earlier_paper_and_in_other_formats(town: Path) -> None:
     told = said(town)
     assert all(words in told for words in ("错误 T865", "更正以前那份记录的文书", "不能比对 .doc", "不能比对 .odt"))
     assert "没有打印过" not in told
+
+
+def test_a_replaced_record_that_was_put_back_is_the_one_finding(town: Path) -> None:
+    present = code(town)
+    shutil.copy(paper(town, "replaced/*/result.json"), town / "out")
+    assert answer(town, "verify", present) == (1, {"T691"})
+    assert f"现在的记录应是 {present}" in said(town)
+    record = paper(town, "result.json")
+    record.write_bytes(record.read_bytes().replace("甲一".encode(), "甲二".encode()))
+    assert "T604" in answer(town, "verify")[1]
+
+
+def test_an_old_backup_over_the_corrected_folder_is_the_one_finding(town: Path, corrected: Path) -> None:
+    present = code(town)
+    shutil.copytree(corrected.with_name("backup"), town, dirs_exist_ok=True)
+    assert answer(town, "verify", present) == (1, {"T691"})
+    assert "像是旧备份" in said(town)
+
+
+def test_a_correction_that_was_taken_back_leaves_the_first_record_standing(tmp_path: Path) -> None:
+    announce(a_whole_folder(tmp_path), B)
+    first, ballots = code(tmp_path), (tmp_path / "ballots.xlsx").read_bytes()
+    announce(tmp_path, A)
+    (tmp_path / "ballots.xlsx").write_bytes(ballots)
+    announce(tmp_path)
+    assert (code(tmp_path), answer(tmp_path, "verify")[0]) == (first, 0)

@@ -54,6 +54,9 @@ def command(
         return
     path, given = find_record(given_path, election)
     result = verify_folder(path, given)
+    # A replaced record that was put back would disown the codes of the present one.
+    if any(problem.code == "T691" for problem in errors_among(result.problems)):
+        _answer(console, result.record["check_code"], result.figures, result.problems)
     typed = named(words, list(values_on_papers(result, path, given))) if words else []
     unknown = _confirm(console, typed)
     left = left_to_type(result, path, given, {one.value for _, one in typed if one})

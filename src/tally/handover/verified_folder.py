@@ -27,6 +27,7 @@ from tally.records.paper_index import said_before
 from tally.records.partial import remark_of
 from tally.records.printed_values import PrintedValue, printed_values, replaced_codes, sealed_as_replaced
 from tally.records.publish import REPLACED, out_folder
+from tally.records.put_back import put_back
 from tally.records.seal import SAMPLE, damaged_manifest, elections_below, files_beside
 from tally.records.still_to_type import still_to_type
 from tally.records.store import FILE, parse_record
@@ -138,7 +139,11 @@ def _history(out: Path) -> Message:
 
 
 def _one_vote(path: Path, election: Path | None) -> Verification:
-    """Return what is found of one vote."""
+    """Return what is found of one vote; of a replaced record that was put back, that alone."""
+    if stale := put_back(path):
+        record = parse_record(path)[0]
+        act = journal.Act("verified", {}, {"check_code": record["check_code"], "holds": False})
+        return Verification(record, 0, (stale, *filter(None, [journal.append(path.parent, [act])])))
     with with_votes_before(parse_record(path)[0], path.parent, election) as (folder, given, absent):
         result, out = verify(folder / path.name, given), out_folder(folder / path.name)
         act = journal.Act("verified", {}, {"check_code": result.record["check_code"], "holds": result.holds})

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import io
 import shutil
+from hashlib import sha256
 from pathlib import Path
 
 import docx
@@ -119,3 +120,11 @@ def test_a_correction_that_was_taken_back_leaves_the_first_record_standing(tmp_p
     (tmp_path / "ballots.xlsx").write_bytes(ballots)
     announce(tmp_path)
     assert (code(tmp_path), answer(tmp_path, "verify")[0]) == (first, 0)
+
+
+def test_the_manifest_of_a_renamed_out_folder_is_not_the_present_one(town: Path) -> None:
+    signed = sha256(paper(town, "seal.json").read_bytes()).hexdigest()[:16]
+    (town / "out").rename(town / "out旧")
+    for words in ("count ballots.xlsx", "seal"):
+        tally(*words.split(), cwd=town)
+    assert "“out旧/seal.json”的校验值（它不是现在的封存清单）" in said(town, signed)

@@ -140,7 +140,7 @@ def _of_files_beside(record: Mapping[str, Any], folder: Path, root: Path) -> Ite
         counted = {entry["path"] for entry in record["inputs"]}
         for file in (file for file in manifest["files"] if file["path"] in {*counted, *manifest.get("beside", ())}):
             if (root / file["path"]).is_file() and journal.sha256(root / file["path"]) == file["sha256"]:
-                along = say("随同封存、不是计票所用的文件“{file}”的校验值（封存单上不印这个值）", file=file["path"])
+                along = say("随同封存、不是计票所用的文件“{file}”的校验值（它不是现在的封存清单）", file=file["path"])
                 saved = say("文件 {path} 封存时的校验值；它与计票时的不同，文书上印的是计票时的", path=file["path"])
                 yield PrintedValue(file["sha256"], saved if file["path"] in counted else along)
 

@@ -28,8 +28,8 @@ def what_it_is(path: Path, folder: Path, printed: Printed) -> Message:
     content, suffix = path.read_bytes(), path.suffix.lower()
     if paper := next(_of_the_same_words(suffix, content, printed), None):
         return say("字与 {paper} 相同，是换了名字或位置另存的；显示的样子没有担保，以那一份为准", paper=paper)
-    if earlier := next(_of_earlier_records(content, folder), None):
-        return say("与 {paper} 完全相同：那里放的是更正以前那份记录的文书，已经不是这次选举的结果", paper=earlier)
+    if earlier := of_an_earlier_record(path, folder):
+        return earlier
     if suffix[1:] not in _COMPARED:
         return say("程序不能比对 {suffix} 格式的文件：里面说什么没有核对过，不能当作结果", suffix=suffix)
     return say("程序没有打印过这样一份文书：不能当作这次选举的")
@@ -55,9 +55,11 @@ def _of_the_same_words(suffix: str, content: bytes, printed: Printed) -> Iterato
                 yield name
 
 
-def _of_earlier_records(content: bytes, folder: Path) -> Iterator[str]:
-    """Yield the papers with these bytes beside records that the journal knows as replaced: others were put there."""
-    codes = replaced_codes(folder)
-    for path in sorted(folder.glob(f"{REPLACED}/*/*")):
-        if path.parent.name in codes and is_a_paper(path.name) and path.is_file() and path.read_bytes() == content:
-            yield path.relative_to(folder).as_posix()
+def of_an_earlier_record(path: Path, folder: Path) -> Message | None:
+    """Say that a file is a copy of a paper beside a record which the journal knows as replaced."""
+    codes, content = replaced_codes(folder), path.read_bytes()
+    for kept in sorted(folder.glob(f"{REPLACED}/*/*")):
+        if kept.parent.name in codes and is_a_paper(kept.name) and kept.is_file() and kept.read_bytes() == content:
+            paper = kept.relative_to(folder).as_posix()
+            return say("与 {paper} 完全相同：那里放的是更正以前那份记录的文书，已经不是这次选举的结果", paper=paper)
+    return None

@@ -13,7 +13,7 @@ from xml.etree.ElementTree import ParseError
 from tally.documents.exported_again import changed_exports
 from tally.documents.how_it_differs import how_it_differs
 from tally.documents.in_use import in_use
-from tally.documents.other_names import printed_and_gone, what_it_is
+from tally.documents.other_names import of_an_earlier_record, printed_and_gone, what_it_is
 from tally.documents.own_claims import false_claims, picked_out
 from tally.documents.own_looks import unusual_looks
 from tally.documents.own_templates import FOLDER as TEMPLATES
@@ -81,7 +81,9 @@ def changed_papers(
         problems.append(error("T865", ORIGINALS, found, say("从备份取回；还没有封存的，再运行一次 tally count")))
     for name in names:
         again = again_by(folder / name)
-        if name in others:
+        if name in others and (earlier := of_an_earlier_record(folder / name, folder)):
+            problems.append(error("T692", name, earlier, again))
+        elif name in others:
             found = say("这份文书是另一次计票的，核验码与现在的记录不同")
             problems.append(error("T692", name, found, again))
         elif name not in expected and any(
@@ -89,8 +91,8 @@ def changed_papers(
         ):
             problems.append(warning("T884", name, COPIED, RENAME))
         elif name not in expected:
-            found = what_it_is(folder / name, folder, ever())
-            problems.append(error("T865", name, found, say("移到 out/ 以外；签字的扫描件也放在那里")))
+            what = what_it_is(folder / name, folder, ever())
+            problems.append(error("T865", name, what, say("移到 out/ 以外；签字的扫描件也放在那里")))
         elif (alike := _alike(folder / name, expected[name])) < Alike.WHOLLY and _is_early(folder / name):
             found = say(
                 "这份会前文书与现在的候选人名单、设置不符，不能当作结果；打印以后改过名单、设置的，就会这样。它多出的话：{words}",

@@ -51,6 +51,16 @@ def test_a_sheet_that_is_not_there_is_answered_with_those_that_are(typed: Path, 
     assert "党委委员、纪委委员" in run.out + run.err
 
 
+@pytest.mark.parametrize(
+    ("heading", "cell"), [("复核", "√"), ("核对", "√"), ("有效", "√"), ("是否有效", "是"), ("监票人", "罗白云")]
+)
+def test_a_column_of_the_checkers_is_no_candidate(tmp_path: Path, heading: str, cell: str) -> None:
+    head, *rows = (row[:5] for row in ballot_rows(TEN))
+    a_workbook(tmp_path / "ballots.xlsx", {"党委委员": [(*head, heading), *((*row, cell) for row in rows)]})
+    run = tally("count", "ballots.xlsx", "--seats", "3", cwd=tmp_path)
+    assert (run.status, "候选人4名" in run.out) == (0, True), run.err
+
+
 def test_more_than_half_of_whom_is_said(tmp_path: Path) -> None:
     """乙二 has 6 of 10: more than half of the ballots, and not of 12 people."""
     a_workbook(tmp_path / "ballots.xlsx", {"党委委员": ballot_rows(("○○○×",) * 6 + ("○×○_",) * 4)})

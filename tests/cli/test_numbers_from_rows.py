@@ -64,10 +64,12 @@ def test_a_number_under_the_ballots_that_is_a_few_off(tmp_path: Path, foot: str,
     assert [one.endswith("38张”，这张表录入的是40张") for one in told] == [True] * asked
 
 
-@pytest.mark.parametrize(("collected", "asked"), [(20, True), (40, False)])
-def test_each_teams_cover_has_its_own_number_or_the_whole(tmp_path: Path, collected: int, asked: bool) -> None:
+@pytest.mark.parametrize(("first", "collected", "asked"), [(19, 20, True), (19, 40, False), (37, 40, False)])
+def test_each_teams_cover_has_its_own_number_or_the_whole(
+    tmp_path: Path, first: int, collected: int, asked: bool
+) -> None:
     cover: Rows = [("选票类别", "收回"), ("党委委员", collected)]
-    told = said(tmp_path, {"一组": pile(range(1, 19)), "二组": pile(range(19, 41))}, 40, cover=cover)
+    told = said(tmp_path, {"一组": pile(range(1, first)), "二组": pile(range(first, 41))}, 40, cover=cover)
     assert bool(told) == asked
     assert all("收回20" in one for one in told)
 

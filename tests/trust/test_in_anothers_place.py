@@ -10,6 +10,7 @@ import docx
 import openpyxl
 import pytest
 
+from building import edit_settings
 from running import count_by_hand, tally
 from tally.handover import sealing
 from tally.records import journal
@@ -127,6 +128,17 @@ def test_words_in_a_codes_place_in_the_journal_reach_no_paper(town: Path, words:
     journal.append(town / "out", [journal.Act("replaced", {}, {"old": words, "new": code(town)})])
     assert [old for old, _ in succession(town / "out")] == ["XXXX"]
     assert "不符" in said(town)
+
+
+def test_of_a_file_that_several_records_share_the_last_one_answers(town: Path) -> None:
+    later = town / REVOTE
+    value = journal.sha256(later / "election.toml")[:16]
+    tally("seal", "--reopen", "--by", "甲", "--reason", "乙", cwd=later)
+    in_cell("ballots.xlsx", 0, "C13", "×")(later)
+    assert count_by_hand("ballots.xlsx", cwd=later).status == 0
+    edit_settings(later, ("schema = 1", "schema = 1  # 改过"))
+    assert count_by_hand("ballots.xlsx", cwd=later).status == 0
+    assert "与现在的相比，得票和当选人都相同" in said(later, value)
 
 
 def test_an_empty_line_more_is_told_from_other_words(congress: Path) -> None:

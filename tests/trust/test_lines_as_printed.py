@@ -30,6 +30,7 @@ def line_of(town: Path, start: str) -> str:
 @pytest.mark.parametrize("start", LINES)
 def test_each_value_of_a_line_is_confirmed(town: Path, start: str, quoted: bool) -> None:
     line = line_of(town, start)
+    line = line if quoted else re.sub(r"(\d+)(?=[个行位])", r" \1 ", line)  # as a PDF sets figures apart
     run = tally("verify", *([line] if quoted else line.split(" ")), cwd=town)
     assert (run.status, run.out.count("纸上的")) == (0, line.count("、") + 1), run.err
 

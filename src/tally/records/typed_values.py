@@ -14,7 +14,7 @@ from tally.records.printed_values import PrintedValue
 FEWEST_DIGITS = 8  # of a hash that nobody types to its end
 _MISREAD = str.maketrans("OILoil", "011011")  # letters that codes do not have
 _A_HASH = regex("[0-9A-Fa-f]{12}")  # run together with the next name, it is refused and not passed over
-_BETWEEN = regex(r"[\s、,;:]|[(][0-9]+个文件[)]|[(]第[0-9]+行[)]|前12位|(?i:SHA-?256)")
+_BETWEEN = regex(r"[\s、,;:]|[(] ?[0-9]+ ?个文件[)]|[(]第 ?[0-9]+ ?行[)]|前 ?12 ?位|(?i:SHA-?256)")
 
 
 def named(words: Sequence[str], values: Sequence[PrintedValue]) -> list[tuple[str, PrintedValue | None]]:
@@ -23,7 +23,7 @@ def named(words: Sequence[str], values: Sequence[PrintedValue]) -> list[tuple[st
     A hash is printed in groups, so several words may be one value. Only labels are passed over, never a value.
     """
     found: list[tuple[str, PrintedValue | None]] = []
-    parts = [part for word in words for part in _BETWEEN.split(normalize("NFKC", word))]
+    parts = _BETWEEN.split(normalize("NFKC", " ".join(words)))
     words = [part for part in parts if _bare(part) and not is_a_label(part)] or words
     while words:
         ends = range(len(words), 0, -1)

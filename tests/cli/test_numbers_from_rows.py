@@ -46,6 +46,13 @@ def test_fewer_collected_than_issued_where_numbers_or_a_team_lack(
     assert told == ([f"{clue}党委委员收回的又比发出的少10张（I1）"] if clue else [])
 
 
+@pytest.mark.parametrize(("lacking", "words"), [(3, "没有票号11、12、13，录入的张数却够了"), (4, "又比发出的少4张")])
+def test_up_to_three_numbers_are_asked_about_one_by_one(tmp_path: Path, lacking: int, words: str) -> None:
+    rows = pile([*range(1, 11), *range(11 + lacking, 41)])
+    (told,) = said(tmp_path, {"甲": rows}, 40, f"collected = {40 - lacking}")
+    assert words in told
+
+
 @pytest.mark.parametrize(("resumed", "asked"), [(26, True), (31, False)])
 def test_a_stretch_of_numbers_lacks_unless_a_team_begins_there(tmp_path: Path, resumed: int, asked: bool) -> None:
     told = said(tmp_path, {"甲": pile([*range(1, 22), *range(resumed, resumed + 19)])}, 40)

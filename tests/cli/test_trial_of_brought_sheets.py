@@ -48,3 +48,36 @@ def test_a_column_of_ticks_that_is_nobody(tmp_path: Path) -> None:
 def test_more_headings_than_any_ballot_has_names(tmp_path: Path) -> None:
     names = [f"王{chr(0x5E00 + at)}" for at in range(1100)]
     assert tried(tmp_path, [names, ["○"] * len(names)]).codes == {"T310"}
+
+
+def of_teams(folder: Path, *sheets: str, seats: str = "2") -> Run:
+    """Count a workbook with a sheet for each team, every one numbered from 1."""
+    of = {False: [row[:4] for row in BOTH], True: [[row[0], *row[4:]] for row in BOTH]}
+    book = a_workbook(folder / "a.xlsx", {sheet: of["纪委" in sheet] for sheet in sheets})
+    return tally("count", book, "--seats", seats, "--json", cwd=folder)
+
+
+@pytest.mark.parametrize(
+    ("sheets", "seats", "offices"),
+    [
+        (("一组", "二组"), "2", ["委员"]),
+        (("1号票箱", "2号票箱"), "2", ["委员"]),
+        (("一组党委", "一组纪委", "二组党委", "二组纪委"), "2,1", ["党委委员", "纪委委员"]),
+    ],
+)
+def test_a_sheet_for_each_team(sheets: Sequence[str], seats: str, offices: list[str], tmp_path: Path) -> None:
+    run = of_teams(tmp_path, *sheets, seats=seats)
+    assert [one["office"] for one in run.json["contests"]] == offices
+    assert run.json["contests"][0]["candidates"][0]["approve"] == 4
+    assert "T872" not in run.codes
+
+
+def test_a_team_without_a_sheet_is_asked_for(tmp_path: Path) -> None:
+    (asked,) = (one for one in of_teams(tmp_path, "一组", "三组").json["problems"] if one["code"] == "T872")
+    assert "找不到“二组”" in asked["found"]
+
+
+def test_a_leading_column_of_teams_does_not_turn_the_table(tmp_path: Path) -> None:
+    rows = [["组别", *BOTH[0][1:4]], *([team, *row[1:4]] for team in ("一组", "二组") for row in BOTH[1:] * 2)]
+    (contest,) = tried(tmp_path, rows, "2").json["contests"]
+    assert [who["approve"] for who in contest["candidates"]] == [8, 4, 4]

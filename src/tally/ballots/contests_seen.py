@@ -22,7 +22,7 @@ NAMED_ALWAYS = frozenset({"", "?", "？", "赞成", "不赞成", "弃权"})  # w
 class ContestSeen:
     """One contest as all the files have it: its office, the candidates in the order of the headings, its ballots.
 
-    `seats` is how many a ballot may choose, 0 where the files do not say.
+    `seats` is how many a ballot may choose, 0 where the files do not say; `teams` have a sheet each.
     """
 
     id: str
@@ -30,6 +30,7 @@ class ContestSeen:
     candidates: tuple[str, ...]
     ballots: int
     seats: int = 0
+    teams: int = 0
 
     @property
     def kind(self) -> Kind:
@@ -62,7 +63,10 @@ def contests_seen(parts: Sequence[PartSeen]) -> tuple[ContestSeen, ...]:
         alike = (office for office, theirs in offices.items() if 2 * len(people & theirs) > len(people | theirs))
         office = part.office if part.office in offices else next(alike, None) or _office(part, found)
         found.setdefault(office, []).append(part)
-    return tuple(_together(f"c{number}", office, found[office]) for number, office in enumerate(found, start=1))
+    return tuple(
+        _together(f"c{number}", _for_all_teams(office, [*found]), found[office])
+        for number, office in enumerate(found, start=1)
+    )
 
 
 def signs_seen(parts: Sequence[PartSeen]) -> frozenset[str]:
@@ -79,7 +83,18 @@ def _together(contest_id: str, office: str, parts: Sequence[PartSeen]) -> Contes
         candidates=tuple(dict.fromkeys(name for part in parts for name in part.candidates)),
         ballots=sum(part.ballots or 0 for part in parts),
         seats=next((seats for seats in reversed(said) if seats), 0),
+        teams=sum(bool(teams_named(part.office)) for part in parts),
     )
+
+
+def _for_all_teams(office: str, offices: Sequence[str]) -> str:
+    """Return what a contest is called; never after a team (一组纪委), whose sheet would pass for the only one."""
+    if not teams_named(office):
+        return office
+    for body in ("党委", "纪委"):
+        if [other for other in offices if body in other] == [office]:
+            return f"{body}委员"
+    return "委员" if len(offices) == 1 else f"委员{offices.index(office) + 1}"
 
 
 def _is_of_a_team(part: PartSeen) -> bool:

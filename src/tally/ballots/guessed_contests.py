@@ -133,7 +133,9 @@ def _of_table(grid: Grid) -> tuple[Contest, ...]:
     if numbers and 0 < len(down) <= len(across) + 1:  # a ballot numbered 1 looks like a sign
         return _one(grid, down)
     counted = _are_figures(down) and not _are_figures(across)  # 序号 or times down the side, whatever they are called
-    lies = not across or (not counted and ("person" in headed or ("number" not in headed and len(down) > len(across))))
+    lies = not across or (
+        not counted and ("person" in headed or ("number" not in headed and len({*down}) > len(across)))
+    )
     return _named(grid.sheet or grid.file, down if down and lies else across, exported=True)
 
 

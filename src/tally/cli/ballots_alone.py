@@ -43,6 +43,11 @@ class BallotsAlone:
     seats: Sequence[int]
     legend: str
 
+    @property
+    def in_piles(self) -> bool:
+        """Whether the ballots stand in several files or teams' sheets, each of which may be numbered from 1."""
+        return len(self.files) > 1 or any(contest.teams > 1 for contest in self.contests)
+
 
 def ballots_alone(
     console: Console,

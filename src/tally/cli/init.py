@@ -81,7 +81,7 @@ def command(
         election,
         contests=_contests(found) if found else tuple(_with_seats(console, BODIES, given)),
         legend=found.legend if found else legend or "L1",
-        several_files=found is not None and len(found.files) > 1,
+        several_files=found is not None and found.in_piles,
     )
     contents = {name: file.read_bytes() for name, file in (copies | _rulings(copies.values())).items()}
     for path in write_scaffold(directory, {**scaffold(election, console.translate), **contents}):

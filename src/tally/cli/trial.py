@@ -51,7 +51,7 @@ def try_count(
         LEGENDS[found.legend],
         present,
         date.today(),
-        several_files=len(found.files) > 1,
+        several_files=found.in_piles,
     )
     try:
         with bar(console) as watch:

@@ -118,9 +118,11 @@ def skipped_numbers(election: Election, contest: Contest, piles: Sequence[Entere
     return [warning("T872", where, found, remedy, "I1")]
 
 
-def seemingly_missing(election: Election, files: Sequence[str], numbers: Iterable[Sequence[Numbers]]) -> list[Problem]:
-    """Ask about a team's file, or a stretch of some contest's `numbers`, that is not there (T872, a warning): the
-    number present may have been taken from the rows."""
+def seemingly_missing(
+    election: Election, files: Sequence[str], numbers: Iterable[Sequence[Numbers]], sheets: Iterable[str] = ()
+) -> list[Problem]:
+    """Ask about a team's file or one of the teams' `sheets`, or a stretch of some contest's `numbers`, that is not
+    there (T872, a warning): the number present may have been taken from the rows."""
     teams = [file for file in files if re.search(_ONE_TEAM, called(file))]
     given = {*map(called, teams)}
     series = {_NUMERAL.sub("", name) for name in given}
@@ -129,7 +131,10 @@ def seemingly_missing(election: Election, files: Sequence[str], numbers: Iterabl
     held = {_value(numeral) for file in teams for numeral in _NUMERAL.findall(called(file))}
     names = lacking_in_series(given)
     lacking = [name for name in names if not held.issuperset(map(_value, _NUMERAL.findall(name)))]
-    clue = say("找不到“{names}”；", names=_listed(lacking)) if lacking and len(teams) > 1 else NOTHING
+    lacking = lacking if len(teams) > 1 else []
+    if len(of_teams := {sheet for sheet in sheets if re.search(_ONE_TEAM, sheet)}) > 1 and not teams:
+        lacking = lacking_in_series(of_teams)
+    clue = say("找不到“{names}”；", names=_listed(lacking)) if lacking else NOTHING
     clue = say("没有给出 {files}；{more}", files=_listed(beside), more=NOTHING) if beside else clue
     round_ = "0" if teams and clue is NOTHING else ("00", "50")  # teams begin at 41, or at 101
     for parts in (group for whole in numbers for group in _numbered_together(whole)):

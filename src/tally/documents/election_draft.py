@@ -45,7 +45,7 @@ def draft(files: Sequence[FileSeen], day: date) -> Mapping[str, str]:
         "people": max(contest.ballots for contest in contests),
         "legend": legend_of(signs_seen(parts)),
         "ordered": any(part.ordered for part in parts),
-        "several": len(files) > 1,
+        "several": len(files) > 1 or any(contest.teams > 1 for contest in contests),
         "profile": next((part.profile for part in parts if part.profile == RANKS), ""),
         "contests": contests,
         "waived": [contest.id for contest in contests if _lacks_candidates(book, contest)],

@@ -50,7 +50,8 @@ def second_thoughts(
         problems += counted_before(canvass, record)
     numbers = [[pile.numbers for pile in result.piles] for result in canvass.results]
     if trial or not any(contest.issued or contest.collected for contest in election.contests):
-        problems += seemingly_missing(election, files, numbers)
+        sheets = (pile.name.partition(" › ")[2] for result in canvass.results for pile in result.piles)
+        problems += seemingly_missing(election, files, numbers, sheets)
     for result in canvass.results if election.numbering == "per-file" or trial else ():
         problems += _numbered_twice(result.piles)
     return [*problems, *_untyped(canvass)]

@@ -101,3 +101,10 @@ def test_another_judge_or_a_note_is_more_than_a_reworded_reason(change: tuple[st
     in_text("rulings.toml", *change)(town)
     count_again(town)
     assert tally("verify", old, cwd=town).status == 1
+
+
+def test_a_code_that_a_revote_does_not_know_may_be_of_the_first_vote(town: Path) -> None:
+    assert ["到那次的选举目录里打" in tally("verify", "AAAA-AAAA", cwd=one).err for one in (town, town / REVOTE)] == [
+        False,
+        True,
+    ]

@@ -101,9 +101,17 @@ def test_a_replaced_record_that_was_put_back_is_the_one_finding(town: Path) -> N
     shutil.copy(paper(town, "replaced/*/result.json"), town / "out")
     assert answer(town, "verify", present) == (1, {"T691"})
     assert f"现在的记录应是 {present}" in said(town)
+    assert answer(town, "seal", "--check") == (1, {"T691"})
     record = paper(town, "result.json")
     record.write_bytes(record.read_bytes().replace("甲一".encode(), "甲二".encode()))
     assert "T604" in answer(town, "verify")[1]
+
+
+def test_the_replaced_code_on_the_present_announcement_is_no_accusation(town: Path) -> None:
+    earlier = paper(town, "replaced/*/result.json").parent.name
+    assert earlier in paper(town, "D22-*.txt").read_text("utf-8")
+    assert [answer(town, "verify", *codes)[0] for codes in ([earlier], [earlier, code(town)])] == [1, 0]
+    assert "重新计票以前的码" in said(town, earlier, code(town))
 
 
 def test_an_old_backup_over_the_corrected_folder_is_the_one_finding(town: Path, corrected: Path) -> None:

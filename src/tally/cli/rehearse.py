@@ -73,7 +73,7 @@ def _check(path: Path, typed: str, console: Console) -> None:
     from tally.folder.election import read_election
     from tally.records import journal
     from tally.records.count_election import count_election
-    from tally.records.publish import hashes
+    from tally.records.noted_count import hashes
     from tally.records.rehearsal import compared
 
     read = read_election(path)

@@ -10,7 +10,7 @@ import typer
 from tally.cli.console import Console, ElectionPath, with_console
 from tally.cli.usage import MisuseError
 from tally.domain.message import say
-from tally.domain.problem import errors_among
+from tally.domain.problem import errors_among, refuse
 
 Key = Annotated[
     str | None, typer.Option("--key", help="签名用的私钥（Ed25519，PEM）", metavar="FILE", show_default=False)
@@ -84,11 +84,13 @@ def _check(folder: Path, path: Path, public: str | None, console: Console) -> No
     from tally.handover.election_papers import papers_not_ours
     from tally.records import journal
     from tally.records.later_votes import with_votes_before
+    from tally.records.put_back import put_back
     from tally.records.seal import read_manifest
     from tally.records.store import FILE, read_record
     from tally.records.unpacked import without_originals
 
     read_manifest(folder)
+    refuse(filter(None, [put_back(folder / FILE)]))
     record = read_record(folder / FILE)
     with with_votes_before(record, folder, None) as (out, copy, absent):
         papers = papers_not_ours(record, out, out.parent, out)

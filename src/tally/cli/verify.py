@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated
+from typing import TYPE_CHECKING, Annotated, Any
 from unicodedata import normalize
 
 import typer
@@ -58,7 +58,7 @@ def command(
     if any(problem.code == "T691" for problem in errors_among(result.problems)):
         _answer(console, result.record["check_code"], result.figures, result.problems)
     typed = named(words, list(values_on_papers(result, path, given))) if words else []
-    unknown = _confirm(console, typed)
+    unknown = _confirm(console, typed, result.record)
     left = left_to_type(result, path, given, {one.value for _, one in typed if one})
     # A folder that does not know a signed code may agree with itself all the same.
     recounted = result.recounted and not any(problem.code == "T861" for problem in unknown)
@@ -78,18 +78,24 @@ def _is_path(word: str) -> bool:
     return Path(word).exists() or word.endswith(".json") or "/" in word or "\\" in word
 
 
-def _confirm(console: Console, values: Sequence[tuple[str, PrintedValue | None]]) -> list[Problem]:
+def _confirm(
+    console: Console, values: Sequence[tuple[str, PrintedValue | None]], record: Mapping[str, Any]
+) -> list[Problem]:
     """Say of each value typed what it is of; return a problem (T861) for one that is of nothing here."""
     from tally.records.ballot_changes import compared_with_now
     from tally.records.vote_chain import seen_from
 
     problems = []
+    # The present announcement prints the codes that it replaces: whoever types its own code as well holds that paper.
+    up_to_date = any(value and value.value == record["check_code"] for _, value in values)
     for typed, value in values:
         if value is None:
             found = say("这个文件夹里没有这个码：它不是这份记录、它的文件或封存清单的")
             remedy = say(
                 "照纸上再打一遍，核验码、结果码要打全；仍然没有的，纸和文件夹不是同一次计票的，或有一样被改动过"
             )
+            if record.get("previous"):
+                remedy = say("是此前那次投票的文书上的，到那次的选举目录里打；不是的，{remedy}", remedy=remedy)
             problems.append(error("T861", typed, found, remedy))
         elif value.left_behind:
             found = say("这是{what}；它承接的那次投票后来重新计过", what=value.what)
@@ -106,7 +112,7 @@ def _confirm(console: Console, values: Sequence[tuple[str, PrintedValue | None]]
             if value.same_figures:
                 remedy = say("签了字的得票和当选人仍然算数；改动过的文件，这个码不担保，改了什么：{line}", line=line)
             # A hash is signed for the words of files, and those are others now; the check code, for the result.
-            stands = value.same_figures and value.kept is not None and value.value == value.kept.name
+            stands = (value.same_figures or up_to_date) and value.kept is not None and value.value == value.kept.name
             problems.append((warning if stands else error)("T862", typed, found, remedy))
         elif files := (*value.changed, *value.added):
             more = say("{changes}等{count}处", changes=files[:_NAMED], count=len(files))

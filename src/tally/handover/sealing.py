@@ -21,6 +21,7 @@ from tally.records import originals
 from tally.records.after_the_count import corrected_elsewhere
 from tally.records.atomic import write_atomically
 from tally.records.doctor import open_problems
+from tally.records.noted_count import told_otherwise
 from tally.records.other_readings import other_settings
 from tally.records.paper_index import papers_of_a_count, said_before
 from tally.records.publish import RECOUNT, recount_script
@@ -58,7 +59,7 @@ def seal_election(
     waiting = tuple(open_problems(result.record["contests"]))
     refuse(waiting)
     remarks = (*waiting, *refuse(papers_not_ours(result.record, folder, election.parent, folder)))
-    refuse(_posing(result.record, folder))
+    refuse([*_posing(result.record, folder), *told_otherwise(result.record, folder)])
     notes: list[Message] = []
     if not (folder / RECOUNT).is_file():
         write_atomically(folder / RECOUNT, recount_script())

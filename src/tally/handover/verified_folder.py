@@ -22,6 +22,7 @@ from tally.records import journal
 from tally.records.after_the_count import corrected_elsewhere, replaced_since
 from tally.records.atomic import SEAL
 from tally.records.later_votes import built_on, followed, not_handed_on, rivals, votes_after, with_votes_before
+from tally.records.noted_count import told_otherwise
 from tally.records.other_readings import other_settings
 from tally.records.paper_index import said_before
 from tally.records.partial import remark_of
@@ -165,6 +166,7 @@ def _one_vote(path: Path, election: Path | None) -> Verification:
             *script_findings(out),
         ]
         problems += journal.against(out, result.record["check_code"])
+        problems += told_otherwise(result.record, out) if result.holds else ()
         if (folder / SEAL).is_file() and (root / ELECTION).is_file() and not damaged:
             problems += _untold(seal_findings(result.record, out, root / ELECTION, papers)[1], problems, out.name, root)
         elif result.holds and not replaced_since(path):

@@ -22,7 +22,7 @@ from tally.domain.placeholders import unfilled
 from tally.domain.problem import Problem, Problems, error, errors_among, warning
 from tally.records import journal
 from tally.records.atomic import SEAL
-from tally.records.publish import hashes
+from tally.records.noted_count import hashes
 from tally.records.saved_again import changed_since
 from tally.records.store import FILE, read_record
 from tally.rules.candidate_surplus import contest_surplus, surplus_is_required

@@ -18,6 +18,7 @@ from tally.domain.problem import Problem, Problems, error, refuse, warning
 from tally.domain.text_file import as_written
 from tally.records import journal, originals, understood
 from tally.records.atomic import alone_in, refuse_sealed, write_together
+from tally.records.noted_count import announced, counted
 from tally.records.paper_index import papers_of_a_count
 from tally.records.store import FILE, read_record
 from tally.records.vote_chain import outdated_problems, votes_left_behind
@@ -59,7 +60,7 @@ def publish(
             _never_mixed(older, record, folder)
             taken_back = [*undone(older, record, folder, election)]
             replaced = [journal.Act("replaced", {}, {"old": older["check_code"], "new": record["check_code"]})]
-        noted = journal.noted_in(folder, _announced(record))
+        noted = journal.noted_in(folder, announced(record))
         moved = _moved(folder, older) if older and replaced else {}
         orphaned = {} if older else _orphaned(folder, record["check_code"])
         listed, problems = _ballots_listed(record, election, ballots)
@@ -75,7 +76,7 @@ def publish(
                 folder / FILE: canonical(record),
             }
         )
-        noted += journal.noted_in(folder, [*replaced, _counted(record, asked=asked)])
+        noted += journal.noted_in(folder, [*replaced, counted(record, asked=asked)])
     problems = (*problems, *(() if kept is not None else (_without_originals(),)))
     same = older is not None and all(older.get(key) == record[key] for key in {*record} - {*OF_THE_BYTES})
     later = votes_left_behind(election, same_figures=same) if moved else []
@@ -169,11 +170,6 @@ def recount_script() -> bytes:
     return (resources.files("tally.records") / "published" / RECOUNT).read_bytes()
 
 
-def hashes(record: Mapping[str, Any], roles: tuple[str, ...] = ()) -> dict[str, str]:
-    """Return the hash of every input of a record, of some roles only when they are named."""
-    return {file["path"]: file["sha256"] for file in record["inputs"] if not roles or file["role"] in roles}
-
-
 def _ballots_listed(
     record: Mapping[str, Any], election: Election, ballots: Sequence[str] | None
 ) -> tuple[bytes | None, tuple[Problem, ...]]:
@@ -193,21 +189,6 @@ def _ballots_listed(
 def _is_listed(record: Mapping[str, Any]) -> bool:
     few = sum(file.get("ballots", 0) for file in record["inputs"]) <= understood.MOST_BALLOTS
     return few and understood.needs_list(record)
-
-
-def _announced(record: Mapping[str, Any]) -> list[journal.Act]:
-    """Return what is noted before a record is written: what was read, and the check code it will carry."""
-    details = {"mode": record["election"]["mode"], "check_code": record["check_code"]}
-    acts = [journal.Act("loaded", hashes(record), details)]
-    if rulings := hashes(record, ("rulings",)):
-        acts.append(journal.Act("ruled", rulings, {"rulings": len(record.get("rulings", ()))}))
-    return acts
-
-
-def _counted(record: Mapping[str, Any], *, asked: bool) -> journal.Act:
-    mode, code = record["election"]["mode"], record["check_code"]
-    details = {"check_code": code, "entry": record["entry"], "mode": mode}
-    return journal.Act("counted", {}, details | ({"asked": True} if asked else {}))
 
 
 def _older(folder: Path) -> dict[str, Any] | None:

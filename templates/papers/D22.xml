@@ -25,6 +25,9 @@
 {% endif %}
 {% endfor %}
 {{ common.unsettled(paper) }}
+{% for found in overruled %}
+<p>{{ _("计票时提醒过：{found}。", found=found|replace("\n", " ")) }}</p>
+{% endfor %}
 {% if looking_otherwise %}
 <p>{{ _("计票时提醒过：{files} 有隐藏、格式或图形，看上去可能与计入的不同。", files=looking_otherwise) }}</p>
 {% endif %}

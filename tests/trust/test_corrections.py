@@ -35,6 +35,16 @@ TO_B, TO_A = "丙三 ○→×、丁四 ×→○", "丙三 ×→○、丁四 ○�
 CASES: dict[str, tuple[list[Rows], list[Rows], str]] = {
     "exchanged": ([numbered(*TEN)], [numbered(*TEN[:8], A, B)], f"票号9：{TO_A}；票号10：{TO_B}；其余8张未改"),
     "renumbered": ([[*numbered(*TEN[:9]), (11, *A)]], [numbered(*TEN)], "票号11：票号 11→10；其余9张未改"),
+    "renumbered and changed": (
+        [numbered(*TEN)],
+        [[*numbered(B, *TEN[1:9]), (11, *A)]],
+        f"票号1：{TO_B}；票号10：票号 10→11；其余8张未改",
+    ),
+    "all numbered anew and one changed": (
+        [numbered(*TEN)],
+        [[numbered()[0], *((100 + number, *marks) for number, *marks in numbered(B, *TEN[1:])[1:])]],
+        f"票号1—10：票号依次改为101—110；票号1：{TO_B}、票号 1→101",
+    ),
     "a team's figures": ([tallied(7)], [tallied(8)], "一组：丙三　赞成 7→8、丙三　不赞成 3→2"),
     "several in a row": ([stacked(B)], [stacked(A)], f"票号2（3张）：{TO_A}；其余7张未改"),
     "without numbers": (

@@ -19,6 +19,7 @@ from tally.folder.election import FILE as ELECTION
 from tally.names.variants import as_simplified
 
 _OF_A_RESULT = regex("[当落胜入]选|选上|结果|票|[递候]补|更正|无效|作废|取消|[不未没]")
+_LIKE_OUR_OWN = regex(r"票号\d+\w*认定为|[当落入]选|重新计票|[核结][验果]码|更正改变|\d票")
 _ENDING = regex(  # of what places, bodies, posts and letters are called
     r"(?:中国共产党|中共|街道|政府|中心|书记|主任|主席|代表|干事|经理|助理|人选|会计"
     r"|[省市州县区旗镇乡村届次会委团部办处室厅堂楼院校学所站局司组长员师民号])+"
@@ -38,12 +39,14 @@ _OF_A_PERSON = ("gender", "ethnic_group", "born", "post", "position", "remark")
 
 
 def free_words(record: Mapping[str, Any]) -> Iterator[Problem]:
-    """Quote the settings, and what is told of candidates, that are not known to be ordinary (T697)."""
+    """Quote settings, reasons of rulings and what is told of candidates, unless known to be ordinary (T697)."""
     names = voted_on(record)
     lists = "、".join(dict.fromkeys(file["path"] for file in record["inputs"] if file["role"] == "candidates"))
     people = (who for contest in record["contests"] for who in contest["candidates"])
     told = [(key, who.get(key)) for who in people for key in _OF_A_PERSON]
-    for where, texts in ((ELECTION, _settings(record)), (lists or ELECTION, told)):
+    rulings = next((file["path"] for file in record["inputs"] if file["role"] == "rulings"), "裁定")
+    ruled = [("ruling", " ".join(one[key].split())) for one in record.get("rulings", ()) for key in ("by", "reason")]
+    for where, texts in ((ELECTION, _settings(record)), (lists or ELECTION, told), (rulings, ruled)):
         odd = (f"“{text}”" for key, text in texts if text and not _is_ordinary(key, text, names))
         if quoted := tuple(dict.fromkeys(odd)):
             yield info("T697", where, say("印在文书上的这些话是人写的，不能当作结果：{texts}", texts=quoted))
@@ -83,6 +86,8 @@ def _settings(record: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
 
 def _is_ordinary(key: str, text: str, names: Collection[str]) -> bool:
     bare, read = "".join(text.split()), letters(text)
+    if key == "ruling":  # a reason speaks of ballots and candidates by right
+        return not _LIKE_OUR_OWN.search(read)
     if key != "title" and _OF_A_RESULT.search(read):
         return False
     if key in ("signed_by", "officer") and _NAME.fullmatch(bare):

@@ -36,7 +36,7 @@ from tally.records.unpacked import without_originals
 from tally.records.unsealed import passed_over
 from tally.records.verify import Verification, verify
 from tally.records.vote_chain import OUT
-from tally.records.warned import about_ballots
+from tally.records.warned import about_ballots, about_rulings
 
 
 def verify_folder(path: Path, election: Path | None) -> Verification:
@@ -189,8 +189,10 @@ def _told_apart(papers: Sequence[Problem], out: Path, root: Path) -> Iterator[Pr
 
 
 def _warned_of(result: Verification) -> Iterator[Problem]:
-    """Repeat the count's warnings about the files of ballots: who verifies has never seen the counters' screen."""
-    for said in map(remark_of, about_ballots(result.record)):
+    """Repeat the count's warnings about ballots and rulings: who verifies has never seen the counters' screen."""
+    of_ballots = about_ballots(result.record)
+    of_rulings = (one for one in about_rulings(result.record) if one not in of_ballots)
+    for said in map(remark_of, (*of_ballots, *of_rulings)):
         found = say("计票时就提醒过：{found}", found=said.found)
         yield replace(said, found=found, remedy=say("问监票人是怎样核对的；有疑问的，抽查原票：tally audit"))
 

@@ -9,6 +9,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from contextlib import nullcontext, suppress
 from dataclasses import replace
 from functools import reduce
+from itertools import groupby
 from pathlib import Path
 from typing import Any
 
@@ -108,15 +109,37 @@ def _ballots(matched: Matched) -> Iterator[Row]:
         pairs = tuple((one, now[one.key]) for one in before)
     several = any(one.pile for one in (*before, *after))
     renumbered = {(one.first, one.second) for one in matched.differences if one.column == NUMBER_HEADING}
+    both = ((old, new) for old, new in pairs if old and new and old.number and new.number)
+    others = [(old, new) for old, new in both if old.key[1] != new.key[1]]
+    renumbered.update(others)
+    shifted: set[tuple[Typed | None, Typed | None]] = set()
+    for run in _shifted(others):
+        then, since = (f"{first.number}—{last.number}" for first, last in zip(run[0], run[-1], strict=True))
+        name = _name(replace(run[0][0], number=then, times=1), several=several)
+        yield name, (say("票号依次改为{numbers}", numbers=since),), 0
+        shifted.update(run)
     for old, new in pairs:
         columns, left = [""], 0
         if old and new:
             columns = [column for column, a, b in zip(old.columns, old.content, new.content, strict=True) if a != b]
+            if (old, new) in shifted and not columns:
+                continue
             columns += [NUMBER_HEADING] if (old, new) in renumbered else []
             left = min(old.times, new.times) if set(columns) <= {TIMES_HEADING} else 0
         if ballot := old or new:
             changes = tuple(_change(Found(Difference.CELL, matched.contest, column, old, new)) for column in columns)
             yield _name(ballot, several=several), changes, left
+
+
+def _shifted(renumbered: Sequence[tuple[Typed, Typed]]) -> Iterator[list[tuple[Typed, Typed]]]:
+    """Yield the stretches, too long to be told one by one, whose 票号 ran on before and run on now."""
+
+    def start(found: tuple[int, tuple[Typed, Typed]]) -> list[object]:
+        at, pair = found
+        return [(pile, key - at if isinstance(key, int) else key) for pile, key in (one.key for one in pair)]
+
+    runs = ([pair for _, pair in run] for _, run in groupby(enumerate(renumbered), start))
+    return (run for run in runs if len(run) > _IN_A_LINE)
 
 
 def _name(ballot: Typed, *, several: bool) -> Message | str:

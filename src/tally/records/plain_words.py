@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from itertools import accumulate
 from typing import Any
 
 from tally.domain.message import Message, say
@@ -69,9 +70,20 @@ def ruling_words(ruling: Mapping[str, Any]) -> Message:
         ballot=f"{ruling['file']}:{ruling['ballot']}" if ruling.get("file") else ruling["ballot"],
         column=ruling["column"] or say("整张票"),
         read_as=say("姓名“{name}”", name=name) if name else READ_AS.get(kind, kind),
-        by=ruling["by"],
-        reason=ruling["reason"],
+        by=_within_brackets(ruling["by"]),
+        reason=_within_brackets(ruling["reason"]),
     )
+
+
+def _within_brackets(text: str) -> str:
+    """Return people's words so that they stay in their line and their brackets, and cannot pass for the program's.
+
+    >>> _within_brackets("打勾（靠右）"), _within_brackets("打勾）。\\n更正（")
+    ('打勾（靠右）', '打勾]。 更正[')
+    """
+    depths = accumulate((sign in "（(") - (sign in "）)") for sign in text)
+    kept = text.translate(str.maketrans("（()）", "[[]]")) if min(depths, default=0) < 0 else text
+    return " ".join(kept.splitlines())
 
 
 _DETAILS: Mapping[str, Message] = {

@@ -1,4 +1,4 @@
-"""What a count warned of in its files of ballots (计票时的提醒), for those who never saw the counters' screen."""
+"""What a count warned of in its ballots and rulings (计票时的提醒), for those who never saw the counters' screen."""
 
 from __future__ import annotations
 
@@ -14,6 +14,11 @@ def about_ballots(record: Part) -> list[Part]:
     files = {file["path"].rpartition("/")[2] for file in record["inputs"] if file["role"] == "ballots"}
     warnings = (said for said in record.get("problems", ()) if said["severity"] == "warning")
     return [said for said in warnings if _file(said).rpartition("/")[2] in files]
+
+
+def about_rulings(record: Part) -> list[Part]:
+    """Return the warnings that a ruling has changed what was clear (T397), as the record keeps them."""
+    return [said for said in record.get("problems", ()) if said["code"] == "T397"]
 
 
 def looking_otherwise(record: Part, since: Part | None = None) -> tuple[str, ...]:

@@ -59,8 +59,7 @@ def contests_seen(parts: Sequence[PartSeen]) -> tuple[ContestSeen, ...]:
     named = [part for part in parts if not (_is_of_a_team(part) or PurePath(part.office).suffix)]
     offices = {part.office: set(part.candidates) for part in named}
     for part in parts:
-        people = set(part.candidates)
-        alike = (office for office, theirs in offices.items() if 2 * len(people & theirs) > len(people | theirs))
+        alike = (office for office, theirs in offices.items() if _mostly_the_same(part.candidates, theirs))
         office = part.office if part.office in offices else next(alike, None) or _office(part, found)
         found.setdefault(office, []).append(part)
     return tuple(
@@ -97,6 +96,10 @@ def _for_all_teams(office: str, offices: Sequence[str]) -> str:
     return "委员" if len(offices) == 1 else f"委员{offices.index(office) + 1}"
 
 
+def _mostly_the_same(people: Collection[str], others: Collection[str]) -> bool:
+    return 2 * len({*people} & {*others}) > len({*people, *others})
+
+
 def _is_of_a_team(part: PartSeen) -> bool:
     return bool(teams_named(part.office) or _UNNAMED.fullmatch(part.office))
 
@@ -104,10 +107,12 @@ def _is_of_a_team(part: PartSeen) -> bool:
 def _office(part: PartSeen, found: Mapping[str, Collection[PartSeen]]) -> str:
     """Return what a contest is called: where no heading says so after its file, or as another file with its people.
 
-    A sheet called after a team (二组), or not named at all, is a pile of the contest that has the same people.
+    A sheet called after a team (二组), or not named at all, is a pile of the contest that has the same people, but
+    for a name misspelt.
     """
     people = set(part.candidates)
     if _is_of_a_team(part):
-        return next((office for office, (first, *_) in found.items() if people == set(first.candidates)), part.office)
+        alike = (office for office, (first, *_) in found.items() if _mostly_the_same(people, first.candidates))
+        return next(alike, part.office)
     same = (office for office, parts in found.items() if any(people & set(other.candidates) for other in parts))
     return next(same, PurePath(part.office).stem)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections import defaultdict
 from collections.abc import Sequence
 from itertools import pairwise
 
@@ -24,6 +25,7 @@ from tally.sheets.grid import Grid
 MOST_BALLOTS = 10_000_000
 MOST_EQUAL = 1_000_000  # ballots of one sheet, where rows stand for several
 _MOSTLY = 4  # rows that follow a rule, for each one that does not
+_SORTED, _MOST_KINDS = 5, 4096  # rows of a kind each that show ballots to be sorted; the most that are looked at
 _RANGE = regex(  # 1-6, 第1至6号, 1、2、3
     r"第?(?P<first>\d{1,9})号?\s*(?P<sign>[-－—–―~～至到]|\.\.+|…+)\s*第?(?P<last>\d{1,9})号?"
     r"|(?P<list>\d+(\s*[、;；+＋和]\s*\d+)+)号?"
@@ -40,7 +42,8 @@ def with_equal_ballots(grid: Grid, headings: Headings, rows: Rows, batch: Batch)
     said (T325).
 
     Problems: T385 what is no whole number from one, T680 figures under 票数 and the like that may as well say how many
-    people each ballot chose, T857 (a warning) figures that the 票号 contradict.
+    people each ballot chose, T857 (a warning) figures that the 票号 contradict or that were forgotten,
+    T883 (a warning) a heap that stands twice.
     """
     column = headings.of_ballot.get("times")
     if column is None:
@@ -69,6 +72,7 @@ def with_equal_ballots(grid: Grid, headings: Headings, rows: Rows, batch: Batch)
     said = [info("T325", where, found, named if number else NOTHING)]
     said += [info("T320", where, say("“{heading}”一列读作张数", heading=heading.strip()))] if unsure else []
     said += _against_numbers(grid, column, rows, batch.numbers, times) if batch.numbers else []
+    said += (*_forgotten(grid, column, rows, times), *_heap_twice(grid, column, rows, batch, times))
     return batch.repeated(times), said
 
 
@@ -173,6 +177,37 @@ def _against_numbers(grid: Grid, column: int, rows: Rows, numbers: Sequence[str]
         rows=len(wrong),
     )
     return [warning("T857", grid.place(int(rows[at]), column), found, say("再数一遍这几摞，改正张数或票号"))]
+
+
+def _forgotten(grid: Grid, column: int, rows: Rows, times: Rows) -> list[Problem]:
+    """Warn of the few empty cells under 张数 where the typist writes a 1 for a single ballot (T857)."""
+    empty = rows[grid.blank()[grid.codes[column, rows]]]
+    if not 0 < 2 * len(empty) <= np.count_nonzero(times == 1) - len(empty) or _MOSTLY * len(empty) > len(rows):
+        return []
+    found = say("有{count}行没有填张数，各按1张计；别的行只有一张的都填了1", count=len(empty))
+    return [warning("T857", grid.place(int(empty[0]), column), found, say("再数一遍这几摞，填上张数"))]
+
+
+def _heap_twice(grid: Grid, column: int, rows: Rows, batch: Batch, times: Rows) -> list[Problem]:
+    """Warn of two heaps with the same marks where all other ballots were sorted into one row for each kind (T883)."""
+    if not _SORTED <= len(rows) <= _MOST_KINDS:
+        return []
+    named = {name.ballot for name in batch.write_ins}
+    kinds: dict[bytes, list[int]] = defaultdict(list)
+    for at in (at for at in range(len(rows)) if at not in named and not batch.void[at]):
+        kinds[batch.marks[:, at].tobytes()].append(at)
+    twice = [heaps for heaps in kinds.values() if heaps[1:]]
+    if len(twice) != 1 or len(kinds) < _SORTED or len(twice[0]) > 2 or min(times[twice[0]]) < 2:
+        return []
+    first, second = twice[0]
+    found = say(
+        "这一行（{count}张）与第{row}行（{other}张）的符号相同，都已计入；别的画法都只有一行",
+        count=int(times[second]),
+        row=grid.row_number(int(rows[first])),
+        other=int(times[first]),
+    )
+    remedy = say("对照这两摞票：录了两遍的删去一行，复制了没有改的改正符号；确是两摞的，不用改")
+    return [warning("T883", grid.place(int(rows[second]), column), found, remedy)]
 
 
 def ballots_of_rows(grid: Grid, column: int | None, rows: Rows) -> tuple[Rows, list[Problem]]:

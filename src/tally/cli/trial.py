@@ -39,6 +39,7 @@ def try_count(
     from tally.documents.trial_page import trial_page
     from tally.names.unlike_names import unlike_names
     from tally.records.count_election import count_election
+    from tally.records.fewer_ballots import is_of_a_folder
     from tally.records.second_thoughts import second_thoughts
 
     found = ballots_alone(console, Line("count", paths, present, legend), seats, no_election.problems)
@@ -63,13 +64,15 @@ def try_count(
     ]
     strange += second_thoughts(canvass, record, trial=True)
     if console.as_json:
-        said = [*record["problems"], *(one.as_json() for one in strange)]
+        kept = (one for one in record["problems"] if not is_of_a_folder(one["code"], one["place"]))
+        said = [*kept, *(one.as_json() for one in strange)]
         console.show_json({"trial": True, "contests": record["contests"], "problems": said})
     else:
         console.show(trial_page(canvass, record, console.translate) + "\n")
         line = Line("init 选举", paths, present, legend).with_seats(found.seats)
         console.show(say("试算，什么也没有写。正式计票先建选举目录：{line}", line=line))
-    console.tell(remark for remark in (*canvass.remarks, *strange) if remark.code != "T403")  # the page says it
+    remarks = (one for one in canvass.remarks if not is_of_a_folder(one.code, one.place))
+    console.tell(one for one in (*remarks, *strange) if one.code != "T403")  # the page says it
     if canvass.needs_people:
         raise typer.Exit(NEEDS_PEOPLE)
 

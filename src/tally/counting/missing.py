@@ -26,6 +26,7 @@ from tally.rules.meeting import voted
 
 SHOWN_AT_MOST = 20
 MOST_IN_A_ROW = 3  # numbers that are told one by one
+ONE_IN = 8  # where more 票号 lack, ballots were not numbered one after another
 _DIGITS = "零一二三四五六七八九"
 _NUMERAL = regex(r"[二三四五六七八九]?十[一二三四五六七八九]?|[一二三四五六七八九]|(?<!\d)\d\d?(?!\d)")
 _OF_TEAMS = regex(r"小?组|代表团|团|队|号?票?箱|号?计票点")
@@ -111,11 +112,29 @@ def skipped_numbers(election: Election, contest: Contest, piles: Sequence[Entere
     skipped = _gaps(election, piles, MOST_IN_A_ROW)
     if contest.issued or contest.collected:  # else `seemingly_missing` speaks of them
         skipped += (gap for gap in _gaps(election, piles, entered // 4) if "–" in gap and not gap.endswith("0"))
-    if not 0 < len(skipped) <= MOST_IN_A_ROW or not numbered:
+    if not numbered or not (0 < len(skipped) <= MOST_IN_A_ROW or _are_scattered(skipped, entered)):
         return []
-    found = say("{office}没有票号{numbers}，录入的张数却够了", office=contest.office, numbers=tuple(skipped))
+    found = say("{office}没有票号{numbers}，录入的张数却够了", office=contest.office, numbers=_listed(skipped))
     remedy = say("点票时跳过了号的，不用改；不是的，对照选票：有一张漏录了，另有一张录了两遍")
     return [warning("T872", where, found, remedy, "I1")]
+
+
+def numbers_left_out(election: Election, piles: Sequence[Numbers], ballots: int) -> tuple[str | Message, ...]:
+    """Return the single 票号 that so many `ballots` lack in their midst, where each has one and they run on."""
+    groups = [piles] if election.numbering == "unique" else _numbered_together(piles)
+    skipped = [gap for group in groups for gap in gaps(group, MOST_IN_A_ROW)]
+    told = 0 < len(skipped) <= MOST_IN_A_ROW or _are_scattered(skipped, ballots)
+    return _listed(skipped) if told and sum(pile.size for pile in piles) == ballots else ()
+
+
+def _are_scattered(skipped: Sequence[str], ballots: int) -> bool:
+    """Tell whether 票号 lack here and there: few of them, and not only before a team that begins at 41.
+
+    >>> [_are_scattered(skipped.split(), 40) for skipped in ("3 17 20 31", "18 19 20 39 40", "1 3 5 7 9 11")]
+    [True, False, False]
+    """
+    numbers = {int(ending[2]) for text in skipped if (ending := _LAST_DIGITS.fullmatch(text))}
+    return ONE_IN * len(skipped) <= ballots and any(number % 10 and number + 1 not in numbers for number in numbers)
 
 
 def seemingly_missing(

@@ -17,6 +17,7 @@ from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.folder.candidate_notes import puts_in_doubt
 from tally.folder.roster import ROSTER
+from tally.records.fewer_ballots import short_of_people, short_on_trial
 from tally.records.lying_about import unread_texts
 from tally.records.other_readings import other_readings, withheld_approvals
 from tally.records.said_when_made import said_when_made
@@ -41,6 +42,7 @@ def second_thoughts(
     ]
     problems += (*_noted_on_the_roster(canvass), *misspelt_candidates(canvass), *withheld_approvals(canvass))
     problems += unlike_piles(canvass)
+    problems += short_on_trial(canvass) if trial else short_of_people(canvass)
     if not trial:
         problems += (*other_readings(canvass, record), *unfinished_settings(election, record))
         problems += without_effect(election, record)

@@ -10,6 +10,12 @@
 <p>{{ contest.announced }}{{ _("。") }}</p>
 {% endif %}
 <p>{{ _("收回选票{collected}张，有效票{valid}张，无效票{invalid}张{reasons}。", collected=contest.collected, valid=contest.valid, invalid=contest.invalid, reasons=contest.reasons) }}</p>
+{% if contest.issued is number and contest.issued != contest.collected %}
+<p>{{ _("发出选票{issued}张。", issued=contest.issued) }}</p>
+{% endif %}
+{% if contest.need is number and contest.need != contest.collected // 2 + 1 %}
+<p>{{ contest.majority_sentence }}</p>
+{% endif %}
 {{ common.withdrawn(contest) }}
 {% if contest.following %}
 <p>{{ contest.following }}</p>
@@ -28,6 +34,9 @@
 {% for found in overruled %}
 <p>{{ _("计票时提醒过：{found}。", found=found|replace("\n", " ")) }}</p>
 {% endfor %}
+{% if parts_counted %}
+<p>{{ _("只计了指定的工作表或范围：{parts}。", parts=parts_counted) }}</p>
+{% endif %}
 {% if looking_otherwise %}
 <p>{{ _("计票时提醒过：{files} 有隐藏、格式或图形，看上去可能与计入的不同。", files=looking_otherwise) }}</p>
 {% endif %}

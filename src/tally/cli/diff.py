@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from pathlib import Path
 from typing import Annotated
 
@@ -11,6 +12,7 @@ from tally.cli.console import Console, with_console
 from tally.cli.find_record import OUT, find_record
 from tally.cli.usage import MisuseError
 from tally.domain.message import say
+from tally.domain.problem import Problems, error
 
 Old = Annotated[str | None, typer.Argument(metavar="OLD", help="原来的计票记录", show_default=False)]
 New = Annotated[str | None, typer.Argument(metavar="NEW", help="更正后的计票记录", show_default=False)]
@@ -39,9 +41,15 @@ def command(
     from tally.records.publish import out_folder
     from tally.records.store import read_record
 
-    then = find_record(old, None)[0] if old else _last_replaced(find_record(None, None)[0])
+    then = _named(old) if old else _last_replaced(find_record(None, None)[0])
+    if then is None:
+        if console.as_json:
+            console.show_json(as_json(*[read_record(find_record(None, None)[0])] * 2))
+        else:
+            console.show(say("计票以后没有更正。"))
+        return
     in_its_place = out_folder(then) / then.name
-    now = find_record(new, None)[0] if new or in_its_place == then else in_its_place
+    now = _named(new) if new or in_its_place == then else in_its_place
     first, second = read_record(then), read_record(now)
     if first["check_code"] == second["check_code"]:
         if console.as_json:
@@ -67,8 +75,26 @@ def command(
     raise typer.Exit(1)
 
 
-def _last_replaced(record: Path) -> Path:
-    """Return the record whose place this one took; where it took none's, say which later votes were corrected."""
+def _named(word: str | None) -> Path:
+    """Return the record that a path names, or a check code from the announcement."""
+    from tally.records.publish import REPLACED
+    from tally.records.store import read_record
+    from tally.records.typed_values import means
+
+    if word is None or Path(word).exists() or not re.fullmatch(r"(\w{4}-?){4}", word):
+        return find_record(word, None)[0]
+    present = find_record(None, None)[0]
+    if means(word, read_record(present)["check_code"]):
+        return present
+    for kept in present.parent.glob(f"{REPLACED}/*-*/{present.name}"):
+        if means(word, kept.parent.name):
+            return kept
+    found = say("这个文件夹里没有这个码：它不是这份记录、它的文件或封存清单的")
+    raise Problems([error("T861", word, found, say("照公布单“更正”一栏的核验码再打一遍；或只输入 tally diff"))])
+
+
+def _last_replaced(record: Path) -> Path | None:
+    """Return the record whose place this one took; None where neither it nor a later vote was corrected."""
     from tally.records.later_votes import votes_after
     from tally.records.printed_values import replaced_codes
     from tally.records.publish import REPLACED
@@ -80,6 +106,7 @@ def _last_replaced(record: Path) -> Path:
         root = record.parent.parent
         votes = votes_after(root, read_record(record)["check_code"])
         later = tuple(name for name in votes if replaced_codes(root / name / OUT))
-        there = say("更正过的是后来的投票，到那个目录里运行：{folders}", folders=later)
-        raise MisuseError(there if later else say("计票以后没有更正。"), "OLD")
+        if later:
+            raise MisuseError(say("更正过的是后来的投票，到那个目录里运行：{folders}", folders=later), "OLD")
+        return None
     return record.parent / REPLACED / codes[-1] / record.name

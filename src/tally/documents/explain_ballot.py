@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
+from tally.ballots.ballot_columns import NUMBER_HEADING
 from tally.ballots.ballot_numbers import number_key
 from tally.counting.kernel import doubtful_ballots, judge_all, void_reasons
 from tally.counting.writeins import WriteInRules, Written
@@ -100,7 +101,7 @@ def _explanation(
     doubtful = at in doubtful_ballots(batch, reasons, written)
     marks = [Mark(int(mark)) for mark in batch.marks[:, at]]
     number = batch.numbers[at] if batch.numbers else ""
-    row = address(int(batch.rows[at])) if batch.rows is not None else ""
+    row = address(batch.cell(at, NUMBER_HEADING)[0]) if batch.rows is not None else ""
     names = written.get(at)
     chosen = len(names.chosen) if names else 0
     lines = (

@@ -80,6 +80,24 @@ def picked_out(lines: Sequence[str], built_in: Collection[str], record: Mapping[
         yield from (name for name in lost if named and unexplained.count(name) > max(named.values()))
 
 
+def left_out(lines: Collection[str], built_in: Collection[str], record: Mapping[str, Any]) -> tuple[str, ...]:
+    """Return the candidates whom the program's own paper names and this one does not, although it names others who
+    were not elected.
+
+    >>> people = [{"name": name} for name in ("甲一", "乙二", "丙三")]
+    >>> contest = {"candidates": people, "outcome": {"elected": ["甲一"]}}
+    >>> [left_out([own], ["甲一 乙二 丙三"], {"contests": [contest]}) for own in ("甲一 丙三", "甲一", "丙三乙二甲一")]
+    [('乙二',), (), ()]
+    """
+    ours, own = _bare("".join(built_in)), _bare("".join(lines))
+    absent: list[str] = []
+    for contest in record["contests"]:
+        names = (one["name"] for one in contest["candidates"] if _bare(one["name"]) in ours)
+        lost = {name: _bare(name) in own for name in names if name not in contest["outcome"]["elected"]}
+        absent += (name for name, named in lost.items() if not named and any(lost.values()))
+    return tuple(absent)
+
+
 def _false_of_nobody(sentence: str, record: Mapping[str, Any], ours: Sequence[str]) -> bool:
     """Whether a sentence has other numbers of people or ballots, or undoes an election that stands.
 

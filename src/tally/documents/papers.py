@@ -19,7 +19,7 @@ from tally.domain.frozen import frozen
 from tally.domain.message import Translate, say
 from tally.domain.problem import Problems, error
 from tally.messages import translator
-from tally.records.warned import about_rulings, looking_otherwise
+from tally.records.warned import about_rulings, looking_otherwise, parts_counted
 
 REHEARSAL = "演练-"
 FORMATS = ("docx", "xlsx", "pdf", "html", "md", "txt")
@@ -86,6 +86,7 @@ def print_papers(
                 context: dict[str, Any] = {"paper": shown, "contest": contest, "sealed": NOT_SEALED, "hands": {}}
                 context |= {"planned": (), "corrections": (), "looking_otherwise": looking_otherwise(record)}
                 context |= {"overruled": [said["found"] for said in about_rulings(record)]}
+                context |= {"parts_counted": parts_counted(record)}
                 context |= {"sitting": shown.sitting, **(extra or {})}
                 files = print_paper(
                     kind.template,

@@ -14,7 +14,7 @@ from tally.documents.exported_again import changed_exports
 from tally.documents.how_it_differs import how_it_differs
 from tally.documents.in_use import in_use
 from tally.documents.other_names import of_an_earlier_record, printed_and_gone, what_it_is
-from tally.documents.own_claims import false_claims, picked_out
+from tally.documents.own_claims import false_claims, left_out, picked_out
 from tally.documents.own_looks import unusual_looks
 from tally.documents.own_templates import FOLDER as TEMPLATES
 from tally.documents.own_templates import lines_of
@@ -224,6 +224,9 @@ def _own_words(
         alike = list(lines_of(filled[name][0])) == list(lines_of(built_in[name][0]))
         none = say("没有") if alike else say("没有，但各行的次序、多少或空格不同")
         told.append(say("{paper}：{lines}", paper=name, lines=other or none))
+        if absent := left_out(lines, ours, record):
+            found = say("程序自己的这份文书写着{names}，照自备模板打印的没有", names=absent)
+            yield warning("T669", name, found, say("得票和当选人以签了字的公布单（D22）为准"))
         if looks := unusual_looks(filled[name][0], built_in[name][0]):
             found = say("自备模板里有{looks}：看到的字和数可能与核对过的不同", looks=looks)
             yield warning("T669", name, found, say("得票和当选人以签了字的公布单（D22）为准"))

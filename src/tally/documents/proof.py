@@ -9,6 +9,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
+from tally.ballots.ballot_columns import NUMBER_HEADING
 from tally.counting.writeins import WriteInRules
 from tally.documents.printed_sheets import print_on_a4
 from tally.documents.read_alike import DAMAGED
@@ -146,7 +147,7 @@ def _ballots(sheet: Worksheet, columns: Columns, election: Election, piles: Sequ
             written.setdefault(write_in.ballot, []).append(write_in)
         for ballot in range(batch.ballots):
             row += 1
-            place = ballot if batch.rows is None else int(batch.rows[ballot])
+            place, _ = batch.cell(ballot, NUMBER_HEADING)
             names = _names(written.get(ballot, ()), columns.positions, rules)
             void = VOID_TEXTS[VOID_REASONS[int(batch.void[ballot]) - 1]] if batch.void[ballot] else None
             marks = [MARK_WORDS[int(mark)] for mark in batch.marks[:, ballot]]

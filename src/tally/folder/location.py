@@ -16,7 +16,7 @@ def find_election(
     given: str | Path | None = None, named: str | Path | None = None, *, here_first: bool = False
 ) -> Path:
     """Return the election file: the one `given` (a file or a folder), else the nearest one at or above the first file
-    `named`, else the one in the current folder.
+    `named`, else the one in the current folder, or above it where that is its out/.
 
     Raises `Problems`: T101 there is none, T127 there is one under another name, T124 the last two are there and are
     different elections (`here_first`: that of the current folder is meant).
@@ -30,6 +30,8 @@ def find_election(
     here = Path(FILE)
     above = _nearest(named) if named else None
     if not here.is_file():
+        if not named and Path.cwd().name == "out" and Path("..", FILE).is_file():
+            return Path("..", FILE)
         if above is None:
             tried = [here, *([_folder_of(named) / FILE] if named else [])]
             raise Problems([next(filter(None, map(misnamed, tried)), _missing(tried))])

@@ -36,7 +36,7 @@ from tally.records.unpacked import without_originals
 from tally.records.unsealed import passed_over
 from tally.records.verify import Verification, verify
 from tally.records.vote_chain import OUT
-from tally.records.warned import about_ballots, about_rulings
+from tally.records.warned import parts_counted, warnings_of
 
 
 def verify_folder(path: Path, election: Path | None) -> Verification:
@@ -189,12 +189,14 @@ def _told_apart(papers: Sequence[Problem], out: Path, root: Path) -> Iterator[Pr
 
 
 def _warned_of(result: Verification) -> Iterator[Problem]:
-    """Repeat the count's warnings about ballots and rulings: who verifies has never seen the counters' screen."""
-    of_ballots = about_ballots(result.record)
-    of_rulings = (one for one in about_rulings(result.record) if one not in of_ballots)
-    for said in map(remark_of, (*of_ballots, *of_rulings)):
-        found = say("计票时就提醒过：{found}", found=said.found)
-        yield replace(said, found=found, remedy=say("问监票人是怎样核对的；有疑问的，抽查原票：tally audit"))
+    """Repeat the count's warnings, and which parts of files it was given (T879): who verifies has never seen the
+    counters' screen."""
+    remedy = say("问监票人是怎样核对的；有疑问的，抽查原票：tally audit")
+    for said in map(remark_of, warnings_of(result.record)):
+        yield replace(said, found=say("计票时就提醒过：{found}", found=said.found), remedy=remedy)
+    if parts := parts_counted(result.record):
+        found = say("只计了指定的工作表或范围：{parts}；文件里别处的内容没有计入", parts=parts)
+        yield warning("T879", parts[0].partition("#")[0], found, say("对照原票，要看这里写的工作表和范围"))
 
 
 def _later_vote(root: Path, name: str, *, follows: bool) -> Problem:

@@ -17,6 +17,7 @@ from itertools import islice
 from pathlib import Path
 from typing import Any
 
+from tally.ballots.ballot_columns import NUMBER_HEADING
 from tally.ballots.ballot_numbers import number_key
 from tally.ballots.matrix import read_matrix
 from tally.counting.kernel import judge_all, void_reasons
@@ -110,7 +111,7 @@ def ballots_of(election: Election, contest: Contest, batch: Batch) -> list[Ballo
                 if mark == Mark.APPROVE
             }
             votes |= dict.fromkeys(written[at].counted if at in written else (), 1)
-        row = at if batch.rows is None else int(batch.rows[at])
+        row, _ = batch.cell(at, NUMBER_HEADING)
         number = batch.numbers[at] if batch.numbers else ""
         result.append(Ballot(number, f"{batch.name} {row + 1}行", votes))
     return result

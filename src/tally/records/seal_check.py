@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 import contextlib
+import glob
 import hashlib
 import json
+import re
 from collections.abc import Iterable, Mapping
 from pathlib import Path
 from typing import Any
@@ -58,6 +60,9 @@ def check_seal(folder: Path, election: Path, public: Path | None = None) -> tupl
         file = election.parent / path
         if not file.is_file() and gone.get(path) == sha256:
             problems.append(info("T646", path, say("届满后已销毁（日志有记载）")))
+        elif not file.is_file() and not file.name.isascii() and path not in inputs and _lies_beside(file, sha256):
+            found = say("文件名变了，内容与封存时的完全相同")
+            problems.append(warning("T635", path, found, say("名字在解压时变成乱码的，换一个解压软件再解压一次")))
         elif not file.is_file():
             problems.append(error("T635", path, say("封存的文件不在了"), say("从备份取回")))
         elif journal.sha256(file) == sha256:
@@ -126,6 +131,12 @@ def check_seal(folder: Path, election: Path, public: Path | None = None) -> tupl
         problems.insert(0, error("T632", SEAL, found, say("向组织方要现在的文件夹，拷到一个空的地方")))
     problems += signature_problems(content, folder / f"{SEAL}{SUFFIX}", public)
     return len(listed), tuple(problems)
+
+
+def _lies_beside(file: Path, sha256: str) -> bool:
+    """Whether a file is there under a name that unpacking has garbled behind its beginning, D11-."""
+    kept = f"{glob.escape(re.split(r'[^ -~]', file.name)[0])}*{glob.escape(file.suffix)}"
+    return any(other.is_file() and journal.sha256(other) == sha256 for other in file.parent.glob(kept))
 
 
 def _saved_again(

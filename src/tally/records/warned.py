@@ -1,4 +1,4 @@
-"""What a count warned of in its ballots and rulings (计票时的提醒), for those who never saw the counters' screen."""
+"""What a count warned of (计票时的提醒) and was told to leave out, for those who never saw the counters' screen."""
 
 from __future__ import annotations
 
@@ -9,16 +9,26 @@ Part = Mapping[str, Any]
 _OF_LOOKS = frozenset({"T317", "T348", "T803", "T805", "T808"})  # hidden, shown through a format, drawn over
 
 
+def warnings_of(record: Part) -> list[Part]:
+    """Return the warnings of a count, as its record keeps them."""
+    return [said for said in record.get("problems", ()) if said["severity"] == "warning"]
+
+
 def about_ballots(record: Part) -> list[Part]:
-    """Return the warnings about files of ballots, as the record keeps them."""
+    """Return the warnings about files of ballots."""
     files = {file["path"].rpartition("/")[2] for file in record["inputs"] if file["role"] == "ballots"}
-    warnings = (said for said in record.get("problems", ()) if said["severity"] == "warning")
-    return [said for said in warnings if _file(said).rpartition("/")[2] in files]
+    return [said for said in warnings_of(record) if _file(said).rpartition("/")[2] in files]
+
+
+def parts_counted(record: Part) -> tuple[str, ...]:
+    """Return the sheets and ranges that were named on the command line: the rest of their files was not counted."""
+    named = (file for file in record["inputs"] if file["role"] == "ballots" and file.get("sheet"))
+    return tuple(f"{file['path']}#{file['sheet']}" for file in named)
 
 
 def about_rulings(record: Part) -> list[Part]:
-    """Return the warnings that a ruling has changed what was clear (T397), as the record keeps them."""
-    return [said for said in record.get("problems", ()) if said["code"] == "T397"]
+    """Return the warnings that a ruling has changed what was clear (T397)."""
+    return [said for said in warnings_of(record) if said["code"] == "T397"]
 
 
 def looking_otherwise(record: Part, since: Part | None = None) -> tuple[str, ...]:

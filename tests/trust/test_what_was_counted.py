@@ -1,0 +1,74 @@
+"""What only the counters' screen told reaches the losing side: parts of a file, the bar, ballots that did not come."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import openpyxl
+import pytest
+
+from building import a_folder, a_whole_folder, a_workbook
+from running import tally
+from trust.test_answers import ANNOUNCEMENT, announce, said
+from trust.test_corrections import TEN, A, B, numbered
+from trust.test_later_votes import answer, code
+
+RANGE = "ballots.xlsx#党委委员!A21:E31"
+
+
+def paper(town: Path) -> str:
+    assert tally("report", "--only", "D22", "--format", "txt", cwd=town).status == 0
+    return (town / ANNOUNCEMENT).read_text("utf-8")
+
+
+def test_a_range_below_the_table_that_everybody_looks_at(tmp_path: Path) -> None:
+    rows = [*numbered(*TEN), *[()] * 9, *numbered(B, *TEN[1:])]
+    a_workbook(a_whole_folder(tmp_path) / "ballots.xlsx", {"党委委员": rows})
+    assert tally("count", RANGE, cwd=tmp_path).status == 0
+    assert RANGE in paper(tmp_path)
+    assert RANGE in said(tmp_path)
+    assert "24行" in tally("explain", "--ballot", "3", cwd=tmp_path).out
+    assert tally("seal", cwd=tmp_path).status == 0
+    proof = openpyxl.load_workbook(tmp_path / "out/proof.xlsx")
+    cells = {cell for sheet in proof for row in sheet.values for cell in row}
+    rows_named = {cell.rpartition(" ")[2] for cell in cells if isinstance(cell, str) and "ballots.xlsx ›" in cell}
+    assert rows_named == {f"{row}行" for row in range(22, 32)}
+
+
+@pytest.mark.parametrize(
+    ("present", "numbers", "announced", "repeated"),
+    [
+        (10, "issued = 10", [], set()),
+        (12, "issued = 10", ["12名，超过半数为7票以上"], {"T405"}),
+        (11, "issued = 11\ncollected = 10", ["发出选票11张"], set()),
+    ],
+    ids=["as usual", "more present", "one kept back"],
+)
+def test_the_bar_and_the_ballots(
+    present: int, numbers: str, announced: list[str], repeated: set[str], tmp_path: Path
+) -> None:
+    town = a_folder(tmp_path, present=present, contest=numbers, names=numbered()[0][1:])  # type: ignore[arg-type]
+    a_workbook(town / "ballots.xlsx", {"党委委员": numbered(*TEN)})
+    assert tally("count", "ballots.xlsx", cwd=town).status in (0, 3)
+    lines = [line for line in paper(town).splitlines() if "发出选票" in line or "超过半数" in line]
+    assert len(lines) == len(announced)
+    assert all(words in line for words, line in zip(announced, lines, strict=True))
+    assert answer(town, "verify")[1] & {"T405"} == repeated
+
+
+def test_diff_takes_the_codes_of_the_announcement(tmp_path: Path) -> None:
+    announce(town := a_whole_folder(tmp_path), A)
+    first = code(town)
+    assert ((run := tally("diff", cwd=town)).status, run.out.strip()) == (0, "计票以后没有更正。")
+    announce(town, B)
+    assert "票号1：" in tally("diff", first.lower(), code(town), cwd=town).out
+    assert tally("diff", "AAAA-AAAA-AAAA-AAAA", "--json", cwd=town).codes == {"T861"}
+
+
+def test_papers_with_garbled_names_hold_also_seen_from_inside_out(tmp_path: Path) -> None:
+    announce(town := a_whole_folder(tmp_path), A)
+    assert tally("seal", cwd=town).status == 0
+    garbled = (town / ANNOUNCEMENT).rename(town / ANNOUNCEMENT.encode().decode("cp437"))
+    assert tally("seal", "--check", cwd=town / "out").status == 0
+    garbled.write_bytes(garbled.read_bytes() + b"!")
+    assert tally("seal", "--check", cwd=town).status == 1

@@ -101,3 +101,72 @@ HEAPS = [*zip(KINDS, (30, 12, 5, 1, 1, 1), strict=False)]
 def test_heaps(heaps: Sequence[tuple[str, object]], codes: set[str], tmp_path: Path) -> None:
     rows = [("票号", *NAMES, "张数"), *((at, *marks, times) for at, (marks, times) in enumerate(heaps, 1))]
     assert tried(tmp_path, {"党委委员": rows}).codes & {"T857", "T883"} == codes
+
+
+@pytest.mark.parametrize(("full", "asked"), [(2, True), (3, False)])
+def test_hardly_anybody_chooses_as_many_as_there_are_seats(full: int, asked: bool, tmp_path: Path) -> None:
+    rows = [("票号", *NAMES), *((at + 1, *("○○○×" if at < full else KINDS[2 + at % 2 * 2])) for at in range(40))]
+    assert all(row[1:].count("○") == 2 for row in rows[1 + full :])
+    assert ("T856" in tried(tmp_path, {"党委委员": rows}).codes) == asked
+
+
+@pytest.mark.parametrize(
+    ("title", "asked"),
+    [
+        *((title, True) for title in ("票号1—48", "录入表（选2人）", "设委员2名", "到会48人", "出席代表48名")),
+        *((title, False) for title in ("票号1—40", "录入表（选3人）", "应到会48人", "应出席48名，出席40名")),
+    ],
+)
+def test_a_title_with_other_numbers(title: str, asked: bool, tmp_path: Path) -> None:
+    assert ("T878" in tried(tmp_path, {"党委委员": [(title,), *but(40)]}).codes) == asked
+
+
+@pytest.mark.parametrize(("name", "asked"), [("选票1-48", True), ("选票48张", True), ("选票40张", False)])
+def test_a_file_called_after_more_ballots(name: str, asked: bool, tmp_path: Path) -> None:
+    book = a_workbook(tmp_path / f"{name}.xlsx", {"党委委员": but(40)})
+    assert ("T878" in tally("count", book, "--seats", "3", "--json", cwd=tmp_path).codes) == asked
+
+
+@pytest.mark.parametrize(("teams", "lacking"), [("124", "301…"), ("123", ""), ("ABD", "C…"), ("ABC", "")])
+def test_a_team_whose_numbers_are_not_there(teams: str, lacking: str, tmp_path: Path) -> None:
+    rows = [but(1)[0], *((f"{team}0{at}", *KINDS[(at + ord(team)) % 7]) for team in teams for at in range(1, 6))]
+    said = told(tried(tmp_path, {"党委委员": rows}), "T872")
+    assert [lacking in one for one in said] == [True] * bool(lacking)
+
+
+@pytest.mark.parametrize(("beside", "asked"), [("三组.xlsx.lnk", True), ("三组.jpg", True), ("二组.jpg", False)])
+def test_a_team_that_has_sent_no_entry(beside: str, asked: bool, tmp_path: Path) -> None:
+    (folder := tmp_path / "票").mkdir()
+    for team, numbers in (("一组", range(1, 6)), ("二组", range(6, 9))):
+        a_workbook(folder / f"{team}.xlsx", {"党委委员": numbered(numbers)})
+    (folder / beside).write_bytes(b"any")
+    assert ("T873" in tally("count", "票", "--seats", "3", "--json", cwd=tmp_path).codes) == asked
+
+
+def test_a_column_called_heaps_that_numbers_the_rows(tmp_path: Path) -> None:
+    assert tried(tmp_path, {"党委委员": [("张数", *NAMES), *but(9)[1:]]}).codes == {"T680"}
+
+
+@pytest.mark.parametrize("nobody", ["没有", "(空)", "不另选", "nan", "0"])
+def test_a_word_for_nobody_is_no_name_written_in(nobody: str, tmp_path: Path) -> None:
+    rows = [("票号", *NAMES, "另选他人1"), (1, *"○○○×", nobody), (2, *"○○×○")]
+    assert "T342" in counted(tmp_path, rows, 2).codes
+
+
+@pytest.mark.parametrize(
+    ("remark", "marks", "asked"),
+    [("全部赞成", "○○○×", True), ("全部赞成", "○○○○", False), ("弃权1人", "○○○×", True), ("弃权1人", "○○× ", False)],
+)
+def test_a_harmless_remark_that_its_row_belies(remark: str, marks: str, asked: bool, tmp_path: Path) -> None:
+    rows = [("票号", *NAMES, "备注"), (1, *map(str.strip, marks), remark), (2, *"○○×○")]
+    assert ("T885" in counted(tmp_path, rows, 2).codes) == asked
+
+
+def test_a_trial_that_needs_a_setting_says_how_to_come_by_the_file(tmp_path: Path) -> None:
+    run = tried(tmp_path, {"党委委员": [but(1)[0], (1, 1, 1, 1, 0), (2, 1, 0, 1, 1)]})
+    assert "tally init 选举 --from" in run.json["problems"][0]["remedy"]
+
+
+def test_two_names_run_together_in_a_list_of_candidates(tmp_path: Path) -> None:
+    a_folder(tmp_path, names=(*NAMES, "王小满.周谷雨"))
+    assert "两个姓名连在了一起" in tally("candidates", cwd=tmp_path).err

@@ -134,7 +134,12 @@ def check_numbers(grid: Grid, column: int, rows: Rows) -> list[Problem]:
     def met_before(again: tuple[int, str, int]) -> Problem:
         row, text, before = again
         found = say("票号{number}已在第{row}行用过", number=text[:20], row=grid.row_number(before))
-        return error("T344", grid.place(row, column), found, say("核对是否重复录入了同一张票；票号不能重复"))
+        return error(
+            "T344",
+            grid.place(row, column),
+            found,
+            say("核对是否重复录入了同一张票；几个组各从1编起的，票号前面加上组号（2-1），或一组一张工作表"),
+        )
 
     return (
         each(mangled, lambda number: mangled_number(grid, number[0], column, number[1]))

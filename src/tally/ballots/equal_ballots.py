@@ -42,8 +42,8 @@ def with_equal_ballots(grid: Grid, headings: Headings, rows: Rows, batch: Batch)
     said (T325).
 
     Problems: T385 what is no whole number from one, T680 figures under 票数 and the like that may as well say how many
-    people each ballot chose, T857 (a warning) figures that the 票号 contradict or that were forgotten,
-    T883 (a warning) a heap that stands twice.
+    people each ballot chose, or that number the rows, T857 (a warning) figures that the 票号 contradict or that
+    were forgotten, T883 (a warning) a heap that stands twice.
     """
     column = headings.of_ballot.get("times")
     if column is None:
@@ -60,6 +60,9 @@ def with_equal_ballots(grid: Grid, headings: Headings, rows: Rows, batch: Batch)
         found = say("“{heading}”一列的数像是每张票选的人数，分不清是不是同样的票的张数", heading=heading.strip())
         remedy = say("是同样的票有几张的，表头改为“张数”；是每张票选了几人的，表头改为“已选”")
         return batch, [error("T680", where, found, remedy)]
+    if len(rows) > _SORTED and bool((np.diff(times) == 1).all()):
+        found = say("“{heading}”一列的数一行比一行多1，像是第几张，不是同样的票的张数", heading=heading.strip())
+        return batch, [error("T680", where, found, say("是第几张的，表头改为“票号”；确是张数的，调换任意两行"))]
     wrong = rows[times == 0].tolist()
     if int(times.sum()) > max(MOST_EQUAL, len(rows)):
         wrong.append(int(rows[times.argmax()]))

@@ -15,7 +15,7 @@ from tally.domain.numerals import number_in_words
 from tally.domain.regex import regex
 from tally.sheets.grid import Grid
 
-_CHOSEN = regex(r"(少选|只选)了?(?:(\d{1,2}|[一二两三四五六])[人名个])?")
+_CHOSEN = regex(r"(少选|只选|弃权(?=.)|全部?(?:赞成|同意)$)了?(?:(\d{1,2}|[一二两三四五六])[人名个])?")
 _CUT = regex(r"(?:已|当场)*剪角(?:作废|销毁|封存)?(?:选?票|张?数)?:?(?:(\d{1,6})张?)?")
 _SPARE = regex(r"(?:剩余|备用|未发出?|未使用)(?:选?票|张?数)?:?(?:(\d{1,6})张?)?")
 _ROWS = 50
@@ -42,9 +42,13 @@ def _is_so(said: re.Match[str], pile: Pile, ballot: int) -> bool:
     printed = int(np.count_nonzero(pile.batch.marks[:, ballot] == Mark.APPROVE))
     names = (name for name in pile.batch.write_ins if name.ballot == ballot)
     chosen = (printed, printed + sum(name.choice in (Choice.APPROVED, Choice.UNMARKED) for name in names))
+    if said[1].startswith("全"):
+        return printed == len(pile.batch.marks)
     if not said[2]:
         return printed < pile.contest.seats
     number = int(said[2]) if said[2].isdecimal() else number_in_words(said[2].replace("两", "二"))
+    if said[1] == "弃权":
+        return number in (np.count_nonzero(pile.batch.marks[:, ballot] == Mark.ABSTAIN), pile.contest.seats - printed)
     return (number if said[1] == "只选" else pile.contest.seats - number) in chosen
 
 

@@ -43,6 +43,8 @@ _CONGRESS = "(?:党代会|人代会|(?:党员|人民)?代表大会|党员大会)
 _NTH = rf"第(\d{{1,2}}|[一二三四五六七八九十]{{1,3}})[次届]{_CONGRESS}"
 _NAMED = r"[^\W\dA-Za-z全我本某乡年届次度]{2}(?:[镇乡]|街道)"  # the end of a township's name
 _TOWN = rf"(?!.*(?:出席|参加))[^镇乡]*?({_NAMED})(?:第.{{1,3}}[次届])?{_CONGRESS}"
+_PRESENT = regex(r"(?:实到|(?<!应)(?:到会|出席))(?:名额|人数|代表|[党纪委员]{2,4})?[:：\s]*(\d{1,6})[名人]")
+_UP_TO = regex(r"(?:票号?|编号)[:：\s]*0*1号?[-－—–~～至到]+(\d{1,6})(?![-\d])|(?<![\d第])(\d{2,6})张")
 IN_ALL = r"(?:^|\W|本表|以上|全部)((?:共|[共合总]计|共?收回)(?:选票)?:?(\d{1,9})张)"
 
 
@@ -109,7 +111,7 @@ def other_figures(grid: Grid, election: Election) -> Iterator[Problem]:
     """Warn where a note on a first vote's sheet has other seats, or more people, than the count has (T878)."""
     if election.previous or election.preliminary:
         return
-    titles = [text for text in map(grid.texts.__getitem__, grid.texts.words) if "选" in text or "实到" in text]
+    titles = [text for text in map(grid.texts.__getitem__, grid.texts.words) if not set(text).isdisjoint("选设到席")]
     seats = {contest.seats for contest in election.contests}
     others = [words for words, number in to_elect(titles) if number not in seats]
     for standing in sorted({len(contest.candidates) for contest in election.contests}):
@@ -118,7 +120,7 @@ def other_figures(grid: Grid, election: Election) -> Iterator[Problem]:
     for words in filter(None, others):
         yield _otherwise(grid.place(), words, say("对照选举办法，核对应选名额"))
     for text in titles:
-        for said in re.finditer(r"实到(?:名额|人数|代表|[党纪委员]{2,4})?[:：\s]*(\d{1,6})[名人]", text):
+        for said in _PRESENT.finditer(text):
             if int(said[1]) > (election.attendance.present or int(said[1])):
                 yield _otherwise(grid.place(), said[0], say("对照选票查找漏录的票，核对实到人数和收回张数"))
 
@@ -156,6 +158,13 @@ def more_in_all(grid: Grid, contests: Sequence[Contest], election: Election) -> 
     """Warn where a sheet of these contests speaks of more ballots than the whole count is to have (T878)."""
     most = max(most_ballots(contest, election) for contest in contests)
     together = sum(most_ballots(contest, election) for contest in election.contests)
+    ranges = (grid.texts[code] for code in grid.texts.words if "号" in grid.texts[code])
+    for named in (_UP_TO.search(grid.file.rpartition("/")[2]), *map(_UP_TO.search, ranges)):
+        last = int(named[1] or (named[2] if named.string in grid.file else 0)) if named else 0
+        if named and 0 < most < last != together:
+            found = say("写着“{text}”，要计的却只有{count}张", text=named[0], count=most)
+            yield warning("T878", grid.place(), found, say("对照选票查找漏录的票，核对实到人数和收回张数"))
+            return
     for note in (grid.texts[code] for code in grid.texts.words if "张" in grid.texts[code]):
         said = re.search(IN_ALL, fold(note))
         if said and 0 < most < int(said[2]) != together:

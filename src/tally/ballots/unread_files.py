@@ -6,6 +6,7 @@ from collections.abc import Collection, Iterator
 from pathlib import Path
 
 from tally.ballots.ballot_file import read_ballot_file
+from tally.ballots.other_team import teams_named
 from tally.ballots.paths import SUFFIXES
 from tally.ballots.rulings import FILE, SHEETS, holds_rulings
 from tally.domain.election import Election
@@ -65,17 +66,22 @@ def _holds_rulings(path: Path) -> bool:
 
 
 def unread_ballots(election: Election, counted: Collection[str], sources: Collection[str]) -> Iterator[Problem]:
-    """Warn of archives and filled templates in a folder of ballots, of a filled `ballots.xlsx` beside a counted
-    `ballots/`, and the other way round (T873). What was counted may have been made from `sources`."""
+    """Warn of archives, filled templates and a team's shortcut or picture in a folder of ballots, of a filled
+    `ballots.xlsx` beside a counted `ballots/`, and the other way round (T873). What was counted may have been made
+    from `sources`."""
     folder, known = election.folder, {*counted, *sources}
     homes = _homes(folder, counted)
     twins = {folder / Path(file).stem for file in counted if "/" not in file} - homes
+    teams = {team for file in counted for team in teams_named(file)}
     for shown, path in _others(folder, {folder, *homes, *twins}, known):
         twin = path.suffix.lower() in SUFFIXES and (path.parent in twins or path.with_suffix("") in homes)
         packed = path.suffix.lower() in _PACKED and path.parent != folder
         if path.suffix.lower() in _TEMPLATES and path.parent in homes and _is_filled(election, path):
             found = say("这个文件存成了模板，里面的选票没有读入")
             yield warning("T873", shown, found, say("要计的，另存为 .xlsx，再计票"))
+        elif teams and path.parent in homes and path.suffix.lower() not in SUFFIXES and teams_named(shown) - teams:
+            found = say("这个组没有录入表：这个文件是快捷方式、图片一类，里面的票读不了")
+            yield warning("T873", shown, found, say("向这个组要录入表本身，再计票"))
         elif packed or (twin and _is_filled(election, path)):
             remedy = say("核对哪一份是改好的；要计另一份的，重新计票")
             yield warning("T873", shown, say("这个文件里可能也有选票，没有读入"), remedy)

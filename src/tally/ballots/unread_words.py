@@ -27,7 +27,7 @@ from tally.ballots.routine_words import is_routine
 from tally.domain.ballot import VOID_REASONS, VoidReason
 from tally.domain.election import Contest
 from tally.domain.legend import Mark, fold
-from tally.domain.message import say
+from tally.domain.message import Message, say
 from tally.domain.problem import Problem, info, warning
 from tally.names.titles import is_likely_name
 from tally.sheets.annotations import is_total
@@ -297,7 +297,11 @@ def _said(grid: Grid, cells: dict[Cell, str], margins: Sequence[str] = ()) -> li
     if not cells and not margins:
         return []
     first = {text.strip()[:20]: cell for cell, text in sorted(cells.items(), reverse=True)}
-    shown = tuple(f"{address(*first[text])}“{text}”" for text in sorted(first, key=first.__getitem__)[:_NAMED])
+    shown: tuple[str | Message, ...] = tuple(
+        f"{address(*first[text])}“{text}”" for text in sorted(first, key=first.__getitem__)[:_NAMED]
+    )
+    if len(first) > _NAMED:  # the first few may be harmless
+        shown += (say("另有{count}种说法，都要看", count=len(first) - _NAMED),)
     printed = (say("页眉页脚“{text}”", text=text[:20]) for text in margins[:_NAMED])
     found = say("有{count}处文字，计票时没有照它改：{notes}", count=len(cells) + len(margins), notes=(*shown, *printed))
     remedy = say("关系到票怎样算的，改录符号、张数、另选他人或整票无效；有人退出的，写 withdrawn；只是记一笔的，不用改")

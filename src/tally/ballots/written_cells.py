@@ -33,6 +33,7 @@ from tally.sheets.grid import FEW_ROWS, Grid
 
 NAME_ALONE = say("只写姓名，单位职务写在后面的括号里")
 NOT_ONE = say("一格写一个人的姓名；没有另选他人的留空，看不清的填“无法辨认”")
+_NOTHING = frozenset({"0", "nan", "null", "none"})  # what programs write for an empty cell, as people draw / or —
 _BLANKS = frozenset("\u3164\uffa0\u2800")  # letters and signs to Unicode, nothing to the eye
 _DOUBTED = regex("不清|模糊|潦草|疑|难辨|待[定核裁]")
 _UNREADABLE = regex("不清|[看认]不[出懂]|[字笔]迹|潦草|辨认")
@@ -275,7 +276,7 @@ def _no_name(text: str) -> tuple[Message, Message] | None:
         return found, say("把姓名写全，不用“同上”")
     if set(fold(text)) <= set(FAMILIES) or not name.key or says_an_answer(name.note) or with_a_sign(text):
         return found, say("姓名和符号各填一格，不要错列")
-    if not any(map(str.isalnum, text)) or _UNREADABLE.search(name.key):  # / or — through a space that nobody used
+    if not any(map(str.isalnum, text)) or _UNREADABLE.search(name.key) or name.key.casefold() in _NOTHING:
         return found, NOT_ONE
     if is_nameless(name.written):
         return found, say("把姓名写全；选票上就是这样写的，填“无法辨认”，由监票人裁定")

@@ -44,7 +44,8 @@ def command(
     then = _named(old) if old else _last_replaced(find_record(None, None)[0])
     if then is None:
         if console.as_json:
-            console.show_json(as_json(*[read_record(find_record(None, None)[0])] * 2))
+            only = read_record(find_record(None, None)[0])
+            console.show_json(as_json(only, only))
         else:
             console.show(say("计票以后没有更正。"))
         return

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 from datetime import date
 from typing import TYPE_CHECKING
 
@@ -54,11 +55,12 @@ def try_count(
         date.today(),
         several_files=found.in_piles,
     )
+    line = Line("init 选举", paths, present, legend).with_seats(found.seats)
     try:
         with bar(console) as watch:
             canvass, record = count_election(election, paths, second, engine=engine, watch=watch)
     except Problems as refused:  # too few candidates stop no trial, and nobody has given leave
-        raise Problems(problem for problem in refused.problems if problem.code != "T403") from None
+        raise Problems(_without_a_folder(one, line) for one in refused.problems if one.code != "T403") from None
     strange = [
         one for seen in found.contests for one in unlike_names(seen.candidates, [paths[0]] * len(seen.candidates))
     ]
@@ -69,12 +71,19 @@ def try_count(
         console.show_json({"trial": True, "contests": record["contests"], "problems": said})
     else:
         console.show(trial_page(canvass, record, console.translate) + "\n")
-        line = Line("init 选举", paths, present, legend).with_seats(found.seats)
         console.show(say("试算，什么也没有写。正式计票先建选举目录：{line}", line=line))
     remarks = (one for one in canvass.remarks if not is_of_a_folder(one.code, one.place))
     console.tell(one for one in (*remarks, *strange) if one.code != "T403")  # the page says it
     if canvass.needs_people:
         raise typer.Exit(NEEDS_PEOPLE)
+
+
+def _without_a_folder(problem: Problem, line: str) -> Problem:
+    """Say how to come by an election file where the way out is a setting in it."""
+    if not any(word in str(problem.remedy) for word in ("election.toml", "[input]")):
+        return problem
+    remedy = say("{remedy}。还没有 election.toml，先输入：{line}", remedy=problem.remedy, line=line)
+    return replace(problem, remedy=remedy)
 
 
 def _too_many(paths: Sequence[str], contest: ContestSeen, present: int) -> Problem:

@@ -52,6 +52,7 @@ class Pile:
     numbers: Numbers = field(default_factory=Numbers, compare=False)
     withheld: tuple[Withheld, ...] = field(default=(), compare=False)
     columns: tuple[int, ...] = field(default=(), compare=False)  # where each candidate stands in its sheet
+    full: int | None = field(default=None, compare=False)  # ballots that choose as many as there are seats, or more
 
 
 @frozen

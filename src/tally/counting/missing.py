@@ -17,6 +17,14 @@ from pathlib import PurePosixPath
 from tally.ballots.paths import ballot_files_beside
 from tally.ballots.versions import called
 from tally.counting.seen_numbers import Numbers
+from tally.counting.series import (
+    NUMERAL,
+    ONE_TEAM,
+    lacking_by_letter,
+    lacking_in_series,
+    teams_without_numbers,
+    value_of,
+)
 from tally.domain.election import Contest, Election
 from tally.domain.frozen import frozen
 from tally.domain.message import NOTHING, Message, say
@@ -27,10 +35,6 @@ from tally.rules.meeting import voted
 SHOWN_AT_MOST = 20
 MOST_IN_A_ROW = 3  # numbers that are told one by one
 ONE_IN = 8  # where more 票号 lack, ballots were not numbered one after another
-_DIGITS = "零一二三四五六七八九"
-_NUMERAL = regex(r"[二三四五六七八九]?十[一二三四五六七八九]?|[一二三四五六七八九]|(?<!\d)\d\d?(?!\d)")
-_OF_TEAMS = regex(r"小?组|代表团|团|队|号?票?箱|号?计票点")
-_ONE_TEAM = rf"(?<![\d{_DIGITS}十][-~至到、])({_NUMERAL.pattern})({_OF_TEAMS.pattern})"  # not 1-3团
 _LAST_DIGITS = regex(r"(.*?)(\d{1,9})", re.DOTALL)
 
 
@@ -101,7 +105,7 @@ def skipped_numbers(election: Election, contest: Contest, piles: Sequence[Entere
     kept = (contest.issued or voted(contest, election.attendance)[0]) - entered
     if kept > MOST_IN_A_ROW:
         names = {PurePosixPath(part).stem for pile in piles for part in pile.name.split(" › ")}
-        series = lacking_in_series(name for name in names if re.search(_ONE_TEAM, name)) if piles[1:] else []
+        series = lacking_in_series(name for name in names if re.search(ONE_TEAM, name)) if piles[1:] else []
         clue = say("找不到“{names}”；", names=_listed(series)) if series else NOTHING
         numbers = _gaps(election, piles, kept) if numbered else []
         clue = say("没有票号{numbers}；{more}", numbers=_listed(numbers), more=clue) if numbers else clue
@@ -142,17 +146,20 @@ def seemingly_missing(
 ) -> list[Problem]:
     """Ask about a team's file or one of the teams' `sheets`, or a stretch of some contest's `numbers`, that is not
     there (T872, a warning): the number present may have been taken from the rows."""
-    teams = [file for file in files if re.search(_ONE_TEAM, called(file))]
+    teams = [file for file in files if re.search(ONE_TEAM, called(file))]
     given = {*map(called, teams)}
-    series = {_NUMERAL.sub("", name) for name in given}
+    series = {NUMERAL.sub("", name) for name in given}
     others = (file for file in ballot_files_beside(election, teams) if called(file) not in given)
-    beside = sorted(file for file in others if _NUMERAL.sub("", called(file)) in series)
-    held = {_value(numeral) for file in teams for numeral in _NUMERAL.findall(called(file))}
+    beside = sorted(file for file in others if NUMERAL.sub("", called(file)) in series)
+    held = {value_of(numeral) for file in teams for numeral in NUMERAL.findall(called(file))}
     names = lacking_in_series(given)
-    lacking = [name for name in names if not held.issuperset(map(_value, _NUMERAL.findall(name)))]
+    lacking = [name for name in names if not held.issuperset(map(value_of, NUMERAL.findall(name)))]
     lacking = lacking if len(teams) > 1 else []
-    if len(of_teams := {sheet for sheet in sheets if re.search(_ONE_TEAM, sheet)}) > 1 and not teams:
+    numbers, sheets = [*numbers], {*sheets}
+    if len(of_teams := {sheet for sheet in sheets if re.search(ONE_TEAM, sheet)}) > 1 and not teams:
         lacking = lacking_in_series(of_teams)
+    lacking = lacking or lacking_by_letter({*map(called, files), *sheets})
+    lacking = lacking or next(filter(None, map(teams_without_numbers, numbers)), [])
     clue = say("找不到“{names}”；", names=_listed(lacking)) if lacking else NOTHING
     clue = say("没有给出 {files}；{more}", files=_listed(beside), more=NOTHING) if beside else clue
     round_ = "0" if teams and clue is NOTHING else ("00", "50")  # teams begin at 41, or at 101
@@ -240,40 +247,3 @@ def gaps(parts: Iterable[Numbers], lacking: int, *, to_the_end: bool = False) ->
         if len(gap) <= lacking:
             found += [f"{prefix}{gap[0]}–{gap[-1]}"] if len(gap) > MOST_IN_A_ROW else [f"{prefix}{at}" for at in gap]
     return found
-
-
-def lacking_in_series(names: Iterable[str]) -> list[str]:
-    """Return the names that lack in a series of teams or parts, which differ by a number alone.
-
-    >>> lacking_in_series(["一组", "二组", "四组", "选票3", "选票1"]), lacking_in_series(["第五次大会 2组", "二组"])
-    (['三组', '选票2'], ['一组', '第五次大会 1组'])
-    >>> lacking_in_series(["第十二代表团", "第十代表团"])[-2:]
-    ['第九代表团', '第十一代表团']
-    """
-    series: dict[tuple[str, str, bool], set[int]] = defaultdict(set)
-    for name in names:
-        for found in _NUMERAL.finditer(name):
-            series[name[: found.start()], name[found.end() :], found[0].isascii()].add(_value(found[0]))
-    lacking = []
-    for (before, behind, digits), held in sorted(series.items()):
-        if len(held) > 1 or _OF_TEAMS.match(behind):  # a single number may be that of a congress
-            others = sorted(set(range(1, max(held))) - held)
-            lacking += [f"{before}{number if digits else _in_words(number)}{behind}" for number in others]
-    return lacking
-
-
-def _value(numeral: str) -> int:
-    """Return what a numeral up to 99 says.
-
-    >>> [_value(text) for text in ("3", "九", "十", "十二", "二十", "三十一")]
-    [3, 9, 10, 12, 20, 31]
-    """
-    if numeral.isascii():
-        return int(numeral)
-    tens, ten, ones = numeral.rpartition("十")
-    return (_DIGITS.index(tens or "一") if ten else 0) * 10 + (_DIGITS.index(ones) if ones else 0)
-
-
-def _in_words(number: int) -> str:
-    tens, ones = divmod(number, 10)
-    return ("" if tens < 2 else _DIGITS[tens]) + ("十" if tens else "") + (_DIGITS[ones] if ones else "")

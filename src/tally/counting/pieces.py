@@ -25,7 +25,7 @@ from tally.counting.rulings import settle
 from tally.counting.seen_numbers import FEW, SHOWN_AT_MOST, Numbers
 from tally.counting.twin_columns import told_of_twins
 from tally.counting.unlike_rows import told_of_askew
-from tally.counting.withheld import Withheld, withheld
+from tally.counting.withheld import Withheld, full_ballots, withheld
 from tally.domain.ballot import Batch
 from tally.domain.count import AnyPile, Count, Tallied
 from tally.domain.election import Contest, Election, InputFile
@@ -86,6 +86,7 @@ class PileCount:
     grid: Grid | None = None
     withheld: tuple[Withheld, ...] = ()
     columns: tuple[int, ...] = ()  # of each candidate, where the sheet has one for each
+    full: int | None = None  # ballots that choose as many as there are seats, or more, where they were seen whole
 
 
 @frozen(eq=False)
@@ -246,6 +247,7 @@ def _count_batch(
         patterns=patterns,
         withheld=kept,
         columns=columns,
+        full=None if part else full_ballots(settled.batch, contest),
     )
 
 

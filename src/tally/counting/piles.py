@@ -96,7 +96,7 @@ class Counted:
 
 def as_pile(pile: PileCount) -> Pile:
     """Return what a canvass keeps of a pile."""
-    return Pile(pile.name, pile.count, pile.seen, pile.numbers, pile.withheld, pile.columns)
+    return Pile(pile.name, pile.count, pile.seen, pile.numbers, pile.withheld, pile.columns, pile.full)
 
 
 def read_piles(

@@ -33,6 +33,16 @@ class Withheld:
     people: tuple[int | str, ...]
 
 
+def full_ballots(batch: Batch, contest: Contest) -> int | None:
+    """Return how many ballots choose as many people as there are seats, or more; None of a very long pile."""
+    if batch.ballots > _MOST:
+        return None
+    chosen = np.count_nonzero(batch.marks == int(Mark.APPROVE), axis=0)
+    for name in batch.write_ins:
+        chosen[name.ballot] += 1
+    return int(np.count_nonzero(chosen >= contest.seats))
+
+
 def withheld(batch: Batch, contest: Contest, method: Method, rulings: Collection[Ruling]) -> Iterator[Withheld]:
     """Yield, of a pile with its `rulings` applied: ballots called void whose marks would count, doubtful cells that a
     ruling on the whole ballot has closed, names written in without a sign or without any ×, ballots with

@@ -14,7 +14,7 @@ from tally.domain.kinds import Kind
 from tally.domain.message import say
 from tally.domain.offices import holds_office
 from tally.domain.people import Candidate
-from tally.domain.problem import Problem, Problems, error, errors_among, place, refuse, warning
+from tally.domain.problem import Problem, Problems, Severity, error, errors_among, place, refuse, warning
 from tally.folder.candidate_notes import doubting_notes, put_out_of_use
 from tally.folder.columns import Column, Row
 from tally.folder.people import read_people
@@ -70,7 +70,7 @@ def read_candidates(table: Table, leaders: Sequence[str] = (), kind: Kind = Kind
     places = tuple(table.place(row.number, row.columns["name"]) for row in rows)
     candidates, namesakes = _told_apart([_candidate(row) for row in rows], places)
     problems += [*namesakes, *traces([row["name"] for row in rows], places)]
-    asked = {problem.place for problem in problems}
+    asked = {problem.place for problem in problems if problem.severity is not Severity.INFO}
     problems += [one for one in unlike_names([row["name"] for row in rows], places) if one.place not in asked]
     if not candidates and not errors_among(problems):
         problems.append(error("T262", place(table.file, table.sheet), say("候选人名单是空的"), say("每人一行填写姓名")))

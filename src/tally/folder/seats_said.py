@@ -8,17 +8,19 @@ from tally.domain.numerals import number_in_words
 from tally.domain.regex import regex
 
 _NUMBER = r"(\d{1,6}|[一二两三四五六七八九十]{1,3})"
-_TO_ELECT = regex(rf"应选(?:名额|人数|代表|[党纪委员]{{2,4}})?[:：\s]*{_NUMBER}[名人]")
+_TO_ELECT = regex(  # 选6人 by itself may be said of one ballot
+    rf"(?:[应限请]选|(?<=[票表单员][(（])选|设(?=[党纪委]))(?:名额|人数|代表|[党纪委员]{{2,4}})?[:：\s]*{_NUMBER}[名人]"
+)
 _OUT_OF = regex(rf"(?<![\d第]){_NUMBER}\s?选\s?{_NUMBER}(?![\d年月组区号])")
 
 
 def to_elect(texts: Iterable[str]) -> Iterator[tuple[str, int]]:
     """Yield the words that say 应选, each with its number.
 
-    >>> [*to_elect(["名单（应选七名）"])]
-    [('应选七名', 7)]
+    >>> [*to_elect(["名单（应选七名）", "录入表（选6人）", "（选5人）", "设委员4名", "设副书记2名"])]
+    [('应选七名', 7), ('选6人', 6), ('设委员4名', 4)]
     """
-    return ((said[0], _number(said[1])) for text in texts if "应选" in text for said in _TO_ELECT.finditer(text))
+    return ((said[0], _number(said[1])) for text in texts for said in _TO_ELECT.finditer(text))
 
 
 def out_of(texts: Iterable[str], candidates: int) -> Iterator[tuple[str, int]]:

@@ -41,10 +41,10 @@ def unlike_names(names: Sequence[str], places: Sequence[str]) -> Iterator[Proble
     strange = [at for at, key in enumerate(keys) if not _is_like_a_name(key)]
     known = {*keys}
     for at, key in enumerate(keys):
-        for first, second in ((key[:cut], key[cut:]) for cut in range(2, min(len(key) - 1, 5))):
-            if {first, second} <= known:
-                found = say("“{name}”像是两个姓名连在了一起，已算作另一名候选人", name=names[at][:20])
-                yield warning("T281", places[at], found, say("是两个人的，改成 {names}", names=(first, second)))
+        cuts = ((key[:cut], key[cut:].lstrip("·.+-和。")) for cut in range(2, min(len(key) - 1, 5)))
+        for both in (both for both in cuts if known.issuperset(both)):
+            found = say("“{name}”像是两个姓名连在了一起，已算作另一名候选人", name=names[at][:20])
+            yield warning("T281", places[at], found, say("是两个人的，改成 {names}", names=both))
     for at in strange if 2 * len(strange) < len(keys) else ():
         found = say("“{name}”不像姓名，已算作一名候选人", name=names[at][:20])
         yield warning("T281", places[at], found, say("不是人的，删去；是姓名的，不用改"))

@@ -18,6 +18,7 @@ from tally.records.vote_chain import OUT
 
 Votes = Counter[int | str]
 Printed = Mapping[str, Mapping[str, Any]]
+_HARDLY = 20  # one ballot in so many
 _LOOK_AGAIN = say("再看原票：符号漏录、录错的改正；与原票相同的，不用改")
 _WITHHELD = {
     VOIDED: (
@@ -57,6 +58,18 @@ def withheld_approvals(canvass: Canvass) -> Iterator[Problem]:
     told = (DRAGGED,) if any(remark.code in ("T876", "T880", "T883") for remark in canvass.remarks) else ()
     for result in canvass.results:
         yield from _withheld(result, votes_of(result.count), told) if result.count is not None else ()
+
+
+def seats_unused(canvass: Canvass) -> Iterator[Problem]:
+    """Warn where hardly any ballot chooses as many as there are seats (T856): most electors use all their votes."""
+    for result in canvass.results:
+        contest, full = result.contest, [pile.full for pile in result.piles if pile.full is not None]
+        known = len(full) == len(result.piles) and 1 < contest.seats < len(contest.candidates)
+        if known and result.collected >= _HARDLY * max(sum(full), 1):
+            figures = {"office": contest.office, "seats": contest.seats, "full": sum(full), "all": result.collected}
+            found = say("{office}应选{seats}名，{all}张票里选满的只有{full}张，少得少见", **figures)
+            remedy = say("对照选票上印的应选人数，核对名额；再看录入的是不是划掉的人")
+            yield warning("T856", result.piles[0].name, found, remedy, "b2")
 
 
 def votes_of(count: Count) -> Votes:

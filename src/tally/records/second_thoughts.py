@@ -6,6 +6,7 @@ from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
+from tally.ballots.other_team import teams_named
 from tally.counting.canvass import Canvass, Pile
 from tally.counting.equal_figures import is_odd
 from tally.counting.missing import seemingly_missing
@@ -19,7 +20,7 @@ from tally.folder.candidate_notes import puts_in_doubt
 from tally.folder.roster import ROSTER
 from tally.records.fewer_ballots import short_of_people, short_on_trial
 from tally.records.lying_about import unread_texts
-from tally.records.other_readings import other_readings, withheld_approvals
+from tally.records.other_readings import other_readings, seats_unused, withheld_approvals
 from tally.records.said_when_made import said_when_made
 from tally.records.superseded import superseded
 from tally.records.unfinished_settings import unfinished_settings, without_effect
@@ -41,7 +42,7 @@ def second_thoughts(
         *_equal_sheets(canvass),
     ]
     problems += (*_noted_on_the_roster(canvass), *misspelt_candidates(canvass), *withheld_approvals(canvass))
-    problems += unlike_piles(canvass)
+    problems += (*unlike_piles(canvass), *seats_unused(canvass))
     problems += short_on_trial(canvass) if trial else short_of_people(canvass)
     if not trial:
         problems += (*other_readings(canvass, record), *unfinished_settings(election, record))
@@ -69,10 +70,11 @@ def _numbered_twice(piles: Sequence[Pile]) -> Iterator[Problem]:
 
 
 def _untyped(canvass: Canvass) -> Iterator[Problem]:
-    """Warn of files that are laid out for ballots and hold none, beside others that do (T872)."""
+    """Warn of files, or teams' sheets, that are laid out for ballots and hold none, beside others that do (T872)."""
     held = Counter[str]()
     for pile in (pile for result in canvass.results for pile in result.piles):
-        held[pile.name.partition(" › ")[0]] += pile.count.ballots
+        file, _, sheet = pile.name.partition(" › ")
+        held[pile.name if teams_named(sheet) else file] += pile.count.ballots
     for file in (file for file, ballots in held.items() if not ballots and held.total()):
         found = say("这份录入表里一张票也没有")
         yield warning("T872", file, found, say("还有选票没有录入的，录完再计；是多余的空表，移走它"))

@@ -14,7 +14,7 @@ from tally.folder.election import FILE
 from tally.names.normalise import name_key
 
 _FROM_ROWS = regex(r"\s*present\s*=\s*(\d+)\s*#.*tally init\D*\1(?!\d)")
-_BEHIND_A_HASH = regex(r"\s*#+\s*((collected|issued|withdrawn|ineligible)\s*[=＝]\s*([^#\s][^#]*))")
+_BEHIND_A_HASH = regex(r"\s*[#＃]+\s*((collected|issued|withdrawn|ineligible)\s*[=＝]\s*([^#\s][^#]*))")
 
 
 def unfinished_settings(election: Election, record: Mapping[str, Any]) -> Iterator[Problem]:

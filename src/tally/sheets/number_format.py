@@ -21,6 +21,7 @@ _PIECE = regex(
 _CONDITION = regex(r"(<=|>=|<>|<|>|=)\s*(-?[0-9.]+)")
 _COMPARE = {"<=": le, ">=": ge, "<>": ne, "<": lt, ">": gt, "=": eq}
 _ELAPSED = regex(r"[hms]+", re.IGNORECASE)
+_WHITE = regex(r"white|白色|(color|颜色) ?0?2", re.IGNORECASE)  # on white paper that shows nothing
 _FIGURES, _ONLY_IF_ANY = frozenset("0?@"), "#"
 DASHES = frozenset("-—–－ ")
 VERDICT = regex("[废删错误改疑退不○×√]|无效|弃权|反对|赞成|重复")  # beside what a cell holds, these are no dress
@@ -60,6 +61,8 @@ def shown(code: str, text: str, *, figure: bool) -> str | None:
     ('√', '○', None)
     >>> shown(";;;", "○", figure=False), shown('"第"0"票"', "12", figure=True), shown("0;-0;;@", "0", figure=True)
     ('', None, '')
+    >>> shown("[White]@", "○", figure=False), shown("[Color2]0", "1", figure=True), shown("[Red]@", "○", figure=False)
+    ('', '', None)
     """
     sections = _sections(code)
     if not figure:
@@ -95,15 +98,16 @@ def adds_words(code: str) -> bool:
 @lru_cache(1024)
 def _sections(code: str) -> tuple[_Section, ...]:
     sections: list[_Section] = []
-    text, itself, some, test = "", False, False, None
+    text, itself, some, test, white = "", False, False, None, False
     for piece in _PIECE.finditer(code + ";"):
         if piece["end"]:
-            sections.append(_Section(text.strip(), itself, some, test))
-            text, itself, some, test = "", False, False, None
+            sections.append(_Section("", False, False, test) if white else _Section(text.strip(), itself, some, test))
+            text, itself, some, test, white = "", False, False, None, False
         elif piece["bracket"] is not None:
             condition = _CONDITION.fullmatch(piece["bracket"])
             if condition:
                 test = (condition[1], float(condition[2]))
+            white |= _WHITE.fullmatch(piece["bracket"]) is not None
             itself |= _ELAPSED.fullmatch(piece["bracket"]) is not None
         elif piece["other"] is None:
             text += piece["quoted"] or piece["escaped"] or ""

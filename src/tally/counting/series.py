@@ -1,0 +1,92 @@
+"""Teams that are called in a series (一组, 二组, 四组; 甲, 乙, 丁; 票号 from 101, 201, 401), and which of them lack."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterable, Sequence
+
+from tally.counting.seen_numbers import Numbers
+from tally.domain.regex import regex
+
+_DIGITS = "零一二三四五六七八九"
+NUMERAL = regex(r"[二三四五六七八九]?十[一二三四五六七八九]?|[一二三四五六七八九]|(?<!\d)\d\d?(?!\d)")
+_OF_TEAMS = regex(r"小?组|代表团|团|队|号?票?箱|号?计票点")
+ONE_TEAM = rf"(?<![\d{_DIGITS}十][-~至到、])({NUMERAL.pattern})({_OF_TEAMS.pattern})"  # not 1-3团
+_ALPHABETS = ("甲乙丙丁戊己庚辛", "ABCDEFGH", "123456789")
+_LETTER = regex(rf"([甲乙丙丁戊己庚辛]|(?<![A-Za-z])[A-H])(?={_OF_TEAMS.pattern})")
+_PREFIX = regex(r"([a-h](?=[-\d])|[1-9](?=-))-?\d+")
+_FEWEST = 3  # teams that show a series where nothing but the 票号 does
+
+
+def lacking_by_letter(names: Iterable[str]) -> list[str]:
+    """Return the names that lack among those of teams called by letters.
+
+    >>> lacking_by_letter(["甲组", "丁组", "乙组"]), lacking_by_letter(["A箱票", "C箱票"]), lacking_by_letter(["丙组"])
+    (['丙组'], ['B箱票'], [])
+    """
+    series: dict[tuple[str, str], set[str]] = defaultdict(set)
+    for found in filter(None, map(_LETTER.search, names)):
+        series[found.string[: found.start()], found.string[found.end() :]].add(found[0])
+    return [f"{before}{one}{behind}" for (before, behind), held in sorted(series.items()) for one in _between(held)]
+
+
+def teams_without_numbers(parts: Sequence[Numbers]) -> list[str]:
+    """Return how the 票号 of the teams would begin that lack, where each team has a letter or a hundred of its own.
+
+    >>> import numpy as np
+    >>> teams_without_numbers([Numbers.of(np.array([101, 102, 201, 401]))])
+    ['301…']
+    >>> teams_without_numbers([Numbers.of(np.zeros(0, dtype=np.int64), ["A01", "B01", "D01"])])
+    ['C…']
+    """
+    starts = [start for part in parts for start in part.runs[0].tolist()]
+    stops = [stop for part in parts for stop in part.runs[1].tolist()]
+    if len(starts) >= _FEWEST and max(stops) < 1000 and {one // 100 for one in starts} == {one // 100 for one in stops}:
+        hundreds = {str(start // 100) for start in starts if start % 100 == 1}
+        return [f"{one}01…" for one in _between(hundreds)] if len(hundreds) == len(starts) else []
+    held = {found[1].upper() for part in parts for found in map(_PREFIX.fullmatch, part.texts) if found}
+    return [f"{one}-…" if one.isdecimal() else f"{one}…" for one in _between(held)] if len(held) >= _FEWEST else []
+
+
+def _between(held: set[str]) -> list[str]:
+    for alphabet in (alphabet for alphabet in _ALPHABETS if held and held <= {*alphabet}):
+        places = [*map(alphabet.index, held)]
+        return [one for one in alphabet[min(places) : max(places)] if one not in held]
+    return []
+
+
+def lacking_in_series(names: Iterable[str]) -> list[str]:
+    """Return the names that lack in a series of teams or parts, which differ by a number alone.
+
+    >>> lacking_in_series(["一组", "二组", "四组", "选票3", "选票1"]), lacking_in_series(["第五次大会 2组", "二组"])
+    (['三组', '选票2'], ['一组', '第五次大会 1组'])
+    >>> lacking_in_series(["第十二代表团", "第十代表团"])[-2:]
+    ['第九代表团', '第十一代表团']
+    """
+    series: dict[tuple[str, str, bool], set[int]] = defaultdict(set)
+    for name in names:
+        for found in NUMERAL.finditer(name):
+            series[name[: found.start()], name[found.end() :], found[0].isascii()].add(value_of(found[0]))
+    lacking = []
+    for (before, behind, digits), held in sorted(series.items()):
+        if len(held) > 1 or _OF_TEAMS.match(behind):  # a single number may be that of a congress
+            others = sorted(set(range(1, max(held))) - held)
+            lacking += [f"{before}{number if digits else _in_words(number)}{behind}" for number in others]
+    return lacking
+
+
+def value_of(numeral: str) -> int:
+    """Return what a numeral up to 99 says.
+
+    >>> [value_of(text) for text in ("3", "九", "十", "十二", "二十", "三十一")]
+    [3, 9, 10, 12, 20, 31]
+    """
+    if numeral.isascii():
+        return int(numeral)
+    tens, ten, ones = numeral.rpartition("十")
+    return (_DIGITS.index(tens or "一") if ten else 0) * 10 + (_DIGITS.index(ones) if ones else 0)
+
+
+def _in_words(number: int) -> str:
+    tens, ones = divmod(number, 10)
+    return ("" if tens < 2 else _DIGITS[tens]) + ("十" if tens else "") + (_DIGITS[ones] if ones else "")

@@ -65,3 +65,22 @@ def test_another_list_of_the_candidates(sheet: str, names: tuple[str, ...], said
     lists = {title: [["姓名"], *([name] for name in some)] for title, some in (("党委委员", NAMES), (sheet, names))}
     a_workbook(a_whole_folder(tmp_path) / "candidates.xlsx", lists)
     assert ("T885" in tally("count", "ballots.xlsx", cwd=tmp_path).err) == said
+
+
+@pytest.mark.parametrize(
+    ("areas", "said"),
+    [
+        ({"A2:E9": RED}, True),
+        ({"A2:E20": GREY}, True),
+        ({"A18:E25": PALE}, True),
+        ({"A2:E25": PALE}, False),
+        ({"A2:E9": YELLOW}, False),
+        ({"A2:E9": PatternFill("solid", fgColor="D9D9D9")}, False),
+        ({"A2:E13": GREY, "A14:E25": YELLOW}, False),
+        ({"A2:E5": GREY, "A10:E13": GREY, "A18:E21": GREY}, False),
+    ],
+)
+def test_many_ballots(areas: dict[str, Font | PatternFill], said: bool, tmp_path: Path) -> None:
+    rows = ballot_rows([*TEN, *TEN[::-1], *TEN[4:8]], ("票号", *NAMES))
+    file = read(tmp_path, rows, lambda sheet: [dress(sheet, area, style) for area, style in areas.items()])
+    assert ("T882" in told(file)) == said

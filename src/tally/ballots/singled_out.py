@@ -2,6 +2,7 @@
 
 Colours are habit where they follow from something else: every second row, a column, all × in red. So a row is dressed
 as usual if a quarter of the ballots are dressed alike, or some at equal distances; any other one is asked about.
+Red and grey put rows out of use, however many: beside plain rows they are usual only as stripes.
 Of columns only a candidate's is, that is grey or red where the others are not: so people mark who withdrew.
 """
 
@@ -19,7 +20,7 @@ from tally.domain.election import Contest
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.names.normalise import name_key
-from tally.sheets.colours import UNDRESSED, Dress, is_greyed, is_red
+from tally.sheets.colours import UNDRESSED, Dress, is_greyed, is_put_out, is_red
 from tally.sheets.grid import Grid
 
 _NAMED = 5  # rows or cells that a sentence names
@@ -106,11 +107,15 @@ def _ground(line: Sequence[Dress], codes: Sequence[int]) -> Dress | None:
 
 
 def _usual(rows: Sequence[Row]) -> Iterator[Row]:
-    yield (UNDRESSED,) * len(rows[0])
+    plain = (UNDRESSED,) * len(rows[0])
+    yield plain
     places: dict[Row, list[int]] = defaultdict(list)
     for at, dress in enumerate(rows):
         places[dress].append(at)
     for dress, found in places.items():
         steps = {after - before for before, after in pairwise(found)}
-        if len(found) > 1 and (4 * len(found) >= len(rows) or (len(found) > 2 and len(steps) == 1 and steps != {1})):
+        striped = len(found) > 2 and len(steps) == 1 and steps != {1}
+        banded = len(steps) == 2 and sum(after - before > 1 for before, after in pairwise(found)) > 1
+        out = plain in places and not banded and 2 * sum(map(is_put_out, dress)) > len(dress)
+        if len(found) > 1 and (striped or (4 * len(found) >= len(rows) and not out)):
             yield dress

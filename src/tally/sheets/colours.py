@@ -18,6 +18,7 @@ _GREY = 48  # of 255: text in which red, green and blue differ by less is some k
 _GREYED = 0x7F  # unless it is so light: that is how people put a row out of use
 _HUE = 16  # a colour whose parts differ by less has none
 _PALE = 0xF2  # a background all of whose parts are above is white
+_SHADE = 0xC0  # a grey background above it is a shade
 _HATCHED = 0x808080  # what stands for a background that is no single colour
 _STYLED = regex(rb"""r=["']([A-Z]{1,3})([0-9]{1,7})["'](?:\s[^<>]*?)?\ss=["']([0-9]{1,6})["']""")
 
@@ -45,6 +46,16 @@ def is_greyed(dress: Dress) -> bool:
 def is_red(dress: Dress) -> bool:
     """Whether a cell is red, its text or behind it."""
     return any(red > 2 * max(others) for red, *others in (_parts(one) for one in dress if one is not None))
+
+
+def is_put_out(dress: Dress) -> bool:
+    """Whether a cell is red or grey, other than with the light shade that tells one team's rows from the next.
+
+    >>> [is_put_out(dress) for dress in ((0xFF0000, None), (None, 0xA6A6A6), (0xA6A6A6, None), (0xD9D9D9, None))]
+    [True, True, True, False]
+    """
+    fill, ink = dress
+    return is_red(dress) or is_greyed((None if fill is None or min(_parts(fill)) > _SHADE else fill, ink))
 
 
 def coloured(chunk: bytes, dresses: Mapping[int, Dress]) -> Colours:

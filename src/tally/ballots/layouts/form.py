@@ -17,6 +17,7 @@ from tally.ballots.foot import above_foot
 from tally.ballots.form_headings import NUMBERED, noted_columns
 from tally.ballots.headings import COUNTING, WRITE_IN, folded, is_write_in
 from tally.ballots.layouts.arranging import Matrix
+from tally.ballots.layouts.crossed_out import unclear
 from tally.ballots.layouts.layout import (
     ABSTAIN,
     APPROVE,
@@ -188,7 +189,7 @@ def _parts(grid: Grid, row: int, questions: Sequence[Question], noted: frozenset
             or len(set(answers)) < len(answers)
             or len({None in one.columns.values() for one in asked}) > 1
         ):
-            problem = _unclear(grid, row, min(asked[answers.index("") if "" in answers else -1].columns), contest)
+            problem = unclear(grid, row, min(asked[answers.index("") if "" in answers else -1].columns), contest)
             parts.append(Part(contest, "form", problems=(problem,)))
         elif all(None in question.columns.values() for question in asked):
             columns = {
@@ -248,13 +249,6 @@ def _answer(question: str, *, ticked: bool) -> str:
     if rest != asked:
         return "" if _APPROVED.search(rest) else OPPOSE
     return APPROVE if ticked or _CHOSEN.search(asked) else ""
-
-
-def _unclear(grid: Grid, row: int, column: int, contest: Contest) -> Problem:
-    found = say("“{heading}”下面写的是{office}候选人的姓名，分不清是赞成的还是不赞成的",
-                heading=grid.text(row, column).strip()[:30], office=contest.office)  # fmt: skip
-    remedy = say("把这一列的表头改为“{office}赞成的候选人”，或“{office}不赞成的候选人”", office=contest.office)
-    return error("T686", grid.place(row, column), found, remedy)
 
 
 def _ticks(

@@ -13,6 +13,7 @@ from tally.ballots.ballot_numbers import unlike_numbers
 from tally.ballots.foot import Rows, above_foot, ballots_above
 from tally.ballots.headings import folded, unheaded
 from tally.ballots.layouts.arranging import Matrix
+from tally.ballots.layouts.crossed_out import crossed_out_instead
 from tally.ballots.layouts.layout import (
     ABSTAIN,
     APPROVE,
@@ -64,7 +65,7 @@ class Lists:
 def names(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[Part]:
     """Find a heading such as 赞成的候选人 over cells that name candidates, and spread each ballot over the candidates.
 
-    Problems: T334 names under no heading; those of `spread`.
+    Problems: T334 names under no heading; T686 names that may be those crossed out; those of `spread`.
     """
     row, columns, contest = _find(grid, contests, setting)
     if row is None or contest is None:
@@ -81,6 +82,7 @@ def names(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[Par
         if column not in others and column not in columns
         for problem in unheaded(grid, row, column)
     ]
+    problems += crossed_out_instead(grid, row, columns, contest)
     return [spread(grid, Lists(row, contest, columns, others, number)).saying(*problems)]
 
 

@@ -1,0 +1,53 @@
+"""Names under a heading that does not say what was drawn beside them (姓名): those approved of, or those crossed out?
+
+Where nine stand for seven seats, typing the two who were crossed out is the short way.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import replace
+from pathlib import PurePosixPath
+
+from tally.ballots.headings import folded
+from tally.ballots.layouts.layout import APPROVE, OPPOSE, keys_of
+from tally.ballots.layouts.listed_names import read_names
+from tally.domain.election import Contest
+from tally.domain.message import say
+from tally.domain.problem import Problem, Severity, error
+from tally.domain.regex import regex
+from tally.sheets.grid import Grid
+
+_BARE = regex(r"(候选人|姓名|人选|名单|投票)+\d*")
+_AGAINST = regex("不赞成|不同意|反对|[划画打][掉去叉×]|[未没不]选")
+_FOR = regex("(?<!不)(赞成|同意)")
+_LOOKED_AT = 500  # ballots
+
+
+def crossed_out_instead(grid: Grid, row: int, columns: Mapping[int, str], contest: Contest) -> list[Problem]:
+    """Refuse a bare heading where the title or the name of the sheet speaks of opposing alone; warn where most ballots
+    would fill the seats better with those whom they do not name (T686)."""
+    if OPPOSE in columns.values():
+        return []
+    named = [column for column, answer in columns.items() if answer == APPROVE]
+    if not _BARE.fullmatch(folded(grid.text(row, named[0]))):
+        return []
+    problem = unclear(grid, row, named[0], contest)
+    titles = [PurePosixPath(grid.file).stem, grid.sheet, *(text for at in range(row) for text in grid.row_texts(at))]
+    if any(map(_AGAINST.search, titles)) and not any(map(_FOR.search, titles)):
+        return [problem]
+    keys, rows = keys_of(contest), range(row + 1, min(grid.rows, row + 1 + _LOOKED_AT))
+    said = {text: read_names(text, keys, APPROVE) for text in {grid.text(at, one) for at in rows for one in named}}
+    ballots = ([said[grid.text(at, column)] for column in named] for at in rows)
+    sizes = [sum(len(cell.words) for cell in cells) for cells in ballots if not any(cell.rest for cell in cells)]
+    people, seats = len(contest.candidates), contest.seats
+    turned = sum(size > 0 and abs(people - size - seats) + 1 < abs(size - seats) for size in sizes)
+    return [replace(problem, severity=Severity.WARNING)] if 2 * turned > len(rows) else []
+
+
+def unclear(grid: Grid, row: int, column: int, contest: Contest) -> Problem:
+    """Return the problem of a heading that does not say what the names under it are (T686)."""
+    found = say("“{heading}”下面写的是{office}候选人的姓名，分不清是赞成的还是不赞成的",
+                heading=grid.text(row, column).strip()[:30], office=contest.office)  # fmt: skip
+    remedy = say("把这一列的表头改为“{office}赞成的候选人”，或“{office}不赞成的候选人”", office=contest.office)
+    return error("T686", grid.place(row, column), found, remedy)

@@ -7,6 +7,7 @@ from dataclasses import dataclass, field, replace
 
 import numpy as np
 
+from tally.ballots.bracketed import bracketed
 from tally.ballots.form_answers import doubtful_answers
 from tally.ballots.hand_figures import may_sum_up
 from tally.ballots.hand_void import more_void, other_number
@@ -121,7 +122,13 @@ def read_sheet(
         quoted = [str(problem.found.values["text"]) for problem in own_words]  # said once
         own_texts = [] if any(part.profile for part in parts) else [*own_names(election), *quoted]
         apart = set_apart(grid, parts, piles, election) if own_texts and not skip else {}
-        reading.note(taken_back(grid, piles) or unread_words(grid, piles, election.contests, tables, own_texts, apart))
+        written = [key for part in parts for pile in part.tallied for key in pile.count.write_ins]
+        unclear, notes = bracketed(grid, piles, tables, election.contests, written)
+        reading.note(
+            taken_back(grid, piles)
+            or unclear
+            or unread_words(grid, piles, election.contests, tables, own_texts, apart | notes)
+        )
         if not skip and not any(part.profile for part in parts):
             reading.problems += stray_names(grid, reading.piles, election.contests, figures=not piles)
         reading.problems += more_void(whole, piles, election)

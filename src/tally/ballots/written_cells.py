@@ -14,6 +14,7 @@ import numpy as np
 import numpy.typing as npt
 
 from tally.ballots.ballot_columns import BALLOT_COLUMNS
+from tally.ballots.bracketed import NAME_AS_MEANT
 from tally.ballots.headings import WRITE_IN, Headings
 from tally.ballots.other_signs import unread_marks
 from tally.ballots.remarks import DITTO, says_blank
@@ -25,6 +26,7 @@ from tally.domain.message import Message, say
 from tally.domain.problem import Problem, error, info, warning
 from tally.domain.regex import regex
 from tally.folder.election_settings import HOW_UNMARKED
+from tally.names.brackets import describes
 from tally.names.misnomers import misnomers
 from tally.names.namesakes import written_in
 from tally.names.normalise import normalise, says_an_answer, with_a_sign
@@ -261,6 +263,9 @@ def _bad_name(grid: Grid, row: int, column: int, written: str, contest: Contest)
     if fold(written) in ILLEGIBLE_WORDS or normalise(written).key in {person.key for person in contest.candidates}:
         return None
     wrong = _no_name(written)
+    name = written_in(written, contest)
+    if wrong is None and name.note and name.key not in contest.namesakes and not describes(name.note):
+        wrong = say("姓名旁边写着“{text}”，分不清这一票算不算", text=written[:30]), NAME_AS_MEANT
     return None if wrong is None else error("T342", grid.place(row, column), *wrong)
 
 

@@ -8,10 +8,13 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 
 from tally.domain.people import Candidate
 from tally.domain.regex import regex
 from tally.folder.columns import Row
+from tally.names.brackets import describes
+from tally.names.normalise import normalise
 from tally.sheets.table import Table
 
 _LEAVES = regex("退出(?!现役)|放弃|不再作为候选人|撤回提名|已调离|去世|病故|取消.{0,3}资格|资格已?被?取消|退选")
@@ -91,4 +94,14 @@ def doubting_notes(table: Table, rows: Sequence[Row], candidates: Sequence[Candi
         others += (text for text in table.rows[row.number] if re.fullmatch("已?退[出选]", text.strip()))
         rare = (text for text in remarks if text and common[text] <= max(len(rows) // 2, 1))
         unknown = (text for text in rare if puts_in_doubt(text))
-        yield next(filter(_LEAVES.search, filter(None, (*remarks, *others))), "") or next(unknown, "")
+        leaves = next(filter(_LEAVES.search, filter(None, (*remarks, *others))), "")
+        yield leaves or next(unknown, "") or _in_brackets(row, who)
+
+
+def _in_brackets(row: Row, who: Candidate) -> str:
+    """Return what stands in brackets in the cell of a name, unless it describes the person or tells namesakes apart."""
+    name = normalise(row["name"])
+    known = (
+        not name.note or who.key != name.key or describes(name.note, (replace(who, distinction=row["distinction"]),))
+    )
+    return "" if known else name.note

@@ -21,7 +21,7 @@ _DOT = "·"
 _INVISIBLE = regex(
     r"[\u00ad\u034f\u061c\u115f\u1160\u17b4\u17b5\u180b-\u180f\u200b-\u200f\u202a-\u202e\u2060-\u206f\ufe00-\ufe0f\ufeff\U000e0000-\U000e0fff]"
 )
-_NOTE = regex(r"[（(\[【〔]([^（）()\[\]【】〔〕]*)[）)\]】〕]")
+NOTE = regex(r"[（(\[【〔]([^（）()\[\]【】〔〕]*)[）)\]】〕]")
 _ANSWER = regex(r".*(赞成|同意|反对|弃权|无效|作废|划掉|[不难]清|模糊|涂改|存疑).*|否|[√✓✔×✕✖╳xX○〇◯?？]+")
 _BESIDE = regex(r"^\s*[√✓✔×✕✖╳xX○〇◯Oo?？]+|([√✓✔×✕✖╳xX○◯Oo?？]+|赞成|同意|反对|弃权)\s*$")
 ADDED = regex(r"^\s*[(（]?\d{1,3}\s*[)）.．、:：]\s*(?=\D)|\s*同\s*志\s*$")
@@ -62,7 +62,7 @@ def normalise(text: str) -> Name:
         return after
 
     bare = note_change("invisible", text, _INVISIBLE.sub("", text))
-    notes = "，".join(part.strip() for part in _NOTE.findall(bare) if part.strip())
+    notes = "，".join(part.strip() for part in NOTE.findall(bare) if part.strip())
     bare = note_change("note", bare, without_note(bare))
     folded = "".join(_character(character, changes) for character in bare)
     spaced = _SPACES.sub(" ", folded).strip()
@@ -91,7 +91,7 @@ def without_note(text: str) -> str:
     >>> without_note("李明（女）"), without_note("（空缺）")
     ('李明', '（空缺）')
     """
-    bare = _NOTE.sub("", text)
+    bare = NOTE.sub("", text)
     return bare if bare.strip() else text
 
 

@@ -72,6 +72,11 @@ def is_unit(note: str) -> bool:
     return re.search(_UNIT, note[:LONGEST_TOLD]) is not None
 
 
+def ends_as_post_or_unit(note: str) -> bool:
+    """Tell whether a note is a post or a unit, and nothing follows."""
+    return re.search(f"(?:{_POST}|{_UNIT})$", note[-LONGEST_TOLD:]) is not None
+
+
 def is_nameless(text: str) -> bool:
     """Tell whether a text gives a surname and a post, but no name.
 

@@ -1,4 +1,4 @@
-"""Answers to an on-line form that may be no ballots: given twice, or only tried out (重复提交、试填)."""
+"""Rows with a time or a sender that may be no ballots: given twice, or only tried out (重复提交、试填)."""
 
 from __future__ import annotations
 
@@ -7,8 +7,11 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from itertools import pairwise
 
+import numpy as np
+
 from tally.ballots.form_headings import ACCOUNT, NUMBERED, noted_columns
-from tally.ballots.headings import folded
+from tally.ballots.headings import BOOKKEEPING, HEADER_WITHIN, folded
+from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
@@ -18,12 +21,47 @@ _NAMED = 6  # rows
 _PAUSE = 30  # minutes
 _NOBODY = r"^\W*$|匿名|[游访]客|未登录|^微信用户$|空\W|\*|anonym"
 _MOMENT = regex(r"(\d{4})\D(\d\d?)\D(\d\d?)\D+(\d\d?):(\d\d)(:\d\d)?.*")
+_DAY = regex(r"(?:(20\d\d)[-/.年]|(?=\d\d?月))(\d\d?)[-/.月](\d\d?)(?!\d)")
 _TRIED = regex("(?i)(问卷|表单)?(预览|测试|试填|preview|test)(答卷|数据|提交|用户|账号|员)?[\\W_]*\\d*")
 _REMEDY = say("是试填的、重复的，由监票人决定，删去那几行")
 
 
-def doubtful_answers(grid: Grid) -> Iterator[Problem]:
-    """Warn of rows of a form's export that may not be meant to count (T886)."""
+def doubtful_answers(grid: Grid, election: Election) -> list[Problem]:
+    """Warn of rows of a form's export, or of any sheet with times, that may not be meant to count (T886)."""
+    return [*_of_a_form(grid)] or [*_before_the_vote(grid, election)][:1]
+
+
+def _before_the_vote(grid: Grid, election: Election) -> Iterator[Problem]:
+    """Warn of rows, however many, that were entered before the day of the vote; in a trial, before the last day."""
+    for head in grid.rows_with(_is_of_time, HEADER_WITHIN, digits=False)[:1]:
+        for column in (at for at, text in enumerate(grid.row_texts(head)) if _is_of_time(text)):
+            codes = grid.codes[column, head + 1 :]
+            starts = {code: grid.texts[code][:11] for code in grid.used(codes)}
+            days = {
+                start: (int(day[1] or election.date.year), int(day[2]), int(day[3]))
+                for start in {*starts.values()}
+                if (day := _DAY.match(start))
+            }
+            own = election.date.timetuple()[:3] if election.title else max(days.values(), default=())
+            early = {start for start, day in days.items() if day < own}
+            if early and (election.mode == "official" or not election.title):
+                rows = np.flatnonzero(grid.among([code for code in starts if starts[code] in early])[codes]) + head + 1
+                found = say(
+                    "有{count}行的时间在 {day} 以前，像是演练或试填时留下的，都已计入：{rows}",
+                    count=len(rows),
+                    day="{}-{:02}-{:02}".format(*own),
+                    rows=tuple(map(grid.address, rows[:_NAMED].tolist())),
+                )
+                remedy = say("对照选票：不是这次投票的，换成正式的录入；只是日期不对的，不用改")
+                yield warning("T886", grid.place(head, column), found, remedy)
+
+
+def _is_of_time(text: str) -> bool:
+    heading = folded(text) if "时" in text or "日" in text else ""
+    return heading.endswith(("时间", "日期")) and (heading in BOOKKEEPING or bool(noted_columns([heading])))
+
+
+def _of_a_form(grid: Grid) -> Iterator[Problem]:
     headings = [*map(folded, grid.row_texts(0))]
     if noted := noted_columns(headings):
         yield from _of_one_account(grid, headings)

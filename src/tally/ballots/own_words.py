@@ -1,4 +1,4 @@
-"""Warnings where a sheet's name, title or notes contradict the count: it says 演练, other signs, other seats."""
+"""Warnings where a sheet's name, title or notes contradict the count: it says 无效票, other signs, other seats."""
 
 from __future__ import annotations
 
@@ -12,23 +12,15 @@ from tally.ballots.ballot_columns import TO_VOID, ballot_column
 from tally.ballots.headings import HEADER_WITHIN, WRITE_IN, folded
 from tally.ballots.remarks import Pile
 from tally.domain.election import Contest, Election
-from tally.domain.kinds import Stage
 from tally.domain.legend import Legend, Mark, fold
 from tally.domain.message import Message, say
-from tally.domain.numerals import number_in_words
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
 from tally.folder.seats_said import other_seats, out_of, to_elect
 from tally.sheets.grid import Grid
 from tally.sheets.table import Area
 
-_TITLES = 2  # rows
 _COVER = ("应选", "实到", "收回")
-_REHEARSED = regex("演练|彩排|模拟|练习|测试数据")
-_DISCARDED = regex("(作废|勿用|弃用)(?!的?选?票)|[未没]录完|待补|草稿")
-_NOT_MEANT = regex(
-    r"不要用|别用|(测试|示例|样例|培训|试录|有误|[错旧]的?|(?<=[^ -~])test)[版稿表]?[\d)）]*$"
-)  # of a name
 _VOID_PILE = regex(r"(?!.*(有效|[含除]|不))[^\d，。]{0,30}(无效|废)选?票[^\d，。]{0,6}")
 _EXPLAINS = regex("赞成|同意|反对|弃权")
 _KEY = regex(
@@ -39,26 +31,9 @@ _OPPOSED_ALONE = (  # compiled when first needed
     r"(?:^|[,;。:(]|本表|以下)((?:[只仅](?:录入?|[登记填][记录写]?)了?|(?:录入?|[登记填][记录写]?|统计|[打画划][勾钩圈])的都?[是为])"
     r"(?:不赞成|不同意|反对)票?)"
 )
-_CONGRESS = "(?:党代会|人代会|(?:党员|人民)?代表大会|党员大会)"
-_NTH = rf"第(\d{{1,2}}|[一二三四五六七八九十]{{1,3}})[次届]{_CONGRESS}"
-_NAMED = r"[^\W\dA-Za-z全我本某乡年届次度]{2}(?:[镇乡]|街道)"  # the end of a township's name
-_TOWN = rf"(?!.*(?:出席|参加))[^镇乡]*?({_NAMED})(?:第.{{1,3}}[次届])?{_CONGRESS}"
 _PRESENT = regex(r"(?:实到|(?<!应)(?:到会|出席))(?:名额|人数|代表|[党纪委员]{2,4})?[:：\s]*(\d{1,6})[名人]")
 _UP_TO = regex(r"(?:票号?|编号)[:：\s]*0*1号?[-－—–~～至到]+(\d{1,6})(?![-\d])|(?<![\d第])(\d{2,6})张")
 IN_ALL = r"(?:^|\W|本表|以上|全部)((?:共|[共合总]计|共?收回)(?:选票)?:?(\d{1,9})张)"
-
-
-def not_for_counting(grid: Grid, file: str, election: Election) -> list[Problem]:
-    """Warn where the ballots of an official count call themselves another vote's, or discarded (T877)."""
-    names = (file, grid.sheet)
-    words = [*filter(_DISCARDED.search, names), *filter(_NOT_MEANT.search, names)]
-    if not _REHEARSED.search(election.title):
-        words += filter(_REHEARSED.search, (*names, *grid.words_within(_TITLES), *grid.margins))
-    words += (text for text in (*names, *grid.words_within(_TITLES)) if _of_another_vote(text, election))
-    if not words or election.mode != "official":
-        return []
-    found = say("名称或标题是“{text}”，却计入了正式选举", text=words[0].strip()[:30])
-    return [warning("T877", grid.place(), found, say("核对是不是这次选举的票：不是的，换成正式的录入；是的，不用改"))]
 
 
 def called_void(grid: Grid, names: Sequence[str], piles: Sequence[Pile]) -> Iterator[Problem]:
@@ -69,34 +44,6 @@ def called_void(grid: Grid, names: Sequence[str], piles: Sequence[Pile]) -> Iter
     if name and (valid := sum(int(np.count_nonzero(~pile.void)) for pile in piles)):
         found = say("名称或标题是“{text}”，其中{count}张却按有效票计入", text=name.strip()[:30], count=valid)
         yield warning("T877", grid.place(), found, TO_VOID)
-
-
-def _of_another_vote(title: str, election: Election) -> bool:
-    """Whether a title names a preliminary vote where this is none, the first vote in a later one, another congress,
-    or a day of the last term."""
-    if "会" in title and election.title and _of_another_congress("".join(title.split()), election):
-        return True
-    if "预选" in title and "正式" not in title and election.stage is Stage.FORMAL and election.title:
-        return True
-    if election.previous and re.search("第一[次轮](投票|选举)", title):
-        return True
-    years = re.findall(r"(20\d\d)年\d", title) if "年" in title and "票" in title and election.title else ()
-    return bool(years) and int(max(years)) < election.date.year - 1
-
-
-def _of_another_congress(title: str, election: Election) -> bool:
-    """Whether a title gives the congress another number, or another township, than the settings do."""
-    if title.startswith(election.title):
-        return False
-    own, said = ({*map(_ordinal, re.findall(_NTH, text))} for text in (election.title, title))
-    if own and said and own.isdisjoint(said):
-        return True
-    town = re.match(_TOWN, title) if re.search("[镇乡]|街道", election.title) else None
-    return bool(town and town[1] not in election.title + election.unit)
-
-
-def _ordinal(text: str) -> int:
-    return int(text) if text.isdecimal() else number_in_words(text)
 
 
 def other_key(grid: Grid, legend: Legend) -> list[Problem]:

@@ -6,6 +6,7 @@ from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
+from tally.ballots.other_occasion import in_other_folders
 from tally.ballots.other_team import teams_named
 from tally.counting.canvass import Canvass, Pile
 from tally.counting.equal_figures import is_odd
@@ -91,6 +92,9 @@ def not_counted(
     problems = superseded(record, election.folder, election, told)
     known = (*told, *(file["path"] for file in record["inputs"]), *(one.place.partition(" › ")[0] for one in problems))
     problems += (*unread_texts(election, known), *said_when_made(election, record, said))
+    named = {one.place.partition(" › ")[0] for one in said if one.code == "T877"}
+    files = [file["path"] for file in record["inputs"] if file["role"] == "ballots" and file["path"] not in named]
+    problems += in_other_folders(election, files)
     if election.previous:
         from tally.records.after_the_count import changed_before
 

@@ -1,0 +1,122 @@
+"""Names and titles that tell of another occasion (演练、旧、第二轮、昨天) than the vote that is counted."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+from pathlib import PurePosixPath
+
+import numpy as np
+
+from tally.domain.election import Election
+from tally.domain.kinds import Stage
+from tally.domain.message import say
+from tally.domain.numerals import number_in_words
+from tally.domain.problem import Problem, warning
+from tally.domain.regex import regex
+from tally.sheets.grid import Grid
+
+_TITLES = 2  # rows
+_REHEARSED = regex("演练|彩排|模拟|练习|测试数据|预演|演习|试投票?$")
+_SOUNDED = regex("(?<!经)(摸底|民主推荐|民主测评|意向性?投票)(?!.*(产生|确定|正式))")
+_DISCARDED = regex("(作废|勿用|弃用)(?!的?选?票)|[未没]录完|待补|草稿")
+_NOT_MEANT = regex(
+    r"不要用|别用|(测试|示例|样例|培训|试录|有误|[错旧]的?|(?<![A-Za-z])(?i:test|old))[版稿表]?[\d)）]*$"
+    r"|^(旧|测试)(的|版)?(选票|录入|数据|文件)|上一?届|昨[天日]"
+)  # of a name, or of what a title has in brackets
+_LATER_VOTE = regex(
+    r"第[二三四234](轮(?!的?[录核复校])|次投票)|(?<![的，,则应行])(另行选举|再次投票|重新[投选][票举])(的?选?票|录入|[)）]|$)"
+)
+_DAY = regex(r"(?:(20\d\d)年)?(\d\d?)月(\d\d?)[日号]")
+_OF_THE_FORM = regex(r"[制印]|通过|批[复准]|[日号]\s*[-—–~～至到]")  # when it was made; a congress of several days
+_CONGRESS = "(?:党代会|人代会|(?:党员|人民)?代表大会|党员大会)"
+_NTH = rf"第(\d{{1,2}}|[一二三四五六七八九十]{{1,3}})[次届]{_CONGRESS}"
+_NAMED = r"[^\W\dA-Za-z全我本某乡年届次度]{2}(?:[镇乡]|街道)"  # the end of a township's name
+_TOWN = rf"(?!.*(?:出席|参加))[^镇乡]*?({_NAMED})(?:第.{{1,3}}[次届])?{_CONGRESS}"
+
+
+def not_for_counting(grid: Grid, file: str, election: Election) -> list[Problem]:
+    """Warn where the ballots of an official count call themselves another vote's, or discarded (T877)."""
+    if election.mode != "official":
+        return []
+    words = [name for name in (file, grid.sheet) if _not_of_this_vote(name, election)]
+    words += (text for text in grid.margins if _is_no_election(text, election))
+    heads = grid.words_within(_TITLES)
+    words += (text for text in heads if _is_no_election(text, election) or _of_another_vote(text, election))
+    for title in _titles(grid):
+        marked = any(map(_NOT_MEANT.search, re.findall("[(（【]([^()（）【】]*)", title)))
+        words += [title] if marked or _of_an_earlier_day(title, election) else []
+    return [_said(grid.place(), word) for word in words[:1]]
+
+
+def in_other_folders(election: Election, files: Sequence[str]) -> Iterator[Problem]:
+    """Warn, once for each, of folders so called on the way to the ballot `files` of an official count (T877). The
+    election's own folder is called anything, so of it only a rehearsal's name is."""
+    if election.mode == "official" and files:
+        folders = {folder: file for file in reversed(files) for folder in PurePosixPath(file).parts[:-1]}
+        named = {file: folder for folder, file in folders.items() if _not_of_this_vote(folder, election)}
+        if not named and _REHEARSED.search(own := election.folder.absolute().name):
+            named = {files[0]: own} if _is_no_election(own, election) else {}
+        yield from (_said(file, f"{folder}/") for file, folder in sorted(named.items()))
+
+
+def _said(where: str, text: str) -> Problem:
+    found = say("名称或标题是“{text}”，却计入了正式选举", text=text.strip()[:30])
+    return warning("T877", where, found, say("核对是不是这次选举的票：不是的，换成正式的录入；是的，不用改"))
+
+
+def _titles(grid: Grid) -> list[str]:
+    """Return the texts of the first rows if these are titles: the first has one, which no heading row has."""
+    titled = grid.rows > _TITLES and np.count_nonzero(grid.codes[:, 0]) == 1
+    return grid.words_within(_TITLES) if titled else []
+
+
+def _not_of_this_vote(name: str, election: Election) -> bool:
+    """Whether the name of a file, a sheet or a folder tells of another occasion, day or township."""
+    if _DISCARDED.search(name) or _NOT_MEANT.search(name) or _is_no_election(name, election):
+        return True
+    if name.endswith(("镇", "乡", "街道")) and len(name) < 5 and _of_another_congress(f"{name}党代会", election):
+        return True
+    return _of_another_vote(name, election) or _of_an_earlier_day(name, election)
+
+
+def _is_no_election(text: str, election: Election) -> bool:
+    return any(words.search(text) and not words.search(election.title) for words in (_REHEARSED, _SOUNDED))
+
+
+def _of_an_earlier_day(text: str, election: Election) -> bool:
+    """Whether all days that a text names are before the vote, when no ballot had been marked."""
+    days = _DAY.findall(text) if "月" in text and not _OF_THE_FORM.search(text) else ()
+    own = election.date.timetuple()[:3]
+    return bool(days) and all((int(year or own[0]), int(month), int(day)) < own for year, month, day in days)
+
+
+def _of_another_vote(title: str, election: Election) -> bool:
+    """Whether a title names a preliminary vote where this is none, the first vote in a later one or a later one in
+    the first, another congress, or a day of the last term."""
+    if "会" in title and election.title and _of_another_congress("".join(title.split()), election):
+        return True
+    if "预选" in title and "正式" not in title and election.stage is Stage.FORMAL and election.title:
+        return True
+    if election.previous and re.search("第一[次轮](投票|选举)", title):
+        return True
+    first = election.stage is Stage.FORMAL and not (election.previous or election.preliminary)
+    if first and not title.isascii() and _LATER_VOTE.search(title) and not _LATER_VOTE.search(election.title):
+        return True
+    years = re.findall(r"(20\d\d)年[\d选]", title) if "年" in title and "票" in title and election.title else ()
+    return bool(years) and int(max(years)) < election.date.year - 1
+
+
+def _of_another_congress(title: str, election: Election) -> bool:
+    """Whether a title gives the congress another number, or another township, than the settings do."""
+    if title.startswith(election.title):
+        return False
+    own, said = ({*map(_ordinal, re.findall(_NTH, text))} for text in (election.title, title))
+    if own and said and own.isdisjoint(said):
+        return True
+    town = re.match(_TOWN, title) if re.search("[镇乡]|街道", election.title) else None
+    return bool(town and town[1] not in election.title + election.unit)
+
+
+def _ordinal(text: str) -> int:
+    return int(text) if text.isdecimal() else number_in_words(text)

@@ -69,9 +69,9 @@ def test_a_revote_stands_when_the_other_contest_was_corrected(town: Path) -> Non
     old = code(town)
     in_cell("ballots.xlsx", -1, "C2", "×")(town)
     count_again(town)
-    assert answer(town, "verify", code(town / REVOTE)) == answer(town / REVOTE, "verify") == (0, {"T688"})
+    assert answer(town, "verify", code(town / REVOTE)) == answer(town / REVOTE, "verify") == (0, {"T397", "T688"})
     assert "后来更正过；没有选满的那种选票和得票没有变" in said(town / REVOTE)
-    assert answer(town, "verify", old) == (1, {"T688", "T862"})
+    assert answer(town, "verify", old) == (1, {"T397", "T688", "T862"})
 
 
 @pytest.mark.parametrize("what", ["its own ballots", "who is elected"])
@@ -82,7 +82,7 @@ def test_it_does_not_when_more_was_changed(what: str, town: Path) -> None:
         in_cell("ballots.xlsx", -1, cell, mark)(town)
     count_again(town)
     assert "T453" in answer(town / REVOTE, "verify")[1]
-    assert answer(town, "verify", code(town / REVOTE)) == (1, {"T688", "T689", "T862"})
+    assert answer(town, "verify", code(town / REVOTE)) == (1, {"T397", "T688", "T689", "T862"})
 
 
 def test_a_signed_code_stands_for_the_same_figures_and_not_for_new_words(town: Path) -> None:
@@ -108,3 +108,7 @@ def test_a_code_that_a_revote_does_not_know_may_be_of_the_first_vote(town: Path)
         False,
         True,
     ]
+
+
+def test_sealing_after_the_revote_does_not_ask_for_one(town: Path) -> None:
+    assert "还要再次投票" not in tally("seal", cwd=town).err

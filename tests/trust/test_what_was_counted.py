@@ -72,3 +72,20 @@ def test_papers_with_garbled_names_hold_also_seen_from_inside_out(tmp_path: Path
     assert tally("seal", "--check", cwd=town / "out").status == 0
     garbled.write_bytes(garbled.read_bytes() + b"!")
     assert tally("seal", "--check", cwd=town).status == 1
+
+
+def test_the_hall_named_after_signing_is_a_setting_changed_and_no_accusation(tmp_path: Path) -> None:
+    announce(town := a_whole_folder(tmp_path), A)
+    signed = code(town)
+    with (town / "election.toml").open("a", encoding="utf-8") as settings:
+        settings.write('\n[papers]\nplace = "镇礼堂"\n')
+    announce(town)
+    assert "改过的设置：会场 —→镇礼堂" in paper(town)
+    status, codes = answer(town, "verify", signed)
+    assert (status, "重新计票以前的码" in said(town, signed)) == (0, True), codes
+
+
+def test_ballots_outside_the_folder_are_warned_of_before_anything_is_signed(tmp_path: Path) -> None:
+    town = a_whole_folder(tmp_path / "town")
+    (town / "ballots.xlsx").rename(tmp_path / "stick.xlsx")
+    assert "T606" in tally("count", "../stick.xlsx", cwd=town).err

@@ -32,8 +32,10 @@ def leave(
     from tally.records.other_folders import other_folders
     from tally.records.publish import publish
     from tally.records.second_thoughts import second_thoughts
+    from tally.records.store import outside
 
     thoughts = [*second_thoughts(canvass, record), *other_folders(canvass.election, record, places)]
+    thoughts += outside(record)
     notes = [one for one in notes_beside(record, canvass.election.folder) if one.code != "T279"]  # the list said it
     quoted = {note.place for note in notes}
     thoughts = [*(one for one in thoughts if one.code != "T889" or one.place not in quoted), *notes]

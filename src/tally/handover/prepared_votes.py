@@ -19,6 +19,7 @@ from tally.folder.previous import read_previous
 from tally.messages import translator
 from tally.records.later_votes import read_handed_on
 from tally.records.next_election import next_elections
+from tally.records.printed_values import replaced_codes
 from tally.records.store import FILE
 from tally.records.vote_chain import OUT
 
@@ -41,6 +42,8 @@ def not_as_prepared(root: Path, name: str) -> Iterator[Problem]:
             alike = (read_alike(path.suffix, path.read_bytes(), content) for one, content in written if one == path)
             saved = say("重新保存过，内容与 tally next 写出的相同；不在封存之内")
             other = say("与 tally next 按现在的记录写出的不同，也不在封存之内")
+            if replaced_codes(root / OUT):
+                other = say("{found}；更正以前写出的，没有人动过也会这样", found=other)
             yield warning("T688", where, saved if Alike.WHOLLY in alike else other, remedy)
 
 

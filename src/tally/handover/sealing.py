@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -14,19 +14,20 @@ from tally.documents.sealed_earlier import SEALING_FORMATS
 from tally.documents.sources import font_file
 from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
-from tally.domain.problem import Problem, Problems, error, refuse, warning
+from tally.domain.problem import Problem, Problems, error, refuse
 from tally.folder.election import read_election
 from tally.handover.election_papers import papers_not_ours
 from tally.records import originals
 from tally.records.after_the_count import corrected_elsewhere
 from tally.records.atomic import write_atomically
 from tally.records.doctor import open_problems
+from tally.records.later_votes import built_on
 from tally.records.noted_count import told_otherwise
 from tally.records.other_readings import other_settings
 from tally.records.paper_index import papers_of_a_count, said_before
 from tally.records.publish import RECOUNT, recount_script
 from tally.records.seal import seal, sealing_figures
-from tally.records.store import FILE, leads_out, read_record
+from tally.records.store import FILE, outside, read_record
 from tally.records.trial_recount import try_recount
 from tally.records.verify import verify
 
@@ -56,7 +57,8 @@ def seal_election(
     result = verify(folder / FILE, election)
     if not result.holds:
         raise Problems(result.problems)
-    waiting = tuple(open_problems(result.record["contests"]))
+    later = built_on(election.parent, result.record["check_code"]).values()
+    waiting = tuple(open_problems(result.record["contests"], {one["id"] for vote in later for one in vote["contests"]}))
     refuse(waiting)
     remarks = (*waiting, *refuse(papers_not_ours(result.record, folder, election.parent, folder)))
     refuse([*_posing(result.record, folder), *told_otherwise(result.record, folder)])
@@ -70,22 +72,13 @@ def seal_election(
         notes.append(say("{file} 不是程序写出的复核脚本，已换回原来的", file=RECOUNT))
     read = read_election(election)
     remarks += (*try_recount(read, result.record, folder), *corrected_elsewhere(result.record, election.parent))
-    remarks += (*_outside(result.record), *other_settings(said_before(folder), result.record))
+    remarks += (*outside(result.record), *other_settings(said_before(folder), result.record))
     proof = write_proof(read, result.record, folder)
     if not proof:
         notes.append(say("票数太多，没有做 proof.xlsx"))
     figures = seal(folder, election, key)
     records = _sealing_record(folder, election, figures, lang, formats)
     return Sealed(figures, remarks, tuple(notes), (*([Path(proof)] if proof else []), *records))
-
-
-def _outside(record: Mapping[str, Any]) -> Iterator[Problem]:
-    """Warn of ballots that will not travel with the folder (T606)."""
-    found = say("这个文件在选举目录以外：拿到目录的人没有它，复核时会说找不到")
-    remedy = say("还没有签字的，启封，把它移进选举目录再计票；否则连它一起公布")
-    for file in record["inputs"]:
-        if file["role"] != "previous" and leads_out(file["path"]):
-            yield warning("T606", file["path"], found, remedy)
 
 
 def _posing(record: Mapping[str, Any], folder: Path) -> list[Problem]:

@@ -35,6 +35,7 @@ from tally.records.verify import as_collected, inputs_of
 from tally.records.warned import looking_otherwise
 
 _IN_A_LINE = 5  # ballots
+_SETTINGS = ("election", "method", "officers", "papers")
 _GIVEN = {"entitled", "present", "seats", "printed", "issued", "collected"}  # figures that no mark changes
 Row = tuple[Message | str, tuple[Message, ...], int]  # its name, what was changed, how many of its ballots were not
 
@@ -239,8 +240,9 @@ def _settings(old: Mapping[str, Any], new: Mapping[str, Any]) -> Iterator[Messag
     if len(old["contests"]) != len(new["contests"]):
         before, after = (value_words([part["office"] for part in side["contests"]]) for side in (old, new))
         yield say("改过的设置：{place} {old}→{new}。", place=say("选票类别"), old=before, new=after)
-    for one in differences(old, new, known_only=True):
-        if one.path[0] in ("election", "method", "officers") or (one.path[-1] in _GIVEN and "outcome" not in one.path):
+    filled_in = {**old, "papers": dict.fromkeys(new.get("papers", ()), "") | old.get("papers", {})}
+    for one in differences(filled_in, new, known_only=True):
+        if one.path[0] in _SETTINGS or (one.path[-1] in _GIVEN and "outcome" not in one.path):
             before, after = value_words(one.first), value_words(one.second)
             yield say("改过的设置：{place} {old}→{new}。", place=place_words(one.path, offices), old=before, new=after)
     then, now = (

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import os
 import shutil
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
 from datetime import date
 from importlib.util import find_spec
@@ -205,11 +205,12 @@ def unsettled_problems(contests: Sequence[Mapping[str, Any]]) -> Iterator[Proble
             )
 
 
-def open_problems(contests: Sequence[Mapping[str, Any]]) -> Iterator[Problem]:
+def open_problems(contests: Sequence[Mapping[str, Any]], voted_on: Collection[str] = ()) -> Iterator[Problem]:
     """Yield what people still have to do before ballots are sealed away, where nobody can look at them any more.
 
     T690 (warnings) a vote on seats that are open, rulings that were not made and change nothing; T868 rulings that may
-    change who is elected. Plenaries come after the sealing and are no reason to wait."""
+    change who is elected. Plenaries come after the sealing and are no reason to wait, nor are contests, by id,
+    that were `voted_on` again."""
     votes = {
         "revote": say("票数相等，还要再次投票"),
         "further_vote": say("缺额，还要另行选举"),
@@ -217,7 +218,7 @@ def open_problems(contests: Sequence[Mapping[str, Any]]) -> Iterator[Problem]:
     }
     for contest in contests:
         waiting, status = contest["doubtful"]["ballots"], contest["outcome"]["status"]
-        if status in votes:
+        if status in votes and contest["id"] not in voted_on:
             remedy = say("先投票：tally next；选票要留着核对的，投完再封存")
             yield warning("T690", contest["office"], votes[status], remedy)
         if waiting and contest["doubtful"]["could_change_result"]:

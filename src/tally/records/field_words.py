@@ -8,6 +8,10 @@ from tally.domain.message import Message, say
 
 ONLY_PLACES = frozenset({"contests", "candidates", "write_ins", "ballots", "outcome", "majority", "method", "election"})
 BY_PART: Mapping[tuple[str, str], Message] = {
+    ("papers", "place"): say("会场"),
+    ("papers", "superior"): say("报送的上级"),
+    ("papers", "approval"): say("批复文号"),
+    ("papers", "signed_by"): say("落款"),
     ("margin", "need"): say("候选人至少几名"),
     ("margin", "candidates"): say("候选人数"),
     ("margin", "holds"): say("差额是否合规"),

@@ -22,7 +22,9 @@ from tally.records.saved_again import changed_since
 from tally.records.store import FILE, read_record
 from tally.records.succession import succession
 
-_RECORDED = regex(r'(reason|check_code) *= *"[^"]*"')  # lines of a .toml file
+_RECORDED = regex(  # lines of a .toml file
+    r'(reason|check_code|place|superior|approval|signed_by) *= *"[^"]*"|\[papers\]'
+)
 
 
 def counted_alike(out: Path) -> dict[str, Path]:
@@ -37,7 +39,7 @@ def counted_alike(out: Path) -> dict[str, Path]:
 
 def same_figures(out: Path) -> dict[str, Path]:
     """Return likewise the replaced records with the ballots, figures and elected of the present one, though files were
-    renamed, a second entry came, or a ruling's reason was reworded."""
+    renamed, a second entry came, a ruling's reason was reworded, or the hall was named."""
     return {
         kept.name: kept
         for kept, old, new in _replaced(out)
@@ -87,7 +89,7 @@ def _figures(record: Mapping[str, Any], but: Container[str] = ()) -> tuple[objec
         for one in record["contests"]
     ]
     rulings = [_without(one, "reason", "file") for one in record.get("rulings", ()) if one["contest"] not in but]
-    rest = _without(record, *OF_THE_BYTES, "contests", "rulings", "entry", "previous", "votes_before")
+    rest = _without(record, *OF_THE_BYTES, "contests", "rulings", "entry", "papers", "previous", "votes_before")
     return contests, rulings, _without(record.get("previous") or {}, "check_code"), rest
 
 
@@ -111,11 +113,17 @@ def _no_notes(old: Mapping[str, Any], kept: Path, new: Mapping[str, Any], out: P
             if then := before.get(entry["path"]):
                 changes = changed_since(then, now / entry["path"], kept) if now else None
                 lines = entry["path"].endswith(".toml")
-                if changes is None or not all(lines and _RECORDED.fullmatch(str(one.new)) for one in changes):
+                if changes is None or not all(lines and _is_recorded(str(one.old), str(one.new)) for one in changes):
                     return False
             elif entry["role"] != "second":
                 return False
     return True
+
+
+def _is_recorded(old: str, new: str) -> bool:
+    """Whether a line of a .toml file says nothing new but a value of the record; a comment may stay as it was."""
+    said = _RECORDED.match(new)
+    return old == new or (said is not None and old.endswith(new[said.end() :].strip()))
 
 
 def _said(record: Mapping[str, Any]) -> tuple[object, ...]:

@@ -10,7 +10,7 @@ from typing import Any
 
 from tally.domain.check_code import canonical, is_whole
 from tally.domain.message import Message, say
-from tally.domain.problem import Problem, Problems, error
+from tally.domain.problem import Problem, Problems, error, warning
 from tally.domain.text_file import as_written, json_as_written
 from tally.records.atomic import SEAL, write_atomically
 from tally.records.record import SCHEMA
@@ -188,3 +188,12 @@ def _refused(code: str, path: Path, found: Message, remedy: Message) -> Problems
 def as_typed(entry: Mapping[str, Any], file: Path | None) -> str:
     """Return an input that lies at `file` as the command line takes it (`file#sheet`)."""
     return f"{file}#{entry['sheet']}" if "sheet" in entry else str(file)
+
+
+def outside(record: Mapping[str, Any]) -> Iterator[Problem]:
+    """Warn of ballots that will not travel with the folder (T606)."""
+    found = say("这个文件在选举目录以外：拿到目录的人没有它，复核时会说找不到")
+    remedy = say("还没有签字的，把它移进选举目录再计票（封存了的先启封）；否则连它一起公布")
+    for file in record["inputs"]:
+        if file["role"] != "previous" and leads_out(file["path"]):
+            yield warning("T606", file["path"], found, remedy)

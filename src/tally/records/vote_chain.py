@@ -30,8 +30,24 @@ def outdated_problems(record: Mapping[str, Any], folder: Path | None) -> list[Pr
     if folder is None:
         return []
     found = say("此前的这次投票后来重新计过：承接它的记录和文书，当选人可能已经不对")
-    anew = dict(counted_anew(record, folder, set()))
-    return [error("T453", seen_from(path, folder), found, _REMEDY) for path in anew]
+    same = say("此前的这次投票后来重新计过，当选人没有变；这一次承接的还是以前的记录")
+    return [
+        error("T453", seen_from(path, folder), *((same, _RELINK) if _elects_alike(path, had) else (found, _REMEDY)))
+        for path, had in dict(counted_anew(record, folder, set())).items()
+    ]
+
+
+def _elects_alike(path: Path, had: str) -> bool:
+    """Whether a record has the outcomes of the one that it replaced, which is known by the hash it `had`."""
+    with suppress(Problems, OSError, LookupError, TypeError):
+        for kept in (kept for kept in path.parent.glob(f"*/*/{FILE}") if journal.sha256(kept) == had):
+            return _outcomes(kept) == _outcomes(path)
+    return False
+
+
+def _outcomes(path: Path) -> list[tuple[str, set[str], set[str]]]:
+    outcomes = (contest["outcome"] for contest in parse_record(path)[0]["contests"])
+    return [(one["status"], {*one["elected"]}, {*one["tied"]}) for one in outcomes]
 
 
 def votes_left_behind(election: Election, *, same_figures: bool) -> list[Problem]:

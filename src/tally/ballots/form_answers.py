@@ -28,7 +28,24 @@ _REMEDY = say("是试填的、重复的，由监票人决定，删去那几行")
 
 def doubtful_answers(grid: Grid, election: Election) -> list[Problem]:
     """Warn of rows of a form's export, or of any sheet with times, that may not be meant to count (T886)."""
-    return [*_of_a_form(grid)] or [*_before_the_vote(grid, election)][:1]
+    return [*_of_a_form(grid)] or [*_before_the_vote(grid, election), *_entered_at_once(grid)][:1]
+
+
+def _entered_at_once(grid: Grid) -> Iterator[Problem]:
+    """Warn of a few rows that a typist has entered in the same second as an earlier one, where all others differ."""
+    for head in grid.rows_with("录入时间".__eq__, HEADER_WITHIN, digits=False)[:1]:
+        column = grid.row_texts(head).index("录入时间")
+        named = [at for at, text in enumerate(grid.row_texts(head)) if folded(text) not in {*NUMBERED, "序号", "票号"}]
+        first: dict[bytes, int] = {}
+        rows = [row for row in range(head + 1, grid.rows) if grid.text(row, column).count(":") == 2]
+        again = [row for row in rows if first.setdefault(grid.codes[named, row].tobytes(), row) != row]
+        if again and 10 * len(again) < len(rows) == len({*grid.codes[column, rows].tolist()}) + len(again):
+            found = say(
+                "有{count}行除序号以外与前面的一行完全相同，连录入时间也是，都已计入：{rows}",
+                count=len(again),
+                rows=tuple(map(grid.address, again[:_NAMED])),
+            )
+            yield warning("T886", grid.place(head, column), found, say("对照这几张选票；录错的改正，没有错的不用改"))
 
 
 def _before_the_vote(grid: Grid, election: Election) -> Iterator[Problem]:

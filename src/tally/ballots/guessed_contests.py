@@ -31,11 +31,14 @@ from tally.domain.people import Candidate
 from tally.domain.problem import Problems, error
 from tally.domain.regex import regex
 from tally.folder.profiles import Profile, fold_label, shipped
+from tally.names.brackets import describes
+from tally.names.namesakes import told_apart
 from tally.names.normalise import normalise
 from tally.names.titles import is_likely_name
 from tally.sheets.grid import Flags, Grid
 
 MOST_PEOPLE = 1000
+_NAMESAKES = 3  # of one name on one ballot
 _OFFICE = "[党纪]工?委(委员)?"
 _OPTION = regex(r"(.{1,60}?)\s*[\[【(（:：](.{2,12}?)[\]】)）]?")
 SIGNLIKE = frozenset(
@@ -244,15 +247,29 @@ def _one(grid: Grid, people: Iterable[str]) -> tuple[Contest, ...]:
     return _named(grid.sheet or grid.file, people)
 
 
-def _named(office: str, people: Iterable[str], *, exported: bool = False) -> tuple[Contest, ...]:
-    found: dict[str, Candidate] = {}
-    for text in people:
-        name = normalise(text)
-        if name.key and (exported or _may_be_person(text)):
-            found.setdefault(name.key, Candidate(" ".join(text.split()), name.key))
-        if len(found) >= MOST_PEOPLE:
+def candidates_named(texts: Iterable[str]) -> tuple[Candidate, ...]:
+    """Return a candidate for each name; one that always has a note, and not always the same, is several people's.
+
+    >>> [who.key for who in candidates_named(["李明（大）", "王 芳（女）", "李明（小）", "王芳", "李明(大)"])]
+    ['李明（大）', '李明（小）', '王芳']
+    """
+    notes: dict[str, dict[str, str]] = {}
+    for text in texts:
+        if (name := normalise(text)).key:
+            notes.setdefault(name.key, {}).setdefault(name.note, " ".join(text.split()))
+        if len(notes) >= MOST_PEOPLE:
             break
-    listed = tuple(found.values())
+    found: list[Candidate] = []
+    for key, written in notes.items():
+        if 1 < len(written) <= _NAMESAKES and all(note and describes(note) for note in written):
+            found += (Candidate(told_apart(key, note), told_apart(key, note), distinction=note) for note in written)
+        else:
+            found.append(Candidate(next(iter(written.values())), key))
+    return tuple(found)
+
+
+def _named(office: str, people: Iterable[str], *, exported: bool = False) -> tuple[Contest, ...]:
+    listed = candidates_named(text for text in people if exported or _may_be_person(text))
     if not listed:
         return ()
     return (Contest(office or "?", office or "?", Kind.DW, len(listed), listed, writein_boxes=len(listed)),)

@@ -142,7 +142,7 @@ def command(
             raise
         from tally.cli.trial import try_count
 
-        try_count(console, paths, second or [], places, present, legend, engine, missing)
+        try_count(console, paths, second or [], places, present, legend, engine, missing, collected)
         return
     if places or present or legend:
         raise MisuseError(say("只在没有选举目录时写；这里有 {file}，以它为准", file=file), "--seats")

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import date
 from typing import TYPE_CHECKING
@@ -10,16 +10,18 @@ from typing import TYPE_CHECKING
 import typer
 
 from tally.cli.ballots_alone import Line, ballots_alone
+from tally.cli.collected import numbers_collected
 from tally.cli.console import Console
 from tally.cli.progress import bar
 from tally.cli.result import NEEDS_PEOPLE
 from tally.domain.legend import LEGENDS
 from tally.domain.message import say
-from tally.domain.problem import Problem, Problems, error
+from tally.domain.problem import Problem, Problems, error, refuse
 
 if TYPE_CHECKING:
     from tally.ballots.contests_seen import ContestSeen
     from tally.counting.engine import Engine
+    from tally.domain.election import Election
 
 
 def try_count(
@@ -31,6 +33,7 @@ def try_count(
     legend: str | None,
     engine: Engine,
     no_election: Problems,
+    collected: Sequence[str] | None = None,
 ) -> None:
     """Count at once what the headings name, show it, and say how to make the folder of a real count.
 
@@ -55,6 +58,7 @@ def try_count(
         date.today(),
         several_files=found.in_piles,
     )
+    refuse(_not_as_collected(election, collected))
     line = Line("init 选举", paths, present, legend).with_seats(found.seats)
     try:
         with bar(console) as watch:
@@ -76,6 +80,18 @@ def try_count(
     console.tell(one for one in (*remarks, *strange) if one.code != "T403")  # the page says it
     if canvass.needs_people:
         raise typer.Exit(NEEDS_PEOPLE)
+
+
+def _not_as_collected(election: Election, given: Sequence[str] | None) -> Iterator[Problem]:
+    """Refuse rows that are another number than was counted at the box (T506)."""
+    numbers = numbers_collected(election, given)
+    remedy = say("对照选票查找漏录或重录的票，或核对 --collected")
+    for contest in election.contests:
+        entered = contest.collected or 0
+        if (collected := numbers.get(contest.id, entered)) != entered:
+            figures = {"entered": entered, "collected": collected, "gap": abs(entered - collected)}
+            found = say("{office}录入{entered}张，收回{collected}张，相差{gap}张", office=contest.office, **figures)
+            yield error("T506", "--collected", found, remedy, "I1")
 
 
 def _without_a_folder(problem: Problem, line: str) -> Problem:

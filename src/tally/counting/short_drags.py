@@ -7,12 +7,13 @@ are asked about only where they decide a seat: that leaves few to be tried, and 
 from __future__ import annotations
 
 from collections.abc import Iterator
+from itertools import groupby
 from math import perm
 
 import numpy as np
 
 from tally.ballots.filled_down import MOST, ONCE_IN, in_heaps
-from tally.domain.ballot import Marks
+from tally.domain.ballot import Batch, Marks
 from tally.domain.legend import Mark
 
 _SHORTEST = 6  # cells
@@ -33,6 +34,17 @@ def short_drags(marks: Marks) -> Iterator[tuple[int, range]]:
                 rare = perm(ballots, length) > ONCE_IN * _TRIES * (ballots - times + 1) * perm(times, length)
                 if rare and _is_mixed(marks, at, first, first + length):
                     yield at, range(first, first + length)
+
+
+def void_in_a_row(batch: Batch) -> Iterator[int]:
+    """Yield ballots in the midst of a pile, one after another, that have the same reason to be void or the same name
+    written in: what people lay aside they type first or last."""
+    named = {name.ballot: name.key for name in batch.write_ins}
+    marked = sorted({*np.flatnonzero(batch.void).tolist(), *named})
+    for _, found in groupby(enumerate(marked), lambda one: (one[1] - one[0], batch.void[one[1]], named.get(one[1]))):
+        run = [ballot for _, ballot in found]
+        if len(run) >= _SHORTEST and 2 * len(run) > len(marked) and run[0] > 0 and run[-1] + 1 < batch.ballots:
+            yield from run
 
 
 def _is_mixed(marks: Marks, at: int, first: int, last: int) -> bool:

@@ -11,10 +11,10 @@ from datetime import date
 from pathlib import Path
 
 from tally.ballots.contests_seen import ContestSeen
+from tally.ballots.guessed_contests import candidates_named
 from tally.domain.election import Attendance, Contest, Election, Method, Waiver
 from tally.domain.kinds import Stage
 from tally.domain.legend import Legend
-from tally.domain.people import Candidate
 from tally.names.normalise import normalise
 from tally.rules.candidate_surplus import contest_surplus
 from tally.rules.rulebook import load_rule_book
@@ -71,7 +71,10 @@ def _contest(seen: ContestSeen, seats: int, issued: int | None) -> Contest:
         office=seen.office,
         kind=seen.kind,
         seats=seats,
-        candidates=tuple(Candidate(normalise(name).written, normalise(name).key) for name in seen.candidates),
+        candidates=tuple(
+            who if who.distinction else replace(who, name=normalise(who.name).written)
+            for who in candidates_named(seen.candidates)
+        ),
         issued=issued,
         collected=seen.ballots,
         writein_boxes=seats,

@@ -12,14 +12,14 @@ import numpy as np
 
 from tally.ballots.ballot_numbers import number_key
 from tally.counting.given_up import beyond_the_name, blank_at_the_end
-from tally.counting.short_drags import short_drags
+from tally.counting.short_drags import short_drags, void_in_a_row
 from tally.domain.ballot import VOID_REASONS, Batch, Choice, VoidReason
 from tally.domain.election import Contest, Method
 from tally.domain.frozen import frozen
 from tally.domain.legend import Mark
 from tally.domain.ruling import ReadAs, Ruling
 
-VOIDED, UNRULED, UNSIGNED, UNTYPED, UNOPPOSED, DRAGGED, UNWRITTEN, PADDED = range(8)
+VOIDED, UNRULED, UNSIGNED, UNTYPED, UNOPPOSED, DRAGGED, UNWRITTEN, PADDED, ALL_VOID = range(9)
 _FOR_ITS_MARKS = {1 + VOID_REASONS.index(why) for why in (VoidReason.OVERVOTE, VoidReason.UNREADABLE, VoidReason.OTHER)}
 _MOST = 4096  # ballots of a pile that people would look through again
 
@@ -70,6 +70,9 @@ def withheld(batch: Batch, contest: Contest, method: Method, rulings: Collection
             yield Withheld(UNTYPED, number(ballot), tuple(empty))
     for at, run in short_drags(batch.marks) if batch.nth is None else ():
         yield from (Withheld(DRAGGED, number(ballot), (at,)) for ballot in run if not batch.void[ballot])
+    for ballot in void_in_a_row(batch) if batch.nth is None else ():
+        if batch.void[ballot] or room(ballot) < 0:
+            yield Withheld(ALL_VOID, number(ballot), tuple(having(ballot, Mark.APPROVE)))
     for who, ballots in beyond_the_name(batch) if batch.nth is None else ():
         yield from (Withheld(UNWRITTEN, number(at), (who,)) for at in ballots if room(at) > 0 and not batch.void[at])
     for ballot in blank_at_the_end(batch):

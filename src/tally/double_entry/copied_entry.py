@@ -8,11 +8,13 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterator
+from contextlib import suppress
 from pathlib import Path
 
 import numpy as np
 
 from tally.ballots.ballot_columns import REMARK_HEADING
+from tally.ballots.ballot_file import COVER
 from tally.ballots.remarks import BLANK_BALLOT
 from tally.domain.ballot import Batch
 from tally.domain.election import Contest, Election, InputFile
@@ -22,6 +24,7 @@ from tally.domain.regex import regex
 from tally.double_entry.entry import Entry
 from tally.sheets.grid import Grid
 from tally.sheets.package import Archive
+from tally.sheets.parquet import COLUMNAR
 from tally.sheets.paths import area_of
 from tally.sheets.stored import StoredWorkbook
 from tally.sheets.stored_results import formulas
@@ -31,6 +34,8 @@ PROPERTIES = "docProps/core.xml"
 _CREATED = regex(rb"<dcterms:created[^>]*>([^<]+)<")
 _ELSEWHERE = regex(r"\[\d+\]")  # how a formula names another workbook
 _COPY = regex("副本|(?i:copy)")
+_TYPIST = regex(r"录入[人员][:：]?\|?([^\W\d_]{2,12})\|")
+_ON_A_COVER = 20  # rows
 _REMEDY = say("由另一个人对着选票重新录入一份")
 FEWEST = 3  # slips and notes that two typists do not share by chance
 
@@ -38,8 +43,8 @@ Slips = frozenset[tuple[str, str, str, str]]
 
 
 def copied_files(election: Election, first: Entry, second: Entry) -> list[Problem]:
-    """Say which files of the second entry hold cells of the first one's, and which piles of either only show the
-    other's by formulas (T359)."""
+    """Say which files of the second entry hold cells of the first one's, which piles of either only show the
+    other's by formulas, and that both have one typist (T359)."""
     copies = {
         file.path: other.path
         for file in second.files
@@ -49,7 +54,29 @@ def copied_files(election: Election, first: Entry, second: Entry) -> list[Proble
     return [
         warning("T359", path, say("与第一份录入 {first} 是同一个文件，按单人录入计", first=other), _REMEDY)
         for path, other in copies.items()
-    ] or [*_linked(election, second, first), *_linked(election, first, second)]
+    ] or [*_linked(election, second, first), *_linked(election, first, second), *_one_typist(election, first, second)]
+
+
+def _one_typist(election: Election, first: Entry, second: Entry) -> Iterator[Problem]:
+    """Warn where the covers of both entries name one and the same typist, as a copy does that was saved again."""
+    names = {_typist(election.folder / file.path) for file in second.files}
+    apart = {file.path for file in first.files}.isdisjoint(file.path for file in second.files)
+    one = apart and len(names) == 1 and all(names)
+    if one and names == {_typist(election.folder / file.path) for file in first.files}:
+        found = say("两份录入的封面上，录入人都是{name}：像是另存的，按单人录入计", name=min(names))
+        remedy = say("{remedy}；确是两个人录的，改正封面", remedy=_REMEDY)
+        yield warning("T359", second.files[0].path, found, remedy)
+
+
+def _typist(path: Path) -> str:
+    """Return who a workbook's cover says has typed it, behind the label or beside it."""
+    with suppress(Problems):
+        if path.suffix.lower() not in COLUMNAR and COVER in (book := open_workbook(path, path.name)).sheet_names:
+            cover = book.grid(COVER)
+            for row in range(min(cover.rows, _ON_A_COVER)):
+                if named := _TYPIST.search("|".join("".join(text.split()) for text in cover.row_texts(row)) + "|"):
+                    return named[1]
+    return ""
 
 
 def _linked(election: Election, entry: Entry, other: Entry) -> Iterator[Problem]:

@@ -19,6 +19,7 @@ from tally.folder.candidate_notes import speaks_against, unread_notes
 from tally.folder.columns import Cells, Column, Row
 from tally.folder.people import read_people
 from tally.folder.team import DEPUTIES_SHEET, TEAM_SHEET, read_names, read_team
+from tally.names.brackets import describes
 from tally.names.namesakes import with_namesakes
 from tally.names.normalise import normalise
 from tally.rules.book import RuleBook
@@ -76,7 +77,7 @@ def read_roster(table: Table, book: RuleBook, reference: date, kinds: Sequence[s
         if row["measure"] in _NO_MEASURE:
             row = replace(row, values=row.values | {"measure": ""})
         problems += _unknown_words(table, row, book)
-        notes += (name.note,) if speaks_against(name.note) or name.note == "预备" else ()
+        notes += (name.note,) if speaks_against(name.note) or not describes(name.note) else ()
         person = _person(row, name.written, name.key, Cells(table, row, reference, problems), notes)
         problems += _impossible(table, row, person, reference)
         note = Candidate(person.name, person.key, person.gender, person.ethnic_group).note

@@ -9,7 +9,7 @@ from typing import Any
 
 from tally.ballots.ballot_numbers import in_short
 from tally.counting.canvass import Canvass, ContestResult
-from tally.counting.withheld import DRAGGED, PADDED, UNOPPOSED, UNRULED, UNSIGNED, UNTYPED, UNWRITTEN, VOIDED
+from tally.counting.withheld import ALL_VOID, DRAGGED, PADDED, UNOPPOSED, UNRULED, UNSIGNED, UNTYPED, UNWRITTEN, VOIDED
 from tally.domain.count import Count, ahead
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
@@ -34,6 +34,7 @@ _WITHHELD = {
     UNSIGNED: (say("另选他人只有姓名、没有符号，没有算作赞成"), _LOOK_AGAIN),
     DRAGGED: (say("同一人一连都是不赞成或都空着，不像巧合：可能是拖下来的"), _LOOK_AGAIN),
     UNWRITTEN: (say("同一摞里别的票常另选同一个人，这一段却一张也没有，不像巧合：可能漏录了另选他人"), _LOOK_AGAIN),
+    ALL_VOID: (say("一连都因同一个原因无效，别处却很少有：可能是拖下来的"), _LOOK_AGAIN),
     PADDED: (
         say("末尾一连都按空白票计"),
         say("数一数空白票：是为凑足张数补的行，找到那几张票再录；确是空白票的，不用改"),
@@ -87,17 +88,32 @@ def concerned(result: ContestResult, votes: Votes, other: Votes, need: int | Non
 
 
 def _withheld(result: ContestResult, votes: Votes, told: tuple[int, ...]) -> Iterator[Problem]:
-    for why, (what, remedy) in _WITHHELD.items():
-        if why in told:
-            continue
-        ballots = [(pile, one) for pile in result.piles for one in pile.withheld if one.why == why and one.people]
-        gains = Counter(who for _, one in ballots for who in one.people)
-        readings = [Counter({who: gains[who]}) for who in gains] if why == PADDED else [gains] if gains else []
-        if names := tuple(sorted({name for more in readings for name in concerned(result, votes, votes + more)})):
-            for where in dict.fromkeys(pile.name for pile, _ in ballots):
-                numbers = in_short([*dict.fromkeys(one.number for pile, one in ballots if pile.name == where)])
-                found = say("票号{numbers}：{what}；这关系到{names}是否当选", numbers=numbers, what=what, names=names)
-                yield warning("T888", where, found, remedy)
+    """Ask about each kind that decides by itself; where none does, about those that do with the others and with the
+    doubtful ballots."""
+    kinds = {
+        why: [(pile, one) for pile in result.piles for one in pile.withheld if one.why == why and one.people]
+        for why in _WITHHELD
+        if why not in told
+    }
+    gains = {why: Counter(who for _, one in ballots for who in one.people) for why, ballots in kinds.items()}
+    names = {why: _decided_by(result, votes, more, singly=why == PADDED) for why, more in gains.items()}
+    if not any(names.values()) and not result.could_change and result.count:
+        together = sum(gains.values(), Counter(result.count.doubt.most))
+        theirs = {why: Counter({who: together[who] for who in more}) for why, more in gains.items()}
+        if sum(map(bool, gains.values())) + bool(result.count.doubt.ballots) > 1:
+            names = {why: _decided_by(result, votes, more, singly=True) for why, more in theirs.items()}
+    for why, ballots in kinds.items():
+        what, remedy = _WITHHELD[why]
+        for where in dict.fromkeys(pile.name for pile, _ in ballots if names[why]):
+            numbers = in_short([*dict.fromkeys(one.number for pile, one in ballots if pile.name == where)])
+            found = say("票号{numbers}：{what}；这关系到{names}是否当选", numbers=numbers, what=what, names=names[why])
+            yield warning("T888", where, found, remedy)
+
+
+def _decided_by(result: ContestResult, votes: Votes, gains: Votes, *, singly: bool) -> tuple[str, ...]:
+    """Return whose election depends on more approvals: all of them at once, or `singly` those of one person."""
+    readings = [Counter({who: gains[who]}) for who in gains] if singly else [gains] if gains else []
+    return tuple(sorted({name for more in readings for name in concerned(result, votes, votes + more)}))
 
 
 def _by_position(result: ContestResult, votes: Votes, printed: Printed) -> Iterator[Problem]:

@@ -2,7 +2,7 @@
 
 Whatever went wrong in one team's file, if it matters, shows in that team's figures. Piles out of one box differ by the
 hypergeometric law, which is reckoned exactly. Piles of several boxes may differ honestly: so it is only asked, and only
-where others would be elected had the pile been like the rest.
+where others would be elected had the pile been like the rest, or two of its columns the other way round.
 """
 
 from __future__ import annotations
@@ -17,7 +17,7 @@ from tally.domain.ballot import VoidReason
 from tally.domain.count import Count
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
-from tally.records.other_readings import concerned, votes_of
+from tally.records.other_readings import Votes, concerned, votes_of
 
 _MOST = 4096  # ballots that people would look through again
 _NEAR_THE_LINE = 4  # candidates whose figures may decide
@@ -30,9 +30,8 @@ def unlike_piles(canvass: Canvass) -> Iterator[Problem]:
     if not any(remark.code in _TOLD for remark in canvass.remarks):
         for result in canvass.results:
             if (whole := result.count) and len(result.piles) > 1 and whole.ballots <= _MOST:
-                asked = (
-                    one for pile in result.piles for ask in (_approvals, _overvotes) for one in ask(result, whole, pile)
-                )
+                piles = sorted(result.piles, key=lambda pile: pile.count.valid)  # of two, the lesser is the odd one
+                asked = (one for pile in piles for ask in (_approvals, _overvotes) for one in ask(result, whole, pile))
                 yield from filter(None, [next(asked, None)])
 
 
@@ -40,21 +39,36 @@ def _approvals(result: ContestResult, whole: Count, pile: Pile) -> Iterator[Prob
     votes, own, others = votes_of(whole), pile.count.valid, whole.valid - pile.count.valid
     here, tries = votes_of(pile.count), 2 * _NEAR_THE_LINE * len(result.piles)
     apart = {who: here[who] for who in votes if _is_beyond_chance(here[who], own, votes[who], whole.valid, tries)}
-    for some in ([*([who] for who in apart), [*apart]]) if apart else ():
-        alike = votes.copy()
-        for who in some:
-            alike[who] = (votes[who] - apart[who]) * whole.valid // others
-        if names := concerned(result, votes, alike):
+    alike = {who: (votes[who] - apart[who]) * whole.valid // others for who in apart}
+    readings = [(who, Counter({**votes, who: alike[who]})) for who in apart]
+    readings += [(who, Counter({**votes, **alike})) for who in [*apart][:1]]
+    # Who is far from the line shows it best where columns have changed places; anybody may be that one.
+    safe = (who for who in apart if _is_beyond_chance(here[who], own, votes[who], whole.valid, tries * len(votes)))
+    pairs = ((who, other) for who in safe for other in _likelier(votes, here, who, own, others))
+    readings += [(who, _exchanged(votes, here, who, other)) for who, other in pairs]
+    for who, reading in readings:
+        if names := concerned(result, votes, reading):
             found = say(
                 "{name}在这一摞{ballots}张里得{votes}票，在其余{others}张里得{elsewhere}票，不像巧合；这关系到{names}是否当选",
-                name=result.contest.candidates[some[0]].name if isinstance(some[0], int) else some[0],
+                name=result.contest.candidates[who].name if isinstance(who, int) else who,
                 ballots=own,
-                votes=apart[some[0]],
+                votes=apart[who],
                 others=others,
-                elsewhere=votes[some[0]] - apart[some[0]],
+                elsewhere=votes[who] - apart[who],
                 names=names,
             )
             yield warning("T880", pile.name, found, _REMEDY)
+
+
+def _likelier(votes: Votes, here: Votes, who: int | str, own: int, others: int) -> list[int | str]:
+    """Return whose figure in a pile of `own` ballots is nearer than somebody's own to what he has in the `others`."""
+    off = {one: abs(here[one] * others - (votes[who] - here[who]) * own) for one in votes}
+    return [one for one in votes if off[one] < off[who]]
+
+
+def _exchanged(votes: Votes, here: Votes, one: int | str, other: int | str) -> Votes:
+    moved = here[other] - here[one]
+    return Counter({**votes, one: votes[one] + moved, other: votes[other] - moved})
 
 
 def _overvotes(result: ContestResult, whole: Count, pile: Pile) -> Iterator[Problem]:

@@ -6,6 +6,7 @@ The reader is a chain of steps, each named for the mistake it catches. Marks are
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 
 import numpy as np
 import numpy.typing as npt
@@ -26,6 +27,7 @@ from tally.ballots.other_signs import doubtful_signs, foreign_signs, unread_mark
 from tally.ballots.remarks import DITTO, Pile, says_blank
 from tally.ballots.seen_otherwise import seen_otherwise
 from tally.ballots.singled_out import columns_put_out
+from tally.ballots.skipped_cells import skipped_cells
 from tally.ballots.sums_beside import sums_that_differ
 from tally.ballots.suspicion import each, suspicious
 from tally.ballots.untyped_column import told_of_untyped
@@ -139,6 +141,8 @@ def read_matrix(
     if errors_among(problems):
         return Sheet(None, tuple(problems))
     problems += [] if stretch else sums_that_differ(grid, headings, batch, contest.seats)
+    if not stretch and (skipped := skipped_cells(grid, people, batch, method.legend)):
+        batch = replace(batch, skipped=skipped)
     if not (stretch and tail):
         return Sheet(batch, tuple(problems))
     firsts = batch.first_of_rows()

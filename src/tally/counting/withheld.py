@@ -19,7 +19,7 @@ from tally.domain.frozen import frozen
 from tally.domain.legend import Mark
 from tally.domain.ruling import ReadAs, Ruling
 
-VOIDED, UNRULED, UNSIGNED, UNTYPED, UNOPPOSED, DRAGGED, UNWRITTEN, PADDED, ALL_VOID = range(9)
+VOIDED, UNRULED, UNSIGNED, UNTYPED, UNOPPOSED, DRAGGED, UNWRITTEN, PADDED, ALL_VOID, SKIPPED = range(10)
 _FOR_ITS_MARKS = {1 + VOID_REASONS.index(why) for why in (VoidReason.OVERVOTE, VoidReason.UNREADABLE, VoidReason.OTHER)}
 _MOST = 4096  # ballots of a pile that people would look through again
 
@@ -46,8 +46,8 @@ def full_ballots(batch: Batch, contest: Contest) -> int | None:
 def withheld(batch: Batch, contest: Contest, method: Method, rulings: Collection[Ruling]) -> Iterator[Withheld]:
     """Yield, of a pile with its `rulings` applied: ballots called void whose marks would count, doubtful cells that a
     ruling on the whole ballot has closed, names written in without a sign or without any ×, ballots with
-    nothing but a few ×, cells that seem to be dragged down, ballots beyond those on which a name was still typed, and
-    many blank ones at the end."""
+    nothing but a few ×, cells that seem to be dragged down, ballots beyond those on which a name was still typed,
+    many blank ones at the end, and cells that seem to be passed over."""
     if batch.ballots > _MOST:
         return
     chosen = Counter(name.ballot for name in batch.write_ins if name.choice is Choice.APPROVED)
@@ -77,6 +77,9 @@ def withheld(batch: Batch, contest: Contest, method: Method, rulings: Collection
         yield from (Withheld(UNWRITTEN, number(at), (who,)) for at in ballots if room(at) > 0 and not batch.void[at])
     for ballot in blank_at_the_end(batch):
         yield Withheld(PADDED, number(ballot), tuple(range(len(batch.marks))))
+    for ballot, at in batch.skipped:
+        if batch.marks[at, ballot] == Mark.ABSTAIN and not batch.void[ballot] and room(ballot) > 0:
+            yield Withheld(SKIPPED, number(ballot), (at,))
     if valid := {number_key(ruling.ballot) for ruling in rulings if ruling.read_as is ReadAs.VALID}:
         ruled = {(number_key(ruling.ballot), ruling.candidate) for ruling in rulings}
         for ballot, key in enumerate(map(number_key, batch.numbers or ())):

@@ -95,6 +95,7 @@ class Batch:
 
     A row may stand for several equal ballots (张数): `nth[ballot]` is which of them a ballot is, from one, and 0 where
     a row is one ballot; None where all rows are. The third ballot of the row with 票号 7 has the number 7/3.
+    `skipped` are ballots and candidates whose empty cell the typist seems to have passed over.
     """
 
     contest: str
@@ -109,6 +110,7 @@ class Batch:
     origin: Origin | None = None
     unlisted: int = 0
     nth: npt.NDArray[np.int64] | None = None
+    skipped: tuple[tuple[int, int], ...] = ()
 
     def repeated(self, times: npt.NDArray[np.int64]) -> Batch:
         """Return the batch with every ballot `times[ballot]` times (one or more), each with a number of its own."""

@@ -9,7 +9,7 @@ from typing import Any
 
 from tally.ballots.ballot_numbers import in_short
 from tally.counting.canvass import Canvass, ContestResult
-from tally.counting.withheld import ALL_VOID, DRAGGED, PADDED, UNOPPOSED, UNRULED, UNSIGNED, UNTYPED, UNWRITTEN, VOIDED
+from tally.counting.withheld import ALL_VOID, DRAGGED, PADDED, SKIPPED, UNOPPOSED, UNRULED, UNSIGNED, UNTYPED, UNWRITTEN, VOIDED
 from tally.domain.count import Count, ahead
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
@@ -18,6 +18,7 @@ from tally.records.vote_chain import OUT
 
 Votes = Counter[int | str]
 Printed = Mapping[str, Mapping[str, Any]]
+_SINGLY = (PADDED, SKIPPED)  # nothing says that all of these were approvals
 _HARDLY = 20  # one ballot in so many
 _LOOK_AGAIN = say("再看原票：符号漏录、录错的改正；与原票相同的，不用改")
 _WITHHELD = {
@@ -35,6 +36,7 @@ _WITHHELD = {
     DRAGGED: (say("同一人一连都是不赞成或都空着，不像巧合：可能是拖下来的"), _LOOK_AGAIN),
     UNWRITTEN: (say("同一摞里别的票常另选同一个人，这一段却一张也没有，不像巧合：可能漏录了另选他人"), _LOOK_AGAIN),
     ALL_VOID: (say("一连都因同一个原因无效，别处却很少有：可能是拖下来的"), _LOOK_AGAIN),
+    SKIPPED: (say("别的格都填了，这几张却有空着的格，按弃权计：可能是漏录的"), _LOOK_AGAIN),
     PADDED: (
         say("末尾一连都按空白票计"),
         say("数一数空白票：是为凑足张数补的行，找到那几张票再录；确是空白票的，不用改"),
@@ -96,7 +98,7 @@ def _withheld(result: ContestResult, votes: Votes, told: tuple[int, ...]) -> Ite
         if why not in told
     }
     gains = {why: Counter(who for _, one in ballots for who in one.people) for why, ballots in kinds.items()}
-    names = {why: _decided_by(result, votes, more, singly=why == PADDED) for why, more in gains.items()}
+    names = {why: _decided_by(result, votes, more, singly=why in _SINGLY) for why, more in gains.items()}
     if not any(names.values()) and not result.could_change and result.count:
         together = sum(gains.values(), Counter(result.count.doubt.most))
         theirs = {why: Counter({who: together[who] for who in more}) for why, more in gains.items()}

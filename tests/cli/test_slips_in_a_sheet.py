@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
 from random import Random
 
@@ -79,3 +79,45 @@ def test_cells_passed_over(
 @pytest.mark.parametrize(("signs", "typed"), [({}, ""), ({"○": "1", "×": "0"}, NOUGHTS)])
 def test_abstentions_that_are_always_left_empty(tmp_path: Path, signs: Mapping[str, str], typed: str) -> None:
     assert "T888" not in said(tmp_path, matrix(passed_over(a_hall(), 6), signs), typed)
+
+
+SLIPS: Mapping[str, Callable[[str], str]] = {
+    "reversed": lambda row: row.translate(str.maketrans("○×", "×○")),
+    "only those struck out": lambda row: row.translate(str.maketrans("○×", "_○")),
+    "moved left": lambda row: row[1:] + "_",
+}
+
+
+@pytest.mark.parametrize("slip", SLIPS)
+def test_the_last_rows_misread(tmp_path: Path, slip: str) -> None:
+    ballots = a_hall()
+    told = said(tmp_path, matrix([*ballots[:-5], *map(SLIPS[slip], ballots[-5:])]))
+    assert "票号144—148：这几行连在一起" in told
+
+
+def test_contrary_ballots_here_and_there(tmp_path: Path) -> None:
+    ballots = a_hall()
+    ballots[-5:] = map(SLIPS["reversed"], ballots[-5:])
+    Random(2).shuffle(ballots)
+    assert "T888" not in said(tmp_path, matrix(ballots))
+
+
+@pytest.mark.parametrize("who", [6, 1])
+def test_the_last_cells_of_a_column(tmp_path: Path, who: int) -> None:
+    ballots = a_hall()
+    ballots[-5:] = (row[:who] + "." + row[who + 1 :] for row in ballots[-5:])
+    assert ("票号144—148：同一人一连" in said(tmp_path, matrix(ballots))) == (who == 6)
+
+
+@pytest.mark.parametrize(
+    ("last", "asked"), [({"○": "0"}, True), ({"○": "1"}, False), ({"○": "1", "×": "0"}, False), ({}, False)]
+)
+def test_noughts_for_circles_in_a_sheet_of_digits(tmp_path: Path, last: Mapping[str, str], asked: bool) -> None:
+    rows = [*matrix(a_hall(), {"○": "1", "×": "0"})[:-5], *matrix(a_hall(), last)[-5:]]
+    assert ("有5张票只有 0 和 ×" in said(tmp_path, rows, NOUGHTS)) == asked
+
+
+def test_rows_with_only_those_struck_out_are_not_taken_for_moved(tmp_path: Path) -> None:
+    ballots = a_hall()
+    ballots[-5:] = map(SLIPS["only those struck out"], ["○○○○○○○××"] * 3 + ["○○×○○○○××"] * 2)
+    assert "票号144—148：这几行连在一起" in said(tmp_path, matrix(ballots))

@@ -16,6 +16,8 @@ from tally.domain.message import Message, say
 from tally.domain.problem import Problem, error, warning
 from tally.sheets.grid import Grid
 
+Cells = npt.NDArray[np.bool_]
+
 # What typists write for the three answers, in sets that are used together.
 _SETS: Sequence[Sequence[tuple[str, Mark]]] = (
     (("1", Mark.APPROVE), ("2", Mark.OPPOSE), ("3", Mark.ABSTAIN)),
@@ -212,6 +214,11 @@ def doubtful_signs(
             problems.append(_of_one_meaning(grid, own, drawn, count))
         elif own == "0" != drawn != "○" and len(both[0]) and len(circles := cells(("○",))):
             problems += _nought_for_a_circle(grid, int(np.count_nonzero(both[0].any(axis=0) & circles.any(axis=0))))
+        elif own == "0" != drawn != "○" and len(both[0]) and "○" in legend.approve:
+            ones = cells([sign for sign, means in legend.typed if means == "○"])
+            problems += _noughts_and_crosses(
+                grid, rows, both[0], cells(legend.oppose), ones, same=drawn in legend.oppose
+            )
     ink = tuple(sign for sign in legend.abstain if sign)
     if count := _often(
         2 * cells((*ink, *(own for own, drawn in legend.typed if drawn in ink))).sum(axis=0) > max(len(columns), 2)
@@ -264,6 +271,19 @@ def _nought_for_a_circle(grid: Grid, ballots: int) -> list[Problem]:
     """Ask of ballots with 0 beside ○: `typed` may be for another typist, and this one hit the key next to O."""
     found = say("有{count}张票上既有 0 又有 ○：这里的 0 多半是打错的 ○，按 typed 却不是", count=ballots)
     return [warning("T874", grid.place(), found, say("对照这几张选票，把 0 改成票上画的符号"))] if ballots else []
+
+
+def _noughts_and_crosses(
+    grid: Grid, rows: npt.NDArray[np.int64], noughts: Cells, crosses: Cells, ones: Cells, *, same: bool
+) -> list[Problem]:
+    """Ask of ballots with nothing but 0 and ×, where whoever types 1 hardly types ×: they are another typist's, whose 0
+    is a ○. One such ballot tells only if the two signs are read as the `same`."""
+    crossed, chosen = (cells.any(axis=0) for cells in (crosses, ones))
+    odd = rows[noughts.any(axis=0) & crossed & ~chosen].tolist()
+    if len(odd) <= np.count_nonzero(crossed & chosen) + (not same):
+        return []
+    found = say("从这一行起有{count}张票只有 0 和 ×：这里的 0 多半是打错的 ○，按 typed 却不是", count=len(odd))
+    return [warning("T874", grid.place(odd[0]), found, say("对照这几张选票，把 0 改成票上画的符号"))]
 
 
 def _often(marked: object) -> int:

@@ -2,6 +2,7 @@
 
 `filled_down` speaks whatever comes of it, so it must allow for every sign, period and column, and misses these. They
 are asked about only where they decide a seat: that leaves few to be tried, and a shorter run is beyond chance.
+Empty cells are rare, so a few of them tell, most of all in the last rows: a column that was not typed to its end.
 """
 
 from __future__ import annotations
@@ -16,7 +17,7 @@ from tally.ballots.filled_down import MOST, ONCE_IN, in_heaps
 from tally.domain.ballot import Batch, Marks
 from tally.domain.legend import Mark
 
-_SHORTEST = 6  # cells
+_SHORTEST = {bytes([Mark.OPPOSE]): 6, bytes([Mark.ABSTAIN]): 4}  # cells
 _TRIES = 10  # columns near the line, in all piles of a count
 _ELSEWHERE = 4  # cells with the same sign; with fewer, the pile may have been sorted by it
 
@@ -25,15 +26,19 @@ def short_drags(marks: Marks) -> Iterator[tuple[int, range]]:
     """Yield candidates, by index, with ballots in a row that withhold approval in one way, and are mixed otherwise."""
     ballots = marks.shape[1]
     for at, column in enumerate(map(np.ndarray.tobytes, marks) if ballots <= MOST else ()):
-        for sign in (bytes([Mark.OPPOSE]), bytes([Mark.ABSTAIN])):
+        for sign, shortest in _SHORTEST.items():
             length = 0
-            while sign * max(length + 1, _SHORTEST) in column:
-                length = max(length + 1, _SHORTEST)
-            if length and (times := column.count(sign)) >= length + _ELSEWHERE:
-                first = column.index(sign * length)
-                rare = perm(ballots, length) > ONCE_IN * _TRIES * (ballots - times + 1) * perm(times, length)
-                if rare and _is_mixed(marks, at, first, first + length):
-                    yield at, range(first, first + length)
+            while sign * max(length + 1, shortest) in column:
+                length = max(length + 1, shortest)
+            if not length:
+                continue
+            first, times = column.rindex(sign * length), column.count(sign)
+            unfinished = first + length == ballots and sign[0] == Mark.ABSTAIN  # only one place is the last
+            elsewhere = marks[:, :first].tobytes().count(sign) if unfinished else times - length
+            places = 1 if unfinished else ballots - times + 1
+            rare = perm(ballots, length) > ONCE_IN * _TRIES * places * perm(times, length)
+            if rare and elsewhere >= _ELSEWHERE and _is_mixed(marks, at, first, first + length, unfinished=unfinished):
+                yield at, range(first, first + length)
 
 
 def void_in_a_row(batch: Batch) -> Iterator[int]:
@@ -47,7 +52,8 @@ def void_in_a_row(batch: Batch) -> Iterator[int]:
             yield from run
 
 
-def _is_mixed(marks: Marks, at: int, first: int, last: int) -> bool:
-    """Whether neither the ballots of the run nor the others lie in heaps."""
+def _is_mixed(marks: Marks, at: int, first: int, last: int, *, unfinished: bool) -> bool:
+    """Whether neither the ballots of the run nor the others lie in heaps; an `unfinished` end need only not be one."""
     ways = {*map(np.ndarray.tobytes, marks[:, first:last].T)}
-    return 2 * len(ways) > last - first and not in_heaps(np.delete(marks, np.s_[first:last], axis=1), at + 1, 2)
+    varied = len(ways) > 1 if unfinished else 2 * len(ways) > last - first
+    return varied and not in_heaps(np.delete(marks, np.s_[first:last], axis=1), at + 1, 2)

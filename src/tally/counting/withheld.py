@@ -6,12 +6,15 @@ Each is counted as the rules say. But each is also what a slip looks like, and n
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterator, Sequence
+from enum import Enum, auto
+from itertools import pairwise
 
 import numpy as np
 
 from tally.ballots.ballot_numbers import number_key
 from tally.counting.given_up import beyond_the_name, blank_at_the_end
+from tally.counting.reversed_rows import reversed_rows
 from tally.counting.short_drags import short_drags, void_in_a_row
 from tally.domain.ballot import VOID_REASONS, Batch, Choice, VoidReason
 from tally.domain.election import Contest, Method
@@ -19,16 +22,35 @@ from tally.domain.frozen import frozen
 from tally.domain.legend import Mark
 from tally.domain.ruling import ReadAs, Ruling
 
-VOIDED, UNRULED, UNSIGNED, UNTYPED, UNOPPOSED, DRAGGED, UNWRITTEN, PADDED, ALL_VOID, SKIPPED = range(10)
 _FOR_ITS_MARKS = {1 + VOID_REASONS.index(why) for why in (VoidReason.OVERVOTE, VoidReason.UNREADABLE, VoidReason.OTHER)}
 _MOST = 4096  # ballots of a pile that people would look through again
 
 
+class Why(Enum):
+    """What keeps a ballot's approvals from counting."""
+
+    VOIDED = auto()  # called void, though its marks would count
+    UNRULED = auto()  # doubtful cells closed by a ruling on the whole ballot
+    UNSIGNED = auto()  # a name written in without a sign
+    UNTYPED = auto()  # nothing but a few ×
+    UNOPPOSED = auto()  # a name written in, and no ×
+    DRAGGED = auto()  # a run of × or of empty cells in one column
+    UNWRITTEN = auto()  # beyond the ballots on which a name was still typed
+    PADDED = auto()  # one of many blank ones at the end
+    ALL_VOID = auto()  # one of a run that is void for one reason
+    SKIPPED = auto()  # an empty cell where all others are filled
+    MISREAD = auto()  # a row that seems reversed or moved: whom it would approve
+    INSTEAD = auto()  # and whom it approves as it was typed
+
+
 @frozen
 class Withheld:
-    """Why the ballot with a 票号 gives nothing to some people: candidates by index, others by key."""
+    """Why the ballot with a 票号 gives nothing to some people: candidates by index, others by key.
 
-    why: int
+    A ballot that may be `Why.MISREAD` as a whole stands a second time, with those whom it approves `Why.INSTEAD`.
+    """
+
+    why: Why
     number: str
     people: tuple[int | str, ...]
 
@@ -47,7 +69,7 @@ def withheld(batch: Batch, contest: Contest, method: Method, rulings: Collection
     """Yield, of a pile with its `rulings` applied: ballots called void whose marks would count, doubtful cells that a
     ruling on the whole ballot has closed, names written in without a sign or without any ×, ballots with
     nothing but a few ×, cells that seem to be dragged down, ballots beyond those on which a name was still typed,
-    many blank ones at the end, and cells that seem to be passed over."""
+    many blank ones at the end, cells that seem to be passed over, and rows that seem to be reversed or moved."""
     if batch.ballots > _MOST:
         return
     chosen = Counter(name.ballot for name in batch.write_ins if name.choice is Choice.APPROVED)
@@ -63,33 +85,53 @@ def withheld(batch: Batch, contest: Contest, method: Method, rulings: Collection
 
     for ballot in np.flatnonzero(batch.void).tolist():
         if batch.void[ballot] in _FOR_ITS_MARKS and room(ballot) >= 0:
-            yield Withheld(VOIDED, number(ballot), tuple(having(ballot, Mark.APPROVE)))
+            yield Withheld(Why.VOIDED, number(ballot), tuple(having(ballot, Mark.APPROVE)))
     for ballot in np.flatnonzero(~(batch.marks == int(Mark.APPROVE)).any(axis=0)).tolist():
         empty = [] if batch.void[ballot] else having(ballot, Mark.ABSTAIN)
         if 0 < len(having(ballot, Mark.OPPOSE)) <= len(empty) <= room(ballot):
-            yield Withheld(UNTYPED, number(ballot), tuple(empty))
-    for at, run in short_drags(batch.marks) if batch.nth is None else ():
-        yield from (Withheld(DRAGGED, number(ballot), (at,)) for ballot in run if not batch.void[ballot])
+            yield Withheld(Why.UNTYPED, number(ballot), tuple(empty))
+    drags = [*short_drags(batch.marks)] if batch.nth is None else []
+    for at, run in drags:
+        yield from (Withheld(Why.DRAGGED, number(ballot), (at,)) for ballot in run if not batch.void[ballot])
     for ballot in void_in_a_row(batch) if batch.nth is None else ():
         if batch.void[ballot] or room(ballot) < 0:
-            yield Withheld(ALL_VOID, number(ballot), tuple(having(ballot, Mark.APPROVE)))
+            yield Withheld(Why.ALL_VOID, number(ballot), tuple(having(ballot, Mark.APPROVE)))
+    for ballot, meant in sorted(dict(_misread(batch, contest, drags)).items()):
+        if not batch.void[ballot] and room(ballot) >= 0:
+            yield Withheld(Why.MISREAD, number(ballot), tuple(meant))
+            yield Withheld(Why.INSTEAD, number(ballot), tuple(having(ballot, Mark.APPROVE)))
     for who, ballots in beyond_the_name(batch) if batch.nth is None else ():
-        yield from (Withheld(UNWRITTEN, number(at), (who,)) for at in ballots if room(at) > 0 and not batch.void[at])
+        yield from (
+            Withheld(Why.UNWRITTEN, number(at), (who,)) for at in ballots if room(at) > 0 and not batch.void[at]
+        )
     for ballot in blank_at_the_end(batch):
-        yield Withheld(PADDED, number(ballot), tuple(range(len(batch.marks))))
+        yield Withheld(Why.PADDED, number(ballot), tuple(range(len(batch.marks))))
     for ballot, at in batch.skipped:
         if batch.marks[at, ballot] == Mark.ABSTAIN and not batch.void[ballot] and room(ballot) > 0:
-            yield Withheld(SKIPPED, number(ballot), (at,))
+            yield Withheld(Why.SKIPPED, number(ballot), (at,))
     if valid := {number_key(ruling.ballot) for ruling in rulings if ruling.read_as is ReadAs.VALID}:
         ruled = {(number_key(ruling.ballot), ruling.candidate) for ruling in rulings}
         for ballot, key in enumerate(map(number_key, batch.numbers or ())):
             if key in valid and room(ballot) > 0:
                 closed = (at for at in having(ballot, Mark.SETTLED) if (key, at) not in ruled)
-                yield Withheld(UNRULED, number(ballot), tuple(closed))
+                yield Withheld(Why.UNRULED, number(ballot), tuple(closed))
     for name in batch.write_ins if method.writein_unmarked != "approve" else ():
         if name.choice is Choice.UNMARKED and name.key and not batch.void[name.ballot] and room(name.ballot) > 0:
-            yield Withheld(UNSIGNED, number(name.ballot), (name.key,))
+            yield Withheld(Why.UNSIGNED, number(name.ballot), (name.key,))
     for name in batch.write_ins if method.writein_needs_oppose else ():
         counts = not batch.void[name.ballot] and room(name.ballot) >= 0
         if name.choice is Choice.APPROVED and name.key and counts and not having(name.ballot, Mark.OPPOSE):
-            yield Withheld(UNOPPOSED, number(name.ballot), (name.key,))
+            yield Withheld(Why.UNOPPOSED, number(name.ballot), (name.key,))
+
+
+def _misread(batch: Batch, contest: Contest, drags: Sequence[tuple[int, range]]) -> Iterator[tuple[int, list[int]]]:
+    """Yield ballots with those whom they would approve: moved into the first or the last column where that is empty for
+    a stretch (the mark that fell off is an approval if there is room), or with their signs the other way round. Of two
+    readings the later one holds."""
+    for at, run in drags:
+        columns = sorted(range(len(batch.marks)), key=lambda who: batch.columns.get(contest.candidates[who].key, who))
+        columns = columns if at == columns[-1] else columns[::-1]
+        for ballot in run if at == columns[-1] and batch.marks[at, run[0]] == Mark.ABSTAIN else ():
+            meant = [who for typed, who in pairwise(columns) if batch.marks[typed, ballot] == Mark.APPROVE]
+            yield ballot, meant + columns[: len(meant) < contest.seats]
+    yield from reversed_rows(batch.marks, contest.seats) if batch.nth is None else ()

@@ -9,7 +9,7 @@ from typing import Any
 
 from tally.ballots.ballot_numbers import in_short
 from tally.counting.canvass import Canvass, ContestResult
-from tally.counting.withheld import ALL_VOID, DRAGGED, PADDED, SKIPPED, UNOPPOSED, UNRULED, UNSIGNED, UNTYPED, UNWRITTEN, VOIDED
+from tally.counting.withheld import Why
 from tally.domain.count import Count, ahead
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
@@ -18,26 +18,27 @@ from tally.records.vote_chain import OUT
 
 Votes = Counter[int | str]
 Printed = Mapping[str, Mapping[str, Any]]
-_SINGLY = (PADDED, SKIPPED)  # nothing says that all of these were approvals
+_SINGLY = (Why.PADDED, Why.SKIPPED)  # nothing says that all of these were approvals
 _HARDLY = 20  # one ballot in so many
 _LOOK_AGAIN = say("再看原票：符号漏录、录错的改正；与原票相同的，不用改")
 _WITHHELD = {
-    VOIDED: (
+    Why.VOIDED: (
         say("按整票无效计，录入的符号却没有超选"),
         say("再看原票：少选的、只有一格看不清的仍是有效票；确是无效的，不用改"),
     ),
-    UNRULED: (
+    Why.UNRULED: (
         say("只裁定了整张票有效，存疑的格没有算作赞成"),
         say("认定那一格是赞成的，裁定里写明候选人一列和“赞成”；不是的，不用改"),
     ),
-    UNTYPED: (say("只有不赞成，其余各格都按弃权计"), _LOOK_AGAIN),
-    UNOPPOSED: (say("票上一个不赞成也没有，另选的人没有算作赞成"), _LOOK_AGAIN),
-    UNSIGNED: (say("另选他人只有姓名、没有符号，没有算作赞成"), _LOOK_AGAIN),
-    DRAGGED: (say("同一人一连都是不赞成或都空着，不像巧合：可能是拖下来的"), _LOOK_AGAIN),
-    UNWRITTEN: (say("同一摞里别的票常另选同一个人，这一段却一张也没有，不像巧合：可能漏录了另选他人"), _LOOK_AGAIN),
-    ALL_VOID: (say("一连都因同一个原因无效，别处却很少有：可能是拖下来的"), _LOOK_AGAIN),
-    SKIPPED: (say("别的格都填了，这几张却有空着的格，按弃权计：可能是漏录的"), _LOOK_AGAIN),
-    PADDED: (
+    Why.UNTYPED: (say("只有不赞成，其余各格都按弃权计"), _LOOK_AGAIN),
+    Why.UNOPPOSED: (say("票上一个不赞成也没有，另选的人没有算作赞成"), _LOOK_AGAIN),
+    Why.UNSIGNED: (say("另选他人只有姓名、没有符号，没有算作赞成"), _LOOK_AGAIN),
+    Why.DRAGGED: (say("同一人一连都是不赞成或都空着，不像巧合：可能是拖下来的"), _LOOK_AGAIN),
+    Why.UNWRITTEN: (say("同一摞里别的票常另选同一个人，这一段却一张也没有，不像巧合：可能漏录了另选他人"), _LOOK_AGAIN),
+    Why.ALL_VOID: (say("一连都因同一个原因无效，别处却很少有：可能是拖下来的"), _LOOK_AGAIN),
+    Why.SKIPPED: (say("别的格都填了，这几张却有空着的格，按弃权计：可能是漏录的"), _LOOK_AGAIN),
+    Why.MISREAD: (say("这几行连在一起，都与其余的票大不相同，不像巧合：可能录反了符号，或整行错了一列"), _LOOK_AGAIN),
+    Why.PADDED: (
         say("末尾一连都按空白票计"),
         say("数一数空白票：是为凑足张数补的行，找到那几张票再录；确是空白票的，不用改"),
     ),
@@ -58,7 +59,9 @@ def other_readings(canvass: Canvass, record: Mapping[str, Any]) -> Iterator[Prob
 
 def withheld_approvals(canvass: Canvass) -> Iterator[Problem]:
     """Warn of deciding approvals that were withheld (T888)."""
-    told = (DRAGGED,) if any(remark.code in ("T876", "T880", "T883") for remark in canvass.remarks) else ()
+    told = (
+        (Why.DRAGGED, Why.MISREAD) if any(remark.code in ("T876", "T880", "T883") for remark in canvass.remarks) else ()
+    )
     for result in canvass.results:
         yield from _withheld(result, votes_of(result.count), told) if result.count is not None else ()
 
@@ -89,7 +92,7 @@ def concerned(result: ContestResult, votes: Votes, other: Votes, need: int | Non
     return tuple(sorted(result.contest.candidates[who].name if isinstance(who, int) else who for who in people))
 
 
-def _withheld(result: ContestResult, votes: Votes, told: tuple[int, ...]) -> Iterator[Problem]:
+def _withheld(result: ContestResult, votes: Votes, told: tuple[Why, ...]) -> Iterator[Problem]:
     """Ask about each kind that decides by itself; where none does, about those that do with the others and with the
     doubtful ballots."""
     kinds = {
@@ -98,10 +101,12 @@ def _withheld(result: ContestResult, votes: Votes, told: tuple[int, ...]) -> Ite
         if why not in told
     }
     gains = {why: Counter(who for _, one in ballots for who in one.people) for why, ballots in kinds.items()}
+    instead = (who for pile in result.piles for one in pile.withheld if one.why == Why.INSTEAD for who in one.people)
+    gains.get(Why.MISREAD, Counter()).subtract(instead)
     names = {why: _decided_by(result, votes, more, singly=why in _SINGLY) for why, more in gains.items()}
     if not any(names.values()) and not result.could_change and result.count:
-        together = sum(gains.values(), Counter(result.count.doubt.most))
-        theirs = {why: Counter({who: together[who] for who in more}) for why, more in gains.items()}
+        together = sum((+more for more in gains.values()), Counter(result.count.doubt.most))
+        theirs = {why: Counter({who: together[who] for who in +more}) for why, more in gains.items()}
         if sum(map(bool, gains.values())) + bool(result.count.doubt.ballots) > 1:
             names = {why: _decided_by(result, votes, more, singly=True) for why, more in theirs.items()}
     for why, ballots in kinds.items():

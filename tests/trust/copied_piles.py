@@ -25,10 +25,12 @@ from tally.counting.exchanged import ONCE_IN, Team, exchanged, of_one_sign
 from tally.counting.pasted_twice import pasted_twice, perhaps_pasted
 from tally.counting.patterns import Patterns, patterns_of
 from tally.counting.rare_rows import rare_rows
+from tally.counting.reversed_rows import reversed_rows
 from tally.counting.short_drags import short_drags
+from tally.counting.sorted_stretch import sorted_anew
 from tally.counting.twin_columns import twins
 from tally.counting.unlike_rows import askew, left_as_filled
-from tally.counting.unnamed_copies import each_twice, repeated, sorted_anew, turned_over
+from tally.counting.unnamed_copies import each_twice, in_pairs, repeated, turned_over
 from tally.domain.ballot import Batch
 from tally.domain.count import CandidateCount
 
@@ -151,6 +153,7 @@ def honest_teams(number: int, seed: int = 0) -> Counter[str]:
         told["untyped"] += sum(any(untyped_columns(pile, len(pile) * 5 // 6)) for pile in piles)
         told["twin columns"] += any(any(twins(pile)) for pile in piles)
         told["short drags"] += any(any(short_drags(pile)) for pile in piles)
+        told["reversed rows"] += any(any(reversed_rows(pile, len(pile) - 1)) for pile in (*piles, np.hstack(piles)))
         approvals = [Team(size, *(tuple((pile == mark).sum(axis=1).tolist()) for mark in (1, 2))) for pile in piles]
         told["exchanged"] += len(exchanged(approvals))
         told["of one sign"] += any(True for _ in of_one_sign(approvals))
@@ -162,7 +165,7 @@ def honest_teams(number: int, seed: int = 0) -> Counter[str]:
         told["askew, one pile"] += askew(lay(fill_in(teams * size), chance)) is not None
         told["left as filled"] += any(True for _ in left_as_filled(orders))
         told["a bundle twice"] += bool(
-            repeated(whole) or turned_over(whole) or sorted_anew(orders) or each_twice(whole)
+            repeated(whole) or turned_over(whole) or sorted_anew(orders) or each_twice(whole) or in_pairs(whole)
         )
         told["a few rows twice"] += rare_rows(orders, 2) is not None
         ends = np.concatenate([patterns_of(a_batch("", pile)).ends for pile in piles])

@@ -15,9 +15,12 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from itertools import combinations, pairwise
 from math import comb, prod
 
+import numpy as np
+
 from tally.counting.exchanged import ONCE_IN, Team
 from tally.counting.pieces import PileCount
 from tally.domain.count import CandidateCount, Count
+from tally.domain.legend import Mark
 
 _TEAMS = 24
 
@@ -89,6 +92,36 @@ def unchanged_copies(parts: Sequence[Mapping[str, PileCount]]) -> Iterator[tuple
                 > (ONCE_IN * comb(len(parts), 2)) ** 2
             ):
                 yield parts[first][piles[0].contest], piles[0]
+
+
+def figures_of_a_stretch(
+    piles: Sequence[PileCount], seats: int, among: int
+) -> Iterator[tuple[PileCount, PileCount, int]]:
+    """Yield piles of a hall, tally sheets with every figure of some of their ballots, and the first of these. Piles are
+    cut into bundles as large as the sheet's, from either end."""
+    sheets = [pile for pile in piles if not pile.seen and pile.read] if len(piles) <= _TEAMS else []
+    bundles = [
+        (pile, sheet, marks, first)
+        for sheet in sheets
+        for pile in piles
+        if (marks := pile.patterns.marks) is not None and pile.read > sheet.read
+        for first in range(marks.shape[1] - sheet.read + 1)
+        if not (first % sheet.read and (pile.read - first) % sheet.read)
+    ]
+    for pile, sheet, marks, first in bundles:
+        some = np.delete(
+            marks[:, first : first + sheet.read],
+            [at - first for at, _ in pile.patterns.void if first <= at < first + sheet.read],
+            axis=1,
+        )
+        valid = some[:, np.count_nonzero(some == Mark.APPROVE, axis=0) <= seats]
+        counted = np.array([(valid == mark).sum(axis=1) for mark in (Mark.APPROVE, Mark.OPPOSE, Mark.ABSTAIN)])
+        figures = _figures(sheet.count)
+        if (
+            counted.T.ravel().tolist() == figures
+            and rarity(figures, sheet.count.valid) > (ONCE_IN * among * len(bundles)) ** 2
+        ):
+            yield pile, sheet, first
 
 
 def mostly_equal(contests: Collection[Sequence[PileCount]]) -> Iterator[tuple[PileCount, PileCount, int]]:

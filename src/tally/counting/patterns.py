@@ -40,7 +40,7 @@ class Patterns:
     `order` without the difference between × and an empty cell, which a typist may not make; `uncrossed` ballots have
     empty cells and no ×. `ends` are the patterns of the last three columns, which are typed over last.
     Of a pile that was read at once, `marks` are those of the first `MARKS_KEPT`; `void` and `written` are the
-    reasons and the names on them.
+    reasons and the names on them. `numbered` is `order` by 票号, where the rows do not stand so.
     """
 
     ballots: int = 0
@@ -52,6 +52,7 @@ class Patterns:
     marks: Marks | None = None
     void: Beside = frozenset()
     written: Beside = frozenset()
+    numbered: Order = field(default_factory=_nothing)
 
     def __add__(self, other: Patterns) -> Patterns:
         """Return the patterns of two parts of one pile, this one first."""
@@ -79,8 +80,15 @@ def patterns_of(batch: Batch, *, part: bool = False) -> Patterns:
     ends = (_weights(len(marks[-TOLD_BY:])) @ marks[-TOLD_BY:]).astype(np.uint64).astype(np.uint32)
     groups = _groups(batch.marks) if part or batch.ballots > KEPT // 2 else None
     uncrossed = np.count_nonzero((marks == int(Mark.ABSTAIN)).any(axis=0) > (marks == int(Mark.OPPOSE)).any(axis=0))
-    single = () if part else (marks[:, :MARKS_KEPT].copy(), *_beside(batch))
+    single = () if part else (marks[:, :MARKS_KEPT].copy(), *_beside(batch), _by_number(batch, orders[0]))
     return Patterns(batch.ballots, orders[0], groups, orders[1], int(uncrossed), ends, *single)
+
+
+def _by_number(batch: Batch, order: Order) -> Order:
+    if batch.numbers is None or batch.nth is not None or batch.ballots > KEPT:
+        return _nothing()
+    numbers = [*zip(map(len, batch.numbers), batch.numbers, strict=True)]  # 9 before 10
+    return _nothing() if numbers == sorted(numbers) else order[sorted(range(len(numbers)), key=numbers.__getitem__)]
 
 
 def _beside(batch: Batch) -> tuple[Beside, Beside]:

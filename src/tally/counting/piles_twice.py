@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from itertools import islice
 
@@ -11,13 +11,14 @@ import numpy as np
 
 from tally.ballots.layouts.layout import is_of
 from tally.counting.copies import Copy, find_copies
-from tally.counting.equal_figures import equal_figures, mostly_equal, unchanged_copies
+from tally.counting.equal_figures import equal_figures, figures_of_a_stretch, mostly_equal, unchanged_copies
 from tally.counting.figures_twice import same_team
 from tally.counting.pasted_twice import MOST, Pasted, pasted_twice, perhaps_pasted
-from tally.counting.patterns import TOLD_BY
+from tally.counting.patterns import TOLD_BY, Order, Patterns
 from tally.counting.pieces import PileCount
 from tally.counting.rare_rows import rare_rows
-from tally.counting.unnamed_copies import each_twice, repeated, sorted_anew, turned_over
+from tally.counting.sorted_stretch import sorted_anew
+from tally.counting.unnamed_copies import each_twice, in_pairs, repeated, turned_over
 from tally.domain.election import Election
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Severity, error, place, warning
@@ -36,6 +37,9 @@ def ballots_given_twice(election: Election, piles: Mapping[str, Sequence[PileCou
     """
     parts = _parts(election, piles)
     copies = _clearest_copies(election, parts)
+    if not any(copy.certain for copy in copies):
+        numbered = _by_numbers(election, parts)
+        copies = [*{copy.second: copy for copy in (*copies, *numbered)}.values()]
     problems = [_told_of(election, [*parts], copy) for copy in copies]
     problems += _same_figures(election, piles, [*parts.values()], copies)
     alone = {name: part for name, part in parts.items() if not _is_distinct(election, name)}
@@ -61,7 +65,7 @@ def _twice_by_approvals(election: Election, parts: Parts) -> list[Problem]:
     kept = all(len(one.approvals) == len(one.order) for one in found)
     if not (kept and ballots <= MOST and _UNCROSSED <= uncrossed < ballots):
         return []
-    plain = {name: {key: _by_approvals(pile) for key, pile in part.items()} for name, part in parts.items()}
+    plain = _seen_as(parts, lambda patterns: patterns.approvals)
     certain = [_told_of(election, [*plain], copy) for copy in _clearest_copies(election, plain) if copy.certain]
     for name, part in plain.items():
         for pile in part.values() if not _is_distinct(election, name) else ():
@@ -69,8 +73,21 @@ def _twice_by_approvals(election: Election, parts: Parts) -> list[Problem]:
     return [warning(COPY, one.place, say("只看赞成：{found}", found=one.found), one.remedy) for one in certain]
 
 
-def _by_approvals(pile: PileCount) -> PileCount:
-    return replace(pile, patterns=replace(pile.patterns, order=pile.patterns.approvals))
+def _by_numbers(election: Election, parts: Parts) -> list[Copy]:
+    """Return the copies that show once rows which were sorted together with their 票号 are put back in order."""
+    if len(parts) < 2 or not any(len(pile.patterns.numbered) for part in parts.values() for pile in part.values()):
+        return []
+    return _clearest_copies(election, _seen_as(parts, lambda patterns: patterns.numbered))
+
+
+def _seen_as(parts: Parts, order: Callable[[Patterns], Order]) -> Parts:
+    """Return the piles with another order of patterns, where they have one."""
+
+    def seen(pile: PileCount) -> PileCount:
+        other = order(pile.patterns)
+        return replace(pile, patterns=replace(pile.patterns, order=other)) if len(other) else pile
+
+    return {name: {key: seen(pile) for key, pile in part.items()} for name, part in parts.items()}
 
 
 def _clearest_copies(election: Election, parts: Parts) -> list[Copy]:
@@ -117,6 +134,16 @@ def _same_figures(
                 first=one.name,
             )
             problems.append(warning(COPY, other.name, said, _unless_distinct(election, other.name)))
+    for key, found in piles.items() if not (problems or copies) else ():
+        for one, other, first in figures_of_a_stretch(found, election.contest(key).seats, len(piles)):
+            if not any(_is_distinct(election, pile.name) for pile in (one, other)):
+                said = say(
+                    "每个数都与 {other} 第{first}张起的{count}张票相同，很少这样巧：可能是同一摞票",
+                    other=one.name,
+                    first=first + 1,
+                    count=other.read,
+                )
+                problems.append(warning(COPY, other.name, said, _unless_distinct(election, other.name)))
     return problems
 
 
@@ -173,6 +200,12 @@ def _unnamed(election: Election, parts: Parts, among: int) -> Iterator[Problem]:
         elif each_twice(order, among):
             found = say("每种画法的票都恰好是双数，很少这样巧：可能是一半的票录了两遍")
             yield warning(COPY, ballots[0][1], found, _unless_other_rows(election, ballots[0][0]))
+        elif again := in_pairs(order, among):
+            name, where, first = ballots[again.first]
+            found = say(
+                "第{first}张起的{count}张票两两相同，很少这样巧：可能每张都录了两遍", first=first, count=again.length
+            )
+            yield warning(COPY, where, found, _unless_other_rows(election, name))
 
 
 def _a_few_rows(election: Election, parts: Parts) -> Iterator[Problem]:

@@ -2,27 +2,24 @@
 
 Whoever types a bundle lays it down last ballot on top, and may take it up again; a pasted one may be sorted since; two
 entries of one bundle may be shuffled into each other; where there are few ways to mark, only the length of a repeated
-stretch tells. Each of the four leaves a trace, and has a quarter of the chance at which people are told.
+stretch tells; a scanner may write each row of a batch twice. Each leaves a trace (the second is followed in
+`sorted_stretch`), and has at most a quarter of the chance at which people are told; `make copies` measures their sum.
 """
 
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Sequence
-from itertools import accumulate, pairwise
-from math import comb, prod
+from math import prod
 
 import numpy as np
 
 from tally.ballots.filled_down import is_sorted
 from tally.counting.pasted_twice import SAID_ONCE_IN, Pasted, no_chance_from
 from tally.counting.patterns import Order
-from tally.counting.similar_piles import keys, windows
+from tally.counting.similar_piles import windows
 
 _TRACES = 4
 _CHANGES = 6  # from one pattern to another; a stretch with fewer may be heaps that somebody laid together
-_KINDS = 5  # of patterns: fewer are dealt evenly too often
-_SMALLEST = 20  # ballots of a bundle; of fewer the same figures tell nothing
 
 
 def repeated(order: Order, among: int = 1) -> Pasted | None:
@@ -79,29 +76,30 @@ def turned_over(order: Order, among: int = 1) -> Pasted | None:
     return None
 
 
-def sorted_anew(piles: Sequence[Order], among: int = 1) -> Pasted | None:
-    """Return two bundles of just the same ballots, where piles are cut from their beginning into bundles of one size.
+def in_pairs(order: Order, among: int = 1) -> Pasted | None:
+    """Return a stretch of a mixed pile in which each ballot has its like right below it.
 
-    Places count through all piles. The chance is the exact one that the ballots of both are dealt so evenly.
+    The second of a pair repeats the first as often as its pattern is common. That must be beyond chance at any place by
+    the shares of the whole count, and at this one by those of the stretch: a team may have its own mind.
+
+    >>> once = np.arange(40, dtype=np.uint32) * 7 % 11
+    >>> in_pairs(np.concatenate([once, once[:12].repeat(2)])), in_pairs(once)
+    (Pasted(first=40, second=41, length=24), None)
     """
-    order = np.concatenate(piles)
-    if len({*order.tolist()}) < _KINDS:
-        return None
-    sums = [0, *accumulate(keys(order).tolist())]
-    bounds = [*pairwise([0, *accumulate(map(len, piles))])]
-    sizes = range(_SMALLEST, min(len(order) // 2, max(map(len, piles))) + 1)
-    bundles = [(size, at) for size in sizes for begin, end in bounds for at in range(begin, end - size + 1, size)]
-    known: dict[tuple[int, int], int] = {}
-    alike = [
-        (first, at, size)
-        for size, at in bundles
-        if (first := known.setdefault((size, sums[at + size] - sums[at]), at)) != at
-    ]
-    tried = sum(comb(number, 2) for number in Counter(size for size, _ in bundles).values()) if alike else 0
-    for first, second, size in reversed(alike):
-        even = prod(comb(2 * heap, heap) for heap in Counter(order[first : first + size].tolist()).values())
-        if _TRACES * SAID_ONCE_IN * among * tried * even < comb(2 * size, size):
-            return Pasted(first, second, size)
+    for start in (0, 1):
+        same = np.concatenate([[False], order[start:-1:2] == order[start + 1 :: 2], [False]])
+        edges = start + 2 * np.flatnonzero(same[1:] != same[:-1]).reshape(-1, 2)
+        for first, last in edges[edges[:, 1] - edges[:, 0] > 2 * _CHANGES].tolist():
+            pairs, rest = order[first:last:2], np.delete(order, np.s_[first:last])
+            heaps, changes = Counter(pairs.tolist()), int(np.count_nonzero(pairs[1:] != pairs[:-1]))
+            if changes < max(_CHANGES, len(pairs) // 3):
+                continue
+            limit, whole = _TRACES * SAID_ONCE_IN * among, Counter(order.tolist())
+            here = len(pairs) ** len(pairs) > limit * prod(heap**heap for heap in heaps.values())
+            anywhere = len(order) ** (len(pairs) - 1) > limit * prod(whole[one] ** heap for one, heap in heaps.items())
+            spreads = 3 if changes >= 2 + len(heaps) else 1  # patterns that do not come back may be sorted heaps
+            if here and anywhere and not is_sorted(np.unique(rest, return_inverse=True)[1], spreads):
+                return Pasted(first, first + 1, last - first)
     return None
 
 

@@ -9,7 +9,7 @@ import hashlib
 import json
 import re
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import asdict
+from dataclasses import asdict, replace
 from importlib import resources
 from pathlib import Path, PurePosixPath
 from types import NoneType
@@ -133,9 +133,8 @@ def read_partial(path: Path) -> Partial:
         if not is_whole(values, content):
             raise _refused(path, say("核验码与内容不符，文件被改动过"))
         for contest in values["contests"]:  # of a place whose program did not tell these yet
-            contest["piles"] = [
-                {"withheld": [], "columns": [], "approvals": "", "uncrossed": 0, **pile} for pile in contest["piles"]
-            ]
+            untold = {"withheld": [], "columns": [], "approvals": "", "numbered": "", "uncrossed": 0}
+            contest["piles"] = [untold | pile for pile in contest["piles"]]
         if not fits(values, PARTIAL) or not adds_up(values):
             raise ValueError
         return _partial(values, path.name)
@@ -176,6 +175,7 @@ def _pile(pile: PileCount, rulings: tuple[Ruling, ...]) -> dict[str, Any]:
         "numbers_as_text": list(pile.numbers.texts),
         "patterns": pile.patterns.order.astype(">u4").tobytes().hex(),
         "approvals": pile.patterns.approvals.astype(">u4").tobytes().hex(),
+        "numbered": pile.patterns.numbered.astype(">u4").tobytes().hex(),
         "uncrossed": pile.patterns.uncrossed,
         "groups": None if pile.patterns.groups is None else pile.patterns.groups.tolist(),
         "rulings_used": [at for at, ruling in enumerate(rulings) if ruling in pile.used],
@@ -226,8 +226,9 @@ def _pile_count(contest: str, pile: dict[str, Any], rulings: tuple[Ruling, ...])
     runs = np.array(pile["numbers"], dtype=np.int64).reshape(-1, 2)
     numbers = Numbers(starts=runs[:, 0], stops=runs[:, 1] + 1, texts=tuple(pile["numbers_as_text"]))
     used = frozenset(rulings[at] for at in pile["rulings_used"])
-    order, approvals = (
-        np.frombuffer(bytes.fromhex(pile[key]), ">u4").astype(np.uint32) for key in ("patterns", "approvals")
+    order, approvals, numbered = (
+        np.frombuffer(bytes.fromhex(pile[key]), ">u4").astype(np.uint32)
+        for key in ("patterns", "approvals", "numbered")
     )
     groups = None if pile["groups"] is None else np.array(pile["groups"], dtype=np.int64)
     patterns = Patterns(pile["ballots"] if len(order) else 0, order, groups, approvals, pile["uncrossed"])
@@ -240,7 +241,7 @@ def _pile_count(contest: str, pile: dict[str, Any], rulings: tuple[Ruling, ...])
         used,
         seen=pile["ballots_seen"],
         team=pile["team"],
-        patterns=patterns,
+        patterns=replace(patterns, numbered=numbered),
         withheld=tuple(Withheld(one["why"], one["number"], (*one["people"],)) for one in pile["withheld"]),
         columns=tuple(pile["columns"][: len(count.candidates)]),
     )
@@ -315,6 +316,7 @@ _PILE: Form = {
     "numbers_as_text": [str],
     "patterns": _patterns,
     "approvals": _patterns,
+    "numbered": _patterns,
     "uncrossed": _whole,
     "groups": ([_whole], NoneType),
     "rulings_used": [_whole],
@@ -352,7 +354,7 @@ def _has_patterns(pile: dict[str, Any]) -> bool:
     """Whether each ballot that was seen has its pattern, of long piles the first ones, and its group if any has."""
     seen = pile["ballots"] if pile["ballots_seen"] else 0
     grouped = pile["groups"] is None or (len(pile["groups"]) == 1 << TOLD_BY and sum(pile["groups"]) == seen)
-    return len(pile["patterns"]) == 8 * min(seen, KEPT) and grouped
+    return len(pile["patterns"]) == 8 * min(seen, KEPT) and grouped and len(pile["numbered"]) in (0, 8 * seen)
 
 
 def _names_its_own(pile: dict[str, Any]) -> bool:

@@ -1,0 +1,83 @@
+"""A stretch of rows that stands twice, once in another order (一段票重新排过，又给了一遍).
+
+Two chances are reckoned, both exactly. That the ballots of both stretches are dealt so evenly holds whatever people
+think, but is seldom small enough for all the places that are tried. That just these ballots are drawn from all the
+others is far smaller, but holds only where the teams are of one mind. So the first has to be small for one place, and
+the second for all; or the first for all bundles.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from itertools import accumulate, pairwise
+from math import comb, prod
+
+import numpy as np
+from numpy.lib.stride_tricks import sliding_window_view
+
+from tally.counting.pasted_twice import SAID_ONCE_IN, Pasted
+from tally.counting.patterns import Order
+from tally.counting.similar_piles import Keys, keys
+
+_ONCE_IN = 4 * SAID_ONCE_IN  # one of the traces of a bundle that stands twice
+_KINDS = 5  # of patterns: fewer are dealt evenly too often
+_SMALLEST = 20  # ballots of a bundle; of fewer the same figures tell nothing
+_LONGEST = 256  # ballots at one end of a pile that are looked for in every other place
+
+Bounds = Sequence[tuple[int, int]]
+
+
+def sorted_anew(piles: Sequence[Order], among: int = 1) -> Pasted | None:
+    """Return two stretches of just the same ballots: bundles of one size into which piles are cut from their beginning,
+    or a whole pile, its beginning or its end, and any other rows. Places count through all piles."""
+    order = np.concatenate(piles)
+    whole = Counter(order.tolist())
+    if len(whole) < _KINDS:
+        return None
+    sums = np.concatenate([np.zeros(1, dtype=np.uint64), keys(order).cumsum()])
+    bounds = [*pairwise([0, *accumulate(map(len, piles))])]
+    limit = _ONCE_IN * among
+    for found, tried in (*_bundles(sums, bounds), *_ends(sums, bounds)):
+        heaps = Counter(order[found.first : found.first + found.length].tolist())
+        even, deals = prod(comb(2 * heap, heap) for heap in heaps.values()), comb(2 * found.length, found.length)
+        if SAID_ONCE_IN * among * even < deals:
+            drawn = prod(comb(whole[pattern] - heap, heap) for pattern, heap in heaps.items())
+            if limit * tried * even < deals or limit * tried * drawn < comb(len(order) - found.length, found.length):
+                return found
+    return None
+
+
+def _bundles(sums: Keys, bounds: Bounds) -> list[tuple[Pasted, int]]:
+    """Return bundles of the same ballots, the largest first, each with how many pairs of bundles there are."""
+    before = sums.tolist()
+    sizes = range(_SMALLEST, min(bounds[-1][1] // 2, max(end - begin for begin, end in bounds)) + 1)
+    bundles = [(size, at) for size in sizes for begin, end in bounds for at in range(begin, end - size + 1, size)]
+    known: dict[tuple[int, int], int] = {}
+    alike = [
+        Pasted(first, at, size)
+        for size, at in bundles
+        if (first := known.setdefault((size, (before[at + size] - before[at]) % (1 << 64)), at)) != at
+    ]
+    tried = sum(comb(number, 2) for number in Counter(size for size, _ in bundles).values()) if alike else 0
+    return [(found, tried) for found in reversed(alike)]
+
+
+def _ends(sums: Keys, bounds: Bounds) -> Iterator[tuple[Pasted, int]]:
+    """Yield the first or last ballots of a pile, the most first, with other rows that hold the same, and about how
+    many such pairs of places there are: fewer for a whole pile."""
+    ballots = len(sums) - 1
+    longest = min(ballots // 2, _LONGEST, max(end - begin for begin, end in bounds))
+    if longest < _SMALLEST:
+        return
+    beyond = np.concatenate([sums, np.full(longest, sums[-1])])  # fewer ballots have another sum
+    stretches = sliding_window_view(beyond, ballots + 1)[_SMALLEST:] - sums  # by size, then by the first ballot
+    for begin, end in bounds:
+        sizes = np.arange(_SMALLEST, min(longest, end - begin) + 1)
+        for starts in (end - sizes, np.full_like(sizes, begin)):
+            same = stretches[: len(sizes)] == stretches[sizes - _SMALLEST, starts][:, np.newaxis]
+            for at in np.flatnonzero(np.count_nonzero(same, axis=1) > 1)[::-1].tolist():
+                size, start, others = int(sizes[at]), int(starts[at]), np.flatnonzero(same[at])
+                for other in others[(abs(others - start) >= size) & (others + size <= ballots)][:1].tolist():
+                    tried = 2 * ballots * (len(bounds) if size == end - begin else ballots)
+                    yield Pasted(min(start, other), max(start, other), size), tried

@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
+import random
 from collections.abc import Sequence
 from pathlib import Path
 
 import pytest
 
 from building import a_folder, a_workbook
-from cli.test_fewer_ballots import NAMES, Rows, but, counted, told, tried
+from cli.test_fewer_ballots import KINDS, NAMES, Rows, but, counted, told, tried
 from running import tally
 
 A, B = "○○○×", "○○×○"
@@ -88,3 +89,13 @@ def test_a_safe_candidate_s_column_exchanged_in_one_team(tmp_path: Path) -> None
         for at, team in enumerate(teams)
     ]
     assert "T880  3.xlsx" in tally("count", *files, cwd=tmp_path).err
+
+
+@pytest.mark.parametrize(("named", "status"), [("一组 二组", 1), ("四组", 0), ("一组", 0)])
+def test_two_piles_called_two_excuse_no_third(named: str, status: int, tmp_path: Path) -> None:
+    distinct = [f"{team}.xlsx" for team in named.split()]
+    a_folder(tmp_path, names=NAMES, present=120, extra=f'\n[input]\nnumbering = "per-file"\ndistinct = {distinct}\n')
+    kinds = random.Random(1).choices(KINDS, k=80)
+    teams = {"一组": kinds[:40], "二组": kinds[40:], "四组": [*kinds[:39], "×××○"]}
+    files = [a_workbook(tmp_path / f"{team}.xlsx", {"党委委员": ballots(*rows)}) for team, rows in teams.items()]
+    assert ("T322" in tally("count", *files, cwd=tmp_path).err) == status

@@ -69,7 +69,8 @@ def test_a_revote_stands_when_the_other_contest_was_corrected(town: Path) -> Non
     old = code(town)
     in_cell("ballots.xlsx", -1, "C2", "×")(town)
     count_again(town)
-    assert answer(town, "verify", code(town / REVOTE)) == answer(town / REVOTE, "verify") == (0, {"T397", "T688"})
+    assert answer(town, "verify", code(town / REVOTE)) == (0, {"T397", "T688"})
+    assert answer(town / REVOTE, "verify") == (0, {"T688"})
     assert "后来更正过；没有选满的那种选票和得票没有变" in said(town / REVOTE)
     assert answer(town, "verify", old) == (1, {"T397", "T688", "T862"})
 

@@ -96,7 +96,9 @@ def _clearest_copies(election: Election, parts: Parts) -> list[Copy]:
     clearest: dict[int, Copy] = {}
     for copy in find_copies([{key: pile.patterns for key, pile in part.items()} for part in parts.values()]):
         known = clearest.get(copy.second)
-        if not (looked_at[copy.first] or looked_at[copy.second]) and (known is None or copy.evidence > known.evidence):
+        # Where several files are named, the earlier one was looked at beside one of these, not beside any that comes.
+        two = looked_at[copy.second] or (looked_at[copy.first] and len(election.distinct) == 1)
+        if not two and (known is None or copy.evidence > known.evidence):
             clearest[copy.second] = copy
     return [*clearest.values()]
 

@@ -36,7 +36,7 @@ def teams_without_numbers(parts: Sequence[Numbers]) -> list[str]:
     >>> import numpy as np
     >>> teams_without_numbers([Numbers.of(np.array([101, 102, 201, 401]))])
     ['301…']
-    >>> teams_without_numbers([Numbers.of(np.zeros(0, dtype=np.int64), ["A01", "B01", "D01"])])
+    >>> teams_without_numbers([Numbers.of(np.zeros(0, dtype=np.int64), ["a-1", "b-1", "d-1"])])
     ['C…']
     """
     starts = [start for part in parts for start in part.runs[0].tolist()]

@@ -18,6 +18,7 @@ from tally.domain.ballot import Batch, Marks
 from tally.domain.legend import Mark
 
 _SHORTEST = {bytes([Mark.OPPOSE]): 6, bytes([Mark.ABSTAIN]): 4}  # cells
+_VOID_RUN = 6  # ballots
 _TRIES = 10  # columns near the line, in all piles of a count
 _ELSEWHERE = 4  # cells with the same sign; with fewer, the pile may have been sorted by it
 
@@ -48,7 +49,7 @@ def void_in_a_row(batch: Batch) -> Iterator[int]:
     marked = sorted({*np.flatnonzero(batch.void).tolist(), *named})
     for _, found in groupby(enumerate(marked), lambda one: (one[1] - one[0], batch.void[one[1]], named.get(one[1]))):
         run = [ballot for _, ballot in found]
-        if len(run) >= _SHORTEST and 2 * len(run) > len(marked) and run[0] > 0 and run[-1] + 1 < batch.ballots:
+        if len(run) >= _VOID_RUN and 2 * len(run) > len(marked) and run[0] > 0 and run[-1] + 1 < batch.ballots:
             yield from run
 
 

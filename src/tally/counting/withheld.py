@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Collection, Iterator, Sequence
-from enum import Enum, auto
+from enum import IntEnum, auto
 from itertools import pairwise
 
 import numpy as np
@@ -26,10 +26,10 @@ _FOR_ITS_MARKS = {1 + VOID_REASONS.index(why) for why in (VoidReason.OVERVOTE, V
 _MOST = 4096  # ballots of a pile that people would look through again
 
 
-class Why(Enum):
-    """What keeps a ballot's approvals from counting."""
+class Why(IntEnum):
+    """What keeps a ballot's approvals from counting. Partial counts keep the figures: new ones come last."""
 
-    VOIDED = auto()  # called void, though its marks would count
+    VOIDED = 0  # called void, though its marks would count
     UNRULED = auto()  # doubtful cells closed by a ruling on the whole ballot
     UNSIGNED = auto()  # a name written in without a sign
     UNTYPED = auto()  # nothing but a few ×
@@ -50,7 +50,7 @@ class Withheld:
     A ballot that may be `Why.MISREAD` as a whole stands a second time, with those whom it approves `Why.INSTEAD`.
     """
 
-    why: Why
+    why: int  # a `Why`; a partial count of a later version may know more
     number: str
     people: tuple[int | str, ...]
 

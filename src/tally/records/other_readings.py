@@ -59,9 +59,8 @@ def other_readings(canvass: Canvass, record: Mapping[str, Any]) -> Iterator[Prob
 
 def withheld_approvals(canvass: Canvass) -> Iterator[Problem]:
     """Warn of deciding approvals that were withheld (T888)."""
-    told = (
-        (Why.DRAGGED, Why.MISREAD) if any(remark.code in ("T876", "T880", "T883") for remark in canvass.remarks) else ()
-    )
+    said = any(remark.code in ("T876", "T880", "T883") for remark in canvass.remarks)
+    told = (Why.DRAGGED, Why.MISREAD) if said else ()
     for result in canvass.results:
         yield from _withheld(result, votes_of(result.count), told) if result.count is not None else ()
 

@@ -179,7 +179,7 @@ def _pile(pile: PileCount, rulings: tuple[Ruling, ...]) -> dict[str, Any]:
         "uncrossed": pile.patterns.uncrossed,
         "groups": None if pile.patterns.groups is None else pile.patterns.groups.tolist(),
         "rulings_used": [at for at, ruling in enumerate(rulings) if ruling in pile.used],
-        "withheld": [{**asdict(one), "people": [*one.people]} for one in pile.withheld],
+        "withheld": [{**asdict(one), "why": int(one.why), "people": [*one.people]} for one in pile.withheld],
         "columns": [*pile.columns],
     }
 

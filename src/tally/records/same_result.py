@@ -23,7 +23,7 @@ from tally.records.store import FILE, read_record
 from tally.records.succession import succession
 
 _RECORDED = regex(  # lines of a .toml file
-    r'(reason|check_code|place|superior|approval|signed_by) *= *"[^"]*"|\[papers\]'
+    r'( *((reason|check_code|place|superior|approval|signed_by) *= *"[^"]*"|\[papers\]))+'
 )
 
 

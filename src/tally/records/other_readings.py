@@ -69,7 +69,7 @@ def seats_unused(canvass: Canvass) -> Iterator[Problem]:
     """Warn where hardly any ballot chooses as many as there are seats (T856): most electors use all their votes."""
     for result in canvass.results:
         contest, full = result.contest, [pile.full for pile in result.piles if pile.full is not None]
-        known = len(full) == len(result.piles) and 1 < contest.seats < len(contest.candidates)
+        known = 0 < len(full) == len(result.piles) and 1 < contest.seats < len(contest.candidates)
         if known and result.collected >= _HARDLY * max(sum(full), 1):
             figures = {"office": contest.office, "seats": contest.seats, "full": sum(full), "all": result.collected}
             found = say("{office}应选{seats}名，{all}张票里选满的只有{full}张，少得少见", **figures)

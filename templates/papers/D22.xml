@@ -17,6 +17,9 @@
 <p>{{ contest.majority_sentence }}</p>
 {% endif %}
 {{ common.withdrawn(contest) }}
+{% if contest.id in reduced %}
+<p>{{ contest.passed_sentence }}</p>
+{% endif %}
 {% if contest.following %}
 <p>{{ contest.following }}</p>
 {% endif %}

@@ -7,7 +7,7 @@ from pathlib import Path
 import openpyxl
 import pytest
 
-from building import a_folder, a_whole_folder, a_workbook
+from building import NAMES, a_folder, a_whole_folder, a_workbook
 from running import tally
 from trust.test_answers import ANNOUNCEMENT, announce, said
 from trust.test_corrections import TEN, A, B, numbered
@@ -47,7 +47,7 @@ def test_a_range_below_the_table_that_everybody_looks_at(tmp_path: Path) -> None
 def test_the_bar_and_the_ballots(
     present: int, numbers: str, announced: list[str], repeated: set[str], tmp_path: Path
 ) -> None:
-    town = a_folder(tmp_path, present=present, contest=numbers, names=numbered()[0][1:])  # type: ignore[arg-type]
+    town = a_folder(tmp_path, present=present, contest=numbers)
     a_workbook(town / "ballots.xlsx", {"党委委员": numbered(*TEN)})
     assert tally("count", "ballots.xlsx", cwd=town).status in (0, 3)
     lines = [line for line in paper(town).splitlines() if "发出选票" in line or "超过半数" in line]
@@ -89,3 +89,38 @@ def test_ballots_outside_the_folder_are_warned_of_before_anything_is_signed(tmp_
     town = a_whole_folder(tmp_path / "town")
     (town / "ballots.xlsx").rename(tmp_path / "stick.xlsx")
     assert "T606" in tally("count", "../stick.xlsx", cwd=town).err
+
+
+def test_seats_that_were_reduced_stand_on_the_announcement(tmp_path: Path) -> None:
+    rows = [("票号", *NAMES, "戊五"), *((at, *marks, "○") for at, marks in enumerate([A, B] * 5, 1))]
+    for decision in ("", 'reduce_seats = { to = 3, by = "presidium" }'):
+        a_folder(tmp_path, names=(*NAMES, "戊五"), seats=4, contest=decision)
+        a_workbook(tmp_path / "ballots.xlsx", {"党委委员": rows})
+        assert (run := tally("count", "ballots.xlsx", cwd=tmp_path)).status in (0, 3), run.err
+    said = paper(tmp_path)
+    assert all(words in said for words in ("经主席团决定，名额减为3名", "改过的设置：党委委员、减少名额"))
+    assert "presidium" not in said
+
+
+def test_the_other_committee_s_body_is_repeated_to_who_verifies(tmp_path: Path) -> None:
+    a_folder(tmp_path, contest='body = "中国共产党样板镇纪律检查委员会"')
+    a_workbook(tmp_path / "ballots.xlsx", {"党委委员": numbered(*TEN)})
+    announce(tmp_path)
+    assert "T130" in answer(tmp_path, "verify")[1]
+
+
+def test_a_changed_workbook_paper_is_named_by_its_cell(tmp_path: Path) -> None:
+    announce(town := a_whole_folder(tmp_path), A)
+    assert tally("report", "--only", "D11", "--format", "xlsx", cwd=town).status == 0
+    book = openpyxl.load_workbook(path := next(town.glob("out/D11*.xlsx")))
+    cell = next(cell for row in book.worksheets[0].iter_rows() for cell in row if cell.value == 9)
+    cell.value = 8
+    book.save(path)
+    assert f"!{cell.coordinate} 写的是“8”，程序按记录印的是“9”" in said(town)
+
+
+@pytest.mark.parametrize(("total", "asked"), [(10, False), (9, False), (8, True)])
+def test_a_formula_does_not_count_a_sign_that_only_looks_alike(total: int, asked: bool, tmp_path: Path) -> None:
+    rows = [*numbered("O○○×", *TEN[1:]), ("合计", total, 9, 7, 4)]
+    a_workbook(a_whole_folder(tmp_path) / "ballots.xlsx", {"党委委员": rows})
+    assert ("T857" in tally("count", "ballots.xlsx", cwd=tmp_path).err) == asked

@@ -76,7 +76,12 @@ def _beside(
         said = _figures(grid.text(row, column) for row in rows.tolist())
         told = (said >= 0) & ~(void & (said == 0))
         opposed, abstained = (np.count_nonzero(batch.marks == mark, axis=0) for mark in (Mark.OPPOSE, Mark.ABSTAIN))
-        made = (chosen, chosen + written, opposed, abstained, chosen + opposed, chosen + written + opposed)
+        made = [chosen, chosen + written, opposed, abstained, chosen + opposed, chosen + written + opposed]
+        if all((told & (said != sums)).any() for sums in made):
+            usual = np.count_nonzero(_in_usual_signs(grid, headings, batch) == Mark.APPROVE, axis=0)
+            approved = [name.ballot for name in batch.write_ins if name.choice is Choice.APPROVED]
+            signed = np.bincount(np.array(approved, dtype=np.int64), minlength=len(rows))
+            made += (sums + more for sums in (chosen, usual) for more in (0, signed, written))
         differ = min((told & (said != sums) for sums in made), key=np.count_nonzero)
         if differ.any():
             problem = _problem(grid, [(row, column) for row in dict.fromkeys(rows[differ].tolist())])
@@ -103,7 +108,8 @@ def _below(grid: Grid, headings: Headings, batch: Batch, void: npt.NDArray[np.bo
             continue
         end = row if row > headings.row else grid.rows
         made = [
-            np.count_nonzero(batch.marks[:, (ballots > first) & (ballots < end) & counted] == mark, axis=1)
+            np.count_nonzero(marks[:, (ballots > first) & (ballots < end) & counted] == mark, axis=1)
+            for marks in (batch.marks, _in_usual_signs(grid, headings, batch))
             for first in {headings.row, since}
             for counted in (np.ones_like(void), batch.void == 0, ~void)
             for mark in (Mark.APPROVE, Mark.OPPOSE, Mark.ABSTAIN)
@@ -119,6 +125,16 @@ def _below(grid: Grid, headings: Headings, batch: Batch, void: npt.NDArray[np.bo
         alike = 2 * int(np.count_nonzero(~differ & (said > 0))) > len(said)
         if differ.any() and (alike or misplaced or 10 * int(np.abs(said - sums).sum()) <= int(said.sum())):
             yield _problem(grid, [(row, headings.candidates[at]) for at in np.flatnonzero(differ).tolist()])
+
+
+def _in_usual_signs(grid: Grid, headings: Headings, batch: Batch) -> Figures:
+    """Return the marks as a formula sees them that counts ○ and ×: a sign that only looks alike, O or X, is −1."""
+    assert batch.rows is not None
+    codes, seen = grid.codes[np.array(headings.candidates)][:, batch.rows], batch.marks.astype(np.int64)
+    for mark in (Mark.APPROVE, Mark.OPPOSE):
+        if (own := batch.marks == mark).any():
+            seen[own & (codes != np.bincount(codes[own]).argmax())] = -1
+    return seen
 
 
 def _of_approvals(grid: Grid, row: int, *, first: bool) -> bool:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
 from contextlib import suppress
 from itertools import takewhile
@@ -26,7 +27,9 @@ def how_it_differs(path: Path, printed: Sequence[bytes]) -> Message:
             if path.suffix == ".docx" and _drawn(path.read_bytes()) not in map(_drawn, printed):
                 return say("这份文书与记录不符：字与打印的相同，图片或图形不同（加了、换了或删了）；图里有什么没有核对")
             return say("这份文书与记录不符：字和先后都与打印的相同，换行、空格或所在的格子不同，看起来可能不一样")
-        if path.suffix in (".docx", ".txt", ".xlsx", ".pdf", ".html") and (other := _first_other(path, printed)):
+        if path.suffix == ".xlsx" and (other := _first_cell(path.read_bytes(), printed)):
+            return other
+        if path.suffix in (".docx", ".txt", ".pdf", ".html") and (other := _first_other(path, printed)):
             return other
     return say("这份文书与记录不符：打印以后被改动过、由别的软件转成，或记录、设置后来变了")
 
@@ -35,6 +38,22 @@ def _drawn(word: bytes) -> list[tuple[object, ...]]:
     """Return the pictures and shapes of a Word file."""
     beside = (one for part in seen(word).looks if isinstance(part, tuple) for one in part)
     return [one for one in beside if isinstance(one[-1], str) and one[0].endswith(_DRAWN)]
+
+
+def _first_cell(content: bytes, printed: Sequence[bytes]) -> Message | None:
+    """Name the first cell in which a workbook parts from the printing that is most like it."""
+    from tally.documents.workbook_seen import shown_cells
+
+    own = shown_cells(content)
+    pairs = ((one, [at for at in {**one, **own} if one.get(at) != own.get(at)]) for one in map(shown_cells, printed))
+    ours, cells = min(pairs, key=lambda pair: len(pair[1]))
+    for cell in cells:
+        now, then = (side.get(cell, "").partition("｜")[0] for side in (own, ours))
+        if now != then and re.search(r"![A-Z]+\d+$", cell):
+            quoted = slice(max((at := _alike_for(now, then)) - _BEFORE, 0), at + _AFTER)
+            texts = {"own": now[quoted], "ours": then[quoted]}
+            return say("这份文书与记录不符：{cell} 写的是“{own}”，程序按记录印的是“{ours}”", cell=cell, **texts)
+    return say("这份文书与记录不符：{cell} 的格式、批注或隐藏与打印的不同", cell=cells[0]) if cells else None
 
 
 def _first_other(path: Path, printed: Sequence[bytes]) -> Message | None:

@@ -86,7 +86,8 @@ def print_papers(
                 context: dict[str, Any] = {"paper": shown, "contest": contest, "sealed": NOT_SEALED, "hands": {}}
                 context |= {"planned": (), "corrections": (), "looking_otherwise": looking_otherwise(record)}
                 context |= {"overruled": [said["found"] for said in about_rulings(record)]}
-                context |= {"parts_counted": parts_counted(record)}
+                reduced = [one["id"] for one in record["contests"] if one.get("reduce_seats")]
+                context |= {"parts_counted": parts_counted(record), "reduced": reduced}
                 context |= {"sitting": shown.sitting, **(extra or {})}
                 files = print_paper(
                     kind.template,

@@ -68,7 +68,20 @@ def _contest(
         deputies_only=book is not None and any(word in values["office"] for word in book.deputies_for),
     )
     _withdrawn_nobody(contest, f"{path}.withdrawn", file)
+    if _is_another_s(contest.body or "", contest.office):
+        found = say("{office}的机构写的是“{body}”：当选名单和公告会照它印", office=contest.office, body=contest.body)
+        file.warn("T130", f"{path}.body", found, say("核对党委、纪委的 body 有没有写反"))
     return contest
+
+
+def _is_another_s(body: str, office: str) -> bool:
+    """Tell whether the body of the one committee is named for the other.
+
+    >>> [_is_another_s(body, office) for body in ("镇纪律检查委员会", "镇委员会") for office in ("党委", "纪委")]
+    [True, False, False, True]
+    """
+    of_discipline = any(word in body for word in ("纪律检查", "纪检", "纪委", "纪工委"))
+    return office.startswith("党委") if of_discipline else bool(body) and office.startswith("纪委")
 
 
 def usual_body(kind: Kind, unit: str, term: str) -> str | None:

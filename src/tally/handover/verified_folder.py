@@ -38,6 +38,8 @@ from tally.records.verify import Verification, verify
 from tally.records.vote_chain import OUT
 from tally.records.warned import parts_counted, warnings_of
 
+_OTHER_ENCODING = "T313"  # how Excel saves a list in China; the names that were read stand on every paper
+
 
 def verify_folder(path: Path, election: Path | None) -> Verification:
     """Verify the record at `path` with all round it, and note that in its journal. Raises `Problems` as `verify`."""
@@ -192,7 +194,7 @@ def _warned_of(result: Verification) -> Iterator[Problem]:
     """Repeat the count's warnings, and which parts of files it was given (T879): who verifies has never seen the
     counters' screen."""
     remedy = say("问监票人是怎样核对的；有疑问的，抽查原票：tally audit")
-    for said in map(remark_of, warnings_of(result.record)):
+    for said in (remark_of(one) for one in warnings_of(result.record) if one["code"] != _OTHER_ENCODING):
         yield replace(said, found=say("计票时就提醒过：{found}", found=said.found), remedy=remedy)
     if parts := parts_counted(result.record):
         found = say("只计了指定的工作表或范围：{parts}；文件里别处的内容没有计入", parts=parts)

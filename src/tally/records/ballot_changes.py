@@ -35,8 +35,11 @@ from tally.records.verify import as_collected, inputs_of
 from tally.records.warned import looking_otherwise
 
 _IN_A_LINE = 5  # ballots
-_SETTINGS = ("election", "method", "officers", "papers")
-_GIVEN = {"entitled", "present", "seats", "printed", "issued", "collected"}  # figures that no mark changes
+_SETTINGS = ("election", "method", "officers", "papers", "waivers")
+_GIVEN = {  # what no mark changes
+    *("entitled", "present", "seats", "printed", "spoiled", "issued", "collected"),
+    *("office", "body", "writein_boxes", "reduce_seats"),
+}
 Row = tuple[Message | str, tuple[Message, ...], int]  # its name, what was changed, how many of its ballots were not
 
 
@@ -242,7 +245,7 @@ def _settings(old: Mapping[str, Any], new: Mapping[str, Any]) -> Iterator[Messag
         yield say("改过的设置：{place} {old}→{new}。", place=say("选票类别"), old=before, new=after)
     filled_in = {**old, "papers": dict.fromkeys(new.get("papers", ()), "") | old.get("papers", {})}
     for one in differences(filled_in, new, known_only=True):
-        if one.path[0] in _SETTINGS or (one.path[-1] in _GIVEN and "outcome" not in one.path):
+        if one.path[0] in _SETTINGS or (not _GIVEN.isdisjoint(one.path[-2:]) and "outcome" not in one.path):
             before, after = value_words(one.first), value_words(one.second)
             yield say("改过的设置：{place} {old}→{new}。", place=place_words(one.path, offices), old=before, new=after)
     then, now = (

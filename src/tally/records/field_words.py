@@ -162,6 +162,8 @@ FIELDS: Mapping[str, Message] = {
     "writein_unmarked": say("另选他人没有符号时"),
 }
 VALUES: Mapping[str, Message] = {
+    "presidium": say("主席团"),
+    "electors": say("选举人"),
     "DW": say("党委委员"),
     "JW": say("纪委委员"),
     "DB": say("党代表"),

@@ -18,7 +18,7 @@
 {% endif %}
 {{ common.withdrawn(contest) }}
 {% if contest.id in reduced %}
-<p>{{ contest.passed_sentence }}</p>
+<p>{{ reduced[contest.id] }}</p>
 {% endif %}
 {% if contest.following %}
 <p>{{ contest.following }}</p>

@@ -12,6 +12,7 @@ from typing import Any
 from tally.documents.blocks import NUMBERED_ALONE, Block, Paper, Title, read
 from tally.documents.contest_view import ContestView
 from tally.documents.context import View, view
+from tally.documents.outcome_words import outcome
 from tally.documents.own_templates import fill, own_template, refuse_written_names, with_result
 from tally.documents.paper_kinds import PAPERS, PaperKind, file_name, of_office
 from tally.documents.templates import environment
@@ -84,10 +85,7 @@ def print_papers(
         if kind.code in wanted and kind.applies(shown):
             for contest in _contests(kind, shown):
                 context: dict[str, Any] = {"paper": shown, "contest": contest, "sealed": NOT_SEALED, "hands": {}}
-                context |= {"planned": (), "corrections": (), "looking_otherwise": looking_otherwise(record)}
-                context |= {"overruled": [said["found"] for said in about_rulings(record)]}
-                reduced = [one["id"] for one in record["contests"] if one.get("reduce_seats")]
-                context |= {"parts_counted": parts_counted(record), "reduced": reduced}
+                context |= {"planned": (), "corrections": (), **_unusual(record, translate)}
                 context |= {"sitting": shown.sitting, **(extra or {})}
                 files = print_paper(
                     kind.template,
@@ -285,3 +283,14 @@ def _markup(template: str, context: Mapping[str, Any], translate: Translate) -> 
         found = say("模板写得不对：{detail}", detail=f"{failure}{f' (line {line})' if line else ''}")
         remedy = say("按模板的写法改正，或用程序自带的模板")
         raise Problems([error("T670", f"{template}.xml", found, remedy)]) from failure
+
+
+def _unusual(record: Mapping[str, Any], translate: Translate) -> dict[str, object]:
+    """Return what the announcement tells besides the result, where there is any of it."""
+    reduced = (contest for contest in record["contests"] if contest.get("reduce_seats"))
+    return {
+        "looking_otherwise": looking_otherwise(record),
+        "overruled": [said["found"] for said in about_rulings(record)],
+        "parts_counted": parts_counted(record),
+        "reduced": {contest["id"]: outcome(contest, record).render(translate) for contest in reduced},
+    }

@@ -10,7 +10,7 @@ import pytest
 
 from building import NAMES, a_whole_folder, a_workbook
 from running import tally
-from tally.records.ballot_changes import corrections
+from tally.records.corrections import corrections
 from tally.records.store import read_record
 
 A, B, C = "○○○×", "○○×○", "○×○○"

@@ -13,7 +13,7 @@ from tally.documents.papers import FORMATS, PrintedPaper, print_papers
 from tally.domain.message import Translate, say
 from tally.domain.problem import Problem, Problems, Severity, errors_among, refuse
 from tally.messages import translator
-from tally.records.ballot_changes import corrections
+from tally.records.corrections import corrections
 from tally.records.journal import noted_in
 from tally.records.printed_method import note_method
 from tally.records.seal import sealing_figures

@@ -1,0 +1,143 @@
+"""What the announcement says of each correction (更正): ballots, settings, rulings, and who lost a seat by it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import nullcontext, suppress
+from pathlib import Path
+from typing import Any
+
+from tally.domain.message import Message, say
+from tally.domain.problem import Problems
+from tally.records.atomic import SEAL
+from tally.records.ballot_changes import ContestChanges, ballot_changes, files_changed
+from tally.records.differences import differences
+from tally.records.plain_words import place_words, ruling_words, value_words
+from tally.records.publish import REPLACED
+from tally.records.relisted import under_present_ids
+from tally.records.store import FILE, read_record
+from tally.records.succession import succession
+from tally.records.warned import looking_otherwise
+
+_SETTINGS = ("election", "method", "officers", "papers", "waivers")
+_GIVEN = {  # what no mark changes
+    *("entitled", "present", "seats", "printed", "spoiled", "issued", "collected"),
+    *("office", "body", "writein_boxes", "reduce_seats"),
+}
+
+
+def corrections(folder: Path, record: Mapping[str, Any], *, superseded: int = 0) -> tuple[Message, ...]:
+    """Return what was corrected since the first count, a sentence for each count that was replaced, in their order.
+
+    The journal of the out folder tells which record took the place of which. Of a `superseded` record, one in
+    replaced/, what came after it is left out: a later count may have come to the same check code. So it may
+    have been replaced several times: 1 is the last of them, 2 the one before.
+    """
+    replaced = succession(folder)
+    found: list[Message] = []
+    new, beside = record, folder / REPLACED / record["check_code"] if superseded else folder
+    if superseded:
+        ends = [at for at, (before, _) in enumerate(replaced) if before == record["check_code"]]
+        replaced = replaced[: ends[-superseded] if ends else 0]
+    code = record["check_code"]
+    for before, after in reversed(replaced):
+        if after != code:
+            continue
+        code = before
+        old_folder = folder / REPLACED / code
+        old = {}
+        with suppress(Problems) if (folder / SEAL).is_file() else nullcontext():  # the seal names a damaged one
+            old = read_record(old_folder / FILE) if (old_folder / FILE).is_file() else {}
+        if old and new:
+            ballots = ballot_changes(old, old_folder, new, beside)
+            same = under_present_ids(old, new)
+            found[:0] = [
+                _correction(old, new, ballots),
+                *new_ids(old, new),
+                *_settings(same, new),
+                *_rulings(same, new),
+                *_elected(same, new),
+            ]
+        else:  # a correction is not undone by taking its record away
+            found.insert(
+                0, say("重新计票（{old} 改为 {new}）：当时的记录不在了，说不出改了什么。", old=code, new=after)
+            )
+        new, beside = old, old_folder
+    return tuple(found)
+
+
+def new_ids(old: Mapping[str, Any], new: Mapping[str, Any]) -> Iterator[Message]:
+    """Yield the ids of contests that a correction changed; the figure code changes with them."""
+    for then, now in zip(old["contests"], under_present_ids(old, new)["contests"], strict=True):
+        if then["id"] != now["id"]:
+            yield say("改过的设置：{place} {old}→{new}。", place=(then["office"], "id"), old=then["id"], new=now["id"])
+
+
+def _settings(old: Mapping[str, Any], new: Mapping[str, Any]) -> Iterator[Message]:
+    """Yield the settings that a correction changed: two more present may unseat somebody whose votes stay."""
+    offices = {contest["id"]: contest["office"] for contest in old["contests"]}
+    if len(old["contests"]) != len(new["contests"]):
+        before, after = (value_words([part["office"] for part in side["contests"]]) for side in (old, new))
+        yield say("改过的设置：{place} {old}→{new}。", place=say("选票类别"), old=before, new=after)
+    filled_in = {**old, "papers": dict.fromkeys(new.get("papers", ()), "") | old.get("papers", {})}
+    for one in differences(filled_in, new, known_only=True):
+        if one.path[0] in _SETTINGS or (not _GIVEN.isdisjoint(one.path[-2:]) and "outcome" not in one.path):
+            sides = (one.first, one.second)  # of seats that were reduced, the paper has said who decided it
+            before, after = (value_words(side.get("to", side) if isinstance(side, dict) else side) for side in sides)
+            yield say("改过的设置：{place} {old}→{new}。", place=place_words(one.path, offices), old=before, new=after)
+    then, now = (
+        {part["id"]: {who["name"] for who in part["candidates"]} for part in side["contests"]} for side in (old, new)
+    )
+    for key in (key for key in then if then[key] != now.get(key, then[key])):
+        before, after = value_words(sorted(then[key] - now[key])), value_words(sorted(now[key] - then[key]))
+        yield say("改过的设置：{place} {old}→{new}。", place=(offices[key], say("候选人")), old=before, new=after)
+
+
+def _rulings(old: Mapping[str, Any], new: Mapping[str, Any]) -> Iterator[Message]:
+    """Yield the rulings that a correction withdrew or changed, and those that it brought."""
+    offices = {contest["id"]: contest["office"] for contest in old["contests"]}
+    for one in (one for one in old.get("rulings", ()) if one not in new.get("rulings", ())):
+        office = offices.get(one["contest"], "")
+        yield say("撤回或改过的裁定：{office} {ruling}。", office=office, ruling=ruling_words(one))
+    for one in (one for one in new.get("rulings", ()) if one not in old.get("rulings", ())):
+        office = offices.get(one["contest"], "")
+        yield say("这次新作的裁定：{office} {ruling}。", office=office, ruling=ruling_words(one))
+
+
+def _elected(old: Mapping[str, Any], new: Mapping[str, Any]) -> Iterator[Message]:
+    """Yield who lost a seat by a correction and who gained one: people may hold a paper with the other names."""
+    before = {contest["id"]: contest["outcome"]["elected"] for contest in old["contests"]}
+    for contest in new["contests"]:
+        now = contest["outcome"]["elected"]
+        if set(then := before.get(contest["id"], now)) != set(now):
+            lost, gained = (
+                tuple(name for name in one if name not in other) for one, other in ((then, now), (now, then))
+            )
+            yield say(
+                "这次更正改变了{office}的结果：不再入选的：{lost}；新入选的：{gained}。",
+                office=contest["office"],
+                lost=lost or say("没有"),
+                gained=gained or say("没有"),
+            )
+
+
+def _correction(old: Mapping[str, Any], new: Mapping[str, Any], ballots: Sequence[ContestChanges] | None) -> Message:
+    codes = {"old": old["check_code"], "new": new["check_code"]}
+    changed = [contest.sentence for contest in ballots or () if contest.ballots]
+    files = tuple(files_changed(old, new))
+    if changed:
+        typed = {file["path"] for file in (*old["inputs"], *new["inputs"]) if file["role"] in ("ballots", "second")}
+        if others := tuple(path for path in files if path not in typed):
+            changed[-1] = say("{one}；{rest}", one=changed[-1], rest=say("同时改动的文件 {files}", files=others))
+        return say("重新计票（{old} 改为 {new}）：{changes}。", **codes, changes=tuple(changed))
+    if not files:
+        return say("重新计票（{old} 改为 {new}）：选票没有改动。", **codes)
+    if ballots is None:
+        return say("重新计票（{old} 改为 {new}）：改动的文件 {files}，选票不能逐张比较。", **codes, files=files)
+    if looking_otherwise(new, since=old):
+        return say(
+            "重新计票（{old} 改为 {new}）：计入的符号相同，录入表显示的样子变了，改动的文件 {files}。",
+            **codes,
+            files=files,
+        )
+    return say("重新计票（{old} 改为 {new}）：选票没有改动，改动的文件 {files}。", **codes, files=files)

@@ -74,14 +74,14 @@ def exchanged(teams: Sequence[Team]) -> list[Exchanged]:
         others = [other for index, other in enumerate(teams) if index != at and other.ballots]
         moved = _contrary(team, rest, astray, limit)
         contrary = _is_mirrored(team, rest, limit)
-        alike = fits if len(others) > 1 else _fits_closely
-        shuffled = len(team.approve) > _FEW and _fits_closely(team.by_votes(), rest.by_votes())
+        alike = fits if len(others) > 1 else fits_closely
+        shuffled = len(team.approve) > _FEW and fits_closely(team.by_votes(), rest.by_votes())
         turned = [team.mirrored(), *([Team(team.ballots, team.oppose)] if team.oppose else [])]  # abstentions stay
         if contrary and any(alike(other, rest) for other in turned) and _agree(others):
             found.append(Exchanged(at, ()))
         elif moved and (alike(_put_in_order(team, rest, moved), rest) or shuffled) and _agree(others):
             found.append(Exchanged(at, moved))
-        elif contrary and any(_fits_closely(other, rest) for other in team.rearranged()) and _agree(others):
+        elif contrary and any(fits_closely(other, rest) for other in team.rearranged()) and _agree(others):
             found.append(Exchanged(at, tuple(range(len(team.approve)))))
     return found
 
@@ -160,7 +160,7 @@ def fits(team: Team, rest: Team) -> bool:
     return all(apart <= _SPREADS * spread for apart, spread in differences(team, rest))
 
 
-def _fits_closely(team: Team, rest: Team) -> bool:
+def fits_closely(team: Team, rest: Team) -> bool:
     """Whether all shares together differ no more than those of two piles from one box mostly do."""
     return sum(Fraction(*difference) for difference in differences(team, rest)) <= 2 * len(team.approve)
 

@@ -35,7 +35,7 @@ class Pasted:
 
 
 def pasted_twice(order: Order) -> Pasted | None:
-    """Return the longest stretch that comes twice, where this can be no chance.
+    """Return the most varied stretch that comes twice, where this can be no chance.
 
     >>> once = np.arange(1, 21, dtype=np.uint32) * 7 % 11
     >>> pasted_twice(np.concatenate([once, once])), pasted_twice(once)
@@ -47,17 +47,18 @@ def pasted_twice(order: Order) -> Pasted | None:
     if needed is None or not _any_comes_again(order, needed + 1):
         return None
     found: Pasted | None = None
-    most = 0
+    most, before = 0, np.concatenate([[0], changes.cumsum()])
     for shift in range(1, len(order)):
         if len(order) - shift <= most:
             break
         parted = np.flatnonzero(order[:-shift] != order[shift:])
         ends = np.concatenate([[-1], parted, [len(order) - shift]])
-        at = int(np.argmax(np.diff(ends)))
-        start, length = int(ends[at]) + 1, min(int(ends[at + 1] - ends[at]) - 1, shift)
-        told = int(np.count_nonzero(changes[start + 1 : start + length]))
-        if told > most:
-            found, most = Pasted(start, start + shift, length), told
+        starts = ends[:-1] + 1
+        stops = np.minimum(ends[1:], starts + shift)
+        told = before[stops] - before[starts + 1]  # not the longest one: a heap comes again within itself
+        if told[at := int(told.argmax())] > most:
+            start = int(starts[at])
+            found, most = Pasted(start, start + shift, int(stops[at]) - start), int(told[at])
     return found if most >= needed else None
 
 

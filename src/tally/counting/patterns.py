@@ -77,11 +77,16 @@ def patterns_of(batch: Batch, *, part: bool = False) -> Patterns:
     for written in batch.write_ins:
         if written.ballot < kept:
             orders[:, written.ballot] ^= np.uint32(crc32(f"{written.choice} {written.key or written.name}".encode()))
-    ends = (_weights(len(marks[-TOLD_BY:])) @ marks[-TOLD_BY:]).astype(np.uint64).astype(np.uint32)
+    ends = order_of(marks[-TOLD_BY:])
     groups = _groups(batch.marks) if part or batch.ballots > KEPT // 2 else None
     uncrossed = np.count_nonzero((marks == int(Mark.ABSTAIN)).any(axis=0) > (marks == int(Mark.OPPOSE)).any(axis=0))
     single = () if part else (marks[:, :MARKS_KEPT].copy(), *_beside(batch), _by_number(batch, orders[0]))
     return Patterns(batch.ballots, orders[0], groups, orders[1], int(uncrossed), ends, *single)
+
+
+def order_of(marks: Marks) -> Order:
+    """Return the patterns of nothing but these marks."""
+    return (_weights(len(marks)) @ marks).astype(np.uint64).astype(np.uint32)
 
 
 def _by_number(batch: Batch, order: Order) -> Order:

@@ -18,6 +18,7 @@ from math import prod
 import numpy as np
 
 from tally.ballots.filled_down import is_sorted
+from tally.counting.heaps import beside_heaps, one_heap_each
 from tally.counting.pasted_twice import Pasted
 from tally.counting.patterns import Order
 from tally.counting.similar_piles import windows
@@ -36,6 +37,18 @@ def rare_rows(piles: Sequence[Order], among: int = 1) -> Pasted | None:
     >>> rare_rows([np.concatenate([box, rare, rare])]), rare_rows([np.concatenate([box, rare])])
     (Pasted(first=144, second=149, length=5), None)
     """
+    if again := _among_all(piles, among):
+        return again
+    odd = [beside_heaps(pile) for pile in piles]
+    starts = [0, *accumulate(map(len, piles))]
+    places = np.concatenate([own + start for own, start in zip(odd, starts, strict=False)]).tolist()
+    if len(places) < starts[-1] and (again := _among_all([*map(np.take, piles, odd)], among)):
+        first, second, last = (places[at] for at in (again.first, again.second, again.second + again.length - 1))
+        return Pasted(first, second, again.length) if last - second < again.length else None
+    return None
+
+
+def _among_all(piles: Sequence[Order], among: int) -> Pasted | None:
     order = np.concatenate(piles)
     marks, starts = order.tolist(), [0, *accumulate(map(len, piles))]
     whole, teams = Counter(marks), [Counter(marks[start:end]) for start, end in pairwise(starts)]
@@ -54,7 +67,8 @@ def rare_rows(piles: Sequence[Order], among: int = 1) -> Pasted | None:
         )
         if (rest * size) ** len(told) > _SURPRISE * among * places * lengths * honest:
             others = np.delete(order, np.s_[second : second + length])
-            if not is_sorted(np.unique(others, return_inverse=True)[1], 3):
+            sorted_once = homes[0] == homes[1] and one_heap_each(others)  # else teams may have sorted alike
+            if sorted_once or not is_sorted(np.unique(others, return_inverse=True)[1], 3):
                 return again
     return None
 

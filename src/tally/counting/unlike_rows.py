@@ -12,8 +12,10 @@ import numpy as np
 import numpy.typing as npt
 
 from tally.ballots.filled_down import MOST, in_heaps, is_sorted
-from tally.counting.exchanged import Team, differences, fits
-from tally.counting.patterns import Order
+from tally.counting.exchanged import Team, differences, fits, fits_closely
+from tally.counting.heaps import beside_heaps
+from tally.counting.patterns import Order, order_of
+from tally.counting.positions import of_ballots
 from tally.domain.ballot import Batch, Marks
 from tally.domain.election import Contest
 from tally.domain.legend import Mark
@@ -21,18 +23,39 @@ from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 
 _ASTRAY, _BEYOND_CHANCE = 16, 36  # spreads, squared: at one given place; at whichever place of a pile
+_OF_TWO = 50  # spreads, squared, of two candidates together who are no rivals
+_FEW = 4  # candidates: of so few, two teams may well favour one each
 _SHORTEST = 15  # ballots
 
+Askew = tuple[int, int, tuple[int, ...]]
 
-def askew(marks: Marks) -> tuple[int, int, tuple[int, ...]] | None:
+
+def askew(marks: Marks) -> Askew | None:
     """Return from which ballot up to which the figures are those of all others in other columns, or with the signs the
     other way round, and the candidates in whom they differ."""
-    approved, ballots = marks == Mark.APPROVE, marks.shape[1]
-    if not 2 * _SHORTEST <= ballots <= MOST or not len(marks):
+    if not 2 * _SHORTEST <= marks.shape[1] <= MOST or not len(marks):
         return None
+    if found := _among(marks, strict=False):
+        return found
+    odd = beside_heaps(order_of(marks))
+    found = _among(marks[:, odd], strict=True) if 2 * _SHORTEST <= len(odd) < marks.shape[1] else None
+    return found and (int(odd[found[0]]), int(odd[found[1] - 1]) + 1, found[2])
+
+
+def _among(marks: Marks, *, strict: bool) -> Askew | None:
+    """Cut where somebody is farthest from an even share: in votes, then by how seldom people differ on him. Teams may
+    have their own minds, so each look but the first is `strict`: one known slip must explain all figures."""
+    approved, ballots = marks == Mark.APPROVE, marks.shape[1]
     sums = np.hstack([np.zeros((len(marks), 1), dtype=np.int64), approved.cumsum(axis=1)])
     ahead = sums * ballots - sums[:, -1:] * np.arange(ballots + 1)  # of an even share, times the ballots
-    widest = ahead[np.ptp(ahead, axis=1).argmax()]
+    width, votes = np.ptp(ahead, axis=1), sums[:, -1]
+    widest, rarest = width.argmax(), (width**2 // ((votes + 1) * (ballots - votes + 1))).argmax()
+    found = _cut(marks, sums, ahead[widest], strict=strict)
+    return found or (_cut(marks, sums, ahead[rarest], strict=True) if rarest != widest else None)
+
+
+def _cut(marks: Marks, sums: npt.NDArray[np.int64], widest: npt.NDArray[np.int64], *, strict: bool) -> Askew | None:
+    ballots = marks.shape[1]
     one, other = sorted((int(widest.argmin()), int(widest.argmax())))
     cuts = [
         cut for cut in ((one, other), (0, one), (other, ballots)) if _SHORTEST <= cut[1] - cut[0] <= ballots - _SHORTEST
@@ -48,12 +71,25 @@ def askew(marks: Marks) -> tuple[int, int, tuple[int, ...]] | None:
     spreads = [apart // spread for apart, spread in differences(some, rest)]
     astray = tuple(at for at, apart in enumerate(spreads) if apart >= _ASTRAY)
     divided = any(team.ballots < 5 * team.approve[at] < 4 * team.ballots for team in (some, rest) for at in astray)
-    if max(spreads) < _BEYOND_CHANCE or len(astray) < (2 if divided else 3):  # two rivals may have been sorted apart
+    if len(astray) < (2 if divided else 3):  # two rivals may have been sorted apart
         return None
-    if not (fits(some.by_votes(), rest.by_votes()) or fits(some.mirrored(), rest)):
+    if max(spreads) < _BEYOND_CHANCE:
+        told = sum(sorted(spreads)[-2:]) >= _OF_TWO and _favourite_moved(some, rest, astray)
+    elif strict:
+        slips = (some.mirrored(), *some.rearranged()) if len(astray) > 2 else ()
+        told = any(fits(slip, rest) for slip in slips) or _favourite_moved(some, rest, astray)
+    else:
+        told = fits(some.by_votes(), rest.by_votes()) or fits(some.mirrored(), rest)
+    if not told:
         return None
     parts = marks[:, first:last], np.delete(marks, np.s_[first:last], axis=1)
     return None if any(in_heaps(part, 0, 3) or _is_one_heap(part) for part in parts) else (first, last, astray)
+
+
+def _favourite_moved(some: Team, rest: Team, astray: Sequence[int]) -> bool:
+    """Whether nearly all approve one person here and another one there, and the figures are else as out of one box."""
+    favoured = all(any(8 * team.approve[at] >= 7 * team.ballots for at in astray) for team in (some, rest))
+    return favoured and len(some.approve) > _FEW and fits_closely(some.by_votes(), rest.by_votes())
 
 
 def _evidence(ahead: npt.NDArray[np.int64], first: int, last: int) -> int:
@@ -67,13 +103,14 @@ def _is_one_heap(marks: Marks) -> bool:
 
 def told_of_askew(batch: Batch, contest: Contest) -> Iterator[Problem]:
     """Warn of rows of one pile that seem to have their columns in another order, or their signs reversed (T880)."""
-    if found := askew(batch.marks):
+    as_typed = np.argsort(of_ballots(batch, contest) or np.arange(len(batch.marks)), kind="stable")
+    if batch.ballots <= MOST and (found := askew(batch.marks[as_typed])):
         first, last, astray = found
         said = say(
             "第{first}至{last}张票上，{names}的得票与其余的票大不相同，不像巧合：两段里可能有一段错了列，或录反了符号",
             first=first + 1,
             last=last,
-            names=tuple(contest.candidates[at].name for at in astray),
+            names=tuple(contest.candidates[at].name for at in sorted(as_typed[[*astray]].tolist())),
         )
         remedy = say("抽几张票对照表头和这几列；错位的，把列改正后重新计票；没有错的，不用改")
         yield warning("T880", batch.name, said, remedy)

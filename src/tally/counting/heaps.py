@@ -1,0 +1,32 @@
+"""Heaps of equal ballots (分好的摞) in a pile.
+
+People lay aside those that are marked as most are, and type the odd ones as they come: so a pile that is sorted as a
+whole may be mixed beside its heaps, and tells there what a mixed one does.
+"""
+
+from __future__ import annotations
+
+import numpy as np
+import numpy.typing as npt
+
+from tally.ballots.filled_down import is_sorted
+from tally.counting.patterns import Order
+
+_HEAP = 6  # ballots; fewer may well lie together among the odd ones
+
+
+def beside_heaps(order: Order) -> npt.NDArray[np.int64]:
+    """Return the places of the ballots that lie in no heap; of a mixed pile all.
+
+    >>> beside_heaps(np.array([7] * 9 + [8] * 9 + [1, 2, 2, 3], dtype=np.uint32)).tolist()
+    [18, 19, 20, 21]
+    """
+    lengths = np.diff(np.flatnonzero(order[1:] != order[:-1]), prepend=-1, append=len(order) - 1)
+    if lengths.max() < _HEAP or not is_sorted(np.unique(order, return_inverse=True)[1], 3):
+        return np.arange(len(order))
+    return np.flatnonzero(np.repeat(lengths < _HEAP, lengths))
+
+
+def one_heap_each(order: Order) -> bool:
+    """Whether all ballots were sorted at once: no pattern comes back."""
+    return bool(np.count_nonzero(order[1:] != order[:-1]) < len(np.unique(order)))

@@ -1,0 +1,96 @@
+"""Slips are found in a sheet that begins with heaps, that was sorted afterwards, or that holds several teams."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable, Mapping, Sequence
+from pathlib import Path
+from random import Random
+
+import pytest
+
+from building import a_folder, a_workbook
+from running import tally
+
+NAMES = ("王小满", "周谷雨", "马立春", "孙惊蛰", "赵立夏", "李清明", "何秋分", "陈大雪", "郑小暑")
+LINES = ("○○○○○○○××", "○○○○○○×○×")
+Rows = Sequence[Sequence[object]]
+
+
+def odd_ballots(number: int, seed: int = 1) -> list[str]:
+    """Return ballots that follow neither line, as they come."""
+    chance, ballots = Random(seed), list[str]()
+    while len(ballots) < number:
+        liked = (95, 95, 93, 90, 88, 85, 50, 50, 20)
+        row = "".join("○" if chance.randrange(100) < share else chance.choice("××_") for share in liked)
+        ballots += [row] if row not in LINES and row.count("○") <= 7 else []
+    return ballots
+
+
+def heaps_first() -> list[str]:
+    return [LINES[0]] * 42 + [LINES[1]] * 37 + odd_ballots(69)
+
+
+def mixed() -> list[str]:
+    return Random(3).sample(heaps_first(), 148)
+
+
+def cells(row: str) -> list[str]:
+    return [one.strip("_") for one in row]
+
+
+def matrix(ballots: Sequence[str]) -> Rows:
+    return [("票号", *NAMES), *((at, *cells(row)) for at, row in enumerate(ballots, 1))]
+
+
+def said(folder: Path, rows: Rows, present: int = 148, settings: str = "") -> str:
+    a_folder(folder, names=NAMES, seats=7, present=present)
+    with (folder / "election.toml").open("a", encoding="utf-8") as file:
+        file.write(settings)
+    a_workbook(folder / "ballots.xlsx", {"党委委员": rows})
+    return tally("count", "ballots.xlsx", cwd=folder).err
+
+
+def is_quiet(told: str) -> bool:
+    return not any(code in told for code in ("错误", "T322", "T872", "T876", "T88"))
+
+
+SLIPS: Mapping[str, Callable[[str], str]] = {
+    "reversed": lambda row: row.translate(str.maketrans("○×", "×○")),
+    "from the other end": lambda row: row[::-1],
+}
+
+
+@pytest.mark.parametrize("ballots", [heaps_first(), mixed(), sorted(mixed())])
+def test_honest_sheets(tmp_path: Path, ballots: list[str]) -> None:
+    assert is_quiet(said(tmp_path, matrix(ballots)))
+
+
+@pytest.mark.parametrize("slip", SLIPS)
+def test_rows_misread_below_heaps(tmp_path: Path, slip: str) -> None:
+    ballots = heaps_first()
+    ballots[-25:] = map(SLIPS[slip], ballots[-25:])
+    assert "T880" in said(tmp_path, matrix(ballots))
+
+
+@pytest.mark.parametrize(("rows", "told"), [(15, "错误 T322"), (5, "注意 T322")])
+def test_rows_pasted_below_heaps(tmp_path: Path, rows: int, told: str) -> None:
+    ballots = heaps_first()[:-rows]
+    err = said(tmp_path, matrix(ballots + ballots[-rows:]))
+    assert told in err
+    assert f"第{149 - rows}张起的{rows}张票" in err
+
+
+@pytest.mark.parametrize("again", [0, 5, 15])
+def test_rows_pasted_in_a_table_of_heaps(tmp_path: Path, again: int) -> None:
+    heaps = Counter(mixed()).most_common()
+    heaps += heaps[len(heaps) - again :]
+    rows = [(*NAMES, "张数"), *((*cells(row), times) for row, times in heaps)]
+    told = said(tmp_path, rows, sum(times for _, times in heaps))
+    assert "T322" in told if again else is_quiet(told)
+
+
+def test_a_favourite_exchanged_in_some_rows(tmp_path: Path) -> None:
+    ballots = mixed()
+    ballots[:37] = (row[7] + row[1:7] + row[0] + row[8] for row in ballots[:37])
+    assert "T880" in said(tmp_path, matrix(ballots))

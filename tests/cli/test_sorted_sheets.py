@@ -91,6 +91,71 @@ def test_rows_pasted_in_a_table_of_heaps(tmp_path: Path, again: int) -> None:
 
 
 def test_a_favourite_exchanged_in_some_rows(tmp_path: Path) -> None:
-    ballots = mixed()
-    ballots[:37] = (row[7] + row[1:7] + row[0] + row[8] for row in ballots[:37])
+    ballots = Random(1).sample(heaps_first(), 148)
+    ballots[:24] = (row[7] + row[1:7] + row[0] + row[8] for row in ballots[:24])
     assert "T880" in said(tmp_path, matrix(ballots))
+
+
+def sorted_by_marks(rows: Rows) -> Rows:
+    return [rows[0], *sorted(rows[1:], key=lambda row: [*map(str, row[1:])])]
+
+
+def reversed_at_the_end(ballots: list[str]) -> list[str]:
+    return [*ballots[:-37], *map(SLIPS["reversed"], ballots[-37:])]
+
+
+@pytest.mark.parametrize(
+    ("slip", "code"),
+    [
+        (lambda ballots: ballots, ""),
+        (lambda ballots: ballots[:111] + ballots[:37], "T322"),
+        (lambda ballots: ballots[:111] + [row[:6] + "_" + row[7:] for row in ballots[111:]], "T876"),
+        (reversed_at_the_end, "T880"),
+    ],
+)
+def test_a_sheet_sorted_with_its_numbers(tmp_path: Path, slip: Callable[[list[str]], list[str]], code: str) -> None:
+    told = said(tmp_path, sorted_by_marks(matrix(slip(mixed()))))
+    assert code in told and "按票号排好来看" in told if code else is_quiet(told)
+
+
+def of_teams(
+    ballots: Sequence[str], names: Sequence[object] = ("一组", "二组", "三组", "四组"), once: bool = True
+) -> Rows:
+    """Return the heaps of teams of 37, each team named in every row or `once`."""
+    rows: list[Sequence[object]] = [("组别", *NAMES, "张数")]
+    for at, name in enumerate(names):
+        heaps = Counter(ballots[37 * at : 37 * at + 37]).most_common()
+        rows += (("" if nth and once else name, *cells(row), times) for nth, (row, times) in enumerate(heaps))
+    return [(at or "序号", *row) for at, row in enumerate(rows)]
+
+
+def test_honest_teams_in_one_sheet(tmp_path: Path) -> None:
+    assert is_quiet(said(tmp_path, of_teams(mixed())))
+
+
+def test_a_team_of_a_sheet_reversed(tmp_path: Path) -> None:
+    assert "T881  ballots.xlsx › 党委委员 › 四组" in said(tmp_path, of_teams(reversed_at_the_end(mixed())))
+
+
+def test_a_team_of_a_sheet_with_a_mind_of_its_own(tmp_path: Path) -> None:
+    ballots = mixed()
+    ballots[111:] = (row[:6] + row[8] + row[7] + row[6] for row in ballots[111:])
+    assert is_quiet(said(tmp_path, of_teams(ballots)))
+
+
+def test_a_team_of_a_sheet_copied(tmp_path: Path) -> None:
+    rows = of_teams(mixed()[:111] + mixed()[36::-1])
+    assert 'distinct = ["ballots.xlsx#四组"]' in said(tmp_path / "a", rows)
+    assert "T322  ballots.xlsx › 四组" not in said(
+        tmp_path / "b", rows, 148, '\n[input]\ndistinct = ["ballots.xlsx#四组"]\n'
+    )
+
+
+@pytest.mark.parametrize(
+    ("names", "lacking"),
+    [(("一组", "二组", "四组"), "三组"), ((1, 2, 4), "3组"), ("甲乙丁", "丙组"), ((1, 2, 3), ""), ("东南北", "")],
+)
+def test_a_team_lacks_in_the_column(tmp_path: Path, names: Sequence[object], lacking: str) -> None:
+    a_workbook(tmp_path / "ballots.xlsx", {"党委委员": of_teams(mixed(), names, once=False)})
+    told = tally("count", "ballots.xlsx", "--seats", "7", cwd=tmp_path).err
+    assert f"找不到“{lacking}”" in told if lacking else is_quiet(told)

@@ -14,7 +14,7 @@ import numpy.typing as npt
 from tally.ballots.ballot_columns import BALLOT_COLUMNS
 from tally.ballots.ballot_numbers import check_numbers, in_short, unlike_numbers
 from tally.ballots.equal_ballots import several_in_one, with_equal_ballots
-from tally.ballots.filled_down import told_of_filling
+from tally.ballots.filled_down import MOST, told_of_filling
 from tally.ballots.foot import above_strange_foot, ballots_above, unlabelled_sums, without_foot
 from tally.ballots.headings import (
     SIGN,
@@ -23,6 +23,7 @@ from tally.ballots.headings import (
     read_headings,
 )
 from tally.ballots.next_table import above_next_table
+from tally.ballots.number_order import put_back, said_by_number
 from tally.ballots.other_signs import doubtful_signs, foreign_signs, unread_marks
 from tally.ballots.remarks import DITTO, Pile, says_blank
 from tally.ballots.seen_otherwise import seen_otherwise
@@ -30,6 +31,7 @@ from tally.ballots.singled_out import columns_put_out
 from tally.ballots.skipped_cells import skipped_cells
 from tally.ballots.sums_beside import sums_that_differ
 from tally.ballots.suspicion import each, suspicious
+from tally.ballots.team_column import teams_of
 from tally.ballots.untyped_column import told_of_untyped
 from tally.ballots.written_cells import (
     Flags,
@@ -128,9 +130,8 @@ def read_matrix(
         origin=grid.origin,
     )
     if not stretch:
-        lines = rows.tolist()
-        problems += told_of_untyped(grid, people, lines, marks, contest) or told_of_filling(
-            grid, headings, lines, marks
+        problems += _in_a_row(grid, headings, contest, batch) or said_by_number(
+            _in_a_row(grid, headings, contest, put_back(batch))
         )
     if headings.checks:
         from tally.ballots.checked_columns import against_checks
@@ -143,10 +144,21 @@ def read_matrix(
     problems += [] if stretch else sums_that_differ(grid, headings, batch, contest.seats)
     if not stretch and (skipped := skipped_cells(grid, people, batch, method.legend)):
         batch = replace(batch, skipped=skipped)
+    if not stretch and (teams := teams_of(grid, headings.row, batch)):
+        batch = replace(batch, teams=teams)
     if not (stretch and tail):
         return Sheet(batch, tuple(problems))
     firsts = batch.first_of_rows()
     return Sheet(batch, tuple(problems), batch.ballots - firsts[len(firsts) - len(tail)], tuple(tail))
+
+
+def _in_a_row(grid: Grid, headings: Headings, contest: Contest, batch: Batch | None) -> list[Problem]:
+    """Warn of cells one below the other that seem not to be typed, or filled down."""
+    if batch is None or batch.rows is None:
+        return []
+    lines = batch.rows[: MOST + 1].tolist()
+    untyped = told_of_untyped(grid, headings.candidates, lines, batch.marks, contest)
+    return untyped or told_of_filling(grid, headings, lines, batch.marks)
 
 
 def is_mark(text: str, method: Method) -> bool:

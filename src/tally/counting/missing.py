@@ -40,11 +40,12 @@ _LAST_DIGITS = regex(r"(.*?)(\d{1,9})", re.DOTALL)
 
 @frozen
 class Entered:
-    """The ballots of one pile that were entered: how many, and their 票号."""
+    """The ballots of one pile that were entered: how many, their 票号, and the teams that its column 组别 names."""
 
     name: str
     ballots: int
     numbers: Numbers
+    teams: tuple[str, ...] = ()
 
 
 def with_collected(election: Election, numbers: Mapping[str, int]) -> Election:
@@ -104,8 +105,9 @@ def skipped_numbers(election: Election, contest: Contest, piles: Sequence[Entere
     numbered = all(pile.numbers.size == pile.ballots for pile in piles)
     kept = (contest.issued or voted(contest, election.attendance)[0]) - entered
     if kept > MOST_IN_A_ROW:
-        names = {PurePosixPath(part).stem for pile in piles for part in pile.name.split(" › ")}
-        series = lacking_in_series(name for name in names if re.search(ONE_TEAM, name)) if piles[1:] else []
+        names = {PurePosixPath(part).stem for pile in piles for part in (*pile.name.split(" › "), *pile.teams)}
+        several = piles[1:] or any(pile.teams[1:] for pile in piles)
+        series = lacking_in_series(name for name in names if re.search(ONE_TEAM, name)) if several else []
         clue = say("找不到“{names}”；", names=_listed(series)) if series else NOTHING
         numbers = _gaps(election, piles, kept) if numbered else []
         clue = say("没有票号{numbers}；{more}", numbers=_listed(numbers), more=clue) if numbers else clue
@@ -144,8 +146,8 @@ def _are_scattered(skipped: Sequence[str], ballots: int) -> bool:
 def seemingly_missing(
     election: Election, files: Sequence[str], numbers: Iterable[Sequence[Numbers]], sheets: Iterable[str] = ()
 ) -> list[Problem]:
-    """Ask about a team's file or one of the teams' `sheets`, or a stretch of some contest's `numbers`, that is not
-    there (T872, a warning): the number present may have been taken from the rows."""
+    """Ask about a team's file or one of the teams of `sheets` and columns, or a stretch of some contest's `numbers`,
+    that is not there (T872, a warning): the number present may have been taken from the rows."""
     teams = [file for file in files if re.search(ONE_TEAM, called(file))]
     given = {*map(called, teams)}
     series = {NUMERAL.sub("", name) for name in given}
@@ -198,7 +200,7 @@ def _clues(election: Election, contest: Contest, piles: Sequence[Entered], lacki
         return say("核对有没有重复的选票：{files}；", files=_listed(given))
     known = {*map(called, files)}
     beside = {file for file in ballot_files_beside(election, files) if called(file) not in known}
-    names = {part for pile in piles for part in pile.name.split(" › ")} - {contest.office}
+    names = {part for pile in piles for part in (*pile.name.split(" › "), *pile.teams)} - {contest.office}
     numbers = _gaps(election, piles, lacking, to_the_end=True)
     series = lacking_in_series({PurePosixPath(name).stem for name in names | beside})
     more = say("找不到“{names}”；", names=_listed(series)) if series else NOTHING

@@ -12,6 +12,7 @@ from zlib import crc32
 import numpy as np
 import numpy.typing as npt
 
+from tally.ballots.number_order import number_order
 from tally.domain.ballot import Batch, Marks
 from tally.domain.frozen import frozen
 from tally.domain.legend import Mark
@@ -90,10 +91,8 @@ def order_of(marks: Marks) -> Order:
 
 
 def _by_number(batch: Batch, order: Order) -> Order:
-    if batch.numbers is None or batch.nth is not None or batch.ballots > KEPT:
-        return _nothing()
-    numbers = [*zip(map(len, batch.numbers), batch.numbers, strict=True)]  # 9 before 10
-    return _nothing() if numbers == sorted(numbers) else order[sorted(range(len(numbers)), key=numbers.__getitem__)]
+    numbered = number_order(batch) if batch.ballots <= KEPT else None
+    return _nothing() if numbered is None else order[numbered]
 
 
 def _beside(batch: Batch) -> tuple[Beside, Beside]:

@@ -16,8 +16,11 @@ import numpy as np
 from tally.ballots.ballot_file import AGREEMENT, columns_of, read_ballot_file
 from tally.ballots.ballot_numbers import plain_numbers
 from tally.ballots.columnar import read_block, read_head
+from tally.ballots.number_order import put_back, said_by_number
 from tally.ballots.rulings import rulings_beside
+from tally.ballots.team_column import by_team
 from tally.ballots.text_blocks import BLOCK_SIZE, is_long, read_text_blocks
+from tally.counting.exchanged import exchange_problems
 from tally.counting.kernel import count
 from tally.counting.patterns import NO_PATTERNS, Patterns, patterns_of
 from tally.counting.positions import of_ballots, of_figures
@@ -30,7 +33,7 @@ from tally.domain.ballot import Batch
 from tally.domain.count import AnyPile, Count, Tallied
 from tally.domain.election import Contest, Election, InputFile
 from tally.domain.frozen import frozen
-from tally.domain.problem import Problem, Problems
+from tally.domain.problem import Problem, Problems, place
 from tally.domain.ruling import Ruling
 from tally.sheets.delimited import NotPlainError
 from tally.sheets.grid import Grid
@@ -87,6 +90,7 @@ class PileCount:
     withheld: tuple[Withheld, ...] = ()
     columns: tuple[int, ...] = ()  # of each candidate, where the sheet has one for each
     full: int | None = None  # ballots that choose as many as there are seats, or more, where they were seen whole
+    teams: tuple[PileCount, ...] = ()  # its parts by the column 组别, to be compared and never added
 
 
 @frozen(eq=False)
@@ -232,10 +236,24 @@ def _count_batch(
     contest = election.contest(batch.contest)
     settled = settle(batch, contest, election.method, election.roster, rulings)
     problems += settled.problems
-    problems += () if part else (*told_of_askew(batch, contest), *told_of_twins(batch, contest))
+    teams = _teams(election, batch, settled.batch)
+    again = None if part else put_back(batch)
+    if not part:
+        # Of one sheet's teams only reversed signs are told: delegations may well have other favourites.
+        unlike = exchange_problems(contest, [(team.name, team.count) for team in teams])
+        problems += (
+            [one for one in unlike if one.code == "T881"]
+            or [*told_of_askew(batch, contest)]
+            or said_by_number(told_of_askew(again, contest) if again else ())
+        )
+        problems += told_of_twins(batch, contest)
     result = count(settled.batch, contest, election.method, election.roster)
     patterns = patterns_of(batch, part=part)
     kept = () if part else tuple(withheld(settled.batch, contest, election.method, settled.used))
+    if again and (ruled := put_back(settled.batch)):
+        known = {(one.why, one.number) for one in kept}
+        more = withheld(ruled, contest, election.method, settled.used)
+        kept += tuple(one for one in more if (one.why, one.number) not in known)
     columns = () if part else of_ballots(batch, contest)
     return PileCount(
         batch.contest,
@@ -248,6 +266,24 @@ def _count_batch(
         withheld=kept,
         columns=columns,
         full=None if part else full_ballots(settled.batch, contest),
+        teams=teams,
+    )
+
+
+def _teams(election: Election, typed: Batch, settled: Batch) -> tuple[PileCount, ...]:
+    """Count by themselves the ballots of each team that a column names."""
+    contest, ruled = election.contest(typed.contest), by_team(settled)
+    return tuple(
+        PileCount(
+            typed.contest,
+            place(typed.name, team),
+            count(ruled[team], contest, election.method, election.roster),
+            own.ballots,
+            Numbers(),
+            team=team,
+            patterns=patterns_of(own),
+        )
+        for team, own in by_team(typed).items()
     )
 
 

@@ -96,7 +96,8 @@ class Counted:
 
 def as_pile(pile: PileCount) -> Pile:
     """Return what a canvass keeps of a pile."""
-    return Pile(pile.name, pile.count, pile.seen, pile.numbers, pile.withheld, pile.columns, pile.full)
+    teams = tuple(team.team for team in pile.teams)
+    return Pile(pile.name, pile.count, pile.seen, pile.numbers, pile.withheld, pile.columns, pile.full, teams)
 
 
 def read_piles(

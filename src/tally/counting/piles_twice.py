@@ -3,33 +3,26 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
-from itertools import islice
-
-import numpy as np
 
 from tally.ballots.layouts.layout import is_of
+from tally.ballots.number_order import said_by_number
 from tally.counting.copies import Copy, find_copies
 from tally.counting.equal_figures import equal_figures, figures_of_a_stretch, mostly_equal, unchanged_copies
 from tally.counting.figures_twice import same_team
-from tally.counting.pasted_twice import MOST, Pasted, pasted_twice, perhaps_pasted
-from tally.counting.patterns import TOLD_BY, Order, Patterns
+from tally.counting.pasted_twice import MOST
+from tally.counting.patterns import Order, Patterns
 from tally.counting.pieces import PileCount
-from tally.counting.rare_rows import rare_rows
-from tally.counting.sorted_stretch import sorted_anew
-from tally.counting.unnamed_copies import each_twice, in_pairs, repeated, turned_over
+from tally.counting.rows_twice import COPY, Parts, Piles, in_any_rows, in_one_pile, pasted, with_distinct
 from tally.domain.election import Election
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Severity, error, place, warning
 
-COPY = "T322"  # ballots or figures that are there already; a warning where it might be chance
 _UNCROSSED = 10  # ballots; fewer are no typist's habit
 
-Parts = Mapping[str, Mapping[str, PileCount]]  # the piles of each part of the input, by contest
 
-
-def ballots_given_twice(election: Election, piles: Mapping[str, Sequence[PileCount]]) -> list[Problem]:
+def ballots_given_twice(election: Election, piles: Piles) -> list[Problem]:
     """Say which piles hold the same ballots: refused (T322) where this can be no chance, else a warning.
 
     Piles that `[input] distinct` names were looked at by people. Those of one sheet, or of sheets that bear nothing but
@@ -43,16 +36,35 @@ def ballots_given_twice(election: Election, piles: Mapping[str, Sequence[PileCou
     problems = [_told_of(election, [*parts], copy) for copy in copies]
     problems += _same_figures(election, piles, [*parts.values()], copies)
     alone = {name: part for name, part in parts.items() if not _is_distinct(election, name)}
-    among = sum(map(len, piles.values()))
-    for name, part in alone.items():
-        for pile in part.values():
-            problems += _pasted(election, name, pile) or _perhaps_pasted(election, name, pile, among)
+    problems += in_one_pile(election, alone, piles)
     return (
         problems
-        or [*_unnamed(election, alone, len(piles))]
-        or [*islice(_a_few_rows(election, alone), 1)]
+        or _of_teams(election, piles)
+        or in_any_rows(election, alone, len(piles))
+        or _put_back(election, alone, piles)
         or _twice_by_approvals(election, parts)
     )
+
+
+def _of_teams(election: Election, piles: Piles) -> list[Problem]:
+    """Say which of the teams that a column names has the ballots of another one, or of another pile."""
+    if not any(pile.teams[1:] for found in piles.values() for pile in found):
+        return []
+    teams = {key: [team for pile in found for team in pile.teams or (pile,)] for key, found in piles.items()}
+    parts = _parts(election, teams)
+    return [_told_of(election, [*parts], copy) for copy in _clearest_copies(election, parts)]
+
+
+def _put_back(election: Election, parts: Parts, piles: Piles) -> list[Problem]:
+    """Say which rows stand twice once sheets that were sorted together with their 票号 are put back in order."""
+    if not _any_sorted(parts):
+        return []
+    numbered = _seen_as(parts, lambda patterns: patterns.numbered)
+    return said_by_number(in_one_pile(election, numbered, piles) or in_any_rows(election, numbered, len(piles)))
+
+
+def _any_sorted(parts: Parts) -> bool:
+    return any(len(pile.patterns.numbered) for part in parts.values() for pile in part.values())
 
 
 def _twice_by_approvals(election: Election, parts: Parts) -> list[Problem]:
@@ -69,13 +81,13 @@ def _twice_by_approvals(election: Election, parts: Parts) -> list[Problem]:
     certain = [_told_of(election, [*plain], copy) for copy in _clearest_copies(election, plain) if copy.certain]
     for name, part in plain.items():
         for pile in part.values() if not _is_distinct(election, name) else ():
-            certain += _pasted(election, name, pile)
+            certain += pasted(election, name, pile)
     return [warning(COPY, one.place, say("只看赞成：{found}", found=one.found), one.remedy) for one in certain]
 
 
 def _by_numbers(election: Election, parts: Parts) -> list[Copy]:
     """Return the copies that show once rows which were sorted together with their 票号 are put back in order."""
-    if len(parts) < 2 or not any(len(pile.patterns.numbered) for part in parts.values() for pile in part.values()):
+    if len(parts) < 2 or not _any_sorted(parts):
         return []
     return _clearest_copies(election, _seen_as(parts, lambda patterns: patterns.numbered))
 
@@ -114,7 +126,7 @@ def _told_of(election: Election, names: Sequence[str], copy: Copy) -> Problem:
 
 def _same_figures(
     election: Election,
-    piles: Mapping[str, Sequence[PileCount]],
+    piles: Piles,
     parts: Sequence[Mapping[str, PileCount]],
     copies: Sequence[Copy],
 ) -> list[Problem]:
@@ -156,96 +168,11 @@ def _is_distinct(election: Election, name: str) -> bool:
 def _unless_distinct(election: Election, name: str) -> Message:
     return say(
         "是副本的，换成这一组自己的录入；核对过，确是两摞票的，写 [input] distinct = [{distinct}]",
-        distinct=_with(election, name),
+        distinct=with_distinct(election, name),
     )
 
 
-def _pasted(election: Election, name: str, pile: PileCount) -> list[Problem]:
-    """Refuse a pile in which a stretch of rows comes twice (T322)."""
-    if (again := pasted_twice(pile.patterns.order)) is None:
-        return []
-    found = say("第{second}张起的{count}张票，和第{first}张起的一张张相同：这些行粘贴了两遍", **_rows(again))
-    return [error(COPY, pile.name, found, _unless_other_rows(election, name))]
-
-
-def _perhaps_pasted(election: Election, name: str, pile: PileCount, among: int) -> list[Problem]:
-    """Warn of a pile, one `among` so many, in which a stretch of rows might come twice (T322)."""
-    if (again := perhaps_pasted(pile.patterns.order, among)) is None:
-        return []
-    found = say("第{second}张起的{count}张票，和第{first}张起的至多两张不同：可能粘贴了两遍", **_rows(again))
-    return [warning(COPY, pile.name, found, _unless_other_rows(election, name))]
-
-
-def _rows(again: Pasted) -> dict[str, int]:
-    return {"first": again.first + 1, "second": again.second + 1, "count": again.length}
-
-
-def _unnamed(election: Election, parts: Parts, among: int) -> Iterator[Problem]:
-    """Warn of a bundle that stands twice in whichever order, in one pile of a contest or across them (T322)."""
-    for contest in election.contests:
-        piles = [(name, part[contest.id]) for name, part in parts.items() if contest.id in part]
-        orders = [pile.patterns.order for _, pile in piles]
-        if not 0 < sum(pile.patterns.ballots for _, pile in piles) <= MOST:
-            continue
-        ballots = [(name, pile.name, at + 1) for name, pile in piles for at in range(len(pile.patterns.order))]
-        order = np.concatenate(orders)
-        if again := repeated(order, among) or turned_over(order, among) or sorted_anew(orders, among):
-            (_, other, first), (name, where, second) = ballots[again.first], ballots[again.second]
-            found = say(
-                "第{second}张起的{count}张票，和 {other} 第{first}张起的相同（不论次序），很少这样巧：可能是同一摞票",
-                second=second,
-                count=again.length,
-                other=other,
-                first=first,
-            )
-            yield warning(COPY, where, found, _unless_other_rows(election, name))
-        elif each_twice(order, among):
-            found = say("每种画法的票都恰好是双数，很少这样巧：可能是一半的票录了两遍")
-            yield warning(COPY, ballots[0][1], found, _unless_other_rows(election, ballots[0][0]))
-        elif again := in_pairs(order, among):
-            name, where, first = ballots[again.first]
-            found = say(
-                "第{first}张起的{count}张票两两相同，很少这样巧：可能每张都录了两遍", first=first, count=again.length
-            )
-            yield warning(COPY, where, found, _unless_other_rows(election, name))
-
-
-def _a_few_rows(election: Election, parts: Parts) -> Iterator[Problem]:
-    """Warn of a handful of rare rows that stand twice, and of a longer stretch whose last columns do (T322)."""
-    among = 4 * len(election.contests)
-    for contest in election.contests:
-        piles = {name: part[contest.id] for name, part in parts.items() if contest.id in part}
-        if not 0 < sum(pile.patterns.ballots for pile in piles.values()) <= MOST:
-            continue
-        orders, ends = [pile.patterns.order for pile in piles.values()], [pile.patterns.ends for pile in piles.values()]
-        rows = rare_rows(orders, among // 2)
-        whole = [*map(len, ends)] == [*map(len, orders)] and len(contest.candidates) > TOLD_BY
-        if again := rows or (repeated(np.concatenate(ends), among) if whole else None):
-            ballots = [(name, at + 1) for name, pile in piles.items() for at in range(len(pile.patterns.order))]
-            (other, first), (name, second) = ballots[again.first], ballots[again.second]
-            found = say(
-                "第{second}张起的{count}张票，和 {other} 第{first}张起的一张张相同，很少这样巧：可能粘贴了两遍",
-                second=second,
-                count=again.length,
-                other=piles[other].name,
-                first=first,
-            )
-            found = found if rows else say("只看最后三名候选人：{found}", found=found)
-            yield warning(COPY, piles[name].name, found, _unless_other_rows(election, name))
-
-
-def _unless_other_rows(election: Election, name: str) -> Message:
-    return say(
-        "删去重复的行，补上漏录的那一摞；核对过，确是不同的票，写 [input] distinct = [{distinct}]",
-        distinct=_with(election, name),
-    )
-
-
-def _with(election: Election, name: str) -> str:
-    return ", ".join(f'"{known}"' for known in (*election.distinct, name.replace(" › ", "#")))
-
-
-def _parts(election: Election, piles: Mapping[str, Sequence[PileCount]]) -> dict[str, dict[str, PileCount]]:
+def _parts(election: Election, piles: Piles) -> dict[str, dict[str, PileCount]]:
     """Return the piles of each part of the input by contest, under the name they share: the file, or one of its sheets
     that hold several contests. A further pile of one contest there has a name of its own."""
     parts: dict[str, dict[str, PileCount]] = defaultdict(dict)

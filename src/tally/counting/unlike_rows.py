@@ -73,13 +73,15 @@ def _cut(marks: Marks, sums: npt.NDArray[np.int64], widest: npt.NDArray[np.int64
     divided = any(team.ballots < 5 * team.approve[at] < 4 * team.ballots for team in (some, rest) for at in astray)
     if len(astray) < (2 if divided else 3):  # two rivals may have been sorted apart
         return None
+    opposed = np.count_nonzero(marks[:, first:last] == Mark.OPPOSE, axis=1)
+    turned = some.mirrored(), Team(some.ballots, tuple(opposed.tolist()))  # abstentions may have stayed
     if max(spreads) < _BEYOND_CHANCE:
         told = sum(sorted(spreads)[-2:]) >= _OF_TWO and _favourite_moved(some, rest, astray)
     elif strict:
-        slips = (some.mirrored(), *some.rearranged()) if len(astray) > 2 else ()
+        slips = (*turned, *some.rearranged()) if len(astray) > 2 else ()
         told = any(fits(slip, rest) for slip in slips) or _favourite_moved(some, rest, astray)
     else:
-        told = fits(some.by_votes(), rest.by_votes()) or fits(some.mirrored(), rest)
+        told = fits(some.by_votes(), rest.by_votes()) or any(fits(slip, rest) for slip in turned[: len(astray) - 1])
     if not told:
         return None
     parts = marks[:, first:last], np.delete(marks, np.s_[first:last], axis=1)

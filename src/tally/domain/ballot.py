@@ -95,7 +95,8 @@ class Batch:
 
     A row may stand for several equal ballots (张数): `nth[ballot]` is which of them a ballot is, from one, and 0 where
     a row is one ballot; None where all rows are. The third ballot of the row with 票号 7 has the number 7/3.
-    `skipped` are ballots and candidates whose empty cell the typist seems to have passed over.
+    `skipped` are ballots and candidates whose empty cell the typist seems to have passed over. `teams[ballot]` is the
+    team that counted it, where the sheet says so.
     """
 
     contest: str
@@ -111,6 +112,23 @@ class Batch:
     unlisted: int = 0
     nth: npt.NDArray[np.int64] | None = None
     skipped: tuple[tuple[int, int], ...] = ()
+    teams: tuple[str, ...] = ()
+
+    def taken(self, ballots: npt.NDArray[np.int64]) -> Batch:
+        """Return some of the ballots, in this order, to be looked at by themselves."""
+        places = {ballot: at for at, ballot in enumerate(ballots.tolist())}
+        names = (replace(name, ballot=places[name.ballot]) for name in self.write_ins if name.ballot in places)
+        return replace(
+            self,
+            marks=self.marks.take(ballots, axis=1),
+            void=self.void[ballots],
+            write_ins=tuple(sorted(names, key=lambda name: name.ballot)),
+            numbers=self.numbers and tuple(self.numbers[ballot] for ballot in places),
+            rows=ballots if self.rows is None else self.rows[ballots],
+            nth=None if self.nth is None else self.nth[ballots],
+            skipped=(),
+            teams=(),
+        )
 
     def repeated(self, times: npt.NDArray[np.int64]) -> Batch:
         """Return the batch with every ballot `times[ballot]` times (one or more), each with a number of its own."""

@@ -13,7 +13,8 @@ from tally.counting.duplicates import cells_named_twice, number_twice
 from tally.counting.figures_twice import figures_given_twice
 from tally.counting.pieces import PileCount
 from tally.counting.piles import as_pile, contests_without_piles, refuse_errors, wrong_sums
-from tally.counting.piles_twice import COPY, ballots_given_twice, is_copy
+from tally.counting.piles_twice import ballots_given_twice, is_copy
+from tally.counting.rows_twice import COPY
 from tally.counting.rulings import not_once, on_other_files
 from tally.counting.seen_numbers import doubles
 from tally.domain.election import Contest, Election, InputFile

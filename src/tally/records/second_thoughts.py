@@ -11,7 +11,7 @@ from tally.ballots.other_team import teams_named
 from tally.counting.canvass import Canvass, Pile
 from tally.counting.equal_figures import is_odd
 from tally.counting.missing import seemingly_missing
-from tally.counting.piles_twice import COPY
+from tally.counting.rows_twice import COPY
 from tally.counting.seen_numbers import doubles
 from tally.counting.strangers import misspelt_candidates, strangers, surnames_alone
 from tally.domain.election import Election
@@ -54,7 +54,10 @@ def second_thoughts(
         problems += counted_before(canvass, record)
     numbers = [[pile.numbers for pile in result.piles] for result in canvass.results]
     if trial or not any(contest.issued or contest.collected for contest in election.contests):
-        sheets = (pile.name.partition(" › ")[2] for result in canvass.results for pile in result.piles)
+        piles = [pile for result in canvass.results for pile in result.piles]
+        sheets = [pile.name.partition(" › ")[2] for pile in piles]
+        if all(pile.teams for pile in piles if pile.count.ballots):  # else any other pile may be the team that lacks
+            sheets += (team for pile in piles for team in pile.teams)
         problems += seemingly_missing(election, files, numbers, sheets)
     for result in canvass.results if election.numbering == "per-file" or trial else ():
         problems += _numbered_twice(result.piles)

@@ -1,0 +1,40 @@
+"""The column that says which team counted a ballot (组别). No figure depends on it; the teams are compared by it."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+
+import numpy as np
+
+from tally.ballots.filled_down import MOST
+from tally.ballots.headings import folded
+from tally.domain.ballot import Batch
+from tally.domain.regex import regex
+from tally.sheets.grid import Grid
+
+_CALLED = {"组别": "组", "小组": "组", "计票组": "组", "票箱": "箱", "箱号": "箱", "票箱号": "箱", "代表团": "团"}
+_BARE = regex(r"第?([\d一二三四五六七八九十]+|[A-H甲乙丙丁戊己庚辛])号?")
+_MOST_TEAMS = 32  # more are something else, or too small to compare
+
+
+def teams_of(grid: Grid, heading: int, batch: Batch) -> tuple[str, ...]:
+    """Return each ballot's team, where a column in the row `heading` names them. Empty cells repeat the one above."""
+    if batch.rows is None or batch.ballots > MOST:
+        return ()
+    for column, text in enumerate(grid.row_texts(heading)):
+        if kind := _CALLED.get(folded(text)):
+            teams = [""]
+            for row in batch.rows.tolist():
+                name = "".join(grid.text(row, column).split())[:20]
+                teams.append(name + kind if _BARE.fullmatch(name) else name or teams[-1])
+            if all(teams[1:]) and len({*teams[1:]}) <= _MOST_TEAMS:
+                return tuple(teams[1:])
+    return ()
+
+
+def by_team(batch: Batch) -> dict[str, Batch]:
+    """Return the ballots of each team."""
+    ballots: dict[str, list[int]] = defaultdict(list)
+    for at, team in enumerate(batch.teams):
+        ballots[team].append(at)
+    return {team: batch.taken(np.array(own)) for team, own in ballots.items()}

@@ -1,0 +1,125 @@
+"""Rows that stand twice (同一段票粘贴了两遍), in one pile or across them: what is said, and when it refuses."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from itertools import islice
+
+import numpy as np
+
+from tally.counting.pasted_twice import MOST, Pasted, pasted_twice, perhaps_pasted
+from tally.counting.patterns import TOLD_BY
+from tally.counting.pieces import PileCount
+from tally.counting.rare_rows import rare_rows
+from tally.counting.sorted_stretch import sorted_anew
+from tally.counting.unnamed_copies import each_twice, in_pairs, repeated, turned_over
+from tally.domain.election import Election
+from tally.domain.message import Message, say
+from tally.domain.problem import Problem, error, warning
+
+COPY = "T322"  # ballots or figures that are there already; a warning where it might be chance
+
+Piles = Mapping[str, Sequence[PileCount]]  # by contest
+Parts = Mapping[str, Mapping[str, PileCount]]  # the piles of each part of the input, by contest
+
+
+def in_one_pile(election: Election, parts: Parts, piles: Piles) -> list[Problem]:
+    """Say in which piles a stretch of rows comes again in the same order."""
+    among = sum(map(len, piles.values()))
+    return [
+        problem
+        for name, part in parts.items()
+        for pile in part.values()
+        for problem in pasted(election, name, pile) or _perhaps_pasted(election, name, pile, among)
+    ]
+
+
+def in_any_rows(election: Election, parts: Parts, among: int) -> list[Problem]:
+    """Warn of a bundle, or else a few rows, that stand twice anywhere among the ballots of a contest."""
+    return [*_unnamed(election, parts, among)] or [*islice(_a_few_rows(election, parts), 1)]
+
+
+def pasted(election: Election, name: str, pile: PileCount) -> list[Problem]:
+    """Refuse a pile in which a stretch of rows comes twice (T322)."""
+    if (again := pasted_twice(pile.patterns.order)) is None:
+        return []
+    found = say("第{second}张起的{count}张票，和第{first}张起的一张张相同：这些行粘贴了两遍", **_rows(again))
+    return [error(COPY, pile.name, found, _unless_other_rows(election, name))]
+
+
+def _perhaps_pasted(election: Election, name: str, pile: PileCount, among: int) -> list[Problem]:
+    """Warn of a pile, one `among` so many, in which a stretch of rows might come twice (T322)."""
+    if (again := perhaps_pasted(pile.patterns.order, among)) is None:
+        return []
+    found = say("第{second}张起的{count}张票，和第{first}张起的至多两张不同：可能粘贴了两遍", **_rows(again))
+    return [warning(COPY, pile.name, found, _unless_other_rows(election, name))]
+
+
+def _rows(again: Pasted) -> dict[str, int]:
+    return {"first": again.first + 1, "second": again.second + 1, "count": again.length}
+
+
+def _unnamed(election: Election, parts: Parts, among: int) -> Iterator[Problem]:
+    """Warn of a bundle that stands twice in whichever order, in one pile of a contest or across them (T322)."""
+    for contest in election.contests:
+        piles = [(name, part[contest.id]) for name, part in parts.items() if contest.id in part]
+        orders = [pile.patterns.order for _, pile in piles]
+        if not 0 < sum(pile.patterns.ballots for _, pile in piles) <= MOST:
+            continue
+        ballots = [(name, pile.name, at + 1) for name, pile in piles for at in range(len(pile.patterns.order))]
+        order = np.concatenate(orders)
+        if again := repeated(order, among) or turned_over(order, among) or sorted_anew(orders, among):
+            (_, other, first), (name, where, second) = ballots[again.first], ballots[again.second]
+            found = say(
+                "第{second}张起的{count}张票，和 {other} 第{first}张起的相同（不论次序），很少这样巧：可能是同一摞票",
+                second=second,
+                count=again.length,
+                other=other,
+                first=first,
+            )
+            yield warning(COPY, where, found, _unless_other_rows(election, name))
+        elif each_twice(order, among):
+            found = say("每种画法的票都恰好是双数，很少这样巧：可能是一半的票录了两遍")
+            yield warning(COPY, ballots[0][1], found, _unless_other_rows(election, ballots[0][0]))
+        elif again := in_pairs(order, among):
+            name, where, first = ballots[again.first]
+            found = say(
+                "第{first}张起的{count}张票两两相同，很少这样巧：可能每张都录了两遍", first=first, count=again.length
+            )
+            yield warning(COPY, where, found, _unless_other_rows(election, name))
+
+
+def _a_few_rows(election: Election, parts: Parts) -> Iterator[Problem]:
+    """Warn of a handful of rare rows that stand twice, and of a longer stretch whose last columns do (T322)."""
+    among = 4 * len(election.contests)
+    for contest in election.contests:
+        piles = {name: part[contest.id] for name, part in parts.items() if contest.id in part}
+        if not 0 < sum(pile.patterns.ballots for pile in piles.values()) <= MOST:
+            continue
+        orders, ends = [pile.patterns.order for pile in piles.values()], [pile.patterns.ends for pile in piles.values()]
+        rows = rare_rows(orders, among // 2)
+        whole = [*map(len, ends)] == [*map(len, orders)] and len(contest.candidates) > TOLD_BY
+        if again := rows or (repeated(np.concatenate(ends), among) if whole else None):
+            ballots = [(name, at + 1) for name, pile in piles.items() for at in range(len(pile.patterns.order))]
+            (other, first), (name, second) = ballots[again.first], ballots[again.second]
+            found = say(
+                "第{second}张起的{count}张票，和 {other} 第{first}张起的一张张相同，很少这样巧：可能粘贴了两遍",
+                second=second,
+                count=again.length,
+                other=piles[other].name,
+                first=first,
+            )
+            found = found if rows else say("只看最后三名候选人：{found}", found=found)
+            yield warning(COPY, piles[name].name, found, _unless_other_rows(election, name))
+
+
+def _unless_other_rows(election: Election, name: str) -> Message:
+    return say(
+        "删去重复的行，补上漏录的那一摞；核对过，确是不同的票，写 [input] distinct = [{distinct}]",
+        distinct=with_distinct(election, name),
+    )
+
+
+def with_distinct(election: Election, name: str) -> str:
+    """Return what `[input] distinct` would list with one more name."""
+    return ", ".join(f'"{known}"' for known in (*election.distinct, name.replace(" › ", "#")))

@@ -81,3 +81,9 @@ def test_a_leading_column_of_teams_does_not_turn_the_table(tmp_path: Path) -> No
     rows = [["组别", *BOTH[0][1:4]], *([team, *row[1:4]] for team in ("一组", "二组") for row in BOTH[1:] * 2)]
     (contest,) = tried(tmp_path, rows, "2").json["contests"]
     assert [who["approve"] for who in contest["candidates"]] == [8, 4, 4]
+
+
+def test_a_team_that_is_named_in_its_first_row_alone_is_no_candidate(tmp_path: Path) -> None:
+    rows = [["组别", *BOTH[0][:4]], *(["" if at else "一组", at + 1, *BOTH[1 + at % 2][1:4]] for at in range(6))]
+    (contest,) = tried(tmp_path, rows, "2").json["contests"]
+    assert [who["approve"] for who in contest["candidates"]] == [6, 3, 3]

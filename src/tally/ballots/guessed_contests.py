@@ -14,7 +14,7 @@ from tally.ballots.exports.ranked import PROFILE as RANKS
 from tally.ballots.exports.ranked import choice_columns, people_of_ranks
 from tally.ballots.exports.sections import find_sections, most_marks, people_of
 from tally.ballots.form_headings import noted_columns
-from tally.ballots.headings import CHECKED, COUNTING, NEVER_READ, VALID, folded
+from tally.ballots.headings import BOOKKEEPING, CHECKED, COUNTING, NEVER_READ, VALID, folded
 from tally.ballots.layouts.arranging import cut, turned
 from tally.ballots.layouts.layout import WITHIN, kind_of
 from tally.ballots.layouts.listed_names import UNANSWERED, names_in
@@ -237,9 +237,8 @@ def _is_sign(text: str) -> bool:
 
 def _may_be_person(text: str) -> bool:
     heading = folded(text)
-    reserved = (
-        heading in NEVER_READ | COUNTING | CHECKED | VALID or heading.startswith("另选他人") or bool(kind_of(heading))
-    )
+    known = heading in NEVER_READ | COUNTING | CHECKED | VALID or heading in BOOKKEEPING
+    reserved = known or heading.startswith("另选他人") or bool(kind_of(heading))
     return not reserved and not _is_sign(text) and len(text.strip()) <= 120
 
 

@@ -27,7 +27,7 @@ from tally.names.namesakes import namesakes
 from tally.names.strokes import USER_FILE, StrokeTable
 from tally.rules.book import RuleBook
 from tally.rules.rulebook import extended, load_rule_book, read_rule_book, rule_book_ids
-from tally.rules.succession import pool_problems, succession_problems
+from tally.rules.succession import other_pools, pool_problems, succession_problems
 from tally.settings.keys import build
 
 FILE = "election.toml"
@@ -181,6 +181,7 @@ def _previous(file: SettingsFile, book: RuleBook | None, contests: tuple[Contest
     if book is not None:
         mode, unit = data.get("mode", "official"), data.get("unit", "")
         file.problems += succession_problems(book, previous, stage, mode, unit, contests)
+    file.problems += other_pools(previous, contests)
     return previous
 
 

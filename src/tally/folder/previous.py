@@ -34,7 +34,7 @@ def read_previous(path: Path, folder: Path, where: str, expected: str | None = N
     """Read the record of an earlier vote; `expected` is the check code that the election file gives for it.
 
     Raises `Problems`: T450 the record cannot be opened, T451 it is no record of a count, T452 it was changed after it
-    was written, T453 it is another record than the one the election file means.
+    was written, T453 it is another record than the one the election file means, or was replaced.
     """
     shown = shown_path(path, folder)
     try:
@@ -62,6 +62,13 @@ def read_previous(path: Path, folder: Path, where: str, expected: str | None = N
             where,
             say("{record} 的核验码与内容不符，记录被改动过", record=shown),
             say("不要使用这份记录；对上一次选举重新运行 tally count，或从备份取回"),
+        )
+    if expected is not None and path.resolve().parts[-3:-1] == ("replaced", code):
+        raise _refused(
+            "T453",
+            where,
+            say("{record} 是更正以前的记录，已被替换", record=shown),
+            say("用上一次选举最后定稿的记录；记录重新计过的，重新运行 tally next"),
         )
     if expected is not None and expected.strip().upper() != code:
         raise _refused(

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 
 from tally.domain.election import Contest
-from tally.domain.kinds import Stage
+from tally.domain.kinds import Kind, Stage
 from tally.domain.message import Message, say
 from tally.domain.outcome import Status
 from tally.domain.people import Candidate
@@ -77,6 +77,17 @@ def pool_problems(contest: Contest) -> Iterator[Problem]:
     if contest.members is None:
         return
     yield from (_no_member(contest, who) for who in contest.candidates if not _is_member(who, contest.members))
+
+
+def other_pools(previous: Previous, contests: Sequence[Contest]) -> Iterator[Problem]:
+    """Yield T463 for each post whose pool has other members than the vote before knows the committees to have."""
+    known = [{who["name"] for who in body["elected"]} for body in previous.complete]
+    kinds = {body["kind"] for body in previous.complete}
+    for contest in contests:
+        kind = Kind.JW if "纪委" in f"{contest.office}{contest.body or ''}" else Kind.DW
+        if contest.members is not None and kind in kinds and {*contest.members.values()} not in known:
+            found = say("这份记录里的委员，与 {record} 里当选的不同", record=previous.record)
+            yield _problem("T463", contest, "pool", found, say("写现在的记录；更正以前的、别的选举的不能用"), "W15")
 
 
 def _lost(previous: Previous, candidate: Candidate) -> bool:

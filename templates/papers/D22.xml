@@ -55,6 +55,9 @@
 <heading>{{ _("怎样核对") }}</heading>
 {% if not paper.all_void %}
 <p>{{ _("{signs}。应与选票上的说明相同。", signs=paper.signs) }}</p>
+{% if names_as_read %}
+<p>{{ names_as_read }}</p>
+{% endif %}
 {% endif %}
 <p>{{ _("计票记录的核验码 {code}。在公布的文件夹里输入：", code=paper.check_code) }}</p>
 <p role="plain">python out/recount.py</p>

@@ -9,6 +9,8 @@ import pytest
 
 from building import NAMES, a_folder, a_whole_folder, a_workbook
 from running import tally
+from tally.handover.election_papers import papers_not_ours
+from tally.records.store import read_record
 from trust.test_answers import ANNOUNCEMENT, announce, said
 from trust.test_corrections import TEN, A, B, numbered
 from trust.test_later_votes import answer, code
@@ -124,3 +126,45 @@ def test_a_formula_does_not_count_a_sign_that_only_looks_alike(total: int, asked
     rows = [*numbered("O○○×", *TEN[1:]), ("合计", total, 9, 7, 4)]
     a_workbook(a_whole_folder(tmp_path) / "ballots.xlsx", {"党委委员": rows})
     assert ("T857" in tally("count", "ballots.xlsx", cwd=tmp_path).err) == asked
+
+
+def test_headings_that_changed_places_are_asked_about_by_verify_too(tmp_path: Path) -> None:
+    rows = [("票号", *NAMES[:2], NAMES[3], NAMES[2]), *numbered(*TEN)[1:]]
+    a_workbook(a_whole_folder(tmp_path) / "ballots.xlsx", {"党委委员": rows})
+    announce(tmp_path)
+    assert answer(tmp_path, "verify") == (0, {"T219"})
+
+
+def test_a_sealed_entry_that_would_elect_others_is_named(tmp_path: Path) -> None:
+    a_workbook(a_whole_folder(tmp_path) / "ballots-second.xlsx", {"党委委员": numbered(*[B, B, A] * 3, B)})
+    announce(tmp_path, A)
+    assert tally("seal", cwd=tmp_path).status == 0
+    assert "当选人不同" in said(tmp_path)
+
+
+def test_settings_by_which_the_same_cells_elect_others_stand_on_the_announcement(tmp_path: Path) -> None:
+    settings = a_whole_folder(tmp_path) / "election.toml"
+    settings.write_text(settings.read_text("utf-8").replace("[method]", '[method]\nforeign_marks = "read"'), "utf-8")
+    announce(tmp_path, "√○○×")
+    assert all(words in paper(tmp_path) for words in ("（如√）也照意思计", "另选他人这样计：不得多于不赞成的人数"))
+    assert "（如√）也照意思计" in said(tmp_path)
+
+
+def test_no_version_excuses_other_votes_and_the_code_tells_who_is_elected(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    announce(town := a_whole_folder(tmp_path), A)
+    assert "党委委员：甲一10票、乙二9票、丙三7票" in said(town, code(town))
+    monkeypatch.setattr("tally.documents.printed_again.is_of_another_version", lambda *_: True)
+    record, out, true = read_record(town / "out/result.json"), town / "out", paper(town)
+    for old, new, found in (("不是这次的结果", "不算", "T859"), ("丙三7票", "丁四7票", "T693")):
+        (town / ANNOUNCEMENT).write_text(true.replace(old, new), "utf-8")
+        assert {one.code for one in papers_not_ours(record, out, town, out)} == {found}
+
+
+def test_a_place_that_is_counted_anew_is_told_so(tmp_path: Path) -> None:
+    said = []
+    for first in (A, A, B):
+        a_workbook(a_folder(tmp_path) / "ballots.xlsx", {"党委委员": numbered(first, *TEN[1:])})
+        said.append("T691" in tally("count", "ballots.xlsx", "--partial", "--place", "甲", cwd=tmp_path).err)
+    assert said == [False, False, True]

@@ -5,7 +5,9 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Sequence
+from contextlib import suppress
 from dataclasses import asdict
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
@@ -20,7 +22,7 @@ from tally.cli.result import leave, unsaid
 from tally.cli.season import count_all, is_name
 from tally.cli.usage import MisuseError
 from tally.domain.message import say
-from tally.domain.problem import Problems, error
+from tally.domain.problem import Problem, Problems, error, warning
 
 if TYPE_CHECKING:
     from tally.counting.engine import Engine
@@ -210,6 +212,7 @@ def count_place(
     refuse_errors([*counted.problems, *remarks])
     partial = make_partial(election, place, counted, remarks, entered.second, doubled=entered.doubled)
     path = folder / f"{place}{SUFFIX}"
+    earlier = _replaced(path, str(partial["check_code"]))
     write_atomically(path, canonical(partial))
     if console.as_json:
         console.show(canonical(partial).decode("utf-8"))
@@ -221,5 +224,16 @@ def count_place(
     inputs = [*map(asdict, (*election.inputs, *counted.rulings.inputs, *counted.inputs, *entered.second))]
     record = {"inputs": inputs, "entry": partial["entry"], "rulings": partial["rulings"]}
     around = not_counted(election, record, said=counted.problems)
-    console.tell((*counted.problems, *remarks, *around))
+    console.tell((*counted.problems, *remarks, *around, *earlier))
     unsaid(console, (*counted.problems, *remarks))
+
+
+def _replaced(path: Path, code: str) -> list[Problem]:
+    """Warn that a place's earlier count, whose check code people may have noted, gives way to another (T691)."""
+    with suppress(OSError, ValueError, LookupError, TypeError, RecursionError):
+        if (old := str(json.loads(path.read_bytes())["check_code"])[:20]) != code:
+            found = say("这个计票点计过一次（{old}），已被这一次替换", old=old)
+            return [
+                warning("T691", path.name, found, say("那个码已经报出、签过字的，向总监票人说明改了什么，重新签字"))
+            ]
+    return []

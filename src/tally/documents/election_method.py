@@ -10,6 +10,7 @@ from collections.abc import Iterator, Sequence
 from typing import Any
 
 from tally.documents import ballot_words
+from tally.documents.ballot_words import UNMARKED
 from tally.documents.sentences import BASES, BLANK, ORDERS, Part, ballot_order, figure, share, surplus
 from tally.domain.message import NOTHING, Message, say
 from tally.rules.adopted_method import Settings
@@ -132,10 +133,23 @@ def marking(contests: Sequence[Part], record: Part) -> Iterator[Message]:
 
 
 def signs_as_read(record: Part) -> Message:
-    """Return what each sign in the entry counted as: the one setting with which the same cells elect others."""
+    """Return what each sign in the entry counted as: with another legend the same cells elect others."""
     legend = record["method"]["legend"]
     signs = {key: tuple(sign or say("空白") for sign in legend[key]) or say("没有") for key in legend}
-    return say("符号这样计：赞成 {approve}；不赞成 {oppose}；弃权 {abstain}", **signs)
+    said = say("符号这样计：赞成 {approve}；不赞成 {oppose}；弃权 {abstain}", **signs)
+    foreign = record["method"].get("foreign_marks") == "read"
+    return say("{signs}；规定以外的符号（如√）也照意思计", signs=said) if foreign else said
+
+
+def names_as_read(record: Part) -> Message:
+    """Return how names written in were counted, which may void ballots; NOTHING where the ballots have no boxes."""
+    method = record["method"]
+    if not any(contest.get("writein_boxes") for contest in record["contests"]):
+        return NOTHING
+    room = say("不得多于不赞成的人数") if method["writein_needs_oppose"] else say("不必对候选人画不赞成")
+    unmarked = UNMARKED.get(method["writein_unmarked"])
+    said = say("{one}；{rest}", one=room, rest=unmarked) if unmarked else room
+    return say("另选他人这样计：{how}。应与选举办法相同。", how=said)
 
 
 def _validity(settings: Settings, contests: Sequence[Part]) -> Message:

@@ -12,6 +12,7 @@ from typing import Any
 from tally.documents.blocks import NUMBERED_ALONE, Block, Paper, Title, read
 from tally.documents.contest_view import ContestView
 from tally.documents.context import View, view
+from tally.documents.election_method import names_as_read
 from tally.documents.outcome_words import outcome
 from tally.documents.own_templates import fill, own_template, refuse_written_names, with_result
 from tally.documents.paper_kinds import PAPERS, PaperKind, file_name, of_office
@@ -291,6 +292,7 @@ def _unusual(record: Mapping[str, Any], translate: Translate) -> dict[str, objec
     return {
         "looking_otherwise": looking_otherwise(record),
         "overruled": [said["found"] for said in about_rulings(record)],
+        "names_as_read": names_as_read(record).render(translate),
         "parts_counted": parts_counted(record),
         "reduced": {contest["id"]: outcome(contest, record).render(translate) for contest in reduced},
     }

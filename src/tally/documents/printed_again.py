@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from contextlib import suppress
 from functools import cache
 from pathlib import Path
 from typing import Any
@@ -18,7 +19,7 @@ from tally.documents.own_claims import false_claims, left_out, picked_out
 from tally.documents.own_looks import unusual_looks
 from tally.documents.own_templates import FOLDER as TEMPLATES
 from tally.documents.own_templates import lines_of
-from tally.documents.read_alike import Alike, other_words, read_alike
+from tally.documents.read_alike import DAMAGED, Alike, other_words, read_alike, text_of
 from tally.documents.reprint import again_by, code_of, reprinted
 from tally.documents.sealed_earlier import SEALING, is_of_another_version, sources_gone
 from tally.documents.sources import font_file
@@ -40,7 +41,6 @@ LIKE_OURS = re.compile(r"D\d|当选|公布|公告|结果|名单|名册|报告|�
 WRITTEN = frozenset({"proof.xlsx", "ballots.csv", "ballots-shuffled.csv", "agreed.xlsx", "audit-sample.xlsx"})
 COPIED = say("内容与程序打印的一份文书完全相同，只是文件名或位置不同")
 RENAME = say("多出的副本可以删去；名字在解压时变成乱码的，换一个解压软件再解压一次")
-SEALED_BEFORE = say("封存时核对过，以后没有动过；那时的程序打印出来与现在的略有不同")
 CODES_HOLD = say(
     "核验码和封存清单、日志、脚本的校验值都对；别处（张数、各文件的校验值）改动过，或是别的版本打印的，没有核对"
 )
@@ -102,8 +102,7 @@ def changed_papers(
         elif alike < Alike.WHOLLY and sealed and (used := in_use(folder / name, expected)):
             problems.append(used)
         elif alike < Alike.WHOLLY and is_of_another_version(folder / name, alike, extra):
-            found = SEALED_BEFORE if code_of(name) != SEALING else CODES_HOLD
-            problems.append(warning("T859", name, found, say("与签了字的纸对照")))
+            problems.append(_of_another_version(record, folder / name, expected[name]))
         elif alike < Alike.WHOLLY and (gone := sources_gone(folder / name, root, extra)):
             problems.append(warning("T859", name, gone, say("与签了字的纸对照")))
         elif code_of(name) == SEALING and not extra["sealed"]["journal"]:
@@ -130,6 +129,28 @@ def changed_papers(
             folder, known, {one for made in printed for one in made}, lambda path: what_it_is(path, folder, ever())
         ),
     ]
+
+
+def _of_another_version(record: Mapping[str, Any], paper: Path, printed: Sequence[bytes]) -> Problem:
+    """Quote what a paper says otherwise that the journal ascribes to another version (T859). Anybody can write that
+    into a journal, so other votes or other people elected are an error all the same (T693)."""
+    if code_of(paper.name) == SEALING:
+        return warning("T859", paper.name, CODES_HOLD, say("与签了字的纸对照"))
+    with suppress(*DAMAGED):
+        own, ours = (_said_in(paper.suffix, one) for one in (paper.read_bytes(), printed[0]))
+        if false := tuple(f"“{line[:80]}”" for line in false_claims(sorted(own - ours), ours, record))[:3]:
+            found = say("这份文书写的票数或当选情况与记录不符，不论是哪个版本打印的：{lines}", lines=false)
+            return error("T693", paper.name, found, say("看记录里当选的是谁：tally verify 核验码"))
+    words = other_words(paper, printed) or say("没有")
+    found = say("与封存清单相符，与现在打印的不同；日志说是别的版本封存的。它多出的话：{words}", words=words)
+    return warning("T859", paper.name, found, say("与签了字的纸对照；姓名和票数与记录对照：tally verify 核验码"))
+
+
+def _said_in(suffix: str, content: bytes) -> set[str]:
+    """Return the lines of a Word file or a text; of other formats none, for their tables have no lines."""
+    if suffix == ".docx":
+        return {*lines_of(content)}
+    return {*text_of(suffix, content).splitlines()} if suffix == ".txt" else set()
 
 
 def _printed(

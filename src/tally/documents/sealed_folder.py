@@ -98,8 +98,9 @@ def script_findings(folder: Path) -> list[Problem]:
     found = script_problems(folder)
     if not found or as_sealed(folder / RECOUNT) in ("", edition()):
         return found
-    other = say("这是封存时那一版程序写的复核脚本，与现在的不同")
-    return [warning("T863", RECOUNT, other, say("看它有没有被换过：校验值与封存单（D16）上的对照"))]
+    other = say("日志说这是别的版本写的复核脚本；这个程序认不出它，不能担保")
+    remedy = say("校验值与封存单（D16）上的对照；它数出的当选人与记录对照：tally verify 核验码")
+    return [warning("T863", RECOUNT, other, remedy)]
 
 
 def _proof_as_sealed(record: Record, folder: Path, election: Path) -> Iterator[Problem]:

@@ -57,6 +57,7 @@ def read_election(path: Path, *, before_the_vote: bool = False) -> Election:
     lists = _lists(file, book, contests)
     previous = _previous(file, book, contests)
     contests = tuple(_with_members(contest, file) for contest in contests)
+    file.problems += other_pools(previous, contests) if previous else ()
     people = lists.roster.people if lists.roster else None
     if attendance is not None:
         file.problems += roster_problems(lists.roster, attendance)
@@ -181,7 +182,6 @@ def _previous(file: SettingsFile, book: RuleBook | None, contests: tuple[Contest
     if book is not None:
         mode, unit = data.get("mode", "official"), data.get("unit", "")
         file.problems += succession_problems(book, previous, stage, mode, unit, contests)
-    file.problems += other_pools(previous, contests)
     return previous
 
 

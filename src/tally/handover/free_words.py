@@ -54,7 +54,7 @@ def free_words(record: Mapping[str, Any]) -> Iterator[Problem]:
 
 def own_readings(record: Mapping[str, Any]) -> Iterator[Problem]:
     """Name the settings by which a cell counts as something else than it shows (T697)."""
-    if record["method"]["legend"] != L1.as_json():
+    if record["method"]["legend"] != L1.as_json() or record["method"].get("foreign_marks") == "read":
         found = say("{signs}。应与选票上的说明相同。", signs=signs_as_read(record))
         yield info("T697", place(ELECTION, "method.legend"), found)
     signs = record["method"].get("typed", {}).items()

@@ -32,6 +32,7 @@ from tally.records.put_back import put_back
 from tally.records.seal import SAMPLE, damaged_manifest, elections_below, files_beside
 from tally.records.still_to_type import still_to_type
 from tally.records.store import FILE, parse_record
+from tally.records.superseded import superseded
 from tally.records.unpacked import without_originals
 from tally.records.unsealed import passed_over
 from tally.records.verify import Verification, verify
@@ -103,7 +104,7 @@ def values_on_papers(result: Verification, path: Path, election: Path | None) ->
     root = (election or out).parent
     for one in printed_values(result.record, out, root):
         present = one.value == result.record["check_code"] and path.parent == out
-        yield replace(one, besides=_history(out) if present else _printed_since(one, out))
+        yield replace(one, besides=_with_elected(_history(out), result.record) if present else _printed_since(one, out))
     valid = built_on(root, result.record["check_code"])
     for name, record in built_on(root, result.record["check_code"], ever=True).items():
         for one in printed_values(record, root / name / OUT, root / name):
@@ -128,6 +129,16 @@ def _printed_since(value: PrintedValue, out: Path) -> Message | None:
         saved=value.besides,
         codes=tuple(replaced_codes(out)),
     )
+
+
+def _with_elected(above: Message, record: Mapping[str, Any]) -> Message:
+    """Go on to say whom a record elects: a paper can be made to carry its true code beside other names."""
+    told = say("{above}\n按这份记录，入选的是这些人，纸上的要与此相同：", above=above)
+    for contest in record["contests"]:
+        people = (one for one in (*contest["candidates"], *contest["write_ins"]) if one.get("elected"))
+        names = tuple(say("{name}{votes}票", name=one["name"], votes=one["approve"]) for one in people)
+        told = say("{above}\n　　{office}：{names}", above=told, office=contest["office"], names=names or say("没有"))
+    return told
 
 
 def _history(out: Path) -> Message:
@@ -171,6 +182,9 @@ def _one_vote(path: Path, election: Path | None) -> Verification:
         problems += told_otherwise(result.record, out) if result.holds else ()
         if (folder / SEAL).is_file() and (root / ELECTION).is_file() and not damaged:
             problems += _untold(seal_findings(result.record, out, root / ELECTION, papers)[1], problems, out.name, root)
+            # What was sealed along may hold ballots that elect others; what came later, the seal has named.
+            along = {one.place for one in problems if one.code == "T867"}
+            problems += (one for one in superseded(result.record, root) if one.place in along) if result.holds else ()
         elif result.holds and not replaced_since(path):
             problems += corrected_elsewhere(result.record, root)
         if result.holds and folder == out and not damaged:
@@ -196,6 +210,8 @@ def _warned_of(result: Verification) -> Iterator[Problem]:
     remedy = say("问监票人是怎样核对的；有疑问的，抽查原票：tally audit")
     for said in (remark_of(one) for one in warnings_of(result.record) if one["code"] != _OTHER_ENCODING):
         yield replace(said, found=say("计票时就提醒过：{found}", found=said.found), remedy=remedy)
+    for said in result.asked:
+        yield replace(said, found=say("照这些选票计票，会这样提醒：{found}", found=said.found), remedy=remedy)
     if parts := parts_counted(result.record):
         found = say("只计了指定的工作表或范围：{parts}；文件里别处的内容没有计入", parts=parts)
         yield warning("T879", parts[0].partition("#")[0], found, say("对照原票，要看这里写的工作表和范围"))

@@ -47,9 +47,8 @@ _WITHHELD = {
 
 def other_readings(canvass: Canvass, record: Mapping[str, Any]) -> Iterator[Problem]:
     """Warn of columns in another order than the ballot's (T219), and of papers printed before the count that say
-    something else than it (T869)."""
+    another number present (T869)."""
     printed = said_before(canvass.election.folder / OUT)
-    yield from other_settings(printed, record)
     for result in canvass.results:
         if result.count is not None:
             votes = votes_of(result.count)

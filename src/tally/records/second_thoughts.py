@@ -9,23 +9,20 @@ from typing import Any
 from tally.ballots.other_occasion import in_other_folders
 from tally.ballots.other_team import teams_named
 from tally.counting.canvass import Canvass, Pile
-from tally.counting.equal_figures import is_odd
 from tally.counting.missing import seemingly_missing
-from tally.counting.rows_twice import COPY
 from tally.counting.seen_numbers import doubles
-from tally.counting.strangers import misspelt_candidates, strangers, surnames_alone
+from tally.counting.strangers import strangers, surnames_alone
 from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
-from tally.folder.candidate_notes import puts_in_doubt
-from tally.folder.roster import ROSTER
-from tally.records.fewer_ballots import short_of_people, short_on_trial
+from tally.records.about_the_elected import about_the_elected
 from tally.records.lying_about import unread_texts
-from tally.records.other_readings import other_readings, seats_unused, withheld_approvals
+from tally.records.other_readings import other_settings
+from tally.records.paper_index import said_before
 from tally.records.said_when_made import said_when_made
 from tally.records.superseded import superseded
 from tally.records.unfinished_settings import unfinished_settings, without_effect
-from tally.records.unlike_piles import unlike_piles
+from tally.records.vote_chain import OUT
 
 
 def second_thoughts(
@@ -33,20 +30,18 @@ def second_thoughts(
 ) -> list[Problem]:
     """Warn of names near others (T269), of other versions of the files (T873) and, where nobody has said how many
     ballots there are, of those that seem to be missing (T872); of numbers that run on from file to file and
-    overlap (T355); of `withheld_approvals`, `unlike_piles` and `other_readings`."""
+    overlap (T355); and `about_the_elected`."""
     election = canvass.election
     files = [*dict.fromkeys(file["path"] for file in record["inputs"] if file["role"] in ("ballots", "second"))]
     problems = [
         *strangers(canvass),
         *surnames_alone(canvass),
         *not_counted(election, record, told, canvass.remarks),
-        *_equal_sheets(canvass),
+        *about_the_elected(canvass, record, trial=trial),
     ]
-    problems += (*_noted_on_the_roster(canvass), *misspelt_candidates(canvass), *withheld_approvals(canvass))
-    problems += (*unlike_piles(canvass), *seats_unused(canvass))
-    problems += short_on_trial(canvass) if trial else short_of_people(canvass)
     if not trial:
-        problems += (*other_readings(canvass, record), *unfinished_settings(election, record))
+        problems += other_settings(said_before(election.folder / OUT), record)
+        problems += unfinished_settings(election, record)
         problems += without_effect(election, record)
     if election.previous:
         from tally.records.earlier_ballots import counted_before
@@ -103,30 +98,3 @@ def not_counted(
 
         problems += changed_before(record, election.folder)
     return problems
-
-
-def _noted_on_the_roster(canvass: Canvass) -> Iterator[Problem]:
-    """Show what the roster notes of somebody who is elected, where no rule reads it (T279)."""
-    elected = {
-        result.contest.candidates[who].key if isinstance(who, int) else who
-        for result in canvass.results
-        for who in result.outcome.elected
-    }
-    for person in canvass.election.people or ():
-        if person.key in elected and (note := next(filter(puts_in_doubt, person.notes), "")):
-            found = say("{name}当选；名册里这一行还写着“{note}”，没有读入", name=person.name, note=note[:20])
-            remedy = say("关系到被选举权的，写进“身份”或“处分或措施”一列，再计票；无关的，不用改")
-            yield warning("T279", ROSTER, found, remedy)
-
-
-def _equal_sheets(canvass: Canvass) -> Iterator[Problem]:
-    """Ask about tally sheets with the same figures that are too small for the count itself to speak of them (T322)."""
-    if canvass.election.distinct or any(problem.code == COPY for problem in canvass.remarks):
-        return
-    for result in canvass.results:
-        known: dict[object, Pile] = {}
-        for pile in result.piles:
-            first = known.setdefault(pile.count.candidates, pile)
-            if first is not pile and not (first.seen and pile.seen) and is_odd(pile.count, len(result.piles)):
-                found = say("每个数都与 {first} 的相同；票少，也可能是巧合", first=first.name)
-                yield warning(COPY, pile.name, found, say("对照两个组的纸质计票单；没有错的不用改"))

@@ -11,7 +11,7 @@ from pathlib import Path, PurePath, PurePosixPath
 from typing import Any
 
 from tally.ballots.rulings import FILE as RULINGS
-from tally.counting.canvass import void_before_counting
+from tally.counting.canvass import Canvass, void_before_counting
 from tally.counting.missing import Entered, number_problem, with_collected
 from tally.counting.seen_numbers import Numbers
 from tally.domain.check_code import is_whole
@@ -26,6 +26,7 @@ from tally.folder.election import FILE, read_election
 from tally.folder.previous import named_files
 from tally.folder.roster import ROSTER
 from tally.records import journal
+from tally.records.about_the_elected import about_the_elected
 from tally.records.atomic import SEAL
 from tally.records.count_election import count_election
 from tally.records.differences import Difference, differences, is_rounding
@@ -50,6 +51,7 @@ class Verification:
     figures: int
     problems: tuple[Problem, ...]
     recounted: bool = False  # of a whole folder: inputs and figures hold, whatever else in it does not
+    asked: tuple[Problem, ...] = ()  # what a count of these ballots asks on the screen, and no record holds
 
     @property
     def holds(self) -> bool:
@@ -119,7 +121,7 @@ def _verified(record: Mapping[str, Any], path: Path, found: Path, problems: Sequ
     if any(problem.code == "T606" for problem in problems):
         return Verification(record, 0, tuple(problems))
     try:
-        again = recount(record, found, files)
+        canvass, again = recount(record, found, files)
     except Problems as refused:
         return Verification(record, 0, (*problems, *refused.problems))
     compared = {key: value for key, value in record.items() if key not in ("check_code", "schema")}
@@ -141,9 +143,8 @@ def _verified(record: Mapping[str, Any], path: Path, found: Path, problems: Sequ
         problems, parted = [*problems, _other_remarks(path, counted_by), *map(remark_of, again["problems"])], []
     if not parted:
         problems = [_harmless(problem) if problem.code == "T607" else problem for problem in problems]
-    return Verification(
-        record, fields(compared), (*problems, *(_figure(difference, path, record) for difference in parted))
-    )
+    problems += (_figure(difference, path, record) for difference in parted)
+    return Verification(record, fields(compared), (*problems,), asked=(*about_the_elected(canvass, again),))
 
 
 def _of_inputs(problems: Sequence[Any], record: Mapping[str, Any]) -> list[Any]:
@@ -292,10 +293,12 @@ def _changed_input(record: Mapping[str, Any], entry: Mapping[str, Any], file: Pa
     return error("T607", entry["path"], found, remedy)
 
 
-def recount(record: Mapping[str, Any], election: Path, files: Mapping[int, Path | None]) -> dict[str, Any]:
+def recount(
+    record: Mapping[str, Any], election: Path, files: Mapping[int, Path | None]
+) -> tuple[Canvass, dict[str, Any]]:
     """Count again what a record counted; raises `Problems` when its inputs are refused now."""
     ballots, second = (inputs_of(record, role, files) for role in ("ballots", "second"))
-    return count_election(as_collected(read_election(election), record), ballots, second, again=True)[1]
+    return count_election(as_collected(read_election(election), record), ballots, second, again=True)
 
 
 def as_collected(election: Election, record: Mapping[str, Any]) -> Election:

@@ -1,0 +1,53 @@
+"""Questions that follow from the counted files alone and bear on who is elected: for counters and for who verifies."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+from tally.counting.canvass import Canvass, Pile
+from tally.counting.equal_figures import is_odd
+from tally.counting.rows_twice import COPY
+from tally.counting.strangers import misspelt_candidates
+from tally.domain.message import say
+from tally.domain.problem import Problem, warning
+from tally.folder.candidate_notes import puts_in_doubt
+from tally.folder.roster import ROSTER
+from tally.records.fewer_ballots import short_of_people, short_on_trial
+from tally.records.other_readings import other_readings, seats_unused, withheld_approvals
+from tally.records.unlike_piles import unlike_piles
+
+
+def about_the_elected(canvass: Canvass, record: Mapping[str, Any], *, trial: bool = False) -> list[Problem]:
+    """Ask where a likely slip in what was counted would mean that others are elected."""
+    problems = [*_equal_sheets(canvass), *_noted_on_the_roster(canvass), *misspelt_candidates(canvass)]
+    problems += (*withheld_approvals(canvass), *unlike_piles(canvass), *seats_unused(canvass))
+    problems += short_on_trial(canvass) if trial else (*short_of_people(canvass), *other_readings(canvass, record))
+    return problems
+
+
+def _noted_on_the_roster(canvass: Canvass) -> Iterator[Problem]:
+    """Show what the roster notes of somebody who is elected, where no rule reads it (T279)."""
+    elected = {
+        result.contest.candidates[who].key if isinstance(who, int) else who
+        for result in canvass.results
+        for who in result.outcome.elected
+    }
+    for person in canvass.election.people or ():
+        if person.key in elected and (note := next(filter(puts_in_doubt, person.notes), "")):
+            found = say("{name}当选；名册里这一行还写着“{note}”，没有读入", name=person.name, note=note[:20])
+            remedy = say("关系到被选举权的，写进“身份”或“处分或措施”一列，再计票；无关的，不用改")
+            yield warning("T279", ROSTER, found, remedy)
+
+
+def _equal_sheets(canvass: Canvass) -> Iterator[Problem]:
+    """Ask about tally sheets with the same figures that are too small for the count itself to speak of them (T322)."""
+    if canvass.election.distinct or any(problem.code == COPY for problem in canvass.remarks):
+        return
+    for result in canvass.results:
+        known: dict[object, Pile] = {}
+        for pile in result.piles:
+            first = known.setdefault(pile.count.candidates, pile)
+            if first is not pile and not (first.seen and pile.seen) and is_odd(pile.count, len(result.piles)):
+                found = say("每个数都与 {first} 的相同；票少，也可能是巧合", first=first.name)
+                yield warning(COPY, pile.name, found, say("对照两个组的纸质计票单；没有错的不用改"))

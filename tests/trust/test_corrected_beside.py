@@ -83,6 +83,7 @@ def test_it_does_not_when_more_was_changed(what: str, town: Path) -> None:
         in_cell("ballots.xlsx", -1, cell, mark)(town)
     count_again(town)
     assert "T453" in answer(town / REVOTE, "verify")[1]
+    assert ("不必再投票" in said(town / REVOTE)) == (what == "its own ballots")
     assert answer(town, "verify", code(town / REVOTE)) == (1, {"T397", "T688", "T689", "T862"})
 
 

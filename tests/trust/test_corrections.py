@@ -11,6 +11,7 @@ import pytest
 from building import NAMES, a_whole_folder, a_workbook
 from running import tally
 from tally.records.corrections import corrections
+from tally.records.relisted import under_present_ids
 from tally.records.store import read_record
 
 A, B, C = "○○○×", "○○×○", "○×○○"
@@ -134,3 +135,10 @@ def test_marks_are_followed_by_name_where_the_list_changed(listed: str, typed: s
     a_workbook(folder / "ballots.xlsx", {"党委委员": [("票号", *typed.split()), *rows]})
     assert tally("count", "ballots.xlsx", cwd=folder).status == 0
     assert re.search(said, "".join(map(str, corrections(folder / "out", read_record(folder / "out" / "result.json")))))
+
+
+def test_contests_that_exchanged_their_ids_are_known_by_their_offices() -> None:
+    old, new = (
+        {"contests": [{"id": one, "office": "党委"}, {"id": other, "office": "纪委"}]} for one, other in ("ab", "ba")
+    )
+    assert under_present_ids(old, new) == new

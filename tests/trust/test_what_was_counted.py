@@ -168,3 +168,24 @@ def test_a_place_that_is_counted_anew_is_told_so(tmp_path: Path) -> None:
         a_workbook(a_folder(tmp_path) / "ballots.xlsx", {"党委委员": numbered(first, *TEN[1:])})
         said.append("T691" in tally("count", "ballots.xlsx", "--partial", "--place", "甲", cwd=tmp_path).err)
     assert said == [False, False, True]
+
+
+def test_a_setting_changed_is_told_in_words_and_changes_no_ballot(tmp_path: Path) -> None:
+    announce(town := a_whole_folder(tmp_path), "√○○×")
+    settings = town / "election.toml"
+    settings.write_text(settings.read_text("utf-8").replace("[method]", '[method]\nforeign_marks = "read"'), "utf-8")
+    announce(town)
+    assert all(words in paper(town) for words in ("该部分无效→照意思认", "票号1：甲一 √ 没有改，计法变了"))
+
+
+@pytest.mark.parametrize("file", ["ballots/一组.xlsx", "../一组.xlsx"])
+def test_a_workbook_in_another_folder_that_was_only_saved_again(file: str, tmp_path: Path) -> None:
+    (town := a_folder(tmp_path / "town")).joinpath("ballots").mkdir()
+    a_workbook(town / file, {"党委委员": numbered(*TEN)})
+    for words in (f"count {file}", "export --format ballots", "seal"):
+        assert tally(*words.split(), cwd=town).status == 0
+    book = openpyxl.load_workbook(town / file)
+    book.properties.creator = "另一个人"
+    book.save(town / file)
+    assert "文件重新保存过，10张选票没有变化" in said(town)
+    assert (answer(town, "verify")[0], answer(town, "seal", "--check")[0]) == (0, 0), said(town)

@@ -6,6 +6,7 @@ No figure is stored: whatever opens it, WPS, Excel or LibreOffice, has to add up
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -79,7 +80,8 @@ def _proof_of(election: Election, record: Mapping[str, Any], folder: Path) -> by
         return None
     files = ballot_files(record, election.folder, folder)
     with laid_out(record, folder) as kept:  # a sheet that was sorted since holds the same ballots in other rows
-        files = ballot_files(record, kept, folder) if kept and not at_hand(record, election.folder) else files
+        if kept and not at_hand(record, election.folder):
+            election, files = replace(election, folder=kept), ballot_files(record, kept, folder)
         return proof_workbook(election, record, piles_as_counted(as_collected(election, record), files))
 
 

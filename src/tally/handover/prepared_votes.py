@@ -30,6 +30,10 @@ def not_as_prepared(root: Path, name: str) -> Iterator[Problem]:
     if (folder / OUT / FILE).is_file():
         return
     written = _prepared(folder)
+    if not written and replaced_codes(root / OUT):
+        found = say("更正以前为后来的投票准备的，不在封存之内，没有核对")
+        yield warning("T688", name, found, say("还要投票的，移走它，重新运行 tally next"))
+        return
     ours = {path for path, _ in written}
     remedy = say("问清是谁放的、改了什么；那次投票的候选人和结果，看它自己签了字的公布单")
     for path in sorted(folder.rglob("*")):

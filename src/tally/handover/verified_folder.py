@@ -133,7 +133,7 @@ def _printed_since(value: PrintedValue, out: Path) -> Message | None:
 
 def _with_elected(above: Message, record: Mapping[str, Any]) -> Message:
     """Go on to say whom a record elects: a paper can be made to carry its true code beside other names."""
-    told = say("{above}\n按这份记录，入选的是这些人，纸上的要与此相同：", above=above)
+    told = say("{above}\n按这份记录，入选的是这些人，应与公布单相同：", above=above)
     for contest in record["contests"]:
         people = (one for one in (*contest["candidates"], *contest["write_ins"]) if one.get("elected"))
         names = tuple(say("{name}{votes}票", name=one["name"], votes=one["approve"]) for one in people)

@@ -147,6 +147,8 @@ def _change(found: Found) -> Message:
     if found.first is None or found.second is None:
         return say("删去") if found.second is None else say("新加的一张")
     old, new = (text or say("空") for text in (found.a, found.b))
+    if found.a == found.b:
+        return say("{column} {sign} 没有改，计法变了", column=found.heading, sign=old)
     return say("{column} {old}→{new}", column=found.heading, old=old, new=new)
 
 

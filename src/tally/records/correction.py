@@ -92,5 +92,5 @@ def as_json(
 
 
 def _line(difference: Difference, offices: Mapping[str, str]) -> Message:
-    before, after = value_words(difference.first), value_words(difference.second)
+    before, after = (value_words(side, difference.path) for side in (difference.first, difference.second))
     return say("{place}：{old} → {new}", place=place_words(difference.path, offices), old=before, new=after)

@@ -82,8 +82,9 @@ def _settings(old: Mapping[str, Any], new: Mapping[str, Any]) -> Iterator[Messag
     filled_in = {**old, "papers": dict.fromkeys(new.get("papers", ()), "") | old.get("papers", {})}
     for one in differences(filled_in, new, known_only=True):
         if one.path[0] in _SETTINGS or (not _GIVEN.isdisjoint(one.path[-2:]) and "outcome" not in one.path):
-            sides = (one.first, one.second)  # of seats that were reduced, the paper has said who decided it
-            before, after = (value_words(side.get("to", side) if isinstance(side, dict) else side) for side in sides)
+            # Of seats that were reduced, the paper has said who decided it.
+            sides = (side.get("to", side) if isinstance(side, dict) else side for side in (one.first, one.second))
+            before, after = (value_words(side, one.path) for side in sides)
             yield say("改过的设置：{place} {old}→{new}。", place=place_words(one.path, offices), old=before, new=after)
     then, now = (
         {part["id"]: {who["name"] for who in part["candidates"]} for part in side["contests"]} for side in (old, new)

@@ -162,6 +162,9 @@ FIELDS: Mapping[str, Message] = {
     "writein_unmarked": say("另选他人没有符号时"),
 }
 VALUES: Mapping[str, Message] = {
+    "read": say("照意思认"),
+    "all": say("全体人数"),
+    "compare": say("和双名一样比"),
     "presidium": say("主席团"),
     "electors": say("选举人"),
     "DW": say("党委委员"),

@@ -39,7 +39,7 @@ def place_words(path: Sequence[str], offices: Mapping[str, str]) -> tuple[object
     )
 
 
-def value_words(value: object) -> Message:
+def value_words(value: object, path: Sequence[str] = ()) -> Message:
     """Return what a field holds, as people say it: nothing, yes or no, a word, a person with the figures.
 
     >>> str(value_words({"name": "甲", "approve": 3, "elected": True})), str(value_words([]))
@@ -47,6 +47,8 @@ def value_words(value: object) -> Message:
     """
     if value is ABSENT or value is None or value in ("", [], {}, ()):
         return say("{value}", value="—")
+    if value == "void" and "method" in path:  # of an outcome the same word says more
+        return say("该部分无效")
     if isinstance(value, bool):
         return say("是") if value else say("否")
     if isinstance(value, list | tuple):

@@ -45,6 +45,8 @@ def under_present_ids(old: Mapping[str, Any], new: Mapping[str, Any]) -> Mapping
 
 def _present_ids(old: Mapping[str, str], new: Mapping[str, str]) -> dict[str, str]:
     """An id that has gone is held against the one that has come for the same office."""
+    if sorted(old.values()) == sorted(new.values()):  # also where two have exchanged their ids
+        return {key: next(now for now in new if new[now] == office) for key, office in old.items()}
     come = {office: key for key, office in new.items() if key not in old}
     return {key: key if key in new else come.pop(office, key) for key, office in old.items()}
 

@@ -358,7 +358,7 @@ def _placed_since(difference: Difference) -> bool:
 
 
 def _figure(difference: Difference, path: Path, record: Mapping[str, Any]) -> Problem:
-    kept, again = value_words(difference.first), value_words(difference.second)
+    kept, again = (value_words(side, difference.path) for side in (difference.first, difference.second))
     where = place_words(difference.path, {contest["id"]: contest["office"] for contest in record["contests"]})
     field = tuple(step for step in where if not isinstance(step, str))
     return error(

@@ -11,6 +11,7 @@ from typing import Any
 
 from tally.domain.election import Election
 from tally.domain.message import say
+from tally.domain.outcome import Status
 from tally.domain.problem import Problem, Problems, error, warning
 from tally.records import journal
 from tally.records.paper_index import papers_of_a_count
@@ -30,9 +31,10 @@ def outdated_problems(record: Mapping[str, Any], folder: Path | None) -> list[Pr
     if folder is None:
         return []
     found = say("此前的这次投票后来重新计过：承接它的记录和文书，当选人可能已经不对")
-    same = say("此前的这次投票后来重新计过，当选人没有变；这一次承接的还是以前的记录")
+    same = say("此前的这次投票后来重新计过，当选的、票数相等的人都没有变；这一次承接的还是以前的记录")
+    relink = say("不必再投票。要打印、封存，把 [previous] 的 check_code 改成新的核验码，重新计票（封存了的先启封）")
     return [
-        error("T453", seen_from(path, folder), *((same, _RELINK) if _elects_alike(path, had) else (found, _REMEDY)))
+        error("T453", seen_from(path, folder), *((same, relink) if _elects_alike(path, had) else (found, _REMEDY)))
         for path, had in dict(counted_anew(record, folder, set())).items()
     ]
 
@@ -41,13 +43,17 @@ def _elects_alike(path: Path, had: str) -> bool:
     """Whether a record has the outcomes of the one that it replaced, which is known by the hash it `had`."""
     with suppress(Problems, OSError, LookupError, TypeError):
         for kept in (kept for kept in path.parent.glob(f"*/*/{FILE}") if journal.sha256(kept) == had):
-            return _outcomes(kept) == _outcomes(path)
+            return [*_outcomes(kept)] == [*_outcomes(path)]
     return False
 
 
-def _outcomes(path: Path) -> list[tuple[str, set[str], set[str]]]:
-    outcomes = (contest["outcome"] for contest in parse_record(path)[0]["contests"])
-    return [(one["status"], {*one["elected"]}, {*one["tied"]}) for one in outcomes]
+def _outcomes(path: Path) -> Iterator[object]:
+    """Yield all that later votes go by: who stands in a further vote follows from the votes of those not elected."""
+    for contest in parse_record(path)[0]["contests"]:
+        outcome = contest["outcome"]
+        yield outcome["status"], {*outcome["elected"]}, {*outcome["tied"]}
+        if outcome["status"] == Status.FURTHER_VOTE:
+            yield {one["name"]: one["approve"] for one in (*contest["candidates"], *contest["write_ins"])}
 
 
 def votes_left_behind(election: Election, *, same_figures: bool) -> list[Problem]:

@@ -34,12 +34,6 @@
 {% endif %}
 {% endfor %}
 {{ common.unsettled(paper) }}
-{% for found in overruled %}
-<p>{{ _("计票时提醒过：{found}。", found=found|replace("\n", " ")) }}</p>
-{% endfor %}
-{% if parts_counted %}
-<p>{{ _("只计了指定的工作表或范围：{parts}。", parts=parts_counted) }}</p>
-{% endif %}
 {% if looking_otherwise %}
 <p>{{ _("计票时提醒过：{files} 有隐藏、格式或图形，看上去可能与计入的不同。", files=looking_otherwise) }}</p>
 {% endif %}
@@ -53,6 +47,12 @@
 <p>{{ _("此前的投票有没有更正，见各次的公布单。") }}</p>
 {% endif %}
 <heading>{{ _("怎样核对") }}</heading>
+{% for found in overruled %}
+<p>{{ _("计票时提醒过：{found}。", found=found|replace("\n", " ")) }}</p>
+{% endfor %}
+{% if parts_counted %}
+<p>{{ _("只计了指定的工作表或范围：{parts}。", parts=parts_counted) }}</p>
+{% endif %}
 {% if not paper.all_void %}
 <p>{{ _("{signs}。应与选票上的说明相同。", signs=paper.signs) }}</p>
 {% if names_as_read %}

@@ -11,6 +11,7 @@ import pytest
 from building import a_folder, a_workbook
 from cli.test_fewer_ballots import KINDS, NAMES, Rows, but, counted, told, tried
 from running import tally
+from voting import laid_out
 
 A, B = "○○○×", "○○×○"
 
@@ -81,14 +82,22 @@ def test_two_entries_of_one_typist(typists: tuple[str, str], entry: str, tmp_pat
 
 def test_a_safe_candidate_s_column_exchanged_in_one_team(tmp_path: Path) -> None:
     """The other teams alone elect the same people: only undoing the exchange shows that it decides."""
-    a_folder(tmp_path, names=NAMES, present=120)
-    teams = [[(B if at * 7 % 30 < 16 else A) for at in range(team, team + 30)] for team in range(3)]
-    teams.append([("○○×○" if at * 11 % 30 < 9 else "×○○○") for at in range(30)])
-    files = [
-        a_workbook(tmp_path / f"{at}.xlsx", {"党委委员": ballots(*team, first=30 * at + 1)})
-        for at, team in enumerate(teams)
+    names = (*NAMES, "白露", "李清明", "何秋分", "陈大雪", "郑小暑")
+    teams = [
+        (35, 37, 35, 36, 34, 35, 15, 24, 4),
+        (36, 37, 36, 37, 34, 34, 17, 18, 7),
+        (36, 36, 36, 36, 34, 29, 24, 20, 6),
+        (15, 37, 36, 34, 34, 35, 23, 36, 2),  # the first and the last but one
     ]
-    assert "T880  3.xlsx" in tally("count", *files, cwd=tmp_path).err
+    a_folder(tmp_path, names=names, seats=7, present=148)
+    for at, votes in enumerate(teams):
+        columns = laid_out(votes, 37, 7)
+        rows = [["○" if ballot in column else "×" for column in columns] for ballot in range(37)]
+        random.Random(at).shuffle(rows)
+        numbered = [(37 * at + number, *row) for number, row in enumerate(rows, 1)]
+        a_workbook(tmp_path / f"{at}.xlsx", {"党委委员": [("票号", *names), *numbered]})
+    said = tally("count", *sorted(tmp_path.glob("?.xlsx")), cwd=tmp_path).err
+    assert "王小满在这一摞37张里得15票，在其余111张里得107票，不像巧合；这关系到何秋分、陈大雪是否当选" in said
 
 
 @pytest.mark.parametrize(("named", "status"), [("一组 二组", 1), ("四组", 0), ("一组", 0)])

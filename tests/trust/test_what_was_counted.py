@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from pathlib import Path
 
 import openpyxl
@@ -10,6 +11,7 @@ import pytest
 from building import NAMES, a_folder, a_whole_folder, a_workbook
 from running import tally
 from tally.handover.election_papers import papers_not_ours
+from tally.records.seal import SAMPLE
 from tally.records.store import read_record
 from trust.test_answers import ANNOUNCEMENT, announce, said
 from trust.test_corrections import TEN, A, B, numbered
@@ -30,6 +32,11 @@ def test_a_range_below_the_table_that_everybody_looks_at(tmp_path: Path) -> None
     assert RANGE in paper(tmp_path)
     assert RANGE in said(tmp_path)
     assert "24行" in tally("explain", "--ballot", "3", cwd=tmp_path).out
+    assert tally("audit", "--seed", "1234567890", cwd=tmp_path).status in (0, 3)
+    drawn = re.findall(
+        r"› 党委委员 (\d+)行", str([[*one.values] for one in openpyxl.load_workbook(tmp_path / "out" / SAMPLE)])
+    )
+    assert min(map(int, drawn)) >= 22
     assert tally("seal", cwd=tmp_path).status == 0
     proof = openpyxl.load_workbook(tmp_path / "out/proof.xlsx")
     cells = {cell for sheet in proof for row in sheet.values for cell in row}

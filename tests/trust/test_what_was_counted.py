@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from pathlib import Path
 
 import openpyxl
@@ -11,7 +10,6 @@ import pytest
 from building import NAMES, a_folder, a_whole_folder, a_workbook
 from running import tally
 from tally.handover.election_papers import papers_not_ours
-from tally.records.seal import SAMPLE
 from tally.records.store import read_record
 from trust.test_answers import ANNOUNCEMENT, announce, said
 from trust.test_corrections import TEN, A, B, numbered
@@ -32,11 +30,6 @@ def test_a_range_below_the_table_that_everybody_looks_at(tmp_path: Path) -> None
     assert RANGE in paper(tmp_path)
     assert RANGE in said(tmp_path)
     assert "24行" in tally("explain", "--ballot", "3", cwd=tmp_path).out
-    assert tally("audit", "--seed", "1234567890", cwd=tmp_path).status in (0, 3)
-    drawn = re.findall(
-        r"› 党委委员 (\d+)行", str([[*one.values] for one in openpyxl.load_workbook(tmp_path / "out" / SAMPLE)])
-    )
-    assert min(map(int, drawn)) >= 22
     assert tally("seal", cwd=tmp_path).status == 0
     proof = openpyxl.load_workbook(tmp_path / "out/proof.xlsx")
     cells = {cell for sheet in proof for row in sheet.values for cell in row}
@@ -196,3 +189,9 @@ def test_a_workbook_in_another_folder_that_was_only_saved_again(file: str, tmp_p
     book.save(town / file)
     assert "文件重新保存过，10张选票没有变化" in said(town)
     assert (answer(town, "verify")[0], answer(town, "seal", "--check")[0]) == (0, 0), said(town)
+
+
+def test_an_election_file_of_another_name_is_found_by_the_record(tmp_path: Path) -> None:
+    (a_whole_folder(tmp_path) / "election.toml").rename(tmp_path / "选举.toml")
+    assert tally("count", "ballots.xlsx", "--election", "选举.toml", cwd=tmp_path).status == 0
+    assert answer(tmp_path, "verify", code(tmp_path))[0] == 0

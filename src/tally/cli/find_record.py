@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
 from pathlib import Path
 from typing import Annotated
 
@@ -30,8 +31,19 @@ def find_record(record: str | None, election: str | None) -> tuple[Path, Path | 
     if record and Path(record).is_dir():
         record = str(Path(record, FILE))
     given = find_election(election) if election else None
-    if record is None and given is None and not Path(ELECTION).is_file() and Path(OUT, FILE).is_file():
+    alone = record is None and given is None and not Path(ELECTION).is_file() and Path(OUT, FILE).is_file()
+    if alone and not (given := _by_another_name(Path(OUT, FILE))):
         found, kept = say("这里有计票记录，选举文件不在了"), f"{OUT}/{ORIGINALS}"
         remedy = say("计票时的原件在 {kept} 里，取出来放回原处", kept=kept)
         raise Problems([error("T606", ELECTION, found, remedy)])
     return Path(record) if record else (given or find_election()).parent / OUT / FILE, given
+
+
+def _by_another_name(record: Path) -> Path | None:
+    """Return the election file that a record was counted by, if it lies here."""
+    from tally.records.store import read_record
+
+    with suppress(Problems):
+        names = (Path(file["path"]).name for file in read_record(record)["inputs"] if file["role"] == "election")
+        return next((Path(name) for name in names if Path(name).is_file()), None)
+    return None

@@ -17,7 +17,6 @@ from itertools import islice
 from pathlib import Path
 from typing import Any
 
-from tally.ballots.ballot_columns import NUMBER_HEADING
 from tally.ballots.ballot_numbers import number_key
 from tally.ballots.matrix import read_matrix
 from tally.counting.kernel import judge_all, void_reasons
@@ -41,10 +40,9 @@ Votes = Mapping[str, int]
 
 @frozen
 class Ballot:
-    """One ballot as it was entered: its number, where it stands, and whom it gives a vote (by name key)."""
+    """One ballot as it was entered: its number, and whom it gives a vote (by name key)."""
 
     number: str
-    source: str
     votes: Votes
 
 
@@ -111,9 +109,8 @@ def ballots_of(election: Election, contest: Contest, batch: Batch) -> list[Ballo
                 if mark == Mark.APPROVE
             }
             votes |= dict.fromkeys(written[at].counted if at in written else (), 1)
-        row, _ = batch.cell(at, NUMBER_HEADING)
         number = batch.numbers[at] if batch.numbers else ""
-        result.append(Ballot(number, f"{batch.name} {row + 1}行", votes))
+        result.append(Ballot(number, votes))
     return result
 
 

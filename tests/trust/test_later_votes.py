@@ -51,6 +51,13 @@ def answer(folder: Path, *words: object) -> tuple[int, set[str]]:
     return run.status, {one["code"] for one in run.findings}
 
 
+def approval_of(name: str, folder: Path) -> str:
+    sheet = openpyxl.load_workbook(folder / "ballots.xlsx").worksheets[0]
+    return next(
+        cell.coordinate for cells in sheet.columns if cells[0].value == name for cell in cells if cell.value == "○"
+    )
+
+
 def test_what_follows_a_seal_in_due_course_is_no_stranger(town: Path) -> None:
     a_workbook(town / "audit-sample.xlsx", {"党委委员": [("票号",)]})
     assert answer(town, "verify", code(town / REVOTE)) == answer(town, "seal", "--check") == (0, {"T688"})
@@ -80,10 +87,10 @@ def test_the_earlier_record_may_have_the_line_ends_of_windows(town: Path) -> Non
 def test_after_a_correction_old_values_and_votes_are_called_so(town: Path) -> None:
     old, ballots = code(town), sha256((town / "ballots.xlsx").read_bytes()).hexdigest()[:12]
     assert tally("seal", "--reopen", "--by", "甲", "--reason", "乙", cwd=town).status == 0
-    in_cell("ballots.xlsx", 0, "B2", "×")(town)
-    assert tally("count", "ballots.xlsx", cwd=town).status == 3
-    assert answer(town, "verify", ballots) == (1, {"T689", "T862"})
-    assert answer(town, "verify", code(town / REVOTE)) == (1, {"T689", "T862"})
+    in_cell("ballots.xlsx", 0, approval_of("甲立春", town), "×")(town)
+    assert tally("count", "ballots.xlsx", cwd=town).status == 0
+    for value in (ballots, code(town / REVOTE)):  # one vote decides now, so the order of the columns is asked about
+        assert answer(town, "verify", value) == (1, {"T219", "T689", "T862"})
     assert answer(town, "verify", f"out/replaced/{old}")[0] == 0
 
 
@@ -225,7 +232,38 @@ def test_the_recount_minds_no_layout_of_the_record(town: Path) -> None:
 
 def test_a_revote_left_behind_is_neither_called_valid_nor_absent(town: Path) -> None:
     assert tally("seal", "--reopen", "--by", "甲", "--reason", "乙", cwd=town).status == 0
-    edit_settings(town, ("示例", "别的"))
-    assert tally("count", "ballots.xlsx", cwd=town).status == 3
+    in_cell("ballots.xlsx", 0, approval_of("甲立春", town), "×")(town)
+    assert tally("count", "ballots.xlsx", cwd=town).status == 0
     said = tally("verify", code(town / REVOTE), cwd=town).err
-    assert [words in said for words in ("不必再投票", "仍然算数", "T688")] == [True, False, False]
+    assert [words in said for words in ("不能用", "仍然算数", "T688")] == [True, False, False]
+
+
+@pytest.mark.parametrize("what", ["a vote of somebody elected", "the title"])
+def test_a_revote_stands_after_a_correction_that_leaves_the_tie(what: str, town: Path) -> None:
+    assert tally("seal", "--reopen", "--by", "甲", "--reason", "乙", cwd=town).status == 0
+    if what == "the title":
+        edit_settings(town, ("示例", "别的"))
+    else:
+        in_cell("ballots.xlsx", 0, approval_of("乙雨水", town), "×")(town)
+    assert tally("count", "ballots.xlsx", cwd=town).status == 3
+    assert answer(town, "verify", code(town / REVOTE))[0] == 0
+    run = tally("verify", cwd=town / REVOTE)
+    assert (run.status, "后来更正过" in run.err, "仍然算数" in run.err) == (0, True, True)
+
+
+def test_codes_may_be_joined_by_strokes(town: Path) -> None:
+    run = tally("verify", f"{code(town)}/{code(town / REVOTE)}", cwd=town)
+    assert (run.status, run.out.count("纸上的")) == (0, 2)
+
+
+def test_a_name_spelt_anew_is_not_called_another_winner(town: Path) -> None:
+    assert tally("seal", "--reopen", "--by", "甲", "--reason", "乙", cwd=town).status == 0
+    for path in town.glob("*.xlsx"):
+        book = openpyxl.load_workbook(path)
+        for cell in (cell for row in book.worksheets[0].iter_rows() for cell in row if cell.value == "乙雨水"):
+            cell.value = "乙禹水"
+        book.save(path)
+    assert tally("count", "ballots.xlsx", cwd=town).status == 3
+    assert tally("report", "--only", "D22", "--format", "txt", cwd=town).status in (0, 3)
+    paper = "".join((town / "out/D22-公布单.txt").read_text("utf-8").split())
+    assert ("姓名改了：乙雨水→乙禹水" in paper, "不再入选" in paper) == (True, False)

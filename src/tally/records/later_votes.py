@@ -117,7 +117,7 @@ def _still_stands(root: Path, path: str, digest: str) -> Problem:
     """Say that a vote stands though the one before it was counted anew (T688; a warning if that was corrected)."""
     if digest in (journal.sha256(kept / FILE) for kept in counted_alike((root / path).parent).values()):
         return info("T688", path, say("此前的这次投票后来重新计过，选票、得票和当选人都没有变：承接它的这一次仍然算数"))
-    found = say("此前的这次投票后来更正过；没有选满的那种选票和得票没有变，当选人也都没有变：承接它的这一次仍然算数")
+    found = say("此前的这次投票后来更正过；当选的、票数相等的人和还要再选的都没有变：承接它的这一次仍然算数")
     return warning("T688", path, found, say("这里的文书引用的是更正以前的得票；改了什么，到那次的目录里看：tally diff"))
 
 

@@ -6,13 +6,11 @@ the signed figures may still stand, and so may a later vote; but nothing vouches
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterator, Mapping
+from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
-from tally.domain.kinds import Stage
-from tally.domain.outcome import Status
 from tally.domain.problem import Problems
 from tally.domain.regex import regex
 from tally.records.ballot_changes import ballot_changes
@@ -21,6 +19,7 @@ from tally.records.publish import OF_THE_BYTES, REPLACED
 from tally.records.saved_again import changed_since
 from tally.records.store import FILE, read_record
 from tally.records.succession import succession
+from tally.records.vote_chain import handed_on
 
 _RECORDED = regex(  # lines of a .toml file
     r'( *((reason|check_code|place|superior|approval|signed_by) *= *"[^"]*"|\[papers\]))+'
@@ -48,16 +47,8 @@ def same_figures(out: Path) -> dict[str, Path]:
 
 
 def still_followed(out: Path) -> dict[str, Path]:
-    """Return likewise the replaced records whose later votes stand: those counted alike, and those that left the same
-    seats open by the same ballots, and elected the same people in the contests that were complete."""
-    found = counted_alike(out)
-    for kept, old, new in _replaced(out):
-        done = {one["id"] for one in old["contests"] if one["outcome"]["status"] == Status.COMPLETE}
-        # Who goes on from a preliminary vote is no matter of the elected alone.
-        partly = 0 < len(done) < len(old["contests"]) and old["election"]["stage"] != Stage.PRELIMINARY
-        if partly and _figures(old, done) == _figures(new, done) and _same_ballots(old, kept, new, out, done):
-            found[kept.name] = kept
-    return found
+    """Return likewise the replaced records whose later votes stand: those that hand on what the present one does."""
+    return {kept.name: kept for kept, old, new in _replaced(out) if handed_on(old) == handed_on(new)}
 
 
 def _replaced(out: Path) -> Iterator[tuple[Path, Mapping[str, Any], Mapping[str, Any]]]:
@@ -70,25 +61,17 @@ def _replaced(out: Path) -> Iterator[tuple[Path, Mapping[str, Any], Mapping[str,
                 yield kept, old, new
 
 
-def _same_ballots(
-    old: Mapping[str, Any], kept: Path, new: Mapping[str, Any], out: Path, but: Container[str] = ()
-) -> bool:
+def _same_ballots(old: Mapping[str, Any], kept: Path, new: Mapping[str, Any], out: Path) -> bool:
     with suppress(Problems):
         changes = ballot_changes(old, kept, new, out)
-        return changes is not None and not any(one.ballots for one in changes if one.contest not in but)
+        return changes is not None and not any(one.ballots for one in changes)
     return False
 
 
-def _figures(record: Mapping[str, Any], but: Container[str] = ()) -> tuple[object, ...]:
-    """Return a record without where its ballots were typed and why they were ruled on; of the contests in `but`, only
-    who is elected."""
-    contests = [
-        (one["id"], one["office"], one["outcome"]["status"], {*one["outcome"]["elected"]})
-        if one["id"] in but
-        else _without(one, "piles")
-        for one in record["contests"]
-    ]
-    rulings = [_without(one, "reason", "file") for one in record.get("rulings", ()) if one["contest"] not in but]
+def _figures(record: Mapping[str, Any]) -> tuple[object, ...]:
+    """Return a record without where its ballots were typed and why they were ruled on."""
+    contests = [_without(one, "piles") for one in record["contests"]]
+    rulings = [_without(one, "reason", "file") for one in record.get("rulings", ())]
     rest = _without(record, *OF_THE_BYTES, "contests", "rulings", "entry", "papers", "previous", "votes_before")
     return contests, rulings, _without(record.get("previous") or {}, "check_code"), rest
 

@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import Any
 
 from tally.domain.election import Election
+from tally.domain.kinds import Stage
 from tally.domain.message import say
 from tally.domain.outcome import Status
 from tally.domain.problem import Problem, Problems, error, warning
@@ -40,20 +41,29 @@ def outdated_problems(record: Mapping[str, Any], folder: Path | None) -> list[Pr
 
 
 def _elects_alike(path: Path, had: str) -> bool:
-    """Whether a record has the outcomes of the one that it replaced, which is known by the hash it `had`."""
+    """Whether a record hands on what the one did that it replaced, which is known by the hash it `had`."""
     with suppress(Problems, OSError, LookupError, TypeError):
         for kept in (kept for kept in path.parent.glob(f"*/*/{FILE}") if journal.sha256(kept) == had):
-            return [*_outcomes(kept)] == [*_outcomes(path)]
+            return handed_on(parse_record(kept)[0]) == handed_on(parse_record(path)[0])
     return False
 
 
-def _outcomes(path: Path) -> Iterator[object]:
-    """Yield all that later votes go by: who stands in a further vote follows from the votes of those not elected."""
-    for contest in parse_record(path)[0]["contests"]:
+def handed_on(record: Mapping[str, Any]) -> list[object]:
+    """Return all of a record that later votes go by: who is elected or tied, for how many seats, by which rules.
+
+    Who stands in a further vote, or after a preliminary one, follows from the votes themselves.
+    """
+    election = record["election"]
+    preliminary = election["stage"] == Stage.PRELIMINARY or (record.get("previous") or {}).get("preliminary")
+    facts: list[object] = [election[key] for key in ("rules", "mode", "stage")]
+    for contest in record["contests"]:
         outcome = contest["outcome"]
-        yield outcome["status"], {*outcome["elected"]}, {*outcome["tied"]}
-        if outcome["status"] == Status.FURTHER_VOTE:
-            yield {one["name"]: one["approve"] for one in (*contest["candidates"], *contest["write_ins"])}
+        facts += (contest["id"], contest["office"], contest["seats"], outcome["status"], outcome["open_seats"])
+        facts += ({*outcome.get("elected_in_all", outcome["elected"])}, {*outcome["tied"]})
+        if preliminary or outcome["status"] not in (Status.COMPLETE, Status.REVOTE):
+            people = (*contest["candidates"], *contest["write_ins"])
+            facts.append({one["name"]: (one["approve"], one.get("eligible")) for one in people})
+    return facts
 
 
 def votes_left_behind(election: Election, *, same_figures: bool) -> list[Problem]:

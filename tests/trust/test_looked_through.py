@@ -49,6 +49,17 @@ def hide(path: Path, at: int, *rows: int, column: str = "") -> None:
     book.save(path)
 
 
+@pytest.mark.parametrize(("whole", "status"), [(True, 0), (False, 1)])
+def test_the_proof_may_be_sorted_by_whole_rows_only(whole: bool, status: int, town: Path) -> None:
+    book = openpyxl.load_workbook(path := town / "out/proof.xlsx")
+    rows = [*book.worksheets[1].iter_rows(min_row=2, min_col=1 if whole else 2)]
+    for cells, values in zip(rows, [[cell.value for cell in row] for row in reversed(rows)], strict=True):
+        for cell, value in zip(cells, values, strict=True):
+            cell.value = cell.value if cell.data_type == "f" else value
+    book.save(path)
+    answers(town, status, "out/proof.xlsx")
+
+
 @pytest.mark.parametrize(("file", "sheet"), [("ballots.xlsx", 0), ("out/proof.xlsx", 1)])
 def test_filtered_rows_are_named_and_cover_nothing(file: str, sheet: int, town: Path) -> None:
     hide(town / file, sheet, 3, 4, 5, 9)

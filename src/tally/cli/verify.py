@@ -19,6 +19,7 @@ if TYPE_CHECKING:
     from tally.records.printed_values import PrintedValue
 
 _NAMED = 8  # files
+_CODE = r"(\w{4}(-\w{4})+|[0-9A-Fa-f]{12,})"
 
 Words = Annotated[
     list[str] | None,
@@ -74,6 +75,8 @@ def _is_path(word: str) -> bool:
         *word
     }
     if like_a_code and any(Path(name).exists() for name in ("election.toml", "out/result.json", "result.json")):
+        return False
+    if not Path(word).exists() and re.fullmatch(f"({_CODE}/)+{_CODE}", word):
         return False
     return Path(word).exists() or word.endswith(".json") or "/" in word or "\\" in word
 

@@ -112,7 +112,9 @@ def changed_papers(
         elif alike is Alike.NOT:
             problems.append(error("T693", name, how_it_differs(folder / name, expected[name]), again))
         elif name.endswith((".docx", ".xlsx")) and (folder / name).read_bytes() not in expected[name]:
-            problems.append(_saved_again(folder / name, expected[name]))
+            saved = _saved_again(folder / name, expected[name])
+            # Its template may have been saved, and not the paper.
+            problems += () if saved.code == "T860" and sources_gone(folder / name, root, extra) else (saved,)
     rooms = (room for room in folder.glob("*/") if room.name != REPLACED)
     moved = [room / name for room in rooms for name in (*papers_of_a_count(room), *papers_before(room))]
     printed = (

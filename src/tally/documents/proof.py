@@ -14,7 +14,7 @@ from tally.ballots.ballot_columns import NUMBER_HEADING
 from tally.counting.writeins import WriteInRules
 from tally.documents.printed_sheets import print_on_a4
 from tally.documents.read_alike import DAMAGED
-from tally.documents.workbook_seen import shown_cells
+from tally.documents.workbook_seen import differing, shown_cells
 from tally.documents.workbooks import keep_text, workbook_bytes
 from tally.domain.ballot import VOID_REASONS, Batch, Choice, Ruled, WriteIn
 from tally.domain.election import Contest, Election
@@ -63,7 +63,7 @@ def changed_cells(election: Election, record: Mapping[str, Any], folder: Path) -
         if content == expected:
             return []
         found, wanted = shown_cells(content), shown_cells(expected or b"")
-        changed = [place for place in {**wanted, **found} if found.get(place) != wanted.get(place)]
+        changed = differing(found, wanted, in_order=SUMMARY)
         return list(dict.fromkeys([*changed, *(false_results(content) if all(map(is_filtered, changed)) else ())]))
     except DAMAGED:
         return [FILE]

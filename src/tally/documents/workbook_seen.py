@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import io
 import re
+from collections import Counter
+from collections.abc import Mapping
 from zipfile import ZipFile
 
 from tally.domain.message import say
@@ -14,6 +16,7 @@ from tally.sheets.xlsx import Spreadsheet
 
 DRAWN = say("图形、批注")
 _BLANK = re.compile(rb"<\?xml[^<]*<xdr:wsDr[^<]*(</xdr:wsDr>)?")  # LibreOffice saves one for a filter's buttons
+_BELOW_HEADINGS = re.compile(r"(.+)!([A-Z]+)([2-9]|[1-9][0-9]+)")
 _NOT_YET = (Flaw.FORMULA_WITHOUT_VALUE, Flaw.ERROR_VALUE)  # the program stores no results; programs that save do
 
 
@@ -48,3 +51,26 @@ def shown_cells(content: bytes) -> dict[str, str]:
     for place, words in told_beside(content).items():
         cells[str(place)] = f"{cells.get(str(place), '')}｜{words}"
     return cells
+
+
+def differing(found: Mapping[str, str], wanted: Mapping[str, str], in_order: str) -> list[str]:
+    """Return the places where what two workbooks show differs. Whole rows under the headings may have been sorted,
+    except on the sheet that must stay `in_order`."""
+    here, there = _rows(found), _rows(wanted)
+    alike = {sheet for sheet in there if sheet != in_order and here.get(sheet) == there[sheet]}
+    changed = (place for place in {**wanted, **found} if found.get(place) != wanted.get(place))
+    return [place for place in changed if not (cell := _BELOW_HEADINGS.fullmatch(place)) or cell[1] not in alike]
+
+
+def _rows(cells: Mapping[str, str]) -> dict[str, Counter[frozenset[tuple[str, str]]]]:
+    """Return by sheet how often each row stands in it; where a formula names its own row, the number is left out."""
+    rows: dict[tuple[str, str], set[tuple[str, str]]] = {}
+    for cell in filter(None, map(_BELOW_HEADINGS.fullmatch, cells)):
+        sheet, column, row = cell.groups()
+        text = cells[cell[0]]
+        own = re.sub(f"(?<=[A-Z]){row}(?![0-9])", "\0", text) if text.startswith("=") else text
+        rows.setdefault((sheet, row), set()).add((column, own))
+    sheets: dict[str, Counter[frozenset[tuple[str, str]]]] = {}
+    for (sheet, _), shown in rows.items():
+        sheets.setdefault(sheet, Counter())[frozenset(shown)] += 1
+    return sheets

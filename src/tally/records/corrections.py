@@ -107,10 +107,18 @@ def _rulings(old: Mapping[str, Any], new: Mapping[str, Any]) -> Iterator[Message
 
 def _elected(old: Mapping[str, Any], new: Mapping[str, Any]) -> Iterator[Message]:
     """Yield who lost a seat by a correction and who gained one: people may hold a paper with the other names."""
-    before = {contest["id"]: contest["outcome"]["elected"] for contest in old["contests"]}
+    before = {contest["id"]: contest for contest in old["contests"]}
     for contest in new["contests"]:
-        now = contest["outcome"]["elected"]
-        if set(then := before.get(contest["id"], now)) != set(now):
+        earlier, now = before.get(contest["id"], contest), contest["outcome"]["elected"]
+        then = earlier["outcome"]["elected"]
+        if (names := _respelt(earlier, contest)) and {*then} ^ {*now} == {*names}:
+            yield say(
+                "{office}名单上的姓名改了：{old}→{new}，得票没有变；请核对是不是同一个人。",
+                office=contest["office"],
+                old=names[0],
+                new=names[1],
+            )
+        elif set(then) != set(now):
             lost, gained = (
                 tuple(name for name in one if name not in other) for one, other in ((then, now), (now, then))
             )
@@ -120,6 +128,17 @@ def _elected(old: Mapping[str, Any], new: Mapping[str, Any]) -> Iterator[Message
                 lost=lost or say("没有"),
                 gained=gained or say("没有"),
             )
+
+
+def _respelt(old: Mapping[str, Any], new: Mapping[str, Any]) -> tuple[str, ...]:
+    """Return a candidate's name before and after, if one character of it is all that differs in a table of votes."""
+    then, now = ({one["name"]: one["approve"] for one in contest["candidates"]} for contest in (old, new))
+    gone, come = then.items() - now.items(), now.items() - then.items()
+    if len(gone) != 1 or len(come) != 1:
+        return ()
+    (before, votes), (after, votes_now) = *gone, *come
+    alike = len(before) == len(after) and sum(map(str.__ne__, before, after)) == 1
+    return (before, after) if alike and votes == votes_now else ()
 
 
 def _correction(old: Mapping[str, Any], new: Mapping[str, Any], ballots: Sequence[ContestChanges] | None) -> Message:

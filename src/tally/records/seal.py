@@ -148,7 +148,7 @@ def as_sealed(path: Path) -> str:
     with contextlib.suppress(Problems):
         content = read_manifest(path.parent)
         listed = {file["path"]: file["sha256"] for file in json.loads(content)["files"]}
-        if listed.get(f"{path.parent.name}/{path.name}") == journal.sha256(path):
+        if path.is_file() and listed.get(f"{path.parent.name}/{path.name}") == journal.sha256(path):
             number, _ = _sealing_line(path.parent, hashlib.sha256(content).hexdigest())
             if number:
                 line = journal.read(path.parent)[number - 1]

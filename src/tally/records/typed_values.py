@@ -14,7 +14,7 @@ from tally.records.printed_values import PrintedValue
 FEWEST_DIGITS = 8  # of a hash that nobody types to its end
 _MISREAD = str.maketrans("OILoil", "011011")  # letters that codes do not have
 _A_HASH = regex("[0-9A-Fa-f]{12}")  # run together with the next name, it is refused and not passed over
-_BETWEEN = regex(r"[\s、,;:]|[(] ?[0-9]+ ?个文件[)]|[(]第 ?[0-9]+ ?行[)]|前 ?12 ?位|(?i:SHA-?256)")
+_BETWEEN = regex(r"[\s、,;:/|]|[(] ?[0-9]+ ?个文件[)]|[(]第 ?[0-9]+ ?行[)]|前 ?12 ?位|(?i:SHA-?256)")
 
 
 def named(words: Sequence[str], values: Sequence[PrintedValue]) -> list[tuple[str, PrintedValue | None]]:

@@ -131,6 +131,26 @@ def test_a_sign_is_read_as_it_is_shown(kind: str, tmp_path: Path) -> None:
     assert [problem["code"] for problem in shown.json["problems"] if problem["severity"] == "warning"] == ["T803"]
 
 
+def test_a_heading_that_shows_another_name_than_it_holds_is_said(tmp_path: Path) -> None:
+    def masked(sheet: Worksheet) -> None:
+        put("C1", "某某", number_format=f';;;"{sheet["C1"].value}"')(sheet)
+
+    shown = counted(a_whole_folder(tmp_path), masked)
+    assert [problem["code"] for problem in shown.json["problems"] if problem["severity"] == "warning"] == ["T803"]
+
+
+@pytest.mark.parametrize(
+    ("title", "said"), [("发出选票11张", ["T878"]), ("实发：11张", ["T878"]), ("发出选票10张", [])]
+)
+def test_a_title_with_more_ballots_issued_is_said(title: str, said: list[str], tmp_path: Path) -> None:
+    def titled(sheet: Worksheet) -> None:
+        sheet.insert_rows(1)
+        sheet["A1"] = title
+
+    shown = counted(a_whole_folder(tmp_path), titled)
+    assert [problem["code"] for problem in shown.json["problems"] if problem["severity"] == "warning"] == said
+
+
 def plainly_dressed(sheet: Worksheet) -> None:
     """Dress a sheet as people do: nothing of this changes what is seen."""
     for row in sheet.iter_rows():

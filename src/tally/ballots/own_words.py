@@ -32,6 +32,7 @@ _OPPOSED_ALONE = (  # compiled when first needed
     r"(?:不赞成|不同意|反对)票?)"
 )
 _PRESENT = regex(r"(?:实到|(?<!应)(?:到会|出席))(?:名额|人数|代表|[党纪委员]{2,4})?[:：\s]*(\d{1,6})[名人]")
+_ISSUED = regex(r"(?:发出|实发|发放|分发|下发)了?(?:选票)?[:：\s]*(\d{1,6})张")
 _UP_TO = regex(r"(?:票号?|编号)[:：\s]*0*1号?[-－—–~～至到]+(\d{1,6})(?![-\d])|(?<![\d第])(\d{2,6})张")
 IN_ALL = r"(?:^|\W|本表|以上|全部)((?:共|[共合总]计|共?收回)(?:选票)?:?(\d{1,9})张)"
 
@@ -55,10 +56,10 @@ def other_key(grid: Grid, legend: Legend) -> list[Problem]:
 
 
 def other_figures(grid: Grid, election: Election) -> Iterator[Problem]:
-    """Warn where a note on a first vote's sheet has other seats, or more people, than the count has (T878)."""
+    """Warn where a note on a first vote's sheet has other seats, more people or more ballots than the count (T878)."""
     if election.previous or election.preliminary:
         return
-    titles = [text for text in map(grid.texts.__getitem__, grid.texts.words) if not set(text).isdisjoint("选设到席")]
+    titles = [text for text in map(grid.texts.__getitem__, grid.texts.words) if not set(text).isdisjoint("选设到席发")]
     seats = {contest.seats for contest in election.contests}
     others = [words for words, number in to_elect(titles) if number not in seats]
     for standing in sorted({len(contest.candidates) for contest in election.contests}):
@@ -66,10 +67,13 @@ def other_figures(grid: Grid, election: Election) -> Iterator[Problem]:
         others.append(other_seats(out_of((grid.sheet, *titles), standing), theirs))
     for words in filter(None, others):
         yield _otherwise(grid.place(), words, say("对照选举办法，核对应选名额"))
+    present = election.attendance.present or 0
+    issued = [contest.issued or present for contest in election.contests]
     for text in titles:
-        for said in _PRESENT.finditer(text):
-            if int(said[1]) > (election.attendance.present or int(said[1])):
-                yield _otherwise(grid.place(), said[0], say("对照选票查找漏录的票，核对实到人数和收回张数"))
+        more = [said for said in _PRESENT.finditer(text) if 0 < present < int(said[1])]
+        more += (said for said in _ISSUED.finditer(text) if 0 < max(issued) < int(said[1]) != sum(issued))
+        for said in more:
+            yield _otherwise(grid.place(), said[0], say("对照选票查找漏录的票，核对实到人数和收回张数"))
 
 
 def other_cover(cover: Grid, election: Election) -> Iterator[Problem]:

@@ -21,6 +21,7 @@ _LINES = {
     Flaw.PARTLY_STRUCK: say("有一部分打了删除线"),
     Flaw.CROSSED: say("被单元格的斜线划过"),
 }
+_OF_HEADINGS = (Flaw.STRUCK, Flaw.PARTLY_STRUCK, Flaw.WORDED, Flaw.SHOWN_OTHERWISE)
 _LONGEST = 20  # characters of a cell that a sentence shows
 _NAMED = 3  # cells that a sentence names
 _CORRECTS = regex(r"作废|废票|无效|划[掉去]|不算|不计|应[为是该]|改[为成]|[录填输写打看]错|错了|漏[录填了]|重复|退出")
@@ -47,7 +48,7 @@ class Sheet(Protocol):
 def misleading(
     sheet: Sheet, flaws: FlawsByCell, rows: Collection[int], columns: Collection[int], heading: int | None = None
 ) -> list[Problem]:
-    """Return what is seen otherwise than it reads in these rows and columns, and what the `heading` row has struck out.
+    """Return what is seen otherwise than it reads in these rows and columns, and in the `heading` row.
 
     T801 struck out, or a line through the cell; T802 not to be seen; T806 a comment that corrects its cell; and two
     warnings: T803 shown as another sign, which was read, T805 perhaps shown otherwise by a format.
@@ -57,9 +58,7 @@ def misleading(
     if not looks:
         return problems
     looks = {
-        at: flaw
-        for at, flaw in sorted(looks.items())
-        if at[0] in rows or (at[0] == heading and flaw in (Flaw.STRUCK, Flaw.PARTLY_STRUCK, Flaw.WORDED))
+        at: flaw for at, flaw in sorted(looks.items()) if at[0] in rows or (at[0] == heading and flaw in _OF_HEADINGS)
     }
     problems += _struck(sheet, looks, columns)
     problems += [_unseen(sheet, *at) for at, flaw in looks.items() if flaw is Flaw.UNSEEN]
@@ -125,7 +124,7 @@ def _unseen(sheet: Sheet, row: int, column: int) -> Problem:
 
 def _shown_otherwise(sheet: Sheet, row: int, column: int, cells: int) -> Problem:
     found: Message = say(
-        "有{count}格显示的是符号（如“{text}”），存下的是别的字，已按显示的读入",
+        "有{count}格显示的（如“{text}”）不是存下的字，已按显示的读入",
         count=cells,
         text=_short(sheet, row, column),
     )

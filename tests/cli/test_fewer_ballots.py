@@ -38,8 +38,8 @@ def told(run: Run, *codes: str) -> list[str]:
     [
         (but(40), (), []),
         (but(40), ("--present", "40"), []),
-        (but(40), ("--present", "41"), ["党委委员录入40张，实到却有41名"]),
-        (but(44, 3, 17, 20, 31), (), ["没有票号3、17、20、31；党委委员录入40张"]),
+        (but(40), ("--present", "41"), ["党委委员有40张，实到却有41名"]),
+        (but(44, 3, 17, 20, 31), (), ["没有票号3、17、20、31；党委委员有40张"]),
         (but(70, 19, 20, 38, 39, 40), (), []),
     ],
     ids=["whole", "as many as present", "one short", "here and there", "teams from 21 and 41"],
@@ -52,7 +52,7 @@ def test_on_trial(rows: Rows, options: tuple[str, ...], said: list[str], tmp_pat
 def test_a_trial_speaks_of_the_other_contest_and_of_no_election_file(tmp_path: Path) -> None:
     other = [("票号", "赵立夏", "丁芒种", "田处暑", "许冬至"), *but(38)[1:]]
     run = tried(tmp_path, {"党委委员": but(40), "纪委委员": other})
-    assert told(run, "T405", "T872") == ["a.xlsx › 纪委委员：纪委委员录入38张，另一种选票却有40张"]
+    assert told(run, "T405", "T872") == ["a.xlsx › 纪委委员：纪委委员有38张，另一种选票却有40张"]
 
 
 def test_two_names_run_together_on_trial(tmp_path: Path) -> None:

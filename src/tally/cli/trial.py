@@ -84,14 +84,14 @@ def try_count(
 
 def _not_as_collected(election: Election, given: Sequence[str] | None) -> Iterator[Problem]:
     """Refuse rows that are another number than was counted at the box (T506)."""
+    from tally.counting.missing import not_as_collected
+
     numbers = numbers_collected(election, given)
     remedy = say("对照选票查找漏录或重录的票，或核对 --collected")
     for contest in election.contests:
         entered = contest.collected or 0
         if (collected := numbers.get(contest.id, entered)) != entered:
-            figures = {"entered": entered, "collected": collected, "gap": abs(entered - collected)}
-            found = say("{office}录入{entered}张，收回{collected}张，相差{gap}张", office=contest.office, **figures)
-            yield error("T506", "--collected", found, remedy, "I1")
+            yield not_as_collected(contest, entered, collected, "--collected", remedy)
 
 
 def _without_a_folder(problem: Problem, line: str) -> Problem:

@@ -54,6 +54,13 @@ def with_collected(election: Election, numbers: Mapping[str, int]) -> Election:
     return replace(election, contests=tuple(contests))
 
 
+def not_as_collected(contest: Contest, entered: int, collected: int, where: str, remedy: Message) -> Problem:
+    """Return the problem that the rows are another number than was counted at the box (T506)."""
+    figures = {"entered": entered, "collected": collected, "gap": abs(entered - collected)}
+    found = say("{office}录入{entered}张，收回{collected}张，相差{gap}张", office=contest.office, **figures)
+    return error("T506", where, found, remedy, "I1")
+
+
 def number_problem(election: Election, contest: Contest, piles: Sequence[Entered]) -> Problem | None:
     """Return the problem that another number of ballots was entered than collected (T506), or where nobody counted
     these by hand than issued, or that more were issued than people took part (T507)."""
@@ -62,18 +69,11 @@ def number_problem(election: Election, contest: Contest, piles: Sequence[Entered
     if contest.collected is not None:
         if entered == contest.collected:
             return None
-        found = say(
-            "{office}录入{entered}张，收回{collected}张，相差{gap}张",
-            office=contest.office,
-            entered=entered,
-            collected=contest.collected,
-            gap=abs(entered - contest.collected),
-        )
         remedy = say(
             "{clues}对照选票查找漏录或重录的票，或核对 collected",
             clues=_clues(election, contest, piles, contest.collected - entered),
         )
-        return error("T506", where, found, remedy, "I1")
+        return not_as_collected(contest, entered, contest.collected, where, remedy)
     took_part, _ = voted(replace(contest, issued=None), election.attendance)
     wanted = took_part if contest.issued is None else contest.issued
     if entered == wanted <= took_part:

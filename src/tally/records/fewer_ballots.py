@@ -27,11 +27,11 @@ def short_on_trial(canvass: Canvass) -> Iterator[Problem]:
         numbers = numbers_left_out(canvass.election, [pile.numbers for pile in result.piles], result.collected)
         figures = {"office": result.contest.office, "entered": result.collected, "present": present}
         if result.collected == present:
-            found = say("{office}录入{entered}张", **figures)
+            found = say("{office}有{entered}张", **figures)
         elif result.contest.issued is None:
-            found = say("{office}录入{entered}张，实到却有{present}名", **figures)
+            found = say("{office}有{entered}张，实到却有{present}名", **figures)
         else:
-            found = say("{office}录入{entered}张，另一种选票却有{present}张", **figures)
+            found = say("{office}有{entered}张，另一种选票却有{present}张", **figures)
         if numbers or result.collected < present:
             found = say("没有票号{numbers}；{more}", numbers=numbers, more=found) if numbers else found
             remedy = say("对照选票查找漏录的票，核对实到人数和收回张数")

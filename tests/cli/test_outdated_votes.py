@@ -25,12 +25,16 @@ def test_a_correction_reaches_every_later_vote(tmp_path: Path) -> None:
     said = tally(*count, cwd=first).err
     assert all(word in said for word in ("T691", "../revote/out", "../revote/next/revote/out", "D12-公告"))
     for folder in (second, third):
-        for command in (report, count, ("verify",), ("seal",), ("next",)):
+        for command in (report, count, ("seal",), ("next",)):
             assert "T453" in tally(*command, "--json", cwd=folder).codes, command
-        assert len(tally("verify", "--json", cwd=folder).json["problems"]) == 1
+        assert tally("verify", cwd=folder).status == 0  # the tie is the same
 
     for earlier, later in ((first, second), (second, third)):
         settle(later / "election.toml", check_code=repr(record_of(earlier)["check_code"]))
         assert tally(*count, cwd=later).status in (0, 3)
     assert not list((third / "out").glob("D12*"))
     assert tally("verify", cwd=third).status == 0
+
+    vote(first, {"党委委员": dict(zip(NAMES, (100, 91, 90), strict=False))}, 148)
+    for folder in (second, third):
+        assert [one["code"] for one in tally("verify", "--json", cwd=folder).json["problems"]] == ["T453"]

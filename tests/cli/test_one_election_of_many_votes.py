@@ -10,6 +10,8 @@ from building import a_workbook
 from running import tally
 from voting import NAMES, an_election_folder, elected, record_of, settle, vote
 
+pytestmark = pytest.mark.long
+
 SECOND = """
 [[contest]]
 id = "discipline"

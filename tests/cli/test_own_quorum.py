@@ -15,6 +15,8 @@ from running import tally
 from tally.desk.day import why_void
 from tally.folder.election import read_election
 
+pytestmark = pytest.mark.long
+
 OWN_RULES = 'id = "town"\ntitle = "本镇办法"\nextends = "jiceng-2020"\n[quorum.JW]\nat_least = [9, 10]\n'
 SECOND = """
 [[contest]]

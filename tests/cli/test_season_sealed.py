@@ -6,10 +6,14 @@ import shutil
 from datetime import date
 from pathlib import Path
 
+import pytest
+
 from building import a_whole_folder
 from running import tally
 from tally.records.purge import purge
 from tally.records.store import read_record
+
+pytestmark = pytest.mark.long
 
 
 def test_a_sealed_folder_stands_in_the_table_with_its_record(tmp_path: Path) -> None:

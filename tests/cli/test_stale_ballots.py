@@ -13,6 +13,8 @@ from building import HEADER, TEN, a_whole_folder, a_workbook, ballot_rows
 from ruling import ruling
 from running import tally
 
+pytestmark = pytest.mark.long
+
 RULED = [["选票类别", "票号", "列", "认定为", "裁定人", "理由"], ["党委委员", 4, "", "无效", "罗白云", "破损"]]
 OTHERS = ["×○○○"] * 10
 

@@ -16,6 +16,8 @@ from tally.documents.entry_workbook import entry_workbook
 from tally.folder.election import read_election
 from tally.records.count_election import count_election
 
+pytestmark = pytest.mark.long
+
 SAMPLE = Path(__file__).parents[2] / "sample_ballots" / "congress"
 
 
@@ -135,7 +137,6 @@ def test_an_office_too_long_for_a_sheet_goes_by_its_id(tmp_path: Path) -> None:
 SHEETS_AS_CSV = "csv:Text - txt - csv (StarCalc):44,34,76,1,,0,false,true,false,false,false,-1"
 
 
-@pytest.mark.long
 @needs_office
 @pytest.mark.parametrize("kind", ["ods", "xls", "csv"])
 def test_filled_in_and_saved_in_another_form_it_counts_alike(kind: str, congress: Path) -> None:
@@ -151,7 +152,6 @@ def test_filled_in_and_saved_in_another_form_it_counts_alike(kind: str, congress
     assert figures(saved) == figures(count_election(election, [str(congress / "ballots.xlsx")])[1])
 
 
-@pytest.mark.long
 @needs_office
 @pytest.mark.parametrize("legend", ["L1", "L3"])
 def test_libreoffice_opens_it_and_reckons_as_the_count_does(legend: str, tmp_path: Path) -> None:

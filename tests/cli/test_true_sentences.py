@@ -14,6 +14,8 @@ from tally.documents.papers import render_all
 from tally.folder.election import read_election
 from voting import NAMES, an_election_folder, record_of, settle, vote
 
+pytestmark = pytest.mark.long
+
 SECOND = '[[contest]]\nid = "discipline"\noffice = "纪委委员"\nseats = 2\ncandidates = "candidates.xlsx"\n'
 TIE, CLEAR = (100, 90, 90), (120, 110, 20)
 

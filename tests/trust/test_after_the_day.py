@@ -19,6 +19,8 @@ from tally.records.purge import due, purge
 from tally.records.seal_check import check_seal
 from tally.records.store import read_record
 
+pytestmark = pytest.mark.long
+
 ROOT = Path(__file__).parents[2]
 
 

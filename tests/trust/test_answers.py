@@ -14,6 +14,8 @@ from running import tally
 from trust.test_corrections import TEN, A, B, numbered
 from trust.test_later_votes import answer, code
 
+pytestmark = pytest.mark.long
+
 ANNOUNCEMENT = "out/D22-公布单.txt"
 
 

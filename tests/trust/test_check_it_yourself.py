@@ -13,6 +13,8 @@ import pytest
 
 from running import Run, tally
 
+pytestmark = pytest.mark.long
+
 ROOT = Path(__file__).parents[2]
 PAGE = (ROOT / "docs" / "check-it-yourself.md").read_text(encoding="utf-8")
 TYPED = [line.split("#")[0].split() for line in re.findall(r"^    ((?:python|tally|cd|pip) .*)$", PAGE, re.MULTILINE)]

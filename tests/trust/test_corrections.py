@@ -14,6 +14,8 @@ from tally.records.corrections import corrections
 from tally.records.relisted import under_present_ids
 from tally.records.store import read_record
 
+pytestmark = pytest.mark.long
+
 A, B, C = "○○○×", "○○×○", "○×○○"
 TEN = (A, A, A, B, A, C, B, A, B, A)
 Rows = list[tuple[object, ...]]

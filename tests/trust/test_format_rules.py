@@ -13,6 +13,8 @@ from openpyxl.styles import PatternFill
 from building import a_whole_folder
 from running import tally
 
+pytestmark = pytest.mark.long
+
 
 def with_rules(path: Path, rules: dict[str, str]) -> None:
     book = openpyxl.load_workbook(path)

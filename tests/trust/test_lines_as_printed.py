@@ -10,6 +10,8 @@ import pytest
 from building import a_whole_folder
 from running import tally
 
+pytestmark = pytest.mark.long
+
 LINES = ("封存清单（", "工作日志末行（", "复核脚本 ", "计票记录核验码", "依据文件（", "核验码 ", "选票录入表 ")
 
 

@@ -19,6 +19,8 @@ from tally.domain.check_code import check_code
 from tally.records.store import write_record
 from tally.records.verify import verify
 
+pytestmark = pytest.mark.long
+
 HERE = Path(__file__).parent / "old_records"
 FOLDERS = {"first": "TKZ9-9767-M8PP-ZHYX", "before-plenaries": "ZS1M-M1Q4-0NM1-1T8T"}
 

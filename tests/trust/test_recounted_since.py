@@ -15,6 +15,8 @@ from running import tally
 from tally.records.originals import not_originals
 from tally.records.store import read_record
 
+pytestmark = pytest.mark.long
+
 RULING = '[[ruling]]\ncontest="党委委员"\nballot=5\ncolumn=""\nread_as="void"\nby="罗白云"\nreason="破损"\n'
 
 

@@ -11,6 +11,8 @@ from building import NAMES, a_whole_folder, a_workbook
 from trust.test_answers import ANNOUNCEMENT, announce, said
 from trust.test_corrections import TEN, numbered
 
+pytestmark = pytest.mark.long
+
 
 def ruled(folder: Path, first: str, reason: str = "符号不清") -> str:
     """Count with a ruling against the first candidate on a ballot with these marks; return the announcement."""

@@ -17,6 +17,8 @@ from running import tally
 from trust.test_answers import announce, said
 from trust.test_corrections import A
 
+pytestmark = pytest.mark.long
+
 FILES = (
     "proof.xlsx",
     "result.json",

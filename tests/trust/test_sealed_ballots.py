@@ -14,6 +14,8 @@ from trust.test_answers import announce, said
 from trust.test_corrections import TEN, A, B, numbered
 from trust.test_later_votes import answer
 
+pytestmark = pytest.mark.long
+
 OWN_SUMS = [(), (None, "=COUNTIF(B2:B11,B2)", 81)]
 
 

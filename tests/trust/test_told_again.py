@@ -16,6 +16,8 @@ from running import tally
 from trust.test_answers import announce, said
 from trust.test_later_votes import answer
 
+pytestmark = pytest.mark.long
+
 
 def test_a_method_that_was_changed_after_it_was_printed(tmp_path: Path) -> None:
     assert tally("report", "--only", "D4", "--format", "txt", cwd=a_whole_folder(tmp_path)).status == 0
@@ -41,7 +43,6 @@ def as_xls(town: Path, font: Font | None = None) -> None:
     saved_as("xls", town, town.parent / "ballots.xlsx")
 
 
-@pytest.mark.long
 @needs_office
 def test_an_xls_with_a_conditional_colour_that_was_only_saved(tmp_path: Path) -> None:
     as_xls(town := a_whole_folder(tmp_path / "town"))

@@ -13,6 +13,8 @@ from running import tally
 from tally.records import journal
 from trust.test_answers import announce, said
 
+pytestmark = pytest.mark.long
+
 MAC, FORGED = b"\x00\x05\x16\x07" + bytes(20), "丁四9票当选".encode()
 
 

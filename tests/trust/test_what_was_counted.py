@@ -15,6 +15,8 @@ from trust.test_answers import ANNOUNCEMENT, announce, said
 from trust.test_corrections import TEN, A, B, numbered
 from trust.test_later_votes import answer, code
 
+pytestmark = pytest.mark.long
+
 RANGE = "ballots.xlsx#党委委员!A21:E31"
 
 

@@ -33,10 +33,11 @@ def of_another_team(grid: Grid, file: str) -> list[Problem]:
     if not named or own <= named:
         return []
     number, kind = min(named)
-    found = say("文件是{own}的，表里写的是{other}", own=_called(*min(own)), other=_called(number, kind))
+    found = say("文件是{own}的，表里写的是{other}", own=team_called(*min(own)), other=team_called(number, kind))
     remedy = say("照别的组的文件改的，核对有没有留下那个组的选票；都是自己的，改正标题")
     return [warning("T514", grid.place(), found, remedy)]
 
 
-def _called(number: int, kind: str) -> str:
+def team_called(number: int, kind: str) -> str:
+    """Return the name of a team that `teams_named` has found."""
     return f"{number}号{kind}" if kind != "组" else f"第{number}组"

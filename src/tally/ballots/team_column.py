@@ -1,4 +1,4 @@
-"""The column that says which team counted a ballot (组别). No figure depends on it; the teams are compared by it."""
+"""The column or title that says which team counted a ballot (组别). No figure depends on it; teams are compared."""
 
 from __future__ import annotations
 
@@ -8,17 +8,22 @@ import numpy as np
 
 from tally.ballots.filled_down import MOST
 from tally.ballots.headings import folded
+from tally.ballots.other_team import WITHIN, team_called, teams_named
 from tally.domain.ballot import Batch
 from tally.domain.regex import regex
 from tally.sheets.grid import Grid
 
 _CALLED = {"组别": "组", "小组": "组", "计票组": "组", "票箱": "箱", "箱号": "箱", "票箱号": "箱", "代表团": "团"}
 _BARE = regex(r"第?([\d一二三四五六七八九十]+|[A-H甲乙丙丁戊己庚辛])号?")
+_IN_ALL = regex(r"[共分][为成]?\s*\w{1,2}\s*个?小?组")
 _MOST_TEAMS = 32  # more are something else, or too small to compare
 
 
 def teams_of(grid: Grid, heading: int, batch: Batch) -> tuple[str, ...]:
-    """Return each ballot's team, where a column in the row `heading` names them. Empty cells repeat the one above."""
+    """Return each ballot's team, where a column in the row `heading` names them, or a title above it one for all.
+
+    Empty cells repeat the one above.
+    """
     if batch.rows is None or batch.ballots > MOST:
         return ()
     for column, text in enumerate(grid.row_texts(heading)):
@@ -29,7 +34,9 @@ def teams_of(grid: Grid, heading: int, batch: Batch) -> tuple[str, ...]:
                 teams.append(name + kind if _BARE.fullmatch(name) else name or teams[-1])
             if all(teams[1:]) and len({*teams[1:]}) <= _MOST_TEAMS:
                 return tuple(teams[1:])
-    return ()
+    titles = (text for row in range(min(heading, WITHIN)) for text in grid.row_texts(row) if text)
+    named = {team for text in titles for team in teams_named(_IN_ALL.sub("", text))}
+    return (team_called(*min(named)),) * batch.ballots if len(named) == 1 else ()
 
 
 def by_team(batch: Batch) -> dict[str, Batch]:

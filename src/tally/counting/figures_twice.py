@@ -65,7 +65,9 @@ def _total(piles: Sequence[PileCount]) -> Count:
 
 def same_team(pile_count: PileCount, other: PileCount) -> bool:
     """Whether two tally sheets name one team, and stand in one file or have the same figures."""
-    if not pile_count.team or pile_count.team.isdecimal() or pile_count.team != other.team:
+    if pile_count.seen or other.seen or not pile_count.team or pile_count.team.isdecimal():
+        return False
+    if pile_count.team != other.team:
         return False
     return _file(pile_count) == _file(other) or _figures(pile_count.count) == _figures(other.count)
 

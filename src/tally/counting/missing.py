@@ -13,10 +13,11 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from itertools import pairwise
 from pathlib import PurePosixPath
+from unicodedata import normalize
 
 from tally.ballots.paths import ballot_files_beside
 from tally.ballots.versions import called
-from tally.counting.seen_numbers import Numbers
+from tally.counting.seen_numbers import Numbers, doubles
 from tally.counting.series import (
     NUMERAL,
     ONE_TEAM,
@@ -160,6 +161,7 @@ def seemingly_missing(
     numbers, sheets = [*numbers], {*sheets}
     if len(of_teams := {sheet for sheet in sheets if re.search(ONE_TEAM, sheet)}) > 1 and not teams:
         lacking = lacking_in_series(of_teams)
+    lacking = lacking or ([] if teams else _lacking_otherwise(files))
     lacking = lacking or lacking_by_letter({*map(called, files), *sheets})
     lacking = lacking or next(filter(None, map(teams_without_numbers, numbers)), [])
     clue = say("找不到“{names}”；", names=_listed(lacking)) if lacking else NOTHING
@@ -175,6 +177,15 @@ def seemingly_missing(
     return [] if clue is NOTHING else [warning("T872", files[0], say("{clue}选票可能不全", clue=clue), remedy, "I1")]
 
 
+def _lacking_otherwise(files: Sequence[str]) -> list[str]:
+    """Return what lacks among teams' folders, or among three files and more that differ by a number alone."""
+    folders = {name for file in files if re.search(ONE_TEAM, name := PurePosixPath(file).parent.name)}
+    names = {normalize("NFKC", PurePosixPath(file).stem) for file in files}
+    numbered = len(names) > 2 and len({NUMERAL.sub("", name) for name in names}) == 1
+    lacking = lacking_in_series(folders if len(folders) > 1 else names if numbered else ())
+    return lacking if len(lacking) < len(files) else []  # else they are days, or first 票号
+
+
 def _numbered_together(parts: Sequence[Numbers]) -> list[Sequence[Numbers]]:
     from_one = [part for part in parts if part.has("1")]
     return [[part] for part in from_one] if len(from_one) > 1 else [parts]
@@ -182,9 +193,15 @@ def _numbered_together(parts: Sequence[Numbers]) -> list[Sequence[Numbers]]:
 
 def _gaps(election: Election, piles: Sequence[Entered], lacking: int, *, to_the_end: bool = False) -> list[str]:
     """Return the 票号 that are not there, of each file alone where files are numbered each from one."""
-    groups = [piles] if election.numbering == "unique" else [[pile] for pile in piles]
+    run_on = election.numbering == "unique" or _run_on([pile.numbers for pile in piles])
+    groups = [piles] if run_on else [[pile] for pile in piles]
     through = to_the_end and len(groups) == 1 and all(pile.numbers.size == pile.ballots for pile in piles)
     return [gap for group in groups for gap in gaps([pile.numbers for pile in group], lacking, to_the_end=through)]
+
+
+def _run_on(parts: Sequence[Numbers]) -> bool:
+    """Whether files that may each be numbered from one go on from each other instead."""
+    return len(parts) > 1 == sum(part.has("1") for part in parts) and not doubles(parts)
 
 
 def _clues(election: Election, contest: Contest, piles: Sequence[Entered], lacking: int) -> Message:

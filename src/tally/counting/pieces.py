@@ -262,6 +262,7 @@ def _count_batch(
         batch.ballots,
         numbers,
         settled.used,
+        team=teams[0].team if len(teams) == 1 else "",
         patterns=patterns,
         withheld=kept,
         columns=columns,

@@ -24,7 +24,7 @@ from tally.counting.identities import identity_problems
 from tally.counting.left_over import told_of_left_over
 from tally.counting.other_contest import told_of_other_contest
 from tally.counting.pieces import Piece, PieceCount, PileCount, count_piece, cut, joined
-from tally.counting.piles_twice import ballots_given_twice, is_copy
+from tally.counting.piles_twice import ballots_given_twice, is_copy, told_apart
 from tally.counting.rulings import apply_rulings, is_ruled, not_once, on_other_files
 from tally.counting.unchanged import Unchanged, elsewhere_problems, seen_elsewhere
 from tally.counting.unlike_rows import told_of_left
@@ -303,7 +303,7 @@ def _each_ballot_once(
         problems += figures_given_twice(whole)
         problems += told_of_left([pile.name for pile in whole], [pile.patterns.order for pile in whole])
     problems += () if copies else told_of_left_over(piles)  # a whole copy has them too, and is one cause
-    return [*problems, *told_of_other_contest(election, piles), *copies]
+    return [*problems, *told_of_other_contest(election, piles), *copies, *told_apart(election)]
 
 
 def _complete(

@@ -11,13 +11,14 @@ from tally.ballots.number_order import said_by_number
 from tally.counting.copies import Copy, find_copies
 from tally.counting.equal_figures import equal_figures, figures_of_a_stretch, mostly_equal, unchanged_copies
 from tally.counting.figures_twice import same_team
+from tally.counting.named_twice import named_twice
 from tally.counting.pasted_twice import MOST
 from tally.counting.patterns import Order, Patterns
 from tally.counting.pieces import PileCount
 from tally.counting.rows_twice import COPY, Parts, Piles, in_any_rows, in_one_pile, pasted, with_distinct
-from tally.domain.election import Election
+from tally.domain.election import Contest, Election
 from tally.domain.message import Message, say
-from tally.domain.problem import Problem, Severity, error, place, warning
+from tally.domain.problem import Problem, Severity, error, info, place, warning
 
 _UNCROSSED = 10  # ballots; fewer are no typist's habit
 
@@ -40,6 +41,7 @@ def ballots_given_twice(election: Election, piles: Piles) -> list[Problem]:
     return (
         problems
         or _of_teams(election, piles)
+        or _of_one_name(election, piles)
         or in_any_rows(election, alone, len(piles))
         or _put_back(election, alone, piles)
         or _twice_by_approvals(election, parts)
@@ -53,6 +55,24 @@ def _of_teams(election: Election, piles: Piles) -> list[Problem]:
     teams = {key: [team for pile in found for team in pile.teams or (pile,)] for key, found in piles.items()}
     parts = _parts(election, teams)
     return [_told_of(election, [*parts], copy) for copy in _clearest_copies(election, parts)]
+
+
+def _of_one_name(election: Election, piles: Piles) -> list[Problem]:
+    """Warn of piles that are called like another one, once for each file or sheet whatever its contests."""
+    problems: dict[str, Problem] = {}
+    for contest in (contest for contest in election.contests if piles.get(contest.id, ())[1:]):
+        for pair in named_twice(contest, piles[contest.id]):
+            first, second = (_part_of(one, contest) for one in pair)
+            if not (first == second or same_team(*pair) or any(_is_distinct(election, one.name) for one in pair)):
+                found = say("按名称或标题，与 {first} 像是同一摞票；两份都已计入", first=first)
+                problems[second] = warning(COPY, second, found, _unless_distinct(election, second))
+    return [*problems.values()]
+
+
+def told_apart(election: Election) -> list[Problem]:
+    """Note for the record which piles people have declared to be no copies (T892)."""
+    found = say("经手人写明 {piles} 是另一摞票，没有再查是不是副本", piles=election.distinct)
+    return [info("T892", "election.toml › input.distinct", found)] if election.distinct else []
 
 
 def _put_back(election: Election, parts: Parts, piles: Piles) -> list[Problem]:
@@ -179,12 +199,16 @@ def _parts(election: Election, piles: Piles) -> dict[str, dict[str, PileCount]]:
     for contest_id, found in piles.items():
         contest = election.contest(contest_id)
         for number, pile in enumerate(found, start=1):
-            name = place(*(step for step in pile.name.split(" › ") if not is_of(step, contest))) or pile.name
+            name = _part_of(pile, contest)
             for own in (name, pile.name, f"{pile.name} › {number}"):
                 if contest_id not in parts[own]:
                     parts[own][contest_id] = pile
                     break
     return {name: part for name, part in sorted(parts.items(), key=lambda part: part[0]) if part}
+
+
+def _part_of(pile: PileCount, contest: Contest) -> str:
+    return place(*(step for step in pile.name.split(" › ") if not is_of(step, contest))) or pile.name
 
 
 def is_copy(pile: PileCount, copies: Sequence[Problem]) -> bool:

@@ -22,7 +22,8 @@ NUMBERS: Mapping[str, re.Pattern[str]] = {
 }
 BELOW = 4  # rows under the people in which a number of ballots is looked for
 _SUM = regex(r".{0,20}(合计|总计|共计|小计|累计|总数|总和|汇总)表?|(sub)?total|sum", re.IGNORECASE)
-_NAMED_TEAM = regex(r"第.{1,4}(计票)?组|.{1,6}代表团")
+COUNTED_AGAIN = "复[核点查计]|重[计点数录]|再[点数]"
+_NAMED_TEAM = regex(rf"(第.{{1,4}}(计票)?组|.{{1,6}}代表团)([（(]?({COUNTED_AGAIN})[)）]?)?|复点|重[计点数]")
 _DIGIT = regex(r"\d")
 _SIGNS, _SIGNS_AND_SPACES = regex(r"[，,、；;。（）()]"), regex(r"[\s，,、；;。（）()]+")
 _TEAM_LABEL = regex(r"^((计票)?(组别|组名)|计票组$)[:：]?")
@@ -121,10 +122,10 @@ def number_said(text: str, kind: str) -> str | None:
 def is_sum(name: str) -> bool:
     """Tell whether what a team or a sheet is called says that its figures are the sums of others.
 
-    >>> is_sum("合 计"), is_sum("计票汇总表"), is_sum("第一组")
-    (True, True, False)
+    >>> is_sum("合 计"), is_sum("计票汇总表"), is_sum("第二次（累计）"), is_sum("第一组")
+    (True, True, True, False)
     """
-    return _SUM.fullmatch(folded(name)) is not None
+    return _SUM.fullmatch(folded(name)) is not None or "累计" in name
 
 
 def team_above(grid: Grid, block: Block) -> str:

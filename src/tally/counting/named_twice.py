@@ -1,0 +1,69 @@
+"""Piles that are called as if they were one (同名的两摞): 二组 beside 二组(1), 二组复核 or 二组计票单.
+
+Where a hall votes alike and its ballots were sorted, no reckoning of chance tells a copy from another pile. Its name
+does, and so does a title that names the same team.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from pathlib import PurePosixPath
+
+from tally.ballots.layouts.layout import is_of
+from tally.ballots.layouts.tally_blocks import COUNTED_AGAIN
+from tally.ballots.other_team import teams_named
+from tally.ballots.versions import called
+from tally.counting.pieces import PileCount
+from tally.counting.seen_numbers import doubles
+from tally.domain.election import Contest
+from tally.domain.regex import regex
+
+_OF_THE_SAME = regex(rf"{COUNTED_AGAIN}|核对|[计唱]票[单表]|唱票|录入表?|手工|[\s()（）_\-—]")
+_AGAIN = regex(COUNTED_AGAIN)
+_A_BOX = regex("流动|分会场")
+_NEAR = 4  # approvals: two ballots that were corrected
+_MOST = 16  # piles that one is compared with; more are named by a program
+
+
+def named_twice(contest: Contest, piles: Sequence[PileCount]) -> Iterator[tuple[PileCount, PileCount]]:
+    """Yield piles, each with an earlier one of its name that it may be again.
+
+    A name that is nobody's (ballots(1), 复点) tells only where the figures are nearly the same. 票号 that the other
+    does not have tell of other ballots.
+    """
+    known: dict[object, list[PileCount]] = defaultdict(list)
+    others = [pile for pile in piles if not _AGAIN.search(pile.name)][:_MOST]
+    for pile in sorted((pile for pile in piles if pile.read), key=lambda pile: (len(pile.name), pile.name)):
+        steps = _steps(pile.name, contest)
+        team = _team(steps, pile)
+        alike = known[(PurePosixPath(pile.name).parent, team) if team else steps]
+        own = bool(team) or any(map(_A_BOX.search, steps))
+        named = alike[:_MOST] + (others if _AGAIN.search(pile.name) else [])
+        earlier = (one for one in named if (own and _steps(one.name, contest) == steps) or _are_near(one, pile))
+        if first := next((one for one in earlier if not _numbered_apart(one, pile)), None):
+            yield first, pile
+        alike.append(pile)
+
+
+def _steps(name: str, contest: Contest) -> tuple[str, ...]:
+    """Return folders, file and sheet without what tells one version of them from another, or names the contest."""
+    file, *inside = name.split(" › ")
+    names = (*PurePosixPath(file).parent.parts, called(file), *(called(f"{one}.x") for one in inside))
+    bare = (_OF_THE_SAME.sub("", one) for one in names if not is_of(one, contest))
+    return tuple(filter(None, bare))
+
+
+def _team(steps: Sequence[str], pile: PileCount) -> frozenset[tuple[int, str]]:
+    """Return the team that a pile is called after or, failing that, that its title names."""
+    return frozenset(teams_named("/".join(steps)) or teams_named(pile.team))
+
+
+def _are_near(one: PileCount, other: PileCount) -> bool:
+    pairs = zip(one.count.candidates, other.count.candidates, strict=True)
+    apart = sum(abs(mine.approve - theirs.approve) for mine, theirs in pairs)
+    return one.read == other.read and apart <= _NEAR
+
+
+def _numbered_apart(one: PileCount, other: PileCount) -> bool:
+    return bool(one.numbers.size and other.numbers.size) and not doubles([one.numbers, other.numbers])

@@ -25,6 +25,7 @@ from tally.sheets.grid import Grid
 MOST_BALLOTS = 10_000_000
 MOST_EQUAL = 1_000_000  # ballots of one sheet, where rows stand for several
 _MOSTLY = 4  # rows that follow a rule, for each one that does not
+_SELDOM = 10  # rows for each ballot that stands in a heap
 _SORTED, _MOST_KINDS = 5, 4096  # rows of a kind each that show ballots to be sorted; the most that are looked at
 _RANGE = regex(  # 1-6, 第1至6号, 1、2、3
     r"第?(?P<first>\d{1,9})号?\s*(?P<sign>[-－—–―~～至到]|\.\.+|…+)\s*第?(?P<last>\d{1,9})号?"
@@ -75,6 +76,7 @@ def with_equal_ballots(grid: Grid, headings: Headings, rows: Rows, batch: Batch)
     said = [info("T325", where, found, named if number else NOTHING)]
     said += [info("T320", where, say("“{heading}”一列读作张数", heading=heading.strip()))] if unsure else []
     said += _against_numbers(grid, column, rows, batch.numbers, times) if batch.numbers else []
+    said += _odd_heaps(grid, column, rows, times)
     said += (*_forgotten(grid, column, rows, times), *_heap_twice(grid, column, rows, batch, times))
     return batch.repeated(times), said
 
@@ -189,6 +191,15 @@ def _forgotten(grid: Grid, column: int, rows: Rows, times: Rows) -> list[Problem
         return []
     found = say("有{count}行没有填张数，各按1张计；别的行只有一张的都填了1", count=len(empty))
     return [warning("T857", grid.place(int(empty[0]), column), found, say("再数一遍这几摞，填上张数"))]
+
+
+def _odd_heaps(grid: Grid, column: int, rows: Rows, times: Rows) -> list[Problem]:
+    """Warn of a few small heaps among ballots that were typed one by one (T857): nobody sorts so."""
+    heaps = np.flatnonzero(times > 1)
+    if _SELDOM * int(times[heaps].sum()) > len(rows):
+        return []
+    found = say("别的票都是一张一行，只有{rows}行按张数计作{count}张", rows=len(heaps), count=int(times[heaps].sum()))
+    return [warning("T857", grid.place(int(rows[heaps[0]]), column), found, say("再数一遍这几摞，改正张数或票号"))]
 
 
 def _heap_twice(grid: Grid, column: int, rows: Rows, batch: Batch, times: Rows) -> list[Problem]:

@@ -22,16 +22,18 @@ from tally.sheets.table import Area
 
 _COVER = ("应选", "实到", "收回")
 _VOID_PILE = regex(r"(?!.*(有效|[含除]|不))[^\d，。]{0,30}(无效|废)选?票[^\d，。]{0,6}")
-_EXPLAINS = regex("赞成|同意|反对|弃权")
+_EXPLAINS = regex("赞成|同意|反对|弃权|[×xX叉]的")
 _KEY = regex(
     r"(?:^|[,;。:、(]|本表)[画划打填用]?(空白|空格|留空|不填|[^\u4e00-\u9fff])的?(?:表示|代表|视?为|是|=)"
     r"(不?赞成|不?同意|反对|弃权)"
 )
 _OPPOSED_ALONE = (  # compiled when first needed
     r"(?:^|[,;。:(]|本表|以下)((?:[只仅](?:录入?|[登记填][记录写]?)了?|(?:录入?|[登记填][记录写]?|统计|[打画划][勾钩圈])的都?[是为])"
-    r"(?:不赞成|不同意|反对)票?)"
+    r"(?:不赞成|不同意|反对)票?|(?:不赞成|不同意|反对)票?(?:登记|统计|记录|录入)表|[打画划][×xX叉]的[记录填])"
 )
-_PRESENT = regex(r"(?:实到|(?<!应)(?:到会|出席))(?:名额|人数|代表|[党纪委员]{2,4})?[:：\s]*(\d{1,6})[名人]")
+_PRESENT = regex(
+    r"(?:实到|(?<!应)(?:到会|出席|参加[选投][举票]的?))(?:名额|人数|代表|[党纪委员]{2,4})?[:：\s]*(\d{1,6})[名人]"
+)
 _ISSUED = regex(r"(?:发出|实发|发放|分发|下发)了?(?:选票)?[:：\s]*(\d{1,6})张")
 _UP_TO = regex(r"(?:票号?|编号)[:：\s]*0*1号?[-－—–~～至到]+(\d{1,6})(?![-\d])|(?<![\d第])(\d{2,6})张")
 IN_ALL = r"(?:^|\W|本表|以上|全部)((?:共|[共合总]计|共?收回)(?:选票)?:?(\d{1,9})张)"
@@ -59,7 +61,9 @@ def other_figures(grid: Grid, election: Election) -> Iterator[Problem]:
     """Warn where a note on a first vote's sheet has other seats, more people or more ballots than the count (T878)."""
     if election.previous or election.preliminary:
         return
-    titles = [text for text in map(grid.texts.__getitem__, grid.texts.words) if not set(text).isdisjoint("选设到席发")]
+    titles = [
+        text for text in map(grid.texts.__getitem__, grid.texts.words) if not set(text).isdisjoint("选设到席发参")
+    ]
     seats = {contest.seats for contest in election.contests}
     others = [words for words, number in to_elect(titles) if number not in seats]
     for standing in sorted({len(contest.candidates) for contest in election.contests}):
@@ -135,7 +139,7 @@ def _otherwise(where: str, said: str, remedy: Message) -> Problem:
 
 def _against(note: str, legend: Legend) -> Iterator[str]:
     bare = re.sub("[“”\"‘’'「」]", "", normalize("NFKC", ",".join(note.split())))
-    if legend.empty is not Mark.APPROVE and not set(bare).isdisjoint("只仅是为"):
+    if legend.empty is not Mark.APPROVE and not set(bare).isdisjoint("只仅是为表的"):
         yield from re.findall(_OPPOSED_ALONE, bare)
     for key in _KEY.finditer(bare):
         read = legend.empty if len(key[1]) > 1 else legend.meanings.get(fold(key[1]))

@@ -23,6 +23,7 @@ from tally.domain.legend import Mark
 from tally.domain.ruling import ReadAs, Ruling
 
 _FOR_ITS_MARKS = {1 + VOID_REASONS.index(why) for why in (VoidReason.OVERVOTE, VoidReason.UNREADABLE, VoidReason.OTHER)}
+_OTHER = 1 + VOID_REASONS.index(VoidReason.OTHER)
 _MOST = 4096  # ballots of a pile that people would look through again
 
 
@@ -41,6 +42,7 @@ class Why(IntEnum):
     SKIPPED = auto()  # an empty cell where all others are filled
     MISREAD = auto()  # a row that seems reversed or moved: whom it would approve
     INSTEAD = auto()  # and whom it approves as it was typed
+    UNEXPLAINED = auto()  # called void for another reason than the rules know, and its marks not typed
 
 
 @frozen
@@ -86,6 +88,10 @@ def withheld(batch: Batch, contest: Contest, method: Method, rulings: Collection
     for ballot in np.flatnonzero(batch.void).tolist():
         if batch.void[ballot] in _FOR_ITS_MARKS and room(ballot) >= 0:
             yield Withheld(Why.VOIDED, number(ballot), tuple(having(ballot, Mark.APPROVE)))
+        elif batch.nth is not None and batch.nth[ballot] and room(ballot) >= 0:  # one torn ballot is not its whole heap
+            yield Withheld(Why.ALL_VOID, number(ballot), tuple(having(ballot, Mark.APPROVE)))
+        if batch.void[ballot] == _OTHER and len(empty := having(ballot, Mark.ABSTAIN)) == len(batch.marks):
+            yield Withheld(Why.UNEXPLAINED, number(ballot), tuple(empty))
     for ballot in np.flatnonzero(~(batch.marks == int(Mark.APPROVE)).any(axis=0)).tolist():
         empty = [] if batch.void[ballot] else having(ballot, Mark.ABSTAIN)
         if 0 < len(having(ballot, Mark.OPPOSE)) <= len(empty) <= room(ballot):

@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+import json
 from collections import Counter
 from collections.abc import Iterator, Mapping
+from contextlib import suppress
 from operator import ne
+from pathlib import Path
 from typing import Any
 
 from tally.ballots.ballot_numbers import in_short
@@ -18,12 +21,17 @@ from tally.records.vote_chain import OUT
 
 Votes = Counter[int | str]
 Printed = Mapping[str, Mapping[str, Any]]
-_SINGLY = (Why.PADDED, Why.SKIPPED)  # nothing says that all of these were approvals
+_SINGLY = (Why.PADDED, Why.SKIPPED, Why.UNEXPLAINED)  # nothing says that all of these were approvals
+_CHECKIN = "checkin.json"
 _HARDLY = 20  # one ballot in so many
 _LOOK_AGAIN = say("再看原票：符号漏录、录错的改正；与原票相同的，不用改")
 _WITHHELD = {
     Why.VOIDED: (
         say("按整票无效计，录入的符号却没有超选"),
+        say("再看原票：少选的、只有一格看不清的仍是有效票；确是无效的，不用改"),
+    ),
+    Why.UNEXPLAINED: (
+        say("因“其他”原因按整票无效计，符号没有录入"),
         say("再看原票：少选的、只有一格看不清的仍是有效票；确是无效的，不用改"),
     ),
     Why.UNRULED: (
@@ -35,7 +43,7 @@ _WITHHELD = {
     Why.UNSIGNED: (say("另选他人只有姓名、没有符号，没有算作赞成"), _LOOK_AGAIN),
     Why.DRAGGED: (say("同一人一连都是不赞成或都空着，不像巧合：可能是拖下来的"), _LOOK_AGAIN),
     Why.UNWRITTEN: (say("同一摞里别的票常另选同一个人，这一段却一张也没有，不像巧合：可能漏录了另选他人"), _LOOK_AGAIN),
-    Why.ALL_VOID: (say("一连都因同一个原因无效，别处却很少有：可能是拖下来的"), _LOOK_AGAIN),
+    Why.ALL_VOID: (say("一连都因同一个原因无效，别处却很少有：可能是拖下来的，或只是其中一张"), _LOOK_AGAIN),
     Why.SKIPPED: (say("别的格都填了，这几张却有空着的格，按弃权计：可能是漏录的"), _LOOK_AGAIN),
     Why.MISREAD: (say("这几行连在一起，都与其余的票大不相同，不像巧合：可能录反了符号，或整行错了一列"), _LOOK_AGAIN),
     Why.PADDED: (
@@ -48,12 +56,13 @@ _WITHHELD = {
 def other_readings(canvass: Canvass, record: Mapping[str, Any]) -> Iterator[Problem]:
     """Warn of columns in another order than the ballot's (T219), and of papers printed before the count that say
     another number present (T869)."""
-    printed = said_before(canvass.election.folder / OUT)
+    out, present = canvass.election.folder / OUT, record["attendance"]["present"]
+    printed = said_before(out)
     for result in canvass.results:
         if result.count is not None:
             votes = votes_of(result.count)
             yield from _by_position(result, votes, printed)
-            yield from _other_attendance(result, votes, printed, record["attendance"]["present"])
+            yield from _other_attendance(result, votes, {**printed, **_checked_in(out, present, record)}, present)
 
 
 def withheld_approvals(canvass: Canvass) -> Iterator[Problem]:
@@ -143,6 +152,15 @@ def _by_position(result: ContestResult, votes: Votes, printed: Printed) -> Itera
     if where and (people := concerned(result, votes, other)):
         found = say("姓名的顺序与选票上或别的组的不同；要是照位置录的，关系到{names}是否当选", names=people)
         yield warning("T219", where, found, say("拿几张原票对照：照位置录的，改正表头；照姓名录的，不用改"))
+
+
+def _checked_in(out: Path, present: int, record: Mapping[str, Any]) -> Printed:
+    """Return how many the day's last check-in found present, unless one of its sittings had the number counted by."""
+    with suppress(OSError, ValueError, LookupError, TypeError, RecursionError):
+        kept = json.loads((out / _CHECKIN).read_bytes())
+        found = [one["total"]["present"] for one in kept["sittings"] if one["when"][:10] == record["election"]["date"]]
+        return {} if present in found else {_CHECKIN: {"present": found[-1]}}
+    return {}
 
 
 def _other_attendance(result: ContestResult, votes: Votes, printed: Printed, present: int) -> Iterator[Problem]:

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from building import a_workbook
+from building import a_folder, a_workbook
 from running import Run, tally
 
 BOTH = [["票号", "王小满", "周谷雨", "马立春", "周谷雨", "李清明"], [1, *"○○×○×"], [2, *"○×○○×"]]
@@ -87,3 +87,38 @@ def test_a_team_that_is_named_in_its_first_row_alone_is_no_candidate(tmp_path: P
     rows = [["组别", *BOTH[0][:4]], *(["" if at else "一组", at + 1, *BOTH[1 + at % 2][1:4]] for at in range(6))]
     (contest,) = tried(tmp_path, rows, "2").json["contests"]
     assert [who["approve"] for who in contest["candidates"]] == [6, 3, 3]
+
+
+def ballots(*marks: str, names: Sequence[str] = ("王小满", "周谷雨", "马立春")) -> list[list[object]]:
+    return [["票号", *names], *([at, *signs] for at, signs in enumerate(marks, start=1))]
+
+
+def approvals(folder: Path, sheets: dict[str, list[list[object]]], seats: str = "2") -> list[dict[str, int]]:
+    run = tally("count", a_workbook(folder / "a.xlsx", sheets), "--seats", seats, "--json", cwd=folder)
+    return [{who["name"]: who["approve"] for who in one["candidates"]} for one in run.json["contests"]]
+
+
+@pytest.mark.parametrize("teams", [("A组", "B组"), ("张三", "李四"), ("东片", "西片")])
+def test_sheets_with_the_same_people_are_one_vote(teams: tuple[str, str], tmp_path: Path) -> None:
+    sheets = {teams[0]: ballots("○○×", "○×○"), teams[1]: ballots("○×○", "×○○", "○××")}
+    assert approvals(tmp_path, sheets) == [{"王小满": 4, "周谷雨": 2, "马立春": 3}]
+
+
+@pytest.mark.parametrize("votes", [("第一轮", "第二轮"), ("党委", "纪委")])
+def test_unless_they_are_called_two(votes: tuple[str, str], tmp_path: Path) -> None:
+    assert len(approvals(tmp_path, {votes[0]: ballots("○○×"), votes[1]: ballots("○×○", "×○○")}, "2,2")) == 2
+
+
+def test_numbers_before_names_and_ranks_under_totals_are_nobody(tmp_path: Path) -> None:
+    rows = ballots("○○×", "○×○", "○○×", names=("1.王小满", "2、周谷雨", "3.马立春"))
+    rows += [["合计", 3, 2, 1], ["名次", 1, 2, 3], ["是否当选", "是", "是", "否"]]
+    assert approvals(tmp_path, {"党委委员": rows}) == [{"王小满": 3, "周谷雨": 2, "马立春": 1}]
+
+
+@pytest.mark.parametrize(("votes", "said"), [((3, 2, 1), False), ((3, 1, 2), True)])
+def test_bare_votes_beside_the_ballots_are_compared(votes: Sequence[int], said: bool, tmp_path: Path) -> None:
+    names = ("王小满", "周谷雨", "马立春")
+    sheets = {"Sheet1": ballots("○○×", "○×○", "○○×"), "汇总": [["姓名", "得票"], *zip(names, votes, strict=True)]}
+    a_workbook(a_folder(tmp_path, names=names, seats=2, present=3) / "a.xlsx", sheets)
+    run = tally("count", "a.xlsx", cwd=tmp_path)
+    assert (run.status, "T857" in run.err) == (0, said)

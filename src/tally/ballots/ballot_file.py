@@ -102,6 +102,7 @@ def read_workbook(
     for name, contests in _sheets(workbook, target, shown, election, reading):
         if not read_sheet(workbook, name, contests, target, shown, election, skip, reading):
             strange.append(name)
+    _votes_beside_ballots(workbook, reading)
     aside = _aside(reading, election)
     reading.note(aside)
     if strange and not reading.known:
@@ -119,6 +120,17 @@ def read_workbook(
         frozenset(reading.refused),
         tuple(reading.grids),
     )
+
+
+def _votes_beside_ballots(workbook: Workbook, reading: Reading) -> None:
+    """Take sheets of bare votes (T319) for a hand count, to be compared, where all else was read as single ballots."""
+    errors = errors_among(reading.problems)
+    typed = {pile.contest for pile in reading.piles if isinstance(pile, Batch)}
+    if errors and all(one.code == "T319" for one in errors) and reading.refused <= typed:
+        sheets = {one.place.split(" › ")[1] for one in errors}
+        reading.problems[:] = (one for one in reading.problems if one not in errors)
+        reading.figures += (workbook.grid(name) for name in sorted(sheets - {grid.sheet for grid in reading.figures}))
+        reading.refused.clear()
 
 
 def _worded(grid: Grid) -> dict[tuple[int, int], str]:

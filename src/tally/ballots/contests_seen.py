@@ -14,7 +14,8 @@ from tally.domain.regex import regex
 from tally.rules.book import RuleBook
 from tally.rules.candidate_surplus import verify_margin
 
-_UNNAMED = regex(r"(Sheet|工作表) ?\d+|.*(续表?|[页箱]|副本|补录?|[上下]午|[(（][续\d]+[)）])\d*")
+_UNNAMED = regex(r"(Sheet|工作表) ?\d+|.*(续表?|[页箱]|副本|补录?|[上下]午[)）]?|[(（][续\d]+[)）]|委员?\d)\d*")
+_OF_A_VOTE = regex("委|书记|长|主[席任]|代表(?!团)|[轮次]|预选|正式|演练")  # what else a sheet is called is a team
 NAMED_ALWAYS = frozenset({"", "?", "？", "赞成", "不赞成", "弃权"})  # what a typist may write whatever the legend
 
 
@@ -63,7 +64,7 @@ def contests_seen(parts: Sequence[PartSeen]) -> tuple[ContestSeen, ...]:
         office = part.office if part.office in offices else next(alike, None) or _office(part, found)
         found.setdefault(office, []).append(part)
     return tuple(
-        _together(f"c{number}", _for_all_teams(office, [*found]), found[office])
+        _together(f"c{number}", _for_all_teams(office, found), found[office])
         for number, office in enumerate(found, start=1)
     )
 
@@ -82,13 +83,14 @@ def _together(contest_id: str, office: str, parts: Sequence[PartSeen]) -> Contes
         candidates=tuple(dict.fromkeys(name for part in parts for name in part.candidates)),
         ballots=sum(part.ballots or 0 for part in parts),
         seats=next((seats for seats in reversed(said) if seats), 0),
-        teams=sum(bool(teams_named(part.office)) for part in parts),
+        teams=_teams_among(parts),
     )
 
 
-def _for_all_teams(office: str, offices: Sequence[str]) -> str:
+def _for_all_teams(office: str, found: Mapping[str, Sequence[PartSeen]]) -> str:
     """Return what a contest is called; never after a team (一组纪委), whose sheet would pass for the only one."""
-    if not teams_named(office):
+    offices = [*found]
+    if not (teams_named(office) or _teams_among(found[office]) > 1):
         return office
     for body in ("党委", "纪委"):
         if [other for other in offices if body in other] == [office]:
@@ -96,12 +98,20 @@ def _for_all_teams(office: str, offices: Sequence[str]) -> str:
     return "委员" if len(offices) == 1 else f"委员{offices.index(office) + 1}"
 
 
+def _teams_among(parts: Sequence[PartSeen]) -> int:
+    """Return how many sheets are called after teams: by number, or each otherwise (A组, 张三, 东片)."""
+    called = {part.office for part in parts if _is_of_a_team(part) and not _UNNAMED.fullmatch(part.office)}
+    numbered = sum(bool(teams_named(part.office)) for part in parts)
+    return len(called) if len(called) > max(1, numbered) else numbered
+
+
 def _mostly_the_same(people: Collection[str], others: Collection[str]) -> bool:
     return 2 * len({*people} & {*others}) > len({*people, *others})
 
 
 def _is_of_a_team(part: PartSeen) -> bool:
-    return bool(teams_named(part.office) or _UNNAMED.fullmatch(part.office))
+    nobodys = not (PurePath(part.office).suffix or _OF_A_VOTE.search(part.office))
+    return bool(nobodys or teams_named(part.office) or _UNNAMED.fullmatch(part.office))
 
 
 def _office(part: PartSeen, found: Mapping[str, Collection[PartSeen]]) -> str:

@@ -33,7 +33,7 @@ from tally.domain.regex import regex
 from tally.folder.profiles import Profile, fold_label, shipped
 from tally.names.brackets import describes
 from tally.names.namesakes import told_apart
-from tally.names.normalise import normalise
+from tally.names.normalise import ADDED, normalise
 from tally.names.titles import is_likely_name
 from tally.sheets.grid import Flags, Grid
 
@@ -67,6 +67,9 @@ def _under_offices(grid: Grid) -> tuple[Contest, ...]:
     if len(cells) != offices.sum():
         return ()
     found: list[Contest] = []
+    first, top = min(cells, default=(0, 0))
+    if first and any(map(is_likely_name, _people_across(cut(grid, top + 1, grid.rows, range(first + 2)))[:-2])):
+        return ()  # the offices stand over the middle of their people
     for column, row in cells:
         right = min((at for at, line in cells if line == row and at > column), default=grid.columns)
         below = min((line for _, line in cells if line > row), default=grid.rows)
@@ -253,7 +256,7 @@ def candidates_named(texts: Iterable[str]) -> tuple[Candidate, ...]:
     ['李明（大）', '李明（小）', '王芳']
     """
     notes: dict[str, dict[str, str]] = {}
-    for text in texts:
+    for text in (ADDED.sub("", text) for text in texts):
         if (name := normalise(text)).key:
             notes.setdefault(name.key, {}).setdefault(name.note, " ".join(text.split()))
         if len(notes) >= MOST_PEOPLE:

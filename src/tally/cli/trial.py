@@ -77,7 +77,7 @@ def try_count(
         console.show(trial_page(canvass, record, console.translate) + "\n")
         console.show(say("试算，什么也没有写。正式计票先建选举目录：{line}", line=line))
     remarks = (one for one in canvass.remarks if not is_of_a_folder(one.code, one.place))
-    console.tell(one for one in (*remarks, *strange) if one.code != "T403")  # the page says it
+    console.tell(_of_the_line(one) for one in (*remarks, *strange) if one.code != "T403")  # the page says it
     if canvass.needs_people:
         raise typer.Exit(NEEDS_PEOPLE)
 
@@ -92,6 +92,11 @@ def _not_as_collected(election: Election, given: Sequence[str] | None) -> Iterat
         entered = contest.collected or 0
         if (collected := numbers.get(contest.id, entered)) != entered:
             yield not_as_collected(contest, entered, collected, "--collected", remedy)
+
+
+def _of_the_line(problem: Problem) -> Problem:
+    """Name the option where a problem names the setting that stands for it."""
+    return replace(problem, place="--seats") if problem.place.endswith(" › seats") else problem
 
 
 def _without_a_folder(problem: Problem, line: str) -> Problem:

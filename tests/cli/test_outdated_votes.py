@@ -23,7 +23,8 @@ def test_a_correction_reaches_every_later_vote(tmp_path: Path) -> None:
 
     settle(first / "election.toml", entitled=151)
     said = tally(*count, cwd=first).err
-    assert all(word in said for word in ("T691", "../revote/out", "../revote/next/revote/out", "D12-公告"))
+    assert all(word in said for word in ("T691", "../revote/out", "../revote/next/revote/out", "仍然算数"))
+    assert "收回" not in said.partition("../revote/out")[2]
     for folder in (second, third):
         for command in (report, count, ("seal",), ("next",)):
             assert "T453" in tally(*command, "--json", cwd=folder).codes, command
@@ -35,6 +36,8 @@ def test_a_correction_reaches_every_later_vote(tmp_path: Path) -> None:
     assert not list((third / "out").glob("D12*"))
     assert tally("verify", cwd=third).status == 0
 
-    vote(first, {"党委委员": dict(zip(NAMES, (100, 91, 90), strict=False))}, 148)
+    assert tally(*report, cwd=third).status == 0
+    said = vote(first, {"党委委员": dict(zip(NAMES, (100, 91, 90), strict=False))}, 148).err
+    assert all(word in said for word in ("../revote/next/revote/out", "不要再用", "D12-公告"))
     for folder in (second, third):
         assert [one["code"] for one in tally("verify", "--json", cwd=folder).json["problems"]] == ["T453"]

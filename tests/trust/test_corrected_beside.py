@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import shutil
+from collections.abc import Callable
 from pathlib import Path
 
 import openpyxl
@@ -65,25 +66,23 @@ def count_again(town: Path) -> None:
     assert [tally(*words.split(), cwd=town).status for words in ("count ballots.xlsx", "seal")] == [3, 0]
 
 
-def test_a_revote_stands_when_the_other_contest_was_corrected(town: Path) -> None:
+@pytest.mark.parametrize("change", [in_cell("ballots.xlsx", -1, "C2", "×"), exchanged_ballots], ids=["other", "own"])
+def test_a_revote_stands_when_ballots_were_corrected(change: Callable[[Path], object], town: Path) -> None:
     old = code(town)
-    in_cell("ballots.xlsx", -1, "C2", "×")(town)
+    change(town)
     count_again(town)
     assert answer(town, "verify", code(town / REVOTE)) == (0, {"T397", "T688"})
     assert answer(town / REVOTE, "verify") == (0, {"T688"})
-    assert "后来更正过；没有选满的那种选票和得票没有变" in said(town / REVOTE)
+    assert "后来更正过；当选的、票数相等的人" in said(town / REVOTE)
     assert answer(town, "verify", old) == (1, {"T397", "T688", "T862"})
 
 
-@pytest.mark.parametrize("what", ["its own ballots", "who is elected"])
-def test_it_does_not_when_more_was_changed(what: str, town: Path) -> None:
-    if what == "its own ballots":
-        exchanged_ballots(town)
-    for cell, mark in (("D2", "×"), ("E2", "○"), ("D3", "×"), ("E3", "○")) if what == "who is elected" else ():
+def test_it_does_not_when_others_are_elected(town: Path) -> None:
+    for cell, mark in (("D2", "×"), ("E2", "○"), ("D3", "×"), ("E3", "○")):
         in_cell("ballots.xlsx", -1, cell, mark)(town)
     count_again(town)
     assert "T453" in answer(town / REVOTE, "verify")[1]
-    assert ("不必再投票" in said(town / REVOTE)) == (what == "its own ballots")
+    assert "不必再投票" not in said(town / REVOTE)
     assert answer(town, "verify", code(town / REVOTE)) == (1, {"T397", "T688", "T689", "T862"})
 
 

@@ -119,7 +119,7 @@ def test_after_a_harmless_recount_the_revote_stands_and_the_new_announcement_is_
     book.properties.creator = "丙"
     book.save(town / "ballots.xlsx")
     told = tally("count", "ballots.xlsx", cwd=town).err
-    assert ("得票和当选人都没有变" in told, "收回后来各次投票的文书" in told) == (True, False)
+    assert ("它仍然算数" in told, "收回后来各次投票的文书" in told) == (True, False)
     assert f"没有人担保，以签了字的为准；按这个文件夹，替换过的记录依次是 {old}。" in said(town, old)
 
 

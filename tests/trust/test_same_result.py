@@ -12,6 +12,8 @@ import pytest
 from building import a_workbook, edit_settings
 from running import count_by_hand, tally
 from tally.records import journal
+from tally.records.store import read_record
+from tally.records.vote_chain import handed_on
 from trust.test_accused import saved
 from trust.test_answers import said
 from trust.test_later_votes import REVOTE, answer, code, town, voted_twice
@@ -56,9 +58,18 @@ def test_what_was_signed_and_voted_since_is_confirmed(town: Path) -> None:
 
 @pytest.mark.parametrize("change", [exchanged_ballots, another_title])
 def test_the_same_figures_are_not_enough(change: Callable[[Path], None], town: Path) -> None:
-    for value in (*counted_again(town, change), code(town / REVOTE)):
-        assert answer(town, "verify", value) == (1, {"T689", "T862"})
-    assert "T453" in answer(town / REVOTE, "verify")[1]
+    for value in counted_again(town, change):
+        assert answer(town, "verify", value) == (1, {"T688", "T862"})
+    assert "后来更正过" in said(town / REVOTE)
+
+
+@pytest.mark.parametrize(("status", "stands"), [("revote", True), ("further_vote", False)])
+def test_who_stands_in_a_further_vote_follows_from_the_votes(status: str, stands: bool, town: Path) -> None:
+    old, new = (read_record(town / "out/result.json") for _ in range(2))
+    for record in (old, new):
+        record["contests"][0]["outcome"]["status"] = status
+    new["contests"][0]["candidates"][0]["approve"] -= 1
+    assert (handed_on(old) == handed_on(new)) is stands
 
 
 def test_what_came_with_the_recount_is_not_under_the_signed_seal(town: Path) -> None:

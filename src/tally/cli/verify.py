@@ -59,7 +59,7 @@ def command(
     if any(problem.code == "T691" for problem in errors_among(result.problems)):
         _answer(console, result.record["check_code"], result.figures, result.problems)
     typed = named(words, list(values_on_papers(result, path, given))) if words else []
-    unknown = _confirm(console, typed, result.record)
+    unknown = _confirm(console, typed, result.record, merged=any(path.parent.glob("*.partial.json")))
     left = left_to_type(result, path, given, {one.value for _, one in typed if one})
     # A folder that does not know a signed code may agree with itself all the same.
     recounted = result.recounted and not any(problem.code == "T861" for problem in unknown)
@@ -82,7 +82,7 @@ def _is_path(word: str) -> bool:
 
 
 def _confirm(
-    console: Console, values: Sequence[tuple[str, PrintedValue | None]], record: Mapping[str, Any]
+    console: Console, values: Sequence[tuple[str, PrintedValue | None]], record: Mapping[str, Any], *, merged: bool
 ) -> list[Problem]:
     """Say of each value typed what it is of; return a problem (T861) for one that is of nothing here."""
     from tally.records.ballot_changes import compared_with_now
@@ -99,6 +99,10 @@ def _confirm(
             )
             if record.get("previous"):
                 remedy = say("是此前那次投票的文书上的，到那次的选举目录里打；不是的，{remedy}", remedy=remedy)
+            if merged:
+                remedy = say(
+                    "计票点重新计票以前报出的码不留在这里，以合并后的公布单为准；不是的，{remedy}", remedy=remedy
+                )
             problems.append(error("T861", typed, found, remedy))
         elif value.left_behind:
             found = say("这是{what}；它承接的那次投票后来重新计过", what=value.what)

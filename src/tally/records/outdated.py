@@ -80,7 +80,7 @@ def _changed_since(path: Path, partial: Partial, here: Path) -> Iterator[Problem
             if not ballots.is_file() or ballots.stat().st_mtime <= path.stat().st_mtime:
                 continue
             if sha256_of(ballots, file.path) != file.sha256:
-                found = say("计票以后改过，{partial} 里还是改以前的", partial=path.name)
-                remedy = say("在计票点重新计票（tally count … --partial），合并新的结果")
+                found = say("计票以后改过或重新保存过，{partial} 里还是那以前的", partial=path.name)
+                remedy = say("在计票点重新计票（tally count … --partial），合并新的结果；只是保存过的，票数不会变")
                 yield error("T513", place(partial.place, file.path), found, remedy)
                 break

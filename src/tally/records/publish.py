@@ -34,7 +34,6 @@ EARLIER_SCRIPTS = frozenset(  # SHA-256 of what earlier versions left beside the
 REPLACED = "replaced"
 _NAMED = 3  # old papers of each folder
 PROOF = "proof.xlsx"
-OF_THE_BYTES = ("check_code", "inputs", "problems")  # what a file that was merely saved changes in a record
 
 
 def publish(
@@ -78,8 +77,7 @@ def publish(
         )
         noted += journal.noted_in(folder, [*replaced, counted(record, asked=asked)])
     problems = (*problems, *(() if kept is not None else (_without_originals(),)))
-    same = older is not None and all(older.get(key) == record[key] for key in {*record} - {*OF_THE_BYTES})
-    later = votes_left_behind(election, same_figures=same) if moved else []
+    later = votes_left_behind(election) if moved else []
     old = (*_said_of(moved), *_elsewhere(folder, moved), *later) if moved else ()
     return folder / FILE, (*problems, *old, *map(_record_gone, orphaned), *taken_back, *dict.fromkeys(noted))
 

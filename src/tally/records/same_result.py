@@ -15,12 +15,13 @@ from tally.domain.problem import Problems
 from tally.domain.regex import regex
 from tally.records.ballot_changes import ballot_changes
 from tally.records.originals import laid_out
-from tally.records.publish import OF_THE_BYTES, REPLACED
+from tally.records.publish import REPLACED
 from tally.records.saved_again import changed_since
 from tally.records.store import FILE, read_record
 from tally.records.succession import succession
 from tally.records.vote_chain import handed_on
 
+OF_THE_BYTES = ("check_code", "inputs", "problems")  # what a file that was merely saved changes in a record
 _RECORDED = regex(  # lines of a .toml file
     r'( *((reason|check_code|place|superior|approval|signed_by) *= *"[^"]*"|\[papers\]))+'
 )

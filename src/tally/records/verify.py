@@ -7,6 +7,7 @@ import json
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
+from itertools import filterfalse
 from pathlib import Path, PurePath, PurePosixPath
 from typing import Any
 
@@ -127,6 +128,11 @@ def _verified(record: Mapping[str, Any], path: Path, found: Path, problems: Sequ
     compared = {key: value for key, value in record.items() if key not in ("check_code", "schema")}
     if "problems" in compared:
         compared["problems"], again["problems"] = (_of_inputs(one["problems"], record) for one in (compared, again))
+    unseen: list[Any] = []
+    if "problems" in compared and len({file["path"] for file in record["inputs"] if file["role"] == "ballots"}) > 1:
+        unseen = [one for one in again["problems"] if _is_of_several(one) and one not in compared["problems"]]
+        for one in (compared, again):
+            one["problems"] = [*filterfalse(_is_of_several, one["problems"])]
     resaid = any(problem.code in ("T607", "T860") for problem in problems)
     parted = [
         difference
@@ -144,7 +150,13 @@ def _verified(record: Mapping[str, Any], path: Path, found: Path, problems: Sequ
     if not parted:
         problems = [_harmless(problem) if problem.code == "T607" else problem for problem in problems]
     problems += (_figure(difference, path, record) for difference in parted)
-    return Verification(record, fields(compared), (*problems,), asked=(*about_the_elected(canvass, again),))
+    asked = (*map(remark_of, unseen), *about_the_elected(canvass, again))
+    return Verification(record, fields(compared), (*problems,), asked=asked)
+
+
+def _is_of_several(said: object) -> bool:
+    """Whether a warning comes of comparing piles: `merge` has less to go by than a count of all files at once."""
+    return isinstance(said, dict) and said.get("code") in ("T322", "T872", "T880", "T881", "T883")
 
 
 def _of_inputs(problems: Sequence[Any], record: Mapping[str, Any]) -> list[Any]:

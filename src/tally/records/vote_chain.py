@@ -6,6 +6,7 @@ import os
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from hashlib import sha256
+from itertools import starmap
 from pathlib import Path
 from typing import Any
 
@@ -23,8 +24,8 @@ _REMEDY = say(
     "收回后来各次投票的文书。仍然需要的投票，按先后把 [previous] 的 check_code 改成新的核验码，重新计票；"
     "不再需要的，移走它的目录，重新运行 tally next"
 )
-_SAME_FIGURES = say("后来的这次投票承接的是以前的记录；这一次重新计票，得票和当选人都没有变")
-_RELINK = say("它是否仍然算数：tally verify；要再打印或封存它，先把 [previous] 的 check_code 改成新的核验码，重新计票")
+_STANDS = say("后来的这次投票承接的是以前的记录；当选的、票数相等的人都没有变，它仍然算数")
+_RELINK = say("要再打印或封存它，先把 [previous] 的 check_code 改成新的核验码，重新计票")
 
 
 def outdated_problems(record: Mapping[str, Any], folder: Path | None) -> list[Problem]:
@@ -66,11 +67,10 @@ def handed_on(record: Mapping[str, Any]) -> list[object]:
     return facts
 
 
-def votes_left_behind(election: Election, *, same_figures: bool) -> list[Problem]:
+def votes_left_behind(election: Election) -> list[Problem]:
     """Name every later vote that is still built on a replaced record, with the papers that lie there (T691).
 
-    Where the new record has the `same_figures` and settings, nobody is told to take papers back: `verify`
-    compares the ballots too.
+    Where the new record hands on the same, nobody is told to take papers back.
     """
     beside = election.previous.beside if election.previous else ()
     folders = [election.folder, *((election.folder / path).parent.parent for path in beside)]
@@ -78,10 +78,10 @@ def votes_left_behind(election: Election, *, same_figures: bool) -> list[Problem
     problems = []
     for folder in (later for first in folders for later in _with_later(first.resolve(), seen)):
         with suppress(Problems):  # not counted yet
-            if outdated_problems(parse_record(folder / OUT / FILE)[0], folder):
+            if anew := dict(counted_anew(parse_record(folder / OUT / FILE)[0], folder, set())):
                 files = (FILE, *dict.fromkeys(Path(name).stem for name in papers_of_a_count(folder / OUT)))
                 found = say("后来的这次投票承接的是更正以前的记录，不要再用：{files}", files=files)
-                said = (_SAME_FIGURES, _RELINK) if same_figures else (found, _REMEDY)
+                said = (_STANDS, _RELINK) if all(starmap(_elects_alike, anew.items())) else (found, _REMEDY)
                 problems.append(warning("T691", seen_from(folder / OUT, election.folder), *said))
     return problems
 

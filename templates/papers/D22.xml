@@ -50,6 +50,9 @@
 {% for found in overruled %}
 <p>{{ _("计票时提醒过：{found}。", found=found|replace("\n", " ")) }}</p>
 {% endfor %}
+{% for file, found in on_trust %}
+<p>{{ _("{file}：{found}。", file=file, found=found) }}</p>
+{% endfor %}
 {% if parts_counted %}
 <p>{{ _("只计了指定的工作表或范围：{parts}。", parts=parts_counted) }}</p>
 {% endif %}

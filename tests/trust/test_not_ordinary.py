@@ -14,6 +14,7 @@ from openpyxl.styles import Alignment
 
 from building import a_whole_folder, a_workbook
 from running import tally
+from tally.documents.own_claims import false_claims
 from tally.documents.read_alike import Alike, read_alike
 from tally.handover.free_words import free_words
 from tally.records import journal
@@ -67,6 +68,20 @@ def test_what_a_template_hides_and_adds_is_named(town: Path) -> None:
     paper.save(town / "templates/D10.docx")
     assert tally("report", "--only", "D10", "--format", "docx", cwd=town).status == 0
     assert "有字的颜色“白字”、自动编号“丁四”：" in said(town)
+
+
+def test_a_template_with_our_lines_in_another_order(town: Path) -> None:
+    report = ("report", "--only", "D10", "--format", "docx")
+    tally(*report, cwd=town)
+    lines = (one.text for one in docx.Document(str(next(town.glob("out/D10*.docx")))).paragraphs)
+    paper = docx.Document()
+    for line in [*filter(None, lines)][1::-1]:
+        paper.add_paragraph(line)
+    (town / "templates").mkdir()
+    paper.save(town / "templates/D10.docx")
+    assert tally(*report, cwd=town).status == 0
+    told = said(town)
+    assert ("先后颠倒了" in told, "以计票记录为准" in told) == (True, False)
 
 
 def test_the_label_of_an_empty_line_is_seen() -> None:
@@ -170,3 +185,18 @@ def test_a_notice_of_a_vote_that_was_never_counted(tmp_path: Path) -> None:
     (out := next(town.glob("next/*/election.toml")).with_name("out")).mkdir(exist_ok=True)
     (out / "D12-公告.txt").write_text("丁四当选", "utf-8")
     assert "D12-公告.txt" in said(town)
+
+
+def test_votes_may_stand_before_the_names() -> None:
+    people = [{"name": "甲一", "approve": 9}, {"name": "乙二", "approve": 8}]
+    record = {"contests": [{"candidates": people, "write_ins": [], "outcome": {"elected": ["甲一"]}}], "attendance": {}}
+    false = ["9票 甲一 8票 乙二 9票", "9票 甲一，7票 乙二"]
+    assert [*false_claims(["9票 甲一，8票 乙二", "得9票的是甲一", *false], [], record)] == false
+
+
+def test_a_ruling_with_a_control_character_is_sealed_and_the_announcement_asked_for(tmp_path: Path) -> None:
+    ruling = 'contest = "committee"\nballot = 1\ncolumn = "丁四"\nread_as = "oppose"\nby = "甲\\u001b"\nreason = "清楚"'
+    (a_whole_folder(tmp_path) / "rulings.toml").write_text(f"[[ruling]]\n{ruling}\n", "utf-8")
+    assert tally("count", "ballots.xlsx", cwd=tmp_path).status == 0
+    run = tally("seal", cwd=tmp_path)
+    assert (run.status, "没有公布单" in run.err) == (0, True)

@@ -12,7 +12,8 @@ import pytest
 from openpyxl import load_workbook
 from openpyxl.styles import Font
 
-from building import a_whole_folder, a_workbook
+from building import TEN, a_folder, a_whole_folder, a_workbook, ballot_rows
+from refuse.sheets_of_other_formats import an_xls
 from running import tally
 from trust.test_answers import announce, said
 from trust.test_corrections import A
@@ -64,6 +65,11 @@ def far_away(book: Any) -> None:
     book.active.insert_cols(book.active.max_column - 1, 20)
 
 
+def frozen_away(book: Any) -> None:
+    book.active.freeze_panes = "C1"
+    book.active.sheet_view.topLeftCell = "B1"
+
+
 def a_formula(book: Any) -> None:
     book.create_sheet("附").append(["=NOW()"])
 
@@ -80,6 +86,7 @@ def a_vast_sheet(book: Any) -> None:
     [
         (a_formula, "附!A1"),
         (far_away, "许多空列"),
+        (frozen_away, "冻结窗格"),
         pytest.param(a_vast_sheet, "样子没有核对", marks=pytest.mark.long),
         (a_total, ""),
     ],
@@ -90,6 +97,12 @@ def test_what_was_done_before_the_count(change: Callable[[Any], None], words: st
     book.save(tmp_path / "ballots.xlsx")
     announce(tmp_path)
     assert words in said(tmp_path) if words else "T697" not in said(tmp_path)
+
+
+def test_the_look_of_an_old_format_is_not_vouched_for(tmp_path: Path) -> None:
+    an_xls(a_folder(tmp_path) / "ballots.xls", ballot_rows(TEN))
+    assert tally("count", "ballots.xls", cwd=tmp_path).status == 0
+    assert "显示的样子没有核对" in tally("verify", cwd=tmp_path).err
 
 
 def test_what_was_lost_before_sealing_is_there_again(tmp_path: Path) -> None:

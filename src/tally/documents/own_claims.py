@@ -17,6 +17,7 @@ from tally.domain.regex import regex
 
 _CELL = regex(r"(?<=\|)\d+(?=票?(?:\||$))")
 _RECEIVED = regex(r"(?:同志|赞成|[(:,共获得票数为])*(\d+)[票张]")
+_BEFORE = regex(r"\D*(\d{1,9})票(?:的是|的有|:)?")
 _BALLOTS = regex(r"(?<![\d.差多少])\d{2,}(?=[票张])")
 _DENIED = regex("(未|未能|没有|不能|不)当选|落选|(当选|选举|结果)(无效|作废)")
 _AFFIRMED = regex(r"(?<!否)当选(为|人(?!数)|名单|[:|]|$)")
@@ -50,7 +51,9 @@ def false_claims(lines: Sequence[str], built_in: Collection[str], record: Mappin
         false = not known.issuperset(_BALLOTS.findall(_bare(line)))
         for sentence in re.split("[。;]", _bare(line)):
             false |= _false_of_nobody(sentence, record, ours)
-            _, *parts = names.split(sentence)
+            start, *parts = names.split(sentence)
+            if _votes_come_first([start, *parts[1::2]], [people[name] for name in parts[::2]]):
+                continue
             for name, after in zip(parts[::2], parts[1::2], strict=True):
                 false |= _other_votes(after, people[name], [one for one in ours if name in one])
         for clause in re.split("[。;,]", _bare(line)):
@@ -123,6 +126,13 @@ def _by_place(clause: str, record: Mapping[str, Any]) -> list[list[Person]]:
     ]
     places = (_FIGURES.find(word) + 1 or int(word) for word in _BY_PLACE.findall(clause))
     return [meant for at in places if (meant := [one for order in orders for one in order[at - 1 : at]])]
+
+
+def _votes_come_first(between: Sequence[str], named: Sequence[Sequence[Person]]) -> bool:
+    """Whether each name has its own approvals before it (140票 孙惊蛰), and no other figure stands `between` them."""
+    said = zip(map(_BEFORE.fullmatch, between[:-1]), named, strict=True)
+    own = (one and int(one[1]) in {who.get("approve") for who in people} for one, people in said)
+    return all(own) and not re.search(r"\d", between[-1])
 
 
 def _other_votes(after: str, standing: Sequence[Person], ours: Sequence[str]) -> bool:

@@ -93,10 +93,13 @@ def refuse_written_names(path: Path, filled: bytes, built_in: str, people: Itera
         found = say("这不是能用的 Word 模板：{reason}", reason=str(failure) or type(failure).__name__)
         raise _refused("T674", path, found, say("用 Word 另存为 .docx，或移走这个模板")) from failure
     own = _bare(built_in)
-    names = tuple(name for name in map(_bare, people) if name in written or (name in printed and name not in own))
-    if names:
+    bare = [*map(_bare, people)]
+    if names := tuple(name for name in bare if name in written):
         found = say("模板自己写着候选人的姓名：{names}", names=names)
         raise _refused("T668", path, found, say("姓名只能由占位符填入：tally report --list-fields；或移走这个模板"))
+    if names := tuple(name for name in bare if name in printed and name not in own):
+        found = say("照模板会印出{names}；程序自己的这份文书不写这些人", names=names)
+        raise _refused("T668", path, found, say("只列这份文书本来就有的人；每个人的得票印在报告单（D11）上"))
 
 
 def lines_of(paper: bytes) -> Iterator[str]:

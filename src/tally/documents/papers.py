@@ -21,7 +21,7 @@ from tally.domain.frozen import frozen
 from tally.domain.message import Translate, say
 from tally.domain.problem import Problems, error
 from tally.messages import translator
-from tally.records.warned import about_rulings, looking_otherwise, parts_counted
+from tally.records.warned import about_rulings, looking_otherwise, parts_counted, taken_on_trust
 
 REHEARSAL = "演练-"
 FORMATS = ("docx", "xlsx", "pdf", "html", "md", "txt")
@@ -294,5 +294,6 @@ def _unusual(record: Mapping[str, Any], translate: Translate) -> dict[str, objec
         "overruled": [said["found"] for said in about_rulings(record)],
         "names_as_read": names_as_read(record).render(translate),
         "parts_counted": parts_counted(record),
+        "on_trust": [(said["place"].rpartition(" › ")[0], said["found"]) for said in taken_on_trust(record)],
         "reduced": {contest["id"]: outcome(contest, record).render(translate) for contest in reduced},
     }

@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from functools import cache
+from itertools import pairwise
 from pathlib import Path
 from typing import Any
 from unicodedata import normalize
@@ -243,10 +244,14 @@ def _own_words(
             yield error(
                 "T693", name, found, say("改正或移走模板，重新打印：tally report --only {code}", code=code_of(name))
             )
-        other = tuple(f"“{line}”" for line in own)
+        last = {*_last_word(record, [*lines])}
+        other = tuple(f"“{line}”" for line in own if line not in last)
         alike = list(lines_of(filled[name][0])) == list(lines_of(built_in[name][0]))
         none = say("没有") if alike else say("没有，但各行的次序、多少或空格不同")
         told.append(say("{paper}：{lines}", paper=name, lines=other or none))
+        if moved := _out_of_order(lines, lines_of(built_in[name][0])):
+            found = say("与程序自己的这份文书相比，这两行的先后颠倒了：{lines}", lines=moved)
+            yield warning("T669", name, found, say("得票和当选人以签了字的公布单（D22）为准"))
         if absent := left_out(lines, ours, record):
             found = say("程序自己的这份文书写着{names}，照自备模板打印的没有", names=absent)
             yield warning("T669", name, found, say("得票和当选人以签了字的公布单（D22）为准"))
@@ -256,6 +261,23 @@ def _own_words(
     if told:
         found = say("这些文书照自备模板打印，与程序自己的文书不同的话是：{papers}", papers=tuple(told))
         yield warning("T669", TEMPLATES, found, remedy)
+
+
+def _last_word(record: Mapping[str, Any], lines: Sequence[str]) -> Iterator[str]:
+    """Yield the lines with which the program itself ends a paper from a template: one for each figure code."""
+    codes = {one["figure_code"] for one in record["contests"] if one.get("figure_code")}
+    for line in reversed(lines):
+        if not (named := {code for code in codes if code in line}):
+            return
+        codes -= named
+        yield line
+
+
+def _out_of_order(lines: Iterable[str], ours: Iterable[str]) -> tuple[str, ...]:
+    """Quote the first two lines of ours that a paper has the other way round: headings may have changed places."""
+    places = {line: at for at, line in enumerate(dict.fromkeys("".join(one.split()) for one in ours))}
+    known = [(places[bare], line) for line in lines if (bare := "".join(line.split())) in places]
+    return next(((f"“{one[1]}”", f"“{other[1]}”") for one, other in pairwise(known) if one[0] > other[0]), ())
 
 
 def _own_font(record: Mapping[str, Any], root: Path, names: Sequence[str]) -> Iterator[Problem]:

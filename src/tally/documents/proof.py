@@ -15,7 +15,7 @@ from tally.counting.writeins import WriteInRules
 from tally.documents.printed_sheets import print_on_a4
 from tally.documents.read_alike import DAMAGED
 from tally.documents.workbook_seen import differing, shown_cells
-from tally.documents.workbooks import keep_text, workbook_bytes
+from tally.documents.workbooks import fit, keep_text, workbook_bytes
 from tally.domain.ballot import VOID_REASONS, Batch, Choice, Ruled, WriteIn
 from tally.domain.election import Contest, Election
 from tally.records.atomic import write_atomically
@@ -276,7 +276,7 @@ def _rulings(summary: Worksheet, record: Mapping[str, Any]) -> None:
 
 def _append(sheet: Worksheet, texts: Sequence[object], formulas: Sequence[object] = ()) -> None:
     """Add a row: texts, which stay texts even where they start with `=`, then formulas and figures."""
-    sheet.append([*texts, *formulas] or [None])
+    sheet.append([fit(one) if isinstance(one, str) else one for one in (*texts, *formulas)] or [None])
     for cell in sheet[sheet.max_row][: len(texts)]:
         keep_text(cell)
 

@@ -16,7 +16,7 @@ import numpy as np
 from tally.ballots.ballot_file import COVER
 from tally.ballots.headings import HEADER_WITHIN, NEVER_READ
 from tally.ballots.rulings import SHEET as RULINGS
-from tally.domain.message import say
+from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, info, place
 from tally.domain.regex import regex
 from tally.handover.free_words import letters, voted_on
@@ -24,11 +24,13 @@ from tally.records.originals import original
 from tally.records.saved_again import MOST_BYTES
 from tally.sheets.annotations import is_total
 from tally.sheets.appearance import WORKBOOKS, appearance, in_words, misleads
+from tally.sheets.beside_cells import FROZEN, told_beside
 from tally.sheets.grid import Grid
 from tally.sheets.stored_results import formulas
 from tally.sheets.table import address, column_of
 from tally.sheets.workbook import TABLES, Workbook, open_workbook
 
+_SEEN_WHOLE = (".xlsx", ".xlsm")
 _NAMED = 6  # cells
 _FAR = 5  # empty columns
 _BY_EYE = 2 << 20  # bytes, unpacked: some thousand ballots
@@ -55,16 +57,25 @@ def counted_books(record: Mapping[str, Any], root: Path, beside: Path) -> Iterat
             small, listed = path.stat().st_size <= _BY_EYE, file["role"] == "candidates"
             if small and (notes := tuple(dict.fromkeys(_notes(book, voted_on(record), listed=listed)))):
                 yield info("T697", name, say("这些话是人写的，不能当作结果：{texts}", texts=notes))
-            yield from _out_of_sight(book, path) if small and not listed else ()
+            yield from (*_out_of_sight(book, path), *_frozen_away(path, name)) if small and not listed else ()
             traits = None if listed else appearance(path, _BY_EYE)
             if traits is None and not listed and path.suffix.lower() in WORKBOOKS:
                 yield info("T697", name, say("文件太大，显示的样子没有核对。计入的每一票见 proof.xlsx"))
+            elif not listed and path.suffix.lower() not in _SEEN_WHOLE:
+                yield info("T697", name, say("这种格式，缩进、对齐等显示的样子没有核对。计入的每一票见 proof.xlsx"))
             if odd := [trait for trait in traits or () if not _is_plain(trait, book)]:
                 found = say(
                     "计票时就有{looks}：看到的、打印的可能与格里的字不同。计入的每一票见 proof.xlsx",
                     looks=in_words(odd),
                 )
                 yield info("T697", name, found)
+
+
+def _frozen_away(path: Path, name: str) -> Iterator[Problem]:
+    """Name the sheets whose first rows or columns are scrolled out of a frozen pane: nobody gets back to them."""
+    for where in told_beside(path.read_bytes()) if path.suffix.lower() in _SEEN_WHOLE else ():
+        if isinstance(where, Message) and where.values.get("kind") == FROZEN:
+            yield info("T697", name, say("计票时就有{looks}，照常计入：取消冻结窗格才看得到", looks=where))
 
 
 def _out_of_sight(book: Workbook, path: Path) -> Iterator[Problem]:

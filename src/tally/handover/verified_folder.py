@@ -37,7 +37,7 @@ from tally.records.unpacked import without_originals
 from tally.records.unsealed import passed_over
 from tally.records.verify import Verification, verify
 from tally.records.vote_chain import OUT
-from tally.records.warned import parts_counted, warnings_of
+from tally.records.warned import parts_counted, taken_on_trust, warnings_of
 
 _OTHER_ENCODING = "T313"  # how Excel saves a list in China; the names that were read stand on every paper
 
@@ -212,6 +212,8 @@ def _warned_of(result: Verification) -> Iterator[Problem]:
         yield replace(said, found=say("计票时就提醒过：{found}", found=said.found), remedy=remedy)
     for said in result.asked:
         yield replace(said, found=say("照这些选票计票，会这样提醒：{found}", found=said.found), remedy=remedy)
+    for said in map(remark_of, taken_on_trust(result.record)):
+        yield replace(said, remedy=remedy)
     if parts := parts_counted(result.record):
         found = say("只计了指定的工作表或范围：{parts}；文件里别处的内容没有计入", parts=parts)
         yield warning("T879", parts[0].partition("#")[0], found, say("对照原票，要看这里写的工作表和范围"))

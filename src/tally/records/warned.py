@@ -26,6 +26,11 @@ def parts_counted(record: Part) -> tuple[str, ...]:
     return tuple(f"{file['path']}#{file['sheet']}" for file in named)
 
 
+def taken_on_trust(record: Part) -> list[Part]:
+    """Return the remarks that rows stand for several ballots (T325), and that piles were declared no copies (T892)."""
+    return [said for said in record.get("problems", ()) if said["code"] in ("T325", "T892")]
+
+
 def about_rulings(record: Part) -> list[Part]:
     """Return the warnings that a ruling has changed what was clear (T397)."""
     return [said for said in warnings_of(record) if said["code"] == "T397"]

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
+from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
 
@@ -27,8 +28,9 @@ from tally.domain.election import Contest, Election, InputFile
 from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, Severity, error, errors_among, info, place, warning
+from tally.domain.regex import regex
 from tally.names.normalise import normalise
-from tally.sheets.grid import Grid
+from tally.sheets.grid import Grid, grid_of_rows
 from tally.sheets.misleading import noted
 from tally.sheets.parquet import COLUMNAR, ColumnFile, sha256_of
 from tally.sheets.paths import SheetPath, shown_path
@@ -37,8 +39,10 @@ from tally.sheets.table import Table
 from tally.sheets.workbook import DELIMITED, Workbook, open_workbook
 
 AGREEMENT = "核对记录"  # the sheet in which an entry that two typists agreed on says what it was made from
+AGREEMENT_HEADINGS = ("项目", "名称", "SHA-256")
 COVER = "封面"  # the first sheet of an entry workbook: the figures of the count, and who typed
 SCANNED_PAGES = "页"  # the sheet in which a workbook made from scans accounts for every page
+_HASH = regex("SHA-256|[0-9a-f]{64}")
 
 
 @frozen
@@ -103,6 +107,8 @@ def read_workbook(
         if not read_sheet(workbook, name, contests, target, shown, election, skip, reading):
             strange.append(name)
     _votes_beside_ballots(workbook, reading)
+    if target.sheet is None:
+        reading.aside += (grid for name, _ in beside if name.strip() == AGREEMENT for grid in _added(workbook, name))
     aside = _aside(reading, election)
     reading.note(aside)
     if strange and not reading.known:
@@ -228,7 +234,7 @@ def _beside(workbook: Workbook, target: SheetPath, problems: list[Problem]) -> t
         return ()
     found = []
     for name in workbook.sheet_names:
-        if accompanies(name):
+        if accompanies(name, workbook.grid):
             try:
                 found.append((name, table := workbook.table(name)))
                 if holds_rulings(name) and sum(map(any, table.rows)) > 1 and not workbook.grid(name).visible:
@@ -240,9 +246,24 @@ def _beside(workbook: Workbook, target: SheetPath, problems: list[Problem]) -> t
     return tuple(found)
 
 
-def accompanies(name: str) -> bool:
-    """Tell whether a sheet of a ballot workbook holds no ballots and is read by others."""
+def accompanies(name: str, grid_of: Callable[[str], Grid]) -> bool:
+    """Tell whether a sheet of a ballot workbook holds no ballots and is read by others. Clerks call their own notes
+    核对记录 too: the program's is known by what it holds."""
+    if name.strip() == AGREEMENT:
+        with suppress(Problems):
+            return AGREEMENT_HEADINGS[-1] in grid_of(name).texts
     return name.strip() in (AGREEMENT, SCANNED_PAGES) or holds_rulings(name)
+
+
+def _added(workbook: Workbook, name: str) -> list[Grid]:
+    """Return what people have written into the program's 核对记录, if anything; each of its own rows has a hash."""
+    grid, width = workbook.grid(name), len(AGREEMENT_HEADINGS)
+    codes = grid.codes.copy()
+    codes[:width, [row for row in range(grid.rows) if _HASH.fullmatch(grid.text(row, width - 1))]] = 0
+    if not codes.any():
+        return []
+    rows = [[grid.texts[code] for code in row] for row in codes.T.tolist()]
+    return [grid_of_rows(grid.file, grid.sheet, rows)]
 
 
 def _sheets(
@@ -266,7 +287,7 @@ def _sheets(
         reading.problems.append(error("T354", shown, found, remedy))
         reading.refused.update(contest.id for contest in election.contests)
         return []
-    looked_at = [name for name in names if not accompanies(name)] if target.sheet is None else [target.sheet]
+    looked_at = [target.sheet] if target.sheet else [name for name in names if not accompanies(name, workbook.grid)]
     by_name = {name: tuple(contest for contest in election.contests if is_of(name, contest)) for name in looked_at}
     if any(by_name.values()):
         unnamed = [name for name in looked_at if not by_name[name]]

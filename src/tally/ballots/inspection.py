@@ -147,14 +147,15 @@ def _sheet(grid: Grid, name: str, where: str, election: Election | None, beside:
     """Look into one sheet; `beside` is the file in which other sheets bear a contest's name and this one does not."""
     parts: list[PartSeen] = []
     problems: tuple[Problem, ...] = ()
+    of_others = accompanies(name, lambda _: grid)
     try:
         if election is not None:
             setting = setting_of(election, where)
             found = _parts(grid, election.contests, setting)
             parts = [_part(part, setting, guessed=False) for part in found]
-            if beside is not None and not accompanies(name):
+            if beside is not None and not of_others:
                 problems = tuple(problem for _, problem in like_ballots(found, beside, name))
-        if not parts and name.strip() != COVER and not accompanies(name):
+        if not parts and name.strip() != COVER and not of_others:
             profile = PROFILE if recognised(grid) is None and people_of_ranks(grid) else ""
             setting = Setting(UNSAID, profile=profile, choices="any", folder=Path(), name=where)
             found = _parts(grid, guess_contests(grid), setting)

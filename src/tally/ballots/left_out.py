@@ -44,7 +44,7 @@ def left_out(election: Election, parts: Iterable[tuple[str, str]]) -> Iterator[P
                     sheets[name] = [area for areas in ranges for area in areas]
                 if sheets.get(name):
                     yield from _outside(workbook.grid(name), sheets[name], own_names(election))
-                elif name not in sheets and not accompanies(name) and not apart:
+                elif name not in sheets and not accompanies(name, workbook.grid) and not apart:
                     yield from _not_named(workbook.grid(name), election)
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
-from tally.ballots.ballot_file import AGREEMENT
+from tally.ballots.ballot_file import AGREEMENT, AGREEMENT_HEADINGS
 from tally.ballots.headings import folded
 from tally.ballots.paths import find_ballot_files
 from tally.ballots.rulings import left_behind
@@ -134,7 +134,7 @@ def _figures(election: Election, contest: Contest, batches: Sequence[AnyPile]) -
 
 def certificate(entries: Sequence[Entry], settled: InputFile, agreed: Sequence[Agreed]) -> list[tuple[str, ...]]:
     """Return the rows that an agreed entry carries: what it was made from, and what each sheet held then."""
-    rows: list[tuple[str, ...]] = [("项目", "名称", "SHA-256")]
+    rows: list[tuple[str, ...]] = [AGREEMENT_HEADINGS]
     rows += [
         (name, file.path, file.sha256) for name, entry in zip("甲乙", entries, strict=True) for file in entry.files
     ]

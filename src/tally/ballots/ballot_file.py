@@ -9,7 +9,8 @@ from pathlib import Path
 
 from tally.ballots.ballot_sheet import Reading, read_as, read_part, read_sheet, setting_of
 from tally.ballots.columnar import read_whole
-from tally.ballots.hand_results import other_result
+from tally.ballots.hand_figures import Noted
+from tally.ballots.hand_results import of_more_ballots, other_result
 from tally.ballots.hand_void import against_cover, more_void
 from tally.ballots.layouts.layout import Part, is_of
 from tally.ballots.layouts.tally_blocks import is_sum
@@ -49,7 +50,8 @@ _HASH = regex("SHA-256|[0-9a-f]{64}")
 class BallotFile:
     """One file read: what it is (None when it could not be opened), its piles, everything to be said, its sheets beside
     the ballots by name, the contests with a sheet that was refused, and where cells are asked for the grid of
-    each batch."""
+    each batch. Of the sheets that may have figures by hand (`by_hand`), what is of more ballots than the file's own is
+    `noted`, by contest."""
 
     input: InputFile | None
     piles: tuple[AnyPile, ...] = ()
@@ -57,6 +59,8 @@ class BallotFile:
     sheets: tuple[tuple[str, Table], ...] = ()
     refused: frozenset[str] = frozenset()
     grids: tuple[Grid, ...] = ()
+    by_hand: tuple[Grid, ...] = ()
+    noted: tuple[tuple[str, Noted], ...] = ()
 
 
 def read_ballot_file(
@@ -118,6 +122,7 @@ def read_workbook(
     reading.piles, summed = without_sums(reading.piles, election.contests)
     reading.problems += summed
     ballots = sum(pile.ballots for pile in reading.piles)
+    by_hand = (*reading.aside, *reading.figures)
     return BallotFile(
         InputFile("ballots", shown, workbook.sha256, ballots, target.part),
         tuple(reading.piles),
@@ -125,6 +130,8 @@ def read_workbook(
         beside,
         frozenset(reading.refused),
         tuple(reading.grids),
+        by_hand,
+        tuple(of_more_ballots(by_hand, reading.piles, election)),
     )
 
 
@@ -178,7 +185,7 @@ def _aside(reading: Reading, election: Election) -> list[Problem]:
         problems += more_elsewhere(reading.counted, others, reading.piles, election)
     told = {one.place for one in reading.problems if one.code == "T857"}
     grids = [grid for grid in (*reading.aside, *reading.figures) if grid.place() not in told]
-    return [*problems, *other_result(grids, reading.piles, election)]
+    return [*dict.fromkeys([*problems, *other_result(grids, reading.piles, election)])]
 
 
 def columns_of(
@@ -314,7 +321,9 @@ def _look_like_ballots(
 
             if votes_across(grid, parts[0].contest):
                 reading.across.append((grid, parts.pop().contest))
-        reading.aside += [] if parts else [grid]
+        # A list of errors names candidates beside 票号, like a form whose headings nobody understands.
+        unread = all(part.layout == "form" and part.grid is None for part in parts)
+        reading.aside += [grid] if unread else []
         for part, problem in like_ballots(parts, shown, name):
             within_it = Reading()
             read_part(part, place(shown, name), len(parts), election, within_it)
@@ -325,7 +334,7 @@ def _look_like_ballots(
             reading.refused.add(part.contest.id)
         if is_sum(name) and any(part.tallied for part in parts):
             sums.append(name)
-        elif parts:
+        elif not unread:
             reading.figures.append(grid)
     return sums
 

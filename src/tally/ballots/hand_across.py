@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from tally.ballots.hand_figures import WITHHELD
-from tally.ballots.hand_results import approvals
+from tally.ballots.hand_results import all_approvals
 from tally.ballots.layouts.layout import WITHIN, keys_of, kind_of
 from tally.ballots.own_words import most_ballots
 from tally.domain.count import AnyPile
@@ -43,9 +43,8 @@ def against_votes_across(
     """Warn unless the rows add up to the approvals of the file's ballots (T857): they may be a box that nobody typed.
     Beside the ballots of one team it is enough that one row is theirs."""
     own = [pile for pile in piles if pile.contest == contest.id]
-    bounds = [approvals(pile, contest) for pile in own]
     people = range(len(contest.candidates))
-    least, most = ([sum(one[side][who] for one in bounds) for who in people] for side in (0, 1))
+    least, most = all_approvals(own, contest)
 
     def apart(votes: Sequence[int]) -> list[int]:
         return [who for who in people if not least[who] <= votes[who] <= most[who]]

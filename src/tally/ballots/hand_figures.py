@@ -1,14 +1,18 @@
 """Where a sheet has something for each candidate that people worked out by hand (手工数的得票).
 
-It stands beside the names, under them, behind each in a text, or is a list of the elected.
+It stands beside the names, under them, behind each in a text, or is a list of the elected. A figure next to a name is
+taken for votes unless its heading says otherwise: people have no end of words for counting again, and few for ages.
 """
 
 from __future__ import annotations
 
 import re
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
+from itertools import takewhile
+
+import numpy as np
 
 from tally.ballots.headings import folded
 from tally.ballots.layouts.layout import kind_of
@@ -17,28 +21,44 @@ from tally.domain.election import Contest
 from tally.domain.frozen import frozen
 from tally.domain.regex import regex
 from tally.names.normalise import name_key
+from tally.names.titles import is_likely_name
 from tally.sheets.annotations import is_total
 from tally.sheets.grid import Grid
 
-Found = tuple[Cell, list[str]]
-STROKES = {"正": 5, "止": 4, "下": 3, "丅": 2, "丁": 2, "T": 2, "一": 1}  # 画正字
 WITHHELD = ("oppose", "abstain", "unclear")
-ELECTED, UNSAID = "当选", "?"
-VOTES = frozenset({"得票", "得票数", "票数", "总票数"})
 _LINES = 100
 _MOST_WORDS = 5_000  # distinct texts of a sheet that people look through themselves
 _NAME, _HEADING, _SENTENCE = 20, 60, 400  # characters
 _FIGURE = regex(r"\d{1,9}(\.\d+)?[票%]?")
 _WHOLE = regex(r"\d{1,9}票?")
+_TEAM = regex(
+    r"(?!.*[合总小共]计).{1,8}(组|箱|团|点|支部|村|社区)(得票数?|赞成票?)?|(第|组|票?箱)?[\d一二三四五六七八九十]{1,2}[号摞]?"
+)
+_GOT = "(?:同志)?[(（:：]?(?:[共获]?得(?:票数?|赞成票?)?|赞成票?)?[:：]?"  # between a name and its votes
+_OFFICE = regex("党委委员|纪委|副?书记")
+_SUMS_UP = regex(r"[合总小共]计|得票|票数|率|\d票|当选")
+Found = tuple[Cell, list[str]]
+STROKES = {"正": 5, "止": 4, "下": 3, "丅": 2, "丁": 2, "T": 2, "一": 1}  # 画正字
+ELECTED, LOST, UNSAID = "当选", "列为落选", "?"
+VOTES = frozenset({"得票", "得票数", "票数", "总票数"})
+RANKS = ("名次", "排名")
+_ABREAST = 8  # cells next to a name
+_SIGNED = regex(r"[-+]?\d{1,6}票?")
 _APPROVING = "(?:赞成|同意|得)票?数?"
 _IN_WORDS = regex(
     rf"共?{_APPROVING}[:：\s]*(\d{{1,9}})[票张]?(?:[\s,，、;；/]*(?:反对|不赞成|不同意|弃权).*)?|(\d{{1,9}})票{_APPROVING}"
 )
-_TEAM = regex(
-    r"(?!.*[合总小共]计).{1,8}(组|箱|团|点|支部|村|社区)(得票数?|赞成票?)?|(第|组|票?箱)?[\d一二三四五六七八九十]{1,2}[号摞]?"
+_NO_VOTES = regex(
+    "[龄岁号码年月日率比%％序排座桌室房楼层页差元费额]|电话|手机|时间|笔画|[名届]次|[得评总]分|分数|人数|半数"
+    "|[领需未]|实到|收回|有效"
+    "|不赞成|不同意|反对|弃权|无效|×|另选|其中|[组类性]别|小组$|代表团$|选区|推荐|预选|测评"
 )
-_OFFICE = regex("党委委员|纪委|副?书记")
-_SUMS_UP = regex(r"[合总小共]计|得票|票数|率|\d票|当选")
+_OTHER_LISTS = regex(
+    "名册|(代表|候选人|人员)名单|主席[团台]|签到|简[历介]|座[位次]|分工|住宿|通讯|推荐|预选|测评|考[察核]|上一?[届次]"
+)
+_STRANGERS = 8  # so many may be written in, or sign
+_LOST, _WON = regex("[未不没]有?当选|落选"), regex("当选|新一届|新任")
+_UNDECIDED = regex("候选|建议|预备|上一?[届次]")
 
 
 def may_sum_up(grid: Grid) -> bool:
@@ -75,6 +95,12 @@ class Noted:
         """The whole numbers, none unless all are such."""
         return [int(text.removesuffix("票")) for text in self.texts] if all(map(_WHOLE.fullmatch, self.texts)) else []
 
+    @property
+    def votes(self) -> dict[int, int]:
+        """The whole numbers by candidate, also where only some have one, or one that is to be taken away."""
+        said = {at: text.removesuffix("票") for at, text in enumerate(self.texts) if text != UNSAID}
+        return {at: int(text) for at, text in said.items()} if all(map(_SIGNED.fullmatch, said.values())) else {}
+
 
 def noted_for_each(grid: Grid, contest: Contest) -> Iterator[Noted]:
     """Yield each heading under which a sheet has something for every candidate."""
@@ -100,32 +126,19 @@ def _found(grid: Grid, contest: Contest) -> Iterator[Found]:
         together = "|".join("".join(text.split()) for text in words)
         yield from _listed_as_elected(grid, contest, words)
         yield from _behind_names(contest, together)
-        if all(who.key in together or who.key in map(name_key, words) for who in contest.candidates):
+        keys = {*map(name_key, words)}
+        named = [who.key in together or who.key in keys for who in contest.candidates]
+        if all(named):
             yield from _beside_names(grid, contest)
             yield from _under_names(grid, contest)
-        elif not _of_another_contest([grid.sheet, *words], contest):
-            yield from _beside_some(grid, contest)
+        if all(named) or not _of_another_contest([grid.sheet, *words], contest):
+            yield from _next_to_names(grid, contest) if any(named) else _without_names(grid, contest)
 
 
 def _of_another_contest(words: Sequence[str], contest: Contest) -> bool:
     """Whether a sheet names another office: whoever stands for both has other votes there."""
     offices = {office for text in words for office in _OFFICE.findall(text)}
     return any(office not in contest.office for office in offices)
-
-
-def _beside_some(grid: Grid, contest: Contest) -> Iterator[Found]:
-    """Yield the votes of a few candidates, who were counted again because it is close between them."""
-    for head in grid.rows_with(lambda text: text in VOTES or kind_of(text) == "approve", _LINES, digits=False):
-        headings = [*map(folded, grid.row_texts(head)[:_LINES])]
-        for column in (at for at, text in enumerate(headings) if text in VOTES or kind_of(text) == "approve"):
-            votes: dict[str, str] = {}
-            for row in range(head + 1, min(head + _LINES, grid.rows)):
-                if not _WHOLE.fullmatch(figure := grid.text(row, column).strip()):
-                    break
-                votes |= {name_key(text[:_NAME]): f"{figure.rstrip('票')}票" for text in grid.row_texts(row)[:column]}
-            texts = [votes.get(who.key, UNSAID) for who in contest.candidates]
-            if 0 < texts.count(UNSAID) < len(texts):
-                yield (head, column), texts
 
 
 def _beside_names(grid: Grid, contest: Contest) -> Iterator[Found]:
@@ -137,6 +150,8 @@ def _beside_names(grid: Grid, contest: Contest) -> Iterator[Found]:
         if len(times := {keys.count(who.key) for who in contest.candidates}) == 1 and times != {0}:
             places = ([at for at, key in enumerate(keys) if key == who.key] for who in contest.candidates)
             lists = [*zip(*places, strict=True)]
+            if folded(grid.text(head := rows[min(lists[0])] - 1, column - 1)) in RANKS:  # these stand before the names
+                yield (head, column - 1), [grid.text(rows[line], column - 1).strip() for line in lists[0]]
         elif any(kind_of(text) == "person" for text in texts):  # another list begins
             lists = []
         else:
@@ -158,17 +173,6 @@ def _of_some(texts: Sequence[str]) -> list[str]:
     return [f"{text.removesuffix('票')}票" if text else UNSAID for text in texts]
 
 
-def _in_figures(text: str) -> str:
-    """Return strokes, and approvals in words, as the number that they come to; any other text as it is.
-
-    >>> _in_figures("正正 下"), _in_figures("赞成70票"), _in_figures("不赞成7票"), _in_figures("正常")
-    ('13票', '70票', '不赞成7票', '正常')
-    """
-    if said := _IN_WORDS.fullmatch(text):
-        return f"{said[1] or said[2]}票"
-    return f"{sum(STROKES.get(sign, 0) for sign in text)}票" if text and {*text} <= {*STROKES, " "} else text
-
-
 def _under_names(grid: Grid, contest: Contest) -> Iterator[Found]:
     """Yield the rows of figures, called sums or an empty row apart from the ballots, in each one's first column."""
     columns: list[int] = []
@@ -181,7 +185,7 @@ def _under_names(grid: Grid, contest: Contest) -> Iterator[Found]:
             labels = [*enumerate(texts[: min(columns)])]
             answers = (at for at, text in labels if kind_of(text) in WITHHELD)  # 不赞成 | 合计
             label = next(answers, next((at for at, text in labels if _SUMS_UP.search(text)), None))
-            if apart or label is not None:
+            if apart or label is not None or grid.rows == 2:
                 yield (row, label or 0), noted
         apart = apart or (bool(columns) and not any(texts))
 
@@ -205,23 +209,123 @@ def _first_naming(texts: Sequence[str], contest: Contest) -> list[int] | None:
 def _behind_names(contest: Contest, together: str) -> Iterator[Found]:
     """Yield the figures that follow the names within texts: 何秋分88、陈大雪（86票）; of some people alone, where
     each is called 票."""
-    found = [{*re.findall(rf"{re.escape(who.key)}[(（:：得]?(\d{{1,9}})", together)} for who in contest.candidates]
+    found = [{*re.findall(rf"{re.escape(who.key)}{_GOT}(\d{{1,9}})", together)} for who in contest.candidates]
     if all(len(figures) == 1 for figures in found):
         yield (0, 0), [f"{figures.pop()}票" for figures in found]
     elif sum(map(bool, found)) > 1:
-        votes = (re.findall(rf"{re.escape(who.key)}[(（:：得]?(\d{{1,9}}票)", together) for who in contest.candidates)
+        votes = (re.findall(rf"{re.escape(who.key)}{_GOT}(\d{{1,9}}票)", together) for who in contest.candidates)
         yield (0, 0), [figures[0] if len({*figures}) == 1 else UNSAID for figures in votes]
-
-
-def _listed_as_elected(grid: Grid, contest: Contest, words: Sequence[str]) -> Iterator[Found]:
-    title = f"{grid.sheet} {grid.text(0, 0)}"
-    if ELECTED in title and not re.search("候选|[未不]当选|上[届次]", title):
-        keys = {name_key(name[:_NAME]) for text in words for name in re.split("[、，,:：]", text)}
-        listed = [ELECTED if who.key in keys else "" for who in contest.candidates]
-        if listed.count(ELECTED) == contest.seats:
-            yield (0, 0), listed
 
 
 def _at_the_ends(lines: int) -> list[int]:
     """Return the first and the last of a sheet's rows or columns: people sum up before the ballots, or behind them."""
     return sorted({*range(min(lines, _LINES)), *range(max(0, lines - _LINES // 2), lines)})
+
+
+def _in_figures(text: str) -> str:
+    """Return strokes, and approvals in words, as the number that they come to; any other text as it is.
+
+    >>> _in_figures("正正 下"), _in_figures("赞成70票"), _in_figures("不赞成7票"), _in_figures("正常")
+    ('13票', '70票', '不赞成7票', '正常')
+    """
+    if said := _IN_WORDS.fullmatch(text):
+        return f"{said[1] or said[2]}票"
+    return f"{sum(STROKES.get(sign, 0) for sign in text)}票" if text and {*text} <= {*STROKES, " "} else text
+
+
+def title_of(grid: Grid) -> str:
+    """Return all that a sheet is called: its file's name, its own, its first cell."""
+    return f"{grid.file.rpartition('/')[2]} {grid.sheet} {grid.text(0, 0)[:_LINES]}"
+
+
+def may_be_votes(grid: Grid, heading: str) -> bool:
+    """Whether figures under a heading may be approvals in this vote."""
+    known = heading in VOTES or kind_of(heading) in ("", "approve")
+    return known and not _NO_VOTES.search(heading) and not is_other_list(grid)
+
+
+def is_other_list(grid: Grid) -> bool:
+    """Whether a sheet is called one of the lists that name the same people for other ends."""
+    return _OTHER_LISTS.search(title_of(grid)) is not None
+
+
+def _lists_others(grid: Grid, contest: Contest) -> bool:
+    """Whether a sheet is a list of people among whom some happen to be candidates."""
+    people = {text for code in grid.texts.words if is_likely_name(text := grid.texts[code])}
+    return len(people - {who.key for who in contest.candidates}) > _STRANGERS
+
+
+def _next_to_names(grid: Grid, contest: Contest) -> Iterator[Found]:
+    """Yield the figures behind or below names, wherever these stand, but for rows and columns that name everybody."""
+    keys = {who.key for who in contest.candidates}
+    told = grid.told(lambda text: len(text) <= _NAME and name_key(text) in keys)
+    cells = np.argwhere(told[grid.codes])
+    if len(cells) > _LINES:  # ballots that are written in names
+        return
+    names = {(row, column): name_key(grid.text(row, column)) for column, row in cells.tolist()}
+    found = [*_behind(names, grid.text, len(keys))]
+    turned = _behind({cell[::-1]: key for cell, key in names.items()}, lambda at, row: grid.text(row, at), len(keys))
+    for cell, heading, votes in found or [(cell[::-1], heading, votes) for cell, heading, votes in turned]:
+        if is_total(heading) and any(kind_of(text) in WITHHELD for text in grid.row_texts(cell[0])):
+            continue  # of all answers
+        called_votes = heading in VOTES or kind_of(heading) == "approve"
+        if called_votes or (may_be_votes(grid, heading) and not _lists_others(grid, contest)):
+            yield (cell[0], cell[1]), [votes.get(who.key, UNSAID) for who in contest.candidates]
+
+
+def _behind(
+    names: dict[Cell, str], text: Callable[[int, int], str], people: int
+) -> Iterator[tuple[Cell, str, dict[str, str]]]:
+    """Yield each heading with its cell and the figures under it; a list may go on in further columns headed alike."""
+    whole = {
+        (side, at)
+        for side in (0, 1)
+        for at in {cell[side] for cell in names}
+        if len({key for cell, key in names.items() if cell[side] == at}) == people
+    }
+    lists: dict[tuple[int, int, str], list[tuple[Cell, str, str]]] = defaultdict(list)
+    for (row, column), key in names.items():
+        for at in range(column + 1, column + _ABREAST) if whole.isdisjoint({(0, row), (1, column)}) else ():
+            if (row, at) in names or kind_of(text(row, at)) == "person":
+                break
+            if _SIGNED.fullmatch(figure := _in_figures(text(row, at).strip())):
+                above = (up for up in range(row - 1, max(row - _LINES, -1), -1) if _is_words(text(up, at)))
+                head = next(above, -1)
+                cell = (head if head >= 0 else row, at)
+                lists[head, at - column, folded(text(head, at))].append((cell, key, f"{figure.rstrip('票')}票"))
+                if head < 0:  # without headings, only the first figure is taken for approvals
+                    break
+    for (_, _, heading), lines in lists.items():
+        if len(votes := {key: figure for _, key, figure in lines}) == len(lines):
+            yield lines[0][0], heading, votes
+
+
+def _is_words(text: str) -> bool:
+    return bool(text.strip()) and not _SIGNED.fullmatch(_in_figures(text.strip()))
+
+
+def _without_names(grid: Grid, contest: Contest) -> Iterator[Found]:
+    """Yield a row or column of votes with as many figures as there are candidates. It is given without its heading:
+    only where most figures agree with the count is it known whose they are."""
+    told = grid.told(VOTES.__contains__)
+    for column, row in np.argwhere(told[grid.codes])[:_ABREAST].tolist() if told.any() else ():
+        for down, right in ((0, 1), (1, 0)):
+            texts = (grid.text(row + down * step, column + right * step) for step in range(1, _LINES))
+            if len(figures := [*takewhile(str.isdecimal, texts)]) == len(contest.candidates):
+                yield (row + down, column + right), figures
+
+
+def _listed_as_elected(grid: Grid, contest: Contest, words: Sequence[str]) -> Iterator[Found]:
+    """Yield who is elected by a sheet, or one text in it, that names just the winners or just the others."""
+    titles = (f"{grid.sheet} {grid.text(0, 0)[:_LINES]}", title_of(grid))
+    for title, texts in (*((one, words) for one in titles), *((text, [text]) for text in words if "选" in text)):
+        lost = _LOST.search(title)
+        if lost and _of_another_contest([title, *texts], contest):
+            continue
+        if (lost or _WON.search(title)) and not _UNDECIDED.search(title):
+            keys = {name_key(name[:_NAME]) for text in texts for name in re.split("[、，,:：。]", text)}
+            named, other = (LOST, ELECTED) if lost else (ELECTED, "")
+            listed = [named if who.key in keys else other for who in contest.candidates]
+            if listed.count(ELECTED) == contest.seats and named in listed:
+                yield (0, 0), listed
+                return

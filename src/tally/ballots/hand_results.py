@@ -7,17 +7,33 @@ are plainly its own.
 from __future__ import annotations
 
 import re
+from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from decimal import Decimal
-from itertools import islice, permutations
+from itertools import chain, islice, permutations
 from operator import eq
 
 import numpy as np
 
-from tally.ballots.hand_figures import UNSAID, VOTES, WITHHELD, Noted, noted_for_each, teams_together
+from tally.ballots.hand_figures import (
+    ELECTED,
+    LOST,
+    RANKS,
+    UNSAID,
+    VOTES,
+    WITHHELD,
+    Noted,
+    may_be_votes,
+    noted_for_each,
+    teams_together,
+    title_of,
+)
 from tally.ballots.layouts.layout import kind_of
+from tally.ballots.other_team import teams_named
 from tally.ballots.own_words import most_ballots
 from tally.ballots.remarks import Flags, Pile
+from tally.ballots.team_column import by_team
+from tally.domain.ballot import Batch
 from tally.domain.count import AnyPile, Tallied, ahead
 from tally.domain.election import Contest, Election
 from tally.domain.legend import Mark
@@ -32,26 +48,100 @@ _RATE = regex("(得票|赞成|同意)率.{0,3}")
 _FIGURE = regex(r"\d{1,9}票?")
 _SHARE = regex(r"[0-9]{1,3}(\.[0-9]{1,20})?%?")
 REMEDY = say("对照选票，看是手工数错了，还是录错了；已经裁定的，不用改")
+Team = tuple[int, str]
+_ADDED = regex(r"^[-+\d正止下丅丁一]*$|[票加减补计]|调整|赞成|同意")
 
 
 def other_result(grids: Sequence[Grid], piles: Sequence[AnyPile], election: Election) -> Iterator[Problem]:
-    """Warn where what sheets note for each candidate has them in another order, or elects others (T857)."""
+    """Warn where what sheets note for each candidate is not what the ballots give (T857), or would elect others if it
+    were added to them (T879)."""
+    for contest, noted, own, whole in _by_contest(grids, piles, election):
+        if whole:
+            unread = [one for one in noted if not is_read(one.grid, piles)]
+            found = chain(
+                against_the_whole([*noted, *teams_together(noted)], own, contest, election),
+                _of_named_teams(unread, own, contest),
+                _not_added(unread, own, contest, election),
+            )
+            yield from islice(found, 1)
+        else:
+            yield from (problem for pile in own for problem in _against_a_team(noted, pile, contest, len(own)))
+
+
+def of_more_ballots(grids: Sequence[Grid], piles: Sequence[AnyPile], election: Election) -> Iterator[tuple[str, Noted]]:
+    """Yield by contest what one team's file notes of the whole hall: who is elected, more votes than it has itself."""
+    unread = [grid for grid in grids if not is_read(grid, piles)]
+    for contest, noted, own, whole in _by_contest(unread, piles, election):
+        most, ballots = all_approvals(own, contest)[1], sum(pile.ballots for pile in own)
+        for one in () if whole else (*noted, *teams_together(noted)):
+            votes = one.votes if may_be_votes(one.grid, one.heading) else {}
+            more = 10 * sum(votes.values()) > 11 * sum(most[at] for at in votes)
+            if more or any(got > ballots for got in votes.values()) or (one.cell == (0, 0) and ELECTED in one.texts):
+                yield contest.id, one
+
+
+def is_read(grid: Grid, piles: Sequence[AnyPile]) -> bool:
+    """Whether some of the piles stand in a sheet."""
+    return any(pile.name == grid.file or f"{pile.name} › ".startswith(f"{grid.place()} › ") for pile in piles)
+
+
+def teams_among(piles: Sequence[AnyPile]) -> dict[Team, AnyPile]:
+    """Return the ballots of each team that has one pile: by the column 组别, else by the name of the pile."""
+    found: dict[Team, list[AnyPile]] = defaultdict(list)
+    for pile in piles:
+        parts = by_team(pile) if isinstance(pile, Batch) else {pile.team: pile} if pile.team else {}
+        for name, part in (parts or {pile.name: pile}).items():
+            if len(teams := teams_named(name)) == 1:
+                found[teams.pop()].append(part)
+    return {team: parts[0] for team, parts in found.items() if len(parts) == 1}
+
+
+def _by_contest(
+    grids: Sequence[Grid], piles: Sequence[AnyPile], election: Election
+) -> Iterator[tuple[Contest, list[Noted], list[AnyPile], bool]]:
+    """Yield each contest for which something is noted, with that, its piles, and whether these are all its ballots."""
     for contest in election.contests:
         own = [pile for pile in piles if pile.contest == contest.id]
         sheets = [grid for grid in grids if "预选" not in grid.sheet] if own else []
-        noted = [one for grid in sheets for one in noted_for_each(grid, contest)]
-        if noted and sum(pile.ballots for pile in own) >= most_ballots(contest, election):
-            yield from islice(_of_the_whole([*noted, *teams_together(noted)], own, contest, election), 1)
-        elif noted:
-            yield from (problem for pile in own for problem in _of_a_team(noted, pile, contest, len(own)))
+        if noted := [one for grid in sheets for one in noted_for_each(grid, contest)]:
+            yield contest, noted, own, sum(pile.ballots for pile in own) >= most_ballots(contest, election)
 
 
-def _of_the_whole(
+def _teams_of(noted: Noted) -> set[Team]:
+    grid = noted.grid
+    return teams_named(noted.heading) or teams_named("|".join([title_of(grid), *grid.words_within(grid.rows)]))
+
+
+def _of_named_teams(noted: Sequence[Noted], piles: Sequence[AnyPile], contest: Contest) -> Iterator[Problem]:
+    named = [(teams, one) for one in noted if len(teams := _teams_of(one)) == 1]
+    for team, pile in teams_among(piles).items() if named else ():
+        yield from _against_a_team([one for teams, one in named if team in teams], pile, contest, 1)
+
+
+def _not_added(
     noted: Sequence[Noted], piles: Sequence[AnyPile], contest: Contest, election: Election
 ) -> Iterator[Problem]:
-    least, most = (
-        [*map(sum, zip(*side, strict=True))] for side in zip(*(approvals(one, contest) for one in piles), strict=True)
-    )
+    """Warn of a few votes that decide if they are of further ballots. Beside greater figures they are a part of
+    those, and a team's are among the ballots typed."""
+    votes, ballots = all_approvals(piles, contest)[0], sum(pile.ballots for pile in piles)
+    present = election.attendance.present or 0
+    counts = [one for one in noted if one.votes and may_be_votes(one.grid, one.heading)]
+    great = {one.grid.place() for one in counts if 4 * max(one.votes.values()) > ballots}
+    # Small numbers stand beside names for many ends, so here the heading must not be just any.
+    few = [one for one in counts if one.grid.place() not in great and _ADDED.search(one.heading)]
+    few = [one for one in few if sorted(one.votes.values()) != [*range(1, len(votes) + 1)]]  # places on a list
+    for one in few if 4 * sum(max(one.votes.values()) for one in few) <= 3 * ballots else ():
+        added = [got + one.votes.get(at, 0) for at, got in enumerate(votes)]
+        if passing(added, contest, present) != passing(votes, contest, present) and not _teams_of(one):
+            found = say("这张工作表里有各人的票数，没有加进得票")
+            yield warning("T879", one.place, found, say("这些票还没有录入的，接到录入表的末尾；已经录入的，不用改"))
+
+
+def against_the_whole(
+    noted: Sequence[Noted], piles: Sequence[AnyPile], contest: Contest, election: Election
+) -> Iterator[Problem]:
+    """Warn where what is noted for each candidate has them in another order than all ballots do, or elects others."""
+    least, most = all_approvals(piles, contest)
     for one in noted:
         if one.kind in WITHHELD:
             found = _against_the_opposed(one, piles, least, contest, election) if one.kind == "oppose" else None
@@ -84,7 +174,7 @@ def _opposed(pile: AnyPile, contest: Contest) -> list[int]:
     return opposed
 
 
-def _of_a_team(noted: Sequence[Noted], pile: AnyPile, contest: Contest, piles: int) -> Iterator[Problem]:
+def _against_a_team(noted: Sequence[Noted], pile: AnyPile, contest: Contest, piles: int) -> Iterator[Problem]:
     """Warn where a file of so many `piles` has figures for each that add up like this one's, and none is the same.
 
     Whether that decides a seat nobody can tell from one team.
@@ -142,6 +232,8 @@ def _against(
         said = _of_some(texts, least)
         theirs = sum(low for low, text in zip(least, texts, strict=True) if text != UNSAID)
         of_all = 4 * (sum(least) - sum(said)) < theirs
+        if heading not in VOTES and kind_of(heading) != "approve":  # and far more, under any heading, something else
+            of_all = of_all and 2 * (sum(said) - sum(least)) < theirs
         return _against("得票", [*map(str, said)], bounds, contest, election) if of_all else None
     noted = [int(text.removesuffix("票")) for text in texts if _FIGURE.fullmatch(text)]
     if _RATE.fullmatch(heading) and all(map(_SHARE.fullmatch, texts)):
@@ -149,7 +241,7 @@ def _against(
     if len(noted) < len(texts):
         elected = ("当选", "是", "√") if re.search("当选|结果|过半", heading) and "候选" not in heading else ("当选",)
         return _other_elected([text in elected for text in texts], texts, bounds, names)
-    if heading in ("名次", "排名"):
+    if heading in RANKS:
         noted = [-rank for rank in noted]
     else:
         typed = [min(max(got, low), high) for got, low, high in zip(noted, least, most, strict=True)]
@@ -180,6 +272,8 @@ def _other_elected(
     least, most = bounds
     for one, other in sorted(permutations(range(len(names)), 2), key=lambda pair: (not texts[pair[1]], least[pair[1]])):
         if elected[one] > elected[other] and most[one] < least[other]:
+            if texts[other] == LOST:
+                return say("这里写{other}落选，录入的选票里比{one}的票多", one=names[one], other=names[other])
             return say("这里写{one}当选，录入的选票是{other}的票更多", one=names[one], other=names[other])
     return None
 
@@ -197,6 +291,13 @@ def approvals(pile: AnyPile, contest: Contest) -> Bounds:
     ballots, approved = Pile(contest, pile), pile.marks == Mark.APPROVE
     perhaps = (approved | (pile.marks >= Mark.ILLEGIBLE))[:, ~surely_void(ballots)]
     return approved[:, ~ballots.void].sum(axis=1).tolist(), perhaps.sum(axis=1).tolist()
+
+
+def all_approvals(piles: Sequence[AnyPile], contest: Contest) -> Bounds:
+    """Return the `approvals` of several piles together."""
+    bounds, people = [approvals(pile, contest) for pile in piles], range(len(contest.candidates))
+    least, most = ([sum(one[side][who] for one in bounds) for who in people] for side in (0, 1))
+    return least, most
 
 
 def surely_void(pile: Pile) -> Flags:

@@ -16,6 +16,7 @@ import numpy as np
 from tally.ballots.ballot_file import AGREEMENT, columns_of, read_ballot_file
 from tally.ballots.ballot_numbers import plain_numbers
 from tally.ballots.columnar import read_block, read_head
+from tally.ballots.hand_figures import Noted
 from tally.ballots.number_order import put_back, said_by_number
 from tally.ballots.rulings import rulings_beside
 from tally.ballots.team_column import by_team
@@ -107,6 +108,7 @@ class PieceCount:
     sheets: tuple[tuple[str, Table], ...] = ()
     refused: frozenset[str] = frozenset()
     elsewhere: str = ""
+    noted: tuple[tuple[str, Noted], ...] = ()  # by contest: figures by hand that only all files together can answer
 
     @property
     def ballots(self) -> int:
@@ -194,7 +196,7 @@ def _count(election: Election, piece: Piece, skip: frozenset[str], rulings: Sequ
                 _count_batch(election, pile, numbers, rulings, problems), grid=next(grids, None) if piece.keep else None
             )
         piles.append(replace(counted, batch=pile) if keep else counted)
-    return PieceCount(read.input, tuple(piles), tuple(problems), read.sheets, read.refused)
+    return PieceCount(read.input, tuple(piles), tuple(problems), read.sheets, read.refused, noted=read.noted)
 
 
 def count_text(

@@ -1,14 +1,16 @@
-"""How many ballots people noted as valid and void (手工数的有效票、无效票), where those typed cannot come to that."""
+"""How many ballots people noted in all, as valid and as void (手工数的张数), where those typed cannot come to that."""
 
 from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Sequence
+from pathlib import PurePath
 
 import numpy as np
 
 from tally.ballots.hand_results import REMEDY, approvals, passing, surely_void
 from tally.ballots.own_words import IN_ALL, most_ballots, on_cover
+from tally.ballots.pointed_notes import texts_around
 from tally.ballots.remarks import Pile
 from tally.domain.election import Election
 from tally.domain.legend import Mark, fold
@@ -20,8 +22,13 @@ from tally.sheets.grid import Grid
 _VALID, _VOID = r"有效票?[:：\s]*(\d{1,4})张", r"(?<!部分)(?:无效票?|废票)[:：\s]*(\d{1,4})张"
 _LABEL = regex("([有无]效选?票?|废票)(张数|数)?[:：]?")
 _OWN = regex(r"(?:本[组箱表]|以上)共?(?:选票)?(\d{1,9})张(?:选票)?(\W?(?:全部|均)为?有效)?")
-_RECOUNT = say("对照选票，查找漏录或多录的票；是这句话写错的，改正它")
 _MOST = 20  # labels in a sheet
+RECOUNT = say("对照选票，查找漏录或多录的票；是这句话写错的，改正它")
+# Compiled when first needed: most sheets say no number.
+_SIZE = r"([^\W\d张]{0,8}[:(]{0,2})(?<!\d)(\d{1,9})张(?!票?(为?[有无]效|作?废|空白|相同|一[页摞捆]))"
+_NOT_ALL = "[有无]效|废|空白|得票|赞成|反对|弃权|同样|相同|其中|抽|剩|备用|印|每|[第前后另]|[实已]发|发[出放]"
+_RANGE = r"(?<![-\d.年月])(\d{1,4})号?[-—–~至到]第?(\d{1,4})(?![-\d.:月日点时页行])(号?)"
+_LONGEST = 200  # characters
 
 
 def more_void(grid: Grid, piles: Sequence[Pile], election: Election) -> Iterator[Problem]:
@@ -59,25 +66,10 @@ def other_number(grid: Grid, piles: Sequence[Pile], election: Election) -> Itera
         found = say(
             "表里写着“{text}”，这张表录入的是{count}张", text="、".join(one[0] for one in notes[:3]), count=typed[0]
         )
-        yield warning("T857", grid.place(), found, _RECOUNT)
+        yield warning("T857", grid.place(), found, RECOUNT)
     elif all(one[2] for one in notes) and (void := sum(int(surely_void(pile).sum()) for pile in piles)):
         found = say("表里写着“{text}”，录入的票里有{count}张无效", text=notes[0][0], count=void)
         yield warning("T857", grid.place(), found, REMEDY)
-
-
-def _nearly_its_own(grid: Grid, piles: Sequence[Pile], election: Election) -> Iterator[Problem]:
-    """Warn of a 共…张 that does not say whose it is, and is a few off the number typed (T857)."""
-    notes = (fold(grid.texts[code]) for code in grid.texts.words if "张" in grid.texts[code])
-    said = [one for note in notes if (one := re.search(IN_ALL, note))]
-    for pile in piles if len(said) == 1 == len(piles) else ():
-        if _is_a_slip(int(said[0][2]), pile.batch.ballots, most_ballots(pile.contest, election)):
-            found = say("表里写着“{text}”，这张表录入的是{count}张", text=said[0][1], count=pile.batch.ballots)
-            yield warning("T857", grid.place(), found, _RECOUNT)
-
-
-def _is_a_slip(noted: int, typed: int, most: int) -> bool:
-    """Whether a number is meant for the ballots typed and is not theirs; `most` and above are the whole count's."""
-    return 0 < 4 * abs(noted - typed) <= typed and not 0 < most <= noted
 
 
 def _labelled(grid: Grid) -> Iterator[str]:
@@ -107,9 +99,9 @@ def against_cover(cover: Grid, piles: Sequence[Pile], election: Election) -> Ite
     for contest in election.contests:
         typed = sum(pile.batch.ballots for pile in piles if pile.contest.id == contest.id)
         for label, number, where in on_cover(cover, contest, election, ("收回",)):
-            if _is_a_slip(number, typed, most_ballots(contest, election)):
+            if is_a_slip(number, typed, most_ballots(contest, election)):
                 found = say("表里写着“{text}”，这张表录入的是{count}张", text=f"{label}{number}", count=typed)
-                yield warning("T857", where, found, _RECOUNT)
+                yield warning("T857", where, found, RECOUNT)
     for pile in (pile for pile in piles if _is_whole(pile, election)):
         for label, number, where in on_cover(cover, pile.contest, election, ("实到", "有效", "无效")):
             text, present = f"{label}{number}", election.attendance.present
@@ -135,3 +127,47 @@ def _perhaps_void(pile: Pile) -> int:
     return int(
         np.count_nonzero(pile.void | (marks >= Mark.ILLEGIBLE).any(axis=0) | (marks != Mark.APPROVE).all(axis=0))
     )
+
+
+def _nearly_its_own(grid: Grid, piles: Sequence[Pile], election: Election) -> Iterator[Problem]:
+    """Warn of a number of ballots that is a few off the number typed, unless others account for it (T857)."""
+    said = _said_of_the_pile(grid, piles) if piles else []
+    numbers, typed = [number for _, number in said], [pile.batch.ballots for pile in piles]
+    if said and {sum(numbers), *numbers}.isdisjoint({sum(typed), *typed}):
+        most = most_ballots(piles[0].contest, election)
+        for text in [text for text, number in said if is_a_slip(number, typed[0], most)][:1]:
+            found = say("表里写着“{text}”，这张表录入的是{count}张", text=text, count=typed[0])
+            yield warning("T857", grid.place(), found, RECOUNT)
+
+
+def _said_of_the_pile(grid: Grid, piles: Sequence[Pile]) -> list[tuple[str, int]]:
+    """Return a 共…张 wherever it stands; else the numbers round the ballots, else those in the sheet's names."""
+    notes = [text for text in map(grid.texts.__getitem__, grid.texts.words) if "张" in text or "号" in text]
+    if len(in_all := [one for note in notes if "张" in note and (one := re.search(IN_ALL, fold(note)))]) == 1:
+        return [(in_all[0][1], int(in_all[0][2]))]
+    rows = texts_around(grid, piles) if any(any(_sizes(note)) for note in notes) else ()
+    names = tuple(who.name for pile in piles for who in pile.contest.candidates)
+    around = [size for row in rows for size in _sizes(":".join(row.values())) if not size[0].startswith(names)]
+    return around or [size for name in (PurePath(grid.file).stem, grid.sheet) for size in _sizes(name)]
+
+
+def _sizes(text: str) -> Iterator[tuple[str, int]]:
+    """Yield the words that may tell how many ballots a pile has, and how many.
+
+    >>> [[*_sizes(text)] for text in ("领回选票40张，有效39张", "三组81-120", "第3张", "选票12-26")]
+    [[('领回选票40张', 40)], [('81-120', 40)], [], []]
+    """
+    bare = fold(text[:_LONGEST])
+    if {*bare}.isdisjoint("张号组箱") or not any(map(str.isdecimal, bare)):
+        return
+    for size in re.finditer(_SIZE, bare):
+        if not re.search(_NOT_ALL, re.sub("第.{1,3}?[组箱团]", "", size[1])):
+            yield size[0], int(size[2])
+    for numbers in re.finditer(_RANGE, bare):
+        if (numbers[3] or re.search("[组箱]|票号", bare)) and int(numbers[1]) % 5 == 1:  # a day hardly begins so
+            yield numbers[0], int(numbers[2]) - int(numbers[1]) + 1
+
+
+def is_a_slip(noted: int, typed: int, most: int) -> bool:
+    """Whether a number is meant for the ballots typed and is not theirs; `most` and above are the whole count's."""
+    return 0 < 4 * abs(noted - typed) <= typed and not 0 < most <= noted

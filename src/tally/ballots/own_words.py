@@ -167,6 +167,8 @@ def headless(grid: Grid, election: Election) -> Iterator[Problem]:
     for row in grid.rows_with(str.strip, HEADER_WITHIN)[:1]:
         texts = [text.strip() for text in grid.row_texts(row) if text.strip()]
         signs = sum(fold(text) in legend.meanings for text in texts)
-        if signs > 1 or (signs and texts[0].isdecimal() and not names.isdisjoint(texts)):  # or corrects: 34 何秋分 ○
+        coded = len(texts) > 3 and {*texts[1:]} <= {"0", "1"} and "1" in texts[1:]
+        corrects = signs and texts[0].isdecimal() and not names.isdisjoint(texts)  # 34 何秋分 ○
+        if signs > 1 or coded or corrects:
             found = say("这张工作表像是选票，却没有表头，没有读入")
             yield warning("T879", grid.place(row), found, say("是选票的，接到录入表的末尾"))

@@ -64,3 +64,8 @@ def points(text: str, piles: Sequence[Pile], names: Sequence[str] = ()) -> bool:
     if rest != bare and sum(map(str.isalpha, rest)) > 2 and not re.search(_LISTS, rest):
         return True
     return re.search(_UNFINISHED, bare) is not None
+
+
+def of_a_ballot(note: str) -> bool:
+    """Whether a note speaks of single ballots; that it calls itself a ruling does not make it one of the count's."""
+    return "票" in note and points(re.sub("[裁认]定", "", note), ())

@@ -235,10 +235,15 @@ def notes_aside(grid: Grid, piles: Sequence[Pile]) -> list[Problem]:
     return each(notes, lambda cell: correcting_note(grid.place(*cell), grid.text(*cell))) or _void_list(grid, piles)
 
 
+def says_faulty(text: str) -> bool:
+    """Tell whether a text says that an entry is not as the ballot is, and does not say that it was mended."""
+    return re.search("[录填输记][错反串]|(?<!没)有误|不相?符|不一致|不对", text) is not None and not is_settled(text)
+
+
 def _void_list(grid: Grid, piles: Sequence[Pile]) -> list[Problem]:
-    """Warn of nothing but numbers on a sheet, or under a title, that calls them void (T885)."""
+    """Warn of nothing but numbers on a sheet, or under a title, that calls them void or mistyped (T885)."""
     words = [grid.texts[code] for code in grid.texts.words[1:3]]
-    title = next(filter(says_void, (grid.sheet, *words)), "")
+    title = next((text for text in (grid.sheet, *words) if says_void(text) or says_faulty(text)), "")
     numbers = [text for text in grid.texts if text.isdecimal()] if title and len(words) < 2 else []
     counted = len(numbers) == 1 and re.search("[张票]数|数量", title)
     if not numbers or counted or void_already(" ".join(numbers), piles):

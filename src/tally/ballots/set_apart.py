@@ -7,7 +7,7 @@ by it: that these do not count, or count otherwise. So they are found by their p
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Container, Iterator, Sequence
 
 import numpy as np
 
@@ -16,12 +16,13 @@ from tally.ballots.headings import BOOKKEEPING, HEADER_WITHIN, NEVER_READ, folde
 from tally.ballots.layouts.layout import Part, kind_of
 from tally.ballots.layouts.tally_blocks import Block, blocks_of, is_label
 from tally.ballots.own_words import most_ballots
-from tally.ballots.remarks import Cell, Pile, says_void, void_already
+from tally.ballots.remarks import Cell, Pile, is_settled, says_faulty, says_void, void_already
 from tally.ballots.routine_words import is_routine
 from tally.ballots.unread_words import is_harmless
 from tally.domain.election import Election
 from tally.domain.legend import WORDS, fold
 from tally.domain.regex import regex
+from tally.names.normalise import name_key
 from tally.sheets.annotations import is_day
 from tally.sheets.grid import Grid
 
@@ -147,6 +148,15 @@ def _figures(grid: Grid, row: int, blocks: Sequence[Block]) -> set[int]:
     return {figure for line in (*figures, sums) for figure in (*line, sum(line))}
 
 
+def _finds_fault(text: str, heading: str, names: Container[str]) -> bool:
+    """Whether a word beside a 票号 is a candidate, or a no. Being short, both would pass for routine."""
+    if text.strip() == "否":
+        return re.search("是否(相符|一致|正确|无误)", heading) is not None
+    if text.strip() in ("是", "有"):
+        return re.search("(是否|有无).?[错误]", heading) is not None and "是否无" not in heading
+    return says_faulty(text) or (name_key(text) in names and not re.search("另选|领|代表", heading))
+
+
 def beside_numbers(grid: Grid, piles: Sequence[Pile]) -> dict[Cell, str]:
     """Return what a sheet without ballots writes beside a list of 票号, unless the ballots are read as it says."""
     found: dict[Cell, str] = {}
@@ -154,13 +164,16 @@ def beside_numbers(grid: Grid, piles: Sequence[Pile]) -> dict[Cell, str]:
         headings = grid.row_texts(head)
         numbers = next(at for at, text in enumerate(headings) if kind_of(text) == "number")
         skipped = {numbers, *_for_other_ends(headings)}
+        of_ballots = "票" in headings[numbers]  # under 序号 stands any list
+        names = {who.key for pile in piles for who in pile.contest.candidates}
         for row in range(head + 1, min(grid.rows, head + 1 + sum(pile.batch.ballots for pile in piles))):
             number = grid.text(row, numbers).strip()
             if not re.search(r"\d", number) or void_already(number, piles):
                 continue
+            still_open = of_ballots and not any(map(is_settled, grid.row_texts(row)))
             for column, text in enumerate(grid.row_texts(row)):
-                if column not in skipped and (
-                    says_void(text) or _is_a_mark(text) or not (_is_plain(text) or is_routine(text))
-                ):
+                short = still_open and _finds_fault(text, headings[column], names)
+                unusual = says_void(text) or _is_a_mark(text) or not (_is_plain(text) or is_routine(text))
+                if column not in skipped and (short or unusual):
                     found[grid.cell_of(row, column)] = text
     return found

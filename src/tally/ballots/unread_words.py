@@ -85,7 +85,7 @@ _WAITS = (
     "|找不|不见|^缺[票失少]?$|[缺空跳]号|[无没]有?[此这]"  # a row that stands in for a missing ballot
 )
 _UNCLEAR = "不清|模糊|涂|划[掉去]|难辨"
-_OTHER_PAPERS = "[议日流]程|名[册单]|签到|主持|办法|须知|座[位次]|简[历介]|分工"  # sheets that have words of their own
+OTHER_PAPERS = "[议日流]程|名[册单]|签到|主持|办法|须知|座[位次]|简[历介]|分工"  # sheets that have words of their own
 _DECIDES = "说明|选谁|重复|有效|无效|废|删除|计入|另[选推]|推荐|其[他它](人|候选|$|\\W)|权重|valid|delete|write.?in"
 
 
@@ -105,13 +105,13 @@ def unread_words(
     """
     cells = {**apart, **_remarks(tables, piles), **_among_typists(grid), **_within_numbers(tables, piles)}
     written = {name.name for pile in piles for name in pile.batch.write_ins}
-    notes = grid.told(lambda text: not _HINTS.isdisjoint(text) and _of_votes(text, contests, written))
+    notes = grid.told(lambda text: not _HINTS.isdisjoint(text) and of_votes(text, contests, written))
     if notes.any():
         found = {grid.cell_of(row, at): grid.text(row, at) for at, row in np.argwhere(notes[grid.codes]).tolist()}
         cells |= found
     names = _standing(contests) if tables else []
     headings = _headings(grid, piles) if tables and own else ()
-    other = not tables and re.search(_OTHER_PAPERS, grid.sheet)
+    other = not tables and re.search(OTHER_PAPERS, grid.sheet)
 
     @cache
     def is_note(text: str) -> bool:
@@ -124,7 +124,7 @@ def unread_words(
     lone = {cell: text for cell, text in around if is_note(text) and not of_spare_ballots(grid, cell, text)}
     read = {cell for pile in piles for cell in pile.beside(lone)} if tables and lone else ()
     cells |= {cell: text for cell, text in lone.items() if cell not in read}
-    margins = [text for text in grid.margins if is_note(text) or _of_votes(text, contests, written)]
+    margins = [text for text in grid.margins if is_note(text) or of_votes(text, contests, written)]
     if tables:
         cells = _unexplained(cells, piles) | other_marks(tables, piles) | other_numbers(tables, piles)
     return _said(grid, cells, margins)
@@ -279,7 +279,7 @@ def is_harmless(text: str) -> bool:
     return bool(says_blank(text) or is_settled(text) or several_in_remark(text) or re.fullmatch(_HARMLESS, fold(text)))
 
 
-def _of_votes(text: str, contests: Sequence[Contest], written: set[str]) -> bool:
+def of_votes(text: str, contests: Sequence[Contest], written: set[str]) -> bool:
     """Tell whether a note adds or takes votes, or changes what somebody got; those `written` in have got theirs."""
     bare = fold(text)
     if len(text) > _LONGEST or text in (NUMBER_HEADING, VOID_HEADING, BLANK_BALLOT):

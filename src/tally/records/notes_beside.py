@@ -6,12 +6,13 @@ People write where they happen to be: into a text file, behind `#` in the settin
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
-from tally.ballots.pointed_notes import points
+from tally.ballots.pointed_notes import of_a_ballot
+from tally.ballots.remarks import speaks_of_ballots
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, warning
 from tally.domain.regex import regex
@@ -34,8 +35,12 @@ def notes_beside(record: Mapping[str, Any], folder: Path) -> Iterator[Problem]:
     for path in sorted({*folder.glob("*.txt")} - {*roles})[:MOST_FILES] + sorted(folder.glob("*.toml")):
         with suppress(OSError):
             notes = (line for line in _lines(path) if ruled.isdisjoint(re.findall(r"\d+", line)))
-            told = [note for note in notes if _against(note, elected) or _of_a_ballot(note)]
+            told = [note for note in notes if _against(note, elected) or of_a_ballot(note)]
             yield from _said(path.name, told)
+    for path in sorted(folder.glob("*号*票*")):  # a photograph of a ballot, with what is wrong with it for a name
+        named = any(name in path.stem for name in elected) or speaks_of_ballots(path.stem)
+        if named and ruled.isdisjoint(re.findall(r"\d+", path.stem)) and of_a_ballot(path.stem):
+            yield from _said(path.name, [path.stem])
     rosters = dict.fromkeys(sorted(folder.glob("*名册*.xls*"))[:MOST_FILES], "")  # only roster.xlsx is read as one
     for path, role in (rosters | roles).items():
         with suppress(Problems, OSError):
@@ -43,9 +48,11 @@ def notes_beside(record: Mapping[str, Any], folder: Path) -> Iterator[Problem]:
                 yield from _in_a_list(path, elected, record["contests"] if role == "candidates" else ())
 
 
-def _of_a_ballot(note: str) -> bool:
-    """Whether a note speaks of single ballots; that it calls itself a ruling does not make it one of the count's."""
-    return "票" in note and points(re.sub("[裁认]定", "", note), ())
+def notes_left_behind(files: Collection[Path]) -> Iterator[Problem]:
+    """Warn of notes on single ballots beside files that are copied into a new folder: no count will see them (T885)."""
+    for path in sorted({path for file in files for path in file.parent.glob("*.txt")} - {*files})[:MOST_FILES]:
+        with suppress(OSError):
+            yield from _said(str(path), [*filter(of_a_ballot, _lines(path))])
 
 
 def _lines(path: Path) -> list[str]:

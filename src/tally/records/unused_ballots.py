@@ -8,26 +8,22 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from contextlib import suppress
-from dataclasses import replace
 from functools import cached_property
-from itertools import product
+from itertools import islice, product
 from pathlib import Path
 
-from tally.ballots.hand_figures import may_sum_up
+from tally.ballots.hand_figures import noted_for_each
 from tally.ballots.hand_results import other_result
 from tally.ballots.headings import HEADER_WITHIN
-from tally.ballots.layouts.layout import kind_of
 from tally.ballots.other_team import teams_named
 from tally.ballots.paths import SUFFIXES
-from tally.ballots.remarks import Pile, notes_aside
 from tally.ballots.rulings import SHEETS, holds_rulings
-from tally.ballots.set_apart import beside_numbers
 from tally.counting.canvass import ranked_people
 from tally.counting.decide import decide
 from tally.counting.pieces import PileCount
 from tally.counting.piles import Counted, Scope, read_piles
 from tally.domain.ballot import Batch
-from tally.domain.count import Count
+from tally.domain.count import AnyPile, Count
 from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, warning
@@ -49,9 +45,9 @@ MOST_BALLOTS, MOST_BYTES, MOST_FILES = 4096, 1 << 18, 8
 NO_BALLOTS = frozenset({"T330", "T333", "T353", "T378"})  # how lists of names and printed results are refused
 _OF_FIGURES = frozenset({"T319", "T378"})
 _EARLIER = regex("推荐|预选|测评|上[届次]|第.[轮次]投票")  # the same people had other votes there
-_BY_HAND = regex("唱票|手工|统计|汇总|结果")  # votes alone in a file of another name may be a box that came late
+# Votes alone in a file of another name may be a box that came late.
+_BY_HAND = regex("唱票|手工|统计|汇总|结果|复[核点]|核对")
 _TELLING = 20  # so many ballots in the same order are the same ballots, whatever their 票号
-_RULE = say("要照它计的，写进 rulings.toml")
 _REMEDY = say("是漏计的，和其他录入表一起计票；是更正，改进所计的那一份；用不着的，移出选举目录")
 
 
@@ -68,11 +64,15 @@ def unused_ballots(
         if paths:
             files = [as_typed(file, folder / file["path"]) for file in counted]
             count = _Count(record, election or _as_counted(record, folder), files)
+            said = set[str]()
             for path in paths:
                 with suppress(Problems, OSError):
-                    yield from dict.fromkeys(count.against(path, seen_from(path, folder)))
+                    for problem in dict.fromkeys(count.against(path, shown := seen_from(path, folder))):
+                        said.add(shown)
+                        yield problem
             yield from dict.fromkeys(count.against_the_parts())
-            yield from count.against_the_hand_counts()
+            for problem in count.against_the_hand_counts():
+                yield from () if problem.code == "T879" and problem.place.partition(" › ")[0] in said else [problem]
 
 
 def _as_counted(record: Record, folder: Path) -> Election:
@@ -156,7 +156,11 @@ class _Count:
         if other.refused and not earlier and (codes & _OF_FIGURES or (codes & NO_BALLOTS and path.suffix in SHEETS)):
             book = open_workbook(path, shown)
             grids = map(book.grid, book.sheet_names[:MOST_FILES])
-            self._figures += (grid for grid in grids if codes & _OF_FIGURES or may_sum_up(grid))
+            contests = self.election.contests
+            if noted := [grid for grid in grids if any(any(noted_for_each(grid, one)) for one in contests)]:
+                from tally.records.no_entry import is_no_entry
+
+                self._figures += () if is_no_entry(path, refused=False) else noted
         listed = codes & NO_BALLOTS or (codes & _OF_FIGURES and (earlier or _BY_HAND.search(path.stem)))
         if other.inputs and other.refused and not listed:
             yield warning("T873", shown, say("这个文件里可能也有选票，没有读入"), _REMEDY)
@@ -181,18 +185,23 @@ class _Count:
                 yield warning("T873", shown, say("这里的选票没有计入，或与所计的不同"), _REMEDY)
 
     def _by_numbers(self, path: Path, shown: str) -> Iterator[Problem]:
-        """Warn of a list of rulings, and of any other that says of some 票号 what was not counted so."""
+        """Warn of a list of rulings, and of any other table that says what was not counted so."""
+        from tally.records.tables_beside import RULE, in_a_table
+
         book = open_workbook(path, shown)
         grids = [*map(book.grid, book.sheet_names[:MOST_FILES])]
         if any(row < grid.rows - 1 for grid in grids for row in grid.rows_with("认定为".__eq__, HEADER_WITHIN)):
-            yield warning("T511", shown, say("表头像是裁定，没有读入"), _RULE)
+            yield warning("T511", shown, say("表头像是裁定，没有读入"), RULE)
             return
-        for grid in (grid for grid in grids if grid.rows_with(lambda text: kind_of(text) == "number", HEADER_WITHIN)):
-            ruled = read_piles(self.election, self.files, keep=True).adjudicated(self.election).values()
-            batches = (batch for some in ruled for batch in some if isinstance(batch, Batch))
-            piles = [Pile(self.election.contest(batch.contest), batch) for batch in batches]
-            if piles and (beside_numbers(grid, piles) or notes_aside(replace(grid, sheet=path.stem), piles)):
-                yield warning("T511", shown, say("这里按票号写着怎样处理，没有读入，计票也不是这样计的"), _RULE)
+        ruled = {str(ruling["ballot"]) for ruling in self.record.get("rulings", ())}
+        yield from islice((one for grid in grids for one in in_a_table(grid, self.election, ruled, self._ruled)), 1)
+
+    def _ruled(self) -> list[AnyPile]:
+        return [pile for some in self._kept.adjudicated(self.election).values() for pile in some]
+
+    @cached_property
+    def _kept(self) -> Counted:
+        return read_piles(self.election, self.files, keep=True)
 
 
 def _is_whole(total: Count, kept: Record) -> bool:

@@ -1,0 +1,71 @@
+"""Notes in workbooks beside the ballots (旁边的工作簿): whoever has a spreadsheet open writes there.
+
+Such a file may be about anything, so only what names a ballot, a candidate or a team is looked at.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Collection, Iterator, Sequence
+from dataclasses import replace
+from pathlib import PurePath
+
+from tally.ballots.hand_figures import is_other_list
+from tally.ballots.hand_results import teams_among
+from tally.ballots.hand_void import RECOUNT, is_a_slip
+from tally.ballots.headings import HEADER_WITHIN
+from tally.ballots.layouts.layout import kind_of
+from tally.ballots.other_team import teams_named
+from tally.ballots.own_words import headless
+from tally.ballots.pointed_notes import of_a_ballot
+from tally.ballots.remarks import Pile, notes_aside
+from tally.ballots.set_apart import beside_numbers
+from tally.ballots.stray_names import stray_names
+from tally.ballots.unread_words import OTHER_PAPERS, of_votes
+from tally.domain.ballot import Batch
+from tally.domain.count import AnyPile
+from tally.domain.election import Election
+from tally.domain.message import say
+from tally.domain.problem import Problem, warning
+from tally.sheets.grid import Grid
+
+Piles = Callable[[], Sequence[AnyPile]]  # the ballots counted are read again only where a table asks for them
+RULE = say("要照它计的，写进 rulings.toml")
+_TEAMS = 50  # rows
+
+
+def in_a_table(grid: Grid, election: Election, ruled: Collection[str], counted: Piles) -> Iterator[Problem]:
+    """Warn of what a sheet says of single ballots that were not `ruled` on (T511, T885), of ballots without headings
+    (T879), of people written in (T887) and of teams with other numbers of ballots (T857); the first tells most."""
+    called = replace(grid, sheet=PurePath(grid.file).stem)
+    numbered = grid.rows_with(lambda text: kind_of(text) == "number", HEADER_WITHIN)
+    if numbered or (len(grid.texts.words) < 3 and len(grid.texts) > len(grid.texts.words)):
+        piles = [Pile(election.contest(one.contest), one) for one in counted() if isinstance(one, Batch)]
+        if piles and (beside_numbers(grid, piles) or notes_aside(called, piles)):
+            yield warning("T511", grid.file, say("这里按票号写着怎样处理，没有读入，计票也不是这样计的"), RULE)
+    if is_other_list(grid) or re.search(OTHER_PAPERS, f"{called.sheet} {grid.sheet}"):
+        return
+    names = [who.name for contest in election.contests for who in contest.candidates]
+    for note in map(grid.texts.__getitem__, grid.texts.words):
+        corrects = any(name in note for name in names) and of_votes(note, election.contests, set())
+        numbers = re.search("[号第]", note) and of_a_ballot(note)
+        if (corrects or numbers) and {*re.findall(r"\d+", note)}.isdisjoint(ruled):
+            found = say("这里写着“{note}”，计票时没有照它改", note=note.strip()[:50])
+            yield warning("T885", grid.place(), found, say("对照这几张选票；录错的改正，没有错的不用改"))
+    yield from headless(grid, election)
+    if called.sheet.startswith("另选"):
+        yield from (replace(one, place=grid.place()) for one in stray_names(called, counted(), election.contests))
+    yield from _handed_out(grid, election, counted)
+
+
+def _handed_out(grid: Grid, election: Election, counted: Piles) -> Iterator[Problem]:
+    """Warn where a list of the ballots that each team was given has a few more or less than the team has typed."""
+    for head in grid.rows_with(lambda text: re.search("张数|[领分]票", text), HEADER_WITHIN, digits=False)[-1:]:
+        for row in range(head + 1, min(grid.rows, _TEAMS)):
+            texts = grid.row_texts(row)
+            teams, said = teams_named("|".join(texts)), [int(text) for text in texts if re.fullmatch(r"\d{1,6}", text)]
+            for contest in election.contests if len(teams) == 1 and said else ():
+                pile = teams_among([one for one in counted() if one.contest == contest.id]).get(min(teams))
+                if pile and pile.ballots not in said and (near := [n for n in said if is_a_slip(n, pile.ballots, 0)]):
+                    found = say("这里写这个组有{noted}张票，录入的是{count}张", noted=near[0], count=pile.ballots)
+                    yield warning("T857", grid.place(row), found, RECOUNT)

@@ -58,6 +58,7 @@ def command(
     from tally.double_entry.compare import compare
     from tally.double_entry.copied_entry import copied_files, saved_again
     from tally.double_entry.entry import read_entries
+    from tally.double_entry.settled_figures import against_hand_counts
     from tally.double_entry.settlement import read_settled, settle
     from tally.folder.election import read_election
     from tally.folder.location import find_election
@@ -80,6 +81,7 @@ def command(
         write_new(target, reconciliation.agreed_entry(compared.entries, settled, agreed))
         first, second = compared.entries
         remarks += [*found, *left_behind(read, second.sheets, rulings_beside(read, first.sheets))]
+        remarks += against_hand_counts(read, compared.entries, target, remarks)
         sources = [Path(apply), *(read.folder / one.path for one in (*first.files, *second.files))]
         note_made(read.folder, target, sources, remarks)
     elif target is not None:

@@ -17,6 +17,7 @@ import numpy as np
 
 from tally.ballots.ballot_columns import NUMBER_HEADING
 from tally.ballots.ballot_file import read_ballot_file
+from tally.ballots.hand_results import is_read
 from tally.ballots.headings import read_headings
 from tally.ballots.paths import still_open
 from tally.ballots.rulings import left_behind
@@ -25,7 +26,7 @@ from tally.documents.ballot_workbook import refuse_unfit, write_workbook
 from tally.domain.ballot import Batch
 from tally.domain.election import Contest, Election
 from tally.domain.message import say
-from tally.domain.problem import Problem, Problems, error, refuse
+from tally.domain.problem import Problem, Problems, Severity, error, refuse
 from tally.sheets.arrow_columns import texts, whole_numbers
 from tally.sheets.grid import Grid
 from tally.sheets.inert import RUN, inert
@@ -59,7 +60,16 @@ def tables_of(election: Election, target: SheetPath) -> tuple[dict[str, Any], li
         for batch, grid in zip(batches, read.grids, strict=True)
     }
     rulings = left_behind(election, (sheet for _, sheet in read.sheets))
-    return tables, [*read.problems, *rulings, *other_versions(election, [shown])]
+    beside = _in_other_sheets(election, target) if target.sheet else []
+    return tables, [*read.problems, *beside, *rulings, *other_versions(election, [shown])]
+
+
+def _in_other_sheets(election: Election, target: SheetPath) -> list[Problem]:
+    """Return the warnings of notes and hand counts on sheets without ballots: one sheet alone loses them."""
+    whole = read_ballot_file(election, SheetPath(target.file), entry=True)
+    sheets = [grid for grid in whole.by_hand if grid.sheet != target.sheet and not is_read(grid, whole.piles)]
+    places = tuple(f"{grid.place()} › " for grid in sheets)
+    return [one for one in whole.problems if one.severity is Severity.WARNING and f"{one.place} › ".startswith(places)]
 
 
 def _refuse_several(batches: Sequence[Batch], contests: Mapping[str, Contest], shown: str) -> None:

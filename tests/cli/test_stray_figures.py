@@ -99,6 +99,24 @@ def test_the_whole_hall_in_the_file_of_one_team(tmp_path: Path, title: str, rows
     assert codes(tmp_path, *teams(tmp_path, "", "", **{title: rows})) == told
 
 
+def test_merged_places_are_held_against_the_whole_hall_when_verified(tmp_path: Path) -> None:
+    for file in teams(a_folder(tmp_path, present=30), "", "", 总表=listed(added(EXCHANGED))):
+        assert tally("count", file, "--partial", "--place", file[:2], cwd=tmp_path).status == 0
+    assert tally("merge", *tmp_path.glob("out/*.json"), cwd=tmp_path).status == 0
+    run = tally("verify", cwd=tmp_path)
+    assert (run.status, "T857" in run.err) == (0, True)
+
+
+def test_a_later_result_of_a_place_under_any_name_stops_the_merge(tmp_path: Path) -> None:
+    files = teams(a_folder(tmp_path, present=30))
+    for file in files:
+        tally("count", file, "--partial", "--place", file[:2], cwd=tmp_path)
+    given = sorted(tmp_path.glob("out/*.json"))
+    tally("count", files[1], "--partial", "--place", files[0][:2], "--out", "new", cwd=tmp_path)
+    next(tmp_path.glob("new/*.json")).rename(tmp_path / "out/更正.json")
+    assert "T626" in tally("merge", *given, "--json", cwd=tmp_path).codes
+
+
 @pytest.mark.parametrize("column", [False, True])
 @pytest.mark.parametrize(("votes", "told"), [(TEAMS["一组"], []), ((10, 10, 7, 3), ["T857"])])
 def test_the_figures_of_one_team(tmp_path: Path, votes: Sequence[int], told: list[str], column: bool) -> None:

@@ -49,7 +49,7 @@ def left_out(election: Election, paths: Sequence[Path], partials: Sequence[Parti
 def _others(election: Election, paths: Sequence[Path]) -> list[Path]:
     folders = {path.absolute().parent for path in paths} | {election.folder.absolute() / "out"}
     given = {path.absolute() for path in paths}
-    return [path for folder in sorted(folders) for path in sorted(folder.glob("*partial*.json")) if path not in given]
+    return [path for folder in sorted(folders) for path in sorted(folder.glob("*.json")) if path not in given]
 
 
 def _is_another(path: Path, partial: Partial, other: Path) -> bool:

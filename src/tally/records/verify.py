@@ -156,7 +156,7 @@ def _verified(record: Mapping[str, Any], path: Path, found: Path, problems: Sequ
 
 def _is_of_several(said: object) -> bool:
     """Whether a warning comes of comparing piles: `merge` has less to go by than a count of all files at once."""
-    return isinstance(said, dict) and said.get("code") in ("T322", "T872", "T880", "T881", "T883")
+    return isinstance(said, dict) and said.get("code") in ("T322", "T857", "T872", "T879", "T880", "T881", "T883")
 
 
 def _of_inputs(problems: Sequence[Any], record: Mapping[str, Any]) -> list[Any]:

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from building import a_folder, a_whole_folder, a_workbook, ballot_rows
+from building import a_folder, a_whole_folder, a_workbook, ballot_rows, edit_settings
 from running import tally
 from tally.folder.election import read_election
 from voting import NAMES, an_election_folder, elected, first, record_of, settle, vote
@@ -126,9 +126,11 @@ def test_x54_the_plenary_elects_its_secretary(plenaries: Path, votes: int, statu
     assert run.json["attendance"]["entitled"] == 7
 
 
-@pytest.mark.parametrize(("name", "winner", "eligible"), [("陈大雪", set(), False), ("李清明", {"李清明"}, True)])
-def test_x54_w15_who_is_no_member_is_struck_out(plenaries: Path, name: str, winner: set[str], eligible: bool) -> None:
-    plenary = plenaries / "plenary-committee"
+@pytest.mark.parametrize("line", ["pool ", 'eligible = ["陈大雪"]\n# pool '])
+@pytest.mark.parametrize(("name", "eligible"), [("陈大雪", False), ("李清明", True)])
+def test_x54_w15_who_is_no_member_is_struck_out(plenaries: Path, name: str, eligible: bool, line: str) -> None:
+    plenary, winner = plenaries / "plenary-committee", {name} if eligible else set()
+    edit_settings(plenary, ("\npool ", f"\n{line}"))
     offices = {"党委书记": {"孙惊蛰": 0}, "党委副书记": {"周谷雨": 0, "王小满": 0}}
     run = vote(plenary, offices, 7, write_ins={name: 7})
     assert elected(run) == winner
@@ -136,6 +138,20 @@ def test_x54_w15_who_is_no_member_is_struck_out(plenaries: Path, name: str, winn
     assert not any(problem["code"] == "T412" for problem in run.json["problems"])  # the record says who is a member
     said = tally("explain", name, "--election", plenary, "--contest", "committee-head-1").out
     assert ("没有当选委员" in said) is not eligible
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "said"),
+    [
+        ("entitled = 7", "entitled = 8", "应到写的是8名，当选的委员有7名"),
+        ("#committee", "#discipline", "这份记录里的委员，与"),
+        ("entitled = 7", "entitled = 7", ""),
+    ],
+)
+def test_w15_a_plenary_is_of_its_own_members(plenaries: Path, old: str, new: str, said: str) -> None:
+    edit_settings(plenaries / "plenary-committee", (old, new))
+    told = tally("candidates", cwd=plenaries / "plenary-committee").err
+    assert said in told if said else "T463" not in told
 
 
 @pytest.mark.parametrize("line", ["pool ", "# pool "])

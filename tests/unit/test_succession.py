@@ -14,8 +14,9 @@ from tally.domain.kinds import Kind, Stage
 from tally.domain.outcome import Status
 from tally.domain.people import Candidate
 from tally.domain.previous import EarlierVote, Previous, Standing
+from tally.rules.plenary import plenary_problems
 from tally.rules.rulebook import load_rule_book
-from tally.rules.succession import following_stage, pool_problems, succession_problems
+from tally.rules.succession import following_stage, succession_problems
 
 LETTERS = "甲乙丙丁戊己"
 
@@ -171,7 +172,7 @@ def test_a_plenary_is_another_body() -> None:
     ("甲乙", {"甲": "甲", "乙": "乙"}, 0), ("甲丙", {"甲": "甲", "乙": "乙"}, 1),
     ("甲丙", None, 0), ("甲乙", {}, 2)])  # fmt: skip
 def test_w15_candidates_of_a_plenary_are_members(names: str, members: Any, expected: int) -> None:
-    found = list(pool_problems(on(names, kind=Kind.ZW, members=members)))
+    found = list(plenary_problems(None, [on(names, kind=Kind.ZW, members=members)], None))
     assert [(one.code, one.rule) for one in found] == [("T463", "W15")] * expected
 
 
@@ -186,7 +187,7 @@ def person(note: str = "", key: str = "甲") -> Candidate:
     (person(key="甲（三中）"), {"甲（一中）": "甲（一中）", "甲（二中）": "甲（二中）"}, False)])  # fmt: skip
 def test_w15_namesakes(candidate: Candidate, members: dict[str, str], ok: bool) -> None:
     contest = replace(on("甲", kind=Kind.ZW, members=members), candidates=(candidate,))
-    assert bool(list(pool_problems(contest))) is not ok
+    assert bool(list(plenary_problems(None, [contest], None))) is not ok
 
 
 @pytest.mark.parametrize(("candidate", "expected"), [

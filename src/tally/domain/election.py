@@ -113,7 +113,7 @@ class Contest:
     `withdrawn` are those who left the list before the vote, None where nothing is said of it (M15).
     `eligible` and `ineligible` are those written in (w9) or withdrawn of whom people said whether they may be elected.
     `deputies_only`: the post is filled from the deputies (W16).
-    `members` are those elected to the body whose plenary votes, name by key, when `pool` names their record (W15);
+    `members` are those elected to the body whose plenary votes, name by key, where a record names them (W15);
     `heads` the posts that the first plenary of the body elected here will fill. `namesakes` are the keys of persons of
     one name who are told apart by a note, 李明（镇政府）, with the candidate (by index) each of them is, if any.
     """

@@ -67,3 +67,17 @@ def _within(office: str, kind: Kind) -> str:
     if committee is None or ("纪" in committee[4]) != (kind is Kind.JW):
         return office
     return office[committee.end() :]
+
+
+def body_of(office: str, body: str | None) -> Kind | None:
+    """Return the committee whose plenary fills a post, as far as the post or else the body's name tells.
+
+    >>> [body_of(*called) for called in (("党委副书记", None), ("书记", "某镇纪律检查委员会"), ("书记", None))]
+    [<Kind.DW: 'DW'>, <Kind.JW: 'JW'>, None]
+    """
+    for text in (office, body or ""):
+        if "纪委" in text or "纪律检查" in text:
+            return Kind.JW
+        if "党委" in text or "委员会" in text:
+            return Kind.DW
+    return None

@@ -26,8 +26,9 @@ from tally.folder.votes_beside import with_votes_beside
 from tally.names.namesakes import namesakes
 from tally.names.strokes import USER_FILE, StrokeTable
 from tally.rules.book import RuleBook
+from tally.rules.plenary import members_before, plenary_problems
 from tally.rules.rulebook import extended, load_rule_book, read_rule_book, rule_book_ids
-from tally.rules.succession import other_pools, pool_problems, succession_problems
+from tally.rules.succession import succession_problems
 from tally.settings.keys import build
 
 FILE = "election.toml"
@@ -56,8 +57,8 @@ def read_election(path: Path, *, before_the_vote: bool = False) -> Election:
     take_profile(file)
     lists = _lists(file, book, contests)
     previous = _previous(file, book, contests)
-    contests = tuple(_with_members(contest, file) for contest in contests)
-    file.problems += other_pools(previous, contests) if previous else ()
+    contests = tuple(_with_members(contest, file, previous) for contest in contests)
+    file.problems += plenary_problems(previous, contests, attendance.entitled if attendance else None)
     people = lists.roster.people if lists.roster else None
     if attendance is not None:
         file.problems += roster_problems(lists.roster, attendance)
@@ -185,16 +186,14 @@ def _previous(file: SettingsFile, book: RuleBook | None, contests: tuple[Contest
     return previous
 
 
-def _with_members(contest: Contest, file: SettingsFile) -> Contest:
-    """Return a contest with those elected to the body whose plenary votes, where it names their record."""
+def _with_members(contest: Contest, file: SettingsFile, previous: Previous | None) -> Contest:
+    """Return a contest with those elected to the body whose plenary votes: by its pool, or else by the vote before."""
     if contest.pool is None:
-        return contest
+        return replace(contest, members=members_before(previous, contest)) if previous else contest
     try:
         members, source = read_pool(contest, file.folder, place(file.file, contest.id, "pool"))
     except Problems as problems:
         file.problems += problems.problems
         return contest
     file.inputs.append(source)
-    contest = replace(contest, members=members)
-    file.problems += pool_problems(contest)
-    return contest
+    return replace(contest, members=members)

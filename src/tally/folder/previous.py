@@ -14,7 +14,7 @@ from tally.domain.check_code import is_whole
 from tally.domain.election import Contest, InputFile
 from tally.domain.kinds import Kind, Stage
 from tally.domain.message import Message, say
-from tally.domain.offices import deputy_secretaries
+from tally.domain.offices import body_of, deputy_secretaries
 from tally.domain.outcome import Status
 from tally.domain.people import Candidate
 from tally.domain.previous import EarlierVote, Previous, Standing
@@ -91,7 +91,7 @@ def read_pool(contest: Contest, folder: Path, where: str) -> tuple[Mapping[str, 
     text = contest.pool or ""
     file, mark, wanted = text.rpartition("#")
     previous, source = read_previous(folder / (file if mark else text), folder, where)
-    kind = Kind.JW if "纪委" in f"{contest.office}{contest.body or ''}" else Kind.DW
+    kind = body_of(contest.office, contest.body) or Kind.DW
     found = [
         contest
         for contest in previous.contests.values()

@@ -1,17 +1,16 @@
-"""What a vote owes to the vote it follows: its stage, seats and candidates (W6, W8, W10, W13, W15, M1 after a 预选)."""
+"""What a vote owes to the vote it follows: its stage, seats and candidates (W6, W8, W10, W13, M1 after a 预选)."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 
 from tally.domain.election import Contest
-from tally.domain.kinds import Kind, Stage
+from tally.domain.kinds import Stage
 from tally.domain.message import Message, say
 from tally.domain.outcome import Status
 from tally.domain.people import Candidate
 from tally.domain.previous import EarlierVote, Previous
 from tally.domain.problem import Problem, error, place, warning
-from tally.names.normalise import normalise
 from tally.rules.book import RuleBook
 
 STAGES = {
@@ -50,9 +49,7 @@ def succession_problems(
     """
     yield from _same_election(book, previous, mode, unit)
     if stage is Stage.PLENARY and previous.stage is not Stage.PLENARY:
-        for contest in (contest for contest in contests if contest.pool is None):
-            yield from (_no_member(contest, who) for who in contest.candidates if _lost(previous, who))
-        return  # another body of electors: `pool_problems` has the rest
+        return  # another body of electors: see `plenary_problems`
     for contest in (contest for contest in contests if contest.candidates):
         earlier = previous.contests.get(contest.id)
         if earlier is None:
@@ -70,41 +67,6 @@ def succession_problems(
             continue
         untold = list(_untold(earlier, contest))
         yield from untold or _contest_problems(book, previous, earlier, stage, contest)
-
-
-def pool_problems(contest: Contest) -> Iterator[Problem]:
-    """Yield T463 for each candidate of a plenary who was not elected to the body (W15)."""
-    if contest.members is None:
-        return
-    yield from (_no_member(contest, who) for who in contest.candidates if not _is_member(who, contest.members))
-
-
-def other_pools(previous: Previous, contests: Sequence[Contest]) -> Iterator[Problem]:
-    """Yield T463 for each post whose pool has other members than the vote before knows the committees to have."""
-    known = [{who["name"] for who in body["elected"]} for body in previous.complete]
-    kinds = {body["kind"] for body in previous.complete}
-    for contest in contests:
-        kind = Kind.JW if "纪委" in f"{contest.office}{contest.body or ''}" else Kind.DW
-        if contest.members is not None and kind in kinds and {*contest.members.values()} not in known:
-            found = say("这份记录里的委员，与 {record} 里当选的不同", record=previous.record)
-            yield _problem("T463", contest, "pool", found, say("写现在的记录；更正以前的、别的选举的不能用"), "W15")
-
-
-def _lost(previous: Previous, candidate: Candidate) -> bool:
-    """Whether somebody stood in the vote before and is elected to no body: so much is known without any `pool`."""
-    votes = previous.contests.values()
-    elsewhere = {normalise(who["name"]).key for body in previous.complete for who in body["elected"]}
-    return (
-        any(vote.key_of(candidate) in vote.printed for vote in votes)
-        and not any(vote.key_of(candidate) in vote.members for vote in votes)
-        and normalise(candidate.name).key not in elsewhere
-    )
-
-
-def _no_member(contest: Contest, candidate: Candidate) -> Problem:
-    found = say("{name}没有当选委员，不能作为{office}候选人", name=candidate.name, office=contest.office)
-    remedy = say("{office}从新当选的委员中产生；另提候选人", office=contest.office)
-    return _problem("T463", contest, "candidates", found, remedy, "W15")
 
 
 def _same_election(book: RuleBook, previous: Previous, mode: str, unit: str) -> Iterator[Problem]:
@@ -260,14 +222,6 @@ def _after_preliminary(book: RuleBook, previous: Previous, earlier: EarlierVote,
                 say("正式候选人：{names}", names=_names(earlier.members)),
                 rule,
             )
-
-
-def _is_member(candidate: Candidate, members: Mapping[str, str]) -> bool:
-    """Whether a candidate is one of the members: by name, and by what tells namesakes apart where both say it."""
-    bare, _, note = candidate.key.partition("（")
-    told = candidate.distinction or note.removesuffix("）")
-    same = [normalise(name).note for key, name in members.items() if key.partition("（")[0] == bare]
-    return bool(same) and (not told or told in same or "" in same)
 
 
 def _untold(earlier: EarlierVote, contest: Contest) -> Iterator[Problem]:

@@ -143,7 +143,7 @@ RECIPES: dict[str, tuple[Callable[[], Rows], str, str]] = {
     "figures: a candidate missing": (lambda: without(tally_sheet(), 5), "T376", "A4"),
     "figures: a candidate twice": (lambda: [*tally_sheet(), ["甲一", 3, 1, 0, 0]], "T376", "A9"),
     "figures: a team under headings nobody reads": (
-        lambda: [*tally_sheet(), [], ["组别", "第二组"], ["候选人姓名", "得票", "反对"], ["甲一", 3, 1]],
+        lambda: [*tally_sheet(), [], ["组别", "第二组"], ["候选人姓名", "拥护", "反对"], ["甲一", 3, 1]],
         "T376",
         "A12",
     ),

@@ -33,6 +33,11 @@ SURE_TIMES = frozenset(
     | {f"{alike}{ballot}数" for alike in _ALIKE for ballot in ("票", "选票")}
     | {"重复次数", "几张", "copies"}
 )
+_OF_NUMBERS = ("票號", "选票号", "选票编号", "选票序号", "编号")
+# A cell with a line through it heads both the rows and the columns.
+_IN_A_CORNER = [
+    line.join(pair) for who in ("候选人", "姓名") for pair in ((who, "票号"), ("票号", who)) for line in ("", "\\", "/")
+]
 _OF_VALIDITY = regex("[有无]效|废|状态")
 _SO_MANY = regex(r"([0-9０-９]{1,8})\s*[张份]?")
 
@@ -83,7 +88,7 @@ def _no_void_reason(where: str, text: str) -> Problem:
 BALLOT_COLUMNS: Mapping[str, BallotColumn] = {
     "number": BallotColumn(
         NUMBER_HEADING,
-        ("票號", "选票号", "选票编号", "选票序号", "编号", "ballot", "ballotno", "ballotno.", "ballot#", "ballotid"),
+        (*_OF_NUMBERS, *_IN_A_CORNER, "ballot", "ballotno", "ballotno.", "ballot#", "ballotid"),
     ),
     "void": BallotColumn(VOID_HEADING, ("void",), _void_reason, _no_void_reason, on_the_paper=True),
     "times": BallotColumn(TIMES_HEADING, (*SURE_TIMES, *UNSURE_TIMES), times_of),  # refused as a whole column

@@ -7,7 +7,7 @@ from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
 
-from tally.ballots.ballot_sheet import Reading, read_as, read_part, read_sheet, setting_of
+from tally.ballots.ballot_sheet import Reading, read_as, read_sheet
 from tally.ballots.columnar import read_whole
 from tally.ballots.hand_figures import Noted
 from tally.ballots.hand_results import of_more_ballots, other_result
@@ -15,6 +15,7 @@ from tally.ballots.hand_void import against_cover, more_void
 from tally.ballots.layouts.layout import Part, is_of
 from tally.ballots.layouts.tally_blocks import is_sum
 from tally.ballots.layouts.tally_sheet import without_sums
+from tally.ballots.other_sheets import is_a_table, look_like_ballots, votes_beside_ballots
 from tally.ballots.own_words import headless, other_cover
 from tally.ballots.remarks import Pile, notes_aside, says_void, speaks_of_ballots
 from tally.ballots.routine_words import own_names
@@ -22,13 +23,12 @@ from tally.ballots.rulings import holds_rulings, looks_like_rulings
 from tally.ballots.set_apart import beside_numbers
 from tally.ballots.stray_names import stray_names
 from tally.ballots.unread_words import unread_words
-from tally.ballots.which_layout import parts_of
 from tally.domain.ballot import Batch
 from tally.domain.count import AnyPile
 from tally.domain.election import Contest, Election, InputFile
 from tally.domain.frozen import frozen
 from tally.domain.message import say
-from tally.domain.problem import Problem, Problems, Severity, error, errors_among, info, place, warning
+from tally.domain.problem import Problem, Problems, error, errors_among, info, place, warning
 from tally.domain.regex import regex
 from tally.names.normalise import normalise
 from tally.sheets.grid import Grid, grid_of_rows
@@ -108,9 +108,16 @@ def read_workbook(
     beside = _beside(workbook, target, reading.problems)
     strange: list[str] = []
     for name, contests in _sheets(workbook, target, shown, election, reading):
-        if not read_sheet(workbook, name, contests, target, shown, election, skip, reading):
+        typed = {pile.contest for pile in reading.piles if isinstance(pile, Batch)}
+        if (
+            is_sum(name)
+            and all(contest.id in typed for contest in election.contests)
+            and is_a_table(workbook, name, election)
+        ):
+            reading.figures.append(workbook.grid(name))  # of the ballots just read: compared, and not counted again
+        elif not read_sheet(workbook, name, contests, target, shown, election, skip, reading):
             strange.append(name)
-    _votes_beside_ballots(workbook, reading)
+    votes_beside_ballots(workbook, reading)
     if target.sheet is None:
         reading.aside += (grid for name, _ in beside if name.strip() == AGREEMENT for grid in _added(workbook, name))
     aside = _aside(reading, election)
@@ -133,17 +140,6 @@ def read_workbook(
         by_hand,
         tuple(of_more_ballots(by_hand, reading.piles, election)),
     )
-
-
-def _votes_beside_ballots(workbook: Workbook, reading: Reading) -> None:
-    """Take sheets of bare votes (T319) for a hand count, to be compared, where all else was read as single ballots."""
-    errors = errors_among(reading.problems)
-    typed = {pile.contest for pile in reading.piles if isinstance(pile, Batch)}
-    if errors and all(one.code == "T319" for one in errors) and reading.refused <= typed:
-        sheets = {one.place.split(" › ")[1] for one in errors}
-        reading.problems[:] = (one for one in reading.problems if one not in errors)
-        reading.figures += (workbook.grid(name) for name in sorted(sheets - {grid.sheet for grid in reading.figures}))
-        reading.refused.clear()
 
 
 def _worded(grid: Grid) -> dict[tuple[int, int], str]:
@@ -298,67 +294,10 @@ def _sheets(
     by_name = {name: tuple(contest for contest in election.contests if is_of(name, contest)) for name in looked_at}
     if any(by_name.values()):
         unnamed = [name for name in looked_at if not by_name[name]]
-        sums = _look_like_ballots(workbook, unnamed, shown, election, reading)
+        sums = look_like_ballots(workbook, unnamed, shown, election, reading)
         named_here = [(name, found) for name, found in by_name.items() if found]
         return [*named_here, *((name, election.contests) for name in sums)]
     return [(name, election.contests) for name in looked_at]
-
-
-def _look_like_ballots(
-    workbook: Workbook, names: Sequence[str], shown: str, election: Election, reading: Reading
-) -> list[str]:
-    """Refuse sheets of ballots without a contest's name, with all that is wrong in them; return those that hold the
-    sums of the others."""
-    sums = []
-    for name in names:
-        try:
-            grid = workbook.grid(name)
-            parts = parts_of(grid, election.contests, setting_of(election, place(shown, name)))
-        except Problems:
-            continue
-        if len(parts) == 1 and parts[0].layout == "matrix":
-            from tally.ballots.hand_across import votes_across
-
-            if votes_across(grid, parts[0].contest):
-                reading.across.append((grid, parts.pop().contest))
-        # A list of errors names candidates beside 票号, like a form whose headings nobody understands.
-        unread = all(part.layout == "form" and part.grid is None for part in parts)
-        reading.aside += [grid] if unread else []
-        for part, problem in like_ballots(parts, shown, name):
-            within_it = Reading()
-            read_part(part, place(shown, name), len(parts), election, within_it)
-            reading.problems += [
-                problem,
-                *(problem for problem in within_it.problems if problem.severity is Severity.ERROR),
-            ]
-            reading.refused.add(part.contest.id)
-        if is_sum(name) and any(part.tallied for part in parts):
-            sums.append(name)
-        elif not unread:
-            reading.figures.append(grid)
-    return sums
-
-
-def like_ballots(parts: Sequence[Part], shown: str, sheet: str) -> list[tuple[Part, Problem]]:
-    """Refuse a sheet of ballots that bears no contest's name where others do: a copy, or forgotten (T321)."""
-    filled = [
-        part for part in parts if (part.grid is not None and part.grid.rows > 1) or (part.tallied and not is_sum(sheet))
-    ]
-    remedy = say(
-        "是选票的，改用所选职务作名称；几组各一张的，计票时逐张写明，如 {one}；是副本的，删去", one=f'"{shown}#{sheet}"'
-    )
-    return [
-        (
-            part,
-            error(
-                "T321",
-                place(shown, sheet),
-                say("工作表“{sheet}”像是{office}的选票，名称却不是", sheet=sheet, office=part.contest.office),
-                remedy,
-            ),
-        )
-        for part in filled[:1]
-    ]
 
 
 def _nothing_here(shown: str, names: Sequence[str], election: Election) -> Problem:

@@ -13,7 +13,7 @@ from pathlib import Path
 
 import numpy as np
 
-from tally.ballots.ballot_file import COVER, accompanies, like_ballots, no_such_sheet, read_ballot_file
+from tally.ballots.ballot_file import COVER, accompanies, no_such_sheet, read_ballot_file
 from tally.ballots.ballot_sheet import setting_of
 from tally.ballots.column_grid import as_grid
 from tally.ballots.exports.profiled import recognised
@@ -25,6 +25,7 @@ from tally.ballots.layouts.layout import Part, Setting, is_of
 from tally.ballots.layouts.statistics import without_statistics
 from tally.ballots.layouts.tally_sheet import without_sums
 from tally.ballots.matrix import read_matrix
+from tally.ballots.other_sheets import like_ballots
 from tally.ballots.paths import find_ballot_files
 from tally.ballots.which_layout import parts_of
 from tally.domain.ballot import Batch

@@ -8,8 +8,9 @@ from contextlib import suppress
 
 import numpy as np
 
-from tally.ballots.ballot_file import accompanies, like_ballots
+from tally.ballots.ballot_file import accompanies
 from tally.ballots.ballot_sheet import setting_of
+from tally.ballots.other_sheets import like_ballots
 from tally.ballots.own_words import headless
 from tally.ballots.routine_words import is_routine, own_names
 from tally.ballots.rulings import looks_like_rulings

@@ -1,21 +1,26 @@
 """A few empty cells of a typist who otherwise fills every one (漏录的格): they read as abstentions.
 
 Whoever writes abstentions out leaves nothing empty on purpose. Whoever types digits or ticks answers may have no other
-way to abstain: then empty cells tell only where they gather, beyond chance, in one candidate's column.
+way to abstain: then empty cells tell only where they gather, beyond chance, in one candidate's column. Anybody's row
+may break off half way.
 """
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 from math import comb, perm
+from typing import Any
 
 import numpy as np
+import numpy.typing as npt
 
 from tally.ballots.filled_down import MOST, ONCE_IN
 from tally.domain.ballot import Batch
 from tally.domain.legend import WORDS, Legend, Mark, fold
-from tally.sheets.grid import Grid
+from tally.sheets.grid import Flags, Grid
 
+_LAST = 3  # cells; fewer may be the people whom an elector left out
+_SELDOM = 10  # ballots for each one without a ×
 _FEW = 50  # cells for each empty one; more empty ones are a habit
 
 
@@ -24,19 +29,30 @@ def skipped_cells(grid: Grid, columns: Sequence[int], batch: Batch, legend: Lege
     if batch.ballots > MOST or batch.rows is None or legend.empty is not Mark.ABSTAIN:
         return ()
     codes = grid.codes[np.array(columns, dtype=np.int64)[:, np.newaxis], batch.rows]
-    signs = {code: fold(grid.texts[code]) for code in grid.used(codes)}
-    own = [code for code, sign in signs.items() if sign in WORDS or (sign and sign in dict(legend.typed))]
-    if not own:
-        return ()
     empty = grid.blank()[codes]
     empty &= ~empty.all(axis=0) & (batch.void == 0)  # nobody fills the cells of blank and void ballots
+    if not _are_unusual(grid, codes, empty, batch, legend):
+        empty &= _broken_off(empty[np.argsort(columns)], batch)
+    return tuple((ballot, at) for ballot, at in np.argwhere(empty.T).tolist())
+
+
+def _are_unusual(grid: Grid, codes: npt.NDArray[Any], empty: Flags, batch: Batch, legend: Legend) -> bool:
+    """Whether the typist has other ways to abstain, or the few empty cells gather in one column."""
     holes = int(np.count_nonzero(empty))
     if not 0 < _FEW * holes <= empty.size:
-        return ()
-    if 2 * np.count_nonzero(np.isin(codes, own) & (batch.marks == Mark.ABSTAIN)) < holes:
-        without = np.count_nonzero(batch.marks != Mark.APPROVE, axis=1).tolist()
-        most, among = max(zip(empty.sum(axis=1).tolist(), without, strict=True))
-        gathered = perm(sum(without), most) > ONCE_IN * comb(holes, most) * perm(among, most)
-        if not (gathered and any(signs[code].isalnum() for code in own)):
-            return ()
-    return tuple((ballot, at) for ballot, at in np.argwhere(empty.T).tolist())
+        return False
+    signs = {code: fold(grid.texts[code]) for code in grid.used(codes)}
+    own = [code for code, sign in signs.items() if sign in WORDS or (sign and sign in dict(legend.typed))]
+    if not own or 2 * np.count_nonzero(np.isin(codes, own) & (batch.marks == Mark.ABSTAIN)) >= holes:
+        return bool(own)
+    without = np.count_nonzero(batch.marks != Mark.APPROVE, axis=1).tolist()
+    most, among = max(zip(empty.sum(axis=1).tolist(), without, strict=True))
+    gathered = perm(sum(without), most) > ONCE_IN * comb(holes, most) * perm(among, most)
+    return gathered and any(signs[code].isalnum() for code in own)
+
+
+def _broken_off(empty: Flags, batch: Batch) -> Flags:
+    """Mark the ballots that end in empty cells, where hardly any oppose nobody as they do; `empty` has the columns as
+    the sheet has them."""
+    uncrossed = ~(batch.marks == int(Mark.OPPOSE)).any(axis=0)
+    return np.asarray(empty[-_LAST:].all(axis=0) & uncrossed & (_SELDOM * np.count_nonzero(uncrossed) <= batch.ballots))

@@ -24,7 +24,7 @@ _INVISIBLE = regex(
 NOTE = regex(r"[（(\[【〔]([^（）()\[\]【】〔〕]*)[）)\]】〕]")
 _ANSWER = regex(r".*(赞成|同意|反对|弃权|无效|作废|划掉|[不难]清|模糊|涂改|存疑).*|否|[√✓✔×✕✖╳xX○〇◯?？]+")
 _BESIDE = regex(r"^\s*[√✓✔×✕✖╳xX○〇◯Oo?？]+|([√✓✔×✕✖╳xX○◯Oo?？]+|赞成|同意|反对|弃权)\s*$")
-ADDED = regex(r"^\s*[(（]?\d{1,3}\s*[)）.．、:：]\s*(?=\D)|\s*同\s*志\s*$")
+ADDED = regex(r"^\s*[(（]?\d{1,3}(\s*[)）.．、:：号]|\s)\s*(?=\D)|\s*同\s*志\s*$")
 _PLAIN = regex(r"[\u4e00-\u9fff]+|[0-9]+")
 _SPACES = regex(r"\s+")
 _HAN = ("\u4e00\u9fff", "\u3400\u4dbf", "\U00020000\U0003ffff", "\uf900\ufaff", "\u2e80\u2fd5", "\u3007\u3007")

@@ -52,9 +52,15 @@ class Block:
         return texts[first : last + 1] if first == self.columns["person"] else texts
 
 
+def _figure_of(heading: str) -> str:
+    """Return what a heading announces over figures, where it may speak of their number: 赞成票数, 得票数."""
+    bare = heading.strip().removesuffix("数")
+    return "approve" if bare == "得票" else kind_of(heading) or kind_of(bare)
+
+
 def blocks_of(grid: Grid) -> list[Block]:
     """Return the blocks of figures: rows of people under a heading of 姓名, 赞成 and 不赞成."""
-    approving = grid.told(lambda text: kind_of(text) == "approve")
+    approving = grid.told(lambda text: _figure_of(text) == "approve")
     rows = np.flatnonzero(approving[grid.codes].any(axis=0)).tolist() if approving.any() else []
     heads = [(row, groups) for row in rows if (groups := _head(grid, row))]
     ends = [_last(grid, row, groups[0]["person"]) for row, groups in heads]
@@ -147,7 +153,7 @@ def team_above(grid: Grid, block: Block) -> str:
 
 def _head(grid: Grid, row: int) -> list[dict[str, int]]:
     """Return the columns of each team of a row that heads a block: its figures, and the nearest people before them."""
-    kinds = ["" if "正字" in text else kind_of(text) for text in grid.row_texts(row)]  # strokes are no second team
+    kinds = ["" if "正字" in text else _figure_of(text) for text in grid.row_texts(row)]  # strokes are no second team
     people = [at for at, kind in enumerate(kinds) if kind == "person"]
     if not people and row:  # teams stand side by side: 姓名 in the row of the teams, over an empty cell
         above = [kind_of(text) for text in grid.row_texts(row - 1)]

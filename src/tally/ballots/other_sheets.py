@@ -1,0 +1,103 @@
+"""Sheets that name the candidates beside those of the ballots (别的工作表): a forgotten pile, a summary, or a list."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from contextlib import suppress
+
+from tally.ballots.ballot_sheet import Reading, read_part, setting_of
+from tally.ballots.layouts.layout import Part
+from tally.ballots.layouts.tally_blocks import is_sum
+from tally.ballots.which_layout import parts_of
+from tally.domain.ballot import Batch
+from tally.domain.election import Election
+from tally.domain.message import say
+from tally.domain.problem import Problem, Problems, Severity, error, errors_among, place
+from tally.domain.regex import regex
+from tally.sheets.workbook import Workbook
+
+_ANOTHER_LIST = regex("签到|报到|座[次位]|名[单册]|票样|样[票张]|^候选人$|分工")
+
+
+def look_like_ballots(
+    workbook: Workbook, names: Sequence[str], shown: str, election: Election, reading: Reading
+) -> list[str]:
+    """Refuse sheets of ballots without a contest's name, with all that is wrong in them; return those that hold the
+    sums of the others."""
+    sums = []
+    for name in names:
+        try:
+            grid = workbook.grid(name)
+            parts = parts_of(grid, election.contests, setting_of(election, place(shown, name)))
+        except Problems:
+            continue
+        if _ANOTHER_LIST.search(name) and not any(_holds_ballots(part, election) for part in parts):
+            parts = []
+        if len(parts) == 1 and parts[0].layout == "matrix":
+            from tally.ballots.hand_across import votes_across
+
+            if votes_across(grid, parts[0].contest):
+                reading.across.append((grid, parts.pop().contest))
+        # A list of errors names candidates beside 票号, like a form whose headings nobody understands.
+        unread = all(part.layout == "form" and part.grid is None for part in parts)
+        reading.aside += [grid] if unread else []
+        for part, problem in like_ballots(parts, shown, name):
+            within_it = Reading()
+            read_part(part, place(shown, name), len(parts), election, within_it)
+            reading.problems += [
+                problem,
+                *(problem for problem in within_it.problems if problem.severity is Severity.ERROR),
+            ]
+            reading.refused.add(part.contest.id)
+        if is_sum(name) and any(part.tallied for part in parts):
+            sums.append(name)
+        elif not unread:
+            reading.figures.append(grid)
+    return sums
+
+
+def _holds_ballots(part: Part, election: Election) -> bool:
+    """Whether what is laid out like ballots can be read so, and has more than one: names alone make a list."""
+    read_part(part, "", 1, election, reading := Reading())
+    return sum(pile.ballots for pile in reading.piles) > 1
+
+
+def like_ballots(parts: Sequence[Part], shown: str, sheet: str) -> list[tuple[Part, Problem]]:
+    """Refuse a sheet of ballots that bears no contest's name where others do: a copy, or forgotten (T321)."""
+    filled = [
+        part for part in parts if (part.grid is not None and part.grid.rows > 1) or (part.tallied and not is_sum(sheet))
+    ]
+    remedy = say(
+        "是选票的，改用所选职务作名称；几组各一张的，计票时逐张写明，如 {one}；是副本的，删去", one=f'"{shown}#{sheet}"'
+    )
+    return [
+        (
+            part,
+            error(
+                "T321",
+                place(shown, sheet),
+                say("工作表“{sheet}”像是{office}的选票，名称却不是", sheet=sheet, office=part.contest.office),
+                remedy,
+            ),
+        )
+        for part in filled[:1]
+    ]
+
+
+def is_a_table(workbook: Workbook, name: str, election: Election) -> bool:
+    """Whether a sheet holds figures for each candidate, and no single ballots."""
+    with suppress(Problems):
+        parts = parts_of(workbook.grid(name), election.contests, setting_of(election, name))
+        return any(part.tallied for part in parts) and all(part.grid is None for part in parts)
+    return False
+
+
+def votes_beside_ballots(workbook: Workbook, reading: Reading) -> None:
+    """Take sheets of bare votes (T319) for a hand count, to be compared, where all else was read as single ballots."""
+    errors = errors_among(reading.problems)
+    typed = {pile.contest for pile in reading.piles if isinstance(pile, Batch)}
+    if errors and all(one.code == "T319" for one in errors) and reading.refused <= typed:
+        sheets = {one.place.split(" › ")[1] for one in errors}
+        reading.problems[:] = (one for one in reading.problems if one not in errors)
+        reading.figures += (workbook.grid(name) for name in sorted(sheets - {grid.sheet for grid in reading.figures}))
+        reading.refused.clear()

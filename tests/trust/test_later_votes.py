@@ -92,6 +92,7 @@ def test_after_a_correction_old_values_and_votes_are_called_so(town: Path) -> No
     for value in (ballots, code(town / REVOTE)):  # one vote decides now, so the order of the columns is asked about
         assert answer(town, "verify", value) == (1, {"T219", "T689", "T862"})
     assert answer(town, "verify", f"out/replaced/{old}")[0] == 0
+    assert "是现在的计票记录的核验码" in tally("verify", f"out/replaced/{old}", code(town), cwd=town).out
 
 
 def test_codes_are_typed_as_people_type_them_and_where_they_stand(town: Path) -> None:
@@ -267,3 +268,14 @@ def test_a_name_spelt_anew_is_not_called_another_winner(town: Path) -> None:
     assert tally("report", "--only", "D22", "--format", "txt", cwd=town).status in (0, 3)
     paper = "".join((town / "out/D22-公布单.txt").read_text("utf-8").split())
     assert ("姓名改了：乙雨水→乙禹水" in paper, "不再入选" in paper) == (True, False)
+
+
+def test_a_record_that_lies_in_no_election_is_named(town: Path) -> None:
+    later = town / REVOTE
+    assert tally("seal", "--reopen", "--by", "甲", "--reason", "乙", cwd=later).status == 0
+    (later / "附件/out").mkdir(parents=True)
+    shutil.copy(town / "out/result.json", later / "附件/out")
+    edit_settings(later, ("../../out/", "附件/out/"))
+    assert count_by_hand("ballots.xlsx", cwd=later).status == 0
+    assert "T687" in answer(later, "verify")[1]
+    assert "附件/out/result.json" in tally("verify", cwd=town).err

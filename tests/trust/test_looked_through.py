@@ -9,11 +9,12 @@ import docx
 import openpyxl
 import pytest
 
-from building import NAMES, TEN, a_folder, a_whole_folder
+from building import NAMES, TEN, a_folder, a_whole_folder, a_workbook, ballot_rows
 from office import needs_office, saved_as
 from running import tally
 from tally.records import journal
 from trust.frauds import in_cell, in_text, in_word
+from trust.test_recount import recount
 
 pytestmark = pytest.mark.long
 
@@ -172,3 +173,22 @@ def test_many_files_are_counted_and_hide_no_lone_one(town: Path) -> None:
     answers(town, 0, "副本/02.txt、副本2/当选名单.txt……共41处（每一处：加 --verbose）")
     assert "副本/39.txt" in tally("verify", "--verbose", cwd=town).err
     assert "副本/39.txt" in tally("verify", "--json", cwd=town).out
+
+
+def turned_over(path: Path) -> None:
+    book = openpyxl.load_workbook(path)
+    rows = [row for row in book["党委委员"].iter_rows(min_row=2) if str(row[0].value).isdecimal()]
+    for cells, values in zip(rows, [[cell.value for cell in row] for row in reversed(rows)], strict=True):
+        for cell, value in zip(cells, values, strict=True):
+            cell.value = value
+    book.save(path)
+
+
+@pytest.mark.parametrize("words", ["录入表.xlsx", "ballots.xlsx --second 乙.xlsx"])
+def test_a_double_entry_may_be_sorted(words: str, tmp_path: Path) -> None:
+    a_workbook(a_whole_folder(tmp_path) / "乙.xlsx", {"党委委员": ballot_rows(TEN), "空": []})
+    for more in ("--out 核对单.xlsx", "--apply 核对单.xlsx --out 录入表.xlsx"):
+        assert tally("reconcile", "ballots.xlsx", "乙.xlsx", *more.split(), cwd=tmp_path).status == 0
+    assert tally("count", *words.split(), "--json", cwd=tmp_path).json["entry"] == "double"
+    turned_over(tmp_path / words.split()[-1])
+    assert (tally("verify", cwd=tmp_path).status, recount(tmp_path)[0]) == (0, 0)

@@ -33,7 +33,9 @@ def with_votes_beside(
         beside, source = read_previous(path, folder, where)
         if beside.preliminary != nominating or _in_plenary(beside) != _in_plenary(previous):
             continue
-        if (folder / "out" / path.name).resolve() in ((path.parents[1] / name).resolve() for name in beside.built_on):
+        if (folder / "out" / path.name).resolve() in (
+            (path.parent / ".." / name).resolve() for name in beside.built_on
+        ):
             continue
         if (beside.unit, beside.mode) != (previous.unit, previous.mode) or previous.votes[:1] not in (
             (),

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 from collections.abc import Collection, Iterator, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
 from typing import Any
@@ -21,17 +22,25 @@ from tally.handover.uncompared import other_records, uncompared, words_in_the_in
 from tally.records import journal
 from tally.records.after_the_count import corrected_elsewhere, replaced_since
 from tally.records.atomic import SEAL
-from tally.records.later_votes import built_on, followed, not_handed_on, rivals, votes_after, with_votes_before
+from tally.records.later_votes import (
+    built_on,
+    followed,
+    not_handed_on,
+    rivals,
+    votes_after,
+    with_votes_before,
+    without_their_votes,
+)
 from tally.records.noted_count import told_otherwise
 from tally.records.other_readings import other_settings
 from tally.records.paper_index import said_before
 from tally.records.partial import remark_of
-from tally.records.printed_values import PrintedValue, printed_values, replaced_codes, sealed_as_replaced
+from tally.records.printed_values import PrintedValue, of_record, printed_values, replaced_codes, sealed_as_replaced
 from tally.records.publish import REPLACED, out_folder
 from tally.records.put_back import put_back
 from tally.records.seal import SAMPLE, damaged_manifest, elections_below, files_beside
 from tally.records.still_to_type import still_to_type
-from tally.records.store import FILE, parse_record
+from tally.records.store import FILE, parse_record, read_record
 from tally.records.superseded import superseded
 from tally.records.unpacked import without_originals
 from tally.records.unsealed import passed_over
@@ -105,6 +114,12 @@ def values_on_papers(result: Verification, path: Path, election: Path | None) ->
     for one in printed_values(result.record, out, root):
         present = one.value == result.record["check_code"] and path.parent == out
         yield replace(one, besides=_with_elected(_history(out), result.record) if present else _printed_since(one, out))
+    if path.parent != out:
+        with suppress(Problems):
+            now = read_record(out / FILE)
+            yield from (
+                replace(one, what=say("现在的{what}，不是这份旧记录的", what=one.what)) for one in of_record(now)
+            )
     valid = built_on(root, result.record["check_code"])
     for name, record in built_on(root, result.record["check_code"], ever=True).items():
         for one in printed_values(record, root / name / OUT, root / name):
@@ -193,6 +208,7 @@ def _one_vote(path: Path, election: Path | None) -> Verification:
             problems += other_settings(said_before(out), result.record)
         if result.holds:
             problems += (*_warned_of(result), *free_words(result.record), *own_readings(result.record))
+            problems += without_their_votes(result.record, out_folder(path).parent)
             problems += counted_books(result.record, root, folder)
         problems = [*without_originals(problems, result.record, out, root)]
     return replace(result, problems=tuple(problems), recounted=result.holds or result.recounted)

@@ -55,7 +55,7 @@ def printed_values(record: Mapping[str, Any], folder: Path, root: Path) -> Itera
 
     `folder` is the out folder, `root` the election's.
     """
-    yield from _of_record(record)
+    yield from of_record(record)
     yield from _of_inputs(record, folder, root)
     if earlier_vote := record.get("previous"):
         yield PrintedValue(earlier_vote["check_code"], say("此前那次投票的核验码"))
@@ -95,7 +95,7 @@ def printed_values(record: Mapping[str, Any], folder: Path, root: Path) -> Itera
         with suppress(Problems):
             earlier = read_record(path)
             if earlier["check_code"] in counted:  # else somebody has put it there
-                values = (*_of_record(earlier), *_of_inputs(earlier, path.parent, root))
+                values = (*of_record(earlier), *_of_inputs(earlier, path.parent, root))
                 same = path.parent in alike.values()
                 look = _originals_then(earlier, record)
                 for one in values:
@@ -244,7 +244,8 @@ def _listing(manifest: Mapping[str, Any]) -> dict[str, tuple[object, ...]]:
     return {one["path"]: (one["sha256"], shown.get(one["path"]), looks.get(one["path"])) for one in manifest["files"]}
 
 
-def _of_record(record: Mapping[str, Any]) -> Iterator[PrintedValue]:
+def of_record(record: Mapping[str, Any]) -> Iterator[PrintedValue]:
+    """Yield a record's check code and its figure codes."""
     yield PrintedValue(check_code(record), say("计票记录的核验码"))
     for contest in record["contests"]:
         if "figure_code" in contest:

@@ -74,13 +74,22 @@ def verify(path: Path, election: Path | None = None) -> Verification:
     if found.is_file():
         if outdated := outdated_problems(record, found.parent):
             return Verification(record, 0, (*problems, *outdated))
-        return _by_originals(_verified(record, path, found, problems), path, found)
+        return _by_originals(_as_asked_then(_verified(record, path, found, problems), path, found), path, found)
     with laid_out(record, path.parent, exact=False) as kept:
         result = _verified(record, path, found if kept is None else kept / found.name, problems)
     if kept is None or path.resolve().parent.parent.name == REPLACED:
         return result
     alone = info("T697", found.name, say("不在这里：复核的是 counted.zip 里的原件，out/ 外面的文件没有核对"))
     return replace(result, problems=(*result.problems, alone))
+
+
+def _as_asked_then(result: Verification, path: Path, election: Path) -> Verification:
+    """Take the questions from the originals where files were saved again: sorting makes runs, and hides them."""
+    if any(problem.code == "T860" for problem in result.problems):
+        with laid_out(result.record, path.parent) as kept:
+            if kept is not None:
+                return replace(result, asked=_verified(result.record, path, kept / election.name, ()).asked)
+    return result
 
 
 def _by_originals(result: Verification, path: Path, election: Path) -> Verification:
@@ -134,6 +143,8 @@ def _verified(record: Mapping[str, Any], path: Path, found: Path, problems: Sequ
         for one in (compared, again):
             one["problems"] = [*filterfalse(_is_of_several, one["problems"])]
     resaid = any(problem.code in ("T607", "T860") for problem in problems)
+    if resaid and all(problem.code != "T607" for problem in problems):
+        compared.pop("entry", None)  # what an agreed entry says of itself holds for its rows in their order
     parted = [
         difference
         for difference in differences(compared, again, known_only=True)

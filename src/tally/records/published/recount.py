@@ -323,7 +323,7 @@ def as_counted(entry: Part, folder: Path, kept: Path) -> tuple[Path | None, str]
             show(f"此前的记录 {name} {'变过，结果相同' if now.is_file() else '没有一起拷来'}：这里只复核这一次")
             return same[0], ""
         old, new = lines_of(same[0]), lines_of(now)
-        moved = entry["role"] == "ballots" and Counter(old.values()) == Counter(new.values())  # 只是行的次序不同
+        moved = entry["role"] in ("ballots", "second") and Counter(old.values()) == Counter(new.values())  # 排过序
         like = {at: re.sub(r"(?<![^|])(?=（公式）)", "[^|]*", re.escape(old[at])) for at in old}  # 保存时才算出的公式
         if changed := [at for at in {**old, **new} if not (moved or re.fullmatch(like.get(at, ""), new.get(at, "")))]:
             return same[0], f"文件 {name} 计票以后改动过：{'、'.join(changed[:9])}；上面数的是留存的原件"

@@ -8,6 +8,7 @@ import pytest
 
 from building import a_workbook
 from running import tally
+from tally.folder.election import read_election
 from voting import NAMES, an_election_folder, elected, record_of, settle, vote
 
 pytestmark = pytest.mark.long
@@ -85,6 +86,18 @@ def test_the_last_vote_tells_of_the_whole_election(votes: Path) -> None:
     assert "会议应到152名，实到148名" in last["D12-公告"]
     for folder in (revote, further):
         assert tally("verify", "--election", folder).status == 0, folder
+
+
+def test_votes_counted_on_two_computers_hold_when_put_together(votes: Path, tmp_path: Path) -> None:
+    revote, further = votes / "revote", votes / "further"
+    assert vote(revote, {"党委委员": REVOTE}, 148, seats=1).status in (0, 3)
+    away = (revote / "out").rename(tmp_path / "away")
+    standing = [who.name for who in read_election(further / "election.toml").contests[0].candidates]
+    assert vote(further, {"纪委委员": dict(zip(standing, (100, 40, 0), strict=False))}, 148, seats=1).status in (0, 3)
+    away.rename(revote / "out")
+    for folder in (revote, further):
+        run = tally("verify", "--json", cwd=folder)
+        assert (run.status, "T870" in run.codes) == (0, True)
 
 
 def test_a_vote_beside_of_another_election_is_said_and_left_out(votes: Path, tmp_path: Path) -> None:

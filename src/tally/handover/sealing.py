@@ -73,7 +73,8 @@ def seal_election(
     read = read_election(election)
     remarks += (*try_recount(read, result.record, folder), *corrected_elsewhere(result.record, election.parent))
     remarks += (*outside(result.record), *other_settings(said_before(folder), result.record))
-    if "D22" not in map(code_of, papers_of_a_count(folder)):
+    counted = any(contest.get("figure_code") for contest in result.record["contests"])
+    if counted and "D22" not in map(code_of, papers_of_a_count(folder)):
         notes.append(say("out/ 里没有公布单（D22）；还没有签发的，另印：tally report --only D22 --out 别的文件夹"))
     proof = write_proof(read, result.record, folder)
     if not proof:

@@ -30,8 +30,9 @@ from tally.records import journal
 from tally.records.about_the_elected import about_the_elected
 from tally.records.atomic import SEAL
 from tally.records.count_election import count_election
-from tally.records.differences import Difference, differences, is_rounding
+from tally.records.differences import Difference, differences
 from tally.records.handled import is_handling, with_handling
+from tally.records.older_records import comes_of_its_age
 from tally.records.originals import FILE as ORIGINALS
 from tally.records.originals import laid_out, original
 from tally.records.partial import remark_of
@@ -134,6 +135,11 @@ def _verified(record: Mapping[str, Any], path: Path, found: Path, problems: Sequ
         canvass, again = recount(record, found, files)
     except Problems as refused:
         return Verification(record, 0, (*problems, *refused.problems))
+    if later := _come_since(record, again):
+        with laid_out(record, path.parent) as kept:
+            if kept is not None:
+                then = _verified(record, path, kept / found.name, ())
+                return replace(then, problems=(*problems, *then.problems, *later))
     compared = {key: value for key, value in record.items() if key not in ("check_code", "schema")}
     if "problems" in compared:
         compared["problems"], again["problems"] = (_of_inputs(one["problems"], record) for one in (compared, again))
@@ -150,9 +156,7 @@ def _verified(record: Mapping[str, Any], path: Path, found: Path, problems: Sequ
         for difference in differences(compared, again, known_only=True)
         if difference.path[-1] != "sha256"  # T607 or T860 said it
         and not (resaid and difference.path[0] == "problems")  # what is said of a file follows from what is in it
-        and not _told_since(difference)
-        and not _placed_since(difference)
-        and not (_is_first_version(record) and is_rounding(difference))
+        and not comes_of_its_age(difference, record)
     ]
     counted_by = journal.counted_by(out_folder(path), str(record.get("check_code"))) if parted else None
     other = counted_by not in (None, VERSION) or (parted and journal.sealed_by(out_folder(path)) not in ("", edition()))
@@ -163,6 +167,15 @@ def _verified(record: Mapping[str, Any], path: Path, found: Path, problems: Sequ
     problems += (_figure(difference, path, record) for difference in parted)
     asked = (*map(remark_of, unseen), *about_the_elected(canvass, again))
     return Verification(record, fields(compared), (*problems,), asked=asked)
+
+
+def _come_since(record: Mapping[str, Any], again: Mapping[str, Any]) -> list[Problem]:
+    """Name the records of parallel votes that were not at hand when this one was counted (T870, a warning)."""
+    known = {file["path"] for file in record["inputs"]}
+    found = say("计票时还没有这份同时进行的投票的记录：这里的文书没有列入那一次的当选人")
+    remedy = say("要一份完整的当选名单，把其中一次启封，重新计票")
+    others = (file["path"] for file in again["inputs"] if file["role"] == "previous")
+    return [warning("T870", path, found, remedy) for path in others if path not in known and record.get("previous")]
 
 
 def _is_of_several(said: object) -> bool:
@@ -357,27 +370,6 @@ def fields(value: object) -> int:
     if isinstance(value, Sequence) and not isinstance(value, str):
         return sum(map(fields, value))
     return 1
-
-
-def _is_first_version(record: Mapping[str, Any]) -> bool:
-    """Whether a record is as old as percentages that were cut."""
-    return "share" not in record["attendance"]["quorum"]
-
-
-def _told_since(difference: Difference) -> bool:
-    """Whether an older record has null where records since say which plenary follows or which body was elected, or took
-    rows for the number of ballots collected."""
-    if difference.path[-1] == "collected_from":
-        return (difference.first, difference.second) == ("files", "given")
-    following = difference.second.get("kind") if isinstance(difference.second, Mapping) else None
-    plenary = difference.path[-2:] == ("outcome", "next") and following == "plenary"
-    return difference.first is None and (plenary or difference.path[-1] == "body")
-
-
-def _placed_since(difference: Difference) -> bool:
-    """Whether an older record names a file outside the folder without saying where it lies."""
-    older, now = difference.first, difference.second
-    return isinstance(older, str) and isinstance(now, str) and leads_out(now) and PurePosixPath(now).name == older
 
 
 def _figure(difference: Difference, path: Path, record: Mapping[str, Any]) -> Problem:

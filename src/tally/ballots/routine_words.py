@@ -36,6 +36,7 @@ _WORDS = (
     "公章 党建办 党政办 组织办 办公室 任何 上方 下方 空格内 空格 在其 排列 一式两份 一式 存档 备查 每张 每行 一行 填写 "
     "预选 另行 投票 得票 因病 因事 请假 缺席 列席 出席 参加 到会 认真 仔细 不要改动表头 请勿修改 数据 真实 准确 "
     "全场 之和 应等于 等于 红色 白色 黑色 蓝色 黄色 粉色 领导 工作 签字后 生效 "
+    "同志 发放 领取 "
     "属实 完毕 组织部 秘书处 上报 留存 选填 必填 原因 注明 写明 如有 名次 排名 是否 超过 过半 半数 相符 主持 主席团 "
     "ballots ballot sheet page of total date signature signed entry election committee approve oppose abstain note"
 )

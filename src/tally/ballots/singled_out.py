@@ -24,6 +24,7 @@ from tally.sheets.colours import UNDRESSED, Dress, is_greyed, is_put_out, is_red
 from tally.sheets.grid import Grid
 
 _NAMED = 5  # rows or cells that a sentence names
+_BY_HABIT = 8  # fewer of one sign may all stand in a ballot that was struck in red
 
 Row = tuple[Dress, ...]
 
@@ -86,6 +87,7 @@ def _dressed(grid: Grid, rows: Sequence[int], columns: Sequence[int]) -> dict[in
     """Return how each ballot is dressed, but for columns and signs that always have the same colour."""
     codes: list[list[int]] = grid.codes[np.ix_(columns, rows)].T.tolist()
     worn = [[grid.colours.get((row, column), UNDRESSED) for column in columns] for row in rows]
+    worn = _without_the_signs_ink(worn, codes)
     dresses: dict[int, Counter[Dress]] = defaultdict(Counter)
     ground = [_ground(line, held) for line, held in zip(zip(*worn, strict=True), zip(*codes, strict=True), strict=True)]
     for line, held in zip(worn, codes, strict=True):
@@ -98,6 +100,21 @@ def _dressed(grid: Grid, rows: Sequence[int], columns: Sequence[int]) -> dict[in
         row: tuple(UNDRESSED if code in own else dress for dress, code in zip(line, held, strict=True))
         for row, line, held in zip(rows, worn, codes, strict=True)
     }
+
+
+def _without_the_signs_ink(worn: list[list[Dress]], codes: Sequence[Sequence[int]]) -> list[list[Dress]]:
+    """Take away the colour in which a sign is always written, whatever lies behind it: red × on banded rows."""
+    inks: dict[int, Counter[int | None]] = defaultdict(Counter)
+    for line, held in zip(worn, codes, strict=True):
+        for (_, ink), code in zip(line, held, strict=True):
+            inks[code][ink] += 1
+    inks.pop(0, None)
+    plain = sum(found[None] for found in inks.values())  # where all is coloured, no colour is a sign's own
+    own = {code for code, found in inks.items() if len(found) == 1 and _BY_HABIT < found.total() <= plain}
+    return [
+        [(fill, None if code in own else ink) for (fill, ink), code in zip(line, held, strict=True)]
+        for line, held in zip(worn, codes, strict=True)
+    ]
 
 
 def _ground(line: Sequence[Dress], codes: Sequence[int]) -> Dress | None:

@@ -54,7 +54,8 @@ _NO_VOTES = (  # clauses on papers that never were in the box, on none, on the m
     r"([,，](已|均|全部|当场)*剪角(作废|销毁|封存)?(?![^,，。;；]))?"
 )
 _RULE = (
-    r"[^,，。;；]*(涂改|[多少等]于|超过|辨认)[^,，。;；]*的(选?票)?[,，]?视?为?([有无]效|作废|废)票?"  # of the method
+    r"[^,，。;；]*(涂改|[多少等]于|超过|辨认)[^,，。;；]*"  # of the method
+    r"(的(选?票)?[,，]?视?为?|应选(人数|名额)视?为)([有无]效|作废|废)票?"
 )
 _TYPISTS = frozenset(heading for heading in BOOKKEEPING if heading.endswith(("人", "员")))
 _ADDS = (

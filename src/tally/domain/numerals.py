@@ -1,16 +1,39 @@
-"""Numbers below a hundred as they are written in Chinese words."""
+"""Numbers as they are written in Chinese words."""
 
 from __future__ import annotations
+
+import re
 
 _ONES = ("", *"一二三四五六七八九")
 _TENS = ("", "十", *(f"{digit}十" for digit in _ONES[2:]))
 _NUMBERS = {ten + one: 10 * tens + ones for tens, ten in enumerate(_TENS) for ones, one in enumerate(_ONES)}
+_PLAIN = str.maketrans("壹贰叁肆伍陆柒捌玖拾佰仟两〇", "一二三四五六七八九十百千二零")
+_WORDS = "零〇一二两三四五六七八九十百千壹贰叁肆伍陆柒捌玖拾佰仟"
+_COUNTED = rf"(?<![第每{_WORDS}])[{_WORDS}]{{1,8}}(?=[张票人名]|$)"
 
 
 def number_in_words(text: str) -> int:
-    """Return the number that a text is, nought where it is not just one.
+    """Return the number below a hundred that a text is, nought where it is not just one.
 
     >>> [number_in_words(text) for text in ("五", "两", "十二", "一十二", "三十", "七八", "")]
     [5, 2, 12, 12, 30, 0, 0]
     """
     return _NUMBERS.get(text.replace("两", "二").replace("一十", "十"), 0)
+
+
+def in_digits(text: str) -> str:
+    """Return a text with the numbers of ballots, votes and people in digits, and a number that ends it.
+
+    >>> [in_digits(text) for text in ("实到一百零六人", "废票两张", "捌拾捌", "一百一", "零张", "第三张", "七八张")]
+    ['实到106人', '废票2张', '88', '110', '0张', '第三张', '七八张']
+    """
+    return text if text.isascii() else re.sub(_COUNTED, lambda words: _digits(words[0]), text)
+
+
+def _digits(words: str) -> str:
+    said = re.fullmatch("(?:(.)千)?零?(?:(.)百)?(零?)(.*)", words.translate(_PLAIN))
+    if not said or any(part and part not in _NUMBERS for part in said.group(1, 2, 4)):
+        return words
+    thousands, hundreds, rest = (_NUMBERS[part or ""] for part in said.group(1, 2, 4))
+    spoken = hundreds and rest < 10 and not said[3]  # 一百一
+    return str(1000 * thousands + 100 * hundreds + rest * (10 if spoken else 1))

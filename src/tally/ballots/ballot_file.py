@@ -9,8 +9,9 @@ from pathlib import Path
 
 from tally.ballots.ballot_sheet import Reading, read_as, read_sheet
 from tally.ballots.columnar import read_whole
+from tally.ballots.hand_counts import other_result, other_statements
 from tally.ballots.hand_figures import Noted
-from tally.ballots.hand_results import of_more_ballots, other_result
+from tally.ballots.hand_results import of_more_ballots
 from tally.ballots.hand_void import against_cover, more_void
 from tally.ballots.layouts.layout import Part, is_of
 from tally.ballots.layouts.tally_blocks import is_sum
@@ -181,6 +182,7 @@ def _aside(reading: Reading, election: Election) -> list[Problem]:
         problems += more_elsewhere(reading.counted, others, reading.piles, election)
     told = {one.place for one in reading.problems if one.code == "T857"}
     grids = [grid for grid in (*reading.aside, *reading.figures) if grid.place() not in told]
+    problems += other_statements(grids, () if reading.refused else reading.piles, election, problems + reading.problems)
     return [*dict.fromkeys([*problems, *other_result(grids, reading.piles, election)])]
 
 

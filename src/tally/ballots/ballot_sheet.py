@@ -9,6 +9,7 @@ import numpy as np
 
 from tally.ballots.bracketed import bracketed
 from tally.ballots.form_answers import doubtful_answers
+from tally.ballots.hand_counts import may_state
 from tally.ballots.hand_figures import may_sum_up
 from tally.ballots.hand_void import more_void, other_number
 from tally.ballots.layouts.arranging import within
@@ -95,7 +96,7 @@ def read_sheet(
         parts = [Part(contest, "matrix", grid) for contest in named]
     reading.known = True
     reading.counted += [] if election.title else [whole]  # only a trial count looks at them again
-    reading.figures += [whole] if parts[0].tallied or said or may_sum_up(whole) else []
+    reading.figures += [whole] if parts[0].tallied or said or may_sum_up(whole) or may_state(whole) else []
     reading.problems += said
     if not grid.visible and any(part.contest.id not in skip for part in parts):
         reading.problems.append(_hidden_sheet(shown, name))

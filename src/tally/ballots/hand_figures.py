@@ -10,10 +10,17 @@ import re
 from collections import defaultdict
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
-from itertools import takewhile
 
 import numpy as np
 
+from tally.ballots.hand_spellings import (
+    bare_key,
+    by_surnames,
+    in_figures,
+    listed_as_elected,
+    of_another_contest,
+    without_names,
+)
 from tally.ballots.headings import folded
 from tally.ballots.layouts.layout import kind_of
 from tally.ballots.remarks import Cell
@@ -35,19 +42,13 @@ _TEAM = regex(
     r"(?!.*[合总小共]计).{1,8}(组|箱|团|点|支部|村|社区)(得票数?|赞成票?)?|(第|组|票?箱)?[\d一二三四五六七八九十]{1,2}[号摞]?"
 )
 _GOT = "(?:同志)?[(（:：]?(?:[共获]?得(?:票数?|赞成票?)?|赞成票?)?[:：]?"  # between a name and its votes
-_OFFICE = regex("党委委员|纪委|副?书记")
-_SUMS_UP = regex(r"[合总小共]计|得票|票数|率|\d票|当选")
+_SUMS_UP = regex(r"[合总小共]计|得票|票数|率|\d票|当选|唱票(?![人员])|[(（]\d\d+[)）]")
 Found = tuple[Cell, list[str]]
-STROKES = {"正": 5, "止": 4, "下": 3, "丅": 2, "丁": 2, "T": 2, "一": 1}  # 画正字
-ELECTED, LOST, UNSAID = "当选", "列为落选", "?"
+UNSAID = "?"
 VOTES = frozenset({"得票", "得票数", "票数", "总票数"})
 RANKS = ("名次", "排名")
 _ABREAST = 8  # cells next to a name
 _SIGNED = regex(r"[-+]?\d{1,6}票?")
-_APPROVING = "(?:赞成|同意|得)票?数?"
-_IN_WORDS = regex(
-    rf"共?{_APPROVING}[:：\s]*(\d{{1,9}})[票张]?(?:[\s,，、;；/]*(?:反对|不赞成|不同意|弃权).*)?|(\d{{1,9}})票{_APPROVING}"
-)
 _NO_VOTES = regex(
     "[龄岁号码年月日率比%％序排座桌室房楼层页差元费额]|电话|手机|时间|笔画|[名届]次|[得评总]分|分数|人数|半数"
     "|[领需未]|实到|收回|有效"
@@ -57,8 +58,6 @@ _OTHER_LISTS = regex(
     "名册|(代表|候选人|人员)名单|主席[团台]|签到|简[历介]|座[位次]|分工|住宿|通讯|推荐|预选|测评|考[察核]|上一?[届次]"
 )
 _STRANGERS = 8  # so many may be written in, or sign
-_LOST, _WON = regex("[未不没]有?当选|落选"), regex("当选|新一届|新任")
-_UNDECIDED = regex("候选|建议|预备|上一?[届次]")
 
 
 def may_sum_up(grid: Grid) -> bool:
@@ -124,21 +123,16 @@ def _found(grid: Grid, contest: Contest) -> Iterator[Found]:
     if len(grid.texts.words) <= _MOST_WORDS:
         words = [grid.texts[code][:_SENTENCE] for code in grid.texts.words]
         together = "|".join("".join(text.split()) for text in words)
-        yield from _listed_as_elected(grid, contest, words)
+        yield from listed_as_elected((f"{grid.sheet} {grid.text(0, 0)[:_LINES]}", title_of(grid)), contest, words)
         yield from _behind_names(contest, together)
         keys = {*map(name_key, words)}
         named = [who.key in together or who.key in keys for who in contest.candidates]
         if all(named):
             yield from _beside_names(grid, contest)
             yield from _under_names(grid, contest)
-        if all(named) or not _of_another_contest([grid.sheet, *words], contest):
-            yield from _next_to_names(grid, contest) if any(named) else _without_names(grid, contest)
-
-
-def _of_another_contest(words: Sequence[str], contest: Contest) -> bool:
-    """Whether a sheet names another office: whoever stands for both has other votes there."""
-    offices = {office for text in words for office in _OFFICE.findall(text)}
-    return any(office not in contest.office for office in offices)
+        if all(named) or not of_another_contest([grid.sheet, *words], contest):
+            yield from _next_to_names(grid, contest) if any(named) else without_names(grid, contest, VOTES)
+            yield from by_surnames(grid, contest, together)
 
 
 def _beside_names(grid: Grid, contest: Contest) -> Iterator[Found]:
@@ -146,18 +140,20 @@ def _beside_names(grid: Grid, contest: Contest) -> Iterator[Found]:
     rows, lists = _at_the_ends(grid.rows), list[tuple[int, ...]]()
     for column in _at_the_ends(grid.columns):
         texts = [grid.text(row, column) for row in rows]
-        keys = [name_key(text[:_NAME]) for text in texts]
+        keys = [bare_key(text[:_NAME]) for text in texts]
         if len(times := {keys.count(who.key) for who in contest.candidates}) == 1 and times != {0}:
             places = ([at for at, key in enumerate(keys) if key == who.key] for who in contest.candidates)
             lists = [*zip(*places, strict=True)]
-            if folded(grid.text(head := rows[min(lists[0])] - 1, column - 1)) in RANKS:  # these stand before the names
+            before = [*map(folded, grid.row_texts(max(head := rows[min(lists[0])] - 1, 0))[:column])] or [""]
+            # Ranks stand before the names; votes too, unless they are those of a list further left.
+            if before[-1] in RANKS or (_are_votes(before[-1]) and "person" not in map(kind_of, before)):
                 yield (head, column - 1), [grid.text(rows[line], column - 1).strip() for line in lists[0]]
         elif any(kind_of(text) == "person" for text in texts):  # another list begins
             lists = []
         else:
             for lines in lists:
                 above = (row for row in range(min(lines)) if texts[row].strip() and not texts[row].isdecimal())
-                head, noted = max(above, default=0), [_in_figures(texts[line].strip()) for line in lines]
+                head, noted = max(above, default=0), [in_figures(texts[line].strip()) for line in lines]
                 yield (rows[head], column), (_are_votes(texts[head]) and _of_some(noted)) or noted
 
 
@@ -192,7 +188,7 @@ def _under_names(grid: Grid, contest: Contest) -> Iterator[Found]:
 
 def _figures_under(texts: Sequence[str], columns: Sequence[int]) -> list[str]:
     """Return a row's figures for everybody, or for some where it is called votes; nothing of any other row."""
-    noted = [_in_figures(text) if len(text := texts[column]) > 2 else text for column in columns]  # no sign is so long
+    noted = [in_figures(text) if len(text := texts[column]) > 2 else text for column in columns]  # no sign is so long
     if all(map(_FIGURE.fullmatch, noted)):
         return noted
     some = _of_some(noted)
@@ -222,17 +218,6 @@ def _at_the_ends(lines: int) -> list[int]:
     return sorted({*range(min(lines, _LINES)), *range(max(0, lines - _LINES // 2), lines)})
 
 
-def _in_figures(text: str) -> str:
-    """Return strokes, and approvals in words, as the number that they come to; any other text as it is.
-
-    >>> _in_figures("正正 下"), _in_figures("赞成70票"), _in_figures("不赞成7票"), _in_figures("正常")
-    ('13票', '70票', '不赞成7票', '正常')
-    """
-    if said := _IN_WORDS.fullmatch(text):
-        return f"{said[1] or said[2]}票"
-    return f"{sum(STROKES.get(sign, 0) for sign in text)}票" if text and {*text} <= {*STROKES, " "} else text
-
-
 def title_of(grid: Grid) -> str:
     """Return all that a sheet is called: its file's name, its own, its first cell."""
     return f"{grid.file.rpartition('/')[2]} {grid.sheet} {grid.text(0, 0)[:_LINES]}"
@@ -258,11 +243,11 @@ def _lists_others(grid: Grid, contest: Contest) -> bool:
 def _next_to_names(grid: Grid, contest: Contest) -> Iterator[Found]:
     """Yield the figures behind or below names, wherever these stand, but for rows and columns that name everybody."""
     keys = {who.key for who in contest.candidates}
-    told = grid.told(lambda text: len(text) <= _NAME and name_key(text) in keys)
+    told = grid.told(lambda text: len(text) <= _NAME and bare_key(text) in keys)
     cells = np.argwhere(told[grid.codes])
     if len(cells) > _LINES:  # ballots that are written in names
         return
-    names = {(row, column): name_key(grid.text(row, column)) for column, row in cells.tolist()}
+    names = {(row, column): bare_key(grid.text(row, column)) for column, row in cells.tolist()}
     found = [*_behind(names, grid.text, len(keys))]
     turned = _behind({cell[::-1]: key for cell, key in names.items()}, lambda at, row: grid.text(row, at), len(keys))
     for cell, heading, votes in found or [(cell[::-1], heading, votes) for cell, heading, votes in turned]:
@@ -288,7 +273,7 @@ def _behind(
         for at in range(column + 1, column + _ABREAST) if whole.isdisjoint({(0, row), (1, column)}) else ():
             if (row, at) in names or kind_of(text(row, at)) == "person":
                 break
-            if _SIGNED.fullmatch(figure := _in_figures(text(row, at).strip())):
+            if _SIGNED.fullmatch(figure := in_figures(text(row, at).strip())):
                 above = (up for up in range(row - 1, max(row - _LINES, -1), -1) if _is_words(text(up, at)))
                 head = next(above, -1)
                 cell = (head if head >= 0 else row, at)
@@ -301,31 +286,4 @@ def _behind(
 
 
 def _is_words(text: str) -> bool:
-    return bool(text.strip()) and not _SIGNED.fullmatch(_in_figures(text.strip()))
-
-
-def _without_names(grid: Grid, contest: Contest) -> Iterator[Found]:
-    """Yield a row or column of votes with as many figures as there are candidates. It is given without its heading:
-    only where most figures agree with the count is it known whose they are."""
-    told = grid.told(VOTES.__contains__)
-    for column, row in np.argwhere(told[grid.codes])[:_ABREAST].tolist() if told.any() else ():
-        for down, right in ((0, 1), (1, 0)):
-            texts = (grid.text(row + down * step, column + right * step) for step in range(1, _LINES))
-            if len(figures := [*takewhile(str.isdecimal, texts)]) == len(contest.candidates):
-                yield (row + down, column + right), figures
-
-
-def _listed_as_elected(grid: Grid, contest: Contest, words: Sequence[str]) -> Iterator[Found]:
-    """Yield who is elected by a sheet, or one text in it, that names just the winners or just the others."""
-    titles = (f"{grid.sheet} {grid.text(0, 0)[:_LINES]}", title_of(grid))
-    for title, texts in (*((one, words) for one in titles), *((text, [text]) for text in words if "选" in text)):
-        lost = _LOST.search(title)
-        if lost and _of_another_contest([title, *texts], contest):
-            continue
-        if (lost or _WON.search(title)) and not _UNDECIDED.search(title):
-            keys = {name_key(name[:_NAME]) for text in texts for name in re.split("[、，,:：。]", text)}
-            named, other = (LOST, ELECTED) if lost else (ELECTED, "")
-            listed = [named if who.key in keys else other for who in contest.candidates]
-            if listed.count(ELECTED) == contest.seats and named in listed:
-                yield (0, 0), listed
-                return
+    return bool(text.strip()) and not _SIGNED.fullmatch(in_figures(text.strip()))

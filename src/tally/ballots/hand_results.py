@@ -9,15 +9,14 @@ from __future__ import annotations
 import re
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from decimal import Decimal
-from itertools import chain, islice, permutations
+from itertools import permutations
 from operator import eq
 
 import numpy as np
 
 from tally.ballots.hand_figures import (
-    ELECTED,
-    LOST,
     RANKS,
     UNSAID,
     VOTES,
@@ -26,8 +25,8 @@ from tally.ballots.hand_figures import (
     may_be_votes,
     noted_for_each,
     teams_together,
-    title_of,
 )
+from tally.ballots.hand_spellings import ELECTED, LOST
 from tally.ballots.layouts.layout import kind_of
 from tally.ballots.other_team import teams_named
 from tally.ballots.own_words import most_ballots
@@ -49,29 +48,12 @@ _FIGURE = regex(r"\d{1,9}票?")
 _SHARE = regex(r"[0-9]{1,3}(\.[0-9]{1,20})?%?")
 REMEDY = say("对照选票，看是手工数错了，还是录错了；已经裁定的，不用改")
 Team = tuple[int, str]
-_ADDED = regex(r"^[-+\d正止下丅丁一]*$|[票加减补计]|调整|赞成|同意")
-
-
-def other_result(grids: Sequence[Grid], piles: Sequence[AnyPile], election: Election) -> Iterator[Problem]:
-    """Warn where what sheets note for each candidate is not what the ballots give (T857), or would elect others if it
-    were added to them (T879)."""
-    for contest, noted, own, whole in _by_contest(grids, piles, election):
-        if whole:
-            unread = [one for one in noted if not is_read(one.grid, piles)]
-            found = chain(
-                against_the_whole([*noted, *teams_together(noted)], own, contest, election),
-                _of_named_teams(unread, own, contest),
-                _not_added(unread, own, contest, election),
-            )
-            yield from islice(found, 1)
-        else:
-            yield from (problem for pile in own for problem in _against_a_team(noted, pile, contest, len(own)))
 
 
 def of_more_ballots(grids: Sequence[Grid], piles: Sequence[AnyPile], election: Election) -> Iterator[tuple[str, Noted]]:
     """Yield by contest what one team's file notes of the whole hall: who is elected, more votes than it has itself."""
     unread = [grid for grid in grids if not is_read(grid, piles)]
-    for contest, noted, own, whole in _by_contest(unread, piles, election):
+    for contest, noted, own, whole in by_contest(unread, piles, election):
         most, ballots = all_approvals(own, contest)[1], sum(pile.ballots for pile in own)
         for one in () if whole else (*noted, *teams_together(noted)):
             votes = one.votes if may_be_votes(one.grid, one.heading) else {}
@@ -96,45 +78,26 @@ def teams_among(piles: Sequence[AnyPile]) -> dict[Team, AnyPile]:
     return {team: parts[0] for team, parts in found.items() if len(parts) == 1}
 
 
-def _by_contest(
+def by_contest(
     grids: Sequence[Grid], piles: Sequence[AnyPile], election: Election
 ) -> Iterator[tuple[Contest, list[Noted], list[AnyPile], bool]]:
     """Yield each contest for which something is noted, with that, its piles, and whether these are all its ballots."""
     for contest in election.contests:
         own = [pile for pile in piles if pile.contest == contest.id]
         sheets = [grid for grid in grids if "预选" not in grid.sheet] if own else []
-        if noted := [one for grid in sheets for one in noted_for_each(grid, contest)]:
+        if noted := [_in_order(one, own, contest) for grid in sheets for one in noted_for_each(grid, contest)]:
             yield contest, noted, own, sum(pile.ballots for pile in own) >= most_ballots(contest, election)
 
 
-def _teams_of(noted: Noted) -> set[Team]:
-    grid = noted.grid
-    return teams_named(noted.heading) or teams_named("|".join([title_of(grid), *grid.words_within(grid.rows)]))
-
-
-def _of_named_teams(noted: Sequence[Noted], piles: Sequence[AnyPile], contest: Contest) -> Iterator[Problem]:
-    named = [(teams, one) for one in noted if len(teams := _teams_of(one)) == 1]
-    for team, pile in teams_among(piles).items() if named else ():
-        yield from _against_a_team([one for teams, one in named if team in teams], pile, contest, 1)
-
-
-def _not_added(
-    noted: Sequence[Noted], piles: Sequence[AnyPile], contest: Contest, election: Election
-) -> Iterator[Problem]:
-    """Warn of a few votes that decide if they are of further ballots. Beside greater figures they are a part of
-    those, and a team's are among the ballots typed."""
-    votes, ballots = all_approvals(piles, contest)[0], sum(pile.ballots for pile in piles)
-    present = election.attendance.present or 0
-    counts = [one for one in noted if one.votes and may_be_votes(one.grid, one.heading)]
-    great = {one.grid.place() for one in counts if 4 * max(one.votes.values()) > ballots}
-    # Small numbers stand beside names for many ends, so here the heading must not be just any.
-    few = [one for one in counts if one.grid.place() not in great and _ADDED.search(one.heading)]
-    few = [one for one in few if sorted(one.votes.values()) != [*range(1, len(votes) + 1)]]  # places on a list
-    for one in few if 4 * sum(max(one.votes.values()) for one in few) <= 3 * ballots else ():
-        added = [got + one.votes.get(at, 0) for at, got in enumerate(votes)]
-        if passing(added, contest, present) != passing(votes, contest, present) and not _teams_of(one):
-            found = say("这张工作表里有各人的票数，没有加进得票")
-            yield warning("T879", one.place, found, say("这些票还没有录入的，接到录入表的末尾；已经录入的，不用改"))
+def _in_order(noted: Noted, piles: Sequence[AnyPile], contest: Contest) -> Noted:
+    """Take figures without names in the order of the columns typed, where more of them agree than in the ballot's."""
+    columns = piles[0].columns if isinstance(piles[0], Batch) else {}
+    if not (noted.heading.isdecimal() and noted.figures and all(who.key in columns for who in contest.candidates)):
+        return noted
+    places = [columns[who.key] for who in contest.candidates]
+    turned = replace(noted, texts=[noted.texts[sorted(places).index(place)] for place in places])
+    votes = all_approvals(piles, contest)[0]
+    return max(noted, turned, key=lambda one: sum(map(eq, one.figures, votes)))
 
 
 def against_the_whole(
@@ -174,7 +137,7 @@ def _opposed(pile: AnyPile, contest: Contest) -> list[int]:
     return opposed
 
 
-def _against_a_team(noted: Sequence[Noted], pile: AnyPile, contest: Contest, piles: int) -> Iterator[Problem]:
+def against_a_team(noted: Sequence[Noted], pile: AnyPile, contest: Contest, piles: int) -> Iterator[Problem]:
     """Warn where a file of so many `piles` has figures for each that add up like this one's, and none is the same.
 
     Whether that decides a seat nobody can tell from one team.

@@ -41,7 +41,7 @@ def more_void(grid: Grid, piles: Sequence[Pile], election: Election) -> Iterator
     own = own and not re.search("预选|推荐|上[届次]|第.[轮次]投票", grid.sheet)
     for note in notes if own else ():
         text, void = _void_noted(note, piles)
-        if text and void > (most := sum(map(_perhaps_void, piles))):
+        if text and void > (most := sum(map(perhaps_void, piles))):
             found = say("表里写着“{text}”，录入的票里至多{count}张无效", text=text, count=most)
             yield warning("T857", grid.place(), found, REMEDY)
             return
@@ -107,7 +107,7 @@ def against_cover(cover: Grid, piles: Sequence[Pile], election: Election) -> Ite
             text, present = f"{label}{number}", election.attendance.present
             void = number if label == "无效" else pile.batch.ballots - number
             if label != "实到":
-                if not (least := int(surely_void(pile).sum())) <= void <= _perhaps_void(pile):
+                if not (least := int(surely_void(pile).sum())) <= void <= perhaps_void(pile):
                     found = say("表里写着“{text}”，录入的票里有{count}张无效", text=text, count=least)
                     yield warning("T857", where, found, REMEDY)
                     break
@@ -122,7 +122,8 @@ def _is_whole(pile: Pile, election: Election) -> bool:
     return pile.batch.ballots >= most_ballots(pile.contest, election)
 
 
-def _perhaps_void(pile: Pile) -> int:
+def perhaps_void(pile: Pile) -> int:
+    """Return how many ballots people may have taken for void: also blank ones, and those in doubt."""
     marks = pile.batch.marks
     return int(
         np.count_nonzero(pile.void | (marks >= Mark.ILLEGIBLE).any(axis=0) | (marks != Mark.APPROVE).all(axis=0))

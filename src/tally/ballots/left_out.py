@@ -3,19 +3,25 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
 
 import numpy as np
 
-from tally.ballots.ballot_file import accompanies
+from tally.ballots.ballot_file import COVER, accompanies
 from tally.ballots.ballot_sheet import setting_of
+from tally.ballots.hand_counts import may_state, other_result, other_statements
+from tally.ballots.hand_figures import noted_for_each
+from tally.ballots.hand_void import against_cover
 from tally.ballots.other_sheets import like_ballots
-from tally.ballots.own_words import headless
+from tally.ballots.own_words import headless, other_cover
+from tally.ballots.remarks import Pile
 from tally.ballots.routine_words import is_routine, own_names
 from tally.ballots.rulings import looks_like_rulings
 from tally.ballots.unread_words import unread_words
 from tally.ballots.which_layout import parts_of
+from tally.domain.ballot import Batch
+from tally.domain.count import AnyPile
 from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, warning
@@ -27,8 +33,12 @@ from tally.sheets.table import Area
 from tally.sheets.workbook import DELIMITED, open_workbook
 
 
-def left_out(election: Election, parts: Iterable[tuple[str, str]]) -> Iterator[Problem]:
-    """Warn of ballots and notes that lie in none of the `parts`, each a file and what was named of it (T879)."""
+def left_out(
+    election: Election, parts: Iterable[tuple[str, str]], counted: Callable[[], Sequence[AnyPile]]
+) -> Iterator[Problem]:
+    """Warn of ballots and notes that lie in none of the `parts`, each a file and what was named of it (T879), and of
+    figures there that the ballots `counted` do not give (T857, T878); only for these are they read again."""
+    beside: list[Grid] = []
     named: dict[str, dict[str, list[Area]]] = defaultdict(lambda: defaultdict(list))
     for file, part in parts:
         area = area_of(part)
@@ -45,8 +55,24 @@ def left_out(election: Election, parts: Iterable[tuple[str, str]]) -> Iterator[P
                     sheets[name] = [area for areas in ranges for area in areas]
                 if sheets.get(name):
                     yield from _outside(workbook.grid(name), sheets[name], own_names(election))
+                    beside.append(workbook.grid(name))
                 elif name not in sheets and not accompanies(name, workbook.grid) and not apart:
-                    yield from _not_named(workbook.grid(name), election)
+                    yield from (said := [*_not_named(workbook.grid(name), election)])
+                    beside += [] if any(one.code == "T879" for one in said) else [workbook.grid(name)]
+    with suppress(Problems):
+        yield from _by_hand(beside, election, counted)
+
+
+def _by_hand(grids: Sequence[Grid], election: Election, counted: Callable[[], Sequence[AnyPile]]) -> list[Problem]:
+    """Hold hand counts and covers against all parts together, as if their sheets had been read with them."""
+    noted = [grid for grid in grids if any(any(noted_for_each(grid, one)) for one in election.contests)]
+    covers = [grid for grid in grids if grid.sheet == COVER]
+    piles = counted() if noted or covers or any(map(may_state, grids)) else ()
+    typed = [Pile(election.contest(pile.contest), pile) for pile in piles if isinstance(pile, Batch)]
+    problems = [*other_result(noted, piles, election)]
+    for cover in covers:
+        problems += [*other_cover(cover, election)] or against_cover(cover, typed, election)
+    return [*problems, *other_statements(grids, piles, election, problems)]
 
 
 def _not_named(grid: Grid, election: Election) -> Iterator[Problem]:

@@ -88,7 +88,10 @@ def other_cover(cover: Grid, election: Election) -> Iterator[Problem]:
         unstated = trial or not (contest.issued or contest.collected or election.previous or election.preliminary)
         most = {"收回": most_ballots(contest, election), "实到": election.attendance.entitled if unstated else 0}
         for label, number, where in on_cover(cover, contest, election, _COVER):
-            if number > (most.get(label) or number):
+            if trial and number > (most.get(label) or number):  # there is no election.toml to speak of
+                found = say("表里写着“{text}”，试算却不是按这个数算的", text=f"{label}{number}")
+                yield warning("T878", where, found, say("对照选票查找漏录的票，核对实到人数和收回张数"))
+            elif number > (most.get(label) or number):
                 yield _otherwise(where, f"{label}{number}", say("对照选票查找漏录的票，核对实到人数和收回张数"))
             elif label == "应选" and not (election.previous or election.preliminary) and number != contest.seats:
                 yield _otherwise(where, f"{label}{number}", say("对照选举办法，核对应选名额"))

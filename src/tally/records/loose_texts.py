@@ -1,24 +1,29 @@
 """Whether a text or a Word document beside the ballots (计票记录、唱票结果) may be meant to bear on the count.
 
-Its figures are never read. The usual papers of a meeting name candidates anyway, and are told by their names.
+Its votes are never read. The usual papers of a meeting name candidates anyway, and are told by their names.
 """
 
 from __future__ import annotations
 
 import re
+from collections.abc import Callable, Sequence
 from contextlib import suppress
 from pathlib import Path
 
 from tally.ballots.ballot_file import read_ballot_file
+from tally.ballots.hand_counts import may_state, other_statements
 from tally.ballots.remarks import speaks_of_ballots
+from tally.domain.count import AnyPile
 from tally.domain.election import Election
 from tally.domain.kinds import Stage
-from tally.domain.problem import Problems
+from tally.domain.problem import Problem, Problems
 from tally.domain.regex import regex
+from tally.sheets.grid import grid_of_rows
 from tally.sheets.package import Archive
 from tally.sheets.paths import SheetPath
 
 _MOST_BYTES, _MOST_LETTERS = 1 << 24, 1 << 18
+_MOST_LINES = 100
 _OTHER_PAPERS = regex(
     "[议日流]程|名[册单]|签到|主持|办法|须知|座[位次]|简[历介]|分工|讲话|致辞|请示|批复|通知|工作报告|票样|样[票张]"
 )
@@ -36,6 +41,18 @@ def concerns_the_count(path: Path, election: Election) -> bool:
         return any("票" in line and speaks_of_ballots(line[:200]) for line in text.splitlines())
     # An entry saved as text is held against the count like any other.
     return path.suffix.lower() != ".txt" or not read_ballot_file(election, SheetPath(path), entry=True).piles
+
+
+def other_figures_in(
+    path: Path, shown: str, election: Election, counted: Callable[[], Sequence[AnyPile]]
+) -> list[Problem]:
+    """Warn where a text that is none of the usual papers has other numbers of ballots or people (T857)."""
+    if _OTHER_PAPERS.search(path.stem):  # written beforehand, often over those of last time
+        return []
+    grid = grid_of_rows(shown, "", [[line] for line in text_of(path).splitlines()[:_MOST_LINES] if line.strip()])
+    with suppress(Problems):
+        return [*other_statements([grid], counted(), election)] if may_state(grid) else []
+    return []
 
 
 def text_of(path: Path) -> str:

@@ -1,15 +1,16 @@
 """What people have put into an election's folder (目录里别的文件), as against what the program wrote there.
 
-Texts among it are read by no count. Nobody can tell what they mean, so it is only said that they are there.
+Texts among it are read by no count. Nobody can tell what they mean, so mostly it is only said that they are there.
 """
 
 from __future__ import annotations
 
 import os
-from collections.abc import Collection, Container, Iterator
+from collections.abc import Callable, Collection, Container, Iterator, Sequence
 from contextlib import suppress
 from pathlib import Path
 
+from tally.domain.count import AnyPile
 from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, warning
@@ -49,18 +50,22 @@ def put_by_people(folder: Path, homes: Collection[Path], suffixes: Container[str
     return found
 
 
-def unread_texts(election: Election, known: Collection[str]) -> Iterator[Problem]:
-    """Warn of texts that speak of candidates or of single ballots (T889). Files that are `known` were read, or
-    something was said of them already."""
+def unread_texts(
+    election: Election, known: Collection[str], counted: Callable[[], Sequence[AnyPile]]
+) -> Iterator[Problem]:
+    """Warn of texts that speak of candidates or of single ballots (T889), or state other figures than the ballots
+    `counted` come to (T857). Files that are `known` were read, or something was said of them already."""
     folder = election.folder
     paths = put_by_people(folder, [*rooms(folder), folder / OUT], TEXTS) - {folder / name for name in known}
     for path in sorted(paths, key=lambda path: (len(path.parts), path))[:_MOST_TEXTS]:
-        from tally.records.loose_texts import concerns_the_count
+        from tally.records.loose_texts import concerns_the_count, other_figures_in
 
         if concerns_the_count(path, election):
             found = say("这个文件写到了候选人或某几张票，计票时没有读")
             remedy = say("是手工数的票数，与结果对一遍；是监票人的决定，写进 rulings.toml 再计票；无关的，不用改")
             yield warning("T889", seen_from(path, folder), found, remedy)
+        else:
+            yield from other_figures_in(path, seen_from(path, folder), election, counted)
 
 
 def _within(room: Path, *, folders: bool = False) -> list[Path]:

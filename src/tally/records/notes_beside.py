@@ -13,6 +13,7 @@ from typing import Any
 
 from tally.ballots.pointed_notes import of_a_ballot
 from tally.ballots.remarks import speaks_of_ballots
+from tally.domain.election import Contest
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, warning
 from tally.domain.regex import regex
@@ -53,6 +54,21 @@ def notes_left_behind(files: Collection[Path]) -> Iterator[Problem]:
     for path in sorted({path for file in files for path in file.parent.glob("*.txt")} - {*files})[:MOST_FILES]:
         with suppress(OSError):
             yield from _said(str(path), [*filter(of_a_ballot, _lines(path))])
+
+
+def hand_counts_left_behind(files: Collection[Path], contests: Sequence[Contest]) -> Iterator[Problem]:
+    """Warn of workbooks with votes for each candidate beside such files: no count will be held against them (T885)."""
+    from tally.ballots.hand_figures import VOTES, is_other_list, noted_for_each
+
+    for path in sorted({path for file in files for path in file.parent.glob("[!~.]*.xls*")} - {*files})[:MOST_FILES]:
+        with suppress(Problems, OSError):
+            if path.stat().st_size <= MOST_BYTES:
+                book = open_workbook(path, str(path))
+                grids = (grid for grid in map(book.grid, book.sheet_names[:MOST_FILES]) if not is_other_list(grid))
+                noted = (one for grid in grids for contest in contests for one in noted_for_each(grid, contest))
+                if any(one.figures and (one.heading in VOTES or one.kind == "approve") for one in noted):
+                    found = say("这个文件里有各人的票数，没有复制到选举目录")
+                    yield warning("T885", str(path), found, say("是手工数的，放进选举目录，计票时就会核对"))
 
 
 def _lines(path: Path) -> list[str]:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
+from functools import cache
 from typing import Any
 
 from tally.ballots.other_occasion import in_other_folders
@@ -22,6 +23,7 @@ from tally.records.paper_index import said_before
 from tally.records.said_when_made import said_when_made
 from tally.records.superseded import superseded
 from tally.records.unfinished_settings import unfinished_settings, without_effect
+from tally.records.unused_ballots import piles_of
 from tally.records.vote_chain import OUT
 
 
@@ -89,7 +91,8 @@ def not_counted(
     """
     problems = superseded(record, election.folder, election, told)
     known = (*told, *(file["path"] for file in record["inputs"]), *(one.place.partition(" › ")[0] for one in problems))
-    problems += (*unread_texts(election, known), *said_when_made(election, record, said))
+    problems += unread_texts(election, known, cache(lambda: piles_of(record, election)))
+    problems += said_when_made(election, record, said)
     named = {one.place.partition(" › ")[0] for one in said if one.code == "T877"}
     files = [file["path"] for file in record["inputs"] if file["role"] == "ballots" and file["path"] not in named]
     problems += in_other_folders(election, files)

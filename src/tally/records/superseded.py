@@ -23,7 +23,7 @@ from tally.folder.roster import ROSTER
 from tally.records import journal
 from tally.records.lying_about import put_by_people
 from tally.records.typed_since import renumbered_rulings, typed_since
-from tally.records.unused_ballots import unused_ballots
+from tally.records.unused_ballots import piles_of, unused_ballots
 from tally.records.vote_chain import seen_from
 from tally.sheets.paths import SheetPath, recorded_path
 
@@ -67,7 +67,7 @@ def superseded(
         if parts := [(file["path"], file["sheet"]) for file in entries if file.get("sheet")]:
             from tally.ballots.left_out import left_out
 
-            problems += left_out(election, parts)
+            problems += left_out(election, parts, lambda: piles_of(record, election))
     if more and "contests" in record:  # one place elects nobody
         problems += unused_ballots(record, folder, [*told, *named, *(problem.place for problem in problems)], election)
     return problems

@@ -10,6 +10,7 @@ from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import replace
 from pathlib import PurePath
 
+from tally.ballots.hand_counts import may_state, other_statements
 from tally.ballots.hand_figures import is_other_list
 from tally.ballots.hand_results import teams_among
 from tally.ballots.hand_void import RECOUNT, is_a_slip
@@ -36,13 +37,14 @@ _TEAMS = 50  # rows
 
 def in_a_table(grid: Grid, election: Election, ruled: Collection[str], counted: Piles) -> Iterator[Problem]:
     """Warn of what a sheet says of single ballots that were not `ruled` on (T511, T885), of ballots without headings
-    (T879), of people written in (T887) and of teams with other numbers of ballots (T857); the first tells most."""
+    (T879), of people written in (T887) and of other numbers of ballots or people (T857); the first tells most."""
     called = replace(grid, sheet=PurePath(grid.file).stem)
     numbered = grid.rows_with(lambda text: kind_of(text) == "number", HEADER_WITHIN)
     if numbered or (len(grid.texts.words) < 3 and len(grid.texts) > len(grid.texts.words)):
         piles = [Pile(election.contest(one.contest), one) for one in counted() if isinstance(one, Batch)]
         if piles and (beside_numbers(grid, piles) or notes_aside(called, piles)):
             yield warning("T511", grid.file, say("这里按票号写着怎样处理，没有读入，计票也不是这样计的"), RULE)
+    yield from other_statements([grid], counted(), election) if may_state(grid) else ()
     if is_other_list(grid) or re.search(OTHER_PAPERS, f"{called.sheet} {grid.sheet}"):
         return
     names = [who.name for contest in election.contests for who in contest.candidates]

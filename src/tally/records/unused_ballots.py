@@ -12,8 +12,8 @@ from functools import cached_property
 from itertools import islice, product
 from pathlib import Path
 
+from tally.ballots.hand_counts import other_result
 from tally.ballots.hand_figures import noted_for_each
-from tally.ballots.hand_results import other_result
 from tally.ballots.headings import HEADER_WITHIN
 from tally.ballots.other_team import teams_named
 from tally.ballots.paths import SUFFIXES
@@ -73,6 +73,15 @@ def unused_ballots(
             yield from dict.fromkeys(count.against_the_parts())
             for problem in count.against_the_hand_counts():
                 yield from () if problem.code == "T879" and problem.place.partition(" › ")[0] in said else [problem]
+
+
+def piles_of(record: Record, election: Election) -> list[AnyPile]:
+    """Read the ballots of a record again, as they were typed; none where the hall would have to wait for that."""
+    counted = [file for file in record["inputs"] if file["role"] == "ballots"]
+    if sum(file.get("ballots", 0) for file in counted) > MOST_BALLOTS:
+        return []
+    files = [as_typed(file, election.folder / file["path"]) for file in counted]
+    return [pile for some in read_piles(election, files, scope=Scope.ENTRY).batches.values() for pile in some]
 
 
 def _as_counted(record: Record, folder: Path) -> Election:
@@ -193,6 +202,11 @@ class _Count:
         if any(row < grid.rows - 1 for grid in grids for row in grid.rows_with("认定为".__eq__, HEADER_WITHIN)):
             yield warning("T511", shown, say("表头像是裁定，没有读入"), RULE)
             return
+        if grids and _is_another_vote(grids[0], self.record):
+            later = {journal.sha256(one) for one in self.election.folder.glob(f"next/*/**/*{path.suffix}")}
+            if journal.sha256(path) not in later:
+                yield warning("T873", shown, say("这个文件里可能也有选票，没有读入"), _REMEDY)
+            return
         ruled = {str(ruling["ballot"]) for ruling in self.record.get("rulings", ())}
         yield from islice((one for grid in grids for one in in_a_table(grid, self.election, ruled, self._ruled)), 1)
 
@@ -202,6 +216,16 @@ class _Count:
     @cached_property
     def _kept(self) -> Counted:
         return read_piles(self.election, self.files, keep=True)
+
+
+def _is_another_vote(grid: Grid, record: Record) -> bool:
+    """Whether a sheet has a whole pile of rows under the names of some candidates: no list of rulings has."""
+    return any(
+        grid.rows > min(_TELLING, kept["ballots"]["collected"] - 1)
+        and sum(who["name"] in grid.row_texts(row) for who in kept["candidates"]) > 1
+        for kept in record["contests"]
+        for row in grid.rows_with("票号".__eq__, HEADER_WITHIN)
+    )
 
 
 def _is_whole(total: Count, kept: Record) -> bool:

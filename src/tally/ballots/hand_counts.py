@@ -1,0 +1,142 @@
+"""Which ballots a hand count (唱票) is held against: all, a team's, a stretch of 票号; or none, being a further box."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from itertools import chain, islice
+
+import numpy as np
+
+from tally.ballots.hand_figures import Noted, may_be_votes, teams_together, title_of
+from tally.ballots.hand_results import (
+    Team,
+    against_a_team,
+    against_the_whole,
+    all_approvals,
+    approvals,
+    by_contest,
+    is_read,
+    passing,
+    teams_among,
+)
+from tally.ballots.other_team import teams_named
+from tally.ballots.routine_words import HELP
+from tally.domain.ballot import Batch
+from tally.domain.count import AnyPile
+from tally.domain.election import Contest, Election
+from tally.domain.legend import fold
+from tally.domain.message import say
+from tally.domain.problem import Problem, warning
+from tally.domain.regex import regex
+from tally.sheets.grid import Grid
+
+_ADDED = regex(r"^[-+\d正止下丅丁一]*$|[票加减补计]|调整|赞成|同意")
+_STRETCH = regex(r"(?<![-\d.年月])(票号:?)?(\d{1,4})号?[-—–~至到]+第?(\d{1,4})(?(1)|[号张])")
+_TEAMS, _SLIP, _TELLING = 8, 2, 4  # at most so many teams, votes off; at least so many candidates
+_STATES = regex(r"(?m)(?<!整票)(?<!部分)(实到|实[发收]|发[出放]|收回|[有无]效|废票)|签到|^(是否)?(到会|出席|签[名字])")
+_MOST_WORDS = 5_000  # distinct texts of a sheet that people look through themselves
+
+
+def other_result(grids: Sequence[Grid], piles: Sequence[AnyPile], election: Election) -> Iterator[Problem]:
+    """Warn where what sheets note for each candidate is not what the ballots give (T857), or would elect others if it
+    were added to them (T879)."""
+    for contest, noted, own, whole in by_contest(grids, piles, election):
+        if whole:
+            found = [*islice(against_the_whole([*noted, *teams_together(noted)], own, contest, election), 1)]
+            if not found and (unread := [one for one in noted if not is_read(one.grid, piles)]):
+                found += islice(
+                    chain(_of_named_teams(unread, own, contest), _not_added(unread, own, contest, election)), 1
+                )
+            yield from found
+        else:
+            yield from (problem for pile in own for problem in against_a_team(noted, pile, contest, len(own)))
+
+
+def may_state(grid: Grid) -> bool:
+    """Whether a sheet has any of the words with which the figures of a count are stated. Those on the program's own
+    cover are read by `against_cover`."""
+    words = "\n".join(map(grid.texts.__getitem__, grid.texts.words)) if len(grid.texts.words) <= _MOST_WORDS else ""
+    return HELP[0] not in words and _STATES.search(words.replace(" ", "")) is not None
+
+
+def other_statements(
+    grids: Sequence[Grid], piles: Sequence[AnyPile], election: Election, told: Sequence[Problem] = ()
+) -> Iterator[Problem]:
+    """Warn of the figures stated in sheets of which none was `told` to be otherwise yet (T857)."""
+    places = [f"{one.place} › " for one in told if one.code in ("T857", "T878")]
+    for grid in grids if piles else ():
+        if may_state(grid) and not any(place.startswith(f"{grid.place()} › ") for place in places):
+            from tally.ballots.stated_figures import against_stated
+
+            yield from against_stated(grid, piles, election)
+
+
+def _of_named_teams(noted: Sequence[Noted], piles: Sequence[AnyPile], contest: Contest) -> Iterator[Problem]:
+    """Warn where the votes noted for a team, or for a stretch of 票号, are not those of its ballots (T857)."""
+    named = [(teams, one) for one in noted if len(teams := _teams_of(one)) == 1]
+    known = teams_among(piles) if named else {}
+    for team, pile in known.items():
+        yield from against_a_team([one for teams, one in named if team in teams], pile, contest, 1)
+    if len(piles) == 1 and isinstance(batch := piles[0], Batch) and not known:
+        for one in (one for one in noted if one.figures and may_be_votes(one.grid, one.heading)):
+            if part := _numbered(one, batch) or _share(one, batch, contest):
+                alike = [other for other in noted if other.grid is one.grid]
+                yield from against_a_team(alike, part, contest, 1)
+
+
+def _numbered(noted: Noted, batch: Batch) -> Batch | None:
+    """Return the ballots of the one stretch that a heading or a sheet's title names, if each is there once."""
+    said = _STRETCH.findall(fold(noted.grid.text(*noted.cell))) or _STRETCH.findall(fold(title_of(noted.grid)))
+    if len(stretches := {(int(first), int(last)) for _, first, last in said}) != 1:
+        return None
+    first, last = stretches.pop()
+    numbers = batch.numbers or [str(at + 1) for at in range(batch.ballots)]
+    own = [at for at, number in enumerate(numbers) if number.isdecimal() and first <= int(number) <= last]
+    return batch.taken(np.array(own)) if 0 < len(own) == last - first + 1 else None
+
+
+def _share(noted: Noted, batch: Batch, contest: Contest) -> Batch | None:
+    """Return a team's ballots where nothing says which they are: its place among equal shares of the rows.
+
+    That is a guess, so it is made only where the votes are the same but for a slip, and no stretch from the team's
+    first row gives them exactly: teams are not always of one size.
+    """
+    if len(teams := _teams_of(noted)) != 1 or len(contest.candidates) < _TELLING:
+        return None
+
+    def off(start: int, end: int) -> int:
+        least, most = approvals(batch.taken(np.arange(max(start, 0), min(end, batch.ballots))), contest)
+        return sum(max(low - got, got - high, 0) for got, low, high in zip(noted.figures, least, most, strict=True))
+
+    team = teams.pop()[0]
+    for shares in range(max(team, 2), _TEAMS + 1):
+        start, end = (batch.ballots * at // shares for at in (team - 1, team))
+        near = range(-_SLIP, _SLIP + 1)
+        if end - start > 2 * _SLIP and off(start, end) <= _SLIP:
+            exact = any(not off(start + one, end + two) for one in near for two in near)
+            return None if exact else batch.taken(np.arange(start, end))
+    return None
+
+
+def _teams_of(noted: Noted) -> set[Team]:
+    grid = noted.grid
+    return teams_named(noted.heading) or teams_named("|".join([title_of(grid), *grid.words_within(grid.rows)]))
+
+
+def _not_added(
+    noted: Sequence[Noted], piles: Sequence[AnyPile], contest: Contest, election: Election
+) -> Iterator[Problem]:
+    """Warn of a few votes that decide if they are of further ballots. Beside greater figures they are a part of
+    those, and a team's are among the ballots typed."""
+    votes, ballots = all_approvals(piles, contest)[0], sum(pile.ballots for pile in piles)
+    present = election.attendance.present or 0
+    counts = [one for one in noted if one.votes and may_be_votes(one.grid, one.heading)]
+    great = {one.grid.place() for one in counts if 4 * max(one.votes.values()) > ballots}
+    # Small numbers stand beside names for many ends, so here the heading must not be just any.
+    few = [one for one in counts if one.grid.place() not in great and _ADDED.search(one.heading)]
+    few = [one for one in few if sorted(one.votes.values()) != [*range(1, len(votes) + 1)]]  # places on a list
+    for one in few if 4 * sum(max(one.votes.values()) for one in few) <= 3 * ballots else ():
+        added = [got + one.votes.get(at, 0) for at, got in enumerate(votes)]
+        if passing(added, contest, present) != passing(votes, contest, present) and not _teams_of(one):
+            found = say("这张工作表里有各人的票数，没有加进得票")
+            yield warning("T879", one.place, found, say("这些票还没有录入的，接到录入表的末尾；已经录入的，不用改"))

@@ -1,0 +1,108 @@
+"""The short ways to note votes (得票的写法): strokes, words, sums; by surname, without names, or names alone."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Iterator, Sequence
+from itertools import takewhile
+
+import numpy as np
+
+from tally.ballots.remarks import Cell
+from tally.domain.election import Contest
+from tally.domain.numerals import in_digits
+from tally.domain.regex import regex
+from tally.names.normalise import name_key
+from tally.sheets.grid import Grid
+
+STROKES = {"正": 5, "止": 4, "下": 3, "丅": 2, "丁": 2, "T": 2, "一": 1}  # 画正字
+_APPROVING = "(?:赞成|同意|得)票?数?"
+_IN_WORDS = regex(
+    rf"共?{_APPROVING}[:：\s]*(\d{{1,9}})[票张]?(?:[\s,，、;；/]*(?:反对|不赞成|不同意|弃权).*)?|(\d{{1,9}})票{_APPROVING}"
+)
+_WORKED = regex(
+    r"(\d{1,3})(?:\s*[/／]\s*\d{1,3}){2}|([0-9]{1,6}(?:\s*[+＋]\s*[0-9]{1,6})+)(?:\s*[=＝]\s*(\d{1,6}))?票?"
+)
+_AFTER_A_SURNAME = regex(r"(?<![^\W\d票])([^\W\d])[:：(（]?(\d{1,6})(?![\d号组年月日])")
+ELECTED, LOST = "当选", "列为落选"
+_LOST, _WON = regex("[未不没]有?当选|落选"), regex("当选|新一届|新任")
+_UNDECIDED = regex("候选|建议|预备|上一?[届次]")
+_OFFICE = regex("党委委员|纪委|副?书记")
+_LINES, _LABELS, _NAME, _LONGEST = 100, 8, 20, 200
+
+
+def in_figures(text: str) -> str:
+    """Return strokes, approvals in words, a sum, or the first of 赞成/反对/弃权 as a number; any other text as it is.
+
+    >>> in_figures("正正 下"), in_figures("赞成70票"), in_figures("不赞成7票"), in_figures("正常")
+    ('13票', '70票', '不赞成7票', '正常')
+    >>> in_figures("五十二"), in_figures("27+24"), in_figures("51/38/1"), in_figures("1975/3/1")
+    ('52票', '51票', '51票', '1975/3/1')
+    """
+    if text.isdecimal() or len(text) > _LONGEST:
+        return text
+    digits = in_digits(text)
+    if said := _IN_WORDS.fullmatch(digits):
+        return f"{said[1] or said[2]}票"
+    if said := _WORKED.fullmatch(digits):
+        return f"{said[1] or said[3] or sum(map(int, re.findall('[0-9]+', said[2])))}票"
+    if digits != text and digits.removesuffix("票").isdecimal():
+        return f"{digits.removesuffix('票')}票"
+    return f"{sum(STROKES.get(sign, 0) for sign in text)}票" if text and {*text} <= {*STROKES, " "} else text
+
+
+def by_surnames(grid: Grid, contest: Contest, words: str) -> Iterator[tuple[Cell, list[str]]]:
+    """Yield the figures behind surnames (何44，陈46), in a text or the next cell, where each candidate has one."""
+    surnames = [who.key[:1] for who in contest.candidates]
+    if len({*surnames}) == len(surnames) > 1:
+        if {*surnames} <= {*words.split("|")} and grid.rows <= _LINES:
+            words = "|".join("".join(grid.row_texts(row)) for row in range(grid.rows))
+        said = {*_AFTER_A_SURNAME.findall(words)}
+        votes = [[figure for name, figure in said if name == surname] for surname in surnames]
+        if all(len(figures) == 1 for figures in votes):
+            yield (0, 0), [f"{figures[0]}票" for figures in votes]
+
+
+def without_names(grid: Grid, contest: Contest, labels: Collection[str]) -> Iterator[tuple[Cell, list[str]]]:
+    """Yield a row or column with as many figures as there are candidates: behind one of the `labels`, or all that a
+    sheet has. It is given without its heading: only where most figures agree with the count is it known whose they
+    are."""
+    people, told = len(contest.candidates), grid.told(labels.__contains__)
+    for column, row in np.argwhere(told[grid.codes])[:_LABELS].tolist() if told.any() else ():
+        for down, right in ((0, 1), (1, 0)):
+            texts = (grid.text(row + down * step, column + right * step) for step in range(1, _LINES))
+            if len(figures := [*takewhile(str.isdecimal, texts)]) == people:
+                yield (row + down, column + right), figures
+    if np.count_nonzero(grid.codes) == people:
+        cells = [(row, column) for column, row in np.argwhere(grid.codes).tolist()]
+        figures = [grid.text(*cell) for cell in cells]
+        if all(text.isdecimal() and len(text) < 10 for text in figures) and max(map(int, figures)) > people:
+            yield cells[0], figures
+
+
+def listed_as_elected(
+    titles: Sequence[str], contest: Contest, words: Sequence[str]
+) -> Iterator[tuple[Cell, list[str]]]:
+    """Yield who is elected by a sheet, or one text in it, that names just the winners or just the others."""
+    for title, texts in (*((one, words) for one in titles), *((text, [text]) for text in words if "选" in text)):
+        lost = _LOST.search(title)
+        if lost and of_another_contest([title, *texts], contest):
+            continue
+        if (lost or _WON.search(title)) and not _UNDECIDED.search(title):
+            keys = {bare_key(name[:_NAME]) for text in texts for name in re.split("[、，,:：。]", text)}
+            named, other = (LOST, ELECTED) if lost else (ELECTED, "")
+            listed = [named if who.key in keys else other for who in contest.candidates]
+            if listed.count(ELECTED) == contest.seats and named in listed:
+                yield (0, 0), listed
+                return
+
+
+def of_another_contest(words: Sequence[str], contest: Contest) -> bool:
+    """Whether a sheet names another office: whoever stands for both has other votes there."""
+    offices = {office for text in words for office in _OFFICE.findall(text)}
+    return any(office not in contest.office for office in offices)
+
+
+def bare_key(text: str) -> str:
+    """Return the key of a name, be it written with 同志 or without."""
+    return name_key(text.strip().removesuffix("同志"))

@@ -1,0 +1,225 @@
+"""The figures of a count as people state them (实到、发出、收回、有效、无效): in words, beside or below a label.
+
+A figure may be of one contest or team, or of all. So it is doubted only where nothing stated under its label fits.
+"""
+
+from __future__ import annotations
+
+import re
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from itertools import islice, takewhile
+
+import numpy as np
+
+from tally.ballots.hand_figures import title_of
+from tally.ballots.hand_results import REMEDY, all_approvals, is_read, passing, surely_void
+from tally.ballots.hand_void import RECOUNT, perhaps_void
+from tally.ballots.headings import HEADER_WITHIN
+from tally.ballots.layouts.layout import kind_of
+from tally.ballots.own_words import most_ballots
+from tally.ballots.remarks import Pile
+from tally.domain.count import AnyPile, Tallied
+from tally.domain.election import Contest, Election
+from tally.domain.frozen import frozen
+from tally.domain.legend import fold
+from tally.domain.message import Message, say
+from tally.domain.numerals import in_digits
+from tally.domain.problem import Problem, warning
+from tally.domain.regex import regex
+from tally.sheets.annotations import is_total
+from tally.sheets.grid import Grid
+
+_SAME = {"实发": "发出", "发放": "发出", "实收": "收回", "废": "无效"}
+_WORD = "(实到|发出|实发|发放|收回|实收|有效|无效|废)(?:的?选?票|代表|党员)?(?:[人张]?数量?)?"
+_LABEL = regex(rf"(?:其中:?|共|选票)?{_WORD}(?:\([张人名]\))?:?")
+_SENTENCE = regex(rf"(?<![分作]){_WORD}[:共为有]{{0,2}}(\d{{1,9}})[张人名](?!以[上下])")
+_FIGURE = regex(r"(\d{1,9})[张人名票]?")
+_OFFICE = regex("党委|纪委|副?书记")
+_PART = regex(r"[\d一二三四五六七八九十甲乙丙丁本该]号?(计票|小|代表)?[组团页摞]|会场|箱|支部|村|社区")
+_EARLIER = regex("预选|推荐|测评|上[届次]|第.轮|第.次投票|[示范样]例|模板")
+_LATER = regex("再次投票|重新投票|另行选举|补选")
+_SIGNS_IN = regex("(是否)?(签到|到会|出席|签名|签字)(情况|状态)?")
+_CAME = regex("[√✓✔○是1]|已?(签到?|到会?)|出席")
+_LABELS, _LINES, _LONGEST = 40, 64, 200
+
+
+@frozen
+class Stated:
+    """A number with its label, the words to quote, and the words that say whose it is."""
+
+    label: str
+    number: int
+    text: str
+    whose: str = ""
+    block: str = ""  # the title that stands over it, where that names an office
+
+
+@frozen
+class Held:
+    """What a contest's ballots come to: how many they are, how many are void at least and at most, the approvals."""
+
+    contest: Contest
+    ballots: int
+    void: tuple[int, int]
+    votes: Sequence[int]
+
+
+def against_stated(grid: Grid, piles: Sequence[AnyPile], election: Election) -> Iterator[Problem]:
+    """Warn of the first figure in a sheet that the `piles` cannot come to (T857); those in a sheet of ballots are
+    meant for these."""
+    title = title_of(grid) if _is_title(grid) else f"{grid.file.rpartition('/')[2]} {grid.sheet}"
+    later = not election.previous and _LATER.search(title_of(grid))
+    if later or _EARLIER.search(title_of(grid)) or not (stated := [*_stated(grid, election)]):
+        return
+    own = [pile for pile in piles if is_read(grid, [pile])] or piles
+    held = [_held(one, some) for one in election.contests if (some := [p for p in own if p.contest == one.id])]
+    groups: dict[frozenset[str], list[Stated]] = defaultdict(list)
+    # A figure that names no office may be of any that the sheet names.
+    texts = (title, *map(grid.texts.__getitem__, grid.texts.words))
+    named = frozenset(office for text in texts for office in _offices(text, election))
+    for one in stated:
+        groups[_offices(f"{one.whose} {one.block}", election) or named].append(one)
+    for offices, said in groups.items():
+        meant = [one for one in held if not offices or any(office in one.contest.office for office in offices)]
+        if meant and all(one.ballots >= most_ballots(one.contest, election) for one in meant):
+            found = _of_the_whole(said, meant, election, part=_PART.search(title) is not None)
+        else:
+            found = _of_a_team(said, meant)
+        for sentence, remedy in islice(found, 1):
+            yield warning("T857", grid.place(), sentence, remedy)
+            return
+
+
+def _is_title(grid: Grid) -> bool:
+    """Whether the first cell speaks for the whole sheet: it stands alone, and has no figure of its own."""
+    return sum(map(bool, grid.row_texts(0))) == 1 and not _SENTENCE.search(_bare(grid.text(0, 0)))
+
+
+def _offices(text: str, election: Election) -> frozenset[str]:
+    return frozenset([one.office for one in election.contests if one.office in text] or _OFFICE.findall(text))
+
+
+def _held(contest: Contest, piles: Sequence[AnyPile]) -> Held:
+    least = most = sum(pile.ballots - pile.count.valid for pile in piles if isinstance(pile, Tallied))
+    for pile in (Pile(contest, pile) for pile in piles if not isinstance(pile, Tallied)):
+        least, most = least + int(surely_void(pile).sum()), most + perhaps_void(pile)
+    return Held(contest, sum(pile.ballots for pile in piles), (least, most), all_approvals(piles, contest)[0])
+
+
+def _of_a_team(said: Sequence[Stated], held: Sequence[Held]) -> Iterator[tuple[Message, Message]]:
+    """Valid and void ballots are plainly a team's where they add up to its own."""
+    valid, void = ([one for one in said if one.label == label] for label in ("有效", "无效"))
+    if len(valid) == len(void) == len(held) == 1 and valid[0].number + void[0].number == held[0].ballots:
+        least, most = held[0].void
+        if not least <= void[0].number <= most:
+            yield say("表里写着“{text}”，录入的票里有{count}张无效", text=void[0].text, count=least), REMEDY
+
+
+def _of_the_whole(
+    said: Sequence[Stated], held: Sequence[Held], election: Election, *, part: bool
+) -> Iterator[tuple[Message, Message]]:
+    def doubted(label: str, fits: Sequence[tuple[int, int]]) -> list[Stated]:
+        """Return what is near enough to be meant for all ballots, unless something stated lies in one of `fits`."""
+        alike = [one for one in said if one.label == label]
+        whole = [one for one in alike if not part and (is_total(one.whose) or not _PART.search(one.whose))]
+        if len(parts := [one.number for one in alike if "合计" not in one.whose]) > 1:
+            whole.append(Stated(label, sum(parts), f"{label}{'+'.join(map(str, parts[:8]))}"))
+        if any(low <= one.number <= high for one in (*alike, *whole) for low, high in fits):
+            return []
+        return [one for one in whole if any(4 * abs(one.number - high) <= high for _, high in fits)]
+
+    first, most = held[0], sum(one.void[1] for one in held)
+    for one in (one for one in said if one.label == "无效" and one.number > most):
+        yield say("表里写着“{text}”，录入的票里至多{count}张无效", text=one.text, count=most), REMEDY
+    for one in doubted("有效", [(of.ballots - of.void[1], of.ballots - of.void[0]) for of in held]):
+        yield say("表里写着“{text}”，录入的票里有{count}张无效", text=one.text, count=first.void[0]), REMEDY
+    for one in doubted("收回", [(of.ballots, of.ballots) for of in held]):
+        yield say("表里写着“{text}”，要计的是{count}张", text=one.text, count=first.ballots), RECOUNT
+    if election.previous or election.preliminary:  # people come and go between votes
+        return
+    present = election.attendance.present or first.ballots
+    for one in doubted("发出", [(0, max(of.contest.issued or present, of.ballots)) for of in held]):
+        yield say("表里写着“{text}”，要计的是{count}张", text=one.text, count=first.ballots), RECOUNT
+    for one in doubted("实到", [(present, present)]):
+        others = (passing(of.votes, of.contest, one.number) != passing(of.votes, of.contest, present) for of in held)
+        if one.number >= first.ballots and any(others):
+            found = say("这里写实到{noted}名，计票按{present}名，过半数的人不同", noted=one.number, present=present)
+            if not one.text:
+                found = say("这里有{noted}人签到，计票按{present}名，过半数的人不同", noted=one.number, present=present)
+            yield found, say("对照签了字的清点人数报告单，核对 present")
+
+
+def _bare(text: str) -> str:
+    return in_digits(fold(text[:_LONGEST]))
+
+
+def _stated(grid: Grid, election: Election) -> Iterator[Stated]:
+    names = [who.key for contest in election.contests for who in contest.candidates]
+    words = {code: _bare(grid.texts[code]) for code in grid.texts.words}
+    labels = {code: _SAME.get(one[1], one[1]) for code, text in words.items() if (one := _LABEL.fullmatch(text))}
+    worded = [code for code, text in words.items() if _SENTENCE.search(text)]
+    cells = np.argwhere(grid.among([*labels, *worded])[grid.codes]).tolist() if labels or worded else []
+    for column, row in cells if len(cells) <= _LABELS else ():  # more are remarks on single ballots
+        code = int(grid.codes[column, row])
+        if code in labels:
+            found = _by_label(grid, row, column, labels[code])
+        else:
+            beside = " ".join(grid.row_texts(row)[:column])
+            found = (
+                Stated(_SAME.get(one[1], one[1]), int(one[2]), one[0], f"{beside} {_subject(one)}")
+                for one in _SENTENCE.finditer(words[code])
+            )
+        block = _block(grid, row, election)
+        found = (one if _offices(one.whose, election) else replace(one, block=block) for one in found)
+        # A candidate has void votes of their own.
+        yield from (one for one in found if not _EARLIER.search(one.whose) and not any(n in one.whose for n in names))
+    yield from _signed_in(grid)
+
+
+def _block(grid: Grid, row: int, election: Election) -> str:
+    """Return the nearest text above that has a row to itself and names an office."""
+    rows = ([*filter(None, grid.row_texts(up))] for up in range(row - 1, max(row - _LINES, -1), -1))
+    return next((texts[0] for texts in rows if len(texts) == 1 and _offices(texts[0], election)), "")
+
+
+def _subject(said: re.Match[str]) -> str:
+    """Return the words before a figure, from the last office that they name."""
+    before = said.string[: said.start()]
+    named = [one.start() for one in re.finditer("党委|纪委", before)]
+    return before[named[-1] if named else 0 :]
+
+
+def _by_label(grid: Grid, row: int, column: int, label: str) -> Iterator[Stated]:
+    """Yield the figures behind a label, each with what stands above it; else those below, with what stands before."""
+    headings = [*map(_bare, grid.row_texts(row))]
+    for down, right in ((0, 1), (1, 0)):
+        if down and any(kind_of(text) in ("person", "approve") or text == "票号" for text in headings):
+            return  # a column of ballots, or of candidates
+        cells = [(row + down * step, column + right * step) for step in range(1, _LINES)]
+        figures = [*takewhile(bool, (_FIGURE.fullmatch(_bare(grid.text(*cell))) for cell in cells))]
+        for (line, at), figure in zip(cells, figures, strict=False):
+            before = [text for text in grid.row_texts(line)[:column] if not _is_of_the_table(text)]
+            above = (grid.text(up, at) for up in range(line - 1, max(line - HEADER_WITHIN, -1), -1) if right)
+            heading = next((text for text in above if not _is_of_the_table(text)), "")
+            if figure and (len(figures) == 1 or heading or down):  # a bare row has a figure for each candidate
+                whose = " ".join([*before, heading]).strip()
+                yield Stated(label, int(figure[1]), f"{label}{figure[1]}", "合计" if is_total(whose) else whose)
+        if figures:
+            return
+
+
+def _is_of_the_table(text: str) -> bool:
+    return not text or bool(_FIGURE.fullmatch(_bare(text)) or _LABEL.fullmatch(_bare(text)))
+
+
+def _signed_in(grid: Grid) -> Iterator[Stated]:
+    """Yield how many people are ticked off, or have put their name, in each such column of a list; guests apart."""
+    for head in grid.rows_with(lambda text: fold(text).endswith("姓名"), HEADER_WITHIN, digits=False)[:1]:
+        columns = [at for at, text in enumerate(grid.row_texts(head)) if _SIGNS_IN.fullmatch(fold(text))]
+        lines = (grid.row_texts(row) for row in range(head + 1, grid.rows if columns else 0))
+        rows = [row for row in takewhile(lambda row: "列席" not in row[0], lines) if "列席" not in "".join(row)]
+        for at in columns:
+            came = sum(bool(row[at] and (_CAME.fullmatch(fold(row[at])) or row[at] in row[:at])) for row in rows)
+            yield from [Stated("实到", came, "")] if came else ()

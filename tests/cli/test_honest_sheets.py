@@ -40,6 +40,7 @@ def figures(headings: str, votes: Sequence[int] = (*VOTES.values(),)) -> Rows:
 )
 def test_other_lists_beside_the_ballots(sheets: dict[str, Rows], tmp_path: Path) -> None:
     assert counted(tmp_path, 10, **sheets) == (VOTES, [])
+    assert "注意" not in tally("count", "a.xlsx#党委委员", "--out", "again", cwd=tmp_path).err
 
 
 def test_ballots_under_the_name_of_a_list_and_a_summary_that_differs_are_said(tmp_path: Path) -> None:

@@ -8,7 +8,6 @@ import pytest
 
 from building import a_workbook
 from running import tally
-from tally.folder.election import read_election
 from voting import NAMES, an_election_folder, elected, record_of, settle, vote
 
 pytestmark = pytest.mark.long
@@ -92,8 +91,7 @@ def test_votes_counted_on_two_computers_hold_when_put_together(votes: Path, tmp_
     revote, further = votes / "revote", votes / "further"
     assert vote(revote, {"党委委员": REVOTE}, 148, seats=1).status in (0, 3)
     away = (revote / "out").rename(tmp_path / "away")
-    standing = [who.name for who in read_election(further / "election.toml").contests[0].candidates]
-    assert vote(further, {"纪委委员": dict(zip(standing, (100, 40, 0), strict=False))}, 148, seats=1).status in (0, 3)
+    assert vote(further, {"纪委委员": FURTHER | dict.fromkeys(NAMES[4:], 0)}, 148, seats=1).status in (0, 3)
     away.rename(revote / "out")
     for folder in (revote, further):
         run = tally("verify", "--json", cwd=folder)

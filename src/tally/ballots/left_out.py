@@ -9,17 +9,15 @@ from contextlib import suppress
 import numpy as np
 
 from tally.ballots.ballot_file import COVER, accompanies
-from tally.ballots.ballot_sheet import setting_of
 from tally.ballots.hand_counts import may_state, other_result, other_statements
 from tally.ballots.hand_figures import noted_for_each
 from tally.ballots.hand_void import against_cover
-from tally.ballots.other_sheets import like_ballots
+from tally.ballots.other_sheets import like_ballots, parts_beside
 from tally.ballots.own_words import headless, other_cover
 from tally.ballots.remarks import Pile
 from tally.ballots.routine_words import is_routine, own_names
 from tally.ballots.rulings import looks_like_rulings
 from tally.ballots.unread_words import unread_words
-from tally.ballots.which_layout import parts_of
 from tally.domain.ballot import Batch
 from tally.domain.count import AnyPile
 from tally.domain.election import Election
@@ -76,7 +74,7 @@ def _by_hand(grids: Sequence[Grid], election: Election, counted: Callable[[], Se
 
 
 def _not_named(grid: Grid, election: Election) -> Iterator[Problem]:
-    parts = parts_of(grid, election.contests, setting_of(election, grid.place()))
+    parts = parts_beside(grid, election)
     if like_ballots(parts, grid.place(), grid.sheet) or looks_like_rulings(grid):
         remedy = say("是这次选举的票的，也写在 tally count 后面；是裁定的，改名为“裁定”")
         yield warning("T879", grid.place(), say("这张工作表像是选票或裁定，没有写明要计，没有读入"), remedy)

@@ -14,6 +14,7 @@ from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, Severity, error, errors_among, place
 from tally.domain.regex import regex
+from tally.sheets.grid import Grid
 from tally.sheets.workbook import Workbook
 
 _ANOTHER_LIST = regex("签到|报到|座[次位]|名[单册]|票样|样[票张]|^候选人$|分工")
@@ -28,11 +29,9 @@ def look_like_ballots(
     for name in names:
         try:
             grid = workbook.grid(name)
-            parts = parts_of(grid, election.contests, setting_of(election, place(shown, name)))
+            parts = parts_beside(grid, election)
         except Problems:
             continue
-        if _ANOTHER_LIST.search(name) and not any(_holds_ballots(part, election) for part in parts):
-            parts = []
         if len(parts) == 1 and parts[0].layout == "matrix":
             from tally.ballots.hand_across import votes_across
 
@@ -54,6 +53,13 @@ def look_like_ballots(
         elif not unread:
             reading.figures.append(grid)
     return sums
+
+
+def parts_beside(grid: Grid, election: Election) -> list[Part]:
+    """Return what a sheet that is not counted has of the contests; nothing of a list that merely names the people."""
+    parts = parts_of(grid, election.contests, setting_of(election, grid.place()))
+    is_a_list = _ANOTHER_LIST.search(grid.sheet) and not any(_holds_ballots(part, election) for part in parts)
+    return [] if is_a_list else parts
 
 
 def _holds_ballots(part: Part, election: Election) -> bool:

@@ -68,6 +68,10 @@ def test_what_a_template_hides_and_adds_is_named(town: Path) -> None:
     paper.save(town / "templates/D10.docx")
     assert tally("report", "--only", "D10", "--format", "docx", cwd=town).status == 0
     assert "有字的颜色“白字”、自动编号“丁四”：" in said(town)
+    assert tally("seal", cwd=town).status == 0
+    saved = docx.Document(str(path := next(town.glob("out/D10*.docx"))))
+    saved.save(str(path))
+    assert (tally("verify", cwd=town).status, "又保存过" in said(town)) == (0, True)
 
 
 def test_a_template_with_our_lines_in_another_order(town: Path) -> None:
@@ -200,3 +204,21 @@ def test_a_ruling_with_a_control_character_is_sealed_and_the_announcement_asked_
     assert tally("count", "ballots.xlsx", cwd=tmp_path).status == 0
     run = tally("seal", cwd=tmp_path)
     assert (run.status, "没有公布单" in run.err) == (0, True)
+
+
+def test_sealing_says_what_the_announcement_waits_for(tmp_path: Path) -> None:
+    a_whole_folder(tmp_path, [("○", "○", "×", "×", "赵立夏", "○")] * 10)
+    assert tally("count", "ballots.xlsx", cwd=tmp_path).status == 3
+    told = tally("seal", cwd=tmp_path).err
+    assert ("还没有确认" in told, "另印" in told) == (True, False)
+
+
+def test_a_shade_is_the_same_in_small_letters() -> None:
+    files = [io.BytesIO(), io.BytesIO()]
+    for file, shade in zip(files, ("BF", "bf"), strict=True):
+        paper = docx.Document()
+        paper.add_heading("当选名单")
+        colour = next(paper.styles["Heading 1"].element.iter("{*}color"))
+        colour.set(next(key for key in colour.attrib if key.endswith("Shade")), shade)
+        paper.save(file)
+    assert read_alike(".docx", *(file.getvalue() for file in files)) is Alike.WHOLLY

@@ -43,7 +43,7 @@ def seal_findings(
     count, problems = check_seal(folder, election, public)
     problems += tuple(_late_templates(folder, election.parent, {problem.place for problem in problems}))
     problems += tuple(_sealing_records_gone(folder, record))
-    wrong = {problem.place for problem in papers if problem.code != "T860"}
+    wrong = {problem.place for problem in papers if problem.code not in ("T860", "T669")}  # T669: of its template
     printed = (*papers_of_a_count(folder), *papers_before(folder), *EXPORTS)
     fine = {f"{folder.name}/{name}" for name in printed if name not in wrong and (folder / name).is_file()}
     another = json.loads(read_manifest(folder)).get("check_code") != record["check_code"]

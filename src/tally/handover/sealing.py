@@ -10,6 +10,7 @@ from tally.documents.other_names import what_it_is
 from tally.documents.papers import FORMATS, render_all
 from tally.documents.proof import write_proof
 from tally.documents.reprint import code_of, reprinted
+from tally.documents.reservation_words import confirmed
 from tally.documents.sealed_earlier import SEALING_FORMATS
 from tally.documents.sources import font_file
 from tally.domain.frozen import frozen
@@ -74,7 +75,9 @@ def seal_election(
     remarks += (*try_recount(read, result.record, folder), *corrected_elsewhere(result.record, election.parent))
     remarks += (*outside(result.record), *other_settings(said_before(folder), result.record))
     counted = any(contest.get("figure_code") for contest in result.record["contests"])
-    if counted and "D22" not in map(code_of, papers_of_a_count(folder)):
+    if not confirmed(result.record):
+        notes.append(say("当选人的被选举权还没有确认，没有公布单（D22）；确认以后启封，重新计票"))
+    elif counted and "D22" not in map(code_of, papers_of_a_count(folder)):
         notes.append(say("out/ 里没有公布单（D22）；还没有签发的，另印：tally report --only D22 --out 别的文件夹"))
     proof = write_proof(read, result.record, folder)
     if not proof:

@@ -224,8 +224,9 @@ class _Page:
 def _over(look: Look, form: Element, of: str = "", *, in_style: bool = False) -> Look:
     """Return a look with what one element says of paragraphs, letters or cells laid over it."""
     changed = dict(look)
-    for name, value in _said(form):
+    for name, written in _said(form):
         key, bare = f"{of}{_name(form)}.{name}", name.partition(".")[0]
+        value = written.upper() if name.endswith(("Shade", "Tint")) else written  # hexadecimal, in either case
         if (bare in _NO_LOOK or name in _NO_LOOK) and not _is_beyond(name, value):
             continue
         for_text = bare == "rFonts" and not name.lower().endswith("theme") and not shows_other_signs(value)

@@ -25,6 +25,8 @@ from tally.folder.election import read_election
 from tally.records.count_election import count_election
 from tally.sheets.parquet import ColumnFile
 
+pytestmark = pytest.mark.long
+
 SAMPLES = Path(__file__).parents[2] / "sample_ballots"
 
 

@@ -11,6 +11,8 @@ import pytest
 from building import NAMES, a_folder, a_workbook, ballot_rows
 from running import tally
 
+pytestmark = pytest.mark.long
+
 Votes = Sequence[int]
 TEAMS = {"一组": (10, 10, 8, 2), "二组": (10, 9, 5, 6), "三组": (7, 8, 7, 8)}
 EXCHANGED = {**TEAMS, "一组": (10, 10, 2, 8)}

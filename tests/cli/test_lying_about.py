@@ -10,6 +10,8 @@ import pytest
 from building import TEN, a_whole_folder, a_workbook, ballot_rows
 from running import tally
 
+pytestmark = pytest.mark.long
+
 CORRECTED = (*["○○×○"] * 6, *TEN[6:])  # 丁 instead of 丙
 
 

@@ -12,6 +12,8 @@ from running import tally
 from tally.folder.election import read_election
 from voting import NAMES, an_election_folder, elected, first, record_of, settle, vote
 
+pytestmark = pytest.mark.long
+
 SAMPLES = Path(__file__).parents[2] / "sample_ballots"
 X43 = (140, 135, 130, 126, 110, 100, 90, 90, 60)
 X48 = (140, 135, 130, 126, 110, 100, 72, 71, 60)

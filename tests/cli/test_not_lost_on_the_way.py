@@ -11,6 +11,8 @@ from building import HEADER, NAMES, TEN, a_whole_folder, a_workbook, ballot_rows
 from refuse.sheets_of_other_formats import ods_cell, ods_content, ods_row, write_ods
 from running import tally
 
+pytestmark = pytest.mark.long
+
 ROWS = ballot_rows(TEN)
 
 

@@ -21,6 +21,8 @@ from tally.desk.seal_pages import SealPages
 from tally.desk.typed import Form, TypedBallot
 from tally.domain.problem import Problems
 
+pytestmark = pytest.mark.long
+
 BALLOTS, CORRECTED = {"党委委员": ballot_rows(TEN)}, {"党委委员": ballot_rows([*TEN[1:], "×○○○"])}
 RULING = '[[ruling]]\ncontest="党委委员"\nballot=5\ncolumn=""\nread_as="void"\nby="罗白云"\nreason="破损"\n'
 

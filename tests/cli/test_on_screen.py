@@ -17,6 +17,8 @@ from tally.domain.problem import Problems
 from tally.records.seal import seal
 from tally.records.store import write_record
 
+pytestmark = pytest.mark.long
+
 SAMPLES = Path(__file__).parents[2] / "sample_ballots"
 
 

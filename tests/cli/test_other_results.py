@@ -13,6 +13,8 @@ from openpyxl import load_workbook
 from building import NAMES, a_folder, a_whole_folder, a_workbook, ballot_rows, edit_settings
 from running import tally
 
+pytestmark = pytest.mark.long
+
 CLOSE = ["○○○×"] * 4 + ["○○×○"] * 3 + ["×○○○"] * 2 + ["○×○○"]
 TURNED, HARMLESS, TIED = ([first, *CLOSE[1:]] for first in ("○○×○", "○×○×", "○×○○"))
 RULING = '[[ruling]]\ncontest="党委委员"\nballot=1\ncolumn=""\nread_as="void"\nby="罗白云"\nreason="破损"\n'

@@ -12,6 +12,8 @@ from building import TEN, a_folder, a_workbook, ballot_rows
 from running import tally
 from tally.domain.check_code import canonical, check_code
 
+pytestmark = pytest.mark.long
+
 PLACES = 'places = ["一号", "二号"]\n'
 
 
@@ -257,7 +259,6 @@ def test_a_contest_that_stands_twice_in_a_partial_is_not_taken_once(town: Path) 
     assert tally("merge", twice, second, "--election", town, "--json").codes == {"T627"}
 
 
-@pytest.mark.long
 @pytest.mark.parametrize(
     ("way", "value", "code"),
     [

@@ -13,6 +13,8 @@ from openpyxl import load_workbook
 from running import Run, tally
 from typists import entries, settled
 
+pytestmark = pytest.mark.long
+
 SAMPLE = Path(__file__).parents[2] / "sample_ballots" / "congress"
 SLIPS = [
     ("committee", "17", "何秋分", "", "×", "党委委员!H18", "党委委员!H18"),

@@ -11,6 +11,8 @@ from openpyxl import load_workbook
 from building import TEN, a_whole_folder, a_workbook, ballot_rows
 from running import tally
 
+pytestmark = pytest.mark.long
+
 ROWS = ballot_rows(TEN)
 RULED = [["选票类别", "票号", "列", "认定为", "裁定人", "理由"], ["党委委员", 4, "", "无效", "罗白云", "破损"]]
 

@@ -19,6 +19,8 @@ from tally.counting.engine import InThisProcess
 from tally.records.season import count_season
 from voting import NAMES, an_election_folder, settle, vote
 
+pytestmark = pytest.mark.long
+
 SAMPLES = Path(__file__).parents[2] / "sample_ballots"
 
 

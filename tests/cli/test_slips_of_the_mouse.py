@@ -21,6 +21,8 @@ from tally.counting.twin_columns import twins
 from tally.domain.count import CandidateCount
 from trust.copied_piles import Ballots, an_electorate, in_heaps
 
+pytestmark = pytest.mark.long
+
 RULED = ["选票类别", "票号", "列", "认定为", "裁定人", "理由"]
 
 

@@ -13,6 +13,8 @@ from building import NAMES, a_folder, a_workbook
 from cli.test_figures_of_teams import EXCHANGED, TEAMS, added, listed, marked, said, typed_whole
 from running import tally
 
+pytestmark = pytest.mark.long
+
 Rows = Sequence[Sequence[object]]
 A, B, C, D = NAMES
 PLACES = [("姓名", "名次"), *zip(NAMES, (2, 1, 4, 3), strict=True)]

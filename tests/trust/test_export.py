@@ -19,6 +19,8 @@ from running import tally
 from tally.documents import cast_vote_records, election_results, figures
 from tally.records.understood import as_csv, piles_as_counted, piles_as_read
 
+pytestmark = pytest.mark.long
+
 ROOT = Path(__file__).parents[2]
 SCHEMAS = SHARED / "schemas"
 SAMPLES = ("congress", "tie", "gap", "void")

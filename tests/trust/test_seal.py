@@ -20,6 +20,8 @@ from tally.records import journal
 from tally.records.seal import sealing_figures
 from tally.records.seal_check import check_seal
 
+pytestmark = pytest.mark.long
+
 
 @cache
 def _sealed_once(*options: object) -> Path:

@@ -20,6 +20,8 @@ from tally.sheets import xlsx as door
 from tally.sheets.grid import Grid
 from tally.sheets.vast_sheet import loading
 
+pytestmark = pytest.mark.long
+
 ROWS: list[list[Any]] = [
     ["票号", "甲一", "乙二"],
     [1, "○", None],

@@ -192,3 +192,14 @@ def test_a_double_entry_may_be_sorted(words: str, tmp_path: Path) -> None:
     assert tally("count", *words.split(), "--json", cwd=tmp_path).json["entry"] == "double"
     turned_over(tmp_path / words.split()[-1])
     assert (tally("verify", cwd=tmp_path).status, recount(tmp_path)[0]) == (0, 0)
+
+
+@pytest.mark.parametrize(("remark", "said"), [("空白票", "末尾一连"), ("", "T338")])
+def test_runs_that_come_of_sorting_are_not_asked_about(remark: str, said: str, tmp_path: Path) -> None:
+    rows = ballot_rows([*[(*"____", remark)] * 6, *["○○○×"] * 21, *["○○×○"] * 20], ("票号", *NAMES, "备注"))
+    a_workbook(a_folder(tmp_path, present=47) / "ballots.xlsx", {"党委委员": rows})
+    assert said not in tally("count", "ballots.xlsx", cwd=tmp_path).err
+    turned_over(tmp_path / "ballots.xlsx")
+    run = tally("verify", cwd=tmp_path)
+    assert (run.status, "T860" in run.err, said in run.err) == (0, True, False)
+    assert said in tally("count", "ballots.xlsx", cwd=tmp_path).err

@@ -85,11 +85,14 @@ def verify(path: Path, election: Path | None = None) -> Verification:
 
 
 def _as_asked_then(result: Verification, path: Path, election: Path) -> Verification:
-    """Take the questions from the originals where files were saved again: sorting makes runs, and hides them."""
-    if any(problem.code == "T860" for problem in result.problems):
+    """Take the questions from the originals where files were saved again: sorting makes runs, and hides them. It may
+    also put blank ballots last, which a count refuses: then the originals answer altogether."""
+    if saved := [problem for problem in result.problems if problem.code == "T860"]:
         with laid_out(result.record, path.parent) as kept:
             if kept is not None:
-                return replace(result, asked=_verified(result.record, path, kept / election.name, ()).asked)
+                then = _verified(result.record, path, kept / election.name, saved)
+                unfinished = {problem.code for problem in errors_among(result.problems)} == {"T338"}
+                return then if unfinished else replace(result, asked=then.asked)
     return result
 
 

@@ -10,6 +10,7 @@ from tally.ballots.other_team import teams_named
 from tally.domain.frozen import frozen
 from tally.domain.kinds import Kind
 from tally.domain.legend import fold
+from tally.domain.offices import body_of
 from tally.domain.regex import regex
 from tally.rules.book import RuleBook
 from tally.rules.candidate_surplus import verify_margin
@@ -36,7 +37,7 @@ class ContestSeen:
     @property
     def kind(self) -> Kind:
         """Return what is elected, as far as the office tells."""
-        return Kind.JW if "纪委" in self.office or "纪律检查" in self.office else Kind.DW
+        return body_of(self.office, None) or Kind.DW
 
     def most_seats(self, book: RuleBook) -> int:
         """Return the greatest number of seats for which there are enough candidates (M1); 1 at least."""

@@ -21,7 +21,7 @@ from tally.records.store import FILE, read_record
 from tally.records.succession import succession
 from tally.records.vote_chain import handed_on
 
-OF_THE_BYTES = ("check_code", "inputs", "problems")  # what a file that was merely saved changes in a record
+_OF_THE_BYTES = ("check_code", "inputs", "problems")  # what a file that was merely saved changes in a record
 _RECORDED = regex(  # lines of a .toml file
     r'( *((reason|check_code|place|superior|approval|signed_by) *= *"[^"]*"|\[papers\]))+'
 )
@@ -73,7 +73,7 @@ def _figures(record: Mapping[str, Any]) -> tuple[object, ...]:
     """Return a record without where its ballots were typed and why they were ruled on."""
     contests = [_without(one, "piles") for one in record["contests"]]
     rulings = [_without(one, "reason", "file") for one in record.get("rulings", ())]
-    rest = _without(record, *OF_THE_BYTES, "contests", "rulings", "entry", "papers", "previous", "votes_before")
+    rest = _without(record, *_OF_THE_BYTES, "contests", "rulings", "entry", "papers", "previous", "votes_before")
     return contests, rulings, _without(record.get("previous") or {}, "check_code"), rest
 
 
@@ -114,4 +114,4 @@ def _said(record: Mapping[str, Any]) -> tuple[object, ...]:
     """Return all of a record that does not follow the bytes of its files; a new warning is a change."""
     files = [{**file, "sha256": ""} for file in record["inputs"]]
     warned = [one for one in record.get("problems", ()) if one["severity"] != "info"]
-    return files, warned, _without(record, *OF_THE_BYTES)
+    return files, warned, _without(record, *_OF_THE_BYTES)

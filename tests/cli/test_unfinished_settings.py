@@ -40,6 +40,7 @@ def test_rows_are_not_taken_for_the_people_present(language: str, tmp_path: Path
         tally("init", name, "--from", "ballots.xlsx", "--seats", 3, *more, "--lang", language, cwd=tmp_path)
         assert ("T872" in said(tmp_path / name)) == (not more)
     assert "T872" not in said(tmp_path / "柳溪镇", "ballots.xlsx", "--collected", 10)
+    assert "T872" in tally("count", "ballots.xlsx", "--collected", 11, "--out", "void", cwd=tmp_path / "柳溪镇").err
     edit_settings(tmp_path / "柳溪镇", ("# issued    =", "issued = 10"))
     assert "T872" not in said(tmp_path / "柳溪镇")
 

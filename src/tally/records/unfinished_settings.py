@@ -18,14 +18,14 @@ _BEHIND_A_HASH = regex(r"\s*[#＃]+\s*((collected|issued|withdrawn|ineligible)\s
 
 
 def unfinished_settings(election: Election, record: Mapping[str, Any]) -> Iterator[Problem]:
-    """Warn where those present are still the rows that `tally init` saw and nobody counted the ballots (T872), and of
-    a number of ballots or a withdrawal that would change the count and stands behind a # (T885)."""
+    """Warn where those present are still the rows that `tally init` saw, and nobody counted the ballots or there are
+    more of them (T872); of a number of ballots or a withdrawal behind a # that would change the count (T885)."""
     lines = []
     with suppress(OSError):
         lines = (election.folder / FILE).read_bytes().decode("utf-8", "replace").splitlines()
-    uncounted = not any(contest.issued or contest.collected for contest in election.contests)
+    by_hand = max(max(contest.issued or 0, contest.collected or 0) for contest in election.contests)
     for number, line in enumerate(lines, start=1):
-        if uncounted and (rows := _FROM_ROWS.match(line)):
+        if (rows := _FROM_ROWS.match(line)) and not 0 < by_hand <= int(rows[1]):
             found = say("实到{count}名是照录入表的张数写的，没有人核对过：少录了票也看不出来", count=int(rows[1]))
             remedy = say("照清点的人数改正 present，删去它后面的说明；收回的张数写 collected")
             yield warning("T872", place(FILE, f"{number}行"), found, remedy)

@@ -40,7 +40,9 @@ def test_rows_are_not_taken_for_the_people_present(language: str, tmp_path: Path
         tally("init", name, "--from", "ballots.xlsx", "--seats", 3, *more, "--lang", language, cwd=tmp_path)
         assert ("T872" in said(tmp_path / name)) == (not more)
     assert "T872" not in said(tmp_path / "柳溪镇", "ballots.xlsx", "--collected", 10)
-    assert "T872" in tally("count", "ballots.xlsx", "--collected", 11, "--out", "void", cwd=tmp_path / "柳溪镇").err
+    over = tally("count", "ballots.xlsx", "--collected", 11, "--out", "void", cwd=tmp_path / "柳溪镇")
+    assert (over.status, "T506" in over.err, (tmp_path / "柳溪镇/void").exists()) == (1, True, False)
+    assert "选举无效" in tally("count", "ballots.xlsx", "--collected", 11, cwd=tmp_path / "花石镇").out
     edit_settings(tmp_path / "柳溪镇", ("# issued    =", "issued = 10"))
     assert "T872" not in said(tmp_path / "柳溪镇")
 

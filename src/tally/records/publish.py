@@ -21,6 +21,7 @@ from tally.records.atomic import alone_in, refuse_sealed, write_together
 from tally.records.noted_count import announced, counted
 from tally.records.paper_index import papers_of_a_count
 from tally.records.store import FILE, read_record
+from tally.records.unfinished_settings import void_by_rows
 from tally.records.vote_chain import outdated_problems, votes_left_behind
 
 RECOUNT = "recount.py"
@@ -46,9 +47,10 @@ def publish(
     Another record that stood there moves to `replaced/CHECK-CODE/` with the files it was counted from and the papers
     that were printed from it, which is said (T691). Raises `Problems`: T640 not writable, T634 sealed, T649 another
     count writes here, T641 an official record would take the place of a rehearsal's or the other way round. T866 (a
-    warning) the files that were counted are too many to be kept. T453 an earlier vote was counted anew.
+    warning) the files that were counted are too many to be kept. T453 an earlier vote was counted anew. T506 the vote
+    is void by a number present that nobody counted.
     """
-    refuse(outdated_problems(record, election.folder))
+    refuse([*outdated_problems(record, election.folder), *void_by_rows(election, record)])
     with alone_in(folder):
         refuse_sealed(folder)
         older = _older(folder)

@@ -8,7 +8,7 @@ from typing import Any
 
 from tally.domain.election import Election
 from tally.domain.message import say
-from tally.domain.problem import Problem, place, warning
+from tally.domain.problem import Problem, error, place, warning
 from tally.domain.regex import regex
 from tally.folder.election import FILE
 from tally.names.normalise import name_key
@@ -20,11 +20,8 @@ _BEHIND_A_HASH = regex(r"\s*[#＃]+\s*((collected|issued|withdrawn|ineligible)\s
 def unfinished_settings(election: Election, record: Mapping[str, Any]) -> Iterator[Problem]:
     """Warn where those present are still the rows that `tally init` saw, and nobody counted the ballots or there are
     more of them (T872); of a number of ballots or a withdrawal behind a # that would change the count (T885)."""
-    lines = []
-    with suppress(OSError):
-        lines = (election.folder / FILE).read_bytes().decode("utf-8", "replace").splitlines()
     by_hand = max(max(contest.issued or 0, contest.collected or 0) for contest in election.contests)
-    for number, line in enumerate(lines, start=1):
+    for number, line in _lines(election):
         if (rows := _FROM_ROWS.match(line)) and not 0 < by_hand <= int(rows[1]):
             found = say("实到{count}名是照录入表的张数写的，没有人核对过：少录了票也看不出来", count=int(rows[1]))
             remedy = say("照清点的人数改正 present，删去它后面的说明；收回的张数写 collected")
@@ -32,6 +29,25 @@ def unfinished_settings(election: Election, record: Mapping[str, Any]) -> Iterat
         elif (unread := _BEHIND_A_HASH.match(line)) and _matters(unread[2], unread[3].strip(), election, record):
             found = say("“{line}”前面有 #，没有读入", line=unread[1].strip()[:50])
             yield warning("T885", place(FILE, f"{number}行"), found, say("要照它计的，删去行首的 #，再计票"))
+
+
+def void_by_rows(election: Election, record: Mapping[str, Any]) -> Iterator[Problem]:
+    """Refuse a vote that is void only because more ballots were collected than `tally init` saw rows (T506)."""
+    void = [contest for contest in record["contests"] if contest["outcome"]["status"] == "void"]
+    for number, line in _lines(election) if void else ():
+        rows = _FROM_ROWS.match(line)
+        for contest in void if election.attendance.voted is None else ():
+            if rows and (collected := contest["ballots"]["collected"]) > int(rows[1]):
+                figures = {"office": contest["office"], "collected": collected, "rows": int(rows[1])}
+                found = say("{office}收回{collected}张；实到{rows}名却只是照录入表的张数写的，可能少录了票", **figures)
+                remedy = say("照清点的人数改正 present，删去它后面的说明，再对照选票查找漏录的票")
+                yield error("T506", place(FILE, f"{number}行"), found, remedy, "I1")
+
+
+def _lines(election: Election) -> list[tuple[int, str]]:
+    with suppress(OSError):
+        return [*enumerate((election.folder / FILE).read_bytes().decode("utf-8", "replace").splitlines(), start=1)]
+    return []
 
 
 def without_effect(election: Election, record: Mapping[str, Any]) -> Iterator[Problem]:

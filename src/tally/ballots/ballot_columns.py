@@ -24,6 +24,11 @@ VOID_WORDS = {
     "其他": VoidReason.OTHER,
     "超选": VoidReason.OVERVOTE,
 }
+_ALSO_VOID = {  # as the papers and the regulation put it
+    **dict.fromkeys(("所选人数多于应选名额", "所选人数多于应选人数", "多于应选名额", "多于应选人数", "多选"), "超选"),
+    **dict.fromkeys(("不能辨认", "无法辨识"), "无法辨认"),
+    "其它": "其他",
+}
 TO_VOID = say("无效票要在“整票无效”一列逐张写明原因，写在别处不算；不是无效票的，不用写")
 # May also say how many people a ballot chose, or how many votes somebody got.
 UNSURE_TIMES = frozenset({"票数", "人数", "数量", "选票数", "选票数量", "count", "weight", "ballots", "quantity"})
@@ -72,7 +77,7 @@ def times_of(text: str) -> int | None:
 
 
 def _void_reason(text: str) -> Hashable | None:
-    return VOID_WORDS.get(fold(text)) if text else ""
+    return VOID_WORDS.get(_ALSO_VOID.get(word := fold(text), word)) if text else ""
 
 
 def with_void(remedy: Message, text: str) -> Message:

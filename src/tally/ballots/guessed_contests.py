@@ -7,6 +7,7 @@ from collections.abc import Iterable, Sequence
 
 import numpy as np
 
+from tally.ballots.about_candidates import tells_of_people
 from tally.ballots.exports.columns_of_marks import contest_groups, heading_row
 from tally.ballots.exports.orders import find_orders
 from tally.ballots.exports.profiled import recognised
@@ -222,9 +223,14 @@ def _people_across(grid: Grid) -> list[str]:
             person = _may_be_person(text) or (numbered and text.strip().isdecimal())
             if text.strip() and person and some[column] and share[column] >= 0.6:
                 people.append(text)
-        if len(set(people)) > len(best):
+        if len(set(people)) > len(best) and not (people and _tells_of_them(people)):
             best = people
     return best if len(best) >= 2 else []
+
+
+def _tells_of_them(texts: Sequence[str]) -> bool:
+    """Whether a row has the candidates' posts or the like, with or without a word before them that says so."""
+    return tells_of_people("", texts) or tells_of_people(texts[0], texts[1:])
 
 
 def _is_sign(text: str) -> bool:

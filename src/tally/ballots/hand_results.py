@@ -189,7 +189,8 @@ def _of_some(texts: Sequence[str], typed: Sequence[int]) -> list[int]:
 def _against(
     heading: str, texts: Sequence[str], bounds: Bounds, contest: Contest, election: Election
 ) -> Message | None:
-    """Say what a column has against the ballots. Votes are known by their heading, or because most of them agree."""
+    """Say what a column has against the ballots. Votes are known by their heading, or because most of them agree,
+    or all in another order."""
     names, (least, most) = [who.name for who in contest.candidates], bounds
     if UNSAID in texts:  # far fewer votes than were typed are a team's
         said = _of_some(texts, least)
@@ -209,7 +210,7 @@ def _against(
     else:
         typed = [min(max(got, low), high) for got, low, high in zip(noted, least, most, strict=True)]
         adds_up = (is_total(heading) or texts[0].endswith("票")) and 10 * abs(sum(noted) - sum(typed)) <= sum(typed)
-        headed = heading in VOTES or kind_of(heading) == "approve" or adds_up
+        headed = heading in VOTES or kind_of(heading) == "approve" or adds_up or sorted(noted) == sorted(least)
         of_all = 4 * sum(noted) > 3 * sum(typed)  # and not of one team
         if not (headed and of_all) and 2 * sum(map(eq, noted, typed)) <= len(names):
             return None

@@ -23,7 +23,8 @@ K = TypeVar("K")
 
 HEADER_WITHIN = 50
 WRITE_IN, SIGN = "另选他人", "符号"  # 另选他人1, 另选他人1符号
-COUNTING = frozenset({"序号", "no", "no."})  # the 票号 where there is no other, else never read
+# The 票号 where there is no other, else never read.
+COUNTING = frozenset({"序号", "no", "no.", "选票", "票型", "票序", "张次"})
 NEVER_READ = frozenset({"行", "已选", "提示"})
 # What a counting table writes down for itself beside the ballots.
 BOOKKEEPING = frozenset(

@@ -11,6 +11,7 @@ from dataclasses import replace
 import numpy as np
 import numpy.typing as npt
 
+from tally.ballots.about_candidates import is_about
 from tally.ballots.ballot_columns import BALLOT_COLUMNS
 from tally.ballots.ballot_numbers import check_numbers, in_short, unlike_numbers
 from tally.ballots.equal_ballots import several_in_one, with_equal_ballots
@@ -47,7 +48,7 @@ from tally.domain.election import Contest, Method
 from tally.domain.frozen import frozen
 from tally.domain.legend import WORDS, Mark, fold, is_folded, read_mark
 from tally.domain.message import say
-from tally.domain.problem import Problem, error, errors_among, warning
+from tally.domain.problem import Problem, error, errors_among, info, warning
 from tally.sheets.grid import FEW_ROWS, Grid
 
 _UNREAD = 255
@@ -185,6 +186,9 @@ def _ballot_rows(grid: Grid, headings: Headings, blank: Flags, *, stretch: bool)
     last = max(last, max((row for row, column in grid.flaws if column in headings.read), default=0))
     rows = np.arange(_below_headings(grid, headings), last + 1, dtype=np.int64)
     rows, said = without_foot(grid, rows, headings.number, (*headings.candidates, *headings.names.values()))
+    while len(rows) and is_about(grid, int(rows[0]), headings.candidates):
+        said.append(info("T318", grid.place(int(rows[0])), say("这一行是候选人的情况，没有当作选票")))
+        rows = rows[1:]
     rows, another = above_next_table(grid, headings, rows)
     rows, strange = above_strange_foot(grid, rows, headings.number, headings.candidates)
     said += another + strange

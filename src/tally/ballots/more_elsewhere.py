@@ -9,9 +9,13 @@ from collections.abc import Iterator, Sequence
 
 from tally.ballots.hand_figures import WITHHELD, noted_for_each
 from tally.ballots.hand_results import approvals
+from tally.ballots.other_team import teams_named
+from tally.ballots.team_column import IN_ALL
+from tally.domain.ballot import Batch
 from tally.domain.count import AnyPile
 from tally.domain.election import Election
 from tally.domain.message import say
+from tally.domain.numerals import number_in_words
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
 from tally.sheets.grid import Grid
@@ -23,7 +27,7 @@ _BOX = regex("流动|票箱|分会场|补投")
 def more_elsewhere(
     read: Sequence[Grid], aside: Sequence[Grid], piles: Sequence[AnyPile], election: Election
 ) -> Iterator[Problem]:
-    """Warn of pages that the sheets `read` lack (T878), and of a box's votes in those `aside` (T879)."""
+    """Warn of pages and teams that the sheets `read` lack (T878), and of a box's votes in those `aside` (T879)."""
     if not piles:
         return
     present = election.attendance.present if election.method.majority_base == "present" else None
@@ -31,6 +35,7 @@ def more_elsewhere(
         return
     if election.numbering == "unique":  # of several files each may be a page
         yield from _other_pages(read)
+        yield from _other_teams(read, piles)
     yield from _other_boxes([grid for grid in aside if _BOX.search(grid.sheet)], piles, election)
 
 
@@ -41,6 +46,18 @@ def _other_pages(grids: Sequence[Grid]) -> Iterator[Problem]:
         if (pages := _PAGES.search(text)) and 0 < len(there) < int(pages[1]):
             found = say("表里写着“{text}”，文件里却只见到{count}页", text=text.strip()[:30], count=len(there))
             yield warning("T878", grid.place(), found, say("别的页还没有录入的，补录；已经都在这里的，不用改"))
+            return
+
+
+def _other_teams(grids: Sequence[Grid], piles: Sequence[AnyPile]) -> Iterator[Problem]:
+    named = {team for pile in piles if isinstance(pile, Batch) for team in pile.teams}
+    there = len(named) or len({team for grid in grids for team in teams_named(grid.sheet)})
+    notes = ((grid, grid.texts[code]) for grid in grids for code in grid.texts.words)
+    for grid, text in notes if there else ():
+        said = IN_ALL.search(text)
+        if said and there < (int(said[1]) if said[1].isdecimal() else number_in_words(said[1])):
+            found = say("表里写着“{text}”，文件里却只见到{count}组", text=said[0], count=there)
+            yield warning("T878", grid.place(), found, say("对照选票查找漏录的票，核对实到人数和收回张数"))
             return
 
 

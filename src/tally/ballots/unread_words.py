@@ -14,6 +14,7 @@ from functools import cache
 
 import numpy as np
 
+from tally.ballots.about_candidates import PERSONAL, tells_of_people
 from tally.ballots.ballot_columns import NUMBER_HEADING, REMARK_HEADING, VOID_HEADING, ballot_column
 from tally.ballots.ballot_numbers import number_key
 from tally.ballots.equal_ballots import several_in_remark
@@ -29,6 +30,7 @@ from tally.domain.election import Contest
 from tally.domain.legend import Mark, fold
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, info, warning
+from tally.names.brackets import describes
 from tally.names.titles import is_likely_name
 from tally.sheets.annotations import is_total
 from tally.sheets.grid import Grid
@@ -143,13 +145,15 @@ def unused_columns(grid: Grid, row: int, columns: Sequence[int]) -> list[Problem
 def _notes(rows: Iterable[dict[Cell, str]], names: Sequence[str], *, wide: bool) -> Iterator[tuple[Cell, str]]:
     """Yield what may be a note: words that have their row nearly to themselves, and in `wide` rows sentences.
 
-    Of headings it is what stands in brackets; of rows that tell of people, the 备注.
+    Of headings it is what stands in brackets; of rows that tell of people, the 备注 and what describes nobody.
     """
     people, remarks = False, set[int]()
     for row in rows:
         if len(row) <= 2:
             people = people and len(row) == 2
             yield from ((cell, text) for cell, text in row.items() if len(text) > 2)
+        elif wide and tells_of_people((texts := [*row.values()])[0], texts[1:]):
+            yield from ((cell, text) for cell, text in row.items() if not (describes(text) or folded(text) in PERSONAL))
         elif wide:
             labels = {cell: folded(text[:_LONGEST]) for cell, text in row.items()}
             heads = [cell for cell, label in labels.items() if ballot_column(label) or is_write_in(label)]

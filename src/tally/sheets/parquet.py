@@ -20,6 +20,7 @@ from tally.domain.message import Message, say
 from tally.domain.problem import Problems, error
 from tally.sheets.arrow_columns import numbers_of
 from tally.sheets.paths import opened, streamed
+from tally.sheets.workbook import not_there
 
 COLUMNAR = frozenset({".parquet", ".arrow", ".feather"})
 BLOCK_ROWS = 1 << 19
@@ -222,7 +223,7 @@ def sha256_of(path: Path, shown: str) -> str:
         with streamed(path) as file:
             return hashlib.file_digest(file, "sha256").hexdigest()
     except FileNotFoundError:
-        raise _missing(shown) from None
+        raise not_there(path, shown) from None
     except OSError as reason:
         raise _unreadable(shown, reason) from None
 
@@ -247,7 +248,7 @@ def _look_at(path: Path, shown: str) -> None:
         with path.open("rb") as file:
             head = file.read(8)
     except FileNotFoundError:
-        raise _missing(shown) from None
+        raise not_there(path, shown) from None
     except OSError as reason:
         raise _unreadable(shown, reason) from None
     if not head:
@@ -282,10 +283,6 @@ def _damaged(shown: str, reason: Exception) -> Problems:
     if "crypt" in str(reason):
         return _encrypted(shown)
     return _refuse("T306", shown, say("文件不完整或已损坏，打不开"), say("向录入员要原文件，或重新转换"))
-
-
-def _missing(shown: str) -> Problems:
-    return _refuse("T300", shown, say("找不到这个文件"), say("核对文件名和所在文件夹"))
 
 
 def _unreadable(shown: str, reason: OSError) -> Problems:

@@ -11,6 +11,8 @@ Files of ballots that are not read, known by how they begin, each with the way o
 from __future__ import annotations
 
 import hashlib
+from contextlib import suppress
+from itertools import islice
 from pathlib import Path
 from typing import TYPE_CHECKING, Protocol
 
@@ -27,6 +29,8 @@ import re
 LINES = frozenset({".soc", ".soi", ".toc", ".toi", ".cat", ".abif"})  # text whose commas part no cells
 TABLES = frozenset({".csv", ".tsv", ".txt"})
 DELIMITED = TABLES | LINES | {".pb", ".cvr"}
+_TABLES = frozenset({".xlsx", ".xls", ".et", ".ods", ".csv", ".parquet"})
+_LOOKED_AT = 1000  # files beside one that is not there
 _ZIP, _OLE = b"PK\x03\x04", b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"
 _ENCRYPTED = "EncryptedPackage".encode("utf-16-le")
 _OLD = frozenset({".xls", ".et"})
@@ -146,7 +150,7 @@ def _read(path: Path, shown: str) -> bytes:
             raise _refuse("T301", shown, say("不是文件"), say("写明文件名，例如 ballots.xlsx"))
         data = path.read_bytes()
     except FileNotFoundError:
-        raise _refuse("T300", shown, say("找不到这个文件"), say("核对文件名和所在文件夹")) from None
+        raise not_there(path, shown) from None
     except (OSError, ValueError) as reason:  # a name with a nought byte is a ValueError
         why = getattr(reason, "strerror", None) or str(reason)
         raise _refuse(
@@ -155,6 +159,20 @@ def _read(path: Path, shown: str) -> bytes:
     if not data:
         raise _refuse("T303", shown, say("文件是空的"), say("向录入员要完整的文件"))
     return data
+
+
+def not_there(path: Path, shown: str) -> Problems:
+    """Return the refusal of a file that is not there (T300), with those beside it whose names are most like its."""
+    from difflib import get_close_matches
+
+    beside: list[str] = []
+    with suppress(OSError):
+        files = islice(path.parent.iterdir(), _LOOKED_AT)
+        beside = [file.name for file in files if file.suffix.lower() in _TABLES and file.name[0] not in "~."]
+    remedy = say("核对文件名和所在文件夹")
+    if alike := get_close_matches(path.name, beside, cutoff=0):
+        remedy = say("{remedy}；那里有：{files}", remedy=remedy, files=(*alike, *("…" * (len(beside) > len(alike)))))
+    return _refuse("T300", shown, say("找不到这个文件"), remedy)
 
 
 def _ole(data: bytes, suffix: str, shown: str, sha256: str) -> Workbook:

@@ -1,7 +1,7 @@
 """Tables of votes that somebody made beside the ballots (旁边的统计表): they add up what is there, and may be old.
 
-Such a table is parted from the ballots by an empty column or row. It is left out, which is said; a sheet that holds
-nothing but figures is a tally sheet.
+Such a table is parted from the ballots by an empty column or row, or has names where 票号 stood. It is left out,
+which is said; a sheet that holds nothing but figures is a tally sheet.
 """
 
 from __future__ import annotations
@@ -56,8 +56,7 @@ def without_statistics(grid: Grid, contests: Sequence[Contest]) -> tuple[Grid, l
     if right is not None:
         problems.append(_left_out(grid, grid.codes[right:], 0, right))
         grid = cut(grid, 0, grid.rows, range(right))
-    rows = np.flatnonzero(~grid.codes.any(axis=0))
-    below = next((row for row in rows[rows > head].tolist() if _adds_up(grid, grid.codes[:, row:], contests)), None)
+    below = next((row for row in _breaks(grid, head, contests) if _adds_up(grid, grid.codes[:, row:], contests)), None)
     if below is not None:
         problems.append(_left_out(grid, grid.codes[:, below:], below, 0))
         grid = cut(grid, 0, below, range(grid.columns))
@@ -66,6 +65,22 @@ def without_statistics(grid: Grid, contests: Sequence[Contest]) -> tuple[Grid, l
         remedy = say("把计票的表移到别的文件；要计的是计票单，移走逐张的选票")
         problems.append(error("T515", grid.place(tally_sheet[0].row), found, remedy))
     return grid, problems
+
+
+def _breaks(grid: Grid, head: int, contests: Sequence[Contest]) -> list[int]:
+    """Return the rows below the `head` in which another table may begin: the empty ones, and the first that has 姓名 or
+    a candidate under 票号."""
+    rows = np.flatnonzero(~grid.codes.any(axis=0))
+    number = next((at for at, text in enumerate(grid.row_texts(head)) if kind_of(text) == "number"), None)
+    if number is not None and not grid.text(grid.rows - 1, number).isdecimal():
+        named = grid.told(lambda text: kind_of(text) == "person" or _is_candidate(text, contests))
+        rows = np.union1d(rows, np.flatnonzero(named[grid.codes[number, head + 1 :]])[:1] + head + 1)
+    found: list[int] = rows[rows > head].tolist()
+    return found
+
+
+def _is_candidate(text: str, contests: Sequence[Contest]) -> bool:
+    return any(find_person(text, keys_of(contest)) is not None for contest in contests)
 
 
 def _adds_up(grid: Grid, codes: Codes, contests: Sequence[Contest]) -> bool:
@@ -86,7 +101,7 @@ def _is_label(text: str, contests: Sequence[Contest]) -> bool:
         or is_total(text)
         or (is_remark(text) and not speaks_of_ballots(text))
         or any(number_said(text, kind) is not None for kind in NUMBERS)
-        or any(find_person(text, keys_of(contest)) is not None for contest in contests)
+        or _is_candidate(text, contests)
     )
 
 

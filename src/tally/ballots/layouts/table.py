@@ -9,6 +9,7 @@ from collections.abc import Sequence
 
 import numpy as np
 
+from tally.ballots.about_candidates import PERSONAL
 from tally.ballots.foot import ballots_above, is_note
 from tally.ballots.headings import folded, not_used, unheaded
 from tally.ballots.layouts.arranging import Matrix, cut, turned
@@ -33,10 +34,6 @@ from tally.domain.problem import Problem, error, info
 from tally.names.normalise import find_person
 from tally.sheets.grid import Grid, Texts
 
-PERSONAL = frozenset(
-    {"性别", "民族", "年龄", "出生年月", "出生日期", "学历", "党派", "单位", "工作单位", "单位及职务", "单位职务"}
-    | {"职务", "现任职务", "拟任职务", "类别", "备注"}
-)
 CORNER = frozenset({"number", "person"})
 DOWN = 1000  # of candidates below one another more are never read
 
@@ -119,7 +116,8 @@ def _about_people(grid: Grid, heading: int, people: int, rows: range, setting: S
     for column in range(people + 1, grid.columns):
         text = grid.text(heading, column)
         cells = [cell for row in rows if (cell := grid.text(row, column).strip())]
-        personal = folded(text) in PERSONAL and all(read_mark(cell, legend, foreign) is None for cell in cells)
+        headed = folded(text) in (*PERSONAL, "备注")
+        personal = headed and all(read_mark(cell, legend, foreign) is None for cell in cells)
         if personal or (kind_of(text) in ANSWERS and all(map(str.isdecimal, cells))):
             found.append(column)
     return found

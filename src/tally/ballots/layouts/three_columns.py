@@ -277,19 +277,15 @@ def heading_lines(grid: Grid) -> Lines | None:
         if not {"approve", "oppose"} <= set(found):
             continue
         if spread := _over_all_names(grid, row, at, kinds):
-            return _lines(grid, row + 1, row, spread)
+            return Lines(row + 1, row, grid.row_texts(row + 1), spread)
         each_has = found.index(found[0], 1) if found.count(found[0]) > 1 else len(found)
         if found == found[:each_has] * (len(found) // each_has):
             groups = [at[start : start + each_has] for start in range(0, len(at), each_has)]
-            if _one_name_each(grid, row - 1, groups):
-                return _lines(grid, row - 1, row, kinds)
-            if _one_name_each(grid, row + 1, groups) and _no_ballot(grid, row, kinds):
-                return _lines(grid, row + 1, row, kinds)
+            if names := _one_name_each(grid, row - 1, groups):
+                return Lines(row - 1, row, names, kinds)
+            if (names := _one_name_each(grid, row + 1, groups)) and _no_ballot(grid, row, kinds):
+                return Lines(row + 1, row, names, kinds)
     return _in_one_row(grid)
-
-
-def _lines(grid: Grid, names: int, answers: int, kinds: Sequence[str]) -> Lines:
-    return Lines(names, answers, grid.row_texts(names), kinds)
 
 
 def _in_one_row(grid: Grid) -> Lines | None:
@@ -321,13 +317,18 @@ def _no_ballot(grid: Grid, row: int, kinds: Sequence[str]) -> bool:
     return all(not above or below in ("", above) for above, below in both)
 
 
-def _one_name_each(grid: Grid, row: int, groups: Sequence[Sequence[int]]) -> bool:
-    """Tell whether one name stands at each group of answers, in its first cell or in every one."""
+def _one_name_each(grid: Grid, row: int, groups: Sequence[Sequence[int]]) -> list[str]:
+    """Return the row where one name stands at each group of answers, in its first cell or in every one; nothing where
+    none does. Names that all stand over the middle of three are put into the first."""
+    texts = [*grid.row_texts(row)] if 0 <= row < grid.rows else [""] * grid.columns
+    if all([bool(texts[column].strip()) for column in group] == [False, True, False] for group in groups):
+        for first, middle, _ in groups:
+            texts[first], texts[middle] = texts[middle], ""
     for group in groups:
-        names = [grid.text(row, column).strip() for column in group]
+        names = [texts[column].strip() for column in group]
         if not names[0] or any(name not in ("", names[0]) for name in names[1:]):
-            return False
-    return True
+            return []
+    return texts
 
 
 def _over_all_names(grid: Grid, row: int, at: Sequence[int], kinds: Sequence[str]) -> list[str] | None:

@@ -1,0 +1,39 @@
+"""Rows beside the headings that tell who the candidates are (职务、性别): neither ballots nor names."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from tally.ballots.headings import folded
+from tally.names.brackets import describes
+from tally.names.titles import ends_as_post_or_unit, is_likely_name
+from tally.sheets.grid import Grid
+
+PERSONAL = frozenset(
+    {"性别", "民族", "年龄", "出生年月", "出生日期", "学历", "党派", "单位", "工作单位", "单位及职务", "单位职务"}
+    | {"职务", "现任职务", "拟任职务", "类别"}
+)
+
+
+def tells_of_people(label: str, cells: Sequence[str]) -> bool:
+    """Tell whether most cells of a row, one for each candidate, say who they are. Without a label only posts do.
+
+    >>> tells_of_people("性别", ["男", "女"]), tells_of_people("", ["镇长", "财政所所长", "已退出"])
+    (True, True)
+    >>> tells_of_people("职务", ["○", "×"]), tells_of_people("7", ["镇长", "镇长"]), tells_of_people("", ["1", "1"])
+    (False, False, False)
+    """
+    said = [text for cell in cells if (text := "".join(cell.split()))]
+    if folded(label) in PERSONAL:
+        return 2 * sum(map(describes, said)) > len(said)
+    if any(map(str.isdecimal, label)):
+        return False
+    posts = (text for text in said if len(text) > 1 and not is_likely_name(text))
+    return 2 * sum(map(ends_as_post_or_unit, posts)) > len(cells)
+
+
+def is_about(grid: Grid, row: int, people: Sequence[int]) -> bool:
+    """Tell whether a row tells of those whose marks stand in the columns `people`, and holds no more than its label."""
+    texts = grid.row_texts(row)
+    beside = [text for column, text in enumerate(texts) if text.strip() and column not in people]
+    return len(beside) <= 1 and tells_of_people("".join(beside), [texts[column] for column in people])

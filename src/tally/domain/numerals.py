@@ -10,6 +10,14 @@ _NUMBERS = {ten + one: 10 * tens + ones for tens, ten in enumerate(_TENS) for on
 _PLAIN = str.maketrans("壹贰叁肆伍陆柒捌玖拾佰仟两〇", "一二三四五六七八九十百千二零")
 _WORDS = "零〇一二两三四五六七八九十百千壹贰叁肆伍陆柒捌玖拾佰仟"
 _COUNTED = rf"(?<![第每{_WORDS}])[{_WORDS}]{{1,8}}(?=[张票人名]|$)"
+_BLANK = rf"[(（_＿]+\s*([\d{_WORDS}]{{1,8}})\s*[)）_＿]+(?=[张票人名])"
+_MEASURE_BEFORE = r"[(（][张人名][)）](?=[:：\s]*\d)"
+_IN_PAIRS = r"(应到)[/／](实到)(?:人数)?[:：\s]*(\d{1,6})[/／](\d{1,6})"
+_VOID_BEHIND = r"(?<![第\d])(\d{1,6}张)票?(无效|废票)(?![票的])"
+_UNMEASURED = (
+    r"(?:(应选|[应实]到|差额)(?:名额|人数|代表)?|(?:发出|实[发收]|收回|[有无]效|废(?=票))(?:选?票)?张?数?|张数)"
+    r"[:：\s]*\d{1,6}(?=$|[,，;；。)）]|\s+(?![\s张票人名]))"
+)
 
 
 def number_in_words(text: str) -> int:
@@ -28,6 +36,22 @@ def in_digits(text: str) -> str:
     ['实到106人', '废票2张', '88', '110', '0张', '第三张', '七八张']
     """
     return text if text.isascii() else re.sub(_COUNTED, lambda words: _digits(words[0]), text)
+
+
+def as_stated(text: str) -> str:
+    """Return a text with the figures that it states written one way: in digits, out of the blanks that they were
+    filled into, behind their label and with their measure word.
+
+    >>> [as_stated(text) for text in ("实到：168", "无效票（25）张", "收回选票__九十__张", "注：25张无效", "应选 6")]
+    ['实到：168名', '无效票25张', '收回选票90张', '注：无效25张', '应选 6名']
+    >>> as_stated("收回12号票"), as_stated("发出 9:30")
+    ('收回12号票', '发出 9:30')
+    """
+    if text.isascii():
+        return text
+    bare = in_digits(re.sub(_MEASURE_BEFORE, "", re.sub(_BLANK, r"\1", text)))
+    bare = re.sub(_IN_PAIRS, r"\1\3名，\2\4名", re.sub(_VOID_BEHIND, r"\2\1", bare))
+    return re.sub(_UNMEASURED, lambda said: said[0] + ("名" if said[1] else "张"), bare)
 
 
 def _digits(words: str) -> str:

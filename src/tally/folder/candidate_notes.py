@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
 from tally.domain.people import Candidate
@@ -18,9 +18,10 @@ from tally.names.normalise import normalise
 from tally.sheets.table import Table
 
 _LEAVES = regex("退出(?!现役)|放弃|不再作为候选人|撤回提名|已调离|去世|病故|取消.{0,3}资格|资格已?被?取消|退选")
+_MAY_NOT = regex("得票无效|不再?参(选|加选举)|预备党员|留党察看|[无没]有?被选举权")
 _DENIES = regex(
-    "^否$|不[再参作列予能宜符选当是合同通]|未[通获]|无法|[撤删]|辞去|暂缓|[替换]下|立案|了$"
-    "|预备(党员|期)|非.{0,2}党员|[无没].{0,4}(权|资格)|调[离往走出]|转[出往]|免[去职]|停[职止]|留置|察看|开除|接受.{0,4}[审调]查"
+    "^否$|取消|票无效|不[再参作列予能宜符选当是合同通]|未[通获]|无法|[撤删]|辞去|暂缓|[替换]下|立案|了$"
+    "|预备(党员|期)|非.{0,2}党员|[无没].{0,4}(权|资格)|调[离往走出]|已调(?![研解])|转[出往]|免[去职]|停[职止]|留置|察看|开除|接受.{0,4}[审调]查"
 )
 _DESCRIBES = regex(
     "[任员长族岁届村镇乡县区局办所站校男女兼]|书记|主席|干部|人选|候选|提名|推荐|[差等]额|新[进增提]|提拔|交流|挂职|选调"
@@ -32,13 +33,14 @@ _ATTENDS = regex(
 )
 _CLEARS = regex(r"((无|没有|未受过?)(违纪|违法|处分|异议|问题)+(情况|记录)?[，,。]?|已公示[，,]?|\d{4}年转正)+")
 _STATE = regex("状态|说明|变动|参选|资格|审查|考察|结论|意见|是否.*(候选|提名)")  # headings
+_STANDING = regex("候选|正式|批复|[审报]批|批准|同意|确定|列入|上票|序号|类[别型]|性质")  # headings
 _YES = ("是", "√", "已")
 _LONGEST = 20  # characters; longer texts in columns of other names tell of a life
 
 
 def speaks_against(text: str) -> bool:
     """Whether a text, which may be about anything, is known to say that somebody does not stand or may not."""
-    return bool(_LEAVES.search(text) or re.search("不再?参(选|加选举)|预备党员|留党察看|[无没]有?被选举权", text))
+    return bool(_LEAVES.search(text) or _MAY_NOT.search(text))
 
 
 def puts_in_doubt(note: str) -> bool:
@@ -84,18 +86,40 @@ def doubting_notes(table: Table, rows: Sequence[Row], candidates: Sequence[Candi
     states = {at for at, text in around if len(text) <= 8 and _STATE.search(text)}
     headed = {at for at, _ in around}
     leaving = {at: text for at, text in around if len(text) <= 8 and _LEAVES.search(text)}  # 是否退出
+    read = {*rows[0].columns.values()} if rows else ()
+    standing = [(at, text) for at, text in around if len(text) <= 8 and at not in read and _STANDING.search(text)]
+    odd = dict(_odd_ones(table, rows, standing)) if rows else {}
     common = Counter(text.strip() for row in rows for text in {*table.rows[row.number]})
     for row, who in zip(rows, candidates, strict=True):
         unread = {at: text.strip() for at, text in enumerate(table.rows[row.number]) if at not in row.columns.values()}
         named = [text for _, text in around[:100] if who.name in text and not re.match(r"\w{2,3}人[:：]", text)]
         remarks = [who.remark, *named, *(text for at, text in unread.items() if at in states or at not in headed)]
+        remarks += [who.post] if _DENIES.search(who.post) else []
         others = [who.distinction, who.post, *(text for text in unread.values() if len(text) <= _LONGEST)]
-        others += (heading for at, heading in leaving.items() if table.text(row.number, at) in _YES)
+        others += (heading for at, heading in leaving.items() if _affirms(table.text(row.number, at)))
         others += (text for text in table.rows[row.number] if re.fullmatch("已?退[出选]", text.strip()))
         rare = (text for text in remarks if text and common[text] <= max(len(rows) // 2, 1))
         unknown = (text for text in rare if puts_in_doubt(text))
         leaves = next(filter(_LEAVES.search, filter(None, (*remarks, *others))), "")
-        yield leaves or next(unknown, "") or _in_brackets(row, who)
+        yield leaves or next(unknown, "") or _in_brackets(row, who) or odd.get(row.number, "")
+
+
+def _affirms(text: str) -> bool:
+    """Whether a cell under 退选日期 or 是否退出 says that it is so."""
+    return text in _YES or (len(text) > 2 and text[0].isdecimal())
+
+
+def _odd_ones(table: Table, rows: Sequence[Row], headings: Iterable[tuple[int, str]]) -> Iterator[tuple[int, str]]:
+    """Yield the one or two rows that lack what all others have under a heading such as 正式候选人, with both words."""
+    for at, heading in headings:
+        texts = [table.text(row.number, at).strip() for row in rows]
+        kinds = ["0" if text.isdecimal() else text for text in texts]
+        [(usual, times)] = Counter(kinds).most_common(1)
+        if usual and len(rows) - times <= min(2, len(rows) // 3):
+            odd = ((row, text) for row, text, kind in zip(rows, texts, kinds, strict=True) if kind != usual)
+            for row, text in odd:
+                if (not any(map(str.isalnum, text)) and (text or usual != "0")) or puts_in_doubt(text):
+                    yield row.number, f"{heading}：{text or '—'}"
 
 
 def _in_brackets(row: Row, who: Candidate) -> str:

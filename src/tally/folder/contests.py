@@ -8,15 +8,16 @@ from typing import Any
 from tally.domain.election import Contest, Method, ReducedSeats
 from tally.domain.kinds import Kind, Stage
 from tally.domain.message import say
+from tally.domain.numerals import as_stated
 from tally.domain.offices import leading_office
 from tally.domain.people import Candidate
 from tally.domain.placeholders import unfilled
 from tally.domain.problem import Problem, Problems, error
 from tally.domain.regex import regex
 from tally.folder.candidates import read_candidates
-from tally.folder.seats_said import other_seats, out_of, to_elect
+from tally.folder.seats_said import other_seats, other_total, out_of, to_elect
 from tally.folder.settings_file import SettingsFile
-from tally.names.normalise import name_key
+from tally.names.normalise import ADDED, name_key
 from tally.names.order import stroke_key
 from tally.names.strokes import StrokeTable
 from tally.rules.book import RuleBook
@@ -32,6 +33,7 @@ def read_contests(
 ) -> tuple[Contest, ...]:
     """Return the contests that could be made; T113 two of one id or office."""
     contests: list[Contest] = []
+    paths: list[str] = []
     for number, values in enumerate(file.values.get("contest", ()), start=1):
         path = nth("contest", number, values)
         contest = _contest(values, path, book, method, strokes, file)
@@ -40,6 +42,9 @@ def read_contests(
                 found = say("“{value}”已经用过", value=values[key])
                 file.add("T113", f"{path}.{key}", found, say("每种选票的 id 和 office 各不相同"))
         contests += [contest] if contest is not None else []
+        paths += [path] if contest is not None else []
+    for contest, path in zip(contests, paths, strict=True):
+        _withdrawn_nobody(contest, contests, f"{path}.withdrawn", file)
     return tuple(contests)
 
 
@@ -67,11 +72,21 @@ def _contest(
         writein_boxes=values.get("writein_boxes", values["seats"]),
         deputies_only=book is not None and any(word in values["office"] for word in book.deputies_for),
     )
-    _withdrawn_nobody(contest, f"{path}.withdrawn", file)
+    if book is not None and "previous" not in file.values:
+        _other_margin(contest, book, f"{path}.fixed_margin", file)
     if _is_another_s(contest.body or "", contest.office):
         found = say("{office}的机构写的是“{body}”：当选名单和公告会照它印", office=contest.office, body=contest.body)
         file.warn("T130", f"{path}.body", found, say("核对党委、纪委的 body 有没有写反"))
     return contest
+
+
+def _other_margin(contest: Contest, book: RuleBook, path: str, file: SettingsFile) -> None:
+    """Say where the surplus that the method has fixed is not the one there is, and no rule would speak of that."""
+    rule, surplus = book.margin(contest.kind, contest.office), len(contest.candidates) - contest.seats
+    if contest.fixed_margin not in (None, surplus) and contest.candidates and not (rule and rule.fixed):
+        figures = {"fixed": contest.fixed_margin, "standing": len(contest.candidates), "seats": contest.seats}
+        found = say("这里写差额{fixed}名，却是候选人{standing}名、应选{seats}名", **figures)
+        file.warn("T878", path, found, say("对照选举办法，核对应选名额和候选人"))
 
 
 def _is_another_s(body: str, office: str) -> bool:
@@ -94,10 +109,19 @@ def usual_body(kind: Kind, unit: str, term: str) -> str | None:
     return f"{unit}{named[kind]}" if unit and kind in named and not unfilled({"unit": unit, "term": term}) else None
 
 
-def _withdrawn_nobody(contest: Contest, path: str, file: SettingsFile) -> None:
+def _withdrawn_nobody(contest: Contest, contests: Sequence[Contest], path: str, file: SettingsFile) -> None:
     """Say which names among the withdrawn no candidate has, and who is called ineligible alone: both still stand."""
     listed = {candidate.key.partition("（")[0] for candidate in contest.candidates}
     unknown = tuple(name for name in contest.withdrawn or () if name_key(name) not in listed)
+    for name in unknown:
+        meant = name_key(ADDED.sub("", name))
+        there = ((one, who) for one in (contest, *contests) for who in one.candidates if who.key == meant)
+        if (found_there := next(there, None)) and meant not in map(name_key, found_there[0].withdrawn or ()):
+            facts = {"name": found_there[1].name, "office": found_there[0].office}
+            found = say("这一行没有起作用：{name}仍是{office}的候选人", **facts)
+            remedy = say('在{office}那一节 [[contest]] 下面写 withdrawn = ["{name}"]，删去这里的', **facts)
+            file.warn("T122", path, found, remedy, "M15")
+            unknown = tuple(other for other in unknown if other != name)
     if unknown and listed:
         found = say("退出的{names}不在候选人名单里", names=unknown)
         file.warn("T122", path, found, say("核对姓名；名单里已经删去的，这里也删去"), "M15")
@@ -152,10 +176,15 @@ def _candidates(
         return ()
     file.problems += found.problems
     if "seats" in values and "previous" not in file.values and file.values.get("stage", Stage.FORMAL) == Stage.FORMAL:
-        titles = [text for row in table.rows[:_TITLES] if sum(map(bool, row)) <= 2 for text in row]
+        titles = [as_stated(text) for row in table.rows[:_TITLES] if sum(map(bool, row)) <= 2 for text in row]
         if said := other_seats([*to_elect(titles), *out_of(titles, len(found.candidates))], [values["seats"]]):
             words = say("候选人名单的标题写着“{text}”，这里却是{seats}名", text=said, seats=values["seats"])
             file.warn("T878", f"{path}.seats", words, say("对照选举办法，核对应选名额"))
+    listed = len(found.candidates)
+    if said := other_total(table.rows, (listed, listed - len(values.get("withdrawn", ())))):
+        words = say("候选人名单里写着“{text}”，列出的却是{count}名", text=said, count=listed)
+        remedy = say("对照大会通过的名单：退出的写 withdrawn，漏了的补上；是这个数写错的，改正它")
+        file.warn("T878", f"{path}.candidates", words, remedy)
     if method is None:
         return found.candidates
     order, problems = in_ballot_order(found.candidates, leaders, kind, method, strokes, found.places)

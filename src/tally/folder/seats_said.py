@@ -1,8 +1,8 @@
-"""How many are to be elected by the words of a title: 应选7名, or 10选7 where ten stand."""
+"""How many are to be elected, or stand, by the words of a title: 应选7名, 10选7, 共10人."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 
 from tally.domain.numerals import number_in_words
 from tally.domain.regex import regex
@@ -10,6 +10,10 @@ from tally.domain.regex import regex
 _NUMBER = r"(\d{1,6}|[一二两三四五六七八九十]{1,3})"
 _TO_ELECT = regex(  # 选6人 by itself may be said of one ballot
     rf"(?:[应限请]选|(?<=[票表单员][(（])选|设(?=[党纪委]))(?:名额|人数|代表|[党纪委员]{{2,4}})?[:：\s]*{_NUMBER}[名人]"
+)
+_TOTAL = regex(
+    rf"(?:[合共总]计|共有?|(?<![记长席])候选人)[:：\s]*{_NUMBER}[名人]"
+    rf"|(?<=[单人选])[(（]{_NUMBER}[名人][)）]"
 )
 _OUT_OF = regex(rf"(?<![\d第]){_NUMBER}\s?选\s?{_NUMBER}(?![\d年月组区号])")
 
@@ -37,6 +41,18 @@ def other_seats(said: Iterable[tuple[str, int]], seats: Iterable[int]) -> str:
     """Return the first words that were said of seats, unless any of them agree: a title may name several offices."""
     numbers = dict(said)
     return next(iter(numbers), "") if {*seats}.isdisjoint(numbers.values()) else ""
+
+
+def other_total(rows: Sequence[Sequence[str]], listed: Sequence[int]) -> str:
+    """Return the words with which a list says that it holds one or two people more or less than are `listed`, unless
+    it also says how many it does hold.
+
+    >>> other_total([("名单（8人）", ""), ("甲一", "男")], [9]), other_total([("应选8名，共9人", "")], [9])
+    ('（8人）', '')
+    """
+    notes = ("".join(row) for row in rows if sum(map(bool, row)) <= 2)
+    said = {one[0]: _number(one[1] or one[2]) for note in notes for one in _TOTAL.finditer(note)}
+    return other_seats(((words, number) for words, number in said.items() if abs(number - listed[0]) <= 2), listed)
 
 
 def _number(text: str) -> int:

@@ -24,7 +24,10 @@ _INVISIBLE = regex(
 NOTE = regex(r"[（(\[【〔]([^（）()\[\]【】〔〕]*)[）)\]】〕]")
 _ANSWER = regex(r".*(赞成|同意|反对|弃权|无效|作废|划掉|[不难]清|模糊|涂改|存疑).*|否|[√✓✔×✕✖╳xX○〇◯?？]+")
 _BESIDE = regex(r"^\s*[√✓✔×✕✖╳xX○〇◯Oo?？]+|([√✓✔×✕✖╳xX○◯Oo?？]+|赞成|同意|反对|弃权)\s*$")
-ADDED = regex(r"^\s*[(（]?\d{1,3}(\s*[)）.．、:：号]|\s)\s*(?=\D)|\s*同\s*志\s*$")
+ADDED = regex(  # an on-line form's question or letter, a number in a list, 同志
+    r"^\s*(\d{1,3}[.．、][^—]{1,60}—+|[A-Z][.．、])\s*(?=[\u3400-\u9fff])"
+    r"|^\s*[(（]?\d{1,3}(\s*[)）.．、:：号]|\s)\s*(?=\D)|\s*同\s*志\s*$"
+)
 _PLAIN = regex(r"[\u4e00-\u9fff]+|[0-9]+")
 _SPACES = regex(r"\s+")
 _HAN = ("\u4e00\u9fff", "\u3400\u4dbf", "\U00020000\U0003ffff", "\uf900\ufaff", "\u2e80\u2fd5", "\u3007\u3007")
@@ -108,7 +111,7 @@ def name_key(text: str) -> str:
 def find_person(text: str, persons: Mapping[str, T]) -> T | None:
     """Return the person of a name as typed: the one its note tells from namesakes, else the one of that key, unless
     others of that name are known by their notes. A note that says how somebody was voted on names nobody. A number
-    before a name that is nobody's, and 同志 behind it, are no part of it.
+    or a letter before a name that is nobody's, and 同志 behind it, are no part of it.
 
     >>> persons = {"王明（一中）": 0, "王明（二中）": 1, "李四": 2}
     >>> find_person("王 明（二中）", persons), find_person("李四（女）", persons), find_person("3、李四同志", persons)

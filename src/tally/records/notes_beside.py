@@ -24,6 +24,7 @@ from tally.sheets.workbook import open_workbook
 
 _SHORT = 4096  # bytes; a longer text is a speech or a method
 _ROWS = 1000
+_A_LIST = regex(r"(?i)(?!.*(初步|预备|推荐|预选|旧)).*(候选人|candidate).*\.(xlsx?|et|ods|csv)")
 _OF_OTHERS = regex("上一?届|[现连留]任|主席团|简[历介]")  # lists on which most candidates stand anyway
 
 
@@ -43,6 +44,8 @@ def notes_beside(record: Mapping[str, Any], folder: Path) -> Iterator[Problem]:
         if named and ruled.isdisjoint(re.findall(r"\d+", path.stem)) and of_a_ballot(path.stem):
             yield from _said(path.name, [path.stem])
     rosters = dict.fromkeys(sorted(folder.glob("*名册*.xls*"))[:MOST_FILES], "")  # only roster.xlsx is read as one
+    lists = (path for path in sorted(folder.glob("[!~.]*")) if _A_LIST.fullmatch(path.name) and path not in roles)
+    rosters |= dict.fromkeys([*lists][:MOST_FILES], "candidates")
     for path, role in (rosters | roles).items():
         with suppress(Problems, OSError):
             if (role in ("candidates", "roster") or path not in roles) and path.stat().st_size <= MOST_BYTES:

@@ -16,7 +16,7 @@ _SUM = r"(合计|小计|总计|共计|累计|总数|总和|汇总|总共)"
 _OF = r"(本页|本表|本组|本团|以上|全部|全体|各组|各团|第.{1,3}[页组团]|.{1,8}(组|团|支部))"
 _TOTAL = regex(
     rf"{_OF}?{_SUM}得?票?(数|张数|票数|人数|名额)?:?(共?{_NUMBER}[人名位张票页行个]?)?"
-    rf"|({_OF}?(共有?|计|应选|实有))?{_NUMBER}[人名位]|(其中:?)?男{_NUMBER}[人名]?[,、]?女{_NUMBER}[人名]?"
+    rf"|({_OF}?(共有?|计|应选|实有)|以上)?{_NUMBER}[人名位]|(其中:?)?男{_NUMBER}[人名]?[,、]?女{_NUMBER}[人名]?"
     rf"|总?人数:?({_NUMBER}[人名位]?)?|(sub|grand)?total|sum"
 )
 _WORK = (
@@ -32,8 +32,11 @@ _REMARK = regex(
     rf"|(以上|上述)?(数据|内容|情况|录入)?[经已]?(({_WORK})(无误|一致|完毕)|真实准确|准确无误|属实)。?$|.{{0,12}}(秘书处|办公室)制$"
     r"|(\d\d)?_*年_*月_*日$|(另选他?人:?(无|没有)|(无|没有)(另选他?人|废票|无效票))。?$"
     r"|(本[组箱表]|以上)共?(选票)?\d{1,9}张(选票)?(\W?(全部|均)为?有效票?)?\W?$"
-    rf"|(发出|实发|领回|收回|实收|有效|无效|作废|空白|废)选?票?数?(共|为|是|:)?{_NUMBER}张"
+    rf"|(发出|实发|领回|收回|实收|有效|无效|作废|空白|废)选?票?数?((共|为|是|:)?{_NUMBER}张|:\d+(?![\d号]))"
+    rf"|(当选|缺额|差额|应选|[应实]到)(人数)?(:?{_NUMBER}[人名]|:\d)"
+    r"|(单位|党委|支部|组织)?(盖章|公章|签章)处?$|\W*(以上|完|结束|小结)\W*$"
 )
+_RESULT = regex(r"(名次|排[名序]|(得票|赞成|同意)率|是否(当选|过半数?)|当选(情况|与否)?|(选举)?结果):?")
 _DAY = regex(rf"{_NUMBER}年{_NUMBER}月{_NUMBER}日|20\d\d([./-])\d{{1,2}}\1\d{{1,2}}")
 _COMMITTEE = r"(党委|党工委|纪委|纪工委|党的委员会|纪律检查委员会|委员会)"
 _TITLE = regex(
@@ -78,6 +81,15 @@ def is_remark(text: str) -> bool:
     [False, False, False, False]
     """
     return not text.isdecimal() and _REMARK.match(_plain(text[:LONGEST])) is not None
+
+
+def is_result(text: str) -> bool:
+    """Whether a text heads what follows from the votes: ranks, rates, who is elected.
+
+    >>> [is_result(text) for text in ("名次：", "得票率", "是否 当选", "得票")]
+    [True, True, True, False]
+    """
+    return len(text) <= LONGEST and _RESULT.fullmatch(_plain(text)) is not None
 
 
 def is_title(text: str) -> bool:

@@ -16,7 +16,7 @@ from tally.sheets.ods_cell import MOST_TEXT, Cell, StrangeContent, times_of
 from tally.sheets.ods_colours import MOST_CELLS, colours_of
 from tally.sheets.ods_sheet import MOST_COLUMNS, Row, Sheet, put_cell, put_row
 from tally.sheets.ods_styles import Styles
-from tally.sheets.package import BROKEN, MOST_SHEETS, SAVE_AGAIN, Archive
+from tally.sheets.package import BROKEN, MOST_SHEETS, NO_SHEETS, SAVE_AGAIN, Archive
 from tally.sheets.page_margins import LONGEST
 from tally.sheets.sheet_scan import CHUNK
 from tally.sheets.stored import StoredSheet
@@ -65,7 +65,7 @@ def read_opendocument(data: bytes, shown: str) -> list[StoredSheet]:
     except BROKEN:
         raise archive.damaged(CONTENT) from None
     if not 0 < len(content.sheets) <= MOST_SHEETS:
-        raise archive.refuse("T304", say("工作簿里没有工作表，或者多得不像录入表"), SAVE_AGAIN)
+        raise archive.refuse("T304", *NO_SHEETS)
     return content.sheets
 
 

@@ -30,6 +30,10 @@ LARGEST = 4 << 30
 SUSPECT_SIZE, SUSPECT_RATIO = 32 << 20, 100  # sheets shrink to a tenth or a twentieth, whatever they hold
 SMALL_PART = 64 << 20
 MOST_SHEETS = 500
+NO_SHEETS = (
+    say("工作簿里没有工作表，或者多于{most}张", most=MOST_SHEETS),
+    say("把录着选票的工作表复制到新的工作簿，再计票"),
+)
 MOST_STYLES, MOST_NOTES = 32 << 20, 16 << 20  # bytes
 MOST_TEXT = 1 << 30  # bytes of all cells of a sheet
 _SHEET = regex(rb"<(?:[\w.-]+:)?sheet\s")
@@ -242,7 +246,7 @@ class Package(Archive):
                 raise self.damaged(element.get("name", part))
             sheets.append(SheetPart(element.get("name", ""), part, element.get("state", "visible") == "visible"))
         if not sheets:
-            raise self.refuse("T304", say("工作簿里没有工作表，或者多得不像录入表"), SAVE_AGAIN)
+            raise self.refuse("T304", *NO_SHEETS)
         if len({sheet.part for sheet in sheets}) < len(sheets):  # as many times the work as names, and no more ballots
             raise self.damaged(self._main)
         return tuple(sheets)

@@ -18,7 +18,7 @@ from tally.sheets.colours import Dress
 from tally.sheets.conditions import Condition
 from tally.sheets.extent import too_far
 from tally.sheets.looks import Look
-from tally.sheets.package import MOST_SHEETS, SAVE_AGAIN
+from tally.sheets.package import MOST_SHEETS, NO_SHEETS, SAVE_AGAIN
 from tally.sheets.page_margins import margin_words
 from tally.sheets.sheet_scan import LEAST_HEIGHT, Scan
 from tally.sheets.stored import MOST_STORED_CELLS, StoredSheet
@@ -141,7 +141,7 @@ def _worksheets(data: bytes, shown: str) -> list[_Records]:
         if code == _SHEET and book[at + 5] == 0:
             starts.append(int(unpack_from("<I", book, at)[0]))
     if len(starts) > MOST_SHEETS or len({*starts}) < len(starts):  # one sheet many times is many times the work
-        raise Problems([error("T304", shown, say("工作簿里没有工作表，或者多得不像录入表"), SAVE_AGAIN)])
+        raise Problems([error("T304", shown, *NO_SHEETS)])
     return [_worksheet(book, start) for start in starts]
 
 

@@ -17,7 +17,7 @@ from tally.domain.problem import Problems, error, place
 from tally.sheets.colours import MOST_ROWS
 from tally.sheets.extent import too_far
 from tally.sheets.looks import PLAIN
-from tally.sheets.package import MOST_SHEETS, SAVE_AGAIN, Archive
+from tally.sheets.package import MOST_SHEETS, NO_SHEETS, SAVE_AGAIN, Archive
 from tally.sheets.panics import panics_as_errors
 from tally.sheets.sheet_scan import LEAST_HEIGHT, Scan
 from tally.sheets.stored import MOST_STORED_CELLS, StoredSheet
@@ -53,7 +53,7 @@ def read_xlsb(data: bytes, shown: str) -> list[StoredSheet]:
         sheets = _sheets(archive)
         names, parts = {name for name, _, _ in sheets}, {part for _, part, _ in sheets}
         if not sheets or len(sheets) > min(MOST_SHEETS, len(names), len(parts)):
-            raise archive.refuse("T304", say("工作簿里没有工作表，或者多得不像录入表"), SAVE_AGAIN)
+            raise archive.refuse("T304", *NO_SHEETS)
         looks, texts = _shared(archive)
         for name, part, visible in sheets:
             where = place(shown, name)

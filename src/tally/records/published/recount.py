@@ -31,14 +31,14 @@ WORDS = {"赞成": "赞成", "不赞成": "不赞成", "反对": "不赞成", "�
 WORDS |= {one: one for one in (SEEN, BOTH, FOREIGN, PART)} | {"?": SEEN}
 AGREE, DISAGREE, OTHER = ["√", "同意", "打勾", "打钩"], ["×", "不同意", "划掉"], [*"○△▲□■●☆★", "画圈", "打圈"]
 VOID = {"无法辨认": "unreadable", "非本次选票": "wrong_form", "有记号": "marked", "破损": "damaged", "其他": "other"}
-VOID["超选"] = "overvote"
+VOID |= dict.fromkeys(("超选", "多选", "所选人数多于应选名额", "所选人数多于应选人数"), "overvote")
 HEADINGS = {"票号": "票號|选票[编序]?号|编号|ballot(no|#|id)?", "整票无效": "void", "备注": "remarks?"}
 HEADINGS["张数"] = ".*[张份]数|(同样|相同|一样|同类|重复|代表).*票数|重复次数|几张|copies"  # 一行代表几张同样的票
-HEADINGS["说明"] = "(核对)?情况|情况说明|附注"  # 没有“备注”一列时，当作备注
+HEADINGS |= {"说明": "(核对)?情况|情况说明|附注", "序号": "no|选票|票型"}  # 没有“备注”“票号”一列时，当作它们
 CHOSEN = ("赞成", "计入", "不计入")  # 另选他人旁边写着这些的，算选了这个人
 ENGLISH = {"赞成": "approve", "不赞成": "oppose", "弃权": "abstain", PART: "unclear"}
 NOTE = re.compile(r"[（(\[【〔]([^（）()\[\]【】〔〕]*)[）)\]】〕]")
-BOX = re.compile(r"(另选他?人|另推他人|推荐人选)(\d*)")
+BOX, LEAD = re.compile(r"(另选他?人|另推他人|推荐人选)(\d*)"), re.compile(r"^(\d[^—]*—+|\d+\W?|[a-z]、?(?=[一-鿿]))")
 TOLD = set[tuple[str, str]]()  # 记录里同名而分得清的人，如 李明（镇政府）
 UNREAD = "与计票时的不同，脚本读不了它：是否只是重新保存过，用 tally verify 看"
 ALIEN = re.compile(r"(?!.*(/spreadsheetml/(2006/)?main|Drawing)})(.*})?(sst|si|is|r|t|sheetData|row|c|v)")
@@ -82,12 +82,12 @@ def read_mark(text: str, method: Part) -> str:
 def read_sheet(rows: list[list[str]], contest: Part, method: Part, file: str) -> list[Ballot]:
     """把一张工作表读成选票；写着候选人姓名最多的那一行是表头。"""
     names = [person(one["name"]) for one in contest["candidates"]]
-    first = [[one if one in names else re.sub(r"^\d+\W?", "", one) for one in map(person, row)] for row in rows[:50]]
+    first = [[one if one in names else LEAD.sub("", one) for one in map(person, row)] for row in rows[:50]]
     top = max(range(len(first)), key=lambda at: (sum(one in names for one in first[at]), -at))
     heads = {at: one for row in first[: top + 1][-2:] for at, one in enumerate(row) if one}  # 表头可以占两行
     known = {one: own for one in {*heads.values()} - {*names} for own in HEADINGS if re.fullmatch(HEADINGS[own], one)}
     columns = {BOX.sub(lambda box: f"另选他人{int(box[2] or 1)}", known.get(one, one)): at for at, one in heads.items()}
-    columns.setdefault("票号", columns.get("序号", columns.get("no", len(rows[top]))))
+    columns.setdefault("票号", columns.get("序号", len(rows[top])))
     boxes, remark = [*filter(BOX.fullmatch, columns)], "备注" if "备注" in columns else "说明"
     read = {*names, "票号", "整票无效", remark, *boxes, *(f"{box}符号" for box in boxes)}
     ballots, empty = [], "赞成" if method["writein_unmarked"] == "approve" else "弃权"  # 另选他人没有符号时

@@ -63,4 +63,4 @@ def test_ballots_of_another_vote_are_no_rulings(tmp_path: Path) -> None:
 
 def test_a_trial_count_speaks_of_no_settings(tmp_path: Path) -> None:
     a_workbook(tmp_path / "ballots.xlsx", {"封面": [("实到", 14)], "党委委员": ballot_rows(TEN)})
-    assert "试算却不是按这个数算的" in tally("count", "ballots.xlsx", "--seats", "3", cwd=tmp_path).err
+    assert "试算却不是这样算的" in tally("count", "ballots.xlsx", "--seats", "3", cwd=tmp_path).err

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import re
+import subprocess
+import sys
 from collections.abc import Sequence
 from pathlib import Path
 
@@ -10,6 +12,8 @@ import pytest
 
 from building import NAMES, TEN, a_folder, a_workbook, ballot_rows
 from running import Run, tally
+
+pytestmark = pytest.mark.long
 
 HEAD, *ROWS = (row[:5] for row in ballot_rows(TEN))
 POSTS = ("镇长", "党委副书记", "财政所所长", "某村党支部书记")
@@ -20,6 +24,10 @@ Sheet = Sequence[Sequence[object]]
 def counted(sheet: Sheet, folder: Path, *, trial: bool) -> Run:
     a_workbook((folder if trial else a_folder(folder)) / "ballots.xlsx", {"党委委员": sheet})
     return tally("count", "ballots.xlsx", *(("--seats", 3) if trial else ()), cwd=folder)
+
+
+def recounted(folder: Path) -> bool:
+    return subprocess.run([sys.executable, folder / "out/recount.py"], capture_output=True, check=False).returncode == 0
 
 
 def codes(run: Run) -> list[str]:
@@ -37,6 +45,10 @@ HONEST: dict[str, Sheet] = {
     "sex and age": [HEAD, ("性别", *"男女男男"), ("年龄", 41, 38, 52, 44), *ROWS],
     "votes right below": [HEAD, *ROWS, ("姓名", "得票数"), *zip(NAMES, VOTES, strict=True)],
     "选票 for 票号": [("选票", *NAMES), *((f"第{row[0]}张", *row[1:]) for row in ROWS)],
+    "a form's question": [("票号", f"1、党委委员—{NAMES[0]}", *NAMES[1:]), *ROWS],
+    "letters before the names": [("票号", *map("{}.{}".format, "ABCD", NAMES)), *ROWS],
+    "who is elected, below": [HEAD, *ROWS, (), ("是否当选", *"是是是否")],
+    "figures that agree": [("实到：10　收回：10　有效：10　无效：0　过半数为6票　差额1名　甲一当选",), HEAD, *ROWS],
     "no void ones": [HEAD, *ROWS, ("无废票",)],
     "names over the middle": [
         ("票号", *(cell for name in NAMES for cell in ("", name, ""))),
@@ -52,6 +64,7 @@ def test_the_figures_are_those_of_the_ballots(name: str, trial: bool, tmp_path: 
     run = counted(HONEST[name], tmp_path, trial=trial)
     assert (run.status, codes(run)) == (0, [])
     assert [int(re.findall(rf"{name[0]}\s*{name[1]}\s+(\d+)", run.out)[0]) for name in NAMES] == VOTES
+    assert trial or recounted(tmp_path)
 
 
 @pytest.mark.parametrize(
@@ -61,6 +74,20 @@ def test_the_figures_are_those_of_the_ballots(name: str, trial: bool, tmp_path: 
         ([("职务", "已退出", *POSTS[:3]), HEAD, *ROWS], "T885"),
         ([HEAD, *ROWS, *zip(NAMES, [9, 10, 3, 7], strict=True)], "T857"),
         ([("选票（共3组）",), ("组别", *NAMES), *((f"{1 + row[0] % 2}组", *row[1:]) for row in ROWS)], "T878"),
+        ([("名次", 2, 1, 4, 3), HEAD, *ROWS], "T857"),
+        ([HEAD, *ROWS, (), ("是否当选", *"是是否是")], "T857"),
+        ([("票号", "1号甲一", "2号乙二", "4号丙三", "3号丁四"), *ROWS], "T219"),
+        ([("应选人数", 2), HEAD, *ROWS], "T878"),
+        *(
+            ([(line,), HEAD, *ROWS], code)
+            for code, lines in {
+                "T878": "实到：14|应到/实到：15/14|收回选票（张）：12|实到（14）人|实到十四人|"
+                "应到15人，请假1人|收回：12|过半数为8票|差额2名|候选人5名",
+                "T857": "有效票：8　无效票：2|无效票__2__张|注：2张无效|第二组　张数：9|丙三：3　丁四：7",
+                "T885": "丁四当选|注：丙三得票无效",
+            }.items()
+            for line in lines.split("|")
+        ),
     ],
 )
 def test_what_else_they_say_is_told(sheet: Sheet, code: str, tmp_path: Path) -> None:
@@ -70,6 +97,7 @@ def test_what_else_they_say_is_told(sheet: Sheet, code: str, tmp_path: Path) -> 
 def test_a_reason_as_the_papers_put_it(tmp_path: Path) -> None:
     sheet = [(*HEAD, "整票无效"), *ROWS[:9], (10, *"○○○○", "所选人数多于应选名额")]
     assert "无效票1张（所选人数多于应选名额1张）" in counted(sheet, tmp_path, trial=False).out
+    assert recounted(tmp_path)
 
 
 def test_a_file_that_is_not_there_is_answered_with_those_that_are(tmp_path: Path) -> None:

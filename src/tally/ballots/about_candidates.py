@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from tally.ballots.headings import folded
+from tally.domain.legend import FAMILIES
 from tally.names.brackets import describes
 from tally.names.titles import ends_as_post_or_unit, is_likely_name
 from tally.sheets.grid import Grid
@@ -24,6 +25,8 @@ def tells_of_people(label: str, cells: Sequence[str]) -> bool:
     (False, False, False)
     """
     said = [text for cell in cells if (text := "".join(cell.split()))]
+    if not FAMILIES.keys().isdisjoint(said):  # a ballot after all
+        return False
     if folded(label) in PERSONAL:
         return 2 * sum(map(describes, said)) > len(said)
     if any(map(str.isdecimal, label)):

@@ -24,11 +24,7 @@ VOID_WORDS = {
     "其他": VoidReason.OTHER,
     "超选": VoidReason.OVERVOTE,
 }
-_ALSO_VOID = {  # as the papers and the regulation put it
-    **dict.fromkeys(("所选人数多于应选名额", "所选人数多于应选人数", "多于应选名额", "多于应选人数", "多选"), "超选"),
-    **dict.fromkeys(("不能辨认", "无法辨识"), "无法辨认"),
-    "其它": "其他",
-}
+_OVERVOTED = ("所选人数多于应选名额", "所选人数多于应选人数", "多选")  # as the papers and the regulation put it
 TO_VOID = say("无效票要在“整票无效”一列逐张写明原因，写在别处不算；不是无效票的，不用写")
 # May also say how many people a ballot chose, or how many votes somebody got.
 UNSURE_TIMES = frozenset({"票数", "人数", "数量", "选票数", "选票数量", "count", "weight", "ballots", "quantity"})
@@ -41,7 +37,11 @@ SURE_TIMES = frozenset(
 _OF_NUMBERS = ("票號", "选票号", "选票编号", "选票序号", "编号")
 # A cell with a line through it heads both the rows and the columns.
 _IN_A_CORNER = [
-    line.join(pair) for who in ("候选人", "姓名") for pair in ((who, "票号"), ("票号", who)) for line in ("", "\\", "/")
+    line.join(pair)
+    for who in ("候选人", "姓名")
+    for number in ("票号", "选票编号", "选票", "编号")
+    for pair in ((who, number), (number, who))
+    for line in ("", "\\", "/")
 ]
 _OF_VALIDITY = regex("[有无]效|废|状态")
 _SO_MANY = regex(r"([0-9０-９]{1,8})\s*[张份]?")
@@ -77,7 +77,7 @@ def times_of(text: str) -> int | None:
 
 
 def _void_reason(text: str) -> Hashable | None:
-    return VOID_WORDS.get(_ALSO_VOID.get(word := fold(text), word)) if text else ""
+    return (VoidReason.OVERVOTE if fold(text) in _OVERVOTED else VOID_WORDS.get(fold(text))) if text else ""
 
 
 def with_void(remedy: Message, text: str) -> Message:

@@ -105,7 +105,7 @@ def read_sheet(
         reading.problems += [*_computed(grid, where), *noted(grid), *of_another_team(grid, target.file.stem)]
         own_words = [
             *not_for_counting(grid, target.file.stem, election),
-            *other_key(grid, election.method.legend),
+            *other_key(grid, election),
             *other_figures(grid, election),
             *more_in_all(grid, [part.contest for part in parts], election),
         ]

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from itertools import combinations
 from pathlib import PurePath
 
 from tally.ballots.inspection import FileSeen, PartSeen
@@ -10,13 +11,17 @@ from tally.ballots.other_team import teams_named
 from tally.domain.frozen import frozen
 from tally.domain.kinds import Kind
 from tally.domain.legend import fold
+from tally.domain.message import say
 from tally.domain.offices import body_of
+from tally.domain.problem import Problem, error
 from tally.domain.regex import regex
+from tally.names.normalise import name_key
 from tally.rules.book import RuleBook
 from tally.rules.candidate_surplus import verify_margin
 
 _UNNAMED = regex(r"(Sheet|工作表) ?\d+|.*(续表?|[页箱]|副本|补录?|[上下]午[)）]?|[(（][续\d]+[)）]|委员?\d)\d*")
 _OF_A_VOTE = regex("委|书记|长|主[席任]|代表(?!团)|[轮次]|预选|正式|演练")  # what else a sheet is called is a team
+_MOST_LISTS = 50  # different headings that are compared
 NAMED_ALWAYS = frozenset({"", "?", "？", "赞成", "不赞成", "弃权"})  # what a typist may write whatever the legend
 
 
@@ -68,6 +73,20 @@ def contests_seen(parts: Sequence[PartSeen]) -> tuple[ContestSeen, ...]:
         _together(f"c{number}", _for_all_teams(office, found), found[office])
         for number, office in enumerate(found, start=1)
     )
+
+
+def two_spellings(parts: Sequence[PartSeen], where: str) -> Iterator[Problem]:
+    """Refuse sheets whose headings are the same but for one name (T333): no list says which of the two is right."""
+    headed = {frozenset(map(name_key, part.candidates)): part for part in parts if part.layout == "matrix"}
+    for (first, one), (second, other) in combinations([*headed.items()][:_MOST_LISTS], 2):
+        if len(first - second) == len(second - first) == 1 and len(first) > 3 and _is_same_vote(one, other):
+            (mine,), (theirs,) = first - second, second - first
+            found = say("几张表的表头只差一个姓名：有的写“{one}”，有的写“{two}”", one=mine, two=theirs)
+            yield error("T333", where, found, say("对照选票，改正写错的那个表头；不要另加一列"))
+
+
+def _is_same_vote(one: PartSeen, other: PartSeen) -> bool:
+    return one.office == other.office or _is_of_a_team(one) or _is_of_a_team(other)
 
 
 def signs_seen(parts: Sequence[PartSeen]) -> frozenset[str]:

@@ -20,7 +20,7 @@ from tally.domain.message import say
 from tally.domain.problem import Problem, error, info
 from tally.domain.regex import regex
 from tally.names.titles import is_likely_name
-from tally.sheets.annotations import is_day, is_remark, is_total
+from tally.sheets.annotations import is_day, is_remark, is_result, is_total
 from tally.sheets.grid import Grid
 
 Rows = npt.NDArray[np.int64]
@@ -30,7 +30,6 @@ _FIGURES = regex(  # what a row of results is called where a 票号 would stand
     r".{0,4}得票(得?票)?(数|张数|票数|人数)?|得?票数"
     r"|(赞成|同意|不赞成|不同意|反对|弃权|部分无效)(票|票数|数|合计|小计|总数)?|(得票|赞成|同意)率"
 )
-_RANKS = regex(r"\s*(名次|排[名序]|是否(当选|过半数?)|当选(情况|与否)?)[:：]?\s*")
 _SENTENCE = regex(r"(?=.*[，,。；;：:！!])(?=.*[\u4e00-\u9fff\d]{8})")  # no list of names: none is that long
 _DIGIT = regex(r"\d")
 _NUMBERED = regex(r"[\dA-Za-z]")
@@ -65,8 +64,8 @@ def without_foot(grid: Grid, rows: Rows, number: int | None, marks: Collection[i
             dropped |= called & figures[cells].all(axis=0)
     if dropped.any() and marks:
         dropped &= ~_holds_marks(grid, rows, marks)
-    if dropped.any() and number is not None:  # what follows from the totals, under them
-        dropped |= grid.told(_RANKS.fullmatch)[grid.codes[number, rows]] & np.logical_or.accumulate(dropped)
+    if number is not None:  # what follows from the totals
+        dropped |= grid.told(is_result)[grid.codes[number, rows]]
     if dropped.any():
         first = int(rows[dropped.argmax()])
         count = int(np.count_nonzero(dropped))

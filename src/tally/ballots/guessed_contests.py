@@ -36,6 +36,7 @@ from tally.names.brackets import describes
 from tally.names.namesakes import told_apart
 from tally.names.normalise import ADDED, normalise
 from tally.names.titles import is_likely_name
+from tally.sheets.annotations import is_result
 from tally.sheets.grid import Flags, Grid
 
 MOST_PEOPLE = 1000
@@ -223,14 +224,14 @@ def _people_across(grid: Grid) -> list[str]:
             person = _may_be_person(text) or (numbered and text.strip().isdecimal())
             if text.strip() and person and some[column] and share[column] >= 0.6:
                 people.append(text)
-        if len(set(people)) > len(best) and not (people and _tells_of_them(people)):
+        if len(set(people)) > len(best) and not _tells_of_them(grid.text(row, 0), people):
             best = people
     return best if len(best) >= 2 else []
 
 
-def _tells_of_them(texts: Sequence[str]) -> bool:
-    """Whether a row has the candidates' posts or the like, with or without a word before them that says so."""
-    return tells_of_people("", texts) or tells_of_people(texts[0], texts[1:])
+def _tells_of_them(label: str, texts: Sequence[str]) -> bool:
+    """Whether a row has the candidates' posts, ranks or the like, with or without a `label` that says so."""
+    return is_result(label) or tells_of_people(label, texts)
 
 
 def _is_sign(text: str) -> bool:

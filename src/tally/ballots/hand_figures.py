@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import re
 from collections import defaultdict
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import replace
 
 import numpy as np
@@ -29,7 +29,7 @@ from tally.domain.frozen import frozen
 from tally.domain.regex import regex
 from tally.names.normalise import name_key
 from tally.names.titles import is_likely_name
-from tally.sheets.annotations import is_total
+from tally.sheets.annotations import is_result, is_total
 from tally.sheets.grid import Grid
 
 WITHHELD = ("oppose", "abstain", "unclear")
@@ -42,11 +42,13 @@ _TEAM = regex(
     r"(?!.*[合总小共]计).{1,8}(组|箱|团|点|支部|村|社区)(得票数?|赞成票?)?|(第|组|票?箱)?[\d一二三四五六七八九十]{1,2}[号摞]?"
 )
 _GOT = "(?:同志)?[(（:：]?(?:[共获]?得(?:票数?|赞成票?)?|赞成票?)?[:：]?"  # between a name and its votes
-_SUMS_UP = regex(r"[合总小共]计|得票|票数|率|\d票|当选|唱票(?![人员])|[(（]\d\d+[)）]")
+_CALLED = r"((?<=[:：])\d{1,4}(?![\d岁年月号.:：-])|\d{1,9}(?=票))"
+_SUMS_UP = regex(r"\D[:：]\s*\d|[合总小共]计|得票|票数|率|名次|排名|\d票|当选|唱票(?![人员])|[(（]\d\d+[)）]")
 Found = tuple[Cell, list[str]]
 UNSAID = "?"
 VOTES = frozenset({"得票", "得票数", "票数", "总票数"})
 RANKS = ("名次", "排名")
+_ABOVE = 3  # rows over the headings
 _ABREAST = 8  # cells next to a name
 _SIGNED = regex(r"[-+]?\d{1,6}票?")
 _NO_VOTES = regex(
@@ -177,6 +179,9 @@ def _under_names(grid: Grid, contest: Contest) -> Iterator[Found]:
         texts = [text.strip() for text in grid.row_texts(row)[:_LINES]]
         if (named := _first_naming(texts, contest)) is not None:
             columns = named
+            yield from _labelled_rows(grid, range(max(row - _ABOVE, 0), row), columns)
+        elif columns and is_result(texts[0]):
+            yield from _labelled_rows(grid, [row], columns)
         elif columns and (noted := _figures_under(texts, columns)):
             labels = [*enumerate(texts[: min(columns)])]
             answers = (at for at, text in labels if kind_of(text) in WITHHELD)  # 不赞成 | 合计
@@ -184,6 +189,13 @@ def _under_names(grid: Grid, contest: Contest) -> Iterator[Found]:
             if apart or label is not None or grid.rows == 2:
                 yield (row, label or 0), noted
         apart = apart or (bool(columns) and not any(texts))
+
+
+def _labelled_rows(grid: Grid, rows: Iterable[int], columns: Sequence[int]) -> Iterator[Found]:
+    """Yield the rows that are called ranks, rates or results, with what they have for each candidate."""
+    for row in rows:
+        if min(columns) and is_result(grid.text(row, 0)):
+            yield (row, 0), [grid.text(row, column).strip() for column in columns]
 
 
 def _figures_under(texts: Sequence[str], columns: Sequence[int]) -> list[str]:
@@ -204,13 +216,13 @@ def _first_naming(texts: Sequence[str], contest: Contest) -> list[int] | None:
 
 def _behind_names(contest: Contest, together: str) -> Iterator[Found]:
     """Yield the figures that follow the names within texts: 何秋分88、陈大雪（86票）; of some people alone, where
-    each is called 票."""
+    each is called 票 or follows a colon."""
     found = [{*re.findall(rf"{re.escape(who.key)}{_GOT}(\d{{1,9}})", together)} for who in contest.candidates]
     if all(len(figures) == 1 for figures in found):
         yield (0, 0), [f"{figures.pop()}票" for figures in found]
-    elif sum(map(bool, found)) > 1:
-        votes = (re.findall(rf"{re.escape(who.key)}{_GOT}(\d{{1,9}}票)", together) for who in contest.candidates)
-        yield (0, 0), [figures[0] if len({*figures}) == 1 else UNSAID for figures in votes]
+    elif any(found):
+        votes = ({*re.findall(rf"{re.escape(who.key)}{_GOT}{_CALLED}", together)} for who in contest.candidates)
+        yield (0, 0), [f"{figures.pop()}票" if len(figures) == 1 else UNSAID for figures in votes]
 
 
 def _at_the_ends(lines: int) -> list[int]:

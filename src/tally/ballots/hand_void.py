@@ -15,6 +15,7 @@ from tally.ballots.remarks import Pile
 from tally.domain.election import Election
 from tally.domain.legend import Mark, fold
 from tally.domain.message import say
+from tally.domain.numerals import as_stated
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
 from tally.sheets.grid import Grid
@@ -25,7 +26,7 @@ _OWN = regex(r"(?:本[组箱表]|以上)共?(?:选票)?(\d{1,9})张(?:选票)?(\
 _MOST = 20  # labels in a sheet
 RECOUNT = say("对照选票，查找漏录或多录的票；是这句话写错的，改正它")
 # Compiled when first needed: most sheets say no number.
-_SIZE = r"([^\W\d张]{0,8}[:(]{0,2})(?<!\d)(\d{1,9})张(?!票?(为?[有无]效|作?废|空白|相同|一[页摞捆]))"
+_SIZE = r"([^\W\d张]{0,8}(?:张数)?[:(]{0,2})(?<!\d)(\d{1,9})张(?!票?(为?[有无]效|作?废|空白|相同|一[页摞捆]))"
 _NOT_ALL = "[有无]效|废|空白|得票|赞成|反对|弃权|同样|相同|其中|抽|剩|备用|印|每|[第前后另]|[实已]发|发[出放]"
 _RANGE = r"(?<![-\d.年月])(\d{1,4})号?[-—–~至到]第?(\d{1,4})(?![-\d.:月日点时页行])(号?)"
 _LONGEST = 200  # characters
@@ -158,7 +159,7 @@ def _sizes(text: str) -> Iterator[tuple[str, int]]:
     >>> [[*_sizes(text)] for text in ("领回选票40张，有效39张", "三组81-120", "第3张", "选票12-26")]
     [[('领回选票40张', 40)], [('81-120', 40)], [], []]
     """
-    bare = fold(text[:_LONGEST])
+    bare = fold(as_stated(text[:_LONGEST]))
     if {*bare}.isdisjoint("张号组箱") or not any(map(str.isdecimal, bare)):
         return
     for size in re.finditer(_SIZE, bare):

@@ -24,7 +24,7 @@ K = TypeVar("K")
 HEADER_WITHIN = 50
 WRITE_IN, SIGN = "另选他人", "符号"  # 另选他人1, 另选他人1符号
 # The 票号 where there is no other, else never read.
-COUNTING = frozenset({"序号", "no", "no.", "选票", "票型", "票序", "张次"})
+COUNTING = frozenset({"序号", "no", "no.", "选票", "票型"})
 NEVER_READ = frozenset({"行", "已选", "提示"})
 # What a counting table writes down for itself beside the ballots.
 BOOKKEEPING = frozenset(
@@ -36,6 +36,7 @@ CHECKED = frozenset({"复核", "核对", "校对", "审核", "是否复核", "�
 VALID = frozenset({"是否有效", "有效", "有效性"})
 NOTES = frozenset({"说明", "情况", "情况说明", "核对情况", "附注"})  # the 备注 where there is no other, else never read
 _ROW_SUM = regex(r"((赞成|同意|不赞成|不同意|反对|弃权|选中|已选|画)(人|票)?(数|合计)|已选|合计|小计|总计|共计|总数)")
+_NUMBERED = regex(r"^(\d+)\D.*")
 _WRITE_IN = regex(r"(?:另选他?人|另推他人|推荐人选)(\d{0,3})(符号)?")
 
 
@@ -136,10 +137,12 @@ def read_headings(grid: Grid, contest: Contest) -> tuple[Headings | None, list[P
 
 
 def _headed_otherwise(grid: Grid, row: int, columns: Sequence[int], keys: Mapping[str, int]) -> list[Problem]:
-    """Warn of a row above the headings that names the candidates of these `columns`, or numbers them, otherwise."""
-    in_order = [str(sorted(columns).index(column) + 1) for column in columns] if row else []
-    for line in range(max(row - 3, 0), row):
-        texts = [grid.text(line, column).strip() for column in columns]
+    """Warn where the headings, or a row above them, name the candidates of these `columns` or number them otherwise."""
+    own = [grid.text(row, column).strip() for column in columns]
+    numbers = [_NUMBERED.sub(r"\1", text) for text in own] if all(text[:1].isdecimal() for text in own) else []
+    in_order = [str(sorted(columns).index(column) + 1) for column in columns] if row or numbers else []
+    for line in range(max(row - 3, 0), row + bool(numbers and numbers != own)):
+        texts = numbers if line == row else [grid.text(line, column).strip() for column in columns]
         named = [find_person(text, keys) not in (None, at) for at, text in enumerate(texts)]
         ranks = any(re.search("名次|排名|排序", text) for text in grid.row_texts(line))
         numbered = sorted(texts) == sorted(in_order) and texts not in (in_order, sorted(texts, key=int)) and not ranks

@@ -10,7 +10,7 @@ from collections.abc import Iterator, Sequence
 from tally.ballots.hand_figures import WITHHELD, noted_for_each
 from tally.ballots.hand_results import approvals
 from tally.ballots.other_team import teams_named
-from tally.ballots.team_column import IN_ALL
+from tally.ballots.team_column import TEAMS_IN_ALL
 from tally.domain.ballot import Batch
 from tally.domain.count import AnyPile
 from tally.domain.election import Election
@@ -54,7 +54,7 @@ def _other_teams(grids: Sequence[Grid], piles: Sequence[AnyPile]) -> Iterator[Pr
     there = len(named) or len({team for grid in grids for team in teams_named(grid.sheet)})
     notes = ((grid, grid.texts[code]) for grid in grids for code in grid.texts.words)
     for grid, text in notes if there else ():
-        said = IN_ALL.search(text)
+        said = TEAMS_IN_ALL.search(text)
         if said and there < (int(said[1]) if said[1].isdecimal() else number_in_words(said[1])):
             found = say("表里写着“{text}”，文件里却只见到{count}组", text=said[0], count=there)
             yield warning("T878", grid.place(), found, say("对照选票查找漏录的票，核对实到人数和收回张数"))

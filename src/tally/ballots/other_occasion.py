@@ -9,7 +9,7 @@ from pathlib import PurePosixPath
 import numpy as np
 
 from tally.domain.election import Election
-from tally.domain.kinds import Stage
+from tally.domain.kinds import Kind, Stage
 from tally.domain.message import say
 from tally.domain.numerals import number_in_words
 from tally.domain.problem import Problem, warning
@@ -21,12 +21,13 @@ _REHEARSED = regex("演练|彩排|模拟|练习|测试数据|预演|演习|试�
 _SOUNDED = regex("(?<!经)(摸底|民主推荐|民主测评|意向性?投票)(?!.*(产生|确定|正式))")
 _DISCARDED = regex("(作废|勿用|弃用)(?!的?选?票)|[未没]录完|待补|草稿")
 _NOT_MEANT = regex(
-    r"不要用|别用|(测试|示例|样例|培训|试录|有误|[错旧]的?|(?<![A-Za-z])(?i:test|old))[版稿表]?[\d)）]*$"
+    r"不要用|别用|(测试|示例|样[例表张票]|培训|试录|有误|[错旧]的?|(?<![A-Za-z])(?i:test|old))[版稿表]?[\d)）]*$"
     r"|^(旧|测试)(的|版)?(选票|录入|数据|文件)|上一?届|昨[天日]"
 )  # of a name, or of what a title has in brackets
 _LATER_VOTE = regex(
-    r"第[二三四234](轮(?!的?[录核复校])|次投票)|(?<![的，,则应行])(另行选举|再次投票|重新[投选][票举])(的?选?票|录入|[)）]|$)"
+    r"第[二三四234](轮(?!的?[录核复校])|次投票)|(?<![的，,则应行])(另行选举|再次投票|重新[投选][票举])(的?[选计]?票|录入|统计|[)）]|$)"
 )
+_OF_DELEGATES = regex("^(?!.*委员).*出席.{1,20}会议?的?代表")
 _DAY = regex(r"(?:(20\d\d)年)?(\d\d?)月(\d\d?)[日号]")
 _OF_THE_FORM = regex(r"[制印]|通过|批[复准]|[日号]\s*[-—–~～至到]")  # when it was made; a congress of several days
 _CONGRESS = "(?:党代会|人代会|(?:党员|人民)?代表大会|党员大会)"
@@ -95,6 +96,8 @@ def _of_another_vote(title: str, election: Election) -> bool:
     """Whether a title names a preliminary vote where this is none, the first vote in a later one or a later one in
     the first, another congress, or a day of the last term."""
     if "会" in title and election.title and _of_another_congress("".join(title.split()), election):
+        return True
+    if _OF_DELEGATES.search(title) and election.title and all(one.kind is not Kind.DB for one in election.contests):
         return True
     if "预选" in title and "正式" not in title and election.stage is Stage.FORMAL and election.title:
         return True

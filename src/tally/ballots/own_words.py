@@ -14,12 +14,14 @@ from tally.ballots.remarks import Pile
 from tally.domain.election import Contest, Election
 from tally.domain.legend import Legend, Mark, fold
 from tally.domain.message import Message, say
+from tally.domain.numerals import as_stated
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
 from tally.folder.seats_said import other_seats, out_of, to_elect
 from tally.sheets.grid import Grid
 from tally.sheets.table import Area
 
+_LOOK_FOR_MORE = say("对照选票查找漏录的票，核对实到人数和收回张数")
 _COVER = ("应选", "实到", "收回")
 _VOID_PILE = regex(r"(?!.*(有效|[含除]|不))[^\d，。]{0,30}(无效|废)选?票[^\d，。]{0,6}")
 _EXPLAINS = regex("赞成|同意|反对|弃权|[×xX叉]的")
@@ -29,14 +31,19 @@ _KEY = regex(
 )
 _OPPOSED_ALONE = (  # compiled when first needed
     r"(?:^|[,;。:(]|本表|以下)((?:[只仅](?:录入?|[登记填][记录写]?)了?|(?:录入?|[登记填][记录写]?|统计|[打画划][勾钩圈])的都?[是为])"
-    r"(?:不赞成|不同意|反对)票?|(?:不赞成|不同意|反对)票?(?:登记|统计|记录|录入)表|[打画划][×xX叉]的[记录填])"
+    r"(?:不赞成|不同意|反对)票?|(?:不赞成|不同意|反对)票?(?:登记|统计|记录|录入)表|^(?:不赞成|反对)票$|[打画划][×xX叉]的[记录填])"
 )
 _PRESENT = regex(
     r"(?:实到|(?<!应)(?:到会|出席|参加[选投][举票]的?))(?:名额|人数|代表|[党纪委员]{2,4})?[:：\s]*(\d{1,6})[名人]"
 )
+_LABEL = regex(r"(应选|差额|实到|发出|收回|过?半数|当选线)(名额|人数|代表|选?票|张数)?[:：]?")
+_AWAY = regex(r"应到(?:人数|代表|党员)?[:：\s]*(\d{1,6})[名人]\W[^\d]{0,10}(?:请假|缺席)[:：\s]*(\d{1,6})[名人]\W*$")
+_MAJORITY = regex(r"(?:半数|当选线|当选票数)(?:票数?|线)?[为是即:：(（\s]*(\d{1,6})(?:票|\W|$)")
+_SURPLUS = regex(r"差额(?:人数)?[:：\s]*(\d{1,3})[名人]")
+_STANDING = regex(r"(?<![记长席])候选人(?:人数)?[共:：\s]*(\d{1,3})[名人]")
 _ISSUED = regex(r"(?:发出|实发|发放|分发|下发)了?(?:选票)?[:：\s]*(\d{1,6})张")
 _UP_TO = regex(r"(?:票号?|编号)[:：\s]*0*1号?[-－—–~～至到]+(\d{1,6})(?![-\d])|(?<![\d第])(\d{2,6})张")
-IN_ALL = r"(?:^|\W|本表|以上|全部)((?:共|[共合总]计|共?收回)(?:选票)?:?(\d{1,9})张)"
+IN_ALL = r"(?:^|\W|本表|以上|全部|张(?=收))((?:共|[共合总]计|共?收回)(?:选票)?:?(\d{1,9})张)"
 
 
 def called_void(grid: Grid, names: Sequence[str], piles: Sequence[Pile]) -> Iterator[Problem]:
@@ -49,35 +56,62 @@ def called_void(grid: Grid, names: Sequence[str], piles: Sequence[Pile]) -> Iter
         yield warning("T877", grid.place(), found, TO_VOID)
 
 
-def other_key(grid: Grid, legend: Legend) -> list[Problem]:
+def other_key(grid: Grid, election: Election) -> list[Problem]:
     """Warn where a note says of a sign that it approves and it is not read so, or the other way round (T878)."""
     notes = (grid.texts[code] for code in grid.texts.words if _EXPLAINS.search(grid.texts[code]))
-    said = next((words for note in (*notes, *grid.margins) for words in _against(note, legend)), None)
+    said = next((words for note in (*notes, *grid.margins) for words in _against(note, election.method.legend)), None)
     remedy = say("对照选票：录入员是照这句话录的，把符号换成票上的再计票；不是的，删去这句话")
-    return [] if said is None else [_otherwise(grid.place(), said, remedy)]
+    return [] if said is None else [_otherwise(election, grid.place(), said, remedy)]
 
 
 def other_figures(grid: Grid, election: Election) -> Iterator[Problem]:
-    """Warn where a note on a first vote's sheet has other seats, more people or more ballots than the count (T878)."""
+    """Warn where a note on a first vote's sheet has other seats, more candidates, people or ballots than the count, or
+    another majority (T878)."""
     if election.previous or election.preliminary:
         return
-    titles = [
-        text for text in map(grid.texts.__getitem__, grid.texts.words) if not set(text).isdisjoint("选设到席发参")
-    ]
-    seats = {contest.seats for contest in election.contests}
-    others = [words for words, number in to_elect(titles) if number not in seats]
-    for standing in sorted({len(contest.candidates) for contest in election.contests}):
-        theirs = (contest.seats for contest in election.contests if len(contest.candidates) == standing)
-        others.append(other_seats(out_of((grid.sheet, *titles), standing), theirs))
-    for words in filter(None, others):
-        yield _otherwise(grid.place(), words, say("对照选举办法，核对应选名额"))
+    titles = _stating(grid, "选设到席发参半差")
+    for said in _against_the_ballot(titles, grid.sheet, election.contests):
+        yield _otherwise(election, grid.place(), said, say("对照选举办法，核对应选名额和候选人"))
+    for said in _against_the_hall(titles, election):
+        yield _otherwise(election, grid.place(), said, _LOOK_FOR_MORE)
+
+
+def _stating(grid: Grid, letters: str) -> list[str]:
+    """Return a sheet's texts with some of the `letters`, written one way; of a label also the figure beside it."""
+    words = [text for code in grid.texts.words if not set(text := grid.texts[code]).isdisjoint(letters)]
+    texts = [*words, *grid.margins]
+    for label in filter(_LABEL.fullmatch, words):
+        for column, row in np.argwhere(grid.codes == grid.texts.index(label))[:1].tolist():
+            figure, more = (grid.text(row, column + step).strip() for step in (1, 2))
+            texts += [label + figure] if figure.isdecimal() and not more.isdecimal() else []
+    return [as_stated(text) for text in texts if len(text) > 2]
+
+
+def _against_the_ballot(titles: Sequence[str], sheet: str, contests: Sequence[Contest]) -> Iterator[str]:
+    seats, standing = {one.seats for one in contests}, {len(one.candidates) for one in contests}
+    yield from (words for words, number in to_elect(titles) if number not in seats)
+    for number in sorted(standing):
+        theirs = (one.seats for one in contests if len(one.candidates) == number)
+        yield from filter(None, [other_seats(out_of((sheet, *titles), number), theirs)])
+    if not any(one.withdrawn for one in contests):
+        surplus = {len(one.candidates) - one.seats for one in contests}
+        for pattern, numbers in ((_SURPLUS, surplus), (_STANDING, standing)):
+            stated = [(said[0], int(said[1])) for text in titles for said in pattern.finditer(text)]
+            yield from filter(None, [other_seats(stated, {*numbers, sum(numbers)})])
+
+
+def _against_the_hall(titles: Sequence[str], election: Election) -> Iterator[str]:
     present = election.attendance.present or 0
     issued = [contest.issued or present for contest in election.contests]
-    for text in titles:
-        more = [said for said in _PRESENT.finditer(text) if 0 < present < int(said[1])]
-        more += (said for said in _ISSUED.finditer(text) if 0 < max(issued) < int(said[1]) != sum(issued))
-        for said in more:
-            yield _otherwise(grid.place(), said[0], say("对照选票查找漏录的票，核对实到人数和收回张数"))
+    for text in titles if present or max(issued) else ():
+        yield from (said[0] for said in _PRESENT.finditer(text) if 0 < present < int(said[1]))
+        yield from (said[0] for said in _ISSUED.finditer(text) if 0 < max(issued) < int(said[1]) != sum(issued))
+        away = None if _PRESENT.search(text) else _AWAY.search(text)
+        if away and 0 < present < int(away[1]) - int(away[2]):
+            yield away[0]
+        halves = {number // 2 + more for number in (present, *issued) for more in (0, 1)}
+        halves |= {(election.attendance.entitled or 0) // 2 + more for more in (0, 1)}
+        yield from (said[0] for said in _MAJORITY.finditer(text) if int(said[1]) not in halves)
 
 
 def other_cover(cover: Grid, election: Election) -> Iterator[Problem]:
@@ -88,13 +122,10 @@ def other_cover(cover: Grid, election: Election) -> Iterator[Problem]:
         unstated = trial or not (contest.issued or contest.collected or election.previous or election.preliminary)
         most = {"收回": most_ballots(contest, election), "实到": election.attendance.entitled if unstated else 0}
         for label, number, where in on_cover(cover, contest, election, _COVER):
-            if trial and number > (most.get(label) or number):  # there is no election.toml to speak of
-                found = say("表里写着“{text}”，试算却不是按这个数算的", text=f"{label}{number}")
-                yield warning("T878", where, found, say("对照选票查找漏录的票，核对实到人数和收回张数"))
-            elif number > (most.get(label) or number):
-                yield _otherwise(where, f"{label}{number}", say("对照选票查找漏录的票，核对实到人数和收回张数"))
+            if number > (most.get(label) or number):
+                yield _otherwise(election, where, f"{label}{number}", _LOOK_FOR_MORE)
             elif label == "应选" and not (election.previous or election.preliminary) and number != contest.seats:
-                yield _otherwise(where, f"{label}{number}", say("对照选举办法，核对应选名额"))
+                yield _otherwise(election, where, f"{label}{number}", say("对照选举办法，核对应选名额"))
 
 
 def on_cover(
@@ -121,13 +152,13 @@ def more_in_all(grid: Grid, contests: Sequence[Contest], election: Election) -> 
         last = int(named[1] or (named[2] if named.string in grid.file else 0)) if named else 0
         if named and 0 < most < last != together:
             found = say("写着“{text}”，要计的却只有{count}张", text=named[0], count=most)
-            yield warning("T878", grid.place(), found, say("对照选票查找漏录的票，核对实到人数和收回张数"))
+            yield warning("T878", grid.place(), found, _LOOK_FOR_MORE)
             return
-    for note in (grid.texts[code] for code in grid.texts.words if "张" in grid.texts[code]):
+    for note in _stating(grid, "张收"):
         said = re.search(IN_ALL, fold(note))
         if said and 0 < most < int(said[2]) != together:
             found = say("表里写着“{text}”，要计的却只有{count}张", text=said[1], count=most)
-            yield warning("T878", grid.place(), found, say("对照选票查找漏录的票，核对实到人数和收回张数"))
+            yield warning("T878", grid.place(), found, _LOOK_FOR_MORE)
             return
 
 
@@ -136,7 +167,9 @@ def most_ballots(contest: Contest, election: Election) -> int:
     return contest.collected or contest.issued or election.attendance.voted or election.attendance.present or 0
 
 
-def _otherwise(where: str, said: str, remedy: Message) -> Problem:
+def _otherwise(election: Election, where: str, said: str, remedy: Message) -> Problem:
+    if not election.title:  # a trial count has no election.toml to speak of
+        return warning("T878", where, say("表里写着“{text}”，试算却不是这样算的", text=said), remedy)
     return warning("T878", where, say("表里写着“{text}”，按 election.toml 却不是这样读的", text=said), remedy)
 
 

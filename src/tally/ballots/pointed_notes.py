@@ -11,7 +11,7 @@ from collections.abc import Iterator, Sequence
 import numpy as np
 
 from tally.ballots.remarks import Cell, Pile, is_settled, void_already
-from tally.domain.legend import fold
+from tally.domain.legend import Mark, fold
 from tally.sheets.grid import Grid
 
 _AT_AN_END = 1000  # rows that are no ballots; a longer list is searched for known words only
@@ -30,6 +30,8 @@ _UNFINISHED = (
     r"(未|没有?)[录输]入?[完全]|票[尚还暂]?(未|没有?)[录输计]入?\W*$"
     r"|待补|草稿|旧版|[勿弃]用|[本此]表已?(作废|无效)|^\W*作废\W*$"
 )
+_IS_IN = "(同志)?:?当选(?!为?(纪委|代表|副?书记))"
+_IS_OUT = r"(同志)?的?:?(得?票(数|全部)?)?(无效|作废|弃权|落选|[未不]当选)(?![票:]?\d)"
 _LISTS = "候选人|人选|[当落]选|提名|得票|书记|委员|[男女],"
 
 
@@ -61,9 +63,21 @@ def points(text: str, piles: Sequence[Pile], names: Sequence[str] = ()) -> bool:
     rest = bare
     for name in names:
         rest = rest.replace(fold(name), "")
+    if rest != bare and any(_gainsays(bare, pile) for pile in piles):
+        return True
     if rest != bare and sum(map(str.isalpha, rest)) > 2 and not re.search(_LISTS, rest):
         return True
     return re.search(_UNFINISHED, bare) is not None
+
+
+def _gainsays(note: str, pile: Pile) -> bool:
+    """Tell whether a note calls somebody elected whom a pile has behind, or out whom it has ahead."""
+    votes = (pile.batch.marks == Mark.APPROVE)[:, ~pile.void].sum(axis=1).tolist()
+    for who, got in zip(pile.contest.candidates, votes, strict=True):
+        behind = sum(other > got for other in votes) >= pile.contest.seats
+        if re.search(re.escape(who.key) + (_IS_IN if behind else _IS_OUT), note):
+            return True
+    return False
 
 
 def of_a_ballot(note: str) -> bool:

@@ -85,7 +85,11 @@ def _of_all_signs(grid: Grid, column: int, rows: npt.NDArray[np.int64]) -> list[
 
 def _dressed(grid: Grid, rows: Sequence[int], columns: Sequence[int]) -> dict[int, Row]:
     """Return how each ballot is dressed, but for columns and signs that always have the same colour."""
-    codes: list[list[int]] = grid.codes[np.ix_(columns, rows)].T.tolist()
+    cells = grid.codes[np.ix_(columns, rows)].T
+    numbers = grid.among([code for code in grid.used(cells) if _is_no_sign(grid.texts[code])])
+    codes: list[list[int]] = np.where(
+        numbers[cells], -1, cells
+    ).tolist()  # a 票号 on many rows has no colour of its own
     worn = [[grid.colours.get((row, column), UNDRESSED) for column in columns] for row in rows]
     worn = _without_the_signs_ink(worn, codes)
     dresses: dict[int, Counter[Dress]] = defaultdict(Counter)
@@ -100,6 +104,10 @@ def _dressed(grid: Grid, rows: Sequence[int], columns: Sequence[int]) -> dict[in
         row: tuple(UNDRESSED if code in own else dress for dress, code in zip(line, held, strict=True))
         for row, line, held in zip(rows, worn, codes, strict=True)
     }
+
+
+def _is_no_sign(text: str) -> bool:
+    return text.isdecimal() and text not in ("0", "1")
 
 
 def _without_the_signs_ink(worn: list[list[Dress]], codes: Sequence[Sequence[int]]) -> list[list[Dress]]:

@@ -25,7 +25,7 @@ from tally.domain.election import Contest, Election
 from tally.domain.frozen import frozen
 from tally.domain.legend import fold
 from tally.domain.message import Message, say
-from tally.domain.numerals import in_digits
+from tally.domain.numerals import as_stated, in_digits
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
 from tally.sheets.annotations import is_total
@@ -152,7 +152,7 @@ def _of_the_whole(
 
 
 def _bare(text: str) -> str:
-    return in_digits(fold(text[:_LONGEST]))
+    return in_digits(fold(as_stated(text[:_LONGEST])))
 
 
 def _stated(grid: Grid, election: Election) -> Iterator[Stated]:

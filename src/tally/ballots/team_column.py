@@ -15,7 +15,7 @@ from tally.sheets.grid import Grid
 
 _CALLED = {"组别": "组", "小组": "组", "计票组": "组", "票箱": "箱", "箱号": "箱", "票箱号": "箱", "代表团": "团"}
 _BARE = regex(r"第?([\d一二三四五六七八九十]+|[A-H甲乙丙丁戊己庚辛])号?")
-IN_ALL = regex(r"[共分][为成]?\s*(\w{1,2}?)\s*个?小?组")
+TEAMS_IN_ALL = regex(r"[共分][为成]?\s*(\w{1,2}?)\s*个?小?组")
 _MOST_TEAMS = 32  # more are something else, or too small to compare
 
 
@@ -35,7 +35,7 @@ def teams_of(grid: Grid, heading: int, batch: Batch) -> tuple[str, ...]:
             if all(teams[1:]) and len({*teams[1:]}) <= _MOST_TEAMS:
                 return tuple(teams[1:])
     titles = (text for row in range(min(heading, WITHIN)) for text in grid.row_texts(row) if text)
-    named = {team for text in titles for team in teams_named(IN_ALL.sub("", text))}
+    named = {team for text in titles for team in teams_named(TEAMS_IN_ALL.sub("", text))}
     return (team_called(*min(named)),) * batch.ballots if len(named) == 1 else ()
 
 

@@ -18,6 +18,7 @@ from tally.sheets.paths import SheetPath
 
 _TYPED = SHEETS | {"", ".toml", ".txt", ".md", ".rtf", ".doc", ".docx", ".wps"}  # a scan is of what was signed
 _PLAIN = frozenset({"", ".toml", ".txt"})
+_KEPT = frozenset({".bak", ".old", ".orig"})  # an editor's copy of what was replaced
 _DECIDED = regex(r".*(存疑|无效|废票|争议|监票).{0,4}(处理|意见|决定|认定).*\.(docx?|wps|rtf)")  # nobody looks inside
 _SECTION = regex(rb"(?m)^[^#\w\n]*\[ *ruling *\]")
 _LOOKED_AT = 1 << 16  # bytes
@@ -36,7 +37,7 @@ def unread_rulings(folder: Path, known: Collection[str]) -> Iterator[Problem]:
         named = holds_rulings(path.stem) or path.name.lower().startswith("ruling")
         if (named and path.suffix.lower() in _TYPED) or _DECIDED.fullmatch(path.name):
             found = say("文件名像是裁定，没有和选票一起给出，没有读入")
-        elif path.suffix.lower() in _PLAIN and _holds_rulings(path):
+        elif (named or path.suffix.lower() in _PLAIN) and path.suffix.lower() not in _KEPT and _holds_rulings(path):
             found = say("里面写着裁定，文件名却不是 rulings.toml，没有读入")
         else:
             continue

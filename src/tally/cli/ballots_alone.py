@@ -61,7 +61,7 @@ def ballots_alone(
     was meant; T353 (without any), T101 seats that nobody gave, T125 another number of them than of contests,
     T126 signs that the usual legend does not know, T924 a file that is still open.
     """
-    from tally.ballots.contests_seen import ballots_seen, contests_seen, signs_seen
+    from tally.ballots.contests_seen import ballots_seen, contests_seen, signs_seen, two_spellings
     from tally.ballots.inspection import inspect_file
     from tally.ballots.paths import find_any_files, still_open
 
@@ -73,6 +73,7 @@ def ballots_alone(
         problems += errors_among(problem for file in seen for problem in file.all_problems)
         raise Problems([*(before if seats is None else ()), *problems] or [_no_ballots(line)])
     contests = contests_seen(parts)
+    refuse(two_spellings(parts, line.paths[0]))
     if seats is not None and len(seats) > len(contests):  # a sheet that was refused is no contest less
         refuse(errors_among(problem for file in seen for problem in file.all_problems))
     if seats is None and can_ask(console):

@@ -118,7 +118,8 @@ def skipped_numbers(election: Election, contest: Contest, piles: Sequence[Entere
             return [warning("T872", where, found, remedy, "I1")]
     skipped = _gaps(election, piles, MOST_IN_A_ROW)
     if contest.issued or contest.collected:  # else `seemingly_missing` speaks of them
-        skipped += (gap for gap in _gaps(election, piles, entered // 4) if "–" in gap and not gap.endswith("0"))
+        round_ = ("0",) if _may_be_teams([pile.numbers for pile in piles]) else ()
+        skipped += (gap for gap in _gaps(election, piles, entered // 4) if "–" in gap and not gap.endswith(round_))
     if not numbered or not (0 < len(skipped) <= MOST_IN_A_ROW or _are_scattered(skipped, entered)):
         return []
     found = say("{office}没有票号{numbers}，录入的张数却够了", office=contest.office, numbers=_listed(skipped))
@@ -169,12 +170,18 @@ def seemingly_missing(
     round_ = "0" if teams and clue is NOTHING else ("00", "50")  # teams begin at 41, or at 101
     for parts in (group for whole in numbers for group in _numbered_together(whole)):
         skipped = gaps(parts, sum(part.size for part in parts))
-        stretches = [gap for gap in skipped if "–" in gap and not gap.endswith(round_)]
+        stretches = [gap for gap in skipped if "–" in gap and not (gap.endswith(round_) and _may_be_teams(parts))]
         if stretches and len(skipped) <= MOST_IN_A_ROW:
             clue = say("没有票号{numbers}；{more}", numbers=tuple(stretches), more=clue)
             break
     remedy = say("对照选票查找漏录的票，核对实到人数和收回张数")
     return [] if clue is NOTHING else [warning("T872", files[0], say("{clue}选票可能不全", clue=clue), remedy, "I1")]
+
+
+def _may_be_teams(parts: Sequence[Numbers]) -> bool:
+    """Whether stretches of 票号 may each be a team's: they stand in several piles, or are of like lengths."""
+    lengths = [length for part in parts for length in (part.runs[1] - part.runs[0]).tolist()]
+    return len(parts) > 1 or len(lengths) != 2 or 2 * min(lengths) > max(lengths)
 
 
 def _lacking_otherwise(files: Sequence[str]) -> list[str]:

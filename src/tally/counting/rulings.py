@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
@@ -145,6 +146,8 @@ def not_once(contest: Contest, rulings: Sequence[Ruling], used: Sequence[frozens
             remedy = say(
                 "核对裁定的票号、选票类别和文件；一行代表几张同样的票的，写作 {first}", first=f"{ruling.ballot}/1"
             )
+            if re.search(r"\d[、,，\s]+\d", ruling.ballot):
+                remedy = say("一条裁定只写一个票号；几张票的，各写一条")
             problems.append(error("T392", ruling.place, found, remedy))
         elif hits > 1:
             found = say(

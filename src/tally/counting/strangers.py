@@ -70,6 +70,15 @@ def surnames_alone(canvass: Canvass) -> Iterator[Problem]:
                 yield warning("T269", result.contest.office, _found(surname, listed=False), remedy)
 
 
+def in_letters(canvass: Canvass) -> Iterator[Problem]:
+    """Warn of letters written in where all candidates have Chinese names (T269): the input method was off."""
+    for result in canvass.results if canvass.election.roster is None else ():
+        names = sorted(name for name in result.count.spellings.values() if name.isascii()) if result.count else []
+        if names and all(has_chinese(who.name) for who in result.contest.candidates):
+            found = say("另选他人里的{names}不是汉字，已各算作一个人", names=tuple(names[:3]))
+            yield warning("T269", result.contest.office, found, say("对照选票核对姓名，由监票人裁定"))
+
+
 def _unknown(result: ContestResult, election: Election) -> Iterator[str]:
     printed = {name_key(candidate.name) for candidate in result.contest.candidates}
     for key, name in sorted(result.count.spellings.items() if result.count else ()):

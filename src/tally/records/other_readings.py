@@ -74,14 +74,24 @@ def withheld_approvals(canvass: Canvass) -> Iterator[Problem]:
 
 
 def seats_unused(canvass: Canvass) -> Iterator[Problem]:
-    """Warn where hardly any ballot chooses as many as there are seats (T856): most electors use all their votes."""
+    """Warn where hardly any ballot chooses as many as there are seats (T856): most electors use all their votes. Of
+    tally sheets and of very many ballots only the sum tells."""
+    remedy = say("对照选票上印的应选人数，核对名额；再看录入的是不是划掉的人")
     for result in canvass.results:
-        contest, full = result.contest, [pile.full for pile in result.piles if pile.full is not None]
-        known = 0 < len(full) == len(result.piles) and 1 < contest.seats < len(contest.candidates)
-        if known and result.collected >= _HARDLY * max(sum(full), 1):
-            figures = {"office": contest.office, "seats": contest.seats, "full": sum(full), "all": result.collected}
-            found = say("{office}应选{seats}名，{all}张票里选满的只有{full}张，少得少见", **figures)
-            remedy = say("对照选票上印的应选人数，核对名额；再看录入的是不是划掉的人")
+        contest, seats = result.contest, result.contest.seats
+        if result.count is None or not 1 < seats < len(contest.candidates):
+            continue
+        known = [pile for pile in result.piles if pile.full is not None]
+        seen, full = sum(pile.count.ballots for pile in known), sum(pile.full or 0 for pile in known)
+        valid, votes = result.count.valid, votes_of(result.count).total()
+        figures = {"office": contest.office, "seats": seats}
+        if seen >= _HARDLY * max(full, 1):
+            found = say(
+                "{office}应选{seats}名，{all}张票里选满的只有{full}张，少得少见", **figures, all=seen, full=full
+            )
+            yield warning("T856", known[0].name, found, remedy, "b2")
+        elif not full and valid >= _HARDLY and (seats - 2) * valid < votes <= (seats - 1) * valid:
+            found = say("{office}应选{seats}名，平均每张票选的却不超过{fewer}名，少得少见", **figures, fewer=seats - 1)
             yield warning("T856", result.piles[0].name, found, remedy, "b2")
 
 

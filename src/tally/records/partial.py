@@ -133,7 +133,7 @@ def read_partial(path: Path) -> Partial:
         if not is_whole(values, content):
             raise _refused(path, say("核验码与内容不符，文件被改动过"))
         for contest in values["contests"]:  # of a place whose program did not tell these yet
-            untold = {"withheld": [], "columns": [], "approvals": "", "numbered": "", "uncrossed": 0}
+            untold = {"withheld": [], "columns": [], "approvals": "", "numbered": "", "uncrossed": 0, "full": None}
             contest["piles"] = [untold | pile for pile in contest["piles"]]
         if not fits(values, PARTIAL) or not adds_up(values):
             raise ValueError
@@ -181,6 +181,7 @@ def _pile(pile: PileCount, rulings: tuple[Ruling, ...]) -> dict[str, Any]:
         "rulings_used": [at for at, ruling in enumerate(rulings) if ruling in pile.used],
         "withheld": [{**asdict(one), "why": int(one.why), "people": [*one.people]} for one in pile.withheld],
         "columns": [*pile.columns],
+        "full": pile.full,
     }
 
 
@@ -244,6 +245,7 @@ def _pile_count(contest: str, pile: dict[str, Any], rulings: tuple[Ruling, ...])
         patterns=replace(patterns, numbered=numbered),
         withheld=tuple(Withheld(one["why"], one["number"], (*one["people"],)) for one in pile["withheld"]),
         columns=tuple(pile["columns"][: len(count.candidates)]),
+        full=pile["full"],
     )
 
 
@@ -322,6 +324,7 @@ _PILE: Form = {
     "rulings_used": [_whole],
     "withheld": [{"why": _whole, "number": str, "people": [(str, _whole)]}],
     "columns": [_whole],
+    "full": (_whole, NoneType),
 }
 PARTIAL: Form = {
     **dict.fromkeys(("kind", "place", "title", "rules", "identity", "check_code"), str),

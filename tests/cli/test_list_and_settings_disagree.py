@@ -54,6 +54,7 @@ def test_the_odd_one_on_a_list(rows: list[Sequence[object]], codes: list[str], t
 def test_another_list_without_somebody_elected(file: str, told: bool, tmp_path: Path) -> None:
     a_workbook(a_whole_folder(tmp_path) / file, {"党委委员": [row for row in LISTED if row != ("丙三",)]})
     assert warned(tmp_path) == ["T885"] * told
+    assert warned(tmp_path, "--all", ".") == ["T885"] * told
 
 
 def test_withdrawn_under_the_other_contest(tmp_path: Path) -> None:

@@ -28,7 +28,6 @@ def leave(
 ) -> None:
     """Write and show a result; exit with 3 when people must act. `ballots` are the files counted, if they are here;
     `places` are the folders in which they were counted."""
-    from tally.records.notes_beside import notes_beside
     from tally.records.other_folders import other_folders
     from tally.records.publish import publish
     from tally.records.second_thoughts import second_thoughts
@@ -36,9 +35,6 @@ def leave(
 
     thoughts = [*second_thoughts(canvass, record), *other_folders(canvass.election, record, places)]
     thoughts += outside(record)
-    notes = [one for one in notes_beside(record, canvass.election.folder) if one.code != "T279"]  # the list said it
-    quoted = {note.place for note in notes}
-    thoughts = [*(one for one in thoughts if one.code != "T889" or one.place not in quoted), *notes]
     written, remarks = publish(record, folder, canvass.election, ballots, asked=bool(thoughts))
     if console.as_json:
         from tally.domain.check_code import canonical

@@ -18,6 +18,7 @@ from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.records.about_the_elected import about_the_elected
 from tally.records.lying_about import unread_texts
+from tally.records.notes_beside import notes_beside
 from tally.records.other_readings import other_settings
 from tally.records.paper_index import said_before
 from tally.records.said_when_made import said_when_made
@@ -92,7 +93,11 @@ def not_counted(
     """
     problems = superseded(record, election.folder, election, told)
     known = (*told, *(file["path"] for file in record["inputs"]), *(one.place.partition(" › ")[0] for one in problems))
-    problems += unread_texts(election, known, cache(lambda: piles_of(record, election)))
+    notes = [*notes_beside(record, election.folder)] if "contests" in record else []
+    quoted = {note.place for note in notes}
+    texts = unread_texts(election, known, cache(lambda: piles_of(record, election)))
+    problems += (one for one in texts if one.code != "T889" or one.place not in quoted)
+    problems += (one for one in notes if one.code != "T279")  # the list itself has said it
     problems += said_when_made(election, record, said)
     named = {one.place.partition(" › ")[0] for one in said if one.code == "T877"}
     files = [file["path"] for file in record["inputs"] if file["role"] == "ballots" and file["path"] not in named]

@@ -58,7 +58,8 @@ def points(text: str, piles: Sequence[Pile], names: Sequence[str] = ()) -> bool:
     bare = fold(text[:_LONGEST])
     if is_settled(bare):
         return False
-    if re.search(_BALLOT, re.sub(_NO_BALLOT, "…", bare)):
+    numbered = any(map(str.isdecimal, bare)) or "号" in bare or "第" in bare
+    if numbered and re.search(_BALLOT, re.sub(_NO_BALLOT, "…", bare)):
         return not (re.search(_AGREES, bare) or void_already(bare, piles))
     rest = bare
     for name in names:

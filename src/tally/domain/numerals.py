@@ -47,7 +47,7 @@ def as_stated(text: str) -> str:
     >>> as_stated("收回12号票"), as_stated("发出 9:30")
     ('收回12号票', '发出 9:30')
     """
-    if text.isascii():
+    if text.isascii() or not any(sign.isdecimal() or sign in _WORDS for sign in text):
         return text
     bare = in_digits(re.sub(_MEASURE_BEFORE, "", re.sub(_BLANK, r"\1", text)))
     bare = re.sub(_IN_PAIRS, r"\1\3名，\2\4名", re.sub(_VOID_BEHIND, r"\2\1", bare))

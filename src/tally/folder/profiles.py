@@ -10,11 +10,11 @@ import tomllib
 from collections.abc import Mapping, Sequence
 from dataclasses import field
 from functools import cache, lru_cache
-from importlib.resources import files
 from pathlib import Path
 from typing import Annotated, Any, Literal, TypedDict
 
 from tally.domain.frozen import frozen
+from tally.domain.installed import PACKAGE
 from tally.domain.message import say
 from tally.domain.problem import Problems, error, refuse
 from tally.domain.regex import regex
@@ -156,7 +156,7 @@ class Profile:
 @cache
 def shipped() -> tuple[Profile, ...]:
     """Return the profiles that come with the program, by id: the first that a sheet bears the marks of is used."""
-    folder = files("tally.folder").joinpath("profiles")
+    folder = PACKAGE / "folder" / "profiles"
     entries = {file.name.removesuffix(SUFFIX): file for file in folder.iterdir() if file.name.endswith(SUFFIX)}
     return tuple(_profile(name, tomllib.loads(entries[name].read_text(encoding="utf-8"))) for name in sorted(entries))
 

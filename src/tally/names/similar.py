@@ -45,11 +45,9 @@ def nearest(written: str, known: Iterable[str], table: StrokeTable) -> tuple[Nea
 
 def _weight(key: str, other: str, table: StrokeTable) -> int | None:
     """Return how far two names are apart, None where nobody would take one for the other."""
-    from rapidfuzz.distance import OSA
-
     if as_simplified(key) == as_simplified(other):
         return 0
-    distance = OSA.distance(key, other)
+    distance = _distance(key, other)
     differing = _differing(key, other)
     unexcused = (pair for pair in differing if not (same_sound(*pair) or look_alike(*pair, table)))
     spare = len(differing) - distance  # so many may be unexcused; most names are told apart by their first character
@@ -57,6 +55,15 @@ def _weight(key: str, other: str, table: StrokeTable) -> int | None:
         return 2 * distance - 1
     longest = max(len(key), len(other))
     return 2 * distance if longest > 2 and distance <= max(1, longest // 3) else None
+
+
+def _distance(key: str, other: str) -> int:
+    """Return how many characters must be changed, added, left out or swapped; mostly all, which needs no library."""
+    if set(key).isdisjoint(other):
+        return max(len(key), len(other))
+    from rapidfuzz.distance import OSA
+
+    return OSA.distance(key, other)
 
 
 def _differing(key: str, other: str) -> list[tuple[str, str]]:
@@ -101,9 +108,11 @@ def look_alike(mine: str, two: str, table: StrokeTable) -> bool:
     >>> look_alike("己", "已", StrokeTable.load()), look_alike("王", "欧", StrokeTable.load())
     (True, False)
     """
-    from rapidfuzz.distance import Indel
-
     first, second = table.strokes(mine), table.strokes(two)
     if not first or not second:
         return False
+    if ALIKE * sum(abs(first.count(kind) - second.count(kind)) for kind in {*first, *second}) > len(first + second):
+        return False
+    from rapidfuzz.distance import Indel
+
     return ALIKE * Indel.distance(first, second) <= len(first) + len(second)

@@ -10,9 +10,9 @@ from bisect import bisect_right
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from functools import cache, cached_property
-from importlib import resources
 from pathlib import Path
 
+from tally.domain.installed import PACKAGE
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, error, place
 from tally.names.normalise import name_key
@@ -131,7 +131,7 @@ def official_ties() -> dict[str, int]:
 
 
 def _data(name: str) -> str:
-    return (resources.files("tally.names") / "data" / name).read_text(encoding="utf-8")
+    return (PACKAGE / "names" / "data" / name).read_text(encoding="utf-8")
 
 
 def _read_user_file(path: Path) -> tuple[dict[str, str], list[Problem]]:

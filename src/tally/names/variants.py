@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
 from functools import cache
-from importlib import resources
 
 from tally.domain.frozen import frozen
+from tally.domain.installed import PACKAGE
 
 
 @frozen
@@ -62,4 +62,4 @@ def _simplified_forms() -> frozenset[str]:
 
 
 def _lines() -> list[str]:
-    return (resources.files("tally.names") / "data" / "traditional.txt").read_text(encoding="utf-8").splitlines()
+    return (PACKAGE / "names" / "data" / "traditional.txt").read_text(encoding="utf-8").splitlines()

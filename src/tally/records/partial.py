@@ -10,7 +10,6 @@ import json
 import re
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import asdict, replace
-from importlib import resources
 from pathlib import Path, PurePosixPath
 from types import NoneType
 from typing import Any
@@ -27,6 +26,7 @@ from tally.domain.check_code import canonical, check_code, is_whole
 from tally.domain.count import CandidateCount, Count, Doubt
 from tally.domain.election import Election, InputFile
 from tally.domain.frozen import frozen
+from tally.domain.installed import PACKAGE
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, Severity, error
 from tally.domain.ruling import ReadAs, Ruling
@@ -56,7 +56,7 @@ def identity(election: Election) -> str:
 
     Numbers of people and ballots are left out: counting places do not know them yet.
     """
-    book = resources.files("tally.rules") / "rulebooks" / f"{election.rules}.toml"
+    book = PACKAGE / "rules" / "rulebooks" / f"{election.rules}.toml"
     own = (election.folder / election.rule_file).read_bytes() if election.rule_file else b""
     content = {
         "election": [election.title, election.unit, election.date.isoformat(), election.stage.value, election.mode],

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from functools import cache
 from hashlib import sha256
-from importlib import resources
 from itertools import groupby, islice
 from pathlib import Path
 from posixpath import dirname
@@ -13,6 +12,7 @@ from typing import Any
 
 from tally.domain.check_code import canonical
 from tally.domain.election import Election
+from tally.domain.installed import PACKAGE
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, error, refuse, warning
 from tally.domain.text_file import as_written
@@ -168,7 +168,7 @@ def script_problems(folder: Path) -> list[Problem]:
 @cache
 def recount_script() -> bytes:
     """Return the stand-alone recount, as shipped."""
-    return (resources.files("tally.records") / "published" / RECOUNT).read_bytes()
+    return (PACKAGE / "records" / "published" / RECOUNT).read_bytes()
 
 
 def _ballots_listed(

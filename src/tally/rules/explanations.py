@@ -5,10 +5,10 @@ from __future__ import annotations
 import tomllib
 from collections.abc import Mapping
 from functools import cache
-from importlib import resources
 from typing import Any
 
 from tally.domain.frozen import frozen
+from tally.domain.installed import PACKAGE
 from tally.rules.book import Source
 
 NAMES = ("election", "ballot", "before", "programme")
@@ -46,7 +46,7 @@ def groups() -> tuple[Group, ...]:
 
 
 def _group(name: str) -> Group:
-    file = resources.files("tally.rules") / "explained" / f"{name}.toml"
+    file = PACKAGE / "rules" / "explained" / f"{name}.toml"
     read = tomllib.loads(file.read_text(encoding="utf-8"))
     rules = {rule: _explained({"source": read.get("source"), **texts}) for rule, texts in read["rule"].items()}
     return Group(name, _explained(read["title"]), rules)

@@ -3,10 +3,10 @@
 import tomllib
 from collections.abc import Iterable, Mapping
 from functools import cache
-from importlib import resources
 from typing import Annotated, Any, Literal
 
 from tally.domain.frozen import frozen
+from tally.domain.installed import PACKAGE
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, place
 from tally.domain.setting import Setting
@@ -68,7 +68,7 @@ class Opinion:
 @cache
 def shipped_opinion() -> Mapping[str, Any]:
     """Return the programme shipped, as its file has it."""
-    return tomllib.loads((resources.files("tally.rules") / "opinion.toml").read_text(encoding="utf-8"))
+    return tomllib.loads((PACKAGE / "rules" / "opinion.toml").read_text(encoding="utf-8"))
 
 
 def opinion(own: Mapping[str, Any] | None = None) -> Opinion:

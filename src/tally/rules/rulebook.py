@@ -9,11 +9,11 @@ from __future__ import annotations
 import tomllib
 from collections.abc import Mapping
 from functools import cache
-from importlib import resources
 from pathlib import Path
 from typing import Any
 
 from tally.domain.election import Election
+from tally.domain.installed import PACKAGE
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, error, refuse
 from tally.rules.book import RuleBook, Source, Table
@@ -29,7 +29,7 @@ CODES = {"T102": "T430", "T103": "T426", "T104": "T427", "T105": "T428", "T106":
 @cache
 def rule_book_ids() -> tuple[str, ...]:
     """Return the ids of all rule books shipped."""
-    folder = resources.files("tally.rules") / "rulebooks"
+    folder = PACKAGE / "rules" / "rulebooks"
     return tuple(sorted(item.name.removesuffix(".toml") for item in folder.iterdir() if item.name.endswith(".toml")))
 
 
@@ -100,7 +100,7 @@ def _shipped(book_id: str) -> dict[str, Any]:
     if book_id not in rule_book_ids():
         found = say("没有编号为“{id}”的选举规则", id=book_id)
         raise Problems([error("T401", "rules", found, say("可用的有：{ids}", ids=rule_book_ids()))])
-    text = (resources.files("tally.rules") / "rulebooks" / f"{book_id}.toml").read_text(encoding="utf-8")
+    text = (PACKAGE / "rules" / "rulebooks" / f"{book_id}.toml").read_text(encoding="utf-8")
     return tomllib.loads(text)
 
 

@@ -24,7 +24,7 @@ from tally.records.count_election import count_election
 
 pytestmark = pytest.mark.long
 
-pytest.importorskip("distributed", reason="the extra tally[cluster] is not installed")
+pytest.importorskip("distributed", reason="the extra cluster is not installed")
 FILES = 200
 
 

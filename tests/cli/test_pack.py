@@ -120,7 +120,6 @@ def own_template(folder: Path, name: str, *lines: str) -> None:
 
 
 def test_an_own_word_template_is_filled_and_escaped(tmp_path: Path) -> None:
-    pytest.importorskip("docxtpl", reason="the extra templates is not installed")
     odd = "甲&<b>“{{7*7}}”=1+1"
     folder = a_folder(tmp_path / "town", present=4)
     a_workbook(folder / "ballots.xlsx", {"党委委员": ballot_rows(["○○○×"] * 4)})
@@ -145,7 +144,6 @@ def test_an_own_word_template_is_filled_and_escaped(tmp_path: Path) -> None:
     ],
 )
 def test_a_wrong_placeholder_is_refused(line: str, code: str, tmp_path: Path) -> None:
-    pytest.importorskip("docxtpl", reason="the extra templates is not installed")
     folder = a_whole_folder(tmp_path / "town")
     assert tally("count", folder / "ballots.xlsx", "--election", folder).status == 0
     own_template(folder, "D12.docx", line)
@@ -157,7 +155,6 @@ def test_a_wrong_placeholder_is_refused(line: str, code: str, tmp_path: Path) ->
 
 
 def test_a_broken_word_file_and_a_silent_rehearsal(tmp_path: Path) -> None:
-    pytest.importorskip("docxtpl", reason="the extra templates is not installed")
     folder = a_whole_folder(tmp_path / "town")
     path = folder / "election.toml"
     path.write_text(path.read_text(encoding="utf-8").replace("schema = 1", 'schema = 1\nmode = "rehearsal"'), "utf-8")
@@ -186,7 +183,6 @@ def test_read_aloud_gives_numbers_then_names(counted: Path) -> None:
 
 
 def test_rare_characters_are_read_from_the_pinyin_table(tmp_path: Path) -> None:
-    pytest.importorskip("pypinyin", reason="the extra suggest is not installed")
     run = tally("report", "--election", rare(tmp_path / "town"), "--read-aloud")
     assert "龘 dá" in run.out
 
@@ -301,7 +297,6 @@ def test_the_sealing_record_carries_what_sealing_came_to(counted: Path, tmp_path
 
 def test_a_template_names_nobody_by_itself(tmp_path: Path) -> None:
     """Neither written in, nor put in another's place, nor picked from those who lost."""
-    pytest.importorskip("docxtpl", reason="the extra templates is not installed")
     folder = a_whole_folder(tmp_path / "town")
     assert tally("count", "ballots.xlsx", "--quiet", cwd=folder).status == 0
     report = ("report", "--only", "D12", "--format", "docx", "--quiet")
@@ -322,7 +317,6 @@ def test_a_template_names_nobody_by_itself(tmp_path: Path) -> None:
 
 def test_no_template_has_the_last_word(tmp_path: Path) -> None:
     """Nor is a paper accused that was printed before there was one."""
-    pytest.importorskip("docxtpl", reason="the extra templates is not installed")
     folder = a_whole_folder(tmp_path / "town")
     tally("count", "ballots.xlsx", cwd=folder)
     tally("report", "--only", "D11", "--format", "docx", cwd=folder)
@@ -336,7 +330,6 @@ def test_no_template_has_the_last_word(tmp_path: Path) -> None:
 
 
 def test_a_template_that_picks_people_is_not_sealed_in_whatever_words(tmp_path: Path) -> None:
-    pytest.importorskip("docxtpl", reason="the extra templates is not installed")
     folder = a_whole_folder(tmp_path / "town")
     tally("count", "ballots.xlsx", cwd=folder)
     table, lost = "{% for one in contest.lines %}{{ one.name }}，{% endfor %}", "{{ contest.lines[3].name }}"

@@ -10,7 +10,7 @@ import pytest
 from building import a_whole_folder
 from running import tally
 
-server = pytest.importorskip("moto.server", reason="S3 is tried where moto[server] and tally[objects] are installed")
+server = pytest.importorskip("moto.server", reason="S3 is tried where moto[server] and the extra objects are installed")
 s3fs = pytest.importorskip("s3fs")
 
 

@@ -42,7 +42,6 @@ def town(samples: Path) -> Path:
 
 @pytest.fixture
 def blanks(town: Path) -> Mapping[str, Blank]:
-    pytest.importorskip("typst", reason="the extra pdf is not installed")
     return {blank.form.contest: blank for blank in blank_ballots(read_election(town / "election.toml"))}
 
 

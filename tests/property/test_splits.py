@@ -86,7 +86,7 @@ def processes() -> Iterator[Executor]:
 
 @pytest.fixture(scope="module")
 def dask(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Executor]:
-    """A real Dask cluster of two processes, for every example too; without the extra tally[cluster] threads again."""
+    """A real Dask cluster of two processes, for every example too; without the extra cluster threads again."""
     if find_spec("distributed") is None:
         with ThreadPoolExecutor(2) as executor:
             yield executor

@@ -9,6 +9,8 @@ import sys
 from pathlib import Path
 from typing import Any
 
+import pyarrow as pa
+import pyarrow.parquet as pq
 import pytest
 
 from building import NAMES, TEN, a_folder, a_whole_folder, a_workbook, ballot_rows
@@ -147,7 +149,6 @@ def test_files_that_belong_together_are_all_old_or_all_new(
 
 def test_a_disk_full_while_the_ballots_are_listed_takes_nothing_away(tmp_path: Path) -> None:
     """The list of the ballots is the longest file: once the older one was removed before the new one was written."""
-    pa, pq = pytest.importorskip("pyarrow"), pytest.importorskip("pyarrow.parquet")
     resource = pytest.importorskip("resource", reason="this system does not limit the size of files")
     folder = a_folder(tmp_path / "town", present=1000)
 

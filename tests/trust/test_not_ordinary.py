@@ -58,7 +58,6 @@ def test_words_out_of_their_place_are_quoted(key: str, ordinary: str, odd: str, 
 
 
 def test_what_a_template_hides_and_adds_is_named(town: Path) -> None:
-    pytest.importorskip("docxtpl", reason="the extra templates is not installed")
     paper = docx.Document()
     paper.add_paragraph("平常的字").add_run("白字").font.color.rgb = RGBColor(255, 255, 255)
     paper.add_paragraph(style="List Number")
@@ -156,7 +155,6 @@ def test_other_records_are_no_result(town: Path) -> None:
 
 
 def test_a_template_that_came_after_the_seal_vouches_for_no_paper(town: Path) -> None:
-    pytest.importorskip("docxtpl", reason="the extra templates is not installed")
     report = ("report", "--only", "D10", "--format", "docx")
     tally(*report, cwd=town)
     other = shutil.copytree(town, town.with_name("other"))

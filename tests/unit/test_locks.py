@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import importlib
 import sys
 from pathlib import Path
 
@@ -12,7 +13,7 @@ from tally.records.locks import locked
 
 @pytest.mark.parametrize("platform", [sys.platform, "win32"])
 def test_one_holder_at_a_time(platform: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    pytest.importorskip("filelock")  # before it is told of another system
+    importlib.import_module("filelock")  # before it is told of another system
     monkeypatch.setattr(sys, "platform", platform)
     file = tmp_path / "out" / ".lock"
     with pytest.raises(TimeoutError), locked(file, 0), locked(file, 0):

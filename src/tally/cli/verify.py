@@ -169,6 +169,14 @@ def _answer(
         for one in left:
             console.note(one)
         holds = say("相符：{count}项数字和核验码 {code} 与重新计票一致。", count=figures, code=code)
+        if unchecked := tuple(dict.fromkeys(one.place for one in problems if one.code == "T687")):
+            holds = say(
+                "没有复核完：{count}项数字和核验码 {code} 与重新计票一致，但取自 {records} 的当选人没有复核，"
+                "要与那次投票签了字的公布单对照。",
+                count=figures,
+                code=code,
+                records=unchecked,
+            )
         console.show(say("不符：有{count}处，见上。", count=broken) if broken else holds)
         if broken and recounted:
             console.show(say("核验码为 {code} 的记录，票数和当选人重数以后没有出入；这个码要与公布单对照。", code=code))

@@ -53,7 +53,7 @@ def read_previous(path: Path, folder: Path, where: str, expected: str | None = N
     try:
         record = json.loads(as_written(content).decode("utf-8"))
         code, altered = record["check_code"], not is_whole(record, as_written(content))
-        previous = _previous(record, shown)
+        previous = previous_of(record, shown)
     except (ValueError, KeyError, TypeError, AttributeError, RecursionError) as exception:
         raise not_a_record from exception
     if altered:
@@ -129,7 +129,8 @@ def _texts(value: object) -> Iterator[str]:
             yield from _texts(part)
 
 
-def _previous(record: Table, shown: str) -> Previous:
+def previous_of(record: Table, shown: str = "") -> Previous:
+    """Return what later votes go by in a record."""
     election = record["election"]
     stage = Stage(election["stage"])
     unfilled = ({key: one.get(key) for key in BODY} for one in record["contests"] if not _is_complete(one))

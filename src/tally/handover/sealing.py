@@ -17,6 +17,7 @@ from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, error, refuse
 from tally.folder.election import read_election
+from tally.handover.earlier_votes import earlier_votes
 from tally.handover.election_papers import papers_not_ours
 from tally.records import originals
 from tally.records.after_the_count import corrected_elsewhere
@@ -58,10 +59,11 @@ def seal_election(
     result = verify(folder / FILE, election)
     if not result.holds:
         raise Problems(result.problems)
+    unchecked = refuse(earlier_votes(result.record, election.parent))
     later = built_on(election.parent, result.record["check_code"]).values()
     waiting = tuple(open_problems(result.record["contests"], {one["id"] for vote in later for one in vote["contests"]}))
     refuse(waiting)
-    remarks = (*waiting, *refuse(papers_not_ours(result.record, folder, election.parent, folder)))
+    remarks = (*unchecked, *waiting, *refuse(papers_not_ours(result.record, folder, election.parent, folder)))
     refuse([*_posing(result.record, folder), *told_otherwise(result.record, folder)])
     notes: list[Message] = []
     if not (folder / RECOUNT).is_file():

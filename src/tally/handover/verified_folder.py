@@ -14,6 +14,7 @@ from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, Severity, error, errors_among, info, warning
 from tally.folder.election import FILE as ELECTION
 from tally.handover.counted_books import counted_books
+from tally.handover.earlier_votes import earlier_votes
 from tally.handover.election_papers import papers_not_ours
 from tally.handover.free_words import free_words, own_readings
 from tally.handover.prepared_votes import not_as_prepared
@@ -29,7 +30,6 @@ from tally.records.later_votes import (
     rivals,
     votes_after,
     with_votes_before,
-    without_their_votes,
 )
 from tally.records.noted_count import told_otherwise
 from tally.records.other_readings import other_settings
@@ -45,7 +45,7 @@ from tally.records.superseded import superseded
 from tally.records.unpacked import without_originals
 from tally.records.unsealed import passed_over
 from tally.records.verify import Verification, verify
-from tally.records.vote_chain import OUT
+from tally.records.vote_chain import OUT, seen_from
 from tally.records.warned import parts_counted, taken_on_trust, warnings_of
 
 _OTHER_ENCODING = "T313"  # how Excel saves a list in China; the names that were read stand on every paper
@@ -59,7 +59,10 @@ def verify_folder(path: Path, election: Path | None) -> Verification:
         return result
     root = (election or out).parent
     chain = built_on(root, code)
-    later = {name: _later_vote(root, name, follows=name in chain) for name in votes_after(root, code)}
+    verified = {path.resolve(), *((root / name / OUT / FILE).resolve() for name in chain)}
+    found = {name: _later_vote(root, name, verified, follows=name in chain) for name in votes_after(root, code)}
+    later = {name: said for name, (said, *_) in found.items()}
+    taken = (one for _, *others in found.values() for one in others)
     votes = {"": result.record, **chain}
     follows = followed(votes, root)
     twice = [one for name in chain for one in _held_twice(chain, name, rivals(chain, follows, name), root)]
@@ -72,7 +75,7 @@ def verify_folder(path: Path, election: Path | None) -> Verification:
     strange = (info("T867", name, apart) for name in elections_below(root) if name not in told)
     own = (problem for problem in result.problems if problem.place not in later)
     unprepared = (problem for name in later for problem in not_as_prepared(root, name))
-    return replace(result, problems=(*own, *later.values(), *copies, *unprepared, *absent, *strange))
+    return replace(result, problems=(*own, *later.values(), *taken, *copies, *unprepared, *absent, *strange))
 
 
 def _held_twice(
@@ -167,8 +170,9 @@ def _history(out: Path) -> Message:
     return say("按这个文件夹，计票以后没有更正：公布单的“更正”一栏要与此相同。")
 
 
-def _one_vote(path: Path, election: Path | None) -> Verification:
-    """Return what is found of one vote; of a replaced record that was put back, that alone."""
+def _one_vote(path: Path, election: Path | None, verified: Collection[Path] = ()) -> Verification:
+    """Return what is found of one vote; of a replaced record that was put back, that alone. The records that are
+    `verified` along with it answer for themselves."""
     if stale := put_back(path):
         record = parse_record(path)[0]
         act = journal.Act("verified", {}, {"check_code": record["check_code"], "holds": False})
@@ -208,7 +212,8 @@ def _one_vote(path: Path, election: Path | None) -> Verification:
             problems += other_settings(said_before(out), result.record)
         if result.holds:
             problems += (*_warned_of(result), *free_words(result.record), *own_readings(result.record))
-            problems += without_their_votes(result.record, out_folder(path).parent)
+            # A correction may have put a false record right: the one that it replaced is only said to be replaced.
+            problems += earlier_votes(result.record, out_folder(path).parent, verified) if folder == out else ()
             problems += counted_books(result.record, root, folder)
         problems = [*without_originals(problems, result.record, out, root)]
     return replace(result, problems=tuple(problems), recounted=result.holds or result.recounted)
@@ -235,22 +240,23 @@ def _warned_of(result: Verification) -> Iterator[Problem]:
         yield warning("T879", parts[0].partition("#")[0], found, say("对照原票，要看这里写的工作表和范围"))
 
 
-def _later_vote(root: Path, name: str, *, follows: bool) -> Problem:
-    """Say whether a later vote holds (T688), or not (T689; a warning where it `follows` another record)."""
+def _later_vote(root: Path, name: str, verified: Collection[Path], *, follows: bool) -> list[Problem]:
+    """Say whether a later vote holds (T688), or not (T689; a warning where it `follows` another record); then which
+    records it takes up from elsewhere (T687, T898)."""
     if not (root / name / OUT / FILE).is_file():
-        return info("T688", name, say("为后来的投票准备的目录，没有计票记录：里面的文件都不是结果"))
+        return [info("T688", name, say("为后来的投票准备的目录，没有计票记录：里面的文件都不是结果"))]
     remedy = say("看是哪一处：tally verify {folder}", folder=(root / name).as_posix())
     try:
-        result = _one_vote(root / name / OUT / FILE, None)
+        result = _one_vote(root / name / OUT / FILE, None, verified)
         problems = result.problems
     except Problems as refused:
         problems = tuple(refused.problems)
     broken = errors_among(problems)
     if {one.code for one in broken} == {"T453"} or not (follows or broken):
-        return warning("T689", name, say("这次投票承接的不是现在的记录：它的记录和文书不能用"), remedy)
+        return [warning("T689", name, say("这次投票承接的不是现在的记录：它的记录和文书不能用"), remedy)]
     if broken:
         found = say("后来的这次投票不符：{place}，{found}", place=broken[0].place, found=broken[0].found)
-        return error("T689", name, found, remedy)
+        return [error("T689", name, found, remedy)]
     found = say(
         "后来的投票也与重新计票一致；它的核验码 {code} 要与它自己的公布单对照", code=result.record["check_code"]
     )
@@ -260,9 +266,12 @@ def _later_vote(root: Path, name: str, *, follows: bool) -> Problem:
     if beside := (*along, *_unsealed_beside(root / name, result)):
         found = say("{found}。这些文件的内容没有与记录核对，不能当作结果：{files}", found=found, files=beside)
     noted = (one for one in problems if one.severity is Severity.WARNING or one.code == "T697")
+    taken = [
+        replace(one, place=seen_from(root / name / one.place, root)) for one in problems if one.code in ("T687", "T898")
+    ]
     if places := tuple(dict.fromkeys(one.place for one in noted)):
-        return warning("T688", name, say("{found}。要注意的有：{places}", found=found, places=places), remedy)
-    return info("T688", name, found)
+        return [warning("T688", name, say("{found}。要注意的有：{places}", found=found, places=places), remedy), *taken]
+    return [info("T688", name, found), *taken]
 
 
 def _unsealed_beside(root: Path, result: Verification) -> Iterator[str]:

@@ -80,14 +80,6 @@ def not_handed_on(votes: Mapping[str, Mapping[str, Any]], follows: Mapping[str, 
             yield info("T688", Path(name, "next").as_posix(), found)
 
 
-def without_their_votes(record: Mapping[str, Any], root: Path) -> Iterator[Problem]:
-    """Warn of records that a vote takes its elected from and that lie in no election folder (T687)."""
-    for path in dict.fromkeys(file["path"] for file in record["inputs"] if file["role"] == "previous"):
-        if (root / path).is_file() and not ((root / path).resolve().parent.parent / ELECTION).is_file():
-            found = say("这一次用到了这份记录里的当选人；它的选举目录不在旁边，它的选票没有复核")
-            yield warning("T687", path, found, say("把它的核验码与那次投票签了字的公布单对照"))
-
-
 @contextmanager
 def with_votes_before(
     record: Mapping[str, Any], out: Path, election: Path | None

@@ -48,10 +48,14 @@ def publish(
     Another record that stood there moves to `replaced/CHECK-CODE/` with the files it was counted from and the papers
     that were printed from it, which is said (T691). Raises `Problems`: T640 not writable, T634 sealed, T649 another
     count writes here, T641 an official record would take the place of a rehearsal's or the other way round. T866 (a
-    warning) the files that were counted are too many to be kept. T453 an earlier vote was counted anew. T506 the vote
-    is void by a number present that nobody counted.
+    warning) the files that were counted are too many to be kept. T453 an earlier vote was counted anew, T897 its record
+    cannot be true. T506 the vote is void by a number present that nobody counted.
     """
     refuse([*outdated_problems(record, election.folder), *void_by_rows(election, record)])
+    if election.previous is not None:
+        from tally.records.false_records import false_records
+
+        refuse(false_records(record, election.folder))
     with alone_in(folder):
         refuse_sealed(folder)
         older = _older(folder)

@@ -76,7 +76,7 @@ def votes_left_behind(election: Election) -> list[Problem]:
     folders = [election.folder, *((election.folder / path).parent.parent for path in beside)]
     seen: set[Path] = set()
     problems = []
-    for folder in (later for first in folders for later in _with_later(first.resolve(), seen)):
+    for folder in (later for first in folders for later in with_later(first.resolve(), seen)):
         with suppress(Problems):  # not counted yet
             if anew := dict(counted_anew(parse_record(folder / OUT / FILE)[0], folder, set())):
                 files = (FILE, *dict.fromkeys(Path(name).stem for name in papers_of_a_count(folder / OUT)))
@@ -99,7 +99,7 @@ def counted_anew(record: Mapping[str, Any], folder: Path, seen: set[Path]) -> It
                 yield from counted_anew(earlier, path.parent.parent, seen)
 
 
-def _with_later(folder: Path, seen: set[Path]) -> Iterator[Path]:
+def with_later(folder: Path, seen: set[Path]) -> Iterator[Path]:
     """Yield a vote's folder and those prepared from it: below it, or elsewhere as its journal tells."""
     if folder in seen:
         return
@@ -110,7 +110,7 @@ def _with_later(folder: Path, seen: set[Path]) -> Iterator[Path]:
         prepared = [line["details"] for line in journal.read(folder / OUT) if line.get("act") == "prepared"]
         later += [folder / one["folder"] / name for one in prepared if "folder" in one for name in one["folders"]]
     for one in later:
-        yield from _with_later(one.resolve(), seen)
+        yield from with_later(one.resolve(), seen)
 
 
 def seen_from(path: Path, folder: Path) -> str:

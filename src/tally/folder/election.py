@@ -10,6 +10,7 @@ from tally.domain.kinds import Stage
 from tally.domain.message import say
 from tally.domain.previous import Previous
 from tally.domain.problem import Problem, Problems, place, refuse, warning
+from tally.folder.congress_before import congress_before, is_of_posts
 from tally.folder.contests import read_contests
 from tally.folder.election_settings import (
     ElectionFile,
@@ -26,7 +27,7 @@ from tally.folder.votes_beside import with_votes_beside
 from tally.names.namesakes import namesakes
 from tally.names.strokes import USER_FILE, StrokeTable
 from tally.rules.book import RuleBook
-from tally.rules.plenary import members_before, plenary_problems
+from tally.rules.plenary import members_before, members_unknown, plenary_problems
 from tally.rules.rulebook import extended, load_rule_book, read_rule_book, rule_book_ids
 from tally.rules.succession import succession_problems
 from tally.settings.keys import build
@@ -57,8 +58,9 @@ def read_election(path: Path, *, before_the_vote: bool = False) -> Election:
     take_profile(file)
     lists = _lists(file, book, contests)
     previous = _previous(file, book, contests)
-    contests = tuple(_with_members(contest, file, previous) for contest in contests)
-    file.problems += plenary_problems(previous, contests, attendance.entitled if attendance else None)
+    congress = _congress(file, previous, contests)
+    contests = tuple(_with_members(contest, file, congress) for contest in contests)
+    file.problems += plenary_problems(congress, contests, attendance.entitled if attendance else None)
     people = lists.roster.people if lists.roster else None
     if attendance is not None:
         file.problems += roster_problems(lists.roster, attendance)
@@ -184,6 +186,25 @@ def _previous(file: SettingsFile, book: RuleBook | None, contests: tuple[Contest
         mode, unit = data.get("mode", "official"), data.get("unit", "")
         file.problems += succession_problems(book, previous, stage, mode, unit, contests)
     return previous
+
+
+def _congress(file: SettingsFile, previous: Previous | None, contests: tuple[Contest, ...]) -> Previous | None:
+    """Return the vote that knows a plenary's members: the one before, or for its later votes the one before that.
+
+    T463 where a plenary's first vote had such a record, and a later one finds neither there nor in a pool who they are.
+    """
+    if previous is None or not is_of_posts(previous):
+        return previous
+    without = [contest for contest in contests if contest.pool is None]
+    named, where = file.folder / file.values["previous"]["record"], place(file.file, "previous")
+    try:
+        congress, sources = congress_before(previous, named, file.folder, where)
+    except Problems:  # left at home: a pool will do
+        congress, sources = previous, []
+    file.inputs += sources if without else ()
+    unknown = [members_unknown(one) for one in without if congress and members_before(congress, one) is None]
+    file.problems += unknown
+    return None if unknown else congress or previous
 
 
 def _with_members(contest: Contest, file: SettingsFile, previous: Previous | None) -> Contest:

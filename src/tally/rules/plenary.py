@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
 
 from tally.domain.election import Contest
 from tally.domain.kinds import Kind
@@ -11,7 +12,7 @@ from tally.domain.message import say
 from tally.domain.offices import body_of
 from tally.domain.people import Candidate
 from tally.domain.previous import Previous
-from tally.domain.problem import Problem, error, place, warning
+from tally.domain.problem import Problem, Severity, error, place, warning
 from tally.names.namesakes import told_apart
 from tally.names.normalise import normalise
 
@@ -49,8 +50,14 @@ def _against(previous: Previous, contest: Contest) -> Iterator[Problem]:
             yield error("T463", where, found, say("写现在的记录；更正以前的、别的选举的不能用"), "W15")
     elif contest.pool is None:
         lost = [_no_member(contest, who) for who in contest.candidates if _lost(previous, who)]
-        found = say("不知道委员是哪些人：候选人、另选的人是不是委员，没有核对")
-        yield from lost or [warning("T463", where, found, say("写上 pool：选出这个委员会的那份记录"), "W15")]
+        yield from lost or [replace(members_unknown(contest), severity=Severity.WARNING)]
+
+
+def members_unknown(contest: Contest) -> Problem:
+    """Return that nothing tells who may be elected to a post (T463)."""
+    found = say("不知道委员是哪些人：候选人、另选的人是不是委员，没有核对")
+    remedy = say("写上 pool：选出这个委员会的那份记录")
+    return error("T463", place("election.toml", contest.id, "pool"), found, remedy, "W15")
 
 
 def _bodies(previous: Previous, contest: Contest) -> list[list[str]]:

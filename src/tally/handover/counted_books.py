@@ -65,7 +65,8 @@ def counted_books(record: Mapping[str, Any], root: Path, beside: Path) -> Iterat
                 yield info("T697", name, say("这种格式，缩进、对齐等显示的样子没有核对。计入的每一票见 proof.xlsx"))
             if odd := [trait for trait in traits or () if not _is_plain(trait, book)]:
                 found = say(
-                    "计票时就有{looks}：看到的、打印的可能与格里的字不同。计入的每一票见 proof.xlsx",
+                    "计票时就有{looks}：看到的、打印的可能与格里的字不同，比如看着是○，计入的是×。"
+                    "核对原票不要用这个文件，用 proof.xlsx：计入的每一票都在那里",
                     looks=in_words(odd),
                 )
                 yield info("T697", name, found)

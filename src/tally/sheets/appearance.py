@@ -135,7 +135,7 @@ def _which(kind: str, which: str) -> Message | str:
     """Return a trait without what only a file's insides have: hashes, English names, columns by their number."""
     name, _, where = which.partition(" ")
     if kind == "form":
-        called = _FORMS.get(name) or say("文件内部的 {name}", name=name)
+        called = _FORMS.get(name) or say("表格软件里没有名称的写法（文件内部的 {name}）", name=name)
         return say("{pile} {ballot}", pile=called, ballot=where) if where else called
     if kind == "narrow" and which.isdecimal():
         return address(0, int(which) - 1).rstrip("1")

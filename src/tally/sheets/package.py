@@ -16,13 +16,14 @@ from xml.etree import ElementTree
 
 from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
-from tally.domain.problem import Problems, error, place
+from tally.domain.problem import Problem, Problems, error, place
 from tally.domain.regex import regex
 from tally.sheets.cell_check import check_cells
 from tally.sheets.notes import comments_of, shapes_of
 from tally.sheets.shared_texts import lengths_of_texts, volume_of_texts
 from tally.sheets.sheet_scan import CHUNK, MOST_FLAWS, CrowdedSheet, DamagedSheet, Scan, scan_sheet, sheet_extent
 from tally.sheets.styles import Colours, Looks, read_styles, rich_texts
+from tally.sheets.two_faced import two_faced
 
 WORKBOOK = "xl/workbook.xml"
 RELATIONS = "_rels/.rels"
@@ -152,6 +153,18 @@ class Package(Archive):
         if len(set(found)) > 1:
             raise self.damaged(RELATIONS)
         return found[0] if found else WORKBOOK
+
+    def two_faced(self) -> tuple[Problem, ...]:
+        """Return that programs would read different things from this file (T899); nothing where they would not."""
+        try:
+            parts = tuple(dict.fromkeys(two_faced(self._zip, self._main, [sheet.part for sheet in self.sheets])))
+        except (*BROKEN, ElementTree.ParseError):  # damaged, which is said when it is read
+            return ()
+        found = say(
+            "这个文件里有表格软件不会存出的写法（在 {parts}）：同一格，打开看到的可能是○，程序读到的却是×", parts=parts
+        )
+        remedy = say("问清文件是谁、用什么做的；用表格软件打开，另存为新的 .xlsx，与原票核对以后再用")
+        return (error("T899", self.shown, found, remedy),) if parts else ()
 
     def scan(self, sheet: SheetPart) -> Scan:
         """Scan a sheet whole, its checksum included; raises `Problems` (T306, T307, T311, T804)."""

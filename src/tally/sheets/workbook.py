@@ -41,7 +41,10 @@ class Workbook(Protocol):
 
     shown: str
     sha256: str
-    problems: tuple[Problem, ...]
+
+    @property
+    def problems(self) -> tuple[Problem, ...]:
+        """What is to be said of the file as a whole."""
 
     @property
     def sheet_names(self) -> tuple[str, ...]:

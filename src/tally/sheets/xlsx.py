@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import io
 from collections.abc import Sequence
+from functools import cached_property
 from typing import TYPE_CHECKING
 
 from tally.domain.message import Message, say
@@ -30,8 +31,6 @@ MOST_TABLE_CELLS = 2_000_000
 class Spreadsheet:
     """An .xlsx package; sheets are scanned and read when they are asked for."""
 
-    problems: tuple[Problem, ...] = ()
-
     def __init__(self, data: bytes, shown: str, sha256: str) -> None:
         self.shown = shown
         self.sha256 = sha256
@@ -39,6 +38,11 @@ class Spreadsheet:
         self._reader: CalamineWorkbook | None = None
         self._package = Package(data, shown)
         self._package.check_shared_parts()
+
+    @cached_property
+    def problems(self) -> tuple[Problem, ...]:
+        """What stands against the file as a whole (T899)."""
+        return self._package.two_faced()
 
     @property
     def sheet_names(self) -> tuple[str, ...]:

@@ -1,0 +1,78 @@
+"""A workbook in which LibreOffice shows ○ where the fast readers find × is not read."""
+
+from __future__ import annotations
+
+import io
+from pathlib import Path
+from zipfile import ZipFile
+
+import pytest
+
+from building import a_whole_folder
+from property.raw_sheets import package
+from running import tally
+from tally.sheets.xlsx import Spreadsheet
+from trust.frauds import in_parts
+
+X = 'xmlns:x="urn:x"'
+YES, NO = "<si><t>○</t></si>", "<si><t>×</t></si>"
+SHARED = '<c r="A1" t="s"><v>1</v></c>'
+LINKS = "xl/_rels/workbook.xml.rels"
+
+
+def book(cell: str = SHARED, *texts: str) -> bytes:
+    return package(f'<sheetData><row r="1">{cell}</row></sheetData>', texts or (NO, YES))
+
+
+def codes(content: bytes) -> list[str]:
+    return [problem.code for problem in Spreadsheet(content, "", "").problems]
+
+
+@pytest.mark.parametrize(
+    "texts",
+    [
+        (NO, f"<x:si {X}><t>×</t></x:si>", YES),
+        (NO, f"<x:a {X}>{NO}</x:a>", YES),
+        (NO, f"<extLst>{NO}</extLst>", YES),
+        (NO, f"<si><x:t {X}>×</x:t><t>○</t></si>"),
+        (f"<si><t><!--<si><t>--></t></si><si><x:t {X}>×</x:t><t>○</t></si>",),
+    ],
+)
+def test_shared_texts(texts: tuple[str, ...]) -> None:
+    assert codes(book(SHARED, *texts)) == ["T899"]
+
+
+@pytest.mark.parametrize(
+    "cell",
+    [
+        f'<c r="A1" t="inlineStr"><is><x:t {X}>×</x:t><t>○</t></is></c>',
+        '<c r="A1" t="inlineStr"><v>×</v></c>',
+        f"<x:a {X}>{SHARED}</x:a>",
+        f'</row><row xmlns="urn:x" r="2">{SHARED}',
+    ],
+)
+def test_cells(cell: str) -> None:
+    assert codes(book(cell)) == ["T899"]
+
+
+@pytest.mark.parametrize(("old", "new"), [("sharedStrings.xml", "other.xml"), ('Id="rId2"', 'Id="rId1"')])
+def test_two_parts_for_one(old: str, new: str) -> None:
+    with ZipFile(io.BytesIO(book())) as source, ZipFile(whole := io.BytesIO(), "w") as copy:
+        parts = {name: source.read(name).decode() for name in source.namelist()}
+        head, *links = parts[LINKS].removesuffix("</Relationships>").split("<Relationship ")
+        listed = "<Relationship ".join([head, *reversed(links)]).replace(old, new) + "</Relationships>"
+        for name, text in {**parts, LINKS: listed, "xl/other.xml": parts["xl/sharedStrings.xml"]}.items():
+            copy.writestr(name, text)
+    assert codes(whole.getvalue()) == ["T899"]
+
+
+@pytest.mark.parametrize("text", [NO, "<si/>", "<si><r><t>甲</t></r></si>", "<si><t><![CDATA[○]]></t></si>"])
+def test_what_all_read_alike(text: str) -> None:
+    assert codes(book(SHARED, text, YES)) == []
+
+
+def test_the_count_says_why(tmp_path: Path) -> None:
+    town = a_whole_folder(tmp_path)
+    in_parts("ballots.xlsx", "<is>", f"<is><x:t {X}>×</x:t>")(town)
+    run = tally("count", "ballots.xlsx", cwd=town)
+    assert (run.status, "看到的可能是○，程序读到的却是×" in run.err, (town / "out").exists()) == (1, True, False)

@@ -13,12 +13,15 @@ from typer.core import TyperCommand, TyperGroup
 from tally.cli.help import A_COMMAND, page, usage
 from tally.cli.language import translator_of
 from tally.cli.overview import overview
+from tally.cli.spaced_codes import codes_joined
 from tally.cli.usage import MisuseError, unknown, visible
 from tally.domain.message import say
 
 if TYPE_CHECKING:
     from typer import _click
     from typer._click import Context, Parameter
+
+_WITH_CODES = ("verify", "diff")
 
 
 class Command(TyperCommand):
@@ -38,7 +41,7 @@ class Command(TyperCommand):
     def parse_args(self, ctx: Context, args: list[str]) -> list[str]:
         """Parse as typer does; what is wrong is said of this command, and words too many are."""
         with _of(ctx):
-            left = super().parse_args(ctx, args)
+            left = super().parse_args(ctx, codes_joined(args) if self.name in _WITH_CODES else args)
         if left and not ctx.resilient_parsing:
             raise MisuseError(say("多余的参数：{words}", words=tuple(map(visible, left))), "", ctx)
         return left

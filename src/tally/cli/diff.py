@@ -82,7 +82,7 @@ def _named(word: str | None) -> Path:
     from tally.records.store import read_record
     from tally.records.typed_values import means
 
-    if word is None or Path(word).exists() or not re.fullmatch(r"(\w{4}-?){4}", word):
+    if word is None or Path(word).exists() or not re.fullmatch(r"(\w{4}[-－—–\s]*){4}", word):
         return find_record(word, None)[0]
     present = find_record(None, None)[0]
     if means(word, read_record(present)["check_code"]):

@@ -70,7 +70,7 @@ def read_previous(path: Path, folder: Path, where: str, expected: str | None = N
             say("{record} 是更正以前的记录，已被替换", record=shown),
             say("用上一次选举最后定稿的记录；记录重新计过的，重新运行 tally next"),
         )
-    if expected is not None and expected.strip().upper() != code:
+    if expected is not None and "".join(expected.split()).upper() != code:
         raise _refused(
             "T453",
             where,

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 from collections import defaultdict
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
@@ -23,6 +24,7 @@ from tally.records.publish import PROOF, RECOUNT, REPLACED
 from tally.records.same_result import counted_alike, same_figures
 from tally.records.saved_again import SEE_SIGNED, shown_digest
 from tally.records.seal import damaged_manifest, elections_below, files_beside, made_files, read_manifest
+from tally.records.sorted_entries import merely_sorted
 from tally.records.store import FILE, read_record
 from tally.records.succession import succession
 from tally.records.understood import EXPORTS
@@ -143,6 +145,18 @@ def _of_files_beside(record: Mapping[str, Any], folder: Path, root: Path) -> Ite
                 along = say("随同封存、不是计票所用的文件“{file}”的校验值（它不是现在的封存清单）", file=file["path"])
                 saved = say("文件 {path} 封存时的校验值；它与计票时的不同，文书上印的是计票时的", path=file["path"])
                 yield PrintedValue(file["sha256"], saved if file["path"] in counted else along)
+            elif file["path"] not in counted and _saved_since(manifest, file, folder):
+                what = say(
+                    "随同封存、不是计票所用的文件“{file}”重新保存以前的校验值（它不是现在的封存清单）",
+                    file=file["path"],
+                )
+                yield PrintedValue(file["sha256"], what)
+
+
+def _saved_since(manifest: Mapping[str, Any], file: Mapping[str, str], folder: Path) -> bool:
+    """Whether a listed file was merely saved. Its hash cannot be worked out anew, and is not to pass for a code."""
+    a_hash = re.fullmatch("[0-9a-f]{64}", file["sha256"]) is not None
+    return a_hash and (folder.parent / file["path"]).is_file() and _merely_saved(manifest, file["path"], folder)
 
 
 def replaced_codes(folder: Path) -> list[str]:
@@ -186,7 +200,7 @@ def _of_earlier_seals(
             value, code = sha256(content).hexdigest(), json.loads(content)["check_code"]
             if value in known:
                 changed, added, gone = _since(json.loads(content), record, folder, alike.get(code))
-                saved = tuple(name for name in changed if _merely_saved(json.loads(content), name, folder.parent))
+                saved = tuple(name for name in changed if _merely_saved(json.loads(content), name, folder))
                 changed = tuple(name for name in changed if name not in saved)
                 told = say("那以后重新保存过、内容没有变化的：{files}。{see}", files=saved, see=SEE_SIGNED)
                 what = say("封存清单（启封以前）的校验值；这张封存单不担保此后的启封和它的理由")
@@ -232,10 +246,12 @@ def _made_anew(listed: Mapping[str, str], folder: Path, kept: Path) -> Iterator[
             yield from (f"{folder.name}/{path.name}", path.relative_to(folder.parent).as_posix())
 
 
-def _merely_saved(manifest: Mapping[str, Any], name: str, root: Path) -> bool:
+def _merely_saved(manifest: Mapping[str, Any], name: str, folder: Path) -> bool:
     """Whether a file still shows what a manifest noted of it, and nothing besides."""
     shown, looks = (dict(manifest.get(key, ())).get(name) for key in ("shown", "traits"))
-    return shown == shown_digest(root / name) != "" and not new_in(root / name, looks)
+    file = folder.parent / name
+    same = shown == shown_digest(file) != "" or merely_sorted(manifest, name, folder) is not None
+    return same and not new_in(file, looks)
 
 
 def _listing(manifest: Mapping[str, Any]) -> dict[str, tuple[object, ...]]:

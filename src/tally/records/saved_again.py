@@ -153,6 +153,21 @@ def shown_digest(path: Path) -> str:
     return sha256("\n".join(sorted(shown)).encode()).hexdigest()
 
 
+def rows_shown(path: Path) -> tuple[str, list[str]]:
+    """Return a hash like `shown_digest` that sorting and filtering leave too, and the rows that are hidden."""
+    if path.suffix.lower() not in WORKBOOKS or path.stat().st_size > MOST_BYTES:
+        return "", []
+    try:
+        computed = _formulas(path)
+        cells, beside = _cells(path, computed=computed)[0], _beside(path, computed)
+    except (*BROKEN, LookupError, Problems, ParseError):
+        return "", []
+    hidden = [at for at, text in cells.items() if text == HIDDEN]
+    shown = [*map(str, _rows(cells).items()), *(f"{at}={text}" for at, text in beside.items())]
+    shown += (at for at in hidden if at.endswith("列"))
+    return sha256("\n".join(sorted(shown)).encode()).hexdigest(), [at for at in hidden if not at.endswith("列")]
+
+
 def listed(changes: tuple[CellChange, ...]) -> Message:
     """Return changes as one sentence, the first of them named."""
     shown = tuple(change.sentence for change in changes[:SHOWN])

@@ -30,7 +30,7 @@ from tally.records.atomic import SEAL, alone_in, write_atomically
 from tally.records.left_by_programs import is_left_by_a_program
 from tally.records.paper_index import papers_before, papers_of_a_count
 from tally.records.publish import PROOF, RECOUNT, REPLACED
-from tally.records.saved_again import shown_digest
+from tally.records.saved_again import rows_shown, shown_digest
 from tally.records.store import ENTRIES, FILE, SCANS, read_record
 from tally.sheets.appearance import appearance
 
@@ -182,6 +182,7 @@ def _manifest(folder: Path, root: Path) -> dict[str, Any]:
     opened = (beside | made | own) - inputs - printed  # of inputs the originals are kept, papers are printed again
     paths = sorted(inputs | own | made | {path for path in beside if PurePath(path).name != SAMPLE})
     opened |= {path for path in inputs if (root / path).stat().st_size <= _TYPED_BY_HAND}  # should counted.zip be lost
+    rows = {path: digest for path in sorted(opened - inputs) if (digest := rows_shown(root / path)[0])}
     return {
         "schema": 1,
         "title": record["election"]["title"],
@@ -195,6 +196,7 @@ def _manifest(folder: Path, root: Path) -> dict[str, Any]:
         **({"reopened": reasons} if (reasons := reopenings(journal.read(folder))) else {}),
         "elections": elections_below(root),
         "shown": {path: digest for path in sorted(opened) if (digest := shown_digest(root / path))},
+        **({"rows": rows} if rows else {}),
         "traits": {path: traits for path in paths if (traits := appearance(root / path))},
     }
 
@@ -273,7 +275,7 @@ def read_manifest(folder: Path, name: str = SEAL) -> bytes:
 
 def _is_a_manifest(read: object) -> bool:
     kinds = {"check_code": str, "files": list, "beside": list, "elections": list, "shown": dict, "traits": dict}
-    kinds["reopened"] = list
+    kinds |= {"reopened": list, "rows": dict}
     return (
         isinstance(read, dict)
         and read.keys() >= {"check_code", "files"}

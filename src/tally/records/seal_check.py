@@ -7,7 +7,7 @@ import glob
 import hashlib
 import json
 import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
@@ -16,7 +16,7 @@ from tally.domain.problem import Problem, Problems, Severity, error, info, warni
 from tally.domain.text_file import as_written, json_as_written
 from tally.records import journal
 from tally.records.atomic import SEAL
-from tally.records.handled import is_handling, with_handling
+from tally.records.handled import SHOW_ROWS, but_hidden, is_handling, with_handling
 from tally.records.later_votes import votes_after
 from tally.records.publish import REPLACED
 from tally.records.saved_again import SEE_SIGNED, changed_since, rules_since, shown_digest
@@ -32,6 +32,7 @@ from tally.records.seal import (
     reopenings,
     signature_problems,
 )
+from tally.records.sorted_entries import merely_sorted
 from tally.records.store import ENTRIES, FILE, SCANS, STARTER, read_record
 from tally.records.unsealed import unsealed
 from tally.sheets.appearance import but_for, in_words, misleads, new_in
@@ -69,6 +70,8 @@ def check_seal(folder: Path, election: Path, public: Path | None = None) -> tupl
             continue
         elif saved := _saved_again(file, sha256, inputs.get(path), manifest.get("shown", {}).get(path), folder):
             problems.append(warning("T635", path, *saved))
+        elif (hidden := merely_sorted(manifest, path, folder)) is not None:
+            problems.append(warning("T635", path, *_sorted(hidden)))
         elif path in beside and (file.suffix.lower() not in OF_BALLOTS.union(RUNS) or file.stem == STARTER):
             problems.append(warning("T635", path, say("封存以后被改动过；它不是计票用的文件")))
         elif file.parent.parent.name == REPLACED and file.suffix in (".docx", ".xlsx"):
@@ -153,6 +156,13 @@ def _saved_again(
     if not is_handling(entry, changes):
         return None
     return with_handling(but_for(same, rules_since(entry, file, folder)), changes or ())
+
+
+def _sorted(hidden: Sequence[str]) -> tuple[Message, Message]:
+    same = say("这份录入表不是计票所用的；重新保存过，每一行的内容没有变化，次序可能不同")
+    if hidden:
+        return but_hidden(same, hidden), say("{show}；{see}", show=SHOW_ROWS, see=SEE_SIGNED)
+    return same, SEE_SIGNED
 
 
 def _is_of(line: journal.Line, manifest: str) -> bool:

@@ -117,7 +117,9 @@ def _confirm(
                 "签了字的仍然算数，除非后来又签发了新的公布单（D22）：上面写着改了哪张票；逐处列出：{line}", line=line
             )
             if value.same_figures:
-                remedy = say("签了字的得票和当选人仍然算数；改动过的文件，这个码不担保，改了什么：{line}", line=line)
+                remedy = say(
+                    "签了字的得票和当选人仍然算数；改动过的、新用的文件，这个码不担保，改了什么：{line}", line=line
+                )
             # A hash is signed for the words of files, and those are others now; the check code, for the result.
             stands = (value.same_figures or up_to_date) and value.kept is not None and value.value == value.kept.name
             problems.append((warning if stands else error)("T862", typed, found, remedy))

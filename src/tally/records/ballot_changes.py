@@ -5,7 +5,7 @@ Sums may agree although ballots were changed: a vote taken from one ballot and g
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from functools import reduce
@@ -159,6 +159,30 @@ def files_changed(old: Mapping[str, Any], new: Mapping[str, Any]) -> list[str]:
     return sorted(path for path in {**before, **after} if before.get(path) != after.get(path))
 
 
+def files_in_words(
+    old: Mapping[str, Any],
+    new: Mapping[str, Any],
+    paths: Collection[str],
+    changed: Callable[[tuple[str, ...]], Message],
+) -> Message:
+    """Name some of the `files_changed`. One that is no longer counted, or is so now, may be just as it was: only the
+    others are called `changed`."""
+    before, after = ({file["path"] for file in side["inputs"]} for side in (old, new))
+    both, come, gone = (
+        tuple(path for path in paths if path in some) for some in (before & after, after - before, before - after)
+    )
+    parts = [changed(both)] if both else []
+    parts += [say("新用的文件 {files}", files=come)] if come else []
+    parts += [say("不再用的文件 {files}", files=gone)] if gone else []
+    return reduce(lambda one, rest: say("{one}；{rest}", one=one, rest=rest), parts)
+
+
+def other_files(old: Mapping[str, Any], new: Mapping[str, Any]) -> list[Message]:
+    """Return the sentence that names all inputs in which two records differ, if there are any."""
+    files = files_changed(old, new)
+    return [files_in_words(old, new, files, lambda some: say("改动过的文件：{files}", files=some))] if files else []
+
+
 def compared_with_now(kept: Path) -> tuple[Message, ...]:
     """Return how the replaced record in a folder differs from the present one: first in what it came to, then in its
     ballots, where that can be told in a line. Rulings and settings change a result without any ballot."""
@@ -167,8 +191,7 @@ def compared_with_now(kept: Path) -> tuple[Message, ...]:
         old, new = read_record(kept / FILE), read_record(out / FILE)
         found = ballot_changes(old, kept, new, out) or ()
         few = sum(len(one.ballots) for one in found) <= _IN_A_LINE
-        files = tuple(files_changed(old, new))
-        others = [say("改动过的文件：{files}", files=files)] if files and not any(one.ballots for one in found) else []
+        others = [] if any(one.ballots for one in found) else other_files(old, new)
         return _came_to(old["contests"], new["contests"]), *(one.sentence for one in found if few), *others
     return ()
 

@@ -10,7 +10,7 @@ from typing import Any
 from tally.domain.message import Message, say
 from tally.domain.problem import Problems
 from tally.records import journal
-from tally.records.ballot_changes import ContestChanges, files_changed
+from tally.records.ballot_changes import ContestChanges, files_changed, other_files
 from tally.records.corrections import new_ids
 from tally.records.differences import Difference, differences
 from tally.records.plain_words import place_words, value_words
@@ -60,8 +60,7 @@ def notice(
         say("更正的理由：{reason}", reason=reason or "________________"),
         say("决定更正的是：{by}", by=by or "________________"),
     ]
-    if files := files_changed(old, new):
-        lines.append(say("改动过的文件：{files}", files=tuple(files)))
+    lines += other_files(old, new)
     if ballots is None:
         lines.append(say("选票不能逐张比较：留存的原件不在了、又保存过，或前后对应不上。"))
     else:

@@ -10,7 +10,7 @@ from typing import Any
 from tally.domain.message import Message, say
 from tally.domain.problem import Problems
 from tally.records.atomic import SEAL
-from tally.records.ballot_changes import ContestChanges, ballot_changes, files_changed
+from tally.records.ballot_changes import ContestChanges, ballot_changes, files_changed, files_in_words
 from tally.records.differences import differences
 from tally.records.plain_words import place_words, ruling_words, value_words
 from tally.records.publish import REPLACED
@@ -148,16 +148,18 @@ def _correction(old: Mapping[str, Any], new: Mapping[str, Any], ballots: Sequenc
     if changed:
         typed = {file["path"] for file in (*old["inputs"], *new["inputs"]) if file["role"] in ("ballots", "second")}
         if others := tuple(path for path in files if path not in typed):
-            changed[-1] = say("{one}；{rest}", one=changed[-1], rest=say("同时改动的文件 {files}", files=others))
+            rest = files_in_words(old, new, others, lambda some: say("同时改动的文件 {files}", files=some))
+            changed[-1] = say("{one}；{rest}", one=changed[-1], rest=rest)
         return say("重新计票（{old} 改为 {new}）：{changes}。", **codes, changes=tuple(changed))
     if not files:
         return say("重新计票（{old} 改为 {new}）：选票没有改动。", **codes)
+    named = files_in_words(old, new, files, lambda some: say("改动的文件 {files}", files=some))
     if ballots is None:
-        return say("重新计票（{old} 改为 {new}）：改动的文件 {files}，选票不能逐张比较。", **codes, files=files)
+        return say("重新计票（{old} 改为 {new}）：{files}，选票不能逐张比较。", **codes, files=named)
     if looking_otherwise(new, since=old):
         return say(
-            "重新计票（{old} 改为 {new}）：计入的符号相同，录入表显示的样子变了，改动的文件 {files}。",
+            "重新计票（{old} 改为 {new}）：计入的符号相同，录入表显示的样子变了，{files}。",
             **codes,
-            files=files,
+            files=named,
         )
-    return say("重新计票（{old} 改为 {new}）：选票没有改动，改动的文件 {files}。", **codes, files=files)
+    return say("重新计票（{old} 改为 {new}）：选票没有改动，{files}。", **codes, files=named)

@@ -13,6 +13,7 @@ from typing import Any
 
 from tally.domain.problem import Problems
 from tally.domain.regex import regex
+from tally.records import journal
 from tally.records.ballot_changes import ballot_changes
 from tally.records.originals import laid_out
 from tally.records.publish import REPLACED
@@ -39,7 +40,7 @@ def counted_alike(out: Path) -> dict[str, Path]:
 
 def same_figures(out: Path) -> dict[str, Path]:
     """Return likewise the replaced records with the ballots, figures and elected of the present one, though files were
-    renamed, a second entry came, a ruling's reason was reworded, or the hall was named."""
+    renamed, a second entry came and was reconciled, a ruling's reason was reworded, or the hall was named."""
     return {
         kept.name: kept
         for kept, old, new in _replaced(out)
@@ -99,9 +100,17 @@ def _no_notes(old: Mapping[str, Any], kept: Path, new: Mapping[str, Any], out: P
                 lines = entry["path"].endswith(".toml")
                 if changes is None or not all(lines and _is_recorded(str(one.old), str(one.new)) for one in changes):
                     return False
-            elif entry["role"] != "second":
+            elif entry["role"] != "second" and not _made_from(entry, digests, out):
                 return False
     return True
+
+
+def _made_from(entry: Mapping[str, Any], sources: set[str], out: Path) -> bool:
+    """Whether a file is just as the program made it from one of these, as it does an agreed entry."""
+    with suppress(Problems, LookupError, AttributeError, TypeError):  # no journal, or not as it was written
+        made = (line for line in journal.read(out) if line["act"] == "copied")
+        return any(one["details"]["sha256"] == entry["sha256"] and sources & {*one["inputs"].values()} for one in made)
+    return False
 
 
 def _is_recorded(old: str, new: str) -> bool:

@@ -6,11 +6,11 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import asdict
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated
+from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
 
@@ -210,9 +210,9 @@ def count_place(
         entered = read_entered(election, paths, second, frozenset(), engine, watch, Scope.PLACE)
     counted, remarks = entered.counted, entered.remarks
     refuse_errors([*counted.problems, *remarks])
-    partial = make_partial(election, place, counted, remarks, entered.second, doubled=entered.doubled)
+    made = make_partial(election, place, counted, remarks, entered.second, doubled=entered.doubled)
     path = folder / f"{place}{SUFFIX}"
-    earlier = _replaced(path, str(partial["check_code"]))
+    partial, earlier = _in_place_of(made, path)
     write_atomically(path, canonical(partial))
     if console.as_json:
         console.show(canonical(partial).decode("utf-8"))
@@ -228,12 +228,18 @@ def count_place(
     unsaid(console, (*counted.problems, *remarks))
 
 
-def _replaced(path: Path, code: str) -> list[Problem]:
-    """Warn that a place's earlier count, whose check code people may have noted, gives way to another (T691)."""
+def _in_place_of(partial: Mapping[str, Any], path: Path) -> tuple[Mapping[str, Any], list[Problem]]:
+    """Return a place's count as it takes the place of an earlier one, whose code people may have noted (T691)."""
+    from tally.records.partial import read_partial
+    from tally.records.place_codes import in_place_of
+
     with suppress(OSError, ValueError, LookupError, TypeError, RecursionError):
-        if (old := str(json.loads(path.read_bytes())["check_code"])[:20]) != code:
+        earlier = json.loads(path.read_bytes())
+        with suppress(Problems):  # one that was changed by hand hands nothing on
+            read_partial(path)
+            partial = in_place_of(partial, earlier)
+        if (old := str(earlier["check_code"])[:20]) != partial["check_code"]:
             found = say("这个计票点计过一次（{old}），已被这一次替换", old=old)
-            return [
-                warning("T691", path.name, found, say("那个码已经报出、签过字的，向总监票人说明改了什么，重新签字"))
-            ]
-    return []
+            remedy = say("那个码已经报出、签过字的，向总监票人说明改了什么，重新签字")
+            return partial, [warning("T691", path.name, found, remedy)]
+    return partial, []

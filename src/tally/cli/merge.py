@@ -40,6 +40,7 @@ def command(
     from tally.records.merge import merge
     from tally.records.outdated import check_code_of, left_out, outdated
     from tally.records.partial import Partial, read_partial
+    from tally.records.place_codes import copies
     from tally.records.understood import at_hand
 
     read = with_collected(console, read_election(find_election(election, partials[0], here_first=True)), collected)
@@ -59,4 +60,6 @@ def command(
     canvass, record = merge(read, found)
     folder = Path(out) if out else read.folder / "out"
     places = [Path(path).absolute().parents[1] for path in partials if Path(path).absolute().parent.name == "out"]
-    leave(console, canvass, record, folder, at_hand(record, read.folder), places)
+    leave(
+        console, canvass, record, folder, at_hand(record, read.folder), places, copies([*map(Path, partials)], folder)
+    )

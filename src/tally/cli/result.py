@@ -25,9 +25,10 @@ def leave(
     folder: Path,
     ballots: Sequence[str] | None,
     places: Sequence[Path] = (),
+    along: Mapping[Path, bytes] | None = None,
 ) -> None:
     """Write and show a result; exit with 3 when people must act. `ballots` are the files counted, if they are here;
-    `places` are the folders in which they were counted."""
+    `places` are the folders in which they were counted; the files `along` are written with the record."""
     from tally.records.other_folders import other_folders
     from tally.records.publish import publish
     from tally.records.second_thoughts import second_thoughts
@@ -35,7 +36,7 @@ def leave(
 
     thoughts = [*second_thoughts(canvass, record), *other_folders(canvass.election, record, places)]
     thoughts += outside(record)
-    written, remarks = publish(record, folder, canvass.election, ballots, asked=bool(thoughts))
+    written, remarks = publish(record, folder, canvass.election, ballots, asked=bool(thoughts), along=along)
     if console.as_json:
         from tally.domain.check_code import canonical
 

@@ -101,13 +101,17 @@ def _confirm(
                 remedy = say("是此前那次投票的文书上的，到那次的选举目录里打；不是的，{remedy}", remedy=remedy)
             if merged:
                 remedy = say(
-                    "计票点重新计票以前报出的码不留在这里，以合并后的公布单为准；不是的，{remedy}", remedy=remedy
+                    "计票点删去旧的结果、或换了文件夹重新计票的，以前的码不留在这里，向总监票人问清；不是的，{remedy}",
+                    remedy=remedy,
                 )
             problems.append(error("T861", typed, found, remedy))
         elif value.left_behind:
             found = say("这是{what}；它承接的那次投票后来重新计过", what=value.what)
             remedy = say("看那次改了什么：tally diff；结果没有变的，不必再投票，承接新的记录重新计票、签发文书")
             problems.append(error("T862", typed, found, remedy))
+        elif value.of_a_place:
+            remedy = say("向总监票人要这个计票点重新签字的纸，问清改了什么；那里的得票与原票对照")
+            problems.append((warning if value.same_figures else error)("T862", typed, value.what, remedy))
         elif not value.current:
             found = say("这是重新计票以前的码（{what}）", what=value.what)
             if value.kept and (since := compared_with_now(value.kept)):

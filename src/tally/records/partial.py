@@ -132,11 +132,12 @@ def read_partial(path: Path) -> Partial:
             raise ValueError
         if not is_whole(values, content):
             raise _refused(path, say("核验码与内容不符，文件被改动过"))
-        for contest in values["contests"]:  # of a place whose program did not tell these yet
-            untold = {"withheld": [], "columns": [], "approvals": "", "numbered": "", "uncrossed": 0, "full": None}
-            contest["piles"] = [untold | pile for pile in contest["piles"]]
-        if not fits(values, PARTIAL) or not adds_up(values):
-            raise ValueError
+        for count in (values, *({**earlier, "check_code": ""} for earlier in values.pop("replaces", ()))):
+            for contest in count["contests"]:  # of a place whose program did not tell these yet
+                untold = {"withheld": [], "columns": [], "approvals": "", "numbered": "", "uncrossed": 0, "full": None}
+                contest["piles"] = [untold | pile for pile in contest["piles"]]
+            if not fits(count, PARTIAL) or not adds_up(count):
+                raise ValueError
         return _partial(values, path.name)
     except OSError as failure:
         raise _refused(path, say("文件读不出（{reason}）", reason=failure.strerror or "")) from None

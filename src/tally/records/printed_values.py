@@ -20,6 +20,7 @@ from tally.domain.text_file import as_written, json_as_written
 from tally.records import journal, originals, paper_index
 from tally.records.atomic import SEAL
 from tally.records.ballot_changes import files_changed
+from tally.records.place_codes import PlaceCode, place_codes
 from tally.records.publish import PROOF, RECOUNT, REPLACED
 from tally.records.same_result import counted_alike, same_figures
 from tally.records.saved_again import SEE_SIGNED, shown_digest
@@ -50,6 +51,7 @@ class PrintedValue:
     gone: tuple[str, ...] = ()
     same_figures: bool = False  # of a replaced record with the present ballots, figures and elected
     left_behind: bool = False  # of a later vote that is built on a record which was replaced
+    of_a_place: bool = False  # of a count of a counting place that was not the one merged
 
 
 def printed_values(record: Mapping[str, Any], folder: Path, root: Path) -> Iterator[PrintedValue]:
@@ -81,6 +83,7 @@ def printed_values(record: Mapping[str, Any], folder: Path, root: Path) -> Itera
         for number, line in enumerate(journal.read(folder), start=1):
             if journal.is_whole(line):
                 yield PrintedValue(str(line["hash"]), say("工作日志第{number}行的校验值", number=number))
+    yield from map(_of_a_place, place_codes(record, folder))
     for path in sorted(folder.glob("*.json")):  # what was said in the hall; never a second record of the count
         with suppress(OSError, ValueError, RecursionError):
             other = json.loads(path.read_bytes())
@@ -106,6 +109,18 @@ def printed_values(record: Mapping[str, Any], folder: Path, root: Path) -> Itera
                     yield replace(told, same_figures=path.parent in standing.values())
     yield from (PrintedValue(code, say("计票记录的核验码"), current=False) for code in counted)  # gone since
     yield from _of_files_beside(record, folder, root)
+
+
+def _of_a_place(code: PlaceCode) -> PrintedValue:
+    if code.code == code.merged:
+        return PrintedValue(code.code, say("计票点“{place}”的核验码", place=code.place))
+    what = say(
+        "这是计票点“{place}”另一次计票的核验码；那里重新计过票，计入的是 {merged}，两次的{votes}",
+        place=code.place,
+        merged=code.merged,
+        votes=say("得票相同") if code.same_votes else say("得票不同"),
+    )
+    return PrintedValue(code.code, what, current=False, same_figures=code.same_votes, of_a_place=True)
 
 
 def _of_a_lost_script(folder: Path) -> Iterator[PrintedValue]:

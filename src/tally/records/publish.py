@@ -39,12 +39,18 @@ PROOF = "proof.xlsx"
 
 
 def publish(
-    record: Mapping[str, Any], folder: Path, election: Election, ballots: Sequence[str] | None, *, asked: bool = False
+    record: Mapping[str, Any],
+    folder: Path,
+    election: Election,
+    ballots: Sequence[str] | None,
+    *,
+    asked: bool = False,
+    along: Mapping[Path, bytes] | None = None,
 ) -> tuple[Path, tuple[Problem, ...]]:
     """Write the record and what goes with it into a folder; return the record's path and what people should know.
 
     `ballots` are the files that were counted, None where they are elsewhere (partial counts merged; T609 says so).
-    The journal notes whether people are `asked` something that the record does not hold.
+    The journal notes whether people are `asked` something that the record does not hold; other files may go `along`.
     Another record that stood there moves to `replaced/CHECK-CODE/` with the files it was counted from and the papers
     that were printed from it, which is said (T691). Raises `Problems`: T640 not writable, T634 sealed, T649 another
     count writes here, T641 an official record would take the place of a rehearsal's or the other way round. T866 (a
@@ -75,6 +81,7 @@ def publish(
             {
                 **moved,
                 **orphaned,
+                **(along or {}),
                 **({folder / PROOF: None} if moved else {}),  # it would go on proving the old result
                 folder / originals.FILE: kept,
                 folder / RECOUNT: recount_script(),

@@ -32,6 +32,7 @@ from tally.domain.problem import Problem, Problems, error, errors_among, place, 
 from tally.domain.ruling import Ruling
 from tally.double_entry.compare import Comparison
 from tally.double_entry.entry import Entry, Side, Typed, columns_of, fingerprint, heading, meaning, positions_among
+from tally.double_entry.neither_entry import like_neither
 from tally.double_entry.reconcile import Difference, Found, Matched
 from tally.double_entry.settlement_notes import notes_on
 from tally.double_entry.team_entry import TEAM, MatchedTeams, Team, team_fingerprint, team_rows
@@ -115,9 +116,9 @@ def settle(election: Election, compared: Comparison, table: Table) -> tuple[tupl
     ]
     refuse(problems)
     rulings = read_rulings(election, compared.entries[0].sheets).rulings
-    problems += (
-        one for pile in compared.matched if isinstance(pile, Matched) for one in _moved(pile, settled, rulings)
-    )
+    for pile in (pile for pile in compared.matched if isinstance(pile, Matched)):
+        problems += _moved(pile, settled, rulings)
+        problems += like_neither(pile.contest, pile.differences, settled, election.method)
     return tuple(agreement for agreement in agreed if agreement is not None), tuple(problems)
 
 

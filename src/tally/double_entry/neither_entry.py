@@ -1,0 +1,50 @@
+"""Settled ballots that are like neither entry (与两份录入都不同), as when one sign is dragged down the column 核定."""
+
+from __future__ import annotations
+
+from collections import Counter, defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+
+from tally.ballots.ballot_numbers import in_short
+from tally.domain.election import Contest, Method
+from tally.domain.legend import Mark, read_mark
+from tally.domain.message import say
+from tally.domain.problem import Problem, warning
+from tally.double_entry.entry import Typed
+from tally.double_entry.reconcile import Difference, Found
+
+_DRAGGED = 3  # cells with one and the same third reading
+
+
+def like_neither(
+    contest: Contest, differences: Sequence[Found], settled: Mapping[int, str], method: Method
+) -> Iterator[Problem]:
+    """Warn of ballots that choose too many only as settled, and of cells settled alike against both typists (T883).
+
+    `settled` has for each difference, by its `id`, 甲, 乙 or what the cell holds.
+    """
+    places = {who.key: at for at, who in enumerate(contest.candidates)}
+    ballots: dict[int, tuple[Typed, Typed]] = {}
+    meant: dict[int, dict[int, int | None]] = defaultdict(dict)
+    thirds: list[tuple[int | None, str]] = []
+    for found in differences:
+        first, second, at = found.first, found.second, places.get(found.column)
+        if found.kind is Difference.CELL and isinstance(first, Typed) and isinstance(second, Typed) and at is not None:
+            typed, text = {"甲": _marks(first)[at], "乙": _marks(second)[at]}, settled[id(found)]
+            mark = typed[text] if text in typed else read_mark(text, method.legend, method.foreign_marks)
+            ballots[id(first)], meant[id(first)][at] = (first, second), mark
+            thirds += [] if mark in typed.values() else [(mark, first.number)]
+    alike = Counter(mark for mark, _ in thirds)
+    numbers = [number for mark, number in thirds if alike[mark] >= _DRAGGED]
+    for key, both in ballots.items():
+        chosen = [meant[key].get(at, mark) for at, mark in enumerate(_marks(both[0]))].count(Mark.APPROVE)
+        if max(_marks(one).count(Mark.APPROVE) for one in both) <= contest.seats < chosen:
+            numbers.append(both[0].number)
+    if numbers:
+        shown = in_short([*dict.fromkeys(numbers)])
+        said = say("票号{numbers}：核定以后与两份录入都不同，可能是拖下来的", numbers=shown)
+        yield warning("T883", contest.office, said, say("对照这几张选票；录错的改正，没有错的不用改"))
+
+
+def _marks(ballot: Typed) -> list[int | None]:
+    return [*ballot.batch.marks[:, ballot.at].tolist()]

@@ -33,6 +33,7 @@ def column(heading: str, usual: object, odd: object) -> list[Sequence[object]]:
     [
         (column("正式候选人", "√", ""), ["T279"]),
         (column("县委批复", "同意", "不同意"), ["T279"]),
+        (column("预选结果", "通过", "差额"), ["T279"]),
         (column("类别", "正式", "后备"), ["T279"]),
         (column("退选日期", "", "12月20日"), ["T279"]),
         (column("备注", "", "已调县农业局"), ["T279"]),

@@ -49,6 +49,7 @@ HONEST: dict[str, Sheet] = {
     "letters before the names": [("票号", *map("{}.{}".format, "ABCD", NAMES)), *ROWS],
     "who is elected, below": [HEAD, *ROWS, (), ("是否当选", *"是是是否")],
     "figures that agree": [("实到：10　收回：10　有效：10　无效：0　过半数为6票　差额1名　甲一当选",), HEAD, *ROWS],
+    "their numbers above": [("", 1, 2, 3, 4), HEAD, *ROWS],
     "no void ones": [HEAD, *ROWS, ("无废票",)],
     "names over the middle": [
         ("票号", *(cell for name in NAMES for cell in ("", name, ""))),

@@ -21,6 +21,7 @@ def said(folder: Path, *words: object) -> str:
     ("line", "code"),
     [
         ('# withdrawn = ["丙三"]', "T885"),
+        ("withdrawn = [] # 丙三", "T885"),
         ("#collected = 11", "T885"),
         ('ineligible = ["钱夏致"]', "T122"),
         ('# withdrawn = ["丁四"]', ""),

@@ -165,9 +165,10 @@ def test_a_disk_full_while_the_ballots_are_listed_takes_nothing_away(tmp_path: P
     vote(1)
     assert subprocess.run(words, capture_output=True).returncode == 0
     before = left()
-    assert len(before["ballots.csv"]) > 30_000 > max(len(before["result.json"]), len(before["recount.py"]))
+    limit = len(before["recount.py"]) + 1
+    assert len(before["ballots.csv"]) > limit > len(before["result.json"])
     vote(2)
-    full = {"preexec_fn": lambda: resource.setrlimit(resource.RLIMIT_FSIZE, (30_000, 30_000))}
+    full = {"preexec_fn": lambda: resource.setrlimit(resource.RLIMIT_FSIZE, (limit, limit))}
     refused = subprocess.run(words, capture_output=True, encoding="utf-8", **full)
     assert (refused.returncode, "T640" in refused.stderr, "ballots.csv" in refused.stderr) == (1, True, True)
     assert left() == before

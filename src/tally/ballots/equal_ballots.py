@@ -134,16 +134,28 @@ def several_numbers(numbers: Sequence[str]) -> dict[int, int]:
     found: dict[int, tuple[int, int, bool]] = {}
     if "".join(numbers).isdecimal():
         return {}
+    plain = any(text.strip().isdecimal() for text in numbers)
     for at, text in enumerate(numbers):
         match = _RANGE.fullmatch(text.strip())
-        if match and match["list"]:
+        if (match and match["list"]) or (plain and _rises(text)):
             found[at] = (0, len(re.findall(r"\d+", text)) - 1, True)
         elif match and int(match["first"]) < int(match["last"]):
             found[at] = (int(match["first"]), int(match["last"]), match["sign"] not in "-－")
-    plain = any(text.strip().isdecimal() for text in numbers)
     ranges = [found[at][:2] if at in found else (0, 0) for at in range(len(numbers))]
     one_after_another = all(0 < last == first - 1 for (_, last), (first, _) in pairwise(ranges))
     return {at: last - first + 1 for at, (first, last, sure) in found.items() if sure or plain or one_after_another}
+
+
+def _rises(text: str) -> bool:
+    """Tell whether a text has three numbers and more, each above the last, with whatever between them.
+
+    >>> _rises("13/19/23"), _rises("3 7 12"), _rises("7/2"), _rises("2026/1/3")
+    (True, True, False, False)
+    """
+    parts = re.split(r"[/／;；+&\s]+", text.strip())
+    if len(parts) < 3 or not all(part.isdecimal() and len(part) < 10 for part in parts):
+        return False
+    return all(int(one) < int(following) for one, following in pairwise(parts))
 
 
 def _times(text: str) -> int:

@@ -104,7 +104,7 @@ def _of_form(grid: Grid) -> tuple[Contest, ...]:
     for column, question in enumerate(grid.row_texts(0)[:WITHIN] if noted else ()):
         cells = {text.strip() for text in grid.column_texts(column, 1) if text not in UNANSWERED}
         people = [] if column in noted or kind_of(question) or "另选" in question else names_in(cells)
-        if not cells <= {"", *people} and 2 * sum(map(is_likely_name, people)) > len(people):
+        if not cells <= {"", *people} and 2 * sum(is_likely_name(ADDED.sub("", one)) for one in people) > len(people):
             office = re.search(_OFFICE, question)
             found.setdefault(office[0] if office else question.strip(), []).extend(people)
     return tuple(contest for office, people in found.items() for contest in _named(office, people))
@@ -224,7 +224,8 @@ def _people_across(grid: Grid) -> list[str]:
             person = _may_be_person(text) or (numbered and text.strip().isdecimal())
             if text.strip() and person and some[column] and share[column] >= 0.6:
                 people.append(text)
-        if len(set(people)) > len(best) and not _tells_of_them(grid.text(row, 0), people):
+        named = len(set(people)) == len(best) and _are_figures(best) and not _are_figures(people)
+        if (named or len(set(people)) > len(best)) and not _tells_of_them(grid.text(row, 0), people):
             best = people
     return best if len(best) >= 2 else []
 

@@ -210,7 +210,8 @@ def _against(
     else:
         typed = [min(max(got, low), high) for got, low, high in zip(noted, least, most, strict=True)]
         adds_up = (is_total(heading) or texts[0].endswith("票")) and 10 * abs(sum(noted) - sum(typed)) <= sum(typed)
-        headed = heading in VOTES or kind_of(heading) == "approve" or adds_up or sorted(noted) == sorted(least)
+        misplaced = len(names) > 2 and sorted(noted) == sorted(least)  # of two rivals it may be the votes against
+        headed = heading in VOTES or kind_of(heading) == "approve" or adds_up or misplaced
         of_all = 4 * sum(noted) > 3 * sum(typed)  # and not of one team
         if not (headed and of_all) and 2 * sum(map(eq, noted, typed)) <= len(names):
             return None

@@ -33,9 +33,9 @@ BOOKKEEPING = frozenset(
     | {"监票人", "监票员", "计票人", "计票员", "唱票人", "审核人"}
 )
 CHECKED = frozenset({"复核", "核对", "校对", "审核", "是否复核", "是否核对"})  # see `checked_columns`
-VALID = frozenset({"是否有效", "有效", "有效性"})
+VALID = frozenset({"是否有效", "有效", "有效票", "有效性"})
 NOTES = frozenset({"说明", "情况", "情况说明", "核对情况", "附注"})  # the 备注 where there is no other, else never read
-_ROW_SUM = regex(r"((赞成|同意|不赞成|不同意|反对|弃权|选中|已选|画)(人|票)?(数|合计)|已选|合计|小计|总计|共计|总数)")
+_ROW_SUM = regex(r"(不?赞成|不?同意|反对|弃权|选中|[已所]选|画)[人票]?(数|合计)|已选|[合小总共]计|总数")
 _NUMBERED = regex(r"^(\d+)\D.*")
 _WRITE_IN = regex(r"(?:另选他?人|另推他人|推荐人选)(\d{0,3})(符号)?")
 

@@ -110,6 +110,9 @@ def unread_marks(
         own = say("这些格是公式，存下的结果都是 0，多半没有算过：用表格软件打开、重新计算并保存，再计票")
         return each(cells, lambda cell: error("T339", grid.place(*cell[:2]), say("读不懂“{text}”", text="0"), own))
     own, other = _asking(texts, legend, unsure) if unsure else _typed_remedy(texts, legend), _legend_remedy(legend)
+    if unsure.get("0") and not with_empty:  # what a link to an empty cell gives
+        line = typed_line(texts, legend, {**unsure, "0": ""})
+        own = say("{remedy}。表里没有一个空格：0 是没有画符号的，写 {line}", remedy=own, line=line)
 
     def problem(cell: tuple[int, int, str]) -> Problem:
         row, column, text = cell

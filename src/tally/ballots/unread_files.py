@@ -18,7 +18,7 @@ from tally.sheets.paths import SheetPath
 
 _TYPED = SHEETS | {"", ".toml", ".txt", ".md", ".rtf", ".doc", ".docx", ".wps"}  # a scan is of what was signed
 _PLAIN = frozenset({"", ".toml", ".txt"})
-_KEPT = frozenset({".bak", ".old", ".orig"})  # an editor's copy of what was replaced
+_KEPT = frozenset({".bak", ".old", ".orig", ".pdf"})  # copies of what was replaced, or printed
 _DECIDED = regex(r".*(存疑|无效|废票|争议|监票).{0,4}(处理|意见|决定|认定).*\.(docx?|wps|rtf)")  # nobody looks inside
 _SECTION = regex(rb"(?m)^[^#\w\n]*\[ *ruling *\]")
 _LOOKED_AT = 1 << 16  # bytes

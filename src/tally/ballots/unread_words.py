@@ -37,6 +37,7 @@ from tally.sheets.grid import Grid
 from tally.sheets.table import address
 
 _NAMED = 3  # cells that a sentence names
+_PUT_IN = 50  # ballots with a number such as 7甲; more are numbered in some way of their own
 _LONGEST = 200  # characters of a note
 _HINTS = frozenset("+删测撕补正票张行反错串调换倒为是投算计废退弃消撤要")  # no other text is worth a closer look
 # Compiled when first needed: most sheets have no note.
@@ -202,14 +203,17 @@ def _remarks(tables: Sequence[Grid], piles: Sequence[Pile]) -> dict[Cell, str]:
 
 
 def _within_numbers(tables: Sequence[Grid], piles: Sequence[Pile]) -> dict[Cell, str]:
-    """Return the few 票号 among plain ones that go on with words or a factor (7撕, 7x3); 7甲 is a ballot put in."""
+    """Return the few 票号 among plain ones that go on with words or a factor (7撕, 7x3). 7甲 is a ballot put in,
+    unless it is just like 7."""
     found = {}
     for table, pile in zip(tables, piles, strict=False):
         rows, numbers, column = pile.batch.rows, pile.batch.numbers, pile.batch.columns.get(NUMBER_HEADING)
         if rows is not None and numbers and column is not None and not "".join(numbers).isdecimal():
             odd = {row: text for row, text in zip(rows.tolist(), numbers, strict=False) if not text.isdecimal()}
+            marks = dict(zip(numbers, map(bytes, pile.batch.marks.T), strict=True)) if len(odd) <= _PUT_IN else {}
             for row, text in odd.items() if 2 * len(odd) < len(numbers) else ():
-                if re.search(_AFTER_A_NUMBER, str(number_key(text))):
+                again = marks.get(re.split(r"\D", text)[0], b"") == marks.get(text) and pile.batch.nth is None
+                if again or re.search(_AFTER_A_NUMBER, str(number_key(text))):
                     found[table.cell_of(row, column)] = text
     return found
 

@@ -140,7 +140,8 @@ def _of_another_sign(ruling: Ruling, election: Election) -> bool:
 def _of_another(ruling: Ruling, election: Election) -> bool:
     """Whether a ruling on one candidate's cell gives a reason that speaks of another one's, and not of that."""
     named = [at for at, who in enumerate(election.contest(ruling.contest).candidates) if who.name in ruling.reason]
-    return ruling.candidate is not None and bool(named) and ruling.candidate not in named and "一格" in ruling.reason
+    of_a_cell = re.search("一格|[○×√圈叉勾]|符号", ruling.reason) is not None
+    return ruling.candidate is not None and bool(named) and ruling.candidate not in named and of_a_cell
 
 
 def left_over(rulings: Sequence[Ruling]) -> list[Problem]:

@@ -120,7 +120,8 @@ def skipped_numbers(election: Election, contest: Contest, piles: Sequence[Entere
     if contest.issued or contest.collected:  # else `seemingly_missing` speaks of them
         round_ = ("0",) if _may_be_teams([pile.numbers for pile in piles]) else ()
         skipped += (gap for gap in _gaps(election, piles, entered // 4) if "–" in gap and not gap.endswith(round_))
-    if not numbered or not (0 < len(skipped) <= MOST_IN_A_ROW or _are_scattered(skipped, entered)):
+    few = 0 < len(skipped) <= MOST_IN_A_ROW or (ONE_IN * len(skipped) <= entered and _are_scattered(skipped))
+    if not (numbered and few):
         return []
     found = say("{office}没有票号{numbers}，录入的张数却够了", office=contest.office, numbers=_listed(skipped))
     remedy = say("点票时跳过了号的，不用改；不是的，对照选票：有一张漏录了，另有一张录了两遍")
@@ -128,21 +129,22 @@ def skipped_numbers(election: Election, contest: Contest, piles: Sequence[Entere
 
 
 def numbers_left_out(election: Election, piles: Sequence[Numbers], ballots: int) -> tuple[str | Message, ...]:
-    """Return the single 票号 that so many `ballots` lack in their midst, where each has one and they run on."""
+    """Return the single 票号 that so many `ballots` lack in their midst, where each has one. However many lack:
+    rows may have been copied through a filter, or stand for heaps."""
     groups = [piles] if election.numbering == "unique" else _numbered_together(piles)
     skipped = [gap for group in groups for gap in gaps(group, MOST_IN_A_ROW)]
-    told = 0 < len(skipped) <= MOST_IN_A_ROW or _are_scattered(skipped, ballots)
+    told = 0 < len(skipped) <= MOST_IN_A_ROW or _are_scattered(skipped)
     return _listed(skipped) if told and sum(pile.size for pile in piles) == ballots else ()
 
 
-def _are_scattered(skipped: Sequence[str], ballots: int) -> bool:
-    """Tell whether 票号 lack here and there: few of them, and not only before a team that begins at 41.
+def _are_scattered(skipped: Sequence[str]) -> bool:
+    """Tell whether 票号 lack here and there, and not only before a team that begins at 41.
 
-    >>> [_are_scattered(skipped.split(), 40) for skipped in ("3 17 20 31", "18 19 20 39 40", "1 3 5 7 9 11")]
-    [True, False, False]
+    >>> [_are_scattered(skipped.split()) for skipped in ("3 17 20 31", "18 19 20 39 40")]
+    [True, False]
     """
     numbers = {int(ending[2]) for text in skipped if (ending := _LAST_DIGITS.fullmatch(text))}
-    return ONE_IN * len(skipped) <= ballots and any(number % 10 and number + 1 not in numbers for number in numbers)
+    return any(number % 10 and number + 1 not in numbers for number in numbers)
 
 
 def seemingly_missing(

@@ -18,6 +18,8 @@ from tally.domain.ballot import Batch, Marks
 from tally.domain.legend import Mark
 
 _SHORTEST = {bytes([Mark.OPPOSE]): 6, bytes([Mark.ABSTAIN]): 4}  # cells
+_FEWEST = 20  # ballots of a pile
+_VOID_ALIKE = 8  # ballots, and one in so many
 _VOID_RUN = 6  # ballots
 _TRIES = 10  # columns near the line, in all piles of a count
 _ELSEWHERE = 4  # cells with the same sign; with fewer, the pile may have been sorted by it
@@ -40,6 +42,26 @@ def short_drags(marks: Marks) -> Iterator[tuple[int, range]]:
             rare = perm(ballots, length) > ONCE_IN * _TRIES * places * perm(times, length)
             if rare and elsewhere >= _ELSEWHERE and _is_mixed(marks, at, first, first + length, unfinished=unfinished):
                 yield at, range(first, first + length)
+
+
+def crossed_throughout(batch: Batch, seats: int) -> Iterator[tuple[int, list[int]]]:
+    """Yield each candidate who has no ○ from near the top down, with the ballots that thereby leave a seat
+    unused, where these are many: who crosses out the one whom everybody does still chooses as many as they may."""
+    tail = batch.marks[:, batch.ballots // 4 :]
+    for at in np.flatnonzero((tail != int(Mark.APPROVE)).all(axis=1)).tolist() if batch.ballots >= _FEWEST else ():
+        short = np.count_nonzero(batch.marks == int(Mark.APPROVE), axis=0) == seats - 1
+        short[[name.ballot for name in batch.write_ins]] = False
+        ballots = np.flatnonzero(short & (batch.marks[at] == Mark.OPPOSE)).tolist()
+        if batch.ballots < 4 * len(ballots) < 3 * batch.ballots:
+            yield at, ballots
+
+
+def void_alike(batch: Batch) -> list[int]:
+    """Return the ballots that are void for one reason, where these are far more than any hall spoils, yet no pile of
+    void ones: filled down under a filter."""
+    reasons = np.bincount(batch.void, minlength=2)[1:]
+    many = reasons.max() >= _VOID_ALIKE and batch.ballots < _VOID_ALIKE * reasons.max() < 4 * batch.ballots
+    return np.flatnonzero(batch.void == reasons.argmax() + 1).tolist() if many else []
 
 
 def void_in_a_row(batch: Batch) -> Iterator[int]:

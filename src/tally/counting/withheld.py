@@ -15,7 +15,7 @@ import numpy as np
 from tally.ballots.ballot_numbers import number_key
 from tally.counting.given_up import beyond_the_name, blank_at_the_end
 from tally.counting.reversed_rows import reversed_rows
-from tally.counting.short_drags import short_drags, void_in_a_row
+from tally.counting.short_drags import crossed_throughout, short_drags, void_alike, void_in_a_row
 from tally.domain.ballot import VOID_REASONS, Batch, Choice, VoidReason
 from tally.domain.election import Contest, Method
 from tally.domain.frozen import frozen
@@ -43,6 +43,7 @@ class Why(IntEnum):
     MISREAD = auto()  # a row that seems reversed or moved: whom it would approve
     INSTEAD = auto()  # and whom it approves as it was typed
     UNEXPLAINED = auto()  # called void for another reason than the rules know, and its marks not typed
+    GAINSAID = auto()  # a name written in, with a sign that does not approve
 
 
 @frozen
@@ -69,8 +70,8 @@ def full_ballots(batch: Batch, contest: Contest) -> int | None:
 
 def withheld(batch: Batch, contest: Contest, method: Method, rulings: Collection[Ruling]) -> Iterator[Withheld]:
     """Yield, of a pile with its `rulings` applied: ballots called void whose marks would count, doubtful cells that a
-    ruling on the whole ballot has closed, names written in without a sign or without any ×, ballots with
-    nothing but a few ×, cells that seem to be dragged down, ballots beyond those on which a name was still typed,
+    ruling on the whole ballot has closed, names written in without an approving sign or without any ×, ballots
+    with nothing but a few ×, cells that seem to be dragged down, ballots beyond those on which a name was still typed,
     many blank ones at the end, cells that seem to be passed over, and rows that seem to be reversed or moved."""
     if batch.ballots > _MOST:
         return
@@ -97,9 +98,9 @@ def withheld(batch: Batch, contest: Contest, method: Method, rulings: Collection
         if 0 < len(having(ballot, Mark.OPPOSE)) <= len(empty) <= room(ballot):
             yield Withheld(Why.UNTYPED, number(ballot), tuple(empty))
     drags = [*short_drags(batch.marks)] if batch.nth is None else []
-    for at, run in drags:
+    for at, run in drags or crossed_throughout(batch, contest.seats):
         yield from (Withheld(Why.DRAGGED, number(ballot), (at,)) for ballot in run if not batch.void[ballot])
-    for ballot in void_in_a_row(batch) if batch.nth is None else ():
+    for ballot in (void_alike(batch) or void_in_a_row(batch)) if batch.nth is None else ():
         if batch.void[ballot] or room(ballot) < 0:
             yield Withheld(Why.ALL_VOID, number(ballot), tuple(having(ballot, Mark.APPROVE)))
     for ballot, meant in sorted(dict(_misread(batch, contest, drags)).items()):
@@ -124,6 +125,9 @@ def withheld(batch: Batch, contest: Contest, method: Method, rulings: Collection
     for name in batch.write_ins if method.writein_unmarked != "approve" else ():
         if name.choice is Choice.UNMARKED and name.key and not batch.void[name.ballot] and room(name.ballot) > 0:
             yield Withheld(Why.UNSIGNED, number(name.ballot), (name.key,))
+    for name in batch.write_ins:
+        if name.choice is Choice.OTHER and name.key and not batch.void[name.ballot] and room(name.ballot) > 0:
+            yield Withheld(Why.GAINSAID, number(name.ballot), (name.key,))
     for name in batch.write_ins if method.writein_needs_oppose else ():
         counts = not batch.void[name.ballot] and room(name.ballot) >= 0
         if name.choice is Choice.APPROVED and name.key and counts and not having(name.ballot, Mark.OPPOSE):

@@ -41,9 +41,10 @@ _WITHHELD = {
     Why.UNTYPED: (say("只有不赞成，其余各格都按弃权计"), _LOOK_AGAIN),
     Why.UNOPPOSED: (say("票上一个不赞成也没有，另选的人没有算作赞成"), _LOOK_AGAIN),
     Why.UNSIGNED: (say("另选他人只有姓名、没有符号，没有算作赞成"), _LOOK_AGAIN),
+    Why.GAINSAID: (say("另选他人的符号不是赞成，没有算作赞成"), _LOOK_AGAIN),
     Why.DRAGGED: (say("同一人一连都是不赞成或都空着，不像巧合：可能是拖下来的"), _LOOK_AGAIN),
     Why.UNWRITTEN: (say("同一摞里别的票常另选同一个人，这一段却一张也没有，不像巧合：可能漏录了另选他人"), _LOOK_AGAIN),
-    Why.ALL_VOID: (say("一连都因同一个原因无效，别处却很少有：可能是拖下来的，或只是其中一张"), _LOOK_AGAIN),
+    Why.ALL_VOID: (say("都因同一个原因无效，多得少见，或连在一起：可能是拖下来的，或只是其中一张"), _LOOK_AGAIN),
     Why.SKIPPED: (say("别的票多是填满的，这几张却有空着的格，按弃权计：可能是漏录的"), _LOOK_AGAIN),
     Why.MISREAD: (say("这几行连在一起，都与其余的票大不相同，不像巧合：可能录反了符号，或整行错了一列"), _LOOK_AGAIN),
     Why.PADDED: (

@@ -23,7 +23,7 @@ from tally.folder.roster import ROSTER
 from tally.records import journal
 from tally.records.lying_about import put_by_people
 from tally.records.typed_since import renumbered_rulings, typed_since
-from tally.records.unused_ballots import piles_of, unused_ballots
+from tally.records.unused_ballots import piles_of, saved_above, unused_ballots
 from tally.records.vote_chain import seen_from
 from tally.sheets.paths import SheetPath, recorded_path
 
@@ -68,7 +68,7 @@ def superseded(
             from tally.ballots.left_out import left_out
 
             problems += left_out(election, parts, lambda: piles_of(record, election))
-    if more and "contests" in record:  # one place elects nobody
+    if (more or saved_above(folder, files)) and "contests" in record:  # one place elects nobody
         problems += unused_ballots(record, folder, [*told, *named, *(problem.place for problem in problems)], election)
     return problems
 

@@ -14,6 +14,7 @@ from tally.folder.election import FILE
 from tally.names.normalise import name_key
 
 _FROM_ROWS = regex(r"\s*present\s*=\s*(\d+)\s*#.*tally init\D*\1(?!\d)")
+_NOTED = regex(r"\s*withdrawn\s*=\s*\[[^#]*#(.+)")
 _BEHIND_A_HASH = regex(r"\s*[#＃]+\s*((collected|issued|withdrawn|ineligible)\s*[=＝]\s*([^#\s][^#]*))")
 
 
@@ -26,6 +27,10 @@ def unfinished_settings(election: Election, record: Mapping[str, Any]) -> Iterat
             found = say("实到{count}名是照录入表的张数写的，没有人核对过：少录了票也看不出来", count=int(rows[1]))
             remedy = say("照清点的人数改正 present，删去它后面的说明；收回的张数写 collected")
             yield warning("T872", place(FILE, f"{number}行"), found, remedy)
+        elif (noted := _NOTED.match(line)) and _matters("withdrawn", noted[1], election, record):
+            found = say("“{line}”前面有 #，没有读入", line=noted[1].strip()[:50])
+            remedy = say("退出的，把姓名写进方括号里，加上引号，再计票")
+            yield warning("T885", place(FILE, f"{number}行"), found, remedy)
         elif (unread := _BEHIND_A_HASH.match(line)) and _matters(unread[2], unread[3].strip(), election, record):
             found = say("“{line}”前面有 #，没有读入", line=unread[1].strip()[:50])
             yield warning("T885", place(FILE, f"{number}行"), found, say("要照它计的，删去行首的 #，再计票"))

@@ -38,7 +38,9 @@ def unlike_piles(canvass: Canvass) -> Iterator[Problem]:
 def _approvals(result: ContestResult, whole: Count, pile: Pile) -> Iterator[Problem]:
     votes, own, others = votes_of(whole), pile.count.valid, whole.valid - pile.count.valid
     here, tries = votes_of(pile.count), 2 * _NEAR_THE_LINE * len(result.piles)
-    apart = {who: here[who] for who in votes if _is_beyond_chance(here[who], own, votes[who], whole.valid, tries)}
+    untyped = () if pile.count.write_ins else whole.write_ins  # one question for the pile, not one for each person
+    asked = {who: len(result.piles) if who in untyped else tries for who in votes}
+    apart = {who: here[who] for who in votes if _is_beyond_chance(here[who], own, votes[who], whole.valid, asked[who])}
     alike = {who: (votes[who] - apart[who]) * whole.valid // others for who in apart}
     readings = [(who, Counter({**votes, who: alike[who]})) for who in apart]
     readings += [(who, Counter({**votes, **alike})) for who in [*apart][:1]]

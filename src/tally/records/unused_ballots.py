@@ -90,6 +90,17 @@ def _as_counted(record: Record, folder: Path) -> Election:
     return as_collected(read_election(folder / ELECTION), record)
 
 
+def saved_above(folder: Path, files: Iterable[str]) -> set[Path]:
+    """Return the files right outside an election's folder that are called like one of its `files`, and are newer."""
+    found = set()
+    for file in files:
+        with suppress(OSError):
+            above = folder.absolute().parent / file
+            if ".." not in file and above.stat().st_mtime > (folder / file).stat().st_mtime:
+                found |= set() if (above.parent / ELECTION).exists() else {above}
+    return found
+
+
 def _beside(record: Record, folder: Path, known: Collection[str]) -> list[Path]:
     """Return the small workbooks in the folder and among its ballots that no count has read as they are now."""
     files = [file["path"] for file in record["inputs"] if file["role"] == "ballots"]
@@ -98,7 +109,7 @@ def _beside(record: Record, folder: Path, known: Collection[str]) -> list[Path]:
     with suppress(OSError):
         homes = {*rooms(folder), *((folder / file).parent for file in files if ".." not in file)}
         found = put_by_people(folder, homes - {folder / OUT}, SUFFIXES) | put_by_people(folder, [folder / OUT], SHEETS)
-        found -= own
+        found = found - own | saved_above(folder, files)
         if found and record["entry"] == "double":  # what two typists agreed on is the last word on all before it
             agreed = min((folder / file).stat().st_mtime for file in files)
             found = {path for path in found if path.stat().st_mtime > agreed}

@@ -17,6 +17,7 @@ SIGNS = tuple(map(re.compile, (r"[;；|┋\n\r\t]+", "[、，,]+", "/+")))
 ALL = regex(r"(全部|全体|均|都|全)(同意|赞成|选|○|√)|全选|(同意|赞成)全部")
 NONE = regex(r"(全部|全体|均|都)(不同意|不赞成|反对)|(不同意|反对)全部")
 UNANSWERED = frozenset({"(空)", "(跳过)"})  # what an on-line form writes where nothing was ticked
+WRITTEN_IN = regex(r"(?:其[他它]|另选)[^〖〗、，,;；|┋]{0,12}〖([^〖〗]+)〗")  # a form's option with a blank to fill
 ABSTAINED = regex(r"(全部|全体|均|都)?弃权|空白|空白票|白票")
 EXCEPT = regex(r"除了?\s*(.+?)\s*(以外|之外|外)\s*[，,、]?\s*(其余|其他)?(全部|全体|均|都|全)?(同意|赞成)", re.DOTALL)
 
@@ -87,7 +88,7 @@ def parted(text: str, keys: Mapping[str, int], signs: Sequence[re.Pattern[str]] 
 
 def names_in(cells: Iterable[str]) -> list[str]:
     """Return the names in cells when nobody has said whose they are: a stroke parts them where nothing else does."""
-    texts = [*cells]
+    texts = [WRITTEN_IN.sub("", text) for text in cells]
     signs = next((sign for sign in SIGNS if any(sign.search(text) for text in texts)), SIGNS[-1])
     if signs is SIGNS[0]:
         signs = re.compile(f"{SIGNS[0].pattern}|{SIGNS[1].pattern}")

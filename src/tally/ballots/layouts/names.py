@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from functools import lru_cache
+from itertools import zip_longest
 
 import numpy as np
 import numpy.typing as npt
@@ -11,7 +12,7 @@ import numpy.typing as npt
 from tally.ballots.ballot_columns import BALLOT_COLUMNS, REMARK_HEADING, is_of_the_row
 from tally.ballots.ballot_numbers import unlike_numbers
 from tally.ballots.foot import Rows, above_foot, ballots_above
-from tally.ballots.headings import folded, unheaded
+from tally.ballots.headings import SIGN, WRITE_IN, folded, is_write_in, unheaded
 from tally.ballots.layouts.arranging import Matrix
 from tally.ballots.layouts.crossed_out import crossed_out_instead
 from tally.ballots.layouts.layout import (
@@ -26,7 +27,7 @@ from tally.ballots.layouts.layout import (
     kind_of,
     last_filled,
 )
-from tally.ballots.layouts.listed_names import ABSTAINED, ALL, Said, parted, read_names
+from tally.ballots.layouts.listed_names import ABSTAINED, ALL, WRITTEN_IN, Said, parted, read_names
 from tally.ballots.matrix import blank_between, untyped_ballot
 from tally.ballots.remarks import BLANK_BALLOT, says_blank
 from tally.ballots.suspicion import each, suspicious
@@ -182,7 +183,8 @@ def _spread(grid: Grid, matrix: Matrix, lists: Lists) -> list[Problem]:
             if blank[code]:
                 continue
             if (code, word) not in said:
-                said[code, word] = read_names(grid.texts[code], keys, word)
+                listed = WRITTEN_IN.sub("", grid.texts[code]) if word == APPROVE else grid.texts[code]
+                said[code, word] = read_names(listed, keys, word) if listed.strip() else Said({})
             cell = said[code, word]
             if cell.unknown:
                 problems.append(_unknown(grid, row, column, cell.unknown, contest))
@@ -205,12 +207,25 @@ def _spread(grid: Grid, matrix: Matrix, lists: Lists) -> list[Problem]:
             words[index, ballot], at[index, ballot] = matrix.code(word), column
     for index, candidate in enumerate(contest.candidates):
         matrix.add(candidate.name, words[index], at[index])
+    _add_written_in(grid, matrix, lists)
     blank_ballots, unsure = _nameless(grid, rows, lists)
     problems += unsure
     if not any(kind_of(heading) == "remark" for heading in lists.others.values()):
         marks = np.where(blank_ballots, matrix.code(BLANK_BALLOT), matrix.code(""))
         matrix.add(REMARK_HEADING, marks, next(iter(columns)))
     return each(problems, lambda problem: problem) + _named_twice(grid, again, contest)
+
+
+def _add_written_in(grid: Grid, matrix: Matrix, lists: Lists) -> None:
+    """Give columns of their own to the names that were filled in behind an option that was ticked: 其他〖钱夏至〗."""
+    position = sum(map(is_write_in, lists.others.values()))
+    for column in (column for column, word in lists.columns.items() if word == APPROVE):
+        texts = (grid.text(row, column) for row in matrix.rows.tolist())
+        written = [WRITTEN_IN.findall(text) if "〖" in text else () for text in texts]
+        for names in zip_longest(*written, fillvalue="") if any(written) else ():
+            position += 1
+            for heading, cells in (("", names), (SIGN, [name and APPROVE for name in names])):
+                matrix.add(f"{WRITE_IN}{position}{heading}", np.array([*map(matrix.code, cells)]), column)
 
 
 def _named_twice(grid: Grid, cells: Sequence[tuple[int, int, int]], contest: Contest) -> list[Problem]:

@@ -35,7 +35,14 @@ def outdated(election: Election, paths: Sequence[Path], partials: Sequence[Parti
 
 
 def left_out(election: Election, paths: Sequence[Path], partials: Sequence[Partial]) -> Iterator[Problem]:
-    """Warn of the results of other places of this election that lie here and are not merged (T873)."""
+    """Warn of the results of other places of this election that lie here and are not merged, and of a place's
+    ballots that differ here and seem older: a copy keeps the time of the computer that it came from (T873)."""
+    for partial in partials:
+        for file in (file for file in partial.inputs if file.role == "ballots"):
+            here = election.folder / file.path
+            if here.is_file() and sha256_of(here, file.path) != file.sha256:
+                found = say("与计票点“{place}”计的那一份不同，没有读入", place=partial.place)
+                yield warning("T873", file.path, found, say("核对哪一份是改好的；要计另一份的，重新计票"))
     merged = {file.sha256 for partial in partials for file in partial.inputs}
     for path in _others(election, paths):
         with suppress(Problems):
@@ -47,7 +54,7 @@ def left_out(election: Election, paths: Sequence[Path], partials: Sequence[Parti
 
 
 def _others(election: Election, paths: Sequence[Path]) -> list[Path]:
-    folders = {path.absolute().parent for path in paths} | {election.folder.absolute() / "out"}
+    folders = {path.absolute().parent for path in paths} | {election.folder.absolute() / room for room in ("", "out")}
     given = {path.absolute() for path in paths}
     return [path for folder in sorted(folders) for path in sorted(folder.glob("*.json")) if path not in given]
 

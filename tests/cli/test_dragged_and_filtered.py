@@ -115,3 +115,33 @@ def test_one_sign_dragged_down_the_settlements(settled: str, told: bool, tmp_pat
     book.save(folder / "核对单.xlsx")
     run = tally("reconcile", "ballots.xlsx", "乙.xlsx", "--apply", "核对单.xlsx", "--out", "丙.xlsx", cwd=folder)
     assert (run.status, "T883" in run.err) == (0, told)
+
+
+def test_a_range_of_numbers_against_its_heap(tmp_path: Path) -> None:
+    rows = [("1-6", *"○○○×", 3), ("7-9", *"○○×○", 6), ("10-10", *"×○○○", 1)]
+    a_workbook(a_folder(tmp_path) / "ballots.xlsx", {"党委委员": [("票号", *NAMES, "张数"), *rows]})
+    assert warned(tmp_path) == ["T385"]
+
+
+def test_rows_sorted_by_a_column_are_not_askew(tmp_path: Path) -> None:
+    head, *rows = ballot_rows(mixed(("○○○×", 60), ("○○×○", 50), ("×○○○", 10)))
+    rows.sort(key=lambda row: str(row[3]))
+    a_workbook(a_folder(tmp_path, present=120) / "ballots.xlsx", {"党委委员": [head, *rows]})
+    assert warned(tmp_path) == []
+
+
+def test_a_list_of_people_beside_the_ballots(tmp_path: Path) -> None:
+    rows = [(at, name, "√") for at, name in enumerate((*NAMES, "钱夏至", "孙立冬"), start=1)]
+    a_workbook(a_whole_folder(tmp_path) / "代表签到表.xlsx", {"Sheet1": [("序号", "姓名", "签到"), *rows]})
+    assert "T873" not in warned(tmp_path)
+
+
+def test_what_lies_about_at_a_merge(tmp_path: Path) -> None:
+    folder = a_whole_folder(tmp_path, CLOSE)
+    tally("count", "ballots.xlsx", "--partial", "--place", "甲", cwd=folder)
+    a_workbook(folder / "ballots.xlsx", {"党委委员": ballot_rows([one[:2] + one[:1:-1] for one in CLOSE])})
+    os.utime(folder / "ballots.xlsx", (1, 1))
+    assert "与计票点“甲”计的那一份不同" in tally("merge", "out/甲.partial.json", cwd=folder).err
+    tally("count", "ballots.xlsx", "--partial", "--place", "甲", "--out", "laptop", cwd=folder)
+    (folder / "laptop/甲.partial.json").rename(folder / "甲.partial (1).json")
+    assert "T626" in tally("merge", "out/甲.partial.json", cwd=folder).err

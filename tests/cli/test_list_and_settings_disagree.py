@@ -44,6 +44,7 @@ def column(heading: str, usual: object, odd: object) -> list[Sequence[object]]:
         ([("候选人名单（3人）",), *LISTED], ["T878"]),
         ([*LISTED, ("合计：3人",)], ["T878"]),
         ([*LISTED, ("合计：4人",)], []),
+        ([("序号", "姓名"), *enumerate(NAMES, start=1), ("合计：4人，其中女性2人",)], []),
     ],
 )
 def test_the_odd_one_on_a_list(rows: list[Sequence[object]], codes: list[str], tmp_path: Path) -> None:

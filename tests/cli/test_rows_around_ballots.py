@@ -50,6 +50,10 @@ HONEST: dict[str, Sheet] = {
     "who is elected, below": [HEAD, *ROWS, (), ("是否当选", *"是是是否")],
     "figures that agree": [("实到：10　收回：10　有效：10　无效：0　过半数为6票　差额1名　甲一当选",), HEAD, *ROWS],
     "their numbers above": [("", 1, 2, 3, 4), HEAD, *ROWS],
+    "signatures in cells": [HEAD, *ROWS, (), ("监票人（签字）：", "江月明", "石林泉", "计票人：", "柳青青")],
+    "closing lines": [HEAD, *ROWS, (), ("废票：无",), ("以上计票结果经核对无误。",), ("大会选举工作组",)],
+    "votes with their word": [HEAD, *ROWS, ("得票", *(f"{votes}票" for votes in VOTES))],
+    "other wordings that agree": [("参加会议的代表10名，得票超过5票当选，差额比例33.3%，10张有效",), HEAD, *ROWS],
     "no void ones": [HEAD, *ROWS, ("无废票",)],
     "names over the middle": [
         ("票号", *(cell for name in NAMES for cell in ("", name, ""))),
@@ -78,6 +82,20 @@ def test_the_figures_are_those_of_the_ballots(name: str, trial: bool, tmp_path: 
         ([("名次", 2, 1, 4, 3), HEAD, *ROWS], "T857"),
         ([HEAD, *ROWS, (), ("是否当选", *"是是否是")], "T857"),
         ([("票号", "1号甲一", "2号乙二", "4号丙三", "3号丁四"), *ROWS], "T219"),
+        ([("实到代表", "", 12), HEAD, *ROWS], "T857"),
+        ([HEAD, *ROWS, ("结果", "", "", "落选", "")], "T857"),
+        ([HEAD, *ROWS, ("名次", "", "", 4, 3)], "T857"),
+        *(
+            ([(line,), HEAD, *ROWS], "T857")
+            for line in (
+                "实到正式代表12名",
+                "12名代表出席会议",
+                "开箱清点11张",
+                "得票超过6票当选",
+                "8张有效",
+                "多选票2张",
+            )
+        ),
         ([("应选人数", 2), HEAD, *ROWS], "T878"),
         *(
             ([(line,), HEAD, *ROWS], code)

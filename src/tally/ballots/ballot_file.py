@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Sequence
 from contextlib import suppress
 from dataclasses import replace
@@ -10,12 +11,13 @@ from pathlib import Path
 from tally.ballots.ballot_sheet import Reading, read_as, read_sheet
 from tally.ballots.columnar import read_whole
 from tally.ballots.hand_counts import other_result, other_statements
-from tally.ballots.hand_figures import Noted
+from tally.ballots.hand_figures import Noted, is_other_list
 from tally.ballots.hand_results import of_more_ballots
 from tally.ballots.hand_void import against_cover, more_void
 from tally.ballots.layouts.layout import Part, is_of
 from tally.ballots.layouts.tally_blocks import is_sum
 from tally.ballots.layouts.tally_sheet import without_sums
+from tally.ballots.loose_figures import loose_figures
 from tally.ballots.other_sheets import is_a_table, look_like_ballots, votes_beside_ballots
 from tally.ballots.own_words import headless, other_cover
 from tally.ballots.remarks import Pile, notes_aside, says_void, speaks_of_ballots
@@ -23,7 +25,7 @@ from tally.ballots.routine_words import own_names
 from tally.ballots.rulings import holds_rulings, looks_like_rulings
 from tally.ballots.set_apart import beside_numbers
 from tally.ballots.stray_names import stray_names
-from tally.ballots.unread_words import unread_words
+from tally.ballots.unread_words import OTHER_PAPERS, unread_words
 from tally.domain.ballot import Batch
 from tally.domain.count import AnyPile
 from tally.domain.election import Contest, Election, InputFile
@@ -183,7 +185,11 @@ def _aside(reading: Reading, election: Election) -> list[Problem]:
     told = {one.place for one in reading.problems if one.code == "T857"}
     grids = [grid for grid in (*reading.aside, *reading.figures) if grid.place() not in told]
     problems += other_statements(grids, () if reading.refused else reading.piles, election, problems + reading.problems)
-    return [*dict.fromkeys([*problems, *other_result(grids, reading.piles, election)])]
+    problems += other_result(grids, reading.piles, election)
+    if not reading.refused and not any(one.code in ("T857", "T878") for one in (*problems, *reading.problems)):
+        covers = (grid for grid in reading.aside if not is_other_list(grid) and not re.search(OTHER_PAPERS, grid.sheet))
+        problems += [*reading.loose, *(one for grid in covers for one in loose_figures(grid, piles, election))][:1]
+    return [*dict.fromkeys(problems)]
 
 
 def columns_of(

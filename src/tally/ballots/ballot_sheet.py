@@ -15,6 +15,7 @@ from tally.ballots.hand_void import more_void, other_number
 from tally.ballots.layouts.arranging import within
 from tally.ballots.layouts.layout import Part, Setting, is_of
 from tally.ballots.layouts.statistics import without_statistics
+from tally.ballots.loose_figures import loose_figures
 from tally.ballots.made_up import made_up
 from tally.ballots.matrix import read_matrix
 from tally.ballots.other_occasion import not_for_counting
@@ -52,6 +53,7 @@ class Reading:
     aside: list[Grid] = field(default_factory=list)  # sheets that are nobody's ballots
     figures: list[Grid] = field(default_factory=list)  # sheets with votes beside names, counted or not
     across: list[tuple[Grid, Contest]] = field(default_factory=list)  # sheets with votes under the names
+    loose: list[Problem] = field(default_factory=list)  # said where no other figure of the file is doubted
     refused: set[str] = field(default_factory=set)
     problems: list[Problem] = field(default_factory=list)
     known: bool = False
@@ -135,6 +137,7 @@ def read_sheet(
             reading.problems += stray_names(grid, reading.piles, election.contests, figures=not piles)
         reading.problems += more_void(whole, piles, election)
         reading.problems += () if skip or any("张" in text for text in quoted) else other_number(whole, piles, election)
+        reading.loose += () if skip else loose_figures(whole, piles, election)
         reading.problems += called_void(grid, (target.file.stem, target.file.parent.name), piles)
         reading.problems += made_up(whole, read, election)
         reading.problems += doubtful_answers(grid, election) if piles else ()

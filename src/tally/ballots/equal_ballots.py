@@ -105,8 +105,10 @@ def several_in_one(grid: Grid, headings: Headings, rows: Rows, numbers: Sequence
 def _several(grid: Grid, times: int | None, row: int, column: int, ballots: int, text: str) -> Problem:
     found = say("“{text}”像是说这一行有{count}张票", text=text.strip()[:20], count=ballots)
     remedy = say("几张同样的票录在一行的，加“张数”一列，在这一行填 {count}；只是一张的，改写这一格", count=ballots)
-    given = say("“张数”一列在这一行填 {count}；只是一张的，改写这一格", count=ballots)
-    return error("T385", grid.place(row, column), found, remedy if times is None else given)
+    if times is not None:
+        found = say("{found}，“张数”却是{times}", found=found, times=grid.text(row, times).strip()[:20] or 1)
+        remedy = say("再数一遍这几摞，改正“张数”或这一格")
+    return error("T385", grid.place(row, column), found, remedy)
 
 
 def several_in_remark(text: str) -> int:
@@ -139,7 +141,7 @@ def several_numbers(numbers: Sequence[str]) -> dict[int, int]:
         match = _RANGE.fullmatch(text.strip())
         if (match and match["list"]) or (plain and _rises(text)):
             found[at] = (0, len(re.findall(r"\d+", text)) - 1, True)
-        elif match and int(match["first"]) < int(match["last"]):
+        elif match and int(match["first"]) <= int(match["last"]):
             found[at] = (int(match["first"]), int(match["last"]), match["sign"] not in "-－")
     ranges = [found[at][:2] if at in found else (0, 0) for at in range(len(numbers))]
     one_after_another = all(0 < last == first - 1 for (_, last), (first, _) in pairwise(ranges))

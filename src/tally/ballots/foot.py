@@ -15,10 +15,11 @@ from tally.ballots.ballot_numbers import number_key, shape
 from tally.ballots.headings import folded
 from tally.ballots.remarks import says_blank, speaks_of_ballots
 from tally.ballots.suspicion import each
-from tally.domain.legend import fold
+from tally.domain.legend import WORDS, fold
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, info
 from tally.domain.regex import regex
+from tally.domain.text_width import quoted
 from tally.names.titles import is_likely_name
 from tally.sheets.annotations import is_day, is_remark, is_result, is_total
 from tally.sheets.grid import Grid
@@ -31,9 +32,14 @@ _FIGURES = regex(  # what a row of results is called where a 票号 would stand
     r"|(赞成|同意|不赞成|不同意|反对|弃权|部分无效)(票|票数|数|合计|小计|总数)?|(得票|赞成|同意)率"
 )
 _SENTENCE = regex(r"(?=.*[，,。；;：:！!])(?=.*[\u4e00-\u9fff\d]{8})")  # no list of names: none is that long
+_OF_THE_COUNT = regex(
+    r"(无效|废|弃权|空白)票[:：]|当选人?\S*[:：]|半数[为是]|一半|核对无误|剩余.*剪角|(工作|指导)组|主席团"
+)
+_SIGNS = regex(r"总?[监计唱记]票[人员](\(?签[字名]\)?)?:?")
+_ANSWER = regex("[赞同反弃效辨糊圈叉勾]")
 _DIGIT = regex(r"\d")
 _NUMBERED = regex(r"[\dA-Za-z]")
-_FIGURE = regex(r"\d+(\.\d+)?%?")
+_FIGURE = regex(r"\d+(\.\d+)?[%票]?")
 
 
 def without_foot(grid: Grid, rows: Rows, number: int | None, marks: Collection[int]) -> tuple[Rows, list[Problem]]:
@@ -174,7 +180,7 @@ def above_strange_foot(grid: Grid, rows: Rows, number: int | None, marks: Sequen
     for row in rows[end:].tolist():
         words = {column: text for column in (number, *marks) if (text := grid.text(row, column).strip())}
         if sum(map(len, words.values())) > 4 and all(len(text) > 1 and text not in signs for text in words.values()):
-            found = say("选票下面的“{text}”不像选票，也认不出是不是说明", text=words[min(words)][:20])
+            found = say("选票下面的“{text}”不像选票，也认不出是不是说明", text=quoted(words[min(words)]))
             remedy = say("是说明的，前面写“注：”，或删去这一行；是选票的，照选票写上票号和符号")
             problems.append(error("T343", grid.place(row, min(words)), found, remedy))
         elif any(map(str.strip, grid.row_texts(row))):
@@ -220,9 +226,17 @@ def _is_remark(grid: Grid, row: int, marks: Collection[int]) -> bool:
         return False
     if texts and not len(texts) % 2 and all(map(_is_labelled, texts[::2], texts[1::2])):
         return True
+    if texts and _SIGNS.fullmatch(fold(texts[0])) and all(map(_is_signature, texts[1:])):
+        return True
     if any((text := grid.text(row, column).strip()) and not is_note(text) for column in marks):
         return False
     return any(map(is_note, texts)) and all(is_note(text) or not _is_short(text) for text in texts)
+
+
+def _is_signature(text: str) -> bool:
+    """Whether a cell beside 监票人： may be one more label, or a name: no sign or answer is."""
+    bare = fold(text)
+    return is_note(text) or (1 < len(bare) <= 4 and bare.isalpha() and not (bare in WORDS or _ANSWER.search(bare)))
 
 
 def _is_labelled(label: str, value: str) -> bool:
@@ -236,7 +250,8 @@ def _is_labelled(label: str, value: str) -> bool:
 def is_note(text: str) -> bool:
     """Tell whether a text below ballots is a note, a day or a whole sentence: also one that corrects some of them,
     which is said elsewhere."""
-    return is_remark(text) or is_day(text) or speaks_of_ballots(text) or _SENTENCE.match(text) is not None
+    worded = _SENTENCE.match(text) or _OF_THE_COUNT.search(text)
+    return is_remark(text) or is_day(text) or speaks_of_ballots(text) or worded is not None
 
 
 def _is_short(text: str) -> bool:

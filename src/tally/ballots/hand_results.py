@@ -203,8 +203,7 @@ def _against(
     if _RATE.fullmatch(heading) and all(map(_SHARE.fullmatch, texts)):
         return _other_order([Decimal(text.removesuffix("%")) for text in texts], bounds, names)
     if len(noted) < len(texts):
-        elected = ("当选", "是", "√") if re.search("当选|结果|过半", heading) and "候选" not in heading else ("当选",)
-        return _other_elected([text in elected for text in texts], texts, bounds, names)
+        return _against_some(heading, texts, bounds, names)
     if heading in RANKS:
         noted = [-rank for rank in noted]
     else:
@@ -220,6 +219,17 @@ def _against(
             if noted[at] != typed[at]:
                 return say("这里{name}是{noted}票，录入的是{typed}票", name=names[at], noted=noted[at], typed=least[at])
     return _other_order(noted, bounds, names)
+
+
+def _against_some(heading: str, texts: Sequence[str], bounds: Bounds, names: Sequence[str]) -> Message | None:
+    """Say what stands against the ballots where only some have a rank, or are called elected, or not elected."""
+    if heading in RANKS and (ranked := [at for at, text in enumerate(texts) if _FIGURE.fullmatch(text)]):
+        least, most = ([side[at] for at in ranked] for side in bounds)
+        ranks = [-int(texts[at].removesuffix("票")) for at in ranked]
+        return _other_order(ranks, (least, most), [names[at] for at in ranked])
+    elected = ("当选", "是", "√", "★") if re.search("当选|结果|过半", heading) and "候选" not in heading else ("当选",)
+    others = {*texts} == {"", "落选"} and heading.endswith("结果")
+    return _other_elected([text in elected or (others and not text) for text in texts], texts, bounds, names)
 
 
 def _other_order(noted: Sequence[int | Decimal], bounds: Bounds, names: Sequence[str]) -> Message | None:

@@ -14,6 +14,7 @@ from tally.domain.message import say
 from tally.domain.problem import Problem
 from tally.domain.regex import regex
 
+_TELLING = 10  # ballots without the usual mark, which do not lie together by chance
 _DIGITS = regex(r"\d+")
 
 
@@ -32,6 +33,16 @@ def put_back(batch: Batch) -> Batch | None:
     """Return a pile of a hall in the order of its 票号, where it has another."""
     order = number_order(batch) if batch.ballots <= MOST else None
     return None if order is None else batch.taken(order)
+
+
+def is_sorted_by_marks(batch: Batch) -> bool:
+    """Whether the rows were sorted by somebody's column: then their order tells nothing of how they were typed."""
+    changes = np.count_nonzero(np.diff(batch.marks, axis=1), axis=1).tolist()
+    kinds = (np.bincount(column) for column in batch.marks)
+    return any(
+        times == np.count_nonzero(sizes) - 1 and batch.ballots - sizes.max() >= _TELLING
+        for times, sizes in zip(changes, kinds, strict=True)
+    )
 
 
 def said_by_number(problems: Iterable[Problem]) -> list[Problem]:

@@ -21,7 +21,7 @@ from tally.folder.seats_said import other_seats, out_of, to_elect
 from tally.sheets.grid import Grid
 from tally.sheets.table import Area
 
-_LOOK_FOR_MORE = say("对照选票查找漏录的票，核对实到人数和收回张数")
+LOOK_FOR_MORE = say("对照选票查找漏录的票，核对实到人数和收回张数")
 _COVER = ("应选", "实到", "收回")
 _VOID_PILE = regex(r"(?!.*(有效|[含除]|不))[^\d，。]{0,30}(无效|废)选?票[^\d，。]{0,6}")
 _EXPLAINS = regex("赞成|同意|反对|弃权|[×xX叉]的")
@@ -73,7 +73,7 @@ def other_figures(grid: Grid, election: Election) -> Iterator[Problem]:
     for said in _against_the_ballot(titles, grid.sheet, election.contests):
         yield _otherwise(election, grid.place(), said, say("对照选举办法，核对应选名额和候选人"))
     for said in _against_the_hall(titles, election):
-        yield _otherwise(election, grid.place(), said, _LOOK_FOR_MORE)
+        yield _otherwise(election, grid.place(), said, LOOK_FOR_MORE)
 
 
 def _stating(grid: Grid, letters: str) -> list[str]:
@@ -123,7 +123,7 @@ def other_cover(cover: Grid, election: Election) -> Iterator[Problem]:
         most = {"收回": most_ballots(contest, election), "实到": election.attendance.entitled if unstated else 0}
         for label, number, where in on_cover(cover, contest, election, _COVER):
             if number > (most.get(label) or number):
-                yield _otherwise(election, where, f"{label}{number}", _LOOK_FOR_MORE)
+                yield _otherwise(election, where, f"{label}{number}", LOOK_FOR_MORE)
             elif label == "应选" and not (election.previous or election.preliminary) and number != contest.seats:
                 yield _otherwise(election, where, f"{label}{number}", say("对照选举办法，核对应选名额"))
 
@@ -152,13 +152,13 @@ def more_in_all(grid: Grid, contests: Sequence[Contest], election: Election) -> 
         last = int(named[1] or (named[2] if named.string in grid.file else 0)) if named else 0
         if named and 0 < most < last != together:
             found = say("写着“{text}”，要计的却只有{count}张", text=named[0], count=most)
-            yield warning("T878", grid.place(), found, _LOOK_FOR_MORE)
+            yield warning("T878", grid.place(), found, LOOK_FOR_MORE)
             return
     for note in _stating(grid, "张收"):
         said = re.search(IN_ALL, fold(note))
         if said and 0 < most < int(said[2]) != together:
             found = say("表里写着“{text}”，要计的却只有{count}张", text=said[1], count=most)
-            yield warning("T878", grid.place(), found, _LOOK_FOR_MORE)
+            yield warning("T878", grid.place(), found, LOOK_FOR_MORE)
             return
 
 

@@ -23,6 +23,7 @@ _DECIDED = regex(r".*(存疑|无效|废票|争议|监票).{0,4}(处理|意见|�
 _SECTION = regex(rb"(?m)^[^#\w\n]*\[ *ruling *\]")
 _LOOKED_AT = 1 << 16  # bytes
 _TEMPLATES = frozenset({".xltx", ".xltm", ".xlt", ".ett"})
+_OF_BALLOTS = regex("选票|录入|更正|ballots")
 _PACKED = frozenset({".zip", ".rar", ".7z", ".gz", ".tgz", ".tar"})
 
 
@@ -76,7 +77,7 @@ def unread_ballots(election: Election, counted: Collection[str], sources: Collec
     teams = {team for file in counted for team in teams_named(file)}
     for shown, path in _others(folder, {folder, *homes, *twins}, known):
         twin = path.suffix.lower() in SUFFIXES and (path.parent in twins or path.with_suffix("") in homes)
-        packed = path.suffix.lower() in _PACKED and path.parent != folder
+        packed = path.suffix.lower() in _PACKED and (path.parent != folder or bool(_OF_BALLOTS.search(path.stem)))
         if path.suffix.lower() in _TEMPLATES and path.parent in homes and _is_filled(election, path):
             found = say("这个文件存成了模板，里面的选票没有读入")
             yield warning("T873", shown, found, say("要计的，另存为 .xlsx，再计票"))

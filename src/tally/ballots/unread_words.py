@@ -30,6 +30,7 @@ from tally.domain.election import Contest
 from tally.domain.legend import Mark, fold
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, info, warning
+from tally.domain.text_width import quoted
 from tally.names.brackets import describes
 from tally.names.titles import is_likely_name
 from tally.sheets.annotations import is_total
@@ -308,13 +309,13 @@ def _standing(contests: Sequence[Contest]) -> list[str]:
 def _said(grid: Grid, cells: dict[Cell, str], margins: Sequence[str] = ()) -> list[Problem]:
     if not cells and not margins:
         return []
-    first = {text.strip()[:20]: cell for cell, text in sorted(cells.items(), reverse=True)}
+    first = {quoted(text): cell for cell, text in sorted(cells.items(), reverse=True)}
     shown: tuple[str | Message, ...] = tuple(
         f"{address(*first[text])}“{text}”" for text in sorted(first, key=first.__getitem__)[:_NAMED]
     )
     if len(first) > _NAMED:  # the first few may be harmless
         shown += (say("另有{count}种说法，都要看", count=len(first) - _NAMED),)
-    printed = (say("页眉页脚“{text}”", text=text[:20]) for text in margins[:_NAMED])
+    printed = (say("页眉页脚“{text}”", text=quoted(text)) for text in margins[:_NAMED])
     found = say("有{count}处文字，计票时没有照它改：{notes}", count=len(cells) + len(margins), notes=(*shown, *printed))
     remedy = say("关系到票怎样算的，改录符号、张数、另选他人或整票无效；有人退出的，写 withdrawn；只是记一笔的，不用改")
     return [warning("T885", grid.place(), found, remedy)]

@@ -17,7 +17,7 @@ from tally.ballots.ballot_file import AGREEMENT, columns_of, read_ballot_file
 from tally.ballots.ballot_numbers import plain_numbers
 from tally.ballots.columnar import read_block, read_head
 from tally.ballots.hand_figures import Noted
-from tally.ballots.number_order import put_back, said_by_number
+from tally.ballots.number_order import is_sorted_by_marks, put_back, said_by_number
 from tally.ballots.rulings import rulings_beside
 from tally.ballots.team_column import by_team
 from tally.ballots.text_blocks import BLOCK_SIZE, is_long, read_text_blocks
@@ -245,7 +245,7 @@ def _count_batch(
         unlike = exchange_problems(contest, [(team.name, team.count) for team in teams])
         problems += (
             [one for one in unlike if one.code == "T881"]
-            or [*told_of_askew(batch, contest)]
+            or ([] if again and is_sorted_by_marks(batch) else [*told_of_askew(batch, contest)])
             or said_by_number(told_of_askew(again, contest) if again else ())
         )
         problems += told_of_twins(batch, contest)

@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from functools import cache
 from unicodedata import category, east_asian_width
 
+_QUOTED = 40  # characters
 _CLOSING = "，。；：、？！”》〕…,.;:）)"
 _OPENING = "（“《〔("
 _SPACES = " \u3000"
@@ -61,6 +62,16 @@ def shortened(text: str, columns: int) -> str:
             first = first[: first.rfind(opening)]
     clause = max(first.rfind(mark) for mark in "，、；;")
     return first[: clause if clause > len(first) // 2 else None].rstrip(_CLOSING[:-2] + _SPACES) + "…"
+
+
+def quoted(text: str) -> str:
+    """Return what somebody wrote as a message quotes it: a line of it, and a sign that there is more.
+
+    >>> quoted(" 废票：无 "), quoted("票" * 50)[-3:]
+    ('废票：无', '票票…')
+    """
+    bare = text.strip()
+    return bare if len(bare) <= _QUOTED else f"{bare[: _QUOTED - 1]}…"
 
 
 def _units(text: str) -> Iterator[str]:

@@ -114,7 +114,7 @@ def _annotates(table: Table, row: int, header: int, entry: int) -> bool:
         return not name or name.isdecimal()
     if len(filled) == 1 and is_title(first):
         return True
-    return not name and all(map(annotates, filled))
+    return not name and (all(map(annotates, filled)) or is_total(re.split("[，,；;（(]", first)[0]))
 
 
 def _left_out(table: Table, rows: Sequence[int]) -> list[Problem]:

@@ -2,22 +2,35 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from contextlib import suppress
 from pathlib import Path
 
 from tally.domain.problem import Problems
+from tally.domain.regex import regex
 from tally.sheets.workbook import open_workbook
 
 # How an audit's sample and the exports of figures and of ballots begin, under whatever name they were saved.
 _OWN = ("抽样核对：", "contest,part,name,", "选举,出处,票号,")
+_OF_PEOPLE = regex("签[到名字]|分工|任务|职责|工作|金额|补[贴助]|电话|应到|人数")
+_OF_VOTES = regex("票(?![人员])|赞成|同意")
+_HEADED = 3  # rows
+
+
+def _lists_people(rows: Sequence[Sequence[str]]) -> bool:
+    """Whether a sheet has headings such as 签到 or 金额, and none of ballots or votes."""
+    headings = [text for row in rows[:_HEADED] for text in row if len(text) < 10]
+    return not rows or (any(map(_OF_PEOPLE.search, headings)) and not any(map(_OF_VOTES.search, headings)))
 
 
 def is_no_entry(path: Path, *, refused: bool) -> bool:
-    """Whether a file is one of the program's own tables, or a text that was `refused` and is mostly no table."""
+    """Whether a file is one of the program's own tables, or was `refused` and lists people or is mostly no table."""
     with suppress(Problems):
         book = open_workbook(path, path.name)
         tables = [book.table(name).rows for name in book.sheet_names]
         if all(rows and ",".join(rows[0]).startswith(_OWN) for rows in tables):
+            return True
+        if refused and all(map(_lists_people, tables)):
             return True
         if refused and path.suffix.lower() == ".txt":
             widths = [sum(map(bool, row)) for row in tables[0] if any(row)]

@@ -178,7 +178,7 @@ def _figures(
     for kind in FIGURES:
         if kind not in columns:
             continue
-        text = grid.text(row, columns[kind]).strip()
+        text = grid.text(row, columns[kind]).strip().removesuffix("票")
         if write_in and (kind != "approve" or nought) and (text in NOTHING or set(text) <= set("-—－/")):
             continue
         if text.isdecimal() and int(text) <= MOST:

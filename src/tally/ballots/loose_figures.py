@@ -1,0 +1,96 @@
+"""Numbers in the lines round the ballots that the count has no place for (对不上的数), however the line is worded.
+
+People state who came, what was collected and what elects in endless ways, in one cell or over several. So a clause is
+known by one word and its number. It is quoted where the number is near the count's own and yet not that: near, for a
+far one is of something else. `stated_figures` reads the usual wordings more closely.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from itertools import pairwise
+from pathlib import PurePath
+
+import numpy as np
+
+from tally.ballots.hand_results import REMEDY
+from tally.ballots.hand_void import perhaps_void
+from tally.ballots.headings import HEADER_WITHIN
+from tally.ballots.own_words import LOOK_FOR_MORE, most_ballots
+from tally.ballots.remarks import Pile
+from tally.domain.election import Election
+from tally.domain.message import Message, say
+from tally.domain.numerals import as_stated
+from tally.domain.problem import Problem, warning
+from tally.domain.regex import regex
+from tally.sheets.grid import Grid
+
+_LONGEST = 200  # characters of a line
+_LABEL = 10  # characters of a cell whose number may stand in the next one
+_CLAUSE = regex(  # the words before a number, which is no day or time, and those behind it that lead to no other
+    r"([^\d,，;；。]*)(\d{1,6})(?![\d%％年月日时点分秒:：./／号页组届次岁-])([张份名人票]?[^\d\s,，;；。]*(?!.?\d))?"
+)
+_OF_SOMETHING_ELSE = regex("应[到选]|候选|列席|印|备用|剩|未|其中|预选|推荐|测评|上[届次]|第.[轮次]|编号|票号|部分|每")
+_ELECTS = regex("半数|当选线|票及?以上|(得票|赞成票)数?[须需应要]?(超过|不少于|达到|[≥>])")
+_VOID, _VALID = regex("无效|废|[多超]选票"), regex("有效")
+_COLLECTED = regex("收[回票到]|回收|实收|开箱")
+_CAME = regex("实到|到会|出席|参[加会]|投票|清点|[发领]票|发[出放]|选票总数|总票数")
+
+
+def loose_figures(grid: Grid, piles: Sequence[Pile], election: Election) -> Iterator[Problem]:
+    """Warn of the first such number in a sheet, its margins or its file's name (T857). The `piles` are those of
+    single ballots that it may speak of."""
+    if election.previous or election.preliminary:
+        return
+    names = [who.name for contest in election.contests for who in contest.candidates]
+    for line in _lines(grid, piles):
+        for clause in _CLAUSE.finditer(as_stated(line[:_LONGEST])) if any(map(str.isdecimal, line)) else ():
+            words = f"{clause[1]}#{clause[3] or ''}"
+            if _OF_SOMETHING_ELSE.search(words) or any(name in line for name in names):
+                continue
+            if against := _against(words, int(clause[2]), piles, election):
+                said = say("表里写着“{text}”，{own}", text=" ".join(clause[0].split())[-30:], own=against[0])
+                yield warning("T857", grid.place(), said, against[1])
+                return
+
+
+def _against(words: str, number: int, piles: Sequence[Pile], election: Election) -> tuple[Message, Message] | None:
+    """Return what the count has in place of a number, and what to do; None where it fits, or is of nothing known."""
+    present, entitled = election.attendance.present or 0, election.attendance.entitled or 0
+    wanted = [most_ballots(contest, election) for contest in election.contests]
+    people = {present, *wanted, *(contest.issued or 0 for contest in election.contests)}
+    if _ELECTS.search(words):
+        halves = {hall // 2 + more for hall in (*people, entitled) for more in (0, 1)}
+        if "超过#" in words:
+            halves = {hall // 2 for hall in (*people, entitled)}
+        odd = number not in halves and _is_near(number, present // 2 + 1)
+        return (say("计票按实到{count}名", count=present), LOOK_FOR_MORE) if odd else None
+    typed, void = sum(pile.batch.ballots for pile in piles), sum(map(perhaps_void, piles))
+    if _VOID.search(words) or _VALID.search(words):
+        said = number if _VOID.search(words) else typed - number
+        whole = len(piles) == 1 and typed >= max(wanted)
+        odd = whole and void < said <= typed // 4
+        return (say("录入的票里至多{count}张无效", count=void), REMEDY) if odd else None
+    if _COLLECTED.search(words):
+        odd = number > max(wanted) and _is_near(number, max(wanted))
+        return (say("要计的是{count}张", count=max(wanted)), LOOK_FOR_MORE) if odd else None
+    odd = _CAME.search(words) is not None and number > max(people) and _is_near(number, max(people))
+    return (say("计票按实到{count}名", count=present), LOOK_FOR_MORE) if odd else None
+
+
+def _is_near(number: int, own: int) -> bool:
+    return 4 * abs(number - own) <= own
+
+
+def _lines(grid: Grid, piles: Sequence[Pile]) -> Iterator[str]:
+    """Yield the rows at both ends in which no ballot stands, each as one text, unless they are rows of figures."""
+    rows = np.arange(grid.rows)
+    for pile in (pile for pile in piles if f"{pile.batch.name} › ".startswith(f"{grid.place()} › ")):
+        if pile.across:
+            return
+        rows = np.setdiff1d(rows, pile.cells[0] - grid.cell_of(0, 0)[0])
+    for row in sorted({*rows[:HEADER_WITHIN].tolist(), *rows[-HEADER_WITHIN:].tolist()}):
+        texts = [text for cell in grid.row_texts(row) if (text := cell.strip())]
+        if not any(one.isdecimal() and following.isdecimal() for one, following in pairwise(texts)):
+            yield "".join(text + "，" * (len(text) > _LABEL or any(map(str.isdecimal, text))) for text in texts)
+    yield from (*grid.margins, PurePath(grid.file).stem)

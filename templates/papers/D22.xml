@@ -62,9 +62,18 @@
 <p>{{ names_as_read }}</p>
 {% endif %}
 {% endif %}
+{% if summed %}
+<p>{{ _("有按计票单录入的票：计票软件和下面的脚本都没有看到这些选票，得票要与签了字的计票单对照。") }}</p>
+{% elif listed %}
+<p>{{ _("下面的脚本读不了的录入表，它数的是计票软件列出的每一票（out/ballots.csv），要照“出处”与录入表对照。") }}</p>
+{% endif %}
 <p>{{ _("计票记录的核验码 {code}。在公布的文件夹里输入：", code=paper.check_code) }}</p>
 <p role="plain">python out/recount.py</p>
+{% if summed %}
+<p>{{ _("它由得票重新判定谁当选；算出的结果码应与这张单子上的相同。装有计票软件的，可以核对任何一份签字文书上的码，如：") }}</p>
+{% else %}
 <p>{{ _("它自己数一遍选票，不用计票软件；数出的结果码应与这张单子上的相同。装有计票软件的，可以核对任何一份签字文书上的码，如：") }}</p>
+{% endif %}
 <p role="plain">tally verify {{ paper.check_code }}</p>
 {{ common.signed(paper) }}
 </paper>

@@ -122,3 +122,15 @@ def test_a_reason_as_the_papers_put_it(tmp_path: Path) -> None:
 def test_a_file_that_is_not_there_is_answered_with_those_that_are(tmp_path: Path) -> None:
     a_workbook(a_folder(tmp_path) / "ballots.xlsx", {"党委委员": [HEAD, *ROWS]})
     assert "那里有：ballots.xlsx" in tally("count", "ballot.xlsx", cwd=tmp_path).err
+
+
+def test_the_announcement_says_what_the_script_cannot_count(tmp_path: Path) -> None:
+    rows = [(name, got, 10 - got, 0) for name, got in zip(NAMES, VOTES, strict=True)]
+    sheet = [("领回选票", 10), ("有效票", 10), ("无效票", 0), ("候选人姓名", "得赞成票数", "不赞成", "弃权"), *rows]
+    said = []
+    for name, typed in (("tally", sheet), ("listed", HONEST["names over the middle"]), ("plain", [HEAD, *ROWS])):
+        counted(typed, tmp_path / name, trial=False)
+        tally("report", "--only", "D22", "--format", "txt", cwd=tmp_path / name)
+        paper = next((tmp_path / name / "out").glob("D22*.txt")).read_text("utf-8")
+        said.append([words in paper for words in ("计票单", "ballots.csv", "自己数一遍", "没有存疑的选票")])
+    assert said == [[True, False, False, False], [False, True, True, True], [False, False, True, True]]

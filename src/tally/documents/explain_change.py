@@ -109,7 +109,7 @@ def _least(kept: Mapping[str, Any]) -> Iterator[Message]:
     weakest = min((reach for reach in reaches(kept) if reach.elected), key=lambda reach: reach.ballots, default=None)
     if weakest is not None:
         yield say(
-            "{name}：最少{ballots}张选票改画，即不能直接当选（票数相等或落选）。",
+            "{name}：至少要{ballots}张选票改画，才可能不再直接当选（票数相等或落选）。",
             name=weakest.name,
             ballots=weakest.ballots,
         )

@@ -21,6 +21,7 @@ from tally.domain.frozen import frozen
 from tally.domain.message import Translate, say
 from tally.domain.problem import Problems, error
 from tally.messages import translator
+from tally.records.understood import needs_list
 from tally.records.warned import about_rulings, looking_otherwise, parts_counted, taken_on_trust
 
 REHEARSAL = "演练-"
@@ -293,6 +294,8 @@ def _unusual(record: Mapping[str, Any], translate: Translate) -> dict[str, objec
         "looking_otherwise": looking_otherwise(record),
         "overruled": [said["found"] for said in about_rulings(record)],
         "names_as_read": names_as_read(record).render(translate),
+        "summed": any(said["code"] == "T378" for said in record.get("problems", ())),
+        "listed": "inputs" in record and needs_list(record),
         "parts_counted": parts_counted(record),
         "on_trust": [(said["place"].rpartition(" › ")[0], said["found"]) for said in taken_on_trust(record)],
         "reduced": {contest["id"]: outcome(contest, record).render(translate) for contest in reduced},

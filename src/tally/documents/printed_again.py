@@ -144,7 +144,7 @@ def _of_another_version(record: Mapping[str, Any], paper: Path, printed: Sequenc
         if false := tuple(f"“{line[:80]}”" for line in false_claims(sorted(own - ours), ours, record))[:3]:
             found = say("这份文书写的票数或当选情况与记录不符，不论是哪个版本打印的：{lines}", lines=false)
             return error("T693", paper.name, found, say("看记录里当选的是谁：tally verify 核验码"))
-    words = other_words(paper, printed) or say("没有")
+    words = other_words(paper, printed) or say("没有，但姓名和数字的位置可能不同，没有核对")
     found = say("与封存清单相符，与现在打印的不同；日志说是别的版本封存的。它多出的话：{words}", words=words)
     return warning("T859", paper.name, found, say("与签了字的纸对照；姓名和票数与记录对照：tally verify 核验码"))
 

@@ -180,7 +180,10 @@ def doubtful(contest: Part) -> Message:
 def unruled(contest: Part, record: Part) -> Message:
     """Return what is said after the rulings on a contest's ballots: how many wait for one, or that none was needed."""
     ruled = any(one["contest"] == contest["id"] for one in record.get("rulings", ()))
-    return doubtful(contest) if contest["doubtful"]["ballots"] or ruled else say("没有存疑的选票，不用裁定。")
+    if contest["doubtful"]["ballots"] or ruled:
+        return doubtful(contest)
+    summed = any(said["code"] == "T378" for said in record.get("problems", ()))
+    return say("没有录入存疑的选票；计票单里的，由各组自己认定。") if summed else say("没有存疑的选票，不用裁定。")
 
 
 def waivers(record: Part) -> list[Part]:

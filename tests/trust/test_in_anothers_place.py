@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import shutil
+from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
@@ -16,7 +17,7 @@ from tally.handover import sealing
 from tally.records import journal
 from tally.records.seal import sealing_figures
 from tally.records.succession import succession
-from trust.frauds import in_cell
+from trust.frauds import a_font_of_signs, in_book, in_cell
 from trust.test_answers import said
 from trust.test_later_votes import REVOTE, answer, code, town, voted_twice
 from trust.test_recount import ROOT
@@ -67,12 +68,21 @@ def test_a_true_paper_in_out_does_not_vouch_for_a_file_of_that_name_beside_it(co
     assert (found["out/公布/D22-公布单.docx"], found["公布/D22-公布单.docx"]) == ("T884", "T636")
 
 
-def test_a_false_proof_is_named_though_it_was_sealed(town: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+@pytest.mark.parametrize(
+    ("change", "code", "named"),
+    [
+        (in_cell("out/proof.xlsx", 0, "A2", "另有裁定"), "T693", "核对!A2"),
+        (in_book("out/proof.xlsx", a_font_of_signs), "T854", "MT Extra"),
+    ],
+)
+def test_a_false_proof_is_named_though_it_was_sealed(
+    change: Callable[[Path], None], code: str, named: str, town: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     write = sealing.write_proof
 
     def falsely(*given: Any) -> Path | None:
         path = write(*given)
-        in_cell("out/proof.xlsx", 0, "A2", "另有裁定")(town)
+        change(town)
         return path
 
     assert tally("seal", "--reopen", "--by", "甲", "--reason", "乙", cwd=town).status == 0
@@ -80,7 +90,7 @@ def test_a_false_proof_is_named_though_it_was_sealed(town: Path, monkeypatch: py
     sealing.seal_election(town / "out", town / "election.toml", "zh")
     for command in ("verify", "seal --check"):
         run = tally(*command.split(), cwd=town)
-        assert (run.status, "T693  out/proof.xlsx" in run.err, "核对!A2" in run.err) == (1, True, True)
+        assert (run.status, f"{code}  out/proof.xlsx" in run.err, named in run.err) == (1, True, True)
 
 
 @pytest.mark.parametrize("sheet", ["党委委员", "纪委委员"])

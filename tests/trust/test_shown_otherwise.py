@@ -91,6 +91,17 @@ def test_what_is_new_in_a_workbook(changes: list[Change], named: str, accused: b
     assert (named in "".join(map(str, in_words(new))), misleads(new)) == (True, accused), new
 
 
+@pytest.mark.parametrize(
+    ("formula", "accused"),
+    [('=COUNTIF(A1:A2,"不赞成")', False), ('=1*(A1="不赞成")', False), ('=IF(A1,"不赞成")', True)],
+)
+def test_words_that_a_formula_only_looks_for_need_no_room(formula: str, accused: bool, book: Path) -> None:
+    in_book(BOOK, lambda sheet: [sheet.cell(1, 8, formula), sheet.cell(1, 9, 1)])(book.parent)
+    before = appearance(book)
+    wide(4, "H")(book.parent)
+    assert misleads(new_in(book, before)) == accused
+
+
 def counted(book: Path) -> dict[str, str]:
     with ZipFile(book.with_name("counted.zip"), "w") as kept:
         kept.write(book, BOOK)

@@ -24,6 +24,7 @@ from tally.records.originals import laid_out
 from tally.records.plain_words import ruling_words, rulings_by_number
 from tally.records.understood import MARK_WORDS, VOID_TEXTS, Piles, at_hand, piles_as_counted
 from tally.records.verify import as_collected, ballot_files
+from tally.sheets.appearance import new_among, of_package
 from tally.sheets.stored_results import false_results
 from tally.sheets.table import address
 
@@ -67,6 +68,15 @@ def changed_cells(election: Election, record: Mapping[str, Any], folder: Path) -
         return list(dict.fromkeys([*changed, *(false_results(content) if all(map(is_filtered, changed)) else ())]))
     except DAMAGED:
         return [FILE]
+
+
+def other_looks(election: Election, record: Mapping[str, Any], folder: Path) -> list[str]:
+    """Return the traits of the workbook beside a record that it has not as the program writes it."""
+    expected, content = _proof_of(election, record, folder), (folder / FILE).read_bytes()
+    try:
+        return new_among(of_package(content), {*of_package(expected)}) if expected and expected != content else []
+    except DAMAGED:
+        return [f"form:{FILE}"]
 
 
 def is_filtered(changed: str) -> bool:

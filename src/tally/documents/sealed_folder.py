@@ -14,7 +14,7 @@ from typing import Any
 
 from tally.documents.own_templates import FOLDER as TEMPLATES
 from tally.documents.proof import FILE as PROOF
-from tally.documents.proof import changed_cells, is_filtered
+from tally.documents.proof import SUMMARY, changed_cells, is_filtered, other_looks
 from tally.documents.reprint import code_of
 from tally.documents.sealed_earlier import SEALING, SEALING_FORMATS
 from tally.domain.installed import edition
@@ -28,6 +28,7 @@ from tally.records.saved_again import SEE_SIGNED
 from tally.records.seal import as_sealed, read_manifest
 from tally.records.seal_check import check_seal, dressed_up
 from tally.records.understood import EXPORTS
+from tally.sheets.appearance import but_for, misleads
 
 Record = Mapping[str, Any]
 _QUOTED = ("/hands.json", "/checkin.json", "/plan.json")
@@ -114,6 +115,9 @@ def _proof_as_sealed(record: Record, folder: Path, election: Path) -> Iterator[P
             )
             remedy = say("封存时用的是别的版本，或封存清单是手工做的；这几处以签了字的公布单（D22）和原票为准")
             yield (error if by == edition() else warning)("T693", f"{folder.name}/{PROOF}", found, remedy)
+        elif by and misleads(looks := other_looks(read_election(election), record, folder)):
+            found = but_for(say("与封存清单相符，格里的字也与记录相符"), looks)
+            yield (error if by == edition() else warning)("T854", f"{folder.name}/{PROOF}", found, SEE_SIGNED)
 
 
 def _proof_looked_at(problem: Problem, record: Record, folder: Path, election: Path) -> Problem:
@@ -133,4 +137,6 @@ def _proof_looked_at(problem: Problem, record: Record, folder: Path, election: P
         return warning("T635", problem.place, but_hidden(same, changed), remedy)
     changed.sort(key=is_filtered)  # else a changed cell would stand behind the hidden rows
     found = say("封存以后改动过{count}处：{cells}", count=len(changed), cells=tuple(changed[:5]))
+    if all(cell.startswith(f"{SUMMARY}!") for cell in changed):
+        found = say("{found}。列着选票的各页没有变；在“核对”一页排序，公式会错位，也算改动", found=found)
     return error("T635", problem.place, found, problem.remedy)

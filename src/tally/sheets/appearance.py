@@ -46,8 +46,8 @@ KINDS: Mapping[str, Message] = {
     "unread": say("读不了的部分，样子没有核对"),
     "masked": say("让一列里的字显示成别样的格式"),
     "result": say("公式算不出的结果"),
-    "cut": say("格里装不下的字（字数，显示得出多少）"),
-    "tight": say("格里装不下的字（字数，显示得出多少）"),
+    "cut": say("装不下格里的字、可能看成别的字的列"),
+    "tight": say("装不下格里的字的列"),
     "rule": say("可能盖住字的条件格式"),
     "condition": say("改过或新加的条件格式"),
     "heading": say("与表头不同的表格列名"),
@@ -126,7 +126,8 @@ def in_words(traits: Collection[str]) -> tuple[Message, ...]:
     """Name traits, kind by kind."""
     named: dict[str, list[str | Message]] = {}
     for kind, _, which in (trait.partition(":") for trait in sorted(traits)):
-        named.setdefault(kind, []).append(_which(kind, which.strip()))
+        if (shown := _which(kind, which.strip())) not in named.setdefault(kind, []):
+            named[kind].append(shown)
     few = {kind: (*each[:_NAMED], "…") if each[_NAMED:] else tuple(each) for kind, each in named.items()}
     return tuple(say("{kind}“{which}”", kind=KINDS[kind], which=which) for kind, which in few.items())
 
@@ -137,6 +138,8 @@ def _which(kind: str, which: str) -> Message | str:
     if kind == "form":
         called = _FORMS.get(name) or say("表格软件里没有名称的写法（文件内部的 {name}）", name=name)
         return say("{pile} {ballot}", pile=called, ballot=where) if where else called
+    if f"{kind}:" in _WITHOUT_ROOM:
+        return which.rpartition(" (")[0]
     if kind == "narrow" and which.isdecimal():
         return address(0, int(which) - 1).rstrip("1")
     if kind == "font" and re.fullmatch("[0-9a-f]{12}", which):

@@ -26,6 +26,7 @@ _WITHOUT_TEXT = ("crossed:", "covered:", "coloured:")  # what is seen of an empt
 _MOST_CELLS = 2_000_000
 _WIDTH, _HEIGHT, _LINE = 8.7, 14.0, 1.2  # letters and points where nothing is said; a line to the size of its letters
 _DENIAL = regex("有?不|未")
+_COMPARES = regex(r"([=>]|COUNTIFS?\([^()]*,)$")
 _PLAIN_TABLE = regex(r"(TableStyle(Light|Medium)\d+)?")
 
 
@@ -210,7 +211,9 @@ def _measure(said: Mapping[str, str], key: str, usual: float | str) -> float:
 def _text(held: Element) -> str | None:
     parts = {local(one.tag): one for one in held}
     if "f" in parts:
-        return max((parts["f"].text or "").split('"')[1::2], key=len, default="")
+        pieces = (parts["f"].text or "").split('"')  # what a formula compares with, it does not show
+        named = (text for before, text in zip(pieces[::2], pieces[1::2], strict=False) if not _COMPARES.search(before))
+        return max(named, key=len, default="")
     if "v" in parts:
         return (parts["v"].text or None) and (parts["v"].text if held.get("t") == "str" else "")
     return _typed(held).strip() or None

@@ -30,7 +30,9 @@ _LABEL = 10  # characters of a cell whose number may stand in the next one
 _CLAUSE = regex(  # the words before a number, which is no day or time, and those behind it that lead to no other
     r"([^\d,，;；。]*)(\d{1,6})(?![\d%％年月日时点分秒:：./／号页组届次岁-])([张份名人票]?[^\d\s,，;；。]*(?!.?\d))?"
 )
-_OF_SOMETHING_ELSE = regex("应[到选]|候选|列席|印|备用|剩|未|其中|预选|推荐|测评|上[届次]|第.[轮次]|编号|票号|部分|每")
+_OF_SOMETHING_ELSE = regex(
+    "应[到选]|候选|列席|印|备用|剩|剪角|销毁|未|其中|预选|推荐|测评|上[届次]|第.[轮次]|编号|票号|部分|每"
+)
 _ELECTS = regex("半数|当选线|票及?以上|(得票|赞成票)数?[须需应要]?(超过|不少于|达到|[≥>])")
 _VOID, _VALID = regex("无效|废|[多超]选票"), regex("有效")
 _COLLECTED = regex("收[回票到]|回收|实收|开箱")

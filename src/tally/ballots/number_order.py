@@ -14,7 +14,7 @@ from tally.domain.message import say
 from tally.domain.problem import Problem
 from tally.domain.regex import regex
 
-_TELLING = 10  # ballots without the usual mark, which do not lie together by chance
+_IN_A_STRETCH = 5  # ballots without the usual mark for each change of mark; mixed ones have two at most
 _DIGITS = regex(r"\d+")
 
 
@@ -38,11 +38,8 @@ def put_back(batch: Batch) -> Batch | None:
 def is_sorted_by_marks(batch: Batch) -> bool:
     """Whether the rows were sorted by somebody's column: then their order tells nothing of how they were typed."""
     changes = np.count_nonzero(np.diff(batch.marks, axis=1), axis=1).tolist()
-    kinds = (np.bincount(column) for column in batch.marks)
-    return any(
-        times == np.count_nonzero(sizes) - 1 and batch.ballots - sizes.max() >= _TELLING
-        for times, sizes in zip(changes, kinds, strict=True)
-    )
+    unusual = (batch.ballots - int(np.bincount(column).max()) for column in batch.marks)
+    return any(_IN_A_STRETCH * max(times, 2) <= ballots for times, ballots in zip(changes, unusual, strict=True))
 
 
 def said_by_number(problems: Iterable[Problem]) -> list[Problem]:

@@ -11,12 +11,10 @@ from collections.abc import Iterator, Sequence
 from itertools import pairwise
 from pathlib import PurePath
 
-import numpy as np
-
-from tally.ballots.hand_results import REMEDY
+from tally.ballots.hand_results import REMEDY, is_read
 from tally.ballots.hand_void import perhaps_void
-from tally.ballots.headings import HEADER_WITHIN
 from tally.ballots.own_words import LOOK_FOR_MORE, most_ballots
+from tally.ballots.pointed_notes import rows_around
 from tally.ballots.remarks import Pile
 from tally.domain.election import Election
 from tally.domain.message import Message, say
@@ -85,13 +83,9 @@ def _is_near(number: int, own: int) -> bool:
 
 
 def _lines(grid: Grid, piles: Sequence[Pile]) -> Iterator[str]:
-    """Yield the rows at both ends in which no ballot stands, each as one text, unless they are rows of figures."""
-    rows = np.arange(grid.rows)
-    for pile in (pile for pile in piles if f"{pile.batch.name} › ".startswith(f"{grid.place()} › ")):
-        if pile.across:
-            return
-        rows = np.setdiff1d(rows, pile.cells[0] - grid.cell_of(0, 0)[0])
-    for row in sorted({*rows[:HEADER_WITHIN].tolist(), *rows[-HEADER_WITHIN:].tolist()}):
+    """Yield the rows in which no ballot stands, each as one text, unless they are rows of figures."""
+    own = [pile for pile in piles if is_read(grid, [pile.batch])]
+    for row in () if any(pile.across for pile in own) else rows_around(grid, own):
         texts = [text for cell in grid.row_texts(row) if (text := cell.strip())]
         if not any(one.isdecimal() and following.isdecimal() for one, following in pairwise(texts)):
             yield "".join(text + "，" * (len(text) > _LABEL or any(map(str.isdecimal, text))) for text in texts)

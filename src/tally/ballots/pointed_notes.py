@@ -35,8 +35,8 @@ _IS_OUT = r"(同志)?的?:?(得?票(数|全部)?)?(无效|作废|弃权|落选|[
 _LISTS = "候选人|人选|[当落]选|提名|得票|书记|委员|[男女],"
 
 
-def texts_around(grid: Grid, piles: Sequence[Pile]) -> Iterator[dict[Cell, str]]:
-    """Yield the texts, figures apart, of each row in which no ballot of the `piles` stands."""
+def rows_around(grid: Grid, piles: Sequence[Pile]) -> list[int]:
+    """Return the rows that hold something and no ballot of the `piles`; of very many, those at both ends."""
     free = np.ones(grid.rows, dtype=bool)
     for pile in (pile for pile in piles if not pile.across):
         taken = pile.cells[0] - grid.cell_of(0, 0)[0]
@@ -44,7 +44,12 @@ def texts_around(grid: Grid, piles: Sequence[Pile]) -> Iterator[dict[Cell, str]]
     rows = np.flatnonzero(free)
     rows = rows[grid.codes[:, rows].any(axis=0)]
     most = max(_AT_AN_END // max(grid.columns // 10, 1), 10)
-    for row in (*rows[:most].tolist(), *rows[most:][-most:].tolist()):
+    return [*rows[:most].tolist(), *rows[most:][-most:].tolist()]
+
+
+def texts_around(grid: Grid, piles: Sequence[Pile]) -> Iterator[dict[Cell, str]]:
+    """Yield the texts, figures apart, of each of the `rows_around`."""
+    for row in rows_around(grid, piles):
         texts = enumerate(grid.row_texts(row))
         yield {grid.cell_of(row, column): text for column, text in texts if text and not text.isdecimal()}
 

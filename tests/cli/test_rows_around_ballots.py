@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from building import NAMES, TEN, a_folder, a_workbook, ballot_rows
+from building import NAMES, TEN, a_folder, a_workbook, ballot_rows, edit_settings
 from running import Run, tally
 
 pytestmark = pytest.mark.long
@@ -134,3 +134,16 @@ def test_the_announcement_says_what_the_script_cannot_count(tmp_path: Path) -> N
         paper = next((tmp_path / name / "out").glob("D22*.txt")).read_text("utf-8")
         said.append([words in paper for words in ("计票单", "ballots.csv", "自己数一遍", "没有存疑的选票")])
     assert said == [[True, False, False, False], [False, True, True, True], [False, False, True, True]]
+
+
+def test_nobody_is_announced_as_elected_to_sheet1(tmp_path: Path) -> None:
+    a_workbook(tmp_path / "ballots.xlsx", {"Sheet1": [HEAD, *ROWS]})
+    tally("init", "柳溪镇", "--from", "ballots.xlsx", "--seats", 3, "--present", 10, cwd=tmp_path)
+    folder, printing = tmp_path / "柳溪镇", ("report", "--only", "D22", "--format", "txt")
+    tally("count", "ballots.xlsx", cwd=folder)
+    refused = tally(*printing, cwd=folder)
+    assert (refused.status, "“Sheet1”还没有填好" in refused.err) == (1, True)
+    edit_settings(folder, ('= "Sheet1"', '= "党委委员"'))
+    assert tally("count", "ballots.xlsx", cwd=folder).status == 0
+    tally(*printing, cwd=folder)
+    assert "当选党委委员" in next((folder / "out").glob("D22*.txt")).read_text("utf-8")

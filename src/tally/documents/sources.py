@@ -13,7 +13,7 @@ from tally.documents.fonts import coverage_problems
 from tally.documents.paper_kinds import BEFORE_THE_COUNT, BEFORE_THE_VOTE
 from tally.domain.election import Election
 from tally.domain.message import say
-from tally.domain.placeholders import unfilled
+from tally.domain.placeholders import is_unnamed_sheet, unfilled
 from tally.domain.problem import Problem, Problems, error, place, warning
 from tally.folder.election import FILE as ELECTION
 from tally.folder.election import read_election
@@ -118,6 +118,7 @@ def placeholder_problems(record: Mapping[str, Any]) -> list[Problem]:
     printed = record.get("papers", {})
     names |= {f"papers.{key}": printed[key] for key in PRINTED if str(printed.get(key, "")).strip("_＿ ")}
     open_ = unfilled(names)
+    open_ |= {f"{one['id']}.office": one["office"] for one in record["contests"] if is_unnamed_sheet(one["office"])}
     remedy = say("改成实际的名称，重新计票，再打印文书")
     return [
         error("T694", place(ELECTION, key), say("“{name}”还没有填好", name=name), remedy) for key, name in open_.items()

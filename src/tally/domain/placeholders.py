@@ -7,10 +7,16 @@ from collections.abc import Mapping
 from tally.domain.regex import regex
 
 _UNIT = "镇|乡|街道|县|区|市|州|次|届"
+_NEW_SHEET = regex(r"(Sheet|工作表) ?\d+")
 _PLACEHOLDER = regex(
     f"[×✕✖╳＿_…]|(?<![A-Za-z])[xXｘＸ]+(?={_UNIT})|[○◯〇]{{2,}}(?={_UNIT})|[□■△＊*?？]+(?={_UNIT})"
     "|某某?(?=镇|乡|街道|县|区)|第[\\s（）()]*[次届]|[（(〔【\\[](?:镇|乡|街道|单位)(?:名称?)?[）)〕】\\]]"
 )
+
+
+def is_unnamed_sheet(name: str) -> bool:
+    """Whether a name is what a spreadsheet program calls a new sheet: `tally init --from` takes it for an office."""
+    return _NEW_SHEET.fullmatch(name) is not None
 
 
 def unfilled(names: Mapping[str, str]) -> dict[str, str]:

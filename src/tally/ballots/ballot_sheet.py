@@ -18,7 +18,7 @@ from tally.ballots.layouts.statistics import without_statistics
 from tally.ballots.loose_figures import loose_figures
 from tally.ballots.made_up import made_up
 from tally.ballots.matrix import read_matrix
-from tally.ballots.other_occasion import not_for_counting
+from tally.ballots.other_occasion import not_for_counting, of_guests
 from tally.ballots.other_team import of_another_team
 from tally.ballots.own_words import called_opposed, called_void, cut_off, more_in_all, other_figures, other_key
 from tally.ballots.remarks import Pile, taken_back
@@ -140,6 +140,7 @@ def read_sheet(
         reading.loose += () if skip else loose_figures(whole, piles, election)
         reading.problems += called_void(grid, (target.file.stem, target.file.parent.name), piles)
         reading.problems += () if skip else called_opposed(grid, target.file.stem, piles)
+        reading.problems += of_guests(grid, target.file.stem, read)
         reading.problems += made_up(whole, read, election)
         reading.problems += doubtful_answers(grid, election) if piles else ()
     return True

@@ -109,8 +109,9 @@ def _together(contest_id: str, office: str, parts: Sequence[PartSeen]) -> Contes
 
 def _for_all_teams(office: str, found: Mapping[str, Sequence[PartSeen]]) -> str:
     """Return what a contest is called; never after a team (一组纪委), whose sheet would pass for the only one."""
-    offices = [*found]
-    if not (teams_named(office) or _teams_among(found[office]) > 1):
+    offices, (first, *others) = [*found], found[office]
+    halves = _is_of_a_team(first) and first.office == office and any(part.office != office for part in others)
+    if not (teams_named(office) or _teams_among(found[office]) > 1 or halves):
         return office
     for body in ("党委", "纪委"):
         if [other for other in offices if body in other] == [office]:

@@ -19,6 +19,7 @@ from tally.ballots.hand_spellings import (
     in_figures,
     listed_as_elected,
     of_another_contest,
+    stroke_by_stroke,
     without_names,
 )
 from tally.ballots.headings import folded
@@ -132,6 +133,7 @@ def _found(grid: Grid, contest: Contest) -> Iterator[Found]:
         if all(named):
             yield from _beside_names(grid, contest)
             yield from _under_names(grid, contest)
+            yield from stroke_by_stroke(grid, contest)
         if all(named) or not of_another_contest([grid.sheet, *words], contest):
             yield from _next_to_names(grid, contest) if any(named) else without_names(grid, contest, VOTES)
             yield from by_surnames(grid, contest, together)

@@ -29,6 +29,7 @@ _LOST, _WON = regex("[未不没]有?当选|落选|差额(人员|掉|下)"), rege
 _UNDECIDED = regex("候选|建议|预备|上一?[届次]")
 _OFFICE = regex("党委委员|纪委|副?书记")
 _LINES, _LABELS, _NAME, _LONGEST = 100, 8, 20, 200
+_ANSWERS = 3  # so many cells of strokes may be 赞成, 不赞成 and 弃权
 
 
 def in_figures(text: str) -> str:
@@ -49,6 +50,21 @@ def in_figures(text: str) -> str:
     if digits != text and digits.removesuffix("票").isdecimal():
         return f"{digits.removesuffix('票')}票"
     return f"{sum(STROKES.get(sign, 0) for sign in text)}票" if text and {*text} <= {*STROKES, " "} else text
+
+
+def stroke_by_stroke(grid: Grid, contest: Contest) -> Iterator[tuple[Cell, list[str]]]:
+    """Yield the votes of a blackboard copied with one 正 in each cell, behind the names or below them."""
+    if "正" not in grid.texts or max(grid.rows, grid.columns) > _LONGEST:
+        return
+    keys = [who.key for who in contest.candidates]
+    for lines in (map(grid.row_texts, range(grid.rows)), map(grid.column_texts, range(grid.columns))):
+        votes: dict[str, list[int]] = {}
+        for texts in lines:
+            key = next((key for text in texts if (key := bare_key(text[:_NAME])) in keys), "")
+            strokes = (text for text in map(str.strip, texts) if text and {*text} <= {*STROKES})
+            votes.setdefault(key, []).extend(sum(map(STROKES.__getitem__, text)) for text in strokes)
+        if {*keys} <= {*votes} and max(len(votes[key]) for key in keys) > _ANSWERS:
+            yield (0, 0), [f"{sum(votes[key])}票" for key in keys]
 
 
 def by_surnames(grid: Grid, contest: Contest, words: str) -> Iterator[tuple[Cell, list[str]]]:

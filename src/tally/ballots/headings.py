@@ -10,6 +10,7 @@ from typing import TypeVar
 
 from tally.ballots.ballot_columns import BALLOT_COLUMNS, SURE_TIMES, UNSURE_TIMES, ballot_column, with_void
 from tally.ballots.form_headings import noted_columns
+from tally.ballots.parted_heading import parted_heading
 from tally.domain.election import Contest
 from tally.domain.frozen import frozen
 from tally.domain.message import say
@@ -79,6 +80,8 @@ def read_headings(grid: Grid, contest: Contest) -> tuple[Headings | None, list[P
     row = _find_row(grid, keys)
     if row is None:
         return None, [_no_row(grid, contest)]
+    if parted := parted_heading(grid, row):
+        return None, parted
     problems: list[Problem] = []
     if any(cell.strip() for number in range(row) for cell in grid.row_texts(number)):
         problems.append(info("T254", grid.place(row), say("表头在第{row}行，它上面的是标题，没有读入", row=row + 1)))

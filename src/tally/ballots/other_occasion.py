@@ -8,6 +8,7 @@ from pathlib import PurePosixPath
 
 import numpy as np
 
+from tally.domain.ballot import Batch
 from tally.domain.election import Election
 from tally.domain.kinds import Kind, Stage
 from tally.domain.message import say
@@ -27,6 +28,7 @@ _NOT_MEANT = regex(
 _LATER_VOTE = regex(
     r"第[二三四234](轮(?!的?[录核复校])|次投票)|(?<![的，,则应行])(另行选举|再次投票|重新[投选][票举])(的?[选计]?票|录入|统计|[)）]|$)"
 )
+_GUESTS = regex(r"\s*(列席|特邀|旁听)(人员|代表团?|组|团)?的?(选?票)?\s*")
 _OF_DELEGATES = regex("^(?!.*委员).*出席.{1,20}会议?的?代表")
 _DAY = regex(r"(?:(20\d\d)年)?(\d\d?)月(\d\d?)[日号]")
 _OF_THE_FORM = regex(r"[制印]|通过|批[复准]|[日号]\s*[-—–~～至到]")  # when it was made; a congress of several days
@@ -48,6 +50,15 @@ def not_for_counting(grid: Grid, file: str, election: Election) -> list[Problem]
         marked = any(map(_NOT_MEANT.search, re.findall("[(（【]([^()（）【】]*)", title)))
         words += [title] if marked or _of_an_earlier_day(title, election) else []
     return [_said(grid.place(), word) for word in words[:1]]
+
+
+def of_guests(grid: Grid, file: str, piles: Sequence[Batch]) -> list[Problem]:
+    """Warn where a file, a sheet or a delegation is called after people who have no vote (列席): T877."""
+    teams = sorted({team for pile in piles for team in pile.teams})
+    for word in filter(_GUESTS.fullmatch, (file, grid.sheet, *teams) if piles else ()):
+        found = say("有选票写着“{text}”，也已计入；列席的人没有选举权", text=word.strip())
+        return [warning("T877", grid.place(), found, say("不是选举人的票，不要录入；是选举人的，不用改"))]
+    return []
 
 
 def in_other_folders(election: Election, files: Sequence[str]) -> Iterator[Problem]:

@@ -14,10 +14,12 @@ from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, Severity, error, errors_among, place
 from tally.domain.regex import regex
+from tally.sheets.annotations import is_result
 from tally.sheets.grid import Grid
 from tally.sheets.workbook import Workbook
 
 _ANOTHER_LIST = regex("签到|报到|座[次位]|名[单册]|票样|样[票张]|^候选人$|分工")
+_HEADINGS = 3  # rows
 
 
 def look_like_ballots(
@@ -58,7 +60,9 @@ def look_like_ballots(
 def parts_beside(grid: Grid, election: Election) -> list[Part]:
     """Return what a sheet that is not counted has of the contests; nothing of a list that merely names the people."""
     parts = parts_of(grid, election.contests, setting_of(election, grid.place()))
-    is_a_list = _ANOTHER_LIST.search(grid.sheet) and not any(_holds_ballots(part, election) for part in parts)
+    ticked = [part.layout for part in parts] == ["transposed"] and any(map(is_result, grid.words_within(_HEADINGS)))
+    called = ticked or _ANOTHER_LIST.search(grid.sheet)
+    is_a_list = called and not any(_holds_ballots(part, election) for part in parts)
     return [] if is_a_list else parts
 
 

@@ -238,7 +238,9 @@ def doubtful_signs(
             signs=ink,
         )
         remedy = say(
-            "对照选举办法和选票：{signs} 是赞成的，改正 legend；只是录入员用它代替赞成的，改正这些票", signs=ink
+            "对照选票：录入员用 {signs} 代替赞成的，改正这些票；"
+            "票上就是这样画的，核对 legend 是不是照大会通过的选举办法抄的",
+            signs=ink,
         )
         problems.append(warning("T510", grid.place(), found, remedy))
     elif legend.empty is Mark.APPROVE and ink and seats < len(columns) and len(inked := cells(ink)):
@@ -256,7 +258,13 @@ def doubtful_signs(
     left = (2 * empty > len(columns)) & (empty < len(columns)) & (2 * chosen < seats)
     if legend.empty is not Mark.APPROVE and (count := _often(left)) >= _MANY:
         found = say("有{count}张票一多半候选人没有符号：按 election.toml 是弃权，票上空白的很可能是赞成", count=count)
-        remedy = say("对照选举办法和选票：空白是赞成的，改正 legend；只是这几张没有录入赞成的符号的，补录")
+        remedy = say(
+            "对照选票：录入员省去了 {sign} 的，先在弃权的格写“弃权”，再选中 {cells}，"
+            "把空格全部替换为 {sign}（Ctrl+H）；"
+            "票上就是空白的，核对 legend 是不是照大会通过的选举办法抄的",
+            sign=legend.approve[0],
+            cells=f"{grid.address(int(rows[left][0]), min(columns))}:{grid.address(int(rows[left][-1]), max(columns))}",
+        )
         problems.append(warning("T875", grid.place(), found, remedy))
     asked = holding([code for code in used if grid.texts[code].strip() == "?"])  # ？ is what people write
     if _often(asked.any(axis=0)):

@@ -35,7 +35,7 @@ _ATTENDS = regex(
 _CLEARS = regex(r"((无|没有|未受过?)(违纪|违法|处分|异议|问题)+(情况|记录)?[，,。]?|已公示[，,]?|\d{4}年转正)+")
 _STATE = regex("状态|说明|变动|参选|资格|审查|考察|结论|意见|是否.*(候选|提名)")  # headings
 _PASSES = regex("[√是]|通过|同意|正式|合格")
-_STANDING = regex("[候参]选|结果|状态|正式|批复|[审报]批|批准|同意|确定|列入|上票|序号|类[别型]|性质")  # headings
+_STANDING = regex("[候参当]选|结果|状态|正式|批复|[审报]批|批准|同意|确定|列入|上票|序号|类[别型]|性质")  # headings
 _YES = ("是", "√", "已")
 _LONGEST = 20  # characters; longer texts in columns of other names tell of a life
 

@@ -8,7 +8,7 @@ from typing import Any
 from tally.counting.canvass import Canvass, Pile
 from tally.counting.equal_figures import is_odd
 from tally.counting.rows_twice import COPY
-from tally.counting.strangers import misspelt_candidates
+from tally.counting.strangers import misspelt_candidates, unopposed_columns
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.folder.candidate_notes import puts_in_doubt
@@ -25,7 +25,7 @@ def about_the_elected(canvass: Canvass, record: Mapping[str, Any], *, trial: boo
     problems += (*withheld_approvals(canvass), *unlike_piles(canvass), *seats_unused(canvass), *split_votes(canvass))
     problems += (*just_over_half(canvass, trial=trial), *_withdrawn_elsewhere(canvass))
     if trial:
-        return [*problems, *short_on_trial(canvass)]
+        return [*problems, *short_on_trial(canvass), *unopposed_columns(canvass)]
     return [*problems, *short_of_people(canvass), *not_returned(canvass), *other_readings(canvass, record)]
 
 

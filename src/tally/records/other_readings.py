@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 from collections import Counter
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from itertools import product
 from operator import ne
@@ -71,9 +71,15 @@ def other_readings(canvass: Canvass, record: Mapping[str, Any]) -> Iterator[Prob
 def withheld_approvals(canvass: Canvass) -> Iterator[Problem]:
     """Warn of deciding approvals that were withheld (T888)."""
     said = any(remark.code in ("T876", "T880", "T883") for remark in canvass.remarks)
-    told = (Why.DRAGGED, Why.MISREAD) if said else ()
+    told = [Why.DRAGGED, Why.MISREAD] if said else []
     for result in canvass.results:
-        yield from _withheld(result, votes_of(result.count), told) if result.count is not None else ()
+        own = [Why.UNTYPED] if _approvals_left_out(canvass, result) else []
+        yield from _withheld(result, votes_of(result.count), told + own) if result.count is not None else ()
+
+
+def _approvals_left_out(canvass: Canvass, result: ContestResult) -> bool:
+    """Whether it was said of every pile that its empty cells seem to be approvals (T875)."""
+    return {pile.name for pile in result.piles} <= {one.place for one in canvass.remarks if one.code == "T875"}
 
 
 def split_votes(canvass: Canvass) -> Iterator[Problem]:
@@ -99,7 +105,7 @@ def seats_unused(canvass: Canvass) -> Iterator[Problem]:
     remedy = say("对照选票上印的应选人数，核对名额；再看录入的是不是划掉的人")
     for result in canvass.results:
         contest, seats = result.contest, result.contest.seats
-        if result.count is None or not 1 < seats < len(contest.candidates):
+        if result.count is None or not 1 < seats < len(contest.candidates) or _approvals_left_out(canvass, result):
             continue
         known = [pile for pile in result.piles if pile.full is not None]
         seen, full = sum(pile.count.ballots for pile in known), sum(pile.full or 0 for pile in known)
@@ -129,7 +135,7 @@ def concerned(result: ContestResult, votes: Votes, other: Votes, need: int | Non
     return tuple(sorted(result.contest.candidates[who].name if isinstance(who, int) else who for who in people))
 
 
-def _withheld(result: ContestResult, votes: Votes, told: tuple[Why, ...]) -> Iterator[Problem]:
+def _withheld(result: ContestResult, votes: Votes, told: Sequence[Why]) -> Iterator[Problem]:
     """Ask about each kind that decides by itself; where none does, about those that do with the others and with the
     doubtful ballots."""
     kinds = {

@@ -27,7 +27,7 @@ from tally.ballots.layouts.layout import (
     kind_of,
     last_filled,
 )
-from tally.ballots.layouts.listed_names import ABSTAINED, ALL, WRITTEN_IN, Said, parted, read_names
+from tally.ballots.layouts.listed_names import ABSTAINED, ALL, EXCEPT, WRITTEN_IN, Said, parted, read_names
 from tally.ballots.matrix import blank_between, untyped_ballot
 from tally.ballots.remarks import BLANK_BALLOT, says_blank
 from tally.ballots.suspicion import each, suspicious
@@ -53,6 +53,7 @@ class Lists:
 
     `others` are columns that are taken as they stand, with their headings, `number` the one of the 票号 among them.
     `handed_in`: every row is a ballot whether it names anybody or not, as the answers to an on-line form are.
+    `undrawn`: only those beside whom something was drawn are named, and an empty space approves (L3).
     """
 
     row: int
@@ -61,6 +62,7 @@ class Lists:
     others: Mapping[int, str]
     number: int | None = None
     handed_in: bool = False
+    undrawn: bool = False
 
 
 def names(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[Part]:
@@ -84,27 +86,31 @@ def names(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[Par
         for problem in unheaded(grid, row, column)
     ]
     problems += crossed_out_instead(grid, row, columns, contest)
-    return [spread(grid, Lists(row, contest, columns, others, number)).saying(*problems)]
+    undrawn = APPROVE not in columns.values() and not any(setting.method.legend.approve)
+    return [spread(grid, Lists(row, contest, columns, others, number, undrawn=undrawn)).saying(*problems)]
 
 
 def spread(grid: Grid, lists: Lists) -> Part:
     """Return the ballots with a column for each candidate.
 
-    Whoever is not named abstains, which is said (T366), unless those who abstain have a column too (T364). Problems:
+    Whoever is not named abstains, or has the empty space that approves, which is said (T366), unless those who abstain
+    have a column too (T364). Problems:
     T330 no column of those approved of, T367 a cell that names nobody known, T368 a name both approved of and opposed.
     """
     row, columns, others, number = lists.row, lists.columns, lists.others, lists.number
     held = range(grid.columns) if lists.handed_in else sorted({*others, *columns})
     rows = np.arange(row + 1, last_filled(grid, held) + 1, dtype=np.int64)
     rows, problems = above_foot(grid, rows, number, columns)
-    problems += [] if APPROVE in columns.values() else [no_approvals(grid, row, min(columns))]
+    problems += [] if APPROVE in columns.values() or lists.undrawn else [no_approvals(grid, row, min(columns))]
     problems += suspicious(grid, rows, {*others, *columns})
     problems += ballots_above(grid, row, number, [*columns]) if number is not None else []
     matrix = Matrix(grid, rows, row)
     for column, heading in others.items():
         matrix.take(heading, column)
     problems += _spread(grid, matrix, lists)
-    problems.append(info("T366", grid.place(row), say("按“写名”读入：没有写到名字的候选人记作弃权")))
+    unnamed = say("按“写名”读入：没有写到名字的候选人记作弃权")
+    undrawn = say("按“写名”读入：没有写到名字的候选人，票上没有画符号，按选举办法是赞成")
+    problems.append(info("T366", grid.place(row), undrawn if lists.undrawn else unnamed))
     return Part(lists.contest, "names", matrix.grid(), problems=tuple(problems))
 
 
@@ -163,7 +169,8 @@ def _over_names(text: str) -> str:
 
 def _named(cells: set[str], contest: Contest) -> int:
     keys = keys_of(contest)
-    return sum(hits([*parted(cell, keys), *cell.split()], keys) > 0 or bool(ALL.search(cell)) for cell in cells)
+    listed = (but[1] if (but := EXCEPT.fullmatch(cell.strip())) else cell for cell in cells)
+    return sum(hits([*parted(cell, keys), *cell.split()], keys) > 0 or bool(ALL.search(cell)) for cell in listed)
 
 
 def _spread(grid: Grid, matrix: Matrix, lists: Lists) -> list[Problem]:
@@ -195,14 +202,14 @@ def _spread(grid: Grid, matrix: Matrix, lists: Lists) -> list[Problem]:
             for index, each_word in cell.words.items():
                 if mine.setdefault(index, (each_word, column))[0] != each_word:
                     problems.append(_both(grid, row, column, contest.candidates[index].name))
-        if mine and not rest and ABSTAIN in columns.values():
+        if mine and not rest and ABSTAIN in columns.values() and not lists.undrawn:
             problems += [
                 _unnamed(grid, row, candidate.name)
                 for at_, candidate in enumerate(contest.candidates)
                 if at_ not in mine
             ]
         if len(mine) < people:
-            words[:, ballot] = matrix.code(rest or ABSTAIN)
+            words[:, ballot] = matrix.code(rest or ("" if lists.undrawn else ABSTAIN))
         for index, (word, column) in mine.items():
             words[index, ballot], at[index, ballot] = matrix.code(word), column
     for index, candidate in enumerate(contest.candidates):
@@ -255,7 +262,7 @@ def _nameless(grid: Grid, rows: Rows, lists: Lists) -> tuple[Flags, list[Problem
     if number is not None:
         between = rows[empty & ~told & followed].tolist()
         strange = unlike_numbers(grid, number, between, rows[~empty].tolist())
-        problems += strange or blank_between(grid, number, between)
+        problems += strange or blank_between(grid, number, between, all_approved=lists.undrawn)
     return told | (empty & followed), problems
 
 
@@ -265,7 +272,7 @@ def no_approvals(grid: Grid, row: int, column: int) -> Problem:
         "T330",
         grid.place(row, column),
         say("没有写赞成的姓名的一列：没有写到的候选人是赞成还是弃权，分不清"),
-        say("加上“赞成的候选人”一列；或在这一列写“除……外同意”"),
+        say("加上“赞成的候选人”一列；没有人弃权的，也可以把表头改为“赞成的候选人”，每格写成“除某某外同意”"),
     )
 
 

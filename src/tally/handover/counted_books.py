@@ -26,7 +26,7 @@ from tally.sheets.annotations import is_total
 from tally.sheets.appearance import WORKBOOKS, appearance, in_words, misleads
 from tally.sheets.beside_cells import FROZEN, told_beside
 from tally.sheets.grid import Grid
-from tally.sheets.stored_results import formulas
+from tally.sheets.stored_results import can_be_checked, formulas
 from tally.sheets.table import address, column_of
 from tally.sheets.workbook import TABLES, Workbook, open_workbook
 
@@ -82,11 +82,13 @@ def _frozen_away(path: Path, name: str) -> Iterator[Problem]:
 def _out_of_sight(book: Workbook, path: Path) -> Iterator[Problem]:
     """Name formulas that are not the entry workbook's own, which may show something else tomorrow, and columns that
     stand far from the others."""
-    grids = {name: book.grid(name) for name in book.sheet_names if name != COVER}
+    grids = {name: book.grid(name) for name in book.sheet_names}
+    written = formulas(path.read_bytes()) if path.suffix.lower() in _SEEN_WHOLE else {}
     computed = tuple(
         f"{sheet}!{address(row, column)}"
-        for sheet, row, column in (formulas(path.read_bytes()) if path.suffix.lower() in (".xlsx", ".xlsm") else ())
-        if (grid := grids.get(sheet)) and not _only_adds_up(grid, row, column)
+        for (sheet, row, column), formula in written.items()
+        if (grid := grids.get(sheet))
+        and not ((sheet == COVER or _only_adds_up(grid, row, column)) and _is_harmless(formula))
     )
     if computed:
         found = say(
@@ -95,10 +97,14 @@ def _out_of_sight(book: Workbook, path: Path) -> Iterator[Problem]:
             cells=computed[:_NAMED],
         )
         yield info("T697", book.shown, found)
-    for grid in grids.values():
+    for grid in (grid for name, grid in grids.items() if name != COVER):
         filled = np.flatnonzero(grid.codes.any(axis=1))
         for column in filled[1:][np.diff(filled) > _FAR][:1].tolist():
             yield info("T697", grid.place(0, column), say("隔着许多空列，这里还有内容：打开时不一定看得见"))
+
+
+def _is_harmless(formula: str) -> bool:
+    return formula in ("=TODAY()", "=NOW()") or can_be_checked(formula)
 
 
 def _only_adds_up(grid: Grid, row: int, column: int) -> bool:

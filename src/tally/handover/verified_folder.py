@@ -19,6 +19,7 @@ from tally.handover.election_papers import papers_not_ours
 from tally.handover.free_words import free_words, own_readings
 from tally.handover.prepared_votes import not_as_prepared
 from tally.handover.sealed_ballots import with_ballots_compared
+from tally.handover.side_words import side_words
 from tally.handover.uncompared import other_records, uncompared, words_in_the_index
 from tally.records import journal
 from tally.records.after_the_count import corrected_elsewhere, replaced_since
@@ -214,7 +215,7 @@ def _one_vote(path: Path, election: Path | None, verified: Collection[Path] = ()
             problems += (*_warned_of(result), *free_words(result.record), *own_readings(result.record))
             # A correction may have put a false record right: the one that it replaced is only said to be replaced.
             problems += earlier_votes(result.record, out_folder(path).parent, verified) if folder == out else ()
-            problems += counted_books(result.record, root, folder)
+            problems += (*counted_books(result.record, root, folder), *side_words(result.record, root))
         problems = [*without_originals(problems, result.record, out, root)]
     return replace(result, problems=tuple(problems), recounted=result.holds or result.recounted)
 

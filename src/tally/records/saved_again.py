@@ -95,11 +95,13 @@ def changed_since(entry: Mapping[str, Any], now: Path, beside: Path) -> tuple[Ce
             if renamed := renamed_sheets(then, now):
                 now = named_back(now, renamed, then.with_name(f"now-{now.name}"))
             before = _formulas(then)
-            old, new = _cells(then, now, computed=_without_result(then, before), daily=of_the_day(before))
+            uncomputed = _without_result(then, before)
+            old, new = _cells(then, now, computed=uncomputed, daily=of_the_day(before))
             changes = tuple(_changes(old, new))
             if changes and same_rules(then, now):
                 changes = tuple(one for one in changes if not _comes_of_saving(one))
-            if changes and _rows(old) == _rows(new):
+            sums = _sums(uncomputed, several=any("!" in at for at in old))
+            if changes and _rows(old | sums) == _rows(new | sums):
                 changes = _of_sorting(changes, entry["role"], beside)
             after = {at: text if at in before else FORMULA for at, text in _formulas(now).items()}
             told = tuple(_changes(_beside(then, before), _beside(now, after), say("没有")))
@@ -107,6 +109,15 @@ def changed_since(entry: Mapping[str, Any], now: Path, beside: Path) -> tuple[Ce
             return None
     what = say("工作表的名称") if changes or told else say("格里的字都没有变，只改了工作表的名称")
     return (*(CellChange(what, *names) for names in renamed), *changes, *told)
+
+
+def _sums(written: Mapping[Cell, str], *, several: bool) -> dict[str, Message]:
+    """Return the formulas that add up other rows, by place: a label that moves away from one was not merely sorted."""
+    return {
+        f"{sheet}!" * several + address(row, column): say("{text}", text=formula)
+        for (sheet, row, column), formula in written.items()
+        if not re.search(rf"[A-Z]{row + 1}\b", formula)
+    }
 
 
 def _of_sorting(changes: tuple[CellChange, ...], role: str, beside: Path) -> tuple[CellChange, ...]:

@@ -64,6 +64,15 @@ def formulas(content: bytes) -> dict[Cell, str]:
     return {}
 
 
+def can_be_checked(formula: str) -> bool:
+    """Whether a formula has only functions that are known here, none of which gives something else another day.
+
+    >>> can_be_checked('=IF(A1="NOW()",SUM(B1:B9))'), can_be_checked("=SUM(B1:B9)-2*(NOW()>46000)")
+    (True, False)
+    """
+    return _FUNCTIONS.keys() >= {*re.findall(r"([\w.]+)\(", re.sub('"[^"]*"', "", formula))}
+
+
 def of_the_day(texts: Mapping[Cell, str]) -> set[Cell]:
     """Return the cells among `formulas` whose results follow from today's date, through however many others."""
     found = new = {at for at, text in texts.items() if _OF_THE_DAY.search(text)}

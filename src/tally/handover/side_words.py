@@ -1,0 +1,52 @@
+"""Words that the count never reads, in the files of settings, rulings and electors (注释和表旁的话).
+
+These files are sealed and their hashes signed, so whatever stands in them looks official. It is quoted where it names
+somebody who was voted on or tells of a result; nobody is accused.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Iterator, Mapping
+from contextlib import suppress
+from pathlib import Path
+from typing import Any
+
+from tally.ballots.rulings import holds_rulings
+from tally.domain.message import say
+from tally.domain.problem import Problem, Problems, info
+from tally.handover.free_words import letters, voted_on
+from tally.records.unused_ballots import MOST_BYTES
+from tally.sheets.workbook import open_workbook
+
+_OF_A_RESULT = r"^[当落]选$|(号|\d票)[当落入]选"
+_WITH_A_NAME = r"[当落入胜]选|选上|递补|胜出|[\d一二三四五六七八九十]票"
+_QUOTED = 6
+
+
+def side_words(record: Mapping[str, Any], root: Path) -> Iterator[Problem]:
+    """Quote such words (T697), unless the record has them: those are spoken of as what is printed."""
+    names = voted_on(record)
+    recorded = {letters(one[key]) for one in record.get("rulings", ()) for key in ("by", "reason")}
+    for name, role in {file["path"]: file["role"] for file in record["inputs"] if file["role"] != "previous"}.items():
+        with suppress(Problems, OSError):
+            texts = _unread(root / name, role) if (root / name).stat().st_size <= MOST_BYTES else ()
+            odd = (text for text in texts if letters(text) not in recorded and _tells(letters(text), names))
+            if quoted := tuple(dict.fromkeys(f"“{text.strip()[:60]}”" for text in odd))[:_QUOTED]:
+                yield info("T697", name, say("这些话是人写的，不能当作结果：{texts}", texts=quoted))
+
+
+def _unread(path: Path, role: str) -> Iterator[str]:
+    """Yield the comments of a file of settings, and all texts of the sheets of rulings and of a roster."""
+    if path.suffix.lower() == ".toml":
+        yield from re.findall("#(.+)", path.read_text("utf-8", "replace"))
+        return
+    book = open_workbook(path, path.name)
+    for sheet in book.sheet_names:
+        if role in ("rulings", "roster") or holds_rulings(sheet):
+            grid = book.grid(sheet)
+            yield from (*grid.texts, *grid.margins, *grid.comments.values(), *grid.shapes.values(), sheet)
+
+
+def _tells(text: str, names: Collection[str]) -> bool:
+    return bool(re.search(_OF_A_RESULT, text) or (re.search(_WITH_A_NAME, text) and any(one in text for one in names)))

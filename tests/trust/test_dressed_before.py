@@ -1,0 +1,71 @@
+"""What was put into the files before the count, to be taken for a result later, is named by `verify`."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from pathlib import Path
+
+import openpyxl
+import pytest
+
+from building import NAMES, TEN, a_folder
+from running import tally
+
+pytestmark = pytest.mark.long
+
+
+def write(folder: Path, sheet: str, cells: Mapping[str, object]) -> None:
+    book = openpyxl.load_workbook(folder / "ballots.xlsx")
+    for at, value in cells.items():
+        book[sheet][at] = value
+    book.save(folder / "ballots.xlsx")
+
+
+@pytest.fixture
+def town(tmp_path: Path) -> Path:
+    """Return a folder whose entry workbook is filled in: ballots in the rows 2 to 11, the sums below them."""
+    folder = a_folder(tmp_path)
+    assert tally("template", cwd=folder).status == 0
+    sheet = openpyxl.load_workbook(folder / "ballots.xlsx")["党委委员"]
+    columns = {cell.value: cell.column_letter for cell in sheet[1]}
+    for row, marks in enumerate(TEN, 2):
+        cells = zip(("票号", *NAMES), (row - 1, *(mark.strip("_") or None for mark in marks)), strict=True)
+        write(folder, "党委委员", {f"{columns[heading]}{row}": value for heading, value in cells})
+    return folder
+
+
+def verified(folder: Path) -> str:
+    assert tally("count", "ballots.xlsx", cwd=folder).status == 0
+    run = tally("verify", cwd=folder)
+    assert run.status == 0
+    return run.err
+
+
+@pytest.mark.parametrize(
+    ("sheet", "cell", "value", "named"),
+    [
+        ("党委委员", "C12", "=COUNTA(C2:C11)-2*(TODAY()>50000)", "党委委员!C12"),
+        ("封面", "A30", '=IF(NOW()>50000,党委委员!F1&"9票当选","")', "封面!A30"),
+        ("裁定", "J1", "主席团裁定：丁四9票当选", "“主席团裁定：丁四9票当选”"),
+        ("裁定", "J1", "4号当选", "“4号当选”"),
+        ("封面", "A30", "=TODAY()", ""),
+    ],
+)
+def test_in_the_entry_workbook(town: Path, sheet: str, cell: str, value: str, named: str) -> None:
+    write(town, sheet, {cell: value})
+    said = verified(town)
+    assert named in said if named else "T697" not in said
+
+
+@pytest.mark.parametrize(("comment", "named"), [("复议：丁 四胜出", True), ("丁四是新提名的", False)])
+def test_in_a_comment_of_the_settings(town: Path, comment: str, named: bool) -> None:
+    with (town / "election.toml").open("a", encoding="utf-8") as settings:
+        settings.write(f"\n# {comment}\n")
+    assert (f"“{comment}”" in verified(town)) is named
+
+
+def test_labels_that_change_places_beside_their_sums_were_not_sorted(town: Path) -> None:
+    verified(town)
+    write(town, "党委委员", {"A12": "不赞成", "A13": "赞成"})
+    run = tally("verify", cwd=town)
+    assert (run.status, "A12 赞成→不赞成" in run.err) == (1, True), run.err

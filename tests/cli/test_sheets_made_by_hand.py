@@ -115,3 +115,78 @@ def test_ballots_of_guests(tmp_path: Path, heading: str, text: str, asked: list[
 def test_a_column_for_spot_checks_is_no_candidate(tmp_path: Path) -> None:
     rows = ballot_rows([marks + "○_"[bool(at % 10)] for at, marks in enumerate(MARKS)], (*PLAIN, "查验"))
     assert "T281" in on_trial(tmp_path, 党委委员=rows)[1]
+
+
+@pytest.mark.parametrize(
+    ("heading", "usual", "odd", "asked"),
+    [("复核", "√", "", ["T885"]), ("复核", "", "√", []), ("涂改", "", "×", ["T281"])],
+)
+def test_a_last_column_in_which_two_rows_differ(
+    tmp_path: Path, heading: str, usual: str, odd: str, asked: list[str]
+) -> None:
+    head, *rows = ballot_rows(MARKS, PLAIN)
+    told = [(*row, odd if at in (12, 19) else usual) for at, row in enumerate(rows)]
+    assert on_trial(tmp_path, 党委委员=[(*head, heading), *told])[1] == asked
+
+
+@pytest.mark.parametrize("sign", "?？*")
+def test_a_query_behind_a_number(tmp_path: Path, sign: str) -> None:
+    rows = [(f"13{sign}" if row[0] == 13 else row[0], *row[1:]) for row in ballot_rows(MARKS, PLAIN)]
+    assert codes(counted(tmp_path, rows)) == ["T885"]
+
+
+def test_ballots_set_aside(tmp_path: Path) -> None:
+    head, *rows = ballot_rows(MARKS, PLAIN)
+    assert on_trial(tmp_path, 一团=[head, *rows[:50]], 存疑票=[head, *rows[50:]])[1] == ["T877"]
+    assert codes(counted(tmp_path / "town", [head, *rows], 有记号=[(6,), (11,)])) == ["T885"]
+
+
+@pytest.mark.parametrize("files", [("党委委员.xlsx", "纪委委员.xlsx"), ("党委委员/票.xlsx", "纪委委员/票.xlsx")])
+def test_a_workbook_for_each_committee(tmp_path: Path, files: tuple[str, str]) -> None:
+    for file, head in zip(files, (PLAIN, ("票号", "戊五", "己六", "庚七", "丁四")), strict=True):
+        (tmp_path / file).parent.mkdir(exist_ok=True)
+        a_workbook(tmp_path / file, {"Sheet1": ballot_rows(Random(file).sample(MARKS, 60), head)})
+    run = tally("count", *files, "--seats", "3,3", cwd=tmp_path)
+    assert (run.status, "【党委委员】" in run.out, "【纪委委员】" in run.out) == (0, True, True), run.err
+
+
+@pytest.mark.parametrize(("title", "asked"), [("党委委员、纪委委员选举计票表", ["T878"]), ("党委委员选举计票表", [])])
+def test_two_offices_over_one_contest(tmp_path: Path, title: str, asked: list[str]) -> None:
+    assert on_trial(tmp_path, Sheet1=[(title,), *ballot_rows(MARKS, PLAIN)])[1] == asked
+
+
+@pytest.mark.parametrize(("addresses", "asked"), [(60, ["T886"]), (2, [])])
+def test_a_form_sent_again_from_one_address(tmp_path: Path, addresses: int, asked: list[str]) -> None:
+    people = ("王小满", "周谷雨", "何秋分", "陈大雪")
+    chosen = ["┋".join(name for name, mark in zip(people, marks, strict=True) if mark == "○") for marks in MARKS]
+    rows = [(at + 1, "微信", f"10.1.1.{at % addresses}", chosen[at % 60]) for at in range(62)]
+    assert on_trial(tmp_path, Sheet1=[("序号", "来源", "来自IP", "1、党委委员（应选3名）"), *rows])[1] == asked
+
+
+def test_a_backup_of_the_same_bytes_is_no_other_version(tmp_path: Path) -> None:
+    a_workbook(tmp_path / "ballots - 副本.xlsx", {"党委委员": ballot_rows(MARKS, PLAIN)})
+    assert codes(counted(tmp_path, ballot_rows(MARKS, PLAIN))) == []
+
+
+@pytest.mark.parametrize(("name", "asked"), [("1-100号", ["T857"]), ("1-60", []), ("党委4选2", ["T878"]), ("4选3", [])])
+def test_what_a_file_is_called(tmp_path: Path, name: str, asked: list[str]) -> None:
+    a_workbook(tmp_path / f"{name}.xlsx", {"党委委员": ballot_rows(MARKS, PLAIN)})
+    assert codes(tally("count", f"{name}.xlsx", "--seats", "3", cwd=tmp_path).err) == asked
+
+
+@pytest.mark.parametrize(
+    ("reason", "remark", "asked"), [("超选", "选了3人", True), ("超选", "选了4人", False), ("无法辨认", "丁四", True)]
+)
+def test_a_remark_that_does_not_make_a_ballot_void(tmp_path: Path, reason: str, remark: str, asked: bool) -> None:
+    head, *rows = ballot_rows(MARKS, (*PLAIN, "整票无效", "备注"))
+    rows[7] = (8, "", "", "", "", reason, remark)
+    assert ("T885" in codes(counted(tmp_path, [head, *rows]))) is asked
+
+
+@pytest.mark.parametrize(
+    ("called", "asked"), [((52, 49, 41, 38), []), ((52, 49, 38, 41), ["T857"]), ((9, 8, 5, 7), [])]
+)
+def test_votes_noted_in_the_list_of_candidates(tmp_path: Path, called: Sequence[int], asked: list[str]) -> None:
+    a_workbook(a_folder(tmp_path, present=60) / "ballots.xlsx", {"党委委员": ballot_rows(MARKS, PLAIN)})
+    a_workbook(tmp_path / "candidates.xlsx", {"党委委员": [("姓名", "得票"), *zip(NAMES, called, strict=True)]})
+    assert codes(tally("count", "ballots.xlsx", cwd=tmp_path).err) == asked

@@ -72,7 +72,7 @@ def test_a_foot_that_counts_the_ballots(tmp_path: Path, marks: str, foot: list[s
 @pytest.mark.parametrize(
     ("heading", "usual", "odd", "void", "said"),
     [
-        ("复核", "√", "", "", []),
+        ("复核", "√", "", "", ["T885"]),
         ("核对", "已核", "无误", "", []),
         ("核对", "罗白云", "罗白云", "", []),
         ("监票人", "罗白云", "江月明", "", []),

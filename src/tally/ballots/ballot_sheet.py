@@ -19,7 +19,7 @@ from tally.ballots.loose_figures import loose_figures
 from tally.ballots.made_up import made_up
 from tally.ballots.matrix import read_matrix
 from tally.ballots.other_occasion import not_for_counting, of_guests
-from tally.ballots.other_team import of_another_team
+from tally.ballots.other_team import of_another_team, short_of_its_name
 from tally.ballots.own_words import called_opposed, called_void, cut_off, more_in_all, other_figures, other_key
 from tally.ballots.remarks import Pile, taken_back
 from tally.ballots.routine_words import own_names
@@ -28,7 +28,7 @@ from tally.ballots.stray_names import stray_names
 from tally.ballots.unread_words import unread_words
 from tally.ballots.which_layout import parts_of
 from tally.domain.ballot import Batch, Marks
-from tally.domain.count import AnyPile
+from tally.domain.count import AnyPile, Tallied
 from tally.domain.election import Contest, Election
 from tally.domain.legend import Mark
 from tally.domain.message import say
@@ -137,10 +137,14 @@ def read_sheet(
             reading.problems += stray_names(grid, reading.piles, election.contests, figures=not piles)
         reading.problems += more_void(whole, piles, election)
         reading.problems += () if skip or any("张" in text for text in quoted) else other_number(whole, piles, election)
-        reading.loose += () if skip else loose_figures(whole, piles, election)
+        reading.loose += () if skip else (*loose_figures(whole, piles, election), *short_of_its_name(whole, read))
         reading.problems += called_void(grid, (target.file.stem, target.file.parent.name), piles)
         reading.problems += () if skip else called_opposed(grid, target.file.stem, piles)
-        reading.problems += of_guests(grid, target.file.stem, read)
+        reading.problems += of_guests(grid, target.file.stem, reading.piles[before:])
+        if tallied := [pile for pile in reading.piles[before:] if isinstance(pile, Tallied)]:
+            from tally.ballots.tally_doubts import tally_doubts
+
+            reading.problems += tally_doubts(grid, tallied, target.file)
         reading.problems += made_up(whole, read, election)
         reading.problems += doubtful_answers(grid, election) if piles else ()
     return True

@@ -19,6 +19,7 @@ from tally.sheets.grid import Grid
 
 _VALID = regex("√|是|有效票?")
 _CHECKED = regex("√|是|对|正确|通过|(?i:.k)|已?([复审]?核对?|校对)?(无误|一致)?")
+_FEW, _NAMED = 4, 5  # one ballot in so many; cells that a sentence names
 _OBJECTS = regex("[不未没无否错误疑待废改差漏重]")
 
 
@@ -37,9 +38,20 @@ def against_checks(grid: Grid, headings: Headings, rows: Rows, pile: Pile) -> It
                 yield warning("T885", grid.place(row, column), found, say("对照这几张选票；录错的改正，没有错的不用改"))
         else:
             wrong = ~grid.among([code for code in grid.used(codes) if _agrees(fold(grid.texts[code]))])[codes]
+            yield from _passed_over(grid, column, heading, rows[grid.blank()[codes] & ~pile.void].tolist(), len(rows))
             remedy = say("对照选票改好这一行，再把这一格改成“√”或清空")
         said = [(row, grid.text(row, column).strip()[:20]) for row in rows[wrong].tolist()]
         yield from each(said, partial(_not_ticked, grid, column, heading, remedy))
+
+
+def _passed_over(grid: Grid, column: int, heading: str, rows: list[int], ballots: int) -> Iterator[Problem]:
+    """Warn of the few ballots that have no tick where nearly all have one: the checker may not have passed them."""
+    if 0 < _FEW * len(rows) <= ballots:
+        cells = tuple(grid.address(row, column) for row in rows[:_NAMED])
+        found = say(
+            "“{heading}”一列别的票都填了，有{count}张空着：{cells}", heading=heading, count=len(rows), cells=cells
+        )
+        yield warning("T885", grid.place(), found, say("对照这几张选票；录错的改正，没有错的不用改"))
 
 
 def _not_ticked(grid: Grid, column: int, heading: str, remedy: Message, cell: tuple[int, str]) -> Problem:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import replace
 from itertools import combinations
 from pathlib import PurePath
 
@@ -53,11 +54,24 @@ class ContestSeen:
 
 def ballots_seen(files: Sequence[FileSeen]) -> list[PartSeen]:
     """Return every part of the files that reads like ballots, its candidates told by its headings."""
-    seen = [part for file in files if not file.apart for sheet in file.sheets for part in sheet.parts]
-    parts = [part for part in seen if part.guessed and part.ballots and part.candidates]
+    seen = [(file, part) for file in files if not file.apart for sheet in file.sheets for part in sheet.parts]
+    parts = _told_apart(
+        [(file.shown, part) for file, part in seen if part.guessed and part.ballots and part.candidates]
+    )
     # Ballots that go on in a sheet without headings look like so many candidates called by their 票号.
     headed = [part for part in parts if not (_is_of_a_team(part) and "".join(part.candidates).isdecimal())]
     return headed or parts
+
+
+def _told_apart(parts: Sequence[tuple[str, PartSeen]]) -> list[PartSeen]:
+    """Call sheets after their files, or folders, where one name that is no office (Sheet1) stands over other people."""
+    first = {part.office: part for _, part in reversed(parts)}
+    unlike = (part for _, part in parts if not _mostly_the_same(part.candidates, first[part.office].candidates))
+    twice = {part.office for part in unlike if part.layout == "matrix" and _is_of_a_team(part)}
+    paths = {file: PurePath(file) for file, part in parts if part.office in twice}
+    by_stem = len({path.stem for path in paths.values()}) > 1
+    names = {file: path.stem if by_stem else path.parent.name for file, path in paths.items()}
+    return [replace(part, office=names[file] or part.office) if part.office in twice else part for file, part in parts]
 
 
 def contests_seen(parts: Sequence[PartSeen]) -> tuple[ContestSeen, ...]:

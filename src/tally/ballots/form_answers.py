@@ -17,6 +17,7 @@ from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
 from tally.sheets.grid import Grid
 
+_COUNTING = frozenset({*NUMBERED, "序号", "编号", "票号"})
 _NAMED = 6  # rows
 _PAUSE = 30  # minutes
 _NOBODY = r"^\W*$|匿名|[游访]客|未登录|^微信用户$|空\W|\*|anonym"
@@ -81,7 +82,7 @@ def _is_of_time(text: str) -> bool:
 def _of_a_form(grid: Grid) -> Iterator[Problem]:
     headings = [*map(folded, grid.row_texts(0))]
     if noted := noted_columns(headings):
-        yield from _of_one_account(grid, headings)
+        yield from [*_of_one_account(grid, headings)] or _of_one_address(grid, headings)
         yield from _tried_out(grid, sorted(noted))
         for column in sorted(at for at in noted if _MOMENT.fullmatch(grid.text(1, at)))[:1]:
             moments = [*map(_MOMENT.fullmatch, grid.column_texts(column, 1))]
@@ -104,6 +105,24 @@ def _of_one_account(grid: Grid, headings: Sequence[str]) -> Iterator[Problem]:
                 "T886", grid.place(0, column), found, say("一个人交了两次的，由监票人决定算哪一次，删去另一行")
             )
             return
+
+
+def _of_one_address(grid: Grid, headings: Sequence[str]) -> Iterator[Problem]:
+    """Warn of like answers from one address where nearly every answer has an address of its own; a hall's network gives
+    one to all."""
+    noted = noted_columns(headings)
+    answers = [at for at, heading in enumerate(headings) if at not in noted and heading not in _COUNTING]
+    for column in (at for at in noted if "ip" in headings[at]):
+        rows = [row for row in range(1, grid.rows) if grid.codes[column, row]]
+        first: dict[bytes, int] = {}
+        again = [row for row in rows if first.setdefault(grid.codes[[column, *answers], row].tobytes(), row) != row]
+        if again and 5 * len({*grid.codes[column, rows].tolist()}) > 4 * len(rows):
+            found = say(
+                "有{count}行与前面的一行来自同一个 IP，选的也相同，都已计入：{rows}",
+                count=len(again),
+                rows=tuple(map(grid.address, again[:_NAMED])),
+            )
+            yield warning("T886", grid.place(0, column), found, _REMEDY)
 
 
 def _tried_out(grid: Grid, columns: Sequence[int]) -> Iterator[Problem]:
@@ -160,7 +179,7 @@ def _repeated(grid: Grid, column: int, headings: Sequence[str]) -> Iterator[Prob
     """Warn of rows alike to the second. In a hall people do send like ballots at once: so only where the export also
     tells how long each took."""
     if any(re.search("用时|所用时间|时长|开始时间|starttime", heading) for heading in headings):
-        told = [at for at, heading in enumerate(headings) if heading not in {*NUMBERED, "序号", "编号", "票号"}]
+        told = [at for at, heading in enumerate(headings) if heading not in _COUNTING]
         first: dict[bytes, int] = {}
         rows = [row for row in range(1, grid.rows) if grid.codes[column, row]]
         again = tuple(

@@ -59,7 +59,19 @@ def guess_contests(grid: Grid) -> tuple[Contest, ...]:
     profile = recognised(grid)
     if profile is not None:
         return _of_profile(grid, profile)
-    return _under_offices(grid) or _of_options(grid) or _of_table(grid) or _of_form(grid)
+    return _of_several_lists(grid) or _under_offices(grid) or _of_options(grid) or _of_table(grid) or _of_form(grid)
+
+
+def _of_several_lists(grid: Grid) -> tuple[Contest, ...]:
+    """Return the contests whose tally sheets stand on one sheet, each called as the words above it have it."""
+    found: dict[str, list[str]] = {}
+    for block in blocks_of(grid):
+        people = [*candidates_of(grid, block)]
+        if all(2 * len({*people} & {*known}) <= len(people) for known in found.values()):
+            above = (text for row in range(block.top, block.row) for text in block.own(grid.row_texts(row)))
+            offices = [one[0] for text in above for one in re.finditer(_OFFICE, text) if one[0] not in found]
+            found[offices[-1] if offices else f"委员{len(found) + 1}"] = people
+    return tuple(one for office in found for one in _named(office, found[office])) if len(found) > 1 else ()
 
 
 def _under_offices(grid: Grid) -> tuple[Contest, ...]:

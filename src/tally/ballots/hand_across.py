@@ -7,6 +7,7 @@ from collections.abc import Iterator, Sequence
 from tally.ballots.hand_figures import WITHHELD
 from tally.ballots.hand_results import all_approvals
 from tally.ballots.layouts.layout import WITHIN, keys_of, kind_of
+from tally.ballots.layouts.tally_blocks import is_label
 from tally.ballots.own_words import most_ballots
 from tally.domain.count import AnyPile
 from tally.domain.election import Contest, Election
@@ -32,7 +33,7 @@ def votes_across(grid: Grid, contest: Contest) -> dict[int, list[int]]:
             columns = [named[who] for who in people] if {*people} <= {*named} and "number" not in kinds else []
         elif all(cell.isdecimal() and len(cell) < 10 for cell in cells):
             votes |= {row: [*map(int, cells)]} if kinds.isdisjoint(WITHHELD) else {}
-        elif not all(is_remark(cell) for cell in cells if cell):
+        elif not (all(is_remark(cell) for cell in cells if cell) or any(map(is_label, texts))):
             return {}
     return votes if any(max(row) > _CODES for row in votes.values()) else {}
 

@@ -207,7 +207,8 @@ def _against(
     if _RATE.fullmatch(heading) and all(map(_SHARE.fullmatch, texts)):
         return _other_order([Decimal(text.removesuffix("%")) for text in texts], bounds, names)
     if len(noted) < len(texts):
-        return _against_some(heading, texts, bounds, names)
+        called = _as_called(texts, contest.seats) if kind_of(heading) == "remark" else texts
+        return _against_some(heading, called, bounds, names)
     if heading in RANKS:
         noted = [-rank for rank in noted]
     else:
@@ -223,6 +224,22 @@ def _against(
             if noted[at] != typed[at]:
                 return say("这里{name}是{noted}票，录入的是{typed}票", name=names[at], noted=noted[at], typed=least[at])
     return _other_order(noted, bounds, names)
+
+
+def _as_called(remarks: Sequence[str], seats: int) -> Sequence[str]:
+    """Return who is elected by remarks that tick off as many as there are seats, or call just the others losers.
+
+    >>> _as_called(["√", "", "√"], 2), _as_called(["", "差额", ""], 2), _as_called(["√", "", ""], 2)
+    (['当选', '', '当选'], ['当选', '列为落选', '当选'], ['√', '', ''])
+    """
+    marked = [*filter(None, remarks)]
+    if len(marked) == seats and {*marked} <= {*"√✓✔★"}:
+        return [text and ELECTED for text in remarks]
+    if len(marked) == len(remarks) - seats and all(
+        re.fullmatch("落选|未当选|差额?[下掉]?|淘汰", one) for one in marked
+    ):
+        return [LOST if text else ELECTED for text in remarks]
+    return remarks
 
 
 def _against_some(heading: str, texts: Sequence[str], bounds: Bounds, names: Sequence[str]) -> Message | None:

@@ -15,7 +15,7 @@ from tally.domain.numerals import number_in_words
 from tally.domain.regex import regex
 from tally.sheets.grid import Grid
 
-_CHOSEN = regex(r"(少选|只选|弃权(?=.)|全部?(?:赞成|同意)$)了?(?:(\d{1,2}|[一二两三四五六])[人名个])?")
+_CHOSEN = regex(r"(少选|只选|共?选(?=了?\d)|弃权(?=.)|全部?(?:赞成|同意)$)了?(?:(\d{1,2}|[一二两三四五六])[人名个])?")
 _CUT = regex(r"(?:已|当场)*剪角(?:作废|销毁|封存)?(?:选?票|张?数)?:?(?:(\d{1,6})张?)?")
 _SPARE = regex(r"(?:剩余|备用|未发出?|未使用)(?:选?票|张?数)?:?(?:(\d{1,6})张?)?")
 _ROWS = 50
@@ -47,6 +47,8 @@ def _is_so(said: re.Match[str], pile: Pile, ballot: int) -> bool:
     if not said[2]:
         return printed < pile.contest.seats
     number = int(said[2]) if said[2].isdecimal() else number_in_words(said[2].replace("两", "二"))
+    if said[1] in ("选", "共选"):  # beside a ballot that was voided and not typed
+        return number in chosen if printed else number > pile.contest.seats
     if said[1] == "弃权":
         return number in (np.count_nonzero(pile.batch.marks[:, ballot] == Mark.ABSTAIN), pile.contest.seats - printed)
     return (number if said[1] == "只选" else pile.contest.seats - number) in chosen

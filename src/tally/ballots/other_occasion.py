@@ -9,6 +9,7 @@ from pathlib import PurePosixPath
 import numpy as np
 
 from tally.domain.ballot import Batch
+from tally.domain.count import AnyPile
 from tally.domain.election import Election
 from tally.domain.kinds import Kind, Stage
 from tally.domain.message import say
@@ -52,9 +53,9 @@ def not_for_counting(grid: Grid, file: str, election: Election) -> list[Problem]
     return [_said(grid.place(), word) for word in words[:1]]
 
 
-def of_guests(grid: Grid, file: str, piles: Sequence[Batch]) -> list[Problem]:
+def of_guests(grid: Grid, file: str, piles: Sequence[AnyPile]) -> list[Problem]:
     """Warn where a file, a sheet or a delegation is called after people who have no vote (列席): T877."""
-    teams = sorted({team for pile in piles for team in pile.teams})
+    teams = sorted({team for pile in piles for team in (pile.teams if isinstance(pile, Batch) else [pile.team])})
     for word in filter(_GUESTS.fullmatch, (file, grid.sheet, *teams) if piles else ()):
         found = say("有选票写着“{text}”，也已计入；列席的人没有选举权", text=word.strip())
         return [warning("T877", grid.place(), found, say("不是选举人的票，不要录入；是选举人的，不用改"))]

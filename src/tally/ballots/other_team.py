@@ -1,15 +1,23 @@
-"""Whether a sheet names another team (第一组) than its file does: then some of that team's ballots may be in it."""
+"""Whether a sheet names another team (第一组) than its file does: then some of that team's ballots may be in it.
+
+A team's share may be named by its 票号 as well (51-100号).
+"""
 
 from __future__ import annotations
 
+import re
+from collections.abc import Iterator, Sequence
+from pathlib import PurePosixPath
 from unicodedata import numeric
 
+from tally.domain.ballot import Batch
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
 from tally.sheets.grid import Grid
 
 WITHIN = 10  # rows in which titles stand, and the first 组别
+_STRETCH = r"(?<![-\d])(\d{1,5})号?[-－—–~～至到](\d{1,5})(?![-\d日])号?"
 _TEAM = regex(r"第?([一二三四五六七八九十]|\d{1,2})号?(?:计票|监票)?(?:小)?(组|代表团|票箱|箱|计票点)")
 
 
@@ -36,6 +44,19 @@ def of_another_team(grid: Grid, file: str) -> list[Problem]:
     found = say("文件是{own}的，表里写的是{other}", own=team_called(*min(own)), other=team_called(number, kind))
     remedy = say("照别的组的文件改的，核对有没有留下那个组的选票；都是自己的，改正标题")
     return [warning("T514", grid.place(), found, remedy)]
+
+
+def short_of_its_name(grid: Grid, piles: Sequence[Batch]) -> Iterator[Problem]:
+    """Warn where a file or sheet is called after a stretch of 票号 that its ballots begin and do not end (T857)."""
+    named = (re.search(_STRETCH, name) for name in (grid.sheet, PurePosixPath(grid.file).stem))
+    for said in [*filter(None, named)][:1]:
+        first, last = int(said[1]), int(said[2])
+        for pile in piles:
+            numbers = [int(text) for text in pile.numbers or () if text.isdecimal() and len(text) < 10]
+            if numbers and min(numbers) == first and max(numbers) < last and pile.ballots <= last - first:
+                found = say("名称是“{text}”，票号却只录到{number}", text=said[0], number=max(numbers))
+                yield warning("T857", grid.place(), found, say("对照选票查找漏录的票，核对实到人数和收回张数"))
+                return
 
 
 def team_called(number: int, kind: str) -> str:

@@ -23,7 +23,10 @@ from tally.sheets.table import Area
 
 LOOK_FOR_MORE = say("对照选票查找漏录的票，核对实到人数和收回张数")
 _COVER = ("应选", "实到", "收回")
-_VOID_PILE = regex(r"(?!.*(有效|[含除]|不))[^\d，。]{0,30}(无效|废)选?票[^\d，。]{0,6}")
+_VOID_PILE = regex(
+    r"(?!.*(有效|[含除]|不))[^\d，。]{0,30}(无效|废|存疑|待定|待裁定|有?问题|有疑问|有记号)的?选?票[^\d，。]{0,6}"
+)
+_BOTH = regex("党工?委(委员)?[、和与及 ]*纪工?委|两委")
 _EXPLAINS = regex("赞成|同意|反对|弃权|[×xX叉]的|[示表替为是=][○×√]")
 _KEY = regex(
     r"(?:^|[,;。:、(]|本表)[画划打填用]?(?P<sign>空白|空格|留空|不填|[^\u4e00-\u9fff])"
@@ -92,8 +95,12 @@ def other_figures(grid: Grid, election: Election) -> Iterator[Problem]:
     if election.previous or election.preliminary:
         return
     titles = _stating(grid, "选设到席发参半差")
-    for said in _against_the_ballot(titles, grid.sheet, election.contests):
+    for said in _against_the_ballot(titles, f"{grid.file} {grid.sheet}", election.contests):
         yield _otherwise(election, grid.place(), said, say("对照选举办法，核对应选名额和候选人"))
+    if not election.title and len(election.contests) == 1:
+        for said in filter(_BOTH.search, grid.words_within(2)):
+            remedy = say("两种选票并排的，在表头上面加一行，各在第一名候选人上面写“党委委员”“纪委委员”；不是的，不用改")
+            yield _otherwise(election, grid.place(), said.strip()[:30], remedy)
     for said in _against_the_hall(titles, election):
         yield _otherwise(election, grid.place(), said, LOOK_FOR_MORE)
 

@@ -42,6 +42,7 @@ _BLANK = regex(
     r"(空白选票|空白票?|白票|空票|全部弃权|弃权票)([,，。;；、(（].*)?"
 )
 TELLING = "[废效算计除疑定复错漏重应改正选推]"  # no other text is worth a closer look
+_FLAWED = "记号|破损|存疑|有疑|疑问|待[定裁查核]|问题票|涂改|[超多]选|[看认]不清|辨认"
 _TELLING = regex(TELLING)
 _VOID = regex(r"废|超选|多选|选多|无效|剔除|不[算计](?!较)|不予?统计")
 _IN_DOUBT = regex(r"存疑|疑问|待(裁|认|核|商)?定|待[核查]")
@@ -243,7 +244,8 @@ def says_faulty(text: str) -> bool:
 def _void_list(grid: Grid, piles: Sequence[Pile]) -> list[Problem]:
     """Warn of nothing but numbers on a sheet, or under a title, that calls them void or mistyped (T885)."""
     words = [grid.texts[code] for code in grid.texts.words[1:3]]
-    title = next((text for text in (grid.sheet, *words) if says_void(text) or says_faulty(text)), "")
+    titles = (text for text in (grid.sheet, *words) if says_void(text) or says_faulty(text) or re.search(_FLAWED, text))
+    title = next(titles, "")
     numbers = [text for text in grid.texts if text.isdecimal()] if title and len(words) < 2 else []
     counted = len(numbers) == 1 and re.search("[张票]数|数量", title)
     if not numbers or counted or void_already(" ".join(numbers), piles):

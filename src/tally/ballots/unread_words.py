@@ -47,7 +47,7 @@ _HARMLESS = (
     r".*第\d+页|.{0,8}([组团箱村]|支部|社区)|[上下]午|\d+:\d\d"
     r"|[正 ]+[止下丅丁T一]?|\w{0,3}\W?画?正字\W?"
     r"|\W*|无(异常)?|正[常确]|合格|(?i:.k)|补录|(全部?|均)?(赞成|同意)|代写|(少选|只选|弃权(?=\d))了?([\d一二两三四五六]+[人名个])?"
-    r"|(已|[两双]人)?([核复][对核]|录入?|抽查|唱票|对照)?(与?原票)?(无误|一致|相符|√)?"
+    r"|(已|[两双]人)?([核复][对核]|录入?|抽查|唱票|对照)?[,，]?(与?原票)?(无误|一致|相符|√)?"
     r"|([字笔墨]迹|符号|画?圈)(比?较|[偏略稍很]|有点)?([淡浅轻小]|潦草|清[楚晰])(\W?但?[可能]以?辨认?)?"
     r"|用?(铅|钢|圆珠|签字|中性)笔(填写|[填写画划]票?)?的?|圈(画得)?不圆|(票面)?(有?(折痕|褶皱)|(有点|[起揉弄])?[皱折卷][了过]?(一?[角边])?)"
 )
@@ -214,7 +214,7 @@ def _within_numbers(tables: Sequence[Grid], piles: Sequence[Pile]) -> dict[Cell,
             marks = dict(zip(numbers, map(bytes, pile.batch.marks.T), strict=True)) if len(odd) <= _PUT_IN else {}
             for row, text in odd.items() if 2 * len(odd) < len(numbers) else ():
                 again = marks.get(re.split(r"\D", text)[0], b"") == marks.get(text) and pile.batch.nth is None
-                if again or re.search(_AFTER_A_NUMBER, str(number_key(text))):
+                if again or re.search("[*?!＊？！]", text) or re.search(_AFTER_A_NUMBER, str(number_key(text))):
                     found[table.cell_of(row, column)] = text
     return found
 
@@ -275,6 +275,8 @@ def _unexplained(found: dict[Cell, str], piles: Sequence[Pile]) -> dict[Cell, st
             waits = _WAITS if pile.batch.void[ballots].any() else f"{_WAITS}|{_UNCLEAR}"
             if pile.void[ballots].any() and re.search(waits, text) and not in_doubt[ballots].any():
                 continue
+            if pile.batch.void[ballots].any() and any(text == who.key for who in pile.contest.candidates):
+                continue  # one cell, then, and not the whole ballot
             if unusual[ballots].any() and explains and not re.search(f"{_OF_THE_ROW}|{_OF_OTHERS}", text):
                 del found[cell]
     return found

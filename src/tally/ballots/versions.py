@@ -50,7 +50,14 @@ def other_versions(election: Election, files: Sequence[str]) -> list[Problem]:
     beside = sorted(
         ballot_files_beside(election, files) | settings | ({*_saved_elsewhere(election.folder, given)} - {*files})
     )
-    return _said(given, beside)
+    return _said(given, [other for other in beside if not _is_backup(election.folder, other, given)])
+
+
+def _is_backup(folder: Path, other: str, given: Mapping[str, str]) -> bool:
+    """Whether a file has the very bytes of the one that it is called after."""
+    with suppress(OSError, KeyError):
+        return cmp(folder / other, folder / given[called(other)], shallow=False)
+    return False
 
 
 def later_versions(folder: Path, files: Sequence[str]) -> list[Problem]:

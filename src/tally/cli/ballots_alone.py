@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -67,7 +68,7 @@ def ballots_alone(
 
     files, problems = find_any_files(line.paths)
     refuse(still_open(files, Path()))
-    seen = [inspect_file(file) for file in files]
+    seen = [replace(inspect_file(file), shown=str(file.file)) for file in files]  # a folder may name the office
     parts = ballots_seen(seen)
     if problems or not parts:
         problems += errors_among(problem for file in seen for problem in file.all_problems)

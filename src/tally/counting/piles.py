@@ -263,7 +263,7 @@ def _named_twice(file: InputFile, first: InputFile) -> Problem:
         "T351",
         shown,
         say("内容与 {first} 完全相同", first=other),
-        say("同一个文件只给一次；若是另一位录入员的录入，用 --second"),
+        say("同一个文件只给一次；若是另一位录入员的录入，用 --second；确是两个组而恰好相同的，在各自的第一行写上组别"),
     )
 
 

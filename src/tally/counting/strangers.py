@@ -14,7 +14,7 @@ from itertools import islice
 
 from tally.counting.canvass import Canvass, ContestResult
 from tally.counting.writeins import WriteInRules
-from tally.domain.ballot import Batch, VoidReason
+from tally.domain.ballot import Batch
 from tally.domain.count import Count
 from tally.domain.election import Contest, Election
 from tally.domain.message import Message, say
@@ -65,14 +65,15 @@ def misspelt_candidates(canvass: Canvass) -> Iterator[Problem]:
                 yield from [warning("T269", result.contest.office, _found(name, listed=False), remedy)] if near else ()
 
 
-def unopposed_columns(canvass: Canvass) -> Iterator[Problem]:
-    """Warn of a heading with a few approvals and nothing else below it, where others are opposed and ballots choose too
-    many (T281): in a trial count a column in which somebody ticked ballots off is one more candidate."""
+def empty_columns(canvass: Canvass) -> Iterator[Problem]:
+    """Warn of a heading over cells that are mostly empty, where typists write × for the others (T281): in a trial count
+    a column in which somebody ticked ballots off is one more candidate."""
     for result, count in ((result, result.count) for result in canvass.results if result.count):
-        if count.invalid.get(VoidReason.OVERVOTE) and any(figures.oppose for figures in count.candidates):
-            for who, figures in zip(result.contest.candidates, count.candidates, strict=False):
-                if not figures.oppose and 2 * figures.approve < count.valid:
-                    found = say("“{name}”一列多是空的，已算作一名候选人，又有选得过多的票", name=who.name)
+        empty = [2 * figures.abstain > count.valid for figures in count.candidates]
+        if 2 * sum(figures.oppose for figures in count.candidates) > count.valid and 3 * sum(empty) < len(empty):
+            for who, is_empty in zip(result.contest.candidates, empty, strict=False):
+                if is_empty:
+                    found = say("“{name}”多是空着或弃权，与别人不同，已算作一名候选人", name=who.name)
                     yield warning("T281", result.contest.office, found, say("不是人的，删去；是姓名的，不用改"))
 
 

@@ -8,7 +8,7 @@ from typing import Any
 from tally.counting.canvass import Canvass, Pile
 from tally.counting.equal_figures import is_odd
 from tally.counting.rows_twice import COPY
-from tally.counting.strangers import misspelt_candidates, unopposed_columns
+from tally.counting.strangers import empty_columns, misspelt_candidates
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.folder.candidate_notes import puts_in_doubt
@@ -17,15 +17,16 @@ from tally.names.normalise import name_key
 from tally.records.fewer_ballots import just_over_half, not_returned, short_of_people, short_on_trial
 from tally.records.other_readings import other_readings, seats_unused, split_votes, withheld_approvals
 from tally.records.unlike_piles import unlike_piles
+from tally.records.unsettled_figures import unsettled_figures
 
 
 def about_the_elected(canvass: Canvass, record: Mapping[str, Any], *, trial: bool = False) -> list[Problem]:
     """Ask where a likely slip in what was counted would mean that others are elected."""
     problems = [*_equal_sheets(canvass), *_noted_on_the_roster(canvass), *misspelt_candidates(canvass)]
     problems += (*withheld_approvals(canvass), *unlike_piles(canvass), *seats_unused(canvass), *split_votes(canvass))
-    problems += (*just_over_half(canvass, trial=trial), *_withdrawn_elsewhere(canvass))
+    problems += (*just_over_half(canvass, trial=trial), *_withdrawn_elsewhere(canvass), *unsettled_figures(canvass))
     if trial:
-        return [*problems, *short_on_trial(canvass), *unopposed_columns(canvass)]
+        return [*problems, *short_on_trial(canvass), *empty_columns(canvass)]
     return [*problems, *short_of_people(canvass), *not_returned(canvass), *other_readings(canvass, record)]
 
 

@@ -11,6 +11,8 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
+from tally.ballots.hand_figures import VOTES, is_other_list, noted_for_each
+from tally.ballots.hand_results import REMEDY
 from tally.ballots.pointed_notes import of_a_ballot
 from tally.ballots.remarks import speaks_of_ballots
 from tally.domain.election import Contest
@@ -20,10 +22,11 @@ from tally.domain.regex import regex
 from tally.folder.candidate_notes import speaks_against
 from tally.names.normalise import name_key
 from tally.records.unused_ballots import MOST_BYTES, MOST_FILES
+from tally.sheets.grid import Grid
 from tally.sheets.workbook import open_workbook
 
 _SHORT = 4096  # bytes; a longer text is a speech or a method
-_ROWS = 1000
+_ROWS, _HEADINGS = 1000, 5
 _A_LIST = regex(r"(?i)(?!.*(初步|预备|推荐|预选|旧)).*(候选人|candidate).*\.(xlsx?|et|ods|csv)")
 _OF_OTHERS = regex("上一?届|[现连留]任|主席团|简[历介]")  # lists on which most candidates stand anyway
 
@@ -61,8 +64,6 @@ def notes_left_behind(files: Collection[Path]) -> Iterator[Problem]:
 
 def hand_counts_left_behind(files: Collection[Path], contests: Sequence[Contest]) -> Iterator[Problem]:
     """Warn of workbooks with votes for each candidate beside such files: no count will be held against them (T885)."""
-    from tally.ballots.hand_figures import VOTES, is_other_list, noted_for_each
-
     for path in sorted({path for file in files for path in file.parent.glob("[!~.]*.xls*")} - {*files})[:MOST_FILES]:
         with suppress(Problems, OSError):
             if path.stat().st_size <= MOST_BYTES:
@@ -97,9 +98,28 @@ def _in_a_list(path: Path, elected: Sequence[str], contests: Sequence[Mapping[st
         if hidden and contests:
             found = say("{names}在名单里被隐藏了，仍算候选人，已经当选", names=hidden)
             yield warning("T279", grid.place(), found, say("退出的，写 withdrawn，再计票；没有退出的，不用改"))
+        yield from (one for contest in contests for one in _other_votes(grid, contest))
         if not _OF_OTHERS.search(grid.sheet) and (gone := _left_out({text for row in rows for text in row}, contests)):
             found = say("这张表也列着候选人，却没有{names}；计票没有照它，已经当选", names=gone)
             yield warning("T885", grid.place(), found, say("退出的，写 withdrawn，再计票；没有退出的，不用改"))
+
+
+def _other_votes(grid: Grid, contest: Mapping[str, Any]) -> Iterator[Problem]:
+    """Warn where a list has about as many votes as were counted, and more for a loser than for a winner (T857)."""
+    for head in grid.rows_with(VOTES.__contains__, _HEADINGS, digits=False)[:1]:
+        column = next(at for at, text in enumerate(grid.row_texts(head)) if text in VOTES)
+        rows = (
+            row for row in range(head + 1, min(grid.rows, _ROWS)) if re.fullmatch(r"\d{1,9}", grid.text(row, column))
+        )
+        noted = {name_key(text[:20]): int(grid.text(row, column)) for row in rows for text in grid.row_texts(row)}
+        people = [(noted.get(name_key(who["name"]), -1), who) for who in contest["candidates"]]
+        counted = sum(who["approve"] for _, who in people)
+        least = min((votes for votes, who in people if who["elected"]), default=0)
+        if least >= 0 and 10 * abs(sum(votes for votes, _ in people) - counted) <= counted:
+            for votes, who in [(votes, who) for votes, who in people if votes > least > 0 and not who["elected"]][:1]:
+                figures = {"name": who["name"], "noted": votes, "typed": who["approve"]}
+                found = say("这里{name}是{noted}票，录入的是{typed}票", **figures)
+                yield warning("T857", grid.place(head, column), found, REMEDY)
 
 
 def _left_out(listed: set[str], contests: Sequence[Mapping[str, Any]]) -> tuple[str, ...]:

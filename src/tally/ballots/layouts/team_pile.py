@@ -16,7 +16,7 @@ from tally.domain.ballot import VoidReason
 from tally.domain.count import CandidateCount, Count, Tallied
 from tally.domain.election import Contest
 from tally.domain.message import Message, say
-from tally.domain.problem import Problem, error, errors_among, info
+from tally.domain.problem import Problem, error, errors_among, info, warning
 from tally.domain.regex import regex
 from tally.names.namesakes import written_in
 from tally.names.normalise import find_person
@@ -87,6 +87,10 @@ def team_pile(grid: Grid, block: Block, contest: Contest, name: str, team: str) 
         elif inside_write_ins:
             other = written_in(text, contest)
             key = other.key
+            if key in written:
+                again = say("“{name}”在另选他人里有两行，票数已加在一起", name=text)
+                remedy = say("对照签了字的计票单，改正抄错的数")
+                problems.append(warning("T885", grid.place(row, columns["person"]), again, remedy))
             written[key] = written.get(key, 0) + numbers.get("approve", 0)
             places.setdefault((key, "approve"), grid.place(row, columns["approve"]))
             spellings[key] = other.written

@@ -1,0 +1,73 @@
+"""What a tally sheet (计票单) shows beside its figures, where these pass every test and may still be wrong."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from pathlib import Path
+
+from tally.domain.count import Tallied
+from tally.domain.message import say
+from tally.domain.problem import Problem, warning
+from tally.sheets.colours import UNDRESSED
+from tally.sheets.grid import Grid
+
+_FEWER = r"^(?!.*(有效|等于|[不无]少选)).*(少选|[未没不]选[满够]|选[得的]?[太过]少|少于应选)"
+_SO_FAR = r"(?<![\d张号])(唱票?|计票?|截)[至到止]+第?\d+张|[(（]累计[)）]"
+_CELL = r"(?<![!\w])\$?([A-Z]{1,3})\$?(\d+)"
+_DISPUTED = 2  # cells; more are coloured by some plan
+_COMPARE = say("对照签了字的计票单，改正抄错的数")
+Cell = tuple[int, int]
+
+
+def tally_doubts(grid: Grid, piles: Sequence[Tallied], file: Path) -> Iterator[Problem]:
+    """Warn of figures that are worked out from each other (T857), of one that has a colour of its own (T882), and of
+    words that call ballots with fewer choices void, or a team's figures running totals (T885)."""
+    words = [grid.texts[code].strip() for code in grid.texts.words]
+    if any(pile.count.invalid for pile in piles):
+        for text in [text for text in words if re.search(_FEWER, text)][:1]:
+            found = say("这里写着“{text}”：少选的票是有效票，不能计作无效", text=text[:30])
+            yield warning("T885", grid.place(), found, say("无效票里有少选的，把它们补计进各人的票数；没有的，不用改"))
+    for text in [text for text in words if len(piles) > 1 and re.search(_SO_FAR, text)][:1]:
+        found = say("“{text}”像是累计的数，却与别的几份加在了一起", text=text[:30])
+        yield warning("T885", grid.place(), found, say("是累计的，只留最后一份；不是的，不用改"))
+    if grid.colours or grid.formulas:
+        people = _figures_by_person(grid, piles)
+        yield from _coloured(grid, people)
+        yield from _remainders(grid, people, file) if grid.formulas and file.suffix.lower() == ".xlsx" else ()
+
+
+def _figures_by_person(grid: Grid, piles: Sequence[Tallied]) -> list[list[Cell]]:
+    """Return the cells of each candidate's figures, team by team."""
+    cells = {grid.place(row, at): (row, at) for at, row in zip(*map(list, grid.codes.nonzero()), strict=True)}
+    people: dict[tuple[str, str], list[Cell]] = {}
+    for pile in piles:
+        for (who, _), where in pile.places.items():
+            if who and where in cells:
+                people.setdefault((pile.name, who), []).append(cells[where])
+    return [*people.values()]
+
+
+def _coloured(grid: Grid, people: Sequence[Sequence[Cell]]) -> Iterator[Problem]:
+    """Warn of one or two figures in a colour. People colour who leads, too: whole rows, or many."""
+    coloured = [cell for cells in people for cell in cells if grid.colours.get(cell, UNDRESSED) != UNDRESSED]
+    if 0 < len(coloured) <= _DISPUTED < sum(map(len, people)) // 2:
+        found = say("这个数涂了与别的数不同的颜色，照写的计入")
+        yield warning("T882", grid.place(*coloured[0]), found, say("对这个数有疑问的，重新数；没有的，不用改"))
+
+
+def _remainders(grid: Grid, people: Sequence[Sequence[Cell]], file: Path) -> Iterator[Problem]:
+    """Warn of a figure that a formula takes from the same person's others: then they add up whatever was mistyped."""
+    from tally.sheets.stored_results import formulas
+
+    with suppress(OSError):
+        written = formulas(file.read_bytes())
+        for cells in people:
+            own = {grid.address(*cell) for cell in cells}
+            for cell in cells:
+                named = re.findall(_CELL, written.get((grid.sheet, *grid.cell_of(*cell)), ""))
+                if own.intersection(map("".join, named)):
+                    found = say("这个数是用同一人的别的数减出来的：赞成票抄错、漏加，也总能对上有效票数，程序查不出")
+                    yield warning("T857", grid.place(*cell), found, _COMPARE, "I2")
+                    return

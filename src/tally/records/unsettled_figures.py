@@ -1,0 +1,42 @@
+"""Figures of tally sheets (计票单) that add up, and that decide a seat if they were meant as approvals."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator
+
+from tally.counting.canvass import Canvass, ContestResult, Pile
+from tally.domain.message import say
+from tally.domain.problem import Problem, warning
+from tally.records.other_readings import Votes, decided_by, votes_of
+
+_FAR_MORE = 4  # times anybody else's abstentions
+
+
+def unsettled_figures(canvass: Canvass) -> Iterator[Problem]:
+    """Warn (T888) of marks that a team could not read, which on single ballots would go to the scrutineers, and of
+    abstentions that seem to have changed places with the approvals."""
+    for result in canvass.results:
+        if result.count and (sheets := [pile for pile in result.piles if not pile.seen]):
+            votes = votes_of(result.count)
+            yield from _unread(result, votes, sheets)
+            yield from _swapped(result, votes, sheets[0]) if len(result.piles) == 1 else ()  # several are compared
+
+
+def _unread(result: ContestResult, votes: Votes, sheets: list[Pile]) -> Iterator[Problem]:
+    piles = {
+        pile.name: Counter[int | str](dict(enumerate(one.unclear for one in pile.count.candidates))) for pile in sheets
+    }
+    if names := decided_by(result, votes, sum(piles.values(), Counter()), singly=True):
+        found = say("计票单上有无法辨认、部分无效的格，没有算作赞成；这关系到{names}是否当选", names=names)
+        remedy = say("请监票人看这几张票：认定为赞成的，改正计票单；已经看过的，不用改")
+        yield warning("T888", next(name for name, unclear in piles.items() if +unclear), found, remedy)
+
+
+def _swapped(result: ContestResult, votes: Votes, sheet: Pile) -> Iterator[Problem]:
+    for at, own in enumerate(sheet.count.candidates):
+        others = [one.abstain for place, one in enumerate(sheet.count.candidates) if place != at]
+        odd = own.abstain > max(own.approve, _FAR_MORE * max(others, default=own.abstain))
+        if odd and (names := decided_by(result, votes, Counter({at: own.abstain - own.approve}), singly=True)):
+            found = say("有一人的弃权比别人多得多，像是与赞成抄反了；这关系到{names}是否当选", names=names)
+            yield warning("T888", sheet.name, found, say("对照签了字的计票单，改正抄错的数"))

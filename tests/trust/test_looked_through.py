@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import shutil
 from pathlib import Path
 from zipfile import ZIP_DEFLATED, ZipFile
@@ -339,3 +340,44 @@ def test_the_sealing_record_filled_in_and_saved_as_a_pdf(town: Path) -> None:
     fill(town, "11月20日 16时")
     saved_as("pdf", town / "out", town / "out/D16-选票封存单.docx")
     answers(town, 0, "字与 D16-选票封存单.docx 相同")
+
+
+@pytest.mark.parametrize("name", ["proof.xlsx", "D22-公布单.docx", "papers.json"])
+def test_a_copy_cut_short_is_called_damaged(name: str, town: Path) -> None:
+    path = town / "out" / name
+    path.write_bytes(path.read_bytes()[: 0 if name.endswith("json") else 4000])
+    answers(town, 1, "多半是没有拷完")
+
+
+def test_a_copy_of_the_proof_and_a_renamed_script_are_known(town: Path) -> None:
+    shutil.copy(town / "out/proof.xlsx", town / "out/proof - 副本.xlsx")
+    shutil.copy(town / "out/recount.py", town / "out/recount.py.txt")
+    answers(town, 0, "与 proof.xlsx 完全相同", "与 recount.py 完全相同")
+
+
+def test_originals_packed_again_under_chinese_names(tmp_path: Path) -> None:
+    (a_whole_folder(tmp_path) / "ballots.xlsx").rename(tmp_path / "录入表.xlsx")
+    for words in ("count 录入表.xlsx", "seal"):
+        assert tally(*words.split(), cwd=tmp_path).status == 0
+    with ZipFile(path := tmp_path / "out/counted.zip") as packed:
+        files = {name.replace("录入表", "LURUBI"): packed.read(name) for name in packed.namelist()}
+    with ZipFile(path, "w") as packed:
+        for name, content in files.items():
+            packed.writestr(name, content)
+    path.write_bytes(path.read_bytes().replace(b"LURUBI", "录入表".encode("gbk")))
+    answers(tmp_path, 0, "只是重新压缩过")
+
+
+@pytest.mark.parametrize(("ninth", "status"), [("1月9日", 0), ("1月19日", 1)])
+def test_numbers_of_ballots_saved_as_days(ninth: str, status: int, tmp_path: Path) -> None:
+    head, *rows = ballot_rows([*TEN[:8], "○○?×", TEN[9]])
+    a_workbook(a_folder(tmp_path) / "ballots.xlsx", {"Sheet1": [head, *((f"1-{row[0]}", *row[1:]) for row in rows)]})
+    ruling = (
+        'contest = "committee"\nballot = "1-9"\ncolumn = "丙三"\nread_as = "approve"\nby = "罗白云"\nreason = "是圈"'
+    )
+    (tmp_path / "rulings.toml").write_text(f"[[ruling]]\n{ruling}\n", "utf-8")
+    for words in ("count ballots.xlsx", "seal"):
+        assert tally(*words.split(), cwd=tmp_path).status == 0
+    listed = tmp_path / "out/ballots.csv"
+    listed.write_text(re.sub(r",1-(\d+),", r",1月\1日,", listed.read_text("utf-8")).replace("1月9日", ninth), "utf-8")
+    assert (tally("verify", cwd=tmp_path).status, recount(tmp_path)[0]) == (status, status)

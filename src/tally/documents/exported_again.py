@@ -21,6 +21,8 @@ from tally.domain.problem import Problem, Problems, error, info
 from tally.domain.text_file import read_json, recoded
 from tally.folder.election import FILE as ELECTION
 from tally.records import understood
+from tally.records.atomic import SEAL
+from tally.records.handled import as_a_day
 from tally.records.originals import laid_out
 from tally.records.seal import as_sealed
 
@@ -39,7 +41,8 @@ def changed_exports(record: Mapping[str, Any], folder: Path, root: Path) -> Iter
             yield info("T697", name, say("这些文件的内容没有与记录核对，不能当作结果：{files}", files=(name,)))
         else:
             found = say("导出的选票与计票用的不同：导出以后被改动过，或是另一次计票的")
-            yield error("T693", name, found, say("移走它，重新导出：tally export --format {kind}", kind=kind))
+            again = say("移走它，重新导出：tally export --format {kind}", kind=kind)
+            yield error("T693", name, found, say("从备份取回封存时的文件") if (folder / SEAL).is_file() else again)
 
 
 def _is_as_exported(path: Path, record: Mapping[str, Any], root: Path) -> bool | None:
@@ -55,11 +58,12 @@ def _is_as_exported(path: Path, record: Mapping[str, Any], root: Path) -> bool |
 
 
 def _held(suffix: str, content: bytes) -> object:
-    """Return what stands above the ballots, and how often each ballot is there; spreadsheets save 007 as 7."""
+    """Return what stands above the ballots, and how often each ballot is there; spreadsheets save 007 as 7, and
+    1-9 as a day."""
     with suppress(*DAMAGED, RecursionError):
         if suffix == ".csv":
             head, *rows = csv.reader(recoded(content).decode().splitlines())
-            return head, Counter(tuple(_STEP.sub(" ", cell).lstrip("0") for cell in row) for row in rows)
+            return head, Counter(tuple(_STEP.sub(" ", as_a_day(cell)).lstrip("0") for cell in row) for row in rows)
         report = read_json(content)
         ballots = enumerate(map(canonical, report.pop("CVR")), start=1)
         return report, Counter(ballot.replace(b'"snapshot-%d"' % number, b"") for number, ballot in ballots)

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Sequence
 from contextlib import suppress
+from html import unescape
 from itertools import takewhile
 from pathlib import Path
 
@@ -12,6 +13,7 @@ from tally.documents.in_use import filled_blanks
 from tally.documents.read_alike import DAMAGED, but_for_spaces, text_of
 from tally.domain.message import Message, say
 from tally.domain.text_file import recoded
+from tally.records.saved_again import CUT_SHORT
 from tally.sheets.word_seen import seen
 
 _BEFORE, _AFTER = 10, 20  # letters quoted round the first that differs
@@ -20,7 +22,15 @@ _DRAWN = ("drawing", "pict", "object", "AlternateContent")
 
 def how_it_differs(path: Path, printed: Sequence[bytes]) -> Message:
     """Say how a paper differs from each of its printings: blanks filled in, a picture, spaces, or other words."""
+    try:
+        words = text_of(path.suffix, path.read_bytes())
+    except DAMAGED:
+        words = ""
+    if not words:
+        return CUT_SHORT
     with suppress(*DAMAGED):
+        if path.suffix == ".html" and _shown(path.read_bytes()) in map(_shown, printed):
+            return say("这份网页被别的软件重新保存过，或改过样式：字和先后都与打印的相同，显示的样子没有核对")
         if filled := filled_blanks(path, printed):
             return filled
         if path.suffix in (".docx", ".txt") and but_for_spaces(path, printed):
@@ -32,6 +42,12 @@ def how_it_differs(path: Path, printed: Sequence[bytes]) -> Message:
         if path.suffix in (".docx", ".txt", ".pdf", ".html") and (other := _first_other(path, printed)):
             return other
     return say("这份文书与记录不符：打印以后被改动过、由别的软件转成，或记录、设置后来变了")
+
+
+def _shown(page: bytes) -> str:
+    """Return the letters of a web page."""
+    bare = re.sub(r"(?is)<head\b.*?</head>|<[^<>]*>", "", recoded(page).decode())
+    return "".join(unescape(bare).split())
 
 
 def _drawn(word: bytes) -> list[tuple[object, ...]]:

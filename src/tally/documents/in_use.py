@@ -34,7 +34,7 @@ def in_use(path: Path, printed: Mapping[str, Sequence[bytes]]) -> Problem | None
             if known and code_of(source) == SEALING and word.is_file() and filled_blanks(word, known):
                 known.append(word.read_bytes())
             if any(same_words(path.read_bytes(), one) for one in known):
-                found = say("封存以后另存的 PDF，字与 {paper} 相同；显示的样子没有核对，不能当作结果", paper=source)
+                found = say("后来另存的 PDF，字与 {paper} 相同；显示的样子没有核对，不能当作结果", paper=source)
                 return warning("T693", path.name, found, say("移到 out/ 以外；以签了字的纸为准"))
         elif code_of(path.name) == SEALING and (filled := filled_blanks(path, printed[path.name])):
             return warning("T693", path.name, filled, SEE_SIGNED)

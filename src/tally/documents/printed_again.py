@@ -31,7 +31,7 @@ from tally.records.left_by_programs import READ, is_for_people, is_left_by_a_pro
 from tally.records.originals import FILE as ORIGINALS
 from tally.records.originals import not_originals
 from tally.records.paper_index import EARLY, is_as_noted, papers_before, papers_of_a_count, papers_of_others
-from tally.records.publish import REPLACED
+from tally.records.publish import PROOF, RECOUNT, REPLACED, recount_script
 from tally.records.saved_again import SEE_SIGNED
 from tally.records.store import FILE as RECORD
 from tally.sheets.appearance import but_for, misleads, new_among, of_package
@@ -100,7 +100,11 @@ def changed_papers(
                 words=other_words(folder / name, expected[name]) or say("没有"),
             )
             problems.append(warning("T869", name, found, again))
-        elif alike < Alike.WHOLLY and sealed and (used := in_use(folder / name, expected)):
+        elif (
+            alike < Alike.WHOLLY
+            and (sealed or folder.parent.name == REPLACED)
+            and (used := in_use(folder / name, expected))
+        ):
             problems.append(used)
         elif alike < Alike.WHOLLY and is_of_another_version(folder / name, alike, extra):
             problems.append(_of_another_version(record, folder / name, expected[name]))
@@ -212,6 +216,8 @@ def _strangers(
         remedy = say("移到 out/ 以外；签字的扫描件也放在那里")
         if path.read_bytes() in printed:
             yield warning("T884", name, COPIED, RENAME)
+        elif same := _copy_of(path, folder):
+            yield warning("T884", name, say("与 {file} 完全相同，是它的副本，或改了名字", file=same), RENAME)
         elif (
             READ.fullmatch(path.suffix)
             and not name.startswith(REPLACED)
@@ -219,7 +225,15 @@ def _strangers(
         ):
             yield error("T865", name, what(path), remedy)
         else:
-            yield warning("T867", name, say("这个文件不是程序写的，里面说什么没有核对过"), remedy)
+            yield warning("T867", name, say("这个名字的文件不是程序写的，里面说什么没有核对过"), remedy)
+
+
+def _copy_of(path: Path, folder: Path) -> str:
+    """Return the recount script, or the proof in an out folder, if a file has its very bytes; both are compared."""
+    content, proof = path.read_bytes(), folder / PROOF
+    return (
+        RECOUNT if content == recount_script() else PROOF if proof.is_file() and content == proof.read_bytes() else ""
+    )
 
 
 def _own_words(

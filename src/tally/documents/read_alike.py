@@ -33,7 +33,9 @@ def read_alike(suffix: str, content: bytes, printed: bytes) -> Alike:
     same = False
     try:
         match suffix:
-            case ".txt" | ".html" | ".md" | ".svg":
+            case ".txt":  # GBK, in which Notepad may save it, has no minus sign
+                same = recoded(content) in (recoded(printed).replace("−".encode(), one.encode()) for one in "−?-－")
+            case ".html" | ".md" | ".svg":
                 same = recoded(content) == recoded(printed)
             case ".json":
                 same = json_as_written(content) == json_as_written(printed)

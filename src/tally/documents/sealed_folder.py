@@ -24,7 +24,7 @@ from tally.folder.election import read_election
 from tally.records.handled import SHOW_ROWS, but_hidden
 from tally.records.paper_index import known_papers, papers_before, papers_of_a_count
 from tally.records.publish import RECOUNT, script_problems
-from tally.records.saved_again import SEE_SIGNED
+from tally.records.saved_again import CUT_SHORT, SEE_SIGNED
 from tally.records.seal import as_sealed, read_manifest
 from tally.records.seal_check import check_seal, dressed_up
 from tally.records.understood import EXPORTS
@@ -130,6 +130,8 @@ def _proof_looked_at(problem: Problem, record: Record, folder: Path, election: P
         found = say("封存以后保存过或改动过；计票用的文件恢复以后，才能核对它的内容")
         return error("T635", problem.place, found, problem.remedy)
     same = say("文件重新保存过，内容没有变化")
+    if changed == [PROOF]:
+        return error("T635", problem.place, CUT_SHORT, problem.remedy)
     if not changed:
         return warning("T635", problem.place, same, SEE_SIGNED)
     if all(map(is_filtered, changed)):

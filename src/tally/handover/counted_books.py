@@ -34,7 +34,7 @@ _SEEN_WHOLE = (".xlsx", ".xlsm")
 _NAMED = 6  # cells
 _FAR = 5  # empty columns
 _BY_EYE = 2 << 20  # bytes, unpacked: some thousand ballots
-_AREA = regex(r"printed:([^!]+)!A1:([A-Z]+)(\d+)")
+_AREA = regex(r"printed:([^!]+)[!.]A1:(?:\1\.)?([A-Z]+)(\d+)")
 _OF_VOTES = regex("[当落]选|递补|(?<!选)票")
 _PLAIN = regex("sheet:.*|turned:255 .* ×1")  # a heading written downwards
 

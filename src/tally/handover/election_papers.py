@@ -79,7 +79,8 @@ def _replaced_not_ours(out: Path, root: Path) -> Iterator[Problem]:
 
     for path in sorted(out.glob(f"{REPLACED}/*/{FILE}")):
         try:
-            found = errors_among(papers_not_ours(read_record(path), path.parent, root, out))
+            said = papers_not_ours(read_record(path), path.parent, root, out)
+            found = [one for one in said if one.severity is Severity.ERROR or one.code == "T693"]
         except Problems as refused:
             found = errors_among(refused.problems)
         for one in found:

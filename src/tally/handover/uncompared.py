@@ -81,7 +81,7 @@ def words_in_the_index(record: Mapping[str, Any], out: Path) -> Iterator[Problem
     except OSError:
         return
     except (ValueError, RecursionError):
-        words = iter(["……"])
+        words = iter(["……"] if (out / paper_index.FILE).stat().st_size else [])
     names = {who["name"] for contest in record["contests"] for who in contest["candidates"]}
     texts = tuple(
         f"“{text}”"

@@ -26,7 +26,7 @@ def is_handling(entry: Mapping[str, Any], changes: Sequence[CellChange] | None) 
     if not changes or entry["role"] not in ("ballots", "second"):
         return changes is not None and all(one.new == SORTED for one in changes)
     plain = PurePath(entry["path"]).suffix.lower() in TABLES  # it cannot say that 001 is a text
-    return all(_is_of_a_row(one) or (plain and _lost_noughts(one)) for one in changes)
+    return all(_is_of_a_row(one) or (plain and (_lost_noughts(one) or _became_a_day(one))) for one in changes)
 
 
 def with_handling(same: Message, changes: Sequence[CellChange]) -> tuple[Message, Message]:
@@ -35,6 +35,8 @@ def with_handling(same: Message, changes: Sequence[CellChange]) -> tuple[Message
         same = say("{same}；只是整行排过序，现在的次序不是计票时的", same=same)
     if numbers := tuple(filter(_lost_noughts, changes)):
         same = say("{same}；保存时去掉了数字前面的0：{changes}", same=same, changes=listed(numbers))
+    if days := tuple(filter(_became_a_day, changes)):
+        same = say("{same}；保存时票号被改成了日期：{changes}", same=same, changes=listed(days))
     if shown := tuple(_in_runs(str(one.place) for one in changes if one.old == HIDDEN)):
         same = say("{same}；计票时隐藏的行显示出来了：{rows}", same=same, rows=shown)
     if hidden := [str(one.place) for one in changes if one.new == HIDDEN]:
@@ -69,6 +71,19 @@ def _in_runs(places: Iterable[str]) -> Iterator[Message]:
 
 def _is_of_a_row(change: CellChange) -> bool:
     return HIDDEN in (change.old, change.new) and ROW.fullmatch(str(change.place)) is not None
+
+
+def as_a_day(text: str) -> str:
+    """Return a 票号 as a Chinese spreadsheet program saves it in a text file.
+
+    >>> as_a_day("1-9"), as_a_day("7/3"), as_a_day("A-7")
+    ('1月9日', '7月3日', 'A-7')
+    """
+    return re.sub(r"^0?(\d\d?)[-/]0?(\d\d?)$", r"\1月\2日", text)
+
+
+def _became_a_day(change: CellChange) -> bool:
+    return str(change.new) == as_a_day(str(change.old))
 
 
 def _lost_noughts(change: CellChange) -> bool:

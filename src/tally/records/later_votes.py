@@ -20,13 +20,14 @@ from tally.records.atomic import SEAL
 from tally.records.originals import laid_out
 from tally.records.printed_values import replaced_codes
 from tally.records.same_result import counted_alike, still_followed
+from tally.records.seal import folders_below
 from tally.records.store import FILE, read_record
 from tally.records.vote_chain import OUT, counted_anew, outdated_problems, seen_from
 
 
 def votes_after(root: Path, code: str) -> list[str]:
     """Return the folders of the votes after the record with this check code, by where they lie or what they say."""
-    below = sorted(file.parent for file in root.rglob(ELECTION) if file.parent != root)
+    below = folders_below(root)
     codes = {code, *still_followed(root / OUT)} if below else {code}
     first = [root / "next", *(folder for folder in below if not codes.isdisjoint(named_files(folder / ELECTION)))]
     return [folder.relative_to(root).as_posix() for folder in below if any(map(folder.is_relative_to, first))]

@@ -9,7 +9,7 @@ from __future__ import annotations
 import io
 import zlib
 from collections.abc import Collection, Iterator, Mapping
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from hashlib import sha256
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -20,6 +20,7 @@ FILE = "counted.zip"
 MOST_BYTES = 128 << 20  # all files of an election together; whoever counts more keeps their files by other means
 _HEAD = 160  # bytes that a packing program puts round a file
 _REPACKED = "counted/"  # where they lie once the archive was unpacked and its folder packed again
+_IN_UTF8 = 1 << 11
 _UNREADABLE = (OSError, KeyError, EOFError, RuntimeError, BadZipFile, zlib.error)
 
 
@@ -82,9 +83,18 @@ def _kept(path: str, beside: Path) -> bytes | None:
     name = _inside(path)
     try:
         with ZipFile(beside / FILE) as archive:
-            return archive.read(name if name in archive.NameToInfo else _REPACKED + name)
+            held = {_name(one): one for one in archive.infolist()}
+            return archive.read(held[name if name in held else _REPACKED + name])
     except _UNREADABLE:
         return None
+
+
+def _name(file: ZipInfo) -> str:
+    """Return what a file is called; Chinese Windows and Macs do not say in which encoding they have packed it."""
+    for encoding in () if file.flag_bits & _IN_UTF8 else ("utf-8", "gb18030"):
+        with suppress(UnicodeError):
+            return file.filename.encode("cp437").decode(encoding)
+    return file.filename
 
 
 def not_originals(record: Mapping[str, Any], beside: Path) -> tuple[str, ...]:
@@ -92,7 +102,7 @@ def not_originals(record: Mapping[str, Any], beside: Path) -> tuple[str, ...]:
     counted = {(top + _inside(entry["path"]), entry["sha256"]) for entry in record["inputs"] for top in ("", _REPACKED)}
     try:
         with ZipFile(beside / FILE) as archive:
-            files = ((one.filename, archive.read(one)) for one in archive.infolist() if one.file_size)
+            files = ((_name(one), archive.read(one)) for one in archive.infolist() if one.file_size)
             held = [(name, sha256(content).hexdigest()) for name, content in files if not _is_a_macs(name, content)]
             listed = sum(one.compress_size + 2 * len(one.filename) + _HEAD for one in archive.infolist())
             # Of two archives joined, other programs unpack the one that is not listed here.

@@ -32,6 +32,7 @@ EARLIER_SCRIPTS = frozenset(  # SHA-256 of what earlier versions left beside the
         "a9e96feed5ad137f5f5fca4362a1c69dd16ed51185a017dba1d3a334084f9ce1",
         "94af2c25dd4b81559b2a3d67eef9d3faf23c9bf7e9cd84034ca30bd0fb4e433b",
         "14e50961b847ea3ea14668480ce7ef518f9158da90c3dc025ed29119f988ff42",
+        "bb63934ef8e4ad309e4ff6a392f588340fbe748eacaa11c4eda11d84190f01f1",
     }
 )
 REPLACED = "replaced"

@@ -244,7 +244,15 @@ def files_beside(root: Path, folder: Path, *, links: bool = False) -> Iterator[s
 
 def elections_below(root: Path) -> list[str]:
     """Return the folders of other elections in that of an election: rehearsals, the votes that follow."""
-    return sorted(_below(file.parent, root) for file in root.rglob(ELECTION) if file.parent not in (root, root / "out"))
+    return sorted(_below(folder, root) for folder in folders_below(root) if folder != root / "out")
+
+
+def folders_below(root: Path) -> list[Path]:
+    """Return where election files lie below a folder, but not in the out folder of one of these: a reader unpacks its
+    originals there, and that vote answers for them."""
+    found = {file.parent for file in root.rglob(ELECTION)} - {root}
+    outs = {folder / "out" for folder in found}
+    return sorted(folder for folder in found if outs.isdisjoint((folder, *folder.parents)))
 
 
 def _below(file: Path, root: Path) -> str:

@@ -180,8 +180,8 @@ def rule(ballots: list[Ballot], contest: Part, method: Part, rulings: list[Part]
     blind = [one for one in ballots if {*one.marks} == {SEEN} and not one.others]
     for one in sorted(rulings, key=lambda one: (not one["read_as"].startswith("name:"), not one["column"])):
         key, box = one["read_as"], "另选他人" + (re.sub(r"\D", "", one["column"]) or "1")
-        meant = (paper for paper in ballots if plain(paper.number).lstrip("0") == plain(one["ballot"]).lstrip("0"))
-        for ballot in (paper for paper in meant if one["contest"] == contest["id"] and one["file"] in paper.source):
+        meant = (plain(one["ballot"]).lstrip("0"), re.sub(r"^(\d+)[-/](\d+)$", r"\1月\2日", one["ballot"]))  # 存成日期
+        for ballot in (own for own in ballots if plain(own.number).lstrip("0") in meant and one["file"] in own.source):
             if not one["column"] or one["column"].startswith("整票"):
                 blind = [one for one in blind if one is not ballot]
                 ballot.void = "" if key == "valid" else VOID.get(plain(one["reason"]), "other")
@@ -268,7 +268,7 @@ def check(record: Part, contest: Part, ballots: list[Ballot], roster: Counter[st
     if too_few or kept["collected"] > limit:  # 到会的不够，或收回的比投票的人多：选举无效，不计票
         show(title, " 没有达到法定人数" if too_few else f" 收回{kept['collected']}张，多于{limit}张", " ：选举无效")
         return [] if outcome["status"] == "void" else [f"{contest['office']}：应为选举无效"]
-    rule(ballots, contest, method, record.get("rulings", []))
+    rule(ballots, contest, method, [one for one in record.get("rulings", []) if one["contest"] == contest["id"]])
     figures, others, valid, invalid = count(ballots, contest, method, roster)
     if summed := len(ballots) < kept["collected"] and any(one["code"] == "T378" for one in record["problems"]):
         title += "（按计票单录入，没有逐票重数：得票取自记录，只核对谁当选；请与签了字的计票单对照）"

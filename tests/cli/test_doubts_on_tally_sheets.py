@@ -106,3 +106,19 @@ def test_what_the_teams_are_called(tmp_path: Path, last: str, said: list[str]) -
     a_workbook(tmp_path / "b.xlsx", {"党委委员": rows})
     told = codes(tally("count", "b.xlsx", "--seats", "3", cwd=tmp_path).err)
     assert [code for code in told if code in ("T872", "T877")] == said
+
+
+@pytest.mark.parametrize(("total", "said"), [(172, []), (171, ["T857"])])
+def test_the_sums_are_called_so_left_of_the_names(tmp_path: Path, total: int, said: list[str]) -> None:
+    head, *people = sheet(below=())
+    rows = [
+        ("序号", *head),
+        *((at, *row) for at, row in enumerate(people, 1)),
+        ("合计", "", total, 66, 2),
+        (),
+        *BALLOTS,
+    ]
+    book = openpyxl.load_workbook(path := a_workbook(a_folder(tmp_path, present=60) / "b.xlsx", {"党委委员": rows}))
+    book["党委委员"].merge_cells("A6:B6")
+    book.save(path)
+    assert sorted(codes(tally("count", "b.xlsx", cwd=tmp_path).err)) == ["T378", *said]

@@ -7,7 +7,10 @@ from collections.abc import Sequence
 from pathlib import Path
 from random import Random
 
+import openpyxl
 import pytest
+from openpyxl.comments import Comment
+from openpyxl.styles import Border, Side
 
 from building import NAMES, a_folder, a_workbook, ballot_rows
 from running import tally
@@ -190,3 +193,82 @@ def test_votes_noted_in_the_list_of_candidates(tmp_path: Path, called: Sequence[
     a_workbook(a_folder(tmp_path, present=60) / "ballots.xlsx", {"党委委员": ballot_rows(MARKS, PLAIN)})
     a_workbook(tmp_path / "candidates.xlsx", {"党委委员": [("姓名", "得票"), *zip(NAMES, called, strict=True)]})
     assert codes(tally("count", "ballots.xlsx", cwd=tmp_path).err) == asked
+
+
+def approved(marks: str) -> list[str]:
+    return [name for name, mark in zip(NAMES, marks, strict=True) if mark == "○"]
+
+
+def test_one_approved_name_in_each_column(tmp_path: Path) -> None:
+    rows = [(number, *approved(marks)) for number, marks in enumerate(MARKS, 1)]
+    said = counted(tmp_path, [("票号", "第1人", "第2人", "第3人"), *rows])
+    assert (codes(said), "共3处错误" in said) == (["T686"], True)
+    counted(tmp_path, [("票号", *["党委委员赞成的候选人"] * 3), *rows])
+    assert [approve for approve, _, _ in votes(tmp_path)] == [52, 49, 41, 38]
+
+
+def test_posts_below_the_names(tmp_path: Path) -> None:
+    said = counted(tmp_path, ballot_rows(MARKS, ("票号", *(f"{name}\n副镇长" for name in NAMES))))
+    assert (codes(said), "› B1" in said, "次序不要动" in said) == (["T330"], True, True)
+
+
+@pytest.mark.parametrize(("typed", "asked"), [("○○_×", True), ("○○×_", True), ("_○○×", False)])
+def test_the_only_empty_cell_decides(tmp_path: Path, typed: str, asked: bool) -> None:
+    marks = Random(3).sample(["○○○×"] * 18 + ["○○×○"] * 19 + ["○×○○"] * 11 + ["×○○○"] * 11, 59)  # 48, 48, 40, 41
+    marks = [*marks[:30], typed, *marks[30:]] if asked else [*MARKS[:30], typed, *MARKS[31:]]
+    assert ("可能是漏录的" in counted(tmp_path, ballot_rows(marks, PLAIN))) is asked
+
+
+def test_a_few_rows_name_who_was_crossed_out(tmp_path: Path) -> None:
+    marks = Random(3).sample(["○○○×"] * 18 + ["○○×○"] * 18 + ["○×○○"] * 11 + ["×○○○"] * 11, 58)
+    rows = [*map("、".join, map(approved, marks)), "丁四", "丁四"]
+    assert "录成了划掉的人" in counted(tmp_path, [("票号", "赞成的候选人"), *enumerate(rows, 1)])
+
+
+@pytest.mark.parametrize(
+    ("name", "rows", "asked"),
+    [
+        (
+            "候选人名单",
+            [("姓名", "性别", "备注"), *((name, "女", "已退出" * (name == "丙三")) for name in NAMES)],
+            ["T279"],
+        ),
+        ("候选人名单", [("姓名", "性别", "备注"), *((name, "女", "新提名") for name in NAMES)], []),
+        ("Sheet2", [("丙", 38), ("丁", 41)], ["T857"]),
+        ("Sheet2", [("丙", 41), ("丁", 38)], []),
+        ("汇总", [("姓名", "得票", "核对"), *zip(NAMES, (52, 49, 41, 38), "√√×√", strict=True)], ["T857"]),
+        ("汇总", [("姓名", "得票", "核对"), *zip(NAMES, (52, 49, 41, 38), "√√√√", strict=True)], []),
+        ("丙三丁四两列录反了", [], ["T885"]),
+    ],
+)
+def test_another_sheet_of_the_workbook(tmp_path: Path, name: str, rows: Rows, asked: list[str]) -> None:
+    a_workbook(a_folder(tmp_path, present=60) / "ballots.xlsx", {"党委委员": ballot_rows(MARKS, PLAIN), name: rows})
+    assert codes(tally("count", "ballots.xlsx", cwd=tmp_path).err) == asked
+
+
+def test_a_red_border_and_a_comment_on_the_sums(tmp_path: Path) -> None:
+    sums = [("姓名", "得票"), *zip(NAMES, (52, 49, 41, 38), strict=True)]
+    assert codes(counted(tmp_path, ballot_rows(MARKS, PLAIN), 汇总=sums)) == []
+    book = openpyxl.load_workbook(tmp_path / "ballots.xlsx")
+    book["党委委员"]["D9"].border = Border(top=Side("thick", "FFFF0000"))
+    book["汇总"]["B5"].comment = Comment("唱票是42票", "")
+    book.save(tmp_path / "ballots.xlsx")
+    assert {"T807", "T882"} <= {*codes(tally("count", "ballots.xlsx", cwd=tmp_path).err)}
+
+
+@pytest.mark.parametrize(("teams", "asked"), [("三", True), ("二", False)])
+def test_the_last_team_is_not_there(tmp_path: Path, teams: str, asked: bool) -> None:
+    head, *rows = ballot_rows(MARKS, PLAIN)
+    for team, own in (("一", rows[:30]), ("二", rows[30:])):
+        a_workbook(tmp_path / f"{team}组.xlsx", {"党委委员": [(f"计票表（第{team}组，共{teams}组）",), head, *own]})
+    assert ("T878" in tally("count", "一组.xlsx", "二组.xlsx", "--seats", "3", cwd=tmp_path).err) is asked
+
+
+@pytest.mark.parametrize(
+    ("crossed", "close"),
+    [((0, 0, 27, 33), True), ((0, 0, 0, 60), False), ((9, 9, 10, 32), False)],  # the last: just under half, far behind
+)
+def test_only_a_close_result_is_called_close(tmp_path: Path, crossed: Sequence[int], close: bool) -> None:
+    marks = ["○" * at + "×" + "○" * (3 - at) for at, times in enumerate(crossed) for _ in range(times)]
+    a_workbook(a_folder(tmp_path, present=60) / "ballots.xlsx", {"党委委员": ballot_rows(marks, PLAIN)})
+    assert ("差得很少" in tally("count", "ballots.xlsx", cwd=tmp_path).out) is close

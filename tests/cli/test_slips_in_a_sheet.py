@@ -92,7 +92,7 @@ SLIPS: Mapping[str, Callable[[str], str]] = {
 def test_the_last_rows_misread(tmp_path: Path, slip: str) -> None:
     ballots = a_hall()
     told = said(tmp_path, matrix([*ballots[:-5], *map(SLIPS[slip], ballots[-5:])]))
-    assert "票号144—148：这几行连在一起" in told
+    assert "票号144—148：这几行与其余的票大不相同" in told
 
 
 def test_contrary_ballots_here_and_there(tmp_path: Path) -> None:
@@ -120,4 +120,4 @@ def test_noughts_for_circles_in_a_sheet_of_digits(tmp_path: Path, last: Mapping[
 def test_rows_with_only_those_struck_out_are_not_taken_for_moved(tmp_path: Path) -> None:
     ballots = a_hall()
     ballots[-5:] = map(SLIPS["only those struck out"], ["○○○○○○○××"] * 3 + ["○○×○○○○××"] * 2)
-    assert "票号144—148：这几行连在一起" in said(tmp_path, matrix(ballots))
+    assert "票号144—148：这几行与其余的票大不相同" in said(tmp_path, matrix(ballots))

@@ -12,12 +12,13 @@ from tally.ballots.ballot_sheet import Reading, read_as, read_sheet
 from tally.ballots.columnar import read_whole
 from tally.ballots.hand_counts import other_result, other_statements
 from tally.ballots.hand_figures import Noted, is_other_list
-from tally.ballots.hand_results import of_more_ballots
+from tally.ballots.hand_results import is_read, of_more_ballots
 from tally.ballots.hand_void import against_cover, more_void
 from tally.ballots.layouts.layout import Part, is_of
 from tally.ballots.layouts.tally_blocks import is_sum
 from tally.ballots.layouts.tally_sheet import without_sums
 from tally.ballots.loose_figures import loose_figures
+from tally.ballots.notes_in_names import note_in_name, withdrawn_in_list
 from tally.ballots.other_sheets import is_a_table, look_like_ballots, votes_beside_ballots
 from tally.ballots.own_words import headless, other_cover
 from tally.ballots.remarks import Pile, notes_aside, says_void, speaks_of_ballots
@@ -125,6 +126,8 @@ def read_workbook(
         reading.aside += (grid for name, _ in beside if name.strip() == AGREEMENT for grid in _added(workbook, name))
     aside = _aside(reading, election)
     reading.note(aside)
+    for name in (target.file.stem, *workbook.sheet_names) if reading.piles else ():
+        reading.problems += () if aside and name != target.file.stem else note_in_name(shown, name, election.contests)
     if strange and not reading.known:
         reading.problems += [] if errors_among(aside) and not entry else [_nothing_here(shown, strange, election)]
         reading.refused.update(contest.id for contest in election.contests)
@@ -150,23 +153,32 @@ def _worded(grid: Grid) -> dict[tuple[int, int], str]:
     return {at: text for at, text in grid.shapes.items() if speaks_of_ballots(text) or says_void(text)}
 
 
+def _of_votes(grid: Grid) -> dict[tuple[int, int], str]:
+    """Return the comments that may correct a count; the others explain a list."""
+    return {at: text for at, text in grid.comments.items() if re.search(r"\d\s*票|唱票|退出|应[为是]", text)}
+
+
 def _aside(reading: Reading, election: Election) -> list[Problem]:
     """Return what stands against the count in sheets that hold no ballots: rulings under another name (T511), ballots
     taken back (T509); and notes that speak of votes (T857, T878, T879, T885, T887)."""
     piles = [Pile(election.contest(pile.contest), pile) for pile in reading.piles if isinstance(pile, Batch)]
-    problems = []
+    problems, aside = [], {grid.sheet for grid in reading.aside}
     for grid in reading.aside:
         if looks_like_rulings(grid):
             found = say("工作表“{sheet}”像是裁定，名称里却没有“裁定”，没有读入", sheet=grid.sheet)
             problems.append(error("T511", grid.place(), found, say("改名为“裁定”；不是裁定的，移到别的文件")))
         else:
             own, apart = own_names(election), beside_numbers(grid, piles)
-            problems += notes_aside(grid, piles) or (
-                unread_words(grid, piles, election.contests, own=own, apart=apart) if reading.piles else []
+            problems += (
+                notes_aside(grid, piles)
+                or (unread_words(grid, piles, election.contests, own=own, apart=apart) if reading.piles else [])
+                or withdrawn_in_list(grid, election.contests)
             )
             problems += stray_names(grid, reading.piles, election.contests) if not reading.refused else ()
             problems += (
-                (*headless(grid, election), *noted(replace(grid, comments={}, shapes=_worded(grid)))) if piles else ()
+                (*headless(grid, election), *noted(replace(grid, comments=_of_votes(grid), shapes=_worded(grid))))
+                if piles
+                else ()
             )
             if grid.sheet == COVER:
                 problems += [*other_cover(grid, election)] or against_cover(grid, piles, election)
@@ -182,6 +194,8 @@ def _aside(reading: Reading, election: Election) -> list[Problem]:
         counted = {grid.sheet for grid in reading.counted}
         others = [grid for grid in (*reading.aside, *reading.figures) if grid.sheet not in counted]
         problems += more_elsewhere(reading.counted, others, reading.piles, election)
+    for grid in (grid for grid in reading.figures if not is_read(grid, reading.piles) and grid.sheet not in aside):
+        problems += noted(replace(grid, comments=_of_votes(grid), shapes={}))
     told = {one.place for one in reading.problems if one.code == "T857"}
     grids = [grid for grid in (*reading.aside, *reading.figures) if grid.place() not in told]
     problems += other_statements(grids, () if reading.refused else reading.piles, election, problems + reading.problems)

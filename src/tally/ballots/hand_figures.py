@@ -14,6 +14,7 @@ from dataclasses import replace
 import numpy as np
 
 from tally.ballots.hand_spellings import (
+    UNSAID,
     bare_key,
     by_surnames,
     in_figures,
@@ -46,7 +47,6 @@ _GOT = "(?:同志)?[(（:：]?(?:[共获]?得(?:票数?|赞成票?)?|赞成票?)
 _CALLED = r"((?<=[:：])\d{1,4}(?![\d岁年月号.:：-])|\d{1,9}(?=票))"
 _SUMS_UP = regex(r"\D[:：]\s*\d|[合总小共]计|得票|票数|率|名次|排名|\d票|[当落]选|唱票(?![人员])|[(（]\d\d+[)）]")
 Found = tuple[Cell, list[str]]
-UNSAID = "?"
 VOTES = frozenset({"得票", "得票数", "票数", "总票数"})
 RANKS = ("名次", "排名")
 _ABOVE = 3  # rows over the headings

@@ -8,12 +8,16 @@ from __future__ import annotations
 import re
 from collections.abc import Sequence
 
-from tally.ballots.hand_figures import RANKS, UNSAID, Noted
-from tally.ballots.hand_spellings import ELECTED
+from tally.ballots.hand_figures import RANKS, Noted
+from tally.ballots.hand_spellings import ELECTED, UNSAID
 from tally.domain.count import ahead
 from tally.domain.election import Contest, Election
 from tally.domain.message import Message, say
 
+_COMPARED, _OTHERWISE = (
+    "一致|相符|核对|复核|与(唱票|手工|黑板|计票单).{0,2}(相差|之差|差异)|误差",
+    r"否|×|不符|不一致|[-+]?[1-9]票?",
+)
 _YES = (ELECTED, "是", "√", "★")
 
 
@@ -28,8 +32,9 @@ def other_outcome(
     need, names = (base or attendance.present or 0) // 2 + 1, [who.name for who in contest.candidates]
     places = len(names) if halved else contest.seats
     one, other = (ahead(dict(enumerate(votes)), places, need) for votes in (least, most))
-    if re.search("一致|相符", noted.heading) and 0 < noted.texts.count("否") < len(names):
-        return say("这里{name}写的是“否”：与唱票不一致", name=names[noted.texts.index("否")])
+    odd = [at for at, text in enumerate(noted.texts) if re.fullmatch(_OTHERWISE, text)]
+    if re.search(_COMPARED, noted.heading) and 0 < 2 * len(odd) <= len(names):
+        return say("这里{name}写的是“{text}”：与唱票不一致", name=names[odd[0]], text=noted.texts[odd[0]])
     if noted.heading in RANKS:
         return _tied(noted.texts, one & other, {*range(len(names))} - one - other, names)
     asked = re.search("当选|结果|过半", noted.heading) and "候选" not in noted.heading

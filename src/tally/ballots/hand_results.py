@@ -18,7 +18,6 @@ import numpy as np
 
 from tally.ballots.hand_figures import (
     RANKS,
-    UNSAID,
     VOTES,
     WITHHELD,
     Noted,
@@ -27,7 +26,7 @@ from tally.ballots.hand_figures import (
     teams_together,
 )
 from tally.ballots.hand_outcome import other_outcome
-from tally.ballots.hand_spellings import ELECTED, LOST
+from tally.ballots.hand_spellings import ELECTED, LOST, UNSAID
 from tally.ballots.layouts.layout import kind_of
 from tally.ballots.other_team import teams_named
 from tally.ballots.own_words import most_ballots

@@ -24,7 +24,7 @@ _WORKED = regex(
     r"(\d{1,3})(?:\s*[/／]\s*\d{1,3}){2}|([0-9]{1,6}(?:\s*[+＋]\s*[0-9]{1,6})+)(?:\s*[=＝]\s*(\d{1,6}))?票?"
 )
 _AFTER_A_SURNAME = regex(r"(?<![^\W\d票])([^\W\d])[:：(（]?(\d{1,6})(?![\d号组年月日])")
-ELECTED, LOST = "当选", "列为落选"
+ELECTED, LOST, UNSAID = "当选", "列为落选", "?"
 _LOST, _WON = regex("[未不没]有?当选|落选|差额(人员|掉|下)"), regex("当选|新一届|新任")
 _UNDECIDED = regex("候选|建议|预备|上一?[届次]")
 _OFFICE = regex("党委委员|纪委|副?书记")
@@ -68,19 +68,17 @@ def stroke_by_stroke(grid: Grid, contest: Contest) -> Iterator[tuple[Cell, list[
 
 
 def by_surnames(grid: Grid, contest: Contest, words: str) -> Iterator[tuple[Cell, list[str]]]:
-    """Yield the figures behind surnames (何44，陈46), in a text or the next cell, where each candidate has one."""
+    """Yield the figures behind surnames (何44，陈46), in a text or the next cell, of two people or more whom a
+    surname tells from the others."""
     surnames = [who.key[:1] for who in contest.candidates]
-    if len({*surnames}) == len(surnames) > 1:
-        if {*surnames} <= {*words.split("|")} and grid.rows <= _LINES:
-            words = "|".join("".join(grid.row_texts(row)) for row in range(grid.rows))
-            columns = (grid.column_texts(column, 0)[:2] for column in range(min(grid.columns, _LINES)))
-            words += "".join(
-                f"|{''.join(texts)}" for texts in columns if texts[0] in surnames and texts[-1].isdecimal()
-            )
-        said = {*_AFTER_A_SURNAME.findall(words)}
-        votes = [[figure for name, figure in said if name == surname] for surname in surnames]
-        if all(len(figures) == 1 for figures in votes):
-            yield (0, 0), [f"{figures[0]}票" for figures in votes]
+    own = {surname for surname in surnames if surnames.count(surname) == 1}
+    if len(own & {*words.split("|")}) > 1 and grid.rows <= _LINES:
+        words = "|".join("".join(grid.row_texts(row)) for row in range(grid.rows))
+        columns = (grid.column_texts(column, 0)[:2] for column in range(min(grid.columns, _LINES)))
+        words += "".join(f"|{''.join(texts)}" for texts in columns if texts[0] in own and texts[-1].isdecimal())
+    said = {(name, figure) for name, figure in _AFTER_A_SURNAME.findall(words) if name in own}
+    if len(votes := dict(said)) == len(said) > 1:
+        yield (0, 0), [f"{votes[surname]}票" if surname in votes else UNSAID for surname in surnames]
 
 
 def without_names(grid: Grid, contest: Contest, labels: Collection[str]) -> Iterator[tuple[Cell, list[str]]]:

@@ -271,12 +271,19 @@ def without_column(grid: Grid, row: int, contest: Contest, people: Mapping[int, 
 
 
 def _no_row(grid: Grid, contest: Contest) -> Problem:
+    keys = [who.key for who in contest.candidates]
+    for row in grid.rows_with(lambda text: sum(key in text for key in keys) == 1, HEADER_WITHIN, digits=False)[:1]:
+        named = [at for at, text in enumerate(grid.row_texts(row)) if any(key in text for key in keys)]
+        if 2 * len(named) > len(keys):
+            found = say("表头里姓名以外还有别的字：“{text}”", text=" ".join(grid.text(row, named[0]).split())[:30])
+            remedy = say("每格只写姓名，各列的次序不要动；职务可以写在姓名后面的括号里")
+            return error("T330", grid.place(row, named[0]), found, remedy)
     return error(
         "T330",
         place(grid.file, grid.sheet),
         say("前{rows}行里没有写着候选人姓名的表头", rows=HEADER_WITHIN),
         say(
-            "第一行依次写：票号、{names}……；一格里写几个姓名的，写：票号、赞成的候选人",
+            "第一行写“票号”，每一列上面写那一列是谁的符号（如{names}）；一格里写几个姓名的，写：票号、赞成的候选人",
             names=tuple(candidate.name for candidate in contest.candidates[:3]),
         ),
     )

@@ -36,6 +36,8 @@ def more_elsewhere(
     if election.numbering == "unique":  # of several files each may be a page
         yield from _other_pages(read)
         yield from _other_teams(read, piles)
+    else:
+        yield from _too_few_for_the_teams(read, piles[0], election)
     yield from _other_boxes([grid for grid in aside if _BOX.search(grid.sheet)], piles, election)
 
 
@@ -59,6 +61,17 @@ def _other_teams(grids: Sequence[Grid], piles: Sequence[AnyPile]) -> Iterator[Pr
             found = say("表里写着“{text}”，文件里却只见到{count}组", text=said[0], count=there)
             yield warning("T878", grid.place(), found, say("对照选票查找漏录的票，核对实到人数和收回张数"))
             return
+
+
+def _too_few_for_the_teams(grids: Sequence[Grid], pile: AnyPile, election: Election) -> Iterator[Problem]:
+    """Warn where all files together have half a team's ballots less than so many teams like this one would."""
+    total = election.contest(pile.contest).collected or 0
+    notes = ((grid, TEAMS_IN_ALL.search(grid.texts[code])) for grid in grids for code in grid.texts.words)
+    for grid, said in [(grid, said) for grid, said in notes if said][:1]:
+        teams = int(said[1]) if said[1].isdecimal() else number_in_words(said[1])
+        if pile.ballots < total and 2 * total <= (2 * teams - 1) * pile.ballots:
+            found = say("表里写着“{text}”，这一份{own}张，全部却只有{all}张", text=said[0], own=pile.ballots, all=total)
+            yield warning("T878", grid.place(), found, say("对照选票查找漏录的票，核对实到人数和收回张数"))
 
 
 def _other_boxes(grids: Sequence[Grid], piles: Sequence[AnyPile], election: Election) -> Iterator[Problem]:

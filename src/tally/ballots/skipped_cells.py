@@ -1,8 +1,8 @@
 """A few empty cells of a typist who otherwise fills every one (漏录的格): they read as abstentions.
 
 Whoever writes abstentions out leaves nothing empty on purpose. Whoever types digits or ticks answers may have no other
-way to abstain: then empty cells tell only where they gather, beyond chance, in one candidate's column. Anybody's row
-may break off half way.
+way to abstain: then empty cells tell only where they gather, beyond chance, in one candidate's column, or where
+there are hardly any. Anybody's row may break off half way.
 """
 
 from __future__ import annotations
@@ -22,6 +22,7 @@ from tally.sheets.grid import Flags, Grid
 _LAST = 3  # cells; fewer may be the people whom an elector left out
 _SELDOM = 10  # ballots for each one without a ×
 _FEW = 50  # cells for each empty one; more empty ones are a habit
+_HARDLY = 200  # cells for each empty one, where the typist fills them all
 
 
 def skipped_cells(grid: Grid, columns: Sequence[int], batch: Batch, legend: Legend) -> tuple[tuple[int, int], ...]:
@@ -31,7 +32,10 @@ def skipped_cells(grid: Grid, columns: Sequence[int], batch: Batch, legend: Lege
     codes = grid.codes[np.array(columns, dtype=np.int64)[:, np.newaxis], batch.rows]
     empty = grid.blank()[codes]
     empty &= ~empty.all(axis=0) & (batch.void == 0)  # nobody fills the cells of blank and void ballots
-    if not _are_unusual(grid, codes, empty, batch, legend):
+    if 0 < _HARDLY * np.count_nonzero(empty) <= empty.size:
+        # A row that ends one cell short may have lost any of its marks, and the rest have moved up.
+        empty |= empty[np.argmax(columns)] & (batch.marks == int(Mark.OPPOSE))
+    elif not _are_unusual(grid, codes, empty, batch, legend):
         empty &= _broken_off(empty[np.argsort(columns)], batch)
     return tuple((ballot, at) for ballot, at in np.argwhere(empty.T).tolist())
 

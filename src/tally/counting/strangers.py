@@ -8,7 +8,7 @@ What a name written in may be read as (name:…): suggestions for those who rule
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from itertools import islice
 
@@ -26,6 +26,7 @@ from tally.names.strokes import StrokeTable
 from tally.names.titles import is_nameless
 from tally.names.unlike_names import is_like_a_name
 
+Stranger = tuple[ContestResult, str, Sequence[Near]]
 _TOLD = 20  # names: people are waiting
 
 
@@ -41,12 +42,21 @@ def strangers(canvass: Canvass) -> tuple[Problem, ...]:
         return ()
     table = StrokeTable.of(election.folder, election.stroke_file)
     found = ((result, name, nearest(name, _known(result, election, name), table)) for result, name in written)
-    told = [*islice((name for name in found if name[2] or election.roster is not None), _TOLD + 1)]
+    told = [*islice(found if election.roster is not None else _once(found), _TOLD + 1)]
     problems = [_stranger(*name, election) for name in told]
     if len(problems) > _TOLD:
         more = say("还有别的姓名也是这样，没有一一列出")
         problems[-1] = replace(problems[-1], found=more, remedy=say("对照选票核对姓名，由监票人裁定"))
     return tuple(problems)
+
+
+def _once(found: Iterable[Stranger]) -> Iterator[Stranger]:
+    """Leave out names near none, and those whose neighbours have all named them: two spellings are one slip."""
+    pairs = set[tuple[str, str, str]]()
+    for result, name, near in found:
+        if not all((result.contest.id, other.name, name) in pairs for other in near):
+            pairs.update((result.contest.id, name, other.name) for other in near)
+            yield result, name, near
 
 
 def misspelt_candidates(canvass: Canvass) -> Iterator[Problem]:
@@ -108,7 +118,9 @@ def nobodys(canvass: Canvass) -> Iterator[Problem]:
 
 def _unknown(result: ContestResult, election: Election) -> Iterator[str]:
     printed = {name_key(candidate.name) for candidate in result.contest.candidates}
-    for key, name in sorted(result.count.spellings.items() if result.count else ()):
+    votes = result.count.write_ins if result.count else {}
+    spellings = result.count.spellings.items() if result.count else ()
+    for key, name in sorted(spellings, key=lambda one: (votes.get(one[0], 0), one)):  # a slip has few votes
         if key not in printed and key not in (election.roster or {}):
             yield name
 

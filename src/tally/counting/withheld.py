@@ -24,6 +24,7 @@ from tally.domain.ruling import ReadAs, Ruling
 
 _FOR_ITS_MARKS = {1 + VOID_REASONS.index(why) for why in (VoidReason.OVERVOTE, VoidReason.UNREADABLE, VoidReason.OTHER)}
 _OTHER = 1 + VOID_REASONS.index(VoidReason.OTHER)
+_SELDOM = 10  # ballots for each odd one
 _MOST = 4096  # ballots of a pile that people would look through again
 
 
@@ -114,7 +115,7 @@ def withheld(batch: Batch, contest: Contest, method: Method, rulings: Collection
     for ballot in blank_at_the_end(batch):
         yield Withheld(Why.PADDED, number(ballot), tuple(range(len(batch.marks))))
     for ballot, at in batch.skipped:
-        if batch.marks[at, ballot] == Mark.ABSTAIN and not batch.void[ballot] and room(ballot) > 0:
+        if batch.marks[at, ballot] in (Mark.ABSTAIN, Mark.OPPOSE) and not batch.void[ballot] and room(ballot) > 0:
             yield Withheld(Why.SKIPPED, number(ballot), (at,))
     if valid := {number_key(ruling.ballot) for ruling in rulings if ruling.read_as is ReadAs.VALID}:
         ruled = {(number_key(ruling.ballot), ruling.candidate) for ruling in rulings}
@@ -145,3 +146,15 @@ def _misread(batch: Batch, contest: Contest, drags: Sequence[tuple[int, range]])
             meant = [who for typed, who in pairwise(columns) if batch.marks[typed, ballot] == Mark.APPROVE]
             yield ballot, meant + columns[: len(meant) < contest.seats]
     yield from reversed_rows(batch.marks, contest.seats) if batch.nth is None else ()
+    yield from _named_instead(batch, contest)
+
+
+def _named_instead(batch: Batch, contest: Contest) -> Iterator[tuple[int, list[int]]]:
+    """Yield the few ballots that approve just as many as are to lose and oppose nobody, with all the others: callers
+    read out who is crossed out."""
+    surplus = len(batch.marks) - contest.seats
+    if 0 < 2 * surplus < contest.seats:
+        approved = batch.marks == int(Mark.APPROVE)
+        short = np.flatnonzero((approved.sum(axis=0) == surplus) & ~(batch.marks == int(Mark.OPPOSE)).any(axis=0))
+        for ballot in short.tolist() if _SELDOM * len(short) <= batch.ballots else ():
+            yield ballot, np.flatnonzero(~approved[:, ballot]).tolist()

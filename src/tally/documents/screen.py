@@ -42,14 +42,21 @@ def _at_stake(record: Mapping[str, Any]) -> Iterator[Message]:
     """Yield where so few ballots decide a seat that one slip of a typist may, which no search for slips can find."""
     for contest in record["contests"]:
         most = contest["ballots"]["collected"]
-        if close := [one for one in closeness(contest, record) if _SLIP * _votes_apart(one) <= most]:
+        # Reaching half of those present changes nothing for somebody behind a full committee.
+        gaps = ("lead", "less", "lacks") if contest["outcome"]["open_seats"] else ("lead", "less")
+        sentences = closeness(contest, record)
+        close = [one for one in sentences if _is_close(one, gaps, most)]
+        named = {one.values.get(key) for one in close for key in ("last", "next")}
+        if close:
             yield say("{office}差得很少，录错几格结果就不同，先对照原票核对这几个人：", office=contest["office"])
-            yield from close
+            yield from (one for one in sentences if one in close or one.values.get("name", "") in named)
 
 
-def _votes_apart(sentence: Message) -> int:
-    """Return the distance that a sentence of `closeness` speaks of; one on a tie names none."""
-    return next((apart for key in ("lead", "less", "lacks") if isinstance(apart := sentence.values.get(key), int)), 0)
+def _is_close(sentence: Message, gaps: Iterable[str], ballots: int) -> bool:
+    """Whether a sentence of `closeness` speaks of a tie for a seat, or of a small distance of one of these kinds."""
+    values = sentence.values
+    tie = "names" in values and "name" not in values
+    return tie or any(isinstance(apart := values.get(key), int) and _SLIP * apart <= ballots for key in gaps)
 
 
 def _contest(contest: ContestView, translate: Translate) -> str:

@@ -28,6 +28,7 @@ from tally.sheets.workbook import open_workbook
 _SHORT = 4096  # bytes; a longer text is a speech or a method
 _ROWS, _HEADINGS = 1000, 5
 _A_LIST = regex(r"(?i)(?!.*(初步|预备|推荐|预选|旧)).*(候选人|candidate).*\.(xlsx?|et|ods|csv)")
+_DROPPED = "withdrawn|不(选|参加)了|[去拿划删]掉"
 _OF_OTHERS = regex("上一?届|[现连留]任|主席团|简[历介]")  # lists on which most candidates stand anyway
 
 
@@ -138,7 +139,7 @@ def _left_out(listed: set[str], contests: Sequence[Mapping[str, Any]]) -> tuple[
 
 
 def _against(note: str, elected: Sequence[str]) -> bool:
-    return any(name in note for name in elected) and ("withdrawn" in note or speaks_against(note))
+    return any(name in note for name in elected) and bool(re.search(_DROPPED, note) or speaks_against(note))
 
 
 def _said(where: str, notes: Sequence[str]) -> Iterator[Problem]:

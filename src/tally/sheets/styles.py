@@ -11,7 +11,7 @@ from typing import TypeVar
 from xml.etree.ElementTree import Element, ParseError, fromstring
 
 from tally.domain.regex import regex
-from tally.sheets.colours import UNDRESSED, Dress, dress_of
+from tally.sheets.colours import UNDRESSED, Dress, dress_of, is_red
 from tally.sheets.looks import BLACK, PLAIN, WHITE, Font, Look, look_of, look_of_part, of_parts
 
 THEME = (WHITE, BLACK)  # where a workbook has no theme: background and text
@@ -24,6 +24,7 @@ PALETTE = bytes.fromhex(  # the colours that older workbooks name by number; the
 )
 # What a part of a text with a font of its own must have to look otherwise: most such parts only change the typeface.
 TELLING = regex(rb"strike|dings|arlett|<(?:[\w.-]+:)?color\s|<(?:[\w.-]+:)?sz\s+val=.[0-3]\b", re.IGNORECASE)
+_RINGED = 0xFF0000  # what stands for a red border
 _ROOT = regex(rb"<([\w.-]+:)?sst[\s>]")
 _PREFIX = regex(rb"(</?)[\w.-]+:(?=[\w.-]+[\s/>])")
 _PREFIXED = regex(rb"""\s[\w.-]+:[\w.-]+=(?:"[^"]*"|'[^']*')""")
@@ -97,6 +98,7 @@ def read_styles(styles: Element, colours: Colours) -> Looks:
     fonts = [_font(font, colours) for font in _children(styles, "fonts")]
     fills = [_fill(fill, colours) for fill in _children(styles, "fills")]
     crossed = [_is_crossed(border) for border in _children(styles, "borders")]
+    red = [_is_ringed(border, colours) for border in _children(styles, "borders")]
     looks: dict[int, Look] = {}
     behind = []
     dresses: dict[int, Dress] = {}
@@ -104,7 +106,8 @@ def read_styles(styles: Element, colours: Colours) -> Looks:
         fill = _of(fills, cell.get("fillId"), WHITE)
         behind.append(fill)
         font = _of(fonts, cell.get("fontId"), Font())
-        if (dress := dress_of(fill, font.colour)) != UNDRESSED:
+        ringed = fill == WHITE and _of(red, cell.get("borderId"), False)
+        if (dress := dress_of(_RINGED if ringed else fill, font.colour)) != UNDRESSED:
             dresses[number] = dress
         look = look_of(
             font,
@@ -118,6 +121,11 @@ def read_styles(styles: Element, colours: Colours) -> Looks:
     changed = (_changed(change, colours) for change in _children(styles, "dxfs"))
     paints = {str(number): dress_of(fill, font.colour) for number, (font, fill, _) in enumerate(changed)}
     return Looks(looks, behind, colours=colours, changes=changes, dresses=dresses, paints=paints)
+
+
+def _is_ringed(border: Element, colours: Colours) -> bool:
+    """Whether a border has a red line: people ring a cell as they colour it."""
+    return any(is_red((colours.of(colour, None), None)) for side in border for colour in side)
 
 
 def change_of(change: Element, colours: Colours) -> Look:

@@ -184,13 +184,15 @@ def _parts(grid: Grid, row: int, questions: Sequence[Question], noted: frozenset
         asked = [question for question in questions if question.contest is contest]
         ticked = bool(noted) or None not in asked[0].columns.values()
         answers = [_answer(question.text, ticked=ticked) for question in asked]
+        abreast = all(None in one.columns.values() for one in asked) and _are_one(asked)
         if (
             "" in answers
-            or len(set(answers)) < len(answers)
+            or (len(set(answers)) < len(answers) and not abreast)
             or len({None in one.columns.values() for one in asked}) > 1
         ):
-            problem = unclear(grid, row, min(asked[answers.index("") if "" in answers else -1].columns), contest)
-            parts.append(Part(contest, "form", problems=(problem,)))
+            unsaid = [one for one, answer in zip(asked, answers, strict=True) if not answer] or asked[-1:]
+            problems = tuple(unclear(grid, row, min(one.columns), contest) for one in unsaid)
+            parts.append(Part(contest, "form", problems=problems))
         elif all(None in question.columns.values() for question in asked):
             columns = {
                 column: answer for question, answer in zip(asked, answers, strict=True) for column in question.columns
@@ -204,6 +206,11 @@ def _parts(grid: Grid, row: int, questions: Sequence[Question], noted: frozenset
     if len(parts) > 1:
         said += _whose(grid, row, [*others])
     return [parts[0].saying(*said), *parts[1:]]
+
+
+def _are_one(questions: Sequence[Question]) -> bool:
+    """Tell whether headings differ by a number at most: one list of names goes on through their columns."""
+    return len({re.sub(r"[\d\s]", "", question.text) for question in questions}) == 1
 
 
 def _is_option(grid: Grid, row: int, column: int, questions: Sequence[Question]) -> bool:

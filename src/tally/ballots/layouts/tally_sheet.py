@@ -11,7 +11,7 @@ from collections.abc import Sequence
 
 from tally.ballots.layouts.layout import WITHIN, Part, Setting, best_contest, keys_of, kind_of, named_contest
 from tally.ballots.layouts.tally_blocks import FIGURES, Block, blocks_of, is_sum, team_above
-from tally.ballots.layouts.team_pile import team_pile
+from tally.ballots.layouts.team_pile import called, team_pile
 from tally.ballots.suspicion import each
 from tally.domain.count import AnyPile, Count, Tallied
 from tally.domain.election import Contest
@@ -128,12 +128,12 @@ def _only_votes(grid: Grid, row: int, person: int) -> Problem:
 
 def _other_sum(grid: Grid, block: Block) -> list[Problem]:
     """Warn where a row 合计 under the people nearly adds up their approvals (T857): one of them was mistyped."""
-    person, column = block.columns["person"], block.columns.get("approve")
+    column = block.columns.get("approve")
     added = 0
     for row in range(block.row + 1, min(block.end + 2, grid.rows)) if column is not None else ():
         text = grid.text(row, column or 0).strip()
         figure = int(text) if text.isdecimal() and len(text) < 10 else 0
-        if is_sum(grid.text(row, person)):
+        if is_sum(called(grid, block, row)):
             if figure != added and 20 * abs(figure - added) <= added and not grid.formulas:
                 found = say("合计写的是{told}，上面各人的赞成票加起来是{total}", told=figure, total=added)
                 return [warning("T857", grid.place(row, column), found, say("对照签了字的计票单，改正抄错的数"))]

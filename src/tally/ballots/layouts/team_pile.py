@@ -22,10 +22,11 @@ from tally.names.namesakes import written_in
 from tally.names.normalise import find_person
 from tally.sheets.annotations import is_remark
 from tally.sheets.grid import Grid
+from tally.sheets.table import Area
 
 WRITE_INS = regex(r"另选他人\d{0,2}|另选人")
 NOTHING = frozenset({"", "无", "没有", "（无）", "-", "—", "——", "－", "/"})
-_NOBODY = regex("[合小]计|(应到|实到|发出|印制|剩余)(会|代表|党员|选票)?(人数|张数|数)?[:：]?")
+_NOBODY = regex("[合小总共]计|(应到|实到|发出|印制|剩余)(会|代表|党员|选票)?(人数|张数|数)?[:：]?")
 _CLOSING = regex(r"本表一式|第?.{1,3}组[计监唱]票[人员]")
 _VOTES = regex("得?票数?")
 MOST = 100_000_000
@@ -40,7 +41,9 @@ def team_pile(grid: Grid, block: Block, contest: Contest, name: str, team: str) 
     """
     columns = block.columns
     rows = np.arange(block.row + 1, block.end, dtype=np.int64)
-    problems = suspicious(replace(grid, colours={}), rows, set(columns.values()))  # people colour who leads
+    merged = tuple(area for area in grid.merged if not _spans_a_label(grid, block, area))
+    # People colour who leads.
+    problems = suspicious(replace(grid, colours={}, merged=merged), rows, set(columns.values()))
     totals: dict[str, int] = {}
     places: dict[tuple[str, str], str] = {}
     for kind in NUMBERS:
@@ -56,7 +59,7 @@ def team_pile(grid: Grid, block: Block, contest: Contest, name: str, team: str) 
     inside_write_ins = False
     announced: tuple[int, dict[str, int], list[Problem]] | None = None
     for row in rows.tolist():
-        text = grid.text(row, columns["person"]).strip()
+        text = called(grid, block, row)
         cells = [grid.text(row, columns[kind]).strip() for kind in FIGURES if kind in columns]
         blank = all(cell in NOTHING for cell in cells)
         index, own = find_person(text, keys), block.own(grid.row_texts(row))
@@ -117,10 +120,23 @@ def team_pile(grid: Grid, block: Block, contest: Contest, name: str, team: str) 
     return Tallied(contest.id, name, count, team, places), problems
 
 
+def called(grid: Grid, block: Block, row: int) -> str:
+    """Return whose figures a row holds; 合计 and 另选他人 may stand under 序号, left of the names."""
+    own, left = (grid.text(row, block.columns["person"] - step).strip() for step in (0, 1))
+    return left if not own and (_NOBODY.fullmatch(folded(left)) or WRITE_INS.fullmatch(folded(left))) else own
+
+
+def _spans_a_label(grid: Grid, block: Block, area: Area) -> bool:
+    """Whether merged cells hold such a word, and no figure."""
+    label = folded(called(grid, block, area.first_row))
+    narrow = area.first_row == area.last_row and area.last_column == block.columns["person"]
+    return narrow and bool(_NOBODY.fullmatch(label) or WRITE_INS.fullmatch(label))
+
+
 def candidates_of(grid: Grid, block: Block) -> Iterator[str]:
     """Yield the names that have figures in a block, as far as they stand above those written in."""
     for row in range(block.row + 1, block.end):
-        text = grid.text(row, block.columns["person"])
+        text = called(grid, block, row)
         if WRITE_INS.fullmatch(folded(text)):
             return
         if grid.text(row, block.columns["oppose"]).strip() and not (

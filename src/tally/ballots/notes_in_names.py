@@ -1,0 +1,40 @@
+"""Words on candidates and columns that came with the ballots, in a file's name or in a list on another sheet."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+import numpy as np
+
+from tally.ballots.remarks import says_faulty
+from tally.ballots.unread_words import of_votes
+from tally.domain.election import Contest
+from tally.domain.message import say
+from tally.domain.problem import Problem, warning
+from tally.folder.candidate_notes import speaks_against
+from tally.names.normalise import name_key
+from tally.sheets.grid import Grid
+
+_LONGEST, _MOST = 20, 50  # characters of a remark; remarks that are looked at
+
+
+def note_in_name(file: str, stem: str, contests: Sequence[Contest]) -> Iterator[Problem]:
+    """Warn where a file or a sheet is called after what is wrong in it (T885)."""
+    if not stem.isascii() and (says_faulty(stem) or of_votes(stem, contests, set())):
+        found = say("名称里写着“{note}”，计票时没有照它改", note=stem[:50])
+        yield warning("T885", file, found, say("对照这几张选票；录错的改正，没有错的不用改"))
+
+
+def withdrawn_in_list(grid: Grid, contests: Sequence[Contest]) -> Iterator[Problem]:
+    """Warn of a candidate beside whose name a sheet without ballots says that they stand no longer (T279)."""
+    against = grid.told(lambda text: len(text) <= _LONGEST and speaks_against(text))
+    gone = {name_key(name) for contest in contests for name in contest.withdrawn or ()}
+    standing = {who.key: who.name for contest in contests for who in contest.candidates if who.key not in gone}
+    for column, row in np.argwhere(against[grid.codes])[:_MOST].tolist() if against.any() else ():
+        for key in sorted(standing.keys() & {name_key(text[:_LONGEST]) for text in grid.row_texts(row)}):
+            name = standing[key]
+            found = say(
+                "{name}的备注写着“{remark}”，名单上仍算候选人", name=name, remark=grid.text(row, column).strip()
+            )
+            remedy = say('退出的，在 [[contest]] 写 withdrawn = ["{name}"]；没有退出的，不用改', name=name)
+            yield warning("T279", grid.place(row, column), found, remedy)

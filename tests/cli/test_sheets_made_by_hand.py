@@ -272,3 +272,11 @@ def test_only_a_close_result_is_called_close(tmp_path: Path, crossed: Sequence[i
     marks = ["○" * at + "×" + "○" * (3 - at) for at, times in enumerate(crossed) for _ in range(times)]
     a_workbook(a_folder(tmp_path, present=60) / "ballots.xlsx", {"党委委员": ballot_rows(marks, PLAIN)})
     assert ("差得很少" in tally("count", "ballots.xlsx", cwd=tmp_path).out) is close
+
+
+@pytest.mark.parametrize(("headings", "names"), [("1、请选出 2、请选出", 3), ("第1轮请选出 第2轮请选出", 1)])
+def test_two_questions_are_not_one_list(tmp_path: Path, headings: str, names: int) -> None:
+    rows = [
+        (at, "、".join(approved(one)[:names]), "、".join(approved(one)[-names:])) for at, one in enumerate(MARKS, 1)
+    ]
+    assert "T686" in codes(counted(tmp_path, [("票号", *headings.split()), *rows]))

@@ -67,7 +67,13 @@ def _told_apart(parts: Sequence[tuple[str, PartSeen]]) -> list[PartSeen]:
     """Call sheets after their files, or folders, where one name that is no office (Sheet1) stands over other people."""
     first = {part.office: part for _, part in reversed(parts)}
     unlike = (part for _, part in parts if not _mostly_the_same(part.candidates, first[part.office].candidates))
-    twice = {part.office for part in unlike if part.layout == "matrix" and _is_of_a_team(part)}
+    # A short list of names need not name everybody.
+    others = (
+        part
+        for part in unlike
+        if part.layout != "names" or {*part.candidates}.isdisjoint(first[part.office].candidates)
+    )
+    twice = {part.office for part in others if _is_of_a_team(part)}
     paths = {file: PurePath(file) for file, part in parts if part.office in twice}
     by_stem = len({path.stem for path in paths.values()}) > 1
     names = {file: path.stem if by_stem else path.parent.name for file, path in paths.items()}

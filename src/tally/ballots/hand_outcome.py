@@ -14,10 +14,8 @@ from tally.domain.count import ahead
 from tally.domain.election import Contest, Election
 from tally.domain.message import Message, say
 
-_COMPARED, _OTHERWISE = (
-    "一致|相符|核对|复核|与(唱票|手工|黑板|计票单).{0,2}(相差|之差|差异)|误差",
-    r"否|×|不符|不一致|[-+]?[1-9]票?",
-)
+_COMPARED = "一致|相符|核对|复核|与(唱票|手工|黑板|计票单).{0,2}(相差|之差|差异)|误差"
+_OTHERWISE = "否|×|不符|不一致|[-+]?[1-9]票?"
 _YES = (ELECTED, "是", "√", "★")
 
 
@@ -33,7 +31,8 @@ def other_outcome(
     places = len(names) if halved else contest.seats
     one, other = (ahead(dict(enumerate(votes)), places, need) for votes in (least, most))
     odd = [at for at, text in enumerate(noted.texts) if re.fullmatch(_OTHERWISE, text)]
-    if re.search(_COMPARED, noted.heading) and 0 < 2 * len(odd) <= len(names):
+    counted_again = noted.figures and min(noted.figures) > 0  # votes, of which few may be small
+    if re.search(_COMPARED, noted.heading) and 0 < len(odd) < len(names) and not counted_again:
         return say("这里{name}写的是“{text}”：与唱票不一致", name=names[odd[0]], text=noted.texts[odd[0]])
     if noted.heading in RANKS:
         return _tied(noted.texts, one & other, {*range(len(names))} - one - other, names)

@@ -6,17 +6,20 @@ import re
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from pathlib import Path
+from xml.etree.ElementTree import ParseError
 
 from tally.domain.count import Tallied
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.sheets.colours import UNDRESSED
 from tally.sheets.grid import Grid
+from tally.sheets.package import BROKEN
 
 _FEWER = r"^(?!.*(有效|等于|[不无]少选)).*(少选|[未没不]选[满够]|选[得的]?[太过]少|少于应选)"
 _SO_FAR = r"(?<![\d张号])(唱票?|计票?|截)[至到止]+第?\d+张|[(（]累计[)）]"
 _CELL = r"(?<![!\w])\$?([A-Z]{1,3})\$?(\d+)"
 _DISPUTED = 2  # cells; more are coloured by some plan
+_MOST_BYTES = 1 << 18  # formulas are read slowly, and the hall waits
 _COMPARE = say("对照签了字的计票单，改正抄错的数")
 Cell = tuple[int, int]
 
@@ -61,8 +64,8 @@ def _remainders(grid: Grid, people: Sequence[Sequence[Cell]], file: Path) -> Ite
     """Warn of a figure that a formula takes from the same person's others: then they add up whatever was mistyped."""
     from tally.sheets.stored_results import formulas
 
-    with suppress(OSError):
-        written = formulas(file.read_bytes())
+    with suppress(*BROKEN, LookupError, ParseError):
+        written = formulas(file.read_bytes()) if file.stat().st_size <= _MOST_BYTES else {}
         for cells in people:
             own = {grid.address(*cell) for cell in cells}
             for cell in cells:

@@ -54,9 +54,10 @@ def other_versions(election: Election, files: Sequence[str]) -> list[Problem]:
 
 
 def _is_backup(folder: Path, other: str, given: Mapping[str, str]) -> bool:
-    """Whether a file has the very bytes of the one that it is called after."""
+    """Whether a file has the very bytes of the ballots that it is called after."""
     with suppress(OSError, KeyError):
-        return cmp(folder / other, folder / given[called(other)], shallow=False)
+        counted = given[called(other)]
+        return counted not in _SETTINGS and cmp(folder / other, folder / counted, shallow=False)
     return False
 
 

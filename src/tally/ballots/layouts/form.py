@@ -184,7 +184,7 @@ def _parts(grid: Grid, row: int, questions: Sequence[Question], noted: frozenset
         asked = [question for question in questions if question.contest is contest]
         ticked = bool(noted) or None not in asked[0].columns.values()
         answers = [_answer(question.text, ticked=ticked) for question in asked]
-        abreast = all(None in one.columns.values() for one in asked) and _are_one(asked)
+        abreast = all(None in one.columns.values() for one in asked) and _are_one(grid, row, asked)
         if (
             "" in answers
             or (len(set(answers)) < len(answers) and not abreast)
@@ -208,9 +208,14 @@ def _parts(grid: Grid, row: int, questions: Sequence[Question], noted: frozenset
     return [parts[0].saying(*said), *parts[1:]]
 
 
-def _are_one(questions: Sequence[Question]) -> bool:
-    """Tell whether headings differ by a number at most: one list of names goes on through their columns."""
-    return len({re.sub(r"[\d\s]", "", question.text) for question in questions}) == 1
+def _are_one(grid: Grid, row: int, questions: Sequence[Question]) -> bool:
+    """Tell whether one list of names goes on through several columns, a name in each cell: their headings differ by a
+    number at most, and that is no round's."""
+    headings = {re.sub(r"[\d\s]", "", question.text) for question in questions}
+    cells = {text for one in questions for column in one.columns for text in grid.column_texts(column, row + 1)}
+    keys = keys_of(questions[0].contest)
+    single = all(hits([*parted(text, keys), *text.split()], keys) <= 1 for text in cells)
+    return single and len(headings) == 1 and not re.search("[轮次]", min(headings))
 
 
 def _is_option(grid: Grid, row: int, column: int, questions: Sequence[Question]) -> bool:

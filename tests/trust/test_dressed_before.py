@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from pathlib import Path
+from zipfile import ZipFile
 
 import openpyxl
 import pytest
@@ -57,7 +58,9 @@ def test_in_the_entry_workbook(town: Path, sheet: str, cell: str, value: str, na
     assert named in said if named else "T697" not in said
 
 
-@pytest.mark.parametrize(("comment", "named"), [("复议：丁 四胜出", True), ("丁四是新提名的", False)])
+@pytest.mark.parametrize(
+    ("comment", "named"), [("复议：丁 四胜出", True), ("本届委员：甲一、乙二、丁四", True), ("名额照批复", False)]
+)
 def test_in_a_comment_of_the_settings(town: Path, comment: str, named: bool) -> None:
     with (town / "election.toml").open("a", encoding="utf-8") as settings:
         settings.write(f"\n# {comment}\n")
@@ -69,3 +72,27 @@ def test_labels_that_change_places_beside_their_sums_were_not_sorted(town: Path)
     write(town, "党委委员", {"A12": "不赞成", "A13": "赞成"})
     run = tally("verify", cwd=town)
     assert (run.status, "A12 赞成→不赞成" in run.err) == (1, True), run.err
+
+
+@pytest.mark.parametrize(
+    ("cells", "named"),
+    [
+        ({"F12": 6.4}, "丁四是6.4票，记录是3票"),
+        ({"F12": "=2+4"}, "丁四是6票"),
+        ({"A12": "不赞成", "A13": "赞成"}, "记录是9票"),
+    ],
+)
+def test_sums_that_show_other_votes(town: Path, cells: Mapping[str, object], named: str) -> None:
+    write(town, "党委委员", cells)
+    assert named in verified(town)
+
+
+@pytest.mark.parametrize(("comment", "name"), [("丁四当选", ""), ("", "丁四当选/"), ("", "丁四当选.txt")])
+def test_words_in_the_archive_of_originals(town: Path, comment: str, name: str) -> None:
+    verified(town)
+    with ZipFile(town / "out/counted.zip", "a") as archive:
+        archive.comment = comment.encode()
+        if name:
+            archive.writestr(name, b"")
+    run = tally("seal", cwd=town)
+    assert (run.status, "丁四当选" in run.err) == (1, True)

@@ -11,7 +11,7 @@ import docx
 import openpyxl
 import pytest
 from docx.shared import Twips
-from openpyxl.styles import Alignment, PatternFill
+from openpyxl.styles import Alignment, Font, PatternFill
 
 from building import NAMES, TEN, a_folder, a_whole_folder, a_workbook, ballot_rows
 from consulting import SAMPLES
@@ -381,3 +381,15 @@ def test_numbers_of_ballots_saved_as_days(ninth: str, status: int, tmp_path: Pat
     listed = tmp_path / "out/ballots.csv"
     listed.write_text(re.sub(r",1-(\d+),", r",1月\1日,", listed.read_text("utf-8")).replace("1月9日", ninth), "utf-8")
     assert (tally("verify", cwd=tmp_path).status, recount(tmp_path)[0]) == (status, status)
+
+
+@pytest.mark.parametrize(("height", "status"), [(52, 1), (82, 0)])
+def test_a_denial_wrapped_out_of_sight(height: int, status: int, town: Path) -> None:
+    book = openpyxl.load_workbook(path := town / "out/proof.xlsx")
+    sheet = book.worksheets[1]
+    for cell in (cell for cell in sheet["F"] if cell.value == "不赞成"):
+        cell.alignment, cell.font = Alignment(wrap_text=True), Font(sz=18)
+        sheet.row_dimensions[cell.row].height = height
+    sheet.column_dimensions["F"].width = 5.3
+    book.save(path)
+    answers(town, status, "out/proof.xlsx")

@@ -13,7 +13,7 @@ from tally.documents.in_use import filled_blanks
 from tally.documents.read_alike import DAMAGED, but_for_spaces, text_of
 from tally.domain.message import Message, say
 from tally.domain.text_file import recoded
-from tally.records.saved_again import CUT_SHORT
+from tally.records.cut_short import CUT_SHORT, is_cut_short
 from tally.sheets.word_seen import seen
 
 _BEFORE, _AFTER = 10, 20  # letters quoted round the first that differs
@@ -22,11 +22,7 @@ _DRAWN = ("drawing", "pict", "object", "AlternateContent")
 
 def how_it_differs(path: Path, printed: Sequence[bytes]) -> Message:
     """Say how a paper differs from each of its printings: blanks filled in, a picture, spaces, or other words."""
-    try:
-        words = text_of(path.suffix, path.read_bytes())
-    except DAMAGED:
-        words = ""
-    if not words:
+    if is_cut_short(path):
         return CUT_SHORT
     with suppress(*DAMAGED):
         if path.suffix == ".html" and _shown(path.read_bytes()) in map(_shown, printed):

@@ -46,6 +46,8 @@ def false_claims(lines: Sequence[str], built_in: Collection[str], record: Mappin
             people.setdefault(_bare(one["name"]), []).append({**one, **outcome})
     ours = [_bare(line) for line in built_in]
     known = set(re.findall(r"\d+", f"{ours}{record['contests']}{record['attendance']}"))
+    # Another person's votes right behind a name; small numbers are places in a list.
+    votes = {str(one["approve"]) for some in people.values() for one in some if (one.get("approve") or 0) > len(people)}
     names = re.compile(f"({'|'.join(map(re.escape, sorted(people, key=len, reverse=True))) or '(?!)'})")
     for line in lines:
         false = not known.issuperset(_BALLOTS.findall(_bare(line)))
@@ -55,6 +57,7 @@ def false_claims(lines: Sequence[str], built_in: Collection[str], record: Mappin
             if _votes_come_first([start, *parts[1::2]], [people[name] for name in parts[::2]]):
                 continue
             for name, after in zip(parts[::2], parts[1::2], strict=True):
+                false |= after in votes and after not in {str(one.get("approve")) for one in people[name]}
                 false |= _other_votes(after, people[name], [one for one in ours if name in one])
         for clause in re.split("[。;,]", _bare(line)):
             false |= _other_outcome(

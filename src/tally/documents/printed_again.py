@@ -231,9 +231,9 @@ def _strangers(
 def _copy_of(path: Path, folder: Path) -> str:
     """Return the recount script, or the proof in an out folder, if a file has its very bytes; both are compared."""
     content, proof = path.read_bytes(), folder / PROOF
-    return (
-        RECOUNT if content == recount_script() else PROOF if proof.is_file() and content == proof.read_bytes() else ""
-    )
+    if content == recount_script():
+        return RECOUNT
+    return PROOF if proof.is_file() and content == proof.read_bytes() else ""
 
 
 def _own_words(

@@ -21,10 +21,11 @@ from tally.domain.installed import edition
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, Severity, error, errors_among, warning
 from tally.folder.election import read_election
+from tally.records.cut_short import is_cut_short
 from tally.records.handled import SHOW_ROWS, but_hidden
 from tally.records.paper_index import known_papers, papers_before, papers_of_a_count
 from tally.records.publish import RECOUNT, script_problems
-from tally.records.saved_again import CUT_SHORT, SEE_SIGNED
+from tally.records.saved_again import SEE_SIGNED
 from tally.records.seal import as_sealed, read_manifest
 from tally.records.seal_check import check_seal, dressed_up
 from tally.records.understood import EXPORTS
@@ -124,14 +125,14 @@ def _proof_looked_at(problem: Problem, record: Record, folder: Path, election: P
     """Return what there is to say of the proof workbook (T635): people are asked to open it, and may save it."""
     if problem.code != "T635" or problem.place != f"{folder.name}/{PROOF}" or not (folder / PROOF).is_file():
         return problem
+    if is_cut_short(folder / PROOF):
+        return problem
     try:
         changed = changed_cells(read_election(election), record, folder)
     except Problems:  # its ballots were changed too, which is said
         found = say("封存以后保存过或改动过；计票用的文件恢复以后，才能核对它的内容")
         return error("T635", problem.place, found, problem.remedy)
     same = say("文件重新保存过，内容没有变化")
-    if changed == [PROOF]:
-        return error("T635", problem.place, CUT_SHORT, problem.remedy)
     if not changed:
         return warning("T635", problem.place, same, SEE_SIGNED)
     if all(map(is_filtered, changed)):

@@ -20,6 +20,7 @@ from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, info, place
 from tally.domain.regex import regex
 from tally.handover.free_words import letters, voted_on
+from tally.handover.shown_sums import shown_sums
 from tally.records.originals import original
 from tally.records.saved_again import MOST_BYTES
 from tally.sheets.annotations import is_total
@@ -36,6 +37,7 @@ _FAR = 5  # empty columns
 _BY_EYE = 2 << 20  # bytes, unpacked: some thousand ballots
 _AREA = regex(r"printed:([^!]+)[!.]A1:(?:\1\.)?([A-Z]+)(\d+)")
 _OF_VOTES = regex("[当落]选|递补|(?<!选)票")
+_FRACTION = regex(r"\d{1,6}\.\d+")  # no number of ballots is one, and a format may show it rounded
 _PLAIN = regex("sheet:.*|turned:255 .* ×1")  # a heading written downwards
 
 
@@ -58,6 +60,8 @@ def counted_books(record: Mapping[str, Any], root: Path, beside: Path) -> Iterat
             if small and (notes := tuple(dict.fromkeys(_notes(book, voted_on(record), listed=listed)))):
                 yield info("T697", name, say("这些话是人写的，不能当作结果：{texts}", texts=notes))
             yield from (*_out_of_sight(book, path), *_frozen_away(path, name)) if small and not listed else ()
+            if small and file["role"] == "ballots" and path.suffix.lower() in _SEEN_WHOLE:
+                yield from shown_sums(record, book, path)
             traits = None if listed else appearance(path, _BY_EYE)
             if traits is None and not listed and path.suffix.lower() in WORKBOOKS:
                 yield info("T697", name, say("文件太大，显示的样子没有核对。计入的每一票见 proof.xlsx"))
@@ -138,6 +142,8 @@ def _notes(book: Workbook, names: Collection[str], *, listed: bool) -> Iterator[
     """Quote the heads and feet of pages that name a candidate, and what speaks of votes where they are `listed`."""
     for grid in map(book.grid, book.sheet_names):
         yield from (f"“{text}”" for text in grid.margins if any(name in letters(text) for name in names))
+        rounded = (text for text in grid.texts if grid.sheet == COVER and _FRACTION.fullmatch(text))
+        yield from (f"“{text}”" for text in rounded)
         yield from (f"“{text}”" for text in grid.texts if listed and _OF_VOTES.search(letters(text)))
 
 

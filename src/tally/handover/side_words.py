@@ -31,7 +31,7 @@ def side_words(record: Mapping[str, Any], root: Path) -> Iterator[Problem]:
     for name, role in {file["path"]: file["role"] for file in record["inputs"] if file["role"] != "previous"}.items():
         with suppress(Problems, OSError):
             texts = _unread(root / name, role) if (root / name).stat().st_size <= MOST_BYTES else ()
-            odd = (text for text in texts if letters(text) not in recorded and _tells(letters(text), names))
+            odd = (text for text in texts if letters(text) not in recorded and _tells(letters(text), names, name))
             if quoted := tuple(dict.fromkeys(f"“{text.strip()[:60]}”" for text in odd))[:_QUOTED]:
                 yield info("T697", name, say("这些话是人写的，不能当作结果：{texts}", texts=quoted))
 
@@ -48,5 +48,7 @@ def _unread(path: Path, role: str) -> Iterator[str]:
             yield from (*grid.texts, *grid.margins, *grid.comments.values(), *grid.shapes.values(), sheet)
 
 
-def _tells(text: str, names: Collection[str]) -> bool:
-    return bool(re.search(_OF_A_RESULT, text) or (re.search(_WITH_A_NAME, text) and any(one in text for one in names)))
+def _tells(text: str, names: Collection[str], file: str) -> bool:
+    """Rulings and rosters name people by right; a comment does not."""
+    telling = file.lower().endswith(".toml") or re.search(_WITH_A_NAME, text)
+    return bool(re.search(_OF_A_RESULT, text) or (telling and any(one in text for one in names)))

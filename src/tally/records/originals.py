@@ -104,6 +104,7 @@ def not_originals(record: Mapping[str, Any], beside: Path) -> tuple[str, ...]:
         with ZipFile(beside / FILE) as archive:
             files = ((_name(one), archive.read(one)) for one in archive.infolist() if one.file_size)
             held = [(name, sha256(content).hexdigest()) for name, content in files if not _is_a_macs(name, content)]
+            held += ((words, "") for words in _words(archive, {name for name, _ in counted}))
             listed = sum(one.compress_size + 2 * len(one.filename) + _HEAD for one in archive.infolist())
             # Of two archives joined, other programs unpack the one that is not listed here.
             if archive.start_dir > listed or min((one.header_offset for one in archive.infolist()), default=0):
@@ -113,6 +114,15 @@ def not_originals(record: Mapping[str, Any], beside: Path) -> tuple[str, ...]:
     except _UNREADABLE:
         return (FILE,)
     return tuple(name for name, digest in held if (name, digest) not in counted)
+
+
+def _words(archive: ZipFile, counted: Collection[str]) -> Iterator[str]:
+    """Yield what an archive says without holding anything: comments, and the names of empty files and folders."""
+    comments = (archive.comment, *(one.comment for one in archive.infolist()))
+    yield from (f"“{comment[:60].decode(errors='replace')}”" for comment in comments if comment)
+    for name in (_name(one) for one in archive.infolist() if not one.file_size):
+        if not any(own.startswith(name.removeprefix("__MACOSX/")) for own in counted):
+            yield name
 
 
 def _is_a_macs(name: str, content: bytes) -> bool:

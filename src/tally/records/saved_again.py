@@ -51,7 +51,6 @@ _TEXTS = frozenset({".toml", ".json"})
 # No list of what can mislead the eye is complete; so a file with other bytes is never vouched for without one of these.
 SEE_ORIGINAL = say("显示的样子可能不同：要看，就看 counted.zip 里计票时的原件")
 SEE_SIGNED = say("显示的样子可能不同：以签了字的纸和封存时的备份为准")
-CUT_SHORT = say("文件是空的，或损坏了，打不开：多半是没有拷完")
 HIDDEN, DRAWN, SORTED = say("［隐藏］"), say("上面盖着图形"), say("重新排过的")
 LOOKS: Mapping[Flaw, Message] = {
     Flaw.ERROR_VALUE: say("错误值"),

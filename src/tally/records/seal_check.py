@@ -16,12 +16,13 @@ from tally.domain.problem import Problem, Problems, Severity, error, info, warni
 from tally.domain.text_file import as_written, json_as_written
 from tally.records import journal
 from tally.records.atomic import SEAL
+from tally.records.cut_short import CUT_SHORT, is_cut_short
 from tally.records.handled import is_handling, with_handling
 from tally.records.later_votes import votes_after
 from tally.records.originals import FILE as ORIGINALS
 from tally.records.originals import merely_repacked
 from tally.records.publish import REPLACED
-from tally.records.saved_again import CUT_SHORT, SEE_SIGNED, changed_since, rules_since, shown_digest
+from tally.records.saved_again import SEE_SIGNED, changed_since, rules_since, shown_digest
 from tally.records.seal import (
     ELECTION,
     RUNS,
@@ -92,7 +93,7 @@ def check_seal(folder: Path, election: Path, public: Path | None = None) -> tupl
                 )
             )
         else:
-            found = say("封存以后被改动过（SHA-256 不符）") if file.stat().st_size else CUT_SHORT
+            found = CUT_SHORT if is_cut_short(file) else say("封存以后被改动过（SHA-256 不符）")
             aside = say("{first}；{then}", first=found, then=say("它只是随同封存的，计票没有读它，也没有留原件可比"))
             problems.append(error("T635", path, aside if path in beside else found, say("从备份取回封存时的文件")))
     told = {*inputs, *(problem.place for problem in problems)}

@@ -184,6 +184,8 @@ class _Sheet:
         across = width * self.book.letter / size / len(text.encode("gb18030"))  # as many bytes as it is letters wide
         fixed = at in self.merged or (row if "ht" in row.attrib else self.usual).get("customHeight") in ON
         lines = height / size / _LINE if fixed or not height else len(text)
+        if form.wraps and across < 1 and _DENIAL.match(text):  # whole letters on whole lines: one less is the contrary
+            return min(lines, max(int(across * len(text)), 1) * max(int(lines), 1) / len(text))
         if form.wraps:
             return min(lines, across * max(lines, 1))
         spills = width and form.from_the_left and at not in self.merged and (at[0], right + 1) not in self.texts

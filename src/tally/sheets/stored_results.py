@@ -108,6 +108,21 @@ def doubted_results(content: bytes) -> tuple[dict[str, str], dict[str, str]]:
     """
     if not any(_FORMULA.search(_UNCALCULATED.sub(b"", sheet)) for sheet in _sheets(content)):
         return {}, {}  # never calculated: every program does it on opening
+    formulas, shown, true, unknown = _worked_out(content)
+    places = {at: f"{at[0]}!{cell.coordinate}" for at, cell in formulas.items()}
+    false = {place: str(shown[at]) for at, place in places.items() if true[at] != shown[at]}
+    lasting = (at for at, cell in unknown.items() if shown[at] != "" and not _OF_THE_DAY.search(_formula(cell)))
+    return false, {places[at]: f"{shown[at]:.9g}" if isinstance(shown[at], float) else str(shown[at]) for at in lasting}
+
+
+def results(content: bytes) -> dict[Cell, Value]:
+    """Return what the cells of an .xlsx workbook come to when it is opened, as far as can be worked out here; rows and
+    columns count from nought. Raises as `doubted_results`."""
+    return {(sheet, row - 1, column - 1): value for (sheet, row, column), value in _worked_out(content)[2].items()}
+
+
+def _worked_out(content: bytes) -> tuple[dict[Cell, Any], dict[Cell, Value], dict[Cell, Value], dict[Cell, Any]]:
+    """Return the cells with formulas, what all cells show, what they come to, and the formulas that are not known."""
     from openpyxl.utils import range_boundaries
 
     formulas = {at: cell for at, cell in _cells(content, results=False).items() if cell.data_type == "f"}
@@ -134,10 +149,9 @@ def doubted_results(content: bytes) -> tuple[dict[str, str], dict[str, str]]:
                     del unknown[at]
         return true.get(at)
 
-    places = {at: f"{at[0]}!{cell.coordinate}" for at, cell in formulas.items()}
-    false = {place: str(shown[at]) for at, place in places.items() if result(at) != shown[at]}
-    lasting = (at for at, cell in unknown.items() if shown[at] != "" and not _OF_THE_DAY.search(_formula(cell)))
-    return false, {places[at]: f"{shown[at]:.9g}" if isinstance(shown[at], float) else str(shown[at]) for at in lasting}
+    for at in formulas:
+        result(at)
+    return formulas, shown, true, unknown
 
 
 def _sheets(content: bytes) -> Iterator[bytes]:

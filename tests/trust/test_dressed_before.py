@@ -96,3 +96,18 @@ def test_words_in_the_archive_of_originals(town: Path, comment: str, name: str) 
             archive.writestr(name, b"")
     run = tally("seal", cwd=town)
     assert (run.status, "丁四当选" in run.err) == (1, True)
+
+
+@pytest.mark.parametrize(("mark", "said"), [(None, True), ("○", False)])
+def test_ballots_sorted_together_with_their_totals(town: Path, mark: str | None, said: bool) -> None:
+    verified(town)
+    book = openpyxl.load_workbook(town / "ballots.xlsx")
+    rows = [*book["党委委员"].iter_rows(min_row=2)]
+    for cells, values in zip(rows, [[cell.value for cell in row] for row in reversed(rows)], strict=True):
+        for cell, value in zip(cells, values, strict=True):
+            cell.value = value
+    if mark:
+        book["党委委员"]["F14"] = mark
+    book.save(town / "ballots.xlsx")
+    run = tally("verify", cwd=town)
+    assert (run.status, "几行也排了进去" in run.err) == (1, said)

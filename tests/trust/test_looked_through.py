@@ -393,3 +393,10 @@ def test_a_denial_wrapped_out_of_sight(height: int, status: int, town: Path) -> 
     sheet.column_dimensions["F"].width = 5.3
     book.save(path)
     answers(town, status, "out/proof.xlsx")
+
+
+@pytest.mark.parametrize(("more", "status"), [("\n", 0), ("print()\n", 1)])
+def test_a_line_more_at_the_end_of_the_script(more: str, status: int, town: Path) -> None:
+    with (town / "out/recount.py").open("a", encoding="utf-8") as script:
+        script.write(more)
+    answers(town, status, "recount.py")

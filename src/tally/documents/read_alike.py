@@ -35,7 +35,7 @@ def read_alike(suffix: str, content: bytes, printed: bytes) -> Alike:
         match suffix:
             case ".txt":  # GBK, in which Notepad may save it, has no minus sign
                 same = recoded(content) in (recoded(printed).replace("−".encode(), one.encode()) for one in "−?-－")
-            case ".html" | ".md" | ".svg":
+            case ".html" | ".md" | ".svg" | ".toml":
                 same = recoded(content) == recoded(printed)
             case ".json":
                 same = json_as_written(content) == json_as_written(printed)
@@ -107,8 +107,8 @@ def text_of(suffix: str, content: bytes) -> str:
 
 
 def _rows(content: bytes, encoding: str) -> list[list[str]]:
-    """Return the cells of a list; spreadsheet programs save `true` in capitals."""
-    return list(csv.reader(content.decode(encoding, "replace").upper().splitlines()))
+    """Return the cells of a list; spreadsheet programs save `true` in capitals, and GBK has no ›."""
+    return list(csv.reader(content.decode(encoding, "replace").upper().replace("›", "?").splitlines()))
 
 
 def pages(content: bytes) -> list[str]:

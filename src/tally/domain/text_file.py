@@ -32,6 +32,11 @@ def recoded(content: bytes) -> bytes:
     return content
 
 
+def script_as_written(content: bytes) -> bytes:
+    """Return a script as `as_written` does, without empty lines that an editor has left at its end."""
+    return as_written(content).rstrip(b"\n") + b"\n"
+
+
 def json_as_written(content: bytes) -> bytes:
     """Return JSON as the program wrote it, however it was laid out since; anything else as `recoded` does."""
     with suppress(ValueError, RecursionError):

@@ -16,7 +16,7 @@ from tally.domain.check_code import check_code, figure_code
 from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
 from tally.domain.problem import Problems
-from tally.domain.text_file import as_written, json_as_written
+from tally.domain.text_file import json_as_written, script_as_written
 from tally.records import journal, originals, paper_index
 from tally.records.atomic import SEAL
 from tally.records.ballot_changes import files_changed
@@ -65,7 +65,7 @@ def printed_values(record: Mapping[str, Any], folder: Path, root: Path) -> Itera
         yield PrintedValue(earlier_vote["check_code"], say("此前那次投票的核验码"))
     if (folder / RECOUNT).is_file():
         yield PrintedValue(
-            sha256(as_written((folder / RECOUNT).read_bytes())).hexdigest(),
+            sha256(script_as_written((folder / RECOUNT).read_bytes())).hexdigest(),
             say("独立复核脚本 {file} 的校验值", file=RECOUNT),
         )
     else:

@@ -15,7 +15,7 @@ from tally.domain.election import Election
 from tally.domain.installed import PACKAGE
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, error, refuse, warning
-from tally.domain.text_file import as_written
+from tally.domain.text_file import script_as_written
 from tally.records import journal, originals, understood
 from tally.records.atomic import alone_in, refuse_sealed, write_together
 from tally.records.noted_count import announced, counted
@@ -158,7 +158,7 @@ def is_published(record: Mapping[str, Any], folder: Path) -> bool:
     """Whether all that belongs beside a record whose ballots are at hand stands in its folder."""
     script = folder / RECOUNT
     listed = not _is_listed(record) or (folder / understood.FILE).is_file()
-    return listed and script.is_file() and as_written(script.read_bytes()) == recount_script()
+    return listed and script.is_file() and script_as_written(script.read_bytes()) == recount_script()
 
 
 def out_folder(record: Path) -> Path:
@@ -170,7 +170,7 @@ def out_folder(record: Path) -> Path:
 def script_problems(folder: Path) -> list[Problem]:
     """Warn when the script beside a record is not the one of this version (T863): another version's, or anybody's."""
     path = folder / RECOUNT
-    content = as_written(path.read_bytes()) if path.is_file() else recount_script()
+    content = script_as_written(path.read_bytes()) if path.is_file() else recount_script()
     if content == recount_script() or sha256(content).hexdigest() in EARLIER_SCRIPTS:
         return []
     found = say("这不是本程序写出的复核脚本：可能是别的版本写的，也可能被人换过")

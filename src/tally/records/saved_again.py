@@ -51,6 +51,7 @@ _TEXTS = frozenset({".toml", ".json"})
 # No list of what can mislead the eye is complete; so a file with other bytes is never vouched for without one of these.
 SEE_ORIGINAL = say("显示的样子可能不同：要看，就看 counted.zip 里计票时的原件")
 SEE_SIGNED = say("显示的样子可能不同：以签了字的纸和封存时的备份为准")
+_WITH_TOTALS = say("重新排过的（每一行录入的字没有变；“合计”几行也排了进去，公式错位了，算出的数不能看）")
 HIDDEN, DRAWN, SORTED = say("［隐藏］"), say("上面盖着图形"), say("重新排过的")
 LOOKS: Mapping[Flaw, Message] = {
     Flaw.ERROR_VALUE: say("错误值"),
@@ -103,12 +104,21 @@ def changed_since(entry: Mapping[str, Any], now: Path, beside: Path) -> tuple[Ce
             sums = _sums(uncomputed, several=any("!" in at for at in old))
             if changes and _rows(old | sums) == _rows(new | sums):
                 changes = _of_sorting(changes, entry["role"], beside)
-            after = {at: text if at in before else FORMULA for at, text in _formulas(now).items()}
+            written = _formulas(now)
+            if changes and entry["role"] == "ballots" and written != before and _only_moved(then, before, now, written):
+                return (CellChange(say("各行的次序"), say("计票时的"), _WITH_TOTALS),)
+            after = {at: text if at in before else FORMULA for at, text in written.items()}
             told = tuple(_changes(_beside(then, before), _beside(now, after), say("没有")))
         except (*BROKEN, KeyError, Problems, ParseError):
             return None
     what = say("工作表的名称") if changes or told else say("格里的字都没有变，只改了工作表的名称")
     return (*(CellChange(what, *names) for names in renamed), *changes, *told)
+
+
+def _only_moved(then: Path, before: Mapping[Cell, str], now: Path, after: Mapping[Cell, str]) -> bool:
+    """Whether all that was typed stands in the same rows as it did, in another order, whatever the formulas are."""
+    (old,), (new,) = _cells(then, computed=before), _cells(now, computed=after)
+    return len(before) == len(after) and old != new and _rows(old) == _rows(new)
 
 
 def _sums(written: Mapping[Cell, str], *, several: bool) -> dict[str, Message]:

@@ -13,7 +13,7 @@ from typing import Any
 
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, Severity, error, info, warning
-from tally.domain.text_file import as_written, json_as_written
+from tally.domain.text_file import as_written, json_as_written, script_as_written
 from tally.records import journal
 from tally.records.atomic import SEAL
 from tally.records.cut_short import CUT_SHORT, is_cut_short
@@ -179,7 +179,7 @@ def _sealed_along(paths: Iterable[str]) -> list[Problem]:
 
 def _is_the_same_text(file: Path, sha256: str) -> bool:
     """Whether an editor has merely saved a text; a script in another encoding would no longer run."""
-    ways = (as_written,) if file.suffix in RUNS else (as_written, json_as_written)
+    ways = (as_written, script_as_written) if file.suffix in RUNS else (as_written, json_as_written)
     return any(hashlib.sha256(way(file.read_bytes())).hexdigest() == sha256 for way in ways)
 
 

@@ -10,7 +10,7 @@ import pytest
 from openpyxl.styles import PatternFill
 
 from building import NAMES, a_folder, a_workbook
-from cli.test_sheets_made_by_hand import Rows, codes, counted
+from cli.test_sheets_made_by_hand import Rows, codes, counted, votes
 from office import needs_office, saved_as
 from running import tally
 
@@ -122,3 +122,28 @@ def test_the_sums_are_called_so_left_of_the_names(tmp_path: Path, total: int, sa
     book["党委委员"].merge_cells("A6:B6")
     book.save(path)
     assert sorted(codes(tally("count", "b.xlsx", cwd=tmp_path).err)) == ["T378", *said]
+
+
+def test_figures_in_words_and_in_strokes_beside_them(tmp_path: Path) -> None:
+    asked(tmp_path, sheet("赞成票（大写）", figures=beside("伍拾贰", "肆拾玖", "叁拾陆", "叁拾伍")))
+    assert votes(tmp_path) == [*FIGURES]
+    people = [
+        (name, *(cell for got in own for cell in ("正" * (got // 5), got)))
+        for name, own in zip(NAMES, FIGURES, strict=True)
+    ]
+    parted = [("姓名", "赞成", "", "不赞成", "", "弃权"), ("", *("划记", "票数") * 3), *people, *BALLOTS]
+    assert asked(tmp_path, parted) == ["T372"]
+    assert "T372" not in asked(
+        tmp_path, [("姓名", "正字", "赞成", "正字", "不赞成", "正字", "弃权"), *people, *BALLOTS]
+    )
+
+
+def test_a_sum_of_two_teams_that_are_not_neighbours(tmp_path: Path) -> None:
+    teams = {"一组": FIGURES, "三组": FIGURES[::-1], "二组": (*FIGURES[1:], FIGURES[0])}
+    for team, figures in teams.items():
+        a_workbook(tmp_path / f"{team}.xlsx", {"党委委员": sheet(figures=figures)})
+    sums = [[*map(sum, zip(*pair, strict=True))] for pair in zip(teams["一组"], teams["二组"], strict=True)]
+    both = sheet(figures=sums, below=[("领回", 120), ("有效", 120), ("无效", 0)])
+    a_workbook(tmp_path / "一二组合计.xlsx", {"党委委员": both})
+    files = (f"{name}.xlsx" for name in ("一二组合计", *teams))
+    assert "T654" in codes(tally("count", *files, "--seats", "3", cwd=tmp_path).err)

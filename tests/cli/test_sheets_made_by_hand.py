@@ -280,3 +280,16 @@ def test_two_questions_are_not_one_list(tmp_path: Path, headings: str, names: in
         (at, "、".join(approved(one)[:names]), "、".join(approved(one)[-names:])) for at, one in enumerate(MARKS, 1)
     ]
     assert "T686" in codes(counted(tmp_path, [("票号", *headings.split()), *rows]))
+
+
+@pytest.mark.parametrize(
+    ("foot", "asked"),
+    [("组长签字：", False), ("经复核，以上记录与选票一致。", False), ("经复核，以上记录与选票不一致。", True)],
+)
+def test_what_a_team_writes_below_its_ballots(tmp_path: Path, foot: str, asked: bool) -> None:
+    assert bool(codes(counted(tmp_path, [*ballot_rows(MARKS, PLAIN), (), (foot,)]))) is asked
+
+
+def test_a_team_whose_sheet_is_still_empty(tmp_path: Path) -> None:
+    head, *rows = ballot_rows(MARKS, PLAIN)
+    assert on_trial(tmp_path, 一组=[head, *rows[:30]], 二组=[head, *rows[30:]], 三组=[])[1] == ["T872"]

@@ -27,7 +27,8 @@ _BOX = regex("流动|票箱|分会场|补投")
 def more_elsewhere(
     read: Sequence[Grid], aside: Sequence[Grid], piles: Sequence[AnyPile], election: Election
 ) -> Iterator[Problem]:
-    """Warn of pages and teams that the sheets `read` lack (T878), and of a box's votes in those `aside` (T879)."""
+    """Warn of pages and teams that the sheets `read` lack (T878), of a team's empty sheet (T872) and of a box's votes
+    (T879) among those `aside`."""
     if not piles:
         return
     present = election.attendance.present if election.method.majority_base == "present" else None
@@ -38,6 +39,9 @@ def more_elsewhere(
         yield from _other_teams(read, piles)
     else:
         yield from _too_few_for_the_teams(read, piles[0], election)
+    for grid in (grid for grid in aside if not grid.rows and teams_named(grid.sheet)):
+        found = say("这份录入表里一张票也没有")
+        yield warning("T872", grid.place(), found, say("还有选票没有录入的，录完再计；是多余的空表，移走它"))
     yield from _other_boxes([grid for grid in aside if _BOX.search(grid.sheet)], piles, election)
 
 
@@ -64,9 +68,11 @@ def _other_teams(grids: Sequence[Grid], piles: Sequence[AnyPile]) -> Iterator[Pr
 
 
 def _too_few_for_the_teams(grids: Sequence[Grid], pile: AnyPile, election: Election) -> Iterator[Problem]:
-    """Warn where all files together have half a team's ballots less than so many teams like this one would."""
+    """Warn where all files together have half a pile less than so many teams, or pages, like this one would."""
     total = election.contest(pile.contest).collected or 0
-    notes = ((grid, TEAMS_IN_ALL.search(grid.texts[code])) for grid in grids for code in grid.texts.words)
+    words = [(grid, grid.texts[code]) for grid in grids for code in grid.texts.words]
+    one_page = len({page for _, text in words for page in _PAGE.findall(text)}) == 1
+    notes = ((grid, TEAMS_IN_ALL.search(text) or (_PAGES.search(text) if one_page else None)) for grid, text in words)
     for grid, said in [(grid, said) for grid, said in notes if said][:1]:
         teams = int(said[1]) if said[1].isdecimal() else number_in_words(said[1])
         if pile.ballots < total and 2 * total <= (2 * teams - 1) * pile.ballots:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Sequence
 
 import numpy as np
@@ -15,12 +16,13 @@ from tally.folder.candidate_notes import speaks_against
 from tally.names.normalise import name_key
 from tally.sheets.grid import Grid
 
+_UNFINISHED = "(?<!没)有错|待改|还没[录改]"
 _LONGEST, _MOST = 20, 50  # characters of a remark; remarks that are looked at
 
 
 def note_in_name(file: str, stem: str, contests: Sequence[Contest]) -> Iterator[Problem]:
     """Warn where a file or a sheet is called after what is wrong in it (T885)."""
-    if not stem.isascii() and (says_faulty(stem) or of_votes(stem, contests, set())):
+    if not stem.isascii() and (re.search(_UNFINISHED, stem) or says_faulty(stem) or of_votes(stem, contests, set())):
         found = say("名称里写着“{note}”，计票时没有照它改", note=stem[:50])
         yield warning("T885", file, found, say("对照这几张选票；录错的改正，没有错的不用改"))
 

@@ -16,7 +16,8 @@ from tally.sheets.grid import Grid
 from tally.sheets.package import BROKEN
 
 _FEWER = r"^(?!.*(有效|等于|[不无]少选)).*(少选|[未没不]选[满够]|选[得的]?[太过]少|少于应选)"
-_SO_FAR = r"(?<![\d张号])(唱票?|计票?|截)[至到止]+第?\d+张|[(（]累计[)）]"
+_SO_FAR = r"(?<![\d张号])(唱票?|计票?|截)[至到止]+第?\d+张|[(（]累计\W"
+_WITH_OTHERS = r"累计\W{0,2}[含包]"
 _CELL = r"(?<![!\w])\$?([A-Z]{1,3})\$?(\d+)"
 _DISPUTED = 2  # cells; more are coloured by some plan
 _MOST_BYTES = 1 << 18  # formulas are read slowly, and the hall waits
@@ -32,8 +33,8 @@ def tally_doubts(grid: Grid, piles: Sequence[Tallied], file: Path) -> Iterator[P
         for text in [text for text in words if re.search(_FEWER, text)][:1]:
             found = say("这里写着“{text}”：少选的票是有效票，不能计作无效", text=text[:30])
             yield warning("T885", grid.place(), found, say("无效票里有少选的，把它们补计进各人的票数；没有的，不用改"))
-    for text in [text for text in words if len(piles) > 1 and re.search(_SO_FAR, text)][:1]:
-        found = say("“{text}”像是累计的数，却与别的几份加在了一起", text=text[:30])
+    for text in [text for text in words if re.search(_WITH_OTHERS if len(piles) == 1 else _SO_FAR, text)][:1]:
+        found = say("“{text}”像是累计的数，不能再与别的几份相加", text=text[:30])
         yield warning("T885", grid.place(), found, say("是累计的，只留最后一份；不是的，不用改"))
     if grid.colours or grid.formulas:
         people = _figures_by_person(grid, piles)

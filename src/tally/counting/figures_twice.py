@@ -2,12 +2,16 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
+from itertools import combinations
 
 from tally.counting.pieces import PileCount
 from tally.domain.count import Count
 from tally.domain.message import say
 from tally.domain.problem import Problem, error
+
+_FEW = 8  # teams of which every choice is added up
 
 
 def figures_given_twice(piles: Sequence[PileCount]) -> list[Problem]:
@@ -56,6 +60,9 @@ def _adding_up_to(pile: PileCount, others: Sequence[PileCount]) -> Sequence[Pile
         parts = others[first : last + 1]
         if len(parts) > 1 and ballots == pile.read and _figures(_total(parts)) == _figures(pile.count):
             return parts
+    if re.search("[合小总累]计|汇总", pile.name) and len(others) <= _FEW:  # then of any teams
+        choices = (some for size in range(2, len(others)) for some in combinations(others, size))
+        return next((some for some in choices if _figures(_total(some)) == _figures(pile.count)), ())
     return ()
 
 

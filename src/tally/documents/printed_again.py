@@ -45,6 +45,7 @@ RENAME = say("多出的副本可以删去；名字在解压时变成乱码的，
 CODES_HOLD = say(
     "核验码和封存清单、日志、脚本的校验值都对；别处（张数、各文件的校验值）改动过，或是别的版本打印的，没有核对"
 )
+_PACK_AGAIN = say("在压缩包里打开、又保存过的，也会这样：从备份取回；还没有封存的，再运行一次 tally count")
 OTHER_LOOK = say("字与记录相符，页面样式不是程序打印的：可能有藏起的字，或显示出别的字")
 
 
@@ -79,7 +80,7 @@ def changed_papers(
     ever = cache(lambda: {**also, **printed_and_gone(record, folder, root, extra), **expected})  # seldom needed
     if foreign := not_originals(record, folder):
         found = say("这些不是计票时的原件：{files}", files=foreign)
-        problems.append(error("T865", ORIGINALS, found, say("从备份取回；还没有封存的，再运行一次 tally count")))
+        problems.append(error("T865", ORIGINALS, found, _PACK_AGAIN))
     for name in names:
         again = again_by(folder / name)
         if name in others and (earlier := of_an_earlier_record(folder / name, folder)):

@@ -244,7 +244,9 @@ def files_beside(root: Path, folder: Path, *, links: bool = False) -> Iterator[s
 
 def elections_below(root: Path) -> list[str]:
     """Return the folders of other elections in that of an election: rehearsals, the votes that follow."""
-    return sorted(_below(folder, root) for folder in folders_below(root) if folder != root / "out")
+    out = root / "out"
+    unpacked = {out, *(record.parent for record in out.glob(f"{REPLACED}/*/{FILE}"))}  # originals lie beside a record
+    return sorted(_below(folder, root) for folder in folders_below(root) if folder not in unpacked)
 
 
 def folders_below(root: Path) -> list[Path]:

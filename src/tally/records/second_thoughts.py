@@ -98,7 +98,7 @@ def not_counted(
     quoted = {note.place for note in notes}
     texts = unread_texts(election, known, cache(lambda: piles_of(record, election)))
     problems += (one for one in texts if one.code != "T889" or one.place not in quoted)
-    problems += (one for one in notes if one.code != "T279")  # the list itself has said it
+    problems += (one for one in notes if not _said_by_the_list(one, election))
     problems += said_when_made(election, record, said)
     named = {one.place.partition(" › ")[0] for one in said if one.code == "T877"}
     files = [file["path"] for file in record["inputs"] if file["role"] == "ballots" and file["path"] not in named]
@@ -108,3 +108,12 @@ def not_counted(
 
         problems += changed_before(record, election.folder)
     return problems
+
+
+def _said_by_the_list(note: Problem, election: Election) -> bool:
+    """Whether reading the candidates has spoken of a row that is hidden, or of this remark on the same sheet."""
+    words = str(note.found.values.get("note", "")).split()
+    said = (one for one in election.remarks if one.code == "T279" and one.place.startswith(f"{note.place} › "))
+    return note.code == "T279" or any(
+        {str(one.found.values.get(key)) for key in ("name", "remark")}.issubset(words) for one in said
+    )

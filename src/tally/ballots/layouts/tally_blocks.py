@@ -25,6 +25,7 @@ _SUM = regex(r".{0,20}(合计|总计|共计|小计|累计|总数|总和|汇总)�
 COUNTED_AGAIN = "复[核点查计]|重[计点数录]|再[点数]"
 _OF_A_TEAM = r"(第.{1,4}|[\d一二三四五六七八九十]{1,3})(计票)?组|.{1,6}代表团|列席\w{0,3}"
 _NAMED_TEAM = regex(rf"({_OF_A_TEAM})([（(]?({COUNTED_AGAIN})[)）]?)?|复点|重[计点数]")
+_ONCE_MORE = regex("正字|[划画]记|大写")  # the same figure in strokes or in words is no second team
 _DIGIT = regex(r"\d")
 _SIGNS, _SIGNS_AND_SPACES = regex(r"[，,、；;。（）()]"), regex(r"[\s，,、；;。（）()]+")
 _TEAM_LABEL = regex(r"^((计票)?(组别|组名)|计票组$)[:：]?")
@@ -154,7 +155,7 @@ def team_above(grid: Grid, block: Block) -> str:
 
 def _head(grid: Grid, row: int) -> list[dict[str, int]]:
     """Return the columns of each team of a row that heads a block: its figures, and the nearest people before them."""
-    kinds = ["" if "正字" in text else _figure_of(text) for text in grid.row_texts(row)]  # strokes are no second team
+    kinds = ["" if _ONCE_MORE.search(text) else _figure_of(text) for text in grid.row_texts(row)]
     people = [at for at, kind in enumerate(kinds) if kind == "person"]
     if not people and row:  # teams stand side by side: 姓名 in the row of the teams, over an empty cell
         above = [kind_of(text) for text in grid.row_texts(row - 1)]

@@ -44,6 +44,8 @@ def tally_sheet(grid: Grid, contests: Sequence[Contest], setting: Setting) -> li
         contest = _contest(grid, block, people, contests)
         if contest is None:
             return []
+        if parted := _parted_heading(grid, block):
+            return [Part(contest, "tally-sheet", problems=(parted,))]
         pile, problems = team_pile(grid, block, contest, place(setting.name, label), label)
         _, piles, said = found.setdefault(contest.id, (contest, [], []))
         if any(pile.name == place(setting.name, label) for pile in piles):
@@ -55,6 +57,20 @@ def tally_sheet(grid: Grid, contests: Sequence[Contest], setting: Setting) -> li
         Part(contest, "tally-sheet", tallied=tuple(piles), problems=(*dict.fromkeys(said), *lost, _unseen(grid)))
         for contest, piles, said in found.values()
     ]
+
+
+def _parted_heading(grid: Grid, block: Block) -> Problem | None:
+    """Refuse answers that each stand over two columns, strokes and figure (T372): all else follows from that."""
+    below = grid.row_texts(block.row + 1) if block.row + 1 < grid.rows else ()
+    figures = tuple(grid.address(block.row, at) for at, text in enumerate(below) if text.strip() in ("票数", "得票数"))
+    if len(figures) < 2 or below[block.columns["person"]].strip():
+        return None
+    remedy = say(
+        "取消表头的合并，把“赞成”“不赞成”“弃权”移到票数那几列（{cells}），画正字的列表头写“正字”，再删去第{row}行",
+        cells=figures,
+        row=grid.row_number(block.row + 1),
+    )
+    return error("T372", grid.place(block.row), say("“{heading}”的表头分成了两行", heading="赞成"), remedy)
 
 
 def _behind_ballots(grid: Grid, block: Block, setting: Setting) -> bool:

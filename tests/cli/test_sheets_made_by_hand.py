@@ -293,3 +293,20 @@ def test_what_a_team_writes_below_its_ballots(tmp_path: Path, foot: str, asked: 
 def test_a_team_whose_sheet_is_still_empty(tmp_path: Path) -> None:
     head, *rows = ballot_rows(MARKS, PLAIN)
     assert on_trial(tmp_path, 一组=[head, *rows[:30]], 二组=[head, *rows[30:]], 三组=[])[1] == ["T872"]
+
+
+@pytest.mark.parametrize(("sheet", "refused"), [("录入", True), ("选票统计表", True), ("纪委委员", False)])
+def test_no_paper_elects_to_the_name_of_a_sheet(tmp_path: Path, sheet: str, refused: bool) -> None:
+    a_workbook(tmp_path / "b.xlsx", {sheet: ballot_rows(MARKS, PLAIN)})
+    assert tally("init", "town", "--from", "b.xlsx", "--seats", "3", cwd=tmp_path).status == 0
+    assert tally("count", "b.xlsx", cwd=tmp_path / "town").status == 0
+    assert (f"“{sheet}”还没有填好" in tally("report", cwd=tmp_path / "town").err) is refused
+
+
+@pytest.mark.parametrize(("present", "need"), [((), 31), (("--present", "70"), 36)])
+def test_on_trial_half_is_of_those_present_where_they_are_given(
+    tmp_path: Path, present: Sequence[str], need: int
+) -> None:
+    a_workbook(tmp_path / "b.xlsx", {"党委委员": ballot_rows(MARKS, PLAIN)})
+    [contest] = json.loads(tally("count", "b.xlsx", "--seats", "3", *present, "--json", cwd=tmp_path).out)["contests"]
+    assert (contest["majority"]["need"], contest["majority"]["base"]) == (need, "present" if present else "voted")

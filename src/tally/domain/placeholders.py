@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from tally.domain.regex import regex
 
 _UNIT = "镇|乡|街道|县|区|市|州|次|届"
-_NEW_SHEET = regex(r"(Sheet|工作表) ?\d+")
+_NEW_SHEET = regex(r"(Sheet|工作表) ?\d+|(选票|录入|计票|统计|原始|数据|明细)+[表单]?\d*")
 _PLACEHOLDER = regex(
     f"[×✕✖╳＿_…]|(?<![A-Za-z])[xXｘＸ]+(?={_UNIT})|[○◯〇]{{2,}}(?={_UNIT})|[□■△＊*?？]+(?={_UNIT})"
     "|某某?(?=镇|乡|街道|县|区)|第[\\s（）()]*[次届]|[（(〔【\\[](?:镇|乡|街道|单位)(?:名称?)?[）)〕】\\]]"
@@ -15,7 +15,7 @@ _PLACEHOLDER = regex(
 
 
 def is_unnamed_sheet(name: str) -> bool:
-    """Whether a name is what a spreadsheet program calls a new sheet: `tally init --from` takes it for an office."""
+    """Whether a name is a new sheet's, or only says what is on one (录入): `init --from` takes it for an office."""
     return _NEW_SHEET.fullmatch(name) is not None
 
 

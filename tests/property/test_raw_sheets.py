@@ -1,4 +1,4 @@
-"""A sheet as raw XML, as any program might write it: read as it stands by both readers, or refused; never otherwise."""
+"""A sheet as raw XML, as any program might write it: read as it stands in every way, or refused; never otherwise."""
 
 from __future__ import annotations
 
@@ -7,6 +7,7 @@ from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
 from property.raw_sheets import BLANK, TEXT, RawSheet, address, package
+from sheet_ways import WAYS, read_by
 from tally.domain.problem import Problems
 from tally.sheets import xlsx as door
 from tally.sheets.grid import Grid
@@ -22,11 +23,10 @@ QUIET = settings(deadline=None, max_examples=60, suppress_health_check=[HealthCh
 
 
 def read(data: bytes) -> list[Grid | str]:
-    """What each of the two readers makes of the sheet; the code where it is refused."""
+    """What each way of reading makes of the sheet; the code where it is refused."""
     found: list[Grid | str] = []
-    for limit in (1 << 40, 0):
-        with pytest.MonkeyPatch.context() as patch:
-            patch.setattr(door, "LARGE_SHEET", limit)
+    for way in WAYS:
+        with read_by(way):
             try:
                 found.append(door.Spreadsheet(data, "a.xlsx", "").grid("Sheet"))
             except Problems as refused:
@@ -80,7 +80,7 @@ def test_a_cell_that_stands_twice_is_refused(table: list[list[str]], data: st.Da
         if row == twice[0]:
             written.insert(at, a("×", address(*twice)))
         rows += f'<row r="{row + 1}">{"".join(written)}</row>'
-    assert read(package(f"<sheetData>{rows}</sheetData>")) == ["T311", "T311"]
+    assert read(package(f"<sheetData>{rows}</sheetData>")) == ["T311"] * len(WAYS)
 
 
 ROW = f'<row r="1">{a("○", "A1")}{a("×", "B1")}</row>'
@@ -108,8 +108,13 @@ ROW = f'<row r="1">{a("○", "A1")}{a("×", "B1")}</row>'
     ],
 )
 def test_what_has_no_certain_meaning_is_refused(rows: str) -> None:
-    small, large = read(package(f"<sheetData>{rows}</sheetData>"))
-    assert {small, large} <= {"T306", "T311"}
+    assert {*read(package(f"<sheetData>{rows}</sheetData>"))} <= {"T306", "T311"}
+
+
+def test_a_cell_that_claims_a_far_row_among_near_ones_reaches_no_reader() -> None:
+    """The reader of columns would end the whole process for want of memory."""
+    rows = f'<row r="1">{a("○", "A1")}{a("○", "B9999999")}{a("○", "ZZ1")}</row><row r="2">{a("○", "A2")}</row>'
+    assert read(package(f"<sheetData>{rows}</sheetData>")) == ["T310"] * len(WAYS)
 
 
 @pytest.mark.parametrize("marked", ['t="e"', 't="str"', "t='e'", 't="b"', 't="n"', ""])

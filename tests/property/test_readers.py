@@ -12,6 +12,7 @@ from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 from openpyxl import Workbook
 
+from sheet_ways import read_by
 from tally.sheets import xlsx as door
 from tally.sheets.grid import Grid
 from tally.sheets.table import Flaw
@@ -47,9 +48,8 @@ def written(rows: list[list[Any]]) -> bytes:
     return target.getvalue()
 
 
-def grid_of(data: bytes, large: bool) -> Grid:
-    with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(door, "LARGE_SHEET", 0 if large else 1 << 40)
+def grid_of(data: bytes, way: str) -> Grid:
+    with read_by(way):
         return door.Spreadsheet(data, "a.xlsx", "").grid("Sheet")
 
 
@@ -58,10 +58,10 @@ def texts(grid: Grid) -> list[tuple[str, ...]]:
 
 
 @settings(deadline=None, suppress_health_check=[HealthCheck.too_slow])
-@given(SHEET)
-def test_both_readers_give_one_grid(rows: list[list[Any]]) -> None:
+@given(SHEET, st.sampled_from(["columns", "stretches"]))
+def test_all_readers_give_one_grid(rows: list[list[Any]], way: str) -> None:
     data = written(rows)
-    small, large = grid_of(data, large=False), grid_of(data, large=True)
+    small, large = grid_of(data, "rows"), grid_of(data, way)
     assert texts(small) == texts(large)
     assert small.flaws == large.flaws
 
@@ -75,7 +75,7 @@ def test_every_flaw_is_found_where_it_stands(rows: list[list[Any]]) -> None:
         for column, value in enumerate(cells)
         if isinstance(value, str) and value in FLAWED
     }
-    assert grid_of(written(rows), large=True).flaws == planted
+    assert grid_of(written(rows), "stretches").flaws == planted
 
 
 @pytest.mark.parametrize("offset", [(1, 1), (3, 2), (1, 30), (50, 1)])
@@ -87,7 +87,7 @@ def test_a_table_that_starts_somewhere_else(offset: tuple[int, int]) -> None:
             sheet.cell(offset[0] + row, offset[1] + column, f"{row}{column}")
     target = io.BytesIO()
     workbook.save(target)
-    small, large = grid_of(target.getvalue(), large=False), grid_of(target.getvalue(), large=True)
+    small, large = grid_of(target.getvalue(), "rows"), grid_of(target.getvalue(), "stretches")
     assert texts(small) == texts(large)
     assert small.text(offset[0] + 1, offset[1] + 1) == "22"
 
@@ -103,7 +103,7 @@ def test_what_the_scan_tells_besides_flaws() -> None:
     sheet["A6"] = "=SUM(A1:A5)"
     target = io.BytesIO()
     workbook.save(target)
-    grid = grid_of(target.getvalue(), large=False)
+    grid = grid_of(target.getvalue(), "rows")
     area = grid.merged[0]
     assert (area.first_row, area.first_column, area.last_row, area.last_column) == (1, 1, 2, 2)
     assert grid.hidden_rows == {3}

@@ -247,10 +247,6 @@ class Numbers(dict[Any, int]):
     def __init__(self) -> None:
         super().__init__({"": 0})
 
-    def add(self, new: Sequence[str]) -> None:
-        """Give the next numbers to texts that have none."""
-        self.update(zip(new, range(len(self), len(self) + len(new)), strict=True))
-
     def __missing__(self, cell: object) -> int:
         return self.setdefault(number_text(cell) if type(cell) is float else cell_text(cell), len(self))
 
@@ -273,40 +269,30 @@ def grid_of_rows(file: str, sheet: str, rows: Sequence[Sequence[object]]) -> Gri
     return trimmed(file, sheet, codes, tuple(numbers))
 
 
-def grid_of_columns(file: str, sheet: str, data: bytes, width: int) -> Grid | None:
-    """Return the grid of a long .xlsx sheet, None when the reader does not show all `width` columns from A on."""
-    found = columns_of_sheet(data, sheet)
-    return trimmed(file, sheet, *found) if found is not None and len(found[0]) == width else None
-
-
-def columns_of_sheet(data: bytes, sheet: str) -> tuple[Codes, tuple[str, ...]] | None:
-    """Return the codes and texts of an .xlsx sheet, read column by column; None when the reader cannot.
-
-    The column of most texts, the 票号, has its turn last: no other one has to find its texts again.
-    """
-    from concurrent.futures import ThreadPoolExecutor
-
+def strings_of_sheet(data: bytes, sheet: str, *, from_the_top: bool) -> Any:
+    """Return an .xlsx sheet as Arrow columns of texts from its first filled column on; None when the reader cannot."""
     import fastexcel
-    from pyarrow.compute import dictionary_encode
 
     try:
         with panics_as_errors():
             reader = fastexcel.read_excel(data)
-            stretch = reader.load_sheet_eager(sheet, header_row=None, skip_rows=0, dtypes="string")
+            return reader.load_sheet_eager(
+                sheet, header_row=None, skip_rows=0 if from_the_top else None, dtypes="string"
+            )
     except (fastexcel.FastExcelError, ValueError):
         return None
-    codes = np.empty((stretch.num_columns, stretch.num_rows), dtype=np.int32)
-    numbers, new = Numbers(), list[str]()
-    with ThreadPoolExecutor() as threads:
-        columns = list(threads.map(lambda column: dictionary_encode(column, null_encoding="mask"), stretch.columns))
-        written = []
-        for at in sorted(range(len(columns)), key=lambda at: len(columns[at].dictionary)):
-            numbers.add(new)
-            lookup, new = met(columns[at].dictionary, numbers)
-            written.append(threads.submit(_write, columns[at].indices, lookup, codes[at]))
-        for writing in written:
-            writing.result()
-    return codes, (*numbers, *new)
+
+
+def grid_of_columns(file: str, sheet: str, data: bytes, width: int) -> Grid | None:
+    """Return the grid of a long .xlsx sheet, None when the reader does not show all `width` columns from A on."""
+    table = strings_of_sheet(data, sheet, from_the_top=True)
+    if table is None or table.num_columns != width:
+        return None
+    numbers = Numbers()
+    codes = np.empty((width, table.num_rows), dtype=np.int32)
+    for at, column in enumerate(table.columns):
+        codes[at] = encoded(column, numbers)
+    return trimmed(file, sheet, codes, tuple(numbers))
 
 
 def grid_of_texts(file: str, sheet: str, heading: Sequence[str], columns: Sequence[Any]) -> Grid:
@@ -321,36 +307,21 @@ def grid_of_texts(file: str, sheet: str, heading: Sequence[str], columns: Sequen
 
 def encoded(column: Any, numbers: Numbers, read: Callable[[str], str] = date_text) -> Codes:
     """Return a column's codes, and give what is new in it its numbers; each distinct text is read once."""
-    import pyarrow.compute
+    return codes_of(column.dictionary_encode(), numbers, read)
 
-    encoded = pyarrow.compute.dictionary_encode(column, null_encoding="mask")
-    lookup, new = met(encoded.dictionary, numbers, read)
-    numbers.add(new)
-    codes: Codes = np.empty(len(column), dtype=np.int32)
-    _write(encoded.indices, lookup, codes)
+
+def codes_of(cells: Any, numbers: Numbers, read: Callable[[str], str] = date_text) -> Codes:
+    """Return the codes of cells that Arrow has encoded by a dictionary of its own, nought where there is nothing."""
+    texts = [*map(read, cells.dictionary.to_pylist())]
+    if not texts:
+        return np.zeros(len(cells), dtype=np.int32)
+    lookup = np.array([numbers.setdefault(text, len(numbers)) for text in texts], dtype=np.int32)
+    indices = cells.indices
+    codes: Codes = np.take(lookup, numbers_of(indices), mode="clip")
+    if (filled := indices.buffers()[0]) is not None:
+        bits = np.unpackbits(np.frombuffer(filled, np.uint8), count=indices.offset + len(indices), bitorder="little")
+        codes *= bits[indices.offset :]
     return codes
-
-
-def met(dictionary: Any, numbers: Numbers, read: Callable[[str], str] = date_text) -> tuple[Codes, list[str]]:
-    """Return the numbers of distinct texts, and which of these are new: theirs follow on those there are."""
-    found = dictionary.to_pylist()
-    texts = [*map(read, found)]
-    if texts == found and numbers.keys().isdisjoint(found):
-        return np.arange(len(numbers), len(numbers) + len(found), dtype=np.int32), found
-    new = [text for text in dict.fromkeys(texts) if text not in numbers]
-    late = dict(zip(new, range(len(numbers), len(numbers) + len(new)), strict=True))
-    return np.array([late[text] if text in late else numbers[text] for text in texts], dtype=np.int32), new
-
-
-def _write(indices: Any, lookup: Codes, codes: Codes) -> None:
-    """Write the codes of a column: what its indices look up, nought where there is nothing."""
-    if not len(lookup):
-        codes[:] = 0
-        return
-    end, filled = indices.offset + len(indices), indices.buffers()[0]
-    np.take(lookup, numbers_of(indices), out=codes, mode="clip")
-    if filled is not None:
-        codes *= np.unpackbits(np.frombuffer(filled, np.uint8), count=end, bitorder="little")[indices.offset :]
 
 
 def trimmed(file: str, sheet: str, codes: Codes, texts: Sequence[str]) -> Grid:

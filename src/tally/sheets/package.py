@@ -21,7 +21,7 @@ from tally.domain.regex import regex
 from tally.sheets.cell_check import check_cells
 from tally.sheets.notes import comments_of, shapes_of
 from tally.sheets.shared_texts import lengths_of_texts, volume_of_texts
-from tally.sheets.sheet_scan import CHUNK, MOST_FLAWS, CrowdedSheet, DamagedSheet, Scan, scan_sheet, sheet_extent
+from tally.sheets.sheet_scan import CHUNK, MOST_FLAWS, CrowdedSheet, DamagedSheet, Passed, Scan, scan_sheet
 from tally.sheets.styles import Colours, Looks, read_styles, rich_texts
 from tally.sheets.two_faced import two_faced
 
@@ -166,9 +166,9 @@ class Package(Archive):
         remedy = say("问清文件是谁、用什么做的；用表格软件打开，另存为新的 .xlsx，与原票核对以后再用")
         return (error("T899", self.shown, found, remedy),) if parts else ()
 
-    def scan(self, sheet: SheetPart) -> Scan:
+    def scan(self, sheet: SheetPart, passed: Passed | None = None) -> Scan:
         """Scan a sheet whole, its checksum included; raises `Problems` (T306, T307, T311, T804)."""
-        scan = self._through(sheet, partial(scan_sheet, looks=self.looks))
+        scan = self._through(sheet, partial(scan_sheet, looks=self.looks, passed=passed))
         for kind, part in self._relations(sheet.part).values():
             if kind in ("comments", "threadedComment", "drawing") and part in self.names:
                 if self.size(part) > MOST_NOTES:
@@ -179,9 +179,14 @@ class Package(Archive):
                 over |= {at: text for at, text in notes.items() if kind != "comments" or at not in over}
         return scan
 
-    def extent(self, sheet: SheetPart) -> Scan:
-        """Return how many rows and columns of a sheet hold how many values; raises `Problems` (T306, T311)."""
-        return self._through(sheet, sheet_extent)
+    def shell(self, sheet: SheetPart) -> bytes:
+        """Return a workbook of what a reader loads besides a sheet, once `check_shared_parts` has passed."""
+        shell = io.BytesIO()
+        needed = {RELATIONS, _relations_of(self._main), *self._shared} & self.names - {sheet.part}
+        with zipfile.ZipFile(shell, "w") as parts:
+            for name in sorted(needed):
+                parts.writestr(name, self._zip.read(name))
+        return shell.getvalue()
 
     def check_cells(self, sheet: SheetPart, scan: Scan) -> None:
         """Look at a sheet cell by cell; raises `Problems` (T306, T311)."""
@@ -217,15 +222,28 @@ class Package(Archive):
 
     def check_shared_parts(self) -> None:
         """Read what a reader loads besides the sheet (texts, styles) to its end; raises `Problems` of a damaged one."""
-        for name in self.names:
-            if name.rpartition("/")[0] == self._folder:
-                try:
-                    with io.BytesIO(self.small(name)) if self.size(name) < ALIKE else self._zip.open(name) as stream:
-                        while piece := stream.read(CHUNK):
-                            if b"rPr" in piece:
-                                self._rich.add(name)
-                except BROKEN:
-                    raise self.damaged(name) from None
+        for name in self._shared:
+            try:
+                with io.BytesIO(self.small(name)) if self.size(name) < ALIKE else self._zip.open(name) as stream:
+                    while piece := stream.read(CHUNK):
+                        if b"rPr" in piece:
+                            self._rich.add(name)
+            except BROKEN:
+                raise self.damaged(name) from None
+
+    @property
+    def _shared(self) -> list[str]:
+        return [name for name in self.names if name.rpartition("/")[0] == self._folder]
+
+    @property
+    def shared_size(self) -> int:
+        """The bytes of what a reader loads besides the sheet."""
+        return sum(map(self.size, self._shared))
+
+    @property
+    def longest_text(self) -> int:
+        """The bytes of the longest text that cells may share; raises `Problems` (T306)."""
+        return max(self._lengths, default=0) if self._beside.get("sharedStrings") in self.names else 0
 
     def refuse_swollen(self, sheet: SheetPart, scan: Scan) -> None:
         """Refuse a sheet whose cells share long texts so often that no memory holds them all (T307)."""
@@ -266,8 +284,7 @@ class Package(Archive):
 
     def _relations(self, part: str) -> dict[str, tuple[str, str]]:
         """Return what a part names by an id: of which kind it is, and where it stands."""
-        folder, _, file = part.rpartition("/")
-        listed = normpath(f"{folder}/_rels/{file}.rels")
+        folder, listed = part.rpartition("/")[0], _relations_of(part)
         found = {}
         for relation in self._elements(listed) if listed in self.names else ():
             target = relation.get("Target", "")
@@ -298,6 +315,11 @@ def _parsed(text: bytes) -> ElementTree.Element:
 def _looks(styles: ElementTree.Element | None, theme: bytes) -> Looks:
     """Return the looks of styles, which the workbooks made from one template share."""
     return Looks(colours=Colours(theme)) if styles is None else read_styles(styles, Colours(theme))
+
+
+def _relations_of(part: str) -> str:
+    folder, _, file = part.rpartition("/")
+    return normpath(f"{folder}/_rels/{file}.rels")
 
 
 def _local(name: str) -> str:

@@ -9,7 +9,7 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field
 from functools import cache
 from operator import lt
@@ -45,7 +45,7 @@ _RANDOM = regex(rb"RAND(?:BETWEEN|ARRAY)?\(")
 _RANGE = regex(rb"""\bref=["']\$?([A-Z]{1,3})\$?([0-9]{1,7}):\$?([A-Z]{1,3})\$?([0-9]{1,7})["']""")
 # A cell and what is in it; no other cell is, so that cells which are never closed are not searched through again.
 _CELL = rb"<PREFIXc(\s[^<>]*+)?(?:(?<=/)>|>([^<]*+(?:<(?!/?PREFIXc[\s/>])[^<]*+)*+)</PREFIXc>)"
-_FILLED = regex(rb"""r=["']([A-Z]{1,3})[0-9]{1,7}["'](?:[^<>]*[^/<>])?>""")
+_FILLED = regex(rb"""r=["']([A-Z]{1,3})([0-9]{1,7})["'](?:[^<>]*[^/<>])?>(?!</)""")
 _SPAN = regex(rb"""\bm(in|ax)=["']([0-9]{1,5})["']""")
 
 
@@ -87,10 +87,14 @@ class Scan:
     odd: bool = False
 
 
-def scan_sheet(stream: IO[bytes], looks: Looks | None = None) -> Scan:
+Passed = Callable[[bytes, Scan], None]
+
+
+def scan_sheet(stream: IO[bytes], looks: Looks | None = None, passed: Passed | None = None) -> Scan:
     """Scan one worksheet's XML, whose cells have the `looks` of its workbook; raises `DamagedSheet`, `CrowdedSheet`.
 
-    Programs write tags with or without a namespace prefix (`<c`, `<x:c`); both are read.
+    Programs write tags with or without a namespace prefix (`<c`, `<x:c`); both are read. Each piece of the XML is
+    `passed` on when it has been scanned, with what was found so far.
     """
     scan = Scan()
     look_scan: LookScan | None = None
@@ -121,22 +125,12 @@ def scan_sheet(stream: IO[bytes], looks: Looks | None = None) -> Scan:
             scan.conditions += conditions_of(chunk, looks or Looks())
         if _holds(chunk, b"F", b"headerFooter"):
             scan.margins += margins_of(chunk)
+        if passed is not None:
+            passed(chunk, scan)
     if look_scan is None:
         raise DamagedSheet
     scan.looks = look_scan.cells
     scan.unplaced += look_scan.unplaced
-    return scan
-
-
-def sheet_extent(stream: IO[bytes]) -> Scan:
-    """Return how many rows and columns hold how many values, which is what loading takes; raises `DamagedSheet`."""
-    scan = Scan()
-    prefix: bytes | None = None
-    for chunk in _chunks(stream):
-        prefix = _prefix(chunk) if prefix is None else prefix
-        if b"<" + prefix + b"v" in chunk or _holds(chunk, b"i", b"<" + prefix + b"is"):
-            _extent(chunk, prefix, scan)
-            scan.values += _values(chunk, prefix)
     return scan
 
 
@@ -251,29 +245,31 @@ def _rows(chunk: bytes, prefix: bytes, scan: Scan, last_row: int, values: int) -
 
 
 def _extent(chunk: bytes, prefix: bytes, scan: Scan) -> None:
-    looked = 0
-    while (unlike := _unlike(scan.columns).search(chunk, looked)) is not None:
-        looked = (chunk.find(b">", unlike.end() + LOOKED_AT) + 1) or len(chunk)
-        if _NO_ADDRESS.search(chunk, unlike.start(), looked):
-            raise DamagedSheet
-        scan.columns = max(scan.columns, *map(column_of, set(_FILLED.findall(chunk, unlike.start(), looked))), 0)
     last = chunk.rfind(b"<" + prefix + b"v")
     last = max(last, chunk.rfind(b"<" + prefix + b"is", last + 1))
-    if last < 0:
-        return
     opening = chunk.rfind(b"<" + prefix + b"c ", 0, last)
     at = _ADDRESS.search(chunk, max(opening, 0), last)
     scan.rows = max(scan.rows, int(at[2]) if at else chunk.count(b"<" + prefix + b"row"))
+    looked = 0
+    while (unlike := _unlike(scan.columns, len(str(scan.rows))).search(chunk, looked)) is not None:
+        looked = (chunk.find(b">", unlike.end() + LOOKED_AT) + 1) or len(chunk)
+        if _NO_ADDRESS.search(chunk, unlike.start(), looked):
+            raise DamagedSheet
+        if filled := _FILLED.findall(chunk, unlike.start(), looked):
+            letters, rows = zip(*filled, strict=True)
+            scan.columns = max(scan.columns, *map(column_of, set(letters)))
+            if (lowest := max(map(int, set(rows)))) > 10 * scan.rows:
+                scan.rows = lowest
     if _count(chunk, b"<" + prefix + b"c>"):  # cells without an address stand one after another
         scan.columns = max(scan.columns, 26)
 
 
 @cache
-def _unlike(columns: int) -> re.Pattern[bytes]:
-    """Return what finds in one quick pass a cell without an address, or to the right of those met so far."""
+def _unlike(columns: int, digits: int) -> re.Pattern[bytes]:
+    """Return what finds in one quick pass a cell without an address, to the right of those met, or far below them."""
     known = b"[A-%c]?" % (64 + min(columns, 26)) if columns else b""
     pairs = b"|A[A-%c]" % (64 + min(columns - 26, 26)) if columns > 26 else b""
-    return re.compile(rb"""r=["'](?!(?:%b%b)[0-9]{1,7}["'])(?<=\sr=.)""" % (known, pairs))
+    return re.compile(rb"""r=["'](?!(?:%b%b)[0-9]{1,%d}["'])(?<=\sr=.)""" % (known, pairs, digits))
 
 
 def _cells(chunk: bytes, prefix: bytes, scan: Scan) -> None:

@@ -1,6 +1,7 @@
 """Excel's workbooks (.xlsx): a sheet is scanned before it is read, and read by one of two fast readers.
 
-Ordinary sheets are read row by row, those with very many cells by Arrow columns; both give the same grid.
+Ordinary sheets are read row by row, those with very many cells by Arrow columns, the longest while the scan goes
+on; all ways give the same grid.
 """
 
 from __future__ import annotations
@@ -15,7 +16,7 @@ from tally.domain.problem import Problem, Problems, error, place
 from tally.sheets.extent import MOST_CELLS, reaches_too_far, refuse_long_texts, too_far
 from tally.sheets.package import Package, SheetPart
 from tally.sheets.panics import panics_as_errors
-from tally.sheets.sheet_scan import Scan
+from tally.sheets.sheet_scan import Passed, Scan
 from tally.sheets.stored import table_as_seen
 from tally.sheets.table import Table, cell_text
 
@@ -24,7 +25,7 @@ if TYPE_CHECKING:
 
     from tally.sheets.grid import Grid
 
-VAST_SHEET, LARGE_SHEET, LARGE_GRID = 256 << 20, 64 << 20, 200_000  # bytes of XML, cells
+LARGE_SHEET, LARGE_GRID = 16 << 20, 200_000  # bytes of XML, cells
 MOST_TABLE_CELLS = 2_000_000
 
 
@@ -62,51 +63,32 @@ class Spreadsheet:
     def grid(self, sheet: str) -> Grid:
         """Return a sheet of any size as a grid."""
         from tally.sheets.grid import grid_of_columns, grid_of_rows
+        from tally.sheets.stretches import OUTWEIGHED, stretches
 
         part, grid = self._part(sheet), None
-        size = self._package.size(part.part)
-        if size > LARGE_SHEET:
-            grid, scan = self._loaded_apart(part) if size > VAST_SHEET else self._columns_beside_scan(part)
+        if self._package.size(part.part) > LARGE_SHEET + OUTWEIGHED * self._package.shared_size:
+            with stretches(self._package, part) as read:
+                scan = self._scan(part, MOST_CELLS, read.add)
+                grid = read.grid(scan)
         else:
             scan = self._scan(part, MOST_CELLS)
-            if scan.rows * scan.columns > LARGE_GRID:
-                grid = grid_of_columns(self.shown, sheet, self._data, scan.columns)
+        if grid is None and scan.rows * scan.columns > LARGE_GRID:
+            grid = grid_of_columns(self.shown, sheet, self._data, scan.columns)
         if grid is None:
             grid = grid_of_rows(self.shown, sheet, self._values(sheet))
         if scan.odd or scan.values != grid.filled():
             self._package.check_cells(part, scan)
         return grid.with_scan(scan, part.visible)
 
-    def _columns_beside_scan(self, part: SheetPart) -> tuple[Grid | None, Scan]:
-        """Load a large sheet while it is scanned, once its extent shows that it may be loaded."""
-        from concurrent.futures import ThreadPoolExecutor
-
-        from tally.sheets.grid import grid_of_columns
-
-        extent = self._package.extent(part)
-        self._refuse_vast(part, extent, MOST_CELLS)
-        with ThreadPoolExecutor(1) as beside:
-            loading = beside.submit(grid_of_columns, self.shown, part.name, self._data, extent.columns)
-            scan = self._scan(part, MOST_CELLS)
-        return loading.result(), scan
-
-    def _loaded_apart(self, part: SheetPart) -> tuple[Grid | None, Scan]:
-        """Load a vast sheet while it is scanned, without waiting for its extent."""
-        from tally.sheets.vast_sheet import loading
-
-        try:
-            with loading(self._data, part.name) as loaded:
-                scan = self._scan(part, MOST_CELLS)
-                return loaded.grid(self.shown, part.name, scan.columns), scan
-        except OSError:  # no other process can be started here
-            return self._columns_beside_scan(part)
-
     def _part(self, sheet: str) -> SheetPart:
         return next(part for part in self._package.sheets if part.name == sheet)
 
-    def _scan(self, part: SheetPart, most: int) -> Scan:
-        scan = self._package.scan(part)
-        self._refuse_vast(part, scan, most)
+    def _scan(self, part: SheetPart, most: int, passed: Passed | None = None) -> Scan:
+        """Scan a sheet, and refuse one that would take far more memory than there is in it (T307, T310)."""
+        scan = self._package.scan(part, passed)
+        if scan.rows * scan.columns > most or reaches_too_far(scan.rows, scan.columns, scan.values):
+            raise too_far(self.shown, part.name, scan.rows, scan.columns)
+        self._package.refuse_swollen(part, scan)
         if scan.unplaced:
             raise self._refuse(
                 "T312",
@@ -115,12 +97,6 @@ class Spreadsheet:
                 say("用表格软件打开、重新计算并保存"),
             )
         return scan
-
-    def _refuse_vast(self, part: SheetPart, scan: Scan, most: int) -> None:
-        """Refuse a sheet that would take far more memory than there is in it (T307, T310)."""
-        if scan.rows * scan.columns > most or reaches_too_far(scan.rows, scan.columns, scan.values):
-            raise too_far(self.shown, part.name, scan.rows, scan.columns)
-        self._package.refuse_swollen(part, scan)
 
     def _values(self, sheet: str) -> Sequence[Sequence[object]]:
         import python_calamine

@@ -37,6 +37,7 @@ def test_one_ballot_differs(page: Any, start: Callable[..., Started], congress: 
     page.get_by_text("核验码").wait_for()
     record = json.loads((congress / "out" / "result.json").read_bytes())
     assert record["entry"] == "double"
+    assert "T873" not in page.inner_text("main")  # the settled ballots were read
     approved = {person["name"]: person["approve"] for person in record["contests"][0]["candidates"]}
     assert list(approved.values()) == [2, 3, 3, 3, 3, 3, 2, 2, 0]
 

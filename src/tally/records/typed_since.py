@@ -16,6 +16,7 @@ from tally.records.store import ENTRIES
 BALLOTS = "ballots.xlsx"
 WRITTEN = "written.json"  # hashes: of the ballots.xlsx that the desk wrote, the typed ballots in it, its sources
 BY_HAND = "-改-"  # in the name of a typist's workbook that was put aside, for somebody had changed it
+_TYPED_BY = ("-甲", "-乙", "-核对")  # how the names of the logs end that the desk reads
 
 
 def written(folder: Path) -> dict[str, Any]:
@@ -41,7 +42,7 @@ def typed_since(folder: Path, counted: Collection[str]) -> list[Problem]:
 def _stray_logs(folder: Path) -> Iterator[Problem]:
     """Warn of typists' logs under names that the desk does not read, as copying gives them, which hold anything new."""
     logs = {path: path.read_bytes() for path in sorted(folder.glob(f"{ENTRIES}*/*.jsonl")) if path.is_file()}
-    read = [logs[path] for path in logs if path.parent.name == ENTRIES and path.stem.endswith(("-甲", "-乙"))]
+    read = [logs[path] for path in logs if path.parent.name == ENTRIES and path.stem.endswith(_TYPED_BY)]
     for path, content in logs.items():
         if not any(log.startswith(content) for log in read):
             remedy = say("核对哪一份是改好的；要计另一份的，重新计票")

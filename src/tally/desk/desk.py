@@ -14,6 +14,8 @@ from tally.desk.typed import Form, signs_of
 from tally.documents.sources import OUT
 from tally.domain.election import Contest, Election
 from tally.domain.frozen import frozen
+from tally.domain.message import say
+from tally.domain.problem import Problem, Problems, error, place
 from tally.folder.election import FILE, read_election
 from tally.records.store import ENTRIES
 from tally.records.store import FILE as RECORD
@@ -66,8 +68,12 @@ class Desk:
         return known
 
     def typed(self, contest: Contest, typist: str) -> Entries:
-        """Return what a typist has typed of a contest; raises `Problems` when it cannot be read."""
-        return self.log(contest, typist).read()
+        """Return what a typist has typed of a contest; raises `Problems` when it cannot be read, or the contest
+        has other candidates now (T844)."""
+        entries = self.log(contest, typist).read()
+        if not Form.of(contest).has_people_of(entries.form):
+            raise Problems([_other_form(entries, contest)])
+        return entries
 
     def is_double(self, contest: Contest) -> bool:
         """Whether a second typist has begun with a contest."""
@@ -102,6 +108,17 @@ class Desk:
         """Return by typist the numbers that only the other one has."""
         first, second = (self.typed(contest, typist).ballots.keys() for typist in (FIRST, SECOND))
         return {FIRST: sorted(second - first), SECOND: sorted(first - second)}
+
+
+def _other_form(entries: Entries, contest: Contest) -> Problem:
+    names = entries.form.candidates if entries.form else ()
+    found = say(
+        "候选人名单在录入以后改过；已录的{count}张是按原来的名单录的：{names}", count=len(entries.ballots), names=names
+    )
+    remedy = say("名单改错了的，改回来；选票确实换过的，把 {file} 移到别处，重新录入", file=f"{ENTRIES}/{entries.file}")
+    if Form.of(contest).respells(entries.form):
+        remedy = say("是同一个人，只改了字的，由主持人在“候选人”页认定；{remedy}", remedy=remedy)
+    return error("T844", place(contest.office, entries.file), found, remedy)
 
 
 READ = (".toml", ".xlsx", ".csv", ".tsv")

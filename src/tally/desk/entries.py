@@ -126,6 +126,9 @@ class Entries:
                 lines, latest, renumbered = change.over(lines), change.number - 1, renumbered + 1
                 slips = {slip: change.of(number) for slip, number in slips.items()}
                 continue
+            if line and form and not broken and (respelt := form.respelt(line.get("respelt"))):
+                form = respelt
+                continue
             known = Form.parse(line["form"]) if line and "form" in line and not broken else None
             if known is not None and (not ballots or known.has_people_of(form)):
                 ballots = {number: typed.moved(form, known) for number, typed in ballots.items()}

@@ -100,6 +100,13 @@ class EntryLog:
             self._append(entries, entries.form, [change.as_json(entries.lines)])
             return self._kept[1]
 
+    def respell(self, old: str, new: str) -> None:
+        """Let the ballots that stand have one candidate under another spelling."""
+        with self._mine, _alone(self.path.parent):
+            entries = self._read()
+            if entries.form is not None and entries.form.respelt([old, new]):
+                self._append(entries, entries.form, [{"respelt": [old, new]}])
+
     def add_all(self, others: Entries) -> tuple[Entries, int]:
         """Add the ballots of another file whose numbers are free here; return what stands then, and how many were new.
 

@@ -14,10 +14,9 @@ from tally.desk.entries import Entries, Renumbering
 from tally.desk.entry_log import NumberTakenError
 from tally.desk.renumbering import renumber
 from tally.desk.typed import Form
-from tally.desk.wire import as_sent, ballot_sent, form_of
+from tally.desk.wire import as_sent, ballot_sent, form_of, is_shown_now
 from tally.domain.message import Message, say
-from tally.domain.problem import Problem, Problems, error, place
-from tally.records.store import ENTRIES
+from tally.domain.problem import Problems, error
 
 if TYPE_CHECKING:
     from markupsafe import Markup
@@ -170,6 +169,9 @@ class EntryPages:
 
     def _save(self, request: Request, sent: object) -> Response:
         election, contest, _ = self.asked(request)
+        if isinstance(sent, dict) and not is_shown_now(sent, election, contest):
+            found = say("这一页打开以后，候选人的次序、姓名或画法改过：这张票没有存")
+            raise Problems([error("T843", contest.office, found, say("按 F5 刷新，照新的次序重录这张票"))])
         ballot = ballot_sent(sent, election, contest)
         if ballot is None or not isinstance(sent, dict):
             found = say("这张票的内容和选票对不上")
@@ -198,21 +200,9 @@ class EntryPages:
             raise Problems([error("T843", request.path_params["contest"], found, say("回到计票台，从那里打开录入页"))])
         if reason := why_void(election, contest):
             raise Problems([reason])
-        entries = self.desk.typed(contest, typist_of(request))
-        if not Form.of(contest).has_people_of(entries.form):
-            raise Problems([_other_form(entries, contest)])
-        return election, contest, entries
+        return election, contest, self.desk.typed(contest, typist_of(request))
 
 
 def typist_of(request: Request) -> str:
     """Return whose entry a page belongs to; that of whoever leads the count settles what the two have otherwise."""
     return TYPISTS.get(request.url.path.split("/")[1], SETTLED)
-
-
-def _other_form(entries: Entries, contest: Contest) -> Problem:
-    names = entries.form.candidates if entries.form else ()
-    found = say(
-        "候选人名单在录入以后改过；已录的{count}张是按原来的名单录的：{names}", count=len(entries.ballots), names=names
-    )
-    remedy = say("名单改错了的，改回来；选票确实换过的，把 {file} 移到别处，重新录入", file=f"{ENTRIES}/{entries.file}")
-    return error("T844", place(contest.office, entries.file), found, remedy)

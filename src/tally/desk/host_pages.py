@@ -12,6 +12,7 @@ from tally.desk.answers import Answers, go_to, with_answers
 from tally.desk.day import steps, why_void
 from tally.desk.new_election import make, questions, suggested
 from tally.desk.people_form import sheet_of, write_people
+from tally.desk.respelling import respell, respelt
 from tally.desk.starter import write_starter
 from tally.documents.candidate_list import reasons
 from tally.documents.page import qr_svg
@@ -53,6 +54,7 @@ class HostPages:
             Route("/typing", self.typing),
             Route("/people", self.people),
             Route("/people", with_answers(self.take_people), methods=["POST"]),
+            Route("/respell", with_answers(self.take_spelling), methods=["POST"]),
             Route("/{form}", self.form),
             Route("/{form}", with_answers(self.take), methods=["POST"]),
         ]
@@ -100,7 +102,9 @@ class HostPages:
             shown = list(zip(read.candidates, reasons(election, read), strict=True)) if election and read else []
             surplus = contest_surplus(rule_book(election), election, read) if election and read else None
             sheet = sheet_of(self.desk.folder, contest)
-            listed.append({"office": contest.get("office", ""), "sheet": sheet, "shown": shown, "surplus": surplus})
+            spelt = {"contest": read.id, "names": names} if read and (names := respelt(self.desk, read)) else None
+            listed.append({"office": contest.get("office", ""), "sheet": sheet, "shown": shown, "surplus": surplus,
+                           "respelt": spelt})  # fmt: skip
         return self.pages.show("people.html", contests=listed, problems=self._problems())
 
     def take_people(self, request: Request, answers: Answers) -> Response:
@@ -108,6 +112,14 @@ class HostPages:
         write_people(self.desk.folder, form.document_of(self.desk.folder).get("contest", []), answers)
         self.pages.changed()
         return go_to("/host/" if "next" in answers else "/host/people")
+
+    def take_spelling(self, request: Request, answers: Answers) -> Response:
+        """Let typed ballots stand for a candidate whose name was put right."""
+        for contest in self.desk.election().contests:
+            if contest.id == request.query_params.get("contest"):
+                respell(self.desk, contest, request.query_params.get("old", ""), request.query_params.get("new", ""))
+        self.pages.changed()
+        return go_to("/host/people")
 
     def form(self, request: Request) -> Response:
         """Ask for settings, who came, or the ballots; say what the answers come to."""

@@ -13,6 +13,7 @@ from starlette.responses import HTMLResponse, JSONResponse
 from tally.desk.access import Keys
 from tally.desk.settings_form import NUMBER
 from tally.documents.templates import environment
+from tally.domain.failure import failure_problem
 from tally.domain.message import Message, Translate
 from tally.domain.problem import Problem, Problems
 
@@ -80,10 +81,10 @@ class Pages:
         """Return problems in the words in which the commands say them."""
         return [problem.as_json(self.translate) for problem in problems]
 
-    async def refused(self, request: Request, problems: Exception) -> Response:
-        """Say problems in the words of the commands: on a page, or as JSON to a page that sent something."""
-        assert isinstance(problems, Problems)
-        found = self.problems(problems.problems)
+    async def refused(self, request: Request, failure: Exception) -> Response:
+        """Say problems, and failures of the computer or the program, in the words of the commands: on a page, or as
+        JSON to a page that sent something."""
+        found = self.problems(failure.problems if isinstance(failure, Problems) else [failure_problem(failure)])
         if "application/json" in request.headers.get("content-type", ""):
             return JSONResponse({"problems": found}, 409)
         return self.show("refused.html", 409, problems=found, path=request.url.path)

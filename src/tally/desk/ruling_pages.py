@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any
 
 from tally.desk.announcement import last_record, reported
 from tally.desk.answers import Answers, go_to, with_answers
-from tally.desk.desk import FIRST
+from tally.desk.desk import FIRST, SECOND
 from tally.desk.doubts import Question, questions
 from tally.desk.rulings_file import PLACE, add_ruling, rulings_in, take_back
 from tally.desk.scanned import open_boxes, picture_of, scanned_ballots
@@ -89,10 +89,15 @@ class RulingPages:
             values |= {"left": len(asked), "by": by, "people": people, "reason": AS_SEEN}
             contest = next(contest for contest in election.contests if contest.id == question.contest)
             values["form"], values["known"] = self._ballot(election, contest, question), known_names(election, contest)
+            values["renumbered"] = self._renumbered(election)
             values["pictured"] = picture_of(self.desk.folder, *question.place) is not None
         else:
             values |= reported(self.desk)
         return self.pages.show("rulings.html", question=question, problems=(), **values)
+
+    def _renumbered(self, election: Election) -> str:
+        """Return how often typed ballots got other numbers: a page from before that asks about another ballot."""
+        return str(sum(self.desk.typed(one, by).renumbered for one in election.contests for by in (FIRST, SECOND)))
 
     def _questions(self, election: Election) -> list[Question]:
         typed = any(self.desk.typed(contest, FIRST).ballots for contest in election.contests)
@@ -140,6 +145,9 @@ class RulingPages:
             take_back(self.desk.folder, place)
         elif "hand_on" in answers:
             hand_on(self.desk.folder, f"{place['contest']} {place['ballot']}")
+        elif answers.get("renumbered") != self._renumbered(self.desk.election()):
+            found = say("这一页打开以后，票号挪动过：这条裁定没有存")
+            raise Problems([error("T846", place["contest"], found, say("回到“裁定”页，按新的票号再看这张票"))])
         else:
             add_ruling(self.desk.folder, {**place, **_decision(answers)})
         self.pages.changed()

@@ -86,7 +86,7 @@ def application(desk: Desk, keys: Keys, translate: Translate, lang: str) -> Star
             end()
 
     app = Starlette(routes=routes, middleware=[Middleware(Guard, keys=keys, translate=translate)], lifespan=lifespan,
-                    exception_handlers={Problems: pages.refused})  # fmt: skip
+                    exception_handlers={Problems: pages.refused, Exception: pages.refused})  # fmt: skip
     app.state.pages = pages
     return app
 

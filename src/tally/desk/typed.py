@@ -40,6 +40,23 @@ class Form:
             sorted(self.candidates) == sorted(other.candidates) and self.positions == other.positions
         )
 
+    def respells(self, other: Form | None) -> tuple[str, str] | None:
+        """Return the other form's name and this one's, where one name is all that they differ in.
+
+        >>> Form(("贺秋分", "甲一"), 1).respells(Form(("甲一", "何秋分"), 1))
+        ('何秋分', '贺秋分')
+        """
+        if other is None or self.positions != other.positions:
+            return None
+        old, new = set(other.candidates) - set(self.candidates), set(self.candidates) - set(other.candidates)
+        return (old.pop(), new.pop()) if len(old) == len(new) == 1 else None
+
+    def respelt(self, names: object) -> Form | None:
+        """Return the form with the first of two names spelt as the second, None where they are no such two."""
+        if not _texts(names) or len(names) != 2 or names[0] not in self.candidates or names[1] in self.candidates:
+            return None
+        return replace(self, candidates=tuple(names[1] if name == names[0] else name for name in self.candidates))
+
     def as_json(self) -> dict[str, Any]:
         """Return the form as a line of an entry file keeps it."""
         return {"candidates": list(self.candidates), "positions": self.positions}

@@ -28,6 +28,12 @@ def form_of(election: Election, contest: Contest) -> dict[str, Any]:
     }
 
 
+def is_shown_now(sent: Mapping[str, Any], election: Election, contest: Contest) -> bool:
+    """Whether the page that sent a ballot shows the people and signs of now: it sends its marks by position."""
+    form = form_of(election, contest)
+    return all(sent.get(part) == form[part] for part in ("candidates", "signs"))
+
+
 def known_names(election: Election, contest: Contest) -> list[str]:
     """Return the names that are offered where one is written in: other ballots' candidates, and the roster."""
     people = [person.name for person in election.people] if election.people else []

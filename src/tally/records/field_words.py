@@ -162,6 +162,8 @@ FIELDS: Mapping[str, Message] = {
     "writein_unmarked": say("另选他人没有符号时"),
 }
 VALUES: Mapping[str, Message] = {
+    "typed_twice": say("录了两遍"),
+    "passed_over": say("漏录"),
     "read": say("照意思认"),
     "all": say("全体人数"),
     "compare": say("和双名一样比"),

@@ -41,6 +41,7 @@ ACTS: Mapping[str, Message] = {
     "reported": say("出报告单"),
     "announced": say("总监票人报告"),
     "renumbered": say("改正票号"),
+    "respelt": say("改正姓名"),
     "verified": say("复核"),
     "replaced": say("替换记录"),
     "exported": say("导出"),

@@ -130,6 +130,11 @@ _DETAILS: Mapping[str, Message] = {
     "kinds": say("下一次投票"),
     "rulings": say("裁定"),
     "papers": say("文书"),
+    "typed_as": say("录入时的姓名"),
+    "typist": say("录入员"),
+    "number": say("票号"),
+    "why": say("原因"),
+    "ruled": say("已有裁定的票号"),
 }
 
 

@@ -201,7 +201,7 @@ function before() {
 }
 
 async function save() {
-  const sent = { ...ballot.asJson(), number, slip, replace };
+  const sent = { ...ballot.asJson(), number, slip, replace, candidates: form.candidates, signs: form.signs };
   for (;;) {
     at("saved").textContent = "";
     localStorage.setItem(sentKey, JSON.stringify({ number, slip }));

@@ -1,0 +1,87 @@
+"""The election is changed while pages stand open and ballots are typed: no mark moves to another person."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Callable
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from at_the_desk import Started, few, press, type_ballot
+from building import edit_settings
+from calling import a_desk
+from tally.desk.desk import FIRST, Desk
+from tally.desk.entries import Renumbering
+from tally.desk.renumbering import renumber
+
+
+def typed(folder: Path) -> int:
+    desk = Desk(folder)
+    return len(desk.log(desk.election().contests[0], FIRST).read().ballots)
+
+
+def counted(page: Any, desk: Started) -> str:
+    page.goto(desk.addresses["count"])
+    with page.expect_navigation():
+        page.click("main button")
+    return str(page.inner_text("main"))
+
+
+@pytest.mark.parametrize("change", [('"leaders-first"', '"strokes"'), ('"L1"', '"L3"')])
+def test_a_page_of_the_old_ballot_saves_nothing(
+    page: Any, start: Callable[..., Started], congress: Path, change: tuple[str, str]
+) -> None:
+    page.goto(start(congress).entry("committee"))
+    edit_settings(congress, change)
+    for key in ("1", "9", "Enter"):
+        press(page, key)
+    page.get_by_text("这张票没有存").wait_for()
+    assert typed(congress) == 0
+    page.on("dialog", lambda dialog: dialog.accept())
+    page.reload()
+    type_ballot(page, 1, ["1", "9", "Enter"])
+    assert typed(congress) == 1
+
+
+def test_a_name_is_put_right_after_typing(page: Any, start: Callable[..., Started], congress: Path) -> None:
+    desk = start(few(congress))
+    for typist in "甲乙":
+        page.goto(desk.entry("committee", typist))
+        for number, keys in enumerate(("89", "79", "19"), start=1):
+            type_ballot(page, number, [*keys, "Enter"])
+    old = Desk(congress).election().contests[0].candidates[0].name
+    people = desk.addresses["count"].partition("/host")[0] + "/host/people"
+    page.goto(desk.addresses["desk"])
+    page.goto(people)
+    page.locator(f'input[value="{old}"]').first.fill(new := f"{old[:-1]}改")
+    page.keyboard.press("Enter")
+    page.get_by_text(f"已经录入的选票上是“{old}”").wait_for()
+    assert "T844" in counted(page, desk)
+
+    page.goto(people)
+    with page.expect_navigation():
+        page.get_by_role("button", name="是同一个人").click()
+    assert "双人录入" in counted(page, desk)
+    record = json.loads((congress / "out" / "result.json").read_bytes())
+    assert {one["name"]: one["approve"] for one in record["contests"][0]["candidates"]}[new] == 2
+    assert '"respelt"' in (congress / "out" / "journal.jsonl").read_text("utf-8")
+
+
+def test_a_ruling_on_a_number_that_has_moved_is_not_kept(
+    page: Any, start: Callable[..., Started], tmp_path: Path
+) -> None:
+    desk = a_desk(tmp_path, "○○○○○○○××", "○○○○○○？××", "○○○○○○？××")
+    page.goto(start(desk.folder).addresses["rulings"])
+    page.get_by_text("票号 2", exact=True).wait_for()
+    renumber(desk, desk.election().contests[0], FIRST, Renumbering(1, twice=True))
+    press(page, "1")
+    page.get_by_text("这条裁定没有存").wait_for()
+    assert not (desk.folder / "rulings.toml").exists()
+
+
+def test_a_failure_is_said_in_words(page: Any, start: Callable[..., Started], congress: Path) -> None:
+    desk = start(few(congress))
+    (congress / "entry" / "committee-丙.jsonl").mkdir(parents=True)
+    assert "T904" in counted(page, desk)

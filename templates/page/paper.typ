@@ -56,8 +56,10 @@
   else { block(width: 100%, paragraph(one, form)) }
 }
 #let rows(it, form) = {
-  let coded(one) = table.cell(colspan: one.span, align: right + horizon, inset: (x: 1.6mm, y: 1.2mm), stack(
-    dir: ltr, spacing: 2mm, align(horizon, named(one.lines)), image(bytes(one.code.svg), width: one.code.width * 1mm),
+  let coded(one) = table.cell(colspan: one.span, align: right + horizon, inset: (x: 1.6mm, y: 1.2mm), grid(
+    columns: (1fr, auto), gutter: 2mm, align: right + horizon,  // the words break, or they would reach into a box
+    par(leading: 0.25em, justify: false, first-line-indent: 0pt, text(size: one.lines.first().size * 1pt, one.lines.first().text)),
+    image(bytes(one.code.svg), width: one.code.width * 1mm),
   ))
   let cell(one, head) = if one.code != none { coded(one) } else { table.cell(
     colspan: one.span, align: (if one.prose { left } else { center }) + horizon, breakable: false, text(font: if head { sans } else { serif }, named(one.lines)),

@@ -47,6 +47,7 @@ AGREEMENT = "核对记录"  # the sheet in which an entry that two typists agree
 AGREEMENT_HEADINGS = ("项目", "名称", "SHA-256")
 COVER = "封面"  # the first sheet of an entry workbook: the figures of the count, and who typed
 SCANNED_PAGES = "页"  # the sheet in which a workbook made from scans accounts for every page
+SCANNED_PICTURES = "pictures.zip"  # beside the workbook of a scan
 _HASH = regex("SHA-256|[0-9a-f]{64}")
 
 

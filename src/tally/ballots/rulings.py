@@ -148,7 +148,7 @@ def left_in_folder(election: Election, given: Collection[Path]) -> list[Problem]
 def open_lines(election: Election, sheets: Iterable[Table], rulings: Sequence[Ruling]) -> list[Ruling]:
     """Return the lines of the sheets 裁定 whose 认定为 waits for a person, as rulings that say nothing yet.
 
-    A line is closed too by a ruling for its place, or for its whole ballot, that stands elsewhere.
+    A line is closed too by a ruling for its place, or one that voids its ballot, that stands elsewhere.
     """
     waiting = []
     for sheet in sheets:
@@ -164,7 +164,8 @@ def open_lines(election: Election, sheets: Iterable[Table], rulings: Sequence[Ru
                                   candidate, position, place=where)  # fmt: skip
                     waiting.append(line)
     decided = {key for ruling in rulings for key in _keys(ruling)}
-    return [line for line in waiting if not {_keys(line)[0], (*_keys(line)[0][:3], None, None, False)} & decided]
+    void = {_keys(ruling)[0][:3] for ruling in rulings if ruling.read_as is ReadAs.VOID}
+    return [line for line in waiting if _keys(line)[0] not in decided and _keys(line)[0][:3] not in void]
 
 
 def _is_open(row: Row) -> bool:
@@ -189,6 +190,9 @@ def _keys(ruling: Ruling) -> list[tuple[object, ...]]:
 
 
 def _undecided(line: Ruling) -> Problem:
+    if line.whole:
+        found = say("扫描件上，格子以外有笔迹，还没有人认定")
+        return error("T830", line.place, found, say("看图或原票，在“认定为”写 有效 或 无效；或在 tally desk 认定"))
     return error(
         "T830",
         line.place,
@@ -218,7 +222,7 @@ def _of_sheet(table: Table, election: Election, rulings: list[Ruling], problems:
         problems += taken_back(table, row, election)
         if is_foot(table, row.number):
             problems.append(info("T318", table.place(row.number), say("这一行是表下的说明，没有读入")))
-        elif _is_open(row) or (pictured and _illegible(row["read_as"])):
+        elif _is_open(row) or (pictured and _illegible(row["read_as"]) and row["column"].strip() not in WHOLE):
             continue  # the cell says already that nobody can read it
         elif missing:
             found = say("这一行裁定没有填：{columns}", columns=tuple(missing))

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator
 from pathlib import Path
 
-from tally.ballots.ballot_file import read_ballot_file
+from tally.ballots.ballot_file import SCANNED_PICTURES, read_ballot_file
 from tally.ballots.other_team import teams_named
 from tally.ballots.paths import SUFFIXES
 from tally.ballots.rulings import FILE, SHEETS, holds_rulings
@@ -78,6 +78,7 @@ def unread_ballots(election: Election, counted: Collection[str], sources: Collec
     for shown, path in _others(folder, {folder, *homes, *twins}, known):
         twin = path.suffix.lower() in SUFFIXES and (path.parent in twins or path.with_suffix("") in homes)
         packed = path.suffix.lower() in _PACKED and (path.parent != folder or bool(_OF_BALLOTS.search(path.stem)))
+        packed = packed and path.name != SCANNED_PICTURES
         if path.suffix.lower() in _TEMPLATES and path.parent in homes and _is_filled(election, path):
             found = say("这个文件存成了模板，里面的选票没有读入")
             yield warning("T873", shown, found, say("要计的，另存为 .xlsx，再计票"))

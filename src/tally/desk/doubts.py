@@ -70,8 +70,11 @@ def _of_box(election: Election, box: Ruling, handed_on: Container[str]) -> Quest
     signs = (ReadAs.APPROVE, ReadAs.OPPOSE, ReadAs.ABSTAIN, ReadAs.UNCLEAR)
     readings = (ReadAs.UNCLEAR, ReadAs.DROP) if is_name else signs  # a fold may look like a name
     answers = [Answer(reading.value, WORDS[reading]) for reading in readings]
-    waits = f"{contest.id} {box.ballot}" in handed_on
     why = say("机器没有读准")
+    if box.whole:
+        answers = [Answer(ReadAs.VALID.value, say("有效")), Answer(ReadAs.VOID.value, say("无效"))]
+        why = say("格子以外有笔迹")
+    waits = f"{contest.id} {box.ballot}" in handed_on
     return Question(contest.id, contest.office, box.ballot, box.column, why, None, waits, answers, is_name)
 
 

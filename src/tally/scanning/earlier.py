@@ -8,25 +8,30 @@ from itertools import chain, count
 from pathlib import Path
 
 from tally.ballots.ballot_columns import NUMBER_HEADING
-from tally.ballots.ballot_file import SCANNED_PAGES
+from tally.ballots.ballot_file import COVER, SCANNED_PAGES
+from tally.ballots.headings import NEVER_READ
 from tally.ballots.rulings import FILE, open_lines, read_rulings
 from tally.ballots.rulings import SHEET as RULINGS
 from tally.documents.ballot_sheets import sheet_title
 from tally.domain.election import Contest, Election
 from tally.domain.message import say
-from tally.domain.problem import Problem, Problems, warning
+from tally.domain.problem import Problem, Problems, error, refuse, warning
 from tally.scanning.pages import PageAt
 from tally.scanning.reading import TRACED, PageKind, PageRead
 from tally.scanning.workbook import PAGE_HEADINGS, Lines, Sheets, headings_of
+from tally.sheets.table import Table
 from tally.sheets.workbook import open_workbook
 
 _TRACES = "笔迹"
 
 
 def read_earlier(election: Election, path: Path) -> Sheets:
-    """Return what stands in the workbook of an earlier scan; raises `Problems` where it cannot be read."""
+    """Return what stands in the workbook of an earlier scan; raises `Problems` where it cannot be read, or people
+    put something into it that the workbook written anew would not hold (T832)."""
     workbook = open_workbook(path, path.name)
-    tables = {name.strip(): workbook.table(name).rows for name in workbook.sheet_names}
+    sheets = {name.strip(): workbook.table(name) for name in workbook.sheet_names}
+    refuse(_would_be_lost(election, sheets))
+    tables = {name: sheet.rows for name, sheet in sheets.items()}
     rows = {}
     for contest in election.contests:
         lines = tables.get(sheet_title(contest), ())
@@ -37,6 +42,23 @@ def read_earlier(election: Election, path: Path) -> Sheets:
         (*line, *[""] * columns)[:columns] for line in tables.get(SCANNED_PAGES, ())[1:] if any(line[:columns])
     )
     return Sheets(rows, rulings, pages)
+
+
+def _would_be_lost(election: Election, sheets: Mapping[str, Table]) -> Iterator[Problem]:
+    """Yield what is struck out, commented on or hidden among ballots and rulings, and people's own columns."""
+    found = say("--add 会重写录入表，这里划掉的字、批注、隐藏的行或另写的内容留不下来")
+    remedy = say("先照它改好符号、“整票无效”或“备注”，再去掉它；或把补扫的写成另一个文件：--out")
+    own = {sheet_title(contest): headings_of(contest) for contest in election.contests}
+    for name, sheet in sheets.items():
+        cells = {*sheet.comments, *(at for at, flaw in sheet.untrusted.items() if not flaw.lost)}
+        cells |= {(row, 0) for row in sheet.hidden_rows}
+        if name in own and sheet.rows:
+            known = {at for at, text in enumerate(sheet.rows[0]) if text.strip() in (*own[name], *NEVER_READ)}
+            rows = ((number, row) for number, row in enumerate(sheet.rows) if number and row)
+            cells |= {(number, at) for number, row in rows for at, text in enumerate(row) if text and at not in known}
+        if name not in (*own, RULINGS, COVER, SCANNED_PAGES) and any(map(any, sheet.rows)):
+            cells = {(0, 0)}
+        yield from (error("T832", sheet.place(*at), found, remedy) for at in sorted(cells))
 
 
 def decided_elsewhere(election: Election, path: Path) -> list[Path]:

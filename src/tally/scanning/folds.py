@@ -10,6 +10,9 @@ from typing import TYPE_CHECKING, Any
 if TYPE_CHECKING:
     import numpy as np
 
+    from tally.scanning.form import BallotForm
+    from tally.scanning.sheet import FlatSheet
+
     Array = np.ndarray[Any, Any]
 
 _BANDS = 12
@@ -27,6 +30,18 @@ def without_folds(ink: Array, printed: tuple[Array, Array], darkest: float) -> A
     """
     columns, rows = printed
     return _upright(_upright(ink, columns, darkest).T, rows, darkest).T
+
+
+def printed_lines(sheet: FlatSheet, form: BallotForm) -> tuple[Array, Array]:
+    """Return which columns and rows of the flat sheet hold lines of the tables."""
+    import numpy as np
+
+    columns, rows = (np.zeros(length, bool) for length in sheet.ink.shape[::-1])
+    for cell in form.cells:
+        for held, edges in ((columns, (cell.left, cell.right)), (rows, (cell.top, cell.bottom))):
+            for edge in edges:
+                held[max(0, sheet.at(edge) - 4) : sheet.at(edge) + 5] = True
+    return columns, rows
 
 
 def _upright(ink: Array, printed: Array, darkest: float) -> Array:

@@ -15,7 +15,7 @@ if TYPE_CHECKING:
     Array = np.ndarray[Any, Any]
 
 SAME = 1.5  # millimetres between edges that are one line
-_A4 = 297  # millimetres of the longer side
+A4 = 297  # millimetres of the longer side
 _WORDS = 0.004  # of a cell: as much ink makes words
 
 
@@ -44,6 +44,17 @@ class Words:
 
 
 @frozen
+class Bare:
+    """Where the empty ballot has nothing: in each of its cells, and from `first` to `last` mm below its tables; no
+    character of a name is as tall as `tallest`."""
+
+    cells: tuple[Array, ...]
+    tallest: float
+    first: float
+    last: float
+
+
+@frozen
 class BallotForm:
     """The form of one contest's ballot; `code` is what its QR code says, empty where the form is not ours;
     `words` what is printed beside the boxes; `by_column` the signs that belong under 赞成, 不赞成 and 弃权."""
@@ -53,6 +64,7 @@ class BallotForm:
     code: str = ""
     words: Words | None = None
     by_column: tuple[tuple[str, ...], ...] = ((), (), ())
+    bare: Bare | None = None
 
     @property
     def boxes(self) -> dict[str, tuple[FormCell, ...]]:
@@ -80,7 +92,7 @@ def cells_on(page: Image) -> list[FormCell]:
         low, high = np.rint(corners.min(axis=0)).astype(int), np.rint(corners.max(axis=0)).astype(int)
         inset = np.maximum((high - low) // 10, 3)
         inside = ink[low[1] + inset[1] : high[1] - inset[1], low[0] + inset[0] : high[0] - inset[0]]
-        square = corners @ straight.T * _A4 / max(page.size)
+        square = corners @ straight.T * A4 / max(page.size)
         left, right = square[[0, 3], 0].mean(), square[[1, 2], 0].mean()
         top, bottom = square[:2, 1].mean(), square[2:, 1].mean()
         edges = (float(left), float(top), float(right), float(bottom))

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from tally.domain.frozen import frozen
-from tally.scanning.folds import without_folds
+from tally.scanning.folds import printed_lines, without_folds
 from tally.scanning.form import BallotForm, FormCell
 from tally.scanning.regions import regions
 from tally.scanning.sheet import SCALE, FlatSheet
@@ -66,7 +66,7 @@ def marks_of(sheet: FlatSheet, form: BallotForm) -> list[tuple[FormCell, Mark]]:
     dark = float(np.median([strength for _, strengths in frames for strength in strengths]))
     paper = max(_LEAST, _FAINT * dark)
     least = max(paper, _GRAIN * sheet.rough)
-    ink = without_folds(sheet.ink, _printed_lines(sheet, form), 0.6 * dark)
+    ink = without_folds(sheet.ink, printed_lines(sheet, form), 0.6 * dark)
     ink = _without_print(ink, frames)
     pale = _smooth(ink) > paper if least > paper else np.zeros(ink.shape, bool)
     strokes = regions(ink > least, diagonal=True)
@@ -127,18 +127,6 @@ def _frame(ink: Array, cell: FormCell) -> tuple[tuple[int, int, int, int], tuple
     inset = _HALF_LINE + 1
     inside = (edges[0] + inset, edges[1] + inset, edges[2] - inset + 1, edges[3] - inset + 1)
     return inside, tuple(strengths)
-
-
-def _printed_lines(sheet: FlatSheet, form: BallotForm) -> tuple[Array, Array]:
-    """Return which columns and rows of the flat sheet hold lines of the tables."""
-    import numpy as np
-
-    columns, rows = (np.zeros(length, bool) for length in sheet.ink.shape[::-1])
-    for cell in form.cells:
-        for held, edges in ((columns, (cell.left, cell.right)), (rows, (cell.top, cell.bottom))):
-            for edge in edges:
-                held[max(0, sheet.at(edge) - 4) : sheet.at(edge) + 5] = True
-    return columns, rows
 
 
 def _without_print(ink: Array, frames: list[Any]) -> Array:

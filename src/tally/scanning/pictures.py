@@ -7,9 +7,10 @@ import zipfile
 from collections.abc import Mapping
 from pathlib import Path
 
+from tally.ballots.ballot_file import SCANNED_PICTURES
 from tally.records.store import SCANS
 
-FILE = "pictures.zip"
+FILE = SCANNED_PICTURES
 _DAY = (1980, 1, 1, 0, 0, 0)
 
 

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 import io
-from collections.abc import Iterable, Sequence
-from dataclasses import field
+from collections.abc import Collection, Iterable, Sequence
+from dataclasses import field, replace
 from enum import Enum
 from typing import TYPE_CHECKING, Any
 
@@ -16,8 +16,9 @@ from tally.scanning.marks import Mark
 from tally.scanning.pages import Page, PageAt, UnreadableError, load
 from tally.scanning.recognition import Recognised, recognise
 from tally.scanning.registration import Registration, apply
-from tally.scanning.sheet import SCALE, FlatSheet
+from tally.scanning.sheet import AROUND, SCALE, FlatSheet, ink_of
 from tally.scanning.signs import read_signs
+from tally.scanning.strays import WHOLE, Stray, strays_on
 
 if TYPE_CHECKING:
     import numpy as np
@@ -28,6 +29,7 @@ if TYPE_CHECKING:
 UNCLEAR = "?"
 SURE = 0.8  # how sure the net must be: chosen on one half of the hands, reported on the other (docs/scanning.md)
 _PAGE = 1000  # pixels of the longer side of a page's picture
+_SHEET = 3  # pixels a millimetre in the picture of a whole ballot
 _SHOWN = 2  # millimetres around a box in its picture
 TRACED = 16  # millimetres of a box in which the pen's path is kept
 
@@ -47,7 +49,8 @@ class PageRead:
     `signs` are by column of the entry workbook: a sign, nothing, or `?` for what a person must decide; of a name
     written in, `?` says that there is one. `pictures` are of the boxes to look at, or of the whole page (`""`) that was
     set aside. `trace` is the pen's path, by which the same sheet is known again; `wide` a millimetre in widths
-    of a page; `odds` what each sign looked like most, and how sure that was.
+    of a page; `odds` what each sign looked like most, and how sure that was. `strays` are ink outside the
+    boxes, `of_strays` their pictures by column: only the whole stack tells whether they are a voter's.
     """
 
     page: PageAt
@@ -61,6 +64,14 @@ class PageRead:
     found: Message | None = None
     remedy: Message | None = None
     odds: dict[str, tuple[str, float]] = field(default_factory=dict)
+    strays: tuple[Stray, ...] = ()
+    of_strays: dict[str, bytes] = field(default_factory=dict)
+
+    def doubting(self, columns: Collection[str]) -> PageRead:
+        """Return the ballot with the columns of some of its strays left to a person."""
+        shown = {column: picture for column, picture in self.of_strays.items() if column in columns}
+        signs = self.signs | dict.fromkeys(shown, UNCLEAR)
+        return replace(self, signs=signs, pictures=self.pictures | shown, of_strays={})
 
 
 def read_page(at: PageAt, forms: Sequence[BallotForm], accept_bw: bool = False) -> PageRead:
@@ -102,7 +113,13 @@ def _ballot(at: PageAt, page: Page, ballot: Recognised, *, accept_bw: bool) -> P
     shown = {column: _cut(ballot.sheet, laid.form, column) for column, sign in signs.items() if sign == UNCLEAR}
     wide = _millimetre(laid) / min(page.picture.size) if _of_a_scanner(page.picture) else 0.0
     odds = {cell.box: named[id(mark)] for cell, mark in marks if id(mark) in named and not mark.doubt}
-    return PageRead(at, PageKind.BALLOT, laid.form.contest, signs, shown, _trace(marks), wide, odds=odds)
+    strays = strays_on(page.picture, laid, ballot.sheet)
+    of_strays = {
+        column: _upright(page.picture, laid) if column == WHOLE else _cut(ballot.sheet, laid.form, column)
+        for column in dict.fromkeys(stray.box for stray in strays)
+    }
+    return PageRead(at, PageKind.BALLOT, laid.form.contest, signs, shown, _trace(marks), wide, odds=odds,
+                    strays=strays, of_strays=of_strays)  # fmt: skip
 
 
 def _named(cell: FormCell) -> bool:
@@ -131,6 +148,14 @@ def _cut(sheet: FlatSheet, form: BallotForm, column: str) -> bytes:
         bottom = beside[0].bottom
     area = (sheet.at(left - _SHOWN), sheet.at(top - _SHOWN), sheet.at(right + _SHOWN), sheet.at(bottom + _SHOWN))
     return _png(sheet.picture.crop(area))
+
+
+def _upright(picture: Image, laid: Registration) -> bytes:
+    """Return a picture of a sheet from its tables down, the right way up."""
+    right, end = max(one.right for one in laid.form.cells), max(one.bottom for one in laid.form.cells)
+    high = end + (laid.form.bare.last if laid.form.bare else 0)
+    size = (round((right + 2 * AROUND) * _SHEET), round((high + 2 * AROUND) * _SHEET))
+    return _png(ink_of(picture, laid.to_page, (-AROUND, -AROUND), size, _SHEET)[1].quantize(16))
 
 
 def _png(picture: Image) -> bytes:

@@ -125,7 +125,7 @@ def scan(
     """
     path = out or election.folder / SCANS / WORKBOOK
     earlier = _earlier(election, path, add=add, replace=replace)
-    forms = _forms(election, blanks)
+    forms, of_blanks = _forms(election, blanks)
     pages, problems = find_pages(scans)
     new, known = new_pages(pages, earlier, again=bool(blanks) or accept_bw)
     if not new and not known:
@@ -142,7 +142,7 @@ def scan(
         before=tuple(traced(kept)),
     )
     sheets = sheets_of(election, stack, earlier)
-    said = (*problems, *known, *_aside(stack, translate), *_twice(stack, translate))
+    said = (*of_blanks, *problems, *known, *_aside(stack, translate), *_twice(stack, translate))
     before = _kept_apart(election, path) if replace else {}
     result = ScanResult(election, stack, sheets, said, path, next(iter(before), None))
     if result.readable:
@@ -177,9 +177,10 @@ def _last(rows: Sequence[Sequence[str]]) -> int:
     return max((int(row[0]) for row in rows[1:]), default=0)
 
 
-def _forms(election: Election, blanks: Sequence[str]) -> tuple[BallotForm, ...]:
-    """Return the form of each contest: the empty ballot given, else as `tally` prints it."""
-    forms = {form.contest: form for form in printed_forms(opening_record(election))}
+def _forms(election: Election, blanks: Sequence[str]) -> tuple[tuple[BallotForm, ...], list[Problem]]:
+    """Return the form of each contest (the empty ballot given, else as `tally` prints it), and what to check of it."""
+    own = {form.contest: form for form in printed_forms(opening_record(election))}
+    forms, said = dict(own), list[Problem]()
     for given in blanks:
         name, _, file = given.rpartition("=")
         path = Path(file)
@@ -188,11 +189,11 @@ def _forms(election: Election, blanks: Sequence[str]) -> tuple[BallotForm, ...]:
                 [error("T831", given, say("没有这个文件"), say("写上空白选票的文件名，如 --blank 空白选票.pdf"))]
             )
         wanted = [one for one in election.contests if name.strip() in ("", one.id, one.office)]
-        fitting: dict[str, BallotForm] = {}
+        fitting: dict[str, tuple[BallotForm, tuple[Problem, ...]]] = {}
         refused: list[Problem] = []
         for contest in wanted:
             try:
-                fitting[contest.id] = blank_form(path, contest, codes_on(path), exact=len(wanted) > 1)
+                fitting[contest.id] = blank_form(path, contest, own[contest.id], codes_on(path), exact=len(wanted) > 1)
             except Problems as problems:
                 refused += problems.problems
         if len(fitting) != 1:
@@ -204,9 +205,12 @@ def _forms(election: Election, blanks: Sequence[str]) -> tuple[BallotForm, ...]:
                 say("写明是哪一种：--blank ID={file}，ID 是 {ids}", file=file, ids=ids),
             )
             raise Problems(refused if not fitting and refused else [unclear])
-        forms |= fitting
+        ((form, told),) = fitting.values()
+        forms[form.contest] = form
+        said += told
     legend = election.method.legend
-    return tuple(replace(form, by_column=(legend.approve, legend.oppose, legend.abstain)) for form in forms.values())
+    by_column = (legend.approve, legend.oppose, legend.abstain)
+    return tuple(replace(form, by_column=by_column) for form in forms.values()), said
 
 
 def _aside(stack: Stack, translate: Translate) -> Iterator[Problem]:

@@ -39,13 +39,23 @@ class FlatSheet:
 def flatten(page: Image, laid: Registration) -> FlatSheet:
     """Return the tables of a page, seen straight from above at `SCALE`."""
     import numpy as np
-    from PIL import Image
 
     right = max(one.right for one in laid.form.cells)
     bottom = max(one.bottom for one in laid.form.cells)
     size = (FlatSheet.at(right + AROUND), FlatSheet.at(bottom + AROUND))
-    from_pixel = np.array([[1 / SCALE, 0, 0.5 / SCALE - AROUND], [0, 1 / SCALE, 0.5 / SCALE - AROUND], [0, 0, 1]])
-    way = laid.to_page @ from_pixel
+    ink, flat = ink_of(page, laid.to_page, (-AROUND, -AROUND), size, SCALE)
+    return FlatSheet(np.clip(ink, 0, 1), flat, float(np.median(np.abs(ink))))
+
+
+def ink_of(
+    page: Image, to_page: Array, corner: tuple[float, float], size: tuple[int, int], scale: int
+) -> tuple[Array, Image]:
+    """Return the ink and the picture of `size` pixels from a `corner` of the form, at `scale` pixels a millimetre."""
+    import numpy as np
+    from PIL import Image
+
+    left, top = (edge + 0.5 / scale for edge in corner)
+    way = to_page @ np.array([[1 / scale, 0, left], [0, 1 / scale, top], [0, 0, 1]])
     unit = np.sqrt(abs(np.linalg.det(way[:2, :2] / way[2, 2])))
     if unit >= 1.5:  # finer than needed: average, or thin strokes fall between the pixels
         fewer = int(unit + 0.5)
@@ -57,9 +67,7 @@ def flatten(page: Image, laid: Registration) -> FlatSheet:
     )
     paper = np.asarray(brightness(flat)).astype(np.float32)
     ink = 1 - np.asarray(flat).astype(np.float32) / np.maximum(paper, 1)
-    ink -= _shade(ink)
-    rough = float(np.median(np.abs(ink)))
-    return FlatSheet(np.clip(ink, 0, 1), flat, rough)
+    return ink - _shade(ink), flat
 
 
 def _shade(ink: Array) -> Array:

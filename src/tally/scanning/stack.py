@@ -16,6 +16,7 @@ from tally.domain.message import say
 from tally.scanning.form import BallotForm
 from tally.scanning.pages import PageAt
 from tally.scanning.reading import PageKind, PageRead, put_aside, read_page
+from tally.scanning.strays import unusual
 
 if TYPE_CHECKING:
     import numpy as np
@@ -70,7 +71,7 @@ def read_stack(
 
     with engine(Load(len(pages), len(pages) << 22)) as executor:
         read = run(executor, read_page, [(page, forms, accept_bw) for page in pages], one_more)
-    return _stacked(_of_one_size(read, before), numbered or {}, before)
+    return _stacked(_with_strays(_of_one_size(read, before)), numbered or {}, before)
 
 
 def _of_one_size(pages: Sequence[PageRead], before: Sequence[PageRead]) -> list[PageRead]:
@@ -85,6 +86,16 @@ def _of_one_size(pages: Sequence[PageRead], before: Sequence[PageRead]) -> list[
         put_aside(page, "T827", found, remedy) if page.wide and abs(page.wide / usual - 1) > _OTHER_SIZE else page
         for page in pages
     ]
+
+
+def _with_strays(pages: Sequence[PageRead]) -> list[PageRead]:
+    """Leave to people what has ink outside its boxes, unless the sheets of its kind came with it."""
+    found = list(pages)
+    for contest in {page.contest for page in pages if page.kind is PageKind.BALLOT}:
+        kind = [at for at, page in enumerate(pages) if page.contest == contest]
+        for at, columns in zip(kind, unusual([pages[at].strays for at in kind]), strict=True):
+            found[at] = pages[at].doubting(columns)
+    return found
 
 
 def _stacked(pages: Sequence[PageRead], numbered: dict[str, int], before: Sequence[PageRead]) -> Stack:

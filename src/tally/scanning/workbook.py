@@ -23,12 +23,14 @@ from tally.domain.frozen import frozen
 from tally.scanning.pictures import box_name, page_name
 from tally.scanning.reading import UNCLEAR, PageKind
 from tally.scanning.stack import Ballot, Stack
+from tally.scanning.strays import WHOLE
 
 if TYPE_CHECKING:
     from openpyxl.worksheet.worksheet import Worksheet
 
 ILLEGIBLE = "无法辨认"
 RULED_BY, WHY = "监票人", "机器没有读准，看图认定"
+WRITTEN_ON = "格子以外有笔迹，看图认定"
 PAGE_HEADINGS = ("文件", "页", "选票类别", NUMBER_HEADING, "情况", "怎么办", "笔迹相同的页", "文件指纹", PICTURE)
 _BOX_HIGH, _PAGE_HIGH, _WIDE = 62, 150, 160  # points a picture is high in its row, and pixels wide at most
 _PICTURE_WIDTH = 24
@@ -73,16 +75,18 @@ def _row(contest: Contest, ballot: Ballot) -> tuple[str, ...]:
     written = {columns.get(box, box): ILLEGIBLE if sign == UNCLEAR else sign for box, sign in ballot.read.signs.items()}
     place = str(ballot.read.page.name)
     written[NUMBER_HEADING] = str(ballot.number)
-    written[REMARK_HEADING] = place if any(ballot.read.signs.values()) else f"{BLANK_BALLOT}；{place}"
+    marked = any(sign for box, sign in ballot.read.signs.items() if box != WHOLE)
+    written[REMARK_HEADING] = place if marked else f"{BLANK_BALLOT}；{place}"
     return tuple(written.get(heading, "") for heading in headings_of(contest))
 
 
 def _doubts(contest: Contest, ballot: Ballot) -> Iterator[tuple[str, ...]]:
     columns = _columns(contest)
     # a name before its sign: where nobody was written in, 不计入 settles both
-    for box, sign in sorted(ballot.read.signs.items(), key=lambda one: one[0].endswith(SIGN)):
+    for box, sign in sorted(ballot.read.signs.items(), key=lambda one: (one[0] == WHOLE, one[0].endswith(SIGN))):
         if sign == UNCLEAR:
-            yield contest.office, str(ballot.number), columns.get(box, box), "", RULED_BY, WHY
+            why = WRITTEN_ON if box == WHOLE else WHY
+            yield contest.office, str(ballot.number), columns.get(box, box), "", RULED_BY, why
 
 
 def _pages(election: Election, stack: Stack) -> Iterator[tuple[str, ...]]:
@@ -132,7 +136,7 @@ def scan_workbook(election: Election, sheets: Sheets, pictures: Mapping[str, byt
 
 
 def _fill(
-    sheet: Worksheet, lines: Iterable[Sequence[str]], pictures: Sequence[bytes | None], column: str, high: int
+    sheet: Worksheet, lines: Iterable[Sequence[str]], pictures: Sequence[bytes | None], column: str, usual: int
 ) -> None:
     from openpyxl.drawing.image import Image
     from openpyxl.styles import Alignment
@@ -144,7 +148,7 @@ def _fill(
             cell.alignment = Alignment(vertical="center", wrap_text=True)
             keep_text(cell)
         if picture is not None:
-            drawn = Image(io.BytesIO(picture))
+            drawn, high = Image(io.BytesIO(picture)), _PAGE_HIGH if WHOLE in line else usual
             share = min(_WIDE / drawn.width, high * 4 / 3 / drawn.height)
             drawn.width, drawn.height = round(drawn.width * share), round(drawn.height * share)
             sheet.add_image(drawn, f"{column}{row}")

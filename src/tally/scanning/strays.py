@@ -1,0 +1,210 @@
+"""Ink outside the boxes (格外的笔迹): a name crossed out, a signature, 作废 across the sheet.
+
+What it means only people can say. It is sought in the cells of the tables and on the bare paper below the last words;
+not among the printed sentences, which programs break differently, nor under the committee's round seal.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from typing import TYPE_CHECKING, Any
+
+from tally.domain.frozen import frozen
+from tally.scanning.folds import printed_lines, without_folds
+from tally.scanning.form import SAME, BallotForm, Bare, FormCell
+from tally.scanning.regions import regions
+from tally.scanning.registration import Registration, apply
+from tally.scanning.sheet import AROUND, SCALE, FlatSheet, flatten, ink_of
+
+if TYPE_CHECKING:
+    import numpy as np
+    from PIL.Image import Image
+
+    Array = np.ndarray[Any, Any]
+
+Edges = tuple[float, ...]
+"""Left, top, right and bottom, in millimetres of the form."""
+
+WHOLE = "整票"
+_COARSE = 2  # pixels a millimetre below the tables
+_LAST = 0.87  # of a sheet's height: below stands the page's number
+_INK, _DARK, _FOLD = 0.2, 0.3, 0.4  # how dark a stroke is at least, among blurred words too, and a fold at most
+_CORNER = (-AROUND, -AROUND)
+# All in millimetres.
+_ASIDE, _LINE = 1.0, 1.7  # how far words may stand from their place in a cell, and its lines
+_SIGN, _NAME = 3.7, 8.0  # how far a sign, and a name written in, may run over its box
+_CODE, _ONE_MORE_LINE = 30.0, 12.0  # where a QR code may stand, from the right; where a sentence may still end
+_STROKE, _WRITING = 2.0, 6.0  # the least that is no speck: on a name, whose print hides much of it, and elsewhere
+_SEALS = range(17, 25)  # radii
+_NEAR, _SOMEWHERE = 1.5, 40.0  # between strays of two sheets that are alike: on a name, and elsewhere
+_ROUND = 0.8  # of a circle, how much is inked where a seal stands; among printed lines half
+_FEWEST = 4  # sheets that tell what is usual
+
+
+@frozen
+class Stray:
+    """Ink on the name of the candidate whose `box` it is, or elsewhere on the `WHOLE` sheet."""
+
+    box: str
+    edges: Edges
+
+
+def bare_of(page: Image, laid: Registration, words: float) -> Bare:
+    """Return where an empty ballot has nothing; its `words` end so many millimetres below the tables."""
+    import numpy as np
+
+    inked = flatten(page, laid).ink > _INK
+    lowest = apply(np.linalg.inv(laid.to_page), np.array([[0.0, _LAST * page.height]]))[0, 1]
+    cells = tuple(~_widened(inked[_area(cell, -_LINE)], round(_ASIDE * SCALE)) for cell in laid.form.cells)
+    names = [cell for cell in laid.form.cells if _named_at(laid.form, cell.left + SAME, cell.top + SAME)]
+    heights = (_size(one)[1] for cell in names for one in _pieces(inked[_area(cell, -_LINE)], SCALE, _CORNER))
+    return Bare(
+        cells,
+        max(heights, default=_CODE) + _ASIDE,
+        words + _ONE_MORE_LINE,
+        float(lowest) - max(cell.bottom for cell in laid.form.cells),
+    )
+
+
+def strays_on(page: Image, laid: Registration, sheet: FlatSheet) -> tuple[Stray, ...]:
+    """Return the ink of a ballot that is neither printed nor in a box."""
+    bare = laid.form.bare
+    return () if bare is None else (*_in_tables(sheet, laid.form, bare), *_below(page, laid, bare))
+
+
+def unusual(sheets: Sequence[Sequence[Stray]]) -> list[set[str]]:
+    """Return for each sheet of one kind the boxes with strays, but for such as most sheets have in the same place:
+    those came with the paper, from another program's print or a seal that is not round."""
+    import numpy as np
+
+    every = [(at, stray) for at, strays in enumerate(sheets) for stray in strays]
+    found: list[set[str]] = [set() for _ in sheets]
+    for box in {stray.box for _, stray in every}:
+        whose = np.array([at for at, stray in every if stray.box == box])
+        edges = np.array([stray.edges for _, stray in every if stray.box == box])
+        for at, own in zip(whose.tolist(), edges, strict=True):
+            alike = np.abs(edges - own).max(axis=1) <= (_SOMEWHERE if box == WHOLE else _NEAR)
+            if len(sheets) < _FEWEST or 2 * len(np.unique(whose[alike])) <= len(sheets):
+                found[at].add(box)
+    return found
+
+
+def _in_tables(sheet: FlatSheet, form: BallotForm, bare: Bare) -> list[Stray]:
+    inside, free = _free(sheet, form, bare)
+
+    def strays(ink: Array) -> Iterator[Stray]:
+        beside = _strokes((ink > _INK) & free, SCALE, _CORNER)
+        # A stroke through words ties their characters together: that is taller than any of them.
+        through = (one for one in _pieces((ink > _DARK) & inside, SCALE, _CORNER) if _size(one)[1] > bare.tallest)
+        for edges in (*beside, *through):
+            box = _named_at(form, (edges[0] + edges[2]) / 2, (edges[1] + edges[3]) / 2)
+            if box or _is_writing(edges):
+                yield Stray(box or WHOLE, edges)
+
+    return [*strays(without_folds(sheet.ink, printed_lines(sheet, form), _FOLD))] if any(strays(sheet.ink)) else []
+
+
+def _below(page: Image, laid: Registration, bare: Bare) -> Iterator[Stray]:
+    import numpy as np
+
+    if bare.last - bare.first < _WRITING:
+        return
+    right, end = max(cell.right for cell in laid.form.cells), max(cell.bottom for cell in laid.form.cells)
+    higher = 2 * _SEALS[-1]  # a seal is known by its whole circle
+    corner = (0.0, end + bare.first - higher)
+    size = (round(right * _COARSE), round((higher + bare.last - bare.first) * _COARSE))
+    ink = ink_of(page, laid.to_page, corner, size, _COARSE)[0]
+    inked = without_folds(ink, (np.zeros(size[0], bool), np.zeros(size[1], bool)), _FOLD) > _INK
+    if inked[higher * _COARSE :].any():
+        inked &= ~_sealed(inked)
+        inked[: higher * _COARSE] = False
+        yield from (Stray(WHOLE, edges) for edges in _strokes(inked, _COARSE, corner) if _is_writing(edges))
+
+
+def _area(cell: FormCell, more: float) -> tuple[slice, slice]:
+    """Return the pixels of a cell and of so many millimetres round it."""
+    left, top = (max(FlatSheet.at(edge - more), 0) for edge in (cell.left, cell.top))
+    return slice(top, FlatSheet.at(cell.bottom + more)), slice(left, FlatSheet.at(cell.right + more))
+
+
+def _widened(mask: Array, pixels: int) -> Array:
+    wide = mask.copy()
+    for view in (wide, wide.T):
+        for _ in range(pixels):
+            view[1:] |= view[:-1].copy()
+            view[:-1] |= view[1:].copy()
+    return wide
+
+
+def _free(sheet: FlatSheet, form: BallotForm, bare: Bare) -> tuple[Array, Array]:
+    """Return where in the tables no pen belongs, and where no print either.
+
+    Rows are as high as this sheet has them, their words in the middle.
+    """
+    import numpy as np
+
+    inside, unprinted = np.zeros((2, *sheet.ink.shape), bool)
+    code = sheet.at(max(cell.right for cell in form.cells) - _CODE)
+    for cell, empty in zip(form.cells, bare.cells, strict=True):
+        inside[_area(cell, -_LINE)], own = True, unprinted[_area(cell, -_LINE)]
+        high, wide = np.minimum(own.shape, empty.shape)
+        here, there = ((length - high) // 2 for length in (len(own), len(empty)))
+        own[here : here + high, :wide] = empty[there : there + high, :wide]
+        if not _named_at(form, cell.left + SAME, cell.top + SAME):
+            inside[_area(cell, 0)[0], max(code, sheet.at(cell.left)) : sheet.at(cell.right)] = False
+    for cell in form.cells:
+        if cell.box:
+            inside[_area(cell, _SIGN if cell.box.isdecimal() else _NAME)] = False
+    return inside, inside & unprinted
+
+
+def _sealed(inked: Array) -> Array:
+    """Return the disc of the round seal, if there is one; it may reach beyond the picture on either side."""
+    import numpy as np
+
+    coarse, reach = _widened(inked, 2)[::_COARSE, ::_COARSE], _SEALS[-1]
+    (high, wide), turns = coarse.shape, np.linspace(0, 2 * np.pi, 48, endpoint=False)
+    padded, within = np.pad(coarse, reach).view(np.uint8), np.pad(np.ones(wide, np.uint8), reach)
+    best: tuple[float, int, int, int] = (_ROUND, 0, 0, 0)
+    for radius in _SEALS:
+        steps = np.rint(reach + radius * np.stack([np.sin(turns), np.cos(turns)], axis=1)).astype(int).tolist()
+        hits: Any = sum(padded[y : y + high, x : x + wide] for y, x in steps)
+        share = hits / sum(within[x : x + wide] for _, x in steps)
+        y, x = divmod(int(share.argmax()), wide)
+        best = max(best, (float(share[y, x]), radius + 4, y, x))
+    _, radius, y, x = best
+    rows, columns = np.ogrid[: len(inked), : inked.shape[1]]
+    disc: Array = (rows - y * _COARSE) ** 2 + (columns - x * _COARSE) ** 2 < (radius * _COARSE) ** 2
+    return disc
+
+
+def _pieces(inked: Array, scale: int, corner: tuple[float, float]) -> list[Edges]:
+    """Return the edges of each piece of ink in a picture that begins at a corner of the form."""
+    found = regions(inked, diagonal=True).extents() / scale + corner * 2 if inked.any() else ()
+    return [tuple(edges.tolist()) for edges in found]
+
+
+def _strokes(inked: Array, scale: int, corner: tuple[float, float]) -> list[Edges]:
+    """Return the pieces of ink that are no specks, whole where a pen skipped."""
+    return [one for one in _pieces(_widened(inked, 1), scale, corner) if max(_size(one)) - 1 / scale >= _STROKE]
+
+
+def _size(edges: Edges) -> tuple[float, float]:
+    return edges[2] - edges[0], edges[3] - edges[1]
+
+
+def _is_writing(edges: Edges) -> bool:
+    """Whether a stroke is long, and not as straight and thin as what is left of a fold."""
+    return max(_size(edges)) >= _WRITING and min(_size(edges)) > _STROKE
+
+
+def _named_at(form: BallotForm, x: float, y: float) -> str:
+    """Return the box of the candidate whose name stands at a place: beside three boxes, else below or above one."""
+    cell = next((one for one in form.cells if one.left < x < one.right and one.top < y < one.bottom), None)
+    if cell is None or not cell.printed:
+        return ""
+    boxes = [one for one in form.cells if one.box.isdecimal()]
+    if len(in_row := {one.box for one in boxes if abs(one.top - cell.top) < SAME}) == 1:
+        return in_row.pop()
+    column = [one for one in boxes if abs(one.left - cell.left) < SAME and len(form.boxes[one.box]) == 1]
+    return next((one.box for one in column if min(abs(one.bottom - cell.top), abs(one.top - cell.bottom)) < SAME), "")

@@ -31,4 +31,4 @@ def type_in(desk: Desk, *ballots: str, typist: str = "甲") -> None:
     for signs in ballots:
         number = log.read().free()
         cells = tuple(sign.replace("_", "") for sign in signs)
-        log.add(Form.of(contest), TypedBallot(number, cells), f"slip {number}")
+        log.add(Form.of(contest), TypedBallot(number, cells), f"{typist} {number}")

@@ -10,11 +10,17 @@ from typing import Any
 import pytest
 
 from at_the_desk import Started, few, press, type_ballot
-from building import edit_settings
-from calling import a_desk
-from tally.desk.desk import FIRST, Desk
+from building import a_workbook, edit_settings
+from calling import a_desk, type_in
+from ruling import LETTERS
+from running import tally
+from tally.desk.ballots_file import standing, typed_in_another_order, write_ballots
+from tally.desk.desk import FIRST, SECOND, Desk
 from tally.desk.entries import Renumbering
 from tally.desk.renumbering import renumber
+from tally.desk.take_back import take_back
+from tally.desk.typed import Form, TypedBallot
+from tally.domain.problem import Problems
 
 
 def typed(folder: Path) -> int:
@@ -79,6 +85,48 @@ def test_a_ruling_on_a_number_that_has_moved_is_not_kept(
     press(page, "1")
     page.get_by_text("这条裁定没有存").wait_for()
     assert not (desk.folder / "rulings.toml").exists()
+
+
+def test_a_correction_after_settling_is_settled_again(page: Any, start: Callable[..., Started], tmp_path: Path) -> None:
+    desk = a_desk(tmp_path, "○○○○○○○××")
+    type_in(desk, "○○○○○○×○×", typist=SECOND)
+    contest, started = desk.election().contests[0], start(desk.folder)
+    for signs in ("○○○○○○○××", "×○○○○○○○×"):
+        desk.log(contest, FIRST).add(Form.of(contest), TypedBallot(1, tuple(signs)), signs, again=True)
+        assert desk.differing(contest) == [1]
+        page.goto(started.addresses["compare"])
+        page.get_by_text("拿出第 1 张").wait_for()
+        for key in (*(str(at) for at, sign in enumerate(signs, 1) if sign == "○"), "Enter", "2", "Enter"):
+            press(page, key)
+        page.get_by_text("没有不同的票").wait_for()
+        assert "".join(standing(desk, contest)[0].signs) == signs
+
+
+def test_ballots_typed_under_another_order_are_named(tmp_path: Path) -> None:
+    desk = a_desk(tmp_path, "○○○○○○○××", "○○○○○○○××")
+    assert not [*typed_in_another_order(desk, desk.election())]
+    a_workbook(desk.folder / "candidates.xlsx", {"党委委员": [("姓名",), *((name,) for name in reversed(LETTERS))]})
+    type_in(desk, "○○○○○○○××")
+    assert ["第1—2张" in str(one.found) for one in typed_in_another_order(desk, desk.election())] == [True]
+
+
+def test_a_copy_of_one_typists_file_is_no_second_entry(tmp_path: Path) -> None:
+    desk = a_desk(tmp_path, "○○○○○○○××")
+    content = (desk.folder / "entry/committee-甲.jsonl").read_bytes()
+    with pytest.raises(Problems, match="T848"):
+        take_back(desk, "committee-乙.jsonl", content)
+    (desk.folder / "entry/committee-乙.jsonl").write_bytes(content)
+    with pytest.raises(Problems, match="T848"):
+        write_ballots(desk, desk.election())
+
+
+def test_a_correction_in_a_spreadsheet_is_not_lost_by_counting_again(tmp_path: Path) -> None:
+    pile = ("○○○○○○○××",) * 6 + ("○○○○○○×○×",) * 4
+    desk = a_desk(tmp_path, *pile)
+    type_in(desk, *pile, typist=SECOND)
+    header = ("票号", *LETTERS)
+    a_workbook(desk.folder / "ballots-1.xlsx", {"党委委员": [header, *((at, *pile[-1]) for at in range(1, 11))]})
+    assert "照它，党委委员的当选人不同" in tally("count", *write_ballots(desk, desk.election())).err
 
 
 def test_a_failure_is_said_in_words(page: Any, start: Callable[..., Started], congress: Path) -> None:

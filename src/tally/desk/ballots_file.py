@@ -5,9 +5,11 @@ from __future__ import annotations
 import hashlib
 import json
 from collections.abc import Iterator, Sequence
+from itertools import product
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+from tally.ballots.ballot_numbers import in_short
 from tally.counting.canvass import void_before_counting
 from tally.desk.desk import FIRST, SECOND, SETTLED
 from tally.desk.entry_log import SUFFIX
@@ -17,7 +19,7 @@ from tally.documents.entry_workbook import entry_workbook
 from tally.documents.reconciliation import agreed_entry
 from tally.domain.election import Contest, Election, InputFile
 from tally.domain.message import say
-from tally.domain.problem import Problem, Problems, error, refuse
+from tally.domain.problem import Problem, Problems, error, refuse, warning
 from tally.double_entry.entry import read_entries
 from tally.double_entry.settlement import agreed_ballots
 from tally.records.atomic import write_atomically, write_together
@@ -111,7 +113,7 @@ def standing(desk: Desk, contest: Contest) -> list[TypedBallot]:
     form, first, second = Form.of(contest), desk.typed(contest, FIRST), desk.typed(contest, SECOND)
     settled = desk.typed(contest, SETTLED)
     ballots = {number: ballot.moved(first.form, form) for number, ballot in first.ballots.items()}
-    for number in desk.both(contest) & settled.ballots.keys():
+    for number in desk.both(contest) & desk.settled(contest):
         if not first.agrees(second, number):  # they may have come to agree since
             ballots[number] = settled.ballots[number].moved(settled.form, form)
     return [ballots[number] for number in sorted(ballots)]
@@ -122,8 +124,25 @@ def _foreign() -> Problem:
     return error("T847", BALLOTS, found, say("要用它计票的，用 tally count；不用的，给它另起一个名称，再按“计票”"))
 
 
+def typed_in_another_order(desk: Desk, election: Election) -> Iterator[Problem]:
+    """Warn of ballots typed on a screen whose order was not the ballot's (T219): keys go by place, marks by name."""
+    for contest, typist in product(election.contests, (FIRST, SECOND)):
+        if numbers := desk.typed(contest, typist).in_another_order(Form.of(contest)):
+            values = {"typist": typist, "numbers": in_short([*map(str, numbers)])}
+            found = say("录入员{typist}录第{numbers}张时，屏幕上候选人的次序与现在的选票不同；已按姓名计", **values)
+            yield warning("T219", contest.office, found, say("是照选票上的位置按键的，重录这几张；照姓名录的，不用改"))
+
+
+def copied(contest: Contest) -> Problem:
+    """Return that one typist's file is a copy of the other's (T848)."""
+    found = say("{office}：两份录入底账里有同一次录的票，一份是另一份的副本，不算双人录入", office=contest.office)
+    return error("T848", contest.office, found, say("移走副本；要双人录入的，请另一人照选票再录一遍"))
+
+
 def _unsettled(desk: Desk, contest: Contest) -> Iterator[Problem]:
-    """Yield what one typist has not typed yet, and what the two typed otherwise."""
+    """Yield what one typist has not typed yet or has only copied, and what the two typed otherwise."""
+    if desk.typed(contest, FIRST).is_copy_of(desk.typed(contest, SECOND)):
+        yield copied(contest)
     for typist, numbers in desk.missing(contest).items():
         if numbers:
             values = {"office": contest.office, "typist": typist, "count": len(numbers), "number": numbers[0]}

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 from tally.desk.access import TYPISTS
 from tally.desk.announcement import has_open_seats
 from tally.desk.answers import Answers, go_to, with_answers
-from tally.desk.ballots_file import is_foreign, standing, write_ballots
+from tally.desk.ballots_file import is_foreign, standing, typed_in_another_order, write_ballots
 from tally.desk.desk import FIRST, SECOND, SETTLED
 from tally.desk.entries import Renumbering
 from tally.desk.entry_log import NumberTakenError
@@ -124,7 +124,7 @@ class CountPages:
         thoughts = second_thoughts(canvass, record)
         _, told = publish(record, self.desk.folder / OUT, election, paths, asked=bool(thoughts))
         self.pages.changed()
-        said = (*canvass.remarks, *told, *thoughts)
+        said = (*canvass.remarks, *told, *thoughts, *typed_in_another_order(self.desk, election))
         return self._shown(record, said, needs_people=canvass.needs_people)
 
     def _shown(

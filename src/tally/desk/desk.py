@@ -84,10 +84,22 @@ class Desk:
         first, second = (self.typed(contest, typist).ballots.keys() for typist in (FIRST, SECOND))
         return frozenset(first & second)
 
+    def typed_lines(self, contest: Contest, number: int) -> list[int]:
+        """Return in which line of each typist's file a ballot stands now, nought where it has none."""
+        return [self.typed(contest, typist).lines.get(number, 0) for typist in (FIRST, SECOND)]
+
+    def settled(self, contest: Contest) -> frozenset[int]:
+        """Return the numbers of the ballots that were settled, and that no typist has corrected or renumbered since."""
+        third = self.typed(contest, SETTLED)
+        between = {number: third.settles.get(line) for number, line in third.lines.items()}
+        return frozenset(
+            number for number, lines in between.items() if lines in (None, self.typed_lines(contest, number))
+        )
+
     def differing(self, contest: Contest) -> list[int]:
         """Return the numbers of the ballots that the two typists have otherwise, and nobody has settled since."""
-        first, second, settled = (self.typed(contest, typist) for typist in (FIRST, SECOND, SETTLED))
-        unsettled = self.both(contest) - settled.ballots.keys()
+        first, second = (self.typed(contest, typist) for typist in (FIRST, SECOND))
+        unsettled = self.both(contest) - self.settled(contest)
         return sorted(number for number in unsettled if not first.agrees(second, number))
 
     def slipped(self, contest: Contest) -> Slipped | None:

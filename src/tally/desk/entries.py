@@ -64,6 +64,10 @@ class Entries:
     problems: tuple[Problem, ...] = ()
     slips: Mapping[str, int] = field(default_factory=dict)
     lines: Mapping[int, int] = field(default_factory=dict)
+    settles: Mapping[int, object] = field(default_factory=dict)
+    """Of settled ballots, by their own lines: which lines of the two typists they were settled between."""
+    reordered: int = 0
+    """The last line before the candidates got the order of `form`."""
     latest: int = 0
     """The number that was typed last."""
     renumbered: int = 0
@@ -94,6 +98,14 @@ class Entries:
         """Return the ballots in the order of their numbers."""
         return [self.ballots[number] for number in sorted(self.ballots)]
 
+    def in_another_order(self, form: Form) -> list[int]:
+        """Return the numbers of the ballots that were typed while the screen had the candidates in another order."""
+        return sorted(number for number, line in self.lines.items() if self.form != form or line < self.reordered)
+
+    def is_copy_of(self, other: Entries) -> bool:
+        """Whether some of these ballots are another typist's: no two pages give a ballot the same mark."""
+        return bool(self.slips.keys() & other.slips.keys() - {""})
+
     def marks(self, form: Form) -> dict[int, TypedBallot]:
         """Return what stands on each ballot, its own number and remark left out, with the signs in the order of a
         form."""
@@ -117,7 +129,7 @@ class Entries:
         parsed = [_parsed(text) for text in texts]
         ballots, lines, slips = dict(self.ballots), dict(self.lines), dict(self.slips)
         form, latest, problems = self.form, self.latest, list(self.problems)
-        renumbered = self.renumbered
+        renumbered, settles, reordered = self.renumbered, dict(self.settles), self.reordered
         for at, (line, after) in enumerate(zip_longest(parsed, parsed[1:]), start=1):
             broken = after is not None and after.get("before") != hashes[at - 1]
             change = Renumbering.parse(line, lines) if line and not broken else None
@@ -132,19 +144,22 @@ class Entries:
             known = Form.parse(line["form"]) if line and "form" in line and not broken else None
             if known is not None and (not ballots or known.has_people_of(form)):
                 ballots = {number: typed.moved(form, known) for number, typed in ballots.items()}
-                form = known
+                form, reordered = known, reordered if known == form else self.count + at
                 continue
             ballot = TypedBallot.parse(line, form, self.signs) if line and form and not broken else None
             if line is None or ballot is None or lines.get(ballot.number) != line.get("replaces"):
                 problems.append(_changed(self.file, self.count + at, line))
                 continue
             ballots[ballot.number], lines[ballot.number] = ballot, self.count + at
+            settles |= {self.count + at: line["settles"]} if "settles" in line else {}
             slips[str(line.get("slip", ""))] = latest = ballot.number
         return replace(
             self,
             ballots=ballots,
             lines=lines,
             slips=slips,
+            settles=settles,
+            reordered=reordered,
             form=form,
             latest=latest,
             renumbered=renumbered,

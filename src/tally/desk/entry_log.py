@@ -68,10 +68,17 @@ class EntryLog:
         return self._kept[1]
 
     def add(
-        self, form: Form, ballot: TypedBallot, slip: str, *, again: bool = False, renumbered: int | None = None
+        self,
+        form: Form,
+        ballot: TypedBallot,
+        slip: str,
+        *,
+        again: bool = False,
+        renumbered: int | None = None,
+        settles: Sequence[int] = (),
     ) -> Entries:
         """Write one ballot, wait until it is on the disk, and return what stands then; `slip` is the page's own mark
-        of it, so that one sent twice is kept once.
+        of it, so that one sent twice is kept once. A ballot on which the typists differ `settles` their two lines.
 
         Raises `NumberTakenError` unless the ballot is typed `again`, and where ballots have got other numbers since the
         page learnt them (`renumbered`); or `Problems` (T640) when it cannot be written: it was not acknowledged then.
@@ -84,7 +91,8 @@ class EntryLog:
             if (there is not None and not again) or renumbered not in (None, entries.renumbered):
                 raise NumberTakenError
             replaced = {} if there is None else {"replaces": entries.lines[ballot.number]}
-            self._append(entries, form, [{**ballot.as_json(), "slip": slip, **replaced}])
+            between = {"settles": list(settles)} if settles else {}
+            self._append(entries, form, [{**ballot.as_json(), "slip": slip, **replaced, **between}])
             return self._kept[1]
 
     def renumber(self, change: Renumbering, known: int | None = None) -> Entries:

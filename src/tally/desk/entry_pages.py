@@ -179,7 +179,9 @@ class EntryPages:
         log = self.desk.log(contest, typist_of(request))
         try:
             slip, again, known = str(sent.get("slip", "")), sent.get("replace") is True, sent.get("renumbered")
-            entries = log.add(Form.of(contest), ballot, slip, again=again, renumbered=known)
+            settles = self.desk.typed_lines(contest, ballot.number) if typist_of(request) == SETTLED else ()
+            again = again or bool(settles and ballot.number not in self.desk.settled(contest))
+            entries = log.add(Form.of(contest), ballot, slip, again=again, renumbered=known, settles=settles)
         except NumberTakenError:
             now = log.read()
             next_ = now.free(ballot.number if known == now.renumbered else None)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from tally.desk.access import TYPISTS
+from tally.desk.ballots_file import copied
 from tally.desk.entries import Entries
 from tally.desk.entry_log import SUFFIX
 from tally.domain.frozen import frozen
@@ -56,7 +57,8 @@ class TakenBack:
 def take_back(desk: Desk, name: str, content: bytes) -> TakenBack:
     """Add the ballots of another computer's file to those here.
 
-    Raises `Problems`: T851 a file that belongs to no contest and typist of this election, T844 other candidates.
+    Raises `Problems`: T851 a file that belongs to no contest and typist of this election, T844 other candidates,
+    T848 a copy of the other typist's.
     """
     known = {
         f"{contest.id}-{typist}{SUFFIX}": (contest, typist)
@@ -69,6 +71,8 @@ def take_back(desk: Desk, name: str, content: bytes) -> TakenBack:
     contest, typist = known[name]
     log = desk.log(contest, typist)
     theirs = Entries(name, log.signs).with_lines(content)
+    if any(theirs.is_copy_of(desk.log(contest, other).read()) for other in TYPISTS.values() if other != typist):
+        raise Problems([copied(contest)])
     here, added = log.add_all(theirs)
     moved = {number for slip, number in theirs.slips.items() if slip and here.slips.get(slip, number) != number}
     same = sorted(theirs.ballots.keys() & here.ballots.keys() - moved)  # the others got their right numbers here

@@ -43,6 +43,18 @@ def test_a_ballot_typed_twice(tmp_path: Path) -> None:
     assert kinds(known) == [("missing_in_a", "6")]  # the second entry has as many as were collected
 
 
+@pytest.mark.parametrize("with_numbers", [True, False])
+def test_the_same_slip_of_both_typists_does_not_cancel(tmp_path: Path, with_numbers: bool) -> None:
+    """Each put one × into the next box, on another ballot: as heaps the entries are equal, and both are wrong."""
+    pile = [*VARIED, *VARIED]
+    pile[1] = pile[20] = "○○○×"
+    first, second = ([*pile[:at], "○○×○", *pile[at + 1 :]] for at in (1, 20))
+    folder, skipped = a_folder(tmp_path, present=len(pile)), 0 if with_numbers else 1
+    for name, one in (("a.xlsx", first), ("b.xlsx", second)):
+        a_workbook(folder / name, {"党委委员": [row[skipped:] for row in ballot_rows(one)]})
+    assert [kind for kind, _ in kinds(tally("reconcile", "a.xlsx", "b.xlsx", "--json", cwd=folder))] == ["cell"] * 4
+
+
 def test_two_ballots_that_changed_places(tmp_path: Path) -> None:
     swapped = list(VARIED)
     swapped[3], swapped[7] = swapped[7], swapped[3]

@@ -15,8 +15,11 @@ from enum import StrEnum
 from tally.ballots.ballot_columns import NUMBER_HEADING, REMARK_HEADING
 from tally.domain.election import Contest
 from tally.domain.frozen import frozen
-from tally.double_entry.alignment import GAP, Pair, align, differing
+from tally.double_entry.alignment import GAP, Content, Pair, align, differing
 from tally.double_entry.entry import Entry, Side, Typed, compared_columns, heading
+
+IN_ORDER = 10  # ballots that agree for each one that does not
+FAR = 4  # rows; ballots that lie further apart do not change places in a hand
 
 
 class Difference(StrEnum):
@@ -105,11 +108,26 @@ def matched_ballots(contest: Contest, first: Entry, second: Entry) -> Matched:
     moved = by_content(a, b, price) if price else None
     if moved is not None:
         plans.append(Plan(contest, columns, a, b, tuple(moved), numbered=False))
-    if price and not numbered:
-        plans.append(Plan(contest, columns, a, b, tuple(by_stack(a, b)), numbered))
-    best, differences = min(((plan, plan.differences()) for plan in plans), key=lambda found: len(found[1]))
+    tried = [(plan, plan.differences()) for plan in plans]
+    if price and not numbered and not any(_keeps_the_order(found, len(a)) for _, found in tried):
+        stack = Plan(contest, columns, a, b, tuple(by_stack(a, b)), numbered)
+        tried.append((stack, stack.differences()))
+    best, differences = min(tried, key=lambda found: len(found[1]))
     ballots = tuple((None if i is None else a[i], None if j is None else b[j]) for i, j in best.pairs)
     return Matched(contest, ballots, tuple(differences), tuple(_remarks(contest, ballots)))
+
+
+def _keeps_the_order(differences: Sequence[Found], ballots: int) -> bool:
+    """Whether so few ballots have other cells that both plainly typed the pile in one order. Taken as a heap, a slip of
+    one typist would then cancel the same slip of the other on another ballot."""
+    return 0 < IN_ORDER * len({id(one.first) for one in differences if one.kind is Difference.CELL}) <= ballots
+
+
+def _may_be_slips(mine: Content, theirs: Content, apart: int) -> bool:
+    """Whether two ballots that seem to have changed places, so many rows `apart`, may as well hold a slip each: one
+    cell typed otherwise, or a sign in the box beside its own."""
+    cells = [at for at, (one, other) in enumerate(zip(mine, theirs, strict=True)) if one != other]
+    return apart > 1 if len(cells) == 1 else apart > FAR and cells[-1] - cells[0] == 1
 
 
 def _remarks(contest: Contest, pairs: Iterable[tuple[Typed | None, Typed | None]]) -> Iterator[Found]:
@@ -187,7 +205,7 @@ class Plan:
             if mine == theirs:
                 continue
             others = waiting.get((theirs, mine), [])
-            partner = next((other for other in others if at - other == 1 or differing(mine, theirs) > 1), None)
+            partner = next((other for other in others if not _may_be_slips(mine, theirs, at - other)), None)
             if partner is None:
                 waiting.setdefault((mine, theirs), []).append(at)
             else:

@@ -60,19 +60,21 @@ def _once(found: Iterable[Stranger]) -> Iterator[Stranger]:
 
 
 def misspelt_candidates(canvass: Canvass) -> Iterator[Problem]:
-    """Warn of a candidate whom hardly anybody approves, nobody opposes, and whose name is near another's (T269): where
-    candidates are taken from lists of names, a slip of the pen makes one more."""
+    """Warn of a candidate whom nobody opposes and whose name is near another's (T269): where candidates are taken from
+    lists of names, a slip of the pen makes one more. Hardly anybody approves them, or the two may be one person."""
     election = canvass.election
-    for result in canvass.results:
-        names, count = [who.name for who in result.contest.candidates], result.count
-        for name, figures in zip(names, count.candidates if count else (), strict=False):
-            if count and not figures.oppose and 0 < 10 * figures.approve < count.valid:
-                if is_nameless(name):
-                    found = say("“{name}”不是完整的姓名，已算作另一个人", name=name)
-                    yield warning("T269", result.contest.office, found, say("对照选票核对姓名，由监票人裁定"))
-                near = nearest(name, names, StrokeTable.of(election.folder, election.stroke_file))
+    for result, count in ((result, result.count) for result in canvass.results if result.count):
+        people = {who.name: one for who, one in zip(result.contest.candidates, count.candidates, strict=False)}
+        for name, own in ((name, one.approve) for name, one in people.items() if one.approve and not one.oppose):
+            few = 10 * own < count.valid
+            if few and is_nameless(name):
+                found = say("“{name}”不是完整的姓名，已算作另一个人", name=name)
+                yield warning("T269", result.contest.office, found, say("对照选票核对姓名，由监票人裁定"))
+            together = (other for other, one in people.items() if own < one.approve <= count.valid - own)
+            others = [*people] if few else [other for other in together if len({*name} & {*other}) > 1]
+            if others and (near := nearest(name, others, StrokeTable.of(election.folder, election.stroke_file))):
                 remedy = say("相近的有：{names}；是写错的，改正这几张票，再计票", names=tuple(map(_shown, near)))
-                yield from [warning("T269", result.contest.office, _found(name, listed=False), remedy)] if near else ()
+                yield warning("T269", result.contest.office, _found(name, listed=False), remedy)
 
 
 def empty_columns(canvass: Canvass) -> Iterator[Problem]:

@@ -13,6 +13,7 @@ from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 
+_PACKED = (".zip", ".rar", ".7z")
 _NAMED = 5
 
 
@@ -35,14 +36,15 @@ def votes_twice(counted: Iterable[tuple[str, tuple[str, ...], str]]) -> Iterator
 
 
 def left_outside(root: Path, folders: Sequence[Path]) -> Iterator[Problem]:
-    """Warn of sheets that lie in no election's folder, and are called after one or as its ballots are (T873)."""
+    """Warn of sheets and archives outside the elections' folders, called after one or as ballots are (T873)."""
     homes, names = {*map(str, folders)}, {folder.name for folder in folders if not folder.name.isascii()}
     found = []
     for directory, inside, files in os.walk(root) if str(root) not in homes else ():
         inside[:] = sorted(name for name in inside if name[0] != "." and f"{directory}{os.sep}{name}" not in homes)
         for path in (Path(directory, name).relative_to(root) for name in sorted(files) if name[0] not in "~."):
             called = path.name.startswith("ballots") or any(name in path.as_posix() for name in names)
-            found += [path.as_posix()] if called and path.suffix.lower() in SUFFIXES else []
+            packed = path.suffix.lower() in _PACKED and path.stem not in names  # as it came, and was unpacked
+            found += [path.as_posix()] if called and (packed or path.suffix.lower() in SUFFIXES) else []
     if found:
         shown = (*found[:_NAMED], *("…",) * (len(found) > _NAMED))
         said = say("{count}个文件不在任何选举目录里，没有读：{files}", count=len(found), files=shown)

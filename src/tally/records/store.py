@@ -80,6 +80,9 @@ def parse_record(path: Path) -> tuple[dict[str, Any], bytes]:
         if path.parent.name == "out" and path.parent.with_name(FILE).is_file():
             remedy = say("把它和文书、日志等程序写出的文件放回 out/，再核对")
             raise _refused("T601", path, say("计票记录不在 out/ 里，在它的上一层"), remedy) from None
+        if any(one.name == f"out\\{FILE}" for one in path.parent.parent.glob(f"out?{FILE}")):
+            found = say("解压时没有建出文件夹：out 里的文件都叫“out\\…”")
+            raise _refused("T601", path, found, say("换一个解压软件再解一次；不要重新计票")) from None
         beside = sorted(path.parent.parent.glob(f"*/{FILE}")) if path.parent.name == "out" else []
         moved = [say("旁边有 {file}：out/ 改过名的，改回来；否则先运行 tally count", file=str(one)) for one in beside]
         raise _refused("T601", path, say("这里没有计票记录"), [*moved, say("先运行 tally count")][0]) from None
@@ -187,7 +190,7 @@ def _refused(code: str, path: Path, found: Message, remedy: Message) -> Problems
 
 def as_typed(entry: Mapping[str, Any], file: Path | None) -> str:
     """Return an input that lies at `file` as the command line takes it (`file#sheet`)."""
-    return f"{file}#{entry['sheet']}" if "sheet" in entry else str(file)
+    return str(file) if entry.get("sheet") is None else f"{file}#{entry['sheet']}"
 
 
 def outside(record: Mapping[str, Any]) -> Iterator[Problem]:

@@ -68,7 +68,7 @@ def superseded(
             from tally.ballots.left_out import left_out
 
             problems += left_out(election, parts, lambda: piles_of(record, election))
-    if (more or saved_above(folder, files)) and "contests" in record:  # one place elects nobody
+    if more or saved_above(folder, files):
         problems += unused_ballots(record, folder, [*told, *named, *(problem.place for problem in problems)], election)
     return problems
 

@@ -35,7 +35,8 @@ from tally.records import journal
 from tally.records.count_election import count_election
 from tally.records.lying_about import put_by_people, rooms
 from tally.records.other_results import Record, elects_others, latest_first, other_people
-from tally.records.store import as_typed
+from tally.records.store import ENTRIES, as_typed
+from tally.records.typed_since import written
 from tally.records.vote_chain import OUT, seen_from
 from tally.sheets.grid import Grid
 from tally.sheets.workbook import open_workbook
@@ -48,6 +49,7 @@ _EARLIER = regex("推荐|预选|测评|上[届次]|第.[轮次]投票")  # the s
 # Votes alone in a file of another name may be a box that came late.
 _BY_HAND = regex("唱票|手工|统计|汇总|结果|复[核点]|核对")
 _TELLING = 20  # so many ballots in the same order are the same ballots, whatever their 票号
+_A_PILE = 6  # fewer ballots from 票号 1 on stand somewhere in any box: they may as well be corrections
 _REMEDY = say("是漏计的，和其他录入表一起计票；是更正，改进所计的那一份；用不着的，移出选举目录")
 
 
@@ -110,9 +112,6 @@ def _beside(record: Record, folder: Path, known: Collection[str]) -> list[Path]:
         homes = {*rooms(folder), *((folder / file).parent for file in files if ".." not in file)}
         found = put_by_people(folder, homes - {folder / OUT}, SUFFIXES) | put_by_people(folder, [folder / OUT], SHEETS)
         found = found - own | saved_above(folder, files)
-        if found and record["entry"] == "double":  # what two typists agreed on is the last word on all before it
-            agreed = min((folder / file).stat().st_mtime for file in files)
-            found = {path for path in found if path.stat().st_mtime > agreed}
         with suppress(Problems, KeyError, AttributeError, TypeError):  # no journal, or not as it was written
             lines = journal.read(folder / OUT) if found else ()
             read.update(*(line["inputs"].values() for line in lines if line.get("act") == "loaded"))
@@ -136,14 +135,31 @@ class _Count:
     def against(self, path: Path, shown: str) -> Iterator[Problem]:
         """Yield what another file has against the record."""
         other = read_piles(self.election, [str(path)], scope=Scope.ENTRY)
-        if found := list(self._of_file(other, path, shown)):
+        if self._is_overtaken(other, path):
+            return
+        whole = "contests" in self.record  # one place elects nobody
+        if found := list(self._of_file(other, path, shown) if whole else self._of_a_place(other, path, shown)):
             from tally.records.no_entry import is_no_entry
 
             yield from () if is_no_entry(path, refused=bool(other.refused)) else found
 
+    def _is_overtaken(self, other: Counted, path: Path) -> bool:
+        """Whether a file is an entry from before two typists agreed; on a list or a hand count that is no last word."""
+        counted = (self.election.folder / file["path"] for file in self.record["inputs"] if file["role"] == "ballots")
+        if self.record["entry"] != "double" or path.stat().st_mtime > min(file.stat().st_mtime for file in counted):
+            return False
+        if path.parent.name != ENTRIES and "sha256" in written(self.election.folder):
+            return False  # the desk writes its workbook anew at every count: that is always the newest file
+        typed = any(pile.read and pile.seen for piles in other.piles.values() for pile in piles)
+        return typed or (bool(other.refused) and not {one.code for one in other.problems} & (NO_BALLOTS | _OF_FIGURES))
+
+    def _of_a_place(self, other: Counted, path: Path, shown: str) -> Iterator[Problem]:
+        if other.refused and {one.code for one in other.problems} & NO_BALLOTS:
+            yield from self._by_numbers(path, shown)
+
     def against_the_parts(self) -> Iterator[Problem]:
         """Yield what the parts that were met have against the record: all teams together, or one in its own place."""
-        for kept in self.record["contests"]:
+        for kept in self.record.get("contests", ()):
             counted = self.counted.piles[kept["id"]] if self._parts else ()
             parts = [(shown, pile) for shown, pile in self._parts if pile.contest == kept["id"]]
             # Single ballots and tally sheets may be of the same teams, and of two versions either may be the right one.
@@ -226,7 +242,8 @@ class _Count:
 
     @cached_property
     def _kept(self) -> Counted:
-        return read_piles(self.election, self.files, keep=True)
+        scope = Scope.ELECTION if "contests" in self.record else Scope.PLACE
+        return read_piles(self.election, self.files, keep=True, scope=scope)
 
 
 def _is_another_vote(grid: Grid, record: Record) -> bool:
@@ -234,7 +251,7 @@ def _is_another_vote(grid: Grid, record: Record) -> bool:
     return any(
         grid.rows > min(_TELLING, kept["ballots"]["collected"] - 1)
         and sum(who["name"] in grid.row_texts(row) for who in kept["candidates"]) > 1
-        for kept in record["contests"]
+        for kept in record.get("contests", ())
         for row in grid.rows_with("票号".__eq__, HEADER_WITHIN)
     )
 
@@ -279,7 +296,7 @@ def _is_among(pile: PileCount, counted: Sequence[PileCount]) -> bool:
     own, numbers = _ballots(pile.batch), pile.batch.numbers or ("1",)
     if pile.batch.numbers and numbered.issuperset(zip(numbers, own, strict=True)):
         return True
-    renumbered = "1" in numbers or not numbered or len(own) >= _TELLING
+    renumbered = not numbered or len(own) >= (_A_PILE if "1" in numbers else _TELLING)
     return renumbered and any(b"|".join(own) in b"|".join(_ballots(batch)) for batch in batches)
 
 

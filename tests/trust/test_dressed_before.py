@@ -25,7 +25,7 @@ def write(folder: Path, sheet: str, cells: Mapping[str, object]) -> None:
 @pytest.fixture
 def town(tmp_path: Path) -> Path:
     """Return a folder whose entry workbook is filled in: ballots in the rows 2 to 11, the sums below them."""
-    folder = a_folder(tmp_path)
+    folder = a_folder(tmp_path / "town")
     assert tally("template", cwd=folder).status == 0
     sheet = openpyxl.load_workbook(folder / "ballots.xlsx")["党委委员"]
     columns = {cell.value: cell.column_letter for cell in sheet[1]}
@@ -49,6 +49,9 @@ def verified(folder: Path) -> str:
         ("封面", "A30", '=IF(NOW()>50000,党委委员!F1&"9票当选","")', "封面!A30"),
         ("裁定", "J1", "主席团裁定：丁四9票当选", "“主席团裁定：丁四9票当选”"),
         ("裁定", "J1", "4号当选", "“4号当选”"),
+        ("党委委员", "F12", '=SUMPRODUCT(--(F2:F11="○"))+4', "党委委员!F12"),
+        ("党委委员", "F12", '=COUNTIF(F2:F11,"*")', "党委委员!F12"),
+        ("封面", "A30", '=党委委员!F1&"9票当"&"选"', "封面!A30"),
         ("封面", "A30", "=TODAY()", ""),
     ],
 )
@@ -65,6 +68,47 @@ def test_in_a_comment_of_the_settings(town: Path, comment: str, named: bool) -> 
     with (town / "election.toml").open("a", encoding="utf-8") as settings:
         settings.write(f"\n# {comment}\n")
     assert (f"“{comment}”" in verified(town)) is named
+
+
+@pytest.mark.parametrize(("formula", "named"), [('=IF(TODAY()>50000,"9票","")', True), ("=ROW()-1", False)])
+def test_a_formula_among_the_candidates(town: Path, formula: str, named: bool) -> None:
+    book = openpyxl.load_workbook(town / "candidates.xlsx")
+    book["党委委员"]["D5"] = formula
+    book.save(town / "candidates.xlsx")
+    assert ("党委委员!D5" in verified(town)) is named
+
+
+@pytest.mark.parametrize(("reason", "named"), [("经复核丁四9票当选", True), ("更正票号3的录入", False)])
+def test_in_the_reason_for_opening_a_seal(town: Path, reason: str, named: bool) -> None:
+    verified(town)
+    for words in ((), ("--reopen", "--by", "主席团", "--reason", reason), ()):
+        assert tally("seal", *words, cwd=town).status == 0
+    assert (f"“{reason}”" in tally("verify", cwd=town).err) is named
+
+
+def test_a_renamed_journal_is_known_and_no_new_one_begun(town: Path) -> None:
+    verified(town)
+    renamed = (town / "out/journal.jsonl").rename(town / "out/journal.jsonl.txt")
+    assert "改回 journal.jsonl" in tally("verify", cwd=town).err
+    assert [*town.glob("out/journal*")] == [renamed]
+
+
+def test_a_line_that_was_cut_off_after_the_seal_can_be_taken_away(town: Path) -> None:
+    verified(town)
+    assert tally("seal", cwd=town).status == 0
+    sealed = (town / "out/journal.jsonl").read_bytes()
+    (town / "out/journal.jsonl").write_bytes(sealed + b'{"act":"veri')
+    assert "这一行没有写完" in tally("verify", cwd=town).err
+    (town / "out/journal.jsonl").write_bytes(sealed)
+    assert tally("verify", cwd=town).status == 0
+
+
+def test_a_code_is_known_as_it_may_be_typed_and_a_folder_as_it_may_be_unpacked(town: Path) -> None:
+    code = tally("count", "ballots.xlsx", "--json", cwd=town).json["check_code"]
+    assert tally("verify", "tally", "verify", code.replace("-", "/"), cwd=town).status == 0
+    assert f"下一层有选举目录：{town.name}" in tally("verify", cwd=town.parent).err
+    (town / "out/result.json").rename(town / "out\\result.json")
+    assert "换一个解压软件" in tally("verify", cwd=town).err
 
 
 def test_labels_that_change_places_beside_their_sums_were_not_sorted(town: Path) -> None:

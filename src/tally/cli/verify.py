@@ -19,6 +19,7 @@ if TYPE_CHECKING:
     from tally.records.printed_values import PrintedValue
 
 _NAMED = 8  # files
+_GROUP = "[0-9A-Za-z]{4}"
 _CODE = r"(\w{4}(-\w{4})+|[0-9A-Fa-f]{12,})"
 
 Words = Annotated[
@@ -49,6 +50,7 @@ def command(
     from tally.records.typed_values import is_a_label, named
 
     words = [*(record or ())]
+    words = words[2:] if words[:2] == ["tally", "verify"] else words  # the paper's whole line, behind one's own
     given_path = words.pop(0) if words and _is_path(words[0]) and not (words[1:] and is_a_label(words[0])) else None
     if given_path and is_consulted(Path(given_path)):
         _verify_consulted(Path(given_path), console)
@@ -76,7 +78,7 @@ def _is_path(word: str) -> bool:
     }
     if like_a_code and any(Path(name).exists() for name in ("election.toml", "out/result.json", "result.json")):
         return False
-    if not Path(word).exists() and re.fullmatch(f"({_CODE}/)+{_CODE}", word):
+    if not Path(word).exists() and re.fullmatch(f"({_CODE}/)+{_CODE}|({_GROUP}/)+{_GROUP}", word):
         return False
     return Path(word).exists() or word.endswith(".json") or "/" in word or "\\" in word
 

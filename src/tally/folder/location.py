@@ -70,4 +70,7 @@ def _at_and_above(folder: Path) -> Iterator[Path]:
 
 def _missing(tried: list[Path]) -> Problem:
     found = say("没有找到选举文件 {file}", file=tuple(map(str, dict.fromkeys(tried))))
-    return error("T101", str(tried[0]), found, say("用 --election 指明所在目录，或用 tally init 目录名 新建一个"))
+    remedy = say("用 --election 指明所在目录，或用 tally init 目录名 新建一个")
+    if below := tuple(str(path.parent) for path in sorted(tried[0].parent.glob(f"*/{FILE}"))[:3]):
+        remedy = say("下一层有选举目录：{folders}；{remedy}", folders=below, remedy=remedy)
+    return error("T101", str(tried[0]), found, remedy)

@@ -27,7 +27,7 @@ from tally.sheets.annotations import is_total
 from tally.sheets.appearance import WORKBOOKS, appearance, in_words, misleads
 from tally.sheets.beside_cells import FROZEN, told_beside
 from tally.sheets.grid import Grid
-from tally.sheets.stored_results import can_be_checked, formulas
+from tally.sheets.stored_results import Cell, can_be_checked, formulas, results
 from tally.sheets.table import address, column_of
 from tally.sheets.workbook import TABLES, Workbook, open_workbook
 
@@ -37,6 +37,8 @@ _FAR = 5  # empty columns
 _BY_EYE = 2 << 20  # bytes, unpacked: some thousand ballots
 _AREA = regex(r"printed:([^!]+)[!.]A1:(?:\1\.)?([A-Z]+)(\d+)")
 _OF_VOTES = regex("[当落]选|递补|(?<!选)票")
+_ELECTS = regex("[当落]选|递补")
+_RUNNING = regex(r"=(ROW\(\w*\)|[A-Z]\d+)([-+]\d+)?")
 _FRACTION = regex(r"\d{1,6}\.\d+")  # no number of ballots is one, and a format may show it rounded
 _PLAIN = regex("sheet:.*|turned:255 .* ×1")  # a heading written downwards
 
@@ -59,7 +61,8 @@ def counted_books(record: Mapping[str, Any], root: Path, beside: Path) -> Iterat
             small, listed = path.stat().st_size <= _BY_EYE, file["role"] == "candidates"
             if small and (notes := tuple(dict.fromkeys(_notes(book, voted_on(record), listed=listed)))):
                 yield info("T697", name, say("这些话是人写的，不能当作结果：{texts}", texts=notes))
-            yield from (*_out_of_sight(book, path), *_frozen_away(path, name)) if small and not listed else ()
+            yield from _computed(book, path, voted_on(record), listed=listed) if small else ()
+            yield from (*_far_columns(book), *_frozen_away(path, name)) if small and not listed else ()
             if small and file["role"] == "ballots" and path.suffix.lower() in _SEEN_WHOLE:
                 yield from shown_sums(record, book, path)
             traits = None if listed else appearance(path, _BY_EYE)
@@ -83,16 +86,27 @@ def _frozen_away(path: Path, name: str) -> Iterator[Problem]:
             yield info("T697", name, say("计票时就有{looks}，照常计入：取消冻结窗格才看得到", looks=where))
 
 
-def _out_of_sight(book: Workbook, path: Path) -> Iterator[Problem]:
-    """Name formulas that are not the entry workbook's own, which may show something else tomorrow, and columns that
-    stand far from the others."""
+def _computed(book: Workbook, path: Path, names: Collection[str], *, listed: bool) -> Iterator[Problem]:
+    """Name formulas that may show something else than was counted: all but sums and hints that are worked out here and
+    speak of nobody, and the running numbers of a list."""
     grids = {name: book.grid(name) for name in book.sheet_names}
     written = formulas(path.read_bytes()) if path.suffix.lower() in _SEEN_WHOLE else {}
+    worked_out: Mapping[Cell, object] = {}
+    with suppress(TypeError, IndexError):  # parts that the library does not know
+        worked_out = results(path.read_bytes()) if written else {}
+
+    def is_harmless(at: Cell, formula: str) -> bool:
+        if formula in ("=TODAY()", "=NOW()") or (listed and _RUNNING.fullmatch(formula)):
+            return True
+        words = letters(str(worked_out.get(at)))
+        speaks = _ELECTS.search(words) or any(name in words for name in names)
+        beside = not listed and (at[0] == COVER or _only_adds_up(grids[at[0]], *at[1:]))
+        return beside and can_be_checked(formula) and at in worked_out and not speaks
+
     computed = tuple(
-        f"{sheet}!{address(row, column)}"
-        for (sheet, row, column), formula in written.items()
-        if (grid := grids.get(sheet))
-        and not ((sheet == COVER or _only_adds_up(grid, row, column)) and _is_harmless(formula))
+        f"{at[0]}!{address(*at[1:])}"
+        for at, formula in written.items()
+        if at[0] in grids and not is_harmless(at, formula)
     )
     if computed:
         found = say(
@@ -101,14 +115,14 @@ def _out_of_sight(book: Workbook, path: Path) -> Iterator[Problem]:
             cells=computed[:_NAMED],
         )
         yield info("T697", book.shown, found)
-    for grid in (grid for name, grid in grids.items() if name != COVER):
+
+
+def _far_columns(book: Workbook) -> Iterator[Problem]:
+    """Name columns that stand far from the others."""
+    for grid in (book.grid(name) for name in book.sheet_names if name != COVER):
         filled = np.flatnonzero(grid.codes.any(axis=1))
         for column in filled[1:][np.diff(filled) > _FAR][:1].tolist():
             yield info("T697", grid.place(0, column), say("隔着许多空列，这里还有内容：打开时不一定看得见"))
-
-
-def _is_harmless(formula: str) -> bool:
-    return formula in ("=TODAY()", "=NOW()") or can_be_checked(formula)
 
 
 def _only_adds_up(grid: Grid, row: int, column: int) -> bool:

@@ -6,7 +6,7 @@ of it is honest, nobody is accused.
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from typing import Any
 from unicodedata import normalize
 
@@ -17,9 +17,11 @@ from tally.domain.problem import Problem, info, place
 from tally.domain.regex import regex
 from tally.folder.election import FILE as ELECTION
 from tally.names.variants import as_simplified
+from tally.records.journal import FILE as JOURNAL
 
 _OF_A_RESULT = regex("[当落胜入]选|选上|结果|票|[递候]补|更正|无效|作废|取消|[不未没]")
 _LIKE_OUR_OWN = regex(r"票号\d+\w*认定为|[当落入]选|重新计票|[核结][验果]码|更正改变|\d票")
+_OF_WINNERS = regex(r"[当落胜入]选|选上|递补|\d票")
 _ENDING = regex(  # of what places, bodies, posts and letters are called
     r"(?:中国共产党|中共|街道|政府|中心|书记|主任|主席|代表|干事|经理|助理|人选|会计"
     r"|[省市州县区旗镇乡村届次会委团部办处室厅堂楼院校学所站局司组长员师民号])+"
@@ -50,6 +52,15 @@ def free_words(record: Mapping[str, Any]) -> Iterator[Problem]:
         odd = (f"“{text}”" for key, text in texts if text and not _is_ordinary(key, text, names))
         if quoted := tuple(dict.fromkeys(odd)):
             yield info("T697", where, say("印在文书上的这些话是人写的，不能当作结果：{texts}", texts=quoted))
+
+
+def words_of_the_journal(lines: Iterable[Mapping[str, Any]]) -> Iterator[Problem]:
+    """Quote who let a seal be opened and why, where that tells of a result (T697)."""
+    told = (line.get("details") if line.get("act") == "reopened" else None for line in lines)
+    texts = (str(one.get(key)) for one in told if isinstance(one, dict) for key in ("by", "reason"))
+    odd = (f"“{text[:60]}”" for text in texts if _OF_WINNERS.search(letters(text)))
+    if quoted := tuple(dict.fromkeys(odd)):
+        yield info("T697", JOURNAL, say("这些话是人写的，不能当作结果：{texts}", texts=quoted))
 
 
 def own_readings(record: Mapping[str, Any]) -> Iterator[Problem]:

@@ -11,12 +11,12 @@ from typing import Any
 
 from tally.documents.sealed_folder import script_findings, seal_findings
 from tally.domain.message import Message, say
-from tally.domain.problem import Problem, Problems, Severity, error, errors_among, info, warning
+from tally.domain.problem import Problem, Problems, Severity, error, errors_among, info, refuse, warning
 from tally.folder.election import FILE as ELECTION
 from tally.handover.counted_books import counted_books
 from tally.handover.earlier_votes import earlier_votes
 from tally.handover.election_papers import papers_not_ours
-from tally.handover.free_words import free_words, own_readings
+from tally.handover.free_words import free_words, own_readings, words_of_the_journal
 from tally.handover.prepared_votes import not_as_prepared
 from tally.handover.sealed_ballots import with_ballots_compared
 from tally.handover.side_words import side_words
@@ -174,6 +174,7 @@ def _history(out: Path) -> Message:
 def _one_vote(path: Path, election: Path | None, verified: Collection[Path] = ()) -> Verification:
     """Return what is found of one vote; of a replaced record that was put back, that alone. The records that are
     `verified` along with it answer for themselves."""
+    refuse(journal.renamed(out_folder(path)))
     if stale := put_back(path):
         record = parse_record(path)[0]
         act = journal.Act("verified", {}, {"check_code": record["check_code"], "holds": False})
@@ -199,6 +200,7 @@ def _one_vote(path: Path, election: Path | None, verified: Collection[Path] = ()
             *script_findings(out),
         ]
         problems += journal.against(out, result.record["check_code"])
+        problems += words_of_the_journal(journal.read(out)) if journal.head(out) else ()
         problems += told_otherwise(result.record, out) if result.holds else ()
         if (folder / SEAL).is_file() and (root / ELECTION).is_file() and not damaged:
             problems += _untold(seal_findings(result.record, out, root / ELECTION, papers)[1], problems, out.name, root)

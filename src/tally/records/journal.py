@@ -175,7 +175,11 @@ def check(lines: Sequence[Line], expected: str = "", codes: Sequence[str] = ()) 
     previous, clock = "", ""
     for number, line in enumerate(lines, start=1):
         where = place(FILE, f"{number}行")
-        if not is_whole(line):
+        if _is_torn(line):
+            found = say("这一行没有写完，或没有拷完")
+            remedy = say("它在封存单（D16）写的末行以后的，删去这一行和后面的各行，再核对；否则从备份取回日志")
+            problems.append(error("T630", where, found, remedy))
+        elif not is_whole(line):
             problems.append(
                 error("T630", where, say("这一行被改动过：内容与校验值不符"), say("与打印件或备份的日志逐行对照"))
             )
@@ -204,6 +208,11 @@ def check(lines: Sequence[Line], expected: str = "", codes: Sequence[str] = ()) 
     return problems
 
 
+def _is_torn(line: Line) -> bool:
+    text = str(line.get("text", "")).rstrip("\0")
+    return line.keys() == {"text"} and text.startswith("{") and not text.endswith("}")
+
+
 def against(folder: Path, code: str) -> list[Problem]:
     """Return what the journal of an out folder has against the record with this check code: that it was changed itself,
     or knows of other counts and not of this one. One that was begun after the counts tells nothing of them."""
@@ -214,6 +223,16 @@ def against(folder: Path, code: str) -> list[Problem]:
     if seals[-1:] == ["sealed"] and not (folder / SEAL).is_file():
         found.append(error("T632", SEAL, *without_a_seal(folder)))
     return found
+
+
+def renamed(folder: Path) -> list[Problem]:
+    """Say that the journal has got another name (T633), as an editor gives it; a new one would then be in its way."""
+    for path in () if (folder / FILE).exists() else sorted(folder.glob("journal*")):
+        with suppress(OSError), path.open("rb") as file:
+            if b'"act"' in file.readline(1 << 16):
+                found = say("工作日志改了名字，现在是 {file}；还没有核对，也没有写入什么", file=path.name)
+                return [error("T633", str(folder / FILE), found, say("改回 {file}，再复核", file=FILE))]
+    return []
 
 
 def without_a_seal(folder: Path) -> tuple[Message, Message]:

@@ -126,10 +126,14 @@ def check_seal(folder: Path, election: Path, public: Path | None = None) -> tupl
     ]
     acts = [lines[number - 1]["act"] for number in own]
     if not acts:
-        found = say("日志里没有这份清单的封存记录：清单或日志被替换过")
+        found, remedy = (
+            say("日志里没有这份清单的封存记录：清单或日志被替换过"),
+            say("与纸质封存单（D16）上的校验值对照"),
+        )
         if not any(line.get("act") == "sealed" for line in lines):
             found = say("封存时的工作日志不在了：清单是不是那时的一份，只有纸能说明")
-        problems.append(error("T632", SEAL, found, say("与纸质封存单（D16）上的校验值对照")))
+            remedy = say("{remedy}；有备份的，取回 out/journal.jsonl，盖过复核时新建的那份", remedy=remedy)
+        problems.append(error("T632", SEAL, found, remedy))
     elif (opened := manifest.get("reopened", [])) != reopenings(lines)[: len(opened)]:
         found = say("日志里谁批准启封、为什么，与封存时的不同")
         problems.append(error("T632", journal.FILE, found, say("与纸质封存单（D16）上的校验值对照")))

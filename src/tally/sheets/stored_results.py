@@ -15,7 +15,7 @@ import warnings
 from collections import Counter
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import suppress
-from functools import cache, reduce
+from functools import cache, lru_cache, reduce
 from itertools import product
 from typing import Any
 from unicodedata import normalize
@@ -115,10 +115,12 @@ def doubted_results(content: bytes) -> tuple[dict[str, str], dict[str, str]]:
     return false, {places[at]: f"{shown[at]:.9g}" if isinstance(shown[at], float) else str(shown[at]) for at in lasting}
 
 
+@lru_cache(1)
 def results(content: bytes) -> dict[Cell, Value]:
-    """Return what the cells of an .xlsx workbook come to when it is opened, as far as can be worked out here; rows and
-    columns count from nought. Raises as `doubted_results`."""
-    return {(sheet, row - 1, column - 1): value for (sheet, row, column), value in _worked_out(content)[2].items()}
+    """Return what the cells of an .xlsx workbook come to when it is opened, but for formulas that cannot be worked out
+    here; rows and columns count from nought. Raises as `doubted_results`."""
+    _, _, true, unknown = _worked_out(content)
+    return {(at[0], at[1] - 1, at[2] - 1): value for at, value in true.items() if at not in unknown}
 
 
 def _worked_out(content: bytes) -> tuple[dict[Cell, Any], dict[Cell, Value], dict[Cell, Value], dict[Cell, Any]]:

@@ -16,6 +16,8 @@ from running import tally
 from tally.before.papers import as_files
 from tally.before.record import consult, verify_consulted
 
+pytestmark = pytest.mark.long
+
 GOLDEN = Path(__file__).parents[1] / "golden" / "before_the_vote"
 NOT_ON_PAPERS = re.compile("当选|落选|胜出|选票|得票当选|不合格|通过")
 

@@ -14,6 +14,8 @@ from tally.documents.collection_words import void_reasons
 from tally.messages import translator
 from voting import NAMES, an_election_folder, vote
 
+pytestmark = pytest.mark.long
+
 SAMPLES = Path(__file__).parents[2] / "sample_ballots"
 TIE = (140, 135, 130, 126, 110, 100, 90, 90, 60)
 

@@ -4,10 +4,13 @@ from __future__ import annotations
 
 from pathlib import Path
 
+import pytest
+
 from running import tally
 from voting import NAMES, an_election_folder, record_of, settle, vote
 
 
+@pytest.mark.long
 def test_a_correction_reaches_every_later_vote(tmp_path: Path) -> None:
     first, second = an_election_folder(tmp_path / "first", 2, NAMES[:3]), tmp_path / "revote"
     third = second / "next" / "revote"

@@ -85,6 +85,7 @@ def test_pages_and_markdown_of_the_result(case: tuple[str, Any, Any]) -> None:
         assert written == expected(name, suffix), RENEW
 
 
+@pytest.mark.long
 def test_structure_in_word(case: tuple[str, Any, Any]) -> None:
     name, before, after = case
     found = {path: structure(content) for path, content in in_word(name, before, after).items()}

@@ -26,6 +26,7 @@ def told(*piles: Ballots) -> list[tuple[int, int, bool]]:
     return [(copy.first, copy.second, copy.certain) for copy in find_copies([part(pile) for pile in piles])]
 
 
+@pytest.mark.long
 def test_honest_elections_divided_at_random_are_never_refused() -> None:
     assert honest_elections(250, seed=7) == {"": 250}
 

@@ -13,6 +13,8 @@ from consulting import changed, reckon, refused
 from running import tally
 from tally.before.recommend_figures import second_round
 
+pytestmark = pytest.mark.long
+
 
 @pytest.mark.parametrize("kind", ["recommend", "appraise"])
 def test_a_missing_base(kind: str, samples: Path) -> None:

@@ -12,6 +12,8 @@ from exporting import MAYOR, Contests, export
 from real.elections import an_election_of, counted, refused, votes
 from running import count_by_hand, tally
 
+pytestmark = pytest.mark.long
+
 PB = """META
 key;value
 description;"Town; a vote"

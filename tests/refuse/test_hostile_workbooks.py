@@ -13,6 +13,8 @@ from building import TEN, a_folder, a_whole_folder, a_workbook, ballot_rows
 from refuse.sheets_of_other_formats import an_ods
 from running import Run, tally
 
+pytestmark = pytest.mark.long
+
 SHEET = "党委委员"
 PATIENCE = 10  # seconds, on a busy machine; what is asked here takes less than one
 LINK = "http://schemas.openxmlformats.org/officeDocument/2006/relationships/externalLink"

@@ -28,6 +28,8 @@ from refuse.xlsb import an_xlsb
 from running import Run, count_by_hand
 from tally.sheets.workbook import open_workbook
 
+pytestmark = pytest.mark.long
+
 FOUR = ("○○○×", "○○×○", "×○○_", "○_××")
 SHEET = "党委委员"
 MAKERS: dict[str, Callable[[Path, Rows], Path]] = {".ods": an_ods, ".xls": an_xls, ".et": an_xls, ".xlsb": an_xlsb}
@@ -81,7 +83,6 @@ def test_an_et_that_is_an_xlsx_inside(town: Path) -> None:
     assert without_file_names(read, "other.et") == without_file_names(wanted, "ballots.xlsx")
 
 
-@pytest.mark.long
 @needs_office
 @pytest.mark.parametrize("suffix", [".ods", ".xls"])
 def test_what_libreoffice_saves(suffix: str, town: Path) -> None:

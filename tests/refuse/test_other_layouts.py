@@ -22,6 +22,8 @@ from refuse.layouts import (
 )
 from running import tally
 
+pytestmark = pytest.mark.long
+
 
 @pytest.mark.parametrize("between", ["┋", "；", "\n"])
 def test_names_of_those_who_got_neither(between: str, tmp_path: Path) -> None:

@@ -10,6 +10,8 @@ import pytest
 from exporting import MAYOR, Contests, export
 from real.elections import counted, refused, votes
 
+pytestmark = pytest.mark.long
+
 RANKED = ["Precinct,1st Choice Mayor,2nd Choice Mayor,Count", "P,Ann Ash,Bo Bay,3", "P,Bo Bay,undervote,2"]
 
 

@@ -14,6 +14,8 @@ from openpyxl.worksheet.worksheet import Worksheet
 from building import TEN, a_folder, a_whole_folder, a_workbook, ballot_rows
 from running import Run, tally
 
+pytestmark = pytest.mark.long
+
 SHEET = "党委委员"
 Change = Callable[[Worksheet], object]
 

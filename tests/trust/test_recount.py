@@ -27,6 +27,8 @@ from tally.records.record import make_record
 from trust.random_elections import a_pile, compare, recounted
 from trust.recount_examples import EXAMPLES, a_sheet
 
+pytestmark = pytest.mark.long
+
 ROOT = Path(__file__).parents[2]
 SCRIPT = ROOT / "src" / "tally" / "records" / "published" / "recount.py"
 

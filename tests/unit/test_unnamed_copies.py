@@ -137,6 +137,7 @@ def test_a_workbook_left_as_it_was_filled(seed: int, typed: int) -> None:
     assert [at for at, _ in left_as_filled([*map(order, piles)])] == [1]
 
 
+@pytest.mark.long
 def test_honest_counts_are_left_in_peace() -> None:
     told = honest_teams(300)
     assert told["askew"] + told["askew, one pile"] + told["left as filled"] + told["a bundle twice"] <= 1

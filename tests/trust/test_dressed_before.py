@@ -111,6 +111,23 @@ def test_a_code_is_known_as_it_may_be_typed_and_a_folder_as_it_may_be_unpacked(t
     assert "换一个解压软件" in tally("verify", cwd=town).err
 
 
+@pytest.mark.parametrize("heading", ["4.甲一\u3000\u3000\u3000—丁四", "\u2067丁四\u2069"])
+def test_a_name_that_may_not_be_seen(town: Path, heading: str) -> None:
+    write(town, "党委委员", {"F1": heading})
+    assert "未必看得见" in verified(town)
+
+
+def test_an_original_with_a_second_name(town: Path) -> None:
+    verified(town)
+    with ZipFile(town / "out/counted.zip") as archive:
+        files = [(one, archive.read(one)) for one in archive.infolist()]
+    files[0][0].extra = b"up\x0b\x00\x01\0\0\0\0a.xlsx"
+    with ZipFile(town / "out/counted.zip", "w") as archive:
+        for one, content in files:
+            archive.writestr(one, content)
+    assert tally("seal", cwd=town).status == 1
+
+
 def test_labels_that_change_places_beside_their_sums_were_not_sorted(town: Path) -> None:
     verified(town)
     write(town, "党委委员", {"A12": "不赞成", "A13": "赞成"})

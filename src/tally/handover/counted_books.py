@@ -39,6 +39,7 @@ _AREA = regex(r"printed:([^!]+)[!.]A1:(?:\1\.)?([A-Z]+)(\d+)")
 _OF_VOTES = regex("[当落]选|递补|(?<!选)票")
 _ELECTS = regex("[当落]选|递补")
 _RUNNING = regex(r"=(ROW\(\w*\)|[A-Z]\d+)([-+]\d+)?")
+_GAP = regex("\\s{3,}|\u3000{2}|\\n|[\u202a-\u202e\u2066-\u2069\u200f]+")
 _FRACTION = regex(r"\d{1,6}\.\d+")  # no number of ballots is one, and a format may show it rounded
 _PLAIN = regex("sheet:.*|turned:255 .* ×1")  # a heading written downwards
 
@@ -49,11 +50,14 @@ def counted_books(record: Mapping[str, Any], root: Path, beside: Path) -> Iterat
     for name, file in books.items():
         with suppress(Problems, OSError), TemporaryDirectory(prefix="tally-") as folder:
             path = root / name
-            if path.suffix.lower() in TABLES or path.stat().st_size > MOST_BYTES:
+            if path.stat().st_size > MOST_BYTES:
                 continue
             if kept := original(name, file["sha256"], beside):
                 (path := Path(folder, path.name)).write_bytes(kept)
             book = open_workbook(path, name)
+            yield from _half_seen(book, voted_on(record)) if file["role"] != "candidates" else ()
+            if path.suffix.lower() in TABLES:
+                continue
             for sheet in _further(book, record, file["role"]):
                 if _says_something(book, sheet, voted_on(record)):
                     found = say("这张工作表里的话和数没有核对过，不能当作结果；结果以公布单（D22）为准")
@@ -79,6 +83,21 @@ def counted_books(record: Mapping[str, Any], root: Path, beside: Path) -> Iterat
                 yield info("T697", name, found)
 
 
+def _half_seen(book: Workbook, names: Collection[str]) -> Iterator[Problem]:
+    """Name texts in which a name may not be seen where it stands: behind a gap or a break, or turned about by signs
+    that have no width. What a cell cuts off is counted all the same."""
+    for grid in map(book.grid, book.sheet_names):
+        texts = (grid.texts[code] for code in grid.texts.words)
+        behind = ((text, letters(text[gap.end() :])) for text in texts if (gap := _GAP.search(text)))
+        odd = [text for text, rest in behind if any(name in rest for name in names)]
+        if odd:
+            found = say(
+                "这些格里，姓名在空白、换行或看不见的字符后面，未必看得见：{texts}。计入的每一票见 proof.xlsx",
+                texts=tuple(f"“{_GAP.sub('…', text)[:40]}”" for text in odd[:_NAMED]),
+            )
+            yield info("T697", grid.place(), found)
+
+
 def _frozen_away(path: Path, name: str) -> Iterator[Problem]:
     """Name the sheets whose first rows or columns are scrolled out of a frozen pane: nobody gets back to them."""
     for where in told_beside(path.read_bytes()) if path.suffix.lower() in _SEEN_WHOLE else ():
@@ -96,12 +115,13 @@ def _computed(book: Workbook, path: Path, names: Collection[str], *, listed: boo
         worked_out = results(path.read_bytes()) if written else {}
 
     def is_harmless(at: Cell, formula: str) -> bool:
-        if formula in ("=TODAY()", "=NOW()") or (listed and _RUNNING.fullmatch(formula)):
-            return True
+        dated = formula in ("=TODAY()", "=NOW()")
+        if listed:
+            return dated or bool(_RUNNING.fullmatch(formula))
         words = letters(str(worked_out.get(at)))
         speaks = _ELECTS.search(words) or any(name in words for name in names)
-        beside = not listed and (at[0] == COVER or _only_adds_up(grids[at[0]], *at[1:]))
-        return beside and can_be_checked(formula) and at in worked_out and not speaks
+        beside = at[0] == COVER or _only_adds_up(grids[at[0]], *at[1:])
+        return beside and (dated or (can_be_checked(formula) and at in worked_out and not speaks))
 
     computed = tuple(
         f"{at[0]}!{address(*at[1:])}"

@@ -16,10 +16,13 @@ from tempfile import TemporaryDirectory
 from typing import Any
 from zipfile import BadZipFile, ZipFile, ZipInfo
 
+from tally.domain.regex import regex
+
 FILE = "counted.zip"
 MOST_BYTES = 128 << 20  # all files of an election together; whoever counts more keeps their files by other means
 _HEAD = 160  # bytes that a packing program puts round a file
 _REPACKED = "counted/"  # where they lie once the archive was unpacked and its folder packed again
+_SECOND_NAME = regex(rb"(?s)up..\x01....(?=(.*))")  # the extra field 0x7075
 _IN_UTF8 = 1 << 11
 _UNREADABLE = (OSError, KeyError, EOFError, RuntimeError, BadZipFile, zlib.error)
 
@@ -119,6 +122,9 @@ def not_originals(record: Mapping[str, Any], beside: Path) -> tuple[str, ...]:
 def _words(archive: ZipFile, counted: Collection[str]) -> Iterator[str]:
     """Yield what an archive says without holding anything: comments, and the names of empty files and folders."""
     comments = (archive.comment, *(one.comment for one in archive.infolist()))
+    # Some programs unpack a file under a second name, which stands beside it and may be another.
+    seconds = ((one, found[1]) for one in archive.infolist() for found in _SECOND_NAME.finditer(one.extra))
+    yield from (_name(one) for one, rest in seconds if not rest.startswith(_name(one).encode()))
     yield from (f"“{comment[:60].decode(errors='replace')}”" for comment in comments if comment)
     for name in (_name(one) for one in archive.infolist() if not one.file_size):
         if not any(own.startswith(name.removeprefix("__MACOSX/")) for own in counted):

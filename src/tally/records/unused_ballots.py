@@ -10,6 +10,7 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 from contextlib import suppress
 from functools import cached_property
 from itertools import islice, product
+from math import prod
 from pathlib import Path
 
 from tally.ballots.hand_counts import other_result
@@ -297,7 +298,13 @@ def _is_among(pile: PileCount, counted: Sequence[PileCount]) -> bool:
     if pile.batch.numbers and numbered.issuperset(zip(numbers, own, strict=True)):
         return True
     renumbered = not numbered or len(own) >= (_A_PILE if "1" in numbers else _TELLING)
-    return renumbered and any(b"|".join(own) in b"|".join(_ballots(batch)) for batch in batches)
+    holding = (ballots for ballots in map(_ballots, batches) if b"|".join(own) in b"|".join(ballots))
+    return any(renumbered or ("1" in numbers and _is_rare(own, ballots)) for ballots in holding)
+
+
+def _is_rare(run: Sequence[bytes], ballots: Sequence[bytes]) -> bool:
+    """Whether a few ballots stand in this order somewhere among others by chance less than once in a hundred times."""
+    return 100 * len(ballots) * prod(map(ballots.count, run)) < prod(len(ballots) for _ in run)
 
 
 def _ballots(batch: Batch) -> list[bytes]:

@@ -17,7 +17,7 @@ from tally.desk.entry_log import EntryLog
 from tally.desk.typed import Form, TypedBallot
 
 SAMPLE = Path(__file__).parents[2] / "sample_ballots" / "congress"
-SIGNS = frozenset({"○", "×", ""})
+SIGNS = {"approve": "○", "oppose": "×", "abstain": ""}
 FORM = Form(tuple(f"人{at}" for at in range(9)), 0)
 PRESSED = """async key => {
   document.dispatchEvent(new KeyboardEvent("keydown", {key, bubbles: true}));

@@ -110,6 +110,26 @@ def test_ballots_typed_under_another_order_are_named(tmp_path: Path) -> None:
     assert ["第1—2张" in str(one.found) for one in typed_in_another_order(desk, desk.election())] == [True]
 
 
+@pytest.mark.parametrize(("legend", "signs"), [("L2", "√×"), ("L3", "赞成×○")])
+def test_typed_ballots_mean_the_same_under_other_signs(tmp_path: Path, legend: str, signs: str) -> None:
+    desk = a_desk(tmp_path, "○○○○○○○×_")
+    edit_settings(desk.folder, ('"L1"', f'"{legend}"'))
+    type_in(desk, "×××××××××")
+    entries = Desk(desk.folder).typed(desk.election().contests[0], FIRST)
+    assert ("".join(entries.ballots[1].signs[-3:]), len(entries.ballots), entries.problems) == (signs, 2, ())
+
+
+def test_signs_that_are_spelt_out_survive_the_settings_page(
+    page: Any, start: Callable[..., Started], congress: Path
+) -> None:
+    edit_settings(congress, ('"L1"', '{ approve = ["○"], oppose = ["×"], abstain = [""] }'))
+    page.goto(start(congress).addresses["desk"])
+    page.click("nav >> text=设置")
+    with page.expect_navigation():
+        page.click("text=存好")
+    assert Desk(congress).election().method.legend.approve == ("○",)
+
+
 def test_a_copy_of_one_typists_file_is_no_second_entry(tmp_path: Path) -> None:
     desk = a_desk(tmp_path, "○○○○○○○××")
     content = (desk.folder / "entry/committee-甲.jsonl").read_bytes()

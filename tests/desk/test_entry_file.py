@@ -16,7 +16,7 @@ from tally.desk.take_back import take_back
 from tally.desk.typed import Form, TypedBallot
 from tally.domain.problem import Problems
 
-SIGNS = frozenset({"○", "×", ""})
+SIGNS = {"approve": "○", "oppose": "×", "abstain": ""}
 FORM = Form(("甲一", "乙二"), 0)
 
 
@@ -98,7 +98,8 @@ import sys
 from pathlib import Path
 from tally.desk.entry_log import EntryLog, NumberTakenError
 from tally.desk.typed import Form, TypedBallot
-log, name, form = EntryLog(Path(sys.argv[1]), frozenset({"○", "×", ""})), sys.argv[2], Form(("甲一", "乙二"), 0)
+log = EntryLog(Path(sys.argv[1]), {"approve": "○", "oppose": "×", "abstain": ""})
+name, form = sys.argv[2], Form(("甲一", "乙二"), 0)
 for _ in range(20):
     while True:
         number = log.read().free()

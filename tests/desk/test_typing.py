@@ -71,7 +71,7 @@ def test_typed_without_looking(page: Any, start: Callable[..., Started], congres
     """Eyes on the paper: the reminder after 25 ballots takes no keys, and what comes after the last ballot is told."""
     election = read_election(few(congress, 27) / "election.toml")
     form = Form.of(election.contests[0])
-    log = EntryLog(entry_file(congress, "committee", "甲"), frozenset("○×"))
+    log = EntryLog(entry_file(congress, "committee", "甲"), {"approve": "○", "oppose": "×"})
     for number in range(1, 25):
         log.add(form, TypedBallot(number, ("○",) * 7 + ("×",) * 2), str(number))
     page.goto(start(congress).entry("committee"))

@@ -61,7 +61,7 @@ class Desk:
 
     def log(self, contest: Contest, typist: str) -> EntryLog:
         """Return the file of a typist's ballots of a contest."""
-        signs = frozenset(signs_of(self.election().method.legend).values())
+        signs = signs_of(self.election().method.legend)
         known = self._logs.get((contest.id, typist))
         if known is None or known.signs != signs:
             known = self._logs[contest.id, typist] = EntryLog(entry_file(self.folder, contest.id, typist), signs)

@@ -9,7 +9,7 @@ from dataclasses import field, replace
 from itertools import zip_longest
 from typing import Any, TypeVar
 
-from tally.desk.typed import Form, TypedBallot
+from tally.desk.typed import Form, Signs, TypedBallot
 from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.problem import Problem, place, warning
@@ -58,7 +58,7 @@ class Entries:
     """
 
     file: str
-    signs: frozenset[str]
+    signs: Signs
     ballots: Mapping[int, TypedBallot] = field(default_factory=dict)
     form: Form | None = None
     problems: tuple[Problem, ...] = ()
@@ -66,6 +66,8 @@ class Entries:
     lines: Mapping[int, int] = field(default_factory=dict)
     settles: Mapping[int, object] = field(default_factory=dict)
     """Of settled ballots, by their own lines: which lines of the two typists they were settled between."""
+    written_in: Signs | None = None
+    """The signs of the last lines. Typists press what a mark means: under other `signs` it means the same."""
     reordered: int = 0
     """The last line before the candidates got the order of `form`."""
     latest: int = 0
@@ -130,6 +132,7 @@ class Entries:
         ballots, lines, slips = dict(self.ballots), dict(self.lines), dict(self.slips)
         form, latest, problems = self.form, self.latest, list(self.problems)
         renumbered, settles, reordered = self.renumbered, dict(self.settles), self.reordered
+        written_in, allowed = self.written_in, frozenset(self.signs.values())
         for at, (line, after) in enumerate(zip_longest(parsed, parsed[1:]), start=1):
             broken = after is not None and after.get("before") != hashes[at - 1]
             change = Renumbering.parse(line, lines) if line and not broken else None
@@ -144,13 +147,18 @@ class Entries:
             known = Form.parse(line["form"]) if line and "form" in line and not broken else None
             if known is not None and (not ballots or known.has_people_of(form)):
                 ballots = {number: typed.moved(form, known) for number, typed in ballots.items()}
+                written_in = line.get("signs") if line and isinstance(line.get("signs"), dict) else None
                 form, reordered = known, reordered if known == form else self.count + at
                 continue
-            ballot = TypedBallot.parse(line, form, self.signs) if line and form and not broken else None
+            ballot = (
+                TypedBallot.parse(line, form, allowed.union(map(str, (written_in or {}).values())))
+                if line and form and not broken
+                else None
+            )
             if line is None or ballot is None or lines.get(ballot.number) != line.get("replaces"):
                 problems.append(_changed(self.file, self.count + at, line))
                 continue
-            ballots[ballot.number], lines[ballot.number] = ballot, self.count + at
+            ballots[ballot.number], lines[ballot.number] = ballot.in_signs(written_in, self.signs), self.count + at
             settles |= {self.count + at: line["settles"]} if "settles" in line else {}
             slips[str(line.get("slip", ""))] = latest = ballot.number
         return replace(
@@ -160,6 +168,7 @@ class Entries:
             slips=slips,
             settles=settles,
             reordered=reordered,
+            written_in=written_in,
             form=form,
             latest=latest,
             renumbered=renumbered,

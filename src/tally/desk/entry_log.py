@@ -18,7 +18,7 @@ from threading import Lock
 from typing import Any
 
 from tally.desk.entries import Entries, Renumbering
-from tally.desk.typed import Form, TypedBallot
+from tally.desk.typed import Form, Signs, TypedBallot
 from tally.documents.sources import OUT
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, error
@@ -43,7 +43,7 @@ def entry_file(folder: Path, contest: str, typist: str) -> Path:
 class EntryLog:
     """The file of a typist's ballots of one contest, read when it has changed; pages and boards ask it at once."""
 
-    def __init__(self, path: Path, signs: frozenset[str]) -> None:
+    def __init__(self, path: Path, signs: Signs) -> None:
         self.path, self.signs = path, signs
         self._kept: tuple[tuple[int, int] | None, Entries] = (None, Entries(path.name, signs))
         self._mine = Lock()
@@ -135,10 +135,11 @@ class EntryLog:
             return self._kept[1], len(new)
 
     def _append(self, entries: Entries, form: Form, lines: Sequence[Mapping[str, Any]]) -> None:
-        """Write lines below those that count, the form first where it is another one; raises `Problems` (T634) once
-        the election is sealed."""
+        """Write lines below those that count, the form and signs first where they are others; raises `Problems`
+        (T634) once the election is sealed."""
         refuse_sealed(self.path.parents[1] / OUT)
-        headed = lines if entries.form == form else [{"form": form.as_json()}, *lines]
+        known = (entries.form, entries.written_in) == (form, self.signs)
+        headed = lines if known else [{"form": form.as_json(), "signs": dict(self.signs)}, *lines]
         content = b"".join(_chained(headed, entries.last))
         _write(self.path, entries.end, content)
         self._kept = _stamp(self.path), entries.with_lines(content)

@@ -26,6 +26,8 @@ if TYPE_CHECKING:
 
 NUMBER = "第?\\s*([0-9０-９]{1,6}|[一二三四五六七八九十]{1,3})\\s*[次届名人位张]?"
 """A number as people write it: 148, 148人, 第十五次."""
+SPELT_OUT = f"→ {FILE}"
+"""What a form shows of a setting that is a table of its own, as the signs of a later vote are; it stays as it is."""
 
 
 @frozen
@@ -158,6 +160,8 @@ def answer_of(document: Mapping[str, Any], question: Question) -> str:
             return ""
     if question.kind == "yes":
         return "yes" if value is True else ""
+    if isinstance(value, Mapping):
+        return SPELT_OUT
     return "、".join(map(str, value)) if isinstance(value, list) else str(value)
 
 
@@ -167,6 +171,8 @@ def take(document: TOMLDocument, questions: Sequence[Question], answers: Answers
         if question.path not in answers and question.kind != "yes":
             continue
         text = answers.get(question.path, "").strip()
+        if text == SPELT_OUT:
+            continue
         if text == answers.get(f"shown:{question.path}") != answer_of(document, question):
             continue  # left alone on this page, and changed elsewhere since it was shown
         try:

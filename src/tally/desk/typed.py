@@ -14,6 +14,8 @@ from tally.domain.frozen import frozen
 from tally.domain.legend import Legend
 
 MOST_NUMBER, LONGEST = 999_999, 60
+Signs = Mapping[str, str]
+"""What each of a typist's keys writes, as `signs_of` gives it."""
 
 
 @frozen
@@ -95,6 +97,19 @@ class TypedBallot:
             return self
         signs = dict(zip(old.candidates, self.signs, strict=True))
         return replace(self, signs=tuple(signs[name] for name in new.candidates))
+
+    def in_signs(self, old: Signs | None, new: Signs) -> TypedBallot:
+        """Return the ballot as the same keys write it under other signs; a name without a sign stays without.
+
+        >>> from tally.domain.legend import L1, L3
+        >>> TypedBallot(1, ("○", "")).in_signs(signs_of(L1), signs_of(L3)).signs
+        ('赞成', '○')
+        """
+        if old is None or old == new:
+            return self
+        now = {str(sign): new.get(key, str(sign)) for key, sign in reversed([*old.items()])}
+        names = tuple((name, sign and now.get(sign, sign)) for name, sign in self.names)
+        return replace(self, signs=tuple(now.get(sign, sign) for sign in self.signs), names=names)
 
     def as_json(self) -> dict[str, Any]:
         """Return the ballot as pages and entry files hold it."""

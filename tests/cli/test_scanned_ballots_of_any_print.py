@@ -78,6 +78,31 @@ def test_a_signature_waits_for_a_ruling_on_the_whole_ballot(tmp_path: Path) -> N
     assert "无效票1张" in run.out, run.err
 
 
+def test_a_cross_in_the_spare_cell_below_the_last_name_is_shown(tmp_path: Path) -> None:
+    town = a_town(tmp_path, (*SIX, "郑小暑"))
+    assert scan(town, drawn_on(blank_of(town), (143, 33), (151, 41), (151, 33), (143, 41)))[1] == ["整票"]
+
+
+@pytest.mark.parametrize(
+    ("printed", "status"), [((*SIX[:3], SIX[4], SIX[3], SIX[5]), 1), ((*SIX[:3], "林大寒", *SIX[4:]), 0)]
+)
+def test_a_ballot_that_was_edited_under_its_code(tmp_path: Path, printed: tuple[str, ...], status: int) -> None:
+    town = a_town(tmp_path)
+    blank, edited = blank_of(town), blank_of(a_town(tmp_path / "edited", printed))
+    names = (0, 0, blank.page.width, round(blank.origin[1] + 29 * MM))
+    blank.page.paste(edited.page.crop(names), names)
+    for seed in range(3):
+        scanned(blank, {}, seed).save(town / f"{seed}.jpg")
+    run = tally("scan", ".", "--collected", 3, cwd=town)
+    assert (run.status % 3, "T826" in run.err) == (status, True)
+
+
+def test_a_ballot_of_two_pages_is_said_when_it_is_printed(tmp_path: Path) -> None:
+    names = [first + last for first in "王孙李何陈周郑吴" for last in ("立春", "小满", "秋分")]
+    town = a_folder(tmp_path, names=names, seats=20, extra='\n[papers]\nballot_layout = "B"\n')
+    assert "T835" in tally("report", "--only", "D6", "--format", "pdf", cwd=town).err
+
+
 def test_what_most_sheets_have_in_one_place_came_with_the_paper() -> None:
     printed, crossed = Stray("2", (40, 18, 50, 22)), [Stray("3", (60 + 2 * at, 15, 70, 26)) for at in range(5)]
     assert unusual([[printed, one] for one in crossed]) == [{"3"}] * 5

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Any
 
@@ -13,7 +13,7 @@ from tally.cli.console import Console, ElectionPath, with_console
 from tally.cli.find_record import RecordPath
 from tally.cli.usage import MisuseError
 from tally.domain.message import say
-from tally.domain.problem import refuse
+from tally.domain.problem import Problem, refuse, warning
 
 if TYPE_CHECKING:
     from tally.documents.papers import File, PrintedPaper
@@ -109,6 +109,7 @@ def command(
             printed += now
         if content["entry"] != "none":
             drawn += pictures(content, drawings, console.translate, own)
+    console.tell([*_ballots_of_several_pages(printed)])
     papers = [*(file for paper in printed for file in paper.files), *drawn]
     write_papers(papers, directory)
     if directory == out_folder:
@@ -123,6 +124,17 @@ def command(
         if formats == ("txt",):
             console.show("\n\n".join(text.decode("utf-8") for _, text in papers))
         console.show(to_print(printed, drawn, directory, console.translate, every=every or chosen is not None))
+
+
+def _ballots_of_several_pages(printed: list[PrintedPaper]) -> Iterator[Problem]:
+    """Say it while the ballot can still be changed (T835): after the vote no scanner reads it."""
+    for name, content in (file for paper in printed if paper.kind.code == "D6" for file in paper.files):
+        if name.endswith(".pdf"):
+            from pypdfium2 import PdfDocument
+
+            remedy = say("减少另选他人栏或换一种版式，让选票只有一页；也可以照票录入")
+            if len(PdfDocument(content)) > 1:
+                yield warning("T835", name, say("选票印了不止一页，不能扫描读票"), remedy)
 
 
 def _say(console: Console, content: dict[str, Any], list_fields: bool, aloud: bool) -> None:

@@ -6,7 +6,7 @@ row after row, in ballot order. After them come the places for other people.
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from pathlib import Path
 
@@ -14,10 +14,11 @@ from tally.ballots.headings import SIGN, WRITE_IN
 from tally.domain.election import Contest
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, error, warning
-from tally.scanning.blank_names import Named, named, texts_of
+from tally.scanning.blank_names import Named, named, seats_printed, texts_of
 from tally.scanning.form import SAME, BallotForm, FormCell, cells_on
+from tally.scanning.name_prints import SAME_NAME, likeness
 from tally.scanning.pages import PageAt, UnreadableError, load
-from tally.scanning.words import places_of, with_words
+from tally.scanning.words import with_words
 
 _ALIKE = 0.12  # between the sizes of boxes that belong together
 
@@ -55,7 +56,14 @@ def blank_form(
     boxes |= {cell: column for column, cell in _places(rest, signs[0][0], contest.writein_boxes, len(signs[0]))}
     placed = tuple(replace(cell, box=boxes.get(cell, "")) for cell in cells)
     form = with_words(BallotForm(contest.id, placed, next(iter(codes), "")), page.picture)
-    return form, said if names is not None or own.code in codes else _unread_names(form, own, contest, file.name)
+    said += _unread_names(form, own, contest, file.name) if names is None else ()
+    return form, (*said, *_other_seats(file, contest))
+
+
+def _other_seats(file: Path, contest: Contest) -> Iterator[Problem]:
+    if (seats := seats_printed(file)) and contest.seats not in seats:
+        found = say("空白选票上印着应选{printed}名，设置是{seats}名", printed=seats[0], seats=contest.seats)
+        yield warning("T878", file.name, found, say("以大会通过的选举办法为准，改正 seats 再计票"))
 
 
 def _by_names(names: Named, contest: Contest, shown: str) -> tuple[list[tuple[FormCell, ...]], tuple[Problem, ...]]:
@@ -73,16 +81,15 @@ def _by_names(names: Named, contest: Contest, shown: str) -> tuple[list[tuple[Fo
 
 def _unread_names(form: BallotForm, own: BallotForm, contest: Contest, shown: str) -> tuple[Problem, ...]:
     """Hold the pictures of the names against those of the list; where they tell nothing, say whose boxes were taken."""
-    places = places_of(form.words, own.words)
+    alike = likeness(form.prints, own.prints)
     order = tuple(candidate.name for candidate in contest.candidates)
-    if sum(place not in (None, at) for at, place in enumerate(places)) > 1:
+    if alike.moved:
         found = say("空白选票上姓名的次序与名单不同；名单是：{names}", names=order)
         remedy = say('给出带文字的 PDF；或把名单排成票上的次序，写 ballot_order = "given"')
         raise Problems([error("T831", shown, found, remedy)])
     found = say("空白选票上的姓名读不出来。空格从左到右、一行一行，依次算作：{names}", names=order)
     remedy = say("对照选票核对这个次序；不一样的，给出带文字的 PDF，或改正名单，用 --replace 再读")
-    known = len(places) == len(order) and sum(place != at for at, place in enumerate(places)) <= (len(order) > 1)
-    return () if known else (warning("T831", shown, found, remedy),)
+    return () if min(alike.own, default=0) > SAME_NAME else (warning("T831", shown, found, remedy),)
 
 
 def _in_order(empty: Sequence[FormCell], count: int, *, exact: bool) -> list[tuple[FormCell, ...]] | None:

@@ -5,7 +5,7 @@ An office's own ballot may have the names in another order than the list, in two
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -14,21 +14,16 @@ from tally.domain.frozen import frozen
 from tally.domain.regex import regex
 from tally.names.namesakes import keys_of
 from tally.names.normalise import find_person, has_chinese
-from tally.scanning.form import A4, SAME, FormCell
+from tally.scanning.form import A4, SAME, SIDES, FormCell, touches
 from tally.scanning.table_cells import LOOKS, find_cells
 
 if TYPE_CHECKING:
     from PIL.Image import Image
 
 Texts = Mapping[FormCell, str]
+_SEATS = regex(r"应选\D{0,6}?(\d{1,3})[名人]")
 _HEADING = regex("另选|其他|候选|姓名|符号|序号|赞成|同意|反对|弃权|备注|意见|说明")
 _AGAINST = frozenset({"不赞成", "不同意", "反对"})
-_SIDES: Sequence[Callable[[FormCell, FormCell], tuple[float, ...]]] = (
-    lambda name, box: (box.bottom - name.top, box.left - name.left, box.right - name.right),  # above
-    lambda name, box: (box.top - name.bottom, box.left - name.left, box.right - name.right),  # below
-    lambda name, box: (box.left - name.right, box.top - name.top, box.bottom - name.bottom),  # right
-    lambda name, box: (box.right - name.left, box.top - name.top, box.bottom - name.bottom),  # left
-)
 
 
 @frozen
@@ -60,13 +55,21 @@ def texts_of(file: Path, picture: Image, cells: Sequence[FormCell]) -> Texts:
     return {} if page.get_rotation() else {cell: text(cell) for cell in cells if cell.printed}
 
 
+def seats_printed(file: Path) -> list[int]:
+    """Return how many are to be elected, wherever the first page of a PDF says so."""
+    import pypdfium2
+
+    text = pypdfium2.PdfDocument(file)[0].get_textpage().get_text_range() if file.suffix.lower() == ".pdf" else ""
+    return [int(number) for number in _SEATS.findall("".join(text.split()))]
+
+
 def named(cells: Sequence[FormCell], texts: Texts, contest: Contest) -> Named | None:
     """Return the boxes beside the names; None where there is no text, a name stands twice, or no one side has them."""
     keys, empty = keys_of(contest.candidates), [cell for cell in cells if not cell.printed]
     names = {cell: at for cell, text in texts.items() if (at := _person(text, keys)) is not None}
     if not names:
         return Named({}, {}) if 2 * sum(map(has_chinese, texts.values())) > len(texts) else None
-    sides = [side for side in range(len(_SIDES)) if all(_beside(cell, empty, side) for cell in names)]
+    sides = [side for side in range(len(SIDES)) if all(_beside(cell, empty, side) for cell in names)]
     first = next(iter(names))
     sides = [side for side in sides if "符号" in _heading(_beside(first, empty, side), side, texts)] or sides
     if len(sides) != 1 or len({*names.values()}) < len(names):
@@ -90,7 +93,7 @@ def _person(text: str, keys: Mapping[str, int]) -> int | None:
 
 def _beside(cell: FormCell, empty: Sequence[FormCell], side: int) -> tuple[FormCell, ...]:
     """Return the empty cells that follow one another on one side of a cell."""
-    box = next((one for one in empty if max(map(abs, _SIDES[side](cell, one))) < SAME), None)
+    box = next((one for one in empty if touches(cell, one, side)), None)
     return () if box is None else (box, *_beside(box, [one for one in empty if one != box], side))
 
 

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
+from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
 from tally.domain.frozen import frozen
@@ -24,7 +25,8 @@ class FormCell:
     """A cell of the printed tables, in millimetres from the top left of the first one.
 
     `box` is the column of the entry workbook that what is written here goes into, a candidate's by number from one;
-    in three boxes of one column stand approving, opposing and abstaining. `printed`: words stand in it.
+    in three boxes of one column stand approving, opposing and abstaining. `printed`: words stand in it;
+    they are the `name_of` the candidate of that box.
     """
 
     left: float
@@ -33,6 +35,16 @@ class FormCell:
     bottom: float
     box: str = ""
     printed: bool = False
+    name_of: str = ""
+
+
+# Where a box may stand, seen from its name: how far their edges are apart if it does.
+SIDES: Sequence[Callable[[FormCell, FormCell], tuple[float, ...]]] = (
+    lambda name, box: (box.bottom - name.top, box.left - name.left, box.right - name.right),  # above
+    lambda name, box: (box.top - name.bottom, box.left - name.left, box.right - name.right),  # below
+    lambda name, box: (box.left - name.right, box.top - name.top, box.bottom - name.bottom),  # right
+    lambda name, box: (box.right - name.left, box.top - name.top, box.bottom - name.bottom),  # left
+)
 
 
 @frozen
@@ -57,7 +69,8 @@ class Bare:
 @frozen
 class BallotForm:
     """The form of one contest's ballot; `code` is what its QR code says, empty where the form is not ours;
-    `words` what is printed beside the boxes; `by_column` the signs that belong under 赞成, 不赞成 and 弃权."""
+    `words` what is printed beside the boxes; `by_column` the signs that belong under 赞成, 不赞成 and 弃权;
+    `prints` its names as `name_prints` has them."""
 
     contest: str
     cells: tuple[FormCell, ...]
@@ -65,6 +78,7 @@ class BallotForm:
     words: Words | None = None
     by_column: tuple[tuple[str, ...], ...] = ((), (), ())
     bare: Bare | None = None
+    prints: Array | None = None
 
     @property
     def boxes(self) -> dict[str, tuple[FormCell, ...]]:
@@ -74,6 +88,27 @@ class BallotForm:
             if cell.box:
                 found[cell.box] = (*found.get(cell.box, ()), cell)
         return found
+
+    @property
+    def names(self) -> dict[FormCell, str]:
+        """The cells that hold the candidates' names, each with its box."""
+        return {cell: cell.name_of for cell in self.cells if cell.name_of}
+
+
+def with_names(form: BallotForm) -> BallotForm:
+    """Return a form that knows where its names stand: on that side of the boxes where every box has words."""
+    printed = [cell for cell in form.cells if cell.printed]
+    boxes = [cells[0] for box, cells in form.boxes.items() if box.isdecimal()]
+    for side in range(len(SIDES)):
+        found = {name: box.box for box in boxes for name in printed if touches(name, box, side)}
+        if len(found) == len(boxes):
+            return replace(form, cells=tuple(replace(cell, name_of=found.get(cell, "")) for cell in form.cells))
+    return form
+
+
+def touches(name: FormCell, box: FormCell, side: int) -> bool:
+    """Whether a box stands on one of the `SIDES` of a name, edge to edge."""
+    return max(map(abs, SIDES[side](name, box))) < SAME
 
 
 def cells_on(page: Image) -> list[FormCell]:

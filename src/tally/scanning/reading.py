@@ -50,7 +50,8 @@ class PageRead:
     written in, `?` says that there is one. `pictures` are of the boxes to look at, or of the whole page (`""`) that was
     set aside. `trace` is the pen's path, by which the same sheet is known again; `wide` a millimetre in widths
     of a page; `odds` what each sign looked like most, and how sure that was. `strays` are ink outside the
-    boxes, `of_strays` their pictures by column: only the whole stack tells whether they are a voter's.
+    boxes, `of_strays` their pictures by column: only the whole stack tells whether they are a voter's, and
+    what it means that one of the `names` is little like the list's.
     """
 
     page: PageAt
@@ -64,6 +65,7 @@ class PageRead:
     found: Message | None = None
     remedy: Message | None = None
     odds: dict[str, tuple[str, float]] = field(default_factory=dict)
+    names: tuple[float, ...] = ()
     strays: tuple[Stray, ...] = ()
     of_strays: dict[str, bytes] = field(default_factory=dict)
 
@@ -119,7 +121,7 @@ def _ballot(at: PageAt, page: Page, ballot: Recognised, *, accept_bw: bool) -> P
         for column in dict.fromkeys(stray.box for stray in strays)
     }
     return PageRead(at, PageKind.BALLOT, laid.form.contest, signs, shown, _trace(marks), wide, odds=odds,
-                    strays=strays, of_strays=of_strays)  # fmt: skip
+                    names=ballot.names.own, strays=strays, of_strays=of_strays)  # fmt: skip
 
 
 def _named(cell: FormCell) -> bool:

@@ -11,6 +11,7 @@ from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.scanning.form import BallotForm, FormCell
 from tally.scanning.marks import Mark, marks_of
+from tally.scanning.name_prints import OTHER_NAME, Likeness, likeness, name_prints
 from tally.scanning.pages import Page, PageAt, UnreadableError, load
 from tally.scanning.registration import Registration, best_of
 from tally.scanning.sheet import FlatSheet, flatten
@@ -31,6 +32,7 @@ class Recognised:
     laid: Registration
     sheet: FlatSheet
     marks: Sequence[tuple[FormCell, Mark]]
+    names: Likeness
 
 
 def recognise(page: Page, forms: Sequence[BallotForm], *, accept_bw: bool) -> Recognised | None:
@@ -61,6 +63,11 @@ def _ballot(page: Page, laid: Sequence[Registration], forms: Sequence[BallotForm
         codes = set(_codes(page.picture))
     coded = codes & {form.code for form in forms}
     fitting = [(one, sheet) for one, sheet in sheets if (one.form.code in coded if coded else told[id(one)][0])]
+    alike = {id(one): likeness(name_prints(sheet, one.form), one.form.prints) for one, sheet in fitting}
+    if any(names.moved for names in alike.values()):
+        raise _foreign(known=True)
+    least = -1.0 if coded else max([OTHER_NAME, *(names.usual - OTHER_NAME for names in alike.values())])
+    fitting = [(one, sheet) for one, sheet in fitting if alike[id(one)].usual > least]
     if len(fitting) > 1:
         found = say("看不出是哪一种选票：{kinds}的表格一样", kinds=tuple(one.form.contest for one, _ in fitting))
         raise UnreadableError("T828", found, say("让二维码清楚，重新扫描，用 --add 加入；不能的，照原票补录一行"))
@@ -69,7 +76,7 @@ def _ballot(page: Page, laid: Sequence[Registration], forms: Sequence[BallotForm
     for one, sheet in fitting:
         marks = marks_of(sheet, one.form)
         if told[id(one)] == (True, True) and sum(not mark.framed for _, mark in marks) < 2:
-            return Recognised(one, sheet, marks)
+            return Recognised(one, sheet, marks, alike[id(one)])
     found = say("是本次的选票，但表格被遮住、撕破或印得不完整")
     raise UnreadableError("T827", found, say("摊平后重新扫描，用 --add 加入；不能扫描的，照原票补录一行"))
 

@@ -6,6 +6,7 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 from hashlib import sha256
 from pathlib import Path
+from statistics import median
 from typing import Any
 
 from tally.counting.engine import chosen
@@ -20,6 +21,7 @@ from tally.records.store import SCANS
 from tally.scanning.blank import blank_form
 from tally.scanning.earlier import decided_elsewhere, new_pages, read_earlier, traced, traces_of
 from tally.scanning.form import BallotForm
+from tally.scanning.name_prints import OTHER_NAME
 from tally.scanning.pages import PageAt, find_pages
 from tally.scanning.pictures import FILE, packed, read_pictures
 from tally.scanning.printed import printed_forms
@@ -29,6 +31,7 @@ from tally.scanning.stack import Stack, read_stack
 from tally.scanning.workbook import Sheets, pictures_of, scan_workbook, sheets_of
 
 WORKBOOK = "ballots.xlsx"
+_FEWEST = 3  # sheets that tell what is printed on all
 Watch = Callable[[int, int], None]
 
 
@@ -142,7 +145,14 @@ def scan(
         before=tuple(traced(kept)),
     )
     sheets = sheets_of(election, stack, earlier)
-    said = (*of_blanks, *problems, *known, *_aside(stack, translate), *_twice(stack, translate))
+    said = (
+        *of_blanks,
+        *problems,
+        *known,
+        *_aside(stack, translate),
+        *_twice(stack, translate),
+        *_other_names(election, stack),
+    )
     before = _kept_apart(election, path) if replace else {}
     result = ScanResult(election, stack, sheets, said, path, next(iter(before), None))
     if result.readable:
@@ -217,6 +227,16 @@ def _aside(stack: Stack, translate: Translate) -> Iterator[Problem]:
     for page in stack.of(PageKind.ASIDE):
         if page.found is not None and page.remedy is not None:
             yield warning(page.code, page.page.name.render(translate), page.found, page.remedy)
+
+
+def _other_names(election: Election, stack: Stack) -> Iterator[Problem]:
+    """Say where most sheets have another name than the list (T826): it was changed in Word, or in the list."""
+    for contest in election.contests:
+        seen = [ballot.read.names for ballot in stack.ballots.get(contest.id, ()) if ballot.read.names]
+        places = zip(contest.candidates, zip(*seen, strict=True), strict=False) if len(seen) >= _FEWEST else ()
+        if names := tuple(who.name for who, alike in places if median(alike) < OTHER_NAME):
+            found = say("名单里是{names}的地方，多数选票上印的不像这个姓名", names=names)
+            yield warning("T826", contest.office, found, say("对照选票；印的是别人的，改正名单，用 --replace 再读"))
 
 
 def _twice(stack: Stack, translate: Translate) -> Iterator[Problem]:

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any
 
 from tally.domain.frozen import frozen
 from tally.scanning.folds import printed_lines, without_folds
-from tally.scanning.form import SAME, BallotForm, Bare, FormCell
+from tally.scanning.form import BallotForm, Bare, FormCell
 from tally.scanning.regions import regions
 from tally.scanning.registration import Registration, apply
 from tally.scanning.sheet import AROUND, SCALE, FlatSheet, flatten, ink_of
@@ -38,6 +38,7 @@ _STROKE, _WRITING = 2.0, 6.0  # the least that is no speck: on a name, whose pri
 _SEALS = range(17, 25)  # radii
 _NEAR, _SOMEWHERE = 1.5, 40.0  # between strays of two sheets that are alike: on a name, and elsewhere
 _ROUND = 0.8  # of a circle, how much is inked where a seal stands; among printed lines half
+_CODED = 0.11  # of the place where a QR code may stand: no pen inks so much
 _FEWEST = 4  # sheets that tell what is usual
 
 
@@ -56,8 +57,7 @@ def bare_of(page: Image, laid: Registration, words: float) -> Bare:
     inked = flatten(page, laid).ink > _INK
     lowest = apply(np.linalg.inv(laid.to_page), np.array([[0.0, _LAST * page.height]]))[0, 1]
     cells = tuple(~_widened(inked[_area(cell, -_LINE)], round(_ASIDE * SCALE)) for cell in laid.form.cells)
-    names = [cell for cell in laid.form.cells if _named_at(laid.form, cell.left + SAME, cell.top + SAME)]
-    heights = (_size(one)[1] for cell in names for one in _pieces(inked[_area(cell, -_LINE)], SCALE, _CORNER))
+    heights = (_size(one)[1] for cell in laid.form.names for one in _pieces(inked[_area(cell, -_LINE)], SCALE, _CORNER))
     return Bare(
         cells,
         max(heights, default=_CODE) + _ASIDE,
@@ -143,6 +143,7 @@ def _free(sheet: FlatSheet, form: BallotForm, bare: Bare) -> tuple[Array, Array]
     """
     import numpy as np
 
+    names = form.names
     inside, unprinted = np.zeros((2, *sheet.ink.shape), bool)
     code = sheet.at(max(cell.right for cell in form.cells) - _CODE)
     for cell, empty in zip(form.cells, bare.cells, strict=True):
@@ -150,8 +151,9 @@ def _free(sheet: FlatSheet, form: BallotForm, bare: Bare) -> tuple[Array, Array]
         high, wide = np.minimum(own.shape, empty.shape)
         here, there = ((length - high) // 2 for length in (len(own), len(empty)))
         own[here : here + high, :wide] = empty[there : there + high, :wide]
-        if not _named_at(form, cell.left + SAME, cell.top + SAME):
-            inside[_area(cell, 0)[0], max(code, sheet.at(cell.left)) : sheet.at(cell.right)] = False
+        corner = _area(cell, -_LINE)[0], slice(max(code, sheet.at(cell.left + _LINE)), sheet.at(cell.right - _LINE))
+        if cell not in names and (inked := sheet.ink[corner] > _DARK).sum() > _CODED * inked.size:
+            inside[corner] = False
     for cell in form.cells:
         if cell.box:
             inside[_area(cell, _SIGN if cell.box.isdecimal() else _NAME)] = False
@@ -199,12 +201,5 @@ def _is_writing(edges: Edges) -> bool:
 
 
 def _named_at(form: BallotForm, x: float, y: float) -> str:
-    """Return the box of the candidate whose name stands at a place: beside three boxes, else below or above one."""
-    cell = next((one for one in form.cells if one.left < x < one.right and one.top < y < one.bottom), None)
-    if cell is None or not cell.printed:
-        return ""
-    boxes = [one for one in form.cells if one.box.isdecimal()]
-    if len(in_row := {one.box for one in boxes if abs(one.top - cell.top) < SAME}) == 1:
-        return in_row.pop()
-    column = [one for one in boxes if abs(one.left - cell.left) < SAME and len(form.boxes[one.box]) == 1]
-    return next((one.box for one in column if min(abs(one.bottom - cell.top), abs(one.top - cell.bottom)) < SAME), "")
+    """Return the box of the candidate whose name stands at a place."""
+    return next((box for one, box in form.names.items() if one.left < x < one.right and one.top < y < one.bottom), "")

@@ -6,12 +6,13 @@ mirror is none of this form, however well its lines fit.
 
 from __future__ import annotations
 
-from collections.abc import Sequence
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
-from tally.scanning.form import SAME, BallotForm, FormCell, Words
+from tally.scanning.form import SAME, BallotForm, FormCell, Words, with_names
+from tally.scanning.name_prints import name_prints
 from tally.scanning.registration import Registration, apply, register
+from tally.scanning.sheet import flatten
 from tally.scanning.strays import bare_of
 from tally.scanning.table_cells import brightness, find_cells
 
@@ -25,7 +26,6 @@ _SCALE = 2  # pixels a millimetre
 _LOWEST = 0.85  # of a sheet's height: what stands below is the page's number
 _STRIPS = 8  # into which the words below the tables are divided
 _ALIKE = 0.5  # how far words agree: the same in another face two thirds, those of other people a third
-_SAME_PRINT = 0.75
 _ELSEWHERE = 0.22  # how much better words fit elsewhere when they stand in another's place
 _WHOLE = 0.6  # of the strips, how many have words on a sheet that is whole
 _INKED = 0.004  # of a strip: as much ink makes words
@@ -33,11 +33,13 @@ _INKED = 0.004  # of a strip: as much ink makes words
 
 def with_words(form: BallotForm, page: Image) -> BallotForm:
     """Return a form with the words that stand on an empty ballot; without them where it does not lie on the page."""
+    form = with_names(form)
     laid = register(find_cells(page), form)
     if laid is None:
         return form
     words = words_of(page, laid.to_page, laid.form.cells)
-    return replace(form, words=words, bare=bare_of(page, laid, words.below))
+    prints = name_prints(flatten(page, laid), laid.form)
+    return replace(form, words=words, bare=bare_of(page, laid, words.below), prints=prints)
 
 
 def words_of(page: Image, to_page: Array, cells: tuple[FormCell, ...]) -> Words:
@@ -62,29 +64,14 @@ def names_agree(page: Image, laid: Registration) -> tuple[bool, bool]:
         return True, True
     cells = laid.form.cells
     flat = _flat(page, laid.to_page, cells, words.below)
-    alike = _likeness(_patches(flat, cells), words.cells)
+    seen, wanted = (np.stack([patch.ravel() for patch in some]) for some in (_patches(flat, cells), words.cells))
+    alike = seen @ wanted.T / (np.outer(np.linalg.norm(seen, axis=1), np.linalg.norm(wanted, axis=1)) + 1e-6)
     own = np.diag(alike)
     elsewhere = (alike - own[:, None]).max(axis=1) > _ELSEWHERE
     strips = np.array_split(flat[round(max(cell.bottom for cell in cells) * _SCALE) + 4 :], _STRIPS)
     inked = [(strip > 0.15).mean() > _INKED for strip in strips if strip.size]
     whole = words.below < _STRIPS or float(np.mean(inked)) > _WHOLE
     return bool(own.mean() > _ALIKE and elsewhere.sum() < 2), whole
-
-
-def places_of(seen: Words | None, wanted: Words | None) -> list[int | None]:
-    """Return for each name of one empty ballot where it stands on another, None unless it is plainly the same print."""
-    if not (seen and seen.cells and wanted and wanted.cells):
-        return []
-    return [int(row.argmax()) if row.max() > _SAME_PRINT else None for row in _likeness(seen.cells, wanted.cells)]
-
-
-def _likeness(seen: Sequence[Array], wanted: Sequence[Array]) -> Array:
-    """Return how far each picture of a name agrees with each of others, from nought to one."""
-    import numpy as np
-
-    here, there = (np.stack([patch.ravel() for patch in some]) for some in (seen, wanted))
-    alike: Array = here @ there.T / (np.outer(np.linalg.norm(here, axis=1), np.linalg.norm(there, axis=1)) + 1e-6)
-    return alike
 
 
 def _flat(page: Image, to_page: Array, cells: tuple[FormCell, ...], below: float) -> Array:

@@ -234,5 +234,6 @@ def test_no_notice_names_somebody_who_may_not_be_elected(
     assert ("T871" in tally("report", "--election", folder, "--format", "txt").err) is (not found)
     made = papers(folder)
     assert ("D12-公告.txt" in made) is is_sent
+    assert ("戊五得8票，不能当选" in made.get("D22-公布单.txt", "")) is not is_elected
     assert ("公布前须确认" in made["D12-当选名单.txt"]) is (not found)
     assert not any("须确认" in text for name, text in made.items() if name.startswith(("D12-公告", "D15")))

@@ -44,6 +44,10 @@ def _sentences(contest: Part, nominating: bool) -> Iterator[Message]:
     last = min(elected, key=lambda one: one["approve"], default=None)
     following = max(others, key=lambda one: one["approve"], default=None)
     yield from _distances(contest, last, following, nominating)
+    least = last["approve"] if last and len(elected) == contest["seats"] else contest["majority"]["need"] or 1
+    for one in (one for one in contest["write_ins"] if one.get("eligible") is False and one["approve"] >= least):
+        values = {"name": one["name"], "votes": one["approve"], "reason": one["reason"]}
+        yield say("另选他人{name}得{votes}票，不能当选：{reason}。", **values)
     for named, among in ((last, elected), (following, others)):
         if named and (names := tuple(one["name"] for one in among if one["approve"] == named["approve"])[1:]):
             yield say("{names}也是{votes}票，与{name}一样。", names=names, votes=named["approve"], name=named["name"])

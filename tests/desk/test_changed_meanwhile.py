@@ -8,6 +8,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from openpyxl import load_workbook
 
 from at_the_desk import Started, few, press, type_ballot
 from building import a_workbook, edit_settings
@@ -49,6 +50,24 @@ def test_a_page_of_the_old_ballot_saves_nothing(
     page.reload()
     type_ballot(page, 1, ["1", "9", "Enter"])
     assert typed(congress) == 1
+
+
+def test_an_old_page_does_not_write_the_old_list_back(page: Any, start: Callable[..., Started], congress: Path) -> None:
+    desk = start(congress)
+    page.goto(desk.addresses["desk"])
+    page.click("nav >> text=候选人")
+    for name in ("白霜", "白雪"):  # its own changes are no obstacle
+        page.locator('input[name="0.8.0"]').fill(name)
+        page.keyboard.press("Enter")
+        page.locator(".order").get_by_text(name, exact=True).wait_for()
+    book = load_workbook(congress / "candidates.xlsx")
+    book.worksheets[1].delete_rows(book.worksheets[1].max_row)
+    book.save(congress / "candidates.xlsx")
+    kept = (congress / "candidates.xlsx").read_bytes()
+    page.locator('input[name="0.8.0"]').fill("白云")
+    page.keyboard.press("Enter")
+    page.get_by_text("名单在别处改过").wait_for()
+    assert (congress / "candidates.xlsx").read_bytes() == kept
 
 
 def test_a_name_is_put_right_after_typing(page: Any, start: Callable[..., Started], congress: Path) -> None:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping
+from secrets import token_hex
 from typing import TYPE_CHECKING
 
 from tally.desk import settings_form as form
@@ -11,7 +12,7 @@ from tally.desk.announcement import has_open_seats, last_record, reported
 from tally.desk.answers import Answers, go_to, with_answers
 from tally.desk.day import steps, why_void
 from tally.desk.new_election import make, questions, suggested
-from tally.desk.people_form import sheet_of, write_people
+from tally.desk.people_form import fingerprint, sheet_of, write_people
 from tally.desk.respelling import respell, respelt
 from tally.desk.starter import write_starter
 from tally.documents.candidate_list import reasons
@@ -43,6 +44,7 @@ class HostPages:
 
     def __init__(self, desk: Desk, pages: Pages) -> None:
         self.desk, self.pages = desk, pages
+        self._listed = ("", "")  # which page wrote the candidates last, and what stood there afterwards
 
     def routes(self) -> list[BaseRoute]:
         """Return where each page stands."""
@@ -105,11 +107,19 @@ class HostPages:
             spelt = {"contest": read.id, "names": names} if read and (names := respelt(self.desk, read)) else None
             listed.append({"office": contest.get("office", ""), "sheet": sheet, "shown": shown, "surplus": surplus,
                            "respelt": spelt})  # fmt: skip
-        return self.pages.show("people.html", contests=listed, problems=self._problems())
+        opened = f"{fingerprint(self.desk.folder, document.get('contest', []))}:{token_hex(4)}"
+        return self.pages.show("people.html", contests=listed, opened=opened, problems=self._problems())
 
     def take_people(self, request: Request, answers: Answers) -> Response:
-        """Write the candidates into their workbook."""
-        write_people(self.desk.folder, form.document_of(self.desk.folder).get("contest", []), answers)
+        """Write the candidates into their workbook, unless another page or program has changed them since (T846)."""
+        folder, contests = self.desk.folder, form.document_of(self.desk.folder).get("contest", [])
+        now = fingerprint(folder, contests)
+        opened = answers.get("opened", now)
+        if not opened.startswith(now) and self._listed != (opened, now):
+            found = say("这一页打开以后，名单在别处改过：这里改的没有存")
+            refuse([error("T846", self.pages.text(say("候选人")), found, say("重新打开这一页，照现在的名单再改"))])
+        write_people(folder, contests, answers)
+        self._listed = opened, fingerprint(folder, contests)
         self.pages.changed()
         return go_to("/host/" if "next" in answers else "/host/people")
 

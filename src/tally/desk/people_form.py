@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from hashlib import sha256
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -44,6 +45,12 @@ def sheet_of(folder: Path, contest: Mapping[str, Any]) -> Sheet:
     headings = [_text(cell.value) for cell in sheet[head]]
     rows = [list(map(_text, row)) for row in sheet.iter_rows(min_row=head + 1, values_only=True) if any(row)]
     return _shown(headings if any(headings) else candidate_headings(), rows, contest)
+
+
+def fingerprint(folder: Path, contests: Sequence[Mapping[str, Any]]) -> str:
+    """Return a text that is another as soon as one of the lists is."""
+    rows = [[row for row in sheet_of(folder, contest).rows if any(row.values())] for contest in contests]
+    return sha256(repr(rows).encode()).hexdigest()[:16]
 
 
 def _shown(headings: Sequence[str], rows: Sequence[Sequence[str]], contest: Mapping[str, Any]) -> Sheet:

@@ -7,6 +7,7 @@ function keep() {
     const answer = await fetch(location.pathname, { method: "POST", body: new URLSearchParams(new FormData(form)) });
     const page = new DOMParser().parseFromString(await answer.text(), "text/html");
     for (const part of document.querySelectorAll(".standing")) part.replaceWith(page.getElementById(part.id) ?? part);
+    if (!answer.ok) document.getElementById("problems").scrollIntoView();
   }).catch(() => {}); // the button sends all of it again, and says what went wrong
 }
 

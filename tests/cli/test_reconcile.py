@@ -248,3 +248,12 @@ def test_an_entry_corrected_on_the_sheet_and_then_chosen(congress: Path) -> None
     next(cell for row in workbook["核对"] for cell in row if cell.value == "甲录入").offset(1).value = "×"
     workbook.save(congress / "sheet.xlsx")
     assert reconcile(congress, "--apply", "sheet.xlsx", "--out", "agreed.xlsx", "--json").codes == {"T610"}
+
+
+def test_a_ballot_without_a_number_is_called_by_its_row(congress: Path) -> None:
+    for name in ("ballots.xlsx", "ballots-second.xlsx"):
+        book = load_workbook(congress / name)
+        book["党委委员"].delete_cols(1)
+        book.save(congress / name)
+    told = tally("count", "ballots.xlsx", "--second", "ballots-second.xlsx", cwd=congress).err
+    assert "这一行的“何秋分”" in told

@@ -84,28 +84,27 @@ def sentence(found: Found) -> Message:
     shown = found.as_json()
     if isinstance(found.first or found.second, Team):
         return _of_teams(found, shown)
+    ballot = say("票号{ballot}", ballot=found.ballot) if found.ballot else say("这一行")
     if found.kind is Difference.CELL:
-        return say(
-            "票号{ballot}的“{column}”：甲录入“{a}”，乙录入“{b}”（{b_cell}）",
-            **{key: shown[key] for key in ("ballot", "column", "a", "b", "b_cell")},
-        )
+        return _of_a_cell(ballot, shown)
     if found.kind is Difference.SWAPPED:
         return say("票号{a}的内容，在乙录入里是票号{b}（{b_cell}）", a=shown["a"], b=shown["b"], b_cell=shown["b_cell"])
     if found.kind is Difference.TWICE:
         which = say("甲录入") if found.first else say("乙录入")
-        return say("票号{ballot}在{which}里像是重复录入", ballot=shown["ballot"], which=which)
+        return say("{ballot}在{which}里像是重复录入", ballot=ballot, which=which)
     which = say("甲录入") if found.kind is Difference.MISSING_IN_A else say("乙录入")
-    return say("{which}里没有票号{ballot}这张票", which=which, ballot=shown["ballot"])
+    return say("{which}里没有{ballot}这张票", which=which, ballot=ballot)
+
+
+def _of_a_cell(whose: Message | str, shown: Mapping[str, str]) -> Message:
+    typed = {key: shown[key] for key in ("column", "a", "b", "b_cell")}
+    return say("{whose}的“{column}”：甲录入“{a}”，乙录入“{b}”（{b_cell}）", whose=whose, **typed)
 
 
 def _of_teams(found: Found, shown: Mapping[str, str]) -> Message:
     team = shown["ballot"] or say("计票单")
     if found.kind is Difference.CELL:
-        return say(
-            "{team}的“{column}”：甲录入“{a}”，乙录入“{b}”（{b_cell}）",
-            team=team,
-            **{key: shown[key] for key in ("column", "a", "b", "b_cell")},
-        )
+        return _of_a_cell(team, shown)
     if found.kind is Difference.TWICE:
         return say("{team}在{which}里有两张计票单", team=team, which=say("甲录入") if found.first else say("乙录入"))
     which = say("甲录入") if found.kind is Difference.MISSING_IN_A else say("乙录入")

@@ -147,3 +147,45 @@ def test_a_sum_of_two_teams_that_are_not_neighbours(tmp_path: Path) -> None:
     a_workbook(tmp_path / "一二组合计.xlsx", {"党委委员": both})
     files = (f"{name}.xlsx" for name in ("一二组合计", *teams))
     assert "T654" in codes(tally("count", *files, "--seats", "3", cwd=tmp_path).err)
+
+
+@pytest.mark.parametrize(
+    ("heading", "cells", "said"),
+    [
+        ("复核", ("", "", 23, 35), ["T857"]),
+        ("复核", ("", "", 23, ""), ["T857"]),
+        ("复核", ("", "", 36, 35), []),
+        ("复核", (8, 10, 23, 25), []),
+        ("", (52, 49, "正正正正下", 35), ["T857"]),
+        ("名次", (1, 2, 3, 4), []),
+        ("备注", ("", "", "有误", ""), ["T885"]),
+        ("", ("", "", "？", ""), ["T885"]),
+        ("备注", ("书记", "女", "无误", "已核"), []),
+    ],
+)
+@pytest.mark.parametrize("stacked", [False, True])
+def test_the_margin_of_one_team_among_others(
+    tmp_path: Path, heading: str, cells: tuple[object, ...], said: list[str], stacked: bool
+) -> None:
+    first = sheet(figures=((50, 10, 0), (48, 12, 0), (40, 20, 0), (33, 25, 2)))
+    teams = {"第一组": [("第一组",), *first], "第二组": [("第二组",), *sheet(heading, figures=beside(*cells))]}
+    sheets = {"党委委员": [*teams["第一组"], (), *teams["第二组"]]} if stacked else teams
+    a_workbook(a_folder(tmp_path, present=120) / "b.xlsx", sheets)
+    problems = tally("count", "b.xlsx", "--json", cwd=tmp_path).json["problems"]
+    assert [one["code"] for one in problems if one["severity"] == "warning" and one["code"] != "T378"] == said
+
+
+@pytest.mark.parametrize(("more", "said"), [(("待裁定", 2), True), (("其中存疑2张",), True), (("存疑", 0), False)])
+def test_ballots_that_wait_among_the_void(tmp_path: Path, more: tuple[object, ...], said: bool) -> None:
+    figures = [(approve, oppose - 2, abstain) for approve, oppose, abstain in FIGURES]
+    rows = sheet(figures=figures, below=[("领回", 60, "有效", 58, "无效", 2, *more)])
+    assert ("T885" in asked(tmp_path, rows)) is said
+
+
+def test_a_teams_rates_are_of_its_own_ballots(tmp_path: Path) -> None:
+    def team(figures: Sequence[tuple[int, ...]]) -> Rows:
+        return sheet("得票率", figures=[(*own, f"{own[0] / 60:.1%}") for own in figures])
+
+    other = ((50, 10, 0), (48, 12, 0), (33, 25, 2), (40, 20, 0))
+    a_workbook(a_folder(tmp_path, present=120) / "b.xlsx", {"第一组": team(FIGURES), "第二组": team(other)})
+    assert "T857" not in tally("count", "b.xlsx", cwd=tmp_path).err

@@ -224,3 +224,20 @@ def test_a_team_counts_two_people_again(tmp_path: Path, votes: Votes, told: bool
         again = {} if at else {"复点": [("姓名", "得票"), *zip(NAMES[2:], votes, strict=True)]}
         a_workbook(tmp_path / f"{team}.xlsx", {"党委委员": marked(TEAMS[team], 10 * at + 1), **again})
     assert ("T857" in said(tmp_path, *(f"{team}.xlsx" for team in TEAMS))) == told
+
+
+@pytest.mark.parametrize("typed", [TEAMS, EXCHANGED])
+@pytest.mark.parametrize("way", ["one team's table", "two people", "two people in blocks", "at the foot"])
+def test_teams_in_one_workbook_note_their_counts_as_they_like(
+    tmp_path: Path, typed: dict[str, Votes], way: str
+) -> None:
+    sheets = {team: marked(votes, 10 * at + 1) for at, (team, votes) in enumerate(typed.items())}
+    if way == "one team's table":
+        sheets["一组"] += [(), ("姓名", "得票"), *zip(NAMES, TEAMS["一组"], strict=True)]
+    for team, votes in TEAMS.items() if "two people" in way else ():
+        sheets[team].append(("小计", "", "", *votes[2:]))
+    if way in ("two people in blocks", "at the foot"):
+        foot = [(f"{team}小计", *votes) for team, votes in TEAMS.items() if way == "at the foot"]
+        sheets = {"党委委员": [sheets["一组"][0], *(row for rows in sheets.values() for row in rows[1:]), *foot]}
+    a_workbook(tmp_path / "ballots.xlsx", sheets)
+    assert said(tmp_path, "ballots.xlsx").count("T857") == (typed is EXCHANGED)

@@ -200,7 +200,8 @@ def _aside(reading: Reading, election: Election) -> list[Problem]:
     told = {one.place for one in reading.problems if one.code == "T857"}
     grids = [grid for grid in (*reading.aside, *reading.figures) if grid.place() not in told]
     problems += other_statements(grids, () if reading.refused else reading.piles, election, problems + reading.problems)
-    problems += other_result(grids, reading.piles, election)
+    said = [one.found for one in reading.problems]
+    problems += (one for one in other_result(grids, reading.piles, election) if one.found not in said)
     if not reading.refused and not any(one.code in ("T857", "T878") for one in (*problems, *reading.problems)):
         covers = (grid for grid in reading.aside if not is_other_list(grid) and not re.search(OTHER_PAPERS, grid.sheet))
         problems += [*reading.loose, *(one for grid in covers for one in loose_figures(grid, piles, election))][:1]

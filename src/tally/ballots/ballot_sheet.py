@@ -143,8 +143,10 @@ def read_sheet(
         reading.problems += of_guests(grid, target.file.stem, reading.piles[before:])
         if tallied := [pile for pile in reading.piles[before:] if isinstance(pile, Tallied)]:
             from tally.ballots.tally_doubts import tally_doubts
+            from tally.ballots.tally_margins import tally_margins
 
             reading.problems += tally_doubts(grid, tallied, target.file)
+            reading.problems += tally_margins(grid, tallied, election.contests)
         reading.problems += made_up(whole, read, election)
         reading.problems += doubtful_answers(grid, election) if piles else ()
     return True

@@ -47,7 +47,7 @@ def other_result(grids: Sequence[Grid], piles: Sequence[AnyPile], election: Elec
                 found += islice(
                     chain(_of_named_teams(unread, own, contest), _not_added(unread, own, contest, election)), 1
                 )
-            yield from found
+            yield from found or islice(_in_their_own_sheets(noted, own, contest), 1)
         else:
             yield from (problem for pile in own for problem in against_a_team(noted, pile, contest, len(own)))
 
@@ -69,6 +69,13 @@ def other_statements(
             from tally.ballots.stated_figures import against_stated
 
             yield from against_stated(grid, piles, election)
+
+
+def _in_their_own_sheets(noted: Sequence[Noted], piles: Sequence[AnyPile], contest: Contest) -> Iterator[Problem]:
+    """Warn where a team that has a sheet to itself noted other votes there than it typed, whatever the others did."""
+    for grid in {one.grid.place(): one.grid for one in noted}.values() if len(piles) > 1 else ():
+        if len(here := [pile for pile in piles if is_read(grid, [pile])]) == 1:
+            yield from against_a_team([one for one in noted if one.grid is grid], here[0], contest, 1)
 
 
 def _of_named_teams(noted: Sequence[Noted], piles: Sequence[AnyPile], contest: Contest) -> Iterator[Problem]:

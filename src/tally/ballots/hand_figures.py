@@ -114,7 +114,7 @@ def teams_together(noted: Sequence[Noted]) -> Iterator[Noted]:
     be it in several sheets. The greatest of these may be their sum already."""
     alike: dict[str, list[Noted]] = defaultdict(list)
     for one in (one for one in noted if one.figures):
-        alike["" if _TEAM.fullmatch(one.heading) else f" {one.heading}"].append(one)
+        alike["" if _TEAM.fullmatch(re.sub("[合小共]计$", "", one.heading)) else f" {one.heading}"].append(one)
     for teams in alike.values():
         for some in (teams, sorted(teams, key=lambda one: sum(one.figures))[:-1]):
             if len(some) > 1:

@@ -106,6 +106,9 @@ def against_the_whole(
     """Warn where what is noted for each candidate has them in another order than all ballots do, or elects others."""
     least, most = all_approvals(piles, contest)
     for one in noted:
+        if teams := [pile for pile in piles if len(piles) > 1 and _are_its_rates(one, pile, contest)]:
+            yield from against_a_team([one], teams[0], contest, 1) if len(teams) == 1 else ()
+            continue
         if one.kind in WITHHELD:
             found = _against_the_opposed(one, piles, least, contest, election) if one.kind == "oppose" else None
         elif votes := _of_rates(one, sum(pile.ballots for pile in piles)):
@@ -115,6 +118,14 @@ def against_the_whole(
         found = found or other_outcome(one, least, most, contest, election)
         if found:
             yield warning("T857", one.place, found, REMEDY)
+
+
+def _are_its_rates(noted: Noted, pile: AnyPile, contest: Contest) -> bool:
+    """Whether rates stand in a team's own sheet, and are whole votes of its own ballots."""
+    if not is_read(noted.grid, [pile]):
+        return False
+    valid = pile.count.valid if isinstance(pile, Tallied) else int(np.count_nonzero(~Pile(contest, pile).void))
+    return bool(_of_rates(noted, valid) or _of_rates(noted, pile.ballots))
 
 
 def _against_the_opposed(

@@ -102,13 +102,19 @@ def _below(grid: Grid, headings: Headings, batch: Batch, void: npt.NDArray[np.bo
     since = headings.row
     for row in np.flatnonzero(other)[:_MOST_ROWS].tolist():
         said = _figures(grid.text(row, column) for column in headings.candidates)
-        if len(said) < 2 or (said < 0).any() or not said.any():
+        told = np.flatnonzero(said >= 0)  # of a close race, only those two may have been counted again
+        if (
+            len(said) < 2
+            or not said[told].any()
+            or (len(told) < len(said) and not _of_some(grid, row, headings, since))
+        ):
             continue
+        said = said[told]
         if row < headings.row and (np.diff(np.sort(said)) == 1).all():  # the candidates' numbers
             continue
         end = row if row > headings.row else grid.rows
         made = [
-            np.count_nonzero(marks[:, (ballots > first) & (ballots < end) & counted] == mark, axis=1)
+            np.count_nonzero(marks[:, (ballots > first) & (ballots < end) & counted] == mark, axis=1)[told]
             for marks in (batch.marks, _in_usual_signs(grid, headings, batch))
             for first in {headings.row, since}
             for counted in (np.ones_like(void), batch.void == 0, ~void)
@@ -124,7 +130,14 @@ def _below(grid: Grid, headings: Headings, batch: Batch, void: npt.NDArray[np.bo
         differ = said != sums
         alike = 2 * int(np.count_nonzero(~differ & (said > 0))) > len(said)
         if differ.any() and (alike or misplaced or 10 * int(np.abs(said - sums).sum()) <= int(said.sum())):
-            yield _problem(grid, [(row, headings.candidates[at]) for at in np.flatnonzero(differ).tolist()])
+            yield _problem(grid, [(row, headings.candidates[at]) for at in told[differ].tolist()])
+
+
+def _of_some(grid: Grid, row: int, headings: Headings, since: int) -> bool:
+    """Whether a row below ballots is called their approvals, and is empty where it has no figure."""
+    cells = (grid.text(row, column).strip() for column in headings.candidates)
+    figures = all(cell.isdecimal() for cell in cells if cell)
+    return figures and row > headings.row and _of_approvals(grid, row, first=since != row - 1)
 
 
 def _in_usual_signs(grid: Grid, headings: Headings, batch: Batch) -> Figures:

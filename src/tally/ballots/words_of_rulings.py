@@ -39,6 +39,7 @@ WORDS: Mapping[str, ReadAs] = {
 # Compiled when first needed. A 理由 speaks of the ballot, which may be 作废 too, unless it names the ruling.
 _ANNULS = "撤[销消回]|取消|作废|删[除去]|不[算要用]|有误|改[判为]"
 _RULES_TOO = regex(r"\d\s*号(?![票投]*箱)|票号\s*\d|裁定.{0,6}(撤[销消回]|作废|取消|不算)")
+_MORE_BALLOTS = regex(r"\w{0,4}(票号|张数|票数|份数|数量)|同[类样]\w{0,4}|[至到止]")  # a column of one's own
 _NOT_IN_FORCE = regex("作废|[旧待]|示例|样[例表]|草[稿案]|撤销|不用")
 _UPHOLDS = r"是|已?(通过|采纳|确认|签字|执行)|维持(原?裁定|原判)?|[\d\W]*"
 _UNDECIDED = regex(".*[待未]定|(有?待|尚未|未经).{0,8}(确认|认定|裁定|决定|研究|复核|核实|签字)[。.]?")
@@ -60,8 +61,14 @@ def said_around(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
     rulings on a sheet that calls itself old or not yet decided (T877),
     in hidden rows (T348) or grey ones (T882)."""
     ruled = {row.number for row in rows if not is_foot(table, row.number)}
+    first = min(rows, key=lambda row: row.number, default=None)
+    above = table.rows[: first.number] if first else ()
+    more = {at for texts in above for at, text in enumerate(texts) if _MORE_BALLOTS.fullmatch(text.strip())}
+    more -= {*first.columns.values()} if first else set()
     for number, texts in enumerate(table.rows):
-        notes = () if number in ruled else (text for text in texts if _RULES_TOO.search(text))
+        notes = (text for text in texts if _RULES_TOO.search(text))
+        if number in ruled:
+            notes = (text for at, text in enumerate(texts) if at in more and text.strip() not in ("", "1", "无"))
         for note in notes:
             found = say("这里写着“{note}”，计票时没有照它改", note=note.strip()[:50])
             yield warning("T885", table.place(number), found, say("裁定每张票写一行；撤销的裁定，删去那一行再计票"))

@@ -1,0 +1,108 @@
+"""What stands in the margin of a team's figures on a tally sheet (计票单): a second count, a checker's word.
+
+Both may be there for one team or one person only, so each cell is held against the figures of its own row.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+
+from tally.ballots.hand_results import REMEDY
+from tally.ballots.hand_spellings import in_figures
+from tally.ballots.headings import folded
+from tally.ballots.layouts.tally_blocks import COUNTED_AGAIN, FIGURES
+from tally.ballots.routine_words import is_routine
+from tally.ballots.unread_words import is_harmless
+from tally.domain.count import Tallied
+from tally.domain.election import Contest
+from tally.domain.message import say
+from tally.domain.problem import Problem, warning
+from tally.domain.regex import regex
+from tally.names.brackets import describes
+from tally.sheets.grid import Grid
+
+Cell = tuple[int, int]
+Row = Mapping[str, Cell]
+"""Where one candidate's figures stand, by answer."""
+
+_AGAIN = regex(f"{COUNTED_AGAIN}|唱票|正字|[划画]记|核对|手工")
+_NO_APPROVALS = regex("不赞成|不同意|反对|弃权|无效|序|名次|排名|率|比|累|[合总共]计|汇总|年|龄")
+_FOR_REMARKS = regex(f"|备注|说明|意见|核对|{COUNTED_AGAIN}")
+_OUTCOME = regex("[当落入候]选|差额?[下掉]?|淘汰|过半|[连新留]任|递补|[是否无]|[-—－/√✓✔★]+")
+_DOUBT = regex("[?？!！×✗↔⇄⇆*＊]")
+_PARKED = regex(r"(待\w{1,2}|存疑|有疑|疑[问难义]|争议|未定|暂\w{1,2})的?(?:选?票)?(?:张?数)?[:：]?(\d*)张?")
+_SHORT = 2  # characters; what is longer is a note, which `unread_words` shows
+
+
+def tally_margins(grid: Grid, piles: Sequence[Tallied], contests: Sequence[Contest]) -> Iterator[Problem]:
+    """Warn of a second count that gives a candidate another figure (T857), of a short word beside one, and of ballots
+    that still wait for a ruling (T885)."""
+    cells = {grid.place(row, at): (row, at) for at, row in zip(*map(list, grid.codes.nonzero()), strict=True)}
+    read = {cells[where][1] for pile in piles for (who, _), where in pile.places.items() if who and where in cells}
+    for pile in piles:
+        people = next(contest for contest in contests if contest.id == pile.contest).candidates
+        places = {who.name: [(kind, pile.places.get((who.key, kind), "")) for kind in FIGURES] for who in people}
+        rows = {name: {kind: cells[at] for kind, at in own if at in cells} for name, own in places.items()}
+        if all("approve" in row for row in rows.values()):
+            head = min(row["approve"][0] for row in rows.values()) - 1
+            for column in _margin(grid, head, next(iter(rows.values())), read):
+                yield from _of_a_column(grid, rows, head, column)
+    yield from _parked(grid)
+
+
+def _margin(grid: Grid, head: int, row: Row, read: set[int]) -> list[int]:
+    """Return the columns of a team that were not read. Where teams stand side by side, nobody can tell whose."""
+    own = {column for _, column in row.values()}
+    return [column for column in range(grid.columns) if column not in own] if read <= own and head >= 0 else []
+
+
+def _of_a_column(grid: Grid, rows: Mapping[str, Row], head: int, column: int) -> Iterator[Problem]:
+    heading = folded(grid.text(head, column))
+    texts = {name: text for name, row in rows.items() if (text := grid.text(row["approve"][0], column).strip())}
+    figures = {name: in_figures(text).removesuffix("票") for name, text in texts.items()}
+    noted = {name: int(text) for name, text in figures.items() if text.isdecimal() and len(text) < 10}
+    typed = {kind: {name: _figure(grid, rows[name], kind) for name in noted} for kind in FIGURES}
+    if _counts_approvals(heading, noted, typed):
+        for name in [name for name in noted if noted[name] != typed["approve"][name]][:1]:
+            found = say(
+                "这里{name}是{noted}票，录入的是{typed}票", name=name, noted=noted[name], typed=typed["approve"][name]
+            )
+            yield warning("T857", grid.place(rows[name]["approve"][0], column), found, REMEDY)
+    if _FOR_REMARKS.fullmatch(heading):
+        for name in [name for name, text in texts.items() if name not in noted and _objects(text)][:1]:
+            found = say("{name}的票数旁边写着“{text}”，照写的数计入", name=name, text=texts[name])
+            where = grid.place(rows[name]["approve"][0], column)
+            yield warning("T885", where, found, say("对这个数有疑问的，重新数；没有的，不用改"))
+
+
+def _figure(grid: Grid, row: Row, kind: str) -> int:
+    return int(grid.text(*row[kind]).strip().removesuffix("票")) if kind in row else 0
+
+
+def _counts_approvals(heading: str, noted: Mapping[str, int], typed: Mapping[str, Mapping[str, int]]) -> bool:
+    """Whether figures are this team's approvals once more: most agree, or they are called so and are not far more,
+    as those of all teams together are. One or two that equal the votes against may just show the slip."""
+    same = {kind: sum(noted[name] == own[name] for name in noted) for kind, own in typed.items()}
+    if _NO_APPROVALS.search(heading) or max(same.values()) > max(same["approve"], 2):
+        return False
+    near = same["approve"] > 0 or sum(noted.values()) < 2 * sum(typed["approve"].values())
+    return 2 * same["approve"] > len(noted) or (near and _AGAIN.search(heading) is not None)
+
+
+def _objects(text: str) -> bool:
+    known = _OUTCOME.fullmatch(text) or describes(text) or is_routine(text) or is_harmless(text)
+    return len(text) <= _SHORT and bool(_DOUBT.search(text) or not known)
+
+
+def _parked(grid: Grid) -> Iterator[Problem]:
+    """Warn of a number of ballots that are called undecided, in the label's cell, behind it or below it."""
+    for row in grid.rows_with(lambda text: _PARKED.search(folded(text)) is not None, grid.rows):
+        texts = [*map(folded, grid.row_texts(row)), ""]
+        for column, said in enumerate(map(_PARKED.search, texts)):
+            if said and said.end() == len(texts[column]):
+                number = (said[2] or texts[column + 1] or grid.text(row + 1, column).strip()).removesuffix("张")
+                if number.isdecimal() and number.strip("0"):
+                    found = say("这里写着“{text}”：这些票还没有定", text=f"{said[1]} {number[:9]}")
+                    remedy = say("由监票人裁定，有效的补计进各人的票数；已经计好的，不用改")
+                    yield warning("T885", grid.place(row, column), found, remedy)
+                    return

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import io
 from pathlib import Path
+from xml.etree.ElementTree import fromstring
 from zipfile import ZipFile
 
 import pytest
@@ -11,6 +12,8 @@ import pytest
 from building import a_whole_folder
 from property.raw_sheets import package
 from running import tally
+from tally.sheets.known_parts import strange_elements
+from tally.sheets.stored_results import formulas
 from tally.sheets.xlsx import Spreadsheet
 from trust.frauds import in_parts
 
@@ -76,3 +79,17 @@ def test_the_count_says_why(tmp_path: Path) -> None:
     in_parts("ballots.xlsx", "<is>", f"<is><x:t {X}>×</x:t>")(town)
     run = tally("count", "ballots.xlsx", cwd=town)
     assert (run.status, "看到的可能是○，程序读到的却是×" in run.err, (town / "out").exists()) == (1, True, False)
+
+
+@pytest.mark.parametrize(("second", "odd"), [("2", False), ("1", True), ("01", True)])
+def test_two_formulas_under_one_number(second: str, odd: bool) -> None:
+    cells = (f'<c r="{at}1"><f t="shared" si="{si}" ref="{at}1">{si}+1</f></c>' for at, si in (("A", 1), ("B", second)))
+    with ZipFile(io.BytesIO(book("".join(cells)))) as whole:
+        sheet = whole.read("xl/worksheets/sheet1.xml")
+    assert ("form:f.si" in strange_elements(fromstring(sheet), sheet)) is odd
+
+
+def test_a_formula_that_fills_its_neighbour_is_another() -> None:
+    plain, spread = (formulas(book(f'<c r="A1"><f{how}>1+1</f></c>')) for how in ("", ' t="array" ref="A1:B1"'))
+    assert plain.keys() == spread.keys()
+    assert plain != spread

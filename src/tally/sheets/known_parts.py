@@ -108,6 +108,10 @@ def strange_elements(root: Element, content: bytes) -> Iterator[str]:
     formats = sorted(int(one.get("numFmtId", 0)) for one in root.iterfind("{*}numFmts/*"))
     if not _rising(formats) or not _rising([int(row.attrib["r"]) for row in rows if "r" in row.attrib]):
         yield f"form:{local(root.tag)}"
+    shared = [one for one in root.iterfind("{*}sheetData/*/*/{*}f") if one.get("t") == "shared"]
+    own = [one.get("si") for one in shared if one.text]
+    if len({*own}) < len(own) or not all(re.fullmatch("0|[1-9][0-9]{0,8}", one.get("si", "")) for one in shared):
+        yield "form:f.si"  # two formulas under one number
     for row in rows:
         columns = [cell.get("r", "").removesuffix(row.get("r", "")) for cell in row if "r" in cell.attrib]
         placed = len(columns) in (0, len(row)) and all(map(str.isalpha, columns))

@@ -179,7 +179,9 @@ def _cells(content: bytes, *, results: bool) -> dict[tuple[str, int, int], Any]:
 
 
 def _formula(cell: Value) -> str:
-    return str(getattr(cell.value, "text", cell.value))
+    """Return a cell's formula; one that fills its neighbours too is another, whatever they say themselves."""
+    text, cells = str(getattr(cell.value, "text", cell.value)), getattr(cell.value, "ref", "") or ""
+    return f"=ARRAY({cells},{text[1:]})" if len({*cells.split(":")}) > 1 else text
 
 
 def _parsed(formula: str, sheet: str) -> ast.expr:

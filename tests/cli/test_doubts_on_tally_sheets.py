@@ -189,3 +189,23 @@ def test_a_teams_rates_are_of_its_own_ballots(tmp_path: Path) -> None:
     other = ((50, 10, 0), (48, 12, 0), (33, 25, 2), (40, 20, 0))
     a_workbook(a_folder(tmp_path, present=120) / "b.xlsx", {"第一组": team(FIGURES), "第二组": team(other)})
     assert "T857" not in tally("count", "b.xlsx", cwd=tmp_path).err
+
+
+@pytest.mark.parametrize(("among", "said"), [("其中部分无效", True), ("其中另选他人", True), ("其中超选", False)])
+def test_ballots_that_count_among_the_void(tmp_path: Path, among: str, said: bool) -> None:
+    figures = [(approve, oppose - 2, abstain) for approve, oppose, abstain in FIGURES]
+    rows = sheet(figures=figures, below=[("领回", 60, "有效", 58, "无效", 2, among, 2)])
+    assert ("T885" in asked(tmp_path, rows)) is said
+
+
+@pytest.mark.parametrize(
+    ("below", "said"),
+    [
+        ([("戊五", 2), ("合计", 2)], []),
+        ([("戊五", 2), ("合计", 174)], []),
+        ([("戊五", 2), ("合计", 7)], ["T857"]),
+        ([("戊五", 5, "", "", "正丁")], ["T857"]),
+    ],
+)
+def test_the_only_checks_that_a_name_written_in_has(tmp_path: Path, below: Rows, said: list[str]) -> None:
+    assert asked(tmp_path, sheet("正字", below=[("另选他人",), *below, *BALLOTS])) == said

@@ -226,6 +226,7 @@ def test_side_by_side_nobody_guesses_which_ballot_is_void(tmp_path: Path) -> Non
     assert problems(beside(tmp_path / "office", [OFFICES, *VOIDED])) == {"T331": "ballots.xlsx › 录入 › H3"}
     named = [[*row[:-1], text] for row, text in zip(VOIDED, ("另选他人1", "庚七", ""), strict=True)]
     assert problems(beside(tmp_path / "names", named)) == {"T331": "ballots.xlsx › 录入 › H2"}
+    assert problems(beside(tmp_path / "behind", [OFFICES, *named], "F1:G1")) == {"T331": "ballots.xlsx › 录入 › H3"}
     covered = run(beside(tmp_path / "covered", [OFFICES, *VOIDED], "F1:H1")).json["contests"]
     assert [one["ballots"]["invalid"] for one in covered] == [0, 1]
 

@@ -27,7 +27,10 @@ VOID_WORDS = {
 _OVERVOTED = ("所选人数多于应选名额", "所选人数多于应选人数", "多选")  # as the papers and the regulation put it
 TO_VOID = say("无效票要在“整票无效”一列逐张写明原因，写在别处不算；不是无效票的，不用写")
 # May also say how many people a ballot chose, or how many votes somebody got.
-UNSURE_TIMES = frozenset({"票数", "人数", "数量", "选票数", "选票数量", "count", "weight", "ballots", "quantity"})
+UNSURE_TIMES = frozenset(
+    {"票数", "人数", "数量", "选票数", "选票数量", "次数", "出现次数", "个数", "计数", "频数", "频次", "份", "相同票"}
+    | {"count", "weight", "ballots", "quantity"}
+)
 _ALIKE = [word + of for word in ("同样", "相同", "一样", "同类", "重复", "代表") for of in ("", "的")]
 SURE_TIMES = frozenset(
     {f"{alike}{ballot}{unit}数" for alike in ("", *_ALIKE) for ballot in ("", "票", "选票") for unit in "张份"}

@@ -10,10 +10,11 @@ from pathlib import Path
 
 from tally.ballots.ballot_sheet import Reading, read_as, read_sheet
 from tally.ballots.columnar import read_whole
+from tally.ballots.cover_figures import OnCover, against_cover, of_the_hall
 from tally.ballots.hand_counts import other_result, other_statements
 from tally.ballots.hand_figures import Noted, is_other_list
 from tally.ballots.hand_results import is_read, of_more_ballots
-from tally.ballots.hand_void import against_cover, more_void
+from tally.ballots.hand_void import more_void
 from tally.ballots.layouts.layout import Part, is_of
 from tally.ballots.layouts.tally_blocks import is_sum
 from tally.ballots.layouts.tally_sheet import without_sums
@@ -56,7 +57,7 @@ class BallotFile:
     """One file read: what it is (None when it could not be opened), its piles, everything to be said, its sheets beside
     the ballots by name, the contests with a sheet that was refused, and where cells are asked for the grid of
     each batch. Of the sheets that may have figures by hand (`by_hand`), what is of more ballots than the file's own is
-    `noted`, by contest."""
+    `noted`, by contest, or `covered`."""
 
     input: InputFile | None
     piles: tuple[AnyPile, ...] = ()
@@ -66,6 +67,7 @@ class BallotFile:
     grids: tuple[Grid, ...] = ()
     by_hand: tuple[Grid, ...] = ()
     noted: tuple[tuple[str, Noted], ...] = ()
+    covered: tuple[OnCover, ...] = ()
 
 
 def read_ballot_file(
@@ -146,6 +148,9 @@ def read_workbook(
         tuple(reading.grids),
         by_hand,
         tuple(of_more_ballots(by_hand, reading.piles, election)),
+        tuple(
+            one for grid in reading.aside if grid.sheet == COVER for one in of_the_hall(grid, reading.piles, election)
+        ),
     )
 
 

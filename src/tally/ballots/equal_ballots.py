@@ -19,6 +19,7 @@ from tally.domain.message import NOTHING, Message, say
 from tally.domain.numerals import number_in_words
 from tally.domain.problem import Problem, error, info, warning
 from tally.domain.regex import regex
+from tally.domain.text_width import quoted
 from tally.folder.profiles import fold_label
 from tally.sheets.grid import Grid
 
@@ -31,6 +32,8 @@ _RANGE = regex(  # 1-6, 第1至6号, 1、2、3
     r"第?(?P<first>\d{1,9})号?\s*(?P<sign>[-－—–―~～至到]|\.\.+|…+)\s*第?(?P<last>\d{1,9})号?"
     r"|(?P<list>\d+(\s*[、;；+＋和]\s*\d+)+)号?"
 )
+_COMMAS = regex(r"(?!\d\d?,\d{3}$)\d{1,9}(\s*[,，]\s*\d{1,9})+")
+_AND_SO_MANY = regex(r"(?P<first>\d{1,9})号?(\(共?|,?[等起]?共|[等起])(?P<count>\d{1,7})(?P<of>[张份票])?\)?")
 _NUMBER = r"(\d{1,7}|[一两二三四五六七八九十]{1,3})"
 _BALLOTS = regex(rf"(?<![第\d一二三四五六七八九十百]){_NUMBER}(?:张|份|票)")
 _ALIKE = regex("同样|相同|一样|同上|下同|[同此]类|这样的|重复|代表|一致")
@@ -103,8 +106,8 @@ def several_in_one(grid: Grid, headings: Headings, rows: Rows, numbers: Sequence
 
 
 def _several(grid: Grid, times: int | None, row: int, column: int, ballots: int, text: str) -> Problem:
-    found = say("“{text}”像是说这一行有{count}张票", text=text.strip()[:20], count=ballots)
-    remedy = say("几张同样的票录在一行的，加“张数”一列，在这一行填 {count}；只是一张的，改写这一格", count=ballots)
+    found = say("“{text}”像是说这一行有{count}张票", text=quoted(text), count=ballots)
+    remedy = say("几张同样的票录在一行的，加“张数”一列，填这一行有几张；只是一张的，改写这一格")
     if times is not None:
         found = say("{found}，“张数”却是{times}", found=found, times=grid.text(row, times).strip()[:20] or 1)
         remedy = say("再数一遍这几摞，改正“张数”或这一格")
@@ -145,7 +148,32 @@ def several_numbers(numbers: Sequence[str]) -> dict[int, int]:
             found[at] = (int(match["first"]), int(match["last"]), match["sign"] not in "-－")
     ranges = [found[at][:2] if at in found else (0, 0) for at in range(len(numbers))]
     one_after_another = all(0 < last == first - 1 for (_, last), (first, _) in pairwise(ranges))
-    return {at: last - first + 1 for at, (first, last, sure) in found.items() if sure or plain or one_after_another}
+    named = {at: last - first + 1 for at, (first, last, sure) in found.items() if sure or plain or one_after_another}
+    return named | _with_commas(numbers, plain=plain) | _with_a_count(numbers)
+
+
+def _with_commas(numbers: Sequence[str], *, plain: bool) -> dict[int, int]:
+    """Return the lists with commas. Two numbers may be a team's and its ballot's, or one of thousands.
+
+    >>> _with_commas(["1,2,3", "4，5", "1,234"], plain=False), _with_commas(["1,1", "1,2"], plain=False)
+    ({0: 3, 1: 2}, {})
+    """
+    lists = {at: re.findall(r"\d+", text) for at, text in enumerate(numbers) if _COMMAS.fullmatch(text.strip())}
+    rising = {at: len(own) for at, own in lists.items() if all(int(a) < int(b) for a, b in pairwise(own))}
+    return rising if plain or max(rising.values(), default=0) > 2 else {}
+
+
+def _with_a_count(numbers: Sequence[str]) -> dict[int, int]:
+    """Return the numbers that go on with how many there are. Bare figures in brackets say so only where they cannot
+    be teams, which come in turn, or ballots of one.
+
+    >>> _with_a_count(["1", "2（6张）", "8等3张"]), _with_a_count(["1(16)", "2(9)"]), _with_a_count(["1(1)", "2(2)"])
+    ({1: 6, 2: 3}, {0: 16, 1: 9}, {})
+    """
+    found = {at: said for at, text in enumerate(numbers) if (said := _AND_SO_MANY.fullmatch(fold(text)))}
+    counts = [int(said["count"]) for said in found.values()]
+    heaps = len({said["first"] for said in found.values()}) == len(numbers) and counts != sorted(counts)
+    return {at: int(said["count"]) for at, said in found.items() if int(said["count"]) > 1 and (said["of"] or heaps)}
 
 
 def _rises(text: str) -> bool:

@@ -134,7 +134,8 @@ def _found(grid: Grid, contest: Contest) -> Iterator[Found]:
             yield from _beside_names(grid, contest)
             yield from _under_names(grid, contest)
             yield from stroke_by_stroke(grid, contest)
-        if all(named) or not of_another_contest([grid.sheet, *words], contest):
+        cover = "选票类别" in words and "已录入" in words  # which names every office
+        if all(named) or cover or not of_another_contest([grid.sheet, *words], contest):
             yield from _next_to_names(grid, contest) if any(named) else without_names(grid, contest, VOTES)
             yield from by_surnames(grid, contest, together)
 
@@ -288,8 +289,7 @@ def _behind(
             if (row, at) in names or kind_of(text(row, at)) == "person":
                 break
             if _SIGNED.fullmatch(figure := in_figures(text(row, at).strip())):
-                above = (up for up in range(row - 1, max(row - _LINES, -1), -1) if _is_words(text(up, at)))
-                head = next(above, -1)
+                head = _heading_row(text, row, column, at)
                 cell = (head if head >= 0 else row, at)
                 lists[head, at - column, folded(text(head, at))].append((cell, key, f"{figure.rstrip('票')}票"))
                 if head < 0:  # without headings, only the first figure is taken for approvals
@@ -297,6 +297,16 @@ def _behind(
     for (_, _, heading), lines in lists.items():
         if len(votes := {key: figure for _, key, figure in lines}) == len(lines):
             yield lines[0][0], heading, votes
+
+
+def _heading_row(text: Callable[[int, int], str], row: int, names: int, figures: int) -> int:
+    """Return the row of the words over a figure; −1 where there are none, or only far above an empty line."""
+    for up in range(row - 1, max(row - _LINES, -1), -1):
+        if _is_words(text(up, figures)):
+            return up
+        if not text(up, names).strip() and not any(text(up - step, figures) for step in range(min(up + 1, _ABREAST))):
+            break
+    return -1
 
 
 def _is_words(text: str) -> bool:

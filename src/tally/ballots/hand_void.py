@@ -8,8 +8,8 @@ from pathlib import PurePath
 
 import numpy as np
 
-from tally.ballots.hand_results import REMEDY, approvals, passing, surely_void
-from tally.ballots.own_words import IN_ALL, most_ballots, on_cover
+from tally.ballots.hand_results import REMEDY, is_read, surely_void
+from tally.ballots.own_words import IN_ALL, most_ballots
 from tally.ballots.pointed_notes import texts_around
 from tally.ballots.remarks import Pile
 from tally.domain.election import Election
@@ -25,6 +25,7 @@ _LABEL = regex("([有无]效选?票?|废票)(张数|数)?[:：]?")
 _OWN = regex(r"(?:本[组箱表]|以上)共?(?:选票)?(\d{1,9})张(?:选票)?(\W?(?:全部|均)为?有效)?")
 _NONE = regex(r"(?<![余他])(全部|均)为?有效|(无|没有)(无效|废)票|(无效|废)票[:：\s]*无(?!效)")
 _OF_A_PART = regex("[组箱团页摞号]|部分|其中")
+_OF_ALL = regex("[全会]场|大会|各组|[几两三四五]个组|汇总")
 _MOST = 20  # labels in a sheet
 RECOUNT = say("对照选票，查找漏录或多录的票；是这句话写错的，改正它")
 # Compiled when first needed: most sheets say no number.
@@ -41,9 +42,10 @@ def more_void(grid: Grid, piles: Sequence[Pile], election: Election) -> Iterator
     notes = [text for text in words if "张" in text or (len(text) > 2 and _NONE.search(text))] + [*_labelled(grid)]
     told = [re.search(words, " ".join(notes)) for words in (_VALID, _VOID)] if notes else [None]
     ballots = sum(int(one[1]) for one in told if one) if all(told) else 0
-    own = piles and all(_is_whole(pile, election) or pile.batch.ballots == ballots for pile in piles)
-    own = own and not re.search("预选|推荐|上[届次]|第.[轮次]投票", grid.sheet)
-    for note in notes if own else ():
+    own = piles and all(is_whole(pile, election) or pile.batch.ballots == ballots for pile in piles)
+    earlier = re.search("预选|推荐|上[届次]|第.[轮次]投票", grid.sheet)
+    own = own and not earlier
+    for note in notes if own else () if earlier else _of_the_team(grid, notes, piles):
         text, void = _void_noted(note, piles)
         if text and void > (most := sum(map(perhaps_void, piles))):
             found = say("表里写着“{text}”，录入的票里至多{count}张无效", text=text, count=most)
@@ -86,6 +88,15 @@ def _labelled(grid: Grid) -> Iterator[str]:
             yield f"{grid.text(row, column).strip()[:2].removesuffix('票')}票{number}张"
 
 
+def _of_the_team(grid: Grid, notes: Sequence[str], piles: Sequence[Pile]) -> list[str]:
+    """Return the notes on void ballots in a team's own sheet, unless one there speaks of far more ballots than its."""
+    if len(piles) != 1 or not is_read(grid, [piles[0].batch]):
+        return []
+    numbers = (int(number) for note in notes for number in re.findall(r"(?<![\d第])(\d{1,9})张", note))
+    of_more = any(4 * number > 5 * piles[0].batch.ballots for number in numbers)
+    return [] if of_more else [note for note in notes if re.search(_VOID, note) and not _OF_ALL.search(note)]
+
+
 def _of_its_own(notes: Sequence[str], piles: Sequence[Pile]) -> list[tuple[str, int]]:
     """Return the void ballots noted of one team: as none at all, or beside the number of all its ballots."""
     said = [(note, *_void_noted(note, piles)) for note in notes] if len(piles) == 1 else []
@@ -115,35 +126,8 @@ def _void_noted(note: str, piles: Sequence[Pile]) -> tuple[str, int]:
     return (valid[0], ballots - int(valid[1])) if valid and 4 * int(valid[1]) > 3 * ballots else ("", 0)
 
 
-def against_cover(cover: Grid, piles: Sequence[Pile], election: Election) -> Iterator[Problem]:
-    """Warn where the cover has a number of ballots, or void ones, that cannot be, or of people with which others pass
-    (T857).
-
-    Entry workbooks are made before people come: that another number came is nothing in itself.
-    """
-    for contest in election.contests:
-        typed = sum(pile.batch.ballots for pile in piles if pile.contest.id == contest.id)
-        for label, number, where in on_cover(cover, contest, election, ("收回",)):
-            if is_a_slip(number, typed, most_ballots(contest, election)):
-                found = say("表里写着“{text}”，这张表录入的是{count}张", text=f"{label}{number}", count=typed)
-                yield warning("T857", where, found, RECOUNT)
-    for pile in (pile for pile in piles if _is_whole(pile, election)):
-        for label, number, where in on_cover(cover, pile.contest, election, ("实到", "有效", "无效")):
-            text, present = f"{label}{number}", election.attendance.present
-            void = number if label == "无效" else pile.batch.ballots - number
-            if label != "实到":
-                if not (least := int(surely_void(pile).sum())) <= void <= perhaps_void(pile):
-                    found = say("表里写着“{text}”，录入的票里有{count}张无效", text=text, count=least)
-                    yield warning("T857", where, found, REMEDY)
-                    break
-            elif present and number != present and election.title:
-                votes = approvals(pile.batch, pile.contest)[0]
-                if passing(votes, pile.contest, number) != passing(votes, pile.contest, present):
-                    found = say("这里写实到{noted}名，计票按{present}名，过半数的人不同", noted=number, present=present)
-                    yield warning("T857", where, found, say("对照签了字的清点人数报告单，核对 present"))
-
-
-def _is_whole(pile: Pile, election: Election) -> bool:
+def is_whole(pile: Pile, election: Election) -> bool:
+    """Whether a pile has as many ballots as the count is to have."""
     return pile.batch.ballots >= most_ballots(pile.contest, election)
 
 

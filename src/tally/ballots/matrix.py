@@ -31,7 +31,7 @@ from tally.ballots.seen_otherwise import seen_otherwise
 from tally.ballots.singled_out import columns_put_out
 from tally.ballots.skipped_cells import skipped_cells
 from tally.ballots.sums_beside import sums_that_differ
-from tally.ballots.suspicion import each, suspicious
+from tally.ballots.suspicion import each, struck_beside, suspicious
 from tally.ballots.team_column import teams_of
 from tally.ballots.untyped_column import told_of_untyped
 from tally.ballots.written_cells import (
@@ -99,6 +99,7 @@ def read_matrix(
     reads = bool if alone else lambda text: is_mark(text, method)
     problems += ballots_above(grid, headings.row, headings.number, people, reads)
     problems += suspicious(grid, rows, set(headings.read), headings.row)
+    problems += struck_beside(grid, rows, headings)
     problems += columns_put_out(grid, headings, rows, contest)
     problems += _empty_rows(grid, headings, blank, rows)
     rows = rows[filled(grid, headings.read, rows, blank)]

@@ -106,7 +106,8 @@ def unread_marks(
     unsure |= {text: "" for text in texts if text in _STROKES and "+" not in texts and not with_opposing}
     if "0" in texts and Mark.APPROVE not in map(typed.get, texts) and "○" in legend.meanings:
         unsure["0"] = "○"
-    if texts == ["0"] and grid.formulas >= len(cells):  # what programs write for a formula that they do not reckon
+    # What programs write for a formula that they do not reckon; among many other results it is a link to an empty cell.
+    if texts == ["0"] and len(cells) <= grid.formulas and (grid.formulas < 2 * len(cells) or not with_opposing):
         own = say("这些格是公式，存下的结果都是 0，多半没有算过：用表格软件打开、重新计算并保存，再计票")
         return each(cells, lambda cell: error("T339", grid.place(*cell[:2]), say("读不懂“{text}”", text="0"), own))
     own, other = _asking(texts, legend, unsure) if unsure else _typed_remedy(texts, legend), _legend_remedy(legend)

@@ -30,7 +30,7 @@ from tally.names.titles import is_likely_name
 from tally.sheets.grid import Grid
 
 BLANK_BALLOT = "空白票"
-DITTO = frozenset({"同上", "同前", "〃", "″", '"', "同上行", "同上票", "与上同"})
+DITTO = frozenset({"同上", "上同", "同前", "〃", "″", '"', "同上行", "同上票", "与上同"})
 Flags = npt.NDArray[np.bool_]
 Places = npt.NDArray[np.int64]
 Cell = tuple[int, int]  # row and column in the sheet as it was brought

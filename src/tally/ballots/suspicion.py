@@ -9,6 +9,7 @@ from typing import TypeVar
 import numpy as np
 import numpy.typing as npt
 
+from tally.ballots.headings import Headings
 from tally.ballots.singled_out import singled_out
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, warning
@@ -37,6 +38,18 @@ def suspicious(grid: Grid, rows: Rows, columns: Collection[int], heading: int | 
         + _merged(grid, wanted, set(columns))
         + _hidden(grid, wanted, set(columns), int(rows[0]) if len(rows) else 0)
         + singled_out(grid, rows, columns)
+    )
+
+
+def struck_beside(grid: Grid, rows: Rows, headings: Headings) -> list[Problem]:
+    """Refuse a ballot whose running number is struck out in a column that is not read, where none of its own cells is
+    (T801): that is how a row is taken back, too."""
+    struck = {at: flaw for at, flaw in grid.flaws.items() if flaw in (Flaw.STRUCK, Flaw.CROSSED)}
+    told = {row for row, column in struck if column in headings.read}
+    beside = {at: flaw for at, flaw in struck.items() if at[0] not in told and grid.text(*at).strip().isdecimal()}
+    left = range(min(headings.read, default=0))
+    return (
+        each(misleading(replace(grid, comments={}), beside, {*rows.tolist()}, left), lambda one: one) if beside else []
     )
 
 

@@ -30,7 +30,8 @@ _NO_APPROVALS = regex("不赞成|不同意|反对|弃权|无效|序|名次|排�
 _FOR_REMARKS = regex(f"|备注|说明|意见|核对|{COUNTED_AGAIN}")
 _OUTCOME = regex("[当落入候]选|差额?[下掉]?|淘汰|过半|[连新留]任|递补|[是否无]|[-—－/√✓✔★]+")
 _DOUBT = regex("[?？!！×✗↔⇄⇆*＊]")
-_PARKED = regex(r"(待\w{1,2}|存疑|有疑|疑[问难义]|争议|未定|暂\w{1,2})的?(?:选?票)?(?:张?数)?[:：]?(\d*)张?")
+_PARKED = regex(r"(待\w{1,2}|存疑|有疑|疑[问难义]|争议|未[定计唱录]入?|暂\w{1,2})的?(?:选?票)?(?:张?数)?[:：]?(\d*)张?")
+_NOT_VOID = regex(r"(?<!部分)(?:无效|废)票?数?\W*\d+张?\W*(其中\W*(?:部分无效|另选|弃权)\w{0,3}?\W*[1-9]\d*)")
 _SHORT = 2  # characters; what is longer is a note, which `unread_words` shows
 
 
@@ -42,12 +43,14 @@ def tally_margins(grid: Grid, piles: Sequence[Tallied], contests: Sequence[Conte
     for pile in piles:
         people = next(contest for contest in contests if contest.id == pile.contest).candidates
         places = {who.name: [(kind, pile.places.get((who.key, kind), "")) for kind in FIGURES] for who in people}
+        others = {name: [("approve", pile.places[key, "approve"])] for key, name in pile.count.spellings.items()}
+        places = others | places
         rows = {name: {kind: cells[at] for kind, at in own if at in cells} for name, own in places.items()}
         if all("approve" in row for row in rows.values()):
             head = min(row["approve"][0] for row in rows.values()) - 1
-            for column in _margin(grid, head, next(iter(rows.values())), read):
+            for column in _margin(grid, head, rows[people[0].name], read):
                 yield from _of_a_column(grid, rows, head, column)
-    yield from _parked(grid)
+    yield from (*_parked(grid), *_among_the_void(grid))
 
 
 def _margin(grid: Grid, head: int, row: Row, read: set[int]) -> list[int]:
@@ -106,3 +109,13 @@ def _parked(grid: Grid) -> Iterator[Problem]:
                     remedy = say("由监票人裁定，有效的补计进各人的票数；已经计好的，不用改")
                     yield warning("T885", grid.place(row, column), found, remedy)
                     return
+
+
+def _among_the_void(grid: Grid) -> Iterator[Problem]:
+    """Warn where the void ballots are said to include such as count, wholly or for the other candidates."""
+    if any("其中" in grid.texts[code] for code in grid.texts.words):
+        whole = " ".join(text for row in range(grid.rows) for text in grid.row_texts(row) if text)
+        if said := _NOT_VOID.search(whole):
+            found = say("无效票后面写着“{text}”：这样的票一般不是整票无效", text=said[1][:20])
+            remedy = say("由监票人裁定，有效的补计进各人的票数；已经计好的，不用改")
+            yield warning("T885", grid.place(), found, remedy)

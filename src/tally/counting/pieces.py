@@ -16,6 +16,7 @@ import numpy as np
 from tally.ballots.ballot_file import AGREEMENT, columns_of, read_ballot_file
 from tally.ballots.ballot_numbers import plain_numbers
 from tally.ballots.columnar import read_block, read_head
+from tally.ballots.cover_figures import OnCover
 from tally.ballots.hand_figures import Noted
 from tally.ballots.number_order import is_sorted_by_marks, put_back, said_by_number
 from tally.ballots.rulings import rulings_beside
@@ -109,6 +110,7 @@ class PieceCount:
     refused: frozenset[str] = frozenset()
     elsewhere: str = ""
     noted: tuple[tuple[str, Noted], ...] = ()  # by contest: figures by hand that only all files together can answer
+    covered: tuple[OnCover, ...] = ()  # and such on its cover
 
     @property
     def ballots(self) -> int:
@@ -196,7 +198,9 @@ def _count(election: Election, piece: Piece, skip: frozenset[str], rulings: Sequ
                 _count_batch(election, pile, numbers, rulings, problems), grid=next(grids, None) if piece.keep else None
             )
         piles.append(replace(counted, batch=pile) if keep else counted)
-    return PieceCount(read.input, tuple(piles), tuple(problems), read.sheets, read.refused, noted=read.noted)
+    return PieceCount(
+        read.input, tuple(piles), tuple(problems), read.sheets, read.refused, noted=read.noted, covered=read.covered
+    )
 
 
 def count_text(

@@ -14,6 +14,7 @@ from enum import Enum
 
 from tally.ballots.ballot_file import SCANNED_PAGES
 from tally.ballots.ballot_numbers import row_number
+from tally.ballots.cover_figures import against_all
 from tally.ballots.hand_results import against_the_whole
 from tally.ballots.paths import find_ballot_files
 from tally.ballots.rulings import Rulings, left_in_folder, read_rulings
@@ -326,9 +327,11 @@ def _against_the_hall(election: Election, parts: Counts, piles: Mapping[str, Seq
     """Warn where the hand count of all ballots stands in one team's file, and is not what all files give (T857)."""
     problems: list[Problem] = []
     for key, found in piles.items():
+        counted = [Tallied(key, pile.name, pile.count) for pile in found]
         if noted := [one for _, count in parts for of, one in count.noted if of == key]:
-            counted = [Tallied(key, pile.name, pile.count) for pile in found]
             problems += [*against_the_whole(noted, counted, election.contest(key), election)][:1]
+        if covered := [one for _, count in parts for one in count.covered if one.contest == key]:
+            problems += against_all(covered, counted, election) if counted else ()
     return problems
 
 

@@ -34,6 +34,7 @@ _ATTENDS = regex(
 )
 _CLEARS = regex(r"((无|没有|未受过?)(违纪|违法|处分|异议|问题)+(情况|记录)?[，,。]?|已公示[，,]?|\d{4}年转正)+")
 _STATE = regex("状态|说明|变动|参选|资格|审查|考察|结论|意见|是否.*(候选|提名)")  # headings
+_FAILS = regex("[不未](通过|合格|同意|批准)")  # under whatever heading
 _PASSES = regex("[√是]|通过|同意|正式|合格")
 _STANDING = regex("[候参当]选|结果|状态|正式|批复|[审报]批|批准|同意|确定|列入|上票|序号|类[别型]|性质")  # headings
 _YES = ("是", "√", "已")
@@ -96,6 +97,7 @@ def doubting_notes(table: Table, rows: Sequence[Row], candidates: Sequence[Candi
         unread = {at: text.strip() for at, text in enumerate(table.rows[row.number]) if at not in row.columns.values()}
         named = [text for _, text in around[:100] if who.name in text and not re.match(r"\w{2,3}人[:：]", text)]
         remarks = [who.remark, *named, *(text for at, text in unread.items() if at in states or at not in headed)]
+        remarks += (text for text in unread.values() if _FAILS.fullmatch(text))
         remarks += [who.post] if _DENIES.search(who.post) else []
         remarks += (text for text in table.rows[row.number] if len(text) <= 2 * _LONGEST and _GONE.search(text))
         others = [who.distinction, who.post, *(text for text in unread.values() if len(text) <= _LONGEST)]

@@ -12,7 +12,7 @@ from functools import lru_cache
 from tally.names.normalise import ADDED, without_note
 
 _POST = (
-    r"(?:党委|支部|总支|党组|常务|第一|副)*(?:书记|主任|主席|[镇乡县区市局所站村组科股处部校园院馆厂队班会社]长"
+    r"(?:党委|支部|总支|党组|常务|第一|副)*(?:书记|村?支书|主任|主席|[镇乡县区市局所站村组科股处部校园院馆厂队班会社]长"
     r"|(?:总|副总)?经理|董事长|委员|常委|干事|秘书|教授|医生|老师|师傅|会计|文书|代表|(?:副|四级)?主任科员|科员|先生|女士|同志)"
 )
 _UNIT = (
@@ -32,7 +32,7 @@ _SURNAME = (
     "[王李张刘陈杨黄赵吴周徐孙朱胡郭何高林罗郑梁谢宋唐许韩冯邓曹彭曾肖田董袁潘于蒋蔡余杜叶程苏魏吕丁任沈姚卢姜崔钟谭陆汪范"
     "金石廖贾夏韦付方白邹孟熊秦邱尹薛段雷侯龙史陶黎贺顾毛郝龚邵万钱严覃武戴莫孔向汤]"
 )
-_NAMELESS = rf"(?:{_DOUBLE}|.)(?:{_POST}|[局总处科队工])|[老小]{_SURNAME}"
+_NAMELESS = rf"(?:{_DOUBLE}|.)(?:{_POST}|[局总处科队工所哥姐叔姨]|某某?)|[老小]{_SURNAME}"
 _TWO = f"{_SURNAME}{_HAN}{{2}}{_SURNAME}{_HAN}{{2}}|{_SURNAME}{_HAN}{{1,2}}[和与及跟]{_SURNAME}{_HAN}{{1,2}}"
 
 
@@ -80,8 +80,8 @@ def ends_as_post_or_unit(note: str) -> bool:
 def is_nameless(text: str) -> bool:
     """Tell whether a text gives a surname and a post, but no name.
 
-    >>> [is_nameless(text) for text in ("王主任", "欧阳书记", "王局", "老钱", "王小满")]
-    [True, True, True, True, False]
+    >>> [is_nameless(text) for text in ("王主任", "欧阳书记", "王局", "老钱", "钱支书", "王小满")]
+    [True, True, True, True, True, False]
     """
     return _begins_chinese(text.strip()) and re.fullmatch(_NAMELESS, "".join(text.split())) is not None
 

@@ -15,7 +15,13 @@ from tally.folder.candidate_notes import puts_in_doubt
 from tally.folder.roster import ROSTER
 from tally.names.normalise import name_key
 from tally.records.fewer_ballots import just_over_half, not_returned, short_of_people, short_on_trial
-from tally.records.other_readings import other_readings, seats_unused, split_votes, withheld_approvals
+from tally.records.other_readings import (
+    other_order_on_trial,
+    other_readings,
+    seats_unused,
+    split_votes,
+    withheld_approvals,
+)
 from tally.records.unlike_piles import unlike_piles
 from tally.records.unsettled_figures import unsettled_figures
 
@@ -26,7 +32,7 @@ def about_the_elected(canvass: Canvass, record: Mapping[str, Any], *, trial: boo
     problems += (*withheld_approvals(canvass), *unlike_piles(canvass), *seats_unused(canvass), *split_votes(canvass))
     problems += (*just_over_half(canvass, trial=trial), *_withdrawn_elsewhere(canvass), *unsettled_figures(canvass))
     if trial:
-        return [*problems, *short_on_trial(canvass), *empty_columns(canvass)]
+        return [*problems, *short_on_trial(canvass), *empty_columns(canvass), *other_order_on_trial(canvass)]
     return [*problems, *short_of_people(canvass), *not_returned(canvass), *other_readings(canvass, record)]
 
 

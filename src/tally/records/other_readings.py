@@ -56,6 +56,12 @@ _WITHHELD = {
 }
 
 
+def other_order_on_trial(canvass: Canvass) -> Iterator[Problem]:
+    """Warn of a team's columns in another order than the first file's, which a trial takes for the ballot's (T219)."""
+    for result in canvass.results:
+        yield from _by_position(result, votes_of(result.count), {}) if result.count else ()
+
+
 def other_readings(canvass: Canvass, record: Mapping[str, Any]) -> Iterator[Problem]:
     """Warn of columns in another order than the ballot's (T219), and of papers printed before the count that say
     another number present (T869)."""

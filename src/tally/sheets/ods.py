@@ -81,7 +81,7 @@ class _Content:
         self._cell: Cell | None = None
         self._aside = 0  # how deep within something that no cell says itself
         self._paragraph = 0  # how deep the open paragraph of a comment began; its words may stand in spans
-        self._reading = self._commenting = False
+        self._reading = self._commenting = self._charting = False
         self._span = ""
         self._pages: dict[str, list[str]] = {}  # the lines of header and footer, by the style of the page
         self._margins: list[str] | None = None  # those that are being read
@@ -134,6 +134,10 @@ class _Content:
             self._commenting = True
         elif self._cell is not None and not self._commenting:  # charts are drawn too, and say nothing of a ballot
             self._cell.drawn = name != "draw:object" and (self._cell.drawn or name.startswith("draw:"))
+        elif self._sheet is not None and self._cell is None and name.startswith("draw:"):  # anchored to the page
+            self._charting = name == "draw:object" or (self._charting and name == "draw:image")
+            if name != "draw:frame" and not self._charting:
+                self._sheet.scan.shapes[0, 0] = ""
         if self._commenting and name == "text:p" and not self._paragraph:
             self._paragraph = self._aside
         self._reading = bool(self._paragraph)

@@ -109,7 +109,7 @@ def _only_office(grid: Grid, row: int, start: int, stop: int, contest: Contest) 
 def _whose(grid: Grid, row: int, starts: Sequence[tuple[int, Contest]], by_office: bool) -> list[Problem]:
     """Refuse what stands before all contests, or behind the last one alone without its office over it.
 
-    整票无效 there may be meant of every contest's ballot, and a name written in as well where no office tells.
+    整票无效 there may be meant of every contest's ballot, and a name written in as well.
     """
     first, last = starts[0][0], starts[-1][0]
     covered = {
@@ -118,7 +118,7 @@ def _whose(grid: Grid, row: int, starts: Sequence[tuple[int, Contest]], by_offic
         if by_office and area.first_row <= row <= area.last_row and area.first_column == last
         for column in range(area.first_column, area.last_column + 1)
     }
-    kinds = {column: kind for column in range(grid.columns) if (kind := _shared_kind(grid, row, column, by_office))}
+    kinds = {column: kind for column in range(grid.columns) if (kind := _shared_kind(grid, row, column))}
     before = {column for column in kinds if column < first}
     own = {kind for column, kind in kinds.items() if first <= column < last}
     behind = {column for column, kind in kinds.items() if column >= last and column not in covered and kind not in own}
@@ -144,12 +144,12 @@ def _whose(grid: Grid, row: int, starts: Sequence[tuple[int, Contest]], by_offic
     ]
 
 
-def _shared_kind(grid: Grid, row: int, column: int, by_office: bool) -> str:
+def _shared_kind(grid: Grid, row: int, column: int) -> str:
     for line in range(row, min(row + 3, grid.rows)):
         kind = kind_of(grid.text(line, column))
         if kind in BALLOT_COLUMNS and BALLOT_COLUMNS[kind].on_the_paper:
             return kind
-        if not by_office and folded(grid.text(line, column)).startswith(WRITE_IN):
+        if folded(grid.text(line, column)).startswith(WRITE_IN):
             return "write-in"
     return ""
 

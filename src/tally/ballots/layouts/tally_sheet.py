@@ -9,9 +9,10 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from tally.ballots.headings import folded
 from tally.ballots.layouts.layout import WITHIN, Part, Setting, best_contest, keys_of, kind_of, named_contest
 from tally.ballots.layouts.tally_blocks import FIGURES, Block, blocks_of, is_sum, team_above
-from tally.ballots.layouts.team_pile import called, team_pile
+from tally.ballots.layouts.team_pile import WRITE_INS, called, team_pile
 from tally.ballots.suspicion import each
 from tally.domain.count import AnyPile, Count, Tallied
 from tally.domain.election import Contest
@@ -145,16 +146,21 @@ def _only_votes(grid: Grid, row: int, person: int) -> Problem:
 def _other_sum(grid: Grid, block: Block) -> list[Problem]:
     """Warn where a row 合计 under the people nearly adds up their approvals (T857): one of them was mistyped."""
     column = block.columns.get("approve")
-    added = 0
+    added, candidates = 0, None
     for row in range(block.row + 1, min(block.end + 2, grid.rows)) if column is not None else ():
         text = grid.text(row, column or 0).strip()
         figure = int(text) if text.isdecimal() and len(text) < 10 else 0
         if is_sum(called(grid, block, row)):
-            if figure != added and 20 * abs(figure - added) <= added and not grid.formulas:
+            of_others = candidates is not None and 0 < 2 * figure < candidates  # it adds up those written in
+            added -= (candidates or 0) if of_others else 0
+            if figure != added and (of_others or 20 * abs(figure - added) <= added) and not grid.formulas:
                 found = say("合计写的是{told}，上面各人的赞成票加起来是{total}", told=figure, total=added)
                 return [warning("T857", grid.place(row, column), found, say("对照签了字的计票单，改正抄错的数"))]
             break
-        added += figure
+        if candidates is None and WRITE_INS.fullmatch(folded(called(grid, block, row))):
+            candidates = added
+        else:
+            added += figure
     return []
 
 

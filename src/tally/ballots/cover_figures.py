@@ -1,0 +1,94 @@
+"""The figures that people fill in on an entry workbook's cover (封面), held against the ballots.
+
+A team's cover may speak of the team or of the hall; what is of the hall waits until all files are counted.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from tally.ballots.hand_results import REMEDY, all_approvals, passing, surely_void
+from tally.ballots.hand_void import RECOUNT, is_a_slip, perhaps_void
+from tally.ballots.own_words import most_ballots, on_cover
+from tally.ballots.remarks import Pile
+from tally.domain.count import AnyPile, Tallied
+from tally.domain.election import Contest, Election
+from tally.domain.frozen import frozen
+from tally.domain.message import say
+from tally.domain.problem import Problem, warning
+from tally.sheets.grid import Grid
+
+
+@frozen
+class OnCover:
+    """A contest's number of people (实到), or of valid or void ballots, and where it stands."""
+
+    contest: str
+    label: str
+    number: int
+    place: str
+
+
+def against_cover(cover: Grid, piles: Sequence[Pile], election: Election) -> Iterator[Problem]:
+    """Warn where the cover has a number of ballots, or void ones, that cannot be, or of people with which others pass
+    (T857).
+
+    Entry workbooks are made before people come: that another number came is nothing in itself.
+    """
+    for contest in election.contests:
+        own = [pile for pile in piles if pile.contest.id == contest.id]
+        batches = [pile.batch for pile in own]
+        typed = sum(batch.ballots for batch in batches)
+        for label, number, where in on_cover(cover, contest, election, ("收回",)):
+            if is_a_slip(number, typed, most_ballots(contest, election)):
+                found = say("表里写着“{text}”，这张表录入的是{count}张", text=f"{label}{number}", count=typed)
+                yield warning("T857", where, found, RECOUNT)
+        if said := [one for one, of_more in _said(cover, batches, contest, election) if not of_more]:
+            void = sum(int(surely_void(pile).sum()) for pile in own), sum(map(perhaps_void, own))
+            yield from _against(said, batches, void, contest, election)
+
+
+def of_the_hall(cover: Grid, piles: Sequence[AnyPile], election: Election) -> Iterator[OnCover]:
+    """Yield what a team's cover says of more than its own ballots."""
+    for contest in election.contests:
+        own = [pile for pile in piles if pile.contest == contest.id]
+        yield from (one for one, of_more in _said(cover, own, contest, election) if of_more)
+
+
+def against_all(said: Sequence[OnCover], piles: Sequence[Tallied], election: Election) -> Iterator[Problem]:
+    """Warn where what covers say `of_the_hall` is meant for all of one contest's counted `piles`, and is not theirs."""
+    ballots, void = sum(pile.ballots for pile in piles), sum(pile.ballots - pile.count.valid for pile in piles)
+    partial = {one.place.rpartition(" › ")[0] for one in said if one.label == "有效" and 4 * one.number < 3 * ballots}
+    meant = [one for one in said if one.place.rpartition(" › ")[0] not in partial]
+    meant = [one for one in meant if one.label != "实到" or one.number >= ballots]
+    yield from _against(meant, piles, (void, void), election.contest(piles[0].contest), election)
+
+
+def _said(
+    cover: Grid, piles: Sequence[AnyPile], contest: Contest, election: Election
+) -> Iterator[tuple[OnCover, bool]]:
+    """Yield each figure, and whether it is of more ballots than these."""
+    typed = sum(pile.ballots for pile in piles)
+    said = [OnCover(contest.id, *one) for one in on_cover(cover, contest, election, ("实到", "有效", "无效"))]
+    far_more = any(4 * one.number > 5 * typed for one in said if one.label != "实到")
+    for one in said if typed else ():
+        yield one, typed < most_ballots(contest, election) and (far_more or one.label == "实到")
+
+
+def _against(
+    said: Sequence[OnCover], piles: Sequence[AnyPile], void: tuple[int, int], contest: Contest, election: Election
+) -> Iterator[Problem]:
+    """Yield at most one problem of the people present, and one of the ballots, of which so many are `void` at least
+    and at most."""
+    typed, present = sum(pile.ballots for pile in piles), election.attendance.present
+    for one in (one for one in said if one.label == "实到" and one.number != present):
+        votes = all_approvals(piles, contest)[0]
+        if present and election.title and passing(votes, contest, one.number) != passing(votes, contest, present):
+            found = say("这里写实到{noted}名，计票按{present}名，过半数的人不同", noted=one.number, present=present)
+            yield warning("T857", one.place, found, say("对照签了字的清点人数报告单，核对 present"))
+            break
+    for one in (one for one in said if one.label != "实到"):
+        if not void[0] <= (one.number if one.label == "无效" else typed - one.number) <= void[1]:
+            found = say("表里写着“{text}”，录入的票里有{count}张无效", text=f"{one.label}{one.number}", count=void[0])
+            yield warning("T857", one.place, found, REMEDY)
+            break

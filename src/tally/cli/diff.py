@@ -77,12 +77,17 @@ def command(
 
 
 def _named(word: str | None) -> Path:
-    """Return the record that a path names, or a check code from the announcement."""
+    """Return the record that a path names, or a check code or figure code from the announcement."""
+    from tally.domain.check_code import figure_code
     from tally.records.publish import REPLACED
     from tally.records.store import read_record
     from tally.records.typed_values import means
 
-    if word is None or Path(word).exists() or not re.fullmatch(r"(\w{4}[-－—–\s]*){4}", word):
+    if (
+        word is None
+        or Path(word).exists()
+        or not re.fullmatch(r"([0-9A-Za-z]{4}[-－—–\s]*){2}|(\w{4}[-－—–\s]*){4}", word)
+    ):
         return find_record(word, None)[0]
     present = find_record(None, None)[0]
     if means(word, read_record(present)["check_code"]):
@@ -90,6 +95,9 @@ def _named(word: str | None) -> Path:
     for kept in present.parent.glob(f"{REPLACED}/*-*/{present.name}"):
         if means(word, kept.parent.name):
             return kept
+    for path in (present, *sorted(present.parent.glob(f"{REPLACED}/*-*/{present.name}"))):
+        if any(means(word, figure_code(contest)) for contest in read_record(path)["contests"]):
+            return path
     found = say("这个文件夹里没有这个码：它不是这份记录、它的文件或封存清单的")
     raise Problems([error("T861", word, found, say("照公布单“更正”一栏的核验码再打一遍；或只输入 tally diff"))])
 

@@ -43,7 +43,7 @@ def command(
         tally explain --change
     """
     if sum((name is not None, ballot is not None, rule is not None, change)) != 1:
-        raise MisuseError(say("NAME、--ballot、--rule、--change 写其中一个"), "NAME")
+        raise MisuseError(say("写候选人的姓名，或 --ballot、--rule、--change 中的一个"), "NAME")
     from tally.folder.location import find_election
     from tally.records.doctor import unchanged_problems
     from tally.records.later_votes import read_handed_on

@@ -17,6 +17,11 @@ def closeness(contest: Part, record: Part) -> tuple[Message, ...]:
     >>> [str(sentence) for sentence in closeness(contest, {"election": {"stage": "formal"}})]
     ['甲9票当选，乙8票没有当选，相差1票：甲少1张赞成票即票数相等，少2张即换人。']
 
+    Who lacks the majority by one vote may lack more for a seat.
+
+    >>> [*map(str, closeness({**contest, "majority": {"need": 9}}, {"election": {"stage": "formal"}}))][1]
+    '乙8票没有当选，与甲相差1票：多1张赞成票即票数相等，多2张即换人。'
+
     Whoever has as many votes as one of these is named too.
 
     >>> more = {**contest, "candidates": [*people, {"name": "丁", "approve": 8, "elected": False}]}
@@ -81,6 +86,16 @@ def _distances(contest: Part, last: Part | None, following: Part | None, nominat
         figures = {"last": last["name"], "votes": last["approve"], "need": need, "less": last["approve"] - need + 1}
         yield say("{last}{votes}票{won}，至少要{need}票：少{less}张赞成票即不能{won}。", won=won, **figures)
     enough = need if level is None else level
-    if following is not None and enough is not None:
+    if following is not None and last is not None and contest["outcome"]["status"] == "complete":
+        # Every seat is taken: the majority alone would have won nothing.
+        lacks = last["approve"] - following["approve"]
+        figures = {"next": following["name"], "votes": following["approve"], "last": last["name"], "lacks": lacks}
+        yield say(
+            "{next}{votes}票没有{won}，与{last}相差{lacks}票：多{lacks}张赞成票即票数相等，多{more}张即换人。",
+            won=won,
+            more=lacks + 1,
+            **figures,
+        )
+    elif following is not None and enough is not None:
         figures = {"next": following["name"], "votes": following["approve"], "lacks": enough - following["approve"]}
         yield say("{next}{votes}票没有{won}，到{enough}票还差{lacks}票。", won=won, enough=enough, **figures)

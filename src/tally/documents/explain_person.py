@@ -86,6 +86,7 @@ def _explanation(record: Part, book: RuleBook, contest: Part, person: Part, *, p
         *_bar(record, book, contest, person),
         verdict,
         *(say("依据：{source}。", source=source_of(book, rule)) for rule in rules),
+        *[say("出处后的字母：S 读过原文，T 有两种以上转述，P 通行做法，U 不确定。")] * bool(rules),
     )
     figures = {
         "contest": contest["id"],

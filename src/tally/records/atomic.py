@@ -156,7 +156,10 @@ def refuse_sealed(folder: Path) -> None:
     for path in (whole, *whole.parents):
         if (path / SEAL).is_file():
             found = say("选举已封存，不能再改动这个文件夹")
-            remedy = say("确需改动的，先启封：tally seal --reopen --by 批准人 --reason 理由")
+            remedy = say(
+                "再印一份不用启封：tally report --out 别的文件夹；"
+                "确需改动的，先启封：tally seal --reopen --by 批准人 --reason 理由"
+            )
             raise Problems([error("T634", str(path), found, remedy)])
 
 

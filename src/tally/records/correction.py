@@ -30,17 +30,19 @@ def changes(old: Mapping[str, Any], new: Mapping[str, Any]) -> list[Difference]:
 
 
 def reopened_for(out: Path, old: str, new: str) -> tuple[str, str]:
-    """Return who let the seal be opened for the count that replaced one check code by another, and why; empty texts
-    where the journal knows of nobody."""
-    given = ("", "")
+    """Return who let the seal be opened for the counts that last led from one check code to another, and why; empty
+    texts where the journal knows of nobody."""
+    given, since, found = ("", ""), None, list[tuple[str, str]]()
     with suppress(Problems, KeyError, AttributeError):  # no journal, or not as it was written
         for line in journal.read(out):
             act, details = line["act"], line["details"]
-            if act == "replaced" and (details["old"], details["new"]) == (old, new):
-                return given
-            if act in ("reopened", "replaced", "sealed"):
+            if act in ("reopened", "sealed"):
                 given = (str(details.get("by", "")), str(details.get("reason", ""))) if act == "reopened" else ("", "")
-    return "", ""
+            elif act == "replaced":
+                since = [given] if details["old"] == old else since and [*since, given]
+                found = since if since and details["new"] == new else found
+    by, reason = ("；".join(dict.fromkeys(one[part] for one in found if one[part])) for part in (0, 1))
+    return by, reason
 
 
 def notice(

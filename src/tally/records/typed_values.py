@@ -29,7 +29,9 @@ def named(words: Sequence[str], values: Sequence[PrintedValue]) -> list[tuple[st
         ends = range(len(words), 0, -1)
         meant = ((end, value) for end in ends for value in values if means("".join(words[:end]), value.value))
         end, value = next(meant, (1, None))
-        before = [found.pop()[0]] if found and value is None and found[-1][1] is None else []
+        # The rest of the hash before it: a digit between them was dropped, and the whole is mistyped.
+        goes_on = found and (last := found[-1][1]) and len(_bare(words[0])) > 3 and _bare(words[0]) in last.value
+        before = [found.pop()[0]] if found and value is None and (found[-1][1] is None or goes_on) else []
         found.append((" ".join([*before, *words[:end]]), value))
         words = words[end:]
     return found

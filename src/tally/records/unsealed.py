@@ -33,8 +33,9 @@ def unsealed(
     yield from (info("T867", name, found) for name in passed_over(root, out, listed))
     for number, line in enumerate(lines[sealed:], sealed + 1):
         if not _is_routine(line, out):
-            later = say("封存以后记下的一次打印、复核或准备下一次投票；不在封存之内，里面写的名称不能当作结果")
-            yield info("T867", place(journal.FILE, f"{number}行"), later if line.get("act") in _ROUTINE else found)
+            later = say("封存以后记下的一次打印、导出、复核或准备下一次投票；不在封存之内，里面写的名称不能当作结果")
+            usual = line.get("act") in (*_ROUTINE, "exported")
+            yield info("T867", place(journal.FILE, f"{number}行"), later if usual else found)
 
 
 def passed_over(root: Path, out: Path, listed: Collection[str] = ()) -> list[str]:

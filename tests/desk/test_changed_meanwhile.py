@@ -4,8 +4,11 @@ from __future__ import annotations
 
 import json
 from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor, wait
+from functools import partial
 from pathlib import Path
 from typing import Any
+from unittest.mock import Mock
 
 import pytest
 from openpyxl import load_workbook
@@ -18,7 +21,10 @@ from running import tally
 from tally.desk.ballots_file import standing, typed_in_another_order, write_ballots
 from tally.desk.desk import FIRST, SECOND, Desk
 from tally.desk.entries import Renumbering
+from tally.desk.host_pages import HostPages
+from tally.desk.people_form import fingerprint, write_people
 from tally.desk.renumbering import renumber
+from tally.desk.settings_form import document_of
 from tally.desk.take_back import take_back
 from tally.desk.typed import Form, TypedBallot
 from tally.domain.problem import Problems
@@ -172,3 +178,19 @@ def test_a_failure_is_said_in_words(page: Any, start: Callable[..., Started], co
     desk = start(few(congress))
     (congress / "entry" / "committee-丙.jsonl").mkdir(parents=True)
     assert "T904" in counted(page, desk)
+
+
+def test_one_page_may_send_its_list_twice_at_once(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    desk = a_desk(tmp_path)
+    sent = {"opened": fingerprint(desk.folder, document_of(desk.folder)["contest"]) + ":page", "0.0.0": "王一"}
+    take, second = partial(HostPages(desk, Mock()).take_people, Mock(), sent), []
+
+    def written_and_overtaken(*what: Any) -> None:
+        write_people(*what)
+        if not second:
+            second.append(pool.submit(take))
+            wait(second, timeout=0.5)
+
+    monkeypatch.setattr("tally.desk.host_pages.write_people", written_and_overtaken)
+    with ThreadPoolExecutor() as pool:
+        assert take().status_code == second[0].result().status_code == 303

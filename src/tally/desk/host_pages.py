@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping
 from secrets import token_hex
+from threading import Lock
 from typing import TYPE_CHECKING
 
 from tally.desk import settings_form as form
@@ -45,6 +46,7 @@ class HostPages:
     def __init__(self, desk: Desk, pages: Pages) -> None:
         self.desk, self.pages = desk, pages
         self._listed = ("", "")  # which page wrote the candidates last, and what stood there afterwards
+        self._listing = Lock()
 
     def routes(self) -> list[BaseRoute]:
         """Return where each page stands."""
@@ -113,13 +115,14 @@ class HostPages:
     def take_people(self, request: Request, answers: Answers) -> Response:
         """Write the candidates into their workbook, unless another page or program has changed them since (T846)."""
         folder, contests = self.desk.folder, form.document_of(self.desk.folder).get("contest", [])
-        now = fingerprint(folder, contests)
-        opened = answers.get("opened", now)
-        if not opened.startswith(now) and self._listed != (opened, now):
-            found = say("这一页打开以后，名单在别处改过：这里改的没有存")
-            refuse([error("T846", self.pages.text(say("候选人")), found, say("重新打开这一页，照现在的名单再改"))])
-        write_people(folder, contests, answers)
-        self._listed = opened, fingerprint(folder, contests)
+        with self._listing:  # a page sends while it is typed into, and once more with its button
+            now = fingerprint(folder, contests)
+            opened = answers.get("opened", now)
+            if not opened.startswith(now) and self._listed != (opened, now):
+                found = say("这一页打开以后，名单在别处改过：这里改的没有存")
+                refuse([error("T846", self.pages.text(say("候选人")), found, say("重新打开这一页，照现在的名单再改"))])
+            write_people(folder, contests, answers)
+            self._listed = opened, fingerprint(folder, contests)
         self.pages.changed()
         return go_to("/host/" if "next" in answers else "/host/people")
 

@@ -95,7 +95,7 @@ WRONG = [
     (("candidates", "--out", "a.doc"), "--out：要写成 .xlsx、.csv", "--out: it must end in .xlsx, .csv"),
     (("audit", "--seed", "12"), "--seed：10–60 位数字", "--seed: 10 to 60 digits"),
     (("audit", "--check", "a.xlsx"), "--check：要和 --seed 一起写", "--check: goes together with --seed"),
-    (("explain",), "NAME：NAME、--ballot、--rule、--change 写其中一个", "NAME: give one of NAME"),
+    (("explain",), "NAME：写候选人的姓名，或 --ballot", "NAME: give a candidate"),
 ]
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 from pathlib import Path
 
 import pytest
@@ -78,3 +79,34 @@ def test_a_candidate_who_did_not_pass(tmp_path: Path) -> None:
     listed = [("姓名", "联审"), *zip(NAMES, ("通过", "通过", "未通过", "通过"), strict=True)]
     a_workbook(a_whole_folder(tmp_path) / "candidates.xlsx", {"党委委员": listed})
     assert "T279" in tally("count", "ballots.xlsx", cwd=tmp_path).err
+
+
+@pytest.mark.parametrize(
+    ("name", "sign", "remark", "code"),
+    [
+        ("戊五", "", "废票", "T340"),
+        (NAMES[3], "○", "超选", "T340"),
+        ("戊五", "", "另选他人画了○", "T885"),
+        ("戊五", "", "另选他人没有画○", ""),
+        ("戊五", "○", "超选", ""),
+    ],
+)
+def test_a_name_that_uses_up_no_choice_voids_no_ballot(
+    tmp_path: Path, name: str, sign: str, remark: str, code: str
+) -> None:
+    rows = [(*HEAD, "另选他人1", "另选他人1符号", "备注"), (*ROWS[0], name, sign, remark), *ROWS[1:]]
+    a_workbook(a_folder(tmp_path) / "b.xlsx", {"党委委员": rows})
+    told = tally("count", "b.xlsx", cwd=tmp_path).err
+    assert [one for one in ("T340", "T885") if one in told] == [code] * bool(code)
+
+
+@pytest.mark.parametrize("later", [True, False])
+def test_a_places_other_result_in_a_folder_below(tmp_path: Path, later: bool) -> None:
+    (tmp_path / "收到").mkdir()
+    for at, rows in enumerate((ROWS, [(1, "○", "×", "○", "○"), *ROWS[1:]])):
+        a_workbook(a_folder(tmp_path) / "b.xlsx", {"党委委员": [HEAD, *rows]})
+        assert tally("count", "b.xlsx", "--partial", "--place", "会场", cwd=tmp_path).status == 0
+        if not at:
+            other = (tmp_path / "out/会场.partial.json").rename(tmp_path / "收到/会场.partial.json")
+    os.utime(other, (other.stat().st_mtime + (3600 if later else -3600),) * 2)
+    assert ("T626" in tally("merge", "out/会场.partial.json", cwd=tmp_path).err) is later

@@ -158,8 +158,8 @@ class Pile:
     def void(self) -> Flags:
         """Which ballots do not count: void as typed, or with too many choices."""
         chosen = np.count_nonzero(self.batch.marks == Mark.APPROVE, axis=0)
-        for name in self.batch.write_ins:
-            chosen[name.ballot] += name.choice in (Choice.APPROVED, Choice.UNMARKED)
+        for ballot, _ in {(name.ballot, name.key) for name in self.batch.write_ins if name.as_read_chooses}:
+            chosen[ballot] += 1
         return np.asarray((self.batch.void != 0) | (chosen > self.contest.seats))
 
     def beside(self, cells: Collection[Cell]) -> dict[Cell, list[int]]:

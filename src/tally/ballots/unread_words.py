@@ -23,9 +23,18 @@ from tally.ballots.headings import BOOKKEEPING, HEADER_WITHIN, folded, is_write_
 from tally.ballots.noted_marks import other_marks
 from tally.ballots.noted_numbers import of_spare_ballots, other_numbers
 from tally.ballots.pointed_notes import points, texts_around
-from tally.ballots.remarks import BLANK_BALLOT, Cell, Pile, is_settled, says_blank, says_void, void_already
+from tally.ballots.remarks import (
+    BLANK_BALLOT,
+    Cell,
+    Pile,
+    is_settled,
+    names_contest,
+    says_blank,
+    says_void,
+    void_already,
+)
 from tally.ballots.routine_words import is_routine, objects
-from tally.domain.ballot import VOID_REASONS, VoidReason
+from tally.domain.ballot import VOID_REASONS, Choice, VoidReason
 from tally.domain.election import Contest
 from tally.domain.legend import Mark, fold
 from tally.domain.message import Message, say
@@ -89,6 +98,7 @@ _WAITS = (
     "待|暂|未定|存疑|有疑|[交请问报给].{0,3}监票|[未没]有?([交录收找]|送)|[丢遗][了失]|凑|占位"
     "|找不|不见|^缺[票失少]?$|[缺空跳]号|[无没]有?[此这]"  # a row that stands in for a missing ballot
 )
+_A_SIGN = "^[^没未无不]*[○√圈勾钩]"
 _UNCLEAR = "不清|模糊|涂|划[掉去]|难辨"
 OTHER_PAPERS = "[议日流]程|名[册单]|签到|主持|办法|须知|座[位次]|简[历介]|分工"  # sheets that have words of their own
 _DECIDES = "说明|选谁|重复|有效|无效|废|删除|计入|另[选推]|推荐|其[他它](人|候选|$|\\W)|权重|valid|delete|write.?in"
@@ -259,6 +269,7 @@ def _unexplained(found: dict[Cell, str], piles: Sequence[Pile]) -> dict[Cell, st
         unusual = pile.void | in_doubt
         names = {name.ballot: name.name for name in pile.batch.write_ins}
         unusual[[*names]] = True
+        unsigned = {name.ballot for name in pile.batch.write_ins if name.choice is Choice.UNMARKED}
         for cell, ballots in pile.beside(found).items():
             text, reason = (
                 fold(found[cell]),
@@ -277,6 +288,10 @@ def _unexplained(found: dict[Cell, str], piles: Sequence[Pile]) -> dict[Cell, st
                 continue
             if pile.batch.void[ballots].any() and any(text == who.key for who in pile.contest.candidates):
                 continue  # one cell, then, and not the whole ballot
+            if unsigned.intersection(ballots) and re.search(_A_SIGN, text) and not pile.void[ballots].any():
+                continue  # which belongs into the column of signs
+            if not names_contest(text, pile.contest) and any(names_contest(text, one.contest) for one in piles):
+                continue  # the other ballot of this row
             if unusual[ballots].any() and explains and not re.search(f"{_OF_THE_ROW}|{_OF_OTHERS}", text):
                 del found[cell]
     return found

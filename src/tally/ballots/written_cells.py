@@ -29,7 +29,7 @@ from tally.folder.election_settings import HOW_UNMARKED
 from tally.names.brackets import describes
 from tally.names.misnomers import misnomers
 from tally.names.namesakes import written_in
-from tally.names.normalise import normalise, says_an_answer, with_a_sign
+from tally.names.normalise import name_key, normalise, says_an_answer, with_a_sign
 from tally.names.titles import (
     are_two,
     holds_another,
@@ -157,6 +157,7 @@ def read_write_ins(
     problems: list[Problem] = []
     unread: list[tuple[int, int, str]] = []
     bare: list[tuple[int, int]] = []
+    no_others = {"", *(key for who in contest.candidates for key in (who.key, name_key(who.name)))}
     for position, name_column in sorted(headings.names.items()):
         sign_column = headings.signs.get(position)
         columns = (name_column,) if sign_column is None else (name_column, sign_column)
@@ -175,9 +176,10 @@ def read_write_ins(
                 bare += [] if sign else [(row, name_column)]
                 name = written_in(written, contest)
                 key = "" if fold(written) in ILLEGIBLE_WORDS else name.key
-                found.append(
-                    WriteIn(ballot, position, name.written, key, Choice.UNMARKED if mark is None else _choice(mark))
-                )
+                choice = Choice.UNMARKED if mark is None else _choice(mark)
+                chooses = choice is Choice.APPROVED or (mark is None and method.writein_unmarked == "approve")
+                chooses = chooses and key not in no_others
+                found.append(WriteIn(ballot, position, name.written, key, choice, as_read_chooses=chooses))
     found.sort(key=lambda name: (name.ballot, name.position))
     problems += _unsigned(grid, headings, bare, method.writein_unmarked)
     problems += _names_in_one(grid, headings, rows, found, contest)

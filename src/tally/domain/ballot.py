@@ -55,7 +55,8 @@ class Ruled(IntEnum):
 class WriteIn:
     """A name written in (另选他人) on ballot `ballot` (its index in the batch), at write-in `position` (from one).
 
-    `key` is the name made comparable, "" when the name cannot be read (w5).
+    `key` is the name made comparable, "" when the name cannot be read (w5). `as_read_chooses`: before any
+    ruling it uses up a choice (V3), which a printed name does not, nor by most methods one without a sign.
     """
 
     ballot: int
@@ -64,6 +65,7 @@ class WriteIn:
     key: str
     choice: Choice
     ruled: Ruled = Ruled.NOT
+    as_read_chooses: bool = field(default=False, compare=False)
 
 
 @frozen

@@ -9,11 +9,13 @@ from __future__ import annotations
 import json
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
+from dataclasses import replace
 from pathlib import Path
 
 from tally.domain.election import Election
 from tally.domain.message import say
-from tally.domain.problem import Problem, Problems, error, place, warning
+from tally.domain.problem import Problem, Problems, Severity, error, place, warning
+from tally.records.lying_about import rooms
 from tally.records.partial import Partial, read_partial
 from tally.sheets.parquet import sha256_of
 
@@ -43,6 +45,10 @@ def left_out(election: Election, paths: Sequence[Path], partials: Sequence[Parti
             if here.is_file() and sha256_of(here, file.path) != file.sha256:
                 found = say("与计票点“{place}”计的那一份不同，没有读入", place=partial.place)
                 yield warning("T873", file.path, found, say("核对哪一份是改好的；要计另一份的，重新计票"))
+    for below in _below(election, paths):  # there the old one may lie, too, which was put away
+        for path, partial in zip(paths, partials, strict=True):
+            if below.stat().st_mtime >= path.stat().st_mtime and _is_another(path, partial, below):
+                yield replace(_another(path, partial, below), severity=Severity.WARNING)
     merged = {file.sha256 for partial in partials for file in partial.inputs}
     for path in _others(election, paths):
         with suppress(Problems):
@@ -57,6 +63,12 @@ def _others(election: Election, paths: Sequence[Path]) -> list[Path]:
     folders = {path.absolute().parent for path in paths} | {election.folder.absolute() / room for room in ("", "out")}
     given = {path.absolute() for path in paths}
     return [path for folder in sorted(folders) for path in sorted(folder.glob("*.json")) if path not in given]
+
+
+def _below(election: Election, paths: Sequence[Path]) -> list[Path]:
+    homes = {election.folder.absolute(), *(path.absolute().parent for path in paths)}
+    below = {path for home in homes for room in rooms(home) for path in room.glob("*partial*.json") if path.is_file()}
+    return sorted(below - {*_others(election, paths), *(path.absolute() for path in paths)})
 
 
 def _is_another(path: Path, partial: Partial, other: Path) -> bool:

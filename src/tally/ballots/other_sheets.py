@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from contextlib import suppress
+from dataclasses import replace
 
 from tally.ballots.ballot_sheet import Reading, read_part, setting_of
 from tally.ballots.layouts.layout import Part
@@ -27,12 +28,14 @@ def look_like_ballots(
 ) -> list[str]:
     """Refuse sheets of ballots without a contest's name, with all that is wrong in them; return those that hold the
     sums of the others."""
-    sums = []
+    sums, first = [], ""
     for name in names:
         try:
             grid = workbook.grid(name)
             parts = parts_beside(grid, election)
-        except Problems:
+        except Problems as unread:  # ballots may stand on it, with one stray cell far away
+            far = (one for one in unread.problems if one.code == "T310")
+            reading.problems += (replace(one, severity=Severity.WARNING) for one in far)
             continue
         if len(parts) == 1 and parts[0].layout == "matrix":
             from tally.ballots.hand_across import votes_across
@@ -42,7 +45,8 @@ def look_like_ballots(
         # A list of errors names candidates beside 票号, like a form whose headings nobody understands.
         unread = all(part.layout == "form" and part.grid is None for part in parts)
         reading.aside += [grid] if unread else []
-        for part, problem in like_ballots(parts, shown, name):
+        for part, problem in like_ballots(parts, shown, name, first):
+            first = first or name
             within_it = Reading()
             read_part(part, place(shown, name), len(parts), election, within_it)
             reading.problems += [
@@ -72,13 +76,15 @@ def _holds_ballots(part: Part, election: Election) -> bool:
     return sum(pile.ballots for pile in reading.piles) > 1
 
 
-def like_ballots(parts: Sequence[Part], shown: str, sheet: str) -> list[tuple[Part, Problem]]:
-    """Refuse a sheet of ballots that bears no contest's name where others do: a copy, or forgotten (T321)."""
+def like_ballots(parts: Sequence[Part], shown: str, sheet: str, first: str = "") -> list[tuple[Part, Problem]]:
+    """Refuse a sheet of ballots that bears no contest's name where others do: a copy, or forgotten (T321). The `first`
+    such sheet is the example for all, so that they are one cause."""
     filled = [
         part for part in parts if (part.grid is not None and part.grid.rows > 1) or (part.tallied and not is_sum(sheet))
     ]
     remedy = say(
-        "是选票的，改用所选职务作名称；几组各一张的，计票时逐张写明，如 {one}；是副本的，删去", one=f'"{shown}#{sheet}"'
+        "是选票的，改用所选职务作名称；几组各一张的，计票时逐张写明，如 {one}；是副本的，删去",
+        one=f'"{shown}#{first or sheet}"',
     )
     return [
         (

@@ -95,10 +95,11 @@ def command(
         console.note(say("录入表已复制为 {files}：从现在起只算这里的，要改就改这里的，改原来的文件不算", files=files))
     console.tell(unread_rulings(Path(), copies) if copies else ())
     if copies:
-        from tally.records.notes_beside import hand_counts_left_behind, notes_left_behind
+        from tally.records.notes_beside import hand_counts_left_behind, notes_left_behind, teams_left_behind
 
         originals = [file for file in copies.values() if isinstance(file, Path)]
         console.tell((*notes_left_behind(originals), *hand_counts_left_behind(originals, election.contests)))
+        console.tell([*teams_left_behind(originals)])
     console.note(_next_step(election, directory, copies))
 
 

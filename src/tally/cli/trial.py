@@ -16,7 +16,7 @@ from tally.cli.progress import bar
 from tally.cli.result import NEEDS_PEOPLE
 from tally.domain.legend import LEGENDS
 from tally.domain.message import say
-from tally.domain.problem import Problem, Problems, error, refuse
+from tally.domain.problem import Problem, Problems, error, refuse, warning
 
 if TYPE_CHECKING:
     from tally.ballots.contests_seen import ContestSeen
@@ -69,6 +69,10 @@ def try_count(
         one for seen in found.contests for one in unlike_names(seen.candidates, [paths[0]] * len(seen.candidates))
     ]
     strange += second_thoughts(canvass, record, trial=True)
+    if legend is None and any(one.code == "T681" and "√" in str(one.found) for one in canvass.remarks):
+        again = Line("count", paths, present).with_seats(found.seats)
+        remedy = say("选举办法规定赞成画√的，输入：{line} --legend L2", line=again)
+        strange.insert(0, warning("T126", paths[0], say("选票上有√也有○，试算把○当作赞成"), remedy))
     if console.as_json:
         kept = (one for one in record["problems"] if not is_of_a_folder(one["code"], one["place"]))
         said = [*kept, *(one.as_json() for one in strange)]

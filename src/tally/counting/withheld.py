@@ -45,6 +45,7 @@ class Why(IntEnum):
     INSTEAD = auto()  # and whom it approves as it was typed
     UNEXPLAINED = auto()  # called void for another reason than the rules know, and its marks not typed
     GAINSAID = auto()  # a name written in, with a sign that does not approve
+    ONE_TOO_MANY = auto()  # a full ballot, and a name without a sign: whom it approves, and would not if it had one
 
 
 @frozen
@@ -124,8 +125,11 @@ def withheld(batch: Batch, contest: Contest, method: Method, rulings: Collection
                 closed = (at for at in having(ballot, Mark.SETTLED) if (key, at) not in ruled)
                 yield Withheld(Why.UNRULED, number(ballot), tuple(closed))
     for name in batch.write_ins if method.writein_unmarked != "approve" else ():
-        if name.choice is Choice.UNMARKED and name.key and not batch.void[name.ballot] and room(name.ballot) > 0:
-            yield Withheld(Why.UNSIGNED, number(name.ballot), (name.key,))
+        if name.choice is Choice.UNMARKED and name.key and not batch.void[name.ballot]:
+            if room(name.ballot) > 0:
+                yield Withheld(Why.UNSIGNED, number(name.ballot), (name.key,))
+            elif room(name.ballot) == 0 and all(name.key != who.key for who in contest.candidates):
+                yield Withheld(Why.ONE_TOO_MANY, number(name.ballot), tuple(having(name.ballot, Mark.APPROVE)))
     for name in batch.write_ins:
         if name.choice is Choice.OTHER and name.key and not batch.void[name.ballot] and room(name.ballot) > 0:
             yield Withheld(Why.GAINSAID, number(name.ballot), (name.key,))

@@ -73,7 +73,7 @@ def _came_or_went(path: Path, *, counted: bool) -> bool:
 def changed_before(record: Mapping[str, Any], folder: Path) -> Iterator[Problem]:
     """Warn where a vote that this one is built on, however far back, was corrected and not counted anew (T698)."""
     found = say("此前的这次投票计票以后改动过，没有重新计票；这一次承接的仍是改动前的结果")
-    votes, seen = [(record, folder)], set[Path]()
+    votes, seen, own = [(record, folder)], set[Path](), {file["path"] for file in record["inputs"]}
     for vote, home in votes:
         paths = {(home / file["path"]).resolve() for file in vote["inputs"] if file["role"] == "previous"}
         for path in sorted(path for path in paths - seen if path.parent.name == OUT):
@@ -82,6 +82,7 @@ def changed_before(record: Mapping[str, Any], folder: Path) -> Iterator[Problem]
                 earlier, there = parse_record(path)[0], path.parent.parent
                 votes.append((earlier, there))
                 for problem in (*superseded(earlier, there), *later_results(earlier, there)):
-                    yield replace(problem, place=seen_from(there / problem.place, folder))
+                    if (where := seen_from(there / problem.place, folder)) not in own:
+                        yield replace(problem, place=where)
                 for name in changed_files(earlier, there, (*_TYPED, "election")):
                     yield warning("T698", seen_from(there / name, folder), found, say("先在那个选举目录重新计票"))

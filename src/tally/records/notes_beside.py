@@ -13,6 +13,7 @@ from typing import Any
 
 from tally.ballots.hand_figures import VOTES, is_other_list, noted_for_each
 from tally.ballots.hand_results import REMEDY
+from tally.ballots.other_team import teams_named
 from tally.ballots.pointed_notes import of_a_ballot
 from tally.ballots.remarks import speaks_of_ballots
 from tally.domain.election import Contest
@@ -61,6 +62,15 @@ def notes_left_behind(files: Collection[Path]) -> Iterator[Problem]:
     for path in sorted({path for file in files for path in file.parent.glob("*.txt")} - {*files})[:MOST_FILES]:
         with suppress(OSError):
             yield from _said(str(path), [*filter(of_a_ballot, _lines(path))])
+
+
+def teams_left_behind(files: Collection[Path]) -> Iterator[Problem]:
+    """Warn of files beside such files that are called after a team of which none was copied (T873)."""
+    given = {team for file in files for team in teams_named(file.stem)}
+    beside = {path for file in files if given for path in file.parent.glob(f"[!~.]*{file.suffix}")}
+    for path in [path for path in sorted(beside) if teams_named(path.stem) - given][:MOST_FILES]:
+        found = say("这个文件像是另一个组的录入表，没有复制到选举目录")
+        yield warning("T873", str(path), found, say("是这次选举的，放进选举目录，和其他录入表一起计票"))
 
 
 def hand_counts_left_behind(files: Collection[Path], contests: Sequence[Contest]) -> Iterator[Problem]:

@@ -43,6 +43,7 @@ _WITHHELD = {
     Why.UNTYPED: (say("只有不赞成，其余各格都按弃权计"), _LOOK_AGAIN),
     Why.UNOPPOSED: (say("票上一个不赞成也没有，另选的人没有算作赞成"), _LOOK_AGAIN),
     Why.UNSIGNED: (say("另选他人只有姓名、没有符号，没有算作赞成"), _LOOK_AGAIN),
+    Why.ONE_TOO_MANY: (say("已经选满，另选他人只有姓名、没有符号，按有效票计；画了符号的就是超选"), _LOOK_AGAIN),
     Why.GAINSAID: (say("另选他人的符号不是赞成，没有算作赞成"), _LOOK_AGAIN),
     Why.DRAGGED: (say("同一人一连都是不赞成或都空着，不像巧合：可能是拖下来的"), _LOOK_AGAIN),
     Why.UNWRITTEN: (say("同一摞里别的票常另选同一个人，这一段却一张也没有，不像巧合：可能漏录了另选他人"), _LOOK_AGAIN),
@@ -152,6 +153,7 @@ def _withheld(result: ContestResult, votes: Votes, told: Sequence[Why]) -> Itera
     gains = {why: Counter(who for _, one in ballots for who in one.people) for why, ballots in kinds.items()}
     instead = (who for pile in result.piles for one in pile.withheld if one.why == Why.INSTEAD for who in one.people)
     gains.get(Why.MISREAD, Counter()).subtract(instead)
+    gains[Why.ONE_TOO_MANY] = Counter({who: -lost for who, lost in gains[Why.ONE_TOO_MANY].items()})
     names = {why: decided_by(result, votes, more, singly=why in _SINGLY) for why, more in gains.items()}
     if not any(names.values()) and not result.could_change and result.count:
         together = sum((+more for more in gains.values()), Counter(result.count.doubt.most))

@@ -230,7 +230,7 @@ class _Count:
         if any(row < grid.rows - 1 for grid in grids for row in grid.rows_with("认定为".__eq__, HEADER_WITHIN)):
             yield warning("T511", shown, say("表头像是裁定，没有读入"), RULE)
             return
-        if grids and _is_another_vote(grids[0], self.record):
+        if any(_is_another_vote(grid, self.record) for grid in grids[:2]):  # behind a cover, too
             later = {journal.sha256(one) for one in self.election.folder.glob(f"next/*/**/*{path.suffix}")}
             if journal.sha256(path) not in later:
                 yield warning("T873", shown, say("这个文件里可能也有选票，没有读入"), _REMEDY)

@@ -139,6 +139,8 @@ def _told(slips: tuple[Slip, ...], file: str) -> Iterator[Problem]:
 def _reading(line: str, meant: str) -> Message:
     if not meant:
         return say("{line} 没有填，当作没有写", line=line)
+    if "#" not in meant:
+        line = line.partition("#")[0].strip() or line  # a comment may have whatever signs
     signs = "".join(sign for sign in dict.fromkeys(line) if not (sign.isalnum() or sign.isspace() or sign in meant))
     if not signs.isascii():
         return say("{signs} 不是英文半角符号；按 {meant} 读", signs=signs, meant=meant)

@@ -9,7 +9,9 @@ from tally.domain.problem import Problems, error, place
 
 MOST_CELLS = 200_000_000
 LONGEST_TEXT = 1 << 17  # characters; a cell of Excel holds a quarter of them
-_SPARSE, _SPARSE_FROM = 100, 5_000_000  # cells for each value, in a sheet of so many
+MOST_HOLLOW = 5_000_000  # cells of the nearly empty sheets of one workbook
+_SPARSE, _SPARSE_FROM = 100, 200_000  # cells for each value, in a sheet of so many
+_WIDE = 1_000  # columns: each is looked at by itself
 
 
 def reaches_too_far(rows: int, columns: int, values: int) -> bool:
@@ -18,7 +20,13 @@ def reaches_too_far(rows: int, columns: int, values: int) -> bool:
     >>> reaches_too_far(1_000_000, 24, 10_000_000), reaches_too_far(1_000_000, 24, 100), reaches_too_far(9, 9, 1)
     (False, True, False)
     """
-    return rows * columns > min(MOST_CELLS, max(_SPARSE_FROM, _SPARSE * values))
+    cells = rows * columns
+    return cells > MOST_CELLS or (is_hollow(cells, values) and (cells > MOST_HOLLOW or columns > _WIDE))
+
+
+def is_hollow(cells: int, values: int) -> bool:
+    """Tell whether a sheet that is not small is nearly all emptiness."""
+    return cells > max(_SPARSE_FROM, _SPARSE * values)
 
 
 def too_far(shown: str, sheet: str, rows: int, columns: int) -> Problems:

@@ -22,10 +22,11 @@ from tally.domain.problem import Problem, error, info
 from tally.domain.regex import regex
 from tally.names.normalise import find_person
 from tally.sheets.annotations import is_remark, is_total
-from tally.sheets.grid import Codes, Grid
+from tally.sheets.grid import Codes, Flags, Grid
 
 _FIGURE = regex(r"\d[\d,.]*%?|\d+/\d+")
 _LABEL = regex(r".{0,12}(得票|票数|统计|计票|结果|名次|排名|[应当]选|落选|过半|[赞成对同意权效]率|百分比).{0,8}")
+_MOST_GAPS = 32
 _HEADS = frozenset({"person", "approve", "oppose", "abstain", "unclear"})
 _YES_OR_NO = frozenset({"是", "否"})
 
@@ -51,7 +52,7 @@ def without_statistics(grid: Grid, contests: Sequence[Contest]) -> tuple[Grid, l
     if above and _adds_up(grid, grid.codes[:, : above[-1]], contests):
         problems.append(_left_out(grid, grid.codes, 0, 0))
         grid, head = cut(grid, above[-1], grid.rows, range(grid.columns)), head - above[-1]
-    columns = np.flatnonzero(~grid.codes.any(axis=1)).tolist()
+    columns = _gaps(~np.asarray(grid.codes.any(axis=1)))
     right = next((column for column in columns if _adds_up(grid, grid.codes[column:], contests)), None)
     if right is not None:
         problems.append(_left_out(grid, grid.codes[right:], 0, right))
@@ -67,10 +68,18 @@ def without_statistics(grid: Grid, contests: Sequence[Contest]) -> tuple[Grid, l
     return grid, problems
 
 
+def _gaps(empty: Flags) -> list[int]:
+    """Return where the last stretches of empty rows or columns begin; for each, all behind it is looked through."""
+    first: list[int] = np.flatnonzero(np.diff(empty, prepend=False) & empty)[-_MOST_GAPS:].tolist()
+    return first
+
+
 def _breaks(grid: Grid, head: int, contests: Sequence[Contest]) -> list[int]:
     """Return the rows below the `head` in which another table may begin: the empty ones, and the first that has 姓名 or
     a candidate under 票号."""
-    rows = np.flatnonzero(~grid.codes.any(axis=0))
+    empty = ~np.asarray(grid.codes.any(axis=0))
+    empty[: head + 1] = False
+    rows = np.array(_gaps(empty), dtype=np.int64)
     number = next((at for at, text in enumerate(grid.row_texts(head)) if kind_of(text) == "number"), None)
     if number is not None and not grid.text(grid.rows - 1, number).isdecimal():
         named = grid.told(lambda text: kind_of(text) == "person" or _is_candidate(text, contests))

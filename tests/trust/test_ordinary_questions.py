@@ -72,4 +72,4 @@ def test_the_script_knows_a_list_of_ballots_that_was_cut_short(town: Path) -> No
     listed = town / "out/ballots.csv"
     listed.write_bytes(b"".join(listed.read_bytes().splitlines(keepends=True)[:-2]))
     run = subprocess.run([sys.executable, "-Xutf8", town / "out/recount.py"], capture_output=True, check=False)
-    assert (run.returncode, "多半没有拷完" in run.stdout.decode()) == (1, True)
+    assert (run.returncode, "少了票是没有拷完" in run.stdout.decode()) == (1, True)

@@ -13,6 +13,7 @@ from itertools import islice, product
 from math import prod
 from pathlib import Path
 
+from tally.ballots.ballot_file import COVER
 from tally.ballots.hand_counts import other_result
 from tally.ballots.hand_figures import noted_for_each
 from tally.ballots.headings import HEADER_WITHIN
@@ -230,7 +231,7 @@ class _Count:
         if any(row < grid.rows - 1 for grid in grids for row in grid.rows_with("认定为".__eq__, HEADER_WITHIN)):
             yield warning("T511", shown, say("表头像是裁定，没有读入"), RULE)
             return
-        if any(_is_another_vote(grid, self.record) for grid in grids[:2]):  # behind a cover, too
+        if any(_is_another_vote(grid, self.record) for grid in [one for one in grids if one.sheet != COVER][:1]):
             later = {journal.sha256(one) for one in self.election.folder.glob(f"next/*/**/*{path.suffix}")}
             if journal.sha256(path) not in later:
                 yield warning("T873", shown, say("这个文件里可能也有选票，没有读入"), _REMEDY)

@@ -167,12 +167,9 @@ def ballots_of(record: Part, contest: Part, inputs: dict[str, Path], path: Path)
     if not understood.exists():
         return ballots
     header, *lines = sheets_of(understood)[understood.stem]
-    own = [one for one in lines if contest["id"] in one[:1]]
-    if len(own) < len(ballots) == contest["ballots"]["collected"] or any(0 < len(one) < len(header) for one in own):
-        show(f"\nballots.csv 里{contest['office']}的选票不全，多半没有拷完：删去它再运行，就直接读录入表")
-    listed = read_sheet([header, *own], contest, record["method"], "")
+    listed = read_sheet([header, *(one for one in lines if contest["id"] in one[:1])], contest, record["method"], "")
     if [vars(one) | {"source": ""} for one in ballots] != [vars(one) | {"source": ""} for one in listed]:
-        show(f"\n{contest['office']}的选票取自 ballots.csv：那是计票软件读成的每一票，请照“出处”与录入表对照")
+        show(f"\n{contest['office']}的选票取自 ballots.csv：那是计票软件读成的，请照“出处”对照录入表；少了票是没有拷完")
     return listed
 
 

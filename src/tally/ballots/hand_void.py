@@ -42,7 +42,7 @@ def more_void(grid: Grid, piles: Sequence[Pile], election: Election) -> Iterator
     notes = [text for text in words if "张" in text or (len(text) > 2 and _NONE.search(text))] + [*_labelled(grid)]
     told = [re.search(words, " ".join(notes)) for words in (_VALID, _VOID)] if notes else [None]
     ballots = sum(int(one[1]) for one in told if one) if all(told) else 0
-    own = piles and all(is_whole(pile, election) or pile.batch.ballots == ballots for pile in piles)
+    own = piles and all(_is_whole(pile, election) or pile.batch.ballots == ballots for pile in piles)
     earlier = re.search("预选|推荐|上[届次]|第.[轮次]投票", grid.sheet)
     own = own and not earlier
     for note in notes if own else () if earlier else _of_the_team(grid, notes, piles):
@@ -126,8 +126,7 @@ def _void_noted(note: str, piles: Sequence[Pile]) -> tuple[str, int]:
     return (valid[0], ballots - int(valid[1])) if valid and 4 * int(valid[1]) > 3 * ballots else ("", 0)
 
 
-def is_whole(pile: Pile, election: Election) -> bool:
-    """Whether a pile has as many ballots as the count is to have."""
+def _is_whole(pile: Pile, election: Election) -> bool:
     return pile.batch.ballots >= most_ballots(pile.contest, election)
 
 

@@ -287,7 +287,7 @@ def test_it_tells_namesakes_apart_as_their_notes_do(tmp_path: Path) -> None:
     assert (status, out.splitlines()[-1]) == (0, "复核一致"), out
 
 
-def test_it_stops_at_a_sign_it_cannot_read_and_names_it(tmp_path: Path) -> None:
+def test_it_stops_at_a_sign_it_cannot_read_and_names_it(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     folder = a_whole_folder(tmp_path)
     tally("count", folder / "ballots.xlsx")
     a_workbook(folder / "ballots.xlsx", {"党委委员": ballot_rows(("○○○☯",) * 10)})
@@ -296,8 +296,8 @@ def test_it_stops_at_a_sign_it_cannot_read_and_names_it(tmp_path: Path) -> None:
     for file in record["inputs"]:
         file["sha256"] = hashlib.sha256((folder / file["path"]).read_bytes()).hexdigest()
     path.write_text(json.dumps(record, ensure_ascii=False), encoding="utf-8")
-    with pytest.raises(SystemExit, match="读不懂的符号：“☯”"):
-        published.main([str(path)])
+    assert published.main([str(path)]) == 1
+    assert "党委委员 数不下去（读不懂的符号：“☯”）" in capsys.readouterr().out
 
 
 def test_it_says_that_a_vote_should_have_been_void(tmp_path: Path) -> None:

@@ -372,8 +372,8 @@ def compare(path: Path, folder: Path, kept: Path) -> list[str]:
     for contest in record["contests"] if len(files) == len({one["path"] for one in record["inputs"]}) else ():
         try:
             wrong += check(record, contest, ballots_of(record, contest, files, path), roster)
-        except (KeyError, ValueError, TypeError, IndexError) as failure:
-            wrong.append(f"{contest['office']} 数不下去：选票里没有 {failure}，或记录不全")
+        except (KeyError, ValueError, TypeError, IndexError, SystemExit) as failure:
+            wrong.append(f"{contest['office']} 数不下去（{failure}）：录入表、out/ballots.csv 或记录改过，或没有拷完")
     return wrong
 
 

@@ -269,6 +269,8 @@ def test_a_name_spelt_anew_is_not_called_another_winner(town: Path) -> None:
     assert tally("report", "--only", "D22", "--format", "txt", cwd=town).status in (0, 3)
     paper = "".join((town / "out/D22-公布单.txt").read_text("utf-8").split())
     assert ("姓名改了：乙雨水→乙禹水" in paper, "不再入选" in paper) == (True, False)
+    notice = tally("diff", cwd=town).out
+    assert ("姓名：乙雨水 → 乙禹水" in notice, "→ —" in notice) == (True, False)
 
 
 def test_a_record_that_lies_in_no_election_is_named(town: Path) -> None:

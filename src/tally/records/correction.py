@@ -11,7 +11,7 @@ from tally.domain.message import Message, say
 from tally.domain.problem import Problems
 from tally.records import journal
 from tally.records.ballot_changes import ContestChanges, files_changed, other_files
-from tally.records.corrections import new_ids
+from tally.records.corrections import new_ids, respelt
 from tally.records.differences import Difference, differences
 from tally.records.plain_words import place_words, value_words
 from tally.records.relisted import under_present_ids
@@ -22,10 +22,23 @@ _DERIVED = {"piles", "arithmetic", "percent", "report_order", "figure_code"}
 
 def changes(old: Mapping[str, Any], new: Mapping[str, Any]) -> list[Difference]:
     """Return every field that differs, figures and decisions before files; piles and arithmetic are left out."""
+    old = under_present_ids(old, new)
+    found = [one for one in differences(old, new) if one.path[0] not in SILENT and not _DERIVED & set(one.path)]
+    now = {contest["id"]: contest for contest in new["contests"]}
+    for contest in old["contests"]:
+        if names := respelt(contest, now.get(contest["id"], contest)):
+            found = _as_one_person(found, ("contests", contest["id"], "candidates"), *names)
+    return found
+
+
+def _as_one_person(found: list[Difference], path: tuple[str, ...], old: str, new: str) -> list[Difference]:
+    """Put what differs of a person whose name was corrected in the place of one who went and one who came."""
+    went, came = (next(one for one in found if one.path == (*path, name)) for name in (old, new))
+    at = found.index(went)
     return [
-        difference
-        for difference in differences(under_present_ids(old, new), new)
-        if difference.path[0] not in SILENT and not _DERIVED & set(difference.path)
+        *found[:at],
+        *differences(went.first, came.second, came.path),
+        *(one for one in found[at + 1 :] if one != came),
     ]
 
 

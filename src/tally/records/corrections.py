@@ -114,7 +114,7 @@ def _elected(old: Mapping[str, Any], new: Mapping[str, Any]) -> Iterator[Message
     for contest in new["contests"]:
         earlier, now = before.get(contest["id"], contest), contest["outcome"]["elected"]
         then = earlier["outcome"]["elected"]
-        if (names := _respelt(earlier, contest)) and {*then} ^ {*now} == {*names}:
+        if (names := respelt(earlier, contest)) and {*then} ^ {*now} == {*names}:
             yield say(
                 "{office}名单上的姓名改了：{old}→{new}，得票没有变；请核对是不是同一个人。",
                 office=contest["office"],
@@ -133,7 +133,7 @@ def _elected(old: Mapping[str, Any], new: Mapping[str, Any]) -> Iterator[Message
             )
 
 
-def _respelt(old: Mapping[str, Any], new: Mapping[str, Any]) -> tuple[str, ...]:
+def respelt(old: Mapping[str, Any], new: Mapping[str, Any]) -> tuple[str, ...]:
     """Return a candidate's name before and after, if one character of it is all that differs in a table of votes."""
     then, now = ({one["name"]: one["approve"] for one in contest["candidates"]} for contest in (old, new))
     gone, come = then.items() - now.items(), now.items() - then.items()

@@ -292,7 +292,7 @@ def test_unchanged_ballots_are_not_said_to_be_an_unchanged_result(
     saved(town / "ballots.xlsx")
     (town / "rulings.toml").write_text("".join(ruling(number, "", "void") for number in ruled), "utf-8")
     tally("count", "ballots.xlsx", cwd=town)
-    assert f"与现在的相比，{told}、党委委员：10张选票都没有改动" in said(town, signed)
+    assert f"与现在的相比，{told}；党委委员：10张选票都没有改动" in said(town, signed)
 
 
 def test_a_damaged_line_of_the_journal_sets_no_clock_back(town: Path) -> None:
@@ -368,3 +368,19 @@ def test_ballots_outside_the_folder(tmp_path: Path) -> None:
     assert "T606" in tally("seal", cwd=town).err
     (tmp_path / "ballots.xlsx").unlink()
     assert "用留存的原件重数，与记录没有出入" in said(town)
+
+
+def test_papers_and_exports_put_out_after_the_seal_are_not_of_unknown_origin(town: Path) -> None:
+    for words in ("report --only D22 --format txt --out 重印", "export --format csv --out 公开"):
+        assert tally(*words.split(), cwd=town).status == 0
+    answer = said(town)
+    assert ("日志说是用--out打印、导出的" in "".join(answer.split()), "核对它从哪里来" in answer) == (True, False)
+    (town / "重印" / "另一份.txt").write_text("丁四当选", "utf-8")
+    assert "核对它从哪里来" in said(town)
+
+
+def test_the_script_names_an_export_that_ends_inside_a_sign(town: Path) -> None:
+    text = (town / "out/ballots.csv").read_text("utf-8")
+    (town / "out/ballots.csv").write_text(text[: text.rindex(",赞成") + 2], "utf-8")
+    done = subprocess.run([sys.executable, "-S", "out/recount.py"], cwd=town, capture_output=True, check=False)
+    assert (done.returncode, "out/ballots.csv" in done.stdout.decode()) == (1, True)

@@ -13,11 +13,11 @@ from tally.documents.read_alike import DAMAGED, pages
 from tally.documents.reprint import code_of
 from tally.documents.sealed_earlier import SEALING
 from tally.domain.message import Message, say
-from tally.domain.problem import Problem, warning
+from tally.domain.problem import Problem, error, warning
 from tally.domain.regex import regex
 from tally.domain.text_file import recoded
 from tally.records.saved_again import SEE_SIGNED
-from tally.records.seal import as_sealed
+from tally.records.seal import as_sealed, is_listed
 from tally.sheets.word_seen import Seen, seen
 
 _BLANK = regex("_{4,}")
@@ -26,7 +26,7 @@ _OF_THE_RESULT = regex(r"当选|落选|赞成|[校核]验|结果|\d ?票|[0-9A-Z
 
 
 def in_use(path: Path, printed: Mapping[str, Sequence[bytes]]) -> Problem | None:
-    """Say what was done to a paper that is not as `printed` (T693, a warning); None if it is more than using it."""
+    """Say what was done to a paper that is not as `printed` (T693); None if it is more than using it."""
     with suppress(*DAMAGED):
         if path.suffix == ".pdf" and not as_sealed(path):
             source = path.with_suffix(".docx").name
@@ -35,6 +35,8 @@ def in_use(path: Path, printed: Mapping[str, Sequence[bytes]]) -> Problem | None
                 known.append(word.read_bytes())
             if any(same_words(path.read_bytes(), one) for one in known):
                 found = say("后来另存的 PDF，字与 {paper} 相同；显示的样子没有核对，不能当作结果", paper=source)
+                if is_listed(path):  # in the place of a sealed one, which is then no longer there
+                    return error("T693", path.name, found, say("从备份取回封存时的文件"))
                 return warning("T693", path.name, found, say("移到 out/ 以外；以签了字的纸为准"))
         elif code_of(path.name) == SEALING and (filled := filled_blanks(path, printed[path.name])):
             return warning("T693", path.name, filled, SEE_SIGNED)

@@ -183,7 +183,7 @@ def other_files(old: Mapping[str, Any], new: Mapping[str, Any]) -> list[Message]
     return [files_in_words(old, new, files, lambda some: say("改动过的文件：{files}", files=some))] if files else []
 
 
-def compared_with_now(kept: Path) -> tuple[Message, ...]:
+def compared_with_now(kept: Path) -> Message | None:
     """Return how the replaced record in a folder differs from the present one: first in what it came to, then in its
     ballots, where that can be told in a line. Rulings and settings change a result without any ballot."""
     with suppress(Problems):
@@ -192,8 +192,9 @@ def compared_with_now(kept: Path) -> tuple[Message, ...]:
         found = ballot_changes(old, kept, new, out) or ()
         few = sum(len(one.ballots) for one in found) <= _IN_A_LINE
         others = [] if any(one.ballots for one in found) else other_files(old, new)
-        return _came_to(old["contests"], new["contests"]), *(one.sentence for one in found if few), *others
-    return ()
+        parts = (_came_to(old["contests"], new["contests"]), *(one.sentence for one in found if few), *others)
+        return reduce(lambda one, rest: say("{one}；{rest}", one=one, rest=rest), parts)
+    return None
 
 
 def _came_to(old: Sequence[Mapping[str, Any]], new: Sequence[Mapping[str, Any]]) -> Message:

@@ -156,6 +156,14 @@ def as_sealed(path: Path) -> str:
     return ""
 
 
+def is_listed(path: Path) -> bool:
+    """Whether a file of this name was sealed in its out folder, whatever it holds now."""
+    with contextlib.suppress(Problems):
+        listed = json.loads(read_manifest(path.parent))["files"]
+        return any(file["path"] == f"{path.parent.name}/{path.name}" for file in listed)
+    return False
+
+
 def _sealing_line(folder: Path, manifest: str) -> tuple[int, str]:
     """Return the number and the hash of the journal's line that notes a manifest."""
     with contextlib.suppress(Problems):

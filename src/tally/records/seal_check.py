@@ -37,11 +37,12 @@ from tally.records.seal import (
 )
 from tally.records.sorted_entries import merely_sorted
 from tally.records.store import ENTRIES, FILE, SCANS, STARTER, read_record
-from tally.records.unsealed import unsealed
+from tally.records.unsealed import unsealed, written_elsewhere
 from tally.sheets.appearance import but_for, in_words, misleads, new_in
 from tally.sheets.workbook import TABLES
 
 OF_BALLOTS = TABLES - {".txt"} | {".xlsx", ".xlsm", ".xlsb", ".xls", ".et", ".ods", ".parquet", ".toml", ".json"}
+_PUT_OUT = say("封存以后增加的文件；日志说是用 --out 打印、导出的，内容没有核对，不能当作结果")
 
 
 def check_seal(folder: Path, election: Path, public: Path | None = None) -> tuple[int, tuple[Problem, ...]]:
@@ -99,12 +100,15 @@ def check_seal(folder: Path, election: Path, public: Path | None = None) -> tupl
     told = {*inputs, *(problem.place for problem in problems)}
     along = (path for path in listed if path not in told and not path.startswith(f"{folder.name}/"))
     problems += _sealed_along(along) if inputs else ()
+    put_out = written_elsewhere(lines)
     around = files_beside(election.parent, folder, links=True) if "beside" in manifest else ()
     problems += [
         info("T688", path, say("抽样核对的样本表：由人照选票填写，不在封存之内，也不是结果"))
         if path == SAMPLE
         else warning("T636", path, say("这是指向别处的链接，封存不包括它"), say("核对它从哪里来"))
         if (election.parent / path).is_dir()
+        else warning("T636", path, _PUT_OUT, say("要看结果，看 out/ 里封存的文书"))
+        if path in put_out
         else warning("T636", path, say("封存以后增加的文件，不在清单里"), say("核对它从哪里来"))
         for path in (*made_files(folder, election.parent), *around)
         if path not in listed and path not in beside

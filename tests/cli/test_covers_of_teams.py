@@ -54,6 +54,26 @@ def test_a_teams_cover(tmp_path: Path, cover: Mapping[str, object], place: str) 
     assert told == ([f"注意 T857  一组.xlsx › 封面 › {place}"] if place else [])
 
 
+def test_blank_ballots_do_not_stand_in_for_the_void_ones_on_a_cover(tmp_path: Path) -> None:
+    assert "T857" not in typed_into_the_template(tmp_path, {})
+    book = openpyxl.load_workbook(tmp_path / FILES[0])
+    for cell in (cell for row in book["党委委员"]["C2:F3"] for cell in row):
+        cell.value = None
+    book["封面"]["J7"] = 2
+    book.save(tmp_path / FILES[0])
+    assert "“无效2”，录入的票里有0张无效" in tally("count", *FILES, cwd=tmp_path).err
+
+
+@pytest.mark.parametrize(("numbers", "said"), [((6, 4), True), ((1, 1), False), (("甲", 4), False)])
+def test_an_unknown_column_of_numbers_is_not_simply_to_be_deleted(
+    tmp_path: Path, numbers: tuple[object, ...], said: bool
+) -> None:
+    rows = [(*NAMES, "重复"), *((*marks, times) for marks, times in zip(("○○○×", "○○×○"), numbers, strict=True))]
+    a_workbook(a_folder(tmp_path) / "ballots.xlsx", {"党委委员": rows})
+    run = tally("count", "ballots.xlsx", cwd=tmp_path)
+    assert (run.status, "表头改为“张数”，不要删去" in run.err) == (1, said)
+
+
 def test_a_row_whose_running_number_is_struck_out(tmp_path: Path) -> None:
     assert "错误 T801  一组.xlsx › 党委委员 › A3" in typed_into_the_template(tmp_path, {}, "A3")
 

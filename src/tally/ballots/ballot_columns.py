@@ -5,7 +5,7 @@ Headings, layouts, Parquet, the comparison of two entries and of two records all
 
 from __future__ import annotations
 
-from collections.abc import Callable, Hashable, Mapping
+from collections.abc import Callable, Hashable, Iterable, Mapping
 from functools import lru_cache
 
 from tally.domain.ballot import VoidReason
@@ -86,6 +86,15 @@ def _void_reason(text: str) -> Hashable | None:
 def with_void(remedy: Message, text: str) -> Message:
     """Return the advice to delete a text; where it may say which ballots are void, how to say that comes first."""
     return say("{one}；{rest}", one=TO_VOID, rest=remedy) if _OF_VALIDITY.search(text) else remedy
+
+
+def with_times(remedy: Message, texts: Iterable[str]) -> Message:
+    """Return the advice to delete a column; where its texts may be numbers of equal ballots, how to say that comes
+    first: without them each heap would be counted as one ballot."""
+    times = {times_of(text) for text in texts}
+    if None in times or times <= {1}:
+        return remedy
+    return say("{one}；{rest}", one=say("是同样的票有几张的，表头改为“张数”，不要删去"), rest=remedy)
 
 
 def _no_void_reason(where: str, text: str) -> Problem:

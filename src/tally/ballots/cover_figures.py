@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from tally.ballots.hand_results import REMEDY, all_approvals, passing, surely_void
-from tally.ballots.hand_void import RECOUNT, is_a_slip, perhaps_void
+from tally.ballots.hand_void import RECOUNT, is_a_slip, void_or_in_doubt
 from tally.ballots.own_words import most_ballots, on_cover
 from tally.ballots.remarks import Pile
 from tally.domain.count import AnyPile, Tallied
@@ -44,8 +44,9 @@ def against_cover(cover: Grid, piles: Sequence[Pile], election: Election) -> Ite
                 found = say("表里写着“{text}”，这张表录入的是{count}张", text=f"{label}{number}", count=typed)
                 yield warning("T857", where, found, RECOUNT)
         if said := [one for one, of_more in _said(cover, batches, contest, election) if not of_more]:
-            void = sum(int(surely_void(pile).sum()) for pile in own), sum(map(perhaps_void, own))
-            yield from _against(said, batches, void, contest, election)
+            # Blank ballots excuse nothing here: the paper to sign would have another number than the cover.
+            least, most = (sum(int(void(pile).sum()) for pile in own) for void in (surely_void, void_or_in_doubt))
+            yield from _against(said, batches, (least, most), contest, election)
 
 
 def of_the_hall(cover: Grid, piles: Sequence[AnyPile], election: Election) -> Iterator[OnCover]:

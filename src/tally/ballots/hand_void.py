@@ -11,7 +11,7 @@ import numpy as np
 from tally.ballots.hand_results import REMEDY, is_read, surely_void
 from tally.ballots.own_words import IN_ALL, most_ballots
 from tally.ballots.pointed_notes import texts_around
-from tally.ballots.remarks import Pile
+from tally.ballots.remarks import Flags, Pile
 from tally.domain.election import Election
 from tally.domain.legend import Mark, fold
 from tally.domain.message import say
@@ -132,10 +132,12 @@ def _is_whole(pile: Pile, election: Election) -> bool:
 
 def perhaps_void(pile: Pile) -> int:
     """Return how many ballots people may have taken for void: also blank ones, and those in doubt."""
-    marks = pile.batch.marks
-    return int(
-        np.count_nonzero(pile.void | (marks >= Mark.ILLEGIBLE).any(axis=0) | (marks != Mark.APPROVE).all(axis=0))
-    )
+    return int(np.count_nonzero(void_or_in_doubt(pile) | (pile.batch.marks != Mark.APPROVE).all(axis=0)))
+
+
+def void_or_in_doubt(pile: Pile) -> Flags:
+    """Mark the ballots that are void, or that a ruling may make so."""
+    return np.asarray(pile.void | (pile.batch.marks >= Mark.ILLEGIBLE).any(axis=0))
 
 
 def _nearly_its_own(grid: Grid, piles: Sequence[Pile], election: Election) -> Iterator[Problem]:

@@ -8,7 +8,7 @@ from dataclasses import field
 from functools import lru_cache
 from typing import TypeVar
 
-from tally.ballots.ballot_columns import BALLOT_COLUMNS, SURE_TIMES, UNSURE_TIMES, ballot_column, with_void
+from tally.ballots.ballot_columns import BALLOT_COLUMNS, SURE_TIMES, UNSURE_TIMES, ballot_column, with_times, with_void
 from tally.ballots.form_headings import noted_columns
 from tally.ballots.parted_heading import parted_heading
 from tally.domain.election import Contest
@@ -236,24 +236,16 @@ def unheaded(grid: Grid, row: int, column: int) -> list[Problem]:
 
 
 def _stranger(grid: Grid, row: int, column: int, contest: Contest) -> Problem:
-    return error(
-        "T331",
-        grid.place(row, column),
-        say(
-            "“{heading}”不是{office}的候选人，也不是规定的列",
-            heading=grid.text(row, column).strip(),
-            office=contest.office,
-        ),
-        with_void(
-            say(
-                "改正姓名；是另一种选票的候选人，移到那种选票的工作表；是另选的人，把姓名逐票填在“另选他人1”一列；"
-                "不是选票内容的，删去这一列。"
-                "规定的列有：{columns}、另选他人1、另选他人1符号",
-                columns=tuple(known.heading for known in BALLOT_COLUMNS.values()),
-            ),
-            grid.text(row, column),
-        ),
+    heading = grid.text(row, column).strip()
+    found = say("“{heading}”不是{office}的候选人，也不是规定的列", heading=heading, office=contest.office)
+    remedy = say(
+        "改正姓名；是另一种选票的候选人，移到那种选票的工作表；是另选的人，把姓名逐票填在“另选他人1”一列；"
+        "不是选票内容的，删去这一列。"
+        "规定的列有：{columns}、另选他人1、另选他人1符号",
+        columns=tuple(known.heading for known in BALLOT_COLUMNS.values()),
     )
+    below = (grid.texts[code].strip() for code in grid.used(grid.codes[column, row + 1 :]))
+    return error("T331", grid.place(row, column), found, with_times(with_void(remedy, heading), below))
 
 
 def without_column(grid: Grid, row: int, contest: Contest, people: Mapping[int, int]) -> list[Problem]:

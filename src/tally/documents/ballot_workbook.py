@@ -8,9 +8,10 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
-from tally.documents.packing import EPOCH, without_times
+from tally.documents.packing import without_times
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, error, place
+from tally.sheets.zip_entry import EPOCH
 
 MOST_ROWS = 1 << 20  # of a sheet, the headings included
 LONGEST_TEXT = 32767  # of a cell

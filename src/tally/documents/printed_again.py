@@ -20,6 +20,7 @@ from tally.documents.own_claims import false_claims, left_out, picked_out
 from tally.documents.own_looks import unusual_looks
 from tally.documents.own_templates import FOLDER as TEMPLATES
 from tally.documents.own_templates import lines_of
+from tally.documents.packing import same_parts
 from tally.documents.read_alike import DAMAGED, Alike, other_words, read_alike, text_of
 from tally.documents.reprint import again_by, code_of, reprinted
 from tally.documents.sealed_earlier import SEALING, is_of_another_version, sources_gone
@@ -33,6 +34,7 @@ from tally.records.originals import not_originals
 from tally.records.paper_index import EARLY, is_as_noted, papers_before, papers_of_a_count, papers_of_others
 from tally.records.publish import PROOF, RECOUNT, REPLACED, recount_script
 from tally.records.saved_again import SEE_SIGNED
+from tally.records.seal import as_sealed
 from tally.records.store import FILE as RECORD
 from tally.sheets.appearance import but_for, misleads, new_among, of_package
 from tally.sheets.package import BROKEN
@@ -117,7 +119,7 @@ def changed_papers(
             problems.append(error("T854", name, OTHER_LOOK, again))
         elif alike is Alike.NOT:
             problems.append(error("T693", name, how_it_differs(folder / name, expected[name]), again))
-        elif name.endswith((".docx", ".xlsx")) and (folder / name).read_bytes() not in expected[name]:
+        elif name.endswith((".docx", ".xlsx")) and not _untouched(folder / name, expected[name]):
             saved = _saved_again(folder / name, expected[name])
             # Its template may have been saved, and not the paper.
             problems += () if saved.code == "T860" and sources_gone(folder / name, root, extra) else (saved,)
@@ -184,6 +186,12 @@ def _of_other_records(folder: Path, printed: Mapping[str, Sequence[bytes]]) -> I
                 "这份文书与它的记录印出来的不同：填写、改动过，或记录后来变了。它多出的话：{words}", words=words
             )
             yield warning("T693", name, found, say("与签了字的纸对照"))
+
+
+def _untouched(path: Path, printed: Sequence[bytes]) -> bool:
+    """Whether an office file is the one printed, be it by another Python before it was sealed."""
+    content = path.read_bytes()
+    return content in printed or (bool(as_sealed(path)) and any(same_parts(content, one) for one in printed))
 
 
 def _saved_again(path: Path, printed: Sequence[bytes]) -> Problem:

@@ -7,7 +7,8 @@ import re
 from datetime import datetime
 from typing import TYPE_CHECKING
 
-from tally.documents.packing import EPOCH, without_times
+from tally.documents.packing import without_times
+from tally.sheets.zip_entry import EPOCH
 
 if TYPE_CHECKING:
     from openpyxl import Workbook

@@ -17,6 +17,7 @@ from typing import Any
 from zipfile import BadZipFile, ZipFile, ZipInfo
 
 from tally.domain.regex import regex
+from tally.sheets.zip_entry import zip_entry
 
 FILE = "counted.zip"
 MOST_BYTES = 128 << 20  # all files of an election together; whoever counts more keeps their files by other means
@@ -39,7 +40,7 @@ def packed(record: Mapping[str, Any], root: Path, beside: Path | None = None) ->
         for path, file in files.items():
             content = (beside and original(path, digests[path], beside)) or file.read_bytes()
             if sha256(content).hexdigest() == digests[path]:
-                archive.writestr(ZipInfo(_inside(path)), content)
+                archive.writestr(zip_entry(_inside(path)), content)
     return whole.getvalue()
 
 

@@ -9,9 +9,9 @@ from pathlib import Path
 
 from tally.ballots.ballot_file import SCANNED_PICTURES
 from tally.records.store import SCANS
+from tally.sheets.zip_entry import zip_entry
 
 FILE = SCANNED_PICTURES
-_DAY = (1980, 1, 1, 0, 0, 0)
 
 
 def box_name(contest: str, ballot: str, column: str) -> str:
@@ -47,5 +47,5 @@ def packed(pictures: Mapping[str, bytes]) -> bytes:
     written = io.BytesIO()
     with zipfile.ZipFile(written, "w") as kept:
         for name, content in sorted(pictures.items()):
-            kept.writestr(zipfile.ZipInfo(name, _DAY), content, zipfile.ZIP_DEFLATED)
+            kept.writestr(zip_entry(name), content, zipfile.ZIP_DEFLATED)
     return written.getvalue()

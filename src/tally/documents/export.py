@@ -40,7 +40,9 @@ def exported(
         files.append((NAMES["ballots"], understood.as_csv(read, understood.piles_as_read(read, paths), shuffle)))
     piles = understood.piles_as_counted(read, paths)
     if "sp1500-103" in formats:
-        files.append((NAMES["sp1500-103"], cast_vote_records.as_json(read, record, piles, shuffle)))
+        files.append(
+            (NAMES["sp1500-103"], cast_vote_records.as_json(read, record, understood.single_ballots(piles), shuffle))
+        )
     if "proof" in formats:
         files.append((NAMES["proof"], proof.proof_workbook(read, record, piles)))
     return files

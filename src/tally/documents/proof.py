@@ -5,24 +5,27 @@ No figure is stored: whatever opens it, WPS, Excel or LibreOffice, has to add up
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from tally.ballots.ballot_columns import NUMBER_HEADING
 from tally.counting.writeins import WriteInRules
+from tally.documents import proof_of_teams
 from tally.documents.printed_sheets import print_on_a4
+from tally.documents.proof_of_teams import Teams
 from tally.documents.read_alike import DAMAGED
 from tally.documents.workbook_seen import differing, shown_cells
 from tally.documents.workbooks import fit, keep_text, workbook_bytes
 from tally.domain.ballot import VOID_REASONS, Batch, Choice, Ruled, WriteIn
+from tally.domain.count import AnyPile, Tallied
 from tally.domain.election import Contest, Election
 from tally.records.atomic import write_atomically
 from tally.records.handled import ROW
 from tally.records.originals import laid_out
 from tally.records.plain_words import ruling_words, rulings_by_number
-from tally.records.understood import MARK_WORDS, VOID_TEXTS, Piles, at_hand, piles_as_counted
+from tally.records.understood import MARK_WORDS, VOID_TEXTS, at_hand, piles_as_counted
 from tally.records.verify import as_collected, ballot_files
 from tally.sheets.appearance import new_among, of_package
 from tally.sheets.stored_results import false_results
@@ -37,6 +40,11 @@ SUMMARY = "核对"
 VALID, OVERVOTE, UNREADABLE = "有效", "超选", "无法辨认"
 CHOSEN, WAITING, COUNTS, DROPPED = "选", "待裁定", "计入", "不计入"
 REASONS = {"overvote": OVERVOTE, **{reason.value: word for reason, word in VOID_TEXTS.items()}}
+_OF_TEAMS = {  # a tally sheet gives no reason for its void ballots
+    "": (proof_of_teams.VALID, proof_of_teams.VOID),
+    VALID: (proof_of_teams.VALID,),
+    REASONS["other"]: (proof_of_teams.VOID,),
+}
 _FORBIDDEN = str.maketrans(dict.fromkeys("[]:*?/\\'", " "))
 
 
@@ -106,7 +114,7 @@ def _proof_of(election: Election, record: Mapping[str, Any], folder: Path) -> by
         return proof_workbook(election, record, piles_as_counted(as_collected(election, record), files))
 
 
-def proof_workbook(election: Election, record: Mapping[str, Any], piles: Piles) -> bytes:
+def proof_workbook(election: Election, record: Mapping[str, Any], piles: Mapping[str, Sequence[AnyPile]]) -> bytes:
     """Return the workbook of a record; `piles` are its ballots with the rulings applied."""
     from openpyxl import Workbook
     from openpyxl.worksheet.protection import SheetProtection
@@ -120,10 +128,20 @@ def proof_workbook(election: Election, record: Mapping[str, Any], piles: Piles) 
         if kept["outcome"]["status"] == "void":
             _append(summary, [f"{contest.office}：选举无效，不计票"])
             continue
-        sheet = workbook.create_sheet(f"{number} {contest.office}".translate(_FORBIDDEN)[:31])
-        columns = Columns(contest, piles.get(contest.id, ()))
-        _ballots(sheet, columns, election, piles.get(contest.id, ()))
-        _figures(summary, columns, sheet, election, kept)
+        title, own = f"{number} {contest.office}".translate(_FORBIDDEN)[:31], piles.get(contest.id, ())
+        typed, tallied = (
+            [one for one in own if isinstance(one, Batch)],
+            [one for one in own if isinstance(one, Tallied)],
+        )
+        teams = proof_of_teams.teams(
+            f"{title[:27]} 计票单", contest, tallied, [one["name"] for one in kept["write_ins"]]
+        )
+        columns = Columns(contest, typed)
+        if typed or not tallied:
+            _ballots(workbook.create_sheet(title), columns, election, typed)
+        if tallied:
+            _teams(workbook.create_sheet(teams.title), teams)
+        _figures(summary, columns, title, teams, election, kept)
     _rulings(summary, record)
     last = summary.max_row
     checks = sum(cell.data_type == "f" and '"不一致"' in str(cell.value) for row in summary.iter_rows() for cell in row)
@@ -185,6 +203,17 @@ def _ballots(sheet: Worksheet, columns: Columns, election: Election, piles: Sequ
     print_on_a4(sheet, "1:1")
 
 
+def _teams(sheet: Worksheet, teams: Teams) -> None:
+    for row in (proof_of_teams.HEADINGS, *teams.rows):
+        _append(sheet, row)
+    sheet.column_dimensions["A"].width, sheet.column_dimensions["B"].width, sheet.column_dimensions["C"].width = (
+        48,
+        18,
+        12,
+    )
+    print_on_a4(sheet, "1:1")
+
+
 def _names(written: Sequence[WriteIn], positions: int, rules: WriteInRules) -> list[str | None]:
     """Return the names on one ballot by position, then what each was taken for; a person named twice is named once."""
     names: list[str | None] = [None] * positions
@@ -240,35 +269,44 @@ def _row_formulas(columns: Columns, row: int, election: Election) -> list[str]:
 
 
 def _figures(
-    summary: Worksheet, columns: Columns, sheet: Worksheet, election: Election, kept: Mapping[str, Any]
+    summary: Worksheet, columns: Columns, sheet: str, teams: Teams, election: Election, kept: Mapping[str, Any]
 ) -> None:
-    verdict = columns.column(columns.verdict, sheet.title)
+    def total(counted: Iterable[str], *labels: str, figure: int = 0) -> str:
+        terms = [*(counted if columns.ballots or not teams.rows else ()), *teams.sums(*labels, figure=figure)]
+        return "=" + ("+".join(terms) or "0")
+
+    verdict = columns.column(columns.verdict, sheet)
     _append(summary, [])
     _append(summary, [kept["office"], "本表算得", "记录", "与记录"])
     for word, figure in _ballot_figures(kept):
         row = summary.max_row + 1
-        counted = f'=COUNTIF({verdict},"{word}")' if word else f"=COUNTA({columns.column('B', sheet.title)})"
-        _append(summary, [word or "录入票数"], [counted, figure, _agree(f"B{row}=C{row}")])
+        counted = f'COUNTIF({verdict},"{word}")' if word else f"COUNTA({columns.column('B', sheet)})"
+        _append(
+            summary,
+            [word or "录入票数"],
+            [total([counted], *_OF_TEAMS.get(word, ())), figure, _agree(f"B{row}=C{row}")],
+        )
     _append(summary, ["候选人", "赞成", "不赞成", "弃权", "部分无效", "与记录", "记录的四个数", "谁当选", "与记录"])
     first = summary.max_row + 1
     unclear = ("两个符号", "别的符号", "部分无效", *(("看不清",) if election.method.unclear == "partial" else ()))
     abstain = ("弃权", *(("看不清",) if election.method.unclear == "abstain" else ()))
     for at, candidate in enumerate(kept["candidates"]):
-        column, row = columns.column(_letters(2 + at), sheet.title), summary.max_row + 1
+        column, row = columns.column(_letters(2 + at), sheet), summary.max_row + 1
         figures = [candidate[key] for key in ("approve", "oppose", "abstain", "unclear")]
         formulas = [
-            "=" + "+".join(f'COUNTIFS({column},"{word}",{verdict},"{VALID}")' for word in words)
-            for words in (("赞成",), ("不赞成",), abstain, unclear)
+            total((f'COUNTIFS({column},"{word}",{verdict},"{VALID}")' for word in words), candidate["name"], figure=one)
+            for one, words in enumerate((("赞成",), ("不赞成",), abstain, unclear))
         ]
         test = ",".join(f"{letter}{row}={figure}" for letter, figure in zip("BCDE", figures, strict=True))
         chosen = _elected(row, first, kept, candidate)
         _append(summary, [candidate["name"]], [*formulas, _agree(f"AND({test})"), " ".join(map(str, figures)), *chosen])
     for one in kept["write_ins"]:
-        row = summary.max_row + 1
-        counted = "=" + ("+".join(_of_name(one["name"], columns, sheet, verdict)) or "0")
+        row, label = summary.max_row + 1, proof_of_teams.WRITTEN_IN + one["name"]
         rest = ["", "", "", _agree(f"B{row}={one['approve']}"), one["approve"]]
         chosen = _elected(row, first, kept, one)
-        _append(summary, [f"另选他人 {one['name']}"], [counted, *rest, *chosen])
+        _append(summary, [label], [total(_of_name(one["name"], columns, sheet, verdict), label), *rest, *chosen])
+    if teams.rows:
+        _append(summary, [proof_of_teams.NOTE.format(sheet=teams.title)])
 
 
 def _elected(row: int, first: int, kept: Mapping[str, Any], one: Mapping[str, Any]) -> list[str]:
@@ -305,11 +343,11 @@ def _append(sheet: Worksheet, texts: Sequence[object], formulas: Sequence[object
         keep_text(cell)
 
 
-def _of_name(name: str, columns: Columns, sheet: Worksheet, verdict: str) -> Iterator[str]:
+def _of_name(name: str, columns: Columns, sheet: str, verdict: str) -> Iterator[str]:
     quoted = name.replace('"', '""')
-    backed = columns.column(columns.backed, sheet.title)
+    backed = columns.column(columns.backed, sheet)
     for names, signs in zip(columns.names, columns.signs, strict=True):
-        here, sign = columns.column(names, sheet.title), columns.column(signs, sheet.title)
+        here, sign = columns.column(names, sheet), columns.column(signs, sheet)
         same = f'({here}="{quoted}")'
         yield f'SUMPRODUCT({same}*({sign}="{CHOSEN}")*({backed}=1))'
         yield f'SUMPRODUCT({same}*({sign}="{COUNTS}")*({verdict}="{VALID}"))'

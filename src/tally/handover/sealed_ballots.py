@@ -14,7 +14,7 @@ from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Se
 from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path, PurePath
-from typing import Any
+from typing import Any, TypeVar
 
 from tally.ballots.ballot_columns import NUMBER_HEADING, VOID_HEADING
 from tally.ballots.ballot_file import no_such_sheet
@@ -36,7 +36,7 @@ from tally.sheets.workbook import TABLES, Workbook, open_workbook
 from tally.sheets.xlsx import Spreadsheet
 
 Record = Mapping[str, Any]
-_Reader = Callable[[Election, Sequence[str]], understood.Piles]
+_Piles = TypeVar("_Piles")
 _PLACE = re.compile(r"(.*?)(?: › (.*))? (\d+)行")
 
 
@@ -143,7 +143,9 @@ def _sealed_list(election: Election, record: Record, out: Path) -> tuple[str, by
     return (path.name, path.read_bytes()) if path.is_file() and as_sealed(path) else None
 
 
-def _read(reader: _Reader, election: Election, record: Record, then: Sequence[_Ballot]) -> understood.Piles:
+def _read(
+    reader: Callable[[Election, Sequence[str]], _Piles], election: Election, record: Record, then: Sequence[_Ballot]
+) -> _Piles:
     files = [(one, election.folder / one["path"]) for one in record["inputs"] if one["role"] == "ballots"]
     try:
         return reader(election, [as_typed(entry, path) for entry, path in files])
@@ -176,8 +178,9 @@ def _of_proof(book: Workbook) -> list[_Ballot]:
     ballots = []
     for name in book.sheet_names[1:]:
         headings, *rows = book.table(name).rows
-        typed = headings[: headings.index(VOID_HEADING) + 1]  # formulas follow
-        ballots += [_ballot(name.partition(" ")[2], typed, row) for row in rows]
+        if VOID_HEADING in headings:  # else tally sheets
+            typed = headings[: headings.index(VOID_HEADING) + 1]  # formulas follow
+            ballots += [_ballot(name.partition(" ")[2], typed, row) for row in rows]
     return ballots
 
 

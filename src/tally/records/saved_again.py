@@ -29,6 +29,7 @@ from tally.folder.election import read_election
 from tally.records.originals import original
 from tally.records.store import FILE as RECORD
 from tally.records.store import read_record
+from tally.records.teams_kept import teams_kept
 from tally.sheets.appearance import WORKBOOKS, appearance, new_in
 from tally.sheets.beside_cells import FORMULA, told_beside
 from tally.sheets.format_rules import format_rules
@@ -102,7 +103,11 @@ def changed_since(entry: Mapping[str, Any], now: Path, beside: Path) -> tuple[Ce
             if changes and same_rules(then, now):
                 changes = tuple(one for one in changes if not _comes_of_saving(one))
             sums = _sums(uncomputed, several=any("!" in at for at in old))
-            if changes and _rows(old | sums) == _rows(new | sums):
+            if (
+                changes
+                and _rows(old | sums) == _rows(new | sums)
+                and teams_kept(entry, beside, (then, now), (old, new))
+            ):
                 changes = _of_sorting(changes, entry["role"], beside)
             written = _formulas(now)
             if changes and entry["role"] == "ballots" and written != before and _only_moved(then, before, now, written):

@@ -56,9 +56,9 @@ def piles_as_read(election: Election, paths: Sequence[str]) -> Piles:
     return single_ballots(_read(election, paths).batches)
 
 
-def piles_as_counted(election: Election, paths: Sequence[str]) -> Piles:
-    """Read the ballots with the rulings on them applied. Raises `Problems`."""
-    return single_ballots(_read(election, paths).adjudicated(election))
+def piles_as_counted(election: Election, paths: Sequence[str]) -> Mapping[str, Sequence[AnyPile]]:
+    """Read the ballots with the rulings on them applied, and the tally sheets. Raises `Problems`."""
+    return _read(election, paths).adjudicated(election)
 
 
 def _read(election: Election, paths: Sequence[str]) -> Counted:

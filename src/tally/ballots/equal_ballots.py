@@ -34,6 +34,7 @@ _RANGE = regex(  # 1-6, 第1至6号, 1、2、3
 )
 _COMMAS = regex(r"(?!\d\d?,\d{3}$)\d{1,9}(\s*[,，]\s*\d{1,9})+")
 _AND_SO_MANY = regex(r"(?P<first>\d{1,9})号?(\(共?|,?[等起]?共|[等起])(?P<count>\d{1,7})(?P<of>[张份票])?\)?")
+_A_HEAP = regex(r"(?P<first>.{0,8}?[^第\d-])[(,:]?共?(?<![第\d])(?P<count>\d{1,7})(?P<of>张)\)?")  # 第1摞26张
 _NUMBER = r"(\d{1,7}|[一两二三四五六七八九十]{1,3})"
 _BALLOTS = regex(rf"(?<![第\d一二三四五六七八九十百]){_NUMBER}(?:张|份|票)")
 _ALIKE = regex("同样|相同|一样|同上|下同|[同此]类|这样的|重复|代表|一致")
@@ -169,8 +170,11 @@ def _with_a_count(numbers: Sequence[str]) -> dict[int, int]:
 
     >>> _with_a_count(["1", "2（6张）", "8等3张"]), _with_a_count(["1(16)", "2(9)"]), _with_a_count(["1(1)", "2(2)"])
     ({1: 6, 2: 3}, {0: 16, 1: 9}, {})
+    >>> _with_a_count(["第1摞（26张）", "2号21张", "丙类共3张"]), _with_a_count(["一组第2张", "第12张", "1组-3张"])
+    ({0: 26, 1: 21, 2: 3}, {})
     """
     found = {at: said for at, text in enumerate(numbers) if (said := _AND_SO_MANY.fullmatch(fold(text)))}
+    found |= {at: said for at, text in enumerate(numbers) if "张" in text and (said := _A_HEAP.fullmatch(fold(text)))}
     counts = [int(said["count"]) for said in found.values()]
     heaps = len({said["first"] for said in found.values()}) == len(numbers) and counts != sorted(counts)
     return {at: int(said["count"]) for at, said in found.items() if int(said["count"]) > 1 and (said["of"] or heaps)}

@@ -42,7 +42,8 @@ from tally.sheets.grid import Flags, Grid
 MOST_PEOPLE = 1000
 _NAMESAKES = 3  # of one name on one ballot
 _OFFICE = "[党纪]工?委(委员)?"
-_OPTION = regex(r"(.{1,60}?)\s*[\[【(（:：](.{2,12}?)[\]】)）]?")
+_OPTION = regex(r"(.{1,60}?)\s*[\[【(（:：—–](.{2,12}?)[\]】)）]?")
+_QUESTION = regex(r"\d{1,3}[、.．]\s*(.{2,12}?)(?:[(（\[【]单选题?.)?")
 SIGNLIKE = frozenset(
     {"", "1", "0", "是", "否", "approve", "oppose", "yes", "no", "true", "false", "y", "n", "同意", "不同意"}
 )
@@ -59,7 +60,8 @@ def guess_contests(grid: Grid) -> tuple[Contest, ...]:
     profile = recognised(grid)
     if profile is not None:
         return _of_profile(grid, profile)
-    return _of_several_lists(grid) or _under_offices(grid) or _of_options(grid) or _of_table(grid) or _of_form(grid)
+    ways = (_of_several_lists, _under_offices, _of_options, _of_questions, _of_table, _of_form)
+    return next(filter(None, (way(grid) for way in ways)), ())
 
 
 def _of_several_lists(grid: Grid) -> tuple[Contest, ...]:
@@ -103,6 +105,13 @@ def _of_options(grid: Grid) -> tuple[Contest, ...]:
         office: people for office, people in found.items() if 2 * sum(map(is_likely_name, people)) > len(people) > 1
     }
     return tuple(one for office, people in named.items() for one in _named(office, filter(_is_somebody, people)))
+
+
+def _of_questions(grid: Grid) -> tuple[Contest, ...]:
+    """Return the contest of an on-line form that has a numbered question for each name: 1、甲一."""
+    asked = [one[1] for one in map(_QUESTION.fullmatch, grid.row_texts(0)) if one and _is_somebody(one[1])]
+    of_people = 2 * sum(map(is_likely_name, asked)) > len(asked) > 1
+    return _one(grid, asked) if of_people and noted_columns([*map(folded, grid.row_texts(0))]) else ()
 
 
 def _is_somebody(option: str) -> bool:
@@ -153,6 +162,7 @@ def _of_table(grid: Grid) -> tuple[Contest, ...]:
     if numbers and 0 < len(down) <= len(across) + 1:  # a ballot numbered 1 looks like a sign
         return _one(grid, down)
     counted = _are_figures(down) and not _are_figures(across)  # 序号 or times down the side, whatever they are called
+    counted |= bool(noted_columns([*map(folded, grid.row_texts(0))]))  # a form has a row for each answer
     lies = not across or (
         not counted and ("person" in headed or ("number" not in headed and len({*down}) > len(across)))
     )

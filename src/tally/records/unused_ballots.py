@@ -10,21 +10,18 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 from contextlib import suppress
 from functools import cached_property
 from itertools import islice, product
-from math import prod
 from pathlib import Path
 
 from tally.ballots.ballot_file import COVER
 from tally.ballots.hand_counts import other_result
 from tally.ballots.hand_figures import noted_for_each
 from tally.ballots.headings import HEADER_WITHIN
-from tally.ballots.other_team import teams_named
 from tally.ballots.paths import SUFFIXES
 from tally.ballots.rulings import SHEETS, holds_rulings
 from tally.counting.canvass import ranked_people
 from tally.counting.decide import decide
 from tally.counting.pieces import PileCount
 from tally.counting.piles import Counted, Scope, read_piles
-from tally.domain.ballot import Batch
 from tally.domain.count import AnyPile, Count
 from tally.domain.election import Election
 from tally.domain.message import say
@@ -37,6 +34,7 @@ from tally.records import journal
 from tally.records.count_election import count_election
 from tally.records.lying_about import put_by_people, rooms
 from tally.records.other_results import Record, elects_others, latest_first, other_people
+from tally.records.parts_beside import TELLING, each_team_once, is_among, may_be_further, nearest
 from tally.records.store import ENTRIES, as_typed
 from tally.records.typed_since import written
 from tally.records.vote_chain import OUT, seen_from
@@ -50,8 +48,6 @@ _OF_FIGURES = frozenset({"T319", "T378"})
 _EARLIER = regex("推荐|预选|测评|上[届次]|第.[轮次]投票")  # the same people had other votes there
 # Votes alone in a file of another name may be a box that came late.
 _BY_HAND = regex("唱票|手工|统计|汇总|结果|复[核点]|核对")
-_TELLING = 20  # so many ballots in the same order are the same ballots, whatever their 票号
-_A_PILE = 6  # fewer ballots from 票号 1 on stand somewhere in any box: they may as well be corrections
 _REMEDY = say("是漏计的，和其他录入表一起计票；是更正，改进所计的那一份；用不着的，移出选举目录")
 
 
@@ -74,7 +70,9 @@ def unused_ballots(
                     for problem in dict.fromkeys(count.against(path, shown := seen_from(path, folder))):
                         said.add(shown)
                         yield problem
-            yield from dict.fromkeys(count.against_the_parts())
+            for problem in dict.fromkeys(count.against_the_parts()):
+                said.add(problem.place)
+                yield problem
             for problem in count.against_the_hand_counts():
                 yield from () if problem.code == "T879" and problem.place.partition(" › ")[0] in said else [problem]
 
@@ -166,14 +164,18 @@ class _Count:
             parts = [(shown, pile) for shown, pile in self._parts if pile.contest == kept["id"]]
             # Single ballots and tally sheets may be of the same teams, and of two versions either may be the right one.
             for seen, some in product((True, False), (parts, parts[::-1])):
-                teams = _each_team_once([part for part in some if part[1].seen is seen], kept["ballots"]["collected"])
+                teams = each_team_once([part for part in some if part[1].seen is seen], kept["ballots"]["collected"])
                 if len(teams) > 1 and _is_whole(total := self._total(kept, (pile for _, pile in teams)), kept):
                     yield from self._elects(kept, total, "、".join(sorted({shown for shown, _ in teams})))
                     continue
                 for shown, pile in teams:
-                    if own := _nearest(pile, counted):
+                    if own := nearest(pile, counted):
                         others = (other for other in counted if other is not own)
                         yield from self._elects(kept, self._total(kept, (pile, *others)), shown)
+                    elif may_be_further(pile, counted) and any(
+                        self._elects(kept, self._total(kept, (pile, *counted)), shown)
+                    ):
+                        yield warning("T873", shown, say("这里的票如果还没有计入，加上以后当选的人不同"), _REMEDY)
 
     def against_the_hand_counts(self) -> Iterator[Problem]:
         """Yield what the lists of votes that were met have against the ballots (T857)."""
@@ -191,7 +193,8 @@ class _Count:
 
     def _of_file(self, other: Counted, path: Path, shown: str) -> Iterator[Problem]:
         codes, earlier = {one.code for one in other.problems}, _EARLIER.search(path.stem)
-        if other.refused and not earlier and (codes & _OF_FIGURES or (codes & NO_BALLOTS and path.suffix in SHEETS)):
+        lists = other.refused and (codes & _OF_FIGURES or (codes & NO_BALLOTS and path.suffix in SHEETS))
+        if not earlier and (lists or self._is_of_some_rows(other)):
             book = open_workbook(path, shown)
             grids = map(book.grid, book.sheet_names[:MOST_FILES])
             contests = self.election.contests
@@ -212,12 +215,19 @@ class _Count:
         elif other.refused:
             yield from self._by_numbers(path, shown)
 
+    def _is_of_some_rows(self, other: Counted) -> bool:
+        """Whether a file has tally sheets that can only be of some of the rows of a greater pile."""
+        sheets = [pile for piles in other.piles.values() for pile in piles if pile.read and not pile.seen]
+        return bool(sheets) and all(
+            own.seen and own.read > pile.read for pile in sheets for own in self.counted.piles.get(pile.contest, ())
+        )
+
     def _of_contest(self, kept: Record, piles: Sequence[PileCount], shown: str) -> Iterator[Problem]:
         total = self._total(kept, piles)
         if _is_whole(total, kept):
             yield from self._elects(kept, total, shown)
         elif total.ballots and not self.counted.refused:
-            if all(_is_among(pile, self.counted.piles[kept["id"]]) for pile in piles):
+            if all(is_among(pile, self.counted.piles[kept["id"]]) for pile in piles):
                 self._parts += ((shown, pile) for pile in piles)
             else:
                 yield warning("T873", shown, say("这里的选票没有计入，或与所计的不同"), _REMEDY)
@@ -251,7 +261,7 @@ class _Count:
 def _is_another_vote(grid: Grid, record: Record) -> bool:
     """Whether a sheet has a whole pile of rows under the names of some candidates: no list of rulings has."""
     return any(
-        grid.rows > min(_TELLING, kept["ballots"]["collected"] - 1)
+        grid.rows > min(TELLING, kept["ballots"]["collected"] - 1)
         and sum(who["name"] in grid.row_texts(row) for who in kept["candidates"]) > 1
         for kept in record.get("contests", ())
         for row in grid.rows_with("票号".__eq__, HEADER_WITHIN)
@@ -260,59 +270,3 @@ def _is_another_vote(grid: Grid, record: Record) -> bool:
 
 def _is_whole(total: Count, kept: Record) -> bool:
     return bool(10 * total.ballots >= 9 * kept["ballots"]["collected"])  # a second typist may have skipped some
-
-
-def _each_team_once(parts: Iterable[tuple[str, PileCount]], collected: int) -> list[tuple[str, PileCount]]:
-    """Return the first part of each team, as far as there were ballots for them."""
-    teams: dict[object, tuple[str, PileCount]] = {}
-    for shown, pile in parts:
-        team = frozenset(teams_named(pile.team or pile.name)) or pile.count.candidates
-        if team not in teams and pile.read + sum(one.read for _, one in teams.values()) <= collected:
-            teams[team] = shown, pile
-    return [*teams.values()]
-
-
-def _nearest(pile: PileCount, counted: Sequence[PileCount]) -> PileCount | None:
-    """Return the pile counted that a team's figures seem to be of: it has as many ballots, and the most like votes."""
-
-    def apart(other: PileCount) -> int:
-        both = zip(pile.count.candidates, other.count.candidates, strict=True)
-        return sum(abs(one.approve - two.approve) for one, two in both)
-
-    alike = [other for other in counted if other.read == pile.read and not pile.seen]
-    named = [other for other in alike if {*teams_named(other.name)} & {*teams_named(pile.team or pile.name)}]
-    return min(named or alike, key=apart, default=None)
-
-
-def _is_among(pile: PileCount, counted: Sequence[PileCount]) -> bool:
-    """Whether a pile was pasted into one of those counted, under its own 票号 or in its own order.
-
-    A team's tally sheet cannot be held against single ballots, nor against a sheet of all teams together.
-    """
-    if any(pile.count.candidates == other.count.candidates for other in counted):
-        return True
-    batches = [other.batch for other in counted if isinstance(other.batch, Batch)]
-    if not isinstance(pile.batch, Batch) or not batches:
-        return bool(batches) or len(counted) == 1
-    numbered = {ballot for batch in batches for ballot in zip(batch.numbers or (), _ballots(batch), strict=False)}
-    own, numbers = _ballots(pile.batch), pile.batch.numbers or ("1",)
-    if pile.batch.numbers and numbered.issuperset(zip(numbers, own, strict=True)):
-        return True
-    renumbered = not numbered or len(own) >= (_A_PILE if "1" in numbers else _TELLING)
-    holding = (ballots for ballots in map(_ballots, batches) if b"|".join(own) in b"|".join(ballots))
-    return any(renumbered or ("1" in numbers and _is_rare(own, ballots)) for ballots in holding)
-
-
-def _is_rare(run: Sequence[bytes], ballots: Sequence[bytes]) -> bool:
-    """Whether a few ballots stand in this order somewhere among others by chance less than once in a hundred times."""
-    return 100 * len(ballots) * prod(map(ballots.count, run)) < prod(len(ballots) for _ in run)
-
-
-def _ballots(batch: Batch) -> list[bytes]:
-    """Return all that each ballot says."""
-    ballots = [
-        marks.tobytes() + bytes([void != 0]) for marks, void in zip(batch.marks.T, batch.void.tolist(), strict=True)
-    ]
-    for name in batch.write_ins:
-        ballots[name.ballot] += f"{name.key}{name.choice}".encode()
-    return ballots

@@ -1,0 +1,76 @@
+"""Whether a part of the ballots that lies beside a count (一个组的录入表、计票单) is among those counted, and where."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from math import prod
+
+from tally.ballots.other_team import teams_named
+from tally.counting.pieces import PileCount
+from tally.domain.ballot import Batch
+
+TELLING = 20  # so many ballots in the same order are the same ballots, whatever their 票号
+_A_PILE = 6  # fewer ballots from 票号 1 on stand somewhere in any box: they may as well be corrections
+
+
+def each_team_once(parts: Iterable[tuple[str, PileCount]], collected: int) -> list[tuple[str, PileCount]]:
+    """Return the first part of each team, as far as there were ballots for them."""
+    teams: dict[object, tuple[str, PileCount]] = {}
+    for shown, pile in parts:
+        team = frozenset(teams_named(pile.team or pile.name)) or pile.count.candidates
+        if team not in teams and pile.read + sum(one.read for _, one in teams.values()) <= collected:
+            teams[team] = shown, pile
+    return [*teams.values()]
+
+
+def nearest(pile: PileCount, counted: Sequence[PileCount]) -> PileCount | None:
+    """Return the pile counted that a team's figures seem to be of: it has as many ballots, and the most like votes."""
+
+    def apart(other: PileCount) -> int:
+        both = zip(pile.count.candidates, other.count.candidates, strict=True)
+        return sum(abs(one.approve - two.approve) for one, two in both)
+
+    alike = [other for other in counted if other.read == pile.read and not pile.seen]
+    named = [other for other in alike if {*teams_named(other.name)} & {*teams_named(pile.team or pile.name)}]
+    return min(named or alike, key=apart, default=None)
+
+
+def may_be_further(pile: PileCount, counted: Sequence[PileCount]) -> bool:
+    """Whether a few ballots of no team cannot be looked for among those counted: one side has figures only."""
+    unlike = not pile.seen or not any(other.seen for other in counted)
+    few = 4 * pile.read <= sum(other.read for other in counted)
+    return unlike and few and not any(kind == "组" for _, kind in teams_named(pile.team or pile.name))
+
+
+def is_among(pile: PileCount, counted: Sequence[PileCount]) -> bool:
+    """Whether a pile was pasted into one of those counted, under its own 票号 or in its own order.
+
+    A team's tally sheet cannot be held against single ballots, nor against a sheet of all teams together.
+    """
+    if any(pile.count.candidates == other.count.candidates for other in counted):
+        return True
+    batches = [other.batch for other in counted if isinstance(other.batch, Batch)]
+    if not isinstance(pile.batch, Batch) or not batches:
+        return bool(batches) or len(counted) == 1
+    numbered = {ballot for batch in batches for ballot in zip(batch.numbers or (), _ballots(batch), strict=False)}
+    own, numbers = _ballots(pile.batch), pile.batch.numbers or ("1",)
+    if pile.batch.numbers and numbered.issuperset(zip(numbers, own, strict=True)):
+        return True
+    renumbered = not numbered or len(own) >= (_A_PILE if "1" in numbers else TELLING)
+    holding = (ballots for ballots in map(_ballots, batches) if b"|".join(own) in b"|".join(ballots))
+    return any(renumbered or ("1" in numbers and _is_rare(own, ballots)) for ballots in holding)
+
+
+def _is_rare(run: Sequence[bytes], ballots: Sequence[bytes]) -> bool:
+    """Whether a few ballots stand in this order somewhere among others by chance less than once in a hundred times."""
+    return 100 * len(ballots) * prod(map(ballots.count, run)) < prod(len(ballots) for _ in run)
+
+
+def _ballots(batch: Batch) -> list[bytes]:
+    """Return all that each ballot says."""
+    ballots = [
+        marks.tobytes() + bytes([void != 0]) for marks, void in zip(batch.marks.T, batch.void.tolist(), strict=True)
+    ]
+    for name in batch.write_ins:
+        ballots[name.ballot] += f"{name.key}{name.choice}".encode()
+    return ballots

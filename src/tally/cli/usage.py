@@ -38,7 +38,8 @@ class MisuseError(UsageError):
 def run(app: typer.Typer, language: str) -> int:
     """Run the command line and return its exit status; wrong usage is said here and nowhere else."""
     try:
-        status: int | None = app(prog_name="tally", standalone_mode=False, obj=language)
+        expand = sys.argv[1:2] != ["count"]  # on Windows; a count does it by itself, and leaves the lists of people out
+        status: int | None = app(prog_name="tally", standalone_mode=False, obj=language, windows_expand_args=expand)
     except UsageError as wrong:
         from tally.messages import translator
 

@@ -154,13 +154,14 @@ def _write(
     if plain or path.suffix.lower() in COLUMNAR:
         schema = pyarrow.schema([one.with_type(_undecoded(one.type)) for one in schema], schema.metadata)
     written = _of_text(schema) if plain else schema
-    with atomically(path) as target:
+    # The writers leave a file open that they opened themselves, and on Windows an open file cannot be renamed.
+    with atomically(path) as target, target.open("wb") as file:
         if path.suffix.lower() == ".parquet":
-            writer: Any = pyarrow.parquet.ParquetWriter(target, schema, compression="zstd", write_page_checksum=True)
+            writer: Any = pyarrow.parquet.ParquetWriter(file, schema, compression="zstd", write_page_checksum=True)
         elif plain:
-            writer = pyarrow.csv.CSVWriter(str(target), written)
+            writer = pyarrow.csv.CSVWriter(file, written)
         else:
-            writer = pyarrow.ipc.new_file(str(target), schema)
+            writer = pyarrow.ipc.new_file(file, schema)
         with writer:
             for stretch in stretches:
                 columns = [column.cast(field.type) for column, field in zip(stretch.columns, schema, strict=True)]

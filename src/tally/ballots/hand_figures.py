@@ -20,6 +20,7 @@ from tally.ballots.hand_spellings import (
     in_figures,
     listed_as_elected,
     of_another_contest,
+    rows_of_the_elected,
     stroke_by_stroke,
     without_names,
 )
@@ -126,7 +127,8 @@ def _found(grid: Grid, contest: Contest) -> Iterator[Found]:
     if len(grid.texts.words) <= _MOST_WORDS:
         words = [grid.texts[code][:_SENTENCE] for code in grid.texts.words]
         together = "|".join("".join(text.split()) for text in words)
-        yield from listed_as_elected((f"{grid.sheet} {grid.text(0, 0)[:_LINES]}", title_of(grid)), contest, words)
+        titles = f"{grid.sheet} {grid.text(0, 0)[:_LINES]}", title_of(grid)
+        yield from listed_as_elected(titles, contest, [*words, *rows_of_the_elected(grid, words)])
         yield from _behind_names(contest, together)
         keys = {*map(name_key, words)}
         named = [who.key in together or who.key in keys for who in contest.candidates]

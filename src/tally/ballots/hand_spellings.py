@@ -116,6 +116,14 @@ def listed_as_elected(
                 return
 
 
+def rows_of_the_elected(grid: Grid, words: Sequence[str]) -> list[str]:
+    """Return the rows that begin with a word such as 当选人, as one text each; `words` are those of the sheet."""
+    labels = {text for text in words if len(text) <= _LABELS and (_WON.search(text) or _LOST.search(text))}
+    rows = grid.rows_with(labels.__contains__, grid.rows, digits=False)[:_LABELS] if labels else ()
+    cells = ([*filter(None, grid.row_texts(row)[:_LINES])] for row in rows)
+    return [f"{label}：{'、'.join(names)}" for label, *names in cells if label in labels and names]
+
+
 def of_another_contest(words: Sequence[str], contest: Contest) -> bool:
     """Whether a sheet names another office: whoever stands for both has other votes there."""
     offices = {office for text in words for office in _OFFICE.findall(text)}

@@ -198,7 +198,7 @@ def count_place(
     from tally.domain.check_code import canonical
     from tally.records.atomic import write_atomically
     from tally.records.count_election import nothing_given, read_entered
-    from tally.records.partial import OF_THE_PLACE, SUFFIX, make_partial
+    from tally.records.partial import OF_THE_PLACE, SUFFIX, called_alike, make_partial
     from tally.records.second_thoughts import not_counted
 
     if election.places and place not in election.places:
@@ -226,7 +226,7 @@ def count_place(
     inputs = [*map(asdict, (*election.inputs, *counted.rulings.inputs, *counted.inputs, *entered.second))]
     record = {"inputs": inputs, "entry": partial["entry"], "rulings": partial["rulings"]}
     around = not_counted(election, record, said=counted.problems)
-    console.tell((*noted, *counted.problems, *remarks, *around, *earlier))
+    console.tell((*noted, *counted.problems, *remarks, *around, *earlier, *called_alike(counted.inputs, place)))
     unsaid(console, (*counted.problems, *remarks))
 
 

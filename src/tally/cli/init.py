@@ -98,8 +98,15 @@ def command(
         from tally.records.notes_beside import hand_counts_left_behind, notes_left_behind, teams_left_behind
 
         originals = [file for file in copies.values() if isinstance(file, Path)]
-        console.tell((*notes_left_behind(originals), *hand_counts_left_behind(originals, election.contests)))
-        console.tell([*teams_left_behind(originals)])
+        teams = [*teams_left_behind(originals)]
+        books = hand_counts_left_behind(originals, election.contests)
+        console.tell(
+            (
+                *notes_left_behind(originals),
+                *(one for one in books if one.place not in {team.place for team in teams}),
+                *teams,
+            )
+        )
     console.note(_next_step(election, directory, copies))
 
 

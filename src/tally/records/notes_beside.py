@@ -74,16 +74,27 @@ def teams_left_behind(files: Collection[Path]) -> Iterator[Problem]:
 
 
 def hand_counts_left_behind(files: Collection[Path], contests: Sequence[Contest]) -> Iterator[Problem]:
-    """Warn of workbooks with votes for each candidate beside such files: no count will be held against them (T885)."""
+    """Warn of workbooks with votes for each candidate, or with 票号, beside such files: no count will be held against
+    them (T885)."""
     for path in sorted({path for file in files for path in file.parent.glob("[!~.]*.xls*")} - {*files})[:MOST_FILES]:
         with suppress(Problems, OSError):
             if path.stat().st_size <= MOST_BYTES:
                 book = open_workbook(path, str(path))
-                grids = (grid for grid in map(book.grid, book.sheet_names[:MOST_FILES]) if not is_other_list(grid))
+                grids = [grid for grid in map(book.grid, book.sheet_names[:MOST_FILES]) if not is_other_list(grid)]
                 noted = (one for grid in grids for contest in contests for one in noted_for_each(grid, contest))
                 if any(one.figures and (one.heading in VOTES or one.kind == "approve") for one in noted):
                     found = say("这个文件里有各人的票数，没有复制到选举目录")
                     yield warning("T885", str(path), found, say("是手工数的，放进选举目录，计票时就会核对"))
+                elif any(map(_lists_ballots, grids)):
+                    found = say("这个文件里列着票号，没有复制到选举目录")
+                    remedy = say("是别的组的选票、更正或无效票登记的，放进选举目录，计票时就会核对")
+                    yield warning("T885", str(path), found, remedy)
+
+
+def _lists_ballots(grid: Grid) -> bool:
+    """Whether a number stands under the heading 票号."""
+    heads = grid.rows_with("票号".__eq__, _HEADINGS, digits=False)
+    return any(grid.text(row + 1, grid.row_texts(row).index("票号")).strip().isdecimal() for row in heads)
 
 
 def _lines(path: Path) -> list[str]:

@@ -8,7 +8,7 @@ from __future__ import annotations
 import hashlib
 import json
 import re
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import asdict, replace
 from pathlib import Path, PurePosixPath
 from types import NoneType
@@ -28,7 +28,7 @@ from tally.domain.election import Election, InputFile
 from tally.domain.frozen import frozen
 from tally.domain.installed import PACKAGE
 from tally.domain.message import Message, say
-from tally.domain.problem import Problem, Problems, Severity, error
+from tally.domain.problem import Problem, Problems, Severity, error, warning
 from tally.domain.ruling import ReadAs, Ruling
 from tally.records.store import is_below, leads_out
 
@@ -117,6 +117,13 @@ def make_partial(
         "problems": [problem.as_json() for problem in (*counted.problems, *remarks)],
     }
     return {**partial, "check_code": check_code(partial)}
+
+
+def called_alike(files: Iterable[InputFile], place: str) -> list[Problem]:
+    """Warn while people are still at their place of a file that every place has, and `merge` takes once (T327)."""
+    found = say("别的计票点的录入表也叫这个名称的，合并时会被拒绝")
+    remedy = say("现在改名为 {name}，再计一次", name=f"{place}.xlsx")
+    return [warning("T327", file.path, found, remedy) for file in files if file.path == "ballots.xlsx"][:1]
 
 
 def _sent_on(file: InputFile) -> dict[str, Any]:

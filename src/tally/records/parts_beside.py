@@ -2,15 +2,34 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from math import prod
+from typing import Any
 
 from tally.ballots.other_team import teams_named
+from tally.ballots.rulings import Rulings
 from tally.counting.pieces import PileCount
-from tally.domain.ballot import Batch
+from tally.counting.piles import Counted
+from tally.counting.seen_numbers import Numbers
+from tally.domain.ballot import Batch, VoidReason
+from tally.domain.count import CandidateCount, Count, Tallied
 
+_FIGURES = ("approve", "oppose", "abstain", "unclear")
 TELLING = 20  # so many ballots in the same order are the same ballots, whatever their 票号
 _A_PILE = 6  # fewer ballots from 票号 1 on stand somewhere in any box: they may as well be corrections
+
+
+def as_recorded(record: Mapping[str, Any]) -> Counted:
+    """Return the piles of a record as figures alone, to stand in for files that are not here."""
+
+    def pile(contest: str, kept: Mapping[str, Any]) -> PileCount:
+        figures = (CandidateCount(*(one[key] for key in _FIGURES)) for one in kept["candidates"])
+        count = Count(contest, tuple(figures), kept["valid"], {VoidReason.OTHER: kept["invalid"]})
+        tallied = Tallied(contest, kept["name"], count)
+        return PileCount(contest, kept["name"], count, count.ballots, Numbers(), seen=False, batch=tallied)
+
+    piles = {one["id"]: tuple(pile(one["id"], kept) for kept in one["piles"]) for one in record["contests"]}
+    return Counted(piles, (), Rulings(), ())
 
 
 def each_team_once(parts: Iterable[tuple[str, PileCount]], collected: int) -> list[tuple[str, PileCount]]:

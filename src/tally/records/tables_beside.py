@@ -32,7 +32,7 @@ from tally.sheets.grid import Grid
 
 Piles = Callable[[], Sequence[AnyPile]]  # the ballots counted are read again only where a table asks for them
 RULE = say("要照它计的，写进 rulings.toml")
-_TEAMS = 50  # rows
+_TEAMS, _NAMED = 50, 6  # rows
 
 
 def in_a_table(grid: Grid, election: Election, ruled: Collection[str], counted: Piles) -> Iterator[Problem]:
@@ -58,6 +58,17 @@ def in_a_table(grid: Grid, election: Election, ruled: Collection[str], counted: 
     if called.sheet.startswith("另选"):
         yield from (replace(one, place=grid.place()) for one in stray_names(called, counted(), election.contests))
     yield from _handed_out(grid, election, counted)
+
+
+def of_unseen_ballots(grid: Grid, ruled: Collection[str]) -> Iterator[Problem]:
+    """Warn of a list of 票号 that were not `ruled` on, where no single ballots are at hand (T511)."""
+    for head in grid.rows_with(lambda text: "票" in text and kind_of(text) == "number", HEADER_WITHIN)[:1]:
+        column = next(at for at, text in enumerate(grid.row_texts(head)) if kind_of(text) == "number")
+        numbers = (text.strip() for text in grid.column_texts(column, head + 1))
+        if listed := tuple(text for text in numbers if text.isdecimal() and text not in ruled):
+            found = say("这里列着票号{numbers}，没有读入，这里也没有逐票的录入可以对照", numbers=listed[:_NAMED])
+            remedy = say("向计票的组问清这几张票是否已照此计入；没有的，在那里改正或裁定，再重新计票")
+            yield warning("T511", grid.place(head, column), found, remedy)
 
 
 def _handed_out(grid: Grid, election: Election, counted: Piles) -> Iterator[Problem]:

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from contextlib import suppress
 from functools import cached_property
-from itertools import islice, product
+from itertools import chain, islice, product
 from pathlib import Path
 
 from tally.ballots.ballot_file import COVER
@@ -34,7 +34,7 @@ from tally.records import journal
 from tally.records.count_election import count_election
 from tally.records.lying_about import put_by_people, rooms
 from tally.records.other_results import Record, elects_others, latest_first, other_people
-from tally.records.parts_beside import TELLING, each_team_once, is_among, may_be_further, nearest
+from tally.records.parts_beside import TELLING, as_recorded, each_team_once, is_among, may_be_further, nearest
 from tally.records.store import ENTRIES, as_typed
 from tally.records.typed_since import written
 from tally.records.vote_chain import OUT, seen_from
@@ -129,7 +129,15 @@ class _Count:
         self._figures: list[Grid] = []  # sheets with a number beside each candidate, and no tally sheets
 
     @cached_property
+    def away(self) -> bool:
+        """Whether some of the files stayed at their counting places."""
+        files = (self.election.folder / file["path"] for file in self.record["inputs"] if file["role"] == "ballots")
+        return "contests" in self.record and not all(file.is_file() for file in files)
+
+    @cached_property
     def counted(self) -> Counted:
+        if self.away:
+            return as_recorded(self.record)
         return read_piles(self.election, self.files, scope=Scope.ENTRY)
 
     def against(self, path: Path, shown: str) -> Iterator[Problem]:
@@ -146,7 +154,11 @@ class _Count:
     def _is_overtaken(self, other: Counted, path: Path) -> bool:
         """Whether a file is an entry from before two typists agreed; on a list or a hand count that is no last word."""
         counted = (self.election.folder / file["path"] for file in self.record["inputs"] if file["role"] == "ballots")
-        if self.record["entry"] != "double" or path.stat().st_mtime > min(file.stat().st_mtime for file in counted):
+        if (
+            self.record["entry"] != "double"
+            or self.away
+            or path.stat().st_mtime > min(file.stat().st_mtime for file in counted)
+        ):
             return False
         if path.parent.name != ENTRIES and "sha256" in written(self.election.folder):
             return False  # the desk writes its workbook anew at every count: that is always the newest file
@@ -210,6 +222,9 @@ class _Count:
                 if contest["outcome"]["status"] != "void":
                     yield from self._of_contest(contest, other.piles[contest["id"]], shown)
         elif any(holds_rulings(sheet.sheet) and len(sheet.rows) > 1 for sheet in other.sheets):
+            if self.away:
+                yield from self._by_numbers(path, shown)
+                return
             ruled = count_election(self.election, [*self.files, str(path)], again=True)[1]
             yield from elects_others(self.record, ruled, shown)
         elif other.refused:
@@ -234,7 +249,7 @@ class _Count:
 
     def _by_numbers(self, path: Path, shown: str) -> Iterator[Problem]:
         """Warn of a list of rulings, and of any other table that says what was not counted so."""
-        from tally.records.tables_beside import RULE, in_a_table
+        from tally.records.tables_beside import RULE, in_a_table, of_unseen_ballots
 
         book = open_workbook(path, shown)
         grids = [*map(book.grid, book.sheet_names[:MOST_FILES])]
@@ -247,10 +262,14 @@ class _Count:
                 yield warning("T873", shown, say("这个文件里可能也有选票，没有读入"), _REMEDY)
             return
         ruled = {str(ruling["ballot"]) for ruling in self.record.get("rulings", ())}
-        yield from islice((one for grid in grids for one in in_a_table(grid, self.election, ruled, self._ruled)), 1)
+        seen = any(pile.seen for piles in self.counted.piles.values() for pile in piles)
+        unseen = (one for grid in grids if not seen for one in of_unseen_ballots(grid, ruled))
+        noted = (one for grid in grids for one in in_a_table(grid, self.election, ruled, self._ruled))
+        yield from islice(chain(unseen, noted), 1)
 
     def _ruled(self) -> list[AnyPile]:
-        return [pile for some in self._kept.adjudicated(self.election).values() for pile in some]
+        piles = self.counted.batches if self.away else self._kept.adjudicated(self.election)
+        return [pile for some in piles.values() for pile in some]
 
     @cached_property
     def _kept(self) -> Counted:

@@ -20,6 +20,7 @@ from tally.sheets.grid import Grid
 
 _BARE = regex(r"(候选人|姓名|人选|名单|投票)+\d*")
 _AGAINST = regex("不赞成|不同意|反对|[划画打][掉去叉×]|[未没不]选")
+_CROSSED = regex(r"[(（][×✗✘叉xX][)）]|淘汰|差掉")
 _FOR = regex("(?<!不)(赞成|同意)")
 _LOOKED_AT = 500  # ballots
 
@@ -30,9 +31,11 @@ def crossed_out_instead(grid: Grid, row: int, columns: Mapping[int, str], contes
     if OPPOSE in columns.values():
         return []
     named = [column for column, answer in columns.items() if answer == APPROVE]
-    if not _BARE.fullmatch(folded(grid.text(row, named[0]))):
+    heading, problem = grid.text(row, named[0]), unclear(grid, row, named[0], contest)
+    if not _BARE.fullmatch(folded(heading)):
         return []
-    problem = unclear(grid, row, named[0], contest)
+    if (_AGAINST.search(heading) or _CROSSED.search(heading)) and not _FOR.search(heading):  # in brackets
+        return [problem]
     titles = [PurePosixPath(grid.file).stem, grid.sheet, *(text for at in range(row) for text in grid.row_texts(at))]
     if any(map(_AGAINST.search, titles)) and not any(map(_FOR.search, titles)):
         return [problem]

@@ -33,6 +33,7 @@ from tally.ballots.remarks import BLANK_BALLOT, says_blank
 from tally.ballots.suspicion import each, suspicious
 from tally.domain.election import Contest
 from tally.domain.frozen import frozen
+from tally.domain.legend import Mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, info, warning
 from tally.domain.regex import regex
@@ -54,6 +55,7 @@ class Lists:
     `others` are columns that are taken as they stand, with their headings, `number` the one of the 票号 among them.
     `handed_in`: every row is a ballot whether it names anybody or not, as the answers to an on-line form are.
     `undrawn`: only those beside whom something was drawn are named, and an empty space approves (L3).
+    `everybody`: the opposed are named too, and an empty space abstains: who is in no list may have been skipped.
     """
 
     row: int
@@ -63,6 +65,7 @@ class Lists:
     number: int | None = None
     handed_in: bool = False
     undrawn: bool = False
+    everybody: bool = False
 
 
 def names(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[Part]:
@@ -87,7 +90,9 @@ def names(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[Par
     ]
     problems += crossed_out_instead(grid, row, columns, contest)
     undrawn = APPROVE not in columns.values() and not any(setting.method.legend.approve)
-    return [spread(grid, Lists(row, contest, columns, others, number, undrawn=undrawn)).saying(*problems)]
+    everybody = {*columns.values()} == {APPROVE, OPPOSE} and setting.method.legend.empty is Mark.ABSTAIN
+    lists = Lists(row, contest, columns, others, number, undrawn=undrawn, everybody=everybody)
+    return [spread(grid, lists).saying(*problems)]
 
 
 def spread(grid: Grid, lists: Lists) -> Part:
@@ -209,7 +214,7 @@ def _spread(grid: Grid, matrix: Matrix, lists: Lists) -> list[Problem]:
                 if at_ not in mine
             ]
         if len(mine) < people:
-            words[:, ballot] = matrix.code(rest or ("" if lists.undrawn else ABSTAIN))
+            words[:, ballot] = matrix.code(rest or ("" if lists.undrawn or (lists.everybody and mine) else ABSTAIN))
         for index, (word, column) in mine.items():
             words[index, ballot], at[index, ballot] = matrix.code(word), column
     for index, candidate in enumerate(contest.candidates):

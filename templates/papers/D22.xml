@@ -70,7 +70,11 @@
 {% elif listed %}
 <p>{{ _("下面的脚本读不了的录入表，它数的是计票软件列出的每一票（out/ballots.csv），要照“出处”与录入表对照。") }}</p>
 {% endif %}
+{% if paper.follows %}
+<p>{{ _("计票记录的核验码 {code}。这次投票另有自己的选举目录（通常在公布的文件夹的 next/ 里），在那里输入：", code=paper.check_code) }}</p>
+{% else %}
 <p>{{ _("计票记录的核验码 {code}。在公布的文件夹里输入：", code=paper.check_code) }}</p>
+{% endif %}
 <p role="plain">python out/recount.py</p>
 {% if summed %}
 <p>{{ _("它由得票重新判定谁当选；算出的结果码应与这张单子上的相同。装有计票软件的，可以核对任何一份签字文书上的码，如：") }}</p>

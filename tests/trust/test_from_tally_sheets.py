@@ -8,7 +8,7 @@ from pathlib import Path
 import openpyxl
 import pytest
 
-from building import NAMES, a_folder, a_workbook
+from building import NAMES, a_folder, a_workbook, ballot_rows
 from cli.test_figures_of_teams import TEAMS, figures, marked
 from office import needs_office
 from running import tally
@@ -18,12 +18,14 @@ from trust.test_proof import recalculated, summary
 pytestmark = pytest.mark.long
 
 
-def sealed(town: Path, typed: int = 0) -> Path:
+def sealed(town: Path, typed: int = 0, beside: str = "") -> Path:
     """Seal the count of three teams, the first `typed` of which typed their ballots; one has a void ballot."""
     teams = [*TEAMS.items()]
     rows = [row for team, votes in teams[typed:] for row in (*figures(votes, team=f"{team}计票单"), ())]
     rows[1] = ("领回11张，有效10张，无效1张",)
-    a_workbook(a_folder(town, present=31) / "ballots.xlsx", {"党委委员": rows})
+    a_workbook(
+        a_folder(town, present=31) / "ballots.xlsx", {"党委委员": rows, **({"说明": [(beside,)]} if beside else {})}
+    )
     files = [a_workbook(town / f"{team}.xlsx", {"党委委员": marked(votes)}) for team, votes in teams[:typed]]
     for words in (("count", "ballots.xlsx", *files), ("seal",)):
         assert (run := tally(*words, cwd=town)).status == 0, run.err
@@ -54,3 +56,41 @@ def test_rows_of_tally_sheets_that_change_places(tmp_path: Path, rows: tuple[int
         one.value, other.value = other.value, one.value
     book.save(tmp_path / "ballots.xlsx")
     assert tally("verify", cwd=tmp_path).status == status
+
+
+@pytest.mark.parametrize(("value", "status"), [(8, 0), ("8", 1)])
+def test_a_figure_that_no_sum_has_any_longer(tmp_path: Path, value: object, status: int) -> None:
+    book = openpyxl.load_workbook(sealed(tmp_path, beside="=SUM(党委委员!B6,党委委员!B14)") / "ballots.xlsx")
+    book["党委委员"]["B6"], book.properties.creator = value, "甲"
+    book.save(tmp_path / "ballots.xlsx")
+    run = tally("verify", cwd=tmp_path)
+    assert (run.status, "B6" in run.err) == (status, bool(status))
+
+
+def test_rows_that_moved_under_a_formula_that_nobody_works_out(tmp_path: Path) -> None:
+    book = openpyxl.load_workbook(sealed(tmp_path, beside="=SUBTOTAL(9,党委委员!B6,党委委员!B14)") / "ballots.xlsx")
+    for one, other in zip(book["党委委员"][6], book["党委委员"][7], strict=True):
+        one.value, other.value = other.value, one.value
+    book.save(tmp_path / "ballots.xlsx")
+    assert tally("verify", cwd=tmp_path).status == 1
+
+
+@pytest.mark.parametrize(("typed", "said"), [(False, "计票单1：丙三"), (True, "变了的赞成票：丙三 20→19")])
+def test_a_correction_says_what_changed(tmp_path: Path, typed: bool, said: str) -> None:
+    assert tally("seal", "--reopen", "--by", "甲", "--reason", "乙", cwd=sealed(tmp_path)).status == 0
+    teams = {**TEAMS, "一组": (10, 10, 7, 3)}
+    rows = [row for team, votes in teams.items() for row in (*figures(votes, team=f"{team}计票单"), ())]
+    rows[1] = ("领回11张，有效10张，无效1张",)
+    if typed:
+        head, *void = ballot_rows(["○○○○"])
+        rows = [head, *void, *(row for at, got in enumerate(teams.values()) for row in marked(got, 10 * at + 2)[1:])]
+    a_workbook(tmp_path / "ballots.xlsx", {"党委委员": rows})
+    for words in ("count ballots.xlsx", "report --only D22 --format txt", "seal"):
+        assert tally(*words.split(), cwd=tmp_path).status == 0
+    assert said in (tmp_path / "out/D22-公布单.txt").read_text("utf-8")
+    kept = next(tmp_path.glob("out/replaced/*/counted.zip"))
+    shutil.unpack_archive(kept, kept.with_suffix(""))
+    run = tally("verify", cwd=tmp_path)
+    assert ("与计票时的原件完全相同" in run.err, "不是程序写的" in run.err) == (True, False)
+    shutil.copy(tmp_path / "ballots.xlsx", kept.with_suffix(""))
+    assert "不是程序写的" in tally("verify", cwd=tmp_path).err

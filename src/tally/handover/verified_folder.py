@@ -106,9 +106,11 @@ def left_to_type(result: Verification, path: Path, election: Path | None, typed:
     out = out_folder(path)
     root = (election or out).parent
     sealed = (name for name in built_on(root, result.record["check_code"]) if (root / name / OUT / SEAL).is_file())
-    later = tuple(name for name in sealed if still_to_type(root / name / OUT, typed))
+    left = {name: still_to_type(root / name / OUT, typed) for name in sealed}
+    own, later = still_to_type(out, typed), tuple(filter(left.get, left))
+    own = say("这个目录自己的那次投票（不是 next/ 里的）：{left}", left=own) if own and len(later) < len(left) else own
     more = say("后来的投票（{folders}）另有封存单，还没有与纸对照：请再打那上面工作日志末行的校验值", folders=later)
-    return [*filter(None, [still_to_type(out, typed), more if later else None])]
+    return [*filter(None, [own, more if later else None])]
 
 
 def values_on_papers(result: Verification, path: Path, election: Path | None) -> Iterator[PrintedValue]:
@@ -129,7 +131,7 @@ def values_on_papers(result: Verification, path: Path, election: Path | None) ->
         for one in printed_values(record, root / name / OUT, root / name):
             what = say("后来的投票（{folder}）里{what}", folder=name, what=one.what)
             told = (
-                _history(root / name / OUT)
+                _with_elected(say("{folder}：{history}", folder=name, history=_history(root / name / OUT)), record)
                 if one.value == record["check_code"]
                 else _printed_since(one, root / name / OUT)
             )

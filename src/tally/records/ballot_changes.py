@@ -90,7 +90,8 @@ def _rows(matched: AnyMatched) -> Iterator[Row]:
     for old, new in matched.pairs:
         changes = tuple(_change(one) for one in matched.differences if (one.first, one.second) == (old, new))
         if team := new or old:
-            yield team.number or team.place(), changes, 0 if changes else team.pile.ballots
+            name = say("计票单{number}", number=team.number) if team.number.isdecimal() else team.number  # no 票号
+            yield name or team.place(), changes, 0 if changes else team.pile.ballots
 
 
 def _ballots(matched: Matched) -> Iterator[Row]:

@@ -77,7 +77,9 @@ def notice(
     ]
     lines += other_files(old, new)
     if ballots is None:
-        lines.append(say("选票不能逐张比较：留存的原件不在了、又保存过，或前后对应不上。"))
+        lines.append(
+            say("选票不能逐张比较：一次录的是计票单、另一次是逐票，前后对应不上，或留存的原件不在了、又保存过。")
+        )
     else:
         lines += [say("{sentence}。", sentence=contest.sentence) for contest in ballots]
     lines += new_ids(old, new)

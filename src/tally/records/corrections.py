@@ -53,6 +53,7 @@ def corrections(folder: Path, record: Mapping[str, Any], *, superseded: int = 0)
             same = under_present_ids(old, new)
             found[:0] = [
                 _correction(old, new, ballots),
+                *(_votes(same, new) if ballots is None else ()),
                 *new_ids(old, new),
                 *_settings(same, new),
                 *_rulings(same, new),
@@ -72,6 +73,20 @@ def new_ids(old: Mapping[str, Any], new: Mapping[str, Any]) -> Iterator[Message]
         if then["id"] != now["id"]:
             where = place_in_words((then["office"], "id"))
             yield say("改过的设置：{place} {old}→{new}。", place=where, old=then["id"], new=now["id"])
+
+
+def _votes(old: Mapping[str, Any], new: Mapping[str, Any]) -> Iterator[Message]:
+    """Yield whose approvals a correction changed, for want of the ballots that did it."""
+    then = {(part["id"], who["name"]): who["approve"] for part in old["contests"] for who in part["candidates"]}
+    for part in new["contests"]:
+        both = ((who["name"], then.get((part["id"], who["name"])), who["approve"]) for who in part["candidates"])
+        changed = (
+            say("{column} {old}→{new}", column=name, old=a, new=b)
+            for name, a, b in both
+            if None not in (a, b) and a != b
+        )
+        if changes := tuple(changed):
+            yield say("{office}变了的赞成票：{changes}。", office=part["office"], changes=changes)
 
 
 def _settings(old: Mapping[str, Any], new: Mapping[str, Any]) -> Iterator[Message]:

@@ -38,7 +38,7 @@ from tally.sheets.ods_beside import told_in_opendocument
 from tally.sheets.package import BROKEN
 from tally.sheets.parquet import ROW
 from tally.sheets.renamed import named_back, renamed_sheets
-from tally.sheets.stored_results import Cell, formulas, of_the_day
+from tally.sheets.stored_results import Cell, figures_as_text, formulas, of_the_day
 from tally.sheets.table import Flaw, Table, address
 from tally.sheets.word_seen import seen
 from tally.sheets.workbook import Workbook, open_workbook
@@ -103,21 +103,27 @@ def changed_since(entry: Mapping[str, Any], now: Path, beside: Path) -> tuple[Ce
             if changes and same_rules(then, now):
                 changes = tuple(one for one in changes if not _comes_of_saving(one))
             sums = _sums(uncomputed, several=any("!" in at for at in old))
-            if (
-                changes
-                and _rows(old | sums) == _rows(new | sums)
-                and teams_kept(entry, beside, (then, now), (old, new))
-            ):
+            moved = changes and _rows(old | sums) == _rows(new | sums)
+            if moved and teams_kept(entry, beside, (then, now), (old, new), before.values()):
                 changes = _of_sorting(changes, entry["role"], beside)
             written = _formulas(now)
             if changes and entry["role"] == "ballots" and written != before and _only_moved(then, before, now, written):
                 return (CellChange(say("各行的次序"), say("计票时的"), _WITH_TOTALS),)
             after = {at: text if at in before else FORMULA for at, text in written.items()}
             told = tuple(_changes(_beside(then, before), _beside(now, after), say("没有")))
+            told += _turned_to_text(then, now) if before and not changes and now.suffix.lower() == ".xlsx" else ()
         except (*BROKEN, KeyError, Problems, ParseError):
             return None
     what = say("工作表的名称") if changes or told else say("格里的字都没有变，只改了工作表的名称")
     return (*(CellChange(what, *names) for names in renamed), *changes, *told)
+
+
+def _turned_to_text(then: Path, now: Path) -> tuple[CellChange, ...]:
+    """Return the figures that formulas no longer add up, in whichever row they stand now."""
+    old, new = (figures_as_text(path.read_bytes()) for path in (then, now))
+    more = Counter((at[::2], text) for at, text in new.items()) - Counter((at[::2], text) for at, text in old.items())
+    turned = (at for at, text in new.items() if more[at[::2], text] and at not in old)
+    return tuple(CellChange(f"{at[0]}!{address(*at[1:])}", say("数字"), say("文本（公式不计入）")) for at in turned)
 
 
 def _only_moved(then: Path, before: Mapping[Cell, str], now: Path, after: Mapping[Cell, str]) -> bool:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from contextlib import suppress
 from pathlib import Path
 from typing import Any
@@ -13,14 +13,22 @@ from tally.folder.election import read_election
 from tally.names.normalise import name_key
 from tally.records.store import FILE as RECORD
 from tally.records.store import as_typed, read_record
+from tally.sheets.stored_results import can_be_checked
 
 Cells = Mapping[str, object]  # by `sheet!A1`
 
 
-def teams_kept(entry: Mapping[str, Any], beside: Path, files: tuple[Path, Path], cells: tuple[Cells, Cells]) -> bool:
+def teams_kept(
+    entry: Mapping[str, Any],
+    beside: Path,
+    files: tuple[Path, Path],
+    cells: tuple[Cells, Cells],
+    formulas: Iterable[str],
+) -> bool:
     """Whether every team of an input has the figures that it had, under the title that it had; true of single ballots.
 
-    `files` and `cells` are the input as it was counted and as it is now; `beside` is its record's folder.
+    `files` and `cells` are the input as it was counted and as it is now; `beside` is its record's folder. Of
+    `formulas` that nobody works out here, it is not known whose figures they add up now.
     """
     from tally.counting.piles import Scope, read_piles
 
@@ -33,7 +41,8 @@ def teams_kept(entry: Mapping[str, Any], beside: Path, files: tuple[Path, Path],
                 [(one.team, one.count) for own in side.values() for one in own if not one.seen] for side in both
             )
             people = {who.key for contest in election.contests for who in contest.candidates}
-            return not old or (old == new and _titles(cells[0], people) == _titles(cells[1], people))
+            kept = old == new and _titles(cells[0], people) == _titles(cells[1], people)
+            return not old or (kept and all(map(can_be_checked, formulas)))
     return True
 
 

@@ -64,6 +64,14 @@ def formulas(content: bytes) -> dict[Cell, str]:
     return {}
 
 
+def figures_as_text(content: bytes) -> dict[Cell, str]:
+    """Return the cells of an .xlsx workbook with a whole number as a text: it looks the same, and no sum has it."""
+    with suppress(TypeError, IndexError):  # as in `formulas`
+        cells = ((at, cell.value) for at, cell in _cells(content, results=False).items())
+        return {(at[0], at[1] - 1, at[2] - 1): text for at, text in cells if isinstance(text, str) and text.isdecimal()}
+    return {}
+
+
 def can_be_checked(formula: str) -> bool:
     """Whether a formula has only functions that are known here, none of which gives something else another day.
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import io
 import sys
 import zlib
 from functools import partial
@@ -11,6 +12,7 @@ import pytest
 
 from building import a_whole_folder
 from running import tally
+from tally import cli
 from tally.documents.packing import without_times
 from tally.records.originals import packed
 from tally.records.store import read_record
@@ -36,3 +38,12 @@ def test_papers_that_another_library_compressed(tmp_path: Path, monkeypatch: pyt
     paper.write_bytes(other)
     assert tally("seal", cwd=tmp_path).status == 0
     assert tally("verify", "--json", cwd=tmp_path).findings == []
+
+
+def test_what_goes_into_a_file_has_the_same_line_ends(monkeypatch: pytest.MonkeyPatch) -> None:
+    stream = io.TextIOWrapper(written := io.BytesIO(), encoding="gbk", newline="\r\n")
+    for name in ("stdout", "stderr"):
+        monkeypatch.setattr(sys, name, stream)
+    cli._speak_utf8()
+    print("票", flush=True)
+    assert written.getvalue() == "票\n".encode()

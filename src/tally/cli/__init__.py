@@ -58,5 +58,5 @@ def _speak_utf8() -> None:
     for stream in (sys.stdout, sys.stderr):
         reconfigure = getattr(stream, "reconfigure", None)
         if reconfigure is not None:
-            encoding = "utf-8" if not stream.isatty() else None
-            reconfigure(encoding=encoding, errors="replace")
+            to_a_file = {} if stream.isatty() else {"encoding": "utf-8", "newline": "\n"}  # the same bytes on Windows
+            reconfigure(errors="replace", **to_a_file)

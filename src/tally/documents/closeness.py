@@ -22,6 +22,11 @@ def closeness(contest: Part, record: Part) -> tuple[Message, ...]:
     >>> [*map(str, closeness({**contest, "majority": {"need": 9}}, {"election": {"stage": "formal"}}))][1]
     '乙8票没有当选，与甲相差1票：多1张赞成票即票数相等，多2张即换人。'
 
+    Where a seat was given up for want of it, the majority is all that was lacking.
+
+    >>> [*map(str, closeness({**contest, "seats": 2, "majority": {"need": 9}}, {"election": {"stage": "formal"}}))][1]
+    '乙8票没有当选，到9票还差1票。'
+
     Whoever has as many votes as one of these is named too.
 
     >>> more = {**contest, "candidates": [*people, {"name": "丁", "approve": 8, "elected": False}]}
@@ -86,8 +91,9 @@ def _distances(contest: Part, last: Part | None, following: Part | None, nominat
         figures = {"last": last["name"], "votes": last["approve"], "need": need, "less": last["approve"] - need + 1}
         yield say("{last}{votes}票{won}，至少要{need}票：少{less}张赞成票即不能{won}。", won=won, **figures)
     enough = need if level is None else level
-    if following is not None and last is not None and contest["outcome"]["status"] == "complete":
-        # Every seat is taken: the majority alone would have won nothing.
+    full = len(contest["outcome"]["elected"]) >= (contest.get("places") or contest["seats"])
+    if following is not None and last is not None and full:
+        # Every seat is taken, and none was given up: the majority alone would have won nothing.
         lacks = last["approve"] - following["approve"]
         figures = {"next": following["name"], "votes": following["approve"], "last": last["name"], "lacks": lacks}
         yield say(

@@ -94,3 +94,9 @@ def test_a_correction_says_what_changed(tmp_path: Path, typed: bool, said: str) 
     assert ("与计票时的原件完全相同" in run.err, "不是程序写的" in run.err) == (True, False)
     shutil.copy(tmp_path / "ballots.xlsx", kept.with_suffix(""))
     assert "不是程序写的" in tally("verify", cwd=tmp_path).err
+
+
+def test_nobody_is_told_that_no_other_could_win_or_to_draw_ballots(tmp_path: Path) -> None:
+    told = tally("explain", "--change", cwd=sealed(tmp_path)).out
+    assert ("没有其他人可以当选" in told, "看不到单张" in told) == (False, True)
+    assert "掷骰子" not in tally("audit", cwd=tmp_path).err

@@ -44,6 +44,7 @@ def command(
     from tally.records import journal, understood
     from tally.records.after_the_count import ballots_changed, replaced_since
     from tally.records.atomic import write_atomically
+    from tally.records.publish import out_folder
     from tally.records.store import read_record
     from tally.records.verify import election_of
     from tally.records.vote_chain import outdated_problems, seen_from
@@ -63,6 +64,6 @@ def command(
         write_atomically(target, data)
         console.wrote(target)
     details = {"check_code": content["check_code"], "files": [name for name, _ in files], "shuffled": shuffle}
-    details["folder"] = seen_from(folder, path.resolve().parent.parent)
-    unwritten = journal.append(path.parent, [journal.Act("exported", {}, details)])
+    details["folder"] = seen_from(folder, out_folder(path).resolve().parent)
+    unwritten = journal.append(out_folder(path), [journal.Act("exported", {}, details)])
     console.tell([unwritten] if unwritten else [])

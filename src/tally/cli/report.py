@@ -164,7 +164,10 @@ def _journal(
 ) -> None:
     """Write into the journal which papers were made of a count, and where they lie if not beside its record."""
     from tally.records import journal
+    from tally.records.publish import out_folder
+    from tally.records.store import FILE
 
+    folder = out_folder(folder / FILE)  # a replaced record has no journal of its own
     codes = [content["check_code"] for content, _ in found if content["entry"] != "none"]
     if codes:
         details: dict[str, object] = {"check_code": codes[0], "papers": [name for name, _ in papers]}

@@ -139,7 +139,9 @@ def _lines(
         yield say("存疑票{doubt}张：裁定可能使选票无效或使得票相等，从而改变结果。", doubt=doubt)
     elif doubt:
         yield say("存疑票{doubt}张：存疑之处无论怎样裁定都不改变结果。", doubt=doubt)
-    if not changes:
+    if not changes and not all(pile.seen for pile in result.piles):
+        yield say("按计票单录入的票看不到单张，算不出别人要改画几张才能入选：看上面相差的票数。")
+    elif not changes:
         yield say("没有其他人可以列为正式候选人。") if election.preliminary else say("没有其他人可以当选。")
     for change in sorted(changes, key=lambda change: (change.ballots, str(change.person)))[:3]:
         figures = {

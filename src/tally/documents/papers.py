@@ -294,6 +294,7 @@ def _unusual(record: Mapping[str, Any], translate: Translate) -> dict[str, objec
         "looking_otherwise": looking_otherwise(record),
         "overruled": [said["found"] for said in about_rulings(record)],
         "names_as_read": names_as_read(record).render(translate),
+        "doubled": record["entry"] == "double",
         "summed": any(said["code"] == "T378" for said in record.get("problems", ())),
         "listed": "inputs" in record and needs_list(record),
         "parts_counted": parts_counted(record),

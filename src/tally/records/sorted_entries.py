@@ -21,7 +21,7 @@ from tally.records import journal
 from tally.records.handled import SHOW_ROWS, but_hidden
 from tally.records.saved_again import SEE_SIGNED, rows_shown
 
-_OF_PEOPLE = regex("roster|名册|[签报]到|代表名单|党员名单|座[位次]|领票|分工|通讯")
+_IN_ANY_ORDER = regex("核对单|roster|名册|[签报]到|代表名单|党员名单|座[位次]|领票|分工|通讯")
 
 
 def merely_sorted(manifest: Mapping[str, Any], name: str, out: Path) -> Problem | None:
@@ -32,10 +32,11 @@ def merely_sorted(manifest: Mapping[str, Any], name: str, out: Path) -> Problem 
         return None
     same = say("这份表不是计票所用的；重新保存过，每一行的内容没有变化，次序可能不同")
     found = but_hidden(same, hidden) if hidden else same
-    if _OF_PEOPLE.search(name) or _was_compared(manifest, name, out) or _holds_ballots(name, out):
+    if _IN_ANY_ORDER.search(name) or _was_compared(manifest, name, out) or _holds_ballots(name, out):
         return warning(
             "T635", name, found, say("{show}；{see}", show=SHOW_ROWS, see=SEE_SIGNED) if hidden else SEE_SIGNED
         )
+    found = say("{one}；{rest}", one=found, rest=say("这样的表，次序也可能是它的内容"))
     return error("T635", name, found, say("从备份取回封存时的文件"))
 
 

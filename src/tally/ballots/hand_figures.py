@@ -185,6 +185,8 @@ def _under_names(grid: Grid, contest: Contest) -> Iterator[Found]:
         if (named := _first_naming(texts, contest)) is not None:
             columns = named
             yield from _labelled_rows(grid, range(max(row - _ABOVE, 0), row), columns)
+        elif columns and kind_of(texts[0]) == "number" and all(is_likely_name(texts[at]) for at in sorted(columns)[:2]):
+            columns = []  # the table of another contest begins
         elif columns and is_result(texts[0]):
             yield from _labelled_rows(grid, [row], columns)
         elif columns and (noted := _figures_under(texts, columns)):

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
-from pathlib import Path
+from pathlib import Path, PurePath
 from typing import TypeVar
 
 from tally.ballots.ballot_columns import (
@@ -29,6 +29,7 @@ from tally.domain.legend import WORDS, Mark, fold, read_mark
 from tally.domain.message import say
 from tally.domain.people import Candidate
 from tally.domain.problem import Problem, Problems, error, errors_among, place, refuse, warning
+from tally.domain.regex import regex
 from tally.domain.ruling import Ruling
 from tally.double_entry.compare import Comparison
 from tally.double_entry.entry import Entry, Side, Typed, columns_of, fingerprint, heading, meaning, positions_among
@@ -60,6 +61,7 @@ COLUMNS: Sequence[Column] = (
     Column("by", ("核定人",)),
 )
 A, B = frozenset({"甲", "a", "A"}), frozenset({"乙", "b", "B"})
+_OF_AN_ENTRY = regex(r"[同按照以取用选]?[甲乙ABab][方份]?(录入?)?的?(对|错|是|为准|正确|有误|[√×])?的?了?")  # no name
 EMPTY = frozenset({"空", "空白", "留空"})
 
 
@@ -107,6 +109,7 @@ def settle(election: Election, compared: Comparison, table: Table) -> tuple[tupl
     if rows:
         raise Problems([_other_differences(table)])
     problems += notes_on(table, [row for row in read.rows if row["number"]], _printed(election, compared))
+    problems += _called_the_other(compared.entries, table)
     refuse(problems)
     agreed = [
         _agreed_teams(matched, settled, election, problems)
@@ -176,6 +179,16 @@ def _foreign(table: Table, entries: tuple[Entry, Entry]) -> list[Problem]:
     return [error("T610", place(table.file, table.sheet), found, say("重新运行 tally reconcile … --out，再核定一次"))]
 
 
+def _called_the_other(entries: tuple[Entry, Entry], table: Table) -> Iterator[Problem]:
+    """Warn where the entry that the sheet calls 甲 is called 乙 by its files, and the other way round (T613)."""
+    first, second = ([PurePath(file.path).stem for file in entry.files] for entry in entries)
+    if all("乙" in name for name in first) and all("甲" in name for name in second):
+        found = say("核对单上的“甲”是 {first}，“乙”是 {second}，与文件名相反", first=(*first,), second=(*second,))
+        yield warning(
+            "T613", place(table.file, table.sheet), found, say("照文件名填了甲、乙的，把“核定”一列对调，再核定一次")
+        )
+
+
 def _other_differences(table: Table) -> Problem:
     found = say("核对单上的各行与两份录入的差异对不上")
     remedy = say("只填“核定”和“核定人”两列；行被改动过的，重新运行 tally reconcile … --out")
@@ -210,7 +223,7 @@ def _fits(found: Found, text: str, election: Election) -> bool:
     if means := meanings().get(found.column):
         return means(text) is not None
     if found.column.startswith(WRITE_IN) and not found.column.endswith(SIGN):
-        return True
+        return not _OF_AN_ENTRY.fullmatch(text)
     sign_of_name = found.column.startswith(WRITE_IN)
     method = election.method
     return (sign_of_name and not text) or read_mark(text, method.legend, method.foreign_marks) is not None

@@ -10,7 +10,7 @@ from typing import Annotated, Any, Literal, TypedDict
 from tally.domain.election import Attendance, Election, Method, Waiver
 from tally.domain.frozen import frozen
 from tally.domain.kinds import Kind
-from tally.domain.legend import LEGENDS, WORDS, Legend, fold
+from tally.domain.legend import LEGENDS, WORDS, Legend, Mark, fold
 from tally.domain.message import say
 from tally.domain.problem import Problems, info, place
 from tally.domain.setting import Setting
@@ -241,6 +241,10 @@ def _typed(file: SettingsFile, legend: Legend) -> tuple[tuple[str, str], ...]:
             file.add("T123", path, found, say("录入时分不开的，对照选票改录入表，只留一项"))
         else:
             typed[fold(own)] = fold(sign)
+            if fold(own) == "√" and legend.meanings[fold(sign)] is not Mark.APPROVE:
+                found = say("录入的“{own}”读作“{sign}”，按选举办法不是赞成", own=own, sign=sign)
+                remedy = say("录入员用它表示赞成的，改为：{line}", line=f'"{own}" = "{legend.approve[0]}"')
+                file.warn("T510", path, found, remedy)
     return tuple(sorted(typed.items()))
 
 

@@ -6,12 +6,14 @@ from collections.abc import Iterator, Sequence
 
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, warning
+from tally.domain.regex import regex
 from tally.folder.columns import Column, Row, Rows, nameless, read_rows
 from tally.names.misnomers import misnomers
 from tally.names.normalise import normalise
 from tally.sheets.table import Table
 
 FULL_ROWS = 3  # so many rows tell what a row of this list has in it
+_OF_GUESTS = regex("(以下[为是]?)?(列席|特邀|旁听|预备)(人员|代表|党员|嘉宾)?(名单)?")
 
 
 def read_people(table: Table, columns: Sequence[Column]) -> Rows:
@@ -27,6 +29,10 @@ def read_people(table: Table, columns: Sequence[Column]) -> Rows:
     for at, row in enumerate(sheet.rows):
         if not normalise(row["name"]).key and at not in wrong:
             problems.append(nameless(table, row))
+        elif _OF_GUESTS.fullmatch(normalise(row["name"]).key):
+            found = say("“{name}”像是小标题，不是姓名；它下面的人会当作与上面的一样", name=row["name"].strip())
+            remedy = say("删去这一行；没有选举权的人，在“身份”一列写明，或从名单里删去")
+            problems.append(error("T276", table.place(row.number, row.columns["name"]), found, remedy))
         elif at in wrong:
             remedy = say("一行写一个人，姓名中间的间隔写“·”；还没有定的、不是人的，删去这一行")
             problems.append(error("T276", table.place(row.number, row.columns["name"]), wrong[at], remedy))

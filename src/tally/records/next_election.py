@@ -14,6 +14,7 @@ from tally.domain.message import Message, say
 from tally.domain.offices import holds_office
 from tally.domain.outcome import Status
 from tally.domain.previous import EarlierVote, Previous
+from tally.names.normalise import name_key
 from tally.records.first_plenary import as_approved, posts_to_fill, printed_before, unfinished_discipline_committee
 from tally.records.further_vote import further_candidates, further_choices
 from tally.rules.book import RuleBook
@@ -195,7 +196,9 @@ def _cleared(contest: Contest, **changes: Any) -> Contest:
     Posts that nobody on the list stands for are no longer among its `leaders`; those the plenary fills stay in `heads`.
     """
     cleared = replace(contest, printed=None, spoiled=None, issued=None, collected=None, reduce_seats=None)
-    following = replace(cleared, **changes)
+    printed = {candidate.key for candidate in contest.candidates}
+    unfit = tuple(name for name in contest.ineligible if name_key(name) not in printed)  # they may be written in again
+    following = replace(cleared, ineligible=unfit, **changes)
     leaders = tuple(
         post
         for post in following.leaders

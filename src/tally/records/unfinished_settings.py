@@ -61,7 +61,8 @@ def without_effect(election: Election, record: Mapping[str, Any]) -> Iterator[Pr
         people = (*counted["candidates"], *counted["write_ins"])
         barred = {name_key(who["name"]) for who in people if who.get("eligible") is False}
         names = tuple(name for name in contest.ineligible if name_key(name) not in barred)
-        if names and counted["ballots"]["valid"] is not None:
+        handed_on = election.previous and not any(who["elected"] for who in counted["write_ins"])  # by `tally next`
+        if names and counted["ballots"]["valid"] is not None and not handed_on:
             found = say(
                 "写着{names}，{office}却没有这个另选的人或退出的人：没有起作用", names=names, office=contest.office
             )

@@ -17,7 +17,7 @@ from tally.ballots.hand_counts import other_result
 from tally.ballots.hand_figures import noted_for_each
 from tally.ballots.headings import HEADER_WITHIN
 from tally.ballots.paths import SUFFIXES
-from tally.ballots.rulings import SHEETS, holds_rulings
+from tally.ballots.rulings import SHEETS, holds_rulings, read_rulings
 from tally.counting.canvass import ranked_people
 from tally.counting.decide import decide
 from tally.counting.pieces import PileCount
@@ -223,12 +223,18 @@ class _Count:
                     yield from self._of_contest(contest, other.piles[contest["id"]], shown)
         elif any(holds_rulings(sheet.sheet) and len(sheet.rows) > 1 for sheet in other.sheets):
             if self.away:
-                yield from self._by_numbers(path, shown)
+                yield from self._of_other_rulings(other, shown)
                 return
             ruled = count_election(self.election, [*self.files, str(path)], again=True)[1]
             yield from elects_others(self.record, ruled, shown)
         elif other.refused:
             yield from self._by_numbers(path, shown)
+
+    def _of_other_rulings(self, other: Counted, shown: str) -> Iterator[Problem]:
+        """Warn of a sheet of rulings unless the places have applied them all."""
+        listed = read_rulings(self.election, other.sheets)
+        if listed.problems or any(one.as_json() not in self.record.get("rulings", ()) for one in listed.rulings):
+            yield warning("T511", shown, say("表头像是裁定，没有读入"), say("要照它计的，写进 rulings.toml"))
 
     def _is_of_some_rows(self, other: Counted) -> bool:
         """Whether a file has tally sheets that can only be of some of the rows of a greater pile."""

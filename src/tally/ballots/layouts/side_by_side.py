@@ -46,6 +46,8 @@ def side_by_side(grid: Grid, contests: Sequence[Contest], setting: Setting) -> l
     by_office = len(starts) >= 2
     if not by_office:
         starts, row = _by_people(grid, contests)
+    else:
+        starts = _from_their_numbers(grid, row, starts)
     if len(starts) < 2:
         return []
     shared = _of_the_row(grid, row)
@@ -115,15 +117,22 @@ def _whose(grid: Grid, row: int, starts: Sequence[tuple[int, Contest]], by_offic
     covered = {
         column
         for area in grid.merged
-        if by_office and area.first_row <= row <= area.last_row and area.first_column == last
+        if by_office and area.first_row <= row <= area.last_row and area.first_column >= last
         for column in range(area.first_column, area.last_column + 1)
     }
     kinds = {column: kind for column in range(grid.columns) if (kind := _shared_kind(grid, row, column))}
     before = {column for column in kinds if column < first}
     own = {kind for column, kind in kinds.items() if first <= column < last}
     behind = {column for column, kind in kinds.items() if column >= last and column not in covered and kind not in own}
-    leading = {kinds[column] for column in before} if not by_office else ()  # then each may begin a contest
+    leading = {kinds[column] for column in before}  # then each may begin a contest
     between = {column for column, kind in kinds.items() if kind in leading}
+    between |= {column for column in kinds if first < column < last and not grid.codes[column - 1].any()}  # set apart
+    titled = {column for column in kinds if by_office and grid.text(row, column).strip()}
+    between |= {
+        column
+        for column in titled
+        if any(names_contest(grid.text(row, column), one) for _, one in starts[:-1]) and column > last
+    }
     contests = [contest for _, contest in starts]
     others = {
         column
@@ -177,6 +186,20 @@ def _by_office(grid: Grid, contests: Sequence[Contest]) -> tuple[list[tuple[int,
         if len(found) >= 2 and len(set(offices)) == len(offices):
             return found, row
     return [], 0
+
+
+def _from_their_numbers(grid: Grid, row: int, starts: Sequence[tuple[int, Contest]]) -> list[tuple[int, Contest]]:
+    """Let each contest begin at its own 票号, where every one has that before its office and behind the last people."""
+    found, contests = [], [contest for _, contest in starts]
+    for start, contest in starts:
+        for column in range(start, -1, -1):
+            headings = [grid.text(line, column) for line in (row + 1, row + 2)]
+            if "number" in map(kind_of, headings):
+                found.append((column, contest))
+                break
+            if column < start and any(stands(text, contests) for text in headings if text.strip()):
+                break
+    return found if len({at for at, _ in found}) == len(starts) else [*starts]
 
 
 def _with_number(texts: Sequence[str], first: int) -> int:

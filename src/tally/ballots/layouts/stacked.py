@@ -15,9 +15,12 @@ from tally.ballots.layouts.side_by_side import side_by_side
 from tally.ballots.layouts.table import matrix, transposed
 from tally.ballots.layouts.three_columns import three_columns
 from tally.domain.election import Contest
+from tally.domain.regex import regex
 from tally.sheets.grid import Grid
 
 INSIDE = (long, three_columns, names, matrix, transposed)
+_TITLE = regex(r"(?:[(（]?[一二三四1-4][、.．)）])?(.+?)(?:选票)?(?:计票表|录入表|登记表)?(?:[(（]应选\w{1,4}[)）])?")
+_LONGEST = 40  # characters
 
 
 def stacked(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[Part]:
@@ -42,15 +45,21 @@ def stacked(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[P
 def _offices(grid: Grid, contests: Sequence[Contest]) -> list[tuple[int, Contest]]:
     if len(contests) < 2:
         return []
-    told = grid.told(lambda text: named_contest(text, contests))
+    told = grid.told(lambda text: _titled(text, contests))
     rows = np.flatnonzero(told[grid.codes].any(axis=0)).tolist() if told.sum() > 1 else []
     found = []
     for row in rows:
         filled = [text for text in grid.row_texts(row) if text.strip()]
-        contest = named_contest(filled[0], contests) if len(filled) == 1 else None
+        contest = _titled(filled[0], contests) if len(filled) == 1 else None
         if contest is not None:
             found.append((row, contest))
     return found
+
+
+def _titled(text: str, contests: Sequence[Contest]) -> Contest | None:
+    """Return the contest that a title names: 一、党委委员选票（应选7名）."""
+    title = _TITLE.fullmatch(text.strip()) if len(text) <= _LONGEST else None
+    return named_contest(text, contests) or (named_contest(title[1], contests) if title else None)
 
 
 def all_transposed(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[Part]:

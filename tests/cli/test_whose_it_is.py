@@ -1,0 +1,106 @@
+"""A column, a word or a finding that might be taken for another contest's, another entry's or another vote's."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from pathlib import Path
+
+import pytest
+from openpyxl import load_workbook
+
+from building import NAMES, a_folder, a_workbook, ballot_rows
+from refuse.test_sheets_people_bring import FOUND, TWO, approvals, counted, election, refused
+from running import tally
+
+pytestmark = pytest.mark.long
+VOID = ("整票无效", "破损", "", "")
+EMPTY = ("", "", "", "")
+NUMBERS = [row[0] for row in TWO]
+Column = Sequence[object]
+
+
+def abreast(before: Sequence[Column], between: Sequence[Column], behind: Sequence[Column], title: str) -> list[Column]:
+    """Return both contests under their offices, with columns round them, and a `title` over the last of these."""
+    offices = ["", *[""] * len(before), "党委委员", *[""] * (3 + len(between)), "纪委委员", "", *[title] * len(behind)]
+    return [
+        offices,
+        *(
+            [
+                row[0],
+                *(one[at] for one in before),
+                *row[1:5],
+                *(one[at] for one in between),
+                *row[5:],
+                *(one[at] for one in behind),
+            ]
+            for at, row in enumerate(TWO)
+        ),
+    ]
+
+
+@pytest.mark.parametrize(
+    ("before", "between", "behind", "title"),
+    [
+        ([], [NUMBERS, VOID], [], ""),
+        ([("整票无效", "", "", "")], [VOID], [], ""),
+        ([], [EMPTY, VOID], [], ""),
+        ([], [("整票无效", "", "", "")], [VOID], "党委、纪委"),
+    ],
+)
+def test_void_ballots_of_either_contest(
+    tmp_path: Path, before: list[Column], between: list[Column], behind: list[Column], title: str
+) -> None:
+    assert "T331" in refused(counted(tmp_path, abreast(before, between, behind, title), both=True, ballots=3))
+
+
+def test_each_contest_has_its_own_numbers(tmp_path: Path) -> None:
+    election(tmp_path, 3, both=True)
+    rulings = [("选票类别", "票号", "列", "认定为", "裁定人", "理由"), ("纪委委员", 1, "", "无效", "甲", "有记号")]
+    book = a_workbook(tmp_path / "b.xlsx", {"唱票": abreast([], [("票号", 3, 2, 1)], [], ""), "裁定": rulings})
+    assert approvals(tally("count", book, "--json")) == [FOUND[0], {"戊五": 1, "丁四": 1}]
+
+
+@pytest.mark.parametrize("title", ["一、{}选票（应选2名）", "{}计票表"])
+def test_tables_under_longer_titles(tmp_path: Path, title: str) -> None:
+    first, second = [row[:5] for row in TWO], [[row[0], *row[5:]] for row in TWO]
+    rows = [[title.format("党委委员")], *first, [], [title.format("纪委委员")], *second]
+    assert approvals(counted(tmp_path, rows, both=True, ballots=3)) == FOUND
+
+
+@pytest.mark.parametrize(
+    ("files", "word", "code"),
+    [("甲乙", "甲", ""), ("乙甲", "甲", "T613"), ("甲乙", "甲对", "T612"), ("甲乙", "同乙", "T612")],
+)
+def test_which_entry_is_meant(tmp_path: Path, files: str, word: str, code: str) -> None:
+    a_folder(tmp_path, present=3)
+    for file, name in (("甲", "钱夏至"), ("乙", "钱夏致")):
+        rows = ballot_rows([(*"○○××", name, "○"), "○○○×", "○○×○"])
+        a_workbook(tmp_path / f"{file}.xlsx", {"党委委员": rows})
+    pair = ("reconcile", *(f"{file}.xlsx" for file in files))
+    tally(*pair, "--out=k.xlsx", cwd=tmp_path)
+    book = load_workbook(tmp_path / "k.xlsx")
+    book["核对"]["J6"] = word
+    book.save(tmp_path / "k.xlsx")
+    said = tally(*pair, "--apply=k.xlsx", "--out=g.xlsx", cwd=tmp_path).err
+    assert [one for one in ("T612", "T613") if one in said] == [*filter(None, [code])]
+
+
+@pytest.mark.parametrize(("sign", "said"), [("○", False), ("×", True)])
+def test_a_tick_that_is_to_mean_no_approval(tmp_path: Path, sign: str, said: bool) -> None:
+    a_folder(tmp_path, present=3, extra=f'[input]\ntyped = {{ "√" = "{sign}" }}\n')
+    a_workbook(tmp_path / "ballots.xlsx", {"党委委员": ballot_rows(["○○√×", "○○○×", "○○×○"])})
+    assert ("按选举办法不是赞成" in tally("count", "ballots.xlsx", cwd=tmp_path).err) == said
+
+
+def test_a_subheading_in_a_list_is_nobody(tmp_path: Path) -> None:
+    assert "像是小标题" in tally("candidates", cwd=a_folder(tmp_path, names=(*NAMES, "列席人员"))).err
+
+
+def test_who_may_not_be_elected_may_not_in_the_next_vote_either(tmp_path: Path) -> None:
+    a_folder(tmp_path, names=(*NAMES, "戊五"), present=3, contest='ineligible = ["钱夏至"]')
+    head = ("票号", *NAMES, "戊五", "另选他人1", "另选他人1符号")
+    ballots = [(*"○○×××", "钱夏至", "○"), (*"○○×××", "钱夏至", "○"), "○○○××"]
+    a_workbook(tmp_path / "ballots.xlsx", {"党委委员": ballot_rows(ballots, head)})
+    assert tally("count", "ballots.xlsx", cwd=tmp_path).status == 3
+    assert tally("next", "--out", "next", cwd=tmp_path).status == 0
+    assert 'ineligible = ["钱夏至"]' in (tmp_path / "next/further/election.toml").read_text("utf-8")

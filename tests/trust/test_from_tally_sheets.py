@@ -100,3 +100,17 @@ def test_nobody_is_told_that_no_other_could_win_or_to_draw_ballots(tmp_path: Pat
     told = tally("explain", "--change", cwd=sealed(tmp_path)).out
     assert ("没有其他人可以当选" in told, "看不到单张" in told) == (False, True)
     assert "掷骰子" not in tally("audit", cwd=tmp_path).err
+
+
+@needs_office
+def test_the_proof_workbook_adds_up_a_name_written_in_however_it_is_spelt(tmp_path: Path) -> None:
+    town = a_folder(tmp_path / "town", present=23, contest='eligible = ["钱夏至"]')
+    teams = [("一组", (10, 10, 2, 1), "钱夏至", 7), ("二组", (10, 9, 3, 2), "钱 夏至", 6)]
+    rows = [row for team, got, *other in teams for row in (*figures(got, team=team), ("另选他人",), other, ())]
+    a_workbook(town / "sheets.xlsx", {"党委委员": rows})
+    a_workbook(town / "ballots.xlsx", {"党委委员": ballot_rows([(*"○○××", "钱夏 至", "○"), "○○○×", "○○×○"])})
+    for words in ("count sheets.xlsx ballots.xlsx", "export --format proof --out .."):
+        run = tally(*words.split(), cwd=town)
+        assert run.status == 0, run.err
+    shown = {row[0]: row for row in summary(recalculated(tmp_path) / "proof.xlsx")}
+    assert (shown["全部"][1], *shown["另选他人 钱夏至"][1::6]) == ("全部一致", 14, "当选")

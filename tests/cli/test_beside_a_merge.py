@@ -52,3 +52,12 @@ def test_a_workbook(
 def test_a_place_hears_at_once_that_every_place_has_a_file_of_that_name(tmp_path: Path) -> None:
     a_workbook(a_folder(tmp_path, present=30) / "ballots.xlsx", {"党委委员": marked(TEAMS["一组"])})
     assert "改名为 一组.xlsx" in tally("count", "ballots.xlsx", "--partial", "--place", "一组", cwd=tmp_path).err
+
+
+def test_a_merged_vote_that_is_void_can_be_verified(tmp_path: Path) -> None:
+    a_folder(tmp_path, present=19, contest="collected = 20")
+    for team, rows in (("一组", marked(TEAMS["一组"])), ("二组", figures(TEAMS["二组"]))):
+        a_workbook(tmp_path / f"{team}.xlsx", {"党委委员": rows})
+        assert tally("count", f"{team}.xlsx", "--partial", "--place", team, cwd=tmp_path).status == 0
+    merged = tally("merge", *sorted(tmp_path.glob("out/*.partial.json")), "--json", cwd=tmp_path).json
+    assert (merged["contests"][0]["outcome"]["status"], tally("verify", cwd=tmp_path).status) == ("void", 0)

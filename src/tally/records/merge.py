@@ -75,6 +75,7 @@ def merge(election: Election, partials: Sequence[Partial]) -> tuple[Canvass, dic
             remark for partial in ordered for remark in partial.remarks if remark.code not in (COPY, *OF_THE_PLACE)
         )
     )  # all piles were compared here
+    remarks = _of_counted_contests(remarks, ordered, skip)
     known = {str(one.found) for one in election.remarks}
     noted = {str(one.found): one for partial in ordered for one in partial.remarks if one.code in OF_THE_PLACE}
     remarks += (one for found, one in noted.items() if found not in known)
@@ -86,6 +87,23 @@ def merge(election: Election, partials: Sequence[Partial]) -> tuple[Canvass, dic
     entry = "double" if entries == {"double"} else "scanned" if "scanned" in entries else "single"
     inputs = [file for file in _inputs(ordered, skip) if entry == "double" or file.role != "second"]
     return result, make_record(result, [*here.inputs, *inputs], entry=entry, rulings=rulings)
+
+
+def _of_counted_contests(
+    remarks: Sequence[Problem], partials: Sequence[Partial], skip: Container[str]
+) -> list[Problem]:
+    """Leave out what places said of a contest that turns out to be void: a count in one go never reads its ballots."""
+    sheets: dict[bool, set[str]] = {True: set(), False: set()}
+    for partial in partials:
+        for key, piles in partial.piles.items():
+            sheets[key in skip] |= {_sheet_of(pile.name) for pile in piles}
+    ruled = {ruling.place for partial in partials for ruling in partial.rulings if ruling.contest in skip}
+    unread = sheets[True] - sheets[False]
+    return [one for one in remarks if one.place not in ruled and _sheet_of(one.place) not in unread]
+
+
+def _sheet_of(where: str) -> str:
+    return place(*where.split(" › ")[:2])
 
 
 def _of(election: Election, partial: Partial) -> bool:

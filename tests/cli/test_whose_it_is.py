@@ -104,3 +104,10 @@ def test_who_may_not_be_elected_may_not_in_the_next_vote_either(tmp_path: Path) 
     assert tally("count", "ballots.xlsx", cwd=tmp_path).status == 3
     assert tally("next", "--out", "next", cwd=tmp_path).status == 0
     assert 'ineligible = ["钱夏至"]' in (tmp_path / "next/further/election.toml").read_text("utf-8")
+
+
+@pytest.mark.parametrize(("name", "said"), [("甲一（西村）", True), ("甲一", False), ("钱夏至（西村）", False)])
+def test_a_candidates_name_written_in_with_another_village(tmp_path: Path, name: str, said: bool) -> None:
+    rows = ballot_rows([(*"○○××", name, "○"), "○○○×", "○○×○"])
+    a_workbook(a_folder(tmp_path, present=3) / "ballots.xlsx", {"党委委员": rows})
+    assert ("T512" in tally("count", "ballots.xlsx", cwd=tmp_path).err) == said

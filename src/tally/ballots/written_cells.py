@@ -183,7 +183,7 @@ def read_write_ins(
     found.sort(key=lambda name: (name.ballot, name.position))
     problems += _unsigned(grid, headings, bare, method.writein_unmarked)
     problems += _names_in_one(grid, headings, rows, found, contest)
-    problems += _titles(grid, headings, rows, found)
+    problems += _titles(grid, headings, rows, found, contest)
     return tuple(found), unread_marks(grid, unread, method.legend) + problems
 
 
@@ -207,9 +207,9 @@ def _names_in_one(
     return each([name for name in found if name.key in two | more], problem)
 
 
-def _titles(grid: Grid, headings: Headings, rows: Rows, found: Sequence[WriteIn]) -> list[Problem]:
+def _titles(grid: Grid, headings: Headings, rows: Rows, found: Sequence[WriteIn], contest: Contest) -> list[Problem]:
     """Say which names were read without the post or unit beside them (T320), and warn where different ones stand
-    beside one name (T512): that may be two people."""
+    beside one name, or another than a printed candidate has (T512): that may be two people."""
     beside: dict[str, dict[str, tuple[int, int]]] = defaultdict(dict)
     titled: dict[str, tuple[int, int]] = {}
     for name in found:
@@ -223,9 +223,16 @@ def _titles(grid: Grid, headings: Headings, rows: Rows, found: Sequence[WriteIn]
     said = say("姓名旁的职务、单位没有算作姓名：{names}", names=tuple(titled)[:_SHOWN])
     problems = [info("T320", grid.place(*next(iter(titled.values()))), said)] if titled else []
     for key, notes in beside.items():
-        if len(notes) > 1:
+        printed = [who for who in contest.candidates if name_key(who.name) == key]
+        known = "".join(f"{who.name}{who.distinction}{who.position}" for who in printed)
+        remedy = say("是两个人的，在名册里写明“区分”，并在姓名后面的括号里写同样的字")
+        if printed and (others := tuple(note for note in notes if note not in known)):
+            told = say(
+                "另选的“{name}”旁边写着{notes}，当作票上已印的同名候选人，没有另外计票", name=key, notes=others[:_SHOWN]
+            )
+            problems.append(warning("T512", grid.place(*notes[others[0]]), told, remedy, "w6"))
+        elif len(notes) > 1:
             told = say("“{name}”旁边写的不同（{notes}），按一个人计", name=key, notes=tuple(notes)[:_SHOWN])
-            remedy = say("是两个人的，在名册里写明“区分”，并在姓名后面的括号里写同样的字")
             problems.append(warning("T512", grid.place(*[*notes.values()][1]), told, remedy, "w8"))
     return problems
 

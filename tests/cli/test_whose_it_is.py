@@ -111,3 +111,11 @@ def test_a_candidates_name_written_in_with_another_village(tmp_path: Path, name:
     rows = ballot_rows([(*"○○××", name, "○"), "○○○×", "○○×○"])
     a_workbook(a_folder(tmp_path, present=3) / "ballots.xlsx", {"党委委员": rows})
     assert ("T512" in tally("count", "ballots.xlsx", cwd=tmp_path).err) == said
+
+
+@pytest.mark.parametrize(("office", "said"), [("副党委委员", True), ("纪委委员", False)])
+def test_somebody_who_is_elected_as_their_own_deputy(tmp_path: Path, office: str, said: bool) -> None:
+    file = election(tmp_path, 3, both=True) / "election.toml"
+    file.write_text(file.read_text("utf-8").replace('office = "纪委委员"', f'office = "{office}"'), "utf-8")
+    run = tally("count", a_workbook(tmp_path / "b.xlsx", {"唱票": TWO}))
+    assert ("丁四既当选" in run.err) == said

@@ -31,6 +31,7 @@ def about_the_elected(canvass: Canvass, record: Mapping[str, Any], *, trial: boo
     problems = [*_equal_sheets(canvass), *_noted_on_the_roster(canvass), *misspelt_candidates(canvass)]
     problems += (*withheld_approvals(canvass), *unlike_piles(canvass), *seats_unused(canvass), *split_votes(canvass))
     problems += (*just_over_half(canvass, trial=trial), *_withdrawn_elsewhere(canvass), *unsettled_figures(canvass))
+    problems += _own_deputy(canvass)
     if trial:
         return [*problems, *short_on_trial(canvass), *empty_columns(canvass), *other_order_on_trial(canvass)]
     return [*problems, *short_of_people(canvass), *not_returned(canvass), *other_readings(canvass, record)]
@@ -58,6 +59,21 @@ def _withdrawn_elsewhere(canvass: Canvass) -> Iterator[Problem]:
         for who in (who for who in people if who.key in gone - {*map(name_key, result.contest.withdrawn or ())}):
             found = say("{name}退出了另一种选举，却当选{office}", name=who.name, office=result.contest.office)
             yield warning("T279", result.contest.office, found, say("退出的，写 withdrawn，再计票；没有退出的，不用改"))
+
+
+def _own_deputy(canvass: Canvass) -> Iterator[Problem]:
+    """Ask of somebody who is elected to a post and as its deputy (T279)."""
+    elected = {
+        one.contest.office: {
+            one.contest.candidates[who].key if isinstance(who, int) else who for who in one.outcome.elected
+        }
+        for one in canvass.results
+    }
+    for deputy in (office for office in elected if "副" in office):
+        office = deputy.replace("副", "")
+        if both := tuple(sorted(elected[deputy] & elected.get(office, set()))):
+            found = say("{names}既当选{office}，又当选{deputy}", names=both, office=office, deputy=deputy)
+            yield warning("T279", deputy, found, say("宣布以前，请示上级怎样处理"))
 
 
 def _equal_sheets(canvass: Canvass) -> Iterator[Problem]:

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import subprocess
+import sys
 from collections.abc import Sequence
 from pathlib import Path
 
@@ -119,3 +121,15 @@ def test_somebody_who_is_elected_as_their_own_deputy(tmp_path: Path, office: str
     file.write_text(file.read_text("utf-8").replace('office = "纪委委员"', f'office = "{office}"'), "utf-8")
     run = tally("count", a_workbook(tmp_path / "b.xlsx", {"唱票": TWO}))
     assert ("丁四既当选" in run.err) == said
+
+
+def test_a_namesake_whom_people_have_declared_gets_votes(tmp_path: Path) -> None:
+    rows = ballot_rows([(*"○○××", "甲一（西村）", "○"), (*"○○××", "甲一(西村)", "○"), "○○×○"])
+    a_workbook(
+        a_folder(tmp_path, present=3, contest='eligible = ["甲一（西村）"]') / "ballots.xlsx", {"党委委员": rows}
+    )
+    run = tally("count", "ballots.xlsx", "--json", cwd=tmp_path)
+    (other,) = run.json["contests"][0]["write_ins"]
+    assert (run.status, other["name"], other["approve"], other["elected"]) == (0, "甲一（西村）", 2, True)
+    assert tally("seal", cwd=tmp_path).status == 0
+    assert subprocess.run([sys.executable, "out/recount.py"], cwd=tmp_path, check=False).returncode == 0

@@ -28,7 +28,7 @@ from tally.domain.regex import regex
 from tally.folder.election_settings import HOW_UNMARKED
 from tally.names.brackets import describes
 from tally.names.misnomers import misnomers
-from tally.names.namesakes import written_in
+from tally.names.namesakes import is_anothers_note, told_apart, written_in
 from tally.names.normalise import name_key, normalise, says_an_answer, with_a_sign
 from tally.names.titles import (
     are_two,
@@ -223,14 +223,14 @@ def _titles(grid: Grid, headings: Headings, rows: Rows, found: Sequence[WriteIn]
     said = say("姓名旁的职务、单位没有算作姓名：{names}", names=tuple(titled)[:_SHOWN])
     problems = [info("T320", grid.place(*next(iter(titled.values()))), said)] if titled else []
     for key, notes in beside.items():
-        printed = [who for who in contest.candidates if name_key(who.name) == key]
-        known = "".join(f"{who.name}{who.distinction}{who.position}" for who in printed)
         remedy = say("是两个人的，在名册里写明“区分”，并在姓名后面的括号里写同样的字")
-        if printed and (others := tuple(note for note in notes if note not in known)):
+        if others := tuple(note for note in notes if is_anothers_note(key, note, contest.candidates)):
             told = say(
                 "另选的“{name}”旁边写着{notes}，当作票上已印的同名候选人，没有另外计票", name=key, notes=others[:_SHOWN]
             )
-            problems.append(warning("T512", grid.place(*notes[others[0]]), told, remedy, "w6"))
+            line = f'eligible = ["{told_apart(key, others[0])}"]'
+            declare = say("是另一个人、又有被选举权的，在 [[contest]] 写 {line}，重新计票", line=line)
+            problems.append(warning("T512", grid.place(*notes[others[0]]), told, declare, "w6"))
         elif len(notes) > 1:
             told = say("“{name}”旁边写的不同（{notes}），按一个人计", name=key, notes=tuple(notes)[:_SHOWN])
             problems.append(warning("T512", grid.place(*[*notes.values()][1]), told, remedy, "w8"))

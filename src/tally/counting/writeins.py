@@ -15,6 +15,7 @@ from tally.domain.frozen import frozen
 from tally.domain.kinds import Stage
 from tally.domain.legend import Mark
 from tally.domain.message import Message, say
+from tally.names.namesakes import keys_meant
 from tally.names.normalise import name_key
 from tally.rules.candidate_surplus import votes_count
 
@@ -160,7 +161,7 @@ def ineligible(election: Election, contest: Contest, key: int | str) -> Message 
         return ALREADY
     if contest.members is not None and key not in contest.members:
         return NO_MEMBER
-    if key in map(name_key, contest.ineligible):
+    if key in keys_meant(contest.ineligible):
         return FOUND_UNFIT
     people = (election.roster or {}).get(key, ())
     reason = next((person.reason for person in people if person.reason), "")
@@ -173,4 +174,4 @@ def ineligible(election: Election, contest: Contest, key: int | str) -> Message 
 
 def is_confirmed(election: Election, contest: Contest, key: str) -> bool:
     """Whether it is known that a name written in may be elected: by a roster, by the members who vote, or by people."""
-    return election.roster is not None or contest.members is not None or key in map(name_key, contest.eligible)
+    return election.roster is not None or contest.members is not None or key in keys_meant(contest.eligible)

@@ -25,6 +25,7 @@ from tally.folder.roster import RosterFile, read_roster_file, roster_problems
 from tally.folder.settings_file import SettingsFile
 from tally.folder.votes_beside import with_votes_beside
 from tally.names.namesakes import namesakes
+from tally.names.normalise import name_key
 from tally.names.strokes import USER_FILE, StrokeTable
 from tally.rules.book import RuleBook
 from tally.rules.plenary import members_before, members_unknown, plenary_problems
@@ -74,7 +75,10 @@ def read_election(path: Path, *, before_the_vote: bool = False) -> Election:
         rules=book.id,
         attendance=attendance,
         method=method,
-        contests=tuple(replace(contest, namesakes=namesakes(contest.candidates, people or {})) for contest in contests),
+        contests=tuple(
+            replace(contest, namesakes=namesakes(contest.candidates, people or {}, _written_in(contest)))
+            for contest in contests
+        ),
         rule_file=data["rules"] if _is_a_file(data["rules"]) else "",
         roster=people,
         inputs=tuple(dict.fromkeys(file.inputs)),
@@ -218,3 +222,9 @@ def _with_members(contest: Contest, file: SettingsFile, previous: Previous | Non
         return contest
     file.inputs.append(source)
     return replace(contest, members=members)
+
+
+def _written_in(contest: Contest) -> list[str]:
+    """Return those under `eligible` who are not there because they withdrew."""
+    gone = {*map(name_key, contest.withdrawn or ())}
+    return [name for name in contest.eligible if name_key(name) not in gone]

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 
 from tally.domain.election import Contest, Standing
 from tally.domain.people import Candidate
@@ -34,11 +34,12 @@ def with_namesakes(people: People, labels: Mapping[str, Sequence[str]]) -> dict[
     return {**people, **apart}
 
 
-def namesakes(candidates: Sequence[Candidate], people: People) -> dict[str, int | None]:
+def namesakes(candidates: Sequence[Candidate], people: People, declared: Iterable[str] = ()) -> dict[str, int | None]:
     """Return the keys of persons of one name who are told apart, with the candidate each of them is, if any.
 
     Where a candidate stands on the ballot without a note, nobody knows whether a person of that name with a note is the
-    candidate: the name stays the candidate's, and people rule.
+    candidate: the name stays the candidate's, and people rule, unless they have `declared` somebody of that name with
+    a note that is not the candidate's.
     """
     plain = {candidate.key for candidate in candidates if candidate.key == name_key(candidate.name)}
     apart: dict[str, int | None] = {
@@ -47,7 +48,26 @@ def namesakes(candidates: Sequence[Candidate], people: People) -> dict[str, int 
     for key in people:
         if key != name_key(key) and name_key(key) not in plain:
             apart.setdefault(key, None)
+    for name in map(normalise, declared):
+        if name.note and is_anothers_note(name.key, name.note, candidates):
+            apart.setdefault(told_apart(name.key, name.note), None)
     return apart
+
+
+def keys_meant(names: Iterable[str]) -> set[str]:
+    """Return the keys that names in the settings may stand for: without their notes, and told apart by them.
+
+    >>> sorted(keys_meant(["李明（西村）", "王芳"]))
+    ['李明', '李明（西村）', '王芳']
+    """
+    read = [*map(normalise, names)]
+    return {name.key for name in read} | {told_apart(name.key, name.note) for name in read if name.note}
+
+
+def is_anothers_note(key: str, note: str, candidates: Sequence[Candidate]) -> bool:
+    """Whether candidates have this name, and nothing that the list says of them holds this note."""
+    known = [f"{one.name}{one.note}{one.distinction}{one.position}" for one in candidates if name_key(one.name) == key]
+    return bool(known) and not any(note in words for words in known)
 
 
 def keys_of(candidates: Sequence[Candidate]) -> dict[str, int]:

@@ -30,6 +30,7 @@ from tally.domain.installed import PACKAGE
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, Severity, error, warning
 from tally.domain.ruling import ReadAs, Ruling
+from tally.names.namesakes import keys_meant
 from tally.records.store import is_below, leads_out
 
 SCHEMA = 1
@@ -73,6 +74,7 @@ def identity(election: Election) -> str:
                 contest.writein_boxes,
                 [who.key for who in contest.candidates],
                 sorted(contest.withdrawn or ()),
+                *sorted(contest.namesakes.keys() & keys_meant(contest.eligible)),  # they change how names are read
             ]
             for contest in election.contests
         ],

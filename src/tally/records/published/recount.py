@@ -199,14 +199,14 @@ def rule(ballots: list[Ballot], contest: Part, method: Part, rulings: list[Part]
 
 def count(ballots: list[Ballot], contest: Part, method: Part, roster: Counter[str] | None) -> Any:
     """数一种选票：每名候选人的四个数、另选他人的赞成、有效票、无效票及其原因。"""
-    names = [person(one["name"]) for one in contest["candidates"]]
+    names, listed = ([person(one["name"]) for one in contest.get(key, ())] for key in ("candidates", "write_ins"))
     figures, invalid, others = [Counter[str]() for _ in names], Counter[str](), Counter[str]()
     printed = {*names, *(one.partition("（")[0] for one in names)}
     for ballot in ballots:
         marks, chosen = ballot.marks, dict[str, set[str]]()  # 另选的人 → 旁边的符号；写两次算一个人
         for name, sign in ballot.others.values():
-            one = person(name)  # 票上已印的人不算另选
-            known = one not in printed and one.partition("（")[0] not in names and WORDS.get(plain(name)) != SEEN
+            one, legible = person(name), WORDS.get(plain(name)) != SEEN  # 票上已印的人不算另选
+            known = one not in printed and (one in listed or one.partition("（")[0] not in names) and legible
             if sign in CHOSEN and known:
                 chosen.setdefault(one, set()).add(sign)
         blind = all(mark == SEEN for mark in marks) and not ballot.others  # 全部无法辨认

@@ -48,14 +48,17 @@ def test_the_proof_workbook_adds_up_tally_sheets(tmp_path: Path, typed: int) -> 
 
 
 @pytest.mark.parametrize(
-    ("rows", "status"), [((6, 7), 0), ((1, 9), 1), ((6, 14), 1)], ids=["sorted", "titles", "one person's"]
+    ("pairs", "status"),
+    [([(6, 7)], 0), ([(1, 9)], 1), ([(6, 14)], 1), ([(row, row + 8) for row in range(4, 8)], 1)],
+    ids=["sorted", "titles", "one person's", "all figures"],
 )
-def test_rows_of_tally_sheets_that_change_places(tmp_path: Path, rows: tuple[int, int], status: int) -> None:
+def test_rows_of_tally_sheets_that_change_places(tmp_path: Path, pairs: list[tuple[int, int]], status: int) -> None:
     book = openpyxl.load_workbook(sealed(tmp_path) / "ballots.xlsx")
-    for one, other in zip(*(book["党委委员"][row] for row in rows), strict=True):
-        one.value, other.value = other.value, one.value
+    for rows in pairs:
+        for one, other in zip(*(book["党委委员"][row] for row in rows), strict=True):
+            one.value, other.value = other.value, one.value
     book.save(tmp_path / "ballots.xlsx")
-    assert tally("verify", cwd=tmp_path).status == status
+    assert [tally(*words.split(), cwd=tmp_path).status for words in ("verify", "seal --check")] == [status, status]
 
 
 @pytest.mark.parametrize(("value", "status"), [(8, 0), ("8", 1)])

@@ -19,7 +19,7 @@ TELLING = 20  # so many ballots in the same order are the same ballots, whatever
 _A_PILE = 6  # fewer ballots from 票号 1 on stand somewhere in any box: they may as well be corrections
 
 
-def as_recorded(record: Mapping[str, Any]) -> Counted:
+def recorded_piles(record: Mapping[str, Any]) -> Counted:
     """Return the piles of a record as figures alone, to stand in for files that are not here."""
 
     def pile(contest: str, kept: Mapping[str, Any]) -> PileCount:

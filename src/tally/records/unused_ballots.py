@@ -34,7 +34,7 @@ from tally.records import journal
 from tally.records.count_election import count_election
 from tally.records.lying_about import put_by_people, rooms
 from tally.records.other_results import Record, elects_others, latest_first, other_people
-from tally.records.parts_beside import TELLING, as_recorded, each_team_once, is_among, may_be_further, nearest
+from tally.records.parts_beside import TELLING, each_team_once, is_among, may_be_further, nearest, recorded_piles
 from tally.records.store import ENTRIES, as_typed
 from tally.records.typed_since import written
 from tally.records.vote_chain import OUT, seen_from
@@ -137,7 +137,7 @@ class _Count:
     @cached_property
     def counted(self) -> Counted:
         if self.away:
-            return as_recorded(self.record)
+            return recorded_piles(self.record)
         return read_piles(self.election, self.files, scope=Scope.ENTRY)
 
     def against(self, path: Path, shown: str) -> Iterator[Problem]:

@@ -133,3 +133,9 @@ def test_a_namesake_whom_people_have_declared_gets_votes(tmp_path: Path) -> None
     assert (run.status, other["name"], other["approve"], other["elected"]) == (0, "甲一（西村）", 2, True)
     assert tally("seal", cwd=tmp_path).status == 0
     assert subprocess.run([sys.executable, "out/recount.py"], cwd=tmp_path, check=False).returncode == 0
+
+
+@pytest.mark.parametrize("own", [(1, 2, 3), (3, 2, 1)])
+def test_a_later_contest_that_is_numbered_apart(tmp_path: Path, own: tuple[int, ...]) -> None:
+    run = counted(tmp_path, abreast([], [("序号", *own)], [], ""), both=True, ballots=3)
+    assert ("T331" in run.codes, run.status == 1) == (own != (1, 2, 3),) * 2

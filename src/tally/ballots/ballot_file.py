@@ -25,6 +25,7 @@ from tally.ballots.own_words import headless, other_cover
 from tally.ballots.remarks import Pile, notes_aside, says_void, speaks_of_ballots
 from tally.ballots.routine_words import own_names
 from tally.ballots.rulings import holds_rulings, looks_like_rulings
+from tally.ballots.senders import Senders
 from tally.ballots.set_apart import beside_numbers
 from tally.ballots.stray_names import stray_names
 from tally.ballots.unread_words import OTHER_PAPERS, unread_words
@@ -68,6 +69,7 @@ class BallotFile:
     by_hand: tuple[Grid, ...] = ()
     noted: tuple[tuple[str, Noted], ...] = ()
     covered: tuple[OnCover, ...] = ()
+    senders: tuple[Senders, ...] = ()
 
 
 def read_ballot_file(
@@ -151,6 +153,7 @@ def read_workbook(
         tuple(
             one for grid in reading.aside if grid.sheet == COVER for one in of_the_hall(grid, reading.piles, election)
         ),
+        tuple(reading.senders),
     )
 
 

@@ -23,6 +23,7 @@ from tally.ballots.other_team import of_another_team, short_of_its_name
 from tally.ballots.own_words import called_opposed, called_void, cut_off, more_in_all, other_figures, other_key
 from tally.ballots.remarks import Pile, taken_back
 from tally.ballots.routine_words import own_names
+from tally.ballots.senders import Senders, senders_of
 from tally.ballots.set_apart import set_apart
 from tally.ballots.stray_names import stray_names
 from tally.ballots.unread_words import unread_words
@@ -54,6 +55,7 @@ class Reading:
     figures: list[Grid] = field(default_factory=list)  # sheets with votes beside names, counted or not
     across: list[tuple[Grid, Contest]] = field(default_factory=list)  # sheets with votes under the names
     loose: list[Problem] = field(default_factory=list)  # said where no other figure of the file is doubted
+    senders: list[Senders] = field(default_factory=list)
     refused: set[str] = field(default_factory=set)
     problems: list[Problem] = field(default_factory=list)
     known: bool = False
@@ -149,6 +151,7 @@ def read_sheet(
             reading.problems += tally_margins(grid, tallied, election.contests)
         reading.problems += made_up(whole, read, election)
         reading.problems += doubtful_answers(grid, election) if piles else ()
+        reading.senders += senders_of(grid, (pile.contest.id for pile in piles)) if piles else ()
     return True
 
 

@@ -9,8 +9,9 @@ from itertools import pairwise
 
 import numpy as np
 
-from tally.ballots.form_headings import ACCOUNT, NUMBERED, noted_columns
+from tally.ballots.form_headings import NUMBERED, noted_columns
 from tally.ballots.headings import BOOKKEEPING, HEADER_WITHIN, folded
+from tally.ballots.senders import ONCE, accounts
 from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
@@ -20,7 +21,6 @@ from tally.sheets.grid import Grid
 _COUNTING = frozenset({*NUMBERED, "序号", "编号", "票号"})
 _NAMED = 6  # rows
 _PAUSE = 30  # minutes
-_NOBODY = r"^\W*$|匿名|[游访]客|未登录|^微信用户$|空\W|\*|anonym"
 _MOMENT = regex(r"(\d{4})\D(\d\d?)\D(\d\d?)\D+(\d\d?):(\d\d)(:\d\d)?.*")
 _DAY = regex(r"(?:(20\d\d)[-/.年]|(?=\d\d?月))(\d\d?)[-/.月](\d\d?)(?!\d)")
 _TRIED = regex("(?i)(问卷|表单)?(预览|测试|试填|preview|test)(答卷|数据|提交|用户|账号|员)?[\\W_]*\\d*")
@@ -82,7 +82,7 @@ def _is_of_time(text: str) -> bool:
 def _of_a_form(grid: Grid) -> Iterator[Problem]:
     headings = [*map(folded, grid.row_texts(0))]
     if noted := noted_columns(headings):
-        yield from [*_of_one_account(grid, headings)] or _of_one_address(grid, headings)
+        yield from [*_of_one_account(grid)] or _of_one_address(grid, headings)
         yield from _tried_out(grid, sorted(noted))
         for column in sorted(at for at in noted if _MOMENT.fullmatch(grid.text(1, at)))[:1]:
             moments = [*map(_MOMENT.fullmatch, grid.column_texts(column, 1))]
@@ -90,20 +90,16 @@ def _of_a_form(grid: Grid) -> Iterator[Problem]:
             yield from _repeated(grid, column, headings) if all(one is None or one[6] for one in moments) else ()
 
 
-def _of_one_account(grid: Grid, headings: Sequence[str]) -> Iterator[Problem]:
+def _of_one_account(grid: Grid) -> Iterator[Problem]:
     """Warn where a form was handed in twice from one account, unless few people typed all of it.
 
     The rows are named, never the account: the ballot is secret.
     """
-    for column, heading in enumerate(headings):
-        who = ["".join(text.split()) for text in grid.column_texts(column, 1)] if ACCOUNT.fullmatch(heading) else []
-        times = Counter(text for text in who if not re.search(_NOBODY, text))
-        again = tuple(grid.address(row) for row, text in enumerate(who, 1) if times[text] > 1)
-        if again and 2 * len(times) > times.total():
+    for column, who in accounts(grid):
+        times = Counter(who.values())
+        if again := tuple(grid.address(row) for row, text in who.items() if times[text] > 1):
             found = say("有{count}行的提交者与别的行相同，都已计入：{rows}", count=len(again), rows=again[:_NAMED])
-            yield warning(
-                "T886", grid.place(0, column), found, say("一个人交了两次的，由监票人决定算哪一次，删去另一行")
-            )
+            yield warning("T886", grid.place(0, column), found, ONCE)
             return
 
 

@@ -97,10 +97,17 @@ def _under_offices(grid: Grid) -> tuple[Contest, ...]:
 def _of_options(grid: Grid) -> tuple[Contest, ...]:
     """Return a contest for each question of an on-line form that has a column for each name: 党委委员 [甲一]."""
     found: dict[str, list[str]] = {}
-    for option in filter(None, map(_OPTION.fullmatch, grid.row_texts(0))):
-        office = re.search(_OFFICE, option[1])
-        again = (known for known in found if option[1].isdecimal())  # later ones have the question's number alone
-        found.setdefault(office[0] if office else [option[1], *again][-1], []).append(option[2])
+    retyped: list[str] = []  # bare names, which are of the question beside them
+    for column, text in enumerate(grid.row_texts(0)):
+        if option := _OPTION.fullmatch(text):
+            office = re.search(_OFFICE, option[1])
+            again = (known for known in found if option[1].isdecimal())  # later ones have the question's number alone
+            found.setdefault(office[0] if office else [option[1], *again][-1], []).extend((*retyped, option[2]))
+            retyped = []
+        elif is_likely_name(text) and _may_be_person(text) and all(map(_is_sign, {*grid.column_texts(column, 1)})):
+            retyped.append(text)
+    for last in [*found.values()][-1:]:
+        last += retyped
     named = {
         office: people for office, people in found.items() if 2 * sum(map(is_likely_name, people)) > len(people) > 1
     }
@@ -125,7 +132,8 @@ def _of_form(grid: Grid) -> tuple[Contest, ...]:
     for column, question in enumerate(grid.row_texts(0)[:WITHIN] if noted else ()):
         cells = {text.strip() for text in grid.column_texts(column, 1) if text not in UNANSWERED}
         people = [] if column in noted or kind_of(question) or "另选" in question else names_in(cells)
-        if not cells <= {"", *people} and 2 * sum(is_likely_name(ADDED.sub("", one)) for one in people) > len(people):
+        chosen = not cells <= {"", *people} or re.search("候选人|委员|书记|赞成", question)  # several names, or one
+        if chosen and 2 * sum(is_likely_name(ADDED.sub("", one)) for one in people) > len(people):
             office = re.search(_OFFICE, question)
             found.setdefault(office[0] if office else question.strip(), []).extend(people)
     return tuple(contest for office, people in found.items() for contest in _named(office, people))

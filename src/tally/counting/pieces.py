@@ -20,6 +20,7 @@ from tally.ballots.cover_figures import OnCover
 from tally.ballots.hand_figures import Noted
 from tally.ballots.number_order import is_sorted_by_marks, put_back, said_by_number
 from tally.ballots.rulings import rulings_beside
+from tally.ballots.senders import Senders
 from tally.ballots.team_column import by_team
 from tally.ballots.text_blocks import BLOCK_SIZE, is_long, read_text_blocks
 from tally.counting.exchanged import exchange_problems
@@ -111,6 +112,7 @@ class PieceCount:
     elsewhere: str = ""
     noted: tuple[tuple[str, Noted], ...] = ()  # by contest: figures by hand that only all files together can answer
     covered: tuple[OnCover, ...] = ()  # and such on its cover
+    senders: tuple[Senders, ...] = ()
 
     @property
     def ballots(self) -> int:
@@ -199,7 +201,14 @@ def _count(election: Election, piece: Piece, skip: frozenset[str], rulings: Sequ
             )
         piles.append(replace(counted, batch=pile) if keep else counted)
     return PieceCount(
-        read.input, tuple(piles), tuple(problems), read.sheets, read.refused, noted=read.noted, covered=read.covered
+        read.input,
+        tuple(piles),
+        tuple(problems),
+        read.sheets,
+        read.refused,
+        noted=read.noted,
+        covered=read.covered,
+        senders=read.senders,
     )
 
 

@@ -18,6 +18,7 @@ from tally.ballots.cover_figures import against_all
 from tally.ballots.hand_results import against_the_whole
 from tally.ballots.paths import find_ballot_files
 from tally.ballots.rulings import Rulings, left_in_folder, read_rulings
+from tally.ballots.senders import sent_twice
 from tally.counting.canvass import Pile
 from tally.counting.duplicates import cells_named_twice, numbers_given_twice
 from tally.counting.engine import Engine, Load, here, run
@@ -159,6 +160,7 @@ def read_piles(
     }
     piles = {contest_id: _joined(pieces, numbers=scope is Scope.PLACE) for contest_id, pieces in found.items()}
     problems += _each_ballot_once(election, found, piles, numbered=not entry)
+    problems += sent_twice(column for _, count in parts for column in count.senders)
     if paths and scope is Scope.ELECTION:
         problems += _complete(election, piles, ruled, refused)
         problems += () if errors_among(problems) else _against_the_hall(election, parts, piles)

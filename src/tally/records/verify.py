@@ -184,7 +184,8 @@ def _come_since(record: Mapping[str, Any], again: Mapping[str, Any]) -> list[Pro
 
 def _is_of_several(said: object) -> bool:
     """Whether a warning comes of comparing piles: `merge` has less to go by than a count of all files at once."""
-    return isinstance(said, dict) and said.get("code") in ("T322", "T857", "T872", "T879", "T880", "T881", "T883")
+    codes = ("T322", "T857", "T872", "T879", "T880", "T881", "T883", "T886")
+    return isinstance(said, dict) and said.get("code") in codes
 
 
 def _of_a_place(said: object) -> bool:

@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 from itertools import pairwise
 
 import numpy as np
 
 from tally.ballots.ballot_columns import BALLOT_COLUMNS, is_of_the_row
-from tally.ballots.headings import WRITE_IN, folded
+from tally.ballots.headings import COUNTING, WRITE_IN, folded
 from tally.ballots.layouts.arranging import cut
 from tally.ballots.layouts.layout import (
     WITHIN,
@@ -73,7 +73,8 @@ def side_by_side(grid: Grid, contests: Sequence[Contest], setting: Setting) -> l
                 break
     if len(parts) < 2:
         return []
-    return [*parts[:-1], parts[-1].saying(*_whose(grid, row, starts, by_office))]
+    numbered = _numbered_otherwise(grid, row, starts[0][0], shared["number"]) if "number" in shared else ()
+    return [*parts[:-1], parts[-1].saying(*_whose(grid, row, starts, by_office), *numbered)]
 
 
 def _of_the_row(grid: Grid, row: int) -> dict[str, int]:
@@ -151,6 +152,18 @@ def _whose(grid: Grid, row: int, starts: Sequence[tuple[int, Contest]], by_offic
         for column, line in filled
         if line is not None
     ]
+
+
+def _numbered_otherwise(grid: Grid, row: int, first: int, numbers: int) -> Iterator[Problem]:
+    """Refuse a 序号 among the contests that is not the one 票号: a ruling would meet another ballot by each."""
+    for line in range(row, min(row + 3, grid.rows)):
+        for column in range(max(first, numbers) + 2, grid.columns - 1):
+            if folded(grid.text(line, column)) in COUNTING:
+                own, common = (grid.codes[at, line + 1 :] for at in (column, numbers))
+                if ((own != common) & (own != 0) & (common != 0)).any():
+                    found = say("这一列的序号与前面的票号不同，分不清后一种选票按哪一列编号")
+                    remedy = say("是它自己的票号的，表头改为“票号”；不是的，删去这一列")
+                    yield error("T331", grid.place(line, column), found, remedy)
 
 
 def _shared_kind(grid: Grid, row: int, column: int) -> str:

@@ -1,0 +1,69 @@
+"""Who handed in the answers of an on-line form (提交者), and whether somebody did so in two exports."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator, Mapping
+
+from tally.ballots.form_headings import ACCOUNT, noted_columns
+from tally.ballots.headings import folded
+from tally.domain.frozen import frozen
+from tally.domain.message import say
+from tally.domain.problem import Problem, warning
+from tally.sheets.grid import Grid
+
+ONCE = say("一个人交了两次的，由监票人决定算哪一次，删去另一行")
+_NOBODY = r"^\W*$|匿名|[游访]客|未登录|^微信用户$|空\W|\*|anonym"
+_NAMED = 6  # rows
+
+
+@frozen
+class Senders:
+    """A column of accounts on a sheet of some contests' ballots: where it is, and the address of each account's row.
+
+    The ballot is secret: accounts are compared, and never shown or kept.
+    """
+
+    place: str
+    contests: frozenset[str]
+    rows: Mapping[str, str]
+
+
+def accounts(grid: Grid) -> Iterator[tuple[int, dict[int, str]]]:
+    """Yield each column of a form's export that says who answered, with the accounts by row; none where few people
+    typed all of it."""
+    headings = [*map(folded, grid.row_texts(0))]
+    for column, heading in enumerate(headings if noted_columns(headings) else ()):
+        texts = grid.column_texts(column, 1) if ACCOUNT.fullmatch(heading) else []
+        bare = enumerate(("".join(text.split()) for text in texts), 1)
+        who = {row: text for row, text in bare if not re.search(_NOBODY, text)}
+        if 2 * len({*who.values()}) > len(who):
+            yield column, who
+
+
+def senders_of(grid: Grid, contests: Iterable[str]) -> list[Senders]:
+    """Return the columns of accounts on a sheet that holds ballots of these contests."""
+    of = frozenset(contests)
+    return [
+        Senders(grid.place(0, column), of, {text: grid.address(row) for row, text in who.items()})
+        for column, who in accounts(grid)
+    ]
+
+
+def sent_twice(columns: Iterable[Senders]) -> Iterator[Problem]:
+    """Warn once of each sheet in which accounts answer for a contest again that did so in an earlier one (T886)."""
+    first: dict[tuple[str, str], str] = {}
+    told = set()
+    for column in columns:
+        sheet = column.place.rpartition(" › ")[0]
+        where = {who: first.setdefault((key, who), sheet) for key in sorted(column.contests) for who in column.rows}
+        again = [who for who in column.rows if where[who] != sheet]
+        if again and sheet not in told:
+            told.add(sheet)
+            found = say(
+                "有{count}行的提交者在 {other} 里也交过，都已计入：{rows}",
+                count=len(again),
+                other=where[again[0]],
+                rows=tuple(column.rows[who] for who in again[:_NAMED]),
+            )
+            yield warning("T886", column.place, found, ONCE)

@@ -1,0 +1,55 @@
+"""Exports of on-line forms, counted before there is a folder: several of them, retyped, or with one choice."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from pathlib import Path
+
+import pytest
+
+from building import a_workbook
+from running import Run, tally
+
+pytestmark = pytest.mark.long
+PEOPLE = ("孙惊蛰", "周谷雨", "王小满")
+OPTIONS = tuple(f"1、党委委员({name})" for name in PEOPLE)
+
+
+def export(path: Path, headings: Sequence[str], answers: Sequence[Sequence[object]]) -> None:
+    rows = [(at, f"2026/12/19 10:00:{at:02}", *answer) for at, answer in enumerate(answers, 1)]
+    a_workbook(path, {"Sheet1": [("序号", "提交答卷时间", *headings), *rows]})
+
+
+def tried(folder: Path, seats: int) -> Run:
+    return tally("count", *sorted(path.name for path in folder.glob("*.xlsx")), "--seats", seats, cwd=folder)
+
+
+@pytest.mark.parametrize(("late", "said"), [("u9", False), ("u2", True), ("匿名", False)])
+def test_somebody_who_answers_in_two_exports(tmp_path: Path, late: str, said: bool) -> None:
+    export(tmp_path / "a.xlsx", ("提交者", *OPTIONS), [("u1", 1, 1, 0), ("u2", 1, 0, 1), ("匿名", 1, 1, 0)])
+    export(tmp_path / "b.xlsx", ("提交者", *OPTIONS), [("u8", 1, 1, 0), (late, 0, 1, 1)])
+    run = tried(tmp_path, 2)
+    assert run.status == 0
+    assert ("T886  b.xlsx" in run.err, "a.xlsx › Sheet1 里也交过，都已计入：3行" in run.err) == (said, said)
+    assert "u2" not in run.out + run.err
+
+
+@pytest.mark.parametrize("at", range(3))
+def test_a_heading_that_was_retyped_drops_nobody(tmp_path: Path, at: int) -> None:
+    export(tmp_path / "a.xlsx", (*OPTIONS[:at], PEOPLE[at], *OPTIONS[at + 1 :]), [(1, 1, 0), (1, 0, 1), (1, 1, 0)])
+    run = tried(tmp_path, 2)
+    assert (run.status, "T333" in run.err, PEOPLE[at] in run.err) == (1, True, True)
+
+
+@pytest.mark.parametrize("question", ["1、请选择您赞成的候选人", "1、党委委员"])
+def test_one_name_in_each_answer(tmp_path: Path, question: str) -> None:
+    export(tmp_path / "a.xlsx", (question,), [(PEOPLE[0],), (PEOPLE[1],), (PEOPLE[1],)])
+    run = tried(tmp_path, 1)
+    assert run.status == 0
+    assert [line.split()[1:3] for line in run.out.splitlines() if line.endswith("  当选")] == [[PEOPLE[1], "2"]]
+
+
+@pytest.mark.parametrize("question", ["1、您不赞成的候选人", "1、请选择要划掉的候选人", "1、您的联系人"])
+def test_one_name_that_is_no_approval(tmp_path: Path, question: str) -> None:
+    export(tmp_path / "a.xlsx", (question,), [(PEOPLE[0],), (PEOPLE[1],), (PEOPLE[1],)])
+    assert tried(tmp_path, 1).status == 1

@@ -21,7 +21,7 @@
 <p>{{ reduced[contest.id] }}</p>
 {% endif %}
 {% if contest.following %}
-<p>{{ contest.following }}</p>
+<p>{{ contest.following }}{{ _("那一次另有公布单。") }}</p>
 {% endif %}
 {% for sentence in contest.closeness %}
 <p>{{ sentence }}</p>

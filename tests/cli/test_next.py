@@ -280,6 +280,18 @@ def test_namesakes_are_told_apart_in_a_later_vote(tmp_path: Path, note: str, sta
         assert len(first(run)["elected_before"]) == 1
 
 
+def test_a_namesake_who_is_elected_already_is_not_the_one_on_the_ballot(tmp_path: Path) -> None:
+    folder = an_election_folder(tmp_path / "first", 2, NAMES[:3])
+    a_workbook(folder / "candidates.xlsx", {"党委委员": NAMESAKES})
+    votes = {"甲立春（一中）": 140, "甲立春（二中）": 60, "乙雨水": 50, "丙惊蛰": 40}
+    vote(folder, {"党委委员": votes}, 148, seats=2)
+    tally("next", "--election", folder, "--out", tmp_path)
+    votes = {"甲立春": 0, "乙雨水": 0, "丙惊蛰": 0}
+    run = vote(tmp_path / "further", {"党委委员": votes}, 148, write_ins={"甲立春（一中）": 80}, seats=1)
+    struck = [(one["name"], one["approve"], one["reason"]) for one in first(run)["write_ins"]]
+    assert (elected(run), struck) == (set(), [("甲立春（一中）", 80, "上一次投票已经当选")])
+
+
 def test_it_works_beside_a_sealed_record_and_writes_nothing_there(tied: Path, tmp_path: Path) -> None:
     folder = fresh(tied, tmp_path) / "first"
     assert tally("seal", "--election", folder).status == 0

@@ -9,9 +9,11 @@ from pathlib import Path
 
 import pytest
 
+from building import edit_settings
 from running import tally
 from tally.documents.papers import render_all
 from tally.folder.election import read_election
+from tally.records.corrections import corrections
 from voting import NAMES, an_election_folder, record_of, settle, vote
 
 pytestmark = pytest.mark.long
@@ -53,6 +55,14 @@ def test_the_decision_on_one_who_withdrew_is_followed(tmp_path: Path, setting: s
     assert not any("待定" in text for text in papers.values())
     again = subprocess.run([sys.executable, folder / "out/recount.py"], capture_output=True, check=False)
     assert again.returncode == 0, again.stdout
+
+
+def test_one_who_withdrew_and_is_written_in_is_not_called_unfit(tmp_path: Path) -> None:
+    folder = an_election_folder(tmp_path, 2, NAMES[:3], contest='withdrawn = ["戊己"]\nineligible = ["戊己", "庚辛"]')
+    votes = dict(zip(NAMES, (100, 0, 0), strict=False))
+    vote(folder, {"党委委员": votes}, 148, write_ins={"戊己": 90, "庚辛": 5}, seats=2)
+    reasons = [one["reason"] for one in record_of(folder)["contests"][0]["write_ins"]]
+    assert reasons == ["已退出，经决定得票不算数", "经核对没有被选举权"]
 
 
 def test_the_request_has_a_blank_for_each_deputy_secretary(tmp_path: Path) -> None:
@@ -110,3 +120,16 @@ def test_a_preliminary_vote_fills_no_discipline_committee(tmp_path: Path) -> Non
     held(folder, CLEAR, CLEAR)
     held(folder / "next/formal", (140, 130), (140, 30))
     assert [path.name for path in (folder / "next/formal/next").iterdir()] == ["further"]
+
+
+def test_who_falls_back_into_a_tie_is_not_said_to_be_out(tmp_path: Path) -> None:
+    folder = an_election_folder(tmp_path, 2, NAMES[:3])
+    vote(folder, {"党委委员": dict(zip(NAMES, (100, 91, 90), strict=False))}, 148, seats=2)
+    edit_settings(folder, ("152", "153"))
+    vote(folder, {"党委委员": dict(zip(NAMES, (100, 90, 90), strict=False))}, 148, seats=2)
+    said = [*map(str, corrections(folder / "out", record_of(folder)))]
+    assert said[1:] == [
+        "改过的设置：应到人数 152→153。",
+        f"这次更正改变了党委委员的结果：不再当选的：{NAMES[1]}；新当选的：没有。",
+        f"{NAMES[1]}现在与别人票数相等，还没有定。",
+    ]

@@ -9,6 +9,7 @@ import pytest
 
 from building import a_workbook
 from running import Run, tally
+from trust.test_recount import recount
 from voting import DELEGATES, NAMES, an_election_folder, elected, first, settle, vote
 from walking import prepared, screen, verdicts
 
@@ -114,6 +115,8 @@ def test_a_revote_in_a_preliminary_makes_formal_candidates(tmp_path: Path) -> No
     assert run.status == 0
     assert "列为正式候选人" in screen(tmp_path / "revote")
     assert "当选" not in screen(tmp_path / "revote")
+    for status, said in map(recount, (folder, tmp_path / "revote")):
+        assert (status, "列为正式候选人：" in said, "当选" in said) == (0, True, False)
 
 
 def test_w13_however_many_rounds_a_preliminary_takes_the_formal_vote_fills_all_seats(tmp_path: Path) -> None:

@@ -211,8 +211,8 @@ def test_what_was_collected_is_a_setting_and_what_follows_is_none(tmp_path: Path
     a_workbook(tmp_path / "ballots.xlsx", {"党委委员": numbered(*["○○××"] * 9)})
     tally("count", "ballots.xlsx", "--collected", "9", cwd=tmp_path)
     _, *settings, result = map(str, corrections(tmp_path / "out", read_record(tmp_path / "out/result.json")))
-    assert settings == ["改过的设置：党委委员中的收回 10→9。"]
-    assert result.endswith("不再入选的：没有；新入选的：乙二。")
+    assert settings == ["改过的设置：党委委员的“收回” 10→9。"]
+    assert result.endswith("不再当选的：没有；新当选的：乙二。")
 
 
 def test_words_added_beside_the_ballots_leave_them_unchanged(town: Path) -> None:

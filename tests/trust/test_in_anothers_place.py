@@ -169,4 +169,4 @@ def test_the_announcement_says_whom_a_correction_unseated(town: Path) -> None:
         assert count_by_hand("ballots.xlsx", cwd=later).status == 0
         assert tally("report", "--only", "D22", "--format", "txt", cwd=later).status == 0
         paper = (later / "out/D22-公布单.txt").read_text("utf-8")
-        assert ("不再入选的：甲立春；新入选的：丙惊蛰。" in paper, "这次更正改变了" in paper) == (changed, changed)
+        assert ("不再当选的：甲立春；新当选的：丙惊蛰。" in paper, "这次更正改变了" in paper) == (changed, changed)

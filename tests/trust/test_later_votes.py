@@ -15,6 +15,7 @@ import pytest
 from building import a_workbook, edit_settings
 from running import count_by_hand, tally
 from tally.records import journal
+from tally.records.ballot_changes import other_files
 from tally.records.originals import laid_out
 from tally.records.store import read_record
 from trust.frauds import in_cell
@@ -253,6 +254,12 @@ def test_a_revote_stands_after_a_correction_that_leaves_the_tie(what: str, town:
     assert (run.status, "后来更正过" in run.err, "仍然算数" in run.err) == (0, True, True)
 
 
+def test_a_vote_that_follows_another_record_has_not_altered_that_record(town: Path) -> None:
+    old = read_record(town / REVOTE / "out/result.json")
+    new = {**old, "inputs": [one | {"sha256": ""} if one["role"] == "previous" else one for one in old["inputs"]]}
+    assert [*map(str, other_files(old, new))] == ["所承接的那次投票的记录换了（../../out/result.json）"]
+
+
 def test_codes_may_be_joined_by_strokes(town: Path) -> None:
     run = tally("verify", f"{code(town)}/{code(town / REVOTE)}", cwd=town)
     assert (run.status, run.out.count("纸上的")) == (0, 2)
@@ -268,7 +275,7 @@ def test_a_name_spelt_anew_is_not_called_another_winner(town: Path) -> None:
     assert tally("count", "ballots.xlsx", cwd=town).status == 3
     assert tally("report", "--only", "D22", "--format", "txt", cwd=town).status in (0, 3)
     paper = "".join((town / "out/D22-公布单.txt").read_text("utf-8").split())
-    assert ("姓名改了：乙雨水→乙禹水" in paper, "不再入选" in paper) == (True, False)
+    assert ("姓名改了：乙雨水→乙禹水" in paper, "不再当选" in paper) == (True, False)
     notice = tally("diff", cwd=town).out
     assert ("姓名：乙雨水 → 乙禹水" in notice, "→ —" in notice) == (True, False)
 

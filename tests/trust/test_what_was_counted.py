@@ -102,7 +102,7 @@ def test_seats_that_were_reduced_stand_on_the_announcement(tmp_path: Path) -> No
         a_workbook(tmp_path / "ballots.xlsx", {"党委委员": rows})
         assert (run := tally("count", "ballots.xlsx", cwd=tmp_path)).status in (0, 3), run.err
     said = paper(tmp_path)
-    assert all(words in said for words in ("经主席团决定，名额减为3名", "改过的设置：党委委员中的减少名额 —→3。"))
+    assert all(words in said for words in ("经主席团决定，名额减为3名", "改过的设置：党委委员的“减少名额” —→3。"))
     assert "presidium" not in said
 
 

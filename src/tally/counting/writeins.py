@@ -17,7 +17,7 @@ from tally.domain.legend import Mark
 from tally.domain.message import Message, say
 from tally.names.namesakes import keys_meant
 from tally.names.normalise import name_key
-from tally.rules.candidate_surplus import votes_count
+from tally.rules.candidate_surplus import has_withdrawn, votes_count
 
 
 @frozen
@@ -162,7 +162,7 @@ def ineligible(election: Election, contest: Contest, key: int | str) -> Message 
     if contest.members is not None and key not in contest.members:
         return NO_MEMBER
     if key in keys_meant(contest.ineligible):
-        return FOUND_UNFIT
+        return WITHDREW if has_withdrawn(contest, key) else FOUND_UNFIT
     people = (election.roster or {}).get(key, ())
     reason = next((person.reason for person in people if person.reason), "")
     if reason:

@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from tally.documents.sentences import Part, preliminary
+from tally.documents.sentences import Part
 from tally.domain.message import Message, say
+from tally.records.vote_chain import preliminary
 
 
 def closeness(contest: Part, record: Part) -> tuple[Message, ...]:
@@ -69,7 +70,7 @@ def _distances(contest: Part, last: Part | None, following: Part | None, nominat
     won = say("列为正式候选人") if nominating else say("当选")
     level = next((one["approve"] for one in people if one["name"] in tied), None)
     if level is not None:
-        yield say("{names}同为{votes}票：多1张赞成票的即在前。", names=tuple(tied), votes=level)
+        yield say("{names}同为{votes}票：谁再多1张赞成票，谁就排在前面。", names=tuple(tied), votes=level)
     if last is not None and level is not None:
         lead = last["approve"] - level
         figures = {"last": last["name"], "votes": last["approve"], "lead": lead, "more": lead + 1}

@@ -25,6 +25,7 @@ from tally.domain.offices import deputy_secretaries
 from tally.domain.percent import rate
 from tally.domain.text_width import text_width
 from tally.records.plain_words import ruling_words, rulings_by_number
+from tally.records.vote_chain import preliminary
 
 INTRODUCTION = {
     "resume": say("简历"),
@@ -379,7 +380,7 @@ def _outcome(part: Part, contest: Part, record: Part, text: Text) -> str:
     message = NOTHING
     if part.get("withdrawn") and not part.get("eligible"):
         message = say("已退出，待定") if part["elected"] else say("已退出")
-    elif part["elected"] and sentences.preliminary(record):
+    elif part["elected"] and preliminary(record):
         message = say("列为正式候选人")
     elif part["elected"] and contest.get("kind") == "RD":  # the election committee says who is elected (R6)
         message = say("得票多") if need is None else passed

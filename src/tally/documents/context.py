@@ -15,6 +15,7 @@ from tally.documents.sentences import Figure, Part, Text
 from tally.domain.frozen import frozen
 from tally.domain.message import Message, Translate, say
 from tally.domain.moment import shown
+from tally.records.vote_chain import preliminary
 from tally.rules.personnel_plan import PersonnelPlan
 
 ROLES = {
@@ -149,7 +150,7 @@ def view(record: Part, translate: Translate) -> View:
         term=election["term"] or sentences.BLANK,
         date=text(date_words.day(election["date"])),
         stage=text(STAGES[election["stage"]]),
-        preliminary=sentences.preliminary(record),
+        preliminary=preliminary(record),
         later=election["stage"] not in ("formal", "preliminary"),
         equal=all(contest.equal for contest in contests),
         all_void=all(contest.void for contest in contests),

@@ -8,12 +8,13 @@ from difflib import get_close_matches
 from tally.counting.writeins import RULES
 from tally.documents.attendance_words import too_few
 from tally.documents.collection_words import void
-from tally.documents.sentences import BASES, Part, preliminary
+from tally.documents.sentences import BASES, Part
 from tally.domain.frozen import frozen
 from tally.domain.kinds import Kind, Stage
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, error
 from tally.names.normalise import normalise
+from tally.records.vote_chain import preliminary
 from tally.rules.book import RuleBook, Threshold
 
 

@@ -6,8 +6,9 @@ from collections.abc import Mapping
 from typing import Any
 
 from tally.documents.collection_words import void
-from tally.documents.sentences import Part, by_half, figure, in_order, preliminary
+from tally.documents.sentences import Part, by_half, figure, in_order
 from tally.domain.message import NOTHING, Message, say
+from tally.records.vote_chain import preliminary
 
 
 def outcome(contest: Part, record: Part) -> Message:

@@ -146,7 +146,7 @@ def proof_workbook(election: Election, record: Mapping[str, Any], piles: Mapping
     last = summary.max_row
     checks = sum(cell.data_type == "f" and '"不一致"' in str(cell.value) for row in summary.iter_rows() for cell in row)
     summary["B1"] = f'=IF(COUNTIF(B3:I{last},"一致")={checks},"全部一致","有不一致")'  # an error value is not 一致
-    summary.column_dimensions["A"].width = 24
+    summary.column_dimensions["A"].width, summary.column_dimensions["G"].width = 24, 16
     summary.protection = SheetProtection(sheet=True, formatColumns=False)  # sorting would tear its formulas apart
     print_on_a4(summary, "1:2")
     return workbook_bytes(workbook, formulas=True)

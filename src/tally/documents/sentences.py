@@ -8,6 +8,7 @@ from typing import Any
 from tally.domain.kinds import Kind
 from tally.domain.message import NOTHING, Message, say
 from tally.domain.offices import leading_office
+from tally.records.vote_chain import preliminary
 from tally.rules.catalogue import RULES
 
 BLANK = "____"
@@ -72,11 +73,6 @@ def ballot_order(contests: Sequence[Part], record: Part) -> Message:
         if "kind" in contest
     )
     return BALLOT_ORDERS["strokes" if order == "leaders-first" and not led else order]
-
-
-def preliminary(record: Part) -> bool:
-    """Whether the vote chose formal candidates and nobody is elected by it: a 预选, or what follows one."""
-    return record["election"]["stage"] == "preliminary" or bool((record.get("previous") or {}).get("preliminary"))
 
 
 def figure(value: int | None) -> Figure:

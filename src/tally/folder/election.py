@@ -76,7 +76,7 @@ def read_election(path: Path, *, before_the_vote: bool = False) -> Election:
         attendance=attendance,
         method=method,
         contests=tuple(
-            replace(contest, namesakes=namesakes(contest.candidates, people or {}, _written_in(contest)))
+            replace(contest, namesakes=namesakes(contest.candidates, people or {}, _written_in(contest, previous)))
             for contest in contests
         ),
         rule_file=data["rules"] if _is_a_file(data["rules"]) else "",
@@ -224,7 +224,9 @@ def _with_members(contest: Contest, file: SettingsFile, previous: Previous | Non
     return replace(contest, members=members)
 
 
-def _written_in(contest: Contest) -> list[str]:
-    """Return those under `eligible` who are not there because they withdrew."""
+def _written_in(contest: Contest, previous: Previous | None) -> list[str]:
+    """Return those under `eligible` who are not there because they withdrew, and the namesakes elected before."""
     gone = {*map(name_key, contest.withdrawn or ())}
-    return [name for name in contest.eligible if name_key(name) not in gone]
+    earlier = previous.contests.get(contest.id) if previous else None
+    elected = [key for key in earlier.members if key != name_key(key)] if earlier else []
+    return [*(name for name in contest.eligible if name_key(name) not in gone), *elected]

@@ -169,10 +169,13 @@ def files_in_words(
     """Name some of the `files_changed`. One that is no longer counted, or is so now, may be just as it was: only the
     others are called `changed`."""
     before, after = ({file["path"] for file in side["inputs"]} for side in (old, new))
-    both, come, gone = (
-        tuple(path for path in paths if path in some) for some in (before & after, after - before, before - after)
+    votes = {file["path"] for file in new["inputs"] if file["role"] == "previous"} & before
+    both, come, gone, followed = (
+        tuple(path for path in paths if path in some)
+        for some in ((before & after) - votes, after - before, before - after, votes)
     )
     parts = [changed(both)] if both else []
+    parts += [say("所承接的那次投票的记录换了（{files}）", files=followed)] if followed else []
     parts += [say("新用的文件 {files}", files=come)] if come else []
     parts += [say("不再用的文件 {files}", files=gone)] if gone else []
     return reduce(lambda one, rest: say("{one}；{rest}", one=one, rest=rest), parts)

@@ -17,12 +17,17 @@ from tally.records.publish import REPLACED
 from tally.records.relisted import under_present_ids
 from tally.records.store import FILE, read_record
 from tally.records.succession import succession
+from tally.records.vote_chain import preliminary
 from tally.records.warned import looking_otherwise
 
 _SETTINGS = ("election", "method", "officers", "papers", "waivers")
 _GIVEN = {  # what no mark changes
     *("entitled", "present", "seats", "printed", "spoiled", "issued", "collected"),
     *("office", "body", "writein_boxes", "reduce_seats"),
+}
+_PEOPLE: Mapping[tuple[str, ...], Message] = {
+    ("attendance", "entitled"): say("应到人数"),
+    ("attendance", "present"): say("实到人数"),
 }
 
 
@@ -101,7 +106,7 @@ def _settings(old: Mapping[str, Any], new: Mapping[str, Any]) -> Iterator[Messag
             # Of seats that were reduced, the paper has said who decided it.
             sides = (side.get("to", side) if isinstance(side, dict) else side for side in (one.first, one.second))
             before, after = (value_words(side, one.path) for side in sides)
-            where = place_in_words(place_words(one.path, offices))
+            where = _PEOPLE.get(one.path) or place_in_words(place_words(one.path, offices))
             yield say("改过的设置：{place} {old}→{new}。", place=where, old=before, new=after)
     then, now = (
         {part["id"]: {who["name"] for who in part["candidates"]} for part in side["contests"]} for side in (old, new)
@@ -140,12 +145,17 @@ def _elected(old: Mapping[str, Any], new: Mapping[str, Any]) -> Iterator[Message
             lost, gained = (
                 tuple(name for name in one if name not in other) for one, other in ((then, now), (now, then))
             )
+            level = tuple(name for name in lost if name in contest["outcome"]["tied"])
+            won = say("列为正式候选人") if preliminary(new) else say("当选")
             yield say(
-                "这次更正改变了{office}的结果：不再入选的：{lost}；新入选的：{gained}。",
+                "这次更正改变了{office}的结果：不再{won}的：{lost}；新{won}的：{gained}。",
                 office=contest["office"],
+                won=won,
                 lost=lost or say("没有"),
                 gained=gained or say("没有"),
             )
+            if level:
+                yield say("{names}现在与别人票数相等，还没有定。", names=level)
 
 
 def respelt(old: Mapping[str, Any], new: Mapping[str, Any]) -> tuple[str, ...]:

@@ -42,11 +42,11 @@ def place_words(path: Sequence[str], offices: Mapping[str, str]) -> tuple[object
 def place_in_words(steps: Sequence[object]) -> Message:
     """Return such a place as one thing, and not as a list of several.
 
-    >>> str(place_in_words(("到会", "应到")))
-    '到会中的应到'
+    >>> str(place_in_words(("党委委员", "收回")))
+    '党委委员的“收回”'
     """
     last = say("{value}", value=steps[-1])
-    return say("{whole}中的{part}", whole=place_in_words(steps[:-1]), part=last) if steps[1:] else last
+    return say("{whole}的“{part}”", whole=place_in_words(steps[:-1]), part=last) if steps[1:] else last
 
 
 def value_words(value: object, path: Sequence[str] = ()) -> Message:

@@ -49,21 +49,27 @@ def _elects_alike(path: Path, had: str) -> bool:
     return False
 
 
+def preliminary(record: Mapping[str, Any]) -> bool:
+    """Whether the vote chose formal candidates and nobody is elected by it: a 预选, or what follows one."""
+    return record["election"]["stage"] == Stage.PRELIMINARY or bool((record.get("previous") or {}).get("preliminary"))
+
+
 def handed_on(record: Mapping[str, Any]) -> list[object]:
     """Return all of a record that later votes go by: who is elected or tied, for how many seats, by which rules.
 
     Who stands in a further vote, or after a preliminary one, follows from the votes of the others themselves.
     """
     election = record["election"]
-    preliminary = election["stage"] == Stage.PRELIMINARY or (record.get("previous") or {}).get("preliminary")
     facts: list[object] = [election[key] for key in ("rules", "mode", "stage")]
     for contest in record["contests"]:
         outcome = contest["outcome"]
         facts += (contest["id"], contest["office"], contest["seats"], outcome["status"], outcome["open_seats"])
         facts += ({*outcome.get("elected_in_all", outcome["elected"])}, {*outcome["tied"]})
-        if preliminary or outcome["status"] not in (Status.COMPLETE, Status.REVOTE):
+        if preliminary(record) or outcome["status"] not in (Status.COMPLETE, Status.REVOTE):
             people = (
-                one for one in (*contest["candidates"], *contest["write_ins"]) if preliminary or not one["elected"]
+                one
+                for one in (*contest["candidates"], *contest["write_ins"])
+                if preliminary(record) or not one["elected"]
             )
             facts.append({one["name"]: (one["approve"], one.get("eligible")) for one in people})
     return facts

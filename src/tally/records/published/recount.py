@@ -264,8 +264,7 @@ def check(record: Part, contest: Part, ballots: list[Ballot], roster: Counter[st
     title = f"\n{contest['office']}  应选{contest['seats']}名"
     limit = kept["issued"] if method["valid_limit"] == "issued" and kept["issued"] is not None else kept["voted"]
     there = kept["voted"] if record["attendance"]["present"] is None else record["attendance"]["present"]
-    too_few = there < (contest.get("quorum", {}).get("need") or 0)  # 这一项自己的法定人数
-    if too_few or kept["collected"] > limit:  # 到会的不够，或收回的比投票的人多：选举无效，不计票
+    if (too_few := there < (contest.get("quorum", {}).get("need") or 0)) or kept["collected"] > limit:  # 无效，不计票
         show(title, " 没有达到法定人数" if too_few else f" 收回{kept['collected']}张，多于{limit}张", " ：选举无效")
         return [] if outcome["status"] == "void" else [f"{contest['office']}：应为选举无效"]
     rule(ballots, contest, method, [one for one in record.get("rulings", []) if one["contest"] == contest["id"]])
@@ -282,7 +281,9 @@ def check(record: Part, contest: Part, ballots: list[Ballot], roster: Counter[st
     least = (base + 2) // 3 if contest["majority"]["base"] == "collected" else base // 2 + 1  # 三分之一；超过半数
     own = any(one["role"] == "rules" for one in record["inputs"])  # 当地自己的规则可以要求更多的票，不能更少
     same("当选需要的票数", None if need is None else max(least, need) if own else least, need)
-    show(f"{title}  有效{valid}张，无效{invalid.total()}张，" + ("票多的当选" if need is None else f"当选需{need}票"))
+    early = record["election"]["stage"] == "preliminary" or (record.get("previous") or {}).get("preliminary")
+    won, title = "列为正式候选人" if early else "当选", f"{title}  有效{valid}张，无效{invalid.total()}张，"
+    show(title + (f"票多的{won}" if need is None else f"{won}需{need}票"))
     approvals, written = dict[str, int](), {person(one["name"]): one for one in contest["write_ins"]}
     for one, figure in zip(contest["candidates"], figures, strict=True):
         approvals |= {} if one.get("eligible") is False else {person(one["name"]): figure["赞成"]}  # 退出而不算数的
@@ -295,7 +296,7 @@ def check(record: Part, contest: Part, ballots: list[Ballot], roster: Counter[st
         approvals |= {} if written.get(key, {}).get("eligible") is False else {key: votes}  # 没有被选举权的不排名
     elected, tied, left = decide(approvals, contest.get("places") or contest["seats"], need)  # 预选取候选人名额
     left = 0 if (contest.get("reduce_seats") or {}).get("to") == len(elected) and not tied else left  # 经同意减少名额
-    show(f"  当选：{'、'.join(sorted(elected)) or '无'}；空缺{left}名；票数相等：{'、'.join(sorted(tied)) or '无'}")
+    show(f"  {won}：{'、'.join(sorted(elected)) or '无'}；空缺{left}名；票数相等：{'、'.join(sorted(tied)) or '无'}")
     show(f"  结果码 {figure_code(contest, figures, others, elected)}（由上面{'抄来' if summed else '数出'}的表算得）")
     same("当选人", sorted(elected), sorted(map(person, outcome["elected"])))
     same("票数相等的人、空缺", [*sorted(tied), left], [*sorted(map(person, outcome["tied"])), outcome["open_seats"]])
@@ -361,8 +362,7 @@ def compare(path: Path, folder: Path, kept: Path) -> list[str]:
     show("符号照记录这样计，请与选票上的说明对照：", "、".join(f"{one or '空白'} {word}" for word, one in signs))
     for entry in record["inputs"]:
         found, problem = as_counted(entry, folder, kept)
-        wrong += [problem] if problem else []
-        files |= {entry["path"]: found} if found else {}
+        wrong, files = wrong + ([problem] if problem else []), files | ({entry["path"]: found} if found else {})
         sheets = sheets_of(found) if found is not None and entry["role"] == "roster" else {}
         for rows in [sheets[one] for one in sheets if one not in ("班子", "人大代表")][:1]:  # 名册上每个姓名有几个人
             every = ((top, at, person(one)) for top, row in enumerate(rows) for at, one in enumerate(row))

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 import subprocess
 import sys
 from collections.abc import Sequence
@@ -139,3 +140,29 @@ def test_a_namesake_whom_people_have_declared_gets_votes(tmp_path: Path) -> None
 def test_a_later_contest_that_is_numbered_apart(tmp_path: Path, own: tuple[int, ...]) -> None:
     run = counted(tmp_path, abreast([], [("序号", *own)], [], ""), both=True, ballots=3)
     assert ("T331" in run.codes, run.status == 1) == (own != (1, 2, 3),) * 2
+
+
+@pytest.mark.parametrize(("again", "refused"), [("甲", False), ("乙", True)])
+def test_a_second_sheet_of_settlements(tmp_path: Path, again: str, refused: bool) -> None:
+    a_folder(tmp_path, present=3)
+    for file, first in (("甲", "○○××"), ("乙", "○×○×")):
+        a_workbook(tmp_path / f"{file}.xlsx", {"党委委员": ballot_rows([first, "○○○×", "○○×○"])})
+    tally("reconcile", "甲.xlsx", "乙.xlsx", "--out=k.xlsx", cwd=tmp_path)
+    book = load_workbook(tmp_path / "k.xlsx")
+    book["核对"]["J6"] = book["核对"]["J7"] = "甲"
+    book.copy_worksheet(book["核对"])["J6"] = again
+    book.save(tmp_path / "k.xlsx")
+    run = tally("reconcile", "甲.xlsx", "乙.xlsx", "--apply=k.xlsx", "--out=g.xlsx", cwd=tmp_path)
+    assert ("T610" in run.err, (tmp_path / "g.xlsx").exists()) == (refused, not refused)
+
+
+@pytest.mark.parametrize(
+    ("name", "later", "said"), [("录入表", 9, True), ("录入表（更正）", -9, True), ("录入表（更正前）", -9, False)]
+)
+def test_a_file_that_was_counted_once_is_not_forgotten(tmp_path: Path, name: str, later: int, said: bool) -> None:
+    a_folder(tmp_path, present=3)
+    for file, last in ((name, "○○×○"), ("ballots", "○○○×")):
+        a_workbook(tmp_path / f"{file}.xlsx", {"党委委员": ballot_rows(["○○×○", "○○○×", last])})
+    os.utime(tmp_path / f"{name}.xlsx", (0, (tmp_path / "ballots.xlsx").stat().st_mtime + later))
+    runs = [tally("count", f"{file}.xlsx", cwd=tmp_path) for file in (name, "ballots", "ballots")]
+    assert (f"T873  {name}.xlsx" in runs[-1].err) == said

@@ -35,7 +35,7 @@ from tally.double_entry.compare import Comparison
 from tally.double_entry.entry import Entry, Side, Typed, columns_of, fingerprint, heading, meaning, positions_among
 from tally.double_entry.neither_entry import like_neither
 from tally.double_entry.reconcile import Difference, Found, Matched
-from tally.double_entry.settlement_notes import notes_on
+from tally.double_entry.settlement_notes import notes_on, settled_elsewhere
 from tally.double_entry.team_entry import TEAM, MatchedTeams, Team, team_fingerprint, team_rows
 from tally.folder.columns import Column, Row, read_rows
 from tally.sheets.grid import grid_of_rows
@@ -76,11 +76,13 @@ class Agreed:
 
 
 def read_settled(path: Path, election: Election) -> tuple[InputFile, Table]:
-    """Return the sheet that people filled in; raises `Problems` of the workbook door."""
+    """Return the sheet that people filled in; raises `Problems` of the workbook door, and T610 beside another one."""
     shown = shown_path(path, election.folder)
     workbook = open_workbook(path, shown)
     sheets = workbook.sheet_names
-    return InputFile("settled", shown, workbook.sha256), workbook.table(SHEET if SHEET in sheets else sheets[0])
+    table = workbook.table(read := SHEET if SHEET in sheets else sheets[0])
+    refuse([*settled_elsewhere(table, (workbook.table(name) for name in sheets if name != read))])
+    return InputFile("settled", shown, workbook.sha256), table
 
 
 def settle(election: Election, compared: Comparison, table: Table) -> tuple[tuple[Agreed, ...], tuple[Problem, ...]]:

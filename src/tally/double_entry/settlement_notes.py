@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 
 from tally.ballots.routine_words import is_routine
 from tally.ballots.unread_words import is_harmless
 from tally.domain.message import say
-from tally.domain.problem import Problem, warning
+from tally.domain.problem import Problem, error, place, warning
 from tally.domain.regex import regex
 from tally.folder.columns import Row
 from tally.sheets.table import Table
@@ -30,6 +30,15 @@ def notes_on(table: Table, settled: Sequence[Row], printed: Sequence[str]) -> It
             if _DECIDES.search(text) or (columns and not signed and text in _ALONE) or not plain:
                 found = say("这里写着“{note}”，计票时没有照它改", note=text[:50])
                 yield warning("T885", table.place(number, column), found, say("要改的，写在“核定”一列，再核定一次"))
+
+
+def settled_elsewhere(table: Table, others: Iterable[Table]) -> Iterator[Problem]:
+    """Refuse the other sheets of the workbook that settle something, and are no mere copy of the one read (T610)."""
+    for other in others:
+        texts = (text.strip() for row in other.rows for text in row)
+        if other.rows != table.rows and any(text == "核定" or _DECIDES.search(text) for text in texts):
+            found = say("这张工作表也写着核定，与“{sheet}”不同，分不清以哪一张为准", sheet=table.sheet)
+            yield error("T610", place(other.file, other.sheet), found, say("只留下算数的那一张，再核定一次"))
 
 
 def _is_signature(text: str) -> bool:

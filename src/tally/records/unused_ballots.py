@@ -10,6 +10,7 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 from contextlib import suppress
 from functools import cached_property
 from itertools import chain, islice, product
+from math import inf
 from pathlib import Path
 
 from tally.ballots.ballot_file import COVER
@@ -48,6 +49,7 @@ _OF_FIGURES = frozenset({"T319", "T378"})
 _EARLIER = regex("推荐|预选|测评|上[届次]|第.[轮次]投票")  # the same people had other votes there
 # Votes alone in a file of another name may be a box that came late.
 _BY_HAND = regex("唱票|手工|统计|汇总|结果|复[核点]|核对")
+_CORRECTED = regex("(?<![未待])(更正|改正|修[改订]|最[终新]|定稿)(?!以?前)")  # in a name, whatever time its copy has
 _REMEDY = say("是漏计的，和其他录入表一起计票；是更正，改进所计的那一份；用不着的，移出选举目录")
 
 
@@ -104,19 +106,26 @@ def saved_above(folder: Path, files: Iterable[str]) -> set[Path]:
 
 
 def _beside(record: Record, folder: Path, known: Collection[str]) -> list[Path]:
-    """Return the small workbooks in the folder and among its ballots that no count has read as they are now."""
+    """Return the small workbooks in the folder and among its ballots, but for those that a count has read as they are
+    now and whose place later files have taken."""
     files = [file["path"] for file in record["inputs"] if file["role"] == "ballots"]
     own = {folder / name for name in (ROSTER, *known, *(file["path"] for file in record["inputs"]))}
-    read = {file["sha256"] for file in record["inputs"]}
+    read, before = {file["sha256"] for file in record["inputs"]}, set()
     with suppress(OSError):
         homes = {*rooms(folder), *((folder / file).parent for file in files if ".." not in file)}
         found = put_by_people(folder, homes - {folder / OUT}, SUFFIXES) | put_by_people(folder, [folder / OUT], SHEETS)
         found = found - own | saved_above(folder, files)
         with suppress(Problems, KeyError, AttributeError, TypeError):  # no journal, or not as it was written
             lines = journal.read(folder / OUT) if found else ()
-            read.update(*(line["inputs"].values() for line in lines if line.get("act") == "loaded"))
+            before.update(*(line["inputs"].values() for line in lines if line.get("act") == "loaded"))
         small = (path for path in latest_first(found) if path.stat().st_size <= MOST_BYTES)
-        return [path for path in small if journal.sha256(path) not in read]
+        latest = max((path.stat().st_mtime for file in files if (path := folder / file).is_file()), default=inf)
+        return [
+            path
+            for path in small
+            if (digest := journal.sha256(path)) not in read
+            and (digest not in before or path.stat().st_mtime > latest or _CORRECTED.search(path.stem))
+        ]
     return []
 
 

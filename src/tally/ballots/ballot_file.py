@@ -15,6 +15,7 @@ from tally.ballots.hand_counts import other_result, other_statements
 from tally.ballots.hand_figures import Noted, is_other_list
 from tally.ballots.hand_results import is_read, of_more_ballots
 from tally.ballots.hand_void import more_void
+from tally.ballots.headings import COVER
 from tally.ballots.layouts.layout import Part, is_of
 from tally.ballots.layouts.tally_blocks import is_sum
 from tally.ballots.layouts.tally_sheet import without_sums
@@ -47,7 +48,6 @@ from tally.sheets.workbook import DELIMITED, Workbook, open_workbook
 
 AGREEMENT = "核对记录"  # the sheet in which an entry that two typists agreed on says what it was made from
 AGREEMENT_HEADINGS = ("项目", "名称", "SHA-256")
-COVER = "封面"  # the first sheet of an entry workbook: the figures of the count, and who typed
 SCANNED_PAGES = "页"  # the sheet in which a workbook made from scans accounts for every page
 SCANNED_PICTURES = "pictures.zip"  # beside the workbook of a scan
 _HASH = regex("SHA-256|[0-9a-f]{64}")

@@ -24,7 +24,7 @@ from tally.ballots.hand_spellings import (
     stroke_by_stroke,
     without_names,
 )
-from tally.ballots.headings import folded
+from tally.ballots.headings import COVER, folded
 from tally.ballots.layouts.layout import kind_of
 from tally.ballots.remarks import Cell
 from tally.domain.election import Contest
@@ -136,8 +136,7 @@ def _found(grid: Grid, contest: Contest) -> Iterator[Found]:
             yield from _beside_names(grid, contest)
             yield from _under_names(grid, contest)
             yield from stroke_by_stroke(grid, contest)
-        cover = "选票类别" in words and "已录入" in words  # which names every office
-        if all(named) or cover or not of_another_contest([grid.sheet, *words], contest):
+        if all(named) or grid.sheet == COVER or not of_another_contest([grid.sheet, *words], contest):
             yield from _next_to_names(grid, contest) if any(named) else without_names(grid, contest, VOTES)
             yield from by_surnames(grid, contest, together)
 

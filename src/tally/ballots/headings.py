@@ -25,6 +25,7 @@ K = TypeVar("K")
 HEADER_WITHIN = 50
 WRITE_IN, SIGN = "另选他人", "符号"  # 另选他人1, 另选他人1符号
 # The 票号 where there is no other, else never read.
+COVER = "封面"  # the first sheet of an entry workbook: the figures of the count, and who typed
 COUNTING = frozenset({"序号", "no", "no.", "选票", "票型"})
 NEVER_READ = frozenset({"行", "已选", "提示"})
 # What a counting table writes down for itself beside the ballots.

@@ -13,13 +13,13 @@ from pathlib import Path
 
 import numpy as np
 
-from tally.ballots.ballot_file import COVER, accompanies, no_such_sheet, read_ballot_file
+from tally.ballots.ballot_file import accompanies, no_such_sheet, read_ballot_file
 from tally.ballots.ballot_sheet import setting_of
 from tally.ballots.column_grid import as_grid
 from tally.ballots.exports.profiled import recognised
 from tally.ballots.exports.ranked import PROFILE, people_of_ranks
 from tally.ballots.guessed_contests import guess_contests, seats_said
-from tally.ballots.headings import read_headings
+from tally.ballots.headings import COVER, read_headings
 from tally.ballots.layouts.arranging import within
 from tally.ballots.layouts.layout import Part, Setting, is_of
 from tally.ballots.layouts.statistics import without_statistics

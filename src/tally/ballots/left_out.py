@@ -8,10 +8,11 @@ from contextlib import suppress
 
 import numpy as np
 
-from tally.ballots.ballot_file import COVER, accompanies
+from tally.ballots.ballot_file import accompanies
 from tally.ballots.cover_figures import against_cover
 from tally.ballots.hand_counts import may_state, other_result, other_statements
 from tally.ballots.hand_figures import noted_for_each
+from tally.ballots.headings import COVER
 from tally.ballots.other_sheets import like_ballots, parts_beside
 from tally.ballots.own_words import headless, other_cover
 from tally.ballots.remarks import Pile

@@ -14,7 +14,7 @@ from pathlib import Path
 import numpy as np
 
 from tally.ballots.ballot_columns import REMARK_HEADING
-from tally.ballots.ballot_file import COVER
+from tally.ballots.headings import COVER
 from tally.ballots.remarks import BLANK_BALLOT
 from tally.domain.ballot import Batch
 from tally.domain.election import Contest, Election, InputFile

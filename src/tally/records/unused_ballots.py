@@ -13,10 +13,9 @@ from itertools import chain, islice, product
 from math import inf
 from pathlib import Path
 
-from tally.ballots.ballot_file import COVER
 from tally.ballots.hand_counts import other_result
 from tally.ballots.hand_figures import noted_for_each
-from tally.ballots.headings import HEADER_WITHIN
+from tally.ballots.headings import COVER, HEADER_WITHIN
 from tally.ballots.paths import SUFFIXES
 from tally.ballots.rulings import SHEETS, holds_rulings, read_rulings
 from tally.counting.canvass import ranked_people

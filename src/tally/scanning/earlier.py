@@ -8,8 +8,8 @@ from itertools import chain, count
 from pathlib import Path
 
 from tally.ballots.ballot_columns import NUMBER_HEADING
-from tally.ballots.ballot_file import COVER, SCANNED_PAGES
-from tally.ballots.headings import NEVER_READ
+from tally.ballots.ballot_file import SCANNED_PAGES
+from tally.ballots.headings import COVER, NEVER_READ
 from tally.ballots.rulings import FILE, open_lines, read_rulings
 from tally.ballots.rulings import SHEET as RULINGS
 from tally.documents.ballot_sheets import sheet_title

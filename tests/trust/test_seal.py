@@ -100,6 +100,17 @@ def test_a_file_added_is_said(tmp_path: Path) -> None:
     assert codes(folder) == [("T636", "out/D99.txt")]
 
 
+@pytest.mark.parametrize("name", ["公告.txt", "out/验算.xlsx"])
+@pytest.mark.parametrize("kept_free", [True, False])
+def test_a_manifest_keeps_no_place_free_for_a_later_file(tmp_path: Path, name: str, kept_free: bool) -> None:
+    folder = a_sealed_folder(tmp_path)
+    manifest = json.loads((folder / "out/seal.json").read_bytes())
+    del manifest["beside"]
+    (folder / "out/seal.json").write_text(json.dumps(manifest | ({"beside": [name]} if kept_free else {})), "utf-8")
+    (folder / name).write_text("丁四当选", "utf-8")
+    assert ("T636", name) in codes(folder)
+
+
 def test_another_manifest_is_not_known_to_the_journal(tmp_path: Path) -> None:
     folder = a_sealed_folder(tmp_path)
     path = folder / "out" / "seal.json"

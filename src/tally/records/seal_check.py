@@ -101,7 +101,9 @@ def check_seal(folder: Path, election: Path, public: Path | None = None) -> tupl
     along = (path for path in listed if path not in told and not path.startswith(f"{folder.name}/"))
     problems += _sealed_along(along) if inputs else ()
     put_out = written_elsewhere(lines)
-    around = files_beside(election.parent, folder, links=True) if "beside" in manifest else ()
+    around = files_beside(election.parent, folder, links=True)
+    # Whoever seals can write any name into a manifest: only a hash vouches for a file, and the sample needs none.
+    known = {*listed, *(path for path in beside if str(path).rpartition("/")[2] == SAMPLE)}
     problems += [
         info("T688", path, say("抽样核对的样本表：由人照选票填写，不在封存之内，也不是结果"))
         if path == SAMPLE
@@ -111,7 +113,7 @@ def check_seal(folder: Path, election: Path, public: Path | None = None) -> tupl
         if path in put_out
         else warning("T636", path, say("封存以后增加的文件，不在清单里"), say("核对它从哪里来"))
         for path in (*made_files(folder, election.parent), *around)
-        if path not in listed and path not in beside
+        if path not in known
     ]
     own = [number for number, line in enumerate(lines, 1) if _is_of(line, hashlib.sha256(content).hexdigest())]
     problems += unsealed(election.parent, folder, listed, lines, min(own, default=len(lines)))  # anybody can add more

@@ -11,9 +11,12 @@ from pathlib import Path
 import pytest
 from openpyxl import load_workbook
 
-from building import NAMES, a_folder, a_workbook, ballot_rows
+from building import NAMES, a_folder, a_workbook, ballot_rows, edit_settings
 from refuse.test_sheets_people_bring import FOUND, TWO, approvals, counted, election, refused
 from running import tally
+from tally.domain.election import Attendance, Contest
+from tally.domain.kinds import Kind
+from tally.rules.meeting import issue_problem
 
 pytestmark = pytest.mark.long
 VOID = ("整票无效", "破损", "", "")
@@ -166,3 +169,19 @@ def test_a_file_that_was_counted_once_is_not_forgotten(tmp_path: Path, name: str
     os.utime(tmp_path / f"{name}.xlsx", (0, (tmp_path / "ballots.xlsx").stat().st_mtime + later))
     runs = [tally("count", f"{file}.xlsx", cwd=tmp_path) for file in (name, "ballots", "ballots")]
     assert (f"T873  {name}.xlsx" in runs[-1].err) == said
+
+
+def test_delegates_to_another_congress_are_elected_at_this_one(tmp_path: Path) -> None:
+    office = "出席县第十五次党代会代表"
+    a_folder(tmp_path, present=3, contest='kind = "DB"')
+    edit_settings(tmp_path, ('"党委委员"', f'"{office}"'))
+    a_workbook(tmp_path / "ballots.xlsx", {office: ballot_rows(["○○××", "○○○×", "○○×○"])})
+    run = tally("count", "ballots.xlsx", cwd=tmp_path)
+    assert (run.status != 1, "T877" in run.err) == (True, False)
+
+
+@pytest.mark.parametrize(("voted", "said"), [(200, False), (220, True)])
+def test_proxies_that_were_added_to_those_who_voted(voted: int, said: bool) -> None:
+    contest = Contest("deputies", "镇人大代表", Kind.RD, 2, (), issued=200)
+    problem = issue_problem(contest, Attendance(entitled=None, present=None, voted=voted, proxies=20))
+    assert (problem is not None and problem.code == "T405") == said

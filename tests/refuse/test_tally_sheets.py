@@ -18,6 +18,8 @@ from refuse.layouts import (
     teams_side_by_side,
 )
 from running import tally
+from tally.ballots.layouts.tally_blocks import blocks_of, team_above
+from tally.sheets.grid import grid_of_rows
 
 
 def test_a_tally_sheet_says_that_ballots_were_not_seen(tmp_path: Path) -> None:
@@ -269,3 +271,17 @@ def test_small_sheets_with_the_same_figures(votes: tuple[int, ...], asked: bool,
     rows += [[name, number, 20 - number] for name, number in zip(NAMES, votes, strict=True)]
     done = tally("count", a_workbook(a_folder(tmp_path, present=40) / "a.xlsx", {"一组": rows, "二组": rows}))
     assert (done.status, "T322" in done.err) == (0, asked)
+
+
+@pytest.mark.parametrize(
+    ("title", "team"),
+    [
+        ("第二组计票单", "第二组"),
+        ("党委委员计票单（第2组）", "第2组"),
+        ("第一组至第三组计票单", ""),
+        ("第一组复点计票单", ""),
+    ],
+)
+def test_the_team_in_a_title(title: str, team: str) -> None:
+    grid = grid_of_rows("a.xlsx", SHEET, [[title, "", ""], ["姓名", "赞成", "不赞成"], [NAMES[0], "1", "0"]])
+    assert team_above(grid, *blocks_of(grid)) == team

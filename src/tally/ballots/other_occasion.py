@@ -107,6 +107,8 @@ def _of_an_earlier_day(text: str, election: Election) -> bool:
 def _of_another_vote(title: str, election: Election) -> bool:
     """Whether a title names a preliminary vote where this is none, the first vote in a later one or a later one in
     the first, another congress, or a day of the last term."""
+    for contest in election.contests:  # 出席县第十五次党代会代表 names another congress, and is this one's business
+        title = title.replace(contest.office, "") if "会" in contest.office else title
     if "会" in title and election.title and _of_another_congress("".join(title.split()), election):
         return True
     if _OF_DELEGATES.search(title) and election.title and all(one.kind is not Kind.DB for one in election.contests):

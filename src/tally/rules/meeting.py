@@ -191,7 +191,12 @@ def majority(book: RuleBook, election: Election, contest: Contest, collected: in
 
 
 def issue_problem(contest: Contest, attendance: Attendance) -> Problem | None:
-    """Say when ballots issued and electors present differ (I5): no rule forbids it, people should know."""
+    """Say when ballots issued and electors present differ, or more are said to have voted (I5)."""
+    if contest.issued is not None and (attendance.voted or 0) > contest.issued:
+        figures = {"office": contest.office, "issued": contest.issued, "voted": attendance.voted}
+        found = say("{office}只发出选票{issued}张，参加投票的却写着{voted}名；过半数按这个人数算", **figures)
+        remedy = say("核对 voted：是领了选票的人数，委托别人投票的已在其中，不再另加")
+        return warning("T405", f"election.toml › {contest.id}", found, remedy, "I5")
     if contest.issued is None or attendance.present is None or contest.issued == attendance.present:
         return None
     return warning(

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import field, replace
+from itertools import chain
 
 import numpy as np
 
@@ -25,6 +26,8 @@ _SUM = regex(r".{0,20}(合计|总计|共计|小计|累计|总数|总和|汇总)�
 COUNTED_AGAIN = "复[核点查计]|重[计点数录]|再[点数]"
 _OF_A_TEAM = r"(第.{1,4}|[\d一二三四五六七八九十]{1,3})(计票)?组|.{1,6}代表团|列席\w{0,3}"
 _NAMED_TEAM = regex(rf"({_OF_A_TEAM})([（(]?({COUNTED_AGAIN})[)）]?)?|复点|重[计点数]")
+_TITLE = regex(rf"^(?!.*(至|[-—~～、]\s*第?.组|{COUNTED_AGAIN})).*([计唱]票|统计)[单表]")  # of one team's first count
+_TEAM_IN_TITLE = regex(r"第[\d一二三四五六七八九十]{1,3}(?:计票)?组")
 _ONCE_MORE = regex("正字|[划画]记|大写")  # the same figure in strokes or in words is no second team
 _DIGIT = regex(r"\d")
 _SIGNS, _SIGNS_AND_SPACES = regex(r"[，,、；;。（）()]"), regex(r"[\s，,、；;。（）()]+")
@@ -149,8 +152,10 @@ def team_above(grid: Grid, block: Block) -> str:
                 return match[3] or beside
             if _NAMED_TEAM.fullmatch("".join(text.split())):
                 return text.strip()
-    above = (text for row in range(block.top, block.row) for text in grid.row_texts(row))
-    return next((text.strip() for text in above if is_sum(text)), "")
+    above = [text for row in range(block.top, block.row) for text in grid.row_texts(row)]
+    titled = (_TEAM_IN_TITLE.findall("".join(text.split())) for text in above if _TITLE.search(text))
+    teams = (found[0] for found in titled if len(found) == 1)
+    return next(chain((text.strip() for text in above if is_sum(text)), teams), "")
 
 
 def _head(grid: Grid, row: int) -> list[dict[str, int]]:

@@ -223,7 +223,8 @@ def _against(
         noted = [-rank for rank in noted]
     else:
         typed = [min(max(got, low), high) for got, low, high in zip(noted, least, most, strict=True)]
-        adds_up = (is_total(heading) or texts[0].endswith("票")) and 10 * abs(sum(noted) - sum(typed)) <= sum(typed)
+        summed = is_total(heading) or heading.startswith("得票") or texts[0].endswith("票")
+        adds_up = summed and 10 * abs(sum(noted) - sum(typed)) <= sum(typed)
         misplaced = len(names) > 2 and sorted(noted) == sorted(least)  # of two rivals it may be the votes against
         headed = heading in VOTES or kind_of(heading) == "approve" or adds_up or misplaced
         of_all = 4 * sum(noted) > 3 * sum(typed)  # and not of one team

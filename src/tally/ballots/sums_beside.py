@@ -151,9 +151,9 @@ def _in_usual_signs(grid: Grid, headings: Headings, batch: Batch) -> Figures:
 
 
 def _of_approvals(grid: Grid, row: int, *, first: bool) -> bool:
-    """Whether a reader takes a row of sums for approvals: it says so, or is the `first` and says no more than 合计."""
+    """Whether a reader takes a row of sums for approvals: it says so, or is the `first` and says only 合计, 唱票."""
     words = "".join(text for text in map(folded, grid.row_texts(row)) if not text.isdecimal())
-    rest = re.sub("[合总小共]计|[票数]", "", words)
+    rest = re.sub("[合总小共统]计|[手人]工|复[核点]|结果|[唱点计票数]", "", words)
     return rest in ("赞成", "同意", "得") or (first and bool(words) and not rest)
 
 

@@ -8,6 +8,7 @@ from __future__ import annotations
 import os
 from collections.abc import Callable, Collection, Container, Iterator, Sequence
 from contextlib import suppress
+from filecmp import cmp
 from pathlib import Path
 
 from tally.domain.count import AnyPile
@@ -27,14 +28,22 @@ _MOST_ROOMS, _MOST_TEXTS = 64, 32  # the folder may be somebody's desktop, and t
 
 
 def rooms(folder: Path) -> list[Path]:
-    """Return a folder and those below it, the nearest first, that are neither the program's nor another election's."""
+    """Return a folder and those below it, the nearest first, that are neither the program's nor another election's.
+
+    A copy of the election that was put into it is no other one.
+    """
     found = [folder]
     for room in found:
         for path in _within(room, folders=True) if room == folder or len(found) < _MOST_ROOMS else ():
             with suppress(OSError):
-                if path.name not in (OUT, ENTRIES) and not any((path / name).exists() for name in (ELECTION, FILE)):
+                if path.name not in (OUT, ENTRIES) and not (path / FILE).exists() and not is_another(path, folder):
                     found.append(path)
     return found
+
+
+def is_another(room: Path, folder: Path) -> bool:
+    """Whether a folder holds another election than the one in `folder`."""
+    return (room / ELECTION).exists() and not cmp(room / ELECTION, folder / ELECTION, shallow=False)
 
 
 def put_by_people(folder: Path, homes: Collection[Path], suffixes: Container[str]) -> set[Path]:

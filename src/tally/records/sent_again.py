@@ -12,8 +12,10 @@ from tally.ballots.paths import SUFFIXES
 from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
+from tally.records.lying_about import TEXTS
 
 _PACKED = (".zip", ".rar", ".7z")
+_READABLE = frozenset({*SUFFIXES, *TEXTS, ".toml"})
 _NAMED = 5
 
 
@@ -36,16 +38,19 @@ def votes_twice(counted: Iterable[tuple[str, tuple[str, ...], str]]) -> Iterator
 
 
 def left_outside(root: Path, folders: Sequence[Path]) -> Iterator[Problem]:
-    """Warn of sheets and archives outside the elections' folders, called after one or as ballots are (T873)."""
+    """Warn of sheets, texts, settings and archives outside the elections' folders, called after one, or as ballots and
+    rulings are (T873)."""
     homes, names = {*map(str, folders)}, {folder.name for folder in folders if not folder.name.isascii()}
     found = []
     for directory, inside, files in os.walk(root) if str(root) not in homes else ():
         inside[:] = sorted(name for name in inside if name[0] != "." and f"{directory}{os.sep}{name}" not in homes)
         for path in (Path(directory, name).relative_to(root) for name in sorted(files) if name[0] not in "~."):
-            called = path.name.startswith("ballots") or any(name in path.as_posix() for name in names)
+            called = path.name.startswith(("ballots", "rulings")) or any(name in path.as_posix() for name in names)
             packed = path.suffix.lower() in _PACKED and path.stem not in names  # as it came, and was unpacked
-            found += [path.as_posix()] if called and (packed or path.suffix.lower() in SUFFIXES) else []
+            found += [path.as_posix()] if called and (packed or path.suffix.lower() in _READABLE) else []
     if found:
         shown = (*found[:_NAMED], *("…",) * (len(found) > _NAMED))
         said = say("{count}个文件不在任何选举目录里，没有读：{files}", count=len(found), files=shown)
-        yield warning("T873", found[0], said, say("是更正后的录入表，换下那个选举目录里的 ballots，再计票"))
+        yield warning(
+            "T873", found[0], said, say("是更正或裁定的，改进那个选举目录里的 ballots 或 rulings.toml，再计票")
+        )

@@ -11,6 +11,7 @@ from typing import Any
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, warning
 from tally.records import journal
+from tally.records.lying_about import rooms
 from tally.records.store import ENTRIES
 
 BALLOTS = "ballots.xlsx"
@@ -40,13 +41,17 @@ def typed_since(folder: Path, counted: Collection[str]) -> list[Problem]:
 
 
 def _stray_logs(folder: Path) -> Iterator[Problem]:
-    """Warn of typists' logs under names that the desk does not read, as copying gives them, which hold anything new."""
-    logs = {path: path.read_bytes() for path in sorted(folder.glob(f"{ENTRIES}*/*.jsonl")) if path.is_file()}
-    read = [logs[path] for path in logs if path.parent.name == ENTRIES and path.stem.endswith(_TYPED_BY)]
+    """Warn of typists' logs where, or as, the desk does not read them, as copying leaves them, if they hold more."""
+    near = rooms(folder)
+    homes = {*near, *(room / ENTRIES for room in near), *rooms(folder / ENTRIES), folder / ENTRIES / ENTRIES}
+    found = sorted(path for home in homes for path in home.glob("*.jsonl") if path.is_file())
+    typed = (path for path in found if path.parent.name.startswith(ENTRIES) or any(by in path.stem for by in _TYPED_BY))
+    logs = {path: path.read_bytes() for path in typed}
+    read = [logs[path] for path in logs if path.parent == folder / ENTRIES and path.stem.endswith(_TYPED_BY)]
     for path, content in logs.items():
         if not any(log.startswith(content) for log in read):
             remedy = say("核对哪一份是改好的；要计另一份的，重新计票")
-            yield warning("T873", f"{path.parent.name}/{path.name}", say("这个文件里可能也有选票，没有读入"), remedy)
+            yield warning("T873", path.relative_to(folder).as_posix(), say("这个文件里可能也有选票，没有读入"), remedy)
 
 
 def renumbered_rulings(folder: Path, record: Mapping[str, Any]) -> Iterator[Problem]:

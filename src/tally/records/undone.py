@@ -29,8 +29,11 @@ def undone(older: Record, record: Record, out: Path, election: Election) -> Iter
         if {*old["outcome"]["elected"]} == {*new["outcome"]["elected"]}:
             continue
         given: list[object] = []
-        if others or (old["ballots"]["collected_from"], new["ballots"]["collected_from"]) == ("given", "files"):
-            given += [*[*files][:3], say("收回{count}张", count=old["ballots"]["collected"])]
+        then, counted = old["ballots"], new["ballots"]
+        unsaid = (then["collected_from"], counted["collected_from"]) == ("given", "files")
+        # With the same files, settings included, another number was given on the command line alone.
+        if others or unsaid or (then["collected"] != counted["collected"] and _hashes(older) <= _hashes(record)):
+            given += [*[*files][:3], say("收回{count}张", count=then["collected"])]
         else:
             given += [say("改过的 {file}（现在又是改以前的）", file=file) for file in _as_before(files, now, out)]
         if lost := _ruled(older, old["id"]) - _ruled(record, old["id"]):
@@ -47,6 +50,10 @@ def undone(older: Record, record: Record, out: Path, election: Election) -> Iter
 
 def _ballots(record: Record) -> dict[str, str]:
     return {file["path"]: file["sha256"] for file in record["inputs"] if file["role"] == "ballots"}
+
+
+def _hashes(record: Record) -> set[str]:
+    return {file["sha256"] for file in record["inputs"]}
 
 
 def _ruled(record: Record, contest: str) -> set[tuple[str, str]]:

@@ -36,7 +36,7 @@ from tally.records.lying_about import put_by_people, rooms
 from tally.records.other_results import Record, elects_others, latest_first, other_people
 from tally.records.parts_beside import TELLING, each_team_once, is_among, may_be_further, nearest, recorded_piles
 from tally.records.store import ENTRIES, as_typed
-from tally.records.typed_since import written
+from tally.records.typed_since import BY_HAND, written
 from tally.records.vote_chain import OUT, seen_from
 from tally.sheets.grid import Grid
 from tally.sheets.workbook import open_workbook
@@ -45,6 +45,7 @@ from tally.sheets.workbook import open_workbook
 MOST_BALLOTS, MOST_BYTES, MOST_FILES = 4096, 1 << 18, 8
 NO_BALLOTS = frozenset({"T330", "T333", "T353", "T378"})  # how lists of names and printed results are refused
 _OF_FIGURES = frozenset({"T319", "T378"})
+_AGAINST_THE_MARKS = frozenset({"T340", "T509", "T511", "T857", "T878", "T879", "T882", "T885", "T887"})
 _EARLIER = regex("推荐|预选|测评|上[届次]|第.[轮次]投票")  # the same people had other votes there
 # Votes alone in a file of another name may be a box that came late.
 _BY_HAND = regex("唱票|手工|统计|汇总|结果|复[核点]|核对")
@@ -109,10 +110,13 @@ def _beside(record: Record, folder: Path, known: Collection[str]) -> list[Path]:
     now and whose place later files have taken."""
     files = [file["path"] for file in record["inputs"] if file["role"] == "ballots"]
     own = {folder / name for name in (ROSTER, *known, *(file["path"] for file in record["inputs"]))}
-    read, before = {file["sha256"] for file in record["inputs"]}, set()
+    read, before = {file["sha256"] for file in record["inputs"]}, set[str]()
     with suppress(OSError):
         homes = {*rooms(folder), *((folder / file).parent for file in files if ".." not in file)}
         found = put_by_people(folder, homes - {folder / OUT}, SUFFIXES) | put_by_people(folder, [folder / OUT], SHEETS)
+        if desks := written(folder).get("sources"):  # a typist may have used a spreadsheet program beside the desk
+            typed = put_by_people(folder, [folder / ENTRIES], SHEETS)
+            found |= {path for path in typed if path.name not in desks and BY_HAND not in path.name}
         found = found - own | saved_above(folder, files)
         with suppress(Problems, KeyError, AttributeError, TypeError):  # no journal, or not as it was written
             lines = journal.read(folder / OUT) if found else ()
@@ -229,6 +233,7 @@ class _Count:
             for contest in self.record["contests"]:
                 if contest["outcome"]["status"] != "void":
                     yield from self._of_contest(contest, other.piles[contest["id"]], shown)
+            yield from self._of_its_notes(other)
         elif any(holds_rulings(sheet.sheet) and len(sheet.rows) > 1 for sheet in other.sheets):
             if self.away:
                 yield from self._of_other_rulings(other, shown)
@@ -237,6 +242,14 @@ class _Count:
             yield from elects_others(self.record, ruled, shown)
         elif other.refused:
             yield from self._by_numbers(path, shown)
+
+    def _of_its_notes(self, other: Counted) -> Iterator[Problem]:
+        """Warn of an entry that has words or colours against its marks, which the files counted have not."""
+        noted = [one for one in other.problems if one.code in _AGAINST_THE_MARKS]
+        known = {(one.code, str(one.found)) for one in self.counted.problems} if noted and not self.away else set()
+        for one in [one for one in noted if (one.code, str(one.found)) not in known and not self.away][:1]:
+            found = say("这一份没有用到，里面却有所计的那一份没有的：{found}", found=one.found)
+            yield warning("T873", one.place, found, _REMEDY)
 
     def _of_other_rulings(self, other: Counted, shown: str) -> Iterator[Problem]:
         """Warn of a sheet of rulings unless the places have applied them all."""

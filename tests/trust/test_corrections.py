@@ -117,7 +117,7 @@ def test_a_corrected_ballot_is_no_cover_for_changed_settings(tmp_path: Path) -> 
     tally("count", "ballots.xlsx", cwd=town)
     ballots, setting = map(str, corrections(town / "out", read_record(town / "out" / "result.json")))
     assert ballots.endswith("其余9张未改；同时改动的文件 election.toml。")
-    assert setting.endswith("应到 10→11。")
+    assert setting.endswith("应到人数 10→11。")
 
 
 @pytest.mark.parametrize(
@@ -125,8 +125,8 @@ def test_a_corrected_ballot_is_no_cover_for_changed_settings(tmp_path: Path) -> 
     [
         ("甲一 乙二 丁四 丙三", "甲一 乙二 丁四 丙三", "票号1：丁四 ×→○、丙三 ○→×"),
         ("甲一 乙二 丁四 丙三", "甲一 乙二 丙三 丁四", "选票没有改动"),
-        ("甲一 乙二 丁四 丙山", "甲一 乙二 丙山 丁四", "选票没有改动.*候选人 丙三→丙山"),
-        ("甲一 乙二 丙三 丁四 戊五", "甲一 乙二 丙三 丁四 戊五", "票号1：戊五 弃权→×.*候选人 —→戊五"),
+        ("甲一 乙二 丁四 丙山", "甲一 乙二 丙山 丁四", "选票没有改动.*“候选人” 丙三→丙山"),
+        ("甲一 乙二 丙三 丁四 戊五", "甲一 乙二 丙三 丁四 戊五", "票号1：戊五 弃权→×.*“候选人” —→戊五"),
     ],
 )
 def test_marks_are_followed_by_name_where_the_list_changed(listed: str, typed: str, said: str, tmp_path: Path) -> None:

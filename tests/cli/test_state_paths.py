@@ -166,3 +166,11 @@ def test_w11_indirect_deputies_and_their_further_vote(tmp_path: Path) -> None:
         run = vote(tmp_path / "further", {"市人大代表": {NAMES[1]: votes, NAMES[2]: 14}}, 45, seats=1)
         assert (run.status, first(run)["majority"]["need"]) == (status, 31)
     assert "规则 W11" in tally("explain", NAMES[1], "--election", tmp_path / "further").out
+
+
+def test_r6_nobody_is_sent_for_an_announcement_that_a_district_has_not(tmp_path: Path) -> None:
+    folder = an_election_folder(tmp_path, 2, NAMES[:3], f"{VOTERS}\nvoted = 1500", **DISTRICT)
+    run = vote(folder, {"区人大代表": dict(zip(NAMES, (820, 800, 700), strict=False))}, 1500, seats=2)
+    sealed = tally("seal", cwd=folder)
+    assert (sealed.status, "D22" in sealed.out + sealed.err) == (0, False)
+    assert "没有公布单" in tally("verify", run.json["check_code"], cwd=folder).out

@@ -11,11 +11,13 @@ import docx
 import openpyxl
 import pytest
 
-from building import a_whole_folder
+from building import TEN, a_whole_folder, a_workbook, ballot_rows
 from running import tally
+from tally.documents import fonts
 from tally.domain.message import say
 from tally.records.ballot_changes import ContestChanges
 from trust.frauds import in_word
+from voting import NAMES, an_election_folder, vote
 
 pytestmark = pytest.mark.long
 
@@ -98,3 +100,40 @@ def test_a_code_typed_after_the_script_gets_no_words_of_python(town: Path) -> No
 def test_a_correction_speaks_of_other_ballots_only_where_there_are_any(left: int) -> None:
     changes = ContestChanges("committee", "党委委员", (say("删去"),), left)
     assert ("未改" in str(changes.sentence)) is bool(left)
+
+
+def test_a_font_that_stayed_on_the_organisers_computer(tmp_path: Path) -> None:
+    font = shutil.copy(fonts.FOLDER / "NotoSansSC-Regular.otf", tmp_path / "own.otf")
+    town = a_whole_folder(tmp_path / "town", extra='[papers]\nfont = "../own.otf"\n')
+    for words in ("count ballots.xlsx", "report --only D22 --format pdf,txt", "seal"):
+        assert tally(*words.split(), cwd=town).status == 0
+    Path(font).unlink()
+    assert (errors(town), "T859  D22-公布单.pdf" in tally("verify", cwd=town).err) == ([], True)
+    (town / "out/D22-公布单.pdf").write_bytes(b"%PDF-1.7")
+    assert errors(town) == ["T635 out/D22-公布单.pdf"]
+
+
+@pytest.mark.parametrize(("words", "status"), [("本次选举有效", 0), ("丁四9票当选", 1)])
+def test_a_paper_from_before_a_correction_and_a_later_template(tmp_path: Path, words: str, status: int) -> None:
+    town = a_whole_folder(tmp_path)
+    a_template(town / "templates/D10.docx", "本次选举有效")
+    tally("count", "ballots.xlsx", cwd=town)
+    assert tally("report", "--only", "D10", "--format", "docx", cwd=town).status == 0
+    a_workbook(town / "ballots.xlsx", {"党委委员": ballot_rows(["○○×○", *TEN[1:]])})
+    tally("count", "ballots.xlsx", cwd=town)
+    a_template(town / "templates/D10.docx", "本次选举有效，特此报告")
+    if status:
+        in_word("out/replaced/*/D10-*.docx", "document", "本次选举有效", words)(town)
+    run = tally("verify", *town.glob("out/replaced/*/result.json"), cwd=town)
+    assert (run.status, "后来改过模板的" in run.err) == (status, not status), run.err
+
+
+def test_a_further_vote_that_was_prepared_and_fell_away(tmp_path: Path) -> None:
+    town = an_election_folder(tmp_path, 4, NAMES[:5])
+    vote(town, {"党委委员": dict(zip(NAMES, (140, 130, 120, 50, 40), strict=False))}, 148, seats=4)
+    assert tally("next", cwd=town).status == 0
+    with (town / "election.toml").open("a", encoding="utf-8") as settings:
+        settings.write('reduce_seats = { to = 3, by = "presidium" }\n')
+    assert tally("count", "ballots.xlsx", cwd=town).status == 0
+    said = tally("verify", cwd=town).err
+    assert ("更正以前为后来的投票准备的" in said, "不是 tally next 写出的" in said) == (True, False)

@@ -35,7 +35,7 @@ def leave(
     from tally.records.store import outside
 
     thoughts = [*second_thoughts(canvass, record), *other_folders(canvass.election, record, places)]
-    thoughts += outside(record)
+    thoughts += outside(record, canvass.election.folder)
     written, remarks = publish(record, folder, canvass.election, ballots, asked=bool(thoughts), along=along)
     if console.as_json:
         from tally.domain.check_code import canonical

@@ -113,7 +113,7 @@ def print_papers(
     if wanted and not papers:
         found = say("这份记录里没有这些文书：{codes}", codes=tuple(sorted(wanted)))
         remedy = say(
-            "D13、D14 用于全体会议，D18 用于直接选举人大代表，D19 用于选举党代表；选举无效的只有 D9；"
+            "D13、D14 用于全体会议，D19 用于选举党代表；直接选举人大代表用 D18，没有 D11、D12、D22；选举无效的只有 D9；"
             "D4、D21 用于第一次投票；D20 要在候选人名单里有简历等栏；D15、D19、D22 要等选满、核对以后"
         )
         raise Problems([error("T673", "--only", found, remedy)])

@@ -21,9 +21,10 @@ from tally.documents.own_looks import unusual_looks
 from tally.documents.own_templates import FOLDER as TEMPLATES
 from tally.documents.own_templates import lines_of
 from tally.documents.packing import same_parts
+from tally.documents.pictures import PICTURES
 from tally.documents.read_alike import DAMAGED, Alike, other_words, read_alike, text_of
 from tally.documents.reprint import again_by, code_of, reprinted
-from tally.documents.sealed_earlier import SEALING, is_of_another_version, sources_gone
+from tally.documents.sealed_earlier import SEALING, is_of_another_version, may_be_of_an_older_template, sources_gone
 from tally.documents.sources import font_file
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, error, warning
@@ -47,6 +48,7 @@ RENAME = say("多出的副本可以删去；名字在解压时变成乱码的，
 CODES_HOLD = say(
     "核验码和封存清单、日志、脚本的校验值都对；别处（张数、各文件的校验值）改动过，或是别的版本打印的，没有核对"
 )
+_TYPESET = (".pdf", ".svg", ".png")
 _PACK_AGAIN = say("在压缩包里打开、又保存过的，也会这样：从备份取回；还没有封存的，再运行一次 tally count")
 OTHER_LOOK = say("字与记录相符，页面样式不是程序打印的：可能有藏起的字，或显示出别的字")
 
@@ -71,6 +73,8 @@ def changed_papers(
     names = [name for name in papers_of_a_count(folder) if sealed or code_of(name) != SEALING] + papers_before(folder)
     known = {*papers_of_a_count(folder), *names, *also, *WRITTEN}
     names = [name for name in names if _alike(folder / name, also.get(name, ())) < Alike.WHOLLY]
+    unset = _without_their_font(record, root, names) if sealed or folder.parent.name == REPLACED else {}
+    names = [name for name in names if name not in unset]
     others = set(papers_of_others(folder, record["check_code"]))
     ours = [folder / name for name in names if name not in others]
     expected, problems = _printed(record, ours, root, extra, sealed=sealed)
@@ -111,6 +115,8 @@ def changed_papers(
             problems.append(used)
         elif alike < Alike.WHOLLY and is_of_another_version(folder / name, alike, extra):
             problems.append(_of_another_version(record, folder / name, expected[name]))
+        elif alike < Alike.WHOLLY and may_be_of_an_older_template(folder / name, root):
+            problems.append(_of_an_older_template(record, folder / name, expected[name]))
         elif alike < Alike.WHOLLY and (gone := sources_gone(folder / name, root, extra)):
             problems.append(warning("T859", name, gone, say("与签了字的纸对照")))
         elif code_of(name) == SEALING and not extra["sealed"]["journal"]:
@@ -131,6 +137,7 @@ def changed_papers(
     )
     return [
         *problems,
+        *unset.values(),
         *_of_other_records(folder, {name: made for name, made in also.items() if name not in names}),
         *changed_exports(record, folder, root),
         *_own_words(record, [path for path in own if path.name not in plain], expected, built_in),
@@ -146,14 +153,30 @@ def _of_another_version(record: Mapping[str, Any], paper: Path, printed: Sequenc
     into a journal, so other votes or other people elected are an error all the same (T693)."""
     if code_of(paper.name) == SEALING:
         return warning("T859", paper.name, CODES_HOLD, say("与签了字的纸对照"))
+    if false := _false_figures(record, paper, printed):
+        return false
+    words = other_words(paper, printed) or say("没有，但姓名和数字的位置可能不同，没有核对")
+    found = say("与封存清单相符，与现在打印的不同；日志说是别的版本封存的。它多出的话：{words}", words=words)
+    return warning("T859", paper.name, found, say("与签了字的纸对照；姓名和票数与记录对照：tally verify 核验码"))
+
+
+def _of_an_older_template(record: Mapping[str, Any], paper: Path, printed: Sequence[bytes]) -> Problem:
+    """Quote what a paper from before a correction says that today's template does not (T693, a warning unless it has
+    other votes or other people elected)."""
+    words = other_words(paper, printed) or say("没有，但姓名和数字的位置可能不同，没有核对")
+    found = say(
+        "这份更正以前的文书，与现在的自备模板印出的不同；后来改过模板的，就会这样。它多出的话：{words}", words=words
+    )
+    return _false_figures(record, paper, printed) or warning("T693", paper.name, found, say("与签了字的纸对照"))
+
+
+def _false_figures(record: Mapping[str, Any], paper: Path, printed: Sequence[bytes]) -> Problem | None:
     with suppress(*DAMAGED):
         own, ours = (_said_in(paper.suffix, one) for one in (paper.read_bytes(), printed[0]))
         if false := tuple(f"“{line[:80]}”" for line in false_claims(sorted(own - ours), ours, record))[:3]:
             found = say("这份文书写的票数或当选情况与记录不符，不论是哪个版本打印的：{lines}", lines=false)
             return error("T693", paper.name, found, say("看记录里当选的是谁：tally verify 核验码"))
-    words = other_words(paper, printed) or say("没有，但姓名和数字的位置可能不同，没有核对")
-    found = say("与封存清单相符，与现在打印的不同；日志说是别的版本封存的。它多出的话：{words}", words=words)
-    return warning("T859", paper.name, found, say("与签了字的纸对照；姓名和票数与记录对照：tally verify 核验码"))
+    return None
 
 
 def _said_in(suffix: str, content: bytes) -> set[str]:
@@ -301,6 +324,19 @@ def _out_of_order(lines: Iterable[str], ours: Iterable[str]) -> tuple[str, ...]:
     places = {line: at for at, line in enumerate(dict.fromkeys("".join(one.split()) for one in ours))}
     known = [(places[bare], line) for line in lines if (bare := "".join(line.split())) in places]
     return next(((f"“{one[1]}”", f"“{other[1]}”") for one, other in pairwise(known) if one[0] > other[0]), ())
+
+
+def _without_their_font(record: Mapping[str, Any], root: Path, names: Sequence[str]) -> dict[str, Problem]:
+    """Name the papers that were set with a font which is not on this computer (T859): nothing prints them alike."""
+    if (font := font_file(None, [record], root)) is None or font.is_file():
+        return {}
+    found = say("这份文书用自备字体 {font} 排成，这台电脑上没有它，不能再与记录核对", font=font.name)
+    remedy = say("与签了字的纸对照；不要改 election.toml")
+    return {
+        name: warning("T859", name, found, remedy)
+        for name in names
+        if name.endswith(_TYPESET) or code_of(name) in PICTURES
+    }
 
 
 def _own_font(record: Mapping[str, Any], root: Path, names: Sequence[str]) -> Iterator[Problem]:

@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import Any
 
 from tally.documents.own_templates import FOLDER as TEMPLATES
+from tally.documents.own_templates import NEVER_OWN
 from tally.documents.read_alike import Alike, tells
 from tally.documents.reprint import code_of
 from tally.domain.installed import edition
@@ -52,6 +53,12 @@ def sources_gone(path: Path, root: Path, extra: Mapping[str, Any]) -> Message | 
         return NO_JOURNAL
     folders = (path.parent, *(path.parent / REPLACED / code for code in replaced_codes(path.parent)))
     return NO_BALLOTS if extra["corrections"] and as_sealed(path) and not all(map(_has_originals, folders)) else None
+
+
+def may_be_of_an_older_template(paper: Path, root: Path) -> bool:
+    """Whether a paper is a Word file beside a replaced record, in an election with templates of its own."""
+    replaced = paper.parent.parent.name == REPLACED and paper.suffix == ".docx" and code_of(paper.name) not in NEVER_OWN
+    return replaced and (root / TEMPLATES).is_dir()
 
 
 def _other_templates(paper: Path, root: Path) -> bool:

@@ -30,7 +30,7 @@ def not_as_prepared(root: Path, name: str) -> Iterator[Problem]:
     if (folder / OUT / FILE).is_file():
         return
     written = _prepared(folder)
-    if not written and replaced_codes(root / OUT):
+    if not any(path.parent == folder for path, _ in written) and replaced_codes(root / OUT):
         found = say("更正以前为后来的投票准备的，不在封存之内，没有核对")
         yield warning("T688", name, found, say("还要投票的，移走它，重新运行 tally next"))
         return

@@ -75,9 +75,10 @@ def seal_election(
         notes.append(say("{file} 不是程序写出的复核脚本，已换回原来的", file=RECOUNT))
     read = read_election(election)
     remarks += (*try_recount(read, result.record, folder), *corrected_elsewhere(result.record, election.parent))
-    remarks += (*outside(result.record), *other_settings(said_before(folder), result.record))
-    counted = any(one.get("figure_code") and one["outcome"]["status"] != "void" for one in result.record["contests"])
-    if not confirmed(result.record):
+    remarks += (*outside(result.record, election.parent), *other_settings(said_before(folder), result.record))
+    announced = [one for one in result.record["contests"] if one.get("kind") != "RD"]  # R6: not by a district
+    counted = any(one.get("figure_code") and one["outcome"]["status"] != "void" for one in announced)
+    if announced and not confirmed(result.record):
         notes.append(say("当选人的被选举权还没有确认，没有公布单（D22）；确认以后启封，重新计票"))
     elif counted and "D22" not in map(code_of, papers_of_a_count(folder)):
         notes.append(say("out/ 里没有公布单（D22）；还没有签发的，另印：tally report --only D22 --out 别的文件夹"))

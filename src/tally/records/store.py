@@ -193,10 +193,13 @@ def as_typed(entry: Mapping[str, Any], file: Path | None) -> str:
     return str(file) if entry.get("sheet") is None else f"{file}#{entry['sheet']}"
 
 
-def outside(record: Mapping[str, Any]) -> Iterator[Problem]:
-    """Warn of ballots that will not travel with the folder (T606)."""
+def outside(record: Mapping[str, Any], folder: Path) -> Iterator[Problem]:
+    """Warn of ballots, and of lists and rules that the settings name, which will not travel with `folder` (T606)."""
     found = say("这个文件在选举目录以外：拿到目录的人没有它，复核时会说找不到")
     remedy = say("还没有签字的，把它移进选举目录再计票（封存了的先启封）；否则连它一起公布")
     for file in record["inputs"]:
         if file["role"] != "previous" and leads_out(file["path"]):
             yield warning("T606", file["path"], found, remedy)
+        elif file["role"] in ("candidates", "rules", "strokes") and not (folder / file["path"]).is_file():
+            copy = say("把它复制进选举目录，election.toml 里只写文件名，再计票（封存了的先启封）；否则别人复核不了")
+            yield warning("T606", file["path"], found, copy)

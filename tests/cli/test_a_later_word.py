@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 import json
+import os
 import shutil
 from pathlib import Path
 
 import pytest
 
-from building import NAMES, a_folder, a_workbook, ballot_rows
+from building import NAMES, a_folder, a_workbook, ballot_rows, edit_settings
 from running import tally
 
 pytestmark = pytest.mark.long
@@ -90,3 +91,38 @@ def test_the_called_count_of_two_rivals(tmp_path: Path, label: str, figures: tup
     rows = [(label, *figures), *ballot_rows(["○×", "○×", "×○"] * 2, ("票号", *NAMES[:2]))]
     a_workbook(tmp_path / "ballots.xlsx", {"党委委员": rows})
     assert ("T857" in said(tmp_path)) == told
+
+
+@pytest.mark.parametrize(("others", "told"), [(20, "T873  改好的.xlsx"), (70, "个没有看里面有没有选票")])
+def test_a_correction_among_a_secretariats_other_workbooks(town: Path, others: int, told: str) -> None:
+    typed(town / "改好的.xlsx", OTHER)
+    os.utime(town / "改好的.xlsx", (0, 0))
+    for number in range(others):
+        a_workbook(town / f"座位{number}.xlsx", {"座位": [("排", "座"), (number, 1)]})
+    assert told in said(town)
+
+
+RULINGS = [("选票类别", "票号", "列", "认定为", "裁定人", "理由"), ("党委委员", 1, "", "无效", "甲", "有记号")]
+
+
+def test_rulings_in_the_list_of_candidates(town: Path) -> None:
+    a_workbook(town / "candidates.xlsx", {"党委委员": [("姓名",), *zip(NAMES)], "裁定": RULINGS})
+    assert "T511  candidates.xlsx › 裁定" in said(town)
+
+
+def test_rulings_beside_that_decide_nothing_alone(tmp_path: Path) -> None:
+    typed(a_folder(tmp_path, present=6) / "ballots.xlsx", ["○○○×"] * 5 + ["○○×○"])
+    a_workbook(tmp_path / "监票甲.xlsx", {"裁定": RULINGS})
+    assert "T511  监票甲.xlsx" in said(tmp_path)
+
+
+def test_a_correction_that_is_lost_in_an_older_copy(town: Path) -> None:
+    for signs, remark in ((COUNTED, ""), (OTHER, ""), (COUNTED, "第一组")):
+        typed(town / "ballots.xlsx", signs, remark)
+        assert ("现在的得票又与更正以前的相同" in said(town)) == bool(remark)
+
+
+def test_a_list_that_several_towns_share(town: Path) -> None:
+    (town / "candidates.xlsx").rename(town.parent / "名单.xlsx")
+    edit_settings(town, ("candidates.xlsx", "../名单.xlsx"))
+    assert "election.toml 里只写文件名" in said(town)

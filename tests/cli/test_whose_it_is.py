@@ -145,7 +145,7 @@ def test_a_later_contest_that_is_numbered_apart(tmp_path: Path, own: tuple[int, 
     assert ("T331" in run.codes, run.status == 1) == (own != (1, 2, 3),) * 2
 
 
-@pytest.mark.parametrize(("again", "refused"), [("甲", False), ("乙", True)])
+@pytest.mark.parametrize(("again", "refused"), [("甲", False), ("乙", True), ("", True)])
 def test_a_second_sheet_of_settlements(tmp_path: Path, again: str, refused: bool) -> None:
     a_folder(tmp_path, present=3)
     for file, first in (("甲", "○○××"), ("乙", "○×○×")):
@@ -153,7 +153,10 @@ def test_a_second_sheet_of_settlements(tmp_path: Path, again: str, refused: bool
     tally("reconcile", "甲.xlsx", "乙.xlsx", "--out=k.xlsx", cwd=tmp_path)
     book = load_workbook(tmp_path / "k.xlsx")
     book["核对"]["J6"] = book["核对"]["J7"] = "甲"
-    book.copy_worksheet(book["核对"])["J6"] = again
+    if again:
+        book.copy_worksheet(book["核对"])["J6"] = again
+    else:
+        book.create_sheet("备忘")["A1"] = "3号票两人都录错了"
     book.save(tmp_path / "k.xlsx")
     run = tally("reconcile", "甲.xlsx", "乙.xlsx", "--apply=k.xlsx", "--out=g.xlsx", cwd=tmp_path)
     assert ("T610" in run.err, (tmp_path / "g.xlsx").exists()) == (refused, not refused)
@@ -185,3 +188,11 @@ def test_proxies_that_were_added_to_those_who_voted(voted: int, said: bool) -> N
     contest = Contest("deputies", "镇人大代表", Kind.RD, 2, (), issued=200)
     problem = issue_problem(contest, Attendance(entitled=None, present=None, voted=voted, proxies=20))
     assert (problem is not None and problem.code == "T405") == said
+
+
+@pytest.mark.parametrize(("sheet", "said"), [("纪委裁定", True), ("党委裁定", False), ("裁定", False)])
+def test_a_ruling_on_the_sheet_of_the_other_contest(tmp_path: Path, sheet: str, said: bool) -> None:
+    election(tmp_path, 3, both=True)
+    rulings = [("选票类别", "票号", "列", "认定为", "裁定人", "理由"), ("党委委员", 1, "", "无效", "甲", "有记号")]
+    a_workbook(tmp_path / "b.xlsx", {"Sheet1": TWO, sheet: rulings})
+    assert ("这一行写的却是党委委员" in tally("count", "b.xlsx", cwd=tmp_path).err) == said

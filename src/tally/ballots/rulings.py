@@ -9,7 +9,15 @@ from typing import Annotated
 
 from tally.ballots.ballot_columns import VOID_WORDS
 from tally.ballots.ballot_numbers import number_key
-from tally.ballots.words_of_rulings import WORDS, is_foot, left_over, not_meant, said_around, taken_back
+from tally.ballots.words_of_rulings import (
+    WORDS,
+    is_foot,
+    left_over,
+    not_meant,
+    on_anothers_sheet,
+    said_around,
+    taken_back,
+)
 from tally.domain.ballot import VoidReason
 from tally.domain.election import Contest, Election, InputFile
 from tally.domain.frozen import frozen
@@ -219,7 +227,7 @@ def _of_sheet(table: Table, election: Election, rulings: list[Ruling], problems:
             column.headings[0] for column in COLUMNS if not row[column.key] and column.key not in ("column", "file")
         ]
         where = table.place(row.number, row.columns["ballot"])
-        problems += taken_back(table, row, election)
+        problems += (*taken_back(table, row, election), *on_anothers_sheet(table, row, election))
         if is_foot(table, row.number):
             problems.append(info("T318", table.place(row.number), say("这一行是表下的说明，没有读入")))
         elif _is_open(row) or (pictured and _illegible(row["read_as"]) and row["column"].strip() not in WHOLE):

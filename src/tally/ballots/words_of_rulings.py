@@ -7,7 +7,7 @@ from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 
 from tally.ballots.ballot_numbers import number_key
-from tally.ballots.remarks import says_void
+from tally.ballots.remarks import names_contest, says_void
 from tally.ballots.routine_words import is_routine
 from tally.ballots.unread_words import is_harmless
 from tally.domain.election import Election
@@ -114,6 +114,18 @@ def is_foot(table: Table, row: int) -> bool:
     """Tell whether a row holds nothing but who decided, or a note: the foot of a printed sheet."""
     filled = [cell for cell in table.rows[row] if cell.strip()]
     return bool(filled) and all(map(is_remark, filled))
+
+
+def on_anothers_sheet(table: Table, row: Row, election: Election) -> Iterator[Problem]:
+    """Warn of a ruling for one contest on a sheet that is called after another: its rows were copied (T885)."""
+    called = [one for one in election.contests if names_contest(table.sheet, one)]
+    meant = [one for one in election.contests if row["contest"] in (one.id, one.office)]
+    if called and meant and meant[0] not in called:
+        found = say(
+            "工作表叫“{sheet}”，这一行写的却是{office}；已照这一行计", sheet=table.sheet, office=meant[0].office
+        )
+        where = table.place(row.number, row.columns["contest"])
+        yield warning("T885", where, found, say("问监票人，改正这条裁定；没有定的，先删去"))
 
 
 def not_meant(election: Election, rulings: Sequence[Ruling]) -> Iterator[Problem]:

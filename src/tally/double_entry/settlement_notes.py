@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 
+from tally.ballots.pointed_notes import of_a_ballot
 from tally.ballots.routine_words import is_routine
 from tally.ballots.unread_words import is_harmless
 from tally.domain.message import say
@@ -36,9 +37,18 @@ def settled_elsewhere(table: Table, others: Iterable[Table]) -> Iterator[Problem
     """Refuse the other sheets of the workbook that settle something, and are no mere copy of the one read (T610)."""
     for other in others:
         texts = (text.strip() for row in other.rows for text in row)
-        if other.rows != table.rows and any(text == "核定" or _DECIDES.search(text) for text in texts):
-            found = say("这张工作表也写着核定，与“{sheet}”不同，分不清以哪一张为准", sheet=table.sheet)
-            yield error("T610", place(other.file, other.sheet), found, say("只留下算数的那一张，再核定一次"))
+        if other.rows != table.rows and any(map(_settles, texts)):
+            found = say("这张工作表里也写着对选票的决定，读的却只有“{sheet}”", sheet=table.sheet)
+            yield error(
+                "T610",
+                place(other.file, other.sheet),
+                found,
+                say("算数的核定写在那一张上，裁定写进 rulings.toml，删去这一张"),
+            )
+
+
+def _settles(text: str) -> bool:
+    return text in ("核定", "认定为") or bool(_DECIDES.search(text) or of_a_ballot(text))
 
 
 def _is_signature(text: str) -> bool:

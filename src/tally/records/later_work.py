@@ -26,7 +26,7 @@ from tally.records.lying_about import rooms
 from tally.records.no_entry import is_no_entry
 from tally.records.saved_again import changed_since
 from tally.records.store import ENTRIES, FILE
-from tally.records.unused_ballots import MOST_BYTES, MOST_FILES, NO_BALLOTS
+from tally.records.unused_ballots import MOST_BESIDE, MOST_BYTES, NO_BALLOTS
 from tally.records.vote_chain import OUT, seen_from
 from tally.sheets.paths import SheetPath
 
@@ -94,7 +94,7 @@ class _Count:
         small = {path: path.stat() for path in files if path.is_file() and path.stat().st_size <= MOST_BYTES}
         brought = self.written.st_ctime + _COPYING  # a file from another computer keeps the time of its last saving
         later = [(-at.st_mtime, path) for path, at in small.items() if at.st_mtime > since or at.st_ctime > brought]
-        for _, path in sorted(later)[:MOST_FILES]:
+        for _, path in sorted(later)[:MOST_BESIDE]:
             if self._holds_ballots(path) and self._is_new(path):
                 yield path
 

@@ -16,6 +16,7 @@ from tally.ballots.hand_results import REMEDY
 from tally.ballots.other_team import teams_named
 from tally.ballots.pointed_notes import of_a_ballot
 from tally.ballots.remarks import speaks_of_ballots
+from tally.ballots.rulings import looks_like_rulings
 from tally.domain.election import Contest
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, warning
@@ -116,6 +117,8 @@ def _in_a_list(path: Path, elected: Sequence[str], contests: Sequence[Mapping[st
         rows = [["".join(text.split()) for text in grid.row_texts(row) if text] for row in range(min(grid.rows, _ROWS))]
         notes = [" ".join([grid.sheet, *(text for text in row if len(row) < 3 or len(text) <= 20)]) for row in rows]
         yield from _said(grid.place(), [note for note in (*notes, *grid.margins) if _against(note, elected)])
+        if looks_like_rulings(grid):
+            yield warning("T511", grid.place(), say("表头像是裁定，没有读入"), say("要照它计的，写进 rulings.toml"))
         hidden = tuple(text for at, row in enumerate(rows) if at in grid.hidden_rows for text in row if text in elected)
         if hidden and contests:
             found = say("{names}在名单里被隐藏了，仍算候选人，已经当选", names=hidden)

@@ -36,6 +36,8 @@ def undone(older: Record, record: Record, out: Path, election: Election) -> Iter
             given += [*[*files][:3], say("收回{count}张", count=then["collected"])]
         else:
             given += [say("改过的 {file}（现在又是改以前的）", file=file) for file in _as_before(files, now, out)]
+            if not given and files != now and _stood_before(new, out):
+                given.append(say("更正过的选票（现在的得票又与更正以前的相同）"))
         if lost := _ruled(older, old["id"]) - _ruled(record, old["id"]):
             given.append(say("票号{ballots}的裁定", ballots=tuple(sorted({number for number, _ in lost}))))
         if given:
@@ -58,6 +60,13 @@ def _hashes(record: Record) -> set[str]:
 
 def _ruled(record: Record, contest: str) -> set[tuple[str, str]]:
     return {(one["ballot"], one["column"]) for one in record.get("rulings", ()) if one["contest"] == contest}
+
+
+def _stood_before(contest: Record, out: Path) -> bool:
+    """Whether a contest has the very table of votes that a correction has replaced: people go on in an old copy."""
+    code = contest.get("figure_code")
+    records = (path.read_bytes() for path in out.glob(f"*/*/{FILE}") if path.is_file())
+    return bool(code) and any(f'"{code}"'.encode() in record for record in records)
 
 
 def _as_before(last: Mapping[str, str], now: Mapping[str, str], out: Path) -> Iterator[str]:

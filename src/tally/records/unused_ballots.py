@@ -43,6 +43,7 @@ from tally.sheets.workbook import open_workbook
 
 # The hall waits, so only what it types by hand is looked into.
 MOST_BALLOTS, MOST_BYTES, MOST_FILES = 4096, 1 << 18, 8
+MOST_BESIDE = 64  # workbooks: a secretariat keeps its agenda and seating plans in the same folder
 NO_BALLOTS = frozenset({"T330", "T333", "T353", "T378"})  # how lists of names and printed results are refused
 _OF_FIGURES = frozenset({"T319", "T378"})
 _AGAINST_THE_MARKS = frozenset({"T340", "T509", "T511", "T857", "T878", "T879", "T882", "T885", "T887"})
@@ -61,7 +62,11 @@ def unused_ballots(
     counted = [file for file in record["inputs"] if file["role"] == "ballots"]
     if not 0 < sum(file.get("ballots", 0) for file in counted) <= MOST_BALLOTS:
         return
-    paths = _beside(record, folder, known)[: MOST_FILES + len(counted)]
+    beside, most = _beside(record, folder, known), MOST_BESIDE + len(counted)
+    paths = beside[:most]
+    if left := beside[most:]:
+        found = say("选举目录里的表格太多，较早的{count}个没有看里面有没有选票", count=len(left))
+        yield warning("T873", seen_from(left[0], folder), found, say("把与计票无关的表格移出选举目录，再计一次"))
     with suppress(Problems, OSError):
         if paths:
             files = [as_typed(file, folder / file["path"]) for file in counted]
@@ -239,7 +244,7 @@ class _Count:
                 yield from self._of_other_rulings(other, shown)
                 return
             ruled = count_election(self.election, [*self.files, str(path)], again=True)[1]
-            yield from elects_others(self.record, ruled, shown)
+            yield from [*elects_others(self.record, ruled, shown)] or self._of_other_rulings(other, shown)
         elif other.refused:
             yield from self._by_numbers(path, shown)
 
@@ -252,7 +257,7 @@ class _Count:
             yield warning("T873", one.place, found, _REMEDY)
 
     def _of_other_rulings(self, other: Counted, shown: str) -> Iterator[Problem]:
-        """Warn of a sheet of rulings unless the places have applied them all."""
+        """Warn of a sheet of rulings unless all were applied: several that decide nothing alone may do so together."""
         listed = read_rulings(self.election, other.sheets)
         if listed.problems or any(one.as_json() not in self.record.get("rulings", ()) for one in listed.rulings):
             yield warning("T511", shown, say("表头像是裁定，没有读入"), say("要照它计的，写进 rulings.toml"))

@@ -24,5 +24,11 @@
 <p>{{ _("以上为计票结果，选举是否有效、代表当选，待选举委员会确认。") }}</p>
 {% endif %}
 <p>{% if contest.void %}{{ _("须重新选举。") }}{% elif contest.following %}{{ contest.following }}{% else %}{{ _("不需要另行选举。") }}{% endif %}</p>
+{% if corrections %}
+<heading>{{ _("更正") }}</heading>
+{% endif %}
+{% for correction in corrections %}
+<p>{{ _("{sentence}", sentence=correction) }}</p>
+{% endfor %}
 {{ common.signed(paper) }}
 </paper>

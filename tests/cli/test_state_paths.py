@@ -170,7 +170,10 @@ def test_w11_indirect_deputies_and_their_further_vote(tmp_path: Path) -> None:
 
 def test_r6_nobody_is_sent_for_an_announcement_that_a_district_has_not(tmp_path: Path) -> None:
     folder = an_election_folder(tmp_path, 2, NAMES[:3], f"{VOTERS}\nvoted = 1500", **DISTRICT)
-    run = vote(folder, {"区人大代表": dict(zip(NAMES, (820, 800, 700), strict=False))}, 1500, seats=2)
+    for votes in ((820, 700, 800), (820, 800, 700)):
+        run = vote(folder, {"区人大代表": dict(zip(NAMES, votes, strict=False))}, 1500, seats=2)
+        assert tally("report", "--only", "D18", "--format", "txt", cwd=folder).status == 0
+    assert f"新当选的：{NAMES[1]}。" in next(folder.glob("out/D18-*.txt")).read_text("utf-8")
     sealed = tally("seal", cwd=folder)
     assert (sealed.status, "D22" in sealed.out + sealed.err) == (0, False)
     assert "没有公布单" in tally("verify", run.json["check_code"], cwd=folder).out

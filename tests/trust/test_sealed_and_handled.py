@@ -128,6 +128,14 @@ def test_a_paper_from_before_a_correction_and_a_later_template(tmp_path: Path, w
     assert (run.status, "后来改过模板的" in run.err) == (status, not status), run.err
 
 
+def test_a_revote_has_the_font_of_the_vote_before(tmp_path: Path) -> None:
+    town = an_election_folder(tmp_path, 2, NAMES[:3], contest='[papers]\nfont = "own.otf"')
+    shutil.copy(fonts.FOLDER / "NotoSansSC-Regular.otf", town / "own.otf")
+    vote(town, {"党委委员": dict(zip(NAMES, (100, 90, 90), strict=False))}, 148, seats=2)
+    assert tally("next", cwd=town).status == 0
+    assert (town / "next/revote/own.otf").read_bytes() == (town / "own.otf").read_bytes()
+
+
 def test_a_further_vote_that_was_prepared_and_fell_away(tmp_path: Path) -> None:
     town = an_election_folder(tmp_path, 4, NAMES[:5])
     vote(town, {"党委委员": dict(zip(NAMES, (140, 130, 120, 50, 40), strict=False))}, 148, seats=4)

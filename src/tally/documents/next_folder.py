@@ -139,7 +139,7 @@ def _settings(election: Election, next_election: NextElection) -> list[tuple[str
 
 def _copied(election: Election, next_election: NextElection) -> Iterator[tuple[str, bytes]]:
     """Yield the files beside election.toml that the next vote needs as well."""
-    names = [election.rule_file, election.stroke_file]
+    names = [election.rule_file, election.stroke_file, election.papers.get("font", "")]
     if next_election.same_electors and election.roster is not None:
         names.append(ROSTER)
     for name in names:

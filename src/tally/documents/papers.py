@@ -78,7 +78,7 @@ def print_papers(
     `Problems`: T670 a broken template, T673 nothing of what was named applies, T905 a missing extra, T651 a character
     that no font holds. `folder` is the election's, for its own Word templates; `extra` are further values for the
     templates (`sealed`: the figures of `tally.records.seal.sealing_figures`, on D16; `hands` and `sitting`: what was
-    said in the hall, on D17 and D7; `planned`: the steps before it, on D21; `corrections`, on D22).
+    said in the hall, on D17 and D7; `planned`: the steps before it, on D21; `corrections`, on D22, D18).
     """
     shown = view(record, translate)
     wanted = set(codes) if codes is not None else usual_codes(shown)

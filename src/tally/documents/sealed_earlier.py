@@ -27,6 +27,7 @@ from tally.records.store import read_record
 NO_BALLOTS = say("封存时核对过，以后没有动过；留存的原件不在了或动过，上面写的更正不能再核对")
 NO_JOURNAL = say("公布单上的更正出自工作日志；封存时的日志不在了，这份文书不能再与记录核对")
 SEALING = "D16"  # printed once more after sealing, with what that came to: before, there is nothing to compare
+OF_CORRECTIONS = ("D22", "D18")  # the papers that tell them: a district has no announcement
 SEALING_FORMATS = ("docx", "txt")  # whatever others it is asked for in
 NO_TEMPLATE = say("封存时核对过，以后没有动过；自备模板不是封存时的了，上面的字不能再核对")
 _TEMPLATE = f"{TEMPLATES}/*.docx"
@@ -47,8 +48,11 @@ def is_of_another_version(path: Path, alike: Alike, extra: Mapping[str, Any]) ->
 def sources_gone(path: Path, root: Path, extra: Mapping[str, Any]) -> Message | None:
     """Say why a sealed paper cannot be printed again: its template in the election's folder `root` is no longer the
     sealed one, or the corrections on an announcement have lost the journal or their ballots."""
-    if code_of(path.name) != "D22":
-        return NO_TEMPLATE if path.suffix == ".docx" and as_sealed(path) and _other_templates(path, root) else None
+    code = code_of(path.name)
+    if code not in NEVER_OWN and path.suffix == ".docx" and as_sealed(path) and _other_templates(path, root):
+        return NO_TEMPLATE
+    if code not in OF_CORRECTIONS:
+        return None
     if journal_is_gone(extra["sealed"]) and any(path.parent.glob(f"{REPLACED}/*/{RECORD}")):
         return NO_JOURNAL
     folders = (path.parent, *(path.parent / REPLACED / code for code in replaced_codes(path.parent)))

@@ -54,6 +54,7 @@ def papers_not_ours(record: Record, folder: Path, root: Path, out: Path) -> list
     from another one of the same meeting in `out`, as `changed_papers` does."""
     from tally.documents.printed_again import changed_papers  # loads every reader of ballots, which printing needs not
     from tally.documents.reprint import reprinted
+    from tally.documents.sealed_earlier import OF_CORRECTIONS
     from tally.records.printed_values import replaced_codes
 
     forms = [form for form in FORMATS if any(folder.glob(f"*.{form}"))]
@@ -66,9 +67,10 @@ def papers_not_ours(record: Record, folder: Path, root: Path, out: Path) -> list
     superseded = folder.resolve() != out.resolve()
     extra = beside_the_count(out, record, superseded=superseded)
     times = replaced_codes(out).count(record["check_code"]) if superseded else 0
+    telling = sorted(path for code in OF_CORRECTIONS for path in folder.glob(f"*{code}-*"))
     for time in range(2, times + 1):  # each time that it stood, its announcement told of other corrections
         then = extra | {"corrections": corrections(out, record, superseded=time)}
-        for name, contents in reprinted(record, sorted(folder.glob("*D22-*")), root, then).items():
+        for name, contents in reprinted(record, telling, root, then).items():
             also.setdefault(name, []).extend(contents)
     return [*changed_papers(record, folder, root, extra, also), *_replaced_not_ours(folder, root)]
 

@@ -24,6 +24,8 @@ PALETTE = bytes.fromhex(  # the colours that older workbooks name by number; the
 )
 # What a part of a text with a font of its own must have to look otherwise: most such parts only change the typeface.
 TELLING = regex(rb"strike|dings|arlett|<(?:[\w.-]+:)?color\s|<(?:[\w.-]+:)?sz\s+val=.[0-3]\b", re.IGNORECASE)
+_OF_THE_TEXT = (77, 81, 0x7FFF)  # numbers beyond the palette that stand for the system's colour of text
+_SYSTEM = {"window": WHITE, "windowText": BLACK}
 _RINGED = 0xFF0000  # what stands for a red border
 _ROOT = regex(rb"<([\w.-]+:)?sst[\s>]")
 _PREFIX = regex(rb"(</?)[\w.-]+:(?=[\w.-]+[\s/>])")
@@ -74,21 +76,23 @@ class Colours:
         given = b"".join(int(colour, 16).to_bytes(3) for colour in own[:64] if _number(colour, 16) is not None)
         self._palette = given + PALETTE[len(given) :]
 
-    def of(self, element: Element | None, automatic: int | None = BLACK) -> int | None:
-        """Return the colour of an element such as `<color theme="1" tint="-0.5"/>`, `automatic` where it names none."""
+    def of(self, element: Element | None, automatic: int | None = BLACK, odd: int | None = None) -> int | None:
+        """Return the colour of an element such as `<color theme="1" tint="-0.5"/>`; `automatic` where it names none,
+        and `odd` where programs make of it what they like."""
         if element is None:
             return automatic
-        given = element.attrib
-        if "rgb" in given:
-            return _number(given["rgb"][-6:], 16)
-        if "theme" in given:
-            at = _number(given["theme"])
-            colour = self._theme[at] if at is not None and at < len(self._theme) else None
-            return colour if colour is None else _tinted(colour, given.get("tint", "0"))
-        at = _number(given.get("indexed", ""))
-        if at is None:
-            return automatic
-        return int.from_bytes(self._palette[3 * at : 3 * at + 3]) if 3 * at < len(PALETTE) else None
+        given, at = element.attrib, _number(element.get("theme", ""))
+        if at is not None and at < len(self._theme):  # it outweighs a colour given beside it
+            colour = self._theme[at]
+        elif "rgb" in given:
+            colour = _number(given["rgb"][-6:], 16)
+        elif "theme" in given:
+            return None
+        elif (at := _number(given.get("indexed", ""))) is None or at in _OF_THE_TEXT:
+            colour = automatic
+        else:
+            colour = int.from_bytes(self._palette[3 * at : 3 * at + 3]) if 3 * at < len(PALETTE) else None
+        return odd if colour is None else _tinted(colour, given["tint"]) if "tint" in given else colour
 
 
 def read_styles(styles: Element, colours: Colours) -> Looks:
@@ -181,7 +185,7 @@ def _font(font: Element, colours: Colours) -> Font:
     return Font(
         struck="strike" in own and own["strike"].get("val", "1") not in ("0", "false"),
         size=float(size) if re.fullmatch(r"\d{1,4}(\.\d+)?", size) else Font().size,
-        colour=colours.of(own.get("color")),
+        colour=colours.of(own.get("color"), odd=WHITE),  # nobody can vouch that such a text is seen
         name="" if name is None else name.get("val", ""),
     )
 
@@ -213,8 +217,15 @@ def _theme(theme: bytes) -> tuple[int | None, ...]:
     if scheme is None:
         return THEME
     colours = [next(iter(colour)) for colour in scheme if len(colour)]
-    found = [_number(colour.get("lastClr", colour.get("val", "")), 16) for colour in colours]
+    found = [_in_theme(colour) for colour in colours]
     return (found[1], found[0], found[3], found[2], *found[4:]) if len(found) > 3 else THEME
+
+
+def _in_theme(colour: Element) -> int | None:
+    """Return a theme's colour; None of one that is named otherwise than by its value, or is lightened or darkened."""
+    if len(colour):
+        return None
+    return _SYSTEM.get(colour.get("val", ""), _number(colour.get("lastClr", colour.get("val", "")), 16))
 
 
 def _tinted(colour: int, tint: str) -> int:

@@ -21,11 +21,12 @@ from tally.ballots.layouts.tally_blocks import is_sum
 from tally.ballots.layouts.tally_sheet import without_sums
 from tally.ballots.loose_figures import loose_figures
 from tally.ballots.notes_in_names import note_in_name, withdrawn_in_list
-from tally.ballots.other_sheets import is_a_table, look_like_ballots, votes_beside_ballots
+from tally.ballots.other_sheets import is_a_table, look_like_ballots, numbered_on, votes_beside_ballots
 from tally.ballots.own_words import headless, other_cover
 from tally.ballots.remarks import Pile, notes_aside, says_void, speaks_of_ballots
 from tally.ballots.routine_words import own_names
 from tally.ballots.rulings import holds_rulings, looks_like_rulings
+from tally.ballots.said_mended import not_mended
 from tally.ballots.senders import Senders
 from tally.ballots.set_apart import beside_numbers
 from tally.ballots.stray_names import stray_names
@@ -189,6 +190,7 @@ def _aside(reading: Reading, election: Election) -> list[Problem]:
                 if piles
                 else ()
             )
+            problems += (*not_mended(grid, piles, election.method.legend, own=False), *numbered_on(grid, piles))
             if grid.sheet == COVER:
                 problems += [*other_cover(grid, election)] or against_cover(grid, piles, election)
             else:

@@ -23,6 +23,7 @@ from tally.ballots.other_team import of_another_team, short_of_its_name
 from tally.ballots.own_words import called_opposed, called_void, cut_off, more_in_all, other_figures, other_key
 from tally.ballots.remarks import Pile, taken_back
 from tally.ballots.routine_words import own_names
+from tally.ballots.said_mended import not_mended
 from tally.ballots.senders import Senders, senders_of
 from tally.ballots.set_apart import set_apart
 from tally.ballots.stray_names import stray_names
@@ -149,6 +150,7 @@ def read_sheet(
 
             reading.problems += tally_doubts(grid, tallied, target.file)
             reading.problems += tally_margins(grid, tallied, election.contests)
+        reading.problems += not_mended(whole, piles, election.method.legend, own=True) if piles else ()
         reading.problems += made_up(whole, read, election)
         reading.problems += doubtful_answers(grid, election) if piles else ()
         reading.senders += senders_of(grid, (pile.contest.id for pile in piles)) if piles else ()

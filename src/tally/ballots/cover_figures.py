@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from tally.ballots.hand_results import REMEDY, all_approvals, passing, surely_void
-from tally.ballots.hand_void import RECOUNT, is_a_slip, void_or_in_doubt
+from tally.ballots.hand_void import MORE_THAN_ISSUED, RECOUNT, is_a_slip, void_or_in_doubt
 from tally.ballots.own_words import most_ballots, on_cover
 from tally.ballots.remarks import Pile
 from tally.domain.count import AnyPile, Tallied
@@ -43,6 +43,10 @@ def against_cover(cover: Grid, piles: Sequence[Pile], election: Election) -> Ite
             if is_a_slip(number, typed, most_ballots(contest, election)):
                 found = say("表里写着“{text}”，这张表录入的是{count}张", text=f"{label}{number}", count=typed)
                 yield warning("T857", where, found, RECOUNT)
+        for label, number, where in on_cover(cover, contest, election, ("发出",)):
+            if 3 * typed <= 4 * number < 4 * typed:
+                found = say("表里写着“{text}”，这张表录入的是{count}张", text=f"{label}{number}", count=typed)
+                yield warning("T857", where, found, MORE_THAN_ISSUED)
         if said := [one for one, of_more in _said(cover, batches, contest, election) if not of_more]:
             # Blank ballots excuse nothing here: the paper to sign would have another number than the cover.
             least, most = (sum(int(void(pile).sum()) for pile in own) for void in (surely_void, void_or_in_doubt))

@@ -33,7 +33,9 @@ from tally.sheets.grid import Grid
 _ADDED = regex(r"^[-+\d正止下丅丁一]*$|[票加减补计]|调整|赞成|同意")
 _STRETCH = regex(r"(?<![-\d.年月])(票号:?)?(\d{1,4})号?[-—–~至到]+第?(\d{1,4})(?(1)|[号张])")
 _TEAMS, _SLIP, _TELLING = 8, 2, 4  # at most so many teams, votes off; at least so many candidates
-_STATES = regex(r"(?m)(?<!整票)(?<!部分)(实到|实[发收]|发[出放]|收回|[有无]效|废票)|签到|^(是否)?(到会|出席|签[名字])")
+_STATES = regex(
+    r"(?m)(?<!整票)(?<!部分)([应实]到|实[发收]|发[出放]|收回|[有无]效|废票)|签到|^(是否)?(到会|出席|签[名字])"
+)
 _MOST_WORDS = 5_000  # distinct texts of a sheet that people look through themselves
 
 

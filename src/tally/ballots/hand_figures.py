@@ -136,7 +136,9 @@ def _found(grid: Grid, contest: Contest) -> Iterator[Found]:
             yield from _beside_names(grid, contest)
             yield from _under_names(grid, contest)
             yield from stroke_by_stroke(grid, contest)
-        if all(named) or grid.sheet == COVER or not of_another_contest([grid.sheet, *words], contest):
+        # One or two who stand for both offices, in the other one's list.
+        guests = 0 < sum(named) <= 2 and sum(map(is_likely_name, keys)) > 3 * sum(named)
+        if all(named) or grid.sheet == COVER or not (guests or of_another_contest([grid.sheet, *words], contest)):
             yield from _next_to_names(grid, contest) if any(named) else without_names(grid, contest, VOTES)
             yield from by_surnames(grid, contest, together)
 
@@ -147,9 +149,8 @@ def _beside_names(grid: Grid, contest: Contest) -> Iterator[Found]:
     for column in _at_the_ends(grid.columns):
         texts = [grid.text(row, column) for row in rows]
         keys = [bare_key(text[:_NAME]) for text in texts]
-        if len(times := {keys.count(who.key) for who in contest.candidates}) == 1 and times != {0}:
-            places = ([at for at, key in enumerate(keys) if key == who.key] for who in contest.candidates)
-            lists = [*zip(*places, strict=True)]
+        if listed := _lists_among(keys, contest):
+            lists = listed
             before = [*map(folded, grid.row_texts(max(head := rows[min(lists[0])] - 1, 0))[:column])] or [""]
             # Ranks stand before the names; votes too, unless they are those of a list further left.
             if before[-1] in RANKS or (_are_votes(before[-1]) and "person" not in map(kind_of, before)):
@@ -161,6 +162,20 @@ def _beside_names(grid: Grid, contest: Contest) -> Iterator[Found]:
                 above = (row for row in range(min(lines)) if texts[row].strip() and not texts[row].isdecimal())
                 head, noted = max(above, default=0), [in_figures(texts[line].strip()) for line in lines]
                 yield (rows[head], column), (_are_votes(texts[head]) and _of_some(noted)) or noted
+
+
+def _lists_among(keys: Sequence[str], contest: Contest) -> list[tuple[int, ...]]:
+    """Return the lines of the candidates for each time that a column lists them all. Where some stand there more often,
+    among the elected or for another office too, a list is only what has nobody between them."""
+    places = [[at for at, key in enumerate(keys) if key == who.key] for who in contest.candidates]
+    if not all(places) or len({*map(len, places)}) == 1:
+        return [*zip(*places, strict=False)]
+    wanted, found, start = [who.key for who in contest.candidates], list[tuple[int, ...]](), 0
+    while start <= len(keys) - len(wanted):
+        whole = {*(stretch := keys[start : start + len(wanted)])} == {*wanted}
+        found += [tuple(start + stretch.index(key) for key in wanted)] if whole else []
+        start += len(wanted) if whole else 1
+    return found
 
 
 def _are_votes(heading: str) -> bool:

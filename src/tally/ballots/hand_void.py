@@ -27,6 +27,7 @@ _NONE = regex(r"(?<![余他])(全部|均)为?有效|(无|没有)(无效|废)票|
 _OF_A_PART = regex("[组箱团页摞号]|部分|其中")
 _OF_ALL = regex("[全会]场|大会|各组|[几两三四五]个组|汇总")
 _MOST = 20  # labels in a sheet
+MORE_THAN_ISSUED = say("对照签了字的报告单：收回的票多于发出的、多于投票的人的，选举无效，把 issued、present 照实写上")
 RECOUNT = say("对照选票，查找漏录或多录的票；是这句话写错的，改正它")
 # Compiled when first needed: most sheets say no number.
 _SIZE = r"([^\W\d张]{0,8}(?:张数)?[:(]{0,2})(?<!\d)(\d{1,9})张(?!票?(为?[有无]效|作?废|空白|相同|一[页摞捆]))"

@@ -12,7 +12,7 @@ from itertools import pairwise
 from pathlib import PurePath
 
 from tally.ballots.hand_results import REMEDY, is_read
-from tally.ballots.hand_void import perhaps_void
+from tally.ballots.hand_void import MORE_THAN_ISSUED, perhaps_void
 from tally.ballots.own_words import LOOK_FOR_MORE, most_ballots
 from tally.ballots.pointed_notes import rows_around
 from tally.ballots.remarks import Pile
@@ -35,6 +35,7 @@ _OF_SOMETHING_ELSE = regex(
 _ELECTS = regex("半数|当选线|票及?以上|(得票|赞成票)数?[须需应要]?(超过|不少于|达到|[≥>])")
 _VOID, _VALID = regex("无效|废|[多超]选票"), regex("有效")
 _COLLECTED = regex("收[回票到]|回收|实收|开箱")
+_COULD_VOTE = regex("(实到|发出)[^#]{0,4}#")
 _CAME = regex("实到|到会|出席|参[加会]|投票|清点|[发领]票|发[出放]|选票总数|总票数")
 
 
@@ -75,6 +76,8 @@ def _against(words: str, number: int, piles: Sequence[Pile], election: Election)
     if _COLLECTED.search(words):
         odd = number > max(wanted) and _is_near(number, max(wanted))
         return (say("要计的是{count}张", count=max(wanted)), LOOK_FOR_MORE) if odd else None
+    if _COULD_VOTE.search(words) and len(piles) == 1 and number < typed >= max(wanted) and _is_near(number, typed):
+        return say("要计的是{count}张", count=typed), MORE_THAN_ISSUED
     odd = _CAME.search(words) is not None and number > max(people) and _is_near(number, max(people))
     return (say("计票按实到{count}名", count=present), LOOK_FOR_MORE) if odd else None
 

@@ -2,24 +2,25 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from dataclasses import replace
 
 from tally.ballots.ballot_sheet import Reading, read_part, setting_of
 from tally.ballots.layouts.layout import Part
 from tally.ballots.layouts.tally_blocks import is_sum
+from tally.ballots.remarks import Pile
 from tally.ballots.which_layout import parts_of
 from tally.domain.ballot import Batch
 from tally.domain.election import Election
 from tally.domain.message import say
-from tally.domain.problem import Problem, Problems, Severity, error, errors_among, place
+from tally.domain.problem import Problem, Problems, Severity, error, errors_among, place, warning
 from tally.domain.regex import regex
 from tally.sheets.annotations import is_result
 from tally.sheets.grid import Grid
 from tally.sheets.workbook import Workbook
 
-_ANOTHER_LIST = regex("签到|报到|座[次位]|名[单册]|票样|样[票张]|^候选人$|分工")
+_ANOTHER_LIST = regex("签到|报到|座[次位]|名[单册]|票样|样[票张]|^候选人$|分工|(更正|修改)(记录|登记)|勘误")
 _HEADINGS = 3  # rows
 
 
@@ -93,11 +94,30 @@ def like_ballots(parts: Sequence[Part], shown: str, sheet: str, first: str = "")
                 "T321",
                 place(shown, sheet),
                 say("工作表“{sheet}”像是{office}的选票，名称却不是", sheet=sheet, office=part.contest.office),
-                remedy,
+                say("{remedy}；是这些选票手工数的得票，改名为“汇总”，计票时就会核对", remedy=remedy)
+                if part.tallied
+                else remedy,
             ),
         )
         for part in filled[:1]
     ]
+
+
+def numbered_on(grid: Grid, piles: Sequence[Pile]) -> Iterator[Problem]:
+    """Warn of a sheet whose 票号 go on from those counted, with a cell for each candidate under any heading (T879)."""
+    for head in grid.rows_with("票号".__eq__, _HEADINGS, digits=False)[:1] if piles else ():
+        numbers = [text for text in grid.column_texts(grid.row_texts(head).index("票号"), head + 1) if text.isdecimal()]
+        counted = {number for pile in piles for number in pile.batch.numbers or ()}
+        wide = sum(map(bool, grid.row_texts(head))) > min(len(pile.contest.candidates) for pile in piles)
+        if (
+            wide
+            and numbers
+            and counted
+            and counted.isdisjoint(numbers)
+            and grid.codes[:, head + 1 :].any(axis=1).sum() > 2
+        ):
+            found = say("这张工作表有{count}个票号不在所计的选票里，没有读入", count=len(numbers))
+            yield warning("T879", grid.place(), found, say("是选票的，表头写全候选人的姓名，和其他选票一起计票"))
 
 
 def is_a_table(workbook: Workbook, name: str, election: Election) -> bool:

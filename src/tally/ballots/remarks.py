@@ -229,7 +229,8 @@ def notes_aside(grid: Grid, piles: Sequence[Pile]) -> list[Problem]:
             :1
         ]:
             column = next(at for at, text in enumerate(grid.row_texts(row)) if ballot_column(folded(text)) == "number")
-            numbers = [text for text in grid.column_texts(column, row + 1) if text.strip()]
+            lines = (line for line in range(row + 1, grid.rows) if not _DONE.search("".join(grid.row_texts(line))))
+            numbers = [text for line in lines if (text := grid.text(line, column)).strip()]
             listed = f"{grid.sheet} {' '.join(numbers)}"
             notes = [(row, column)] if numbers and not void_already(listed, piles) else []
             return [correcting_note(grid.place(*cell), grid.sheet) for cell in notes]

@@ -15,7 +15,7 @@ import numpy as np
 
 from tally.ballots.hand_figures import title_of
 from tally.ballots.hand_results import REMEDY, all_approvals, is_read, passing, surely_void
-from tally.ballots.hand_void import RECOUNT, perhaps_void
+from tally.ballots.hand_void import MORE_THAN_ISSUED, RECOUNT, perhaps_void
 from tally.ballots.headings import HEADER_WITHIN
 from tally.ballots.layouts.layout import kind_of
 from tally.ballots.own_words import most_ballots
@@ -32,7 +32,7 @@ from tally.sheets.annotations import is_total
 from tally.sheets.grid import Grid
 
 _SAME = {"实发": "发出", "发放": "发出", "实收": "收回", "废": "无效"}
-_WORD = "(实到|发出|实发|发放|收回|实收|有效|无效|废)(?:的?选?票|代表|党员)?(?:[人张]?数量?)?"
+_WORD = "(应到|实到|发出|实发|发放|收回|实收|有效|无效|废)(?:的?选?票|代表|党员)?(?:[人张]?数量?)?"
 _LABEL = regex(rf"(?:其中:?|共|选票)?{_WORD}(?:\([张人名]\))?:?")
 _SENTENCE = regex(rf"(?<![分作]){_WORD}[:共为有]{{0,2}}(\d{{1,9}})[张人名](?!以[上下])")
 _FIGURE = regex(r"(\d{1,9})[张人名票]?")
@@ -145,6 +145,12 @@ def _of_the_whole(
     present = election.attendance.present or first.ballots
     for one in doubted("发出", [(0, max(of.contest.issued or present, of.ballots)) for of in held]):
         yield say("表里写着“{text}”，要计的是{count}张", text=one.text, count=first.ballots), RECOUNT
+    fewest = min(of.ballots for of in held)
+    for label in ("发出", "实到"):
+        if all(one.number < fewest and one.text for one in said if one.label == label):
+            for one in (one for one in doubted(label, [(fewest, fewest)]) if one.number < fewest):
+                yield say("表里写着“{text}”，要计的是{count}张", text=one.text, count=fewest), MORE_THAN_ISSUED
+    yield from _more_entitled([one for one in said if one.label == "应到"], present, election)
     for one in doubted("实到", [(present, present)]):
         others = (passing(of.votes, of.contest, one.number) != passing(of.votes, of.contest, present) for of in held)
         if one.number >= first.ballots and any(others):
@@ -152,6 +158,16 @@ def _of_the_whole(
             if not one.text:
                 found = say("这里有{noted}人签到，计票按{present}名，过半数的人不同", noted=one.number, present=present)
             yield found, say("对照签了字的清点人数报告单，核对 present")
+
+
+def _more_entitled(said: Sequence[Stated], present: int, election: Election) -> Iterator[tuple[Message, Message]]:
+    """Quote a number of people entitled that is above the election's, where the majority is taken of it, or more than a
+    fifth of them would be absent."""
+    entitled = (election.title and election.attendance.entitled) or present
+    most = entitled if election.method.majority_base == "entitled" else max(entitled, present * 5 // 4)
+    if said and all(most < one.number <= 2 * entitled for one in said):
+        found = say("表里写着“{text}”，计票没有按这个数算法定人数和过半数", text=said[0].text)
+        yield found, say("对照签了字的清点人数报告单，在 election.toml 把 entitled 照实写上")
 
 
 def _bare(text: str) -> str:

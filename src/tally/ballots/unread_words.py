@@ -99,6 +99,7 @@ _WAITS = (
     "待|暂|未定|存疑|有疑|[交请问报给].{0,3}监票|[未没]有?([交录收找]|送)|[丢遗][了失]|凑|占位"
     "|找不|不见|^缺[票失少]?$|[缺空跳]号|[无没]有?[此这]"  # a row that stands in for a missing ballot
 )
+_OF_THE_WHOLE = "^[^不非]*(签名|有记号|[未没]有?盖章|撕毁|复印)"
 _A_SIGN = "^[^没未无不]*[○√圈勾钩]"
 _UNCLEAR = "不清|模糊|涂|划[掉去]|难辨"
 OTHER_PAPERS = "[议日流]程|名[册单]|签到|主持|办法|须知|座[位次]|简[历介]|分工"  # sheets that have words of their own
@@ -289,6 +290,8 @@ def _unexplained(found: dict[Cell, str], piles: Sequence[Pile]) -> dict[Cell, st
                 continue
             if pile.batch.void[ballots].any() and any(text == who.key for who in pile.contest.candidates):
                 continue  # one cell, then, and not the whole ballot
+            if in_doubt[ballots].any() and not pile.void[ballots].any() and re.search(_OF_THE_WHOLE, text):
+                continue  # a ruling on the cell in doubt would not answer that
             if unsigned.intersection(ballots) and re.search(_A_SIGN, text) and not pile.void[ballots].any():
                 continue  # which belongs into the column of signs
             if not names_contest(text, pile.contest) and any(names_contest(text, one.contest) for one in piles):

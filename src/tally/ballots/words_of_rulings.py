@@ -48,10 +48,11 @@ _COUNTED_AS = regex(
     "(不?赞成|不?同意|反对|弃权)(?:票?[计算]|处理|票?[。.]?$)"
 )
 _STANDS = regex(
-    r"([○×√])(?:更|较|是)?(?:清[楚晰]|有效|为准|在后|后画)|(?:保留|改[画为成]|[应实本][为是]|重画的?)([○×√])"
+    r"([○×√])(?:更|较|是)?(?:清[楚晰]|有效|为准|在后|后画)|(?:保留|改[画为成]|[应实本][为是]|重新?画的?)([○×√])"
 )
 _STRUCK = regex(r"([○×√])(?:已经?|被|是)*(?:涂[掉改去黑抹]|[划擦][掉去]|作废|误画|画错)")
-_VOIDS = regex(r"(^|\W)(整张?票|此票|该票|应)?(作废|无效|按废票[计算]|为废票)[。.]?$")
+_VOIDS = regex(r"(^|\W)(整张?票|此票|该票|应)?(作废|无效|按废票[计算]|为废票|不予?计[票入])[。.]?$")
+_DRAWN = str.maketrans("圈叉勾钩", "○×√√")
 _DENIES = regex("[不未否]")
 _TAKEN_BACK = rf"([此本该这上第].{{0,3}}条(裁定)?|[此本该](行|裁定)|裁定已)已?({_ANNULS}|无效)|(^|\W)已?撤[销消回]\W*$"
 
@@ -152,7 +153,7 @@ def _voids(ruling: Ruling) -> bool:
 def _of_another_sign(ruling: Ruling, election: Election) -> bool:
     """Whether the reason says that the sign ruled for was struck out, or that another one stands."""
     ruled = {ReadAs.APPROVE: Mark.APPROVE, ReadAs.OPPOSE: Mark.OPPOSE, ReadAs.ABSTAIN: Mark.ABSTAIN}.get(ruling.read_as)
-    reason, means = "".join(map(fold, ruling.reason)), election.method.legend.meanings
+    reason, means = "".join(map(fold, ruling.reason)).translate(_DRAWN), election.method.legend.meanings
     stands = {means.get("".join(sign)) for sign in _STANDS.findall(reason)} - {None}
     struck = {means.get(sign) for sign in _STRUCK.findall(reason)}
     return ruled is not None and ruled not in stands and (bool(stands) or struck == {ruled})

@@ -31,12 +31,13 @@ _EARLIER = regex("推荐|预选|测评|上[届次]")  # the same people had othe
 
 
 def concerns_the_count(path: Path, election: Election) -> bool:
-    """Whether a file corrects single ballots or names a candidate; one of the usual papers, with votes behind."""
+    """Whether a file corrects single ballots or names a candidate; one of the usual papers, with votes or as gone."""
     text = re.sub(r"[^\S\n]", "", text_of(path))
     names = "|".join(re.escape("".join(who.name.split())) for one in election.contests for who in one.candidates)
     if _EARLIER.search(path.stem) and election.stage is Stage.FORMAL:
         return False
-    named = rf"({names})\D{{0,8}}\d+票" if _OTHER_PAPERS.search(path.stem) else names
+    gone = rf"取消.{{0,4}}({names})|({names})(同志)?[^，。\n]{{0,6}}(退出|不再作为|资格.{{0,2}}取消)"
+    named = rf"({names})\D{{0,8}}\d+票|{gone}" if _OTHER_PAPERS.search(path.stem) else names
     if not (names and re.search(named, text)):
         return any("票" in line and speaks_of_ballots(line[:200]) for line in text.splitlines())
     # An entry saved as text is held against the count like any other.
@@ -49,20 +50,22 @@ def other_figures_in(
     """Warn where a text that is none of the usual papers has other numbers of ballots or people (T857)."""
     if _OTHER_PAPERS.search(path.stem):  # written beforehand, often over those of last time
         return []
-    grid = grid_of_rows(shown, "", [[line] for line in text_of(path).splitlines()[:_MOST_LINES] if line.strip()])
+    lines = [line for line in text_of(path).splitlines()[:_MOST_LINES] if line.strip()]
+    grid = grid_of_rows(shown, "", [line.split("\t")[:_MOST_LINES] for line in lines])
     with suppress(Problems):
         return [*other_statements([grid], counted(), election)] if may_state(grid) else []
     return []
 
 
 def text_of(path: Path) -> str:
-    """Return the words of a file, a line for each paragraph; none of one that cannot be read."""
+    """Return the words of a file, a line for each paragraph or row of a table; none of one that cannot be read."""
     with suppress(OSError, Problems):
         content = path.read_bytes() if path.stat().st_size <= _MOST_BYTES else b""
         if content.startswith(b"PK"):
             part = "content.xml" if path.suffix.lower() == ".odt" else "word/document.xml"
             xml = Archive(content, path.name).small(part).decode("utf-8", "ignore")
-            return re.sub("<[^<>]*>", "", re.sub("</(w|text):p>", "\n", xml))[:_MOST_LETTERS]
+            lines = re.sub("</(w:p|w:tr|text:p)>", "\n", xml.replace("</w:p></w:tc>", "\t"))
+            return re.sub("<[^<>]*>", "", lines)[:_MOST_LETTERS]
         for encoding in (
             ("utf-8-sig", "gb18030") if path.suffix.lower() in (".txt", ".md") and b"\0" not in content else ()
         ):

@@ -17,13 +17,14 @@ from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, warning
 from tally.folder.election import FILE as ELECTION
 from tally.records import journal
-from tally.records.paper_index import is_a_paper, known_papers
+from tally.records.paper_index import is_a_paper, is_as_noted, known_papers
 from tally.records.store import ENTRIES, FILE
 from tally.records.vote_chain import OUT, seen_from
 
 TEXTS = frozenset({".txt", ".md", ".docx", ".doc", ".wps", ".odt"})
 _WRITTEN = ("ballots.csv", "ballots-shuffled.csv", "proof.xlsx", "audit-sample.xlsx", "season.xlsx")
 _OF_THE_PROGRAM = ("README.md", *(f"{OUT}/{name}" for name in _WRITTEN))
+_FORMS = ("D7-", "D8-", "D9-", "KIT-")
 _MOST_ROOMS, _MOST_TEXTS = 64, 32  # the folder may be somebody's desktop, and the hall waits
 
 
@@ -75,6 +76,16 @@ def unread_texts(
             yield warning("T889", seen_from(path, folder), found, remedy)
         else:
             yield from other_figures_in(path, seen_from(path, folder), election, counted)
+    for path in filled_in(folder, (".docx",)):
+        from tally.records.loose_texts import other_figures_in
+
+        yield from other_figures_in(path, seen_from(path, folder), election, counted)
+
+
+def filled_in(folder: Path, suffixes: Container[str]) -> list[Path]:
+    """Return the program's forms for the figures of the hall (D7–D9, KIT) that are not as it printed them."""
+    forms = (path for home in (folder, folder / OUT) for path in _within(home) if path.name.startswith(_FORMS))
+    return [path for path in forms if path.suffix in suffixes and not is_as_noted(path)]
 
 
 def _within(room: Path, *, folders: bool = False) -> list[Path]:

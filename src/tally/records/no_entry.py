@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from contextlib import suppress
+from itertools import chain
 from pathlib import Path
 
 from tally.domain.problem import Problems
@@ -14,23 +15,31 @@ from tally.sheets.workbook import open_workbook
 _OWN = ("抽样核对：", "contest,part,name,", "选举,出处,票号,")
 _OF_PEOPLE = regex("签[到名字]|分工|任务|职责|工作|金额|补[贴助]|电话|应到|人数")
 _OF_VOTES = regex("票(?![人员])|赞成|同意")
+_OF_THE_MEETING, _A_SPECIMEN = regex("[签报]到|座[次位]|值班|分工|住宿|就餐"), regex("票样|样[票张式]")  # in a name
 _HEADED = 3  # rows
+
+
+def _headings(rows: Sequence[Sequence[str]]) -> list[str]:
+    return [text for row in rows[:_HEADED] for text in row if len(text) < 10]
 
 
 def _lists_people(rows: Sequence[Sequence[str]]) -> bool:
     """Whether a sheet has headings such as 签到 or 金额, and none of ballots or votes."""
-    headings = [text for row in rows[:_HEADED] for text in row if len(text) < 10]
+    headings = _headings(rows)
     return not rows or (any(map(_OF_PEOPLE.search, headings)) and not any(map(_OF_VOTES.search, headings)))
 
 
 def is_no_entry(path: Path, *, refused: bool) -> bool:
-    """Whether a file is one of the program's own tables, or was `refused` and lists people or is mostly no table."""
+    """Whether a file is one of the program's own tables, a list of the meeting by its name, or was `refused` and lists
+    people or is mostly no table."""
     with suppress(Problems):
         book = open_workbook(path, path.name)
         tables = [book.table(name).rows for name in book.sheet_names]
         if all(rows and ",".join(rows[0]).startswith(_OWN) for rows in tables):
             return True
-        if refused and all(map(_lists_people, tables)):
+        if refused and (all(map(_lists_people, tables)) or _A_SPECIMEN.search(path.stem)):
+            return True
+        if _OF_THE_MEETING.search(path.stem) and not any(map(_OF_VOTES.search, chain(*map(_headings, tables)))):
             return True
         if refused and path.suffix.lower() == ".txt":
             widths = [sum(map(bool, row)) for row in tables[0] if any(row)]

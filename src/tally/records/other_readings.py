@@ -186,7 +186,7 @@ def _by_position(result: ContestResult, votes: Votes, printed: Printed) -> Itera
     sheets = [tuple(sorted(range(len(pile.columns)), key=pile.columns.__getitem__)) for pile in result.piles]
     usual = next((sheet for sheet, times in Counter(sheets).items() if 2 * times > len(sheets)), ())
     for pile, sheet in zip(result.piles, sheets, strict=True):
-        odd = not pile.seen and usual not in ((), sheet)
+        odd = usual not in ((), sheet) and (not pile.seen or (not known and sum(map(ne, sheet, usual)) == 2))
         order = usual if odd else ballot
         moved = sum(map(ne, sheet, order))
         if moved and (odd or (known and pile.seen) or moved == 2 < len(names) - 1):

@@ -21,7 +21,7 @@ from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, Severity, warning
 from tally.folder.roster import ROSTER
 from tally.records import journal
-from tally.records.lying_about import put_by_people
+from tally.records.lying_about import filled_in, put_by_people
 from tally.records.typed_since import renumbered_rulings, typed_since
 from tally.records.unused_ballots import piles_of, saved_above, unused_ballots
 from tally.records.vote_chain import seen_from
@@ -82,7 +82,7 @@ def _holds_more(folder: Path, known: set[str]) -> bool:
             bool(others)
             or any("/" in name for name in known)
             or any((folder / "out" / name).exists() for name in (*known, "rulings.toml"))
-            or bool(put_by_people(folder, [folder / "out"], SHEETS))
+            or bool(put_by_people(folder, [folder / "out"], SHEETS) or filled_in(folder, SHEETS))
         )
     except OSError:
         return True

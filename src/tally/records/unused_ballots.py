@@ -32,7 +32,7 @@ from tally.folder.election import read_election
 from tally.folder.roster import ROSTER
 from tally.records import journal
 from tally.records.count_election import count_election
-from tally.records.lying_about import put_by_people, rooms
+from tally.records.lying_about import filled_in, put_by_people, rooms
 from tally.records.other_results import Record, elects_others, latest_first, other_people
 from tally.records.parts_beside import TELLING, each_team_once, is_among, may_be_further, nearest, recorded_piles
 from tally.records.store import ENTRIES, as_typed
@@ -62,7 +62,7 @@ def unused_ballots(
     counted = [file for file in record["inputs"] if file["role"] == "ballots"]
     if not 0 < sum(file.get("ballots", 0) for file in counted) <= MOST_BALLOTS:
         return
-    beside, most = _beside(record, folder, known), MOST_BESIDE + len(counted)
+    beside, most = _beside(record, folder, known, outside=election is not None), MOST_BESIDE + len(counted)
     paths = beside[:most]
     if left := beside[most:]:
         found = say("选举目录里的表格太多，较早的{count}个没有看里面有没有选票", count=len(left))
@@ -110,19 +110,21 @@ def saved_above(folder: Path, files: Iterable[str]) -> set[Path]:
     return found
 
 
-def _beside(record: Record, folder: Path, known: Collection[str]) -> list[Path]:
+def _beside(record: Record, folder: Path, known: Collection[str], *, outside: bool) -> list[Path]:
     """Return the small workbooks in the folder and among its ballots, but for those that a count has read as they are
-    now and whose place later files have taken."""
+    now and whose place later files have taken. Only whoever counts looks `outside`: a record may lead anywhere."""
     files = [file["path"] for file in record["inputs"] if file["role"] == "ballots"]
     own = {folder / name for name in (ROSTER, *known, *(file["path"] for file in record["inputs"]))}
     read, before = {file["sha256"] for file in record["inputs"]}, set[str]()
     with suppress(OSError):
+        away = {(folder / file).parent for file in files if outside and ".." in file}
         homes = {*rooms(folder), *((folder / file).parent for file in files if ".." not in file)}
+        homes |= {home for home in away if not (home / ELECTION).exists()}
         found = put_by_people(folder, homes - {folder / OUT}, SUFFIXES) | put_by_people(folder, [folder / OUT], SHEETS)
         if desks := written(folder).get("sources"):  # a typist may have used a spreadsheet program beside the desk
             typed = put_by_people(folder, [folder / ENTRIES], SHEETS)
             found |= {path for path in typed if path.name not in desks and BY_HAND not in path.name}
-        found = found - own | saved_above(folder, files)
+        found = {*found, *filled_in(folder, SHEETS)} - own | saved_above(folder, files)
         with suppress(Problems, KeyError, AttributeError, TypeError):  # no journal, or not as it was written
             lines = journal.read(folder / OUT) if found else ()
             before.update(*(line["inputs"].values() for line in lines if line.get("act") == "loaded"))

@@ -196,3 +196,13 @@ def test_a_ruling_on_the_sheet_of_the_other_contest(tmp_path: Path, sheet: str, 
     rulings = [("选票类别", "票号", "列", "认定为", "裁定人", "理由"), ("党委委员", 1, "", "无效", "甲", "有记号")]
     a_workbook(tmp_path / "b.xlsx", {"Sheet1": TWO, sheet: rulings})
     assert ("这一行写的却是党委委员" in tally("count", "b.xlsx", cwd=tmp_path).err) == said
+
+
+def test_the_recount_tells_a_file_from_one_whose_name_ends_alike(tmp_path: Path) -> None:
+    a_folder(tmp_path, present=5, extra='[input]\nnumbering = "per-file"\n')
+    rulings = [("选票类别", "票号", "列", "认定为", "裁定人", "理由"), ("党委委员", 1, "", "无效", "甲", "有记号")]
+    a_workbook(tmp_path / "甲.xlsx", {"党委委员": ballot_rows(["○○××", "○○○×", "○○×○"]), "裁定": rulings})
+    a_workbook(tmp_path / "乙甲.xlsx", {"党委委员": ballot_rows(["○×○×", "○○○×"])})
+    assert tally("count", "甲.xlsx", "乙甲.xlsx", cwd=tmp_path).status == 0
+    again = subprocess.run([sys.executable, tmp_path / "out/recount.py"], capture_output=True, check=False)
+    assert again.returncode == 0, again.stdout.decode()

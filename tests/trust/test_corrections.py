@@ -144,3 +144,17 @@ def test_contests_that_exchanged_their_ids_are_known_by_their_offices() -> None:
         {"contests": [{"id": one, "office": "党委"}, {"id": other, "office": "纪委"}]} for one, other in ("ab", "ba")
     )
     assert under_present_ids(old, new) == new
+
+
+def test_a_record_that_was_copied_over_the_one_counted_is_a_correction(tmp_path: Path) -> None:
+    town = a_whole_folder(tmp_path / "town", ballots=TEN)
+    first = tally("count", "ballots.xlsx", "--json", cwd=town).json["check_code"]
+    a_workbook(town / "ballots.xlsx", {"党委委员": numbered(B, *TEN[1:])})
+    tally("count", "ballots.xlsx", "--out", tmp_path / "other", cwd=town)
+    for name in ("result.json", "counted.zip"):
+        (town / "out" / name).write_bytes((tmp_path / "other" / name).read_bytes())
+    with (town / "election.toml").open("a", encoding="utf-8") as settings:
+        settings.write("\n")
+    tally("count", "ballots.xlsx", cwd=town)
+    hidden, _ = map(str, corrections(town / "out", read_record(town / "out" / "result.json")))
+    assert (first in hidden, "当时的记录不在了" in hidden) == (True, True)

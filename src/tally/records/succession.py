@@ -19,8 +19,10 @@ def succession(folder: Path) -> list[tuple[str, str]]:
         for line in journal.read(folder):
             details = line.get("details", {})
             if line.get("act") == "replaced":
-                last = _code(details.get("new"))
-                found.append((_code(details.get("old")), last))
+                old, new = _code(details.get("old")), _code(details.get("new"))
+                # A record that was copied over the last one counted has corrected that one.
+                found += [(last, old)] if last not in ("", old) and mode != "rehearsal" else []
+                found.append((old, last := new))
             elif line.get("act") == "counted":
                 code, now = _code(details.get("check_code")), details.get("mode", mode)
                 if last not in ("", code) and now == mode:  # an election does not correct its rehearsal

@@ -179,9 +179,9 @@ def rule(ballots: list[Ballot], contest: Part, method: Part, rulings: list[Part]
     places = {person(one["name"]): at for at, one in enumerate(contest["candidates"])}
     blind = [one for one in ballots if {*one.marks} == {SEEN} and not one.others]
     for one in sorted(rulings, key=lambda one: (not one["read_as"].startswith("name:"), not one["column"])):
-        key, box = one["read_as"], "另选他人" + (re.sub(r"\D", "", one["column"]) or "1")
+        key, box, file = one["read_as"], "另选他人" + (re.sub(r"\D", "", one["column"]) or "1"), "/" + one["file"]
         meant = (plain(one["ballot"]).lstrip("0"), re.sub(r"^(\d+)[-/](\d+)$", r"\1月\2日", one["ballot"]))  # 存成日期
-        for ballot in (own for own in ballots if plain(own.number).lstrip("0") in meant and one["file"] in own.source):
+        for ballot in (own for own in ballots if plain(own.number).lstrip("0") in meant and file in "/" + own.source):
             if not one["column"] or one["column"].startswith("整票"):
                 blind = [one for one in blind if one is not ballot]
                 ballot.void = "" if key == "valid" else VOID.get(plain(one["reason"]), "other")

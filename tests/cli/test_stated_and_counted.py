@@ -178,3 +178,29 @@ def test_a_teams_own_tally_sheet_is_told_its_name(tmp_path: Path) -> None:
     ]
     assert "改名为“汇总”" in said(a_folder(tmp_path), {"党委委员": ballot_rows(TEN), "计票单": own})
     assert "错误" not in said(tmp_path, {"党委委员": ballot_rows(TEN), "汇总": own})
+
+
+VOID_FIRST = ballot_rows([(*"○○○×__", "有记号"), *TEN[1:]])
+
+
+@pytest.mark.parametrize(
+    ("ballot", "reason", "words"),
+    [(2, "墨点", "本来就有效"), (1, "墨点，6号同此处理", "各写一条"), (1, "墨点", ""), (9, "墨点", "")],
+)
+def test_a_ballot_ruled_valid_in_anothers_place(tmp_path: Path, ballot: int, reason: str, words: str) -> None:
+    rulings = [("选票类别", "票号", "列", "认定为", "裁定人", "理由"), ("党委委员", ballot, "", "有效", "甲", reason)]
+    told = said(a_folder(tmp_path), {"党委委员": VOID_FIRST, "裁定": rulings})
+    assert [one for one in ("本来就有效", "各写一条") if one in told] == [*filter(None, [words])]
+
+
+@pytest.mark.parametrize(("verdict", "told"), [("有效", True), ("无效", False)])
+def test_a_register_that_calls_a_void_ballot_valid(tmp_path: Path, verdict: str, told: bool) -> None:
+    a_workbook(a_folder(tmp_path) / "处理表.xlsx", {"Sheet1": [("票号", "处理意见"), (1, verdict)]})
+    assert ("处理表.xlsx" in said(tmp_path, {"党委委员": VOID_FIRST})) == told
+
+
+@pytest.mark.parametrize(("team", "told"), [("二组", True), ("一组", False)])
+def test_the_tally_sheet_of_a_team_that_was_not_counted(tmp_path: Path, team: str, told: bool) -> None:
+    rows = [(name, votes, 5 - votes, 0) for name, votes in zip(NAMES, (5, 5, 0, 5), strict=True)]
+    a_workbook(tmp_path / f"{team}计票单.xlsx", {"党委委员": [("领回", 5, "有效", 5, "无效", 0), FIGURES[0], *rows]})
+    assert ("加上以后当选的人不同" in said(a_folder(tmp_path), {"党委委员": ballot_rows(TEN)}, "一组.xlsx")) == told

@@ -32,6 +32,7 @@ _OF_THE_ELECTOR = regex(
 _BESIDE_VOTES = regex(
     "[序编]号|名次|排[名序]|[率比%％]|年龄|出生|[合总共累]计|过半|半数|正字|页|[相之]差|差额|其中|张数$"
 )
+_COUNTS = regex("([认裁]定|改判|按)?为?有效票?(处理)?|计入|不作废")
 _OF_A_TEAM = regex("[组团箱]")
 _VOID_AS = ("有记号", "破损", "非本次选票", "无法辨认")  # 超选 is what the template hints itself
 _A_FIGURE = regex(r"(?<![\d.:：/第-])\d{1,6}(?![\d.:：/%％年月日时点名位次页组-])")
@@ -168,7 +169,11 @@ def beside_numbers(grid: Grid, piles: Sequence[Pile]) -> dict[Cell, str]:
         names = {who.key for pile in piles for who in pile.contest.candidates}
         for row in range(head + 1, min(grid.rows, head + 1 + sum(pile.batch.ballots for pile in piles))):
             number = grid.text(row, numbers).strip()
-            if not re.search(r"\d", number) or void_already(number, piles):
+            if not re.search(r"\d", number):
+                continue
+            if void_already(number, piles):
+                texts = enumerate(grid.row_texts(row) if of_ballots else ())
+                found |= {grid.cell_of(row, at): text for at, text in texts if _COUNTS.fullmatch(text.strip())}
                 continue
             still_open = of_ballots and not any(map(is_settled, grid.row_texts(row)))
             for column, text in enumerate(grid.row_texts(row)):

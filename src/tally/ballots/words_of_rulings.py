@@ -53,6 +53,7 @@ _STANDS = regex(
 _STRUCK = regex(r"([○×√])(?:已经?|被|是)*(?:涂[掉改去黑抹]|[划擦][掉去]|作废|误画|画错)")
 _VOIDS = regex(r"(^|\W)(整张?票|此票|该票|应)?(作废|无效|按废票[计算]|为废票|不予?计[票入])[。.]?$")
 _DRAWN = str.maketrans("圈叉勾钩", "○×√√")
+_ALIKE = regex(r"\d号票?(同此|同样|同上|照此|也|亦|均|一并)")
 _DENIES = regex("[不未否]")
 _TAKEN_BACK = rf"([此本该这上第].{{0,3}}条(裁定)?|[此本该](行|裁定)|裁定已)已?({_ANNULS}|无效)|(^|\W)已?撤[销消回]\W*$"
 
@@ -139,6 +140,8 @@ def not_meant(election: Election, rulings: Sequence[Ruling]) -> Iterator[Problem
             found = say("理由写着按“{word}”计，与认定的不同；已照认定的计", word=reasoned[-1])
         elif _voids(one) or _of_another_sign(one, election) or _of_another(one, election):
             found = say("理由写着“{reason}”，与认定的不同；已照认定的计", reason=one.reason[:20])
+        elif _ALIKE.search(one.reason) and {*re.findall(r"(\d+)号", one.reason)} - {other.ballot for other in rulings}:
+            found = say("理由写着“{reason}”；每张票要各写一条裁定，这里只裁定了一张", reason=one.reason[:30])
         else:
             continue
         yield warning("T885", one.place, found, say("问监票人，改正这条裁定；没有定的，先删去"))

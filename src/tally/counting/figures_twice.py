@@ -44,7 +44,7 @@ def figures_given_twice(piles: Sequence[PileCount]) -> list[Problem]:
         )
         if parts:
             found = say("每个数都等于{parts}各组之和，像是它们的合计", parts=tuple(part.name for part in parts))
-            remedy = say("是合计的，改名为“合计”或删去；不是的，核对这几组的数")
+            remedy = say("是合计的，单独的文件移出去，工作表改名为“合计”或删去；不是的，核对这几组的数")
             problems.append(error("T654", pile.name, found, remedy, "I1"))
     return problems
 

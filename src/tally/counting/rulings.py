@@ -25,6 +25,7 @@ from tally.domain.ruling import ReadAs, Ruling
 from tally.names.namesakes import written_in
 from tally.names.normalise import name_key
 
+_ABOVE = 4  # rows of titles and headings, by which the number of a row exceeds the 票号 in it
 _MARKS = {ReadAs.APPROVE: Mark.APPROVE, ReadAs.OPPOSE: Mark.OPPOSE, ReadAs.ABSTAIN: Mark.ABSTAIN}
 _CHOICES = {ReadAs.APPROVE: Choice.APPROVED, ReadAs.COUNT: Choice.APPROVED}
 _RULED = {ReadAs.COUNT: Ruled.COUNTS, ReadAs.DROP: Ruled.DROPPED, ReadAs.APPROVE: Ruled.NOT}
@@ -104,6 +105,7 @@ def settle(
         still = np.isin(marks[:, ballot], (Mark.ILLEGIBLE, Mark.SETTLED)).all()
         if blind and still and not names[ballot] and not any(ruling.whole for ruling in ruled):
             void[ballot] = VOID_REASONS.index(VoidReason.UNREADABLE) + 1  # b5, whoever found it so
+    problems += _valid_anyway(batch, contest, by_ballot)
     written = tuple(name for ballot in sorted(names) for name in names[ballot])
     used = frozenset(ruling for ruled in by_ballot.values() for ruling in ruled)
     return Settled(replace(batch, marks=marks, void=void, write_ins=written), used, tuple(problems))
@@ -255,6 +257,29 @@ def _void_though_clear(ruling: Ruling, contest: Contest, marks: Marks, names: Se
         return []
     found = say("票号{ballot}的符号都清楚，裁定却是整票无效：{reason}", ballot=ruling.ballot, reason=ruling.reason)
     return [warning("T397", ruling.place, found, say("核对票号，尤其是重新编过号的；没有错的，不用改"))]
+
+
+def _valid_anyway(batch: Batch, contest: Contest, by_ballot: Mapping[int, Sequence[Ruling]]) -> Iterator[Problem]:
+    """Ask about a ballot ruled valid that nothing spoke against, where one just above it is void and has no ruling: the
+    row's number was taken for the 票号."""
+    for ballot, (ruling, *more) in by_ballot.items():
+        marks, named = batch.marks[:, ballot], any(name.ballot == ballot for name in batch.write_ins)
+        clear = (marks < Mark.ILLEGIBLE).all() and np.count_nonzero(marks == Mark.APPROVE) <= contest.seats
+        near = range(max(ballot - _ABOVE, 0), ballot)
+        void = [at for at in near if batch.void[at] and at not in by_ballot]
+        if (
+            ruling.read_as is ReadAs.VALID
+            and clear
+            and void
+            and batch.numbers
+            and not (more or named or batch.void[ballot])
+        ):
+            found = say(
+                "票号{ballot}本来就有效，这条裁定不起作用；旁边的票号{void}仍是无效票",
+                ballot=ruling.ballot,
+                void=batch.numbers[void[-1]],
+            )
+            yield warning("T399", ruling.place, found, say("写的是行号的，改成票号；确是那几张票的，不用改"))
 
 
 def _contradictions(

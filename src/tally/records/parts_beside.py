@@ -55,10 +55,14 @@ def nearest(pile: PileCount, counted: Sequence[PileCount]) -> PileCount | None:
 
 
 def may_be_further(pile: PileCount, counted: Sequence[PileCount]) -> bool:
-    """Whether a few ballots of no team cannot be looked for among those counted: one side has figures only."""
+    """Whether a few ballots of no team, or those of a team that was not counted, cannot be looked for among those
+    counted: one side has figures only."""
     unlike = not pile.seen or not any(other.seen for other in counted)
     few = 4 * pile.read <= sum(other.read for other in counted)
-    return unlike and few and not any(kind == "组" for _, kind in teams_named(pile.team or pile.name))
+    teams, known = teams_named(pile.team or pile.name), [teams_named(other.team or other.name) for other in counted]
+    if any(kind == "组" for _, kind in teams):
+        return unlike and all(known) and all(map(teams.isdisjoint, known))
+    return unlike and few
 
 
 def is_among(pile: PileCount, counted: Sequence[PileCount]) -> bool:

@@ -16,6 +16,7 @@ from pathlib import Path
 from tally.ballots.hand_counts import other_result
 from tally.ballots.hand_figures import noted_for_each
 from tally.ballots.headings import COVER, HEADER_WITHIN
+from tally.ballots.other_team import teams_named
 from tally.ballots.paths import SUFFIXES
 from tally.ballots.rulings import SHEETS, holds_rulings, read_rulings
 from tally.counting.canvass import ranked_people
@@ -200,12 +201,11 @@ class _Count:
                     yield from self._elects(kept, total, "、".join(sorted({shown for shown, _ in teams})))
                     continue
                 for shown, pile in teams:
-                    if own := nearest(pile, counted):
+                    further = may_be_further(pile, counted)
+                    if own := None if further and teams_named(pile.team or pile.name) else nearest(pile, counted):
                         others = (other for other in counted if other is not own)
                         yield from self._elects(kept, self._total(kept, (pile, *others)), shown)
-                    elif may_be_further(pile, counted) and any(
-                        self._elects(kept, self._total(kept, (pile, *counted)), shown)
-                    ):
+                    elif further and any(self._elects(kept, self._total(kept, (pile, *counted)), shown)):
                         yield warning("T873", shown, say("这里的票如果还没有计入，加上以后当选的人不同"), _REMEDY)
 
     def against_the_hand_counts(self) -> Iterator[Problem]:

@@ -206,3 +206,18 @@ def test_the_recount_tells_a_file_from_one_whose_name_ends_alike(tmp_path: Path)
     assert tally("count", "甲.xlsx", "乙甲.xlsx", cwd=tmp_path).status == 0
     again = subprocess.run([sys.executable, tmp_path / "out/recount.py"], capture_output=True, check=False)
     assert again.returncode == 0, again.stdout.decode()
+
+
+@pytest.mark.parametrize(
+    ("typed", "ruled", "column"),
+    [("1", "1号", ""), ("第1号", "1", ""), ("01", "No.1", ""), ("A1", "a1", ""), ("1", "1", f"3.{NAMES[2]}")],
+)
+def test_the_recount_finds_a_ballot_as_people_call_it(tmp_path: Path, typed: str, ruled: str, column: str) -> None:
+    a_folder(tmp_path, present=3)
+    heading, first, *rest = ballot_rows([("○", "○", "○×", "×"), "○○○×", "○○○×"])
+    ruling = ("党委委员", ruled, column, "赞成" if column else "无效", "甲", "有记号")
+    rulings = [("选票类别", "票号", "列", "认定为", "裁定人", "理由"), ruling]
+    a_workbook(tmp_path / "b.xlsx", {"党委委员": [heading, (typed, *first[1:]), *rest], "裁定": rulings})
+    assert tally("count", "b.xlsx", cwd=tmp_path).status == 0
+    again = subprocess.run([sys.executable, tmp_path / "out/recount.py"], capture_output=True, check=False)
+    assert again.returncode == 0, again.stdout.decode()

@@ -36,6 +36,7 @@ HEADINGS = {"票号": "票號|选票[编序]?号|编号|ballot(no|#|id)?", "整�
 HEADINGS["张数"] = ".*[张份]数|(同样|相同|一样|同类|重复|代表).*票数|重复次数|几张|copies"  # 一行代表几张同样的票
 HEADINGS |= {"说明": "(核对)?情况|情况说明|附注", "序号": "no|选票|票型"}  # 没有“备注”“票号”一列时，当作它们
 CHOSEN = ("赞成", "计入", "不计入")  # 另选他人旁边写着这些的，算选了这个人
+NUMBER = re.compile(r"(?i)^\s*(第|no\.?|#)?[0０ ]*|(?<=\d)\s*(号票?|补录?|重录?)(?=/|$)")  # 第04号、No.4 都是 4
 ENGLISH = {"赞成": "approve", "不赞成": "oppose", "弃权": "abstain", PART: "unclear"}
 NOTE = re.compile(r"[（(\[【〔]([^（）()\[\]【】〔〕]*)[）)\]】〕]")
 BOX, LEAD = re.compile(r"(另选他?人|另推他人|推荐人选)(\d*)"), re.compile(r"^(\d[^—]*—+|\d+\W?|[a-z]、?(?=[一-鿿]))")
@@ -99,8 +100,8 @@ def read_sheet(rows: list[list[str]], contest: Part, method: Part, file: str) ->
         times = 1 if "张数" in names else int(plain(cells.get("张数", "")).rstrip("张份") or 1)
         for nth in [f"/{one + 1}" for one in range(times)] if times > 1 else [""]:  # 7号这一行的第三张是 7/3
             others = {at: [cells[at], read_mark(cells.get(f"{at}符号") or empty, method)] for at in boxes if cells[at]}
-            marks = [read_mark(cells[name], method) for name in names]
-            ballots.append(Ballot(number=cells["票号"] + nth, source=file, marks=marks, others=others, void=void))
+            marks, number = [read_mark(cells[name], method) for name in names], NUMBER.sub("", cells["票号"]) + nth
+            ballots.append(Ballot(number=number, source=file, marks=marks, others=others, void=void))
     return ballots
 
 
@@ -180,15 +181,15 @@ def rule(ballots: list[Ballot], contest: Part, method: Part, rulings: list[Part]
     blind = [one for one in ballots if {*one.marks} == {SEEN} and not one.others]
     for one in sorted(rulings, key=lambda one: (not one["read_as"].startswith("name:"), not one["column"])):
         key, box, file = one["read_as"], "另选他人" + (re.sub(r"\D", "", one["column"]) or "1"), "/" + one["file"]
-        meant = (plain(one["ballot"]).lstrip("0"), re.sub(r"^(\d+)[-/](\d+)$", r"\1月\2日", one["ballot"]))  # 存成日期
-        for ballot in (own for own in ballots if plain(own.number).lstrip("0") in meant and file in "/" + own.source):
+        meant = (own := plain(NUMBER.sub("", one["ballot"])).lower(), re.sub(r"[-/](\d+)$", r"月\1日", own))  # 存成日期
+        for ballot in (each for each in ballots if plain(each.number).lower() in meant and file in "/" + each.source):
             if not one["column"] or one["column"].startswith("整票"):
                 blind = [one for one in blind if one is not ballot]
                 ballot.void = "" if key == "valid" else VOID.get(plain(one["reason"]), "other")
                 settled = {SEEN: PART if method["unclear"] == "partial" else "弃权", BOTH: PART, FOREIGN: PART}
                 ballot.marks = [settled.get(mark, mark) for mark in ballot.marks]
-            elif person(one["column"]) in places:
-                ballot.marks[places[person(one["column"])]] = meaning[key]
+            elif (at := places.get(name := person(one["column"]), places.get(LEAD.sub("", name)))) is not None:
+                ballot.marks[at] = meaning[key]
             elif key.startswith("name:"):
                 ballot.others[box][0] = key[5:]
             elif key != "drop" or ballot.others[box][1] in CHOSEN:
@@ -360,8 +361,7 @@ def compare(path: Path, folder: Path, kept: Path) -> list[str]:
     TOLD.update((person(NOTE.sub("", one)), NOTE.findall(one)[-1]) for one in people if NOTE.search(one))
     signs = ((word, one) for word in [*ENGLISH][:3] for one in record["method"]["legend"][ENGLISH[word]])
     show("符号照记录这样计，请与选票上的说明对照：", "、".join(f"{one or '空白'} {word}" for word, one in signs))
-    for entry in record["inputs"]:
-        found, problem = as_counted(entry, folder, kept)
+    for entry, (found, problem) in ((one, as_counted(one, folder, kept)) for one in record["inputs"]):
         wrong, files = wrong + ([problem] if problem else []), files | ({entry["path"]: found} if found else {})
         sheets = sheets_of(found) if found is not None and entry["role"] == "roster" else {}
         for rows in [sheets[one] for one in sheets if one not in ("班子", "人大代表")][:1]:  # 名册上每个姓名有几个人

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from pathlib import Path
+from xml.etree.ElementTree import Element
 
 import docx
 import pytest
@@ -12,6 +13,7 @@ from openpyxl.styles import Color, Font
 
 from building import NAMES, TEN, a_folder, a_whole_folder, a_workbook, ballot_rows
 from running import tally
+from tally.sheets.styles import Colours
 
 pytestmark = pytest.mark.long
 Rows = Sequence[Sequence[object]]
@@ -204,3 +206,23 @@ def test_the_tally_sheet_of_a_team_that_was_not_counted(tmp_path: Path, team: st
     rows = [(name, votes, 5 - votes, 0) for name, votes in zip(NAMES, (5, 5, 0, 5), strict=True)]
     a_workbook(tmp_path / f"{team}计票单.xlsx", {"党委委员": [("领回", 5, "有效", 5, "无效", 0), FIGURES[0], *rows]})
     assert ("加上以后当选的人不同" in said(a_folder(tmp_path), {"党委委员": ballot_rows(TEN)}, "一组.xlsx")) == told
+
+
+@pytest.mark.parametrize(("issued", "told"), [(9, True), (10, False)])
+def test_fewer_issued_by_the_cover(tmp_path: Path, issued: int, told: bool) -> None:
+    cover = [("选票类别", "应选", "发出", "收回"), ("党委委员", 3, issued, 10)]
+    assert (
+        "T857  ballots.xlsx › 封面 › C2" in said(a_folder(tmp_path), {"封面": cover, "党委委员": ballot_rows(TEN)})
+    ) == told
+
+
+def test_white_of_the_theme_outweighs_a_colour_beside_it() -> None:
+    assert Colours().of(Element("color", rgb="FF000000", theme="0")) == 0xFFFFFF
+
+
+@pytest.mark.parametrize(("read_as", "told"), [("不赞成", True), ("赞成", False)])
+def test_a_cell_ruled_against_the_signs_in_its_reason(tmp_path: Path, read_as: str, told: bool) -> None:
+    ruling = ("党委委员", 1, NAMES[0], read_as, "甲", "先画叉后改为圈，以圈为准")
+    rulings = [("选票类别", "票号", "列", "认定为", "裁定人", "理由"), ruling]
+    rows = ballot_rows([("○×", *"○○×"), *TEN[1:]])
+    assert ("与认定的不同" in said(a_folder(tmp_path), {"党委委员": rows, "裁定": rulings})) == told

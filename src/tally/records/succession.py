@@ -10,6 +10,7 @@ from tally.domain.regex import regex
 from tally.records import journal
 
 _CODE = regex("[0-9A-Z]{4}(-[0-9A-Z]{4}){3}")
+_NO_CODE = "XXXX"
 
 
 def succession(folder: Path) -> list[tuple[str, str]]:
@@ -21,7 +22,7 @@ def succession(folder: Path) -> list[tuple[str, str]]:
             if line.get("act") == "replaced":
                 old, new = _code(details.get("old")), _code(details.get("new"))
                 # A record that was copied over the last one counted has corrected that one.
-                found += [(last, old)] if last not in ("", old) and mode != "rehearsal" else []
+                found += [(last, old)] if last not in ("", old) and old != _NO_CODE and mode != "rehearsal" else []
                 found.append((old, last := new))
             elif line.get("act") == "counted":
                 code, now = _code(details.get("check_code")), details.get("mode", mode)
@@ -33,4 +34,4 @@ def succession(folder: Path) -> list[tuple[str, str]]:
 
 def _code(noted: object) -> str:
     """Return a check code of the journal. Anything else would be printed on papers, and opened as a folder."""
-    return noted if isinstance(noted, str) and _CODE.fullmatch(noted) else "XXXX"
+    return noted if isinstance(noted, str) and _CODE.fullmatch(noted) else _NO_CODE

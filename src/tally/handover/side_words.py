@@ -1,4 +1,4 @@
-"""Words that the count never reads, in the files of settings, rulings and electors (注释和表旁的话).
+"""Words that the count never reads, in the files of settings, ballots, rulings and electors (注释和表旁的话).
 
 These files are sealed and their hashes signed, so whatever stands in them looks official. It is quoted where it names
 somebody who was voted on or tells of a result; nobody is accused.
@@ -37,7 +37,9 @@ def side_words(record: Mapping[str, Any], root: Path) -> Iterator[Problem]:
 
 
 def _unread(path: Path, role: str) -> Iterator[str]:
-    """Yield the comments of a file of settings, and all texts of the sheets of rulings and of a roster."""
+    """Yield a file's name, the comments of settings, all texts of the sheets of rulings and of a roster, and the words
+    that stand among ballots."""
+    yield path.stem  # which every paper prints
     if path.suffix.lower() == ".toml":
         yield from re.findall("#(.+)", path.read_text("utf-8", "replace"))
         return
@@ -46,6 +48,9 @@ def _unread(path: Path, role: str) -> Iterator[str]:
         if role in ("rulings", "roster") or holds_rulings(sheet):
             grid = book.grid(sheet)
             yield from (*grid.texts, *grid.margins, *grid.comments.values(), *grid.shapes.values(), sheet)
+        elif role in ("ballots", "second"):
+            grid = book.grid(sheet)
+            yield from map(grid.texts.__getitem__, grid.texts.words)
 
 
 def _tells(text: str, names: Collection[str], file: str) -> bool:

@@ -7,6 +7,7 @@ from contextlib import nullcontext, suppress
 from pathlib import Path
 from typing import Any
 
+from tally.domain.kinds import Kind
 from tally.domain.message import Message, say
 from tally.domain.problem import Problems
 from tally.records.atomic import SEAL
@@ -147,6 +148,7 @@ def _elected(old: Mapping[str, Any], new: Mapping[str, Any]) -> Iterator[Message
             )
             level = tuple(name for name in lost if name in contest["outcome"]["tied"])
             won = say("列为正式候选人") if preliminary(new) else say("当选")
+            won = say("符合当选条件") if contest.get("kind") == Kind.RD else won  # the election committee confirms it
             yield say(
                 "这次更正改变了{office}的结果：不再{won}的：{lost}；新{won}的：{gained}。",
                 office=contest["office"],

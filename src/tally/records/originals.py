@@ -11,16 +11,20 @@ import zlib
 from collections.abc import Collection, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from hashlib import sha256
-from pathlib import Path
+from pathlib import Path, PureWindowsPath
 from tempfile import TemporaryDirectory
 from typing import Any
 from zipfile import BadZipFile, ZipFile, ZipInfo
 
 from tally.domain.regex import regex
+from tally.folder.election import FILE as ELECTION
+from tally.folder.previous import named_files
 from tally.sheets.zip_entry import zip_entry
 
 FILE = "counted.zip"
 MOST_BYTES = 128 << 20  # all files of an election together; whoever counts more keeps their files by other means
+_NAMED_IN_SETTINGS = ("candidates", "rules", "strokes")
+_MOST_ABOVE = 3  # folders above the election's in which a shared list or rule book is laid out
 _HEAD = 160  # bytes that a packing program puts round a file
 _REPACKED = "counted/"  # where they lie once the archive was unpacked and its folder packed again
 _SECOND_NAME = regex(rb"(?s)up..\x01....(?=(.*))")  # the extra field 0x7075
@@ -32,7 +36,8 @@ def packed(record: Mapping[str, Any], root: Path, beside: Path | None = None) ->
     """Return the inputs of a record that stand in the election's folder `root` as they were counted, or were kept so
     `beside` it; None where there are too many. The same files give the same bytes."""
     digests = {entry["path"]: entry["sha256"] for entry in record["inputs"]}
-    files = {path: file for path in sorted(digests) if (file := root / path).is_file()}
+    places = {entry["path"]: root / lying_at(entry, root) for entry in record["inputs"]}
+    files = {path: file for path in sorted(digests) if (file := places[path]).is_file()}
     if sum(file.stat().st_size for file in files.values()) > MOST_BYTES:
         return None
     whole = io.BytesIO()
@@ -42,6 +47,17 @@ def packed(record: Mapping[str, Any], root: Path, beside: Path | None = None) ->
             if sha256(content).hexdigest() == digests[path]:
                 archive.writestr(zip_entry(_inside(path)), content)
     return whole.getvalue()
+
+
+def lying_at(entry: Mapping[str, Any], root: Path) -> str:
+    """Return where an input lies, seen from the election's folder `root`. Of a list or a rule book outside it the
+    record has the name alone; the election file says the rest."""
+    path: str = entry["path"]
+    if entry["role"] not in _NAMED_IN_SETTINGS or "/" in path:
+        return path
+    named = [text for text in named_files(root / ELECTION) if PureWindowsPath(text).name == path]
+    outside = [text for text in named if text.startswith("..") or PureWindowsPath(text).anchor]
+    return outside[0].replace("\\", "/") if outside and outside == named else path
 
 
 def missing(record: Mapping[str, Any], beside: Path) -> tuple[str, ...]:
@@ -65,7 +81,7 @@ def laid_out(record: Mapping[str, Any], beside: Path, *, exact: bool = True) -> 
     if None in contents.values():
         yield None
         return
-    above = max(path.count("../") for path in files)
+    above = max(_MOST_ABOVE, *(path.count("../") for path in files))
     with TemporaryDirectory(prefix="tally-") as name:
         root = Path(name, *map(str, range(above)), "election")
         if not all((root / path).resolve().is_relative_to(Path(name).resolve()) for path in files):
@@ -74,6 +90,12 @@ def laid_out(record: Mapping[str, Any], beside: Path, *, exact: bool = True) -> 
         for path, content in contents.items():
             (root / path).parent.mkdir(parents=True, exist_ok=True)
             (root / path).write_bytes(content or b"")
+        for entry in record["inputs"]:
+            file = (root / lying_at(entry, root)).resolve()
+            if file.is_relative_to(Path(name).resolve()) and not file.exists():
+                with suppress(OSError):
+                    file.parent.mkdir(parents=True, exist_ok=True)
+                    file.write_bytes(contents[entry["path"]] or b"")
         yield root
 
 

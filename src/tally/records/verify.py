@@ -7,7 +7,6 @@ import json
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
-from itertools import filterfalse
 from pathlib import Path, PurePath, PurePosixPath
 from typing import Any
 
@@ -25,7 +24,6 @@ from tally.double_entry.compare import compare
 from tally.double_entry.entry import read_entry
 from tally.folder.election import FILE, read_election
 from tally.folder.previous import named_files
-from tally.folder.roster import ROSTER
 from tally.records import journal
 from tally.records.about_the_elected import about_the_elected
 from tally.records.atomic import SEAL
@@ -34,10 +32,11 @@ from tally.records.differences import Difference, differences
 from tally.records.handled import is_handling, with_handling
 from tally.records.older_records import comes_of_its_age
 from tally.records.originals import FILE as ORIGINALS
-from tally.records.originals import laid_out, original
-from tally.records.partial import OF_THE_PLACE, remark_of
+from tally.records.originals import laid_out, lying_at, original
+from tally.records.partial import remark_of
 from tally.records.plain_words import place_words, value_words
 from tally.records.publish import REPLACED, out_folder
+from tally.records.recorded_remarks import comparable
 from tally.records.saved_again import SEE_SIGNED, changed_since, dressed_since, listed, shown_digest
 from tally.records.store import FILE as RECORD
 from tally.records.store import as_typed, changed, leads_out, parse_record
@@ -144,14 +143,9 @@ def _verified(record: Mapping[str, Any], path: Path, found: Path, problems: Sequ
                 then = _verified(record, path, kept / found.name, ())
                 return replace(then, problems=(*problems, *then.problems, *later))
     compared = {key: value for key, value in record.items() if key not in ("check_code", "schema")}
-    if "problems" in compared:
-        compared["problems"], again["problems"] = (_of_inputs(one["problems"], record) for one in (compared, again))
-        compared["problems"] = [one for one in compared["problems"] if one in again["problems"] or not _of_a_place(one)]
     unseen: list[Any] = []
-    if "problems" in compared and len({file["path"] for file in record["inputs"] if file["role"] == "ballots"}) > 1:
-        unseen = [one for one in again["problems"] if _is_of_several(one) and one not in compared["problems"]]
-        for one in (compared, again):
-            one["problems"] = [*filterfalse(_is_of_several, one["problems"])]
+    if "problems" in compared:
+        compared["problems"], again["problems"], unseen = comparable(record, again)
     resaid = any(problem.code in ("T607", "T860") for problem in problems)
     if resaid and all(problem.code != "T607" for problem in problems):
         compared.pop("entry", None)  # what an agreed entry says of itself holds for its rows in their order
@@ -182,29 +176,6 @@ def _come_since(record: Mapping[str, Any], again: Mapping[str, Any]) -> list[Pro
     return [warning("T870", path, found, remedy) for path in others if path not in known and record.get("previous")]
 
 
-def _is_of_several(said: object) -> bool:
-    """Whether a warning comes of comparing piles: `merge` has less to go by than a count of all files at once."""
-    codes = ("T322", "T857", "T872", "T879", "T880", "T881", "T883", "T886")
-    return isinstance(said, dict) and said.get("code") in codes
-
-
-def _of_a_place(said: object) -> bool:
-    """Whether a warning may come of a counting place's own settings or list, which are not published."""
-    return isinstance(said, dict) and said.get("code") in OF_THE_PLACE
-
-
-def _of_inputs(problems: Sequence[Any], record: Mapping[str, Any]) -> list[Any]:
-    """Leave out what was said of files that are no inputs, and need not be published: a roster that holds the team
-    alone, a second entry that was a copy of the first (T359)."""
-    team = not any(file["path"] == ROSTER for file in record["inputs"])
-    single = not any(file["role"] == "second" for file in record["inputs"])
-
-    def of_none(one: Mapping[str, Any]) -> bool:
-        return (team and str(one.get("place")).startswith(ROSTER)) or (single and one.get("code") == "T359")
-
-    return [one for one in problems if not (isinstance(one, dict) and of_none(one))]
-
-
 def _other_remarks(path: Path, counted_by: str | None) -> Problem:
     """Return that versions differ in what they ask about, and in nothing else (T679, a warning)."""
     found = say("记录是 {then} 版计出的；现在的 {now} 版计出的每个数都相同，只是提醒不同", then=counted_by, now=VERSION)
@@ -230,6 +201,8 @@ def located(entry: Mapping[str, Any], folder: Path, beside: Path) -> Path | None
     """Return where an input lies now: seen from the election's folder, beside the record, here, or where the election
     file says; the file as it was counted before one that merely has its name. None when nowhere."""
     path = PurePosixPath(entry["path"])
+    if (outside := lying_at(entry, folder)) != entry["path"]:
+        return folder / outside if (folder / outside).is_file() else None
     near = folder / path if (folder / path).is_file() else beside / path  # readers unpack the originals there
     places = [folder / path] if leads_out(entry["path"]) else [near]
     # Where the command is typed, a file of that name may be another vote's.
@@ -264,7 +237,9 @@ def input_problems(record: Mapping[str, Any], files: Mapping[int, Path | None], 
             remedy = say("放回原处（从选举目录看的位置），或用 --election 指明选举目录")
             if original(entry["path"], entry["sha256"], beside) is not None:
                 remedy = say("计票时的原件在 {kept} 里，取出来放回原处", kept=f"{beside.name}/{ORIGINALS}")
-            if moved := _moved_to(entry, beside.resolve().parent):
+            if (outside := lying_at(entry, beside.resolve().parent)) != entry["path"]:
+                found = say("这个文件在选举目录以外（{place}），没有一起拷来", place=outside)
+            elif moved := _moved_to(entry, beside.resolve().parent):
                 found = say("这个文件改了名字或位置，现在是 {file}，内容没有变化", file=moved)
                 remedy = say("改回原来的名字和位置，再复核")
             elif journal.purged(out_folder(beside / RECORD)).get(entry["path"]) == entry["sha256"]:

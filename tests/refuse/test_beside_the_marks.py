@@ -167,7 +167,7 @@ def test_subtotals_that_may_be_numbers_of_ballots(figures: Sequence[int], refuse
 @pytest.mark.parametrize(
     ("below", "codes"),
     [
-        ([[], ["另选他人"], ["钱夏至", 1]], ["T887"]),
+        ([[], [], ["另选他人"], ["钱夏至", 1]], ["T887"]),
         ([[], ["另选他人", "钱夏至", "1票"]], ["T887"]),
         ([["另选他人"], ["钱夏至", 1]], []),
         ([["另选他人"], [], ["张三", "李四"]], []),

@@ -6,6 +6,8 @@ A team's cover may speak of the team or of the hall; what is of the hall waits u
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from itertools import islice
 
 from tally.ballots.hand_results import REMEDY, all_approvals, passing, surely_void
 from tally.ballots.hand_void import MORE_THAN_ISSUED, RECOUNT, is_a_slip, void_or_in_doubt
@@ -21,12 +23,14 @@ from tally.sheets.grid import Grid
 
 @frozen
 class OnCover:
-    """A contest's number of people (实到), or of valid or void ballots, and where it stands."""
+    """A contest's number of people (实到), or of valid or void ballots, and where it stands. `own` is the file of whose
+    ballots alone it speaks."""
 
     contest: str
     label: str
     number: int
     place: str
+    own: str = ""
 
 
 def against_cover(cover: Grid, piles: Sequence[Pile], election: Election) -> Iterator[Problem]:
@@ -48,25 +52,53 @@ def against_cover(cover: Grid, piles: Sequence[Pile], election: Election) -> Ite
                 found = say("表里写着“{text}”，这张表录入的是{count}张", text=f"{label}{number}", count=typed)
                 yield warning("T857", where, found, MORE_THAN_ISSUED)
         if said := [one for one, of_more in _said(cover, batches, contest, election) if not of_more]:
-            # Blank ballots excuse nothing here: the paper to sign would have another number than the cover.
-            least, most = (sum(int(void(pile).sum()) for pile in own) for void in (surely_void, void_or_in_doubt))
-            yield from _against(said, batches, (least, most), contest, election)
+            yield from _against(said, batches, _void(own), contest, election)
 
 
 def of_the_hall(cover: Grid, piles: Sequence[AnyPile], election: Election) -> Iterator[OnCover]:
-    """Yield what a team's cover says of more than its own ballots."""
+    """Yield what a team's cover says of more than its own ballots, and the void ones that it has beyond those typed
+    as void: only a ruling makes doubtful ballots so."""
     for contest in election.contests:
         own = [pile for pile in piles if pile.contest == contest.id]
-        yield from (one for one, of_more in _said(cover, own, contest, election) if of_more)
+        ballots = [Pile(contest, pile) for pile in own if not isinstance(pile, Tallied)]
+        least, most = _void(ballots)
+        for one, of_more in _said(cover, own, contest, election):
+            if of_more:
+                yield one
+            elif one.label != "实到" and least < _void_by(one, own) <= most:
+                yield replace(one, own=cover.file)
+
+
+def _void(piles: Sequence[Pile]) -> tuple[int, int]:
+    """Return how many ballots are void at least, and with those in doubt. Blank ballots excuse nothing here: the paper
+    to sign would have another number than the cover."""
+    least, most = (sum(int(void(pile).sum()) for pile in piles) for void in (surely_void, void_or_in_doubt))
+    return least, most
+
+
+def _void_by(said: OnCover, piles: Sequence[AnyPile]) -> int:
+    return said.number if said.label == "无效" else sum(pile.ballots for pile in piles) - said.number
 
 
 def against_all(said: Sequence[OnCover], piles: Sequence[Tallied], election: Election) -> Iterator[Problem]:
     """Warn where what covers say `of_the_hall` is meant for all of one contest's counted `piles`, and is not theirs."""
+    yield from islice(_not_ruled(said, piles), 1)
+    said = [one for one in said if not one.own]
     ballots, void = sum(pile.ballots for pile in piles), sum(pile.ballots - pile.count.valid for pile in piles)
     partial = {one.place.rpartition(" › ")[0] for one in said if one.label == "有效" and 4 * one.number < 3 * ballots}
     meant = [one for one in said if one.place.rpartition(" › ")[0] not in partial]
     meant = [one for one in meant if one.label != "实到" or one.number >= ballots]
     yield from _against(meant, piles, (void, void), election.contest(piles[0].contest), election)
+
+
+def _not_ruled(said: Sequence[OnCover], piles: Sequence[Tallied]) -> Iterator[Problem]:
+    """Warn where a cover calls doubtful ballots void, and they were counted."""
+    for one in said:
+        own = [pile for pile in piles if pile.name.partition(" › ")[0] == one.own]
+        if own and (void := sum(pile.ballots - pile.count.valid for pile in own)) < _void_by(one, own):
+            found = say("表里写着“{text}”，录入的票里有{count}张无效", text=f"{one.label}{one.number}", count=void)
+            remedy = say("有存疑之处的票照有效票计了；监票人认定整票无效的，写上裁定（tally doubtful），再计票")
+            yield warning("T857", one.place, found, remedy)
 
 
 def _said(
@@ -85,7 +117,7 @@ def _against(
 ) -> Iterator[Problem]:
     """Yield at most one problem of the people present, and one of the ballots, of which so many are `void` at least
     and at most."""
-    typed, present = sum(pile.ballots for pile in piles), election.attendance.present
+    present = election.attendance.present
     for one in (one for one in said if one.label == "实到" and one.number != present):
         votes = all_approvals(piles, contest)[0]
         if present and election.title and passing(votes, contest, one.number) != passing(votes, contest, present):
@@ -93,7 +125,7 @@ def _against(
             yield warning("T857", one.place, found, say("对照签了字的清点人数报告单，核对 present"))
             break
     for one in (one for one in said if one.label != "实到"):
-        if not void[0] <= (one.number if one.label == "无效" else typed - one.number) <= void[1]:
+        if not void[0] <= _void_by(one, piles) <= void[1]:
             found = say("表里写着“{text}”，录入的票里有{count}张无效", text=f"{one.label}{one.number}", count=void[0])
             yield warning("T857", one.place, found, REMEDY)
             break

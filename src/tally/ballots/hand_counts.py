@@ -21,6 +21,7 @@ from tally.ballots.hand_results import (
 )
 from tally.ballots.other_team import teams_named
 from tally.ballots.routine_words import HELP
+from tally.ballots.stray_names import stray_names
 from tally.domain.ballot import Batch
 from tally.domain.count import AnyPile
 from tally.domain.election import Contest, Election
@@ -43,6 +44,7 @@ def other_result(grids: Sequence[Grid], piles: Sequence[AnyPile], election: Elec
     """Warn where what sheets note for each candidate is not what the ballots give (T857), or would elect others if it
     were added to them (T879)."""
     for contest, noted, own, whole in by_contest(grids, piles, election):
+        yield from _only_by_hand(noted, piles, election)
         if whole:
             found = [*islice(against_the_whole([*noted, *teams_together(noted)], own, contest, election), 1)]
             if not found and (unread := [one for one in noted if not is_read(one.grid, piles)]):
@@ -52,6 +54,15 @@ def other_result(grids: Sequence[Grid], piles: Sequence[AnyPile], election: Elec
             yield from found or islice(_in_their_own_sheets(noted, own, contest), 1)
         else:
             yield from (problem for pile in own for problem in against_a_team(noted, pile, contest, len(own)))
+
+
+def _only_by_hand(noted: Sequence[Noted], piles: Sequence[AnyPile], election: Election) -> Iterator[Problem]:
+    """Warn of somebody who has votes in a hand count, and none in the ballots typed (T887)."""
+    counts = (one for one in noted if one.figures and may_be_votes(one.grid, one.heading))
+    for grid in {one.grid.place(): one.grid for one in counts if not is_read(one.grid, piles)}.values():
+        said = {one.place for one in stray_names(grid, piles, election.contests)}
+        names = stray_names(grid, piles, election.contests, figures=True)
+        yield from islice((one for one in names if one.place not in said), 1)
 
 
 def may_state(grid: Grid) -> bool:

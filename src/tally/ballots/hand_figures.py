@@ -17,6 +17,7 @@ from tally.ballots.hand_spellings import (
     UNSAID,
     bare_key,
     by_surnames,
+    called_elected,
     in_figures,
     listed_as_elected,
     of_another_contest,
@@ -60,6 +61,7 @@ _NO_VOTES = regex(
 )
 _OTHER_LISTS = regex(
     "名册|(代表|候选人|人员)名单|主席[团台]|签到|简[历介]|座[位次]|分工|住宿|通讯|推荐|预选|测评|考[察核]|上一?[届次]"
+    "|酝酿|[联政]审"
 )
 _STRANGERS = 8  # so many may be written in, or sign
 
@@ -129,7 +131,7 @@ def _found(grid: Grid, contest: Contest) -> Iterator[Found]:
         together = "|".join("".join(text.split()) for text in words)
         titles = f"{grid.sheet} {grid.text(0, 0)[:_LINES]}", title_of(grid)
         yield from listed_as_elected(titles, contest, [*words, *rows_of_the_elected(grid, words)])
-        yield from _behind_names(contest, together)
+        yield from (*called_elected(grid.sheet, contest, words), *_behind_names(contest, together))
         keys = {*map(name_key, words)}
         named = [who.key in together or who.key in keys for who in contest.candidates]
         if all(named):

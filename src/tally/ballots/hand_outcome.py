@@ -23,13 +23,17 @@ def other_outcome(
     noted: Noted, least: Sequence[int], most: Sequence[int], contest: Contest, election: Election
 ) -> Message | None:
     """Say of whom a sheet notes otherwise than the approvals do, be those in doubt left out (`least`) or not."""
-    if UNSAID in noted.texts or election.previous or election.preliminary or contest.withdrawn:
+    if election.previous or election.preliminary or contest.withdrawn:
         return None
     attendance, halved = election.attendance, "过半" in noted.heading
     base = {"entitled": attendance.entitled, "all": attendance.everyone}.get(election.method.majority_base or "")
     need, names = (base or attendance.present or 0) // 2 + 1, [who.name for who in contest.candidates]
     places = len(names) if halved else contest.seats
     one, other = (ahead(dict(enumerate(votes)), places, need) for votes in (least, most))
+    if UNSAID in noted.texts:
+        for at in (at for at, text in enumerate(noted.texts) if text == ELECTED and at not in one | other):
+            return say("这里写{name}当选，按录入的{typed}票没有当选", name=names[at], typed=least[at])
+        return None
     odd = [at for at, text in enumerate(noted.texts) if re.fullmatch(_OTHERWISE, text)]
     counted_again = noted.figures and min(noted.figures) > 0  # votes, of which few may be small
     if re.search(_COMPARED, noted.heading) and 0 < len(odd) < len(names) and not counted_again:

@@ -24,6 +24,7 @@ from tally.ballots.hand_figures import (
     may_be_votes,
     noted_for_each,
     teams_together,
+    title_of,
 )
 from tally.ballots.hand_outcome import other_outcome
 from tally.ballots.hand_spellings import ELECTED, LOST, UNSAID
@@ -45,13 +46,22 @@ from tally.sheets.grid import Grid
 Bounds = tuple[list[int], list[int]]
 _RATE = regex("(得票|赞成|同意)率.{0,3}")
 _FIGURE = regex(r"\d{1,9}票?")
+_CORRECTED = regex("[更修改订]正|[改应]为|复[核点查]")
 _SHARE = regex(r"[0-9]{1,3}(\.[0-9]{1,20})?%?")
 REMEDY = say("对照选票，看是手工数错了，还是录错了；已经裁定的，不用改")
 Team = tuple[int, str]
 
 
 def of_more_ballots(grids: Sequence[Grid], piles: Sequence[AnyPile], election: Election) -> Iterator[tuple[str, Noted]]:
-    """Yield by contest what one team's file notes of the whole hall: who is elected, more votes than it has itself."""
+    """Yield by contest what one team's file notes of the whole hall: who is elected, more votes than it has itself.
+
+    So too who is elected by a file of all ballots, where only the rulings will tell whether that is right.
+    """
+    for contest, noted, own, whole in by_contest(grids, piles, election):
+        least, most = all_approvals(own, contest)
+        for one in (one for one in noted if whole and least != most and ELECTED in one.texts):
+            if not any(against_the_whole([one], own, contest, election)):
+                yield contest.id, one
     unread = [grid for grid in grids if not is_read(grid, piles)]
     for contest, noted, own, whole in by_contest(unread, piles, election):
         most, ballots = all_approvals(own, contest)[1], sum(pile.ballots for pile in own)
@@ -84,7 +94,7 @@ def by_contest(
     """Yield each contest for which something is noted, with that, its piles, and whether these are all its ballots."""
     for contest in election.contests:
         own = [pile for pile in piles if pile.contest == contest.id]
-        sheets = [grid for grid in grids if "预选" not in grid.sheet] if own else []
+        sheets = [grid for grid in grids if "预选" not in grid.sheet and "酝酿" not in title_of(grid)] if own else []
         if noted := [_in_order(one, own, contest) for grid in sheets for one in noted_for_each(grid, contest)]:
             yield contest, noted, own, sum(pile.ballots for pile in own) >= most_ballots(contest, election)
 
@@ -206,6 +216,8 @@ def _against(
     """Say what a column has against the ballots. Votes are known by their heading, or because most of them agree,
     or all in another order."""
     names, (least, most) = [who.name for who in contest.candidates], bounds
+    if _CORRECTED.search(heading) and "" in texts and all(map(_FIGURE.fullmatch, filter(None, texts))):
+        texts = [f"{text.removesuffix('票')}票" if text else UNSAID for text in texts]
     if UNSAID in texts:  # far fewer votes than were typed are a team's
         said = _of_some(texts, least)
         theirs = sum(low for low, text in zip(least, texts, strict=True) if text != UNSAID)

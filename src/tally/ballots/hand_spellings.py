@@ -26,6 +26,7 @@ _WORKED = regex(
 _AFTER_A_SURNAME = regex(r"(?<![^\W\d票])([^\W\d])[:：(（]?(\d{1,6})(?![\d号组年月日])")
 ELECTED, LOST, UNSAID = "当选", "列为落选", "?"
 _LOST, _WON = regex("[未不没]有?当选|落选|差额(人员|掉|下)"), regex("当选|新一届|新任")
+_WINS = r"(同志)?(以?\d+票)?[(（]?当选(?![需须的吗否])"
 _UNDECIDED = regex("候选|建议|预备|上一?[届次]")
 _OFFICE = regex("党委委员|纪委|副?书记")
 _LINES, _LABELS, _NAME, _LONGEST = 100, 8, 20, 200
@@ -114,6 +115,15 @@ def listed_as_elected(
             if (short or listed.count(ELECTED) == contest.seats) and named in listed:
                 yield (0, 0), listed
                 return
+
+
+def called_elected(sheet: str, contest: Contest, words: Sequence[str]) -> Iterator[tuple[Cell, list[str]]]:
+    """Yield the single people of whom a sheet says that they are elected: 陈大雪以85票当选, 陈大雪（当选）."""
+    texts = [text for text in words if "当选" in text and not of_another_contest([sheet, text], contest)]
+    said = "|".join("".join(text.split()) for text in texts if not _UNDECIDED.search(text))
+    called = [bool(said and re.search(rf"{re.escape(who.key)}{_WINS}", said)) for who in contest.candidates]
+    if any(called):
+        yield (0, 0), [ELECTED if one else UNSAID for one in called]
 
 
 def rows_of_the_elected(grid: Grid, words: Sequence[str]) -> list[str]:

@@ -210,7 +210,11 @@ def _below_headings(grid: Grid, headings: Headings) -> int:
 
 
 def _empty_rows(grid: Grid, headings: Headings, blank: Flags, rows: Rows) -> list[Problem]:
-    empty = rows[~filled(grid, headings.read, rows, blank)]
+    """Refuse empty rows, but for those that a team left free to begin in the row of its first 票号."""
+    held = filled(grid, headings.read, rows, blank)
+    first = int(held.argmax()) if held.any() and headings.number is not None else 0
+    free = first if first and grid.text(int(rows[first]), headings.number or 0).strip() == str(first + 1) else 0
+    empty = rows[free:][~held[free:]]
     return each(empty.tolist(), lambda row: _empty_row(grid, row))
 
 

@@ -88,7 +88,7 @@ def _not_of_this_vote(name: str, election: Election) -> bool:
     """Whether the name of a file, a sheet or a folder tells of another occasion, day or township."""
     if _DISCARDED.search(name) or _NOT_MEANT.search(name) or _is_no_election(name, election):
         return True
-    if name.endswith(("镇", "乡", "街道")) and len(name) < 5 and _of_another_congress(f"{name}党代会", election):
+    if name.endswith(("镇", "乡", "街道")) and len(name) < 5 and of_another_congress(f"{name}党代会", election):
         return True
     return _of_another_vote(name, election) or _of_an_earlier_day(name, election)
 
@@ -109,7 +109,7 @@ def _of_another_vote(title: str, election: Election) -> bool:
     the first, another congress, or a day of the last term."""
     for contest in election.contests:  # 出席县第十五次党代会代表 names another congress, and is this one's business
         title = title.replace(contest.office, "") if "会" in contest.office else title
-    if "会" in title and election.title and _of_another_congress("".join(title.split()), election):
+    if "会" in title and election.title and of_another_congress("".join(title.split()), election):
         return True
     if _OF_DELEGATES.search(title) and election.title and all(one.kind is not Kind.DB for one in election.contests):
         return True
@@ -124,7 +124,7 @@ def _of_another_vote(title: str, election: Election) -> bool:
     return bool(years) and int(max(years)) < election.date.year - 1
 
 
-def _of_another_congress(title: str, election: Election) -> bool:
+def of_another_congress(title: str, election: Election) -> bool:
     """Whether a title gives the congress another number, or another township, than the settings do."""
     if title.startswith(election.title):
         return False

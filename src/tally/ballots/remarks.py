@@ -30,6 +30,7 @@ from tally.names.titles import is_likely_name
 from tally.sheets.grid import Grid
 
 BLANK_BALLOT = "空白票"
+NOTHING = frozenset({"", "无", "没有", "（无）", "-", "—", "——", "－", "/"})
 DITTO = frozenset({"同上", "上同", "同前", "〃", "″", '"', "同上行", "同上票", "与上同"})
 Flags = npt.NDArray[np.bool_]
 Places = npt.NDArray[np.int64]
@@ -126,7 +127,7 @@ def speaks_of_ballots(text: str) -> bool:
     >>> [speaks_of_ballots(text) for text in ("选票3张，无效1张", "涂改的选票无效", "第2页作废", "3号票已更正", "12号")]
     [False, False, False, False, False]
     """
-    bare = fold(text)
+    bare = fold(text).replace("_", "")  # the blank lines of a form
     if (_NUMBERED.search(bare) or _COLOURED.search(bare)) is None or _DONE.search(bare):
         return False
     return says_void(text) or _MISTYPED.search(bare) is not None or _CHANGED.search(bare) is not None
@@ -230,7 +231,7 @@ def notes_aside(grid: Grid, piles: Sequence[Pile]) -> list[Problem]:
         ]:
             column = next(at for at, text in enumerate(grid.row_texts(row)) if ballot_column(folded(text)) == "number")
             lines = (line for line in range(row + 1, grid.rows) if not _DONE.search("".join(grid.row_texts(line))))
-            numbers = [text for line in lines if (text := grid.text(line, column)).strip()]
+            numbers = [text for line in lines if (text := grid.text(line, column)).strip() not in NOTHING]
             listed = f"{grid.sheet} {' '.join(numbers)}"
             notes = [(row, column)] if numbers and not void_already(listed, piles) else []
             return [correcting_note(grid.place(*cell), grid.sheet) for cell in notes]

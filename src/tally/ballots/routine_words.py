@@ -12,6 +12,7 @@ from unicodedata import normalize
 from tally.domain.election import Election
 from tally.names.titles import is_likely_name
 
+_ON_THE_FORM = "每得一票画一笔，五笔一个“正”字；部分无效指该栏无法辨认。一名候选人四项相加应等于有效票数。"  # KIT
 HELP = (  # on the cover of the entry workbook
     "每张选票一行，票号照点票时编的号填写；灰色的列和“合计”行由表格自己算，不会读入。",
     "符号从下拉列表里选；选票上怎样画就怎样录：两个符号都录（如 ○×），看不清的录“无法辨认”。",
@@ -25,7 +26,7 @@ VERDICTS = ("待填收回", "录入与收回不符", "待填有效、无效", "�
 _UNIT = r"^[^没未不了错漏]{0,24}(镇|乡|街道|[县市区]委?|村|支部|代表团|大会|礼堂|会议室)"
 _WORK = "录入?|[复审]核|[核校]对|[计监唱记]票|[制填]表|统计|负责|经办|联系|记录|主持"
 _WHO = rf"由?([^\W\d号由]{{2,3}})(?={_WORK})|(?:{_WORK})[人员](\w{{2,3}})$"
-_SIGNED = rf"(?:{_WORK})[人员](\(?签[字名]\)?)?:\s*\w{{2,3}}(、\w{{2,3}})*\b"
+_SIGNED = rf"(?:{_WORK})[人员](\(?签[字名]\)?)?:\s*\w{{2,3}}(、\w{{2,3}})*\b|组长:?\w{{2,3}}(?=\s+领回)"
 _OBJECTS = (  # usual words but for one: a checker disagrees, or some ballots are not among the rows, or twice
     r"[不未]一致|不相?符(?!号)|不属实|不准确|[拒未]签|另选他人(未|没有?|另)[录计]|\d张票?(重复|未[计录]|没有?[计录])"
     r"|(列席\w{0,3}|缺少?|[还尚]?剩下?|另|少|差|漏|(?:^|[,:;。])流动票箱)\d+张(?!备用|未[发用使])"
@@ -36,7 +37,7 @@ _WORDS = (
     "选票 有效 无效 部分 整票 废票 空白 不赞成 赞成 不同意 同意 反对 弃权 符号 表示 不填 不画 留空 其余 全部 以下 以上 "
     "录入 复核 审核 核对 校对 监票 唱票 记票 制表 填表 填报 统计 负责 经办 登记 记录 汇总 明细 结果 报告 情况 清点 "
     "合计 小计 累计 签名 签字 盖章 单位 日期 时间 地点 联系 电话 上午 下午 备注 说明 附件 无误 一致 流动 编号 序号 "
-    "开始 批复 组别 小组 类别 笔画 姓氏 排序 为序 办法 内部 资料 保密 正文 其中 按照 "
+    "开始 批复 组名 组别 小组 类别 笔画 姓氏 排序 为序 办法 内部 资料 保密 正文 其中 按照 "
     "公章 党建办 党政办 组织办 办公室 任何 上方 下方 空格内 空格 在其 排列 一式两份 一式 存档 备查 每张 每行 一行 填写 "
     "预选 另行 投票 得票 因病 因事 请假 缺席 列席 出席 参加 到会 认真 仔细 不要改动表头 请勿修改 数据 真实 准确 "
     "全场 之和 应等于 等于 红色 白色 黑色 蓝色 黄色 粉色 领导 工作 签字后 生效 "
@@ -65,8 +66,9 @@ def is_routine(text: str, names: Iterable[str] = ()) -> bool:
     >>> [is_routine(text) for text in ("柳溪镇党委委员选票录入表", "计票人：罗白云", "计票人：罗白云 后两列弄拧了")]
     [True, True, False]
     """
-    if text.lstrip("0123456789. ") in HELP or text in VERDICTS:
+    if text.lstrip("0123456789. ") in HELP or text in (*VERDICTS, _ON_THE_FORM):
         return True
+    text = text.replace("_", "")  # the blank lines of a form
     for name in sorted(names, key=len, reverse=True):
         text = text.replace(name, ",")
     if objects(text):

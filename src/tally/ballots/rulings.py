@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
 from pathlib import Path
 from typing import Annotated
 
@@ -23,7 +24,7 @@ from tally.domain.election import Contest, Election, InputFile
 from tally.domain.frozen import frozen
 from tally.domain.legend import ILLEGIBLE_WORDS, fold
 from tally.domain.message import say
-from tally.domain.problem import Problem, Problems, error, info, place, warning
+from tally.domain.problem import Problem, Problems, error, errors_among, info, place, warning
 from tally.domain.regex import regex
 from tally.domain.ruling import MARKS, OF_A_BALLOT, OF_A_NAME, ReadAs, Ruling
 from tally.domain.setting import Setting, Version
@@ -34,6 +35,7 @@ from tally.names.normalise import find_person, normalise
 from tally.settings.toml_file import misnamed
 from tally.sheets.grid import Grid
 from tally.sheets.table import Table
+from tally.sheets.workbook import open_workbook
 
 FILE = "rulings.toml"
 SHEETS = frozenset({".xlsx", ".xlsm", ".xls", ".xlsb", ".ods", ".et", ".csv"})
@@ -149,8 +151,23 @@ def left_in_folder(election: Election, given: Collection[Path]) -> list[Problem]
     return [
         error("T511", path.name, found, remedy)
         for path in beside
-        if holds_rulings(path.stem) and path.suffix.lower() in SHEETS and path not in given and path.name[0] not in "~."
+        if holds_rulings(path.stem)
+        and path.suffix.lower() in SHEETS
+        and path not in given
+        and path.name[0] not in "~."
+        and not is_a_blank_form(path)
     ]
+
+
+def is_a_blank_form(path: Path) -> bool:
+    """Whether a workbook has the headings of rulings on every sheet that holds anything, and names no ballot."""
+    with suppress(Problems, OSError):
+        book = open_workbook(path, path.name)
+        tables = [table for table in map(book.table, book.sheet_names) if any(map(any, table.rows))]
+        lines = [(table, read_rows(table, COLUMNS)) for table in tables]
+        headed = not any(errors_among(read.problems) or [*_above_the_heading(table)] for table, read in lines)
+        return headed and all(is_foot(table, row.number) for table, read in lines for row in read.rows)
+    return False
 
 
 def open_lines(election: Election, sheets: Iterable[Table], rulings: Sequence[Ruling]) -> list[Ruling]:

@@ -18,6 +18,7 @@ from tally.ballots.hand_results import REMEDY, all_approvals, is_read, passing, 
 from tally.ballots.hand_void import MORE_THAN_ISSUED, RECOUNT, perhaps_void
 from tally.ballots.headings import HEADER_WITHIN
 from tally.ballots.layouts.layout import kind_of
+from tally.ballots.other_occasion import of_another_congress
 from tally.ballots.own_words import most_ballots
 from tally.ballots.remarks import Pile
 from tally.domain.count import AnyPile, Tallied
@@ -71,7 +72,8 @@ def against_stated(grid: Grid, piles: Sequence[AnyPile], election: Election) -> 
     meant for these."""
     title = title_of(grid) if _is_title(grid) else f"{grid.file.rpartition('/')[2]} {grid.sheet}"
     later = not election.previous and _LATER.search(title_of(grid))
-    if later or _EARLIER.search(title_of(grid)) or not (stated := [*_stated(grid, election)]):
+    earlier = _EARLIER.search(title_of(grid)) or (election.title and of_another_congress(title_of(grid), election))
+    if later or earlier or not (stated := [*_stated(grid, election)]):
         return
     own = [pile for pile in piles if is_read(grid, [pile])] or piles
     held = [_held(one, some) for one in election.contests if (some := [p for p in own if p.contest == one.id])]
@@ -120,6 +122,11 @@ def _of_a_team(said: Sequence[Stated], held: Sequence[Held]) -> Iterator[tuple[M
 def _of_the_whole(
     said: Sequence[Stated], held: Sequence[Held], election: Election, *, part: bool
 ) -> Iterator[tuple[Message, Message]]:
+    def is_meant(one: Stated, own: int) -> bool:
+        """A smaller figure may be a team's. A greater number of ballots is none, unless it is of two contests."""
+        more = one.label in ("收回", "发出") and own < one.number < 2 * own
+        return more or 4 * abs(one.number - own) <= own
+
     def doubted(label: str, fits: Sequence[tuple[int, int]]) -> list[Stated]:
         """Return what is near enough to be meant for all ballots, unless something stated lies in one of `fits`."""
         alike = [one for one in said if one.label == label]
@@ -128,7 +135,7 @@ def _of_the_whole(
             whole.append(Stated(label, sum(parts), f"{label}{'+'.join(map(str, parts[:8]))}"))
         if any(low <= one.number <= high for one in (*alike, *whole) for low, high in fits):
             return []
-        return [one for one in whole if any(4 * abs(one.number - high) <= high for _, high in fits)]
+        return [one for one in whole if any(is_meant(one, high) for _, high in fits)]
 
     first, most = held[0], sum(one.void[1] for one in held)
     for one in (one for one in said if one.label == "无效" and one.number > most):

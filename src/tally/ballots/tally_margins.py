@@ -5,12 +5,14 @@ Both may be there for one team or one person only, so each cell is held against 
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 
 from tally.ballots.hand_results import REMEDY
 from tally.ballots.hand_spellings import in_figures
 from tally.ballots.headings import folded
 from tally.ballots.layouts.tally_blocks import COUNTED_AGAIN, FIGURES
+from tally.ballots.layouts.team_pile import figure_in
 from tally.ballots.routine_words import is_routine
 from tally.ballots.unread_words import is_harmless
 from tally.domain.count import Tallied
@@ -19,6 +21,7 @@ from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
 from tally.names.brackets import describes
+from tally.names.titles import is_likely_name
 from tally.sheets.grid import Grid
 
 Cell = tuple[int, int]
@@ -32,6 +35,11 @@ _OUTCOME = regex("[当落入候]选|差额?[下掉]?|淘汰|过半|[连新留]�
 _DOUBT = regex("[?？!！×✗↔⇄⇆*＊]")
 _PARKED = regex(r"(待\w{1,2}|存疑|有疑|疑[问难义]|争议|未[定计唱录]入?|暂\w{1,2})的?(?:选?票)?(?:张?数)?[:：]?(\d*)张?")
 _NOT_VOID = regex(r"(?<!部分)(?:无效|废)票?数?\W*\d+张?\W*(其中\W*(?:部分无效|另选|弃权)\w{0,3}?\W*[1-9]\d*)")
+_RULED_VALID = regex(r"(无效|废)票?\W?[1-9一二两三四五]\d*张[^。;；\d]{0,16}(裁定|认定|复[核议]|改判)均?都?[为是]?有效")
+_VOTES_OF = regex(
+    r"([^\W\d]{2,8}?)(?:的?(?:赞成票?|得票?)数?)?(?:应?[为是]|改为)?[:：]?(\d{1,6})(?:票|(?<=[:：]\d\d)$)"
+)
+_LONGEST = 200  # characters of a note
 _SHORT = 2  # characters; what is longer is a note, which `unread_words` shows
 
 
@@ -50,7 +58,7 @@ def tally_margins(grid: Grid, piles: Sequence[Tallied], contests: Sequence[Conte
             head = min(row["approve"][0] for row in rows.values()) - 1
             for column in _margin(grid, head, rows[people[0].name], read):
                 yield from _of_a_column(grid, rows, head, column)
-    yield from (*_parked(grid), *_among_the_void(grid))
+    yield from (*_parked(grid), *_among_the_void(grid), *_ruled_valid(grid, piles), *_noted(grid, piles, contests))
 
 
 def _margin(grid: Grid, head: int, row: Row, read: set[int]) -> list[int]:
@@ -79,7 +87,7 @@ def _of_a_column(grid: Grid, rows: Mapping[str, Row], head: int, column: int) ->
 
 
 def _figure(grid: Grid, row: Row, kind: str) -> int:
-    return int(grid.text(*row[kind]).strip().removesuffix("票")) if kind in row else 0
+    return figure_in(grid.text(*row[kind])) if kind in row else 0
 
 
 def _counts_approvals(heading: str, noted: Mapping[str, int], typed: Mapping[str, Mapping[str, int]]) -> bool:
@@ -119,3 +127,38 @@ def _among_the_void(grid: Grid) -> Iterator[Problem]:
             found = say("无效票后面写着“{text}”：这样的票一般不是整票无效", text=said[1][:20])
             remedy = say("由监票人裁定，有效的补计进各人的票数；已经计好的，不用改")
             yield warning("T885", grid.place(), found, remedy)
+
+
+def _ruled_valid(grid: Grid, piles: Sequence[Tallied]) -> Iterator[Problem]:
+    """Warn where ballots that stand as void are said to have been ruled valid."""
+    words = map(grid.texts.__getitem__, grid.texts.words) if any(pile.count.invalid for pile in piles) else ()
+    for text in [text for text in words if _RULED_VALID.search(text[:_LONGEST])][:1]:
+        found = say("这里写着“{note}”，计票时没有照它改", note=text.strip()[:50])
+        yield warning("T885", grid.place(), found, say("由监票人裁定，有效的补计进各人的票数；已经计好的，不用改"))
+
+
+def _noted(grid: Grid, piles: Sequence[Tallied], contests: Sequence[Contest]) -> Iterator[Problem]:
+    """Warn of a note that gives somebody a number of votes which is none of that person's on this sheet."""
+    known: dict[str, set[int]] = defaultdict(set)
+    for contest in contests:
+        counts = [pile.count for pile in piles if pile.contest == contest.id]
+        for count in (*counts, sum(counts[1:], counts[0])) if counts else ():
+            for who, own in zip(contest.candidates, count.candidates, strict=True):
+                known[who.key] |= {own.approve}
+            for key, votes in count.write_ins.items():
+                known[key] |= {votes}
+    others = {who.key for contest in contests for who in contest.candidates} - {*known}
+    most = sum(pile.count.valid for pile in piles)  # greater numbers are of all teams
+    for text in map(grid.texts.__getitem__, grid.texts.words):
+        for said in _VOTES_OF.finditer("".join(text[:_LONGEST].split())):
+            named = [key for key in known if said[1].endswith(key)]
+            name = said[1].rpartition("人")[2]
+            stranger = ("另选" in text or said[0] == said.string) and is_likely_name(name) and name not in others
+            if (
+                (named or stranger)
+                and 0 < int(said[2]) <= most
+                and not any(int(said[2]) in known[key] for key in named)
+            ):
+                found = say("这里写着“{note}”，计票时没有照它改", note=text.strip()[:50])
+                yield warning("T885", grid.place(), found, say("对照签了字的计票单，改正抄错的数"))
+                return

@@ -8,7 +8,7 @@ from pathlib import Path
 from tally.ballots.ballot_file import SCANNED_PICTURES, read_ballot_file
 from tally.ballots.other_team import teams_named
 from tally.ballots.paths import SUFFIXES
-from tally.ballots.rulings import FILE, SHEETS, holds_rulings
+from tally.ballots.rulings import FILE, SHEETS, holds_rulings, is_a_blank_form
 from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
@@ -36,6 +36,8 @@ def unread_rulings(folder: Path, known: Collection[str]) -> Iterator[Problem]:
             yield warning("T511", shown, say("不在 election.toml 旁边，没有读入"), say("要照它计的，移到选举目录"))
     for shown, path in _others(folder, homes, {*known, FILE}):
         named = holds_rulings(path.stem) or path.name.lower().startswith("ruling")
+        if named and path.suffix.lower() in _TYPED and is_a_blank_form(path):
+            continue
         if (named and path.suffix.lower() in _TYPED) or _DECIDED.fullmatch(path.name):
             found = say("文件名像是裁定，没有和选票一起给出，没有读入")
         elif (named or path.suffix.lower() in _PLAIN) and path.suffix.lower() not in _KEPT and _holds_rulings(path):

@@ -37,6 +37,7 @@ WORDS: Mapping[str, ReadAs] = {
     "不计入": ReadAs.DROP,
 }
 # Compiled when first needed. A 理由 speaks of the ballot, which may be 作废 too, unless it names the ruling.
+_NONE = r"[(（]?(本次|此次)?(无|没有)(存疑票?|裁定)?[)）。]?"
 _ANNULS = "撤[销消回]|取消|作废|删[除去]|不[算要用]|有误|改[判为]"
 _RULES_TOO = regex(r"\d\s*号(?![票投]*箱)|票号\s*\d|裁定.{0,6}(撤[销消回]|作废|取消|不算)")
 _MORE_BALLOTS = regex(r"\w{0,4}(票号|张数|票数|份数|数量)|同[类样]\w{0,4}|[至到止]")  # a column of one's own
@@ -113,9 +114,9 @@ def _leaves_standing(text: str, read_as: str) -> bool:
 
 
 def is_foot(table: Table, row: int) -> bool:
-    """Tell whether a row holds nothing but who decided, or a note: the foot of a printed sheet."""
+    """Tell whether a row holds nothing but who decided, a note, or that there is no ruling: a printed sheet's foot."""
     filled = [cell for cell in table.rows[row] if cell.strip()]
-    return bool(filled) and all(map(is_remark, filled))
+    return bool(filled) and all(is_remark(cell) or re.fullmatch(_NONE, cell.strip()) for cell in filled)
 
 
 def on_anothers_sheet(table: Table, row: Row, election: Election) -> Iterator[Problem]:

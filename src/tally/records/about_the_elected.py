@@ -14,7 +14,7 @@ from tally.domain.problem import Problem, warning
 from tally.folder.candidate_notes import puts_in_doubt
 from tally.folder.roster import ROSTER
 from tally.names.normalise import name_key
-from tally.records.fewer_ballots import just_over_half, not_returned, short_of_people, short_on_trial
+from tally.records.fewer_ballots import just_over_half, more_than_printed, not_returned, short_of_people, short_on_trial
 from tally.records.other_readings import (
     other_order_on_trial,
     other_readings,
@@ -31,7 +31,7 @@ def about_the_elected(canvass: Canvass, record: Mapping[str, Any], *, trial: boo
     problems = [*_equal_sheets(canvass), *_noted_on_the_roster(canvass), *misspelt_candidates(canvass)]
     problems += (*withheld_approvals(canvass), *unlike_piles(canvass), *seats_unused(canvass), *split_votes(canvass))
     problems += (*just_over_half(canvass, trial=trial), *_withdrawn_elsewhere(canvass), *unsettled_figures(canvass))
-    problems += _own_deputy(canvass)
+    problems += (*_own_deputy(canvass), *more_than_printed(canvass))
     if trial:
         return [*problems, *short_on_trial(canvass), *empty_columns(canvass), *other_order_on_trial(canvass)]
     return [*problems, *short_of_people(canvass), *not_returned(canvass), *other_readings(canvass, record)]

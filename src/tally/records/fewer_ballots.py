@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterator
 
+from tally.ballots.hand_void import MORE_THAN_ISSUED
 from tally.counting.canvass import Canvass, ContestResult
 from tally.counting.missing import numbers_left_out
 from tally.domain.count import ahead
@@ -112,3 +113,13 @@ def _depending_on(result: ContestResult, present: int) -> tuple[str, ...]:
         return ()
     votes = votes_of(result.count)
     return concerned(result, votes, votes, result.collected // 2 + 1)
+
+
+def more_than_printed(canvass: Canvass) -> Iterator[Problem]:
+    """Warn where more ballots were collected than were ever printed, and nobody said how many were issued (T872)."""
+    for result in canvass.results:
+        contest = result.contest
+        if result.count and contest.printed is not None and result.collected > contest.printed:
+            figures = {"office": contest.office, "count": result.collected, "printed": contest.printed}
+            found = say("{office}计了{count}张，印制的却只有{printed}张", **figures)
+            yield warning("T872", place(FILE, contest.id), found, MORE_THAN_ISSUED, "I1")

@@ -13,6 +13,7 @@ from typing import Any
 
 from tally.ballots.hand_figures import VOTES, is_other_list, noted_for_each
 from tally.ballots.hand_results import REMEDY
+from tally.ballots.layouts.layout import kind_of
 from tally.ballots.other_team import teams_named
 from tally.ballots.pointed_notes import of_a_ballot
 from tally.ballots.remarks import speaks_of_ballots
@@ -129,10 +130,14 @@ def _in_a_list(path: Path, elected: Sequence[str], contests: Sequence[Mapping[st
             yield warning("T885", grid.place(), found, say("退出的，写 withdrawn，再计票；没有退出的，不用改"))
 
 
+def _heads_votes(text: str) -> bool:
+    return text in VOTES or kind_of(text.removesuffix("数")) == "approve"
+
+
 def _other_votes(grid: Grid, contest: Mapping[str, Any]) -> Iterator[Problem]:
     """Warn where a list has about as many votes as were counted, and more for a loser than for a winner (T857)."""
-    for head in grid.rows_with(VOTES.__contains__, _HEADINGS, digits=False)[:1]:
-        column = next(at for at, text in enumerate(grid.row_texts(head)) if text in VOTES)
+    for head in () if "酝酿" in grid.sheet else grid.rows_with(_heads_votes, _HEADINGS, digits=False)[:1]:
+        column = next(at for at, text in enumerate(grid.row_texts(head)) if _heads_votes(text))
         rows = (
             row for row in range(head + 1, min(grid.rows, _ROWS)) if re.fullmatch(r"\d{1,9}", grid.text(row, column))
         )

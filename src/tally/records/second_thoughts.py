@@ -22,6 +22,7 @@ from tally.records.notes_beside import notes_beside
 from tally.records.other_readings import other_settings
 from tally.records.paper_index import said_before
 from tally.records.said_when_made import said_when_made
+from tally.records.saved_early import saved_early
 from tally.records.superseded import superseded
 from tally.records.unfinished_settings import unfinished_settings, without_effect
 from tally.records.unused_ballots import piles_of
@@ -102,7 +103,7 @@ def not_counted(
     problems += said_when_made(election, record, said)
     named = {one.place.partition(" › ")[0] for one in said if one.code == "T877"}
     files = [file["path"] for file in record["inputs"] if file["role"] == "ballots" and file["path"] not in named]
-    problems += in_other_folders(election, files)
+    problems += (*in_other_folders(election, files), *saved_early(election, files))
     if election.previous:
         from tally.records.after_the_count import changed_before
 

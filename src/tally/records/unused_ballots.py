@@ -18,7 +18,7 @@ from tally.ballots.hand_figures import noted_for_each
 from tally.ballots.headings import COVER, HEADER_WITHIN
 from tally.ballots.other_team import teams_named
 from tally.ballots.paths import SUFFIXES
-from tally.ballots.rulings import SHEETS, holds_rulings, read_rulings
+from tally.ballots.rulings import SHEETS, holds_rulings, is_a_blank_form, read_rulings
 from tally.counting.canvass import ranked_people
 from tally.counting.decide import decide
 from tally.counting.pieces import PileCount
@@ -48,7 +48,7 @@ MOST_BESIDE = 64  # workbooks: a secretariat keeps its agenda and seating plans 
 NO_BALLOTS = frozenset({"T330", "T333", "T353", "T378"})  # how lists of names and printed results are refused
 _OF_FIGURES = frozenset({"T319", "T378"})
 _AGAINST_THE_MARKS = frozenset({"T340", "T509", "T511", "T857", "T878", "T879", "T882", "T885", "T887"})
-_EARLIER = regex("推荐|预选|测评|上[届次]|第.[轮次]投票")  # the same people had other votes there
+_EARLIER = regex("推荐|预选|测评|酝酿|上[届次]|第.[轮次]投票")  # the same people had other votes there
 # Votes alone in a file of another name may be a box that came late.
 _BY_HAND = regex("唱票|手工|统计|汇总|结果|复[核点]|核对")
 _CORRECTED = regex("(?<![未待])(更正|改正|修[改订]|最[终新]|定稿)(?!以?前)")  # in a name, whatever time its copy has
@@ -288,7 +288,7 @@ class _Count:
         book = open_workbook(path, shown)
         grids = [*map(book.grid, book.sheet_names[:MOST_FILES])]
         if any(row < grid.rows - 1 for grid in grids for row in grid.rows_with("认定为".__eq__, HEADER_WITHIN)):
-            yield warning("T511", shown, say("表头像是裁定，没有读入"), RULE)
+            yield from () if is_a_blank_form(path) else [warning("T511", shown, say("表头像是裁定，没有读入"), RULE)]
             return
         if any(_is_another_vote(grid, self.record) for grid in [one for one in grids if one.sheet != COVER][:1]):
             later = {journal.sha256(one) for one in self.election.folder.glob(f"next/*/**/*{path.suffix}")}

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import field, replace
-from itertools import chain
+from itertools import chain, pairwise
 
 import numpy as np
 
@@ -21,6 +21,7 @@ NUMBERS: Mapping[str, re.Pattern[str]] = {
     "valid": regex(r"(?:其中)?有效(选票|票)?(张数|票数|数)?[:：]?(\d{1,9})?张?"),
     "invalid": regex(r"(?:其中)?(无效|废)(选票|票)?(张数|票数|数)?[:：]?(\d{1,9})?张?"),
 }
+WRITE_INS = regex(r"另选他人\d{0,2}|另选他?人(姓名|得票(情况)?)?[:：]?")
 BELOW = 4  # rows under the people in which a number of ballots is looked for
 _SUM = regex(r".{0,20}(合计|总计|共计|小计|累计|总数|总和|汇总)表?|(sub)?total|sum", re.IGNORECASE)
 COUNTED_AGAIN = "复[核点查计]|重[计点数录]|再[点数]"
@@ -29,10 +30,12 @@ _NAMED_TEAM = regex(rf"({_OF_A_TEAM})([（(]?({COUNTED_AGAIN})[)）]?)?|复点|�
 _TITLE = regex(rf"^(?!.*(至|[-—~～、]\s*第?.组|{COUNTED_AGAIN})).*([计唱]票|统计)[单表]")  # of one team's first count
 _TEAM_IN_TITLE = regex(r"第[\d一二三四五六七八九十]{1,3}(?:计票)?组")
 _ONCE_MORE = regex("正字|[划画]记|大写")  # the same figure in strokes or in words is no second team
+_IN_STROKES, _VOTES = regex(r"[（(]正[)）]"), regex("得?票数")
+_BLANK_LINE = regex(r"[\s_＿]{0,12}(\d{1,9})[\s_＿]{0,12}(?=张)")  # of a printed form, typed into
 _DIGIT = regex(r"\d")
 _SIGNS, _SIGNS_AND_SPACES = regex(r"[，,、；;。（）()]"), regex(r"[\s，,、；;。（）()]+")
 _TEAM_LABEL = regex(r"^((计票)?(组别|组名)|计票组$)[:：]?")
-_TEAM = regex(r"(计票)?(组别|小组|组名|计票组|票箱|组)[:：]?(.*)")
+_TEAM = regex(r"(计票)?(组别|小组|组名|计票组|票箱|组)[:：_]*(.*?)_*(?:(?<=.)组长.*)?")
 
 
 @frozen
@@ -50,6 +53,10 @@ class Block:
     across: tuple[int, int] | None = None
     team: str = ""
     lines: Mapping[str, Sequence[int]] = field(default_factory=dict)
+
+    def in_strokes(self, grid: Grid) -> bool:
+        """Tell whether the headings ask for strokes (画正字), as those of the form for counting by hand do."""
+        return any(map(_IN_STROKES.search, grid.row_texts(self.row)))
 
     def own(self, texts: Sequence[str]) -> Sequence[str]:
         """Return what of a row is this team's: all of it, unless it has its own column of people beside others."""
@@ -121,6 +128,7 @@ def number_said(text: str, kind: str) -> str | None:
     >>> [number_said(text, "valid") for text in ("有 效 票", "第一组（领回选票 12 张，有效 11 张）", "有效期")]
     ['', '11', None]
     """
+    text = _BLANK_LINE.sub(r"\1", text)
     bare = "".join(text.split())
     if match := NUMBERS[kind].fullmatch(bare):
         return match[match.re.groups] or ""
@@ -158,9 +166,28 @@ def team_above(grid: Grid, block: Block) -> str:
     return next(chain((text.strip() for text in above if is_sum(text)), teams), "")
 
 
+def _kinds(headings: Sequence[str]) -> list[str]:
+    """Return what each heading announces. Where strokes are followed by 票数, the figure stands there.
+
+    >>> _kinds(["候选人", "赞成（正）", "", "票数", "不赞成（正）"])
+    ['person', '', '', 'approve', 'oppose']
+    """
+    kinds = ["" if _ONCE_MORE.search(text) else _figure_of(text) for text in headings]
+    for before, at in pairwise(at for at, text in enumerate(headings) if text.strip()):
+        if _IN_STROKES.search(headings[before]) and _VOTES.fullmatch(headings[at].strip()):
+            kinds[before], kinds[at] = "", kinds[before]
+    return kinds
+
+
+def votes_column(headings: Sequence[str]) -> int | None:
+    """Return the column of votes under a row that heads a table of its own of those written in."""
+    kinds = _kinds(headings)
+    return kinds.index("approve") if "approve" in kinds else None
+
+
 def _head(grid: Grid, row: int) -> list[dict[str, int]]:
     """Return the columns of each team of a row that heads a block: its figures, and the nearest people before them."""
-    kinds = ["" if _ONCE_MORE.search(text) else _figure_of(text) for text in grid.row_texts(row)]
+    kinds = _kinds(grid.row_texts(row))
     people = [at for at, kind in enumerate(kinds) if kind == "person"]
     if not people and row:  # teams stand side by side: 姓名 in the row of the teams, over an empty cell
         above = [kind_of(text) for text in grid.row_texts(row - 1)]
@@ -208,9 +235,17 @@ def is_label(text: str) -> bool:
 def _last(grid: Grid, row: int, person: int) -> int:
     for line in range(row + 1, grid.rows):
         texts = grid.row_texts(line)
-        if not any(text.strip() for text in texts) or kind_of(texts[person]) == "person" or _names_a_team(texts):
+        if not any(text.strip() for text in texts):
+            if line + 1 == grid.rows or not _heads_write_ins(grid.row_texts(line + 1), person):
+                return line
+        elif kind_of(texts[person]) == "person" or _names_a_team(texts):
             return line
     return grid.rows
+
+
+def _heads_write_ins(texts: Sequence[str], person: int) -> bool:
+    """Tell whether a row begins a table of those written in, and has nobody's votes itself."""
+    return WRITE_INS.fullmatch(folded(texts[person])) is not None and not _DIGIT.search("".join(texts[person + 1 :]))
 
 
 def _names_a_team(texts: Sequence[str]) -> bool:

@@ -11,8 +11,8 @@ from collections.abc import Sequence
 
 from tally.ballots.headings import folded
 from tally.ballots.layouts.layout import WITHIN, Part, Setting, best_contest, keys_of, kind_of, named_contest
-from tally.ballots.layouts.tally_blocks import FIGURES, Block, blocks_of, is_sum, team_above
-from tally.ballots.layouts.team_pile import WRITE_INS, called, team_pile
+from tally.ballots.layouts.tally_blocks import FIGURES, WRITE_INS, Block, blocks_of, is_sum, team_above
+from tally.ballots.layouts.team_pile import called, team_pile
 from tally.ballots.suspicion import each
 from tally.domain.count import AnyPile, Count, Tallied
 from tally.domain.election import Contest

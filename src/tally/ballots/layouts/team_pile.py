@@ -7,9 +7,11 @@ from dataclasses import replace
 
 import numpy as np
 
+from tally.ballots.hand_spellings import STROKES
 from tally.ballots.headings import folded
 from tally.ballots.layouts.layout import keys_of
-from tally.ballots.layouts.tally_blocks import FIGURES, NUMBERS, Block, number_said
+from tally.ballots.layouts.tally_blocks import FIGURES, NUMBERS, WRITE_INS, Block, number_said, votes_column
+from tally.ballots.remarks import NOTHING
 from tally.ballots.routine_words import is_routine
 from tally.ballots.suspicion import suspicious
 from tally.domain.ballot import VoidReason
@@ -24,11 +26,10 @@ from tally.sheets.annotations import is_remark
 from tally.sheets.grid import Grid
 from tally.sheets.table import Area
 
-WRITE_INS = regex(r"另选他人\d{0,2}|另选人")
-NOTHING = frozenset({"", "无", "没有", "（无）", "-", "—", "——", "－", "/"})
 _NOBODY = regex("[合小总共]计|(应到|实到|发出|印制|剩余)(会|代表|党员|选票)?(人数|张数|数)?[:：]?")
 _CLOSING = regex(r"本表一式|第?.{1,3}组[计监唱]票[人员]")
 _VOTES = regex("得?票数?")
+_WRITTEN_IN = 64  # rows of a table of those written in
 MOST = 100_000_000
 
 
@@ -41,7 +42,9 @@ def team_pile(grid: Grid, block: Block, contest: Contest, name: str, team: str) 
     """
     columns = block.columns
     rows = np.arange(block.row + 1, block.end, dtype=np.int64)
-    merged = tuple(area for area in grid.merged if not _spans_a_label(grid, block, area))
+    merged = tuple(
+        area for area in grid.merged if not (_is_one_cell(grid, block, area) or _spans_a_label(grid, block, area))
+    )
     # People colour who leads.
     problems = suspicious(replace(grid, colours={}, merged=merged), rows, set(columns.values()))
     totals: dict[str, int] = {}
@@ -73,11 +76,13 @@ def team_pile(grid: Grid, block: Block, contest: Contest, name: str, team: str) 
             problems.append(_stranger(grid, row, columns["person"], text, contest))
             continue
         if WRITE_INS.fullmatch(folded(text)):
-            if not blank and not _VOTES.fullmatch("".join(cells)):
-                announced = (row, *_figures(grid, row, columns, True, block.across is not None))
+            if block.across is None and (votes := votes_column(own)) is not None:
+                columns = {"person": columns["person"], "approve": votes}
+            elif not blank and not _VOTES.fullmatch("".join(cells)):
+                announced = (row, *_figures(grid, block, row, columns, write_in=True))
             inside_write_ins = True
             continue
-        numbers, unread = _figures(grid, row, columns, inside_write_ins, block.across is not None)
+        numbers, unread = _figures(grid, block, row, columns, write_in=inside_write_ins)
         problems += unread
         if index is not None:
             if index in figures:
@@ -124,6 +129,15 @@ def called(grid: Grid, block: Block, row: int) -> str:
     """Return whose figures a row holds; 合计 and 另选他人 may stand under 序号, left of the names."""
     own, left = (grid.text(row, block.columns["person"] - step).strip() for step in (0, 1))
     return left if not own and (_NOBODY.fullmatch(folded(left)) or WRITE_INS.fullmatch(folded(left))) else own
+
+
+def _is_one_cell(grid: Grid, block: Block, area: Area) -> bool:
+    """Whether merged cells only widen one cell of a row, over no other column that is read."""
+    covered = range(area.first_column + 1, area.last_column + 1)
+    heads = (grid.row_texts(row) for row in range(block.row + 1, area.first_row + 1)[-_WRITTEN_IN:])
+    own = (votes_column(texts) for texts in heads if WRITE_INS.fullmatch(folded(texts[block.columns["person"]])))
+    read = [at for at in own if at is not None] or block.columns.values()
+    return area.first_row == area.last_row and not any(column in covered for column in read)
 
 
 def _spans_a_label(grid: Grid, block: Block, area: Area) -> bool:
@@ -191,7 +205,7 @@ def _has_own(texts: Sequence[str], kind: str) -> bool:
 
 
 def _figures(
-    grid: Grid, row: int, columns: Mapping[str, int], write_in: bool, nought: bool
+    grid: Grid, block: Block, row: int, columns: Mapping[str, int], *, write_in: bool
 ) -> tuple[dict[str, int], list[Problem]]:
     numbers: dict[str, int] = {}
     problems = []
@@ -199,13 +213,25 @@ def _figures(
         if kind not in columns:
             continue
         text = grid.text(row, columns[kind]).strip().removesuffix("票")
-        if write_in and (kind != "approve" or nought) and (text in NOTHING or set(text) <= set("-—－/")):
+        if block.in_strokes(grid) and set(text) <= {*STROKES, " "} and (text or kind != "approve"):
+            text = str(figure_in(text))  # no stroke is no vote; the sum tests it (I2)
+        if write_in and (kind != "approve" or block.across) and (text in NOTHING or set(text) <= set("-—－/")):
             continue
         if text.isdecimal() and len(text) < 20 and int(text) <= MOST:
             numbers[kind] = int(text)
         elif (row, columns[kind]) not in grid.flaws:
             problems.append(_not_a_number(grid, row, columns[kind], say("“{text}”", text=text[:20])))
     return numbers, problems
+
+
+def figure_in(text: str) -> int:
+    """Return the number in a cell that was read as a figure: digits, or strokes.
+
+    >>> figure_in("57票"), figure_in("正正 丅"), figure_in("")
+    (57, 12, 0)
+    """
+    digits = text.strip().removesuffix("票")
+    return int(digits) if digits.isdecimal() else sum(STROKES.get(sign, 0) for sign in text)
 
 
 def _announced(

@@ -1,0 +1,46 @@
+"""Names that have left their rows (姓名错行): the column of names alone was sorted, or pasted over.
+
+The marks and figures cannot show it. What the sheet says of each person beside the name can.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+import numpy as np
+
+from tally.domain.election import Contest
+from tally.domain.message import say
+from tally.domain.problem import Problem, warning
+from tally.names.normalise import name_key
+from tally.names.titles import LONGEST
+from tally.sheets.grid import Grid
+
+_NEAR = 4  # cells behind or below a name
+
+
+def misplaced_names(grid: Grid, contest: Contest) -> Iterator[Problem]:
+    """Warn where two candidates have, beside or below their names, the position that the list gives another (T219)."""
+    owners = {who.position: who for who in contest.candidates if who.position}
+    if len(owners) < 2 or not grid.told(owners.__contains__).any():
+        return
+    people = {who.key: who for who in contest.candidates if who.position}
+    named = grid.told(lambda text: len(text) <= LONGEST and name_key(text) in people)
+    cells = np.argwhere(named[grid.codes])[: 4 * len(people)].tolist()
+    for down, right in ((0, 1), (1, 0)):
+        astray = []
+        for column, row in cells:
+            who = people[name_key(grid.text(row, column))]
+            near = [grid.text(row + down * step, column + right * step) for step in range(1, _NEAR + 1)]
+            if who.position not in near and (other := next((text for text in near if text in owners), "")):
+                astray.append((grid.place(row, column), who.name, other))
+        if len({name for _, name, _ in astray}) > 1:
+            where, name, position = astray[0]
+            found = say(
+                "{name}的旁边写着“{position}”，名单里这是{other}的职务；票照姓名计入了",
+                name=name,
+                position=position,
+                other=owners[position].name,
+            )
+            yield warning("T219", where, found, say("对照选票，看姓名是不是单独排过序、粘贴错了行；没有错的不用改"))
+            return

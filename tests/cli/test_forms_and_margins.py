@@ -37,7 +37,7 @@ def counted(town: Path) -> tuple[list[int], dict[str, int]]:
     return [votes[name] for name in NAMES], {who["name"]: who["approve"] for who in contest["write_ins"]}
 
 
-def a_filled_form(town: Path, strokes: str = "正正正丅") -> None:
+def a_filled_form(town: Path, strokes: str = "正正正丅", written: str = "下") -> None:
     """Print the form for counting by hand, and type into it as its headings ask."""
     assert tally("report", "--only", "KIT", "--format", "xlsx", "--out", "../forms", cwd=town).status == 0
     book = load_workbook(next((town.parent / "forms").glob("KIT*.xlsx")))
@@ -51,6 +51,7 @@ def a_filled_form(town: Path, strokes: str = "正正正丅") -> None:
     rows[NAMES[0]][2].value = strokes
     below = rows["另选他人"][0].row + 1
     sheet.cell(below, 2, "钱夏至")
+    sheet.cell(below, 4, written)
     sheet.cell(below, 8, 3)
     book.save(town / "ballots.xlsx")
 
@@ -59,6 +60,20 @@ def test_the_form_for_counting_by_hand_is_read(tmp_path: Path) -> None:
     a_filled_form(town := a_folder(tmp_path / "town", present=20))
     assert re.findall(r"T\d+", said(town)) == ["T378"]
     assert counted(town) == ([*VOTES], {"钱夏至": 3})
+
+
+@pytest.mark.parametrize(("strokes", "written"), [("正正丅", "下"), ("正×2+2", "下"), ("正正正丅", "正下")])
+def test_strokes_that_are_not_the_figure_beside_them(tmp_path: Path, strokes: str, written: str) -> None:
+    a_filled_form(town := a_folder(tmp_path / "town", present=20), strokes, written)
+    assert re.search("甲一是12票，录入的是17票|钱夏至是8票，录入的是3票", said(town))
+
+
+def test_a_correction_beside_the_form(tmp_path: Path) -> None:
+    a_filled_form(town := a_folder(tmp_path / "town", present=20))
+    book = load_workbook(town / "ballots.xlsx")
+    book.worksheets[0]["I5"], book.worksheets[0]["I9"] = "补计", 5
+    book.save(town / "ballots.xlsx")
+    assert "I9“补计 5”" in said(town)
 
 
 def test_strokes_that_do_not_add_up_are_refused(tmp_path: Path) -> None:
@@ -266,3 +281,18 @@ def test_a_result_in_the_name_of_the_ballots(tmp_path: Path) -> None:
     said(tmp_path, "经复核丁四当选.xlsx")
     tally("seal", cwd=tmp_path)
     assert "不能当作结果：“经复核丁四当选”" in tally("verify", cwd=tmp_path).err
+
+
+@pytest.mark.parametrize("heading", ["4.丙三（候选人）—丁四", "丁四（丙三同志）"])
+def test_a_heading_that_names_two(tmp_path: Path, heading: str) -> None:
+    a_workbook(a_folder(tmp_path) / "ballots.xlsx", {"党委委员": ballot_rows(TEN, ("票号", *NAMES[:3], heading))})
+    assert "这一格写着两名候选人" in said(tmp_path)
+
+
+def test_a_shortcut_in_a_sealed_folder(tmp_path: Path) -> None:
+    said(town := a_whole_folder(tmp_path / "town"))
+    (tmp_path / "议程.txt").write_text("议程", encoding="utf-8")
+    (town / "议程.txt").symlink_to(tmp_path / "议程.txt")
+    assert tally("seal", cwd=town).status == 0
+    run = tally("verify", cwd=town)
+    assert (run.status, "T636  议程.txt\n    这是指向别处的链接" in run.err) == (0, True)

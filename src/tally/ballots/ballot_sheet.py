@@ -18,7 +18,7 @@ from tally.ballots.layouts.statistics import without_statistics
 from tally.ballots.loose_figures import loose_figures
 from tally.ballots.made_up import made_up
 from tally.ballots.matrix import read_matrix
-from tally.ballots.misplaced_names import misplaced_names
+from tally.ballots.misplaced_names import misplaced_names, two_names
 from tally.ballots.other_occasion import not_for_counting, of_guests
 from tally.ballots.other_team import of_another_team, short_of_its_name
 from tally.ballots.own_words import called_opposed, called_void, cut_off, more_in_all, other_figures, other_key
@@ -140,6 +140,8 @@ def read_sheet(
         if not skip and not any(part.profile for part in parts):
             reading.problems += stray_names(grid, reading.piles, election.contests, figures=not piles)
         reading.problems += (one for part in parts for one in misplaced_names(grid, part.contest))
+        headed = (part for part in parts if part.layout not in ("names", "exceptions", "long", "ranked"))
+        reading.problems += (one for part in headed for one in two_names(grid, part.contest))
         reading.problems += more_void(whole, piles, election)
         reading.problems += () if skip or any("张" in text for text in quoted) else other_number(whole, piles, election)
         reading.loose += () if skip else (*loose_figures(whole, piles, election), *short_of_its_name(whole, read))

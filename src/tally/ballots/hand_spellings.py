@@ -23,6 +23,7 @@ _IN_WORDS = regex(
 _WORKED = regex(
     r"(\d{1,3})(?:\s*[/／]\s*\d{1,3}){2}|([0-9]{1,6}(?:\s*[+＋]\s*[0-9]{1,6})+)(?:\s*[=＝]\s*(\d{1,6}))?票?"
 )
+_FIVES = regex(r"(?:[正5]\s*[×xX*＊]\s*(\d{1,4})|(\d{1,4})\s*个?正字?)\s*(?:[+＋加零]?\s*([1-4])[笔画划票]?)?")
 _AFTER_A_SURNAME = regex(r"(?<![^\W\d票])([^\W\d])[:：(（]?(\d{1,6})(?![\d号组年月日])")
 ELECTED, LOST, UNSAID = "当选", "列为落选", "?"
 _LOST, _WON = regex("[未不没]有?当选|落选|差额(人员|掉|下)"), regex("当选|新一届|新任")
@@ -38,6 +39,8 @@ def in_figures(text: str) -> str:
 
     >>> in_figures("正正 下"), in_figures("赞成70票"), in_figures("不赞成7票"), in_figures("正常")
     ('13票', '70票', '不赞成7票', '正常')
+    >>> in_figures("正×4+3"), in_figures("4正3"), in_figures("4个正")
+    ('23票', '23票', '20票')
     >>> in_figures("五十二"), in_figures("27+24"), in_figures("51/38/1"), in_figures("1975/3/1")
     ('52票', '51票', '51票', '1975/3/1')
     """
@@ -48,6 +51,8 @@ def in_figures(text: str) -> str:
         return f"{said[1] or said[2]}票"
     if said := _WORKED.fullmatch(digits):
         return f"{said[1] or said[3] or sum(map(int, re.findall('[0-9]+', said[2])))}票"
+    if said := _FIVES.fullmatch(digits):
+        return f"{5 * int(said[1] or said[2]) + int(said[3] or 0)}票"
     if digits != text and digits.removesuffix("票").isdecimal():
         return f"{digits.removesuffix('票')}票"
     return f"{sum(STROKES.get(sign, 0) for sign in text)}票" if text and {*text} <= {*STROKES, " "} else text

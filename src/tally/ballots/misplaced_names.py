@@ -1,6 +1,6 @@
-"""Names that have left their rows (姓名错行): the column of names alone was sorted, or pasted over.
+"""Names that may stand over another's marks (姓名错位): the names alone were sorted or pasted over, or a cell has two.
 
-The marks and figures cannot show it. What the sheet says of each person beside the name can.
+The marks and figures cannot show it. What else the sheet says beside a name can.
 """
 
 from __future__ import annotations
@@ -43,4 +43,24 @@ def misplaced_names(grid: Grid, contest: Contest) -> Iterator[Problem]:
                 other=owners[position].name,
             )
             yield warning("T219", where, found, say("对照选票，看姓名是不是单独排过序、粘贴错了行；没有错的不用改"))
+            return
+
+
+def two_names(grid: Grid, contest: Contest) -> Iterator[Problem]:
+    """Warn where the line that heads the candidates' marks names two of them in one cell (T219): a cell shows only
+    what fits into it, and that may be the name that was not read."""
+    keys = [who.key for who in contest.candidates]
+    own = [key for key in keys if sum(key in other for other in keys) == 1]
+
+    def named(text: str) -> list[str]:
+        bare = "".join(text.split())
+        return [key for key in own if key in bare]
+
+    twice = grid.told(lambda text: len(text) > 3 and len(named(text)) == 2)
+    for column, row in np.argwhere(twice[grid.codes])[: len(keys)].tolist() if twice.any() else ():
+        lines = (grid.row_texts(row), grid.column_texts(column, 0))
+        if any(sum(bool(named(text)) for text in line) == len(keys) for line in lines):
+            names = tuple(named(grid.text(row, column)))
+            found = say("这一格写着两名候选人：{names}；它的票只计给了其中一人", names=names)
+            yield warning("T219", grid.place(row, column), found, say("点开这一格，只留一个姓名"))
             return

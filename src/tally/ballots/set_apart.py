@@ -14,7 +14,8 @@ import numpy as np
 from tally.ballots.form_headings import noted_columns
 from tally.ballots.headings import BOOKKEEPING, HEADER_WITHIN, NEVER_READ, folded
 from tally.ballots.layouts.layout import Part, kind_of
-from tally.ballots.layouts.tally_blocks import Block, blocks_of, is_label
+from tally.ballots.layouts.tally_blocks import IN_STROKES, Block, blocks_of, is_label
+from tally.ballots.layouts.team_pile import as_read
 from tally.ballots.own_words import most_ballots
 from tally.ballots.remarks import Cell, Pile, is_settled, says_faulty, says_void, void_already
 from tally.ballots.routine_words import is_routine
@@ -132,7 +133,7 @@ def _heading(grid: Grid, row: int, column: int) -> str:
 
 def _may_hold_votes(grid: Grid, row: int, column: int) -> bool:
     heading = _heading(grid, row, column)
-    return heading not in BOOKKEEPING and not _BESIDE_VOTES.search(heading)
+    return not (heading in BOOKKEEPING or _BESIDE_VOTES.search(heading) or IN_STROKES.search(grid.text(row, column)))
 
 
 def _said(grid: Grid, row: int, columns: Sequence[int]) -> list[int]:
@@ -141,7 +142,10 @@ def _said(grid: Grid, row: int, columns: Sequence[int]) -> list[int]:
 
 def _figures(grid: Grid, row: int, blocks: Sequence[Block]) -> set[int]:
     """Return the figures of a person's row, team by team, with their sums; none for another row."""
-    teams = [[grid.text(row, at).strip() for kind, at in one.columns.items() if kind != "person"] for one in blocks]
+    teams = [
+        [as_read(grid, one, kind, grid.text(row, at)) for kind, at in one.columns.items() if kind != "person"]
+        for one in blocks
+    ]
     if not all(text.isdecimal() and len(text) < 10 for team in teams for text in team):
         return set()
     figures = [[*map(int, team)] for team in teams]

@@ -6,12 +6,12 @@ Both may be there for one team or one person only, so each cell is held against 
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from tally.ballots.hand_results import REMEDY
 from tally.ballots.hand_spellings import in_figures
 from tally.ballots.headings import folded
-from tally.ballots.layouts.tally_blocks import COUNTED_AGAIN, FIGURES
+from tally.ballots.layouts.tally_blocks import COUNTED_AGAIN, FIGURES, IN_STROKES
 from tally.ballots.layouts.team_pile import figure_in
 from tally.ballots.routine_words import is_routine
 from tally.ballots.unread_words import is_harmless
@@ -56,19 +56,30 @@ def tally_margins(grid: Grid, piles: Sequence[Tallied], contests: Sequence[Conte
         rows = {name: {kind: cells[at] for kind, at in own if at in cells} for name, own in places.items()}
         if all("approve" in row for row in rows.values()):
             head = min(row["approve"][0] for row in rows.values()) - 1
-            for column in _margin(grid, head, rows[people[0].name], read):
+            for column in _margin(grid, head, rows.values(), read):
                 yield from _of_a_column(grid, rows, head, column)
+            yield from _other_strokes(grid, {name: rows[name]["approve"] for name in others})
     yield from (*_parked(grid), *_among_the_void(grid), *_ruled_valid(grid, piles), *_noted(grid, piles, contests))
 
 
-def _margin(grid: Grid, head: int, row: Row, read: set[int]) -> list[int]:
+def _other_strokes(grid: Grid, cells: Mapping[str, Cell]) -> Iterator[Problem]:
+    """Warn where the strokes of somebody written in, who may have columns of their own, are not the figure read."""
+    for name, (row, column) in cells.items():
+        strokes = [in_figures(text.strip()) for text in grid.row_texts(row)[:column] if "正" in text and text != name]
+        noted = [int(text[:-1]) for text in strokes if text[:-1].isdecimal()]
+        if len(noted) == 1 and noted[0] != (typed := figure_in(grid.text(row, column))):
+            found = say("这里{name}是{noted}票，录入的是{typed}票", name=name, noted=noted[0], typed=typed)
+            yield warning("T857", grid.place(row, column), found, REMEDY)
+
+
+def _margin(grid: Grid, head: int, rows: Iterable[Row], read: set[int]) -> list[int]:
     """Return the columns of a team that were not read. Where teams stand side by side, nobody can tell whose."""
-    own = {column for _, column in row.values()}
+    own = {column for row in rows for _, column in row.values()}
     return [column for column in range(grid.columns) if column not in own] if read <= own and head >= 0 else []
 
 
 def _of_a_column(grid: Grid, rows: Mapping[str, Row], head: int, column: int) -> Iterator[Problem]:
-    heading = folded(grid.text(head, column))
+    heading = folded(IN_STROKES.sub("正字", grid.text(head, column)))
     texts = {name: text for name, row in rows.items() if (text := grid.text(row["approve"][0], column).strip())}
     figures = {name: in_figures(text).removesuffix("票") for name, text in texts.items()}
     noted = {name: int(text) for name, text in figures.items() if text.isdecimal() and len(text) < 10}

@@ -237,14 +237,15 @@ def made_files(folder: Path, root: Path) -> Iterator[str]:
 def files_beside(root: Path, folder: Path, *, links: bool = False) -> Iterator[str]:
     """Yield the files round the out folder of an election: ballots and notices put there later show.
 
-    Other elections below it answer for themselves. What the desk notes for itself is left out, and so are `links`
-    to folders, which nobody follows, unless they are asked for.
+    Other elections below it answer for themselves. What the desk notes for itself is left out, and so are `links`,
+    which nobody follows, unless they are asked for.
     """
     for top, folders, files in os.walk(root):
         below = [Path(top, name) for name in sorted(folders)]
         folders[:] = [one.name for one in below if one.resolve() != folder.resolve() and not (one / ELECTION).is_file()]
-        yield from (one.relative_to(root).as_posix() for one in below if one.is_symlink()) if links else ()
         there = [Path(top, name) for name in sorted(files)]
+        yield from (one.relative_to(root).as_posix() for one in (*below, *there) if one.is_symlink()) if links else ()
+        there = [file for file in there if not file.is_symlink()]
         if Path(top) == root / ENTRIES:
             there = [file for file in there if file.suffix not in (".json", ".lock")]
         yield from (_below(file, root) for file in there if file.is_file() and not is_left_by_a_program(file, root))
@@ -269,6 +270,9 @@ def _below(file: Path, root: Path) -> str:
     try:
         return file.resolve().relative_to(root.resolve()).as_posix()
     except ValueError:
+        if file.is_symlink() and file.is_file():
+            found, remedy = say("这是指向别处的链接，封存不包括它"), say("移走它，或换成文件本身")
+            raise Problems([error("T636", file.name, found, remedy)]) from None
         found, remedy = (
             say("输出文件夹不在选举目录里（链接不算），不能封存，也不能核对封存"),
             say("把 out/ 放回选举目录"),

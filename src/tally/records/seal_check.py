@@ -108,7 +108,7 @@ def check_seal(folder: Path, election: Path, public: Path | None = None) -> tupl
         info("T688", path, say("抽样核对的样本表：由人照选票填写，不在封存之内，也不是结果"))
         if path == SAMPLE
         else warning("T636", path, say("这是指向别处的链接，封存不包括它"), say("核对它从哪里来"))
-        if (election.parent / path).is_dir()
+        if (election.parent / path).is_symlink()
         else warning("T636", path, _PUT_OUT, say("要看结果，看 out/ 里封存的文书"))
         if path in put_out
         else warning("T636", path, say("封存以后增加的文件，不在清单里"), say("核对它从哪里来"))

@@ -30,7 +30,7 @@ _NAMED_TEAM = regex(rf"({_OF_A_TEAM})([（(]?({COUNTED_AGAIN})[)）]?)?|复点|�
 _TITLE = regex(rf"^(?!.*(至|[-—~～、]\s*第?.组|{COUNTED_AGAIN})).*([计唱]票|统计)[单表]")  # of one team's first count
 _TEAM_IN_TITLE = regex(r"第[\d一二三四五六七八九十]{1,3}(?:计票)?组")
 _ONCE_MORE = regex("正字|[划画]记|大写")  # the same figure in strokes or in words is no second team
-_IN_STROKES, _VOTES = regex(r"[（(]正[)）]"), regex("得?票数")
+IN_STROKES, _VOTES = regex(r"[（(]正[)）]"), regex("得?票数")
 _BLANK_LINE = regex(r"[\s_＿]{0,12}(\d{1,9})[\s_＿]{0,12}(?=张)")  # of a printed form, typed into
 _DIGIT = regex(r"\d")
 _SIGNS, _SIGNS_AND_SPACES = regex(r"[，,、；;。（）()]"), regex(r"[\s，,、；;。（）()]+")
@@ -56,7 +56,7 @@ class Block:
 
     def in_strokes(self, grid: Grid) -> bool:
         """Tell whether the headings ask for strokes (画正字), as those of the form for counting by hand do."""
-        return any(map(_IN_STROKES.search, grid.row_texts(self.row)))
+        return any(map(IN_STROKES.search, grid.row_texts(self.row)))
 
     def own(self, texts: Sequence[str]) -> Sequence[str]:
         """Return what of a row is this team's: all of it, unless it has its own column of people beside others."""
@@ -174,7 +174,7 @@ def _kinds(headings: Sequence[str]) -> list[str]:
     """
     kinds = ["" if _ONCE_MORE.search(text) else _figure_of(text) for text in headings]
     for before, at in pairwise(at for at, text in enumerate(headings) if text.strip()):
-        if _IN_STROKES.search(headings[before]) and _VOTES.fullmatch(headings[at].strip()):
+        if IN_STROKES.search(headings[before]) and _VOTES.fullmatch(headings[at].strip()):
             kinds[before], kinds[at] = "", kinds[before]
     return kinds
 

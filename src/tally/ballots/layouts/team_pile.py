@@ -212,9 +212,7 @@ def _figures(
     for kind in FIGURES:
         if kind not in columns:
             continue
-        text = grid.text(row, columns[kind]).strip().removesuffix("票")
-        if block.in_strokes(grid) and set(text) <= {*STROKES, " "} and (text or kind != "approve"):
-            text = str(figure_in(text))  # no stroke is no vote; the sum tests it (I2)
+        text = as_read(grid, block, kind, grid.text(row, columns[kind]))
         if write_in and (kind != "approve" or block.across) and (text in NOTHING or set(text) <= set("-—－/")):
             continue
         if text.isdecimal() and len(text) < 20 and int(text) <= MOST:
@@ -222,6 +220,13 @@ def _figures(
         elif (row, columns[kind]) not in grid.flaws:
             problems.append(_not_a_number(grid, row, columns[kind], say("“{text}”", text=text[:20])))
     return numbers, problems
+
+
+def as_read(grid: Grid, block: Block, kind: str, cell: str) -> str:
+    """Return a cell of figures in digits where it can be. On a form for strokes none is no vote; I2 tests that."""
+    text = cell.strip().removesuffix("票")
+    strokes = set(text) <= {*STROKES, " "} and (text or kind != "approve") and block.in_strokes(grid)
+    return str(figure_in(text)) if strokes else text
 
 
 def figure_in(text: str) -> int:

@@ -42,8 +42,7 @@ def a_filled_form(town: Path, strokes: str = "正正正丅", written: str = "下
     assert tally("report", "--only", "KIT", "--format", "xlsx", "--out", "../forms", cwd=town).status == 0
     book = load_workbook(next((town.parent / "forms").glob("KIT*.xlsx")))
     sheet = next(one for one in book if str(one["A3"].value).startswith("组名"))
-    for other in (one for one in book.worksheets if one is not sheet):
-        book.remove(other)
+    book.move_sheet(sheet, -book.index(sheet))
     sheet["A3"] = "组名__一组__　组长__柳青__　领回选票__20__张　有效__20__张　无效__0__张"
     rows = {str(row[1].value).replace("　", ""): row for row in sheet.iter_rows()}
     for name, votes, against in zip(NAMES, VOTES, ("下", "止", "正下", "正止"), strict=True):

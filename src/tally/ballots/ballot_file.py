@@ -29,6 +29,7 @@ from tally.ballots.rulings import holds_rulings, looks_like_rulings
 from tally.ballots.said_mended import not_mended
 from tally.ballots.senders import Senders
 from tally.ballots.set_apart import beside_numbers
+from tally.ballots.spread_notes import spread_notes
 from tally.ballots.stray_names import stray_names
 from tally.ballots.unread_words import OTHER_PAPERS, unread_words
 from tally.domain.ballot import Batch
@@ -182,7 +183,8 @@ def _aside(reading: Reading, election: Election) -> list[Problem]:
             problems += (
                 notes_aside(grid, piles)
                 or (unread_words(grid, piles, election.contests, own=own, apart=apart) if reading.piles else [])
-                or withdrawn_in_list(grid, election.contests)
+                or [*withdrawn_in_list(grid, election.contests)]
+                or (spread_notes(grid, piles, election.contests, own=False) if piles else ())
             )
             problems += stray_names(grid, reading.piles, election.contests) if not reading.refused else ()
             problems += (

@@ -15,6 +15,7 @@ from tally.ballots.hand_void import more_void, other_number
 from tally.ballots.layouts.arranging import within
 from tally.ballots.layouts.layout import Part, Setting, is_of
 from tally.ballots.layouts.statistics import without_statistics
+from tally.ballots.layouts.tally_sheet import is_a_spare_page
 from tally.ballots.loose_figures import loose_figures
 from tally.ballots.made_up import made_up
 from tally.ballots.matrix import read_matrix
@@ -27,6 +28,7 @@ from tally.ballots.routine_words import own_names
 from tally.ballots.said_mended import not_mended
 from tally.ballots.senders import Senders, senders_of
 from tally.ballots.set_apart import set_apart
+from tally.ballots.spread_notes import spread_notes
 from tally.ballots.stray_names import stray_names
 from tally.ballots.unread_words import unread_words
 from tally.ballots.which_layout import parts_of
@@ -85,6 +87,9 @@ def read_sheet(
         if target.area is not None:
             reading.problems += cut_off(grid, target.area)
             grid = within(grid, target.area)
+        if is_a_spare_page(grid):
+            reading.figures.append(grid)
+            return True
         whole, (grid, said) = grid, without_statistics(grid, election.contests)
         parts = parts_of(grid, contests, setting_of(election, where))
     except Problems as found:
@@ -136,6 +141,7 @@ def read_sheet(
             taken_back(grid, piles)
             or unclear
             or unread_words(grid, piles, election.contests, tables, own_texts, apart | notes)
+            or (spread_notes(grid, piles, election.contests, own=True) if tables and own_texts and not skip else ())
         )
         if not skip and not any(part.profile for part in parts):
             reading.problems += stray_names(grid, reading.piles, election.contests, figures=not piles)

@@ -27,6 +27,7 @@ from tally.ballots.hand_spellings import (
 )
 from tally.ballots.headings import COVER, folded
 from tally.ballots.layouts.layout import kind_of
+from tally.ballots.layouts.tally_blocks import IN_STROKES
 from tally.ballots.remarks import Cell
 from tally.domain.election import Contest
 from tally.domain.frozen import frozen
@@ -87,8 +88,9 @@ class Noted:
 
     @property
     def kind(self) -> str:
-        """The answer that the heading names, if any."""
-        return kind_of(self.heading)
+        """The answer that the heading names, if any; 票数 is that of the strokes before it."""
+        before = self.grid.text(self.cell[0], self.cell[1] - 1) if self.cell[1] and self.heading in VOTES else ""
+        return kind_of(before if IN_STROKES.search(before) else self.heading)
 
     @property
     def place(self) -> str:
@@ -116,7 +118,7 @@ def teams_together(noted: Sequence[Noted]) -> Iterator[Noted]:
     """Yield the sums of what seem to be teams' figures: columns headed by a team each, or lists under one heading,
     be it in several sheets. The greatest of these may be their sum already."""
     alike: dict[str, list[Noted]] = defaultdict(list)
-    for one in (one for one in noted if one.figures):
+    for one in (one for one in noted if one.figures and not (one.heading in VOTES and one.kind in WITHHELD)):
         alike["" if _TEAM.fullmatch(re.sub("[合小共]计$", "", one.heading)) else f" {one.heading}"].append(one)
     for teams in alike.values():
         for some in (teams, sorted(teams, key=lambda one: sum(one.figures))[:-1]):

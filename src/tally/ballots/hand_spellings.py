@@ -55,7 +55,12 @@ def in_figures(text: str) -> str:
         return f"{5 * int(said[1] or said[2]) + int(said[3] or 0)}票"
     if digits != text and digits.removesuffix("票").isdecimal():
         return f"{digits.removesuffix('票')}票"
-    return f"{sum(STROKES.get(sign, 0) for sign in text)}票" if text and {*text} <= {*STROKES, " "} else text
+    return f"{sum(STROKES.get(sign, 0) for sign in text)}票" if text and are_strokes(text) else text
+
+
+def are_strokes(text: str) -> bool:
+    """Tell whether a text has nothing but strokes (画正字), on however many lines."""
+    return {*"".join(text.split())} <= {*STROKES}
 
 
 def stroke_by_stroke(grid: Grid, contest: Contest) -> Iterator[tuple[Cell, list[str]]]:

@@ -100,7 +100,8 @@ def read_rulings(election: Election, sheets: Iterable[Table] = ()) -> Rulings:
         problems += file.problems
     rulings += rulings_beside(election, sheets, problems)
     problems += [*_doubles(rulings), *left_over(rulings), *not_meant(election, rulings)]
-    problems += [_undecided(line) for line in open_lines(election, sheets, rulings)]
+    scanned = any(PICTURE in row for sheet in sheets for row in sheet.rows[:1])
+    problems += [_undecided(line, scanned=scanned) for line in open_lines(election, sheets, rulings)]
     return Rulings(tuple(rulings), inputs, tuple(problems))
 
 
@@ -214,7 +215,10 @@ def _keys(ruling: Ruling) -> list[tuple[object, ...]]:
     return [(*where, beside), *([(*where, True)] if f"sign {ruling.position}" in ruling.places else [])]
 
 
-def _undecided(line: Ruling) -> Problem:
+def _undecided(line: Ruling, *, scanned: bool) -> Problem:
+    if not scanned:
+        found = say("这一行裁定没有填：{columns}", columns=("认定为",))
+        return error("T395", line.place, found, say("补全这一行，或删去"))
     if line.whole:
         found = say("扫描件上，格子以外有笔迹，还没有人认定")
         return error("T830", line.place, found, say("看图或原票，在“认定为”写 有效 或 无效；或在 tally desk 认定"))

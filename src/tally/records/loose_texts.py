@@ -13,6 +13,7 @@ from pathlib import Path
 from tally.ballots.ballot_file import read_ballot_file
 from tally.ballots.hand_counts import may_state, other_statements
 from tally.ballots.remarks import speaks_of_ballots
+from tally.ballots.spread_notes import lists_void
 from tally.domain.count import AnyPile
 from tally.domain.election import Election
 from tally.domain.kinds import Stage
@@ -39,7 +40,7 @@ def concerns_the_count(path: Path, election: Election) -> bool:
     gone = rf"取消.{{0,4}}({names})|({names})(同志)?[^，。\n]{{0,6}}(退出|不再作为|资格.{{0,2}}取消)"
     named = rf"({names})\D{{0,8}}\d+票|{gone}" if _OTHER_PAPERS.search(path.stem) else names
     if not (names and re.search(named, text)):
-        return any("票" in line and speaks_of_ballots(line[:200]) for line in text.splitlines())
+        return any("票" in line and (speaks_of_ballots(line[:200]) or lists_void(line)) for line in text.splitlines())
     # An entry saved as text is held against the count like any other.
     return path.suffix.lower() != ".txt" or not read_ballot_file(election, SheetPath(path), entry=True).piles
 

@@ -21,6 +21,7 @@ from tally.ballots.own_words import headless
 from tally.ballots.pointed_notes import of_a_ballot
 from tally.ballots.remarks import Pile, notes_aside
 from tally.ballots.set_apart import beside_numbers
+from tally.ballots.spread_notes import spread_notes
 from tally.ballots.stray_names import stray_names
 from tally.ballots.unread_words import OTHER_PAPERS, of_votes
 from tally.domain.ballot import Batch
@@ -28,10 +29,12 @@ from tally.domain.count import AnyPile
 from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
+from tally.domain.regex import regex
 from tally.sheets.grid import Grid
 
 Piles = Callable[[], Sequence[AnyPile]]  # the ballots counted are read again only where a table asks for them
 RULE = say("要照它计的，写进 rulings.toml")
+_SPREAD = regex("无效|废|[超多]选|不[计算]|赞成")  # without these words the ballots are not read again
 _TEAMS, _NAMED = 50, 6  # rows
 
 
@@ -54,6 +57,9 @@ def in_a_table(grid: Grid, election: Election, ruled: Collection[str], counted: 
         if (corrects or numbers) and {*re.findall(r"\d+", note)}.isdisjoint(ruled):
             found = say("这里写着“{note}”，计票时没有照它改", note=note.strip()[:50])
             yield warning("T885", grid.place(), found, say("对照这几张选票；录错的改正，没有错的不用改"))
+    if any(map(_SPREAD.search, map(grid.texts.__getitem__, grid.texts.words))):
+        piles = [Pile(election.contest(one.contest), one) for one in counted() if isinstance(one, Batch)]
+        yield from spread_notes(grid, piles, election.contests, own=False)
     yield from headless(grid, election)
     if called.sheet.startswith("另选"):
         yield from (replace(one, place=grid.place()) for one in stray_names(called, counted(), election.contests))

@@ -174,8 +174,13 @@ def _kinds(headings: Sequence[str]) -> list[str]:
     """
     kinds = ["" if _ONCE_MORE.search(text) else _figure_of(text) for text in headings]
     for before, at in pairwise(at for at, text in enumerate(headings) if text.strip()):
-        if IN_STROKES.search(headings[before]) and _VOTES.fullmatch(headings[at].strip()):
+        if IN_STROKES.search(headings[before]) and (
+            _VOTES.fullmatch(headings[at].strip()) or kinds[at] == kinds[before]
+        ):
             kinds[before], kinds[at] = "", kinds[before]
+    votes = [at for at, text in enumerate(headings) if text.strip() in ("得票", "得票数") and kinds[at] == "approve"]
+    if len(votes) == 1 == kinds.count("oppose") < kinds.count("approve"):  # 赞成 once more, which the margin is held to
+        kinds[votes[0]] = ""
     return kinds
 
 

@@ -22,6 +22,7 @@ from tally.domain.problem import Problem, error, info, place, warning
 from tally.names.normalise import find_person
 from tally.sheets.grid import Grid
 
+_KIT = "断电备用：手工计票用表"
 _BALLOTS = 3  # columns of signs
 
 
@@ -58,6 +59,13 @@ def tally_sheet(grid: Grid, contests: Sequence[Contest], setting: Setting) -> li
         Part(contest, "tally-sheet", tallied=tuple(piles), problems=(*dict.fromkeys(said), *lost, _unseen(grid)))
         for contest, piles, said in found.values()
     ]
+
+
+def is_a_spare_page(grid: Grid) -> bool:
+    """Whether a sheet is a page of the forms for counting by hand (KIT) other than a team's figures, filled in."""
+    if not grid.sheet.startswith(_KIT):
+        return False
+    return not any(block.in_strokes(grid) and _filled(grid, block) for block in blocks_of(grid))
 
 
 def _parted_heading(grid: Grid, block: Block) -> Problem | None:

@@ -7,7 +7,7 @@ from dataclasses import replace
 
 import numpy as np
 
-from tally.ballots.hand_spellings import STROKES
+from tally.ballots.hand_spellings import STROKES, are_strokes
 from tally.ballots.headings import folded
 from tally.ballots.layouts.layout import keys_of
 from tally.ballots.layouts.tally_blocks import FIGURES, NUMBERS, WRITE_INS, Block, number_said, votes_column
@@ -225,7 +225,7 @@ def _figures(
 def as_read(grid: Grid, block: Block, kind: str, cell: str) -> str:
     """Return a cell of figures in digits where it can be. On a form for strokes none is no vote; I2 tests that."""
     text = cell.strip().removesuffix("票")
-    strokes = set(text) <= {*STROKES, " "} and (text or kind != "approve") and block.in_strokes(grid)
+    strokes = are_strokes(text) and (text or kind != "approve") and block.in_strokes(grid)
     return str(figure_in(text)) if strokes else text
 
 

@@ -295,3 +295,12 @@ def test_a_shortcut_in_a_sealed_folder(tmp_path: Path) -> None:
     assert tally("seal", cwd=town).status == 0
     run = tally("verify", cwd=town)
     assert (run.status, "T636  议程.txt\n    这是指向别处的链接" in run.err) == (0, True)
+
+
+def test_the_code_from_before_a_name_was_respelt(tmp_path: Path) -> None:
+    said(a_whole_folder(tmp_path))
+    code = json.loads((tmp_path / "out/result.json").read_bytes())["check_code"]
+    names = ("甲依", *NAMES[1:])
+    a_workbook(a_folder(tmp_path, names=names) / "ballots.xlsx", {"党委委员": ballot_rows(TEN, ("票号", *names))})
+    said(tmp_path)
+    assert "姓名改了（甲一→甲依），得票没有变" in tally("verify", code, cwd=tmp_path).err

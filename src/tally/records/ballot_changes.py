@@ -203,7 +203,24 @@ def compared_with_now(kept: Path) -> Message | None:
 
 def _came_to(old: Sequence[Mapping[str, Any]], new: Sequence[Mapping[str, Any]]) -> Message:
     if [{*one["outcome"]["elected"]} for one in old] != [{*one["outcome"]["elected"]} for one in new]:
+        pairs = [*zip(old, new, strict=False)]
+        others = {name for one, two in pairs for name in {*one["outcome"]["elected"]} ^ {*two["outcome"]["elected"]}}
+        if len(old) == len(new) and (
+            names := next((found for pair in pairs if {*(found := respelt(*pair))} == others), ())
+        ):
+            return say("一名当选人的姓名改了（{old}→{new}），得票没有变", old=names[0], new=names[1])
         return say("当选人不同")
     if [*map(figure_code, old)] != [*map(figure_code, new)]:
         return say("当选人相同，得票表不同")
     return say("得票和当选人都相同")
+
+
+def respelt(old: Mapping[str, Any], new: Mapping[str, Any]) -> tuple[str, ...]:
+    """Return a candidate's name before and after, if one character of it is all that differs in a table of votes."""
+    then, now = ({one["name"]: one["approve"] for one in contest["candidates"]} for contest in (old, new))
+    gone, come = then.items() - now.items(), now.items() - then.items()
+    if len(gone) != 1 or len(come) != 1:
+        return ()
+    (before, votes), (after, votes_now) = *gone, *come
+    alike = len(before) == len(after) and sum(map(str.__ne__, before, after)) == 1
+    return (before, after) if alike and votes == votes_now else ()

@@ -10,8 +10,8 @@ from typing import Any
 from tally.domain.message import Message, say
 from tally.domain.problem import Problems
 from tally.records import journal
-from tally.records.ballot_changes import ContestChanges, files_changed, other_files
-from tally.records.corrections import new_ids, respelt
+from tally.records.ballot_changes import ContestChanges, files_changed, other_files, respelt
+from tally.records.corrections import new_ids
 from tally.records.differences import Difference, differences
 from tally.records.plain_words import place_words, value_words
 from tally.records.relisted import under_present_ids

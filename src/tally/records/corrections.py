@@ -11,7 +11,7 @@ from tally.domain.kinds import Kind
 from tally.domain.message import Message, say
 from tally.domain.problem import Problems
 from tally.records.atomic import SEAL
-from tally.records.ballot_changes import ContestChanges, ballot_changes, files_changed, files_in_words
+from tally.records.ballot_changes import ContestChanges, ballot_changes, files_changed, files_in_words, respelt
 from tally.records.differences import differences
 from tally.records.plain_words import place_in_words, place_words, ruling_words, value_words
 from tally.records.publish import REPLACED
@@ -158,17 +158,6 @@ def _elected(old: Mapping[str, Any], new: Mapping[str, Any]) -> Iterator[Message
             )
             if level:
                 yield say("{names}现在与别人票数相等，还没有定。", names=level)
-
-
-def respelt(old: Mapping[str, Any], new: Mapping[str, Any]) -> tuple[str, ...]:
-    """Return a candidate's name before and after, if one character of it is all that differs in a table of votes."""
-    then, now = ({one["name"]: one["approve"] for one in contest["candidates"]} for contest in (old, new))
-    gone, come = then.items() - now.items(), now.items() - then.items()
-    if len(gone) != 1 or len(come) != 1:
-        return ()
-    (before, votes), (after, votes_now) = *gone, *come
-    alike = len(before) == len(after) and sum(map(str.__ne__, before, after)) == 1
-    return (before, after) if alike and votes == votes_now else ()
 
 
 def _correction(old: Mapping[str, Any], new: Mapping[str, Any], ballots: Sequence[ContestChanges] | None) -> Message:

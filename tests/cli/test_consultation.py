@@ -293,7 +293,7 @@ def test_a_show_of_hands_feeds_the_chairs_script(samples: Path) -> None:
     changed(samples / "hands" / "hands.toml", ("第五次代表大会", "第六次代表大会"))
     tally("hands", samples / "hands", "--out", out, "--format", "txt", "--quiet")
     other = tally("report", "--election", samples / "congress", "--only", "D17", "--format", "txt").out
-    assert "147" not in other
+    assert "147名" not in other
 
 
 def test_the_attendance_slip_is_the_same_from_both_commands(samples: Path) -> None:

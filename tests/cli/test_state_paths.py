@@ -173,7 +173,7 @@ def test_r6_nobody_is_sent_for_an_announcement_that_a_district_has_not(tmp_path:
     for votes in ((820, 700, 800), (820, 800, 700)):
         run = vote(folder, {"区人大代表": dict(zip(NAMES, votes, strict=False))}, 1500, seats=2)
         assert tally("report", "--only", "D18", "--format", "txt", cwd=folder).status == 0
-    assert f"新当选的：{NAMES[1]}。" in next(folder.glob("out/D18-*.txt")).read_text("utf-8")
+    assert f"新符合当选条件的：{NAMES[1]}。" in next(folder.glob("out/D18-*.txt")).read_text("utf-8")
     sealed = tally("seal", cwd=folder)
     assert (sealed.status, "D22" in sealed.out + sealed.err) == (0, False)
     assert "没有公布单" in tally("verify", run.json["check_code"], cwd=folder).out

@@ -16,6 +16,7 @@ from tally.ballots.ballot_file import read_ballot_file
 from tally.ballots.paths import SUFFIXES
 from tally.ballots.rulings import FILE as RULINGS
 from tally.ballots.versions import called
+from tally.domain.count import Tallied
 from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, warning
@@ -23,7 +24,7 @@ from tally.folder.election import FILE as ELECTION
 from tally.folder.election import read_election
 from tally.records import journal
 from tally.records.lying_about import rooms
-from tally.records.no_entry import is_no_entry
+from tally.records.no_entry import bears, is_no_entry
 from tally.records.saved_again import changed_since
 from tally.records.store import ENTRIES, FILE
 from tally.records.unused_ballots import MOST_BESIDE, MOST_BYTES, NO_BALLOTS
@@ -102,7 +103,8 @@ class _Count:
         read = read_ballot_file(self.election, SheetPath(path), entry=path.suffix.lower() == ".txt")
         codes = {problem.code for problem in read.problems}
         seems = any(pile.ballots for pile in read.piles) or bool(read.input and read.refused and not codes & NO_BALLOTS)
-        return seems and not is_no_entry(path, refused=bool(read.refused))
+        printed = any(isinstance(pile, Tallied) for pile in read.piles) and bears(path, self.record["check_code"])
+        return seems and not printed and not is_no_entry(path, refused=bool(read.refused))
 
     def _is_new(self, path: Path) -> bool:
         """Whether no command has read or written a file, and it is none of those counted, saved again."""

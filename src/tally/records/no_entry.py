@@ -45,3 +45,9 @@ def is_no_entry(path: Path, *, refused: bool) -> bool:
             widths = [sum(map(bool, row)) for row in tables[0] if any(row)]
             return 2 * widths.count(1) >= len(widths)
     return False
+
+
+def bears(path: Path, check_code: str) -> bool:
+    """Whether a workbook was printed from the record that has this code: its figures come of that count."""
+    book = open_workbook(path, path.name)
+    return any(check_code in text for name in book.sheet_names for text in book.grid(name).texts)

@@ -57,7 +57,7 @@ def counted_books(record: Mapping[str, Any], root: Path, beside: Path) -> Iterat
             yield from _half_seen(book, voted_on(record)) if file["role"] != "candidates" else ()
             if path.suffix.lower() in TABLES:
                 continue
-            for sheet in _further(book, record, file["role"]):
+            for sheet in further_sheets(book, record, file["role"]):
                 if _says_something(book, sheet, voted_on(record)):
                     found = say("这张工作表里的话和数没有核对过，不能当作结果；结果以公布单（D22）为准")
                     yield info("T697", place(name, sheet), found)
@@ -151,7 +151,7 @@ def _only_adds_up(grid: Grid, row: int, column: int) -> bool:
     return not NEVER_READ.isdisjoint(above) or any(map(is_total, beside[:column]))
 
 
-def _further(book: Workbook, record: Mapping[str, Any], role: str) -> list[str]:
+def further_sheets(book: Workbook, record: Mapping[str, Any], role: str) -> list[str]:
     """Return the sheets, of several, that are neither a contest's own nor that of the rulings."""
     own = set() if role == "candidates" else {RULINGS}
     for contest in record["contests"]:

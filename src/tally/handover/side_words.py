@@ -15,8 +15,10 @@ from typing import Any
 from tally.ballots.rulings import holds_rulings
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, info
+from tally.handover.counted_books import further_sheets
 from tally.handover.free_words import letters, voted_on
 from tally.records.unused_ballots import MOST_BYTES
+from tally.sheets.appearance import WORKBOOKS
 from tally.sheets.workbook import open_workbook
 
 _OF_A_RESULT = r"^[当落]选$|(号|\d票)[当落入]选"
@@ -30,13 +32,13 @@ def side_words(record: Mapping[str, Any], root: Path) -> Iterator[Problem]:
     recorded = {letters(one[key]) for one in record.get("rulings", ()) for key in ("by", "reason")}
     for name, role in {file["path"]: file["role"] for file in record["inputs"] if file["role"] != "previous"}.items():
         with suppress(Problems, OSError):
-            texts = _unread(root / name, role) if (root / name).stat().st_size <= MOST_BYTES else ()
+            texts = _unread(record, root / name, role) if (root / name).stat().st_size <= MOST_BYTES else ()
             odd = (text for text in texts if letters(text) not in recorded and _tells(letters(text), names, name))
             if quoted := tuple(dict.fromkeys(f"“{text.strip()[:60]}”" for text in odd))[:_QUOTED]:
                 yield info("T697", name, say("这些话是人写的，不能当作结果：{texts}", texts=quoted))
 
 
-def _unread(path: Path, role: str) -> Iterator[str]:
+def _unread(record: Mapping[str, Any], path: Path, role: str) -> Iterator[str]:
     """Yield a file's name, the comments of settings, all texts of the sheets of rulings and of a roster, and the words
     that stand among ballots."""
     yield path.stem  # which every paper prints
@@ -44,11 +46,12 @@ def _unread(path: Path, role: str) -> Iterator[str]:
         yield from re.findall("#(.+)", path.read_text("utf-8", "replace"))
         return
     book = open_workbook(path, path.name)
+    further = further_sheets(book, record, role) if path.suffix.lower() in WORKBOOKS else ()  # named as a whole
     for sheet in book.sheet_names:
         if role in ("rulings", "roster") or holds_rulings(sheet):
             grid = book.grid(sheet)
             yield from (*grid.texts, *grid.margins, *grid.comments.values(), *grid.shapes.values(), sheet)
-        elif role in ("ballots", "second"):
+        elif role in ("ballots", "second") and sheet not in further:
             grid = book.grid(sheet)
             yield from map(grid.texts.__getitem__, grid.texts.words)
 

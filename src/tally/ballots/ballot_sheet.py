@@ -11,6 +11,8 @@ from tally.ballots.bracketed import bracketed
 from tally.ballots.form_answers import doubtful_answers
 from tally.ballots.hand_counts import may_state
 from tally.ballots.hand_figures import may_sum_up
+from tally.ballots.hand_outcome import by_votes_alone
+from tally.ballots.hand_spellings import ELECTED
 from tally.ballots.hand_void import more_void, other_number
 from tally.ballots.layouts.arranging import within
 from tally.ballots.layouts.layout import Part, Setting, is_of
@@ -133,6 +135,8 @@ def read_sheet(
         tables = [part.grid for part in parts if part.grid is not None and part.contest.id not in skip]
         tables = tables if len(tables) == len(piles) else []
         quoted = [str(problem.found.values["text"]) for problem in own_words]  # said once
+        held = (part.contest for part in parts if by_votes_alone(part.contest, election))
+        quoted += (f"{who.name}{ELECTED}" for contest in held for who in contest.candidates)
         own_texts = [] if any(part.profile for part in parts) else [*own_names(election), *quoted]
         apart = set_apart(grid, parts, piles, election) if own_texts and not skip else {}
         written = [key for part in parts for pile in part.tallied for key in pile.count.write_ins]

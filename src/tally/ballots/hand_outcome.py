@@ -19,11 +19,16 @@ _OTHERWISE = "否|×|不符|不一致|[-+]?[1-9]票?"
 _YES = (ELECTED, "是", "√", "★")
 
 
+def by_votes_alone(contest: Contest, election: Election) -> bool:
+    """Tell whether the approvals show who is elected, so that what a sheet says of it can be held against them."""
+    return not (election.previous or election.preliminary or contest.withdrawn)
+
+
 def other_outcome(
     noted: Noted, least: Sequence[int], most: Sequence[int], contest: Contest, election: Election
 ) -> Message | None:
     """Say of whom a sheet notes otherwise than the approvals do, be those in doubt left out (`least`) or not."""
-    if election.previous or election.preliminary or contest.withdrawn:
+    if not by_votes_alone(contest, election):
         return None
     attendance, halved = election.attendance, "过半" in noted.heading
     base = {"entitled": attendance.entitled, "all": attendance.everyone}.get(election.method.majority_base or "")

@@ -132,6 +132,8 @@ def unread_words(
 
     @cache
     def is_note(text: str) -> bool:
+        if text in own:
+            return False
         gone = any(name in text for contest in contests for name in contest.withdrawn or ())
         return points(text, piles, names) or (
             bool(own) and not other and not gone and text not in headings and _is_unknown(text, piles, own)

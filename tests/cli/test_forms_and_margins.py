@@ -304,3 +304,46 @@ def test_the_code_from_before_a_name_was_respelt(tmp_path: Path) -> None:
     a_workbook(a_folder(tmp_path, names=names) / "ballots.xlsx", {"党委委员": ballot_rows(TEN, ("票号", *names))})
     said(tmp_path)
     assert "姓名改了（甲一→甲依），得票没有变" in tally("verify", code, cwd=tmp_path).err
+
+
+def test_strokes_for_the_approvals_alone(tmp_path: Path) -> None:
+    rows = [("姓名", "赞成（正）"), *zip(NAMES, ("正正正丅", "正正正一", "正正丅", "正正"), strict=True)]
+    a_workbook(a_folder(tmp_path, present=20) / "ballots.xlsx", {"党委委员": rows})
+    assert re.findall(r"T\d+", tally("count", "ballots.xlsx", cwd=tmp_path).err) == ["T319"]
+
+
+@pytest.mark.parametrize(("heading", "told"), [("其中无效票", True), ("其中流动票箱", False)])
+def test_a_share_of_the_approvals_that_is_called_void(tmp_path: Path, heading: str, told: bool) -> None:
+    rows = [SHEET[0], (*SHEET[1], heading), *((*row, 1) for row in SHEET[2:])]
+    a_workbook(a_folder(tmp_path, present=20) / "ballots.xlsx", {"党委委员": rows})
+    assert ("T885" in said(tmp_path)) == told
+
+
+@pytest.mark.parametrize(
+    ("rows", "told"),
+    [
+        ([("流动票箱",), ("甲一、乙二、丁四",), ("甲一，丁四",)], True),
+        ([(11, "甲一 丁四"), (12, "乙二 丁四"), (13, "甲一 丁四")], True),
+        ([("分组",), ("第一排", "甲一、乙二"), ("第二排", "丙三、丁四")], False),
+    ],
+)
+def test_late_ballots_as_the_names_chosen(tmp_path: Path, rows: Rows, told: bool) -> None:
+    a_workbook(a_folder(tmp_path) / "ballots.xlsx", {"党委委员": ballot_rows(TEN), "Sheet2": rows})
+    assert ("像是选票，却没有表头" in said(tmp_path)) == told
+
+
+def test_numbers_of_void_ballots_in_an_old_word_file(tmp_path: Path) -> None:
+    words = "\0" * 600 + "经复核，3号、6号选票按无效票处理。\r"
+    (a_whole_folder(tmp_path) / "监票记录.doc").write_bytes(words.encode("utf-16-le"))
+    assert "T889" in said(tmp_path)
+
+
+@pytest.mark.parametrize(("which", "told"), [("两种选票均", True), ("党委、纪委选票都", True), ("", False)])
+def test_void_on_both_papers_said_under_one(tmp_path: Path, which: str, told: bool) -> None:
+    others = ("戊五", "己六", "庚七")
+    second = '[[contest]]\nid = "discipline"\noffice = "纪委委员"\nseats = 2\ncandidates = "others.xlsx"\n'
+    a_workbook(a_folder(tmp_path, extra=second) / "others.xlsx", {"纪委委员": [("姓名",), *zip(others, strict=True)]})
+    rows = [("票号", *others, "整票无效"), *((at, *"○○×", "有记号" if at == 3 else "") for at in range(1, 11))]
+    rows += [(), (f"注：3号票有记号，{which}无效。",)]
+    a_workbook(tmp_path / "ballots.xlsx", {"党委委员": ballot_rows(TEN), "纪委委员": rows})
+    assert ("T885" in said(tmp_path)) == told

@@ -238,7 +238,8 @@ def cut_off(grid: Grid, area: Area) -> list[Problem]:
 
 
 def headless(grid: Grid, election: Election) -> Iterator[Problem]:
-    """Warn of a sheet that begins with marks and has no headings: somebody went on typing there (T879)."""
+    """Warn of a sheet that begins with marks, or with the names chosen on one ballot after another, and has no
+    headings: somebody went on typing there (T879)."""
     legend = election.method.legend
     names = {who.name for contest in election.contests for who in contest.candidates}
     for row in grid.rows_with(str.strip, HEADER_WITHIN)[:1]:
@@ -246,6 +247,15 @@ def headless(grid: Grid, election: Election) -> Iterator[Problem]:
         signs = sum(fold(text) in legend.meanings or fold(text) == "√" for text in texts)
         coded = len(texts) > 3 and {*texts[1:]} <= {"0", "1"} and "1" in texts[1:]
         corrects = signs and texts[0].isdecimal() and not names.isdisjoint(texts)  # 34 何秋分 ○
-        if signs > 1 or coded or corrects:
+        if signs > 1 or coded or corrects or _chosen_in_cells(grid, row, names):
             found = say("这张工作表像是选票，却没有表头，没有读入")
             yield warning("T879", grid.place(row), found, say("是选票的，接到录入表的末尾"))
+
+
+def _chosen_in_cells(grid: Grid, top: int, names: set[str]) -> bool:
+    """Whether the first rows, but for a title, are each one cell with nothing but several candidates."""
+    rows = ([text for text in grid.row_texts(row) if text.strip()] for row in range(top + 1, min(top + 4, grid.rows)))
+    lists = [
+        re.findall(r"\w+", texts[-1]) if not "".join(texts[:-1]).strip("0123456789") else [] for texts in rows if texts
+    ]
+    return len(lists) > 1 and all(len(some) > 1 and names.issuperset(some) for some in lists)

@@ -100,6 +100,7 @@ _WAITS = (
     "|找不|不见|^缺[票失少]?$|[缺空跳]号|[无没]有?[此这]"  # a row that stands in for a missing ballot
 )
 _OF_THE_WHOLE = "^[^不非]*(签名|有记号|[未没]有?盖章|撕毁|复印)"
+_ON_BOTH = r"\d号[^。]{0,30}(两[种类]|党委.{0,4}纪委)[^。，,]{0,8}(?<!部分)(无效|作废)"  # one sheet cannot show that
 _A_SIGN = "^[^没未无不]*[○√圈勾钩]"
 _UNCLEAR = "不清|模糊|涂|划[掉去]|难辨"
 OTHER_PAPERS = "[议日流]程|名[册单]|签到|主持|办法|须知|座[位次]|简[历介]|分工"  # sheets that have words of their own
@@ -135,8 +136,11 @@ def unread_words(
         if text in own:
             return False
         gone = any(name in text for contest in contests for name in contest.withdrawn or ())
-        return points(text, piles, names) or (
-            bool(own) and not other and not gone and text not in headings and _is_unknown(text, piles, own)
+        of_both = len(contests) > len({pile.contest.id for pile in piles}) > 0 and re.search(_ON_BOTH, text)
+        return (
+            bool(of_both)
+            or points(text, piles, names)
+            or (bool(own) and not other and not gone and text not in headings and _is_unknown(text, piles, own))
         )
 
     around = _notes(texts_around(grid, piles if tables else ()), _standing(contests), wide=bool(own))

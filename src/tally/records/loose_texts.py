@@ -74,5 +74,5 @@ def text_of(path: Path) -> str:
                 return content.decode(encoding)[:_MOST_LETTERS]
         # The older Word formats keep Chinese as Notepad's "Unicode" does.
         words = content.decode("utf-16" if content.startswith(b"\xfe\xff") else "utf-16-le", "ignore")
-        return words.replace("\r", "\n")[:_MOST_LETTERS]
+        return re.sub("[\0\r]+", "\n", words)[:_MOST_LETTERS]
     return ""

@@ -9,6 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from tally.ballots.hand_spellings import in_figures
 from tally.ballots.headings import folded
 from tally.ballots.layouts.layout import WITHIN, Part, Setting, best_contest, keys_of, kind_of, named_contest
 from tally.ballots.layouts.tally_blocks import FIGURES, WRITE_INS, Block, blocks_of, is_sum, team_above
@@ -108,6 +109,7 @@ def _votes_alone(grid: Grid, contests: Sequence[Contest], setting: Setting) -> l
         keys = keys_of(contest)
         lines = [at for at, text in enumerate(people, row + 1) if find_person(text, keys) is not None]
         cells = {text.strip() for at in lines for text in grid.row_texts(at)[person + 1 :] if text.strip()}
+        cells = {in_figures(text).removesuffix("票") if "正" in text else text for text in cells}
         legend, foreign = setting.method.legend, setting.method.foreign_marks
         numbers = [text for text in cells if len(text) < 10 and text.isdecimal()]
         if len(numbers) == len(cells) and any(

@@ -93,3 +93,43 @@ def test_a_formula_that_fills_its_neighbour_is_another() -> None:
     plain, spread = (formulas(book(f'<c r="A1"><f{how}>1+1</f></c>')) for how in ("", ' t="array" ref="A1:B1"'))
     assert plain.keys() == spread.keys()
     assert plain != spread
+
+
+@pytest.mark.parametrize("index", ["1_0", "+1", "-1", "&#49;", "&#x31;", " 1", "1.0", "１", "4294967297"])
+def test_the_number_of_a_shared_text(index: str) -> None:
+    assert codes(book(f'<c r="A1" t="s"><v>{index}</v></c>')) == ["T899"]
+
+
+@pytest.mark.parametrize(
+    ("cell", "alike"),
+    [
+        ("><v>1_0</v>", False),
+        ("><v>0x1</v>", False),
+        (' t="b"><v>2</v>', False),
+        (' t="&#115;"><v>1</v>', False),
+        (' s="0_1"><v>1</v>', False),
+        ("><v>-1.5E-3</v>", True),
+        (' t="b"><v>1</v>', True),
+        (' t="e"><v>#N/A</v>', True),
+        (' t="str"><f>"1_0"</f><v>1_0</v>', True),
+        (' t="inlineStr"><is><r><t>&#9675;&#10;&#39;</t></r></is>', True),
+    ],
+)
+def test_other_numbers_in_a_cell(cell: str, alike: bool) -> None:
+    assert codes(book(f'<c r="A1"{cell}</c>')) == ([] if alike else ["T899"])
+
+
+@pytest.mark.parametrize(
+    "name",
+    ["worksheets/../worksheets/sheet1", "worksheets//sheet1", "./worksheets/sheet1", "worksheets/sheet&#49;", "xl/a"],
+)
+def test_a_sheet_under_a_roundabout_name(name: str) -> None:
+    with ZipFile(whole := io.BytesIO(book()), "a") as both:
+        both.writestr(f"xl/{name}.xml", both.read("xl/worksheets/sheet1.xml"))
+    assert codes(whole.getvalue()) == ["T899"]
+
+
+@pytest.mark.parametrize("mark", ["○\u2003\u2003○", "○　　○", "○   ○", "\u2003\u2003\u2003○"])
+def test_a_sign_that_may_show_in_the_next_cell(mark: str, tmp_path: Path) -> None:
+    town = a_whole_folder(tmp_path, [*["○○○×"] * 9, ("○", "○", mark, "")])
+    assert "T805" in tally("count", "ballots.xlsx", cwd=town).err

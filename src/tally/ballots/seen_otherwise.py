@@ -46,8 +46,9 @@ def seen_otherwise(grid: Grid, rows: Rows, columns: Sequence[int], used: Sequenc
 
 
 def _is_padded(text: str) -> bool:
-    wide = len(text) + text.count("\u3000") + 2 * text.count("\n")
-    return 0 < len("".join(text.split())) <= wide - _ASTRAY or len(text.strip().splitlines()) > 1
+    wide = len(text) + sum(sign.isspace() and sign > "\xa0" for sign in text) + 2 * text.count("\n")
+    parted = len(text.split()) > 1 and _is_doubled("".join(text.split()))  # the second may show in the next cell
+    return 0 < len("".join(text.split())) <= wide - _ASTRAY or len(text.strip().splitlines()) > 1 or parted
 
 
 def _is_rare(text: str) -> bool:

@@ -24,6 +24,7 @@ from tally.double_entry.reconcile import Difference, Found, Matched
 from tally.folder.election import FILE as ELECTION
 from tally.folder.election import read_election
 from tally.records.originals import laid_out
+from tally.records.paired_piles import in_one_order
 from tally.records.relisted import relisted, under_present_ids
 from tally.records.store import FILE, read_record
 from tally.records.verify import as_collected, inputs_of
@@ -65,7 +66,7 @@ def ballot_changes(
             known = {one["id"] for one in under_present_ids(old, new)["contests"]}
             if known < {one.id for one in election.contests}:  # a contest was added
                 election = replace(election, contests=tuple(one for one in election.contests if one.id in known))
-            compared = compare(election, *entries)
+            compared = compare(election, *in_one_order(*entries))
         except Problems:
             return None
     found = []

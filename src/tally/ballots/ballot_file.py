@@ -23,6 +23,7 @@ from tally.ballots.loose_figures import loose_figures
 from tally.ballots.notes_in_names import note_in_name, withdrawn_in_list
 from tally.ballots.other_sheets import is_a_table, look_like_ballots, numbered_on, votes_beside_ballots
 from tally.ballots.own_words import headless, other_cover
+from tally.ballots.registers import unread_register
 from tally.ballots.remarks import Pile, notes_aside, says_void, speaks_of_ballots
 from tally.ballots.routine_words import own_names
 from tally.ballots.rulings import holds_rulings, looks_like_rulings
@@ -184,7 +185,8 @@ def _aside(reading: Reading, election: Election) -> list[Problem]:
                 notes_aside(grid, piles)
                 or (unread_words(grid, piles, election.contests, own=own, apart=apart) if reading.piles else [])
                 or [*withdrawn_in_list(grid, election.contests)]
-                or (spread_notes(grid, piles, election.contests, own=False) if piles else ())
+                or [*(spread_notes(grid, piles, election.contests, own=False) if piles else ())]
+                or (unread_register(grid, election.contests, lambda: piles) if piles else ())
             )
             problems += stray_names(grid, reading.piles, election.contests) if not reading.refused else ()
             problems += (

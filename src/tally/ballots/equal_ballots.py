@@ -96,6 +96,8 @@ def several_in_one(grid: Grid, headings: Headings, rows: Rows, numbers: Sequence
             said |= {row: (headings.remark, ballots[code], grid.texts[code]) for row, code in at_rows if ballots[code]}
     if headings.number is not None:
         ranges = several_numbers(numbers)
+        sizes = {at: several_in_remark(text) for at, text in enumerate(numbers) if text.endswith("张")}
+        ranges |= {at: size for at, size in sizes.items() if size and size != at + 1}  # else the second is 2张
         said |= {int(rows[at]): (headings.number, named, numbers[at]) for at, named in ranges.items()}
     times = headings.of_ballot.get("times")
     wrong = [

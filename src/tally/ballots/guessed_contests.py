@@ -109,7 +109,9 @@ def _of_options(grid: Grid) -> tuple[Contest, ...]:
     for last in [*found.values()][-1:]:
         last += retyped
     named = {
-        office: people for office, people in found.items() if 2 * sum(map(is_likely_name, people)) > len(people) > 1
+        office: people
+        for office, people in found.items()
+        if 2 * sum(map(is_likely_name, people)) > len(people) > 1 and not is_likely_name(office)  # 李明（东村）
     }
     return tuple(one for office, people in named.items() for one in _named(office, filter(_is_somebody, people)))
 
@@ -170,7 +172,10 @@ def _of_table(grid: Grid) -> tuple[Contest, ...]:
     if numbers and 0 < len(down) <= len(across) + 1:  # a ballot numbered 1 looks like a sign
         return _one(grid, down)
     counted = _are_figures(down) and not _are_figures(across)  # 序号 or times down the side, whatever they are called
-    counted |= bool(noted_columns([*map(folded, grid.row_texts(0))]))  # a form has a row for each answer
+    form = bool(noted_columns([*map(folded, grid.row_texts(0))]))
+    if form and not any(map(is_likely_name, across)) and (asked := _of_form(grid)):
+        return asked  # its 总分 or 是否确认 only looks like a column of signs
+    counted |= form  # it has a row for each answer
     lies = not across or (
         not counted and ("person" in headed or ("number" not in headed and len({*down}) > len(across)))
     )

@@ -18,6 +18,7 @@ from tally.sheets.package import BROKEN
 _FEWER = r"^(?!.*(有效|等于|[不无]少选)).*(少选|[未没不]选[满够]|选[得的]?[太过]少|少于应选)"
 _SO_FAR = r"(?<![\d张号])(唱票?|计票?|截)[至到止]+第?\d+张|[(（]累计\W"
 _WITH_OTHERS = r"累计\W{0,2}[含包]"
+_A_SHARE = r"\W?(其中|内含|[已包]含)\W?\w{0,6}[箱组团站点](计票单|得票|部分)?\W?"
 _CELL = r"(?<![!\w])\$?([A-Z]{1,3})\$?(\d+)"
 _DISPUTED = 2  # cells; more are coloured by some plan
 _MOST_BYTES = 1 << 18  # formulas are read slowly, and the hall waits
@@ -27,7 +28,7 @@ Cell = tuple[int, int]
 
 def tally_doubts(grid: Grid, piles: Sequence[Tallied], file: Path) -> Iterator[Problem]:
     """Warn of figures that are worked out from each other (T857), of one that has a colour of its own (T882), and of
-    words that call ballots with fewer choices void, or a team's figures running totals (T885)."""
+    words that call ballots with fewer choices void, or a team's figures running totals or a share of others (T885)."""
     words = [grid.texts[code].strip() for code in grid.texts.words]
     if any(pile.count.invalid for pile in piles):
         for text in [text for text in words if re.search(_FEWER, text)][:1]:
@@ -36,6 +37,9 @@ def tally_doubts(grid: Grid, piles: Sequence[Tallied], file: Path) -> Iterator[P
     for text in [text for text in words if re.search(_WITH_OTHERS if len(piles) == 1 else _SO_FAR, text)][:1]:
         found = say("“{text}”像是累计的数，不能再与别的几份相加", text=text[:30])
         yield warning("T885", grid.place(), found, say("是累计的，只留最后一份；不是的，不用改"))
+    for text in [text for text in words if re.fullmatch(_A_SHARE, text)][:1] if len(piles) > 1 else ():
+        found = say("“{text}”像是已经含在别的数里，却另外加上了", text=text[:30])
+        yield warning("T885", grid.place(), found, say("已经含在里面的，删去这一份；不是的，不用改"))
     if grid.colours or grid.formulas:
         people = _figures_by_person(grid, piles)
         yield from _coloured(grid, people)

@@ -162,7 +162,8 @@ def seemingly_missing(
     lacking = [name for name in names if not held.issuperset(map(value_of, NUMERAL.findall(name)))]
     lacking = lacking if len(teams) > 1 else []
     numbers, sheets = [*numbers], {*sheets}
-    if len(of_teams := {sheet for sheet in sheets if re.search(ONE_TEAM, sheet)}) > 1 and not teams:
+    innermost = ([part for part in sheet.split(" › ") if re.search(ONE_TEAM, part)][-1:] for sheet in sheets)
+    if len(of_teams := {team for some in innermost for team in some}) > 1 and not teams:
         lacking = lacking_in_series(of_teams)
     lacking = lacking or ([] if teams else _lacking_otherwise(files))
     lacking = lacking or lacking_by_letter({*map(called, files), *sheets})

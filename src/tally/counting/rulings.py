@@ -105,7 +105,7 @@ def settle(
         still = np.isin(marks[:, ballot], (Mark.ILLEGIBLE, Mark.SETTLED)).all()
         if blind and still and not names[ballot] and not any(ruling.whole for ruling in ruled):
             void[ballot] = VOID_REASONS.index(VoidReason.UNREADABLE) + 1  # b5, whoever found it so
-    problems += _valid_anyway(batch, contest, by_ballot)
+    problems += (*_valid_anyway(batch, contest, by_ballot), *_meant_for_a_cell(marks, contest, by_ballot))
     written = tuple(name for ballot in sorted(names) for name in names[ballot])
     used = frozenset(ruling for ruled in by_ballot.values() for ruling in ruled)
     return Settled(replace(batch, marks=marks, void=void, write_ins=written), used, tuple(problems))
@@ -280,6 +280,23 @@ def _valid_anyway(batch: Batch, contest: Contest, by_ballot: Mapping[int, Sequen
                 void=batch.numbers[void[-1]],
             )
             yield warning("T399", ruling.place, found, say("写的是行号的，改成票号；确是那几张票的，不用改"))
+
+
+def _meant_for_a_cell(marks: Marks, contest: Contest, by_ballot: Mapping[int, Sequence[Ruling]]) -> Iterator[Problem]:
+    """Ask about a ballot ruled valid for a reason that gives one candidate another answer than the cell has."""
+    for ballot, ruling in (
+        (at, one) for at, ruled in by_ballot.items() for one in ruled if one.read_as is ReadAs.VALID
+    ):
+        named = [at for at, who in enumerate(contest.candidates) if who.name in ruling.reason]
+        said = re.findall("不?赞成|不?同意|反对|弃权|[○×]", ruling.reason)
+        if len(named) != 1 or not said or (mark := marks[named[0], ballot]) >= Mark.ILLEGIBLE:
+            continue
+        if (said[-1] in ("赞成", "同意", "○")) != (mark == Mark.APPROVE):
+            name = contest.candidates[named[0]].name
+            found = say(
+                "票号{ballot}裁定整张票有效，“{name}”一格仍照录入的计，与理由不同", ballot=ruling.ballot, name=name
+            )
+            yield warning("T399", ruling.place, found, say("要改这一格的，“列”写姓名，“认定为”写赞成、不赞成或弃权"))
 
 
 def _contradictions(

@@ -19,6 +19,7 @@ from tally.ballots.layouts.layout import kind_of
 from tally.ballots.other_team import teams_named
 from tally.ballots.own_words import headless
 from tally.ballots.pointed_notes import of_a_ballot
+from tally.ballots.registers import unread_register
 from tally.ballots.remarks import Pile, notes_aside
 from tally.ballots.set_apart import beside_numbers
 from tally.ballots.spread_notes import spread_notes
@@ -42,11 +43,14 @@ def in_a_table(grid: Grid, election: Election, ruled: Collection[str], counted: 
     """Warn of what a sheet says of single ballots that were not `ruled` on (T511, T885), of ballots without headings
     (T879), of people written in (T887) and of other numbers of ballots or people (T857); the first tells most."""
     called = replace(grid, sheet=PurePath(grid.file).stem)
+
+    def piles() -> list[Pile]:
+        return [Pile(election.contest(one.contest), one) for one in counted() if isinstance(one, Batch)]
+
     numbered = grid.rows_with(lambda text: kind_of(text) == "number", HEADER_WITHIN)
-    if numbered or (len(grid.texts.words) < 3 and len(grid.texts) > len(grid.texts.words)):
-        piles = [Pile(election.contest(one.contest), one) for one in counted() if isinstance(one, Batch)]
-        if piles and (beside_numbers(grid, piles) or notes_aside(called, piles)):
-            yield warning("T511", grid.file, say("这里按票号写着怎样处理，没有读入，计票也不是这样计的"), RULE)
+    listed = numbered or (len(grid.texts.words) < 3 and len(grid.texts) > len(grid.texts.words))
+    if listed and (some := piles()) and (beside_numbers(grid, some) or notes_aside(called, some)):
+        yield warning("T511", grid.file, say("这里按票号写着怎样处理，没有读入，计票也不是这样计的"), RULE)
     yield from other_statements([grid], counted(), election) if may_state(grid) else ()
     if is_other_list(grid) or re.search(OTHER_PAPERS, f"{called.sheet} {grid.sheet}"):
         return
@@ -58,8 +62,9 @@ def in_a_table(grid: Grid, election: Election, ruled: Collection[str], counted: 
             found = say("这里写着“{note}”，计票时没有照它改", note=note.strip()[:50])
             yield warning("T885", grid.place(), found, say("对照这几张选票；录错的改正，没有错的不用改"))
     if any(map(_SPREAD.search, map(grid.texts.__getitem__, grid.texts.words))):
-        piles = [Pile(election.contest(one.contest), one) for one in counted() if isinstance(one, Batch)]
-        yield from spread_notes(grid, piles, election.contests, own=False)
+        yield from spread_notes(grid, piles(), election.contests, own=False)
+    named = replace(grid, sheet=f"{called.sheet} {grid.sheet}")
+    yield from (replace(one, place=grid.place()) for one in unread_register(named, election.contests, piles, ruled))
     yield from headless(grid, election)
     if called.sheet.startswith("另选"):
         yield from (replace(one, place=grid.place()) for one in stray_names(called, counted(), election.contests))

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from itertools import pairwise
 
@@ -74,7 +74,16 @@ def side_by_side(grid: Grid, contests: Sequence[Contest], setting: Setting) -> l
     if len(parts) < 2:
         return []
     numbered = _numbered_otherwise(grid, row, starts[0][0], shared["number"]) if "number" in shared else ()
-    return [*parts[:-1], parts[-1].saying(*_whose(grid, row, starts, by_office), *numbered)]
+    unclear = (*_whose(grid, row, starts, by_office), *_whose_times(grid, row, starts[0][0], shared))
+    return [*parts[:-1], parts[-1].saying(*unclear, *numbered)]
+
+
+def _whose_times(grid: Grid, row: int, first: int, shared: Mapping[str, int]) -> list[Problem]:
+    """Refuse 张数 before the `first` contest where it stands more than once: nobody can tell whose it is."""
+    lines = range(row, min(row + 3, grid.rows))
+    cells = [(line, at) for at in range(first) for line in lines if kind_of(grid.text(line, at)) == "times"]
+    found, remedy = say("“张数”不止一列，分不清各是哪种选票的"), say("每种选票放一张工作表，各带自己的“张数”一列")
+    return [error("T332", grid.place(*cells[0]), found, remedy)] if cells and "times" not in shared else []
 
 
 def _of_the_row(grid: Grid, row: int) -> dict[str, int]:

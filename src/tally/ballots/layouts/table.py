@@ -84,7 +84,7 @@ def _named_down(grid: Grid, contest: Contest, row: int) -> bool:
 def transposed(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[Part]:
     """Find the column that names a contest's candidates, one ballot after another to its right.
 
-    Problems: T330 ballots to its left.
+    Problems: T330 ballots to its left, or in further blocks below.
     """
     sideways = turned(cut(grid, 0, grid.rows, range(min(grid.columns, WITHIN))))
     found = _best_line(sideways, contests)
@@ -100,6 +100,11 @@ def transposed(grid: Grid, contests: Sequence[Contest], setting: Setting) -> lis
     columns = [column for column in range(people, grid.columns) if column not in beside]
     if not _holds_marks(cut(grid, 0, grid.rows, columns[1:]), setting):
         return []
+    again = (row for row in range(first + 1, end) if column[row] == column[first] and heading < first)
+    if second := next((row - 1 for row in again if column[row - 1] == column[heading]), 0):
+        said = say("一人一行的表分成了上下几段")
+        remedy = say("把下面的各段剪切到第一段的右边（不带姓名一列），或每段放一张工作表")
+        return [Part(contest, "transposed", problems=(error("T330", grid.place(second), said, remedy),))]
     listed = cut(grid, heading, end, columns)
     part = Part(contest, "transposed", turned(_cornered(listed) if heading < first else listed))
     part = part.saying(*(not_used(grid, heading, column) for column in beside))

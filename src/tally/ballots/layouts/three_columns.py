@@ -136,7 +136,7 @@ def _head(grid: Grid, lines: Lines, contest: Contest) -> tuple[Head, list[Proble
 
 def _approves_by_ticks(grid: Grid, head: Head, rows: npt.NDArray[np.int64], setting: Setting) -> bool:
     """Tell whether approvals are ticked although an empty space approves (L3): then nothing ticked says nothing."""
-    if setting.method.legend.empty is not Mark.APPROVE:
+    if setting.method.legend.empty is not Mark.APPROVE or not setting.method.legend.oppose:  # none is known yet
         return False
     cells = grid.codes[np.array([answers["approve"] for answers in head.people.values()])[:, np.newaxis], rows]
     return bool(np.isin(_states(grid, "approve", setting)[cells], (TICK, NOUGHT)).any())

@@ -322,4 +322,5 @@ def test_ballots_above_totals_are_read_from_the_workbook_itself(tmp_path: Path) 
     listed = folder / "out" / "ballots.csv"
     head, *lines = listed.read_bytes().splitlines(keepends=True)
     listed.write_bytes(b"".join([head, *reversed(lines)]))
-    assert "取自 ballots.csv" in recount(folder)[1]
+    assert "取自 ballots.csv" in (said := recount(folder)[1])
+    assert "票号10就不同" in said

@@ -116,8 +116,7 @@ def sheets_of(path: Path, asked: str | None = None, mark: str = "") -> dict[str,
         held = re.compile("'(?='*([=＝]|[+＋－@＠\t\r-].))", re.DOTALL)  # 文字前的撇号：表格软件不当公式运行它
         return {asked or path.stem: [[cell[held.match(cell) is not None :] for cell in row] for row in table]}
     with zipfile.ZipFile(path) as book:  # 工作簿（.xlsx）是一个压缩包，里面是几个 XML 文件
-        parts = [one for one in book.namelist() if re.search(r"(workbook|worksheet|sharedStrings).*\.xml", one)]
-        xml = {one: ElementTree.fromstring(book.read(one)) for one in parts}
+        xml = {at: ElementTree.XML(book.read(at)) for at in book.namelist() if re.search(r"(work|sharedS).*\.xml", at)}
     if any(ALIEN.fullmatch(one.tag) for part in xml.values() for one in part.iter()):
         raise ValueError(path.name)  # 名字相同、命名空间不同的元素，表格软件不显示
     computed = [one for part in xml.values() if mark for one in part.iterfind(".//{*}c[@r][{*}f]")]
@@ -169,8 +168,9 @@ def ballots_of(record: Part, contest: Part, inputs: dict[str, Path], path: Path)
         return ballots
     header, *lines = sheets_of(understood)[understood.stem]
     listed = read_sheet([header, *(one for one in lines if contest["id"] in one[:1])], contest, record["method"], "")
-    if [vars(one) | {"source": ""} for one in ballots] != [vars(one) | {"source": ""} for one in listed]:
-        show(f"\n{contest['office']}的选票取自 ballots.csv：那是计票软件读成的，请照“出处”对照录入表；少了票是没有拷完")
+    odd = [b.number for a, b in zip(ballots, listed, strict=False) if vars(a) | {"source": b.source} != vars(b)]
+    if why := "少了票是没有拷完" * (len(ballots) != len(listed)) or (odd and f"本程序读到的，票号{odd[0]}就不同"):
+        show(f"\n{contest['office']}的选票取自 ballots.csv：那是计票软件读成的，请照“出处”对照录入表；{why}")
     return listed
 
 

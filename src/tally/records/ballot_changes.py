@@ -25,7 +25,7 @@ from tally.folder.election import FILE as ELECTION
 from tally.folder.election import read_election
 from tally.records.originals import laid_out
 from tally.records.paired_piles import in_one_order
-from tally.records.relisted import relisted, under_present_ids
+from tally.records.relisted import relisted, under_present_ids, winners_respelt
 from tally.records.store import FILE, read_record
 from tally.records.verify import as_collected, inputs_of
 
@@ -197,31 +197,24 @@ def compared_with_now(kept: Path) -> Message | None:
         found = ballot_changes(old, kept, new, out) or ()
         few = sum(len(one.ballots) for one in found) <= _IN_A_LINE
         others = [] if any(one.ballots for one in found) else other_files(old, new)
-        parts = (_came_to(old["contests"], new["contests"]), *(one.sentence for one in found if few), *others)
+        parts = (_came_to(old, new), *(one.sentence for one in found if few), *others)
         return reduce(lambda one, rest: say("{one}；{rest}", one=one, rest=rest), parts)
     return None
 
 
-def _came_to(old: Sequence[Mapping[str, Any]], new: Sequence[Mapping[str, Any]]) -> Message:
-    if [{*one["outcome"]["elected"]} for one in old] != [{*one["outcome"]["elected"]} for one in new]:
-        pairs = [*zip(old, new, strict=False)]
-        others = {name for one, two in pairs for name in {*one["outcome"]["elected"]} ^ {*two["outcome"]["elected"]}}
-        if len(old) == len(new) and (
-            names := next((found for pair in pairs if {*(found := respelt(*pair))} == others), ())
-        ):
-            return say("一名当选人的姓名改了（{old}→{new}），得票没有变", old=names[0], new=names[1])
+def _came_to(old: Mapping[str, Any], new: Mapping[str, Any]) -> Message:
+    """Compare each contest with itself, wherever it stands in the record and whatever it is called."""
+    now, ids = (
+        {one["id"]: one for one in new["contests"]},
+        [one["id"] for one in under_present_ids(old, new)["contests"]],
+    )
+    if sorted(ids) != sorted(now):
         return say("当选人不同")
-    if [*map(figure_code, old)] != [*map(figure_code, new)]:
+    pairs = [(one, now[key]) for one, key in zip(old["contests"], ids, strict=True)]
+    if others := [pair for pair in pairs if {*pair[0]["outcome"]["elected"]} != {*pair[1]["outcome"]["elected"]}]:
+        found = [winners_respelt(*pair) for pair in others]
+        names = tuple(dict.fromkeys(f"{before}→{after}" for some in found for before, after in some.items()))
+        return say("当选人的姓名改了（{names}），得票没有变", names=names) if all(found) else say("当选人不同")
+    if any(figure_code(one) != figure_code(other) for one, other in pairs):
         return say("当选人相同，得票表不同")
     return say("得票和当选人都相同")
-
-
-def respelt(old: Mapping[str, Any], new: Mapping[str, Any]) -> tuple[str, ...]:
-    """Return a candidate's name before and after, if one character of it is all that differs in a table of votes."""
-    then, now = ({one["name"]: one["approve"] for one in contest["candidates"]} for contest in (old, new))
-    gone, come = then.items() - now.items(), now.items() - then.items()
-    if len(gone) != 1 or len(come) != 1:
-        return ()
-    (before, votes), (after, votes_now) = *gone, *come
-    alike = len(before) == len(after) and sum(map(str.__ne__, before, after)) == 1
-    return (before, after) if alike and votes == votes_now else ()

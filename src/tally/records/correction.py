@@ -10,11 +10,11 @@ from typing import Any
 from tally.domain.message import Message, say
 from tally.domain.problem import Problems
 from tally.records import journal
-from tally.records.ballot_changes import ContestChanges, files_changed, other_files, respelt
+from tally.records.ballot_changes import ContestChanges, files_changed, other_files
 from tally.records.corrections import new_ids
 from tally.records.differences import Difference, differences
 from tally.records.plain_words import place_words, value_words
-from tally.records.relisted import under_present_ids
+from tally.records.relisted import respelt, under_present_ids
 
 SILENT = ("check_code", "inputs", "problems", "report_order", "schema", "votes_before")  # that: by their codes
 _DERIVED = {"piles", "arithmetic", "percent", "report_order", "figure_code"}
@@ -26,7 +26,7 @@ def changes(old: Mapping[str, Any], new: Mapping[str, Any]) -> list[Difference]:
     found = [one for one in differences(old, new) if one.path[0] not in SILENT and not _DERIVED & set(one.path)]
     now = {contest["id"]: contest for contest in new["contests"]}
     for contest in old["contests"]:
-        if names := respelt(contest, now.get(contest["id"], contest)):
+        for names in respelt(contest, now.get(contest["id"], contest)).items():
             found = _as_one_person(found, ("contests", contest["id"], "candidates"), *names)
     return found
 

@@ -11,11 +11,11 @@ from tally.domain.kinds import Kind
 from tally.domain.message import Message, say
 from tally.domain.problem import Problems
 from tally.records.atomic import SEAL
-from tally.records.ballot_changes import ContestChanges, ballot_changes, files_changed, files_in_words, respelt
+from tally.records.ballot_changes import ContestChanges, ballot_changes, files_changed, files_in_words
 from tally.records.differences import differences
 from tally.records.plain_words import place_in_words, place_words, ruling_words, value_words
 from tally.records.publish import REPLACED
-from tally.records.relisted import under_present_ids
+from tally.records.relisted import under_present_ids, winners_respelt
 from tally.records.store import FILE, read_record
 from tally.records.succession import succession
 from tally.records.vote_chain import preliminary
@@ -121,12 +121,23 @@ def _settings(old: Mapping[str, Any], new: Mapping[str, Any]) -> Iterator[Messag
 def _rulings(old: Mapping[str, Any], new: Mapping[str, Any]) -> Iterator[Message]:
     """Yield the rulings that a correction withdrew or changed, and those that it brought."""
     offices = {contest["id"]: contest["office"] for contest in old["contests"]}
-    for one in (one for one in old.get("rulings", ()) if one not in new.get("rulings", ())):
+    names = _renamed(old, new)
+    then = [one | {"file": names[one["file"]]} if one.get("file") in names else one for one in old.get("rulings", ())]
+    for one in (
+        one for one, same in zip(old.get("rulings", ()), then, strict=True) if same not in new.get("rulings", ())
+    ):
         office = offices.get(one["contest"], "")
         yield say("撤回或改过的裁定：{office} {ruling}。", office=office, ruling=ruling_words(one))
-    for one in (one for one in new.get("rulings", ()) if one not in old.get("rulings", ())):
+    for one in (one for one in new.get("rulings", ()) if one not in then):
         office = offices.get(one["contest"], "")
         yield say("这次新作的裁定：{office} {ruling}。", office=office, ruling=ruling_words(one))
+
+
+def _renamed(old: Mapping[str, Any], new: Mapping[str, Any]) -> dict[str, str]:
+    """Return the present names of the files that have nothing new but their names; a ruling has to follow them."""
+    then, now = ({Path(one["path"]).name: one["sha256"] for one in side["inputs"]} for side in (old, new))
+    come = {digest: name for name, digest in now.items() if name not in then}
+    return {name: come[digest] for name, digest in then.items() if name not in now and digest in come}
 
 
 def _elected(old: Mapping[str, Any], new: Mapping[str, Any]) -> Iterator[Message]:
@@ -135,14 +146,14 @@ def _elected(old: Mapping[str, Any], new: Mapping[str, Any]) -> Iterator[Message
     for contest in new["contests"]:
         earlier, now = before.get(contest["id"], contest), contest["outcome"]["elected"]
         then = earlier["outcome"]["elected"]
-        if (names := respelt(earlier, contest)) and {*then} ^ {*now} == {*names}:
+        for name, corrected in (names := winners_respelt(earlier, contest)).items():
             yield say(
                 "{office}名单上的姓名改了：{old}→{new}，得票没有变；请核对是不是同一个人。",
                 office=contest["office"],
-                old=names[0],
-                new=names[1],
+                old=name,
+                new=corrected,
             )
-        elif set(then) != set(now):
+        if not names and set(then) != set(now):
             lost, gained = (
                 tuple(name for name in one if name not in other) for one, other in ((then, now), (now, then))
             )

@@ -59,6 +59,8 @@ def value_words(value: object, path: Sequence[str] = ()) -> Message:
         return say("{value}", value="—")
     if value == "void" and "method" in path:  # of an outcome the same word says more
         return say("该部分无效")
+    if value == "given" and any(step.endswith("order") for step in path):
+        return say("按名单原来的次序")
     if isinstance(value, bool):
         return say("是") if value else say("否")
     if isinstance(value, list | tuple):

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import replace
+from itertools import product
 from typing import Any
 
 import numpy as np
@@ -34,7 +35,7 @@ def relisted(entry: Entry, then: Election, now: Election) -> Entry:
 
 
 def under_present_ids(old: Mapping[str, Any], new: Mapping[str, Any]) -> Mapping[str, Any]:
-    """Return a replaced record with its contests called as the new one calls them."""
+    """Return a replaced record with its contests called as the new one calls them, in the order they had."""
     ids = _present_ids(*({one["id"]: one["office"] for one in side["contests"]} for side in (old, new)))
     return {**old} | {
         part: [{**one, key: ids.get(one[key], one[key])} for one in old[part]]
@@ -52,9 +53,13 @@ def _present_ids(old: Mapping[str, str], new: Mapping[str, str]) -> dict[str, st
 
 
 def _earlier(old: list[str], new: list[str]) -> Earlier:
-    """A name that has come is held against one that has gone: it was misspelt."""
-    gone = (key for key in old if key not in new)
-    keys = {key: key if key in old else next(gone, key) for key in new}
+    """A name that has come is held against the one most like it that has gone: it was misspelt."""
+    keys, gone = dict(zip(new, new, strict=True)), [key for key in old if key not in new]
+    pairs = product((key for key in new if key not in old), gone)
+    for key, was in sorted(pairs, key=lambda pair: -len({*pair[0]} & {*pair[1]})):
+        if keys[key] == key and was in gone:
+            keys[key] = was
+            gone.remove(was)
     return {key: (was, old.index(was) if was in old else -1) for key, was in keys.items()}
 
 
@@ -67,3 +72,19 @@ def _ballots(batch: Batch, earlier: Earlier) -> Batch:
 def _figures(pile: Tallied, earlier: Earlier) -> Tallied:
     figures = (*pile.count.candidates, CandidateCount())
     return replace(pile, count=replace(pile.count, candidates=tuple(figures[at] for _, at in earlier.values())))
+
+
+def respelt(old: Mapping[str, Any], new: Mapping[str, Any]) -> dict[str, str]:
+    """Return candidates' names before and after, if a character of each is all that differs in a table of votes."""
+    then, now = ({one["name"]: one["approve"] for one in contest["candidates"]} for contest in (old, new))
+    gone, come = ([name for name in one if one[name] != other.get(name)] for one, other in ((then, now), (now, then)))
+    pairs = [(a, b) for a, b in product(gone, come) if len(a) == len(b) and sum(map(str.__ne__, a, b)) == 1]
+    names = {before: after for before, after in pairs if then[before] == now[after]}
+    return names if sorted(names.values()) == sorted(come) and len(gone) == len(come) and not {*gone} & {*come} else {}
+
+
+def winners_respelt(old: Mapping[str, Any], new: Mapping[str, Any]) -> dict[str, str]:
+    """Return those of them who are elected, if nothing else tells the elected of two counts apart."""
+    names, then = respelt(old, new), old["outcome"]["elected"]
+    same = {names.get(name, name) for name in then} == {*new["outcome"]["elected"]}
+    return {before: after for before, after in names.items() if same and before in then}

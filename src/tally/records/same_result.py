@@ -24,7 +24,7 @@ from tally.records.vote_chain import handed_on
 
 _OF_THE_BYTES = ("check_code", "inputs", "problems")  # what a file that was merely saved changes in a record
 _RECORDED = regex(  # lines of a .toml file
-    r'( *((reason|check_code|place|superior|approval|signed_by) *= *"[^"]*"|\[papers\]))+'
+    r'( *((reason|file|check_code|place|superior|approval|signed_by) *= *"[^"]*"|\[papers\]))+'
 )
 
 
@@ -72,7 +72,7 @@ def _same_ballots(old: Mapping[str, Any], kept: Path, new: Mapping[str, Any], ou
 
 def _figures(record: Mapping[str, Any]) -> tuple[object, ...]:
     """Return a record without where its ballots were typed and why they were ruled on."""
-    contests = [_without(one, "piles") for one in record["contests"]]
+    contests = {one["id"]: _without(one, "piles") for one in record["contests"]}
     rulings = [_without(one, "reason", "file") for one in record.get("rulings", ())]
     rest = _without(record, *_OF_THE_BYTES, "contests", "rulings", "entry", "papers", "previous", "votes_before")
     return contests, rulings, _without(record.get("previous") or {}, "check_code"), rest

@@ -129,7 +129,8 @@ def test_what_changes_no_ballot_is_one_sentence(cell: str, value: str, said: str
         from trust.test_what_papers_show import rewritten
 
         old = content.read_bytes()
-        content.write_bytes(rewritten(old, {"xl/worksheets/sheet1.xml": ("<v></v>", "<v>○</v>")}))
+        stored = ('><f>"○"</f><v></v>', ' t="str"><f>"○"</f><v>○</v>')
+        content.write_bytes(rewritten(old, {"xl/worksheets/sheet1.xml": stored}))
     run = tally("verify", "--json", cwd=town)
     (problem,) = run.findings
     assert (problem["code"], said in problem["found"], "每个数都与记录相同" in problem["found"]) == ("T607", True, True)

@@ -129,7 +129,7 @@ def test_what_changes_no_ballot_is_one_sentence(cell: str, value: str, said: str
         from trust.test_what_papers_show import rewritten
 
         old = content.read_bytes()
-        stored = ('><f>"○"</f><v></v>', ' t="str"><f>"○"</f><v>○</v>')
+        stored = ('><f>"&#9675;"</f><v></v>', ' t="str"><f>"○"</f><v>○</v>')
         content.write_bytes(rewritten(old, {"xl/worksheets/sheet1.xml": stored}))
     run = tally("verify", "--json", cwd=town)
     (problem,) = run.findings

@@ -122,3 +122,20 @@ def test_nothing_is_said_of_a_legend_that_nobody_gave(tmp_path: Path) -> None:
     rows = [names, ("票号", *("赞成", "不赞成") * 4), *((at, *("√", "") * 3, "", "√") for at in range(1, 6))]
     a_workbook(tmp_path / "ballots.xlsx", {"Sheet1": [*rows, ("本表一式两份",)]})
     assert codes(tmp_path, "--seats", "3") == ["T343"]
+
+
+@pytest.mark.parametrize("called", ["得票合计", "赞成票合计", "得票总数", "票数合计", "得票小计", "得票统计"])
+def test_a_row_of_totals_is_checked_whatever_it_is_called(called: str, tmp_path: Path) -> None:
+    def count(*totals: int) -> str:
+        rows = [*ballot_rows(("○○○×",) * 7 + ("○○×○",) * 3), (called, *totals)]
+        a_workbook(a_folder(tmp_path / str(totals)) / "b.xlsx", {"党委委员": rows})
+        return tally("count", "b.xlsx", cwd=tmp_path / str(totals)).err
+
+    assert "b.xlsx" not in count(10, 10, 7, 3)
+    assert "12行" in (said := count(10, 10, 3, 7)) or "D12" in said
+
+
+@pytest.mark.parametrize(("words", "named"), [("制表：柳青青 审核：罗白云", False), ("审核：应作废", True)])
+def test_who_made_the_sheet_is_no_note(words: str, named: bool, tmp_path: Path) -> None:
+    a_workbook(a_folder(tmp_path) / "b.xlsx", {"党委委员": [*ballot_rows(TEN), (words,)]})
+    assert (words in tally("count", "b.xlsx", cwd=tmp_path).err) == named

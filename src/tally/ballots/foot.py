@@ -27,9 +27,10 @@ from tally.sheets.grid import Grid
 Rows = npt.NDArray[np.int64]
 
 LONGEST_FOOT = 10  # rows
+_ADDED_UP = "([合小总统累共]计|总数|汇总)"
 _FIGURES = regex(  # what a row of results is called where a 票号 would stand
-    r".{0,4}得票(得?票)?(数|张数|票数|人数)?|得?票数"
-    r"|(赞成|同意|不赞成|不同意|反对|弃权|部分无效)(票|票数|数|合计|小计|总数)?|(得票|赞成|同意)率"
+    rf"(.{{0,4}}得票(得?票)?(数|张数|票数|人数)?|得?票数){_ADDED_UP}?"
+    rf"|(赞成|同意|不赞成|不同意|反对|弃权|部分无效)票?数?{_ADDED_UP}?|(得票|赞成|同意)率"
 )
 _SENTENCE = regex(r"(?=.*[，,。；;：:！!])(?=.*[\u4e00-\u9fff\d]{8})")  # no list of names: none is that long
 _OF_THE_COUNT = regex(

@@ -10,6 +10,7 @@ import pytest
 
 from building import NAMES, TEN, a_folder, a_workbook, ballot_rows
 from running import tally
+from tally.records.relisted import winners_respelt
 
 pytestmark = pytest.mark.long
 PER_FILE = '\n[input]\nnumbering = "per-file"\n'
@@ -69,15 +70,15 @@ def test_a_ruling_follows_its_file(tmp_path: Path) -> None:
 
 def test_two_names_are_respelt_and_change_places(tmp_path: Path) -> None:
     def count(*names: str) -> str:
-        a_folder(tmp_path, names=names)
+        a_folder(tmp_path, names=sorted(names))
         rows = ballot_rows(("○○○×",) * 7 + ("○×○○",) * 3)
         a_workbook(tmp_path / "ballots.xlsx", {"党委委员": [("票号", *names), *(row[:5] for row in rows[1:])]})
         return corrected(tmp_path, "ballots.xlsx")
 
     count("白露", "孙惊蛰", "马立春", "陈大雪")
     code = check_code(tmp_path)
-    paper = count("柏露", "孙京蛰", "马立春", "陈大雪")
-    assert ("选票没有改动" in paper, "白露→柏露" in paper, "孙惊蛰→孙京蛰" in paper) == (True, True, True)
+    paper = count("佰露", "孙京蛰", "马立春", "陈大雪")
+    assert ("选票没有改动" in paper, "白露→佰露" in paper, "孙惊蛰→孙京蛰" in paper) == (True, True, True)
     assert "不再当选" not in paper
     said = tally("verify", code, cwd=tmp_path)
     assert "当选人的姓名改了" in said.out + said.err
@@ -91,3 +92,12 @@ def test_the_order_of_the_list_is_called_so(tmp_path: Path) -> None:
         toml.write_text(text.replace("[method]", f'[method]\nballot_order = "{order}"'), "utf-8")
         paper = corrected(tmp_path, "ballots.xlsx")
     assert "按姓氏笔画→按名单原来的次序" in paper
+
+
+def test_a_respelt_name_hides_no_other_change() -> None:
+    def contest(first: str, *elected: str) -> dict[str, object]:
+        people = [{"name": first, "approve": 9}, {"name": "乙二", "approve": 6}]
+        return {"candidates": people, "outcome": {"elected": [*elected]}}
+
+    assert winners_respelt(contest("甲一", "甲一", "乙二"), contest("甲依", "甲依", "乙二")) == {"甲一": "甲依"}
+    assert winners_respelt(contest("甲一", "甲一", "乙二"), contest("甲依", "甲依")) == {}

@@ -109,13 +109,16 @@ def _serve() -> None:
     """Begin a process of a pool: it ends when its parent does, however that ends, and loads what counting takes."""
     import gc
     import importlib
+    import signal
     from threading import Thread
 
-    _leave_interrupts_to_the_parent()
+    signal.signal(signal.SIGINT, signal.SIG_IGN)
+    signal.signal(signal.SIGTERM, signal.SIG_DFL)  # nothing is half-written yet, and the pool would print an exit
     Thread(target=_end_with_the_parent, daemon=True).start()
     gc.set_threshold(_NEW_OBJECTS)
     importlib.import_module("tally.counting.pieces")
     gc.freeze()
+    _leave_interrupts_to_the_parent()
 
 
 def _end_with_the_parent() -> None:

@@ -33,6 +33,12 @@ def test_a_reason_dragged_down(before: int, asked: bool, tmp_path: Path) -> None
     assert ("可能是拖下来的" in counted(tmp_path, ballots(*rows), len(rows)).err) == asked
 
 
+@pytest.mark.parametrize(("void", "asked"), [(8, True), (4, False)])
+def test_a_reason_dragged_from_the_first_ballot(void: int, asked: bool, tmp_path: Path) -> None:
+    rows = [*[(*A, "破损")] * void, *random.Random(3).sample([A, B, "×○○○", "○×○○"] * 20, 80), B, B]
+    assert ("可能是拖下来的" in counted(tmp_path, ballots(*rows), len(rows)).err) == asked
+
+
 @pytest.mark.parametrize("remark", ["找不到", "缺号"])
 def test_a_void_row_that_stands_in_for_a_missing_ballot(remark: str, tmp_path: Path) -> None:
     rows = [("票号", *NAMES, "整票无效", "备注"), (1, *A), (2, *B), (3, "", "", "", "", "其他", remark)]

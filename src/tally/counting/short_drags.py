@@ -66,12 +66,13 @@ def void_alike(batch: Batch) -> list[int]:
 
 def void_in_a_row(batch: Batch) -> Iterator[int]:
     """Yield ballots in the midst of a pile, one after another, that have the same reason to be void or the same name
-    written in: what people lay aside they type first or last."""
+    written in: what people lay aside they type first or last. Void ones may also begin the pile, as a drag does."""
     named = {name.ballot: name.key for name in batch.write_ins}
     marked = sorted({*np.flatnonzero(batch.void).tolist(), *named})
     for _, found in groupby(enumerate(marked), lambda one: (one[1] - one[0], batch.void[one[1]], named.get(one[1]))):
         run = [ballot for _, ballot in found]
-        if len(run) >= _VOID_RUN and 2 * len(run) > len(marked) and run[0] > 0 and run[-1] + 1 < batch.ballots:
+        within = (run[0] > 0 or batch.void[0]) and run[-1] + 1 < batch.ballots
+        if len(run) >= _VOID_RUN and 2 * len(run) > len(marked) and within:
             yield from run
 
 

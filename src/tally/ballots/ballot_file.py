@@ -14,6 +14,7 @@ from tally.ballots.cover_figures import OnCover, against_cover, of_the_hall
 from tally.ballots.hand_counts import other_result, other_statements
 from tally.ballots.hand_figures import Noted, is_other_list
 from tally.ballots.hand_results import is_read, of_more_ballots
+from tally.ballots.hand_totals import not_their_own
 from tally.ballots.hand_void import more_void
 from tally.ballots.headings import COVER
 from tally.ballots.layouts.layout import Part, is_of
@@ -61,7 +62,7 @@ class BallotFile:
     """One file read: what it is (None when it could not be opened), its piles, everything to be said, its sheets beside
     the ballots by name, the contests with a sheet that was refused, and where cells are asked for the grid of
     each batch. Of the sheets that may have figures by hand (`by_hand`), what is of more ballots than the file's own is
-    `noted`, by contest, or `covered`."""
+    `noted`, by contest, or `covered`; `totals` are of ballots that it does not have."""
 
     input: InputFile | None
     piles: tuple[AnyPile, ...] = ()
@@ -73,6 +74,7 @@ class BallotFile:
     noted: tuple[tuple[str, Noted], ...] = ()
     covered: tuple[OnCover, ...] = ()
     senders: tuple[Senders, ...] = ()
+    totals: tuple[tuple[str, Noted], ...] = ()
 
 
 def read_ballot_file(
@@ -157,6 +159,7 @@ def read_workbook(
             one for grid in reading.aside if grid.sheet == COVER for one in of_the_hall(grid, reading.piles, election)
         ),
         tuple(reading.senders),
+        tuple(not_their_own(by_hand, reading.piles, election, reading.problems)),
     )
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections import defaultdict
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from itertools import pairwise
 
 import numpy as np
@@ -82,6 +82,7 @@ def with_equal_ballots(grid: Grid, headings: Headings, rows: Rows, batch: Batch)
     said += _against_numbers(grid, column, rows, batch.numbers, times) if batch.numbers else []
     said += _odd_heaps(grid, column, rows, times)
     said += (*_forgotten(grid, column, rows, times), *_heap_twice(grid, column, rows, batch, times))
+    said += _no_heaps(grid, column, rows, times)
     return batch.repeated(times), said
 
 
@@ -255,6 +256,20 @@ def _odd_heaps(grid: Grid, column: int, rows: Rows, times: Rows) -> list[Problem
         return []
     found = say("别的票都是一张一行，只有{rows}行按张数计作{count}张", rows=len(heaps), count=int(times[heaps].sum()))
     return [warning("T857", grid.place(int(rows[heaps[0]]), column), found, say("再数一遍这几摞，改正张数或票号"))]
+
+
+def _no_heaps(grid: Grid, column: int, rows: Rows, times: Rows) -> Iterator[Problem]:
+    """Warn of figures that count rows (T857): each says how many follow up to the next, or they rise by one."""
+    heaps = np.flatnonzero(times > 1)
+    if times[heaps].min() > _SORTED and np.array_equal(times[heaps], np.diff([*heaps, len(rows)])):
+        found = say(
+            "张数{count}恰是从这一行起的行数，像是这一摞的张数，却当作同样的票计入了", count=int(times[heaps[0]])
+        )
+        yield warning("T857", grid.place(int(rows[heaps[0]]), column), found, say("每张票各录了一行的，清空张数"))
+    rising = (np.diff(times) == 1).tobytes().find(b"\1" * _SORTED)
+    if rising >= 0:
+        found = say("从这一行起张数一行比一行多1，像是拖下来的")
+        yield warning("T857", grid.place(int(rows[rising]), column), found, say("再数一遍这几摞，改正张数或票号"))
 
 
 def _heap_twice(grid: Grid, column: int, rows: Rows, batch: Batch, times: Rows) -> list[Problem]:

@@ -19,7 +19,7 @@ from tally.ballots.hand_results import (
     passing,
     teams_among,
 )
-from tally.ballots.other_team import teams_named
+from tally.ballots.other_team import TYPE_THEM, teams_named
 from tally.ballots.routine_words import HELP
 from tally.ballots.stray_names import stray_names
 from tally.domain.ballot import Batch
@@ -159,4 +159,4 @@ def _not_added(
         added = [got + one.votes.get(at, 0) for at, got in enumerate(votes)]
         if passing(added, contest, present) != passing(votes, contest, present) and not _teams_of(one):
             found = say("这张工作表里有各人的票数，没有加进得票")
-            yield warning("T879", one.place, found, say("这些票还没有录入的，接到录入表的末尾；已经录入的，不用改"))
+            yield warning("T879", one.place, found, TYPE_THEM)

@@ -70,7 +70,14 @@ _STRANGERS = 8  # so many may be written in, or sign
 def may_sum_up(grid: Grid) -> bool:
     """Whether a sheet of ballots has any of the words with which people sum it up."""
     words = grid.texts.words
-    return len(words) <= _MOST_WORDS and _SUMS_UP.search(" ".join(grid.texts[code] for code in words)) is not None
+    if len(words) > _MOST_WORDS or not grid.rows:
+        return False
+    last = (*(grid.text(row, 0) for row in range(grid.rows)[-_ABREAST:]), *grid.row_texts(0)[-_ABREAST:])
+    return bool(_SUMS_UP.search(" ".join(grid.texts[code] for code in words))) or any(map(_approves, last))
+
+
+def _approves(label: str) -> bool:
+    return not label.isdecimal() and kind_of(label) == "approve"
 
 
 @frozen
@@ -210,7 +217,7 @@ def _under_names(grid: Grid, contest: Contest) -> Iterator[Found]:
         elif columns and (noted := _figures_under(texts, columns)):
             labels = [*enumerate(texts[: min(columns)])]
             answers = (at for at, text in labels if kind_of(text) in WITHHELD)  # 不赞成 | 合计
-            label = next(answers, next((at for at, text in labels if _SUMS_UP.search(text)), None))
+            label = next(answers, next((at for at, text in labels if _SUMS_UP.search(text) or _approves(text)), None))
             if apart or label is not None or grid.rows == 2:
                 yield (row, label or 0), noted
         apart = apart or (bool(columns) and not any(texts))

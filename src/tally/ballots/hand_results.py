@@ -29,7 +29,7 @@ from tally.ballots.hand_figures import (
 from tally.ballots.hand_outcome import other_outcome
 from tally.ballots.hand_spellings import ELECTED, LOST, UNSAID
 from tally.ballots.layouts.layout import kind_of
-from tally.ballots.other_team import teams_named
+from tally.ballots.other_team import are_other_teams, teams_named
 from tally.ballots.own_words import most_ballots
 from tally.ballots.remarks import Flags, Pile
 from tally.ballots.team_column import by_team
@@ -55,12 +55,16 @@ Team = tuple[int, str]
 def of_more_ballots(grids: Sequence[Grid], piles: Sequence[AnyPile], election: Election) -> Iterator[tuple[str, Noted]]:
     """Yield by contest what one team's file notes of the whole hall: who is elected, more votes than it has itself.
 
-    So too who is elected by a file of all ballots, where only the rulings will tell whether that is right.
+    Beside its ballots only what these do not give. So too who is elected by a file of all ballots, where only the
+    rulings will tell whether that is right.
     """
     for contest, noted, own, whole in by_contest(grids, piles, election):
         least, most = all_approvals(own, contest)
         for one in (one for one in noted if whole and least != most and ELECTED in one.texts):
             if not any(against_the_whole([one], own, contest, election)):
+                yield contest.id, one
+        for one in (one for one in noted if not whole and not one.figures and is_read(one.grid, own)):
+            if _against_some(one.heading, one.texts, (least, most), [who.name for who in contest.candidates]):
                 yield contest.id, one
     unread = [grid for grid in grids if not is_read(grid, piles)]
     for contest, noted, own, whole in by_contest(unread, piles, election):
@@ -75,6 +79,11 @@ def of_more_ballots(grids: Sequence[Grid], piles: Sequence[AnyPile], election: E
 def is_read(grid: Grid, piles: Sequence[AnyPile]) -> bool:
     """Whether some of the piles stand in a sheet."""
     return any(pile.name == grid.file or f"{pile.name} › ".startswith(f"{grid.place()} › ") for pile in piles)
+
+
+def of_a_third_team(noted: Noted, pile: AnyPile) -> bool:
+    """Whether figures are called one team's, by their heading or their sheet, and a pile is called another's."""
+    return are_other_teams(noted.heading if teams_named(noted.heading) else noted.grid.sheet, pile.name)
 
 
 def teams_among(piles: Sequence[AnyPile]) -> dict[Team, AnyPile]:
@@ -168,7 +177,7 @@ def against_a_team(noted: Sequence[Noted], pile: AnyPile, contest: Contest, pile
     """
     least, most = approvals(pile, contest)
     valid = pile.count.valid if isinstance(pile, Tallied) else int(np.count_nonzero(~Pile(contest, pile).void))
-    noted = [one for one in noted if one.kind not in WITHHELD]
+    noted = [one for one in noted if one.kind not in WITHHELD and not of_a_third_team(one, pile)]
     read = [
         one for one in noted if isinstance(pile, Tallied) and one.grid.place() in pile.name and one.figures == least
     ]

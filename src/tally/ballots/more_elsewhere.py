@@ -8,8 +8,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from tally.ballots.hand_figures import WITHHELD, noted_for_each
-from tally.ballots.hand_results import approvals
-from tally.ballots.other_team import teams_named
+from tally.ballots.hand_results import approvals, teams_among
+from tally.ballots.other_team import TYPE_THEM, not_counted, teams_named
 from tally.ballots.team_column import TEAMS_IN_ALL
 from tally.domain.ballot import Batch
 from tally.domain.count import AnyPile
@@ -27,8 +27,8 @@ _BOX = regex("流动|票箱|分会场|补投")
 def more_elsewhere(
     read: Sequence[Grid], aside: Sequence[Grid], piles: Sequence[AnyPile], election: Election
 ) -> Iterator[Problem]:
-    """Warn of pages and teams that the sheets `read` lack (T878), of a team's empty sheet (T872) and of a box's votes
-    (T879) among those `aside`."""
+    """Warn of pages and teams that the sheets `read` lack (T878); among those `aside`, of a team's empty sheet (T872),
+    of the sheet of a team that is not counted and of a box's votes (T879)."""
     if not piles:
         return
     present = election.attendance.present if election.method.majority_base == "present" else None
@@ -42,6 +42,10 @@ def more_elsewhere(
     for grid in (grid for grid in aside if not grid.rows and teams_named(grid.sheet)):
         found = say("这份录入表里一张票也没有")
         yield warning("T872", grid.place(), found, say("还有选票没有录入的，录完再计；是多余的空表，移走它"))
+    typed = {team for pile in piles for team in teams_named(pile.name)}.union(teams_among(piles))
+    for grid in (grid for grid in aside if grid.rows and typed and not _BOX.search(grid.sheet)):
+        if len(named := teams_named(grid.sheet)) == 1 and named.isdisjoint(typed):
+            yield not_counted(grid, named.pop())
     yield from _other_boxes([grid for grid in aside if _BOX.search(grid.sheet)], piles, election)
 
 
@@ -90,6 +94,4 @@ def _other_boxes(grids: Sequence[Grid], piles: Sequence[AnyPile], election: Elec
             sum(approvals(pile, contest)[0]) for pile in piles if pile.contest == contest.id
         ):
             found = say("这张工作表里有各人的票数，没有加进得票")
-            yield warning(
-                "T879", noted[0].place, found, say("这些票还没有录入的，接到录入表的末尾；已经录入的，不用改")
-            )
+            yield warning("T879", noted[0].place, found, TYPE_THEM)

@@ -17,6 +17,7 @@ from tally.domain.regex import regex
 from tally.sheets.grid import Grid
 
 WITHIN = 10  # rows in which titles stand, and the first 组别
+TYPE_THEM = say("这些票还没有录入的，接到录入表的末尾；已经录入的，不用改")
 _STRETCH = r"(?<![-\d])(\d{1,5})号?[-－—–~～至到](\d{1,5})(?![-\d日])号?"
 _TEAM = regex(r"第?([一二三四五六七八九十]|\d{1,2})号?(?:计票|监票)?(?:小)?(组|代表团|票箱|箱|计票点)")
 
@@ -29,6 +30,16 @@ def teams_named(text: str) -> set[tuple[int, str]]:
     """
     found = _TEAM.findall("".join(text.split()))
     return {(int(number) if number.isdecimal() else int(numeric(number)), kind) for number, kind in found}
+
+
+def are_other_teams(one: str, other: str) -> bool:
+    """Whether two texts name one team each, of one kind, and not the same.
+
+    >>> [are_other_teams(text, "第3组.xlsx") for text in ("一组小计", "三组小计", "1号票箱", "合计")]
+    [True, False, False, False]
+    """
+    first, second = teams_named(one), teams_named(other)
+    return len(first) == len(second) == 1 and first != second and min(first)[1] == min(second)[1]
 
 
 def of_another_team(grid: Grid, file: str) -> list[Problem]:
@@ -44,6 +55,12 @@ def of_another_team(grid: Grid, file: str) -> list[Problem]:
     found = say("文件是{own}的，表里写的是{other}", own=team_called(*min(own)), other=team_called(number, kind))
     remedy = say("照别的组的文件改的，核对有没有留下那个组的选票；都是自己的，改正标题")
     return [warning("T514", grid.place(), found, remedy)]
+
+
+def not_counted(grid: Grid, team: tuple[int, str]) -> Problem:
+    """Warn of a sheet that is called after a `team` of which no ballot is counted (T879)."""
+    found = say("所计的票里没有{team}的，这张工作表没有读入", team=team_called(*team))
+    return warning("T879", grid.place(), found, TYPE_THEM)
 
 
 def short_of_its_name(grid: Grid, piles: Sequence[Batch]) -> Iterator[Problem]:

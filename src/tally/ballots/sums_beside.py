@@ -14,6 +14,7 @@ import numpy as np
 import numpy.typing as npt
 
 from tally.ballots.headings import Headings, folded, is_row_sum
+from tally.ballots.other_team import are_other_teams
 from tally.domain.ballot import Batch, Choice
 from tally.domain.legend import Mark
 from tally.domain.message import say
@@ -108,6 +109,9 @@ def _below(grid: Grid, headings: Headings, batch: Batch, void: npt.NDArray[np.bo
             or not said[told].any()
             or (len(told) < len(said) and not _of_some(grid, row, headings, since))
         ):
+            continue
+        if are_other_teams("|".join(grid.row_texts(row)), grid.place()):
+            since = row
             continue
         said = said[told]
         if row < headings.row and (np.diff(np.sort(said)) == 1).all():  # the candidates' numbers

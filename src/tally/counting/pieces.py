@@ -113,6 +113,7 @@ class PieceCount:
     noted: tuple[tuple[str, Noted], ...] = ()  # by contest: figures by hand that only all files together can answer
     covered: tuple[OnCover, ...] = ()  # and such on its cover
     senders: tuple[Senders, ...] = ()
+    totals: tuple[tuple[str, Noted], ...] = ()  # by contest: sums beside its ballots that these do not give
 
     @property
     def ballots(self) -> int:
@@ -207,6 +208,7 @@ def _count(election: Election, piece: Piece, skip: frozenset[str], rulings: Sequ
         read.sheets,
         read.refused,
         noted=read.noted,
+        totals=read.totals,
         covered=read.covered,
         senders=read.senders,
     )

@@ -14,8 +14,6 @@ from enum import Enum
 
 from tally.ballots.ballot_file import SCANNED_PAGES
 from tally.ballots.ballot_numbers import row_number
-from tally.ballots.cover_figures import against_all
-from tally.ballots.hand_results import against_the_whole
 from tally.ballots.paths import find_ballot_files
 from tally.ballots.rulings import Rulings, left_in_folder, read_rulings
 from tally.ballots.senders import sent_twice
@@ -31,7 +29,8 @@ from tally.counting.piles_twice import ballots_given_twice, is_copy, told_apart
 from tally.counting.rulings import apply_rulings, is_ruled, not_once, on_other_files
 from tally.counting.unchanged import Unchanged, elsewhere_problems, seen_elsewhere
 from tally.counting.unlike_rows import told_of_left
-from tally.domain.count import AnyPile, Tallied
+from tally.counting.whole_hall import against_the_hall
+from tally.domain.count import AnyPile
 from tally.domain.election import Contest, Election, InputFile
 from tally.domain.frozen import frozen
 from tally.domain.message import say
@@ -163,7 +162,7 @@ def read_piles(
     problems += sent_twice(column for _, count in parts for column in count.senders)
     if paths and scope is Scope.ELECTION:
         problems += _complete(election, piles, ruled, refused)
-        problems += () if errors_among(problems) else _against_the_hall(election, parts, piles)
+        problems += () if errors_among(problems) else against_the_hall(election, [count for _, count in parts], piles)
     if scope is Scope.PLACE and not refused:
         problems += _nothing_typed(inputs.values(), piles)
     problems += ruled.problems
@@ -322,18 +321,6 @@ def _complete(
             problems += on_other_files(
                 rulings.rulings, {pile.name: pile.used for pile in found}, max((pile.read for pile in found), default=0)
             )
-    return problems
-
-
-def _against_the_hall(election: Election, parts: Counts, piles: Mapping[str, Sequence[PileCount]]) -> list[Problem]:
-    """Warn where the hand count of all ballots stands in one team's file, and is not what all files give (T857)."""
-    problems: list[Problem] = []
-    for key, found in piles.items():
-        counted = [Tallied(key, pile.name, pile.count) for pile in found]
-        if noted := [one for _, count in parts for of, one in count.noted if of == key]:
-            problems += [*against_the_whole(noted, counted, election.contest(key), election)][:1]
-        if covered := [one for _, count in parts for one in count.covered if one.contest == key]:
-            problems += against_all(covered, counted, election) if counted else ()
     return problems
 
 

@@ -1,0 +1,30 @@
+"""Figures of the whole hall (全场的手工数) that stand in one team's file: only all files together can answer them."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from itertools import chain, islice
+
+from tally.ballots.cover_figures import against_all
+from tally.ballots.hand_results import against_the_whole
+from tally.ballots.hand_totals import of_no_ballots
+from tally.counting.pieces import PieceCount, PileCount
+from tally.domain.count import Tallied
+from tally.domain.election import Election
+from tally.domain.problem import Problem
+
+
+def against_the_hall(
+    election: Election, parts: Sequence[PieceCount], piles: Mapping[str, Sequence[PileCount]]
+) -> list[Problem]:
+    """Warn where what the `parts` could not account for is not what all `piles`, by contest, give either (T857)."""
+    problems: list[Problem] = []
+    for key, found in piles.items():
+        contest, counted = election.contest(key), [Tallied(key, pile.name, pile.count) for pile in found]
+        noted = [one for part in parts for of, one in part.noted if of == key]
+        totals = [one for part in parts for of, one in part.totals if of == key]
+        whole = against_the_whole(noted, counted, contest, election) if noted else ()
+        problems += islice(chain(whole, of_no_ballots(totals, counted, contest) if totals else ()), 1)
+        if covered := [one for part in parts for one in part.covered if one.contest == key]:
+            problems += against_all(covered, counted, election) if counted else ()
+    return problems

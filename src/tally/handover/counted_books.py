@@ -18,6 +18,7 @@ from tally.ballots.rulings import SHEET as RULINGS
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, info, place
 from tally.domain.regex import regex
+from tally.folder.team import DEPUTIES_SHEET, TEAM_SHEET
 from tally.handover.free_words import letters, voted_on
 from tally.handover.shown_sums import shown_sums
 from tally.records.originals import original
@@ -31,10 +32,12 @@ from tally.sheets.table import address, column_of
 from tally.sheets.workbook import TABLES, Workbook, open_workbook
 
 _SEEN_WHOLE = (".xlsx", ".xlsm")
+_BOOKS = ("ballots", "second", "candidates", "roster")
 _NAMED = 6  # cells
 _FAR = 5  # empty columns
 _BY_EYE = 2 << 20  # bytes, unpacked: some thousand ballots
 _AREA = regex(r"printed:([^!]+)[!.]A1:(?:\1\.)?([A-Z]+)(\d+)")
+_SIGN = regex(r"\s*([○◯〇OoXx×✕✗√✓01]|不?赞成|不?同意|反对|弃权)\s*")
 _OF_VOTES = regex("[当落]选|递补|(?<!选)票")
 _ELECTS = regex("[当落]选|递补")
 _RUNNING = regex(r"=(ROW\(\w*\)|[A-Z]\d+)([-+]\d+)?")
@@ -45,7 +48,7 @@ _PLAIN = regex("sheet:.*|turned:255 .* ×1")  # a heading written downwards
 
 def counted_books(record: Mapping[str, Any], root: Path, beside: Path) -> Iterator[Problem]:
     """Name both (T697) in the originals `beside` a record; what came since the count is told elsewhere."""
-    books = {file["path"]: file for file in record["inputs"] if file["role"] in ("ballots", "second", "candidates")}
+    books = {file["path"]: file for file in record["inputs"] if file["role"] in _BOOKS}
     for name, file in books.items():
         with suppress(Problems, OSError), TemporaryDirectory(prefix="tally-") as folder:
             path = root / name
@@ -54,16 +57,19 @@ def counted_books(record: Mapping[str, Any], root: Path, beside: Path) -> Iterat
             if kept := original(name, file["sha256"], beside):
                 (path := Path(folder, path.name)).write_bytes(kept)
             book = open_workbook(path, name)
-            yield from _half_seen(book, voted_on(record)) if file["role"] != "candidates" else ()
+            yield from _half_seen(book, voted_on(record)) if file["role"] in ("ballots", "second") else ()
             if path.suffix.lower() in TABLES:
                 continue
             for sheet in further_sheets(book, record, file["role"]):
                 if _says_something(book, sheet, voted_on(record)):
                     found = say("这张工作表里的话和数没有核对过，不能当作结果；结果以公布单（D22）为准")
                     yield info("T697", place(name, sheet), found)
+            if file["role"] == "roster":  # its own words are quoted where they tell of a result
+                continue
             small, listed = path.stat().st_size <= _BY_EYE, file["role"] == "candidates"
             if small and (notes := tuple(dict.fromkeys(_notes(book, voted_on(record), listed=listed)))):
                 yield info("T697", name, say("这些话是人写的，不能当作结果：{texts}", texts=notes))
+            yield from _marks_in_a_list(book) if small and listed else ()
             yield from _computed(book, path, voted_on(record), listed=listed) if small else ()
             yield from (*_far_columns(book), *_frozen_away(path, name)) if small and not listed else ()
             if small and file["role"] == "ballots" and path.suffix.lower() in _SEEN_WHOLE:
@@ -80,6 +86,14 @@ def counted_books(record: Mapping[str, Any], root: Path, beside: Path) -> Iterat
                     looks=in_words(odd),
                 )
                 yield info("T697", name, found)
+
+
+def _marks_in_a_list(book: Workbook) -> Iterator[Problem]:
+    """Name lists of candidates that have the signs of ballots in row after row: they pass for the entry."""
+    for grid in map(book.grid, book.sheet_names):
+        if np.count_nonzero(grid.told(_SIGN.fullmatch)[grid.codes].any(axis=1)) > _FAR:
+            found = say("这是当作候选人名单读的，里面的符号没有计入。计入的每一票见 proof.xlsx")
+            yield info("T697", grid.place(), found)
 
 
 def _half_seen(book: Workbook, names: Collection[str]) -> Iterator[Problem]:
@@ -152,9 +166,15 @@ def _only_adds_up(grid: Grid, row: int, column: int) -> bool:
 
 
 def further_sheets(book: Workbook, record: Mapping[str, Any], role: str) -> list[str]:
-    """Return the sheets, of several, that are neither a contest's own nor that of the rulings."""
+    """Return the sheets, of several, that are neither a contest's own, nor named, nor that of the rulings; of a roster,
+    those behind the people."""
+    if role == "roster":
+        return [name for name in book.sheet_names if name not in (TEAM_SHEET, DEPUTIES_SHEET)][1:]
     own = set() if role == "candidates" else {RULINGS}
-    for contest in record["contests"]:
+    parts = (file["sheet"] for file in record["inputs"] if file["path"] == book.shown and file.get("sheet"))
+    named = {part if part in book.sheet_names else part.rpartition("!")[0] for part in parts if role == "second"}
+    own |= named
+    for contest in () if named else record["contests"]:
         piles = {pile["name"].partition(" › ")[2] for pile in contest.get("piles", ())}.intersection(book.sheet_names)
         own.update(piles or [contest[key] for key in ("office", "id") if contest[key] in book.sheet_names][:1])
     further = [name for name in book.sheet_names if name not in own]

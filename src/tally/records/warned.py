@@ -21,8 +21,8 @@ def about_ballots(record: Part) -> list[Part]:
 
 
 def parts_counted(record: Part) -> tuple[str, ...]:
-    """Return the sheets and ranges that were named on the command line: the rest of their files was not counted."""
-    named = (file for file in record["inputs"] if file["role"] == "ballots" and file.get("sheet"))
+    """Return the sheets and ranges that were named of either entry: the rest of their files was not counted."""
+    named = (file for file in record["inputs"] if file["role"] in ("ballots", "second") and file.get("sheet"))
     return tuple(f"{file['path']}#{file['sheet']}" for file in named)
 
 

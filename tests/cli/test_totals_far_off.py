@@ -106,3 +106,18 @@ def test_a_team_that_kept_its_ballots_in_another_way(rows: Rows, tmp_path: Path)
 def test_figures_under_equal_ballots_that_count_rows(times: list[object], said: bool, tmp_path: Path) -> None:
     rows = [(*row, many) for row, many in zip(ROWS, times, strict=False)]
     assert ("T857" in on_trial(tmp_path, [(*HEAD, "张数"), *rows])) == said
+
+
+@pytest.mark.parametrize(
+    ("above", "said"), [(("合计", 9, 6, 3, 1), True), (("", 9, 6, 3, 1), True), (("合计", 3, 3, 3, 2), False)]
+)
+def test_sizes_of_heaps_above_a_turned_table(above: tuple[object, ...], said: bool, tmp_path: Path) -> None:
+    marks = zip(NAMES, "○○○×", "○○×○", "○×○○", "○○××", strict=True)
+    assert on_trial(tmp_path, [above, ("候选人", 1, 2, 3, 4), *marks]) == ["T857"] * said
+
+
+@pytest.mark.parametrize(("bare", "said"), [(4, True), (1, False), (0, False)])
+def test_a_name_with_a_note_and_without(bare: int, said: bool, tmp_path: Path) -> None:
+    chosen = [*["王小满、周谷雨、李明"] * bare, *["王小满、马立春、李明（女）"] * 4, "王小满、周谷雨、马立春"]
+    a_workbook(tmp_path / "ballots.xlsx", {"党委委员": [("票号", "赞成的候选人"), *enumerate(chosen, 1)]})
+    assert ("算作了同一个人" in tally("count", "ballots.xlsx", "--seats", "3", cwd=tmp_path).err) == said

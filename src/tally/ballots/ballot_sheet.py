@@ -7,7 +7,7 @@ from dataclasses import dataclass, field, replace
 
 import numpy as np
 
-from tally.ballots.bracketed import bracketed
+from tally.ballots.bracketed import bracketed, perhaps_two
 from tally.ballots.form_answers import doubtful_answers
 from tally.ballots.hand_counts import may_state
 from tally.ballots.hand_figures import may_sum_up
@@ -165,6 +165,7 @@ def read_sheet(
             reading.problems += tally_doubts(grid, tallied, target.file)
             reading.problems += tally_margins(grid, tallied, election.contests)
         reading.problems += not_mended(whole, piles, election.method.legend, own=True) if piles else ()
+        reading.problems += (one for pile in piles if not election.title for one in perhaps_two(grid, pile.contest))
         reading.problems += made_up(whole, read, election)
         reading.problems += doubtful_answers(grid, election) if piles else ()
         reading.senders += senders_of(grid, (pile.contest.id for pile in piles)) if piles else ()

@@ -13,7 +13,7 @@ from tally.ballots.suspicion import each
 from tally.domain.election import Contest
 from tally.domain.message import say
 from tally.domain.people import Candidate
-from tally.domain.problem import Problem, error, place
+from tally.domain.problem import Problem, error, place, warning
 from tally.domain.regex import regex
 from tally.names.brackets import describes, notes_of
 from tally.names.normalise import NOTE, has_chinese, name_key, says_an_answer
@@ -21,6 +21,7 @@ from tally.sheets.grid import Grid
 from tally.sheets.table import address
 
 _OF_THE_RESULT = regex(r"[未不]?(当选|过半数?)|落选|得?\d+票|签[字名]")  # honest anywhere but on a ballot
+_OFTEN = 3  # cells
 NAME_AS_MEANT = say("对照选票：票上没有选这个人的，连姓名一起删去；选了的，删去括号和里面的字")
 
 
@@ -52,6 +53,20 @@ def bracketed(
 
     said = {cell: text for cell, text in shown.items() if not _OF_THE_RESULT.fullmatch(cells[cell][1])}
     return each(sorted(cell for cell in single if cells[cell] in plain), refusal), said
+
+
+def perhaps_two(grid: Grid, contest: Contest) -> Iterator[Problem]:
+    """Warn of a name that stands again and again with a note and without it (T885). A trial count has no list that
+    tells whether these are two people, and takes them for one."""
+    keys = [who.key for who in contest.candidates if not who.distinction]
+    noted = {code: [*notes_of(grid.texts[code], keys)] for code in grid.texts.words if NOTE.search(grid.texts[code])}
+    for key, note in sorted({one for notes in noted.values() for one in notes if describes(one[1])})[:_OFTEN]:
+        named = [code for code in grid.texts.words if key in grid.texts[code]]
+        sides = ([code for code in named if ((key, note) in noted.get(code, ())) == side] for side in (True, False))
+        if all(np.count_nonzero(grid.among(codes)[grid.codes]) >= _OFTEN for codes in sides):
+            found = say("“{name}”与“{name}（{note}）”算作了同一个人", name=key, note=note)
+            yield warning("T885", grid.place(), found, say("是两个人的，给另一位也加上括号和区分；是一个人的，不用改"))
+            return
 
 
 def _people(contests: Sequence[Contest], written: Sequence[str]) -> dict[str, tuple[Candidate, ...]]:

@@ -5,7 +5,7 @@ Ballots of one contest in several blocks side by side, each under the same headi
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 
 import numpy as np
 
@@ -30,7 +30,7 @@ from tally.ballots.suspicion import each, suspicious
 from tally.domain.election import Contest, Method
 from tally.domain.legend import read_mark
 from tally.domain.message import say
-from tally.domain.problem import Problem, error, info
+from tally.domain.problem import Problem, error, info, warning
 from tally.names.normalise import find_person
 from tally.sheets.grid import Grid, Texts
 
@@ -109,9 +109,19 @@ def transposed(grid: Grid, contests: Sequence[Contest], setting: Setting) -> lis
     part = Part(contest, "transposed", turned(_cornered(listed) if heading < first else listed))
     part = part.saying(*(not_used(grid, heading, column) for column in beside))
     part = part.saying(*_left_of(grid, contest, people, range(first, end), setting))
+    part = part.saying(*_sizes_above(grid, heading, columns[1:], end - first))
     if end < grid.rows:
         part = part.saying(info("T318", grid.place(end), say("从第{row}行起是表下的说明，没有读入", row=end + 1)))
     return [part]
+
+
+def _sizes_above(grid: Grid, heading: int, ballots: Sequence[int], people: int) -> Iterator[Problem]:
+    """Warn of a row of figures over the ballots that neither numbers them nor counts their marks (T857)."""
+    for row in range(min(heading, WITHIN)):
+        figures = [int(text) for at in ballots if (text := grid.text(row, at).strip()).isdecimal() and len(text) < 10]
+        if 2 * len(figures) > len(ballots) and max(figures) > people and np.diff(figures).min(initial=0) < 0:
+            found = say("这一行的数没有读入，下面每一列只计作一张票")
+            yield warning("T857", grid.place(row), found, say("是同样的票的张数的，把这一行移到票号下面，写“张数”"))
 
 
 def _about_people(grid: Grid, heading: int, people: int, rows: range, setting: Setting) -> list[int]:

@@ -209,16 +209,18 @@ def _aside(reading: Reading, election: Election) -> list[Problem]:
     if reading.counted:
         from tally.ballots.more_elsewhere import more_elsewhere
 
-        counted = {grid.sheet for grid in reading.counted}
-        others = [grid for grid in (*reading.aside, *reading.figures) if grid.sheet not in counted]
-        problems += more_elsewhere(reading.counted, others, reading.piles, election)
+        counted = {grid.sheet for grid in reading.counted if is_read(grid, reading.piles)}
+        others = {grid.sheet: grid for grid in (*reading.counted, *reading.aside, *reading.figures)}
+        unread = [grid for sheet, grid in others.items() if sheet not in counted]
+        problems += more_elsewhere(reading.counted, unread, () if reading.refused else reading.piles, election)
     for grid in (grid for grid in reading.figures if not is_read(grid, reading.piles) and grid.sheet not in aside):
         problems += noted(replace(grid, comments=_of_votes(grid), shapes={}))
     told = {one.place for one in reading.problems if one.code == "T857"}
     grids = [grid for grid in (*reading.aside, *reading.figures) if grid.place() not in told]
     problems += other_statements(grids, () if reading.refused else reading.piles, election, problems + reading.problems)
     said = [one.found for one in reading.problems]
-    problems += (one for one in other_result(grids, reading.piles, election) if one.found not in said)
+    whole = [pile for pile in reading.piles if pile.contest not in reading.refused]
+    problems += (one for one in other_result(grids, whole, election) if one.found not in said)
     if not reading.refused and not any(one.code in ("T857", "T878") for one in (*problems, *reading.problems)):
         covers = (grid for grid in reading.aside if not is_other_list(grid) and not re.search(OTHER_PAPERS, grid.sheet))
         problems += [*reading.loose, *(one for grid in covers for one in loose_figures(grid, piles, election))][:1]

@@ -15,7 +15,7 @@ from tally.ballots.exports.ranked import PROFILE as RANKS
 from tally.ballots.exports.ranked import choice_columns, people_of_ranks
 from tally.ballots.exports.sections import find_sections, most_marks, people_of
 from tally.ballots.form_headings import noted_columns
-from tally.ballots.headings import BOOKKEEPING, CHECKED, COUNTING, NEVER_READ, VALID, folded
+from tally.ballots.headings import BOOKKEEPING, CHECKED, COUNTING, NEVER_READ, SIGNED, VALID, folded
 from tally.ballots.layouts.arranging import cut, turned
 from tally.ballots.layouts.layout import WITHIN, kind_of
 from tally.ballots.layouts.listed_names import UNANSWERED, names_in
@@ -169,7 +169,8 @@ def _of_table(grid: Grid) -> tuple[Contest, ...]:
     down = _people_across(sideways) if grid.columns > 2 else []
     headed = {kind_of(text) for text in grid.column_texts(0)[:WITHIN]}
     numbers = all(text.strip().isdecimal() for text in across) and not all(text.strip().isdecimal() for text in down)
-    if numbers and 0 < len(down) <= len(across) + 1:  # a ballot numbered 1 looks like a sign
+    cornered = kind_of(grid.text(0, 0)) == "number" and all(map(is_likely_name, down))
+    if numbers and down and (cornered or len(down) <= len(across) + 1):  # a ballot numbered 1 looks like a sign
         return _one(grid, down)
     counted = _are_figures(down) and not _are_figures(across)  # 序号 or times down the side, whatever they are called
     form = bool(noted_columns([*map(folded, grid.row_texts(0))]))
@@ -285,7 +286,7 @@ def _may_be_person(text: str) -> bool:
     heading = folded(text)
     known = heading in NEVER_READ | COUNTING | CHECKED | VALID or heading in BOOKKEEPING
     reserved = known or heading.startswith("另选他人") or bool(kind_of(heading))
-    return not reserved and not _is_sign(text) and len(text.strip()) <= 120
+    return not reserved and not SIGNED.match(text) and not _is_sign(text) and len(text.strip()) <= 120
 
 
 def _one(grid: Grid, people: Iterable[str]) -> tuple[Contest, ...]:

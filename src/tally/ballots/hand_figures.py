@@ -127,6 +127,8 @@ def teams_together(noted: Sequence[Noted]) -> Iterator[Noted]:
     alike: dict[str, list[Noted]] = defaultdict(list)
     for one in (one for one in noted if one.figures and not (one.heading in VOTES and one.kind in WITHHELD)):
         alike["" if _TEAM.fullmatch(re.sub("[合小共]计$", "", one.heading)) else f" {one.heading}"].append(one)
+        if not (one.kind or _are_votes(one.heading)) and may_be_votes(one.grid, one.heading):
+            alike[one.grid.place()].append(one)  # teams are called after anything: people, quarters, 票号
     for teams in alike.values():
         for some in (teams, sorted(teams, key=lambda one: sum(one.figures))[:-1]):
             if len(some) > 1:
@@ -202,13 +204,13 @@ def _of_some(texts: Sequence[str]) -> list[str]:
 
 
 def _under_names(grid: Grid, contest: Contest) -> Iterator[Found]:
-    """Yield the rows of figures, called sums or an empty row apart from the ballots, in each one's first column."""
+    """Yield the rows of figures, called sums or apart from any ballots, in each one's first column."""
     columns: list[int] = []
-    apart = False
+    apart = numbered = False
     for row in _at_the_ends(grid.rows):
         texts = [text.strip() for text in grid.row_texts(row)[:_LINES]]
         if (named := _first_naming(texts, contest)) is not None:
-            columns = named
+            columns, numbered = named, "number" in map(kind_of, texts)
             yield from _labelled_rows(grid, range(max(row - _ABOVE, 0), row), columns)
         elif columns and kind_of(texts[0]) == "number" and all(is_likely_name(texts[at]) for at in sorted(columns)[:2]):
             columns = []  # the table of another contest begins
@@ -218,7 +220,7 @@ def _under_names(grid: Grid, contest: Contest) -> Iterator[Found]:
             labels = [*enumerate(texts[: min(columns)])]
             answers = (at for at, text in labels if kind_of(text) in WITHHELD)  # 不赞成 | 合计
             label = next(answers, next((at for at, text in labels if _SUMS_UP.search(text) or _approves(text)), None))
-            if apart or label is not None or grid.rows == 2:
+            if apart or label is not None or grid.rows == 2 or (not numbered and max(map(len, noted)) > 1):
                 yield (row, label or 0), noted
         apart = apart or (bool(columns) and not any(texts))
 

@@ -47,6 +47,7 @@ Bounds = tuple[list[int], list[int]]
 _RATE = regex("(得票|赞成|同意)率.{0,3}")
 _FIGURE = regex(r"\d{1,9}票?")
 _CORRECTED = regex("[更修改订]正|[改应]为|复[核点查]")
+_AGAIN = regex("再次|重新|重选|复投|另行|本[次轮]|第[二2][次轮]")
 _SHARE = regex(r"[0-9]{1,3}(\.[0-9]{1,20})?%?")
 REMEDY = say("对照选票，看是手工数错了，还是录错了；已经裁定的，不用改")
 Team = tuple[int, str]
@@ -245,6 +246,7 @@ def _against(
     else:
         typed = [min(max(got, low), high) for got, low, high in zip(noted, least, most, strict=True)]
         summed = is_total(heading) or heading.startswith("得票") or texts[0].endswith("票")
+        summed |= heading.isdecimal() or bool(election.previous and _AGAIN.search(heading))  # a figure is no heading
         adds_up = summed and 10 * abs(sum(noted) - sum(typed)) <= sum(typed)
         misplaced = len(names) > 2 and sorted(noted) == sorted(least)  # of two rivals it may be the votes against
         headed = heading in VOTES or kind_of(heading) == "approve" or adds_up or misplaced

@@ -13,9 +13,9 @@ import numpy as np
 import numpy.typing as npt
 
 from tally.ballots.foot import is_called_total
-from tally.ballots.hand_figures import VOTES, WITHHELD, Noted
-from tally.ballots.hand_results import by_contest, is_read, of_a_third_team, teams_among
-from tally.ballots.other_team import not_counted, teams_named
+from tally.ballots.hand_figures import VOTES, WITHHELD, Noted, is_other_list
+from tally.ballots.hand_results import all_approvals, by_contest, is_read, of_a_third_team, teams_among
+from tally.ballots.other_team import TYPE_THEM, not_counted, teams_named
 from tally.ballots.remarks import Pile
 from tally.domain.ballot import Batch
 from tally.domain.count import AnyPile, Count, Tallied
@@ -51,11 +51,27 @@ def not_their_own(
                     yield contest.id, one
             elif not is_read(one.grid, own) and all(of_a_third_team(one, pile) for pile in own):
                 yield contest.id, one
+        if not election.title:  # no number of ballots tells a trial count that some are missing
+            yield from ((contest.id, one) for one in _of_further_ballots(noted, own, contest))
+
+
+def _of_further_ballots(noted: Sequence[Noted], piles: Sequence[AnyPile], contest: Contest) -> Iterator[Noted]:
+    """Yield the first votes of each sheet that is not counted, where they are too few for all ballots and near those
+    of no part of them."""
+    votes = sum(all_approvals(piles, contest)[0])
+    figures = [one for one in noted if len({*one.figures}) > 1 and not is_read(one.grid, piles)]
+    for one in {one.grid.sheet: one for one in reversed(figures)}.values():
+        called = _is_of_approvals(one) or one.heading.isdecimal()
+        few = 4 * max(sum(other.figures) for other in figures if other.grid is one.grid) < 3 * votes
+        listed = is_other_list(one.grid) or one.figures == [*range(1, len(one.figures) + 1)]
+        theirs = (_accounts_for(pile, contest, one, part=True) for pile in piles if isinstance(pile, Batch))
+        if called and few and not listed and not any(theirs):
+            yield one
 
 
 def of_no_ballots(noted: Sequence[Noted], piles: Sequence[Tallied], contest: Contest) -> Iterator[Problem]:
     """Warn of totals, the greatest first, that are those of no pile, of none with all before it, and so not of the
-    whole count either (T857); of a team that has no pile, T879."""
+    whole count either (T857); in a sheet of their own and of no pile, T879."""
     so_far, teams = [*accumulate(pile.count for pile in piles)], teams_among(piles)
     counts = [*(pile.count for pile in piles), *so_far]
     for one in sorted(noted, key=lambda one: -sum(one.figures)) if piles else ():
@@ -68,8 +84,10 @@ def of_no_ballots(noted: Sequence[Noted], piles: Sequence[Tallied], contest: Con
         meant = [pile.count for pile in piles if any(teams.get(team) is pile for team in called)]
         if meant := meant or [pile.count for pile in piles if is_read(one.grid, [pile])]:
             yield _otherwise(one, [(kind, _votes(of, kind)) for of in (*meant, so_far[-1]) for kind in kinds], contest)
-        else:
+        elif called:
             yield not_counted(one.grid, min(called))
+        else:
+            yield warning("T879", one.place, say("这张工作表里有各人的票数，没有加进得票"), TYPE_THEM)
 
 
 def _otherwise(noted: Noted, readings: Sequence[tuple[str, Figures]], contest: Contest) -> Problem:

@@ -23,6 +23,7 @@ from tally.sheets.grid import Grid
 K = TypeVar("K")
 
 HEADER_WITHIN = 50
+SIGNED = regex(r"\s*(总?[监计唱记]票[人员]|录入[人员]?|复核人?)\s*[:：]")
 WRITE_IN, SIGN = "另选他人", "符号"  # 另选他人1, 另选他人1符号
 # The 票号 where there is no other, else never read.
 COVER = "封面"  # the first sheet of an entry workbook: the figures of the count, and who typed
@@ -222,8 +223,9 @@ def _twice(grid: Grid, row: int, first: int, column: int) -> Problem:
 
 
 def unheaded(grid: Grid, row: int, column: int) -> list[Problem]:
-    """Refuse contents under an empty heading (T334)."""
-    first = next((number for number in range(row + 1, grid.rows) if grid.text(number, column).strip()), None)
+    """Refuse contents under an empty heading (T334), but for a signature."""
+    texts = ((number, grid.text(number, column).strip()) for number in range(row + 1, grid.rows))
+    first = next((number for number, text in texts if text and not SIGNED.match(text)), None)
     if first is None:
         return []
     return [

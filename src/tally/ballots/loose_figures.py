@@ -17,12 +17,14 @@ from tally.ballots.own_words import LOOK_FOR_MORE, most_ballots
 from tally.ballots.pointed_notes import rows_around
 from tally.ballots.remarks import Pile
 from tally.domain.election import Election
+from tally.domain.legend import Mark
 from tally.domain.message import Message, say
 from tally.domain.numerals import as_stated
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
 from tally.sheets.grid import Grid
 
+_ALL_CAME = regex(r"应到(?=\D{0,4}\d+[名人]\W*(全部|全体|全员|均已?|全)(到|出席))")
 _LONGEST = 200  # characters of a line
 _LABEL = 10  # characters of a cell whose number may stand in the next one
 _CLAUSE = regex(  # the words before a number, which is no day or time, and those behind it that lead to no other
@@ -34,9 +36,10 @@ _OF_SOMETHING_ELSE = regex(
 )
 _ELECTS = regex("半数|当选线|票及?以上|(得票|赞成票)数?[须需应要]?(超过|不少于|达到|[≥>])")
 _VOID, _VALID = regex("无效|废|[多超]选票"), regex("有效")
+_BLANK = regex("(白票|弃权票)[^#]{0,2}#张")
 _COLLECTED = regex("收[回票到]|回收|实收|开箱")
 _COULD_VOTE = regex("(实到|发出)[^#]{0,4}#")
-_CAME = regex("实到|到会|出席|参[加会]|投票|清点|[发领]票|发[出放]|选票总数|总票数")
+_CAME = regex("实到|到会|出席|参[加会]|投票|清点|[发领]票|发[出放]|选票总数|总票数|(^|[:：])共有?#[名人]")
 
 
 def loose_figures(grid: Grid, piles: Sequence[Pile], election: Election) -> Iterator[Problem]:
@@ -48,6 +51,7 @@ def loose_figures(grid: Grid, piles: Sequence[Pile], election: Election) -> Iter
     for line in _lines(grid, piles):
         for clause in _CLAUSE.finditer(as_stated(line[:_LONGEST])) if any(map(str.isdecimal, line)) else ():
             words = f"{clause[1]}#{clause[3] or ''}"
+            words = words.replace("应到", "到会") if _ALL_CAME.search(line[:_LONGEST]) else words
             if _OF_SOMETHING_ELSE.search(words) or any(name in line for name in names):
                 continue
             if against := _against(words, int(clause[2]), piles, election):
@@ -68,6 +72,13 @@ def _against(words: str, number: int, piles: Sequence[Pile], election: Election)
         odd = number not in halves and _is_near(number, present // 2 + 1)
         return (say("计票按实到{count}名", count=present), LOOK_FOR_MORE) if odd else None
     typed, void = sum(pile.batch.ballots for pile in piles), sum(map(perhaps_void, piles))
+    if _BLANK.search(words) and len(piles) == 1 and typed >= max(wanted):
+        batch = piles[0].batch
+        abstained = batch.marks == Mark.ABSTAIN
+        blank = int((abstained.all(axis=0) | (batch.void != 0)).sum())
+        of_cells = "弃权" in words and number in (abstained.sum(), abstained.any(axis=0).sum())
+        odd = blank < number <= typed // 4 and not of_cells and election.method.legend.empty is Mark.ABSTAIN
+        return (say("录入的空白票是{count}张", count=int(abstained.all(axis=0).sum())), LOOK_FOR_MORE) if odd else None
     if _VOID.search(words) or _VALID.search(words):
         said = number if _VOID.search(words) else typed - number
         whole = len(piles) == 1 and typed >= max(wanted)

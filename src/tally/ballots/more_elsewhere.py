@@ -44,7 +44,7 @@ def more_elsewhere(
         yield warning("T872", grid.place(), found, say("还有选票没有录入的，录完再计；是多余的空表，移走它"))
     typed = {team for pile in piles for team in teams_named(pile.name)}.union(teams_among(piles))
     for grid in (grid for grid in aside if grid.rows and typed and not _BOX.search(grid.sheet)):
-        if len(named := teams_named(grid.sheet)) == 1 and named.isdisjoint(typed):
+        if len(named := teams_named(grid.sheet) or teams_named(grid.text(0, 0))) == 1 and named.isdisjoint(typed):
             yield not_counted(grid, named.pop())
     yield from _other_boxes([grid for grid in aside if _BOX.search(grid.sheet)], piles, election)
 

@@ -129,11 +129,14 @@ def is_a_table(workbook: Workbook, name: str, election: Election) -> bool:
 
 
 def votes_beside_ballots(workbook: Workbook, reading: Reading) -> None:
-    """Take sheets of bare votes (T319) for a hand count, to be compared, where all else was read as single ballots."""
+    """Take sheets of bare votes (T319) for a hand count, to be compared, where all else was read as single ballots;
+    beside tally sheets, those that are called their sum."""
     errors = errors_among(reading.problems)
-    typed = {pile.contest for pile in reading.piles if isinstance(pile, Batch)}
-    if errors and all(one.code == "T319" for one in errors) and reading.refused <= typed:
-        sheets = {one.place.split(" › ")[1] for one in errors}
+    if not errors or any(one.code != "T319" or " › " not in one.place for one in errors):
+        return
+    sheets = {one.place.split(" › ")[1] for one in errors}
+    typed = {pile.contest for pile in reading.piles if isinstance(pile, Batch) or all(map(is_sum, sheets))}
+    if reading.refused <= typed:
         reading.problems[:] = (one for one in reading.problems if one not in errors)
         reading.figures += (workbook.grid(name) for name in sorted(sheets - {grid.sheet for grid in reading.figures}))
         reading.refused.clear()

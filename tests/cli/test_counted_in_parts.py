@@ -1,0 +1,98 @@
+"""Hand counts by parts or without headings, a team's sheet that gives no ballots, and honest signatures."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+from pathlib import Path
+
+import pytest
+
+from building import a_workbook
+from running import tally
+
+pytestmark = pytest.mark.long
+Rows = Sequence[Sequence[object]]
+NAMES = ("王小满", "周谷雨", "何秋分", "陈大雪")
+KINDS = ["○○○×", "○○×○", "○○○×", "○×○○", "○○×○", "×○○○", "○○○×"]
+BALLOTS = [KINDS[at * at * at // 11 % 7] for at in range(60)]
+TYPED = [("票号", *NAMES), *((at, *marks) for at, marks in enumerate(BALLOTS, 1))]
+PARTS = [[sum(marks[at] == "○" for marks in BALLOTS[first:][:20]) for at in range(4)] for first in (0, 20, 40)]
+
+
+def told(town: Path, sheets: dict[str, Rows]) -> list[str]:
+    a_workbook(town / "ballots.xlsx", sheets)
+    return re.findall(r"(?<=[意误] )T(?!378)\d+", tally("count", "ballots.xlsx", "--seats", "3", cwd=town).err)
+
+
+def tally_sheet(votes: Sequence[int]) -> Rows:
+    rows = [(name, got, 20 - got, 0) for name, got in zip(NAMES, votes, strict=True)]
+    return [("姓名", "赞成", "不赞成", "弃权"), *rows, ("领回", 20), ("有效", 20), ("无效", 0)]
+
+
+@pytest.mark.parametrize("swapped", [False, True])
+@pytest.mark.parametrize("across", [False, True])
+@pytest.mark.parametrize("teams", [("一组", "二组", "三组"), ("东片", "西片", "机关"), ("1-20", "21-40", "41-60")])
+def test_parts_without_their_sum(teams: tuple[str, ...], across: bool, swapped: bool, tmp_path: Path) -> None:
+    parts = [[*votes[:2], votes[3], votes[2]] if swapped else votes for votes in PARTS]
+    rows: Rows = [("姓名", *NAMES), *((team, *votes) for team, votes in zip(teams, parts, strict=True))]
+    sheets = {"党委委员": TYPED, "唱票": rows if across else [*zip(*rows, strict=True)]}
+    assert {*told(tmp_path, sheets)} == ({"T857"} if swapped else set())
+
+
+@pytest.mark.parametrize(
+    ("name", "rows"),
+    [
+        ("三组", [NAMES, PARTS[2]]),
+        ("三组", [("姓名", "反对", "弃权"), *((name, 20 - got, 0) for name, got in zip(NAMES, PARTS[2], strict=True))]),
+        ("Sheet3", [("第三组计票结果",), ("姓名", "得票"), *zip(NAMES, PARTS[2], strict=True)]),
+        ("Sheet3", [("姓名", "得票"), *zip(NAMES, (7, 9, 2, 12), strict=True)]),
+    ],
+)
+def test_a_teams_sheet_that_gives_no_ballots(name: str, rows: Rows, tmp_path: Path) -> None:
+    assert "T879" in told(tmp_path, {"一组": TYPED[:21], "二组": [TYPED[0], *TYPED[21:41]], name: rows})
+
+
+@pytest.mark.parametrize("off", [0, 9])
+def test_the_sum_of_tally_sheets_with_votes_alone(off: int, tmp_path: Path) -> None:
+    votes = [*map(sum, zip(*PARTS, strict=True))]
+    votes[2:] = (votes[2] - off, votes[3] + off)
+    sheets = {f"{team}组": tally_sheet(part) for team, part in zip("一二三", PARTS, strict=True)}
+    assert told(tmp_path, {**sheets, "汇总": [("姓名", "得票"), *zip(NAMES, votes, strict=True)]}) == ["T857"] * bool(
+        off
+    )
+
+
+def test_no_sum_is_held_against_sheets_of_which_one_is_refused(tmp_path: Path) -> None:
+    sheets = {f"{team}组": [*tally_sheet(part)] for team, part in zip("一二三", PARTS, strict=True)}
+    sheets["三组"][3] = (NAMES[2], PARTS[2][2], 0, 0)
+    assert told(tmp_path, {**sheets}) == ["T374"]
+
+
+@pytest.mark.parametrize(
+    ("line", "said"),
+    [
+        ("有效票60张，空白票5张", True),
+        ("应到65人，全部到会", True),
+        ("注：共65人", True),
+        ("有效票60张，空白票0张", False),
+        ("应到60人，全部到会", False),
+    ],
+)
+def test_blank_ballots_that_nobody_typed(line: str, said: bool, tmp_path: Path) -> None:
+    assert told(tmp_path, {"党委委员": [*TYPED, (), (line,)]}) == ["T857"] * said
+
+
+@pytest.mark.parametrize("layout", ["turned", "names"])
+def test_a_line_of_signatures_is_nobody(layout: str, tmp_path: Path) -> None:
+    chosen = ("、".join(name for name, mark in zip(NAMES, marks, strict=True) if mark == "○") for marks in BALLOTS)
+    rows: Rows = (
+        [*zip(*TYPED, strict=True)] if layout == "turned" else [("票号", "赞成的候选人"), *enumerate(chosen, 1)]
+    )
+    assert told(tmp_path, {"党委委员": [*rows, (), ("监票人：罗白云", "", "", "计票人：柳青、江月")]}) == []
+
+
+def test_a_turned_file_of_fewer_ballots_than_candidates(tmp_path: Path) -> None:
+    a_workbook(tmp_path / "甲.xlsx", {"Sheet1": TYPED})
+    a_workbook(tmp_path / "乙.xlsx", {"Sheet1": [*zip(*TYPED[:3], strict=True)]})
+    assert "选票62张" in tally("count", "甲.xlsx", "乙.xlsx", "--seats", "3", cwd=tmp_path).out

@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+import subprocess
+import sys
+from hashlib import sha256
 from pathlib import Path
 
 import pytest
@@ -47,3 +50,20 @@ def test_ballots_in_the_list_of_candidates(ballots: int, named: bool, tmp_path: 
     turned = [*zip(*OTHER[: ballots + 1], strict=True)]
     a_workbook(tmp_path / "名单.xlsx", {"党委委员": [("姓名", *turned[0][1:]), *turned[1:5]]})
     assert ("里面的符号没有计入" in verified(tmp_path)) == named
+
+
+def test_the_hash_of_a_file_that_was_sealed_along_and_renamed(tmp_path: Path) -> None:
+    first = a_workbook(a_whole_folder(tmp_path) / "甲.xlsx", {"党委委员": ballot_rows(TEN), "说明": [("甲",)]})
+    verified(tmp_path)
+    assert tally("seal", cwd=tmp_path).status == 0
+    digest = sha256(first.rename(tmp_path / "柳青.xlsx").read_bytes()).hexdigest()[:16]
+    run = tally("verify", digest, cwd=tmp_path)
+    assert (run.status, "它现在叫“柳青.xlsx”" in run.out) == (0, True)
+
+
+def test_the_recount_of_a_layout_that_it_cannot_read_misses_no_ballots(tmp_path: Path) -> None:
+    turned = [*zip(*ballot_rows(TEN, ("票号", *NAMES)), strict=True)]
+    a_workbook(a_whole_folder(tmp_path) / "ballots.xlsx", {"党委委员": turned})
+    verified(tmp_path)
+    said = subprocess.run([sys.executable, "out/recount.py"], cwd=tmp_path, capture_output=True, check=True).stdout
+    assert ("本程序读不全它" in said.decode(), "少了票" in said.decode()) == (True, False)

@@ -37,3 +37,17 @@ def test_every_code_of_a_place_is_answered(tmp_path: Path) -> None:
     for typed, status, said in ((corrected, 0, "得票相同"), (first, 1, "得票不同")):
         run = tally("verify", typed, cwd=town)
         assert (run.status, [words in run.err for words in ("计票点“一号”", last, said)]) == (status, [True] * 3)
+
+
+@pytest.mark.parametrize(("cell", "status", "said"), [("B2", 1, "得票不同"), ("I2", 0, "得票相同")])
+def test_a_place_whose_file_was_changed_and_counted_without_it(
+    cell: str, status: int, said: str, tmp_path: Path
+) -> None:
+    town, (header, *rows) = a_folder(tmp_path / "town"), ballot_rows(TEN)
+    a_workbook(town / "a.xlsx", {"党委委员": [header, *rows[:5]]})
+    a_workbook(town / "b.xlsx", {"党委委员": [header, *rows[5:]]})
+    code = json.loads(partial(town, "a.xlsx", "一号", town / "out").read_bytes())["check_code"]
+    in_cell("a.xlsx", 0, cell, "×" if status else "看过")(town)
+    assert tally("count", "a.xlsx", "b.xlsx", cwd=town).status == 0
+    run = tally("verify", code, cwd=town)
+    assert (run.status, f"不是它当时的文件，{said}" in run.err) == (status, True)

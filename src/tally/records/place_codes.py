@@ -7,6 +7,7 @@ kept whole: a code that was merely noted could be any code, that of a signed rec
 from __future__ import annotations
 
 import json
+from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
@@ -24,7 +25,8 @@ _FIGURES = ("candidates", "valid", "invalid", "write_ins")
 
 @frozen
 class PlaceCode:
-    """The code of one count of a place, and that of its count whose files a record has: the one that was `merged`."""
+    """The code of one count of a place, and that of its count whose files a record has: the one that was `merged`;
+    "" where the record has the files of none."""
 
     place: str
     code: str
@@ -46,13 +48,28 @@ def copies(partials: Sequence[Path], out: Path) -> dict[Path, bytes]:
 
 
 def place_codes(record: Table, out: Path) -> Iterator[PlaceCode]:
-    """Yield the codes of every count of the places that a record has the ballots of, each worked out anew."""
+    """Yield the codes of every count of the places in an out folder, each worked out anew."""
     counted, counts = {file["sha256"] for file in record["inputs"]}, list(_counts(out))
     for place in dict.fromkeys(one["place"] for one in counts):
         own = sorted((one for one in counts if one["place"] == place), key=lambda one: len(one.get("replaces", ())))
-        for merged in [one for one in own if counted >= {file["sha256"] for file in one["inputs"]}][-1:]:
-            for one in own:
-                yield PlaceCode(place, one["check_code"], merged["check_code"], _votes(one) == _votes(merged))
+        held = [one for one in own if counted >= {file["sha256"] for file in one["inputs"]}]
+        for one in own:
+            if held:
+                yield PlaceCode(place, one["check_code"], held[-1]["check_code"], _votes(one) == _votes(held[-1]))
+            else:
+                yield PlaceCode(place, one["check_code"], "", _are_in(one, record))
+
+
+def _are_in(partial: Table, record: Table) -> bool:
+    """Whether each pile of a place has one with the same approvals in a record, whatever its file."""
+    theirs = Counter(
+        (one["id"], *(who[0] for who in pile["candidates"])) for one in partial["contests"] for pile in one["piles"]
+    )
+    return theirs <= Counter(
+        (one["id"], *(who["approve"] for who in pile["candidates"]))
+        for one in record["contests"]
+        for pile in one.get("piles", ())
+    )
 
 
 def _counts(out: Path) -> Iterator[Table]:

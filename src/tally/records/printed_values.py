@@ -8,6 +8,7 @@ from collections import defaultdict
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from dataclasses import replace
+from glob import escape
 from hashlib import sha256
 from pathlib import Path
 from typing import Any
@@ -114,12 +115,17 @@ def printed_values(record: Mapping[str, Any], folder: Path, root: Path) -> Itera
 def _of_a_place(code: PlaceCode) -> PrintedValue:
     if code.code == code.merged:
         return PrintedValue(code.code, say("计票点“{place}”的核验码", place=code.place))
+    votes = say("得票相同") if code.same_votes else say("得票不同")
     what = say(
         "这是计票点“{place}”另一次计票的核验码；那里重新计过票，计入的是 {merged}，两次的{votes}",
         place=code.place,
         merged=code.merged,
-        votes=say("得票相同") if code.same_votes else say("得票不同"),
+        votes=votes,
     )
+    if not code.merged:
+        what = say(
+            "这是计票点“{place}”的核验码，但记录里计入的不是它当时的文件，{votes}", place=code.place, votes=votes
+        )
     return PrintedValue(code.code, what, current=False, same_figures=code.same_votes, of_a_place=True)
 
 
@@ -166,6 +172,15 @@ def _of_files_beside(record: Mapping[str, Any], folder: Path, root: Path) -> Ite
                     file=file["path"],
                 )
                 yield PrintedValue(file["sha256"], what)
+            elif file["path"] not in counted and (now := _renamed(root / file["path"], file["sha256"])):
+                what = say("随同封存、不是计票所用的文件“{file}”的校验值；它现在叫“{now}”", file=file["path"], now=now)
+                yield PrintedValue(file["sha256"], what)
+
+
+def _renamed(path: Path, digest: str) -> str:
+    """Return the name of a file with these bytes where one of its kind is gone."""
+    alike = () if path.exists() or ".." in path.parts else sorted(path.parent.glob(f"*{escape(path.suffix)}"))
+    return next((one.name for one in alike if one.is_file() and journal.sha256(one) == digest), "")
 
 
 def _saved_since(manifest: Mapping[str, Any], file: Mapping[str, str], folder: Path) -> bool:

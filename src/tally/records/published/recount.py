@@ -169,7 +169,8 @@ def ballots_of(record: Part, contest: Part, inputs: dict[str, Path], path: Path)
     header, *lines = sheets_of(understood)[understood.stem]
     listed = read_sheet([header, *(one for one in lines if contest["id"] in one[:1])], contest, record["method"], "")
     odd = [b.number for a, b in zip(ballots, listed, strict=False) if vars(a) | {"source": b.source} != vars(b)]
-    if why := "少了票是没有拷完" * (len(ballots) != len(listed)) or (odd and f"本程序读到的，票号{odd[0]}就不同"):
+    other = "少了票是没有拷完" if len(listed) < contest["ballots"]["collected"] else "本程序读不全它"
+    if why := other * (len(ballots) != len(listed)) or (odd and f"本程序读到的，票号{odd[0]}就不同"):
         show(f"\n{contest['office']}的选票取自 ballots.csv：那是计票软件读成的，请照“出处”对照录入表；{why}")
     return listed
 

@@ -185,3 +185,13 @@ def test_a_mistyped_number_is_settled_and_two_equal_ones_are_numbered_anew(tmp_p
     assert (run.status, "T613" in run.err + run.out) == (0, True)
     sheet = load_workbook(folder / "out" / "agreed.xlsx")["党委委员"]
     assert [str(row[0].value) for row in sheet.iter_rows(min_row=2)] == [str(at) for at in range(1, 13)]
+
+
+@pytest.mark.parametrize(("skipping", "paper"), [(0, "甲8／乙9"), (1, "甲9／乙8")])
+def test_a_slip_behind_a_ballot_left_out_has_both_numbers(skipping: int, paper: str, tmp_path: Path) -> None:
+    """Whoever looks at the paper of the wrong number settles the wrong way."""
+    short = numbered([*VARIED[:2], *VARIED[3:8], "×○××", *VARIED[9:]])
+    entries(tmp_path, *((numbered(VARIED), short) if skipping else (short, numbered(VARIED))))
+    run = tally("reconcile", "a.xlsx", "b.xlsx", "--out", "核对单.xlsx", cwd=tmp_path / "town")
+    cells = [cell for row in load_workbook(tmp_path / "town/核对单.xlsx").worksheets[0].values for cell in row]
+    assert (paper in run.out, paper in cells, "票号错了位" in run.out) == (True, True, True)

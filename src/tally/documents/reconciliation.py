@@ -18,7 +18,7 @@ from tally.double_entry import agreed as double_entry
 from tally.double_entry.compare import AnyMatched, Comparison
 from tally.double_entry.entry import Entry
 from tally.double_entry.reconcile import Difference, Found
-from tally.double_entry.settlement import COLUMNS, HOW, SHEET, TITLE, Agreed, cells
+from tally.double_entry.settlement import COLUMNS, HOW, SHEET, SHIFTED, TITLE, Agreed, cells
 from tally.double_entry.team_entry import MatchedTeams
 
 if TYPE_CHECKING:
@@ -41,7 +41,7 @@ KIND_WORDS = {
     Difference.TWICE: say("重复录入"),
     Difference.SWAPPED: say("次序对调"),
 }
-_WIDTHS = {"number": 6, "contest": 12, "ballot": 8, "kind": 14, "column": 14, "a": 12, "b": 12, "a_cell": 18,
+_WIDTHS = {"number": 6, "contest": 12, "ballot": 13, "kind": 14, "column": 14, "a": 12, "b": 12, "a_cell": 18,
            "b_cell": 18, "settled": 12, "by": 12}  # fmt: skip
 
 
@@ -49,7 +49,7 @@ class _Line:
     def __init__(self, found: Found, translate: Translate) -> None:
         shown = found.as_json()
         self.contest, self.kind = found.contest.office, KIND_WORDS[found.kind].render(translate)
-        self.ballot, self.column, self.a, self.b = (shown[key] for key in ("ballot", "column", "a", "b"))
+        self.ballot, self.column, self.a, self.b = found.paper, *(shown[key] for key in ("column", "a", "b"))
         self.a_cell, self.b_cell = shown["a_cell"], shown["b_cell"]
 
 
@@ -65,6 +65,8 @@ def summary(compared: Comparison) -> list[Message]:
     said = [_counted(one) for one in compared.matched]
     if not compared.differences:
         said.append(say("两份录入一致。"))
+    if _are_shifted(compared):
+        said.append(SHIFTED)
     names = (say("甲录入"), say("乙录入"))
     return said + [
         say("{which} {path}  SHA-256 {sha256}", which=which, path=file.path, sha256=file.sha256)
@@ -99,7 +101,7 @@ def sheet_to_settle(election: Election, compared: Comparison) -> bytes:
             sheet.append((name, None, None, file.path, None, None, None, file.sha256))
             sheet.cell(sheet.max_row, 8).font = Font(size=8)
     sheet.append((HOW,))
-    sheet.append(())
+    sheet.append((str(SHIFTED),) if _are_shifted(compared) else ())
     head = sheet.max_row + 1
     _row(sheet, head, [column.headings[0] for column in COLUMNS])
     differences = compared.differences
@@ -112,6 +114,10 @@ def sheet_to_settle(election: Election, compared: Comparison) -> bytes:
     sheet.add_data_validation(choices)
     _dress(sheet, head, head + len(differences))
     return workbook_bytes(workbook)
+
+
+def _are_shifted(compared: Comparison) -> bool:
+    return any(found.paper != found.ballot for found in compared.differences)
 
 
 def _dress(sheet: Worksheet, head: int, last: int) -> None:

@@ -84,7 +84,7 @@ def sentence(found: Found) -> Message:
     shown = found.as_json()
     if isinstance(found.first or found.second, Team):
         return _of_teams(found, shown)
-    ballot = say("票号{ballot}", ballot=found.ballot) if found.ballot else say("这一行")
+    ballot = say("票号{ballot}", ballot=found.paper) if found.ballot else say("这一行")
     if found.kind is Difference.CELL:
         return _of_a_cell(ballot, shown)
     if found.kind is Difference.SWAPPED:

@@ -53,6 +53,15 @@ class Found:
         return side.number if side else ""
 
     @property
+    def paper(self) -> str:
+        """Return which paper to look at: behind a ballot that one entry left out, either 票号 may be the paper's."""
+        a, b = self.first, self.second
+        a_mark = self.kind is Difference.CELL and self.column != NUMBER_HEADING
+        if a_mark and isinstance(a, Typed) and isinstance(b, Typed) and a.number and b.number and a.key[1] != b.key[1]:
+            return f"甲{a.number}／乙{b.number}"
+        return self.ballot
+
+    @property
     def heading(self) -> str:
         """Return the column as people know it."""
         return heading(self.column, self.contest)

@@ -47,6 +47,7 @@ S = TypeVar("S", bound=Side)
 
 SHEET, TITLE = "核对", "两份录入核对单"
 HOW = "对照选票填写“核定”：哪一份与选票相符就填甲或乙；内容不同的，也可照选票填写（空的填“空”）。"
+SHIFTED = say("票号有两个的：一份录入漏了或重了票，此后的票号错了位。纸上的票号，照没有漏、没有重的那一份找。")
 COLUMNS: Sequence[Column] = (
     Column("number", ("序号",), required=True),
     Column("contest", ("选票类别",)),
@@ -130,7 +131,7 @@ def settle(election: Election, compared: Comparison, table: Table) -> tuple[tupl
 def _printed(election: Election, compared: Comparison) -> list[str]:
     """Return the words that the program puts on the sheet, besides the differences."""
     files = [text for entry in compared.entries for file in entry.files for text in (file.path, file.sha256)]
-    return [*own_names(election), *files, TITLE, HOW, *(column.headings[0] for column in COLUMNS)]
+    return [*own_names(election), *files, TITLE, HOW, str(SHIFTED), *(column.headings[0] for column in COLUMNS)]
 
 
 def _moved(matched: Matched, settled: Mapping[int, str], rulings: Sequence[Ruling]) -> Iterator[Problem]:
@@ -160,7 +161,7 @@ def cells(difference: Found, at: int) -> dict[str, str]:
     return {
         "number": str(at + 1),
         "contest": difference.contest.office,
-        "ballot": shown["ballot"],
+        "ballot": difference.paper,
         "kind": KINDS[difference.kind],
         **{key: shown[key] for key in ("column", "a", "b", "a_cell", "b_cell")},
         "settled": "",

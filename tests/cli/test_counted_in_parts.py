@@ -96,3 +96,24 @@ def test_a_turned_file_of_fewer_ballots_than_candidates(tmp_path: Path) -> None:
     a_workbook(tmp_path / "甲.xlsx", {"Sheet1": TYPED})
     a_workbook(tmp_path / "乙.xlsx", {"Sheet1": [*zip(*TYPED[:3], strict=True)]})
     assert "选票62张" in tally("count", "甲.xlsx", "乙.xlsx", "--seats", "3", cwd=tmp_path).out
+
+
+@pytest.mark.parametrize("swapped", [False, True])
+@pytest.mark.parametrize(
+    ("name", "votes", "listed"),
+    [
+        ("{at}.{name}", "{}", 4),
+        ("{at}、{name}", "{}", 4),
+        ("{name}：", "{}", 4),
+        ("{name}", "{}张", 4),
+        ("{name}", "{}（复点）", 4),
+        ("{name}", "{}", 3),
+    ],
+)
+def test_a_hand_count_however_it_is_spelt(name: str, votes: str, listed: int, swapped: bool, tmp_path: Path) -> None:
+    counted = sorted(zip(map(sum, zip(*PARTS, strict=True)), NAMES, strict=True), reverse=True)
+    last, first = (1 + NAMES.index(who) for _, who in counted[2:])
+    order = [{last: first, first: last}.get(at, at) if swapped else at for at in range(5)]
+    typed = [TYPED[0], *([row[at] for at in order] for row in TYPED[1:])]
+    rows = [(name.format(at=at, name=who), votes.format(got)) for at, (got, who) in enumerate(counted[:listed], 1)]
+    assert told(tmp_path, {"党委委员": typed, "Sheet2": [("姓名", "得票"), *rows]}) == ["T857"] * swapped

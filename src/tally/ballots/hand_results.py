@@ -234,7 +234,9 @@ def _against(
         of_all = 4 * (sum(least) - sum(said)) < theirs
         if heading not in VOTES and kind_of(heading) != "approve":  # and far more, under any heading, something else
             of_all = of_all and 2 * (sum(said) - sum(least)) < theirs
-        return _against("得票", [*map(str, said)], bounds, contest, election) if of_all else None
+        if not of_all:
+            return None
+        return _against("得票", [*map(str, said)], bounds, contest, election) or _of_the_first(texts, bounds, contest)
     noted = [int(text.removesuffix("票")) for text in texts if _FIGURE.fullmatch(text)]
     if _RATE.fullmatch(heading) and all(map(_SHARE.fullmatch, texts)):
         return _other_order([Decimal(text.removesuffix("%")) for text in texts], bounds, names)
@@ -258,6 +260,20 @@ def _against(
             if noted[at] != typed[at]:
                 return say("这里{name}是{noted}票，录入的是{typed}票", name=names[at], noted=noted[at], typed=least[at])
     return _other_order(noted, bounds, names)
+
+
+def _of_the_first(texts: Sequence[str], bounds: Bounds, contest: Contest) -> Message | None:
+    """Say where votes are noted of as many people as there are seats, mostly those typed, and somebody left out has
+    more than one of them."""
+    (least, most), said = bounds, _of_some(texts, bounds[0])
+    listed = [at for at, text in enumerate(texts) if text != UNSAID]
+    others = [at for at in listed if not least[at] <= said[at] <= most[at]]
+    if len(listed) == contest.seats and 2 * len(others) < len(listed):
+        for at in others:
+            if any(least[who] >= most[at] for who, text in enumerate(texts) if text == UNSAID):
+                name = contest.candidates[at].name
+                return say("这里{name}是{noted}票，录入的是{typed}票", name=name, noted=said[at], typed=least[at])
+    return None
 
 
 def _as_called(remarks: Sequence[str], seats: int) -> Sequence[str]:

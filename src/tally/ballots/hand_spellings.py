@@ -20,9 +20,11 @@ _APPROVING = "(?:赞成|同意|得)票?数?"
 _IN_WORDS = regex(
     rf"共?{_APPROVING}[:：\s]*(\d{{1,9}})[票张]?(?:[\s,，、;；/]*(?:反对|不赞成|不同意|弃权).*)?|(\d{{1,9}})票{_APPROVING}"
 )
+_WITH_A_NOTE = regex(r"(\d{1,9})\s*张|(\d{1,3})\s*[票张]?\s*[(（][^()（）岁年]{1,12}[)）]")
 _WORKED = regex(
     r"(\d{1,3})(?:\s*[/／]\s*\d{1,3}){2}|([0-9]{1,6}(?:\s*[+＋]\s*[0-9]{1,6})+)(?:\s*[=＝]\s*(\d{1,6}))?票?"
 )
+_NUMBERED = regex(r"^[(（]?\d{1,3}号?[.．、)）\s]*(?=[^\W\d])")
 _FIVES = regex(r"(?:[正5]\s*[×xX*＊]\s*(\d{1,4})|(\d{1,4})\s*个?正字?)\s*(?:[+＋加零]?\s*([1-4])[笔画划票]?)?")
 _AFTER_A_SURNAME = regex(r"(?<![^\W\d票])([^\W\d])[:：(（]?(\d{1,6})(?![\d号组年月日])")
 ELECTED, LOST, UNSAID = "当选", "列为落选", "?"
@@ -43,11 +45,13 @@ def in_figures(text: str) -> str:
     ('23票', '23票', '20票')
     >>> in_figures("五十二"), in_figures("27+24"), in_figures("51/38/1"), in_figures("1975/3/1")
     ('52票', '51票', '51票', '1975/3/1')
+    >>> in_figures("67张"), in_figures("67（55.8%）"), in_figures("45（周岁）")
+    ('67票', '67票', '45（周岁）')
     """
     if text.isdecimal() or len(text) > _LONGEST:
         return text
     digits = in_digits(text)
-    if said := _IN_WORDS.fullmatch(digits):
+    if said := _IN_WORDS.fullmatch(digits) or _WITH_A_NOTE.fullmatch(digits):
         return f"{said[1] or said[2]}票"
     if said := _WORKED.fullmatch(digits):
         return f"{said[1] or said[3] or sum(map(int, re.findall('[0-9]+', said[2])))}票"
@@ -151,5 +155,5 @@ def of_another_contest(words: Sequence[str], contest: Contest) -> bool:
 
 
 def bare_key(text: str) -> str:
-    """Return the key of a name, be it written with 同志 or without."""
-    return name_key(text.strip().removesuffix("同志"))
+    """Return the key of a name, be it written with its number, 同志 or a colon, or without."""
+    return name_key(_NUMBERED.sub("", text.strip()).rstrip(":：").removesuffix("同志"))

@@ -34,6 +34,8 @@ def in_digits(text: str) -> str:
 
     >>> [in_digits(text) for text in ("实到一百零六人", "废票两张", "捌拾捌", "一百一", "零张", "第三张", "七八张")]
     ['实到106人', '废票2张', '88', '110', '0张', '第三张', '七八张']
+    >>> in_digits("收回一百一十五张")
+    '收回115张'
     """
     return text if text.isascii() else re.sub(_COUNTED, lambda words: _digits(words[0]), text)
 
@@ -55,7 +57,7 @@ def as_stated(text: str) -> str:
 
 
 def _digits(words: str) -> str:
-    said = re.fullmatch("(?:(.)千)?零?(?:(.)百)?(零?)(.*)", words.translate(_PLAIN))
+    said = re.fullmatch("(?:(.)千)?零?(?:(.)百)?(零?)(.*)", words.translate(_PLAIN).replace("一十", "十"))
     if not said or any(part and part not in _NUMBERS for part in said.group(1, 2, 4)):
         return words
     thousands, hundreds, rest = (_NUMBERS[part or ""] for part in said.group(1, 2, 4))

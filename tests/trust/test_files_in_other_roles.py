@@ -67,3 +67,12 @@ def test_the_recount_of_a_layout_that_it_cannot_read_misses_no_ballots(tmp_path:
     verified(tmp_path)
     said = subprocess.run([sys.executable, "out/recount.py"], cwd=tmp_path, capture_output=True, check=True).stdout
     assert ("本程序读不全它" in said.decode(), "少了票" in said.decode()) == (True, False)
+
+
+@pytest.mark.parametrize(("misspelt", "asked"), [(2, True), (0, False)])
+def test_a_name_written_in_whose_second_spelling_decides(misspelt: int, asked: bool, tmp_path: Path) -> None:
+    names = [*["钱晩晴"] * misspelt, *["钱晚晴"] * (7 - misspelt)]
+    marks = ["×○○×"] * 3 + ["○×○×"] + ["○○××"] * 3
+    a_whole_folder(tmp_path, [*((*row, name, "○") for row, name in zip(marks, names, strict=True)), *TEN[:2], "○○××"])
+    tally("count", "ballots.xlsx", cwd=tmp_path)
+    assert ("要是“钱晚晴”写错的" in tally("verify", cwd=tmp_path).err) == asked

@@ -139,19 +139,18 @@ def written(text: ElementTree.Element) -> str:
 
 
 def cells(sheet: ElementTree.Element, shared: list[str], mark: str) -> list[list[str]]:
-    """一张工作表的文字，一行一行的；整数不带小数点。"""
+    """一张工作表的文字，一行一行的；整数不带小数点。公式明天可能算出别的符号，要标出；TRUE 有的软件存成公式。"""
     rows = list[list[str]]()
     for row in sheet.iterfind("{*}sheetData/{*}row"):
         rows += [[] for _ in range(int(row.get("r", len(rows) + 1)) - len(rows))]
         for cell in row.iterfind("{*}c"):
-            letters = re.sub(r"\d", "", cell.get("r", ""))  # A 是第 1 列，AA 是第 27 列
+            letters, formula = re.sub(r"\d", "", cell.get("r", "")), cell.findtext("{*}f")  # A 是第 1 列，AA 是第 27 列
             at = sum((ord(letter) - 64) * 26**place for place, letter in enumerate(reversed(letters)))
             value, kind, inline = cell.findtext("{*}v") or "", cell.get("t", "n"), cell.find("{*}is")
             if inline is not None or kind == "s":
                 value = shared[int(value)] if inline is None else written(inline)
             elif kind == "n" and value[-1:].isdigit():
                 value = repr(round(float(value), 6)).removesuffix(".0")  # 时间的末几位，各软件存得不同
-            formula = cell.findtext("{*}f")  # 公式明天可能算出别的符号；TRUE 有的软件存成公式
             rows[-1] += [""] * (at - 1 - len(rows[-1])) + [value + mark * (formula not in (None, "TRUE()", "FALSE()"))]
     return rows
 

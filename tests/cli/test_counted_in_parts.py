@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from building import a_workbook
+from building import a_folder, a_workbook
 from running import tally
 
 pytestmark = pytest.mark.long
@@ -117,3 +117,23 @@ def test_a_hand_count_however_it_is_spelt(name: str, votes: str, listed: int, sw
     typed = [TYPED[0], *([row[at] for at in order] for row in TYPED[1:])]
     rows = [(name.format(at=at, name=who), votes.format(got)) for at, (got, who) in enumerate(counted[:listed], 1)]
     assert told(tmp_path, {"党委委员": typed, "Sheet2": [("姓名", "得票"), *rows]}) == ["T857"] * swapped
+
+
+@pytest.mark.parametrize(("team", "said"), [("演练", ["T891"]), ("二组", [])])
+def test_rows_of_a_rehearsal_among_the_teams(team: str, said: list[str], tmp_path: Path) -> None:
+    rows = [(*row, "组别" if not at else team if at > 45 else "一组") for at, row in enumerate(TYPED)]
+    assert told(tmp_path, {"党委委员": rows}) == said
+
+
+@pytest.mark.parametrize(
+    ("name", "rows"),
+    [
+        ("议程", [("时间", "内容", "主持人"), ("8:30", "清点人数", NAMES[0]), ("9:00", "投票", NAMES[1])]),
+        ("基本情况", [("姓名", "年龄", "党龄"), *((name, 40 + at, 9 + at) for at, name in enumerate(NAMES))]),
+    ],
+)
+def test_papers_of_the_meeting_hold_no_ballots(name: str, rows: Rows, tmp_path: Path) -> None:
+    a_workbook(a_folder(tmp_path, names=NAMES, present=60) / "ballots.xlsx", {"党委委员": TYPED})
+    a_workbook(tmp_path / f"{name}.xlsx", {"Sheet1": rows})
+    run = tally("count", "ballots.xlsx", cwd=tmp_path)
+    assert ("选票60张" in run.out, "T873" in run.err) == (True, False)

@@ -88,7 +88,7 @@ def test_a_blackboard_with_one_stroke_sign_a_cell(
         for name, got in zip(NAMES, called, strict=True)
     ]
     said = counted(tmp_path, ballot_rows(MARKS, PLAIN), 唱票=[*zip(*board, strict=True)] if turned else board)
-    assert [code for code in codes(said) if code == "T857"] == asked
+    assert ([code for code in codes(said) if code == "T857"], "错误" in said) == (asked, False)
 
 
 @pytest.mark.parametrize(("ticks", "asked"), [("√√√ ", []), ("√√ √", ["T857"])])

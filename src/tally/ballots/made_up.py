@@ -19,13 +19,17 @@ _EXAMPLE = regex(
 
 
 def made_up(grid: Grid, piles: Sequence[Batch], election: Election) -> Iterator[Problem]:
-    """Warn of ballots numbered as examples, and of marks that are random numbers (T891); a rehearsal may have both."""
+    """Warn of ballots whose number or team says example, and of marks drawn by lot (T891); a rehearsal has both."""
     if election.title and election.mode != "official":
         return
     for pile in (pile for pile in piles if pile.numbers and not "".join(pile.numbers).isdecimal()):
         if examples := [number[:20] for _, number in pile.typed_numbers() if _EXAMPLE.search(number)]:
             found = say("票号{numbers}像是示例，却当作选票计入了", numbers=in_short(examples))
             yield warning("T891", pile.name, found, say("不是选票的，删去这几行；是选票的，改正票号"))
+    for pile in piles:
+        for team in sorted(filter(_EXAMPLE.search, {*pile.teams}))[:1]:
+            found = say("组别是“{team}”的票像是示例，却当作选票计入了", team=team[:20])
+            yield warning("T891", pile.name, found, say("不是选票的，删去这几行；是选票的，不用改"))
     # Random numbers in a column of their own are honest: they draw the ballots to be checked.
     numbers = {column for row, column in grid.drawn if not is_mark(grid.text(row, column), election.method)}
     if piles and (drawn := [cell for cell in grid.drawn if cell[1] not in numbers and grid.text(*cell).strip()]):

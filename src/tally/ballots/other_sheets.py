@@ -7,6 +7,7 @@ from contextlib import suppress
 from dataclasses import replace
 
 from tally.ballots.ballot_sheet import Reading, read_part, setting_of
+from tally.ballots.hand_spellings import stroke_by_stroke
 from tally.ballots.layouts.layout import Part
 from tally.ballots.layouts.tally_blocks import is_sum
 from tally.ballots.remarks import Pile
@@ -43,6 +44,8 @@ def look_like_ballots(
 
             if votes_across(grid, parts[0].contest):
                 reading.across.append((grid, parts.pop().contest))
+            elif any(stroke_by_stroke(grid, parts[0].contest)):  # a blackboard with the names across
+                parts.clear()
         # A list of errors names candidates beside 票号, like a form whose headings nobody understands.
         unread = all(part.layout == "form" and part.grid is None for part in parts)
         reading.aside += [grid] if unread else []

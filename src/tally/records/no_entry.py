@@ -13,9 +13,12 @@ from tally.sheets.workbook import open_workbook
 
 # How an audit's sample and the exports of figures and of ballots begin, under whatever name they were saved.
 _OWN = ("抽样核对：", "contest,part,name,", "选举,出处,票号,")
-_OF_PEOPLE = regex("签[到名字]|分工|任务|职责|工作|金额|补[贴助]|电话|应到|人数")
+_OF_PEOPLE = regex("签[到名字]|分工|任务|职责|工作|金额|补[贴助]|电话|应到|人数|主持|[年党]龄|[政联]审")
 _OF_VOTES = regex("票(?![人员])|赞成|同意")
-_OF_THE_MEETING, _A_SPECIMEN = regex("[签报]到|座[次位]|值班|分工|住宿|就餐"), regex("票样|样[票张式]")  # in a name
+_OF_THE_MEETING, _BEFOREHAND = (
+    regex("[签报]到|座[次位]|值班|分工|住宿|就餐"),
+    regex("票样|样[票张式]|[议日]程"),
+)  # in a name
 _HEADED = 3  # rows
 
 
@@ -37,7 +40,7 @@ def is_no_entry(path: Path, *, refused: bool) -> bool:
         tables = [book.table(name).rows for name in book.sheet_names]
         if all(rows and ",".join(rows[0]).startswith(_OWN) for rows in tables):
             return True
-        if refused and (all(map(_lists_people, tables)) or _A_SPECIMEN.search(path.stem)):
+        if refused and (all(map(_lists_people, tables)) or _BEFOREHAND.search(path.stem)):
             return True
         if _OF_THE_MEETING.search(path.stem) and not any(map(_OF_VOTES.search, chain(*map(_headings, tables)))):
             return True

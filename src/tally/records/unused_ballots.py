@@ -50,7 +50,7 @@ _OF_FIGURES = frozenset({"T319", "T378"})
 _AGAINST_THE_MARKS = frozenset({"T340", "T509", "T511", "T857", "T878", "T879", "T882", "T885", "T887"})
 _EARLIER = regex("推荐|预选|测评|酝酿|上[届次]|第.[轮次]投票")  # the same people had other votes there
 # Votes alone in a file of another name may be a box that came late.
-_BY_HAND = regex("唱票|手工|统计|汇总|结果|复[核点]|核对")
+_BY_HAND = regex("唱票|手工|统计|汇总|结果|当选|复[核点]|核对")
 _CORRECTED = regex("(?<![未待])(更正|改正|修[改订]|最[终新]|定稿)(?!以?前)")  # in a name, whatever time its copy has
 _REMEDY = say("是漏计的，和其他录入表一起计票；是更正，改进所计的那一份；用不着的，移出选举目录")
 

@@ -76,3 +76,14 @@ def test_a_name_written_in_whose_second_spelling_decides(misspelt: int, asked: b
     a_whole_folder(tmp_path, [*((*row, name, "○") for row, name in zip(marks, names, strict=True)), *TEN[:2], "○○××"])
     tally("count", "ballots.xlsx", cwd=tmp_path)
     assert ("要是“钱晚晴”写错的" in tally("verify", cwd=tmp_path).err) == asked
+
+
+@pytest.mark.parametrize("sealed", [False, True])
+def test_a_paper_behind_another_document(sealed: bool, tmp_path: Path) -> None:
+    verified(a_whole_folder(tmp_path))
+    assert tally("report", "--format", "docx", cwd=tmp_path).status == 0
+    assert not sealed or tally("seal", cwd=tmp_path).status == 0
+    paper = next(tmp_path.glob("out/D12*.docx"))
+    paper.write_bytes(rb"{\rtf1 somebody else}" + paper.read_bytes())
+    run = tally("verify" if sealed else "seal", cwd=tmp_path)
+    assert (run.status, f"T693  {paper.name}" in run.err) == (1, True)

@@ -55,6 +55,11 @@ class SheetPart:
     visible: bool
 
 
+def stands_behind(package: zipfile.ZipFile) -> bool:
+    """Whether something else comes before a zip in its file: programs show that, and libraries read the zip."""
+    return min((entry.header_offset for entry in package.infolist()), default=0) > len(b"PK00")
+
+
 class Archive:
     """A zip whose entries were looked at before any is unpacked.
 
@@ -105,6 +110,8 @@ class Archive:
         names = {entry.filename.lower() for entry in entries}
         if any(entry.flag_bits & 1 for entry in entries):
             raise self.refuse("T305", say("文件有打开密码"), say("用表格软件打开，取消密码后另存"))
+        if stands_behind(self._zip):
+            raise self.refuse("T306", say("文件不完整或已损坏，打不开"), SAVE_AGAIN)
         if len(names) != len(entries):
             raise self.refuse("T306", say("文件里有重复的部件，已损坏或被改动"), SAVE_AGAIN)
         sizes = [(entry.file_size, entry.compress_size) for entry in entries]

@@ -18,6 +18,7 @@ from zipfile import ZipFile
 from tally.domain.frozen import frozen
 from tally.sheets.beside_cells import told_of_file
 from tally.sheets.fonts import shows_other_signs
+from tally.sheets.package import stands_behind
 
 
 def _all(names: str) -> frozenset[str]:
@@ -83,6 +84,8 @@ class _Link:
 def seen(content: bytes) -> Seen:
     """Return what somebody sees who opens a Word file; a damaged one raises ValueError, KeyError or BadZipFile."""
     with ZipFile(io.BytesIO(content)) as package:
+        if stands_behind(package):
+            raise ValueError(package.namelist()[0])
         names = package.namelist()
         if sum(entry.file_size for entry in package.infolist()) > MOST_BYTES:
             raise ValueError("too large for a paper")

@@ -195,3 +195,13 @@ def test_a_slip_behind_a_ballot_left_out_has_both_numbers(skipping: int, paper: 
     run = tally("reconcile", "a.xlsx", "b.xlsx", "--out", "核对单.xlsx", cwd=tmp_path / "town")
     cells = [cell for row in load_workbook(tmp_path / "town/核对单.xlsx").worksheets[0].values for cell in row]
     assert (paper in run.out, paper in cells, "票号错了位" in run.out) == (True, True, True)
+
+
+def test_a_difference_among_several_files_names_its_file(tmp_path: Path) -> None:
+    town = a_folder(tmp_path, present=len(VARIED), extra='[input]\nnumbering = "per-file"\n')
+    for typist, last in (("甲", VARIED[-1]), ("乙", "○○××")):
+        (town / typist).mkdir()
+        a_workbook(town / typist / "一组.xlsx", {"党委委员": ballot_rows(VARIED[:6])})
+        a_workbook(town / typist / "二组.xlsx", {"党委委员": ballot_rows([*VARIED[6:-1], last])})
+    (found,) = tally("reconcile", "甲", "乙", "--json", cwd=town).json["differences"]
+    assert (found["a_cell"], found["b_cell"]) == ("二组.xlsx#党委委员!B7",) * 2

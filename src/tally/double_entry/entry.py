@@ -71,6 +71,7 @@ class Typed:
     at: int
     pile: int = 0
     times: int = 1
+    file: str = ""  # where the entry has several that may have this row
 
     @property
     def key(self) -> tuple[int, int | str]:
@@ -90,8 +91,10 @@ class Typed:
         return meaning(column, self.content[self.columns.index(column)]) if column in self.columns else ""
 
     def cell(self, column: str = "") -> str:
-        """Return `sheet!D17`, of a delimited file `file!D17`; `sheet!17行` for the whole ballot."""
-        return short_place(self.place(column))
+        """Return `sheet!D17`, of a delimited file `file!D17`; `sheet!17行` for the whole ballot. Of
+        several workbooks, `file#sheet!D17`."""
+        place = self.place(column)
+        return f"{self.file}#{short_place(place)}" if self.file and place.count(" › ") > 1 else short_place(place)
 
     def place(self, column: str = "") -> str:
         """Return `file › sheet › D17`."""
@@ -114,8 +117,9 @@ class Entry:
     def ballots(self, contest: Contest, columns: tuple[str, ...]) -> tuple[Typed, ...]:
         """Return a contest's rows in their order, with what they hold in the columns of `compared_columns`."""
         piles = enumerate(zip(self.batches.get(contest.id, ()), self.grids.get(contest.id, ()), strict=True))
+        several = len({grid.file for grid in self.grids.get(contest.id, ())}) > 1
         return tuple(
-            replace(ballot, pile=number if self.per_file else 0)
+            replace(ballot, pile=number if self.per_file else 0, file=grid.file.rpartition("/")[2] if several else "")
             for number, (batch, grid) in piles
             for ballot in _typed(batch, grid, columns)
         )

@@ -6,6 +6,7 @@ import re
 from collections.abc import Sequence
 from pathlib import Path
 
+import numpy as np
 import pytest
 
 from building import a_folder, a_workbook
@@ -137,3 +138,39 @@ def test_papers_of_the_meeting_hold_no_ballots(name: str, rows: Rows, tmp_path: 
     a_workbook(tmp_path / f"{name}.xlsx", {"Sheet1": rows})
     run = tally("count", "ballots.xlsx", cwd=tmp_path)
     assert ("选票60张" in run.out, "T873" in run.err) == (True, False)
+
+
+@pytest.mark.parametrize(("first", "said"), [(1, False), (4, True), (21, False)])
+def test_a_team_whose_numbers_begin_late(first: int, said: bool, tmp_path: Path) -> None:
+    for at, team in enumerate("一二三"):
+        rows = [(number, *marks) for number, marks in enumerate(BALLOTS[20 * at :][:20], first if at == 1 else 1)]
+        a_workbook(tmp_path / f"{team}组.xlsx", {"党委委员": [TYPED[0], *rows]})
+    run = tally("count", "一组.xlsx", "二组.xlsx", "三组.xlsx", "--seats", "3", cwd=tmp_path)
+    assert ("选票60张" in run.out, "二组.xlsx › 党委委员\n    没有票号1" in run.err) == (True, said)
+
+
+def test_somebody_in_two_lists_side_by_side(tmp_path: Path) -> None:
+    votes = map(sum, zip(*PARTS, strict=True))
+    others = zip((NAMES[3], "赵立冬", "吴小寒", "冯芒种"), (59, 50, 40, 30), strict=True)
+    rows = [(name, got, "", *other) for name, got, other in zip(NAMES, votes, others, strict=True)]
+    assert "T857" not in told(tmp_path, {"党委委员": TYPED, "结果": [("姓名", "得票", "", "姓名", "得票"), *rows]})
+
+
+VOTES = [*map(sum, zip(*PARTS, strict=True))]
+AGAINST = [60 - got for got in VOTES]
+
+
+@pytest.mark.parametrize(
+    "rows",
+    [
+        [("组别", *NAMES), *((f"第{at}组", *part) for at, part in enumerate(PARTS, 1)), ("名次", 2, 1, 3, 4)],
+        [("项目", *NAMES), ("赞成", *VOTES), ("反对", *AGAINST), ("合计", 60, 60, 60, 60)],
+        [("姓名", "赞成", "不赞成", "总票数"), *zip(NAMES, VOTES, AGAINST, [60] * 4, strict=True)],
+        [("姓名", "前20张", "前40张", "全部60张"), *zip(NAMES, *np.cumsum(PARTS, axis=0).tolist(), strict=True)],
+        [("候选人预选结果",), ("姓名", "得票"), *zip(NAMES, VOTES[::-1], strict=True)],
+        [NAMES, (1, 2, 3, 4)],
+    ],
+    ids=["ranks", "all answers across", "all answers", "running totals", "an earlier vote", "numbers"],
+)
+def test_figures_that_are_no_approvals_of_this_vote(rows: Rows, tmp_path: Path) -> None:
+    assert told(tmp_path, {"党委委员": TYPED, "汇总": rows}) == []

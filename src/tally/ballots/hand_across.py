@@ -14,7 +14,7 @@ from tally.domain.election import Contest, Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, warning
 from tally.names.normalise import find_person
-from tally.sheets.annotations import is_remark, is_total
+from tally.sheets.annotations import is_remark, is_result, is_total
 from tally.sheets.grid import Grid
 
 _CODES = 3  # typists write marks as numbers up to this
@@ -24,6 +24,7 @@ def votes_across(grid: Grid, contest: Contest) -> dict[int, list[int]]:
     """Return the approvals in each row below the names; none unless the sheet is short, has no 票号, and holds
     nothing but such numbers there."""
     keys, columns, votes = keys_of(contest), list[int](), dict[int, list[int]]()
+    answers = False
     for row in range(grid.rows) if grid.rows <= WITHIN else ():
         texts = [text.strip() for text in grid.row_texts(row)]
         kinds, cells = {*map(kind_of, texts)}, [texts[column] for column in columns]
@@ -32,7 +33,11 @@ def votes_across(grid: Grid, contest: Contest) -> dict[int, list[int]]:
             people = range(len(contest.candidates))
             columns = [named[who] for who in people] if {*people} <= {*named} and "number" not in kinds else []
         elif all(cell.isdecimal() and len(cell) < 10 for cell in cells):
-            votes |= {row: [*map(int, cells)]} if kinds.isdisjoint(WITHHELD) else {}
+            figures = [*map(int, cells)]
+            of_all = any(map(is_total, texts)) and len({*figures}) == 1 and answers  # 赞成 + 不赞成 + 弃权
+            answers |= not kinds.isdisjoint(WITHHELD)
+            others = of_all or is_result(texts[0]) or not kinds.isdisjoint(WITHHELD)
+            votes |= {} if others else {row: figures}
         elif not (all(is_remark(cell) for cell in cells if cell) or any(map(is_label, texts))):
             return {}
     return votes if any(max(row) > _CODES for row in votes.values()) else {}
@@ -61,7 +66,8 @@ def against_votes_across(
     def apart(votes: Sequence[int]) -> list[int]:
         return [who for who in people if not least[who] <= votes[who] <= most[who]]
 
-    rows = votes_across(grid, contest)
+    numbers = [at + 1 for at in people]  # of the candidates
+    rows = {row: votes for row, votes in votes_across(grid, contest).items() if sorted(votes) != numbers}
     if sum(pile.ballots for pile in own) < most_ballots(contest, election) and not all(map(apart, rows.values())):
         return
     totals = [rows[row] for row in rows if any(map(is_total, grid.row_texts(row)))]

@@ -46,6 +46,7 @@ _WHOLE = regex(r"\d{1,9}票?")
 _TEAM = regex(
     r"(?!.*[合总小共]计).{1,8}(组|箱|团|点|支部|村|社区)(得票数?|赞成票?)?|(第|组|票?箱)?[\d一二三四五六七八九十]{1,2}[号摞]?"
 )
+_SO_FAR = regex(r"前\d|累计|[截唱][至到]|全部")
 _GOT = "(?:同志)?[(（:：]?(?:[共获]?得(?:票数?|赞成票?)?|赞成票?)?[:：]?"  # between a name and its votes
 _CALLED = r"((?<=[:：])\d{1,4}(?![\d岁年月号.:：-])|\d{1,9}(?=票))"
 _SUMS_UP = regex(r"\D[:：]\s*\d|[合总小共]计|得票|票数|率|名次|排名|\d票|[当落]选|唱票(?![人员])|[(（]\d\d+[)）]")
@@ -127,7 +128,9 @@ def teams_together(noted: Sequence[Noted]) -> Iterator[Noted]:
     alike: dict[str, list[Noted]] = defaultdict(list)
     for one in (one for one in noted if one.figures and not (one.heading in VOTES and one.kind in WITHHELD)):
         alike["" if _TEAM.fullmatch(re.sub("[合小共]计$", "", one.heading)) else f" {one.heading}"].append(one)
-        if not (one.kind or _are_votes(one.heading)) and may_be_votes(one.grid, one.heading):
+        if not (one.kind or _are_votes(one.heading) or _SO_FAR.search(one.heading)) and may_be_votes(
+            one.grid, one.heading
+        ):
             alike[one.grid.place()].append(one)  # teams are called after anything: people, quarters, 票号
     for teams in alike.values():
         for some in (teams, sorted(teams, key=lambda one: sum(one.figures))[:-1]):
@@ -294,6 +297,11 @@ def _next_to_names(grid: Grid, contest: Contest) -> Iterator[Found]:
     if len(cells) > _LINES:  # ballots that are written in names
         return
     names = {(row, column): bare_key(grid.text(row, column)) for column, row in cells.tolist()}
+    for column in {column for _, column in names}:  # somebody who stands for both offices, in the other one's list
+        own = [cell for cell in names if cell[1] == column]
+        listed = sum(is_likely_name(grid.texts[code]) for code in grid.used(grid.codes[column]))
+        if len(own) <= 2 and listed > 2 * len(own) and len(names) >= len(keys) + len(own):
+            names = {cell: key for cell, key in names.items() if cell not in own}
     found = [*_behind(names, grid.text, len(keys))]
     turned = _behind({cell[::-1]: key for cell, key in names.items()}, lambda at, row: grid.text(row, at), len(keys))
     for cell, heading, votes in found or [(cell[::-1], heading, votes) for cell, heading, votes in turned]:

@@ -36,6 +36,7 @@ from tally.ballots.team_column import by_team
 from tally.domain.ballot import Batch
 from tally.domain.count import AnyPile, Tallied, ahead
 from tally.domain.election import Contest, Election
+from tally.domain.kinds import Stage
 from tally.domain.legend import Mark
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, warning
@@ -104,9 +105,14 @@ def by_contest(
     """Yield each contest for which something is noted, with that, its piles, and whether these are all its ballots."""
     for contest in election.contests:
         own = [pile for pile in piles if pile.contest == contest.id]
-        sheets = [grid for grid in grids if "预选" not in grid.sheet and "酝酿" not in title_of(grid)] if own else []
+        sheets = [grid for grid in grids if not _is_of_an_earlier_vote(grid, own, election)] if own else []
         if noted := [_in_order(one, own, contest) for grid in sheets for one in noted_for_each(grid, contest)]:
             yield contest, noted, own, sum(pile.ballots for pile in own) >= most_ballots(contest, election)
+
+
+def _is_of_an_earlier_vote(grid: Grid, piles: Sequence[AnyPile], election: Election) -> bool:
+    titled = "预选" in grid.text(0, 0) and election.stage is Stage.FORMAL
+    return "预选" in grid.sheet or "酝酿" in title_of(grid) or (titled and not is_read(grid, piles))
 
 
 def _in_order(noted: Noted, piles: Sequence[AnyPile], contest: Contest) -> Noted:
@@ -125,7 +131,10 @@ def against_the_whole(
 ) -> Iterator[Problem]:
     """Warn where what is noted for each candidate has them in another order than all ballots do, or elects others."""
     least, most = all_approvals(piles, contest)
+    answered = {one.grid.place() for one in noted if one.kind in WITHHELD}
     for one in noted:
+        if one.kind != "approve" and len({*one.figures}) == 1 and one.grid.place() in answered:
+            continue  # of all answers
         if teams := [pile for pile in piles if len(piles) > 1 and _are_its_rates(one, pile, contest)]:
             yield from against_a_team([one], teams[0], contest, 1) if len(teams) == 1 else ()
             continue

@@ -36,6 +36,7 @@ from tally.rules.meeting import voted
 SHOWN_AT_MOST = 20
 MOST_IN_A_ROW = 3  # numbers that are told one by one
 ONE_IN = 8  # where more 票号 lack, ballots were not numbered one after another
+_EARLY = 60  # ballots
 _LAST_DIGITS = regex(r"(.*?)(\d{1,9})", re.DOTALL)
 
 
@@ -198,7 +199,11 @@ def _lacking_otherwise(files: Sequence[str]) -> list[str]:
 
 def _numbered_together(parts: Sequence[Numbers]) -> list[Sequence[Numbers]]:
     from_one = [part for part in parts if part.has("1")]
-    return [[part] for part in from_one] if len(from_one) > 1 else [parts]
+    if len(from_one) < 2:
+        return [parts]
+    # One that has lost its first rows begins among the first half of the numbers of every other.
+    early = [*map(str, range(1, min(*(part.size for part in from_one), _EARLY) // 2 + 1))]
+    return [[part] for part in parts if part.has("1") or any(map(part.has, early))]
 
 
 def _gaps(election: Election, piles: Sequence[Entered], lacking: int, *, to_the_end: bool = False) -> list[str]:

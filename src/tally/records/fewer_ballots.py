@@ -9,10 +9,10 @@ from collections import Counter
 from collections.abc import Iterator
 
 from tally.ballots.hand_void import MORE_THAN_ISSUED
-from tally.counting.canvass import Canvass, ContestResult
+from tally.counting.canvass import Canvass, ContestResult, Pile
 from tally.counting.missing import numbers_left_out
 from tally.domain.count import ahead
-from tally.domain.message import say
+from tally.domain.message import Message, say
 from tally.domain.problem import Problem, place, warning
 from tally.folder.election import FILE
 from tally.records.other_readings import concerned, decided_by, votes_of
@@ -41,7 +41,12 @@ def short_on_trial(canvass: Canvass) -> Iterator[Problem]:
         if numbers or result.collected < present:
             found = say("没有票号{numbers}；{more}", numbers=numbers, more=found) if numbers else found
             remedy = say("对照选票查找漏录的票，核对实到人数和收回张数")
-            yield warning("T872", result.piles[0].name, found, remedy, "I1")
+            own = (pile for pile in result.piles if numbers and _lacking(canvass, pile) == numbers)
+            yield warning("T872", next(own, result.piles[0]).name, found, remedy, "I1")
+
+
+def _lacking(canvass: Canvass, pile: Pile) -> tuple[str | Message, ...]:
+    return numbers_left_out(canvass.election, [pile.numbers], pile.count.ballots)
 
 
 def short_of_people(canvass: Canvass) -> Iterator[Problem]:

@@ -196,6 +196,16 @@ def test_a_slip_behind_a_ballot_left_out_has_both_numbers(skipping: int, paper: 
     cells = [cell for row in load_workbook(tmp_path / "town/核对单.xlsx").worksheets[0].values for cell in row]
     assert (paper in run.out, paper in cells, "票号错了位" in run.out) == (True, True, True)
 
+    book = load_workbook(tmp_path / "town/核对单.xlsx")
+    for row in book.worksheets[0].iter_rows():
+        if str(row[0].value).isdecimal():
+            row[-2].value, row[-1].value = "乙甲"[skipping], "罗白云"
+    book.save(tmp_path / "town/核对单.xlsx")
+    run = tally("reconcile", "a.xlsx", "b.xlsx", "--apply", "核对单.xlsx", "--out", "c.xlsx", cwd=tmp_path / "town")
+    agreed = [*load_workbook(tmp_path / "town/c.xlsx")["党委委员"].values][1:]
+    assert (run.status, "T885" in run.err) == (0, False)
+    assert ["".join(map(str, row[1:5])) for row in agreed] == [*VARIED]
+
 
 def test_a_difference_among_several_files_names_its_file(tmp_path: Path) -> None:
     town = a_folder(tmp_path, present=len(VARIED), extra='[input]\nnumbering = "per-file"\n')

@@ -66,6 +66,7 @@ def off(row: tuple[object, ...], by: int) -> tuple[object, ...]:
     [
         ([total("合计")], False),
         ([total("累计")], False),
+        ([total("本组合计", 40), total("全场合计")], False),
         ([*(total(f"{team}小计", *rows) for team, rows in TEAMS.items()), total("合计")], False),
         ([("是否当选", "是", "是", "是", "否")], False),
         ([off(total("合计"), 1)], True),

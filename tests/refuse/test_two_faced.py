@@ -37,6 +37,9 @@ def codes(content: bytes) -> list[str]:
         (NO, f"<x:si {X}><t>×</t></x:si>", YES),
         (NO, f"<x:a {X}>{NO}</x:a>", YES),
         (NO, f"<extLst>{NO}</extLst>", YES),
+        (NO, '<si><phoneticPr fontId="0"/><t>○</t></si>'),
+        (NO, '<si><phoneticPr fontId="0"><t>○</t></phoneticPr></si>'),
+        (NO, '<si><rPh sb="0" eb="1"><t>×</t></rPh><t>○</t></si>'),
         (NO, f"<si><x:t {X}>×</x:t><t>○</t></si>"),
         (f"<si><t><!--<si><t>--></t></si><si><x:t {X}>×</x:t><t>○</t></si>",),
     ],
@@ -50,6 +53,8 @@ def test_shared_texts(texts: tuple[str, ...]) -> None:
     [
         f'<c r="A1" t="inlineStr"><is><x:t {X}>×</x:t><t>○</t></is></c>',
         '<c r="A1" t="inlineStr"><v>×</v></c>',
+        '<c r="A1" t="inlineStr"><is><phoneticPr fontId="0"/><t>○</t></is></c>',
+        '<c r="A1" t="str"><v>×</v><f>"○"</f></c>',
         f"<x:a {X}>{SHARED}</x:a>",
         f'</row><row xmlns="urn:x" r="2">{SHARED}',
     ],
@@ -69,7 +74,16 @@ def test_two_parts_for_one(old: str, new: str) -> None:
     assert codes(whole.getvalue()) == ["T899"]
 
 
-@pytest.mark.parametrize("text", [NO, "<si/>", "<si><r><t>甲</t></r></si>", "<si><t><![CDATA[○]]></t></si>"])
+@pytest.mark.parametrize(
+    "text",
+    [
+        NO,
+        "<si/>",
+        '<si><t>甲</t><phoneticPr fontId="1"/></si>',
+        "<si><r><t>甲</t></r></si>",
+        "<si><t><![CDATA[○]]></t></si>",
+    ],
+)
 def test_what_all_read_alike(text: str) -> None:
     assert codes(book(SHARED, text, YES)) == []
 

@@ -49,12 +49,16 @@ _HOLDS = {  # each once, or with a star any number of times
         "sst": "si*",
         **dict.fromkeys(("si", "is"), "t r* rPh* phoneticPr"),
         "r": "rPr t",
+        "rPh": "t",
         "sheetData": "row*",
         "row": "c*",
         "c": "f v is",
-        **dict.fromkeys(("t", "v", "f"), ""),
+        **dict.fromkeys(("t", "v", "f", "phoneticPr"), ""),
     }.items()
 }
+# Within a cell and a text the format fixes the order: some readers stop at what should come last, and others read on.
+_IN_ORDER = ("c", "si", "is", "r")
+_PLACE = {name: at for at, name in enumerate(("f", "v", "is", "rPr", "t", "r", "rPh", "phoneticPr", "extLst"))}
 _ASIDE = regex(  # what Excel, WPS and LibreOffice note for themselves
     "extLst|ext|AlternateContent|Choice|absPath|alternateUrls|absoluteUrl|relativeUrl|revisionPtr|extCalcPr|calcFeatures"
     "|feature|workbookPr|ArchID|PLV|version|id"
@@ -143,3 +147,6 @@ def _strangers(part: Element, space: str) -> Iterator[str]:
         met.add(name)
     if met >= {"t", "r"} or (tag == "c" and ("v" if part.get("t") == "inlineStr" else "is") in met):
         yield f"form:{tag}"  # two texts for one cell
+    elif len(met) > 1 and tag in _IN_ORDER:
+        places = [_PLACE.get(local(inner.tag), 0) for inner in part]
+        yield from [f"form:{tag}"] if places != sorted(places) else ()

@@ -17,7 +17,7 @@ from tally.sheets.known_parts import links, local, strange_elements
 
 MOST_BYTES = 2 << 20  # of a part: some thousand ballots; a larger sheet nobody checks by eye
 _OF_TEXTS = regex(  # cells that stand twice and two values in one are refused when they are read
-    r"form:(?!(row/c|c/v)$)((sheets|sst|si|is|r|t|sheetData|row|c|v)/.*|si|is|c|c\.[rts]|row\.r"
+    r"form:(?!(row/c|c/v)$)((sheets|sst|si|is|r|t|sheetData|row|c|v)/.*|si|is|r|c|c\.[rts]|row\.r"
     r"|.*/(sheets|sheet|sheetData|row|c|v|si|t))"
 )
 # Parsing would take as long as the count; so the cells and texts that every program writes are passed over.

@@ -64,6 +64,12 @@ def test_what_follows_a_seal_in_due_course_is_no_stranger(town: Path) -> None:
     assert answer(town, "verify", code(town / REVOTE)) == answer(town, "seal", "--check") == (0, {"T688"})
 
 
+def test_a_revote_whose_settings_are_lost_still_answers_for_its_codes(town: Path) -> None:
+    (town / REVOTE / "election.toml").unlink()
+    run = tally("verify", code(town / REVOTE), cwd=town)
+    assert ("后来的投票（next/revote）里计票记录的核验码" in run.out, "election.toml" in run.err) == (True, True)
+
+
 def test_a_changed_revote_shows_from_above(town: Path) -> None:
     in_cell(f"{REVOTE}/ballots.xlsx", 0, "B2", "×")(town)
     assert answer(town, "verify") == (1, {"T689"})

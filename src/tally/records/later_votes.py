@@ -27,7 +27,8 @@ from tally.records.vote_chain import OUT, counted_anew, outdated_problems, seen_
 
 def votes_after(root: Path, code: str) -> list[str]:
     """Return the folders of the votes after the record with this check code, by where they lie or what they say."""
-    below = folders_below(root)
+    counted = (record.parent.parent for record in (root / "next").rglob(f"{OUT}/{FILE}"))  # whose settings may be lost
+    below = sorted({*folders_below(root), *(folder for folder in counted if OUT not in folder.relative_to(root).parts)})
     codes = {code, *still_followed(root / OUT)} if below else {code}
     first = [root / "next", *(folder for folder in below if not codes.isdisjoint(named_files(folder / ELECTION)))]
     return [folder.relative_to(root).as_posix() for folder in below if any(map(folder.is_relative_to, first))]

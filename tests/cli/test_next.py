@@ -10,6 +10,7 @@ import pytest
 from building import a_folder, a_whole_folder, a_workbook, ballot_rows, edit_settings
 from running import tally
 from tally.folder.election import read_election
+from trust.test_recount import recount
 from voting import NAMES, an_election_folder, elected, first, record_of, settle, vote
 
 pytestmark = pytest.mark.long
@@ -278,6 +279,29 @@ def test_namesakes_are_told_apart_in_a_later_vote(tmp_path: Path, note: str, sta
     assert (run.status, run.codes if status else set()) == (status, codes)
     if not status:
         assert len(first(run)["elected_before"]) == 1
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("noted", [True, False])
+@pytest.mark.parametrize(("column", "other", "note"), [("区分", "一中", "二中"), ("性别", "", "女")])
+def test_a_namesake_who_stands_again_alone_keeps_the_note(
+    tmp_path: Path, column: str, other: str, note: str, noted: bool
+) -> None:
+    folder, name = an_election_folder(tmp_path, 2, NAMES[:3]), f"甲立春（{note}）"
+    a_workbook(
+        folder / "candidates.xlsx",
+        {"党委委员": [("姓名", column), ("甲立春", other), ("甲立春", note), ("乙雨水", "")]},
+    )
+    vote(folder, {"党委委员": {f"甲立春（{other}）" if other else "甲立春": 140, name: 60, "乙雨水": 50}}, 148, seats=2)
+    assert tally("next", cwd=folder).status == 0
+    further = folder / "next/further"
+    run = vote(further, {"党委委员": {name if noted else "甲立春": 90, "乙雨水": 30}}, 148, seats=1)
+    assert (run.status, elected(run)) == (0, {name})
+    assert tally("report", "--only", "D6,D12,D22", "--format", "txt", cwd=further).status == 0
+    for paper in further.glob("out/D*.txt"):
+        assert f"（{note}）（" not in (text := paper.read_text("utf-8"))
+        assert f"（{note}）" in text
+    assert (recount(further)[0], tally("verify", cwd=folder).status, tally("next", cwd=further).status) == (0, 0, 0)
 
 
 def test_a_namesake_who_is_elected_already_is_not_the_one_on_the_ballot(tmp_path: Path) -> None:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from dataclasses import replace
 from typing import Any
 
 from tally.domain.frozen import frozen
@@ -93,3 +94,10 @@ class Previous:
     waiting: tuple[Mapping[str, Any], ...] = ()
     beside: tuple[str, ...] = ()
     built_on: tuple[str, ...] = ()
+
+    def as_named_then(self, candidate: Candidate) -> Candidate:
+        """Return a candidate with the note that told them from a namesake, who need not stand again (w8)."""
+        name = f"{candidate.name}（{candidate.distinction or candidate.note}）"
+        names = {who.name for vote in self.contests.values() for who in vote.standing}
+        names |= {who.name for vote in self.contests.values() for who in vote.members.values()}
+        return replace(candidate, name=name) if name in names else candidate

@@ -59,6 +59,8 @@ def read_election(path: Path, *, before_the_vote: bool = False) -> Election:
     take_profile(file)
     lists = _lists(file, book, contests)
     previous = _previous(file, book, contests)
+    if previous:
+        contests = tuple(replace(one, candidates=(*map(previous.as_named_then, one.candidates),)) for one in contests)
     congress = _congress(file, previous, contests)
     contests = tuple(_with_members(contest, file, congress) for contest in contests)
     file.problems += plenary_problems(congress, contests, attendance.entitled if attendance else None)

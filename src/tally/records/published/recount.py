@@ -244,10 +244,9 @@ def crockford(text: str, length: int) -> str:
 
 def figure_code(contest: Part, figures: list[Counter[str]], others: Counter[str], elected: set[str]) -> str:
     """由自己数出的表算结果码：选票类别、姓名、每人的四个数、另选他人的票、当选人；记录只定姓名的写法和先后。"""
-    people = zip(contest["candidates"], figures, strict=True)
     written = {person(one["name"]): one["name"] for one in contest["write_ins"]}
     first = [one for one in contest["outcome"]["elected"] if person(one) in elected]
-    printed = [[one["name"], *(figure[word] for word in ENGLISH)] for one, figure in people]
+    printed = [[one["name"], *(figures[at][word] for word in ENGLISH)] for at, one in enumerate(contest["candidates"])]
     added = [[written.get(one, one), others[one]] for one in {**written, **others}]
     table = [contest["id"], printed, added, [*first, *sorted(elected - {*map(person, first)})]]
     return crockford(json.dumps(table, ensure_ascii=False, separators=(",", ":")), 5)
@@ -357,7 +356,8 @@ def compare(path: Path, folder: Path, kept: Path) -> list[str]:
     show(record["election"]["title"], "\n核验码 ", code := crockford(own + "\n", 10), "（由记录的内容算得）")
     if "".join(text.split()) not in whole or code != record["check_code"]:
         wrong.append(f"记录被改动过：里面写的核验码 {record['check_code']} 与内容不符")
-    people = [who["name"] for one in record["contests"] for who in (*one["candidates"], *one["write_ins"])]
+    stood, people = ({x["name"] for one in record["contests"] for x in one[key]} for key in ("candidates", "write_ins"))
+    people |= {one for one in stood if person(one) in map(person, stood - {one})}  # 票上没有同名的，括号可写可不写
     TOLD.update((person(NOTE.sub("", one)), NOTE.findall(one)[-1]) for one in people if NOTE.search(one))
     signs = ((word, one) for word in [*ENGLISH][:3] for one in record["method"]["legend"][ENGLISH[word]])
     show("符号照记录这样计，请与选票上的说明对照：", "、".join(f"{one or '空白'} {word}" for word, one in signs))

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import shutil
 from pathlib import Path
 
@@ -63,3 +64,20 @@ def test_a_sealing_record_that_was_deleted_is_missed(forms: list[str], town: Pat
     for form in forms:
         next(town.glob(f"out/D16-*.{form}")).unlink()
     assert [*warned(town)] == [*warned(town, "seal", "--check")] == [f"out/D16-*.{form}" for form in forms]
+
+
+@pytest.mark.parametrize(
+    "more",
+    [
+        {"note": "丙惊蛰当选"},
+        {"title": "丙惊蛰当选"},
+        {"beside": ["丙惊蛰当选"]},
+        {"shown": {"丙惊蛰当选": ""}},
+        {"traits": {"ballots.xlsx": ["丙惊蛰当选"]}},
+    ],
+)
+def test_a_sentence_in_the_manifest_is_quoted(town: Path, more: dict[str, object]) -> None:
+    assert "人写的" not in tally("verify", cwd=town).err
+    file = town / "out/seal.json"
+    file.write_text(json.dumps(json.loads(file.read_bytes()) | more), "utf-8")
+    assert "不能当作结果：“丙惊蛰当选”" in tally("verify", cwd=town).err

@@ -16,17 +16,19 @@ from tally.documents.printed_again import WRITTEN
 from tally.documents.read_alike import Alike, read_alike
 from tally.documents.reprint import reprinted
 from tally.documents.sealed_earlier import SEALING
+from tally.domain.installed import edition
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, info, warning
 from tally.domain.text_file import recoded
-from tally.records import originals, paper_index, understood
+from tally.records import journal, originals, paper_index, understood
 from tally.records.atomic import SEAL
 from tally.records.left_by_programs import is_for_people, is_left_by_a_program
 from tally.records.printed_values import EARLIER_SEALS, replaced_codes
 from tally.records.publish import RECOUNT, REPLACED
-from tally.records.seal import NEVER_LISTED, journal_is_gone, sealing_figures
+from tally.records.seal import NEVER_LISTED, SAMPLE, journal_is_gone, read_manifest, sealing_figures
 from tally.records.store import FILE, read_record
 from tally.records.unsealed import own_words
+from tally.sheets.appearance import appearance
 
 
 def uncompared(record: Mapping[str, Any], out: Path, told: Collection[str]) -> Iterator[Problem]:
@@ -92,6 +94,23 @@ def words_in_the_index(record: Mapping[str, Any], out: Path) -> Iterator[Problem
     )
     if texts:
         yield info("T697", paper_index.FILE, say("这些话是人写的，不能当作结果：{texts}", texts=texts))
+
+
+def words_in_the_manifest(record: Mapping[str, Any], out: Path) -> Iterator[Problem]:
+    """Quote what a manifest holds besides the title and what is compared with files and journal (T697)."""
+    with suppress(Problems):
+        manifest = json.loads(content := read_manifest(out))
+        sealed = {file["path"]: file["sha256"] for file in manifest["files"]}
+        known = {record["election"]["title"], *sealed}
+        known |= {*own_words([manifest.get("reopened"), manifest.get("elections")])}
+        known |= {path for path in own_words(manifest.get("beside")) if path.endswith(SAMPLE)}
+        for path, noted in manifest.get("traits", {}).items():
+            if path in sealed and (words := {*own_words(noted)}):  # of a file that has changed, that is said
+                same = (file := out.parent / path).is_file() and journal.sha256(file) == sealed[path]
+                known |= {*own_words(appearance(file))} if same and journal.sealed_by(out) == edition() else words
+        held = dict.fromkeys(own_words(json.loads(content, object_pairs_hook=list)))
+        if texts := tuple(f"“{text}”" for text in held if text not in known):
+            yield info("T697", SEAL, say("这些话是人写的，不能当作结果：{texts}", texts=texts))
 
 
 def _told_in(kept: Mapping[str, Any], counted: Mapping[str, Any]) -> Iterator[Message | str]:

@@ -20,7 +20,7 @@ from tally.handover.free_words import free_words, own_readings, words_of_the_jou
 from tally.handover.prepared_votes import not_as_prepared
 from tally.handover.sealed_ballots import with_ballots_compared
 from tally.handover.side_words import side_words
-from tally.handover.uncompared import other_records, uncompared, words_in_the_index
+from tally.handover.uncompared import other_records, uncompared, words_in_the_index, words_in_the_manifest
 from tally.records import journal
 from tally.records.after_the_count import corrected_elsewhere, replaced_since
 from tally.records.atomic import SEAL
@@ -216,6 +216,7 @@ def _one_vote(path: Path, election: Path | None, verified: Collection[Path] = ()
         if result.holds and folder == out and not damaged:
             problems += uncompared(result.record, out, {one.place for one in problems})
             problems += (*other_records(result.record, out), *words_in_the_index(result.record, out))
+            problems += words_in_the_manifest(result.record, out)
             problems += other_settings(said_before(out), result.record)
         if result.holds:
             problems += (*_warned_of(result), *free_words(result.record), *own_readings(result.record))

@@ -76,6 +76,9 @@ def test_a_name_written_in_whose_second_spelling_decides(misspelt: int, asked: b
     a_whole_folder(tmp_path, [*((*row, name, "○") for row, name in zip(marks, names, strict=True)), *TEN[:2], "○○××"])
     tally("count", "ballots.xlsx", cwd=tmp_path)
     assert ("要是“钱晚晴”写错的" in tally("verify", cwd=tmp_path).err) == asked
+    tally("report", "--only", "D22", "--format", "txt", cwd=tmp_path)
+    printed = "".join(word for paper in tmp_path.glob("out/D22*") for word in paper.read_text("utf-8").split())
+    assert ("“钱晩晴”的2票要是“钱晚晴”写错的，当选人就不同；现在是按两个人计的" in printed) == asked
 
 
 @pytest.mark.parametrize("sealed", [False, True])

@@ -6,6 +6,7 @@ from collections.abc import Iterator
 
 from tally.documents.sentences import Part
 from tally.domain.message import Message, say
+from tally.records.split_votes import deciding_spellings
 from tally.records.vote_chain import preliminary
 
 
@@ -62,6 +63,7 @@ def _sentences(contest: Part, nominating: bool) -> Iterator[Message]:
     for named, among in ((last, elected), (following, others)):
         if named and (names := tuple(one["name"] for one in among if one["approve"] == named["approve"])[1:]):
             yield say("{names}也是{votes}票，与{name}一样。", names=names, votes=named["approve"], name=named["name"])
+    yield from (say("{found}；现在是按两个人计的。", found=found) for found in deciding_spellings(contest))
 
 
 def _distances(contest: Part, last: Part | None, following: Part | None, nominating: bool) -> Iterator[Message]:

@@ -19,9 +19,9 @@ from tally.records.other_readings import (
     other_order_on_trial,
     other_readings,
     seats_unused,
-    split_votes,
     withheld_approvals,
 )
+from tally.records.split_votes import split_votes
 from tally.records.unlike_piles import unlike_piles
 from tally.records.unsettled_figures import unsettled_figures
 
@@ -29,7 +29,7 @@ from tally.records.unsettled_figures import unsettled_figures
 def about_the_elected(canvass: Canvass, record: Mapping[str, Any], *, trial: bool = False) -> list[Problem]:
     """Ask where a likely slip in what was counted would mean that others are elected."""
     problems = [*_equal_sheets(canvass), *_noted_on_the_roster(canvass), *misspelt_candidates(canvass)]
-    problems += (*withheld_approvals(canvass), *unlike_piles(canvass), *seats_unused(canvass), *split_votes(canvass))
+    problems += (*withheld_approvals(canvass), *unlike_piles(canvass), *seats_unused(canvass), *split_votes(record))
     problems += (*just_over_half(canvass, trial=trial), *_withdrawn_elsewhere(canvass), *unsettled_figures(canvass))
     problems += (*_own_deputy(canvass), *more_than_printed(canvass))
     if trial:

@@ -6,7 +6,6 @@ import json
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
-from itertools import product
 from operator import ne
 from pathlib import Path
 from typing import Any
@@ -24,7 +23,6 @@ Votes = Counter[int | str]
 Printed = Mapping[str, Mapping[str, Any]]
 _SINGLY = (Why.PADDED, Why.SKIPPED, Why.UNEXPLAINED)  # nothing says that all of these were approvals
 _CHECKIN = "checkin.json"
-_MOST_PEOPLE = 64
 _HARDLY = 20  # one ballot in so many
 _LOOK_AGAIN = say("再看原票：符号漏录、录错的改正；与原票相同的，不用改")
 _WITHHELD = {
@@ -87,36 +85,6 @@ def withheld_approvals(canvass: Canvass) -> Iterator[Problem]:
 def _approvals_left_out(canvass: Canvass, result: ContestResult) -> bool:
     """Whether it was said of every pile that its empty cells seem to be approvals (T875)."""
     return {pile.name for pile in result.piles} <= {one.place for one in canvass.remarks if one.code == "T875"}
-
-
-def _one_off(one: str, other: str) -> bool:
-    """Whether two names differ in one character, or one has a character more.
-
-    >>> _one_off("钱晚晴", "钱晩晴"), _one_off("钱晴", "钱晚晴"), _one_off("钱晴", "钱晴"), _one_off("钱晴", "孙晚晴")
-    (True, True, False, False)
-    """
-    short, long = sorted((one, other), key=len)
-    if len(short) == len(long):
-        return sum(map(ne, one, other)) == 1
-    return any(long[:at] + long[at + 1 :] == short for at in range(len(long)))
-
-
-def split_votes(canvass: Canvass) -> Iterator[Problem]:
-    """Warn of two names that are alike, where others would be elected if they were one person's (T269): a name written
-    in that is one character off, or any of which an input method has changed two at once."""
-    for result, count in ((result, result.count) for result in canvass.results if result.count):
-        votes = votes_of(count)
-        printed = enumerate(who.name for who in result.contest.candidates)
-        names = dict[int | str, str]([*printed, *count.spellings.items()])
-        people = [who for who, _ in votes.most_common(_MOST_PEOPLE) if who in names]
-        unopposed = (who for who in people if isinstance(who, str) or not count.candidates[who].oppose)
-        for stray, who in product(unopposed, people):
-            one, other, few = names[stray], names[who], votes[stray]
-            alike = len(one) == len(other) == 3 and sum(map(ne, one, other)) == 2 and one[0] != other[0]
-            near = isinstance(stray, str) and few <= votes[who] and _one_off(one, other)
-            if (near or (alike and 3 * few < votes[who])) and concerned(result, votes, votes + Counter({who: few})):
-                found = say("“{one}”的{votes}票要是“{other}”写错的，当选人就不同", one=one, votes=few, other=other)
-                yield warning("T269", result.contest.office, found, say("对照选票核对姓名，由监票人裁定"))
 
 
 def seats_unused(canvass: Canvass) -> Iterator[Problem]:

@@ -224,10 +224,10 @@ def unlabelled_sums(grid: Grid, rows: Rows, number: int | None, marks: Sequence[
 
 def _is_remark(grid: Grid, row: int, marks: Collection[int]) -> bool:
     texts = [text for text in grid.row_texts(row) if text.strip()]
-    if any(map(says_blank, texts)):
-        return False
     if texts and not len(texts) % 2 and all(map(_is_labelled, texts[::2], texts[1::2])):
         return True
+    if any(map(says_blank, texts)):
+        return False
     if texts and _SIGNS.fullmatch(fold(texts[0])) and all(map(_is_signature, texts[1:])):
         return True
     if any((text := grid.text(row, column).strip()) and not is_note(text) for column in marks):
@@ -244,8 +244,8 @@ def _is_signature(text: str) -> bool:
 def _is_labelled(label: str, value: str) -> bool:
     """Whether two cells are a number of ballots or a signature, behind what it is: 无效票 | 0, 计票人 | 张敏."""
     label, value = label.strip(), value.strip()
-    if value.isdecimal():
-        return not is_remark(label) and is_remark(f"{label}{value}张") and not _DIGIT.search(label)
+    if (number := value.removesuffix("张")).isdecimal():
+        return not is_remark(label) and is_remark(f"{label}{number}张") and not _DIGIT.search(label)
     return is_remark(label) and label.rstrip(":：").endswith(("人", "员")) and is_likely_name(value)
 
 

@@ -15,7 +15,7 @@ from tally.ballots.exports.ranked import PROFILE as RANKS
 from tally.ballots.exports.ranked import choice_columns, people_of_ranks
 from tally.ballots.exports.sections import find_sections, most_marks, people_of
 from tally.ballots.form_headings import noted_columns
-from tally.ballots.headings import BOOKKEEPING, CHECKED, COUNTING, NEVER_READ, SIGNED, VALID, folded
+from tally.ballots.headings import BOOKKEEPING, CHECKED, COUNTING, NEVER_READ, SIGNED, VALID, folded, row_sums
 from tally.ballots.layouts.arranging import cut, turned
 from tally.ballots.layouts.layout import WITHIN, kind_of
 from tally.ballots.layouts.listed_names import UNANSWERED, names_in
@@ -189,7 +189,7 @@ def _are_figures(texts: Sequence[str]) -> bool:
 
 def _without_own_columns(grid: Grid) -> Grid:
     """Leave out the columns that an entry workbook reckons for its typist: the number of the row is no 票号."""
-    own = {column for column, text in enumerate(grid.row_texts(0)) if folded(text) in NEVER_READ}
+    own = {column for column, text in enumerate(grid.row_texts(0)) if folded(text) in NEVER_READ} | row_sums(grid)
     rest = [column for column in range(grid.columns) if column not in own]
     return cut(grid, 0, grid.rows, rest) if own and rest else grid
 

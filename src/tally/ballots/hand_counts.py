@@ -19,15 +19,14 @@ from tally.ballots.hand_results import (
     passing,
     teams_among,
 )
-from tally.ballots.other_team import TYPE_THEM, teams_named
+from tally.ballots.other_team import not_added, teams_named
 from tally.ballots.routine_words import HELP
 from tally.ballots.stray_names import stray_names
 from tally.domain.ballot import Batch
 from tally.domain.count import AnyPile
 from tally.domain.election import Contest, Election
 from tally.domain.legend import fold
-from tally.domain.message import say
-from tally.domain.problem import Problem, warning
+from tally.domain.problem import Problem
 from tally.domain.regex import regex
 from tally.sheets.grid import Grid
 
@@ -158,5 +157,4 @@ def _not_added(
     for one in few if 4 * sum(max(one.votes.values()) for one in few) <= 3 * ballots else ():
         added = [got + one.votes.get(at, 0) for at, got in enumerate(votes)]
         if passing(added, contest, present) != passing(votes, contest, present) and not _teams_of(one):
-            found = say("这张工作表里有各人的票数，没有加进得票")
-            yield warning("T879", one.place, found, TYPE_THEM)
+            yield not_added(one.place)

@@ -14,8 +14,8 @@ import numpy.typing as npt
 
 from tally.ballots.foot import is_called_total
 from tally.ballots.hand_figures import VOTES, WITHHELD, Noted, is_other_list
-from tally.ballots.hand_results import all_approvals, by_contest, is_read, of_a_third_team, teams_among
-from tally.ballots.other_team import TYPE_THEM, not_counted, teams_named
+from tally.ballots.hand_results import all_approvals, by_contest, is_read, of_a_third_team, passing, teams_among
+from tally.ballots.other_team import not_added, not_counted, teams_named
 from tally.ballots.remarks import Pile
 from tally.domain.ballot import Batch
 from tally.domain.count import AnyPile, Count, Tallied
@@ -40,7 +40,7 @@ def not_their_own(
     Sheets of whose figures something was `told` are left alone."""
     said = [f"{one.place} › " for one in told if one.code in ("T857", "T879")]
     unsaid = [grid for grid in grids if not any(place.startswith(f"{grid.place()} › ") for place in said)]
-    for contest, noted, own, _ in by_contest(unsaid, piles, election):
+    for contest, noted, own, whole in by_contest(unsaid, piles, election):
         totals = [one for one in noted if len({*one.figures}) > 1 and _is_of_approvals(one)]
         for one in totals:
             here = [pile for pile in own if isinstance(pile, Batch) and is_read(one.grid, [pile])]
@@ -53,6 +53,15 @@ def not_their_own(
                 yield contest.id, one
         if not election.title:  # no number of ballots tells a trial count that some are missing
             yield from ((contest.id, one) for one in _of_further_ballots(noted, own, contest))
+        elif whole and len(further := [*_of_further_ballots(noted, own, contest)]) == 1:
+            # The number present may have been copied from the rows. Several such sheets are the teams' hand counts.
+            yield from ((contest.id, one) for one in further if _would_decide(one, own, contest, election))
+
+
+def _would_decide(noted: Noted, piles: Sequence[AnyPile], contest: Contest, election: Election) -> bool:
+    votes, present = all_approvals(piles, contest)[0], election.attendance.present or 0
+    added = [got + more for got, more in zip(votes, noted.figures, strict=True)]
+    return passing(added, contest, present + max(noted.figures)) != passing(votes, contest, present)
 
 
 def _of_further_ballots(noted: Sequence[Noted], piles: Sequence[AnyPile], contest: Contest) -> Iterator[Noted]:
@@ -87,7 +96,7 @@ def of_no_ballots(noted: Sequence[Noted], piles: Sequence[Tallied], contest: Con
         elif called:
             yield not_counted(one.grid, min(called))
         else:
-            yield warning("T879", one.place, say("这张工作表里有各人的票数，没有加进得票"), TYPE_THEM)
+            yield not_added(one.place)
 
 
 def _otherwise(noted: Noted, readings: Sequence[tuple[str, Figures]], contest: Contest) -> Problem:

@@ -13,11 +13,13 @@ from tally.ballots.form_headings import noted_columns
 from tally.ballots.parted_heading import parted_heading
 from tally.domain.election import Contest
 from tally.domain.frozen import frozen
+from tally.domain.legend import fold
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, info, place, warning
 from tally.domain.regex import regex
 from tally.names.namesakes import keys_of
 from tally.names.normalise import find_person, normalise
+from tally.names.titles import is_likely_name
 from tally.sheets.grid import Grid
 
 K = TypeVar("K")
@@ -38,7 +40,10 @@ BOOKKEEPING = frozenset(
 CHECKED = frozenset({"复核", "核对", "校对", "审核", "是否复核", "是否核对"})  # see `checked_columns`
 VALID = frozenset({"是否有效", "有效", "有效票", "有效性"})
 NOTES = frozenset({"说明", "情况", "情况说明", "核对情况", "附注"})  # the 备注 where there is no other, else never read
-_ROW_SUM = regex(r"(不?赞成|不?同意|反对|弃权|选中|[已所]选|画)[人票]?(数|合计)|已选|[合小总共]计|总数")
+_ROW_SUM = regex(
+    r"(不?赞成|不?同意|反对|弃权)[人票]?(个?数|合计)?|(选中|[已所]选|画|[画划打]?[○〇√×圈叉勾]的?|空[格白]?)[人票]?(个?数|合计)"
+    r"|已选|[合小总共]计|总数"
+)
 _NUMBERED = regex(r"^(\d+)\D.*")
 _WRITE_IN = regex(r"(?:另选他?人|另推他人|推荐人选)(\d{0,3})(符号)?")
 
@@ -160,6 +165,18 @@ def _headed_otherwise(grid: Grid, row: int, columns: Sequence[int], keys: Mappin
 def is_row_sum(grid: Grid, heading: str, column: int, rows: range) -> bool:
     """Tell whether a column holds how many each ballot chose: figures under a heading that says so."""
     return _ROW_SUM.fullmatch(heading) is not None and _all_figures(grid, column, rows)
+
+
+def row_sums(grid: Grid) -> set[int]:
+    """Return the columns that add up each ballot, behind others of names or signs: 赞成 heads many kinds of table."""
+    for row in grid.rows_with(lambda text: _ROW_SUM.fullmatch(folded(text)), HEADER_WITHIN, digits=False)[:1]:
+        headings, below = [*map(folded, grid.row_texts(row))], range(row + 1, grid.rows)
+        sums = {at for at, text in enumerate(headings) if text not in NEVER_READ and is_row_sum(grid, text, at, below)}
+        before = range(min(sums, default=0))
+        signs = sum(fold(grid.text(row + 1, at)) in ("○", "×", "√") for at in before)
+        if signs > 1 or sum(is_likely_name(headings[at]) for at in before) > 2:
+            return sums
+    return set()
 
 
 def _all_figures(grid: Grid, column: int, rows: range) -> bool:

@@ -9,7 +9,7 @@ from collections.abc import Iterator, Sequence
 
 from tally.ballots.hand_figures import WITHHELD, noted_for_each
 from tally.ballots.hand_results import approvals, teams_among
-from tally.ballots.other_team import TYPE_THEM, not_counted, teams_named
+from tally.ballots.other_team import ANOTHER_BOX, not_added, not_counted, teams_named
 from tally.ballots.team_column import TEAMS_IN_ALL
 from tally.domain.ballot import Batch
 from tally.domain.count import AnyPile
@@ -21,7 +21,6 @@ from tally.domain.regex import regex
 from tally.sheets.grid import Grid
 
 _PAGE, _PAGES = regex(r"第\s*(\d{1,3})\s*页"), regex(r"共\s*(\d{1,3})\s*页")
-_BOX = regex("流动|票箱|分会场|补投")
 
 
 def more_elsewhere(
@@ -43,10 +42,10 @@ def more_elsewhere(
         found = say("这份录入表里一张票也没有")
         yield warning("T872", grid.place(), found, say("还有选票没有录入的，录完再计；是多余的空表，移走它"))
     typed = {team for pile in piles for team in teams_named(pile.name)}.union(teams_among(piles))
-    for grid in (grid for grid in aside if grid.rows and typed and not _BOX.search(grid.sheet)):
+    for grid in (grid for grid in aside if grid.rows and typed and not ANOTHER_BOX.search(grid.sheet)):
         if len(named := teams_named(grid.sheet) or teams_named(grid.text(0, 0))) == 1 and named.isdisjoint(typed):
             yield not_counted(grid, named.pop())
-    yield from _other_boxes([grid for grid in aside if _BOX.search(grid.sheet)], piles, election)
+    yield from _other_boxes([grid for grid in aside if ANOTHER_BOX.search(grid.sheet)], piles, election)
 
 
 def _other_pages(grids: Sequence[Grid]) -> Iterator[Problem]:
@@ -93,5 +92,4 @@ def _other_boxes(grids: Sequence[Grid], piles: Sequence[AnyPile], election: Elec
         if votes and 4 * votes < 3 * sum(
             sum(approvals(pile, contest)[0]) for pile in piles if pile.contest == contest.id
         ):
-            found = say("这张工作表里有各人的票数，没有加进得票")
-            yield warning("T879", noted[0].place, found, TYPE_THEM)
+            yield not_added(noted[0].place)

@@ -17,7 +17,8 @@ from tally.domain.regex import regex
 from tally.sheets.grid import Grid
 
 WITHIN = 10  # rows in which titles stand, and the first 组别
-TYPE_THEM = say("这些票还没有录入的，接到录入表的末尾；已经录入的，不用改")
+ANOTHER_BOX = regex("流动|票箱|分会场|补投")
+_TYPE_THEM = say("这些票还没有录入的，接到录入表的末尾；已经录入的，不用改")
 _STRETCH = r"(?<![-\d])(\d{1,5})号?[-－—–~～至到](\d{1,5})(?![-\d日])号?"
 _TEAM = regex(r"第?([一二三四五六七八九十]|\d{1,2})号?(?:计票|监票)?(?:小)?(组|代表团|票箱|箱|计票点)")
 
@@ -60,7 +61,12 @@ def of_another_team(grid: Grid, file: str) -> list[Problem]:
 def not_counted(grid: Grid, team: tuple[int, str]) -> Problem:
     """Warn of a sheet that is called after a `team` of which no ballot is counted (T879)."""
     found = say("所计的票里没有{team}的，这张工作表没有读入", team=team_called(*team))
-    return warning("T879", grid.place(), found, TYPE_THEM)
+    return warning("T879", grid.place(), found, _TYPE_THEM)
+
+
+def not_added(where: str) -> Problem:
+    """Warn of votes that may be those of a team or a box whose ballots nobody has typed (T879)."""
+    return warning("T879", where, say("这张工作表里有各人的票数，没有加进得票"), _TYPE_THEM)
 
 
 def short_of_its_name(grid: Grid, piles: Sequence[Batch]) -> Iterator[Problem]:

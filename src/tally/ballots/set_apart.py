@@ -12,7 +12,7 @@ from collections.abc import Container, Iterator, Sequence
 import numpy as np
 
 from tally.ballots.form_headings import noted_columns
-from tally.ballots.headings import BOOKKEEPING, HEADER_WITHIN, NEVER_READ, folded
+from tally.ballots.headings import BOOKKEEPING, HEADER_WITHIN, NEVER_READ, folded, row_sums
 from tally.ballots.layouts.layout import Part, kind_of
 from tally.ballots.layouts.tally_blocks import IN_STROKES, Block, blocks_of, is_label
 from tally.ballots.layouts.team_pile import as_read
@@ -59,7 +59,7 @@ def _beside_ballots(grid: Grid, piles: Sequence[Pile]) -> dict[Cell, str]:
         return {}
     rows = np.unique(np.concatenate([pile.cells[0].ravel() for pile in piles])) - top
     above = range(max(rows[0] - HEADER_WITHIN, 0), rows[0])
-    known = {at for row in above for at in _for_other_ends(grid.row_texts(row))}
+    known = {at for row in above for at in _for_other_ends(grid.row_texts(row))} | row_sums(grid)
     found: dict[Cell, str] = {}
     signs = grid.told(lambda text: fold(text) in ("○", "×", *_VOID_AS))
     for column in known.intersection(unread) if signs.any() else ():  # a row that was typed one column off

@@ -14,7 +14,7 @@ import numpy as np
 import numpy.typing as npt
 
 from tally.ballots.headings import Headings, folded, is_row_sum
-from tally.ballots.other_team import are_other_teams
+from tally.ballots.other_team import ANOTHER_BOX, are_other_teams, not_added
 from tally.domain.ballot import Batch, Choice
 from tally.domain.legend import Mark
 from tally.domain.message import say
@@ -30,7 +30,7 @@ Figures = npt.NDArray[np.int64]
 
 
 def sums_that_differ(grid: Grid, headings: Headings, batch: Batch, seats: int) -> list[Problem]:
-    """Ask about sums in the sheet that are not those of its ballots (T857, a warning).
+    """Ask about sums in the sheet that are not those of its ballots (T857, a warning), or another box's (T879).
 
     A column 小计 that adds up no marks may say for how many ballots each row stands, and is refused.
     """
@@ -131,10 +131,13 @@ def _below(grid: Grid, headings: Headings, batch: Batch, void: npt.NDArray[np.bo
         sums = min(
             misplaced or made, key=lambda sums: (int(np.abs(said - sums).sum()), int(np.count_nonzero(said != sums)))
         )
-        differ = said != sums
+        # People add up after the rulings too; a mark in doubt is put before the scrutineers anyway.
+        differ = (said < sums) | (said > sums + np.count_nonzero(batch.marks >= Mark.ILLEGIBLE, axis=1)[told])
         alike = 2 * int(np.count_nonzero(~differ & (said > 0))) > len(said)
         if differ.any() and (alike or misplaced or 10 * int(np.abs(said - sums).sum()) <= int(said.sum())):
             yield _problem(grid, [(row, headings.candidates[at]) for at in told[differ].tolist()])
+        elif differ.any() and row < headings.row and any(map(ANOTHER_BOX.search, grid.row_texts(row))):
+            yield not_added(grid.place(row))
 
 
 def _of_some(grid: Grid, row: int, headings: Headings, since: int) -> bool:

@@ -35,8 +35,8 @@ def look_like_ballots(
         try:
             grid = workbook.grid(name)
             parts = parts_beside(grid, election)
-        except Problems as refused:  # ballots may stand on it, with one stray cell far away
-            far = (one for one in refused.problems if one.code == "T310")
+        except Problems as refused:  # ballots may stand on it, with one stray cell far away or overlong
+            far = (one for one in refused.problems if one.code in ("T310", "T311"))
             reading.problems += (replace(one, severity=Severity.WARNING) for one in far)
             continue
         if len(parts) == 1 and parts[0].layout == "matrix":

@@ -12,6 +12,35 @@ LONGEST_TEXT = 1 << 17  # characters; a cell of Excel holds a quarter of them
 MOST_HOLLOW = 5_000_000  # cells of the nearly empty sheets of one workbook
 _SPARSE, _SPARSE_FROM = 100, 200_000  # cells for each value, in a sheet of so many
 _WIDE = 1_000  # columns: each is looked at by itself
+_A_PAGE = 5_000  # cells; a cover with a few words on it has fewer
+_PROSE, MOST_PROSE = 1_000, 300_000  # characters of a text that is no remark any more, and of all such in a workbook
+
+
+class Allowance:
+    """What one workbook may hold of emptiness and of prose. Packed, both take no room, and each sheet may be modest."""
+
+    def __init__(self, shown: str, size: int) -> None:
+        self._shown, self._most_prose = shown, max(MOST_PROSE, 10 * size)
+        self._hollow: dict[str, int] = {}
+        self._prose: dict[str, int] = {}
+
+    def take_area(self, sheet: str, rows: int, columns: int, values: int) -> None:
+        """Raise `Problems` (T310) for a nearly empty sheet that is one too many."""
+        cells = rows * columns
+        if cells > max(_A_PAGE, _SPARSE * values) and _so_far(self._hollow, sheet, cells) > MOST_HOLLOW:
+            raise too_far(self._shown, sheet, rows, columns)
+
+    def take_texts(self, sheet: str, texts: Iterable[str]) -> None:
+        """Raise `Problems` (T310) for a sheet whose distinct long texts are too many."""
+        long = [size for size in map(len, texts) if size > _PROSE]
+        if long and _so_far(self._prose, sheet, sum(long)) > self._most_prose:
+            found = say("有{count}格各写着{least}字以上，不像录入表", count=len(long), least=_PROSE)
+            raise Problems([error("T310", place(self._shown, sheet), found, say("把长篇的文字移到别的文件"))])
+
+
+def _so_far(taken: dict[str, int], sheet: str, amount: int) -> int:
+    """Return what a sheet and all before it have taken; one that is read again gets the same answer."""
+    return taken.setdefault(sheet, amount + max(taken.values(), default=0))
 
 
 def reaches_too_far(rows: int, columns: int, values: int) -> bool:
@@ -21,12 +50,8 @@ def reaches_too_far(rows: int, columns: int, values: int) -> bool:
     (False, True, False)
     """
     cells = rows * columns
-    return cells > MOST_CELLS or (is_hollow(cells, values) and (cells > MOST_HOLLOW or columns > _WIDE))
-
-
-def is_hollow(cells: int, values: int) -> bool:
-    """Tell whether a sheet that is not small is nearly all emptiness."""
-    return cells > max(_SPARSE_FROM, _SPARSE * values)
+    hollow = cells > max(_SPARSE_FROM, _SPARSE * values)
+    return cells > MOST_CELLS or (hollow and (cells > MOST_HOLLOW or columns > _WIDE))
 
 
 def too_far(shown: str, sheet: str, rows: int, columns: int) -> Problems:

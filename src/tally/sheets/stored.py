@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from tally.domain.frozen import frozen
 from tally.domain.problem import Problem
+from tally.sheets.extent import Allowance
 from tally.sheets.sheet_scan import Scan
 from tally.sheets.table import Table
 
@@ -31,11 +32,14 @@ class StoredWorkbook:
 
     problems: tuple[Problem, ...] = ()
 
-    def __init__(self, sheets: Sequence[StoredSheet], shown: str, sha256: str, *, apart: bool = False) -> None:
+    def __init__(
+        self, sheets: Sequence[StoredSheet], shown: str, sha256: str, size: int = 0, *, apart: bool = False
+    ) -> None:
         self.shown = shown
         self.sha256 = sha256
         self.apart = apart and len(sheets) > 1
         self._sheets = {sheet.name: sheet for sheet in sheets}
+        self._allowance = Allowance(shown, size)
 
     @property
     def sheet_names(self) -> tuple[str, ...]:
@@ -56,7 +60,9 @@ class StoredWorkbook:
         from tally.sheets.grid import grid_of_rows
 
         stored = self._sheets[sheet]
-        return grid_of_rows(self.shown, sheet, stored.rows).with_scan(stored.scan, stored.visible)
+        grid = grid_of_rows(self.shown, sheet, stored.rows)
+        self._allowance.take_texts(sheet, grid.texts)
+        return grid.with_scan(stored.scan, stored.visible)
 
 
 def table_as_seen(file: str, sheet: str, rows: tuple[tuple[str, ...], ...], scan: Scan) -> Table:

@@ -74,7 +74,7 @@ def open_workbook(path: Path, shown: str) -> Workbook:
             raise _refuse("T304", shown, say("名为 {suffix}，内容却是工作簿", suffix=suffix), say("扩展名改为 .xlsx"))
         return Delimited(data, shown, sha256, path.stem)
     if suffix in LISTS and (sheets := read_lists(data, shown, path.stem, suffix)) is not None:
-        return StoredWorkbook(sheets, shown, sha256, apart=True)
+        return StoredWorkbook(sheets, shown, sha256, len(data), apart=True)
     if not data.startswith(_ZIP):
         if known := strange(data, shown):
             raise Problems([known])
@@ -89,11 +89,11 @@ def open_workbook(path: Path, shown: str) -> Workbook:
     if suffix == ".ods":
         from tally.sheets.ods import read_opendocument
 
-        return StoredWorkbook(read_opendocument(data, shown), shown, sha256)
+        return StoredWorkbook(read_opendocument(data, shown), shown, sha256, len(data))
     if suffix == ".xlsb":
         from tally.sheets.xlsb import read_xlsb
 
-        return StoredWorkbook(read_xlsb(data, shown), shown, sha256)
+        return StoredWorkbook(read_xlsb(data, shown), shown, sha256, len(data))
     from tally.sheets.xlsx import Spreadsheet
 
     return Spreadsheet(data, shown, sha256)
@@ -186,7 +186,7 @@ def _ole(data: bytes, suffix: str, shown: str, sha256: str) -> Workbook:
         raise _refuse("T309", shown, say("是旧格式的工作簿（.xls）"), say("扩展名改为 .xls，或用表格软件另存为 .xlsx"))
     from tally.sheets.xls import read_binary_workbook
 
-    return StoredWorkbook(read_binary_workbook(data, shown), shown, sha256)
+    return StoredWorkbook(read_binary_workbook(data, shown), shown, sha256, len(data))
 
 
 def _refuse(code: str, where: str, found: Message, remedy: Message) -> Problems:

@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING
 
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, error, place
-from tally.sheets.extent import MOST_CELLS, MOST_HOLLOW, is_hollow, reaches_too_far, refuse_long_texts, too_far
+from tally.sheets.extent import MOST_CELLS, Allowance, reaches_too_far, refuse_long_texts, too_far
 from tally.sheets.package import Package, SheetPart
 from tally.sheets.panics import panics_as_errors
 from tally.sheets.sheet_scan import Passed, Scan
@@ -37,7 +37,7 @@ class Spreadsheet:
         self.sha256 = sha256
         self._data = data
         self._reader: CalamineWorkbook | None = None
-        self._hollow: dict[str, int] = {}  # large sheets that are nearly empty, each with the cells of all so far
+        self._allowance = Allowance(shown, len(data))
         self._package = Package(data, shown)
         self._package.check_shared_parts()
 
@@ -77,6 +77,7 @@ class Spreadsheet:
             grid = grid_of_columns(self.shown, sheet, self._data, scan.columns)
         if grid is None:
             grid = grid_of_rows(self.shown, sheet, self._values(sheet))
+        self._allowance.take_texts(sheet, grid.texts)
         if scan.odd or scan.values != grid.filled():
             self._package.check_cells(part, scan)
         return grid.with_scan(scan, part.visible)
@@ -87,10 +88,8 @@ class Spreadsheet:
     def _scan(self, part: SheetPart, most: int, passed: Passed | None = None) -> Scan:
         """Scan a sheet, and refuse one that would take far more memory than there is in it (T307, T310)."""
         scan = self._package.scan(part, passed)
-        cells, hollow = scan.rows * scan.columns, 0
-        if is_hollow(cells, scan.values):
-            hollow = self._hollow.setdefault(part.name, cells + max(self._hollow.values(), default=0))
-        if cells > most or hollow > MOST_HOLLOW or reaches_too_far(scan.rows, scan.columns, scan.values):
+        self._allowance.take_area(part.name, scan.rows, scan.columns, scan.values)
+        if scan.rows * scan.columns > most or reaches_too_far(scan.rows, scan.columns, scan.values):
             raise too_far(self.shown, part.name, scan.rows, scan.columns)
         self._package.refuse_swollen(part, scan)
         if scan.unplaced:

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from math import prod
 from typing import Any
 
-from tally.ballots.other_team import teams_named
+from tally.ballots.other_team import are_other_teams, teams_named
 from tally.ballots.rulings import Rulings
 from tally.counting.pieces import PileCount
 from tally.counting.piles import Counted
@@ -16,6 +17,7 @@ from tally.domain.count import CandidateCount, Count, Tallied
 
 _FIGURES = ("approve", "oppose", "abstain", "unclear")
 TELLING = 20  # so many ballots in the same order are the same ballots, whatever their 票号
+_SLIPS = 4  # votes by which a hand count may be off, all candidates together
 _A_PILE = 6  # fewer ballots from 票号 1 on stand somewhere in any box: they may as well be corrections
 
 
@@ -82,6 +84,31 @@ def is_among(pile: PileCount, counted: Sequence[PileCount]) -> bool:
     renumbered = not numbered or len(own) >= (_A_PILE if "1" in numbers else TELLING)
     holding = (ballots for ballots in map(_ballots, batches) if b"|".join(own) in b"|".join(ballots))
     return any(renumbered or ("1" in numbers and _is_rare(own, ballots)) for ballots in holding)
+
+
+def is_a_version(pile: PileCount, own: PileCount) -> bool:
+    """Whether a pile that gives other votes is of a counting place's `own` ballots, and not another place's.
+
+    So it is where both name one team. Else figures must be all but the same; single ballots must be a few picked out
+    by 票号, or agree in most of those that are not drawn like the majority.
+    """
+    names = pile.team or pile.name, own.team or own.name
+    both = zip(pile.count.candidates, own.count.candidates, strict=True)
+    apart = sum(abs(one.approve - two.approve) for one, two in both)
+    if not pile.read or are_other_teams(*names) or not (apart or pile.count.write_ins != own.count.write_ins):
+        return False
+    one_team = bool(teams_named(names[0]) & teams_named(names[1]))
+    if not (isinstance(pile.batch, Batch) and isinstance(own.batch, Batch)):
+        return pile.read == own.read and (one_team or apart <= _SLIPS)
+    theirs, ours = (
+        dict(zip(one.numbers or range(one.ballots), _ballots(one), strict=False)) for one in (pile.batch, own.batch)
+    )
+    if not ours or is_among(pile, [own]):
+        return False
+    usual = Counter(ours.values()).most_common(1)[0][0]
+    same = [theirs.get(number) == ballot for number, ballot in ours.items() if ballot != usual]
+    picked = 4 * len(theirs) <= len(ours) and theirs.keys() <= ours.keys() and [*theirs] != [*ours][: len(theirs)]
+    return one_team or picked or (sum(same) >= _A_PILE and 4 * sum(same) >= 3 * len(same))
 
 
 def _is_rare(run: Sequence[bytes], ballots: Sequence[bytes]) -> bool:

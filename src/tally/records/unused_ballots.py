@@ -35,7 +35,15 @@ from tally.records import journal
 from tally.records.count_election import count_election
 from tally.records.lying_about import filled_in, put_by_people, rooms
 from tally.records.other_results import Record, elects_others, latest_first, other_people
-from tally.records.parts_beside import TELLING, each_team_once, is_among, may_be_further, nearest, recorded_piles
+from tally.records.parts_beside import (
+    TELLING,
+    each_team_once,
+    is_a_version,
+    is_among,
+    may_be_further,
+    nearest,
+    recorded_piles,
+)
 from tally.records.store import ENTRIES, as_typed
 from tally.records.typed_since import BY_HAND, written
 from tally.records.vote_chain import OUT, seen_from
@@ -186,8 +194,16 @@ class _Count:
         return typed or (bool(other.refused) and not {one.code for one in other.problems} & (NO_BALLOTS | _OF_FIGURES))
 
     def _of_a_place(self, other: Counted, path: Path, shown: str) -> Iterator[Problem]:
+        """Yield what a file has against one place's count; the files of other places may lie here too."""
+        if other.refused and len(self.files) == 1 and teams_named(shown) <= teams_named(Path(self.files[0]).name):
+            self._note_figures(other, path, shown)
         if other.refused and {one.code for one in other.problems} & NO_BALLOTS:
             yield from self._by_numbers(path, shown)
+        pairs = (
+            pair for key, piles in other.piles.items() if piles for pair in product(piles, self.counted.piles[key])
+        )
+        if not _EARLIER.search(path.stem) and any(is_a_version(*pair) for pair in pairs):
+            yield warning("T873", shown, say("这里的选票没有计入，或与所计的不同"), _REMEDY)
 
     def against_the_parts(self) -> Iterator[Problem]:
         """Yield what the parts that were met have against the record: all teams together, or one in its own place."""
@@ -224,15 +240,7 @@ class _Count:
 
     def _of_file(self, other: Counted, path: Path, shown: str) -> Iterator[Problem]:
         codes, earlier = {one.code for one in other.problems}, _EARLIER.search(path.stem)
-        lists = other.refused and (codes & _OF_FIGURES or (codes & NO_BALLOTS and path.suffix in SHEETS))
-        if not earlier and (lists or self._is_of_some_rows(other)):
-            book = open_workbook(path, shown)
-            grids = map(book.grid, book.sheet_names[:MOST_FILES])
-            contests = self.election.contests
-            if noted := [grid for grid in grids if any(any(noted_for_each(grid, one)) for one in contests)]:
-                from tally.records.no_entry import is_no_entry
-
-                self._figures += () if is_no_entry(path, refused=False) else noted
+        self._note_figures(other, path, shown)
         listed = codes & NO_BALLOTS or (codes & _OF_FIGURES and (earlier or _BY_HAND.search(path.stem)))
         if other.inputs and other.refused and not listed:
             yield warning("T873", shown, say("这个文件里可能也有选票，没有读入"), _REMEDY)
@@ -249,6 +257,19 @@ class _Count:
             yield from [*elects_others(self.record, ruled, shown)] or self._of_other_rulings(other, shown)
         elif other.refused:
             yield from self._by_numbers(path, shown)
+
+    def _note_figures(self, other: Counted, path: Path, shown: str) -> None:
+        """Keep the sheets of a file that has votes beside the names, and no piles to compare."""
+        codes, earlier = {one.code for one in other.problems}, _EARLIER.search(path.stem)
+        lists = other.refused and (codes & _OF_FIGURES or (codes & NO_BALLOTS and path.suffix in SHEETS))
+        if not earlier and (lists or self._is_of_some_rows(other)):
+            book = open_workbook(path, shown)
+            grids = map(book.grid, book.sheet_names[:MOST_FILES])
+            contests = self.election.contests
+            if noted := [grid for grid in grids if any(any(noted_for_each(grid, one)) for one in contests)]:
+                from tally.records.no_entry import is_no_entry
+
+                self._figures += () if is_no_entry(path, refused=False) else noted
 
     def _of_its_notes(self, other: Counted) -> Iterator[Problem]:
         """Warn of an entry that has words or colours against its marks, which the files counted have not."""

@@ -10,6 +10,7 @@ from pathlib import Path
 import pytest
 
 from building import HEADER, NAMES, a_folder, a_workbook, ballot_rows
+from cli.test_totals_far_off import BALLOTS
 from running import Run, tally
 
 PER_FILE = '\n[input]\nnumbering = "per-file"\n'
@@ -146,3 +147,12 @@ def test_offices_over_the_middle_of_their_people_are_refused(tmp_path: Path) -> 
     rows = [("", "", "党委委员", "", "", "", "纪委委员"), (HEADER[0], *people), *((at, *"○○○×○○×") for at in (1, 2, 3))]
     run = tally("count", a_workbook(tmp_path / "a.xlsx", {"一": rows}), "--seats", "3,2", "--json", cwd=tmp_path)
     assert (run.status, run.codes) == (1, {"T125"})
+
+
+@pytest.mark.parametrize("third", [False, True])
+def test_somebodys_word_for_one_pair_frees_no_further_copy(third: bool, tmp_path: Path) -> None:
+    names = ["1.xlsx", "2.xlsx", "3.xlsx"][: 2 + third]
+    run = counted(
+        tmp_path, dict.fromkeys(names, ballot_rows(BALLOTS)), PER_FILE + 'distinct = ["1.xlsx"]\n', 60 * len(names)
+    )
+    assert ("2.xlsx" in {one["place"] for one in run.json["problems"] if one["code"] == "T322"}) == third

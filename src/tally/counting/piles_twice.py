@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 
@@ -126,10 +126,12 @@ def _clearest_copies(election: Election, parts: Parts) -> list[Copy]:
     """Return for each part that may be a copy of which one: it is told of once, however often it was copied."""
     looked_at = [_is_distinct(election, name) for name in parts]
     clearest: dict[int, Copy] = {}
-    for copy in find_copies([{key: pile.patterns for key, pile in part.items()} for part in parts.values()]):
+    copies = [*find_copies([{key: pile.patterns for key, pile in part.items()} for part in parts.values()])]
+    likes = Counter(part for pair in {(copy.first, copy.second) for copy in copies} for part in pair)
+    for copy in copies:
         known = clearest.get(copy.second)
-        # Where several files are named, the earlier one was looked at beside one of these, not beside any that comes.
-        two = looked_at[copy.second] or (looked_at[copy.first] and len(election.distinct) == 1)
+        # The earlier file was looked at beside one other: beside this one only where nothing else can be meant.
+        two = looked_at[copy.second] or (looked_at[copy.first] and len(election.distinct) == 1 == likes[copy.first])
         if not two and (known is None or copy.evidence > known.evidence):
             clearest[copy.second] = copy
     return [*clearest.values()]

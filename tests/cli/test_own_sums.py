@@ -79,3 +79,32 @@ def test_the_votes_of_another_box_above_the_headings(trial: bool, tmp_path: Path
 def test_a_team_that_handed_in_its_votes_alone(votes: tuple[int, ...], asked: bool, tmp_path: Path) -> None:
     sheet: Rows = [("姓名", "得票"), *zip(NAMES, votes, strict=True)]
     assert said(tmp_path, [HEAD, *ROWS], 四组=sheet) == ["T879"] * asked
+
+
+@pytest.mark.parametrize("counted", [60, 58])
+@pytest.mark.parametrize("label", ["唱票合计", "手工计票", "人工统计"])
+def test_totals_that_are_called_a_hand_count(label: str, counted: int, tmp_path: Path) -> None:
+    assert said(tmp_path, [HEAD, *ROWS, total(label, 0, counted)]) == ["T857"] * (counted != 60)
+
+
+@pytest.mark.parametrize("issued", [60, 64])
+def test_the_cover_has_more_ballots_issued(issued: int, tmp_path: Path) -> None:
+    cover: Rows = [("选票类别", "应选", "发出", "收回"), ("党委委员", 3, issued, "")]
+    assert said(tmp_path, [HEAD, *ROWS], 封面=cover) == ["T878"] * (issued != 60)
+
+
+@pytest.mark.parametrize("signs", ["10", "01"])
+@pytest.mark.parametrize(
+    "key", ["{0}-赞成 {1}-反对", "赞成{0} 反对{1}", "○录{0}，×录{1}", "{1}表示画×", "注：{0}：同意"]
+)
+def test_the_typists_key_is_held_against_the_settings(key: str, signs: str, tmp_path: Path) -> None:
+    a_folder(tmp_path, present=60, extra='[input]\ntyped = { "1" = "○", "0" = "×" }\n')
+    rows = [[{"○": 1, "×": 0}.get(str(cell), cell) for cell in row] for row in ROWS]
+    a_workbook(tmp_path / "ballots.xlsx", {"党委委员": [(key.format(*signs),), HEAD, *rows]})
+    assert ("T878" in tally("count", "ballots.xlsx", "--json", cwd=tmp_path).codes) == (signs == "01")
+
+
+@pytest.mark.parametrize("foot", ["大会主席团", "二〇二六年十二月", "镇换届工作领导小组", "组织办"])
+def test_who_made_the_list_does_not_prove_the_margin(foot: str, tmp_path: Path) -> None:
+    run = tally("verify-margin", "--json", cwd=a_folder(tmp_path, names=(*NAMES[:3], foot)))
+    assert (run.status, run.json[0]["candidates"]) == (1, 3)

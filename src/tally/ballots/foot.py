@@ -31,6 +31,7 @@ _ADDED_UP = "([合小总统累共]计|总数|汇总)"
 _FIGURES = regex(  # what a row of results is called where a 票号 would stand
     rf"(.{{0,4}}得票(得?票)?(数|张数|票数|人数)?|得?票数){_ADDED_UP}?"
     rf"|(赞成|同意|不赞成|不同意|反对|弃权|部分无效)票?数?{_ADDED_UP}?|(得票|赞成|同意)率"
+    "|(手工|人工|黑板|唱票|复核|复点)+(合计|统计|汇总|计票|得票|结果|票数?|数)?"
 )
 _SENTENCE = regex(r"(?=.*[，,。；;：:！!])(?=.*[\u4e00-\u9fff\d]{8})")  # no list of names: none is that long
 _OF_THE_COUNT = regex(
@@ -184,6 +185,8 @@ def above_strange_foot(grid: Grid, rows: Rows, number: int | None, marks: Sequen
         if sum(map(len, words.values())) > 4 and all(len(text) > 1 and text not in signs for text in words.values()):
             found = say("选票下面的“{text}”不像选票，也认不出是不是说明", text=quoted(words[min(words)]))
             remedy = say("是说明的，前面写“注：”，或删去这一行；是选票的，照选票写上票号和符号")
+            if all(_FIGURE.fullmatch(words.get(column, "")) for column in marks):
+                remedy = say("是各人的得票的，在票号一列改写“合计”，计票时会与录入的对照")
             problems.append(error("T343", grid.place(row, min(words)), found, remedy))
         elif any(map(str.strip, grid.row_texts(row))):
             return rows, []

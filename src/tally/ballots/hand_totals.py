@@ -28,7 +28,6 @@ from tally.sheets.annotations import is_total
 from tally.sheets.grid import Grid
 
 Figures = npt.NDArray[np.int64]
-_BY_HAND = regex("(手工|人工|黑板|唱票|复核|复点)+(合计|计票|得票|结果|票数?|数)?")
 _OF_A_PART = regex("小计|累计|页")
 _MIXED = 0x9E3779B97F4A7C15  # its powers make one number of a ballot's marks, so that sums of ballots can be looked up
 
@@ -119,7 +118,7 @@ def _is_of_another_vote(noted: Noted, whole: Count) -> bool:
 
 def _is_of_approvals(noted: Noted) -> bool:
     heading = noted.heading
-    called = heading in VOTES or is_called_total(heading) or _BY_HAND.fullmatch(heading) is not None
+    called = heading in VOTES or is_called_total(heading)
     return called and noted.kind not in WITHHELD and "率" not in heading
 
 

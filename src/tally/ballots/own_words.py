@@ -22,17 +22,23 @@ from tally.sheets.grid import Grid
 from tally.sheets.table import Area
 
 LOOK_FOR_MORE = say("对照选票查找漏录的票，核对实到人数和收回张数")
-_COVER = ("应选", "实到", "收回")
+_COVER = ("应选", "实到", "发出", "收回")
 _VOID_PILE = regex(
     r"(?!.*(有效|[含除]|不))[^\d，。]{0,30}(无效|废|存疑|待定|待裁定|有?问题|有疑问|有记号)的?选?票[^\d，。]{0,6}"
 )
 _BOTH = regex("党工?委(委员)?[、和与及 ]*纪工?委|两委")
-_EXPLAINS = regex("赞成|同意|反对|弃权|[×xX叉]的|[示表替为是=][○×√]")
+_EXPLAINS = regex("赞成|同意|反对|弃权|[×xX叉]的|[示表替为是=画打:：-][○×√]|[○×][录记填输用=]")
 _KEY = regex(
     r"(?:^|[,;。:、(]|本表)[画划打填用]?(?P<sign>空白|空格|留空|不填|[^\u4e00-\u9fff])"
     r"(?:的?(?:表示|代表|视?为|是|=)|(?=\w{2,3}(?:[,;。、)]|$)))(?P<answer>不?赞成|不?同意|反对|弃权)"
 )
 _FOR_A_SIGN = r"(?<!\d)([\d√])(?:表示|代表|代替|为|是|=)([○×√])"
+_OWN, _MEANT = r"(?P<own>[\d√]|空[白格]?)", "(?P<meant>[○×]|不?赞成|不?同意|反对)"
+_LINK = "[-—→=>:的表示代替为是即画划打录入记作填写输用成]"
+_PAIRS = (  # a whole clause; a bare figure behind an answer may be its votes, but nobody notes that none were for
+    rf"{_LINK}*{_OWN}{_LINK}+{_MEANT}",
+    rf"{_LINK}*{_MEANT}(?:的?[=→录记填输用]{_LINK}*|(?<=赞成|同意)(?<!不..)[-:]?(?=0)){_OWN}",
+)
 _KEY_BEHIND = (
     r"(?:^|[,;。:、(])(?P<answer>不?赞成|不?同意|反对|弃权)的?[画划打填录](?P<sign>[^\u4e00-\u9fff])(?![\d票张])"
 )
@@ -146,7 +152,7 @@ def _against_the_hall(titles: Sequence[str], election: Election) -> Iterator[str
 
 def other_cover(cover: Grid, election: Election) -> Iterator[Problem]:
     """Warn where the cover of an entry workbook has other signs, more ballots collected than the count is to have, or
-    other seats than a first vote; where nobody has stated those issued, also of more people than there are (T878)."""
+    other seats than a first vote; where nobody has stated those issued, also of more ballots or people (T878)."""
     for row in cover.rows_with(("赞成", "弃权").__contains__, HEADER_WITHIN, digits=False):
         answer, signs = cover.text(row, 0), cover.text(row, 1)
         keys = (f"{sign}为{answer}" for sign in re.findall("空白|留空|[○√×]", signs))
@@ -156,6 +162,7 @@ def other_cover(cover: Grid, election: Election) -> Iterator[Problem]:
     for contest in election.contests:
         unstated = trial or not (contest.issued or contest.collected or election.previous or election.preliminary)
         most = {"收回": most_ballots(contest, election), "实到": election.attendance.entitled if unstated else 0}
+        most["发出"] = 0 if not trial and (contest.issued or contest.collected) else most["收回"]
         for label, number, where in on_cover(cover, contest, election, _COVER):
             if number > (most.get(label) or number):
                 yield _otherwise(election, where, f"{label}{number}", LOOK_FOR_MORE)
@@ -218,6 +225,11 @@ def _against(note: str, legend: Legend) -> Iterator[str]:
     for key in re.finditer(_FOR_A_SIGN, bare):
         own, drawn = (legend.meanings.get(fold(sign)) for sign in key.groups())
         yield from [key[0]] if own is not None and drawn is not None and own is not drawn else ()
+    for key in (key for pair in _PAIRS for key in re.finditer(rf"(?<![^,;。、:(]){pair}(?![^,;。、)])", bare)):
+        own = legend.empty if key["own"][0] == "空" else legend.meanings.get(key["own"])
+        approves = key["meant"] in ("赞成", "同意") or legend.meanings.get(key["meant"]) is Mark.APPROVE
+        known = own is not None and (len(key["meant"]) > 1 or key["meant"] in legend.meanings)
+        yield from [key[0]] if known and (own is Mark.APPROVE) != approves else ()
     for key in (*_KEY.finditer(bare), *re.finditer(_KEY_BEHIND, bare)):
         read = legend.empty if len(key["sign"]) > 1 else legend.meanings.get(fold(key["sign"]))
         if read is not None and (read is Mark.APPROVE) != (key["answer"] in ("赞成", "同意")):

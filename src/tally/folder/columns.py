@@ -16,7 +16,7 @@ from tally.domain.message import Message, say
 from tally.domain.people import YEAR, Month
 from tally.domain.problem import Problem, error, info, place
 from tally.domain.regex import regex
-from tally.sheets.annotations import annotates, is_day, is_remark, is_title, is_total
+from tally.sheets.annotations import annotates, is_day, is_remark, is_total
 from tally.sheets.misleading import misleading, noted
 from tally.sheets.table import Flaw, Table
 
@@ -112,7 +112,7 @@ def _annotates(table: Table, row: int, header: int, entry: int) -> bool:
         return True
     if is_total(first):
         return not name or name.isdecimal()
-    if len(filled) == 1 and is_title(first):
+    if len(filled) == 1 and annotates(first):
         return True
     return not name and (all(map(annotates, filled)) or is_total(re.split("[，,；;（(]", first)[0]))
 

@@ -21,7 +21,7 @@ _KEPT_ASIDE = ("~", ".bak", ".old", ".orig", ".swp")
 LONGEST_LINE = 60
 MOST_FAULTS = 20
 _CHECK = say("检查这一行的引号、等号和括号（应为英文半角）")
-_TWICE = say("同一项只留一处；几节同名的，每一节都写 [[名称]]")
+_TWICE = say("同一项只留一处；同名的两节（如 [input]）并成一节，只有 [[contest]] 这样两层括号的可以写几节")
 
 
 def read_toml(path: Path, codes: Mapping[str, str] | None = None) -> tuple[bytes, dict[str, Any], list[Problem]]:

@@ -49,6 +49,11 @@ _TITLE = regex(
     r"|(正式|初步)?(委员|代表|书记|副书记|主席|镇长|乡长)?候选人(初步)?(人选)?)"
     r"(\([^()]*\))?:?"
 )
+_SIGNED_OFF = regex(  # 落款: who has made a list, and in which month
+    rf"((.{{0,24}}(代表大会|党代会)|大会|([乡镇]|街道)?(党委|换届|选举|工作)*)"
+    "(主席团|秘书处|办公室|筹备组|领导小组|组织[部办科组]|党[政建]办|换届办|委员会)(制|印|印制|编)?)?"
+    rf"({_NUMBER}年{_NUMBER}月({_NUMBER}日)?)?"
+)
 LONGEST = 40
 
 
@@ -110,8 +115,11 @@ def annotates(text: str) -> bool:
 
     >>> annotates("合计：5人"), annotates("计小满")
     (True, False)
+    >>> [annotates(text) for text in ("大会主席团", "镇组织办 2026年12月", "二〇二六年十二月", "王小满 镇党政办")]
+    [True, True, True, False]
     """
-    return is_total(text) or is_remark(text) or is_title(text) or is_day(text)
+    signed = 2 < len(text.strip()) <= LONGEST and _SIGNED_OFF.fullmatch(_plain(text)) is not None
+    return is_total(text) or is_remark(text) or is_title(text) or is_day(text) or signed
 
 
 def is_day(text: str) -> bool:

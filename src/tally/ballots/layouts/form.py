@@ -18,6 +18,7 @@ from tally.ballots.form_headings import NUMBERED, noted_columns
 from tally.ballots.headings import COUNTING, WRITE_IN, folded, is_write_in
 from tally.ballots.layouts.arranging import Matrix
 from tally.ballots.layouts.crossed_out import unclear
+from tally.ballots.layouts.form_write_ins import with_write_ins
 from tally.ballots.layouts.layout import (
     ABSTAIN,
     APPROVE,
@@ -93,7 +94,7 @@ def form(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[Part
         return []
     if (again := _another_export(grid, row)) is not None:
         return [Part(questions[0].contest, "form", problems=(other_headings(grid, again, row),))]
-    return _parts(grid, row, questions, noted)
+    return _parts(with_write_ins(grid, row, read), row, questions, noted)
 
 
 def _another_export(grid: Grid, row: int) -> int | None:

@@ -44,3 +44,11 @@ def test_a_file_beside_those_of_a_place(name: str, rows: Rows, named: bool, tmp_
     a_workbook(tmp_path / f"{name}.xlsx", {"党委委员": rows})
     run = tally("count", "一组.xlsx", "--partial", "--place", "东厅", cwd=tmp_path)
     assert (run.status, f"  {name}.xlsx" in run.err) == (0, named)
+
+
+def test_rulings_in_a_workbook_are_no_draft_of_a_file_that_is_not_there(tmp_path: Path) -> None:
+    a_workbook(a_folder(tmp_path, present=30) / "ballots.xlsx", {"党委委员": typed(OWN)})
+    rows = [("选票类别", "票号", "列", "认定为", "裁定人", "理由"), ("党委委员", 3, "", "无效", "戊五", "有记号")]
+    a_workbook(tmp_path / "rulings.xlsx", {"Sheet1": rows})
+    said = tally("count", "ballots.xlsx", cwd=tmp_path).err
+    assert ("T511  rulings.xlsx" in said, "读的是这一份" in said) == (True, False)

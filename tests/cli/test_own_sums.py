@@ -104,7 +104,9 @@ def test_the_typists_key_is_held_against_the_settings(key: str, signs: str, tmp_
     assert ("T878" in tally("count", "ballots.xlsx", "--json", cwd=tmp_path).codes) == (signs == "01")
 
 
-@pytest.mark.parametrize("foot", ["大会主席团", "二〇二六年十二月", "镇换届工作领导小组", "组织办"])
+@pytest.mark.parametrize(
+    "foot", ["大会主席团", "二〇二六年十二月", "镇换届工作领导小组", "组织办", "（按姓氏笔画为序）", "排名不分先后"]
+)
 def test_who_made_the_list_does_not_prove_the_margin(foot: str, tmp_path: Path) -> None:
     run = tally("verify-margin", "--json", cwd=a_folder(tmp_path, names=(*NAMES[:3], foot)))
     assert (run.status, run.json[0]["candidates"]) == (1, 3)

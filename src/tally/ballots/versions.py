@@ -78,7 +78,7 @@ def _said(given: Mapping[str, str], beside: Sequence[str]) -> list[Problem]:
             say("核对哪一份是改好的；要计另一份的，重新计票"),
         )
         for other in beside
-        if (counted := given.get(called(other)))
+        if (counted := given.get(called(other))) and (counted not in _SETTINGS or ".toml" in other.lower())
     ]
 
 

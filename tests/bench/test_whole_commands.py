@@ -5,6 +5,7 @@ from __future__ import annotations
 import shutil
 import subprocess
 import sys
+from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
@@ -18,6 +19,7 @@ from running import TALLY
 NAMES = [f"候选人{at}" for at in range(20)]
 SEATS = 15
 SAMPLE = Path(__file__).parents[2] / "sample_ballots" / "congress"
+SEASON = Path(__file__).with_name("bare_season.py")
 MIXED = "whole command: 1,000,000 ballots × 20 in Parquet, with signs, names written in and void ballots"
 SOME = {0, 3}  # 3: people must act, here on ties
 FIGURES = f"""
@@ -30,9 +32,9 @@ print(pl.scan_parquet(sys.argv[1]).filter(approved <= seats).select(figures).col
 SHEET = "import sys, polars as pl; print(len(pl.read_excel(sys.argv[1], sheet_name='党委委员')))"
 
 
-def timed(benchmark: Any, *command: object, rounds: int = 3) -> None:
+def timed(benchmark: Any, *command: object, rounds: int = 3, before: Callable[[], None] | None = None) -> None:
     words = [str(word) for word in command]
-    done = benchmark.pedantic(subprocess.run, (words,), {"capture_output": True, "check": False}, rounds=rounds)
+    done = benchmark.pedantic(subprocess.run, (words,), {"capture_output": True, "check": False}, before, rounds=rounds)
     assert done.returncode in SOME, done.stderr.decode()
 
 
@@ -116,10 +118,21 @@ def test_polars_read_excel_peer(benchmark: Any, workbook: Path) -> None:
 
 
 @pytest.mark.benchmark(group="whole command: 300 congresses like the sample")
-def test_count_all(benchmark: Any, tmp_path: Path) -> None:
-    for at in range(300):
-        shutil.copytree(SAMPLE, tmp_path / f"{at:03}", ignore=shutil.ignore_patterns("out"))
-    timed(benchmark, TALLY, "count", "--all", tmp_path, rounds=2)
+@pytest.mark.parametrize(
+    "command",
+    [
+        pytest.param([TALLY, "count", "--all"], id="count all"),
+        pytest.param([sys.executable, SEASON, "plain"], id="pandas script without checks or records (peer)"),
+        pytest.param([sys.executable, SEASON, "bare"], id="only reading and writing the files"),
+    ],
+)
+def test_a_season(benchmark: Any, command: list[object], tmp_path: Path) -> None:
+    def uncounted() -> None:
+        shutil.rmtree(tmp_path)
+        for at in range(300):
+            shutil.copytree(SAMPLE, tmp_path / f"{at:03}", ignore=shutil.ignore_patterns("out"))
+
+    timed(benchmark, *command, tmp_path, before=uncounted)
 
 
 @pytest.mark.benchmark(group="whole command: the hall's papers of the sample in all formats")

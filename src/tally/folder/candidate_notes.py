@@ -66,7 +66,11 @@ def unread_notes(table: Table, rows: Sequence[Row]) -> list[tuple[str, ...]]:
         headings = "".join(table.text(row, at) for row in range(rows[0].number))
         if most or "备注" in headings or _STATE.search(headings):
             plain = ("", usual if most else "")
-            notes = [known if text in plain else (*known, text) for known, text in zip(notes, texts, strict=True)]
+            head = table.text(rows[0].number - 1, at)
+            asked = f"{head}：" if _DENIES.search(head) or _LEAVES.search(head) else ""  # a tick says nothing by itself
+            notes = [
+                known if text in plain else (*known, asked + text) for known, text in zip(notes, texts, strict=True)
+            ]
     return notes
 
 

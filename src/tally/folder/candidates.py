@@ -5,7 +5,7 @@ A list of names: one a line of text, or one column of a workbook (`FILE.xlsx#she
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from pathlib import Path
 
@@ -15,6 +15,7 @@ from tally.domain.message import say
 from tally.domain.offices import holds_office
 from tally.domain.people import Candidate
 from tally.domain.problem import Problem, Problems, Severity, error, errors_among, place, refuse, warning
+from tally.domain.regex import regex
 from tally.folder.candidate_notes import doubting_notes, put_out_of_use
 from tally.folder.columns import Column, Row
 from tally.folder.people import read_people
@@ -29,6 +30,10 @@ from tally.sheets.paths import SheetPath
 from tally.sheets.table import Table
 from tally.sheets.workbook import open_workbook
 
+_OTHER_BODY = {
+    kind: regex(rf"(.{{1,3}}[、.)）])?{other}工?委(委员)?(候选人.{{0,12}})?[:：]?")
+    for kind, other in ((Kind.DW, "纪"), (Kind.JW, "党"))
+}
 INTRODUCTION: Sequence[Column] = (
     Column("resume", ("简历", "个人简历", "主要简历", "resume")),
     Column("conduct", ("现实表现", "主要表现", "conduct")),
@@ -70,6 +75,7 @@ def read_candidates(table: Table, leaders: Sequence[str] = (), kind: Kind = Kind
     places = tuple(table.place(row.number, row.columns["name"]) for row in rows)
     candidates, namesakes = _told_apart([_candidate(row) for row in rows], places)
     problems += [*namesakes, *traces([row["name"] for row in rows], places)]
+    problems += _of_the_other_body(table, rows, kind)
     asked = {problem.place for problem in problems if problem.severity is not Severity.INFO}
     problems += [one for one in unlike_names([row["name"] for row in rows], places) if one.place not in asked]
     if not candidates and not errors_among(problems):
@@ -99,6 +105,18 @@ def read_candidates(table: Table, leaders: Sequence[str] = (), kind: Kind = Kind
         remedy = say("在“拟任职务”一列填上，选票上才排在前面；不分先后的，从 election.toml 的 leaders 里删去")
         problems.append(warning("T263", place(table.file, table.sheet), found, remedy, "B3"))
     return CandidateList(tuple(candidates), places, tuple(problems))
+
+
+def _of_the_other_body(table: Table, rows: Sequence[Row], kind: Kind) -> Iterator[Problem]:
+    """Warn where a list goes on with the other committee's candidates, under a title or by a column (T281)."""
+    for number in range(rows[0].number, rows[-1].number + 1) if rows and kind in _OTHER_BODY else ():
+        alone = sum(map(bool, table.rows[number])) == 1
+        for at, text in enumerate(table.rows[number]):
+            sorts = table.text(rows[0].number - 1, at).endswith(("类别", "类型"))
+            if (alone or sorts) and _OTHER_BODY[kind].fullmatch(text.strip()):
+                found = say("这里写着“{text}”，这张表上的人却都算作同一种选票的候选人", text=text.strip()[:20])
+                yield warning("T281", table.place(number, at), found, say("每种选票各用一张工作表，以所选职务为名"))
+                return
 
 
 def _candidate(row: Row) -> Candidate:

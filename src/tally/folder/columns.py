@@ -34,6 +34,7 @@ class Column:
     key: str
     headings: tuple[str, ...]
     required: bool = False
+    spans: bool = False  # a cell merged over several rows holds for each: so it is with words, and not with figures
 
 
 @frozen
@@ -77,6 +78,9 @@ def read_rows(table: Table, columns: Sequence[Column]) -> Rows:
     entry = next((column.key for column in columns if column.key in ENTRIES and column.key in places), None)
     rows = []
     notes = []
+    spanning = {
+        one.key: table.merged_down(places[one.key], header + 1) for one in columns if one.spans and one.key in places
+    }
     for number in range(header + 1, max(len(table.rows), *(row + 1 for row, _ in table.untrusted), 0)):
         flaws = _untrusted(table, number, places)
         if not flaws and not any(map(str.strip, _cells(table, number))):
@@ -87,7 +91,8 @@ def read_rows(table: Table, columns: Sequence[Column]) -> Rows:
         unread = [problem for key, problem in flaws if key == entry]
         problems += unread or [problem for _, problem in flaws]
         if not unread:
-            rows.append(Row(number, {key: table.text(number, at) for key, at in places.items()}, places))
+            values = {key: spanning.get(key, {}).get(number, table.text(number, at)) for key, at in places.items()}
+            rows.append(Row(number, values, places))
     problems += misleading(table, table.untrusted, [row.number for row in rows], [*places.values()])
     problems += noted(table)
     return Rows(tuple(rows), (*problems, *_left_out(table, notes)))

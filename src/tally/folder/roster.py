@@ -14,7 +14,7 @@ from tally.domain.election import Attendance, InputFile, Standing
 from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.people import Candidate, Person, TeamMember
-from tally.domain.problem import Problem, Problems, error, place
+from tally.domain.problem import Problem, Problems, error, place, warning
 from tally.folder.candidate_notes import speaks_against, unread_notes
 from tally.folder.columns import Cells, Column, Row
 from tally.folder.people import read_people
@@ -30,15 +30,15 @@ from tally.sheets.workbook import open_workbook
 
 COLUMNS: Sequence[Column] = (
     Column("name", ("姓名", "name"), required=True),
-    Column("status", ("身份", "status")),
-    Column("measure", ("处分或措施", "处分", "措施", "measure")),
-    Column("delegation", ("代表团", "delegation")),
+    Column("status", ("身份", "status"), spans=True),
+    Column("measure", ("处分或措施", "处分", "措施", "measure"), spans=True),
+    Column("delegation", ("代表团", "delegation"), spans=True),
     Column("gender", ("性别", "gender", "sex")),
     Column("ethnic_group", ("民族", "ethnic group")),
     Column("born", ("出生年月", "出生日期", "born")),
     Column("distinction", ("区分", "distinction")),
-    Column("excluded", ("应到扣除", "excluded")),
-    Column("leave", ("扣除批准", "leave")),
+    Column("excluded", ("应到扣除", "excluded"), spans=True),
+    Column("leave", ("扣除批准", "leave"), spans=True),
     Column("proxy", ("受委托人", "委托", "proxy")),
     Column("party_age", ("党龄", "入党时间", "入党年月", "party age")),
     Column("post", ("职务", "现任职务", "单位及职务", "post")),
@@ -65,10 +65,16 @@ def read_roster(table: Table, book: RuleBook, reference: date, kinds: Sequence[s
     """Read the roster by a rule book; `kinds` are the kinds of election, some of which only deputies vote in.
 
     Ages and times served are measured on the day `reference`. Problems: those of `read_people`,
-    T270 an unknown status, T271 an unknown measure, T273 a date that cannot be, T274 a length of service.
+    T270 an unknown status, T271 an unknown measure, T273 a date that cannot be, T274 a length of service,
+    T348 (a warning) hidden rows.
     """
     sheet = read_people(table, COLUMNS)
     problems = list(sheet.problems)
+    if hidden := [row for row in sheet.rows if row.number in table.hidden_rows]:
+        found = say("有{count}行被隐藏，其中的人仍算在名册里", count=len(hidden))
+        problems.append(
+            warning("T348", table.place(hidden[0].number), found, say("不在名册里的，删去那一行；只是筛选的，不用改"))
+        )
     standings: dict[str, tuple[Standing, ...]] = {}
     labels: dict[str, list[str]] = {}
     lines: list[Person] = []

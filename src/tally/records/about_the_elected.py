@@ -9,6 +9,7 @@ from tally.counting.canvass import Canvass, Pile
 from tally.counting.equal_figures import is_odd
 from tally.counting.rows_twice import COPY
 from tally.counting.strangers import empty_columns, misspelt_candidates
+from tally.counting.writeins import is_confirmed
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.folder.candidate_notes import puts_in_doubt
@@ -24,6 +25,7 @@ from tally.records.other_readings import (
 from tally.records.split_votes import split_votes
 from tally.records.unlike_piles import unlike_piles
 from tally.records.unsettled_figures import unsettled_figures
+from tally.rules.candidate_surplus import votes_count
 
 
 def about_the_elected(canvass: Canvass, record: Mapping[str, Any], *, trial: bool = False) -> list[Problem]:
@@ -31,7 +33,7 @@ def about_the_elected(canvass: Canvass, record: Mapping[str, Any], *, trial: boo
     problems = [*_equal_sheets(canvass), *_noted_on_the_roster(canvass), *misspelt_candidates(canvass)]
     problems += (*withheld_approvals(canvass), *unlike_piles(canvass), *seats_unused(canvass), *split_votes(record))
     problems += (*just_over_half(canvass, trial=trial), *_withdrawn_elsewhere(canvass), *unsettled_figures(canvass))
-    problems += (*_own_deputy(canvass), *more_than_printed(canvass))
+    problems += (*_own_deputy(canvass), *_tied_unconfirmed(canvass), *more_than_printed(canvass))
     if trial:
         return [*problems, *short_on_trial(canvass), *empty_columns(canvass), *other_order_on_trial(canvass)]
     return [*problems, *short_of_people(canvass), *not_returned(canvass), *other_readings(canvass, record)]
@@ -59,6 +61,25 @@ def _withdrawn_elsewhere(canvass: Canvass) -> Iterator[Problem]:
         for who in (who for who in people if who.key in gone - {*map(name_key, result.contest.withdrawn or ())}):
             found = say("{name}退出了另一种选举，却当选{office}", name=who.name, office=result.contest.office)
             yield warning("T279", result.contest.office, found, say("退出的，写 withdrawn，再计票；没有退出的，不用改"))
+
+
+def _tied_unconfirmed(canvass: Canvass) -> Iterator[Problem]:
+    """Ask of somebody tied who has withdrawn, or is written in and unknown (T279): the revote prints the name, and then
+    nothing asks any more."""
+    for result in canvass.results:
+        contest, gone = result.contest, {*map(name_key, result.contest.withdrawn or ())}
+        for who in result.outcome.tied:
+            name = contest.candidates[who].name if isinstance(who, int) else who
+            if isinstance(who, str) and not is_confirmed(canvass.election, contest, who):
+                found = say("另选他人{name}票数相等，要再次投票，没有名册可核对其资格", name=name)
+            elif name_key(name) in gone and votes_count(contest, name) is None:
+                found = say("{name}已经退出，却因票数相等列入再次投票", name=name)
+            else:
+                continue
+            remedy = say(
+                '再次投票以前核对：可以当选的写 eligible = ["{name}"]，不可以的写 ineligible，重新计票', name=name
+            )
+            yield warning("T279", contest.office, found, remedy)
 
 
 def _own_deputy(canvass: Canvass) -> Iterator[Problem]:

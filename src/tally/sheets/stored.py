@@ -69,10 +69,18 @@ def table_as_seen(file: str, sheet: str, rows: tuple[tuple[str, ...], ...], scan
     """Return a small sheet as a person sees it, with what the scan of it found."""
     if not scan.looks and not scan.conditions:
         return Table(
-            file, sheet, rows, scan.flaws, scan.comments, scan.shapes, frozenset(scan.hidden_rows), scan.colours
+            file,
+            sheet,
+            rows,
+            scan.flaws,
+            scan.comments,
+            scan.shapes,
+            frozenset(scan.hidden_rows),
+            scan.colours,
+            (*scan.merged,),
         )
     from tally.sheets.grid import grid_of_rows
 
     grid = grid_of_rows(file, sheet, rows).with_scan(scan, visible=True)
     seen = tuple(map(grid.row_texts, range(grid.rows)))
-    return Table(file, sheet, seen, grid.flaws, grid.comments, grid.shapes, grid.hidden_rows, grid.colours)
+    return Table(file, sheet, seen, grid.flaws, grid.comments, grid.shapes, grid.hidden_rows, grid.colours, grid.merged)

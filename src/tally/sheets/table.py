@@ -95,6 +95,17 @@ class Table:
     shapes: Mapping[tuple[int, int], str] = field(default_factory=dict)
     hidden_rows: frozenset[int] = frozenset()
     colours: Mapping[tuple[int, int], tuple[int | None, int | None]] = field(default_factory=dict)
+    merged: tuple[Area, ...] = ()
+
+    def merged_down(self, column: int, first_row: int) -> dict[int, str]:
+        """Return by row what the cells of a column show that are merged with one above, from `first_row` on."""
+        shown: dict[int, str] = {}
+        own = (area for area in self.merged if area.first_column == column and area.first_row >= first_row)
+        for area in sorted(own, key=lambda area: area.first_row):
+            if area.first_row not in shown:
+                rows = range(area.first_row, min(area.last_row + 1, len(self.rows)))
+                shown |= dict.fromkeys(rows, self.text(area.first_row, column))
+        return shown
 
     def text(self, row: int, column: int) -> str:
         """Return a cell's text without outer spaces, "" outside the table."""

@@ -1,0 +1,51 @@
+"""What lists show of who may be elected is read, or said before it is too late."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import openpyxl
+import pytest
+
+from building import NAMES, a_folder, a_whole_folder, a_workbook
+from running import tally
+from voting import NAMES as OTHERS
+
+pytestmark = pytest.mark.long
+TEN = (*NAMES, *OTHERS[:6])
+
+
+@pytest.mark.parametrize("hidden", [False, True])
+def test_a_status_merged_over_several_people(hidden: bool, tmp_path: Path) -> None:
+    rows = [("姓名", "身份"), *((name, "正式党员") for name in TEN), ("钱夏至", "预备党员"), ("孙小寒", "")]
+    book = openpyxl.load_workbook(file := a_workbook(a_whole_folder(tmp_path) / "roster.xlsx", {"名册": rows}))
+    book["名册"].merge_cells("B12:B13")
+    book["名册"].row_dimensions[9].hidden = hidden
+    book.save(file)
+    run = tally("count", "ballots.xlsx", "--json", cwd=tmp_path)
+    assert (run.status, "T348" in run.codes) == (0, hidden)
+
+
+@pytest.mark.parametrize(
+    ("heading", "tick", "said"), [("是否预备党员", "是", True), ("有无选举权", "无", True), ("连任", "√", False)]
+)
+def test_a_tick_whose_meaning_is_in_its_heading(heading: str, tick: str, said: bool, tmp_path: Path) -> None:
+    rows = [("姓名", heading), (TEN[0], tick), *((name,) for name in TEN[1:])]
+    a_workbook(a_whole_folder(tmp_path) / "roster.xlsx", {"名册": rows})
+    assert ("T279" in tally("count", "ballots.xlsx", cwd=tmp_path).err) == said
+
+
+@pytest.mark.parametrize("title", ["二、纪委委员候选人", "党委委员候选人"])
+def test_the_other_committee_on_the_same_list(title: str, tmp_path: Path) -> None:
+    a_folder(tmp_path, names=(*NAMES[:3], title, *OTHERS[:2]))
+    assert ("T281" in tally("verify-margin", cwd=tmp_path).err) == ("纪委" in title)
+
+
+@pytest.mark.parametrize(("more", "said"), [("", True), ('\neligible = ["丁四"]', False)])
+def test_somebody_tied_who_has_withdrawn(more: str, said: bool, tmp_path: Path) -> None:
+    ballots = ["○○○××", "○○×○×"] * 3 + ["○×○○×", "×○○○×"] * 2
+    a_folder(tmp_path, names=TEN[:5], contest='withdrawn = ["丁四"]' + more)
+    rows = [("票号", *TEN[:5]), *((at, *marks) for at, marks in enumerate(ballots, start=1))]
+    a_workbook(tmp_path / "ballots.xlsx", {"党委委员": rows})
+    run = tally("count", "ballots.xlsx", cwd=tmp_path)
+    assert (run.status, "丁四已经退出，却" in run.err) == (3, said)

@@ -15,6 +15,7 @@ from tally.ballots.words_of_rulings import (
     is_foot,
     left_over,
     not_meant,
+    of_another_file,
     on_anothers_sheet,
     said_around,
     taken_back,
@@ -26,7 +27,7 @@ from tally.domain.legend import ILLEGIBLE_WORDS, fold
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, error, errors_among, info, place, warning
 from tally.domain.regex import regex
-from tally.domain.ruling import MARKS, OF_A_BALLOT, OF_A_NAME, ReadAs, Ruling
+from tally.domain.ruling import MARKS, OF_A_BALLOT, OF_A_NAME, ReadAs, Ruling, as_a_pile
 from tally.domain.setting import Setting, Version
 from tally.folder.columns import Column, Row, read_rows
 from tally.folder.settings_file import SettingsFile
@@ -48,7 +49,7 @@ COLUMNS: Sequence[Column] = (
     Column("read_as", ("认定为", "read as"), required=True),
     Column("by", ("裁定人", "by")),
     Column("reason", ("理由", "reason")),
-    Column("file", ("文件", "file")),
+    Column("file", ("文件", "file"), spans=True),
 )
 WHOLE = frozenset({"", "整票", "整票无效"})
 _NAME = regex(r"(?:name|姓名)\s*[:：](.*)", re.IGNORECASE | re.DOTALL)
@@ -258,6 +259,7 @@ def _of_sheet(table: Table, election: Election, rulings: list[Ruling], problems:
             problems.append(error("T395", where, found, say("补全这一行，或删去")))
         else:
             file = table.file if election.numbering == "per-file" else ""
+            problems += of_another_file(table, row, read.rows) if file and not row["file"] else ()
             _resolve({"file": file, **{k: v for k, v in row.values.items() if v}}, where, election, rulings, problems)
 
 
@@ -310,7 +312,7 @@ def _resolve(
             read_as,
             values["by"].strip(),
             values["reason"].strip(),
-            values.get("file", "").strip(),
+            as_a_pile(values.get("file", "")),
             candidate,
             position,
             name.written if name else "",

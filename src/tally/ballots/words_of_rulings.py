@@ -7,15 +7,16 @@ from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 
 from tally.ballots.ballot_numbers import number_key
+from tally.ballots.other_team import are_other_teams
 from tally.ballots.remarks import names_contest, says_void
 from tally.ballots.routine_words import is_routine
 from tally.ballots.unread_words import is_harmless
 from tally.domain.election import Election
 from tally.domain.legend import Mark, fold
 from tally.domain.message import say
-from tally.domain.problem import Problem, place, warning
+from tally.domain.problem import Problem, error, place, warning
 from tally.domain.regex import regex
-from tally.domain.ruling import MARKS, ReadAs, Ruling
+from tally.domain.ruling import MARKS, ReadAs, Ruling, names_pile
 from tally.folder.columns import Row
 from tally.names.namesakes import keys_of
 from tally.names.normalise import find_person
@@ -41,6 +42,7 @@ _NONE = r"[(（]?(本次|此次)?(无|没有)(存疑票?|裁定)?[)）。]?"
 _ANNULS = "撤[销消回]|取消|作废|删[除去]|不[算要用]|有误|改[判为]"
 _RULES_TOO = regex(r"\d\s*号(?![票投]*箱)|票号\s*\d|裁定.{0,6}(撤[销消回]|作废|取消|不算)")
 _MORE_BALLOTS = regex(r"\w{0,4}(票号|张数|票数|份数|数量)|同[类样]\w{0,4}|[至到止]")  # a column of one's own
+_TICKS = ("√", "✓", "是", "已", "1")
 _NOT_IN_FORCE = regex("作废|[旧待]|示例|样[例表]|草[稿案]|撤销|不用")
 _UPHOLDS = r"是|已?(通过|采纳|确认|签字|执行)|维持(原?裁定|原判)?|[\d\W]*"
 _UNDECIDED = regex(".*[待未]定|(有?待|尚未|未经).{0,8}(确认|认定|裁定|决定|研究|复核|核实|签字)[。.]?")
@@ -68,11 +70,13 @@ def said_around(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
     above = table.rows[: first.number] if first else ()
     more = {at for texts in above for at, text in enumerate(texts) if _MORE_BALLOTS.fullmatch(text.strip())}
     more -= {*first.columns.values()} if first else set()
+    annulling = {at: text for texts in above[-1:] for at, text in enumerate(texts) if re.search(_ANNULS, text)}
     for number, texts in enumerate(table.rows):
+        ticked = [f"{head}：{sign}" for at, head in annulling.items() if (sign := table.text(number, at)) in _TICKS]
         notes = (text for text in texts if _RULES_TOO.search(text))
         if number in ruled:
             notes = (text for at, text in enumerate(texts) if at in more and text.strip() not in ("", "1", "无"))
-        for note in notes:
+        for note in (*notes, *ticked):
             found = say("这里写着“{note}”，计票时没有照它改", note=note.strip()[:50])
             yield warning("T885", table.place(number), found, say("裁定每张票写一行；撤销的裁定，删去那一行再计票"))
     if hidden := [row.number for row in rows if row.number in table.hidden_rows and row["read_as"]]:
@@ -131,6 +135,19 @@ def on_anothers_sheet(table: Table, row: Row, election: Election) -> Iterator[Pr
         yield warning("T885", where, found, say("问监票人，改正这条裁定；没有定的，先删去"))
 
 
+def of_another_file(table: Table, row: Row, rows: Sequence[Row]) -> Iterator[Problem]:
+    """Refuse a ruling that names no file, and so means its own workbook, where the sheet says otherwise (T393):
+    by another team beside it or above all, or by another file that stands once for several lines."""
+    titles = (text for texts in table.rows[: rows[0].number] for text in texts)
+    beside = (text for at, text in enumerate(table.rows[row.number]) if at not in row.columns.values())
+    teams = (text for text in (*beside, table.sheet, *titles) if are_other_teams(text, table.file))
+    files = (one["file"] for one in rows if one.number < row.number and not names_pile(one["file"], table.file))
+    if said := next(teams, "") or next(files, ""):
+        found = say("表里写着“{text}”，这条裁定却没有写明是哪个文件里的票", text=said.strip()[:20])
+        remedy = say("在“文件”一列逐行写明票所在的文件；是这个文件里的，写 {file}", file=table.file)
+        yield error("T393", table.place(row.number), found, remedy)
+
+
 def not_meant(election: Election, rulings: Sequence[Ruling]) -> Iterator[Problem]:
     """Warn of rulings that call themselves undecided, or whose reason is of another decision or candidate (T885)."""
     for one in rulings:
@@ -175,8 +192,9 @@ def left_over(rulings: Sequence[Ruling]) -> list[Problem]:
     by_file: dict[str, set[object]] = defaultdict(set)
     for one in rulings:
         by_file[one.file].add((one.contest, number_key(one.ballot), one.column, one.read_as, one.reason))
+    own = {one.file for one in rulings if len(by_file[one.file]) > 1 or one.place.startswith(f"{one.file} › ")}
     first: dict[object, str] = {}
-    copies = ((file, first.setdefault(frozenset(ruled), file)) for file, ruled in by_file.items() if len(ruled) > 1)
+    copies = ((file, first.setdefault(frozenset(ruled), file)) for file, ruled in by_file.items() if file in own)
     remedy = say("另存时带过来的，删去；确是这一摞票的裁定，不用改")
     return [
         warning("T885", file, say("裁定与 {first} 的一字不差，都已照办", first=other), remedy)

@@ -317,7 +317,9 @@ def _complete(
     problems = contests_without_piles(election, {key for key, found in piles.items() if found} | refused)
     for contest_id, found in piles.items():
         if rulings.rulings and contest_id not in refused:
-            problems += not_once(election.contest(contest_id), rulings.rulings, [pile.used for pile in found])
+            problems += not_once(
+                election.contest(contest_id), rulings.rulings, [(pile.name, pile.used) for pile in found]
+            )
             problems += on_other_files(
                 rulings.rulings, {pile.name: pile.used for pile in found}, max((pile.read for pile in found), default=0)
             )

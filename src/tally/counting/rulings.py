@@ -6,7 +6,6 @@ import re
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
-from pathlib import PurePosixPath
 
 import numpy as np
 
@@ -21,7 +20,7 @@ from tally.domain.frozen import frozen
 from tally.domain.legend import Mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, warning
-from tally.domain.ruling import ReadAs, Ruling
+from tally.domain.ruling import ReadAs, Ruling, names_pile
 from tally.names.namesakes import written_in
 from tally.names.normalise import name_key
 
@@ -61,7 +60,7 @@ def apply_rulings(
         tallied = [batch for batch in batches if isinstance(batch, Tallied)]
         settled[contest_id] = (*(result.batch for result in results), *tallied)
         problems += [problem for result in results for problem in result.problems]
-        problems += not_once(contest, rulings, [result.used for result in results])
+        problems += not_once(contest, rulings, [(result.batch.name, result.used) for result in results])
     return settled, tuple(problems)
 
 
@@ -132,31 +131,53 @@ def _by_ballot(batch: Batch, contest: Contest, rulings: Iterable[Ruling]) -> dic
 def is_ruled(pile: str, contest: str, ruling: Ruling) -> bool:
     """Whether a ruling is about a contest's ballots in a pile; a file need be named only where each has its own
     numbers."""
-    shown = pile.partition(" › ")[0]
-    return ruling.contest == contest and (not ruling.file or ruling.file in (shown, PurePosixPath(shown).name))
+    return ruling.contest == contest and names_pile(ruling.file, pile)
 
 
-def not_once(contest: Contest, rulings: Sequence[Ruling], used: Sequence[frozenset[Ruling]]) -> list[Problem]:
-    """Say which rulings found their ballot in none of the piles (T392), or in several (T393)."""
+def not_once(
+    contest: Contest, rulings: Sequence[Ruling], used: Sequence[tuple[str, frozenset[Ruling]]]
+) -> list[Problem]:
+    """Say which rulings found their ballot in none of the piles (T392), or in several (T393); `used` are the name
+    and the rulings of each pile."""
     problems = []
     for ruling in rulings:
         if ruling.contest != contest.id:
             continue
-        hits = sum(ruling in some for some in used)
+        hits = tuple(name for name, some in used if ruling in some)
         if not hits:
             found = say("{office}没有票号为{ballot}的选票", office=contest.office, ballot=ruling.ballot)
             remedy = say(
-                "核对裁定的票号、选票类别和文件；一行代表几张同样的票的，写作 {first}", first=f"{ruling.ballot}/1"
+                "核对裁定的票号、选票类别和文件；一行代表几张同样的票的，写作 {first}；没有票号一列的，先加上",
+                first=f"{ruling.ballot}/1",
             )
             if re.search(r"\d[、,，\s]+\d", ruling.ballot):
                 remedy = say("一条裁定只写一个票号；几张票的，各写一条")
+            elif re.fullmatch(r"\d{4}-\d\d-\d\d", ruling.ballot):
+                remedy = say("表格软件把票号改成了日期：把这一格设为“文本”，重新输入")
+            elif used and not any(names_pile(ruling.file, name) for name, _ in used):
+                piles = _in_fewest_words([name for name, _ in used])
+                remedy = say("在裁定里写明文件（file），是其中的哪一个：{piles}", piles=piles)
             problems.append(error("T392", ruling.place, found, remedy))
-        elif hits > 1:
+        elif len(hits) > 1:
             found = say(
-                "{office}有{count}个文件里有票号{ballot}", office=contest.office, count=hits, ballot=ruling.ballot
+                "{office}有{count}个文件里有票号{ballot}", office=contest.office, count=len(hits), ballot=ruling.ballot
             )
-            problems.append(error("T393", ruling.place, found, say("在裁定里写明文件（file）")))
+            problems.append(
+                error(
+                    "T393",
+                    ruling.place,
+                    found,
+                    say("在裁定里写明文件（file），是其中的哪一个：{piles}", piles=_in_fewest_words(hits)),
+                )
+            )
     return problems
+
+
+def _in_fewest_words(piles: Sequence[str]) -> tuple[str, ...]:
+    """Return how a ruling names the first piles: by the file, and the sheet too where they share one."""
+    steps = [pile.split(" › ") for pile in piles]
+    shared = len({file for file, *_ in steps}) < len(steps)
+    return (*("#".join(one[: 1 + shared]) for one in steps[:2]), *("…" * (len(steps) > 2)))
 
 
 def on_other_files(rulings: Sequence[Ruling], used: Mapping[str, frozenset[Ruling]], most: int) -> Iterator[Problem]:

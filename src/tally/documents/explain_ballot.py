@@ -16,6 +16,7 @@ from tally.domain.election import Contest, Election
 from tally.domain.legend import Mark
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, error
+from tally.domain.ruling import names_pile
 from tally.records.plain_words import ruled_as
 from tally.records.waiting import BallotsAgain
 from tally.rules.book import RuleBook
@@ -53,7 +54,7 @@ def explain_ballot(
         for one in election.contests
         if contest in ("", one.id, one.office)
         for batch in ballots.batches.get(one.id, ())
-        if not file or file in (batch.name.partition(" › ")[0], batch.name.partition(" › ")[0].rpartition("/")[2])
+        if names_pile(file, batch.name)
         for at, text in enumerate(batch.numbers or ())
         if number_key(text) == wanted
     ]
@@ -62,7 +63,7 @@ def explain_ballot(
     several = [batch.name for contest, batch, _ in found if sum(contest is other for other, _, _ in found) > 1]
     if several:
         found_text = say("票号 {number} 在几个文件里都有：{files}", number=bare, files=tuple(several))
-        raise Problems([error("T666", "--ballot", found_text, say("写成 文件名:票号"))])
+        raise Problems([error("T666", "--ballot", found_text, say("写成 文件名:票号，或 文件名#工作表:票号"))])
     return tuple(_explanation(record, election, book, *one) for one in found)
 
 
@@ -185,9 +186,8 @@ def _waiting(names: Written | None) -> Iterator[Message]:
 
 
 def _rulings(record: Mapping[str, Any], contest: Contest, batch: Batch, number: str) -> Iterator[Message]:
-    shown = batch.name.partition(" › ")[0]
     for ruling in record.get("rulings", ()):
-        same_file = not ruling["file"] or ruling["file"] in (shown, shown.rpartition("/")[2])
+        same_file = names_pile(ruling["file"], batch.name)
         same_ballot = number_key(ruling["ballot"]) == number_key(number)
         if ruling["contest"] in (contest.id, contest.office) and same_ballot and same_file:
             yield say(

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from enum import StrEnum
 from typing import Annotated
 
@@ -77,3 +78,19 @@ class Ruling:
             "by": self.by,
             "reason": self.reason,
         }
+
+
+def names_pile(file: str, pile: str) -> bool:
+    """Whether a file, with or without its folder, or one sheet of it holds a pile; no name at all means any.
+
+    >>> [names_pile(one, "票/甲.xlsx › 一组") for one in ("", "甲.xlsx", "甲.xlsx#一组", "甲.xlsx › 一", "乙.xlsx")]
+    [True, True, True, False, False]
+    """
+    path, between, sheet = pile.partition(" › ")
+    called = (f"{name}{between}{sheet} › " for name in (path, path.rpartition("/")[2]))
+    return not file or any(name.startswith(f"{as_a_pile(file)} › ") for name in called)
+
+
+def as_a_pile(file: str) -> str:
+    """Return `file#sheet`, as commands take it, the way in which piles are called."""
+    return re.sub(r"(\.[A-Za-z]{2,4})\s*[#＃›]\s*", r"\1 › ", file.strip(), count=1)

@@ -48,6 +48,7 @@ S = TypeVar("S", bound=Side)
 SHEET, TITLE = "核对", "两份录入核对单"
 HOW = "对照选票填写“核定”：哪一份与选票相符就填甲或乙；内容不同的，也可照选票填写（空的填“空”）。"
 SHIFTED = say("票号有两个的：一份录入漏了或重了票，此后的票号错了位。纸上的票号，照没有漏、没有重的那一份找。")
+_OF_LOOKS = ("T80", "T348", "T877", "T882")
 COLUMNS: Sequence[Column] = (
     Column("number", ("序号",), required=True),
     Column("contest", ("选票类别",)),
@@ -121,9 +122,11 @@ def settle(election: Election, compared: Comparison, table: Table) -> tuple[tupl
         for matched in compared.matched
     ]
     refuse(problems)
-    rulings = read_rulings(election, compared.entries[0].sheets).rulings
+    ruled = read_rulings(election, compared.entries[0].sheets)
+    # Only the texts of these sheets go into the agreed entry: what was struck out or hidden would count there unseen.
+    problems += refuse(one for one in ruled.problems if one.code.startswith(_OF_LOOKS))
     for pile in (pile for pile in compared.matched if isinstance(pile, Matched)):
-        problems += _moved(pile, settled, rulings)
+        problems += _moved(pile, settled, ruled.rulings)
         problems += like_neither(pile.contest, pile.differences, settled, election.method)
     return tuple(agreement for agreement in agreed if agreement is not None), tuple(problems)
 

@@ -16,7 +16,7 @@ from tally.counting.pieces import PileCount
 from tally.counting.piles import as_pile, contests_without_piles, refuse_errors, wrong_sums
 from tally.counting.piles_twice import ballots_given_twice, is_copy
 from tally.counting.rows_twice import COPY
-from tally.counting.rulings import not_once, on_other_files
+from tally.counting.rulings import is_ruled, not_once, on_other_files
 from tally.counting.seen_numbers import doubles
 from tally.domain.election import Contest, Election, InputFile
 from tally.domain.message import say
@@ -65,7 +65,7 @@ def merge(election: Election, partials: Sequence[Partial]) -> tuple[Canvass, dic
         problems += _with_places(figures_given_twice(found), ordered)
         problems += _numbers_twice(election, contest, [pile for pile in found if not is_copy(pile, copies)])
         if rulings:
-            problems += not_once(contest, rulings, [pile.used for pile in found])
+            problems += _not_once(contest, rulings, found)
             problems += on_other_files(
                 rulings, {pile.name: pile.used for pile in found}, max((pile.read for pile in found), default=0)
             )
@@ -87,6 +87,17 @@ def merge(election: Election, partials: Sequence[Partial]) -> tuple[Canvass, dic
     entry = "double" if entries == {"double"} else "scanned" if "scanned" in entries else "single"
     inputs = [file for file in _inputs(ordered, skip) if entry == "double" or file.role != "second"]
     return result, make_record(result, [*here.inputs, *inputs], entry=entry, rulings=rulings)
+
+
+def _not_once(contest: Contest, rulings: Sequence[Ruling], piles: Sequence[PileCount]) -> list[Problem]:
+    """Say which rulings found no ballot, or fit several: also one of a place that had counted before they were made."""
+    applied = {ruling for pile in piles for ruling in pile.used}
+
+    def fitting(pile: PileCount) -> frozenset[Ruling]:
+        meant = (one for one in applied if is_ruled(pile.name, contest.id, one))
+        return pile.used.union(one for one in meant if pile.numbers.has(one.ballot))
+
+    return not_once(contest, rulings, [(pile.name, fitting(pile)) for pile in piles])
 
 
 def _of_counted_contests(

@@ -180,9 +180,9 @@ def rule(ballots: list[Ballot], contest: Part, method: Part, rulings: list[Part]
     places = {person(one["name"]): at for at, one in enumerate(contest["candidates"])}
     blind = [one for one in ballots if {*one.marks} == {SEEN} and not one.others]
     for one in sorted(rulings, key=lambda one: (not one["read_as"].startswith("name:"), not one["column"])):
-        key, box, file = one["read_as"], "另选他人" + (re.sub(r"\D", "", one["column"]) or "1"), "/" + one["file"]
+        key, box, file = one["read_as"], "另选他人" + (re.sub(r"\D", "", one["column"]) or "1"), f"/{one['file']} "
         meant = (own := plain(NUMBER.sub("", one["ballot"])).lower(), re.sub(r"[-/](\d+)$", r"月\1日", own))  # 存成日期
-        for ballot in (each for each in ballots if plain(each.number).lower() in meant and file in "/" + each.source):
+        for ballot in (x for x in ballots if plain(x.number).lower() in meant and file in f"/{x.source} / "):
             if not one["column"] or one["column"].startswith("整票"):
                 blind = [one for one in blind if one is not ballot]
                 ballot.void = "" if key == "valid" else VOID.get(plain(one["reason"]), "other")
@@ -382,5 +382,5 @@ if __name__ == "__main__":
     try:
         sys.exit(main(sys.argv[1:]))
     except (Exception, KeyboardInterrupt) as reason:
-        missing = repr(str(getattr(reason, "filename", "") or "记录"))[1:-1]
+        missing = repr(str(getattr(reason, "filename", "") or "记录或它所用的文件"))[1:-1]
         sys.exit(f"复核没有做完：{missing} 不在、写坏了，或没有读完。命令后不用写码。")

@@ -28,11 +28,11 @@ def ask(console: Console, question: Message, default: str = "") -> str:
     return line.strip() or default
 
 
-def ask_number(console: Console, question: Message, default: int | None = None) -> int:
-    """Return a whole number from 1 up, asking until one is typed."""
+def ask_number(console: Console, question: Message, default: int | None = None, most: int = sys.maxsize) -> int:
+    """Return a whole number from 1 to `most`, asking until one is typed."""
     while True:
         number = whole(ask(console, question, "" if default is None else str(default)))
-        if number:
+        if number and number <= most:
             return number
         console.note(say("请输入一个数，例如 7"))
 

@@ -30,8 +30,10 @@ From = Annotated[
     typer.Option("--from", metavar="BALLOTS", help="照录入表来建：选票种类、候选人都从表头取", show_default=False),
 ]
 Title = Annotated[str | None, typer.Option("--title", help="大会全称", metavar="TITLE", show_default=False)]
+_LAST_CONGRESS = 99  # that a title can put into words
 Congress = Annotated[
-    int | None, typer.Option("--congress", metavar="N", help="第几次代表大会", min=1, max=99, show_default=False)
+    int | None,
+    typer.Option("--congress", metavar="N", help="第几次代表大会", min=1, max=_LAST_CONGRESS, show_default=False),
 ]
 Entitled = Annotated[int | None, typer.Option("--entitled", metavar="N", help="应到多少人", min=1, show_default=False)]
 Present = Annotated[
@@ -183,7 +185,7 @@ def _asked(
         place = ask(console, say("哪个乡镇或街道？（如 柳溪镇）"))
         unit = party_unit(place) or place
     if congress is None and not title and asking:
-        congress = ask_number(console, say("第几次代表大会？"))
+        congress = ask_number(console, say("第几次代表大会？"), most=_LAST_CONGRESS)
     if entitled is None and asking:
         entitled = ask_number(console, say("应到多少人？"))
     if present is None and asking:

@@ -70,6 +70,15 @@ def test_a_revote_whose_settings_are_lost_still_answers_for_its_codes(town: Path
     assert ("后来的投票（next/revote）里计票记录的核验码" in run.out, "election.toml" in run.err) == (True, True)
 
 
+def test_the_first_votes_code_does_not_excuse_an_overturned_revote(town: Path) -> None:
+    signed = code(revote := town / REVOTE)
+    tally("seal", "--reopen", "--by", "甲", "--reason", "乙", cwd=revote)
+    rows = [(number, *("○×" if number < 6 else "×○")) for number in range(1, 13)]
+    a_workbook(revote / "ballots.xlsx", {"党委委员": [("票号", "甲立春", "丙惊蛰"), *rows]})
+    assert count_by_hand("ballots.xlsx", cwd=revote).status == 0
+    assert [tally("verify", code(vote), signed, cwd=town).status for vote in (town, revote)] == [1, 0]
+
+
 def test_a_changed_revote_shows_from_above(town: Path) -> None:
     in_cell(f"{REVOTE}/ballots.xlsx", 0, "B2", "×")(town)
     assert answer(town, "verify") == (1, {"T689"})

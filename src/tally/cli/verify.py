@@ -92,7 +92,7 @@ def _confirm(
 
     problems = []
     # The present announcement prints the codes that it replaces: whoever types its own code as well holds that paper.
-    up_to_date = any(value and value.value == record["check_code"] for _, value in values)
+    held = {value.value for _, value in values if value}
     for typed, value in values:
         if value is None:
             found = say("这个文件夹里没有这个码：它不是这份记录、它的文件或封存清单的")
@@ -127,7 +127,7 @@ def _confirm(
                     "签了字的得票和当选人仍然算数；改动过的、新用的文件，这个码不担保，改了什么：{line}", line=line
                 )
             # A hash is signed for the words of files, and those are others now; the check code, for the result.
-            stands = (value.same_figures or up_to_date) and value.kept is not None and value.value == value.kept.name
+            stands = (value.same_figures or value.successor in held) and value.kept and value.value == value.kept.name
             problems.append((warning if stands else error)("T862", typed, found, remedy))
         elif files := (*value.changed, *value.added):
             more = say("{changes}等{count}处", changes=files[:_NAMED], count=len(files))

@@ -53,6 +53,7 @@ class PrintedValue:
     same_figures: bool = False  # of a replaced record with the present ballots, figures and elected
     left_behind: bool = False  # of a later vote that is built on a record which was replaced
     of_a_place: bool = False  # of a count of a counting place that was not the one merged
+    successor: str = ""  # of a replaced record: the present check code of its own vote
 
 
 def printed_values(record: Mapping[str, Any], folder: Path, root: Path) -> Iterator[PrintedValue]:
@@ -107,7 +108,7 @@ def printed_values(record: Mapping[str, Any], folder: Path, root: Path) -> Itera
                 for one in values:
                     what = _before_the_recount(one.what, record) if same else one.what
                     told = PrintedValue(one.value, what, same, besides=look if same else None, kept=path.parent)
-                    yield replace(told, same_figures=path.parent in standing.values())
+                    yield replace(told, same_figures=path.parent in standing.values(), successor=record["check_code"])
     yield from (PrintedValue(code, say("计票记录的核验码"), current=False) for code in counted)  # gone since
     yield from _of_files_beside(record, folder, root)
 

@@ -56,6 +56,9 @@
 {% for file, found in on_trust %}
 <p>{{ _("{file}：{found}。", file=file, found=found) }}</p>
 {% endfor %}
+{% if profiles %}
+<p>{{ _("录入表是照自备的格式说明 {files} 读的，它可以改变符号和姓名的意思：请在录入表里自己数一数。", files=profiles) }}</p>
+{% endif %}
 {% if parts_counted %}
 <p>{{ _("只计了指定的工作表或范围：{parts}。", parts=parts_counted) }}</p>
 {% endif %}

@@ -107,7 +107,7 @@ def command(
         write_atomically(target, sample_workbook(made, seed))
         next_step = say("已写入 {path}；照选票填好后：tally audit --seed {seed} --check {path}", path=target, seed=seed)
         console.wrote(target, next_step)
-    elif not console.as_json and any(plan.typed for plan in made):
+    elif not (seed or console.as_json) and any(plan.typed for plan in made):
         console.note(say("抽票：当众掷骰子得出至少10位数字，再运行 tally audit --seed 数字"))
 
 

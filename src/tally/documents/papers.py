@@ -297,6 +297,7 @@ def _unusual(record: Mapping[str, Any], translate: Translate) -> dict[str, objec
         "doubled": record["entry"] == "double",
         "summed": any(said["code"] == "T378" for said in record.get("problems", ())),
         "listed": "inputs" in record and needs_list(record),
+        "profiles": tuple(file["path"] for file in record.get("inputs", ()) if file["role"] == "profile"),
         "parts_counted": parts_counted(record),
         "on_trust": [(said["place"].rpartition(" › ")[0], said["found"]) for said in taken_on_trust(record)],
         "reduced": {contest["id"]: outcome(contest, record).render(translate) for contest in reduced},

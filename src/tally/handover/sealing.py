@@ -19,9 +19,9 @@ from tally.domain.problem import Problem, Problems, error, refuse
 from tally.folder.election import read_election
 from tally.handover.earlier_votes import earlier_votes
 from tally.handover.election_papers import papers_not_ours
-from tally.records import originals
+from tally.records import journal, originals
 from tally.records.after_the_count import corrected_elsewhere
-from tally.records.atomic import write_atomically
+from tally.records.atomic import SEAL, write_atomically
 from tally.records.doctor import open_problems
 from tally.records.later_votes import built_on
 from tally.records.noted_count import told_otherwise
@@ -65,6 +65,7 @@ def seal_election(
     refuse(waiting)
     remarks = (*unchecked, *waiting, *refuse(papers_not_ours(result.record, folder, election.parent, folder)))
     refuse([*_posing(result.record, folder), *told_otherwise(result.record, folder)])
+    refuse(one for one in journal.against(folder, result.record["check_code"]) if one.place != SEAL)
     notes: list[Message] = []
     if not (folder / RECOUNT).is_file():
         write_atomically(folder / RECOUNT, recount_script())

@@ -123,7 +123,10 @@ def _ballots(matched: Matched) -> Iterator[Row]:
             left = min(old.times, new.times) if set(columns) <= {TIMES_HEADING} else 0
         if ballot := old or new:
             changes = tuple(_change(Found(Difference.CELL, matched.contest, column, old, new)) for column in columns)
-            yield _name(ballot, several=several), changes, left
+            name = _name(ballot, several=several)
+            if old and new and changes and not old.number and old.place() != new.place():
+                name = say("{then}（现在是{now}）", then=name, now=new.place().rpartition(" › ")[2])
+            yield name, changes, left
 
 
 def _shifted(renumbered: Sequence[tuple[Typed, Typed]]) -> Iterator[list[tuple[Typed, Typed]]]:

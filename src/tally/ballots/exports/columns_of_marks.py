@@ -122,7 +122,8 @@ def _whose(
     taken: set[tuple[int, int]] = set()
     fields = {fold_label(text) for text in (*profile.number, *profile.ignore, *profile.weight)}
     for headed_column in headed:
-        index = find_person(profile.aliases.get(headed_column.person, headed_column.person), keys)
+        if (index := find_person(headed_column.person, keys)) is None:  # no alias gives one candidate another's votes
+            index = find_person(profile.aliases.get(headed_column.person, ""), keys)
         pooled = profile.is_write_in(headed_column.person)
         if index is not None and (index, headed_column.rank) in taken and not pooled:
             problems.append(_person_again(grid, row, headed_column.column))

@@ -22,7 +22,7 @@ NUMBERS = {
     "counting/canvass.py": {3: "ballots, or one in ten, from which", 10: "the seats are asked about"},
     "counting/kernel.py": {2: "a column", 3: "a column", 4: "figures a candidate has", 17: "a shift", 256: "one byte"},
     "counting/doubtful.py": {3: "the marks that a ruling may name"},
-    "counting/rulings.py": {4: "rows above the ballots in a sheet"},
+    "counting/rulings.py": {4: "rows above the ballots in a sheet", 6: "piles that a message names"},
     "rules/checks/ballot.py": {2: "characters of a name, names of a pair"},
     "rules/checks/meeting.py": {2: "the day in a date"},
     "rules/opinion.py": {2: "month and day", 40: "letters shown"},

@@ -27,6 +27,7 @@ from tally.names.normalise import name_key
 _ABOVE = 4  # rows of titles and headings, by which the number of a row exceeds the 票号 in it
 _MARKS = {ReadAs.APPROVE: Mark.APPROVE, ReadAs.OPPOSE: Mark.OPPOSE, ReadAs.ABSTAIN: Mark.ABSTAIN}
 _CHOICES = {ReadAs.APPROVE: Choice.APPROVED, ReadAs.COUNT: Choice.APPROVED}
+_NAMED = 6  # piles
 _RULED = {ReadAs.COUNT: Ruled.COUNTS, ReadAs.DROP: Ruled.DROPPED, ReadAs.APPROVE: Ruled.NOT}
 
 
@@ -177,7 +178,7 @@ def _in_fewest_words(piles: Sequence[str]) -> tuple[str, ...]:
     """Return how a ruling names the first piles: by the file, and the sheet too where they share one."""
     steps = [pile.split(" › ") for pile in piles]
     shared = len({file for file, *_ in steps}) < len(steps)
-    return (*("#".join(one[: 1 + shared]) for one in steps[:2]), *("…" * (len(steps) > 2)))
+    return (*("#".join(one[: 1 + shared]) for one in steps[:_NAMED]), *("…" * (len(steps) > _NAMED)))
 
 
 def on_other_files(rulings: Sequence[Ruling], used: Mapping[str, frozenset[Ruling]], most: int) -> Iterator[Problem]:

@@ -124,8 +124,9 @@ def _ballots(matched: Matched) -> Iterator[Row]:
         if ballot := old or new:
             changes = tuple(_change(Found(Difference.CELL, matched.contest, column, old, new)) for column in columns)
             name = _name(ballot, several=several)
-            if old and new and changes and not old.number and old.place() != new.place():
-                name = say("{then}（现在是{now}）", then=name, now=new.place().rpartition(" › ")[2])
+            if old and new and changes and not old.number:
+                then, since = (one.place().rpartition(" › ")[2] for one in (old, new))
+                name = name if then == since else say("{then}（现在是{now}）", then=name, now=since)
             yield name, changes, left
 
 

@@ -24,7 +24,7 @@ from tally.double_entry.settlement import Agreed
 from tally.double_entry.team_entry import Team, team_fingerprint
 from tally.sheets.table import Table
 
-_FINGERPRINT = "指纹"
+_SOURCES, _FINGERPRINT = ("甲", "乙", "核对单"), "指纹"
 SHOWN_AT_MOST = 200
 
 
@@ -134,11 +134,15 @@ def _figures(election: Election, contest: Contest, batches: Sequence[AnyPile]) -
 def certificate(entries: Sequence[Entry], settled: InputFile, agreed: Sequence[Agreed]) -> list[tuple[str, ...]]:
     """Return the rows that an agreed entry carries: what it was made from, and what each sheet held then."""
     rows: list[tuple[str, ...]] = [AGREEMENT_HEADINGS]
-    rows += [
-        (name, file.path, file.sha256) for name, entry in zip("甲乙", entries, strict=True) for file in entry.files
-    ]
-    rows.append(("核对单", settled.path, settled.sha256))
+    sources = zip(_SOURCES, (*(entry.files for entry in entries), [settled]), strict=True)
+    rows += [(name, file.path, file.sha256) for name, files in sources for file in files]
     return rows + [(_FINGERPRINT, name, value) for agreement in agreed for name, value in agreement.fingerprints]
+
+
+def sources_of(sheet: Table) -> list[dict[str, str]]:
+    """Return the hashes, by path, that a `certificate` gives to the first entry, the second, and the settled sheet."""
+    rows = range(len(sheet.rows))
+    return [{sheet.text(at, 1): sheet.text(at, 2) for at in rows if sheet.text(at, 0) == role} for role in _SOURCES]
 
 
 @frozen

@@ -57,8 +57,7 @@ def superseded(
         lines = journal.read(folder / "out")
         problems += () if record["entry"] == "double" else _unsettled(lines, files)
         problems += _changed_sources(lines, files, folder)
-        copies = [line for line in lines if line["act"] == "copied"]
-        named += [path for line in copies for path in (*line["inputs"], line["details"]["path"])]
+        named += _kin(lines, files)
     problems += [*unread_rulings(folder, [*inputs, *named]), *typed_since(folder, files)] if more else ()
     problems += _unsaved(folder, [*inputs, *named])
     if election:
@@ -71,6 +70,18 @@ def superseded(
     if more or saved_above(folder, files):
         problems += unused_ballots(record, folder, [*told, *named, *(problem.place for problem in problems)], election)
     return problems
+
+
+def _kin(lines: Sequence[journal.Line], files: Mapping[str, str]) -> set[str]:
+    """Return the files that those counted were made from, or into, in however many steps."""
+    copies = (line for line in lines if line["act"] == "copied")
+    steps = [{**line["inputs"], line["details"]["path"]: line["details"]["sha256"]} for line in copies]
+    known, kin = {*files, *files.values()}, set[str]()
+    for step in (*reversed(steps), *steps):
+        if known & (both := {*step, *step.values()}):
+            known |= both
+            kin |= {*step}
+    return kin
 
 
 def _holds_more(folder: Path, known: set[str]) -> bool:

@@ -60,6 +60,7 @@ _EARLIER = regex("推荐|预选|测评|酝酿|上[届次]|第.[轮次]投票")  
 # Votes alone in a file of another name may be a box that came late.
 _BY_HAND = regex("唱票|手工|统计|汇总|结果|当选|复[核点]|核对")
 _CORRECTED = regex("(?<![未待])(更正|改正|修[改订]|最[终新]|定稿)(?!以?前)")  # in a name, whatever time its copy has
+_OTHERS = say("这里的选票没有计入，或与所计的不同")
 _REMEDY = say("是漏计的，和其他录入表一起计票；是更正，改进所计的那一份；用不着的，移出选举目录")
 
 
@@ -78,8 +79,7 @@ def unused_ballots(
         yield warning("T873", seen_from(left[0], folder), found, say("把与计票无关的表格移出选举目录，再计一次"))
     with suppress(Problems, OSError):
         if paths:
-            files = [as_typed(file, folder / file["path"]) for file in counted]
-            count = _Count(record, election or _as_counted(record, folder), files)
+            count = _Count(record, election or as_counted(record, folder))
             said = set[str]()
             for path in paths:
                 with suppress(Problems, OSError):
@@ -93,6 +93,16 @@ def unused_ballots(
                 yield from () if problem.code == "T879" and problem.place.partition(" › ")[0] in said else [problem]
 
 
+def other_ballots(record: Record, election: Election, paths: Iterable[Path]) -> list[Problem]:
+    """Warn of those files that elect other people or hold other ballots (T873), however old they are."""
+    count, found = _Count(record, election), list[Problem]()
+    for path in paths:
+        with suppress(Problems, OSError):
+            found += count.against(path, seen_from(path, election.folder), however_old=True)
+    found += count.against_the_parts()
+    return [one for one in dict.fromkeys(found) if one.found == _OTHERS or "names" in one.found.values]
+
+
 def piles_of(record: Record, election: Election) -> list[AnyPile]:
     """Read the ballots of a record again, as they were typed; none where the hall would have to wait for that."""
     counted = [file for file in record["inputs"] if file["role"] == "ballots"]
@@ -102,7 +112,8 @@ def piles_of(record: Record, election: Election) -> list[AnyPile]:
     return [pile for some in read_piles(election, files, scope=Scope.ENTRY).batches.values() for pile in some]
 
 
-def _as_counted(record: Record, folder: Path) -> Election:
+def as_counted(record: Record, folder: Path) -> Election:
+    """Return the election in a folder with the numbers collected that a record was counted with."""
     from tally.records.verify import as_collected
 
     return as_collected(read_election(folder / ELECTION), record)
@@ -151,8 +162,10 @@ def _beside(record: Record, folder: Path, known: Collection[str], *, outside: bo
 class _Count:
     """A record and the files that it was counted from; they are read again only where a part lies beside them."""
 
-    def __init__(self, record: Record, election: Election, files: Sequence[str]) -> None:
-        self.record, self.election, self.files = record, election, files
+    def __init__(self, record: Record, election: Election) -> None:
+        self.record, self.election = record, election
+        counted = (file for file in record["inputs"] if file["role"] == "ballots")
+        self.files = [as_typed(file, election.folder / file["path"]) for file in counted]
         self._parts: list[tuple[str, PileCount]] = []  # with their files
         self._figures: list[Grid] = []  # sheets with a number beside each candidate, and no tally sheets
 
@@ -168,10 +181,10 @@ class _Count:
             return recorded_piles(self.record)
         return read_piles(self.election, self.files, scope=Scope.ENTRY)
 
-    def against(self, path: Path, shown: str) -> Iterator[Problem]:
+    def against(self, path: Path, shown: str, *, however_old: bool = False) -> Iterator[Problem]:
         """Yield what another file has against the record."""
         other = read_piles(self.election, [str(path)], scope=Scope.ENTRY)
-        if self._is_overtaken(other, path):
+        if not however_old and self._is_overtaken(other, path):
             return
         whole = "contests" in self.record  # one place elects nobody
         if found := list(self._of_file(other, path, shown) if whole else self._of_a_place(other, path, shown)):
@@ -203,7 +216,7 @@ class _Count:
             pair for key, piles in other.piles.items() if piles for pair in product(piles, self.counted.piles[key])
         )
         if not _EARLIER.search(path.stem) and any(is_a_version(*pair) for pair in pairs):
-            yield warning("T873", shown, say("这里的选票没有计入，或与所计的不同"), _REMEDY)
+            yield warning("T873", shown, _OTHERS, _REMEDY)
 
     def against_the_parts(self) -> Iterator[Problem]:
         """Yield what the parts that were met have against the record: all teams together, or one in its own place."""
@@ -300,7 +313,7 @@ class _Count:
             if all(is_among(pile, self.counted.piles[kept["id"]]) for pile in piles):
                 self._parts += ((shown, pile) for pile in piles)
             else:
-                yield warning("T873", shown, say("这里的选票没有计入，或与所计的不同"), _REMEDY)
+                yield warning("T873", shown, _OTHERS, _REMEDY)
 
     def _by_numbers(self, path: Path, shown: str) -> Iterator[Problem]:
         """Warn of a list of rulings, and of any other table that says what was not counted so."""

@@ -25,7 +25,7 @@ def test_a_method_that_was_changed_after_it_was_printed(tmp_path: Path) -> None:
     edit_settings(tmp_path, ('"abstain"', '"approve"'))
     announce(tmp_path)
     for told in (tally("seal", cwd=tmp_path).err, said(tmp_path)):
-        assert "打印以后改过 method.writein_unmarked" in told
+        assert "打印以后改过 另选他人没有符号时（method.writein_unmarked）" in told
 
 
 def test_ballots_that_are_gone_are_counted_from_their_original(tmp_path: Path) -> None:

@@ -44,4 +44,4 @@ def test_a_corrected_row_without_a_number_is_found_after_sorting(tmp_path: Path)
         rows = [row[1:] for row in ballot_rows(ballots, ("票号", *NAMES))]
         a_workbook(a_folder(tmp_path, present=60) / "ballots.xlsx", {"党委委员": rows})
         tally("count", "ballots.xlsx", cwd=tmp_path)
-    assert "（现在是2行）：甲一 ○→空" in tally("diff", cwd=tmp_path).out
+    assert "（现在是2行；没有票号，也可能是画法相同的另一行）：甲一 ○→空" in tally("diff", cwd=tmp_path).out

@@ -79,8 +79,7 @@ def command(
 def _named(word: str | None) -> Path:
     """Return the record that a path names, or a check code or figure code from the announcement."""
     from tally.domain.check_code import figure_code
-    from tally.records.publish import REPLACED
-    from tally.records.store import read_record
+    from tally.records.store import REPLACED, read_record
     from tally.records.typed_values import means
 
     if (
@@ -106,8 +105,7 @@ def _last_replaced(record: Path) -> Path | None:
     """Return the record whose place this one took; None where neither it nor a later vote was corrected."""
     from tally.records.later_votes import votes_after
     from tally.records.printed_values import replaced_codes
-    from tally.records.publish import REPLACED
-    from tally.records.store import read_record
+    from tally.records.store import REPLACED, read_record
 
     if not (codes := replaced_codes(record.parent)):
         if kept := tuple(str(path) for path in sorted(record.parent.glob(f"{REPLACED}/*/{record.name}"))):

@@ -75,6 +75,7 @@ def command(
     from tally.folder.location import find_election
     from tally.handover.election_papers import note_papers_before, print_election_papers
     from tally.records.after_the_count import ballots_changed, replaced_since
+    from tally.records.originals import keep_late
     from tally.records.paper_index import note_papers, statements
     from tally.records.vote_chain import outdated_problems
 
@@ -97,6 +98,8 @@ def command(
     own = font_file(Path(font) if font else None, (content for content, _ in found), folder)
     out_folder = given.parent if given is not None else (folder or Path()) / OUT
     directory = Path(out) if out else out_folder
+    if folder and directory == folder / OUT and found[-1][0]["entry"] != "none":
+        keep_late(found[-1][0], folder, directory)
     printed: list[PrintedPaper] = []
     drawn: list[File] = []
     for content, codes in found:

@@ -16,7 +16,7 @@ from tally.domain.message import Message, say
 from tally.domain.problem import Problems
 from tally.records.paper_index import is_a_paper, known_papers
 from tally.records.printed_values import replaced_codes
-from tally.records.publish import REPLACED
+from tally.records.store import REPLACED
 
 Printed = Mapping[str, Sequence[bytes]]
 _COMPARED = frozenset({*FORMATS, "csv", "json", "svg", "png"})

@@ -33,10 +33,11 @@ from tally.records.left_by_programs import READ, is_for_people, is_left_by_a_pro
 from tally.records.originals import FILE as ORIGINALS
 from tally.records.originals import not_originals
 from tally.records.paper_index import EARLY, is_as_noted, papers_before, papers_of_a_count, papers_of_others
-from tally.records.publish import PROOF, RECOUNT, REPLACED, recount_script
+from tally.records.publish import PROOF, RECOUNT, recount_script
 from tally.records.saved_again import SEE_SIGNED
 from tally.records.seal import as_sealed
 from tally.records.store import FILE as RECORD
+from tally.records.store import REPLACED
 from tally.sheets.appearance import but_for, misleads, new_among, of_package
 from tally.sheets.package import BROKEN
 

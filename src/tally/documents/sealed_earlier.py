@@ -19,10 +19,9 @@ from tally.domain.problem import Problems
 from tally.records import journal
 from tally.records.originals import laid_out
 from tally.records.printed_values import replaced_codes
-from tally.records.publish import REPLACED
 from tally.records.seal import as_sealed, journal_is_gone, read_manifest
 from tally.records.store import FILE as RECORD
-from tally.records.store import read_record
+from tally.records.store import REPLACED, read_record
 
 NO_BALLOTS = say("封存时核对过，以后没有动过；留存的原件不在了或动过，上面写的更正不能再核对")
 NO_JOURNAL = say("公布单上的更正出自工作日志；封存时的日志不在了，这份文书不能再与记录核对")

@@ -17,7 +17,7 @@ from tally.records.corrections import corrections
 from tally.records.journal import noted_in
 from tally.records.printed_method import note_method
 from tally.records.seal import sealing_figures
-from tally.records.store import FILE, read_record
+from tally.records.store import FILE, REPLACED, read_record
 from tally.records.vote_chain import outdated_problems
 
 Record = Mapping[str, Any]
@@ -77,8 +77,6 @@ def papers_not_ours(record: Record, folder: Path, root: Path, out: Path) -> list
 
 def _replaced_not_ours(out: Path, root: Path) -> Iterator[Problem]:
     """Warn of papers beside replaced records that are not theirs; they say nothing of the present result."""
-    from tally.records.publish import REPLACED
-
     for path in sorted(out.glob(f"{REPLACED}/*/{FILE}")):
         try:
             said = papers_not_ours(read_record(path), path.parent, root, out)

@@ -22,9 +22,8 @@ from tally.folder.roster import ROSTER
 from tally.records import journal
 from tally.records.other_results import Record
 from tally.records.printed_values import replaced_codes
-from tally.records.publish import REPLACED
 from tally.records.seal import files_beside
-from tally.records.store import ENTRIES, FILE, SCANS, as_typed, read_record
+from tally.records.store import ENTRIES, FILE, REPLACED, SCANS, as_typed, read_record
 from tally.records.unused_ballots import MOST_BALLOTS, as_counted, other_ballots
 
 _MOST_BYTES, _MOST_FILES = 4 << 20, 256

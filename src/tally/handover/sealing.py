@@ -69,8 +69,7 @@ def seal_election(
     notes: list[Message] = []
     if not (folder / RECOUNT).is_file():
         write_atomically(folder / RECOUNT, recount_script())
-    if originals.missing(result.record, folder) and (kept := originals.packed(result.record, election.parent, folder)):
-        write_atomically(folder / originals.FILE, kept)  # counting places bring their files after the count
+    originals.keep_late(result.record, election.parent, folder)
     if (folder / RECOUNT).read_bytes() != recount_script():
         write_atomically(folder / RECOUNT, recount_script())
         notes.append(say("{file} 不是程序写出的复核脚本，已换回原来的", file=RECOUNT))

@@ -24,15 +24,15 @@ from tally.records import journal, originals, paper_index, understood
 from tally.records.atomic import SEAL
 from tally.records.left_by_programs import is_for_people, is_left_by_a_program
 from tally.records.printed_values import EARLIER_SEALS, replaced_codes
-from tally.records.publish import RECOUNT, REPLACED
+from tally.records.publish import RECOUNT
 from tally.records.seal import NEVER_LISTED, SAMPLE, journal_is_gone, read_manifest, sealing_figures
-from tally.records.store import FILE, read_record
+from tally.records.store import FILE, REPLACED, read_record
 from tally.records.unsealed import own_words
 from tally.sheets.appearance import appearance
 
 
 def uncompared(record: Mapping[str, Any], out: Path, told: Collection[str]) -> Iterator[Problem]:
-    """Name records that were never replaced here (T696, a warning), and the files that no check reads (T697).
+    """Name records that were never replaced here or lack their originals (T696), and files no check reads (T697).
 
     A sealing record whose seal no longer stands is compared with the manifests that were kept (T693, a warning).
     Places that were `told` of already are not named again.
@@ -41,9 +41,13 @@ def uncompared(record: Mapping[str, Any], out: Path, told: Collection[str]) -> I
     earlier = [path.parent for path in sorted(out.glob(f"{REPLACED}/*/{FILE}"))]
     for folder in earlier:
         with suppress(Problems):  # one that cannot be read is named with its papers
-            if not read_record(folder / FILE)["check_code"] == folder.name in replaced:
+            if not (old := read_record(folder / FILE))["check_code"] == folder.name in replaced:
                 found = say("工作日志里没有替换过这份记录：它和旁边的文书不能当作这次选举从前的结果")
                 yield warning("T696", f"{REPLACED}/{folder.name}", found, say("问清它从哪里来；与签了字的纸对照"))
+            elif (gone := originals.missing(old, folder)) and not journal.purged(out):
+                found = say("更正以前的原件不在：{files}；改了哪几张票，无法核对", files=gone)
+                where = f"{REPLACED}/{folder.name}/{originals.FILE}"
+                yield from () if f"{out.name}/{where}" in told else [warning("T696", where, found, say("从备份取回"))]
     compared = {out / name for name in (SEAL, paper_index.FILE, RECOUNT, *NEVER_LISTED)}
     compared |= {folder / name for folder in (out, *earlier) for name in _compared_in(folder)}
     compared |= {path for path in out.glob(EARLIER_SEALS) if _earlier_seal(path, out)}

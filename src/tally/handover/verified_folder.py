@@ -38,11 +38,11 @@ from tally.records.other_readings import other_settings
 from tally.records.paper_index import said_before
 from tally.records.partial import remark_of
 from tally.records.printed_values import PrintedValue, of_record, printed_values, replaced_codes, sealed_as_replaced
-from tally.records.publish import REPLACED, out_folder
+from tally.records.publish import out_folder
 from tally.records.put_back import put_back
 from tally.records.seal import SAMPLE, damaged_manifest, elections_below, files_beside
 from tally.records.still_to_type import still_to_type
-from tally.records.store import FILE, parse_record, read_record
+from tally.records.store import FILE, REPLACED, parse_record, read_record
 from tally.records.superseded import superseded
 from tally.records.unpacked import without_originals
 from tally.records.unsealed import passed_over

@@ -17,9 +17,8 @@ from tally.records.journal import sha256
 from tally.records.later_work import later_work
 from tally.records.notes_beside import notes_beside
 from tally.records.other_results import later_results
-from tally.records.publish import REPLACED
 from tally.records.saved_again import changed_since
-from tally.records.store import parse_record
+from tally.records.store import REPLACED, parse_record
 from tally.records.superseded import superseded
 from tally.records.vote_chain import OUT, seen_from
 from tally.sheets.workbook import open_workbook

@@ -21,10 +21,11 @@ from tally.domain.problem import Problems
 from tally.double_entry.compare import AnyMatched, compare
 from tally.double_entry.entry import Entry, Typed, read_entry
 from tally.double_entry.reconcile import Difference, Found, Matched
+from tally.double_entry.team_entry import other_figures
 from tally.folder.election import FILE as ELECTION
 from tally.folder.election import read_election
 from tally.records.originals import laid_out
-from tally.records.paired_piles import in_one_order
+from tally.records.paired_piles import in_one_order, of_one_kind
 from tally.records.relisted import relisted, under_present_ids, winners_respelt
 from tally.records.store import FILE, read_record
 from tally.records.verify import as_collected, inputs_of
@@ -41,6 +42,7 @@ class ContestChanges:
     office: str
     ballots: tuple[Message, ...]
     left: int
+    whole: bool = True  # else some piles could not be compared
 
     @property
     def sentence(self) -> Message:
@@ -66,16 +68,20 @@ def ballot_changes(
             known = {one["id"] for one in under_present_ids(old, new)["contests"]}
             if known < {one.id for one in election.contests}:  # a contest was added
                 election = replace(election, contests=tuple(one for one in election.contests if one.id in known))
-            compared = compare(election, *in_one_order(*entries))
+            then, now, retyped = of_one_kind(*entries)
+            compared = compare(election, *in_one_order(then, now))
         except Problems:
             return None
     found = []
     for contest in (contest for contest in election.contests if entries[1].piles(contest)):
         rows = [row for matched in compared.matched if matched.contest.id == contest.id for row in _rows(matched)]
+        rows += [(file, (say("换了录法（逐票、计票单），不能逐张比较"),), 0) for file in retyped.get(contest.id, ())]
         sentences = tuple(
             say("{ballot}：{changes}", ballot=name, changes=changes) for name, changes, _ in rows if changes
         )
-        found.append(ContestChanges(contest.id, contest.office, sentences, sum(left for _, _, left in rows)))
+        found.append(
+            ContestChanges(contest.id, contest.office, sentences, sum(left for _, _, left in rows), not retyped)
+        )
     return tuple(found)
 
 
@@ -88,8 +94,12 @@ def _rows(matched: AnyMatched) -> Iterator[Row]:
     if isinstance(matched, Matched):
         yield from _ballots(matched)
         return
-    for old, new in matched.pairs:
-        changes = tuple(_change(one) for one in matched.differences if (one.first, one.second) == (old, new))
+    gone, come = ([pair[side] for pair in matched.pairs if not pair[1 - side]] for side in (0, 1))
+    # A team that has gone where another has come was renamed: `in_one_order` has laid like beside like.
+    renamed = [*filter(all, matched.pairs), *zip(gone, come, strict=False)]
+    for old, new in renamed if len(gone) == len(come) else matched.pairs:
+        alone = [Found(Difference.CELL, matched.contest, "", old, new)]
+        changes = tuple(map(_change, other_figures(matched.contest, old, new) if old and new else alone))
         if team := new or old:
             name = say("计票单{number}", number=team.number) if team.number.isdecimal() else team.number  # no 票号
             yield name or team.place(), changes, 0 if changes else team.pile.ballots
@@ -125,9 +135,18 @@ def _ballots(matched: Matched) -> Iterator[Row]:
             changes = tuple(_change(Found(Difference.CELL, matched.contest, column, old, new)) for column in columns)
             name = _name(ballot, several=several)
             if old and new and changes and not old.number:
-                then, since = (one.place().rpartition(" › ")[2] for one in (old, new))
-                name = name if then == since else say("{then}（现在是{now}）", then=name, now=since)
+                name = _moved(old, new, before, after)
             yield name, changes, left
+
+
+def _moved(old: Typed, new: Typed, before: Sequence[Typed], after: Sequence[Typed]) -> Message | str:
+    """Return where a corrected row without 票号 stood and stands; once rows have moved, any equal one may be it."""
+    name, (then, since) = _name(old, several=False), (one.place().rpartition(" › ")[2] for one in (old, new))
+    if then == since:
+        return name
+    if any(sum(other.content == one.content for other in rows) > 1 for one, rows in ((old, before), (new, after))):
+        return say("{then}（现在是{now}；没有票号，也可能是画法相同的另一行）", then=name, now=since)
+    return say("{then}（现在是{now}）", then=name, now=since)
 
 
 def _shifted(renumbered: Sequence[tuple[Typed, Typed]]) -> Iterator[list[tuple[Typed, Typed]]]:
@@ -218,7 +237,7 @@ def _came_to(old: Mapping[str, Any], new: Mapping[str, Any]) -> Message:
     if others := [pair for pair in pairs if {*pair[0]["outcome"]["elected"]} != {*pair[1]["outcome"]["elected"]}]:
         found = [winners_respelt(*pair) for pair in others]
         names = tuple(dict.fromkeys(f"{before}→{after}" for some in found for before, after in some.items()))
-        return say("当选人的姓名改了（{names}），得票没有变", names=names) if all(found) else say("当选人不同")
+        return say("当选人的姓名改了（{names}），本人的得票没有变", names=names) if all(found) else say("当选人不同")
     if any(figure_code(one) != figure_code(other) for one, other in pairs):
         return say("当选人相同，得票表不同")
     return say("得票和当选人都相同")

@@ -14,10 +14,10 @@ from tally.records.atomic import SEAL
 from tally.records.ballot_changes import ContestChanges, ballot_changes, files_changed, files_in_words
 from tally.records.differences import differences
 from tally.records.plain_words import place_in_words, place_words, ruling_words, value_words
-from tally.records.publish import REPLACED
 from tally.records.relisted import under_present_ids, winners_respelt
-from tally.records.store import FILE, read_record
-from tally.records.succession import succession
+from tally.records.seal import sealed_records
+from tally.records.store import FILE, REPLACED, read_record
+from tally.records.succession import CODE, succession
 from tally.records.vote_chain import preliminary
 from tally.records.warned import looking_otherwise
 
@@ -59,7 +59,7 @@ def corrections(folder: Path, record: Mapping[str, Any], *, superseded: int = 0)
             same = under_present_ids(old, new)
             found[:0] = [
                 _correction(old, new, ballots),
-                *(_votes(same, new) if ballots is None else ()),
+                *(_votes(same, new) if ballots is None or not all(one.whole for one in ballots) else ()),
                 *new_ids(old, new),
                 *_settings(same, new),
                 *_rulings(same, new),
@@ -70,7 +70,17 @@ def corrections(folder: Path, record: Mapping[str, Any], *, superseded: int = 0)
                 0, say("重新计票（{old} 改为 {new}）：当时的记录不在了，说不出改了什么。", old=code, new=after)
             )
         new, beside = old, old_folder
-    return tuple(found)
+    return (*(() if superseded else _unaccounted(folder, record)), *found)
+
+
+def _unaccounted(folder: Path, record: Mapping[str, Any]) -> Iterator[Message]:
+    """Say which records were put aside before the journal began: deleting it does not undo a correction."""
+    kept = {path.parent.name for path in folder.glob(f"{REPLACED}/*/{FILE}")}
+    if (folder / SEAL).is_file():  # what was put there or taken away since changes no paper
+        kept = {*sealed_records(folder)}
+    known = {record["check_code"], *(old for old, _ in succession(folder))}
+    if codes := tuple(sorted(filter(CODE.fullmatch, kept - known))):
+        yield say("out/replaced/ 里另有记录 {codes}，工作日志里没有它的更正，说不出改了什么。", codes=codes)
 
 
 def new_ids(old: Mapping[str, Any], new: Mapping[str, Any]) -> Iterator[Message]:

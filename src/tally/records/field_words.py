@@ -8,6 +8,8 @@ from tally.domain.message import Message, say
 
 ONLY_PLACES = frozenset({"contests", "candidates", "write_ins", "ballots", "outcome", "majority", "method", "election"})
 BY_PART: Mapping[tuple[str, str], Message] = {
+    ("method", "unclear"): say("无法辨认的符号怎样算"),
+    ("papers", "boxes"): say("票箱个数"),
     ("papers", "place"): say("会场"),
     ("papers", "superior"): say("报送的上级"),
     ("papers", "approval"): say("批复文号"),

@@ -278,7 +278,8 @@ def _cut_off(folder: Path, kept: bytes, acts: Iterable[Act]) -> list[Act]:
     lines = list(map(_parsed, _texts(kept)))
     coming = {str(act.details["check_code"]) for act in acts if act.what == "counted" and "check_code" in act.details}
     open_codes = _codes(lines, "loaded") - _codes(lines, "counted") - coming
-    standing = codes_expected(folder) if open_codes else ()
+    # From a broken chain the line was taken, and may be put back: one more would then stand after the seal.
+    standing = codes_expected(folder) if open_codes and not errors_among(check(lines)) else ()
     return [Act("counted", {}, {"check_code": code, "late": True}) for code in standing if code in open_codes]
 
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import io
 import zlib
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from hashlib import sha256
 from pathlib import Path, PureWindowsPath
@@ -19,6 +19,7 @@ from zipfile import BadZipFile, ZipFile, ZipInfo
 from tally.domain.regex import regex
 from tally.folder.election import FILE as ELECTION
 from tally.folder.previous import named_files
+from tally.records.atomic import SEAL, write_atomically
 from tally.sheets.zip_entry import zip_entry
 
 FILE = "counted.zip"
@@ -32,21 +33,36 @@ _IN_UTF8 = 1 << 11
 _UNREADABLE = (OSError, KeyError, EOFError, RuntimeError, BadZipFile, zlib.error)
 
 
-def packed(record: Mapping[str, Any], root: Path, beside: Path | None = None) -> bytes | None:
-    """Return the inputs of a record that stand in the election's folder `root` as they were counted, or were kept so
-    `beside` it; None where there are too many. The same files give the same bytes."""
+def packed(
+    record: Mapping[str, Any], root: Path, beside: Path | None = None, places: Sequence[Path] = ()
+) -> bytes | None:
+    """Return the inputs of a record that stand as they were counted in the election's folder `root` or in those of its
+    counting `places`, or were kept so `beside` it; None if there are too many. The same files give the same bytes."""
     digests = {entry["path"]: entry["sha256"] for entry in record["inputs"]}
-    places = {entry["path"]: root / lying_at(entry, root) for entry in record["inputs"]}
-    files = {path: file for path in sorted(digests) if (file := places[path]).is_file()}
-    if sum(file.stat().st_size for file in files.values()) > MOST_BYTES:
+    names = {entry["path"]: lying_at(entry, root) for entry in record["inputs"]}
+    files = {path: [file for home in (root, *places) if (file := home / names[path]).is_file()] for path in digests}
+    if sum(max(file.stat().st_size for file in some) for some in files.values() if some) > MOST_BYTES:
         return None
     whole = io.BytesIO()
     with ZipFile(whole, "w") as archive:
-        for path, file in files.items():
-            content = (beside and original(path, digests[path], beside)) or file.read_bytes()
-            if sha256(content).hexdigest() == digests[path]:
+        for path, digest in sorted(digests.items()):
+            found = (one for one in map(Path.read_bytes, files[path]) if sha256(one).hexdigest() == digest)
+            if (content := (beside and original(path, digest, beside)) or next(found, None)) is not None:
                 archive.writestr(zip_entry(_inside(path)), content)
     return whole.getvalue()
+
+
+def completed(record: Mapping[str, Any], root: Path, beside: Path) -> bytes | None:
+    """Return the originals with those that counting places have brought since the count; None if there are no such."""
+    lacking = missing(record, beside)
+    come = any((root / lying_at(entry, root)).is_file() for entry in record["inputs"] if entry["path"] in lacking)
+    return packed(record, root, beside) if come else None
+
+
+def keep_late(record: Mapping[str, Any], root: Path, beside: Path) -> None:
+    """Write the `completed` originals before a correction is copied over them; a sealed folder stays as it is."""
+    if not (beside / SEAL).exists() and (kept := completed(record, root, beside)):
+        write_atomically(beside / FILE, kept)
 
 
 def lying_at(entry: Mapping[str, Any], root: Path) -> str:

@@ -205,7 +205,13 @@ def other_settings(printed: Printed, record: Mapping[str, Any]) -> Iterator[Prob
     now = statements(record, "D4", None) if printed else {}
     for paper, said in printed.items():
         if changed := tuple(key for key in now if said.get(key) not in (None, now[key])):
-            found = say("打印以后改过 {settings}，计票按改过的", settings=changed)
+            from tally.records.plain_words import setting_words
+
+            offices = {one["id"]: one["office"] for one in record["contests"]}
+            named = tuple(
+                say("{setting}（{value}）", setting=setting_words(key, offices), value=key) for key in changed
+            )
+            found = say("打印以后改过 {settings}，计票按改过的", settings=named)
             yield warning(
                 "T869", f"{OUT}/{paper}", found, say("对照大会通过的选举办法和发出的选票，核对 election.toml")
             )

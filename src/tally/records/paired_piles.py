@@ -28,6 +28,26 @@ def in_one_order(old: Entry, new: Entry) -> tuple[Entry, Entry]:
     return first, second
 
 
+def of_one_kind(old: Entry, new: Entry) -> tuple[Entry, Entry, dict[str, list[str]]]:
+    """Return both entries without the files that were typed by ballot once and as a tally sheet the other time, and
+    those files by contest. Where nothing else is there to compare, the entries stay as they are."""
+    contests = {*new.batches, *new.tallied}
+    files = {
+        file
+        for key, (one, other) in product(contests, ((old, new), (new, old)))
+        for file in _files(one.tallied.get(key, ())) - _files(other.tallied.get(key, ()))
+        if file in _files(other.batches.get(key, ()))
+    }
+    if not files or files >= {file.path for file in new.files}:
+        return old, new, {}
+    held = {key: _files((*new.batches.get(key, ()), *new.tallied.get(key, ()))) for key in contests}
+    return old.without(files), new.without(files), {key: sorted(files & held[key]) for key in held}
+
+
+def _files(piles: Sequence[AnyPile]) -> set[str]:
+    return {pile.name.partition(" › ")[0] for pile in piles}
+
+
 def _ordered(entry: Entry, batches: Order, tallied: Order) -> Entry:
     return replace(
         entry,

@@ -18,7 +18,7 @@ from tally.records.atomic import SEAL, write_atomically
 
 FILE = "papers.json"
 EARLY = ("D3", "D4", "D5", "D6", "D20", "D21", "KIT")  # printed from the election folder, before there is any record
-_READING = ("legend", "writein_unmarked", "writein_needs_oppose", "foreign_marks", "majority_base")
+_READING = ("legend", "writein_unmarked", "writein_needs_oppose", "unclear", "foreign_marks", "majority_base")
 _PAPER = re.compile(
     r"(?:演练-|rehearsal-)?(D\d{1,2}|KIT|board|check|chart|figures|election-results)(?:-.*)?\.[a-z]+", re.IGNORECASE
 )

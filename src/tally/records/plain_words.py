@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from itertools import accumulate
 from typing import Any
 
@@ -57,6 +57,8 @@ def value_words(value: object, path: Sequence[str] = ()) -> Message:
     """
     if value is ABSENT or value is None or value in ("", [], {}, ()):
         return say("{value}", value="—")
+    if "read_as" in path:
+        return say("{value}", value=ruled_as({"read_as": value}))
     if value == "void" and "method" in path:  # of an outcome the same word says more
         return say("该部分无效")
     if value == "given" and any(step.endswith("order") for step in path):
@@ -66,7 +68,7 @@ def value_words(value: object, path: Sequence[str] = ()) -> Message:
     if isinstance(value, list | tuple):
         return say("{values}", values=tuple(map(value_words, value)))
     if isinstance(value, Mapping):
-        return _whole(value)
+        return _whole(value, path)
     return VALUES.get(str(value)) or say("{value}", value=value)
 
 
@@ -111,6 +113,8 @@ def _within_brackets(text: str) -> str:
 
 _DETAILS: Mapping[str, Message] = {
     "mode": say("性质"),
+    "asked": say("屏幕上另有提醒"),
+    "warned": say("提醒过"),
     "old": say("原来的记录"),
     "new": say("现在的记录"),
     "by": say("批准人"),
@@ -148,11 +152,36 @@ def detail_words(key: str, value: object) -> Message:
     >>> str(detail_words("holds", True)), str(detail_words("manifest", "ab" * 32))
     ('相符：是', '封存清单的校验值：abababababab')
     """
+    if key == "settings" and isinstance(value, Mapping):
+        value = [*_settings(value)]
     value = value[:12] if isinstance(value, str) and len(value) == 64 else value
     return say("{key}：{value}", key=_DETAILS.get(key) or FIELDS.get(key, key), value=value_words(value))
 
 
-def _whole(part: Mapping[str, Any]) -> Message:
+def setting_words(key: str, offices: Mapping[str, str]) -> Message:
+    """Return what people call a setting that is known by its path in election.toml.
+
+    >>> str(setting_words("method.unclear", {})), str(setting_words("a.seats", {"a": "党委委员"}))
+    ('无法辨认的符号怎样算', '党委委员的“应选名额”')
+    """
+    return place_in_words(place_words(key.removeprefix("officers.").rsplit(".", 1), offices))
+
+
+def _settings(printed: Mapping[str, Any]) -> Iterator[Message]:
+    """Yield the settings that an election method was printed with."""
+    offices = {key.removesuffix(".office"): str(name) for key, name in printed.items() if key.endswith(".office")}
+    for key, value in printed.items():
+        match value:
+            case [*of, int(part), int(whole), bool(strict)]:
+                share = say("{field}{value}", field=tuple(map(value_words, of)), value=f"{part}/{whole}")
+                told = say("超过{share}", share=share) if strict else say("{share}以上", share=share)
+            case _:
+                told = value_words([*filter(None, value)] if isinstance(value, list) else value, key.split("."))
+        if value is not None and not key.endswith(".office"):
+            yield say("{setting}（{value}）", setting=setting_words(key, offices), value=told)
+
+
+def _whole(part: Mapping[str, Any], path: Sequence[str]) -> Message:
     if "read_as" in part:
         return ruling_words(part)
     if "found" in part:  # what was said while counting
@@ -162,7 +191,8 @@ def _whole(part: Mapping[str, Any]) -> Message:
         if value is True:
             words.append(FIELDS.get(key, key))
         elif key not in ("name", "id") and value not in (None, False, "", [], {}):
-            words.append(say("{field}{value}", field=FIELDS.get(key, VALUES.get(key, key)), value=value_words(value)))
+            field = FIELDS.get(key, VALUES.get(key, key))
+            words.append(say("{field}{value}", field=field, value=value_words(value, (*path, key))))
     first, *others = words or ["—"]
     text = say("{first}", first=first)
     for word in others:

@@ -24,12 +24,19 @@ from tally.records import journal, originals, paper_index
 from tally.records.atomic import SEAL
 from tally.records.ballot_changes import files_changed
 from tally.records.place_codes import PlaceCode, place_codes
-from tally.records.publish import PROOF, RECOUNT, REPLACED
+from tally.records.publish import PROOF, RECOUNT
 from tally.records.same_result import counted_alike, same_figures
 from tally.records.saved_again import SEE_SIGNED, shown_digest
-from tally.records.seal import damaged_manifest, elections_below, files_beside, made_files, read_manifest
+from tally.records.seal import (
+    damaged_manifest,
+    elections_below,
+    files_beside,
+    made_files,
+    read_manifest,
+    sealed_records,
+)
 from tally.records.sorted_entries import merely_sorted
-from tally.records.store import FILE, read_record
+from tally.records.store import FILE, REPLACED, read_record
 from tally.records.succession import succession
 from tally.records.understood import EXPORTS
 from tally.sheets.appearance import new_in
@@ -213,11 +220,7 @@ def replaced_codes(folder: Path) -> list[str]:
 
 def sealed_as_replaced(folder: Path) -> tuple[str, ...]:
     """Return the check codes of the replaced records that a manifest lists, where the journal is gone; in no order."""
-    with suppress(Problems):
-        if not _known_acts(folder)["sealed"]:
-            paths = (Path(file["path"]) for file in json.loads(read_manifest(folder))["files"])
-            return tuple(path.parent.name for path in paths if path.parts[1::2] == (REPLACED, FILE))
-    return ()
+    return () if _known_acts(folder)["sealed"] else sealed_records(folder)
 
 
 def _of_inputs(record: Mapping[str, Any], folder: Path, root: Path) -> Iterator[PrintedValue]:

@@ -20,7 +20,7 @@ from tally.records import journal, originals, understood
 from tally.records.atomic import alone_in, refuse_sealed, write_together
 from tally.records.noted_count import announced, counted
 from tally.records.paper_index import papers_of_a_count
-from tally.records.store import FILE, read_record
+from tally.records.store import FILE, REPLACED, read_record
 from tally.records.unfinished_settings import void_by_rows
 from tally.records.vote_chain import outdated_problems, votes_left_behind
 
@@ -35,7 +35,6 @@ EARLIER_SCRIPTS = frozenset(  # SHA-256 of what earlier versions left beside the
         "bb63934ef8e4ad309e4ff6a392f588340fbe748eacaa11c4eda11d84190f01f1",
     }
 )
-REPLACED = "replaced"
 _NAMED = 3  # old papers of each folder
 PROOF = "proof.xlsx"
 
@@ -48,11 +47,13 @@ def publish(
     *,
     asked: bool = False,
     along: Mapping[Path, bytes] | None = None,
+    places: Sequence[Path] = (),
 ) -> tuple[Path, tuple[Problem, ...]]:
     """Write the record and what goes with it into a folder; return the record's path and what people should know.
 
     `ballots` are the files that were counted, None where they are elsewhere (partial counts merged; T609 says so).
     The journal notes whether people are `asked` something that the record does not hold; other files may go `along`.
+    Originals are also taken from the folders of the counting `places`.
     Another record that stood there moves to `replaced/CHECK-CODE/` with the files it was counted from and the papers
     that were printed from it, which is said (T691). Raises `Problems`: T640 not writable, T634 sealed, T649 another
     count writes here, T641 an official record would take the place of a rehearsal's or the other way round. T866 (a
@@ -75,10 +76,10 @@ def publish(
             taken_back = [*undone(older, record, folder, election)]
             replaced = [journal.Act("replaced", {}, {"old": older["check_code"], "new": record["check_code"]})]
         noted = journal.noted_in(folder, announced(record))
-        moved = _moved(folder, older) if older and replaced else {}
+        moved = _moved(folder, older, election.folder) if older and replaced else {}
         orphaned = {} if older else _orphaned(folder, record["check_code"])
         listed, problems = _ballots_listed(record, election, ballots)
-        kept = originals.packed(record, election.folder)
+        kept = originals.packed(record, election.folder, folder if ballots is None else None, places)
         write_together(
             {
                 **moved,
@@ -104,13 +105,15 @@ def _without_originals() -> Problem:
     return warning("T866", originals.FILE, found, remedy)
 
 
-def _moved(folder: Path, older: Mapping[str, Any]) -> dict[Path, bytes | None]:
+def _moved(folder: Path, older: Mapping[str, Any], root: Path) -> dict[Path, bytes | None]:
     """Return what moves when a record is replaced: itself, the files it was counted from, and its papers."""
     there = folder / REPLACED / older["check_code"]
     files = [name for name in (originals.FILE, *understood.EXPORTS) if (folder / name).is_file()]
     names = [*papers_of_a_count(folder), *files]
     kept: dict[Path, bytes | None] = {there / FILE: canonical(older)}
     kept |= {there / name: (folder / name).read_bytes() for name in names}
+    if late := originals.completed(older, root, folder):
+        kept[there / originals.FILE] = late
     return kept | {folder / name: None for name in names}
 
 

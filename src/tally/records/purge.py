@@ -14,8 +14,7 @@ from typing import Any
 from tally.domain.message import say
 from tally.domain.problem import Problems, error
 from tally.records import journal, originals
-from tally.records.publish import REPLACED
-from tally.records.store import ENTRIES, SCANS, leads_out
+from tally.records.store import ENTRIES, REPLACED, SCANS, leads_out
 
 TERM_YEARS = 5
 OF_SINGLE_BALLOTS = (

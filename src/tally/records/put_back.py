@@ -12,9 +12,8 @@ from pathlib import Path
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, error
 from tally.records import journal
-from tally.records.publish import REPLACED
 from tally.records.seal import read_manifest
-from tally.records.store import FILE, read_record
+from tally.records.store import FILE, REPLACED, read_record
 from tally.records.succession import succession
 
 

@@ -16,9 +16,8 @@ from tally.domain.regex import regex
 from tally.records import journal
 from tally.records.ballot_changes import ballot_changes
 from tally.records.originals import laid_out
-from tally.records.publish import REPLACED
 from tally.records.saved_again import changed_since
-from tally.records.store import FILE, read_record
+from tally.records.store import FILE, REPLACED, read_record
 from tally.records.succession import succession
 from tally.records.vote_chain import handed_on
 

@@ -29,9 +29,9 @@ from tally.records import journal
 from tally.records.atomic import SEAL, alone_in, write_atomically
 from tally.records.left_by_programs import is_left_by_a_program
 from tally.records.paper_index import papers_before, papers_of_a_count
-from tally.records.publish import PROOF, RECOUNT, REPLACED
+from tally.records.publish import PROOF, RECOUNT
 from tally.records.saved_again import rows_shown, shown_digest
-from tally.records.store import ENTRIES, FILE, SCANS, read_record
+from tally.records.store import ENTRIES, FILE, REPLACED, SCANS, read_record
 from tally.sheets.appearance import appearance
 
 if TYPE_CHECKING:
@@ -249,6 +249,15 @@ def files_beside(root: Path, folder: Path, *, links: bool = False) -> Iterator[s
         if Path(top) == root / ENTRIES:
             there = [file for file in there if file.suffix not in (".json", ".lock")]
         yield from (_below(file, root) for file in there if file.is_file() and not is_left_by_a_program(file, root))
+
+
+def sealed_records(folder: Path) -> tuple[str, ...]:
+    """Return the check codes of the replaced records that the manifest of an out folder lists."""
+    try:
+        paths = (Path(file["path"]) for file in json.loads(read_manifest(folder))["files"])
+    except Problems:
+        return ()
+    return tuple(path.parent.name for path in paths if path.parts[1::2] == (REPLACED, FILE))
 
 
 def elections_below(root: Path) -> list[str]:

@@ -21,7 +21,6 @@ from tally.records.handled import is_handling, with_handling
 from tally.records.later_votes import votes_after
 from tally.records.originals import FILE as ORIGINALS
 from tally.records.originals import merely_repacked
-from tally.records.publish import REPLACED
 from tally.records.saved_again import SEE_SIGNED, changed_since, rules_since, shown_digest
 from tally.records.seal import (
     ELECTION,
@@ -36,7 +35,7 @@ from tally.records.seal import (
     signature_problems,
 )
 from tally.records.sorted_entries import merely_sorted
-from tally.records.store import ENTRIES, FILE, SCANS, STARTER, read_record
+from tally.records.store import ENTRIES, FILE, REPLACED, SCANS, STARTER, read_record
 from tally.records.unsealed import unsealed, written_elsewhere
 from tally.sheets.appearance import but_for, in_words, misleads, new_in
 from tally.sheets.workbook import TABLES
@@ -74,7 +73,9 @@ def check_seal(folder: Path, election: Path, public: Path | None = None) -> tupl
             continue
         elif saved := _saved_again(file, sha256, inputs.get(path), manifest.get("shown", {}).get(path), folder):
             problems.append(warning("T635", path, *saved))
-        elif file == folder / ORIGINALS and merely_repacked(inputs.values(), folder):
+        elif file.name == ORIGINALS and merely_repacked(
+            (inputs if file.parent == folder else _inputs(file.parent, file.parent.name)).values(), file.parent
+        ):
             found = say("只是重新压缩过，里面每份原件都与计票时的逐字节相同")
             problems.append(warning("T635", path, found, say("原件的校验值印在封存单（D16）上")))
         elif resorted := merely_sorted(manifest, path, folder):

@@ -16,6 +16,7 @@ from tally.records.atomic import SEAL, write_atomically
 from tally.records.record import SCHEMA
 
 FILE = "result.json"
+REPLACED = "replaced"
 ENTRIES = "entry"  # the folder of an election that holds what was typed at the desk
 SCANS = "scan"  # the folder of an election that holds scanned ballots: the workbook made of them, and their pictures
 STARTER = "计票台"  # the file that opens the desk by a double click, made anew for each computer
@@ -170,15 +171,16 @@ def is_below(path: str) -> bool:
 
 def changed(path: Path) -> Problem:
     """Return the problem (T604) that a record changed by hand is; of one that was only laid out anew, that."""
+    name = "/".join(path.parts[-3:]) if path.parent.parent.name == REPLACED else path.name
     with suppress(Problems, ValueError, RecursionError):
         record, content = parse_record(path)
         written = canonical(record)
         if is_whole(record, written) and json_as_written(content) == written:
             found = say("记录只是空格、换行变了，内容与核验码 {code} 相符", code=record["check_code"])
-            return error("T604", path.name, found, say("从备份取回；还没有封存的，再运行一次 tally count"))
+            return error("T604", name, found, say("从备份取回；还没有封存的，再运行一次 tally count"))
     return error(
         "T604",
-        path.name,
+        name,
         say("核验码与内容不符，记录被改动过"),
         say("不要使用这份记录；重新运行 tally count，或从备份取回"),
     )

@@ -9,7 +9,7 @@ from tally.domain.problem import Problems
 from tally.domain.regex import regex
 from tally.records import journal
 
-_CODE = regex("[0-9A-Z]{4}(-[0-9A-Z]{4}){3}")
+CODE = regex("[0-9A-Z]{4}(-[0-9A-Z]{4}){3}")
 _NO_CODE = "XXXX"
 
 
@@ -34,4 +34,4 @@ def succession(folder: Path) -> list[tuple[str, str]]:
 
 def _code(noted: object) -> str:
     """Return a check code of the journal. Anything else would be printed on papers, and opened as a folder."""
-    return noted if isinstance(noted, str) and _CODE.fullmatch(noted) else _NO_CODE
+    return noted if isinstance(noted, str) and CODE.fullmatch(noted) else _NO_CODE

@@ -10,8 +10,7 @@ from typing import Any
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, Severity, info
 from tally.records import journal
-from tally.records.publish import REPLACED
-from tally.records.store import FILE, read_record
+from tally.records.store import FILE, REPLACED, read_record
 
 
 def without_originals(

@@ -35,11 +35,11 @@ from tally.records.originals import FILE as ORIGINALS
 from tally.records.originals import laid_out, lying_at, original
 from tally.records.partial import remark_of
 from tally.records.plain_words import place_words, value_words
-from tally.records.publish import REPLACED, out_folder
+from tally.records.publish import out_folder
 from tally.records.recorded_remarks import comparable
 from tally.records.saved_again import SEE_SIGNED, changed_since, dressed_since, listed, shown_digest
 from tally.records.store import FILE as RECORD
-from tally.records.store import as_typed, changed, leads_out, parse_record
+from tally.records.store import REPLACED, as_typed, changed, leads_out, parse_record
 from tally.records.vote_chain import outdated_problems
 from tally.sheets.appearance import but_for
 

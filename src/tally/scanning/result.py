@@ -16,8 +16,7 @@ from tally.domain.message import Message, Translate, say
 from tally.domain.problem import Problem, Problems, error, errors_among, warning
 from tally.records.atomic import write_together
 from tally.records.opening import opening_record
-from tally.records.publish import REPLACED
-from tally.records.store import SCANS
+from tally.records.store import REPLACED, SCANS
 from tally.scanning.blank import blank_form
 from tally.scanning.earlier import decided_elsewhere, new_pages, read_earlier, traced, traces_of
 from tally.scanning.form import BallotForm

@@ -16,6 +16,7 @@ from xml.etree.ElementTree import Element, fromstring
 from zipfile import ZipFile
 
 from tally.domain.frozen import frozen
+from tally.domain.regex import regex
 from tally.sheets.beside_cells import told_of_file
 from tally.sheets.fonts import shows_other_signs
 from tally.sheets.package import stands_behind
@@ -28,6 +29,7 @@ def _all(names: str) -> frozenset[str]:
 _READ = _all("header footer comments footnotes endnotes")
 MOST_BYTES = 64 << 20  # unpacked; a paper has one
 _PLAIN_2010 = "463ae0928cf0d84775dbf8cf18d6c3029f6707c81bf590f6d6dd8757a5e93f15"  # once printed along, and hid nothing
+_IN_DIGITS = regex(r"(?i)\\\* *(arabic|mergeformat)\b")  # what a page number is anyway, and some programs spell out
 _FLOWS = _all("body p r tbl tr tc smartTag footnote endnote comment")
 _FORMS = _all("pPr rPr tblPr tblPrEx trPr tcPr")
 _PAPER = _all(  # what a section may say of its pages: nothing that is seen on them
@@ -181,7 +183,10 @@ class _Page:
                     self.beside.append(("numPr", str(len(self.words))))  # its label is shown, though it has no words
             elif kind in ("t", "instrText", "tab", "br"):
                 told = kind == "instrText" or self.field == "begin"
-                self._write(part.text or " ", {**look, "field": kind} if told else look)
+                self._write(
+                    _IN_DIGITS.sub("", part.text or " ") if told else part.text or " ",
+                    {**look, "field": kind} if told else look,
+                )
                 spaces = filter(str.isspace, part.text or "") if kind == "t" else ()  # enough push a name off the page
                 self.beside += [(space, str(len(self.words))) for space in spaces]
             elif kind == "fldChar":

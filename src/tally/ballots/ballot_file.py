@@ -16,6 +16,7 @@ from tally.ballots.hand_figures import Noted, is_other_list
 from tally.ballots.hand_results import is_read, of_more_ballots
 from tally.ballots.hand_totals import not_their_own
 from tally.ballots.hand_void import more_void
+from tally.ballots.handed_out import handed_out
 from tally.ballots.headings import COVER
 from tally.ballots.layouts.layout import Part, is_of
 from tally.ballots.layouts.tally_blocks import is_sum
@@ -222,8 +223,10 @@ def _aside(reading: Reading, election: Election) -> list[Problem]:
     whole = [pile for pile in reading.piles if pile.contest not in reading.refused]
     problems += (one for one in other_result(grids, whole, election) if one.found not in said)
     if not reading.refused and not any(one.code in ("T857", "T878") for one in (*problems, *reading.problems)):
-        covers = (grid for grid in reading.aside if not is_other_list(grid) and not re.search(OTHER_PAPERS, grid.sheet))
-        problems += [*reading.loose, *(one for grid in covers for one in loose_figures(grid, piles, election))][:1]
+        covers = [grid for grid in reading.aside if not is_other_list(grid) and not re.search(OTHER_PAPERS, grid.sheet)]
+        loose = (one for grid in covers for one in loose_figures(grid, piles, election))
+        given = (one for grid in covers if whole for one in handed_out(grid, election, lambda: whole))
+        problems += [*reading.loose, *loose, *given][:1]
     return [*dict.fromkeys(problems)]
 
 

@@ -164,6 +164,10 @@ def read_sheet(
 
             reading.problems += tally_doubts(grid, tallied, target.file)
             reading.problems += tally_margins(grid, tallied, election.contests)
+        if grid.formulas and any(pile.nth is not None for pile in read):
+            from tally.ballots.worked_out import heaps_by_remainder
+
+            reading.problems += heaps_by_remainder(grid, read, target.file)
         reading.problems += not_mended(whole, piles, election.method.legend, own=True) if piles else ()
         reading.problems += (one for pile in piles if not election.title for one in perhaps_two(grid, pile.contest))
         reading.problems += made_up(whole, read, election)

@@ -143,6 +143,7 @@ def several_numbers(numbers: Sequence[str]) -> dict[int, int]:
     found: dict[int, tuple[int, int, bool]] = {}
     if "".join(numbers).isdecimal():
         return {}
+    numbers = _without_prefixes(numbers)
     plain = any(text.strip().isdecimal() for text in numbers)
     for at, text in enumerate(numbers):
         match = _RANGE.fullmatch(text.strip())
@@ -154,6 +155,20 @@ def several_numbers(numbers: Sequence[str]) -> dict[int, int]:
     one_after_another = all(0 < last == first - 1 for (_, last), (first, _) in pairwise(ranges))
     named = {at: last - first + 1 for at, (first, last, sure) in found.items() if sure or plain or one_after_another}
     return named | _with_commas(numbers, plain=plain) | _with_a_count(numbers)
+
+
+def _without_prefixes(numbers: Sequence[str]) -> Sequence[str]:
+    """Return 票号 without the words or letters that most of them have before a plain number.
+
+    >>> _without_prefixes(["A1", "A2", "A3-A8"]), _without_prefixes(["A1-1", "A1-2"])
+    (['1', '2', '3-8'], ['A1-1', 'A1-2'])
+    """
+    bare = [text.rstrip("0123456789") for text in numbers]
+    known = {one for one in {*bare} if one.isalpha()}
+    if not len(numbers) > sum(map(known.__contains__, bare)) > len(numbers) // 2:
+        return numbers
+    firsts = (re.split(r"\d", text, maxsplit=1)[0] for text in numbers)
+    return [text.replace(first, "") if first in known else text for text, first in zip(numbers, firsts, strict=True)]
 
 
 def _with_commas(numbers: Sequence[str], *, plain: bool) -> dict[int, int]:

@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from itertools import chain, islice
+from itertools import chain, islice, product
 
 import numpy as np
 
+from tally.ballots.hand_anywhere import by_numbers_alone
 from tally.ballots.hand_figures import Noted, may_be_votes, teams_together, title_of
 from tally.ballots.hand_results import (
     Team,
@@ -20,6 +21,7 @@ from tally.ballots.hand_results import (
     teams_among,
 )
 from tally.ballots.other_team import not_added, teams_named
+from tally.ballots.own_words import most_ballots
 from tally.ballots.routine_words import HELP
 from tally.ballots.stray_names import stray_names
 from tally.domain.ballot import Batch
@@ -42,6 +44,17 @@ _MOST_WORDS = 5_000  # distinct texts of a sheet that people look through themse
 def other_result(grids: Sequence[Grid], piles: Sequence[AnyPile], election: Election) -> Iterator[Problem]:
     """Warn where what sheets note for each candidate is not what the ballots give (T857), or would elect others if it
     were added to them (T879)."""
+    yield from [*_where_noted(grids, piles, election)] or islice(_anywhere(grids, piles, election), 1)
+
+
+def _anywhere(grids: Sequence[Grid], piles: Sequence[AnyPile], election: Election) -> Iterator[Problem]:
+    for grid, contest in product((grid for grid in grids if not is_read(grid, piles)), election.contests):
+        own = [pile for pile in piles if pile.contest == contest.id]
+        if own and sum(pile.ballots for pile in own) >= most_ballots(contest, election):
+            yield from by_numbers_alone(grid, own, contest, election)
+
+
+def _where_noted(grids: Sequence[Grid], piles: Sequence[AnyPile], election: Election) -> Iterator[Problem]:
     for contest, noted, own, whole in by_contest(grids, piles, election):
         yield from _only_by_hand(noted, piles, election)
         if whole:

@@ -74,6 +74,8 @@ def may_sum_up(grid: Grid) -> bool:
     if len(words) > _MOST_WORDS or not grid.rows:
         return False
     last = (*(grid.text(row, 0) for row in range(grid.rows)[-_ABREAST:]), *grid.row_texts(0)[-_ABREAST:])
+    if grid.text(grid.rows - 1, 1).isdecimal() and is_likely_name(grid.text(grid.rows - 1, 0)):
+        return True
     return bool(_SUMS_UP.search(" ".join(grid.texts[code] for code in words))) or any(map(_approves, last))
 
 
@@ -167,9 +169,10 @@ def _beside_names(grid: Grid, contest: Contest) -> Iterator[Found]:
         keys = [bare_key(text[:_NAME]) for text in texts]
         if listed := _lists_among(keys, contest):
             lists = listed
-            before = [*map(folded, grid.row_texts(max(head := rows[min(lists[0])] - 1, 0))[:column])] or [""]
+            before = [*map(folded, grid.row_texts(head := max(rows[min(lists[0])] - 1, 0))[:column])] or [""]
             # Ranks stand before the names; votes too, unless they are those of a list further left.
-            if before[-1] in RANKS or (_are_votes(before[-1]) and "person" not in map(kind_of, before)):
+            bare = column == 1 and min(lists[0]) == 0 and before[-1].isdecimal() and int(before[-1][:9]) > len(keys)
+            if bare or before[-1] in RANKS or (_are_votes(before[-1]) and "person" not in map(kind_of, before)):
                 yield (head, column - 1), [grid.text(rows[line], column - 1).strip() for line in lists[0]]
         elif any(kind_of(text) == "person" for text in texts):  # another list begins
             lists = []
@@ -177,6 +180,8 @@ def _beside_names(grid: Grid, contest: Contest) -> Iterator[Found]:
             for lines in lists:
                 above = (row for row in range(min(lines)) if texts[row].strip() and not texts[row].isdecimal())
                 head, noted = max(above, default=0), [in_figures(texts[line].strip()) for line in lines]
+                apart = head < min(lines) - 1 and texts[head] in ("○", "×", "√")  # the last ballot above them
+                head = min(lines) - 1 if apart else head
                 yield (rows[head], column), (_are_votes(texts[head]) and _of_some(noted)) or noted
 
 
@@ -215,6 +220,7 @@ def _under_names(grid: Grid, contest: Contest) -> Iterator[Found]:
         if (named := _first_naming(texts, contest)) is not None:
             columns, numbered = named, "number" in map(kind_of, texts)
             yield from _labelled_rows(grid, range(max(row - _ABOVE, 0), row), columns)
+            yield from _over_names(grid, row, columns) if row and not numbered else ()
         elif columns and kind_of(texts[0]) == "number" and all(is_likely_name(texts[at]) for at in sorted(columns)[:2]):
             columns = []  # the table of another contest begins
         elif columns and is_result(texts[0]):
@@ -226,6 +232,13 @@ def _under_names(grid: Grid, contest: Contest) -> Iterator[Found]:
             if apart or label is not None or grid.rows == 2 or (not numbered and max(map(len, noted)) > 1):
                 yield (row, label or 0), noted
         apart = apart or (bool(columns) and not any(texts))
+
+
+def _over_names(grid: Grid, row: int, columns: Sequence[int]) -> Iterator[Found]:
+    """Yield the figures right above a last row of names, where the ballot has its signs; they do not number them."""
+    noted = _figures_under([text.strip() for text in grid.row_texts(row - 1)], columns)
+    if noted and "1" not in noted and not any(grid.text(row + 1, column) for column in columns):
+        yield (row - 1, 0), noted
 
 
 def _labelled_rows(grid: Grid, rows: Iterable[int], columns: Sequence[int]) -> Iterator[Found]:

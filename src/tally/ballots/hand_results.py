@@ -257,7 +257,7 @@ def _against(
     else:
         typed = [min(max(got, low), high) for got, low, high in zip(noted, least, most, strict=True)]
         summed = is_total(heading) or heading.startswith("得票") or texts[0].endswith("票")
-        summed |= heading.isdecimal() or bool(election.previous and _AGAIN.search(heading))  # a figure is no heading
+        summed |= not heading or heading.isdecimal() or bool(election.previous and _AGAIN.search(heading))
         adds_up = summed and 10 * abs(sum(noted) - sum(typed)) <= sum(typed)
         misplaced = len(names) > 2 and sorted(noted) == sorted(least)  # of two rivals it may be the votes against
         headed = heading in VOTES or kind_of(heading) == "approve" or adds_up or misplaced

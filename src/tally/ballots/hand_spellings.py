@@ -18,12 +18,15 @@ from tally.sheets.grid import Grid
 STROKES = {"正": 5, "止": 4, "下": 3, "丅": 2, "丁": 2, "T": 2, "一": 1}  # 画正字
 _APPROVING = "(?:赞成|同意|得)票?数?"
 _IN_WORDS = regex(
-    rf"共?{_APPROVING}[:：\s]*(\d{{1,9}})[票张]?(?:[\s,，、;；/]*(?:反对|不赞成|不同意|弃权).*)?|(\d{{1,9}})票{_APPROVING}"
+    rf"共?(?:{_APPROVING}|[○√])[:：\s]*(\d{{1,9}})[票张]?(?:[\s,，、;；/]*(?:反对|不赞成|不同意|弃权|[×xX]).*)?"
+    rf"|(\d{{1,9}})票{_APPROVING}"
 )
 _WITH_A_NOTE = regex(r"(\d{1,9})\s*张|(\d{1,3})\s*[票张]?\s*[(（][^()（）岁年]{1,12}[)）]")
 _WORKED = regex(
     r"(\d{1,3})(?:\s*[/／]\s*\d{1,3}){2}|([0-9]{1,6}(?:\s*[+＋]\s*[0-9]{1,6})+)(?:\s*[=＝]\s*(\d{1,6}))?票?"
 )
+_LESS, _OUT_OF = regex(r"(\d{2,3})\s*[-－]\s*(\d)"), regex(r"(\d{1,3})\s*[/／]\s*(\d{2,3})")
+_MONTHS, _DAYS = 12, 31  # up to these, two numbers may be a date
 _NUMBERED = regex(r"^[(（]?\d{1,3}号?[.．、)）\s]*(?=[^\W\d])")
 _FIVES = regex(r"(?:[正5]\s*[×xX*＊]\s*(\d{1,4})|(\d{1,4})\s*个?正字?)\s*(?:[+＋加零]?\s*([1-4])[笔画划票]?)?")
 _AFTER_A_SURNAME = regex(r"(?<![^\W\d票])([^\W\d])[:：(（]?(\d{1,6})(?![\d号组年月日])")
@@ -47,14 +50,20 @@ def in_figures(text: str) -> str:
     ('52票', '51票', '51票', '1975/3/1')
     >>> in_figures("67张"), in_figures("67（55.8%）"), in_figures("45（周岁）")
     ('67票', '67票', '45（周岁）')
+    >>> [in_figures(text) for text in ("○73 ×45", "77-4", "73/120", "12-4", "12/28")]
+    ['73票', '73票', '73票', '12-4', '12/28']
     """
     if text.isdecimal() or len(text) > _LONGEST:
         return text
-    digits = in_digits(text)
+    digits = text if text.startswith("○") else in_digits(text)
     if said := _IN_WORDS.fullmatch(digits) or _WITH_A_NOTE.fullmatch(digits):
         return f"{said[1] or said[2]}票"
     if said := _WORKED.fullmatch(digits):
         return f"{said[1] or said[3] or sum(map(int, re.findall('[0-9]+', said[2])))}票"
+    if (said := _LESS.fullmatch(digits)) and int(said[1]) > _MONTHS:
+        return f"{int(said[1]) - int(said[2])}票"
+    if (said := _OUT_OF.fullmatch(digits)) and int(said[2]) > _DAYS:
+        return f"{said[1]}票"
     if said := _FIVES.fullmatch(digits):
         return f"{5 * int(said[1] or said[2]) + int(said[3] or 0)}票"
     if digits != text and digits.removesuffix("票").isdecimal():

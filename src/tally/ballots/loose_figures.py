@@ -8,6 +8,7 @@ far one is of something else. `stated_figures` reads the usual wordings more clo
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from functools import cache
 from itertools import pairwise
 from pathlib import PurePath
 
@@ -47,14 +48,15 @@ def loose_figures(grid: Grid, piles: Sequence[Pile], election: Election) -> Iter
     single ballots that it may speak of."""
     if election.previous or election.preliminary:
         return
+    compared = cache(lambda words, number: _against(words, number, piles, election))
     names = [who.name for contest in election.contests for who in contest.candidates]
-    for line in _lines(grid, piles):
+    for line in (line for line in _lines(grid, piles) if any(map(str.isalpha, line[:_LONGEST]))):
         for clause in _CLAUSE.finditer(as_stated(line[:_LONGEST])) if any(map(str.isdecimal, line)) else ():
             words = f"{clause[1]}#{clause[3] or ''}"
             words = words.replace("应到", "到会") if _ALL_CAME.search(line[:_LONGEST]) else words
             if _OF_SOMETHING_ELSE.search(words) or any(name in line for name in names):
                 continue
-            if against := _against(words, int(clause[2]), piles, election):
+            if against := compared(words, int(clause[2])):
                 said = say("表里写着“{text}”，{own}", text=" ".join(clause[0].split())[-30:], own=against[0])
                 yield warning("T857", grid.place(), said, against[1])
                 return
@@ -71,7 +73,7 @@ def _against(words: str, number: int, piles: Sequence[Pile], election: Election)
             halves = {hall // 2 for hall in (*people, entitled)}
         odd = number not in halves and _is_near(number, present // 2 + 1)
         return (say("计票按实到{count}名", count=present), LOOK_FOR_MORE) if odd else None
-    typed, void = sum(pile.batch.ballots for pile in piles), sum(map(perhaps_void, piles))
+    typed = sum(pile.batch.ballots for pile in piles)
     if _BLANK.search(words) and len(piles) == 1 and typed >= max(wanted):
         batch = piles[0].batch
         abstained = batch.marks == Mark.ABSTAIN
@@ -81,7 +83,7 @@ def _against(words: str, number: int, piles: Sequence[Pile], election: Election)
         return (say("录入的空白票是{count}张", count=int(abstained.all(axis=0).sum())), LOOK_FOR_MORE) if odd else None
     if _VOID.search(words) or _VALID.search(words):
         said = number if _VOID.search(words) else typed - number
-        whole = len(piles) == 1 and typed >= max(wanted)
+        whole, void = len(piles) == 1 and typed >= max(wanted), sum(map(perhaps_void, piles))
         odd = whole and void < said <= typed // 4
         return (say("录入的票里至多{count}张无效", count=void), REMEDY) if odd else None
     if _COLLECTED.search(words):

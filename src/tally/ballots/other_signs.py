@@ -14,6 +14,7 @@ from tally.ballots.suspicion import each
 from tally.domain.legend import WORDS, Legend, Mark, fold
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, error, warning
+from tally.domain.regex import regex
 from tally.sheets.grid import Grid
 
 Cells = npt.NDArray[np.bool_]
@@ -40,6 +41,7 @@ _SETS: Sequence[Sequence[tuple[str, Mark]]] = (
     *((("/", Mark.ABSTAIN),), (("—", Mark.ABSTAIN),), (("空", Mark.ABSTAIN),), (("无", Mark.ABSTAIN),)),
 )
 _NOT_CHOSEN = frozenset({"0", "否", "N", "FALSE", "-", "不选"})  # a × was drawn, or nothing
+_OPTION = regex(r"^\(?[A-Da-d1-4][.、):]?")  # how a form numbers its answers: A.赞成
 _STROKES = frozenset({"/", "\\", "-", "—"})
 _SHOWN = 3
 _MANY = 5  # ballots with hardly a sign: fewer may be those of people who abstain
@@ -66,7 +68,8 @@ def typed_signs(signs: Collection[str], legend: Legend) -> Mapping[str, Mark]:
             sign = known.get(upper, as_typed(upper))
             if sign not in legend.meanings:
                 found.setdefault(sign, mark)
-    return found
+    options = ((sign, _OPTION.sub("", sign)) for sign in sorted(own))
+    return found | {sign: WORDS[word] for sign, word in options if WORDS.get(word) in _WORDS}
 
 
 def typed_line(signs: Collection[str], legend: Legend, meant: Mapping[str, str] | None = None) -> str:

@@ -13,6 +13,7 @@ from dataclasses import replace
 import numpy as np
 import numpy.typing as npt
 
+from tally.ballots.ballot_columns import TO_VOID
 from tally.ballots.headings import Headings, folded, is_row_sum
 from tally.ballots.other_team import ANOTHER_BOX, are_other_teams, not_added
 from tally.domain.ballot import Batch, Choice
@@ -42,7 +43,12 @@ def sums_that_differ(grid: Grid, headings: Headings, batch: Batch, seats: int) -
         written[name.ballot] += name.choice in (Choice.APPROVED, Choice.UNMARKED)
     void = (batch.void != 0) | (chosen + written > seats)
     beside = _beside(grid, headings, batch, chosen, written, void)
-    return [*beside, *_below(grid, headings, batch, void), *_of_times(grid, headings, batch)]
+    return [
+        *beside,
+        *_below(grid, headings, batch, void),
+        *_of_times(grid, headings, batch),
+        *_of_void(grid, headings, batch, void),
+    ]
 
 
 def _of_times(grid: Grid, headings: Headings, batch: Batch) -> Iterable[Problem]:
@@ -62,6 +68,20 @@ def _of_times(grid: Grid, headings: Headings, batch: Batch) -> Iterable[Problem]
                 yield warning(
                     "T857", grid.place(row, column), found, say("对照选票，查找漏录或多录的票；是这句话写错的，改正它")
                 )
+
+
+def _of_void(grid: Grid, headings: Headings, batch: Batch, void: npt.NDArray[np.bool_]) -> Iterable[Problem]:
+    """Yield a problem where a total under 整票无效 is more than the ballots that anybody could take for void."""
+    if (column := headings.of_ballot.get("void")) is None or batch.rows is None:
+        return
+    for row in range(int(batch.rows.max()) + 1, grid.rows)[:_MOST_ROWS]:
+        if (said := int(_figures([grid.text(row, column)])[0])) > 0 and any(map(is_total, grid.row_texts(row))):
+            odd = (batch.marks >= Mark.ILLEGIBLE).any(axis=0) | (batch.marks != Mark.APPROVE).all(axis=0)
+            if (most := int(np.count_nonzero(void | odd))) < said < batch.ballots // 2:
+                found = say(
+                    "表里写着“{text}”，录入的票里至多{count}张无效", text=say("合计{count}张", count=said), count=most
+                )
+                yield warning("T857", grid.place(row, column), found, TO_VOID)
 
 
 def _beside(

@@ -4,26 +4,20 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Sequence
-from contextlib import suppress
 from pathlib import Path
-from xml.etree.ElementTree import ParseError
 
+from tally.ballots.worked_out import Cell, figures_worked_out
 from tally.domain.count import Tallied
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.sheets.colours import UNDRESSED
 from tally.sheets.grid import Grid
-from tally.sheets.package import BROKEN
 
 _FEWER = r"^(?!.*(有效|等于|[不无]少选)).*(少选|[未没不]选[满够]|选[得的]?[太过]少|少于应选)"
 _SO_FAR = r"(?<![\d张号])(唱票?|计票?|截)[至到止]+第?\d+张|[(（]累计\W"
 _WITH_OTHERS = r"累计\W{0,2}[含包]"
 _A_SHARE = r"\W?(其中|内含|[已包]含)\W?\w{0,6}[箱组团站点](计票单|得票|部分)?\W?"
-_CELL = r"(?<![!\w])\$?([A-Z]{1,3})\$?(\d+)"
 _DISPUTED = 2  # cells; more are coloured by some plan
-_MOST_BYTES = 1 << 18  # formulas are read slowly, and the hall waits
-_COMPARE = say("对照签了字的计票单，改正抄错的数")
-Cell = tuple[int, int]
 
 
 def tally_doubts(grid: Grid, piles: Sequence[Tallied], file: Path) -> Iterator[Problem]:
@@ -43,7 +37,7 @@ def tally_doubts(grid: Grid, piles: Sequence[Tallied], file: Path) -> Iterator[P
     if grid.colours or grid.formulas:
         people = _figures_by_person(grid, piles)
         yield from _coloured(grid, people)
-        yield from _remainders(grid, people, file) if grid.formulas and file.suffix.lower() == ".xlsx" else ()
+        yield from figures_worked_out(grid, people, file) if grid.formulas else ()
 
 
 def _figures_by_person(grid: Grid, piles: Sequence[Tallied]) -> list[list[Cell]]:
@@ -63,19 +57,3 @@ def _coloured(grid: Grid, people: Sequence[Sequence[Cell]]) -> Iterator[Problem]
     if 0 < len(coloured) <= _DISPUTED < sum(map(len, people)) // 2:
         found = say("这个数涂了与别的数不同的颜色，照写的计入")
         yield warning("T882", grid.place(*coloured[0]), found, say("对这个数有疑问的，重新数；没有的，不用改"))
-
-
-def _remainders(grid: Grid, people: Sequence[Sequence[Cell]], file: Path) -> Iterator[Problem]:
-    """Warn of a figure that a formula takes from the same person's others: then they add up whatever was mistyped."""
-    from tally.sheets.stored_results import formulas
-
-    with suppress(*BROKEN, LookupError, ParseError):
-        written = formulas(file.read_bytes()) if file.stat().st_size <= _MOST_BYTES else {}
-        for cells in people:
-            own = {grid.address(*cell) for cell in cells}
-            for cell in cells:
-                named = re.findall(_CELL, written.get((grid.sheet, *grid.cell_of(*cell)), ""))
-                if own.intersection(map("".join, named)):
-                    found = say("这个数是用同一人的别的数减出来的：赞成票抄错、漏加，也总能对上有效票数，程序查不出")
-                    yield warning("T857", grid.place(*cell), found, _COMPARE, "I2")
-                    return

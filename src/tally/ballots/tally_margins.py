@@ -32,6 +32,7 @@ _AGAIN = regex(f"{COUNTED_AGAIN}|唱票|正字|[划画]记|核对|手工")
 _NO_APPROVALS = regex("不赞成|不同意|反对|弃权|无效|序|名次|排名|率|比|累|[合总共]计|汇总|年|龄")
 _FOR_REMARKS = regex(f"|备注|说明|意见|核对|{COUNTED_AGAIN}")
 _OUTCOME = regex("[当落入候]选|差额?[下掉]?|淘汰|过半|[连新留]任|递补|[是否无]|[-—－/√✓✔★]+")
+_WITHDRAWS, _TICKS = regex("退[出选]|放弃|取消"), frozenset("√✓✔是")
 _DOUBT = regex("[?？!！×✗↔⇄⇆*＊]")
 _PARKED = regex(r"(待\w{1,2}|存疑|有疑|疑[问难义]|争议|未[定计唱录]入?|暂\w{1,2})的?(?:选?票)?(?:张?数)?[:：]?(\d*)张?")
 _NOT_VOID = regex(r"(?<!部分)(?:无效|废)票?数?\W*\d+张?\W*(其中\W*(?:部分无效|另选|弃权)\w{0,3}?\W*[1-9]\d*)")
@@ -90,6 +91,10 @@ def _of_a_column(grid: Grid, rows: Mapping[str, Row], head: int, column: int) ->
                 "这里{name}是{noted}票，录入的是{typed}票", name=name, noted=noted[name], typed=typed["approve"][name]
             )
             yield warning("T857", grid.place(rows[name]["approve"][0], column), found, REMEDY)
+    for name in [name for name in texts if _WITHDRAWS.search(heading) and texts[name] in _TICKS][:1]:
+        found = say("{name}的票数旁边写着“{text}”，照写的数计入", name=name, text=f"{heading}：{texts[name]}")
+        where = grid.place(rows[name]["approve"][0], column)
+        yield warning("T885", where, found, say("退出的，写 withdrawn，再计票；没有退出的，不用改"))
     if _FOR_REMARKS.fullmatch(heading):
         for name in [name for name, text in texts.items() if name not in noted and _objects(text)][:1]:
             found = say("{name}的票数旁边写着“{text}”，照写的数计入", name=name, text=texts[name])

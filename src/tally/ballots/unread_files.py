@@ -3,7 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator
+from contextlib import suppress
+from filecmp import cmp
 from pathlib import Path
+from zipfile import BadZipFile, ZipFile
 
 from tally.ballots.ballot_file import SCANNED_PICTURES, read_ballot_file
 from tally.ballots.other_team import teams_named
@@ -87,9 +90,20 @@ def unread_ballots(election: Election, counted: Collection[str], sources: Collec
         elif teams and path.parent in homes and path.suffix.lower() not in SUFFIXES and teams_named(shown) - teams:
             found = say("这个组没有录入表：这个文件是快捷方式、图片一类，里面的票读不了")
             yield warning("T873", shown, found, say("向这个组要录入表本身，再计票"))
+        elif not path.suffix[1:].isalpha() and _is_a_workbook(path, folder, counted):
+            found = say("这是一个工作簿，文件名的末尾却不是 .xlsx，没有看里面有没有选票")
+            yield warning("T873", shown, found, say("在文件名后面加上 .xlsx，再计一次；用不着的，移出选举目录"))
         elif packed or (twin and _is_filled(election, path)):
             remedy = say("核对哪一份是改好的；要计另一份的，重新计票")
             yield warning("T873", shown, say("这个文件里可能也有选票，没有读入"), remedy)
+
+
+def _is_a_workbook(path: Path, folder: Path, counted: Collection[str]) -> bool:
+    """Whether a file is another one than those counted; a dot in a name (改12.28) keeps Excel from adding its own."""
+    with suppress(OSError, ValueError, NotImplementedError, BadZipFile), ZipFile(path) as archive:
+        own = (folder / file for file in counted if (folder / file).is_file())
+        return "xl/workbook.xml" in archive.namelist() and not any(cmp(path, one, shallow=False) for one in own)
+    return False
 
 
 def _is_filled(election: Election, path: Path) -> bool:

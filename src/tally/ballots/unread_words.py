@@ -100,6 +100,10 @@ _WAITS = (
     "|找不|不见|^缺[票失少]?$|[缺空跳]号|[无没]有?[此这]"  # a row that stands in for a missing ballot
 )
 _OF_THE_WHOLE = "^[^不非]*(签名|有记号|[未没]有?盖章|撕毁|复印)"
+_OF_A_PART = (
+    r"(一[栏格处]|[一1]个?人|部分|另选.{0,5})的?(符号)?(看不清|无法辨|模糊)|符号清[楚晰]|写了另选"  # voids no ballot
+)
+_OF_THE_OTHER = "两[张种]选?票[都均]|[党纪]委(委员)?的?选?票[也上]?(有|无效|作废)"
 _ON_BOTH = r"\d号[^。]{0,30}(两[种类]|党委.{0,4}纪委)[^。，,]{0,8}(?<!部分)(无效|作废)"  # one sheet cannot show that
 _A_SIGN = "^[^没未无不]*[○√圈勾钩]"
 _UNCLEAR = "不清|模糊|涂|划[掉去]|难辨"
@@ -296,6 +300,10 @@ def _unexplained(found: dict[Cell, str], piles: Sequence[Pile]) -> dict[Cell, st
                 continue
             if pile.batch.void[ballots].any() and any(text == who.key for who in pile.contest.candidates):
                 continue  # one cell, then, and not the whole ballot
+            if pile.batch.void[ballots].any() and re.search(_OF_A_PART, text):
+                continue
+            if len(piles) == 1 and re.search(_OF_THE_OTHER, text) and not names_contest(text, pile.contest):
+                continue  # which stands in another sheet
             if in_doubt[ballots].any() and not pile.void[ballots].any() and re.search(_OF_THE_WHOLE, text):
                 continue  # a ruling on the cell in doubt would not answer that
             if unsigned.intersection(ballots) and re.search(_A_SIGN, text) and not pile.void[ballots].any():

@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from itertools import groupby
-from math import perm
+from math import comb, perm
 
 import numpy as np
 
@@ -21,6 +21,7 @@ _SHORTEST = {bytes([Mark.OPPOSE]): 6, bytes([Mark.ABSTAIN]): 4}  # cells
 _FEWEST = 20  # ballots of a pile
 _VOID_ALIKE = 8  # ballots, and one in so many
 _VOID_RUN = 6  # ballots
+_BUNCH, _STRAYS = 5, 3  # ballots that lie together, and others like them that may lie anywhere
 _TRIES = 10  # columns near the line, in all piles of a count
 _ELSEWHERE = 4  # cells with the same sign; with fewer, the pile may have been sorted by it
 
@@ -74,6 +75,23 @@ def void_in_a_row(batch: Batch) -> Iterator[int]:
         within = (run[0] > 0 or batch.void[0]) and run[-1] + 1 < batch.ballots
         if len(run) >= _VOID_RUN and 2 * len(run) > len(marked) and within:
             yield from run
+
+
+def bunched(batch: Batch, seats: int) -> Iterator[int]:
+    """Yield ballots that choose too many, or oppose everybody, where nearly all such lie in one stretch with ordinary
+    ones between them: a column was dragged or moved there. What people lay aside has none between."""
+    over = np.count_nonzero(batch.marks == int(Mark.APPROVE), axis=0) > seats
+    for odd in (over, (batch.marks == int(Mark.OPPOSE)).all(axis=0)):
+        ballots = np.flatnonzero(odd & (batch.void == 0)).tolist()
+        sizes = range(len(ballots), max(len(ballots) - _STRAYS, _BUNCH) - 1, -1)
+        for some in (ballots[at : at + size] for size in sizes for at in range(len(ballots) - size + 1)):
+            size, width = len(some), some[-1] - some[0] + 1
+            ways = (batch.ballots - width + 1) * comb(width - 1, size - 1) * comb(len(ballots), size)
+            apart = 2 * np.count_nonzero(np.diff(some) > 1) >= _BUNCH
+            if apart and ONCE_IN * ways < comb(batch.ballots, size):
+                rest = np.delete(batch.marks, np.s_[some[0] : some[-1] + 1], axis=1)
+                yield from () if in_heaps(rest, 0, 3) else some
+                break
 
 
 def _is_mixed(marks: Marks, at: int, first: int, last: int, *, unfinished: bool) -> bool:

@@ -14,8 +14,9 @@ import numpy as np
 
 from tally.ballots.ballot_numbers import number_key
 from tally.counting.given_up import beyond_the_name, blank_at_the_end
+from tally.counting.odd_heaps import left_empty, mistyped_heaps
 from tally.counting.reversed_rows import reversed_rows
-from tally.counting.short_drags import crossed_throughout, short_drags, void_alike, void_in_a_row
+from tally.counting.short_drags import bunched, crossed_throughout, short_drags, void_alike, void_in_a_row
 from tally.domain.ballot import VOID_REASONS, Batch, Choice, VoidReason
 from tally.domain.election import Contest, Method
 from tally.domain.frozen import frozen
@@ -46,6 +47,7 @@ class Why(IntEnum):
     UNEXPLAINED = auto()  # called void for another reason than the rules know, and its marks not typed
     GAINSAID = auto()  # a name written in, with a sign that does not approve
     ONE_TOO_MANY = auto()  # a full ballot, and a name without a sign: whom it approves, and would not if it had one
+    BUNCHED = auto()  # one of the ballots that give nothing to anybody, and nearly all lie in one stretch
 
 
 @frozen
@@ -105,6 +107,8 @@ def withheld(batch: Batch, contest: Contest, method: Method, rulings: Collection
     for ballot in (void_alike(batch) or void_in_a_row(batch)) if batch.nth is None else ():
         if batch.void[ballot] or room(ballot) < 0:
             yield Withheld(Why.ALL_VOID, number(ballot), tuple(having(ballot, Mark.APPROVE)))
+    for ballot in bunched(batch, contest.seats) if batch.nth is None else ():
+        yield Withheld(Why.BUNCHED, number(ballot), tuple(having(ballot, Mark.APPROVE) or having(ballot, Mark.OPPOSE)))
     for ballot, meant in sorted(dict(_misread(batch, contest, drags)).items()):
         if not batch.void[ballot] and room(ballot) >= 0:
             yield Withheld(Why.MISREAD, number(ballot), tuple(meant))
@@ -115,7 +119,7 @@ def withheld(batch: Batch, contest: Contest, method: Method, rulings: Collection
         )
     for ballot in blank_at_the_end(batch):
         yield Withheld(Why.PADDED, number(ballot), tuple(range(len(batch.marks))))
-    for ballot, at in batch.skipped:
+    for ballot, at in dict.fromkeys((*batch.skipped, *left_empty(batch))):
         if batch.marks[at, ballot] in (Mark.ABSTAIN, Mark.OPPOSE) and not batch.void[ballot] and room(ballot) > 0:
             yield Withheld(Why.SKIPPED, number(ballot), (at,))
     if valid := {number_key(ruling.ballot) for ruling in rulings if ruling.read_as is ReadAs.VALID}:
@@ -149,7 +153,7 @@ def _misread(batch: Batch, contest: Contest, drags: Sequence[tuple[int, range]])
         for ballot in run if at == columns[-1] and batch.marks[at, run[0]] == Mark.ABSTAIN else ():
             meant = [who for typed, who in pairwise(columns) if batch.marks[typed, ballot] == Mark.APPROVE]
             yield ballot, meant + columns[: len(meant) < contest.seats]
-    yield from reversed_rows(batch.marks, contest.seats) if batch.nth is None else ()
+    yield from reversed_rows(batch.marks, contest.seats) if batch.nth is None else mistyped_heaps(batch, contest)
     yield from _named_instead(batch, contest)
 
 

@@ -67,6 +67,7 @@ def unread_notes(table: Table, rows: Sequence[Row]) -> list[tuple[str, ...]]:
         if most or "备注" in headings or _STATE.search(headings):
             plain = ("", usual if most else "")
             head = table.text(rows[0].number - 1, at)
+            head = f"{head}党员" if head == "预备" else head
             asked = f"{head}：" if _DENIES.search(head) or _LEAVES.search(head) else ""  # a tick says nothing by itself
             notes = [
                 known if text in plain else (*known, asked + text) for known, text in zip(notes, texts, strict=True)

@@ -21,7 +21,7 @@ from tally.records.vote_chain import OUT
 
 Votes = Counter[int | str]
 Printed = Mapping[str, Mapping[str, Any]]
-_SINGLY = (Why.PADDED, Why.SKIPPED, Why.UNEXPLAINED)  # nothing says that all of these were approvals
+_SINGLY = (Why.PADDED, Why.SKIPPED, Why.UNEXPLAINED, Why.BUNCHED)  # nothing says that all of these were approvals
 _CHECKIN = "checkin.json"
 _HARDLY = 20  # one ballot in so many
 _LOOK_AGAIN = say("再看原票：符号漏录、录错的改正；与原票相同的，不用改")
@@ -46,6 +46,7 @@ _WITHHELD = {
     Why.DRAGGED: (say("同一人一连都是不赞成或都空着，不像巧合：可能是拖下来的"), _LOOK_AGAIN),
     Why.UNWRITTEN: (say("同一摞里别的票常另选同一个人，这一段却一张也没有，不像巧合：可能漏录了另选他人"), _LOOK_AGAIN),
     Why.ALL_VOID: (say("都因同一个原因无效，多得少见，或连在一起：可能是拖下来的，或只是其中一张"), _LOOK_AGAIN),
+    Why.BUNCHED: (say("超选的或全不赞成的票集中在这一段，不像巧合：可能有一列是拖下来的，或错了行"), _LOOK_AGAIN),
     Why.SKIPPED: (say("别的票多是填满的，这几张却有空着的格，按弃权计：可能是漏录的"), _LOOK_AGAIN),
     Why.MISREAD: (say("这几行与其余的票大不相同：可能录反了符号、录成了划掉的人，或整行错了一列"), _LOOK_AGAIN),
     Why.PADDED: (
@@ -76,7 +77,7 @@ def other_readings(canvass: Canvass, record: Mapping[str, Any]) -> Iterator[Prob
 def withheld_approvals(canvass: Canvass) -> Iterator[Problem]:
     """Warn of deciding approvals that were withheld (T888)."""
     said = any(remark.code in ("T876", "T880", "T883") for remark in canvass.remarks)
-    told = [Why.DRAGGED, Why.MISREAD] if said else []
+    told = [Why.DRAGGED, Why.MISREAD, Why.BUNCHED] if said else []
     for result in canvass.results:
         own = [Why.UNTYPED] if _approvals_left_out(canvass, result) else []
         yield from _withheld(result, votes_of(result.count), told + own) if result.count is not None else ()

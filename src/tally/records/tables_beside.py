@@ -12,11 +12,9 @@ from pathlib import PurePath
 
 from tally.ballots.hand_counts import may_state, other_statements
 from tally.ballots.hand_figures import is_other_list
-from tally.ballots.hand_results import teams_among
-from tally.ballots.hand_void import RECOUNT, is_a_slip
+from tally.ballots.handed_out import handed_out
 from tally.ballots.headings import HEADER_WITHIN
 from tally.ballots.layouts.layout import kind_of
-from tally.ballots.other_team import teams_named
 from tally.ballots.own_words import headless
 from tally.ballots.pointed_notes import of_a_ballot
 from tally.ballots.registers import unread_register
@@ -36,7 +34,7 @@ from tally.sheets.grid import Grid
 Piles = Callable[[], Sequence[AnyPile]]  # the ballots counted are read again only where a table asks for them
 RULE = say("要照它计的，写进 rulings.toml")
 _SPREAD = regex("无效|废|[超多]选|不[计算]|赞成")  # without these words the ballots are not read again
-_TEAMS, _NAMED = 50, 6  # rows
+_NAMED = 6  # ballots
 
 
 def in_a_table(grid: Grid, election: Election, ruled: Collection[str], counted: Piles) -> Iterator[Problem]:
@@ -68,7 +66,7 @@ def in_a_table(grid: Grid, election: Election, ruled: Collection[str], counted: 
     yield from headless(grid, election)
     if called.sheet.startswith("另选"):
         yield from (replace(one, place=grid.place()) for one in stray_names(called, counted(), election.contests))
-    yield from _handed_out(grid, election, counted)
+    yield from handed_out(grid, election, counted)
 
 
 def of_unseen_ballots(grid: Grid, ruled: Collection[str]) -> Iterator[Problem]:
@@ -80,16 +78,3 @@ def of_unseen_ballots(grid: Grid, ruled: Collection[str]) -> Iterator[Problem]:
             found = say("这里列着票号{numbers}，没有读入，这里也没有逐票的录入可以对照", numbers=listed[:_NAMED])
             remedy = say("向计票的组问清这几张票是否已照此计入；没有的，在那里改正或裁定，再重新计票")
             yield warning("T511", grid.place(head, column), found, remedy)
-
-
-def _handed_out(grid: Grid, election: Election, counted: Piles) -> Iterator[Problem]:
-    """Warn where a list of the ballots that each team was given has a few more or less than the team has typed."""
-    for head in grid.rows_with(lambda text: re.search("张数|[领分]票", text), HEADER_WITHIN, digits=False)[-1:]:
-        for row in range(head + 1, min(grid.rows, _TEAMS)):
-            texts = grid.row_texts(row)
-            teams, said = teams_named("|".join(texts)), [int(text) for text in texts if re.fullmatch(r"\d{1,6}", text)]
-            for contest in election.contests if len(teams) == 1 and said else ():
-                pile = teams_among([one for one in counted() if one.contest == contest.id]).get(min(teams))
-                if pile and pile.ballots not in said and (near := [n for n in said if is_a_slip(n, pile.ballots, 0)]):
-                    found = say("这里写这个组有{noted}张票，录入的是{count}张", noted=near[0], count=pile.ballots)
-                    yield warning("T857", grid.place(row), found, RECOUNT)

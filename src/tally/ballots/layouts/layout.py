@@ -19,6 +19,7 @@ from tally.names import namesakes
 from tally.names.normalise import find_person
 from tally.sheets.grid import Grid
 
+_LONGEST_HEADING = 200  # characters
 WITHIN = 50  # headings stand in the first rows (or, of a turned sheet, columns)
 APPROVE, OPPOSE, ABSTAIN, UNCLEAR = "赞成", "不赞成", "弃权", "无法辨认"
 APPROVING = frozenset({"赞成", "同意", "赞成票", "同意票", "得赞成票", "approve", "yes", "for"})
@@ -127,7 +128,7 @@ def kind_of(text: str) -> str:
     >>> kind_of("票 号"), kind_of("不赞成"), kind_of("王五")
     ('number', 'oppose', '')
     """
-    heading = folded(text)
+    heading = folded(text[:_LONGEST_HEADING])
     return ballot_column(heading) or _KINDS.get(heading, "")
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import field, replace
+from functools import lru_cache
 from itertools import chain, pairwise
 
 import numpy as np
@@ -102,7 +103,7 @@ def _with_lines(grid: Grid, blocks: Sequence[Block]) -> list[Block]:
     gaps.append(range(last, min(last + BELOW, grid.rows)))
     bottom = tops[-1][0]
     at = {row: number for number, (row, _) in enumerate(tops)}
-    insides = {row: range(row + 1, max(block.end for block in blocks if block.row == row)) for row in at}
+    insides = {block.row: range(block.row + 1, block.end) for block in blocks}
     lines: dict[int, dict[str, list[int]]] = {row: {} for row in at}
     for kind in NUMBERS:
         above, below = _has(grid, gaps[0], kind), _has(grid, range(bottom + 1, gaps[-1].stop), kind)
@@ -122,6 +123,7 @@ def _has(grid: Grid, rows: Iterable[int], kind: str) -> bool:
     return any(number_said(text, kind) is not None for row in rows for text in grid.row_texts(row))
 
 
+@lru_cache(maxsize=4096)
 def number_said(text: str, kind: str) -> str | None:
     """Return the number of ballots that a text gives under its label, "" where it is the label alone, else None.
 

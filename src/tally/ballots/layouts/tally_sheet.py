@@ -51,7 +51,7 @@ def tally_sheet(grid: Grid, contests: Sequence[Contest], setting: Setting) -> li
             return [Part(contest, "tally-sheet", problems=(parted,))]
         pile, problems = team_pile(grid, block, contest, place(setting.name, label), label)
         _, piles, said = found.setdefault(contest.id, (contest, [], []))
-        if any(pile.name == place(setting.name, label) for pile in piles):
+        if place(setting.name, label) in [pile.name for pile in piles]:
             said.append(_team_again(grid, block, label))
         piles += [pile] if pile else []
         said += problems or _other_sum(grid, block)

@@ -22,7 +22,7 @@ from tally.domain.problem import Problem, error, errors_among, info, warning
 from tally.domain.regex import regex
 from tally.names.namesakes import written_in
 from tally.names.normalise import find_person
-from tally.sheets.annotations import is_remark
+from tally.sheets.annotations import is_day, is_remark
 from tally.sheets.grid import Grid
 from tally.sheets.table import Area
 
@@ -68,7 +68,7 @@ def team_pile(grid: Grid, block: Block, contest: Contest, name: str, team: str) 
         index, own = find_person(text, keys), block.own(grid.row_texts(row))
         if index is None and (_NOBODY.fullmatch(folded(text)) or _is_total(own) or (blank and text in NOTHING)):
             continue
-        said = is_remark(text) or bool(_CLOSING.match(text) and is_routine(text)) if text else _is_signed(own)
+        said = _is_signed([text]) or bool(_CLOSING.match(text) and is_routine(text)) if text else _is_signed(own)
         if index is None and said and not any(cell.removesuffix("票").isdecimal() for cell in cells):
             problems.append(info("T318", grid.place(row), say("这一行是表下的说明，没有当作选票")))
             continue
@@ -165,8 +165,8 @@ def _is_total(texts: Sequence[str]) -> bool:
 
 
 def _is_signed(texts: Sequence[str]) -> bool:
-    """Tell whether a row holds signatures and nothing else."""
-    return all(is_remark(text) for text in texts if text.strip())
+    """Tell whether a row holds signatures, their day, and nothing else."""
+    return all(is_remark(text) or is_day(text) for text in texts if text.strip())
 
 
 def _labelled(grid: Grid, block: Block, kind: str) -> tuple[int, str] | Problem:

@@ -1,0 +1,49 @@
+"""A hand count in no known layout (认不出排法的唱票表), known by its numbers alone.
+
+A sheet that holds the very votes of most candidates is a count of them, whatever stands round the figures.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from tally.ballots.hand_figures import is_other_list
+from tally.ballots.hand_results import REMEDY, all_approvals, passing
+from tally.domain.count import AnyPile
+from tally.domain.election import Contest, Election
+from tally.domain.message import say
+from tally.domain.problem import Problem, warning
+from tally.domain.regex import regex
+from tally.sheets.grid import Grid
+
+_NUMBER = regex(r"(?<![\d.])\d{1,6}(?![\d.%％号年月日岁张名人])")
+_TELLING = 4  # different figures that agree
+_EACH = 5  # numbers for a candidate; among more, any would be found
+_MOST_TEXTS, _LONGEST = 500, 400
+
+
+def by_numbers_alone(grid: Grid, piles: Sequence[AnyPile], contest: Contest, election: Election) -> Iterator[Problem]:
+    """Warn where somebody's votes are not there, and a figure near them that is left over would elect others (T857)."""
+    if len(grid.texts) > _MOST_TEXTS or is_other_list(grid):
+        return
+    numbers = {int(number) for text in grid.texts for number in _NUMBER.findall(text[:_LONGEST])}
+    if not _TELLING < len(numbers) <= _EACH * len(contest.candidates):
+        return
+    (votes, most), present = all_approvals(piles, contest), election.attendance.present or 0
+    counted_off = next(number for number in range(1, len(numbers) + 2) if number not in numbers)  # 1, 2, 3, …
+    agree = {got for got in votes if got in numbers and got > counted_off}
+    if len(agree) < _TELLING or 2 * len(agree) <= len({*votes}):
+        return
+    spare = sorted(numbers - {*votes, present, present // 2, present // 2 + 1, sum(pile.ballots for pile in piles)})
+    for at, got in enumerate(votes):
+        near = [number for number in spare if 4 * abs(number - got) <= got]
+        for noted in near if numbers.isdisjoint(range(got, most[at] + 1)) else ():
+            if passing([*votes[:at], noted, *votes[at + 1 :]], contest, present) != passing(votes, contest, present):
+                found = say(
+                    "这里写着多数候选人的得票，却没有{name}的{typed}票；对不上的数有{numbers}",
+                    name=contest.candidates[at].name,
+                    typed=got,
+                    numbers=(*map(str, near),),
+                )
+                yield warning("T857", grid.place(), found, REMEDY)
+                return

@@ -1,0 +1,190 @@
+"""A slip leaves a trace somewhere in the workbook. Each is tried with its honest twin, of which nothing is said."""
+
+from __future__ import annotations
+
+import random
+from collections import Counter
+from collections.abc import Sequence
+from datetime import date
+from pathlib import Path
+from zipfile import ZipFile
+
+import numpy as np
+import pytest
+
+from building import a_box, a_contest, a_folder, a_workbook
+from running import tally
+from tally.counting.odd_heaps import left_empty, mistyped_heaps
+from tally.counting.short_drags import bunched
+from tally.sheets.annotations import annotates
+
+Rows = Sequence[Sequence[object]]
+NAMES = ("孙惊蛰", "周谷雨", "王小满", "马立春", "白露", "李清明", "何秋分", "陈大雪", "郑小暑")
+HEAD = ("票号", *NAMES, "整票无效", "备注")
+
+
+def a_hall(seed: int) -> list[str]:
+    draw, ballots = random.Random(seed), list[str]()
+    while len(ballots) < 120:
+        if len(out := {*draw.choices(range(9), [1, 1, 2, 2, 3, 3, 11, 12, 30], k=2)}) == 2:
+            ballots.append("".join("×" if at in out else "○" for at in range(9)))
+    return ballots
+
+
+def votes(ballots: Sequence[str], sign: str = "○") -> list[int]:
+    return [column.count(sign) for column in zip(*ballots, strict=True)]
+
+
+HALL = next(
+    hall
+    for hall in map(a_hall, range(999))
+    if votes(hall)[6] - votes(hall)[7] == 2 and Counter(hall).most_common(1)[0][0][7] == "×"
+)
+VOTES = votes(HALL)
+OTHERS = [*VOTES[:6], VOTES[6] - 4, VOTES[7] + 4, VOTES[8]]
+HEAPS = Counter(HALL).most_common()
+
+
+def rows(ballots: Sequence[str] = HALL) -> list[Sequence[object]]:
+    return [HEAD, *((at, *ballot) for at, ballot in enumerate(ballots, 1))]
+
+
+def heaps(first: Sequence[object] = ()) -> Rows:
+    usual = [(*ballot, times) for ballot, times in HEAPS]
+    return [(*NAMES, "张数"), first or usual[0], *usual[1:]]
+
+
+def figures(approvals: Sequence[object] = VOTES, opposed: Sequence[object] = votes(HALL, "×")) -> Rows:
+    people = zip(NAMES, approvals, opposed, strict=True)
+    return [("候选人姓名", "赞成", "不赞成"), *people, ("领回", 120), ("有效", 120), ("无效", 0)]
+
+
+def said(folder: Path, ballots: Rows, stored: Sequence[int] = (), **sheets: Rows) -> str:
+    """Return the warnings of a count; `stored` are the results of the formulas among the ballots."""
+    file = a_folder(folder, names=NAMES, seats=7, present=120) / "ballots.xlsx"
+    with ZipFile(a_workbook(file, {"党委委员": ballots, **sheets})) as book:
+        parts = {name: book.read(name) for name in book.namelist()}
+    with ZipFile(file, "w") as book:
+        for name, part in parts.items():
+            content = part.replace(b"<v />", b"<v></v>").replace(b"<v/>", b"<v></v>")
+            for result in stored:
+                content = content.replace(b"<v></v>", b"<v>%d</v>" % result, 1)
+            book.writestr(name, content)
+    run = tally("count", "ballots.xlsx", cwd=folder)
+    assert run.status in (0, 3), run.err
+    return run.err
+
+
+@pytest.mark.parametrize("day", [19, 20])
+def test_the_day_under_or_over_a_table(day: int, tmp_path: Path) -> None:
+    for sheet in (
+        [*rows(), (), ("计票人：柳青青", "", f"日期：2026年11月{day}日")],
+        [("日期：", date(2026, 11, day)), *rows()],
+        [*figures(), ("监票人：江月明",), ("", "", f"2026年11月{day}日")],
+        [*figures(), (f"2026.11.{day}",)],
+    ):
+        assert ("早于选举日" in said(tmp_path, sheet)) is (day == 19)
+
+
+@pytest.mark.parametrize("noted", [VOTES, OTHERS])
+def test_a_hand_count_however_it_is_laid_out(noted: list[int], tmp_path: Path) -> None:
+    for sheet in (
+        [noted, NAMES],
+        [*zip(noted, NAMES, strict=True)],
+        [(name, f"{got}/120") for name, got in zip(NAMES, noted, strict=True)],
+        [(f"老{name[-1]}", "", got) for name, got in zip(NAMES, noted, strict=True)],
+    ):
+        assert ("T857" in said(tmp_path, rows(), 唱票=sheet)) is (noted is OTHERS)
+    total = ("合计", *(f"○{got} ×{120 - got}" for got in noted))
+    assert ("T857" in said(tmp_path, [*rows(), total])) is (noted is OTHERS)
+
+
+@pytest.mark.parametrize("below", [False, True])
+@pytest.mark.parametrize("noted", [(16, 14), (14, 16)])
+def test_a_hand_count_of_two_rivals_needs_no_heading(noted: tuple[int, int], below: bool, tmp_path: Path) -> None:
+    ballots = random.Random(0).sample(["○×"] * 16 + ["×○"] * 14, 30)
+    typed, hand = [("票号", *NAMES[:2]), *rows(ballots)[1:]], [*zip(NAMES, noted, strict=False)]
+    sheets: dict[str, Rows] = (
+        {"党委委员": [*typed, (), *hand]} if below else {"党委委员": typed, "唱票": [("唱票",), *hand]}
+    )
+    a_workbook(a_folder(tmp_path, names=NAMES[:2], seats=1, present=30) / "ballots.xlsx", sheets)
+    assert ("T857" in tally("count", "ballots.xlsx", cwd=tmp_path).err) is (noted[0] == 14)
+
+
+@pytest.mark.parametrize("more", [0, 4])
+def test_totals_of_void_ballots_and_of_boxes(more: int, tmp_path: Path) -> None:
+    assert ("至多0张无效" in said(tmp_path, [*rows(), ("合计", *VOTES, more)])) is bool(more)
+    boxes = [("票箱", "张数"), ("一号", 70), ("二号", 50), ("流动票箱", more), ("合计", 120 + more)]
+    assert ("T857" in said(tmp_path, rows(), 开箱记录=boxes)) is bool(more)
+
+
+@pytest.mark.parametrize("remark", ["全票看不清", "郑小暑一栏符号看不清", "部分无法辨认", "两张票都有记号"])
+def test_a_remark_that_does_not_explain_why_this_whole_ballot_is_void(remark: str, tmp_path: Path) -> None:
+    sheet = [*rows()[:-1], (120, *[""] * 9, "无法辨认", remark)]
+    assert (remark in said(tmp_path, sheet)) is (remark != "全票看不清")
+
+
+@pytest.mark.parametrize("title", ["有效票（120张）", "无效票（120张）", "有记号的", "剔除"])
+def test_a_pile_that_is_called_void(title: str, tmp_path: Path) -> None:
+    assert ("T877" in said(tmp_path, [(title,), *rows()])) is ("有效" not in title)
+
+
+def test_a_workbook_that_has_lost_its_ending(tmp_path: Path) -> None:
+    a_workbook(tmp_path / "改12.28", {"党委委员": rows(HALL[::-1])})
+    (tmp_path / "LICENSE").write_text("…", "utf-8")
+    assert "T873  改12.28\n" in said(tmp_path, rows())
+
+
+def test_a_slip_in_the_row_of_a_great_heap(tmp_path: Path) -> None:
+    ballot, times = HEAPS[0]
+    assert (ballot, "T888" in said(tmp_path, heaps())) == ("○○○○○○○××", False)
+    for slip in ((*"○○○○○○", "", *"××"), "×××××××○○", ("", *ballot[:-1])):
+        assert "T888" in said(tmp_path, heaps((*slip, times)))
+
+
+def test_a_heap_whose_size_is_what_the_others_leave(tmp_path: Path) -> None:
+    ballot, times = HEAPS[0]
+    assert "减出来的" in said(tmp_path, heaps((*ballot, "=120-SUM(J3:J99)")), [times])
+    assert "减出来的" not in said(tmp_path, heaps((*ballot, f"={times + 1}-1")), [times])
+
+
+@pytest.mark.parametrize(
+    ("starts", "off", "words"), [((0, 40, 80), 0, ""), ((0, 40, 0), 0, "加了两遍"), ((0, 40, 80), 1, "F9")]
+)
+def test_teams_added_up_within_cells(starts: tuple[int, ...], off: int, words: str, tmp_path: Path) -> None:
+    teams = [*zip(*(votes(HALL[start : start + 40]) for start in starts), strict=True)]
+    shown = [sum(parts) - off for parts in teams]
+    told = said(tmp_path, figures(["={}+{}+{}".format(*parts) for parts in teams], [120 - got for got in shown]), shown)
+    assert words in told if words else "T857" not in told
+
+
+def test_a_dragged_approval_shows_in_where_the_overvotes_lie(tmp_path: Path) -> None:
+    dragged = [f"{one[:7]}○{one[8]}" if 40 <= at < 62 else one for at, one in enumerate(HALL)]
+    assert "集中在这一段" in said(tmp_path, rows(dragged))
+
+
+def test_honest_halls_have_no_bunches_and_no_odd_heaps() -> None:
+    contest = a_contest()
+    for seed in range(200):
+        hall = random.Random(seed).sample([*a_hall(seed), *["○" * 9] * 7], 127)
+        kinds, times = zip(*Counter(hall).items(), strict=True)
+        sorted_ = a_box(contest, kinds).repeated(np.array(times))
+        assert not [*bunched(a_box(contest, hall), 7), *left_empty(sorted_), *mistyped_heaps(sorted_, contest)]
+    rivals = a_contest(1, "AB")
+    assert not [*mistyped_heaps(a_box(rivals, ["○×", "×○"]).repeated(np.array([64, 56])), rivals)]
+
+
+def test_a_tick_beside_a_candidates_figures(tmp_path: Path) -> None:
+    head, first, *rest = figures()
+    assert "是否退出：√" in said(tmp_path, [(*head, "是否退出"), (*first, "√"), *rest])
+
+
+def test_answers_that_a_form_has_lettered_get_their_line(tmp_path: Path) -> None:
+    sheet = [[{"○": "A.赞成", "×": "B.不赞成"}.get(str(cell), cell) for cell in row] for row in rows()]
+    with pytest.raises(AssertionError, match=r'typed = \{ "A.赞成" = "○", "B.不赞成" = "×" \}'):
+        said(tmp_path, sheet)
+
+
+@pytest.mark.parametrize("text", ["承办人", "上报时间", "余下空白", "全文完", "共捌人", "书记签字", "县委组织部"])
+def test_the_foot_of_a_list_is_nobody(text: str) -> None:
+    assert annotates(text)

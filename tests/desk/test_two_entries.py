@@ -8,6 +8,7 @@ from pathlib import Path
 from typing import Any
 
 from at_the_desk import Started, few, press, type_ballot
+from running import tally
 
 BALLOTS = ("89", "79", "19")
 
@@ -40,6 +41,9 @@ def test_one_ballot_differs(page: Any, start: Callable[..., Started], congress: 
     assert "T873" not in page.inner_text("main")  # the settled ballots were read
     approved = {person["name"]: person["approve"] for person in record["contests"][0]["candidates"]}
     assert list(approved.values()) == [2, 3, 3, 3, 3, 3, 2, 2, 0]
+    said = tally("verify", cwd=congress).err
+    assert "不同之处已经核定，所计的与 entry/核对.xlsx 相符" in said
+    assert "注意 T873" not in said
 
 
 def test_one_typist_never_sees_the_other(page: Any, start: Callable[..., Started], congress: Path) -> None:

@@ -10,9 +10,13 @@ from pathlib import Path
 import pytest
 from openpyxl import load_workbook
 
-from building import TEN, a_folder, a_workbook, ballot_rows
+from building import NAMES, TEN, a_folder, a_workbook, ballot_rows
+from calling import a_desk, type_in
 from cli.test_reconcile import settled
+from ruling import ruling
 from running import tally
+from tally.desk.ballots_file import write_ballots
+from tally.folder.election import read_election
 from trust.test_entries_beside import run
 
 pytestmark = pytest.mark.long
@@ -100,3 +104,84 @@ def test_an_entry_that_was_duly_settled_has_its_answer_and_its_hash(saved: bool,
     assert done.status == 0
     assert f"{OTHERS}；与所计的不同的票号或组别：1、2、3。不同之处已经核定，所计的与 核对单.xlsx 相符" in done.err
     assert "注意" not in done.err
+
+
+def verified(town: Path, command: str = "count ballots.xlsx") -> str:
+    run(town, command, "seal")
+    return tally("verify", "--verbose", cwd=town).err
+
+
+def test_entries_that_were_taken_away_are_missed(tmp_path: Path) -> None:
+    town = agreed(tmp_path / "town", TEN, SLIP, ["甲"])
+    (town / "甲.xlsx").unlink()
+    without_fingerprint(other := shutil.copytree(town, tmp_path / "other"))
+    assert "不能再核定一次：甲.xlsx 不在" in verified(town)
+    assert "计票以前又保存过" in (said := verified(other))
+    assert "核对过这份录入，它却不在" in said
+
+
+@pytest.mark.parametrize("later", [TEN, FORGED])
+def test_both_entries_changed_after_they_agreed(later: tuple[str, ...], tmp_path: Path) -> None:
+    for ballots in (TEN, later):
+        typed(a_folder(tmp_path) / "甲.xlsx", ballots)
+        typed(tmp_path / "乙.xlsx", ballots, "committee")
+        run(tmp_path, "reconcile 甲.xlsx 乙.xlsx")
+    assert ("T615" in verified(tmp_path, "count 甲.xlsx --second 乙.xlsx")) is (later is FORGED)
+
+
+def test_a_place_that_once_had_other_votes(tmp_path: Path) -> None:
+    for ballots in (TEN, FORGED):
+        typed(a_folder(tmp_path) / "a.xlsx", ballots)
+        run(tmp_path, "count a.xlsx --partial --place a")
+    assert "还计出过另一个结果" in verified(tmp_path, "merge out/a.partial.json")
+
+
+def test_clear_marks_made_doubtful_and_ruled_on(tmp_path: Path) -> None:
+    typed(a_folder(tmp_path) / "甲.xlsx", TEN)
+    typed(tmp_path / "ballots.xlsx", ("○○？×", *TEN[1:]))
+    (tmp_path / "rulings.toml").write_text(ruling(1, "丙三", "oppose"), "utf-8")
+    assert "裁定过的票号1，这一份录得与所计的不同" in verified(tmp_path)
+
+
+def test_a_hand_count_that_was_sealed_along(tmp_path: Path) -> None:
+    typed(a_folder(tmp_path) / "ballots.xlsx", FORGED)
+    a_workbook(tmp_path / "唱票.xlsx", {"一": [("姓名", "得票"), *zip(NAMES, (9, 10, 7, 3), strict=True)]})
+    assert "这里丙三是7票，录入的是4票" in verified(tmp_path)
+
+
+@pytest.mark.parametrize("forged", [False, True])
+def test_what_two_typed_at_the_desk(forged: bool, tmp_path: Path) -> None:
+    for name, ballots in (("scratch", FORGED), ("town", TEN)):
+        desk = a_desk(tmp_path / name, names=NAMES, seats=3)
+        for typist in "甲乙":
+            type_in(desk, *ballots, typist=typist)
+        write_ballots(desk, read_election(desk.folder / "election.toml"))
+    if forged:
+        shutil.copy(tmp_path / "scratch" / "town" / "ballots.xlsx", desk.folder)
+    said = verified(desk.folder)
+    assert (OTHERS in said, "T615" in said) == (forged, forged)
+
+
+def test_entries_that_were_tidied_away_still_answer(tmp_path: Path) -> None:
+    (agreed(tmp_path, TEN, SLIP, ["甲"]) / "录入").mkdir()
+    for name in ("甲.xlsx", "乙.xlsx", "核对单.xlsx"):
+        (tmp_path / name).rename(tmp_path / "录入" / name)
+    assert "10。不同之处已经核定，所计的与 录入/核对单.xlsx 相符" in (said := verified(tmp_path))
+    assert "注意" not in said
+
+
+@pytest.mark.parametrize("mended", [TEN, FORGED])
+def test_entries_mended_by_hand_are_held_against_the_settled_sheet(mended: tuple[str, ...], tmp_path: Path) -> None:
+    typed(a_folder(tmp_path) / "甲.xlsx", TEN)
+    typed(tmp_path / "乙.xlsx", FORGED)
+    tally("reconcile", "甲.xlsx", "乙.xlsx", "--out", "核对单.xlsx", cwd=tmp_path)
+    settled(tmp_path / "核对单.xlsx", ["甲"] * 6)
+    typed(tmp_path / "甲.xlsx", mended)
+    typed(tmp_path / "乙.xlsx", mended, "committee")
+    assert ("T511" in verified(tmp_path, "count 甲.xlsx --second 乙.xlsx")) is (mended is FORGED)
+
+
+def test_converting_does_not_wash_a_total_away(tmp_path: Path) -> None:
+    a_workbook(a_folder(tmp_path) / "甲.xlsx", {"党委委员": [*ballot_rows(FORGED), ("合计", 9, 10, 7, 3)]})
+    run(tmp_path, "convert 甲.xlsx ballots.csv")
+    assert "T857" in verified(tmp_path, "count ballots.csv")

@@ -237,7 +237,7 @@ def _typed(batch: Batch, grid: Grid, columns: tuple[str, ...]) -> list[Typed]:
         names[write_in.ballot].append(write_in)
     empty: list[Hashable] = [None, int(Choice.UNMARKED)] * positions_among(columns)
     numbers = dict(batch.typed_numbers()) if batch.numbers else dict.fromkeys(batch.first_of_rows(), "")
-    ends = [*list(numbers)[1:], batch.ballots]
+    ends = [*numbers, batch.ballots][1:]
     marks, after = batch.marks.T.tolist(), columns[len(batch.marks) + len(empty) :]
     of_ballot = [*zip(*(_meant(batch, grid, column) for column in after), strict=True)]
     doubtful = set(np.flatnonzero((batch.marks >= Mark.ILLEGIBLE).any(axis=0)).tolist())

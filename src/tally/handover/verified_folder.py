@@ -211,12 +211,12 @@ def _one_vote(path: Path, election: Path | None, verified: Collection[Path] = ()
             problems += _untold(seal_findings(result.record, out, root / ELECTION, papers)[1], problems, out.name, root)
             # What was sealed along may hold ballots that elect others; what came later, the seal has named.
             along = {one.place for one in problems if one.code == "T867"}
-            problems += (one for one in superseded(result.record, root) if one.place in along) if result.holds else ()
+            beside = superseded(result.record, root) if result.holds else ()
+            problems += (one for one in beside if one.place.partition(" › ")[0] in along)
         elif result.holds and not replaced_since(path):
             problems += corrected_elsewhere(result.record, root)
         if result.holds and folder == out and not damaged:
-            told = {one.place for one in problems if one.code in ("T636", "T873")}
-            problems += [*rival_entries(result.record, root, out, told)]
+            problems += [*rival_entries(result.record, root, out, problems)]
             problems += uncompared(result.record, out, {one.place for one in problems})
             problems += (*other_records(result.record, out), *words_in_the_index(result.record, out))
             problems += words_in_the_manifest(result.record, out)

@@ -13,13 +13,11 @@ from hashlib import sha256
 from pathlib import Path
 from typing import Any
 
-from tally.ballots.ballot_file import AGREEMENT
 from tally.domain.check_code import check_code, figure_code
 from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
 from tally.domain.problem import Problems
 from tally.domain.text_file import json_as_written, script_as_written
-from tally.double_entry.agreed import sources_of
 from tally.records import journal, originals, paper_index
 from tally.records.atomic import SEAL
 from tally.records.ballot_changes import files_changed
@@ -40,7 +38,6 @@ from tally.records.store import FILE, REPLACED, read_record
 from tally.records.succession import succession
 from tally.records.understood import EXPORTS
 from tally.sheets.appearance import new_in
-from tally.sheets.workbook import open_workbook
 
 EARLIER_SEALS = f"{REPLACED}/seal-*.json"
 
@@ -121,19 +118,20 @@ def printed_values(record: Mapping[str, Any], folder: Path, root: Path) -> Itera
                     yield replace(told, same_figures=path.parent in standing.values(), successor=record["check_code"])
     yield from (PrintedValue(code, say("计票记录的核验码"), current=False) for code in counted)  # gone since
     yield from _of_files_beside(record, folder, root)
-    yield from _of_entries_settled(record, folder) if _known_acts(folder)["copied"] else ()
+    yield from _of_entries_compared(folder)
 
 
-def _of_entries_settled(record: Mapping[str, Any], folder: Path) -> Iterator[PrintedValue]:
-    """Yield the hashes on the sheets that settled two entries, which may have been saved or left out since. They are
-    taken from the agreed entry, for which the check code vouches; anybody can write a seal's hash into a journal."""
-    books = {one["path"] for one in record["inputs"] if one["role"] == "ballots" and one["path"].endswith(".xlsx")}
-    with suppress(Problems), originals.laid_out(record, folder) as root:
-        for book in (open_workbook(root / path, path) for path in sorted(books)) if root else ():
-            for side in sources_of(book.table(AGREEMENT)) if AGREEMENT in book.sheet_names else ():
-                for name, digest in side.items():
-                    what = say("文件“{file}”核定时的校验值，记在所计的录入表里；它不担保那个文件现在的内容", file=name)
-                    yield from [PrintedValue(digest, what)] if re.fullmatch("[0-9a-f]{64}", digest) else ()
+def _of_entries_compared(folder: Path) -> Iterator[PrintedValue]:
+    """Yield the hashes on the sheets that settled two entries, which may have been mended or left out since. Only the
+    journal has them, and anybody can write one: they are not to pass for those of a seal."""
+    with suppress(Problems, LookupError, AttributeError, TypeError):  # no journal, or not as it was written
+        for line in filter(journal.is_whole, journal.read(folder)):
+            compared = line["act"] == "copied" or line["details"].get("what") == "entries"
+            for name, digest in line["inputs"].items() if compared else ():
+                what = say(
+                    "日志里录入表“{file}”核对、转存时的校验值（不应印在封存单上，也不担保现在的文件）", file=name
+                )
+                yield from [PrintedValue(digest, what)] if re.fullmatch("[0-9a-f]{64}", digest) else ()
 
 
 def _of_a_place(code: PlaceCode) -> PrintedValue:

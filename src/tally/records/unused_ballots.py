@@ -61,6 +61,7 @@ _EARLIER = regex("推荐|预选|测评|酝酿|上[届次]|第.[轮次]投票")  
 _BY_HAND = regex("唱票|手工|统计|汇总|结果|当选|复[核点]|核对")
 _CORRECTED = regex("(?<![未待])(更正|改正|修[改订]|最[终新]|定稿)(?!以?前)")  # in a name, whatever time its copy has
 _OTHERS = say("这里的选票没有计入，或与所计的不同")
+_UNREAD = say("这个文件里可能也有选票，没有读入")
 _REMEDY = say("是漏计的，和其他录入表一起计票；是更正，改进所计的那一份；用不着的，移出选举目录")
 
 
@@ -94,13 +95,15 @@ def unused_ballots(
 
 
 def other_ballots(record: Record, election: Election, paths: Iterable[Path]) -> list[Problem]:
-    """Warn of those files that elect other people or hold other ballots (T873), however old they are."""
+    """Warn of those files that elect other people or may hold other ballots (T873), however old they are."""
     count, found = _Count(record, election), list[Problem]()
     for path in paths:
         with suppress(Problems, OSError):
             found += count.against(path, seen_from(path, election.folder), however_old=True)
     found += count.against_the_parts()
-    return [one for one in dict.fromkeys(found) if one.found == _OTHERS or "names" in one.found.values]
+    lists = {file["path"] for file in record["inputs"]}  # of candidates and electors: these cannot be read as ballots
+    unread = (one for one in found if one.found == _UNREAD and one.place not in lists)
+    return [*dict.fromkeys((*(one for one in found if one.found == _OTHERS or "names" in one.found.values), *unread))]
 
 
 def piles_of(record: Record, election: Election) -> list[AnyPile]:
@@ -256,7 +259,7 @@ class _Count:
         self._note_figures(other, path, shown)
         listed = codes & NO_BALLOTS or (codes & _OF_FIGURES and (earlier or _BY_HAND.search(path.stem)))
         if other.inputs and other.refused and not listed:
-            yield warning("T873", shown, say("这个文件里可能也有选票，没有读入"), _REMEDY)
+            yield warning("T873", shown, _UNREAD, _REMEDY)
         elif any(pile.read for piles in other.piles.values() for pile in piles):
             for contest in self.record["contests"]:
                 if contest["outcome"]["status"] != "void":
@@ -317,6 +320,9 @@ class _Count:
 
     def _by_numbers(self, path: Path, shown: str) -> Iterator[Problem]:
         """Warn of a list of rulings, and of any other table that says what was not counted so."""
+        from tally.double_entry.entry import entry_of
+        from tally.double_entry.settled_by_hand import is_followed
+        from tally.double_entry.settlement import SHEET
         from tally.records.tables_beside import RULE, in_a_table, of_unseen_ballots
 
         book = open_workbook(path, shown)
@@ -327,8 +333,12 @@ class _Count:
         if any(_is_another_vote(grid, self.record) for grid in [one for one in grids if one.sheet != COVER][:1]):
             later = {journal.sha256(one) for one in self.election.folder.glob(f"next/*/**/*{path.suffix}")}
             if journal.sha256(path) not in later:
-                yield warning("T873", shown, say("这个文件里可能也有选票，没有读入"), _REMEDY)
+                yield warning("T873", shown, _UNREAD, _REMEDY)
             return
+        if SHEET in book.sheet_names and not self.away and not self.counted.refused:
+            entry, double = entry_of(self.election, self.counted), self.record["entry"] == "double"
+            if is_followed(book.table(SHEET), self.election, entry, double=double):
+                return
         ruled = {str(ruling["ballot"]) for ruling in self.record.get("rulings", ())}
         seen = any(pile.seen for piles in self.counted.piles.values() for pile in piles)
         unseen = (one for grid in grids if not seen for one in of_unseen_ballots(grid, ruled))

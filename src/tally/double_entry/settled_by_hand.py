@@ -1,0 +1,30 @@
+"""A settled sheet (核对单) beside a count: typists may have mended their entries by it, and never applied it."""
+
+from __future__ import annotations
+
+from tally.domain.election import Election
+from tally.domain.legend import fold
+from tally.double_entry.entry import Entry, compared_columns, heading
+from tally.double_entry.reconcile import Difference
+from tally.double_entry.settlement import COLUMNS, EMPTY, KINDS, A, B
+from tally.folder.columns import read_rows
+from tally.sheets.table import Table
+
+
+def is_followed(table: Table, election: Election, counted: Entry, *, double: bool) -> bool:
+    """Whether each cell that a sheet settles is counted so. Ballots that were missing, repeated or left unsettled
+    cannot be looked up: for those a `double` entry answers."""
+    typed = {
+        (contest.office, ballot.number, heading(column, contest), fold(ballot.text(column)))
+        for contest in election.contests
+        for ballot in counted.ballots(contest, compared_columns(contest, counted))
+        for column in ballot.columns
+    }
+    cells, rows = {one[:3] for one in typed if one[1]}, [row for row in read_rows(table, COLUMNS).rows if row["number"]]
+    for row in rows:
+        cell, word = (row["contest"], row["ballot"], row["column"]), row["settled"]
+        meant = row["a"] if word in A else row["b"] if word in B else word
+        known = word and row["kind"] == KINDS[Difference.CELL] and cell in cells
+        if not ((*cell, "" if meant in EMPTY else fold(meant)) in typed if known else double):
+            return False
+    return bool(rows)

@@ -1,0 +1,65 @@
+"""The way of the ballots from entry to count (录入以后、计票以前), as far as a folder has noted it.
+
+Corrections after the count stand on the announcement. Before it, only hashes and the places' own results tell that
+something was changed; a reader is told so, and not what to think of it.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from contextlib import suppress
+from pathlib import Path, PurePosixPath
+
+from tally.domain.message import say
+from tally.domain.problem import Problem, Problems, info, warning
+from tally.records import journal
+from tally.records.other_results import Record
+from tally.records.place_codes import place_codes
+from tally.records.seal import files_beside
+
+_SAMPLE = say("问监票人改了什么；有疑问的，抽查原票：tally audit")
+
+
+def gaps_in_custody(record: Record, root: Path, out: Path, told: Collection[str]) -> Iterator[Problem]:
+    """Name places that once had other votes (T873), and entries that were compared or copied and have been saved or
+    taken away before the count (T615); but no file of which something was `told`."""
+    for code in dict.fromkeys(one for one in place_codes(record, out) if not one.same_votes):
+        found = say("这个计票点还计出过另一个结果（核验码 {code}），得票与所计的不同", code=code.code)
+        yield warning("T873", code.place, found, _SAMPLE)
+    with suppress(Problems, OSError, LookupError, AttributeError, TypeError):  # no journal, or not as it was written
+        lines = journal.read(out)
+        sealed = max((at for at, line in enumerate(lines) if line["act"] == "sealed"), default=len(lines))
+        gaps = (*_saved_between(lines[:sealed], record), *_gone(lines[:sealed], record, root, out))
+        yield from (one for one in dict.fromkeys(gaps) if one.place not in told)
+
+
+def _saved_between(lines: Sequence[journal.Line], record: Record) -> Iterator[Problem]:
+    """Hold each hash of a file against the one noted before it, up to its first count."""
+    for path in dict.fromkeys(one["path"] for one in record["inputs"] if one["role"] in ("ballots", "second")):
+        digest, before = "", dict[str, object]()
+        for line in lines:
+            details, inputs = line["details"], line["inputs"]
+            if line["act"] == "copied" and details["path"] == path:
+                digest, before = details["sha256"], details
+            elif now := inputs.get(PurePosixPath(path).name if details.get("what") == "entries" else path):
+                yield from [_saved(path, before)] if digest not in ("", now) else ()
+                if line["act"] == "loaded":
+                    break
+                digest, before = (now, details) if details.get("what") == "entries" else (digest and now, before)
+
+
+def _saved(path: str, before: Mapping[str, object]) -> Problem:
+    if count := before.get("differences"):
+        return info("T615", path, say("两份录入核对时有{count}处不同，此后、计票以前改过这一份", count=count))
+    found = say("按工作日志，这一份核对一致、核定或转存出来以后，计票以前又保存过；是否改过，看不出")
+    return warning("T615", path, found, _SAMPLE)
+
+
+def _gone(lines: Sequence[journal.Line], record: Record, root: Path, out: Path) -> Iterator[Problem]:
+    compared = {one for line in lines if line["details"].get("what") == "entries" for one in line["inputs"].items()}
+    there = [root / name for name in files_beside(root, out)] if compared else []
+    names = {path.name for path in there} | {PurePosixPath(one["path"]).name for one in record["inputs"]}
+    if lost := sorted((name, digest) for name, digest in compared if name not in names):
+        hashes = {*map(journal.sha256, there)}
+        found = say("按工作日志核对过这份录入，它却不在这个选举目录里：与所计的是否相同，无法核对")
+        yield from (warning("T615", name, found, say("向组织方要这个文件")) for name, one in lost if one not in hashes)

@@ -303,7 +303,7 @@ def test_the_code_from_before_a_name_was_respelt(tmp_path: Path) -> None:
     names = ("甲依", *NAMES[1:])
     a_workbook(a_folder(tmp_path, names=names) / "ballots.xlsx", {"党委委员": ballot_rows(TEN, ("票号", *names))})
     said(tmp_path)
-    assert "姓名改了（甲一→甲依），得票没有变" in tally("verify", code, cwd=tmp_path).err
+    assert "姓名改了（甲一→甲依），本人的得票没有变" in tally("verify", code, cwd=tmp_path).err
 
 
 def test_strokes_for_the_approvals_alone(tmp_path: Path) -> None:

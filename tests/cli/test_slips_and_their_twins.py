@@ -12,7 +12,7 @@ from zipfile import ZipFile
 import numpy as np
 import pytest
 
-from building import a_box, a_contest, a_folder, a_workbook
+from building import a_box, a_contest, a_folder, a_whole_folder, a_workbook, edit_settings
 from running import tally
 from tally.counting.odd_heaps import left_empty, mistyped_heaps
 from tally.counting.short_drags import bunched
@@ -92,6 +92,7 @@ def test_a_hand_count_however_it_is_laid_out(noted: list[int], tmp_path: Path) -
         [noted, NAMES],
         [*zip(noted, NAMES, strict=True)],
         [(name, f"{got}/120") for name, got in zip(NAMES, noted, strict=True)],
+        [(f"{name}同志得赞成票（{got}）张",) for name, got in zip(NAMES, noted, strict=True)],
         [(f"老{name[-1]}", "", got) for name, got in zip(NAMES, noted, strict=True)],
     ):
         assert ("T857" in said(tmp_path, rows(), 唱票=sheet)) is (noted is OTHERS)
@@ -188,3 +189,26 @@ def test_answers_that_a_form_has_lettered_get_their_line(tmp_path: Path) -> None
 @pytest.mark.parametrize("text", ["承办人", "上报时间", "余下空白", "全文完", "共捌人", "书记签字", "县委组织部"])
 def test_the_foot_of_a_list_is_nobody(text: str) -> None:
     assert annotates(text)
+
+
+@pytest.mark.parametrize(
+    ("box", "marks", "words"),
+    [("流动", "○" * 9, "都按无效计"), ("无效票", "○" * 9, ""), ("流动", "○" * 6, "可能没有录"), ("流动", "", "")],
+)
+def test_a_small_box_that_was_never_typed(box: str, marks: str, words: str, tmp_path: Path) -> None:
+    typed = rows([*HALL[:110], *(marks or ballot for ballot in HALL[110:])])
+    a_workbook(a_folder(tmp_path, names=NAMES, seats=7, present=120) / "会场.xlsx", {"党委委员": typed[:111]})
+    a_workbook(tmp_path / f"{box}.xlsx", {"党委委员": [HEAD, *typed[111:]]})
+    told = tally("count", "会场.xlsx", f"{box}.xlsx", cwd=tmp_path).err
+    assert words in told if words else "T880" not in told
+
+
+def test_the_file_of_the_rehearsal_counted_in_earnest(tmp_path: Path) -> None:
+    edit_settings(a_whole_folder(tmp_path), ("schema = 1", 'schema = 1\nmode = "rehearsal"'))
+    assert "T877" not in tally("count", "ballots.xlsx", cwd=tmp_path).err
+    edit_settings(tmp_path, ("rehearsal", "official"))
+    assert "在演练时就计过" in tally("count", "ballots.xlsx", "--out", "正式", cwd=tmp_path).err
+
+
+def test_a_report_filled_into_its_blanks_names_no_ballot(tmp_path: Path) -> None:
+    assert "T509" not in said(tmp_path, rows(), 报告单=[("收回选票（120）张，其中有效票（120）张，无效票（0）张。",)])

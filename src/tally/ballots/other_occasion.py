@@ -35,7 +35,7 @@ _DAY = regex(r"(?:(20\d\d)年)?(\d\d?)月(\d\d?)[日号]")
 _OF_THE_FORM = regex(r"[制印]|通过|批[复准]|[日号]\s*[-—–~～至到]")  # when it was made; a congress of several days
 _DATED = regex(r"(?:^(?=.{8,11}$)|(?<!出生|入党)(?:日期|时间)[:：]?)(20\d\d)[-./年](\d\d?)[-./月](\d\d?)")
 _ROUND_IT, _WIDEST, _LONGEST = 4, 64, 200  # rows, cells, characters
-_WHOSE = say("核对是不是这次选举的票：不是的，换成正式的录入；是的，不用改")
+WHOSE = say("核对是不是这次选举的票：不是的，换成正式的录入；是的，不用改")
 _CONGRESS = "(?:党代会|人代会|(?:党员|人民)?代表大会|党员大会)"
 _NTH = rf"第(\d{{1,2}}|[一二三四五六七八九十]{{1,3}})[次届]{_CONGRESS}"
 _NAMED = r"[^\W\dA-Za-z全我本某乡年届次度]{2}(?:[镇乡]|街道)"  # the end of a township's name
@@ -55,7 +55,7 @@ def not_for_counting(grid: Grid, file: str, election: Election) -> list[Problem]
         words += [title] if marked or _of_an_earlier_day(title, election) else []
     if not words and (days := [*_dated(grid)]) and all(_of_an_earlier_day(day, election) for day in days):
         found = say("表上的日期是{text}，早于选举日，却计入了正式选举", text=days[0])
-        return [warning("T877", grid.place(), found, _WHOSE)]
+        return [warning("T877", grid.place(), found, WHOSE)]
     return [_said(grid.place(), word) for word in words[:1]]
 
 
@@ -90,7 +90,7 @@ def in_other_folders(election: Election, files: Sequence[str]) -> Iterator[Probl
 
 def _said(where: str, text: str) -> Problem:
     found = say("名称或标题是“{text}”，却计入了正式选举", text=text.strip()[:30])
-    return warning("T877", where, found, _WHOSE)
+    return warning("T877", where, found, WHOSE)
 
 
 def _titles(grid: Grid) -> list[str]:

@@ -9,6 +9,7 @@ from unicodedata import normalize
 import numpy as np
 
 from tally.ballots.ballot_columns import TO_VOID, ballot_column
+from tally.ballots.hand_spellings import in_figures
 from tally.ballots.headings import HEADER_WITHIN, WRITE_IN, folded
 from tally.ballots.remarks import Pile
 from tally.domain.election import Contest, Election
@@ -182,7 +183,7 @@ def on_cover(
             cells = [(row, column) for row in below if cover.text(row, 0) == contest.office]
             cells += [(head, column + 1)] if labels[column] == "实到" and contest is election.contests[0] else []
             for cell in cells:
-                if said := re.fullmatch(r"(\d{1,9})[张名人]?", cover.text(*cell).strip()):
+                if said := re.fullmatch(r"(\d{1,9})[张名人票]?", in_figures(cover.text(*cell).strip())):
                     yield labels[column], int(said[1]), cover.place(*cell)
 
 

@@ -78,8 +78,8 @@ def void_in_a_row(batch: Batch) -> Iterator[int]:
 
 
 def bunched(batch: Batch, seats: int) -> Iterator[int]:
-    """Yield ballots that choose too many, or oppose everybody, where nearly all such lie in one stretch with ordinary
-    ones between them: a column was dragged or moved there. What people lay aside has none between."""
+    """Yield ballots that choose too many, or oppose everybody, where nearly all such lie in one stretch: a column was
+    dragged or moved there. Overvotes with no other ballots between them were laid aside."""
     over = np.count_nonzero(batch.marks == int(Mark.APPROVE), axis=0) > seats
     for odd in (over, (batch.marks == int(Mark.OPPOSE)).all(axis=0)):
         ballots = np.flatnonzero(odd & (batch.void == 0)).tolist()
@@ -87,7 +87,7 @@ def bunched(batch: Batch, seats: int) -> Iterator[int]:
         for some in (ballots[at : at + size] for size in sizes for at in range(len(ballots) - size + 1)):
             size, width = len(some), some[-1] - some[0] + 1
             ways = (batch.ballots - width + 1) * comb(width - 1, size - 1) * comb(len(ballots), size)
-            apart = 2 * np.count_nonzero(np.diff(some) > 1) >= _BUNCH
+            apart = odd is not over or 2 * np.count_nonzero(np.diff(some) > 1) >= _BUNCH
             if apart and ONCE_IN * ways < comb(batch.ballots, size):
                 rest = np.delete(batch.marks, np.s_[some[0] : some[-1] + 1], axis=1)
                 yield from () if in_heaps(rest, 0, 3) else some

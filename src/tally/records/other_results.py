@@ -1,4 +1,4 @@
-"""Later records in an election's folder that elect other people (另一个结果)."""
+"""Other records in an election's folder (另一个结果): later ones that elect others, earlier ones of another vote."""
 
 from __future__ import annotations
 
@@ -7,12 +7,16 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
+from tally.ballots.other_occasion import WHOSE
+from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, warning
-from tally.records.store import FILE, parse_record
+from tally.domain.regex import regex
+from tally.records.store import FILE, parse_record, read_record
 from tally.records.vote_chain import seen_from
 
 Record = Mapping[str, Any]
+_ANOTHER_END = regex(rb': "(rehearsal|preliminary)"')
 _REMEDY = say("核对哪一份是改好的；要计另一份的，重新计票")
 
 
@@ -31,6 +35,22 @@ def later_results(record: Record, folder: Path) -> Iterator[Problem]:
             elif (other := parse_record(path)[0])["election"] == record["election"]:
                 yield from elects_others(record, other, seen_from(path, folder))
                 return
+
+
+def counted_for_another_end(election: Election, record: Record) -> Iterator[Problem]:
+    """Warn of ballot files that are, to the byte, those of a rehearsal or a preliminary vote in this folder (T877)."""
+    files = {file["sha256"]: file["path"] for file in record["inputs"] if file["role"] == "ballots"}
+    for path in sorted(election.folder.glob(f"*/{FILE}")) if election.title and election.mode == "official" else ():
+        with suppress(Problems, OSError):
+            if _ANOTHER_END.search(path.read_bytes()):
+                other = read_record(path)
+                rehearsed, stage = other["election"]["mode"] == "rehearsal", other["election"]["stage"]
+                same = (files[one["sha256"]] for one in other["inputs"] if one["sha256"] in files)
+                for name in dict.fromkeys(same) if rehearsed or election.stage.value != stage == "preliminary" else ():
+                    found = say(
+                        "这个文件在{vote}时就计过，此后没有改过", vote=say("演练") if rehearsed else say("预选")
+                    )
+                    yield warning("T877", name, found, WHOSE)
 
 
 def latest_first(paths: Collection[Path]) -> list[Path]:

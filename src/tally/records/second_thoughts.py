@@ -20,6 +20,7 @@ from tally.records.about_the_elected import about_the_elected
 from tally.records.lying_about import unread_texts
 from tally.records.notes_beside import notes_beside
 from tally.records.other_readings import other_settings
+from tally.records.other_results import counted_for_another_end
 from tally.records.paper_index import said_before
 from tally.records.said_when_made import said_when_made
 from tally.records.saved_early import saved_early
@@ -103,7 +104,11 @@ def not_counted(
     problems += said_when_made(election, record, said)
     named = {one.place.partition(" › ")[0] for one in said if one.code == "T877"}
     files = [file["path"] for file in record["inputs"] if file["role"] == "ballots" and file["path"] not in named]
-    problems += (*in_other_folders(election, files), *saved_early(election, files))
+    problems += (
+        *in_other_folders(election, files),
+        *saved_early(election, files),
+        *counted_for_another_end(election, record),
+    )
     if election.previous:
         from tally.records.after_the_count import changed_before
 

@@ -17,21 +17,25 @@ from tally.domain.ballot import VoidReason
 from tally.domain.count import Count
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
-from tally.records.other_readings import Votes, concerned, votes_of
+from tally.domain.regex import regex
+from tally.records.other_readings import Votes, concerned, decided_by, votes_of
 
 _MOST = 4096  # ballots that people would look through again
 _NEAR_THE_LINE = 4  # candidates whose figures may decide
+_A_PILE = 5  # ballots
+_LAID_ASIDE = regex("无效|废|[超多]选|弃权|空白|存疑|问题|记号|剔")
 _TOLD = ("T880", "T881", "T883", "T322")
 _REMEDY = say("抽几张票对照这一摞的表头和各列；录错的改正；没有错，或本来就是另一个票箱的，不用改")
 
 
 def unlike_piles(canvass: Canvass) -> Iterator[Problem]:
-    """Ask about one pile of each contest whose approvals of somebody, or whose overvotes, are beyond chance (T880)."""
+    """Ask about one pile of each contest whose approvals, abstentions or void ballots are beyond chance (T880)."""
     if not any(remark.code in _TOLD for remark in canvass.remarks):
         for result in canvass.results:
             if (whole := result.count) and len(result.piles) > 1 and whole.ballots <= _MOST:
                 piles = sorted(result.piles, key=lambda pile: pile.count.valid)  # of two, the lesser is the odd one
-                asked = (one for pile in piles for ask in (_approvals, _overvotes) for one in ask(result, whole, pile))
+                asks = (_approvals, _overvotes, _abstentions, _all_void)
+                asked = (one for pile in piles for ask in asks for one in ask(result, whole, pile))
                 yield from filter(None, [next(asked, None)])
 
 
@@ -78,16 +82,46 @@ def _overvotes(result: ContestResult, whole: Count, pile: Pile) -> Iterator[Prob
     here, everywhere = (count.invalid.get(VoidReason.OVERVOTE, 0) for count in (pile.count, whole))
     many = everywhere < 2 * here < pile.count.ballots
     if many and _is_beyond_chance(here, pile.count.ballots, everywhere, whole.ballots, len(result.piles)):
-        votes = votes_of(whole)
-        names = {name for who in votes for name in concerned(result, votes, votes + Counter({who: here}))}
+        names = _within_reach(result, whole, here)
         if names:
             found = say(
                 "超选的{all}张票里有{count}张在这一摞，不像巧合；这关系到{names}是否当选",
                 all=everywhere,
                 count=here,
-                names=tuple(sorted(names)),
+                names=names,
             )
             yield warning("T880", pile.name, found, _REMEDY)
+
+
+def _abstentions(result: ContestResult, whole: Count, pile: Pile) -> Iterator[Problem]:
+    """Ask where most of a pile has nothing for somebody: empty cells are so rare that a handful of ballots tells."""
+    own, tries = pile.count.valid, _NEAR_THE_LINE * len(result.piles)
+    for at, (here, everywhere) in enumerate(zip(pile.count.candidates, whole.candidates, strict=True)):
+        many = 2 * here.abstain >= max(own, everywhere.abstain) and not _LAID_ASIDE.search(pile.name)
+        odd = many and _is_beyond_chance(here.abstain, own, everywhere.abstain, whole.valid, tries)
+        if odd and (names := decided_by(result, votes_of(whole), Counter({at: here.abstain}), singly=True)):
+            found = say(
+                "对{name}弃权的{all}张票里有{count}张在这一摞，不像巧合：可能没有录；这关系到{names}是否当选",
+                name=result.contest.candidates[at].name,
+                all=everywhere.abstain,
+                count=here.abstain,
+                names=names,
+            )
+            yield warning("T880", pile.name, found, _REMEDY)
+
+
+def _all_void(result: ContestResult, whole: Count, pile: Pile) -> Iterator[Problem]:
+    """Ask about a pile without any valid ballot that is not called so: a form that was filled in beforehand."""
+    odd = pile.count.ballots >= _A_PILE and not pile.count.valid and not _LAID_ASIDE.search(pile.name)
+    if odd and (names := _within_reach(result, whole, pile.count.ballots)):
+        found = say("这一摞{count}张票都按无效计；这关系到{names}是否当选", count=pile.count.ballots, names=names)
+        yield warning("T880", pile.name, found, say("还没有照选票录入的，录完再计；本来就是挑出来的无效票，不用改"))
+
+
+def _within_reach(result: ContestResult, whole: Count, ballots: int) -> tuple[str, ...]:
+    """Return whose election depends on so many more approvals for any one person."""
+    votes = votes_of(whole)
+    return decided_by(result, votes, Counter(dict.fromkeys(votes, ballots)), singly=True)
 
 
 def _is_beyond_chance(here: int, drawn: int, everywhere: int, total: int, tries: int) -> bool:

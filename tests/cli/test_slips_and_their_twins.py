@@ -212,3 +212,14 @@ def test_the_file_of_the_rehearsal_counted_in_earnest(tmp_path: Path) -> None:
 
 def test_a_report_filled_into_its_blanks_names_no_ballot(tmp_path: Path) -> None:
     assert "T509" not in said(tmp_path, rows(), 报告单=[("收回选票（120）张，其中有效票（120）张，无效票（0）张。",)])
+
+
+def test_figures_laid_out_otherwise_are_told_the_way_to_a_tally_sheet(tmp_path: Path) -> None:
+    head, *people = figures()[:10]
+    halves = [(*left, *right) for left, right in zip([head, *people[:5]], [head, *people[5:], ()], strict=True)]
+    with pytest.raises(AssertionError, match=r"(?s)左右两栏.*共1处错误"):
+        said(tmp_path, [*halves, *figures()[10:]])
+    across = [(name, "赞成", got, "", "不赞成", against) for name, got, against in people]
+    lines = [(first, *(cell for one in across for cell in one[at::3])) for at, first in enumerate(("组别", "", "一组"))]
+    with pytest.raises(AssertionError, match="改排成计票单"):
+        said(tmp_path, lines)

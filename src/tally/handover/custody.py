@@ -15,7 +15,7 @@ from tally.domain.problem import Problem, Problems, info, warning
 from tally.records import journal
 from tally.records.other_results import Record
 from tally.records.place_codes import place_codes
-from tally.records.seal import files_beside
+from tally.records.seal import files_beside, made_files
 
 _SAMPLE = say("问监票人改了什么；有疑问的，抽查原票：tally audit")
 
@@ -57,7 +57,7 @@ def _saved(path: str, before: Mapping[str, object]) -> Problem:
 
 def _gone(lines: Sequence[journal.Line], record: Record, root: Path, out: Path) -> Iterator[Problem]:
     compared = {one for line in lines if line["details"].get("what") == "entries" for one in line["inputs"].items()}
-    there = [root / name for name in files_beside(root, out)] if compared else []
+    there = [root / name for name in (*files_beside(root, out), *made_files(out, root))] if compared else []
     names = {path.name for path in there} | {PurePosixPath(one["path"]).name for one in record["inputs"]}
     if lost := sorted((name, digest) for name, digest in compared if name not in names):
         hashes = {*map(journal.sha256, there)}

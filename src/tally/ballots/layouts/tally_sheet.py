@@ -13,7 +13,7 @@ from tally.ballots.hand_spellings import in_figures
 from tally.ballots.headings import folded
 from tally.ballots.layouts.layout import WITHIN, Part, Setting, best_contest, keys_of, kind_of, named_contest
 from tally.ballots.layouts.tally_blocks import FIGURES, WRITE_INS, Block, blocks_of, is_sum, team_above
-from tally.ballots.layouts.team_pile import called, team_pile
+from tally.ballots.layouts.team_pile import called, candidates_of, team_pile
 from tally.ballots.suspicion import each
 from tally.domain.count import AnyPile, Count, Tallied
 from tally.domain.election import Contest
@@ -47,7 +47,7 @@ def tally_sheet(grid: Grid, contests: Sequence[Contest], setting: Setting) -> li
         contest = _contest(grid, block, people, contests)
         if contest is None:
             return []
-        if parted := _parted_heading(grid, block):
+        if parted := _parted_heading(grid, block) or _in_halves(grid, blocks[number - 1 : number + 1], contest):
             return [Part(contest, "tally-sheet", problems=(parted,))]
         pile, problems = team_pile(grid, block, contest, place(setting.name, label), label)
         _, piles, said = found.setdefault(contest.id, (contest, [], []))
@@ -81,6 +81,19 @@ def _parted_heading(grid: Grid, block: Block) -> Problem | None:
         row=grid.row_number(block.row + 1),
     )
     return error("T372", grid.place(block.row), say("“{heading}”的表头分成了两行", heading="赞成"), remedy)
+
+
+def _in_halves(grid: Grid, blocks: Sequence[Block], contest: Contest) -> Problem | None:
+    """Refuse one list of candidates that goes on beside itself (T376): it would be taken for two teams."""
+    if len(blocks) < 2 or blocks[0].row != blocks[1].row:
+        return None
+    left, right = ({find_person(name, keys_of(contest)) for name in candidates_of(grid, one)} for one in blocks)
+    if left & right or left | right != {*range(len(contest.candidates))} or not (left and right):
+        return None
+    where = grid.place(blocks[1].row, blocks[1].columns["person"])
+    return error(
+        "T376", where, say("候选人分成了左右两栏"), say("把右边一栏的各行移到左边最后一名候选人的下面，删去右边的表头")
+    )
 
 
 def _behind_ballots(grid: Grid, block: Block, setting: Setting) -> bool:

@@ -205,11 +205,13 @@ def _state(text: str, kind: str, setting: Setting) -> int:
 
 def _contradiction(grid: Grid, row: int, column: int) -> Problem:
     text = grid.text(row, column).strip()[:20]
+    remedy = say("在赞成、不赞成、弃权中的一栏打√（或填1），其余留空；用1和0的，三栏都要填")
+    if any(cell.isdecimal() and len(cell) > 1 for cell in grid.row_texts(row)[1:]):
+        remedy = say(
+            "{remedy}。一行是一个组的票数的，改排成计票单：每组一张表，一人一行，写明领回、有效、无效", remedy=remedy
+        )
     return error(
-        "T361",
-        grid.place(row, column),
-        say("三栏表的这一格填的是“{text}”，与这一栏不合或读不懂", text=text),
-        say("在赞成、不赞成、弃权中的一栏打√（或填1），其余留空；用1和0的，三栏都要填"),
+        "T361", grid.place(row, column), say("三栏表的这一格填的是“{text}”，与这一栏不合或读不懂", text=text), remedy
     )
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import random
 import re
 import shutil
 from pathlib import Path
@@ -11,6 +12,7 @@ import pytest
 
 from building import NAMES, TEN, a_folder, a_whole_folder, a_workbook, ballot_rows, edit_settings
 from running import tally
+from tally.records.outdated import check_code_of
 from tally.records.plain_words import value_words
 from tally.records.relisted import winners_respelt
 from trust.frauds import in_cell
@@ -131,3 +133,29 @@ def test_settings_and_rulings_are_told_in_words_and_void_no_election(tmp_path: P
     edit_settings(tmp_path, ("[method]", '[method]\nunclear = "abstain"'))
     assert "打印以后改过 无法辨认的符号怎样算" in tally("count", "ballots.xlsx", cwd=tmp_path).err
     assert [str(value_words(one, ("rulings", "3", "read_as"))) for one in ("void", "drop")] == ["无效", "不计入"]
+
+
+@pytest.mark.parametrize("seed", range(6))
+def test_rows_without_numbers_may_be_sorted_to_find_the_one_to_mend(seed: int, tmp_path: Path) -> None:
+    ballots = random.Random(seed).choices(["○○○×", "○○×○", "○×○○", "×○○○"], [9, 6, 2, 1], k=59)
+    for rows in (["○○○×", *ballots], sorted(["○○××", *ballots], key=lambda ballot: ballot[2])):
+        a_workbook(a_folder(tmp_path, present=60) / "ballots.xlsx", {"党委委员": [NAMES, *rows]})
+        tally("count", "ballots.xlsx", cwd=tmp_path)
+    assert "丙三 ○→×；其余59张未改" in tally("diff", cwd=tmp_path).out
+
+
+def test_a_name_mended_together_with_a_mark(tmp_path: Path) -> None:
+    run(a_whole_folder(tmp_path), "count ballots.xlsx")
+    for file, cell, text in (("candidates", "A2", "甲依"), ("ballots", "B1", "甲依"), ("ballots", "B2", "×")):
+        in_cell(f"{file}.xlsx", 0, cell, text)(tmp_path)
+    run(tmp_path, "count ballots.xlsx")
+    assert "甲一与甲依可能是同一个人" in announcement(tmp_path)
+
+
+def test_places_whose_ballots_were_pasted_into_one_sheet_have_the_same_votes(tmp_path: Path) -> None:
+    for name, rows in (("a", ROWS[:6]), ("b", [ROWS[0], *ROWS[6:]])):
+        a_workbook(a_whole_folder(tmp_path) / f"{name}.xlsx", {"党委委员": rows})
+        run(tmp_path, f"count {name}.xlsx --partial --place {name}")
+    run(tmp_path, "count ballots.xlsx", "seal")
+    done = tally("verify", check_code_of(tmp_path / "out" / "a.partial.json"), cwd=tmp_path)
+    assert (done.status, "T873" in done.err) == (0, False)

@@ -25,7 +25,7 @@ from tally.double_entry.team_entry import other_figures
 from tally.folder.election import FILE as ELECTION
 from tally.folder.election import read_election
 from tally.records.originals import laid_out
-from tally.records.paired_piles import in_one_order, of_one_kind
+from tally.records.paired_piles import in_any_order, in_one_order, of_one_kind
 from tally.records.relisted import relisted, under_present_ids, winners_respelt
 from tally.records.store import FILE, read_record
 from tally.records.verify import as_collected, inputs_of
@@ -112,6 +112,8 @@ def _ballots(matched: Matched) -> Iterator[Row]:
     now, pairs = {one.key: one for one in after}, matched.pairs
     if len(before) == len(after) == len(now) and now.keys() == {one.key for one in before}:
         pairs = tuple((one, now[one.key]) for one in before)
+    elif not any(one.number for one in (*before, *after)):
+        pairs = in_any_order(pairs)
     several = any(one.pile for one in (*before, *after))
     renumbered = {(one.first, one.second) for one in matched.differences if one.column == NUMBER_HEADING}
     both = ((old, new) for old, new in pairs if old and new and old.number and new.number)

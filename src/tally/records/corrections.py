@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import nullcontext, suppress
+from itertools import product
 from pathlib import Path
 from typing import Any
 
@@ -14,7 +15,7 @@ from tally.records.atomic import SEAL
 from tally.records.ballot_changes import ContestChanges, ballot_changes, files_changed, files_in_words
 from tally.records.differences import differences
 from tally.records.plain_words import place_in_words, place_words, ruling_words, value_words
-from tally.records.relisted import under_present_ids, winners_respelt
+from tally.records.relisted import are_alike, under_present_ids, winners_respelt
 from tally.records.seal import sealed_records
 from tally.records.store import FILE, REPLACED, read_record
 from tally.records.succession import CODE, succession
@@ -177,6 +178,10 @@ def _elected(old: Mapping[str, Any], new: Mapping[str, Any]) -> Iterator[Message
                 lost=lost or say("没有"),
                 gained=gained or say("没有"),
             )
+            stood, stand = ({who["name"] for who in side["candidates"]} for side in (earlier, contest))
+            for was, name in product(sorted({*lost} - stand), sorted({*gained} - stood)):
+                if are_alike(was, name):
+                    yield say("{old}与{new}可能是同一个人，只是改正了姓名；请核对。", old=was, new=name)
             if level:
                 yield say("{names}现在与别人票数相等，还没有定。", names=level)
 

@@ -7,13 +7,16 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
-from itertools import product
+from itertools import product, zip_longest
+from operator import ne
 
 from tally.domain.ballot import Batch
 from tally.domain.count import AnyPile, Tallied
-from tally.double_entry.entry import Entry
+from tally.double_entry.entry import Entry, Typed
 
 Order = dict[str, list[int]]
+Pairs = tuple[tuple[Typed | None, Typed | None], ...]
+_A_FEW = 2  # rows that have exchanged their marks are told as they stand
 _MOST = 1 << 14  # pairs that are compared
 
 
@@ -42,6 +45,22 @@ def of_one_kind(old: Entry, new: Entry) -> tuple[Entry, Entry, dict[str, list[st
         return old, new, {}
     held = {key: _files((*new.batches.get(key, ()), *new.tallied.get(key, ()))) for key in contests}
     return old.without(files), new.without(files), {key: sorted(files & held[key]) for key in held}
+
+
+def in_any_order(pairs: Pairs) -> Pairs:
+    """Pair rows without 票号 anew where their order shows more changes than there can be: the sheet was sorted too.
+    Equal rows go together, and each that is left over with the one most like it."""
+    same = [(old, new) for old, new in pairs if old and new and old.content == new.content]
+    rest = [(old, new) for old, new in pairs if not (old and new and old.content == new.content)]
+    gone, come = (dict.fromkeys(one for pair in rest if (one := pair[side])) for side in (0, 1))
+    if len(rest) <= _A_FEW or len(gone) * len(come) > _MOST << 4:
+        return pairs
+    for old, new in sorted(product(gone, come), key=lambda pair: sum(map(ne, pair[0].content, pair[1].content))):
+        if old in gone and new in come:
+            same.append((old, new))
+            del gone[old], come[new]
+    changed = sum(old.content != new.content for old, new in same) + len(gone) + len(come)
+    return (*same, *zip_longest(gone, come)) if 2 * changed < len(rest) else pairs
 
 
 def _files(piles: Sequence[AnyPile]) -> set[str]:

@@ -50,14 +50,28 @@ def copies(partials: Sequence[Path], out: Path) -> dict[Path, bytes]:
 def place_codes(record: Table, out: Path) -> Iterator[PlaceCode]:
     """Yield the codes of every count of the places in an out folder, each worked out anew."""
     counted, counts = {file["sha256"] for file in record["inputs"]}, list(_counts(out))
-    for place in dict.fromkeys(one["place"] for one in counts):
-        own = sorted((one for one in counts if one["place"] == place), key=lambda one: len(one.get("replaces", ())))
+    counts.sort(key=lambda one: len(one.get("replaces", ())))
+    last = {one["place"]: one for one in counts}
+    together = _add_up_to([*last.values()], record)  # their ballots may have been pasted into one sheet
+    for place in last:
+        own = [one for one in counts if one["place"] == place]
         held = [one for one in own if counted >= {file["sha256"] for file in one["inputs"]}]
         for one in own:
             if held:
                 yield PlaceCode(place, one["check_code"], held[-1]["check_code"], _votes(one) == _votes(held[-1]))
             else:
-                yield PlaceCode(place, one["check_code"], "", _are_in(one, record))
+                same = _are_in(one, record) or (together and _votes(one) == _votes(last[place]))
+                yield PlaceCode(place, one["check_code"], "", same)
+
+
+def _add_up_to(partials: Sequence[Table], record: Table) -> bool:
+    """Whether all places together have the approvals of a record."""
+    votes = Counter[tuple[str, int]]()
+    for one in (one for partial in partials for one in partial["contests"]):
+        for pile in one["piles"]:
+            votes.update({(one["id"], at): who[0] for at, who in enumerate(pile["candidates"])})
+    people = ((one["id"], at, who) for one in record["contests"] for at, who in enumerate(one["candidates"]))
+    return all(votes[contest, at] == (who["approve"] or 0) for contest, at, who in people)
 
 
 def _are_in(partial: Table, record: Table) -> bool:

@@ -17,7 +17,7 @@ from ruling import ruling
 from running import tally
 from tally.desk.ballots_file import write_ballots
 from tally.folder.election import read_election
-from trust.test_entries_beside import run
+from trust.test_entries_beside import run, sort
 
 pytestmark = pytest.mark.long
 
@@ -185,3 +185,20 @@ def test_converting_does_not_wash_a_total_away(tmp_path: Path) -> None:
     a_workbook(a_folder(tmp_path) / "甲.xlsx", {"党委委员": [*ballot_rows(FORGED), ("合计", 9, 10, 7, 3)]})
     run(tmp_path, "convert 甲.xlsx ballots.csv")
     assert "T857" in verified(tmp_path, "count ballots.csv")
+
+
+@pytest.mark.parametrize("name", ["ballots.xlsx", "甲.xlsx"])
+def test_a_reader_may_sort_any_of_the_entries(name: str, tmp_path: Path) -> None:
+    run(agreed(tmp_path, TEN, FORGED, ["甲"] * 6), "count ballots.xlsx", "seal")
+    sort(tmp_path / name)
+    assert "所计的与 核对单.xlsx 相符" in (said := tally("verify", cwd=tmp_path).err)
+    assert "注意 T615" not in said
+
+
+def test_both_entries_in_one_workbook(tmp_path: Path) -> None:
+    a_workbook(a_folder(tmp_path) / "录入.xlsx", {"甲": ballot_rows(TEN), "乙": ballot_rows(FORGED)})
+    tally("reconcile", "录入.xlsx#甲", "录入.xlsx#乙", "--out", "核对单.xlsx", cwd=tmp_path)
+    settled(tmp_path / "核对单.xlsx", ["甲"] * 6)
+    run(tmp_path, "reconcile 录入.xlsx#甲 录入.xlsx#乙 --apply 核对单.xlsx --out ballots.xlsx")
+    assert "1—3。不同之处已经核定" in (said := verified(tmp_path))
+    assert "注意" not in said

@@ -23,7 +23,7 @@ from tally.records.vote_margin import Reach, reaches
 
 MEANING = say(
     "改画是说同一张选票上的赞成改给别人，或改成不赞成。少1张赞成票，差距小1票；改给对手，一减一加，差距小2票，"
-    "所以要改画的张数比相差的票数少。改到票数相等，结果就变了；换人还要再多1票。"
+    "所以要改画的张数可能比相差的票数少。改到票数相等，结果就变了；换人还要再多1票。"
     "录错、认错的选票比最少的张数还少，当选的人就不变。"
 )
 
@@ -128,7 +128,7 @@ def _lines(
     if doubt and by_rulings:
         for ruling in by_rulings:
             yield say(
-                "存疑票{doubt}张：有{rulings}张裁定为赞成，{name}（现{approve}票）{effect}。",
+                "存疑票{doubt}张：如果有{rulings}张裁定为赞成，{name}（现{approve}票）{effect}。",
                 effect=effect,
                 doubt=doubt,
                 rulings=ruling.rulings,

@@ -135,7 +135,11 @@ def certificate(entries: Sequence[Entry], settled: InputFile, agreed: Sequence[A
     """Return the rows that an agreed entry carries: what it was made from, and what each sheet held then."""
     rows: list[tuple[str, ...]] = [AGREEMENT_HEADINGS]
     sources = zip(_SOURCES, (*(entry.files for entry in entries), [settled]), strict=True)
-    rows += [(name, file.path, file.sha256) for name, files in sources for file in files]
+    rows += [
+        (name, "#".join(filter(None, (file.path, file.sheet))), file.sha256)
+        for name, files in sources
+        for file in files
+    ]
     return rows + [(_FINGERPRINT, name, value) for agreement in agreed for name, value in agreement.fingerprints]
 
 

@@ -8,16 +8,22 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
+from pathlib import PurePath
 
 from tally.ballots.ballot_file import AGREEMENT
 from tally.ballots.headings import COVER
+from tally.ballots.paths import SUFFIXES
 from tally.domain.election import Election
 from tally.domain.frozen import frozen
 from tally.domain.problem import Problems
 from tally.double_entry.agreed import fingerprint_of, fingerprinted, sources_of
+from tally.double_entry.alignment import Content
 from tally.double_entry.compare import compare
 from tally.double_entry.entry import Entry, compared_columns, read_entry
-from tally.double_entry.settlement import read_settled, settle
+from tally.double_entry.settled_by_hand import is_followed
+from tally.double_entry.settlement import COLUMNS, read_settled, settle
+from tally.folder.columns import read_rows
+from tally.sheets.table import Table
 from tally.sheets.workbook import open_workbook
 
 
@@ -37,18 +43,26 @@ class Settling:
 def settled_again(election: Election, counted: Entry, there: Mapping[str, str]) -> Iterator[Settling]:
     """Yield what each agreed entry comes to. It may name any file of this computer: only those `there` are opened,
     which are known by their hashes where they were moved or renamed."""
-    moved = {digest: name for name, digest in there.items()}
     for table in (one for one in counted.sheets if one.sheet.strip() == AGREEMENT):
-        first, second, sheets = (
-            {name if name in there and name != table.file else moved.get(one, name): one for name, one in side.items()}
-            for side in sources_of(table)
-        )
-        settling = Settling(table.file, (*first, *second), min(sheets, default=""))
+        first, second, sheets = (_where_now(side, there, table.file) for side in sources_of(table))
+        files = {_file(name): digest for name, digest in (first | second).items()}
+        settling = Settling(table.file, (*files,), min(sheets, default=""))
         with suppress(Problems):
-            if first and second and sheets and {*first, *second, *sheets} <= {*there}:
-                untouched = {*first.items(), *second.items()} <= {*there.items()}
-                settling = replace(_settled(election, counted, settling, (first, second)), untouched=untouched)
+            if first and second and sheets and {*files, *sheets} <= {*there}:
+                untouched = files.items() <= there.items()
+                settling = _settled(election, counted, replace(settling, untouched=untouched), (first, second))
         yield settling
+
+
+def _file(name: str) -> str:
+    return name.rpartition("#")[0] if PurePath(name).suffix.lower() not in SUFFIXES else name
+
+
+def _where_now(named: Mapping[str, str], there: Mapping[str, str], own: str) -> dict[str, str]:
+    moved = {digest: name for name, digest in there.items()}
+    now = {name: _file(name) for name in named}
+    now |= {name: moved.get(named[name], file) for name, file in now.items() if file not in there or file == own}
+    return {now[name] + name.removeprefix(_file(name)): digest for name, digest in named.items()}
 
 
 def _settled(election: Election, counted: Entry, settling: Settling, sides: Sequence[Mapping[str, str]]) -> Settling:
@@ -57,7 +71,10 @@ def _settled(election: Election, counted: Entry, settling: Settling, sides: Sequ
     settling = replace(settling, ballots=(*dict.fromkeys(one.paper for one in compared.differences if one.ballot),))
     if COVER in open_workbook(election.folder / sheet, sheet).sheet_names:
         return replace(settling, follows=_as_typed_again(election, counted, entries, sheet))
-    agreed = settle(election, compared, read_settled(election.folder / sheet, election)[1])[0]
+    table = read_settled(election.folder / sheet, election)[1]
+    if not settling.untouched and (numbers := _by_number(election, counted, entries, table)):
+        return replace(settling, follows=True, ballots=numbers)
+    agreed = settle(election, compared, table)[0]
     own = {
         (fingerprinted(pile), fingerprint_of(pile, contest))
         for contest in election.contests
@@ -70,7 +87,8 @@ def _settled(election: Election, counted: Entry, settling: Settling, sides: Sequ
 def _as_compared(election: Election, hashes: Mapping[str, str]) -> Entry:
     """Read an entry with the hashes by which the settled sheet knows it: it may have been saved since."""
     entry = read_entry(election, [str(election.folder / path) for path in hashes])
-    return replace(entry, files=tuple(replace(one, sha256=hashes.get(one.path, "")) for one in entry.files))
+    known = {_file(name): digest for name, digest in hashes.items()}
+    return replace(entry, files=tuple(replace(one, sha256=known.get(one.path, "")) for one in entry.files))
 
 
 def _as_typed_again(election: Election, counted: Entry, entries: Sequence[Entry], third: str) -> bool:
@@ -78,13 +96,27 @@ def _as_typed_again(election: Election, counted: Entry, entries: Sequence[Entry]
     again = Entry({}, {}, (), ())
     with suppress(Problems):  # it is empty where both agreed throughout
         again = read_entry(election, [str(election.folder / third)])
+    ballots = _side_by_side(election, counted, *entries, again)
+    return all(own == (first if first == second else settled or first) for _, (own, first, second, settled) in ballots)
+
+
+def _by_number(election: Election, counted: Entry, entries: Sequence[Entry], sheet: Table) -> tuple[str, ...]:
+    """Return the 票号 that differ, if each cell is counted as both typed it or else as settled: an entry may have
+    been sorted since, and then its rows are not those that the sheet lists."""
+    ballots = [*_side_by_side(election, counted, *entries)]
+    rows = sum(len(pile.first_of_rows()) for piles in counted.batches.values() for pile in piles)
+    if rows != len(ballots) or not all(all(sides) for _, sides in ballots):
+        return ()
+    cells = (cell for _, sides in ballots for cell in zip(*sides, strict=True))
+    differ = [first != second for own, first, second in cells if not own == first == second]
+    listed = sum(bool(row["number"]) for row in read_rows(sheet, COLUMNS).rows)
+    follows = differ == [True] * listed and is_followed(sheet, election, counted, double=False)
+    return tuple(number for number, (_, first, second) in ballots if first != second and follows)
+
+
+def _side_by_side(election: Election, *entries: Entry) -> Iterator[tuple[str, list[Content]]]:
+    """Yield each 票号 of the first entry with what every entry has under it; nothing where one lacks it."""
     for contest in election.contests:
-        columns = compared_columns(contest, counted, *entries, again)
-        own, first, second, settled = (
-            {one.number: one.content for one in entry.ballots(contest, columns)} for entry in (counted, *entries, again)
-        )
-        if any(
-            own.get(key) != (one if one == second.get(key) else settled.get(key, one)) for key, one in first.items()
-        ):
-            return False
-    return True
+        columns = compared_columns(contest, *entries)
+        typed = [{one.number: one.content for one in entry.ballots(contest, columns)} for entry in entries]
+        yield from ((number, [one.get(number, ()) for one in typed]) for number in typed[0])

@@ -25,6 +25,7 @@ from tally.double_entry.settled_again import Settling, settled_again
 from tally.handover.custody import gaps_in_custody
 from tally.records import journal
 from tally.records.lying_about import put_by_people
+from tally.records.originals import laid_out
 from tally.records.other_results import Record
 from tally.records.printed_values import replaced_codes
 from tally.records.said_when_made import said_when_made
@@ -49,7 +50,9 @@ def rival_entries(record: Record, root: Path, out: Path, said: Sequence[Problem]
     with suppress(Problems, OSError):
         if 0 < sum(file.get("ballots", 0) for file in files) <= MOST_BALLOTS:
             election = as_counted(record, root)
-            counted = read_entry(election, [as_typed(file, root / file["path"]) for file in files])
+            with laid_out(record, out) as kept:  # a reader may have sorted what lies in the folder
+                paths = [as_typed(file, (kept or root) / file["path"]) for file in files]
+                counted = read_entry(replace(election, folder=kept or root), paths)
             put_in = (seen_from(path, root) for path in sorted(put_by_people(root, [out], SHEETS)))
             there = {
                 name: journal.sha256(root / name) for name in filter(_is_a_table, (*files_beside(root, out), *put_in))
@@ -60,6 +63,9 @@ def rival_entries(record: Record, root: Path, out: Path, said: Sequence[Problem]
             told |= {one["path"] for one in record["inputs"] if one["role"] in _ENTRIES}
             others = [name for name in there if name not in told and there[name] not in announced]
             settled = {name: one.sheet for one in settlings if one.follows for name in (*one.entries, one.sheet)}
+            # Both entries in one workbook add up to nothing that anybody has counted.
+            both = {one.entries[0] for one in settlings if one.follows and len(one.entries) == 1}
+            others = [name for name in others if name not in both]
             yield from (rivals := [*_rivals(record, election, counted, others, settled)])
             yield from _duly_settled(settlings, {one.place for one in rivals})
             yield from (replace(one, remedy=_ASK) for one in said_when_made(election, record, said))

@@ -223,3 +223,47 @@ def test_figures_laid_out_otherwise_are_told_the_way_to_a_tally_sheet(tmp_path: 
     lines = [(first, *(cell for one in across for cell in one[at::3])) for at, first in enumerate(("组别", "", "一组"))]
     with pytest.raises(AssertionError, match="改排成计票单"):
         said(tmp_path, lines)
+
+
+def test_what_stands_under_a_tally_sheet_is_nobody(tmp_path: Path) -> None:
+    foot = [("其中：超选", 0), ("过半数票数", 61), ("本次选举有效。",), ("总监票人签字：",), ("罗白云",)]
+    said(tmp_path, [*figures(), *foot])
+    assert "T857" in said(tmp_path, [*figures(), (f"当选人：{'、'.join((*NAMES[:6], NAMES[7]))}",)])
+    with pytest.raises(AssertionError, match="T377"):
+        said(tmp_path, [*figures(), ("阿依古丽·买买提", 3)])
+
+
+@pytest.mark.parametrize("noted", [VOTES, OTHERS])
+def test_a_second_count_beside_the_first(noted: list[int], tmp_path: Path) -> None:
+    first = [("姓名", "得票"), *zip(NAMES, VOTES, strict=True)]
+    for sheet in (
+        [*first, (), ("复核",), *zip(NAMES[6:8], noted[6:8], strict=True)],
+        [("", *NAMES), ("第一遍", *VOTES), ("第二遍", *noted)],
+        [("姓名", *NAMES[:5]), ("得票", *noted[:5]), ("姓名", *NAMES[5:]), ("得票", *noted[5:])],
+        [("姓名", "赞成人数"), *((name, f"{got}人") for name, got in zip(NAMES, noted, strict=True))],
+    ):
+        assert ("T857" in said(tmp_path, rows(), 汇总=sheet)) is (noted is OTHERS), sheet
+    for foot in ([("合计", *VOTES), ("复核", *[""] * 6, *noted[6:8])], [("○", *noted), ("×", *votes(HALL, "×"))]):
+        assert ("T857" in said(tmp_path, [*rows(), *foot])) is (noted is OTHERS)
+
+
+@pytest.mark.parametrize("noted", [1, 66])
+def test_the_total_of_somebody_written_in(noted: int, tmp_path: Path) -> None:
+    ballots = [*HALL[:-1], "○○○○○○×××"]
+    sheet = [("票号", *NAMES, "另选他人1", "另选他人1符号"), *rows()[1:-1], (120, *ballots[-1], "钱夏至", "○")]
+    for foot in (("合计", *votes(ballots), "钱夏至", noted), (f"另选他人：钱夏至{noted}票",)):
+        assert ("钱夏至是66票" in said(tmp_path, [*sheet, foot])) is (noted == 66)
+
+
+@pytest.mark.parametrize("label", ["无效票", "空白票", "赞成票"])
+def test_a_heap_that_has_its_size_and_no_marks(label: str, tmp_path: Path) -> None:
+    sheet = [(at or "序号", *row) for at, row in enumerate(heaps())]
+    assert "这36张没有计入" in said(tmp_path, [*sheet, (label, *[""] * 9, 36)])
+
+
+def test_a_register_of_void_ballots_that_agrees(tmp_path: Path) -> None:
+    register = [("序号", "票号", "无效原因"), (1, 119, "多选"), (2, 120, "有记号"), ("合计", "2张")]
+    sheet = [*rows()[:-2], (119, *"○" * 9), (120, *HALL[-1], "有记号")]
+    assert "T509" not in said(tmp_path, sheet, 无效票登记=register)
+    with pytest.raises(AssertionError, match="T509"):
+        said(tmp_path, rows(), 无效票登记=register)

@@ -31,11 +31,13 @@ _ADDED_UP = "([合小总统累共]计|总数|汇总)"
 _FIGURES = regex(  # what a row of results is called where a 票号 would stand
     rf"(.{{0,4}}得票(得?票)?(数|张数|票数|人数)?|得?票数){_ADDED_UP}?"
     rf"|(赞成|同意|不赞成|不同意|反对|弃权|部分无效)票?数?{_ADDED_UP}?|(得票|赞成|同意)率"
-    "|(手工|人工|黑板|唱票|复核|复点)+(合计|统计|汇总|计票|得票|结果|票数?|数)?"
+    "|[减扣]除?:?(无效|废)票"
+    "|(手工|人工|电脑|黑板|唱票|复核|复点)+(合计|统计|汇总|计票|得票|结果|票数?|数)?"
 )
+_SHORT_LABELS = frozenset({*"○×√空", "差额", "差数"})
 _SENTENCE = regex(r"(?=.*[，,。；;：:！!])(?=.*[\u4e00-\u9fff\d]{8})")  # no list of names: none is that long
 _OF_THE_COUNT = regex(
-    r"(无效|废|弃权|空白)票[:：]|当选人?\S*[:：]|半数[为是]|一半|核对无误|剩余.*剪角|(工作|指导)组|主席团"
+    r"(无效|废|弃权|空白)票[:：]|当选人?\S*[:：]|半数[为是]|一半|核对无误|^另选他人[:：].{2,4}\d+票|剩余.*剪角|(工作|指导)组|主席团"
     r"|\d[张名]\W(有效|无效|候选人|差额|应选|实到).{0,2}\d+[张名]|全部有效|姓氏笔画|[○×√]不?赞成\W+[○×√]"
 )
 _SIGNS = regex(r"总?[监计唱记]票[人员](\(?签[字名]\)?)?:?")
@@ -67,12 +69,15 @@ def without_foot(grid: Grid, rows: Rows, number: int | None, marks: Collection[i
         numbers = grid.codes[number, rows]
         dropped |= totals[numbers]
         called = grid.told(is_called_total)[numbers]
+        if (short := grid.told(_SHORT_LABELS.__contains__)[numbers]).any():  # only from a row of sums on
+            cells = grid.codes[np.array([*marks], dtype=np.int64)[:, np.newaxis], rows]
+            called |= short & np.maximum.accumulate(_are_sums(grid, cells)) & cells.any(axis=0)
         if called.any():
             figures = ~grid.told(lambda text: text.strip() and not _FIGURE.fullmatch(text.strip()))
             cells = grid.codes[np.array([*marks], dtype=np.int64)[:, np.newaxis], rows]
             dropped |= called & figures[cells].all(axis=0)
     if dropped.any() and marks:
-        dropped &= ~_holds_marks(grid, rows, marks)
+        dropped[dropped] = ~_holds_marks(grid, rows[dropped], marks)
     if number is not None:  # what follows from the totals
         dropped |= grid.told(is_result)[grid.codes[number, rows]]
     if dropped.any():
@@ -134,8 +139,14 @@ def _says_the_same(grid: Grid, row: int, heading: int) -> bool:
 
 def _holds_marks(grid: Grid, rows: Rows, marks: Collection[int]) -> npt.NDArray[np.bool_]:
     """Mark the rows with a sign, a word or a name among the marks: a ballot, whatever stands where its 票号 would."""
-    said = grid.told(is_mark)
-    return np.asarray(said[grid.codes[np.array([*marks], dtype=np.int64)[:, np.newaxis], rows]].any(axis=0))
+    cells = grid.codes[np.array([*marks], dtype=np.int64)[:, np.newaxis], rows]
+    names = grid.told(is_likely_name)[cells] & _are_sums(grid, cells)  # somebody written in, with a total
+    return np.asarray((grid.told(is_mark)[cells] & ~names).any(axis=0))
+
+
+def _are_sums(grid: Grid, cells: npt.NDArray[np.integer]) -> npt.NDArray[np.bool_]:
+    great = [code for code in grid.used(cells.ravel()) if len(text := grid.texts[code]) > 1 and text.isdecimal()]
+    return np.asarray(grid.among(great)[cells].sum(axis=0) > 1)
 
 
 def is_mark(text: str) -> bool:

@@ -72,6 +72,10 @@ def against_votes_across(
         return
     totals = [rows[row] for row in rows if any(map(is_total, grid.row_texts(row)))]
     teams = [votes for votes in rows.values() if votes not in totals]
+    if again := [votes for votes in teams if 10 * abs(sum(votes) - sum(least)) <= sum(least)]:
+        so_far = any(grid.text(row, 0).startswith("前") for row in rows)
+        if so_far or all(votes in again or not any(votes) for votes in teams):  # all ballots, counted once more
+            totals, teams = [*totals, *(again[-1:] if so_far else again)], []
     for votes in (*totals, [*map(sum, zip(*teams, strict=True))]) if teams else totals:
         if others := apart(votes):
             who = max(others, key=lambda at: abs(votes[at] - least[at]))

@@ -5,10 +5,15 @@ A sheet that holds the very votes of most candidates is a count of them, whateve
 
 from __future__ import annotations
 
+import re
+from collections import Counter
 from collections.abc import Iterator, Sequence
+
+import numpy as np
 
 from tally.ballots.hand_figures import is_other_list
 from tally.ballots.hand_results import REMEDY, all_approvals, passing
+from tally.domain.ballot import Batch
 from tally.domain.count import AnyPile
 from tally.domain.election import Contest, Election
 from tally.domain.message import say
@@ -17,6 +22,8 @@ from tally.domain.regex import regex
 from tally.sheets.grid import Grid
 
 _NUMBER = regex(r"(?<![\d.])\d{1,6}(?![\d.%％号年月日岁张名人])")
+_BEHIND = regex(r"[\s:：得]*(\d{1,6})[票\s]")
+_OTHERWISE = frozenset({"年龄", "票号", "序号", "编号"})
 _TELLING = 4  # different figures that agree
 _EACH = 5  # numbers for a candidate; among more, any would be found
 _MOST_TEXTS, _LONGEST = 500, 400
@@ -47,3 +54,23 @@ def by_numbers_alone(grid: Grid, piles: Sequence[AnyPile], contest: Contest, ele
                 )
                 yield warning("T857", grid.place(), found, REMEDY)
                 return
+
+
+def of_those_written_in(grid: Grid, piles: Sequence[AnyPile], election: Election) -> Iterator[Problem]:
+    """Warn where more than half of the votes stand behind a name that is written on fewer ballots (T857)."""
+    typed = Counter(name.key for pile in piles if isinstance(pile, Batch) for name in pile.write_ins if name.key)
+    if not typed or is_other_list(grid) or not all(isinstance(pile, Batch) for pile in piles):
+        return
+    ballots = sum(pile.ballots for pile in piles)
+    half = (election.attendance.present or ballots) // 2
+    for name, times in typed.most_common(_TELLING):
+        cells = np.argwhere(grid.told(re.compile(re.escape(name)).search)[grid.codes])
+        for column, row in cells[-_MOST_TEXTS:].tolist():
+            said = _BEHIND.match(f"{grid.text(row, column).partition(name)[2]} {grid.text(row, column + 1)} ")
+            if (
+                said
+                and max(times, half) < int(said[1]) <= ballots
+                and not _OTHERWISE.intersection(grid.column_texts(column + 1)[:_EACH])
+            ):
+                found = say("这里{name}是{noted}票，录入的是{typed}票", name=name, noted=int(said[1]), typed=times)
+                yield warning("T857", grid.place(row, column), found, REMEDY)

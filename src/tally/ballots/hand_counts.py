@@ -7,7 +7,7 @@ from itertools import chain, islice, product
 
 import numpy as np
 
-from tally.ballots.hand_anywhere import by_numbers_alone
+from tally.ballots.hand_anywhere import by_numbers_alone, of_those_written_in
 from tally.ballots.hand_figures import Noted, may_be_votes, teams_together, title_of
 from tally.ballots.hand_results import (
     Team,
@@ -48,10 +48,11 @@ def other_result(grids: Sequence[Grid], piles: Sequence[AnyPile], election: Elec
 
 
 def _anywhere(grids: Sequence[Grid], piles: Sequence[AnyPile], election: Election) -> Iterator[Problem]:
-    for grid, contest in product((grid for grid in grids if not is_read(grid, piles)), election.contests):
+    for grid, contest in product(grids, election.contests):
         own = [pile for pile in piles if pile.contest == contest.id]
         if own and sum(pile.ballots for pile in own) >= most_ballots(contest, election):
-            yield from by_numbers_alone(grid, own, contest, election)
+            yield from () if is_read(grid, piles) else by_numbers_alone(grid, own, contest, election)
+            yield from of_those_written_in(grid, own, election)
 
 
 def _where_noted(grids: Sequence[Grid], piles: Sequence[AnyPile], election: Election) -> Iterator[Problem]:
@@ -74,7 +75,9 @@ def _only_by_hand(noted: Sequence[Noted], piles: Sequence[AnyPile], election: El
     for grid in {one.grid.place(): one.grid for one in counts if not is_read(one.grid, piles)}.values():
         said = {one.place for one in stray_names(grid, piles, election.contests)}
         names = stray_names(grid, piles, election.contests, figures=True)
-        yield from islice((one for one in names if one.place not in said), 1)
+        before = election.previous.contests.values() if election.previous else ()
+        stood = {who.name for contest in before for who in contest.standing}
+        yield from islice((one for one in names if one.place not in said and one.found.values["name"] not in stood), 1)
 
 
 def may_state(grid: Grid) -> bool:

@@ -18,6 +18,7 @@ from tally.ballots.hand_spellings import (
     bare_key,
     by_surnames,
     called_elected,
+    counted_again,
     in_figures,
     listed_as_elected,
     of_another_contest,
@@ -50,7 +51,9 @@ _SO_FAR = regex(r"前\d|累计|[截唱][至到]|全部")
 # Between a name and its votes.
 _GOT = "(?:同志|[(（][男女][)）])?[(（:：]?(?:[共获]?得(?:票数?|赞成票?)?|赞成票?)?[:：]?[(（_＿…]{0,8}"
 _CALLED = r"((?<=[:：])\d{1,4}(?![\d岁年月号.:：-])|\d{1,9}(?=票))"
-_SUMS_UP = regex(r"\D[:：]\s*\d|[合总小共]计|得票|票数|率|名次|排名|\d票|[当落]选|唱票(?![人员])|[(（]\d\d+[)）]")
+_SUMS_UP = regex(
+    r"\D[:：]\s*\d|[合总小共]计|得票|票数|率|名次|排名|\d票|[当落]选|唱票(?![人员])|复核[:：]\D+\d|[(（]\d\d+[)）]"
+)
 Found = tuple[Cell, list[str]]
 VOTES = frozenset({"得票", "得票数", "票数", "总票数"})
 RANKS = ("名次", "排名")
@@ -58,13 +61,13 @@ _ABOVE = 3  # rows over the headings
 _ABREAST = 8  # cells next to a name
 _SIGNED = regex(r"[-+]?\d{1,6}票?")
 _NO_VOTES = regex(
-    "[龄岁号码年月日率比%％序排座桌室房楼层页差元费额]|电话|手机|时间|笔画|[名届]次|[得评总]分|分数|人数|半数"
+    "[龄岁号码年月日率比%％序排座桌室房楼层页差元费额]|地点|电话|手机|时间|笔画|[名届]次|[得评总]分|分数|人数|半数"
     "|[领需未]|实到|收回|有效"
     "|不赞成|不同意|反对|弃权|无效|×|另选|其中|[组类性]别|小组$|代表团$|选区|推荐|预选|测评"
 )
 _OTHER_LISTS = regex(
-    "名册|(代表|候选人|人员)名单|主席[团台]|签到|简[历介]|座[位次]|分工|住宿|通讯|推荐|预选|测评|考[察核]|上一?[届次]"
-    "|酝酿|[联政]审"
+    "名册|(代表|候选人|人员)名单|主席[团台]|签到|简[历介]|座[位次]|分工|住宿|通讯|推荐|(?<!经)预选|测评|考[察核]|上一?[届次]"
+    "|酝酿|[联政]审|征求意见|代表构成"
 )
 _STRANGERS = 8  # so many may be written in, or sign
 
@@ -154,7 +157,7 @@ def _found(grid: Grid, contest: Contest) -> Iterator[Found]:
         if all(named):
             yield from _beside_names(grid, contest)
             yield from _under_names(grid, contest)
-            yield from stroke_by_stroke(grid, contest)
+            yield from (*stroke_by_stroke(grid, contest), *counted_again(grid, contest))
         # One or two who stand for both offices, in the other one's list.
         guests = 0 < sum(named) <= 2 and sum(map(is_likely_name, keys)) > 3 * sum(named)
         if all(named) or grid.sheet == COVER or not (guests or of_another_contest([grid.sheet, *words], contest)):

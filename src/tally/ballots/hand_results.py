@@ -106,13 +106,25 @@ def by_contest(
     for contest in election.contests:
         own = [pile for pile in piles if pile.contest == contest.id]
         sheets = [grid for grid in grids if not _is_of_an_earlier_vote(grid, own, election)] if own else []
-        if noted := [_in_order(one, own, contest) for grid in sheets for one in noted_for_each(grid, contest)]:
+        found = (_in_order(one, own, contest) for grid in sheets for one in noted_for_each(grid, contest))
+        if noted := [one for one in found if not _are_the_votes_before(one, contest, election)]:
             yield contest, noted, own, sum(pile.ballots for pile in own) >= most_ballots(contest, election)
 
 
 def _is_of_an_earlier_vote(grid: Grid, piles: Sequence[AnyPile], election: Election) -> bool:
-    titled = "预选" in grid.text(0, 0) and election.stage is Stage.FORMAL
-    return "预选" in grid.sheet or "酝酿" in title_of(grid) or (titled and not is_read(grid, piles))
+    titled = "预选" in grid.text(0, 0) and election.stage is Stage.FORMAL and "正式选举" not in grid.text(0, 0)
+    return (
+        "预选" in grid.sheet
+        or bool(re.search("酝酿|征求意见|主席团表决", title_of(grid)))
+        or (titled and not is_read(grid, piles))
+    )
+
+
+def _are_the_votes_before(noted: Noted, contest: Contest, election: Election) -> bool:
+    if not (earlier := election.previous and election.previous.contests.get(contest.id)):
+        return False
+    votes = {who.key: who.approve for who in earlier.standing}
+    return noted.figures == [votes.get(earlier.key_of(who)) for who in contest.candidates]
 
 
 def _in_order(noted: Noted, piles: Sequence[AnyPile], contest: Contest) -> Noted:

@@ -22,13 +22,14 @@ _IN_WORDS = regex(
     rf"|(\d{{1,9}})票{_APPROVING}"
 )
 _WITH_A_NOTE = regex(
-    r"(?:共|[(（])?(\d{1,9})\s*(?:[)）]?[张票]|(?<=\d\d)[)）])|(\d{1,3})\s*[票张]?\s*[(（][^()（）岁年]{1,12}[)）]"
+    r"(?:共|[(（])?(\d{1,9})\s*(?:[)）]?[张票人]|(?<=\d\d)[)）])|(\d{1,3})\s*[票张]?\s*[(（][^()（）岁年]{1,12}[)）]"
 )
 _WORKED = regex(
     r"(\d{1,3})(?:\s*[/／]\s*\d{1,3}){2}|([0-9]{1,6}(?:\s*[+＋]\s*[0-9]{1,6})+)(?:\s*[=＝]\s*(\d{1,6}))?票?"
 )
 _LESS, _OUT_OF = regex(r"(\d{2,3})\s*[-－]\s*(\d)"), regex(r"(\d{1,3})\s*[/／]\s*(\d{2,3})")
 _MONTHS, _DAYS = 12, 31  # up to these, two numbers may be a date
+_AGAIN = regex("(复[核点查]|重[点数唱])(结果|后)?([:：]|$)")
 _NUMBERED = regex(r"^[(（]?\d{1,3}号?[.．、)）\s]*(?=[^\W\d])")
 _FIVES = regex(r"(?:[正5]\s*[×xX*＊]\s*(\d{1,4})|(\d{1,4})\s*个?正字?)\s*(?:[+＋加零]?\s*([1-4])[笔画划票]?)?")
 _AFTER_A_SURNAME = regex(r"(?<![^\W\d票])([^\W\d])[:：(（]?(\d{1,6})(?![\d号组年月日])")
@@ -91,6 +92,17 @@ def stroke_by_stroke(grid: Grid, contest: Contest) -> Iterator[tuple[Cell, list[
             votes.setdefault(key, []).extend(sum(map(STROKES.__getitem__, text)) for text in strokes)
         if {*keys} <= {*votes} and max(len(votes[key]) for key in keys) > _ANSWERS:
             yield (0, 0), [f"{sum(votes[key])}票" for key in keys]
+
+
+def counted_again(grid: Grid, contest: Contest) -> Iterator[tuple[Cell, list[str]]]:
+    """Yield the figures behind the few names that follow the word 复核, in its row or in those below."""
+    for row in grid.rows_with(_AGAIN.match, grid.rows, digits=False)[-_LABELS:]:
+        if _AGAIN.match(grid.text(row, 0)):
+            lines = (" ".join(grid.row_texts(at)[:_LABELS]) for at in range(row, min(row + _ANSWERS + 1, grid.rows)))
+            words = "|".join(line[:_LONGEST] for line in lines)
+            said = [re.search(rf"{re.escape(who.key)} ?(\d{{1,6}})(?![\d号])", words) for who in contest.candidates]
+            if sum(map(bool, said)) > 1:
+                yield (row, 0), [f"{one[1]}票" if one else UNSAID for one in said]
 
 
 def by_surnames(grid: Grid, contest: Contest, words: str) -> Iterator[tuple[Cell, list[str]]]:

@@ -6,6 +6,7 @@ from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from dataclasses import replace
 
+from tally.ballots.ballot_columns import NUMBER_HEADING
 from tally.ballots.ballot_sheet import Reading, read_part, setting_of
 from tally.ballots.hand_spellings import stroke_by_stroke
 from tally.ballots.layouts.layout import Part
@@ -14,6 +15,7 @@ from tally.ballots.remarks import Pile
 from tally.ballots.which_layout import parts_of
 from tally.domain.ballot import Batch
 from tally.domain.election import Election
+from tally.domain.legend import WORDS
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, Severity, error, errors_among, place, warning
 from tally.domain.regex import regex
@@ -44,7 +46,7 @@ def look_like_ballots(
 
             if votes_across(grid, parts[0].contest):
                 reading.across.append((grid, parts.pop().contest))
-            elif any(stroke_by_stroke(grid, parts[0].contest)):  # a blackboard with the names across
+            elif any(stroke_by_stroke(grid, parts[0].contest)) or _has_no_marks(grid):  # a blackboard, a list
                 parts.clear()
         # A list of errors names candidates beside 票号, like a form whose headings nobody understands.
         unread = all(part.layout == "form" and part.grid is None for part in parts)
@@ -63,6 +65,13 @@ def look_like_ballots(
         elif not unread:
             reading.figures.append(grid)
     return sums
+
+
+def _has_no_marks(grid: Grid) -> bool:
+    """Whether a sheet holds names, words and greater numbers, hardly any of them twice: so no sign of any typist."""
+    texts = [text.strip() for text in grid.texts if text.strip()]
+    signs = any(len(text) == 1 or text in WORDS or text == NUMBER_HEADING for text in texts)
+    return not signs and 4 * grid.filled() <= 5 * len(texts)
 
 
 def parts_beside(grid: Grid, election: Election) -> list[Part]:

@@ -27,6 +27,7 @@ from tally.domain.message import say
 from tally.domain.problem import Problem, error, warning
 from tally.domain.regex import regex
 from tally.names.titles import is_likely_name
+from tally.sheets.annotations import is_total
 from tally.sheets.grid import Grid
 
 BLANK_BALLOT = "空白票"
@@ -231,6 +232,7 @@ def notes_aside(grid: Grid, piles: Sequence[Pile]) -> list[Problem]:
         ]:
             column = next(at for at, text in enumerate(grid.row_texts(row)) if ballot_column(folded(text)) == "number")
             lines = (line for line in range(row + 1, grid.rows) if not _DONE.search("".join(grid.row_texts(line))))
+            lines = (line for line in lines if not any(map(is_total, grid.row_texts(line))))
             numbers = [text for line in lines if (text := grid.text(line, column)).strip() not in NOTHING]
             listed = f"{grid.sheet} {' '.join(numbers)}"
             notes = [(row, column)] if numbers and not void_already(listed, piles) else []
@@ -283,7 +285,7 @@ def names_contest(text: str, contest: Contest) -> bool:
 
 def void_already(text: str, piles: Sequence[Pile]) -> bool:
     """Whether a note says nothing but that ballots are void, and each that it names is."""
-    bare = _DAY.sub("", fold(text))
+    bare = _DAY.sub("", fold(re.sub(r"(?<=\d)\s+(?=\d)", ",", text)))
     if _MISTYPED.search(bare) or _CHANGED.search(bare):
         return False
     wanted = {number_key(number) for number in re.findall(r"\d+", bare)}

@@ -43,6 +43,7 @@ _WORDS = (
     "全场 之和 应等于 等于 红色 白色 黑色 蓝色 黄色 粉色 领导 工作 签字后 生效 手工 人工 黑板 "
     "同志 发放 领取 回收 交回 参会 比例 法定 符合 两委 组长 组员 支书 星期 不少于 少于 不低于 五分之四 三分之二 一半 "
     "可以进行 有选举权 实到会 女代表 女性 实际 达到 收到 相等 方可 最低 所需 项目 基本 "
+    "如下 多少 校验 正确 决议 顺序 数值 "
     "属实 完毕 组织部 秘书处 上报 留存 选填 必填 原因 注明 写明 如有 名次 排名 是否 超过 过半 半数 相符 主持 主席团 "
     "ballots ballot sheet page of total date signature signed entry election committee approve oppose abstain note"
 )

@@ -27,6 +27,7 @@ from tally.sheets.grid import Grid
 _MOST_ROWS = 200  # rows between and below ballots that are looked at
 _SHOWN = 3
 _BEHIND_A_FIGURE = regex(r"\s?[票张人]$|(\s?[/／:：]\s?\d{1,9}){1,3}$")
+_A_HEAP = regex("(?<!部分)((?P<void>无效|废)|(?P<blank>空白|弃权)|不?赞成|不?同意|反对)票?")
 Figures = npt.NDArray[np.int64]
 
 
@@ -47,6 +48,7 @@ def sums_that_differ(grid: Grid, headings: Headings, batch: Batch, seats: int) -
         *beside,
         *_below(grid, headings, batch, void),
         *_of_times(grid, headings, batch),
+        *_bare_heaps(grid, headings, batch, void),
         *_of_void(grid, headings, batch, void),
     ]
 
@@ -68,6 +70,21 @@ def _of_times(grid: Grid, headings: Headings, batch: Batch) -> Iterable[Problem]
                 yield warning(
                     "T857", grid.place(row, column), found, say("对照选票，查找漏录或多录的票；是这句话写错的，改正它")
                 )
+
+
+def _bare_heaps(grid: Grid, headings: Headings, batch: Batch, void: npt.NDArray[np.bool_]) -> Iterable[Problem]:
+    """Yield a problem for each row with a 张数 and no marks that was taken for a total, and adds up nothing typed."""
+    if (column := headings.of_ballot.get("times")) is None or batch.rows is None:
+        return
+    blank = (batch.marks == Mark.ABSTAIN).all(axis=0) & ~void
+    for row in np.setdiff1d(np.arange(headings.row + 1, grid.rows), batch.rows)[:_MOST_ROWS].tolist():
+        said, label = int(_figures([grid.text(row, column)])[0]), _A_HEAP.search("|".join(grid.row_texts(row)))
+        if label and said > 0 and not any(grid.text(row, at).strip().isdecimal() for at in headings.candidates):
+            typed = void if label["void"] else blank if label["blank"] else ~void
+            if said != np.count_nonzero(typed):
+                found = say("“{text}”一行只有张数、没有符号，这{count}张没有计入", text=label[0], count=said)
+                remedy = say("是一摞票的，写上票号，照票录入符号；无效的在“整票无效”一列写原因，空白的在备注写“空白票”")
+                yield warning("T857", grid.place(row, column), found, remedy)
 
 
 def _of_void(grid: Grid, headings: Headings, batch: Batch, void: npt.NDArray[np.bool_]) -> Iterable[Problem]:
@@ -181,7 +198,7 @@ def _of_approvals(grid: Grid, row: int, *, first: bool) -> bool:
     """Whether a reader takes a row of sums for approvals: it says so, or is the `first` and says only 合计, 唱票."""
     words = "".join(text for text in map(folded, grid.row_texts(row)) if not text.isdecimal())
     rest = re.sub("[合总小共统]计|[手人]工|复[核点]|结果|[唱点计票数]", "", words)
-    return rest in ("赞成", "同意", "得") or (first and bool(words) and not rest)
+    return rest in ("赞成", "同意", "得") or ((first or words[:1] in "复手人唱") and bool(words) and not rest)
 
 
 def _in_any_order(said: Figures, made: Sequence[Figures]) -> list[Figures]:

@@ -28,6 +28,11 @@ from tally.sheets.table import Area
 
 _NOBODY = regex("[合小总共]计|(应到|实到|发出|印制|剩余)(会|代表|党员|选票)?(人数|张数|数)?[:：]?")
 _CLOSING = regex(r"本表一式|第?.{1,3}组[计监唱]票[人员]")
+_A_FIGURE = regex(
+    "(其中[:：]?)?([超多]选|有记号|破损|空白|弃权|未收回|应选|差额|过?半数|当选线?|联系电话)(的|选?票)?(人数|张数|数|名额)?[:：]?"
+)
+_A_SENTENCE = regex("。$|^当选.{0,4}[:：]")
+_SIGNS_BELOW = regex("总?[计监唱]票[人员](签[字名])?[:：]?")
 _VOTES = regex("得?票数?")
 _WRITTEN_IN = 64  # rows of a table of those written in
 MOST = 100_000_000
@@ -69,7 +74,10 @@ def team_pile(grid: Grid, block: Block, contest: Contest, name: str, team: str) 
         if index is None and (_NOBODY.fullmatch(folded(text)) or _is_total(own) or (blank and text in NOTHING)):
             continue
         said = _is_signed([text]) or bool(_CLOSING.match(text) and is_routine(text)) if text else _is_signed(own)
-        if index is None and said and not any(cell.removesuffix("票").isdecimal() for cell in cells):
+        votes_beside = any(cell.removesuffix("票").isdecimal() for cell in cells)
+        below = len(figures) == len(contest.candidates) and _is_of_the_foot(text, votes_beside=votes_beside)
+        below |= blank and not inside_write_ins and _SIGNS_BELOW.fullmatch(called(grid, block, row - 1)) is not None
+        if index is None and (below or (said and not votes_beside)):
             problems.append(info("T318", grid.place(row), say("这一行是表下的说明，没有当作选票")))
             continue
         if not text:
@@ -162,6 +170,14 @@ def candidates_of(grid: Grid, block: Block) -> Iterator[str]:
 def _is_total(texts: Sequence[str]) -> bool:
     """Tell whether a row below the people says 有效, 无效 or 领回 and is nobody's."""
     return any(number_said(cell, kind) is not None for cell in texts for kind in NUMBERS)
+
+
+def _is_of_the_foot(text: str, *, votes_beside: bool) -> bool:
+    """Tell whether words below the last candidate are nobody's name: a figure of the count, or a sentence, which is
+    shown where it is not known to be harmless."""
+    if _A_FIGURE.fullmatch(folded(text)):
+        return True
+    return not votes_beside and _A_SENTENCE.search(text) is not None and "另选" not in text
 
 
 def _is_signed(texts: Sequence[str]) -> bool:

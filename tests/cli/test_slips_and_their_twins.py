@@ -267,3 +267,23 @@ def test_a_register_of_void_ballots_that_agrees(tmp_path: Path) -> None:
     assert "T509" not in said(tmp_path, sheet, 无效票登记=register)
     with pytest.raises(AssertionError, match="T509"):
         said(tmp_path, rows(), 无效票登记=register)
+
+
+@pytest.mark.parametrize("name", ["汇总", "工作人员", "代表名册"])
+def test_a_trial_count_takes_no_sum_and_no_other_list_for_ballots(name: str, tmp_path: Path) -> None:
+    ticks = [("姓名", "签到", "领票"), *((who, "√", "√") for who in ("江月明", "柳青青", "罗白云"))]
+    a_workbook(tmp_path / "ballots.xlsx", {"党委委员": rows(), name: figures() if name == "汇总" else ticks})
+    run = tally("count", "ballots.xlsx", "--seats", "7", cwd=tmp_path)
+    assert (run.status, "选票120张" in run.out) == (0, True), run.err
+
+
+def test_a_summary_with_the_names_across_may_leave_its_noughts_out(tmp_path: Path) -> None:
+    sheet = [("项目", *NAMES), ("赞成", *VOTES), ("弃权", 0, "/", ""), ("结果", *["当选"] * 7)]
+    assert "T857" not in said(tmp_path, rows(), 汇总=sheet)
+
+
+@pytest.mark.parametrize("name", ["汇总", "二组汇总", "流动票箱合计"])
+def test_a_trial_count_speaks_of_a_sum_that_is_of_other_ballots(name: str, tmp_path: Path) -> None:
+    late = [*figures(votes(HALL[90:]), votes(HALL[90:], "×"))[:10], ("领回", 30), ("有效", 30), ("无效", 0)]
+    a_workbook(tmp_path / "ballots.xlsx", {"Sheet1": rows(HALL[:90]), name: late})
+    assert name in tally("count", "ballots.xlsx", "--seats", "7", cwd=tmp_path).err

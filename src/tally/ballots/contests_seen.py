@@ -8,6 +8,7 @@ from itertools import combinations
 from pathlib import PurePath
 
 from tally.ballots.inspection import FileSeen, PartSeen
+from tally.ballots.layouts.tally_blocks import is_sum
 from tally.ballots.other_team import teams_named
 from tally.domain.frozen import frozen
 from tally.domain.kinds import Kind
@@ -22,6 +23,7 @@ from tally.rules.candidate_surplus import verify_margin
 
 _UNNAMED = regex(r"(Sheet|工作表) ?\d+|.*(续表?|[页箱]|副本|补录?|[上下]午[)）]?|[(（][续\d]+[)）]|委员?\d)\d*")
 _OF_A_VOTE = regex("委|书记|长|主[席任]|代表(?!团)|[轮次]|预选|正式|演练")  # what else a sheet is called is a team
+_OTHER_BUSINESS = regex(r"(\w{0,4}(名册|[签报]到|联审|物资|分工)|工作人员|(举手)?表决|民主(测评|推荐))(情况)?[表单]?")
 _MOST_LISTS = 50  # different headings that are compared
 NAMED_ALWAYS = frozenset({"", "?", "？", "赞成", "不赞成", "弃权"})  # what a typist may write whatever the legend
 
@@ -54,13 +56,26 @@ class ContestSeen:
 
 def ballots_seen(files: Sequence[FileSeen]) -> list[PartSeen]:
     """Return every part of the files that reads like ballots, its candidates told by its headings."""
-    seen = [(file, part) for file in files if not file.apart for sheet in file.sheets for part in sheet.parts]
+    seen = [(file, part) for file in files if not file.apart for part in _of_the_vote(file)]
     parts = _told_apart(
         [(file.shown, part) for file, part in seen if part.guessed and part.ballots and part.candidates]
     )
     # Ballots that go on in a sheet without headings look like so many candidates called by their 票号.
     headed = [part for part in parts if not (_is_of_a_team(part) and "".join(part.candidates).isdecimal())]
     return headed or parts
+
+
+def _of_the_vote(file: FileSeen) -> list[PartSeen]:
+    """Return a file's parts but for other lists with ticks, and sums of its ballots; alone, either is all there is."""
+    found = [(sheet.name, part) for sheet in file.sheets for part in sheet.parts if part.ballots]
+    found = [one for one in found if not _OTHER_BUSINESS.fullmatch(one[0])] or found
+    piles = [part for name, part in found if not (part.layout == "tally-sheet" and is_sum(name))]
+    return [
+        part
+        for _, part in found
+        if any(part is pile for pile in piles)
+        or not any(_mostly_the_same(part.candidates, pile.candidates) for pile in piles)
+    ]
 
 
 def _told_apart(parts: Sequence[tuple[str, PartSeen]]) -> list[PartSeen]:

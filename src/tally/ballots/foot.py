@@ -73,7 +73,7 @@ def without_foot(grid: Grid, rows: Rows, number: int | None, marks: Collection[i
             cells = grid.codes[np.array([*marks], dtype=np.int64)[:, np.newaxis], rows]
             called |= short & np.maximum.accumulate(_are_sums(grid, cells)) & cells.any(axis=0)
         if called.any():
-            figures = ~grid.told(lambda text: text.strip() and not _FIGURE.fullmatch(text.strip()))
+            figures = ~grid.told(lambda text: text.strip(" -—－/") and not _FIGURE.fullmatch(text.strip()))
             cells = grid.codes[np.array([*marks], dtype=np.int64)[:, np.newaxis], rows]
             dropped |= called & figures[cells].all(axis=0)
     if dropped.any() and marks:
@@ -144,7 +144,7 @@ def _holds_marks(grid: Grid, rows: Rows, marks: Collection[int]) -> npt.NDArray[
     return np.asarray((grid.told(is_mark)[cells] & ~names).any(axis=0))
 
 
-def _are_sums(grid: Grid, cells: npt.NDArray[np.integer]) -> npt.NDArray[np.bool_]:
+def _are_sums(grid: Grid, cells: npt.NDArray[np.int32]) -> npt.NDArray[np.bool_]:
     great = [code for code in grid.used(cells.ravel()) if len(text := grid.texts[code]) > 1 and text.isdecimal()]
     return np.asarray(grid.among(great)[cells].sum(axis=0) > 1)
 

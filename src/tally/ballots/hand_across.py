@@ -38,6 +38,8 @@ def votes_across(grid: Grid, contest: Contest) -> dict[int, list[int]]:
             answers |= not kinds.isdisjoint(WITHHELD)
             others = of_all or is_result(texts[0]) or not kinds.isdisjoint(WITHHELD)
             votes |= {} if others else {row: figures}
+        elif is_result(texts[0]) or (not kinds.isdisjoint(WITHHELD) and any(map(str.isdecimal, cells))):
+            continue  # who is elected; answers with a stroke or nothing for nought
         elif not (all(is_remark(cell) for cell in cells if cell) or any(map(is_label, texts))):
             return {}
     return votes if any(max(row) > _CODES for row in votes.values()) else {}

@@ -189,7 +189,7 @@ def _labelled(grid: Grid, block: Block, kind: str) -> tuple[int, str] | Problem:
     """Return the number written in or beside its label, and where it stands."""
     first, last = block.across or (0, grid.columns - 1)
     own = [row for row in block.lines[kind] if _has_own(grid.row_texts(row)[first : last + 1], kind)]
-    for row in own or block.lines[kind]:
+    for row in sorted(own or block.lines[kind], key=lambda row: "全场" in "".join(grid.row_texts(row))):
         texts = grid.row_texts(row)
         for column, text in enumerate(texts[: last + 1]):
             inside = number_said(text, kind)

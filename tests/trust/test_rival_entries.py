@@ -17,6 +17,7 @@ from ruling import ruling
 from running import tally
 from tally.desk.ballots_file import write_ballots
 from tally.folder.election import read_election
+from trust.frauds import in_cell
 from trust.test_entries_beside import run, sort
 
 pytestmark = pytest.mark.long
@@ -202,3 +203,28 @@ def test_both_entries_in_one_workbook(tmp_path: Path) -> None:
     run(tmp_path, "reconcile 录入.xlsx#甲 录入.xlsx#乙 --apply 核对单.xlsx --out ballots.xlsx")
     assert "1—3。不同之处已经核定" in (said := verified(tmp_path))
     assert "注意" not in said
+
+
+@pytest.mark.parametrize("word", ["甲", "乙"])
+def test_the_entry_that_was_right_throughout_may_be_counted_as_it_is(word: str, tmp_path: Path) -> None:
+    typed(a_folder(tmp_path) / "甲.xlsx", TEN)
+    typed(tmp_path / "乙.xlsx", FORGED)
+    tally("reconcile", "甲.xlsx", "乙.xlsx", "--out", "核对单.xlsx", cwd=tmp_path)
+    settled(tmp_path / "核对单.xlsx", [word] * 6)
+    assert "1、2、3" in (said := verified(tmp_path, "count 甲.xlsx"))
+    assert ("已经核定" in said, "注意 T873" in said) == (word == "甲", word == "乙")
+
+
+def test_an_announced_correction_does_not_unsettle_the_entries(tmp_path: Path) -> None:
+    run(agreed(tmp_path, TEN, FORGED, ["甲"] * 6), "count ballots.xlsx")
+    in_cell("ballots.xlsx", 0, "B6", "×")(tmp_path)
+    assert "更正以前计的与 核对单.xlsx 相符" in (said := verified(tmp_path))
+    assert "T873" not in said
+
+
+def test_a_true_record_and_a_written_hand_count_beside_the_false_one(tmp_path: Path) -> None:
+    typed(a_folder(tmp_path) / "ballots.xlsx", TEN)
+    run(tmp_path, "count ballots.xlsx --out 初计", "count ballots.xlsx --partial --place a --out 各点")
+    (tmp_path / "唱票.txt").write_text("丙三7票，丁四3票", "utf-8")
+    said = verified(tmp_path, f"count {without_fingerprint(tmp_path)}")
+    assert all(words in said for words in (OTHERS, "还计出过另一个结果", "T889"))

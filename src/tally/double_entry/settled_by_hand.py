@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+
 from tally.domain.election import Election
 from tally.domain.legend import fold
 from tally.double_entry.entry import Entry, compared_columns, heading
@@ -10,21 +12,31 @@ from tally.double_entry.settlement import COLUMNS, EMPTY, KINDS, A, B
 from tally.folder.columns import read_rows
 from tally.sheets.table import Table
 
+Cell = tuple[str, str, str]  # office, 票号, heading
+
 
 def is_followed(table: Table, election: Election, counted: Entry, *, double: bool) -> bool:
     """Whether each cell that a sheet settles is counted so. Ballots that were missing, repeated or left unsettled
     cannot be looked up: for those a `double` entry answers."""
+    rows = [*_looked_up(table, election, counted)]
+    return bool(rows) and all(double if followed is None else followed for _, followed in rows)
+
+
+def cells_followed(table: Table, election: Election, counted: Entry) -> set[Cell]:
+    """Return the cells that are counted as a sheet settles them."""
+    return {cell for cell, followed in _looked_up(table, election, counted) if followed}
+
+
+def _looked_up(table: Table, election: Election, counted: Entry) -> Iterator[tuple[Cell, bool | None]]:
     typed = {
         (contest.office, ballot.number, heading(column, contest), fold(ballot.text(column)))
         for contest in election.contests
         for ballot in counted.ballots(contest, compared_columns(contest, counted))
         for column in ballot.columns
     }
-    cells, rows = {one[:3] for one in typed if one[1]}, [row for row in read_rows(table, COLUMNS).rows if row["number"]]
-    for row in rows:
+    cells = {one[:3] for one in typed if one[1]}
+    for row in (row for row in read_rows(table, COLUMNS).rows if row["number"]):
         cell, word = (row["contest"], row["ballot"], row["column"]), row["settled"]
         meant = row["a"] if word in A else row["b"] if word in B else word
         known = word and row["kind"] == KINDS[Difference.CELL] and cell in cells
-        if not ((*cell, "" if meant in EMPTY else fold(meant)) in typed if known else double):
-            return False
-    return bool(rows)
+        yield cell, (*cell, "" if meant in EMPTY else fold(meant)) in typed if known else None

@@ -8,22 +8,27 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
+from dataclasses import replace
 from pathlib import Path, PurePosixPath
 
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, info, warning
 from tally.records import journal
-from tally.records.other_results import Record
+from tally.records.other_results import Record, elects_others
 from tally.records.place_codes import place_codes
 from tally.records.seal import files_beside, made_files
+from tally.records.store import read_record
+from tally.records.vote_chain import seen_from
 
 _SAMPLE = say("问监票人改了什么；有疑问的，抽查原票：tally audit")
 
 
 def gaps_in_custody(record: Record, root: Path, out: Path, told: Collection[str]) -> Iterator[Problem]:
-    """Name places that once had other votes (T873), and entries that were compared or copied and have been saved or
-    taken away before the count (T615); but no file of which something was `told`."""
-    for code in dict.fromkeys(one for one in place_codes(record, out) if not one.same_votes):
+    """Name other records, and places that once had other votes (T873); entries that were compared or copied and then
+    saved or taken away (T615); but no file of which something was `told`."""
+    records = [root / name for name in files_beside(root, out) if name.endswith(".json") and name not in told]
+    yield from _other_records(record, root, records)
+    for code in dict.fromkeys(one for one in place_codes(record, out, records) if not one.same_votes):
         found = say("这个计票点还计出过另一个结果（核验码 {code}），得票与所计的不同", code=code.code)
         yield warning("T873", code.place, found, _SAMPLE)
     with suppress(Problems, OSError, LookupError, AttributeError, TypeError):  # no journal, or not as it was written
@@ -31,6 +36,13 @@ def gaps_in_custody(record: Record, root: Path, out: Path, told: Collection[str]
         sealed = max((at for at, line in enumerate(lines) if line["act"] == "sealed"), default=len(lines))
         gaps = (*_saved_between(lines[:sealed], record), *_gone(lines[:sealed], record, root, out))
         yield from (one for one in dict.fromkeys(gaps) if one.place not in told)
+
+
+def _other_records(record: Record, root: Path, paths: Sequence[Path]) -> Iterator[Problem]:
+    for path in paths:
+        with suppress(Problems):
+            if (other := read_record(path))["election"] == record["election"]:
+                yield from (replace(one, remedy=_SAMPLE) for one in elects_others(record, other, seen_from(path, root)))
 
 
 def _saved_between(lines: Sequence[journal.Line], record: Record) -> Iterator[Problem]:

@@ -10,6 +10,7 @@ import os
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
+from functools import cache
 from pathlib import Path
 
 from tally.ballots.ballot_numbers import in_short
@@ -22,17 +23,21 @@ from tally.double_entry.compare import compare
 from tally.double_entry.entry import Entry, read_entry
 from tally.double_entry.reconcile import Found
 from tally.double_entry.settled_again import Settling, settled_again
+from tally.double_entry.settled_by_hand import cells_followed
+from tally.double_entry.settlement import SHEET
 from tally.handover.custody import gaps_in_custody
 from tally.records import journal
-from tally.records.lying_about import put_by_people
+from tally.records.lying_about import put_by_people, unread_texts
+from tally.records.notes_beside import notes_beside
 from tally.records.originals import laid_out
 from tally.records.other_results import Record
 from tally.records.printed_values import replaced_codes
 from tally.records.said_when_made import said_when_made
 from tally.records.seal import files_beside
 from tally.records.store import FILE, REPLACED, SCANS, as_typed, read_record
-from tally.records.unused_ballots import MOST_BALLOTS, as_counted, other_ballots
+from tally.records.unused_ballots import MOST_BALLOTS, as_counted, other_ballots, piles_of
 from tally.records.vote_chain import seen_from
+from tally.sheets.workbook import open_workbook
 
 _MOST_BYTES, _MOST_FILES = 4 << 20, 256
 _ENTRIES = ("ballots", "second")
@@ -41,42 +46,78 @@ _SETTLED = say("核定得对不对，照票号看原票")
 _ASK = say("问监票人为什么不同；照票号看原票")
 
 
-def rival_entries(record: Record, root: Path, out: Path, said: Sequence[Problem]) -> Iterator[Problem]:
-    """Name the entries that elect others or hold other ballots (T873; a remark where they were duly settled), an
-    agreed entry that does not follow from its sources (T615), and the `gaps_in_custody`; nothing that is `said`."""
-    files = [file for file in record["inputs"] if file["role"] == "ballots"]
-    handled = {one.place for one in said if one.code == "T635"}
-    settlings: list[Settling] = []
+def with_rival_entries(said: Sequence[Problem], record: Record, root: Path, out: Path) -> list[Problem]:
+    """Add to what is `said` the entries that elect others or hold other ballots (T873; a remark where they were duly
+    settled), an agreed entry that does not follow from its sources (T615), and the `gaps_in_custody`."""
+    handled, found, settlings = {one.place for one in said if one.code == "T635"}, list[Problem](), list[Settling]()
     with suppress(Problems, OSError):
-        if 0 < sum(file.get("ballots", 0) for file in files) <= MOST_BALLOTS:
-            election = as_counted(record, root)
-            with laid_out(record, out) as kept:  # a reader may have sorted what lies in the folder
-                paths = [as_typed(file, (kept or root) / file["path"]) for file in files]
-                counted = read_entry(replace(election, folder=kept or root), paths)
-            put_in = (seen_from(path, root) for path in sorted(put_by_people(root, [out], SHEETS)))
-            there = {
-                name: journal.sha256(root / name) for name in filter(_is_a_table, (*files_beside(root, out), *put_in))
-            }
+        if 0 < sum(file.get("ballots", 0) for file in record["inputs"]) <= MOST_BALLOTS:
+            (election, counted), there = _as_it_was(record, root, out), _tables(root, out)
             settlings += settled_again(election, counted, there)
-            yield from (problem for one in settlings for problem in _not_following(one, root, handled))
-            told, announced = {one.place for one in said if one.code in ("T636", "T873")}, {*_ever_counted(record, out)}
-            told |= {one["path"] for one in record["inputs"] if one["role"] in _ENTRIES}
-            others = [name for name in there if name not in told and there[name] not in announced]
-            settled = {name: one.sheet for one in settlings if one.follows for name in (*one.entries, one.sheet)}
+            earlier = {} if all(one.follows for one in settlings) else _settled_earlier(root, out, there)
+            corrected = [earlier[one.file] for one in settlings if not one.follows and one.file in earlier]
+            found += (why for one in settlings if one.file not in earlier for why in _not_following(one, root, handled))
+            settled = [one for one in settlings if one.follows]
             # Both entries in one workbook add up to nothing that anybody has counted.
-            both = {one.entries[0] for one in settlings if one.follows and len(one.entries) == 1}
-            others = [name for name in others if name not in both]
-            yield from (rivals := [*_rivals(record, election, counted, others, settled)])
-            yield from _duly_settled(settlings, {one.place for one in rivals})
-            yield from (replace(one, remedy=_ASK) for one in said_when_made(election, record, said))
-    yield from gaps_in_custody(record, root, out, handled.union(*((one.file, *one.entries) for one in settlings)))
+            excused = {one.entries[0] for one in settled if len(one.entries) == 1}
+            excused.update(*(one.entries for one in corrected), (one.place for one in said if one.code == "T636"))
+            excused.update(one["path"] for one in record["inputs"] if one["role"] in _ENTRIES)
+            announced = {*_ever_counted(record, out)}
+            others = [name for name, digest in there.items() if name not in excused and digest not in announced]
+            sheets = {name: one.sheet for one in settled for name in (*one.entries, one.sheet)}
+            found += _rivals(record, election, counted, others, sheets)
+            named = {one.place for one in found}
+            found += (_duly_settled(one) for one in settled if one.ballots and named.isdisjoint(one.entries))
+            found += (_duly_settled(one, corrected=True) for one in corrected)
+            found += (replace(one, remedy=_ASK) for one in _said_to_the_counters(record, election, said))
+    fuller = {(one.code, one.place) for one in found if one.code == "T873"}
+    found += gaps_in_custody(
+        record,
+        root,
+        out,
+        handled.union(
+            (one.place for one in said if one.code == "T873"), *((one.file, *one.entries) for one in settlings)
+        ),
+    )
+    return [*(one for one in said if (one.code, one.place) not in fuller), *found]
 
 
-def _duly_settled(settlings: Sequence[Settling], told: Collection[str]) -> Iterator[Problem]:
-    for one in (one for one in settlings if one.follows and one.ballots and {*one.entries}.isdisjoint(told)):
-        found = say("两份录入不同的票号或组别：{numbers}", numbers=in_short(one.ballots))
-        found = say("{found}。不同之处已经核定，所计的与 {sheets} 相符", found=found, sheets=one.sheet)
-        yield info("T615", one.file, found, _SETTLED)
+def _as_it_was(record: Record, root: Path, beside: Path) -> tuple[Election, Entry]:
+    """Read a record's election and ballots from its originals: a reader may have sorted what lies in the folder."""
+    with laid_out(record, beside) as kept:
+        election, files = (
+            as_counted(record, kept or root),
+            (one for one in record["inputs"] if one["role"] == "ballots"),
+        )
+        counted = read_entry(election, [as_typed(file, election.folder / file["path"]) for file in files])
+    return replace(election, folder=root), counted
+
+
+def _settled_earlier(root: Path, out: Path, there: Mapping[str, str]) -> dict[str, Settling]:
+    """Return the agreed entries that followed from their sources in a count that was corrected since."""
+    found: dict[str, Settling] = {}
+    for kept in (out / REPLACED / code for code in replaced_codes(out)):
+        with suppress(Problems):
+            settlings = settled_again(*_as_it_was(read_record(kept / FILE), root, kept), there)
+            found |= {one.file: one for one in settlings if one.follows}
+    return found
+
+
+def _said_to_the_counters(record: Record, election: Election, said: Sequence[Problem]) -> Iterator[Problem]:
+    """Repeat what only the counters' screen showed: of sources, and of texts and lists that hold other figures."""
+    known = [one.place for one in said if one.code in ("T635", "T636")] + [one["path"] for one in record["inputs"]]
+    yield from said_when_made(election, record, said)
+    yield from unread_texts(election, known, cache(lambda: piles_of(record, election)))
+    yield from (one for one in notes_beside(record, election.folder) if one.code == "T857" and one not in said)
+
+
+def _duly_settled(settling: Settling, *, corrected: bool = False) -> Problem:
+    found = say("两份录入不同的票号或组别：{numbers}", numbers=in_short(settling.ballots) or say("没有"))
+    if corrected:
+        found = say("{found}。更正以前计的与 {sheets} 相符；此后的改动写在公布单上", found=found, sheets=settling.sheet)
+    else:
+        found = say("{found}。不同之处已经核定，所计的与 {sheets} 相符", found=found, sheets=settling.sheet)
+    return info("T615", settling.file, found, _SETTLED)
 
 
 def _not_following(settling: Settling, root: Path, handled: Collection[str]) -> Iterator[Problem]:
@@ -104,8 +145,10 @@ def _rivals(
         )
     for said in (rivals := other_ballots(record, election, (election.folder / name for name in read))):
         sheets, found = {settled.get(name, "") for name in said.place.split("、")}, said.found
-        differing = (one for one in _differences(election, counted, said.place) if one.ballot)
-        numbers = dict.fromkeys(one.paper for one in differing if one.contest.office == found.values.get("office"))
+        office = found.values.get("office")
+        differing = [one for one in _differences(election, counted, said.place) if one.contest.office == office]
+        sheets = _settling_all(differing, election, counted, read) or sheets
+        numbers = dict.fromkeys(one.paper for one in differing if one.ballot)
         if 0 < len(numbers) <= _NAMED:
             found = say("{found}；与所计的不同的票号或组别：{numbers}", found=found, numbers=(*numbers,))
         if not all(sheets):
@@ -121,9 +164,22 @@ def _rivals(
             yield warning("T873", name, say("裁定过的票号{numbers}，这一份录得与所计的不同", numbers=(*numbers,)), _ASK)
 
 
-def _is_a_table(name: str) -> bool:
-    """What the scanner has read is for people to decide, and no entry."""
-    return Path(name).suffix.lower() in SUFFIXES and name.partition("/")[0] != SCANS
+def _settling_all(differing: Sequence[Found], election: Election, counted: Entry, names: Sequence[str]) -> set[str]:
+    """Return the settled sheets by which each of some differences is counted as it is, whoever applied them."""
+    cells, found = {(one.contest.office, one.paper, one.heading) for one in differing}, set()
+    for name in names if cells else ():
+        with suppress(Problems):
+            book = open_workbook(election.folder / name, name)
+            if SHEET in book.sheet_names and cells <= cells_followed(book.table(SHEET), election, counted):
+                found.add(name)
+    return found
+
+
+def _tables(root: Path, out: Path) -> dict[str, str]:
+    """Return the hashes of the tables that people have put there. What the scanner has read is no entry."""
+    names = (*files_beside(root, out), *(seen_from(path, root) for path in sorted(put_by_people(root, [out], SHEETS))))
+    tables = (name for name in names if Path(name).suffix.lower() in SUFFIXES and name.partition("/")[0] != SCANS)
+    return {name: journal.sha256(root / name) for name in tables}
 
 
 def _ever_counted(record: Record, out: Path) -> Iterator[str]:

@@ -18,7 +18,7 @@ from tally.handover.earlier_votes import earlier_votes
 from tally.handover.election_papers import papers_not_ours
 from tally.handover.free_words import free_words, own_readings, words_of_the_journal
 from tally.handover.prepared_votes import not_as_prepared
-from tally.handover.rival_entries import rival_entries
+from tally.handover.rival_entries import with_rival_entries
 from tally.handover.sealed_ballots import with_ballots_compared
 from tally.handover.side_words import side_words
 from tally.handover.uncompared import other_records, uncompared, words_in_the_index, words_in_the_manifest
@@ -212,11 +212,11 @@ def _one_vote(path: Path, election: Path | None, verified: Collection[Path] = ()
             # What was sealed along may hold ballots that elect others; what came later, the seal has named.
             along = {one.place for one in problems if one.code == "T867"}
             beside = superseded(result.record, root) if result.holds else ()
-            problems += (one for one in beside if one.place.partition(" › ")[0] in along)
+            problems += (one for one in beside if one.place.partition(" › ")[0].removeprefix(f"{OUT}/") in along)
         elif result.holds and not replaced_since(path):
             problems += corrected_elsewhere(result.record, root)
         if result.holds and folder == out and not damaged:
-            problems += [*rival_entries(result.record, root, out, problems)]
+            problems = with_rival_entries(problems, result.record, root, out)
             problems += uncompared(result.record, out, {one.place for one in problems})
             problems += (*other_records(result.record, out), *words_in_the_index(result.record, out))
             problems += words_in_the_manifest(result.record, out)

@@ -47,9 +47,9 @@ def copies(partials: Sequence[Path], out: Path) -> dict[Path, bytes]:
     return {out / PLACES / f"{json.loads(content)['check_code']}{SUFFIX}": content for content in contents}
 
 
-def place_codes(record: Table, out: Path) -> Iterator[PlaceCode]:
-    """Yield the codes of every count of the places in an out folder, each worked out anew."""
-    counted, counts = {file["sha256"] for file in record["inputs"]}, list(_counts(out))
+def place_codes(record: Table, out: Path, elsewhere: Sequence[Path] = ()) -> Iterator[PlaceCode]:
+    """Yield the codes of every count of the places in an out folder, or in files `elsewhere`, each worked out anew."""
+    counted, counts = {file["sha256"] for file in record["inputs"]}, list(_counts(out, elsewhere))
     counts.sort(key=lambda one: len(one.get("replaces", ())))
     last = {one["place"]: one for one in counts}
     together = _add_up_to([*last.values()], record)  # their ballots may have been pasted into one sheet
@@ -86,8 +86,8 @@ def _are_in(partial: Table, record: Table) -> bool:
     )
 
 
-def _counts(out: Path) -> Iterator[Table]:
-    for path in sorted((*out.glob(f"*{SUFFIX}"), *out.glob(f"{PLACES}/*{SUFFIX}"))):
+def _counts(out: Path, elsewhere: Sequence[Path]) -> Iterator[Table]:
+    for path in sorted((*out.glob(f"*{SUFFIX}"), *out.glob(f"{PLACES}/*{SUFFIX}"), *elsewhere)):
         with suppress(Problems):
             read_partial(path)
             last = json.loads(path.read_bytes())

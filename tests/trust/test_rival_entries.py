@@ -228,3 +228,10 @@ def test_a_true_record_and_a_written_hand_count_beside_the_false_one(tmp_path: P
     (tmp_path / "唱票.txt").write_text("丙三7票，丁四3票", "utf-8")
     said = verified(tmp_path, f"count {without_fingerprint(tmp_path)}")
     assert all(words in said for words in (OTHERS, "还计出过另一个结果", "T889"))
+
+
+def test_entries_changed_and_settled_all_over(tmp_path: Path) -> None:
+    agreed(tmp_path, TEN, SLIP, ["甲"])
+    for name in ("ballots.xlsx", "核对单.xlsx"):
+        (tmp_path / name).unlink()
+    assert "不止一次" in verified(agreed(tmp_path, FORGED, (*FORGED[:9], SLIP[9]), ["甲"]))

@@ -36,6 +36,19 @@ def gaps_in_custody(record: Record, root: Path, out: Path, told: Collection[str]
         sealed = max((at for at, line in enumerate(lines) if line["act"] == "sealed"), default=len(lines))
         gaps = (*_saved_between(lines[:sealed], record), *_gone(lines[:sealed], record, root, out))
         yield from (one for one in dict.fromkeys(gaps) if one.place not in told)
+        yield from _made_again(lines[:sealed])
+
+
+def _made_again(lines: Sequence[journal.Line]) -> Iterator[Problem]:
+    """Name what was settled or copied once more from changed files, with no count between that would tell of it."""
+    known: dict[str, str] = {}
+    for line in lines:
+        known = {} if line["act"] == "loaded" else known
+        if line["act"] == "copied":
+            if files := tuple(name for name, digest in line["inputs"].items() if known.get(name, digest) != digest):
+                found = say("按工作日志，核定或转存过不止一次，其间 {files} 又保存过", files=files)
+                yield warning("T615", str(line["details"]["path"]), found, _SAMPLE)
+            known |= line["inputs"]
 
 
 def _other_records(record: Record, root: Path, paths: Sequence[Path]) -> Iterator[Problem]:
@@ -52,7 +65,7 @@ def _saved_between(lines: Sequence[journal.Line], record: Record) -> Iterator[Pr
         for line in lines:
             details, inputs = line["details"], line["inputs"]
             if line["act"] == "copied" and details["path"] == path:
-                digest, before = details["sha256"], details
+                digest, before = details["sha256"], {"sources": len(inputs)}
             elif now := inputs.get(PurePosixPath(path).name if details.get("what") == "entries" else path):
                 yield from [_saved(path, before)] if digest not in ("", now) else ()
                 if line["act"] == "loaded":
@@ -62,8 +75,10 @@ def _saved_between(lines: Sequence[journal.Line], record: Record) -> Iterator[Pr
 
 def _saved(path: str, before: Mapping[str, object]) -> Problem:
     if count := before.get("differences"):
-        return info("T615", path, say("两份录入核对时有{count}处不同，此后、计票以前改过这一份", count=count))
-    found = say("按工作日志，这一份核对一致、核定或转存出来以后，计票以前又保存过；是否改过，看不出")
+        return info("T615", path, say("两份录入核对时有{count}处不同，此后、计票以前又保存过这一份", count=count))
+    if before.get("sources") == 1:  # whoever copies a workbook into the folder is told to mend it there
+        return info("T615", path, say("按工作日志，这一份是照别的文件转存的，计票以前又保存过"))
+    found = say("按工作日志，这一份核对一致或核定以后，计票以前又保存过；保存不一定是改动")
     return warning("T615", path, found, _SAMPLE)
 
 

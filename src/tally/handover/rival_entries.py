@@ -65,6 +65,8 @@ def with_rival_entries(said: Sequence[Problem], record: Record, root: Path, out:
             announced = {*_ever_counted(record, out)}
             others = [name for name, digest in there.items() if name not in excused and digest not in announced]
             sheets = {name: one.sheet for one in settled for name in (*one.entries, one.sheet)}
+            copies = {there[name]: sheet for name, sheet in sheets.items()}
+            sheets |= {name: copies[digest] for name, digest in there.items() if digest in copies}
             found += _rivals(record, election, counted, others, sheets)
             named = {one.place for one in found}
             found += (_duly_settled(one) for one in settled if one.ballots and named.isdisjoint(one.entries))
@@ -129,7 +131,7 @@ def _not_following(settling: Settling, root: Path, handled: Collection[str]) -> 
         yield warning("T615", settling.file, say("照 {files} 再核定一次，得出的不是这一份", files=sources), _ASK)
     elif not any(name in handled for name in sources):
         gone = tuple(name for name in sources if ".." in name or not os.path.lexists(root / name))
-        why = say("{files} 不在这个选举目录里", files=gone) if gone else say("{files} 现在互相对不上", files=sources)
+        why = say("{files} 不在原处", files=gone) if gone else say("{files} 现在互相对不上", files=sources)
         found = say("不能再核定一次：{why}。这一份是不是照核对单核定的，没有核对", why=why)
         yield warning("T615", settling.file, found, say("照签了字的核对单，逐行对照这一份；向组织方要核定时的文件"))
 
@@ -148,7 +150,7 @@ def _rivals(
         office = found.values.get("office")
         differing = [one for one in _differences(election, counted, said.place) if one.contest.office == office]
         sheets = _settling_all(differing, election, counted, read) or sheets
-        numbers = dict.fromkeys(one.paper for one in differing if one.ballot)
+        numbers = dict.fromkeys(one.paper for one in differing if one.ballot and (one.second or not all(sheets)))
         if 0 < len(numbers) <= _NAMED:
             found = say("{found}；与所计的不同的票号或组别：{numbers}", found=found, numbers=(*numbers,))
         if not all(sheets):

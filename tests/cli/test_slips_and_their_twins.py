@@ -287,3 +287,30 @@ def test_a_trial_count_speaks_of_a_sum_that_is_of_other_ballots(name: str, tmp_p
     late = [*figures(votes(HALL[90:]), votes(HALL[90:], "×"))[:10], ("领回", 30), ("有效", 30), ("无效", 0)]
     a_workbook(tmp_path / "ballots.xlsx", {"Sheet1": rows(HALL[:90]), name: late})
     assert name in tally("count", "ballots.xlsx", "--seats", "7", cwd=tmp_path).err
+
+
+@pytest.mark.parametrize(
+    ("above", "read"), [([("另选他人",), ("姓名", "得票数")], True), ([(), (), ("另选他人",)], False)]
+)
+def test_a_name_that_another_team_has_too_is_read_or_said(above: Rows, read: bool, tmp_path: Path) -> None:
+    def team(ballots: Sequence[str], *more: Sequence[object]) -> Rows:
+        cast = [ballot[:8] + "×" for ballot in ballots]
+        totals = [("领回", len(cast)), ("有效", len(cast)), ("无效", 0)]
+        return [("计票汇总表",), ("组长：",), *figures(votes(cast), votes(cast, "×"))[:10], *totals, *more]
+
+    sheets = {"一组": team(HALL[:70], ("另选他人",), ("钱夏至", 3)), "二组": team(HALL[70:], *above, ("钱夏至", 2))}
+    a_workbook(a_folder(tmp_path, names=NAMES, seats=7, present=120) / "ballots.xlsx", sheets)
+    run = tally("count", "ballots.xlsx", "--json", cwd=tmp_path)
+    assert (run.json["contests"][0]["write_ins"][0]["approve"], "T887" in run.err) == (5 if read else 3, not read)
+
+
+@pytest.mark.parametrize("void", ["", "有记号"])
+def test_void_ballots_set_off_by_a_title_a_note_or_their_numbers(void: str, tmp_path: Path) -> None:
+    valid, rest = rows()[:-2], [(*row, void) for row in rows()[-2:]]
+    for sheet in (
+        [("党委委员（有效票）",), *valid, (), ("党委委员（无效票）",), HEAD, *rest],
+        [*valid, *rest, ("注：119、120为无效票",)],
+        [*valid, *((f"记号{at}", *row[1:]) for at, row in enumerate(rest, 1))],
+    ):
+        told = said(tmp_path, sheet)
+        assert ("T877" in told or "T885" in told) is (not void), sheet[-3:]

@@ -286,7 +286,7 @@ def _at_the_ends(lines: int) -> list[int]:
 
 def title_of(grid: Grid) -> str:
     """Return all that a sheet is called: its file's name, its own, its first cell."""
-    return f"{grid.file.rpartition('/')[2]} {grid.sheet} {grid.text(0, 0)[:_LINES]}"
+    return f"{grid.file.rpartition('/')[2]} {grid.sheet} {''.join(grid.text(0, 0)[:_LINES].split())}"
 
 
 def may_be_votes(grid: Grid, heading: str) -> bool:

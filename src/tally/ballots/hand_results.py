@@ -147,6 +147,12 @@ def against_the_whole(
     for one in noted:
         if one.kind != "approve" and len({*one.figures}) == 1 and one.grid.place() in answered:
             continue  # of all answers
+        if len(piles) > 1 and any(
+            one.figures in (approvals(pile, contest)[0], _opposed(pile, contest))
+            for pile in piles
+            if is_read(one.grid, [pile])
+        ):
+            continue  # of the hall, without a small box
         if teams := [pile for pile in piles if len(piles) > 1 and _are_its_rates(one, pile, contest)]:
             yield from against_a_team([one], teams[0], contest, 1) if len(teams) == 1 else ()
             continue

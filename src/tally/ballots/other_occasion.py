@@ -48,7 +48,7 @@ def not_for_counting(grid: Grid, file: str, election: Election) -> list[Problem]
         return []
     words = [name for name in (file, grid.sheet) if _not_of_this_vote(name, election)]
     words += (text for text in grid.margins if _is_no_election(text, election))
-    heads = grid.words_within(_TITLES)
+    heads = [re.sub(r"(?<=\b\w)\s+(?=\w\b)", "", text) for text in grid.words_within(_TITLES)]  # 预 选 计 票 表
     words += (text for text in heads if _is_no_election(text, election) or _of_another_vote(text, election))
     for title in _titles(grid):
         marked = any(map(_NOT_MEANT.search, re.findall("[(（【]([^()（）【】]*)", title)))

@@ -9,7 +9,7 @@ import numpy as np
 
 from tally.ballots.layouts.layout import kind_of
 from tally.domain.ballot import Batch
-from tally.domain.count import AnyPile
+from tally.domain.count import AnyPile, Tallied
 from tally.domain.election import Contest
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
@@ -27,11 +27,17 @@ def stray_names(
 ) -> Iterator[Problem]:
     """Warn of a name that none of the `piles` has, beside or under the word 另选, or in a sheet of `figures` before
     some (T887)."""
-    written = {key for pile in piles for key in _written(pile)}
+    here = [one for one in piles if isinstance(one, Tallied) and f"{one.name} › ".startswith(f"{grid.place()} › ")]
+    if not here and "另选" in grid.sheet and not any(isinstance(one, Batch) for one in piles):
+        here = [one for one in piles if isinstance(one, Tallied)]
+    # On a tally sheet a name is accounted for where its figure was read, whatever other teams have for it.
+    written = {key for pile in piles for key in _written(pile) if not here}
     known = written | {who.key for contest in contests for who in contest.candidates}
     names = grid.told(lambda text: 1 < len(text) <= LONGEST and text not in known and _is_stranger(text, known))
     cells = np.argwhere(names[grid.codes])[:_MOST].tolist() if names.any() else ()
     for column, row in cells:
+        if here and _was_read(grid, row, column, here):
+            continue
         sideways = "票" in grid.text(row + 1, column - 1)
         beside = (grid.text(row, column + 1), grid.text(row + 1, column) if sideways else "")
         votes = any(re.fullmatch(r"[1-9]\d{0,2}票?", text.strip()) for text in beside)
@@ -43,6 +49,15 @@ def stray_names(
                 "逐票录入的，写在那张票的“另选他人1”一列；计票单上，紧接着候选人写一行“另选他人”，下面每人一行"
             )
             yield warning("T887", grid.place(row, column), found, remedy)
+
+
+def _was_read(grid: Grid, row: int, column: int, piles: Sequence[Tallied]) -> bool:
+    """Whether the figure in a name's row was read, or only repeats all that were."""
+    name, beside = name_key(grid.text(row, column)), grid.text(row, column + 1).strip().removesuffix("票")
+    own = [(pile, key) for pile in piles for key in pile.count.write_ins if name in key]
+    line = {grid.place(row, at) for at in range(grid.columns)}
+    total = sum(pile.count.write_ins[key] for pile, key in own)
+    return beside == str(total) or any(pile.places.get((key, "approve")) in line for pile, key in own)
 
 
 def _written(pile: AnyPile) -> Iterable[str]:

@@ -80,7 +80,10 @@ _CORRECTS = (
     r"\+\d{1,3}|[应实改][为是]\d+票?|补票数?|(更正|修正|调整)[后数]|已?删除|测试(票|数据)?|撕毁"
     r"|([这此该本][张票行])?不要了?"
 )
-_AFTER_A_NUMBER = r"^\d+([x×*]\d+|\W*(?![甲乙丙丁之]|流动)[\u4e00-\u9fff×]\D*|\((?!1\))\d+\)|['’′])$|^[新补改重]\D?\d+$"
+_AFTER_A_NUMBER = (
+    r"^\d+([x×*]\d+|\W*(?![甲乙丙丁之]|流动)[\u4e00-\u9fff×]\D*|\((?!1\))\d+\)|['’′])$|^[新补改重疑]\D?\d+$"
+)
+_OF_A_HEAP = "破损|记号|存疑|列席"
 _VALID = (
     "(?<![不非])(认定|裁定|复核|核对|应|算|仍)[为是]?有效|(^|[,，])有效票?$|(?<![不未])(可以?|应当?|仍|照常)计入"
     "|改判为?有效|其[余他它].{0,3}有效|^有效[,，]|(?<!全)部分无效"
@@ -236,7 +239,11 @@ def _within_numbers(tables: Sequence[Grid], piles: Sequence[Pile]) -> dict[Cell,
             marks = dict(zip(numbers, map(bytes, pile.batch.marks.T), strict=True)) if len(odd) <= _PUT_IN else {}
             for row, text in odd.items() if 2 * len(odd) < len(numbers) else ():
                 again = marks.get(re.split(r"\D", text)[0], b"") == marks.get(text) and pile.batch.nth is None
-                if again or re.search("[*?!＊？！]", text) or re.search(_AFTER_A_NUMBER, str(number_key(text))):
+                if (
+                    again
+                    or re.search(f"[*?!＊？！]|{_OF_A_HEAP}", text)
+                    or re.search(_AFTER_A_NUMBER, str(number_key(text)))
+                ):
                     found[table.cell_of(row, column)] = text
     return found
 

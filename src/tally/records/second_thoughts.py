@@ -80,7 +80,7 @@ def _untyped(canvass: Canvass) -> Iterator[Problem]:
     held = Counter[str]()
     for pile in (pile for result in canvass.results for pile in result.piles):
         file, _, sheet = pile.name.partition(" › ")
-        held[pile.name if teams_named(sheet) else file] += pile.count.ballots
+        held[pile.name if teams_named(sheet) or not canvass.election.title else file] += pile.count.ballots
     for file in (file for file, ballots in held.items() if not ballots and held.total()):
         found = say("这份录入表里一张票也没有")
         yield warning("T872", file, found, say("还有选票没有录入的，录完再计；是多余的空表，移走它"))

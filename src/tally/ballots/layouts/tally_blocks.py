@@ -36,7 +36,7 @@ _BLANK_LINE = regex(r"[\s_＿]{0,12}(\d{1,9})[\s_＿]{0,12}(?=张)")  # of a pri
 _DIGIT = regex(r"\d")
 _SIGNS, _SIGNS_AND_SPACES = regex(r"[，,、；;。（）()]"), regex(r"[\s，,、；;。（）()]+")
 _TEAM_LABEL = regex(r"^((计票)?(组别|组名)|计票组$)[:：]?")
-_TEAM = regex(r"(计票)?(组别|小组|组名|计票组|票箱|组)[:：_]*(.*?)_*(?:(?<=.)组长.*)?")
+_TEAM = regex(r"(计票)?(组别|小组|组名|计票组|票箱|组(?![长员织]))[:：_]*(.*?)_*(?:(?<=.)组长.*)?")
 
 
 @frozen
@@ -245,6 +245,8 @@ def _last(grid: Grid, row: int, person: int) -> int:
         if not any(text.strip() for text in texts):
             if line + 1 == grid.rows or not _heads_write_ins(grid.row_texts(line + 1), person):
                 return line
+        elif _heads_write_ins(grid.row_texts(line - 1), person) and votes_column(texts) and not _head(grid, line):
+            continue  # 姓名 | 得票数
         elif kind_of(texts[person]) == "person" or _names_a_team(texts):
             return line
     return grid.rows

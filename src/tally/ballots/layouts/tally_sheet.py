@@ -14,6 +14,7 @@ from tally.ballots.headings import folded
 from tally.ballots.layouts.layout import WITHIN, Part, Setting, best_contest, keys_of, kind_of, named_contest
 from tally.ballots.layouts.tally_blocks import FIGURES, WRITE_INS, Block, blocks_of, is_sum, team_above
 from tally.ballots.layouts.team_pile import called, candidates_of, team_pile
+from tally.ballots.other_team import teams_named
 from tally.ballots.suspicion import each
 from tally.domain.count import AnyPile, Count, Tallied
 from tally.domain.election import Contest
@@ -41,6 +42,8 @@ def tally_sheet(grid: Grid, contests: Sequence[Contest], setting: Setting) -> li
     found: dict[str, tuple[Contest, list[Tallied], list[Problem]]] = {}
     for number, block in enumerate(blocks, start=1):
         label = team_above(grid, block) or (str(number) if len(blocks) > 1 else "")
+        if is_sum(label) and len(blocks) == 1 and teams_named(grid.sheet) and not is_sum(grid.sheet):
+            label = ""  # 计票汇总表 over one team's figures
         if is_sum(label) and not _filled(grid, block):
             continue
         people = [grid.text(row, block.columns["person"]) for row in range(block.row + 1, block.end)]

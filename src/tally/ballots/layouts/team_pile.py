@@ -9,7 +9,7 @@ import numpy as np
 
 from tally.ballots.hand_spellings import STROKES, are_strokes
 from tally.ballots.headings import folded
-from tally.ballots.layouts.layout import keys_of
+from tally.ballots.layouts.layout import keys_of, kind_of
 from tally.ballots.layouts.tally_blocks import FIGURES, NUMBERS, WRITE_INS, Block, number_said, votes_column
 from tally.ballots.remarks import NOTHING
 from tally.ballots.routine_words import is_routine
@@ -89,6 +89,9 @@ def team_pile(grid: Grid, block: Block, contest: Contest, name: str, team: str) 
             elif not blank and not _VOTES.fullmatch("".join(cells)):
                 announced = (row, *_figures(grid, block, row, columns, write_in=True))
             inside_write_ins = True
+            continue
+        if inside_write_ins and kind_of(text) == "person" and block.across is None and (votes := votes_column(own)):
+            columns = {"person": columns["person"], "approve": votes}
             continue
         numbers, unread = _figures(grid, block, row, columns, write_in=inside_write_ins)
         problems += unread

@@ -235,3 +235,18 @@ def test_entries_changed_and_settled_all_over(tmp_path: Path) -> None:
     for name in ("ballots.xlsx", "核对单.xlsx"):
         (tmp_path / name).unlink()
     assert "不止一次" in verified(agreed(tmp_path, FORGED, (*FORGED[:9], SLIP[9]), ["甲"]))
+
+
+def test_the_settled_sheet_outlives_the_journal(tmp_path: Path) -> None:
+    shutil.rmtree(agreed(tmp_path, TEN, SLIP, ["甲"]) / "out")
+    for name in ("甲.xlsx", "乙.xlsx", "ballots.xlsx"):
+        typed(tmp_path / name, FORGED)
+    assert "这张核对单上的校验值" in verified(tmp_path)
+
+
+def test_an_untouched_second_entry_answers_for_the_first_that_was_saved(tmp_path: Path) -> None:
+    typed(a_folder(tmp_path) / "甲.xlsx", TEN)
+    typed(tmp_path / "乙.xlsx", TEN, "committee")
+    run(tmp_path, "reconcile 甲.xlsx 乙.xlsx --out 核对单.xlsx")
+    typed(tmp_path / "甲.xlsx", TEN, "Sheet1")
+    assert "T615" not in verified(tmp_path, "count 甲.xlsx --second 乙.xlsx")

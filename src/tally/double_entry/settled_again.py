@@ -72,7 +72,7 @@ def _settled(election: Election, counted: Entry, settling: Settling, sides: Sequ
     if COVER in open_workbook(election.folder / sheet, sheet).sheet_names:
         return replace(settling, follows=_as_typed_again(election, counted, entries, sheet))
     table = read_settled(election.folder / sheet, election)[1]
-    if not settling.untouched and (numbers := _by_number(election, counted, entries, table)):
+    if numbers := _by_number(election, counted, entries, table):
         return replace(settling, follows=True, ballots=numbers)
     agreed = settle(election, compared, table)[0]
     own = {
@@ -101,11 +101,25 @@ def _as_typed_again(election: Election, counted: Entry, entries: Sequence[Entry]
 
 
 def _by_number(election: Election, counted: Entry, entries: Sequence[Entry], sheet: Table) -> tuple[str, ...]:
-    """Return the 票号 that differ, if each cell is counted as both typed it or else as settled: an entry may have
-    been sorted since, and then its rows are not those that the sheet lists."""
+    """Return the 票号 that differ, if each cell is counted as both typed it or else as settled: any of the
+    three may have been sorted since."""
     ballots = [*_side_by_side(election, counted, *entries)]
     rows = sum(len(pile.first_of_rows()) for piles in counted.batches.values() for pile in piles)
-    if rows != len(ballots) or not all(all(sides) for _, sides in ballots):
+    as_many = (
+        len(
+            {
+                sum(pile.ballots for one in election.contests for pile in entry.piles(one))
+                for entry in (counted, *entries)
+            }
+        )
+        == 1
+    )
+    if (
+        any(counted.tallied.values())
+        or not as_many
+        or rows != len(ballots)
+        or not all(all(sides) for _, sides in ballots)
+    ):
         return ()
     cells = (cell for _, sides in ballots for cell in zip(*sides, strict=True))
     differ = [first != second for own, first, second in cells if not own == first == second]

@@ -13,13 +13,18 @@ from pathlib import Path, PurePosixPath
 
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, info, warning
+from tally.domain.regex import regex
+from tally.double_entry.settlement import SHEET
 from tally.records import journal
 from tally.records.other_results import Record, elects_others
 from tally.records.place_codes import place_codes
 from tally.records.seal import files_beside, made_files
 from tally.records.store import read_record
+from tally.records.unused_ballots import MOST_BYTES
 from tally.records.vote_chain import seen_from
+from tally.sheets.workbook import open_workbook
 
+_A_HASH = regex("[0-9a-f]{64}")
 _SAMPLE = say("问监票人改了什么；有疑问的，抽查原票：tally audit")
 
 
@@ -37,6 +42,19 @@ def gaps_in_custody(record: Record, root: Path, out: Path, told: Collection[str]
         gaps = (*_saved_between(lines[:sealed], record), *_gone(lines[:sealed], record, root, out))
         yield from (one for one in dict.fromkeys(gaps) if one.place not in told)
         yield from _made_again(lines[:sealed])
+        yield from _of_other_files(lines, root, [name for name in files_beside(root, out) if name.endswith(".xlsx")])
+
+
+def _of_other_files(lines: Sequence[journal.Line], root: Path, books: Sequence[str]) -> Iterator[Problem]:
+    """Name the settled sheets that were made from entries which neither the folder nor its journal has."""
+    known = {digest for line in lines for digest in line["inputs"].values()}
+    for name in (name for name in books if (root / name).stat().st_size <= MOST_BYTES):
+        with suppress(Problems):
+            book = open_workbook(root / name, name)
+            hashes = {*filter(_A_HASH.fullmatch, book.grid(SHEET).texts)} if SHEET in book.sheet_names else set()
+            if hashes - known and hashes - known - {journal.sha256(root / one) for one in files_beside(root, root)}:
+                found = say("这张核对单上的校验值，有的不是现在的文件的，日志里也没有：那份录入后来保存过，或不在了")
+                yield warning("T615", name, found, _SAMPLE)
 
 
 def _made_again(lines: Sequence[journal.Line]) -> Iterator[Problem]:
@@ -60,6 +78,7 @@ def _other_records(record: Record, root: Path, paths: Sequence[Path]) -> Iterato
 
 def _saved_between(lines: Sequence[journal.Line], record: Record) -> Iterator[Problem]:
     """Hold each hash of a file against the one noted before it, up to its first count."""
+    counted = {one["sha256"] for one in record["inputs"]} if record["entry"] == "double" else set()
     for path in dict.fromkeys(one["path"] for one in record["inputs"] if one["role"] in ("ballots", "second")):
         digest, before = "", dict[str, object]()
         for line in lines:
@@ -71,6 +90,8 @@ def _saved_between(lines: Sequence[journal.Line], record: Record) -> Iterator[Pr
                 if line["act"] == "loaded":
                     break
                 digest, before = (now, details) if details.get("what") == "entries" else (digest and now, before)
+                if details.get("differences") == 0 and counted.intersection(inputs.values()):
+                    break  # one of the two is counted as it was then, and the other still agrees with it
 
 
 def _saved(path: str, before: Mapping[str, object]) -> Problem:

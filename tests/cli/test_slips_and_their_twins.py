@@ -314,3 +314,28 @@ def test_void_ballots_set_off_by_a_title_a_note_or_their_numbers(void: str, tmp_
     ):
         told = said(tmp_path, sheet)
         assert ("T877" in told or "T885" in told) is (not void), sheet[-3:]
+
+
+@pytest.mark.parametrize("noted", [VOTES, OTHERS])
+def test_a_row_of_crosses_may_leave_a_cell_empty(noted: list[int], tmp_path: Path) -> None:
+    assert ("T857" in said(tmp_path, [*rows(), ("反对", "", *(120 - got for got in noted[1:]))])) is (noted is OTHERS)
+
+
+def test_two_rivals_stand_on_other_lists_too(tmp_path: Path) -> None:
+    ballots = [("票号", *NAMES[:2]), *rows(["○×"] * 6 + ["×○"] * 4)[1:]]
+    sheets: dict[str, Rows] = {"Sheet1": ballots, "签到": [("姓名", "签到"), *((name, "√") for name in NAMES)]}
+    a_workbook(a_folder(tmp_path, names=NAMES[:2], seats=1) / "ballots.xlsx", sheets)
+    assert tally("count", "ballots.xlsx", cwd=tmp_path).status == 0
+
+
+@pytest.mark.parametrize("noted", [VOTES, OTHERS])
+def test_one_summary_across_both_committees(noted: list[int], tmp_path: Path) -> None:
+    others = ("赵立夏", "吴霜降", "丁芒种")
+    second = '[[contest]]\nid = "d"\noffice = "纪委委员"\nseats = 2\ncandidates = "d.xlsx"\n'
+    a_folder(tmp_path, names=NAMES, seats=7, present=120, extra=second)
+    a_workbook(tmp_path / "d.xlsx", {"纪委委员": [("姓名",), *zip(others)]})
+    summary = [("姓名", *NAMES, *others), ("得票", *noted, 120, 120, 0)]
+    theirs = [("票号", *others), *rows(["○○×"] * 120)[1:]]
+    a_workbook(tmp_path / "ballots.xlsx", {"党委委员": rows(), "纪委委员": theirs, "汇总": summary})
+    run = tally("count", "ballots.xlsx", cwd=tmp_path)
+    assert (run.status, "T857" in run.err) == (0, noted is OTHERS), run.err

@@ -23,7 +23,7 @@ from tally.ballots.layouts.tally_blocks import is_sum
 from tally.ballots.layouts.tally_sheet import without_sums
 from tally.ballots.loose_figures import loose_figures
 from tally.ballots.notes_in_names import note_in_name, withdrawn_in_list
-from tally.ballots.other_sheets import is_a_table, look_like_ballots, numbered_on, votes_beside_ballots
+from tally.ballots.other_sheets import is_a_table, look_like_ballots, mere_lists, numbered_on, votes_beside_ballots
 from tally.ballots.own_words import headless, other_cover
 from tally.ballots.registers import unread_register
 from tally.ballots.remarks import Pile, notes_aside, says_void, speaks_of_ballots
@@ -343,7 +343,10 @@ def _sheets(
         sums = look_like_ballots(workbook, unnamed, shown, election, reading)
         named_here = [(name, found) for name, found in by_name.items() if found]
         return [*named_here, *((name, election.contests) for name in sums)]
-    return [(name, election.contests) for name in looked_at]
+    lists = mere_lists(workbook, looked_at, election)
+    reading.aside += map(workbook.grid, lists)
+    reading.problems += (_left_out(shown, name) for name in lists)
+    return [(name, election.contests) for name in looked_at if name not in lists]
 
 
 def _nothing_here(shown: str, names: Sequence[str], election: Election) -> Problem:

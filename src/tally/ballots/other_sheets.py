@@ -8,6 +8,7 @@ from dataclasses import replace
 
 from tally.ballots.ballot_columns import NUMBER_HEADING
 from tally.ballots.ballot_sheet import Reading, read_part, setting_of
+from tally.ballots.hand_across import votes_across
 from tally.ballots.hand_spellings import stroke_by_stroke
 from tally.ballots.layouts.layout import Part
 from tally.ballots.layouts.tally_blocks import is_sum
@@ -23,7 +24,7 @@ from tally.sheets.annotations import is_result
 from tally.sheets.grid import Grid
 from tally.sheets.workbook import Workbook
 
-_ANOTHER_LIST = regex("签到|报到|座[次位]|名[单册]|票样|样[票张]|^候选人$|分工|(更正|修改)(记录|登记)|勘误")
+_ANOTHER_LIST = regex("签到|报到|座[次位]|名[单册]|票样|样[票张]|^候选人$|分工|议程|(更正|修改)(记录|登记)|勘误")
 _HEADINGS = 3  # rows
 
 
@@ -41,9 +42,11 @@ def look_like_ballots(
             far = (one for one in refused.problems if one.code in ("T310", "T311"))
             reading.problems += (replace(one, severity=Severity.WARNING) for one in far)
             continue
+        tables = [(part.grid, part.contest) for part in parts if part.grid is not None]
+        if len(parts) == len(tables) > 1 and all(votes_across(*table) for table in tables):
+            reading.across += tables
+            continue
         if len(parts) == 1 and parts[0].layout == "matrix":
-            from tally.ballots.hand_across import votes_across
-
             if votes_across(grid, parts[0].contest):
                 reading.across.append((grid, parts.pop().contest))
             elif any(stroke_by_stroke(grid, parts[0].contest)) or _has_no_marks(grid):  # a blackboard, a list
@@ -72,6 +75,19 @@ def _has_no_marks(grid: Grid) -> bool:
     texts = [text.strip() for text in grid.texts if text.strip()]
     signs = any(len(text) == 1 or text in WORDS or text == NUMBER_HEADING for text in texts)
     return not signs and 4 * grid.filled() <= 5 * len(texts)
+
+
+def mere_lists(workbook: Workbook, names: Sequence[str], election: Election) -> list[str]:
+    """Return the sheets that are called lists and hold no ballots, where one or two stand for an office: there any row
+    with a name looks like headings."""
+    found = []
+    for name in (
+        filter(_ANOTHER_LIST.search, names) if any(len(one.candidates) <= 2 for one in election.contests) else ()
+    ):
+        with suppress(Problems):
+            grid = workbook.grid(name)
+            found += [] if NUMBER_HEADING in grid.texts or parts_beside(grid, election) else [name]
+    return found if len(found) < len(names) else []
 
 
 def parts_beside(grid: Grid, election: Election) -> list[Part]:

@@ -27,6 +27,7 @@ from tally.sheets.grid import Grid
 _MOST_ROWS = 200  # rows between and below ballots that are looked at
 _SHOWN = 3
 _BEHIND_A_FIGURE = regex(r"\s?[票张人]$|(\s?[/／:：]\s?\d{1,9}){1,3}$")
+_WITHHELD = regex("(不赞成|不同意|反对|弃权)票?数?$")
 _A_HEAP = regex("(?<!部分)((?P<void>无效|废)|(?P<blank>空白|弃权)|不?赞成|不?同意|反对)票?")
 Figures = npt.NDArray[np.int64]
 
@@ -178,10 +179,11 @@ def _below(grid: Grid, headings: Headings, batch: Batch, void: npt.NDArray[np.bo
 
 
 def _of_some(grid: Grid, row: int, headings: Headings, since: int) -> bool:
-    """Whether a row below ballots is called their approvals, and is empty where it has no figure."""
+    """Whether a row below ballots is called their sums of one answer, and is empty where it has no figure."""
     cells = (grid.text(row, column).strip() for column in headings.candidates)
     figures = all(cell.isdecimal() for cell in cells if cell)
-    return figures and row > headings.row and _of_approvals(grid, row, first=since != row - 1)
+    called = _WITHHELD.match(grid.text(row, 0)) is not None or _of_approvals(grid, row, first=since != row - 1)
+    return figures and row > headings.row and called
 
 
 def _in_usual_signs(grid: Grid, headings: Headings, batch: Batch) -> Figures:

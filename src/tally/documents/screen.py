@@ -31,7 +31,8 @@ def result_table(record: Mapping[str, Any], translate: Translate) -> str:
         numbers = in_short([*dict.fromkeys(ruled)])
         blocks.append(say("已照{count}条裁定计：票号{numbers}", count=len(ruled), numbers=numbers).render(translate))
     blocks.append(say("核验码 {code}　{entry}", code=shown.check_code, entry=shown.entry).render(translate))
-    if record["entry"] == "single" and not shown.rehearsal:
+    counted = any(contest["outcome"]["status"] != "void" for contest in record["contests"])
+    if record["entry"] == "single" and counted and not shown.rehearsal:
         blocks.append("\n".join(line.render(translate) for line in (_ONCE, *_at_stake(record))))
     if shown.rehearsal:
         blocks.append(say("演练，不作为选举结果").render(translate))

@@ -20,6 +20,7 @@ from tally.sheets.paths import SheetPath
 
 # These are of the marks themselves, which were settled since, and of which the count asks again.
 _OF_THE_MARKS = frozenset({"T378", "T510", "T681", "T684", "T855", "T874", "T875", "T876", "T880", "T881", "T883"})
+_IN_WORDS = {"T613": say("T613（票号重新编过，或核定的有疑问）")}
 
 
 def said_when_made(election: Election, record: Mapping[str, Any], said: Sequence[Problem]) -> Iterator[Problem]:
@@ -29,17 +30,27 @@ def said_when_made(election: Election, record: Mapping[str, Any], said: Sequence
     known = {(problem.code, str(problem.found)) for problem in said}
     with suppress(Problems, OSError, KeyError, AttributeError, TypeError):  # no journal, or not as it was written
         copies = [line for line in journal.read(election.folder / OUT) if line.get("act") == "copied"]
-        for path, digest in files.items():
-            made = [line for line in copies if line["details"]["path"] == path or line["details"]["sha256"] == digest]
-            codes = {*made[-1]["details"].get("warned", ())} - _OF_THE_MARKS if made else set()
-            again = [one for one in _of_sources(election, made[-1]["inputs"]) if one.code in codes] if codes else []
+        for path, made in _steps(copies, files):
+            codes = {*made["details"].get("warned", ())} - _OF_THE_MARKS
+            again = [one for one in _of_sources(election, made["inputs"]) if one.code in codes] if codes else []
             for problem in again:
                 if (key := (problem.code, str(problem.found))) not in known:
                     known.add(key)
                     yield problem
-            if rest := tuple(sorted(codes - {problem.code for problem in again})):
+            if rest := tuple(_IN_WORDS.get(code, code) for code in sorted(codes - {one.code for one in again})):
                 found = say("核定或转换出这一份时提醒过 {codes}，在这一份里已经看不出", codes=rest)
                 yield warning("T890", path, found, say("还没有查的，再核定或转换一次，看提醒的话；查过的，不用改"))
+
+
+def _steps(copies: Sequence[journal.Line], files: Mapping[str, str]) -> Iterator[tuple[str, journal.Line]]:
+    """Yield each file with the line by which it was last made, and so on for the files that it was made from."""
+    wanted = dict(files)
+    for line in reversed(copies):
+        made = line["details"]
+        for path in [path for path, digest in wanted.items() if made["path"] == path or made["sha256"] == digest]:
+            yield path, line
+            del wanted[path]
+            wanted |= line["inputs"]
 
 
 def _of_sources(election: Election, sources: Mapping[str, str]) -> Iterator[Problem]:

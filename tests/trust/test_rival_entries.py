@@ -112,9 +112,10 @@ def verified(town: Path, command: str = "count ballots.xlsx") -> str:
     return tally("verify", "--verbose", cwd=town).err
 
 
-def test_entries_that_were_taken_away_are_missed(tmp_path: Path) -> None:
+def test_entries_that_were_taken_away_with_their_originals_are_missed(tmp_path: Path) -> None:
     town = agreed(tmp_path / "town", TEN, SLIP, ["甲"])
     (town / "甲.xlsx").unlink()
+    (town / "out" / "compared.zip").unlink()
     without_fingerprint(other := shutil.copytree(town, tmp_path / "other"))
     assert "不能再核定一次：甲.xlsx 不在" in verified(town)
     assert "计票以前又保存过" in (said := verified(other))
@@ -230,11 +231,15 @@ def test_a_true_record_and_a_written_hand_count_beside_the_false_one(tmp_path: P
     assert all(words in said for words in (OTHERS, "还计出过另一个结果", "T889"))
 
 
-def test_entries_changed_and_settled_all_over(tmp_path: Path) -> None:
+@pytest.mark.parametrize("kept", [False, True])
+def test_entries_changed_and_settled_all_over(kept: bool, tmp_path: Path) -> None:
     agreed(tmp_path, TEN, SLIP, ["甲"])
     for name in ("ballots.xlsx", "核对单.xlsx"):
         (tmp_path / name).unlink()
-    assert "不止一次" in verified(agreed(tmp_path, FORGED, (*FORGED[:9], SLIP[9]), ["甲"]))
+    agreed(tmp_path, FORGED, (*FORGED[:9], SLIP[9]), ["甲"])
+    if not kept:
+        (tmp_path / "out" / "compared.zip").unlink()
+    assert ("票号1：丙三 ○→×" if kept else "不止一次") in verified(tmp_path)
 
 
 def test_the_settled_sheet_outlives_the_journal(tmp_path: Path) -> None:

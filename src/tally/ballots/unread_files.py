@@ -6,7 +6,7 @@ from collections.abc import Collection, Iterator
 from contextlib import suppress
 from filecmp import cmp
 from pathlib import Path
-from zipfile import BadZipFile, ZipFile
+from zipfile import ZipFile
 
 from tally.ballots.ballot_file import SCANNED_PICTURES, read_ballot_file
 from tally.ballots.other_team import teams_named
@@ -17,6 +17,7 @@ from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
 from tally.folder.election import FILE as ELECTION
+from tally.sheets.package import BROKEN
 from tally.sheets.paths import SheetPath
 
 _TYPED = SHEETS | {"", ".toml", ".txt", ".md", ".rtf", ".doc", ".docx", ".wps"}  # a scan is of what was signed
@@ -100,7 +101,7 @@ def unread_ballots(election: Election, counted: Collection[str], sources: Collec
 
 def _is_a_workbook(path: Path, folder: Path, counted: Collection[str]) -> bool:
     """Whether a file is another one than those counted; a dot in a name (改12.28) keeps Excel from adding its own."""
-    with suppress(OSError, ValueError, NotImplementedError, BadZipFile), ZipFile(path) as archive:
+    with suppress(*BROKEN), ZipFile(path) as archive:
         own = (folder / file for file in counted if (folder / file).is_file())
         return "xl/workbook.xml" in archive.namelist() and not any(cmp(path, one, shallow=False) for one in own)
     return False

@@ -34,6 +34,7 @@ def command(
     from tally.documents.ballot_table import WRITTEN, copy_columns, tables_of, write_table
     from tally.folder.election import read_election
     from tally.folder.location import find_election
+    from tally.records import compared_files
     from tally.records.atomic import replaced_atomically
     from tally.records.superseded import note_made
     from tally.sheets.parquet import COLUMNAR, ColumnFile
@@ -61,5 +62,6 @@ def command(
         to = path / f"{contest}.parquet" if folder else path
         write_table(table, to, replaced_atomically)
         note_made(read.folder, to, [wanted.file], remarks)
+        compared_files.keep(read.folder / "out", [to])
         console.wrote(to, say("已写入 {path}（{ballots}张）", path=to, ballots=table.num_rows))
     console.tell(remarks)

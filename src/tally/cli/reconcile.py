@@ -60,8 +60,10 @@ def command(
     from tally.double_entry.entry import read_entries
     from tally.double_entry.settled_figures import against_hand_counts
     from tally.double_entry.settlement import read_settled, settle
+    from tally.double_entry.versions import as_compared
     from tally.folder.election import read_election
     from tally.folder.location import find_election
+    from tally.records import compared_files
     from tally.records.superseded import note_made
 
     read = with_collected(console, read_election(find_election(election, a)), collected)
@@ -74,16 +76,19 @@ def command(
     target = Path(out) if out else None
     if apply is not None:
         settled, table = read_settled(Path(apply), read)
-        agreed, found = settle(read, compared, table)
+        with compared_files.laid_out(read.folder / "out") as kept:
+            hashes = {cell.strip() for row in table.rows for cell in row}
+            first, second = (as_compared(read, entry, kept, hashes) for entry in compared.entries)
+        agreed, found = settle(read, replace(compared, entries=(first, second)), table)
         if copies:  # nothing vouches for two typists
             agreed = tuple(replace(one, fingerprints=()) for one in agreed)
         target = target or read.folder / "out" / "agreed.xlsx"
-        write_new(target, reconciliation.agreed_entry(compared.entries, settled, agreed))
-        first, second = compared.entries
+        write_new(target, reconciliation.agreed_entry((first, second), settled, agreed))
         remarks += [*found, *left_behind(read, second.sheets, rulings_beside(read, first.sheets))]
         remarks += against_hand_counts(read, compared.entries, target, remarks)
         sources = [Path(apply), *(read.folder / one.path for one in (*first.files, *second.files))]
         note_made(read.folder, target, sources, remarks)
+        compared_files.keep(read.folder / "out", [Path(apply), target])
     elif target is not None:
         write_new(target, reconciliation.sheet_to_settle(read, compared))
     if console.as_json:
@@ -112,13 +117,11 @@ def command(
 def _journal(
     console: Console, election: Election, entries: tuple[str, str], compared: Comparison, *, settled: bool
 ) -> None:
-    """Write into the journal which entries were compared, and in how many places they differ."""
-    from tally.records import journal
-    from tally.sheets.paths import SheetPath
+    """Write into the journal which entries were compared, and in how many places they differ; keep them so."""
+    from tally.records import compared_files, journal
 
-    files = {
-        path.name: journal.sha256(path) for path in (SheetPath.parse(entry).file for entry in entries) if path.is_file()
-    }
+    files = {file.path: file.sha256 for entry in compared.entries for file in entry.files}
+    compared_files.keep(election.folder / "out", (election.folder / path for path in files))
     details = {
         "what": "entries",
         "entries": list(entries),

@@ -18,7 +18,7 @@ from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, Severity, error, errors_among, place, warning
 from tally.double_entry.compare import compare
 from tally.double_entry.copied_entry import copied_files, saved_again
-from tally.double_entry.entry import Entry, entry_of, fingerprint, read_entry
+from tally.double_entry.entry import Entry, entry_of, fingerprint, fingerprint_in_order, read_entry
 from tally.double_entry.reconcile import Difference, Found
 from tally.double_entry.settlement import Agreed
 from tally.double_entry.team_entry import Team, team_fingerprint
@@ -170,13 +170,18 @@ def certified(election: Election, counted: Counted) -> Certified:
         for pile in piles:
             file = pile.name.partition(" › ")[0]
             kept = None if pile.batch is None else known.get((file, fingerprinted(pile.batch)))
-            agreed = pile.batch is not None and kept == fingerprint_of(pile.batch, election.contest(contest_id))
+            agreed = pile.batch is not None and _has(pile.batch, election.contest(contest_id), kept)
             files[file] = files.get(file, True) and agreed
             if kept is not None and not agreed:
                 found = say("核定以后又改动过，不再算双人录入")
                 problems.append(warning("T615", pile.name, found, say("改动过的，重新核对两份录入")))
     whole = bool(files) and all(files.values())
     return Certified(frozenset(file for file, agreed in files.items() if agreed), whole, tuple(problems))
+
+
+def _has(pile: AnyPile, contest: Contest, kept: str | None) -> bool:
+    as_written = not isinstance(pile, Tallied) and kept == fingerprint_in_order(pile, contest)
+    return as_written or kept == fingerprint_of(pile, contest)
 
 
 def fingerprinted(pile: AnyPile) -> str:

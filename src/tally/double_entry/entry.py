@@ -274,7 +274,16 @@ def meaning(column: str, value: Hashable) -> str:
 
 
 def fingerprint(batch: Batch, contest: Contest) -> str:
-    """Return a SHA-256 over everything a pile holds that is counted, whatever workbook it stands in."""
+    """Return a SHA-256 over everything a pile holds that is counted, in whatever workbook and order of rows."""
+    names = {one.ballot: (one.key or "", int(one.choice)) for one in batch.write_ins}
+    numbers, marks, void = batch.numbers or ("",) * batch.ballots, batch.marks.T.tolist(), batch.void.tolist()
+    keys = [(len(number), number, marks[at], void[at], names.get(at, ())) for at, number in enumerate(numbers)]
+    order = sorted(range(batch.ballots), key=keys.__getitem__)
+    return fingerprint_in_order(batch.taken(np.array(order, dtype=np.int64)), contest)
+
+
+def fingerprint_in_order(batch: Batch, contest: Contest) -> str:
+    """Return a SHA-256 over a pile's rows as they stand, which is what the agreed entries of earlier versions carry."""
     content = {
         "contest": contest.id,
         "candidates": [candidate.key for candidate in contest.candidates],

@@ -15,9 +15,11 @@ from enum import StrEnum
 from tally.ballots.ballot_columns import NUMBER_HEADING, REMARK_HEADING
 from tally.domain.election import Contest
 from tally.domain.frozen import frozen
+from tally.domain.regex import regex
 from tally.double_entry.alignment import GAP, Content, Pair, align, differing
 from tally.double_entry.entry import Entry, Side, Typed, compared_columns, heading
 
+_A_NUMBER = regex("[1-9][0-9]{0,8}")
 IN_ORDER = 10  # ballots that agree for each one that does not
 FAR = 4  # rows; ballots that lie further apart do not change places in a hand
 
@@ -93,6 +95,17 @@ class Found:
             "a_cell": self.first.cell(self.column) if self.first else "",
             "b_cell": self.second.cell(self.column) if self.second else "",
         }
+
+
+def papers(differences: Iterable[Found]) -> tuple[str, ...]:
+    """Return which papers to look at: both that changed places, and with its pile one whose 票号 other piles have."""
+    found = [(one.first or one.second, one) for one in differences if one.ballot]
+    several = any(isinstance(side, Typed) and (side.pile or side.file) for side, _ in found)
+    names: list[str] = []
+    for side, one in found:
+        pile = f"{side.file or side.grid.sheet} " if several and isinstance(side, Typed) else ""
+        names += (pile + number for number in ((one.a, one.b) if one.kind is Difference.SWAPPED else (one.paper,)))
+    return tuple(sorted({*names}, key=int) if all(map(_A_NUMBER.fullmatch, names)) else dict.fromkeys(names))
 
 
 @frozen

@@ -8,18 +8,19 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
-from pathlib import PurePath
+from pathlib import Path, PurePath
 
 from tally.ballots.ballot_file import AGREEMENT
 from tally.ballots.headings import COVER
 from tally.ballots.paths import SUFFIXES
-from tally.domain.election import Election
+from tally.domain.election import Election, InputFile
 from tally.domain.frozen import frozen
 from tally.domain.problem import Problems
 from tally.double_entry.agreed import fingerprint_of, fingerprinted, sources_of
 from tally.double_entry.alignment import Content
 from tally.double_entry.compare import compare
 from tally.double_entry.entry import Entry, compared_columns, read_entry
+from tally.double_entry.reconcile import papers
 from tally.double_entry.settled_by_hand import is_followed
 from tally.double_entry.settlement import COLUMNS, read_settled, settle
 from tally.folder.columns import read_rows
@@ -38,19 +39,28 @@ class Settling:
     follows: bool = False
     untouched: bool = False
     ballots: tuple[str, ...] = ()  # in which the entries differ
+    hashes: tuple[str, ...] = ()  # of the files that were read
+    kept_sheet: str = ""  # the sheet's hash, if only its original is left
 
 
-def settled_again(election: Election, counted: Entry, there: Mapping[str, str]) -> Iterator[Settling]:
+def settled_again(
+    election: Election, counted: Entry, there: Mapping[str, str], originals: Mapping[str, Path]
+) -> Iterator[Settling]:
     """Yield what each agreed entry comes to. It may name any file of this computer: only those `there` are opened,
-    which are known by their hashes where they were moved or renamed."""
+    and the `originals`, by their hashes. Entries are read as they were; the sheet as readers find it, if they do."""
     for table in (one for one in counted.sheets if one.sheet.strip() == AGREEMENT):
         first, second, sheets = (_where_now(side, there, table.file) for side in sources_of(table))
         files = {_file(name): digest for name, digest in (first | second).items()}
-        settling = Settling(table.file, (*files,), min(sheets, default=""))
+        settling = Settling(table.file, (*files,), sheet := min(sheets, default=""))
+        read = {name: one if one in originals else there.get(name, "") for name, one in files.items()}
+        read[sheet] = there.get(sheet) or sheets.get(sheet, "")
         with suppress(Problems):
-            if first and second and sheets and {*files, *sheets} <= {*there}:
-                untouched = files.items() <= there.items()
-                settling = _settled(election, counted, replace(settling, untouched=untouched), (first, second))
+            if first and second and {*read.values()} <= {*originals}:
+                paths = {name: originals[digest] for name, digest in read.items()}
+                entries = [_as_compared(election, side, paths) for side in (first, second)]
+                known = replace(settling, hashes=(*read.values(),), kept_sheet="" if sheet in there else read[sheet])
+                known = replace(known, untouched=files.items() <= read.items())
+                settling = _settled(election, counted, known, entries, paths[sheet])
         yield settling
 
 
@@ -65,13 +75,12 @@ def _where_now(named: Mapping[str, str], there: Mapping[str, str], own: str) -> 
     return {now[name] + name.removeprefix(_file(name)): digest for name, digest in named.items()}
 
 
-def _settled(election: Election, counted: Entry, settling: Settling, sides: Sequence[Mapping[str, str]]) -> Settling:
-    entries, sheet = [_as_compared(election, side) for side in sides], settling.sheet
+def _settled(election: Election, counted: Entry, settling: Settling, entries: Sequence[Entry], sheet: Path) -> Settling:
     compared = compare(election, *entries)
-    settling = replace(settling, ballots=(*dict.fromkeys(one.paper for one in compared.differences if one.ballot),))
-    if COVER in open_workbook(election.folder / sheet, sheet).sheet_names:
+    settling = replace(settling, ballots=papers(compared.differences))
+    if COVER in open_workbook(sheet, settling.sheet).sheet_names:
         return replace(settling, follows=_as_typed_again(election, counted, entries, sheet))
-    table = read_settled(election.folder / sheet, election)[1]
+    table = read_settled(sheet, election)[1]
     if numbers := _by_number(election, counted, entries, table):
         return replace(settling, follows=True, ballots=numbers)
     agreed = settle(election, compared, table)[0]
@@ -84,18 +93,17 @@ def _settled(election: Election, counted: Entry, settling: Settling, sides: Sequ
     return replace(settling, follows=own <= {pair for one in agreed for pair in one.fingerprints})
 
 
-def _as_compared(election: Election, hashes: Mapping[str, str]) -> Entry:
+def _as_compared(election: Election, hashes: Mapping[str, str], paths: Mapping[str, Path]) -> Entry:
     """Read an entry with the hashes by which the settled sheet knows it: it may have been saved since."""
-    entry = read_entry(election, [str(election.folder / path) for path in hashes])
-    known = {_file(name): digest for name, digest in hashes.items()}
-    return replace(entry, files=tuple(replace(one, sha256=known.get(one.path, "")) for one in entry.files))
+    entry = read_entry(election, [f"{paths[_file(name)]}{name.removeprefix(_file(name))}" for name in hashes])
+    return replace(entry, files=tuple(InputFile("ballots", _file(name), digest) for name, digest in hashes.items()))
 
 
-def _as_typed_again(election: Election, counted: Entry, entries: Sequence[Entry], third: str) -> bool:
+def _as_typed_again(election: Election, counted: Entry, entries: Sequence[Entry], third: Path) -> bool:
     """Whether each ballot is counted as both typed it, or else as in a `third` entry: so the desk settles them."""
     again = Entry({}, {}, (), ())
     with suppress(Problems):  # it is empty where both agreed throughout
-        again = read_entry(election, [str(election.folder / third)])
+        again = read_entry(election, [str(third)])
     ballots = _side_by_side(election, counted, *entries, again)
     return all(own == (first if first == second else settled or first) for _, (own, first, second, settled) in ballots)
 
@@ -105,18 +113,10 @@ def _by_number(election: Election, counted: Entry, entries: Sequence[Entry], she
     three may have been sorted since."""
     ballots = [*_side_by_side(election, counted, *entries)]
     rows = sum(len(pile.first_of_rows()) for piles in counted.batches.values() for pile in piles)
-    as_many = (
-        len(
-            {
-                sum(pile.ballots for one in election.contests for pile in entry.piles(one))
-                for entry in (counted, *entries)
-            }
-        )
-        == 1
-    )
+    sizes = {sum(pile.ballots for one in election.contests for pile in each.piles(one)) for each in (counted, *entries)}
     if (
         any(counted.tallied.values())
-        or not as_many
+        or len(sizes) > 1
         or rows != len(ballots)
         or not all(all(sides) for _, sides in ballots)
     ):

@@ -20,7 +20,7 @@ from tally.domain.installed import edition
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, info, warning
 from tally.domain.text_file import recoded
-from tally.records import journal, originals, paper_index, understood
+from tally.records import compared_files, journal, originals, paper_index, understood
 from tally.records.atomic import SEAL
 from tally.records.left_by_programs import is_for_people, is_left_by_a_program
 from tally.records.printed_values import EARLIER_SEALS, replaced_codes
@@ -50,6 +50,7 @@ def uncompared(record: Mapping[str, Any], out: Path, told: Collection[str]) -> I
                 yield from () if f"{out.name}/{where}" in told else [warning("T696", where, found, say("从备份取回"))]
     compared = {out / name for name in (SEAL, paper_index.FILE, RECOUNT, *NEVER_LISTED)}
     compared |= {folder / name for folder in (out, *earlier) for name in _compared_in(folder)}
+    compared |= {path for path in out.glob(compared_files.FILE) if compared_files.is_as_noted(out)}
     compared |= {path for path in out.glob(EARLIER_SEALS) if _earlier_seal(path, out)}
     compared |= {home / place for place in told for home in (out, out.parent)}
     compared |= set(filter(is_consulted, out.glob("*.json")))

@@ -253,7 +253,7 @@ def _warned_of(result: Verification) -> Iterator[Problem]:
 
 def _later_vote(root: Path, name: str, verified: Collection[Path], *, follows: bool) -> list[Problem]:
     """Say whether a later vote holds (T688), or not (T689; a warning where it `follows` another record); then which
-    records it takes up from elsewhere (T687, T898), and which other entries lie beside it (T873)."""
+    records it takes up from elsewhere (T687, T898), and what other entries and hand counts have against it."""
     if not (root / name / OUT / FILE).is_file():
         return [info("T688", name, say("为后来的投票准备的目录，没有计票记录：里面的文件都不是结果"))]
     remedy = say("看是哪一处：tally verify {folder}", folder=(root / name).as_posix())
@@ -280,7 +280,7 @@ def _later_vote(root: Path, name: str, verified: Collection[Path], *, follows: b
     taken = [
         replace(one, place=seen_from(root / name / one.place, root))
         for one in problems
-        if one.code in ("T687", "T873", "T898")
+        if one.code in ("T615", "T687", "T857", "T873", "T889", "T898")
     ]
     if places := tuple(dict.fromkeys(one.place for one in noted)):
         return [warning("T688", name, say("{found}。要注意的有：{places}", found=found, places=places), remedy), *taken]

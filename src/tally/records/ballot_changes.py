@@ -15,6 +15,7 @@ from typing import Any
 
 from tally.ballots.ballot_columns import NUMBER_HEADING, TIMES_HEADING
 from tally.domain.check_code import figure_code
+from tally.domain.election import Election
 from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
 from tally.domain.problem import Problems
@@ -68,12 +69,16 @@ def ballot_changes(
             known = {one["id"] for one in under_present_ids(old, new)["contests"]}
             if known < {one.id for one in election.contests}:  # a contest was added
                 election = replace(election, contests=tuple(one for one in election.contests if one.id in known))
-            then, now, retyped = of_one_kind(*entries)
-            compared = compare(election, *in_one_order(then, now))
+            return entry_changes(election, *entries)
         except Problems:
             return None
-    found = []
-    for contest in (contest for contest in election.contests if entries[1].piles(contest)):
+
+
+def entry_changes(election: Election, old: Entry, new: Entry) -> tuple[ContestChanges, ...]:
+    """Compare two versions of an entry. Raises `Problems` as `compare` does."""
+    then, now, retyped = of_one_kind(old, new)
+    compared, found = compare(election, *in_one_order(then, now)), []
+    for contest in (contest for contest in election.contests if new.piles(contest)):
         rows = [row for matched in compared.matched if matched.contest.id == contest.id for row in _rows(matched)]
         rows += [(file, (say("换了录法（逐票、计票单），不能逐张比较"),), 0) for file in retyped.get(contest.id, ())]
         sentences = tuple(

@@ -125,13 +125,13 @@ def _kept(path: str, beside: Path) -> bytes | None:
     name = _inside(path)
     try:
         with ZipFile(beside / FILE) as archive:
-            held = {_name(one): one for one in archive.infolist()}
+            held = {name_of(one): one for one in archive.infolist()}
             return archive.read(held[name if name in held else _REPACKED + name])
     except _UNREADABLE:
         return None
 
 
-def _name(file: ZipInfo) -> str:
+def name_of(file: ZipInfo) -> str:
     """Return what a file is called; Chinese Windows and Macs do not say in which encoding they have packed it."""
     for encoding in () if file.flag_bits & _IN_UTF8 else ("utf-8", "gb18030"):
         with suppress(UnicodeError):
@@ -144,7 +144,7 @@ def not_originals(record: Mapping[str, Any], beside: Path) -> tuple[str, ...]:
     counted = {(top + _inside(entry["path"]), entry["sha256"]) for entry in record["inputs"] for top in ("", _REPACKED)}
     try:
         with ZipFile(beside / FILE) as archive:
-            files = ((_name(one), archive.read(one)) for one in archive.infolist() if one.file_size)
+            files = ((name_of(one), archive.read(one)) for one in archive.infolist() if one.file_size)
             held = [(name, sha256(content).hexdigest()) for name, content in files if not _is_a_macs(name, content)]
             held += ((words, "") for words in _words(archive, {name for name, _ in counted}))
             listed = sum(one.compress_size + 2 * len(one.filename) + _HEAD for one in archive.infolist())
@@ -163,9 +163,9 @@ def _words(archive: ZipFile, counted: Collection[str]) -> Iterator[str]:
     comments = (archive.comment, *(one.comment for one in archive.infolist()))
     # Some programs unpack a file under a second name, which stands beside it and may be another.
     seconds = ((one, found[1]) for one in archive.infolist() for found in _SECOND_NAME.finditer(one.extra))
-    yield from (_name(one) for one, rest in seconds if not rest.startswith(_name(one).encode()))
+    yield from (name_of(one) for one, rest in seconds if not rest.startswith(name_of(one).encode()))
     yield from (f"“{comment[:60].decode(errors='replace')}”" for comment in comments if comment)
-    for name in (_name(one) for one in archive.infolist() if not one.file_size):
+    for name in (name_of(one) for one in archive.infolist() if not one.file_size):
         if not any(own.startswith(name.removeprefix("__MACOSX/")) for own in counted):
             yield name
 

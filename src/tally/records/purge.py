@@ -7,13 +7,15 @@ workbooks, scans, lists and exports of ballots, the proof workbook) goes when th
 from __future__ import annotations
 
 from collections.abc import Mapping
+from contextlib import suppress
 from datetime import date
 from pathlib import Path
 from typing import Any
 
 from tally.domain.message import say
 from tally.domain.problem import Problems, error
-from tally.records import journal, originals
+from tally.records import compared_files, journal, originals
+from tally.records.seal import files_beside
 from tally.records.store import ENTRIES, REPLACED, SCANS, leads_out
 
 TERM_YEARS = 5
@@ -24,6 +26,7 @@ OF_SINGLE_BALLOTS = (
     "proof.xlsx",
     "audit-sample.xlsx",
     originals.FILE,
+    compared_files.FILE,
 )
 ROLES = ("ballots", "second")
 
@@ -53,7 +56,17 @@ def purgeable(record: Mapping[str, Any], folder: Path, root: Path) -> list[Path]
     folders = [folder, *sorted(folder.glob(f"{REPLACED}/*/"))]
     made = [path / name for path in folders for name in OF_SINGLE_BALLOTS]
     made += [path for kept in (ENTRIES, SCANS) for path in sorted((root / kept).rglob("*"))]
-    return list(dict.fromkeys(path for path in (*inputs, *made) if path.is_file()))
+    return list(dict.fromkeys(path for path in (*inputs, *_compared(record, folder, root), *made) if path.is_file()))
+
+
+def _compared(record: Mapping[str, Any], folder: Path, root: Path) -> list[Path]:
+    """Return the files in the election's folder that are, to the byte, entries that were reconciled."""
+    with suppress(Problems, OSError, LookupError, AttributeError, TypeError):  # no journal, or not as it was written
+        lines = (line for line in journal.read(folder) if line["details"].get("what") == "entries")
+        hashes = {digest for line in lines for digest in line["inputs"].values()}
+        names = {*files_beside(root, folder)} - {file["path"] for file in record["inputs"]} if hashes else ()
+        return [root / name for name in sorted(names) if journal.sha256(root / name) in hashes]
+    return []
 
 
 def purge(record: Mapping[str, Any], folder: Path, root: Path, today: date, by: str) -> list[Path]:

@@ -6,7 +6,7 @@ among the ballots counted, or no ballots at all. Parts that cannot be compared o
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from functools import cached_property
 from itertools import chain, islice, product
@@ -48,6 +48,7 @@ from tally.records.store import ENTRIES, as_typed
 from tally.records.typed_since import BY_HAND, written
 from tally.records.vote_chain import OUT, seen_from
 from tally.sheets.grid import Grid
+from tally.sheets.paths import SheetPath
 from tally.sheets.workbook import open_workbook
 
 # The hall waits, so only what it types by hand is looked into.
@@ -84,7 +85,7 @@ def unused_ballots(
             said = set[str]()
             for path in paths:
                 with suppress(Problems, OSError):
-                    for problem in dict.fromkeys(count.against(path, shown := seen_from(path, folder))):
+                    for problem in dict.fromkeys(count.against(SheetPath(path), shown := seen_from(path, folder))):
                         said.add(shown)
                         yield problem
             for problem in dict.fromkeys(count.against_the_parts()):
@@ -94,12 +95,12 @@ def unused_ballots(
                 yield from () if problem.code == "T879" and problem.place.partition(" › ")[0] in said else [problem]
 
 
-def other_ballots(record: Record, election: Election, paths: Iterable[Path]) -> list[Problem]:
-    """Warn of those files that elect other people or may hold other ballots (T873), however old they are."""
+def other_ballots(record: Record, election: Election, parts: Mapping[str, SheetPath]) -> list[Problem]:
+    """Warn of the files or sheets, by name, that elect other people or may hold other ballots (T873), however old."""
     count, found = _Count(record, election), list[Problem]()
-    for path in paths:
+    for shown, part in parts.items():
         with suppress(Problems, OSError):
-            found += count.against(path, seen_from(path, election.folder), however_old=True)
+            found += count.against(part, shown, however_old=True)
     found += count.against_the_parts()
     lists = {file["path"] for file in record["inputs"]}  # of candidates and electors: these cannot be read as ballots
     unread = (one for one in found if one.found == _UNREAD and one.place not in lists)
@@ -184,9 +185,9 @@ class _Count:
             return recorded_piles(self.record)
         return read_piles(self.election, self.files, scope=Scope.ENTRY)
 
-    def against(self, path: Path, shown: str, *, however_old: bool = False) -> Iterator[Problem]:
+    def against(self, part: SheetPath, shown: str, *, however_old: bool = False) -> Iterator[Problem]:
         """Yield what another file has against the record."""
-        other = read_piles(self.election, [str(path)], scope=Scope.ENTRY)
+        other, path = read_piles(self.election, [str(part)], scope=Scope.ENTRY), part.file
         if not however_old and self._is_overtaken(other, path):
             return
         whole = "contests" in self.record  # one place elects nobody

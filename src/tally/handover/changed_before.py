@@ -1,0 +1,85 @@
+"""Ballots that were changed after they were compared and before they were counted (核对以后、计票以前的改动).
+
+Each original that was kept is followed to the next version of its file, until one is counted or duly settled.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Hashable, Iterator, Sequence
+from contextlib import suppress
+from dataclasses import replace
+
+from tally.domain.message import Message, say
+from tally.domain.problem import Problem, Problems, info, place, warning
+from tally.double_entry.compare import compare
+from tally.double_entry.entry import Entry
+from tally.handover.evidence import Evidence
+from tally.handover.settled_entries import ASK, SEE_THE_PAPER
+from tally.records import compared_files
+from tally.records.ballot_changes import entry_changes
+from tally.records.journal import Line
+
+_NAMED = 12  # ballots
+
+
+def are_kept(lines: Sequence[Line], evidence: Evidence) -> bool:
+    """Whether all entries that lines of the journal have compared or made can be read as they were."""
+    return all(evidence.versions.entry(digest) for line in lines for digest in _entries(line).values())
+
+
+def changed_before(lines: Sequence[Line], evidence: Evidence, settled: Collection[Hashable]) -> Iterator[Problem]:
+    """Name what was changed in entries, and those that are gone (T615); a remark where only differences were mended."""
+    ballots, kept = evidence.versions.ballots, [(at, line) for at, line in enumerate(lines) if _entries(line)]
+    done = {*evidence.ever_counted(), *settled} if kept else set()
+    for at, line in kept:
+        for name, digest in _entries(line).items():
+            if ballots(digest) in done or not (then := evidence.versions.entry(digest)):
+                continue
+            since = (*(compared_files.files_of(one).get(name) for one in lines[at + 1 :]), evidence.there.get(name))
+            other = next((one for one in since if one and ballots(one) != ballots(digest)), "")
+            if now := evidence.versions.entry(other):
+                beside = [one for other, one in _entries(line).items() if other != name]
+                yield _changed(name, then, now, beside, evidence)
+            elif ballots(digest) not in map(ballots, evidence.there.values()):
+                yield _gone(name, digest, then, evidence)
+
+
+def _entries(line: Line) -> dict[str, str]:
+    if line["act"] == "copied":
+        return {line["details"]["path"]: line["details"]["sha256"]}
+    return dict(line["inputs"]) if line["details"].get("what") == "entries" else {}
+
+
+def _changed(name: str, then: Entry, now: Entry, beside: Sequence[str], evidence: Evidence) -> Problem:
+    changes, changed = _changes(then, now, evidence), _cells(then, now, evidence)
+    differed = (_cells(then, other, evidence) for other in map(evidence.versions.entry, beside) if other)
+    if changed and changed <= min(differed, key=len, default=set()):
+        return info("T615", name, say("核对以后，只改了两份录入不同的地方：{changes}", changes=changes), SEE_THE_PAPER)
+    return warning("T615", name, say("核对、核定或转存以后又改过：{changes}", changes=changes), ASK)
+
+
+def _gone(name: str, digest: str, then: Entry, evidence: Evidence) -> Problem:
+    kept = place(compared_files.FILE, compared_files.inside(digest, name))
+    found = say("核对过这份录入，它却不在这个选举目录里；当时的样子留在 {kept}", kept=kept)
+    counted = (evidence.versions.entry(one.sha256) for one in evidence.count.entry.files)
+    apart = [(len(_cells(then, one, evidence)), one) for one in (evidence.count.entry, *counted) if one]
+    if near := min((pair for pair in apart if pair[0]), key=lambda pair: pair[0], default=None):
+        found = say("{found}。从它到所计的：{changes}", found=found, changes=_changes(then, near[1], evidence))
+    return warning("T615", name, found, ASK)
+
+
+def _cells(first: Entry, second: Entry, evidence: Evidence) -> set[Hashable]:
+    """Return where in the first entry another one differs; nowhere if they cannot be compared."""
+    with suppress(Problems):
+        found = compare(evidence.count.election, first, second).differences
+        return {(one.contest.id, one.first.place() if one.first else one.ballot, one.column) for one in found}
+    return set()
+
+
+def _changes(then: Entry, now: Entry, evidence: Evidence) -> tuple[Message, ...]:
+    told = []
+    with suppress(Problems):
+        for one in (one for one in entry_changes(evidence.count.election, then, now) if one.ballots):
+            more = [say("还有{count}张也改过", count=len(rest))] if (rest := one.ballots[_NAMED:]) else []
+            told.append(replace(one, ballots=(*one.ballots[:_NAMED], *more)).sentence)
+    return (*told,) or (say("不能逐张比较"),)

@@ -1,0 +1,127 @@
+"""Entries are kept as they were reconciled: what happens to them before the count has an answer, by ballot."""
+
+from __future__ import annotations
+
+import shutil
+from collections.abc import Callable
+from pathlib import Path
+from zipfile import ZipFile
+
+import pytest
+
+from building import TEN, a_folder, a_workbook, ballot_rows
+from cli.test_reconcile import settled
+from running import tally
+from trust.frauds import in_cell
+from trust.test_entries_beside import run, sort
+from trust.test_rival_entries import FORGED, OTHERS, SLIP, agreed, typed, verified
+
+pytestmark = pytest.mark.long
+
+CHANGED = "票号3：丙三 ○→×、丁四 ×→○；其余7张未改"
+
+
+def saved_and_renamed(town: Path) -> None:
+    for name in ("乙.xlsx", "核对单.xlsx"):
+        in_cell(name, 0, "Z99", None)(town)
+        (town / name).rename(town / f"已签{name}")
+
+
+HABITS: dict[str, Callable[[Path], object]] = {
+    "saved and renamed": saved_and_renamed,
+    "mended afterwards": lambda town: typed(town / "乙.xlsx", TEN),
+    "thrown away": lambda town: [(town / name).unlink() for name in ("甲.xlsx", "乙.xlsx", "核对单.xlsx")],
+    "agreed one sorted": lambda town: sort(town / "ballots.xlsx"),
+}
+
+
+@pytest.mark.parametrize("habit", HABITS)
+def test_honest_handling_leaves_the_answer(habit: str, tmp_path: Path) -> None:
+    HABITS[habit](agreed(tmp_path, TEN, FORGED, ["甲"] * 6))
+    assert "3。不同之处已经核定" in (said := verified(tmp_path))
+    assert "注意" not in said
+
+
+@pytest.mark.parametrize("counted", ["甲.xlsx", "终.xlsx"])
+def test_both_entries_forged_after_they_agreed(counted: str, tmp_path: Path) -> None:
+    typed(a_folder(tmp_path) / "甲.xlsx", TEN)
+    typed(tmp_path / "乙.xlsx", TEN, "committee")
+    run(tmp_path, "reconcile 甲.xlsx 乙.xlsx")
+    for name in ("甲.xlsx", "乙.xlsx"):
+        (tmp_path / name).unlink()
+    typed(tmp_path / counted, FORGED)
+    assert CHANGED in verified(tmp_path, f"count {counted}")
+
+
+@pytest.mark.parametrize("mended", [TEN, FORGED])
+def test_mending_a_difference_covers_nothing_else(mended: tuple[str, ...], tmp_path: Path) -> None:
+    typed(a_folder(tmp_path) / "甲.xlsx", TEN)
+    typed(tmp_path / "乙.xlsx", SLIP)
+    tally("reconcile", "甲.xlsx", "乙.xlsx", cwd=tmp_path)
+    typed(tmp_path / "甲.xlsx", mended)
+    typed(tmp_path / "乙.xlsx", mended, "committee")
+    said = verified(tmp_path, "count 甲.xlsx --second 乙.xlsx")
+    assert ("只改了两份录入不同的地方" in said, "注意 T615" in said) == (mended is TEN, mended is FORGED)
+
+
+def test_true_entries_put_back_are_not_those_that_were_settled(tmp_path: Path) -> None:
+    typed(agreed(tmp_path, FORGED, (*FORGED[:9], SLIP[9]), ["甲"]) / "甲.xlsx", TEN)
+    assert "注意 T873  甲.xlsx" in verified(tmp_path)
+
+
+@pytest.mark.parametrize("since", [TEN, FORGED])
+def test_a_filled_sheet_outlives_saving_but_no_change(since: tuple[str, ...], tmp_path: Path) -> None:
+    typed(a_folder(tmp_path) / "甲.xlsx", TEN)
+    typed(tmp_path / "乙.xlsx", SLIP)
+    tally("reconcile", "甲.xlsx", "乙.xlsx", "--out", "核对单.xlsx", cwd=tmp_path)
+    settled(tmp_path / "核对单.xlsx", ["甲"])
+    typed(tmp_path / "甲.xlsx", since, "committee")
+    typed(tmp_path / "乙.xlsx", (*since[:9], SLIP[9]), "committee")
+    done = tally("reconcile", "甲.xlsx", "乙.xlsx", "--apply", "核对单.xlsx", "--out", "ballots.xlsx", cwd=tmp_path)
+    assert "T610" in done.err if since is FORGED else "注意" not in verified(tmp_path)
+
+
+@pytest.mark.parametrize("where", ["备份.xlk", "原始.zip › 甲.xlsx", "ballots.xlsx › 乙"])
+def test_a_true_entry_speaks_wherever_it_lies(where: str, tmp_path: Path) -> None:
+    typed(tmp_path / "甲.xlsx", TEN)
+    typed(a_folder(town := tmp_path / "town") / "ballots.xlsx", FORGED)
+    if "xlk" in where:
+        shutil.copy(tmp_path / "甲.xlsx", town / where)
+    elif "zip" in where:
+        with ZipFile(town / "原始.zip", "w") as archive:
+            archive.write(tmp_path / "甲.xlsx", "甲.xlsx")
+    else:
+        a_workbook(town / "ballots.xlsx", {"党委委员": ballot_rows(FORGED), "乙": ballot_rows(TEN)})
+    assert f"{where}\n    这一份没有用到；照它，党委委员的{OTHERS}" in verified(town, "count ballots.xlsx#党委委员")
+
+
+@pytest.mark.parametrize("forged", [False, True])
+def test_a_paper_outlives_its_record(forged: bool, tmp_path: Path) -> None:
+    typed(a_folder(tmp_path) / "ballots.xlsx", TEN)
+    run(tmp_path, "count ballots.xlsx", "report --only D22 --format docx")
+    shutil.copy(next(tmp_path.glob("out/D22*")), tmp_path / "存档.docx")
+    if forged:
+        shutil.rmtree(tmp_path / "out")
+        typed(tmp_path / "ballots.xlsx", FORGED)
+    assert ("没有那一次计票的记录" in verified(tmp_path)) is forged
+
+
+def test_converting_twice_washes_nothing_away(tmp_path: Path) -> None:
+    a_workbook(a_folder(tmp_path) / "甲.xlsx", {"党委委员": [*ballot_rows(FORGED), ("合计", 9, 10, 7, 3)]})
+    run(tmp_path, "convert 甲.xlsx b.xlsx", "convert b.xlsx ballots.csv")
+    assert "T857" in verified(tmp_path, "count ballots.csv")
+
+
+def test_the_archive_takes_no_strangers_and_nothing_after_the_seal(tmp_path: Path) -> None:
+    town = agreed(tmp_path / "town", TEN, SLIP, ["甲"])
+    with ZipFile(town / "out" / "compared.zip", "a") as archive:
+        archive.writestr("../../当选.txt", "丁四")
+    assert "不能当作结果：compared.zip" in verified(town)
+    typed(tmp_path / "丙.xlsx", TEN, "committee")
+    run(town, "reconcile 甲.xlsx ../丙.xlsx", "seal --check")
+
+
+def test_entries_go_with_the_ballots_when_the_term_is_over(tmp_path: Path) -> None:
+    run(agreed(tmp_path, TEN, SLIP, ["甲"]), "count ballots.xlsx")
+    listed = {Path(line).name for line in tally("purge", cwd=tmp_path).out.splitlines()}
+    assert listed == {"甲.xlsx", "乙.xlsx", "ballots.xlsx", "counted.zip", "compared.zip"}

@@ -55,7 +55,9 @@ class Method:
     legend: Annotated[Legend, Setting("画票符号的含义：L1、L2、L3，或自己写明各个符号", required=False, written=object)]
     writein_unmarked: Annotated[
         Literal["approve", "abstain", "void"] | None,
-        Setting("另选他人只写姓名、没有画符号：算赞成、算弃权、该部分无效；有票这样写时才要用到", required=False),
+        Setting(
+            "另选他人只写姓名、没有画符号：算赞成、算弃权、该部分无效；有票这样写时才要用到", blank=True, required=False
+        ),
     ] = "void"
     writein_needs_oppose: Annotated[bool, Setting("不赞成几名候选人，才能另选几名；不写时按规则")] = True
     unclear: Annotated[Literal["partial", "abstain"], Setting("看不清的符号：该部分无效，或算弃权")] = "partial"

@@ -106,6 +106,8 @@ class Reader:
                 continue
             if name != typed:
                 self.read_as(join(path, typed), typed, name)
+            if keys[name].setting.blank and choices_of(keys[name].type) and not str(written).strip():
+                continue  # a choice that may be left open
             table.written.add(name)
             if (value := self._value(keys[name], written, join(path, name))) is not _WRONG:
                 table[name] = value

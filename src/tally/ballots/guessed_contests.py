@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Sequence
+from functools import lru_cache
 
 import numpy as np
 
@@ -271,6 +272,7 @@ def _tells_of_them(label: str, texts: Sequence[str]) -> bool:
     return is_result(label) or tells_of_people(label, texts)
 
 
+@lru_cache(maxsize=4096)
 def _is_sign(text: str) -> bool:
     sign = fold(text)
     families = set(FAMILIES)
@@ -282,6 +284,7 @@ def _is_sign(text: str) -> bool:
     )
 
 
+@lru_cache(maxsize=4096)
 def _may_be_person(text: str) -> bool:
     heading = folded(text)
     known = heading in NEVER_READ | COUNTING | CHECKED | VALID or heading in BOOKKEEPING

@@ -29,6 +29,7 @@ ADDED = regex(  # an on-line form's question or letter, a number in a list, 同�
     r"|^\s*[(（]?\d{1,3}(\s*[)）.．、:：号]|\s)\s*(?=\D)|\s*同\s*志\s*$"
 )
 _PLAIN = regex(r"[\u4e00-\u9fff]+|[0-9]+")
+_LONGEST = 400  # characters of a name with all that may stand round it
 _SPACES = regex(r"\s+")
 _HAN = ("\u4e00\u9fff", "\u3400\u4dbf", "\U00020000\U0003ffff", "\uf900\ufaff", "\u2e80\u2fd5", "\u3007\u3007")
 
@@ -118,6 +119,8 @@ def find_person(text: str, persons: Mapping[str, T]) -> T | None:
     (1, 2, 2)
     >>> find_person("李四（不同意）", persons)
     """
+    if len(text) > _LONGEST and len(text.strip()) > _LONGEST:
+        return None
     found = _find(text, persons)
     return _find(bare, persons) if found is None and (bare := _without_added(text)) != text else found
 

@@ -19,7 +19,7 @@ from tally.ballots.hand_void import more_void
 from tally.ballots.handed_out import handed_out
 from tally.ballots.headings import COVER
 from tally.ballots.layouts.layout import Part, is_of
-from tally.ballots.layouts.tally_blocks import is_sum
+from tally.ballots.layouts.tally_blocks import MOST_PILES, is_sum, too_many_piles
 from tally.ballots.layouts.tally_sheet import without_sums
 from tally.ballots.loose_figures import loose_figures
 from tally.ballots.notes_in_names import note_in_name, withdrawn_in_list
@@ -132,6 +132,10 @@ def read_workbook(
             reading.figures.append(workbook.grid(name))  # of the ballots just read: compared, and not counted again
         elif not read_sheet(workbook, name, contests, target, shown, election, skip, reading):
             strange.append(name)
+        if len(reading.piles) > MOST_PILES:
+            return BallotFile(
+                None, problems=(too_many_piles(shown),), refused=frozenset(one.id for one in election.contests)
+            )
     votes_beside_ballots(workbook, reading)
     if target.sheet is None:
         reading.aside += (grid for name, _ in beside if name.strip() == AGREEMENT for grid in _added(workbook, name))

@@ -24,7 +24,7 @@ from tally.ballots.matrix import read_matrix
 from tally.ballots.misplaced_names import misplaced_names, two_names
 from tally.ballots.other_occasion import not_for_counting, of_guests
 from tally.ballots.other_team import of_another_team, short_of_its_name
-from tally.ballots.own_words import called_opposed, called_void, cut_off, more_in_all, other_figures, other_key
+from tally.ballots.own_words import called_opposed, cut_off, more_in_all, other_figures, other_key
 from tally.ballots.remarks import Pile, taken_back
 from tally.ballots.routine_words import own_names
 from tally.ballots.said_mended import not_mended
@@ -33,6 +33,7 @@ from tally.ballots.set_apart import set_apart
 from tally.ballots.spread_notes import spread_notes
 from tally.ballots.stray_names import stray_names
 from tally.ballots.unread_words import unread_words
+from tally.ballots.void_pile import called_void
 from tally.ballots.which_layout import parts_of
 from tally.domain.ballot import Batch, Marks
 from tally.domain.count import AnyPile, Tallied

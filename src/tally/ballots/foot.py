@@ -35,12 +35,13 @@ _FIGURES = regex(  # what a row of results is called where a 票号 would stand
     "|(手工|人工|电脑|黑板|唱票|复核|复点)+(合计|统计|汇总|计票|得票|结果|票数?|数)?"
 )
 _SHORT_LABELS = frozenset({*"○×√空", "差额", "差数"})
+_TICKED = regex("(核对|校验)(结果|情况)?[:：]?")  # right below totals
 _SENTENCE = regex(r"(?=.*[，,。；;：:！!])(?=.*[\u4e00-\u9fff\d]{8})")  # no list of names: none is that long
 _OF_THE_COUNT = regex(
     r"(无效|废|弃权|空白)票[:：]|当选人?\S*[:：]|半数[为是]|一半|核对无误|^另选他人[:：].{2,4}\d+票|剩余.*剪角|(工作|指导)组|主席团"
     r"|\d[张名]\W(有效|无效|候选人|差额|应选|实到).{0,2}\d+[张名]|全部有效|姓氏笔画|[○×√]不?赞成\W+[○×√]"
 )
-_SIGNS = regex(r"总?[监计唱记]票[人员](\(?签[字名]\)?)?:?")
+_SIGNS = regex(r"总?[监计唱记]票[人员](\(?签[字名]\)?|\(\d[人名]\))?:?")
 _ANSWER = regex("[赞同反弃效辨糊圈叉勾]")
 _DIGIT = regex(r"\d")
 _NUMBERED = regex(r"[\dA-Za-z]")
@@ -79,6 +80,8 @@ def without_foot(grid: Grid, rows: Rows, number: int | None, marks: Collection[i
     if dropped.any() and marks:
         dropped[dropped] = ~_holds_marks(grid, rows[dropped], marks)
     if number is not None:  # what follows from the totals
+        ticked = grid.told(_TICKED.fullmatch)[grid.codes[number, rows]]
+        dropped[1:] |= ticked[1:] & dropped[:-1]
         dropped |= grid.told(is_result)[grid.codes[number, rows]]
     if dropped.any():
         first = int(rows[dropped.argmax()])
@@ -238,6 +241,9 @@ def unlabelled_sums(grid: Grid, rows: Rows, number: int | None, marks: Sequence[
 
 def _is_remark(grid: Grid, row: int, marks: Collection[int]) -> bool:
     texts = [text for text in grid.row_texts(row) if text.strip()]
+    if "月" in texts and is_day("".join(texts)):
+        return True
+    texts = [text for text in texts if text.strip() != "张"] if texts[2:3] == ["张"] else texts
     if texts and not len(texts) % 2 and all(map(_is_labelled, texts[::2], texts[1::2])):
         return True
     if any(map(says_blank, texts)):

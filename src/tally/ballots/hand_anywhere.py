@@ -13,9 +13,11 @@ import numpy as np
 
 from tally.ballots.hand_figures import is_other_list
 from tally.ballots.hand_results import REMEDY, all_approvals, passing
+from tally.ballots.remarks import Pile
 from tally.domain.ballot import Batch
 from tally.domain.count import AnyPile
 from tally.domain.election import Contest, Election
+from tally.domain.legend import Mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
@@ -24,6 +26,9 @@ from tally.sheets.grid import Grid
 _NUMBER = regex(r"(?<![\d.])\d{1,6}(?![\d.%％号年月日岁张名人])")
 _BEHIND = regex(r"[\s:：得]*(\d{1,6})[票\s]")
 _OTHERWISE = frozenset({"年龄", "票号", "序号", "编号"})
+_COUNTED_AGAIN = regex(r"(?i)sheet\d*|(手工|人工)?(复[核点查]|重[数点计]|唱票|核对)(表|单|记录|结果)?")
+_OF_OTHER_THINGS = regex("[龄岁]|[票编位间]号|[得评总]分|人数|预选|推荐|[轮次]|会场")
+_FEW_CELLS = 60
 _TELLING = 4  # different figures that agree
 _EACH = 5  # numbers for a candidate; among more, any would be found
 _MOST_TEXTS, _LONGEST = 500, 400
@@ -54,6 +59,48 @@ def by_numbers_alone(grid: Grid, piles: Sequence[AnyPile], contest: Contest, ele
                 )
                 yield warning("T857", grid.place(), found, REMEDY)
                 return
+
+
+def by_their_rows(grid: Grid, piles: Sequence[AnyPile], contest: Contest, election: Election) -> Iterator[Problem]:
+    """Warn of a recount of a few people, a row each, whose figures or their sums would elect others (T857)."""
+    if grid.filled() > _FEW_CELLS or not _COUNTED_AGAIN.fullmatch(grid.sheet) or is_other_list(grid):
+        return
+    words = " ".join(grid.words_within(grid.rows))
+    (votes, most), present = all_approvals(piles, contest), election.attendance.present or 0
+    against = bool(re.search("反对|不赞成|不同意|×", words)) and not re.search("(?<!不)(赞成|同意)|得票|○", words)
+    typed, noted = _opposed(piles, contest) if against else votes, {}
+    for row in () if _OF_OTHER_THINGS.search(words) else np.flatnonzero(grid.codes.any(axis=0)).tolist():
+        texts = grid.row_texts(row)
+        named = [
+            (at, column)
+            for column, text in enumerate(texts)
+            for at, who in enumerate(contest.candidates)
+            if who.key in text
+        ]
+        for at, column in named if len(named) == 1 else ():
+            figures = [int(text) for text in texts[column + 1 :] if text.isdecimal() and len(text) < 7]
+            nearest = min((*figures, sum(figures)), key=lambda one: abs(one - typed[at]))
+            if 4 * (most[at] - votes[at]) < 4 * abs(nearest - typed[at]) <= typed[at]:
+                noted[at] = row, nearest
+    moved = {at: (typed[at] - figure if against else figure - typed[at]) for at, (_, figure) in noted.items()}
+    if passing([got + moved.get(at, 0) for at, got in enumerate(votes)], contest, present) != passing(
+        votes, contest, present
+    ):
+        at, (row, figure) = min(noted.items())
+        found = say(
+            "这里{name}是{noted}票，录入的是{typed}票", name=contest.candidates[at].name, noted=figure, typed=typed[at]
+        )
+        yield warning("T857", grid.place(row), found, REMEDY)
+
+
+def _opposed(piles: Sequence[AnyPile], contest: Contest) -> list[int]:
+    each = (
+        (pile.marks[:, ~Pile(contest, pile).void] == Mark.OPPOSE).sum(axis=1).tolist()
+        if isinstance(pile, Batch)
+        else [one.oppose for one in pile.count.candidates]
+        for pile in piles
+    )
+    return [*map(sum, zip(*each, strict=True))]
 
 
 def of_those_written_in(grid: Grid, piles: Sequence[AnyPile], election: Election) -> Iterator[Problem]:

@@ -7,7 +7,7 @@ from itertools import chain, islice, product
 
 import numpy as np
 
-from tally.ballots.hand_anywhere import by_numbers_alone, of_those_written_in
+from tally.ballots.hand_anywhere import by_numbers_alone, by_their_rows, of_those_written_in
 from tally.ballots.hand_figures import Noted, may_be_votes, teams_together, title_of
 from tally.ballots.hand_results import (
     Team,
@@ -52,6 +52,7 @@ def _anywhere(grids: Sequence[Grid], piles: Sequence[AnyPile], election: Electio
         own = [pile for pile in piles if pile.contest == contest.id]
         if own and sum(pile.ballots for pile in own) >= most_ballots(contest, election):
             yield from () if is_read(grid, piles) else by_numbers_alone(grid, own, contest, election)
+            yield from () if is_read(grid, piles) else by_their_rows(grid, own, contest, election)
             yield from of_those_written_in(grid, own, election)
 
 

@@ -51,6 +51,7 @@ _SO_FAR = regex(r"前\d|累计|[截唱][至到]|全部")
 # Between a name and its votes.
 _GOT = "(?:同志|[(（][男女][)）])?[(（:：]?(?:[共获]?得(?:票数?|赞成票?)?|赞成票?)?[:：]?[(（_＿…]{0,8}"
 _CALLED = r"((?<=[:：])\d{1,4}(?![\d岁年月号.:：-])|\d{1,9}(?=票))"
+_BARE = r"(\d{2,3})(?![\d岁年月号室房张人名.:：-])"
 _SUMS_UP = regex(
     r"\D[:：]\s*\d|[合总小共]计|得票|票数|率|名次|排名|\d票|[当落]选|唱票(?![人员])|复核[:：]\D+\d|[(（]\d\d+[)）]"
 )
@@ -151,7 +152,7 @@ def _found(grid: Grid, contest: Contest) -> Iterator[Found]:
         together = "|".join("".join(text.split()) for text in words)
         titles = f"{grid.sheet} {grid.text(0, 0)[:_LINES]}", title_of(grid)
         yield from listed_as_elected(titles, contest, [*words, *rows_of_the_elected(grid, words)])
-        yield from (*called_elected(grid.sheet, contest, words), *_behind_names(contest, together))
+        yield from (*called_elected(grid.sheet, contest, words), *_behind_names(grid, contest, together))
         keys = {*map(name_key, words)}
         named = [who.key in together or who.key in keys for who in contest.candidates]
         if all(named):
@@ -268,15 +269,20 @@ def _first_naming(texts: Sequence[str], contest: Contest) -> list[int] | None:
     return found if len({*found} - {-1}) == len(found) else None
 
 
-def _behind_names(contest: Contest, together: str) -> Iterator[Found]:
+def _behind_names(grid: Grid, contest: Contest, together: str) -> Iterator[Found]:
     """Yield the figures that follow the names within texts: 何秋分88、陈大雪（86票）; of some people alone, where
-    each is called 票 or follows a colon."""
+    each is called 票 or follows a colon, or two stand side by side."""
     found = [{*re.findall(rf"{re.escape(who.key)}{_GOT}(\d{{1,9}})", together)} for who in contest.candidates]
     if all(len(figures) == 1 for figures in found):
         yield (0, 0), [f"{figures.pop()}票" for figures in found]
     elif any(found):
-        votes = ({*re.findall(rf"{re.escape(who.key)}{_GOT}{_CALLED}", together)} for who in contest.candidates)
-        yield (0, 0), [f"{figures.pop()}票" if len(figures) == 1 else UNSAID for figures in votes]
+        names = "|".join(re.escape(who.key) for who in contest.candidates)
+        in_a_row = re.search(rf"({names})\d\d+[、，,;；]?({names}){_BARE}", together)
+        figure = _BARE if in_a_row else _CALLED
+        votes = ({*re.findall(rf"{re.escape(who.key)}{_GOT}{figure}", together)} for who in contest.candidates)
+        there = grid.told(lambda text: in_a_row and in_a_row[0] in "".join(text.split()))
+        row, column = next(iter(np.argwhere(there[grid.codes].T).tolist()), (0, 0))
+        yield (row, column), [f"{figures.pop()}票" if len(figures) == 1 else UNSAID for figures in votes]
 
 
 def _at_the_ends(lines: int) -> list[int]:

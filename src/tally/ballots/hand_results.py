@@ -115,6 +115,7 @@ def _is_of_an_earlier_vote(grid: Grid, piles: Sequence[AnyPile], election: Elect
     titled = "预选" in grid.text(0, 0) and election.stage is Stage.FORMAL and "正式选举" not in grid.text(0, 0)
     return (
         "预选" in grid.sheet
+        or bool(re.search("[县区市]党代表", grid.sheet) and not any("代表" in one.office for one in election.contests))
         or bool(re.search("酝酿|征求意见|主席团表决", title_of(grid)))
         or (titled and not is_read(grid, piles))
     )

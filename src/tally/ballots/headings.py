@@ -199,7 +199,7 @@ def _find_row(grid: Grid, keys: Mapping[str, int]) -> int | None:
     best, best_row = 0, None
     for row in grid.rows_with(named, HEADER_WITHIN, digits=any(map(str.isdecimal, keys))):
         texts = [text for text in grid.row_texts(row) if text.strip()]
-        hits = sum(map(named, texts))
+        hits = 2 * sum(map(named, texts)) - texts[0].rstrip().endswith((":", "："))  # 主持人： heads no ballots
         if hits > best:
             best, best_row = hits, row
     return best_row

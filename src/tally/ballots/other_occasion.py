@@ -18,7 +18,7 @@ from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
 from tally.sheets.grid import Grid
 
-_TITLES = 2  # rows
+_TITLES, _MOST_ROWS = 2, 4096  # rows
 _REHEARSED = regex("演练|彩排|模拟|练习|测试数据|预演|演习|试投票?$")
 _SOUNDED = regex("(?<!经)(摸底|民主推荐|民主测评|意向性?投票)(?!.*(产生|确定|正式))")
 _DISCARDED = regex("(作废|勿用|弃用)(?!的?选?票)|更正前|未剔除|[未没]录完|待补|待重[录做]|需重录|草稿")
@@ -48,7 +48,8 @@ def not_for_counting(grid: Grid, file: str, election: Election) -> list[Problem]
         return []
     words = [name for name in (file, grid.sheet) if _not_of_this_vote(name, election)]
     words += (text for text in grid.margins if _is_no_election(text, election))
-    heads = [re.sub(r"(?<=\b\w)\s+(?=\w\b)", "", text) for text in grid.words_within(_TITLES)]  # 预 选 计 票 表
+    texts = (*grid.words_within(_TITLES), *_over_headings(grid))
+    heads = [re.sub(r"(?<=\b\w)\s+(?=\w\b)", "", text) for text in texts]  # 预 选 计 票 表
     words += (text for text in heads if _is_no_election(text, election) or _of_another_vote(text, election))
     for title in _titles(grid):
         marked = any(map(_NOT_MEANT.search, re.findall("[(（【]([^()（）【】]*)", title)))
@@ -71,7 +72,8 @@ def _dated(grid: Grid) -> Iterator[str]:
 def of_guests(grid: Grid, file: str, piles: Sequence[AnyPile]) -> list[Problem]:
     """Warn where a file, a sheet or a delegation is called after people who have no vote (列席): T877."""
     teams = sorted({team for pile in piles for team in (pile.teams if isinstance(pile, Batch) else [pile.team])})
-    for word in filter(_GUESTS.fullmatch, (file, grid.sheet, *teams) if piles else ()):
+    titled = (part for title in _over_headings(grid) for part in re.split("[()（）]", title))
+    for word in filter(_GUESTS.fullmatch, (file, grid.sheet, *teams, *titled) if piles else ()):
         found = say("有选票写着“{text}”，也已计入；列席的人没有选举权", text=word.strip())
         return [warning("T877", grid.place(), found, say("不是选举人的票，不要录入；是选举人的，不用改"))]
     return []
@@ -97,6 +99,15 @@ def _titles(grid: Grid) -> list[str]:
     """Return the texts of the first rows if these are titles: the first has one, which no heading row has."""
     titled = grid.rows > _TITLES and np.count_nonzero(grid.codes[:, 0]) == 1
     return grid.words_within(_TITLES) if titled else []
+
+
+def _over_headings(grid: Grid) -> Iterator[str]:
+    """Yield the titles right above each row of headings, wherever it stands; sentences there tell of other things."""
+    for head in grid.rows_with("票号".__eq__, _MOST_ROWS, digits=False)[:_WIDEST]:
+        for row in reversed(range(head)[-_ROUND_IT:]):
+            if len(texts := [*filter(None, grid.row_texts(row))]) > 1:
+                break
+            yield from (text for text in texts if not re.search("[，。：；,:经]|产生", text))
 
 
 def _not_of_this_vote(name: str, election: Election) -> bool:

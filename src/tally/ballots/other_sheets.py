@@ -25,6 +25,7 @@ from tally.sheets.grid import Grid
 from tally.sheets.workbook import Workbook
 
 _ANOTHER_LIST = regex("签到|报到|座[次位]|名[单册]|票样|样[票张]|^候选人$|分工|议程|(更正|修改)(记录|登记)|勘误")
+_A_SITTING = regex("[上下]午$|会议$|[开闭]幕式?$")
 _HEADINGS = 3  # rows
 
 
@@ -95,7 +96,8 @@ def parts_beside(grid: Grid, election: Election) -> list[Part]:
     parts = parts_of(grid, election.contests, setting_of(election, grid.place()))
     ticked = [part.layout for part in parts] == ["transposed"] and any(map(is_result, grid.words_within(_HEADINGS)))
     called = ticked or _ANOTHER_LIST.search(grid.sheet)
-    is_a_list = called and not any(_holds_ballots(part, election) for part in parts)
+    by_sitting = "签到" in grid.sheet and any(map(_A_SITTING.search, grid.words_within(_HEADINGS)))
+    is_a_list = by_sitting or (called and not any(_holds_ballots(part, election) for part in parts))
     return [] if is_a_list else parts
 
 

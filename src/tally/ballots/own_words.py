@@ -1,4 +1,4 @@
-"""Warnings where a sheet's name, title or notes contradict the count: it says 无效票, other signs, other seats."""
+"""Warnings where a sheet's name, title or notes contradict the count: it says other signs, other seats."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from unicodedata import normalize
 
 import numpy as np
 
-from tally.ballots.ballot_columns import TO_VOID, ballot_column
+from tally.ballots.ballot_columns import ballot_column
 from tally.ballots.hand_spellings import in_figures
 from tally.ballots.headings import HEADER_WITHIN, WRITE_IN, folded
 from tally.ballots.remarks import Pile
@@ -24,13 +24,6 @@ from tally.sheets.table import Area
 
 LOOK_FOR_MORE = say("对照选票查找漏录的票，核对实到人数和收回张数")
 _COVER = ("应选", "实到", "发出", "收回")
-_VOID_PILE = regex(
-    r"(?!.*(有效|[含除]|不))[^\d，。]{0,30}(无效|废|存疑|待定|待裁定|有?问题|有疑问|有记号)的?选?票[^\d，。]{0,6}"
-    r"(\d{1,3}张?\W?)?|(有记号|已?剔[除出]|[未没]有?盖章|破损|撕毁|不计入?|无效)的?(选?票)?\W?(\d{1,3}张\W?)?"
-)
-_VOID_TITLE = regex(
-    r"(?!.*(有效|[含除不为是没]|无[无废]))\w{0,20}[(（]?(无效|废)选?票[)）]?((情况)?(登记|统计|录入)表?)?([(（]\D+)?"
-)
 _BOTH = regex("党工?委(委员)?[、和与及 ]*纪工?委|两委")
 _EXPLAINS = regex("赞成|同意|反对|弃权|[×xX叉]的|[示表替为是=画打:：-][○×√]|[○×][录记填输用=]")
 _KEY = regex(
@@ -65,33 +58,6 @@ _STANDING = regex(r"(?<![记长席])候选人(?:人数)?[共:：\s]*(\d{1,3})[�
 _ISSUED = regex(r"(?:发出|实发|发放|分发|下发)了?(?:选票)?[:：\s]*(\d{1,6})张")
 _UP_TO = regex(r"(?:票号?|编号)[:：\s]*0*1号?[-－—–~～至到]+(\d{1,6})(?![-\d])|(?<![\d第])(\d{2,6})张")
 IN_ALL = r"(?:^|\W|本表|以上|全部|张(?=收))((?:共|[共合总]计|共?收回)(?:选票)?:?(\d{1,9})张)"
-
-
-def called_void(grid: Grid, names: Sequence[str], piles: Sequence[Pile]) -> Iterator[Problem]:
-    """Warn where one of the `names` of a file, its sheet or its title calls a pile the void ballots, and some of them
-    count (T877)."""
-    titles = grid.row_texts(0) if grid.rows and np.count_nonzero(grid.codes[:, 0]) == 1 else ()
-    name = next((text for text in (*names, grid.sheet, *titles) if _VOID_PILE.fullmatch("".join(text.split()))), None)
-    if name and (valid := sum(int(np.count_nonzero(~pile.void)) for pile in piles)):
-        found = say("名称或标题是“{text}”，其中{count}张却按有效票计入", text=name.strip()[:30], count=valid)
-        yield warning("T877", grid.place(), found, TO_VOID)
-    elif not name and piles and not any(pile.across for pile in piles):
-        yield from _void_below(grid, piles)
-
-
-def _void_below(grid: Grid, piles: Sequence[Pile]) -> Iterator[Problem]:
-    """Warn of such a title further down, where the ballot right below it counts."""
-    for row in grid.rows_with(lambda text: _VOID_TITLE.fullmatch("".join(text[:80].split())), grid.rows, digits=False)[
-        :8
-    ]:
-        texts, line = [*filter(None, grid.row_texts(row))], grid.cell_of(row, 0)[0]
-        for pile in piles if len(texts) == 1 else ():
-            if len(below := pile.void[pile.cells[0].max(axis=0) > line]) and not below[0]:
-                found = say(
-                    "名称或标题是“{text}”，其中{count}张却按有效票计入", text=texts[0], count=int((~below).sum())
-                )
-                yield warning("T877", grid.place(row), found, TO_VOID)
-                return
 
 
 def called_opposed(grid: Grid, name: str, piles: Sequence[Pile]) -> Iterator[Problem]:

@@ -129,6 +129,7 @@ def speaks_of_ballots(text: str) -> bool:
     [False, False, False, False, False]
     """
     bare = fold(text).replace("_", "")  # the blank lines of a form
+    bare = re.sub(r"[\d—–~至到、-]+号[为是]?(备用|剩余)选?票,?未(使用|发出)", "", bare) if "未" in bare else bare
     if (_NUMBERED.search(bare) or _COLOURED.search(bare)) is None or _DONE.search(bare):
         return False
     return says_void(text) or _MISTYPED.search(bare) is not None or _CHANGED.search(bare) is not None

@@ -69,6 +69,8 @@ _NO_VOTES = (  # clauses on papers that never were in the box, on none, on the m
 _RULE = (
     r"[^,，。;；]*(涂改|[多少等]于|超过|辨认)[^,，。;；]*"  # of the method
     r"(的(选?票)?[,，]?视?为?|应选(人数|名额)视?为)([有无]效|作废|废)票?|每张选?票最多选\d+[名人]"
+    r"|(收回的?选票)?(等于或少于|少于或等于)发出的?选票的?[,，]选举有效([;；]多于发出的?选票的?[,，]选举无效([,，]应重新选举)?)?"
+    r"|[^,，。;；]*[始方][得可能]当选|[^,，。;；]*多于应选名额时[,，]以得票多少为序([,，]至取足应选名额为止)?|本表涂改无效|未发现异常"
 )
 _TYPISTS = frozenset(heading for heading in BOOKKEEPING if heading.endswith(("人", "员")))
 _ADDS = (

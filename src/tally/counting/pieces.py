@@ -25,13 +25,14 @@ from tally.ballots.team_column import by_team
 from tally.ballots.text_blocks import BLOCK_SIZE, is_long, read_text_blocks
 from tally.counting.exchanged import exchange_problems
 from tally.counting.kernel import count
+from tally.counting.pages import as_one_pile, told_of_pages
 from tally.counting.patterns import NO_PATTERNS, Patterns, patterns_of
 from tally.counting.positions import of_ballots, of_figures
 from tally.counting.rulings import settle
 from tally.counting.seen_numbers import FEW, SHOWN_AT_MOST, Numbers
 from tally.counting.twin_columns import told_of_twins
 from tally.counting.unlike_rows import told_of_askew
-from tally.counting.withheld import Withheld, full_ballots, withheld
+from tally.counting.withheld import OF_A_RUN, Withheld, full_ballots, withheld
 from tally.domain.ballot import Batch
 from tally.domain.count import AnyPile, Count, Tallied
 from tally.domain.election import Contest, Election, InputFile
@@ -201,6 +202,11 @@ def _count(election: Election, piece: Piece, skip: frozenset[str], rulings: Sequ
                 _count_batch(election, pile, numbers, rulings, problems), grid=next(grids, None) if piece.keep else None
             )
         piles.append(replace(counted, batch=pile) if keep else counted)
+    for contest in election.contests:
+        if whole := as_one_pile([one for one in read.piles if isinstance(one, Batch) and one.contest == contest.id]):
+            problems += () if any(one.code == "T883" for one in problems) else told_of_pages(whole, contest)
+            runs = [one for one in withheld(whole, contest, election.method, ()) if one.why in OF_A_RUN]
+            piles = [_with_runs(pile, runs) if pile.contest == contest.id else pile for pile in piles]
     return PieceCount(
         read.input,
         tuple(piles),
@@ -212,6 +218,12 @@ def _count(election: Election, piece: Piece, skip: frozenset[str], rulings: Sequ
         covered=read.covered,
         senders=read.senders,
     )
+
+
+def _with_runs(page: PileCount, runs: Sequence[Withheld]) -> PileCount:
+    known = {(one.why, one.number) for one in page.withheld}
+    own = (one for one in runs if page.numbers.has(one.number) and (one.why, one.number) not in known)
+    return replace(page, withheld=(*page.withheld, *own))
 
 
 def count_text(

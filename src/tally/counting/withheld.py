@@ -48,6 +48,11 @@ class Why(IntEnum):
     GAINSAID = auto()  # a name written in, with a sign that does not approve
     ONE_TOO_MANY = auto()  # a full ballot, and a name without a sign: whom it approves, and would not if it had one
     BUNCHED = auto()  # one of the ballots that give nothing to anybody, and nearly all lie in one stretch
+    CIRCLED = auto()  # ○ abstains, and only one candidate has any
+    CALLED_VALID = auto()  # too many choices in a pile that people have found valid
+
+
+OF_A_RUN = (Why.DRAGGED, Why.MISREAD, Why.INSTEAD, Why.BUNCHED)
 
 
 @frozen
@@ -117,6 +122,11 @@ def withheld(batch: Batch, contest: Contest, method: Method, rulings: Collection
         yield from (
             Withheld(Why.UNWRITTEN, number(at), (who,)) for at in ballots if room(at) > 0 and not batch.void[at]
         )
+    for ballot, at in _circled(batch, method):
+        yield from [Withheld(Why.CIRCLED, number(ballot), (at,))] if room(ballot) > 0 and not batch.void[ballot] else ()
+    for ballot in range(batch.ballots) if "有效票" in batch.name else ():
+        if room(ballot) < 0 and not batch.void[ballot]:
+            yield Withheld(Why.CALLED_VALID, number(ballot), tuple(having(ballot, Mark.APPROVE)))
     for ballot in blank_at_the_end(batch):
         yield Withheld(Why.PADDED, number(ballot), tuple(range(len(batch.marks))))
     for ballot, at in dict.fromkeys((*batch.skipped, *left_empty(batch))):
@@ -141,6 +151,14 @@ def withheld(batch: Batch, contest: Contest, method: Method, rulings: Collection
         counts = not batch.void[name.ballot] and room(name.ballot) >= 0
         if name.choice is Choice.APPROVED and name.key and counts and not having(name.ballot, Mark.OPPOSE):
             yield Withheld(Why.UNOPPOSED, number(name.ballot), (name.key,))
+
+
+def _circled(batch: Batch, method: Method) -> list[list[int]]:
+    """Return the ballots and the one candidate with all the ○ of a pile, where ○ abstains: by habit it approves."""
+    if method.legend.empty is not Mark.APPROVE or method.legend.meanings.get("○") is not Mark.ABSTAIN:
+        return []
+    cells: list[list[int]] = np.argwhere(int(Mark.ABSTAIN) == batch.marks.T).tolist()
+    return cells if len(cells) > 2 and len({at for _, at in cells}) == 1 < len(batch.marks) else []
 
 
 def _misread(batch: Batch, contest: Contest, drags: Sequence[tuple[int, range]]) -> Iterator[tuple[int, list[int]]]:

@@ -14,6 +14,7 @@ _BLANK = rf"[(（_＿]+\s*([\d{_WORDS}]{{1,8}})\s*[)）_＿]+(?=[张票人名])"
 _MEASURE_BEFORE = r"[(（][张人名][)）](?=[:：\s]*\d)"
 _IN_PAIRS = r"(应到)[/／](实到)(?:人数)?[:：\s]*(\d{1,6})[/／](\d{1,6})"
 _VOID_BEHIND = r"(?<![第\d])(\d{1,6}张)票?(无效|废票)(?![票的])"
+_LISTED = r"((?:无效|废)票[:：])(\d+(?:、\d+)+)(?=[。，,\s]|$)"  # by their 票号
 _UNMEASURED = (
     r"(?:(应选|[应实]到|差额)(?:名额|人数|代表)?|(?:发出|实[发收]|收回|[有无]效|废(?=票))(?:选?票)?张?数?|张数)"
     r"[:：\s]*\d{1,6}(?=$|[,，;；。)）]|\s+(?![\s张票人名]))"
@@ -46,11 +47,12 @@ def as_stated(text: str) -> str:
 
     >>> [as_stated(text) for text in ("实到：168", "无效票（25）张", "收回选票__九十__张", "注：25张无效", "应选 6")]
     ['实到：168名', '无效票25张', '收回选票90张', '注：无效25张', '应选 6名']
-    >>> as_stated("收回12号票"), as_stated("发出 9:30")
-    ('收回12号票', '发出 9:30')
+    >>> as_stated("收回12号票"), as_stated("发出 9:30"), as_stated("无效票：17、58")
+    ('收回12号票', '发出 9:30', '无效票：2张')
     """
     if text.isascii() or not any(sign.isdecimal() or sign in _WORDS for sign in text):
         return text
+    text = re.sub(_LISTED, lambda said: f"{said[1]}{said[2].count('、') + 1}张", text)
     bare = in_digits(re.sub(_MEASURE_BEFORE, "", re.sub(_BLANK, r"\1", text)))
     bare = re.sub(_IN_PAIRS, r"\1\3名，\2\4名", re.sub(_VOID_BEHIND, r"\2\1", bare))
     return re.sub(_UNMEASURED, lambda said: said[0] + ("名" if said[1] else "张"), bare)

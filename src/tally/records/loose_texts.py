@@ -26,7 +26,7 @@ from tally.sheets.paths import SheetPath
 _MOST_BYTES, _MOST_LETTERS = 1 << 24, 1 << 18
 _MOST_LINES = 100
 _OTHER_PAPERS = regex(
-    "[议日流]程|名[册单]|签到|主持|办法|须知|座[位次]|简[历介]|分工|讲话|致辞|请示|批复|通知|工作报告|票样|样[票张]"
+    "[议日流]程|名[册单]|签到|主持|办法|须知|座[位次]|简[历介]|分工|讲话|致辞|[开闭]幕|新闻|请示|批复|通知|工作报告|票样|样[票张]"
 )
 _EARLIER = regex("推荐|预选|测评|上[届次]")  # the same people had other votes there
 

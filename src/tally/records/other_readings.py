@@ -21,7 +21,7 @@ from tally.records.vote_chain import OUT
 
 Votes = Counter[int | str]
 Printed = Mapping[str, Mapping[str, Any]]
-_SINGLY = (Why.PADDED, Why.SKIPPED, Why.UNEXPLAINED, Why.BUNCHED)  # nothing says that all of these were approvals
+_SINGLY = (Why.PADDED, Why.SKIPPED, Why.UNEXPLAINED, Why.BUNCHED, Why.CALLED_VALID)  # not all were approvals
 _CHECKIN = "checkin.json"
 _HARDLY = 20  # one ballot in so many
 _LOOK_AGAIN = say("再看原票：符号漏录、录错的改正；与原票相同的，不用改")
@@ -49,6 +49,8 @@ _WITHHELD = {
     Why.BUNCHED: (say("超选的或全不赞成的票集中在这一段，不像巧合：可能有一列是拖下来的，或错了行"), _LOOK_AGAIN),
     Why.SKIPPED: (say("别的票多是填满的，这几张却有空着的格，按弃权计：可能是漏录的"), _LOOK_AGAIN),
     Why.MISREAD: (say("这几行与其余的票大不相同：可能录反了符号、录成了划掉的人，或整行错了一列"), _LOOK_AGAIN),
+    Why.CIRCLED: (say("○按选举办法是弃权，这一摞只有一个人有○：可能是把赞成录成了○"), _LOOK_AGAIN),
+    Why.CALLED_VALID: (say("录在“有效票”里，却选得过多，按无效票计：可能有一格录错了"), _LOOK_AGAIN),
     Why.PADDED: (
         say("末尾一连都按空白票计"),
         say("数一数空白票：是为凑足张数补的行，找到那几张票再录；确是空白票的，不用改"),

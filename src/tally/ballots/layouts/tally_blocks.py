@@ -13,6 +13,8 @@ import numpy as np
 from tally.ballots.headings import folded
 from tally.ballots.layouts.layout import kind_of
 from tally.domain.frozen import frozen
+from tally.domain.message import say
+from tally.domain.problem import Problem, Problems, error
 from tally.domain.regex import regex
 from tally.sheets.grid import Grid
 
@@ -23,6 +25,7 @@ NUMBERS: Mapping[str, re.Pattern[str]] = {
     "invalid": regex(r"(?:其中)?(无效|废)(选票|票)?(张数|票数|数)?[:：]?(\d{1,9})?张?"),
 }
 WRITE_INS = regex(r"另选他人\d{0,2}|另选他?人(姓名|得票(情况)?)?[:：]?")
+MOST_PILES = 500
 BELOW = 4  # rows under the people in which a number of ballots is looked for
 _SUM = regex(r".{0,20}(合计|总计|共计|小计|累计|总数|总和|汇总)表?|(sub)?total|sum", re.IGNORECASE)
 COUNTED_AGAIN = "复[核点查计]|重[计点数录]|再[点数]"
@@ -72,10 +75,15 @@ def _figure_of(heading: str) -> str:
 
 
 def blocks_of(grid: Grid) -> list[Block]:
-    """Return the blocks of figures: rows of people under a heading of 姓名, 赞成 and 不赞成."""
+    """Return the blocks of figures: rows of people under a heading of 姓名, 赞成 and 不赞成.
+
+    Raises `Problems` (T311) of more than `MOST_PILES`.
+    """
     approving = grid.told(lambda text: _figure_of(text) == "approve")
     rows = np.flatnonzero(approving[grid.codes].any(axis=0)).tolist() if approving.any() else []
     heads = [(row, groups) for row in rows if (groups := _head(grid, row))]
+    if sum(len(groups) for _, groups in heads) > MOST_PILES:
+        raise Problems([too_many_piles(grid.place())])
     ends = [_last(grid, row, groups[0]["person"]) for row, groups in heads]
     blocks = []
     for at, (row, groups) in enumerate(heads):
@@ -88,6 +96,12 @@ def blocks_of(grid: Grid) -> list[Block]:
         for group, across, words in zip(groups, spans, over, strict=True):
             blocks.append(Block(row, group, ends[at], top, across, _team(words, over)))
     return _with_lines(grid, blocks) if blocks else []
+
+
+def too_many_piles(where: str) -> Problem:
+    """Refuse a file with more piles than any hall has (T311): each would be compared with every other."""
+    found = say("一个文件里的计票单、录入表多于{most}份", most=MOST_PILES)
+    return error("T311", where, found, say("核对是不是这次选举的文件；是的，分成几个文件"))
 
 
 def _with_lines(grid: Grid, blocks: Sequence[Block]) -> list[Block]:

@@ -50,7 +50,8 @@ def tally_sheet(grid: Grid, contests: Sequence[Contest], setting: Setting) -> li
         contest = _contest(grid, block, people, contests)
         if contest is None:
             return []
-        if parted := _parted_heading(grid, block) or _in_halves(grid, blocks[number - 1 : number + 1], contest):
+        parted = _parted_heading(grid, block) or _own_names(grid, block, contest)
+        if parted := parted or _in_halves(grid, blocks[number - 1 : number + 1], contest):
             return [Part(contest, "tally-sheet", problems=(parted,))]
         pile, problems = team_pile(grid, block, contest, place(setting.name, label), label)
         _, piles, said = found.setdefault(contest.id, (contest, [], []))
@@ -84,6 +85,21 @@ def _parted_heading(grid: Grid, block: Block) -> Problem | None:
         row=grid.row_number(block.row + 1),
     )
     return error("T372", grid.place(block.row), say("“{heading}”的表头分成了两行", heading="赞成"), remedy)
+
+
+def _own_names(grid: Grid, block: Block, contest: Contest) -> Problem | None:
+    """Refuse a team that would be read by its neighbour's names, and has others right beside its figures (T376)."""
+    if block.across is None or block.across[0] <= block.columns["person"] + 1:
+        return None
+    keys, rows = keys_of(contest), range(block.row + 1, block.end)
+    read = [find_person(grid.text(row, block.columns["person"]), keys) for row in rows]
+    for column in range(block.across[0] - 2, block.across[1] + 2):
+        own = [find_person(grid.text(row, column), keys) for row in rows]
+        if own != read and {*own} - {None} == {*read} - {None}:
+            found = say("这一列也是候选人的姓名，次序却与左边的不同：分不清这一组的数是照哪一列写的")
+            remedy = say("是这一组的姓名，放在它的票数左边，表头写“姓名”；不是的，移到别的工作表")
+            return error("T376", grid.place(block.row, column), found, remedy)
+    return None
 
 
 def _in_halves(grid: Grid, blocks: Sequence[Block], contest: Contest) -> Problem | None:
@@ -170,7 +186,7 @@ def _only_votes(grid: Grid, row: int, person: int) -> Problem:
 
 
 def _other_sum(grid: Grid, block: Block) -> list[Problem]:
-    """Warn where a row 合计 under the people nearly adds up their approvals (T857): one of them was mistyped."""
+    """Warn where a row 合计 under the people nearly adds up their approvals (T857): one was mistyped or left out."""
     column = block.columns.get("approve")
     added, candidates = 0, None
     for row in range(block.row + 1, min(block.end + 2, grid.rows)) if column is not None else ():
@@ -179,7 +195,8 @@ def _other_sum(grid: Grid, block: Block) -> list[Problem]:
         if is_sum(called(grid, block, row)):
             of_others = candidates is not None and 0 < 2 * figure < candidates  # it adds up those written in
             added -= (candidates or 0) if of_others else 0
-            if figure != added and (of_others or 20 * abs(figure - added) <= added) and not grid.formulas:
+            near = -added <= 20 * (figure - added) <= (3 if candidates is None else 1) * added
+            if figure != added and (of_others or near) and not grid.formulas:
                 found = say("合计写的是{told}，上面各人的赞成票加起来是{total}", told=figure, total=added)
                 return [warning("T857", grid.place(row, column), found, say("对照签了字的计票单，改正抄错的数"))]
             break

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
+from itertools import pairwise
 
 import numpy as np
 
@@ -68,6 +69,11 @@ def team_pile(grid: Grid, block: Block, contest: Contest, name: str, team: str) 
     announced: tuple[int, dict[str, int], list[Problem]] | None = None
     for row in rows.tolist():
         text = called(grid, block, row)
+        if inside_write_ins and block.across is None and (below_it := _table_of_write_ins(grid.row_texts(row))):
+            columns = below_it
+            continue
+        if columns["person"] != block.columns["person"] and (not text or text.isdecimal()):  # its 序号
+            text = grid.text(row, columns["person"]).strip()
         cells = [grid.text(row, columns[kind]).strip() for kind in FIGURES if kind in columns]
         blank = all(cell in NOTHING for cell in cells)
         index, own = find_person(text, keys), block.own(grid.row_texts(row))
@@ -89,9 +95,6 @@ def team_pile(grid: Grid, block: Block, contest: Contest, name: str, team: str) 
             elif not blank and not _VOTES.fullmatch("".join(cells)):
                 announced = (row, *_figures(grid, block, row, columns, write_in=True))
             inside_write_ins = True
-            continue
-        if inside_write_ins and kind_of(text) == "person" and block.across is None and (votes := votes_column(own)):
-            columns = {"person": columns["person"], "approve": votes}
             continue
         numbers, unread = _figures(grid, block, row, columns, write_in=inside_write_ins)
         problems += unread
@@ -134,6 +137,12 @@ def team_pile(grid: Grid, block: Block, contest: Contest, name: str, team: str) 
         {key: spellings[key] for key, votes in written.items() if votes},
     )
     return Tallied(contest.id, name, count, team, places), problems
+
+
+def _table_of_write_ins(headings: Sequence[str]) -> dict[str, int]:
+    """Return the columns of names and votes under a row such as 序号 | 姓名 | 得票数; none of any other row."""
+    kinds, votes = [*map(kind_of, headings)], votes_column(headings)
+    return {"person": kinds.index("person"), "approve": votes} if votes and "person" in kinds else {}
 
 
 def called(grid: Grid, block: Block, row: int) -> str:
@@ -192,7 +201,7 @@ def _labelled(grid: Grid, block: Block, kind: str) -> tuple[int, str] | Problem:
     """Return the number written in or beside its label, and where it stands."""
     first, last = block.across or (0, grid.columns - 1)
     own = [row for row in block.lines[kind] if _has_own(grid.row_texts(row)[first : last + 1], kind)]
-    for row in sorted(own or block.lines[kind], key=lambda row: "全场" in "".join(grid.row_texts(row))):
+    for row in sorted(own or block.lines[kind], key=lambda row: _how_general(grid.row_texts(row), kind)):
         texts = grid.row_texts(row)
         for column, text in enumerate(texts[: last + 1]):
             inside = number_said(text, kind)
@@ -217,6 +226,11 @@ def _labelled(grid: Grid, block: Block, kind: str) -> tuple[int, str] | Problem:
         found = say("分不清哪一个“{label}”张数是这一组的", label=label)
         remedy = say("各组的领回、有效、无效都写在候选人的上面，或都写在下面")
     return error("T372", grid.place(block.row), found, remedy, "I4")
+
+
+def _how_general(texts: Sequence[str], kind: str) -> tuple[bool, bool]:
+    """Order rows that give one number: a cell filled in beside its label, then a title, then what is of the hall."""
+    return "全场" in "".join(texts), not any(number_said(a, kind) == "" and b.isdecimal() for a, b in pairwise(texts))
 
 
 def _has_own(texts: Sequence[str], kind: str) -> bool:

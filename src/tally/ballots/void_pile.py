@@ -1,0 +1,56 @@
+"""Ballots that count though their pile is called the void ones (写着“无效票”的一摞): by its file, sheet or a title."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+import numpy as np
+
+from tally.ballots.ballot_columns import TO_VOID
+from tally.ballots.remarks import Pile
+from tally.domain.message import say
+from tally.domain.problem import Problem, warning
+from tally.domain.regex import regex
+from tally.sheets.annotations import is_remark
+from tally.sheets.grid import Grid
+
+_NAME = regex(
+    r"(?!.*(有效|[含除]|不))[^\d，。]{0,30}(无效|废|存疑|待定|待裁定|有?问题|有疑问|有记号)的?选?票[^\d，。]{0,6}"
+    r"(\d{1,3}张?\W?)?|(有记号|已?剔[除出]|[未没]有?盖章|破损|撕毁|不计入?|无效)的?(选?票)?\W?(\d{1,3}张\W?)?"
+)
+_TITLE = regex(  # stricter than a name: within a sheet the same words begin its figures and its rules
+    r"(?!.*(有效|[含除不为是没]|无[无废]))(\w{0,2}类别[:：])?\w{0,20}[(（]?(无效|废)选?票[)）]?((情况)?(登记|统计|录入)表?)?([(（]\D+)?"
+    r"|.{0,8}[□☐]有效票[☑☒■√✓]□?(无效|废)票"
+)
+_MOST_TITLES, _LONGEST = 8, 80
+
+
+def called_void(grid: Grid, names: Sequence[str], piles: Sequence[Pile]) -> Iterator[Problem]:
+    """Warn where one of the `names` of a file, its sheet, its page or a title calls a pile the void ballots, and some
+    of them count (T877)."""
+    titles = grid.row_texts(0) if grid.rows and np.count_nonzero(grid.codes[:, 0]) == 1 else ()
+    called = [text for text in (*names, grid.sheet, *titles) if _NAME.fullmatch("".join(text.split()))]
+    called += filter(_is_a_title, grid.margins)
+    if called and (valid := sum(int(np.count_nonzero(~pile.void)) for pile in piles)):
+        yield _said(grid.place(), called[0], valid)
+    elif not called and piles and not any(pile.across for pile in piles):
+        yield from _further_down(grid, piles)
+
+
+def _further_down(grid: Grid, piles: Sequence[Pile]) -> Iterator[Problem]:
+    """Warn of a title that has its row to itself, but for signatures, where the ballot right below it counts."""
+    for row in grid.rows_with(_is_a_title, grid.rows, digits=False)[:_MOST_TITLES]:
+        texts = [text for text in grid.row_texts(row) if text and (_is_a_title(text) or not is_remark(text))]
+        for pile in piles if _is_a_title(title := "".join(texts)) and (len(texts) == 1 or "类别" in title) else ():
+            if len(below := pile.void[pile.cells[0].max(axis=0) > grid.cell_of(row, 0)[0]]) and not below[0]:
+                yield _said(grid.place(row), title, int((~below).sum()))
+                return
+
+
+def _is_a_title(text: str) -> bool:
+    return "票" in text and _TITLE.fullmatch("".join(text[:_LONGEST].split())) is not None
+
+
+def _said(where: str, text: str, valid: int) -> Problem:
+    found = say("名称或标题是“{text}”，其中{count}张却按有效票计入", text=text.strip()[:30], count=valid)
+    return warning("T877", where, found, TO_VOID)

@@ -125,3 +125,25 @@ def test_entries_go_with_the_ballots_when_the_term_is_over(tmp_path: Path) -> No
     run(agreed(tmp_path, TEN, SLIP, ["甲"]), "count ballots.xlsx")
     listed = {Path(line).name for line in tally("purge", cwd=tmp_path).out.splitlines()}
     assert listed == {"甲.xlsx", "乙.xlsx", "ballots.xlsx", "counted.zip", "compared.zip"}
+
+
+@pytest.mark.parametrize("second", [TEN, FORGED], ids=["dispute made up", "settled the other way"])
+def test_settling_anew_for_the_other_entry(second: tuple[str, ...], tmp_path: Path) -> None:
+    agreed(tmp_path, TEN, (*second[:9], SLIP[9]), ["甲"] * (1 if second is TEN else 7))
+    for name in ("ballots.xlsx", "核对单.xlsx"):
+        (tmp_path / name).unlink()
+    assert CHANGED in verified(agreed(tmp_path, TEN, FORGED, ["乙"] * 6))
+
+
+def test_the_originals_outlive_the_journal(tmp_path: Path) -> None:
+    agreed(tmp_path, TEN, SLIP, ["甲"])
+    for name in ("ballots.xlsx", "核对单.xlsx", "out/journal.jsonl"):
+        (tmp_path / name).unlink()
+    assert OTHERS in verified(agreed(tmp_path, FORGED, (*FORGED[:9], SLIP[9]), ["甲"]))
+
+
+def test_a_sheet_changed_after_sealing_casts_no_doubt_on_the_count(tmp_path: Path) -> None:
+    verified(agreed(tmp_path, TEN, SLIP, ["甲"]))
+    settled(tmp_path / "核对单.xlsx", ["乙"])
+    assert "甲→乙" in (said := tally("verify", cwd=tmp_path).err)
+    assert "注意 T615" not in said

@@ -27,21 +27,34 @@ def are_kept(lines: Sequence[Line], evidence: Evidence) -> bool:
     return all(evidence.versions.entry(digest) for line in lines for digest in _entries(line).values())
 
 
-def changed_before(lines: Sequence[Line], evidence: Evidence, settled: Collection[Hashable]) -> Iterator[Problem]:
+def changed_before(lines: Sequence[Line], evidence: Evidence, settled: Collection[str]) -> Iterator[Problem]:
     """Name what was changed in entries, and those that are gone (T615); a remark where only differences were mended."""
-    ballots, kept = evidence.versions.ballots, [(at, line) for at, line in enumerate(lines) if _entries(line)]
-    done = {*evidence.ever_counted(), *settled} if kept else set()
-    for at, line in kept:
+    ballots, final = evidence.versions.ballots, {*evidence.announced, *settled}
+    for at, line in enumerate(lines):
         for name, digest in _entries(line).items():
-            if ballots(digest) in done or not (then := evidence.versions.entry(digest)):
+            end = _next_version(name, digest, lines[at:], evidence, final)
+            if end is None or not (then := evidence.versions.entry(digest)):
                 continue
-            since = (*(compared_files.files_of(one).get(name) for one in lines[at + 1 :]), evidence.there.get(name))
-            other = next((one for one in since if one and ballots(one) != ballots(digest)), "")
-            if now := evidence.versions.entry(other):
-                beside = [one for other, one in _entries(line).items() if other != name]
-                yield _changed(name, then, now, beside, evidence)
-            elif ballots(digest) not in map(ballots, evidence.there.values()):
+            if now := evidence.versions.entry(end):
+                if not {ballots(digest), ballots(end)} <= evidence.ever_counted():  # else it is on the announcement
+                    beside = [one for other, one in _entries(line).items() if other != name]
+                    yield _changed(name, then, now, beside, evidence)
+            elif ballots(digest) not in map(ballots, (*final, *evidence.there.values())):
                 yield _gone(name, digest, then, evidence)
+
+
+def _next_version(
+    name: str, digest: str, lines: Sequence[Line], evidence: Evidence, final: Collection[str]
+) -> str | None:
+    """Return the hash with which a file next holds other ballots, "" if it never does; None if before that it went
+    into a count or a settlement as one of the `final` ones."""
+    ballots = evidence.versions.ballots
+    for line in lines:
+        if ballots(now := compared_files.files_of(line).get(name, digest)) != ballots(digest):
+            return now
+        if line["act"] != "checked" and name in line["inputs"] and ballots(digest) in map(ballots, final):
+            return None
+    return "" if ballots(now := evidence.there.get(name, digest)) == ballots(digest) else now
 
 
 def _entries(line: Line) -> dict[str, str]:

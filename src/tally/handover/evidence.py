@@ -75,7 +75,8 @@ def gathered(record: Record, root: Path, out: Path) -> Iterator[Evidence]:
             typed = [as_typed(file, election.folder / file["path"]) for file in files if file["role"] == "ballots"]
             return AsCounted(one, replace(election, folder=root), read_entry(election, typed))
 
-        count, earlier, packed = read(record, out), [], dict[str, str]()
+        count, earlier = read(record, out), []
+        packed = {place(compared_files.FILE, name): one for name, one in compared_files.not_noted(out).items()}
         for beside in (out / REPLACED / code for code in replaced_codes(out)):
             with suppress(Problems):
                 earlier.append(read(read_record(beside / FILE), beside))

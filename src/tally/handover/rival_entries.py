@@ -17,7 +17,7 @@ from typing import cast
 from tally.ballots.rulings import SHEETS
 from tally.domain.election import Election
 from tally.domain.message import say
-from tally.domain.problem import Problem, Problems, Severity, place, warning
+from tally.domain.problem import Problem, Problems, Severity, errors_among, place, warning
 from tally.double_entry.compare import compare
 from tally.double_entry.reconcile import Found, papers
 from tally.double_entry.settled_by_hand import cells_followed
@@ -45,11 +45,11 @@ def with_rival_entries(said: Sequence[Problem], record: Record, root: Path, out:
     told, lines = handled | {one.place for one in said if one.code == "T873"}, until_sealed(out)
     if 0 < sum(file.get("ballots", 0) for file in record["inputs"]) <= MOST_BALLOTS:
         with suppress(Problems, OSError), gathered(record, root, out) as evidence:
-            settled = Settled.of(evidence)
+            settled = Settled.of(evidence, {one.place for one in errors_among(said)})
             found += _rivals(evidence, settled, {one.place for one in said if one.code == "T636"})
             answered = {sheet for one in found for sheet in cast("tuple[str]", one.found.values.get("sheets", ()))}
             found += settled.told(root, handled, answered)
-            found += dict.fromkeys(changed_before(lines, evidence, settled.sheets(evidence)))
+            found += dict.fromkeys(changed_before(lines, evidence, settled.hashes))
             found += (replace(one, remedy=ASK) for one in _said_to_the_counters(record, evidence.count.election, said))
             told.update(
                 *((one.file, *one.entries) for one in (*settled.following, *settled.corrected, *settled.doubted))

@@ -27,11 +27,12 @@ class Settled:
     doubted: tuple[Settling, ...]
 
     @classmethod
-    def of(cls, evidence: Evidence) -> Settled:
-        """Settle each agreed entry again."""
+    def of(cls, evidence: Evidence, changed: Collection[str]) -> Settled:
+        """Settle each agreed entry again, without the files that were `changed` after sealing."""
+        there = {name: digest for name, digest in evidence.there.items() if name not in changed}
 
         def again(count: AsCounted) -> Iterator[Settling]:
-            return settled_again(count.election, count.entry, evidence.there, evidence.versions.paths)
+            return settled_again(count.election, count.entry, there, evidence.versions.paths)
 
         now = [*again(evidence.count)]
         left = {one.file: one for one in now if not one.follows}
@@ -46,6 +47,11 @@ class Settled:
         """Return on which sheet the ballots of a source were settled, by their `Versions.ballots`."""
         both = (*self.following, *self.corrected)
         return {evidence.versions.ballots(digest): _sheet(one) for one in both for digest in one.hashes}
+
+    @property
+    def hashes(self) -> set[str]:
+        """The files from which an agreed entry follows, or did."""
+        return {digest for one in (*self.following, *self.corrected) for digest in one.hashes}
 
     def told(self, root: Path, handled: Collection[str], answered: Collection[str]) -> Iterator[Problem]:
         """Yield T615. Of sources that were `handled` after sealing the seal has spoken; of the sheets that have

@@ -59,11 +59,15 @@ def inside(digest: str, name: str) -> str:
 
 def is_as_noted(out: Path) -> bool:
     """Whether the archive holds only files that the journal names, and not a byte besides."""
+    return (out / FILE).is_file() and not not_noted(out) and _packed(_held(out)) == (out / FILE).read_bytes()
+
+
+def not_noted(out: Path) -> dict[str, str]:
+    """Return the hashes, by their place in the archive, of the files of which the journal knows nothing."""
+    noted = set[str]()
     with suppress(Problems, OSError, LookupError, AttributeError, TypeError):  # no journal, or not as it was written
-        noted = {(PurePath(name).name, one) for line in journal.read(out) for name, one in files_of(line).items()}
-        held = _held(out)
-        return {(name, one) for one, (name, _) in held.items()} <= noted and _packed(held) == (out / FILE).read_bytes()
-    return False
+        noted.update(inside(one, name) for line in journal.read(out) for name, one in files_of(line).items())
+    return {at: one for one, (name, _) in _held(out).items() if (at := inside(one, name)) not in noted}
 
 
 def files_of(line: journal.Line) -> dict[str, str]:

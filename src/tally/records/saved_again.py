@@ -118,6 +118,13 @@ def changed_since(entry: Mapping[str, Any], now: Path, beside: Path) -> tuple[Ce
     return (*(CellChange(what, *names) for names in renamed), *changes, *told)
 
 
+def cells_changed(then: Path, now: Path) -> tuple[CellChange, ...]:
+    """Return the cells in which two workbooks differ to the eye; none where one cannot be read."""
+    with suppress(*BROKEN, KeyError, Problems, ParseError):
+        return tuple(_changes(*_cells(then, now, computed=_without_result(then, _formulas(then)))))
+    return ()
+
+
 def _turned_to_text(then: Path, now: Path) -> tuple[CellChange, ...]:
     """Return the figures that formulas no longer add up, in whichever row they stand now."""
     old, new = (figures_as_text(path.read_bytes()) for path in (then, now))

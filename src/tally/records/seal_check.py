@@ -12,16 +12,17 @@ from pathlib import Path
 from typing import Any
 
 from tally.domain.message import Message, say
-from tally.domain.problem import Problem, Problems, Severity, error, info, warning
+from tally.domain.problem import Problem, Problems, Severity, error, info, place, warning
 from tally.domain.text_file import as_written, json_as_written, script_as_written
-from tally.records import journal
+from tally.records import compared_files, journal
 from tally.records.atomic import SEAL
 from tally.records.cut_short import CUT_SHORT, is_cut_short
 from tally.records.handled import is_handling, with_handling
 from tally.records.later_votes import votes_after
 from tally.records.originals import FILE as ORIGINALS
 from tally.records.originals import merely_repacked
-from tally.records.saved_again import SEE_SIGNED, changed_since, rules_since, shown_digest
+from tally.records.saved_again import SEE_SIGNED, cells_changed, changed_since, rules_since, shown_digest
+from tally.records.saved_again import listed as in_one_sentence
 from tally.records.seal import (
     ELECTION,
     RUNS,
@@ -96,8 +97,8 @@ def check_seal(folder: Path, election: Path, public: Path | None = None) -> tupl
             )
         else:
             found = CUT_SHORT if is_cut_short(file) else say("封存以后被改动过（SHA-256 不符）")
-            aside = say("{first}；{then}", first=found, then=say("它只是随同封存的，计票没有读它，也没有留原件可比"))
-            problems.append(error("T635", path, aside if path in beside else found, say("从备份取回封存时的文件")))
+            found = say("{first}；{then}", first=found, then=_aside(file, sha256, folder)) if path in beside else found
+            problems.append(error("T635", path, found, say("从备份取回封存时的文件")))
     told = {*inputs, *(problem.place for problem in problems)}
     along = (path for path in listed if path not in told and not path.startswith(f"{folder.name}/"))
     problems += _sealed_along(along) if inputs else ()
@@ -153,6 +154,17 @@ def check_seal(folder: Path, election: Path, public: Path | None = None) -> tupl
         problems.insert(0, error("T632", SEAL, found, say("向组织方要现在的文件夹，拷到一个空的地方")))
     problems += signature_problems(content, folder / f"{SEAL}{SUFFIX}", public)
     return len(listed), tuple(problems)
+
+
+def _aside(file: Path, sha256: str, folder: Path) -> Message:
+    """Say of a changed file that no count has read it, and what was changed if it was kept when it was reconciled."""
+    with compared_files.laid_out(folder) as kept:
+        if sha256 not in kept:
+            return say("它只是随同封存的，计票没有读它，也没有留原件可比")
+        changes = cells_changed(kept[sha256], file)
+    where = place(compared_files.FILE, compared_files.inside(sha256, kept[sha256].name))
+    found = say("它只是随同封存的，计票没有读它；原件在 {kept}", kept=where)
+    return say("{first}；{then}", first=found, then=in_one_sentence(changes)) if changes else found
 
 
 def _lies_beside(file: Path, sha256: str) -> bool:

@@ -123,3 +123,10 @@ def test_a_title_does_not_overrule_the_figures_filled_in(tmp_path: Path) -> None
 
 def test_more_tally_sheets_than_any_hall_has(tmp_path: Path) -> None:
     assert "多于500份" in counted(tmp_path, 党委委员=[*figures()[:2], ()] * 501)
+
+
+@pytest.mark.parametrize("label", ["填表人：", "填表人：罗白云"])
+def test_a_signature_below_its_label_proves_no_margin_in_silence(label: str, tmp_path: Path) -> None:
+    names = [(name,) for name in ("姓名", *NAMES[:8], label, NAMES[8])]
+    a_workbook(a_folder(tmp_path, names=NAMES, seats=7) / "candidates.xlsx", {"党委委员": names})
+    assert ("像是签名" in tally("verify-margin", cwd=tmp_path).err) is label.endswith("：")

@@ -10,9 +10,11 @@ from tally.domain.regex import regex
 from tally.folder.columns import Column, Row, Rows, nameless, read_rows
 from tally.names.misnomers import misnomers
 from tally.names.normalise import normalise
+from tally.sheets.annotations import is_remark
 from tally.sheets.table import Table
 
 FULL_ROWS = 3  # so many rows tell what a row of this list has in it
+_TO_BE_SIGNED = regex(r"(人|员|签[字名]\W?)[:：]?$")
 _OF_GUESTS = regex("(以下[为是]?)?(列席|特邀|旁听|预备)(人员|代表|党员|嘉宾)?(名单)?")
 
 
@@ -20,7 +22,8 @@ def read_people(table: Table, columns: Sequence[Column]) -> Rows:
     """Read the rows that name somebody, in the column `name`.
 
     Problems: those of `read_rows`; T260 a row without a name, T276 one whose name is none; T277 (a warning) a name with
-    a figure in it, T278 (a warning) a row with nothing but a name where every other one tells more.
+    a figure in it, T278 (a warning) a row with nothing but a name where every other one tells more, or below
+    a label such as 填表人：.
     """
     sheet = read_rows(table, columns)
     wrong = misnomers([row["name"] for row in sheet.rows])
@@ -38,7 +41,7 @@ def read_people(table: Table, columns: Sequence[Column]) -> Rows:
             problems.append(error("T276", table.place(row.number, row.columns["name"]), wrong[at], remedy))
         else:
             named.append(row)
-    problems += [*_figures(table, named), *_bare(table, named)]
+    problems += [*_figures(table, named), *([*_bare(table, named)] or _signed(table, named))]
     return Rows(tuple(named), tuple(problems))
 
 
@@ -63,3 +66,19 @@ def _bare(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
         found = say("这一行只有“{name}”，其他各栏都空着", name=row["name"][:30])
         remedy = say("核对是不是人；不是的，删去这一行")
         yield warning("T278", table.place(row.number, row.columns["name"]), found, remedy)
+
+
+def _signed(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
+    """Yield the names that stand alone right below a label that waits for one, at the end of a list."""
+    for row in rows[1:][-FULL_ROWS:]:
+        label = table.text(row.number - 1, row.columns["name"]).strip()
+        if is_remark(label) and _TO_BE_SIGNED.search(label) and sum(map(bool, row.values.values())) == 1:
+            found = say(
+                "“{name}”写在“{label}”的下面，像是签名，却算作了名单上的人", name=row["name"][:30], label=label[:30]
+            )
+            yield warning(
+                "T278",
+                table.place(row.number, row.columns["name"]),
+                found,
+                say("是签名的，接在冒号后面写，或删去这一行"),
+            )

@@ -37,7 +37,7 @@ SURE_TIMES = frozenset(
     | {f"{alike}{ballot}数" for alike in _ALIKE for ballot in ("票", "选票")}
     | {"重复次数", "几张", "copies"}
 )
-_OF_NUMBERS = ("票號", "选票号", "选票编号", "选票序号", "编号")
+_OF_NUMBERS = ("票號", "选票号", "选票号码", "选票编号", "选票序号", "编号")
 # A cell with a line through it heads both the rows and the columns.
 _IN_A_CORNER = [
     line.join(pair)

@@ -29,7 +29,7 @@ _MOSTLY = 4  # rows that follow a rule, for each one that does not
 _SELDOM = 10  # rows for each ballot that stands in a heap
 _SORTED, _MOST_KINDS = 5, 4096  # rows of a kind each that show ballots to be sorted; the most that are looked at
 _RANGE = regex(  # 1-6, 第1至6号, 1、2、3
-    r"第?(?P<first>\d{1,9})号?\s*(?P<sign>[-－—–―~～至到]|\.\.+|…+)\s*第?(?P<last>\d{1,9})号?"
+    r"第?(?P<first>\d{1,9})号?\s*(?P<sign>[-－—–―─~～〜→]{1,3}|[至到一]|\.\.+|…+)\s*第?(?P<last>\d{1,9})号?"
     r"|(?P<list>\d+(\s*[、;；+＋和]\s*\d+)+)号?"
 )
 _COMMAS = regex(r"(?!\d\d?,\d{3}$)\d{1,9}(\s*[,，]\s*\d{1,9})+")

@@ -93,6 +93,9 @@ def without_foot(grid: Grid, rows: Rows, number: int | None, marks: Collection[i
         if not _is_remark(grid, int(rows[at]), marks):
             break
         dropped[at] = True
+        above = int(rows[at - 1])  # a line left free over signatures
+        if number is not None and not grid.codes[:, above].any() and all(row != above for row, _ in grid.flaws):
+            dropped[at - 1] = True
         problems.append(info("T318", grid.place(int(rows[at])), say("这一行是表下的说明，没有当作选票")))
     for at in _between(grid, rows, number):
         if not dropped[at] and _is_remark(grid, int(rows[at]), marks):

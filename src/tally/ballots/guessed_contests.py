@@ -251,8 +251,10 @@ def _people_across(grid: Grid) -> list[str]:
     best: list[str] = []
     signlike = np.array([_is_sign(text) for text in grid.texts], dtype=bool)
     blank = grid.blank()
+    coded = signlike | np.array([text in ("2", "3", "-1") for text in grid.texts], dtype=bool)
+    sparse = 2 * np.count_nonzero(grid.codes[1:, 1:]) < grid.codes[1:, 1:].size
     for row in range(min(grid.rows - 1, WITHIN)):
-        people = []
+        people, signed, unsigned = [], 0, set[str]()
         numbered = sum(text.strip().isdecimal() for text in grid.row_texts(row)) > 1  # 1 and 0 are among their numbers
         below = grid.codes[:, row + 1 :]
         share = signlike[below].mean(axis=1)
@@ -261,6 +263,11 @@ def _people_across(grid: Grid) -> list[str]:
             person = _may_be_person(text) or (numbered and text.strip().isdecimal())
             if text.strip() and person and some[column] and share[column] >= 0.6:
                 people.append(text)
+                signed += is_likely_name(text)
+            elif person and is_likely_name(text) and (coded[below[column]].all() if some[column] else sparse):
+                people.append(text)  # nobody has crossed them out, or most have, with a sign of the typist's own
+                unsigned.add(text)
+        people = people if signed else [text for text in people if text not in unsigned]
         named = len(set(people)) == len(best) and _are_figures(best) and not _are_figures(people)
         if (named or len(set(people)) > len(best)) and not _tells_of_them(grid.text(row, 0), people):
             best = people

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from tally.ballots.hand_figures import WITHHELD, noted_for_each
+from tally.ballots.hand_figures import WITHHELD, is_other_list, noted_for_each
 from tally.ballots.hand_results import approvals, teams_among
 from tally.ballots.other_team import ANOTHER_BOX, not_added, not_counted, teams_named
 from tally.ballots.team_column import TEAMS_IN_ALL
@@ -20,6 +20,7 @@ from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
 from tally.sheets.grid import Grid
 
+_GOES_ON = regex(r"(?i)^(sheet|工作表)\d+$|续|页")
 _PAGE, _PAGES = regex(r"第\s*(\d{1,3})\s*页"), regex(r"共\s*(\d{1,3})\s*页")
 
 
@@ -45,7 +46,8 @@ def more_elsewhere(
     for grid in (grid for grid in aside if grid.rows and typed and not ANOTHER_BOX.search(grid.sheet)):
         if len(named := teams_named(grid.sheet) or teams_named(grid.text(0, 0))) == 1 and named.isdisjoint(typed):
             yield not_counted(grid, named.pop())
-    yield from _other_boxes([grid for grid in aside if ANOTHER_BOX.search(grid.sheet)], piles, election)
+    boxes = [grid for grid in aside if ANOTHER_BOX.search(grid.sheet) or _GOES_ON.search(grid.sheet)]
+    yield from _other_boxes([grid for grid in boxes if not is_other_list(grid)], piles, election)
 
 
 def _other_pages(grids: Sequence[Grid]) -> Iterator[Problem]:

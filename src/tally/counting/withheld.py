@@ -149,7 +149,8 @@ def withheld(batch: Batch, contest: Contest, method: Method, rulings: Collection
             yield Withheld(Why.GAINSAID, number(name.ballot), (name.key,))
     for name in batch.write_ins if method.writein_needs_oppose else ():
         counts = not batch.void[name.ballot] and room(name.ballot) >= 0
-        if name.choice is Choice.APPROVED and name.key and counts and not having(name.ballot, Mark.OPPOSE):
+        bare = name.choice is Choice.UNMARKED and method.writein_unmarked == "approve"
+        if (name.choice is Choice.APPROVED or bare) and name.key and counts and not having(name.ballot, Mark.OPPOSE):
             yield Withheld(Why.UNOPPOSED, number(name.ballot), (name.key,))
 
 

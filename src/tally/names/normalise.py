@@ -134,7 +134,7 @@ def _find(text: str, persons: Mapping[str, T]) -> T | None:
     name = normalise(text)
     if not name.note:
         return persons.get(name.key)
-    if says_an_answer(name.note):
+    if says_an_answer(name.note) or (name.note != name.key and name.note in persons and has_chinese(name.note)):
         return None
     told_apart = persons.get(f"{name.key}（{name.note}）")
     if told_apart is None and not any(key.startswith(f"{name.key}（") for key in persons):

@@ -28,6 +28,7 @@ _FIRST = (  # surnames, and what names of other peoples begin with
 _WORDS = (  # of lists and meetings, that begin like a name
     "提名|人[选员数]|[党委成]员|党[委组政]|纪[委检]|常委|干部|支部|班子|代表|书记|[连留新现拟]任|[应当候落另差等][选额]|全[体部]"
     "|方案|[续附][表页]|[有无]效|盖章|签[字名]|赞成|同意|反对|弃权|全选|排[序名]|其[中他余]|社区|单位|名单|合格|通过|票"
+    "|[镇乡部所站]长$|主[任席]$"
 )
 
 
@@ -41,6 +42,9 @@ def unlike_names(names: Sequence[str], places: Sequence[str]) -> Iterator[Proble
     strange = [at for at, key in enumerate(keys) if not is_like_a_name(key)]
     known = {*keys}
     for at, key in enumerate(keys):
+        if key != (bare := key.removesuffix("同志")) and bare in known:
+            found = say("“{name}”像是同一个人又写了一遍，已算作另一名候选人", name=names[at][:20])
+            yield warning("T281", places[at], found, say("是同一个人的，删去一行"))
         cuts = ((key[:cut], key[cut:].lstrip("·.+-和。")) for cut in range(2, min(len(key) - 1, 5)))
         for both in (both for both in cuts if known.issuperset(both)):
             found = say("“{name}”像是两个姓名连在了一起，已算作另一名候选人", name=names[at][:20])

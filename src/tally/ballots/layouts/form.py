@@ -55,6 +55,7 @@ _CHOSEN = regex(
 _OPPOSED = regex(
     r"不赞成|反对|不同意|不支持|差额?掉|淘汰|落选|[划去]掉|划去|不选|[画划打][×叉]|oppose|against|reject"
     r"|不(宜|适合|应该?|该|希望|想让?)[他其]?(当选|担任|入选)|不称职|不(适合|合适|投)|差额(人[选员]|对象)|有异议|排除|剔除|未[画划打][○圈√勾钩]"
+    r"|不(予以?|太|能|愿意?)?(赞[同成]|同意|支持|认[可同]|推[荐选]|满意|信任)|否[决定]|删[去除掉]"
     r"|not ?(be ?)?(elect|approve|support)|disapprove"
 )
 _TICKED = frozenset({"1", "TRUE", "√", "是", "选中", "已选", "已选中", "YES", "Y", "选"})
@@ -287,7 +288,8 @@ def _ticks(
     used = grid.used(*(grid.codes[column, rows] for column in columns))
     signs = {code: fold(grid.texts[code]).upper() for code in used}
     named = {code: person for code in used if (person := find_person(grid.texts[code], keys)) is not None}
-    ticked = bool(named) or any(sign in _TICKED for sign in signs.values())
+    drawn = {"√", "○"} <= {*signs.values()}  # the ballot's own signs: they cannot both approve
+    ticked = bool(named) or (not drawn and any(sign in _TICKED for sign in signs.values()))
     nothing = matrix.code(ABSTAIN)
     marks: dict[int, tuple[Codes, int]] = {}
     for column, (person, answer) in columns.items():

@@ -26,7 +26,7 @@ APPROVING = frozenset({"赞成", "同意", "赞成票", "同意票", "得赞成�
 OPPOSING = frozenset(
     {"不赞成", "反对", "不同意", "不赞成票", "得不赞成票", "不同意票", "反对票", "oppose", "no", "against"}
 )
-ABSTAINING = frozenset({"弃权", "弃权票", "abstain", "blank"})
+ABSTAINING = frozenset({"弃权", "弃权票", "得弃权票", "abstain", "blank"})
 UNCLEARING = frozenset(
     {"部分无效", "无法辨认", "模糊", "模糊无法辨认", "部分无效(模糊无法辨认)", "部分无效（模糊无法辨认）", "unclear"}
 )
@@ -129,7 +129,7 @@ def kind_of(text: str) -> str:
     ('number', 'oppose', '')
     """
     heading = folded(text[:_LONGEST_HEADING])
-    return ballot_column(heading) or _KINDS.get(heading, "")
+    return ballot_column(heading) or _KINDS.get(heading.rstrip("○×√"), "")
 
 
 _KINDS: Mapping[str, str] = {

@@ -5,7 +5,8 @@ Ballots of one contest in several blocks side by side, each under the same headi
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+import re
+from collections.abc import Container, Iterator, Sequence
 
 import numpy as np
 
@@ -81,6 +82,9 @@ def _named_down(grid: Grid, contest: Contest, row: int) -> bool:
     return any(hits((grid.text(at, column) for at in range(min(grid.rows, DOWN))), keys) > across for column in columns)
 
 
+_TYPED_INSTEAD = frozenset("01vVyYnN是否")  # such a sheet is refused for its signs, and not passed over
+
+
 def transposed(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[Part]:
     """Find the column that names a contest's candidates, one ballot after another to its right.
 
@@ -98,7 +102,9 @@ def transposed(grid: Grid, contests: Sequence[Contest], setting: Setting) -> lis
     end = _end(grid, people, first)
     beside = [] if heading == first else _about_people(grid, heading, people, range(first, end), setting)
     columns = [column for column in range(people, grid.columns) if column not in beside]
-    if not _holds_marks(cut(grid, 0, grid.rows, columns[1:]), setting):
+    numbered = heading < first and sum(grid.text(heading, at).isdecimal() for at in columns[1:]) > 2
+    coded = numbered and _holds_marks(cut(grid, first, end, columns[1:]), setting, _TYPED_INSTEAD)
+    if not coded and not _holds_marks(cut(grid, 0, grid.rows, columns[1:]), setting):
         return []
     again = (row for row in range(first + 1, end) if column[row] == column[first] and heading < first)
     if second := next((row - 1 for row in again if column[row - 1] == column[heading]), 0):
@@ -116,8 +122,13 @@ def transposed(grid: Grid, contests: Sequence[Contest], setting: Setting) -> lis
 
 
 def _sizes_above(grid: Grid, heading: int, ballots: Sequence[int], people: int) -> Iterator[Problem]:
-    """Warn of a row of figures over the ballots that neither numbers them nor counts their marks (T857)."""
+    """Warn of a row of figures over the ballots that neither numbers them nor counts their marks (T857), and of one
+    that ticks some as void (T885)."""
     for row in range(min(heading, WITHIN)):
+        label, *ticks = [*filter(None, grid.row_texts(row))] or [""]
+        if re.search("无效|废", label) and (ticks[1:] or "√" in ticks) and len({*ticks}) == 1:
+            found = say("“{text}”这一行在票号的上面，没有读入", text=label[:20])
+            yield warning("T885", grid.place(row), found, say("移到候选人的下面，写“整票无效”，各格填原因"))
         figures = [int(text) for at in ballots if (text := grid.text(row, at).strip()).isdecimal() and len(text) < 10]
         if 2 * len(figures) > len(ballots) and max(figures) > people and np.diff(figures).min(initial=0) < 0:
             found = say("这一行的数没有读入，下面每一列只计作一张票")
@@ -150,13 +161,15 @@ def _best_line(grid: Grid, contests: Sequence[Contest]) -> tuple[Contest, int] |
     return (best[2], best[1]) if best else None
 
 
-def _holds_marks(grid: Grid, setting: Setting) -> bool:
+def _holds_marks(grid: Grid, setting: Setting, others: Container[str] = ()) -> bool:
     """Tell whether marks stand to the right of the candidates; a list of candidates has other things there."""
     method = setting.method
     counts: list[int] = np.bincount(grid.codes.ravel()).tolist()
     filled = [(code, count) for code, count in enumerate(counts) if count and grid.texts[code].strip()]
     marks = sum(
-        count for code, count in filled if read_mark(grid.texts[code], method.legend, method.foreign_marks) is not None
+        count
+        for code, count in filled
+        if grid.texts[code] in others or read_mark(grid.texts[code], method.legend, method.foreign_marks) is not None
     )
     return 2 * marks >= sum(count for _, count in filled) > 0
 

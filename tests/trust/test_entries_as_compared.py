@@ -147,3 +147,30 @@ def test_a_sheet_changed_after_sealing_casts_no_doubt_on_the_count(tmp_path: Pat
     settled(tmp_path / "核对单.xlsx", ["乙"])
     assert "甲→乙" in (said := tally("verify", cwd=tmp_path).err)
     assert "注意 T615" not in said
+
+
+@pytest.mark.parametrize("pasted", [False, True])
+def test_two_teams_use_the_same_names_one_after_the_other(pasted: bool, tmp_path: Path) -> None:
+    head, *right = ballot_rows(TEN)
+    wrong = ballot_rows(("×○○×", *TEN[1:9], SLIP[9]))[1:]
+    for team, part in (("一", slice(5)), ("二", slice(5, 10))):
+        a_workbook(a_folder(tmp_path) / "甲.xlsx", {"党委委员": [head, *right[part]]})
+        a_workbook(tmp_path / "乙.xlsx", {"党委委员": [head, *wrong[part]]})
+        (tmp_path / "核对单.xlsx").unlink(missing_ok=True)
+        tally("reconcile", "甲.xlsx", "乙.xlsx", "--out", "核对单.xlsx", cwd=tmp_path)
+        settled(tmp_path / "核对单.xlsx", ["甲"])
+        run(tmp_path, f"reconcile 甲.xlsx 乙.xlsx --apply 核对单.xlsx --out {team}.xlsx")
+    typed(tmp_path / "ballots.xlsx", TEN)
+    said = verified(tmp_path, "count ballots.xlsx" if pasted else "count 一.xlsx 二.xlsx")
+    assert "：10。不同之处已经核定" in said
+    assert pasted or "注意 T615" not in said
+
+
+def test_a_sheet_left_blank_contradicts_nothing_and_repacking_changes_nothing(tmp_path: Path) -> None:
+    typed(a_folder(tmp_path) / "甲.xlsx", TEN)
+    typed(tmp_path / "乙.xlsx", FORGED)
+    tally("reconcile", "甲.xlsx", "乙.xlsx", "--out", "核对单.xlsx", cwd=tmp_path)
+    assert "T511" not in verified(tmp_path, "count 甲.xlsx")
+    shutil.unpack_archive(tmp_path / "out" / "compared.zip", tmp_path / "解开")
+    shutil.make_archive(str(tmp_path / "out" / "compared"), "zip", tmp_path / "解开")
+    run(tmp_path, "verify")

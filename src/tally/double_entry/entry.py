@@ -128,6 +128,17 @@ class Entry:
         """Return a contest's piles, single ballots first."""
         return (*self.batches.get(contest.id, ()), *self.tallied.get(contest.id, ()))
 
+    def as_far_as(self, part: Entry) -> Entry:
+        """Return the ballots that have the 票号 of a team's entry, where that is plainly a part of this one."""
+        batches = dict(self.batches)
+        for key, piles in () if self.per_file else self.batches.items():
+            own, theirs = (
+                {text for one in some for text in one.numbers or ()} for some in (piles, part.batches.get(key, ()))
+            )
+            if theirs and theirs < own and 10 * len(theirs) < 9 * len(own) and not any(one.unlisted for one in piles):
+                batches[key] = tuple(one.taken(np.flatnonzero(np.isin(one.numbers or (), [*theirs]))) for one in piles)
+        return replace(self, batches=batches)
+
     def without(self, files: Container[str]) -> Entry:
         """Return the entry without the piles of some files."""
 

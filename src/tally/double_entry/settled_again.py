@@ -49,18 +49,19 @@ def settled_again(
     """Yield what each agreed entry comes to. It may name any file of this computer: only those `there` are opened,
     and the `originals`, by their hashes. Entries are read as they were; the sheet as readers find it, if they do."""
     for table in (one for one in counted.sheets if one.sheet.strip() == AGREEMENT):
-        first, second, sheets = (_where_now(side, there, table.file) for side in sources_of(table))
+        first, second, sheets = (_where_now(side, there) for side in sources_of(table))
         files = {_file(name): digest for name, digest in (first | second).items()}
         settling = Settling(table.file, (*files,), sheet := min(sheets, default=""))
         read = {name: one if one in originals else there.get(name, "") for name, one in files.items()}
-        read[sheet] = there.get(sheet) or sheets.get(sheet, "")
-        with suppress(Problems):
-            if first and second and {*read.values()} <= {*originals}:
-                paths = {name: originals[digest] for name, digest in read.items()}
-                entries = [_as_compared(election, side, paths) for side in (first, second)]
-                known = replace(settling, hashes=(*read.values(),), kept_sheet="" if sheet in there else read[sheet])
-                known = replace(known, untouched=files.items() <= read.items())
-                settling = _settled(election, counted, known, entries, paths[sheet])
+        for digest in dict.fromkeys((there.get(sheet, ""), sheets.get(sheet, ""))):
+            with suppress(Problems):  # the next team's sheet may have taken its name
+                if first and second and {*read.values(), digest} <= {*originals}:
+                    paths = {name: originals[one] for name, one in read.items()}
+                    entries = [_as_compared(election, side, paths) for side in (first, second)]
+                    known = replace(settling, hashes=(*read.values(), digest), untouched=files == read)
+                    known = replace(known, kept_sheet="" if digest == there.get(sheet) else digest)
+                    settling = _settled(election, counted, known, entries, originals[digest])
+                    break
         yield settling
 
 
@@ -68,10 +69,10 @@ def _file(name: str) -> str:
     return name.rpartition("#")[0] if PurePath(name).suffix.lower() not in SUFFIXES else name
 
 
-def _where_now(named: Mapping[str, str], there: Mapping[str, str], own: str) -> dict[str, str]:
+def _where_now(named: Mapping[str, str], there: Mapping[str, str]) -> dict[str, str]:
     moved = {digest: name for name, digest in there.items()}
     now = {name: _file(name) for name in named}
-    now |= {name: moved.get(named[name], file) for name, file in now.items() if file not in there or file == own}
+    now |= {name: moved.get(named[name], file) for name, file in now.items() if there.get(file) != named[name]}
     return {now[name] + name.removeprefix(_file(name)): digest for name, digest in named.items()}
 
 

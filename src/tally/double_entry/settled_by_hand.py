@@ -22,6 +22,12 @@ def is_followed(table: Table, election: Election, counted: Entry, *, double: boo
     return bool(rows) and all(double if followed is None else followed for _, followed in rows)
 
 
+def is_left_blank(table: Table) -> bool:
+    """Whether nothing is settled on a sheet: it was printed, and filled in with a pen."""
+    rows = read_rows(table, COLUMNS).rows
+    return bool(rows) and not any(row["settled"] for row in rows if row["number"])
+
+
 def cells_followed(table: Table, election: Election, counted: Entry) -> set[Cell]:
     """Return the cells that are counted as a sheet settles them."""
     return {cell for cell, followed in _looked_up(table, election, counted) if followed}

@@ -18,6 +18,7 @@ from tally.handover.settled_entries import ASK, SEE_THE_PAPER
 from tally.records import compared_files
 from tally.records.ballot_changes import entry_changes
 from tally.records.journal import Line
+from tally.records.saved_again import cells_changed, listed
 
 _NAMED = 12  # ballots
 
@@ -33,9 +34,11 @@ def changed_before(lines: Sequence[Line], evidence: Evidence, settled: Collectio
     for at, line in enumerate(lines):
         for name, digest in _entries(line).items():
             end = _next_version(name, digest, lines[at:], evidence, final)
-            if end is None or not (then := evidence.versions.entry(digest)):
+            if end is None:
                 continue
-            if now := evidence.versions.entry(end):
+            if not (then := evidence.versions.entry(digest)):
+                yield from _by_cells(name, digest, end, evidence)
+            elif now := evidence.versions.entry(end):
                 if not {ballots(digest), ballots(end)} <= evidence.ever_counted():  # else it is on the announcement
                     beside = [one for other, one in _entries(line).items() if other != name]
                     yield _changed(name, then, now, beside, evidence)
@@ -52,7 +55,8 @@ def _next_version(
     for line in lines:
         if ballots(now := compared_files.files_of(line).get(name, digest)) != ballots(digest):
             return now
-        if line["act"] != "checked" and name in line["inputs"] and ballots(digest) in map(ballots, final):
+        used = line["act"] != "checked" or line["details"].get("settled")
+        if used and name in line["inputs"] and ballots(digest) in map(ballots, final):
             return None
     return "" if ballots(now := evidence.there.get(name, digest)) == ballots(digest) else now
 
@@ -69,6 +73,13 @@ def _changed(name: str, then: Entry, now: Entry, beside: Sequence[str], evidence
     if changed and changed <= min(differed, key=len, default=set()):
         return info("T615", name, say("核对以后，只改了两份录入不同的地方：{changes}", changes=changes), SEE_THE_PAPER)
     return warning("T615", name, say("核对、核定或转存以后又改过：{changes}", changes=changes), ASK)
+
+
+def _by_cells(name: str, then: str, now: str, evidence: Evidence) -> Iterator[Problem]:
+    """Name the cells changed since a version that today's settings cannot read: a candidate's name was put right."""
+    paths = evidence.versions.paths
+    if then in paths and evidence.versions.entry(now) and (cells := cells_changed(paths[then], paths[now])):
+        yield warning("T615", name, say("核对、核定或转存以后又改过：{changes}", changes=listed(cells)), ASK)
 
 
 def _gone(name: str, digest: str, then: Entry, evidence: Evidence) -> Problem:
@@ -93,6 +104,6 @@ def _changes(then: Entry, now: Entry, evidence: Evidence) -> tuple[Message, ...]
     told = []
     with suppress(Problems):
         for one in (one for one in entry_changes(evidence.count.election, then, now) if one.ballots):
-            more = [say("还有{count}张也改过", count=len(rest))] if (rest := one.ballots[_NAMED:]) else []
+            more = [say("还有{count}张不同", count=len(rest))] if (rest := one.ballots[_NAMED:]) else []
             told.append(replace(one, ballots=(*one.ballots[:_NAMED], *more)).sentence)
     return (*told,) or (say("不能逐张比较"),)

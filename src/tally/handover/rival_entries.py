@@ -56,6 +56,7 @@ def with_rival_entries(said: Sequence[Problem], record: Record, root: Path, out:
             )
             lines = [] if are_kept(lines, evidence) else lines
     fuller = {(one.code, one.place) for one in found if one.code == "T873"}
+    told |= {one.place for one in found if "changes" in one.found.values}
     found += gaps_in_custody(record, root, out, lines, told)
     return [*(one for one in said if (one.code, one.place) not in fuller), *found]
 
@@ -110,13 +111,17 @@ def _compared(evidence: Evidence, parts: Mapping[str, _Part], sheets: Mapping[Ha
     }
     for said in (rivals := other_ballots(record, election, paths)):
         found, office = said.found, said.found.values.get("office")
-        differing = [one for one in _differences(evidence, parts.get(said.place)) if one.contest.office == office]
+        differing = [
+            one
+            for one in _differences(evidence, parts.get(said.place))
+            if one.contest.office == office or (not office and one.second)
+        ]
         on = _settling_all(differing, evidence) or {settled.get(name, "") for name in said.place.split("、")}
         if 0 < len(numbers := papers(one for one in differing if one.second or not all(on))) <= _NAMED:
             found = say("{found}；与所计的不同的票号或组别：{numbers}", found=found, numbers=numbers)
         if not all(on):
             yield replace(said, found=found, remedy=ASK)
-        elif office:
+        elif office or (said.place not in settled and numbers):
             yield replace(said, severity=Severity.INFO, found=duly_settled(found, on), remedy=SEE_THE_PAPER)
     # Rulings fall on both entries, and make them alike.
     ruled = {(one["contest"], str(one["ballot"])) for one in record.get("rulings", ())}
@@ -140,5 +145,5 @@ def _settling_all(differing: Sequence[Found], evidence: Evidence) -> set[str]:
 def _differences(evidence: Evidence, part: _Part | None) -> list[Found]:
     with suppress(Problems):  # none of the same kind
         if part and (other := evidence.versions.entry(*part)):
-            return compare(evidence.count.election, evidence.count.entry, other).differences
+            return compare(evidence.count.election, evidence.count.entry.as_far_as(other), other).differences
     return []

@@ -62,6 +62,15 @@ def is_as_noted(out: Path) -> bool:
     return (out / FILE).is_file() and not not_noted(out) and _packed(_held(out)) == (out / FILE).read_bytes()
 
 
+def merely_repacked(out: Path, sealed: str) -> bool:
+    """Whether the archive holds just the files, at their places, with which it had the hash that was `sealed`."""
+    with suppress(*BROKEN), ZipFile(out / FILE) as archive:
+        held, files = _held(out), [one for one in archive.infolist() if not one.is_dir()]
+        if sha256(_packed(held)).hexdigest() == sealed and len(files) == len(held) and not archive.comment:
+            return all(one.filename == inside(sha256(archive.read(one)).hexdigest(), one.filename) for one in files)
+    return False
+
+
 def not_noted(out: Path) -> dict[str, str]:
     """Return the hashes, by their place in the archive, of the files of which the journal knows nothing."""
     noted = set[str]()

@@ -121,7 +121,8 @@ def changed_since(entry: Mapping[str, Any], now: Path, beside: Path) -> tuple[Ce
 def cells_changed(then: Path, now: Path) -> tuple[CellChange, ...]:
     """Return the cells in which two workbooks differ to the eye; none where one cannot be read."""
     with suppress(*BROKEN, KeyError, Problems, ParseError):
-        return tuple(_changes(*_cells(then, now, computed=_without_result(then, _formulas(then)))))
+        old, new = _cells(then, now, computed=_without_result(then, _formulas(then)))
+        return tuple(_changes(old, new))
     return ()
 
 

@@ -79,6 +79,8 @@ def check_seal(folder: Path, election: Path, public: Path | None = None) -> tupl
         ):
             found = say("只是重新压缩过，里面每份原件都与计票时的逐字节相同")
             problems.append(warning("T635", path, found, say("原件的校验值印在封存单（D16）上")))
+        elif file == folder / compared_files.FILE and compared_files.merely_repacked(folder, sha256):
+            problems.append(warning("T635", path, say("文件重新保存过，内容没有变化"), SEE_SIGNED))
         elif resorted := merely_sorted(manifest, path, folder):
             problems.append(resorted)
         elif path in beside and (file.suffix.lower() not in OF_BALLOTS.union(RUNS) or file.stem == STARTER):

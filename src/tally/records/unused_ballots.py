@@ -322,7 +322,7 @@ class _Count:
     def _by_numbers(self, path: Path, shown: str) -> Iterator[Problem]:
         """Warn of a list of rulings, and of any other table that says what was not counted so."""
         from tally.double_entry.entry import entry_of
-        from tally.double_entry.settled_by_hand import is_followed
+        from tally.double_entry.settled_by_hand import is_followed, is_left_blank
         from tally.double_entry.settlement import SHEET
         from tally.records.tables_beside import RULE, in_a_table, of_unseen_ballots
 
@@ -338,7 +338,7 @@ class _Count:
             return
         if SHEET in book.sheet_names and not self.away and not self.counted.refused:
             entry, double = entry_of(self.election, self.counted), self.record["entry"] == "double"
-            if is_followed(book.table(SHEET), self.election, entry, double=double):
+            if is_left_blank(table := book.table(SHEET)) or is_followed(table, self.election, entry, double=double):
                 return
         ruled = {str(ruling["ballot"]) for ruling in self.record.get("rulings", ())}
         seen = any(pile.seen for piles in self.counted.piles.values() for pile in piles)

@@ -25,6 +25,7 @@ from tally.records.store import FILE, REPLACED, SCANS, as_typed, read_record
 from tally.records.unused_ballots import as_counted
 from tally.records.vote_chain import seen_from
 from tally.sheets.package import BROKEN
+from tally.sheets.zip_entry import content_of
 
 ENTRIES = ("ballots", "second")
 MOST_BYTES, MOST_FILES = 4 << 20, 256
@@ -103,4 +104,4 @@ def _packed(root: Path, out: Path) -> Iterator[tuple[str, str, bytes]]:
             files = ((one, PureWindowsPath(one.filename).suffix.lower()) for one in archive.infolist())
             tables = [(one, suffix) for one, suffix in files if suffix in SHEETS and one.file_size <= MOST_BYTES]
             for one, suffix in tables[:_MOST_PACKED]:
-                yield place(name, originals.name_of(one)), suffix, archive.read(one)
+                yield place(name, originals.name_of(one)), suffix, content_of(archive, one)

@@ -18,7 +18,7 @@ from tally.domain.problem import Problems
 from tally.records import journal
 from tally.records.atomic import write_atomically
 from tally.sheets.package import BROKEN
-from tally.sheets.zip_entry import zip_entry
+from tally.sheets.zip_entry import content_of, zip_entry
 
 FILE = "compared.zip"
 _EACH, _IN_ALL, _MOST_FILES = 4 << 20, 64 << 20, 1024  # of what is larger the journal's hash remains
@@ -67,7 +67,9 @@ def merely_repacked(out: Path, sealed: str) -> bool:
     with suppress(*BROKEN), ZipFile(out / FILE) as archive:
         held, files = _held(out), [one for one in archive.infolist() if not one.is_dir()]
         if sha256(_packed(held)).hexdigest() == sealed and len(files) == len(held) and not archive.comment:
-            return all(one.filename == inside(sha256(archive.read(one)).hexdigest(), one.filename) for one in files)
+            return all(
+                one.filename == inside(sha256(content_of(archive, one)).hexdigest(), one.filename) for one in files
+            )
     return False
 
 
@@ -89,7 +91,7 @@ def _held(out: Path) -> Held:
     with suppress(*BROKEN), ZipFile(out / FILE) as archive:
         files = archive.infolist()
         if len(files) <= _MOST_FILES and sum(one.file_size for one in files) <= _IN_ALL:
-            read = ((PureWindowsPath(one.filename).name, archive.read(one)) for one in files if one.file_size)
+            read = ((PureWindowsPath(one.filename).name, content_of(archive, one)) for one in files if one.file_size)
             return {sha256(content).hexdigest(): (name, content) for name, content in read}
     return {}
 

@@ -20,7 +20,7 @@ from tally.domain.regex import regex
 from tally.folder.election import FILE as ELECTION
 from tally.folder.previous import named_files
 from tally.records.atomic import SEAL, write_atomically
-from tally.sheets.zip_entry import zip_entry
+from tally.sheets.zip_entry import content_of, zip_entry
 
 FILE = "counted.zip"
 MOST_BYTES = 128 << 20  # all files of an election together; whoever counts more keeps their files by other means
@@ -126,7 +126,7 @@ def _kept(path: str, beside: Path) -> bytes | None:
     try:
         with ZipFile(beside / FILE) as archive:
             held = {name_of(one): one for one in archive.infolist()}
-            return archive.read(held[name if name in held else _REPACKED + name])
+            return content_of(archive, held[name if name in held else _REPACKED + name])
     except _UNREADABLE:
         return None
 
@@ -144,7 +144,7 @@ def not_originals(record: Mapping[str, Any], beside: Path) -> tuple[str, ...]:
     counted = {(top + _inside(entry["path"]), entry["sha256"]) for entry in record["inputs"] for top in ("", _REPACKED)}
     try:
         with ZipFile(beside / FILE) as archive:
-            files = ((name_of(one), archive.read(one)) for one in archive.infolist() if one.file_size)
+            files = ((name_of(one), content_of(archive, one)) for one in archive.infolist() if one.file_size)
             held = [(name, sha256(content).hexdigest()) for name, content in files if not _is_a_macs(name, content)]
             held += ((words, "") for words in _words(archive, {name for name, _ in counted}))
             listed = sum(one.compress_size + 2 * len(one.filename) + _HEAD for one in archive.infolist())

@@ -5,7 +5,7 @@ from __future__ import annotations
 import shutil
 from collections.abc import Callable
 from pathlib import Path
-from zipfile import ZipFile
+from zipfile import ZIP_LZMA, ZipFile
 
 import pytest
 
@@ -174,3 +174,19 @@ def test_a_sheet_left_blank_contradicts_nothing_and_repacking_changes_nothing(tm
     shutil.unpack_archive(tmp_path / "out" / "compared.zip", tmp_path / "解开")
     shutil.make_archive(str(tmp_path / "out" / "compared"), "zip", tmp_path / "解开")
     run(tmp_path, "verify")
+
+
+@pytest.mark.parametrize("again", [False, True])
+def test_the_sheet_turned_round_after_it_was_applied(again: bool, tmp_path: Path) -> None:
+    settled(agreed(tmp_path, TEN, FORGED, ["甲"] * 6) / "核对单.xlsx", ["乙"] * 5 + ["乙" if again else " "])
+    if again:
+        run(tmp_path, "reconcile 甲.xlsx 乙.xlsx --apply 核对单.xlsx --out 定.xlsx")
+    assert "注意 T615  ballots.xlsx" in verified(tmp_path, "count 定.xlsx" if again else "count ballots.xlsx")
+
+
+def test_a_broken_archive_of_a_rare_kind_stops_nothing(tmp_path: Path) -> None:
+    typed(a_folder(tmp_path) / "ballots.xlsx", TEN)
+    with ZipFile(file := tmp_path / "a.zip", "w", ZIP_LZMA) as archive:
+        archive.write(tmp_path / "ballots.xlsx", "a.xlsx")
+    file.write_bytes(file.read_bytes()[:60] + b"\xff" * 40 + file.read_bytes()[100:])
+    run(tmp_path, "count ballots.xlsx", "seal", "verify")

@@ -5,7 +5,7 @@ Its fingerprints show that nobody changed it by accident. Anybody can paste othe
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path, PurePath
@@ -53,16 +53,25 @@ def settled_again(
         files = {_file(name): digest for name, digest in (first | second).items()}
         settling = Settling(table.file, (*files,), sheet := min(sheets, default=""))
         read = {name: one if one in originals else there.get(name, "") for name, one in files.items()}
-        for digest in dict.fromkeys((there.get(sheet, ""), sheets.get(sheet, ""))):
-            with suppress(Problems):  # the next team's sheet may have taken its name
-                if first and second and {*read.values(), digest} <= {*originals}:
-                    paths = {name: originals[one] for name, one in read.items()}
-                    entries = [_as_compared(election, side, paths) for side in (first, second)]
-                    known = replace(settling, hashes=(*read.values(), digest), untouched=files == read)
-                    known = replace(known, kept_sheet="" if digest == there.get(sheet) else digest)
-                    settling = _settled(election, counted, known, entries, originals[digest])
-                    break
+        with suppress(Problems):
+            digest, applied = there.get(sheet, ""), sheets.get(sheet, "")
+            if applied in originals and not _is_about(originals.get(digest), files.values()):
+                digest = applied  # it is gone, or the next team's sheet has taken its name
+            if first and second and {*read.values(), digest} <= {*originals}:
+                paths = {name: originals[one] for name, one in read.items()}
+                entries = [_as_compared(election, side, paths) for side in (first, second)]
+                known = replace(settling, hashes=(*read.values(), digest), untouched=files == read)
+                known = replace(known, kept_sheet="" if digest == there.get(sheet) else digest)
+                settling = _settled(election, counted, known, entries, originals[digest])
         yield settling
+
+
+def _is_about(sheet: Path | None, entries: Iterable[str]) -> bool:
+    """Whether a settled sheet bears the hash of any of some entries."""
+    book = open_workbook(sheet, sheet.name) if sheet else None
+    return book is not None and not {*entries}.isdisjoint(
+        text for one in book.sheet_names for text in book.grid(one).texts
+    )
 
 
 def _file(name: str) -> str:

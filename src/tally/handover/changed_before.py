@@ -42,6 +42,10 @@ def changed_before(lines: Sequence[Line], evidence: Evidence, settled: Collectio
                 if not {ballots(digest), ballots(end)} <= evidence.ever_counted():  # else it is on the announcement
                     beside = [one for other, one in _entries(line).items() if other != name]
                     yield _changed(name, then, now, beside, evidence)
+            elif _is_settled_otherwise(line, evidence, settled):
+                changes = _changes(then, evidence.count.entry.as_far_as(then), evidence)
+                found = say("同样的录入还核定出过这一份，没有计它")
+                yield warning("T615", name, say("{found}。从它到所计的：{changes}", found=found, changes=changes), ASK)
             elif ballots(digest) not in map(ballots, (*final, *evidence.there.values())):
                 yield _gone(name, digest, then, evidence)
 
@@ -59,6 +63,15 @@ def _next_version(
         if used and name in line["inputs"] and ballots(digest) in map(ballots, final):
             return None
     return "" if ballots(now := evidence.there.get(name, digest)) == ballots(digest) else now
+
+
+def _is_settled_otherwise(line: Line, evidence: Evidence, settled: Collection[str]) -> bool:
+    """Whether a line made an agreed entry that was never counted, from entries that were `settled` for the count."""
+    if line["act"] != "copied" or len(line["inputs"]) < 2 or (made := line["details"]["sha256"]) in settled:
+        return False
+    ballots = evidence.versions.ballots
+    shared = {*map(ballots, line["inputs"].values())} & {*map(ballots, settled)}
+    return bool(shared) and ballots(made) not in evidence.ever_counted()
 
 
 def _entries(line: Line) -> dict[str, str]:

@@ -126,9 +126,10 @@ def _saved_between(lines: Sequence[journal.Line], record: Record) -> Iterator[Pr
         digest, before = "", dict[str, object]()
         for line in lines:
             details, inputs = line["details"], line["inputs"]
+            name = PurePosixPath(path).name if details.get("what") == "entries" else path  # as earlier versions wrote
             if line["act"] == "copied" and details["path"] == path:
                 digest, before = details["sha256"], {"sources": len(inputs)}
-            elif now := inputs.get(path):
+            elif now := inputs.get(path) or inputs.get(name):
                 yield from [_saved(path, before)] if digest not in ("", now) else ()
                 if line["act"] == "loaded":
                     break

@@ -94,3 +94,25 @@ def test_a_bare_name_that_approves_but_for_a_missing_cross(tmp_path: Path) -> No
 @pytest.mark.parametrize("text", ["孙惊蛰同志", "武装部长", "常务副镇长"])
 def test_a_post_or_the_same_person_is_no_further_candidate(text: str) -> None:
     assert [one.place for one in unlike_names([*NAMES, text], "ABCDEFGHIJ")] == ["J"]
+
+
+def test_a_name_with_a_space_is_one(tmp_path: Path) -> None:
+    cells = ("、".join(chosen(one)).replace("孙惊蛰", "阿依 古丽") for one in HALL)
+    assert re.search(RIGHT, tried(tmp_path, [("票号", "赞成的候选人"), *enumerate(cells, 1)]))
+
+
+def test_an_empty_last_column_is_nobody(tmp_path: Path) -> None:
+    sheet = [("票号", *NAMES, "高亮"), *([None if cell == "○" else cell for cell in row] for row in rows()[1:])]
+    assert "T331" in tried(tmp_path, sheet, legend="L3")
+
+
+def test_other_tables_of_the_same_people_are_no_ballots(tmp_path: Path) -> None:
+    years: Rows = [("姓名", 2023, 2024, 2025), *((name, *"是是是") for name in NAMES)]
+    assert re.search(RIGHT, text := tried(tmp_path, rows(), [("姓名", "任职年限"), *((name, 5) for name in NAMES)]))
+    assert "T879" not in text + said(tmp_path / "town", [("无效票", 0, None, 0), *turned(HALL)], 资格审查=years)
+
+
+@pytest.mark.parametrize("hint", ["不满意的不要勾", "不赞同的请留空", "提交后不能删除"])
+def test_a_hint_in_a_question_does_not_turn_it_round(hint: str, tmp_path: Path) -> None:
+    answers = ((at, None, "┋".join(chosen(one))) for at, one in enumerate(HALL, 1))
+    assert re.search(RIGHT, tried(tmp_path, [("序号", "提交答卷时间", f"请选择党委委员（{hint}）"), *answers]))

@@ -265,6 +265,8 @@ def _people_across(grid: Grid) -> list[str]:
                 people.append(text)
                 signed += is_likely_name(text)
             elif person and is_likely_name(text) and (coded[below[column]].all() if some[column] else sparse):
+                if len(text) < 3 and not some[column:].any():  # an empty last column may be anything: 高亮
+                    continue
                 people.append(text)  # nobody has crossed them out, or most have, with a sign of the typist's own
                 unsigned.add(text)
         people = people if signed else [text for text in people if text not in unsigned]

@@ -21,6 +21,7 @@ from tally.domain.regex import regex
 from tally.sheets.grid import Grid
 
 _GOES_ON = regex(r"(?i)^(sheet|工作表)\d+$|续|页")
+_OF_VOTES = regex("[票○√圈正]|赞成|同意")
 _PAGE, _PAGES = regex(r"第\s*(\d{1,3})\s*页"), regex(r"共\s*(\d{1,3})\s*页")
 
 
@@ -46,8 +47,17 @@ def more_elsewhere(
     for grid in (grid for grid in aside if grid.rows and typed and not ANOTHER_BOX.search(grid.sheet)):
         if len(named := teams_named(grid.sheet) or teams_named(grid.text(0, 0))) == 1 and named.isdisjoint(typed):
             yield not_counted(grid, named.pop())
-    boxes = [grid for grid in aside if ANOTHER_BOX.search(grid.sheet) or _GOES_ON.search(grid.sheet)]
-    yield from _other_boxes([grid for grid in boxes if not is_other_list(grid)], piles, election)
+    boxes = [grid for grid in aside if ANOTHER_BOX.search(grid.sheet) or _goes_on(grid)]
+    yield from _other_boxes(boxes, piles, election)
+
+
+def _goes_on(grid: Grid) -> bool:
+    """Whether a sheet without a name of its own has a heading of votes."""
+    return (
+        bool(_GOES_ON.search(grid.sheet))
+        and not is_other_list(grid)
+        and any(map(_OF_VOTES.search, grid.words_within(4)))
+    )
 
 
 def _other_pages(grids: Sequence[Grid]) -> Iterator[Problem]:

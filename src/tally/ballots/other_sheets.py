@@ -96,7 +96,8 @@ def parts_beside(grid: Grid, election: Election) -> list[Part]:
     parts = parts_of(grid, election.contests, setting_of(election, grid.place()))
     ticked = [part.layout for part in parts] == ["transposed"] and any(map(is_result, grid.words_within(_HEADINGS)))
     called = ticked or _ANOTHER_LIST.search(grid.sheet)
-    by_sitting = "签到" in grid.sheet and any(map(_A_SITTING.search, grid.words_within(_HEADINGS)))
+    heads = grid.rows_with("姓名".__eq__, _HEADINGS) if "签到" in grid.sheet else ()
+    by_sitting = any(_A_SITTING.search(text) for row in heads for text in grid.row_texts(row))
     is_a_list = by_sitting or (called and not any(_holds_ballots(part, election) for part in parts))
     return [] if is_a_list else parts
 

@@ -40,7 +40,7 @@ from tally.ballots.suspicion import suspicious
 from tally.ballots.unread_words import unused_columns
 from tally.domain.election import Contest
 from tally.domain.frozen import frozen
-from tally.domain.legend import fold, read_mark
+from tally.domain.legend import Legend, Mark, fold, read_mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, info
 from tally.domain.regex import regex
@@ -55,7 +55,8 @@ _CHOSEN = regex(
 _OPPOSED = regex(
     r"不赞成|反对|不同意|不支持|差额?掉|淘汰|落选|[划去]掉|划去|不选|[画划打][×叉]|oppose|against|reject"
     r"|不(宜|适合|应该?|该|希望|想让?)[他其]?(当选|担任|入选)|不称职|不(适合|合适|投)|差额(人[选员]|对象)|有异议|排除|剔除|未[画划打][○圈√勾钩]"
-    r"|不(予以?|太|能|愿意?)?(赞[同成]|同意|支持|认[可同]|推[荐选]|满意|信任)|否[决定]|删[去除掉]"
+    r"|(不(予以?|太|能|愿意?)?(赞[同成]|同意|支持|认[可同]|推[荐选]|满意|信任)|否[决定]|(?<![能可得法勿])删[去除掉])"
+    r"(?![的人者,，请可则就]{0,4}(不|勿|无需|留空|空着))"
     r"|not ?(be ?)?(elect|approve|support)|disapprove"
 )
 _TICKED = frozenset({"1", "TRUE", "√", "是", "选中", "已选", "已选中", "YES", "Y", "选"})
@@ -95,7 +96,7 @@ def form(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[Part
         return []
     if (again := _another_export(grid, row)) is not None:
         return [Part(questions[0].contest, "form", problems=(other_headings(grid, again, row),))]
-    return _parts(with_write_ins(grid, row, read), row, questions, noted)
+    return _parts(with_write_ins(grid, row, read), row, questions, noted, setting.method.legend)
 
 
 def _another_export(grid: Grid, row: int) -> int | None:
@@ -174,7 +175,7 @@ def _listed(heading: str, cells: Sequence[str], contests: Sequence[Contest]) -> 
     return contests[-max(scored)[-1]] if scored else None
 
 
-def _parts(grid: Grid, row: int, questions: Sequence[Question], noted: frozenset[int]) -> list[Part]:
+def _parts(grid: Grid, row: int, questions: Sequence[Question], noted: frozenset[int], legend: Legend) -> list[Part]:
     number = _number(grid, row)
     read = {column for question in questions for column in question.columns}
     beside = {at: text for at, text in enumerate(grid.row_texts(row)) if at not in read and at != number}
@@ -201,7 +202,11 @@ def _parts(grid: Grid, row: int, questions: Sequence[Question], noted: frozenset
             }
             parts.append(spread(grid, Lists(row, contest, columns, others, number, handed_in=bool(noted))))
         else:
-            parts.append(_ticks(grid, row, asked, answers, others, number))
+            parts.append(
+                _ticks(
+                    grid, row, asked, answers, others, number, circle_approves=legend.meanings.get("○") is Mark.APPROVE
+                )
+            )
     strange = [column for column in ignored if _is_option(grid, row, column, questions)]
     said = [_nobodys(grid, row, column) for column in strange]
     said += unused_columns(grid, row, [column for column in ignored if column not in strange])
@@ -272,6 +277,8 @@ def _ticks(
     answers: Sequence[str],
     others: Mapping[int, str],
     number: int | None,
+    *,
+    circle_approves: bool,
 ) -> Part:
     """Arrange a column for each candidate: ticked means what the question asks for, ticked under two that nobody can
     tell. Where nothing is ticked the cells hold marks, and are taken as they stand, like the `others`."""
@@ -288,7 +295,7 @@ def _ticks(
     used = grid.used(*(grid.codes[column, rows] for column in columns))
     signs = {code: fold(grid.texts[code]).upper() for code in used}
     named = {code: person for code in used if (person := find_person(grid.texts[code], keys)) is not None}
-    drawn = {"√", "○"} <= {*signs.values()}  # the ballot's own signs: they cannot both approve
+    drawn = circle_approves and {"√", "○"} <= {*signs.values()}  # the ballot's own signs
     ticked = bool(named) or (not drawn and any(sign in _TICKED for sign in signs.values()))
     nothing = matrix.code(ABSTAIN)
     marks: dict[int, tuple[Codes, int]] = {}

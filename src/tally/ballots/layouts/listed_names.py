@@ -20,6 +20,7 @@ UNANSWERED = frozenset({"(空)", "(跳过)"})  # what an on-line form writes whe
 WRITTEN_IN = regex(r"(?:其[他它]|另选)[^〖〗、，,;；|┋]{0,12}〖([^〖〗]+)〗")  # a form's option with a blank to fill
 ABSTAINED = regex(r"(全部|全体|均|都)?弃权|空白|空白票|白票")
 EXCEPT = regex(r"除了?\s*(.+?)\s*(以外|之外|外)\s*[，,、]?\s*(其余|其他)?(全部|全体|均|都|全)?(同意|赞成)", re.DOTALL)
+_STROKE = regex(r"(?<=[\u4e00-\u9fff]{2})/(?=[\u4e00-\u9fff]{2})")
 _BETWEEN = regex(  # two whole Chinese names; 白 露 and 欧阳 明华 are one each
     r"(?<=[\u4e00-\u9fff]{2})(?<!欧阳|司马|上官|诸葛)[ 　/]{1,4}(?=[\u4e00-\u9fff]{2})"
 )
@@ -92,11 +93,17 @@ def parted(text: str, keys: Mapping[str, int], signs: Sequence[re.Pattern[str]] 
 def names_in(cells: Iterable[str]) -> list[str]:
     """Return the names in cells when nobody has said whose they are: a stroke parts them where nothing else does."""
     texts = [WRITTEN_IN.sub("", text) for text in cells]
-    texts = [_BETWEEN.sub("、", but[1] if (but := EXCEPT.fullmatch(text.strip())) else text) for text in texts]
+    texts = [but[1] if (but := EXCEPT.fullmatch(text.strip())) else text for text in texts]
+    texts = [_BETWEEN.sub("、", text) if _is_spaced(text) else _STROKE.sub("、", text) for text in texts]
     signs = next((sign for sign in SIGNS if any(sign.search(text) for text in texts)), SIGNS[-1])
     if signs is SIGNS[0]:
         signs = re.compile(f"{SIGNS[0].pattern}|{SIGNS[1].pattern}")
     return sorted({part.strip() for text in texts for part in signs.split(text) if 0 < len(part.strip()) <= 40})
+
+
+def _is_spaced(text: str) -> bool:
+    """Whether spaces alone part a list; two words may be one name (阿依 古丽)."""
+    return len(_BETWEEN.findall(text)) > 1 and not any(sign.search(text) for sign in SIGNS[:2])
 
 
 def _tokens(tokens: Sequence[str], keys: Mapping[str, int]) -> list[int] | None:

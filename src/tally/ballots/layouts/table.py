@@ -102,7 +102,9 @@ def transposed(grid: Grid, contests: Sequence[Contest], setting: Setting) -> lis
     end = _end(grid, people, first)
     beside = [] if heading == first else _about_people(grid, heading, people, range(first, end), setting)
     columns = [column for column in range(people, grid.columns) if column not in beside]
-    numbered = heading < first and sum(grid.text(heading, at).isdecimal() for at in columns[1:]) > 2
+    numbered = (
+        heading < first and sum(bool(re.fullmatch(r"0?\d{1,3}", grid.text(heading, at))) for at in columns[1:]) > 2
+    )
     coded = numbered and _holds_marks(cut(grid, first, end, columns[1:]), setting, _TYPED_INSTEAD)
     if not coded and not _holds_marks(cut(grid, 0, grid.rows, columns[1:]), setting):
         return []
@@ -126,7 +128,12 @@ def _sizes_above(grid: Grid, heading: int, ballots: Sequence[int], people: int) 
     that ticks some as void (T885)."""
     for row in range(min(heading, WITHIN)):
         label, *ticks = [*filter(None, grid.row_texts(row))] or [""]
-        if re.search("无效|废", label) and (ticks[1:] or "√" in ticks) and len({*ticks}) == 1:
+        if (
+            re.search("无效|废", label)
+            and (ticks[1:] or "√" in ticks)
+            and len({*ticks} - {*"0无否"}) == 1
+            and len({*ticks}) < 3
+        ):
             found = say("“{text}”这一行在票号的上面，没有读入", text=label[:20])
             yield warning("T885", grid.place(row), found, say("移到候选人的下面，写“整票无效”，各格填原因"))
         figures = [int(text) for at in ballots if (text := grid.text(row, at).strip()).isdecimal() and len(text) < 10]

@@ -142,7 +142,9 @@ def team_pile(grid: Grid, block: Block, contest: Contest, name: str, team: str) 
 def _table_of_write_ins(headings: Sequence[str]) -> dict[str, int]:
     """Return the columns of names and votes under a row such as 序号 | 姓名 | 得票数; none of any other row."""
     kinds, votes = [*map(kind_of, headings)], votes_column(headings)
-    return {"person": kinds.index("person"), "approve": votes} if votes and "person" in kinds else {}
+    if not votes or "person" not in kinds or any(text[:1].isdecimal() for text in headings[:votes]):
+        return {}
+    return {"person": kinds.index("person"), "approve": votes}
 
 
 def called(grid: Grid, block: Block, row: int) -> str:

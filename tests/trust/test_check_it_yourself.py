@@ -33,6 +33,7 @@ ANSWERS = {
 def published(tmp_path_factory: pytest.TempPathFactory) -> Path:
     town = tmp_path_factory.mktemp("published") / "my-congress"
     shutil.copytree(ROOT / "sample_ballots" / "congress", town, ignore=shutil.ignore_patterns("out"))
+    tally("reconcile", "ballots.xlsx", "ballots-second.xlsx", cwd=town)
     assert tally("count", town / "ballots.xlsx", "--quiet").status == 0
     assert tally("seal", cwd=town).status == 0
     return town
@@ -68,5 +69,5 @@ def test_the_sample_sheet_lies_beside_the_sealed_folder_and_can_be_checked(publi
 
 def test_every_file_the_page_lists_is_there(published: Path) -> None:
     listed = set(re.findall(r"^ {6,8}(\S+\.(?:toml|xlsx|json|jsonl|py|zip)) ", PAGE, re.MULTILINE)) - {"rulings.toml"}
-    assert len(listed) == 9
+    assert len(listed) == 10
     assert listed <= {path.name for path in published.rglob("*")}

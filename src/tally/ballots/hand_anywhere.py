@@ -12,12 +12,10 @@ from collections.abc import Iterator, Sequence
 import numpy as np
 
 from tally.ballots.hand_figures import is_other_list
-from tally.ballots.hand_results import REMEDY, all_approvals, passing
-from tally.ballots.remarks import Pile
+from tally.ballots.hand_results import REMEDY, all_approvals, passing, votes_against
 from tally.domain.ballot import Batch
 from tally.domain.count import AnyPile
 from tally.domain.election import Contest, Election
-from tally.domain.legend import Mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
@@ -68,7 +66,8 @@ def by_their_rows(grid: Grid, piles: Sequence[AnyPile], contest: Contest, electi
     words = " ".join(grid.words_within(grid.rows))
     (votes, most), present = all_approvals(piles, contest), election.attendance.present or 0
     against = bool(re.search("反对|不赞成|不同意|×", words)) and not re.search("(?<!不)(赞成|同意)|得票|○", words)
-    typed, noted = _opposed(piles, contest) if against else votes, {}
+    opposed: list[int] = [*map(sum, zip(*(votes_against(pile, contest) for pile in piles), strict=True))]
+    typed, noted = opposed if against else votes, {}
     for row in () if _OF_OTHER_THINGS.search(words) else np.flatnonzero(grid.codes.any(axis=0)).tolist():
         texts = grid.row_texts(row)
         named = [
@@ -91,16 +90,6 @@ def by_their_rows(grid: Grid, piles: Sequence[AnyPile], contest: Contest, electi
             "这里{name}是{noted}票，录入的是{typed}票", name=contest.candidates[at].name, noted=figure, typed=typed[at]
         )
         yield warning("T857", grid.place(row), found, REMEDY)
-
-
-def _opposed(piles: Sequence[AnyPile], contest: Contest) -> list[int]:
-    each = (
-        (pile.marks[:, ~Pile(contest, pile).void] == Mark.OPPOSE).sum(axis=1).tolist()
-        if isinstance(pile, Batch)
-        else [one.oppose for one in pile.count.candidates]
-        for pile in piles
-    )
-    return [*map(sum, zip(*each, strict=True))]
 
 
 def of_those_written_in(grid: Grid, piles: Sequence[AnyPile], election: Election) -> Iterator[Problem]:

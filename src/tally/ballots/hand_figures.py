@@ -105,7 +105,7 @@ class Noted:
     def kind(self) -> str:
         """The answer that the heading names, if any; 票数 is that of the strokes before it."""
         before = self.grid.text(self.cell[0], self.cell[1] - 1) if self.cell[1] and self.heading in VOTES else ""
-        if self.heading == "×":
+        if self.heading == "×" and "person" in map(kind_of, self.grid.row_texts(self.cell[0])):  # no ballot's
             return "oppose"
         return kind_of(before if IN_STROKES.search(before) else self.heading)
 

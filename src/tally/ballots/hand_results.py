@@ -149,7 +149,7 @@ def against_the_whole(
         if one.kind != "approve" and len({*one.figures}) == 1 and one.grid.place() in answered:
             continue  # of all answers
         if len(piles) > 1 and any(
-            one.figures in (approvals(pile, contest)[0], _opposed(pile, contest))
+            one.figures in (approvals(pile, contest)[0], votes_against(pile, contest))
             for pile in piles
             if is_read(one.grid, [pile])
         ):
@@ -180,7 +180,7 @@ def _against_the_opposed(
     noted: Noted, piles: Sequence[AnyPile], votes: Sequence[int], contest: Contest, election: Election
 ) -> Message | None:
     """Say where others are elected if each × more or less in a hand count of all ballots is a ○ less or more."""
-    typed = [*map(sum, zip(*(_opposed(pile, contest) for pile in piles), strict=True))]
+    typed = [*map(sum, zip(*(votes_against(pile, contest) for pile in piles), strict=True))]
     if not (said := noted.figures) or 10 * abs(sum(said) - sum(typed)) > sum(typed):
         return None
     present = election.attendance.present or 0
@@ -192,7 +192,8 @@ def _against_the_opposed(
     return None
 
 
-def _opposed(pile: AnyPile, contest: Contest) -> list[int]:
+def votes_against(pile: AnyPile, contest: Contest) -> list[int]:
+    """Return on how many valid ballots each candidate is opposed."""
     if isinstance(pile, Tallied):
         return [figures.oppose for figures in pile.count.candidates]
     opposed: list[int] = (pile.marks == Mark.OPPOSE)[:, ~Pile(contest, pile).void].sum(axis=1).tolist()

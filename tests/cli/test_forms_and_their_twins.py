@@ -130,3 +130,10 @@ def test_a_signature_below_its_label_proves_no_margin_in_silence(label: str, tmp
     names = [(name,) for name in ("姓名", *NAMES[:8], label, NAMES[8])]
     a_workbook(a_folder(tmp_path, names=NAMES, seats=7) / "candidates.xlsx", {"党委委员": names})
     assert ("像是签名" in tally("verify-margin", cwd=tmp_path).err) is label.endswith("：")
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("one_more", [False, True])
+def test_five_hundred_piles_are_the_most_of_a_whole_file(one_more: bool, tmp_path: Path) -> None:
+    more = {"Sheet2": figures()} if one_more else {}
+    assert ("多于500份" in counted(tmp_path, Sheet1=[*figures(), ()] * 500, **more)) is one_more

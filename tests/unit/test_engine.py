@@ -253,3 +253,27 @@ def test_an_interrupt_that_another_thread_gets_waits_until_all_are_started() -> 
     finally:
         signal.signal(signal.SIGINT, before)
     assert done
+
+
+_SLOW_TO_CLOSE = """
+import time, threading
+from concurrent.futures import process
+from tally.counting.processes import in_processes, start_processes
+wakeup, close = process._ThreadWakeup, process._ThreadWakeup.close
+def closed_before_it_is_noted(self):
+    self._writer.close(); closing.set(); time.sleep(0.3); close(self)
+wakeup.close, closing = closed_before_it_is_noted, threading.Event()
+try:
+    {}
+except KeyboardInterrupt:
+    pass
+closing.wait(1)
+"""
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("use", ["with in_processes(2): raise KeyboardInterrupt", "start_processes(2)"])
+def test_no_pool_is_still_closing_when_the_program_ends(use: str) -> None:
+    """Python then writes to the pool's closed pipe and prints a traceback. The moment is drawn out here."""
+    done = subprocess.run([sys.executable, "-c", _SLOW_TO_CLOSE.format(use)], capture_output=True, timeout=120)
+    assert (done.returncode, done.stderr) == (0, b"")

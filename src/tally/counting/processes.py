@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import atexit
 import os
 import sys
 from collections.abc import Iterator
@@ -23,6 +24,7 @@ def start_processes(workers: int) -> Executor:
     from concurrent.futures import ProcessPoolExecutor
 
     pool = ProcessPoolExecutor(workers, multiprocessing.get_context("fork" if _is_one_thread() else "spawn"), _serve)
+    atexit.register(pool.shutdown)  # one that is dropped unused would begin to close by itself: see `_stop`
     _launch(pool, workers)
     return pool
 
@@ -41,7 +43,6 @@ def _is_one_thread() -> bool:
 @contextmanager
 def in_processes(workers: int, ready: Executor | None = None) -> Iterator[Executor]:
     """Run a pool of processes, one that is `ready` or a new one; raises `Problems` (T910) when one of them dies."""
-    import multiprocessing
     from concurrent.futures.process import BrokenProcessPool
 
     pool = ready or start_processes(workers)
@@ -59,16 +60,32 @@ def in_processes(workers: int, ready: Executor | None = None) -> Iterator[Execut
             ]
         ) from None
     except BaseException:
-        pool.shutdown(wait=False, cancel_futures=True)
-        children = multiprocessing.active_children()
-        for child in children:
-            child.terminate()
-        for child in children:
-            child.join(ENDED_WITHIN)
-            child.kill()
+        _stop(pool)
         raise
     finally:
         pool.shutdown(wait=True, cancel_futures=True)
+        atexit.unregister(pool.shutdown)
+
+
+def _stop(pool: Executor) -> None:
+    """End a pool's processes in the middle of their work.
+
+    A pool that was told not to wait forgets its own thread. If that is closing its pipe just as the program ends,
+    Python writes to the pipe and prints a traceback; so the thread is waited for here.
+    """
+    import multiprocessing
+    import threading
+
+    pool.shutdown(wait=False, cancel_futures=True)
+    children = multiprocessing.active_children()
+    for child in children:
+        child.terminate()
+    for child in children:
+        child.join(ENDED_WITHIN)
+        child.kill()
+    for thread in threading.enumerate():
+        if type(thread).__module__ == type(pool).__module__:
+            thread.join(ENDED_WITHIN)
 
 
 def _launch(pool: Executor, workers: int) -> None:

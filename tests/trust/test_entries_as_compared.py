@@ -190,3 +190,41 @@ def test_a_broken_archive_of_a_rare_kind_stops_nothing(tmp_path: Path) -> None:
         archive.write(tmp_path / "ballots.xlsx", "a.xlsx")
     file.write_bytes(file.read_bytes()[:60] + b"\xff" * 40 + file.read_bytes()[100:])
     run(tmp_path, "count ballots.xlsx", "seal", "verify")
+
+
+@pytest.mark.parametrize("forged", [False, True])
+def test_a_name_put_right_after_settling_hides_no_mark(forged: bool, tmp_path: Path) -> None:
+    a_folder(agreed(tmp_path, TEN, FORGED, ["甲"] * 6), names=("甲一", "乙二", "丙叁", "丁四"))
+    in_cell("ballots.xlsx", 0, "D1", "丙叁")(tmp_path)
+    in_cell("ballots.xlsx", 0, "D2", "×" if forged else "○")(tmp_path)
+    assert "丙三→丙叁" in (said := verified(tmp_path))
+    assert ("票号1：丙叁 ○→×" in said, "3。不同之处已经核定" in said) == (forged, not forged)
+
+
+def test_the_order_of_the_candidates_is_no_part_of_a_settlement(tmp_path: Path) -> None:
+    agreed(tmp_path, TEN, SLIP, ["甲"])
+    a_workbook(tmp_path / "candidates.xlsx", {"党委委员": [("姓名",), ("丁四",), ("丙三",), ("乙二",), ("甲一",)]})
+    assert "注意 T615" not in verified(tmp_path)
+
+
+@pytest.mark.parametrize("counted", [TEN, FORGED])
+def test_comparing_half_way(counted: tuple[str, ...], tmp_path: Path) -> None:
+    for ballots in (TEN[:5], counted):
+        typed(a_folder(tmp_path) / "甲.xlsx", ballots)
+        typed(tmp_path / "乙.xlsx", ballots, "committee")
+        run(tmp_path, "reconcile 甲.xlsx 乙.xlsx")
+    assert ("注意" in verified(tmp_path, "count 甲.xlsx --second 乙.xlsx")) is (counted is FORGED)
+
+
+def test_an_entry_mended_under_a_new_name(tmp_path: Path) -> None:
+    typed(a_folder(tmp_path) / "甲.xlsx", TEN)
+    typed(tmp_path / "乙.xlsx", FORGED)
+    tally("reconcile", "甲.xlsx", "乙.xlsx", cwd=tmp_path)
+    typed(tmp_path / "乙改.xlsx", TEN, "committee")
+    assert "所计的与当时的 甲.xlsx 逐张相同" in verified(tmp_path, "count 甲.xlsx --second 乙改.xlsx")
+
+
+def test_originals_that_would_have_answered_are_missed(tmp_path: Path) -> None:
+    typed(agreed(tmp_path, TEN, SLIP, ["甲"]) / "乙.xlsx", TEN, "committee")
+    (tmp_path / "out" / "compared.zip").unlink()
+    assert "T615  out/compared.zip" in verified(tmp_path)

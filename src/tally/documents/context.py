@@ -202,7 +202,7 @@ def view(record: Part, translate: Translate) -> View:
         signed_by=settings.get("signed_by") or _committee(election["unit"], text),
         ballot_layout=settings.get("ballot_layout") or ballot_layout(record),
         rules=election.get("rules_title", election["rules"]),
-        entry=text(sentences.ENTRIES[record["entry"]]),
+        entry=text(sentences.entry(record)),
         inputs=inputs,
         check_code=record["check_code"],
         rehearsal=election["mode"] == "rehearsal",
@@ -305,7 +305,7 @@ def _foot(record: Part, inputs: Sequence[Input], text: Text) -> tuple[str, ...]:
                 code=record["check_code"],
                 rules=election.get("rules_title", election["rules"]),
                 mode=mode,
-                entry=sentences.ENTRIES[record["entry"]],
+                entry=sentences.entry(record),
             )
         ),
         *(text(_waived(waiver, record)) for waiver in sentences.waivers(record)),

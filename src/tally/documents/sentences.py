@@ -53,6 +53,12 @@ ENTRIES = {
 }
 
 
+def entry(record: Mapping[str, Any]) -> Message:
+    """Say how the ballots came in. Where every contest is void, none was counted, by one typist or by two."""
+    void = record["entry"] != "none" and {one["outcome"]["status"] for one in record["contests"]} == {"void"}
+    return say("没有计票") if void else ENTRIES[record["entry"]]
+
+
 def in_order(count: int, order: str) -> Message:
     """Return how many are named and in which order; one name stands in none."""
     if count < 2:

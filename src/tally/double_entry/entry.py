@@ -104,7 +104,7 @@ class Typed:
 @frozen
 class Entry:
     """One entry's piles by contest id and their grids, its files, what is to be said, the sheets beside the piles, the
-    piles that arrived counted."""
+    piles that arrived counted, and today's names of the candidates whom it has under another (`respelt`)."""
 
     batches: Mapping[str, tuple[Batch, ...]]
     grids: Mapping[str, tuple[Grid, ...]]
@@ -113,6 +113,7 @@ class Entry:
     sheets: tuple[Table, ...] = ()
     per_file: bool = False
     tallied: Mapping[str, tuple[Tallied, ...]] = field(default_factory=dict)
+    respelt: Mapping[str, str] = field(default_factory=dict)
 
     def ballots(self, contest: Contest, columns: tuple[str, ...]) -> tuple[Typed, ...]:
         """Return a contest's rows in their order, with what they hold in the columns of `compared_columns`."""
@@ -285,7 +286,10 @@ def meaning(column: str, value: Hashable) -> str:
 
 
 def fingerprint(batch: Batch, contest: Contest) -> str:
-    """Return a SHA-256 over everything a pile holds that is counted, in whatever workbook and order of rows."""
+    """Return a SHA-256 over everything a pile holds that is counted, in whatever order of rows and of candidates."""
+    people = sorted(range(len(contest.candidates)), key=lambda at: contest.candidates[at].key)
+    contest = replace(contest, candidates=tuple(contest.candidates[at] for at in people))
+    batch = replace(batch, marks=batch.marks[people])
     names = {one.ballot: (one.key or "", int(one.choice)) for one in batch.write_ins}
     numbers, marks, void = batch.numbers or ("",) * batch.ballots, batch.marks.T.tolist(), batch.void.tolist()
     keys = [(len(number), number, marks[at], void[at], names.get(at, ())) for at, number in enumerate(numbers)]

@@ -19,11 +19,13 @@ from tally.domain.problem import Problems
 from tally.double_entry.agreed import fingerprint_of, fingerprinted, sources_of
 from tally.double_entry.alignment import Content
 from tally.double_entry.compare import compare
-from tally.double_entry.entry import Entry, compared_columns, read_entry
+from tally.double_entry.entry import Entry, compared_columns
 from tally.double_entry.reconcile import papers
+from tally.double_entry.respelt import read_as_spelt_then
 from tally.double_entry.settled_by_hand import is_followed
 from tally.double_entry.settlement import COLUMNS, read_settled, settle
 from tally.folder.columns import read_rows
+from tally.names.normalise import name_key
 from tally.sheets.table import Table
 from tally.sheets.workbook import open_workbook
 
@@ -90,7 +92,9 @@ def _settled(election: Election, counted: Entry, settling: Settling, entries: Se
     settling = replace(settling, ballots=papers(compared.differences))
     if COVER in open_workbook(sheet, settling.sheet).sheet_names:
         return replace(settling, follows=_as_typed_again(election, counted, entries, sheet))
-    table = read_settled(sheet, election)[1]
+    table, names = read_settled(sheet, election)[1], {name_key(old): new for old, new in entries[0].respelt.items()}
+    if names:
+        table = replace(table, rows=tuple(tuple(names.get(name_key(one), one) for one in row) for row in table.rows))
     if numbers := _by_number(election, counted, entries, table):
         return replace(settling, follows=True, ballots=numbers)
     agreed = settle(election, compared, table)[0]
@@ -105,7 +109,7 @@ def _settled(election: Election, counted: Entry, settling: Settling, entries: Se
 
 def _as_compared(election: Election, hashes: Mapping[str, str], paths: Mapping[str, Path]) -> Entry:
     """Read an entry with the hashes by which the settled sheet knows it: it may have been saved since."""
-    entry = read_entry(election, [f"{paths[_file(name)]}{name.removeprefix(_file(name))}" for name in hashes])
+    entry = read_as_spelt_then(election, [f"{paths[_file(name)]}{name.removeprefix(_file(name))}" for name in hashes])
     return replace(entry, files=tuple(InputFile("ballots", _file(name), digest) for name, digest in hashes.items()))
 
 
@@ -113,7 +117,7 @@ def _as_typed_again(election: Election, counted: Entry, entries: Sequence[Entry]
     """Whether each ballot is counted as both typed it, or else as in a `third` entry: so the desk settles them."""
     again = Entry({}, {}, (), ())
     with suppress(Problems):  # it is empty where both agreed throughout
-        again = read_entry(election, [str(third)])
+        again = read_as_spelt_then(election, [str(third)])
     ballots = _side_by_side(election, counted, *entries, again)
     return all(own == (first if first == second else settled or first) for _, (own, first, second, settled) in ballots)
 

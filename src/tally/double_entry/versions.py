@@ -11,7 +11,8 @@ from pathlib import Path
 from tally.domain.election import Election, InputFile
 from tally.domain.problem import Problems
 from tally.double_entry.agreed import fingerprint_of
-from tally.double_entry.entry import Entry, read_entry
+from tally.double_entry.entry import Entry
+from tally.double_entry.respelt import read_as_spelt_then
 
 
 class Versions:
@@ -25,7 +26,8 @@ class Versions:
         """Return a file, or a `part` of it, as an entry; None if it is none, or is not there."""
         with suppress(Problems):
             if path := self.paths.get(digest):
-                return read_entry(replace(self.election, folder=path.parent), [f"{path}#{part}" if part else str(path)])
+                there = replace(self.election, folder=path.parent)
+                return read_as_spelt_then(there, [f"{path}#{part}" if part else str(path)])
         return None
 
     def _ballots(self, digest: str, part: str | None = None) -> Hashable:

@@ -10,10 +10,11 @@ from contextlib import suppress
 from dataclasses import replace
 
 from tally.domain.message import Message, say
-from tally.domain.problem import Problem, Problems, info, place, warning
+from tally.domain.problem import Problem, Problems, Severity, info, place, warning
 from tally.double_entry.compare import compare
 from tally.double_entry.entry import Entry
-from tally.handover.evidence import Evidence
+from tally.double_entry.reconcile import Difference
+from tally.handover.evidence import MOST_FILES, Evidence
 from tally.handover.settled_entries import ASK, SEE_THE_PAPER
 from tally.records import compared_files
 from tally.records.ballot_changes import entry_changes
@@ -30,24 +31,66 @@ def are_kept(lines: Sequence[Line], evidence: Evidence) -> bool:
 
 def changed_before(lines: Sequence[Line], evidence: Evidence, settled: Collection[str]) -> Iterator[Problem]:
     """Name what was changed in entries, and those that are gone (T615); a remark where only differences were mended."""
-    ballots, final = evidence.versions.ballots, {*evidence.announced, *settled}
+    final = {*evidence.announced, *settled}
     for at, line in enumerate(lines):
         for name, digest in _entries(line).items():
-            end = _next_version(name, digest, lines[at:], evidence, final)
-            if end is None:
-                continue
-            if not (then := evidence.versions.entry(digest)):
-                yield from _by_cells(name, digest, end, evidence)
-            elif now := evidence.versions.entry(end):
-                if not {ballots(digest), ballots(end)} <= evidence.ever_counted():  # else it is on the announcement
-                    beside = [one for other, one in _entries(line).items() if other != name]
-                    yield _changed(name, then, now, beside, evidence)
-            elif _is_settled_otherwise(line, evidence, settled):
-                changes = _changes(then, evidence.count.entry.as_far_as(then), evidence)
-                found = say("同样的录入还核定出过这一份，没有计它")
-                yield warning("T615", name, say("{found}。从它到所计的：{changes}", found=found, changes=changes), ASK)
-            elif ballots(digest) not in map(ballots, (*final, *evidence.there.values())):
-                yield _gone(name, digest, then, evidence)
+            if end := _next_version(name, digest, lines[at:], evidence, final):
+                yield from _replaced(line, name, end, evidence, settled)
+            elif end is not None:
+                yield from _left_behind(line, name, evidence, settled)
+    yield from _respelt(lines, evidence)
+
+
+def beside_the_counted(rival: Problem, lines: Sequence[Line], evidence: Evidence) -> Problem:
+    """Add to the warning of an unused entry that it is the other half of a comparison, whose first is counted."""
+    ballots = evidence.versions.ballots
+    counted = {ballots(one.sha256) for one in evidence.count.entry.files}
+    for entries in map(_entries, lines) if rival.severity is Severity.WARNING and rival.place in evidence.there else ():
+        others = {name: ballots(one) for name, one in entries.items()}
+        own = others.pop(rival.place, None)
+        if own == ballots(evidence.there[rival.place]) and others and {*others.values()} <= counted:
+            found = say(
+                "{found}。按工作日志，它与 {files} 核对过，当时就不同；所计的与当时的 {files} 逐张相同",
+                found=rival.found,
+                files=(*others,),
+            )
+            return replace(rival, found=found)
+    return rival
+
+
+def _replaced(line: Line, name: str, end: str, evidence: Evidence, settled: Collection[str]) -> Iterator[Problem]:
+    """Say how an entry of a line differs from the version that came in its place, unless the announcement does."""
+    versions, beside = evidence.versions, _entries(line)
+    digest = beside.pop(name)
+    if not (then := versions.entry(digest)):
+        yield from _by_cells(name, digest, end, evidence)
+    elif not (now := versions.entry(end)):
+        yield from _left_behind(line, name, evidence, settled)
+    elif not {versions.ballots(digest), versions.ballots(end)} <= evidence.ever_counted():
+        yield _changed(name, then, now, [*beside.values()], evidence)
+
+
+def _left_behind(line: Line, name: str, evidence: Evidence, settled: Collection[str]) -> Iterator[Problem]:
+    """Speak of an entry of a line that went into nothing: it is a rival settlement, or it is gone."""
+    ballots, digest = evidence.versions.ballots, _entries(line)[name]
+    if not (then := evidence.versions.entry(digest)):
+        return
+    if _is_settled_otherwise(line, evidence, settled):
+        changes = _changes(then, evidence.count.entry.as_far_as(then), evidence)
+        found = say("同样的录入还核定出过这一份，没有计它")
+        yield warning("T615", name, say("{found}。从它到所计的：{changes}", found=found, changes=changes), ASK)
+    elif ballots(digest) not in map(ballots, (*evidence.announced, *settled, *evidence.there.values())):
+        yield _gone(name, digest, then, evidence)
+
+
+def _respelt(lines: Sequence[Line], evidence: Evidence) -> Iterator[Problem]:
+    """Name the candidates whom entries, kept or lying there, spell otherwise than the count."""
+    files = [pair for some in (*map(_entries, lines), evidence.there, evidence.packed) for pair in some.items()]
+    for name, digest in files[:MOST_FILES]:
+        if digest not in evidence.announced and (entry := evidence.versions.entry(digest)) and entry.respelt:
+            names = tuple(map("→".join, entry.respelt.items()))
+            found = say("候选人的姓名后来改过：{names}；各票的符号已当作同一个人的比较", names=names)
+            yield warning("T615", name, found, say("对照原票上印的姓名"))
 
 
 def _next_version(
@@ -85,11 +128,20 @@ def _changed(name: str, then: Entry, now: Entry, beside: Sequence[str], evidence
     differed = (_cells(then, other, evidence) for other in map(evidence.versions.entry, beside) if other)
     if changed and changed <= min(differed, key=len, default=set()):
         return info("T615", name, say("核对以后，只改了两份录入不同的地方：{changes}", changes=changes), SEE_THE_PAPER)
+    if evidence.count.record["entry"] == "double" and _is_continued(then, now, evidence):
+        return info("T615", name, say("核对时还没有录完，核对过的票都没有改：{changes}", changes=changes))
     return warning("T615", name, say("核对、核定或转存以后又改过：{changes}", changes=changes), ASK)
 
 
+def _is_continued(then: Entry, now: Entry, evidence: Evidence) -> bool:
+    with suppress(Problems):
+        found = compare(evidence.count.election, then, now).differences
+        return {one.kind for one in found} == {Difference.MISSING_IN_A}
+    return False
+
+
 def _by_cells(name: str, then: str, now: str, evidence: Evidence) -> Iterator[Problem]:
-    """Name the cells changed since a version that today's settings cannot read: a candidate's name was put right."""
+    """Name the cells changed since a version that today's settings cannot read: it has another candidate."""
     paths = evidence.versions.paths
     if then in paths and evidence.versions.entry(now) and (cells := cells_changed(paths[then], paths[now])):
         yield warning("T615", name, say("核对、核定或转存以后又改过：{changes}", changes=listed(cells)), ASK)

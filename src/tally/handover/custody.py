@@ -16,6 +16,7 @@ from tally.domain.problem import Problem, Problems, info, warning
 from tally.domain.regex import regex
 from tally.double_entry.settlement import SHEET
 from tally.records import journal
+from tally.records.compared_files import FILE as COMPARED
 from tally.records.compared_files import files_of
 from tally.records.loose_texts import text_of
 from tally.records.lying_about import TEXTS
@@ -60,6 +61,9 @@ def gaps_in_custody(
         gaps = (*_saved_between(lines, record), *_gone(lines, record, root, out))
         yield from (one for one in dict.fromkeys(gaps) if one.place not in told)
         yield from _made_again(lines)
+        if any(line["details"].get("what") == "entries" for line in lines) and not (out / COMPARED).exists():
+            found = say("没有这份核对时的原件（删去了，或当时没有留存），所以说不出核对以后改过哪张票")
+            yield info("T615", seen_from(out / COMPARED, root), found, say("向组织方要这个文件"))
         books = [name for name in files_beside(root, out) if name.endswith(".xlsx")]
         yield from _of_other_files(journal.read(out), root, books)
 

@@ -22,7 +22,7 @@ from tally.double_entry.compare import compare
 from tally.double_entry.reconcile import Found, papers
 from tally.double_entry.settled_by_hand import cells_followed
 from tally.double_entry.settlement import SHEET
-from tally.handover.changed_before import are_kept, changed_before
+from tally.handover.changed_before import are_kept, beside_the_counted, changed_before
 from tally.handover.custody import gaps_in_custody, until_sealed
 from tally.handover.evidence import ENTRIES, MOST_FILES, Evidence, gathered
 from tally.handover.settled_entries import ASK, SEE_THE_PAPER, Settled, duly_settled
@@ -48,6 +48,7 @@ def with_rival_entries(said: Sequence[Problem], record: Record, root: Path, out:
             settled = Settled.of(evidence, {one.place for one in errors_among(said)})
             found += _rivals(evidence, settled, {one.place for one in said if one.code == "T636"})
             answered = {sheet for one in found for sheet in cast("tuple[str]", one.found.values.get("sheets", ()))}
+            found = [beside_the_counted(one, lines, evidence) for one in found]
             found += settled.told(root, handled, answered)
             found += dict.fromkeys(changed_before(lines, evidence, settled.hashes))
             found += (replace(one, remedy=ASK) for one in _said_to_the_counters(record, evidence.count.election, said))

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from functools import lru_cache
 
 import numpy as np
@@ -249,31 +249,36 @@ def _of_profile(grid: Grid, profile: Profile) -> tuple[Contest, ...]:
 def _people_across(grid: Grid) -> list[str]:
     """Return the headings of the row that has most columns of signs under it."""
     best: list[str] = []
-    signlike = np.array([_is_sign(text) for text in grid.texts], dtype=bool)
-    blank = grid.blank()
-    coded = signlike | np.array([text in ("2", "3", "-1") for text in grid.texts], dtype=bool)
-    sparse = 2 * np.count_nonzero(grid.codes[1:, 1:]) < grid.codes[1:, 1:].size
-    for row in range(min(grid.rows - 1, WITHIN)):
-        people, signed, unsigned = [], 0, set[str]()
-        numbered = sum(text.strip().isdecimal() for text in grid.row_texts(row)) > 1  # 1 and 0 are among their numbers
-        below = grid.codes[:, row + 1 :]
-        share = signlike[below].mean(axis=1)
-        some: Flags = np.any(~blank[below], axis=1)
-        for column, text in enumerate(grid.row_texts(row)):
-            person = _may_be_person(text) or (numbered and text.strip().isdecimal())
-            if text.strip() and person and some[column] and share[column] >= 0.6:
-                people.append(text)
-                signed += is_likely_name(text)
-            elif person and is_likely_name(text) and (coded[below[column]].all() if some[column] else sparse):
-                if len(text) < 3 and not some[column:].any():  # an empty last column may be anything: 高亮
-                    continue
-                people.append(text)  # nobody has crossed them out, or most have, with a sign of the typist's own
-                unsigned.add(text)
-        people = people if signed else [text for text in people if text not in unsigned]
+    for row, people in enumerate(_over_signs(grid)):
         named = len(set(people)) == len(best) and _are_figures(best) and not _are_figures(people)
         if (named or len(set(people)) > len(best)) and not _tells_of_them(grid.text(row, 0), people):
             best = people
     return best if len(best) >= 2 else []
+
+
+def _over_signs(grid: Grid) -> Iterator[list[str]]:
+    """Yield for each of the first rows the texts that head a column of signs."""
+    signlike, blank = np.array([_is_sign(text) for text in grid.texts], dtype=bool), grid.blank()
+    coded = signlike | np.array([text in ("2", "3", "-1") for text in grid.texts], dtype=bool)
+    sparse = 2 * np.count_nonzero(grid.codes[1:, 1:]) < grid.codes[1:, 1:].size
+    for row in range(min(grid.rows - 1, WITHIN)):
+        below = grid.codes[:, row + 1 :]
+        some: Flags = np.any(~blank[below], axis=1)
+        signed = some & (signlike[below].mean(axis=1) >= 0.6)
+        # Nobody has crossed them out, or most have, with a sign of the typist's own.
+        unsigned = np.where(some, coded[below].all(axis=1), sparse)
+        yield _heading_them(grid.row_texts(row), signed, unsigned, some)
+
+
+def _heading_them(texts: Sequence[str], signed: Flags, unsigned: Flags, filled: Flags) -> list[str]:
+    """Return the people over `signed` columns; if names are among them, the names over `unsigned` ones too."""
+    numbered = sum(text.strip().isdecimal() for text in texts) > 1  # 1 and 0 are among their numbers
+    people = [at for at, text in enumerate(texts) if _may_be_person(text) or (numbered and text.strip().isdecimal())]
+    found = {at for at in people if signed[at] and texts[at].strip()}
+    if found & (names := {at for at in people if is_likely_name(texts[at])}):
+        # An empty last column may be anything: 高亮.
+        found |= {at for at in names if unsigned[at] and (len(texts[at]) > 2 or filled[at:].any())}
+    return [texts[at] for at in sorted(found)]
 
 
 def _tells_of_them(label: str, texts: Sequence[str]) -> bool:

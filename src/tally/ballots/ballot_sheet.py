@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from dataclasses import dataclass, field, replace
+from pathlib import Path
 
 import numpy as np
 
@@ -116,7 +117,11 @@ def read_sheet(
         reading.problems.append(_hidden_sheet(shown, name))
     own_words: list[Problem] = []
     if any(part.contest.id not in skip for part in parts):
-        reading.problems += [*_computed(grid, where), *noted(grid), *of_another_team(grid, target.file.stem)]
+        reading.problems += [
+            *_computed(grid, where, target.file),
+            *noted(grid),
+            *of_another_team(grid, target.file.stem),
+        ]
         own_words = [
             *not_for_counting(grid, target.file.stem, election),
             *other_key(grid, election),
@@ -213,9 +218,14 @@ def read_part(part: Part, where: str, parts: int, election: Election, reading: R
         reading.grids.append(part.grid)
 
 
-def _computed(grid: Grid, where: str) -> list[Problem]:
+def _computed(grid: Grid, where: str, file: Path) -> list[Problem]:
     """Say that cells are formulas whose stored results were read (T324)."""
     count = grid.formulas - sum(flaw is Flaw.FORMULA_WITHOUT_VALUE for flaw in grid.flaws.values())
+    if count > 0 and grid.manual:
+        from tally.ballots.worked_out import stale_results
+
+        if stale := [*stale_results(grid, file)]:
+            return stale
     return [info("T324", where, say("有{count}格是公式，读的是文件里存下的结果", count=count))] if count > 0 else []
 
 

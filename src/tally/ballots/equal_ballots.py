@@ -11,7 +11,7 @@ import numpy as np
 
 from tally.ballots.ballot_columns import UNSURE_TIMES, times_of
 from tally.ballots.foot import Rows
-from tally.ballots.headings import Headings, folded
+from tally.ballots.headings import BOOKKEEPING, NEVER_READ, NOTES, Headings, folded
 from tally.ballots.suspicion import each
 from tally.domain.ballot import Batch, Choice
 from tally.domain.legend import Mark, fold
@@ -37,7 +37,9 @@ _AND_SO_MANY = regex(r"(?P<first>\d{1,9})号?(\(共?|,?[等起]?共|[等起])(?P
 _A_HEAP = regex(r"(?P<first>.{0,8}?[^第\d-])[(,:]?共?(?<![第\d])(?P<count>\d{1,7})(?P<of>张)\)?")  # 第1摞26张
 _NUMBER = r"(\d{1,7}|[一两二三四五六七八九十]{1,3})"
 _BALLOTS = regex(rf"(?<![第\d一二三四五六七八九十百]){_NUMBER}(?:张|份|票)")
-_ALIKE = regex("同样|相同|一样|同上|下同|[同此]类|这样的|重复|代表|一致")
+_SAME = "同样|相同|一样|同上|下同|[同此]类|这样的"
+_AS_THIS, _ALIKE = regex(_SAME), regex(f"{_SAME}|重复|代表|一致")
+_UNREAD = NEVER_READ | BOOKKEEPING | NOTES
 _SEVERAL = regex(rf"(?:共|计|合计|共计|有|以上|此票)*(?=[×xX*]|.*[张份票])[×xX*]?{_NUMBER}(?:张|份)?(?:选票|票)?")
 _WITHHELD = regex(r"redact|aggregat|\*{2,}", re.IGNORECASE)
 
@@ -87,14 +89,17 @@ def with_equal_ballots(grid: Grid, headings: Headings, rows: Rows, batch: Batch)
 
 
 def several_in_one(grid: Grid, headings: Headings, rows: Rows, numbers: Sequence[str]) -> list[Problem]:
-    """Refuse rows whose 票号 (`1-6`) or 备注 (同样的6张) says that they are several ballots, and whose 张数 does not
+    """Refuse rows whose 票号 (`1-6`) or remark (同样的6张) says that they are several ballots, and whose 张数 does not
     (T385). `numbers` are the 票号 of the rows."""
     said: dict[int, tuple[int, int, str]] = {}
-    if headings.remark is not None:
-        ballots = {code: several_in_remark(grid.texts[code]) for code in grid.used(grid.codes[headings.remark, rows])}
-        if any(ballots.values()):
-            at_rows = zip(rows.tolist(), grid.codes[headings.remark, rows].tolist(), strict=True)
-            said |= {row: (headings.remark, ballots[code], grid.texts[code]) for row, code in at_rows if ballots[code]}
+    for column, heading in enumerate(grid.row_texts(headings.row)):
+        if column == headings.remark or folded(heading) in _UNREAD:
+            texts = {code: grid.texts[code] for code in grid.used(grid.codes[column, rows])}
+            # Elsewhere than under 备注 a bare 40张 may be the size of a team's pile.
+            meant = (code for code, text in texts.items() if column == headings.remark or _AS_THIS.search(text))
+            if ballots := {code: several for code in meant if (several := several_in_remark(texts[code]))}:
+                at_rows = zip(rows.tolist(), grid.codes[column, rows].tolist(), strict=True)
+                said |= {row: (column, ballots[code], texts[code]) for row, code in at_rows if code in ballots}
     if headings.number is not None:
         ranges = several_numbers(numbers)
         sizes = {at: several_in_remark(text) for at, text in enumerate(numbers) if text.endswith("张")}

@@ -17,7 +17,7 @@ from tally.ballots.remarks import says_blank, speaks_of_ballots
 from tally.ballots.suspicion import each
 from tally.domain.legend import WORDS, fold
 from tally.domain.message import say
-from tally.domain.problem import Problem, error, info
+from tally.domain.problem import Problem, error, info, warning
 from tally.domain.regex import regex
 from tally.domain.text_width import quoted
 from tally.names.titles import is_likely_name
@@ -34,6 +34,7 @@ _FIGURES = regex(  # what a row of results is called where a 票号 would stand
     "|[减扣]除?:?(无效|废)票"
     "|(手工|人工|电脑|黑板|唱票|复核|复点)+(合计|统计|汇总|计票|得票|结果|票数?|数)?"
 )
+_OF_A_HEAP = regex("(弃权|反对|不赞成|不同意)票?:?|复核|复点")
 _SHORT_LABELS = frozenset({*"○×√空", "差额", "差数"})
 _TICKED = regex("(核对|校验)(结果|情况)?[:：]?")  # right below totals
 _SENTENCE = regex(r"(?=.*[，,。；;：:！!])(?=.*[\u4e00-\u9fff\d]{8})")  # no list of names: none is that long
@@ -93,16 +94,31 @@ def without_foot(grid: Grid, rows: Rows, number: int | None, marks: Collection[i
         if not _is_remark(grid, int(rows[at]), marks):
             break
         dropped[at] = True
-        above = int(rows[at - 1])  # a line left free over signatures
-        if number is not None and not grid.codes[:, above].any() and all(row != above for row, _ in grid.flaws):
-            dropped[at - 1] = True
+        dropped[at - 1] |= number is not None and _is_left_free(grid, int(rows[at - 1]))
         problems.append(info("T318", grid.place(int(rows[at])), say("这一行是表下的说明，没有当作选票")))
     for at in _between(grid, rows, number):
         if not dropped[at] and _is_remark(grid, int(rows[at]), marks):
             dropped[at] = True
+            dropped[at - 1] |= _is_left_free(grid, int(rows[at - 1]))
             problems.append(info("T318", grid.place(int(rows[at])), say("选票中间的这一行是签名或说明，没有当作选票")))
     kept: Rows = rows[~dropped]
-    return kept, problems
+    return kept, problems + _of_those_below(grid, rows, dropped, number)
+
+
+def _of_those_below(grid: Grid, rows: Rows, dropped: npt.NDArray[np.bool_], number: int | None) -> list[Problem]:
+    """Warn of a word between two ballots that might label a sum, but has none: it may head those below (T885)."""
+    lone = rows[1:-1][dropped[1:-1] & ~dropped[:-2] & ~dropped[2:]].tolist()
+    for row in lone if number is not None else ():
+        text = fold("".join(grid.row_texts(row)))
+        if _OF_A_HEAP.fullmatch(text) and np.count_nonzero(grid.codes[:, row + 1]) > 2:
+            found = say("选票中间写着“{text}”；它下面的各行已照录入的符号计入", text=text)
+            return [warning("T885", grid.place(row), found, say("对照这几张选票；录错的改正，没有错的不用改"))]
+    return []
+
+
+def _is_left_free(grid: Grid, row: int) -> bool:
+    """Whether a row is empty, as one is left over signatures."""
+    return not grid.codes[:, row].any() and all(flawed != row for flawed, _ in grid.flaws)
 
 
 def above_foot(grid: Grid, rows: Rows, number: int | None, marks: Collection[int]) -> tuple[Rows, list[Problem]]:

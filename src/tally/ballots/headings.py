@@ -31,6 +31,7 @@ WRITE_IN, SIGN = "另选他人", "符号"  # 另选他人1, 另选他人1符号
 COVER = "封面"  # the first sheet of an entry workbook: the figures of the count, and who typed
 COUNTING = frozenset({"序号", "no", "no.", "选票", "票型"})
 NEVER_READ = frozenset({"行", "已选", "提示"})
+HINTS = ("缺票号", "票号重复", "超选", "空白票请在备注写明")  # what the entry workbook works out under 提示
 # What a counting table writes down for itself beside the ballots.
 BOOKKEEPING = frozenset(
     {"录入人", "录入员", "录入时间", "录入日期", "复核人", "复核员", "核对人", "校对人", "时间", "日期", "组别", "小组"}

@@ -11,8 +11,10 @@ from collections.abc import Container, Iterator, Sequence
 
 import numpy as np
 
+from tally.ballots.equal_ballots import several_in_remark
+from tally.ballots.foot import Rows
 from tally.ballots.form_headings import noted_columns
-from tally.ballots.headings import BOOKKEEPING, HEADER_WITHIN, NEVER_READ, folded, row_sums
+from tally.ballots.headings import BOOKKEEPING, HEADER_WITHIN, HINTS, NEVER_READ, folded, row_sums
 from tally.ballots.layouts.layout import Part, kind_of
 from tally.ballots.layouts.tally_blocks import IN_STROKES, Block, blocks_of, is_label
 from tally.ballots.layouts.team_pile import as_read
@@ -65,6 +67,8 @@ def _beside_ballots(grid: Grid, piles: Sequence[Pile]) -> dict[Cell, str]:
     for column in known.intersection(unread) if signs.any() else ():  # a row that was typed one column off
         astray = rows[signs[grid.codes[column, rows]]].tolist()
         found |= {grid.cell_of(row, column): grid.text(row, column) for row in astray if 4 * len(astray) <= len(rows)}
+    for column in {at for row in above for at in unread if grid.text(row, at) in NEVER_READ}:
+        found |= _typed_over(grid, rows, column)
     for column in (column for column in unread if column not in known):
         codes = grid.codes[column, rows]
         expected = (np.bincount(codes).argmax(), *(grid.codes[at, rows] for at in read if 0 <= at < grid.columns))
@@ -72,6 +76,15 @@ def _beside_ballots(grid: Grid, piles: Sequence[Pile]) -> dict[Cell, str]:
         texts = {row: grid.text(row, column) for row in others} if 4 * len(others) <= len(rows) else {}
         found |= {grid.cell_of(row, column): text for row, text in texts.items() if not _is_plain(text)}
     return found
+
+
+def _typed_over(grid: Grid, rows: Rows, column: int) -> dict[Cell, str]:
+    """Return the words beside a few ballots in a column that the entry workbook works out itself."""
+    words = grid.told(
+        lambda text: not text.isascii() and text not in HINTS and (several_in_remark(text) or not _is_plain(text))
+    )
+    some = rows[words[grid.codes[column, rows]]].tolist()
+    return {grid.cell_of(row, column): grid.text(row, column) for row in some if 4 * len(some) <= len(rows)}
 
 
 def _read(pile: Pile) -> list[int]:

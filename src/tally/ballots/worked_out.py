@@ -62,6 +62,20 @@ def heaps_by_remainder(grid: Grid, piles: Sequence[Batch], file: Path) -> Iterat
             return
 
 
+def stale_results(grid: Grid, file: Path) -> Iterator[Problem]:
+    """Warn of a sheet that is set to manual calculation, unless its formulas come to what is stored (T324)."""
+    from tally.sheets.stored_results import doubted_results
+
+    cells = [""]
+    with suppress(*BROKEN, LookupError, TypeError, ParseError):
+        if file.stat().st_size <= _MOST_BYTES:
+            doubted = (cell.rpartition("!") for some in doubted_results(file.read_bytes()) for cell in some)
+            cells = [cell for sheet, _, cell in doubted if sheet == grid.sheet]
+    for cell in cells[:1]:
+        found = say("工作簿设成了手动计算，公式存下的结果可能还是改动以前的；读的是存下的")
+        yield warning("T324", place(grid.place(), cell), found, say("在“公式”的“计算选项”里选“自动”，保存，再计票"))
+
+
 def _formulas(grid: Grid, file: Path) -> dict[Cell, str]:
     from tally.sheets.stored_results import formulas
 

@@ -10,7 +10,7 @@ from types import MappingProxyType
 from typing import TYPE_CHECKING
 
 from tally.ballots.ballot_columns import NUMBER_HEADING, REMARK_HEADING, VOID_HEADING, VOID_WORDS
-from tally.ballots.headings import SIGN, WRITE_IN
+from tally.ballots.headings import HINTS, SIGN, WRITE_IN
 from tally.ballots.rulings import COLUMNS as RULING_COLUMNS
 from tally.ballots.rulings import SHEET as RULINGS
 from tally.documents.ballot_sheets import cell_value, sheet_title
@@ -190,11 +190,12 @@ class EntrySheet:
         chosen = f"{self.letter(CHOSEN_HEADING)}{row}"
         typed = f"COUNTA({self._candidates[0]}{row}:{self.letter(REMARK_HEADING)}{row})"
         numbers = f"{self.number}${FIRST}:{self.number}${self.last}"
+        unnumbered, twice, overvoted, empty = HINTS
         return (
-            f'=IF({number}="",IF({typed}>0,"缺票号",""),'
-            f'IF(COUNTIF({numbers},{number})>1,"票号重复",'
-            f'IF(AND({void}="",{chosen}>{self.contest.seats}),"超选",'
-            f'IF({typed}=0,"空白票请在备注写明",""))))'
+            f'=IF({number}="",IF({typed}>0,"{unnumbered}",""),'
+            f'IF(COUNTIF({numbers},{number})>1,"{twice}",'
+            f'IF(AND({void}="",{chosen}>{self.contest.seats}),"{overvoted}",'
+            f'IF({typed}=0,"{empty}",""))))'
         )
 
     def _signs(self, mark: Mark) -> tuple[str, ...]:

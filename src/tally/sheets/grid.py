@@ -81,6 +81,7 @@ class Grid:
     origin: Origin | None = None
     coded: frozenset[int] = frozenset()
     drawn: tuple[tuple[int, int], ...] = ()  # cells whose formula takes a random number
+    manual: bool = False  # whether the workbook is set to recalculate only when told to
     _heads: dict[tuple[int, bool], list[int]] = field(init=False, default_factory=dict, repr=False, compare=False)
 
     def with_scan(self, scan: Scan, visible: bool) -> Grid:
@@ -110,6 +111,7 @@ class Grid:
             hidden_columns=frozenset(scan.hidden_columns),
             formulas=scan.formulas,
             drawn=tuple(scan.drawn),
+            manual=scan.manual,
             comments=scan.comments,
             shapes=scan.shapes,
             colours=self._colours(scan),

@@ -38,6 +38,7 @@ NO_SHEETS = (
 MOST_STYLES, MOST_NOTES = 32 << 20, 16 << 20  # bytes
 MOST_TEXT = 1 << 30  # bytes of all cells of a sheet
 _SHEET = regex(rb"<(?:[\w.-]+:)?sheet\s")
+_MANUAL = regex(rb"calcMode=.manual")
 ALIKE = 1 << 14  # bytes of a part that other workbooks may have as it is
 SAVE_AGAIN = say("用表格软件打开，另存为新的 .xlsx 再试；打不开的，向录入员要原文件")
 
@@ -143,6 +144,7 @@ class Package(Archive):
         if file.lower() != "workbook.xml":  # the readers know it by this name
             found = say("工作簿的主部件是 {part}，不是 xl/workbook.xml，读不了", part=self._main)
             raise self.refuse("T304", found, SAVE_AGAIN)
+        self._manual = _MANUAL.search(self.small(self._main)) is not None
         self._rich = set[str]()  # the parts with fonts within texts
         relations = self._relations(self._main)
         self._beside = dict(relations.values())  # what all sheets share, by its kind
@@ -176,6 +178,7 @@ class Package(Archive):
     def scan(self, sheet: SheetPart, passed: Passed | None = None) -> Scan:
         """Scan a sheet whole, its checksum included; raises `Problems` (T306, T307, T311, T804)."""
         scan = self._through(sheet, partial(scan_sheet, looks=self.looks, passed=passed))
+        scan.manual = self._manual
         for kind, part in self._relations(sheet.part).values():
             if kind in ("comments", "threadedComment", "drawing") and part in self.names:
                 if self.size(part) > MOST_NOTES:

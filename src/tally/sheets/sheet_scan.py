@@ -65,7 +65,7 @@ class Scan:
     `looks` are the cells that look otherwise than they read, `conditions` the formats that make some do so;
     `comments` and `shapes` lie over cells; `colours` are those of cells that have some; `margins` are the words of
     page headers and footers; `computed` counts the `formulas` by column, in formats whose formulas nobody reads;
-    `drawn` are cells whose formula takes a random number."""
+    `drawn` are cells whose formula takes a random number; `manual` is whether formulas wait to be recalculated."""
 
     flaws: dict[tuple[int, int], Flaw] = field(default_factory=dict)
     looks: Cells = field(default_factory=dict)
@@ -85,6 +85,7 @@ class Scan:
     unplaced: int = 0
     values: int = 0
     odd: bool = False
+    manual: bool = False
 
 
 Passed = Callable[[bytes, Scan], None]

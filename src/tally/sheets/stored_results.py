@@ -131,6 +131,7 @@ def results(content: bytes) -> dict[Cell, Value]:
     return {(at[0], at[1] - 1, at[2] - 1): value for at, value in true.items() if at not in unknown}
 
 
+@lru_cache(1)  # each sheet of a workbook asks
 def _worked_out(content: bytes) -> tuple[dict[Cell, Any], dict[Cell, Value], dict[Cell, Value], dict[Cell, Any]]:
     """Return the cells with formulas, what all cells show, what they come to, and the formulas that are not known."""
     from openpyxl.utils import range_boundaries

@@ -12,7 +12,7 @@ import pytest
 from building import TEN, a_folder, a_workbook, ballot_rows
 from cli.test_reconcile import settled
 from running import tally
-from trust.frauds import in_cell
+from trust.frauds import in_cell, in_text
 from trust.test_entries_beside import run, sort
 from trust.test_rival_entries import FORGED, OTHERS, SLIP, agreed, typed, verified
 
@@ -228,3 +228,23 @@ def test_originals_that_would_have_answered_are_missed(tmp_path: Path) -> None:
     typed(agreed(tmp_path, TEN, SLIP, ["甲"]) / "乙.xlsx", TEN, "committee")
     (tmp_path / "out" / "compared.zip").unlink()
     assert "T615  out/compared.zip" in verified(tmp_path)
+
+
+@pytest.mark.parametrize("then", [TEN, FORGED])
+def test_what_was_counted_outlives_record_and_journal(then: tuple[str, ...], tmp_path: Path) -> None:
+    typed(a_folder(tmp_path) / "ballots.xlsx", TEN)
+    run(tmp_path, "count ballots.xlsx")
+    for name in ("result.json", "journal.jsonl"):
+        (tmp_path / "out" / name).unlink()
+    typed(tmp_path / "ballots.xlsx", then)
+    assert (OTHERS in verified(tmp_path)) is (tmp_path / "out" / "replaced").exists() is (then is FORGED)
+
+
+def test_a_correction_does_not_hide_behind_a_new_id_and_office(tmp_path: Path) -> None:
+    typed(a_folder(tmp_path) / "ballots.xlsx", TEN)
+    run(tmp_path, "count ballots.xlsx")
+    in_text("election.toml", '"committee"', '"dw"\nkind = "DW"')(tmp_path)
+    in_text("election.toml", '"党委委员"', '"党委会委员"')(tmp_path)
+    typed(tmp_path / "ballots.xlsx", FORGED, "党委会委员")
+    run(tmp_path, "count ballots.xlsx")
+    assert CHANGED in tally("diff", cwd=tmp_path).out

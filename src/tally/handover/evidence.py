@@ -97,7 +97,9 @@ def _tables(root: Path, out: Path) -> dict[str, str]:
 
 def _packed(root: Path, out: Path) -> Iterator[tuple[str, str, bytes]]:
     """Yield name, suffix and content of the workbooks in archives, and of those under other suffixes (.xlk, .bak)."""
-    for name in (name for name in files_beside(root, out) if Path(name).suffix.lower() not in SUFFIXES):
+    kept = sorted(out.glob(f"{REPLACED}/*/{originals.FILE}"))
+    orphans = (seen_from(path, root) for path in kept if not path.with_name(FILE).exists())  # of deleted records
+    for name in (name for name in (*files_beside(root, out), *orphans) if Path(name).suffix.lower() not in SUFFIXES):
         with suppress(*BROKEN), ZipFile(root / name) as archive:
             if "xl/workbook.xml" in archive.namelist() and (root / name).stat().st_size <= MOST_BYTES:
                 yield name, ".xlsx", (root / name).read_bytes()

@@ -77,9 +77,9 @@ def publish(
             replaced = [journal.Act("replaced", {}, {"old": older["check_code"], "new": record["check_code"]})]
         noted = journal.noted_in(folder, announced(record))
         moved = _moved(folder, older, election.folder) if older and replaced else {}
-        orphaned = {} if older else _orphaned(folder, record["check_code"])
         listed, problems = _ballots_listed(record, election, ballots)
         kept = originals.packed(record, election.folder, folder if ballots is None else None, places)
+        orphaned = {} if older else _orphaned(folder, record["check_code"], kept)
         write_together(
             {
                 **moved,
@@ -117,11 +117,14 @@ def _moved(folder: Path, older: Mapping[str, Any], root: Path) -> dict[Path, byt
     return kept | {folder / name: None for name in names}
 
 
-def _orphaned(folder: Path, code: str) -> dict[Path, bytes]:
-    """Return where the originals of another count are kept whose record was deleted or spoiled."""
-    if not (folder / originals.FILE).is_file() or (last := journal.last_counted(folder)) in ("", code):
+def _orphaned(folder: Path, code: str, own: bytes | None) -> dict[Path, bytes]:
+    """Return where the originals of another count are kept whose record was deleted or spoiled. Where the journal is
+    gone too, all that tells is that they are not this count's `own`, and their hash stands for the check code."""
+    if not (folder / originals.FILE).is_file() or (last := journal.last_counted(folder)) == code:
         return {}
-    return {folder / REPLACED / last / originals.FILE: (folder / originals.FILE).read_bytes()}
+    if (content := (folder / originals.FILE).read_bytes()) == own and not last:
+        return {}
+    return {folder / REPLACED / (last or journal.sha256(folder / originals.FILE)[:12]) / originals.FILE: content}
 
 
 def _record_gone(kept: Path) -> Problem:

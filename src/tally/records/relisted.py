@@ -18,13 +18,17 @@ from tally.domain.election import Election
 from tally.domain.legend import Mark
 from tally.double_entry.entry import Entry
 
+_Contests = Mapping[str, tuple[str, set[str]]]  # the office and its candidates, by id
 Earlier = Mapping[str, tuple[str, int]]  # by each present key, the key and the place it had; -1 where it had none
 
 
 def relisted(entry: Entry, then: Election, now: Election) -> Entry:
     """Return an entry of the election as it was `then`, with the candidates that it has `now`."""
     old, new = ({one.id: [who.key for who in one.candidates] for one in side.contests} for side in (then, now))
-    ids = _present_ids(*({one.id: one.office for one in side.contests} for side in (then, now)))
+    sides = (
+        {one.id: (one.office, {who.name for who in one.candidates}) for one in side.contests} for side in (then, now)
+    )
+    ids = _present_ids(*sides)
     lists = {key: _earlier(old[key], new.get(ids[key], old[key])) for key in old}
     return replace(
         entry,
@@ -36,7 +40,11 @@ def relisted(entry: Entry, then: Election, now: Election) -> Entry:
 
 def under_present_ids(old: Mapping[str, Any], new: Mapping[str, Any]) -> Mapping[str, Any]:
     """Return a replaced record with its contests called as the new one calls them, in the order they had."""
-    ids = _present_ids(*({one["id"]: one["office"] for one in side["contests"]} for side in (old, new)))
+    sides = (
+        {one["id"]: (one["office"], {who["name"] for who in one["candidates"]}) for one in side["contests"]}
+        for side in (old, new)
+    )
+    ids = _present_ids(*sides)
     return {**old} | {
         part: [{**one, key: ids.get(one[key], one[key])} for one in old[part]]
         for part, key in (("contests", "id"), ("rulings", "contest"))
@@ -44,12 +52,21 @@ def under_present_ids(old: Mapping[str, Any], new: Mapping[str, Any]) -> Mapping
     }
 
 
-def _present_ids(old: Mapping[str, str], new: Mapping[str, str]) -> dict[str, str]:
-    """An id that has gone is held against the one that has come for the same office."""
+def _present_ids(then: _Contests, today: _Contests) -> dict[str, str]:
+    """An id that has gone is held against the one that has come for the same office, or else the same people."""
+    old, new = ({key: office for key, (office, _) in side.items()} for side in (then, today))
     if sorted(old.values()) == sorted(new.values()):  # also where two have exchanged their ids
         return {key: next(now for now in new if new[now] == office) for key, office in old.items()}
     come = {office: key for key, office in new.items() if key not in old}
-    return {key: key if key in new else come.pop(office, key) for key, office in old.items()}
+    ids = {key: key if key in new else come.pop(office, key) for key, office in old.items()}
+    for key, now in product(old, come.values()):
+        if (
+            ids[key] not in new
+            and now not in ids.values()
+            and 2 * len(then[key][1] & today[now][1]) > len(then[key][1])
+        ):
+            ids[key] = now
+    return ids
 
 
 def _earlier(old: list[str], new: list[str]) -> Earlier:

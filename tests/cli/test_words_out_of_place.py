@@ -6,9 +6,12 @@ from pathlib import Path
 from zipfile import ZipFile
 
 import pytest
+from openpyxl import load_workbook
+from openpyxl.worksheet.datavalidation import DataValidation
 
+from building import a_workbook
 from cli.test_forms_and_their_twins import counted
-from cli.test_slips_and_their_twins import HEAD, HEAPS, Rows, heaps, rows, said
+from cli.test_slips_and_their_twins import HALL, HEAD, HEAPS, NAMES, VOTES, Rows, heaps, rows, said, votes
 from running import tally
 
 ROWS = rows()
@@ -56,3 +59,66 @@ def test_manual_calculation(since: int, tmp_path: Path) -> None:
         for name, part in parts.items():
             book.writestr(name, part.replace(b"<calcPr ", b'<calcPr calcMode="manual" '))
     assert ("T324  ballots.xlsx › 党委委员 › J2" in tally("count", "ballots.xlsx", cwd=tmp_path).err) is bool(since)
+
+
+@pytest.mark.parametrize(("cells", "refused"), [("A6 A16:J16", True), ("B2:J121", False)])
+def test_a_hint_that_opens_at_one_ballot(cells: str, refused: bool, tmp_path: Path) -> None:
+    said(tmp_path, ROWS)
+    book = load_workbook(tmp_path / "ballots.xlsx")
+    book["党委委员"].add_data_validation(DataValidation(prompt="涂改作废", sqref=cells, showInputMessage=True))
+    book.save(tmp_path / "ballots.xlsx")
+    assert ("T806" in tally("count", "ballots.xlsx", cwd=tmp_path).err) is refused
+
+
+def form(first: str, later: str, account: str = "2、投票码", codes: int = 120) -> Rows:
+    head = ("序号", "提交答卷时间", first.format(NAMES[0]), *map(later.format, NAMES[1:]), account)
+    ticks = ([int(sign == "○") for sign in ballot] for ballot in HALL)
+    return [head, *((at, f"10:{at // 3:02}", *row, 1000 + at % codes) for at, row in enumerate(ticks, 1))]
+
+
+@pytest.mark.parametrize("number", ["1、", "Q1.", "第1题 "])
+def test_a_question_written_over_its_first_option_only(number: str, tmp_path: Path) -> None:
+    a_workbook(tmp_path / "表单.xlsx", {"Sheet1": form(number + "党委委员({})", number + "({})")})
+    shown = tally("count", "表单.xlsx", "--seats", "7", cwd=tmp_path).out
+    assert all(f"{name}{got}" in "".join(shown.split()) for name, got in zip(NAMES, VOTES, strict=True))
+
+
+@pytest.mark.parametrize("codes", [119, 120])
+@pytest.mark.parametrize("account", ["2、您的手机号后四位", "2、请输入选票上的验证码"])
+def test_who_answered_in_other_words(account: str, codes: int, tmp_path: Path) -> None:
+    assert ("提交者" in said(tmp_path, form("党委委员({})", "党委委员({})", account, codes))) is (codes < 120)
+
+
+def test_the_sum_of_two_teams_that_are_no_neighbours(tmp_path: Path) -> None:
+    for name, pile in {"一组": HALL[:40], "二组": HALL[40:80], "三组": HALL[80:], "一二组": HALL[:80]}.items():
+        people = zip(NAMES, votes(pile), votes(pile, "×"), strict=True)
+        sheet = [("候选人姓名", "赞成", "不赞成"), *people, ("领回", len(pile)), ("有效", len(pile)), ("无效", 0)]
+        a_workbook(tmp_path / f"{name}.xlsx", {"党委委员": sheet})
+    assert "错误 T654  一二组" in tally("count", ".", "--seats", "7", cwd=tmp_path).err
+
+
+def test_signs_moved_up_take_from_one_and_give_to_the_next(tmp_path: Path) -> None:
+    moved = [at for at, ballot in enumerate(HALL) if ballot[6:] == "○×○"][:3]
+    assert "T888" in said(tmp_path, rows([one[1:] if at in moved else one for at, one in enumerate(HALL)]))
+
+
+def test_half_rows_among_electors_who_cross_nobody_out(tmp_path: Path) -> None:
+    hall = [one if at % 4 else one.replace("×", " ") for at, one in enumerate(HALL)]
+    assert "T888" not in said(tmp_path / "whole", rows(hall))
+    short = [at for at, ballot in enumerate(HALL) if ballot[6:] == "○××"][:9:3]
+    assert "T888" in said(tmp_path / "half", rows([one[:4] if at in short else one for at, one in enumerate(hall)]))
+
+
+@pytest.mark.parametrize("order", [1, -1])
+def test_a_converted_entry_is_no_second_one(order: int, tmp_path: Path) -> None:
+    said(tmp_path, ROWS)
+    tally("convert", "ballots.xlsx", "b.xlsx", cwd=tmp_path)
+    tally("convert", "b.xlsx", "c.csv", cwd=tmp_path)
+    done = tally("count", *("ballots.xlsx", "--second", "c.csv")[::order], cwd=tmp_path)
+    assert ("单人录入" in done.out, "T359  c.csv" in done.err) == (True, True)
+    assert tally("verify", cwd=tmp_path).status == 0
+
+
+def test_settings_saved_as_a_text(tmp_path: Path) -> None:
+    (tmp_path / "election.txt").write_text("seats = 6", "utf-8")
+    assert "旁边还有 election.txt" in said(tmp_path, ROWS)

@@ -16,11 +16,12 @@ _WHO = regex(
     "|姓名|名称|手机号?码?|电话|e?-?mail(address)?|name|respondent|username"
 )
 ACCOUNT = regex(
-    r"\W*(q?\d+\W)?(请?(填写|输入))?([您你]的)?((提交|填写|答题|作答|回答|投票)(者|人|用户)(id)?|(用户|设备|user|device)id|用户名|密码"
+    r"\W*(q?\d+\W)?(请?(填写?|输入))?([您你]的?|\w{2,6}[上到]的)?((提交|填写|答题|作答|回答|投票)(者|人|用户)(id)?|(用户|设备|user|device)id|用户名|密码"
     r"|(微信)?(openid|昵称)"
     r"|手机号?码?|(邮箱|电子邮件)(地址)?|e-?mail(address)?|(代表|本人|真实)?(姓名|名字)|(投票|验证|邀请)码"
-    r"|(代表证?|身份证|党员证?|座位|工)编?号码?|联系(电话|方式))(\W*必填)?\W*"
+    r"|(代表证?|身份证|党员证?|座位|工)编?号码?|联系(电话|方式)|电话号码|微信号|口令)(\W?的?([后末尾][\d四六]位数?|尾号))?(\W*必填)?\W*"
 )
+A_NUMBER, AFTER_A_NUMBER = regex(r"[Qq]?\d+|第\d+题"), "、.．,， "  # of a question
 NUMBERED = frozenset({"id", "答卷编号", "答卷序号", "提交序号", "答卷id", "提交编号", "responseid", "submissionid"})
 
 
@@ -34,3 +35,12 @@ def noted_columns(headings: Sequence[str]) -> frozenset[int]:
     added = {at for at, heading in enumerate(headings) if _ADDED.fullmatch(heading)}
     who = (at for at, heading in enumerate(headings) if _WHO.fullmatch(heading) or ACCOUNT.fullmatch(heading))
     return frozenset({*added, *who} if added else ())
+
+
+def question_number(question: str) -> str:
+    """Return what is left of a question over its second option and the later ones: its number, if it has one.
+
+    >>> [question_number(text) for text in ("1、党委委员", "Q2. 纪委委员", "第3题 书记", "党委委员")]
+    ['1', 'Q2', '第3题', '党委委员']
+    """
+    return number[0] if (number := A_NUMBER.match(question)) else question

@@ -15,7 +15,7 @@ from tally.ballots.exports.profiled import recognised
 from tally.ballots.exports.ranked import PROFILE as RANKS
 from tally.ballots.exports.ranked import choice_columns, people_of_ranks
 from tally.ballots.exports.sections import find_sections, most_marks, people_of
-from tally.ballots.form_headings import noted_columns
+from tally.ballots.form_headings import A_NUMBER, AFTER_A_NUMBER, noted_columns, question_number
 from tally.ballots.headings import BOOKKEEPING, CHECKED, COUNTING, NEVER_READ, SIGNED, VALID, folded, row_sums
 from tally.ballots.layouts.arranging import cut, turned
 from tally.ballots.layouts.layout import WITHIN, kind_of
@@ -102,11 +102,13 @@ def _of_options(grid: Grid) -> tuple[Contest, ...]:
     for column, text in enumerate(grid.row_texts(0)):
         if option := _OPTION.fullmatch(text):
             office = re.search(_OFFICE, option[1])
-            again = (known for known in found if option[1].isdecimal())  # later ones have the question's number alone
+            again = found if A_NUMBER.fullmatch(option[1].rstrip(AFTER_A_NUMBER)) else ()  # a later option
             found.setdefault(office[0] if office else [option[1], *again][-1], []).extend((*retyped, option[2]))
             retyped = []
         elif is_likely_name(text) and _may_be_person(text) and all(map(_is_sign, {*grid.column_texts(column, 1)})):
             retyped.append(text)
+        elif found and (asked := _QUESTION.fullmatch(text)) and _is_of_the_one_before(grid, column):
+            [*found.values()][-1].append(asked[1])
     for last in [*found.values()][-1:]:
         last += retyped
     named = {
@@ -115,6 +117,10 @@ def _of_options(grid: Grid) -> tuple[Contest, ...]:
         if 2 * sum(map(is_likely_name, people)) > len(people) > 1 and not is_likely_name(office)  # 李明（东村）
     }
     return tuple(one for office, people in named.items() for one in _named(office, filter(_is_somebody, people)))
+
+
+def _is_of_the_one_before(grid: Grid, column: int) -> bool:
+    return question_number(grid.text(0, column)) == question_number(grid.text(0, column - 1))
 
 
 def _of_questions(grid: Grid) -> tuple[Contest, ...]:

@@ -66,7 +66,10 @@ def _beside_ballots(grid: Grid, piles: Sequence[Pile]) -> dict[Cell, str]:
     signs = grid.told(lambda text: fold(text) in ("○", "×", *_VOID_AS))
     for column in known.intersection(unread) if signs.any() else ():  # a row that was typed one column off
         astray = rows[signs[grid.codes[column, rows]]].tolist()
-        found |= {grid.cell_of(row, column): grid.text(row, column) for row in astray if 4 * len(astray) <= len(rows)}
+        if 4 * len(astray) <= len(rows):
+            found |= {grid.cell_of(row, column): grid.text(row, column) for row in astray}
+        elif {"○", "×"} <= {fold(grid.text(row, column)) for row in astray}:  # somebody who is called like a heading
+            found |= {grid.cell_of(row, column): grid.text(row, column) for row in above if grid.codes[column, row]}
     for column in {at for row in above for at in unread if grid.text(row, at) in NEVER_READ}:
         found |= _typed_over(grid, rows, column)
     for column in (column for column in unread if column not in known):

@@ -59,4 +59,8 @@ def _broken_off(empty: Flags, batch: Batch) -> Flags:
     """Mark the ballots that end in empty cells, where hardly any oppose nobody as they do; `empty` has the columns as
     the sheet has them."""
     uncrossed = ~(batch.marks == int(Mark.OPPOSE)).any(axis=0)
-    return np.asarray(empty[-_LAST:].all(axis=0) & uncrossed & (_SELDOM * np.count_nonzero(uncrossed) <= batch.ballots))
+    found = np.zeros(batch.ballots, dtype=bool)
+    half = max(len(empty) // 2, _LAST + 1)  # where many leave a few people out, few leave out half of them
+    for cells, alike in ((_LAST, uncrossed), (half, uncrossed & (empty.sum(axis=0) >= half))):
+        found |= empty[-cells:].all(axis=0) & alike & (_SELDOM * np.count_nonzero(alike) <= batch.ballots)
+    return found

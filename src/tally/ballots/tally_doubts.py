@@ -15,7 +15,7 @@ from tally.sheets.grid import Grid
 
 _FEWER = r"^(?!.*(有效|等于|[不无]少选)).*(少选|[未没不]选[满够]|选[得的]?[太过]少|少于应选)"
 _SO_FAR = r"(?<![\d张号])(唱票?|计票?|截)[至到止]+第?\d+张|[(（]累计\W"
-_WITH_OTHERS = r"累计\W{0,2}[含包]"
+_WITH_OTHERS = r"累计\W{0,2}[含包]|[单表][(（]累计[)）]"
 _A_SHARE = r"\W?(其中|内含|[已包]含)\W?\w{0,6}[箱组团站点](计票单|得票|部分)?\W?"
 _DISPUTED = 2  # cells; more are coloured by some plan
 

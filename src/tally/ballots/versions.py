@@ -25,7 +25,7 @@ _LATER = regex(
     re.IGNORECASE,
 )
 _SETTINGS = ("rulings.toml", "election.toml")
-_UNREAD = ("rulings?*.toml", "election?*.toml", "*.toml.txt", "out/rulings.toml")
+_UNREAD = ("rulings?*.toml", "election?*.toml", "*.toml.txt", "election.txt", "out/rulings.toml")
 _FIRST = regex(r"^(副本|copy of|备份)[\s_\-—]*", re.IGNORECASE)
 
 
@@ -78,7 +78,8 @@ def _said(given: Mapping[str, str], beside: Sequence[str]) -> list[Problem]:
             say("核对哪一份是改好的；要计另一份的，重新计票"),
         )
         for other in beside
-        if (counted := given.get(called(other))) and (counted not in _SETTINGS or ".toml" in other.lower())
+        if (counted := given.get(called(other)))
+        and (counted not in _SETTINGS or ".toml" in other.lower() or other in _UNREAD)
     ]
 
 

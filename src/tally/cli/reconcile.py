@@ -63,7 +63,7 @@ def command(
     from tally.double_entry.versions import as_compared
     from tally.folder.election import read_election
     from tally.folder.location import find_election
-    from tally.records import compared_files
+    from tally.records import compared_files, journal
     from tally.records.superseded import note_made
 
     read = with_collected(console, read_election(find_election(election, a)), collected)
@@ -71,7 +71,7 @@ def command(
     compared = compare(read, *read_entries(read, (a,), (b,)))
     agree = not compared.differences
     remarks = [problem for entry in compared.entries for problem in entry.problems]
-    copies = copied_files(read, *compared.entries)
+    copies = copied_files(read, *compared.entries, journal.converted_from(read.folder / "out"))
     remarks += copies or saved_again(read, *compared.entries)
     target = Path(out) if out else None
     if apply is not None:

@@ -11,6 +11,7 @@ from tally.domain.count import Count
 from tally.domain.message import say
 from tally.domain.problem import Problem, error
 
+_TELLING = 7  # different figures
 _FEW = 8  # teams of which every choice is added up
 
 
@@ -60,8 +61,11 @@ def _adding_up_to(pile: PileCount, others: Sequence[PileCount]) -> Sequence[Pile
         parts = others[first : last + 1]
         if len(parts) > 1 and ballots == pile.read and _figures(_total(parts)) == _figures(pile.count):
             return parts
-    if re.search("[合小总累]计|汇总", pile.name) and len(others) <= _FEW:  # then of any teams
+    # By a file's name 三组 stands between 一组 and 二组. But so many choices meet plain figures by chance.
+    telling = len({one.approve for one in pile.count.candidates}) >= _TELLING
+    if (telling or re.search("[合小总累]计|汇总", pile.name)) and len(others) <= _FEW:
         choices = (some for size in range(2, len(others)) for some in combinations(others, size))
+        choices = (some for some in choices if sum(one.read for one in some) == pile.read)
         return next((some for some in choices if _figures(_total(some)) == _figures(pile.count)), ())
     return ()
 

@@ -50,6 +50,7 @@ class Why(IntEnum):
     BUNCHED = auto()  # one of the ballots that give nothing to anybody, and nearly all lie in one stretch
     CIRCLED = auto()  # ○ abstains, and only one candidate has any
     CALLED_VALID = auto()  # too many choices in a pile that people have found valid
+    MOVED_UP = auto()  # in a row that ends one cell short: whose × may be the one before, which was `SKIPPED`
 
 
 OF_A_RUN = (Why.DRAGGED, Why.MISREAD, Why.INSTEAD, Why.BUNCHED)
@@ -130,8 +131,14 @@ def withheld(batch: Batch, contest: Contest, method: Method, rulings: Collection
     for ballot in blank_at_the_end(batch):
         yield Withheld(Why.PADDED, number(ballot), tuple(range(len(batch.marks))))
     for ballot, at in dict.fromkeys((*batch.skipped, *left_empty(batch))):
-        if batch.marks[at, ballot] in (Mark.ABSTAIN, Mark.OPPOSE) and not batch.void[ballot] and room(ballot) > 0:
+        moved = batch.marks[at : at + 2, ballot].tolist() == [Mark.OPPOSE, Mark.APPROVE]  # which takes no more room
+        if (
+            batch.marks[at, ballot] in (Mark.ABSTAIN, Mark.OPPOSE)
+            and not batch.void[ballot]
+            and room(ballot) + moved > 0
+        ):
             yield Withheld(Why.SKIPPED, number(ballot), (at,))
+            yield from [Withheld(Why.MOVED_UP, number(ballot), (at + 1,))] if moved else ()
     if valid := {number_key(ruling.ballot) for ruling in rulings if ruling.read_as is ReadAs.VALID}:
         ruled = {(number_key(ruling.ballot), ruling.candidate) for ruling in rulings}
         for ballot, key in enumerate(map(number_key, batch.numbers or ())):

@@ -17,7 +17,7 @@ from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, Severity, error, errors_among, place, warning
 from tally.double_entry.compare import compare
-from tally.double_entry.copied_entry import copied_files, saved_again
+from tally.double_entry.copied_entry import Converted, copied_files, saved_again
 from tally.double_entry.entry import Entry, entry_of, fingerprint, fingerprint_in_order, read_entry
 from tally.double_entry.reconcile import Difference, Found
 from tally.double_entry.settlement import Agreed
@@ -35,6 +35,7 @@ def second_entry(
     second: Sequence[str],
     skip: frozenset[str],
     certified: Certified,
+    converted: Converted,
 ) -> tuple[tuple[InputFile, ...], tuple[Problem, ...]]:
     """Compare a second entry with what of the first, read from `paths`, is no agreed entry already; return its files,
     and a problem for each difference.
@@ -62,7 +63,7 @@ def second_entry(
         problems += map(_difference, contest.differences[:SHOWN_AT_MOST])
         if contest.differences:
             problems += _approvals(election, contest.contest, entries)
-    if copies := copied_files(election, *entries):
+    if copies := copied_files(election, *entries, converted):
         return (), (*problems, *copies)
     problems += saved_again(election, *entries)
     problems += left_behind(election, theirs.sheets, first.rulings.rulings)

@@ -7,8 +7,9 @@ write: signs that look alike, notes of their own.
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator
+from collections.abc import Container, Iterator, Mapping
 from contextlib import suppress
+from itertools import product
 from pathlib import Path
 
 import numpy as np
@@ -40,11 +41,12 @@ _REMEDY = say("由另一个人对着选票重新录入一份")
 FEWEST = 3  # slips and notes that two typists do not share by chance
 
 Slips = frozenset[tuple[str, str, str, str]]
+Converted = Mapping[tuple[str, str], Container[str]]  # for a path and hash, the hashes of what it was made from
 
 
-def copied_files(election: Election, first: Entry, second: Entry) -> list[Problem]:
-    """Say which files of the second entry hold cells of the first one's, which piles of either only show the
-    other's by formulas, and that both have one typist (T359)."""
+def copied_files(election: Election, first: Entry, second: Entry, converted: Converted) -> list[Problem]:
+    """Say which files of the second entry hold cells of the first one's or were `converted`, which piles of either
+    only show the other's by formulas, and that both have one typist (T359)."""
     copies = {
         file.path: other.path
         for file in second.files
@@ -54,7 +56,18 @@ def copied_files(election: Election, first: Entry, second: Entry) -> list[Proble
     return [
         warning("T359", path, say("与第一份录入 {first} 是同一个文件，按单人录入计", first=other), _REMEDY)
         for path, other in copies.items()
-    ] or [*_linked(election, second, first), *_linked(election, first, second), *_one_typist(election, first, second)]
+    ] or [
+        *_converted(first, second, converted),
+        *_linked(election, second, first),
+        *_linked(election, first, second),
+        *_one_typist(election, first, second),
+    ]
+
+
+def _converted(first: Entry, second: Entry, converted: Converted) -> Iterator[Problem]:
+    for made, source in (*product(first.files, second.files), *product(second.files, first.files)):
+        if source.sheet is None and source.sha256 in converted.get((made.path, made.sha256), ()):
+            yield warning("T359", made.path, say("是照 {source} 转存的，按单人录入计", source=source.path), _REMEDY)
 
 
 def _one_typist(election: Election, first: Entry, second: Entry) -> Iterator[Problem]:

@@ -82,9 +82,11 @@ def read_entered(
     if not second and not counted.sheets:  # then none says that it was agreed
         return BallotsEntered(counted, (), (), doubled=False)
     from tally.double_entry.agreed import certified, second_entry
+    from tally.records.journal import converted_from
 
     agreed = certified(election, counted)
-    files, differences = second_entry(election, counted, paths, second, skip, agreed) if second else ((), ())
+    converted = converted_from(election.folder / "out") if second else {}
+    files, differences = second_entry(election, counted, paths, second, skip, agreed, converted) if second else ((), ())
     remarks = (*agreed.problems, *(difference for difference in differences if difference not in counted.problems))
     return BallotsEntered(counted, files, remarks, agreed.whole or bool(files))
 

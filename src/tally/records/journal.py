@@ -344,3 +344,13 @@ def _user() -> str:
     with contextlib.suppress(Exception):  # no name in the environment and none in the system's list of users
         return getpass.getuser()
     return ""
+
+
+def converted_from(out: Path) -> dict[tuple[str, str], set[str]]:
+    """Return for each file that was converted, by path and hash, the hashes of those before it, step by step."""
+    found: dict[tuple[str, str], set[str]] = {}
+    with suppress(Problems, OSError, LookupError, AttributeError, TypeError):  # no journal, or not as it was written
+        for line in (line for line in read(out) if line["act"] == "copied" and len(line["inputs"]) == 1):
+            (source,) = line["inputs"].items()
+            found[line["details"]["path"], line["details"]["sha256"]] = {source[1], *found.get(source, ())}
+    return found

@@ -135,10 +135,11 @@ def _withheld(result: ContestResult, votes: Votes, told: Sequence[Why]) -> Itera
         if why not in told
     }
     gains = {why: Counter(who for _, one in ballots for who in one.people) for why, ballots in kinds.items()}
-    instead = (who for pile in result.piles for one in pile.withheld if one.why == Why.INSTEAD for who in one.people)
-    gains.get(Why.MISREAD, Counter()).subtract(instead)
+    gains.get(Why.MISREAD, Counter()).subtract(_people(result, Why.INSTEAD))
     gains[Why.ONE_TOO_MANY] = Counter({who: -lost for who, lost in gains[Why.ONE_TOO_MANY].items()})
     names = {why: decided_by(result, votes, more, singly=why in _SINGLY) for why, more in gains.items()}
+    if not names[Why.SKIPPED] and (lost := _people(result, Why.MOVED_UP)):
+        names[Why.SKIPPED] = concerned(result, votes, votes + gains[Why.SKIPPED] - lost)
     if not any(names.values()) and not result.could_change and result.count:
         together = sum((+more for more in gains.values()), Counter(result.count.doubt.most))
         theirs = {why: Counter({who: together[who] for who in +more}) for why, more in gains.items()}
@@ -150,6 +151,10 @@ def _withheld(result: ContestResult, votes: Votes, told: Sequence[Why]) -> Itera
             numbers = in_short([*dict.fromkeys(one.number for pile, one in ballots if pile.name == where)])
             found = say("票号{numbers}：{what}；这关系到{names}是否当选", numbers=numbers, what=what, names=names[why])
             yield warning("T888", where, found, remedy)
+
+
+def _people(result: ContestResult, why: Why) -> Votes:
+    return Counter(who for pile in result.piles for one in pile.withheld if one.why == why for who in one.people)
 
 
 def decided_by(result: ContestResult, votes: Votes, gains: Votes, *, singly: bool) -> tuple[str, ...]:

@@ -2,12 +2,16 @@
 
 from __future__ import annotations
 
-from xml.etree.ElementTree import Element
+from contextlib import suppress
+from xml.etree.ElementTree import Element, ParseError, fromstring
 
 from tally.domain.regex import regex
 from tally.sheets.table import column_of
 
 Notes = dict[tuple[int, int], str]  # where a comment belongs, or a shape begins, and its text
+_VALIDATION = regex(rb"[<:]dataValidation\s([^<]*)")
+_ITS_WORDS = regex(rb'\b(?:prompt(?:Title)?|sqref)="[^"]*"')
+_IN_ONE_ROW = regex(r"([A-Z]{1,3})([1-9][0-9]{0,6})(?::[A-Z]{1,3}\2)?")
 _ADDRESS = regex(r"([A-Z]{1,3})([0-9]{1,7})(?::.*)?")
 
 
@@ -20,6 +24,19 @@ def comments_of(root: Element) -> Notes:
             place = int(at[2]) - 1, column_of(at[1]) - 1
             text = "".join(part.text or "" for part in comment.iter() if _local(part) in ("t", "text")).strip()
             notes[place] = f"{notes[place]} {text}" if place in notes else text
+    return notes
+
+
+def prompts_of(chunk: bytes) -> Notes:
+    """Return the hints (输入提示) in a piece of a sheet's XML that open, like a comment, at cells of single rows."""
+    notes: Notes = {}
+    for tag in _VALIDATION.findall(chunk, chunk.index(b"dataValidation")):
+        with suppress(ParseError):
+            rule = fromstring(b"<rule %b/>" % b" ".join(_ITS_WORDS.findall(tag)))
+            text = f"{rule.get('promptTitle', '')} {rule.get('prompt', '')}".strip()
+            cells = [_IN_ONE_ROW.fullmatch(area) for area in rule.get("sqref", "").split()]
+            if text and all(cells):
+                notes |= {(int(at[2]) - 1, column_of(at[1]) - 1): f"输入提示：{text}" for at in cells if at}
     return notes
 
 

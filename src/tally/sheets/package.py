@@ -178,7 +178,7 @@ class Package(Archive):
     def scan(self, sheet: SheetPart, passed: Passed | None = None) -> Scan:
         """Scan a sheet whole, its checksum included; raises `Problems` (T306, T307, T311, T804)."""
         scan = self._through(sheet, partial(scan_sheet, looks=self.looks, passed=passed))
-        scan.manual = self._manual
+        scan.manual, prompts, scan.comments = self._manual, scan.comments, {}
         for kind, part in self._relations(sheet.part).values():
             if kind in ("comments", "threadedComment", "drawing") and part in self.names:
                 if self.size(part) > MOST_NOTES:
@@ -187,6 +187,7 @@ class Package(Archive):
                 notes = shapes_of(self._root(part)) if kind == "drawing" else comments_of(self._root(part))
                 over = scan.shapes if kind == "drawing" else scan.comments
                 over |= {at: text for at, text in notes.items() if kind != "comments" or at not in over}
+        scan.comments = prompts | scan.comments
         return scan
 
     def shell(self, sheet: SheetPart) -> bytes:

@@ -20,7 +20,7 @@ from tally.sheets.colours import MOST_ROWS, Colours, coloured
 from tally.sheets.conditions import Condition, conditions_of
 from tally.sheets.look_scan import LookScan
 from tally.sheets.looks import Cells
-from tally.sheets.notes import Notes
+from tally.sheets.notes import Notes, prompts_of
 from tally.sheets.page_margins import margins_of
 from tally.sheets.styles import Looks
 from tally.sheets.table import Area, Flaw, column_of
@@ -126,6 +126,8 @@ def scan_sheet(stream: IO[bytes], looks: Looks | None = None, passed: Passed | N
             scan.conditions += conditions_of(chunk, looks or Looks())
         if _holds(chunk, b"F", b"headerFooter"):
             scan.margins += margins_of(chunk)
+        if _holds(chunk, b"V", b"dataValidation"):
+            scan.comments |= prompts_of(chunk)
         if passed is not None:
             passed(chunk, scan)
     if look_scan is None:

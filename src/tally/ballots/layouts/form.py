@@ -14,7 +14,7 @@ import numpy as np
 
 from tally.ballots.ballot_columns import BALLOT_COLUMNS
 from tally.ballots.foot import above_foot
-from tally.ballots.form_headings import NUMBERED, noted_columns
+from tally.ballots.form_headings import AFTER_A_NUMBER, NUMBERED, noted_columns, question_number
 from tally.ballots.headings import COUNTING, WRITE_IN, folded, is_write_in
 from tally.ballots.layouts.arranging import Matrix
 from tally.ballots.layouts.crossed_out import unclear
@@ -123,9 +123,8 @@ def _questions(grid: Grid, row: int, contests: Sequence[Contest], noted: frozens
             continue
         asked = _option(text, contests)
         if asked is not None:
-            again = (
-                known for known in options if _number_of(known) == asked[0]
-            )  # its later options have the number alone
+            # Its later options have the number alone.
+            again = (known for known in options if question_number(known) == asked[0].rstrip(AFTER_A_NUMBER))
             options.setdefault(next(again, asked[0]), {})[column] = asked[1]
             continue
         contest = _listed(text, [cell for cell in grid.column_texts(column, row + 1) if cell.strip()], contests)
@@ -138,10 +137,6 @@ def _questions(grid: Grid, row: int, contests: Sequence[Contest], noted: frozens
         if hits(listed, keys_of(contest)) == len(columns) > 1:
             people = {column: find_person(name, keys_of(contest)) for column, name in columns.items()}
             yield Question(question, contest, people)
-
-
-def _number_of(question: str) -> str:
-    return number[0] if (number := re.match(r"\d+", question)) else question
 
 
 def _option(heading: str, contests: Sequence[Contest]) -> tuple[str, str] | None:
@@ -229,8 +224,8 @@ def _is_option(grid: Grid, row: int, column: int, questions: Sequence[Question])
     """Tell whether a column is one more of a question that has one for each candidate, and somebody chose it."""
     heading = grid.text(row, column).strip()
     ticked = (one.text for one in questions if one.text and None not in one.columns.values())
-    asked = (text for question in ticked for text in (question, _number_of(question)))
-    rests = (heading.removeprefix(text).strip() for text in asked if heading.startswith(text))
+    asked = (text for question in ticked for text in (question, question_number(question)))
+    rests = (heading.removeprefix(text).lstrip(AFTER_A_NUMBER).strip() for text in asked if heading.startswith(text))
     if not any(rest[:1] in _BEFORE_A_NAME and not _NOBODY.search(rest) for rest in rests):
         return False
     return any(fold(text).upper() not in _UNTICKED for text in {*grid.column_texts(column, row + 1)})

@@ -11,7 +11,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from tally.counting.copies import find_copies
-from tally.counting.even_deal import dealt_alike
+from tally.counting.even_deal import dealt_alike, dealt_from_all
 from tally.counting.patterns import Patterns, patterns_of
 from tally.domain.ballot import Batch
 from tally.domain.legend import Mark
@@ -48,3 +48,21 @@ def pairs(*piles: list[list[Mark]]) -> list[tuple[int, int]]:
 def test_a_copy_that_was_sorted_and_has_four_other_ballots() -> None:
     assert pairs(box(1), box(2), sorted(box(1)[4:] + box(3)[:4])) == [(0, 2)]
     assert pairs(box(1), box(2), sorted(box(3))) == []
+
+
+@given(*[st.lists(st.integers(0, 3), max_size=3)] * 3)
+def test_every_deal_from_the_whole_is_counted_once(first: list[int], second: list[int], rest: list[int]) -> None:
+    whole, alike = first + second + rest, (Counter(first) & Counter(second)).total()
+    paired = [
+        (Counter(hand) & Counter(other)).total()
+        for hand in combinations(whole, len(first))
+        for other in combinations((Counter(whole) - Counter(hand)).elements(), len(second))
+    ]
+    found = dealt_from_all(*(np.array(pile, dtype=np.uint32) for pile in (first, second, whole)))
+    assert found == (alike, sum(pairs >= alike for pairs in paired), len(paired))
+
+
+def test_small_sorted_copies_are_told_by_the_whole_count() -> None:
+    halls = [[box(10 * seed + team)[:15] for team in range(6)] for seed in range(20)]
+    assert sum(pairs(*teams[:5], sorted(teams[0])) == [(0, 5)] for teams in halls) >= 17
+    assert not any(pairs(*teams) for teams in halls)

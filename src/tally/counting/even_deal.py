@@ -19,6 +19,8 @@ from tally.counting.patterns import KEPT, Order, Patterns
 MOST_CHANGED = 16  # ballots of a pile without their like in the other; the work grows with the cube
 _TEAMS = 24
 _ONCE_IN = 3_000  # a third of the limit for what is said
+_BY_THEMSELVES = 100
+_NEARLY, _SMALL, _HALL = 3, 60, 1_000  # ballots changed, in a pile, in all; longer piles tell by themselves
 
 
 def too_alike(parts: Sequence[Mapping[str, Patterns]]) -> Iterator[tuple[int, int, int]]:
@@ -33,7 +35,11 @@ def too_alike(parts: Sequence[Mapping[str, Patterns]]) -> Iterator[tuple[int, in
             if contest in part and part[contest].ballots <= KEPT
         }
         for (first, one), (second, other) in combinations(piles.items(), 2):
-            found = [dealt_alike(one, other)]
+            alike, ways, all_ = dealt_alike(one, other)
+            found = [(alike, ways, all_)]
+            # Two teams of one mind are too alike for the whole count, but not for a deal between the two.
+            if _BY_THEMSELVES * ways < all_ <= once_in * ways:
+                found.append(dealt_from_all(one, other, np.concatenate([*piles.values()])))
             alike, ways, all_ = alike_in_place(one, other)
             if _ONCE_IN * once_in * ways < all_ and _is_mixed(one) and _is_mixed(other):
                 found.append((alike, ways, all_))
@@ -67,6 +73,29 @@ def dealt_alike(first: Order, second: Order) -> tuple[int, int, int]:
                 if one + more <= left and other - more <= right:
                     ways[one + max(more, 0), other + max(-more, 0)] += number * choices
     return alike, sum(number for (one, other), number in ways.items() if one - other == left - right), deals
+
+
+def dealt_from_all(first: Order, second: Order, whole: Order) -> tuple[int, int, int]:
+    """Return the same for two small piles, nearly alike, that are dealt from the `whole` count: there a ballot seldom
+    finds its like in just the other pile.
+
+    >>> dealt_from_all(np.array([1, 2]), np.array([2, 1]), np.array([1, 2, 2, 1, 3, 4]))
+    (2, 4, 90)
+    """
+    alike = (Counter(first.tolist()) & Counter(second.tolist())).total()
+    left, right = len(first) - alike, len(second) - alike
+    deals = comb(len(whole), len(first)) * comb(len(whole) - len(first), len(second))
+    if max(left, right) > _NEARLY or len(first) > _SMALL or len(whole) > _HALL:
+        return alike, deals, deals
+    ways = np.zeros((len(first) + 1, left + 1, right + 1), dtype=object)  # by the first pile's ballots, and those over
+    ways[0, 0, 0] = 1
+    for heap in Counter(whole.tolist()).values():
+        before, ways = ways, np.zeros_like(ways)
+        for here in range(min(heap, len(first)) + 1):
+            for there in range(max(0, here - left), min(heap - here, here + right) + 1):
+                after = ways[here:, max(here - there, 0) :, max(there - here, 0) :]
+                after += before[tuple(map(slice, after.shape))] * (comb(heap, here) * comb(heap - here, there))
+    return alike, int(np.trace(ways[-1], right - left)), deals
 
 
 def alike_in_place(first: Order, second: Order) -> tuple[int, int, int]:

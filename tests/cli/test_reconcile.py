@@ -195,11 +195,12 @@ def test_a_copy_of_the_first_entry_is_no_second_one(second: tuple[str, ...], con
     assert tally("verify", cwd=congress).status == 0
 
 
-def test_a_workbook_saved_again_from_the_first_is_said(congress: Path) -> None:
+@pytest.mark.parametrize("slips", [1, 3])
+def test_a_workbook_saved_again_from_the_first_is_said(slips: int, congress: Path) -> None:
     """Both typists have copies of one workbook; only who saves the other's has the same slips."""
     workbook = load_workbook(congress / "ballots.xlsx")
     rows = list(workbook["党委委员"].iter_rows(min_row=2))
-    for at, sign in ((3, "O"), (8, "〇"), (20, "O")):
+    for at, sign in ((3, "O"), (8, "〇"), (20, "O"))[:slips]:
         next(cell for cell in rows[at][1:] if cell.value == "○").value = sign
     workbook.save(congress / "first.xlsx")
     workbook.properties.lastModifiedBy = "乙"

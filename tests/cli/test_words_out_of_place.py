@@ -7,6 +7,7 @@ from zipfile import ZipFile
 
 import pytest
 from openpyxl import load_workbook
+from openpyxl.comments import Comment
 from openpyxl.worksheet.datavalidation import DataValidation
 
 from building import a_workbook
@@ -122,3 +123,82 @@ def test_a_converted_entry_is_no_second_one(order: int, tmp_path: Path) -> None:
 def test_settings_saved_as_a_text(tmp_path: Path) -> None:
     (tmp_path / "election.txt").write_text("seats = 6", "utf-8")
     assert "旁边还有 election.txt" in said(tmp_path, ROWS)
+
+
+def test_ballots_below_the_end(tmp_path: Path) -> None:
+    assert "T885" in said(tmp_path, [*ROWS[:-2], ("（以下空白）",), *ROWS[-2:]])
+
+
+def test_a_name_that_many_wrote_over_the_hints(tmp_path: Path) -> None:
+    assert "钱夏至" in said(tmp_path, [(*HEAD, "提示"), *((*row, "", "", "钱夏至") for row in ROWS[1:70]), *ROWS[70:]])
+
+
+def test_a_comment_behind_many_harmless_ones(tmp_path: Path) -> None:
+    said(tmp_path, ROWS)
+    book = load_workbook(tmp_path / "ballots.xlsx")
+    for row, text in enumerate([*["已核"] * 6, "票上是叉"], 2):
+        book["党委委员"].cell(row, 2).comment = Comment(text, "")
+    book.save(tmp_path / "ballots.xlsx")
+    assert "B2“已核”、B8“票上是叉”" in tally("count", "ballots.xlsx", cwd=tmp_path).err
+
+
+@pytest.mark.parametrize(
+    ("question", "answers", "shown"),
+    [
+        ("2、提名", ("钱夏至", "(空)"), True),
+        ("2、您心目中的人", ("钱夏至", "钱夏至"), True),
+        ("2、其他意见", ("我选钱夏至", "无"), True),
+        ("2、投票轮次", ("第一轮", "第二轮"), True),
+        ("2、同样的票有几张", (2, 6), True),
+        ("2、其他意见", ("没有意见", "(空)"), False),
+        ("2、所在代表团", ("一团", "二团"), False),
+        ("2、我已阅读选举办法", ("已阅读", "已阅读"), False),
+    ],
+)
+def test_a_question_that_many_answered(question: str, answers: tuple[object, ...], shown: bool, tmp_path: Path) -> None:
+    head, *given = form("1、党委委员({})", "1、({})", question)
+    table = [head, *((*row[:-1], answers[at % 2]) for at, row in enumerate(given))]
+    assert (f"“{question}”（" in said(tmp_path, table)) is shown
+
+
+@pytest.mark.parametrize(("later", "shown"), [("15:0", True), ("09:3", False)])
+def test_a_form_that_was_used_twice(later: str, shown: bool, tmp_path: Path) -> None:
+    head, *given = form("1、党委委员({})", "1、({})")
+    table = [
+        (at, f"2099/1/5 {later if nth >= 60 else '09:0'}{nth % 10}", *row) for nth, (at, _, *row) in enumerate(given)
+    ]
+    assert ("前60行、后60行" in said(tmp_path, [head, *table])) is shown
+
+
+def test_a_question_with_brackets_of_its_own(tmp_path: Path) -> None:
+    a_workbook(tmp_path / "a.xlsx", {"Sheet1": form("1、党委委员候选人（多选）({})", "1({})")})
+    shown = tally("count", "a.xlsx", "--seats=7", cwd=tmp_path).out
+    assert (NAMES[0] in shown, "多选" in shown) == (True, False)
+
+
+def test_a_vote_held_again_is_no_second_team(tmp_path: Path) -> None:
+    a_workbook(tmp_path / "a.xlsx", {"第一遍": ROWS[:61], "第二遍": [HEAD, *ROWS[61:]]})
+    assert "T125" in tally("count", "a.xlsx", "--seats=7", cwd=tmp_path).err
+
+
+@pytest.mark.parametrize(("question", "read"), [("您是否赞成{}同志？", True), ("您是否反对{}同志？", False)])
+def test_a_question_for_each_candidate(question: str, read: bool, tmp_path: Path) -> None:
+    head = ("序号", "提交答卷时间", *(f"{at}、{question.format(name)}" for at, name in enumerate(NAMES, 1)))
+    words = {"○": "赞成", "×": "不赞成"}
+    given = ((at, "10:00", *map(words.get, ballot)) for at, ballot in enumerate(HALL, 1))
+    a_workbook(tmp_path / "a.xlsx", {"Sheet1": [head, *given]})
+    run = tally("count", "a.xlsx", "--seats=7", cwd=tmp_path)
+    assert (f"何秋分 {VOTES[6]} " in " ".join(run.out.split())) is read
+
+
+def test_a_cell_that_was_deleted_from_a_column(tmp_path: Path) -> None:
+    column = [*(ballot[6] for at, ballot in enumerate(HALL) if at != 105), ""]
+    table = [HEAD, *((*row[:7], mark, *row[8:]) for row, mark in zip(ROWS[1:], column, strict=True))]
+    assert "错上了一行" in said(tmp_path, table)
+
+
+@pytest.mark.parametrize(("ballot", "asked"), [("○○○○○○○××", True), ("○○○○○○×○×", False)])
+def test_one_ballot_with_its_signs_exchanged(ballot: str, asked: bool, tmp_path: Path) -> None:
+    ballots = [*HALL]
+    ballots[HALL.index(ballot)] = ballot.translate(str.maketrans("○×", "×○"))
+    assert ("录反了符号" in said(tmp_path, rows(ballots))) is asked

@@ -31,8 +31,8 @@ def voted_twice(tmp_path_factory: pytest.TempPathFactory) -> Path:
     folder = shutil.copytree(ROOT / "sample_ballots" / "tie", tmp_path_factory.mktemp("twice") / "tie")
     for command in ("count ballots.xlsx", "seal", "next"):
         assert tally(*command.split(), cwd=folder).status in (0, 3)
-    rows = [(number, *("○×" if number < 8 else "×○")) for number in range(1, 13)]
-    a_workbook(folder / REVOTE / "ballots.xlsx", {"党委委员": [("票号", "甲立春", "丙惊蛰"), *rows]})
+    rows = [(number, *("×○" if number < 8 else "○×")) for number in range(1, 13)]
+    a_workbook(folder / REVOTE / "ballots.xlsx", {"党委委员": [("票号", "丙惊蛰", "甲立春"), *rows]})
     assert count_by_hand("ballots.xlsx", cwd=folder / REVOTE).status == 0
     assert tally("seal", cwd=folder / REVOTE).status == 0
     return folder
@@ -80,7 +80,7 @@ def test_the_first_votes_code_does_not_excuse_an_overturned_revote(town: Path) -
 
 
 def test_a_changed_revote_shows_from_above(town: Path) -> None:
-    in_cell(f"{REVOTE}/ballots.xlsx", 0, "B2", "×")(town)
+    in_cell(f"{REVOTE}/ballots.xlsx", 0, "C2", "×")(town)
     assert answer(town, "verify") == (1, {"T689"})
 
 
@@ -177,7 +177,7 @@ def test_a_renamed_sheet_is_one_change(town: Path) -> None:
 def test_a_corrected_revote_is_followed_from_above_and_stands_once(town: Path, voted_twice: Path) -> None:
     old = code(town / REVOTE)
     tally("seal", "--reopen", "--by", "甲", "--reason", "乙", cwd=town / REVOTE)
-    in_cell(f"{REVOTE}/ballots.xlsx", 0, "C13", "×")(town)
+    in_cell(f"{REVOTE}/ballots.xlsx", 0, "B13", "×")(town)
     assert count_by_hand("ballots.xlsx", cwd=town / REVOTE).status == 0
     line = f"diff {REVOTE}/out/replaced/{old}"
     assert line in tally("verify", old, cwd=town).err
@@ -310,3 +310,39 @@ def test_a_revote_that_was_dragged_up_is_told_to_go_back(town: Path) -> None:
     moved = (town / REVOTE).rename(town / "再次投票")
     said = tally("verify", cwd=moved).err
     assert ("放回 next/ 下面" in said, "没有一起拷来" in said) == (True, False)
+
+
+def test_what_is_asked_of_a_revotes_ballots_is_said_from_above(town: Path) -> None:
+    book = openpyxl.load_workbook(town / REVOTE / "ballots.xlsx")
+    book.properties.lastModifiedBy = "乙"
+    book.save(town / REVOTE / "ballots.xlsx")
+    assert "12张选票没有变化" in tally("verify", cwd=town).err
+
+
+def test_a_correction_says_that_it_ends_the_revote(town: Path) -> None:
+    tally("seal", "--reopen", "--by", "甲", "--reason", "乙", cwd=town)
+    book = openpyxl.load_workbook(town / "ballots.xlsx")
+    book.worksheets[0][approval_of("甲立春", town)] = "×"
+    book.save(town / "ballots.xlsx")
+    tally("count", "ballots.xlsx", cwd=town)
+    tally("report", "--only=D22", cwd=town)
+    assert "那一次的结果不再算数" in next(town.glob("out/D22*.txt")).read_text("utf-8")
+
+
+@pytest.mark.parametrize("changed", [False, True])
+def test_a_proof_that_was_saved_before_the_reopening(changed: bool, town: Path) -> None:
+    signed = sha256((town / "out" / "seal.json").read_bytes()).hexdigest()
+    book = openpyxl.load_workbook(town / "out" / "proof.xlsx")
+    if changed:
+        book.worksheets[1]["D5"] = "改过"
+    book.save(town / "out" / "proof.xlsx")
+    tally("seal", "--reopen", "--by", "甲", "--reason", "乙", cwd=town)
+    assert tally("verify", signed, cwd=town).status == changed
+
+
+def test_an_unfinished_copy_is_called_so(town: Path) -> None:
+    kept, signed = town / "out" / "counted.zip", journal.read(town / "out")[-1]["hash"]
+    kept.write_bytes(kept.read_bytes()[:200])
+    (town / "out" / "journal.jsonl").unlink()
+    told = tally("verify", signed, cwd=town).err
+    assert ("没有拷完" in told, "要有封存时的日志" in told) == (True, True)

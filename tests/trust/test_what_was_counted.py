@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import subprocess
+import sys
 from pathlib import Path
 
 import openpyxl
@@ -130,8 +132,16 @@ def test_a_formula_does_not_count_a_sign_that_only_looks_alike(total: int, asked
     assert ("T857" in tally("count", "ballots.xlsx", cwd=tmp_path).err) == asked
 
 
-def test_headings_that_changed_places_are_asked_about_by_verify_too(tmp_path: Path) -> None:
-    rows = [("票号", *NAMES[:2], NAMES[3], NAMES[2]), *numbered(*TEN)[1:]]
+def test_the_script_takes_two_spellings_for_one_write_in(tmp_path: Path) -> None:
+    written = [(*"○×××", "李明", "○"), (*"○×××", "李　明", "○"), (*"○×××", "李明", "√")]
+    announce(a_whole_folder(tmp_path, [*written, *["○○○×"] * 7]))
+    shown = subprocess.run([sys.executable, "out/recount.py"], cwd=tmp_path, capture_output=True, check=True).stdout
+    assert "就不同" not in shown.decode()
+
+
+@pytest.mark.parametrize("order", ["0132", "1032", "3210"])
+def test_headings_that_changed_places_are_asked_about_by_verify_too(order: str, tmp_path: Path) -> None:
+    rows = [("票号", *(NAMES[int(at)] for at in order)), *numbered(*TEN)[1:]]
     a_workbook(a_whole_folder(tmp_path) / "ballots.xlsx", {"党委委员": rows})
     announce(tmp_path)
     assert answer(tmp_path, "verify") == (0, {"T219"})

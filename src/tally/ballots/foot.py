@@ -34,7 +34,7 @@ _FIGURES = regex(  # what a row of results is called where a 票号 would stand
     "|[减扣]除?:?(无效|废)票"
     "|(手工|人工|电脑|黑板|唱票|复核|复点)+(合计|统计|汇总|计票|得票|结果|票数?|数)?"
 )
-_OF_A_HEAP = regex("(弃权|反对|不赞成|不同意)票?:?|复核|复点")
+_OF_A_HEAP = regex(r"(弃权|反对|不赞成|不同意)票?:?|复核|复点|\W*(以下|下面)均?为?(空白|无内容)\W*")
 _SHORT_LABELS = frozenset({*"○×√空", "差额", "差数"})
 _TICKED = regex("(核对|校验)(结果|情况)?[:：]?")  # right below totals
 _SENTENCE = regex(r"(?=.*[，,。；;：:！!])(?=.*[\u4e00-\u9fff\d]{8})")  # no list of names: none is that long

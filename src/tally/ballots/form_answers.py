@@ -169,6 +169,21 @@ def _of_another_hour(grid: Grid, column: int, moments: Sequence[re.Match[str] | 
             rows=others[:_NAMED],
         )
         yield warning("T886", grid.place(0, column), found, _REMEDY)
+    else:
+        yield from _of_two_sittings(grid, column, times)
+
+
+def _of_two_sittings(grid: Grid, column: int, times: Sequence[int]) -> Iterator[Problem]:
+    """Warn of such a pause in the midst of the answers: the form was used again, after a rehearsal or a first round."""
+    pause, before = max((later - one, at) for at, (one, later) in enumerate(pairwise(times), 1))
+    if pause > max(_PAUSE, times[-1] - times[0] - pause):
+        found = say(
+            "提交时间分成两段，前{first}行、后{then}行，相隔{minutes}分钟，都已计入：可能是两次投票",
+            first=before,
+            then=len(times) - before,
+            minutes=pause,
+        )
+        yield warning("T886", grid.place(0, column), found, _REMEDY)
 
 
 def _repeated(grid: Grid, column: int, headings: Sequence[str]) -> Iterator[Problem]:

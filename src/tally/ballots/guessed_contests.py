@@ -35,7 +35,7 @@ from tally.domain.regex import regex
 from tally.folder.profiles import Profile, fold_label, shipped
 from tally.names.brackets import describes
 from tally.names.namesakes import told_apart
-from tally.names.normalise import ADDED, normalise
+from tally.names.normalise import ADDED, ASKED, normalise
 from tally.names.titles import is_likely_name
 from tally.sheets.annotations import is_result
 from tally.sheets.grid import Flags, Grid
@@ -43,7 +43,7 @@ from tally.sheets.grid import Flags, Grid
 MOST_PEOPLE = 1000
 _NAMESAKES = 3  # of one name on one ballot
 _OFFICE = "[党纪]工?委(委员)?"
-_OPTION = regex(r"(.{1,60}?)\s*[\[【(（:：—–](.{2,12}?)[\]】)）]?")
+_OPTION = regex(r"(.{1,60}?)\s*[\[【(（:：—–](?![^\[【(（]*[\]】)）].)(.{2,12}?)[\]】)）]?")
 _QUESTION = regex(r"\d{1,3}[、.．]\s*(.{2,12}?)(?:[(（\[【]单选题?.)?")
 SIGNLIKE = frozenset(
     {"", "1", "0", "是", "否", "approve", "oppose", "yes", "no", "true", "false", "y", "n", "同意", "不同意"}
@@ -125,7 +125,8 @@ def _is_of_the_one_before(grid: Grid, column: int) -> bool:
 
 def _of_questions(grid: Grid) -> tuple[Contest, ...]:
     """Return the contest of an on-line form that has a numbered question for each name: 1、甲一."""
-    asked = [one[1] for one in map(_QUESTION.fullmatch, grid.row_texts(0)) if one and _is_somebody(one[1])]
+    bare = (ASKED.sub("", text).removesuffix("同志") for text in grid.row_texts(0))
+    asked = [one[1] for one in map(_QUESTION.fullmatch, bare) if one and _is_somebody(one[1])]
     of_people = 2 * sum(map(is_likely_name, asked)) > len(asked) > 1
     return _one(grid, asked) if of_people and noted_columns([*map(folded, grid.row_texts(0))]) else ()
 

@@ -7,13 +7,12 @@ by it: that these do not count, or count otherwise. So they are found by their p
 from __future__ import annotations
 
 import re
-from collections.abc import Container, Iterator, Sequence
+from collections.abc import Container, Sequence
 
 import numpy as np
 
 from tally.ballots.equal_ballots import several_in_remark
 from tally.ballots.foot import Rows
-from tally.ballots.form_headings import noted_columns
 from tally.ballots.headings import BOOKKEEPING, HEADER_WITHIN, HINTS, NEVER_READ, folded, row_sums
 from tally.ballots.layouts.layout import Part, kind_of
 from tally.ballots.layouts.tally_blocks import IN_STROKES, Block, blocks_of, is_label
@@ -21,17 +20,16 @@ from tally.ballots.layouts.team_pile import as_read
 from tally.ballots.own_words import most_ballots
 from tally.ballots.remarks import Cell, Pile, is_settled, says_faulty, says_void, void_already
 from tally.ballots.routine_words import is_routine
+from tally.ballots.unread_columns import for_other_ends
 from tally.ballots.unread_words import is_harmless
 from tally.domain.election import Election
 from tally.domain.legend import WORDS, fold
 from tally.domain.regex import regex
 from tally.names.normalise import name_key
+from tally.names.titles import is_likely_name
 from tally.sheets.annotations import is_day
 from tally.sheets.grid import Grid
 
-_OF_THE_ELECTOR = regex(
-    "性别|民族|年龄|学历|支部|单位|部门|[村团组]$|社区|选区|地区|合计|小计|总[数计]|[成对权中选]人?数|建议|其他意见"
-)
 _BESIDE_VOTES = regex(
     "[序编]号|名次|排[名序]|[率比%％]|年龄|出生|[合总共累]计|过半|半数|正字|页|[相之]差|差额|其中(?!无效|废|重复)|张数$"
 )
@@ -61,7 +59,7 @@ def _beside_ballots(grid: Grid, piles: Sequence[Pile]) -> dict[Cell, str]:
         return {}
     rows = np.unique(np.concatenate([pile.cells[0].ravel() for pile in piles])) - top
     above = range(max(rows[0] - HEADER_WITHIN, 0), rows[0])
-    known = {at for row in above for at in _for_other_ends(grid.row_texts(row))} | row_sums(grid)
+    known = {at for row in above for at in for_other_ends(grid.row_texts(row))} | row_sums(grid)
     found: dict[Cell, str] = {}
     signs = grid.told(lambda text: fold(text) in ("○", "×", *_VOID_AS))
     for column in known.intersection(unread) if signs.any() else ():  # a row that was typed one column off
@@ -87,22 +85,15 @@ def _typed_over(grid: Grid, rows: Rows, column: int) -> dict[Cell, str]:
         lambda text: not text.isascii() and text not in HINTS and (several_in_remark(text) or not _is_plain(text))
     )
     some = rows[words[grid.codes[column, rows]]].tolist()
-    return {grid.cell_of(row, column): grid.text(row, column) for row in some if 4 * len(some) <= len(rows)}
+    if 4 * len(some) > len(rows):  # somebody's own formula, or a name that many have written in
+        names = {code for code in grid.used(grid.codes[column, some]) if is_likely_name(grid.texts[code])}
+        some = [row for row in some if grid.codes[column, row] in names]
+    return {grid.cell_of(row, column): grid.text(row, column) for row in some}
 
 
 def _read(pile: Pile) -> list[int]:
     origin = pile.batch.origin
     return [*pile.batch.columns.values()] if origin is None else np.unique(origin.columns).tolist()
-
-
-def _for_other_ends(texts: Sequence[str]) -> Iterator[int]:
-    """Yield the columns that a row calls somebody's own bookkeeping, or facts about the elector."""
-    headings = [*map(folded, texts)]
-    noted = noted_columns(headings) if any(headings) else ()
-    for at, heading in enumerate(headings):
-        of_time_or_sender = at in noted and "状态" not in heading
-        if of_time_or_sender or heading in BOOKKEEPING | NEVER_READ or _OF_THE_ELECTOR.search(heading):
-            yield at
 
 
 def _is_plain(text: str) -> bool:
@@ -184,7 +175,7 @@ def beside_numbers(grid: Grid, piles: Sequence[Pile]) -> dict[Cell, str]:
     for head in grid.rows_with(lambda text: kind_of(text) == "number", HEADER_WITHIN, digits=False)[:1]:
         headings = grid.row_texts(head)
         numbers = next(at for at, text in enumerate(headings) if kind_of(text) == "number")
-        skipped = {numbers, *_for_other_ends(headings)}
+        skipped = {numbers, *for_other_ends(headings)}
         of_ballots = "票" in headings[numbers]  # under 序号 stands any list
         names = {who.key for pile in piles for who in pile.contest.candidates}
         for row in range(head + 1, min(grid.rows, head + 1 + sum(pile.batch.ballots for pile in piles))):

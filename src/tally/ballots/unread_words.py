@@ -1,14 +1,12 @@
 """Words in a ballot file that no count follows, though whoever wrote them may believe that it does (T885).
 
 What is known to contradict a ballot is refused (`remarks`). But no list of such words ends: so a 备注 beside a ballot
-that counts in full is shown unless it is known to be harmless, and so is a note around the ballots; a column is shown
-where it speaks of votes.
+that counts in full is shown unless it is known to be harmless, and so is a note around the ballots.
 """
 
 from __future__ import annotations
 
 import re
-from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import cache
 
@@ -42,7 +40,6 @@ from tally.domain.problem import Problem, info, warning
 from tally.domain.text_width import quoted
 from tally.names.brackets import describes
 from tally.names.titles import is_likely_name
-from tally.sheets.annotations import is_total
 from tally.sheets.grid import Grid
 from tally.sheets.table import address
 
@@ -113,7 +110,6 @@ _ON_BOTH = r"\d号[^。]{0,30}(两[种类]|党委.{0,4}纪委)[^。，,]{0,8}(?<
 _A_SIGN = "^[^没未无不]*[○√圈勾钩]"
 _UNCLEAR = "不清|模糊|涂|划[掉去]|难辨"
 OTHER_PAPERS = "[议日流]程|名[册单]|签到|主持|办法|须知|座[位次]|简[历介]|分工"  # sheets that have words of their own
-_DECIDES = "说明|选谁|重复|有效|无效|废|删除|计入|另[选推]|推荐|其[他它](人|候选|$|\\W)|权重|valid|delete|write.?in"
 
 
 def unread_words(
@@ -159,16 +155,7 @@ def unread_words(
     margins = [text for text in grid.margins if is_note(text) or of_votes(text, contests, written)]
     if tables:
         cells = _unexplained(cells, piles) | other_marks(tables, piles) | other_numbers(tables, piles)
-    return _said(grid, cells, margins)
-
-
-def unused_columns(grid: Grid, row: int, columns: Sequence[int]) -> list[Problem]:
-    """Say that columns of an export are not read (T255); warn of those that seem to say what counts."""
-    if not columns:
-        return []
-    deciding = {grid.cell_of(row, column): grid.text(row, column) for column in columns if _decides(grid, row, column)}
-    found = say("有{count}列没有用到，从“{heading}”起", count=len(columns), heading=grid.text(row, columns[0]).strip())
-    return [info("T255", grid.place(row, columns[0]), found), *_said(grid, deciding)]
+    return not_followed(grid, cells, margins)
 
 
 def _notes(rows: Iterable[dict[Cell, str]], names: Sequence[str], *, wide: bool) -> Iterator[tuple[Cell, str]]:
@@ -194,22 +181,6 @@ def _notes(rows: Iterable[dict[Cell, str]], names: Sequence[str], *, wide: bool)
                 elif len(text) > 4 and (not listed or cell[1] in remarks):
                     yield cell, text
             remarks |= {cell[1] for cell in heads if labels[cell] == REMARK_HEADING}
-
-
-def _decides(grid: Grid, row: int, column: int) -> bool:
-    heading = folded(grid.text(row, column))
-    if is_total(heading):  # of equal ballots, where some stand alone and some are many; sums of marks lie together
-        figures = sorted(int(text) for text in grid.column_texts(column, row + 1) if re.fullmatch(r"\d{1,9}", text))
-        return len({*figures}) > 1 and figures[0] > 0 and 2 * figures[(len(figures) - 1) // 2] <= figures[-1]
-    cells = grid.column_texts(column, row + 1)
-    if re.search(_DECIDES, heading):
-        return len({*cells}) > 1 or any(map(is_likely_name, cells[:1]))
-    return "" in cells and heading not in BOOKKEEPING and any(map(is_likely_name, _repeated(cells)))
-
-
-def _repeated(cells: Sequence[str]) -> list[str]:
-    """Return the text that stands most often, if more than twice: a name so written is no sender's."""
-    return [text for text, times in Counter(filter(None, cells)).most_common(1) if times > 2]
 
 
 def _remarks(tables: Sequence[Grid], piles: Sequence[Pile]) -> dict[Cell, str]:
@@ -351,7 +322,8 @@ def _standing(contests: Sequence[Contest]) -> list[str]:
     return [who.name for one in contests for who in one.candidates if who.name not in (one.withdrawn or ())]
 
 
-def _said(grid: Grid, cells: dict[Cell, str], margins: Sequence[str] = ()) -> list[Problem]:
+def not_followed(grid: Grid, cells: dict[Cell, str], margins: Sequence[str] = ()) -> list[Problem]:
+    """Quote some cells, and texts of the page's margins, in one warning; `--verbose` has the rest."""
     if not cells and not margins:
         return []
     first = {quoted(text): cell for cell, text in sorted(cells.items(), reverse=True)}

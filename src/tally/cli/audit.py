@@ -94,6 +94,10 @@ def command(
 
         for plan in made:
             console.show(_plan(plan, changes[plan.contest.id], content, limit, console))
+        for contest in content["contests"]:
+            if contest["outcome"]["status"] == "void":
+                void = say("选举无效，没有结果可以改变。")
+                console.show(say("{office}：{sentence}", office=contest["office"], sentence=void))
         unusual = Limits(_limit(share, "--share"), chance)
         for note in notes(read, content, piles, typists_of(content, read.folder), unusual):
             line = say("{office}：{found}。{remedy}", office=note.place, found=note.found, remedy=note.remedy)

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated, Any
+from typing import TYPE_CHECKING, Annotated
 from unicodedata import normalize
 
 import typer
@@ -17,6 +17,7 @@ from tally.domain.problem import Problem, error, errors_among, warning
 
 if TYPE_CHECKING:
     from tally.records.printed_values import PrintedValue
+    from tally.records.verify import Verification
 
 _NAMED = 8  # files
 _GROUP = "[0-9A-Za-z]{4}"
@@ -61,7 +62,7 @@ def command(
     if any(problem.code == "T691" for problem in errors_among(result.problems)):
         _answer(console, result.record["check_code"], result.figures, result.problems)
     typed = named(words, list(values_on_papers(result, path, given))) if words else []
-    unknown = _confirm(console, typed, result.record, merged=any(path.parent.glob("*.partial.json")))
+    unknown = _confirm(console, typed, result, merged=any(path.parent.glob("*.partial.json")))
     left = left_to_type(result, path, given, {one.value for _, one in typed if one})
     # A folder that does not know a signed code may agree with itself all the same.
     recounted = result.recounted and not any(problem.code == "T861" for problem in unknown)
@@ -84,7 +85,7 @@ def _is_path(word: str) -> bool:
 
 
 def _confirm(
-    console: Console, values: Sequence[tuple[str, PrintedValue | None]], record: Mapping[str, Any], *, merged: bool
+    console: Console, values: Sequence[tuple[str, PrintedValue | None]], result: Verification, *, merged: bool
 ) -> list[Problem]:
     """Say of each value typed what it is of; return a problem (T861) for one that is of nothing here."""
     from tally.records.ballot_changes import compared_with_now
@@ -99,7 +100,9 @@ def _confirm(
             remedy = say(
                 "照纸上再打一遍，核验码、结果码要打全；仍然没有的，纸和文件夹不是同一次计票的，或有一样被改动过"
             )
-            if record.get("previous"):
+            if any(problem.code == "T632" for problem in result.problems):
+                remedy = say("是工作日志的校验值的，要有封存时的日志才能核对；不是的，{remedy}", remedy=remedy)
+            if result.record.get("previous"):
                 remedy = say("是此前那次投票的文书上的，到那次的选举目录里打；不是的，{remedy}", remedy=remedy)
             if merged:
                 remedy = say(

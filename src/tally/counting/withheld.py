@@ -51,6 +51,7 @@ class Why(IntEnum):
     CIRCLED = auto()  # ○ abstains, and only one candidate has any
     CALLED_VALID = auto()  # too many choices in a pile that people have found valid
     MOVED_UP = auto()  # in a row that ends one cell short: whose × may be the one before, which was `SKIPPED`
+    PULLED_UP = auto()  # one choice too many, which stands in a column that ends one cell short
 
 
 OF_A_RUN = (Why.DRAGGED, Why.MISREAD, Why.INSTEAD, Why.BUNCHED)
@@ -139,6 +140,11 @@ def withheld(batch: Batch, contest: Contest, method: Method, rulings: Collection
         ):
             yield Withheld(Why.SKIPPED, number(ballot), (at,))
             yield from [Withheld(Why.MOVED_UP, number(ballot), (at + 1,))] if moved else ()
+    for at in (at for ballot, at in batch.skipped if ballot == batch.ballots - 1):
+        column = batch.marks[at] == int(Mark.APPROVE)
+        for ballot in (np.flatnonzero(column[1:] & ~column[:-1]) + 1).tolist():
+            if batch.marks[at, -1] == Mark.ABSTAIN and room(ballot) == -1 and not batch.void[ballot]:
+                yield Withheld(Why.PULLED_UP, number(ballot), tuple(having(ballot, Mark.APPROVE)))
     if valid := {number_key(ruling.ballot) for ruling in rulings if ruling.read_as is ReadAs.VALID}:
         ruled = {(number_key(ruling.ballot), ruling.candidate) for ruling in rulings}
         for ballot, key in enumerate(map(number_key, batch.numbers or ())):
@@ -185,10 +191,13 @@ def _misread(batch: Batch, contest: Contest, drags: Sequence[tuple[int, range]])
 
 def _named_instead(batch: Batch, contest: Contest) -> Iterator[tuple[int, list[int]]]:
     """Yield the few ballots that approve just as many as are to lose and oppose nobody, with all the others: callers
-    read out who is crossed out."""
+    read out who is crossed out. So too a lone one that opposes all the others: its signs may be exchanged."""
     surplus = len(batch.marks) - contest.seats
     if 0 < 2 * surplus < contest.seats:
         approved = batch.marks == int(Mark.APPROVE)
         short = np.flatnonzero((approved.sum(axis=0) == surplus) & ~(batch.marks == int(Mark.OPPOSE)).any(axis=0))
+        contrary = np.flatnonzero((batch.marks == int(Mark.OPPOSE)).sum(axis=0) >= contest.seats)
+        if len(contrary) == 1 and approved[:, contrary].sum() == surplus:
+            short = np.union1d(short, contrary)
         for ballot in short.tolist() if _SELDOM * len(short) <= batch.ballots else ():
             yield ballot, np.flatnonzero(~approved[:, ballot]).tolist()

@@ -29,6 +29,7 @@ from tally.documents.sources import font_file
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, error, warning
 from tally.records.atomic import SEAL
+from tally.records.cut_short import CUT_SHORT, is_cut_short
 from tally.records.left_by_programs import READ, is_for_people, is_left_by_a_program
 from tally.records.originals import FILE as ORIGINALS
 from tally.records.originals import not_originals
@@ -87,7 +88,8 @@ def changed_papers(
     ever = cache(lambda: {**also, **printed_and_gone(record, folder, root, extra), **expected})  # seldom needed
     if foreign := not_originals(record, folder):
         found = say("这些不是计票时的原件：{files}", files=foreign)
-        problems.append(error("T865", ORIGINALS, found, _PACK_AGAIN))
+        broken = (folder / ORIGINALS).is_file() and is_cut_short(folder / ORIGINALS)
+        problems.append(error("T865", ORIGINALS, CUT_SHORT if broken else found, _PACK_AGAIN))
     for name in names:
         again = again_by(folder / name)
         if name in others and (earlier := of_an_earlier_record(folder / name, folder)):

@@ -19,6 +19,7 @@ from tally.ballots.headings import COVER
 from tally.ballots.remarks import BLANK_BALLOT
 from tally.domain.ballot import Batch
 from tally.domain.election import Contest, Election, InputFile
+from tally.domain.legend import fold
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, warning
 from tally.domain.regex import regex
@@ -129,14 +130,16 @@ def _meet(file: InputFile, other: InputFile) -> bool:
 
 def saved_again(election: Election, first: Entry, second: Entry) -> list[Problem]:
     """Say which workbooks of the second entry seem to be saved from the first (T359): created at the same moment, with
-    the same slips and notes in the same places. Of one that is called a copy a single one tells."""
+    the same slips and notes in the same places. Of one that is called a copy a single one tells, and so does a sign
+    that only looks like the right one (〇 for ○), which no ballot dictates."""
     known = {slips: path for path, slips in _slips(election, first).items() if slips}
     problems = []
     for path, slips in _slips(election, second).items():
         other = known.get(slips)
+        mistyped = any(column != REMARK_HEADING and fold(text) != text for *_, column, text in slips)
         if (
             other is not None
-            and (len(slips) >= FEWEST or _COPY.search(path))
+            and (len(slips) >= FEWEST or mistyped or _COPY.search(path))
             and (created := _created(election.folder / path))
             and created == _created(election.folder / other)
         ):

@@ -21,6 +21,7 @@ from tally.handover.prepared_votes import not_as_prepared
 from tally.handover.rival_entries import with_rival_entries
 from tally.handover.sealed_ballots import with_ballots_compared
 from tally.handover.side_words import side_words
+from tally.handover.signed_values import signed_values
 from tally.handover.uncompared import other_records, uncompared, words_in_the_index, words_in_the_manifest
 from tally.records import journal
 from tally.records.after_the_count import corrected_elsewhere, replaced_since
@@ -37,7 +38,7 @@ from tally.records.noted_count import told_otherwise
 from tally.records.other_readings import other_settings
 from tally.records.paper_index import said_before
 from tally.records.partial import remark_of
-from tally.records.printed_values import PrintedValue, of_record, printed_values, replaced_codes, sealed_as_replaced
+from tally.records.printed_values import PrintedValue, of_record, replaced_codes, sealed_as_replaced
 from tally.records.publish import out_folder
 from tally.records.put_back import put_back
 from tally.records.seal import SAMPLE, damaged_manifest, elections_below, files_beside
@@ -118,7 +119,7 @@ def values_on_papers(result: Verification, path: Path, election: Path | None) ->
     """Yield the values on the papers of a verified vote, and on those of the votes after it that were counted."""
     out = out_folder(path)
     root = (election or out).parent
-    for one in printed_values(result.record, out, root):
+    for one in signed_values(result.record, out, root):
         present = one.value == result.record["check_code"] and path.parent == out
         yield replace(one, besides=_with_elected(_history(out), result.record) if present else _printed_since(one, out))
     if path.parent != out:
@@ -129,7 +130,7 @@ def values_on_papers(result: Verification, path: Path, election: Path | None) ->
             )
     valid = built_on(root, result.record["check_code"])
     for name, record in built_on(root, result.record["check_code"], ever=True).items():
-        for one in printed_values(record, root / name / OUT, root / name):
+        for one in signed_values(record, root / name / OUT, root / name):
             what = say("后来的投票（{folder}）里{what}", folder=name, what=one.what)
             told = (
                 _with_elected(say("{folder}：{history}", folder=name, history=_history(root / name / OUT)), record)
@@ -253,7 +254,8 @@ def _warned_of(result: Verification) -> Iterator[Problem]:
 
 def _later_vote(root: Path, name: str, verified: Collection[Path], *, follows: bool) -> list[Problem]:
     """Say whether a later vote holds (T688), or not (T689; a warning where it `follows` another record); then which
-    records it takes up from elsewhere (T687, T898), and what other entries and hand counts have against it."""
+    records it takes up from elsewhere (T687, T898), what other entries and hand counts have against it, and what is
+    asked about its ballots."""
     if not (root / name / OUT / FILE).is_file():
         return [info("T688", name, say("为后来的投票准备的目录，没有计票记录：里面的文件都不是结果"))]
     remedy = say("看是哪一处：tally verify {folder}", folder=(root / name).as_posix())
@@ -276,11 +278,13 @@ def _later_vote(root: Path, name: str, verified: Collection[Path], *, follows: b
     ]
     if beside := (*along, *_unsealed_beside(root / name, result)):
         found = say("{found}。这些文件的内容没有与记录核对，不能当作结果：{files}", found=found, files=beside)
-    noted = (one for one in problems if one.severity is Severity.WARNING or one.code == "T697")
+    noted = [one for one in problems if one.severity is Severity.WARNING or one.code == "T697"]
+    entries = {file["path"] for file in result.record["inputs"] if file["role"] == "ballots"}
     taken = [
         replace(one, place=seen_from(root / name / one.place, root))
         for one in problems
         if one.code in ("T615", "T687", "T857", "T873", "T889", "T898")
+        or (one in noted and one.place.partition(" › ")[0] in entries)
     ]
     if places := tuple(dict.fromkeys(one.place for one in noted)):
         return [warning("T688", name, say("{found}。要注意的有：{places}", found=found, places=places), remedy), *taken]

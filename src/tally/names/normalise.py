@@ -28,6 +28,7 @@ ADDED = regex(  # an on-line form's question or letter, a number in a list, 同�
     r"^\s*(\d{1,3}[.．、][^—]{1,60}—+|[A-Z][.．、])\s*(?=[^ -~])"
     r"|^\s*[(（]?\d{1,3}(\s*[)）.．、:：号]|\s)\s*(?=\D)|\s*同\s*志\s*$"
 )
+ASKED = regex("[您你]?是否(赞成|同意)[?？]?|(?<=同志)[?？]$")  # round the name in a form's question
 _PLAIN = regex(r"[\u4e00-\u9fff]+|[0-9]+")
 _LONGEST = 400  # characters of a name with all that may stand round it
 _SPACES = regex(r"\s+")
@@ -127,7 +128,7 @@ def find_person(text: str, persons: Mapping[str, T]) -> T | None:
 
 @lru_cache(maxsize=4096)  # every layout asks about the same headings
 def _without_added(text: str) -> str:
-    return ADDED.sub("", text)
+    return ADDED.sub("", ASKED.sub("", text))
 
 
 def _find(text: str, persons: Mapping[str, T]) -> T | None:

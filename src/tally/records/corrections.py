@@ -184,6 +184,10 @@ def _elected(old: Mapping[str, Any], new: Mapping[str, Any]) -> Iterator[Message
                     yield say("{old}与{new}可能是同一个人，只是改正了姓名；请核对。", old=was, new=name)
             if level:
                 yield say("{names}现在与别人票数相等，还没有定。", names=level)
+            if (tied := earlier["outcome"]["tied"]) and tied != contest["outcome"]["tied"]:
+                yield say(
+                    "原来票数相等的是{names}；已经在他们中间再次投过票的，那一次的结果不再算数。", names=tuple(tied)
+                )
 
 
 def _correction(old: Mapping[str, Any], new: Mapping[str, Any], ballots: Sequence[ContestChanges] | None) -> Message:

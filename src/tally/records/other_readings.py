@@ -21,7 +21,8 @@ from tally.records.vote_chain import OUT
 
 Votes = Counter[int | str]
 Printed = Mapping[str, Mapping[str, Any]]
-_SINGLY = (Why.PADDED, Why.SKIPPED, Why.UNEXPLAINED, Why.BUNCHED, Why.CALLED_VALID)  # not all were approvals
+# Not all of these were approvals.
+_SINGLY = (Why.PADDED, Why.SKIPPED, Why.UNEXPLAINED, Why.BUNCHED, Why.CALLED_VALID, Why.PULLED_UP)
 _CHECKIN = "checkin.json"
 _HARDLY = 20  # one ballot in so many
 _LOOK_AGAIN = say("再看原票：符号漏录、录错的改正；与原票相同的，不用改")
@@ -51,6 +52,7 @@ _WITHHELD = {
     Why.MISREAD: (say("这几行与其余的票大不相同：可能录反了符号、录成了划掉的人，或整行错了一列"), _LOOK_AGAIN),
     Why.CIRCLED: (say("○按选举办法是弃权，这一摞只有一个人有○：可能是把赞成录成了○"), _LOOK_AGAIN),
     Why.CALLED_VALID: (say("录在“有效票”里，却选得过多，按无效票计：可能有一格录错了"), _LOOK_AGAIN),
+    Why.PULLED_UP: (say("多选了一人，那一列的最后一格又空着：可能删去过一格，下面的都错上了一行"), _LOOK_AGAIN),
     Why.PADDED: (
         say("末尾一连都按空白票计"),
         say("数一数空白票：是为凑足张数补的行，找到那几张票再录；确是空白票的，不用改"),
@@ -74,6 +76,17 @@ def other_readings(canvass: Canvass, record: Mapping[str, Any]) -> Iterator[Prob
             votes = votes_of(result.count)
             yield from _by_position(result, votes, printed)
             yield from _other_attendance(result, votes, {**printed, **_checked_in(out, present, record)}, present)
+
+
+def unproven_order(canvass: Canvass) -> Iterator[Problem]:
+    """Tell whoever verifies of deciding columns in an order that a count takes for that of a ballot printed elsewhere
+    (T219). Those who count have the ballot before them; nothing in the folder shows that the headings follow it."""
+    printed = said_before(canvass.election.folder / OUT)
+    for result in canvass.results:
+        if result.count is None or any(_by_position(result, votes := votes_of(result.count), printed)):
+            continue
+        listed = {f"{result.contest.id}.order": [who.name for who in result.contest.candidates]}
+        yield from _by_position(result, votes, {**printed, "": listed}, as_listed=True)
 
 
 def withheld_approvals(canvass: Canvass) -> Iterator[Problem]:
@@ -163,7 +176,9 @@ def decided_by(result: ContestResult, votes: Votes, gains: Votes, *, singly: boo
     return tuple(sorted({name for more in readings for name in concerned(result, votes, votes + more)}))
 
 
-def _by_position(result: ContestResult, votes: Votes, printed: Printed) -> Iterator[Problem]:
+def _by_position(
+    result: ContestResult, votes: Votes, printed: Printed, *, as_listed: bool = False
+) -> Iterator[Problem]:
     """Read the columns as the ballot was printed. Where it was not printed here, a sheet in an order of its own may
     well follow it: then only two of several that have changed places are asked about. So it is with tally
     sheets, which are mostly filled in by name; but one is read as most others are where it differs from them."""
@@ -182,7 +197,11 @@ def _by_position(result: ContestResult, votes: Votes, printed: Printed) -> Itera
             where = where or pile.name
             for headed, meant in zip(sheet, order, strict=True):
                 other[meant] += pile.count.candidates[headed].approve - pile.count.candidates[meant].approve
-    if where and (people := concerned(result, votes, other)):
+    people = concerned(result, votes, other) if where else ()
+    if people and as_listed:
+        found = say("表头姓名的顺序不是按设置排出的选票顺序；表头要是调换过，关系到{names}是否当选", names=people)
+        yield warning("T219", where, found, say("看一张原票：姓名的顺序与表头相同，就没有问题；不同的，照票号对照几张"))
+    elif people:
         found = say("姓名的顺序与选票上或别的组的不同；要是照位置录的，关系到{names}是否当选", names=people)
         yield warning("T219", where, found, say("拿几张原票对照：照位置录的，改正表头；照姓名录的，不用改"))
 

@@ -33,6 +33,7 @@ from tally.records.handled import is_handling, with_handling
 from tally.records.older_records import comes_of_its_age
 from tally.records.originals import FILE as ORIGINALS
 from tally.records.originals import laid_out, lying_at, original
+from tally.records.other_readings import unproven_order
 from tally.records.partial import remark_of
 from tally.records.plain_words import place_words, value_words
 from tally.records.publish import out_folder
@@ -164,7 +165,7 @@ def _verified(record: Mapping[str, Any], path: Path, found: Path, problems: Sequ
         problems = [_harmless(problem) if problem.code == "T607" else problem for problem in problems]
     problems += (_figure(difference, path, record) for difference in parted)
     asked = (*map(remark_of, unseen), *about_the_elected(canvass, again))
-    return Verification(record, fields(compared), (*problems,), asked=asked)
+    return Verification(record, fields(compared), (*problems, *unproven_order(canvass)), asked=asked)
 
 
 def _come_since(record: Mapping[str, Any], again: Mapping[str, Any]) -> list[Problem]:

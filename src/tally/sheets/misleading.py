@@ -10,7 +10,7 @@ from collections.abc import Collection, Iterator, Mapping
 from typing import Protocol
 
 from tally.domain.message import Message, say
-from tally.domain.problem import Problem, error, warning
+from tally.domain.problem import Problem, error, info, warning
 from tally.domain.regex import regex
 from tally.sheets.table import Flaw
 
@@ -23,6 +23,7 @@ _LINES = {
 }
 _OF_HEADINGS = (Flaw.STRUCK, Flaw.PARTLY_STRUCK, Flaw.WORDED, Flaw.SHOWN_OTHERWISE)
 _LONGEST = 20  # characters of a cell that a sentence shows
+_LISTED = 50  # further comments
 _NAMED = 3  # cells that a sentence names
 _CORRECTS = regex(r"作废|废票|无效|划[掉去]|不算|不计|应[为是该]|改[为成]|[录填输写打看]错|错了|漏[录填了]|重复|退出")
 
@@ -74,10 +75,15 @@ def noted(sheet: Sheet) -> list[Problem]:
     problems = []
     if sheet.comments:
         cells = sorted(sheet.comments.items())
-        first = tuple(f"{_cell(sheet, at)}“{_last_line(text)}”" for at, text in cells[:_NAMED])
+        each = {_last_line(text): at for at, text in reversed(cells)}
+        notes = [f"{_cell(sheet, each[text])}“{text}”" for text in sorted(each, key=each.__getitem__)]
+        first: tuple[str | Message, ...] = tuple(notes[:_NAMED])
+        if rest := notes[_NAMED:]:  # the first few may be harmless
+            first += (say("另有{count}种说法，都要看（加 --verbose）", count=len(rest)),)
         found = say("有{count}格有批注，没有读入：{notes}", count=len(cells), notes=first)
         remedy = say("批注若说到这张票怎样算，写进备注或整票无效一列")
         problems.append(warning("T807", sheet.place(*cells[0][0]), found, remedy))
+        problems += (info("T807", sheet.place(*cells[0][0]), say("还写着{note}", note=note)) for note in rest[:_LISTED])
     if sheet.shapes:
         first = tuple(_cell(sheet, at) for at in sorted(sheet.shapes)[:_NAMED])
         found = say("表上画有{count}个图形、图片或控件，没有读入：{cells}", count=len(sheet.shapes), cells=first)

@@ -37,7 +37,7 @@ from tally.ballots.layouts.listed_names import UNANSWERED, parted
 from tally.ballots.layouts.names import Lists, headings_of_names, no_approvals, spread
 from tally.ballots.next_table import other_headings
 from tally.ballots.suspicion import suspicious
-from tally.ballots.unread_words import unused_columns
+from tally.ballots.unread_columns import unread_questions, unused_columns
 from tally.domain.election import Contest
 from tally.domain.frozen import frozen
 from tally.domain.legend import Legend, Mark, fold, read_mark
@@ -80,7 +80,8 @@ def form(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[Part
     """Find the questions of a form, and arrange the answers of each contest as ballots.
 
     Problems: T686 a question that does not say whether the names are approved of, or two for one contest; those of
-    `spread`; T331 an option that is nobody's; T858 another export below; T255 (said) columns that are not read.
+    `spread`; T331 an option that is nobody's; T858 another export below; T255 (said) columns that are not read,
+    T886 (a warning) questions.
     """
     filled = (sum(bool(text.strip()) for text in grid.row_texts(row)) for row in range(min(WITHIN, grid.rows)))
     row = next((row for row, cells in enumerate(filled) if cells > 1), None)
@@ -204,7 +205,8 @@ def _parts(grid: Grid, row: int, questions: Sequence[Question], noted: frozenset
             )
     strange = [column for column in ignored if _is_option(grid, row, column, questions)]
     said = [_nobodys(grid, row, column) for column in strange]
-    said += unused_columns(grid, row, [column for column in ignored if column not in strange])
+    unread = [column for column in ignored if column not in strange]
+    said += unused_columns(grid, row, unread) + unread_questions(grid, row, unread)
     if len(parts) > 1:
         said += _whose(grid, row, [*others])
     return [parts[0].saying(*said), *parts[1:]]

@@ -10,7 +10,9 @@ from tally.ballots.layouts.listed_names import UNANSWERED
 from tally.domain.regex import regex
 from tally.sheets.grid import Grid, Texts
 
-_FOR_A_NAME = regex(rf"(?s)(?!.*(是否|理由|原因|单位|职务|{SIGN})).*(另选|另推|其[他它]人选)")
+_FOR_A_NAME = regex(
+    rf"(?s)(?!.*(是否|理由|原因|单位|职务|{SIGN})).*(另[选推]|另提(?!意见|建议)|候选人[以之]?外的?(同志|人)|其[他它]人选)"
+)
 
 
 def with_write_ins(grid: Grid, row: int, read: Collection[int]) -> Grid:

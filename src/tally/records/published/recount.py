@@ -101,7 +101,8 @@ def read_sheet(rows: list[list[str]], contest: Part, method: Part, file: str) ->
         for nth in [f"/{one + 1}" for one in range(times)] if times > 1 else [""]:  # 7号这一行的第三张是 7/3
             others = {at: [cells[at], read_mark(cells.get(f"{at}符号") or empty, method)] for at in boxes if cells[at]}
             marks, number = [read_mark(cells[name], method) for name in names], NUMBER.sub("", cells["票号"]) + nth
-            ballots.append(Ballot(number=number, source=file, marks=marks, others=others, void=void))
+            gist = number, marks, void, [(person(name), sign in CHOSEN) for name, sign in others.values()]  # 不论写法
+            ballots.append(Ballot(number=number, source=file, marks=marks, others=others, void=void, gist=gist))
     return ballots
 
 
@@ -167,7 +168,7 @@ def ballots_of(record: Part, contest: Part, inputs: dict[str, Path], path: Path)
         return ballots
     header, *lines = sheets_of(understood)[understood.stem]
     listed = read_sheet([header, *(one for one in lines if contest["id"] in one[:1])], contest, record["method"], "")
-    odd = [b.number for a, b in zip(ballots, listed, strict=False) if vars(a) | {"source": b.source} != vars(b)]
+    odd = [b.number for a, b in zip(ballots, listed, strict=False) if a.gist != b.gist]
     other = "少了票是没有拷完" if len(listed) < contest["ballots"]["collected"] else "本程序读不全它"
     if why := other * (len(ballots) != len(listed)) or (odd and f"本程序读到的，票号{odd[0]}就不同"):
         show(f"\n{contest['office']}的选票取自 ballots.csv：那是计票软件读成的，请照“出处”对照录入表；{why}")
@@ -207,8 +208,7 @@ def count(ballots: list[Ballot], contest: Part, method: Part, roster: Counter[st
         marks, chosen = ballot.marks, dict[str, set[str]]()  # 另选的人 → 旁边的符号；写两次算一个人
         for name, sign in ballot.others.values():
             one, legible = person(name), WORDS.get(plain(name)) != SEEN  # 票上已印的人不算另选
-            known = one not in printed and (one in listed or one.partition("（")[0] not in names) and legible
-            if sign in CHOSEN and known:
+            if sign in CHOSEN and legible and one not in printed and (one in listed or one.split("（")[0] not in names):
                 chosen.setdefault(one, set()).add(sign)
         blind = all(mark == SEEN for mark in marks) and not ballot.others  # 全部无法辨认
         over = marks.count("赞成") + len(chosen) > contest["seats"]  # 选的人多于应选名额

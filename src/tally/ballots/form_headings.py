@@ -22,6 +22,7 @@ ACCOUNT = regex(
     r"|(代表证?|身份证|党员证?|座位|工)编?号码?|联系(电话|方式)|电话号码|微信号|口令)(\W?的?([后末尾][\d四六]位数?|尾号))?(\W*必填)?\W*"
 )
 A_NUMBER, AFTER_A_NUMBER = regex(r"[Qq]?\d+|第\d+题"), "、.．,， "  # of a question
+UNANSWERED = frozenset({"(空)", "(跳过)"})  # what an on-line form writes where nothing was ticked
 NUMBERED = frozenset({"id", "答卷编号", "答卷序号", "提交序号", "答卷id", "提交编号", "responseid", "submissionid"})
 
 

@@ -15,11 +15,11 @@ from tally.ballots.exports.profiled import recognised
 from tally.ballots.exports.ranked import PROFILE as RANKS
 from tally.ballots.exports.ranked import choice_columns, people_of_ranks
 from tally.ballots.exports.sections import find_sections, most_marks, people_of
-from tally.ballots.form_headings import A_NUMBER, AFTER_A_NUMBER, noted_columns, question_number
+from tally.ballots.form_headings import A_NUMBER, AFTER_A_NUMBER, UNANSWERED, noted_columns, question_number
 from tally.ballots.headings import BOOKKEEPING, CHECKED, COUNTING, NEVER_READ, SIGNED, VALID, folded, row_sums
 from tally.ballots.layouts.arranging import cut, turned
 from tally.ballots.layouts.layout import WITHIN, kind_of
-from tally.ballots.layouts.listed_names import UNANSWERED, names_in
+from tally.ballots.layouts.listed_names import names_in
 from tally.ballots.layouts.long import headings_of
 from tally.ballots.layouts.names import headings_of_names
 from tally.ballots.layouts.tally_blocks import blocks_of

@@ -10,9 +10,8 @@ import re
 from collections import Counter
 from collections.abc import Iterator, Sequence
 
-from tally.ballots.form_headings import NUMBERED, noted_columns
+from tally.ballots.form_headings import NUMBERED, UNANSWERED, noted_columns
 from tally.ballots.headings import BOOKKEEPING, COUNTING, NEVER_READ, folded
-from tally.ballots.layouts.listed_names import UNANSWERED
 from tally.ballots.unread_words import is_harmless, not_followed
 from tally.domain.message import say
 from tally.domain.problem import Problem, info, warning

@@ -14,7 +14,7 @@ import numpy as np
 
 from tally.ballots.ballot_columns import BALLOT_COLUMNS
 from tally.ballots.foot import above_foot
-from tally.ballots.form_headings import AFTER_A_NUMBER, NUMBERED, noted_columns, question_number
+from tally.ballots.form_headings import AFTER_A_NUMBER, NUMBERED, UNANSWERED, noted_columns, question_number
 from tally.ballots.headings import COUNTING, WRITE_IN, folded, is_write_in
 from tally.ballots.layouts.arranging import Matrix
 from tally.ballots.layouts.crossed_out import unclear
@@ -33,7 +33,7 @@ from tally.ballots.layouts.layout import (
     last_filled,
     stands,
 )
-from tally.ballots.layouts.listed_names import UNANSWERED, parted
+from tally.ballots.layouts.listed_names import parted
 from tally.ballots.layouts.names import Lists, headings_of_names, no_approvals, spread
 from tally.ballots.next_table import other_headings
 from tally.ballots.suspicion import suspicious

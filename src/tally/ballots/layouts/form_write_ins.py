@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Collection
 from dataclasses import replace
 
+from tally.ballots.form_headings import UNANSWERED
 from tally.ballots.headings import SIGN, WRITE_IN, is_write_in
-from tally.ballots.layouts.listed_names import UNANSWERED
 from tally.domain.regex import regex
 from tally.sheets.grid import Grid, Texts
 

@@ -7,6 +7,7 @@ from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import field
 
+from tally.ballots.form_headings import UNANSWERED
 from tally.ballots.layouts.layout import ABSTAIN, APPROVE, OPPOSE
 from tally.domain.frozen import frozen
 from tally.domain.regex import regex
@@ -16,7 +17,6 @@ from tally.names.normalise import find_person
 SIGNS = tuple(map(re.compile, (r"[;；|┋\n\r\t]+", "[、，,]+", "/+")))
 ALL = regex(r"(全部|全体|均|都|全)(同意|赞成|选|○|√)|全选|(同意|赞成)全部")
 NONE = regex(r"(全部|全体|均|都)(不同意|不赞成|反对)|(不同意|反对)全部")
-UNANSWERED = frozenset({"(空)", "(跳过)"})  # what an on-line form writes where nothing was ticked
 WRITTEN_IN = regex(r"(?:其[他它]|另选)[^〖〗、，,;；|┋]{0,12}〖([^〖〗]+)〗")  # a form's option with a blank to fill
 ABSTAINED = regex(r"(全部|全体|均|都)?弃权|空白|空白票|白票")
 EXCEPT = regex(r"除了?\s*(.+?)\s*(以外|之外|外)\s*[，,、]?\s*(其余|其他)?(全部|全体|均|都|全)?(同意|赞成)", re.DOTALL)

@@ -141,7 +141,13 @@ def test_marks_are_followed_by_name_where_the_list_changed(listed: str, typed: s
 
 def test_contests_that_exchanged_their_ids_are_known_by_their_offices() -> None:
     old, new = (
-        {"contests": [{"id": one, "office": "党委"}, {"id": other, "office": "纪委"}]} for one, other in ("ab", "ba")
+        {
+            "contests": [
+                {"id": one, "office": "党委", "candidates": []},
+                {"id": other, "office": "纪委", "candidates": []},
+            ]
+        }
+        for one, other in ("ab", "ba")
     )
     assert under_present_ids(old, new) == new
 

@@ -10,7 +10,7 @@ import sys
 import time
 from collections import Counter
 from collections.abc import Callable, Sequence
-from itertools import combinations
+from itertools import combinations, permutations
 from math import prod
 from typing import Any
 
@@ -22,6 +22,7 @@ from tally.ballots.untyped_column import untyped_columns
 from tally.counting.copies import Copy, find_copies
 from tally.counting.equal_figures import agree_beyond_chance, are_no_chance, rarity
 from tally.counting.exchanged import ONCE_IN, Team, exchanged, of_one_sign
+from tally.counting.kept_crosses import kept_crosses
 from tally.counting.pasted_twice import pasted_twice, perhaps_pasted
 from tally.counting.patterns import Patterns, patterns_of
 from tally.counting.rare_rows import rare_rows
@@ -152,6 +153,7 @@ def honest_teams(number: int, seed: int = 0) -> Counter[str]:
         told["filled down"] += sum(filled_down(pile) is not None for pile in piles)
         told["untyped"] += sum(any(untyped_columns(pile, len(pile) * 5 // 6)) for pile in piles)
         told["twin columns"] += any(any(twins(pile)) for pile in piles)
+        told["kept crosses"] += any(kept_crosses(*pair, teams * (teams - 1)) for pair in permutations(piles, 2))
         told["short drags"] += any(any(short_drags(pile)) for pile in piles)
         told["reversed rows"] += any(any(reversed_rows(pile, len(pile) - 1)) for pile in (*piles, np.hstack(piles)))
         approvals = [Team(size, *(tuple((pile == mark).sum(axis=1).tolist()) for mark in (1, 2))) for pile in piles]

@@ -10,7 +10,7 @@ import re
 from collections import Counter
 from collections.abc import Iterator, Sequence
 
-from tally.ballots.form_headings import NUMBERED, UNANSWERED, noted_columns
+from tally.ballots.form_headings import A_NUMBER, NUMBERED, UNANSWERED, noted_columns
 from tally.ballots.headings import BOOKKEEPING, COUNTING, NEVER_READ, folded
 from tally.ballots.unread_words import is_harmless, not_followed
 from tally.domain.message import say
@@ -41,7 +41,7 @@ def unused_columns(grid: Grid, row: int, columns: Sequence[int]) -> list[Problem
 
 def unread_questions(grid: Grid, row: int, columns: Sequence[int]) -> list[Problem]:
     """Warn of the other unread questions of a form that several people have answered alike, and not all (T886)."""
-    known = {at for at in for_other_ends(grid.row_texts(row)) if not _AN_OPINION.search(grid.text(row, at))}
+    known = {at for at in for_other_ends(grid.row_texts(row)) if not _is_open(grid, row, at)}
     known |= {at for at in columns if folded(grid.text(row, at)) in COUNTING | NUMBERED or _decides(grid, row, at)}
     asked = []
     for column in (column for column in columns if column not in known):
@@ -51,7 +51,7 @@ def unread_questions(grid: Grid, row: int, columns: Sequence[int]) -> list[Probl
         answer = next(told, "")
         others = dict(times.most_common()[1:])
         few = 4 * sum(others.values()) <= len(cells) and not all(map(is_harmless, others))
-        if few and not _AN_OPINION.search(grid.text(row, column)):
+        if few and not _is_open(grid, row, column):
             continue  # `set_apart` shows the very cells
         if answer and (others or is_likely_name(answer)):
             heading = quoted(grid.text(row, column))
@@ -72,6 +72,14 @@ def for_other_ends(texts: Sequence[str]) -> Iterator[int]:
         personal = _OF_THE_ELECTOR.search(heading) or _AN_OPINION.search(heading)
         if of_time_or_sender or heading in BOOKKEEPING | NEVER_READ or personal:
             yield at
+
+
+def _is_open(grid: Grid, row: int, column: int) -> bool:
+    """Whether a question leaves room for anybody's name: it asks for an opinion, or for a name that not all gave."""
+    heading = grid.text(row, column)
+    if "姓名" in heading and A_NUMBER.match(heading):
+        return not UNANSWERED.isdisjoint(grid.column_texts(column, row + 1))
+    return _AN_OPINION.search(heading) is not None
 
 
 def _says_something(answer: str) -> bool:

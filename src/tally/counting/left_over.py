@@ -14,6 +14,7 @@ from tally.ballots.ballot_columns import VOID_HEADING
 from tally.ballots.ballot_numbers import in_short
 from tally.ballots.headings import WRITE_IN
 from tally.counting.exchanged import ONCE_IN
+from tally.counting.kept_crosses import told_of_kept_crosses
 from tally.counting.patterns import MARKS_KEPT, Beside
 from tally.counting.pieces import PileCount
 from tally.domain.message import say
@@ -55,7 +56,9 @@ def _apart(pile: PileCount, cells: Beside) -> Beside:
 
 def told_of_left_over(contests: Mapping[str, Sequence[PileCount]]) -> Iterator[Problem]:
     """Warn of piles of one contest with the same void reasons, or the same names, in the same rows (T883); of
-    the sheets of several contests with the same names, for one elector may well spoil both ballots."""
+    the sheets of several contests with the same names, for one elector may well spoil both ballots; and of crosses
+    that were kept."""
+    yield from told_of_kept_crosses(contests)
     alone = [piles[0] for piles in contests.values() if len(piles) == 1]
     for piles in (piles for piles in (*contests.values(), alone) if len(piles) > 1):
         void = [] if piles is alone else [(VOID_HEADING, [pile.patterns.void for pile in piles])]

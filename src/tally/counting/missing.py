@@ -97,6 +97,8 @@ def number_problem(election: Election, contest: Contest, piles: Sequence[Entered
         clues=_clues(election, contest, piles, wanted - entered),
         id=contest.id,
     )
+    if not entered:
+        remedy = say("还没有录入的，照选票录入、保存以后再计；{remedy}", remedy=remedy)
     return error("T507", where, found, remedy, "I1")
 
 

@@ -8,7 +8,7 @@ and that nothing is missing, so that no command can miss one.
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Callable, Container, Iterable, Mapping, Sequence
+from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from enum import Enum
 
@@ -305,9 +305,17 @@ def _each_ballot_once(
             problems += numbers_given_twice(election, contest, own)
         problems += wrong_sums(contest, whole)
         problems += figures_given_twice(whole)
-        problems += told_of_left([pile.name for pile in whole], [pile.patterns.order for pile in whole])
-    problems += () if copies else told_of_left_over(piles)  # a whole copy has them too, and is one cause
-    return [*problems, *told_of_other_contest(election, piles), *copies, *told_apart(election)]
+    return [*problems, *not_typed_over(election, piles, copies), *copies, *told_apart(election)]
+
+
+def not_typed_over(
+    election: Election, piles: Mapping[str, Sequence[PileCount]], copies: Sequence[Problem]
+) -> Iterator[Problem]:
+    """Warn of what piles have kept of a prefilled form, of another team's file or of another contest's sheet."""
+    for whole in piles.values():
+        yield from told_of_left([pile.name for pile in whole], [pile.patterns.order for pile in whole])
+    yield from () if copies else told_of_left_over(piles)  # a whole copy has them too, and is one cause
+    yield from told_of_other_contest(election, piles)
 
 
 def _complete(

@@ -52,6 +52,7 @@ class Why(IntEnum):
     CALLED_VALID = auto()  # too many choices in a pile that people have found valid
     MOVED_UP = auto()  # in a row that ends one cell short: whose × may be the one before, which was `SKIPPED`
     PULLED_UP = auto()  # one choice too many, which stands in a column that ends one cell short
+    SPOILT = auto()  # void for its paper, with its marks typed: asked about where another contest has it void too
 
 
 OF_A_RUN = (Why.DRAGGED, Why.MISREAD, Why.INSTEAD, Why.BUNCHED)
@@ -102,6 +103,8 @@ def withheld(batch: Batch, contest: Contest, method: Method, rulings: Collection
             yield Withheld(Why.VOIDED, number(ballot), tuple(having(ballot, Mark.APPROVE)))
         elif batch.nth is not None and batch.nth[ballot] and room(ballot) >= 0:  # one torn ballot is not its whole heap
             yield Withheld(Why.ALL_VOID, number(ballot), tuple(having(ballot, Mark.APPROVE)))
+        elif room(ballot) >= 0:
+            yield Withheld(Why.SPOILT, number(ballot), tuple(having(ballot, Mark.APPROVE)))
         if batch.void[ballot] == _OTHER and len(empty := having(ballot, Mark.ABSTAIN)) == len(batch.marks):
             yield Withheld(Why.UNEXPLAINED, number(ballot), tuple(empty))
     for ballot in np.flatnonzero(~(batch.marks == int(Mark.APPROVE)).any(axis=0)).tolist():

@@ -13,7 +13,7 @@ from tally.counting.canvass import Canvass, canvass_counts, preconditions, void_
 from tally.counting.duplicates import cells_named_twice, number_twice
 from tally.counting.figures_twice import figures_given_twice
 from tally.counting.pieces import PileCount
-from tally.counting.piles import as_pile, contests_without_piles, refuse_errors, wrong_sums
+from tally.counting.piles import as_pile, contests_without_piles, not_typed_over, refuse_errors, wrong_sums
 from tally.counting.piles_twice import ballots_given_twice, is_copy
 from tally.counting.rows_twice import COPY
 from tally.counting.rulings import is_ruled, not_once, on_other_files
@@ -76,6 +76,8 @@ def merge(election: Election, partials: Sequence[Partial]) -> tuple[Canvass, dic
         )
     )  # all piles were compared here
     remarks = _of_counted_contests(remarks, ordered, skip)
+    said = {(one.code, one.place) for one in remarks}
+    problems += (one for one in not_typed_over(election, piles, copies) if (one.code, one.place) not in said)
     known = {str(one.found) for one in election.remarks}
     noted = {str(one.found): one for partial in ordered for one in partial.remarks if one.code in OF_THE_PLACE}
     remarks += (one for found, one in noted.items() if found not in known)

@@ -6,6 +6,7 @@ import json
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
+from itertools import takewhile
 from operator import ne
 from pathlib import Path
 from typing import Any
@@ -53,6 +54,10 @@ _WITHHELD = {
     Why.CIRCLED: (say("○按选举办法是弃权，这一摞只有一个人有○：可能是把赞成录成了○"), _LOOK_AGAIN),
     Why.CALLED_VALID: (say("录在“有效票”里，却选得过多，按无效票计：可能有一格录错了"), _LOOK_AGAIN),
     Why.PULLED_UP: (say("多选了一人，那一列的最后一格又空着：可能删去过一格，下面的都错上了一行"), _LOOK_AGAIN),
+    Why.SPOILT: (
+        say("按整票无效计，另一种选票的这几个票号也无效：可能是复制工作表时留下的"),
+        say("两种选票都再看原票：有效的，清空整票无效一格；确是无效的，不用改"),
+    ),
     Why.PADDED: (
         say("末尾一连都按空白票计"),
         say("数一数空白票：是为凑足张数补的行，找到那几张票再录；确是空白票的，不用改"),
@@ -95,7 +100,19 @@ def withheld_approvals(canvass: Canvass) -> Iterator[Problem]:
     told = [Why.DRAGGED, Why.MISREAD, Why.BUNCHED] if said else []
     for result in canvass.results:
         own = [Why.UNTYPED] if _approvals_left_out(canvass, result) else []
+        own += [] if _spoilt_on_both(canvass, result) else [Why.SPOILT]
         yield from _withheld(result, votes_of(result.count), told + own) if result.count is not None else ()
+
+
+def _spoilt_on_both(canvass: Canvass, result: ContestResult) -> bool:
+    """Whether several 票号 are void for their paper in a sheet of an earlier contest too, as in a copy of it."""
+
+    def spoilt(of: Sequence[ContestResult]) -> dict[str, set[str]]:
+        piles = (pile for one in of for pile in one.piles if pile.withheld)
+        return {pile.name: {one.number for one in pile.withheld if one.why == Why.SPOILT} for pile in piles}
+
+    own, earlier = spoilt([result]), spoilt([*takewhile(lambda other: other is not result, canvass.results)])
+    return any(len(own[one] & earlier[other]) > 1 for one in own if own[one] for other in earlier if one != other)
 
 
 def _approvals_left_out(canvass: Canvass, result: ContestResult) -> bool:
@@ -189,6 +206,8 @@ def _by_position(
     other, where = votes.copy(), ""
     sheets = [tuple(sorted(range(len(pile.columns)), key=pile.columns.__getitem__)) for pile in result.piles]
     usual = next((sheet for sheet, times in Counter(sheets).items() if 2 * times > len(sheets)), ())
+    if len(sheets) == 2 and all(pile.seen for pile in result.piles) and (*ballot,) not in sheets:
+        usual = sheets[0]
     for pile, sheet in zip(result.piles, sheets, strict=True):
         odd = usual not in ((), sheet) and (not pile.seen or (not known and sum(map(ne, sheet, usual)) == 2))
         order = usual if odd else ballot

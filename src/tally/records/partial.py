@@ -1,22 +1,17 @@
-"""The partial count of one counting place (计票点): its piles, counted and numbered, with a check code of its own.
-
-The form of a partial count: which keys it has, what stands under each, and what must agree with what.
-"""
+"""The partial count of one counting place (计票点): its piles, counted and numbered, with a check code of its own."""
 
 from __future__ import annotations
 
 import hashlib
 import json
-import re
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import asdict, replace
 from pathlib import Path, PurePosixPath
-from types import NoneType
 from typing import Any
 
 import numpy as np
 
-from tally.counting.patterns import KEPT, TOLD_BY, Patterns
+from tally.counting.patterns import Order, Patterns
 from tally.counting.pieces import PileCount
 from tally.counting.piles import Counted
 from tally.counting.seen_numbers import Numbers
@@ -31,11 +26,13 @@ from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, Severity, error, warning
 from tally.domain.ruling import ReadAs, Ruling
 from tally.names.namesakes import keys_meant
-from tally.records.store import is_below, leads_out
+from tally.records.partial_form import PARTIAL, adds_up, fits
+from tally.records.store import leads_out
 
 SCHEMA = 1
 OF_THE_PLACE = ("T122", "T279")  # of its settings and candidate list: those at the merge may be older
 SUFFIX = ".partial.json"
+_UNTOLD = {"withheld": [], "columns": [], "approvals": "", "numbered": "", "uncrossed": 0, "full": None, "cells": None}
 
 
 @frozen(eq=False)
@@ -144,8 +141,7 @@ def read_partial(path: Path) -> Partial:
             raise _refused(path, say("核验码与内容不符，文件被改动过"))
         for count in (values, *({**earlier, "check_code": ""} for earlier in values.pop("replaces", ()))):
             for contest in count["contests"]:  # of a place whose program did not tell these yet
-                untold = {"withheld": [], "columns": [], "approvals": "", "numbered": "", "uncrossed": 0, "full": None}
-                contest["piles"] = [untold | pile for pile in contest["piles"]]
+                contest["piles"] = [_UNTOLD | pile for pile in contest["piles"]]
             if not fits(count, PARTIAL) or not adds_up(count):
                 raise ValueError
         return _partial(values, path.name)
@@ -188,12 +184,42 @@ def _pile(pile: PileCount, rulings: tuple[Ruling, ...]) -> dict[str, Any]:
         "approvals": pile.patterns.approvals.astype(">u4").tobytes().hex(),
         "numbered": pile.patterns.numbered.astype(">u4").tobytes().hex(),
         "uncrossed": pile.patterns.uncrossed,
+        "cells": _cells(pile.patterns),
         "groups": None if pile.patterns.groups is None else pile.patterns.groups.tolist(),
         "rulings_used": [at for at, ruling in enumerate(rulings) if ruling in pile.used],
         "withheld": [{**asdict(one), "why": int(one.why), "people": [*one.people]} for one in pile.withheld],
         "columns": [*pile.columns],
         "full": pile.full,
     }
+
+
+def _cells(patterns: Patterns) -> dict[str, Any] | None:
+    """Return the single cells of the first ballots: by them a merge tells what a file kept from another place's."""
+    if patterns.marks is None or not patterns.marks.size:
+        return None
+    return {
+        "marks": ["".join(map(str, row)) for row in patterns.marks.tolist()],
+        "ends": patterns.ends.astype(">u4").tobytes().hex(),
+        "void": sorted(map(list, patterns.void)),
+        "written": sorted(map(list, patterns.written)),
+    }
+
+
+def _patterns(pile: dict[str, Any]) -> Patterns:
+    order, approvals, numbered = (_order(pile[key]) for key in ("patterns", "approvals", "numbered"))
+    groups = None if pile["groups"] is None else np.array(pile["groups"], dtype=np.int64)
+    found = Patterns(
+        pile["ballots"] if len(order) else 0, order, groups, approvals, pile["uncrossed"], numbered=numbered
+    )
+    if (cells := pile["cells"]) is None or not cells["marks"]:
+        return found
+    marks = np.array([[*map(int, row)] for row in cells["marks"]], dtype=np.uint8)
+    void, written = (frozenset((at, what) for at, what in cells[key]) for key in ("void", "written"))
+    return replace(found, ends=_order(cells["ends"]), marks=marks, void=void, written=written)
+
+
+def _order(written: str) -> Order:
+    return np.frombuffer(bytes.fromhex(written), ">u4").astype(np.uint32)
 
 
 def _pairs(changes: Mapping[int | str, int]) -> list[list[int | str]]:
@@ -238,12 +264,6 @@ def _pile_count(contest: str, pile: dict[str, Any], rulings: tuple[Ruling, ...])
     runs = np.array(pile["numbers"], dtype=np.int64).reshape(-1, 2)
     numbers = Numbers(starts=runs[:, 0], stops=runs[:, 1] + 1, texts=tuple(pile["numbers_as_text"]))
     used = frozenset(rulings[at] for at in pile["rulings_used"])
-    order, approvals, numbered = (
-        np.frombuffer(bytes.fromhex(pile[key]), ">u4").astype(np.uint32)
-        for key in ("patterns", "approvals", "numbered")
-    )
-    groups = None if pile["groups"] is None else np.array(pile["groups"], dtype=np.int64)
-    patterns = Patterns(pile["ballots"] if len(order) else 0, order, groups, approvals, pile["uncrossed"])
     return PileCount(
         contest,
         pile["name"],
@@ -253,7 +273,7 @@ def _pile_count(contest: str, pile: dict[str, Any], rulings: tuple[Ruling, ...])
         used,
         seen=pile["ballots_seen"],
         team=pile["team"],
-        patterns=replace(patterns, numbered=numbered),
+        patterns=_patterns(pile),
         withheld=tuple(Withheld(one["why"], one["number"], (*one["people"],)) for one in pile["withheld"]),
         columns=tuple(pile["columns"][: len(count.candidates)]),
         full=pile["full"],
@@ -264,122 +284,3 @@ def remark_of(kept: Mapping[str, Any]) -> Problem:
     """Return what was said, as a record or a partial count keeps it."""
     found, remedy = (Message("{text}", {"text": kept[key]}) for key in ("found", "remedy"))
     return Problem(kept["code"], Severity(kept["severity"]), kept["place"], found, remedy, kept["rule"])
-
-
-Form = type | Callable[[object], bool] | tuple[Any, ...] | list[Any] | dict[Any, Any]
-"""A type, a test, some forms of which one fits, a list of one form, a mapping by its keys or (`str`) any keys."""
-
-_MOST = 1 << 62
-
-
-def fits(value: object, form: Form) -> bool:
-    """Whether a value of JSON has a form.
-
-    >>> fits({"a": [1, 2]}, {"a": [int]}), fits({"a": [1, "2"]}, {"a": [int]}), fits(True, int)
-    (True, False, False)
-    """
-    if isinstance(form, tuple):
-        return any(fits(value, item) for item in form)
-    if isinstance(form, list):
-        return isinstance(value, list) and all(fits(item, form[0]) for item in value)
-    if isinstance(form, dict):
-        if not isinstance(value, dict) or (str not in form and value.keys() != form.keys()):
-            return False
-        return all(fits(item, form[key if key in form else str]) for key, item in value.items())
-    return type(value) is form if isinstance(form, type) else form(value)
-
-
-def _whole(value: object) -> bool:
-    return type(value) is int and 0 <= value < _MOST
-
-
-def _role(value: object) -> bool:
-    return value in ("ballots", "rulings", "second")
-
-
-def _patterns(value: object) -> bool:
-    return isinstance(value, str) and re.fullmatch("([0-9a-f]{8})*", value) is not None
-
-
-def _run(value: object) -> bool:
-    return isinstance(value, list) and len(value) == 2 and all(map(_whole, value))
-
-
-def _path(value: object) -> bool:
-    return isinstance(value, str) and is_below(value)
-
-
-def _entry(value: object) -> bool:
-    return value in ("single", "double", "scanned")
-
-
-_PILE: Form = {
-    "name": str,
-    "ballots": _whole,
-    "ballots_seen": bool,
-    "team": str,
-    "candidates": [[_whole]],
-    "valid": _whole,
-    "invalid": {str: _whole},
-    "write_ins": {str: _whole},
-    "spellings": {str: str},
-    "doubt": {"ballots": _whole, "least": [[(str, int)]], "most": [[(str, int)]], "unnamed": _whole},
-    "signs_folded": _whole,
-    "numbers": [_run],
-    "numbers_as_text": [str],
-    "patterns": _patterns,
-    "approvals": _patterns,
-    "numbered": _patterns,
-    "uncrossed": _whole,
-    "groups": ([_whole], NoneType),
-    "rulings_used": [_whole],
-    "withheld": [{"why": _whole, "number": str, "people": [(str, _whole)]}],
-    "columns": [_whole],
-    "full": (_whole, NoneType),
-}
-PARTIAL: Form = {
-    **dict.fromkeys(("kind", "place", "title", "rules", "identity", "check_code"), str),
-    "entry": _entry,
-    "schema": int,
-    "contests": [{"id": str, "office": str, "piles": [_PILE]}],
-    "inputs": [{"role": _role, "path": _path, "sha256": str, "ballots": (_whole, NoneType), "sheet": (str, NoneType)}],
-    "rulings": [
-        {
-            **dict.fromkeys(("contest", "ballot", "column", "read_as", "by", "reason", "file"), str),
-            **dict.fromkeys(("name", "void", "place"), str),
-            **dict.fromkeys(("candidate", "position"), (_whole, NoneType)),
-        }
-    ],
-    "problems": [{**dict.fromkeys(("code", "severity", "place", "found", "remedy"), str), "rule": (str, NoneType)}],
-}
-
-
-def adds_up(values: dict[str, Any]) -> bool:
-    """Whether a partial count of that form names each contest once, gives each ballot's file, and numbers no more
-    ballots than there are."""
-    piles = [pile for contest in values["contests"] for pile in contest["piles"]]
-    files = sum(file["ballots"] or 0 for file in values["inputs"] if file["role"] == "ballots")
-    once = len({contest["id"] for contest in values["contests"]}) == len(values["contests"])
-    every = once and files == sum(pile["ballots"] for pile in piles)
-    return every and all(_is_numbered(pile) and _has_patterns(pile) and _names_its_own(pile) for pile in piles)
-
-
-def _has_patterns(pile: dict[str, Any]) -> bool:
-    """Whether each ballot that was seen has its pattern, of long piles the first ones, and its group if any has."""
-    seen = pile["ballots"] if pile["ballots_seen"] else 0
-    grouped = pile["groups"] is None or (len(pile["groups"]) == 1 << TOLD_BY and sum(pile["groups"]) == seen)
-    return len(pile["patterns"]) == 8 * min(seen, KEPT) and grouped and len(pile["numbered"]) in (0, 8 * seen)
-
-
-def _names_its_own(pile: dict[str, Any]) -> bool:
-    """Whether there is a column for each candidate, and withheld approvals are of candidates that there are."""
-    number = len(pile["candidates"])
-    printed = (who for one in pile["withheld"] for who in one["people"] if isinstance(who, int))
-    return (not pile["columns"] or len(pile["columns"]) >= number) and all(who < number for who in printed)
-
-
-def _is_numbered(pile: dict[str, Any]) -> bool:
-    """Whether the runs of 票号 are in order and, with the other ones, not more than the ballots."""
-    ends = [end for first, last in pile["numbers"] for end in (first, last + 1)]
-    numbered = sum(ends[1::2]) - sum(ends[::2]) + len(pile["numbers_as_text"])
-    return ends == sorted(ends) and max(numbered, pile["doubt"]["ballots"]) <= pile["ballots"]

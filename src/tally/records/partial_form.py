@@ -1,0 +1,150 @@
+"""The form of a partial count (分计票结果): its keys, what stands under each, and what must agree with what."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable
+from types import NoneType
+from typing import Any
+
+from tally.counting.patterns import KEPT, MARKS_KEPT, TOLD_BY
+from tally.records.store import is_below
+
+Form = type | Callable[[object], bool] | tuple[Any, ...] | list[Any] | dict[Any, Any]
+"""A type, a test, some forms of which one fits, a list of one form, a mapping by its keys or (`str`) any keys."""
+
+_MOST = 1 << 62
+
+
+def fits(value: object, form: Form) -> bool:
+    """Whether a value of JSON has a form.
+
+    >>> fits({"a": [1, 2]}, {"a": [int]}), fits({"a": [1, "2"]}, {"a": [int]}), fits(True, int)
+    (True, False, False)
+    """
+    if isinstance(form, tuple):
+        return any(fits(value, item) for item in form)
+    if isinstance(form, list):
+        return isinstance(value, list) and all(fits(item, form[0]) for item in value)
+    if isinstance(form, dict):
+        if not isinstance(value, dict) or (str not in form and value.keys() != form.keys()):
+            return False
+        return all(fits(item, form[key if key in form else str]) for key, item in value.items())
+    return type(value) is form if isinstance(form, type) else form(value)
+
+
+def _whole(value: object) -> bool:
+    return type(value) is int and 0 <= value < _MOST
+
+
+def _role(value: object) -> bool:
+    return value in ("ballots", "rulings", "second")
+
+
+def _patterns(value: object) -> bool:
+    return isinstance(value, str) and re.fullmatch("([0-9a-f]{8})*", value) is not None
+
+
+def _run(value: object) -> bool:
+    return isinstance(value, list) and len(value) == 2 and all(map(_whole, value))
+
+
+def _marks(value: object) -> bool:
+    return isinstance(value, str) and re.fullmatch("[0-9]*", value) is not None
+
+
+def _beside(value: object) -> bool:
+    return isinstance(value, list) and len(value) == 2 and _whole(value[0]) and isinstance(value[1], str)
+
+
+def _path(value: object) -> bool:
+    return isinstance(value, str) and is_below(value)
+
+
+def _entry(value: object) -> bool:
+    return value in ("single", "double", "scanned")
+
+
+_PILE: Form = {
+    "name": str,
+    "ballots": _whole,
+    "ballots_seen": bool,
+    "team": str,
+    "candidates": [[_whole]],
+    "valid": _whole,
+    "invalid": {str: _whole},
+    "write_ins": {str: _whole},
+    "spellings": {str: str},
+    "doubt": {"ballots": _whole, "least": [[(str, int)]], "most": [[(str, int)]], "unnamed": _whole},
+    "signs_folded": _whole,
+    "numbers": [_run],
+    "numbers_as_text": [str],
+    "patterns": _patterns,
+    "approvals": _patterns,
+    "numbered": _patterns,
+    "uncrossed": _whole,
+    "cells": ({"marks": [_marks], "ends": _patterns, "void": [_beside], "written": [_beside]}, NoneType),
+    "groups": ([_whole], NoneType),
+    "rulings_used": [_whole],
+    "withheld": [{"why": _whole, "number": str, "people": [(str, _whole)]}],
+    "columns": [_whole],
+    "full": (_whole, NoneType),
+}
+PARTIAL: Form = {
+    **dict.fromkeys(("kind", "place", "title", "rules", "identity", "check_code"), str),
+    "entry": _entry,
+    "schema": int,
+    "contests": [{"id": str, "office": str, "piles": [_PILE]}],
+    "inputs": [{"role": _role, "path": _path, "sha256": str, "ballots": (_whole, NoneType), "sheet": (str, NoneType)}],
+    "rulings": [
+        {
+            **dict.fromkeys(("contest", "ballot", "column", "read_as", "by", "reason", "file"), str),
+            **dict.fromkeys(("name", "void", "place"), str),
+            **dict.fromkeys(("candidate", "position"), (_whole, NoneType)),
+        }
+    ],
+    "problems": [{**dict.fromkeys(("code", "severity", "place", "found", "remedy"), str), "rule": (str, NoneType)}],
+}
+
+
+def adds_up(values: dict[str, Any]) -> bool:
+    """Whether a partial count of that form names each contest once, gives each ballot's file, and numbers no more
+    ballots than there are."""
+    piles = [pile for contest in values["contests"] for pile in contest["piles"]]
+    files = sum(file["ballots"] or 0 for file in values["inputs"] if file["role"] == "ballots")
+    once = len({contest["id"] for contest in values["contests"]}) == len(values["contests"])
+    every = once and files == sum(pile["ballots"] for pile in piles)
+    return every and all(
+        holds(pile) for pile in piles for holds in (_is_numbered, _has_patterns, _has_cells, _names_its_own)
+    )
+
+
+def _has_patterns(pile: dict[str, Any]) -> bool:
+    """Whether each ballot that was seen has its pattern, of long piles the first ones, and its group if any has."""
+    seen = pile["ballots"] if pile["ballots_seen"] else 0
+    grouped = pile["groups"] is None or (len(pile["groups"]) == 1 << TOLD_BY and sum(pile["groups"]) == seen)
+    return len(pile["patterns"]) == 8 * min(seen, KEPT) and grouped and len(pile["numbered"]) in (0, 8 * seen)
+
+
+def _has_cells(pile: dict[str, Any]) -> bool:
+    """Whether the cells that are kept are those of the first ballots and of every candidate."""
+    cells, kept = pile["cells"], min(pile["ballots"], MARKS_KEPT)
+    return cells is None or (
+        [*map(len, cells["marks"])] == [kept] * len(pile["candidates"])
+        and len(cells["ends"]) == len(pile["patterns"])
+        and all(at < kept for at, _ in (*cells["void"], *cells["written"]))
+    )
+
+
+def _names_its_own(pile: dict[str, Any]) -> bool:
+    """Whether there is a column for each candidate, and withheld approvals are of candidates that there are."""
+    number = len(pile["candidates"])
+    printed = (who for one in pile["withheld"] for who in one["people"] if isinstance(who, int))
+    return (not pile["columns"] or len(pile["columns"]) >= number) and all(who < number for who in printed)
+
+
+def _is_numbered(pile: dict[str, Any]) -> bool:
+    """Whether the runs of 票号 are in order and, with the other ones, not more than the ballots."""
+    ends = [end for first, last in pile["numbers"] for end in (first, last + 1)]
+    numbered = sum(ends[1::2]) - sum(ends[::2]) + len(pile["numbers_as_text"])
+    return ends == sorted(ends) and max(numbered, pile["doubt"]["ballots"]) <= pile["ballots"]

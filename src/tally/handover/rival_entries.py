@@ -49,7 +49,7 @@ def with_rival_entries(said: Sequence[Problem], record: Record, root: Path, out:
             found += _rivals(evidence, settled, {one.place for one in said if one.code == "T636"})
             answered = {sheet for one in found for sheet in cast("tuple[str]", one.found.values.get("sheets", ()))}
             found = [beside_the_counted(one, lines, evidence) for one in found]
-            found += settled.told(root, handled, answered)
+            found += (*settled.told(root, handled, answered), *settled.as_read(evidence, answered))
             found += dict.fromkeys(changed_before(lines, evidence, settled.hashes))
             found += (replace(one, remedy=ASK) for one in _said_to_the_counters(record, evidence.count.election, said))
             told.update(

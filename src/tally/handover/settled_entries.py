@@ -12,6 +12,7 @@ from tally.domain.message import Message, say
 from tally.domain.problem import Problem, info, place, warning
 from tally.double_entry.settled_again import Settling, settled_again
 from tally.handover.evidence import AsCounted, Evidence
+from tally.handover.settled_as_read import settled_as_read
 from tally.records import compared_files
 
 SEE_THE_PAPER = say("核定得对不对，照票号看原票")
@@ -52,6 +53,14 @@ class Settled:
     def hashes(self) -> set[str]:
         """The files from which an agreed entry follows, or did."""
         return {digest for one in (*self.following, *self.corrected) for digest in one.hashes}
+
+    def as_read(self, evidence: Evidence, answered: Collection[str]) -> Iterator[Problem]:
+        """Yield what was read in each sheet that an agreed entry follows, or did, or that has `answered` a rival."""
+        sheets = {name: evidence.there.get(name, "") for name in sorted(answered)}
+        sheets |= {_sheet(one): one.hashes[-1] for one in (*self.following, *self.corrected)}
+        for name, digest in sheets.items():
+            if path := evidence.versions.paths.get(digest):
+                yield from settled_as_read(path, name)
 
     def told(self, root: Path, handled: Collection[str], answered: Collection[str]) -> Iterator[Problem]:
         """Yield T615. Of sources that were `handled` after sealing the seal has spoken; of the sheets that have

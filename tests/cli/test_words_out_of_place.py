@@ -149,6 +149,8 @@ def test_a_comment_behind_many_harmless_ones(tmp_path: Path) -> None:
         ("2、您心目中的人", ("钱夏至", "钱夏至"), True),
         ("2、其他意见", ("我选钱夏至", "无"), True),
         ("2、请填写姓名", ("钱夏至", "(空)"), True),
+        ("2、请从候选人以外的同志中推荐监票人", ("钱夏至", "(空)"), True),
+        ("2、不在名单上的姓名", ("钱夏至", "孙小雪"), True),
         ("2、投票轮次", ("第一轮", "第二轮"), True),
         ("2、同样的票有几张", (2, 6), True),
         ("2、其他意见", ("没有意见", "(空)"), False),
@@ -159,7 +161,7 @@ def test_a_comment_behind_many_harmless_ones(tmp_path: Path) -> None:
 def test_a_question_that_many_answered(question: str, answers: tuple[object, ...], shown: bool, tmp_path: Path) -> None:
     head, *given = form("1、党委委员({})", "1、({})", question)
     table = [head, *((*row[:-1], answers[at % 2]) for at, row in enumerate(given))]
-    assert (f"“{question}”（" in said(tmp_path, table)) is shown
+    assert (f"“{question}”" in said(tmp_path, table)) is shown
 
 
 @pytest.mark.parametrize(("later", "shown"), [("15:0", True), ("09:3", False)])
@@ -172,14 +174,14 @@ def test_a_form_that_was_used_twice(later: str, shown: bool, tmp_path: Path) -> 
 
 
 def test_a_question_with_brackets_of_its_own(tmp_path: Path) -> None:
-    a_workbook(tmp_path / "a.xlsx", {"Sheet1": form("1、党委委员候选人（多选）({})", "1({})")})
+    a_workbook(tmp_path / "a.xlsx", {"Sheet1": form("1、党委委员候选人（多选）({})", "1({}) ")})
     shown = tally("count", "a.xlsx", "--seats=7", cwd=tmp_path).out
     assert (NAMES[0] in shown, "多选" in shown) == (True, False)
 
 
 def test_a_vote_held_again_is_no_second_team(tmp_path: Path) -> None:
-    a_workbook(tmp_path / "a.xlsx", {"第一遍": ROWS[:61], "第二遍": [HEAD, *ROWS[61:]]})
-    assert "T125" in tally("count", "a.xlsx", "--seats=7", cwd=tmp_path).err
+    a_workbook(tmp_path / "a.xlsx", {"第一遍": rows(HALL[:60]), "第二遍": rows(HALL[60:])})
+    assert "T322" in tally("count", "a.xlsx", "--seats=7", cwd=tmp_path).err
 
 
 @pytest.mark.parametrize(("question", "read"), [("您是否赞成{}同志？", True), ("您是否反对{}同志？", False)])
@@ -203,3 +205,7 @@ def test_one_ballot_with_its_signs_exchanged(ballot: str, asked: bool, tmp_path:
     ballots = [*HALL]
     ballots[HALL.index(ballot)] = ballot.translate(str.maketrans("○×", "×○"))
     assert ("录反了符号" in said(tmp_path, rows(ballots))) is asked
+
+
+def test_a_checker_who_found_two_entries_alike(tmp_path: Path) -> None:
+    assert "T385" not in said(tmp_path, beside("复核人", "以上30张两人录入相同"))

@@ -8,10 +8,12 @@ from pathlib import Path
 from zipfile import ZIP_LZMA, ZipFile
 
 import pytest
+from openpyxl import load_workbook
 
 from building import TEN, a_folder, a_workbook, ballot_rows
 from cli.test_reconcile import settled
 from running import tally
+from tally.double_entry.entry import fingerprint_as_listed
 from trust.frauds import in_cell, in_text
 from trust.test_entries_beside import run, sort
 from trust.test_rival_entries import FORGED, OTHERS, SLIP, agreed, typed, verified
@@ -213,7 +215,7 @@ def test_comparing_half_way(counted: tuple[str, ...], tmp_path: Path) -> None:
         typed(a_folder(tmp_path) / "甲.xlsx", ballots)
         typed(tmp_path / "乙.xlsx", ballots, "committee")
         run(tmp_path, "reconcile 甲.xlsx 乙.xlsx")
-    assert ("注意" in verified(tmp_path, "count 甲.xlsx --second 乙.xlsx")) is (counted is FORGED)
+    assert ("核对过的票都没有改" in verified(tmp_path, "count 甲.xlsx --second 乙.xlsx")) is (counted is not FORGED)
 
 
 def test_an_entry_mended_under_a_new_name(tmp_path: Path) -> None:
@@ -248,3 +250,24 @@ def test_a_correction_does_not_hide_behind_a_new_id_and_office(tmp_path: Path) -
     typed(tmp_path / "ballots.xlsx", FORGED, "党委会委员")
     run(tmp_path, "count ballots.xlsx")
     assert CHANGED in tally("diff", cwd=tmp_path).out
+
+
+@pytest.mark.parametrize("hidden", [False, True])
+def test_readers_are_told_what_the_settled_sheet_holds(hidden: bool, tmp_path: Path) -> None:
+    book = load_workbook(agreed(tmp_path, TEN, FORGED, [*"乙乙甲甲甲甲"]) / "核对单.xlsx")
+    book["核对"].column_dimensions["J"].hidden = hidden
+    book.save(tmp_path / "核对单.xlsx")
+    assert "“乙”（序号1、2）、“甲”（序号3、4、5、6）" in (said := verified(tmp_path))
+    assert ("注意 T615  核对单.xlsx" in said) is hidden
+
+
+def test_an_entry_with_the_fingerprint_of_an_earlier_program(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    for name, ballots in (("甲.xlsx", TEN), ("乙.xlsx", SLIP)):
+        head, *rows = ballot_rows(ballots)
+        a_workbook(a_folder(tmp_path) / name, {"党委委员": [head, *rows[5:], *rows[:5]]})
+    tally("reconcile", "甲.xlsx", "乙.xlsx", "--out", "核对单.xlsx", cwd=tmp_path)
+    settled(tmp_path / "核对单.xlsx", ["甲"])
+    with monkeypatch.context() as earlier:
+        earlier.setattr("tally.double_entry.settlement.fingerprint", fingerprint_as_listed)
+        run(tmp_path, "reconcile 甲.xlsx 乙.xlsx --apply 核对单.xlsx --out ballots.xlsx")
+    assert tally("count", "ballots.xlsx", "--json", cwd=tmp_path).json["entry"] == "double"

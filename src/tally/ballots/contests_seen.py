@@ -22,7 +22,7 @@ from tally.rules.book import RuleBook
 from tally.rules.candidate_surplus import verify_margin
 
 _UNNAMED = regex(r"(Sheet|工作表) ?\d+|.*(续表?|[页箱]|副本|补录?|[上下]午[)）]?|[(（][续\d]+[)）]|委员?\d)\d*")
-_OF_A_VOTE = regex("委|书记|长|主[席任]|代表(?!团)|[轮次遍]|预选|正式|演练")  # what else a sheet is called is a team
+_OF_A_VOTE = regex("委|书记|长|主[席任]|代表(?!团)|[轮次]|预选|正式|演练")  # what else a sheet is called is a team
 _OTHER_BUSINESS = regex(r"(\w{0,4}(名册|[签报]到|联审|物资|分工)|工作人员|(举手)?表决|民主(测评|推荐))(情况)?[表单]?")
 _MOST_LISTS = 50  # different headings that are compared
 NAMED_ALWAYS = frozenset({"", "?", "？", "赞成", "不赞成", "弃权"})  # what a typist may write whatever the legend

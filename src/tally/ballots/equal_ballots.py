@@ -38,7 +38,7 @@ _A_HEAP = regex(r"(?P<first>.{0,8}?[^第\d-])[(,:]?共?(?<![第\d])(?P<count>\d{
 _NUMBER = r"(\d{1,7}|[一两二三四五六七八九十]{1,3})"
 _BALLOTS = regex(rf"(?<![第\d一二三四五六七八九十百]){_NUMBER}(?:张|份|票)")
 _SAME = "同样|相同|一样|同上|下同|[同此]类|这样的"
-_AS_THIS, _ALIKE = regex(_SAME), regex(f"{_SAME}|重复|代表|一致")
+_AS_THIS, _ALIKE = regex(f"(?<!录入|核对|复核|结果)({_SAME})"), regex(f"{_SAME}|重复|代表|一致")
 _UNREAD = NEVER_READ | BOOKKEEPING | NOTES
 _SEVERAL = regex(rf"(?:共|计|合计|共计|有|以上|此票)*(?=[×xX*]|.*[张份票])[×xX*]?{_NUMBER}(?:张|份)?(?:选票|票)?")
 _WITHHELD = regex(r"redact|aggregat|\*{2,}", re.IGNORECASE)

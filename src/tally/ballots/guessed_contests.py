@@ -100,7 +100,7 @@ def _of_options(grid: Grid) -> tuple[Contest, ...]:
     found: dict[str, list[str]] = {}
     retyped: list[str] = []  # bare names, which are of the question beside them
     for column, text in enumerate(grid.row_texts(0)):
-        if option := _OPTION.fullmatch(text):
+        if option := _OPTION.fullmatch(text.strip()):
             office = re.search(_OFFICE, option[1])
             again = found if A_NUMBER.fullmatch(option[1].rstrip(AFTER_A_NUMBER)) else ()  # a later option
             found.setdefault(office[0] if office else [option[1], *again][-1], []).extend((*retyped, option[2]))

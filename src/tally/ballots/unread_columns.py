@@ -26,7 +26,7 @@ _OF_THE_ELECTOR = regex(
     "性别|民族|年龄|学历|支部|单位|部门|[村团组]$|社区|选区|地区|合计|小计|总[数计]|[成对权中选]人?数"
 )
 _AN_OPINION = regex("建议(?!名单|人选)|其他意见")
-_NO_OPINION = regex(r"\W*((暂时?)?(没有?|无)(其他)?(意见|建议)?|[很挺]?好|满意)\W*")
+_NO_OPINION = regex(r"\W*((暂时?)?(没有?|无)(其他)?(意见|建议)?|[很挺]?好|满意|同意)\W*")
 _SHARED = 3  # equal answers; fewer may tell who gave them
 
 

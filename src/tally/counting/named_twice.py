@@ -19,7 +19,7 @@ from tally.counting.seen_numbers import doubles
 from tally.domain.election import Contest
 from tally.domain.regex import regex
 
-_OF_THE_SAME = regex(rf"{COUNTED_AGAIN}|核对|[计唱]票[单表]|唱票|录入表?|手工|[\s()（）_\-—]")
+_OF_THE_SAME = regex(rf"{COUNTED_AGAIN}|第.遍|核对|[计唱]票[单表]|唱票|录入表?|手工|[\s()（）_\-—]")
 _AGAIN = regex(COUNTED_AGAIN)
 _A_BOX = regex("流动|分会场")
 _NEAR = 4  # approvals: two ballots that were corrected
@@ -38,7 +38,7 @@ def named_twice(contest: Contest, piles: Sequence[PileCount]) -> Iterator[tuple[
         steps = _steps(pile.name, contest)
         team = _team(steps, pile)
         alike = known[(PurePosixPath(pile.name).parent, team) if team else steps]
-        own = bool(team) or any(map(_A_BOX.search, steps))
+        own = bool(team) or "遍" in pile.name or any(map(_A_BOX.search, steps))
         named = alike[:_MOST] + (others if _AGAIN.search(pile.name) else [])
         earlier = (one for one in named if (own and _steps(one.name, contest) == steps) or _are_near(one, pile))
         if first := next((one for one in earlier if not _numbered_apart(one, pile)), None):

@@ -18,7 +18,14 @@ from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, Severity, error, errors_among, place, warning
 from tally.double_entry.compare import compare
 from tally.double_entry.copied_entry import Converted, copied_files, saved_again
-from tally.double_entry.entry import Entry, entry_of, fingerprint, fingerprint_in_order, read_entry
+from tally.double_entry.entry import (
+    Entry,
+    entry_of,
+    fingerprint,
+    fingerprint_as_listed,
+    fingerprint_in_order,
+    read_entry,
+)
 from tally.double_entry.reconcile import Difference, Found
 from tally.double_entry.settlement import Agreed
 from tally.double_entry.team_entry import Team, team_fingerprint
@@ -181,8 +188,10 @@ def certified(election: Election, counted: Counted) -> Certified:
 
 
 def _has(pile: AnyPile, contest: Contest, kept: str | None) -> bool:
-    as_written = not isinstance(pile, Tallied) and kept == fingerprint_in_order(pile, contest)
-    return as_written or kept == fingerprint_of(pile, contest)
+    earlier = (fingerprint_in_order, fingerprint_as_listed)
+    return kept == fingerprint_of(pile, contest) or (
+        not isinstance(pile, Tallied) and any(kept == one(pile, contest) for one in earlier)
+    )
 
 
 def fingerprinted(pile: AnyPile) -> str:

@@ -289,7 +289,11 @@ def fingerprint(batch: Batch, contest: Contest) -> str:
     """Return a SHA-256 over everything a pile holds that is counted, in whatever order of rows and of candidates."""
     people = sorted(range(len(contest.candidates)), key=lambda at: contest.candidates[at].key)
     contest = replace(contest, candidates=tuple(contest.candidates[at] for at in people))
-    batch = replace(batch, marks=batch.marks[people])
+    return fingerprint_as_listed(replace(batch, marks=batch.marks[people]), contest)
+
+
+def fingerprint_as_listed(batch: Batch, contest: Contest) -> str:
+    """Return the same with the candidates in the contest's order, as entries that were agreed earlier carry it."""
     names = {one.ballot: (one.key or "", int(one.choice)) for one in batch.write_ins}
     numbers, marks, void = batch.numbers or ("",) * batch.ballots, batch.marks.T.tolist(), batch.void.tolist()
     keys = [(len(number), number, marks[at], void[at], names.get(at, ())) for at, number in enumerate(numbers)]

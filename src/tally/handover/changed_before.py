@@ -129,7 +129,8 @@ def _changed(name: str, then: Entry, now: Entry, beside: Sequence[str], evidence
     if changed and changed <= min(differed, key=len, default=set()):
         return info("T615", name, say("核对以后，只改了两份录入不同的地方：{changes}", changes=changes), SEE_THE_PAPER)
     if evidence.count.record["entry"] == "double" and _is_continued(then, now, evidence):
-        return info("T615", name, say("核对时还没有录完，核对过的票都没有改：{changes}", changes=changes))
+        found = say("核对过的票都没有改，那以后又加了票：{changes}", changes=changes)
+        return warning("T615", name, found, say("总张数与签了字的收回张数对照；加的票，照票号看原票"))
     return warning("T615", name, say("核对、核定或转存以后又改过：{changes}", changes=changes), ASK)
 
 

@@ -37,7 +37,7 @@ def prompts_of(chunk: bytes) -> Notes:
             cells = [_IN_ONE_ROW.fullmatch(area) for area in rule.get("sqref", "").split()]
             if text and all(cells):
                 notes |= {(int(at[2]) - 1, column_of(at[1]) - 1): f"输入提示：{text}" for at in cells if at}
-    return notes
+    return {cell: text for cell, text in notes.items() if cell[0]}  # the first row holds no ballot
 
 
 def shapes_of(root: Element) -> Notes:

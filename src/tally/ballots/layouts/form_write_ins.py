@@ -10,9 +10,7 @@ from tally.ballots.headings import SIGN, WRITE_IN, is_write_in
 from tally.domain.regex import regex
 from tally.sheets.grid import Grid, Texts
 
-_FOR_A_NAME = regex(
-    rf"(?s)(?!.*(是否|理由|原因|单位|职务|{SIGN})).*(另[选推]|另提(?!意见|建议)|候选人[以之]?外的?(同志|人)|其[他它]人选)"
-)
+_FOR_A_NAME = regex(rf"(?s)(?!.*(是否|理由|原因|单位|职务|{SIGN})).*(另[选推]|另提(他人|人选)|其[他它]人选)")
 
 
 def with_write_ins(grid: Grid, row: int, read: Collection[int]) -> Grid:

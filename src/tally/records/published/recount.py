@@ -101,7 +101,7 @@ def read_sheet(rows: list[list[str]], contest: Part, method: Part, file: str) ->
         for nth in [f"/{one + 1}" for one in range(times)] if times > 1 else [""]:  # 7号这一行的第三张是 7/3
             others = {at: [cells[at], read_mark(cells.get(f"{at}符号") or empty, method)] for at in boxes if cells[at]}
             marks, number = [read_mark(cells[name], method) for name in names], NUMBER.sub("", cells["票号"]) + nth
-            gist = number, marks, void, [(person(name), sign in CHOSEN) for name, sign in others.values()]  # 不论写法
+            gist = number, marks, void, [(person(x), plain(x) in WORDS, sign in CHOSEN) for x, sign in others.values()]
             ballots.append(Ballot(number=number, source=file, marks=marks, others=others, void=void, gist=gist))
     return ballots
 

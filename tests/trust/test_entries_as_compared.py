@@ -271,3 +271,21 @@ def test_an_entry_with_the_fingerprint_of_an_earlier_program(tmp_path: Path, mon
         earlier.setattr("tally.double_entry.settlement.fingerprint", fingerprint_as_listed)
         run(tmp_path, "reconcile 甲.xlsx 乙.xlsx --apply 核对单.xlsx --out ballots.xlsx")
     assert tally("count", "ballots.xlsx", "--json", cwd=tmp_path).json["entry"] == "double"
+
+
+@pytest.mark.parametrize("forged", [False, True])
+def test_rulings_on_the_counted_sheet_hold_for_the_other_entry(forged: bool, tmp_path: Path) -> None:
+    true = [*[("○", "○", "○×", "×")] * 3, *["○○○×"] * 3, *["○○×○"] * 4]
+    ruled = [("选票类别", "票号", "列", "认定为", "裁定人", "理由")]
+    ruled += [("党委委员", number, "丙三", "赞成", "罗白云", "对照原票") for number in "123"]
+    counted = [*true[:4], *["○○×○"] * 6] if forged else true
+    a_workbook(a_folder(tmp_path) / "ballots.xlsx", {"党委委员": ballot_rows(counted), "裁定": ruled})
+    a_workbook(tmp_path / "乙.xlsx", {"党委委员": ballot_rows(true)})
+    said = verified(tmp_path)
+    assert "当选人不同：丁四、丙三；与所计的不同的票号或组别：5、6" in said if forged else "T873" not in said
+
+
+@pytest.mark.parametrize("cell", [("Z99", None), ("B2", "×")])
+def test_a_source_that_was_only_saved_is_no_later_word(cell: tuple[str, str | None], tmp_path: Path) -> None:
+    in_cell("甲.xlsx", 0, *cell)(agreed(tmp_path, TEN, SLIP, ["甲"]))
+    assert ("改动没有计入" in tally("count", "ballots.xlsx", cwd=tmp_path).err) is bool(cell[1])

@@ -118,7 +118,8 @@ def _compared(evidence: Evidence, parts: Mapping[str, _Part], sheets: Mapping[Ha
             if one.contest.office == office or (not office and one.second)
         ]
         on = _settling_all(differing, evidence) or {settled.get(name, "") for name in said.place.split("、")}
-        if 0 < len(numbers := papers(one for one in differing if one.second or not all(on))) <= _NAMED:
+        lacking = not all(on) or len(papers(differing)) <= _NAMED  # a team's entry lacks all of the other teams'
+        if 0 < len(numbers := papers(one for one in differing if one.second or lacking)) <= _NAMED:
             found = say("{found}；与所计的不同的票号或组别：{numbers}", found=found, numbers=numbers)
         if not all(on):
             yield replace(said, found=found, remedy=ASK)

@@ -160,7 +160,8 @@ def _with_elected(above: Message, record: Mapping[str, Any]) -> Message:
     for contest in record["contests"]:
         people = (one for one in (*contest["candidates"], *contest["write_ins"]) if one.get("elected"))
         names = tuple(say("{name}{votes}票", name=one["name"], votes=one["approve"]) for one in people)
-        told = say("{above}\n　　{office}：{names}", above=told, office=contest["office"], names=names or say("没有"))
+        nobody = say("选举无效") if contest["outcome"]["status"] == "void" else say("没有")
+        told = say("{above}\n　　{office}：{names}", above=told, office=contest["office"], names=names or nobody)
     if all(contest.get("kind") == "RD" for contest in record["contests"]):
         return say("{above}\n直接选举由选举委员会公布，没有公布单：与签了字的选区计票结果报告（D18）对照。", above=told)
     return told

@@ -6,6 +6,7 @@ were the last word. Their files tell. These are looked for where a record is use
 
 from __future__ import annotations
 
+import json
 from collections.abc import Collection, Iterator, Mapping
 from contextlib import suppress
 from functools import cached_property
@@ -25,7 +26,9 @@ from tally.folder.election import read_election
 from tally.records import journal
 from tally.records.lying_about import rooms
 from tally.records.no_entry import bears, is_no_entry
-from tally.records.saved_again import changed_since
+from tally.records.saved_again import changed_since, shown_digest
+from tally.records.saved_beside import is_as_compared
+from tally.records.seal import read_manifest
 from tally.records.store import ENTRIES, FILE
 from tally.records.unused_ballots import MOST_BESIDE, MOST_BYTES, NO_BALLOTS
 from tally.records.vote_chain import OUT, seen_from
@@ -48,9 +51,17 @@ def later_work(record: Mapping[str, Any], folder: Path, known: Collection[str]) 
                 yield warning("T873", seen_from(copy, folder), found, _REMEDY)
         homes = {(count.folder / file["path"]).resolve().parent for file in count.entries}
         later = (seen_from(path, folder) for path in count.ballots_in({*homes, *rooms(count.folder)}))
-        if files := tuple(name for name in later if name not in known):
+        if files := tuple(name for name in later if name not in known and not _merely_saved(name, folder)):
             found = say("后来的录入表 {files} 没有计入：没有重新计票，或重新计票被拒绝了", files=files)
             yield warning("T873", files[0], found, _REMEDY)
+
+
+def _merely_saved(name: str, folder: Path) -> bool:
+    """Whether a file shows what it did when it was sealed along with the record, or compared."""
+    with suppress(Problems):
+        if json.loads(read_manifest(folder / OUT)).get("shown", {}).get(name) == shown_digest(folder / name):
+            return True
+    return is_as_compared(folder / name, folder / OUT)
 
 
 class _Count:

@@ -129,12 +129,15 @@ def _changed_sources(lines: Sequence[journal.Line], files: Mapping[str, str], fo
     }
     counted = {*files.values(), *(digest for line in made.values() for digest in line["inputs"].values())}
     for path, line in made.items():
-        for source in line["inputs"]:
+        for source, digest in line["inputs"].items():
             file, untouched = folder / source, files[path] == line["details"]["sha256"]
             changed = file.is_file() and journal.sha256(file) not in counted
             if changed and (untouched or file.stat().st_mtime > (folder / path).stat().st_mtime):
+                from tally.records.saved_beside import is_as_compared
+
                 found = say("这一份是照 {source} 做的；那个文件后来又保存过，改动没有计入", source=source)
-                yield warning("T873", path, found, say("核对哪一份是改好的；要计另一份的，重新计票"))
+                if not is_as_compared(file, folder / "out", digest):
+                    yield warning("T873", path, found, say("核对哪一份是改好的；要计另一份的，重新计票"))
             for later in later_versions(file.parent, [file.name]) if untouched and source[:3] == "../" else ():
                 other = file.parent / str(later.found.values["other"])
                 if other.is_file() and journal.sha256(other) not in counted:

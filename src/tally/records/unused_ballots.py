@@ -190,11 +190,19 @@ class _Count:
         other, path = read_piles(self.election, [str(part)], scope=Scope.ENTRY), part.file
         if not however_old and self._is_overtaken(other, path):
             return
+        if self._lacks_our_rulings(other):
+            other = read_piles(self.election, [str(part)], scope=Scope.ENTRY, rulings=self.counted.rulings)
         whole = "contests" in self.record  # one place elects nobody
         if found := list(self._of_file(other, path, shown) if whole else self._of_a_place(other, path, shown)):
             from tally.records.no_entry import is_no_entry
 
             yield from () if is_no_entry(path, refused=bool(other.refused)) else found
+
+    def _lacks_our_rulings(self, other: Counted) -> bool:
+        """Whether an entry has only some of the record's rulings: those on a counted sheet hold for its ballots too."""
+        own, applied = [one.as_json() for one in other.rulings.rulings], self.record.get("rulings", ())
+        typed = any(pile.read for piles in other.piles.values() for pile in piles)
+        return typed and len(own) < len(applied) and all(one in applied for one in own) and not self.away
 
     def _is_overtaken(self, other: Counted, path: Path) -> bool:
         """Whether a file is an entry from before two typists agreed; on a list or a hand count that is no last word."""

@@ -32,7 +32,7 @@ collected = 12
 RULING = (
     '[[ruling]]\ncontest = "discipline"\nballot = 12\ncolumn = "戊一"\nread_as = "oppose"\nby = "甲"\nreason = "清楚"\n'
 )
-NAMES = ("戊一", "己二", "庚三", "辛四")
+NAMES = ("戊一", "己二", "庚三", "辛四")  # not in the order of their strokes: T219
 
 
 @pytest.fixture(scope="module")
@@ -71,7 +71,7 @@ def test_a_revote_stands_when_ballots_were_corrected(change: Callable[[Path], ob
     old = code(town)
     change(town)
     count_again(town)
-    assert answer(town, "verify", code(town / REVOTE)) == (0, {"T397", "T688"})
+    assert answer(town, "verify", code(town / REVOTE)) == (0, {"T219", "T397", "T688"})
     assert answer(town / REVOTE, "verify") == (0, {"T688"})
     assert "后来更正过；当选的、票数相等的人" in said(town / REVOTE)
     assert answer(town, "verify", old) == (1, {"T397", "T688", "T862"})
@@ -83,7 +83,7 @@ def test_it_does_not_when_others_are_elected(town: Path) -> None:
     count_again(town)
     assert "T453" in answer(town / REVOTE, "verify")[1]
     assert "不必再投票" not in said(town / REVOTE)
-    assert answer(town, "verify", code(town / REVOTE)) == (1, {"T397", "T688", "T689", "T862"})
+    assert answer(town, "verify", code(town / REVOTE)) == (1, {"T219", "T397", "T688", "T689", "T862"})
 
 
 def test_a_signed_code_stands_for_the_same_figures_and_not_for_new_words(town: Path) -> None:

@@ -161,11 +161,11 @@ def test_an_empty_line_more_is_told_from_other_words(congress: Path) -> None:
 
 def test_the_announcement_says_whom_a_correction_unseated(town: Path) -> None:
     later = town / REVOTE
-    for cells, changed in ((["C13"], False), (["B2", "B3", "C2", "C3"], True)):
+    for cells, changed in ((["B13"], False), (["B2", "B3", "C2", "C3"], True)):
         tally("seal", "--reopen", "--by", "甲", "--reason", "乙", cwd=later)
         for cell in cells:
-            in_cell("ballots.xlsx", 0, cell, "○" if cell in ("C2", "C3") else "×")(later)
-        in_cell("ballots.xlsx", 0, "C13", "○" if changed else "×")(later)
+            in_cell("ballots.xlsx", 0, cell, "○" if cell in ("B2", "B3") else "×")(later)
+        in_cell("ballots.xlsx", 0, "B13", "○" if changed else "×")(later)
         assert count_by_hand("ballots.xlsx", cwd=later).status == 0
         assert tally("report", "--only", "D22", "--format", "txt", cwd=later).status == 0
         paper = (later / "out/D22-公布单.txt").read_text("utf-8")

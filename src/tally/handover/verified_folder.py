@@ -284,7 +284,7 @@ def _later_vote(root: Path, name: str, verified: Collection[Path], *, follows: b
     taken = [
         replace(one, place=seen_from(root / name / one.place, root))
         for one in problems
-        if one.code in ("T615", "T687", "T857", "T873", "T889", "T898")
+        if one.code in ("T219", "T615", "T687", "T857", "T873", "T889", "T898")
         or (one in noted and one.place.partition(" › ")[0] in entries)
     ]
     if places := tuple(dict.fromkeys(one.place for one in noted)):

@@ -16,7 +16,7 @@ from tally.counting.canvass import Canvass, ContestResult
 from tally.counting.withheld import Why
 from tally.domain.count import Count, ahead
 from tally.domain.message import say
-from tally.domain.problem import Problem, warning
+from tally.domain.problem import Problem, info, warning
 from tally.records.paper_index import said_before, statements
 from tally.records.vote_chain import OUT
 
@@ -85,7 +85,7 @@ def other_readings(canvass: Canvass, record: Mapping[str, Any]) -> Iterator[Prob
 
 def unproven_order(canvass: Canvass) -> Iterator[Problem]:
     """Tell whoever verifies of deciding columns in an order that a count takes for that of a ballot printed elsewhere
-    (T219). Those who count have the ballot before them; nothing in the folder shows that the headings follow it."""
+    (T219, a remark). Those who count see the ballot; nothing in the folder shows that the headings follow it."""
     printed = said_before(canvass.election.folder / OUT)
     for result in canvass.results:
         if result.count is None or any(_by_position(result, votes := votes_of(result.count), printed)):
@@ -219,7 +219,7 @@ def _by_position(
     people = concerned(result, votes, other) if where else ()
     if people and as_listed:
         found = say("表头姓名的顺序不是按设置排出的选票顺序；表头要是调换过，关系到{names}是否当选", names=people)
-        yield warning("T219", where, found, say("看一张原票：姓名的顺序与表头相同，就没有问题；不同的，照票号对照几张"))
+        yield info("T219", where, found, say("看一张原票：姓名的顺序与表头相同，就没有问题；不同的，照票号对照几张"))
     elif people:
         found = say("姓名的顺序与选票上或别的组的不同；要是照位置录的，关系到{names}是否当选", names=people)
         yield warning("T219", where, found, say("拿几张原票对照：照位置录的，改正表头；照姓名录的，不用改"))

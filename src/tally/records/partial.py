@@ -213,7 +213,7 @@ def _patterns(pile: dict[str, Any]) -> Patterns:
     )
     if (cells := pile["cells"]) is None or not cells["marks"]:
         return found
-    marks = np.array([[*map(int, row)] for row in cells["marks"]], dtype=np.uint8)
+    marks = np.array([[*map(int, row)] for row in cells["marks"]], dtype=np.uint8)[: len(pile["candidates"])]
     void, written = (frozenset((at, what) for at, what in cells[key]) for key in ("void", "written"))
     return replace(found, ends=_order(cells["ends"]), marks=marks, void=void, written=written)
 

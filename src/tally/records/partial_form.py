@@ -130,7 +130,8 @@ def _has_cells(pile: dict[str, Any]) -> bool:
     """Whether the cells that are kept are those of the first ballots and of every candidate."""
     cells, kept = pile["cells"], min(pile["ballots"], MARKS_KEPT)
     return cells is None or (
-        [*map(len, cells["marks"])] == [kept] * len(pile["candidates"])
+        len(cells["marks"]) >= len(pile["candidates"])
+        and all(len(row) == kept for row in cells["marks"])
         and len(cells["ends"]) == len(pile["patterns"])
         and all(at < kept for at, _ in (*cells["void"], *cells["written"]))
     )

@@ -204,8 +204,22 @@ def test_a_cell_that_was_deleted_from_a_column(tmp_path: Path) -> None:
 def test_one_ballot_with_its_signs_exchanged(ballot: str, asked: bool, tmp_path: Path) -> None:
     ballots = [*HALL]
     ballots[HALL.index(ballot)] = ballot.translate(str.maketrans("○×", "×○"))
-    assert ("录反了符号" in said(tmp_path, rows(ballots))) is asked
+    said(tmp_path, rows(ballots))
+    assert ("符号录反了" in tally("count", "ballots.xlsx", cwd=tmp_path).out) is asked
 
 
 def test_a_checker_who_found_two_entries_alike(tmp_path: Path) -> None:
     assert "T385" not in said(tmp_path, beside("复核人", "以上30张两人录入相同"))
+
+
+@pytest.mark.parametrize(("typed", "asked"), [("○○○○○○○○×", True), ("○○○○○○×××", True), ("○○○○○○○××", False)])
+def test_ballots_that_are_one_cell_off(typed: str, asked: bool, tmp_path: Path) -> None:
+    slips = [at for at, ballot in enumerate(HALL, 1) if ballot == "○○○○○○○××"][:15:5]
+    said(tmp_path, rows([typed if at in slips else ballot for at, ballot in enumerate(HALL, 1)]))
+    shown = tally("count", "ballots.xlsx", cwd=tmp_path).out
+    assert (f"票号{'、'.join(map(str, slips))}，" in shown) is asked
+
+
+@pytest.mark.parametrize("text", ["同", "仝上", "如上", "有", "是"])
+def test_a_word_for_a_write_in(text: str, tmp_path: Path) -> None:
+    assert "错误 T342" in counted(tmp_path, 党委委员=beside("另选他人1", text))

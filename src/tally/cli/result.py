@@ -45,9 +45,10 @@ def leave(
         console.show(canonical(record).decode("utf-8"))
     else:
         from tally.documents.screen import result_table
+        from tally.records.one_cell_off import one_cell_off
 
         if not console.quiet:
-            console.show(result_table(record, console.translate))
+            console.show(result_table(record, console.translate, one_cell_off(canvass)))
         console.wrote(written)
     console.tell((*canvass.remarks, *remarks))
     unsaid(console, canvass.remarks)

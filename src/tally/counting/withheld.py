@@ -25,6 +25,7 @@ from tally.domain.ruling import ReadAs, Ruling
 
 _FOR_ITS_MARKS = {1 + VOID_REASONS.index(why) for why in (VoidReason.OVERVOTE, VoidReason.UNREADABLE, VoidReason.OTHER)}
 _OTHER = 1 + VOID_REASONS.index(VoidReason.OTHER)
+LOOKED_UP = 30  # ballots that people can find while the hall waits
 _SELDOM = 10  # ballots for each odd one
 _MOST = 4096  # ballots of a pile that people would look through again
 
@@ -53,6 +54,9 @@ class Why(IntEnum):
     MOVED_UP = auto()  # in a row that ends one cell short: whose × may be the one before, which was `SKIPPED`
     PULLED_UP = auto()  # one choice too many, which stands in a column that ends one cell short
     SPOILT = auto()  # void for its paper, with its marks typed: asked about where another contest has it void too
+    OVERVOTED = auto()  # one of the few with one choice too many, which the typist has not called void
+    UNDERVOTED = auto()  # one of the few with a × too many: whom it opposes
+    CONTRARY = auto()  # one of the few that oppose as many as are to be elected, and approve the rest: whom it opposes
 
 
 OF_A_RUN = (Why.DRAGGED, Why.MISREAD, Why.INSTEAD, Why.BUNCHED)
@@ -111,6 +115,7 @@ def withheld(batch: Batch, contest: Contest, method: Method, rulings: Collection
         empty = [] if batch.void[ballot] else having(ballot, Mark.ABSTAIN)
         if 0 < len(having(ballot, Mark.OPPOSE)) <= len(empty) <= room(ballot):
             yield Withheld(Why.UNTYPED, number(ballot), tuple(empty))
+    yield from (Withheld(why, number(at), tuple(having(at, mark))) for why, at, mark in _one_off(batch, contest.seats))
     drags = [*short_drags(batch.marks)] if batch.nth is None else []
     for at, run in drags or crossed_throughout(batch, contest.seats):
         yield from (Withheld(Why.DRAGGED, number(ballot), (at,)) for ballot in run if not batch.void[ballot])
@@ -170,6 +175,23 @@ def withheld(batch: Batch, contest: Contest, method: Method, rulings: Collection
             yield Withheld(Why.UNOPPOSED, number(name.ballot), (name.key,))
 
 
+def _one_off(batch: Batch, seats: int) -> Iterator[tuple[Why, int, Mark]]:
+    """Yield the ballots without a write-in that have one ○ or one × too many, or both the other way round, where
+    such are few; each with the mark of those who might gain."""
+    chosen, opposed = ((batch.marks == int(mark)).sum(axis=0) for mark in (Mark.APPROVE, Mark.OPPOSE))
+    plain = batch.void == 0
+    plain[[name.ballot for name in batch.write_ins]] = False
+    short = (chosen == seats - 1) & (chosen + opposed == len(batch.marks))
+    contrary = (opposed == seats) & (chosen + opposed == len(batch.marks)) & (2 * chosen < seats)
+    for why, odd, mark in (
+        (Why.OVERVOTED, chosen == seats + 1, Mark.APPROVE),
+        (Why.UNDERVOTED, short, Mark.OPPOSE),
+        (Why.CONTRARY, contrary, Mark.OPPOSE),
+    ):
+        ballots = np.flatnonzero(odd & plain).tolist()
+        yield from ((why, at, mark) for at in ballots if len(ballots) <= min(batch.ballots // 3, LOOKED_UP))
+
+
 def _circled(batch: Batch, method: Method) -> list[list[int]]:
     """Return the ballots and the one candidate with all the ○ of a pile, where ○ abstains: by habit it approves."""
     if method.legend.empty is not Mark.APPROVE or method.legend.meanings.get("○") is not Mark.ABSTAIN:
@@ -194,13 +216,10 @@ def _misread(batch: Batch, contest: Contest, drags: Sequence[tuple[int, range]])
 
 def _named_instead(batch: Batch, contest: Contest) -> Iterator[tuple[int, list[int]]]:
     """Yield the few ballots that approve just as many as are to lose and oppose nobody, with all the others: callers
-    read out who is crossed out. So too a lone one that opposes all the others: its signs may be exchanged."""
+    read out who is crossed out."""
     surplus = len(batch.marks) - contest.seats
     if 0 < 2 * surplus < contest.seats:
         approved = batch.marks == int(Mark.APPROVE)
         short = np.flatnonzero((approved.sum(axis=0) == surplus) & ~(batch.marks == int(Mark.OPPOSE)).any(axis=0))
-        contrary = np.flatnonzero((batch.marks == int(Mark.OPPOSE)).sum(axis=0) >= contest.seats)
-        if len(contrary) == 1 and approved[:, contrary].sum() == surplus:
-            short = np.union1d(short, contrary)
         for ballot in short.tolist() if _SELDOM * len(short) <= batch.ballots else ():
             yield ballot, np.flatnonzero(~approved[:, ballot]).tolist()

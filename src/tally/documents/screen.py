@@ -22,8 +22,8 @@ _SLIP = 10  # one ballot in so many: fewer may be dragged, pasted or mistyped wi
 WRITE_INS = (say("序号"), say("另选他人"), say("得票"), say("结果"))
 
 
-def result_table(record: Mapping[str, Any], translate: Translate) -> str:
-    """Return the result of every contest and the check code."""
+def result_table(record: Mapping[str, Any], translate: Translate, to_look_at: Iterable[Message] = ()) -> str:
+    """Return the result of every contest and the check code; of a single entry also which ballots `to_look_at`."""
     shown = view(record, translate)
     blocks = [f"{shown.title}\n{shown.attendance}"]
     blocks += [_contest(contest, translate) for contest in shown.contests]
@@ -33,7 +33,7 @@ def result_table(record: Mapping[str, Any], translate: Translate) -> str:
     blocks.append(say("核验码 {code}　{entry}", code=shown.check_code, entry=shown.entry).render(translate))
     counted = any(contest["outcome"]["status"] != "void" for contest in record["contests"])
     if record["entry"] == "single" and counted and not shown.rehearsal:
-        blocks.append("\n".join(line.render(translate) for line in (_ONCE, *_at_stake(record))))
+        blocks.append("\n".join(line.render(translate) for line in (_ONCE, *_at_stake(record), *to_look_at)))
     if shown.rehearsal:
         blocks.append(say("演练，不作为选举结果").render(translate))
     return "\n\n".join(blocks)

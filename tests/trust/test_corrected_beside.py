@@ -49,8 +49,8 @@ def voted_twice(tmp_path_factory: pytest.TempPathFactory) -> Path:
         book.save(folder / name)
     for command in ("count ballots.xlsx", "seal", "next"):
         assert (run := tally(*command.split(), cwd=folder)).status in (0, 3), run.err
-    votes = [(number, *("○×" if number < 8 else "×○")) for number in range(1, 13)]
-    a_workbook(folder / REVOTE / "ballots.xlsx", {"党委委员": [("票号", "甲立春", "丙惊蛰"), *votes]})
+    votes = [(number, *("×○" if number < 8 else "○×")) for number in range(1, 13)]
+    a_workbook(folder / REVOTE / "ballots.xlsx", {"党委委员": [("票号", "丙惊蛰", "甲立春"), *votes]})
     assert count_by_hand("ballots.xlsx", cwd=folder / REVOTE).status == 0
     assert tally("seal", cwd=folder / REVOTE).status == 0
     assert tally("seal", "--reopen", "--by", "甲", "--reason", "乙", cwd=folder).status == 0
@@ -74,7 +74,7 @@ def test_a_revote_stands_when_ballots_were_corrected(change: Callable[[Path], ob
     assert answer(town, "verify", code(town / REVOTE)) == (0, {"T219", "T397", "T688"})
     assert answer(town / REVOTE, "verify") == (0, {"T688"})
     assert "后来更正过；当选的、票数相等的人" in said(town / REVOTE)
-    assert answer(town, "verify", old) == (1, {"T397", "T688", "T862"})
+    assert answer(town, "verify", old) == (1, {"T219", "T397", "T688", "T862"})
 
 
 def test_it_does_not_when_others_are_elected(town: Path) -> None:

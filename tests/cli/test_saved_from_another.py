@@ -6,12 +6,15 @@ import json
 from collections.abc import Sequence
 from pathlib import Path
 
+import numpy as np
 import pytest
 
 from building import a_folder, a_workbook
 from cli.test_slips_and_their_twins import HALL, HEAD, NAMES, Rows, a_hall, rows
 from running import tally
+from tally.counting.kept_crosses import kept_crosses
 from tally.domain.check_code import canonical, check_code
+from tally.domain.legend import Mark
 
 ROWS = rows()[1:]
 FILES = ("一组.xlsx", "二组.xlsx")
@@ -74,3 +77,12 @@ def test_two_teams_whose_headings_differ_by_one_pair(tmp_path: Path) -> None:
     a_workbook(tmp_path / FILES[0], {"党委委员": [HEAD, *ballots[:60]]})
     a_workbook(tmp_path / FILES[1], {"党委委员": [(*HEAD[:7], HEAD[8], HEAD[7], *HEAD[9:]), *ballots[60:]]})
     assert "T219" in tally("count", *FILES, cwd=tmp_path).err
+
+
+@pytest.mark.parametrize(("cleared", "said"), [(24, True), (25, False)])
+def test_crosses_tell_until_a_fifth_of_the_rows_were_cleared(cleared: int, said: bool) -> None:
+    first = np.array([[Mark.OPPOSE if sign == "×" else Mark.APPROVE for sign in row] for row in HALL], dtype=np.uint8).T
+    second = first.copy()
+    second[0] = Mark.OPPOSE
+    second[:, :cleared] = Mark.APPROVE
+    assert bool(kept_crosses(first, second, 2)) is said

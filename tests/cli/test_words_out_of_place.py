@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from pathlib import Path
 from zipfile import ZipFile
 
@@ -223,3 +224,20 @@ def test_ballots_that_are_one_cell_off(typed: str, asked: bool, tmp_path: Path) 
 @pytest.mark.parametrize("text", ["同", "仝上", "如上", "有", "是"])
 def test_a_word_for_a_write_in(text: str, tmp_path: Path) -> None:
     assert "错误 T342" in counted(tmp_path, 党委委员=beside("另选他人1", text))
+
+
+def answered(question: str, text: str, people: int) -> Rows:
+    head, *given = form("1、党委委员({})", "1、({})", question)
+    return [head, *((*row[:-1], text if at < people else "(空)") for at, row in enumerate(given))]
+
+
+@pytest.mark.parametrize(("people", "shown"), [(2, False), (3, True)])
+def test_an_answer_to_an_open_question_is_quoted_from_three_on(people: int, shown: bool, tmp_path: Path) -> None:
+    assert ("我选钱夏至" in said(tmp_path, answered("2、其他意见", "我选钱夏至", people))) is shown
+
+
+def test_another_wording_of_the_write_in_question(tmp_path: Path) -> None:
+    usual, other = (
+        counted(tmp_path / one, 党委委员=answered(f"2、{one}", "钱夏至", 70)) for one in ("另选他人", "另提他人")
+    )
+    assert re.findall(r"T\d{3}", other) == re.findall(r"T\d{3}", usual)

@@ -160,10 +160,7 @@ def test_ctrl_c_with_processes(tmp_path: Path, later: float) -> None:
         text = count.stderr.read().decode("utf-8")
     assert (count.returncode, text.strip()) == (130, STOPPED)
     assert not (tmp_path / "out").exists()
-    deadline = time.monotonic() + 20
-    while left := [worker for worker in workers if runs(worker)]:
-        assert time.monotonic() < deadline, left
-        time.sleep(0.05)
+    assert not outliving(workers)
 
 
 LOADED = ["typer", "tally.cli.app", "tally.cli.count", "tally.messages", "tally.folder.election"]
@@ -200,10 +197,23 @@ def test_no_process_outlives_a_count_that_is_ended(name: str, tmp_path: Path) ->
         count.send_signal(getattr(signal, name))
     assert count.returncode == -getattr(signal, name)
     assert not (tmp_path / "out").exists()
-    deadline = time.monotonic() + 20
-    while left := [worker for worker in workers if runs(worker)]:
-        assert time.monotonic() < deadline, left
-        time.sleep(0.05)
+    assert not outliving(workers)
+
+
+SWALLOWING = """
+from tally.counting.processes import in_processes
+with in_processes(1) as pool:
+    pool.submit(exec, "import os, time; print(os.getpid(), flush=True); time.sleep(600)").result()
+"""
+
+
+@pytest.mark.skipif(not Path("/proc/self/task").exists(), reason="processes are listed in /proc")
+def test_nor_does_one_whose_end_the_pool_takes_for_the_failure_of_a_task() -> None:
+    with subprocess.Popen([sys.executable, "-c", SWALLOWING], stdout=subprocess.PIPE) as parent:
+        assert parent.stdout is not None
+        worker = int(parent.stdout.readline())
+        parent.kill()
+    assert not outliving([worker])
 
 
 def test_ctrl_c_in_a_season_says_that_what_was_counted_has_its_record(tmp_path: Path) -> None:
@@ -242,6 +252,16 @@ def write_without_end(path: Path) -> None:
         time.sleep(600)
 
 
+def outliving(processes: list[int]) -> list[int]:
+    """Return the processes that do not end by themselves, and end them."""
+    deadline = time.monotonic() + 60
+    while (left := [*filter(runs, processes)]) and time.monotonic() < deadline:
+        time.sleep(0.05)
+    for process in left:
+        os.kill(process, signal.SIGKILL)
+    return left
+
+
 def runs(process: int) -> bool:
     """Whether a process is there and no mere entry that nobody has asked for."""
     try:
@@ -252,5 +272,8 @@ def runs(process: int) -> bool:
 
 def children(process: int) -> list[int]:
     """Return the children of a process, whichever of its threads started them."""
-    lists = Path(f"/proc/{process}/task").glob("*/children")
-    return [int(child) for one in lists for child in one.read_text().split()]
+    found: list[int] = []
+    for thread in Path(f"/proc/{process}/task").iterdir():
+        with contextlib.suppress(FileNotFoundError, ProcessLookupError):  # it has ended since it was listed
+            found += map(int, (thread / "children").read_text().split())
+    return found

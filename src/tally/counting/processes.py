@@ -139,13 +139,20 @@ def _serve() -> None:
 
 
 def _end_with_the_parent() -> None:
+    """Do for a parent that is gone what it would have done in `_stop`: ask this process to end, then end it.
+
+    Asking is not enough: a pool takes an exit that falls into its own code for a failed task, and waits for the next.
+    """
     import signal
+    import time
     from multiprocessing import parent_process
 
     parent = parent_process()
     if parent is not None:
         parent.join()
         os.kill(os.getpid(), signal.SIGTERM)
+        time.sleep(ENDED_WITHIN)
+        os._exit(1)
 
 
 def _leave_interrupts_to_the_parent() -> None:

@@ -10,7 +10,6 @@ from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from tally.ballots.ballot_columns import NUMBER_HEADING
 from tally.counting.writeins import WriteInRules
 from tally.documents import proof_of_teams
 from tally.documents.printed_sheets import print_on_a4
@@ -25,7 +24,7 @@ from tally.records.atomic import write_atomically
 from tally.records.handled import ROW
 from tally.records.originals import laid_out
 from tally.records.plain_words import ruling_words, rulings_by_number
-from tally.records.understood import MARK_WORDS, VOID_TEXTS, at_hand, piles_as_counted
+from tally.records.understood import MARK_WORDS, VOID_TEXTS, addresses, at_hand, piles_as_counted
 from tally.records.verify import as_collected, ballot_files
 from tally.sheets.appearance import new_among, of_package
 from tally.sheets.stored_results import false_results
@@ -189,15 +188,14 @@ def _ballots(sheet: Worksheet, columns: Columns, election: Election, piles: Sequ
         written: dict[int, list[WriteIn]] = {}
         for write_in in batch.write_ins:
             written.setdefault(write_in.ballot, []).append(write_in)
-        for ballot in range(batch.ballots):
+        for ballot, line in enumerate(addresses(batch)):
             row += 1
-            place, _ = batch.cell(ballot, NUMBER_HEADING)
             names = _names(written.get(ballot, ()), columns.positions, rules)
             void = VOID_TEXTS[VOID_REASONS[int(batch.void[ballot]) - 1]] if batch.void[ballot] else None
             marks = [MARK_WORDS[int(mark)] for mark in batch.marks[:, ballot]]
             number = batch.numbers[ballot] if batch.numbers else None
             formulas = _row_formulas(columns, row, election)
-            _append(sheet, [number, f"{batch.name} {place + 1}行", *marks, *names, void], formulas)
+            _append(sheet, [number, f"{batch.name} {line}", *marks, *names, void], formulas)
     sheet.freeze_panes = "C2"
     sheet.column_dimensions["B"].width = 24
     print_on_a4(sheet, "1:1")

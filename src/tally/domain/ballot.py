@@ -82,6 +82,14 @@ class Origin:
         """Return where a cell stood."""
         return _at(self.rows, column, row), _at(self.columns, column, row)
 
+    @property
+    def turned(self) -> bool:
+        """Whether what is a row now was a column."""
+        if not (self.rows.size and self.columns.size):
+            return False
+        (top, left), (bottom, right) = self.cell(0, 0), self.cell(-1, 0)
+        return top == bottom and left != right
+
 
 def _at(places: npt.NDArray[np.int64], column: int, row: int) -> int:
     return int(places[column if places.shape[0] > 1 else 0, row if places.shape[1] > 1 else 0])
@@ -181,12 +189,12 @@ class Batch:
             return row, at
         return self.origin.cell(row, at or 0) if at is not None else (self.origin.cell(row, 0)[0], None)
 
-    def rows_of(self, column: str) -> npt.NDArray[np.int64]:
-        """Return for every ballot the row that `cell` gives."""
+    def lines_of(self, column: str) -> npt.NDArray[np.int64]:
+        """Return for every ballot the row that `cell` gives; of a sheet that was turned, the column."""
         rows = np.arange(self.ballots) if self.rows is None else self.rows
         if self.origin is None:
             return rows
-        stood = self.origin.rows
+        stood = self.origin.columns if self.origin.turned else self.origin.rows
         held = stood[self.columns.get(column, 0) if stood.shape[0] > 1 else 0]
         return held[rows] if len(held) > 1 else np.full(self.ballots, held[0])
 

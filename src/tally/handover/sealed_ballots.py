@@ -37,7 +37,7 @@ from tally.sheets.xlsx import Spreadsheet
 
 Record = Mapping[str, Any]
 _Piles = TypeVar("_Piles")
-_PLACE = re.compile(r"(.*?)(?: › (.*))? (\d+)行")
+_PLACE = re.compile(r"(.*?)(?: › (.*))? (\d+行|[A-Z]+列)")
 
 
 @frozen
@@ -45,7 +45,7 @@ class _Ballot:
     office: str
     file: str
     sheet: str
-    row: int
+    line: str
     number: str
     cells: Mapping[str, str]
 
@@ -99,7 +99,7 @@ def _by_number(ballots: Iterable[_Ballot]) -> dict[tuple[object, ...], _Ballot]:
     """Return ballots by what they are found by; a row that stands for several is there as often."""
     found, seen = dict[tuple[object, ...], _Ballot](), Counter[tuple[object, ...]]()
     for one in ballots:
-        key = one.office, one.sheet, one.number or one.row
+        key = one.office, one.sheet, one.number or one.line
         seen[key] += 1
         found[*key, seen[key]] = one
     return found
@@ -107,7 +107,7 @@ def _by_number(ballots: Iterable[_Ballot]) -> dict[tuple[object, ...], _Ballot]:
 
 def _changes(old: Mapping[Any, _Ballot], new: Mapping[Any, _Ballot]) -> Iterator[CellChange]:
     for key, ballot in {**old, **new}.items():
-        name = say("票号{ballot}", ballot=ballot.number) if ballot.number else address(ballot.row - 1)
+        name = say("票号{ballot}", ballot=ballot.number) if ballot.number else ballot.line
         where = say("{pile} {ballot}", pile=ballot.office, ballot=name)
         if key not in old or key not in new:
             there: tuple[Message, Message] = say("有"), say("没有")
@@ -158,8 +158,9 @@ def _read(
 def _areas(path: Path, then: Sequence[_Ballot], unread: Container[str]) -> Iterator[str]:
     """Yield the cells of each sheet down to its last ballot, and to the right as far as its headings are read."""
     own = [] if path.suffix.lower() in TABLES else [one for one in then if one.file == path.name]
+    own = own if all(one.line.endswith("行") for one in own) else []
     for sheet in dict.fromkeys(one.sheet for one in own):
-        rows, book = [one.row for one in own if one.sheet == sheet], open_workbook(path, path.name)
+        rows, book = [int(one.line[:-1]) for one in own if one.sheet == sheet], open_workbook(path, path.name)
         if sheet not in book.sheet_names:
             raise Problems([no_such_sheet(path.name, sheet, book.sheet_names)])
         above = book.table(sheet).rows[: min(rows) - 1]
@@ -186,5 +187,5 @@ def _of_proof(book: Workbook) -> list[_Ballot]:
 
 def _ballot(office: str, headings: Sequence[str], row: Sequence[str]) -> _Ballot:
     cells = {heading: text for heading, text in zip(headings, row, strict=False) if text}
-    file, sheet, at = read.groups("") if (read := _PLACE.fullmatch(cells.pop(understood.PLACE, ""))) else ("", "", 0)
-    return _Ballot(office, PurePath(file).name, sheet, int(at), cells.pop(NUMBER_HEADING, ""), cells)
+    file, sheet, at = read.groups("") if (read := _PLACE.fullmatch(cells.pop(understood.PLACE, ""))) else ("", "", "")
+    return _Ballot(office, PurePath(file).name, sheet, at, cells.pop(NUMBER_HEADING, ""), cells)

@@ -26,6 +26,7 @@ from tally.domain.legend import Mark
 from tally.domain.problem import Problems, refuse
 from tally.sheets.inert import inert
 from tally.sheets.parquet import sha256_of
+from tally.sheets.table import address, column_address
 
 FILE = "ballots.csv"
 SHUFFLED = "ballots-shuffled.csv"  # beside a record: its recount goes by FILE, and needs the numbers for the rulings
@@ -122,13 +123,19 @@ def as_csv(election: Election, piles: Piles, shuffle: random.Random | None = Non
     return "\n".join([*lines, ""]).encode("utf-8-sig")
 
 
+def addresses(batch: Batch) -> Iterator[str]:
+    """Yield where each ballot stands in the sheet as it was brought: `17行`, or `Q列` where ballots are columns."""
+    lines: list[int] = batch.lines_of(NUMBER_HEADING).tolist()
+    return map(column_address, lines) if batch.origin and batch.origin.turned else map(address, lines)
+
+
 def _lines(contest: str, batch: Batch, names: Sequence[str], headings: Sequence[str], *, hidden: bool) -> Iterator[str]:
     """Yield each ballot of a pile as a line of words under the headings; place and number may be `hidden`."""
     nothing = repeat("", batch.ballots)
     columns: dict[str, Iterable[str]] = {VOID_HEADING: map(_VOID_WORDS.__getitem__, batch.void.tolist())}
     if not hidden:
-        before, after = _cell(f"{batch.name} \0行").split("\0")
-        columns[PLACE] = (f"{before}{row + 1}{after}" for row in batch.rows_of(NUMBER_HEADING).tolist())
+        before, after = _cell(f"{batch.name} \0").split("\0")
+        columns[PLACE] = (f"{before}{line}{after}" for line in addresses(batch))
         columns[NUMBER_HEADING] = map(_cell, batch.numbers or nothing)
     words = np.array([MARK_WORDS[mark] for mark in Mark], dtype=object)
     for name, marks in zip(names, batch.marks, strict=True):

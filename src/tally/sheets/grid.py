@@ -29,7 +29,7 @@ from tally.sheets.looks import as_seen
 from tally.sheets.notes import Notes
 from tally.sheets.panics import panics_as_errors
 from tally.sheets.sheet_scan import Scan
-from tally.sheets.table import Area, Flaw, address, cell_text, date_text, number_text
+from tally.sheets.table import Area, Flaw, address, cell_text, column_address, date_text, number_text
 
 Codes = npt.NDArray[np.int32]
 Flags = npt.NDArray[np.bool_]
@@ -235,8 +235,8 @@ class Grid:
         if self.origin is None or not self.rows:
             return address(row, column)
         old_row, old_column = self.origin.cell(row, column or 0)
-        if column is None and self.origin.rows.shape[1] == 1 < self.origin.columns.shape[1]:
-            return f"{address(0, old_column)[:-1]}列"  # turned: a ballot is a column there
+        if column is None and self.origin.turned:
+            return column_address(old_column)
         return address(old_row, old_column if column is not None else None)
 
 

@@ -70,6 +70,15 @@ def address(row: int, column: int | None = None) -> str:
     return f"{letters}{row + 1}"
 
 
+def column_address(column: int) -> str:
+    """Name a whole column, counted from nought.
+
+    >>> column_address(26)
+    'AA列'
+    """
+    return f"{address(0, column)[:-1]}列"
+
+
 def column_of(letters: str | bytes) -> int:
     """Return a column's number, counted from one, from its letters.
 

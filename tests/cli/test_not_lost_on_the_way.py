@@ -50,6 +50,7 @@ def settled(folder: Path, beside: dict[str, list[tuple[object, ...]]], cells: di
 def test_notes_on_the_sheet_that_settles(tmp_path: Path, cells: dict[str, str], told: bool) -> None:
     assert ("T885" in settled(tmp_path, {}, cells)) == told
     assert ("注意" in (said := counted(tmp_path, "g.xlsx")), "T890" in said) == (told, told)
+    assert ("k.xlsx" in said and "表上另写着话" in said) == told
 
 
 @pytest.mark.parametrize("converted", [False, True])

@@ -121,7 +121,7 @@ def values_on_papers(result: Verification, path: Path, election: Path | None) ->
     root = (election or out).parent
     for one in signed_values(result.record, out, root):
         present = one.value == result.record["check_code"] and path.parent == out
-        yield replace(one, besides=_with_elected(_history(out), result.record) if present else _printed_since(one, out))
+        yield replace(one, besides=_as_recorded(result.record, out) if present else _printed_since(one, out))
     if path.parent != out:
         with suppress(Problems):
             now = read_record(out / FILE)
@@ -133,7 +133,7 @@ def values_on_papers(result: Verification, path: Path, election: Path | None) ->
         for one in signed_values(record, root / name / OUT, root / name):
             what = say("后来的投票（{folder}）里{what}", folder=name, what=one.what)
             told = (
-                _with_elected(say("{folder}：{history}", folder=name, history=_history(root / name / OUT)), record)
+                say("{folder}：{history}", folder=name, history=_as_recorded(record, root / name / OUT))
                 if one.value == record["check_code"]
                 else _printed_since(one, root / name / OUT)
             )
@@ -154,9 +154,13 @@ def _printed_since(value: PrintedValue, out: Path) -> Message | None:
     )
 
 
-def _with_elected(above: Message, record: Mapping[str, Any]) -> Message:
-    """Go on to say whom a record elects: a paper can be made to carry its true code beside other names."""
-    told = say("{above}\n按这份记录，入选的是这些人，应与公布单相同：", above=above)
+def _as_recorded(record: Mapping[str, Any], out: Path) -> Message:
+    """Say what was corrected and whom a record elects: a paper can be made to carry its code beside other names."""
+    if all(contest["outcome"]["status"] == "void" for contest in record["contests"]):
+        void = say("按这份记录，选举无效，没有人当选，也没有公布单：与签了字的清点选票报告单（D9）对照。")
+        codes = sealed_as_replaced(out) or tuple(replaced_codes(out))
+        return say("{void}此前的记录有 {codes}；改了什么：tally diff", void=void, codes=codes) if codes else void
+    told = say("{above}\n按这份记录，入选的是这些人，应与公布单相同：", above=_history(out))
     for contest in record["contests"]:
         people = (one for one in (*contest["candidates"], *contest["write_ins"]) if one.get("elected"))
         names = tuple(say("{name}{votes}票", name=one["name"], votes=one["approve"]) for one in people)

@@ -79,6 +79,8 @@ def not_handed_on(votes: Mapping[str, Mapping[str, Any]], follows: Mapping[str, 
         left = tuple(office for office, one in outcomes.items() if one["open_seats"] and one["next"])
         if left and record["check_code"] not in follows.values() and (root / name / OUT / SEAL).is_file():
             found = say("{offices}还没有选满，这里没有后来投票的记录：投过的，向组织方要它的目录", offices=left)
+            if all(outcomes[office]["status"] == "void" for office in left):
+                found = say("{offices}选举无效，这里没有重新投票的记录：投过的，向组织方要它的目录", offices=left)
             yield info("T688", Path(name, "next").as_posix(), found)
 
 

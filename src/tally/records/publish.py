@@ -33,6 +33,7 @@ EARLIER_SCRIPTS = frozenset(  # SHA-256 of what earlier versions left beside the
         "94af2c25dd4b81559b2a3d67eef9d3faf23c9bf7e9cd84034ca30bd0fb4e433b",
         "14e50961b847ea3ea14668480ce7ef518f9158da90c3dc025ed29119f988ff42",
         "bb63934ef8e4ad309e4ff6a392f588340fbe748eacaa11c4eda11d84190f01f1",
+        "f5deaf7fcc39b44bae633d2aecf21a91974802a27a183bcacfbd70043bd3e65b",
     }
 )
 _NAMED = 3  # old papers of each folder

@@ -20,7 +20,10 @@ from tally.sheets.paths import SheetPath
 
 # These are of the marks themselves, which were settled since, and of which the count asks again.
 _OF_THE_MARKS = frozenset({"T378", "T510", "T681", "T684", "T855", "T874", "T875", "T876", "T880", "T881", "T883"})
-_IN_WORDS = {"T613": say("T613（票号重新编过，或核定的有疑问）")}
+_IN_WORDS = {
+    "T613": say("T613（票号重新编过，或核定的有疑问）"),
+    "T885": say("T885（表上另写着话，没有照它计）"),
+}
 
 
 def said_when_made(election: Election, record: Mapping[str, Any], said: Sequence[Problem]) -> Iterator[Problem]:
@@ -38,7 +41,11 @@ def said_when_made(election: Election, record: Mapping[str, Any], said: Sequence
                     known.add(key)
                     yield problem
             if rest := tuple(_IN_WORDS.get(code, code) for code in sorted(codes - {one.code for one in again})):
-                found = say("核定或转换出这一份时提醒过 {codes}，在这一份里已经看不出", codes=rest)
+                found = say(
+                    "由 {sources} 做出这一份时提醒过 {codes}，在这一份里已经看不出",
+                    sources=tuple(made["inputs"]),
+                    codes=rest,
+                )
                 yield warning("T890", path, found, say("还没有查的，再核定或转换一次，看提醒的话；查过的，不用改"))
 
 

@@ -137,7 +137,8 @@ def _verified(record: Mapping[str, Any], path: Path, found: Path, problems: Sequ
     try:
         canvass, again = recount(record, found, files)
     except Problems as refused:
-        return Verification(record, 0, (*problems, *refused.problems))
+        why = (one for one in refused.problems if one.severity is not Severity.INFO)
+        return Verification(record, 0, (*problems, *why))
     if later := _come_since(record, again):
         with laid_out(record, path.parent) as kept:
             if kept is not None:

@@ -342,7 +342,7 @@ def main(arguments: list[str]) -> int:
         with suppress(OSError, zipfile.BadZipFile), zipfile.ZipFile(path.with_name("counted.zip")) as originals:
             originals.extractall(kept)
         wrong = compare(path, folder, Path(kept))
-    agreed = "再把上面的结果码与签了字的报告单对照：相同，数的才是公布的结果。\n\n复核一致"
+    agreed = "再把上面的结果码与签了字的报告单对照（没有码的对张数）：相同，数的才是公布的结果。\n\n复核一致"
     head = "数出的与记录相同，但有的文件无法判断：" if all(UNREAD in one for one in wrong) else "复核不一致："
     show("\n" + "\n".join([head, *wrong] if wrong else [agreed]))
     return len(wrong[:1])

@@ -253,3 +253,10 @@ def test_a_form_with_a_column_for_each_name(heading: str, tmp_path: Path) -> Non
     a_workbook(tmp_path / "ballots.xlsx", {"Sheet1": [head, *rows]})
     run = tally("count", "ballots.xlsx", "--seats", 3, cwd=tmp_path)
     assert [line.split()[1:3] for line in figures(run.out)][:2] == [["周谷雨", "10"], ["王小满", "9"]]
+
+
+@pytest.mark.parametrize(("sheet", "asked"), [("录入页", True), ("Sheet1", True), ("党委委员", False), ("镇长", False)])
+def test_a_sheet_name_that_is_no_office_is_to_be_changed(tmp_path: Path, sheet: str, asked: bool) -> None:
+    a_workbook(tmp_path / "ballots.xlsx", {sheet: ballot_rows(TEN)})
+    run = tally("init", "样板镇", "--from", "ballots.xlsx", "--seats", "3", cwd=tmp_path)
+    assert (run.status, "把 office 改成所选的职务" in run.err) == (0, asked)

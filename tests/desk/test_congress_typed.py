@@ -7,7 +7,10 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
+import pytest
+
 from at_the_desk import Started, ballots_of, type_ballot
+from calling import a_desk, type_in
 from running import tally
 
 SAMPLE = Path(__file__).parents[2] / "sample_ballots" / "congress"
@@ -33,3 +36,17 @@ def _without_names_of_piles(record: Any) -> Any:
             del pile["name"]
         del contest["ballots"]["signs_folded"]
     return record["contests"]
+
+
+@pytest.mark.parametrize("twice", [False, True])
+def test_a_close_result_typed_once_says_which_papers_to_look_at(
+    page: Any, start: Callable[..., Started], tmp_path: Path, twice: bool
+) -> None:
+    pile = ("○○○○○○○××",) * 5 + ("○○○○○○×××",) + ("○○○○○○×○×",) * 4
+    desk = a_desk(tmp_path, *pile)
+    type_in(desk, *pile * twice, typist="乙")
+    page.goto(start(desk.folder).addresses["count"])
+    page.get_by_role("button", name="计票").click()
+    page.get_by_text("核验码").wait_for()
+    shown = page.inner_text("main")
+    assert ("差得很少" in shown, "票号6，每格都有符号" in shown) == (not twice, not twice)

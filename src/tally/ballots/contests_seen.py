@@ -47,6 +47,11 @@ class ContestSeen:
         """Return what is elected, as far as the office tells."""
         return body_of(self.office, None) or Kind.DW
 
+    @property
+    def names_an_office(self) -> bool:
+        """Whether somebody can be elected to what the sheet is called: not to Sheet1, or 录入页."""
+        return bool(_OF_A_VOTE.search(self.office))
+
     def most_seats(self, book: RuleBook) -> int:
         """Return the greatest number of seats for which there are enough candidates (M1); 1 at least."""
         count = len(self.candidates)

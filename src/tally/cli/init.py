@@ -109,6 +109,10 @@ def command(
                 *teams,
             )
         )
+    if unsure := tuple(one.office for one in (found.contests if found else ()) if not one.names_an_office):
+        console.note(
+            say("职务暂照表名写作“{offices}”，会印在文书上：在 election.toml 把 office 改成所选的职务", offices=unsure)
+        )
     console.note(_next_step(election, directory, copies))
 
 

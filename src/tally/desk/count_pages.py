@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
 from typing import TYPE_CHECKING, Any
 
@@ -19,12 +19,14 @@ from tally.desk.renumbering import renumber
 from tally.desk.typed import Form
 from tally.desk.wire import as_sent
 from tally.documents.context import view
+from tally.documents.screen import to_check
 from tally.documents.sources import OUT
-from tally.domain.message import say
+from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, Severity, error
 from tally.folder.election import FILE, read_election
 from tally.records.after_the_count import ballots_changed
 from tally.records.count_election import count_election
+from tally.records.one_cell_off import one_cell_off
 from tally.records.publish import publish
 from tally.records.second_thoughts import second_thoughts
 from tally.records.store import FILE as RECORD
@@ -125,16 +127,22 @@ class CountPages:
         _, told = publish(record, self.desk.folder / OUT, election, paths, asked=bool(thoughts))
         self.pages.changed()
         said = (*canvass.remarks, *told, *thoughts, *typed_in_another_order(self.desk, election))
-        return self._shown(record, said, needs_people=canvass.needs_people)
+        return self._shown(record, said, one_cell_off(canvass), needs_people=canvass.needs_people)
 
     def _shown(
-        self, record: Mapping[str, Any] | None, remarks: Sequence[Problem] = (), *, needs_people: bool = False
+        self,
+        record: Mapping[str, Any] | None,
+        remarks: Sequence[Problem] = (),
+        to_look_at: Iterable[Message] = (),
+        *,
+        needs_people: bool = False,
     ) -> Response:
         contests = [] if record is None else record["contests"]
         return self.pages.show(
             "count.html",
             result=None if record is None else view(record, self.pages.translate),
             problems=self.pages.problems(one for one in remarks if one.severity is not Severity.INFO),
+            to_check=[one.render(self.pages.translate) for one in to_check(record, to_look_at)] if record else [],
             needs_people=needs_people,
             open_doubts=any(contest["doubtful"]["could_change_result"] for contest in contests),
             again=has_open_seats(record or {}),

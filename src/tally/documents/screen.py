@@ -31,12 +31,20 @@ def result_table(record: Mapping[str, Any], translate: Translate, to_look_at: It
         numbers = in_short([*dict.fromkeys(ruled)])
         blocks.append(say("已照{count}条裁定计：票号{numbers}", count=len(ruled), numbers=numbers).render(translate))
     blocks.append(say("核验码 {code}　{entry}", code=shown.check_code, entry=shown.entry).render(translate))
-    counted = any(contest["outcome"]["status"] != "void" for contest in record["contests"])
-    if record["entry"] == "single" and counted and not shown.rehearsal:
-        blocks.append("\n".join(line.render(translate) for line in (_ONCE, *_at_stake(record), *to_look_at)))
+    if _is_entered_once(record) and not shown.rehearsal:
+        blocks.append("\n".join(line.render(translate) for line in (_ONCE, *to_check(record, to_look_at))))
     if shown.rehearsal:
         blocks.append(say("演练，不作为选举结果").render(translate))
     return "\n\n".join(blocks)
+
+
+def to_check(record: Mapping[str, Any], to_look_at: Iterable[Message] = ()) -> list[Message]:
+    """Return whom, and which ballots, to compare with the paper first; nothing where two entries agree."""
+    return [*_at_stake(record), *to_look_at] if _is_entered_once(record) else []
+
+
+def _is_entered_once(record: Mapping[str, Any]) -> bool:
+    return record["entry"] == "single" and any(one["outcome"]["status"] != "void" for one in record["contests"])
 
 
 def _at_stake(record: Mapping[str, Any]) -> Iterator[Message]:

@@ -6,9 +6,9 @@ Each is counted as the rules say. But each is also what a slip looks like, and n
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from enum import IntEnum, auto
-from itertools import pairwise
+from itertools import chain, filterfalse, pairwise
 
 import numpy as np
 
@@ -85,94 +85,122 @@ def full_ballots(batch: Batch, contest: Contest) -> int | None:
 
 
 def withheld(batch: Batch, contest: Contest, method: Method, rulings: Collection[Ruling]) -> Iterator[Withheld]:
-    """Yield, of a pile with its `rulings` applied: ballots called void whose marks would count, doubtful cells that a
-    ruling on the whole ballot has closed, names written in without an approving sign or without any ×, ballots
-    with nothing but a few ×, cells that seem to be dragged down, ballots beyond those on which a name was still typed,
-    many blank ones at the end, cells that seem to be passed over, and rows that seem to be reversed or moved."""
+    """Yield the ballots of a pile, its `rulings` applied, that give nothing to somebody for some reason `Why`."""
     if batch.ballots > _MOST:
         return
-    chosen = Counter(name.ballot for name in batch.write_ins if name.choice is Choice.APPROVED)
+    pile = _Pile(batch, contest, Counter(name.ballot for name in batch.write_ins if name.choice is Choice.APPROVED))
+    for why, ballot, people in chain(
+        _called_void(pile),
+        _oddly_marked(pile, method),
+        _in_runs(pile),
+        _passed_over(pile),
+        _closed_by_rulings(pile, rulings),
+        _written_in(pile, method),
+    ):
+        yield Withheld(why, batch.numbers[ballot] if batch.numbers else str(ballot + 1), tuple(people))
 
-    def number(ballot: int) -> str:
-        return batch.numbers[ballot] if batch.numbers else str(ballot + 1)
 
-    def having(ballot: int, mark: Mark) -> list[int]:
-        return [at for at, one in enumerate(batch.marks[:, ballot].tolist()) if one == mark]
+_Found = Iterator[tuple[Why, int, Iterable[int | str]]]  # with the ballot's index, and the people
 
-    def room(ballot: int) -> int:
-        return contest.seats - len(having(ballot, Mark.APPROVE)) - chosen[ballot]
 
+@frozen
+class _Pile:
+    batch: Batch
+    contest: Contest
+    written_in: Counter[int]  # approved names, by ballot
+
+    def having(self, ballot: int, mark: Mark) -> list[int]:
+        return [at for at, one in enumerate(self.batch.marks[:, ballot].tolist()) if one == mark]
+
+    def approved(self, ballot: int) -> list[int]:
+        return self.having(ballot, Mark.APPROVE)
+
+    def room(self, ballot: int) -> int:
+        """Return how many more a ballot might choose; below nought it has chosen too many."""
+        return self.contest.seats - len(self.approved(ballot)) - self.written_in[ballot]
+
+    def counts(self, ballot: int, more: int = 0) -> bool:
+        """Whether a ballot is valid, also with so many `more` choices."""
+        return not self.batch.void[ballot] and self.room(ballot) >= more
+
+
+def _called_void(pile: _Pile) -> _Found:
+    batch = pile.batch
     for ballot in np.flatnonzero(batch.void).tolist():
-        if batch.void[ballot] in _FOR_ITS_MARKS and room(ballot) >= 0:
-            yield Withheld(Why.VOIDED, number(ballot), tuple(having(ballot, Mark.APPROVE)))
-        elif batch.nth is not None and batch.nth[ballot] and room(ballot) >= 0:  # one torn ballot is not its whole heap
-            yield Withheld(Why.ALL_VOID, number(ballot), tuple(having(ballot, Mark.APPROVE)))
-        elif room(ballot) >= 0:
-            yield Withheld(Why.SPOILT, number(ballot), tuple(having(ballot, Mark.APPROVE)))
-        if batch.void[ballot] == _OTHER and len(empty := having(ballot, Mark.ABSTAIN)) == len(batch.marks):
-            yield Withheld(Why.UNEXPLAINED, number(ballot), tuple(empty))
+        if pile.room(ballot) >= 0:
+            in_a_heap = batch.nth is not None and batch.nth[ballot]  # one torn ballot is not its whole heap
+            why = Why.VOIDED if batch.void[ballot] in _FOR_ITS_MARKS else Why.ALL_VOID if in_a_heap else Why.SPOILT
+            yield why, ballot, pile.approved(ballot)
+        if batch.void[ballot] == _OTHER and len(empty := pile.having(ballot, Mark.ABSTAIN)) == len(batch.marks):
+            yield Why.UNEXPLAINED, ballot, empty
+
+
+def _oddly_marked(pile: _Pile, method: Method) -> _Found:
+    batch = pile.batch
     for ballot in np.flatnonzero(~(batch.marks == int(Mark.APPROVE)).any(axis=0)).tolist():
-        empty = [] if batch.void[ballot] else having(ballot, Mark.ABSTAIN)
-        if 0 < len(having(ballot, Mark.OPPOSE)) <= len(empty) <= room(ballot):
-            yield Withheld(Why.UNTYPED, number(ballot), tuple(empty))
-    yield from (Withheld(why, number(at), tuple(having(at, mark))) for why, at, mark in _one_off(batch, contest.seats))
-    drags = [*short_drags(batch.marks)] if batch.nth is None else []
-    for at, run in drags or crossed_throughout(batch, contest.seats):
-        yield from (Withheld(Why.DRAGGED, number(ballot), (at,)) for ballot in run if not batch.void[ballot])
-    for ballot in (void_alike(batch) or void_in_a_row(batch)) if batch.nth is None else ():
-        if batch.void[ballot] or room(ballot) < 0:
-            yield Withheld(Why.ALL_VOID, number(ballot), tuple(having(ballot, Mark.APPROVE)))
-    for ballot in bunched(batch, contest.seats) if batch.nth is None else ():
-        yield Withheld(Why.BUNCHED, number(ballot), tuple(having(ballot, Mark.APPROVE) or having(ballot, Mark.OPPOSE)))
-    for ballot, meant in sorted(dict(_misread(batch, contest, drags)).items()):
-        if not batch.void[ballot] and room(ballot) >= 0:
-            yield Withheld(Why.MISREAD, number(ballot), tuple(meant))
-            yield Withheld(Why.INSTEAD, number(ballot), tuple(having(ballot, Mark.APPROVE)))
-    for who, ballots in beyond_the_name(batch) if batch.nth is None else ():
-        yield from (
-            Withheld(Why.UNWRITTEN, number(at), (who,)) for at in ballots if room(at) > 0 and not batch.void[at]
-        )
-    for ballot, at in _circled(batch, method):
-        yield from [Withheld(Why.CIRCLED, number(ballot), (at,))] if room(ballot) > 0 and not batch.void[ballot] else ()
+        empty = pile.having(ballot, Mark.ABSTAIN)
+        if 0 < len(pile.having(ballot, Mark.OPPOSE)) <= len(empty) and pile.counts(ballot, len(empty)):
+            yield Why.UNTYPED, ballot, empty
+    yield from ((why, at, pile.having(at, mark)) for why, at, mark in _one_off(batch, pile.contest.seats))
+    yield from ((Why.CIRCLED, ballot, [who]) for ballot, who in _circled(batch, method) if pile.counts(ballot, 1))
     for ballot in range(batch.ballots) if "有效票" in batch.name else ():
-        if room(ballot) < 0 and not batch.void[ballot]:
-            yield Withheld(Why.CALLED_VALID, number(ballot), tuple(having(ballot, Mark.APPROVE)))
-    for ballot in blank_at_the_end(batch):
-        yield Withheld(Why.PADDED, number(ballot), tuple(range(len(batch.marks))))
+        if pile.room(ballot) < 0 and not batch.void[ballot]:
+            yield Why.CALLED_VALID, ballot, pile.approved(ballot)
+
+
+def _in_runs(pile: _Pile) -> _Found:
+    batch, seats = pile.batch, pile.contest.seats
+    drags = [*short_drags(batch.marks)] if batch.nth is None else []
+    for who, run in drags or crossed_throughout(batch, seats):
+        yield from ((Why.DRAGGED, ballot, [who]) for ballot in run if not batch.void[ballot])
+    for ballot, meant in sorted(dict(_misread(batch, pile.contest, drags)).items()):
+        if pile.counts(ballot):
+            yield Why.MISREAD, ballot, meant
+            yield Why.INSTEAD, ballot, pile.approved(ballot)
+    yield from ((Why.PADDED, ballot, range(len(batch.marks))) for ballot in blank_at_the_end(batch))
+    if batch.nth is not None:  # every heap is a run
+        return
+    for ballot in filterfalse(pile.counts, void_alike(batch) or void_in_a_row(batch)):
+        yield Why.ALL_VOID, ballot, pile.approved(ballot)
+    for ballot in bunched(batch, seats):
+        yield Why.BUNCHED, ballot, pile.approved(ballot) or pile.having(ballot, Mark.OPPOSE)
+    for name, ballots in beyond_the_name(batch):
+        yield from ((Why.UNWRITTEN, ballot, [name]) for ballot in ballots if pile.counts(ballot, 1))
+
+
+def _passed_over(pile: _Pile) -> _Found:
+    batch = pile.batch
     for ballot, at in dict.fromkeys((*batch.skipped, *left_empty(batch))):
         moved = batch.marks[at : at + 2, ballot].tolist() == [Mark.OPPOSE, Mark.APPROVE]  # which takes no more room
-        if (
-            batch.marks[at, ballot] in (Mark.ABSTAIN, Mark.OPPOSE)
-            and not batch.void[ballot]
-            and room(ballot) + moved > 0
-        ):
-            yield Withheld(Why.SKIPPED, number(ballot), (at,))
-            yield from [Withheld(Why.MOVED_UP, number(ballot), (at + 1,))] if moved else ()
+        if batch.marks[at, ballot] in (Mark.ABSTAIN, Mark.OPPOSE) and pile.counts(ballot, 0 if moved else 1):
+            yield Why.SKIPPED, ballot, [at]
+            if moved:
+                yield Why.MOVED_UP, ballot, [at + 1]
     for at in (at for ballot, at in batch.skipped if ballot == batch.ballots - 1):
         column = batch.marks[at] == int(Mark.APPROVE)
         for ballot in (np.flatnonzero(column[1:] & ~column[:-1]) + 1).tolist():
-            if batch.marks[at, -1] == Mark.ABSTAIN and room(ballot) == -1 and not batch.void[ballot]:
-                yield Withheld(Why.PULLED_UP, number(ballot), tuple(having(ballot, Mark.APPROVE)))
+            if batch.marks[at, -1] == Mark.ABSTAIN and pile.room(ballot) == -1 and not batch.void[ballot]:
+                yield Why.PULLED_UP, ballot, pile.approved(ballot)
+
+
+def _closed_by_rulings(pile: _Pile, rulings: Collection[Ruling]) -> _Found:
     if valid := {number_key(ruling.ballot) for ruling in rulings if ruling.read_as is ReadAs.VALID}:
         ruled = {(number_key(ruling.ballot), ruling.candidate) for ruling in rulings}
-        for ballot, key in enumerate(map(number_key, batch.numbers or ())):
-            if key in valid and room(ballot) > 0:
-                closed = (at for at in having(ballot, Mark.SETTLED) if (key, at) not in ruled)
-                yield Withheld(Why.UNRULED, number(ballot), tuple(closed))
-    for name in batch.write_ins if method.writein_unmarked != "approve" else ():
-        if name.choice is Choice.UNMARKED and name.key and not batch.void[name.ballot]:
-            if room(name.ballot) > 0:
-                yield Withheld(Why.UNSIGNED, number(name.ballot), (name.key,))
-            elif room(name.ballot) == 0 and all(name.key != who.key for who in contest.candidates):
-                yield Withheld(Why.ONE_TOO_MANY, number(name.ballot), tuple(having(name.ballot, Mark.APPROVE)))
-    for name in batch.write_ins:
-        if name.choice is Choice.OTHER and name.key and not batch.void[name.ballot] and room(name.ballot) > 0:
-            yield Withheld(Why.GAINSAID, number(name.ballot), (name.key,))
-    for name in batch.write_ins if method.writein_needs_oppose else ():
-        counts = not batch.void[name.ballot] and room(name.ballot) >= 0
-        bare = name.choice is Choice.UNMARKED and method.writein_unmarked == "approve"
-        if (name.choice is Choice.APPROVED or bare) and name.key and counts and not having(name.ballot, Mark.OPPOSE):
-            yield Withheld(Why.UNOPPOSED, number(name.ballot), (name.key,))
+        for ballot, key in enumerate(map(number_key, pile.batch.numbers or ())):
+            if key in valid and pile.room(ballot) > 0:
+                yield Why.UNRULED, ballot, [at for at in pile.having(ballot, Mark.SETTLED) if (key, at) not in ruled]
+
+
+def _written_in(pile: _Pile, method: Method) -> _Found:
+    for name in (name for name in pile.batch.write_ins if name.key and pile.counts(name.ballot)):
+        ballot, bare = name.ballot, name.choice is Choice.UNMARKED
+        if name.choice is Choice.APPROVED or (bare and method.writein_unmarked == "approve"):
+            if method.writein_needs_oppose and not pile.having(ballot, Mark.OPPOSE):
+                yield Why.UNOPPOSED, ballot, [name.key]
+        elif pile.room(ballot) and (bare or name.choice is Choice.OTHER):
+            yield Why.UNSIGNED if bare else Why.GAINSAID, ballot, [name.key]
+        elif bare and all(name.key != who.key for who in pile.contest.candidates):
+            yield Why.ONE_TOO_MANY, ballot, pile.approved(ballot)
 
 
 def _one_off(batch: Batch, seats: int) -> Iterator[tuple[Why, int, Mark]]:

@@ -16,15 +16,11 @@ from tally.folder.candidate_notes import puts_in_doubt
 from tally.folder.roster import ROSTER
 from tally.names.normalise import name_key
 from tally.records.fewer_ballots import just_over_half, more_than_printed, not_returned, short_of_people, short_on_trial
-from tally.records.other_readings import (
-    other_order_on_trial,
-    other_readings,
-    seats_unused,
-    withheld_approvals,
-)
+from tally.records.other_readings import other_order_on_trial, other_readings
 from tally.records.split_votes import split_votes
 from tally.records.unlike_piles import unlike_piles
 from tally.records.unsettled_figures import unsettled_figures
+from tally.records.withheld_approvals import seats_unused, withheld_approvals
 from tally.rules.candidate_surplus import votes_count
 
 

@@ -13,7 +13,7 @@ from tally.ballots.ballot_numbers import in_short
 from tally.counting.canvass import Canvass
 from tally.counting.withheld import LOOKED_UP, Why
 from tally.domain.message import Message, say
-from tally.records.other_readings import decided_by, votes_of
+from tally.records.at_stake import decided_by, votes_of
 
 _KINDS = {
     Why.OVERVOTED: say("多选了一人，按无效票计"),

@@ -18,7 +18,7 @@ from tally.domain.count import Count
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
-from tally.records.other_readings import Votes, concerned, decided_by, votes_of
+from tally.records.at_stake import Votes, concerned, decided_by, votes_of
 
 _MOST = 4096  # ballots that people would look through again
 _NEAR_THE_LINE = 4  # candidates whose figures may decide

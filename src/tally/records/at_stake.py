@@ -1,0 +1,30 @@
+"""Whose election hangs on a few approvals (关系到谁当选): a doubt is raised only where somebody's does."""
+
+from __future__ import annotations
+
+from collections import Counter
+
+from tally.counting.canvass import ContestResult
+from tally.domain.count import Count, ahead
+
+Votes = Counter[int | str]
+
+
+def votes_of(count: Count) -> Votes:
+    """Return the approvals of the candidates, by index, and of those written in, by key."""
+    votes: Votes = Counter({at: figures.approve for at, figures in enumerate(count.candidates)})
+    votes.update(count.write_ins)
+    return votes
+
+
+def concerned(result: ContestResult, votes: Votes, other: Votes, need: int | None = None) -> tuple[str, ...]:
+    """Return whose election depends on which figures are right."""
+    bar = result.need or 1
+    people = ahead(votes, result.places, bar) ^ ahead(other, result.places, need or bar)
+    return tuple(sorted(result.contest.candidates[who].name if isinstance(who, int) else who for who in people))
+
+
+def decided_by(result: ContestResult, votes: Votes, gains: Votes, *, singly: bool) -> tuple[str, ...]:
+    """Return whose election depends on more approvals: all of them at once, or `singly` those of one person."""
+    readings = [Counter({who: gains[who]}) for who in gains] if singly else [gains] if gains else []
+    return tuple(sorted({name for more in readings for name in concerned(result, votes, votes + more)}))

@@ -2,7 +2,7 @@
 
 Whoever writes abstentions out leaves nothing empty on purpose. Whoever types digits or ticks answers may have no other
 way to abstain: then empty cells tell only where they gather, beyond chance, in one candidate's column, or where
-there are hardly any. Anybody's row may break off half way.
+there are hardly any. Anybody's row may break off half way, or have two signs in one cell and none in the next.
 """
 
 from __future__ import annotations
@@ -36,7 +36,7 @@ def skipped_cells(grid: Grid, columns: Sequence[int], batch: Batch, legend: Lege
         # A row that ends one cell short may have lost any of its marks, and the rest have moved up.
         empty |= empty[np.argmax(columns)] & (batch.marks == int(Mark.OPPOSE))
     elif not _are_unusual(grid, codes, empty, batch, legend):
-        empty &= _broken_off(empty[np.argsort(columns)], batch)
+        empty &= _broken_off(empty[np.argsort(columns)], batch) | _beside_two_signs(grid, codes, columns)
     return tuple((ballot, at) for ballot, at in np.argwhere(empty.T).tolist())
 
 
@@ -53,6 +53,16 @@ def _are_unusual(grid: Grid, codes: npt.NDArray[Any], empty: Flags, batch: Batch
     most, among = max(zip(empty.sum(axis=1).tolist(), without, strict=True))
     gathered = perm(sum(without), most) > ONCE_IN * comb(holes, most) * perm(among, most)
     return gathered and any(signs[code].isalnum() for code in own)
+
+
+def _beside_two_signs(grid: Grid, codes: npt.NDArray[Any], columns: Sequence[int]) -> Flags:
+    """Mark the neighbours of cells with one sign twice, which counts once (c4): the cursor may not have moved on."""
+    signs = {code: fold(grid.texts[code]) for code in grid.used(codes)}
+    twice = grid.among([code for code, sign in signs.items() if sign and sign == sign[0] * 2])[codes]
+    order, beside = np.argsort(columns), np.zeros_like(twice)
+    beside[order[1:]] |= twice[order[:-1]]
+    beside[order[:-1]] |= twice[order[1:]]
+    return beside
 
 
 def _broken_off(empty: Flags, batch: Batch) -> Flags:

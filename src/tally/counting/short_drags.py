@@ -21,6 +21,7 @@ _SHORTEST = {bytes([Mark.OPPOSE]): 6, bytes([Mark.ABSTAIN]): 4}  # cells
 _FEWEST = 20  # ballots of a pile
 _VOID_ALIKE = 8  # ballots, and one in so many
 _VOID_RUN = 6  # ballots
+_SHORT_RUN = 4  # where chance would not put them side by side
 _BUNCH, _STRAYS = 5, 3  # ballots that lie together, and others like them that may lie anywhere
 _TRIES = 10  # columns near the line, in all piles of a count
 _ELSEWHERE = 4  # cells with the same sign; with fewer, the pile may have been sorted by it
@@ -73,7 +74,8 @@ def void_in_a_row(batch: Batch) -> Iterator[int]:
     for _, found in groupby(enumerate(marked), lambda one: (one[1] - one[0], batch.void[one[1]], named.get(one[1]))):
         run = [ballot for _, ballot in found]
         within = (run[0] > 0 or batch.void[0]) and run[-1] + 1 < batch.ballots
-        if len(run) >= _VOID_RUN and 2 * len(run) > len(marked) and within:
+        rare = run[0] > 0 and ONCE_IN * batch.ballots * comb(len(marked), len(run)) < comb(batch.ballots, len(run))
+        if len(run) >= (_SHORT_RUN if rare else _VOID_RUN) and 2 * len(run) > len(marked) and within:
             yield from run
 
 

@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 import shutil
+from hashlib import sha256
 from pathlib import Path
 
+import pytest
 from openpyxl import load_workbook
 
 from building import a_folder, a_whole_folder, a_workbook, ballot_rows
@@ -103,6 +105,12 @@ def test_the_findings_of_a_sample_in_words_and_what_is_no_sample(tmp_path: Path)
     fill(1)
     one = tally("audit", *check)
     assert (one.status, "还不够，要核对到第" in one.out, "与录入不同的票号：" in one.out) == (1, True, True)
+    book = load_workbook(sheet)
+    for number in one.out.partition("样本表末尾：")[2].split()[0].split("、"):
+        book["党委委员"].append([number, *(cell.value for cell in typed[int(number)])])
+    book.save(sheet)
+    assert "核对到第33次" in one.out
+    assert "核对到第33次抽取" in tally("audit", *check).out
     fill(drawn)
     assert "不相符的太多：请全部人工复核。" in tally("audit", *check).out
     book = load_workbook(sheet)
@@ -122,3 +130,19 @@ def test_ballots_without_numbers_of_their_own_are_not_drawn(tmp_path: Path) -> N
     assert tally("count", folder / "a.xlsx", folder / "b.xlsx", "--quiet").status in (0, 3)
     run = tally("audit", "--election", folder)
     assert (run.status, "没有统一编的票号" in run.err) == (1, True)
+
+
+@pytest.mark.parametrize("number", ["{}", "A-{}"])
+def test_moving_rows_does_not_steer_the_sample(tmp_path: Path, number: str) -> None:
+    ballots = [*["○○○×"] * 68, *["○○×○"] * 32]
+    folder, (head, *rows) = a_whole_folder(tmp_path, ballots, present=100), ballot_rows(ballots)
+    rows, samples = [(number.format(row[0]), *row[1:]) for row in rows], []
+    for order in (rows, rows[::-1]):
+        a_workbook(folder / "ballots.xlsx", {"党委委员": [head, *order]})
+        assert tally("count", folder / "ballots.xlsx", "--quiet").status == 0
+        audited(folder, "--seed", "31415926535")
+        samples.append(
+            [cell.value for cell in load_workbook(folder / "out" / "audit-sample.xlsx")["党委委员"]["A"][2:]]
+        )
+    drawn = {int(sha256(f"31415926535 committee,{nth}".encode()).hexdigest(), 16) % 100 + 1 for nth in range(1, 17)}
+    assert samples == [[*map(number.format, sorted(drawn))]] * 2

@@ -194,6 +194,9 @@ def _findings(findings: Sequence[Finding], whole: Sequence[Plan], limit: Fractio
         lines.append(console.text(say("{head}；{verdict}。", head=head, verdict=verdict)))
         if finding.differing:
             lines.append(console.text(say("与录入不同的票号：{numbers}", numbers=finding.differing)))
+        if finding.to_fetch:
+            numbers = "、".join(finding.to_fetch)
+            lines.append(console.text(say("再取出这些票，接着录在样本表末尾：{numbers}", numbers=numbers)))
     if findings:
         meaning = say(
             "剩余风险是说：假如公布的当选人错了，抽到的票还能这样相符的机会至多有多大。不超过{limit}就够了。",
@@ -227,6 +230,7 @@ def _findings_json(findings: Sequence[Finding]) -> list[dict[str, Any]]:
             "differing": list(finding.differing),
             "risk": _percent(finding.risk),
             "draws_wanted": finding.wanted,
+            "to_fetch": list(finding.to_fetch),
         }
         for finding in findings
     ]

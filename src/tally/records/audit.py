@@ -11,6 +11,7 @@ Every number here is a fraction of whole numbers; no float decides.
 from __future__ import annotations
 
 import hashlib
+import re
 from collections.abc import Iterator, Mapping, Sequence
 from fractions import Fraction
 from itertools import islice
@@ -64,13 +65,15 @@ class Plan:
 
 @frozen
 class Finding:
-    """What the papers said: errors by size, ballots that differ, the risk that is left, and how many draws it needs."""
+    """What the papers said: errors by size, ballots that differ, the risk that is left, how many draws it needs, and
+    the 票号 that are still `to_fetch` for them."""
 
     plan: Plan
     errors: Errors
     differing: tuple[str, ...]
     risk: Fraction
     wanted: int | None
+    to_fetch: tuple[str, ...]
 
 
 def plans(election: Election, record: Mapping[str, Any], piles: Piles, limit: Fraction) -> list[Plan]:
@@ -79,9 +82,8 @@ def plans(election: Election, record: Mapping[str, Any], piles: Piles, limit: Fr
     for contest, kept in zip(election.contests, record["contests"], strict=True):
         if kept["outcome"]["status"] == "void":
             continue
-        ballots = tuple(
-            ballot for batch in piles.get(contest.id, ()) for ballot in ballots_of(election, contest, batch)
-        )
+        entered = (ballot for batch in piles.get(contest.id, ()) for ballot in ballots_of(election, contest, batch))
+        ballots = tuple(sorted(entered, key=_by_number))
         problems += _numbers(contest, ballots)
         facts = tuple(assertions(kept))
         span = min((fact.span for fact in facts), default=0)
@@ -92,6 +94,12 @@ def plans(election: Election, record: Mapping[str, Any], piles: Piles, limit: Fr
     if problems:
         raise Problems(problems)
     return made
+
+
+def _by_number(ballot: Ballot) -> list[tuple[int, str]]:
+    """Order ballots by 票号, A-9 before A-10. Rows may be moved after the dice fell, and so could steer a sample."""
+    parts = re.split(r"(\d+)", str(number_key(ballot.number)))
+    return [(len(part) if part.isdecimal() else 0, part) for part in parts]
 
 
 def ballots_of(election: Election, contest: Contest, batch: Batch) -> list[Ballot]:
@@ -139,7 +147,10 @@ def compare(election: Election, plan: Plan, seed: str, path: Path, limit: Fracti
     errors = gathered(sizes)
     ballots = len(plan.ballots)
     left = risk(errors, plan.span, ballots)
-    return Finding(plan, errors, tuple(dict.fromkeys(differing)), left, _wanted(errors, plan, limit))
+    wanted = _wanted(errors, plan, limit)
+    numbers = (plan.ballots[at].number for at in sorted({*plan.drawn(seed, wanted or 0)}))
+    to_fetch = tuple(number for number in numbers if number_key(number) not in papers)
+    return Finding(plan, errors, tuple(dict.fromkeys(differing)), left, wanted, to_fetch)
 
 
 def sample_rows(plan: Plan, seed: str, positions: int) -> list[list[str]]:

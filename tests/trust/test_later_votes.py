@@ -346,3 +346,16 @@ def test_an_unfinished_copy_is_called_so(town: Path) -> None:
     (town / "out" / "journal.jsonl").unlink()
     told = tally("verify", signed, cwd=town).err
     assert ("没有拷完" in told, "要有封存时的日志" in told) == (True, True)
+
+
+def test_a_revote_is_still_explained_after_the_first_vote_was_counted_again(town: Path) -> None:
+    tally("seal", "--reopen", "--by", "甲", "--reason", "乙", cwd=town)
+    in_cell("ballots.xlsx", 0, approval_of("乙雨水", town), "×")(town)
+    assert tally("count", "ballots.xlsx", cwd=town).status == 3
+    asked = ("explain --change", "explain --ballot 1", "audit")
+    assert [tally(*words.split(), cwd=town / REVOTE).status for words in asked] == [0, 0, 0]
+
+
+def test_a_proof_saved_under_another_name_is_no_list_of_rulings(town: Path) -> None:
+    openpyxl.load_workbook(town / "out" / "proof.xlsx").save(town / "out" / "验算表.xlsx")
+    assert answer(town, "verify") == (0, {"T688", "T867"})

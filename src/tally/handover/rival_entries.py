@@ -51,7 +51,7 @@ def with_rival_entries(said: Sequence[Problem], record: Record, root: Path, out:
             found = [beside_the_counted(one, lines, evidence) for one in found]
             found += (*settled.told(root, handled, answered), *settled.as_read(evidence, answered))
             found += dict.fromkeys(changed_before(lines, evidence, settled.hashes))
-            found += (replace(one, remedy=ASK) for one in _said_to_the_counters(record, evidence.count.election, said))
+            found += map(_for_a_reader, _said_to_the_counters(record, evidence.count.election, said))
             told.update(
                 *((one.file, *one.entries) for one in (*settled.following, *settled.corrected, *settled.doubted))
             )
@@ -60,6 +60,11 @@ def with_rival_entries(said: Sequence[Problem], record: Record, root: Path, out:
     told |= {one.place for one in found if "changes" in one.found.values}
     found += gaps_in_custody(record, root, out, lines, told)
     return [*(one for one in said if (one.code, one.place) not in fuller), *found]
+
+
+def _for_a_reader(said: Problem) -> Problem:
+    """Give a reader's next step in the place of the counters'. Of a text that nobody read no difference is known."""
+    return replace(said, remedy=say("打开看一看；与公布单不同的，问监票人") if said.code == "T889" else ASK)
 
 
 def _said_to_the_counters(record: Record, election: Election, said: Sequence[Problem]) -> Iterator[Problem]:

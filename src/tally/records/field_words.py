@@ -119,7 +119,7 @@ FIELDS: Mapping[str, Message] = {
     "max_candidates": say("候选人至多几名"),
     "mode": say("性质"),
     "name": say("姓名"),
-    "note": say("区分同名的说明"),
+    "note": say("印在姓名后的括注"),
     "office": say("选举的职务"),
     "path": say("文件"),
     "position": say("单位及职务"),

@@ -97,7 +97,7 @@ def with_votes_before(
     outside = {file["path"] for file in record["inputs"] if file["path"].startswith("../")}
     absent = sorted(path for path in outside if not (root / path).is_file())
     follows = any(file["role"] == "previous" and file["path"] in absent for file in record["inputs"])
-    again = _counted_again_alike(record, root)
+    again = counted_again_alike(record, root)
     if (follows or again) and (root / ELECTION).is_file() and (election is None or election.samefile(root / ELECTION)):
         with laid_out(record, out) as copy:
             if copy is not None:
@@ -134,14 +134,14 @@ def _lies_above(record: Mapping[str, Any], root: Path) -> bool:
     return above.is_file() and any(file["sha256"] == journal.sha256(above) for file in record["inputs"])
 
 
-def _counted_again_alike(record: Mapping[str, Any], root: Path) -> dict[str, str]:
+def counted_again_alike(record: Mapping[str, Any], root: Path) -> dict[str, str]:
     """Return the records before a vote that were counted anew, with their hashes then, if it still follows each."""
     anew = dict(counted_anew(record, root, set()))
     for path, digest in anew.items():
         if digest not in (journal.sha256(kept / FILE) for kept in still_followed(path.parent).values()):
             return {}
         earlier, there = read_record(path), path.parent.parent
-        if outdated_problems(earlier, there) and not _counted_again_alike(earlier, there):
+        if outdated_problems(earlier, there) and not counted_again_alike(earlier, there):
             return {}
     return {seen_from(path, root): digest for path, digest in anew.items()}
 

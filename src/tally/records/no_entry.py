@@ -13,6 +13,7 @@ from tally.sheets.workbook import open_workbook
 
 # How an audit's sample and the exports of figures and of ballots begin, under whatever name they were saved.
 _OWN = ("抽样核对：", "contest,part,name,", "选举,出处,票号,")
+_PROOF = ("本表算得", "记录", "与记录")
 _OF_PEOPLE = regex("签[到名字]|分工|任务|职责|工作|金额|补[贴助]|电话|应到|人数|主持|[年党]龄|[政联]审")
 _OF_VOTES = regex("票(?![人员])|赞成|同意")
 _OF_THE_MEETING, _BEFOREHAND = (
@@ -32,6 +33,11 @@ def _lists_people(rows: Sequence[Sequence[str]]) -> bool:
     return not rows or (any(map(_OF_PEOPLE.search, headings)) and not any(map(_OF_VOTES.search, headings)))
 
 
+def _is_a_proof(summary: Sequence[Sequence[str]]) -> bool:
+    """Whether a first sheet is that of the proof workbook (验算表)."""
+    return any(tuple(row[1:4]) == _PROOF for row in summary[: 2 * _HEADED])
+
+
 def is_no_entry(path: Path, *, refused: bool) -> bool:
     """Whether a file is one of the program's own tables, a list of the meeting by its name, or was `refused` and lists
     people or is mostly no table."""
@@ -39,6 +45,8 @@ def is_no_entry(path: Path, *, refused: bool) -> bool:
         book = open_workbook(path, path.name)
         tables = [book.table(name).rows for name in book.sheet_names]
         if all(rows and ",".join(rows[0]).startswith(_OWN) for rows in tables):
+            return True
+        if refused and _is_a_proof(tables[0]):
             return True
         if refused and (all(map(_lists_people, tables)) or _BEFOREHAND.search(path.stem)):
             return True

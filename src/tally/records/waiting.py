@@ -20,6 +20,7 @@ from tally.domain.election import Election
 from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.problem import Problems, error, refuse
+from tally.records.later_votes import counted_again_alike
 from tally.records.store import FILE, leads_out, read_record
 from tally.records.understood import single_ballots
 from tally.records.verify import as_collected, ballot_files, input_problems, inputs_of, located
@@ -86,7 +87,9 @@ class BallotsAgain:
 
 def read_again(record: Mapping[str, Any], election: Election, beside: Path) -> BallotsAgain:
     """Read the ballot files that a record names, which must be as they were; raises `Problems` (T606, T607)."""
-    paths = ballot_files(record, election.folder, beside)
+    harmless = counted_again_alike(record, election.folder)
+    inputs = [file for file in record["inputs"] if file["path"] not in harmless]
+    paths = ballot_files({**record, "inputs": inputs}, election.folder, beside)
     counted = read_piles(election, paths, void_before_counting(election), keep=True)
     refuse(counted.problems)
     piles = counted.adjudicated(election)

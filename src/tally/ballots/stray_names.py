@@ -57,7 +57,8 @@ def _was_read(grid: Grid, row: int, column: int, piles: Sequence[Tallied]) -> bo
     own = [(pile, key) for pile in piles for key in pile.count.write_ins if name in key]
     line = {grid.place(row, at) for at in range(grid.columns)}
     total = sum(pile.count.write_ins[key] for pile, key in own)
-    return beside == str(total) or any(pile.places.get((key, "approve")) in line for pile, key in own)
+    read = (where for pile, key in own for (who, _), where in pile.places.items() if who == key)
+    return beside == str(total) or not line.isdisjoint(read)
 
 
 def _written(pile: AnyPile) -> Iterable[str]:

@@ -42,6 +42,7 @@ from tally.names.titles import (
 from tally.sheets.grid import FEW_ROWS, Grid
 
 NAME_ALONE = say("只写姓名，单位职务写在后面的括号里")
+TELL_APART = say("是两个人的，在名册里写明“区分”，并在姓名后面的括号里写同样的字")
 NOT_ONE = say("一格写一个人的姓名；没有另选他人的留空，看不清的填“无法辨认”")
 _NOTHING = frozenset({"0", "nan", "null", "none"})  # what programs write for an empty cell, as people draw / or —
 _BLANKS = frozenset("\u3164\uffa0\u2800")  # letters and signs to Unicode, nothing to the eye
@@ -179,7 +180,9 @@ def read_write_ins(
                 choice = Choice.UNMARKED if mark is None else _choice(mark)
                 chooses = choice is Choice.APPROVED or (mark is None and method.writein_unmarked == "approve")
                 chooses = chooses and key not in no_others
-                found.append(WriteIn(ballot, position, name.written, key, choice, as_read_chooses=chooses))
+                found.append(
+                    WriteIn(ballot, position, name.written, key, choice, as_read_chooses=chooses, note=name.note)
+                )
     found.sort(key=lambda name: (name.ballot, name.position))
     problems += _unsigned(grid, headings, bare, method.writein_unmarked)
     problems += _names_in_one(grid, headings, rows, found, contest)
@@ -215,15 +218,13 @@ def _titles(grid: Grid, headings: Headings, rows: Rows, found: Sequence[WriteIn]
     for name in found:
         cell = int(rows[name.ballot]), headings.names[name.position]
         text = grid.text(*cell).strip()
-        in_brackets = with_title_in_brackets(text)
-        if in_brackets != text:
+        if with_title_in_brackets(text) != text:
             titled.setdefault(text, cell)
-        if name.key and is_unit(note := normalise(in_brackets).note):
-            beside[name.key].setdefault(note, cell)
+        if name.key and name.note:
+            beside[name.key].setdefault(name.note, cell)
     said = say("姓名旁的职务、单位没有算作姓名：{names}", names=tuple(titled)[:_SHOWN])
     problems = [info("T320", grid.place(*next(iter(titled.values()))), said)] if titled else []
     for key, notes in beside.items():
-        remedy = say("是两个人的，在名册里写明“区分”，并在姓名后面的括号里写同样的字")
         if others := tuple(note for note in notes if is_anothers_note(key, note, contest.candidates)):
             told = say(
                 "另选的“{name}”旁边写着{notes}，当作票上已印的同名候选人，没有另外计票", name=key, notes=others[:_SHOWN]
@@ -231,10 +232,15 @@ def _titles(grid: Grid, headings: Headings, rows: Rows, found: Sequence[WriteIn]
             line = f'eligible = ["{told_apart(key, others[0])}"]'
             declare = say("是另一个人、又有被选举权的，在 [[contest]] 写 {line}，重新计票", line=line)
             problems.append(warning("T512", grid.place(*notes[others[0]]), told, declare, "w6"))
-        elif len(notes) > 1:
-            told = say("“{name}”旁边写的不同（{notes}），按一个人计", name=key, notes=tuple(notes)[:_SHOWN])
-            problems.append(warning("T512", grid.place(*[*notes.values()][1]), told, remedy, "w8"))
+        elif len(units := [*filter(is_unit, notes)]) > 1:
+            problems.append(counted_as_one(grid.place(*notes[units[1]]), key, units))
     return problems
+
+
+def counted_as_one(where: str, name: str, notes: Sequence[str]) -> Problem:
+    """Warn that a name with different notes beside it was counted as one person's (T512)."""
+    found = say("“{name}”旁边写的不同（{notes}），按一个人计", name=name, notes=tuple(notes[:_SHOWN]))
+    return warning("T512", where, found, TELL_APART, "w8")
 
 
 def _unsigned(grid: Grid, headings: Headings, cells: Sequence[tuple[int, int]], counts_as: str | None) -> list[Problem]:

@@ -69,6 +69,7 @@ def count(
         spellings=spellings,
         doubt=_doubt(batch, reasons, written, rules, contest.seats),
         folded=batch.folded,
+        notes=frozenset((name.key, name.note) for name in batch.write_ins if name.note),
     )
 
 

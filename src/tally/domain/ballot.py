@@ -66,6 +66,7 @@ class WriteIn:
     choice: Choice
     ruled: Ruled = Ruled.NOT
     as_read_chooses: bool = field(default=False, compare=False)
+    note: str = field(default="", compare=False)  # what stands beside the name: a unit, 大, 女
 
 
 @frozen

@@ -62,7 +62,7 @@ class Count:
     """The figures of a pile, or of any number of piles, of one contest.
 
     `candidates` stand in ballot order; `write_ins` maps a name's key to approvals, `spellings` a key to the
-    smallest spelling met, so that the order of files changes nothing.
+    smallest spelling met, so that the order of files changes nothing. `notes` pairs keys with what stood beside them.
     """
 
     contest: str
@@ -73,6 +73,7 @@ class Count:
     spellings: Mapping[str, str] = field(default_factory=dict)
     doubt: Doubt = Doubt()
     folded: int = 0
+    notes: frozenset[tuple[str, str]] = field(default=frozenset(), compare=False)
 
     @classmethod
     def zero(cls, contest: str, candidates: int) -> Count:
@@ -98,6 +99,7 @@ class Count:
             spellings,
             self.doubt + other.doubt,
             self.folded + other.folded,
+            self.notes | other.notes,
         )
 
     @property

@@ -21,6 +21,7 @@ _LEAVES = regex("退出(?!现役)|放弃|不再作为候选人|撤回提名|已�
 _MAY_NOT = regex("得票无效|不再?参(选|加选举)|预备党员|留党察看|[无没]有?被选举权")
 _DENIES = regex(
     "^[否×✕✗✘╳xX?？]$|[改转][为作].{0,8}候选|取消|票无效|不[再参作列予能宜符选当是合同通]|未[通获]|无法|[撤删]|辞去|暂缓|[替换]下|立案|了$"
+    "|列席|(权|资格|正式.{0,2}|转正)：[无没否×0]"
     "|预备(党员|期)|非.{0,2}党员|[无没].{0,4}(权|资格)|调[离往走出]|已调(?![研解])|转[出往]|免[去职]|停[职止]|留置|察看|开除|接受.{0,4}[审调]查"
 )
 _GONE = regex("[(（][^)）]{0,8}(已被?[免撤停]职|调离|立案|留置)")  # behind a post
@@ -34,10 +35,14 @@ _ATTENDS = regex(
 )
 _CLEARS = regex(r"((无|没有|未受过?)(违纪|违法|处分|异议|问题)+(情况|记录)?[，,。]?|已公示[，,]?|\d{4}年转正)+")
 _STATE = regex("状态|说明|变动|参选|资格|审查|考察|结论|意见|是否.*(候选|提名)")  # headings
-_FAILS = regex("[不未](通过|合格|同意|批准)")  # under whatever heading
-_PASSES = regex("[√是]|通过|同意|正式|合格")
-_STANDING = regex("[候参当]选|结果|状态|正式|批复|[审报]批|批准|同意|确定|列入|上票|序号|类[别型]|性质")  # headings
-_YES = ("是", "√", "已")
+_FAILS = regex("[不未](通过|合格|同意|批准)|不[再予](提名|参选|列入)")  # under whatever heading
+_PASSES = regex("[√是有1]|通过|同意|正式|合格")
+_STANDING = regex(
+    "[候参当]选|结果|状态|正式|批复|[审报]批|批准|同意|确定|列入|上票|序号|类[别型]|性质|资格|被选举权"
+)  # headings
+_YES = ("是", "√", "已", "1")
+_STAYS = regex("[不未没无否]|正常|继续|参[选加]|保留|(?i:false|n)")
+_OF_THE_RIGHT = regex("被选举权|资格|是否(为?预备|正式|转正|列席)")  # headings
 _LONGEST = 20  # characters; longer texts in columns of other names tell of a life
 
 
@@ -68,7 +73,8 @@ def unread_notes(table: Table, rows: Sequence[Row]) -> list[tuple[str, ...]]:
             plain = ("", usual if most else "")
             head = table.text(rows[0].number - 1, at)
             head = f"{head}党员" if head == "预备" else head
-            asked = f"{head}：" if _DENIES.search(head) or _LEAVES.search(head) else ""  # a tick says nothing by itself
+            telling = _DENIES.search(head) or _LEAVES.search(head) or (most and _OF_THE_RIGHT.search(head))
+            asked = f"{head}：" if telling else ""  # a tick says nothing by itself
             notes = [
                 known if text in plain else (*known, asked + text) for known, text in zip(notes, texts, strict=True)
             ]
@@ -115,15 +121,15 @@ def doubting_notes(table: Table, rows: Sequence[Row], candidates: Sequence[Candi
 
 
 def _affirms(text: str) -> bool:
-    """Whether a cell under 退选日期 or 是否退出 says that it is so."""
-    return text in _YES or (len(text) > 2 and text[0].isdecimal())
+    """Whether a cell under 退选日期, 退出原因 or 是否退出 says that it is so."""
+    return text in _YES or (len(text) > 1 and text[0].isalnum() and not _STAYS.match(text))
 
 
 def _odd_ones(table: Table, rows: Sequence[Row], headings: Iterable[tuple[int, str]]) -> Iterator[tuple[int, str]]:
     """Yield the one or two rows that lack what all others have under a heading such as 正式候选人, with both words."""
     for at, heading in headings:
         texts = [table.text(row.number, at).strip() for row in rows]
-        kinds = ["0" if text.isdecimal() else text for text in texts]
+        kinds = ["0" if text.isdecimal() and {*texts} != {"0", "1"} else text for text in texts]
         [(usual, times)] = Counter(kinds).most_common(1)
         if usual and len(rows) - times <= min(2, len(rows) // 3):
             odd = ((row, text) for row, text, kind in zip(rows, texts, kinds, strict=True) if kind != usual)

@@ -18,6 +18,7 @@ from tally.names.normalise import name_key
 from tally.records.fewer_ballots import just_over_half, more_than_printed, not_returned, short_of_people, short_on_trial
 from tally.records.other_readings import other_order_on_trial, other_readings
 from tally.records.split_votes import split_votes
+from tally.records.two_of_a_name import two_of_a_name
 from tally.records.unlike_piles import unlike_piles
 from tally.records.unsettled_figures import unsettled_figures
 from tally.records.withheld_approvals import seats_unused, withheld_approvals
@@ -29,7 +30,12 @@ def about_the_elected(canvass: Canvass, record: Mapping[str, Any], *, trial: boo
     problems = [*_equal_sheets(canvass), *_noted_on_the_roster(canvass), *misspelt_candidates(canvass)]
     problems += (*withheld_approvals(canvass), *unlike_piles(canvass), *seats_unused(canvass), *split_votes(record))
     problems += (*just_over_half(canvass, trial=trial), *_withdrawn_elsewhere(canvass), *unsettled_figures(canvass))
-    problems += (*_own_deputy(canvass), *_tied_unconfirmed(canvass), *more_than_printed(canvass))
+    problems += (
+        *_own_deputy(canvass),
+        *_tied_unconfirmed(canvass),
+        *more_than_printed(canvass),
+        *two_of_a_name(canvass),
+    )
     if trial:
         return [*problems, *short_on_trial(canvass), *empty_columns(canvass), *other_order_on_trial(canvass)]
     return [*problems, *short_of_people(canvass), *not_returned(canvass), *other_readings(canvass, record)]

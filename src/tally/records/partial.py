@@ -32,7 +32,16 @@ from tally.records.store import leads_out
 SCHEMA = 1
 OF_THE_PLACE = ("T122", "T279")  # of its settings and candidate list: those at the merge may be older
 SUFFIX = ".partial.json"
-_UNTOLD = {"withheld": [], "columns": [], "approvals": "", "numbered": "", "uncrossed": 0, "full": None, "cells": None}
+_UNTOLD = {
+    "withheld": [],
+    "columns": [],
+    "approvals": "",
+    "numbered": "",
+    "uncrossed": 0,
+    "full": None,
+    "cells": None,
+    "notes": [],
+}
 
 
 @frozen(eq=False)
@@ -171,6 +180,7 @@ def _pile(pile: PileCount, rulings: tuple[Ruling, ...]) -> dict[str, Any]:
         "invalid": {reason.value: number for reason, number in count.invalid.items()},
         "write_ins": dict(count.write_ins),
         "spellings": dict(count.spellings),
+        "notes": sorted(map(list, count.notes)),
         "doubt": {
             "ballots": count.doubt.ballots,
             "least": _pairs(count.doubt.least),
@@ -260,6 +270,7 @@ def _pile_count(contest: str, pile: dict[str, Any], rulings: tuple[Ruling, ...])
         pile["spellings"],
         Doubt(doubt["ballots"], dict(doubt["least"]), dict(doubt["most"]), doubt["unnamed"]),
         pile["signs_folded"],
+        frozenset((key, note) for key, note in pile["notes"]),
     )
     runs = np.array(pile["numbers"], dtype=np.int64).reshape(-1, 2)
     numbers = Numbers(starts=runs[:, 0], stops=runs[:, 1] + 1, texts=tuple(pile["numbers_as_text"]))

@@ -75,6 +75,7 @@ _PILE: Form = {
     "invalid": {str: _whole},
     "write_ins": {str: _whole},
     "spellings": {str: str},
+    "notes": [[str]],
     "doubt": {"ballots": _whole, "least": [[(str, int)]], "most": [[(str, int)]], "unnamed": _whole},
     "signs_folded": _whole,
     "numbers": [_run],

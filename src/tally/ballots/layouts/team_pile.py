@@ -64,7 +64,7 @@ def team_pile(grid: Grid, block: Block, contest: Contest, name: str, team: str) 
     figures: dict[int, CandidateCount] = {}
     written: dict[str, int] = {}
     spellings: dict[str, str] = {}
-    keys = keys_of(contest)
+    keys, notes = keys_of(contest), set[tuple[str, str]]()
     inside_write_ins = False
     announced: tuple[int, dict[str, int], list[Problem]] | None = None
     for row in rows.tolist():
@@ -114,8 +114,9 @@ def team_pile(grid: Grid, block: Block, contest: Contest, name: str, team: str) 
                 remedy = say("对照签了字的计票单，改正抄错的数")
                 problems.append(warning("T885", grid.place(row, columns["person"]), again, remedy))
             written[key] = written.get(key, 0) + numbers.get("approve", 0)
-            places.setdefault((key, "approve"), grid.place(row, columns["approve"]))
+            places[key, f"approve {row}" if key in spellings else "approve"] = grid.place(row, columns["approve"])
             spellings[key] = other.written
+            notes |= {(key, other.note)} if other.note else set()
         else:
             problems.append(_stranger(grid, row, columns["person"], text, contest))
     problems += [
@@ -135,6 +136,7 @@ def team_pile(grid: Grid, block: Block, contest: Contest, name: str, team: str) 
         invalid,
         {key: votes for key, votes in written.items() if votes},
         {key: spellings[key] for key, votes in written.items() if votes},
+        notes=frozenset(notes),
     )
     return Tallied(contest.id, name, count, team, places), problems
 

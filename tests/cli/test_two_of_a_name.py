@@ -1,0 +1,83 @@
+"""What is written beside a name may make two people of it, or take away the right to stand."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+
+from building import NAMES, a_folder, a_whole_folder, a_workbook, ballot_rows
+from running import tally
+
+TEAMS = ("一组", "二组")
+
+
+def two_teams(folder: Path, notes: tuple[str, str], *, tallied: bool = False, contest: str = "") -> None:
+    """钱夏至 has four votes of six in one team and three of four in the other: elected only as one person."""
+    a_folder(folder, contest=contest or 'eligible = ["钱夏至"]')
+    first, second = (f"钱夏至{note}" for note in notes)
+    head, *rows = ballot_rows([*[(*"○○××", first, "○")] * 4, "○○○×", "○○×○", *[(*"○○××", second, "○")] * 3, "×○○○"])
+    for team, own, name in zip(TEAMS, (rows[:6], rows[6:]), (first, second), strict=True):
+        _, *cells = zip(*own, strict=True)
+        people = [(who, cells[at].count("○"), cells[at].count("×")) for at, who in enumerate(NAMES)]
+        figures = [("领回", len(own)), ("有效", len(own)), ("无效", 0), ("候选人姓名", "赞成", "不赞成"), *people]
+        sheet = [*figures, ("另选他人",), (name, cells[4].count(name))] if tallied else [head, *own]
+        a_workbook(folder / f"{team}.xlsx", {"党委委员": sheet})
+
+
+def count(folder: Path) -> str:
+    run = tally("count", *(f"{team}.xlsx" for team in TEAMS), cwd=folder)
+    assert run.status in (0, 3), run.err
+    return run.err
+
+
+@pytest.mark.parametrize("tallied", [False, True])
+@pytest.mark.parametrize(
+    ("notes", "asked"),
+    [(("（东村）", "（西村）"), 1), (("（大）", "（小）"), 1), (("（女）", "（东村）"), 0), (("", "（东村）"), 0)],
+)
+def test_each_team_has_one_of_the_two(tmp_path: Path, notes: tuple[str, str], asked: int, tallied: bool) -> None:
+    two_teams(tmp_path, notes, tallied=tallied)
+    assert count(tmp_path).count("T512") == asked
+
+
+def test_each_counting_place_has_one_of_the_two(tmp_path: Path) -> None:
+    two_teams(tmp_path, ("（男）", "（女）"))
+    for team in TEAMS:
+        assert tally("count", f"{team}.xlsx", "--partial", "--place", team, cwd=tmp_path).status == 0
+    assert "T512" in tally("merge", *sorted(tmp_path.rglob("*组*.json")), cwd=tmp_path).err
+    verified = tally("verify", cwd=tmp_path)
+    assert (verified.status, "T512" in verified.err) == (0, True)
+
+
+def test_a_name_both_eligible_and_not(tmp_path: Path) -> None:
+    two_teams(tmp_path, ("（大）", "（大）"), contest='eligible = ["钱夏至（大）"]\nineligible = ["钱夏至（小）"]')
+    assert "在 eligible 和 ineligible 里都有" in count(tmp_path)
+
+
+@pytest.mark.parametrize(
+    ("heading", "usual", "own", "asked"),
+    [("被选举权", "有", "无", True), ("是否预备", "否", "是", True), ("是否连任", "否", "是", False)],
+)
+def test_a_column_of_the_roster(tmp_path: Path, heading: str, usual: str, own: str, asked: bool) -> None:
+    two_teams(tmp_path, ("", ""))
+    others = [(name, usual) for name in (*NAMES, "赵立夏", "吴霜降", "许冬至", "梁寒露", "孙惊蛰")]
+    a_workbook(tmp_path / "roster.xlsx", {"名册": [("姓名", heading), *others, ("钱夏至", own)]})
+    assert ("T279" in count(tmp_path)) == asked
+
+
+@pytest.mark.parametrize(
+    ("heading", "usual", "own", "asked"),
+    [
+        ("退出原因", "", "工作调动", True),
+        ("是否退出", "", "未退", False),
+        ("候选资格", "有", "无", True),
+        ("参选", 1, 0, True),
+        ("连任", 1, 0, False),
+        ("调整", "", "不再提名", True),
+    ],
+)
+def test_a_column_of_the_candidates(tmp_path: Path, heading: str, usual: object, own: object, asked: bool) -> None:
+    listed = [("姓名", heading), *zip(NAMES, (usual, usual, own, usual), strict=True)]
+    a_workbook(a_whole_folder(tmp_path) / "candidates.xlsx", {"党委委员": listed})
+    assert ("T279" in tally("count", "ballots.xlsx", cwd=tmp_path).err) == asked

@@ -23,10 +23,17 @@ from tally.ballots.layouts.tally_blocks import MOST_PILES, is_sum, too_many_pile
 from tally.ballots.layouts.tally_sheet import without_sums
 from tally.ballots.loose_figures import loose_figures
 from tally.ballots.notes_in_names import note_in_name, withdrawn_in_list
-from tally.ballots.other_sheets import is_a_table, look_like_ballots, mere_lists, numbered_on, votes_beside_ballots
+from tally.ballots.other_sheets import (
+    is_a_table,
+    look_like_ballots,
+    mere_lists,
+    noted_beside,
+    numbered_on,
+    votes_beside_ballots,
+)
 from tally.ballots.own_words import headless, other_cover
 from tally.ballots.registers import unread_register
-from tally.ballots.remarks import Pile, notes_aside, says_void, speaks_of_ballots
+from tally.ballots.remarks import Pile, notes_aside
 from tally.ballots.routine_words import own_names
 from tally.ballots.rulings import holds_rulings, looks_like_rulings
 from tally.ballots.said_mended import not_mended
@@ -44,7 +51,6 @@ from tally.domain.problem import Problem, Problems, error, errors_among, info, p
 from tally.domain.regex import regex
 from tally.names.normalise import normalise
 from tally.sheets.grid import Grid, grid_of_rows
-from tally.sheets.misleading import noted
 from tally.sheets.parquet import COLUMNAR, ColumnFile, sha256_of
 from tally.sheets.paths import SheetPath, shown_path
 from tally.sheets.stored import StoredWorkbook
@@ -168,16 +174,6 @@ def read_workbook(
     )
 
 
-def _worded(grid: Grid) -> dict[tuple[int, int], str]:
-    """Return the boxes with words in them; a picture beside the ballots is an emblem."""
-    return {at: text for at, text in grid.shapes.items() if speaks_of_ballots(text) or says_void(text)}
-
-
-def _of_votes(grid: Grid) -> dict[tuple[int, int], str]:
-    """Return the comments that may correct a count; the others explain a list."""
-    return {at: text for at, text in grid.comments.items() if re.search(r"\d\s*票|唱票|退出|应[为是]", text)}
-
-
 def _aside(reading: Reading, election: Election) -> list[Problem]:
     """Return what stands against the count in sheets that hold no ballots: rulings under another name (T511), ballots
     taken back (T509); and notes that speak of votes (T857, T878, T879, T885, T887)."""
@@ -197,11 +193,7 @@ def _aside(reading: Reading, election: Election) -> list[Problem]:
                 or (unread_register(grid, election.contests, lambda: piles) if piles else ())
             )
             problems += stray_names(grid, reading.piles, election.contests) if not reading.refused else ()
-            problems += (
-                (*headless(grid, election), *noted(replace(grid, comments=_of_votes(grid), shapes=_worded(grid))))
-                if piles
-                else ()
-            )
+            problems += (*headless(grid, election), *noted_beside(grid)) if piles else ()
             problems += (*not_mended(grid, piles, election.method.legend, own=False), *numbered_on(grid, piles))
             if grid.sheet == COVER:
                 problems += [*other_cover(grid, election)] or against_cover(grid, piles, election)
@@ -219,7 +211,7 @@ def _aside(reading: Reading, election: Election) -> list[Problem]:
         unread = [grid for sheet, grid in others.items() if sheet not in counted]
         problems += more_elsewhere(reading.counted, unread, () if reading.refused else reading.piles, election)
     for grid in (grid for grid in reading.figures if not is_read(grid, reading.piles) and grid.sheet not in aside):
-        problems += noted(replace(grid, comments=_of_votes(grid), shapes={}))
+        problems += noted_beside(replace(grid, shapes={}))
     told = {one.place for one in reading.problems if one.code == "T857"}
     grids = [grid for grid in (*reading.aside, *reading.figures) if grid.place() not in told]
     problems += other_statements(grids, () if reading.refused else reading.piles, election, problems + reading.problems)

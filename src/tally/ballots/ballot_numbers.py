@@ -20,7 +20,9 @@ from tally.sheets.grid import Grid
 _DATE = regex(r"\d{4}-\d\d-\d\d([ T].*)?|\d\d:\d\d:\d\d")
 _NUMBERING = regex(r"[\dA-Za-z]")
 # 7号, 第7号, No.7 and #7 are 7, and so is what somebody noted beside it: 7补录, 7（作废）, 7*
-_WORDED = regex(r"(?!\d+张)(?:第|no\.?|#)?(\d+)[号张]?\(?(?:补录?|重录?|改|更正|空白|作?废|无效|票|[*?!])*\)?")
+_WORDED = regex(
+    r"(?!\d+张)(?:第|no\.?|[#'‘’`]|选?票号?:?)?(\d+)[号张]?\(?(?:补录?|重录?|改|更正|空白|作?废|无效|票|[*?!])*\)?"
+)
 
 MOST_SHOWN = 10
 

@@ -27,6 +27,7 @@ from tally.ballots.other_occasion import not_for_counting, of_guests
 from tally.ballots.other_team import of_another_team, short_of_its_name
 from tally.ballots.own_words import called_opposed, cut_off, more_in_all, other_figures, other_key
 from tally.ballots.remarks import Pile, taken_back
+from tally.ballots.requalified import requalified
 from tally.ballots.routine_words import own_names
 from tally.ballots.said_mended import not_mended
 from tally.ballots.senders import Senders, senders_of
@@ -158,6 +159,7 @@ def read_sheet(
         reading.problems += (one for part in parts for one in misplaced_names(grid, part.contest))
         headed = (part for part in parts if part.layout not in ("names", "exceptions", "long", "ranked"))
         reading.problems += (one for part in headed for one in two_names(grid, part.contest))
+        reading.problems += requalified(grid, [part.contest for part in parts], election)
         reading.problems += more_void(whole, piles, election)
         reading.problems += () if skip or any("张" in text for text in quoted) else other_number(whole, piles, election)
         reading.loose += () if skip else (*loose_figures(whole, piles, election), *short_of_its_name(whole, read))

@@ -16,7 +16,17 @@ from tally.ballots.exports.ranked import PROFILE as RANKS
 from tally.ballots.exports.ranked import choice_columns, people_of_ranks
 from tally.ballots.exports.sections import find_sections, most_marks, people_of
 from tally.ballots.form_headings import A_NUMBER, AFTER_A_NUMBER, UNANSWERED, noted_columns, question_number
-from tally.ballots.headings import BOOKKEEPING, CHECKED, COUNTING, NEVER_READ, SIGNED, VALID, folded, row_sums
+from tally.ballots.headings import (
+    BOOKKEEPING,
+    CHECKED,
+    COUNTING,
+    NEVER_READ,
+    SIGNED,
+    VALID,
+    folded,
+    is_write_in,
+    row_sums,
+)
 from tally.ballots.layouts.arranging import cut, turned
 from tally.ballots.layouts.layout import WITHIN, kind_of
 from tally.ballots.layouts.listed_names import names_in
@@ -100,7 +110,7 @@ def _of_options(grid: Grid) -> tuple[Contest, ...]:
     found: dict[str, list[str]] = {}
     retyped: list[str] = []  # bare names, which are of the question beside them
     for column, text in enumerate(grid.row_texts(0)):
-        if option := _OPTION.fullmatch(text.strip()):
+        if (option := _OPTION.fullmatch(text.strip())) and not is_write_in(text):
             office = re.search(_OFFICE, option[1])
             again = found if A_NUMBER.fullmatch(option[1].rstrip(AFTER_A_NUMBER)) else ()  # a later option
             found.setdefault(office[0] if office else [option[1], *again][-1], []).extend((*retyped, option[2]))

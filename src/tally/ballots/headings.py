@@ -232,6 +232,11 @@ def _put(places: dict[K, int], key: K, column: int, grid: Grid, row: int, proble
 
 def _twice(grid: Grid, row: int, first: int, column: int) -> Problem:
     found = say("“{heading}”一列出现两次", heading=grid.text(row, column).strip())
+    one, other = (grid.text(row, at).strip() for at in (first, column))
+    if normalise(one).note != normalise(other).note and is_likely_name(folded(one)):
+        found = say("“{one}”和“{other}”两列，读作了同一个人的", one=one, other=other)
+        remedy = say("是两个人的，两个表头都在括号里写上区分，有候选人名单的也照此写明；是一个人的，只留一列")
+        return error("T332", grid.place(row, column), found, remedy)
     same = bool((grid.codes[first, row + 1 :] == grid.codes[column, row + 1 :]).all())
     differ = say(
         "两列填的不同：改正写错的表头；其中一列是另一种选票的，"

@@ -12,7 +12,7 @@ from tally.ballots.hand_across import votes_across
 from tally.ballots.hand_spellings import stroke_by_stroke
 from tally.ballots.layouts.layout import Part
 from tally.ballots.layouts.tally_blocks import is_sum
-from tally.ballots.remarks import Pile
+from tally.ballots.remarks import Pile, says_void, speaks_of_ballots
 from tally.ballots.which_layout import parts_of
 from tally.domain.ballot import Batch
 from tally.domain.election import Election
@@ -22,10 +22,13 @@ from tally.domain.problem import Problem, Problems, Severity, error, errors_amon
 from tally.domain.regex import regex
 from tally.sheets.annotations import is_result
 from tally.sheets.grid import Grid
+from tally.sheets.misleading import noted
 from tally.sheets.workbook import Workbook
 
 _ANOTHER_LIST = regex("签到|报到|座[次位]|名[单册]|票样|样[票张]|^候选人$|分工|议程|(更正|修改)(记录|登记)|勘误")
 _A_SITTING = regex("[上下]午$|会议$|[开闭]幕式?$")
+_OF_VOTES = regex(r"\d\s*(号?选?票|张)|票号|唱票|退出|应[为是]|作废|废票|无效|[漏错][录计]|[没未]有?[录计]入?")
+_OF_BALLOTS = regex("票|无效|另选|更正|补录|[一二三四五六七八九\\d]组")
 _HEADINGS = 3  # rows
 
 
@@ -135,20 +138,29 @@ def like_ballots(parts: Sequence[Part], shown: str, sheet: str, first: str = "")
 
 
 def numbered_on(grid: Grid, piles: Sequence[Pile]) -> Iterator[Problem]:
-    """Warn of a sheet whose 票号 go on from those counted, with a cell for each candidate under any heading (T879)."""
+    """Warn of a sheet whose 票号 go on from those counted, with a cell for each candidate under any heading, or
+    with a shorthand that differs from ballot to ballot (T879)."""
     for head in grid.rows_with("票号".__eq__, _HEADINGS, digits=False)[:1] if piles else ():
         numbers = [text for text in grid.column_texts(grid.row_texts(head).index("票号"), head + 1) if text.isdecimal()]
         counted = {number for pile in piles for number in pile.batch.numbers or ()}
         wide = sum(map(bool, grid.row_texts(head))) > min(len(pile.contest.candidates) for pile in piles)
-        if (
-            wide
-            and numbers
-            and counted
-            and counted.isdisjoint(numbers)
-            and grid.codes[:, head + 1 :].any(axis=1).sum() > 2
-        ):
+        wide = wide and grid.codes[:, head + 1 :].any(axis=1).sum() > 2
+        follows = bool(numbers) and len(numbers[0]) < 10 and str(int(numbers[0]) - 1) in counted
+        varied = sum(len(grid.used(column)) > 2 for column in grid.codes[:, head + 1 :]) > 1
+        if (wide or (follows and varied)) and numbers and counted and counted.isdisjoint(numbers):
             found = say("这张工作表有{count}个票号不在所计的选票里，没有读入", count=len(numbers))
             yield warning("T879", grid.place(), found, say("是选票的，表头写全候选人的姓名，和其他选票一起计票"))
+
+
+def noted_beside(grid: Grid) -> list[Problem]:
+    """Warn of the comments (T807) and shapes (T808) on a sheet without ballots that may correct a count.
+
+    Other comments explain a list, and a picture is an emblem unless it is all that a sheet such as 废票 has.
+    """
+    photograph = _OF_BALLOTS.search(grid.sheet) and not _ANOTHER_LIST.search(grid.sheet) and grid.filled() <= _HEADINGS
+    comments = {at: text for at, text in grid.comments.items() if _OF_VOTES.search(text)}
+    shapes = {at: text for at, text in grid.shapes.items() if photograph or speaks_of_ballots(text) or says_void(text)}
+    return noted(replace(grid, comments=comments, shapes=shapes))
 
 
 def is_a_table(workbook: Workbook, name: str, election: Election) -> bool:

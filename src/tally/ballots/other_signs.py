@@ -32,15 +32,18 @@ _SETS: Sequence[Sequence[tuple[str, Mark]]] = (
     (("打勾", Mark.APPROVE), ("打叉", Mark.OPPOSE)),
     (("打钩", Mark.APPROVE), ("划掉", Mark.OPPOSE)),
     (("选", Mark.APPROVE), ("不选", Mark.ABSTAIN)),
+    (("选中", Mark.APPROVE), ("未选中", Mark.ABSTAIN)),
+    (("已选", Mark.APPROVE), ("未选", Mark.ABSTAIN)),
     (("勾", Mark.APPROVE), ("叉", Mark.OPPOSE)),
     (("对", Mark.APPROVE), ("错", Mark.OPPOSE)),
     (("赞", Mark.APPROVE), ("反", Mark.OPPOSE)),
     (("V", Mark.APPROVE),),
     (("☑", Mark.APPROVE),),
+    (("☐", Mark.ABSTAIN),),
     (("弃", Mark.ABSTAIN),),
     *((("/", Mark.ABSTAIN),), (("—", Mark.ABSTAIN),), (("空", Mark.ABSTAIN),), (("无", Mark.ABSTAIN),)),
 )
-_NOT_CHOSEN = frozenset({"0", "否", "N", "FALSE", "-", "不选"})  # a × was drawn, or nothing
+_NOT_CHOSEN = frozenset({"0", "否", "N", "FALSE", "-", "不选", "未选", "未选中", "☐"})  # a × was drawn, or nothing
 _OPTION = regex(r"^\(?[A-Da-d1-4][.、):]?")  # how a form numbers its answers: A.赞成
 _STROKES = frozenset({"/", "\\", "-", "—"})
 _SHOWN = 3

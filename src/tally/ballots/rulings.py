@@ -35,6 +35,7 @@ from tally.names.namesakes import keys_of, written_in
 from tally.names.normalise import find_person, normalise
 from tally.settings.toml_file import misnamed
 from tally.sheets.grid import Grid
+from tally.sheets.misleading import noted
 from tally.sheets.table import Table
 from tally.sheets.workbook import open_workbook
 
@@ -236,6 +237,7 @@ def _undecided(line: Ruling, *, scanned: bool) -> Problem:
 
 def _of_sheet(table: Table, election: Election, rulings: list[Ruling], problems: list[Problem]) -> None:
     if not any(cell.strip() for row in table.rows for cell in row):
+        problems += noted(table)  # a photograph of the signed paper
         return
     read = read_rows(table, COLUMNS)
     pictured = any(PICTURE in row for row in table.rows[:1])  # a scan's boxes stand beside their lines

@@ -62,7 +62,7 @@ def _beside_two_signs(grid: Grid, codes: npt.NDArray[Any], columns: Sequence[int
     order, beside = np.argsort(columns), np.zeros_like(twice)
     beside[order[1:]] |= twice[order[:-1]]
     beside[order[:-1]] |= twice[order[1:]]
-    return beside
+    return np.asarray(beside)
 
 
 def _broken_off(empty: Flags, batch: Batch) -> Flags:

@@ -9,7 +9,8 @@ from typing import TypeVar
 import numpy as np
 import numpy.typing as npt
 
-from tally.ballots.headings import Headings
+from tally.ballots.form_headings import noted_columns
+from tally.ballots.headings import Headings, folded
 from tally.ballots.singled_out import singled_out
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, warning
@@ -37,20 +38,34 @@ def suspicious(grid: Grid, rows: Rows, columns: Collection[int], heading: int | 
         + each(misleading(grid, grid.flaws, wanted, columns, heading), lambda problem: problem)
         + _merged(grid, wanted, set(columns))
         + _hidden(grid, wanted, set(columns), int(rows[0]) if len(rows) else 0)
-        + singled_out(grid, rows, columns)
+        + (singled_out(grid, rows, columns) or _answers_put_out(grid, rows, columns))
     )
+
+
+def _answers_put_out(grid: Grid, rows: Rows, read: Collection[int]) -> list[Problem]:
+    """Return the answers to a form whose sender or time alone is struck out (T801) or coloured (T882)."""
+    if not (len(rows) and rows[0] and (grid.flaws or grid.colours)):
+        return []
+    noted = noted_columns([*map(folded, grid.row_texts(int(rows[0]) - 1))]).difference(read)
+    return _struck_only(grid, rows, read, lambda _, column: column in noted) or singled_out(grid, rows, noted)
 
 
 def struck_beside(grid: Grid, rows: Rows, headings: Headings) -> list[Problem]:
     """Refuse a ballot whose running number is struck out in a column that is not read, where none of its own cells is
     (T801): that is how a row is taken back, too."""
-    struck = {at: flaw for at, flaw in grid.flaws.items() if flaw in (Flaw.STRUCK, Flaw.CROSSED)}
-    told = {row for row, column in struck if column in headings.read}
-    beside = {at: flaw for at, flaw in struck.items() if at[0] not in told and grid.text(*at).strip().isdecimal()}
-    left = range(min(headings.read, default=0))
-    return (
-        each(misleading(replace(grid, comments={}), beside, {*rows.tolist()}, left), lambda one: one) if beside else []
+    first = min(headings.read, default=0)
+    return _struck_only(
+        grid, rows, headings.read, lambda row, at: at < first and grid.text(row, at).strip().isdecimal()
     )
+
+
+def _struck_only(grid: Grid, rows: Rows, read: Collection[int], tells: Callable[[int, int], bool]) -> list[Problem]:
+    """Refuse the rows that have a line through a cell that `tells`, and through none that is `read`."""
+    struck = sorted(at for at, flaw in grid.flaws.items() if flaw in (Flaw.STRUCK, Flaw.CROSSED))
+    untold = {*rows.tolist()} - {row for row, column in struck if column in read} if struck else ()
+    cells = {row: column for row, column in struck if row in untold and tells(row, column)}
+    found, remedy = say("这一格被划掉，这一行的票却没有"), say("不算的，删去这一行；仍然算的，取消删除线")
+    return each([*cells.items()], lambda cell: error("T801", grid.place(*cell), found, remedy))
 
 
 def _flaw(grid: Grid, row: int, column: int, flaw: Flaw) -> Problem:

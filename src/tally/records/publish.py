@@ -34,6 +34,7 @@ EARLIER_SCRIPTS = frozenset(  # SHA-256 of what earlier versions left beside the
         "14e50961b847ea3ea14668480ce7ef518f9158da90c3dc025ed29119f988ff42",
         "bb63934ef8e4ad309e4ff6a392f588340fbe748eacaa11c4eda11d84190f01f1",
         "f5deaf7fcc39b44bae633d2aecf21a91974802a27a183bcacfbd70043bd3e65b",
+        "a792ea341d16226be9a1ed7138d6204ca6af9fa73bc40f9c77398a8000ecccfd",
     }
 )
 _NAMED = 3  # old papers of each folder

@@ -62,6 +62,7 @@ _OPPOSED = regex(
 _TICKED = frozenset({"1", "TRUE", "√", "是", "选中", "已选", "已选中", "YES", "Y", "选"})
 _UNTICKED = frozenset({"", "0", "FALSE", "否", "未选", "未选中", "NO", "N", "不选", *UNANSWERED, "-"})
 _ASKED = regex(r"^(\d+[、.．])?(请?(填写|输入))?|[:：]$")  # what a form puts round a question
+_FLAGS = frozenset({"星标", "标星", "标记"})  # what the owner of a form sets on single answers
 _NOBODY = regex("弃权|都不|均不|none|abstain")
 _BEFORE_A_NAME = frozenset("[【(（:：/|-—–_>")
 
@@ -93,6 +94,7 @@ def form(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[Part
     others = [
         at for at, text in enumerate(grid.row_texts(row)) if not (at in read or at in noted or _of_the_ballot(text))
     ]
+    others = [at for at in others if not (noted and folded(grid.text(row, at)) in _FLAGS)]
     if not questions or any(_holds_marks(grid, row, column, setting) for column in others):
         return []
     if (again := _another_export(grid, row)) is not None:

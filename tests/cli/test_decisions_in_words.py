@@ -10,6 +10,8 @@ import pytest
 from building import HEADER, NAMES, TEN, a_folder, a_whole_folder, a_workbook, ballot_rows
 from running import tally
 
+pytestmark = pytest.mark.long
+
 
 def said(folder: Path, sheets: dict[str, list[tuple[object, ...]]]) -> str:
     a_workbook(a_folder(folder) / "ballots.xlsx", sheets)

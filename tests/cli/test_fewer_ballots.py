@@ -11,6 +11,8 @@ import pytest
 from building import a_folder, a_workbook
 from running import Run, tally
 
+pytestmark = pytest.mark.long
+
 NAMES = ("王小满", "周谷雨", "马立春", "孙惊蛰")
 KINDS = ["".join(marks) for marks in product("○×", repeat=4) if marks.count("○") in (2, 3)]
 Rows = Sequence[Sequence[object]]

@@ -11,6 +11,8 @@ import pytest
 from building import NAMES, TEN, a_whole_folder, a_workbook, ballot_rows
 from running import tally
 
+pytestmark = pytest.mark.long
+
 VOTES, OTHER = (9, 10, 7, 3), (9, 10, 3, 7)
 
 

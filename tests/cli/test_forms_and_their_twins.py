@@ -11,6 +11,8 @@ from building import a_folder, a_workbook, edit_settings
 from cli.test_slips_and_their_twins import HALL, HEAD, NAMES, OTHERS, VOTES, Rows, figures, rows, said
 from running import tally
 
+pytestmark = pytest.mark.long
+
 
 def counted(folder: Path, **sheets: Rows) -> str:
     a_workbook(a_folder(folder, names=NAMES, seats=7, present=120) / "ballots.xlsx", sheets)
@@ -132,7 +134,6 @@ def test_a_signature_below_its_label_proves_no_margin_in_silence(label: str, tmp
     assert ("像是签名" in tally("verify-margin", cwd=tmp_path).err) is label.endswith("：")
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("one_more", [False, True])
 def test_five_hundred_piles_are_the_most_of_a_whole_file(one_more: bool, tmp_path: Path) -> None:
     more = {"Sheet2": figures()} if one_more else {}

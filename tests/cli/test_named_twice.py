@@ -13,6 +13,8 @@ from building import HEADER, NAMES, a_folder, a_workbook, ballot_rows
 from cli.test_totals_far_off import BALLOTS
 from running import Run, tally
 
+pytestmark = pytest.mark.long
+
 PER_FILE = '\n[input]\nnumbering = "per-file"\n'
 Rows = Sequence[Sequence[object]]
 

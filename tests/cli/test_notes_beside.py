@@ -12,6 +12,8 @@ from building import NAMES, TEN, a_whole_folder, a_workbook, ballot_rows
 from ruling import ruling
 from running import tally
 
+pytestmark = pytest.mark.long
+
 
 def counted(folder: Path) -> str:
     run = tally("count", "ballots.xlsx", cwd=folder)

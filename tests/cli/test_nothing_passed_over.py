@@ -12,6 +12,8 @@ from cli.test_slips_and_their_twins import HALL, NAMES, VOTES, Rows, figures, ro
 from running import tally
 from tally.names.unlike_names import unlike_names
 
+pytestmark = pytest.mark.long
+
 RIGHT = rf"何秋分 +{VOTES[6]}\b"
 
 

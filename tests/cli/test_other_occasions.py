@@ -9,6 +9,8 @@ import pytest
 from building import TEN, a_whole_folder, a_workbook, ballot_rows
 from running import tally
 
+pytestmark = pytest.mark.long
+
 
 def counted(folder: Path, *arguments: str) -> str:
     run = tally("count", *arguments or ["ballots.xlsx"], cwd=folder)

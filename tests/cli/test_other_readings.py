@@ -10,6 +10,8 @@ from building import HEADER, NAMES, TEN, a_whole_folder, a_workbook, ballot_rows
 from ruling import ruling
 from running import tally
 
+pytestmark = pytest.mark.long
+
 
 def said(folder: Path, *more: str) -> str:
     run = tally("count", "ballots.xlsx", *more, cwd=folder)

@@ -16,6 +16,8 @@ from tally.counting.kept_crosses import kept_crosses
 from tally.domain.check_code import canonical, check_code
 from tally.domain.legend import Mark
 
+pytestmark = pytest.mark.long
+
 ROWS = rows()[1:]
 FILES = ("一组.xlsx", "二组.xlsx")
 

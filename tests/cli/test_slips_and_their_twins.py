@@ -18,6 +18,8 @@ from tally.counting.odd_heaps import left_empty, mistyped_heaps
 from tally.counting.short_drags import bunched
 from tally.sheets.annotations import annotates
 
+pytestmark = pytest.mark.long
+
 Rows = Sequence[Sequence[object]]
 NAMES = ("孙惊蛰", "周谷雨", "王小满", "马立春", "白露", "李清明", "何秋分", "陈大雪", "郑小暑")
 HEAD = ("票号", *NAMES, "整票无效", "备注")

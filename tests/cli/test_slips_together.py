@@ -13,6 +13,8 @@ from cli.test_fewer_ballots import KINDS, NAMES, Rows, but, counted, told, tried
 from running import tally
 from voting import laid_out
 
+pytestmark = pytest.mark.long
+
 A, B = "○○○×", "○○×○"
 
 

@@ -12,6 +12,8 @@ import pytest
 from building import a_folder, a_workbook
 from running import tally
 
+pytestmark = pytest.mark.long
+
 NAMES = ("王小满", "周谷雨", "马立春", "孙惊蛰", "赵立夏", "李清明", "何秋分", "陈大雪", "郑小暑")
 LINES = ("○○○○○○○××", "○○○○○○×○×")
 Rows = Sequence[Sequence[object]]

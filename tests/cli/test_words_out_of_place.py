@@ -16,6 +16,8 @@ from cli.test_forms_and_their_twins import counted
 from cli.test_slips_and_their_twins import HALL, HEAD, HEAPS, NAMES, VOTES, Rows, heaps, rows, said, votes
 from running import tally
 
+pytestmark = pytest.mark.long
+
 ROWS = rows()
 
 

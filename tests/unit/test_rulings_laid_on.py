@@ -145,7 +145,8 @@ def test_what_a_name_then_is(sign: str, read_as: str, ruled: Ruled) -> None:
     uses_up = laid_on(("○×_", [("戊", sign)]), a_ruling(read_as, position=1), a_ruling("valid"))
     chooses = read_as in ("count", "approve") or (read_as == "drop" and sign == "○")
     one_more = laid_on(("○○×", [("戊", sign)]), a_ruling(read_as, position=1), a_ruling("valid"))
-    assert (codes(uses_up), codes(one_more)) == ([], ["T396"] if chooses else [])
+    taken = ["T397"] if sign == "○" and read_as != "count" else []
+    assert (codes(uses_up), codes(one_more)) == (taken, [*taken, "T396"] if chooses else taken)
 
 
 def test_a_void_ballot_makes_other_rulings_idle() -> None:

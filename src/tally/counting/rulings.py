@@ -12,6 +12,7 @@ import numpy as np
 from tally.ballots.ballot_numbers import in_short, number_key
 from tally.ballots.rulings import double
 from tally.counting.doubt_bounds import is_open
+from tally.counting.odd_rulings import meant_for_a_cell, name_though_clear, valid_anyway, void_though_clear
 from tally.counting.writeins import WriteInRules, judge
 from tally.domain.ballot import VOID_REASONS, Batch, Choice, Marks, Ruled, VoidReason, WriteIn
 from tally.domain.count import AnyPile, Tallied
@@ -24,7 +25,6 @@ from tally.domain.ruling import ReadAs, Ruling, names_pile
 from tally.names.namesakes import written_in
 from tally.names.normalise import name_key
 
-_ABOVE = 4  # rows of titles and headings, by which the number of a row exceeds the 票号 in it
 _MARKS = {ReadAs.APPROVE: Mark.APPROVE, ReadAs.OPPOSE: Mark.OPPOSE, ReadAs.ABSTAIN: Mark.ABSTAIN}
 _CHOICES = {ReadAs.APPROVE: Choice.APPROVED, ReadAs.COUNT: Choice.APPROVED}
 _NAMED = 6  # piles
@@ -90,13 +90,15 @@ def settle(
     for ballot, ruled in by_ballot.items():
         blind = bool((marks[:, ballot] == Mark.ILLEGIBLE).all())
         problems += _doubles(ruled)
+        before = judge(names[ballot], marks[:, ballot], rules)
+        problems += name_though_clear(ruled, contest, names[ballot], before, rules)
         for ruling in sorted(ruled, key=_turn):
             if ruling.position is not None:
                 problems += _rule_name(ruling, names[ballot], contest, rules)
             elif ruling.candidate is not None:
                 problems += _rule_mark(ruling, ruling.candidate, contest, marks[:, ballot], names[ballot])
             else:
-                problems += _void_though_clear(ruling, contest, batch.marks[:, ballot], names[ballot])
+                problems += void_though_clear(ruling, contest, batch.marks[:, ballot], before)
                 void[ballot] = _rule_ballot(ruling, method, marks[:, ballot], names[ballot], rules)
         problems += _contradictions(ruled, contest, marks[:, ballot], names[ballot], bool(void[ballot]), rules)
         if batch.void[ballot] and not (void[ballot] or names[ballot]) and (marks[:, ballot] == Mark.ABSTAIN).all():
@@ -105,7 +107,7 @@ def settle(
         still = np.isin(marks[:, ballot], (Mark.ILLEGIBLE, Mark.SETTLED)).all()
         if blind and still and not names[ballot] and not any(ruling.whole for ruling in ruled):
             void[ballot] = VOID_REASONS.index(VoidReason.UNREADABLE) + 1  # b5, whoever found it so
-    problems += (*_valid_anyway(batch, contest, by_ballot), *_meant_for_a_cell(marks, contest, by_ballot))
+    problems += (*valid_anyway(batch, contest, by_ballot), *meant_for_a_cell(marks, contest, by_ballot))
     written = tuple(name for ballot in sorted(names) for name in names[ballot])
     used = frozenset(ruling for ruled in by_ballot.values() for ruling in ruled)
     return Settled(replace(batch, marks=marks, void=void, write_ins=written), used, tuple(problems))
@@ -266,59 +268,6 @@ def _rule_ballot(ruling: Ruling, method: Method, marks: Marks, names: list[Write
         else:
             names[at] = replace(name, choice=Choice.OTHER, ruled=Ruled.SETTLED)
     return 0
-
-
-def _void_though_clear(ruling: Ruling, contest: Contest, marks: Marks, names: Sequence[WriteIn]) -> list[Problem]:
-    """Ask about a ruling that voids a ballot for its marks where these are clear, as when ballots were numbered anew.
-    Whether a ballot is damaged, marked or of another form no mark tells."""
-    on_paper = ruling.void in (VoidReason.DAMAGED, VoidReason.MARKED, VoidReason.WRONG_FORM)
-    doubtful = (
-        any(Mark(int(mark)).doubtful for mark in marks) or np.count_nonzero(marks == Mark.APPROVE) > contest.seats
-    )
-    if ruling.read_as is not ReadAs.VOID or on_paper or doubtful or names:
-        return []
-    found = say("票号{ballot}的符号都清楚，裁定却是整票无效：{reason}", ballot=ruling.ballot, reason=ruling.reason)
-    return [warning("T397", ruling.place, found, say("核对票号，尤其是重新编过号的；没有错的，不用改"))]
-
-
-def _valid_anyway(batch: Batch, contest: Contest, by_ballot: Mapping[int, Sequence[Ruling]]) -> Iterator[Problem]:
-    """Ask about a ballot ruled valid that nothing spoke against, where one just above it is void and has no ruling: the
-    row's number was taken for the 票号."""
-    for ballot, (ruling, *more) in by_ballot.items():
-        marks, named = batch.marks[:, ballot], any(name.ballot == ballot for name in batch.write_ins)
-        clear = (marks < Mark.ILLEGIBLE).all() and np.count_nonzero(marks == Mark.APPROVE) <= contest.seats
-        near = range(max(ballot - _ABOVE, 0), ballot)
-        void = [at for at in near if batch.void[at] and at not in by_ballot]
-        if (
-            ruling.read_as is ReadAs.VALID
-            and clear
-            and void
-            and batch.numbers
-            and not (more or named or batch.void[ballot])
-        ):
-            found = say(
-                "票号{ballot}本来就有效，这条裁定不起作用；旁边的票号{void}仍是无效票",
-                ballot=ruling.ballot,
-                void=batch.numbers[void[-1]],
-            )
-            yield warning("T399", ruling.place, found, say("写的是行号的，改成票号；确是那几张票的，不用改"))
-
-
-def _meant_for_a_cell(marks: Marks, contest: Contest, by_ballot: Mapping[int, Sequence[Ruling]]) -> Iterator[Problem]:
-    """Ask about a ballot ruled valid for a reason that gives one candidate another answer than the cell has."""
-    for ballot, ruling in (
-        (at, one) for at, ruled in by_ballot.items() for one in ruled if one.read_as is ReadAs.VALID
-    ):
-        named = [at for at, who in enumerate(contest.candidates) if who.name in ruling.reason]
-        said = re.findall("不?赞成|不?同意|反对|弃权|[○×]", ruling.reason)
-        if len(named) != 1 or not said or (mark := marks[named[0], ballot]) >= Mark.ILLEGIBLE:
-            continue
-        if (said[-1] in ("赞成", "同意", "○")) != (mark == Mark.APPROVE):
-            name = contest.candidates[named[0]].name
-            found = say(
-                "票号{ballot}裁定整张票有效，“{name}”一格仍照录入的计，与理由不同", ballot=ruling.ballot, name=name
-            )
-            yield warning("T399", ruling.place, found, say("要改这一格的，“列”写姓名，“认定为”写赞成、不赞成或弃权"))
 
 
 def _contradictions(

@@ -11,6 +11,8 @@ from openpyxl import load_workbook
 
 from building import a_folder, a_whole_folder, a_workbook, ballot_rows
 from running import tally
+from tally.domain.check_code import figure_code
+from tally.records.store import read_record
 
 SAMPLES = Path(__file__).parents[2] / "sample_ballots"
 
@@ -129,7 +131,7 @@ def test_ballots_without_numbers_of_their_own_are_not_drawn(tmp_path: Path) -> N
         a_workbook(folder / f"{name}.xlsx", {"党委委员": ballot_rows((f"○○○{'×○'[name == 'a']}",))})
     assert tally("count", folder / "a.xlsx", folder / "b.xlsx", "--quiet").status in (0, 3)
     run = tally("audit", "--election", folder)
-    assert (run.status, "没有统一编的票号" in run.err) == (1, True)
+    assert (run.status, "没有统一编的票号" in run.err, "最少几张选票改画" in run.out) == (1, True, True)
 
 
 @pytest.mark.parametrize("number", ["{}", "A-{}"])
@@ -144,5 +146,6 @@ def test_moving_rows_does_not_steer_the_sample(tmp_path: Path, number: str) -> N
         samples.append(
             [cell.value for cell in load_workbook(folder / "out" / "audit-sample.xlsx")["党委委员"]["A"][2:]]
         )
-    drawn = {int(sha256(f"31415926535 committee,{nth}".encode()).hexdigest(), 16) % 100 + 1 for nth in range(1, 17)}
+    code = figure_code(read_record(folder / "out" / "result.json")["contests"][0])
+    drawn = {int(sha256(f"31415926535 {code},{nth}".encode()).hexdigest(), 16) % 100 + 1 for nth in range(1, 17)}
     assert samples == [[*map(number.format, sorted(drawn))]] * 2

@@ -19,8 +19,8 @@ from building import a_folder, a_whole_folder, a_workbook, ballot_rows
 from running import tally
 from tally.counting.decide import decide
 from tally.domain.outcome import Ranked
-from tally.records.audit import GAMMA, Errors, draw, draws_needed, gathered, overstatement, risk
 from tally.records.plausibility import CHANCE_SQUARED, Limits, is_beyond_chance, tail
+from tally.records.risk_limit import GAMMA, Errors, draw, draws_needed, gathered, overstatement, risk
 from tally.records.vote_margin import Assertion, assertions, reaches
 
 

@@ -6,6 +6,7 @@ import re
 from collections.abc import Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Any
+from unicodedata import normalize
 
 import typer
 
@@ -57,14 +58,17 @@ def command(
 
     退出状态：0 已写出或已够；1 样本还不够，或要全部人工复核。
     """
-    limit = _limit(risk)
-    if seed and not re.fullmatch(r"\d{10,60}", seed):
+    limit, seed = _limit(risk), "".join(normalize("NFKC", seed).split())
+    if seed and not re.fullmatch(r"[0-9]{10,60}", seed):
         raise MisuseError(say("10–60 位数字"), "--seed")
     if check and not seed:
         raise MisuseError(say("要和 --seed 一起写"), "--check")
     from tally.counting.canvass import canvass
     from tally.documents.explain_change import distances
+    from tally.domain.problem import error, refuse
+    from tally.records.after_the_count import replaced_since
     from tally.records.audit import compare, plans
+    from tally.records.late_inputs import came_since
     from tally.records.later_votes import read_handed_on
     from tally.records.store import read_record
     from tally.records.verify import as_collected, election_of
@@ -72,12 +76,20 @@ def command(
 
     path, given = find_record(record, election)
     content = read_record(path)
-    read = as_collected(read_handed_on(given or election_of(path, content)), content)
+    refuse([error(one.code, one.place, one.found, one.remedy) for one in replaced_since(path)])
+    file = given or election_of(path, content)
+    refuse(came_since(content, file.parent))
+    read = as_collected(read_handed_on(file), content)
     again = read_again(content, read, path.parent)
     piles = again.batches
     made = plans(read, content, piles, limit)
+    unnumbered = [problem for plan in made for problem in plan.problems]
+    if seed or console.as_json:
+        refuse(unnumbered)
     if check:
-        findings = [compare(read, plan, seed, Path(check), limit) for plan in made if plan.draws is not None]
+        findings = [
+            compare(read, plan, seed, Path(check), limit, again.rulings) for plan in made if plan.draws is not None
+        ]
         whole = [plan for plan in made if plan.draws is None]
         if console.as_json:
             console.show_json(_findings_json(findings))
@@ -102,16 +114,18 @@ def command(
         for note in notes(read, content, piles, typists_of(content, read.folder), unusual):
             line = say("{office}：{found}。{remedy}", office=note.place, found=note.found, remedy=note.remedy)
             console.show(line)
+    refuse(unnumbered)  # the distances need no numbers
     if seed and any(plan.draws for plan in made):
         from tally.documents.audit_sheet import sample_workbook
-        from tally.records.atomic import SEAL, write_atomically
+        from tally.documents.ballot_sheets import write_new
+        from tally.records.atomic import SEAL
 
         beside = Path() if (path.parent / SEAL).exists() else path.parent
         target = Path(out) if out else beside / "audit-sample.xlsx"
-        write_atomically(target, sample_workbook(made, seed))
+        write_new(target, sample_workbook(made, seed))
         next_step = say("已写入 {path}；照选票填好后：tally audit --seed {seed} --check {path}", path=target, seed=seed)
         console.wrote(target, next_step)
-    elif not (seed or console.as_json) and any(plan.typed for plan in made):
+    elif not (seed or console.as_json) and any(plan.draws for plan in made):
         console.note(say("抽票：当众掷骰子得出至少10位数字，再运行 tally audit --seed 数字"))
 
 
@@ -152,7 +166,7 @@ def _plan(plan: Plan, changes: Sequence[Reach], content: dict[str, Any], limit: 
             console.text(say("最少{count}张票就能改变结果，不超过选票的1%：建议全部人工复核。", count=closest))
         )
     if plan.draws is None:
-        lines.append(console.text(_by_hand(plan)))
+        lines += [] if plan.problems else [console.text(_by_hand(plan))]
     else:
         sentence = say(
             "抽样核对：风险限度{limit}，抽{draws}次（共{count}张票），与选票全部相符即可停止。",
@@ -175,6 +189,8 @@ def _by_hand(plan: Plan) -> Message:
 
 
 def _findings(findings: Sequence[Finding], whole: Sequence[Plan], limit: Fraction, console: Console) -> str:
+    from tally.records.plain_words import ruling_words
+
     lines = [
         console.text(say("{office}：{sentence}", office=plan.contest.office, sentence=_by_hand(plan))) for plan in whole
     ]
@@ -194,6 +210,9 @@ def _findings(findings: Sequence[Finding], whole: Sequence[Plan], limit: Fractio
         lines.append(console.text(say("{head}；{verdict}。", head=head, verdict=verdict)))
         if finding.differing:
             lines.append(console.text(say("与录入不同的票号：{numbers}", numbers=finding.differing)))
+        if finding.rulings:
+            lines.append(console.text(say("抽到的票有这些裁定；样本表上也存疑的照裁定算，填得清楚的照样本表算：")))
+            lines += [f"  {console.text(ruling_words(one.as_json()))}" for one in finding.rulings]
         if finding.to_fetch:
             numbers = "、".join(finding.to_fetch)
             lines.append(console.text(say("再取出这些票，接着录在样本表末尾：{numbers}", numbers=numbers)))

@@ -43,9 +43,9 @@ def command(
     read = read_election(find_election(election, ballots[0] if ballots else None))
     console.tell((*read.remarks, *candidate_list.unprintable(read), *_column_order(read, ballots)))
     if out is not None:
-        from tally.records.atomic import write_atomically
+        from tally.documents.ballot_sheets import write_new
 
-        write_atomically(Path(out), candidate_list.as_file(read.contests, Path(out).suffix.lower()))
+        write_new(Path(out), candidate_list.as_file(read.contests, Path(out).suffix.lower()))
     if console.as_json:
         console.show_json(candidate_list.as_json(read))
     elif not console.quiet:

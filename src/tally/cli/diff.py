@@ -69,9 +69,9 @@ def command(
     else:
         console.show(text)
     if out:
-        from tally.records.atomic import write_atomically
+        from tally.documents.ballot_sheets import write_new
 
-        write_atomically(Path(out), text.encode("utf-8"))
+        write_new(Path(out), text.encode("utf-8"))
         console.wrote(out)
     raise typer.Exit(1)
 

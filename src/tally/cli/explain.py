@@ -44,16 +44,20 @@ def command(
     """
     if sum((name is not None, ballot is not None, rule is not None, change)) != 1:
         raise MisuseError(say("写候选人的姓名，或 --ballot、--rule、--change 中的一个"), "NAME")
+    from tally.domain.problem import refuse
     from tally.folder.location import find_election
     from tally.records.doctor import unchanged_problems
+    from tally.records.late_inputs import came_since
     from tally.records.later_votes import read_handed_on
     from tally.records.store import FILE, read_record
     from tally.rules.rulebook import rule_book
 
     file = find_election(election)
+    path = file.parent / "out" / FILE
+    if rule is None and name is None and path.is_file():  # the ballots will be read again
+        refuse(came_since(read_record(path), file.parent))
     read = read_handed_on(file)
     book = rule_book(read)
-    path = file.parent / "out" / FILE
     if rule is not None:
         from tally.documents.explain_rule import explain_rule
 
@@ -61,8 +65,6 @@ def command(
         current = counted is not None and not any(unchanged_problems(read, counted["inputs"]))
         _say(console, explain_rule(read, book, counted if current else None, rule, console.language))
         return
-    from tally.domain.problem import refuse
-
     record = read_record(path)
     refuse(unchanged_problems(read, record["inputs"]))
     from tally.documents.explain_ballot import explain_ballot, refuse_unknown_contest

@@ -12,7 +12,7 @@ from tally.cli.console import Console, ElectionPath, with_console
 from tally.cli.find_record import RecordPath, find_record
 from tally.cli.usage import MisuseError
 from tally.domain.message import say
-from tally.domain.problem import refuse
+from tally.domain.problem import error, refuse
 
 FORMATS = ("sp1500-100", "sp1500-103", "csv", "parquet", "proof", "ballots")
 Formats = Annotated[str, typer.Option("--format", help="格式，用逗号隔开：" + "、".join(FORMATS), metavar="FORMATS")]
@@ -59,6 +59,9 @@ def command(
     folder = Path(out) if out else path.parent
     if shuffle and folder.resolve() == path.parent.resolve():
         files = [(understood.SHUFFLED if name == understood.FILE else name, data) for name, data in files]
+    counted = {(home / file["path"]).resolve() for file in content["inputs"] if home}
+    found, remedy = say("这是计票用的文件，没有覆盖"), say("用 --out 换一个文件夹")
+    refuse([error("T650", name, found, remedy) for name, _ in files if (folder / name).resolve() in counted])
     for name, data in files:
         target = folder / name
         write_atomically(target, data)

@@ -38,7 +38,7 @@ def cell_value(text: str) -> str | int | None:
 
 
 def write_new(path: Path, content: bytes) -> None:
-    """Write the workbook; raises `Problems` (T650) rather than replace a file that people may have typed into."""
+    """Write a file; raises `Problems` (T650) rather than replace one that people may have typed into."""
     if path.exists() and (not path.is_file() or path.read_bytes() != content):
         found = say("已经有这个文件，没有覆盖")
         raise Problems(

@@ -8,8 +8,10 @@ from pathlib import Path
 from typing import Any
 
 from tally.documents import cast_vote_records, election_results, figures, proof
+from tally.domain.problem import refuse
 from tally.folder.election import read_election
 from tally.records import understood
+from tally.records.late_inputs import came_since
 from tally.records.verify import as_collected, ballot_files
 
 NAMES = {
@@ -34,6 +36,7 @@ def exported(
     files = [(NAMES[one], make(record)) for one, make in OF_THE_RECORD.items() if one in formats]
     if not set(formats) - set(OF_THE_RECORD):
         return files
+    refuse(came_since(record, election.parent))
     read = as_collected(read_election(election), record)
     paths = ballot_files(record, election.parent, beside)
     if "ballots" in formats:

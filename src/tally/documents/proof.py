@@ -20,12 +20,15 @@ from tally.documents.workbooks import fit, keep_text, workbook_bytes
 from tally.domain.ballot import VOID_REASONS, Batch, Choice, Ruled, WriteIn
 from tally.domain.count import AnyPile, Tallied
 from tally.domain.election import Contest, Election
+from tally.folder.election import read_election
 from tally.records.atomic import write_atomically
 from tally.records.handled import ROW
+from tally.records.late_inputs import came_since
 from tally.records.originals import laid_out
 from tally.records.plain_words import ruling_words, rulings_by_number
+from tally.records.store import FILE as RECORD
 from tally.records.understood import MARK_WORDS, VOID_TEXTS, addresses, at_hand, piles_as_counted
-from tally.records.verify import as_collected, ballot_files
+from tally.records.verify import as_collected, ballot_files, election_of
 from tally.sheets.appearance import new_among, of_package
 from tally.sheets.stored_results import false_results
 from tally.sheets.table import address
@@ -108,7 +111,12 @@ def _proof_of(election: Election, record: Mapping[str, Any], folder: Path) -> by
         return None
     files = ballot_files(record, election.folder, folder)
     with laid_out(record, folder) as kept:  # a sheet that was sorted since holds the same ballots in other rows
-        if kept and not at_hand(record, election.folder):
+        if kept and came_since(record, election.folder):
+            election, files = (
+                read_election(election_of(kept / "out" / RECORD, record)),
+                ballot_files(record, kept, folder),
+            )
+        elif kept and not at_hand(record, election.folder):
             election, files = replace(election, folder=kept), ballot_files(record, kept, folder)
         return proof_workbook(election, record, piles_as_counted(as_collected(election, record), files))
 

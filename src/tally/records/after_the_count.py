@@ -11,9 +11,8 @@ from typing import Any
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, warning
 from tally.folder.election import FILE as ELECTION
-from tally.folder.roster import ROSTER
-from tally.folder.team import TEAM_SHEET
 from tally.records.journal import sha256
+from tally.records.late_inputs import UNNAMED, came_or_went
 from tally.records.later_work import later_work
 from tally.records.notes_beside import notes_beside
 from tally.records.other_results import later_results
@@ -21,7 +20,6 @@ from tally.records.saved_again import changed_since
 from tally.records.store import REPLACED, parse_record
 from tally.records.superseded import superseded
 from tally.records.vote_chain import OUT, seen_from
-from tally.sheets.workbook import open_workbook
 
 _TYPED = ("ballots", "second", "rulings", "candidates", "roster", "rules")
 
@@ -56,17 +54,8 @@ def changed_files(record: Mapping[str, Any], folder: Path, roles: Container[str]
         for path, file in files.items()
         if path.is_file() and sha256(path) != file["sha256"] and changed_since(file, path, folder / OUT) != ()
     ]
-    unnamed = (folder / name for name in ("rulings.toml", ROSTER) if (folder / ELECTION).is_file())
-    return changed + [path.name for path in unnamed if _came_or_went(path, counted=path in files)]
-
-
-def _came_or_went(path: Path, *, counted: bool) -> bool:
-    """Whether a file that is read wherever it lies would be read now and was not, or the other way round."""
-    if counted or not path.is_file():
-        return counted != path.is_file()
-    with suppress(Problems):
-        return path.name != ROSTER or open_workbook(path, ROSTER).sheet_names != (TEAM_SHEET,)
-    return True
+    unnamed = (folder / name for name in UNNAMED if (folder / ELECTION).is_file())
+    return changed + [path.name for path in unnamed if came_or_went(path, counted=path in files)]
 
 
 def changed_before(record: Mapping[str, Any], folder: Path) -> Iterator[Problem]:

@@ -207,7 +207,10 @@ def _patterns(contest: Contest, batches: Sequence[Batch]) -> Problem:
             patterns=len(counted),
             alone=alone,
         ),
-        say("只有一张的填法能认出是谁画的（约定记号）；公开逐票数据前想一想，公开时用 --shuffle"),
+        say(
+            "只有一张的填法能认出是谁画的（约定记号）；公开逐票数据前想一想，"
+            "公开时用 tally export --format ballots --shuffle"
+        ),
     )
 
 

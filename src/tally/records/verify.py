@@ -10,7 +10,6 @@ from dataclasses import replace
 from pathlib import Path, PurePath, PurePosixPath
 from typing import Any
 
-from tally.ballots.rulings import FILE as RULINGS
 from tally.counting.canvass import Canvass, void_before_counting
 from tally.counting.missing import Entered, number_problem, with_collected
 from tally.counting.seen_numbers import Numbers
@@ -30,6 +29,7 @@ from tally.records.atomic import SEAL
 from tally.records.count_election import count_election
 from tally.records.differences import Difference, differences
 from tally.records.handled import is_handling, with_handling
+from tally.records.late_inputs import came_since
 from tally.records.older_records import comes_of_its_age
 from tally.records.originals import FILE as ORIGINALS
 from tally.records.originals import laid_out, lying_at, original
@@ -86,12 +86,12 @@ def verify(path: Path, election: Path | None = None) -> Verification:
 
 def _as_asked_then(result: Verification, path: Path, election: Path) -> Verification:
     """Take the questions from the originals where files were saved again: sorting makes runs, and hides them. It may
-    also put blank ballots last, which a count refuses: then the originals answer altogether."""
+    also put blank ballots or the headings last, which a count refuses: then the originals answer altogether."""
     if saved := [problem for problem in result.problems if problem.code == "T860"]:
         with laid_out(result.record, path.parent) as kept:
             if kept is not None:
                 then = _verified(result.record, path, kept / election.name, saved)
-                unfinished = {problem.code for problem in errors_among(result.problems)} == {"T338"}
+                unfinished = {problem.code for problem in errors_among(result.problems)} in ({"T338"}, {"T330"})
                 return then if unfinished else replace(result, asked=then.asked)
     return result
 
@@ -107,10 +107,8 @@ def _by_originals(result: Verification, path: Path, election: Path) -> Verificat
     with laid_out(result.record, path.parent) as kept:
         if kept is None or not (again := _verified(result.record, path, kept / election.name, ())).holds:
             return result
-        late = election.with_name(RULINGS).is_file() and not (kept / RULINGS).exists()
-    remedy = say("移走它，再复核；要照它计的，先启封，重新计票并说明更正")
-    problems = [error("T607", RULINGS, say("计票时没有读这个文件"), remedy)] if late else []
-    problems += result.problems
+    late = came_since(result.record, election.parent)
+    problems = [*late, *result.problems]
     for at, one in enumerate(problems):
         if one.code in ("T606", "T607"):
             problems[at] = replace(one, found=say("{found}。用留存的原件重数，与记录没有出入", found=one.found))

@@ -20,6 +20,7 @@ from tally.domain.election import Election
 from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.problem import Problems, error, refuse
+from tally.domain.ruling import Ruling
 from tally.records.later_votes import counted_again_alike
 from tally.records.store import FILE, leads_out, read_record
 from tally.records.understood import single_ballots
@@ -83,6 +84,7 @@ class BallotsAgain:
 
     batches: Mapping[str, Sequence[Batch]]
     piles: Mapping[str, Sequence[AnyPile]]
+    rulings: Sequence[Ruling]
 
 
 def read_again(record: Mapping[str, Any], election: Election, beside: Path) -> BallotsAgain:
@@ -93,4 +95,4 @@ def read_again(record: Mapping[str, Any], election: Election, beside: Path) -> B
     counted = read_piles(election, paths, void_before_counting(election), keep=True)
     refuse(counted.problems)
     piles = counted.adjudicated(election)
-    return BallotsAgain(single_ballots(piles), piles)
+    return BallotsAgain(single_ballots(piles), piles, counted.rulings.rulings)

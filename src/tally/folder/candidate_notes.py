@@ -43,6 +43,10 @@ _STANDING = regex(
 _YES = ("是", "√", "已", "1")
 _STAYS = regex("[不未没无否]|正常|继续|参[选加]|保留|(?i:false|n)")
 _OF_THE_RIGHT = regex("被选举权|资格|是否(为?预备|正式|转正|列席)")  # headings
+_OF_A_LIFE = regex("次数|[上历往]一?届|首次|初次|连任|[职执从专]业.{0,2}资格|教师资格|期满(时间|日期)")  # headings
+_POINTS = regex(
+    r"[\d一二三四五六七八九十]号|序号\d|第.{1,2}[位名行]|最后|[*＊※△▲★☆#]|斜体|[粗色线]|标[红黄灰]|[红灰]字|括号"
+)
 _LONGEST = 20  # characters; longer texts in columns of other names tell of a life
 
 
@@ -69,6 +73,8 @@ def unread_notes(table: Table, rows: Sequence[Row]) -> list[tuple[str, ...]]:
         [(usual, times)] = Counter(texts).most_common(1)
         most = 2 * times > len(rows)
         headings = "".join(table.text(row, at) for row in range(rows[0].number))
+        if _OF_A_LIFE.search(table.text(rows[0].number - 1, at)):
+            continue
         if most or "备注" in headings or _STATE.search(headings):
             plain = ("", usual if most else "")
             head = table.text(rows[0].number - 1, at)
@@ -97,11 +103,15 @@ def doubting_notes(table: Table, rows: Sequence[Row], candidates: Sequence[Candi
     """Yield for each candidate the note that puts the candidacy in doubt, empty where there is none."""
     listed = {row.number for row in rows}
     around = [(at, text) for n, row in enumerate(table.rows) if n not in listed for at, text in enumerate(row) if text]
-    states = {at for at, text in around if len(text) <= 8 and _STATE.search(text)}
+    above = (
+        cell for n, row in enumerate(table.rows[: max(listed, default=0)]) if n not in listed for cell in enumerate(row)
+    )
+    heads = [(at, text) for at, text in above if len(text) <= 8 and not _OF_A_LIFE.search(text)]
+    states = {at for at, text in heads if _STATE.search(text)}
     headed = {at for at, _ in around}
-    leaving = {at: text for at, text in around if len(text) <= 8 and _LEAVES.search(text)}  # 是否退出
+    leaving = {at: text for at, text in heads if _LEAVES.search(text) and not _POINTS.search(text)}  # 是否退出
     read = {*rows[0].columns.values()} if rows else ()
-    standing = [(at, text) for at, text in around if len(text) <= 8 and at not in read and _STANDING.search(text)]
+    standing = [(at, text) for at, text in heads if at not in read and _STANDING.search(text)]
     odd = dict(_odd_ones(table, rows, standing)) if rows else {}
     common = Counter(text.strip() for row in rows for text in {*table.rows[row.number]})
     for row, who in zip(rows, candidates, strict=True):
@@ -118,6 +128,13 @@ def doubting_notes(table: Table, rows: Sequence[Row], candidates: Sequence[Candi
         unknown = (text for text in rare if puts_in_doubt(text))
         leaves = next(filter(_LEAVES.search, filter(None, (*remarks, *others))), "")
         yield leaves or next(unknown, "") or _in_brackets(row, who) or odd.get(row.number, "")
+
+
+def somebody_left(table: Table, candidates: Sequence[Candidate]) -> str:
+    """Return a note round a list that withdraws somebody without a name: by number, by a star, by how a row looks."""
+    notes = ("".join(row) for row in table.rows if sum(map(bool, row)) <= 2)
+    said = (note for note in notes if speaks_against(note) and _POINTS.search(note))
+    return next((note for note in said if not any(who.name in note for who in candidates)), "")
 
 
 def _affirms(text: str) -> bool:

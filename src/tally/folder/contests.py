@@ -14,6 +14,7 @@ from tally.domain.people import Candidate
 from tally.domain.placeholders import unfilled
 from tally.domain.problem import Problem, Problems, error
 from tally.domain.regex import regex
+from tally.folder.candidate_notes import somebody_left
 from tally.folder.candidates import read_candidates
 from tally.folder.seats_said import other_seats, other_total, out_of, to_elect
 from tally.folder.settings_file import SettingsFile
@@ -176,10 +177,14 @@ def _candidates(
         return ()
     file.problems += found.problems
     if "seats" in values and "previous" not in file.values and file.values.get("stage", Stage.FORMAL) == Stage.FORMAL:
-        titles = [as_stated(text) for row in table.rows[:_TITLES] if sum(map(bool, row)) <= 2 for text in row]
+        around = (*table.rows[:_TITLES], *table.rows[-_TITLES:])
+        titles = [as_stated(text) for row in around if sum(map(bool, row)) <= 2 for text in row]
         if said := other_seats([*to_elect(titles), *out_of(titles, len(found.candidates))], [values["seats"]]):
-            words = say("候选人名单的标题写着“{text}”，这里却是{seats}名", text=said, seats=values["seats"])
+            words = say("候选人名单上写着“{text}”，这里却是{seats}名", text=said, seats=values["seats"])
             file.warn("T878", f"{path}.seats", words, say("对照选举办法，核对应选名额"))
+    if not values.get("withdrawn") and (said := somebody_left(table, found.candidates)):
+        words = say("候选人名单上写着“{note}”，列出的人却都仍算候选人", note=said[:50])
+        file.warn("T885", f"{path}.candidates", words, say("退出的，写 withdrawn，再计票；没有退出的，不用改"))
     listed = len(found.candidates)
     if said := other_total(table.rows, (listed, listed - len(values.get("withdrawn", ())))):
         words = say("候选人名单里写着“{text}”，列出的却是{count}名", text=said, count=listed)

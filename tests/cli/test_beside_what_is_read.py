@@ -41,7 +41,15 @@ def test_the_time_of_an_answer_put_out(tmp_path: Path, font: Font, code: str) ->
 
 
 @pytest.mark.parametrize(
-    ("words", "asked"), [("5、9号票作废", True), ("还有3张在流动票箱", True), ("用正楷填写", False)]
+    ("words", "asked"),
+    [
+        ("5、9号票作废", True),
+        ("还有3张在流动票箱", True),
+        ("用正楷填写", False),
+        ("实际到会13人", True),
+        ("两列录反了", True),
+        ("有效票+无效票=收回票", False),
+    ],
 )
 def test_a_comment_on_the_cover(tmp_path: Path, words: str, asked: bool) -> None:
     def comment(book: Workbook) -> None:
@@ -51,7 +59,8 @@ def test_a_comment_on_the_cover(tmp_path: Path, words: str, asked: bool) -> None
 
 
 @pytest.mark.parametrize(
-    ("sheet", "asked"), [("裁定", True), ("废票", True), ("二组", True), ("票样", False), ("封面", False)]
+    ("sheet", "asked"),
+    [("裁定", True), ("废票", True), ("二组", True), ("票样", False), ("封面", False), ("监票人签字", False)],
 )
 def test_a_sheet_that_is_a_photograph(tmp_path: Path, sheet: str, asked: bool) -> None:
     new("RGB", (40, 40)).save(picture := BytesIO(), "PNG")

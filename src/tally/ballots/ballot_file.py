@@ -9,6 +9,7 @@ from dataclasses import replace
 from pathlib import Path
 
 from tally.ballots.ballot_sheet import Reading, read_as, read_sheet
+from tally.ballots.by_number import beside_numbers
 from tally.ballots.columnar import read_whole
 from tally.ballots.cover_figures import OnCover, against_cover, of_the_hall
 from tally.ballots.hand_counts import other_result, other_statements
@@ -38,7 +39,6 @@ from tally.ballots.routine_words import own_names
 from tally.ballots.rulings import holds_rulings, looks_like_rulings
 from tally.ballots.said_mended import not_mended
 from tally.ballots.senders import Senders
-from tally.ballots.set_apart import beside_numbers
 from tally.ballots.spread_notes import spread_notes
 from tally.ballots.stray_names import stray_names
 from tally.ballots.unread_words import OTHER_PAPERS, unread_words

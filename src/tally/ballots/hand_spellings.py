@@ -129,6 +129,17 @@ def without_names(grid: Grid, contest: Contest, labels: Collection[str]) -> Iter
             texts = (grid.text(row + down * step, column + right * step) for step in range(1, _LINES))
             if len(figures := [*takewhile(str.isdecimal, texts)]) == people:
                 yield (row + down, column + right), figures
+    if grid.filled() <= 2 * people + _LABELS:  # under or beside the candidates' numbers
+        for column, row in np.argwhere(grid.told(("1", "1号").__contains__)[grid.codes]).tolist():
+            for down, right in ((0, 1), (1, 0)):
+                line = [(row + down * step, column + right * step) for step in range(people)]
+                called = grid.text(row, column) == "1号" or "候选" in grid.text(
+                    max(row - down, 0), max(column - right, 0)
+                )
+                numbered = all(grid.text(*cell).removesuffix("号") == str(nth) for nth, cell in enumerate(line, 1))
+                figures = [grid.text(y + right, x + down) for y, x in line]
+                if called and numbered and all(text.isdecimal() and len(text) < 10 for text in figures):
+                    yield (row + right, column + down), figures
     if np.count_nonzero(grid.codes) == people:
         cells = [(row, column) for column, row in np.argwhere(grid.codes).tolist()]
         figures = [grid.text(*cell) for cell in cells]

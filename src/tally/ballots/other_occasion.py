@@ -20,6 +20,7 @@ from tally.sheets.grid import Grid
 
 _TITLES, _MOST_ROWS = 2, 4096  # rows
 _REHEARSED = regex("演练|彩排|模拟|练习|测试数据|预演|演习|试投票?$")
+_BATCHES = ("批次", "批号", "票箱", "箱号")  # columns that name a pile, and are not read
 _SOUNDED = regex("(?<!经)(摸底|民主推荐|民主测评|意向性?投票)(?!.*(产生|确定|正式))")
 _DISCARDED = regex("(作废|勿用|弃用)(?!的?选?票)|更正前|未剔除|[未没]录完|待补|待重[录做]|需重录|草稿")
 _NOT_MEANT = regex(
@@ -51,6 +52,10 @@ def not_for_counting(grid: Grid, file: str, election: Election) -> list[Problem]
     texts = (*grid.words_within(_TITLES), *_over_headings(grid))
     heads = [re.sub(r"(?<=\b\w)\s+(?=\w\b)", "", text) for text in texts]  # 预 选 计 票 表
     words += (text for text in heads if _is_no_election(text, election) or _of_another_vote(text, election))
+    for head in grid.rows_with(_BATCHES.__contains__, _ROUND_IT, digits=False)[:1]:
+        for at in (at for at, text in enumerate(grid.row_texts(head)) if text in _BATCHES):
+            batches = (grid.texts[code] for code in grid.used(grid.codes[at, head + 1 :])[:_WIDEST])
+            words += (text for text in batches if _not_of_this_vote(text, election))
     for title in _titles(grid):
         marked = any(map(_NOT_MEANT.search, re.findall("[(（【]([^()（）【】]*)", title)))
         words += [title] if marked or _of_an_earlier_day(title, election) else []

@@ -12,7 +12,7 @@ from tally.ballots.hand_across import votes_across
 from tally.ballots.hand_spellings import stroke_by_stroke
 from tally.ballots.layouts.layout import Part
 from tally.ballots.layouts.tally_blocks import is_sum
-from tally.ballots.remarks import Pile, says_void, speaks_of_ballots
+from tally.ballots.remarks import Pile, says_faulty, says_void, speaks_of_ballots
 from tally.ballots.which_layout import parts_of
 from tally.domain.ballot import Batch
 from tally.domain.election import Election
@@ -28,6 +28,8 @@ from tally.sheets.workbook import Workbook
 _ANOTHER_LIST = regex("签到|报到|座[次位]|名[单册]|票样|样[票张]|^候选人$|分工|议程|(更正|修改)(记录|登记)|勘误")
 _A_SITTING = regex("[上下]午$|会议$|[开闭]幕式?$")
 _OF_VOTES = regex(r"\d\s*(号?选?票|张)|票号|唱票|退出|应[为是]|作废|废票|无效|[漏错][录计]|[没未]有?[录计]入?")
+_OF_THE_HALL = regex(r"([实应]到|到会|出席|应选|收回|发出)\D{0,4}\d")
+_NO_BALLOT = regex("签[字名]|示[例意]|[监计]票[人员]")
 _OF_BALLOTS = regex("票|无效|另选|更正|补录|[一二三四五六七八九\\d]组")
 _HEADINGS = 3  # rows
 
@@ -157,10 +159,17 @@ def noted_beside(grid: Grid) -> list[Problem]:
 
     Other comments explain a list, and a picture is an emblem unless it is all that a sheet such as 废票 has.
     """
-    photograph = _OF_BALLOTS.search(grid.sheet) and not _ANOTHER_LIST.search(grid.sheet) and grid.filled() <= _HEADINGS
-    comments = {at: text for at, text in grid.comments.items() if _OF_VOTES.search(text)}
+    other = _ANOTHER_LIST.search(grid.sheet) or _NO_BALLOT.search(grid.sheet)
+    photograph = _OF_BALLOTS.search(grid.sheet) and not other and grid.filled() <= _HEADINGS
+    comments = {at: text for at, text in grid.comments.items() if _may_correct(text)}
     shapes = {at: text for at, text in grid.shapes.items() if photograph or speaks_of_ballots(text) or says_void(text)}
     return noted(replace(grid, comments=comments, shapes=shapes))
+
+
+def _may_correct(comment: str) -> bool:
+    if not {"=", "＝"}.isdisjoint(comment) and not any(map(str.isdecimal, comment)):  # how a figure is worked out
+        return False
+    return bool(_OF_VOTES.search(comment) or _OF_THE_HALL.search(comment) or says_faulty(comment))
 
 
 def is_a_table(workbook: Workbook, name: str, election: Election) -> bool:

@@ -6,26 +6,23 @@ by it: that these do not count, or count otherwise. So they are found by their p
 
 from __future__ import annotations
 
-import re
-from collections.abc import Container, Sequence
+from collections.abc import Sequence
 
 import numpy as np
 
 from tally.ballots.equal_ballots import several_in_remark
 from tally.ballots.foot import Rows
 from tally.ballots.headings import BOOKKEEPING, HEADER_WITHIN, HINTS, NEVER_READ, folded, row_sums
-from tally.ballots.layouts.layout import Part, kind_of
+from tally.ballots.layouts.layout import Part
 from tally.ballots.layouts.tally_blocks import IN_STROKES, Block, blocks_of, is_label
 from tally.ballots.layouts.team_pile import as_read
 from tally.ballots.own_words import most_ballots
-from tally.ballots.remarks import Cell, Pile, is_settled, says_faulty, says_void, void_already
-from tally.ballots.routine_words import is_routine
+from tally.ballots.remarks import Cell, Pile
 from tally.ballots.unread_columns import for_other_ends
 from tally.ballots.unread_words import is_harmless
 from tally.domain.election import Election
 from tally.domain.legend import WORDS, fold
 from tally.domain.regex import regex
-from tally.names.normalise import name_key
 from tally.names.titles import is_likely_name
 from tally.sheets.annotations import is_day
 from tally.sheets.grid import Grid
@@ -33,7 +30,6 @@ from tally.sheets.grid import Grid
 _BESIDE_VOTES = regex(
     "[序编]号|名次|排[名序]|[率比%％]|年龄|出生|[合总共累]计|过半|半数|正字|页|[相之]差|差额|其中(?!无效|废|重复)|张数$"
 )
-_COUNTS = regex("([认裁]定|改判|按)?为?有效票?(处理)?|计入|不作废")
 _OF_A_TEAM = regex("[组团箱]")
 _VOID_AS = ("有记号", "破损", "非本次选票", "无法辨认")  # 超选 is what the template hints itself
 _A_FIGURE = regex(r"(?<![\d.:：/第-])\d{1,6}(?![\d.:：/%％年月日时点名位次页组-])")
@@ -75,14 +71,14 @@ def _beside_ballots(grid: Grid, piles: Sequence[Pile]) -> dict[Cell, str]:
         expected = (np.bincount(codes).argmax(), *(grid.codes[at, rows] for at in read if 0 <= at < grid.columns))
         others = rows[min((codes != usual for usual in expected), key=np.count_nonzero)].tolist()
         texts = {row: grid.text(row, column) for row in others} if 4 * len(others) <= len(rows) else {}
-        found |= {grid.cell_of(row, column): text for row, text in texts.items() if not _is_plain(text)}
+        found |= {grid.cell_of(row, column): text for row, text in texts.items() if not is_plain(text)}
     return found
 
 
 def _typed_over(grid: Grid, rows: Rows, column: int) -> dict[Cell, str]:
     """Return the words beside a few ballots in a column that the entry workbook works out itself."""
     words = grid.told(
-        lambda text: not text.isascii() and text not in HINTS and (several_in_remark(text) or not _is_plain(text))
+        lambda text: not text.isascii() and text not in HINTS and (several_in_remark(text) or not is_plain(text))
     )
     some = rows[words[grid.codes[column, rows]]].tolist()
     if 4 * len(some) > len(rows):  # somebody's own formula, or a name that many have written in
@@ -96,11 +92,13 @@ def _read(pile: Pile) -> list[int]:
     return [*pile.batch.columns.values()] if origin is None else np.unique(origin.columns).tolist()
 
 
-def _is_plain(text: str) -> bool:
-    return not _is_a_mark(text) and (is_harmless(text) or is_day(text))
+def is_plain(text: str) -> bool:
+    """Whether a text beside a ballot is known to leave it as it is."""
+    return not is_a_mark(text) and (is_harmless(text) or is_day(text))
 
 
-def _is_a_mark(text: str) -> bool:
+def is_a_mark(text: str) -> bool:
+    """Whether a text is an answer on a ballot, as a sign or a word."""
     return fold(text) in ("○", "×", *WORDS)
 
 
@@ -158,38 +156,3 @@ def _figures(grid: Grid, row: int, blocks: Sequence[Block]) -> set[int]:
     figures = [[*map(int, team)] for team in teams]
     sums = [*map(sum, zip(*figures, strict=False))]
     return {figure for line in (*figures, sums) for figure in (*line, sum(line))}
-
-
-def _finds_fault(text: str, heading: str, names: Container[str]) -> bool:
-    """Whether a word beside a 票号 is a candidate, or a no. Being short, both would pass for routine."""
-    if text.strip() == "否":
-        return re.search("是否(相符|一致|正确|无误)", heading) is not None
-    if text.strip() in ("是", "有"):
-        return re.search("(是否|有无).?[错误]", heading) is not None and "是否无" not in heading
-    return says_faulty(text) or (name_key(text) in names and not re.search("另选|领|代表", heading))
-
-
-def beside_numbers(grid: Grid, piles: Sequence[Pile]) -> dict[Cell, str]:
-    """Return what a sheet without ballots writes beside a list of 票号, unless the ballots are read as it says."""
-    found: dict[Cell, str] = {}
-    for head in grid.rows_with(lambda text: kind_of(text) == "number", HEADER_WITHIN, digits=False)[:1]:
-        headings = grid.row_texts(head)
-        numbers = next(at for at, text in enumerate(headings) if kind_of(text) == "number")
-        skipped = {numbers, *for_other_ends(headings)}
-        of_ballots = "票" in headings[numbers]  # under 序号 stands any list
-        names = {who.key for pile in piles for who in pile.contest.candidates}
-        for row in range(head + 1, min(grid.rows, head + 1 + sum(pile.batch.ballots for pile in piles))):
-            number = grid.text(row, numbers).strip()
-            if not re.search(r"\d", number):
-                continue
-            if void_already(number, piles):
-                texts = enumerate(grid.row_texts(row) if of_ballots else ())
-                found |= {grid.cell_of(row, at): text for at, text in texts if _COUNTS.fullmatch(text.strip())}
-                continue
-            still_open = of_ballots and not any(map(is_settled, grid.row_texts(row)))
-            for column, text in enumerate(grid.row_texts(row)):
-                short = still_open and _finds_fault(text, headings[column], names)
-                unusual = says_void(text) or _is_a_mark(text) or not (_is_plain(text) or is_routine(text))
-                if column not in skipped and (short or unusual):
-                    found[grid.cell_of(row, column)] = text
-    return found

@@ -126,7 +126,10 @@ def unread_words(
     Without any, as in what other systems export, only notes that point at something are shown. Cells that set
     rows `apart` are shown with them.
     """
-    cells = {**apart, **_remarks(tables, piles), **_among_typists(grid), **_within_numbers(tables, piles)}
+    typists = dict(_typists(grid))
+    astray = {cell: text for cell, text in typists.items() if _is_no_typist(text)}
+    signed = {text for text in typists.values() if len(text) < 4 and _HINTS.isdisjoint(text)}
+    cells = {**apart, **_remarks(tables, piles), **astray, **_within_numbers(tables, piles)}
     written = {name.name for pile in piles for name in pile.batch.write_ins}
     notes = grid.told(lambda text: not _HINTS.isdisjoint(text) and of_votes(text, contests, written))
     if notes.any():
@@ -138,7 +141,7 @@ def unread_words(
 
     @cache
     def is_note(text: str) -> bool:
-        if text in own:
+        if text in own or text in signed:
             return False
         gone = any(name in text for contest in contests for name in contest.withdrawn or ())
         of_both = len(contests) > len({pile.contest.id for pile in piles}) > 0 and re.search(_ON_BOTH, text)
@@ -231,17 +234,17 @@ def _headings(grid: Grid, piles: Sequence[Pile]) -> set[str]:
     return found
 
 
-def _among_typists(grid: Grid) -> dict[Cell, str]:
-    """Return the sentences that stand where the names of those who typed belong."""
-    found = {}
+def _typists(grid: Grid) -> Iterator[tuple[Cell, str]]:
+    """Yield once each text that stands where the names of those who typed belong."""
     for head in grid.rows_with(_TYPISTS.__contains__, HEADER_WITHIN, digits=False)[:1]:
         for column in (at for at, heading in enumerate(grid.row_texts(head)) if heading in _TYPISTS):
             for row in (np.unique(grid.codes[column, head:], return_index=True)[1] + head).tolist():
-                text = grid.text(row, column)
-                sentence = len(text) > 4 and text.count(" ") >= 2 * text.isascii() and not is_routine(text)
-                if sentence or re.search(_DISAGREES, text):
-                    found[grid.cell_of(row, column)] = text
-    return found
+                yield grid.cell_of(row, column), grid.text(row, column)
+
+
+def _is_no_typist(text: str) -> bool:
+    sentence = len(text) > 4 and text.count(" ") >= 2 * text.isascii() and not is_routine(text)
+    return sentence or re.search(_DISAGREES, text) is not None
 
 
 def _is_unknown(text: str, piles: Sequence[Pile], names: Sequence[str]) -> bool:

@@ -10,6 +10,7 @@ from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import replace
 from pathlib import PurePath
 
+from tally.ballots.by_number import beside_numbers
 from tally.ballots.hand_counts import may_state, other_statements
 from tally.ballots.hand_figures import is_other_list
 from tally.ballots.handed_out import handed_out
@@ -19,7 +20,6 @@ from tally.ballots.own_words import headless
 from tally.ballots.pointed_notes import of_a_ballot
 from tally.ballots.registers import unread_register
 from tally.ballots.remarks import Pile, notes_aside
-from tally.ballots.set_apart import beside_numbers
 from tally.ballots.spread_notes import spread_notes
 from tally.ballots.stray_names import stray_names
 from tally.ballots.unread_words import OTHER_PAPERS, of_votes

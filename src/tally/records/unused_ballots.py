@@ -56,7 +56,7 @@ MOST_BALLOTS, MOST_BYTES, MOST_FILES = 4096, 1 << 18, 8
 MOST_BESIDE = 64  # workbooks: a secretariat keeps its agenda and seating plans in the same folder
 NO_BALLOTS = frozenset({"T330", "T333", "T353", "T378"})  # how lists of names and printed results are refused
 _OF_FIGURES = frozenset({"T319", "T378"})
-_AGAINST_THE_MARKS = frozenset({"T340", "T509", "T511", "T857", "T878", "T879", "T882", "T885", "T887"})
+_AGAINST_THE_MARKS = frozenset({"T340", "T509", "T511", "T857", "T878", "T879", "T882", "T807", "T885", "T887"})
 _EARLIER = regex("推荐|预选|测评|酝酿|上[届次]|第.[轮次]投票")  # the same people had other votes there
 # Votes alone in a file of another name may be a box that came late.
 _BY_HAND = regex("唱票|手工|统计|汇总|结果|当选|复[核点]|核对")

@@ -120,3 +120,12 @@ def test_a_ruling_against_a_clear_write_in_is_said(
     folder = a_whole_folder(tmp_path, [(*WRITTEN_IN[:-1], sign), *CLEAR])
     rule(folder, [1], column, read_as)
     assert ("T397" in counted(folder).err) == said
+
+
+def test_votes_exchanged_between_namesakes_are_found(tmp_path: Path) -> None:
+    folder, people = a_whole_folder(tmp_path, CLEAR), [("甲一", ""), ("乙二", ""), ("李明", "东村"), ("李明", "西村")]
+    a_workbook(folder / "candidates.xlsx", {"党委委员": [("姓名", "区分"), *people]})
+    header = ("票号", "甲一", "乙二", "李明（东村）", "李明（西村）")
+    a_workbook(folder / "ballots.xlsx", {"党委委员": ballot_rows(CLEAR, header)})
+    run = sampled(folder, ["○○×○"] * 100)
+    assert (run.status, "请全部人工复核" in run.out) == (1, True)

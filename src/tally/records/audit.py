@@ -27,7 +27,7 @@ from tally.domain.legend import Mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, error, errors_among, place
 from tally.domain.ruling import Ruling
-from tally.names.normalise import normalise
+from tally.names.namesakes import written_in
 from tally.records.risk_limit import Errors, draw, draws_needed, gathered, overstatement, risk
 from tally.records.understood import Piles
 from tally.records.vote_margin import Assertion, assertions
@@ -146,7 +146,7 @@ def compare(
     if strangers:
         found = say("票号{number}不在录入的选票里", number=strangers[0])
         raise Problems([error("T648", place(path.name, plan.contest.office), found, say("核对票号"))])
-    pairs = [(_key(assertion.ahead), _key(assertion.behind)) for assertion in plan.assertions]
+    pairs = [(_key(assertion.ahead, contest), _key(assertion.behind, contest)) for assertion in plan.assertions]
     sizes, differing = [], []
     for at in plan.drawn(seed, len(plan.ballots) * 4):
         entered = plan.ballots[at]
@@ -220,8 +220,10 @@ def _wanted(errors: Errors, plan: Plan, limit: Fraction) -> int | None:
     return None
 
 
-def _key(name: str | None) -> str | None:
-    return None if name is None else normalise(name).key
+def _key(name: str | None, contest: Contest) -> str | None:
+    """Return under what a person of the record has votes on a ballot; namesakes keep what tells them apart."""
+    printed = {one.name: one.key for one in contest.candidates}
+    return None if name is None else printed.get(name) or written_in(name, contest).key
 
 
 def _numbers(contest: Contest, ballots: Sequence[Ballot]) -> list[Problem]:

@@ -243,3 +243,10 @@ def test_a_typist_who_differs_is_pointed_out_never_judged(tmp_path: Path) -> Non
 
 def test_no_sample_of_a_tie() -> None:
     assert min(assertion.span for assertion in assertions(a_contest_record([6, 6], 1, 6))) == 0
+
+
+def test_a_preliminary_vote_is_decided_at_its_last_place_and_not_its_last_seat() -> None:
+    record = a_contest_record([90, 60, 58], 2, 20) | {"seats": 1, "places": 2}
+    assert [reach.ballots for reach in reaches(record)] == [16, 1, 2]
+    record = a_contest_record([90, 19], 2, 20) | {"seats": 1, "places": 2}
+    assert Assertion(None, "乙", 1, 1) in assertions(record)

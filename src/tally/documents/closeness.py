@@ -8,6 +8,7 @@ from tally.documents.sentences import Part
 from tally.domain.message import Message, say
 from tally.records.split_votes import deciding_spellings
 from tally.records.vote_chain import preliminary
+from tally.records.vote_margin import places
 
 
 def closeness(contest: Part, record: Part) -> tuple[Message, ...]:
@@ -56,7 +57,7 @@ def _sentences(contest: Part, nominating: bool) -> Iterator[Message]:
     last = min(elected, key=lambda one: one["approve"], default=None)
     following = max(others, key=lambda one: one["approve"], default=None)
     yield from _distances(contest, last, following, nominating)
-    least = last["approve"] if last and len(elected) == contest["seats"] else contest["majority"]["need"] or 1
+    least = last["approve"] if last and len(elected) == places(contest) else contest["majority"]["need"] or 1
     for one in (one for one in contest["write_ins"] if one.get("eligible") is False and one["approve"] >= least):
         values = {"name": one["name"], "votes": one["approve"], "reason": one["reason"]}
         yield say("另选他人{name}得{votes}票，不能当选：{reason}。", **values)
@@ -94,7 +95,7 @@ def _distances(contest: Part, last: Part | None, following: Part | None, nominat
         figures = {"last": last["name"], "votes": last["approve"], "need": need, "less": last["approve"] - need + 1}
         yield say("{last}{votes}票{won}，至少要{need}票：少{less}张赞成票即不能{won}。", won=won, **figures)
     enough = need if level is None else level
-    full = len(contest["outcome"]["elected"]) >= (contest.get("places") or contest["seats"])
+    full = len(contest["outcome"]["elected"]) >= places(contest)
     if following is not None and last is not None and full:
         # Every seat is taken, and none was given up: the majority alone would have won nothing.
         lacks = last["approve"] - following["approve"]

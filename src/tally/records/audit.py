@@ -6,7 +6,7 @@ The arithmetic is in `risk_limit`, what has to hold in `vote_margin`.
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from fractions import Fraction
 from functools import partial
@@ -140,24 +140,20 @@ def compare(
         number_key(one.number): one
         for one in ballots_of(election, contest, _as_ruled(election, contest, typed, rulings))
     }
-    known = {one.key for one in contest.candidates}.union(*(ballot.votes for ballot in plan.ballots))
     index = {number_key(ballot.number): at for at, ballot in enumerate(plan.ballots)}
     strangers = [key for key in papers if key not in index]
     if strangers:
         found = say("票号{number}不在录入的选票里", number=strangers[0])
         raise Problems([error("T648", place(path.name, plan.contest.office), found, say("核对票号"))])
-    pairs = [(_key(assertion.ahead, contest), _key(assertion.behind, contest)) for assertion in plan.assertions]
-    sizes, differing = [], []
+    seen = []
     for at in plan.drawn(seed, len(plan.ballots) * 4):
         entered = plan.ballots[at]
         paper = papers.get(number_key(entered.number))
         if paper is None:
             break
-        if paper.votes != entered.votes:
-            differing.append(entered.number)
-        unheard_of = any(key not in known and not ineligible(election, contest, key) for key in paper.votes)
-        sizes.append(overstatement(entered.votes, {**paper.votes, _ANYBODY: unheard_of}, pairs))
-    errors = gathered(sizes)
+        seen.append((entered, paper))
+    differing = (entered.number for entered, paper in seen if paper.votes != entered.votes)
+    errors = gathered([*overstatements(election, plan, seen)])
     ballots = len(plan.ballots)
     left = risk(errors, plan.span, ballots)
     wanted = _wanted(errors, plan, limit)
@@ -165,6 +161,19 @@ def compare(
     to_fetch = tuple(number for number in numbers if number_key(number) not in papers)
     ruled = tuple(one for one in rulings if one.contest == contest.id and number_key(one.ballot) in papers)
     return Finding(plan, errors, tuple(dict.fromkeys(differing)), left, wanted, to_fetch, ruled)
+
+
+def overstatements(election: Election, plan: Plan, seen: Iterable[tuple[Ballot, Ballot]]) -> Iterator[int]:
+    """Yield for ballots, each as entered and as on paper, by how much the entry overstates a margin at most.
+
+    Where the papers elect others, these add up over all ballots to the plan's span at least: the risk rests on that.
+    """
+    contest = plan.contest
+    known = {one.key for one in contest.candidates}.union(*(ballot.votes for ballot in plan.ballots))
+    pairs = [(_key(assertion.ahead, contest), _key(assertion.behind, contest)) for assertion in plan.assertions]
+    for entered, paper in seen:
+        unheard_of = any(key not in known and not ineligible(election, contest, key) for key in paper.votes)
+        yield overstatement(entered.votes, {**paper.votes, _ANYBODY: unheard_of}, pairs)
 
 
 def sample_rows(plan: Plan, seed: str, positions: int) -> list[list[str]]:

@@ -42,10 +42,7 @@ def assertions(contest: Mapping[str, Any]) -> list[Assertion]:
     """
     if contest["outcome"]["status"] == "void":
         return []
-    need = contest["majority"]["need"] or 0  # none in a revote: more votes win
-    people = [
-        person for person in (*contest["candidates"], *contest["write_ins"]) if person.get("eligible") is not False
-    ]
+    people, need = _field(contest)
     elected = [person for person in people if person["elected"]]
     tied = set(contest["outcome"]["tied"])
     found = [_reaches(person, need) for person in elected if need]
@@ -54,7 +51,7 @@ def assertions(contest: Mapping[str, Any]) -> list[Assertion]:
             continue
         below = _stays_below(one, need) if one["approve"] < need else None
         rivals = [person for person in people if person["elected"] or person["name"] in tied]
-        full = len(rivals) >= contest["seats"]
+        full = len(rivals) >= places(contest)
         behind = [_leads(rival, one) for rival in rivals] if full else []
         weakest = min(behind, key=lambda each: each.votes, default=None)
         if below is not None and (weakest is None or below.span >= weakest.span):
@@ -81,10 +78,7 @@ def reaches(contest: Mapping[str, Any]) -> list[Reach]:
     """Return for each person the fewest ballots that would turn their own result, in the record's order."""
     if contest["outcome"]["status"] == "void":
         return []
-    need, seats = contest["majority"]["need"] or 0, contest["seats"]
-    people = [
-        person for person in (*contest["candidates"], *contest["write_ins"]) if person.get("eligible") is not False
-    ]
+    (people, need), seats = _field(contest), places(contest)
     result = []
     for person in people:
         others = sorted((other["approve"] for other in people if other is not person), reverse=True)
@@ -98,6 +92,19 @@ def reaches(contest: Mapping[str, Any]) -> list[Reach]:
                 fewest = max(fewest, (others[seats - 1] - person["approve"]) // 2 + 1)
         result.append(Reach(person["name"], person["elected"], max(1, fewest)))
     return result
+
+
+def places(contest: Mapping[str, Any]) -> int:
+    """Return how many people a vote chooses: more than the seats in a 预选 of state elections (M9)."""
+    return int(contest.get("places") or contest["seats"])
+
+
+def _field(contest: Mapping[str, Any]) -> tuple[list[Mapping[str, Any]], int]:
+    """Return who may be elected, and the votes they need: where more votes win, nobody is elected without one."""
+    people = [
+        person for person in (*contest["candidates"], *contest["write_ins"]) if person.get("eligible") is not False
+    ]
+    return people, contest["majority"]["need"] or 1
 
 
 def _votes(people: list[Mapping[str, Any]], name: str) -> int:

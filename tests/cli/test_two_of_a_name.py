@@ -8,6 +8,8 @@ import pytest
 
 from building import NAMES, a_folder, a_whole_folder, a_workbook, ballot_rows
 from running import tally
+from tally.handover.shown_sums import shown_sums
+from tally.sheets.workbook import open_workbook
 
 TEAMS = ("一组", "二组")
 
@@ -81,3 +83,11 @@ def test_a_column_of_the_candidates(tmp_path: Path, heading: str, usual: object,
     listed = [("姓名", heading), *zip(NAMES, (usual, usual, own, usual), strict=True)]
     a_workbook(a_whole_folder(tmp_path) / "candidates.xlsx", {"党委委员": listed})
     assert ("T279" in tally("count", "ballots.xlsx", cwd=tmp_path).err) == asked
+
+
+def test_the_sums_under_two_candidates_of_a_name_are_each_ones_own(tmp_path: Path) -> None:
+    votes = {"李明（东村）": 7, "李明（西村）": 4}
+    a_workbook(path := tmp_path / "b.xlsx", {"表": [("票号", "行", *votes), ("合计", "赞成", 7, 5)]})
+    pile = {"name": "b.xlsx › 表", "candidates": [{"name": name, "approve": some} for name, some in votes.items()]}
+    (said,) = shown_sums({"contests": [{"piles": [pile]}]}, open_workbook(path, "b.xlsx"), path)
+    assert str(said.found).endswith("：李明（西村）是5票，记录是4票")

@@ -6,9 +6,11 @@ and a label that stands beside another row's sums are seen only here.
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import suppress
 from functools import cache
+from itertools import product
 from pathlib import Path
 from typing import Any
 
@@ -16,7 +18,7 @@ from tally.ballots.headings import HEADER_WITHIN
 from tally.ballots.layouts.layout import kind_of
 from tally.domain.message import say
 from tally.domain.problem import Problem, info
-from tally.names.normalise import name_key
+from tally.names.normalise import name_key, normalise
 from tally.sheets.annotations import is_total
 from tally.sheets.grid import Grid
 from tally.sheets.stored_results import Cell, results
@@ -54,8 +56,9 @@ def _of_approvals(grid: Grid) -> list[int]:
 
 def _columns(grid: Grid, pile: Mapping[str, Any]) -> Iterator[tuple[str, int, int]]:
     """Yield each candidate's name, column and approvals."""
-    people = {name_key(who["name"]): who for who in pile["candidates"]}
-    for row in grid.rows_with(lambda text: name_key(text) in people, HEADER_WITHIN, digits=False)[:1]:
-        for column, key in enumerate(map(name_key, grid.row_texts(row))):
-            if key in people:
-                yield people[key]["name"], column, people[key]["approve"]
+    people = [(normalise(who["name"]), who) for who in pile["candidates"]]
+    bearers = Counter(name.key for name, _ in people)
+    for row in grid.rows_with(lambda text: name_key(text) in bearers, HEADER_WITHIN, digits=False)[:1]:
+        for (column, head), (name, who) in product(enumerate(map(normalise, grid.row_texts(row))), people):
+            if head.key == name.key and (bearers[name.key] == 1 or head.note == name.note):
+                yield who["name"], column, who["approve"]

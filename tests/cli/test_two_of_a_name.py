@@ -5,6 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
+from openpyxl import load_workbook
 
 from building import NAMES, a_folder, a_whole_folder, a_workbook, ballot_rows
 from running import tally
@@ -91,3 +92,15 @@ def test_the_sums_under_two_candidates_of_a_name_are_each_ones_own(tmp_path: Pat
     pile = {"name": "b.xlsx › 表", "candidates": [{"name": name, "approve": some} for name, some in votes.items()]}
     (said,) = shown_sums({"contests": [{"piles": [pile]}]}, open_workbook(path, "b.xlsx"), path)
     assert str(said.found).endswith("：李明（西村）是5票，记录是4票")
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("tallied", [False, True])
+def test_the_proof_keeps_two_of_a_name_apart(tmp_path: Path, tallied: bool) -> None:
+    two_teams(tmp_path, ("（东村）", "（西村）"), tallied=tallied, contest=" ")
+    others = [(name, "") for name in (*NAMES, "赵立夏", "吴霜降", "许冬至", "梁寒露")]
+    a_workbook(tmp_path / "roster.xlsx", {"名册": [("姓名", "区分"), *others, ("钱夏至", "东村"), ("钱夏至", "西村")]})
+    count(tmp_path)
+    assert tally("seal", cwd=tmp_path).status == 0
+    rows = load_workbook(tmp_path / "out" / "proof.xlsx").worksheets[-1].values
+    assert {str(cell)[-3:-1] for row in rows for cell in row if "钱夏至" in str(cell)} == {"东村", "西村"}

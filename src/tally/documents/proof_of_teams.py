@@ -8,7 +8,7 @@ from dataclasses import astuple
 from tally.domain.count import Tallied
 from tally.domain.election import Contest
 from tally.domain.frozen import frozen
-from tally.names.normalise import name_key
+from tally.names.namesakes import written_in
 
 HEADINGS = ("计票单", "项目", "赞成或张数", "不赞成", "弃权", "部分无效")
 VALID, VOID, WRITTEN_IN = "有效票", "无效票", "另选他人 "
@@ -29,9 +29,9 @@ class Teams:
         return [f'SUMPRODUCT(({items}="{label}")*{figures})' for label in quoted]
 
 
-def teams(title: str, contest: Contest, piles: Sequence[Tallied], written_in: Sequence[str]) -> Teams:
-    """Return the worksheet of a contest's tally sheets; `written_in` are the names as the record spells them."""
-    spelt = {name_key(name): name for name in written_in}
+def teams(title: str, contest: Contest, piles: Sequence[Tallied], others: Sequence[str]) -> Teams:
+    """Return the worksheet of a contest's tally sheets; `others` are the write-ins, as the record spells them."""
+    spelt = {written_in(name, contest).key: name for name in others}
 
     def rows(pile: Tallied) -> Iterator[tuple[object, ...]]:
         count = pile.count
@@ -39,6 +39,6 @@ def teams(title: str, contest: Contest, piles: Sequence[Tallied], written_in: Se
         yield VOID, count.void
         yield from ((who.name, *astuple(got)) for who, got in zip(contest.candidates, count.candidates, strict=True))
         for key, votes in count.write_ins.items():
-            yield WRITTEN_IN + spelt.get(name_key(name := count.spellings[key]), name), votes
+            yield WRITTEN_IN + spelt.get(key, count.spellings[key]), votes
 
     return Teams(title, tuple((pile.name, *row) for pile in piles for row in rows(pile)))

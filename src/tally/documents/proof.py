@@ -21,6 +21,7 @@ from tally.domain.ballot import VOID_REASONS, Batch, Choice, Ruled, WriteIn
 from tally.domain.count import AnyPile, Tallied
 from tally.domain.election import Contest, Election
 from tally.folder.election import read_election
+from tally.names.namesakes import written_in
 from tally.records.atomic import write_atomically
 from tally.records.handled import ROW
 from tally.records.late_inputs import came_since
@@ -140,12 +141,11 @@ def proof_workbook(election: Election, record: Mapping[str, Any], piles: Mapping
             [one for one in own if isinstance(one, Batch)],
             [one for one in own if isinstance(one, Tallied)],
         )
-        teams = proof_of_teams.teams(
-            f"{title[:27]} 计票单", contest, tallied, [one["name"] for one in kept["write_ins"]]
-        )
+        spelt = {written_in(one["name"], contest).key: one["name"] for one in kept["write_ins"]}
+        teams = proof_of_teams.teams(f"{title[:27]} 计票单", contest, tallied, spelt)
         columns = Columns(contest, typed)
         if typed or not tallied:
-            _ballots(workbook.create_sheet(title), columns, election, typed)
+            _ballots(workbook.create_sheet(title), columns, election, typed, spelt)
         if tallied:
             _teams(workbook.create_sheet(teams.title), teams)
         _figures(summary, columns, title, teams, election, kept)
@@ -180,7 +180,9 @@ class Columns:
         return f"'{sheet}'!${letters}$2:${letters}${max(2, self.ballots + 1)}"
 
 
-def _ballots(sheet: Worksheet, columns: Columns, election: Election, piles: Sequence[Batch]) -> None:
+def _ballots(
+    sheet: Worksheet, columns: Columns, election: Election, piles: Sequence[Batch], spelt: Mapping[str, str]
+) -> None:
     contest, positions = columns.contest, range(1, columns.positions + 1)
     headings = [
         "票号",
@@ -195,7 +197,8 @@ def _ballots(sheet: Worksheet, columns: Columns, election: Election, piles: Sequ
     for batch in piles:
         written: dict[int, list[WriteIn]] = {}
         for write_in in batch.write_ins:
-            written.setdefault(write_in.ballot, []).append(write_in)
+            name = spelt.get(write_in.key, write_in.name)  # formulas know one spelling of a person
+            written.setdefault(write_in.ballot, []).append(replace(write_in, name=name))
         for ballot, line in enumerate(addresses(batch)):
             row += 1
             names = _names(written.get(ballot, ()), columns.positions, rules)

@@ -2,13 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import astuple
 
 from tally.domain.count import Tallied
 from tally.domain.election import Contest
 from tally.domain.frozen import frozen
-from tally.names.namesakes import written_in
 
 HEADINGS = ("计票单", "项目", "赞成或张数", "不赞成", "弃权", "部分无效")
 VALID, VOID, WRITTEN_IN = "有效票", "无效票", "另选他人 "
@@ -29,9 +28,8 @@ class Teams:
         return [f'SUMPRODUCT(({items}="{label}")*{figures})' for label in quoted]
 
 
-def teams(title: str, contest: Contest, piles: Sequence[Tallied], others: Sequence[str]) -> Teams:
-    """Return the worksheet of a contest's tally sheets; `others` are the write-ins, as the record spells them."""
-    spelt = {written_in(name, contest).key: name for name in others}
+def teams(title: str, contest: Contest, piles: Sequence[Tallied], spelt: Mapping[str, str]) -> Teams:
+    """Return the worksheet of a contest's tally sheets; `spelt` has write-ins by key, as the record spells them."""
 
     def rows(pile: Tallied) -> Iterator[tuple[object, ...]]:
         count = pile.count

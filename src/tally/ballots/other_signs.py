@@ -108,7 +108,9 @@ def unread_marks(
         return []
     texts = sorted({fold(text) for _, _, text in cells})
     typed = typed_signs(texts, legend)
-    unsure = {text: "" for text in texts if text in typed and text.upper() in _NOT_CHOSEN and not with_empty}
+    told_apart = "" in legend.approve and Mark.APPROVE in typed.values()  # the empty space has its sign already
+    not_chosen = () if with_empty or told_apart else _NOT_CHOSEN
+    unsure = {text: "" for text in texts if text in typed and text.upper() in not_chosen}
     unsure |= {text: "" for text in texts if text in _STROKES and "+" not in texts and not with_opposing}
     if "0" in texts and Mark.APPROVE not in map(typed.get, texts) and "○" in legend.meanings:
         unsure["0"] = "○"

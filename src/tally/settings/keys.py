@@ -141,3 +141,16 @@ def _built(kind: Any, value: Any) -> Any:
     if isinstance(value, tuple) and get_args(kind):
         return tuple(_built(get_args(kind)[0], item) for item in value)
     return value
+
+
+def sections_with(name: str, keys: Mapping[str, Key], path: str = "", heading: str = "") -> Iterator[str]:
+    """Yield the headings, as a file has them, under which a key may stand; the empty one is the file's top."""
+    if name in keys:
+        yield heading
+    for own, key in keys.items():
+        several = get_origin(key.type) is tuple
+        kind, inner = get_args(key.type)[0] if several else key.type, f"{path}.{own}".lstrip(".")
+        if key.below or is_table(kind):
+            yield from sections_with(
+                name, key.below or keys_of(kind), inner, f"[[{inner}]]" if several else f"[{inner}]"
+            )

@@ -19,7 +19,7 @@ from tally.domain.numerals import number_in_words
 from tally.domain.problem import Problem, error, place, warning
 from tally.domain.regex import regex
 from tally.domain.setting import Setting
-from tally.settings.keys import UNREAD, Key, choices_of, is_table, keys_of, reads_itself
+from tally.settings.keys import UNREAD, Key, choices_of, is_table, keys_of, reads_itself, sections_with
 
 MOST = 2_000_000_000
 EARLIEST, LATEST = 1949, 2199
@@ -71,6 +71,7 @@ class Reader:
         self.file = file
         self.codes = codes or {}
         self.problems: list[Problem] = []
+        self._top: Mapping[str, Key] = {}
 
     def add(self, code: str, path: str, found: Message, remedy: Message, rule: str | None = None) -> None:
         """Note a problem at a path of the file."""
@@ -82,6 +83,7 @@ class Reader:
         Problems: T103 an unknown key, T104 one missing or empty, T105 a wrong type, T106 no such choice, T107 a number
         or date out of range.
         """
+        self._top = self._top if path else keys_of(shape)
         return self._table(keys_of(shape), data, path)
 
     def missing(self, shape: Any, path: str, rule: str | None = None) -> None:
@@ -135,11 +137,24 @@ class Reader:
         return table
 
     def _unknown(self, name: str, known: Iterable[Any], path: str) -> None:
+        if where := self._proper_place(name):  # a line added at the end falls into the last section
+            self.add("T103", path, say("“{key}”不能写在这里", key=name), where)
+            return
         names = tuple(sorted(map(str, known)))
         near = get_close_matches(name, names, n=1)
         usable = say("删去这一行；可用的有：{keys}", keys=names)
         remedy = say("是不是想写“{near}”？", near=near[0]) if near else usable
         self.add("T103", path, say("不认识“{key}”", key=name), remedy)
+
+    def _proper_place(self, name: str) -> Message | None:
+        sections = tuple(sections_with(name, self._top))
+        if "" in sections:
+            return say("把这一行挪到文件开头，第一个 [ ] 以前")
+        if sections:
+            return say("把这一行挪到 {sections} 下面；还没有这一节的，先加上", sections=" / ".join(sections[:3]))
+        if name in ("ruling", "rulings", "裁定") and "ruling" not in self._top:
+            return say("把这几行挪到旁边的 rulings.toml；还没有的，新建一个")
+        return None
 
     def _value(self, key: Key, written: Any, path: str) -> Any:
         """Return what stands behind a key as its type has it, `_WRONG` after a problem."""

@@ -68,3 +68,5 @@ def test_the_desk_asks_what_the_command_asks(counted: Desk, start: Callable[...,
     page.goto(urljoin(page.url, "/host/count"))
     page.locator("main form button").last.click()
     page.get_by_text("像是同一份录入表").wait_for()
+    page.goto(urljoin(page.url, "/host/count"))
+    page.get_by_text("像是同一份录入表").wait_for()

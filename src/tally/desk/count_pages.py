@@ -32,6 +32,7 @@ from tally.records.second_thoughts import second_thoughts
 from tally.records.store import FILE as RECORD
 from tally.records.store import read_record
 from tally.records.typed_since import BALLOTS
+from tally.records.verify import located, recount
 
 if TYPE_CHECKING:
     from starlette.requests import Request
@@ -108,12 +109,21 @@ class CountPages:
         return None if ballot is None or entries.form is None else as_sent(ballot, election, contest, entries.form)
 
     def ready(self, request: Request) -> Response:
-        """Show the button, below the result of the last count."""
+        """Show the button, below the result of the last count and what was asked about it."""
         path = self.desk.folder / OUT / RECORD
         if not path.exists():
             return self._shown(None)
         record = read_record(path)
-        return self._shown(record, count_again(self.desk, record) or ballots_changed(record, self.desk.folder))
+        if outdated := count_again(self.desk, record):
+            return self._shown(record, outdated)
+        folder, changed = self.desk.folder, ballots_changed(record, self.desk.folder)
+        files = {at: located(file, folder, path.parent) for at, file in enumerate(record["inputs"])}
+        if record["entry"] != "none" and all(files.values()):
+            with suppress(Problems):  # whoever prints need not be who pressed the button
+                canvass, _ = recount(record, folder / FILE, files)
+                said = (*canvass.remarks, *second_thoughts(canvass, record), *changed)
+                return self._shown(record, [*dict.fromkeys(said)], one_cell_off(canvass))
+        return self._shown(record, changed)
 
     def count(self, request: Request, answers: Answers) -> Response:
         """Count, and show what the command would say."""

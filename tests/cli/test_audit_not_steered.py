@@ -129,3 +129,13 @@ def test_votes_exchanged_between_namesakes_are_found(tmp_path: Path) -> None:
     a_workbook(folder / "ballots.xlsx", {"党委委员": ballot_rows(CLEAR, header)})
     run = sampled(folder, ["○○×○"] * 100)
     assert (run.status, "请全部人工复核" in run.out) == (1, True)
+
+
+def test_a_doubt_that_nobody_ruled_on_counts_against_the_result(tmp_path: Path) -> None:
+    run = sampled(a_whole_folder(tmp_path, CLEAR), [ballot.replace("×", "?") for ballot in CLEAR])
+    assert (run.status, "请全部人工复核" in run.out) == (1, True)
+
+
+def test_the_entry_is_not_its_own_sample(tmp_path: Path) -> None:
+    counted(folder := a_whole_folder(tmp_path, CLEAR))
+    assert "T354" in tally("audit", "--seed", SEED, "--check", folder / "ballots.xlsx", "--election", folder).err

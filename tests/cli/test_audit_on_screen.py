@@ -142,6 +142,7 @@ def test_moving_rows_does_not_steer_the_sample(tmp_path: Path, number: str) -> N
     for order in (rows, rows[::-1]):
         a_workbook(folder / "ballots.xlsx", {"党委委员": [head, *order]})
         assert tally("count", folder / "ballots.xlsx", "--quiet").status == 0
+        (folder / "out" / "audit-sample.xlsx").unlink(missing_ok=True)
         audited(folder, "--seed", "31415926535")
         samples.append(
             [cell.value for cell in load_workbook(folder / "out" / "audit-sample.xlsx")["党委委员"]["A"][2:]]

@@ -33,6 +33,6 @@ def test_another_outcome_needs_as_many_errors_and_as_many_ballots_as_are_said() 
         for plan in plans(election, said, {contest.id: piles[:1]}, Fraction(1, 20)) if wrong else ():
             turned += 1
             seen = zip(*(ballots_of(election, contest, pile) for pile in piles), strict=True)
-            assert plan.span == 0 or sum(overstatements(election, plan, seen)) >= plan.span, seed
+            assert plan.span == 0 or sum(overstatements(plan, seen)) >= plan.span, seed
             assert all(one.ballots <= changed for one in reaches(said["contests"][0]) if one.name in wrong), seed
     assert turned > 100

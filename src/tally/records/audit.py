@@ -18,14 +18,14 @@ from tally.ballots.ballot_numbers import number_key
 from tally.ballots.matrix import read_matrix
 from tally.counting.kernel import judge_all, void_reasons
 from tally.counting.rulings import settle
-from tally.counting.writeins import WriteInRules, ineligible
+from tally.counting.writeins import WriteInRules
 from tally.domain.ballot import Batch
 from tally.domain.check_code import figure_code
 from tally.domain.election import Contest, Election
 from tally.domain.frozen import frozen
 from tally.domain.legend import Mark
 from tally.domain.message import say
-from tally.domain.problem import Problem, Problems, error, errors_among, place
+from tally.domain.problem import Problem, Problems, Severity, error, errors_among, place
 from tally.domain.ruling import Ruling
 from tally.names.namesakes import written_in
 from tally.records.risk_limit import Errors, draw, draws_needed, gathered, overstatement, risk
@@ -34,7 +34,7 @@ from tally.records.vote_margin import Assertion, assertions
 from tally.sheets.workbook import open_workbook
 
 TITLE = "抽样核对：照选票原样填写，空白票在备注写“空白票”"
-_DRAWN_BY = re.compile(r"种子 (\d+)\s结果码 (\S+)")
+_DRAWN_BY = re.compile(r"种子 (\d+)\s核验码 (\S+)")
 _ANYBODY = "名单以外的人"  # all who have no vote in the record, as one person: none of them has more than they together
 
 Votes = Mapping[str, int]
@@ -42,10 +42,11 @@ Votes = Mapping[str, int]
 
 @frozen
 class Ballot:
-    """One ballot as it was entered: its number, and whom it gives a vote (by name key)."""
+    """One ballot as it was entered: its number, whom it gives a vote (by name key), and what waits for a ruling."""
 
     number: str
     votes: Votes
+    doubts: frozenset[str] = frozenset()
 
 
 @frozen
@@ -55,6 +56,7 @@ class Plan:
 
     contest: Contest
     code: str
+    check_code: str
     ballots: tuple[Ballot, ...]
     assertions: tuple[Assertion, ...]
     span: int
@@ -96,7 +98,9 @@ def plans(election: Election, record: Mapping[str, Any], piles: Piles, limit: Fr
         span = min((fact.span for fact in facts), default=0)
         typed = len(ballots) == kept["ballots"]["collected"]
         draws = draws_needed(span, len(ballots), limit) if typed and not problems else None
-        made.append(Plan(contest, figure_code(kept), ballots, facts, span, draws, typed, problems))
+        made.append(
+            Plan(contest, figure_code(kept), record["check_code"], ballots, facts, span, draws, typed, problems)
+        )
     return made
 
 
@@ -122,7 +126,11 @@ def ballots_of(election: Election, contest: Contest, batch: Batch) -> list[Ballo
             }
             votes |= dict.fromkeys(written[at].counted if at in written else (), 1)
         number = batch.numbers[at] if batch.numbers else ""
-        result.append(Ballot(number, votes))
+        marks = zip(contest.candidates, batch.marks[:, at], strict=True)
+        doubts = {who.key for who, mark in marks if Mark(mark).doubtful}
+        if at in written and written[at].doubtful:
+            doubts |= {"", *written[at].chosen, *written[at].possible}
+        result.append(Ballot(number, votes, frozenset(() if batch.void[at] else doubts)))
     return result
 
 
@@ -152,8 +160,10 @@ def compare(
         if paper is None:
             break
         seen.append((entered, paper))
-    differing = (entered.number for entered, paper in seen if paper.votes != entered.votes)
-    errors = gathered([*overstatements(election, plan, seen)])
+    differing = (
+        entered.number for entered, paper in seen if paper.votes != entered.votes or paper.doubts - entered.doubts
+    )
+    errors = gathered([*overstatements(plan, seen)])
     ballots = len(plan.ballots)
     left = risk(errors, plan.span, ballots)
     wanted = _wanted(errors, plan, limit)
@@ -163,7 +173,7 @@ def compare(
     return Finding(plan, errors, tuple(dict.fromkeys(differing)), left, wanted, to_fetch, ruled)
 
 
-def overstatements(election: Election, plan: Plan, seen: Iterable[tuple[Ballot, Ballot]]) -> Iterator[int]:
+def overstatements(plan: Plan, seen: Iterable[tuple[Ballot, Ballot]]) -> Iterator[int]:
     """Yield for ballots, each as entered and as on paper, by how much the entry overstates a margin at most.
 
     Where the papers elect others, these add up over all ballots to the plan's span at least: the risk rests on that.
@@ -172,8 +182,9 @@ def overstatements(election: Election, plan: Plan, seen: Iterable[tuple[Ballot, 
     known = {one.key for one in contest.candidates}.union(*(ballot.votes for ballot in plan.ballots))
     pairs = [(_key(assertion.ahead, contest), _key(assertion.behind, contest)) for assertion in plan.assertions]
     for entered, paper in seen:
-        unheard_of = any(key not in known and not ineligible(election, contest, key) for key in paper.votes)
-        yield overstatement(entered.votes, {**paper.votes, _ANYBODY: unheard_of}, pairs)
+        votes = {**paper.votes, _ANYBODY: not known.issuperset(paper.votes)}
+        # What nobody was asked to rule on may be anything.
+        yield 2 if paper.doubts - entered.doubts else overstatement(entered.votes, votes, pairs)
 
 
 def sample_rows(plan: Plan, seed: str, positions: int) -> list[list[str]]:
@@ -182,7 +193,7 @@ def sample_rows(plan: Plan, seed: str, positions: int) -> list[list[str]]:
     numbers = [plan.ballots[at].number for at in sorted(set(drawn))]
     written = [f"另选他人{position}{what}" for position in range(1, positions + 1) for what in ("", "符号")]
     header = ["票号", *(candidate.name for candidate in plan.contest.candidates), *written, "整票无效", "备注"]
-    title = f"{TITLE}　种子 {seed}　结果码 {plan.code}　抽{len(drawn)}次，计{len(numbers)}张"
+    title = f"{TITLE}　种子 {seed}　核验码 {plan.check_code}　抽{len(drawn)}次，计{len(numbers)}张"
     return [[title], header, *([number] for number in numbers)]
 
 
@@ -193,28 +204,27 @@ def _papers(election: Election, plan: Plan, seed: str, path: Path) -> Batch:
         found = say("没有名为“{sheet}”的工作表", sheet=plan.contest.office)
         raise Problems([error("T354", path.name, found, say("用 tally audit --seed 写出的样本表填写"))])
     grid = workbook.grid(sheet)
-    if (drawn_by := _DRAWN_BY.search(grid.text(0, 0))) and drawn_by.groups() != (seed, plan.code):
+    if not (drawn_by := _DRAWN_BY.search(grid.text(0, 0))) or not grid.visible:
+        found = say("这张工作表隐藏了，或第一行没有写着种子和核验码，不能当作样本表")
+        raise Problems([error("T354", grid.place(), found, say("用 tally audit --seed 写出的样本表填写"))])
+    if drawn_by.groups() != (seed, plan.check_code):
         found, remedy = say("这张样本表是用种子 {seed} 抽的", seed=drawn_by[1]), say("核对 --seed 后面的数字")
-        if drawn_by[2] != plan.code:
-            found = say("这张样本表核对的是结果码 {then}，现在的结果码是 {now}", then=drawn_by[2], now=plan.code)
+        if drawn_by[2] != plan.check_code:
+            found = say("这张样本表核对的是核验码 {then}，现在的核验码是 {now}", then=drawn_by[2], now=plan.check_code)
             remedy = say("更正以后，重新掷骰子抽票；上次说过要全部人工复核的，仍要全部复核")
         raise Problems([error("T648", grid.place(0, 0), found, remedy)])
     read = read_matrix(grid, plan.contest, election.method, place(path.name, sheet))
-    if read.batch is None:
-        raise Problems(errors_among(read.problems))
+    unseen = [replace(one, severity=Severity.ERROR) for one in read.problems if one.code in ("T348", "T684")]
+    if read.batch is None or unseen:  # hidden rows, and rows that were passed over
+        raise Problems(errors_among(read.problems) or unseen)
     return read.batch
 
 
 def _as_ruled(election: Election, contest: Contest, papers: Batch, rulings: Sequence[Ruling]) -> Batch:
-    """Let the rulings decide what the auditors find doubtful too; what they see clearly stands against a ruling."""
-    written = judge_all(papers, WriteInRules.of(contest, election.method, election.roster))
-    doubtful = {
-        number_key(number)
-        for at, number in enumerate(papers.numbers or ())
-        if any(Mark(mark).doubtful for mark in papers.marks[:, at]) or (at in written and written[at].doubtful)
-    }
+    """Let the rulings decide spellings, and what the auditors doubt too; what they see clearly stands."""
+    doubtful = {number_key(one.number) for one in ballots_of(election, contest, papers) if one.doubts}
     ruled = partial(settle, papers, contest, election.method, election.roster)
-    asked = [replace(one, file="") for one in rulings if number_key(one.ballot) in doubtful]
+    asked = [replace(one, file="") for one in rulings if number_key(one.ballot) in doubtful or one.name]
     unfit = {problem.place for problem in ruled(asked).problems if problem.code in ("T396", "T397")}
     return ruled(one for one in asked if one.place not in unfit).batch
 

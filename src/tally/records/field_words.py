@@ -219,6 +219,7 @@ VALUES: Mapping[str, Message] = {
     "approve": say("赞成"),
     "oppose": say("不赞成"),
     "roster": say("名册"),
+    "rulings": say("裁定"),
     "second": say("第二份录入"),
     "previous": say("上一次的记录"),
     "scanned": say("扫描录入"),

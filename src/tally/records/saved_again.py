@@ -29,7 +29,7 @@ from tally.folder.election import read_election
 from tally.records.originals import original
 from tally.records.store import FILE as RECORD
 from tally.records.store import read_record
-from tally.records.teams_kept import teams_kept
+from tally.records.teams_kept import tables, teams_kept
 from tally.sheets.appearance import WORKBOOKS, appearance, new_in
 from tally.sheets.beside_cells import FORMULA, told_beside
 from tally.sheets.format_rules import format_rules
@@ -53,6 +53,7 @@ _TEXTS = frozenset({".toml", ".json"})
 SEE_ORIGINAL = say("显示的样子可能不同：要看，就看 counted.zip 里计票时的原件")
 SEE_SIGNED = say("显示的样子可能不同：以签了字的纸和封存时的备份为准")
 _WITH_TOTALS = say("重新排过的（每一行录入的字没有变；“合计”几行也排了进去，公式错位了，算出的数不能看）")
+_ASTRAY = say("重新排过的（每一行的字没有变；有的行不在原来的表头下面了，照它数出的不能看）")
 HIDDEN, DRAWN, SORTED = say("［隐藏］"), say("上面盖着图形"), say("重新排过的")
 LOOKS: Mapping[Flaw, Message] = {
     Flaw.ERROR_VALUE: say("错误值"),
@@ -105,7 +106,9 @@ def changed_since(entry: Mapping[str, Any], now: Path, beside: Path) -> tuple[Ce
             sums = _sums(uncomputed, several=any("!" in at for at in old))
             moved = changes and _rows(old | sums) == _rows(new | sums)
             if moved and teams_kept(entry, beside, (then, now), (old, new), before.values()):
-                changes = _of_sorting(changes, entry["role"], beside)
+                astray = (CellChange(say("各行的次序"), say("计票时的"), _ASTRAY),)
+                same = _rows_by_table(old) == _rows_by_table(new)
+                changes = _of_sorting(changes, entry["role"], beside) if same else astray
             written = _formulas(now)
             if changes and entry["role"] == "ballots" and written != before and _only_moved(then, before, now, written):
                 return (CellChange(say("各行的次序"), say("计票时的"), _WITH_TOTALS),)
@@ -307,6 +310,10 @@ def _rows(cells: Mapping[str, Message]) -> Counter[tuple[tuple[str, str], ...]]:
         row = at if column in apart and str(text).isdecimal() else at.removeprefix(column) + column.rpartition("!")[0]
         rows.setdefault(row, []).append((column, str(text)))
     return Counter(tuple(sorted(row)) for row in rows.values())
+
+
+def _rows_by_table(cells: Mapping[str, Message]) -> dict[tuple[str, int], object]:
+    return {at: _rows(table) for at, table in tables(cells).items()}
 
 
 def _seen(table: Table, sheet: str, computed: Container[Cell], daily: Container[Cell]) -> Iterator[tuple[str, Message]]:

@@ -1,13 +1,17 @@
-"""Whether tally sheets (计票单) whose rows have moved were merely sorted: there a row's place says whose it is."""
+"""Whether rows that have moved were merely sorted: a row's place says whose it is, and under which names it stands."""
 
 from __future__ import annotations
 
+from bisect import bisect
 from collections.abc import Iterable, Mapping
 from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
+from tally.ballots.layouts.layout import kind_of
+from tally.domain.message import Message
 from tally.domain.problem import Problems
+from tally.domain.regex import regex
 from tally.folder.election import FILE as ELECTION
 from tally.folder.election import read_election
 from tally.names.normalise import name_key
@@ -16,6 +20,7 @@ from tally.records.store import as_typed, read_record
 from tally.sheets.stored_results import can_be_checked
 
 Cells = Mapping[str, object]  # by `sheet!A1`
+_A_CELL = regex(r"(?:(.*)!)?[A-Z]+(\d+)")
 
 
 def teams_kept(
@@ -44,6 +49,17 @@ def teams_kept(
             kept = old == new and _titles(cells[0], people) == _titles(cells[1], people)
             return not old or (kept and all(map(can_be_checked, formulas)))
     return True
+
+
+def tables(cells: Mapping[str, Message]) -> dict[tuple[str, int], dict[str, Message]]:
+    """Return the cells by sheet and by how many rows of headings stand above them, their own too."""
+    places = {at: (found[1] or "", int(found[2])) for at in cells if (found := _A_CELL.fullmatch(at))}
+    words = {text for text in {*map(str, cells.values())} if not text.isdecimal() and kind_of(text) == "number"}
+    heads = sorted({row for at, row in places.items() if str(cells[at]) in words})
+    parts: dict[tuple[str, int], dict[str, Message]] = {}
+    for at, row in places.items():
+        parts.setdefault((row[0], bisect(heads, row) - bisect(heads, (row[0], 0))), {})[at] = cells[at]
+    return parts
 
 
 def _titles(cells: Cells, people: set[str]) -> dict[str, str]:

@@ -44,6 +44,8 @@ from tally.records.store import REPLACED, as_typed, changed, leads_out, parse_re
 from tally.records.vote_chain import outdated_problems
 from tally.sheets.appearance import but_for
 
+_OF_HEADINGS = ("T331", "T333", "T334")
+
 
 @frozen
 class Verification:
@@ -86,21 +88,36 @@ def verify(path: Path, election: Path | None = None) -> Verification:
 
 def _as_asked_then(result: Verification, path: Path, election: Path) -> Verification:
     """Take the questions from the originals where files were saved again: sorting makes runs, and hides them. It may
-    also put blank ballots or the headings last, which a count refuses: then the originals answer altogether."""
+    also put blank ballots last, which a count refuses: then the originals answer altogether."""
     if saved := [problem for problem in result.problems if problem.code == "T860"]:
         with laid_out(result.record, path.parent) as kept:
             if kept is not None:
                 then = _verified(result.record, path, kept / election.name, saved)
-                unfinished = {problem.code for problem in errors_among(result.problems)} in ({"T338"}, {"T330"})
-                return then if unfinished else replace(result, asked=then.asked)
+                unfinished = {problem.code for problem in errors_among(result.problems)} == {"T338"}
+                return then if unfinished else replace(result, asked=then.asked, problems=_one_cause(result.problems))
     return result
+
+
+def _one_cause(problems: Sequence[Problem]) -> tuple[Problem, ...]:
+    """Say once of a file that has all its rows, and is refused where they stand now, that they were moved (T607)."""
+    refused = {one.place.partition(" › ")[0] for one in errors_among(problems)}
+    moved = [one.place for one in problems if one.code == "T860" and one.place in refused]
+    found = say("每一行的字都没有变，但行挪动过（排序、插入空行），照现在的样子读不出来")
+    remedy = say("计票时的原件在 {kept} 里，取出来放回原处", kept=ORIGINALS)
+    rest = (one for one in problems if one.place.partition(" › ")[0] not in moved)
+    return (*(error("T607", file, found, remedy) for file in moved), *rest)
 
 
 def _by_originals(result: Verification, path: Path, election: Path) -> Verification:
     """Where files went, or changed or came after sealing, and give the record no more, say whether its originals do."""
     codes = {problem.code for problem in errors_among(result.problems)}
     only_gone, sealed = codes == {"T606"}, path.with_name(SEAL).is_file()
-    if codes <= {"T607"} or "T604" in codes or not (only_gone or sealed or "T607" in codes):
+    if (
+        not codes
+        or (codes == {"T607"} and result.figures)
+        or "T604" in codes
+        or not (only_gone or sealed or "T607" in codes)
+    ):
         return result
     if "T607" in codes:
         result = replace(result, problems=tuple(map(_of_other_files, result.problems)))
@@ -108,7 +125,9 @@ def _by_originals(result: Verification, path: Path, election: Path) -> Verificat
         if kept is None or not (again := _verified(result.record, path, kept / election.name, ())).holds:
             return result
     late = came_since(result.record, election.parent)
-    problems = [*late, *result.problems]
+    altered = tuple(f"{one.place} › " for one in result.problems if one.code == "T607")
+    headless = [one for one in result.problems if one.code in _OF_HEADINGS and one.place.startswith(altered)]
+    problems = [*late, *(one for one in result.problems if one not in headless[1:])]  # one cause
     for at, one in enumerate(problems):
         if one.code in ("T606", "T607"):
             problems[at] = replace(one, found=say("{found}。用留存的原件重数，与记录没有出入", found=one.found))

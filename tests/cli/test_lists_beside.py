@@ -24,7 +24,7 @@ def warned(folder: Path, file: str, sheets: dict[str, list[tuple[object, ...]]])
     [
         ("是否有效", "是", "否"), ("有效", 1, 0), ("无效", "", "√"), ("是否计入", "是", "否"), ("是否盖章", "是", "否"),
         ("情况", "无误", "未盖章"), ("情况", "正常", "非本次选票"), ("情况", "", "白票"),
-        ("复核人", "施建国", "不一致"),
+        ("复核人", "施建国", "不一致"), ("结果", "对", "错"), ("差异", 0, 2), ("有效", "√", ""),
     ],
 )  # fmt: skip
 def test_a_list_by_number(tmp_path: Path, heading: str, usual: object, odd: object) -> None:
@@ -50,7 +50,7 @@ def test_a_column_of_bookkeeping(tmp_path: Path, heading: str, text: str, code: 
 @pytest.mark.parametrize(
     ("note", "code"),
     [
-        ("应选2名", "T878"), ("应选名额调整为2名", "T878"), ("应选3名", ""),
+        ("应选2名", "T878"), ("应选名额调整为2名", "T878"), ("委员名额2名", "T878"), ("应选3名", ""),
         ("3号候选人已退出", "T885"), ("带*者已退出", "T885"), ("斜体为已退出人员", "T885"), ("无人退出", ""),
     ],
 )  # fmt: skip
@@ -63,3 +63,21 @@ def test_a_note_below_the_candidates(tmp_path: Path, note: str, code: str) -> No
 def test_a_column_of_a_life_puts_nobody_in_doubt(tmp_path: Path, heading: str, code: str) -> None:
     rows = [("姓名", heading), *zip(NAMES, "是是否是", strict=True)]
     assert warned(tmp_path, "candidates.xlsx", {"党委委员": rows}) == code
+
+
+@pytest.mark.parametrize("number", ["序号", "编号"])
+def test_validity_under_any_heading_of_numbers(tmp_path: Path, number: str) -> None:
+    sheets = {"党委委员": ballot_rows(TEN), "复核": [(number, "是否有效"), (3, "否")]}
+    assert warned(tmp_path, "ballots.xlsx", sheets) == "T885"
+
+
+@pytest.mark.parametrize(
+    ("void", "remark", "code"),
+    [
+        *(("有记号", words, "T885") for words in ("改为有效", "按有效票计", "不作废")),
+        *(("", "非有效票", "T885"), ("", "改为有效", ""), ("有记号", "背面有记号", "")),
+    ],
+)
+def test_a_remark_against_the_column_beside_it(tmp_path: Path, void: str, remark: str, code: str) -> None:
+    rows = ballot_rows([(*TEN[0], void, remark), *TEN[1:]], ("票号", *NAMES, "整票无效", "备注"))
+    assert warned(tmp_path, "ballots.xlsx", {"党委委员": rows}) == code

@@ -57,7 +57,7 @@ _MISTYPED = regex(r"重复|应[为是该]|[录填输写打看]错|[录填]串|�
 _CHANGED = regex(r"改[为成]|更正|补录|应按")  # electors change marks too: said of a ballot elsewhere, not beside it
 _DONE = regex(r"已经?(补|改|更正|纠正|核|重新?[录填输])")
 _DENIED = regex(r"(不是|并非|不算|不作|不属于?|没有?|未|非)(作?废票?|无效票?)")
-_VALID_AFTER_ALL = regex(r"有效(票|选票)?$")
+_VALID_AFTER_ALL = regex(r"(?<![非否])(?<!不[是算])(?<!不属于)有效(票|选票)?$")
 _OF_A_CELL = regex(
     r"部分无效|([栏处格项]|符号|姓名|笔[画迹]|标记)[^,，。;；]{0,4}?(无效|作废|不[算计])|另[选推][^,，。;；]{0,8}?(无效|作废|不[算计])"
 )

@@ -32,7 +32,7 @@ _BESIDE_VOTES = regex(
 )
 _OF_A_TEAM = regex("[组团箱]")
 _VOID_AS = ("有记号", "破损", "非本次选票", "无法辨认")  # 超选 is what the template hints itself
-_A_FIGURE = regex(r"(?<![\d.:：/第-])\d{1,6}(?![\d.:：/%％年月日时点名位次页组-])")
+_A_FIGURE = regex(r"(?<![\d.:：/第])(?<!\w-)\d{1,6}(?![\d.:：/%％年月日时点名位次页组-])")
 
 
 def set_apart(grid: Grid, parts: Sequence[Part], piles: Sequence[Pile], election: Election) -> dict[Cell, str]:

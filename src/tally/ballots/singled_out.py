@@ -101,6 +101,8 @@ def _dressed(grid: Grid, rows: Sequence[int], columns: Sequence[int]) -> dict[in
             line[at] = UNDRESSED if ground[at] else whole or line[at]
             dresses[code][line[at]] += 1
     own = {code for code, found in dresses.items() if code and len(found) == 1 and found.total() > 1}
+    if len(worn) > _BY_HABIT and all(line == other for line, other in zip(worn, worn[2:], strict=False)):
+        own = set()  # a rare text may stand on stripes of one colour only
     return {
         row: tuple(UNDRESSED if code in own else dress for dress, code in zip(line, held, strict=True))
         for row, line, held in zip(rows, worn, codes, strict=True)

@@ -83,7 +83,7 @@ def meant_for_a_cell(marks: Marks, contest: Contest, by_ballot: Mapping[int, Seq
         (at, one) for at, ruled in by_ballot.items() for one in ruled if one.read_as is ReadAs.VALID
     ):
         named = [at for at, who in enumerate(contest.candidates) if who.name in ruling.reason]
-        said = re.findall("不?赞成|不?同意|反对|弃权|[○×]", ruling.reason)
+        said = re.findall("不?赞成|不?同意|反对|弃权|[○×]|无效|作废|不[计算]|[划涂][掉去]", ruling.reason)
         if len(named) != 1 or not said or (mark := marks[named[0], ballot]) >= Mark.ILLEGIBLE:
             continue
         if (said[-1] in ("赞成", "同意", "○")) != (mark == Mark.APPROVE):

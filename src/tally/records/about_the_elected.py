@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from tally.counting.canvass import Canvass, Pile
@@ -110,3 +110,15 @@ def _equal_sheets(canvass: Canvass) -> Iterator[Problem]:
             if first is not pile and not (first.seen and pile.seen) and is_odd(pile.count, len(result.piles)):
                 found = say("每个数都与 {first} 的相同；票少，也可能是巧合", first=first.name)
                 yield warning(COPY, pile.name, found, say("对照两个组的纸质计票单；没有错的不用改"))
+        yield from _without_its_crosses(result.piles)
+
+
+def _without_its_crosses(piles: Sequence[Pile]) -> Iterator[Problem]:
+    """Ask about a pile of approvals alone that has those of a pile with ×: ballot by ballot they are not alike."""
+    crossed = [pile for pile in piles if any(who.oppose for who in pile.count.candidates)]
+    known = {(pile.count.valid, *(who.approve for who in pile.count.candidates)): pile for pile in crossed}
+    for pile in (pile for pile in piles if not any(who.oppose for who in pile.count.candidates)):
+        first = known.get((pile.count.valid, *(who.approve for who in pile.count.candidates)))
+        if first and is_odd(pile.count, len(piles)):
+            found = say("只录了赞成，各人的票数都与 {first} 的相同；票少，也可能是巧合", first=first.name)
+            yield warning(COPY, pile.name, found, say("核对是不是同一摞票录了两遍；是两摞的，不用改"))

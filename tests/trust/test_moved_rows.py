@@ -29,7 +29,8 @@ def exchanged(*pairs: tuple[int, int]) -> list[tuple[object, ...]]:
 @pytest.mark.parametrize(
     ("rows", "said"),
     [
-        (exchanged((2, 9), (22, 23)), ""),
+        (exchanged((2, 9)), ""),
+        (exchanged((2, 9), (22, 23)), "行挪动过"),  # unread, so nobody can tell whose rows these are
         (exchanged((2, 14), (22, 23)), "不在原来的表头下面"),
         (exchanged((1, 5)), "不在原来的表头下面"),
         ([*ROWS[:5], (), *ROWS[5:]], "行挪动过"),

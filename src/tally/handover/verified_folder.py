@@ -58,7 +58,7 @@ def verify_folder(path: Path, election: Path | None) -> Verification:
     """Verify the record at `path` with all round it, and note that in its journal. Raises `Problems` as `verify`."""
     result = _one_vote(path, election)
     code, out = result.record["check_code"], out_folder(path)
-    gone = not result.figures and all(problem.code != "T607" for problem in result.problems)
+    gone = not result.figures and all(problem.code not in ("T606", "T607") for problem in result.problems)
     if gone or path.parent.resolve() != out.resolve():  # nothing follows one that is gone or replaced
         return result
     root = (election or out).parent

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bisect import bisect
-from collections.abc import Iterable, Mapping
+from collections.abc import Container, Iterable, Mapping
 from contextlib import suppress
 from pathlib import Path
 from typing import Any
@@ -60,6 +60,13 @@ def tables(cells: Mapping[str, Message]) -> dict[tuple[str, int], dict[str, Mess
     for at, row in places.items():
         parts.setdefault((row[0], bisect(heads, row) - bisect(heads, (row[0], 0))), {})[at] = cells[at]
     return parts
+
+
+def one_table_a_sheet(record: Mapping[str, Any], files: Container[str]) -> bool:
+    """Whether no sheet of these files held more than one pile of a record."""
+    piles = (pile["name"].split(" › ") for contest in record["contests"] for pile in contest.get("piles", ()))
+    sheets = [tuple(steps[:2]) for steps in piles if steps[0] in files]
+    return len(sheets) == len({*sheets})
 
 
 def _titles(cells: Cells, people: set[str]) -> dict[str, str]:

@@ -41,6 +41,7 @@ from tally.records.recorded_remarks import comparable
 from tally.records.saved_again import SEE_SIGNED, changed_since, dressed_since, listed, shown_digest
 from tally.records.store import FILE as RECORD
 from tally.records.store import REPLACED, as_typed, changed, leads_out, parse_record
+from tally.records.teams_kept import one_table_a_sheet
 from tally.records.vote_chain import outdated_problems
 from tally.sheets.appearance import but_for
 
@@ -88,12 +89,13 @@ def verify(path: Path, election: Path | None = None) -> Verification:
 
 def _as_asked_then(result: Verification, path: Path, election: Path) -> Verification:
     """Take the questions from the originals where files were saved again: sorting makes runs, and hides them. It may
-    also put blank ballots last, which a count refuses: then the originals answer altogether."""
+    also put blank ballots last, which a count refuses: then the originals answer, if no row could change tables."""
     if saved := [problem for problem in result.problems if problem.code == "T860"]:
         with laid_out(result.record, path.parent) as kept:
             if kept is not None:
                 then = _verified(result.record, path, kept / election.name, saved)
                 unfinished = {problem.code for problem in errors_among(result.problems)} == {"T338"}
+                unfinished = unfinished and one_table_a_sheet(result.record, {one.place for one in saved})
                 return then if unfinished else replace(result, asked=then.asked, problems=_one_cause(result.problems))
     return result
 
@@ -105,7 +107,8 @@ def _one_cause(problems: Sequence[Problem]) -> tuple[Problem, ...]:
     found = say("每一行的字都没有变，但行挪动过（排序、插入空行），照现在的样子读不出来")
     remedy = say("计票时的原件在 {kept} 里，取出来放回原处", kept=ORIGINALS)
     rest = (one for one in problems if one.place.partition(" › ")[0] not in moved)
-    return (*(error("T607", file, found, remedy) for file in moved), *rest)
+    said = (one for one in rest if not (moved and one.code == "T860"))  # no recount vouches for the others
+    return (*(error("T607", file, found, remedy) for file in moved), *said)
 
 
 def _by_originals(result: Verification, path: Path, election: Path) -> Verification:

@@ -250,3 +250,8 @@ def test_a_preliminary_vote_is_decided_at_its_last_place_and_not_its_last_seat()
     assert [reach.ballots for reach in reaches(record)] == [16, 1, 2]
     record = a_contest_record([90, 19], 2, 20) | {"seats": 1, "places": 2}
     assert Assertion(None, "乙", 1, 1) in assertions(record)
+
+
+def test_where_more_votes_win_nobody_is_elected_without_one() -> None:
+    record = a_contest_record([5, 3], 2, 1) | {"majority": {"need": None}}
+    assert [reach.ballots for reach in reaches(record)] == [5, 3]

@@ -26,10 +26,10 @@ from tally.domain.problem import Problems
 from tally.domain.text_file import recoded
 from tally.folder.election import FILE as ELECTION
 from tally.folder.election import read_election
+from tally.records.moved_rows import tables, teams_kept
 from tally.records.originals import original
 from tally.records.store import FILE as RECORD
 from tally.records.store import read_record
-from tally.records.teams_kept import tables, teams_kept
 from tally.sheets.appearance import WORKBOOKS, appearance, new_in
 from tally.sheets.beside_cells import FORMULA, told_beside
 from tally.sheets.format_rules import format_rules

@@ -30,6 +30,7 @@ from tally.records.count_election import count_election
 from tally.records.differences import Difference, differences
 from tally.records.handled import is_handling, with_handling
 from tally.records.late_inputs import came_since
+from tally.records.moved_rows import one_table_a_sheet
 from tally.records.older_records import comes_of_its_age
 from tally.records.originals import FILE as ORIGINALS
 from tally.records.originals import laid_out, lying_at, original
@@ -41,7 +42,6 @@ from tally.records.recorded_remarks import comparable
 from tally.records.saved_again import SEE_SIGNED, changed_since, dressed_since, listed, shown_digest
 from tally.records.store import FILE as RECORD
 from tally.records.store import REPLACED, as_typed, changed, leads_out, parse_record
-from tally.records.teams_kept import one_table_a_sheet
 from tally.records.vote_chain import outdated_problems
 from tally.sheets.appearance import but_for
 

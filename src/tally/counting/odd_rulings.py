@@ -29,8 +29,9 @@ def name_though_clear(
         if ruling.read_as in (ReadAs.APPROVE, ReadAs.COUNT):
             gives, takes = rules.chooses(name) is Choice.OTHER, False
         elif ruling.read_as is ReadAs.NAME:
-            lost = len({*name.key} - {*written_in(ruling.name, contest).key})
-            takes &= rules.roster is None and lost > (0 if name.key in keys_meant(contest.eligible) else 1)
+            meant = written_in(ruling.name, contest).key
+            confirmed = name.key in keys_meant(contest.eligible) and meant != name.key
+            takes &= rules.roster is None and (confirmed or len({*name.key} - {*meant}) > 1)
         if gives:
             found = say("票号{ballot}另选的{name}本来不算赞成，裁定给了这一票", ballot=ruling.ballot, name=name.name)
         elif takes:

@@ -36,18 +36,27 @@ def deciding_spellings(contest: Part) -> Iterator[Message]:
     for one, other in product(unopposed, [*votes][:_MOST_PEOPLE]):
         few, more = votes[one], votes[other]
         alike = len(one) == len(other) == 3 and sum(map(ne, one, other)) == 2 and one[0] != other[0] and 3 * few < more
-        near = one in written and few <= more and _one_off(one, other)
+        near = one in written and few <= more and (_one_off(one, other) or _but_for_a_note(one, other))
         if (near or alike) and ahead(votes, *bar) != ahead({**votes, other: more + few}, *bar):
             yield say("“{one}”的{votes}票要是“{other}”写错的，当选人就不同", one=one, votes=few, other=other)
 
 
+def _but_for_a_note(one: str, other: str) -> bool:
+    """Whether one name is the other with a note behind it; two notes tell two people.
+
+    >>> _but_for_a_note("钱晴（小）", "钱晴"), _but_for_a_note("钱晴（小）", "钱晴（大）")
+    (True, False)
+    """
+    return one.startswith(f"{other}（") or other.startswith(f"{one}（")
+
+
 def _one_off(one: str, other: str) -> bool:
-    """Whether two names differ in one character, or one has a character more.
+    """Whether two names differ in one character, or in their order, or one has a character more.
 
     >>> _one_off("钱晚晴", "钱晩晴"), _one_off("钱晴", "钱晚晴"), _one_off("钱晴", "钱晴"), _one_off("钱晴", "孙晚晴")
     (True, True, False, False)
     """
     short, long = sorted((one, other), key=len)
     if len(short) == len(long):
-        return sum(map(ne, one, other)) == 1
+        return sum(map(ne, one, other)) == 1 or (one != other and sorted(one) == sorted(other))
     return any(long[:at] + long[at + 1 :] == short for at in range(len(long)))

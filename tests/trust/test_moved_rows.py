@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import subprocess
+import sys
 from pathlib import Path
 
 import pytest
@@ -26,29 +28,48 @@ def exchanged(*pairs: tuple[int, int]) -> list[tuple[object, ...]]:
     return [ROWS[places.get(at, at)] for at in range(len(ROWS))]
 
 
+def sealed(folder: Path, rows: list[tuple[object, ...]]) -> None:
+    a_workbook(a_folder(folder, extra=SECOND) / "ballots.xlsx", {"选票": rows})
+    a_workbook(folder / "纪委.xlsx", {"纪委委员": [("姓名",), *((name,) for name in OTHERS)]})
+    for command in (("count", "ballots.xlsx"), ("seal",)):
+        assert (run := tally(*command, cwd=folder)).status == 0, run.err
+
+
+@pytest.mark.parametrize(("other", "status"), [(9, 0), (14, 1)])
+def test_every_means_knows_tables_by_their_titles(tmp_path: Path, other: int, status: int) -> None:
+    def unnumbered(rows: list[tuple[object, ...]]) -> list[tuple[object, ...]]:
+        return [row[1:] or row for row in (*rows[:22], rows[23], rows[23])]
+
+    sealed(tmp_path, unnumbered(ROWS))
+    a_workbook(tmp_path / "ballots.xlsx", {"选票": unnumbered(exchanged((2, other)))})
+    script = subprocess.run([sys.executable, "out/recount.py"], cwd=tmp_path, capture_output=True, check=False)
+    others = [tally(*command, cwd=tmp_path).status for command in (("verify",), ("seal", "--check"))]
+    assert [script.returncode, *others] == [status] * 3
+
+
 @pytest.mark.parametrize(
     ("rows", "said"),
     [
         (exchanged((2, 9)), ""),
-        (exchanged((2, 9), (22, 23)), "行挪动过"),  # unread, so nobody can tell whose rows these are
+        (exchanged((2, 9), (22, 23)), ""),  # the blank ballot is the last now
         (exchanged((2, 14), (22, 23)), "不在原来的表头下面"),
         (exchanged((1, 5)), "不在原来的表头下面"),
         ([*ROWS[:5], (), *ROWS[5:]], "行挪动过"),
     ],
 )
 def test_rows_stay_in_their_table(tmp_path: Path, rows: list[tuple[object, ...]], said: str) -> None:
-    a_workbook(a_folder(tmp_path, extra=SECOND) / "ballots.xlsx", {"选票": ROWS})
-    a_workbook(tmp_path / "纪委.xlsx", {"纪委委员": [("姓名",), *((name,) for name in OTHERS)]})
-    for command in (("count", "ballots.xlsx"), ("seal",)):
-        assert (run := tally(*command, cwd=tmp_path)).status == 0, run.err
+    sealed(tmp_path, ROWS)
     a_workbook(tmp_path / "ballots.xlsx", {"选票": rows})
     run = tally("verify", cwd=tmp_path)
     assert (run.status, said in run.err, "与记录没有出入" in run.err) == (bool(said), True, bool(said)), run.err
 
 
-def test_a_first_vote_that_cannot_be_read_does_not_hide_a_changed_revote(town: Path) -> None:  # noqa: F811
+@pytest.mark.parametrize("code", ["T606", "T607"])
+def test_a_first_vote_that_cannot_be_read_does_not_hide_a_changed_revote(town: Path, code: str) -> None:  # noqa: F811
     for folder, cell, text in ((town, "D16", 7), (town / REVOTE, "B2", "○")):
         book = load_workbook(folder / "ballots.xlsx")
         book.worksheets[0][cell] = text
         book.save(folder / "ballots.xlsx")
-    assert answer(town, "verify")[1] >= {"T607", "T689"}
+    for gone in ("ballots.xlsx", "out/counted.zip") if code == "T606" else ():
+        (town / gone).unlink()
+    assert answer(town, "verify")[1] >= {code, "T689"}

@@ -92,7 +92,7 @@ def test_w7_a_name_ruled_out_is_not_brought_back_by_another_box_without_a_sign(s
 
 def test_it_shares_no_code_and_stays_readable() -> None:
     lines = recount_script().decode("utf-8").splitlines()
-    assert 60 <= len(lines) <= 386
+    assert 60 <= len(lines) < 400  # as docs/check-it-yourself.md promises
     imported = {line.split()[1].split(".")[0] for line in lines if line.strip().startswith(("import ", "from "))}
     assert imported <= sys.stdlib_module_names
     assert sum("#" in line or '"""' in line for line in lines) >= 20

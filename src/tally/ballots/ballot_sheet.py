@@ -194,6 +194,7 @@ def setting_of(election: Election, where: str) -> Setting:
         folder=election.folder,
         name=where,
         contests=election.contests,
+        finished=election.finished,
     )
 
 
@@ -207,7 +208,9 @@ def read_part(part: Part, where: str, parts: int, election: Election, reading: R
     if part.grid is None:
         return
     name = place(where, part.contest.office) if parts > 1 else where
-    read = read_matrix(part.grid, part.contest, election.method, name, doubles=reading.entry)
+    read = read_matrix(
+        part.grid, part.contest, election.method, name, doubles=reading.entry, finished=election.finished
+    )
     if read.batch is None:
         from tally.ballots.hand_across import as_a_tally_sheet
 

@@ -68,13 +68,21 @@ class Sheet:
 
 
 def read_matrix(
-    grid: Grid, contest: Contest, method: Method, name: str, *, doubles: bool = False, stretch: bool = False
+    grid: Grid,
+    contest: Contest,
+    method: Method,
+    name: str,
+    *,
+    doubles: bool = False,
+    stretch: bool = False,
+    finished: bool = False,
 ) -> Sheet:
     """Read one contest's ballots from a sheet; `name` is how the pile is called in the record.
 
     With `doubles` a 票号 twice is no problem yet, nor a 备注 against the marks: an entry that is compared with another
     one may hold them. A `stretch` is a part of a file in columns: each of its rows is there because somebody wrote it,
-    its 票号 are compared with those of the whole file, and more may follow.
+    its 票号 are compared with those of the whole file, and more may follow. In a `finished` entry the last rows
+    may be blank ballots like any others.
 
     Problems: T330–T335 (headings), T330 ballots above them, T858 other headings below them,
     T336 an empty row, T337 a row without 票号, T338 an unmarked last row, T339 a cell nothing reads,
@@ -105,7 +113,7 @@ def read_matrix(
     rows = rows[filled(grid, headings.read, rows, blank)]
     problems += _without_number(grid, headings, blank, rows)
     found, tail = _unmarked(grid, headings, blank, rows, method, contest.seats)
-    problems += found if stretch else found + tail
+    problems += found if stretch or finished else found + tail
     problems += unlabelled_sums(grid, rows, headings.number, headings.candidates)
     if headings.number is not None:
         told = {problem.place for problem in found if problem.code == "T343"}

@@ -67,11 +67,12 @@ def command(
     from tally.documents.explain_change import distances
     from tally.domain.problem import error, refuse
     from tally.records.after_the_count import replaced_since
+    from tally.records.as_recorded import as_recorded
     from tally.records.audit import compare, plans
     from tally.records.late_inputs import came_since
     from tally.records.later_votes import read_handed_on
     from tally.records.store import read_record
-    from tally.records.verify import as_collected, election_of
+    from tally.records.verify import election_of
     from tally.records.waiting import read_again
 
     path, given = find_record(record, election)
@@ -79,7 +80,7 @@ def command(
     refuse([error(one.code, one.place, one.found, one.remedy) for one in replaced_since(path)])
     file = given or election_of(path, content)
     refuse(came_since(content, file.parent))
-    read = as_collected(read_handed_on(file), content)
+    read = as_recorded(read_handed_on(file), content)
     again = read_again(content, read, path.parent)
     piles = again.batches
     made = plans(read, content, piles, limit)

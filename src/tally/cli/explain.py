@@ -77,10 +77,10 @@ def command(
         console.tell(ballots_changed(record, read.folder))
         _say(console, explain_person(record, book, name, contest or ""))
         return
-    from tally.records.verify import as_collected
+    from tally.records.as_recorded import as_recorded
     from tally.records.waiting import read_again
 
-    read = as_collected(read, record)
+    read = as_recorded(read, record)
     again = read_again(record, read, path.parent)
     if ballot is not None:
         _say(console, explain_ballot(record, read, book, again, ballot, contest or ""))

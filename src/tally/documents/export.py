@@ -11,8 +11,9 @@ from tally.documents import cast_vote_records, election_results, figures, proof
 from tally.domain.problem import refuse
 from tally.folder.election import read_election
 from tally.records import understood
+from tally.records.as_recorded import as_recorded
 from tally.records.late_inputs import came_since
-from tally.records.verify import as_collected, ballot_files
+from tally.records.verify import ballot_files
 
 NAMES = {
     "sp1500-100": "election-results.json",
@@ -37,7 +38,7 @@ def exported(
     if not set(formats) - set(OF_THE_RECORD):
         return files
     refuse(came_since(record, election.parent))
-    read = as_collected(read_election(election), record)
+    read = as_recorded(read_election(election), record)
     paths = ballot_files(record, election.parent, beside)
     if "ballots" in formats:
         files.append((NAMES["ballots"], understood.as_csv(read, understood.piles_as_read(read, paths), shuffle)))

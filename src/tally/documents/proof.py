@@ -22,6 +22,7 @@ from tally.domain.count import AnyPile, Tallied
 from tally.domain.election import Contest, Election
 from tally.folder.election import read_election
 from tally.names.namesakes import written_in
+from tally.records.as_recorded import as_recorded
 from tally.records.atomic import write_atomically
 from tally.records.handled import ROW
 from tally.records.late_inputs import came_since
@@ -29,7 +30,7 @@ from tally.records.originals import laid_out
 from tally.records.plain_words import ruling_words, rulings_by_number
 from tally.records.store import FILE as RECORD
 from tally.records.understood import MARK_WORDS, VOID_TEXTS, addresses, at_hand, piles_as_counted
-from tally.records.verify import as_collected, ballot_files, election_of
+from tally.records.verify import ballot_files, election_of
 from tally.sheets.appearance import new_among, of_package
 from tally.sheets.stored_results import false_results
 from tally.sheets.table import address
@@ -119,7 +120,7 @@ def _proof_of(election: Election, record: Mapping[str, Any], folder: Path) -> by
             )
         elif kept and not at_hand(record, election.folder):
             election, files = replace(election, folder=kept), ballot_files(record, kept, folder)
-        return proof_workbook(election, record, piles_as_counted(as_collected(election, record), files))
+        return proof_workbook(election, record, piles_as_counted(as_recorded(election, record), files))
 
 
 def proof_workbook(election: Election, record: Mapping[str, Any], piles: Mapping[str, Sequence[AnyPile]]) -> bytes:

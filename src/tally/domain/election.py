@@ -211,7 +211,7 @@ class Election:
     `numbering`, `layout`, `profile` and `choices` say how ballots are read, `distinct` names files that people have
     looked at and found to be piles of their own, however alike they are (`[input]`).
     `people` are the roster's lines, `team` the proposed team (班子), `deputies` the people's deputies listed in the
-    same workbook.
+    same workbook. `finished`: a record says that all is typed, so unmarked ballots at the end are blank ones.
     """
 
     folder: Path
@@ -254,6 +254,7 @@ class Election:
     people: tuple[Person, ...] | None = None
     team: tuple[TeamMember, ...] | None = None
     deputies: tuple[str, ...] | None = None
+    finished: bool = False
 
     @property
     def preliminary(self) -> bool:

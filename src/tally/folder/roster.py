@@ -26,7 +26,7 @@ from tally.rules.book import RuleBook
 from tally.rules.electors import Electors, electors
 from tally.settings.reader import Reader
 from tally.sheets.table import Table
-from tally.sheets.workbook import open_workbook
+from tally.sheets.workbook import Workbook, open_workbook
 
 COLUMNS: Sequence[Column] = (
     Column("name", ("姓名", "name"), required=True),
@@ -157,6 +157,12 @@ class RosterFile:
     deputies: tuple[str, ...] | None = None
 
 
+def filled_sheets(workbook: Workbook) -> tuple[str, ...]:
+    """Return the sheets without the empty ones that a click adds; all of a workbook that has no others."""
+    names = workbook.sheet_names
+    return tuple(name for name in names if names[1:] and any(map(any, workbook.table(name).rows))) or names
+
+
 def read_roster_file(
     folder: Path, book: RuleBook, kinds: Sequence[str], reference: date, inputs: list[InputFile], reader: Reader
 ) -> RosterFile:
@@ -167,7 +173,7 @@ def read_roster_file(
     try:
         workbook = open_workbook(path, ROSTER)
         names = workbook.sheet_names
-        rosters = [name for name in names if name not in (TEAM_SHEET, DEPUTIES_SHEET)]
+        rosters = [name for name in filled_sheets(workbook) if name not in (TEAM_SHEET, DEPUTIES_SHEET)]
         roster = read_roster(workbook.table(rosters[0]), book, reference, kinds) if rosters else None
         team = read_team(workbook.table(TEAM_SHEET), reference) if TEAM_SHEET in names else None
         deputies = read_names(workbook.table(DEPUTIES_SHEET)) if DEPUTIES_SHEET in names else None

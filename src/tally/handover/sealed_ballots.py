@@ -26,11 +26,11 @@ from tally.domain.problem import Problem, Problems, errors_among, place
 from tally.folder.election import FILE as ELECTION
 from tally.folder.election import read_election
 from tally.records import originals, understood
+from tally.records.as_recorded import as_recorded
 from tally.records.atomic import SEAL
 from tally.records.saved_again import SHOWN, CellChange, listed
 from tally.records.seal import as_sealed
 from tally.records.store import as_typed
-from tally.records.verify import as_collected
 from tally.sheets.table import address
 from tally.sheets.workbook import TABLES, Workbook, open_workbook
 from tally.sheets.xlsx import Spreadsheet
@@ -121,7 +121,7 @@ def _changes(old: Mapping[Any, _Ballot], new: Mapping[Any, _Ballot]) -> Iterator
 
 def _then_and_now(record: Record, root: Path, out: Path) -> tuple[str, list[_Ballot], list[_Ballot]] | None:
     """Return the sealed list's name, its ballots, and those that the files hold now, listed alike."""
-    election = as_collected(read_election(root / ELECTION), record)
+    election = as_recorded(read_election(root / ELECTION), record)
     if listing := _sealed_list(election, record, out):
         then = _of_list(listing[1], election)
         piles = _read(understood.piles_as_read, election, record, then)

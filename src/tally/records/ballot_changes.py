@@ -25,11 +25,12 @@ from tally.double_entry.reconcile import Difference, Found, Matched
 from tally.double_entry.team_entry import other_figures
 from tally.folder.election import FILE as ELECTION
 from tally.folder.election import read_election
+from tally.records.as_recorded import as_recorded
 from tally.records.originals import laid_out
 from tally.records.paired_piles import in_any_order, in_one_order, of_one_kind
 from tally.records.relisted import relisted, under_present_ids, winners_respelt
 from tally.records.store import FILE, read_record
-from tally.records.verify import as_collected, inputs_of
+from tally.records.verify import inputs_of
 
 _IN_A_LINE = 5  # ballots
 Row = tuple[Message | str, tuple[Message, ...], int]  # its name, what was changed, how many of its ballots were not
@@ -64,7 +65,7 @@ def ballot_changes(
         if first is None or second is None:
             return None
         try:
-            election = as_collected(read_election(second / ELECTION), new)
+            election = as_recorded(read_election(second / ELECTION), new)
             entries = [relisted(_entry(old, first), read_election(first / ELECTION), election), _entry(new, second)]
             known = {one["id"] for one in under_present_ids(old, new)["contests"]}
             if known < {one.id for one in election.contests}:  # a contest was added
@@ -92,7 +93,7 @@ def entry_changes(election: Election, old: Entry, new: Entry) -> tuple[ContestCh
 
 def _entry(record: Mapping[str, Any], root: Path) -> Entry:
     files = {number: root / entry["path"] for number, entry in enumerate(record["inputs"])}
-    return read_entry(as_collected(read_election(root / ELECTION), record), inputs_of(record, "ballots", files))
+    return read_entry(as_recorded(read_election(root / ELECTION), record), inputs_of(record, "ballots", files))
 
 
 def _rows(matched: AnyMatched) -> Iterator[Row]:

@@ -9,7 +9,7 @@ from typing import Any
 
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, error
-from tally.folder.roster import ROSTER
+from tally.folder.roster import ROSTER, filled_sheets
 from tally.folder.team import TEAM_SHEET
 from tally.records.atomic import SEAL
 from tally.records.vote_chain import OUT
@@ -32,5 +32,5 @@ def came_or_went(path: Path, *, counted: bool) -> bool:
     if counted or not path.is_file():
         return counted != path.is_file()
     with suppress(Problems):
-        return path.name != ROSTER or open_workbook(path, ROSTER).sheet_names != (TEAM_SHEET,)
+        return path.name != ROSTER or filled_sheets(open_workbook(path, ROSTER)) != (TEAM_SHEET,)
     return True

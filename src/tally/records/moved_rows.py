@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 from bisect import bisect
-from collections.abc import Container, Iterable, Mapping
+from collections import Counter
+from collections.abc import Iterable, Mapping
 from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
 from tally.ballots.layouts.layout import kind_of
+from tally.domain.election import Contest
 from tally.domain.message import Message
 from tally.domain.problem import Problems
 from tally.domain.regex import regex
@@ -51,22 +53,26 @@ def teams_kept(
     return True
 
 
-def tables(cells: Mapping[str, Message]) -> dict[tuple[str, int], dict[str, Message]]:
-    """Return the cells by sheet and by how many rows of headings stand above them, their own too."""
+def tables(cells: Mapping[str, Message], beside: Path) -> dict[tuple[str, int], dict[str, Message]]:
+    """Return the cells by sheet and by how many rows of headings stand above them, their own too. Such a row has a
+    heading of 票号, or nothing but the title of a contest of the record in `beside`."""
+    from tally.ballots.layouts.stacked import titled
+
+    contests: tuple[Contest, ...] = ()
+    with suppress(Problems):
+        contests = read_election(beside.resolve().parent / ELECTION).contests
     places = {at: (found[1] or "", int(found[2])) for at in cells if (found := _A_CELL.fullmatch(at))}
-    words = {text for text in {*map(str, cells.values())} if not text.isdecimal() and kind_of(text) == "number"}
-    heads = sorted({row for at, row in places.items() if str(cells[at]) in words})
+    texts = {at: text for at in places if (text := str(cells[at]).partition("［")[0].strip())}  # without comments
+    words = {text for text in texts.values() if not text.isdecimal()}
+    numbers = {text for text in words if kind_of(text) == "number"}
+    titles, width = {text for text in words if titled(text, contests)}, Counter(map(places.get, texts))
+    heads = sorted(
+        {places[at] for at, text in texts.items() if text in numbers or (text in titles and width[places[at]] == 1)}
+    )
     parts: dict[tuple[str, int], dict[str, Message]] = {}
     for at, row in places.items():
         parts.setdefault((row[0], bisect(heads, row) - bisect(heads, (row[0], 0))), {})[at] = cells[at]
     return parts
-
-
-def one_table_a_sheet(record: Mapping[str, Any], files: Container[str]) -> bool:
-    """Whether no sheet of these files held more than one pile of a record."""
-    piles = (pile["name"].split(" › ") for contest in record["contests"] for pile in contest.get("piles", ()))
-    sheets = [tuple(steps[:2]) for steps in piles if steps[0] in files]
-    return len(sheets) == len({*sheets})
 
 
 def _titles(cells: Cells, people: set[str]) -> dict[str, str]:

@@ -35,6 +35,7 @@ EARLIER_SCRIPTS = frozenset(  # SHA-256 of what earlier versions left beside the
         "bb63934ef8e4ad309e4ff6a392f588340fbe748eacaa11c4eda11d84190f01f1",
         "f5deaf7fcc39b44bae633d2aecf21a91974802a27a183bcacfbd70043bd3e65b",
         "a792ea341d16226be9a1ed7138d6204ca6af9fa73bc40f9c77398a8000ecccfd",
+        "d64793193b4dd748674cd3af6803c49858b6bd9485623ddbad5b5e20d4d666e1",
     }
 )
 _NAMED = 3  # old papers of each folder

@@ -107,7 +107,7 @@ def changed_since(entry: Mapping[str, Any], now: Path, beside: Path) -> tuple[Ce
             moved = changes and _rows(old | sums) == _rows(new | sums)
             if moved and teams_kept(entry, beside, (then, now), (old, new), before.values()):
                 astray = (CellChange(say("各行的次序"), say("计票时的"), _ASTRAY),)
-                same = _rows_by_table(old) == _rows_by_table(new)
+                same = _rows_by_table(old, beside) == _rows_by_table(new, beside)
                 changes = _of_sorting(changes, entry["role"], beside) if same else astray
             written = _formulas(now)
             if changes and entry["role"] == "ballots" and written != before and _only_moved(then, before, now, written):
@@ -312,8 +312,8 @@ def _rows(cells: Mapping[str, Message]) -> Counter[tuple[tuple[str, str], ...]]:
     return Counter(tuple(sorted(row)) for row in rows.values())
 
 
-def _rows_by_table(cells: Mapping[str, Message]) -> dict[tuple[str, int], object]:
-    return {at: _rows(table) for at, table in tables(cells).items()}
+def _rows_by_table(cells: Mapping[str, Message], beside: Path) -> dict[tuple[str, int], object]:
+    return {at: _rows(table) for at, table in tables(cells, beside).items()}
 
 
 def _seen(table: Table, sheet: str, computed: Container[Cell], daily: Container[Cell]) -> Iterator[tuple[str, Message]]:

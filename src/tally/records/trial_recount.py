@@ -16,10 +16,11 @@ from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.records import understood
+from tally.records.as_recorded import as_recorded
 from tally.records.atomic import write_atomically
 from tally.records.publish import RECOUNT, recount_script
 from tally.records.store import FILE
-from tally.records.verify import as_collected, ballot_files
+from tally.records.verify import ballot_files
 
 
 def try_recount(election: Election, record: Mapping[str, Any], folder: Path) -> list[Problem]:
@@ -30,7 +31,7 @@ def try_recount(election: Election, record: Mapping[str, Any], folder: Path) -> 
     said = _objection(folder, election.folder)
     if said or (folder / understood.FILE).exists():  # ballots may have been exchanged in it, with the same sums
         files = ballot_files(record, election.folder, folder)
-        piles = understood.piles_as_read(as_collected(election, record), files)
+        piles = understood.piles_as_read(as_recorded(election, record), files)
         write_atomically(folder / understood.FILE, understood.as_csv(election, piles))
     if not said:
         return []

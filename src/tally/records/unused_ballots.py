@@ -118,7 +118,7 @@ def piles_of(record: Record, election: Election) -> list[AnyPile]:
 
 def as_counted(record: Record, folder: Path) -> Election:
     """Return the election in a folder with the numbers collected that a record was counted with."""
-    from tally.records.verify import as_collected
+    from tally.records.as_recorded import as_collected
 
     return as_collected(read_election(folder / ELECTION), record)
 

@@ -11,10 +11,7 @@ from pathlib import Path, PurePath, PurePosixPath
 from typing import Any
 
 from tally.counting.canvass import Canvass, void_before_counting
-from tally.counting.missing import Entered, number_problem, with_collected
-from tally.counting.seen_numbers import Numbers
 from tally.domain.check_code import is_whole
-from tally.domain.election import Election
 from tally.domain.frozen import frozen
 from tally.domain.installed import VERSION, edition
 from tally.domain.message import Message, say
@@ -25,12 +22,12 @@ from tally.folder.election import FILE, read_election
 from tally.folder.previous import named_files
 from tally.records import journal
 from tally.records.about_the_elected import about_the_elected
+from tally.records.as_recorded import as_recorded
 from tally.records.atomic import SEAL
 from tally.records.count_election import count_election
 from tally.records.differences import Difference, differences
 from tally.records.handled import is_handling, with_handling
 from tally.records.late_inputs import came_since
-from tally.records.moved_rows import one_table_a_sheet
 from tally.records.older_records import comes_of_its_age
 from tally.records.originals import FILE as ORIGINALS
 from tally.records.originals import laid_out, lying_at, original
@@ -88,15 +85,12 @@ def verify(path: Path, election: Path | None = None) -> Verification:
 
 
 def _as_asked_then(result: Verification, path: Path, election: Path) -> Verification:
-    """Take the questions from the originals where files were saved again: sorting makes runs, and hides them. It may
-    also put blank ballots last, which a count refuses: then the originals answer, if no row could change tables."""
-    if saved := [problem for problem in result.problems if problem.code == "T860"]:
+    """Take the questions from the originals where files were saved again: sorting makes runs, and hides them."""
+    if any(problem.code == "T860" for problem in result.problems):
         with laid_out(result.record, path.parent) as kept:
             if kept is not None:
-                then = _verified(result.record, path, kept / election.name, saved)
-                unfinished = {problem.code for problem in errors_among(result.problems)} == {"T338"}
-                unfinished = unfinished and one_table_a_sheet(result.record, {one.place for one in saved})
-                return then if unfinished else replace(result, asked=then.asked, problems=_one_cause(result.problems))
+                then = _verified(result.record, path, kept / election.name, ())
+                return replace(result, asked=then.asked, problems=_one_cause(result.problems))
     return result
 
 
@@ -291,7 +285,7 @@ def _ballots_by_kind(
     """
     with laid_out(record, beside) as kept, suppress(Problems):
         if kept is not None:
-            election = as_collected(read_election(election_of(kept / "out" / RECORD, record)), record)
+            election = as_recorded(read_election(election_of(kept / "out" / RECORD, record)), record)
             files = (kept / entry["path"], *([changed] if changed else []))
             read, *now = (read_entry(election, [as_typed(entry, one)], void_before_counting(election)) for one in files)
             if any(compare(election, read, one).differences for one in now):
@@ -341,24 +335,7 @@ def recount(
 ) -> tuple[Canvass, dict[str, Any]]:
     """Count again what a record counted; raises `Problems` when its inputs are refused now."""
     ballots, second = (inputs_of(record, role, files) for role in ("ballots", "second"))
-    return count_election(as_collected(read_election(election), record), ballots, second, again=True)
-
-
-def as_collected(election: Election, record: Mapping[str, Any]) -> Election:
-    """Return the election with the numbers of ballots (收回张数) that a record stands on, where people counted them.
-
-    Version 0.1.0 took any number of rows for them; so its records keep theirs.
-    """
-    kept = {contest.get("id"): contest.get("ballots", {}) for contest in record["contests"]}
-    numbers = {}
-    for contest in election.contests:
-        ballots = kept.get(contest.id, {})
-        collected = ballots.get("collected")
-        if isinstance(collected, int):
-            rows = [Entered("", collected, Numbers())]
-            if ballots.get("collected_from") == "given" or number_problem(election, contest, rows) is not None:
-                numbers[contest.id] = collected
-    return with_collected(election, numbers)
+    return count_election(as_recorded(read_election(election), record), ballots, second, again=True)
 
 
 def inputs_of(record: Mapping[str, Any], role: str, files: Mapping[int, Path | None]) -> list[str]:

@@ -70,6 +70,7 @@ class Setting:
     folder: Path | None = None
     name: str = ""
     contests: tuple[Contest, ...] = ()
+    finished: bool = False  # see `Election`
 
 
 Layout = Callable[[Grid, Sequence[Contest], Setting], list[Part]]

@@ -66,6 +66,7 @@ class Lists:
     handed_in: bool = False
     undrawn: bool = False
     everybody: bool = False
+    finished: bool = False  # see `Election`
 
 
 def names(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[Part]:
@@ -91,7 +92,9 @@ def names(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[Par
     problems += crossed_out_instead(grid, row, columns, contest)
     undrawn = APPROVE not in columns.values() and not any(setting.method.legend.approve)
     everybody = {*columns.values()} == {APPROVE, OPPOSE} and setting.method.legend.empty is Mark.ABSTAIN
-    lists = Lists(row, contest, columns, others, number, undrawn=undrawn, everybody=everybody)
+    lists = Lists(
+        row, contest, columns, others, number, undrawn=undrawn, everybody=everybody, finished=setting.finished
+    )
     return [spread(grid, lists).saying(*problems)]
 
 
@@ -261,7 +264,7 @@ def _nameless(grid: Grid, rows: Rows, lists: Lists) -> tuple[Flags, list[Problem
     remarks = [at for at, text in headings.items() if kind_of(text) == "remark"]
     told = abstained[grid.codes[np.array([*columns, *remarks])[:, np.newaxis], rows]].any(axis=0)
     named = np.flatnonzero(~empty)
-    followed = np.arange(len(rows)) < (int(named[-1]) if len(named) else 0)
+    followed = (np.arange(len(rows)) < (int(named[-1]) if len(named) else 0)) | lists.finished
     unsure = rows[empty & ~told & ~followed].tolist()
     problems = each(unsure, lambda row: untyped_ballot(grid, row, next(iter(columns))))
     if number is not None:

@@ -45,18 +45,18 @@ def stacked(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[P
 def _offices(grid: Grid, contests: Sequence[Contest]) -> list[tuple[int, Contest]]:
     if len(contests) < 2:
         return []
-    told = grid.told(lambda text: _titled(text, contests))
+    told = grid.told(lambda text: titled(text, contests))
     rows = np.flatnonzero(told[grid.codes].any(axis=0)).tolist() if told.sum() > 1 else []
     found = []
     for row in rows:
         filled = [text for text in grid.row_texts(row) if text.strip()]
-        contest = _titled(filled[0], contests) if len(filled) == 1 else None
+        contest = titled(filled[0], contests) if len(filled) == 1 else None
         if contest is not None:
             found.append((row, contest))
     return found
 
 
-def _titled(text: str, contests: Sequence[Contest]) -> Contest | None:
+def titled(text: str, contests: Sequence[Contest]) -> Contest | None:
     """Return the contest that a title names: 一、党委委员选票（应选7名）."""
     title = _TITLE.fullmatch(text.strip()) if len(text) <= _LONGEST else None
     return named_contest(text, contests) or (named_contest(title[1], contests) if title else None)

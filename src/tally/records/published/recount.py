@@ -312,7 +312,14 @@ def lines_of(path: Path) -> dict[str, str]:
     return {place: "|".join(map(str.strip, row)).rstrip("|") for place, row in rows if any(map(str.strip, row))}
 
 
-def as_counted(entry: Part, folder: Path, kept: Path) -> tuple[Path | None, str]:
+def in_any_order(lines: dict[str, str], offices: str) -> Counter[tuple[str, str, str]]:
+    """排序不改变的：有哪些行，各在哪张工作表、哪种选票的标题下面。“行”一列不必带着排。"""
+    number, title = r"^\d+\b" if any(line.startswith("行|") for line in lines.values()) else "^", ""
+    under = [title := x if re.fullmatch(rf"\|*[^|]*({offices})[^|]*", plain(x)) else title for x in lines.values()]
+    return Counter((at.rpartition(" ")[0] or at, under[n], re.sub(number, "", lines[at])) for n, at in enumerate(lines))
+
+
+def as_counted(entry: Part, folder: Path, kept: Path, record: Part) -> tuple[Path | None, str]:
     """返回计票时的那个文件，和它若变了要说的话；后来变了的，数留存在 counted.zip 里的原件。"""
     name, now, inside = entry["path"], folder / entry["path"], entry["path"].replace("../", "__/")
     files = [one for one in (now, kept / inside, kept / "counted" / inside) if one.is_file()]  # 或连文件夹重新压缩过
@@ -324,8 +331,8 @@ def as_counted(entry: Part, folder: Path, kept: Path) -> tuple[Path | None, str]
             show(f"此前的记录 {name} {'变过，结果相同' if now.is_file() else '没有一起拷来'}：这里只复核这一次")
             return same[0], ""
         old, new = lines_of(same[0]), lines_of(now)
-        number = r"^\d+\b" if any(line.startswith("行|") for line in old.values()) else "^"  # 排序不必带着“行”
-        then, rows = (sorted((at.split(" ")[0] or at, re.sub(number, "", x[at])) for at in x) for x in (old, new))
+        offices = "|".join(re.escape(plain(one[key])) for one in record["contests"] for key in ("office", "id"))
+        then, rows = in_any_order(old, offices), in_any_order(new, offices)
         like = {at: re.sub(r"(?<![^|])(?=（公式）)", "[^|]*", re.escape(old[at])) for at in old}  # 保存时才算出的公式
         if changed := [at for at in old | new if then != rows and not re.fullmatch(like.get(at, ""), new.get(at, ""))]:
             return same[0], f"文件 {name} 计票以后改动过：{'、'.join(changed[:9])}；上面数的是留存的原件"
@@ -361,10 +368,10 @@ def compare(path: Path, folder: Path, kept: Path) -> list[str]:
     TOLD.update((person(NOTE.sub("", one)), NOTE.findall(one)[-1]) for one in people if NOTE.search(one))
     signs = ((word, one) for word in [*ENGLISH][:3] for one in record["method"]["legend"][ENGLISH[word]])
     show("符号照记录这样计，请与选票上的说明对照：", "、".join(f"{one or '空白'} {word}" for word, one in signs))
-    for entry, (found, problem) in ((one, as_counted(one, folder, kept)) for one in record["inputs"]):
+    for entry, (found, problem) in ((one, as_counted(one, folder, kept, record)) for one in record["inputs"]):
         wrong, files = wrong + ([problem] if problem else []), files | ({entry["path"]: found} if found else {})
         sheets = sheets_of(found) if found is not None and entry["role"] == "roster" else {}
-        for rows in [sheets[one] for one in sheets if one not in ("班子", "人大代表")][:1]:  # 名册上每个姓名有几个人
+        for rows in [rows for at, rows in sheets.items() if at not in ("班子", "人大代表") and any(map(any, rows))][:1]:
             every = ((top, at, person(one)) for top, row in enumerate(rows) for at, one in enumerate(row))
             top, at = next((top, at) for top, at, one in every if one.strip(":*") in ("姓名", "name"))
             roster = Counter(person(row[at]).split("（")[0] for row in rows[top + 1 :] if row[at:] and row[at].strip())

@@ -12,7 +12,8 @@ from hypothesis import strategies as st
 
 from building import NAMES, a_folder
 from tally.ballots.text_blocks import is_long, read_text_blocks
-from tally.counting.pieces import Piece, PieceCount, count_piece, count_text
+from tally.counting.cutting import Piece
+from tally.counting.pieces import PieceCount, count_piece, count_text
 from tally.domain.election import Election
 from tally.folder.election import read_election
 from tally.sheets import delimited

@@ -69,16 +69,18 @@ def test_the_recount_of_a_layout_that_it_cannot_read_misses_no_ballots(tmp_path:
     assert ("本程序读不全它" in said.decode(), "少了票" in said.decode()) == (True, False)
 
 
-@pytest.mark.parametrize(("misspelt", "asked"), [(2, True), (0, False)])
-def test_a_name_written_in_whose_second_spelling_decides(misspelt: int, asked: bool, tmp_path: Path) -> None:
-    names = [*["钱晩晴"] * misspelt, *["钱晚晴"] * (7 - misspelt)]
+@pytest.mark.parametrize(
+    ("slip", "misspelt", "asked"), [("钱晩晴", 2, True), ("钱晴晚", 2, True), ("钱晩晴", 0, False)]
+)
+def test_a_name_written_in_whose_second_spelling_decides(slip: str, misspelt: int, asked: bool, tmp_path: Path) -> None:
+    names = [*[slip] * misspelt, *["钱晚晴"] * (7 - misspelt)]
     marks = ["×○○×"] * 3 + ["○×○×"] + ["○○××"] * 3
     a_whole_folder(tmp_path, [*((*row, name, "○") for row, name in zip(marks, names, strict=True)), *TEN[:2], "○○××"])
     tally("count", "ballots.xlsx", cwd=tmp_path)
     assert ("要是“钱晚晴”写错的" in tally("verify", cwd=tmp_path).err) == asked
     tally("report", "--only", "D22", "--format", "txt", cwd=tmp_path)
     printed = "".join(word for paper in tmp_path.glob("out/D22*") for word in paper.read_text("utf-8").split())
-    assert ("“钱晩晴”的2票要是“钱晚晴”写错的，当选人就不同；现在是按两个人计的" in printed) == asked
+    assert (f"“{slip}”的2票要是“钱晚晴”写错的，当选人就不同；现在是按两个人计的" in printed) == asked
 
 
 @pytest.mark.parametrize("sealed", [False, True])

@@ -19,7 +19,8 @@ from building import NAMES, a_count, a_folder
 from tally.ballots.ballot_file import BallotFile
 from tally.ballots.columnar import Stretch
 from tally.counting import pieces as room
-from tally.counting.pieces import Piece, PieceCount, PileCount, count_piece, count_text, cut, joined
+from tally.counting.cutting import Piece, cut
+from tally.counting.pieces import PieceCount, PileCount, count_piece, count_text, joined
 from tally.counting.seen_numbers import Numbers
 from tally.domain.count import Tallied
 from tally.domain.election import Election, InputFile

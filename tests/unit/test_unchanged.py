@@ -13,8 +13,8 @@ import pytest
 
 from building import NAMES, a_folder
 from tally.counting import piles as room
+from tally.counting.cutting import Piece
 from tally.counting.engine import InThisProcess, Load, run
-from tally.counting.pieces import Piece
 from tally.counting.piles import Counted, read_piles
 from tally.counting.unchanged import Unchanged
 from tally.domain.election import Election, InputFile

@@ -42,6 +42,7 @@ from tally.ballots.senders import Senders
 from tally.ballots.spread_notes import spread_notes
 from tally.ballots.stray_names import stray_names
 from tally.ballots.unread_words import OTHER_PAPERS, unread_words
+from tally.ballots.unused_text import Unused, whole_sheet
 from tally.domain.ballot import Batch
 from tally.domain.count import AnyPile
 from tally.domain.election import Contest, Election, InputFile
@@ -82,6 +83,7 @@ class BallotFile:
     covered: tuple[OnCover, ...] = ()
     senders: tuple[Senders, ...] = ()
     totals: tuple[tuple[str, Noted], ...] = ()
+    unused: tuple[Unused, ...] = ()
 
 
 def read_ballot_file(
@@ -157,6 +159,11 @@ def read_workbook(
     reading.problems += summed
     ballots = sum(pile.ballots for pile in reading.piles)
     by_hand = (*reading.aside, *reading.figures)
+    others = {
+        grid.sheet: grid
+        for grid in (*by_hand, *(grid for grid, _ in reading.across))
+        if not is_read(grid, reading.piles)
+    }
     return BallotFile(
         InputFile("ballots", shown, workbook.sha256, ballots, target.part),
         tuple(reading.piles),
@@ -171,6 +178,7 @@ def read_workbook(
         ),
         tuple(reading.senders),
         tuple(not_their_own(by_hand, reading.piles, election, reading.problems)),
+        (*reading.unused, *(one for grid in others.values() for one in whole_sheet(grid))),
     )
 
 

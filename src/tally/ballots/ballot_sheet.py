@@ -35,6 +35,7 @@ from tally.ballots.set_apart import set_apart
 from tally.ballots.spread_notes import spread_notes
 from tally.ballots.stray_names import stray_names
 from tally.ballots.unread_words import unread_words
+from tally.ballots.unused_text import Unused, beside_ballots, beside_figures
 from tally.ballots.void_pile import called_void
 from tally.ballots.which_layout import parts_of
 from tally.domain.ballot import Batch, Marks
@@ -65,6 +66,7 @@ class Reading:
     across: list[tuple[Grid, Contest]] = field(default_factory=list)  # sheets with votes under the names
     loose: list[Problem] = field(default_factory=list)  # said where no other figure of the file is doubted
     senders: list[Senders] = field(default_factory=list)
+    unused: list[Unused] = field(default_factory=list)
     refused: set[str] = field(default_factory=set)
     problems: list[Problem] = field(default_factory=list)
     known: bool = False
@@ -147,6 +149,10 @@ def read_sheet(
         own_texts = [] if any(part.profile for part in parts) else [*own_names(election), *quoted]
         apart = set_apart(grid, parts, piles, election) if own_texts and not skip else {}
         written = [key for part in parts for pile in part.tallied for key in pile.count.write_ins]
+        if any(part.tallied for part in parts):
+            reading.unused += beside_figures(grid, written, own_names(election))
+        elif not any(part.profile or part.contest.id in skip for part in parts):
+            reading.unused += beside_ballots(whole, piles, tables, own_names(election))
         unclear, notes = bracketed(grid, piles, tables, election.contests, written)
         reading.note(
             taken_back(grid, piles)

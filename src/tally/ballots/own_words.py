@@ -89,7 +89,7 @@ def other_figures(grid: Grid, election: Election) -> Iterator[Problem]:
     another majority (T878)."""
     if election.previous or election.preliminary:
         return
-    titles = _stating(grid, "选设到席发参半差")
+    titles = _stating(grid, "选设到席发参半差额")
     for said in _against_the_ballot(titles, f"{grid.file} {grid.sheet}", election.contests):
         yield _otherwise(election, grid.place(), said, say("对照选举办法，核对应选名额和候选人"))
     if not election.title and len(election.contests) == 1:

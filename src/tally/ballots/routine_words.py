@@ -12,7 +12,7 @@ from unicodedata import normalize
 from tally.domain.election import Election
 from tally.names.titles import is_likely_name
 
-_ON_THE_FORM = "每得一票画一笔，五笔一个“正”字；部分无效指该栏无法辨认。一名候选人四项相加应等于有效票数。"  # KIT
+ON_THE_FORM = "每得一票画一笔，五笔一个“正”字；部分无效指该栏无法辨认。一名候选人四项相加应等于有效票数。"  # KIT
 HELP = (  # on the cover of the entry workbook
     "每张选票一行，票号照点票时编的号填写；灰色的列和“合计”行由表格自己算，不会读入。",
     "符号从下拉列表里选；选票上怎样画就怎样录：两个符号都录（如 ○×），看不清的录“无法辨认”。",
@@ -72,7 +72,7 @@ def is_routine(text: str, names: Iterable[str] = ()) -> bool:
     >>> [is_routine(text) for text in ("柳溪镇党委委员选票录入表", "计票人：罗白云", "计票人：罗白云 后两列弄拧了")]
     [True, True, False]
     """
-    if text.lstrip("0123456789. ") in HELP or text in (*VERDICTS, _ON_THE_FORM):
+    if text.lstrip("0123456789. ") in HELP or text in (*VERDICTS, ON_THE_FORM):
         return True
     text = text.replace("_", "")  # the blank lines of a form
     for name in sorted(names, key=len, reverse=True):

@@ -50,7 +50,7 @@ _HINTS = frozenset("+删测撕补正票张行反错串调换倒为是投算计�
 # Compiled when first needed: most sheets have no note.
 _NUMBER = r"[\d一二两三四五六七八九十]{1,5}"
 _HARMLESS = (
-    r".*第\d+页|.{0,8}([组团箱村]|支部|社区)|[上下]午|\d+:\d\d"
+    r".*第\d+页|.{0,8}([组团箱村]|支部|社区)|[主分]会场|[上下]午|\d+:\d\d"
     r"|[正 ]+[止下丅丁T一]?|\w{0,3}\W?画?正字\W?"
     r"|[^\w*※△▲★☆!#〃′\"“”'‘’↑↓]*|无(异常)?|正[常确]|合格|(?i:.k)|补录|(全部?|均)?(赞成|同意)|代写|(少选|只选|弃权(?=\d))了?([\d一二两三四五六]+[人名个])?"
     r"|(已|[两双]人)?(与原票)?([核复][对核]|录入?|抽查|唱票|对照)?[,，]?(与?原票)?(无误|一致|相符|√)?"
@@ -107,6 +107,7 @@ _OF_A_PART = (
 )
 _OF_THE_OTHER = "两[张种]选?票[都均]|[党纪]委(委员)?的?选?票[也上]?(有|无效|作废)"
 _ON_BOTH = r"\d号[^。]{0,30}(两[种类]|党委.{0,4}纪委)[^。，,]{0,8}(?<!部分)(无效|作废)"  # one sheet cannot show that
+_A_CHECK_LIST = "票号 是否已?(抽查|复核|核对|录入)"
 _A_SIGN = "^[^没未无不]*[○√圈勾钩]"
 _UNCLEAR = "不清|模糊|涂|划[掉去]|难辨"
 OTHER_PAPERS = "[议日流]程|名[册单]|签到|主持|办法|须知|座[位次]|简[历介]|分工"  # sheets that have words of their own
@@ -168,6 +169,8 @@ def _notes(rows: Iterable[dict[Cell, str]], names: Sequence[str], *, wide: bool)
     """
     people, remarks = False, set[int]()
     for row in rows:
+        if len(row) == 2 and re.fullmatch(_A_CHECK_LIST, " ".join(row.values())):
+            continue  # the answers below are what matters
         if len(row) <= 2:
             people = people and len(row) == 2
             yield from ((cell, text) for cell, text in row.items() if len(text) > 2)

@@ -8,6 +8,7 @@ from typing import Annotated
 import typer
 
 from tally.cli.console import Console, ElectionPath, with_console
+from tally.cli.result import show_unused
 from tally.cli.usage import MisuseError
 from tally.domain.message import say
 from tally.domain.problem import Problems, error
@@ -52,7 +53,7 @@ def command(
         console.wrote(to, say("已写入 {path}（{ballots}张）", path=to, ballots=rows))
         return
     read = read_election(find_election(election, source))
-    tables, remarks = tables_of(read, wanted)
+    tables, remarks, unused = tables_of(read, wanted)
     if len(tables) > 1 and not folder:
         found = say("文件里有{contests}的选票，一个文件只能装一种", contests=tuple(tables))
         raise Problems(
@@ -64,4 +65,5 @@ def command(
         note_made(read.folder, to, [wanted.file], remarks)
         compared_files.keep(read.folder / "out", [to])
         console.wrote(to, say("已写入 {path}（{ballots}张）", path=to, ballots=table.num_rows))
+    show_unused(console, unused)
     console.tell(remarks)

@@ -18,7 +18,7 @@ from tally.cli.asking import check_legend, seats_of
 from tally.cli.collected import Collected, with_collected
 from tally.cli.console import Console, ElectionPath, with_console
 from tally.cli.progress import bar
-from tally.cli.result import leave, unsaid
+from tally.cli.result import leave, show_unused, unsaid
 from tally.cli.season import count_all, is_name
 from tally.cli.usage import MisuseError
 from tally.domain.message import say
@@ -226,6 +226,7 @@ def count_place(
     inputs = [*map(asdict, (*election.inputs, *counted.rulings.inputs, *counted.inputs, *entered.second))]
     record = {"inputs": inputs, "entry": partial["entry"], "rulings": partial["rulings"]}
     around = not_counted(election, record, said=counted.problems)
+    show_unused(console, counted.unused)
     console.tell((*noted, *counted.problems, *remarks, *around, *earlier, *called_alike(counted.inputs, place)))
     unsaid(console, (*counted.problems, *remarks))
 

@@ -10,6 +10,7 @@ import typer
 
 from tally.cli.collected import Collected, with_collected
 from tally.cli.console import Console, ElectionPath, with_console
+from tally.cli.result import show_unused
 from tally.cli.usage import MisuseError
 from tally.domain.message import say
 from tally.domain.problem import refuse
@@ -109,6 +110,7 @@ def command(
     _journal(console, read, (a, b), compared, settled=apply is not None)
     if target is not None:
         console.wrote(target)
+    show_unused(console, (one for entry in compared.entries for one in entry.unused))
     console.tell(remarks)
     if not agree and apply is None:
         raise typer.Exit(DIFFER)

@@ -13,6 +13,7 @@ from tally.domain.message import say
 from tally.domain.problem import Problem, Severity
 
 if TYPE_CHECKING:
+    from tally.ballots.unused_text import Unused
     from tally.counting.canvass import Canvass
 
 NEEDS_PEOPLE = 3
@@ -50,12 +51,21 @@ def leave(
         if not console.quiet:
             console.show(result_table(record, console.translate, one_cell_off(canvass)))
         console.wrote(written)
+    show_unused(console, canvass.unused)
     console.tell((*canvass.remarks, *remarks))
     unsaid(console, canvass.remarks)
     if not console.quiet:
         console.tell(thoughts)
     if canvass.needs_people:
         raise typer.Exit(NEEDS_PEOPLE)
+
+
+def show_unused(console: Console, unused: Iterable[Unused]) -> None:
+    """Put before the counters what else their files hold."""
+    from tally.ballots.unused_text import account
+
+    for line in account(unused, whole=console.verbose):
+        console.note(line)
 
 
 def unsaid(console: Console, remarks: Iterable[Problem]) -> None:

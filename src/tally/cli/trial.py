@@ -13,7 +13,7 @@ from tally.cli.ballots_alone import Line, ballots_alone
 from tally.cli.collected import numbers_collected
 from tally.cli.console import Console
 from tally.cli.progress import bar
-from tally.cli.result import NEEDS_PEOPLE
+from tally.cli.result import NEEDS_PEOPLE, show_unused
 from tally.domain.legend import LEGENDS
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, error, refuse, warning
@@ -83,6 +83,7 @@ def try_count(
         for sentence in one_cell_off(canvass) if record["entry"] == "single" else ():
             console.show(sentence)
         console.show(say("试算，什么也没有写。正式计票先建选举目录：{line}", line=line))
+    show_unused(console, canvass.unused)
     remarks = (one for one in canvass.remarks if not is_of_a_folder(one.code, one.place))
     console.tell(_of_the_line(one) for one in (*remarks, *strange) if one.code != "T403")  # the page says it
     if canvass.needs_people:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import field, replace
 
+from tally.ballots.unused_text import Unused
 from tally.counting.decide import could_change, decide, void
 from tally.counting.exchanged import exchange_problems
 from tally.counting.identities import identity_problems
@@ -88,6 +89,7 @@ class Canvass:
     quorum: Quorum
     results: tuple[ContestResult, ...]
     remarks: tuple[Problem, ...]
+    unused: tuple[Unused, ...] = field(default=(), compare=False)  # of the ballot files; no record has it
 
     @property
     def needs_people(self) -> bool:

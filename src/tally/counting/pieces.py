@@ -1,11 +1,11 @@
-"""The count cut into pieces of work: one ballot file, or one block of a long one, and the figures it gives.
+"""The figures that one piece of work gives: a ballot file, or one block of a long one.
 
 A piece goes to wherever it is counted and its count comes back; both are small and can be pickled.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
 from functools import lru_cache
 from pathlib import Path
@@ -23,6 +23,8 @@ from tally.ballots.rulings import rulings_beside
 from tally.ballots.senders import Senders
 from tally.ballots.team_column import by_team
 from tally.ballots.text_blocks import BLOCK_SIZE, is_long, read_text_blocks
+from tally.ballots.unused_text import Unused
+from tally.counting.cutting import Piece
 from tally.counting.exchanged import exchange_problems
 from tally.counting.kernel import count
 from tally.counting.pages import as_one_pile, told_of_pages
@@ -41,31 +43,11 @@ from tally.domain.problem import Problem, Problems, place
 from tally.domain.ruling import Ruling
 from tally.sheets.delimited import NotPlainError
 from tally.sheets.grid import Grid
-from tally.sheets.parquet import COLUMNAR, Block, ColumnFile, sha256_of
-from tally.sheets.paths import SheetPath, shown_path, stamp_of
+from tally.sheets.parquet import Block, ColumnFile, sha256_of
+from tally.sheets.paths import stamp_of
 from tally.sheets.table import Table
-from tally.sheets.workbook import Workbook
 
 MOST_PROBLEMS = 1000  # of one piece; whoever mends that many starts again
-
-
-@frozen
-class Piece:
-    """A file, or of a file in columns one block (its hash is then taken elsewhere).
-
-    `stamp` tells whether the file that a process sees at its path, on whatever machine, is the one that was cut.
-    With `keep` the ballots come back beside their count. An `entry` is one typist's, to be compared with another: its
-    rulings are left aside, and what the other entry will settle is no problem yet.
-    """
-
-    target: SheetPath
-    shown: str
-    size: int = 0
-    block: Block | None = None
-    stamp: tuple[int, ...] | None = None
-    keep: bool = False
-    entry: bool = False
-    opened: Workbook | None = None
 
 
 @frozen(eq=False)
@@ -115,42 +97,12 @@ class PieceCount:
     covered: tuple[OnCover, ...] = ()  # and such on its cover
     senders: tuple[Senders, ...] = ()
     totals: tuple[tuple[str, Noted], ...] = ()  # by contest: sums beside its ballots that these do not give
+    unused: tuple[Unused, ...] = ()
 
     @property
     def ballots(self) -> int:
         """Return the number of ballots read."""
         return sum(pile.read for pile in self.piles)
-
-
-def cut(
-    election: Election, targets: Iterable[SheetPath], *, keep: bool = False, entry: bool = False
-) -> tuple[list[Piece], list[Problem]]:
-    """Cut the files into pieces, in order; those whose ballots are kept stay whole.
-
-    Problems: those of a file in columns that cannot be opened.
-    """
-    pieces: list[Piece] = []
-    problems: list[Problem] = []
-    for target in targets:
-        shown = shown_path(target.file, election.folder)
-        if keep or target.file.suffix.lower() not in COLUMNAR:
-            whole = Piece(target, shown, _size(target), stamp=stamp_of(target.file), keep=keep, entry=entry)
-            pieces.append(whole)
-            continue
-        try:
-            stamp = stamp_of(target.file)
-            file = ColumnFile(target.file, shown)
-            pieces += [Piece(target, shown, block.rows, block, stamp) for block in file.blocks()]
-        except Problems as refused:
-            problems += refused.problems
-    return pieces, problems
-
-
-def _size(target: SheetPath) -> int:
-    try:
-        return target.file.stat().st_size
-    except OSError:
-        return 0
 
 
 def count_piece(election: Election, piece: Piece, skip: frozenset[str], rulings: Sequence[Ruling]) -> PieceCount:
@@ -217,6 +169,7 @@ def _count(election: Election, piece: Piece, skip: frozenset[str], rulings: Sequ
         totals=read.totals,
         covered=read.covered,
         senders=read.senders,
+        unused=read.unused,
     )
 
 

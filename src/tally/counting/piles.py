@@ -17,14 +17,16 @@ from tally.ballots.ballot_numbers import row_number
 from tally.ballots.paths import find_ballot_files
 from tally.ballots.rulings import Rulings, left_in_folder, read_rulings
 from tally.ballots.senders import sent_twice
+from tally.ballots.unused_text import Unused
 from tally.counting.canvass import Pile
+from tally.counting.cutting import Piece, cut
 from tally.counting.duplicates import cells_named_twice, numbers_given_twice
 from tally.counting.engine import Engine, Load, here, run
 from tally.counting.figures_twice import figures_given_twice
 from tally.counting.identities import identity_problems
 from tally.counting.left_over import told_of_left_over
 from tally.counting.other_contest import told_of_other_contest
-from tally.counting.pieces import Piece, PieceCount, PileCount, count_piece, cut, joined
+from tally.counting.pieces import PieceCount, PileCount, count_piece, joined
 from tally.counting.piles_twice import ballots_given_twice, is_copy, told_apart
 from tally.counting.rulings import apply_rulings, is_ruled, not_once, on_other_files
 from tally.counting.unchanged import Unchanged, elsewhere_problems, seen_elsewhere
@@ -75,6 +77,7 @@ class Counted:
     problems: tuple[Problem, ...]
     sheets: tuple[Table, ...] = ()
     refused: frozenset[str] = frozenset()
+    unused: tuple[Unused, ...] = ()
 
     @property
     def counts(self) -> dict[str, tuple[Pile, ...]]:
@@ -168,7 +171,8 @@ def read_piles(
     problems += ruled.problems
     problems += [] if entry or scope is Scope.SOME else left_in_folder(election, {target.file for target in targets})
     placed = tuple(replace(file, path=recorded_path(target.file, election.folder)) for target, file in inputs.items())
-    return Counted(piles, placed, ruled, tuple(problems), sheets, refused)
+    unused = tuple(one for _, count in parts for one in count.unused)
+    return Counted(piles, placed, ruled, tuple(problems), sheets, refused, unused)
 
 
 def _count_pieces(

@@ -16,7 +16,8 @@ from collections.abc import Iterable, Mapping, Sequence
 from pathlib import Path
 from platform import node
 
-from tally.counting.pieces import Piece, PieceCount
+from tally.counting.cutting import Piece
+from tally.counting.pieces import PieceCount
 from tally.domain.election import InputFile
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, error

@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from typing import TYPE_CHECKING, Any
 
+from tally.ballots.unused_text import account
 from tally.desk.access import TYPISTS
 from tally.desk.announcement import has_open_seats
 from tally.desk.answers import Answers, go_to, with_answers
@@ -21,7 +22,7 @@ from tally.desk.wire import as_sent
 from tally.documents.context import view
 from tally.documents.screen import to_check
 from tally.documents.sources import OUT
-from tally.domain.message import Message, say
+from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, Severity, error
 from tally.folder.election import FILE, read_election
 from tally.records.after_the_count import ballots_changed
@@ -39,6 +40,7 @@ if TYPE_CHECKING:
     from starlette.responses import Response
     from starlette.routing import BaseRoute
 
+    from tally.counting.canvass import Canvass
     from tally.desk.desk import Desk, Slipped
     from tally.desk.pages import Pages
     from tally.domain.election import Contest, Election
@@ -122,7 +124,7 @@ class CountPages:
             with suppress(Problems):  # whoever prints need not be who pressed the button
                 canvass, _ = recount(record, folder / FILE, files)
                 said = (*canvass.remarks, *second_thoughts(canvass, record), *changed)
-                return self._shown(record, [*dict.fromkeys(said)], one_cell_off(canvass))
+                return self._shown(record, [*dict.fromkeys(said)], canvass)
         return self._shown(record, changed)
 
     def count(self, request: Request, answers: Answers) -> Response:
@@ -137,22 +139,24 @@ class CountPages:
         _, told = publish(record, self.desk.folder / OUT, election, paths, asked=bool(thoughts))
         self.pages.changed()
         said = (*canvass.remarks, *told, *thoughts, *typed_in_another_order(self.desk, election))
-        return self._shown(record, said, one_cell_off(canvass), needs_people=canvass.needs_people)
+        return self._shown(record, said, canvass, needs_people=canvass.needs_people)
 
     def _shown(
         self,
         record: Mapping[str, Any] | None,
         remarks: Sequence[Problem] = (),
-        to_look_at: Iterable[Message] = (),
+        canvass: Canvass | None = None,
         *,
         needs_people: bool = False,
     ) -> Response:
         contests = [] if record is None else record["contests"]
+        lines = [*to_check(record, one_cell_off(canvass) if canvass else ())] if record else []
         return self.pages.show(
             "count.html",
             result=None if record is None else view(record, self.pages.translate),
             problems=self.pages.problems(one for one in remarks if one.severity is not Severity.INFO),
-            to_check=[one.render(self.pages.translate) for one in to_check(record, to_look_at)] if record else [],
+            to_check=[one.render(self.pages.translate) for one in lines],
+            unused=[one.render(self.pages.translate) for one in account(canvass.unused if canvass else (), whole=True)],
             needs_people=needs_people,
             open_doubts=any(contest["doubtful"]["could_change_result"] for contest in contests),
             again=has_open_seats(record or {}),

@@ -21,6 +21,7 @@ from tally.ballots.hand_results import is_read
 from tally.ballots.headings import read_headings
 from tally.ballots.paths import still_open
 from tally.ballots.rulings import left_behind
+from tally.ballots.unused_text import Unused
 from tally.ballots.versions import other_versions
 from tally.documents.ballot_workbook import refuse_unfit, write_workbook
 from tally.domain.ballot import Batch
@@ -37,8 +38,8 @@ WRITTEN = frozenset({".parquet", ".arrow", ".feather", ".csv", ".xlsx"})
 TEXTUAL = frozenset({".csv", ".xlsx"})  # of whose cells none says of what type it is
 
 
-def tables_of(election: Election, target: SheetPath) -> tuple[dict[str, Any], list[Problem]]:
-    """Return each contest's ballots of one file as an Arrow table, by contest id, and what is to be said.
+def tables_of(election: Election, target: SheetPath) -> tuple[dict[str, Any], list[Problem], tuple[Unused, ...]]:
+    """Return each contest's ballots of one file as an Arrow table, by contest id, what is to be said, and the rest.
 
     Raises `Problems`: those of reading it, T481 ballots that no table shows (given by their number alone, or a team's
     figures), T482 nothing to convert, T483 ballots of one contest in several places.
@@ -61,7 +62,7 @@ def tables_of(election: Election, target: SheetPath) -> tuple[dict[str, Any], li
     }
     rulings = left_behind(election, (sheet for _, sheet in read.sheets))
     beside = _in_other_sheets(election, target) if target.sheet else []
-    return tables, [*read.problems, *beside, *rulings, *other_versions(election, [shown])]
+    return tables, [*read.problems, *beside, *rulings, *other_versions(election, [shown])], read.unused
 
 
 def _in_other_sheets(election: Election, target: SheetPath) -> list[Problem]:

@@ -9,6 +9,7 @@ from tally.ballots.ballot_file import AGREEMENT, AGREEMENT_HEADINGS
 from tally.ballots.headings import folded
 from tally.ballots.paths import find_ballot_files
 from tally.ballots.rulings import left_behind
+from tally.ballots.unused_text import Unused
 from tally.counting.kernel import count
 from tally.counting.piles import Counted
 from tally.domain.count import AnyPile, Tallied
@@ -43,9 +44,9 @@ def second_entry(
     skip: frozenset[str],
     certified: Certified,
     converted: Converted,
-) -> tuple[tuple[InputFile, ...], tuple[Problem, ...]]:
+) -> tuple[tuple[InputFile, ...], tuple[Problem, ...], tuple[Unused, ...]]:
     """Compare a second entry with what of the first, read from `paths`, is no agreed entry already; return its files,
-    and a problem for each difference.
+    a problem for each difference, and what else it holds.
 
     Where any of them is a copy of the first entry, there is no second one, and no file is returned.
 
@@ -55,15 +56,15 @@ def second_entry(
     """
     mixed = [file for file in find_ballot_files(election, [*paths, *second])[1] if file.code == "T327"]
     if mixed:
-        return (), tuple(mixed)
+        return (), tuple(mixed), ()
     try:
         theirs = read_entry(election, second, skip)
         if errors_among(first.problems):
-            return (), ()  # they are said already; there is nothing to compare with
+            return (), (), ()  # they are said already; there is nothing to compare with
         mine = entry_of(election, first)
         compared = compare(election, mine if certified.whole else mine.without(certified.files), theirs)
     except Problems as refused:
-        return (), refused.problems
+        return (), refused.problems, ()
     entries = compared.entries
     problems: list[Problem] = []
     for contest in compared.matched:
@@ -71,14 +72,18 @@ def second_entry(
         if contest.differences:
             problems += _approvals(election, contest.contest, entries)
     if copies := copied_files(election, *entries, converted):
-        return (), (*problems, *copies)
+        return (), (*problems, *copies), ()
     problems += saved_again(election, *entries)
     problems += left_behind(election, theirs.sheets, first.rulings.rulings)
     said = [(problem.code, problem.found) for problem in first.problems]
     problems += (
         one for one in theirs.problems if one.severity is Severity.WARNING and (one.code, one.found) not in said
     )
-    return tuple(replace(file, role="second", ballots=None) for file in entries[1].files), tuple(problems)
+    return (
+        tuple(replace(file, role="second", ballots=None) for file in entries[1].files),
+        tuple(problems),
+        theirs.unused,
+    )
 
 
 def _difference(found: Found) -> Problem:

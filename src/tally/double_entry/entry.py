@@ -15,6 +15,7 @@ from tally.ballots.ballot_columns import TIMES_HEADING, VOID_HEADING, meanings
 from tally.ballots.ballot_numbers import number_key
 from tally.ballots.headings import SIGN, WRITE_IN
 from tally.ballots.rulings import Rulings
+from tally.ballots.unused_text import Unused
 from tally.counting.piles import Counted, Scope, read_piles
 from tally.domain.ballot import Batch, Choice, WriteIn
 from tally.domain.count import AnyPile, Tallied
@@ -114,6 +115,7 @@ class Entry:
     per_file: bool = False
     tallied: Mapping[str, tuple[Tallied, ...]] = field(default_factory=dict)
     respelt: Mapping[str, str] = field(default_factory=dict)
+    unused: tuple[Unused, ...] = ()
 
     def ballots(self, contest: Contest, columns: tuple[str, ...]) -> tuple[Typed, ...]:
         """Return a contest's rows in their order, with what they hold in the columns of `compared_columns`."""
@@ -185,6 +187,7 @@ def entry_of(election: Election, counted: Counted) -> Entry:
         counted.sheets,
         election.numbering == "per-file",
         {key: tuple(pile.batch for pile in piles if isinstance(pile.batch, Tallied)) for key, piles in kept.items()},
+        unused=counted.unused,
     )
 
 

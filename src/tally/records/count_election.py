@@ -47,7 +47,7 @@ def count_election(
     if errors_among(problems):
         refuse_errors(problems, before=preconditions(election))
     result = canvass_counts(election, entered.counted.counts, [*election.remarks, *problems])
-    result = replace(result, remarks=(*result.remarks, *unplaced_names(result)))
+    result = replace(result, remarks=(*result.remarks, *unplaced_names(result)), unused=entered.counted.unused)
     rulings = entered.counted.rulings
     return result, make_record(
         result,
@@ -86,7 +86,10 @@ def read_entered(
 
     agreed = certified(election, counted)
     converted = converted_from(election.folder / "out") if second else {}
-    files, differences = second_entry(election, counted, paths, second, skip, agreed, converted) if second else ((), ())
+    files, differences, unused = (
+        second_entry(election, counted, paths, second, skip, agreed, converted) if second else ((), (), ())
+    )
+    counted = replace(counted, unused=(*counted.unused, *unused))
     remarks = (*agreed.problems, *(difference for difference in differences if difference not in counted.problems))
     return BallotsEntered(counted, files, remarks, agreed.whole or bool(files))
 

@@ -36,18 +36,9 @@ def deciding_spellings(contest: Part) -> Iterator[Message]:
     for one, other in product(unopposed, [*votes][:_MOST_PEOPLE]):
         few, more = votes[one], votes[other]
         alike = len(one) == len(other) == 3 and sum(map(ne, one, other)) == 2 and one[0] != other[0] and 3 * few < more
-        near = one in written and few <= more and (_one_off(one, other) or _but_for_a_note(one, other))
+        near = one in written and few <= more and _one_off(one, other)
         if (near or alike) and ahead(votes, *bar) != ahead({**votes, other: more + few}, *bar):
             yield say("“{one}”的{votes}票要是“{other}”写错的，当选人就不同", one=one, votes=few, other=other)
-
-
-def _but_for_a_note(one: str, other: str) -> bool:
-    """Whether one name is the other with a note behind it; two notes tell two people.
-
-    >>> _but_for_a_note("钱晴（小）", "钱晴"), _but_for_a_note("钱晴（小）", "钱晴（大）")
-    (True, False)
-    """
-    return one.startswith(f"{other}（") or other.startswith(f"{one}（")
 
 
 def _one_off(one: str, other: str) -> bool:

@@ -56,7 +56,8 @@ def superseded(
     with suppress(Problems, OSError, KeyError, AttributeError, TypeError):  # no journal, or not as it was written
         lines = journal.read(folder / "out")
         problems += () if record["entry"] == "double" else _unsettled(lines, files)
-        problems += _changed_sources(lines, files, folder)
+        problems += (changed := [*_changed_sources(lines, files, folder)])
+        named += (str(one.found.values["other"]) for one in changed if "other" in one.found.values)
         named += _kin(lines, files)
     problems += [*unread_rulings(folder, [*inputs, *named]), *typed_since(folder, files)] if more else ()
     problems += _unsaved(folder, [*inputs, *named])

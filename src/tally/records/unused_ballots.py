@@ -124,13 +124,17 @@ def as_counted(record: Record, folder: Path) -> Election:
 
 
 def saved_above(folder: Path, files: Iterable[str]) -> set[Path]:
-    """Return the files right outside an election's folder that are called like one of its `files`, and are newer."""
-    found = set()
+    """Return the workbooks right outside an election's folder that are newer than one of its `files`, where one of
+    that name lies there: the folder was made from it, and people save what they have open under any name."""
+    found = set[Path]()
     for file in files:
         with suppress(OSError):
             above = folder.absolute().parent / file
-            if ".." not in file and above.stat().st_mtime > (folder / file).stat().st_mtime:
-                found |= set() if (above.parent / ELECTION).exists() else {above}
+            if ".." not in file and above.is_file() and not (above.parent / ELECTION).exists():
+                alike = (
+                    path for path in above.parent.iterdir() if path.suffix == above.suffix and path.name[0] not in "~."
+                )
+                found.update(path for path in alike if path.stat().st_mtime > (folder / file).stat().st_mtime)
     return found
 
 

@@ -10,11 +10,12 @@ import pytest
 from openpyxl import load_workbook
 
 from building import NAMES, TEN, a_folder, a_workbook, ballot_rows
-from running import tally
+from running import Run, tally
 from trust.test_later_votes import REVOTE, answer, town, voted_twice  # noqa: F401
 
 pytestmark = pytest.mark.long
 
+Sheets = dict[str, list[tuple[object, ...]]]
 OTHERS = ("王小满", "田处暑", "许冬至", "赵立夏")
 SECOND = '\n[[contest]]\nid = "discipline"\noffice = "纪委委员"\nseats = 3\ncandidates = "纪委.xlsx"\nissued = 10\n'
 ROWS = [
@@ -73,3 +74,29 @@ def test_a_first_vote_that_cannot_be_read_does_not_hide_a_changed_revote(town: P
     for gone in ("ballots.xlsx", "out/counted.zip") if code == "T606" else ():
         (town / gone).unlink()
     assert answer(town, "verify")[1] >= {code, "T689"}
+
+
+def after_sealing(folder: Path, then: Sheets, now: Sheets) -> Run:
+    a_workbook(a_folder(folder) / "ballots.xlsx", then)
+    for command in (("count", "ballots.xlsx"), ("seal",)):
+        assert (run := tally(*command, cwd=folder)).status == 0, run.err
+    a_workbook(folder / "ballots.xlsx", now)
+    return tally("verify", cwd=folder)
+
+
+def test_ballots_moved_out_of_what_the_sheet_adds_up(tmp_path: Path) -> None:
+    total = ("合计", *(f'=COUNTIF({at}4:{at}13,"○")' for at in "BCDE"))
+    run = after_sealing(
+        tmp_path, {"党委委员": [(), (), *ROWS[1:12], total]}, {"党委委员": [*ROWS[1:12], (), (), total]}
+    )
+    assert (run.status, "公式没有跟着挪" in run.err) == (1, True)
+
+
+def test_the_sheet_whose_rows_have_another_order_is_named(tmp_path: Path) -> None:
+    listed: list[tuple[object, ...]] = [("当选",), (NAMES[0],), ("未当选",), (NAMES[3],)]
+    run = after_sealing(
+        tmp_path, {"党委委员": ROWS[1:12], "汇总": listed}, {"党委委员": ROWS[1:12], "汇总": listed[::-1]}
+    )
+    assert (run.status, "；汇总 各行的次序不是计票时的" in run.err) == (0, True)
+    (tmp_path / "out" / "ballots.xlsx").write_bytes(b"")  # what is said of its namesake is not said of this one
+    assert "T636  out/ballots.xlsx" in tally("verify", cwd=tmp_path).err

@@ -17,6 +17,7 @@ from openpyxl.formatting.rule import ColorScaleRule, FormulaRule
 from openpyxl.styles import Border, Font, PatternFill, Side
 from openpyxl.worksheet.table import Table
 
+from refuse.sheets_of_other_formats import Formula, an_ods
 from tally.documents.own_claims import false_claims
 from tally.records.left_by_programs import is_left_by_a_program
 from tally.records.published import recount
@@ -219,3 +220,10 @@ def test_an_own_template_may_word_the_result_and_not_change_it() -> None:
     contest |= {"seats": 1, "outcome": {"elected": ["丙三"], "status": "complete"}}
     record = {"contests": [contest], "attendance": {"present": 60}}
     assert list(false_claims([*true, *false], ["丙三｜32｜28", "丁四｜30｜29"], record)) == false
+
+
+def test_a_formula_put_into_an_opendocument_sheet_is_a_change(tmp_path: Path) -> None:
+    book = an_ods(tmp_path / "b.ods", [("票号", "甲一"), (1, "○")])
+    entry = counted(book)
+    an_ods(book, [("票号", Formula("甲一")), (1, "○")])
+    assert [str(one.place) for one in changed_since(entry, book, tmp_path) or ()] == ["公式"]

@@ -18,6 +18,7 @@ from tally.ballots.rulings import SHEET as RULINGS
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, info, place
 from tally.domain.regex import regex
+from tally.folder.roster import filled_sheets
 from tally.folder.team import DEPUTIES_SHEET, TEAM_SHEET
 from tally.handover.free_words import letters, voted_on
 from tally.handover.shown_sums import shown_sums
@@ -169,7 +170,7 @@ def further_sheets(book: Workbook, record: Mapping[str, Any], role: str) -> list
     """Return the sheets, of several, that are neither a contest's own, nor named, nor that of the rulings; of a roster,
     those behind the people."""
     if role == "roster":
-        return [name for name in book.sheet_names if name not in (TEAM_SHEET, DEPUTIES_SHEET)][1:]
+        return [name for name in filled_sheets(book) if name not in (TEAM_SHEET, DEPUTIES_SHEET)][1:]
     own = set() if role == "candidates" else {RULINGS}
     parts = (file["sheet"] for file in record["inputs"] if file["path"] == book.shown and file.get("sheet"))
     named = {part if part in book.sheet_names else part.rpartition("!")[0] for part in parts if role == "second"}

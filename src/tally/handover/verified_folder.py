@@ -317,5 +317,11 @@ def _untold(sealed: Sequence[Problem], told: Sequence[Problem], out: str, root: 
         for one in sealed
     ]
     broken = errors_among(there)
-    said = ({one.place, one.place.removeprefix(f"{out}/")} & (wrong if one in broken else places) for one in there)
-    return [one for one, known in zip(there, said, strict=True) if not known]
+
+    def is_said(one: Problem) -> bool:
+        name = one.place.removeprefix(f"{out}/")  # as papers are called, and as a file beside the settings is
+        if one.code == "T636" and (root / name).exists():  # a warning may be of something else that is called so
+            return one.place in wrong
+        return bool({one.place, name} & (wrong if one in broken else places))
+
+    return [one for one in there if not is_said(one)]

@@ -29,8 +29,11 @@ def is_handling(entry: Mapping[str, Any], changes: Sequence[CellChange] | None) 
     return all(_is_of_a_row(one) or (plain and (_lost_noughts(one) or _became_a_day(one))) for one in changes)
 
 
-def with_handling(same: Message, changes: Sequence[CellChange]) -> tuple[Message, Message]:
-    """Return the sentence that a file is the same with what handling has left in it, and what to do."""
+def with_handling(same: Message, changes: Sequence[CellChange], sheets: tuple[str, ...]) -> tuple[Message, Message]:
+    """Return the sentence that a file is the same with what handling has left in it, and what to do; these
+    `sheets` were sorted."""
+    if sheets:
+        same = say("{same}；{sheets} 各行的次序不是计票时的", same=same, sheets=sheets)
     if any(one.new == SORTED for one in changes):
         same = say("{same}；只是整行排过序，现在的次序不是计票时的", same=same)
     if numbers := tuple(filter(_lost_noughts, changes)):

@@ -75,6 +75,11 @@ def tables(cells: Mapping[str, Message], beside: Path) -> dict[tuple[str, int], 
     return parts
 
 
+def filled_rows(cells: Cells) -> set[tuple[str, ...]]:
+    """Return the rows that hold something, by sheet and number. Sorting leaves them the same."""
+    return {found.groups() for found in map(_A_CELL.fullmatch, cells) if found}
+
+
 def _titles(cells: Cells, people: set[str]) -> dict[str, str]:
     """Return the words in rows that name no candidate."""
 

@@ -26,7 +26,7 @@ from tally.domain.problem import Problems
 from tally.domain.text_file import recoded
 from tally.folder.election import FILE as ELECTION
 from tally.folder.election import read_election
-from tally.records.moved_rows import tables, teams_kept
+from tally.records.moved_rows import filled_rows, tables, teams_kept
 from tally.records.originals import original
 from tally.records.store import FILE as RECORD
 from tally.records.store import read_record
@@ -54,6 +54,7 @@ SEE_ORIGINAL = say("显示的样子可能不同：要看，就看 counted.zip �
 SEE_SIGNED = say("显示的样子可能不同：以签了字的纸和封存时的备份为准")
 _WITH_TOTALS = say("重新排过的（每一行录入的字没有变；“合计”几行也排了进去，公式错位了，算出的数不能看）")
 _ASTRAY = say("重新排过的（每一行的字没有变；有的行不在原来的表头下面了，照它数出的不能看）")
+_OUT_OF_RANGE = say("挪动过的（每一行的字没有变；公式没有跟着挪，算出的数不能看）")
 HIDDEN, DRAWN, SORTED = say("［隐藏］"), say("上面盖着图形"), say("重新排过的")
 LOOKS: Mapping[Flaw, Message] = {
     Flaw.ERROR_VALUE: say("错误值"),
@@ -109,11 +110,14 @@ def changed_since(entry: Mapping[str, Any], now: Path, beside: Path) -> tuple[Ce
                 astray = (CellChange(say("各行的次序"), say("计票时的"), _ASTRAY),)
                 same = _rows_by_table(old, beside) == _rows_by_table(new, beside)
                 changes = _of_sorting(changes, entry["role"], beside) if same else astray
+                if before and filled_rows(old) != filled_rows(new):  # out of what a formula adds up, perhaps
+                    changes = (CellChange(say("各行的次序"), say("计票时的"), _OUT_OF_RANGE),)
             written = _formulas(now)
             if changes and entry["role"] == "ballots" and written != before and _only_moved(then, before, now, written):
                 return (CellChange(say("各行的次序"), say("计票时的"), _WITH_TOTALS),)
             after = {at: text if at in before else FORMULA for at, text in written.items()}
             told = tuple(_changes(_beside(then, before), _beside(now, after), say("没有")))
+            told += tuple(_changes(_how_many_formulas(then), _how_many_formulas(now))) if not told else ()
             told += _turned_to_text(then, now) if before and not changes and now.suffix.lower() == ".xlsx" else ()
         except (*BROKEN, KeyError, Problems, ParseError):
             return None
@@ -127,6 +131,14 @@ def cells_changed(then: Path, now: Path) -> tuple[CellChange, ...]:
         old, new = _cells(then, now, computed=_without_result(then, _formulas(then)))
         return tuple(_changes(old, new))
     return ()
+
+
+def _how_many_formulas(path: Path) -> dict[Message, str]:
+    """Return the number of formulas in a workbook whose formulas are not read: one may show another sign tomorrow."""
+    if path.suffix.lower() not in (".xls", ".et", ".xlsb"):
+        return {}
+    workbook = open_workbook(path, path.name)
+    return {say("公式的个数"): str(sum(workbook.grid(name).formulas for name in workbook.sheet_names))}
 
 
 def _turned_to_text(then: Path, now: Path) -> tuple[CellChange, ...]:
@@ -183,6 +195,18 @@ def dressed_since(entry: Mapping[str, Any], now: Path, beside: Path) -> list[str
         then.write_bytes(original(entry["path"], entry["sha256"], beside) or b"")
         results = _results_since(then, now) if same_rules(then, now) else ()
         return [*new_in(now, appearance(then)), *results, *rules_since(entry, now, beside)]
+
+
+def sorted_since(entry: Mapping[str, Any], now: Path, beside: Path) -> tuple[str, ...]:
+    """Return the sheets of an entry that have all their rows, in another order than when it was counted."""
+    with TemporaryDirectory(prefix="tally-") as folder, suppress(*BROKEN, KeyError, Problems, ParseError):
+        if entry["role"] in ("ballots", "second") and (kept := original(entry["path"], entry["sha256"], beside)):
+            (then := Path(folder, now.name)).write_bytes(kept)
+            old, new = _cells(then, now, computed=_formulas(then))
+            moved = (str(one.place) for one in _changes(old, new) if HIDDEN not in (one.old, one.new))
+            if _rows(old) == _rows(new):
+                return tuple(dict.fromkeys(at.rpartition("!")[0] or now.name for at in moved))
+    return ()
 
 
 def rules_since(entry: Mapping[str, Any], now: Path, beside: Path) -> list[str]:

@@ -21,7 +21,7 @@ from tally.records.handled import is_handling, with_handling
 from tally.records.later_votes import votes_after
 from tally.records.originals import FILE as ORIGINALS
 from tally.records.originals import merely_repacked
-from tally.records.saved_again import SEE_SIGNED, cells_changed, changed_since, rules_since, shown_digest
+from tally.records.saved_again import SEE_SIGNED, cells_changed, changed_since, rules_since, shown_digest, sorted_since
 from tally.records.saved_again import listed as in_one_sentence
 from tally.records.seal import (
     ELECTION,
@@ -188,7 +188,9 @@ def _saved_again(
         return (same, SEE_SIGNED) if changes == () else None
     if not is_handling(entry, changes):
         return None
-    return with_handling(but_for(same, rules_since(entry, file, folder)), changes or ())
+    return with_handling(
+        but_for(same, rules_since(entry, file, folder)), changes or (), sorted_since(entry, file, folder)
+    )
 
 
 def _is_of(line: journal.Line, manifest: str) -> bool:

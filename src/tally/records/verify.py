@@ -36,7 +36,7 @@ from tally.records.partial import remark_of
 from tally.records.plain_words import place_words, value_words
 from tally.records.publish import out_folder
 from tally.records.recorded_remarks import comparable
-from tally.records.saved_again import SEE_SIGNED, changed_since, dressed_since, listed, shown_digest
+from tally.records.saved_again import SEE_SIGNED, changed_since, dressed_since, listed, shown_digest, sorted_since
 from tally.records.store import FILE as RECORD
 from tally.records.store import REPLACED, as_typed, changed, leads_out, parse_record
 from tally.records.vote_chain import outdated_problems
@@ -312,7 +312,7 @@ def _changed_input(record: Mapping[str, Any], entry: Mapping[str, Any], file: Pa
     if is_handling(entry, changes):
         same = say("文件重新保存过，{kinds}", kinds=kinds) if kinds else say("文件重新保存过，内容没有变化")
         same = but_for(same, dressed_since(entry, file, beside))
-        return warning("T860", entry["path"], *with_handling(same, changes or ()))
+        return warning("T860", entry["path"], *with_handling(same, changes or (), sorted_since(entry, file, beside)))
     if original(entry["path"], entry["sha256"], beside) is None:
         if _shows_as_sealed(entry, file, beside):
             return warning("T860", entry["path"], say("文件重新保存过，内容没有变化"), SEE_SIGNED)

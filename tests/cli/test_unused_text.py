@@ -6,11 +6,13 @@ import os
 from pathlib import Path
 
 import pytest
+from openpyxl import load_workbook
 
 from building import NAMES, TEN, a_whole_folder, a_workbook, ballot_rows
 from running import tally
 from tally.ballots.ballot_file import read_ballot_file
-from tally.ballots.unused_text import Unused, account
+from tally.ballots.unused_account import account
+from tally.ballots.unused_text import Unused
 from tally.folder.election import read_election
 from tally.sheets.paths import SheetPath
 
@@ -74,10 +76,38 @@ def test_another_sheet_shows_its_odd_rows_first(tmp_path: Path) -> None:
     assert unused(tmp_path, sheets) == [(None, ("“3 孬”", "“1 好”", "“2 好”"))]
 
 
+def test_titles_and_signatures_crowd_out_no_note() -> None:
+    teams = [
+        Unused(f"{at}.xlsx", (f"“录入表（第{at}组）”", "“计票人：罗白云”", *["“没盖章”"] * (at == 20)), 3)
+        for at in range(30)
+    ]
+    assert str([*account(teams)][1]).startswith("  20.xlsx：“没盖章”")
+
+
+def test_a_long_line_keeps_its_end_and_no_telephone(tmp_path: Path) -> None:
+    ((_, (line,)),) = unused(tmp_path, {"党委委员": ROWS, "记": [(13800000000, "经" * 200, "五张无章")]})
+    assert (line[:4], line[-5:]) == ("“***", "五张无章”")
+
+
+def test_a_note_just_above_the_headings(tmp_path: Path) -> None:
+    assert unused(tmp_path, {"党委委员": [("党委委员", None, "下午的票"), *ROWS]}) == [(None, ("“下午的票”",))]
+
+
+@pytest.mark.long
+def test_of_the_cover_only_what_people_have_added(tmp_path: Path) -> None:
+    (path := a_whole_folder(tmp_path) / "ballots.xlsx").unlink()
+    tally("template", cwd=tmp_path)
+    book = load_workbook(path)
+    book["封面"]["A30"] = "下午的票"
+    book.save(path)
+    read = read_ballot_file(read_election(tmp_path / "election.toml"), SheetPath(path))
+    assert [one.texts for one in read.unused] == [("“下午的票”",)]
+
+
 def test_the_account_is_short_and_says_what_it_leaves_out() -> None:
     many = [Unused(f"{at}.xlsx", tuple(f"{at}-{nth}" for nth in range(9)), 9) for at in range(30)]
     lines = [*map(str, account([*many, *many]))]
-    assert (len(lines), "共9处" in lines[1], "另有26处" in lines[-1]) == (6, True, True)
+    assert (len(lines), "共9处" in lines[1], "另有18处" in lines[-1]) == (14, True, True)
     assert str([*account(many, whole=True)][-1]).endswith("29-8")
 
 

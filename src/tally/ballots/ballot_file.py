@@ -178,7 +178,7 @@ def read_workbook(
         ),
         tuple(reading.senders),
         tuple(not_their_own(by_hand, reading.piles, election, reading.problems)),
-        (*reading.unused, *(one for grid in others.values() for one in whole_sheet(grid))),
+        (*reading.unused, *(one for grid in others.values() for one in whole_sheet(grid, own_names(election)))),
     )
 
 

@@ -16,21 +16,27 @@ from tally.ballots.headings import NEVER_READ, is_write_in
 from tally.ballots.layouts.layout import kind_of
 from tally.ballots.layouts.tally_blocks import blocks_of, is_label
 from tally.ballots.remarks import BLANK_BALLOT, Pile
-from tally.ballots.routine_words import HELP, ON_THE_FORM, is_routine
+from tally.ballots.routine_words import HELP, ON_THE_FORM, VERDICTS
 from tally.domain.frozen import frozen
-from tally.domain.message import Message, say
 from tally.domain.regex import regex
 from tally.domain.text_width import quoted
 from tally.names.normalise import NOTE, name_key
+from tally.names.titles import is_likely_name
 from tally.sheets.annotations import is_total
 from tally.sheets.grid import Codes, Flags, Grid
 
 _KEPT = 120  # texts of a sheet or a column, and cells of a row
 _HEADINGS = 3  # rows
-_FEW = 6  # different texts; a column with more, and few gaps, holds times or senders, which are nobody's business
+_FEW = 12  # ballots, among which every text may be another
+_MOST = 2000  # texts of a column that are looked at
+_LONGEST = 100  # characters of a line; of a longer one both ends are kept
+_OF_A_PERSON = regex(r"\d{11,}[Xx]?|(\d{1,3}\.){3}\d{1,3}")  # a telephone, an identity card, an address on the net
+_OF_THE_COVER = regex(
+    r"(录入|复核|监票)人：|第\W*\w?\W*份录入\W*共\W*\w?\W*份|选票类别|应[选到]|候选人|实到|发出|收回|已录入|[有无]效|核对|相符|一致"
+    r"|不?赞成|弃权|\W*(（空白）)?\W*"
+)
 _NUMBERED = "“0123456789"
 _OF_THE_FORM = regex(r"[正止下丅丁T一 ]+|组别\W?|第?\w{1,2}组|((其中)?(领回|收回|有效|无效)选?票?\d+张\W?)+")
-_SHOWN = 4  # lines, and texts in a line
 
 
 @frozen
@@ -43,14 +49,28 @@ class Unused:
     heading: str | None = None
 
 
-def whole_sheet(grid: Grid) -> Iterator[Unused]:
-    """Yield the rows of a sheet of which nothing is counted; the cover of an entry workbook is the program's own."""
-    if not any(text.endswith(HELP[0]) for text in grid.words_within(_KEPT)):
-        rows = np.flatnonzero(grid.codes.any(axis=0))
-        lines = [*filter(None, (_line(_texts(grid, grid.codes[:, row])) for row in _ends(rows)))]
+def whole_sheet(grid: Grid, own: Sequence[str]) -> Iterator[Unused]:
+    """Yield the rows of a sheet of which nothing is counted; of an entry workbook's cover, what people have added."""
+    filled = np.flatnonzero(grid.codes.any(axis=0))
+    rows = [_texts(grid, grid.codes[:, row]) for row in _ends(filled)]
+    if any(texts[0].endswith(HELP[0]) for texts in rows if texts):
+        yield from _notes(grid, (_line(_added(texts, own)) for texts in rows), own)
+    elif lines := [*filter(None, map(_line, rows))]:
         times = Counter(line.lstrip(_NUMBERED) for line in lines)
         lines.sort(key=lambda line: times[line.lstrip(_NUMBERED)])
-        yield from [Unused(grid.place(), tuple(lines), len(rows))] if lines else ()
+        yield Unused(grid.place(), tuple(lines), len(filled))
+
+
+def _added(texts: list[str], own: Sequence[str]) -> list[str]:
+    """Return a row of a cover if there is more in it than the program wrote and asks for."""
+    signed = bool(texts) and texts[0].startswith("录入人")
+
+    def is_printed(text: str) -> bool:
+        rest = text.lstrip("0123456789. ")
+        named = text.partition("\u3000")[0] in own or (signed and is_likely_name(text.rpartition("：")[2]))
+        return named or len(rest) < 2 or rest in (*HELP, *VERDICTS) or _OF_THE_COVER.fullmatch(text) is not None
+
+    return [] if all(map(is_printed, texts)) else texts
 
 
 def beside_ballots(grid: Grid, piles: Sequence[Pile], tables: Sequence[Grid], own: Sequence[str]) -> Iterator[Unused]:
@@ -72,20 +92,21 @@ def beside_ballots(grid: Grid, piles: Sequence[Pile], tables: Sequence[Grid], ow
     codes = grid.codes.T if across else grid.codes
     taken, read = _read(grid, piles)
     first, others = int(taken.argmax()), np.flatnonzero(~taken)
-    around = codes[:, others]
+    around, names, notes = codes[:, others], {*map(name_key, own)}, list[str]()
     for at in np.flatnonzero(~read & codes.any(axis=1))[:_KEPT].tolist():
         heading = "".join(_texts(grid, codes[at, :first][-_HEADINGS:])[-1:])
         read[at] = codes[at, taken].any()  # and so its heading is no note
+        names |= {name_key(heading)} if read[at] else set()
         if heading in NEVER_READ:
             around[at] = 0
         elif kind_of(heading) not in ("person", "contest", "number", "remark"):  # these say where a mark belongs
             yield from _column(grid, grid.place(), heading, codes[at, taken])
-    names, notes = {*map(name_key, own)}, list[str]()
     for at in _ends(np.flatnonzero(around.any(axis=0))):
         row, texts = int(others[at]), _texts(grid, around[:, at])
         heads = _are_headings(texts, names) or (row == first - 1 and around[read, at].all())
         if heads and taken[row : row + _HEADINGS + 1].any():
-            notes += (_line([text]) for text in _texts(grid, around[~read, at]) if not _are_headings([text], names))
+            apart = _texts(grid, around[~read, at]) if taken[row + 1] else texts
+            notes += (_line([text]) for text in apart if not _are_headings([text], names))
         elif not _is_a_sum(texts):
             notes.append(_line(texts))
     yield from _notes(grid, notes, own)
@@ -108,54 +129,34 @@ def beside_figures(grid: Grid, people: Iterable[str], own: Sequence[str]) -> Ite
 
     def is_read(text: str) -> bool:
         figure = text.isdecimal() or _OF_THE_FORM.fullmatch(text)
-        return bool(figure or name_key(text) in names or is_label(text) or kind_of(text) or is_total(text))
+        return bool(
+            figure or name_key(text) in names or is_label(text) or kind_of(text) not in ("", "remark") or is_total(text)
+        )
 
     rows = (_texts(grid, grid.codes[:, row]) for row in _ends(np.arange(grid.rows)) if row not in heads)
     notes = (texts for texts in rows if ON_THE_FORM not in texts and not all(map(is_read, texts)))
     yield from _notes(grid, map(_line, notes), own)
 
 
-def account(unused: Iterable[Unused], *, whole: bool = False) -> Iterator[Message]:
-    """Yield a few lines for the counters, or the `whole` account; what several sheets have alike is said once."""
-    alike: dict[object, Unused] = {}
-    for one in unused:
-        alike.setdefault((one.heading, one.texts), one)
-    bare = tuple(one.heading for one in alike.values() if not one.texts)
-    told = [one for one in alike.values() if one.texts]
-    most = len(told) if whole or len(told) == _SHOWN + 1 else _SHOWN
-    if alike:
-        yield say("表里另外写着这些，请过目；关系到票怎样算的，改好再计：")
-    for one in told[:most]:
-        texts: tuple[str | Message, ...] = one.texts[: None if whole else _SHOWN]
-        texts += (say("……共{count}处", count=one.count),) if len(texts) < one.count else ()
-        yield say("  {place}：{texts}", place=_called(one), texts=texts)
-    if rest := tuple(map(_called, told[most:])):
-        yield say("  另有{count}处，加 --verbose 看：{places}", count=len(rest), places=rest[:_SHOWN])
-    if bare:
-        yield say("  各行不同的列：{headings}", headings=bare[: None if whole else 2 * _SHOWN])
-
-
-def _called(one: Unused) -> str:
-    return one.place if one.heading is None else f"{one.place} › {one.heading}"
-
-
 def _column(grid: Grid, place: str, heading: str, cells: Codes) -> Iterator[Unused]:
+    """Yield a column's texts and how often each stands there. Of times or senders, which are all different and
+    nobody's business, only those of a kind that few have."""
     times = np.bincount(cells, minlength=len(grid.texts)) * ~grid.blank()
     used = np.flatnonzero(times)
-    if len(used) > _FEW and 2 * times.sum() > len(cells) and heading != REMARK_HEADING:
-        yield Unused(place, (), len(used), quoted(heading) or "—")
-        return
-    rarest = used[np.argsort(times[used], kind="stable")][:_KEPT].tolist()
-    texts = tuple(f"{_line([grid.texts[at]])}×{times[at]}" for at in rarest if grid.texts[at] != BLANK_BALLOT)
-    if texts:
-        yield Unused(place, texts, len(used) - len(rarest) + len(texts), quoted(heading) or "—")
+    codes = used[np.argsort(times[used], kind="stable")][:_MOST].tolist()
+    personal = 2 * len(used) > max(len(cells), _FEW) and heading != REMARK_HEADING
+    if personal:
+        forms = {at: (grid.texts[at].isascii(), grid.texts[at].isalnum()) for at in codes}
+        alike = Counter(forms.values())
+        codes = [at for at in codes if 4 * alike[forms[at]] < len(codes) and not forms[at][0]]
+    texts = [f"{_line([grid.texts[at]])}×{times[at]}" for at in codes if grid.texts[at] != BLANK_BALLOT]
+    if texts or personal:
+        yield Unused(place, tuple(texts[:_KEPT]), len(texts), quoted(heading) or "—")
 
 
 def _notes(grid: Grid, lines: Iterable[str], own: Sequence[str]) -> Iterator[Unused]:
-    """Yield the lines that say more than the election's names. Usual words only decide which are shown first."""
-    notes = [line for line in dict.fromkeys(lines) if line and not {*line[1:-1].split()} <= {*own[:2]}]
-    if len(notes) > _SHOWN:
-        notes.sort(key=lambda line: (is_routine(line, own), not any(map(str.isdecimal, line))))
+    """Yield the lines that say more than the title or the unit, which are the first of an election's `own` names."""
+    notes = [line for line in dict.fromkeys(lines) if line and line[1:-1] not in own[:2]]
     yield from [Unused(grid.place(), tuple(notes), len(notes))] if notes else ()
 
 
@@ -166,7 +167,10 @@ def _are_headings(texts: Sequence[str], names: set[str]) -> bool:
 
 def _is_a_sum(texts: Sequence[str]) -> bool:
     """Whether a row has totals and nothing else: those are held against the count."""
-    return bool(texts) and is_total(texts[0]) and all(text.isdecimal() or kind_of(text) for text in texts[1:])
+    lone = sum(map(str.isdecimal, texts)) == 1  # of ballots, then
+    return (
+        bool(texts) and not lone and is_total(texts[0]) and all(text.isdecimal() or kind_of(text) for text in texts[1:])
+    )
 
 
 def _texts(grid: Grid, cells: Codes) -> list[str]:
@@ -174,7 +178,9 @@ def _texts(grid: Grid, cells: Codes) -> list[str]:
 
 
 def _line(texts: Sequence[str]) -> str:
-    return f"“{quoted(' '.join(' '.join(text[:_KEPT] for text in texts).split()))}”" if texts else ""
+    line = _OF_A_PERSON.sub("***", " ".join(" ".join(texts).split()))
+    line = line if len(line) <= _LONGEST else f"{line[: _LONGEST // 2]}…{line[-_LONGEST // 2 :]}"
+    return f"“{line}”" if line else ""
 
 
 def _ends(rows: Sequence[int] | np.ndarray) -> list[int]:

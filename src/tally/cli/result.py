@@ -62,7 +62,7 @@ def leave(
 
 def show_unused(console: Console, unused: Iterable[Unused]) -> None:
     """Put before the counters what else their files hold."""
-    from tally.ballots.unused_text import account
+    from tally.ballots.unused_account import account
 
     for line in account(unused, whole=console.verbose):
         console.note(line)

@@ -1,0 +1,55 @@
+"""The few lines in which the counters are shown what else their sheets hold (表里另外写着的)."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+
+from tally.ballots.unused_text import Unused
+from tally.domain.message import Message, say
+from tally.domain.regex import regex
+
+_SHOWN, _IN_A_LINE, _PLACES = 12, 4, 3  # texts, and places of one text
+_USUAL = regex(  # titles, signatures and days; this decides the order alone
+    r"“(\w*([表单]|记录)([(（]\w{1,4}[)）])?|第?\w{1,2}组|\w{2,3}[人员]([(（]签[字名][)）])?[:：]\s?\w{0,3}|[-\d年月日]{8,11})"
+    r"( (\w{2,3}[人员][:：]\w{0,3}|[-\d年月日]{8,11})){0,4}”"
+)
+
+
+def account(unused: Iterable[Unused], *, whole: bool = False) -> Iterator[Message]:
+    """Yield a heading and a line for each place: a dozen texts, the first of every place before any second, or the
+    `whole` account. What several places have alike is said once, with their names."""
+    alike: dict[object, list[Unused]] = {}
+    for one in dict.fromkeys(unused):
+        alike.setdefault((one.heading, one.texts), []).append(one)
+    told = [some for some in alike.values() if some[0].texts]
+    ranked = sorted(
+        (_is_usual(text, some[0]), nth, at, text)
+        for at, some in enumerate(told)
+        for nth, text in enumerate(sorted(some[0].texts, key=lambda text: _is_usual(text, some[0])))
+        if whole or nth < _IN_A_LINE
+    )
+    unusual = sum(not usual for usual, *_ in ranked)
+    room = min(unusual, _SHOWN) if unusual and len(ranked) > _IN_A_LINE else _IN_A_LINE
+    chosen: dict[int, list[str | Message]] = {}
+    for *_, at, text in ranked if whole else ranked[:room]:
+        chosen.setdefault(at, []).append(text)
+    if alike:
+        yield say("表里另外写着这些，请过目；关系到票怎样算的，改好再计：")
+    for at, texts in chosen.items():
+        more = [say("……共{count}处", count=count)] if len(texts) < (count := told[at][0].count) else []
+        yield say("  {place}：{texts}", place=_called(told[at], whole=whole), texts=(*texts, *more))
+    if rest := [some[0] for at, some in enumerate(told) if at not in chosen]:
+        yield say("  另有{count}处，加 --verbose 看：{places}", count=len(rest), places=_called(rest))
+    if bare := tuple(some[0].heading for some in alike.values() if not some[0].texts):
+        yield say("  各行不同的列：{headings}", headings=bare[: None if whole else _SHOWN])
+
+
+def _is_usual(text: str, among: Unused) -> bool:
+    if among.heading is not None:
+        return among.heading.endswith(("人", "员")) and len(text.rpartition("×")[0]) <= len("“罗白云”")
+    return _USUAL.fullmatch(text) is not None
+
+
+def _called(some: list[Unused], *, whole: bool = False) -> tuple[str, ...]:
+    places = tuple(one.place if one.heading is None else f"{one.place} › {one.heading}" for one in some)
+    return places if whole or len(places) <= _PLACES else (*places[:_PLACES], "…")

@@ -81,3 +81,21 @@ def test_validity_under_any_heading_of_numbers(tmp_path: Path, number: str) -> N
 def test_a_remark_against_the_column_beside_it(tmp_path: Path, void: str, remark: str, code: str) -> None:
     rows = ballot_rows([(*TEN[0], void, remark), *TEN[1:]], ("票号", *NAMES, "整票无效", "备注"))
     assert warned(tmp_path, "ballots.xlsx", {"党委委员": rows}) == code
+
+
+@pytest.mark.parametrize(("remark", "codes"), [(-2, "T378 T885"), ("", "T378")])
+def test_votes_taken_off_beside_a_tally(tmp_path: Path, remark: object, codes: str) -> None:
+    rows: list[tuple[object, ...]] = [
+        ("领回10张，有效10张，无效0张",),
+        ("候选人姓名", "赞成", "不赞成", "弃权", "备注"),
+    ]
+    rows += ((who, got, 10 - got, 0, remark if got == 7 else "") for who, got in zip(NAMES, (9, 10, 7, 3), strict=True))
+    assert warned(tmp_path, "ballots.xlsx", {"党委委员": rows}) == codes
+
+
+@pytest.mark.parametrize(
+    ("reason", "code"), [("甲一部分无效，其余有效", "T399"), ("甲一的○已划掉", "T399"), ("折痕", "")]
+)
+def test_a_ruling_whose_reason_takes_a_vote(tmp_path: Path, reason: str, code: str) -> None:
+    ruled = [("选票类别", "票号", "列", "认定为", "裁定人", "理由"), ("党委委员", 1, None, "有效", "罗白云", reason)]
+    assert warned(tmp_path, "ballots.xlsx", {"党委委员": ballot_rows(TEN), "裁定": [*ruled]}) == code

@@ -94,14 +94,17 @@ def test_a_note_just_above_the_headings(tmp_path: Path) -> None:
 
 
 @pytest.mark.long
-def test_of_the_cover_only_what_people_have_added(tmp_path: Path) -> None:
+def test_of_the_entry_workbook_only_what_people_have_added(tmp_path: Path) -> None:
     (path := a_whole_folder(tmp_path) / "ballots.xlsx").unlink()
     tally("template", cwd=tmp_path)
     book = load_workbook(path)
     book["封面"]["A30"] = "下午的票"
+    for column, text in enumerate((1, *"○○○×"), 2):
+        book["党委委员"].cell(2, column, text)
+    book["党委委员"]["A20"] = "注：甲一+5"
     book.save(path)
     read = read_ballot_file(read_election(tmp_path / "election.toml"), SheetPath(path))
-    assert [one.texts for one in read.unused] == [("“下午的票”",)]
+    assert [one.texts for one in read.unused] == [("“注：甲一+5”",), ("“下午的票”",)]
 
 
 def test_the_account_is_short_and_says_what_it_leaves_out() -> None:

@@ -42,7 +42,7 @@ from tally.ballots.senders import Senders
 from tally.ballots.spread_notes import spread_notes
 from tally.ballots.stray_names import stray_names
 from tally.ballots.unread_words import OTHER_PAPERS, unread_words
-from tally.ballots.unused_text import Unused, whole_sheet
+from tally.ballots.unused_text import Unused, beside_rulings, whole_sheet
 from tally.domain.ballot import Batch
 from tally.domain.count import AnyPile
 from tally.domain.election import Contest, Election, InputFile
@@ -147,6 +147,8 @@ def read_workbook(
     votes_beside_ballots(workbook, reading)
     if target.sheet is None:
         reading.aside += (grid for name, _ in beside if name.strip() == AGREEMENT for grid in _added(workbook, name))
+    for name in (name for name, table in beside if holds_rulings(name) and sum(map(any, table.rows)) > 1):
+        reading.unused += beside_rulings(workbook.grid(name))
     aside = _aside(reading, election)
     reading.note(aside)
     for name in (target.file.stem, *workbook.sheet_names) if reading.piles else ():

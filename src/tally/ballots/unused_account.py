@@ -26,7 +26,7 @@ def account(unused: Iterable[Unused], *, whole: bool = False) -> Iterator[Messag
         (_is_usual(text, some[0]), nth, at, text)
         for at, some in enumerate(told)
         for nth, text in enumerate(sorted(some[0].texts, key=lambda text: _is_usual(text, some[0])))
-        if whole or nth < _IN_A_LINE
+        if whole or nth < _IN_A_LINE or (some[0].heading is None and some[0].count <= _SHOWN)
     )
     unusual = sum(not usual for usual, *_ in ranked)
     room = min(unusual, _SHOWN) if unusual and len(ranked) > _IN_A_LINE else _IN_A_LINE
@@ -36,8 +36,12 @@ def account(unused: Iterable[Unused], *, whole: bool = False) -> Iterator[Messag
     if alike:
         yield say("表里另外写着这些，请过目；关系到票怎样算的，改好再计：")
     for at, texts in chosen.items():
-        more = [say("……共{count}处", count=count)] if len(texts) < (count := told[at][0].count) else []
-        yield say("  {place}：{texts}", place=_called(told[at], whole=whole), texts=(*texts, *more))
+        one = told[at][0]
+        if len(texts) < len(one.texts):
+            texts.append(say("……共{count}处（加 --verbose）", count=one.count))
+        elif len(texts) < one.count:
+            texts.append(say("……共{count}处", count=one.count))
+        yield say("  {place}：{texts}", place=_called(told[at], whole=whole), texts=tuple(texts))
     if rest := [some[0] for at, some in enumerate(told) if at not in chosen]:
         yield say("  另有{count}处，加 --verbose 看：{places}", count=len(rest), places=_called(rest))
     if bare := tuple(some[0].heading for some in alike.values() if not some[0].texts):

@@ -8,15 +8,17 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
+from itertools import filterfalse
 
 import numpy as np
 
 from tally.ballots.ballot_columns import REMARK_HEADING
-from tally.ballots.headings import NEVER_READ, is_write_in
+from tally.ballots.headings import HINTS, NEVER_READ, is_write_in
 from tally.ballots.layouts.layout import kind_of
 from tally.ballots.layouts.tally_blocks import blocks_of, is_label
 from tally.ballots.remarks import BLANK_BALLOT, Pile
 from tally.ballots.routine_words import HELP, ON_THE_FORM, VERDICTS
+from tally.ballots.rulings import COLUMNS, PICTURE
 from tally.domain.frozen import frozen
 from tally.domain.regex import regex
 from tally.domain.text_width import quoted
@@ -31,6 +33,7 @@ _FEW = 12  # ballots, among which every text may be another
 _MOST = 2000  # texts of a column that are looked at
 _LONGEST = 100  # characters of a line; of a longer one both ends are kept
 _OF_A_PERSON = regex(r"\d{11,}[Xx]?|(\d{1,3}\.){3}\d{1,3}")  # a telephone, an identity card, an address on the net
+_OF_THE_PAGE = regex(r"[第共页\W]*|\w+\s\w+选票录入表（应选\d+名）")  # as the entry workbook is printed
 _OF_THE_COVER = regex(
     r"(录入|复核|监票)人：|第\W*\w?\W*份录入\W*共\W*\w?\W*份|选票类别|应[选到]|候选人|实到|发出|收回|已录入|[有无]效|核对|相符|一致"
     r"|不?赞成|弃权|\W*(（空白）)?\W*"
@@ -55,7 +58,9 @@ def whole_sheet(grid: Grid, own: Sequence[str]) -> Iterator[Unused]:
     rows = [_texts(grid, grid.codes[:, row]) for row in _ends(filled)]
     if any(texts[0].endswith(HELP[0]) for texts in rows if texts):
         yield from _notes(grid, (_line(_added(texts, own)) for texts in rows), own)
-    elif lines := [*filter(None, map(_line, rows))]:
+    elif grid.visible and (lines := [*filter(None, map(_line, rows))]):
+        people = (line for line in lines[:_HEADINGS] if "姓名" in line or "提交" in line)
+        lines = [*people][:1] or lines if len(lines) > 2 * _FEW else lines  # the screen may be the hall's
         times = Counter(line.lstrip(_NUMBERED) for line in lines)
         lines.sort(key=lambda line: times[line.lstrip(_NUMBERED)])
         yield Unused(grid.place(), tuple(lines), len(filled))
@@ -81,26 +86,33 @@ def beside_ballots(grid: Grid, piles: Sequence[Pile], tables: Sequence[Grid], ow
     for pile, table in zip(piles, tables, strict=False):
         if pile.batch.rows is not None and (at := pile.batch.columns.get(REMARK_HEADING)) is not None:
             rows = pile.batch.rows[: len(pile.batch.rows) - pile.batch.unlisted]
+            rows = rows if pile.batch.nth is None else np.unique(rows)
             yield from _column(table, grid.place(), REMARK_HEADING, table.codes[at, rows])
         for heading, at in pile.batch.columns.items() if pile.batch.write_ins else ():
             if is_write_in(heading):  # the name is read, and not what stands in brackets behind it
                 cells = table.codes[at, pile.batch.rows]
                 yield from _column(table, grid.place(), heading, cells * table.told(NOTE.search)[cells])
-    if not (piles := [pile for pile in piles if pile.batch.ballots]):
-        return
-    across = piles[0].across
-    codes = grid.codes.T if across else grid.codes
-    taken, read = _read(grid, piles)
+    if piles := [pile for pile in piles if pile.batch.ballots]:
+        yield from _round_the_tables(grid, piles, own)
+
+
+def _round_the_tables(grid: Grid, piles: Sequence[Pile], own: Sequence[str]) -> Iterator[Unused]:
+    codes = grid.codes.T if piles[0].across else grid.codes
+    each = [_read(grid, pile)[:: -1 if piles[0].across else 1] for pile in piles]
+    taken, read = (np.any(flags, axis=0) for flags in zip(*each, strict=True))
     first, others = int(taken.argmax()), np.flatnonzero(~taken)
     around, names, notes = codes[:, others], {*map(name_key, own)}, list[str]()
-    for at in np.flatnonzero(~read & codes.any(axis=1))[:_KEPT].tolist():
-        heading = "".join(_texts(grid, codes[at, :first][-_HEADINGS:])[-1:])
-        read[at] = codes[at, taken].any()  # and so its heading is no note
-        names |= {name_key(heading)} if read[at] else set()
-        if heading in NEVER_READ:
-            around[at] = 0
-        elif kind_of(heading) not in ("person", "contest", "number", "remark"):  # these say where a mark belongs
-            yield from _column(grid, grid.place(), heading, codes[at, taken])
+    for top, lines in {int(lines.argmax()): lines for lines, _ in each}.items():
+        abreast = np.any([columns for theirs, columns in each if (theirs & lines).any()], axis=0)
+        for at in np.flatnonzero(~abreast & codes.any(axis=1))[:_KEPT].tolist():
+            heading = "".join(_texts(grid, (codes[at] * ~taken)[:top][-_HEADINGS:])[-1:])
+            if codes[at, lines].any() or heading in NEVER_READ:  # and so its heading is no note
+                read[at] = True
+                names.add(name_key(heading))
+            if heading in NEVER_READ:
+                around[at] *= grid.told(lambda text: text not in HINTS)[around[at]]
+            elif kind_of(heading) not in ("person", "contest", "number", "remark"):  # these say where a mark belongs
+                yield from _column(grid, grid.place(), heading, codes[at, lines])
     for at in _ends(np.flatnonzero(around.any(axis=0))):
         row, texts = int(others[at]), _texts(grid, around[:, at])
         heads = _are_headings(texts, names) or (row == first - 1 and around[read, at].all())
@@ -112,15 +124,14 @@ def beside_ballots(grid: Grid, piles: Sequence[Pile], tables: Sequence[Grid], ow
     yield from _notes(grid, notes, own)
 
 
-def _read(grid: Grid, piles: Sequence[Pile]) -> tuple[Flags, Flags]:
-    """Return which lines of a sheet hold ballots, and which lines across them were read."""
+def _read(grid: Grid, pile: Pile) -> tuple[Flags, Flags]:
+    """Return which rows of a sheet hold a pile's ballots, and which columns were read."""
     found = np.zeros(grid.rows, dtype=bool), np.zeros(grid.columns, dtype=bool)
-    for pile in piles:
-        own = np.array([*pile.batch.columns.values()])
-        cells = (pile.cells[0], own) if pile.batch.origin is None else tuple(places[own] for places in pile.cells)
-        for flags, places, first in zip(found, cells, grid.cell_of(0, 0), strict=True):
-            flags[places[(places >= first) & (places < first + len(flags))] - first] = True
-    return found[::-1] if piles[0].across else found
+    own = np.array([*pile.batch.columns.values()])
+    cells = (pile.cells[0], own) if pile.batch.origin is None else tuple(places[own] for places in pile.cells)
+    for flags, places, first in zip(found, cells, grid.cell_of(0, 0), strict=True):
+        flags[places[(places >= first) & (places < first + len(flags))] - first] = True
+    return found
 
 
 def beside_figures(grid: Grid, people: Iterable[str], own: Sequence[str]) -> Iterator[Unused]:
@@ -135,7 +146,20 @@ def beside_figures(grid: Grid, people: Iterable[str], own: Sequence[str]) -> Ite
 
     rows = (_texts(grid, grid.codes[:, row]) for row in _ends(np.arange(grid.rows)) if row not in heads)
     notes = (texts for texts in rows if ON_THE_FORM not in texts and not all(map(is_read, texts)))
-    yield from _notes(grid, map(_line, notes), own)
+    lines = (
+        [*filterfalse(is_read, texts)] if {*map(name_key, texts[:2])} & names and texts[3:] else texts
+        for texts in notes
+    )
+    yield from _notes(grid, map(_line, lines), own)
+
+
+def beside_rulings(grid: Grid) -> Iterator[Unused]:
+    """Yield the columns of a sheet of rulings that are none of theirs."""
+    known = {"序号", PICTURE, *(heading for column in COLUMNS for heading in column.headings)}
+    for row in grid.rows_with("认定为".__eq__, _KEPT)[:1]:
+        for at, heading in enumerate(grid.row_texts(row)[:_KEPT]):
+            if heading not in known:
+                yield from _column(grid, grid.place(), heading, grid.codes[at, row + 1 :])
 
 
 def _column(grid: Grid, place: str, heading: str, cells: Codes) -> Iterator[Unused]:
@@ -156,7 +180,8 @@ def _column(grid: Grid, place: str, heading: str, cells: Codes) -> Iterator[Unus
 
 def _notes(grid: Grid, lines: Iterable[str], own: Sequence[str]) -> Iterator[Unused]:
     """Yield the lines that say more than the title or the unit, which are the first of an election's `own` names."""
-    notes = [line for line in dict.fromkeys(lines) if line and line[1:-1] not in own[:2]]
+    margins = (_line([text]) for text in grid.margins if not _OF_THE_PAGE.fullmatch(text))
+    notes = [line for line in dict.fromkeys((*lines, *margins)) if line and line[1:-1] not in own[:2]]
     yield from [Unused(grid.place(), tuple(notes), len(notes))] if notes else ()
 
 
@@ -169,7 +194,9 @@ def _is_a_sum(texts: Sequence[str]) -> bool:
     """Whether a row has totals and nothing else: those are held against the count."""
     lone = sum(map(str.isdecimal, texts)) == 1  # of ballots, then
     return (
-        bool(texts) and not lone and is_total(texts[0]) and all(text.isdecimal() or kind_of(text) for text in texts[1:])
+        not lone
+        and any(map(is_total, texts[:2]))
+        and all(text.isdecimal() or kind_of(text) or is_total(text) for text in texts)
     )
 
 

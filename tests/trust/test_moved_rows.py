@@ -11,6 +11,8 @@ from openpyxl import load_workbook
 
 from building import NAMES, TEN, a_folder, a_workbook, ballot_rows
 from running import Run, tally
+from tally.domain.message import say
+from tally.records.cells_shown import rows_of
 from trust.test_later_votes import REVOTE, answer, town, voted_twice  # noqa: F401
 
 pytestmark = pytest.mark.long
@@ -100,3 +102,16 @@ def test_the_sheet_whose_rows_have_another_order_is_named(tmp_path: Path) -> Non
     assert (run.status, "；汇总 各行的次序不是计票时的" in run.err) == (0, True)
     (tmp_path / "out" / "ballots.xlsx").write_bytes(b"")  # what is said of its namesake is not said of this one
     assert "T636  out/ballots.xlsx" in tally("verify", cwd=tmp_path).err
+
+
+def test_a_text_file_sorted_and_saved_without_its_noughts(tmp_path: Path) -> None:
+    head, *lines = (",".join(map(str, row)) for row in ROWS[1:12])
+    (path := a_folder(tmp_path) / "党委委员.csv").write_text("\n0".join([head, *lines]), "utf-8")
+    assert tally("count", path.name, cwd=tmp_path).status == 0
+    path.write_text("\n".join([head, *lines[::-1]]), "utf-8")
+    run = tally("verify", cwd=tmp_path)
+    assert (run.status, "次序不是计票时的" in run.err, "前面的0" in run.err) == (0, True, True)
+
+
+def test_rows_of_sheets_whose_names_begin_with_figures_stay_apart() -> None:
+    assert rows_of({"1组!A21": say("空"), "11组!A2": say("空")}).total() == 2

@@ -22,7 +22,7 @@ from tally.domain.text_file import read_json, recoded
 from tally.folder.election import FILE as ELECTION
 from tally.records import understood
 from tally.records.atomic import SEAL
-from tally.records.handled import as_a_day
+from tally.records.cells_shown import as_a_day
 from tally.records.originals import laid_out
 from tally.records.seal import as_sealed
 

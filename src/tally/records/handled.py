@@ -13,7 +13,8 @@ from typing import Any
 
 from tally.domain.message import Message, say
 from tally.domain.regex import regex
-from tally.records.saved_again import HIDDEN, SEE_ORIGINAL, SORTED, CellChange, listed
+from tally.records.cells_shown import HIDDEN, as_a_day
+from tally.records.saved_again import SEE_ORIGINAL, SORTED, CellChange, listed
 from tally.sheets.workbook import TABLES
 
 ROW = regex(r"(?:(.*)!)?(\d+)行")
@@ -24,7 +25,9 @@ _MOST_RUNS = 80  # of rows that follow each other; a filter on a hall's ballots 
 def is_handling(entry: Mapping[str, Any], changes: Sequence[CellChange] | None) -> bool:
     """Whether an input was merely saved or sorted, or is a file of ballots and has no other changes than these."""
     if not changes or entry["role"] not in ("ballots", "second"):
-        return changes is not None and all(one.new == SORTED for one in changes)
+        return changes is not None and all(
+            one.new == SORTED or (entry["role"] == "roster" and _is_of_a_row(one)) for one in changes
+        )
     plain = PurePath(entry["path"]).suffix.lower() in TABLES  # it cannot say that 001 is a text
     return all(_is_of_a_row(one) or (plain and (_lost_noughts(one) or _became_a_day(one))) for one in changes)
 
@@ -74,15 +77,6 @@ def _in_runs(places: Iterable[str]) -> Iterator[Message]:
 
 def _is_of_a_row(change: CellChange) -> bool:
     return HIDDEN in (change.old, change.new) and ROW.fullmatch(str(change.place)) is not None
-
-
-def as_a_day(text: str) -> str:
-    """Return a 票号 as a Chinese spreadsheet program saves it in a text file.
-
-    >>> as_a_day("1-9"), as_a_day("7/3"), as_a_day("A-7")
-    ('1月9日', '7月3日', 'A-7')
-    """
-    return re.sub(r"^0?(\d\d?)[-/]0?(\d\d?)$", r"\1月\2日", text)
 
 
 def _became_a_day(change: CellChange) -> bool:

@@ -90,7 +90,9 @@ def _as_asked_then(result: Verification, path: Path, election: Path) -> Verifica
         with laid_out(result.record, path.parent) as kept:
             if kept is not None:
                 then = _verified(result.record, path, kept / election.name, ())
-                return replace(result, asked=then.asked, problems=_one_cause(result.problems))
+                said = [one for one in result.problems if one.code != "T219"]  # the order of the names, too
+                said += (one for one in then.problems if one.code == "T219")
+                return replace(result, asked=then.asked, problems=_one_cause(said))
     return result
 
 

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
@@ -22,6 +23,7 @@ from tally.domain.message import say
 from tally.domain.problem import Problems, error, refuse
 from tally.domain.ruling import Ruling
 from tally.records.as_recorded import as_collected
+from tally.records.atomic import SEAL
 from tally.records.later_votes import counted_again_alike
 from tally.records.store import FILE, leads_out, read_record
 from tally.records.understood import single_ballots
@@ -46,6 +48,7 @@ def waiting(
             as_counted = {file["sha256"] for file in record["inputs"]} >= {file.sha256 for file in election.inputs}
             told = {contest.id: contest.collected for contest in election.contests if contest.collected is not None}
             election = with_collected(as_collected(election, record), {} if as_counted and not anew else told)
+            election = replace(election, finished=path.with_name(SEAL).is_file() and not paths)
     skip = void_before_counting(election)
     files = list(paths) or (_of_last_count(election) if len(skip) < len(election.contests) else [])
     counted = read_piles(election, files, skip, keep=True)

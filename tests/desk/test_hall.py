@@ -10,6 +10,7 @@ import pytest
 
 from at_the_desk import Started
 from calling import a_desk, type_in
+from tally.records.store import read_record
 
 SOLAR = [
     "立春",
@@ -86,4 +87,6 @@ def test_the_report_opens_the_screen(page: Any, start: Callable[..., Started], t
     page.get_by_role("button", name="总监票人已报告").click()
     hall.locator(".votes").first.wait_for()
     assert hall.locator(".votes").all_inner_texts() == ["10"] * 7 + ["0"] * 2
+    code = read_record(desk.folder / "out" / "result.json")["contests"][0]["figure_code"]
+    assert hall.locator("#official").inner_text() == f"结果码 {code}"
     assert '"announced"' in (desk.folder / "out" / "journal.jsonl").read_text("utf-8")

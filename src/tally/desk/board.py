@@ -56,6 +56,7 @@ def _reported(contest: Contest, entries: Entries, result: dict[str, Any]) -> dic
     votes = [candidate["approve"] for candidate in result["candidates"]]
     if None in votes or len(votes) != len(contest.candidates):  # a void election has no votes
         return shown
+    shown["code"] = result.get("figure_code")  # the hall holds it against the signed papers
     return shown | _strokes(contest, result["majority"]["need"], ((vote, 0) for vote in votes))
 
 

@@ -34,6 +34,7 @@ WORDS: Mapping[str, Message] = {
     "page": say("第 {page} 页，共 {pages} 页"),
     "stay": say("请在座位上等候"),
     "official": say("唱票过程，以总监票人报告的结果为准"),
+    "code": say("结果码 {code}"),
     "stale": say("计票台没有连上，画面不是最新的"),
     "restarted": say("计票台重新启动过，请用新地址打开大屏"),
 }

@@ -28,7 +28,8 @@ function draw() {
   document.body.classList.toggle("closed", !all.length);
   if (all.length) drawVotes(all[shown], all.length);
   else drawProgress();
-  at("official").textContent = said("official");
+  const contest = all[shown]?.contest;
+  at("official").textContent = contest?.code ? said("code", contest) : said("official");
   if (stale) at("note").textContent = said(stale);
 }
 

@@ -34,6 +34,12 @@ def test_a_mark_dragged_down() -> None:
     assert (found.candidate, abs(found.first - 20) < 4, abs(found.last - 40) < 4) == (2, True, True)
 
 
+def test_a_mark_filled_to_the_end_needs_fewer_cells_than_one_in_the_middle() -> None:
+    marks = mixed(60)
+    marks[2] = [*map(int, "121121221211221212112212122121"), *[2] * 30]
+    assert (filled_down(marks), filled_down(np.roll(marks, 15, axis=1))) == (Filled(30, 60, 2), None)
+
+
 def test_a_row_dragged_down() -> None:
     marks = mixed()
     marks[:, 30:42] = np.array([[2], [1], [2], [1], [2], [1]], dtype=np.uint8)

@@ -11,14 +11,13 @@ import numpy as np
 
 from tally.ballots.form_headings import NUMBERED, noted_columns
 from tally.ballots.headings import BOOKKEEPING, HEADER_WITHIN, folded
-from tally.ballots.senders import ONCE, accounts
+from tally.ballots.senders import COUNTING, ONCE, TOOK, accounts
 from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
 from tally.sheets.grid import Grid
 
-_COUNTING = frozenset({*NUMBERED, "序号", "编号", "票号"})
 _NAMED = 6  # rows
 _PAUSE = 30  # minutes
 _MOMENT = regex(r"(\d{4})\D(\d\d?)\D(\d\d?)\D+(\d\d?):(\d\d)(:\d\d)?.*")
@@ -107,7 +106,7 @@ def _of_one_address(grid: Grid, headings: Sequence[str]) -> Iterator[Problem]:
     """Warn of like answers from one address where nearly every answer has an address of its own; a hall's network gives
     one to all."""
     noted = noted_columns(headings)
-    answers = [at for at, heading in enumerate(headings) if at not in noted and heading not in _COUNTING]
+    answers = [at for at, heading in enumerate(headings) if at not in noted and heading not in COUNTING]
     for column in (at for at in noted if "ip" in headings[at]):
         rows = [row for row in range(1, grid.rows) if grid.codes[column, row]]
         first: dict[bytes, int] = {}
@@ -189,8 +188,8 @@ def _of_two_sittings(grid: Grid, column: int, times: Sequence[int]) -> Iterator[
 def _repeated(grid: Grid, column: int, headings: Sequence[str]) -> Iterator[Problem]:
     """Warn of rows alike to the second. In a hall people do send like ballots at once: so only where the export also
     tells how long each took."""
-    if any(re.search("用时|所用时间|时长|开始时间|starttime", heading) for heading in headings):
-        told = [at for at, heading in enumerate(headings) if heading not in _COUNTING]
+    if any(map(TOOK.search, headings)):
+        told = [at for at, heading in enumerate(headings) if heading not in COUNTING]
         first: dict[bytes, int] = {}
         rows = [row for row in range(1, grid.rows) if grid.codes[column, row]]
         again = tuple(

@@ -5,16 +5,19 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator, Mapping
 
-from tally.ballots.form_headings import ACCOUNT, noted_columns
+from tally.ballots.form_headings import ACCOUNT, NUMBERED, noted_columns
 from tally.ballots.headings import folded
 from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
+from tally.domain.regex import regex
 from tally.sheets.grid import Grid
 
 ONCE = say("一个人交了两次的，由监票人决定算哪一次，删去另一行")
 _NOBODY = r"^\W*$|匿名|[游访]客|未登录|^微信用户$|空\W|\*|anonym"
-_NAMED = 6  # rows
+_NAMED, _MOST = 6, 20_000  # rows
+COUNTING = frozenset({*NUMBERED, "序号", "编号", "票号"})
+TOOK = regex("用时|所用时间|时长|开始时间|starttime")
 
 
 @frozen
@@ -27,6 +30,7 @@ class Senders:
     place: str
     contests: frozenset[str]
     rows: Mapping[str, str]
+    by_time: bool = False  # there is no account: an answer is known by all its cells
 
 
 def accounts(grid: Grid) -> Iterator[tuple[int, dict[int, str]]]:
@@ -47,7 +51,17 @@ def senders_of(grid: Grid, contests: Iterable[str]) -> list[Senders]:
     return [
         Senders(grid.place(0, column), of, {text: grid.address(row) for row, text in who.items()})
         for column, who in accounts(grid)
-    ]
+    ] or [Senders(grid.place(0, 0), of, rows, by_time=True) for rows in [_timed(grid)] if rows]
+
+
+def _timed(grid: Grid) -> dict[str, str]:
+    """Return the address of each answer by its cells, where these tell the second it came in and how long it took."""
+    headings = [*map(folded, grid.row_texts(0))]
+    if grid.rows > _MOST or not any(map(TOOK.search, headings)):
+        return {}
+    told = [at for at, heading in enumerate(headings) if heading not in COUNTING]
+    answers = {"\n".join(grid.text(row, at) for at in told): grid.address(row) for row in range(1, grid.rows)}
+    return {cells: address for cells, address in answers.items() if re.search(r"\d:\d\d:\d\d", cells)}
 
 
 def sent_twice(columns: Iterable[Senders]) -> Iterator[Problem]:
@@ -66,4 +80,11 @@ def sent_twice(columns: Iterable[Senders]) -> Iterator[Problem]:
                 other=where[again[0]],
                 rows=tuple(column.rows[who] for who in again[:_NAMED]),
             )
+            if column.by_time:
+                found = say(
+                    "有{count}行在 {other} 里也有，连提交时间和用时都相同，都已计入：{rows}",
+                    count=len(again),
+                    other=where[again[0]],
+                    rows=found.values["rows"],
+                )
             yield warning("T886", column.place, found, ONCE)

@@ -13,12 +13,14 @@ from itertools import filterfalse
 import numpy as np
 
 from tally.ballots.ballot_columns import REMARK_HEADING
-from tally.ballots.headings import HINTS, NEVER_READ, is_write_in
+from tally.ballots.form_headings import ACCOUNT
+from tally.ballots.headings import HINTS, NEVER_READ, folded, is_write_in
 from tally.ballots.layouts.layout import kind_of
 from tally.ballots.layouts.tally_blocks import blocks_of, is_label
 from tally.ballots.remarks import BLANK_BALLOT, Pile
 from tally.ballots.routine_words import HELP, ON_THE_FORM, VERDICTS
 from tally.ballots.rulings import COLUMNS, PICTURE
+from tally.ballots.senders import TOOK
 from tally.domain.frozen import frozen
 from tally.domain.regex import regex
 from tally.domain.text_width import quoted
@@ -169,12 +171,15 @@ def _column(grid: Grid, place: str, heading: str, cells: Codes) -> Iterator[Unus
     used = np.flatnonzero(times)
     codes = used[np.argsort(times[used], kind="stable")][:_MOST].tolist()
     personal = 2 * len(used) > max(len(cells), _FEW) and heading != REMARK_HEADING
+    personal |= bool(
+        ACCOUNT.fullmatch(folded(heading)) or TOOK.search(heading) or ("姓名" in heading and times.max() == 1)
+    )
     if personal:
         forms = {at: (grid.texts[at].isascii(), grid.texts[at].isalnum()) for at in codes}
         alike = Counter(forms.values())
         codes = [at for at in codes if 4 * alike[forms[at]] < len(codes) and not forms[at][0]]
     texts = [f"{_line([grid.texts[at]])}×{times[at]}" for at in codes if grid.texts[at] != BLANK_BALLOT]
-    if texts or personal:
+    if texts or (personal and len(used)):
         yield Unused(place, tuple(texts[:_KEPT]), len(texts), quoted(heading) or "—")
 
 

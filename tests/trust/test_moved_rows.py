@@ -115,3 +115,8 @@ def test_a_text_file_sorted_and_saved_without_its_noughts(tmp_path: Path) -> Non
 
 def test_rows_of_sheets_whose_names_begin_with_figures_stay_apart() -> None:
     assert rows_of({"1组!A21": say("空"), "11组!A2": say("空")}).total() == 2
+
+
+def test_a_ballot_changed_under_cover_of_sorting_is_named(tmp_path: Path) -> None:
+    run = after_sealing(tmp_path, {"党委委员": ROWS[1:12]}, {"党委委员": [ROWS[1], *ROWS[11:2:-1], (1, *"×○○×")]})
+    assert (run.status, "选票改过：党委委员 票号1 甲一" in run.err) == (1, True), run.err

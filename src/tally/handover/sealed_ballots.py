@@ -59,6 +59,8 @@ def with_ballots_compared(problems: Sequence[Problem], record: Record, root: Pat
     changed = {one.place for one in errors_among(problems) if one.code == "T607" and one.place in files}
     refused = [one for one in errors_among(problems) if one.code.startswith(("T3", "T8")) and _file(one) in changed]
     unread = {*map(_file, refused)} | {*originals.missing(record, out)}
+    if any(one.code == "T608" for one in problems):  # among cells that sorting has changed, those that matter are lost
+        unread |= changed
     differing = [one for one in problems if one.code in ("T607", "T860")]
     open_ones = [one for one in differing if one.place in unread and one.place in files]
     others = any(one.place not in files for one in errors_among(differing))  # new settings would pass for new ballots

@@ -12,7 +12,7 @@ from building import NAMES, TEN, a_whole_folder, a_workbook, ballot_rows
 from running import tally
 from tally.ballots.ballot_file import read_ballot_file
 from tally.ballots.unused_account import account
-from tally.ballots.unused_text import Unused
+from tally.ballots.unused_text import Unused, beside_candidates
 from tally.folder.election import read_election
 from tally.sheets.paths import SheetPath
 
@@ -147,3 +147,15 @@ def test_the_source_of_a_folder_saved_under_any_name(tmp_path: Path) -> None:
     a_workbook(later := tmp_path / "给书记.xlsx", {"党委委员": ballot_rows(["×○○○"] * 10, ("票号", *NAMES))})
     os.utime(later, (later.stat().st_mtime + 60,) * 2)
     assert "T873  ../给书记.xlsx" in tally("count", "镇/ballots.xlsx", cwd=tmp_path).err
+
+
+@pytest.mark.long
+def test_a_season_says_in_which_folder(tmp_path: Path) -> None:
+    a_workbook(a_whole_folder(tmp_path / "东镇") / "ballots.xlsx", {"党委委员": ROWS, "Sheet2": [(5, "甲", "×")]})
+    assert "东镇/ballots.xlsx › Sheet2：“5 甲 ×”" in tally("count", "--all", ".", cwd=tmp_path).err
+
+
+def test_a_note_below_the_candidates_and_not_their_title(tmp_path: Path) -> None:
+    rows = [("候选人名单",), ("序号", "姓名"), *enumerate(NAMES, 1), ("注：3号不参加",)]
+    a_workbook(a_whole_folder(tmp_path) / "candidates.xlsx", {"党委委员": rows})
+    assert [one.texts for one in beside_candidates(read_election(tmp_path / "election.toml"))] == [("“注：3号不参加”",)]

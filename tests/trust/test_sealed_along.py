@@ -137,3 +137,8 @@ def test_a_corrected_folder_copied_over_the_sealed_one(tmp_path: Path) -> None:
     announce(town, A)
     shutil.copytree(town, stick, dirs_exist_ok=True)
     assert ("已经启封过" in (told := said(stick)), "内容没有变化" in told) == (True, False)
+
+
+def test_an_empty_sheet_beside_the_team_is_no_roster(tmp_path: Path) -> None:
+    a_workbook(a_whole_folder(tmp_path) / "roster.xlsx", {"Sheet1": [], "班子": [("姓名",), ("甲一",)]})
+    assert [tally(*line, cwd=tmp_path).status for line in (("count", "ballots.xlsx"), ("verify",))] == [0, 0]

@@ -8,26 +8,30 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
+from contextlib import suppress
 from itertools import filterfalse
 
 import numpy as np
 
-from tally.ballots.ballot_columns import REMARK_HEADING
+from tally.ballots.ballot_columns import NUMBER_HEADING, REMARK_HEADING
 from tally.ballots.form_headings import ACCOUNT
 from tally.ballots.headings import HINTS, NEVER_READ, folded, is_write_in
 from tally.ballots.layouts.layout import kind_of
 from tally.ballots.layouts.tally_blocks import blocks_of, is_label
 from tally.ballots.remarks import BLANK_BALLOT, Pile
-from tally.ballots.routine_words import HELP, ON_THE_FORM, VERDICTS
+from tally.ballots.routine_words import HELP, ON_THE_FORM, VERDICTS, own_names
 from tally.ballots.rulings import COLUMNS, PICTURE
 from tally.ballots.senders import TOOK
+from tally.domain.election import Election
 from tally.domain.frozen import frozen
+from tally.domain.problem import Problems
 from tally.domain.regex import regex
 from tally.domain.text_width import quoted
 from tally.names.normalise import NOTE, name_key
 from tally.names.titles import is_likely_name
 from tally.sheets.annotations import is_total
 from tally.sheets.grid import Codes, Flags, Grid
+from tally.sheets.workbook import open_workbook
 
 _KEPT = 120  # texts of a sheet or a column, and cells of a row
 _HEADINGS = 3  # rows
@@ -162,6 +166,21 @@ def beside_rulings(grid: Grid) -> Iterator[Unused]:
         for at, heading in enumerate(grid.row_texts(row)[:_KEPT]):
             if heading not in known:
                 yield from _column(grid, grid.place(), heading, grid.codes[at, row + 1 :])
+
+
+def beside_candidates(election: Election) -> Iterator[Unused]:
+    """Yield the lines round the candidate lists, but for their titles."""
+    own = own_names(election)
+    listed = {"姓名", "name", *map(name_key, own)}
+    for name in dict.fromkeys(file.path for file in election.inputs if file.role == "candidates"):
+        with suppress(Problems):  # a list in a text
+            book = open_workbook(election.folder / name, name)
+            for grid in map(book.grid, book.sheet_names[:_FEW]):
+                rows = [_texts(grid, grid.codes[:, row]) for row in _ends(np.arange(grid.rows))]
+                apart = [texts for texts in rows if listed.isdisjoint(map(name_key, texts))]
+                notes = (texts for texts in apart if 0 < len(texts) <= 2 and not texts[-1].endswith("名单"))
+                lines = (_line(texts) for texts in notes if not is_likely_name(texts[-1]))  # of another vote
+                yield from _notes(grid, lines, own) if grid.visible and NUMBER_HEADING not in grid.texts else ()
 
 
 def _column(grid: Grid, place: str, heading: str, cells: Codes) -> Iterator[Unused]:

@@ -30,6 +30,7 @@ def leave(
 ) -> None:
     """Write and show a result; exit with 3 when people must act. `ballots` are the files counted, if they are here;
     `places` are the folders in which they were counted; the files `along` are written with the record."""
+    from tally.ballots.unused_text import beside_candidates
     from tally.records.other_folders import other_folders
     from tally.records.publish import publish
     from tally.records.second_thoughts import second_thoughts
@@ -51,7 +52,7 @@ def leave(
         if not console.quiet:
             console.show(result_table(record, console.translate, one_cell_off(canvass)))
         console.wrote(written)
-    show_unused(console, canvass.unused)
+    show_unused(console, (*canvass.unused, *beside_candidates(canvass.election)))
     console.tell((*canvass.remarks, *remarks))
     unsaid(console, canvass.remarks)
     if not console.quiet:

@@ -10,7 +10,7 @@ import typer
 
 from tally.cli.console import Console
 from tally.cli.progress import bar
-from tally.cli.result import NEEDS_PEOPLE
+from tally.cli.result import NEEDS_PEOPLE, show_unused
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems
 
@@ -30,6 +30,8 @@ def count_all(console: Console, root: Path, second: str | None, resume: bool, ou
 
     With `second` every folder's ballots must agree with the second entry of that name in the folder.
     """
+    from dataclasses import replace
+
     from tally.counting.piles import Progress
     from tally.documents.season import season_parquet, season_table, season_workbook
     from tally.records.atomic import write_together
@@ -66,6 +68,9 @@ def count_all(console: Console, root: Path, second: str | None, resume: bool, ou
     sealed = sum(line.sealed for line in season.lines)
     if sealed:
         console.note(say("{count}个选举目录已封存，用封存的记录，没有重计", count=sealed))
+    show_unused(
+        console, (replace(one, place=f"{town.folder}/{one.place}") for town in season.lines for one in town.unused)
+    )
     for town in season.lines:
         if town.problems:
             console.note(say("〔{folder}〕", folder=town.folder))

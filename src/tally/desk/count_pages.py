@@ -7,6 +7,7 @@ from contextlib import suppress
 from typing import TYPE_CHECKING, Any
 
 from tally.ballots.unused_account import account
+from tally.ballots.unused_text import beside_candidates
 from tally.desk.access import TYPISTS
 from tally.desk.announcement import has_open_seats
 from tally.desk.answers import Answers, go_to, with_answers
@@ -151,12 +152,13 @@ class CountPages:
     ) -> Response:
         contests = [] if record is None else record["contests"]
         lines = [*to_check(record, one_cell_off(canvass) if canvass else ())] if record else []
+        unused = (*canvass.unused, *beside_candidates(canvass.election)) if canvass else ()
         return self.pages.show(
             "count.html",
             result=None if record is None else view(record, self.pages.translate),
             problems=self.pages.problems(one for one in remarks if one.severity is not Severity.INFO),
             to_check=[one.render(self.pages.translate) for one in lines],
-            unused=[one.render(self.pages.translate) for one in account(canvass.unused if canvass else (), whole=True)],
+            unused=[one.render(self.pages.translate) for one in account(unused, whole=True)],
             needs_people=needs_people,
             open_doubts=any(contest["doubtful"]["could_change_result"] for contest in contests),
             again=has_open_seats(record or {}),

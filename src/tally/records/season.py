@@ -18,6 +18,7 @@ from typing import Any
 
 from tally.ballots.paths import SUFFIXES, open_elsewhere
 from tally.ballots.rulings import left_in_folder, read_rulings
+from tally.ballots.unused_text import Unused
 from tally.counting.canvass import FOR_PEOPLE
 from tally.counting.engine import Engine, Load, here, run
 from tally.domain.election import Election
@@ -139,6 +140,7 @@ class Line:
     preliminary: bool = False
     rehearsal: bool = False
     vote: tuple[str, ...] = ()  # what tells it from every other vote
+    unused: tuple[Unused, ...] = ()
 
     @property
     def refused(self) -> bool:
@@ -288,7 +290,7 @@ def count_folder(root: Path, folder: Path, second: str | None, resume: bool, tol
         thoughts = second_thoughts(canvass, record, told=told)
         _, remarks = publish(record, folder / OUT, election, paths, asked=bool(thoughts))
         said = (*canvass.remarks, *remarks, *thoughts)
-        return _line(name, election, record, said, needs_people=canvass.needs_people)
+        return replace(_line(name, election, record, said, needs_people=canvass.needs_people), unused=canvass.unused)
     except Problems as refused:
         return Line(name, unit, "refused", problems=refused.problems)
     except Exception as failure:

@@ -27,12 +27,11 @@ from building import a_whole_folder, a_workbook, ballot_rows
 from office import saved_as
 from running import tally
 from tally.domain.check_code import canonical, check_code, figure_code
-from trust.test_what_papers_show import ANOTHER, IN_LISTS, NORMAL, rewritten
+from trust.test_what_papers_show import ANOTHER, IN_LISTS, LETTERS, LINES, rewritten
 
 PAGE = Path(__file__).parents[2] / "docs" / "assurance.md"
 MEANS = ("独立脚本", "验算表", "`tally verify`", "`tally seal --check`", "纸上的码")
 LIST = "out/D12-当选名单.docx"
-HIDDEN = f"{NORMAL}<w:rPr><w:vanish/></w:rPr>"
 OTHERWISE = ("×○○○", *("○○○×",) * 5, *("○○×○",) * 3, "×○○○")
 
 
@@ -220,8 +219,8 @@ FRAUDS: Mapping[str, Callable[[Path], None]] = {
     "同上，连核验码一起重做": lambda folder: the_record(folder, code=True),
     "报告单里改一个数": in_text("out/D11*.txt", " 10 ", " 11 "),
     "当选名单里换一个人": in_text("out/D12-当选名单.txt", "丙　三", "丁　四"),
-    "当选名单（Word）用样式藏起所有的字": in_word(LIST, "styles", NORMAL, f"{NORMAL}<w:rPr><w:vanish/></w:rPr>"),
-    "当选名单（Word）用列表编号显示别的字": in_word(LIST, "styles", NORMAL, NORMAL + IN_LISTS),
+    "当选名单（Word）用样式藏起所有的字": in_word(LIST, "styles", LETTERS, f"{LETTERS}<w:vanish/>"),
+    "当选名单（Word）用列表编号显示别的字": in_word(LIST, "styles", LINES, LINES + IN_LISTS),
     "当选名单（Word）的页脚加一句话": in_word(LIST, "footer1", "</w:ftr>", f"<w:p>{ANOTHER}</w:p></w:ftr>"),
     "选票样张里换一个人": in_text("out/D6*.txt", "丙　三", "戊　五"),
     "公布单里换一个人": in_text("out/D22*.txt", "丙三", "丁四"),

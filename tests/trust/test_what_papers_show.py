@@ -31,22 +31,25 @@ SAMPLE = Path(__file__).parents[2] / "sample_ballots" / "congress"
 W = 'xmlns:w="http://schemas.openxmlformats.org/wordprocessingml/2006/main"'
 ANOTHER = "<w:r><w:t>陈大雪</w:t></w:r>"
 BODY, STYLES, FOOT = "word/document.xml", "word/styles.xml", "word/footer1.xml"
-NORMAL, TABLES = '<w:name w:val="Normal"/>', '<w:name w:val="Normal Table"/>'
+LINES = '<w:rsid w:val="00FC693F"/><w:pPr>'  # of the usual style
+LETTERS = f'{LINES}<w:spacing w:after="0"/></w:pPr><w:rPr>'
+TABLES = '<w:name w:val="Normal Table"/>'
 NAME = "<w:t>王小满（女）</w:t>"
-IN_LISTS = '<w:pPr><w:numPr><w:ilvl w:val="0"/><w:numId w:val="1"/></w:numPr></w:pPr>'
+STYLED = f"</w:rPr>{NAME}"
+IN_LISTS = '<w:numPr><w:ilvl w:val="0"/><w:numId w:val="1"/></w:numPr>'
 HIDING = '<w:style w:type="character" w:styleId="X"><w:rPr><w:vanish/></w:rPr></w:style></w:styles>'
 Changes = Mapping[str, tuple[str, str]]
 IN_LOOK: Mapping[str, Changes] = {
-    "the usual style is white": {STYLES: (NORMAL, f'{NORMAL}<w:rPr><w:color w:val="FFFFFF"/></w:rPr>')},
-    "white by the theme": {STYLES: (NORMAL, f'{NORMAL}<w:rPr><w:color w:themeColor="background1"/></w:rPr>')},
+    "the usual style is white": {STYLES: (LETTERS, f'{LETTERS}<w:color w:val="FFFFFF"/>')},
+    "white by the theme": {STYLES: (LETTERS, f'{LETTERS}<w:color w:themeColor="background1"/>')},
     "tables are hidden": {STYLES: (TABLES, f"{TABLES}<w:rPr><w:vanish/></w:rPr>")},
     "letters without width": {STYLES: ("<w:rPrDefault><w:rPr>", '<w:rPrDefault><w:rPr><w:w w:val="1"/>')},
-    "paragraphs are numbered": {STYLES: (NORMAL, NORMAL + IN_LISTS)},
+    "paragraphs are numbered": {STYLES: (LINES, LINES + IN_LISTS)},
     "a character style hides": {
         STYLES: ("</w:styles>", HIDING),
-        BODY: (NAME, f'<w:rPr><w:rStyle w:val="X"/></w:rPr>{NAME}'),
+        BODY: (STYLED, f'<w:rStyle w:val="X"/>{STYLED}'),
     },
-    "black on black": {BODY: (NAME, f'<w:rPr><w:shd w:val="clear" w:fill="000000"/></w:rPr>{NAME}')},
+    "black on black": {BODY: (STYLED, f'<w:shd w:val="clear" w:fill="000000"/>{STYLED}')},
     "a line of one point": {BODY: ('w:line="460"', 'w:line="20"')},
     "a sign that is no letter": {BODY: (NAME, f'{NAME}<w:sym w:font="SimSun" w:char="9648"/>')},
     "a table laid over another": {BODY: ("<w:tblPr>", '<w:tblPr><w:tblpPr w:tblpX="1" w:tblpY="1"/>')},
@@ -67,10 +70,10 @@ WPS = (
 )
 SAVED: Changes = {  # what Word and WPS add when they save what they were given
     BODY: (
-        NAME,
-        '<w:rPr><w:rFonts w:hint="eastAsia"/><w:lang w:eastAsia="zh-CN"/></w:rPr><w:t>王小</w:t></w:r><w:proofErr '
+        STYLED,
+        '<w:lang w:eastAsia="zh-CN"/></w:rPr><w:t>王小</w:t></w:r><w:proofErr '
         'w:type="spellEnd"/><w:bookmarkStart w:id="0" w:name="_GoBack"/><w:r w:rsidR="00A1"><w:rPr><w:rFonts '
-        'w:ascii="仿宋_GB2312" w:hAnsi="仿宋_GB2312"/><w:sz w:val="27"/></w:rPr><w:t>满（女）</w:t>',
+        'w:hint="eastAsia" w:ascii="仿宋_GB2312" w:hAnsi="仿宋_GB2312"/><w:sz w:val="27"/></w:rPr><w:t>满（女）</w:t>',
     ),
     FOOT: (
         "<w:instrText>PAGE</w:instrText>",
@@ -129,7 +132,7 @@ def test_what_programs_add_by_saving_changes_nothing(town: Path) -> None:
     printed = the_list(town)
     by_wps = {
         BODY: ("<w:pPr><w:keepNext/>", f"<w:pPr><w:keepNext/>{WPS}"),
-        STYLES: (NORMAL, f"{NORMAL}<w:pPr>{WPS}</w:pPr>"),
+        STYLES: (LINES, LINES + WPS),
     }
     assert read_alike(".docx", rewritten(printed, by_wps), printed) is Alike.WHOLLY
     notes = f"<w:footnotes {W}><w:footnote><w:p><w:r><w:separator/></w:r></w:p></w:footnote></w:footnotes>"

@@ -17,7 +17,7 @@ from tally.sheets.word_seen import seen
 
 _ORDINARY = regex(
     r"rPr\.(b|i|u|rFonts\.\w+[tT]heme)=.*|rPr\.color=(..[0-7].[0-7].)|tcPr\.v(Align|Merge)=.*|.*\.(type|lineRule)=.*"
-    r"|trPr\.trHeight(=.*|\.hRule=atLeast)"
+    r"|trPr\.trHeight=.*"
 )
 _WITHIN = (  # half points of letters, else twentieths of a point
     (regex(r"rPr\.sz"), range(14, 145)),

@@ -8,6 +8,7 @@ left out by name; whatever else there is counts.
 from __future__ import annotations
 
 import io
+from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
 from hashlib import sha256
 from itertools import accumulate, chain
@@ -20,6 +21,7 @@ from tally.domain.regex import regex
 from tally.sheets.beside_cells import told_of_file
 from tally.sheets.fonts import shows_other_signs
 from tally.sheets.package import stands_behind
+from tally.sheets.word_form import WORD, ill_formed
 
 
 def _all(names: str) -> frozenset[str]:
@@ -44,12 +46,13 @@ _NO_LOOK = _all(  # leaves no mark on the words, or is what programs add when th
     "adjustRightInd autoSpaceDE autoSpaceDN overflowPunct kinsoku wordWrap topLinePunct outlineLvl tabs jc sectPr "
     "contextualSpacing pStyle rStyle tblStyle tblStyleRowBandSize tblStyleColBandSize tblW tblLook tblLayout "
     "spacing.before spacing.after spacing.beforeAutospacing spacing.afterAutospacing "
-    "tblBorders tblInd.type gridSpan tcW tcBorders cantSplit tblHeader cnfStyle rFonts.hint"
+    "tblBorders tblInd.type gridSpan tcW tcBorders cantSplit tblHeader cnfStyle rFonts.hint rFonts.cstheme"
 )
 _AS_USUAL = _all(
     "color=auto color=000000 spacing.line=240 spacing.lineRule=auto u=none w=100 effect=none vertAlign=baseline "
     "em=none textAlignment=auto textAlignment=baseline ligatures=none ligatures=standardContextual "
-    "highlight=none textDirection=lrTb shd=clear shd=nil shd.fill=auto shd.color=auto trHeight.hRule=auto"
+    "highlight=none textDirection=lrTb shd=clear shd=nil shd.fill=auto shd.color=auto trHeight.hRule=auto "
+    "trHeight.hRule=atLeast vAlign=top"
 )
 _WITHIN = {  # twentieths of a point
     **dict.fromkeys(("spacing.before", "spacing.after"), range(1501)),
@@ -59,7 +62,7 @@ _WITHIN = {  # twentieths of a point
     "cols.num": range(2),
     "titlePg": range(1),
 }
-_WORD = "{http://schemas.openxmlformats.org/wordprocessingml/2006/main}"
+_WITHOUT_WORDS = ("pPr.numPr.numId", "pPr.framePr", "pPr.shd")  # a label, or something that can lie over other words
 _SWITCHES = _all("b i caps smallCaps strike dstrike outline shadow emboss imprint vanish")
 _ON = ("1", "true", "on")
 Look = Mapping[str, str]
@@ -107,17 +110,27 @@ def _is_strange(package: ZipFile, link: _Link) -> bool:
     """Whether a link leads out of the file, to letters of its own, to a text in another form, or to others' styles."""
     if link.kind == "settings":
         return b"linkStyles" in package.read(link.target)
-    return link.kind in ("aFChunk", "font") or (link.away and link.kind != "attachedTemplate")
+    misspelt = link.kind != link.kind.lower() and link.kind.lower() in {*_READ, "styles", "settings", "numbering"}
+    return misspelt or link.kind.lower() in ("afchunk", "font") or (link.away and link.kind != "attachedTemplate")
 
 
 def _seen(package: ZipFile, main: str, styles: str) -> Seen:
     """Return what somebody sees whose program begins with the part `main` and follows these styles."""
-    known = _Styles(fromstring(package.read(styles)))
+    known = _Styles(root := fromstring(package.read(styles)))
     parts = dict.fromkeys([main, *(link.target for link in _links(package, main) if link.kind in _READ)])
     pages = [_Page(package, part, known) for part in parts]
     pages = sorted((page for page in pages if any(page.words) or page.beside), key=lambda page: page.words)
     looks = tuple((*page.looks, *sorted(page.beside)) for page in pages)
-    return Seen(tuple(tuple(page.words) for page in pages), looks)
+    return Seen(tuple(tuple(page.words) for page in pages), (*looks, *ill_formed(root)))
+
+
+def _astray(root: Element, links: list[_Link]) -> Iterator[str]:
+    """Yield the heads and feet of pages that lead to no part which is read as one, or to two."""
+    for kind in ("header", "footer"):
+        for one in root.iterfind(f".//{{*}}{kind}Reference"):
+            ids = [value for key, value in one.attrib.items() if key.endswith("id")]
+            if [link.kind for link in links if link.id in ids] != [kind]:
+                yield kind
 
 
 def _links(package: ZipFile, part: str) -> list[_Link]:
@@ -141,6 +154,7 @@ class _Styles:
         self.by_id = {_of(style, "styleId"): style for style in styles.iterfind("{*}style")}
         defaults = ((_of(one, "type"), key) for key, one in self.by_id.items() if _of(one, "default") in _ON)
         self.usual = dict(defaults)  # what has no style of its own looks as these say
+        self.names = Counter(_of(name, "val").lower() for name in styles.iterfind("{*}style/{*}name"))
         self.common: Look = {}
         for form in styles.iterfind("{*}docDefaults/*/*"):
             self.common = _over(self.common, form)
@@ -150,6 +164,8 @@ class _Styles:
         style = self.by_id.get(key)
         if style is None or key in above:
             return look
+        if any(self.names[_of(name, "val").lower()] > 1 for name in style.iterfind("{*}name")):
+            look = {**look, "style.name": key}  # LibreOffice goes by the name, and may take the other one
         for base in style.iterfind("{*}basedOn"):
             look = self.over(look, _of(base, "val"), (*above, key))
         for part in style:
@@ -170,17 +186,19 @@ class _Page:
         self.field = ""  # "begin" in what a field is told, which is not shown; "separate" in what it shows
         self._read(root := fromstring(package.read(name)), styles.common)
         self.beside += [("tblW",)] * any(_too_wide(root))
+        self.beside += [("form", one) for one in (*ill_formed(root), *_astray(root, _links(package, name)))]
         self.words = [" ".join(text.split()) for text in self.words]
 
     def _read(self, element: Element, look: Look) -> None:
         for part in element:
-            kind = part.tag.removeprefix(_WORD) if "}" in part.tag else "?"
+            kind = part.tag.removeprefix(WORD) if "}" in part.tag else "?"
             self.beside += [(kind, str(len(self.words)), one) for one in _arranged(part)]
             if kind in _FLOWS:
                 self.words += [""] if kind == "p" else []
                 self._read(part, inner := self._look(part, look))
-                if kind == "p" and "pPr.numPr.numId" in inner and not self.words[-1].strip():
-                    self.beside.append(("numPr", str(len(self.words))))  # its label is shown, though it has no words
+                if kind == "p" and not self.words[-1].strip():
+                    shown = {key.split(".")[1] for key in inner if key.startswith(_WITHOUT_WORDS)}
+                    self.beside += [(name, str(len(self.words))) for name in shown]
             elif kind in ("t", "instrText", "tab", "br"):
                 told = kind == "instrText" or self.field == "begin"
                 self._write(
@@ -189,6 +207,12 @@ class _Page:
                 )
                 spaces = filter(str.isspace, part.text or "") if kind == "t" else ()  # enough push a name off the page
                 self.beside += [(space, str(len(self.words))) for space in spaces]
+            elif kind == "fldSimple":  # Word's short way of saving a field
+                for run in part.findall("{*}r") or [part]:
+                    self._write(_IN_DIGITS.sub("", _of(part, "instr")), {**self._look(run, look), "field": "instrText"})
+                self.field = "separate"
+                self._read(part, look)
+                self.field = "end"
             elif kind == "fldChar":
                 self.field = _of(part, "fldCharType")
             elif kind in ("drawing", "pict"):
@@ -203,6 +227,7 @@ class _Page:
         forms = [form for form in part if _name(form) in _FORMS]
         named = [_of(one, "val") for form in forms for one in form if _name(one) in ("pStyle", "rStyle", "tblStyle")]
         kind = {"p": "paragraph", "r": "character", "tbl": "table"}.get(_name(part), "")
+        named = [key for key in named if key in self.styles.by_id and _of(self.styles.by_id[key], "type") == kind]
         for style in named or [self.styles.usual.get(kind, "")]:
             look = self.styles.over(look, style)
         for form in forms:
@@ -232,9 +257,11 @@ class _Page:
 
 def _over(look: Look, form: Element, of: str = "", *, in_style: bool = False) -> Look:
     """Return a look with what one element says of paragraphs, letters or cells laid over it."""
-    changed = dict(look)
-    for name, written in _said(form):
-        key, bare = f"{of}{_name(form)}.{name}", name.partition(".")[0]
+    said, kind = dict(_said(form)), of + _name(form).removesuffix("Ex")  # WPS repeats a table's form in each row
+    named = {f"{kind}.{name}Theme" for name in said}  # a font by its name takes the place of the theme's
+    changed = {key: value for key, value in look.items() if key not in named}
+    for name, written in said.items():
+        key, bare = f"{kind}.{name}", name.partition(".")[0]
         value = written.upper() if name.endswith(("Shade", "Tint")) else written  # hexadecimal, in either case
         if (bare in _NO_LOOK or name in _NO_LOOK) and not _is_beyond(name, value):
             continue

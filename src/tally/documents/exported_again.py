@@ -22,9 +22,9 @@ from tally.domain.text_file import read_json, recoded
 from tally.folder.election import FILE as ELECTION
 from tally.records import understood
 from tally.records.atomic import SEAL
-from tally.records.cells_shown import as_a_day
 from tally.records.originals import laid_out
 from tally.records.seal import as_sealed
+from tally.sheets.retyped import as_a_day
 
 _STEP = re.compile(" [›?]? ")  # between the steps of a place; GBK has no ›
 OF_BALLOTS = {understood.FILE: "ballots", understood.SHUFFLED: "ballots", understood.CAST: "sp1500-103"}

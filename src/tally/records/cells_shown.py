@@ -14,9 +14,10 @@ from tally.sheets.beside_cells import told_beside
 from tally.sheets.known_parts import STYLES
 from tally.sheets.ods_beside import told_in_opendocument
 from tally.sheets.parquet import ROW
+from tally.sheets.retyped import as_a_value, rounded
 from tally.sheets.stored_results import Cell, formulas
 from tally.sheets.table import Flaw, Table, address
-from tally.sheets.workbook import Workbook, open_workbook
+from tally.sheets.workbook import TABLES, Workbook, open_workbook
 from tally.sheets.xlsx import Spreadsheet
 
 _WITHOUT_NOUGHT = re.compile(rb'(formatCode="[^";]+;[^";]*;);"')
@@ -115,26 +116,23 @@ def _seen(table: Table, sheet: str, computed: Container[Cell], daily: Container[
         text = re.sub(r"\d([\d.: ]*\d)?", "#", text) if (sheet, *at) in daily else text
         drawn = at in table.shapes and (table.shapes[at].strip() or DRAWN)  # a picture has no words
         notes = (table.comments.get(at, "").strip(), drawn, flaw and LOOKS[flaw])
-        shown = say("{text}", text=text)
+        shown = say("{text}", text=rounded(text))
         for note in filter(None, notes):
             shown = say("{text}［{note}］", text=shown, note=note)
         if text or any(notes):
             yield address(*at), shown
 
 
-def as_a_day(text: str) -> str:
-    """Return a 票号 as a Chinese spreadsheet program saves it in a text file.
-
-    >>> as_a_day("1-9"), as_a_day("7/3"), as_a_day("A-7")
-    ('1月9日', '7月3日', 'A-7')
-    """
-    return re.sub(r"^0?(\d\d?)[-/]0?(\d\d?)$", r"\1月\2日", text)
-
-
 def as_saved(cells: Mapping[str, Message], like: Mapping[str, Message]) -> dict[str, Message]:
     """Return the cells of a text file with the numbers that a spreadsheet program has made of them in one `like` it."""
     there = {*map(str, like.values())}
-    return {
-        at: text if str(text) in there else say("{text}", text=as_a_day(re.sub(r"^0+(?=\d+$)", "", str(text))))
-        for at, text in cells.items()
-    }
+    saved = {as_a_value(str(text)): text for text in like.values()}
+    return {at: text if str(text) in there else saved.get(as_a_value(str(text)), text) for at, text in cells.items()}
+
+
+def values_shown(path: Path, computed: Container[Cell]) -> dict[str, Message]:
+    """Return the cells of one workbook as saving leaves them, for when there will be no original to compare with."""
+    (cells,) = cells_shown(path, computed=computed)
+    if path.suffix.lower() not in TABLES:
+        return cells
+    return {at: say("{text}", text=as_a_value(str(text))) for at, text in cells.items()}

@@ -13,8 +13,9 @@ from typing import Any
 
 from tally.domain.message import Message, say
 from tally.domain.regex import regex
-from tally.records.cells_shown import HIDDEN, as_a_day
+from tally.records.cells_shown import HIDDEN
 from tally.records.saved_again import SEE_ORIGINAL, SORTED, CellChange, listed
+from tally.sheets.retyped import as_a_day, as_a_value
 from tally.sheets.workbook import TABLES
 
 ROW = regex(r"(?:(.*)!)?(\d+)行")
@@ -24,12 +25,13 @@ _MOST_RUNS = 80  # of rows that follow each other; a filter on a hall's ballots 
 
 def is_handling(entry: Mapping[str, Any], changes: Sequence[CellChange] | None) -> bool:
     """Whether an input was merely saved or sorted, or is a file of ballots and has no other changes than these."""
+    plain = PurePath(entry["path"]).suffix.lower() in TABLES  # it cannot say that 001 is a text
     if not changes or entry["role"] not in ("ballots", "second"):
         return changes is not None and all(
-            one.new == SORTED or (entry["role"] == "roster" and _is_of_a_row(one)) for one in changes
+            one.new == SORTED or (entry["role"] == "roster" and _is_of_a_row(one)) or (plain and _is_retyped(one))
+            for one in changes
         )
-    plain = PurePath(entry["path"]).suffix.lower() in TABLES  # it cannot say that 001 is a text
-    return all(_is_of_a_row(one) or (plain and (_lost_noughts(one) or _became_a_day(one))) for one in changes)
+    return all(_is_of_a_row(one) or (plain and _is_retyped(one)) for one in changes)
 
 
 def with_handling(same: Message, changes: Sequence[CellChange], sheets: tuple[str, ...]) -> tuple[Message, Message]:
@@ -43,6 +45,8 @@ def with_handling(same: Message, changes: Sequence[CellChange], sheets: tuple[st
         same = say("{same}；保存时去掉了数字前面的0：{changes}", same=same, changes=listed(numbers))
     if days := tuple(filter(_became_a_day, changes)):
         same = say("{same}；保存时票号被改成了日期：{changes}", same=same, changes=listed(days))
+    if rest := tuple(one for one in changes if _is_retyped(one) and not (_lost_noughts(one) or _became_a_day(one))):
+        same = say("{same}；保存时数字、时间换了写法：{changes}", same=same, changes=listed(rest))
     if shown := tuple(_in_runs(str(one.place) for one in changes if one.old == HIDDEN)):
         same = say("{same}；计票时隐藏的行显示出来了：{rows}", same=same, rows=shown)
     if hidden := [str(one.place) for one in changes if one.new == HIDDEN]:
@@ -77,6 +81,10 @@ def _in_runs(places: Iterable[str]) -> Iterator[Message]:
 
 def _is_of_a_row(change: CellChange) -> bool:
     return HIDDEN in (change.old, change.new) and ROW.fullmatch(str(change.place)) is not None
+
+
+def _is_retyped(change: CellChange) -> bool:
+    return _lost_noughts(change) or as_a_value(str(change.old)) == as_a_value(str(change.new))
 
 
 def _became_a_day(change: CellChange) -> bool:

@@ -17,6 +17,7 @@ from tally.domain.regex import regex
 from tally.folder.election import FILE as ELECTION
 from tally.folder.election import read_election
 from tally.names.normalise import name_key
+from tally.records.cells_shown import rows_of
 from tally.records.store import FILE as RECORD
 from tally.records.store import as_typed, read_record
 from tally.sheets.stored_results import can_be_checked
@@ -61,7 +62,7 @@ def tables(cells: Mapping[str, Message], beside: Path) -> dict[tuple[str, int], 
     contests: tuple[Contest, ...] = ()
     with suppress(Problems):
         contests = read_election(beside.resolve().parent / ELECTION).contests
-    places = {at: (found[1] or "", int(found[2])) for at in cells if (found := _A_CELL.fullmatch(at))}
+    places = _rows(cells)
     texts = {at: text for at in places if (text := str(cells[at]).partition("［")[0].strip())}  # without comments
     words = {text for text in texts.values() if not text.isdecimal()}
     numbers = {text for text in words if kind_of(text) == "number"}
@@ -75,9 +76,21 @@ def tables(cells: Mapping[str, Message], beside: Path) -> dict[tuple[str, int], 
     return parts
 
 
-def filled_rows(cells: Cells) -> set[tuple[str, ...]]:
-    """Return the rows that hold something, by sheet and number. Sorting leaves them the same."""
-    return {found.groups() for found in map(_A_CELL.fullmatch, cells) if found}
+def stay_in_their_sums(old: Mapping[str, Message], new: Mapping[str, Message], sums: Iterable[str]) -> bool:
+    """Whether the same rows are filled as were, and none has gone past one of the cells that hold `sums`."""
+    lines = sorted({*_rows(sums).values()})
+
+    def between(cells: Mapping[str, Message]) -> dict[int, object]:
+        parts: dict[int, dict[str, Message]] = {}
+        for at, row in _rows(cells).items():
+            parts.setdefault(bisect(lines, row), {})[at] = cells[at]
+        return {number: rows_of(part) for number, part in parts.items()}
+
+    return {*_rows(old).values()} == {*_rows(new).values()} and between(old) == between(new)
+
+
+def _rows(cells: Iterable[str]) -> dict[str, tuple[str, int]]:
+    return {at: (found[1] or "", int(found[2])) for at in cells if (found := _A_CELL.fullmatch(at))}
 
 
 def _titles(cells: Cells, people: set[str]) -> dict[str, str]:

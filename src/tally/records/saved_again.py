@@ -32,9 +32,10 @@ from tally.records.cells_shown import (
     formulas_in,
     rows_of,
     shown_beside,
+    values_shown,
     without_result,
 )
-from tally.records.moved_rows import filled_rows, tables, teams_kept
+from tally.records.moved_rows import stay_in_their_sums, tables, teams_kept
 from tally.records.originals import original
 from tally.records.store import FILE as RECORD
 from tally.records.store import read_record
@@ -99,13 +100,14 @@ def changed_since(entry: Mapping[str, Any], now: Path, beside: Path) -> tuple[Ce
             changes = tuple(_changes(old, new))
             if changes and same_rules(then, now):
                 changes = tuple(one for one in changes if not _comes_of_saving(one))
-            sums = _sums(uncomputed, several=any("!" in at for at in old))
+            several = any("!" in at for at in old)
+            sums = _sums(uncomputed, several=several)
             moved = changes and rows_of(old | sums) == rows_of(new | sums)
             if moved and teams_kept(entry, beside, (then, now), (old, new), before.values()):
                 astray = (_in_another_order(_ASTRAY),)
                 same = _rows_by_table(old, beside) == _rows_by_table(new, beside)
                 changes = _of_sorting(changes, entry["role"], beside) if same else astray
-                if before and filled_rows(old) != filled_rows(new):  # out of what a formula adds up, perhaps
+                if before and not stay_in_their_sums(old, new, _totals(before, several=several)):
                     changes = (_in_another_order(_OUT_OF_RANGE),)
             elif changes and before and before == formulas_in(now) and _only_moved(then, before, now, before):
                 changes = (_in_another_order(_WITH_FORMULAS), *changes)
@@ -164,6 +166,12 @@ def _sums(written: Mapping[Cell, str], *, several: bool) -> dict[str, Message]:
         for (sheet, row, column), formula in written.items()
         if not re.search(rf"[A-Z]{row + 1}\b", formula)
     }
+
+
+def _totals(written: Mapping[Cell, str], *, several: bool) -> dict[str, Message]:
+    """Return those of the `_sums` that add up their own column; beside the ballots, a sum parts none of them."""
+    own = {at: text for at, text in written.items() if re.search(rf":\$?{address(0, at[2])[:-1]}\$?\d", text)}
+    return _sums(own, several=several)
 
 
 def _of_sorting(changes: tuple[CellChange, ...], role: str, beside: Path) -> tuple[CellChange, ...]:
@@ -238,7 +246,7 @@ def shown_digest(path: Path) -> str:
             paper = seen(path.read_bytes())
             return sha256(json.dumps([paper.words, paper.looks], default=sorted).encode()).hexdigest()
         computed = formulas_in(path)
-        parts = (cells_shown(path, computed=computed)[0], shown_beside(path, computed))
+        parts = (values_shown(path, computed), shown_beside(path, computed))
         shown = [f"{place}={text}" for part in parts for place, text in part.items()]
     except (*BROKEN, LookupError, Problems, ParseError):
         return ""
@@ -251,7 +259,7 @@ def rows_shown(path: Path) -> tuple[str, list[str]]:
         return "", []
     try:
         computed = formulas_in(path)
-        cells, beside = cells_shown(path, computed=computed)[0], shown_beside(path, computed)
+        cells, beside = values_shown(path, computed), shown_beside(path, computed)
     except (*BROKEN, LookupError, Problems, ParseError):
         return "", []
     hidden = [at for at, text in cells.items() if text == HIDDEN]

@@ -92,14 +92,22 @@ def _as_asked_then(result: Verification, path: Path, election: Path) -> Verifica
                 then = _verified(result.record, path, kept / election.name, ())
                 said = [one for one in result.problems if one.code != "T219"]  # the order of the names, too
                 said += (one for one in then.problems if one.code == "T219")
-                return replace(result, asked=then.asked, problems=_one_cause(said))
+                return replace(result, asked=then.asked, problems=_one_cause(said, _moved(result, path, election)))
     return result
 
 
-def _one_cause(problems: Sequence[Problem]) -> tuple[Problem, ...]:
+def _moved(result: Verification, path: Path, election: Path) -> list[str]:
+    """Return the inputs that have all their rows, in other places, and are refused."""
+    refused = {one.place.partition(" › ")[0] for one in errors_among(result.problems)}
+    saved = refused & {one.place for one in result.problems if one.code == "T860"}
+    files = (
+        (one, located(one, election.parent, path.parent)) for one in result.record["inputs"] if one["path"] in saved
+    )
+    return [*dict.fromkeys(one["path"] for one, file in files if file and sorted_since(one, file, path.parent))]
+
+
+def _one_cause(problems: Sequence[Problem], moved: Sequence[str]) -> tuple[Problem, ...]:
     """Say once of a file that has all its rows, and is refused where they stand now, that they were moved (T607)."""
-    refused = {one.place.partition(" › ")[0] for one in errors_among(problems)}
-    moved = [one.place for one in problems if one.code == "T860" and one.place in refused]
     found = say("每一行的字都没有变，但行挪动过（排序、插入空行），照现在的样子读不出来")
     remedy = say("计票时的原件在 {kept} 里，取出来放回原处", kept=ORIGINALS)
     rest = (one for one in problems if one.place.partition(" › ")[0] not in moved)

@@ -9,6 +9,7 @@ from __future__ import annotations
 import io
 import re
 from collections.abc import Iterator
+from itertools import chain
 from posixpath import join, normpath
 from xml.etree.ElementTree import Element, fromstring
 from zipfile import ZipFile
@@ -61,7 +62,7 @@ def told_beside(data: bytes) -> dict[Message | str, Message | str]:
             part = next((targets.get(value) for key, value in sheet.attrib.items() if key.endswith("}id")), None)
             if part is not None and re.search("(work|chart)sheets", part):
                 whole = package.read(part)
-                for kind, words in _told(fromstring(_CELLS.sub(b"", whole, count=1))):
+                for kind, words in _told(fromstring(_CELLS.sub(b"", whole, count=1)), _centred(package, whole)):
                     found[say("{sheet}的{kind}", sheet=name, kind=kind)] = _listed(words)
                 found[say("{sheet}的{kind}", sheet=name, kind=FLAT)] = _listed(_numbers(whole))
                 found |= {f"{name}!{at.decode()}": FORMULA for at in _COMPUTED.findall(whole)}
@@ -108,6 +109,19 @@ def _indented(package: ZipFile, sheet: bytes) -> Iterator[str]:
         yield from (at.decode() for at in cells.findall(sheet))
 
 
+def _centred(package: ZipFile, sheet: bytes) -> Iterator[str]:
+    """Yield the areas across which a text is centred (跨列居中): they look merged, and LibreOffice saves them so."""
+    if "xl/styles.xml" not in package.namelist() or b"centerContinuous" not in (
+        styles := package.read("xl/styles.xml")
+    ):
+        return
+    looks = enumerate(fromstring(styles).iterfind("{*}cellXfs/*"))
+    across = {str(at) for at, one in looks if one.find("*[@horizontal='centerContinuous']") is not None}
+    for row in fromstring(sheet).iterfind("{*}sheetData/*"):
+        kinds = "".join("-" if cell.get("s") not in across else "T" if len(cell) else "_" for cell in row)
+        yield from (f"{row[one.start()].get('r')}:{row[one.end() - 1].get('r')}" for one in re.finditer("T_+", kinds))
+
+
 def _names(book: Element) -> Iterator[str]:
     for named in book.iterfind("{*}definedNames/{*}definedName"):
         name = named.get("name", "")
@@ -115,7 +129,7 @@ def _names(book: Element) -> Iterator[str]:
             yield f"{name}={named.text}".replace("'", "")
 
 
-def _told(sheet: Element) -> Iterator[tuple[Message, Iterator[str]]]:
+def _told(sheet: Element, centred: Iterator[str]) -> Iterator[tuple[Message, Iterator[str]]]:
     """Yield what the XML of a sheet without its cells tells, kind by kind."""
     parts = [(str(part.tag).rpartition("}")[2], part) for part in sheet.iter()]
     headers = (
@@ -128,7 +142,7 @@ def _told(sheet: Element) -> Iterator[tuple[Message, Iterator[str]]]:
     links = (part for name, part in parts if name == "hyperlink")
     yield LINKS, (" ".join(link.get(key, "") for key in ("ref", "location", "tooltip")) for link in links)
     yield FROZEN, (at for name, part in parts if name == "sheetView" for at in _frozen_from(part))
-    yield MERGED, (part.get("ref", "") for name, part in parts if name == "mergeCell")
+    yield MERGED, chain(centred, (part.get("ref", "") for name, part in parts if name == "mergeCell"))
     yield MORE, (name for name, _ in parts if _DRAWN.fullmatch(name))
 
 

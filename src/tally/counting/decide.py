@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from bisect import bisect_left
 from collections.abc import Mapping, Sequence
 
 from tally.domain.outcome import NextVote, Outcome, Ranked, Status
@@ -80,12 +81,14 @@ def could_change(
     high = {person: approve + most.get(person, 0) + unnamed for person, approve in votes.items()}
     elected = set(decide(standings, seats, need).elected)
 
-    def stands(approve: int, others: Mapping[int | str, int], person: int | str) -> bool:
-        rivals = sum(votes >= approve for other, votes in others.items() if other != person)
+    lows, highs = sorted(low.values()), sorted(high.values())
+
+    def stands(approve: int, everybody: Sequence[int], own: int) -> bool:
+        rivals = len(everybody) - bisect_left(everybody, approve) - (own >= approve)
         return approve >= bar and rivals < seats
 
     return any(
-        not stands(low[person], high, person) if person in elected else stands(high[person], low, person)
+        not stands(low[person], highs, high[person]) if person in elected else stands(high[person], lows, low[person])
         for person in low
     )
 

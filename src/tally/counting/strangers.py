@@ -10,6 +10,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
+from heapq import nlargest
 from itertools import islice
 
 from tally.counting.canvass import Canvass, ContestResult
@@ -27,6 +28,7 @@ from tally.names.titles import is_nameless
 from tally.names.unlike_names import is_like_a_name
 
 Stranger = tuple[ContestResult, str, Sequence[Near]]
+_TRIED = 250  # names with the fewest votes, each against so many with the most: more than any hall writes in
 _TOLD = 20  # names: people are waiting
 
 
@@ -41,7 +43,7 @@ def strangers(canvass: Canvass) -> tuple[Problem, ...]:
     if not written:
         return ()
     table = StrokeTable.of(election.folder, election.stroke_file)
-    found = ((result, name, nearest(name, _known(result, election, name), table)) for result, name in written)
+    found = ((result, name, nearest(name, _known(result, election, name), table)) for result, name in written[:_TRIED])
     told = [*islice(found if election.roster is not None else _once(found), _TOLD + 1)]
     problems = [_stranger(*name, election) for name in told]
     if len(problems) > _TOLD:
@@ -130,7 +132,8 @@ def _unknown(result: ContestResult, election: Election) -> Iterator[str]:
 def _known(result: ContestResult, election: Election, name: str) -> list[str]:
     if election.roster is not None:
         return sorted({person.name for people in election.roster.values() for person in people})
-    others = result.count.spellings.values() if result.count else ()
+    votes, spellings = (result.count.write_ins, result.count.spellings) if result.count else ({}, {})
+    others = map(spellings.__getitem__, nlargest(_TRIED, spellings, lambda key: (votes.get(key, 0), key)))
     return [
         *(candidate.name for candidate in result.contest.candidates),
         *sorted(other for other in others if other != name),

@@ -207,7 +207,7 @@ def test_a_workbook_saved_again_from_the_first_is_said(slips: int, congress: Pat
     workbook.save(congress / "again.xlsx")
     for first, said in (("first.xlsx", True), ("ballots.xlsx", False)):
         record = tally("count", first, "--second", "again.xlsx", "--json", cwd=congress).json
-        assert record["entry"] == "double"
+        assert record["entry"] == ("single" if said else "double")
         assert ("T359" in {problem["code"] for problem in record["problems"]}) is said
 
 

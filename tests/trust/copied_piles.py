@@ -23,6 +23,7 @@ from tally.counting.copies import Copy, find_copies
 from tally.counting.equal_figures import agree_beyond_chance, are_no_chance, rarity
 from tally.counting.exchanged import ONCE_IN, Team, exchanged, of_one_sign
 from tally.counting.kept_crosses import kept_crosses
+from tally.counting.long_runs import long_runs
 from tally.counting.pasted_twice import pasted_twice, perhaps_pasted
 from tally.counting.patterns import Patterns, patterns_of
 from tally.counting.rare_rows import rare_rows
@@ -155,6 +156,7 @@ def honest_teams(number: int, seed: int = 0) -> Counter[str]:
         told["twin columns"] += any(any(twins(pile)) for pile in piles)
         told["kept crosses"] += any(kept_crosses(*pair, teams * (teams - 1)) for pair in permutations(piles, 2))
         told["short drags"] += any(any(short_drags(pile)) for pile in piles)
+        told["long runs"] += any(long_runs(piles, max(1, len(piles[0]) * 5 // 6)))
         told["reversed rows"] += any(any(reversed_rows(pile, len(pile) - 1)) for pile in (*piles, np.hstack(piles)))
         approvals = [Team(size, *(tuple((pile == mark).sum(axis=1).tolist()) for mark in (1, 2))) for pile in piles]
         told["exchanged"] += len(exchanged(approvals))

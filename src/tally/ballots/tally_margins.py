@@ -14,6 +14,7 @@ from tally.ballots.headings import folded
 from tally.ballots.layouts.tally_blocks import COUNTED_AGAIN, FIGURES, IN_STROKES
 from tally.ballots.layouts.team_pile import figure_in
 from tally.ballots.routine_words import is_routine
+from tally.ballots.team_figures import team_figures
 from tally.ballots.unread_words import is_harmless
 from tally.domain.count import Tallied
 from tally.domain.election import Contest
@@ -57,7 +58,9 @@ def tally_margins(grid: Grid, piles: Sequence[Tallied], contests: Sequence[Conte
         rows = {name: {kind: cells[at] for kind, at in own if at in cells} for name, own in places.items()}
         if all("approve" in row for row in rows.values()):
             head = min(row["approve"][0] for row in rows.values()) - 1
-            for column in _margin(grid, head, rows.values(), read):
+            margin = _margin(grid, head, rows.values(), read)
+            yield from team_figures(grid, {who.name: rows[who.name]["approve"][0] for who in people}, head, margin)
+            for column in margin:
                 yield from _of_a_column(grid, rows, head, column)
             yield from _other_strokes(grid, {name: rows[name]["approve"] for name in others})
     yield from (*_parked(grid), *_among_the_void(grid), *_ruled_valid(grid, piles), *_noted(grid, piles, contests))

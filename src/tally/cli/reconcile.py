@@ -57,7 +57,7 @@ def command(
     from tally.documents import reconciliation
     from tally.documents.ballot_sheets import write_new
     from tally.double_entry.compare import compare
-    from tally.double_entry.copied_entry import copied_files, saved_again
+    from tally.double_entry.copied_entry import copied_files
     from tally.double_entry.entry import read_entries
     from tally.double_entry.settled_figures import against_hand_counts
     from tally.double_entry.settlement import read_settled, settle
@@ -73,7 +73,7 @@ def command(
     agree = not compared.differences
     remarks = [problem for entry in compared.entries for problem in entry.problems]
     copies = copied_files(read, *compared.entries, journal.converted_from(read.folder / "out"))
-    remarks += copies or saved_again(read, *compared.entries)
+    remarks += copies
     target = Path(out) if out else None
     if apply is not None:
         settled, table = read_settled(Path(apply), read)

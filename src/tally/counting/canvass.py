@@ -15,7 +15,7 @@ from tally.counting.seen_numbers import Numbers
 from tally.counting.stages import need_of, places_of, with_plenary
 from tally.counting.withheld import Withheld
 from tally.counting.writeins import ineligible, is_confirmed
-from tally.domain.ballot import VoidReason
+from tally.domain.ballot import Marks, VoidReason
 from tally.domain.count import AnyPile, Count, Tallied
 from tally.domain.election import Contest, Election
 from tally.domain.frozen import frozen
@@ -55,6 +55,7 @@ class Pile:
     columns: tuple[int, ...] = field(default=(), compare=False)  # where each candidate stands in its sheet
     full: int | None = field(default=None, compare=False)  # ballots that choose as many as there are seats, or more
     teams: tuple[str, ...] = field(default=(), compare=False)  # that its column 组别 names
+    marks: Marks | None = field(default=None, compare=False)  # of its first ballots
 
 
 @frozen

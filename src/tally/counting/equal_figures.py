@@ -23,6 +23,7 @@ from tally.domain.count import CandidateCount, Count
 from tally.domain.legend import Mark
 
 _TEAMS = 24
+_LINES = 5  # that differ on one sheet: then its voters did not follow each other, however few they are
 
 
 def is_no_chance(team: Team, pairs: int) -> bool:
@@ -152,7 +153,8 @@ def are_no_chance(shared: Sequence[CandidateCount], candidates: int, ballots: in
 
 def is_odd(count: Count, piles: int) -> bool:
     """Whether two of so many piles have these figures in about one honest vote of thirty, at the very most."""
-    return rarity(_figures(count), count.valid) > ONCE_IN * comb(piles, 2) ** 2
+    varied = len({*count.candidates}) >= _LINES and piles <= _TEAMS
+    return varied or rarity(_figures(count), count.valid) > ONCE_IN * comb(piles, 2) ** 2
 
 
 def _figures(count: Count) -> list[int]:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from itertools import islice
+from itertools import groupby, islice
 
 import numpy as np
 
@@ -82,9 +82,11 @@ def _unnamed(election: Election, parts: Parts, among: int) -> Iterator[Problem]:
             found = say("每种画法的票都恰好是双数，很少这样巧：可能是一半的票录了两遍")
             yield warning(COPY, ballots[0][1], found, _unless_other_rows(election, ballots[0][0]))
         elif again := in_pairs(order, among):
-            name, where, first = ballots[again.first]
+            stretch = ballots[again.first : again.first + again.length]  # chance may have it begin in the pile before
+            own = max(([*some] for _, some in groupby(stretch, lambda ballot: ballot[1])), key=len)
+            name, where, first = own[0]
             found = say(
-                "第{first}张起的{count}张票两两相同，很少这样巧：可能每张都录了两遍", first=first, count=again.length
+                "第{first}张起的{count}张票两两相同，很少这样巧：可能每张都录了两遍", first=first, count=len(own)
             )
             yield warning(COPY, where, found, _unless_other_rows(election, name))
 

@@ -18,7 +18,7 @@ from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, Severity, error, errors_among, place, warning
 from tally.double_entry.compare import compare
-from tally.double_entry.copied_entry import Converted, copied_files, saved_again
+from tally.double_entry.copied_entry import Converted, copied_files
 from tally.double_entry.entry import (
     Entry,
     entry_of,
@@ -73,7 +73,6 @@ def second_entry(
             problems += _approvals(election, contest.contest, entries)
     if copies := copied_files(election, *entries, converted):
         return (), (*problems, *copies), ()
-    problems += saved_again(election, *entries)
     problems += left_behind(election, theirs.sheets, first.rulings.rulings)
     said = [(problem.code, problem.found) for problem in first.problems]
     problems += (

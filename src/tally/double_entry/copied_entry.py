@@ -47,22 +47,26 @@ Converted = Mapping[tuple[str, str], Container[str]]  # for a path and hash, the
 
 def copied_files(election: Election, first: Entry, second: Entry, converted: Converted) -> list[Problem]:
     """Say which files of the second entry hold cells of the first one's or were `converted`, which piles of either
-    only show the other's by formulas, and that both have one typist (T359)."""
+    only show the other's by formulas, that both have one typist, or that one was saved from the other (T359)."""
     copies = {
         file.path: other.path
         for file in second.files
         for other in first.files
         if file.sha256 == other.sha256 and _meet(file, other)
     }
-    return [
-        warning("T359", path, say("与第一份录入 {first} 是同一个文件，按单人录入计", first=other), _REMEDY)
-        for path, other in copies.items()
-    ] or [
-        *_converted(first, second, converted),
-        *_linked(election, second, first),
-        *_linked(election, first, second),
-        *_one_typist(election, first, second),
-    ]
+    return (
+        [
+            warning("T359", path, say("与第一份录入 {first} 是同一个文件，按单人录入计", first=other), _REMEDY)
+            for path, other in copies.items()
+        ]
+        or [
+            *_converted(first, second, converted),
+            *_linked(election, second, first),
+            *_linked(election, first, second),
+            *_one_typist(election, first, second),
+        ]
+        or _saved_again(election, first, second)
+    )
 
 
 def _converted(first: Entry, second: Entry, converted: Converted) -> Iterator[Problem]:
@@ -128,23 +132,24 @@ def _meet(file: InputFile, other: InputFile) -> bool:
     return sheet == its_sheet and (area is None or its_area is None or area.meets(its_area))
 
 
-def saved_again(election: Election, first: Entry, second: Entry) -> list[Problem]:
+def _saved_again(election: Election, first: Entry, second: Entry) -> list[Problem]:
     """Say which workbooks of the second entry seem to be saved from the first (T359): created at the same moment, with
-    the same slips and notes in the same places. Of one that is called a copy a single one tells, and so does a sign
-    that only looks like the right one (〇 for ○), which no ballot dictates."""
-    known = {slips: path for path, slips in _slips(election, first).items() if slips}
+    the same slips and notes in the same places. One that is called a copy needs none, and a single sign tells that only
+    looks like the right one (〇 for ○), which no ballot dictates."""
+    known = {slips: path for path, slips in _slips(election, first).items()}
     problems = []
     for path, slips in _slips(election, second).items():
         other = known.get(slips)
         mistyped = any(column != REMARK_HEADING and fold(text) != text for *_, column, text in slips)
         if (
             other is not None
-            and (len(slips) >= FEWEST or mistyped or _COPY.search(path))
+            and (len(slips) >= FEWEST or mistyped or _COPY.search(Path(path).name))
             and (created := _created(election.folder / path))
             and created == _created(election.folder / other)
         ):
-            found = say("创建时间、备注和误录都与第一份录入 {first} 相同，像是由它另存的", first=other)
-            problems.append(warning("T359", path, found, _REMEDY))
+            found = say("创建时间、备注和误录都与第一份录入 {first} 相同，像是由它另存的，按单人录入计", first=other)
+            remedy = say("{remedy}；确是两个人录的，把第二份的各行粘贴到新建的工作簿里", remedy=_REMEDY)
+            problems.append(warning("T359", path, found, remedy))
     return problems
 
 

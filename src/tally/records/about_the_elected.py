@@ -15,6 +15,7 @@ from tally.domain.problem import Problem, warning
 from tally.folder.candidate_notes import puts_in_doubt
 from tally.folder.roster import ROSTER
 from tally.names.normalise import name_key
+from tally.records.deciding_runs import deciding_runs
 from tally.records.fewer_ballots import just_over_half, more_than_printed, not_returned, short_of_people, short_on_trial
 from tally.records.other_readings import other_order_on_trial, other_readings
 from tally.records.split_votes import split_votes
@@ -36,6 +37,7 @@ def about_the_elected(canvass: Canvass, record: Mapping[str, Any], *, trial: boo
         *more_than_printed(canvass),
         *two_of_a_name(canvass),
     )
+    problems += deciding_runs(canvass, tuple(problems))
     if trial:
         return [*problems, *short_on_trial(canvass), *empty_columns(canvass), *other_order_on_trial(canvass)]
     return [*problems, *short_of_people(canvass), *not_returned(canvass), *other_readings(canvass, record)]

@@ -13,7 +13,7 @@ from tally.ballots.hand_spellings import in_figures
 from tally.ballots.headings import folded
 from tally.ballots.layouts.layout import WITHIN, Part, Setting, best_contest, keys_of, kind_of, named_contest
 from tally.ballots.layouts.tally_blocks import FIGURES, WRITE_INS, Block, blocks_of, is_sum, team_above
-from tally.ballots.layouts.team_pile import called, candidates_of, team_pile
+from tally.ballots.layouts.team_pile import called, candidates_of, has_numbers, team_pile
 from tally.ballots.other_team import teams_named
 from tally.ballots.suspicion import each
 from tally.domain.count import AnyPile, Count, Tallied
@@ -51,7 +51,11 @@ def tally_sheet(grid: Grid, contests: Sequence[Contest], setting: Setting) -> li
         if contest is None:
             return []
         parted = _parted_heading(grid, block) or _own_names(grid, block, contest)
-        if parted := parted or _in_halves(grid, blocks[number - 1 : number + 1], contest):
+        if (
+            parted := parted
+            or _in_halves(grid, blocks[number - 1 : number + 1], contest)
+            or _numbers_once(grid, blocks[number - 1 :])
+        ):
             return [Part(contest, "tally-sheet", problems=(parted,))]
         pile, problems = team_pile(grid, block, contest, place(setting.name, label), label)
         _, piles, said = found.setdefault(contest.id, (contest, [], []))
@@ -113,6 +117,16 @@ def _in_halves(grid: Grid, blocks: Sequence[Block], contest: Contest) -> Problem
     return error(
         "T376", where, say("候选人分成了左右两栏"), say("把右边一栏的各行移到左边最后一名候选人的下面，删去右边的表头")
     )
+
+
+def _numbers_once(grid: Grid, blocks: Sequence[Block]) -> Problem | None:
+    """Refuse teams side by side of which only the first seems to have numbers of ballots (T372), the hall's."""
+    beside = [one for one in blocks[1:] if one.row == blocks[0].row and _filled(grid, one)]
+    if not beside or not has_numbers(grid, blocks[0]) or any(has_numbers(grid, one) for one in beside):
+        return None
+    found = say("几个组并排，这一组起没有自己的领回、有效、无效张数，票数无法核对")
+    remedy = say("在那三行里，每组“赞成”的一列填这个组的张数；只有全场张数的，只留合计的几列")
+    return error("T372", grid.place(beside[0].row, beside[0].columns["approve"]), found, remedy, "I4")
 
 
 def _behind_ballots(grid: Grid, block: Block, setting: Setting) -> bool:

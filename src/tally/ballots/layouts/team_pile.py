@@ -201,6 +201,11 @@ def _is_signed(texts: Sequence[str]) -> bool:
     return all(is_remark(text) or is_day(text) for text in texts if text.strip())
 
 
+def has_numbers(grid: Grid, block: Block) -> bool:
+    """Whether any of 领回, 有效 and 无效 is given for a team."""
+    return not all(isinstance(_labelled(grid, block, kind), Problem) for kind in NUMBERS)
+
+
 def _labelled(grid: Grid, block: Block, kind: str) -> tuple[int, str] | Problem:
     """Return the number written in or beside its label, and where it stands."""
     first, last = block.across or (0, grid.columns - 1)

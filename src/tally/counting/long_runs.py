@@ -1,0 +1,104 @@
+"""Runs that are too long for the whole count (一连多张都一样), though one team's pile is too small to show it.
+
+Half a pile that was dragged over makes its own marks look common. Here the ballots of all piles give the frequencies,
+and the chance is counted: the orders of those ballots that have such a run.
+"""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from itertools import accumulate, pairwise
+from math import comb, perm, prod
+
+import numpy as np
+
+from tally.ballots.filled_down import ONCE_IN, in_heaps
+from tally.counting.patterns import order_of
+from tally.domain.ballot import Marks
+from tally.domain.frozen import frozen
+from tally.domain.legend import Mark
+
+_SHORTEST = 6  # ballots
+_TRIES = 4  # kinds of run that would move a seat
+_VARIED = 3  # changes of pattern
+_PERIODS = (1, 2, 3)  # rows that people select before they drag
+
+
+@frozen
+class Run:
+    """Ballots of one `pile` that say the same of a `candidate`, or that repeat whole rows (None); all by index."""
+
+    pile: int
+    ballots: range
+    candidate: int | None
+
+
+def long_runs(piles: Sequence[Marks], seats: int) -> Iterator[Run]:
+    """Yield the runs beyond chance among the piles of one contest, unless people seem to have sorted the ballots."""
+    whole = np.hstack(piles)
+    order = order_of(whole)
+    bounds = [*pairwise([0, *accumulate(pile.shape[1] for pile in piles)])]
+    for at, candidate, first, last in (*_of_rows(order, bounds), *_of_columns(whole, order, bounds, seats)):
+        start, own = bounds[at][0], 0 if candidate is None else candidate + 1
+        rest, beside = (
+            np.delete(whole, np.s_[first:last], 1),
+            np.delete(piles[at], np.s_[first - start : last - start], 1),
+        )
+        if beside.size and not in_heaps(rest, own, 3) and not in_heaps(beside, own, 3):
+            yield Run(at, range(first - start, last - start), candidate)
+
+
+_Bounds = Sequence[tuple[int, int]]
+_Found = Iterator[tuple[int, int | None, int, int]]  # pile, candidate, and from where to where among all ballots
+
+
+def _of_rows(order: np.ndarray, bounds: _Bounds) -> _Found:
+    rows = order.tolist()
+    times = Counter(rows)
+    for period in _PERIODS:
+        again = (order[period:] == order[:-period]).tobytes()
+        for at, first, end in _longest(again, [(start, max(stop - period, 0)) for start, stop in bounds]):
+            (start, stop), last = bounds[at], end + period
+            run, beside = Counter(rows[first:last]), rows[start:first] + rows[last:stop]
+            ways = prod(perm(times[row], number) for row, number in run.items())
+            a_heap = len(run) == 1 and rows[first] not in beside
+            if not a_heap and perm(len(rows), last - first) > ONCE_IN * _TRIES**period * len(rows) * ways:
+                yield at, None, first, last
+
+
+def _of_columns(whole: Marks, order: np.ndarray, bounds: _Bounds, seats: int) -> _Found:
+    approved, ballots = whole == int(Mark.APPROVE), len(order)
+    short = (approved.sum(axis=0) < seats).tobytes()
+    for kind, flags in enumerate((approved, ~approved, whole == int(Mark.ABSTAIN))):
+        for candidate, column in enumerate(map(np.ndarray.tobytes, flags)):
+            for at, first, last in _longest(column, bounds):
+                times, length = column.count(1), last - first
+                tries = ONCE_IN * _TRIES * (ballots - times + len(bounds))
+                rare = perm(ballots, length) > tries * perm(times, length)
+                if kind and not rare:  # where an approval was dropped, a seat is left unused
+                    here, among = short.count(1, first, last), sum(map(min, short, column))
+                    rare = comb(ballots, length) > tries * _at_least(here, length, among, times)
+                sorted_out = kind < 2 and column.count(1, *bounds[at]) == length
+                if rare and not sorted_out and _is_varied(order[first:last]):
+                    yield at, candidate, first, last
+
+
+def _longest(flags: bytes, bounds: _Bounds) -> Iterator[tuple[int, int, int]]:
+    """Yield the longest run of each pile that has one worth a look."""
+    run = re.compile(b"\1{%d,}" % _SHORTEST)
+    for at, within in enumerate(bounds):
+        if found := max(run.finditer(flags, *within), key=lambda one: len(one[0]), default=None):
+            yield at, *found.span()
+
+
+def _at_least(here: int, drawn: int, among: int, total: int) -> int:
+    """Return the ways to draw so many of a total with at least `here` of those that are `among` them."""
+    return sum(comb(among, some) * comb(total - among, drawn - some) for some in range(here, min(drawn, among) + 1))
+
+
+def _is_varied(order: np.ndarray) -> bool:
+    """Whether ballots differ from their neighbours more often than in heaps."""
+    changes = np.count_nonzero(order[1:] != order[:-1])
+    return bool(changes >= _VARIED and 3 * changes >= len(order))

@@ -1,0 +1,55 @@
+"""Questions about runs of like ballots (一连多张都一样): others would be elected were they like the rest."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from itertools import islice
+from math import isqrt
+
+from tally.ballots.filled_down import MOST
+from tally.counting.canvass import Canvass, ContestResult
+from tally.counting.long_runs import long_runs
+from tally.domain.legend import Mark
+from tally.domain.message import say
+from tally.domain.problem import Problem, warning
+from tally.records.at_stake import concerned, votes_of
+
+_TOLD = ("T322", "T875", "T876", "T880", "T881", "T883", "T888")
+
+
+def deciding_runs(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Problem]:
+    """Ask about one run of each contest (T888), in a pile of which nothing like it has been `said`."""
+    told = [one.place for one in (*canvass.remarks, *said) if one.code in _TOLD]
+    for result in canvass.results:
+        asked = (one for one in _of_contest(result) if not any(place.startswith(one.place) for place in told))
+        yield from islice(asked, 1)
+
+
+def _of_contest(result: ContestResult) -> Iterator[Problem]:
+    people = result.contest.candidates
+    piles = [(pile.name, pile.marks[: len(people)]) for pile in result.piles if pile.marks is not None]
+    ballots = sum(marks.shape[1] for _, marks in piles)
+    if result.count is None or not people or not 0 < ballots <= MOST:
+        return
+    for run in long_runs([marks for _, marks in piles], result.contest.seats):
+        (where, marks), length, votes = piles[run.pile], len(run.ballots), votes_of(result.count)
+        other = Counter(votes)
+        for who in range(len(people)) if run.candidate is None else [run.candidate]:
+            here = marks[who, run.ballots].tobytes().count(Mark.APPROVE)
+            elsewhere = sum(one[who].tobytes().count(Mark.APPROVE) for _, one in piles) - here
+            more = elsewhere * length // (ballots - length) - here
+            other[who] += more + max(-isqrt(length), min(more, isqrt(length)))  # and two spreads, by chance
+        if names := concerned(result, votes, other):
+            what = say("重复同样的符号")
+            if run.candidate is not None:
+                name = people[run.candidate].name
+                what = say("都赞成{name}", name=name) if here else say("都没有赞成{name}", name=name)
+            found = say(
+                "第{first}张起一连{count}张票{what}，与其余的票相比不像巧合：可能是拖下来的，或漏录了；这关系到{names}是否当选",
+                first=run.ballots[0] + 1,
+                count=length,
+                what=what,
+                names=names,
+            )
+            yield warning("T888", where, found, say("对照这几张选票；录错的改正，没有错的不用改"))

@@ -1,0 +1,72 @@
+"""What shows only when a team is held against the whole count: long runs in its pile, its column on a summary."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from random import Random
+
+import pytest
+
+from building import NAMES, a_folder, a_workbook, ballot_rows
+from running import tally
+
+pytestmark = pytest.mark.long
+
+BOX = Random(4).sample(["○○○×"] * 45 + ["○○×○"] * 42 + ["×○○○"] * 17 + ["○×○○"] * 16, 120)
+FIGURES = {"一组": (35, 33, 27, 25), "二组": (34, 36, 24, 26), "三组": (32, 37, 28, 23)}
+
+
+def said_of_teams(folder: Path, ballots: list[str]) -> str:
+    head, *rows = ballot_rows(ballots)
+    for at, team in enumerate(FIGURES):
+        a_workbook(folder / f"{team}.xlsx", {"党委委员": [head, *rows[40 * at : 40 * at + 40]]})
+    return tally("count", *(f"{team}.xlsx" for team in FIGURES), cwd=a_folder(folder, present=120)).err
+
+
+@pytest.mark.parametrize(
+    "typed",
+    [["○○×○"] * 24, ["○○×○", "×○○○"] * 7, [f"{one[:2]}×{one[3]}" for one in BOX[40:56]]],
+    ids=["a row", "two rows", "a cross"],
+)
+def test_a_run_at_the_top_of_a_teams_file(typed: list[str], tmp_path: Path) -> None:
+    said = said_of_teams(tmp_path, [*BOX[:40], *typed, *BOX[40 + len(typed) :]])
+    assert "T888  二组.xlsx" in said
+    assert "第1张起一连" in said
+
+
+@pytest.mark.parametrize("second", [BOX[40:80], sorted(BOX[40:80]), sorted(BOX[40:80], key="○○○×".__ne__)])
+def test_a_team_may_sort_its_ballots(second: list[str], tmp_path: Path) -> None:
+    assert "一连" not in said_of_teams(tmp_path, [*BOX[:40], *second, *BOX[80:]])
+
+
+@pytest.mark.parametrize(
+    ("teams", "less", "codes"),
+    [
+        (FIGURES, 0, set()),
+        (FIGURES, 1, {"T885"}),
+        (FIGURES | {"三组": FIGURES["一组"]}, 0, {"T322"}),
+        (FIGURES | {"三组": (32, 37, 0, 23)}, 0, {"T857"}),
+        ({team.replace("三", "四"): own for team, own in FIGURES.items()}, 0, {"T872"}),
+    ],
+)
+def test_columns_on_a_summary(teams: dict[str, tuple[int, ...]], less: int, codes: set[str], tmp_path: Path) -> None:
+    rows: list[tuple[object, ...]] = [("领回", 120), ("有效", 120), ("无效", 0), ("姓名", *teams, "赞成", "不赞成")]
+    for name, own in zip(NAMES, zip(*teams.values(), strict=True), strict=True):
+        rows.append((name, *(one or "" for one in own), sum(own) - less, 120 - sum(own) + less))
+    a_workbook(a_folder(tmp_path, present=120) / "ballots.xlsx", {"党委委员": rows})
+    problems = tally("count", "ballots.xlsx", "--json", cwd=tmp_path).json["problems"]
+    assert {one["code"] for one in problems} & {"T857", "T322", "T872", "T885"} == codes
+
+
+def test_teams_side_by_side_under_the_halls_numbers(tmp_path: Path) -> None:
+    def counted(*numbers: object) -> str:
+        rows = [("领回", *numbers), ("有效", *numbers), ("无效", *(one and 0 for one in numbers))]
+        rows += [("姓名", "一组", "", "二组", "", "三组"), ("", *("赞成", "不赞成") * 3)]
+        rows += [
+            (who, *(n for own in FIGURES.values() for n in (own[at], 40 - own[at]))) for at, who in enumerate(NAMES)
+        ]
+        a_workbook(a_folder(tmp_path, present=120) / "ballots.xlsx", {"党委委员": rows})
+        return tally("count", "ballots.xlsx", cwd=tmp_path).err
+
+    assert "共1处错误" in counted(120)
+    assert "错误" not in counted(40, "", 40, "", 40)

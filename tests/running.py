@@ -18,16 +18,19 @@ from typing import Any
 TALLY = Path(sys.executable).with_name("tally")
 _FORKING = Path(__file__).with_name("forking.py")
 _ONE_AT_A_TIME = Lock()
+_ACCOUNT = re.compile(r"(?m)^表里另外写着这些.*\n(?:  .*\n)*")
 _TEST = "PYTEST_CURRENT_TEST"
 
 
 @dataclass(frozen=True)
 class Run:
-    """What a command came to."""
+    """What a command came to. The `account` of unused words is kept out of `err`: it quotes them all, so that a test of
+    which ones are warned of could not fail."""
 
     status: int
     out: str
     err: str
+    account: str = ""
 
     @property
     def json(self) -> Any:
@@ -55,7 +58,7 @@ def tally(*arguments: object, cwd: Path | None = None, stdin: bytes = b"", **env
     done = run(words, str(cwd or Path.cwd()), stdin, {**os.environ, **environment})
     assert "Traceback" not in done.err + done.out, done.err
     assert "T909" not in done.err, done.err
-    return done
+    return Run(done.status, done.out, _ACCOUNT.sub("", done.err), "".join(_ACCOUNT.findall(done.err)))
 
 
 def count_by_hand(*arguments: object, cwd: Path | None = None) -> Run:

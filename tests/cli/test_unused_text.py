@@ -129,7 +129,7 @@ def test_every_way_in_shows_it(line: str, tmp_path: Path) -> None:
     a_workbook(a_whole_folder(tmp_path) / "b.xlsx", {"党委委员": ROWS, "Sheet2": [(5, "甲", "×")]})
     if "--seats" in line:
         (tmp_path / "election.toml").unlink()
-    assert "b.xlsx › Sheet2：“5 甲 ×”" in tally(*line.split(), cwd=tmp_path).err
+    assert "b.xlsx › Sheet2：“5 甲 ×”" in tally(*line.split(), cwd=tmp_path).account
 
 
 @pytest.mark.long
@@ -152,7 +152,7 @@ def test_the_source_of_a_folder_saved_under_any_name(tmp_path: Path) -> None:
 @pytest.mark.long
 def test_a_season_says_in_which_folder(tmp_path: Path) -> None:
     a_workbook(a_whole_folder(tmp_path / "东镇") / "ballots.xlsx", {"党委委员": ROWS, "Sheet2": [(5, "甲", "×")]})
-    assert "东镇/ballots.xlsx › Sheet2：“5 甲 ×”" in tally("count", "--all", ".", cwd=tmp_path).err
+    assert "东镇/ballots.xlsx › Sheet2：“5 甲 ×”" in tally("count", "--all", ".", cwd=tmp_path).account
 
 
 def test_a_note_below_the_candidates_and_not_their_title(tmp_path: Path) -> None:

@@ -276,7 +276,9 @@ def test_rows_sorted_and_filtered_are_hidden_and_no_more(town: Path) -> None:
         first.value, last.value = last.value, first.value
     sheet.row_dimensions[5].hidden = True
     book.save(town / "ballots.xlsx")
-    assert "10张选票没有变化（党委委员）；只是有1行被筛选或隐藏了，打开时看不到：第5行" in said(town)
+    assert "（党委委员）；ballots.xlsx 各行的次序不是计票时的；只是有1行被筛选或隐藏了，打开时看不到：第5行" in said(
+        town
+    )
 
 
 def test_an_earlier_code_is_answered_with_the_ballots_that_changed(town: Path) -> None:

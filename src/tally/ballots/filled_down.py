@@ -75,7 +75,7 @@ def _beyond_chance(marks: Marks) -> dict[int, Stretch]:
         for start, length in _longest_stretches(series, period):
             at, first = divmod(start, ballots)
             last, least = first + length, tries * kinds[at] ** period
-            if at and period == 1 and last == ballots:  # a double click fills to the end: one place, not any
+            if at and period == 1 and last == ballots and length >= _FEW:  # a double click fills to just that place
                 least = least * len(_PERIODS) // ballots
             if kinds[at] > 1 and _is_rarer(flat[start : start + length], period, counts[at], ballots, least):
                 found[at] = max(found.get(at, (0, 0)), (first, last), key=lambda one: one[1] - one[0])

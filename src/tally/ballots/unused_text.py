@@ -14,6 +14,7 @@ from itertools import filterfalse
 import numpy as np
 
 from tally.ballots.ballot_columns import NUMBER_HEADING, REMARK_HEADING
+from tally.ballots.foot import is_called_total
 from tally.ballots.form_headings import ACCOUNT
 from tally.ballots.headings import HINTS, NEVER_READ, folded, is_write_in
 from tally.ballots.layouts.layout import kind_of
@@ -219,8 +220,8 @@ def _is_a_sum(texts: Sequence[str]) -> bool:
     lone = sum(map(str.isdecimal, texts)) == 1  # of ballots, then
     return (
         not lone
-        and any(map(is_total, texts[:2]))
-        and all(text.isdecimal() or kind_of(text) or is_total(text) for text in texts)
+        and any(map(is_called_total, texts[:2]))
+        and all(text.isdecimal() or kind_of(text) or is_called_total(text) for text in texts)
     )
 
 

@@ -14,6 +14,8 @@ from running import tally
 from tally.domain.check_code import figure_code
 from tally.records.store import read_record
 
+pytestmark = pytest.mark.long
+
 SAMPLES = Path(__file__).parents[2] / "sample_ballots"
 
 

@@ -18,6 +18,8 @@ from building import NAMES, a_folder
 from running import tally
 from tables import table
 
+pytestmark = pytest.mark.long
+
 
 @pytest.fixture
 def town(tmp_path: Path) -> Path:

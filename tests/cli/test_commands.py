@@ -15,6 +15,8 @@ from openpyxl import load_workbook
 from building import a_folder, a_whole_folder, a_workbook, ballot_rows
 from running import tally
 
+pytestmark = pytest.mark.long
+
 SAMPLES = Path(__file__).parents[2] / "sample_ballots"
 DATA_LIBRARIES = ("pandas", "numpy", "polars", "openpyxl", "pyarrow", "fastexcel")
 OTHER_HEAVY = ("pydantic", "rich", "jinja2", "tabulate", "wcwidth")

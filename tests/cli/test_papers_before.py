@@ -10,6 +10,8 @@ import pytest
 from building import a_workbook
 from running import tally
 
+pytestmark = pytest.mark.long
+
 SAMPLE = Path(__file__).parents[2] / "sample_ballots"
 
 

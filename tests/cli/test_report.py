@@ -16,6 +16,8 @@ from paper_cases import write_in_elected
 from running import tally
 from tally.documents.papers import print_papers, render_all
 
+pytestmark = pytest.mark.long
+
 SAMPLES = Path(__file__).parents[2] / "sample_ballots"
 TEXTS = ("--only", "D11,D12", "--format", "txt,md,html")
 

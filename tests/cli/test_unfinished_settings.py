@@ -10,6 +10,8 @@ import pytest
 from building import NAMES, TEN, a_whole_folder, a_workbook, ballot_rows, edit_settings
 from running import tally
 
+pytestmark = pytest.mark.long
+
 RULING = '[[ruling]]\ncontest = "committee"\nballot = "1"\ncolumn = ""\nread_as = "void"\nby = "甲"\nreason = "破损"\n'
 
 

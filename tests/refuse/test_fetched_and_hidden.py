@@ -14,6 +14,8 @@ from building import TEN, a_whole_folder, a_workbook, ballot_rows
 from refuse.test_set_apart import RULINGS, VOIDED
 from running import tally
 
+pytestmark = pytest.mark.long
+
 
 def fetching(source: str) -> list[tuple[object, ...]]:
     """Return the ten ballots with a formula for each mark, which ends in the sign that it comes to."""

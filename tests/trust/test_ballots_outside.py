@@ -13,6 +13,8 @@ from building import a_whole_folder
 from running import tally
 from tally.domain.check_code import canonical, check_code
 
+pytestmark = pytest.mark.long
+
 TYPED = "../录入/ballots.xlsx"
 
 

@@ -20,6 +20,8 @@ from tally.records import journal
 from tally.records.journal import Act
 from tally.records.store import read_record
 
+pytestmark = pytest.mark.long
+
 
 def a_journal(folder: Path, lines: int = 5) -> list[str]:
     for number in range(lines):
@@ -162,7 +164,6 @@ def test_checking_and_comparing_entries_leave_their_lines_even_before_the_first_
     assert tally("journal", "--check", cwd=folder).status == 0
 
 
-@pytest.mark.long
 def test_two_whole_counts_at_once_leave_one_of_the_two_and_a_whole_chain(tmp_path: Path) -> None:
     folder = a_whole_folder(tmp_path)
     other = a_workbook(folder / "second.xlsx", {"党委委员": ballot_rows(("×○○○", *TEN[1:]))})
@@ -188,7 +189,6 @@ def test_a_whole_chain_made_again_shows_by_the_sealing_record(tmp_path: Path) ->
     assert ("T632", "journal.jsonl") in found(tmp_path / "forged", forged, on_paper)
 
 
-@pytest.mark.long
 @given(st.data())
 def test_no_flipped_byte_goes_unseen(data: st.DataObject) -> None:
     import tempfile

@@ -25,6 +25,8 @@ from tally.records.store import write_record
 from tally.records.verify import verify
 from trust.flipped_bits import CHECKS, a_sealed_folder, unseen
 
+pytestmark = pytest.mark.long
+
 ROOT = Path(__file__).parents[2]
 SAMPLES = ("congress", "tie", "gap", "void")
 
@@ -115,7 +117,6 @@ def test_a_ballot_changed_after_the_count_names_the_file_and_the_figures(tmp_pat
     assert any("党委委员 › 甲一" in problem["place"] for problem in run.json["problems"])
 
 
-@pytest.mark.long
 @needs_office
 @pytest.mark.parametrize("file", ["ballots.xlsx", "candidates.xlsx", "election.toml"])
 def test_a_file_that_was_only_saved_again_is_recognised(file: str, tmp_path: Path) -> None:
@@ -188,7 +189,6 @@ def test_a_record_of_an_older_tally_is_compared_by_the_fields_it_has(tmp_path: P
     assert verify(path).problems == ()
 
 
-@pytest.mark.long
 def test_no_flipped_bit_goes_unseen(tmp_path: Path) -> None:
     folder = a_sealed_folder(tmp_path / "town")
     assert [(target, at) for target in CHECKS for at in unseen(folder, target, 30)] == []

@@ -6,8 +6,9 @@ from pathlib import Path
 from random import Random
 
 import pytest
+from openpyxl import load_workbook
 
-from building import NAMES, a_folder, a_workbook, ballot_rows
+from building import NAMES, a_folder, a_whole_folder, a_workbook, ballot_rows
 from running import tally
 
 pytestmark = pytest.mark.long
@@ -70,3 +71,23 @@ def test_teams_side_by_side_under_the_halls_numbers(tmp_path: Path) -> None:
 
     assert "共1处错误" in counted(120)
     assert "错误" not in counted(40, "", 40, "", 40)
+
+
+def test_ballots_typed_twice_are_named_in_their_own_file(tmp_path: Path) -> None:
+    doubled = [one for one in BOX[40:60] for _ in range(2)]
+    ballots = [*BOX[:40], *doubled, *BOX[80:118], BOX[0], BOX[0]]  # 三组 is read before 二组
+    assert "T322  二组.xlsx › 党委委员\n    第1张起的40张" in said_of_teams(tmp_path, ballots)
+
+
+@pytest.mark.parametrize(("name", "entry"), [("ballots - 副本.xlsx", "single"), ("乙.xlsx", "double")])
+def test_a_second_entry_that_is_called_a_copy(name: str, entry: str, tmp_path: Path) -> None:
+    book = load_workbook(a_whole_folder(tmp_path) / "ballots.xlsx")
+    book.properties.lastModifiedBy = "乙"
+    book.save(tmp_path / name)
+    assert tally("count", "ballots.xlsx", "--second", name, "--json", cwd=tmp_path).json["entry"] == entry
+
+
+@pytest.mark.parametrize("word", ["经手人", "柳溪镇"])
+def test_no_margin_is_proved_in_silence_by_a_word(word: str, tmp_path: Path) -> None:
+    run = tally("verify-margin", cwd=a_folder(tmp_path, names=[*NAMES[:3], word]))
+    assert run.status or "T281" in run.err

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import io
 from pathlib import Path
+from zipfile import ZipFile
 
 import pytest
 from openpyxl.styles import Alignment
@@ -10,6 +12,7 @@ from openpyxl.styles import Alignment
 from building import TEN, a_folder, a_whole_folder, a_workbook, ballot_rows
 from running import tally
 from tally.records.saved_again import changed_since, shown_digest
+from tally.sheets.ods_beside import told_in_opendocument
 from trust.frauds import in_book, in_parts
 from trust.test_shown_otherwise import BOOK, counted
 
@@ -68,3 +71,11 @@ def test_ballots_with_times_in_a_text_file(tmp_path: Path) -> None:
     write("2026/11/20 9:{}")
     run = tally("verify", cwd=tmp_path)
     assert (run.status, "10张选票没有变化" in run.err, "换了写法" in run.err) == (0, True, True), run.err
+
+
+@pytest.mark.parametrize(("text", "told"), [("1", True), ("%", False)])
+def test_digits_that_an_opendocument_format_adds(text: str, told: bool) -> None:
+    with ZipFile(whole := io.BytesIO(), "w") as book:
+        space = "urn:oasis:names:tc:opendocument:xmlns:datastyle:1.0"
+        book.writestr("content.xml", f'<number-style xmlns="{space}"><text>{text}</text><number/></number-style>')
+    assert bool(told_in_opendocument(whole.getvalue())) == told

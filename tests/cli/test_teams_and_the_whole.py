@@ -5,11 +5,15 @@ from __future__ import annotations
 from pathlib import Path
 from random import Random
 
+import numpy as np
 import pytest
 from openpyxl import load_workbook
 
 from building import NAMES, a_folder, a_whole_folder, a_workbook, ballot_rows
 from running import tally
+from tally.counting.equal_figures import nearly_equal
+from tally.counting.long_runs import Run, long_runs
+from tally.domain.count import CandidateCount, Count
 
 pytestmark = pytest.mark.long
 
@@ -91,3 +95,18 @@ def test_a_second_entry_that_is_called_a_copy(name: str, entry: str, tmp_path: P
 def test_no_margin_is_proved_in_silence_by_a_word(word: str, tmp_path: Path) -> None:
     run = tally("verify-margin", cwd=a_folder(tmp_path, names=[*NAMES[:3], word]))
     assert run.status or "T281" in run.err
+
+
+def test_a_column_copied_in_one_teams_file() -> None:
+    copied = [f"×{one[1]}{one[3]}{one[3]}" for one in BOX[40:80]]
+    piles = [np.array([[" ○×".index(sign) for sign in one] for one in some], np.uint8).T for some in (BOX[:40], copied)]
+    assert Run(1, range(40), 2, 3) in long_runs(piles, 3)
+
+
+@pytest.mark.parametrize(("changed", "found"), [(0, []), (2, [(0, 1, 2)]), (3, [])])
+def test_a_tally_sheet_with_a_few_lines_typed_over(changed: int, found: list[object]) -> None:
+    def sheet(less: int) -> Count:
+        votes = (39 - at - (at < less) for at in range(9))
+        return Count("", tuple(CandidateCount(one, 40 - one, 0, 0) for one in votes), 40)
+
+    assert [*nearly_equal([sheet(0), sheet(changed)])] == found

@@ -157,5 +157,14 @@ def is_odd(count: Count, piles: int) -> bool:
     return varied or rarity(_figures(count), count.valid) > ONCE_IN * comb(piles, 2) ** 2
 
 
+def nearly_equal(counts: Sequence[Count]) -> Iterator[tuple[int, int, int]]:
+    """Yield pairs of a hall's piles, by index, that differ in one or two lines and share many unlike ones; and in how
+    many they differ."""
+    for (first, one), (second, other) in combinations(enumerate(counts), 2) if len(counts) <= _TEAMS else ():
+        shared = [mine for mine, theirs in zip(one.candidates, other.candidates, strict=True) if mine == theirs]
+        if 0 < (differing := len(one.candidates) - len(shared)) <= 2 and len({*shared}) >= _LINES:
+            yield first, second, differing
+
+
 def _figures(count: Count) -> list[int]:
     return [votes for who in count.candidates for votes in (who.approve, who.oppose, who.abstain)]

@@ -28,11 +28,13 @@ _PERIODS = (1, 2, 3)  # rows that people select before they drag
 
 @frozen
 class Run:
-    """Ballots of one `pile` that say the same of a `candidate`, or that repeat whole rows (None); all by index."""
+    """Ballots of one `pile` that say the same of a `candidate`, or that repeat whole rows (None), or say of
+    the candidate what they say of a `twin`; all by index."""
 
     pile: int
     ballots: range
     candidate: int | None
+    twin: int | None = None
 
 
 def long_runs(piles: Sequence[Marks], seats: int) -> Iterator[Run]:
@@ -48,6 +50,20 @@ def long_runs(piles: Sequence[Marks], seats: int) -> Iterator[Run]:
         )
         if beside.size and not in_heaps(rest, own, 3) and not in_heaps(beside, own, 3):
             yield Run(at, range(first - start, last - start), candidate)
+    yield from _of_twins(piles, whole)
+
+
+def _of_twins(piles: Sequence[Marks], whole: Marks) -> Iterator[Run]:
+    """Yield the piles in which two mixed columns are the same that are not in the others."""
+    tries = ONCE_IN * len(piles) * comb(len(whole), 2)
+    for at, pile in enumerate(piles):
+        first: dict[bytes, int] = {}
+        for one, column in enumerate(map(np.ndarray.tobytes, pile)):
+            other, length = first.setdefault(column, one), len(column)
+            if other != one and _VARIED < column.count(Mark.APPROVE) < length - _VARIED:
+                agree = int(np.count_nonzero(whole[one] == whole[other]))
+                if perm(whole.shape[1], length) > tries * perm(agree, length):
+                    yield from (Run(at, range(length), one, other), Run(at, range(length), other, one))
 
 
 _Bounds = Sequence[tuple[int, int]]

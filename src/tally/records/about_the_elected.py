@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from tally.counting.canvass import Canvass, Pile
-from tally.counting.equal_figures import is_odd
+from tally.counting.equal_figures import is_odd, nearly_equal
 from tally.counting.rows_twice import COPY
 from tally.counting.strangers import empty_columns, misspelt_candidates
 from tally.counting.writeins import is_confirmed
@@ -111,6 +111,11 @@ def _equal_sheets(canvass: Canvass) -> Iterator[Problem]:
             first = known.setdefault(pile.count.candidates, pile)
             if first is not pile and not (first.seen and pile.seen) and is_odd(pile.count, len(result.piles)):
                 found = say("每个数都与 {first} 的相同；票少，也可能是巧合", first=first.name)
+                yield warning(COPY, pile.name, found, say("对照两个组的纸质计票单；没有错的不用改"))
+        for one, other, lines in nearly_equal([pile.count for pile in result.piles]):
+            first, pile = result.piles[one], result.piles[other]
+            if not (first.seen and pile.seen):
+                found = say("除了{count}名候选人，每个数都与 {first} 的相同", count=lines, first=first.name)
                 yield warning(COPY, pile.name, found, say("对照两个组的纸质计票单；没有错的不用改"))
         yield from _without_its_crosses(result.piles)
 

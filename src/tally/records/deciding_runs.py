@@ -45,6 +45,7 @@ def _of_contest(result: ContestResult) -> Iterator[Problem]:
             if run.candidate is not None:
                 name = people[run.candidate].name
                 what = say("都赞成{name}", name=name) if here else say("都没有赞成{name}", name=name)
+                what = what if run.twin is None else say("对{names}的符号都相同", names=(name, people[run.twin].name))
             found = say(
                 "第{first}张起一连{count}张票{what}，与其余的票相比不像巧合：可能是拖下来的，或漏录了；这关系到{names}是否当选",
                 first=run.ballots[0] + 1,

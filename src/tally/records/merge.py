@@ -70,11 +70,9 @@ def merge(election: Election, partials: Sequence[Partial]) -> tuple[Canvass, dic
                 rulings, {pile.name: pile.used for pile in found}, max((pile.read for pile in found), default=0)
             )
     problems += contests_without_piles(election, {key for key, found in piles.items() if found} | skip)
-    remarks = list(
-        dict.fromkeys(
-            remark for partial in ordered for remark in partial.remarks if remark.code not in (COPY, *OF_THE_PLACE)
-        )
-    )  # all piles were compared here
+    # All piles were compared here; but among them all, what one place saw in its own may look like chance.
+    answered = (*OF_THE_PLACE, COPY) if election.distinct or any(one.code == COPY for one in problems) else OF_THE_PLACE
+    remarks = [*dict.fromkeys(one for partial in ordered for one in partial.remarks if one.code not in answered)]
     remarks = _of_counted_contests(remarks, ordered, skip)
     said = {(one.code, one.place) for one in remarks}
     problems += (one for one in not_typed_over(election, piles, copies) if (one.code, one.place) not in said)

@@ -110,3 +110,15 @@ def test_a_tally_sheet_with_a_few_lines_typed_over(changed: int, found: list[obj
         return Count("", tuple(CandidateCount(one, 40 - one, 0, 0) for one in votes), 40)
 
     assert [*nearly_equal([sheet(0), sheet(changed)])] == found
+
+
+def test_a_copy_with_two_columns_exchanged(tmp_path: Path) -> None:
+    copy = [f"{one[:2]}{one[3]}{one[2]}" for one in BOX[:40]]
+    assert "与 一组.xlsx › 党委委员 的一列逐张相同" in said_of_teams(tmp_path, [*BOX[:40], *copy, *BOX[80:]])
+
+
+@pytest.mark.parametrize("teams", [("A", "C"), ("1-", "3-"), ("一组", "三组"), ("一组", "二组")])
+def test_two_teams_numbers_tell_of_one_between(teams: tuple[str, str], tmp_path: Path) -> None:
+    rows = [(f"{teams[at // 40]}{at % 40 + 1}", *one) for at, one in enumerate(BOX[:80])]
+    a_workbook(tmp_path / "b.xlsx", {"党委委员": [("票号", *NAMES), *rows]})
+    assert ("选票可能不全" in tally("count", "b.xlsx", "--seats", 3, cwd=tmp_path).err) == ("二组" not in teams)

@@ -30,7 +30,7 @@ from tally.counting.rare_rows import rare_rows
 from tally.counting.reversed_rows import reversed_rows
 from tally.counting.short_drags import short_drags
 from tally.counting.sorted_stretch import sorted_anew
-from tally.counting.twin_columns import twins
+from tally.counting.twin_columns import columns_again, twins
 from tally.counting.unlike_rows import askew, left_as_filled
 from tally.counting.unnamed_copies import each_twice, in_pairs, repeated, turned_over
 from tally.domain.ballot import Batch
@@ -154,6 +154,7 @@ def honest_teams(number: int, seed: int = 0) -> Counter[str]:
         told["filled down"] += sum(filled_down(pile) is not None for pile in piles)
         told["untyped"] += sum(any(untyped_columns(pile, len(pile) * 5 // 6)) for pile in piles)
         told["twin columns"] += any(any(twins(pile)) for pile in piles)
+        told["columns again"] += any(columns_again(piles))
         told["kept crosses"] += any(kept_crosses(*pair, teams * (teams - 1)) for pair in permutations(piles, 2))
         told["short drags"] += any(any(short_drags(pile)) for pile in piles)
         told["long runs"] += any(long_runs(piles, max(1, len(piles[0]) * 5 // 6)))

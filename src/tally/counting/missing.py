@@ -169,7 +169,8 @@ def seemingly_missing(
     if len(of_teams := {team for some in innermost for team in some}) > 1 and not teams:
         lacking = lacking_in_series(of_teams)
     lacking = lacking or ([] if teams else _lacking_otherwise(files))
-    lacking = lacking or lacking_by_letter({*map(called, files), *sheets})
+    pages = {sheet for sheet in sheets if re.fullmatch("第.{1,3}[页摞批]", sheet)}
+    lacking = lacking or lacking_in_series(pages) or lacking_by_letter({*map(called, files), *sheets})
     lacking = lacking or next(filter(None, map(teams_without_numbers, numbers)), [])
     clue = say("找不到“{names}”；", names=_listed(lacking)) if lacking else NOTHING
     clue = say("没有给出 {files}；{more}", files=_listed(beside), more=NOTHING) if beside else clue

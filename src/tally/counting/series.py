@@ -12,10 +12,10 @@ _DIGITS = "零一二三四五六七八九"
 NUMERAL = regex(r"[二三四五六七八九]?十[一二三四五六七八九]?|[一二三四五六七八九]|(?<!\d)\d\d?(?!\d)")
 _OF_TEAMS = regex(r"小?组|代表团|团|队|号?票?箱|号?计票点")
 ONE_TEAM = rf"(?<![\d{_DIGITS}十][-~至到、])({NUMERAL.pattern})({_OF_TEAMS.pattern})"  # not 1-3团
-_ALPHABETS = ("甲乙丙丁戊己庚辛", "ABCDEFGH", "123456789")
-_LETTER = regex(rf"([甲乙丙丁戊己庚辛]|(?<![A-Za-z])[A-H])(?={_OF_TEAMS.pattern})")
-_PREFIX = regex(r"([a-h](?=[-\d])|[1-9](?=-))-?\d+")
-_FEWEST = 3  # teams that show a series where nothing but the 票号 does
+_ALPHABETS = ("甲乙丙丁戊己庚辛", "ABCDEFGH", "123456789", _DIGITS[1:])
+_LETTER = regex(rf"([甲乙丙丁戊己庚辛]|(?<![A-Za-z])[A-H])(?={_OF_TEAMS.pattern})|^[甲乙丙丁A-H]$")
+_PREFIX = regex(r"([a-h](?=[-\d])|[1-9](?=-)|[一二三四五六七八九])组?-?\d+")
+_FEWEST = 2  # teams that show a series where nothing but the 票号 does
 
 
 def lacking_by_letter(names: Iterable[str]) -> list[str]:

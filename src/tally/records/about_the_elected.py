@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
+from itertools import islice
 from typing import Any
 
-from tally.counting.canvass import Canvass, Pile
+from tally.counting.canvass import Canvass, ContestResult, Pile
 from tally.counting.equal_figures import is_odd, nearly_equal
 from tally.counting.rows_twice import COPY
 from tally.counting.strangers import empty_columns, misspelt_candidates
+from tally.counting.twin_columns import columns_again
 from tally.counting.writeins import is_confirmed
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
@@ -118,6 +120,16 @@ def _equal_sheets(canvass: Canvass) -> Iterator[Problem]:
                 found = say("除了{count}名候选人，每个数都与 {first} 的相同", count=lines, first=first.name)
                 yield warning(COPY, pile.name, found, say("对照两个组的纸质计票单；没有错的不用改"))
         yield from _without_its_crosses(result.piles)
+        yield from () if any(one.code == "T883" for one in canvass.remarks) else islice(_columns_again(result), 1)
+
+
+def _columns_again(result: ContestResult) -> Iterator[Problem]:
+    """Ask about a column that a team's file has of another's, though their rows differ."""
+    people = result.contest.candidates
+    piles = [(pile.name, pile.marks[: len(people)]) for pile in result.piles if pile.marks is not None]
+    for first, second, who in columns_again([marks for _, marks in piles]):
+        found = say("{name}的一列，与 {first} 的一列逐张相同，不像巧合", name=people[who].name, first=piles[first][0])
+        yield warning(COPY, piles[second][0], found, say("对照这几张选票；录错的改正，没有错的不用改"))
 
 
 def _without_its_crosses(piles: Sequence[Pile]) -> Iterator[Problem]:

@@ -13,6 +13,7 @@ from building import NAMES, a_folder, a_whole_folder, a_workbook, ballot_rows
 from running import tally
 from tally.counting.equal_figures import nearly_equal
 from tally.counting.long_runs import Run, long_runs
+from tally.counting.row_for_row import row_for_row
 from tally.domain.count import CandidateCount, Count
 
 pytestmark = pytest.mark.long
@@ -122,3 +123,15 @@ def test_two_teams_numbers_tell_of_one_between(teams: tuple[str, str], tmp_path:
     rows = [(f"{teams[at // 40]}{at % 40 + 1}", *one) for at, one in enumerate(BOX[:80])]
     a_workbook(tmp_path / "b.xlsx", {"党委委员": [("票号", *NAMES), *rows]})
     assert ("选票可能不全" in tally("count", "b.xlsx", "--seats", 3, cwd=tmp_path).err) == ("二组" not in teams)
+
+
+@pytest.mark.parametrize(
+    ("typed_over", "found"),
+    [(slice(20), range(20, 40)), (slice(20, 40), range(20)), (slice(5, 40, 10), range(40)), (slice(32), None)],
+)
+def test_a_copy_in_a_vote_between_two(typed_over: slice, found: range | None) -> None:
+    one = np.array(Random(2).choices((0, 1), k=40), np.uint32)
+    other = one.copy()
+    other[typed_over] ^= 1
+    assert [rows for _, _, rows, _ in row_for_row([one, other])] == [found] * bool(found)
+    assert not any(row_for_row([np.sort(one), np.sort(one)]))

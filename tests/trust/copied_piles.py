@@ -28,6 +28,7 @@ from tally.counting.pasted_twice import pasted_twice, perhaps_pasted
 from tally.counting.patterns import Patterns, patterns_of
 from tally.counting.rare_rows import rare_rows
 from tally.counting.reversed_rows import reversed_rows
+from tally.counting.row_for_row import row_for_row
 from tally.counting.short_drags import short_drags
 from tally.counting.sorted_stretch import sorted_anew
 from tally.counting.twin_columns import columns_again, twins
@@ -166,6 +167,7 @@ def honest_teams(number: int, seed: int = 0) -> Counter[str]:
         pairs = [*combinations(approvals, 2)]
         orders = [patterns_of(a_batch("", pile)).order for pile in piles]
         whole = np.concatenate(orders)
+        told["row for row"] += any(row_for_row(orders))
         told["askew"] += askew(np.hstack(piles)) is not None
         told["askew, one pile"] += askew(lay(fill_in(teams * size), chance)) is not None
         told["left as filled"] += any(True for _ in left_as_filled(orders))

@@ -2,15 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
-from itertools import islice
+from collections.abc import Iterator, Mapping
 from typing import Any
 
-from tally.counting.canvass import Canvass, ContestResult, Pile
-from tally.counting.equal_figures import is_odd, nearly_equal
-from tally.counting.rows_twice import COPY
+from tally.counting.canvass import Canvass
 from tally.counting.strangers import empty_columns, misspelt_candidates
-from tally.counting.twin_columns import columns_again
 from tally.counting.writeins import is_confirmed
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
@@ -19,6 +15,7 @@ from tally.folder.roster import ROSTER
 from tally.names.normalise import name_key
 from tally.records.deciding_runs import deciding_runs
 from tally.records.fewer_ballots import just_over_half, more_than_printed, not_returned, short_of_people, short_on_trial
+from tally.records.like_piles import like_piles
 from tally.records.other_readings import other_order_on_trial, other_readings
 from tally.records.split_votes import split_votes
 from tally.records.two_of_a_name import two_of_a_name
@@ -30,7 +27,7 @@ from tally.rules.candidate_surplus import votes_count
 
 def about_the_elected(canvass: Canvass, record: Mapping[str, Any], *, trial: bool = False) -> list[Problem]:
     """Ask where a likely slip in what was counted would mean that others are elected."""
-    problems = [*_equal_sheets(canvass), *_noted_on_the_roster(canvass), *misspelt_candidates(canvass)]
+    problems = [*like_piles(canvass), *_noted_on_the_roster(canvass), *misspelt_candidates(canvass)]
     problems += (*withheld_approvals(canvass), *unlike_piles(canvass), *seats_unused(canvass), *split_votes(record))
     problems += (*just_over_half(canvass, trial=trial), *_withdrawn_elsewhere(canvass), *unsettled_figures(canvass))
     problems += (
@@ -101,43 +98,3 @@ def _own_deputy(canvass: Canvass) -> Iterator[Problem]:
         if both := tuple(sorted(elected[deputy] & elected.get(office, set()))):
             found = say("{names}既当选{office}，又当选{deputy}", names=both, office=office, deputy=deputy)
             yield warning("T279", deputy, found, say("宣布以前，请示上级怎样处理"))
-
-
-def _equal_sheets(canvass: Canvass) -> Iterator[Problem]:
-    """Ask about tally sheets with the same figures that are too small for the count itself to speak of them (T322)."""
-    if canvass.election.distinct or any(problem.code == COPY for problem in canvass.remarks):
-        return
-    for result in canvass.results:
-        known: dict[object, Pile] = {}
-        for pile in result.piles:
-            first = known.setdefault(pile.count.candidates, pile)
-            if first is not pile and not (first.seen and pile.seen) and is_odd(pile.count, len(result.piles)):
-                found = say("每个数都与 {first} 的相同；票少，也可能是巧合", first=first.name)
-                yield warning(COPY, pile.name, found, say("对照两个组的纸质计票单；没有错的不用改"))
-        for one, other, lines in nearly_equal([pile.count for pile in result.piles]):
-            first, pile = result.piles[one], result.piles[other]
-            if not (first.seen and pile.seen):
-                found = say("除了{count}名候选人，每个数都与 {first} 的相同", count=lines, first=first.name)
-                yield warning(COPY, pile.name, found, say("对照两个组的纸质计票单；没有错的不用改"))
-        yield from _without_its_crosses(result.piles)
-        yield from () if any(one.code == "T883" for one in canvass.remarks) else islice(_columns_again(result), 1)
-
-
-def _columns_again(result: ContestResult) -> Iterator[Problem]:
-    """Ask about a column that a team's file has of another's, though their rows differ."""
-    people = result.contest.candidates
-    piles = [(pile.name, pile.marks[: len(people)]) for pile in result.piles if pile.marks is not None]
-    for first, second, who in columns_again([marks for _, marks in piles]):
-        found = say("{name}的一列，与 {first} 的一列逐张相同，不像巧合", name=people[who].name, first=piles[first][0])
-        yield warning(COPY, piles[second][0], found, say("对照这几张选票；录错的改正，没有错的不用改"))
-
-
-def _without_its_crosses(piles: Sequence[Pile]) -> Iterator[Problem]:
-    """Ask about a pile of approvals alone that has those of a pile with ×: ballot by ballot they are not alike."""
-    crossed = [pile for pile in piles if any(who.oppose for who in pile.count.candidates)]
-    known = {(pile.count.valid, *(who.approve for who in pile.count.candidates)): pile for pile in crossed}
-    for pile in (pile for pile in piles if not any(who.oppose for who in pile.count.candidates)):
-        first = known.get((pile.count.valid, *(who.approve for who in pile.count.candidates)))
-        if first and is_odd(pile.count, len(piles)):
-            found = say("只录了赞成，各人的票数都与 {first} 的相同；票少，也可能是巧合", first=first.name)
-            yield warning(COPY, pile.name, found, say("核对是不是同一摞票录了两遍；是两摞的，不用改"))

@@ -1,0 +1,63 @@
+"""Questions about two piles that are alike (相像的两摞), and too plain for the count to call one a copy."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from itertools import islice
+
+from tally.counting.canvass import Canvass, ContestResult, Pile
+from tally.counting.equal_figures import is_odd, nearly_equal
+from tally.counting.patterns import order_of
+from tally.counting.row_for_row import row_for_row
+from tally.counting.rows_twice import COPY
+from tally.counting.twin_columns import columns_again
+from tally.domain.message import say
+from tally.domain.problem import Problem, warning
+
+
+def like_piles(canvass: Canvass) -> Iterator[Problem]:
+    """Ask about tally sheets with the same figures or nearly, and files with the same rows or columns (T322)."""
+    if canvass.election.distinct or any(problem.code == COPY for problem in canvass.remarks):
+        return
+    for result in canvass.results:
+        known: dict[object, Pile] = {}
+        for pile in result.piles:
+            first = known.setdefault(pile.count.candidates, pile)
+            if first is not pile and not (first.seen and pile.seen) and is_odd(pile.count, len(result.piles)):
+                found = say("每个数都与 {first} 的相同；票少，也可能是巧合", first=first.name)
+                yield warning(COPY, pile.name, found, say("对照两个组的纸质计票单；没有错的不用改"))
+        for one, other, lines in nearly_equal([pile.count for pile in result.piles]):
+            first, pile = result.piles[one], result.piles[other]
+            if not (first.seen and pile.seen):
+                found = say("除了{count}名候选人，每个数都与 {first} 的相同", count=lines, first=first.name)
+                yield warning(COPY, pile.name, found, say("对照两个组的纸质计票单；没有错的不用改"))
+        yield from _without_its_crosses(result.piles)
+        yield from () if any(one.code == "T883" for one in canvass.remarks) else islice(_left_over(result), 1)
+
+
+def _left_over(result: ContestResult) -> Iterator[Problem]:
+    """Ask about rows, or else a column, that a team's file has of another's."""
+    people = result.contest.candidates
+    piles = [(pile.name, pile.marks[: len(people)]) for pile in result.piles if pile.marks is not None]
+    for first, second, rows, agree in row_for_row([order_of(marks) for _, marks in piles]):
+        found = say(
+            "第{rows}张里，有{count}张与 {first} 同一行的相同，不像巧合：可能是另存的",
+            rows=f"{rows.start + 1}—{rows.stop}",
+            count=agree,
+            first=piles[first][0],
+        )
+        yield warning(COPY, piles[second][0], found, say("对照这几张选票；录错的改正，没有错的不用改"))
+    for first, second, who in columns_again([marks for _, marks in piles]):
+        found = say("{name}的一列，与 {first} 的一列逐张相同，不像巧合", name=people[who].name, first=piles[first][0])
+        yield warning(COPY, piles[second][0], found, say("对照这几张选票；录错的改正，没有错的不用改"))
+
+
+def _without_its_crosses(piles: Sequence[Pile]) -> Iterator[Problem]:
+    """Ask about a pile of approvals alone that has those of a pile with ×: ballot by ballot they are not alike."""
+    crossed = [pile for pile in piles if any(who.oppose for who in pile.count.candidates)]
+    known = {(pile.count.valid, *(who.approve for who in pile.count.candidates)): pile for pile in crossed}
+    for pile in (pile for pile in piles if not any(who.oppose for who in pile.count.candidates)):
+        first = known.get((pile.count.valid, *(who.approve for who in pile.count.candidates)))
+        if first and is_odd(pile.count, len(piles)):
+            found = say("只录了赞成，各人的票数都与 {first} 的相同；票少，也可能是巧合", first=first.name)
+            yield warning(COPY, pile.name, found, say("核对是不是同一摞票录了两遍；是两摞的，不用改"))

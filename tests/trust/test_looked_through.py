@@ -263,7 +263,7 @@ def test_a_paper_that_was_saved_as_a_pdf(forged: bool, town: Path, tmp_path: Pat
     if forged:
         in_word("out/D22-*.docx", "document", "甲一", "丁四")(other)
     saved_as("pdf", town / "out", other / "out/D22-公布单.docx")
-    answers(town, int(forged), "D22-公布单.pdf", "与记录不符" if forged else "字与 D22-公布单.docx 相同")
+    answers(town, 1, "D22-公布单.pdf", "与记录不符" if forged else "字与 D22-公布单.docx 相同")
     assert tally("seal", "--reopen", "--by", "甲", "--reason", "乙", cwd=town).status == 0
     assert tally("seal", cwd=town).status == 1  # nobody has seen what it shows
 

@@ -36,7 +36,7 @@ def command(
 
     退出状态：0 两份记录相同；1 不同。
     """
-    from tally.records.ballot_changes import ballot_changes
+    from tally.records.ballot_changes import ballot_changes, files_saved
     from tally.records.correction import as_json, notice, reopened_for
     from tally.records.publish import out_folder
     from tally.records.store import read_record
@@ -61,8 +61,9 @@ def command(
     if first["election"]["stage"] != second["election"]["stage"]:
         console.note(say("这两份记录不是同一轮投票的：前后两次投票的不同，不是更正"))
     ballots = ballot_changes(first, then.parent, second, now.parent)
+    saved = files_saved(first, then.parent, second, now.parent)
     allowed_by, allowed_for = reopened_for(out_folder(now), first["check_code"], second["check_code"])
-    lines = notice(first, second, by.strip() or allowed_by, reason.strip() or allowed_for, ballots)
+    lines = notice(first, second, by.strip() or allowed_by, reason.strip() or allowed_for, ballots, saved)
     text = "\n".join(map(console.text, lines)) + "\n"
     if console.as_json:
         console.show_json(as_json(first, second, ballots))

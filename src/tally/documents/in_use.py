@@ -35,9 +35,8 @@ def in_use(path: Path, printed: Mapping[str, Sequence[bytes]]) -> Problem | None
                 known.append(word.read_bytes())
             if any(same_words(path.read_bytes(), one) for one in known):
                 found = say("后来另存的 PDF，字与 {paper} 相同；显示的样子没有核对，不能当作结果", paper=source)
-                if is_listed(path):  # in the place of a sealed one, which is then no longer there
-                    return error("T693", path.name, found, say("从备份取回封存时的文件"))
-                return warning("T693", path.name, found, say("移到 out/ 以外；以签了字的纸为准"))
+                remedy = say("从备份取回封存时的文件") if is_listed(path) else say("移到 out/ 以外；以签了字的纸为准")
+                return error("T693", path.name, found, remedy)  # a picture can lie over the true words
         elif code_of(path.name) == SEALING and (filled := filled_blanks(path, printed[path.name])):
             return warning("T693", path.name, filled, SEE_SIGNED)
     return None

@@ -23,6 +23,7 @@ from tally.domain.problem import Problem, Problems, Severity, error, errors_amon
 from tally.folder.election import read_election
 from tally.records.cut_short import is_cut_short
 from tally.records.handled import SHOW_ROWS, but_hidden
+from tally.records.originals import laid_out
 from tally.records.paper_index import known_papers, papers_before, papers_of_a_count
 from tally.records.publish import RECOUNT, script_problems
 from tally.records.saved_again import SEE_SIGNED
@@ -121,7 +122,9 @@ def _proof_as_sealed(record: Record, folder: Path, election: Path) -> Iterator[P
             yield (error if by == edition() else warning)("T854", f"{folder.name}/{PROOF}", found, SEE_SIGNED)
 
 
-def _proof_looked_at(problem: Problem, record: Record, folder: Path, election: Path) -> Problem:
+def _proof_looked_at(
+    problem: Problem, record: Record, folder: Path, election: Path, *, original: bool = False
+) -> Problem:
     """Return what there is to say of the proof workbook (T635): people are asked to open it, and may save it."""
     if problem.code != "T635" or problem.place != f"{folder.name}/{PROOF}" or not (folder / PROOF).is_file():
         return problem
@@ -130,6 +133,9 @@ def _proof_looked_at(problem: Problem, record: Record, folder: Path, election: P
     try:
         changed = changed_cells(read_election(election), record, folder)
     except Problems:  # its ballots were changed too, which is said
+        with laid_out(record, folder) as kept:
+            if kept is not None and not original:
+                return _proof_looked_at(problem, record, folder, kept / election.name, original=True)
         found = say("封存以后保存过或改动过；计票用的文件恢复以后，才能核对它的内容")
         return error("T635", problem.place, found, problem.remedy)
     same = say("文件重新保存过，内容没有变化")

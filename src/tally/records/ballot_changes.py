@@ -29,8 +29,10 @@ from tally.records.as_recorded import as_recorded
 from tally.records.originals import laid_out
 from tally.records.paired_piles import in_any_order, in_one_order, of_one_kind
 from tally.records.relisted import relisted, under_present_ids, winners_respelt
+from tally.records.saved_again import changed_since, dressed_since
 from tally.records.store import FILE, read_record
 from tally.records.verify import inputs_of
+from tally.sheets.appearance import misleads
 
 _IN_A_LINE = 5  # ballots
 Row = tuple[Message | str, tuple[Message, ...], int]  # its name, what was changed, how many of its ballots were not
@@ -192,31 +194,47 @@ def files_changed(old: Mapping[str, Any], new: Mapping[str, Any]) -> list[str]:
     return sorted(path for path in {**before, **after} if before.get(path) != after.get(path))
 
 
+def files_saved(old: Mapping[str, Any], beside_old: Path, new: Mapping[str, Any], beside_new: Path) -> set[str]:
+    """Return those of the `files_changed` that were merely opened and saved, by the originals beside each record."""
+    others = {*files_changed(old, new)}
+    with laid_out(new, beside_new) as now:
+        files = ((entry, now / entry["path"]) for entry in old["inputs"] if now and entry["path"] in others)
+        return {
+            entry["path"]
+            for entry, file in files
+            if changed_since(entry, file, beside_old) == () and not misleads(dressed_since(entry, file, beside_old))
+        }
+
+
 def files_in_words(
     old: Mapping[str, Any],
     new: Mapping[str, Any],
     paths: Collection[str],
     changed: Callable[[tuple[str, ...]], Message],
+    saved: Collection[str],
 ) -> Message:
     """Name some of the `files_changed`. One that is no longer counted, or is so now, may be just as it was: only the
-    others are called `changed`."""
+    others are called `changed`, unless they were merely `saved`."""
     before, after = ({file["path"] for file in side["inputs"]} for side in (old, new))
     votes = {file["path"] for file in new["inputs"] if file["role"] == "previous"} & before
-    both, come, gone, followed = (
+    both, come, gone, followed, same = (
         tuple(path for path in paths if path in some)
-        for some in ((before & after) - votes, after - before, before - after, votes)
+        for some in ((before & after) - votes - {*saved}, after - before, before - after, votes, {*saved} - votes)
     )
     parts = [changed(both)] if both else []
+    parts += [say("{files} 只是重新保存过", files=same)] if same else []
     parts += [say("所承接的那次投票的记录换了（{files}）", files=followed)] if followed else []
     parts += [say("新用的文件 {files}", files=come)] if come else []
     parts += [say("不再用的文件 {files}", files=gone)] if gone else []
     return reduce(lambda one, rest: say("{one}；{rest}", one=one, rest=rest), parts)
 
 
-def other_files(old: Mapping[str, Any], new: Mapping[str, Any]) -> list[Message]:
+def other_files(old: Mapping[str, Any], new: Mapping[str, Any], saved: Collection[str] = ()) -> list[Message]:
     """Return the sentence that names all inputs in which two records differ, if there are any."""
     files = files_changed(old, new)
-    return [files_in_words(old, new, files, lambda some: say("改动过的文件：{files}", files=some))] if files else []
+    return (
+        [files_in_words(old, new, files, lambda some: say("改动过的文件：{files}", files=some), saved)] if files else []
+    )
 
 
 def compared_with_now(kept: Path) -> Message | None:
@@ -227,7 +245,7 @@ def compared_with_now(kept: Path) -> Message | None:
         old, new = read_record(kept / FILE), read_record(out / FILE)
         found = ballot_changes(old, kept, new, out) or ()
         few = sum(len(one.ballots) for one in found) <= _IN_A_LINE
-        others = [] if any(one.ballots for one in found) else other_files(old, new)
+        others = [] if any(one.ballots for one in found) else other_files(old, new, files_saved(old, kept, new, out))
         parts = (_came_to(old, new), *(one.sentence for one in found if few), *others)
         return reduce(lambda one, rest: say("{one}；{rest}", one=one, rest=rest), parts)
     return None

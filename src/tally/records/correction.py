@@ -11,7 +11,7 @@ from tally.domain.message import Message, say
 from tally.domain.problem import Problems
 from tally.records import journal
 from tally.records.ballot_changes import ContestChanges, files_changed, other_files
-from tally.records.corrections import new_ids
+from tally.records.corrections import new_ids, rulings_changed
 from tally.records.differences import Difference, differences
 from tally.records.plain_words import place_words, value_words
 from tally.records.relisted import respelt, under_present_ids
@@ -64,9 +64,10 @@ def notice(
     by: str,
     reason: str,
     ballots: Sequence[ContestChanges] | None,
+    saved: set[str],
 ) -> list[Message]:
     """Return the notice, a sentence a line; where nobody is named, a line is left to write on. `ballots` is what was
-    changed on them, None where nobody can tell."""
+    changed on them, None where nobody can tell; some files were merely `saved`."""
     offices = {contest["id"]: contest["office"] for contest in (*old["contests"], *new["contests"])}
     lines = [
         say("更正说明"),
@@ -75,7 +76,7 @@ def notice(
         say("更正的理由：{reason}", reason=reason or "________________"),
         say("决定更正的是：{by}", by=by or "________________"),
     ]
-    lines += other_files(old, new)
+    lines += other_files(old, new, saved)
     if ballots is None:
         lines.append(
             say("选票不能逐张比较：一次录的是计票单、另一次是逐票，前后对应不上，或留存的原件不在了、又保存过。")
@@ -83,7 +84,8 @@ def notice(
     else:
         lines += [say("{sentence}。", sentence=contest.sentence) for contest in ballots]
     lines += new_ids(old, new)
-    found = changes(old, new)
+    lines += rulings_changed(under_present_ids(old, new), new)
+    found = [one for one in changes(old, new) if one.path[0] != "rulings"]
     lines.append(say("数字和结果有{count}处不同：", count=len(found)) if found else say("数字和结果没有不同。"))
     lines += [_line(difference, offices) for difference in found]
     lines.append(say("原记录仍然保存（out/replaced/{code}/）。", code=old["check_code"]))

@@ -12,7 +12,7 @@ from tally.domain.kinds import Kind
 from tally.domain.message import Message, say
 from tally.domain.problem import Problems
 from tally.records.atomic import SEAL
-from tally.records.ballot_changes import ContestChanges, ballot_changes, files_changed, files_in_words
+from tally.records.ballot_changes import ContestChanges, ballot_changes, files_changed, files_in_words, files_saved
 from tally.records.differences import differences
 from tally.records.plain_words import place_in_words, place_words, ruling_words, value_words
 from tally.records.relisted import are_alike, under_present_ids, winners_respelt
@@ -59,11 +59,15 @@ def corrections(folder: Path, record: Mapping[str, Any], *, superseded: int = 0)
             ballots = ballot_changes(old, old_folder, new, beside)
             same = under_present_ids(old, new)
             found[:0] = [
-                _correction(old, new, ballots),
-                *(_votes(same, new) if ballots is None or not all(one.whole for one in ballots) else ()),
+                _correction(old, new, ballots, files_saved(old, old_folder, new, beside)),
+                *(
+                    _votes(same, new)
+                    if ballots is None or not all(one.whole for one in ballots) or _more_or_fewer(same, new)
+                    else ()
+                ),
                 *new_ids(old, new),
                 *_settings(same, new),
-                *_rulings(same, new),
+                *rulings_changed(same, new),
                 *_elected(same, new),
             ]
         else:  # a correction is not undone by taking its record away
@@ -90,6 +94,12 @@ def new_ids(old: Mapping[str, Any], new: Mapping[str, Any]) -> Iterator[Message]
         if then["id"] != now["id"]:
             where = place_in_words((then["office"], "id"))
             yield say("改过的设置：{place} {old}→{new}。", place=where, old=then["id"], new=now["id"])
+
+
+def _more_or_fewer(old: Mapping[str, Any], new: Mapping[str, Any]) -> bool:
+    """Whether ballots came or went: they are named by their numbers, and not with their marks."""
+    then, now = ([part["ballots"]["collected"] for part in side["contests"]] for side in (old, new))
+    return then != now
 
 
 def _votes(old: Mapping[str, Any], new: Mapping[str, Any]) -> Iterator[Message]:
@@ -129,7 +139,7 @@ def _settings(old: Mapping[str, Any], new: Mapping[str, Any]) -> Iterator[Messag
         yield say("改过的设置：{place} {old}→{new}。", place=where, old=before, new=after)
 
 
-def _rulings(old: Mapping[str, Any], new: Mapping[str, Any]) -> Iterator[Message]:
+def rulings_changed(old: Mapping[str, Any], new: Mapping[str, Any]) -> Iterator[Message]:
     """Yield the rulings that a correction withdrew or changed, and those that it brought."""
     offices = {contest["id"]: contest["office"] for contest in old["contests"]}
     names = _renamed(old, new)
@@ -190,19 +200,21 @@ def _elected(old: Mapping[str, Any], new: Mapping[str, Any]) -> Iterator[Message
                 )
 
 
-def _correction(old: Mapping[str, Any], new: Mapping[str, Any], ballots: Sequence[ContestChanges] | None) -> Message:
+def _correction(
+    old: Mapping[str, Any], new: Mapping[str, Any], ballots: Sequence[ContestChanges] | None, saved: set[str]
+) -> Message:
     codes = {"old": old["check_code"], "new": new["check_code"]}
     changed = [contest.sentence for contest in ballots or () if contest.ballots]
     files = tuple(files_changed(old, new))
     if changed:
         typed = {file["path"] for file in (*old["inputs"], *new["inputs"]) if file["role"] in ("ballots", "second")}
         if others := tuple(path for path in files if path not in typed):
-            rest = files_in_words(old, new, others, lambda some: say("同时改动的文件 {files}", files=some))
+            rest = files_in_words(old, new, others, lambda some: say("同时改动的文件 {files}", files=some), saved)
             changed[-1] = say("{one}；{rest}", one=changed[-1], rest=rest)
         return say("重新计票（{old} 改为 {new}）：{changes}。", **codes, changes=tuple(changed))
     if not files:
         return say("重新计票（{old} 改为 {new}）：选票没有改动。", **codes)
-    named = files_in_words(old, new, files, lambda some: say("改动的文件 {files}", files=some))
+    named = files_in_words(old, new, files, lambda some: say("改动的文件 {files}", files=some), saved)
     if ballots is None:
         return say("重新计票（{old} 改为 {new}）：{files}，选票不能逐张比较。", **codes, files=named)
     if looking_otherwise(new, since=old):

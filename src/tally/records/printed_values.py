@@ -20,7 +20,7 @@ from tally.domain.problem import Problems
 from tally.domain.text_file import json_as_written, script_as_written
 from tally.records import journal, originals, paper_index
 from tally.records.atomic import SEAL
-from tally.records.ballot_changes import files_changed
+from tally.records.ballot_changes import files_changed, files_saved
 from tally.records.place_codes import PlaceCode, place_codes
 from tally.records.publish import PROOF, RECOUNT
 from tally.records.same_result import counted_alike, same_figures
@@ -37,7 +37,7 @@ from tally.records.sorted_entries import merely_sorted
 from tally.records.store import FILE, REPLACED, read_record
 from tally.records.succession import succession
 from tally.records.understood import EXPORTS
-from tally.sheets.appearance import new_in
+from tally.sheets.appearance import misleads, new_in
 
 EARLIER_SEALS = f"{REPLACED}/seal-*.json"
 
@@ -112,6 +112,7 @@ def printed_values(record: Mapping[str, Any], folder: Path, root: Path) -> Itera
                 values = (*of_record(earlier), *_of_inputs(earlier, path.parent, root))
                 same = path.parent in alike.values()
                 look = _originals_then(earlier, record)
+                yield from () if same else _of_saved_inputs(earlier, path.parent, record, folder)
                 for one in values:
                     what = _before_the_recount(one.what, record) if same else one.what
                     told = PrintedValue(one.value, what, same, besides=look if same else None, kept=path.parent)
@@ -119,6 +120,14 @@ def printed_values(record: Mapping[str, Any], folder: Path, root: Path) -> Itera
     yield from (PrintedValue(code, say("计票记录的核验码"), current=False) for code in counted)  # gone since
     yield from _of_files_beside(record, folder, root)
     yield from _of_entries_compared(folder)
+
+
+def _of_saved_inputs(old: Mapping[str, Any], kept: Path, new: Mapping[str, Any], out: Path) -> Iterator[PrintedValue]:
+    """Yield the hashes that files had before a correction which did not touch them."""
+    saved = files_saved(old, kept, new, out)
+    for entry in (entry for entry in old["inputs"] if entry["path"] in saved):
+        what = say("文件 {path} 更正以前的校验值；它只是重新保存过，更正的是别处：tally diff", path=entry["path"])
+        yield PrintedValue(entry["sha256"], what)
 
 
 def _of_entries_compared(folder: Path) -> Iterator[PrintedValue]:
@@ -277,6 +286,10 @@ def _since(
     with suppress(Problems):
         present = _listing(json.loads(read_manifest(folder)))
         answered |= {path for path, entry in _listing(manifest).items() if present.get(path) == entry}
+    looks = dict(manifest.get("traits", ()))  # the record answers for what its inputs say, not for how they look
+    answered -= {
+        one["path"] for one in record["inputs"] if misleads(new_in(root / one["path"], looks.get(one["path"])))
+    }
     others = (name for name in elections_below(root) if not name.startswith("next/"))  # those have seals of their own
     there = sorted({*listed, *made_files(folder, root), *files_beside(root, folder), *others} - answered)
     kept = (path for path in there if path in listed and (root / path).is_file())

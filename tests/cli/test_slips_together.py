@@ -24,7 +24,7 @@ def ballots(*rows: Sequence[str], first: int = 1) -> Rows:
 
 @pytest.mark.parametrize(("voided", "untyped", "asked"), [(2, 0, 0), (0, 2, 0), (2, 2, 2)])
 def test_two_kinds_that_decide_only_together(voided: int, untyped: int, asked: int, tmp_path: Path) -> None:
-    rows = [*[A, B] * 10, *[B] * 3, *[(*A, "超选")] * voided, *["   ×"] * untyped, *["○×○○"] * 9]
+    rows = [*[A, B, B, A] * 5, *[B] * 3, *[(*A, "超选")] * voided, *["   ×"] * untyped, *["○×○○"] * 9]
     assert counted(tmp_path, ballots(*rows), len(rows)).err.count("T888") == asked
 
 

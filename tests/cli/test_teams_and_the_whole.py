@@ -135,3 +135,23 @@ def test_a_copy_in_a_vote_between_two(typed_over: slice, found: range | None) ->
     other[typed_over] ^= 1
     assert [rows for _, _, rows, _ in row_for_row([one, other])] == [found] * bool(found)
     assert not any(row_for_row([np.sort(one), np.sort(one)]))
+
+
+@pytest.mark.parametrize(("less", "asked"), [((0, 0, 12, 0), True), ((3, 3, 3, 3), False)])
+def test_a_team_whose_approvals_add_up_to_too_few(less: tuple[int, ...], asked: bool, tmp_path: Path) -> None:
+    short = [*map(int.__sub__, (40, 39, 24, 17), less)]  # a few blank ballots explain the second
+    for team, votes in zip(FIGURES, (short, (39, 40, 21, 20), (38, 39, 20, 23)), strict=True):
+        rows: list[tuple[object, ...]] = [("领回", 40), ("有效", 40), ("无效", 0), ("姓名", "赞成", "不赞成")]
+        rows += [(name, one, 40 - one) for name, one in zip(NAMES, votes, strict=True)]
+        a_workbook(tmp_path / f"{team}.xlsx", {"党委委员": rows})
+    run = tally("count", *(f"{team}.xlsx" for team in FIGURES), cwd=a_folder(tmp_path, present=120))
+    assert ("比选满少12票" in run.err) == asked
+
+
+@pytest.mark.parametrize("pasted", [0, 5])
+def test_answers_pasted_again_with_their_times(pasted: int, tmp_path: Path) -> None:
+    answers = [(f"2026-11-20 10:0{at // 8}:{at % 8 * 7:02}", *one) for at, one in enumerate(BOX[:40])]
+    answers[30 : 30 + pasted] = answers[10 : 10 + pasted]
+    rows = [("序号", "提交答卷时间", *NAMES), *((at, *one) for at, one in enumerate(answers, 1))]
+    a_workbook(a_folder(tmp_path, present=40) / "b.xlsx", {"党委委员": rows})
+    assert ("连提交时间也是" in tally("count", "b.xlsx", cwd=tmp_path).err) == bool(pasted)

@@ -19,6 +19,7 @@ from tally.domain.regex import regex
 from tally.sheets.grid import Grid
 
 _NAMED = 6  # rows
+_PASTED = 3  # times that follow each other a second time
 _PAUSE = 30  # minutes
 _MOMENT = regex(r"(\d{4})\D(\d\d?)\D(\d\d?)\D+(\d\d?):(\d\d)(:\d\d)?.*")
 _DAY = regex(r"(?:(20\d\d)[-/.年]|(?=\d\d?月))(\d\d?)[-/.月](\d\d?)(?!\d)")
@@ -187,18 +188,18 @@ def _of_two_sittings(grid: Grid, column: int, times: Sequence[int]) -> Iterator[
 
 def _repeated(grid: Grid, column: int, headings: Sequence[str]) -> Iterator[Problem]:
     """Warn of rows alike to the second. In a hall people do send like ballots at once: so only where the export also
-    tells how long each took."""
-    if any(map(TOOK.search, headings)):
-        told = [at for at, heading in enumerate(headings) if heading not in COUNTING]
-        first: dict[bytes, int] = {}
-        rows = [row for row in range(1, grid.rows) if grid.codes[column, row]]
-        again = tuple(
-            grid.address(row) for row in rows if first.setdefault(grid.codes[told, row].tobytes(), row) != row
+    tells how long each took, or where the clock goes back for several rows that were there before."""
+    told = [at for at, heading in enumerate(headings) if heading not in (*COUNTING, "票号")]
+    first: dict[bytes, int] = {}
+    rows = [row for row in range(1, grid.rows) if grid.codes[column, row]]
+    again = {row: was for row in rows if (was := first.setdefault(grid.codes[told, row].tobytes(), row)) != row}
+    times = grid.codes[column]
+    pasted = {times[row] for row in again if again.get(row - 1) == again[row] - 1 and times[row] != times[row - 1]}
+    timed = any(map(TOOK.search, headings)) and 0 < 10 * len(again) < len(rows)
+    if timed or len(pasted) >= _PASTED:
+        found = say(
+            "有{count}行除序号以外与前面的一行完全相同，连提交时间也是，都已计入：{rows}",
+            count=len(again),
+            rows=tuple(map(grid.address, [*again][:_NAMED])),
         )
-        if again and 10 * len(again) < len(rows):
-            found = say(
-                "有{count}行除序号以外与前面的一行完全相同，连提交时间也是，都已计入：{rows}",
-                count=len(again),
-                rows=again[:_NAMED],
-            )
-            yield warning("T886", grid.place(0, column), found, _REMEDY)
+        yield warning("T886", grid.place(0, column), found, _REMEDY)

@@ -22,9 +22,10 @@ _FEWEST = 8  # ballots that agree
 _CHANGES = 4  # of pattern from row to row: heaps agree honestly
 
 
-def row_for_row(piles: Sequence[Order]) -> Iterator[tuple[int, int, range, int]]:
-    """Yield two piles by index, a stretch of their rows that agree beyond chance, and how many of these do."""
-    tries = ONCE_IN * _TRIES * comb(len(piles), 2)
+def row_for_row(piles: Sequence[Order], among: int = 1) -> Iterator[tuple[int, int, range, int]]:
+    """Yield two piles by index, a stretch of their rows that agree beyond chance, and how many of these do. The piles
+    are one set `among` so many that are tried."""
+    tries = ONCE_IN * _TRIES * among * comb(len(piles), 2)
     for (first, one), (second, other) in combinations(enumerate(piles), 2) if len(piles) <= _TEAMS else ():
         rows = min(len(one), len(other))
         same = (one[:rows] == other[:rows]).tolist()

@@ -321,8 +321,8 @@ def _untold(sealed: Sequence[Problem], told: Sequence[Problem], out: str, root: 
     def is_said(one: Problem) -> bool:
         name = one.place.removeprefix(f"{out}/")  # as papers are called, and as a file beside the settings is
         if one.code == "T636" and (root / name).exists():  # a warning may be of something else that is called so
-            plain = name != one.place and not (root / out / one.place).exists()
-            return one.place in (places if plain else wrong)
+            a_copy = name != one.place and ("T884", one.place) in ((said.code, said.place) for said in told)
+            return one.place in wrong or (a_copy and not (root / out / one.place).exists())
         return bool({one.place, name} & (wrong if one in broken else places))
 
     return [one for one in there if not is_said(one)]

@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from itertools import islice
+
+import numpy as np
 
 from tally.counting.canvass import Canvass, ContestResult, Pile
 from tally.counting.equal_figures import is_odd, nearly_equal
@@ -11,8 +13,11 @@ from tally.counting.patterns import order_of
 from tally.counting.row_for_row import row_for_row
 from tally.counting.rows_twice import COPY
 from tally.counting.twin_columns import columns_again
+from tally.domain.ballot import Marks
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
+
+_LOOK_AGAIN = say("对照这几张选票；录错的改正，没有错的不用改")
 
 
 def like_piles(canvass: Canvass) -> Iterator[Problem]:
@@ -23,7 +28,7 @@ def like_piles(canvass: Canvass) -> Iterator[Problem]:
         known: dict[object, Pile] = {}
         for pile in result.piles:
             first = known.setdefault(pile.count.candidates, pile)
-            if first is not pile and not (first.seen and pile.seen) and is_odd(pile.count, len(result.piles)):
+            if first is not pile and is_odd(pile.count, len(result.piles)):
                 found = say("每个数都与 {first} 的相同；票少，也可能是巧合", first=first.name)
                 yield warning(COPY, pile.name, found, say("对照两个组的纸质计票单；没有错的不用改"))
         for one, other, lines in nearly_equal([pile.count for pile in result.piles]):
@@ -32,24 +37,39 @@ def like_piles(canvass: Canvass) -> Iterator[Problem]:
                 found = say("除了{count}名候选人，每个数都与 {first} 的相同", count=lines, first=first.name)
                 yield warning(COPY, pile.name, found, say("对照两个组的纸质计票单；没有错的不用改"))
         yield from _without_its_crosses(result.piles)
-        yield from () if any(one.code == "T883" for one in canvass.remarks) else islice(_left_over(result), 1)
+    if not any(one.code == "T883" for one in canvass.remarks):
+        yield from islice(_left_over(canvass.results), 1)
 
 
-def _left_over(result: ContestResult) -> Iterator[Problem]:
-    """Ask about rows, or else a column, that a team's file has of another's."""
-    people = result.contest.candidates
-    piles = [(pile.name, pile.marks[: len(people)]) for pile in result.piles if pile.marks is not None]
-    for first, second, rows, agree in row_for_row([order_of(marks) for _, marks in piles]):
-        found = say(
-            "第{rows}张里，有{count}张与 {first} 同一行的相同，不像巧合：可能是另存的",
-            rows=f"{rows.start + 1}—{rows.stop}",
-            count=agree,
-            first=piles[first][0],
-        )
-        yield warning(COPY, piles[second][0], found, say("对照这几张选票；录错的改正，没有错的不用改"))
-    for first, second, who in columns_again([marks for _, marks in piles]):
-        found = say("{name}的一列，与 {first} 的一列逐张相同，不像巧合", name=people[who].name, first=piles[first][0])
-        yield warning(COPY, piles[second][0], found, say("对照这几张选票；录错的改正，没有错的不用改"))
+def _left_over(results: Sequence[ContestResult]) -> Iterator[Problem]:
+    """Ask about rows, or else a column, that a team's file has of another's; its sheets may tell only together."""
+    contests = [
+        {pile.name: pile.marks[: len(result.contest.candidates)] for pile in result.piles if pile.marks is not None}
+        for result in results
+    ]
+    for piles in (*contests, _by_file(contests)):
+        for first, second, rows, agree in row_for_row([*map(order_of, piles.values())]):
+            found = say(
+                "第{rows}张里，有{count}张与 {first} 同一行的相同，不像巧合：可能是另存的",
+                rows=f"{rows.start + 1}—{rows.stop}",
+                count=agree,
+                first=[*piles][first],
+            )
+            yield warning(COPY, [*piles][second], found, _LOOK_AGAIN)
+    for result, piles in zip(results, contests, strict=True):
+        for first, second, who in columns_again([*piles.values()]):
+            name = result.contest.candidates[who].name
+            found = say("{name}的一列，与 {first} 的一列逐张相同，不像巧合", name=name, first=[*piles][first])
+            yield warning(COPY, [*piles][second], found, _LOOK_AGAIN)
+
+
+def _by_file(contests: Sequence[Mapping[str, Marks]]) -> dict[str, Marks]:
+    """Return the marks of the files that have one pile of each contest, as if a row of all were one ballot."""
+    files: dict[str, list[Marks]] = {}
+    for name, marks in (pile for piles in contests for pile in piles.items()):
+        files.setdefault(name.partition(" › ")[0], []).append(marks)
+    rows = {file: min(one.shape[1] for one in own) for file, own in files.items() if len(own) == len(contests) > 1}
+    return {file: np.vstack([one[:, :most] for one in files[file]]) for file, most in rows.items()}
 
 
 def _without_its_crosses(piles: Sequence[Pile]) -> Iterator[Problem]:

@@ -34,7 +34,7 @@ def unlike_piles(canvass: Canvass) -> Iterator[Problem]:
         for result in canvass.results:
             if (whole := result.count) and len(result.piles) > 1 and whole.ballots <= _MOST:
                 piles = sorted(result.piles, key=lambda pile: pile.count.valid)  # of two, the lesser is the odd one
-                asks = (_approvals, _overvotes, _abstentions, _all_void)
+                asks = (_approvals, _overvotes, _abstentions, _all_void, _undervotes)
                 asked = (one for pile in piles for ask in asks for one in ask(result, whole, pile))
                 yield from filter(None, [next(asked, None)])
 
@@ -108,6 +108,31 @@ def _abstentions(result: ContestResult, whole: Count, pile: Pile) -> Iterator[Pr
                 names=names,
             )
             yield warning("T880", pile.name, found, _REMEDY)
+
+
+def _undervotes(result: ContestResult, whole: Count, pile: Pile) -> Iterator[Problem]:
+    """Ask where the votes that nobody got are nearly all of one pile: its approvals add up to too few."""
+    seats, own = result.contest.seats, pile.count
+    unused, everywhere = (seats * count.valid - votes_of(count).total() for count in (own, whole))
+    withheld = [own.valid - who.approve for who in own.candidates]
+
+    def may_leave(ballots: int) -> int:
+        return sum(min(ballots, one) for one in withheld) - ballots * (len(withheld) - seats)
+
+    # A ballot may leave several seats unused: so the fewest that could here, and the most that could elsewhere.
+    here = next((ballots for ballots in range(own.valid) if may_leave(ballots) >= unused), 0)
+    here = here if pile.full is None else max(here, own.valid - pile.full)
+    elsewhere = min(everywhere - unused, whole.valid - own.valid)
+    many = here > elsewhere >= 0 and 4 * here < 3 * own.valid and not _LAID_ASIDE.search(pile.name)
+    odd = many and _is_beyond_chance(here, own.valid, here + elsewhere, whole.valid, len(result.piles))
+    if odd and (names := _within_reach(result, whole, here)):
+        found = say(
+            "这一摞的赞成票比选满少{here}票，其余各摞共少{elsewhere}票，不像巧合；这关系到{names}是否当选",
+            here=unused,
+            elsewhere=everywhere - unused,
+            names=names,
+        )
+        yield warning("T880", pile.name, found, _REMEDY)
 
 
 def _all_void(result: ContestResult, whole: Count, pile: Pile) -> Iterator[Problem]:

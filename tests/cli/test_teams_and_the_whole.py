@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from itertools import product
 from pathlib import Path
 from random import Random
 
@@ -11,6 +12,7 @@ from openpyxl import load_workbook
 
 from building import NAMES, a_folder, a_whole_folder, a_workbook, ballot_rows
 from running import tally
+from tally.counting.change_point import change_point
 from tally.counting.equal_figures import nearly_equal
 from tally.counting.long_runs import Run, long_runs
 from tally.counting.row_for_row import row_for_row
@@ -49,6 +51,7 @@ def test_a_team_may_sort_its_ballots(second: list[str], tmp_path: Path) -> None:
     ("teams", "less", "codes"),
     [
         (FIGURES, 0, set()),
+        (FIGURES | {"三组": (32, 37, 2, 23)}, 0, {"T880"}),
         (FIGURES, 1, {"T885"}),
         (FIGURES | {"三组": FIGURES["一组"]}, 0, {"T322"}),
         (FIGURES | {"三组": (32, 37, 0, 23)}, 0, {"T857"}),
@@ -61,7 +64,7 @@ def test_columns_on_a_summary(teams: dict[str, tuple[int, ...]], less: int, code
         rows.append((name, *(one or "" for one in own), sum(own) - less, 120 - sum(own) + less))
     a_workbook(a_folder(tmp_path, present=120) / "ballots.xlsx", {"党委委员": rows})
     problems = tally("count", "ballots.xlsx", "--json", cwd=tmp_path).json["problems"]
-    assert {one["code"] for one in problems} & {"T857", "T322", "T872", "T885"} == codes
+    assert {one["code"] for one in problems} & {"T857", "T322", "T872", "T880", "T885"} == codes
 
 
 def test_teams_side_by_side_under_the_halls_numbers(tmp_path: Path) -> None:
@@ -155,3 +158,10 @@ def test_answers_pasted_again_with_their_times(pasted: int, tmp_path: Path) -> N
     rows = [("序号", "提交答卷时间", *NAMES), *((at, *one) for at, one in enumerate(answers, 1))]
     a_workbook(a_folder(tmp_path, present=40) / "b.xlsx", {"党委委员": rows})
     assert ("连提交时间也是" in tally("count", "b.xlsx", cwd=tmp_path).err) == bool(pasted)
+
+
+def test_rows_pasted_under_headings_in_another_order() -> None:
+    marks = (1 + (np.random.default_rng(1).random((4, 120)) > [[0.97], [0.9], [0.55], [0.4]])).astype(np.uint8)
+    assert change_point(marks) is change_point(marks[:, np.lexsort(marks)]) is None
+    marks[:, 60:] = marks[::-1, 60:].copy()
+    assert change_point(marks) in product((0, 3), range(55, 66))

@@ -19,6 +19,7 @@ import numpy.typing as npt
 
 from tally.ballots.filled_down import filled_down
 from tally.ballots.untyped_column import untyped_columns
+from tally.counting.change_point import change_point
 from tally.counting.copies import Copy, find_copies
 from tally.counting.equal_figures import agree_beyond_chance, are_no_chance, rarity
 from tally.counting.exchanged import ONCE_IN, Team, exchanged, of_one_sign
@@ -168,6 +169,7 @@ def honest_teams(number: int, seed: int = 0) -> Counter[str]:
         orders = [patterns_of(a_batch("", pile)).order for pile in piles]
         whole = np.concatenate(orders)
         told["row for row"] += any(row_for_row(orders))
+        told["a leap"] += any(change_point(one[:, :512]) for one in (*piles, np.hstack(piles)))
         told["askew"] += askew(np.hstack(piles)) is not None
         told["askew, one pile"] += askew(lay(fill_in(teams * size), chance)) is not None
         told["left as filled"] += any(True for _ in left_as_filled(orders))

@@ -210,7 +210,7 @@ def test_what_was_collected_is_a_setting_and_what_follows_is_none(tmp_path: Path
     tally("count", "ballots.xlsx", cwd=tmp_path)
     a_workbook(tmp_path / "ballots.xlsx", {"党委委员": numbered(*["○○××"] * 9)})
     tally("count", "ballots.xlsx", "--collected", "9", cwd=tmp_path)
-    _, *settings, result = map(str, corrections(tmp_path / "out", read_record(tmp_path / "out/result.json")))
+    _, _, *settings, result = map(str, corrections(tmp_path / "out", read_record(tmp_path / "out/result.json")))
     assert settings == ["改过的设置：党委委员的“收回” 10→9。"]
     assert result.endswith("不再当选的：没有；新当选的：乙二。")
 

@@ -238,4 +238,5 @@ def test_a_link_is_the_same_however_a_program_stores_it(town: Path) -> None:
 def test_a_proof_that_cannot_be_compared_is_not_called_changed(town: Path) -> None:
     in_cell(BOOKS[0], 0, "A13", "合计")(town)
     in_parts(BOOKS[2], "<sheets>", "<sheets> ")(town)
+    (town / "out/counted.zip").unlink()
     assert "保存过或改动过" in tally("verify", cwd=town).err

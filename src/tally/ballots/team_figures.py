@@ -6,7 +6,7 @@ Only the sum is a pile, so nothing that compares piles sees these columns. A tea
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from itertools import combinations, product
+from itertools import combinations, islice, product
 
 from tally.ballots.layouts.tally_blocks import is_sum
 from tally.ballots.layouts.team_pile import figure_in
@@ -20,12 +20,14 @@ from tally.sheets.table import Flaw
 _A_TEAM = regex(r"(组|团|箱|计票点|村|社区|支部|会场|片区?)(赞成|得票)?票?数?$")
 _NO_APPROVALS = regex("不赞成|不同意|反对|弃权|无效|复[核点]|其中")
 _TELLING = 4  # different figures in a column; two honest teams may well share fewer
+_VOTES, _SQUARED_SPREADS = 6, 20  # by which a figure is off at least
 _MOST = 64  # teams
 
 
 def team_figures(grid: Grid, rows: Mapping[str, int], head: int, margin: Sequence[int]) -> Iterator[Problem]:
     """Warn where the teams' columns in the `margin` are not each team once (T322, T872), or lack a figure in one of the
-    candidates' `rows` (T857). Whether they add up is asked in `set_apart`."""
+    candidates' `rows` (T857), or have one unlike the others' (T880).
+    Whether they add up is asked in `set_apart`."""
     teams = {
         at: text for at in margin[:_MOST] if _is_a_team(text := grid.text(head, at).strip() or grid.text(head - 1, at))
     }
@@ -50,6 +52,28 @@ def team_figures(grid: Grid, rows: Mapping[str, int], head: int, margin: Sequenc
             found = say("{name}在“{team}”的票数空着，或划掉了；计的是合计", name=name, team=teams[at])
             yield warning("T857", grid.place(row, at), found, say("对照签了字的计票单，改正抄错的数"))
             return
+    for at, line, expected in islice(_unlike_the_others(figures), 1):
+        name = [*rows][line]
+        found = say(
+            "{name}在“{team}”得{votes}票，照别的组的比例约是{expected}票，不像巧合",
+            name=name,
+            team=teams[at],
+            votes=figures[at][line],
+            expected=expected,
+        )
+        yield warning("T880", grid.place(rows[name], at), found, say("对照两个组的纸质计票单；没有错的不用改"))
+
+
+def _unlike_the_others(figures: Mapping[int, Sequence[int]]) -> Iterator[tuple[int, int, int]]:
+    """Yield column and line of the figures far from what the other teams would have, and that. A team's size is not
+    written here: its best figure stands for it."""
+    ballots = sum(map(max, figures.values()))
+    for line, votes in enumerate(map(sum, zip(*figures.values(), strict=True))):
+        for at, own in figures.items():
+            size = max(own)
+            off, variance = abs(own[line] * ballots - size * votes), size * (ballots - size) * votes * (ballots - votes)
+            if off >= _VOTES * ballots and off**2 * ballots > _SQUARED_SPREADS * variance:
+                yield at, line, (votes - own[line]) * size // (ballots - size)
 
 
 def _is_a_team(heading: str) -> bool:

@@ -4,11 +4,12 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from itertools import islice
+from itertools import chain, islice
 from math import isqrt
 
 from tally.ballots.filled_down import MOST
 from tally.counting.canvass import Canvass, ContestResult
+from tally.counting.change_point import change_point
 from tally.counting.long_runs import long_runs
 from tally.domain.legend import Mark
 from tally.domain.message import say
@@ -22,7 +23,11 @@ def deciding_runs(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Problem
     """Ask about one run of each contest (T888), in a pile of which nothing like it has been `said`."""
     told = [one.place for one in (*canvass.remarks, *said) if one.code in _TOLD]
     for result in canvass.results:
-        asked = (one for one in _of_contest(result) if not any(place.startswith(one.place) for place in told))
+        asked = (
+            one
+            for one in chain(_of_contest(result), _leaps(result))
+            if not any(place.startswith(one.place) for place in told)
+        )
         yield from islice(asked, 1)
 
 
@@ -54,3 +59,29 @@ def _of_contest(result: ContestResult) -> Iterator[Problem]:
                 names=names,
             )
             yield warning("T888", where, found, say("对照这几张选票；录错的改正，没有错的不用改"))
+
+
+def _leaps(result: ContestResult) -> Iterator[Problem]:
+    """Ask where a pile changes its mind, and others would be elected were it all like one of its two sides."""
+    people = result.contest.candidates
+    for pile in result.piles if people else ():
+        if pile.marks is None or result.count is None or not (leap := change_point(pile.marks[: len(people)])):
+            continue
+        (who, cut), votes, approved = leap, votes_of(result.count), pile.marks[: len(people)] == int(Mark.APPROVE)
+        before, after = approved[:, :cut], approved[:, cut:]
+        names = set[str]()
+        for side in (before, after):
+            more = side.sum(axis=1) * approved.shape[1] // side.shape[1] - approved.sum(axis=1)
+            names.update(concerned(result, votes, votes + Counter(dict(enumerate(more.tolist())))))
+        if names:
+            found = say(
+                "{name}在前{cut}张里得{before}票，在后{rest}张里得{after}票，不像巧合；这关系到{names}是否当选",
+                name=people[who].name,
+                cut=cut,
+                before=int(before[who].sum()),
+                rest=after.shape[1],
+                after=int(after[who].sum()),
+                names=tuple(sorted(names)),
+            )
+            remedy = say("前后各抽几张票对照表头：粘贴来的行，列的次序可能不同；本来就是两个票箱的，不用改")
+            yield warning("T880", pile.name, found, remedy)

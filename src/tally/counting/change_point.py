@@ -1,0 +1,34 @@
+"""A row from which on a sheet is of another mind (前后两段不同): rows were pasted under headings in another order."""
+
+from __future__ import annotations
+
+import numpy as np
+
+from tally.ballots.filled_down import in_heaps
+from tally.domain.ballot import Marks
+from tally.domain.legend import Mark
+
+_SIDE = 15  # ballots at least, before and after
+_SQUARED_SPREADS = 22  # beyond chance though every row and every candidate is tried
+_VOTES = 6  # fewer may lie together by chance, however many spreads that is
+
+
+def change_point(marks: Marks) -> tuple[int, int] | None:
+    """Return a candidate and a ballot, by index, where the share of approvals leaps though both sides are mixed."""
+    ballots = marks.shape[1]
+    if ballots <= 2 * _SIDE:
+        return None
+    so_far = np.cumsum(marks == int(Mark.APPROVE), axis=1, dtype=np.int64)
+    cuts, votes = np.arange(_SIDE, ballots - _SIDE + 1), so_far[:, -1:]
+    off = np.abs(so_far[:, cuts - 1] * ballots - cuts * votes)
+    variance = np.maximum(cuts * (ballots - cuts) * votes * (ballots - votes), 1)
+    squares = off**2 * ballots // variance * (off >= _VOTES * ballots)
+    who, at = divmod(int(squares.argmax()), len(cuts))
+    sides = np.split(marks, [at + _SIDE], axis=1)
+    if squares[who, at] < _SQUARED_SPREADS or any(in_heaps(side, who + 1, 2) or _is_a_heap(side) for side in sides):
+        return None
+    return who, at + _SIDE
+
+
+def _is_a_heap(marks: Marks) -> bool:
+    return bool(3 * np.count_nonzero((marks[:, 1:] != marks[:, :-1]).any(axis=0)) < marks.shape[1])

@@ -19,7 +19,7 @@ from tally.records.like_piles import like_piles
 from tally.records.other_readings import other_order_on_trial, other_readings
 from tally.records.split_votes import split_votes
 from tally.records.two_of_a_name import two_of_a_name
-from tally.records.unlike_piles import unlike_piles
+from tally.records.unlike_piles import too_few_approvals, unlike_piles
 from tally.records.unsettled_figures import unsettled_figures
 from tally.records.withheld_approvals import seats_unused, withheld_approvals
 from tally.rules.candidate_surplus import votes_count
@@ -37,6 +37,7 @@ def about_the_elected(canvass: Canvass, record: Mapping[str, Any], *, trial: boo
         *two_of_a_name(canvass),
     )
     problems += deciding_runs(canvass, tuple(problems))
+    problems += too_few_approvals(canvass, tuple(problems))
     if trial:
         return [*problems, *short_on_trial(canvass), *empty_columns(canvass), *other_order_on_trial(canvass)]
     return [*problems, *short_of_people(canvass), *not_returned(canvass), *other_readings(canvass, record)]

@@ -8,7 +8,7 @@ where others would be elected had the pile been like the rest, or two of its col
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from math import comb
 
 from tally.counting.canvass import Canvass, ContestResult, Pile
@@ -34,9 +34,18 @@ def unlike_piles(canvass: Canvass) -> Iterator[Problem]:
         for result in canvass.results:
             if (whole := result.count) and len(result.piles) > 1 and whole.ballots <= _MOST:
                 piles = sorted(result.piles, key=lambda pile: pile.count.valid)  # of two, the lesser is the odd one
-                asks = (_approvals, _overvotes, _abstentions, _all_void, _undervotes)
+                asks = (_approvals, _overvotes, _abstentions, _all_void)
                 asked = (one for pile in piles for ask in asks for one in ask(result, whole, pile))
                 yield from filter(None, [next(asked, None)])
+
+
+def too_few_approvals(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Problem]:
+    """Ask about a pile that leaves too many seats unused (T880), where nothing that was `said` shows the place."""
+    told = [one.place for one in (*canvass.remarks, *said) if one.code in (*_TOLD, "T875", "T876", "T888")]
+    for result in canvass.results:
+        if (whole := result.count) and len(result.piles) > 1 and whole.ballots <= _MOST:
+            for pile in (pile for pile in result.piles if not any(place.startswith(pile.name) for place in told)):
+                yield from _undervotes(result, whole, pile)
 
 
 def _approvals(result: ContestResult, whole: Count, pile: Pile) -> Iterator[Problem]:

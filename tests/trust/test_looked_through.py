@@ -253,7 +253,7 @@ def test_a_pdf_of_one_page_may_have_the_very_words_of_the_programs_own(tmp_path:
     for words in ("count ballots.xlsx", "report --only D12 --format docx", "seal"):
         assert tally(*words.split(), cwd=town).status == 0
     saved_as("pdf", town / "out", town / "out/D12-当选名单.docx")
-    answers(town, 0, "字与 D12-当选名单.docx 相同")
+    answers(town, 1, "字与 D12-当选名单.docx 相同")
 
 
 @needs_office
@@ -265,7 +265,8 @@ def test_a_paper_that_was_saved_as_a_pdf(forged: bool, town: Path, tmp_path: Pat
     saved_as("pdf", town / "out", other / "out/D22-公布单.docx")
     answers(town, 1, "D22-公布单.pdf", "与记录不符" if forged else "字与 D22-公布单.docx 相同")
     assert tally("seal", "--reopen", "--by", "甲", "--reason", "乙", cwd=town).status == 0
-    assert tally("seal", cwd=town).status == 1  # nobody has seen what it shows
+    assert ("与记录不符" if forged else "另存的 PDF") in tally("seal", cwd=town).err
+    assert not (town / "out/seal.json").exists()  # nobody has seen what it shows
 
 
 @pytest.mark.parametrize("into", ["out/counted", "counted"])
@@ -339,7 +340,7 @@ def test_runs_that_come_of_sorting_are_not_asked_about(remark: str, said: str, t
 def test_the_sealing_record_filled_in_and_saved_as_a_pdf(town: Path) -> None:
     fill(town, "11月20日 16时")
     saved_as("pdf", town / "out", town / "out/D16-选票封存单.docx")
-    answers(town, 0, "字与 D16-选票封存单.docx 相同")
+    answers(town, 1, "字与 D16-选票封存单.docx 相同")
 
 
 @pytest.mark.parametrize("name", ["proof.xlsx", "D22-公布单.docx", "papers.json"])

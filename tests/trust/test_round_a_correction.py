@@ -68,3 +68,9 @@ def test_a_saved_proof_is_held_against_the_originals(tmp_path: Path) -> None:
     in_book("ballots.xlsx", lambda sheet: sheet.cell(2, 2, "×"))(tmp_path)
     found = tally("seal", "--check", "--json", cwd=tmp_path).findings
     assert {one["place"]: one["severity"] for one in found} == {"ballots.xlsx": "error", "out/proof.xlsx": "warning"}
+
+
+def test_two_headings_that_had_changed_places(tmp_path: Path) -> None:
+    run(a_whole_folder(tmp_path, ["○○○×"] * 20 + ["×○○○"] * 2 + ["○○×○"] * 8), "count ballots.xlsx")
+    in_book("ballots.xlsx", lambda sheet: [sheet.cell(1, 4, "丁四"), sheet.cell(1, 5, "丙三")])(tmp_path)
+    assert "票号1—20、23—30：丙三、丁四两列的符号对调；其余2张未改" in announced(tmp_path)

@@ -61,8 +61,8 @@ def row_number(ballot: str) -> str:
     return row if stroke and nth.strip().isdecimal() else ballot
 
 
-def in_short(numbers: Sequence[str]) -> str:
-    """Return 票号 in a few words: what follows one on another as a range, and not more than ten of them.
+def in_short(numbers: Sequence[str], most: int = MOST_SHOWN) -> str:
+    """Return 票号 in a few words: what follows one on another as a range, and only the first so many of them.
 
     >>> in_short(["3", "4", "5", "6", "9"]), in_short(["A-1", "A-3"])
     ('3—6、9', 'A-1、A-3')
@@ -74,8 +74,8 @@ def in_short(numbers: Sequence[str]) -> str:
             runs[-1].append(number)
         else:
             runs.append([number])
-    shown = [run[0] if len(run) == 1 else f"{run[0]}—{run[-1]}" for run in runs[:MOST_SHOWN]]
-    return "、".join(shown) + ("……" if len(runs) > MOST_SHOWN else "")
+    shown = [run[0] if len(run) == 1 else f"{run[0]}—{run[-1]}" for run in runs[:most]]
+    return "、".join(shown) + ("……" if len(runs) > most else "")
 
 
 def shape(text: str) -> str:

@@ -112,7 +112,7 @@ def changed_papers(
             problems.append(warning("T869", name, found, again))
         elif (
             alike < Alike.WHOLLY
-            and (sealed or folder.parent.name == REPLACED)
+            and (sealed or folder.parent.name == REPLACED or (name.endswith(".pdf") and alike is Alike.NOT))
             and (used := in_use(folder / name, expected))
         ):
             problems.append(used)

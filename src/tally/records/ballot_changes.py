@@ -5,15 +5,16 @@ Sums may agree although ballots were changed: a vote taken from one ballot and g
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from functools import reduce
-from itertools import groupby
+from itertools import filterfalse, groupby
 from pathlib import Path
 from typing import Any
 
 from tally.ballots.ballot_columns import NUMBER_HEADING, TIMES_HEADING
+from tally.ballots.ballot_numbers import in_short
 from tally.domain.check_code import figure_code
 from tally.domain.election import Election
 from tally.domain.frozen import frozen
@@ -34,7 +35,7 @@ from tally.records.store import FILE, read_record
 from tally.records.verify import inputs_of
 from tally.sheets.appearance import misleads
 
-_IN_A_LINE = 5  # ballots
+_IN_A_LINE, _ON_A_PAGE = 5, 20  # ballots
 Row = tuple[Message | str, tuple[Message, ...], int]  # its name, what was changed, how many of its ballots were not
 
 
@@ -133,6 +134,11 @@ def _ballots(matched: Matched) -> Iterator[Row]:
         name = _name(replace(run[0][0], number=then, times=1), several=several)
         yield name, (say("票号依次改为{numbers}", numbers=since),), 0
         shifted.update(run)
+    for columns_of, some in _exchanged(pairs).items() if not several else ():
+        names = tuple(Found(Difference.CELL, matched.contest, column, None, None).heading for column in columns_of)
+        numbers = say("票号{ballot}", ballot=in_short([old.number for old, _ in some], most=len(some)))
+        yield numbers, (say("{names}两列的符号对调", names=names),), 0
+        pairs = tuple(filterfalse({*some}.__contains__, pairs))
     for old, new in pairs:
         columns, left = [""], 0
         if old and new:
@@ -147,6 +153,16 @@ def _ballots(matched: Matched) -> Iterator[Row]:
             if old and new and changes and not old.number:
                 name = _moved(old, new, before, after)
             yield name, changes, left
+
+
+def _exchanged(pairs: Iterable[tuple[Typed | None, Typed | None]]) -> dict[tuple[str, ...], list[tuple[Typed, Typed]]]:
+    """Return by two columns the ballots in which just these have changed places, where one by one they fill a page."""
+    found: dict[tuple[str, ...], list[tuple[Typed, Typed]]] = {}
+    for old, new in ((old, new) for old, new in pairs if old and new and old.number and old.key == new.key):
+        cells = {column: (a, b) for column, a, b in zip(old.columns, old.content, new.content, strict=True) if a != b}
+        if len(both := [*cells.values()]) == 2 and both[0] == both[1][::-1]:
+            found.setdefault(tuple(cells), []).append((old, new))
+    return {columns: some for columns, some in found.items() if len(some) > _ON_A_PAGE}
 
 
 def _moved(old: Typed, new: Typed, before: Sequence[Typed], after: Sequence[Typed]) -> Message | str:

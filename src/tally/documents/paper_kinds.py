@@ -177,7 +177,7 @@ PAPERS: tuple[PaperKind, ...] = (
         applies=_announced,
     ),
     PaperKind("D22", "D22", say("公布单"), "announcement", COUNTED, GIVEN_OUT, certifies=True, applies=_given_out),
-    PaperKind("D12-notice", "D12", say("公告"), "notice", AFTER, POSTED, whole=True, certifies=True, applies=_notice),
+    PaperKind("D12-notice", "D12", say("公告"), "notice", AFTER, POSTED, whole=True, applies=_notice),
     PaperKind("D13", "D13", say("纪委第一次全体会议用表"), "plenary", MEETING, READ_OUT, applies=_plenary_of(True)),
     PaperKind("D14", "D14", say("党委第一次全体会议用表"), "plenary", MEETING, READ_OUT, applies=_plenary_of(False)),
     PaperKind("D15", "D15", say("选举结果的报告"), "report", AFTER, SENT, whole=True, applies=_reported),

@@ -165,3 +165,5 @@ def test_rows_pasted_under_headings_in_another_order() -> None:
     assert change_point(marks) is change_point(marks[:, np.lexsort(marks)]) is None
     marks[:, 60:] = marks[::-1, 60:].copy()
     assert change_point(marks) in product((0, 3), range(55, 66))
+    marks[0] = [1] * 47 + [2] * 73
+    assert change_point(marks) == (0, 47)

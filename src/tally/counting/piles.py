@@ -101,18 +101,8 @@ class Counted:
 
 def as_pile(pile: PileCount) -> Pile:
     """Return what a canvass keeps of a pile."""
-    teams = tuple(team.team for team in pile.teams)
-    return Pile(
-        pile.name,
-        pile.count,
-        pile.seen,
-        pile.numbers,
-        pile.withheld,
-        pile.columns,
-        pile.full,
-        teams,
-        pile.patterns.marks,
-    )
+    teams, marks = tuple(team.team for team in pile.teams), pile.patterns.marks
+    return Pile(pile.name, pile.count, pile.seen, pile.numbers, pile.withheld, pile.columns, pile.full, teams, marks)
 
 
 def read_piles(

@@ -1,4 +1,4 @@
-"""Questions about runs of like ballots (一连多张都一样): others would be elected were they like the rest."""
+"""Questions about stretches of a pile (与其余不同的一段): others would be elected were they like the rest."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ _TOLD = ("T322", "T875", "T876", "T880", "T881", "T883", "T888")
 
 
 def deciding_runs(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Problem]:
-    """Ask about one run of each contest (T888), in a pile of which nothing like it has been `said`."""
+    """Ask about one run (T888) or leap (T880) of each contest, in a pile of which nothing like it has been `said`."""
     told = [one.place for one in (*canvass.remarks, *said) if one.code in _TOLD]
     for result in canvass.results:
         asked = (

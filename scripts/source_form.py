@@ -49,7 +49,7 @@ def main() -> int:
     for path in (*sorted((SOURCE / "rules").rglob("*.py")), *sorted((SOURCE / "counting").rglob("*.py"))):
         name, tree = path.relative_to(SOURCE).as_posix(), ast.parse(path.read_text(encoding="utf-8"))
         found += changing_values(name, tree)
-        if path.parent.name != "counting" or path.stem in DECIDING:
+        if not path.is_relative_to(SOURCE / "counting") or path.stem in DECIDING:
             found += [*unknown_numbers(name, tree), *numbers_in_sentences(name, tree)]
         if path.parent.name == "checks":
             found += own_limits(name, tree)

@@ -12,7 +12,7 @@ import pytest
 from building import a_folder, a_workbook
 from cli.test_slips_and_their_twins import HALL, HEAD, NAMES, Rows, a_hall, rows
 from running import tally
-from tally.counting.kept_crosses import kept_crosses
+from tally.counting.twice.kept_crosses import kept_crosses
 from tally.domain.check_code import canonical, check_code
 from tally.domain.legend import Mark
 

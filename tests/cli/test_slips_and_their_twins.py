@@ -14,8 +14,8 @@ import pytest
 
 from building import a_box, a_contest, a_folder, a_whole_folder, a_workbook, edit_settings
 from running import tally
-from tally.counting.odd_heaps import left_empty, mistyped_heaps
-from tally.counting.short_drags import bunched
+from tally.counting.slips.odd_heaps import left_empty, mistyped_heaps
+from tally.counting.slips.short_drags import bunched
 from tally.sheets.annotations import annotates
 
 pytestmark = pytest.mark.long

@@ -14,10 +14,10 @@ from building import HEADER, NAMES, TEN, a_folder, a_whole_folder, a_workbook, b
 from ruling import ruling
 from running import tally
 from tally.ballots.filled_down import filled_down
-from tally.counting.equal_figures import are_no_chance
-from tally.counting.rare_rows import rare_rows
-from tally.counting.short_drags import short_drags
-from tally.counting.twin_columns import twins
+from tally.counting.slips.short_drags import short_drags
+from tally.counting.slips.twin_columns import twins
+from tally.counting.twice.equal_figures import are_no_chance
+from tally.counting.twice.rare_rows import rare_rows
 from tally.domain.count import CandidateCount
 from trust.copied_piles import Ballots, an_electorate, in_heaps
 

@@ -12,10 +12,10 @@ from openpyxl import load_workbook
 
 from building import NAMES, a_folder, a_whole_folder, a_workbook, ballot_rows
 from running import tally
-from tally.counting.change_point import change_point
-from tally.counting.equal_figures import nearly_equal
-from tally.counting.long_runs import Run, long_runs
-from tally.counting.row_for_row import row_for_row
+from tally.counting.slips.change_point import change_point
+from tally.counting.slips.long_runs import Run, long_runs
+from tally.counting.twice.equal_figures import nearly_equal
+from tally.counting.twice.row_for_row import row_for_row
 from tally.domain.count import CandidateCount, Count
 
 pytestmark = pytest.mark.long

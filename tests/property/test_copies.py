@@ -7,8 +7,8 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from tally.counting.copies import find_copies
 from tally.counting.patterns import KEPT, Patterns, patterns_of
+from tally.counting.twice.copies import find_copies
 from tally.domain.ballot import Batch, Choice, WriteIn
 from trust.copied_piles import HABITS, Ballots, a_batch, an_electorate, copied, honest_elections
 

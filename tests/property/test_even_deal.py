@@ -10,9 +10,9 @@ import numpy as np
 from hypothesis import given
 from hypothesis import strategies as st
 
-from tally.counting.copies import find_copies
-from tally.counting.even_deal import dealt_alike, dealt_from_all
 from tally.counting.patterns import Patterns, patterns_of
+from tally.counting.twice.copies import find_copies
+from tally.counting.twice.even_deal import dealt_alike, dealt_from_all
 from tally.domain.ballot import Batch
 from tally.domain.legend import Mark
 

@@ -10,7 +10,7 @@ import pytest
 
 from building import a_folder, a_workbook, ballot_rows
 from running import tally
-from tally.counting.left_over import in_same_rows
+from tally.counting.twice.left_over import in_same_rows
 
 VOID, WRITTEN = ("", "", "有记号"), ("钱夏至", "○")
 

@@ -11,7 +11,7 @@ import pytest
 
 from building import a_workbook, ballot_rows
 from running import tally
-from tally.counting.other_contest import same_rows
+from tally.counting.twice.other_contest import same_rows
 from tally.domain.ballot import Marks
 
 COMMITTEE = ("马立春", "王小满", "白露", "孙惊蛰", "李清明", "何秋分", "陈大雪", "周谷雨", "郑小暑")

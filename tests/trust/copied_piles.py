@@ -19,22 +19,22 @@ import numpy.typing as npt
 
 from tally.ballots.filled_down import filled_down
 from tally.ballots.untyped_column import untyped_columns
-from tally.counting.change_point import change_point
-from tally.counting.copies import Copy, find_copies
-from tally.counting.equal_figures import agree_beyond_chance, are_no_chance, rarity
-from tally.counting.exchanged import ONCE_IN, Team, exchanged, of_one_sign
-from tally.counting.kept_crosses import kept_crosses
-from tally.counting.long_runs import long_runs
-from tally.counting.pasted_twice import pasted_twice, perhaps_pasted
 from tally.counting.patterns import Patterns, patterns_of
-from tally.counting.rare_rows import rare_rows
-from tally.counting.reversed_rows import reversed_rows
-from tally.counting.row_for_row import row_for_row
-from tally.counting.short_drags import short_drags
-from tally.counting.sorted_stretch import sorted_anew
-from tally.counting.twin_columns import columns_again, twins
-from tally.counting.unlike_rows import askew, left_as_filled
-from tally.counting.unnamed_copies import each_twice, in_pairs, repeated, turned_over
+from tally.counting.slips.change_point import change_point
+from tally.counting.slips.exchanged import ONCE_IN, Team, exchanged, of_one_sign
+from tally.counting.slips.long_runs import long_runs
+from tally.counting.slips.reversed_rows import reversed_rows
+from tally.counting.slips.short_drags import short_drags
+from tally.counting.slips.twin_columns import columns_again, twins
+from tally.counting.slips.unlike_rows import askew, left_as_filled
+from tally.counting.twice.copies import Copy, find_copies
+from tally.counting.twice.equal_figures import agree_beyond_chance, are_no_chance, rarity
+from tally.counting.twice.kept_crosses import kept_crosses
+from tally.counting.twice.pasted_twice import pasted_twice, perhaps_pasted
+from tally.counting.twice.rare_rows import rare_rows
+from tally.counting.twice.row_for_row import row_for_row
+from tally.counting.twice.sorted_stretch import sorted_anew
+from tally.counting.twice.unnamed_copies import each_twice, in_pairs, repeated, turned_over
 from tally.domain.ballot import Batch
 from tally.domain.count import CandidateCount
 

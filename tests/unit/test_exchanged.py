@@ -8,7 +8,7 @@ import numpy as np
 import pytest
 
 from building import a_contest
-from tally.counting.exchanged import Exchanged, Team, exchange_problems, exchanged, of_one_sign
+from tally.counting.slips.exchanged import Exchanged, Team, exchange_problems, exchanged, of_one_sign
 from tally.domain.count import CandidateCount, Count
 
 SHARES = (0.95, 0.9, 0.85, 0.8, 0.35)

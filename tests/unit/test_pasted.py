@@ -7,7 +7,7 @@ import random
 import numpy as np
 import pytest
 
-from tally.counting.pasted_twice import pasted_twice, perhaps_pasted
+from tally.counting.twice.pasted_twice import pasted_twice, perhaps_pasted
 
 
 def a_pile(chance: random.Random, ballots: int, alike: float, *, sorted_teams: int = 0) -> list[int]:

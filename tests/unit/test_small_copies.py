@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import numpy as np
 
-from tally.counting.copies import find_copies
 from tally.counting.patterns import Patterns, patterns_of
+from tally.counting.twice.copies import find_copies
 from tally.domain.ballot import Batch
 
 FIRST, SECOND = "45154035425345041524", "23103223130232013231"  # whom each ballot opposes

@@ -7,9 +7,9 @@ from itertools import permutations
 import pytest
 
 from building import a_count
-from tally.counting.figures_twice import figures_given_twice
 from tally.counting.pieces import PileCount
 from tally.counting.seen_numbers import Numbers
+from tally.counting.twice.figures_twice import figures_given_twice
 
 FIRST, SECOND, THIRD = a_count((5, 2, 1, 0), 8), a_count((3, 3, 3, 0), 9), a_count((1, 4, 0, 2), 7)
 

@@ -10,11 +10,11 @@ import pytest
 
 from building import a_folder, a_workbook, ballot_rows
 from running import tally
-from tally.counting.copies import find_copies
 from tally.counting.patterns import Order, patterns_of
-from tally.counting.sorted_stretch import sorted_anew
-from tally.counting.unlike_rows import askew, left_as_filled
-from tally.counting.unnamed_copies import each_twice, in_pairs, repeated, turned_over
+from tally.counting.slips.unlike_rows import askew, left_as_filled
+from tally.counting.twice.copies import find_copies
+from tally.counting.twice.sorted_stretch import sorted_anew
+from tally.counting.twice.unnamed_copies import each_twice, in_pairs, repeated, turned_over
 from trust.copied_piles import Ballots, a_batch, honest_teams, in_heaps
 
 SHARES = np.array([0.98, 0.97, 0.95, 0.93, 0.9, 0.8, 0.55, 0.5, 0.25])

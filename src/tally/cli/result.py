@@ -47,7 +47,7 @@ def leave(
         console.show(canonical(record).decode("utf-8"))
     else:
         from tally.documents.screen import result_table
-        from tally.records.one_cell_off import one_cell_off
+        from tally.records.questions.one_cell_off import one_cell_off
 
         if not console.quiet:
             console.show(result_table(record, console.translate, one_cell_off(canvass)))

@@ -43,8 +43,8 @@ def try_count(
     from tally.documents.trial_page import trial_page
     from tally.names.unlike_names import unlike_names
     from tally.records.count_election import count_election
-    from tally.records.fewer_ballots import is_of_a_folder
-    from tally.records.one_cell_off import one_cell_off
+    from tally.records.questions.fewer_ballots import is_of_a_folder
+    from tally.records.questions.one_cell_off import one_cell_off
     from tally.records.second_thoughts import second_thoughts
 
     found = ballots_alone(console, Line("count", paths, present, legend), seats, no_election.problems)

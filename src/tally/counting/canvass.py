@@ -7,13 +7,13 @@ from dataclasses import field, replace
 
 from tally.ballots.unused_text import Unused
 from tally.counting.decide import could_change, decide, void
-from tally.counting.exchanged import exchange_problems
 from tally.counting.identities import identity_problems
 from tally.counting.kernel import count
 from tally.counting.missing import Entered, number_problem, skipped_numbers
 from tally.counting.seen_numbers import Numbers
+from tally.counting.slips.exchanged import exchange_problems
+from tally.counting.slips.withheld import Withheld
 from tally.counting.stages import need_of, places_of, with_plenary
-from tally.counting.withheld import Withheld
 from tally.counting.writeins import ineligible, is_confirmed
 from tally.domain.ballot import Marks, VoidReason
 from tally.domain.count import AnyPile, Count, Tallied

@@ -25,16 +25,16 @@ from tally.ballots.team_column import by_team
 from tally.ballots.text_blocks import BLOCK_SIZE, is_long, read_text_blocks
 from tally.ballots.unused_text import Unused
 from tally.counting.cutting import Piece
-from tally.counting.exchanged import exchange_problems
 from tally.counting.kernel import count
-from tally.counting.pages import as_one_pile, told_of_pages
 from tally.counting.patterns import NO_PATTERNS, Patterns, patterns_of
 from tally.counting.positions import of_ballots, of_figures
 from tally.counting.rulings import settle
 from tally.counting.seen_numbers import FEW, SHOWN_AT_MOST, Numbers
-from tally.counting.twin_columns import told_of_twins
-from tally.counting.unlike_rows import told_of_askew
-from tally.counting.withheld import OF_A_RUN, Withheld, full_ballots, withheld
+from tally.counting.slips.exchanged import exchange_problems
+from tally.counting.slips.pages import as_one_pile, told_of_pages
+from tally.counting.slips.twin_columns import told_of_twins
+from tally.counting.slips.unlike_rows import told_of_askew
+from tally.counting.slips.withheld import OF_A_RUN, Withheld, full_ballots, withheld
 from tally.domain.ballot import Batch
 from tally.domain.count import AnyPile, Count, Tallied
 from tally.domain.election import Contest, Election, InputFile

@@ -22,15 +22,15 @@ from tally.counting.canvass import Pile
 from tally.counting.cutting import Piece, cut
 from tally.counting.duplicates import cells_named_twice, numbers_given_twice
 from tally.counting.engine import Engine, Load, here, run
-from tally.counting.figures_twice import figures_given_twice
 from tally.counting.identities import identity_problems
-from tally.counting.left_over import told_of_left_over
-from tally.counting.other_contest import told_of_other_contest
 from tally.counting.pieces import PieceCount, PileCount, count_piece, joined
-from tally.counting.piles_twice import ballots_given_twice, is_copy, told_apart
 from tally.counting.rulings import apply_rulings, is_ruled, not_once, on_other_files
+from tally.counting.slips.unlike_rows import told_of_left
+from tally.counting.twice.figures_twice import figures_given_twice
+from tally.counting.twice.left_over import told_of_left_over
+from tally.counting.twice.other_contest import told_of_other_contest
+from tally.counting.twice.piles_twice import ballots_given_twice, is_copy, told_apart
 from tally.counting.unchanged import Unchanged, elsewhere_problems, seen_elsewhere
-from tally.counting.unlike_rows import told_of_left
 from tally.counting.whole_hall import against_the_hall
 from tally.domain.count import AnyPile
 from tally.domain.election import Contest, Election, InputFile

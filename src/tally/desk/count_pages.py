@@ -28,8 +28,8 @@ from tally.domain.problem import Problem, Problems, Severity, error
 from tally.folder.election import FILE, read_election
 from tally.records.after_the_count import ballots_changed
 from tally.records.count_election import count_election
-from tally.records.one_cell_off import one_cell_off
 from tally.records.publish import publish
+from tally.records.questions.one_cell_off import one_cell_off
 from tally.records.second_thoughts import second_thoughts
 from tally.records.store import FILE as RECORD
 from tally.records.store import read_record

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from tally.documents.sentences import Part
 from tally.domain.message import Message, say
-from tally.records.split_votes import deciding_spellings
+from tally.records.questions.split_votes import deciding_spellings
 from tally.records.vote_chain import preliminary
 from tally.records.vote_margin import places
 

@@ -25,9 +25,9 @@ from tally.records.atomic import SEAL, write_atomically
 from tally.records.doctor import open_problems
 from tally.records.later_votes import built_on
 from tally.records.noted_count import told_otherwise
-from tally.records.other_readings import other_settings
 from tally.records.paper_index import papers_of_a_count, said_before
 from tally.records.publish import RECOUNT, recount_script
+from tally.records.questions.other_readings import other_settings
 from tally.records.seal import seal, sealing_figures
 from tally.records.store import FILE, outside, read_record
 from tally.records.trial_recount import try_recount

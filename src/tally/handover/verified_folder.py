@@ -35,12 +35,12 @@ from tally.records.later_votes import (
     with_votes_before,
 )
 from tally.records.noted_count import told_otherwise
-from tally.records.other_readings import other_settings
 from tally.records.paper_index import said_before
 from tally.records.partial import remark_of
 from tally.records.printed_values import PrintedValue, of_record, replaced_codes, sealed_as_replaced
 from tally.records.publish import out_folder
 from tally.records.put_back import put_back
+from tally.records.questions.other_readings import other_settings
 from tally.records.seal import SAMPLE, damaged_manifest, elections_below, files_beside
 from tally.records.still_to_type import still_to_type
 from tally.records.store import FILE, REPLACED, parse_record, read_record

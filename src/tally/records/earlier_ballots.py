@@ -17,12 +17,12 @@ from tally.ballots.ballot_file import read_ballot_file
 from tally.ballots.ballot_numbers import in_short
 from tally.ballots.paths import find_ballot_files
 from tally.counting.canvass import Canvass
-from tally.counting.equal_figures import rarity
-from tally.counting.exchanged import ONCE_IN
 from tally.counting.kernel import count
-from tally.counting.pasted_across import met_again
 from tally.counting.patterns import KEPT, MARKS_KEPT, Order, patterns_of
-from tally.counting.row_for_row import row_for_row
+from tally.counting.slips.exchanged import ONCE_IN
+from tally.counting.twice.equal_figures import rarity
+from tally.counting.twice.pasted_across import met_again
+from tally.counting.twice.row_for_row import row_for_row
 from tally.domain.ballot import Batch
 from tally.domain.count import AnyPile
 from tally.domain.election import Election

@@ -11,13 +11,13 @@ from tally.ballots.rulings import FILE, left_in_folder, read_rulings
 from tally.ballots.words_of_rulings import left_over
 from tally.counting.canvass import Canvass, canvass_counts, preconditions, void_before_counting
 from tally.counting.duplicates import cells_named_twice, number_twice
-from tally.counting.figures_twice import figures_given_twice
 from tally.counting.pieces import PileCount
 from tally.counting.piles import as_pile, contests_without_piles, not_typed_over, refuse_errors, wrong_sums
-from tally.counting.piles_twice import ballots_given_twice, is_copy
-from tally.counting.rows_twice import COPY
 from tally.counting.rulings import is_ruled, not_once, on_other_files
 from tally.counting.seen_numbers import doubles
+from tally.counting.twice.figures_twice import figures_given_twice
+from tally.counting.twice.piles_twice import ballots_given_twice, is_copy
+from tally.counting.twice.rows_twice import COPY
 from tally.domain.election import Contest, Election, InputFile
 from tally.domain.message import say
 from tally.domain.problem import Problem, Severity, error, place

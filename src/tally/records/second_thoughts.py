@@ -16,12 +16,12 @@ from tally.counting.strangers import in_letters, nobodys, strangers, surnames_al
 from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
-from tally.records.about_the_elected import about_the_elected
 from tally.records.lying_about import unread_texts
 from tally.records.notes_beside import notes_beside
-from tally.records.other_readings import other_settings
 from tally.records.other_results import counted_for_another_end
 from tally.records.paper_index import said_before
+from tally.records.questions.about_the_elected import about_the_elected
+from tally.records.questions.other_readings import other_settings
 from tally.records.said_when_made import said_when_made
 from tally.records.saved_early import saved_early
 from tally.records.superseded import superseded

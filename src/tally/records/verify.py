@@ -21,7 +21,6 @@ from tally.double_entry.entry import read_entry
 from tally.folder.election import FILE, read_election
 from tally.folder.previous import named_files
 from tally.records import journal
-from tally.records.about_the_elected import about_the_elected
 from tally.records.as_recorded import as_recorded
 from tally.records.atomic import SEAL
 from tally.records.count_election import count_election
@@ -31,10 +30,11 @@ from tally.records.late_inputs import came_since
 from tally.records.older_records import comes_of_its_age
 from tally.records.originals import FILE as ORIGINALS
 from tally.records.originals import laid_out, lying_at, original
-from tally.records.other_readings import unproven_order
 from tally.records.partial import remark_of
 from tally.records.plain_words import place_words, value_words
 from tally.records.publish import out_folder
+from tally.records.questions.about_the_elected import about_the_elected
+from tally.records.questions.other_readings import unproven_order
 from tally.records.recorded_remarks import comparable
 from tally.records.saved_again import SEE_SIGNED, changed_since, dressed_since, listed, shown_digest, sorted_since
 from tally.records.store import FILE as RECORD

@@ -15,7 +15,7 @@ import numpy as np
 import numpy.typing as npt
 
 from tally.counting.patterns import Order
-from tally.counting.similar_piles import keys, windows
+from tally.counting.twice.similar_piles import keys, windows
 from tally.domain.frozen import frozen
 
 MOST = 2048  # ballots of a pile that are looked at

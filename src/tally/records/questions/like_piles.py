@@ -8,11 +8,11 @@ from itertools import islice
 import numpy as np
 
 from tally.counting.canvass import Canvass, ContestResult, Pile
-from tally.counting.equal_figures import is_odd, nearly_equal
 from tally.counting.patterns import order_of
-from tally.counting.row_for_row import row_for_row
-from tally.counting.rows_twice import COPY
-from tally.counting.twin_columns import columns_again
+from tally.counting.slips.twin_columns import columns_again
+from tally.counting.twice.equal_figures import is_odd, nearly_equal
+from tally.counting.twice.row_for_row import row_for_row
+from tally.counting.twice.rows_twice import COPY
 from tally.domain.ballot import Marks
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning

@@ -13,10 +13,10 @@ from math import comb, prod
 from tally.ballots.ballot_columns import VOID_HEADING
 from tally.ballots.ballot_numbers import in_short
 from tally.ballots.headings import WRITE_IN
-from tally.counting.exchanged import ONCE_IN
-from tally.counting.kept_crosses import told_of_kept_crosses
 from tally.counting.patterns import MARKS_KEPT, Beside
 from tally.counting.pieces import PileCount
+from tally.counting.slips.exchanged import ONCE_IN
+from tally.counting.twice.kept_crosses import told_of_kept_crosses
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 

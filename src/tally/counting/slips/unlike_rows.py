@@ -12,10 +12,10 @@ import numpy as np
 import numpy.typing as npt
 
 from tally.ballots.filled_down import MOST, in_heaps, is_sorted
-from tally.counting.exchanged import Team, differences, fits, fits_closely
 from tally.counting.heaps import beside_heaps
 from tally.counting.patterns import Order, order_of
 from tally.counting.positions import of_ballots
+from tally.counting.slips.exchanged import Team, differences, fits, fits_closely
 from tally.domain.ballot import Batch, Marks
 from tally.domain.election import Contest
 from tally.domain.legend import Mark

@@ -8,10 +8,10 @@ from itertools import takewhile
 
 from tally.ballots.ballot_numbers import in_short
 from tally.counting.canvass import Canvass, ContestResult
-from tally.counting.withheld import Why
+from tally.counting.slips.withheld import Why
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
-from tally.records.at_stake import Votes, concerned, decided_by, votes_of
+from tally.records.questions.at_stake import Votes, concerned, decided_by, votes_of
 
 # Not all of these were approvals.
 _SINGLY = (Why.PADDED, Why.SKIPPED, Why.UNEXPLAINED, Why.BUNCHED, Why.CALLED_VALID, Why.PULLED_UP)

@@ -9,12 +9,12 @@ from math import isqrt
 
 from tally.ballots.filled_down import MOST
 from tally.counting.canvass import Canvass, ContestResult
-from tally.counting.change_point import change_point
-from tally.counting.long_runs import long_runs
+from tally.counting.slips.change_point import change_point
+from tally.counting.slips.long_runs import long_runs
 from tally.domain.legend import Mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
-from tally.records.at_stake import concerned, votes_of
+from tally.records.questions.at_stake import concerned, votes_of
 
 _TOLD = ("T322", "T875", "T876", "T880", "T881", "T883", "T888")
 

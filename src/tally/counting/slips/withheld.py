@@ -13,10 +13,10 @@ from itertools import chain, filterfalse, pairwise
 import numpy as np
 
 from tally.ballots.ballot_numbers import number_key
-from tally.counting.given_up import beyond_the_name, blank_at_the_end
-from tally.counting.odd_heaps import left_empty, mistyped_heaps
-from tally.counting.reversed_rows import reversed_rows
-from tally.counting.short_drags import bunched, crossed_throughout, short_drags, void_alike, void_in_a_row
+from tally.counting.slips.given_up import beyond_the_name, blank_at_the_end
+from tally.counting.slips.odd_heaps import left_empty, mistyped_heaps
+from tally.counting.slips.reversed_rows import reversed_rows
+from tally.counting.slips.short_drags import bunched, crossed_throughout, short_drags, void_alike, void_in_a_row
 from tally.domain.ballot import VOID_REASONS, Batch, Choice, VoidReason
 from tally.domain.election import Contest, Method
 from tally.domain.frozen import frozen

@@ -14,9 +14,9 @@ from math import prod
 import numpy as np
 
 from tally.ballots.filled_down import is_sorted
-from tally.counting.pasted_twice import SAID_ONCE_IN, Pasted, no_chance_from
 from tally.counting.patterns import Order
-from tally.counting.similar_piles import windows
+from tally.counting.twice.pasted_twice import SAID_ONCE_IN, Pasted, no_chance_from
+from tally.counting.twice.similar_piles import windows
 
 _TRACES = 4
 _CHANGES = 6  # from one pattern to another; a stretch with fewer may be heaps that somebody laid together

@@ -16,9 +16,9 @@ from math import comb, prod
 import numpy as np
 from numpy.lib.stride_tricks import sliding_window_view
 
-from tally.counting.pasted_twice import SAID_ONCE_IN, Pasted
 from tally.counting.patterns import Order
-from tally.counting.similar_piles import Keys, keys
+from tally.counting.twice.pasted_twice import SAID_ONCE_IN, Pasted
+from tally.counting.twice.similar_piles import Keys, keys
 
 _ONCE_IN = 4 * SAID_ONCE_IN  # one of the traces of a bundle that stands twice
 _KINDS = 5  # of patterns: fewer are dealt evenly too often

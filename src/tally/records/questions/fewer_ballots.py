@@ -15,7 +15,7 @@ from tally.domain.count import ahead
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, place, warning
 from tally.folder.election import FILE
-from tally.records.at_stake import concerned, decided_by, votes_of
+from tally.records.questions.at_stake import concerned, decided_by, votes_of
 from tally.rules.meeting import voted
 
 _ONE_MORE_IN = 20

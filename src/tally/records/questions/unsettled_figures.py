@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from tally.counting.canvass import Canvass, ContestResult, Pile
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
-from tally.records.at_stake import Votes, decided_by, votes_of
+from tally.records.questions.at_stake import Votes, decided_by, votes_of
 
 _FAR_MORE = 4  # times anybody else's abstentions
 

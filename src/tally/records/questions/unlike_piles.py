@@ -12,13 +12,13 @@ from collections.abc import Iterator, Sequence
 from math import comb
 
 from tally.counting.canvass import Canvass, ContestResult, Pile
-from tally.counting.exchanged import ONCE_IN
+from tally.counting.slips.exchanged import ONCE_IN
 from tally.domain.ballot import VoidReason
 from tally.domain.count import Count
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
-from tally.records.at_stake import Votes, concerned, decided_by, votes_of
+from tally.records.questions.at_stake import Votes, concerned, decided_by, votes_of
 
 _MOST = 4096  # ballots that people would look through again
 _NEAR_THE_LINE = 4  # candidates whose figures may decide

@@ -13,15 +13,21 @@ from tally.domain.problem import Problem, warning
 from tally.folder.candidate_notes import puts_in_doubt
 from tally.folder.roster import ROSTER
 from tally.names.normalise import name_key
-from tally.records.deciding_runs import deciding_runs
-from tally.records.fewer_ballots import just_over_half, more_than_printed, not_returned, short_of_people, short_on_trial
-from tally.records.like_piles import like_piles
-from tally.records.other_readings import other_order_on_trial, other_readings
-from tally.records.split_votes import split_votes
-from tally.records.two_of_a_name import two_of_a_name
-from tally.records.unlike_piles import too_few_approvals, unlike_piles
-from tally.records.unsettled_figures import unsettled_figures
-from tally.records.withheld_approvals import seats_unused, withheld_approvals
+from tally.records.questions.deciding_runs import deciding_runs
+from tally.records.questions.fewer_ballots import (
+    just_over_half,
+    more_than_printed,
+    not_returned,
+    short_of_people,
+    short_on_trial,
+)
+from tally.records.questions.like_piles import like_piles
+from tally.records.questions.other_readings import other_order_on_trial, other_readings
+from tally.records.questions.split_votes import split_votes
+from tally.records.questions.two_of_a_name import two_of_a_name
+from tally.records.questions.unlike_piles import too_few_approvals, unlike_piles
+from tally.records.questions.unsettled_figures import unsettled_figures
+from tally.records.questions.withheld_approvals import seats_unused, withheld_approvals
 from tally.rules.candidate_surplus import votes_count
 
 

@@ -8,14 +8,14 @@ from dataclasses import replace
 
 from tally.ballots.layouts.layout import is_of
 from tally.ballots.number_order import said_by_number
-from tally.counting.copies import Copy, find_copies
-from tally.counting.equal_figures import equal_figures, figures_of_a_stretch, mostly_equal, unchanged_copies
-from tally.counting.figures_twice import same_team
-from tally.counting.named_twice import named_twice
-from tally.counting.pasted_twice import MOST
 from tally.counting.patterns import Order, Patterns
 from tally.counting.pieces import PileCount
-from tally.counting.rows_twice import COPY, Parts, Piles, in_any_rows, in_one_pile, pasted, with_distinct
+from tally.counting.twice.copies import Copy, find_copies
+from tally.counting.twice.equal_figures import equal_figures, figures_of_a_stretch, mostly_equal, unchanged_copies
+from tally.counting.twice.figures_twice import same_team
+from tally.counting.twice.named_twice import named_twice
+from tally.counting.twice.pasted_twice import MOST
+from tally.counting.twice.rows_twice import COPY, Parts, Piles, in_any_rows, in_one_pile, pasted, with_distinct
 from tally.domain.election import Contest, Election
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Severity, error, info, place, warning

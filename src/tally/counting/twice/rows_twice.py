@@ -7,12 +7,12 @@ from itertools import groupby, islice
 
 import numpy as np
 
-from tally.counting.pasted_twice import MOST, Pasted, pasted_twice, perhaps_pasted
 from tally.counting.patterns import TOLD_BY
 from tally.counting.pieces import PileCount
-from tally.counting.rare_rows import rare_rows
-from tally.counting.sorted_stretch import sorted_anew
-from tally.counting.unnamed_copies import each_twice, in_pairs, repeated, turned_over
+from tally.counting.twice.pasted_twice import MOST, Pasted, pasted_twice, perhaps_pasted
+from tally.counting.twice.rare_rows import rare_rows
+from tally.counting.twice.sorted_stretch import sorted_anew
+from tally.counting.twice.unnamed_copies import each_twice, in_pairs, repeated, turned_over
 from tally.domain.election import Election
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, error, warning

@@ -23,10 +23,10 @@ from math import comb, factorial, prod
 import numpy as np
 import numpy.typing as npt
 
-from tally.counting.even_deal import too_alike
-from tally.counting.pasted_across import met_again
 from tally.counting.patterns import KEPT, Groups, Order, Patterns
-from tally.counting.similar_piles import keys, meeting_in_place, sharing, windows
+from tally.counting.twice.even_deal import too_alike
+from tally.counting.twice.pasted_across import met_again
+from tally.counting.twice.similar_piles import keys, meeting_in_place, sharing, windows
 from tally.domain.frozen import frozen
 
 SAID, REFUSED = 20, 40  # half bits: 2¹⁰ > a thousand, 2²⁰ > a million

@@ -11,9 +11,9 @@ from collections.abc import Iterator
 
 from tally.ballots.ballot_numbers import in_short
 from tally.counting.canvass import Canvass
-from tally.counting.withheld import LOOKED_UP, Why
+from tally.counting.slips.withheld import LOOKED_UP, Why
 from tally.domain.message import Message, say
-from tally.records.at_stake import decided_by, votes_of
+from tally.records.questions.at_stake import decided_by, votes_of
 
 _KINDS = {
     Why.OVERVOTED: say("多选了一人，按无效票计"),

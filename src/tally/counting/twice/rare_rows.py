@@ -19,9 +19,9 @@ import numpy as np
 
 from tally.ballots.filled_down import is_sorted
 from tally.counting.heaps import beside_heaps, one_heap_each
-from tally.counting.pasted_twice import Pasted
 from tally.counting.patterns import Order
-from tally.counting.similar_piles import windows
+from tally.counting.twice.pasted_twice import Pasted
+from tally.counting.twice.similar_piles import windows
 
 _SHORTEST = 4  # ballots
 _SURPRISE = 20

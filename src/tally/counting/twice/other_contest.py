@@ -14,9 +14,9 @@ from math import prod
 
 import numpy as np
 
-from tally.counting.equal_figures import rarity
-from tally.counting.exchanged import ONCE_IN
 from tally.counting.pieces import PileCount
+from tally.counting.slips.exchanged import ONCE_IN
+from tally.counting.twice.equal_figures import rarity
 from tally.domain.ballot import Marks
 from tally.domain.election import Contest, Election
 from tally.domain.legend import Mark

@@ -13,8 +13,8 @@ from typing import Any
 from tally.counting.canvass import Canvass, ContestResult
 from tally.domain.message import say
 from tally.domain.problem import Problem, info, warning
-from tally.records.at_stake import Votes, concerned, votes_of
 from tally.records.paper_index import said_before, statements
+from tally.records.questions.at_stake import Votes, concerned, votes_of
 from tally.records.vote_chain import OUT
 
 Printed = Mapping[str, Mapping[str, Any]]

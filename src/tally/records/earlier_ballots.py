@@ -18,7 +18,7 @@ from tally.ballots.ballot_numbers import in_short
 from tally.ballots.paths import find_ballot_files
 from tally.counting.canvass import Canvass
 from tally.counting.kernel import count
-from tally.counting.patterns import KEPT, MARKS_KEPT, Order, patterns_of
+from tally.counting.patterns import KEPT, Order, patterns_of
 from tally.counting.slips.exchanged import ONCE_IN
 from tally.counting.twice.equal_figures import rarity
 from tally.counting.twice.pasted_across import met_again
@@ -104,8 +104,8 @@ def _same_piles(
             shifts = {0, -1, min(0, new.ballots - old.ballots)}  # rows too many were deleted
             met = (met_again(_order(old, there), _order(new, here), shift) for shift in shifts)
             alike = max((one.length for one in met if one.likelier > least * one.honest), default=0)
-            rows = row_for_row([_order(old, there)[:MARKS_KEPT], _order(new, here)[:MARKS_KEPT]], len(pairs))
-            alike = alike or next((agree for *_, agree in rows), 0)
+            same = row_for_row(_order(old, there), _order(new, here))
+            alike = alike or (same.agree if same.once_in > least else 0)
         votes = _approvals(election, new, here)
         if votes == _approvals(earlier, old, there) and rarity(votes, new.ballots) > least * len(pairs):
             alike = new.ballots

@@ -18,14 +18,16 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from functools import cached_property
+from itertools import combinations, starmap
 from math import comb, factorial, prod
 
 import numpy as np
 import numpy.typing as npt
 
 from tally.counting.patterns import KEPT, Groups, Order, Patterns
-from tally.counting.twice.even_deal import too_alike
+from tally.counting.twice.even_deal import TEAMS, too_alike
 from tally.counting.twice.pasted_across import met_again
+from tally.counting.twice.row_for_row import row_for_row
 from tally.counting.twice.similar_piles import keys, meeting_in_place, sharing, windows
 from tally.domain.frozen import frozen
 
@@ -47,6 +49,7 @@ class Copy:
     second: int
     alike: int
     evidence: int
+    rows: range = range(0)  # of the second, where it is known that these do
 
     @property
     def certain(self) -> bool:
@@ -84,7 +87,23 @@ def find_copies(parts: Sequence[Mapping[str, Patterns]]) -> list[Copy]:
     known = {(copy.first, copy.second): copy for copy in copies}
     for copy in (*_sorted_anew(parts, pairs), *(Copy(*found, SAID) for found in too_alike(parts))):
         known.setdefault((copy.first, copy.second), copy)
+    for copy in _in_the_same_rows(parts, pairs) if len(parts) <= TEAMS else ():
+        if copy.certain > known.setdefault((copy.first, copy.second), copy).certain:
+            known[copy.first, copy.second] = copy
     return [*known.values()]
+
+
+def _in_the_same_rows(parts: Sequence[Mapping[str, Patterns]], pairs: int) -> Iterator[Copy]:
+    """Yield parts that agree row for row: in one contest, or in all, a row of each taken for one ballot."""
+    for (first, one), (second, other) in combinations(enumerate(parts), 2):
+        views = [(one[contest].order, other[contest].order) for contest in sorted({*one} & {*other})]
+        if len(views) > 1:
+            rows = min(len(order) for view in views for order in view)
+            mine, theirs = (keys(*(order[:rows] for order in side)) >> 32 for side in zip(*views, strict=True))
+            views.append((mine.astype(np.uint32), theirs.astype(np.uint32)))
+        for same in starmap(row_for_row, views):
+            if same.once_in and (evidence := _log2(same.once_in**2, (pairs * len(views)) ** 2)) >= SAID:
+                yield Copy(first, second, same.agree, evidence, same.rows)
 
 
 def _sorted_anew(parts: Sequence[Mapping[str, Patterns]], pairs: int) -> Iterator[Copy]:

@@ -17,7 +17,7 @@ from tally.ballots.filled_down import is_sorted
 from tally.counting.patterns import KEPT, Order, Patterns
 
 MOST_CHANGED = 16  # ballots of a pile without their like in the other; the work grows with the cube
-_TEAMS = 24
+TEAMS = 24  # a hall has no more
 _ONCE_IN = 3_000  # a third of the limit for what is said
 _BY_THEMSELVES = 100
 _NEARLY, _SMALL, _HALL = 3, 60, 1_000  # ballots changed, in a pile, in all; longer piles tell by themselves
@@ -26,7 +26,7 @@ _NEARLY, _SMALL, _HALL = 3, 60, 1_000  # ballots changed, in a pile, in all; lon
 def too_alike(parts: Sequence[Mapping[str, Patterns]]) -> Iterator[tuple[int, int, int]]:
     """Yield pairs of a hall's few parts, by index, and how many of their ballots of a contest are alike beyond chance.
     They are never refused for this alone."""
-    contests = sorted({contest for part in parts for contest in part}) if 1 < len(parts) <= _TEAMS else []
+    contests = sorted({contest for part in parts for contest in part}) if 1 < len(parts) <= TEAMS else []
     once_in = _ONCE_IN * comb(len(parts), 2) * len(contests)
     for contest in contests:
         piles = {

@@ -143,6 +143,8 @@ def _told_of(election: Election, names: Sequence[str], copy: Copy) -> Problem:
         said = say("{count}张票与 {first} 的相同，不会是巧合：这是同一摞票", count=copy.alike, first=first)
     else:
         said = say("{count}张票与 {first} 的相同，很少这样巧：可能是同一摞票", count=copy.alike, first=first)
+    if copy.rows:
+        said = say("第{first}至{last}张里，{found}", first=copy.rows.start + 1, last=copy.rows.stop, found=said)
     return (error if copy.certain else warning)(COPY, second, said, _unless_distinct(election, second))
 
 

@@ -9,6 +9,7 @@ import numpy as np
 
 from tally.counting.patterns import TOLD_BY
 from tally.counting.pieces import PileCount
+from tally.counting.twice.likely_places import in_a_likely_place
 from tally.counting.twice.pasted_twice import MOST, Pasted, pasted_twice, perhaps_pasted
 from tally.counting.twice.rare_rows import rare_rows
 from tally.counting.twice.sorted_stretch import sorted_anew
@@ -68,7 +69,8 @@ def _unnamed(election: Election, parts: Parts, among: int) -> Iterator[Problem]:
             continue
         ballots = [(name, pile.name, at + 1) for name, pile in piles for at in range(len(pile.patterns.order))]
         order = np.concatenate(orders)
-        if again := repeated(order, among) or turned_over(order, among) or sorted_anew(orders, among):
+        again = repeated(order, among) or turned_over(order, among) or sorted_anew(orders, among)
+        if again := again or in_a_likely_place(order, among):
             (_, other, first), (name, where, second) = ballots[again.first], ballots[again.second]
             found = say(
                 "第{second}张起的{count}张票，和 {other} 第{first}张起的相同（不论次序），很少这样巧：可能是同一摞票",

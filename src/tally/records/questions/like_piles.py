@@ -2,18 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from itertools import islice
 
-import numpy as np
-
 from tally.counting.canvass import Canvass, ContestResult, Pile
-from tally.counting.patterns import order_of
 from tally.counting.slips.twin_columns import columns_again
 from tally.counting.twice.equal_figures import is_odd, nearly_equal
-from tally.counting.twice.row_for_row import row_for_row
 from tally.counting.twice.rows_twice import COPY
-from tally.domain.ballot import Marks
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 
@@ -21,7 +16,7 @@ _LOOK_AGAIN = say("对照这几张选票；录错的改正，没有错的不用�
 
 
 def like_piles(canvass: Canvass) -> Iterator[Problem]:
-    """Ask about tally sheets with the same figures or nearly, and files with the same rows or columns (T322)."""
+    """Ask about tally sheets with the same figures or nearly, and files with the same columns (T322)."""
     if canvass.election.distinct or any(problem.code == COPY for problem in canvass.remarks):
         return
     for result in canvass.results:
@@ -42,34 +37,13 @@ def like_piles(canvass: Canvass) -> Iterator[Problem]:
 
 
 def _left_over(results: Sequence[ContestResult]) -> Iterator[Problem]:
-    """Ask about rows, or else a column, that a team's file has of another's; its sheets may tell only together."""
-    contests = [
-        {pile.name: pile.marks[: len(result.contest.candidates)] for pile in result.piles if pile.marks is not None}
-        for result in results
-    ]
-    for piles in (*contests, _by_file(contests)):
-        for first, second, rows, agree in row_for_row([*map(order_of, piles.values())]):
-            found = say(
-                "第{rows}张里，有{count}张与 {first} 同一行的相同，不像巧合：可能是另存的",
-                rows=f"{rows.start + 1}—{rows.stop}",
-                count=agree,
-                first=[*piles][first],
-            )
-            yield warning(COPY, [*piles][second], found, _LOOK_AGAIN)
-    for result, piles in zip(results, contests, strict=True):
+    """Ask about a column that a team's file has of another's."""
+    for result in results:
+        piles = {one.name: one.marks[: len(result.contest.candidates)] for one in result.piles if one.marks is not None}
         for first, second, who in columns_again([*piles.values()]):
             name = result.contest.candidates[who].name
             found = say("{name}的一列，与 {first} 的一列逐张相同，不像巧合", name=name, first=[*piles][first])
             yield warning(COPY, [*piles][second], found, _LOOK_AGAIN)
-
-
-def _by_file(contests: Sequence[Mapping[str, Marks]]) -> dict[str, Marks]:
-    """Return the marks of the files that have one pile of each contest, as if a row of all were one ballot."""
-    files: dict[str, list[Marks]] = {}
-    for name, marks in (pile for piles in contests for pile in piles.items()):
-        files.setdefault(name.partition(" › ")[0], []).append(marks)
-    rows = {file: min(one.shape[1] for one in own) for file, own in files.items() if len(own) == len(contests) > 1}
-    return {file: np.vstack([one[:, :most] for one in files[file]]) for file, most in rows.items()}
 
 
 def _without_its_crosses(piles: Sequence[Pile]) -> Iterator[Problem]:

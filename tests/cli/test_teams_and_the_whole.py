@@ -136,8 +136,8 @@ def test_a_copy_in_a_vote_between_two(typed_over: slice, found: range | None) ->
     one = np.array(Random(2).choices((0, 1), k=40), np.uint32)
     other = one.copy()
     other[typed_over] ^= 1
-    assert [rows for _, _, rows, _ in row_for_row([one, other])] == [found] * bool(found)
-    assert not any(row_for_row([np.sort(one), np.sort(one)]))
+    same = row_for_row(one, other)
+    assert (same.rows if same.once_in > 1000 else None) == found
 
 
 @pytest.mark.parametrize(("less", "asked"), [((0, 0, 12, 0), True), ((3, 3, 3, 3), False)])
@@ -166,4 +166,6 @@ def test_rows_pasted_under_headings_in_another_order() -> None:
     marks[:, 60:] = marks[::-1, 60:].copy()
     assert change_point(marks) in product((0, 3), range(55, 66))
     marks[0] = [1] * 47 + [2] * 73
+    assert change_point(marks) is None  # sorted by the first
+    marks[0, 100] = 1
     assert change_point(marks) == (0, 47)

@@ -23,6 +23,7 @@ from tally.counting.patterns import Patterns, patterns_of
 from tally.counting.slips.change_point import change_point
 from tally.counting.slips.exchanged import ONCE_IN, Team, exchanged, of_one_sign
 from tally.counting.slips.long_runs import long_runs
+from tally.counting.slips.rearranged import as_meant, rearranged
 from tally.counting.slips.reversed_rows import reversed_rows
 from tally.counting.slips.short_drags import short_drags
 from tally.counting.slips.twin_columns import columns_again, twins
@@ -30,9 +31,9 @@ from tally.counting.slips.unlike_rows import askew, left_as_filled
 from tally.counting.twice.copies import Copy, find_copies
 from tally.counting.twice.equal_figures import agree_beyond_chance, are_no_chance, rarity
 from tally.counting.twice.kept_crosses import kept_crosses
+from tally.counting.twice.likely_places import in_a_likely_place
 from tally.counting.twice.pasted_twice import pasted_twice, perhaps_pasted
 from tally.counting.twice.rare_rows import rare_rows
-from tally.counting.twice.row_for_row import row_for_row
 from tally.counting.twice.sorted_stretch import sorted_anew
 from tally.counting.twice.unnamed_copies import each_twice, in_pairs, repeated, turned_over
 from tally.domain.ballot import Batch
@@ -168,7 +169,12 @@ def honest_teams(number: int, seed: int = 0) -> Counter[str]:
         pairs = [*combinations(approvals, 2)]
         orders = [patterns_of(a_batch("", pile)).order for pile in piles]
         whole = np.concatenate(orders)
-        told["row for row"] += any(row_for_row(orders))
+        told["in a likely place"] += in_a_likely_place(whole) is not None
+        votes = (np.hstack(piles) == 1).sum(axis=1)
+        told["rearranged, a pile"] += any(
+            as_meant(np.array(one.approve), size, votes, len(whole)) is not None for one in approvals
+        )
+        told[f"rearranged, {lay.__name__}"] += any(rearranged(one, votes, len(whole)) for one in piles)
         told["a leap"] += any(change_point(one[:, :512]) for one in (*piles, np.hstack(piles)))
         told["askew"] += askew(np.hstack(piles)) is not None
         told["askew, one pile"] += askew(lay(fill_in(teams * size), chance)) is not None

@@ -41,6 +41,7 @@ HALLS = {
 HABITS: dict[str, Callable[[Pile], Pile]] = {
     "mixed": list,
     "sorted": lambda pile: [one for one, times in Counter(pile).most_common() for _ in range(times)],
+    "by a column": lambda pile: sorted(pile, key=lambda one: one[5:7]),
 }
 
 
@@ -123,7 +124,7 @@ FORMS: dict[str, Callable[[Sequence[Pile]], list[Rows]]] = {
     "tally sheets": lambda piles: [*map(_figures, piles)],
     "summary": _summary,
 }
-WAYS = [(form, habit) for at, form in enumerate(FORMS) for habit in HABITS if at < 3 or habit == "sorted"]
+WAYS = [(form, habit) for at, form in enumerate(FORMS) for habit in HABITS if at < 2 or habit == "sorted"]
 
 
 class Case(NamedTuple):
@@ -132,6 +133,7 @@ class Case(NamedTuple):
     habit: str
     hall: str
     number: int
+    half: bool = False  # of a team's pile is all that slips; honest, all ballots are sorted as one
 
 
 def _elected(piles: Iterable[Pile]) -> set[int]:
@@ -148,8 +150,12 @@ def typed(case: Case) -> list[Pile] | None:
     for _ in range(60):
         piles = [HABITS[case.habit]([a_ballot(chance, case.hall) for _ in range(size)]) for _ in range(teams)]
         one, other = chance.sample(range(teams), 2)
-        slipped = [*piles[:one], SLIPS[case.slip](piles[one], piles[other], chance), *piles[one + 1 :]]
-        if case.slip == "none" or _elected(slipped) - _elected(piles):
+        if case.slip == "none":
+            return [HABITS[case.habit]([*chain(*piles)])] if case.half else piles
+        right = size // 2 if case.half else 0
+        slipped = [*piles]
+        slipped[one] = piles[one][:right] + SLIPS[case.slip](piles[one][right:], piles[other][right:], chance)
+        if _elected(slipped) - _elected(piles):
             return slipped
     return None
 
@@ -177,17 +183,19 @@ def tried(case: Case) -> list[str] | None:
     return None if piles is None else said(piles, case.form)
 
 
-def main(number: int) -> None:
+def main(number: int, *, half: bool) -> None:
     print("| |", " | ".join(f"{form}, {habit}" for form, habit in WAYS), "|")
     with ProcessPoolExecutor() as pool:
         for slip in SLIPS:
             honest, cells = slip == "none", []
             for way in WAYS:
-                cases = [Case(slip, *way, *more) for more in product(HALLS, range(number * (10 if honest else 1)))]
+                cases = [
+                    Case(slip, *way, *more, half) for more in product(HALLS, range(number * (10 if honest else 1)))
+                ]
                 found = [bool(one) == honest for one in pool.map(tried, cases) if one is not None]
                 cells.append(f"{sum(found)}/{len(found)}")
             print("|", "honest, warned of" if honest else slip, "|", " | ".join(cells), "|", flush=True)
 
 
 if __name__ == "__main__":
-    main(int(sys.argv[1]))
+    main(int(sys.argv[1]), half="half" in sys.argv)

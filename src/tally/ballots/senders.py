@@ -18,6 +18,8 @@ _NOBODY = r"^\W*$|匿名|[游访]客|未登录|^微信用户$|空\W|\*|anonym"
 _NAMED, _MOST = 6, 20_000  # rows
 COUNTING = frozenset({*NUMBERED, "序号", "编号", "票号"})
 TOOK = regex("用时|所用时间|时长|开始时间|starttime")
+_TIMED = regex("用时|时间|时长|time")
+_TO_THE_SECOND, _IN_A_ROW = r"\d:\d\d:(?!00)\d\d", 3
 
 
 @frozen
@@ -55,13 +57,19 @@ def senders_of(grid: Grid, contests: Iterable[str]) -> list[Senders]:
 
 
 def _timed(grid: Grid) -> dict[str, str]:
-    """Return the address of each answer by its cells, where these tell the second it came in and how long it took."""
+    """Return the address of each answer by its cells, where these tell the second it came in and how long it took.
+
+    Where they tell only the second, two typists may share one: so a row is known together with the two that follow.
+    """
     headings = [*map(folded, grid.row_texts(0))]
-    if grid.rows > _MOST or not any(map(TOOK.search, headings)):
+    run = 1 if any(map(TOOK.search, headings)) else _IN_A_ROW
+    if grid.rows > _MOST or not any(map(_TIMED.search, headings)):
         return {}
     told = [at for at, heading in enumerate(headings) if heading not in COUNTING]
-    answers = {"\n".join(grid.text(row, at) for at in told): grid.address(row) for row in range(1, grid.rows)}
-    return {cells: address for cells, address in answers.items() if re.search(r"\d:\d\d:\d\d", cells)}
+    rows = ["\n".join(grid.text(row, at) for at in told) for row in range(grid.rows)]
+    answers = {"\n".join(rows[row : row + run]): grid.address(row) for row in range(1, grid.rows)}
+    second = _TO_THE_SECOND if run > 1 else r"\d:\d\d:\d\d"
+    return {cells: address for cells, address in answers.items() if len({*re.findall(second, cells)}) >= run}
 
 
 def sent_twice(columns: Iterable[Senders]) -> Iterator[Problem]:
@@ -82,7 +90,7 @@ def sent_twice(columns: Iterable[Senders]) -> Iterator[Problem]:
             )
             if column.by_time:
                 found = say(
-                    "有{count}行在 {other} 里也有，连提交时间和用时都相同，都已计入：{rows}",
+                    "至少{count}行在 {other} 里也有，连时间都相同，都已计入：{rows}",
                     count=len(again),
                     other=where[again[0]],
                     rows=found.values["rows"],

@@ -59,7 +59,10 @@ def tally_margins(grid: Grid, piles: Sequence[Tallied], contests: Sequence[Conte
         if all("approve" in row for row in rows.values()):
             head = min(row["approve"][0] for row in rows.values()) - 1
             margin = _margin(grid, head, rows.values(), read)
-            yield from team_figures(grid, {who.name: rows[who.name]["approve"][0] for who in people}, head, margin)
+            lines = {who.name: rows[who.name]["approve"][0] for who in people}
+            columns = {rows[name]["approve"][1] for name in lines}
+            written = {name: rows[name]["approve"][0] for name in others if rows[name]["approve"][1] in columns}
+            yield from team_figures(grid, lines, written, head, margin)
             for column in margin:
                 yield from _of_a_column(grid, rows, head, column)
             yield from _other_strokes(grid, {name: rows[name]["approve"] for name in others})

@@ -14,6 +14,8 @@ from tally.domain.regex import regex
 from tally.sheets.grid import Grid
 
 _CALLED = {"组别": "组", "小组": "组", "计票组": "组", "票箱": "箱", "箱号": "箱", "票箱号": "箱", "代表团": "团"}
+_CALLED |= dict.fromkeys(("组", "组号", "组名", "分组", "计票小组", "录入组"), "组")
+_CALLED |= dict.fromkeys(("录入人", "录入员", "计票人", "计票员", "计票点"), "")
 _BARE = regex(r"第?([\d一二三四五六七八九十]+|[A-H甲乙丙丁戊己庚辛])号?")
 TEAMS_IN_ALL = regex(r"[共分][为成]?\s*(\w{1,2}?)\s*个?小?组")
 _MOST_TEAMS = 32  # more are something else, or too small to compare
@@ -26,13 +28,14 @@ def teams_of(grid: Grid, heading: int, batch: Batch) -> tuple[str, ...]:
     """
     if batch.rows is None or batch.ballots > MOST:
         return ()
-    for column, text in enumerate(grid.row_texts(heading)):
-        if kind := _CALLED.get(folded(text)):
+    kinds = [_CALLED.get(folded(text)) for text in grid.row_texts(heading)]
+    for column, kind in sorted(enumerate(kinds), key=lambda one: not one[1]):  # a typist only where no team is named
+        if kind is not None:
             teams = [""]
             for row in batch.rows.tolist():
                 name = "".join(grid.text(row, column).split())[:20]
                 teams.append(name + kind if _BARE.fullmatch(name) else name or teams[-1])
-            if all(teams[1:]) and len({*teams[1:]}) <= _MOST_TEAMS:
+            if all(teams[1:]) and (0 if kind else 1) < len({*teams[1:]}) <= _MOST_TEAMS:
                 return tuple(teams[1:])
     titles = (text for row in range(min(heading, WITHIN)) for text in grid.row_texts(row) if text)
     named = {team for text in titles for team in teams_named(TEAMS_IN_ALL.sub("", text))}

@@ -20,13 +20,16 @@ from tally.sheets.table import Flaw
 _A_TEAM = regex(r"(组|团|箱|计票点|村|社区|支部|会场|片区?)(赞成|得票)?票?数?$")
 _NO_APPROVALS = regex("不赞成|不同意|反对|弃权|无效|复[核点]|其中")
 _TELLING = 4  # different figures in a column; two honest teams may well share fewer
-_VOTES, _SQUARED_SPREADS = 6, 20  # by which a figure is off at least
+_VOTES, _SQUARED_SPREADS = 6, 17  # by which a figure is off at least
+_OF_NOUGHT = 12  # squared spreads: a line that was passed over is a likely slip
 _MOST = 64  # teams
 
 
-def team_figures(grid: Grid, rows: Mapping[str, int], head: int, margin: Sequence[int]) -> Iterator[Problem]:
+def team_figures(
+    grid: Grid, rows: Mapping[str, int], written: Mapping[str, int], head: int, margin: Sequence[int]
+) -> Iterator[Problem]:
     """Warn where the teams' columns in the `margin` are not each team once (T322, T872), or lack a figure in one of the
-    candidates' `rows` (T857), or have one unlike the others' (T880).
+    candidates' `rows` (T857), or have one unlike the others' (T880), there or for somebody `written` in.
     Whether they add up is asked in `set_apart`."""
     teams = {
         at: text for at in margin[:_MOST] if _is_a_team(text := grid.text(head, at).strip() or grid.text(head - 1, at))
@@ -38,7 +41,7 @@ def team_figures(grid: Grid, rows: Mapping[str, int], head: int, margin: Sequenc
     for one, other in combinations(figures, 2):
         shared = [mine for mine, theirs in zip(figures[one], figures[other], strict=True) if mine == theirs]
         differing = len(rows) - len(shared)
-        if teams[one] == teams[other] or (differing < 2 and len({*shared}) >= _TELLING + differing):
+        if teams[one] == teams[other] or (differing <= 2 and len({*shared}) >= _TELLING + bool(differing)):
             found = say("“{team}”一列与“{first}”一列同名，或票数几乎都相同", team=teams[other], first=teams[one])
             yield warning("T322", grid.place(head, other), found, say("对照两个组的纸质计票单；没有错的不用改"))
             break
@@ -52,6 +55,8 @@ def team_figures(grid: Grid, rows: Mapping[str, int], head: int, margin: Sequenc
             found = say("{name}在“{team}”的票数空着，或划掉了；计的是合计", name=name, team=teams[at])
             yield warning("T857", grid.place(row, at), found, say("对照签了字的计票单，改正抄错的数"))
             return
+    rows = {**rows, **written}
+    figures = {at: [figure_in(grid.text(row, at)[:40]) for row in rows.values()] for at in figures}
     for at, line, expected in islice(_unlike_the_others(figures), 1):
         name = [*rows][line]
         found = say(
@@ -72,7 +77,8 @@ def _unlike_the_others(figures: Mapping[int, Sequence[int]]) -> Iterator[tuple[i
         for at, own in figures.items():
             size = max(own)
             off, variance = abs(own[line] * ballots - size * votes), size * (ballots - size) * votes * (ballots - votes)
-            if off >= _VOTES * ballots and off**2 * ballots > _SQUARED_SPREADS * variance:
+            limit = _OF_NOUGHT if own[line] == 0 else _SQUARED_SPREADS
+            if off >= _VOTES * ballots and off**2 * ballots > limit * variance:
                 yield at, line, (votes - own[line]) * size // (ballots - size)
 
 

@@ -37,7 +37,7 @@ def command(
     """
     from tally.folder.election import read_election
     from tally.folder.location import find_election
-    from tally.records.merge import merge
+    from tally.records.merge import merge, places_called_alike
     from tally.records.outdated import check_code_of, left_out, outdated
     from tally.records.partial import Partial, read_partial
     from tally.records.place_codes import copies
@@ -58,6 +58,7 @@ def command(
         console.note(say("{place}：核验码 {code}", place=partial.place, code=check_code_of(Path(path))))
     console.tell(left_out(read, [*map(Path, partials)], found))
     canvass, record = merge(read, found)
+    console.tell([*places_called_alike(read, found)])
     folder = Path(out) if out else read.folder / "out"
     places = [Path(path).absolute().parents[1] for path in partials if Path(path).absolute().parent.name == "out"]
     leave(

@@ -72,8 +72,10 @@ def count_all(console: Console, root: Path, second: str | None, resume: bool, ou
         console, (replace(one, place=f"{town.folder}/{one.place}") for town in season.lines for one in town.unused)
     )
     for town in season.lines:
-        if town.problems:
+        if town.problems or town.to_look_at:
             console.note(say("〔{folder}〕", folder=town.folder))
+            for sentence in town.to_look_at:
+                console.note(sentence)
             console.tell(town.problems)
     console.tell([*season.problems, *unwritten])
     if unwritten or any(line.refused for line in season.lines):

@@ -54,7 +54,7 @@ class Pile:
     withheld: tuple[Withheld, ...] = field(default=(), compare=False)
     columns: tuple[int, ...] = field(default=(), compare=False)  # where each candidate stands in its sheet
     full: int | None = field(default=None, compare=False)  # ballots that choose as many as there are seats, or more
-    teams: tuple[str, ...] = field(default=(), compare=False)  # that its column 组别 names
+    teams: Mapping[str, Pile] = field(default_factory=dict, compare=False)  # its parts, as a column 组别 names them
     marks: Marks | None = field(default=None, compare=False)  # of its first ballots
 
 
@@ -179,7 +179,7 @@ def _contest_result(
     )
     if piles is None:
         return result, problems
-    entered = [Entered(pile.name, pile.count.ballots, pile.numbers, pile.teams) for pile in piles]
+    entered = [Entered(pile.name, pile.count.ballots, pile.numbers, (*pile.teams,)) for pile in piles]
     missing = number_problem(election, contest, entered)
     if missing is not None:
         return result, [*problems, missing]

@@ -11,6 +11,7 @@ import numpy.typing as npt
 
 from tally.ballots.filled_down import is_sorted
 from tally.counting.patterns import Order
+from tally.domain.ballot import Marks
 
 _HEAP = 6  # ballots; fewer may well lie together among the odd ones
 
@@ -30,3 +31,15 @@ def beside_heaps(order: Order) -> npt.NDArray[np.int64]:
 def one_heap_each(order: Order) -> bool:
     """Whether all ballots were sorted at once: no pattern comes back."""
     return bool(np.count_nonzero(order[1:] != order[:-1]) < len(np.unique(order)))
+
+
+def is_sort_key(column: Marks) -> bool:
+    """Whether ballots lie sorted by one candidate: each of his marks in one run, and a good many on either side.
+
+    >>> is_sort_key(np.array([2, 2, 1, 1, 1])), is_sort_key(np.array([2, 1, 2, 1, 1])), is_sort_key(np.array([1, 1]))
+    (True, False, False)
+    """
+    times = np.bincount(column)
+    return bool(
+        np.count_nonzero(column[1:] != column[:-1]) < np.count_nonzero(times) and 6 * times.max() <= 5 * len(column)
+    )

@@ -265,6 +265,7 @@ def _teams(election: Election, typed: Batch, settled: Batch) -> tuple[PileCount,
             Numbers(),
             team=team,
             patterns=patterns_of(own),
+            full=full_ballots(ruled[team], contest),
         )
         for team, own in by_team(typed).items()
     )

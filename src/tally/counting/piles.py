@@ -101,7 +101,7 @@ class Counted:
 
 def as_pile(pile: PileCount) -> Pile:
     """Return what a canvass keeps of a pile."""
-    teams, marks = tuple(team.team for team in pile.teams), pile.patterns.marks
+    teams, marks = {team.team: as_pile(team) for team in pile.teams}, pile.patterns.marks
     return Pile(pile.name, pile.count, pile.seen, pile.numbers, pile.withheld, pile.columns, pile.full, teams, marks)
 
 

@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
+import re
 from collections import Counter
-from collections.abc import Container, Sequence
+from collections.abc import Container, Iterator, Sequence
 from dataclasses import replace
 from typing import Any
 
+from tally.ballots.layouts.tally_blocks import COUNTED_AGAIN
 from tally.ballots.rulings import FILE, left_in_folder, read_rulings
+from tally.ballots.versions import called
 from tally.ballots.words_of_rulings import left_over
 from tally.counting.canvass import Canvass, canvass_counts, preconditions, void_before_counting
 from tally.counting.duplicates import cells_named_twice, number_twice
@@ -15,12 +18,13 @@ from tally.counting.pieces import PileCount
 from tally.counting.piles import as_pile, contests_without_piles, not_typed_over, refuse_errors, wrong_sums
 from tally.counting.rulings import is_ruled, not_once, on_other_files
 from tally.counting.seen_numbers import doubles
+from tally.counting.series import NUMERAL, value_of
 from tally.counting.twice.figures_twice import figures_given_twice
 from tally.counting.twice.piles_twice import ballots_given_twice, is_copy
 from tally.counting.twice.rows_twice import COPY
 from tally.domain.election import Contest, Election, InputFile
 from tally.domain.message import say
-from tally.domain.problem import Problem, Severity, error, place
+from tally.domain.problem import Problem, Severity, error, place, warning
 from tally.domain.ruling import Ruling
 from tally.records.contest_record import unplaced_names
 from tally.records.partial import OF_THE_PLACE, Partial, identity
@@ -132,6 +136,18 @@ def _other_election(partial: Partial) -> Problem:
         say("这份分计票结果不是本次选举的，或者选举办法、规则、候选人、名册与这里的不同"),
         say("核对选举目录；各计票点须用同一份选举目录重新计票"),
     )
+
+
+def places_called_alike(election: Election, partials: Sequence[Partial]) -> Iterator[Problem]:
+    """Warn of places that may be one, such as 第3组 and 三组, or 东片 and 东片2 (T322); not of listed ones."""
+    names, first = {partial.place for partial in partials}, dict[object, str]()
+    for name in () if election.places else sorted(names):
+        bare = called(re.sub(COUNTED_AGAIN, "", name) + ".x")
+        bare = stem if (stem := bare.rstrip("0123456789-_ ")) in names else bare
+        key = re.sub(f"第?({NUMERAL.pattern})小?", lambda found: str(value_of(found[1])), bare)
+        if (other := first.setdefault(key, name)) != name:
+            found = say("按名称或标题，与 {first} 像是同一摞票；两份都已计入", first=other)
+            yield warning(COPY, name, found, say("核对是不是同一摞票录了两遍；是两摞的，不用改"))
 
 
 def _places(election: Election, partials: Sequence[Partial]) -> list[Problem]:

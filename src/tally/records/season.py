@@ -25,7 +25,7 @@ from tally.domain.election import Election
 from tally.domain.failure import failure_problem
 from tally.domain.frozen import frozen
 from tally.domain.installed import VERSION
-from tally.domain.message import say
+from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, Severity, error, errors_among, warning
 from tally.folder.election import FILE, read_election
 from tally.records import journal
@@ -34,6 +34,7 @@ from tally.records.count_election import count_election
 from tally.records.make_up import NOBODY, MakeUp, make_up
 from tally.records.partial import remark_of
 from tally.records.publish import is_published, publish
+from tally.records.questions.one_cell_off import one_cell_off
 from tally.records.seal_check import check_seal
 from tally.records.second_thoughts import not_counted, second_thoughts
 from tally.records.sent_again import left_outside, votes_twice, which_vote
@@ -141,6 +142,7 @@ class Line:
     rehearsal: bool = False
     vote: tuple[str, ...] = ()  # what tells it from every other vote
     unused: tuple[Unused, ...] = ()
+    to_look_at: tuple[Message, ...] = ()  # ballots of a single entry that decide a seat, if they were mistyped
 
     @property
     def refused(self) -> bool:
@@ -290,7 +292,9 @@ def count_folder(root: Path, folder: Path, second: str | None, resume: bool, tol
         thoughts = second_thoughts(canvass, record, told=told)
         _, remarks = publish(record, folder / OUT, election, paths, asked=bool(thoughts))
         said = (*canvass.remarks, *remarks, *thoughts)
-        return replace(_line(name, election, record, said, needs_people=canvass.needs_people), unused=canvass.unused)
+        line = _line(name, election, record, said, needs_people=canvass.needs_people)
+        odd = tuple(one_cell_off(canvass)) if record["entry"] == "single" else ()
+        return replace(line, unused=canvass.unused, to_look_at=odd)
     except Problems as refused:
         return Line(name, unit, "refused", problems=refused.problems)
     except Exception as failure:

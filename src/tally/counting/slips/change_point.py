@@ -5,6 +5,7 @@ from __future__ import annotations
 import numpy as np
 
 from tally.ballots.filled_down import in_heaps
+from tally.counting.heaps import is_sort_key
 from tally.domain.ballot import Marks
 from tally.domain.legend import Mark
 
@@ -27,7 +28,7 @@ def change_point(marks: Marks) -> tuple[int, int] | None:
     sides = np.split(marks, [at + _SIDE], axis=1)
     if squares[who, at] < _SQUARED_SPREADS or any(in_heaps(side, who + 1, 2) or _is_a_heap(side) for side in sides):
         return None
-    return who, at + _SIDE
+    return None if sum(map(is_sort_key, marks)) == 1 else (who, at + _SIDE)
 
 
 def _is_a_heap(marks: Marks) -> bool:

@@ -12,7 +12,7 @@ import numpy as np
 import numpy.typing as npt
 
 from tally.ballots.filled_down import MOST, in_heaps, is_sorted
-from tally.counting.heaps import beside_heaps
+from tally.counting.heaps import beside_heaps, is_sort_key
 from tally.counting.patterns import Order, order_of
 from tally.counting.positions import of_ballots
 from tally.counting.slips.exchanged import Team, differences, fits, fits_closely
@@ -72,6 +72,8 @@ def _cut(marks: Marks, sums: npt.NDArray[np.int64], widest: npt.NDArray[np.int64
     astray = tuple(at for at, apart in enumerate(spreads) if apart >= _ASTRAY)
     divided = any(team.ballots < 5 * team.approve[at] < 4 * team.ballots for team in (some, rest) for at in astray)
     if len(astray) < (2 if divided else 3):  # two rivals may have been sorted apart
+        return None
+    if len(astray) == 2 and sum(is_sort_key(marks[at]) for at in astray) == 1:
         return None
     opposed = np.count_nonzero(marks[:, first:last] == Mark.OPPOSE, axis=1)
     turned = some.mirrored(), Team(some.ballots, tuple(opposed.tolist()))  # abstentions may have stayed

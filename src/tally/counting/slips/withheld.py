@@ -16,6 +16,7 @@ from tally.ballots.ballot_numbers import number_key
 from tally.counting.slips.given_up import beyond_the_name, blank_at_the_end
 from tally.counting.slips.odd_heaps import left_empty, mistyped_heaps
 from tally.counting.slips.reversed_rows import reversed_rows
+from tally.counting.slips.short_ballots import short_together
 from tally.counting.slips.short_drags import bunched, crossed_throughout, short_drags, void_alike, void_in_a_row
 from tally.domain.ballot import VOID_REASONS, Batch, Choice, VoidReason
 from tally.domain.election import Contest, Method
@@ -57,6 +58,7 @@ class Why(IntEnum):
     OVERVOTED = auto()  # one of the few with one choice too many, which the typist has not called void
     UNDERVOTED = auto()  # one of the few with a × too many: whom it opposes
     CONTRARY = auto()  # one of the few that oppose as many as are to be elected, and approve the rest: whom it opposes
+    SHORT = auto()  # one of many that leave a seat unused and lie together: whom none of them approves
 
 
 OF_A_RUN = (Why.DRAGGED, Why.MISREAD, Why.INSTEAD, Why.BUNCHED)
@@ -158,6 +160,7 @@ def _in_runs(pile: _Pile) -> _Found:
             yield Why.MISREAD, ballot, meant
             yield Why.INSTEAD, ballot, pile.approved(ballot)
     yield from ((Why.PADDED, ballot, range(len(batch.marks))) for ballot in blank_at_the_end(batch))
+    yield from ((Why.SHORT, ballot, [who]) for who, some in short_together(batch, seats) for ballot in some)
     if batch.nth is not None:  # every heap is a run
         return
     for ballot in filterfalse(pile.counts, void_alike(batch) or void_in_a_row(batch)):

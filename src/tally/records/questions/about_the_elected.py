@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
+from itertools import chain, islice
 from typing import Any
 
 from tally.counting.canvass import Canvass
@@ -13,6 +15,8 @@ from tally.domain.problem import Problem, warning
 from tally.folder.candidate_notes import puts_in_doubt
 from tally.folder.roster import ROSTER
 from tally.names.normalise import name_key
+from tally.records.questions.at_stake import is_told
+from tally.records.questions.bundles import bundles
 from tally.records.questions.deciding_runs import deciding_runs
 from tally.records.questions.fewer_ballots import (
     just_over_half,
@@ -22,12 +26,13 @@ from tally.records.questions.fewer_ballots import (
     short_on_trial,
 )
 from tally.records.questions.like_piles import like_piles
+from tally.records.questions.other_columns import other_columns
 from tally.records.questions.other_readings import other_order_on_trial, other_readings
 from tally.records.questions.split_votes import split_votes
 from tally.records.questions.two_of_a_name import two_of_a_name
 from tally.records.questions.unlike_piles import too_few_approvals, unlike_piles
 from tally.records.questions.unsettled_figures import unsettled_figures
-from tally.records.questions.withheld_approvals import seats_unused, withheld_approvals
+from tally.records.questions.withheld_approvals import seats_unused, short_ballots, withheld_approvals
 from tally.rules.candidate_surplus import votes_count
 
 
@@ -44,9 +49,27 @@ def about_the_elected(canvass: Canvass, record: Mapping[str, Any], *, trial: boo
     )
     problems += deciding_runs(canvass, tuple(problems))
     problems += too_few_approvals(canvass, tuple(problems))
+    problems += _of_teams(canvass, problems)
+    problems += other_columns(canvass, tuple(problems))
+    problems += short_ballots(canvass, tuple(problems))
+    problems += bundles(canvass, tuple(problems), trial=trial)
     if trial:
         return [*problems, *short_on_trial(canvass), *empty_columns(canvass), *other_order_on_trial(canvass)]
     return [*problems, *short_of_people(canvass), *not_returned(canvass), *other_readings(canvass, record)]
+
+
+def _of_teams(canvass: Canvass, said: Sequence[Problem]) -> list[Problem]:
+    """Ask of the teams that a column names what is asked of teams' files, where their sheet showed nothing."""
+    named = [pile for result in canvass.results for pile in result.piles if len(pile.teams) > 1]
+    if all(is_told(pile, canvass, said) for pile in named):
+        return []
+    results = (
+        replace(one, piles=tuple(team for pile in one.piles for team in pile.teams.values() or (pile,)))
+        for one in canvass.results
+    )
+    teams = replace(canvass, results=tuple(results))
+    asked = chain(like_piles(teams), unlike_piles(teams), too_few_approvals(teams, said), other_columns(teams, said))
+    return [*islice((one for one in asked if one not in said), 1)]
 
 
 def _noted_on_the_roster(canvass: Canvass) -> Iterator[Problem]:

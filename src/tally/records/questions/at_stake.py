@@ -3,11 +3,20 @@
 from __future__ import annotations
 
 from collections import Counter
+from collections.abc import Sequence
 
-from tally.counting.canvass import ContestResult
+from tally.counting.canvass import Canvass, ContestResult, Pile
 from tally.domain.count import Count, ahead
+from tally.domain.problem import Problem
 
 Votes = Counter[int | str]
+
+_SLIPS = ("T322", "T875", "T876", "T880", "T881", "T883", "T888")
+
+
+def is_told(pile: Pile, canvass: Canvass, said: Sequence[Problem]) -> bool:
+    """Whether a slip was named in a pile already: one slip leaves several traces, and gets one message."""
+    return any(one.code in _SLIPS and one.place.startswith(pile.name) for one in (*canvass.remarks, *said))
 
 
 def votes_of(count: Count) -> Votes:

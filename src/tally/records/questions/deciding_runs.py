@@ -14,20 +14,14 @@ from tally.counting.slips.long_runs import long_runs
 from tally.domain.legend import Mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
-from tally.records.questions.at_stake import concerned, votes_of
-
-_TOLD = ("T322", "T875", "T876", "T880", "T881", "T883", "T888")
+from tally.records.questions.at_stake import concerned, is_told, votes_of
 
 
 def deciding_runs(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Problem]:
     """Ask about one run (T888) or leap (T880) of each contest, in a pile of which nothing like it has been `said`."""
-    told = [one.place for one in (*canvass.remarks, *said) if one.code in _TOLD]
     for result in canvass.results:
-        asked = (
-            one
-            for one in chain(_of_contest(result), _leaps(result))
-            if not any(place.startswith(one.place) for place in told)
-        )
+        told = {pile.name for pile in result.piles if pile.marks is not None and is_told(pile, canvass, said)}
+        asked = (one for one in chain(_of_contest(result), _leaps(result)) if one.place not in told)
         yield from islice(asked, 1)
 
 

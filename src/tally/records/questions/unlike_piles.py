@@ -18,7 +18,7 @@ from tally.domain.count import Count
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
-from tally.records.questions.at_stake import Votes, concerned, decided_by, votes_of
+from tally.records.questions.at_stake import Votes, concerned, decided_by, is_told, votes_of
 
 _MOST = 4096  # ballots that people would look through again
 _NEAR_THE_LINE = 4  # candidates whose figures may decide
@@ -41,10 +41,9 @@ def unlike_piles(canvass: Canvass) -> Iterator[Problem]:
 
 def too_few_approvals(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Problem]:
     """Ask about a pile that leaves too many seats unused (T880), where nothing that was `said` shows the place."""
-    told = [one.place for one in (*canvass.remarks, *said) if one.code in (*_TOLD, "T875", "T876", "T888")]
     for result in canvass.results:
         if (whole := result.count) and len(result.piles) > 1 and whole.ballots <= _MOST:
-            for pile in (pile for pile in result.piles if not any(place.startswith(pile.name) for place in told)):
+            for pile in (pile for pile in result.piles if not is_told(pile, canvass, said)):
                 yield from _undervotes(result, whole, pile)
 
 
@@ -87,19 +86,17 @@ def _exchanged(votes: Votes, here: Votes, one: int | str, other: int | str) -> V
 
 
 def _overvotes(result: ContestResult, whole: Count, pile: Pile) -> Iterator[Problem]:
-    """Ask where marks that slipped may have made overvotes; a pile that is mostly such was laid aside."""
+    """Ask where marks that slipped may have made overvotes; a pile that is nearly all such was laid aside."""
     here, everywhere = (count.invalid.get(VoidReason.OVERVOTE, 0) for count in (pile.count, whole))
-    many = everywhere < 2 * here < pile.count.ballots
-    if many and _is_beyond_chance(here, pile.count.ballots, everywhere, whole.ballots, len(result.piles)):
-        names = _within_reach(result, whole, here)
-        if names:
-            found = say(
-                "超选的{all}张票里有{count}张在这一摞，不像巧合；这关系到{names}是否当选",
-                all=everywhere,
-                count=here,
-                names=names,
-            )
-            yield warning("T880", pile.name, found, _REMEDY)
+    found = say("超选的{all}张票里有{count}张在这一摞", all=everywhere, count=here)
+    if not pile.seen and not here:  # a tally sheet seldom says why
+        here, everywhere = (count.ballots - count.valid for count in (pile.count, whole))
+        found = say("无效的{all}张票里有{count}张在这一摞", all=everywhere, count=here)
+    many = everywhere < 2 * here and 4 * here < (2 if _LAID_ASIDE.search(pile.name) else 3) * pile.count.ballots
+    odd = many and _is_beyond_chance(here, pile.count.ballots, everywhere, whole.ballots, len(result.piles))
+    if odd and (names := _within_reach(result, whole, here)):
+        found = say("{found}，不像巧合；这关系到{names}是否当选", found=found, names=names)
+        yield warning("T880", pile.name, found, _REMEDY)
 
 
 def _abstentions(result: ContestResult, whole: Count, pile: Pile) -> Iterator[Problem]:

@@ -11,7 +11,7 @@ from tally.counting.canvass import Canvass, ContestResult
 from tally.counting.slips.withheld import Why
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
-from tally.records.questions.at_stake import Votes, concerned, decided_by, votes_of
+from tally.records.questions.at_stake import Votes, concerned, decided_by, is_told, votes_of
 
 # Not all of these were approvals.
 _SINGLY = (Why.PADDED, Why.SKIPPED, Why.UNEXPLAINED, Why.BUNCHED, Why.CALLED_VALID, Why.PULLED_UP)
@@ -63,6 +63,25 @@ def withheld_approvals(canvass: Canvass) -> Iterator[Problem]:
         own = [Why.UNTYPED] if _approvals_left_out(canvass, result) else []
         own += [] if _spoilt_on_both(canvass, result) else [Why.SPOILT]
         yield from _withheld(result, votes_of(result.count), told + own) if result.count is not None else ()
+
+
+def short_ballots(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Problem]:
+    """Ask about short ballots that lie together and decide (T888), where no slip was `said` to be in their pile."""
+    for result, pile in ((one, pile) for one in canvass.results for pile in one.piles):
+        short = [one for one in pile.withheld if one.why == Why.SHORT]
+        if not short or result.count is None or is_told(pile, canvass, said):
+            continue
+        for who, ballots in Counter(who for one in short for who in one.people).items():
+            if names := decided_by(result, votes_of(result.count), Counter({who: ballots}), singly=True):
+                what = say(
+                    "这{count}张都少选了人，又都没有赞成{name}，别处却很少有少选的：可能漏录了",
+                    count=ballots,
+                    name=result.contest.candidates[who].name if isinstance(who, int) else who,
+                )
+                numbers = in_short([*dict.fromkeys(one.number for one in short if who in one.people)])
+                found = say("票号{numbers}：{what}；这关系到{names}是否当选", numbers=numbers, what=what, names=names)
+                yield warning("T888", pile.name, found, _LOOK_AGAIN)
+                break
 
 
 def _spoilt_on_both(canvass: Canvass, result: ContestResult) -> bool:

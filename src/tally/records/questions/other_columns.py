@@ -1,0 +1,73 @@
+"""Questions about ballots that seem typed under other headings (列序不同的一段), where that would decide a seat."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from itertools import islice
+from math import isqrt
+
+import numpy as np
+
+from tally.ballots.filled_down import MOST
+from tally.counting.canvass import Canvass, ContestResult, Pile
+from tally.counting.slips.rearranged import Figures, as_meant, rearranged
+from tally.domain.count import Count
+from tally.domain.legend import Mark
+from tally.domain.message import say
+from tally.domain.problem import Problem, warning
+from tally.records.questions.at_stake import concerned, decided_by, is_told, votes_of
+
+
+def other_columns(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Problem]:
+    """Ask about one pile of each contest, or a stretch of it (T880), where no slip was `said` to be in any."""
+    for result in canvass.results:
+        whole = result.count
+        if (
+            whole
+            and whole.candidates
+            and whole.ballots <= MOST
+            and not any(is_told(pile, canvass, said) for pile in result.piles)
+        ):
+            yield from islice(_of_contest(result, whole), 1)
+
+
+def _of_contest(result: ContestResult, whole: Count) -> Iterator[Problem]:
+    for pile, rows, typed, meant in _readings(result.piles, whole):
+        votes, more = votes_of(whole), meant - typed
+        mended = votes + Counter(dict(enumerate(more.tolist())))
+        # Of two columns with like figures nobody knows which was whose.
+        unsure = Counter(dict.fromkeys(np.flatnonzero(more).tolist(), 2 * isqrt(len(rows) or pile.count.valid)))
+        if names := concerned(result, votes, mended) or decided_by(result, mended, unsure, singly=True):
+            one, other = int(more.argmax()), int(more.argmin())
+            found = say(
+                "{one}得{less}票、{other}得{more}票，与其余的票相反：可能错了列，或录反了符号；这关系到{names}是否当选",
+                one=result.contest.candidates[one].name,
+                less=int(typed[one]),
+                other=result.contest.candidates[other].name,
+                more=int(typed[other]),
+                names=names,
+            )
+            if rows:
+                found = say("第{first}至{last}张里，{found}", first=rows.start + 1, last=rows.stop, found=found)
+            remedy = say("抽几张票对照表头和这几列；错位的，把列改正后重新计票；没有错的，不用改")
+            yield warning("T880", pile.name, found, remedy)
+
+
+def _readings(piles: Sequence[Pile], whole: Count) -> Iterator[tuple[Pile, range, Figures, Figures]]:
+    """Yield piles, then stretches of them, each with its approvals as they were typed and as they would fit."""
+    everywhere = _approvals(whole)
+    for pile in sorted(piles, key=lambda pile: pile.count.valid) if piles[1:] else ():
+        if (meant := as_meant(_approvals(pile.count), pile.count.valid, everywhere, whole.valid)) is not None:
+            yield pile, range(0), _approvals(pile.count), meant
+    for pile in piles:
+        if pile.marks is not None:
+            marks = pile.marks[: len(everywhere)]
+            approved, others = marks == int(Mark.APPROVE), everywhere - _approvals(pile.count)
+            total = whole.valid - pile.count.valid + marks.shape[1]
+            if found := rearranged(marks, others + approved.sum(axis=1), total):
+                yield pile, found[0], approved[:, found[0]].sum(axis=1), found[1]
+
+
+def _approvals(count: Count) -> Figures:
+    return np.array([who.approve for who in count.candidates], dtype=np.int64)

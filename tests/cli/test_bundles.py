@@ -93,3 +93,9 @@ def test_a_season_names_the_ballots_to_look_at(tmp_path: Path) -> None:
         ballots[at] = "○○○○"
     a_whole_folder(tmp_path / "甲镇", ballots)
     assert "先看这几张" in tally("count", "--all", ".", cwd=tmp_path).err
+
+
+def test_the_refusal_names_a_team_that_is_called_by_a_letter(tmp_path: Path) -> None:
+    sheets = {f"{team}组": figures(pile) for team, pile in zip("甲乙丁", PILES, strict=True)}
+    a_workbook(a_folder(tmp_path, present=160) / "b.xlsx", sheets)
+    assert "找不到“丙组”" in tally("count", "b.xlsx", cwd=tmp_path).err

@@ -139,10 +139,11 @@ def test_a_team_of_a_sheet_reversed(tmp_path: Path) -> None:
     assert "T881  ballots.xlsx › 党委委员 › 四组" in said(tmp_path, of_teams(reversed_at_the_end(mixed())))
 
 
-def test_a_team_of_a_sheet_with_a_mind_of_its_own(tmp_path: Path) -> None:
+def test_a_team_of_a_sheet_with_a_mind_of_its_own_is_asked_about_and_not_recorded(tmp_path: Path) -> None:
     ballots = mixed()
     ballots[111:] = (row[:6] + row[8] + row[7] + row[6] for row in ballots[111:])
-    assert is_quiet(said(tmp_path, of_teams(ballots)))
+    assert "T880  ballots.xlsx › 党委委员 › 四组" in said(tmp_path, of_teams(ballots))  # it decides a seat
+    assert "T880" not in (tmp_path / "out" / "result.json").read_text(encoding="utf-8")
 
 
 def test_a_team_of_a_sheet_copied(tmp_path: Path) -> None:

@@ -112,6 +112,7 @@ def skipped_numbers(election: Election, contest: Contest, piles: Sequence[Entere
         names = {PurePosixPath(part).stem for pile in piles for part in (*pile.name.split(" › "), *pile.teams)}
         several = piles[1:] or any(pile.teams[1:] for pile in piles)
         series = lacking_in_series(name for name in names if re.search(ONE_TEAM, name)) if several else []
+        series = series or lacking_by_letter(names)
         clue = say("找不到“{names}”；", names=_listed(series)) if series else NOTHING
         numbers = _gaps(election, piles, kept) if numbered else []
         clue = say("没有票号{numbers}；{more}", numbers=_listed(numbers), more=clue) if numbers else clue
@@ -237,7 +238,8 @@ def _clues(election: Election, contest: Contest, piles: Sequence[Entered], lacki
     beside = {file for file in ballot_files_beside(election, files) if called(file) not in known}
     names = {part for pile in piles for part in (*pile.name.split(" › "), *pile.teams)} - {contest.office}
     numbers = _gaps(election, piles, lacking, to_the_end=True)
-    series = lacking_in_series({PurePosixPath(name).stem for name in names | beside})
+    stems = {PurePosixPath(name).stem for name in names | beside}
+    series = lacking_in_series(stems) or lacking_by_letter(stems)
     more = say("找不到“{names}”；", names=_listed(series)) if series else NOTHING
     more = say("没有给出 {files}；{more}", files=_listed(sorted(beside)), more=more) if beside else more
     more = say("没有票号{numbers}；{more}", numbers=_listed(numbers), more=more) if numbers else more

@@ -221,7 +221,7 @@ def _count_batch(
     teams = _teams(election, batch, settled.batch)
     again = None if part else put_back(batch)
     if not part:
-        # Of one sheet's teams only reversed signs are told: delegations may well have other favourites.
+        # Of one sheet's teams only reversed signs are recorded: delegations may well have other favourites.
         unlike = exchange_problems(contest, [(team.name, team.count) for team in teams])
         problems += (
             [one for one in unlike if one.code == "T881"]

@@ -66,7 +66,7 @@ def _is_no_heap(marks: Marks, rows: range, meant: Figures, everywhere: Figures, 
     rest, others = everywhere - votes, total - size
     if not beside.size or not (_is_divided(meant, size) & _is_divided(rest, others)).any():
         return False
-    fallen = int(np.count_nonzero((10 * rest >= 9 * others) & (4 * (meant - votes) >= size)))
+    fallen = int(np.count_nonzero((8 * rest >= 7 * others) & (4 * (meant - votes) >= size)))
     risen = int(np.count_nonzero((10 * votes >= 9 * size) & (4 * (votes - meant) >= size)))
     keys = sum(map(is_sort_key, marks))
     if not (keys or in_heaps(own, 0, 2) or in_heaps(beside, 0, 2)):

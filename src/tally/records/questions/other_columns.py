@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from itertools import islice
-from math import isqrt
 
 import numpy as np
 
@@ -37,7 +36,7 @@ def _of_contest(result: ContestResult, whole: Count) -> Iterator[Problem]:
         votes, more = votes_of(whole), meant - typed
         mended = votes + Counter(dict(enumerate(more.tolist())))
         # Of two columns with like figures nobody knows which was whose.
-        unsure = Counter(dict.fromkeys(np.flatnonzero(more).tolist(), 2 * isqrt(len(rows) or pile.count.valid)))
+        unsure = Counter(dict.fromkeys(range(len(more)), (len(rows) or pile.count.valid) // 2))
         if names := concerned(result, votes, mended) or decided_by(result, mended, unsure, singly=True):
             one, other = int(more.argmax()), int(more.argmin())
             found = say(

@@ -38,6 +38,7 @@ from tally.ballots.unread_words import unread_words
 from tally.ballots.unused_text import Unused, beside_ballots, beside_figures
 from tally.ballots.void_pile import called_void
 from tally.ballots.which_layout import parts_of
+from tally.ballots.write_in_total import write_in_total
 from tally.domain.ballot import Batch, Marks
 from tally.domain.count import AnyPile, Tallied
 from tally.domain.election import Contest, Election
@@ -166,7 +167,7 @@ def read_sheet(
         headed = (part for part in parts if part.layout not in ("names", "exceptions", "long", "ranked"))
         reading.problems += (one for part in headed for one in two_names(grid, part.contest))
         reading.problems += requalified(grid, [part.contest for part in parts], election)
-        reading.problems += more_void(whole, piles, election)
+        reading.problems += (*more_void(whole, piles, election), *write_in_total(grid, piles))
         reading.problems += () if skip or any("张" in text for text in quoted) else other_number(whole, piles, election)
         reading.loose += () if skip else (*loose_figures(whole, piles, election), *short_of_its_name(whole, read))
         reading.problems += called_void(grid, (target.file.stem, target.file.parent.name), piles)
@@ -174,10 +175,12 @@ def read_sheet(
         reading.problems += of_guests(grid, target.file.stem, reading.piles[before:])
         if tallied := [pile for pile in reading.piles[before:] if isinstance(pile, Tallied)]:
             from tally.ballots.tally_doubts import tally_doubts
-            from tally.ballots.tally_margins import tally_margins
+            from tally.ballots.tally_margins import tally_margins, with_its_teams
 
             reading.problems += tally_doubts(grid, tallied, target.file)
             reading.problems += tally_margins(grid, tallied, election.contests)
+            if len(reading.piles) == before + 1:
+                reading.piles[-1] = with_its_teams(grid, tallied[0], election.contest(tallied[0].contest))
         if grid.formulas and any(pile.nth is not None for pile in read):
             from tally.ballots.worked_out import heaps_by_remainder
 

@@ -16,7 +16,7 @@ from tally.counting.slips.withheld import Withheld
 from tally.counting.stages import need_of, places_of, with_plenary
 from tally.counting.writeins import ineligible, is_confirmed
 from tally.domain.ballot import Marks, VoidReason
-from tally.domain.count import AnyPile, Count, Tallied
+from tally.domain.count import AnyPile, Count, Summed, Tallied
 from tally.domain.election import Contest, Election
 from tally.domain.frozen import frozen
 from tally.domain.message import say
@@ -56,6 +56,7 @@ class Pile:
     full: int | None = field(default=None, compare=False)  # ballots that choose as many as there are seats, or more
     teams: Mapping[str, Pile] = field(default_factory=dict, compare=False)  # its parts, as a column 组别 names them
     marks: Marks | None = field(default=None, compare=False)  # of its first ballots
+    summed: Summed = field(default_factory=dict, compare=False)
 
 
 @frozen

@@ -6,7 +6,7 @@ A piece goes to wherever it is counted and its count comes back; both are small 
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import replace
+from dataclasses import field, replace
 from functools import lru_cache
 from pathlib import Path
 from platform import node
@@ -36,7 +36,7 @@ from tally.counting.slips.twin_columns import told_of_twins
 from tally.counting.slips.unlike_rows import told_of_askew
 from tally.counting.slips.withheld import OF_A_RUN, Withheld, full_ballots, withheld
 from tally.domain.ballot import Batch
-from tally.domain.count import AnyPile, Count, Tallied
+from tally.domain.count import AnyPile, Count, Summed, Tallied
 from tally.domain.election import Contest, Election, InputFile
 from tally.domain.frozen import frozen
 from tally.domain.problem import Problem, Problems, place
@@ -77,6 +77,7 @@ class PileCount:
     columns: tuple[int, ...] = ()  # of each candidate, where the sheet has one for each
     full: int | None = None  # ballots that choose as many as there are seats, or more, where they were seen whole
     teams: tuple[PileCount, ...] = ()  # its parts by the column 组别, to be compared and never added
+    summed: Summed = field(default_factory=dict)
 
 
 @frozen(eq=False)
@@ -145,7 +146,15 @@ def _count(election: Election, piece: Piece, skip: frozenset[str], rulings: Sequ
         if isinstance(pile, Tallied):
             lines = of_figures(pile, election.contest(pile.contest))
             counted = PileCount(
-                pile.contest, pile.name, pile.count, pile.ballots, Numbers(), seen=False, team=pile.team, columns=lines
+                pile.contest,
+                pile.name,
+                pile.count,
+                pile.ballots,
+                Numbers(),
+                seen=False,
+                team=pile.team,
+                columns=lines,
+                summed=pile.summed,
             )
         else:
             listed = [text for _, text in pile.typed_numbers() if text]

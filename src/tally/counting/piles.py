@@ -102,7 +102,18 @@ class Counted:
 def as_pile(pile: PileCount) -> Pile:
     """Return what a canvass keeps of a pile."""
     teams, marks = {team.team: as_pile(team) for team in pile.teams}, pile.patterns.marks
-    return Pile(pile.name, pile.count, pile.seen, pile.numbers, pile.withheld, pile.columns, pile.full, teams, marks)
+    return Pile(
+        pile.name,
+        pile.count,
+        pile.seen,
+        pile.numbers,
+        pile.withheld,
+        pile.columns,
+        pile.full,
+        teams,
+        marks,
+        pile.summed,
+    )
 
 
 def read_piles(

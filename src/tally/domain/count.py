@@ -12,6 +12,9 @@ from tally.domain.frozen import frozen
 K = TypeVar("K")
 
 
+Summed = Mapping[str, tuple[int, ...]]  # the approvals of each team of which a summary (汇总表) is the sum
+
+
 @frozen
 class CandidateCount:
     """One candidate's four figures over the valid ballots: 赞成, 不赞成, 弃权, 部分无效."""
@@ -126,6 +129,7 @@ class Tallied:
     count: Count
     team: str = ""
     places: Mapping[tuple[str, str], str] = field(default_factory=dict)
+    summed: Summed = field(default_factory=dict)
 
     @property
     def ballots(self) -> int:

@@ -33,6 +33,8 @@ SCHEMA = 1
 OF_THE_PLACE = ("T122", "T279")  # of its settings and candidate list: those at the merge may be older
 SUFFIX = ".partial.json"
 _UNTOLD = {
+    "summed": {},
+    "teams": [],
     "withheld": [],
     "columns": [],
     "approvals": "",
@@ -200,6 +202,8 @@ def _pile(pile: PileCount, rulings: tuple[Ruling, ...]) -> dict[str, Any]:
         "withheld": [{**asdict(one), "why": int(one.why), "people": [*one.people]} for one in pile.withheld],
         "columns": [*pile.columns],
         "full": pile.full,
+        "summed": {team: [*votes] for team, votes in pile.summed.items()},
+        "teams": [_pile(team, rulings) for team in pile.teams] if pile.teams[1:] else [],
     }
 
 
@@ -288,6 +292,8 @@ def _pile_count(contest: str, pile: dict[str, Any], rulings: tuple[Ruling, ...])
         withheld=tuple(Withheld(one["why"], one["number"], (*one["people"],)) for one in pile["withheld"]),
         columns=tuple(pile["columns"][: len(count.candidates)]),
         full=pile["full"],
+        summed={team: tuple(votes) for team, votes in pile["summed"].items()},
+        teams=tuple(_pile_count(contest, team, rulings) for team in pile["teams"]),
     )
 
 

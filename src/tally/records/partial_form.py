@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable
+from itertools import chain
 from types import NoneType
 from typing import Any
 
@@ -65,7 +66,7 @@ def _entry(value: object) -> bool:
     return value in ("single", "double", "scanned")
 
 
-_PILE: Form = {
+_TEAM: dict[str, Form] = {
     "name": str,
     "ballots": _whole,
     "ballots_seen": bool,
@@ -90,7 +91,10 @@ _PILE: Form = {
     "withheld": [{"why": _whole, "number": str, "people": [(str, _whole)]}],
     "columns": [_whole],
     "full": (_whole, NoneType),
+    "summed": {str: [_whole]},
+    "teams": lambda value: value == [],
 }
+_PILE: Form = {**_TEAM, "teams": [_TEAM]}
 PARTIAL: Form = {
     **dict.fromkeys(("kind", "place", "title", "rules", "identity", "check_code"), str),
     "entry": _entry,
@@ -115,9 +119,23 @@ def adds_up(values: dict[str, Any]) -> bool:
     files = sum(file["ballots"] or 0 for file in values["inputs"] if file["role"] == "ballots")
     once = len({contest["id"] for contest in values["contests"]}) == len(values["contests"])
     every = once and files == sum(pile["ballots"] for pile in piles)
+    piles += [team for pile in piles for team in pile["teams"]]
     return every and all(
-        holds(pile) for pile in piles for holds in (_is_numbered, _has_patterns, _has_cells, _names_its_own)
+        holds(pile)
+        for pile in piles
+        for holds in (_is_numbered, _has_patterns, _has_cells, _names_its_own, _is_their_sum)
     )
+
+
+def _is_their_sum(pile: dict[str, Any]) -> bool:
+    """Whether the teams of a pile, by a column of its rows or in the columns of a summary, come to its figures."""
+
+    def figures(one: dict[str, Any]) -> list[int]:
+        return [one["ballots"], one["valid"], *chain(*one["candidates"])]
+
+    approvals = [own[0] for own in pile["candidates"]]
+    sums = ([*map(figures, pile["teams"])], figures(pile)), (pile["summed"].values(), approvals)
+    return all([*map(sum, zip(*parts, strict=True))] == whole for parts, whole in sums if parts)
 
 
 def _has_patterns(pile: dict[str, Any]) -> bool:

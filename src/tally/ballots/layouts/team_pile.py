@@ -220,6 +220,7 @@ def _labelled(grid: Grid, block: Block, kind: str) -> tuple[int, str] | Problem:
                 continue  # the number of a team to the left
             start = max(column + 1, first)
             next_to = next((at for at in range(start, last + 1) if texts[at].strip()), column)
+            next_to = _of_all_teams(texts, next_to, block)
             beside = texts[next_to].strip() if next_to > column else ""
             if (row, start) in grid.flaws and grid.flaws[row, start].lost:
                 return _not_a_number(grid, row, start, say("错误值或没有结果的公式"))
@@ -235,6 +236,13 @@ def _labelled(grid: Grid, block: Block, kind: str) -> tuple[int, str] | Problem:
         found = say("分不清哪一个“{label}”张数是这一组的", label=label)
         remedy = say("各组的领回、有效、无效都写在候选人的上面，或都写在下面")
     return error("T372", grid.place(block.row), found, remedy, "I4")
+
+
+def _of_all_teams(texts: Sequence[str], first: int, block: Block) -> int:
+    """Return the column of the approvals where it has the sum of teams' numbers from the `first` on; else that."""
+    numbers = [text.strip() for text in texts[first : block.columns["approve"] + 1]]
+    plain = len(numbers) > 2 and all(text.isdecimal() and len(text) < 10 for text in numbers)
+    return block.columns["approve"] if plain and sum(map(int, numbers)) == 2 * int(numbers[-1]) else first
 
 
 def _how_general(texts: Sequence[str], kind: str) -> tuple[bool, bool]:

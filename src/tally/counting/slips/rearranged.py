@@ -92,7 +92,7 @@ def _readings(
     votes, sizes, rest = votes[far], sizes[far], everywhere - votes[far]
     ranks = np.argsort(np.argsort(rest, kind="stable"), kind="stable")
     # Rows that slid to the left have lost their first column, and leave the last one empty.
-    slid = np.hstack([rest[:, :1] * sizes // (total - sizes), votes[:, :-1]])
+    slid = np.hstack([rest[:, :1] * sizes // np.maximum(total - sizes, 1), votes[:, :-1]])
     slid = np.where(votes[:, -1:] == 0, slid, votes)
     readings = np.array([np.take_along_axis(np.sort(votes), ranks, axis=1), sizes - votes, slid])
     left = _squares(readings, sizes, rest, total).sum(axis=2)

@@ -85,9 +85,8 @@ def find_copies(parts: Sequence[Mapping[str, Patterns]]) -> list[Copy]:
         if evidence >= SAID:
             copies.append(Copy(first, second, max(alike for _, alike in found), evidence))
     known = {(copy.first, copy.second): copy for copy in copies}
-    for copy in (*_sorted_anew(parts, pairs), *(Copy(*found, SAID) for found in too_alike(parts))):
-        known.setdefault((copy.first, copy.second), copy)
-    for copy in _in_the_same_rows(parts, pairs) if len(parts) <= TEAMS else ():
+    dealt = (Copy(one, other, alike, REFUSED if certain else SAID) for one, other, alike, certain in too_alike(parts))
+    for copy in (*_sorted_anew(parts, pairs), *dealt, *_in_the_same_rows(parts, pairs)):
         if copy.certain > known.setdefault((copy.first, copy.second), copy).certain:
             known[copy.first, copy.second] = copy
     return [*known.values()]
@@ -95,7 +94,7 @@ def find_copies(parts: Sequence[Mapping[str, Patterns]]) -> list[Copy]:
 
 def _in_the_same_rows(parts: Sequence[Mapping[str, Patterns]], pairs: int) -> Iterator[Copy]:
     """Yield parts that agree row for row: in one contest, or in all, a row of each taken for one ballot."""
-    for (first, one), (second, other) in combinations(enumerate(parts), 2):
+    for (first, one), (second, other) in combinations(enumerate(parts), 2) if len(parts) <= TEAMS else ():
         views = [(one[contest].order, other[contest].order) for contest in sorted({*one} & {*other})]
         if len(views) > 1:
             rows = min(len(order) for view in views for order in view)

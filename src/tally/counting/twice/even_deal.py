@@ -19,15 +19,17 @@ from tally.counting.patterns import KEPT, Order, Patterns
 MOST_CHANGED = 16  # ballots of a pile without their like in the other; the work grows with the cube
 TEAMS = 24  # a hall has no more
 _ONCE_IN = 3_000  # a third of the limit for what is said
-_BY_THEMSELVES = 100
+_REFUSED = 1_000_000
+_BY_THEMSELVES, _OF_ONE_MIND = 100, 1_000  # once in so many deals between the two: to be said, to be refused
 _NEARLY, _SMALL, _HALL = 3, 60, 1_000  # ballots changed, in a pile, in all; longer piles tell by themselves
 
 
-def too_alike(parts: Sequence[Mapping[str, Patterns]]) -> Iterator[tuple[int, int, int]]:
-    """Yield pairs of a hall's few parts, by index, and how many of their ballots of a contest are alike beyond chance.
-    They are never refused for this alone."""
+def too_alike(parts: Sequence[Mapping[str, Patterns]]) -> Iterator[tuple[int, int, int, bool]]:
+    """Yield pairs of a hall's few parts, by index, and how many of their ballots of a contest are alike beyond chance;
+    and whether that is certain: once in a million by the whole count, and rare between two teams of one mind too."""
     contests = sorted({contest for part in parts for contest in part}) if 1 < len(parts) <= TEAMS else []
-    once_in = _ONCE_IN * comb(len(parts), 2) * len(contests)
+    tries = comb(len(parts), 2) * len(contests)
+    once_in = _ONCE_IN * tries
     for contest in contests:
         piles = {
             at: part[contest].order
@@ -38,12 +40,13 @@ def too_alike(parts: Sequence[Mapping[str, Patterns]]) -> Iterator[tuple[int, in
             alike, ways, all_ = dealt_alike(one, other)
             found = [(alike, ways, all_)]
             # Two teams of one mind are too alike for the whole count, but not for a deal between the two.
-            if _BY_THEMSELVES * ways < all_ <= once_in * ways:
+            if _BY_THEMSELVES * ways < all_:
                 found.append(dealt_from_all(one, other, np.concatenate([*piles.values()])))
+            certain = _OF_ONE_MIND * ways < all_ and any(_REFUSED * tries * some < deals for _, some, deals in found)
             alike, ways, all_ = alike_in_place(one, other)
             if _ONCE_IN * once_in * ways < all_ and _is_mixed(one) and _is_mixed(other):
                 found.append((alike, ways, all_))
-            yield from [(first, second, alike) for alike, ways, all_ in found if once_in * ways < all_][:1]
+            yield from [(first, second, alike, certain) for alike, ways, all_ in found if once_in * ways < all_][:1]
 
 
 def _is_mixed(order: Order) -> bool:

@@ -38,13 +38,14 @@ def ballots_given_twice(election: Election, piles: Piles) -> list[Problem]:
     problems += _same_figures(election, piles, [*parts.values()], copies)
     alone = {name: part for name, part in parts.items() if not _is_distinct(election, name)}
     problems += in_one_pile(election, alone, piles)
+    refused = any(one.severity is Severity.ERROR for one in problems)
     return (
-        problems
+        ([] if refused else _twice_by_approvals(election, parts))
+        or problems
         or _of_teams(election, piles)
         or _of_one_name(election, piles)
         or in_any_rows(election, alone, len(piles))
         or _put_back(election, alone, piles)
-        or _twice_by_approvals(election, parts)
     )
 
 
@@ -88,7 +89,7 @@ def _any_sorted(parts: Parts) -> bool:
 
 
 def _twice_by_approvals(election: Election, parts: Parts) -> list[Problem]:
-    """Warn of ballots that stand twice, once without their ×, where a good part of a hall's ballots has none.
+    """Refuse ballots that stand twice, once without their ×, where a good part of a hall's ballots has none.
 
     This second look has next to no share of the limit for what is said: only what can be no chance is looked for.
     """
@@ -102,7 +103,7 @@ def _twice_by_approvals(election: Election, parts: Parts) -> list[Problem]:
     for name, part in plain.items():
         for pile in part.values() if not _is_distinct(election, name) else ():
             certain += pasted(election, name, pile)
-    return [warning(COPY, one.place, say("只看赞成：{found}", found=one.found), one.remedy) for one in certain]
+    return [error(COPY, one.place, say("只看赞成：{found}", found=one.found), one.remedy) for one in certain]
 
 
 def _by_numbers(election: Election, parts: Parts) -> list[Copy]:

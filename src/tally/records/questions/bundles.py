@@ -3,25 +3,27 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from itertools import chain, combinations, islice, pairwise
+from itertools import chain, combinations, islice, pairwise, permutations
 
+from tally.ballots.other_team import teams_named
 from tally.counting.canvass import Canvass, Pile
 from tally.counting.missing import gaps
 from tally.counting.twice.even_deal import TEAMS
 from tally.domain.message import say
-from tally.domain.problem import Problem, warning
+from tally.domain.problem import Problem, place, warning
 from tally.domain.regex import regex
 from tally.records.questions.at_stake import is_told
 
 _RANGE = regex(r"(?<![\d-])(\d{1,4})号?\s*[-—–~～至到_]+\s*(\d{1,4})(?![\d-])")
 _A_PILE = 10  # ballots
+_TELLING = 3  # different figures, which two honest teams may share
 _SET_ASIDE = 3  # ballots that a pile may lack of the range in its name
 _LOOK_FOR_THEM = say("对照选票查找漏录的票，核对实到人数和收回张数")
 
 
 def bundles(canvass: Canvass, said: Sequence[Problem], *, trial: bool) -> Iterator[Problem]:
     """Ask once where piles overlap (T322) or leave a gap (T872). In a `trial` no number collected says so."""
-    asks = (_overlapping, _with_a_gap, _heap_missing, _running_totals, _subtotal) if trial else (_overlapping,)
+    asks = (_overlapping, _in_a_summary, _subtotal, *((_with_a_gap, _heap_missing, _running_totals) if trial else ()))
     contests = (result.piles for result in canvass.results if len(result.piles) <= TEAMS)
     untold = (piles for piles in contests if not any(is_told(pile, canvass, said) for pile in piles))
     return islice(chain.from_iterable(ask(piles) for piles in untold for ask in asks), 1)
@@ -43,6 +45,18 @@ def _overlapping(piles: Sequence[Pile]) -> Iterator[Problem]:
         if first < end:
             found = say("按名称，票号{numbers}在 {first} 里也有", numbers=f"{first}—{min(end, last)}", first=one.name)
             yield warning("T322", other.name, found, say("核对是不是同一摞票录了两遍；是两摞的，不用改"))
+
+
+def _in_a_summary(piles: Sequence[Pile]) -> Iterator[Problem]:
+    """Ask about a pile that another one has among its teams: by the name, or by a column with its approvals."""
+    for summary, pile in permutations(piles, 2):
+        votes, called = tuple(who.approve for who in pile.count.candidates), teams_named(pile.name)
+        inside = teams_named(" ".join((*summary.summed, summary.name.rpartition("/")[2])))
+        named = len(called) == 1 and called < inside and not summary.seen and summary.count.ballots > pile.count.ballots
+        columns = {"": votes} | {team: own for team, own in pile.summed.items() if len({*own}) > _TELLING}
+        for team in (team for team, own in columns.items() if any(own) and (named or own in summary.summed.values())):
+            found = say("按名称或票数，这一摞在 {first} 里已经算过；两份都已计入", first=summary.name)
+            yield warning("T322", place(pile.name, team), found, say("核对是不是同一摞票录了两遍；是两摞的，不用改"))
 
 
 def _with_a_gap(piles: Sequence[Pile]) -> Iterator[Problem]:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from itertools import islice
 
 import numpy as np
@@ -14,7 +15,7 @@ from tally.counting.slips.rearranged import Figures, as_meant, rearranged
 from tally.domain.count import Count
 from tally.domain.legend import Mark
 from tally.domain.message import say
-from tally.domain.problem import Problem, warning
+from tally.domain.problem import Problem, place, warning
 from tally.records.questions.at_stake import concerned, decided_by, is_told, votes_of
 
 
@@ -36,7 +37,7 @@ def _of_contest(result: ContestResult, whole: Count) -> Iterator[Problem]:
         votes, more = votes_of(whole), meant - typed
         mended = votes + Counter(dict(enumerate(more.tolist())))
         # Of two columns with like figures nobody knows which was whose.
-        unsure = Counter(dict.fromkeys(range(len(more)), (len(rows) or pile.count.valid) // 2))
+        unsure = Counter[int | str](dict.fromkeys(range(len(more)), (len(rows) or pile.count.valid) // 2))
         if names := concerned(result, votes, mended) or decided_by(result, mended, unsure, singly=True):
             one, other = int(more.argmax()), int(more.argmin())
             found = say(
@@ -60,6 +61,11 @@ def _readings(piles: Sequence[Pile], whole: Count) -> Iterator[tuple[Pile, range
         if (meant := as_meant(_approvals(pile.count), pile.count.valid, everywhere, whole.valid)) is not None:
             yield pile, range(0), _approvals(pile.count), meant
     for pile in piles:
+        best = sum(map(max, pile.summed.values())) or 1  # a team's best figure stands for its size
+        for team, votes in pile.summed.items():
+            size = max(votes) * max(pile.count.valid, best) // best
+            if (meant := as_meant(np.array(votes), size, everywhere, whole.valid)) is not None:
+                yield replace(pile, name=place(pile.name, team)), range(0), np.array(votes), meant
         if pile.marks is not None:
             marks = pile.marks[: len(everywhere)]
             approved, others = marks == int(Mark.APPROVE), everywhere - _approvals(pile.count)

@@ -9,6 +9,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
+from itertools import chain, islice
 from math import comb
 
 from tally.counting.canvass import Canvass, ContestResult, Pile
@@ -42,9 +43,9 @@ def unlike_piles(canvass: Canvass) -> Iterator[Problem]:
 def too_few_approvals(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Problem]:
     """Ask about a pile that leaves too many seats unused (T880), where nothing that was `said` shows the place."""
     for result in canvass.results:
-        if (whole := result.count) and len(result.piles) > 1 and whole.ballots <= _MOST:
+        if (whole := result.count) and whole.ballots <= _MOST:
             for pile in (pile for pile in result.piles if not is_told(pile, canvass, said)):
-                yield from _undervotes(result, whole, pile)
+                yield from islice(chain(_undervotes(result, whole, pile), _line_reversed(result, whole, pile)), 1)
 
 
 def _approvals(result: ContestResult, whole: Count, pile: Pile) -> Iterator[Problem]:
@@ -100,10 +101,13 @@ def _overvotes(result: ContestResult, whole: Count, pile: Pile) -> Iterator[Prob
 
 
 def _abstentions(result: ContestResult, whole: Count, pile: Pile) -> Iterator[Problem]:
-    """Ask where most of a pile has nothing for somebody: empty cells are so rare that a handful of ballots tells."""
+    """Ask where most of a pile has nothing for somebody, or some ballots for him alone while seats stay unused: empty
+    cells are so rare that a handful of ballots tells."""
     own, tries = pile.count.valid, _NEAR_THE_LINE * len(result.piles)
+    empty, unused = sum(who.abstain for who in pile.count.candidates), _unused(result, pile.count)
     for at, (here, everywhere) in enumerate(zip(pile.count.candidates, whole.candidates, strict=True)):
-        many = 2 * here.abstain >= max(own, everywhere.abstain) and not _LAID_ASIDE.search(pile.name)
+        alone = 3 * here.abstain > 2 * empty and here.abstain <= 2 * unused
+        many = 2 * here.abstain >= max(0 if alone else own, everywhere.abstain) and not _LAID_ASIDE.search(pile.name)
         odd = many and _is_beyond_chance(here.abstain, own, everywhere.abstain, whole.valid, tries)
         if odd and (names := decided_by(result, votes_of(whole), Counter({at: here.abstain}), singly=True)):
             found = say(
@@ -119,7 +123,9 @@ def _abstentions(result: ContestResult, whole: Count, pile: Pile) -> Iterator[Pr
 def _undervotes(result: ContestResult, whole: Count, pile: Pile) -> Iterator[Problem]:
     """Ask where the votes that nobody got are nearly all of one pile: its approvals add up to too few."""
     seats, own = result.contest.seats, pile.count
-    unused, everywhere = (seats * count.valid - votes_of(count).total() for count in (own, whole))
+    unused, everywhere = _unused(result, own), _unused(result, whole)
+    if own.valid == whole.valid:
+        return
     withheld = [own.valid - who.approve for who in own.candidates]
 
     def may_leave(ballots: int) -> int:
@@ -139,6 +145,30 @@ def _undervotes(result: ContestResult, whole: Count, pile: Pile) -> Iterator[Pro
             names=names,
         )
         yield warning("T880", pile.name, found, _REMEDY)
+
+
+def _line_reversed(result: ContestResult, whole: Count, pile: Pile) -> Iterator[Problem]:
+    """Ask where a tally sheet would add up as the others do, or nearly to the full, if one person's approvals and
+    votes against changed places."""
+    own, unused, others = pile.count.valid, _unused(result, pile.count), whole.valid - pile.count.valid
+    usual = (_unused(result, whole) - unused) * own // max(others, 1)
+    for at, who in enumerate(() if pile.seen or result.contest.seats < 2 else pile.count.candidates):
+        more = who.oppose - who.approve
+        fits = max(_A_PILE, 3 * usual, 0 if others else own // 3) < more <= unused <= more + 2 * usual + more // 8
+        if fits and (names := decided_by(result, votes_of(whole), Counter({at: more}), singly=True)):
+            found = say(
+                "赞成票比选满少{unused}票，{name}的不赞成又比赞成多{more}票：两个数可能写反了；这关系到{names}是否当选",
+                unused=unused,
+                name=result.contest.candidates[at].name,
+                more=more,
+                names=names,
+            )
+            yield warning("T880", pile.name, found, say("对照签了字的计票单，改正抄错的数"))
+
+
+def _unused(result: ContestResult, count: Count) -> int:
+    """Return how many more approvals the valid ballots might have given."""
+    return result.contest.seats * count.valid - votes_of(count).total()
 
 
 def _all_void(result: ContestResult, whole: Count, pile: Pile) -> Iterator[Problem]:

@@ -10,16 +10,19 @@ from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.records.questions.at_stake import Votes, decided_by, votes_of
 
+_A_HEAP, _SELDOM = 8, 14  # ballots, and one in so many
 _FAR_MORE = 4  # times anybody else's abstentions
 
 
 def unsettled_figures(canvass: Canvass) -> Iterator[Problem]:
     """Warn (T888) of marks that a team could not read, which on single ballots would go to the scrutineers, and of
     abstentions that seem to have changed places with the approvals."""
+    lacking = any(one.code == "T872" for one in canvass.remarks)
     for result in canvass.results:
         if result.count and (sheets := [pile for pile in result.piles if not pile.seen]):
             votes = votes_of(result.count)
             yield from _unread(result, votes, sheets)
+            yield from _made_up(result, votes, sheets[0]) if len(result.piles) == 1 and not lacking else ()
             yield from _swapped(result, votes, sheets[0]) if len(result.piles) == 1 else ()  # several are compared
 
 
@@ -31,6 +34,21 @@ def _unread(result: ContestResult, votes: Votes, sheets: list[Pile]) -> Iterator
         found = say("计票单上有无法辨认、部分无效的格，没有算作赞成；这关系到{names}是否当选", names=names)
         remedy = say("请监票人看这几张票：认定为赞成的，改正计票单；已经看过的，不用改")
         yield warning("T888", next(name for name, unclear in piles.items() if +unclear), found, remedy)
+
+
+def _made_up(result: ContestResult, votes: Votes, sheet: Pile) -> Iterator[Problem]:
+    """Ask where many ballots give nothing to anybody: a heap that nobody called out ends there when sums are made to
+    come out."""
+    count = sheet.count
+    blank = min(who.abstain for who in count.candidates) if len(count.candidates) > 2 else 0
+    for ballots, what in (
+        (blank, say("每个人都至少有{count}票弃权", count=blank)),
+        (count.ballots - count.valid, say("无效票有{count}张", count=count.ballots - count.valid)),
+    ):
+        many = ballots >= max(_A_HEAP, count.ballots // _SELDOM)
+        if many and (names := decided_by(result, votes, Counter(dict.fromkeys(votes, ballots)), singly=True)):
+            found = say("{what}，多得少见：可能有一摞没有唱到；这关系到{names}是否当选", what=what, names=names)
+            yield warning("T888", sheet.name, found, say("数一数空白票和无效票；张数相符的，不用改"))
 
 
 def _swapped(result: ContestResult, votes: Votes, sheet: Pile) -> Iterator[Problem]:

@@ -1,0 +1,103 @@
+"""Tally sheets and summaries (汇总表) whose figures pass every identity, and still show a slip."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from pathlib import Path
+
+import pytest
+
+from building import a_folder, a_workbook
+from running import tally
+
+pytestmark = pytest.mark.long
+
+NAMES = ("马立春", "王小满", "孙惊蛰", "何秋分", "陈大雪", "郑小暑")
+ONE, TWO, THREE = (38, 37, 35, 26, 17, 7), (36, 38, 34, 20, 23, 9), (37, 35, 36, 21, 24, 7)  # of 40 full ballots
+TEAMS = {"一组": ONE, "二组": TWO, "三组": THREE}
+Rows = list[Sequence[object]]
+
+
+def sheet(teams: Mapping[str, Sequence[int]], valid: int = 0, abstain: Sequence[int] = (0,) * 6, void: int = 0) -> Rows:
+    valid, several = valid or 40 * len(teams), len(teams) > 1
+    rows: Rows = [("领回", valid + void), ("有效", valid), ("无效", void)]
+    rows.append(("姓名", *[*teams] * several, "赞成", "不赞成", "弃权"))
+    for name, none, *own in zip(NAMES, abstain, *teams.values(), strict=True):
+        rows.append((name, *own * several, sum(own), valid - sum(own) - none, none))
+    return rows
+
+
+def said(folder: Path, files: Mapping[str, Rows], present: int = 120, *, merged: bool = False) -> str:
+    a_folder(folder, names=NAMES, seats=4, present=present)
+    paths = [a_workbook(folder / f"{name}.xlsx", {"党委委员": rows}).name for name, rows in files.items()]
+    for name in files if merged else ():
+        tally("count", f"{name}.xlsx", "--partial", "--place", name, cwd=folder)
+    run = tally(*(("merge", *folder.glob("out/*.partial.json")) if merged else ("count", *paths)), cwd=folder)
+    assert run.status != 1, run.err
+    return run.err
+
+
+def test_an_honest_summary_with_each_teams_numbers(tmp_path: Path) -> None:
+    numbers = [("领回", 40, 40, 40, 120), ("有效", 40, 40, 40, 120), ("无效", 0, 0, 0, 0)]
+    rows = [*sheet(TEAMS)[3:], *numbers, (), ("经核对，以上录入与原票一致。",)]
+    assert said(tmp_path, {"b": rows}).count("注意") == 1  # that no single ballots were seen
+
+
+@pytest.mark.parametrize(
+    ("votes", "abstain", "words"), [(14, 0, "两个数可能写反了"), (16, 10, "对何秋分弃权的10张票里有10张"), (26, 0, "")]
+)
+def test_one_line_of_a_teams_sheet(votes: int, abstain: int, words: str, tmp_path: Path) -> None:
+    first = sheet({"": (*ONE[:3], votes, *ONE[4:])}, abstain=(0, 0, 0, abstain, 0, 0))
+    told = said(tmp_path, {"一组": first, "二组": sheet({"": TWO}), "三组": sheet({"": THREE})})
+    assert words in told if words else "T880" not in told
+
+
+@pytest.mark.parametrize(
+    ("teams", "words"),
+    [
+        ({"一组": (38, 37, 35, 26, 23, 7), "二组": (36, 40, 34, 20, 20, 4)}, "共166票，40张有效票投不出"),
+        ({"一组": (40, 37, 33, 16, 17, 7)}, "共150票，比选满少10票"),
+        ({"一组": (38, 37, 35, 7, 17, 26)}, "T880"),
+        ({"三组": (0,) * 6}, "“三组”一列没有票数"),
+    ],
+)
+def test_one_column_of_a_summary(teams: Mapping[str, Sequence[int]], words: str, tmp_path: Path) -> None:
+    assert words in said(tmp_path, {"b": sheet({**TEAMS, **teams})})
+
+
+def test_sums_of_pages_and_of_somebody_written_in(tmp_path: Path) -> None:
+    pages = sheet({f"第{at}页": own for at, own in enumerate(TEAMS.values(), 1)})
+    pages[7] = ("何秋分", 26, 20, 21, 57, 63, 0)
+    assert "合计写的是57，各组之和是67" in said(tmp_path / "a", {"b": pages})
+    rows = [*sheet({team: (*own[:5], 0) for team, own in TEAMS.items()}), ("另选他人",), ("钱夏至", 7, 9, 7, 13)]
+    assert "合计写的是13，各组之和是23" in said(tmp_path / "b", {"b": rows})
+
+
+@pytest.mark.parametrize("merged", [False, True])
+@pytest.mark.parametrize(
+    ("name", "votes", "twice"), [("三组", TWO, True), ("二组", THREE, True), ("三组", THREE, False)]
+)
+def test_a_team_beside_a_summary(name: str, votes: Sequence[int], twice: bool, merged: bool, tmp_path: Path) -> None:
+    files = {"东片": sheet({"一组": ONE, "二组": TWO}), name: sheet({"": votes})}
+    assert ("已经算过" in said(tmp_path, files, merged=merged)) == twice
+
+
+@pytest.mark.parametrize(("blank", "void", "asked"), [(12, 0, True), (0, 12, True), (3, 4, False)])
+def test_a_heap_that_nobody_called_out(blank: int, void: int, asked: bool, tmp_path: Path) -> None:
+    rows = sheet({"": (111, 110, 105, 69, 67, 18)}, 120 + blank, (blank,) * 6, void)
+    assert ("没有唱到" in said(tmp_path, {"b": rows}, 120 + blank + void)) == asked
+
+
+@pytest.mark.parametrize("noted", [6, 8, 10])
+def test_a_total_under_the_names_written_in(noted: int, tmp_path: Path) -> None:
+    ballots = [(*"○○○×××", "钱夏至", "○")] * 8 + [(*"○○○○××",)] * 12
+    head, total = ("票号", *NAMES, "另选他人1", "另选他人1符号"), ("合计", 20, 20, 20, 12, 0, 0, "", noted)
+    told = said(tmp_path, {"b": [head, *((at, *one) for at, one in enumerate(ballots, 1)), total]}, 20)
+    assert (f"这里另选他人是{noted}票，录入的是8票" in told) == (noted != 8)
+
+
+def test_the_teams_of_a_place_are_still_teams_at_the_merge(tmp_path: Path) -> None:
+    head, mine, other = ("组别", *NAMES, "张数"), "○○○○××", "○○○×○×"
+    east = [head, ("一组", *mine, 24), ("一组", *other, 16), ("二组", *other, 20)]
+    west = [head, ("三组", *mine, 33), ("三组", *other, 27)]
+    assert "T880  东.xlsx › 党委委员 › 二组" in said(tmp_path, {"东": [*east], "西": [*west]}, merged=True)

@@ -13,7 +13,7 @@ SENTENCES := src/tally/messages/locale/en/LC_MESSAGES/tally
 # Where the environment forbids compiled modules, every process that a test starts would compile the program again.
 export PYTHONDONTWRITEBYTECODE :=
 
-.PHONY: demo demo-all test long explore check bench renew recounts scans proofs flips broken fuzz lock audit release coverage clean mutate copies kit
+.PHONY: demo demo-all test long explore check bench renew recounts scans proofs flips broken fuzz lock audit release coverage clean mutate copies slips kit
 
 $(READY): pyproject.toml
 	$(MAKER) -m venv $(VENV)
@@ -89,6 +89,10 @@ recounts: $(READY)
 
 copies: $(READY)
 	$(BIN)/python tests/trust/copied_piles.py 10000
+
+slips: $(READY)
+	$(BIN)/python tests/trust/slips.py 5
+	$(BIN)/python tests/trust/slips.py 5 half
 
 SHEETS ?= 3000
 scans: $(READY)

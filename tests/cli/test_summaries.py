@@ -101,3 +101,13 @@ def test_the_teams_of_a_place_are_still_teams_at_the_merge(tmp_path: Path) -> No
     east = [head, ("一组", *mine, 24), ("一组", *other, 16), ("二组", *other, 20)]
     west = [head, ("三组", *mine, 33), ("三组", *other, 27)]
     assert "T880  东.xlsx › 党委委员 › 二组" in said(tmp_path, {"东": [*east], "西": [*west]}, merged=True)
+
+
+@pytest.mark.parametrize("copied", [ONE, (38, 37, 35, 23, 20, 7)], ids=["rightly", "wrongly"])
+def test_a_summary_is_held_against_the_teams_own_sheets(copied: Sequence[int], tmp_path: Path) -> None:
+    summary, teams = sheet({**TEAMS, "一组": copied}), {team: sheet({"": own}) for team, own in TEAMS.items()}
+    beside = a_workbook(tmp_path / "一组.xlsx", {"党委委员": teams["一组"]})
+    assert ("何秋分是26票，录入的是23票" in said(tmp_path, {"b": summary})) == (copied != ONE)
+    beside.unlink()
+    a_workbook(tmp_path / "b.xlsx", {"汇总": summary, **teams})
+    assert ("T873" in tally("count", "b.xlsx#汇总", cwd=tmp_path).err) == (copied != ONE)

@@ -72,3 +72,21 @@ def test_a_bundle_twice_in_one_sheet_of_such_a_vote(source: int, target: int, st
 def test_void_ballots_gathered_on_one_tally_sheet() -> None:
     [message] = tried(Case("a circle dragged", "tally sheets", "sorted", "two rivals", 4)) or ()
     assert "T880" in message
+
+
+@pytest.mark.parametrize(
+    ("sign", "within", "words"), [(" ", 120, "全场9个弃权，9个是对何秋分的"), ("×", 42, "这9张都少选了人")]
+)
+def test_approvals_of_one_person_lost_here_and_there(sign: str, within: int, words: str) -> None:
+    pile = Random(5).sample([ONE] * 58 + [OTHER] * 54 + ["×○○○○○○○×"] * 8, 120)
+    assert not said([pile], "one sheet")
+    for at in Random(1).sample([at for at in range(within) if pile[at] == ONE], 9):
+        pile[at] = ONE[:5] + sign + ONE[6:]
+    [message] = said([pile], "one sheet")
+    assert words in message
+
+
+def test_a_dragged_row_that_approves_both_rivals() -> None:
+    both = "○○○○×○○○×"
+    pile = Random(6).sample([ONE] * 44 + [OTHER] * 46 + [both] * 15, 105) + [both] * 15
+    assert any("一连" in one for one in said([pile[:40], pile[40:80], pile[80:]], "files"))

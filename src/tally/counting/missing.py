@@ -161,7 +161,7 @@ def seemingly_missing(
     series = {NUMERAL.sub("", name) for name in given}
     others = (file for file in ballot_files_beside(election, teams) if called(file) not in given)
     beside = sorted(file for file in others if NUMERAL.sub("", called(file)) in series)
-    held = {value_of(numeral) for file in teams for numeral in NUMERAL.findall(called(file))}
+    held = {value_of(numeral) for file in teams for numeral, _ in re.findall(ONE_TEAM, called(file))}
     names = lacking_in_series(given)
     lacking = [name for name in names if not held.issuperset(map(value_of, NUMERAL.findall(name)))]
     lacking = lacking if len(teams) > 1 else []
@@ -193,10 +193,11 @@ def _may_be_teams(parts: Sequence[Numbers]) -> bool:
 
 
 def _lacking_otherwise(files: Sequence[str]) -> list[str]:
-    """Return what lacks among teams' folders, or among three files and more that differ by a number alone."""
+    """Return what lacks among teams' folders, or among three files and more that are numbered."""
     folders = {name for file in files if re.search(ONE_TEAM, name := PurePosixPath(file).parent.name)}
     names = {normalize("NFKC", PurePosixPath(file).stem) for file in files}
-    numbered = len(names) > 2 and len({NUMERAL.sub("", name) for name in names}) == 1
+    alike = len({NUMERAL.sub("", name) for name in names}) == 1 or all(re.fullmatch(r"\d\D+", name) for name in names)
+    numbered = len(names) > 2 and alike
     lacking = lacking_in_series(folders if len(folders) > 1 else names if numbered else ())
     return lacking if len(lacking) < len(files) else []  # else they are days, or first 票号
 

@@ -15,7 +15,10 @@ ONE_TEAM = rf"(?<![\d{_DIGITS}十][-~至到、])({NUMERAL.pattern})({_OF_TEAMS.p
 _ALPHABETS = ("甲乙丙丁戊己庚辛", "ABCDEFGH", "123456789", _DIGITS[1:])
 _LETTER = regex(rf"([甲乙丙丁戊己庚辛]|(?<![A-Za-z])[A-H])(?={_OF_TEAMS.pattern})|^[甲乙丙丁A-H]$")
 _PREFIX = regex(r"([a-h](?=[-\d])|[1-9](?=-)|[一二三四五六七八九])组?-?\d+")
+_A_NAME = regex(r"[ ._、-]?(?![月日号张点时])[^\W\d]{2}")
 _FEWEST = 2  # teams that show a series where nothing but the 票号 does
+
+_Series = dict[tuple[str, str, bool], set[int]]  # numbers by what stands before and behind, and whether in digits
 
 
 def lacking_by_letter(names: Iterable[str]) -> list[str]:
@@ -62,17 +65,34 @@ def lacking_in_series(names: Iterable[str]) -> list[str]:
     (['三组', '选票2'], ['一组', '第五次大会 1组'])
     >>> lacking_in_series(["第十二代表团", "第十代表团"])[-2:]
     ['第九代表团', '第十一代表团']
+    >>> lacking_in_series(["一组刘芳", "二组张三", "黄丽四组"]), lacking_in_series(["1东村", "2西村", "4南村"])
+    (['三组'], ['3…'])
     """
-    series: dict[tuple[str, str, bool], set[int]] = defaultdict(set)
+    series: _Series = defaultdict(set)
     for name in names:
         for found in NUMERAL.finditer(name):
             series[name[: found.start()], name[found.end() :], found[0].isascii()].add(value_of(found[0]))
     lacking = []
-    for (before, behind, digits), held in sorted(series.items()):
+    for (before, behind, digits), held in sorted(_without_own_names(series).items()):
         if len(held) > 1 or _OF_TEAMS.match(behind):  # a single number may be that of a congress
             others = sorted(set(range(1, max(held))) - held)
             lacking += [f"{before}{number if digits else _in_words(number)}{behind}" for number in others]
     return lacking
+
+
+def _without_own_names(series: _Series) -> _Series:
+    """Join teams that each bear a name beside their number, that of their typist or their village, into one series."""
+    alone = defaultdict(list)
+    for before, behind, digits in (key for key, held in series.items() if len(held) == 1):
+        if kind := _OF_TEAMS.match(behind):
+            alone["", kind[0], digits].append((before, behind, digits))
+        elif digits and not before and _A_NAME.match(behind):
+            alone["", "…", digits].append((before, behind, digits))
+    joined = dict(series)
+    for key, some in alone.items():
+        if len(some) + (key in series and key not in some) > 1 + (key[1] == "…"):
+            joined[key] = {number for one in {key, *some} for number in joined.pop(one, ())}
+    return joined
 
 
 def value_of(numeral: str) -> int:

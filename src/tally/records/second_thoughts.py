@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
 from functools import cache
 from typing import Any
 
@@ -15,7 +16,7 @@ from tally.counting.seen_numbers import doubles
 from tally.counting.strangers import in_letters, nobodys, strangers, surnames_alone
 from tally.domain.election import Election
 from tally.domain.message import say
-from tally.domain.problem import Problem, warning
+from tally.domain.problem import Problem, Problems, place, warning
 from tally.records.lying_about import unread_texts
 from tally.records.notes_beside import notes_beside
 from tally.records.other_results import counted_for_another_end
@@ -26,8 +27,10 @@ from tally.records.said_when_made import said_when_made
 from tally.records.saved_early import saved_early
 from tally.records.superseded import superseded
 from tally.records.unfinished_settings import unfinished_settings, without_effect
-from tally.records.unused_ballots import piles_of
+from tally.records.unused_ballots import MOST_BALLOTS, MOST_BYTES, MOST_FILES, other_ballots, piles_of
 from tally.records.vote_chain import OUT
+from tally.sheets.paths import SheetPath
+from tally.sheets.workbook import open_workbook
 
 
 def second_thoughts(
@@ -101,6 +104,7 @@ def not_counted(
     texts = unread_texts(election, known, cache(lambda: piles_of(record, election)))
     problems += (one for one in texts if one.code != "T889" or one.place not in quoted)
     problems += (one for one in notes if not _said_by_the_list(one, election))
+    problems += _sheets_passed_over(election, record) if any(one.code == "T879" for one in (*said, *problems)) else ()
     problems += said_when_made(election, record, said)
     named = {one.place.partition(" › ")[0] for one in said if one.code == "T877"}
     files = [file["path"] for file in record["inputs"] if file["role"] == "ballots" and file["path"] not in named]
@@ -114,6 +118,21 @@ def not_counted(
 
         problems += changed_before(record, election.folder)
     return problems
+
+
+def _sheets_passed_over(election: Election, record: Mapping[str, Any]) -> list[Problem]:
+    """Warn where the other sheets of a workbook, of which only some were named, elect other people (T873)."""
+    counted = [file for file in record["inputs"] if file["role"] == "ballots"]
+    if "contests" not in record or sum(file.get("ballots", 0) for file in counted) > MOST_BALLOTS:
+        return []
+    named = {(file["path"], file["sheet"].partition("!")[0]) for file in counted if file.get("sheet")}
+    others: dict[str, SheetPath] = {}
+    for file in sorted({file for file, _ in named}):
+        with suppress(Problems, OSError):
+            if (path := election.folder / file).stat().st_size <= MOST_BYTES:
+                sheets = [one for one in open_workbook(path, file).sheet_names if (file, one) not in named]
+                others |= {place(file, sheet): SheetPath(path, sheet) for sheet in sheets[:MOST_FILES]}
+    return [one for one in other_ballots(record, election, others) if "names" in one.found.values]
 
 
 def _said_by_the_list(note: Problem, election: Election) -> bool:

@@ -41,6 +41,7 @@ from tally.records.parts_beside import (
     is_a_version,
     is_among,
     may_be_further,
+    miscopied,
     nearest,
     recorded_piles,
 )
@@ -246,6 +247,7 @@ class _Count:
                     yield from self._elects(kept, total, "、".join(sorted({shown for shown, _ in teams})))
                     continue
                 for shown, pile in teams:
+                    yield from miscopied(pile, counted, self.election)
                     further = may_be_further(pile, counted)
                     if own := None if further and teams_named(pile.team or pile.name) else nearest(pile, counted):
                         others = (other for other in counted if other is not own)

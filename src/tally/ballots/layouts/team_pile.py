@@ -373,7 +373,12 @@ def _identities(
 
 
 def _not_a_number(grid: Grid, row: int, column: int, what: Message) -> Problem:
-    return error("T372", grid.place(row, column), say("这里应是一个数，写的是{what}", what=what), say("照计票单填数字"))
+    return error(
+        "T372",
+        grid.place(row, column),
+        say("这里应是一个数，写的是{what}", what=what),
+        say("照计票单填数字；一票也没有的写 0"),
+    )
 
 
 def _person(grid: Grid, row: int, column: int, found: Message) -> Problem:

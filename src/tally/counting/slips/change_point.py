@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+
 import numpy as np
 
 from tally.ballots.filled_down import in_heaps
@@ -11,6 +13,7 @@ from tally.domain.legend import Mark
 
 _SIDE = 15  # ballots at least, before and after
 _SQUARED_SPREADS = 22  # beyond chance though every row and every candidate is tried
+_APART = 28  # and though every stretch is
 _VOTES = 6  # fewer may lie together by chance, however many spreads that is
 
 
@@ -29,6 +32,23 @@ def change_point(marks: Marks) -> tuple[int, int] | None:
     if squares[who, at] < _SQUARED_SPREADS or any(in_heaps(side, who + 1, 2) or _is_a_heap(side) for side in sides):
         return None
     return None if sum(map(is_sort_key, marks)) == 1 else (who, at + _SIDE)
+
+
+def lying_apart(marks: Marks) -> Iterator[tuple[int, list[int]]]:
+    """Yield candidates, each with the ballots against him of a stretch that has far fewer approvals than the rest: the
+    pile was sorted by him, or marks were filled down. No figure tells which; whoever held the ballots knows."""
+    approved, ballots = marks == int(Mark.APPROVE), marks.shape[1]
+    if ballots < 2 * _SIDE:
+        return
+    votes = approved.sum(axis=1, keepdims=True)
+    behind = np.hstack([0 * votes, np.cumsum(votes - ballots * approved, axis=1)])  # an even share, times the ballots
+    lost = behind - np.minimum.accumulate(behind, axis=1)
+    for who in np.flatnonzero(lost.max(axis=1) >= _VOTES * ballots).tolist():
+        last, own = int(lost[who].argmax()), int(votes[who, 0])
+        length = last - (first := int(behind[who, :last].argmin()))
+        variance = length * (ballots - length) * own * (ballots - own)
+        if length >= _SIDE and int(lost[who, last]) ** 2 * ballots > _APART * variance:
+            yield who, (first + np.flatnonzero(~approved[who, first:last])).tolist()
 
 
 def _is_a_heap(marks: Marks) -> bool:

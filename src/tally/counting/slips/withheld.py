@@ -13,6 +13,9 @@ from itertools import chain, filterfalse, pairwise
 import numpy as np
 
 from tally.ballots.ballot_numbers import number_key
+from tally.ballots.number_order import number_order
+from tally.counting.patterns import MARKS_KEPT
+from tally.counting.slips.change_point import lying_apart
 from tally.counting.slips.given_up import beyond_the_name, blank_at_the_end
 from tally.counting.slips.odd_heaps import left_empty, mistyped_heaps
 from tally.counting.slips.reversed_rows import reversed_rows
@@ -59,6 +62,7 @@ class Why(IntEnum):
     UNDERVOTED = auto()  # one of the few with a × too many: whom it opposes
     CONTRARY = auto()  # one of the few that oppose as many as are to be elected, and approve the rest: whom it opposes
     SHORT = auto()  # one of many that leave a seat unused and lie together: whom none of them approves
+    APART = auto()  # one of a stretch that seems sorted out, or filled down: whom it does not approve
 
 
 OF_A_RUN = (Why.DRAGGED, Why.MISREAD, Why.INSTEAD, Why.BUNCHED)
@@ -163,6 +167,8 @@ def _in_runs(pile: _Pile) -> _Found:
     yield from ((Why.SHORT, ballot, [who]) for who, some in short_together(batch, seats) for ballot in some)
     if batch.nth is not None:  # every heap is a run
         return
+    if batch.ballots <= MARKS_KEPT and (apart := [*lying_apart(batch.marks)]) and number_order(batch) is None:
+        yield from ((Why.APART, ballot, [who]) for who, some in apart for ballot in some)
     for ballot in filterfalse(pile.counts, void_alike(batch) or void_in_a_row(batch)):
         yield Why.ALL_VOID, ballot, pile.approved(ballot)
     for ballot in bunched(batch, seats):

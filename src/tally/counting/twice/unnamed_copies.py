@@ -98,7 +98,8 @@ def in_pairs(order: Order, among: int = 1) -> Pasted | None:
             here = len(pairs) ** len(pairs) > limit * prod(heap**heap for heap in heaps.values())
             anywhere = len(order) ** (len(pairs) - 1) > limit * prod(whole[one] ** heap for one, heap in heaps.items())
             spreads = 3 if changes >= 2 + len(heaps) else 1  # patterns that do not come back may be sorted heaps
-            if here and anywhere and not is_sorted(np.unique(rest, return_inverse=True)[1], spreads):
+            mixed = changes >= _CHANGES + len(heaps)  # whatever the rest is, which may hold further pairs
+            if here and anywhere and (mixed or not is_sorted(np.unique(rest, return_inverse=True)[1], spreads)):
                 return Pasted(first, first + 1, last - first)
     return None
 

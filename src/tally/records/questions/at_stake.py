@@ -37,3 +37,8 @@ def decided_by(result: ContestResult, votes: Votes, gains: Votes, *, singly: boo
     """Return whose election depends on more approvals: all of them at once, or `singly` those of one person."""
     readings = [Counter({who: gains[who]}) for who in gains] if singly else [gains] if gains else []
     return tuple(sorted({name for more in readings for name in concerned(result, votes, votes + more)}))
+
+
+def within_reach(result: ContestResult, votes: Votes, ballots: int) -> tuple[str, ...]:
+    """Return whose election depends on so many more approvals for any one person."""
+    return decided_by(result, votes, Counter(dict.fromkeys(votes, ballots)), singly=True)

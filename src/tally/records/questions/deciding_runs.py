@@ -14,7 +14,7 @@ from tally.counting.slips.long_runs import long_runs
 from tally.domain.legend import Mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
-from tally.records.questions.at_stake import concerned, is_told, votes_of
+from tally.records.questions.at_stake import concerned, is_told, votes_of, within_reach
 
 
 def deciding_runs(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Problem]:
@@ -39,7 +39,8 @@ def _of_contest(result: ContestResult) -> Iterator[Problem]:
             elsewhere = sum(one[who].tobytes().count(Mark.APPROVE) for _, one in piles) - here
             more = elsewhere * length // (ballots - length) - here
             other[who] += more + max(-isqrt(length), min(more, isqrt(length)))  # and two spreads, by chance
-        if names := concerned(result, votes, other):
+        # What stood in those rows is lost, and a run in one column may be the trace of a slip in others.
+        if names := concerned(result, votes, other) or within_reach(result, votes, length):
             what = say("重复同样的符号")
             if run.candidate is not None:
                 name = people[run.candidate].name

@@ -1,19 +1,21 @@
 """Ballots that choose one too many or one too few (多选、少选一人的票), or those who lose, where they decide a seat.
 
 Electors do mark so, and nobody is warned. But where nearly all use their votes, each cell that is mistyped or dragged
-over makes such a ballot: so these few are the papers to look at first when they were typed only once.
+over makes such a ballot: so these few are the papers to look at first when they were typed only once. So is
+a stretch that looks sorted, for sorting blinds every search for marks that were dragged down.
 """
 
 from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator
+from itertools import islice
 
 from tally.ballots.ballot_numbers import in_short
-from tally.counting.canvass import Canvass
+from tally.counting.canvass import Canvass, ContestResult
 from tally.counting.slips.withheld import LOOKED_UP, Why
 from tally.domain.message import Message, say
-from tally.records.questions.at_stake import decided_by, votes_of
+from tally.records.questions.at_stake import decided_by, is_told, votes_of
 
 _KINDS = {
     Why.OVERVOTED: say("多选了一人，按无效票计"),
@@ -25,6 +27,7 @@ _KINDS = {
 def one_cell_off(canvass: Canvass) -> Iterator[Message]:
     """Yield a sentence for each kind of such ballots in a contest, with their 票号 and whom they concern."""
     for result in canvass.results:
+        yield from islice(_sorted_or_dragged(canvass, result), 1)
         for why, what in _KINDS.items():
             found = [(pile.name, one) for pile in result.piles for one in pile.withheld if one.why == why]
             if result.count is None or not 0 < len(found) <= LOOKED_UP:
@@ -39,5 +42,25 @@ def one_cell_off(canvass: Canvass) -> Iterator[Message]:
                     "先看这几张：{ballots}，{what}；要是录错了，关系到{names}是否当选。",
                     ballots=ballots,
                     what=what,
+                    names=names,
+                )
+
+
+def _sorted_or_dragged(canvass: Canvass, result: ContestResult) -> Iterator[Message]:
+    """Yield such stretches of a pile that has half the ballots or more; lesser piles are held against each other."""
+    for pile in result.piles:
+        if result.count is None or 2 * pile.count.ballots < result.count.ballots or is_told(pile, canvass, ()):
+            continue
+        apart, votes = [one for one in pile.withheld if one.why == Why.APART], votes_of(result.count)
+        for at, who in sorted(enumerate(result.contest.candidates), key=lambda one: -votes[one[0]]):
+            numbers = [one.number for one in apart if at in one.people]
+            if numbers and (names := decided_by(result, votes, Counter({at: len(numbers)}), singly=True)):
+                where = say("{pile} 票号{numbers}", pile=pile.name, numbers=f"{numbers[0]}—{numbers[-1]}")
+                yield say(
+                    "选票是先分类再录入的吗？{where} 集中了{count}张没有赞成{name}的票。"
+                    "没有分过类的，可能是拖下来的或错了列，关系到{names}是否当选。",
+                    where=where,
+                    count=len(numbers),
+                    name=who.name,
                     names=names,
                 )

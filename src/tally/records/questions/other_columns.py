@@ -16,7 +16,7 @@ from tally.domain.count import Count
 from tally.domain.legend import Mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, place, warning
-from tally.records.questions.at_stake import concerned, decided_by, is_told, votes_of
+from tally.records.questions.at_stake import concerned, is_told, votes_of, within_reach
 
 
 def other_columns(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Problem]:
@@ -37,8 +37,8 @@ def _of_contest(result: ContestResult, whole: Count) -> Iterator[Problem]:
         votes, more = votes_of(whole), meant - typed
         mended = votes + Counter(dict(enumerate(more.tolist())))
         # Of two columns with like figures nobody knows which was whose.
-        unsure = Counter[int | str](dict.fromkeys(range(len(more)), (len(rows) or pile.count.valid) // 2))
-        if names := concerned(result, votes, mended) or decided_by(result, mended, unsure, singly=True):
+        unsure = (len(rows) or pile.count.valid) // 2
+        if names := concerned(result, votes, mended) or within_reach(result, mended, unsure):
             one, other = int(more.argmax()), int(more.argmin())
             found = say(
                 "{one}得{less}票、{other}得{more}票，与其余的票相反：可能错了列，或录反了符号；这关系到{names}是否当选",

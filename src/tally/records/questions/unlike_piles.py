@@ -19,7 +19,7 @@ from tally.domain.count import Count
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
-from tally.records.questions.at_stake import Votes, concerned, decided_by, is_told, votes_of
+from tally.records.questions.at_stake import Votes, concerned, decided_by, is_told, votes_of, within_reach
 
 _MOST = 4096  # ballots that people would look through again
 _NEAR_THE_LINE = 4  # candidates whose figures may decide
@@ -95,7 +95,7 @@ def _overvotes(result: ContestResult, whole: Count, pile: Pile) -> Iterator[Prob
         found = say("无效的{all}张票里有{count}张在这一摞", all=everywhere, count=here)
     many = everywhere < 2 * here and 4 * here < (2 if _LAID_ASIDE.search(pile.name) else 3) * pile.count.ballots
     odd = many and _is_beyond_chance(here, pile.count.ballots, everywhere, whole.ballots, len(result.piles))
-    if odd and (names := _within_reach(result, whole, here)):
+    if odd and (names := within_reach(result, votes_of(whole), here)):
         found = say("{found}，不像巧合；这关系到{names}是否当选", found=found, names=names)
         yield warning("T880", pile.name, found, _REMEDY)
 
@@ -137,7 +137,7 @@ def _undervotes(result: ContestResult, whole: Count, pile: Pile) -> Iterator[Pro
     elsewhere = min(everywhere - unused, whole.valid - own.valid)
     many = here > elsewhere >= 0 and 4 * here < 3 * own.valid and not _LAID_ASIDE.search(pile.name)
     odd = many and _is_beyond_chance(here, own.valid, here + elsewhere, whole.valid, len(result.piles))
-    if odd and (names := _within_reach(result, whole, here)):
+    if odd and (names := within_reach(result, votes_of(whole), here)):
         found = say(
             "这一摞的赞成票比选满少{here}票，其余各摞共少{elsewhere}票，不像巧合；这关系到{names}是否当选",
             here=unused,
@@ -174,15 +174,9 @@ def _unused(result: ContestResult, count: Count) -> int:
 def _all_void(result: ContestResult, whole: Count, pile: Pile) -> Iterator[Problem]:
     """Ask about a pile without any valid ballot that is not called so: a form that was filled in beforehand."""
     odd = pile.count.ballots >= _A_PILE and not pile.count.valid and not _LAID_ASIDE.search(pile.name)
-    if odd and (names := _within_reach(result, whole, pile.count.ballots)):
+    if odd and (names := within_reach(result, votes_of(whole), pile.count.ballots)):
         found = say("这一摞{count}张票都按无效计；这关系到{names}是否当选", count=pile.count.ballots, names=names)
         yield warning("T880", pile.name, found, say("还没有照选票录入的，录完再计；本来就是挑出来的无效票，不用改"))
-
-
-def _within_reach(result: ContestResult, whole: Count, ballots: int) -> tuple[str, ...]:
-    """Return whose election depends on so many more approvals for any one person."""
-    votes = votes_of(whole)
-    return decided_by(result, votes, Counter(dict.fromkeys(votes, ballots)), singly=True)
 
 
 def _is_beyond_chance(here: int, drawn: int, everywhere: int, total: int, tries: int) -> bool:

@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from tally.counting.canvass import Canvass, ContestResult, Pile
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
-from tally.records.questions.at_stake import Votes, decided_by, votes_of
+from tally.records.questions.at_stake import Votes, decided_by, votes_of, within_reach
 
 _A_HEAP, _SELDOM = 8, 14  # ballots, and one in so many
 _FAR_MORE = 4  # times anybody else's abstentions
@@ -46,7 +46,7 @@ def _made_up(result: ContestResult, votes: Votes, sheet: Pile) -> Iterator[Probl
         (count.ballots - count.valid, say("无效票有{count}张", count=count.ballots - count.valid)),
     ):
         many = ballots >= max(_A_HEAP, count.ballots // _SELDOM)
-        if many and (names := decided_by(result, votes, Counter(dict.fromkeys(votes, ballots)), singly=True)):
+        if many and (names := within_reach(result, votes, ballots)):
             found = say("{what}，多得少见：可能有一摞没有唱到；这关系到{names}是否当选", what=what, names=names)
             yield warning("T888", sheet.name, found, say("数一数空白票和无效票；张数相符的，不用改"))
 

@@ -84,6 +84,30 @@ def short_ballots(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Problem
                 break
 
 
+def lone_abstentions(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Problem]:
+    """Ask where nearly all abstentions of a count are on one person, leave seats unused, and decide (T888): a cell
+    that was passed over reads so."""
+    for result in canvass.results:
+        count, contest = result.count, result.contest
+        if count is None or count.valid < 2 * _HARDLY or contest.seats < 2:
+            continue
+        votes, everybodys = votes_of(count), sum(who.abstain for who in count.candidates)
+        for at, own in enumerate(who.abstain for who in count.candidates):
+            room = own <= contest.seats * count.valid - votes.total() or own == count.valid  # or all columns slid
+            alone = room and own > 2 and 5 * own >= 4 * everybodys
+            untold = alone and not any(is_told(pile, canvass, said) for pile in result.piles)
+            if untold and (names := decided_by(result, votes, Counter({at: own}), singly=True)):
+                found = say(
+                    "全场{all}个弃权，{count}个是对{name}的：可能是漏录的格；这关系到{names}是否当选",
+                    all=everybodys,
+                    count=own,
+                    name=contest.candidates[at].name,
+                    names=names,
+                )
+                most = max((pile.count.candidates[at].abstain, pile.name) for pile in result.piles)
+                yield warning("T888", most[1], found, _LOOK_AGAIN)
+
+
 def _spoilt_on_both(canvass: Canvass, result: ContestResult) -> bool:
     """Whether several 票号 are void for their paper in a sheet of an earlier contest too, as in a copy of it."""
 

@@ -47,14 +47,15 @@ def one_cell_off(canvass: Canvass) -> Iterator[Message]:
 
 
 def _sorted_or_dragged(canvass: Canvass, result: ContestResult) -> Iterator[Message]:
-    """Yield such stretches of a pile that has half the ballots or more; lesser piles are held against each other."""
-    for pile in result.piles:
-        if result.count is None or 2 * pile.count.ballots < result.count.ballots or is_told(pile, canvass, ()):
+    """Yield such stretches, where those of all piles together decide."""
+    lost = Counter(who for pile in result.piles for one in pile.withheld if one.why == Why.APART for who in one.people)
+    for pile in sorted(result.piles, key=lambda pile: -pile.count.ballots) if lost else ():
+        if result.count is None or is_told(pile, canvass, ()):
             continue
         apart, votes = [one for one in pile.withheld if one.why == Why.APART], votes_of(result.count)
         for at, who in sorted(enumerate(result.contest.candidates), key=lambda one: -votes[one[0]]):
             numbers = [one.number for one in apart if at in one.people]
-            if numbers and (names := decided_by(result, votes, Counter({at: len(numbers)}), singly=True)):
+            if numbers and (names := decided_by(result, votes, Counter({at: lost[at]}), singly=True)):
                 where = say("{pile} 票号{numbers}", pile=pile.name, numbers=f"{numbers[0]}—{numbers[-1]}")
                 yield say(
                     "选票是先分类再录入的吗？{where} 集中了{count}张没有赞成{name}的票。"

@@ -55,7 +55,7 @@ def _in_a_summary(piles: Sequence[Pile]) -> Iterator[Problem]:
         named = len(called) == 1 and called < inside and not summary.seen and summary.count.ballots > pile.count.ballots
         columns = {"": votes} | {team: own for team, own in pile.summed.items() if len({*own}) > _TELLING}
         for team in (team for team, own in columns.items() if any(own) and (named or own in summary.summed.values())):
-            found = say("按名称或票数，这一摞在 {first} 里已经算过；两份都已计入", first=summary.name)
+            found = say("按名称或票数，这一摞可能在 {first} 里已经算过；两份都已计入", first=summary.name)
             yield warning("T322", place(pile.name, team), found, say("核对是不是同一摞票录了两遍；是两摞的，不用改"))
 
 

@@ -59,7 +59,7 @@ def _sorted_or_dragged(canvass: Canvass, result: ContestResult) -> Iterator[Mess
                 where = say("{pile} 票号{numbers}", pile=pile.name, numbers=f"{numbers[0]}—{numbers[-1]}")
                 yield say(
                     "选票是先分类再录入的吗？{where} 集中了{count}张没有赞成{name}的票。"
-                    "没有分过类的，可能是拖下来的或错了列，关系到{names}是否当选。",
+                    "没有分过类的，可能是拖下来的或错了列，关系到{names}的结果。",
                     where=where,
                     count=len(numbers),
                     name=who.name,

@@ -151,7 +151,8 @@ def _line_reversed(result: ContestResult, whole: Count, pile: Pile) -> Iterator[
     """Ask where a tally sheet would add up as the others do, or nearly to the full, if one person's approvals and
     votes against changed places."""
     own, unused, others = pile.count.valid, _unused(result, pile.count), whole.valid - pile.count.valid
-    if unused <= result.contest.seats * (own - max(votes_of(pile.count).values(), default=0)):  # blank ballots would do
+    blank = own - max(votes_of(pile.count).values(), default=0)  # at most
+    if 3 * unused <= 4 * result.contest.seats * blank:  # they would explain most of it
         return
     usual = (_unused(result, whole) - unused) * own // max(others, 1)
     for at, who in enumerate(() if pile.seen or result.contest.seats < 2 else pile.count.candidates):

@@ -41,7 +41,7 @@ def team_figures(
 ) -> Iterator[Problem]:
     """Warn where the teams' columns in the `margin` are not each team once (T322, T872), or lack a figure in one of the
     candidates' `rows` (T857), or have one unlike the others' (T880), there or for somebody `written` in.
-    Whether they add up is asked in `set_apart`."""
+    Whether they add up is asked in `set_apart` and `added_up`."""
     teams = team_columns(grid, head, margin)
     figures = {at: [figure_in(grid.text(row, at)[:40]) for row in rows.values()] for at in teams}
     figures = {at: own for at, own in figures.items() if any(own)}

@@ -101,19 +101,9 @@ class Counted:
 
 def as_pile(pile: PileCount) -> Pile:
     """Return what a canvass keeps of a pile."""
-    teams, marks = {team.team: as_pile(team) for team in pile.teams}, pile.patterns.marks
-    return Pile(
-        pile.name,
-        pile.count,
-        pile.seen,
-        pile.numbers,
-        pile.withheld,
-        pile.columns,
-        pile.full,
-        teams,
-        marks,
-        pile.summed,
-    )
+    teams = {team.team: as_pile(team) for team in pile.teams}
+    traces = pile.withheld, pile.columns, pile.full, teams, pile.patterns.marks, pile.summed
+    return Pile(pile.name, pile.count, pile.seen, pile.numbers, *traces)
 
 
 def read_piles(

@@ -33,10 +33,10 @@ def like_piles(canvass: Canvass) -> Iterator[Problem]:
                 yield warning(COPY, pile.name, found, say("对照两个组的纸质计票单；没有错的不用改"))
         yield from _without_its_crosses(result.piles)
     if not any(one.code == "T883" for one in canvass.remarks):
-        yield from islice(_left_over(canvass.results), 1)
+        yield from islice(_column_again(canvass.results), 1)
 
 
-def _left_over(results: Sequence[ContestResult]) -> Iterator[Problem]:
+def _column_again(results: Sequence[ContestResult]) -> Iterator[Problem]:
     """Ask about a column that a team's file has of another's."""
     for result in results:
         piles = {one.name: one.marks[: len(result.contest.candidates)] for one in result.piles if one.marks is not None}

@@ -5,9 +5,11 @@ from __future__ import annotations
 from itertools import product
 from random import Random
 
+import numpy as np
 import pytest
 
-from trust.slips import HALLS, WAYS, Case, said, tried
+from tally.counting.slips.rearranged import as_meant
+from trust.slips import HALLS, WAYS, Case, a_ballot, said, tried
 
 pytestmark = pytest.mark.long
 
@@ -90,3 +92,17 @@ def test_a_dragged_row_that_approves_both_rivals() -> None:
     both = "○○○○×○○○×"
     pile = Random(6).sample([ONE] * 44 + [OTHER] * 46 + [both] * 15, 105) + [both] * 15
     assert any("一连" in one for one in said([pile[:40], pile[40:80], pile[80:]], "files"))
+
+
+@pytest.mark.parametrize(("seed", "crosses", "answer"), [(0, True, "warning"), (1, True, "error"), (0, False, "error")])
+def test_a_copy_sorted_anew_or_without_its_crosses(seed: int, crosses: bool, answer: str) -> None:
+    chance = Random(seed)
+    piles = [[a_ballot(chance, "divided") for _ in range(30)] for _ in range(3)]
+    copy = sorted(piles[0]) if crosses else [one.replace("×", " ") for one in piles[0]]
+    [message] = said([*piles, copy], "files")
+    assert message.startswith(f"{answer} T322")
+
+
+def test_figures_that_slid_to_the_left_are_put_back() -> None:
+    slid, rest = np.array([38, 39, 21, 20, 12, 0]), np.array([78, 76, 78, 42, 40, 24])
+    assert np.array_equal(as_meant(slid, 40, slid + rest, 120), [39, 38, 39, 21, 20, 12])

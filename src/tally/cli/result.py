@@ -33,6 +33,7 @@ def leave(
     from tally.ballots.unused_text import beside_candidates
     from tally.records.other_folders import other_folders
     from tally.records.publish import publish
+    from tally.records.questions.look_first import look_first
     from tally.records.second_thoughts import second_thoughts
     from tally.records.store import outside
 
@@ -45,12 +46,13 @@ def leave(
         from tally.domain.check_code import canonical
 
         console.show(canonical(record).decode("utf-8"))
+        for sentence in look_first(canvass) if record["entry"] == "single" else ():
+            console.note(sentence)
     else:
         from tally.documents.screen import result_table
-        from tally.records.questions.one_cell_off import one_cell_off
 
         if not console.quiet:
-            console.show(result_table(record, console.translate, one_cell_off(canvass)))
+            console.show(result_table(record, console.translate, look_first(canvass)))
         console.wrote(written)
     show_unused(console, (*canvass.unused, *beside_candidates(canvass.election)))
     console.tell((*canvass.remarks, *remarks))

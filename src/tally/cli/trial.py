@@ -44,7 +44,7 @@ def try_count(
     from tally.names.unlike_names import unlike_names
     from tally.records.count_election import count_election
     from tally.records.questions.fewer_ballots import is_of_a_folder
-    from tally.records.questions.one_cell_off import one_cell_off
+    from tally.records.questions.look_first import look_first
     from tally.records.second_thoughts import second_thoughts
 
     found = ballots_alone(console, Line("count", paths, present, legend), seats, no_election.problems)
@@ -80,7 +80,7 @@ def try_count(
         console.show_json({"trial": True, "contests": record["contests"], "problems": said})
     else:
         console.show(trial_page(canvass, record, console.translate) + "\n")
-        for sentence in one_cell_off(canvass) if record["entry"] == "single" else ():
+        for sentence in look_first(canvass) if record["entry"] == "single" else ():
             console.show(sentence)
         console.show(say("试算，什么也没有写。正式计票先建选举目录：{line}", line=line))
     show_unused(console, canvass.unused)

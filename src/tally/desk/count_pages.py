@@ -29,7 +29,7 @@ from tally.folder.election import FILE, read_election
 from tally.records.after_the_count import ballots_changed
 from tally.records.count_election import count_election
 from tally.records.publish import publish
-from tally.records.questions.one_cell_off import one_cell_off
+from tally.records.questions.look_first import look_first
 from tally.records.second_thoughts import second_thoughts
 from tally.records.store import FILE as RECORD
 from tally.records.store import read_record
@@ -151,7 +151,7 @@ class CountPages:
         needs_people: bool = False,
     ) -> Response:
         contests = [] if record is None else record["contests"]
-        lines = [*to_check(record, one_cell_off(canvass) if canvass else ())] if record else []
+        lines = [*to_check(record, look_first(canvass) if canvass else ())] if record else []
         unused = (*canvass.unused, *beside_candidates(canvass.election)) if canvass else ()
         return self.pages.show(
             "count.html",

@@ -34,7 +34,7 @@ from tally.records.count_election import count_election
 from tally.records.make_up import NOBODY, MakeUp, make_up
 from tally.records.partial import remark_of
 from tally.records.publish import is_published, publish
-from tally.records.questions.one_cell_off import one_cell_off
+from tally.records.questions.look_first import look_first
 from tally.records.seal_check import check_seal
 from tally.records.second_thoughts import not_counted, second_thoughts
 from tally.records.sent_again import left_outside, votes_twice, which_vote
@@ -293,7 +293,7 @@ def count_folder(root: Path, folder: Path, second: str | None, resume: bool, tol
         _, remarks = publish(record, folder / OUT, election, paths, asked=bool(thoughts))
         said = (*canvass.remarks, *remarks, *thoughts)
         line = _line(name, election, record, said, needs_people=canvass.needs_people)
-        odd = tuple(one_cell_off(canvass)) if record["entry"] == "single" else ()
+        odd = tuple(look_first(canvass)) if record["entry"] == "single" else ()
         return replace(line, unused=canvass.unused, to_look_at=odd)
     except Problems as refused:
         return Line(name, unit, "refused", problems=refused.problems)

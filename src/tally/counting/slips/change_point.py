@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator
 
 import numpy as np
@@ -14,6 +15,7 @@ from tally.domain.legend import Mark
 _SIDE = 15  # ballots at least, before and after
 _SQUARED_SPREADS = 22  # beyond chance though every row and every candidate is tried
 _APART = 28  # and though every stretch is
+_WAYS = 3  # of marking a ballot: a hall with no more of them is of one mind
 _VOTES = 6  # fewer may lie together by chance, however many spreads that is
 
 
@@ -49,6 +51,20 @@ def lying_apart(marks: Marks) -> Iterator[tuple[int, list[int]]]:
         variance = length * (ballots - length) * own * (ballots - own)
         if length >= _SIDE and int(lost[who, last]) ** 2 * ballots > _APART * variance:
             yield who, (first + np.flatnonzero(~approved[who, first:last])).tolist()
+
+
+def constant_from_the_top(marks: Marks) -> Iterator[tuple[int, int]]:
+    """Yield candidates, each with one of the first ballots from which on one sign withholds approval to the end, where
+    most ballots before it approve, or many after it dissent and none of them for this candidate."""
+    if marks.shape[1] < 2 * _SIDE:
+        return
+    constant = (marks[:, _SIDE:] == marks[:, -1:]).all(axis=1)
+    for who in np.flatnonzero(constant & (marks[:, -1] != int(Mark.APPROVE))).tolist():
+        first = int(np.flatnonzero(marks[who] != marks[who, -1]).max(initial=-1)) + 1
+        ways = Counter(map(np.ndarray.tobytes, marks[:, first:].T))
+        votes, dissent = marks[who].tobytes().count(Mark.APPROVE), ways.total() - max(ways.values())
+        if (dissent and votes > 1 and 3 * votes > first) or (len(ways) > _WAYS and dissent > _VOTES):
+            yield who, first
 
 
 def _is_a_heap(marks: Marks) -> bool:

@@ -1,18 +1,18 @@
-"""Ballots that choose one too many or one too few (多选、少选一人的票), or those who lose, where they decide a seat.
+"""The papers to look at first (先看这几张) when ballots were typed only once.
 
-Electors do mark so, and nobody is warned. But where nearly all use their votes, each cell that is mistyped or dragged
-over makes such a ballot: so these few are the papers to look at first when they were typed only once. So is
-a stretch that looks sorted, for sorting blinds every search for marks that were dragged down.
+Electors do choose one too many or too few, and counters do sort, so nobody is warned. But a cell that is mistyped
+makes just such a ballot, and marks that are filled down just such a stretch: they are named where they decide a seat.
 """
 
 from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator
-from itertools import islice
+from itertools import chain, islice
 
 from tally.ballots.ballot_numbers import in_short
 from tally.counting.canvass import Canvass, ContestResult
+from tally.counting.slips.change_point import constant_from_the_top
 from tally.counting.slips.withheld import LOOKED_UP, Why
 from tally.domain.message import Message, say
 from tally.records.questions.at_stake import decided_by, is_told, votes_of
@@ -24,10 +24,10 @@ _KINDS = {
 }
 
 
-def one_cell_off(canvass: Canvass) -> Iterator[Message]:
+def look_first(canvass: Canvass) -> Iterator[Message]:
     """Yield a sentence for each kind of such ballots in a contest, with their 票号 and whom they concern."""
     for result in canvass.results:
-        yield from islice(_sorted_or_dragged(canvass, result), 1)
+        yield from islice(chain(_sorted_or_dragged(canvass, result), _from_the_top(canvass, result)), 1)
         for why, what in _KINDS.items():
             found = [(pile.name, one) for pile in result.piles for one in pile.withheld if one.why == why]
             if result.count is None or not 0 < len(found) <= LOOKED_UP:
@@ -63,5 +63,26 @@ def _sorted_or_dragged(canvass: Canvass, result: ContestResult) -> Iterator[Mess
                     where=where,
                     count=len(numbers),
                     name=who.name,
+                    names=names,
+                )
+
+
+def _from_the_top(canvass: Canvass, result: ContestResult) -> Iterator[Message]:
+    """Yield the candidates who have next to no votes in the whole count, and one sign down a pile that is mixed."""
+    people = result.contest.candidates
+    for pile in result.piles:
+        if result.count is None or pile.marks is None or is_told(pile, canvass, ()):
+            continue
+        votes = votes_of(result.count)
+        for at, first in constant_from_the_top(pile.marks[: len(people)]):
+            gain = Counter[int | str]({at: result.count.valid - votes[at]})
+            if votes[at] <= first * len(result.piles) and (names := decided_by(result, votes, gain, singly=True)):
+                yield say(
+                    "抽几张原票看看：{pile} 第{first}张起一连{count}张都没有赞成{name}，别的列却有变化。"
+                    "要是从上面拖下来的，关系到{names}的结果。",
+                    pile=pile.name,
+                    first=first + 1,
+                    count=pile.marks.shape[1] - first,
+                    name=people[at].name,
                     names=names,
                 )

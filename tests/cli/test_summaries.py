@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from pathlib import Path
+from random import Random
 
 import pytest
 
@@ -111,3 +112,92 @@ def test_a_summary_is_held_against_the_teams_own_sheets(copied: Sequence[int], t
     beside.unlink()
     a_workbook(tmp_path / "b.xlsx", {"汇总": summary, **teams})
     assert ("T873" in tally("count", "b.xlsx#汇总", cwd=tmp_path).err) == (copied != ONE)
+
+
+@pytest.mark.parametrize("called", ["东村 西村 机关", "1-40号 41-80号 81-120号", "刘芳 杨军 黄丽", "甲 乙 丙"])
+def test_teams_are_known_by_their_sum_whatever_they_are_called(called: str, tmp_path: Path) -> None:
+    honest, twice = (sheet(dict(zip(called.split(), (ONE, TWO, last), strict=True))) for last in (THREE, TWO))
+    assert said(tmp_path / "a", {"b": honest}).count("注意") == 1
+    assert "票数几乎都相同" in said(tmp_path / "b", {"b": twice})
+    honest[7] = ("何秋分", 26, 20, 21, 57, 63, 0)
+    assert "合计写的是57，各组之和是67" in said(tmp_path / "c", {"b": honest})
+
+
+@pytest.mark.parametrize("between", ["小计", "四组", "其中流动票箱"])
+@pytest.mark.parametrize(
+    ("valid", "words"), [((40, 40, 40), ""), ((40, 40, 50), "各组之和是130"), ((38, 42, 40), "38张有效票投不出")]
+)
+def test_each_teams_numbers_beside_another_column(
+    between: str, valid: Sequence[int], words: str, tmp_path: Path
+) -> None:
+    head, *rows = [*sheet(TEAMS)[3:], ("领回", *valid, 120), ("有效", *valid, 120), ("无效", 0, 0, 0, 0)]
+    cells = [{"小计": sum(int(str(one)) for one in row[1:3]), "四组": None}.get(between, 0) for row in rows]
+    wider: Rows = [(*row[:3], cell, *row[3:]) for row, cell in zip((head, *rows), (between, *cells), strict=True)]
+    told = said(tmp_path, {"b": wider})
+    assert words in told if words else told.count("注意") == 1
+
+
+def test_one_teams_sheet_in_the_workbook_of_the_summary(tmp_path: Path) -> None:
+    a_folder(tmp_path, names=NAMES, seats=4, present=120)
+    summary = sheet({"东村": TWO, "西村": THREE, "机关": (38, 37, 35, 23, 20, 7)})
+    a_workbook(tmp_path / "b.xlsx", {"汇总": summary, "机关": sheet({"": ONE})})
+    assert "何秋分是26票，录入的是23票" in tally("count", "b.xlsx#汇总", cwd=tmp_path).err
+
+
+@pytest.mark.parametrize("noted", [0, 6, 7, 23])
+def test_a_name_written_in_that_the_summary_lacks(noted: int, tmp_path: Path) -> None:
+    teams = {team: (*own[:5], 0) for team, own in TEAMS.items()}
+    a_workbook(tmp_path / "一组.xlsx", {"党委委员": [*sheet({"": teams["一组"]}), ("另选他人",), ("钱夏至", 7)]})
+    whole = sheet({"": [*map(sum, zip(*teams.values(), strict=True))]}, 120)
+    told = said(tmp_path, {"b": whole + [("另选他人",), ("钱夏至", noted)] * bool(noted)})
+    assert (f"钱夏至是7票，录入的是{noted}票" in told) == (noted < 7)
+
+
+@pytest.mark.parametrize("second", [None, (19, 18, 18, 12, 9, 4), (19, 18, 18, 10, 11, 4)])
+def test_the_halves_of_a_team_are_added(second: Sequence[int] | None, tmp_path: Path) -> None:
+    for at, half in enumerate(filter(None, ((19, 19, 17, 14, 8, 3), second)), 1):
+        a_workbook(tmp_path / f"一组（{at}）.xlsx", {"党委委员": sheet({"": half}, 20)})
+    assert ("T857" in said(tmp_path, {"b": sheet(TEAMS)})) == (second is not None and second[3] != 12)
+
+
+@pytest.mark.parametrize("last", [THREE, TWO])
+def test_a_copy_among_the_files_that_were_summed(last: Sequence[int], tmp_path: Path) -> None:
+    for team, own in {**TEAMS, "三组": last}.items():
+        a_workbook(tmp_path / f"{team}.xlsx", {"党委委员": sheet({"": own})})
+    whole = sheet({"": [*map(sum, zip(ONE, TWO, last, strict=True))]}, 120)
+    assert said(tmp_path, {"b": whole}).count("T322") == (last == TWO)
+
+
+def test_each_place_has_a_first_team(tmp_path: Path) -> None:
+    a_folder(tmp_path, names=NAMES, seats=4, present=160)
+    a_workbook(tmp_path / "东.xlsx", {"党委委员": sheet({"一组": ONE, "二组": TWO})})
+    a_workbook(tmp_path / "西.xlsx", {"一组": sheet({"": THREE}), "二组": sheet({"": (35, 36, 37, 24, 20, 8)})})
+    run = tally("count", "东.xlsx", "西.xlsx", cwd=tmp_path)
+    assert (run.status, "T322" in run.err) == (0, False)
+
+
+@pytest.mark.parametrize("first", [0, 3, None])
+def test_two_cells_filled_down_from_the_top(first: int | None, tmp_path: Path) -> None:
+    ways = Random(1).choices(["○○○○××", "○○○×○×", "×○○○×○", "○×○○×○", "○○×○×○"], [30, 3, 2, 2, 2], k=117)
+    ways = ["○○○○××"] * 3 + ways
+    typed = [way if first is None or at < first else f"{way[:3]}×○{way[5]}" for at, way in enumerate(ways)]
+    a_folder(tmp_path, names=NAMES, seats=4, present=120)
+    a_workbook(tmp_path / "b.xlsx", {"党委委员": [NAMES, *map(tuple, typed)]})
+    asked = "抽几张原票" if first is None else f"第{first + 1}张起一连{120 - first}张都没有赞成何秋分"
+    assert (asked in tally("count", "b.xlsx", cwd=tmp_path).out) == (first is not None)
+    assert (asked in tally("count", "b.xlsx", "--json", cwd=tmp_path).err) == (first is not None)
+
+
+@pytest.mark.parametrize(
+    "headings", ["赞成票合计 不赞成票合计 弃权合计", "总得票数 不赞成 弃权", "合计赞成 不赞成 弃权"]
+)
+def test_sums_that_are_called_so(headings: str, tmp_path: Path) -> None:
+    rows = sheet(TEAMS)
+    rows[3] = (*rows[3][:4], *headings.split())
+    assert said(tmp_path, {"b": rows}).count("注意") == 1
+
+
+def test_the_headings_of_a_tally_sheet_exchanged(tmp_path: Path) -> None:
+    rows = sheet({"": ONE})
+    rows[3] = ("姓名", "不赞成", "赞成", "弃权")
+    assert "T856" in said(tmp_path, {"b": rows}, 40)

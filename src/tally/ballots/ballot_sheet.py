@@ -174,8 +174,9 @@ def read_sheet(
         reading.problems += () if skip else called_opposed(grid, target.file.stem, piles)
         reading.problems += of_guests(grid, target.file.stem, reading.piles[before:])
         if tallied := [pile for pile in reading.piles[before:] if isinstance(pile, Tallied)]:
+            from tally.ballots.summary import with_its_teams
             from tally.ballots.tally_doubts import tally_doubts
-            from tally.ballots.tally_margins import tally_margins, with_its_teams
+            from tally.ballots.tally_margins import tally_margins
 
             reading.problems += tally_doubts(grid, tallied, target.file)
             reading.problems += tally_margins(grid, tallied, election.contests)

@@ -14,10 +14,12 @@ from tally.ballots.equal_ballots import several_in_remark
 from tally.ballots.foot import Rows
 from tally.ballots.headings import BOOKKEEPING, HEADER_WITHIN, HINTS, NEVER_READ, folded, row_sums
 from tally.ballots.layouts.layout import Part
-from tally.ballots.layouts.tally_blocks import IN_STROKES, Block, blocks_of, is_label
+from tally.ballots.layouts.tally_blocks import IN_STROKES, Block, blocks_of, is_label, is_sum
 from tally.ballots.layouts.team_pile import as_read
 from tally.ballots.own_words import most_ballots
 from tally.ballots.remarks import Cell, Pile
+from tally.ballots.summary import team_columns
+from tally.ballots.team_figures import OF_A_TEAM
 from tally.ballots.unread_columns import for_other_ends
 from tally.ballots.unread_words import is_harmless
 from tally.domain.election import Election
@@ -30,7 +32,6 @@ from tally.sheets.grid import Grid
 _BESIDE_VOTES = regex(
     "[序编]号|名次|排[名序]|[率比%％]|年龄|出生|[合总共累]计|过半|半数|正字|页|[相之]差|差额|其中(?!无效|废|重复)|张数$"
 )
-_OF_A_TEAM = regex("[组团箱]")
 _VOID_AS = ("有记号", "破损", "非本次选票", "无法辨认")  # 超选 is what the template hints itself
 _A_FIGURE = regex(r"(?<![\d.:：/第])(?<!\w-)\d{1,6}(?![\d.:：/%％年月日时点名位次页组-])")
 
@@ -114,13 +115,15 @@ def _beside_figures(grid: Grid, *, whole: bool) -> dict[Cell, str]:
         people = {row: own for row in range(block.row + 1, block.end) if (own := _figures(grid, row, abreast))}
         rows = [row for row in people if not any(map(is_label, grid.row_texts(row)))]
         columns = [at for at in range(grid.columns) if at not in read and _may_hold_votes(grid, block.row, at)]
-        teams = [at for at in columns if _OF_A_TEAM.search(_heading(grid, block.row, at))]
+        approvals = {row: sum(_said(grid, row, [other.columns["approve"] for other in abreast])) for row in rows}
+        named = team_columns(grid, block.row, columns, approvals) if len(abreast) == 1 else {}
+        teams = [at for at in columns if at in named or OF_A_TEAM.search(_heading(grid, block.row, at))]
+        columns = [at for at in columns if not (teams and is_sum(_heading(grid, block.row, at)))]  # of some teams
         others = {
             (at,): [row for row in rows if {*_said(grid, row, [at])} - people[row]]
             for at in columns
             if at > block.columns["person"] and at not in teams and any(any(_said(grid, row, [at])) for row in rows)
         }
-        approvals = {row: sum(_said(grid, row, [other.columns["approve"] for other in abreast])) for row in rows}
         apart = [row for row in rows if sum(_said(grid, row, teams)) not in (0, approvals[row])]
         for some, lines in (*others.items(), (teams, apart)):
             full = all(grid.text(row, at).isdecimal() for row in rows for at in some)

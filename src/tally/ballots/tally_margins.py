@@ -7,7 +7,6 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import replace
 
 from tally.ballots.hand_results import REMEDY
 from tally.ballots.hand_spellings import in_figures
@@ -15,7 +14,8 @@ from tally.ballots.headings import folded
 from tally.ballots.layouts.tally_blocks import COUNTED_AGAIN, FIGURES, IN_STROKES
 from tally.ballots.layouts.team_pile import figure_in
 from tally.ballots.routine_words import is_routine
-from tally.ballots.team_figures import added_up, team_columns, team_figures
+from tally.ballots.summary import Cell, cells_by_place, summary_of
+from tally.ballots.team_figures import team_figures
 from tally.ballots.unread_words import is_harmless
 from tally.domain.count import Tallied
 from tally.domain.election import Contest
@@ -26,7 +26,6 @@ from tally.names.brackets import describes
 from tally.names.titles import is_likely_name
 from tally.sheets.grid import Grid
 
-Cell = tuple[int, int]
 Row = Mapping[str, Cell]
 """Where one candidate's figures stand, by answer."""
 
@@ -49,7 +48,7 @@ _SHORT = 2  # characters; what is longer is a note, which `unread_words` shows
 def tally_margins(grid: Grid, piles: Sequence[Tallied], contests: Sequence[Contest]) -> Iterator[Problem]:
     """Warn of a second count that gives a candidate another figure (T857), of a short word beside one, and of ballots
     that still wait for a ruling (T885)."""
-    cells = _cells(grid)
+    cells = cells_by_place(grid)
     read = {cells[where][1] for pile in piles for (who, _), where in pile.places.items() if who and where in cells}
     for pile in piles:
         contest = next(contest for contest in contests if contest.id == pile.contest)
@@ -61,32 +60,15 @@ def tally_margins(grid: Grid, piles: Sequence[Tallied], contests: Sequence[Conte
         if all("approve" in row for row in rows.values()):
             head = min(row["approve"][0] for row in rows.values()) - 1
             margin = _margin(grid, head, rows.values(), read)
-            lines = {who.name: rows[who.name]["approve"][0] for who in people}
-            columns = {rows[name]["approve"][1] for name in lines}
-            written = {name: rows[name]["approve"][0] for name in others if rows[name]["approve"][1] in columns}
-            yield from team_figures(grid, lines, written, head, margin, seats=contest.seats, valid=pile.count.valid)
-            yield from added_up(grid, {name: rows[name]["approve"] for name in lines | written}, written, head, margin)
+            yield from (
+                team_figures(summary, contest.seats)
+                if (summary := summary_of(grid, pile, contest, cells, margin))
+                else ()
+            )
             for column in margin:
                 yield from _of_a_column(grid, rows, head, column)
             yield from _other_strokes(grid, {name: rows[name]["approve"] for name in others})
     yield from (*_parked(grid), *_among_the_void(grid), *_ruled_valid(grid, piles), *_noted(grid, piles, contests))
-
-
-def with_its_teams(grid: Grid, pile: Tallied, contest: Contest) -> Tallied:
-    """Return the one pile of a sheet with the approvals of the teams whose columns stand beside its figures."""
-    cells = _cells(grid)
-    own = [cells[at] for who in contest.candidates if (at := pile.places.get((who.key, "approve"), "")) in cells]
-    if not own or len(own) < len(contest.candidates) or not (top := min(own)[0]):
-        return pile
-    read = {cells[where][1] for (who, _), where in pile.places.items() if who and where in cells}
-    teams = team_columns(grid, top - 1, [at for at in range(grid.columns) if at not in read])
-    votes = {team: tuple(figure_in(grid.text(row, at)[:9]) for row, _ in own) for at, team in teams.items()}
-    adds_up = [*map(sum, zip(*votes.values(), strict=True))] == [who.approve for who in pile.count.candidates]
-    return replace(pile, summed=votes) if adds_up and len(votes) > 1 else pile
-
-
-def _cells(grid: Grid) -> dict[str, Cell]:
-    return {grid.place(row, at): (row, at) for at, row in zip(*map(list, grid.codes.nonzero()), strict=True)}
 
 
 def _other_strokes(grid: Grid, cells: Mapping[str, Cell]) -> Iterator[Problem]:

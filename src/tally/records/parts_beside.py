@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from math import prod
 from typing import Any
 
@@ -14,9 +14,9 @@ from tally.counting.piles import Counted
 from tally.counting.seen_numbers import Numbers
 from tally.domain.ballot import Batch, VoidReason
 from tally.domain.count import CandidateCount, Count, Tallied
-from tally.domain.election import Election
-from tally.domain.message import say
-from tally.domain.problem import Problem, warning
+
+Part = tuple[str, PileCount]
+"""A pile that was not counted, after the name of its file."""
 
 _FIGURES = ("approve", "oppose", "abstain", "unclear")
 TELLING = 20  # so many ballots in the same order are the same ballots, whatever their 票号
@@ -37,9 +37,9 @@ def recorded_piles(record: Mapping[str, Any]) -> Counted:
     return Counted(piles, (), Rulings(), ())
 
 
-def each_team_once(parts: Iterable[tuple[str, PileCount]], collected: int) -> list[tuple[str, PileCount]]:
+def each_team_once(parts: Iterable[Part], collected: int) -> list[Part]:
     """Return the first part of each team, as far as there were ballots for them."""
-    teams: dict[object, tuple[str, PileCount]] = {}
+    teams: dict[object, Part] = {}
     for shown, pile in parts:
         team = frozenset(teams_named(pile.team or pile.name)) or pile.count.candidates
         if team not in teams and pile.read + sum(one.read for _, one in teams.values()) <= collected:
@@ -57,17 +57,6 @@ def nearest(pile: PileCount, counted: Sequence[PileCount]) -> PileCount | None:
     alike = [other for other in counted if other.read == pile.read and not pile.seen]
     named = [other for other in alike if {*teams_named(other.name)} & {*teams_named(pile.team or pile.name)}]
     return min(named or alike, key=apart, default=None)
-
-
-def miscopied(pile: PileCount, counted: Sequence[PileCount], election: Election) -> Iterator[Problem]:
-    """Warn where a summary that was counted has another figure in a team's column than the team's own file (T857)."""
-    teams, people = teams_named(pile.team or pile.name), election.contest(pile.contest).candidates
-    columns = ((one, team) for one in counted for team in one.summed if teams and teams_named(team) == teams)
-    for summary, team in columns:
-        lines = zip(people, summary.summed[team], pile.count.candidates, strict=False)
-        for who, copied, own in [line for line in lines if line[1] != line[2].approve][:1]:
-            found = say("这里{name}是{noted}票，录入的是{typed}票", name=who.name, noted=own.approve, typed=copied)
-            yield warning("T857", pile.name, found, say("对照签了字的计票单，改正抄错的数"))
 
 
 def may_be_further(pile: PileCount, counted: Sequence[PileCount]) -> bool:

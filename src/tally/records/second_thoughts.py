@@ -121,7 +121,8 @@ def not_counted(
 
 
 def _sheets_passed_over(election: Election, record: Mapping[str, Any]) -> list[Problem]:
-    """Warn where the other sheets of a workbook, of which only some were named, elect other people (T873)."""
+    """Warn where the other sheets of a workbook, of which only some were named, elect other people (T873) or
+    contradict a summary."""
     counted = [file for file in record["inputs"] if file["role"] == "ballots"]
     if "contests" not in record or sum(file.get("ballots", 0) for file in counted) > MOST_BALLOTS:
         return []
@@ -132,7 +133,7 @@ def _sheets_passed_over(election: Election, record: Mapping[str, Any]) -> list[P
             if (path := election.folder / file).stat().st_size <= MOST_BYTES:
                 sheets = [one for one in open_workbook(path, file).sheet_names if (file, one) not in named]
                 others |= {place(file, sheet): SheetPath(path, sheet) for sheet in sheets[:MOST_FILES]}
-    return [one for one in other_ballots(record, election, others) if "names" in one.found.values]
+    return [one for one in other_ballots(record, election, others) if one.code != "T873" or "names" in one.found.values]
 
 
 def _said_by_the_list(note: Problem, election: Election) -> bool:

@@ -11,6 +11,7 @@ from contextlib import suppress
 from functools import cached_property
 from itertools import chain, islice, product
 from math import inf
+from operator import attrgetter
 from pathlib import Path
 
 from tally.ballots.hand_counts import other_result
@@ -37,15 +38,16 @@ from tally.records.lying_about import filled_in, put_by_people, rooms
 from tally.records.other_results import Record, elects_others, latest_first, other_people
 from tally.records.parts_beside import (
     TELLING,
+    Part,
     each_team_once,
     is_a_version,
     is_among,
     may_be_further,
-    miscopied,
     nearest,
     recorded_piles,
 )
 from tally.records.store import ENTRIES, as_typed
+from tally.records.summed_parts import against_the_sum
 from tally.records.typed_since import BY_HAND, written
 from tally.records.vote_chain import OUT, seen_from
 from tally.sheets.grid import Grid
@@ -97,15 +99,17 @@ def unused_ballots(
 
 
 def other_ballots(record: Record, election: Election, parts: Mapping[str, SheetPath]) -> list[Problem]:
-    """Warn of the files or sheets, by name, that elect other people or may hold other ballots (T873), however old."""
+    """Warn of the files or sheets, by name, that elect other people or may hold other ballots (T873), however old,
+    and of teams' figures that contradict a sum (`against_the_sum`)."""
     count, found = _Count(record, election), list[Problem]()
     for shown, part in parts.items():
         with suppress(Problems, OSError):
             found += count.against(part, shown, however_old=True)
-    found += count.against_the_parts()
+    together = [one for one in count.against_the_parts() if one.code != "T873" or "names" in one.found.values]
     lists = {file["path"] for file in record["inputs"]}  # of candidates and electors: these cannot be read as ballots
     unread = (one for one in found if one.found == _UNREAD and one.place not in lists)
-    return [*dict.fromkeys((*(one for one in found if one.found == _OTHERS or "names" in one.found.values), *unread))]
+    others = (one for one in found if one.found == _OTHERS or "names" in one.found.values)
+    return [*dict.fromkeys((*others, *together, *unread))]
 
 
 def piles_of(record: Record, election: Election) -> list[AnyPile]:
@@ -175,7 +179,7 @@ class _Count:
         self.record, self.election = record, election
         counted = (file for file in record["inputs"] if file["role"] == "ballots")
         self.files = [as_typed(file, election.folder / file["path"]) for file in counted]
-        self._parts: list[tuple[str, PileCount]] = []  # with their files
+        self._parts: list[Part] = []
         self._figures: list[Grid] = []  # sheets with a number beside each candidate, and no tally sheets
 
     @cached_property
@@ -242,18 +246,23 @@ class _Count:
             parts = [(shown, pile) for shown, pile in self._parts if pile.contest == kept["id"]]
             # Single ballots and tally sheets may be of the same teams, and of two versions either may be the right one.
             for seen, some in product((True, False), (parts, parts[::-1])):
-                teams = each_team_once([part for part in some if part[1].seen is seen], kept["ballots"]["collected"])
-                if len(teams) > 1 and _is_whole(total := self._total(kept, (pile for _, pile in teams)), kept):
-                    yield from self._elects(kept, total, "、".join(sorted({shown for shown, _ in teams})))
-                    continue
-                for shown, pile in teams:
-                    yield from miscopied(pile, counted, self.election)
-                    further = may_be_further(pile, counted)
-                    if own := None if further and teams_named(pile.team or pile.name) else nearest(pile, counted):
-                        others = (other for other in counted if other is not own)
-                        yield from self._elects(kept, self._total(kept, (pile, *others)), shown)
-                    elif further and any(self._elects(kept, self._total(kept, (pile, *counted)), shown)):
-                        yield warning("T873", shown, say("这里的票如果还没有计入，加上以后当选的人不同"), _REMEDY)
+                alike = [part for part in some if part[1].seen is seen]
+                teams = each_team_once(alike, kept["ballots"]["collected"])
+                every, once = (sorted((pile for _, pile in of), key=attrgetter("name")) for of in (alike, teams))
+                contest = self.election.contest(kept["id"])
+                yield from [*self._of_teams(kept, teams, counted)] or against_the_sum(every, once, counted, contest)
+
+    def _of_teams(self, kept: Record, teams: Sequence[Part], counted: Sequence[PileCount]) -> Iterator[Problem]:
+        if len(teams) > 1 and _is_whole(total := self._total(kept, (pile for _, pile in teams)), kept):
+            yield from self._elects(kept, total, "、".join(sorted({shown for shown, _ in teams})))
+            return
+        for shown, pile in teams:
+            further = may_be_further(pile, counted)
+            if own := None if further and teams_named(pile.team or pile.name) else nearest(pile, counted):
+                others = (other for other in counted if other is not own)
+                yield from self._elects(kept, self._total(kept, (pile, *others)), shown)
+            elif further and any(self._elects(kept, self._total(kept, (pile, *counted)), shown)):
+                yield warning("T873", shown, say("这里的票如果还没有计入，加上以后当选的人不同"), _REMEDY)
 
     def against_the_hand_counts(self) -> Iterator[Problem]:
         """Yield what the lists of votes that were met have against the ballots (T857)."""

@@ -36,6 +36,7 @@ _TEAM_IN_TITLE = regex(r"第[\d一二三四五六七八九十]{1,3}(?:计票)?�
 _ONCE_MORE = regex("正字|[划画]记|大写")  # the same figure in strokes or in words is no second team
 IN_STROKES, _VOTES = regex(r"[（(]正[)）]"), regex("得?票数")
 _BLANK_LINE = regex(r"[\s_＿]{0,12}(\d{1,9})[\s_＿]{0,12}(?=张)")  # of a printed form, typed into
+_IN_ALL = regex("^(合计|总)|(合计|总计|总数)$")  # 赞成票合计 is 赞成, where no other column is
 _DIGIT = regex(r"\d")
 _SIGNS, _SIGNS_AND_SPACES = regex(r"[，,、；;。（）()]"), regex(r"[\s，,、；;。（）()]+")
 _TEAM_LABEL = regex(r"^((计票)?(组别|组名)|计票组$)[:：]?")
@@ -79,7 +80,7 @@ def blocks_of(grid: Grid) -> list[Block]:
 
     Raises `Problems` (T311) of more than `MOST_PILES`.
     """
-    approving = grid.told(lambda text: _figure_of(text) == "approve")
+    approving = grid.told(lambda text: _figure_of(_IN_ALL.sub("", text)) == "approve")
     rows = np.flatnonzero(approving[grid.codes].any(axis=0)).tolist() if approving.any() else []
     heads = [(row, groups) for row in rows if (groups := _head(grid, row))]
     if sum(len(groups) for _, groups in heads) > MOST_PILES:
@@ -189,6 +190,8 @@ def _kinds(headings: Sequence[str]) -> list[str]:
     ['person', '', '', 'approve', 'oppose']
     """
     kinds = ["" if _ONCE_MORE.search(text) else _figure_of(text) for text in headings]
+    sums = [_figure_of(_IN_ALL.sub("", text)) if _IN_ALL.search(text) else "" for text in headings]
+    kinds = [one if one in FIGURES and one not in kinds else kind for kind, one in zip(kinds, sums, strict=True)]
     for before, at in pairwise(at for at, text in enumerate(headings) if text.strip()):
         if IN_STROKES.search(headings[before]) and (
             _VOTES.fullmatch(headings[at].strip()) or kinds[at] == kinds[before]

@@ -229,7 +229,9 @@ def _labelled(grid: Grid, block: Block, kind: str) -> tuple[int, str] | Problem:
             number = inside or beside.removesuffix("张").strip()
             if number.isdecimal() and len(number) < 20 and int(number) <= MOST:
                 return int(number), grid.place(row, column if inside else next_to)
-            return _not_a_number(grid, row, max(column, first), say("“{text}”", text=number[:20]))
+            return _not_a_number(
+                grid, row, column if inside else max(next_to, min(start, last)), say("“{text}”", text=number[:20])
+            )
     label = {"drawn": say("领回"), "valid": say("有效"), "invalid": say("无效")}[kind]
     found, remedy = say("计票单上没有“{label}”的张数", label=label), say("计票单上写明：领回选票、有效、无效各几张")
     if any(number_said(text, kind) is not None for text in grid.texts):
@@ -239,10 +241,12 @@ def _labelled(grid: Grid, block: Block, kind: str) -> tuple[int, str] | Problem:
 
 
 def _of_all_teams(texts: Sequence[str], first: int, block: Block) -> int:
-    """Return the column of the approvals where it has the sum of teams' numbers from the `first` on; else that."""
-    numbers = [text.strip() for text in texts[first : block.columns["approve"] + 1]]
-    plain = len(numbers) > 2 and all(text.isdecimal() and len(text) < 10 for text in numbers)
-    return block.columns["approve"] if plain and sum(map(int, numbers)) == 2 * int(numbers[-1]) else first
+    """Return the column of the approvals where its number follows those of teams from the `first` on; else that.
+    Subtotals may stand among them; I2 tests the number."""
+    cells = [text.strip().removesuffix("张") for text in texts[first : block.columns["approve"] + 1]]
+    numbers = [text for text in cells if text not in NOTHING or text.isdecimal()]
+    plain = len(cells) > 2 and cells[-1].isdecimal() and all(map(str.isdecimal, numbers))
+    return block.columns["approve"] if plain else first
 
 
 def _how_general(texts: Sequence[str], kind: str) -> tuple[bool, bool]:

@@ -50,13 +50,19 @@ def _overlapping(piles: Sequence[Pile]) -> Iterator[Problem]:
 def _in_a_summary(piles: Sequence[Pile]) -> Iterator[Problem]:
     """Ask about a pile that another one has among its teams: by the name, or by a column with its approvals."""
     for summary, pile in permutations(piles, 2):
-        votes, called = tuple(who.approve for who in pile.count.candidates), teams_named(pile.name)
+        votes, called = tuple(who.approve for who in pile.count.candidates), teams_named(_own_name(pile, piles))
         inside = teams_named(" ".join((*summary.summed, summary.name.rpartition("/")[2])))
         named = len(called) == 1 and called < inside and not summary.seen and summary.count.ballots > pile.count.ballots
         columns = {"": votes} | {team: own for team, own in pile.summed.items() if len({*own}) > _TELLING}
         for team in (team for team, own in columns.items() if any(own) and (named or own in summary.summed.values())):
             found = say("按名称或票数，这一摞可能在 {first} 里已经算过；两份都已计入", first=summary.name)
             yield warning("T322", place(pile.name, team), found, say("核对是不是同一摞票录了两遍；是两摞的，不用改"))
+
+
+def _own_name(pile: Pile, piles: Sequence[Pile]) -> str:
+    """Return what a pile is called, unless its file has several of them and not all: each place has a 一组."""
+    file = pile.name.partition(" › ")[0]
+    return file if 1 < sum(one.name.partition(" › ")[0] == file for one in piles) < len(piles) else pile.name
 
 
 def _with_a_gap(piles: Sequence[Pile]) -> Iterator[Problem]:

@@ -135,13 +135,15 @@ def seats_unused(canvass: Canvass) -> Iterator[Problem]:
         known = [pile for pile in result.piles if pile.full is not None]
         seen, full = sum(pile.count.ballots for pile in known), sum(pile.full or 0 for pile in known)
         valid, votes = result.count.valid, votes_of(result.count).total()
+        against = sum(who.oppose for who in result.count.candidates)
+        exchanged = (seats - 1) * valid < against <= seats * valid  # 赞成 and 不赞成, as headings
         figures = {"office": contest.office, "seats": seats}
         if seen >= _HARDLY * max(full, 1):
             found = say(
                 "{office}应选{seats}名，{all}张票里选满的只有{full}张，少得少见", **figures, all=seen, full=full
             )
             yield warning("T856", known[0].name, found, remedy, "b2")
-        elif not full and valid >= _HARDLY and (seats - 2) * valid < votes <= (seats - 1) * valid:
+        elif not full and valid >= _HARDLY and (0 if exchanged else seats - 2) * valid < votes <= (seats - 1) * valid:
             found = say("{office}应选{seats}名，平均每张票选的却不超过{fewer}名，少得少见", **figures, fewer=seats - 1)
             yield warning("T856", result.piles[0].name, found, remedy, "b2")
 

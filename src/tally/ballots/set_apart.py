@@ -15,7 +15,7 @@ from tally.ballots.foot import Rows
 from tally.ballots.headings import BOOKKEEPING, HEADER_WITHIN, HINTS, NEVER_READ, folded, row_sums
 from tally.ballots.layouts.layout import Part
 from tally.ballots.layouts.tally_blocks import IN_STROKES, Block, blocks_of, is_label, is_sum
-from tally.ballots.layouts.team_pile import as_read
+from tally.ballots.layouts.tally_cells import as_read
 from tally.ballots.own_words import most_ballots
 from tally.ballots.remarks import Cell, Pile
 from tally.ballots.summary import team_columns

@@ -12,7 +12,7 @@ from itertools import combinations
 import numpy as np
 
 from tally.ballots.layouts.tally_blocks import is_sum
-from tally.ballots.layouts.team_pile import figure_in
+from tally.ballots.layouts.tally_cells import figure_in
 from tally.ballots.other_team import ANOTHER_BOX, teams_named
 from tally.domain.count import Tallied
 from tally.domain.election import Contest

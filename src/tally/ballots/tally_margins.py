@@ -12,7 +12,7 @@ from tally.ballots.hand_results import REMEDY
 from tally.ballots.hand_spellings import in_figures
 from tally.ballots.headings import folded
 from tally.ballots.layouts.tally_blocks import COUNTED_AGAIN, FIGURES, IN_STROKES
-from tally.ballots.layouts.team_pile import figure_in
+from tally.ballots.layouts.tally_cells import figure_in
 from tally.ballots.routine_words import is_routine
 from tally.ballots.summary import Cell, cells_by_place, summary_of
 from tally.ballots.team_figures import team_figures

@@ -13,7 +13,8 @@ from tally.ballots.hand_spellings import in_figures
 from tally.ballots.headings import folded
 from tally.ballots.layouts.layout import WITHIN, Part, Setting, best_contest, keys_of, kind_of, named_contest
 from tally.ballots.layouts.tally_blocks import FIGURES, WRITE_INS, Block, blocks_of, is_sum, team_above
-from tally.ballots.layouts.team_pile import called, candidates_of, has_numbers, team_pile
+from tally.ballots.layouts.tally_cells import has_numbers
+from tally.ballots.layouts.team_pile import called, candidates_of, team_pile
 from tally.ballots.other_team import teams_named
 from tally.ballots.suspicion import each
 from tally.domain.count import AnyPile, Count, Tallied

@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
-from itertools import pairwise
 
 import numpy as np
 
-from tally.ballots.hand_spellings import STROKES, are_strokes
 from tally.ballots.headings import folded
 from tally.ballots.layouts.layout import keys_of, kind_of
-from tally.ballots.layouts.tally_blocks import FIGURES, NUMBERS, WRITE_INS, Block, number_said, votes_column
+from tally.ballots.layouts.tally_blocks import FIGURES, NUMBERS, WRITE_INS, Block, votes_column
+from tally.ballots.layouts.tally_cells import figures_of, labelled, says_a_number
+from tally.ballots.layouts.tally_identities import adds_up, identities
 from tally.ballots.remarks import NOTHING
 from tally.ballots.routine_words import is_routine
 from tally.ballots.suspicion import suspicious
@@ -36,7 +36,6 @@ _A_SENTENCE = regex("。$|^当选.{0,4}[:：]")
 _SIGNS_BELOW = regex("总?[计监唱]票[人员](签[字名])?[:：]?")
 _VOTES = regex("得?票数?")
 _WRITTEN_IN = 64  # rows of a table of those written in
-MOST = 100_000_000
 
 
 def team_pile(grid: Grid, block: Block, contest: Contest, name: str, team: str) -> tuple[Tallied | None, list[Problem]]:
@@ -56,7 +55,7 @@ def team_pile(grid: Grid, block: Block, contest: Contest, name: str, team: str) 
     totals: dict[str, int] = {}
     places: dict[tuple[str, str], str] = {}
     for kind in NUMBERS:
-        found = _labelled(grid, block, kind)
+        found = labelled(grid, block, kind)
         if isinstance(found, Problem):
             problems.append(found)
         else:
@@ -77,7 +76,7 @@ def team_pile(grid: Grid, block: Block, contest: Contest, name: str, team: str) 
         cells = [grid.text(row, columns[kind]).strip() for kind in FIGURES if kind in columns]
         blank = all(cell in NOTHING for cell in cells)
         index, own = find_person(text, keys), block.own(grid.row_texts(row))
-        if index is None and (_NOBODY.fullmatch(folded(text)) or _is_total(own) or (blank and text in NOTHING)):
+        if index is None and (_NOBODY.fullmatch(folded(text)) or says_a_number(own) or (blank and text in NOTHING)):
             continue
         said = _is_signed([text]) or bool(_CLOSING.match(text) and is_routine(text)) if text else _is_signed(own)
         votes_beside = any(cell.removesuffix("票").isdecimal() for cell in cells)
@@ -93,10 +92,10 @@ def team_pile(grid: Grid, block: Block, contest: Contest, name: str, team: str) 
             if block.across is None and (votes := votes_column(own)) is not None:
                 columns = {"person": columns["person"], "approve": votes}
             elif not blank and not _VOTES.fullmatch("".join(cells)):
-                announced = (row, *_figures(grid, block, row, columns, write_in=True))
+                announced = (row, *figures_of(grid, block, row, columns, write_in=True))
             inside_write_ins = True
             continue
-        numbers, unread = _figures(grid, block, row, columns, write_in=inside_write_ins)
+        numbers, unread = figures_of(grid, block, row, columns, write_in=inside_write_ins)
         problems += unread
         if index is not None:
             if index in figures:
@@ -105,7 +104,7 @@ def team_pile(grid: Grid, block: Block, contest: Contest, name: str, team: str) 
             who = contest.candidates[index].key
             places |= {(who, kind): grid.place(row, columns[kind]) for kind in numbers}
             if not unread:
-                problems += _adds_up(grid, row, columns["person"], text, figures[index], totals.get("valid"))
+                problems += adds_up(grid, row, columns["person"], text, figures[index], totals.get("valid"))
         elif inside_write_ins:
             other = written_in(text, contest)
             key = other.key
@@ -125,7 +124,7 @@ def team_pile(grid: Grid, block: Block, contest: Contest, name: str, team: str) 
         if index not in figures
     ]
     problems += _announced(grid, columns, announced, sum(written.values())) if announced is not None else []
-    problems += _identities(grid, block, contest, name, totals, figures, written)
+    problems += identities(grid, block, contest, name, totals, figures, written)
     if errors_among(problems):
         return None, problems
     invalid = {VoidReason.OTHER: totals["invalid"]} if totals["invalid"] else {}
@@ -178,14 +177,9 @@ def candidates_of(grid: Grid, block: Block) -> Iterator[str]:
         if WRITE_INS.fullmatch(folded(text)):
             return
         if grid.text(row, block.columns["oppose"]).strip() and not (
-            _NOBODY.fullmatch(folded(text)) or _is_total([text])
+            _NOBODY.fullmatch(folded(text)) or says_a_number([text])
         ):
             yield text
-
-
-def _is_total(texts: Sequence[str]) -> bool:
-    """Tell whether a row below the people says 有效, 无效 or 领回 and is nobody's."""
-    return any(number_said(cell, kind) is not None for cell in texts for kind in NUMBERS)
 
 
 def _is_of_the_foot(text: str, *, votes_beside: bool) -> bool:
@@ -201,98 +195,6 @@ def _is_signed(texts: Sequence[str]) -> bool:
     return all(is_remark(text) or is_day(text) for text in texts if text.strip())
 
 
-def has_numbers(grid: Grid, block: Block) -> bool:
-    """Whether any of 领回, 有效 and 无效 is given for a team."""
-    return not all(isinstance(_labelled(grid, block, kind), Problem) for kind in NUMBERS)
-
-
-def _labelled(grid: Grid, block: Block, kind: str) -> tuple[int, str] | Problem:
-    """Return the number written in or beside its label, and where it stands."""
-    first, last = block.across or (0, grid.columns - 1)
-    own = [row for row in block.lines[kind] if _has_own(grid.row_texts(row)[first : last + 1], kind)]
-    for row in sorted(own or block.lines[kind], key=lambda row: _how_general(grid.row_texts(row), kind)):
-        texts = grid.row_texts(row)
-        for column, text in enumerate(texts[: last + 1]):
-            inside = number_said(text, kind)
-            if inside is None or (column < first and _has_own(texts[first : last + 1], kind)):
-                continue
-            if inside and column < first:
-                continue  # the number of a team to the left
-            start = max(column + 1, first)
-            next_to = next((at for at in range(start, last + 1) if texts[at].strip()), column)
-            next_to = _of_all_teams(texts, next_to, block)
-            beside = texts[next_to].strip() if next_to > column else ""
-            if (row, start) in grid.flaws and grid.flaws[row, start].lost:
-                return _not_a_number(grid, row, start, say("错误值或没有结果的公式"))
-            if not inside and (not beside or _is_total([beside])) and grid.text(row + 1, column).strip().isdecimal():
-                row, next_to, beside = row + 1, column, grid.text(row + 1, column).strip()  # labels over their numbers
-            number = inside or beside.removesuffix("张").strip()
-            if number.isdecimal() and len(number) < 20 and int(number) <= MOST:
-                return int(number), grid.place(row, column if inside else next_to)
-            return _not_a_number(
-                grid, row, column if inside else max(next_to, min(start, last)), say("“{text}”", text=number[:20])
-            )
-    label = {"drawn": say("领回"), "valid": say("有效"), "invalid": say("无效")}[kind]
-    found, remedy = say("计票单上没有“{label}”的张数", label=label), say("计票单上写明：领回选票、有效、无效各几张")
-    if any(number_said(text, kind) is not None for text in grid.texts):
-        found = say("分不清哪一个“{label}”张数是这一组的", label=label)
-        remedy = say("各组的领回、有效、无效都写在候选人的上面，或都写在下面")
-    return error("T372", grid.place(block.row), found, remedy, "I4")
-
-
-def _of_all_teams(texts: Sequence[str], first: int, block: Block) -> int:
-    """Return the column of the approvals where its number follows those of teams from the `first` on; else that.
-    Subtotals may stand among them; I2 tests the number."""
-    cells = [text.strip().removesuffix("张") for text in texts[first : block.columns["approve"] + 1]]
-    numbers = [text for text in cells if text not in NOTHING or text.isdecimal()]
-    plain = len(cells) > 2 and cells[-1].isdecimal() and all(map(str.isdecimal, numbers))
-    return block.columns["approve"] if plain else first
-
-
-def _how_general(texts: Sequence[str], kind: str) -> tuple[bool, bool]:
-    """Order rows that give one number: a cell filled in beside its label, then a title, then what is of the hall."""
-    return "全场" in "".join(texts), not any(number_said(a, kind) == "" and b.isdecimal() for a, b in pairwise(texts))
-
-
-def _has_own(texts: Sequence[str], kind: str) -> bool:
-    return any(number_said(text, kind) is not None for text in texts)
-
-
-def _figures(
-    grid: Grid, block: Block, row: int, columns: Mapping[str, int], *, write_in: bool
-) -> tuple[dict[str, int], list[Problem]]:
-    numbers: dict[str, int] = {}
-    problems = []
-    for kind in FIGURES:
-        if kind not in columns:
-            continue
-        text = as_read(grid, block, kind, grid.text(row, columns[kind]))
-        if write_in and (kind != "approve" or block.across) and (text in NOTHING or set(text) <= set("-—－/")):
-            continue
-        if text.isdecimal() and len(text) < 20 and int(text) <= MOST:
-            numbers[kind] = int(text)
-        elif (row, columns[kind]) not in grid.flaws:
-            problems.append(_not_a_number(grid, row, columns[kind], say("“{text}”", text=text[:20])))
-    return numbers, problems
-
-
-def as_read(grid: Grid, block: Block, kind: str, cell: str) -> str:
-    """Return a cell of figures in digits where it can be. On a form for strokes none is no vote; I2 tests that."""
-    text = cell.strip().removesuffix("票")
-    strokes = are_strokes(text) and (text or kind != "approve") and block.in_strokes(grid)
-    return str(figure_in(text)) if strokes else text
-
-
-def figure_in(text: str) -> int:
-    """Return the number in a cell that was read as a figure: digits, or strokes.
-
-    >>> figure_in("57票"), figure_in("正正 丅"), figure_in("")
-    (57, 12, 0)
-    """
-    digits = text.strip().removesuffix("票")
-    return int(digits) if digits.isdecimal() else sum(STROKES.get(sign, 0) for sign in text)
-
-
 def _announced(
     grid: Grid, columns: Mapping[str, int], announced: tuple[int, dict[str, int], list[Problem]], named: int
 ) -> list[Problem]:
@@ -304,85 +206,6 @@ def _announced(
     return [
         error("T372", grid.place(row, columns["approve"]), found, say("每人一行写在“另选他人”的下面，写明姓名和票数"))
     ]
-
-
-def _adds_up(grid: Grid, row: int, column: int, name: str, figures: CandidateCount, valid: int | None) -> list[Problem]:
-    if valid is None or figures.total == valid:
-        return []
-    parts = (figures.approve, figures.oppose, figures.abstain, figures.unclear)
-    return [
-        error(
-            "T374",
-            grid.place(row, column),
-            say(
-                "{name}：{sum} = {total} ≠ 有效票{valid}张",
-                name=name,
-                sum=" + ".join(map(str, parts)),
-                total=figures.total,
-                valid=valid,
-            ),
-            say("核对这名候选人的赞成、不赞成、弃权、部分无效四个数"),
-            "I2",
-        )
-    ]
-
-
-def _identities(
-    grid: Grid,
-    block: Block,
-    contest: Contest,
-    name: str,
-    totals: Mapping[str, int],
-    figures: Mapping[int, CandidateCount],
-    written: Mapping[str, int],
-) -> list[Problem]:
-    if len(totals) < len(NUMBERS):
-        return []
-    drawn, valid, invalid = (totals[kind] for kind in NUMBERS)
-    problems = []
-    if drawn != valid + invalid:
-        problems.append(
-            error(
-                "T373",
-                grid.place(block.top),
-                say(
-                    "{team}：有效{valid}张 + 无效{invalid}张 ≠ 领回{drawn}张",
-                    team=name,
-                    valid=valid,
-                    invalid=invalid,
-                    drawn=drawn,
-                ),
-                say("重新清点这一组的选票"),
-                "I4",
-            )
-        )
-    approvals = sum(figure.approve for figure in figures.values()) + sum(written.values())
-    if approvals > contest.seats * valid:
-        problems.append(
-            error(
-                "T375",
-                grid.place(block.row, block.columns["approve"]),
-                say(
-                    "{team}：赞成票合计{approvals}票，多于应选{seats}名×有效票{valid}张",
-                    team=name,
-                    approvals=approvals,
-                    seats=contest.seats,
-                    valid=valid,
-                ),
-                say("有超选的选票被当作有效票，或有数字抄错；重新计这一组"),
-                "I3",
-            )
-        )
-    return problems
-
-
-def _not_a_number(grid: Grid, row: int, column: int, what: Message) -> Problem:
-    return error(
-        "T372",
-        grid.place(row, column),
-        say("这里应是一个数，写的是{what}", what=what),
-        say("照计票单填数字；一票也没有的写 0"),
-    )
 
 
 def _person(grid: Grid, row: int, column: int, found: Message) -> Problem:

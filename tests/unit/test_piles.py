@@ -16,7 +16,8 @@ from tally.counting import duplicates
 from tally.counting import piles as room
 from tally.counting.engine import InThisProcess, Load
 from tally.counting.pieces import PileCount
-from tally.counting.piles import Counted, Progress, Scope, read_piles, refuse_errors, wrong_sums
+from tally.counting.pile_checks import wrong_sums
+from tally.counting.piles import Counted, Progress, Scope, read_piles, refuse_errors
 from tally.counting.seen_numbers import Numbers
 from tally.domain.election import Election
 from tally.domain.message import say
@@ -248,7 +249,7 @@ def test_a_sum_that_does_not_agree_is_told_with_the_identity_it_breaks(
     piles = [PileCount("committee", name, a_count((2,), 3), read, Numbers()) for name, read in (("a", 3), ("b", 4))]
     (problem,) = wrong_sums(a_contest(1, "甲"), piles)
     assert (problem.code, problem.place, problem.rule) == ("T628", "b › committee", "I1")
-    monkeypatch.setattr(room, "wrong_sums", lambda contest, found: [problem])
+    monkeypatch.setattr("tally.counting.pile_checks.wrong_sums", lambda contest, found: [problem])
     assert codes(read_piles(an_election(town), [a_text(town, "a", (1,))])) == ["T628"]
 
 

@@ -1,14 +1,14 @@
 """The one way from ballot files to the count: every command that looks at ballots gets its batches here.
 
 Files are cut into pieces, each read once, counted wherever the engine runs, and summed; the sum is compared with the
-ballots read, and each file is hashed once more after the count. Here stands every test that a ballot was given once
-and that nothing is missing, so that no command can miss one.
+ballots read, and each file is hashed once more after the count. Every test that a ballot was given once and that
+nothing is missing (`pile_checks`) is made here, so that no command can miss one.
 """
 
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from enum import Enum
 
@@ -20,20 +20,15 @@ from tally.ballots.senders import sent_twice
 from tally.ballots.unused_text import Unused
 from tally.counting.canvass import Pile
 from tally.counting.cutting import Piece, cut
-from tally.counting.duplicates import cells_named_twice, numbers_given_twice
+from tally.counting.duplicates import cells_named_twice
 from tally.counting.engine import Engine, Load, here, run
-from tally.counting.identities import identity_problems
 from tally.counting.pieces import PieceCount, PileCount, count_piece, joined
-from tally.counting.rulings import apply_rulings, is_ruled, not_once, on_other_files
-from tally.counting.slips.unlike_rows import told_of_left
-from tally.counting.twice.figures_twice import figures_given_twice
-from tally.counting.twice.left_over import told_of_left_over
-from tally.counting.twice.other_contest import told_of_other_contest
-from tally.counting.twice.piles_twice import ballots_given_twice, is_copy, told_apart
+from tally.counting.pile_checks import each_ballot_once, incomplete, nothing_typed
+from tally.counting.rulings import apply_rulings, is_ruled
 from tally.counting.unchanged import Unchanged, elsewhere_problems, seen_elsewhere
 from tally.counting.whole_hall import against_the_hall
 from tally.domain.count import AnyPile
-from tally.domain.election import Contest, Election, InputFile
+from tally.domain.election import Election, InputFile
 from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, error, errors_among, place
@@ -162,13 +157,13 @@ def read_piles(
         if contest.id not in skip
     }
     piles = {contest_id: _joined(pieces, numbers=scope is Scope.PLACE) for contest_id, pieces in found.items()}
-    problems += _each_ballot_once(election, found, piles, numbered=not entry)
+    problems += each_ballot_once(election, found, piles, numbered=not entry)
     problems += sent_twice(column for _, count in parts for column in count.senders)
     if paths and scope is Scope.ELECTION:
-        problems += _complete(election, piles, ruled, refused)
+        problems += incomplete(election, piles, ruled, refused)
         problems += () if errors_among(problems) else against_the_hall(election, [count for _, count in parts], piles)
     if scope is Scope.PLACE and not refused:
-        problems += _nothing_typed(inputs.values(), piles)
+        problems += nothing_typed(inputs.values(), piles)
     problems += ruled.problems
     problems += [] if entry or scope is Scope.SOME else left_in_folder(election, {target.file for target in targets})
     placed = tuple(replace(file, path=recorded_path(target.file, election.folder)) for target, file in inputs.items())
@@ -290,101 +285,6 @@ def _joined(found: Sequence[tuple[Piece, PileCount]], *, numbers: bool) -> tuple
     for piece, pile in found:
         piles[piece.target, pile.name].append(pile)
     return tuple(joined(parts, numbers=numbers) for parts in piles.values())
-
-
-def _each_ballot_once(
-    election: Election,
-    found: Mapping[str, Sequence[tuple[Piece, PileCount]]],
-    piles: Mapping[str, tuple[PileCount, ...]],
-    *,
-    numbered: bool,
-) -> list[Problem]:
-    """Say what was given twice: ballots, figures and, if they are `numbered` once, 票号; and sums that do not agree."""
-    copies = ballots_given_twice(election, piles)
-    problems: list[Problem] = []
-    for contest_id, whole in piles.items():
-        contest = election.contest(contest_id)
-        problems += [problem for pile in whole for problem in pile.tail]
-        if numbered:
-            own = [(piece, pile) for piece, pile in found[contest_id] if not is_copy(pile, copies)]
-            problems += numbers_given_twice(election, contest, own)
-        problems += wrong_sums(contest, whole)
-        problems += figures_given_twice(whole)
-    return [*problems, *not_typed_over(election, piles, copies), *copies, *told_apart(election)]
-
-
-def not_typed_over(
-    election: Election, piles: Mapping[str, Sequence[PileCount]], copies: Sequence[Problem]
-) -> Iterator[Problem]:
-    """Warn of what piles have kept of a prefilled form, of another team's file or of another contest's sheet."""
-    for whole in piles.values():
-        yield from told_of_left([pile.name for pile in whole], [pile.patterns.order for pile in whole])
-    yield from () if copies else told_of_left_over(piles)  # a whole copy has them too, and is one cause
-    yield from told_of_other_contest(election, piles)
-
-
-def _complete(
-    election: Election, piles: Mapping[str, tuple[PileCount, ...]], rulings: Rulings, refused: frozenset[str]
-) -> list[Problem]:
-    """Say which contests have no pile (T352), and which rulings not their one ballot (T392, T393)."""
-    problems = contests_without_piles(election, {key for key, found in piles.items() if found} | refused)
-    for contest_id, found in piles.items():
-        if rulings.rulings and contest_id not in refused:
-            problems += not_once(
-                election.contest(contest_id), rulings.rulings, [(pile.name, pile.used) for pile in found]
-            )
-            problems += on_other_files(
-                rulings.rulings, {pile.name: pile.used for pile in found}, max((pile.read for pile in found), default=0)
-            )
-    return problems
-
-
-def _nothing_typed(files: Iterable[InputFile], piles: Mapping[str, tuple[PileCount, ...]]) -> list[Problem]:
-    """Refuse files without a single ballot (T655): entry workbooks that nobody has typed into yet."""
-    where = "、".join(file.path for file in files)
-    if not where or any(pile.read for whole in piles.values() for pile in whole):
-        return []
-    found, remedy = say("给出的文件里一张选票也没有"), say("录入以后再计票；用 tally inspect 看读到了什么")
-    return [error("T655", where, found, remedy)]
-
-
-def contests_without_piles(election: Election, with_piles: Container[str]) -> list[Problem]:
-    """Say which contests no file holds ballots of (T352)."""
-    return [
-        error(
-            "T352",
-            place("election.toml", contest.id),
-            say("给出的文件里没有{office}的选票", office=contest.office),
-            say("加上装有“{office}”工作表的文件", office=contest.office),
-        )
-        for contest in election.contests
-        if contest.id not in with_piles
-    ]
-
-
-def wrong_sums(contest: Contest, piles: Sequence[PileCount]) -> list[Problem]:
-    """Compare each pile's count with the ballots read for it (I1–I4); any difference is a fault of the machine (T628).
-
-    >>> from tally.counting.seen_numbers import Numbers
-    >>> from tally.domain.count import Count
-    >>> from tally.domain.kinds import Kind
-    >>> from tally.domain.people import Candidate
-    >>> contest = Contest("c", "委员", Kind.DW, 1, (Candidate("甲", "甲"),))
-    >>> [problem.code for problem in wrong_sums(contest, [PileCount("c", "a.xlsx", Count.zero("c", 1), 3, Numbers())])]
-    ['T628']
-    """
-    names = [candidate.name for candidate in contest.candidates]
-    return [
-        error(
-            "T628",
-            place(pile.name, contest.id),
-            say("各部分加总与读到的{read}张选票不符", read=pile.read),
-            say("重新计票；仍不符的，保留文件并报告"),
-            wrong[0].rule,
-        )
-        for pile in piles
-        if (wrong := list(identity_problems(pile.count, contest.seats, pile.read, names)))
-    ]
 
 
 def refuse_errors(problems: Sequence[Problem], before: Sequence[Problem] = ()) -> None:

@@ -15,7 +15,8 @@ from tally.ballots.words_of_rulings import left_over
 from tally.counting.canvass import Canvass, canvass_counts, preconditions, void_before_counting
 from tally.counting.duplicates import cells_named_twice, number_twice
 from tally.counting.pieces import PileCount
-from tally.counting.piles import as_pile, contests_without_piles, not_typed_over, refuse_errors, wrong_sums
+from tally.counting.pile_checks import contests_without_piles, not_typed_over, wrong_sums
+from tally.counting.piles import as_pile, refuse_errors
 from tally.counting.rulings import is_ruled, not_once, on_other_files
 from tally.counting.seen_numbers import doubles
 from tally.counting.series import NUMERAL, value_of

@@ -10,6 +10,7 @@ from dataclasses import replace
 from pathlib import PurePosixPath
 
 from tally.ballots.headings import folded
+from tally.ballots.layouts.asked_for import is_negated
 from tally.ballots.layouts.layout import APPROVE, OPPOSE, keys_of
 from tally.ballots.layouts.listed_names import read_names
 from tally.domain.election import Contest
@@ -19,9 +20,9 @@ from tally.domain.regex import regex
 from tally.sheets.grid import Grid
 
 _BARE = regex(r"(候选人|姓名|人选|名单|投票)+\d*")
-_AGAINST = regex("不赞成|不同意|反对|[划画打][掉去叉×]|[未没不]选")
+_AGAINST = regex("(不|未|没有?)(赞成|同意|勾?选|[画划打][○圈√勾])|反对|[划画打][掉去叉×]|被差")
 _CROSSED = regex(r"[(（][×✗✘叉xX][)）]|淘汰|差掉")
-_FOR = regex("(?<!不)(赞成|同意)")
+_FOR = regex("(?<![不未没])(?<!没有)(赞成|同意)")
 _LOOKED_AT = 500  # ballots
 
 
@@ -34,7 +35,7 @@ def crossed_out_instead(grid: Grid, row: int, columns: Mapping[int, str], contes
     heading, problem = grid.text(row, named[0]), unclear(grid, row, named[0], contest)
     if not _BARE.fullmatch(folded(heading)):
         return []
-    if (_AGAINST.search(heading) or _CROSSED.search(heading)) and not _FOR.search(heading):  # in brackets
+    if (is_negated(heading) or _AGAINST.search(heading) or _CROSSED.search(heading)) and not _FOR.search(heading):
         return [problem]
     titles = [PurePosixPath(grid.file).stem, grid.sheet, *(text for at in range(row) for text in grid.row_texts(at))]
     if any(map(_AGAINST.search, titles)) and not any(map(_FOR.search, titles)):

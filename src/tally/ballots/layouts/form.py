@@ -17,12 +17,12 @@ from tally.ballots.foot import above_foot
 from tally.ballots.form_headings import AFTER_A_NUMBER, NUMBERED, UNANSWERED, noted_columns, question_number
 from tally.ballots.headings import COUNTING, WRITE_IN, folded, is_write_in
 from tally.ballots.layouts.arranging import Matrix
+from tally.ballots.layouts.asked_for import asked_for
 from tally.ballots.layouts.crossed_out import unclear
-from tally.ballots.layouts.form_write_ins import with_write_ins
+from tally.ballots.layouts.form_write_ins import names_of_nobody, with_write_ins
 from tally.ballots.layouts.layout import (
     ABSTAIN,
     APPROVE,
-    OPPOSE,
     UNCLEAR,
     WITHIN,
     Part,
@@ -48,17 +48,6 @@ from tally.names.normalise import find_person
 from tally.sheets.grid import Codes, Grid
 
 _NO_QUESTION = frozenset({*BALLOT_COLUMNS, "person", "contest"})
-_APPROVED = regex("赞成|同意|支持|approve")
-_CHOSEN = regex(
-    r"赞成|同意|选出|推选|选举|投票|投给|勾选|选择|请选|[多单]选|最多|支持|vote|select|choose|elect|approve|pick"
-)
-_OPPOSED = regex(
-    r"不赞成|反对|不同意|不支持|差额?掉|淘汰|落选|[划去]掉|划去|不选|[画划打][×叉]|oppose|against|reject"
-    r"|不(宜|适合|应该?|该|希望|想让?)[他其]?(当选|担任|入选)|不称职|不(适合|合适|投)|差额(人[选员]|对象)|有异议|排除|剔除|未[画划打][○圈√勾钩]"
-    r"|(不(予以?|太|能|愿意?)?(赞[同成]|同意|支持|认[可同]|推[荐选]|满意|信任)|否[决定]|(?<![能可得法勿])删[去除掉])"
-    r"(?![的人者,，请可则就]{0,4}(不|勿|无需|留空|空着))"
-    r"|not ?(be ?)?(elect|approve|support)|disapprove"
-)
 _TICKED = frozenset({"1", "TRUE", "√", "是", "选中", "已选", "已选中", "YES", "Y", "选"})
 _UNTICKED = frozenset({"", "0", "FALSE", "否", "未选", "未选中", "NO", "N", "不选", *UNANSWERED, "-"})
 _ASKED = regex(r"^(\d+[、.．])?(请?(填写|输入))?|[:：]$")  # what a form puts round a question
@@ -131,7 +120,7 @@ def _questions(grid: Grid, row: int, contests: Sequence[Contest], noted: frozens
             options.setdefault(next(again, asked[0]), {})[column] = asked[1]
             continue
         contest = _listed(text, [cell for cell in grid.column_texts(column, row + 1) if cell.strip()], contests)
-        asks = bool(noted) or bool(_answer(text, ticked=False))
+        asks = bool(noted) or bool(asked_for(text, ticked=False))
         if contest is not None and (asks or not _is_list(grid, row, column, contest)):
             yield Question(text, contest, {column: None})
     for question, columns in options.items():
@@ -184,7 +173,7 @@ def _parts(grid: Grid, row: int, questions: Sequence[Question], noted: frozenset
     for contest in {question.contest.id: question.contest for question in questions}.values():
         asked = [question for question in questions if question.contest is contest]
         ticked = bool(noted) or None not in asked[0].columns.values()
-        answers = [_answer(question.text, ticked=ticked) for question in asked]
+        answers = [asked_for(question.text, ticked=ticked) for question in asked]
         abreast = all(None in one.columns.values() for one in asked) and _are_one(grid, row, asked)
         if (
             "" in answers
@@ -209,6 +198,7 @@ def _parts(grid: Grid, row: int, questions: Sequence[Question], noted: frozenset
     said = [_nobodys(grid, row, column) for column in strange]
     unread = [column for column in ignored if column not in strange]
     said += unused_columns(grid, row, unread) + unread_questions(grid, row, unread)
+    said += names_of_nobody(grid, row, noted.intersection(unread))
     if len(parts) > 1:
         said += _whose(grid, row, [*others])
     return [parts[0].saying(*said), *parts[1:]]
@@ -257,16 +247,6 @@ def _number(grid: Grid, row: int) -> int | None:
     headings = [folded(text) for text in grid.row_texts(row)]
     numbered = [at for at, text in enumerate(headings) if kind_of(_ASKED.sub("", text)) == "number"]
     return next(iter(numbered + [at for at, text in enumerate(headings) if text in COUNTING | NUMBERED]), None)
-
-
-def _answer(question: str, *, ticked: bool) -> str:
-    """Return what the names under a question are: approved of or opposed; "" where it does not say, and names were
-    typed and not ticked."""
-    asked = "".join(question.split()).lower()
-    rest = _OPPOSED.sub("", asked)
-    if rest != asked:
-        return "" if _APPROVED.search(rest) else OPPOSE
-    return APPROVE if ticked or _CHOSEN.search(asked) else ""
 
 
 def _ticks(

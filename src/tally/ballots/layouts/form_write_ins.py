@@ -2,14 +2,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections import Counter
+from collections.abc import Collection, Iterator
 from dataclasses import replace
 
 from tally.ballots.form_headings import UNANSWERED
 from tally.ballots.headings import SIGN, WRITE_IN, is_write_in
+from tally.domain.message import say
+from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
+from tally.names.titles import is_likely_name
 from tally.sheets.grid import Grid, Texts
 
+_A_NAME = regex("(?i)姓名|名字|名称|name")
 _FOR_A_NAME = regex(rf"(?s)(?!.*(是否|理由|原因|单位|职务|{SIGN})).*(另[选推]|另提(他人|人选)|其[他它]人选)")
 
 
@@ -28,3 +33,14 @@ def with_write_ins(grid: Grid, row: int, read: Collection[int]) -> Grid:
             texts += {heading := f"{WRITE_IN}{box}"}.difference(texts)
             codes[column, row] = texts.index(heading)
     return replace(grid, codes=codes, texts=Texts(texts))
+
+
+def names_of_nobody(grid: Grid, row: int, unread: Collection[int]) -> Iterator[Problem]:
+    """Warn of an `unread` column 姓名 in which many answers have one name and others none: no sender's (T886)."""
+    for column in (at for at in sorted(unread) if _A_NAME.search(grid.text(row, at))):
+        cells = [text.strip() for text in grid.column_texts(column, row + 1)]
+        names = Counter(text for text in cells if text not in UNANSWERED and is_likely_name(text))
+        for name, times in names.most_common(1) if names.total() < len(cells) else ():
+            if times > 2 and 4 * times > len(cells):
+                found = say("这一列没有读，里面有{count}行写着“{name}”", count=times, name=name)
+                yield warning("T886", grid.place(row, column), found, say("是另选的人的，表头改为“另选他人1”，再计票"))

@@ -1,0 +1,46 @@
+"""What a heading or a form's question says of the names under it: approved of (赞成), or opposed (不赞成).
+
+No list has all the ways to say no. So a negation that is not known to belong to an instruction leaves it open.
+"""
+
+from __future__ import annotations
+
+from tally.ballots.layouts.layout import APPROVE, OPPOSE
+from tally.domain.regex import regex
+
+_APPROVED = regex("赞成|同意|支持|approve")
+_CHOSEN = regex(
+    r"赞成|同意|选出|推选|选举|投票|投给|勾选|选择|请选|[多单]选|最多|支持|vote|select|choose|elect|approve|pick"
+)
+_OPPOSED = regex(
+    r"不赞成|反对|不同意|不支持|差额?掉|淘汰|落选|[划去]掉|划去|不选|[画划打][×叉]|oppose|against|reject"
+    r"|不(宜|适合|应该?|该|希望|想让?)[他其]?(当选|担任|入选)|不称职|不(适合|合适|投)|差额(人[选员]|对象)|有异议|排除|剔除|未[画划打][○圈√勾钩]"
+    r"|(不(予以?|太|能|愿意?)?(赞[同成]|同意|支持|认[可同]|推[荐选]|满意|信任)|否[决定]|(?<![能可得法勿])删[去除掉])"
+    r"(?![的人者,，请可则就]{0,4}(不|勿|无需|留空|空着))"
+    r"|not ?(be ?)?(elect|approve|support)|disapprove"
+)
+_NEGATION = regex(r"[不未没非勿掉×✗✘]|弃权|放弃|出局|除名|被差|差下|差额的|\b(not|no|un[a-z]+ed|abstain)\b|n't")
+_INSTRUCTION = regex(
+    r"[不未][得能可要应]?(超|多|少|过|重复|修改|更改|记名|署名|分先后|限|满|足|为空|定项)|非必[填答选]|非常|勿[多超重]"
+    r"|[不未没][^,，;；()（）]{1,12}?(不[要用必需]?[勾选填画划打]|勿|无需|留空|空着|(视|算|按|即|为|表示).{0,2}弃权)"
+    r"|(可以?|视为|[少多]选或)(弃权|不[填勾])|弃权.{0,3}(不[要用必需]?[勾选填画划打]|留空)|(not|no) (more|fewer|less)"
+)
+_LONGEST = 400  # characters
+
+
+def asked_for(question: str, *, ticked: bool) -> str:
+    """Return what the names under a question are; "" where it does not say. Names that were `ticked` need no verb.
+
+    >>> [asked_for(text, ticked=True) for text in ("党委委员（不得超过7人）", "反对谁", "没有赞成的")]
+    ['赞成', '不赞成', '']
+    """
+    asked = "".join(question.split()).lower()
+    rest = _OPPOSED.sub("", asked)
+    if rest != asked:
+        return "" if _APPROVED.search(rest) else OPPOSE
+    return APPROVE if (ticked or _CHOSEN.search(asked)) and not is_negated(question) else ""
+
+
+def is_negated(heading: str) -> bool:
+    """Whether a heading has a negation that is no part of an instruction such as 不得多选."""
+    return _NEGATION.search(_INSTRUCTION.sub("", heading[:_LONGEST].lower())) is not None

@@ -182,10 +182,11 @@ def read_sheet(
             reading.problems += tally_margins(grid, tallied, election.contests)
             if len(reading.piles) == before + 1:
                 reading.piles[-1] = with_its_teams(grid, tallied[0], election.contest(tallied[0].contest))
-        if grid.formulas and any(pile.nth is not None for pile in read):
-            from tally.ballots.worked_out import heaps_by_remainder
+        if grid.formulas and read:
+            from tally.ballots.worked_out import heaps_by_remainder, marks_worked_out
 
             reading.problems += heaps_by_remainder(grid, read, target.file)
+            reading.problems += () if grid.drawn else marks_worked_out(grid, piles)
         reading.problems += not_mended(whole, piles, election.method.legend, own=True) if piles else ()
         reading.problems += (one for pile in piles if not election.title for one in perhaps_two(grid, pile.contest))
         reading.problems += made_up(whole, read, election)
@@ -236,6 +237,9 @@ def read_part(part: Part, where: str, parts: int, election: Election, reading: R
 def _computed(grid: Grid, where: str, file: Path) -> list[Problem]:
     """Say that cells are formulas whose stored results were read (T324)."""
     count = grid.formulas - sum(flaw is Flaw.FORMULA_WITHOUT_VALUE for flaw in grid.flaws.values())
+    if count > 0 and grid.linked:
+        found = say("公式引用了别的工作簿；读的是上次更新链接时存下的结果，那些文件以后改的没有算进来")
+        return [warning("T324", where, found, say("直接计被引用的那些文件；或在“数据”里更新链接，保存，再计票"))]
     if count > 0 and grid.manual:
         from tally.ballots.worked_out import stale_results
 

@@ -6,6 +6,7 @@ import re
 from collections.abc import Iterator, Sequence
 from pathlib import Path
 
+from tally.ballots.summary import cells_by_place
 from tally.ballots.worked_out import Cell, figures_worked_out
 from tally.domain.count import Tallied
 from tally.domain.message import say
@@ -42,7 +43,7 @@ def tally_doubts(grid: Grid, piles: Sequence[Tallied], file: Path) -> Iterator[P
 
 def _figures_by_person(grid: Grid, piles: Sequence[Tallied]) -> list[list[Cell]]:
     """Return the cells of each candidate's figures, team by team."""
-    cells = {grid.place(row, at): (row, at) for at, row in zip(*map(list, grid.codes.nonzero()), strict=True)}
+    cells = cells_by_place(grid)
     people: dict[tuple[str, str], list[Cell]] = {}
     for pile in piles:
         for (who, _), where in pile.places.items():

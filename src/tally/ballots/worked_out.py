@@ -3,22 +3,30 @@
 from __future__ import annotations
 
 import re
+from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
+from itertools import islice, product
 from pathlib import Path
 from xml.etree.ElementTree import ParseError
 
+import numpy as np
+
 from tally.ballots.ballot_columns import TIMES_HEADING
+from tally.ballots.remarks import Pile
 from tally.domain.ballot import Batch
 from tally.domain.message import say
 from tally.domain.problem import Problem, place, warning
 from tally.sheets.grid import Grid
 from tally.sheets.package import BROKEN
+from tally.sheets.sheet_scan import FORMULA_ROWS
 from tally.sheets.table import address
 
 _ADDED = r"\d{1,6}(\+\d{1,6})+"
 _TELLING = 4  # different figures that two teams do not share by chance
-_CELL = r"(?<![!\w])\$?([A-Z]{1,3})\$?(\d+)"
+_CELL = r"(?<![!$\w])\$?([A-Z]{1,3})\$?(\d+)"
+_REFERENCE = r"(('[^']{1,99}'|[^!(]{1,99})!)?\$?[A-Z]{1,3}\$?\d+"
+_ELSEWHERE = r"![$A-Z\d:]+"  # cells of another sheet
 _MOST_BYTES = 1 << 18  # formulas are read slowly, and the hall waits
 _COMPARE = say("对照签了字的计票单，改正抄错的数")
 Cell = tuple[int, int]
@@ -35,7 +43,45 @@ def figures_worked_out(grid: Grid, people: Sequence[Sequence[Cell]], file: Path)
                 found = say("这个数是用同一人的别的数减出来的：赞成票抄错、漏加，也总能对上有效票数，程序查不出")
                 yield warning("T857", grid.place(*cell), found, _COMPARE, "I2")
                 return
-    yield from _plain_sums(grid, [cell for cells in people for cell in cells], written)
+    figures = [cell for cells in people for cell in cells]
+    yield from _opaque(grid, {grid.cell_of(*cell) for cell in figures} - {*written})
+    yield from islice(_from_a_rival(grid, people, written), 1)
+    yield from _plain_sums(grid, figures, written)
+    yield from islice(_added_twice(grid, figures, written), 1)
+
+
+def _from_a_rival(grid: Grid, people: Sequence[Sequence[Cell]], written: Mapping[Cell, str]) -> Iterator[Problem]:
+    """Warn of a figure that is worked out from another person's, or another team's (=120-B2)."""
+    counted = {grid.address(*cell): cell for cells in people for cell in cells}
+    for cell in counted.values():
+        text = re.sub(_ELSEWHERE, "", written.get(grid.cell_of(*cell), ""))
+        for other in sorted(counted.keys() & map("".join, re.findall(_CELL, text))):
+            found = say("这个数是从 {cell} 算出来的，不是数出来的：不赞成一个人的票，不一定赞成另一个", cell=other)
+            yield warning("T857", grid.place(*cell), found, _COMPARE)
+
+
+def marks_worked_out(grid: Grid, piles: Sequence[Pile]) -> Iterator[Problem]:
+    """Warn of a ballot on which some marks are typed and others are formulas (T857): nobody read those off it."""
+    for pile in piles:
+        own = [pile.batch.columns[who.key] for who in pile.contest.candidates if who.key in pile.batch.columns]
+        places = (pile.cells[0], np.c_[own]) if pile.batch.origin is None else (one[own] for one in pile.cells)
+        rows, columns = (one[:, :FORMULA_ROWS].T.tolist() for one in np.broadcast_arrays(*places))
+        for cells in ({*zip(*ballot, strict=True)} for ballot in zip(rows, columns, strict=True)):
+            if (worked := cells & grid.formula_cells) and worked != cells:
+                found = say("这一格是公式，同一张票的别的格却是录入的：它不是照选票录的")
+                where = place(grid.place(), address(*min(worked)))
+                yield warning("T857", where, found, say("清除这些公式，照选票录入"))
+                return
+
+
+def _added_twice(grid: Grid, cells: Sequence[Cell], written: Mapping[Cell, str]) -> Iterator[Problem]:
+    """Warn of a sum of cells that has one of them twice (=一组!B2+二组!B2+二组!B2)."""
+    for cell in cells:
+        text = re.sub(r"^SUM\((.*)\)$|\$", r"\1", written.get(grid.cell_of(*cell), "").lstrip("=+"))
+        terms = Counter(re.split("[+,]", text))
+        if all(re.fullmatch(_REFERENCE, term) for term in terms) and len(terms) < terms.total():
+            found = say("公式里同一格加了两遍：{cell}", cell=terms.most_common(1)[0][0])
+            yield warning("T857", grid.place(*cell), found, _COMPARE)
 
 
 def _plain_sums(grid: Grid, cells: Sequence[Cell], written: Mapping[Cell, str]) -> Iterator[Problem]:
@@ -54,12 +100,23 @@ def _plain_sums(grid: Grid, cells: Sequence[Cell], written: Mapping[Cell, str]) 
 def heaps_by_remainder(grid: Grid, piles: Sequence[Batch], file: Path) -> Iterator[Problem]:
     """Warn of a 张数 that is what the others leave of all ballots (T857): then none can ever be missing."""
     columns = {grid.cell_of(0, at)[1] for pile in piles if (at := pile.columns.get(TIMES_HEADING)) is not None}
+    if not columns:
+        return
     rows = {grid.cell_of(row, 0)[0] for pile in piles if pile.rows is not None for row in pile.rows.tolist()}
-    for (row, column), text in _formulas(grid, file).items():
+    written = _formulas(grid, file)
+    yield from _opaque(grid, {*product(rows, columns)} - {*written})
+    for (row, column), text in written.items():
         if row in rows and column in columns and re.search(rf"-(SUM)?\(?\$?{address(0, column)[:-1]}\$?\d", text):
             found = say("这个张数是减出来的，不是数出来的：漏录的票都会算进这一行，程序查不出")
             yield warning("T857", place(grid.place(), address(row, column)), found, say("数一遍这一摞，填上张数"))
             return
+
+
+def _opaque(grid: Grid, cells: set[Cell]) -> Iterator[Problem]:
+    """Warn of a formula among the figures in a format whose formulas are not read (T324)."""
+    for cell in sorted(cells & grid.formula_cells)[:1]:
+        found = say("这个数是公式，这种格式看不出怎样算的；要是减出来的，漏加、漏录都查不出")
+        yield warning("T324", place(grid.place(), address(*cell)), found, say("另存为 .xlsx 再计票"))
 
 
 def stale_results(grid: Grid, file: Path) -> Iterator[Problem]:
@@ -80,6 +137,6 @@ def _formulas(grid: Grid, file: Path) -> dict[Cell, str]:
     from tally.sheets.stored_results import formulas
 
     with suppress(*BROKEN, LookupError, ParseError):
-        if file.suffix.lower() == ".xlsx" and file.stat().st_size <= _MOST_BYTES:
+        if file.suffix.lower() in (".xlsx", ".xlsm", ".et") and file.stat().st_size <= _MOST_BYTES:
             return {cell[1:]: text for cell, text in formulas(file.read_bytes()).items() if cell[0] == grid.sheet}
     return {}

@@ -82,6 +82,8 @@ class Grid:
     coded: frozenset[int] = frozenset()
     drawn: tuple[tuple[int, int], ...] = ()  # cells whose formula takes a random number
     manual: bool = False  # whether the workbook is set to recalculate only when told to
+    linked: bool = False  # whether formulas take values from another workbook
+    formula_cells: frozenset[tuple[int, int]] = frozenset()  # in the first rows, as `cell_of` gives them
     _heads: dict[tuple[int, bool], list[int]] = field(init=False, default_factory=dict, repr=False, compare=False)
 
     def with_scan(self, scan: Scan, visible: bool) -> Grid:
@@ -112,6 +114,8 @@ class Grid:
             formulas=scan.formulas,
             drawn=tuple(scan.drawn),
             manual=scan.manual,
+            linked=scan.linked,
+            formula_cells=frozenset(scan.formula_cells),
             comments=scan.comments,
             shapes=scan.shapes,
             colours=self._colours(scan),

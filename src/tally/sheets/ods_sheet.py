@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, field
+from itertools import islice, product
 
 from tally.sheets.extent import too_far
 from tally.sheets.looks import PLAIN, Look
 from tally.sheets.ods_cell import FIGURES, MOST_TEXT, Cell, StrangeContent, flaw_of, look_of_cell, text_of, times_of
 from tally.sheets.ods_colours import Run, Runs
 from tally.sheets.ods_styles import Styles
-from tally.sheets.sheet_scan import MOST_FLAWS, Scan
+from tally.sheets.sheet_scan import FORMULA_ROWS, MOST_FLAWS, Scan
 from tally.sheets.stored import MOST_STORED_CELLS
 from tally.sheets.table import Area, Flaw
 
@@ -107,6 +108,9 @@ def put_row(sheet: Sheet, row: Row, cells_left: int) -> None:
             sheet.runs.append((range(sheet.row, high), row.runs[: cells_left // high]))
         scan.formulas += len(row.formulas) * row.repeat
         scan.computed.update(dict.fromkeys(row.formulas, row.repeat))
+        scan.formula_cells.update(
+            product(range(sheet.row, min(high, FORMULA_ROWS)), islice(row.formulas, FORMULA_ROWS))
+        )
         for at in range(sheet.row, high) if row.flaws or row.looks else ():
             scan.flaws |= {(at, column): flaw for column, flaw in row.flaws.items()}
             scan.looks |= {(at, column): look for column, look in row.looks.items()}

@@ -42,6 +42,8 @@ _HIDDEN = regex(rb"""\b(?:hidden=["'](?:1|true)["']|width=["']0(?:\.[0-4][0-9]*)
 _ERROR = regex(rb"""\bt=["']e["']""")
 _TEXT = regex(rb"""\bt=["']str["']""")
 _RANDOM = regex(rb"RAND(?:BETWEEN|ARRAY)?\(")
+FORMULA_ROWS = 256  # as far as tally sheets and heaps go
+_LINK = regex(rb"\[(?:\d{1,4}|[^<\[\]]{1,99}\.xls.?)\][^<!\[]{0,200}!")  # =[1]一组!B2
 _RANGE = regex(rb"""\bref=["']\$?([A-Z]{1,3})\$?([0-9]{1,7}):\$?([A-Z]{1,3})\$?([0-9]{1,7})["']""")
 # A cell and what is in it; no other cell is, so that cells which are never closed are not searched through again.
 _CELL = rb"<PREFIXc(\s[^<>]*+)?(?:(?<=/)>|>([^<]*+(?:<(?!/?PREFIXc[\s/>])[^<]*+)*+)</PREFIXc>)"
@@ -65,7 +67,9 @@ class Scan:
     `looks` are the cells that look otherwise than they read, `conditions` the formats that make some do so;
     `comments` and `shapes` lie over cells; `colours` are those of cells that have some; `margins` are the words of
     page headers and footers; `computed` counts the `formulas` by column, in formats whose formulas nobody reads;
-    `drawn` are cells whose formula takes a random number; `manual` is whether formulas wait to be recalculated."""
+    `formula_cells` are those of any format in the first `FORMULA_ROWS`;
+    `drawn` are cells whose formula takes a random number; `manual` is whether formulas wait to be recalculated,
+    `linked` whether some take their values from another workbook."""
 
     flaws: dict[tuple[int, int], Flaw] = field(default_factory=dict)
     looks: Cells = field(default_factory=dict)
@@ -80,12 +84,14 @@ class Scan:
     formulas: int = 0
     drawn: list[tuple[int, int]] = field(default_factory=list)
     computed: Counter[int] = field(default_factory=Counter)
+    formula_cells: set[tuple[int, int]] = field(default_factory=set)
     rows: int = 0
     columns: int = 0
     unplaced: int = 0
     values: int = 0
     odd: bool = False
     manual: bool = False
+    linked: bool = False
 
 
 Passed = Callable[[bytes, Scan], None]
@@ -114,6 +120,7 @@ def scan_sheet(stream: IO[bytes], looks: Looks | None = None, passed: Passed | N
         scan.values += values
         if _holds(chunk, b"e", b'="e"', b"='e'") or _holds(chunk, b"f", b"<" + prefix + b"f"):
             _cells(chunk, prefix, scan)
+            scan.linked = scan.linked or (b"[" in chunk and _LINK.search(chunk) is not None)
         if look_scan is not None:
             look_scan.look(chunk)
             if len(scan.flaws) + len(look_scan.cells) > MOST_FLAWS:
@@ -278,10 +285,13 @@ def _unlike(columns: int, digits: int) -> re.Pattern[bytes]:
 def _cells(chunk: bytes, prefix: bytes, scan: Scan) -> None:
     opened, empty = b"<" + prefix + b"f", _pattern(rb"<PREFIXv\s*/>|<PREFIXv></PREFIXv>", prefix)
     value, random = b"<" + prefix + b"v", _RANDOM.search(chunk) is not None
+    early = len(scan.formula_cells) < FORMULA_ROWS**2
     for match in _pattern(_CELL, prefix).finditer(chunk):
         attributes, inner = match[1] or b"", match[2] or b""
         computed = opened in inner
         scan.formulas += computed
+        if computed and early and (at := _ADDRESS.search(attributes)) and (early := int(at[2]) <= FORMULA_ROWS):
+            scan.formula_cells.add((int(at[2]) - 1, column_of(at[1]) - 1))
         if random and computed and _RANDOM.search(inner) and (at := _ADDRESS.search(attributes)):
             scan.drawn.append((int(at[2]) - 1, column_of(at[1]) - 1))
         if _ERROR.search(attributes):

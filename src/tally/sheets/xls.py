@@ -20,7 +20,7 @@ from tally.sheets.extent import too_far
 from tally.sheets.looks import Look
 from tally.sheets.package import MOST_SHEETS, NO_SHEETS, SAVE_AGAIN
 from tally.sheets.page_margins import margin_words
-from tally.sheets.sheet_scan import LEAST_HEIGHT, Scan
+from tally.sheets.sheet_scan import FORMULA_ROWS, LEAST_HEIGHT, Scan
 from tally.sheets.stored import MOST_STORED_CELLS, StoredSheet
 from tally.sheets.table import Area, Flaw, cell_text
 from tally.sheets.xls_looks import (
@@ -100,6 +100,7 @@ def _sheet(sheet: Sheet, records: _Records, looks: list[Look], dresses: dict[int
         rows.append([_text(kind, value, datemode) for kind, value in zip(types, values, strict=True)])
         scan.flaws |= {(row, column): Flaw.ERROR_VALUE for column, kind in enumerate(types) if kind == XL_CELL_ERROR}
     scan.computed.update(column for _, column in formulas)
+    scan.formula_cells.update(at for at in formulas if at[0] < FORMULA_ROWS)
     scan.flaws |= {at: Flaw.FORMULA_WITHOUT_VALUE for at, stored in formulas.items() if not stored}
     scan.merged += (Area(top, left, below - 1, right - 1) for top, below, left, right in sheet.merged_cells)
     flat = {row for row, line in sheet.rowinfo_map.items() if line.hidden or line.height < 20 * LEAST_HEIGHT}  # twips

@@ -19,7 +19,7 @@ from tally.sheets.extent import too_far
 from tally.sheets.looks import PLAIN
 from tally.sheets.package import MOST_SHEETS, NO_SHEETS, SAVE_AGAIN, Archive
 from tally.sheets.panics import panics_as_errors
-from tally.sheets.sheet_scan import LEAST_HEIGHT, Scan
+from tally.sheets.sheet_scan import FORMULA_ROWS, LEAST_HEIGHT, Scan
 from tally.sheets.stored import MOST_STORED_CELLS, StoredSheet
 from tally.sheets.styles import Looks, Parts
 from tally.sheets.table import Area, Flaw, cell_text
@@ -137,6 +137,8 @@ def _cell(scan: Scan, kind: int, body: bytes, at: tuple[int, int], texts: int, l
     scan.rows, scan.columns = max(scan.rows, at[0] + 1), max(scan.columns, at[1] + 1)
     scan.formulas += kind in FORMULAS
     scan.computed[at[1]] += kind in FORMULAS
+    if kind in FORMULAS and at[0] < FORMULA_ROWS:
+        scan.formula_cells.add(at)
     if kind in (ERROR, FMLA_ERROR):
         scan.flaws[at] = Flaw.ERROR_VALUE
     elif kind == ISST:

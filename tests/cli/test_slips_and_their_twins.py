@@ -6,6 +6,7 @@ import random
 from collections import Counter
 from collections.abc import Sequence
 from datetime import date
+from itertools import compress
 from pathlib import Path
 from zipfile import ZipFile
 
@@ -341,3 +342,38 @@ def test_one_summary_across_both_committees(noted: list[int], tmp_path: Path) ->
     a_workbook(tmp_path / "ballots.xlsx", {"党委委员": rows(), "纪委委员": theirs, "汇总": summary})
     run = tally("count", "ballots.xlsx", cwd=tmp_path)
     assert (run.status, "T857" in run.err) == (0, noted is OTHERS), run.err
+
+
+@pytest.mark.parametrize(
+    ("formula", "words"),
+    [
+        ("=一组!B2+二组!B2+三组!B2", ""),
+        ("=一组!B2+二组!B2+二组!$B$2", "同一格加了两遍：二组!B2"),
+        ("=SUM(H2,I2,H2)", "同一格加了两遍：H2"),
+        ("=[1]一组!B2+'[2]二 组'!B2", "引用了别的工作簿"),
+    ],
+)
+def test_teams_added_up_from_other_cells(formula: str, words: str, tmp_path: Path) -> None:
+    told = said(tmp_path, figures([formula, *VOTES[1:]]), VOTES[:1])
+    assert words in told if words else told.count("注意") == 1
+
+
+@pytest.mark.parametrize(("order", "asked"), [("476530281", True), ("182035674", True), ("746530218", False)])
+def test_only_the_names_were_sorted(order: str, asked: bool, tmp_path: Path) -> None:
+    sheet = [*figures()]
+    sheet[1:10] = [(NAMES[int(at)], *row[1:]) for at, row in zip(order, sheet[1:10], strict=True)]
+    assert ("T219" in said(tmp_path, sheet)) == asked
+
+
+def test_a_cross_filled_in_under_a_filter(tmp_path: Path) -> None:
+    filled = [f"{one[:6]}×{one[7:]}" if one[7] == "×" else one for one in HALL]
+    assert "都少选了人，又都没有赞成何秋分" in said(tmp_path, rows(filled))
+
+
+@pytest.mark.parametrize("seed", range(12))
+def test_one_team_that_types_only_approvals(seed: int, tmp_path: Path) -> None:
+    hall = rows(a_hall(seed))
+    named = ((one[0], "、".join(compress(NAMES, map("○".__eq__, one[1:])))) for one in hall[41:81])
+    teams: dict[str, Rows] = {"一组": hall[:41], "二组": [("票号", "赞成的候选人"), *named], "三组": [HEAD, *hall[81:]]}
+    run = tally("count", a_workbook(a_folder(tmp_path, names=NAMES, seats=7, present=120) / "b.xlsx", teams))
+    assert (run.status != 1, "T88" in run.err) == (True, False), run.err

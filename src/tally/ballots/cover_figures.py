@@ -9,8 +9,9 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import islice
 
-from tally.ballots.hand_results import REMEDY, all_approvals, passing, surely_void
+from tally.ballots.hand_results import REMEDY, all_approvals, surely_void
 from tally.ballots.hand_void import MORE_THAN_ISSUED, RECOUNT, is_a_slip, void_or_in_doubt
+from tally.ballots.other_present import COUNT_HEADS, other_present
 from tally.ballots.own_words import most_ballots, on_cover
 from tally.ballots.remarks import Pile
 from tally.domain.count import AnyPile, Tallied
@@ -120,9 +121,8 @@ def _against(
     present = election.attendance.present
     for one in (one for one in said if one.label == "实到" and one.number != present):
         votes = all_approvals(piles, contest)[0]
-        if present and election.title and passing(votes, contest, one.number) != passing(votes, contest, present):
-            found = say("这里写实到{noted}名，计票按{present}名，过半数的人不同", noted=one.number, present=present)
-            yield warning("T857", one.place, found, say("对照签了字的清点人数报告单，核对 present"))
+        if election.title and (doubt := other_present(one.number, votes, contest, election)):
+            yield warning("T857", one.place, doubt, COUNT_HEADS)
             break
     for one in (one for one in said if one.label != "实到"):
         if not void[0] <= _void_by(one, piles) <= void[1]:

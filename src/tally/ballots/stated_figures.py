@@ -19,6 +19,7 @@ from tally.ballots.hand_void import MORE_THAN_ISSUED, RECOUNT, perhaps_void
 from tally.ballots.headings import HEADER_WITHIN
 from tally.ballots.layouts.layout import kind_of
 from tally.ballots.other_occasion import of_another_congress
+from tally.ballots.other_present import COUNT_HEADS, more_present
 from tally.ballots.own_words import most_ballots
 from tally.ballots.remarks import Pile
 from tally.domain.count import AnyPile, Tallied
@@ -164,7 +165,9 @@ def _of_the_whole(
             found = say("这里写实到{noted}名，计票按{present}名，过半数的人不同", noted=one.number, present=present)
             if not one.text:
                 found = say("这里有{noted}人签到，计票按{present}名，过半数的人不同", noted=one.number, present=present)
-            yield found, say("对照签了字的清点人数报告单，核对 present")
+            yield found, COUNT_HEADS
+        elif more := [*filter(None, (more_present(one.number, of.votes, of.contest, election) for of in held))]:
+            yield more[0], COUNT_HEADS
 
 
 def _more_entitled(said: Sequence[Stated], present: int, election: Election) -> Iterator[tuple[Message, Message]]:

@@ -39,7 +39,7 @@ _HEADINGS = 3  # rows
 _FEW = 12  # ballots, among which every text may be another
 _MOST = 2000  # texts of a column that are looked at
 _LONGEST = 100  # characters of a line; of a longer one both ends are kept
-_OF_A_PERSON = regex(r"\d{11,}[Xx]?|(\d{1,3}\.){3}\d{1,3}")  # a telephone, an identity card, an address on the net
+_OF_A_PERSON = regex(r"(?<!\d)(?<!0\.)\d{11,}[Xx]?|(\d{1,3}\.){3}\d{1,3}")  # telephone, identity card, IP address
 _OF_THE_PAGE = regex(r"[第共页\W]*|\w+\s\w+选票录入表（应选\d+名）")  # as the entry workbook is printed
 _OF_THE_COVER = regex(
     r"(录入|复核|监票)人：|第\W*\w?\W*份录入\W*共\W*\w?\W*份|选票类别|应[选到]|候选人|实到|发出|收回|已录入|[有无]效|核对|相符|一致"
@@ -64,7 +64,9 @@ def whole_sheet(grid: Grid, own: Sequence[str]) -> Iterator[Unused]:
     filled = np.flatnonzero(grid.codes.any(axis=0))
     rows = [_texts(grid, grid.codes[:, row]) for row in _ends(filled)]
     if any(texts[0].endswith(HELP[0]) for texts in rows if texts):
-        yield from _notes(grid, (_line(_added(texts, own)) for texts in rows), own)
+        last = max(at for at, texts in enumerate(rows) if texts and texts[0].endswith(tuple(HELP)))
+        added = (texts if at > last else _added(texts, own) for at, texts in enumerate(rows))
+        yield from _notes(grid, map(_line, added), own)
     elif grid.visible and (lines := [*filter(None, map(_line, rows))]):
         people = (line for line in lines[:_HEADINGS] if "姓名" in line or "提交" in line)
         lines = [*people][:1] or lines if len(lines) > 2 * _FEW else lines  # the screen may be the hall's
@@ -82,7 +84,9 @@ def _added(texts: list[str], own: Sequence[str]) -> list[str]:
         named = text.partition("\u3000")[0] in own or (signed and is_likely_name(text.rpartition("：")[2]))
         return named or len(rest) < 2 or rest in (*HELP, *VERDICTS) or _OF_THE_COVER.fullmatch(text) is not None
 
-    return [] if all(map(is_printed, texts)) else texts
+    of_a_person = not signed and any(text in own and is_likely_name(text) for text in texts)
+    figures = not signed and sum(map(str.isdecimal, texts)) > 1 and texts[0] not in own  # only a contest's row has such
+    return [] if all(map(is_printed, texts)) and not (of_a_person or figures) else texts
 
 
 def beside_ballots(grid: Grid, piles: Sequence[Pile], tables: Sequence[Grid], own: Sequence[str]) -> Iterator[Unused]:
@@ -146,7 +150,7 @@ def beside_figures(grid: Grid, people: Iterable[str], own: Sequence[str]) -> Ite
     heads, names = {block.row for block in blocks_of(grid)}, {*people, *map(name_key, own)}
 
     def is_read(text: str) -> bool:
-        figure = text.isdecimal() or _OF_THE_FORM.fullmatch(text)
+        figure = text.removeprefix("0.").isdecimal() or _OF_THE_FORM.fullmatch(text)
         return bool(
             figure or name_key(text) in names or is_label(text) or kind_of(text) not in ("", "remark") or is_total(text)
         )

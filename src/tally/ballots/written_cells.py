@@ -78,7 +78,7 @@ def against_remarks(grid: Grid, headings: Headings, rows: Rows, marks: Marks) ->
         lambda row: error(
             "T338",
             grid.place(row, column),
-            say("备注写着“空白票”，这张票却有符号或姓名"),
+            say("备注写着“{text}”，这张票却有符号或姓名", text=grid.text(row, column).strip()[:20]),
             say("对照选票，改正符号或备注"),
         ),
     )

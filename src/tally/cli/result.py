@@ -54,6 +54,12 @@ def leave(
         if not console.quiet:
             console.show(result_table(record, console.translate, look_first(canvass)))
         console.wrote(written)
+    if record["entry"] == "double":
+        from tally.double_entry.copied_entry import of_one_origin
+
+        files = ([one["path"] for one in record["inputs"] if one["role"] == role] for role in ("ballots", "second"))
+        for sentence in of_one_origin(canvass.election.folder, *files):
+            console.note(sentence)
     show_unused(console, (*canvass.unused, *beside_candidates(canvass.election)))
     console.tell((*canvass.remarks, *remarks))
     unsaid(console, canvass.remarks)

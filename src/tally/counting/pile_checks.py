@@ -46,7 +46,10 @@ def not_typed_over(
 ) -> Iterator[Problem]:
     """Warn of what piles have kept of a prefilled form, of another team's file or of another contest's sheet."""
     for whole in piles.values():
-        yield from told_of_left([pile.name for pile in whole], [pile.patterns.order for pile in whole])
+        # Where a team types no ×, its usual ballot is another than everybody's.
+        uncrossed = any(pile.read and not any(who.oppose for who in pile.count.candidates) for pile in whole)
+        orders = [pile.patterns.approvals if uncrossed else pile.patterns.order for pile in whole]
+        yield from told_of_left([pile.name for pile in whole], orders)
     yield from () if copies else told_of_left_over(piles)  # a whole copy has them too, and is one cause
     yield from told_of_other_contest(election, piles)
 

@@ -2,9 +2,13 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 from tally.domain.ballot import Batch
 from tally.domain.count import Tallied
 from tally.domain.election import Contest
+
+_SURNAMES = 5  # fewer are often in order by chance
 
 
 def of_ballots(batch: Batch, contest: Contest) -> tuple[int, ...]:
@@ -24,4 +28,13 @@ def of_figures(pile: Tallied, contest: Contest) -> tuple[int, ...]:
     listed = {who: at for at, (who, _) in enumerate(pile.places)}
     lines = tuple(listed.get(who.key, 0) for who in contest.candidates)
     votes = [one.approve for _, one in sorted(zip(lines, pile.count.candidates, strict=True), key=lambda two: two[0])]
-    return () if votes == sorted(votes, reverse=True) else lines
+    names = [name for _, name in sorted(zip(lines, (who.name for who in contest.candidates), strict=True))]
+    return () if votes == sorted(votes, reverse=True) and not sorted_by_a_program(names) else lines
+
+
+def sorted_by_a_program(names: Sequence[str]) -> bool:
+    """Whether names stand as 升序 or 降序 leaves them: by pinyin, or by their code points."""
+    from tally.names.pinyin import in_pinyin_order
+
+    many = len({name[0] for name in names}) >= _SURNAMES
+    return many and (sorted(names) in ([*names], [*names][::-1]) or in_pinyin_order(names))

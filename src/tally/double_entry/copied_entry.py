@@ -7,7 +7,7 @@ write: signs that look alike, notes of their own.
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Container, Iterator, Mapping
+from collections.abc import Container, Iterable, Iterator, Mapping
 from contextlib import suppress
 from itertools import product
 from pathlib import Path
@@ -20,7 +20,7 @@ from tally.ballots.remarks import BLANK_BALLOT
 from tally.domain.ballot import Batch
 from tally.domain.election import Contest, Election, InputFile
 from tally.domain.legend import fold
-from tally.domain.message import say
+from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, warning
 from tally.domain.regex import regex
 from tally.double_entry.entry import Entry
@@ -34,6 +34,7 @@ from tally.sheets.workbook import open_workbook
 
 PROPERTIES = "docProps/core.xml"
 _CREATED = regex(rb"<dcterms:created[^>]*>([^<]+)<")
+_BY_A_PROGRAM = b"1980"  # the date in every workbook that is written here
 _ELSEWHERE = regex(r"\[\d+\]")  # how a formula names another workbook
 _COPY = regex("副本|(?i:copy)")
 _TYPIST = regex(r"录入[人员][:：]?\|?([^\W\d_]{2,12})\|")
@@ -67,6 +68,23 @@ def copied_files(election: Election, first: Entry, second: Entry, converted: Con
         ]
         or _saved_again(election, first, second)
     )
+
+
+def of_one_origin(folder: Path, first: Iterable[str], second: Iterable[str]) -> Iterator[Message]:
+    """Ask about two entries that were once one workbook, and do not name two typists. A form that was copied before
+    anybody typed looks just like an entry that was copied afterwards: only people know which."""
+    created = {_created(folder / path): path for path in first}
+    for path in second:
+        if (when := _created(folder / path)) and (other := created.get(when, path)) != path:
+            ours = when.startswith(_BY_A_PROGRAM) and COVER not in open_workbook(folder / path, path).sheet_names
+            if not ours and not all(_typist(folder / one) for one in (path, other)):
+                yield say(
+                    "{second} 与 {first} 出自同一个工作簿，又没有写两位录入人。"
+                    "是录完以后另存的，不算双人录入：去掉 --second 再计。",
+                    second=path,
+                    first=other,
+                )
+                return
 
 
 def _converted(first: Entry, second: Entry, converted: Converted) -> Iterator[Problem]:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+from collections.abc import Sequence
 from functools import cache, lru_cache
 from importlib.util import find_spec
 from pathlib import Path
@@ -23,6 +24,24 @@ def readings(character: str, *, tones: bool = False) -> tuple[str, ...]:
         return (character,)
     spoken = listed if tones else normalize("NFC", normalize("NFD", listed).translate(_TONES)).replace("ü", "v")
     return tuple(dict.fromkeys(spoken.split(",")))
+
+
+def in_pinyin_order(names: Sequence[str]) -> bool:
+    """Whether surnames stand as a spreadsheet program sorts them, up or down, by any of their readings.
+
+    >>> in_pinyin_order(["白露", "曾雨", "何秋", "王满"]), in_pinyin_order(["白露", "王满", "何秋"])
+    (True, False)
+    """
+
+    def ascends(some: Sequence[str]) -> bool:
+        last = ""
+        for name in some:
+            last = min((one for one in readings(name[0]) if one >= last), default="")
+            if not last:
+                return False
+        return True
+
+    return ascends(names) or ascends(names[::-1])
 
 
 def _listed(character: str) -> str:

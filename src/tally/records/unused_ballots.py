@@ -17,6 +17,7 @@ from pathlib import Path
 from tally.ballots.hand_counts import other_result
 from tally.ballots.hand_figures import noted_for_each
 from tally.ballots.headings import COVER, HEADER_WITHIN
+from tally.ballots.other_present import COUNT_HEADS
 from tally.ballots.other_team import teams_named
 from tally.ballots.paths import SUFFIXES
 from tally.ballots.rulings import SHEETS, holds_rulings, is_a_blank_form, read_rulings
@@ -205,7 +206,8 @@ class _Count:
         if found := list(self._of_file(other, path, shown) if whole else self._of_a_place(other, path, shown)):
             from tally.records.no_entry import is_no_entry
 
-            yield from () if is_no_entry(path, refused=bool(other.refused)) else found
+            of_people = (one for one in found if one.remedy == COUNT_HEADS)  # which a list of them may well say
+            yield from of_people if is_no_entry(path, refused=bool(other.refused)) else found
 
     def _lacks_our_rulings(self, other: Counted) -> bool:
         """Whether an entry has only some of the record's rulings: those on a counted sheet hold for its ballots too."""

@@ -39,6 +39,8 @@ class Run:
 
 def long_runs(piles: Sequence[Marks], seats: int) -> Iterator[Run]:
     """Yield the runs beyond chance among the piles of one contest, unless people seem to have sorted the ballots."""
+    if not all((pile == int(Mark.OPPOSE)).any() for pile in piles if pile.size):  # a team that types only approvals
+        piles = [np.where(pile == int(Mark.ABSTAIN), np.uint8(Mark.OPPOSE), pile) for pile in piles]
     whole = np.hstack(piles)
     order = order_of(whole)
     bounds = [*pairwise([0, *accumulate(pile.shape[1] for pile in piles)])]

@@ -16,6 +16,7 @@ from tally.counting.slips.change_point import constant_from_the_top
 from tally.counting.slips.withheld import LOOKED_UP, Why
 from tally.domain.message import Message, say
 from tally.records.questions.at_stake import decided_by, is_told, votes_of
+from tally.records.questions.other_readings import unproven_order
 
 _KINDS = {
     Why.OVERVOTED: say("多选了一人，按无效票计"),
@@ -26,6 +27,8 @@ _KINDS = {
 
 def look_first(canvass: Canvass) -> Iterator[Message]:
     """Yield a sentence for each kind of such ballots in a contest, with their 票号 and whom they concern."""
+    for one in unproven_order(canvass) if canvass.election.title else ():
+        yield say("{place}：{found}。{remedy}。", place=one.place, found=one.found, remedy=one.remedy)
     for result in canvass.results:
         yield from islice(chain(_sorted_or_dragged(canvass, result), _from_the_top(canvass, result)), 1)
         for why, what in _KINDS.items():

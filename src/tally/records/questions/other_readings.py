@@ -10,7 +10,10 @@ from operator import ne
 from pathlib import Path
 from typing import Any
 
+from tally.ballots.other_present import COUNT_HEADS, more_present
 from tally.counting.canvass import Canvass, ContestResult
+from tally.counting.positions import sorted_by_a_program
+from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, info, warning
 from tally.records.paper_index import said_before, statements
@@ -36,11 +39,13 @@ def other_readings(canvass: Canvass, record: Mapping[str, Any]) -> Iterator[Prob
         if result.count is not None:
             votes = votes_of(result.count)
             yield from _other_order(result, votes, printed)
-            yield from _other_attendance(result, votes, {**printed, **_checked_in(out, present, record)}, present)
+            yield from _other_attendance(
+                result, votes, {**printed, **_checked_in(out, present, record)}, canvass.election
+            )
 
 
 def unproven_order(canvass: Canvass) -> Iterator[Problem]:
-    """Tell whoever verifies of deciding columns in an order that a count takes for that of a ballot printed elsewhere
+    """Tell of deciding columns in an order that a count takes for that of a ballot printed elsewhere
     (T219, a remark). Those who count see the ballot; nothing in the folder shows that the headings follow it."""
     printed = said_before(canvass.election.folder / OUT)
     for result in canvass.results:
@@ -59,7 +64,7 @@ def _by_position(result: ContestResult, votes: Votes, printed: Printed) -> Itera
 
     Where it was not printed here, a sheet in an order of its own may well follow it: then only two of several that
     have changed places are asked about. So it is with tally sheets, which are mostly filled in by name; but one is read
-    as most others are where it differs from them.
+    as most others are where it differs from them. Names that a program has sorted may have left their figures.
     """
     names, key = [who.name for who in result.contest.candidates], f"{result.contest.id}.order"
     on_paper = next((said[key] for said in printed.values() if key in said), None)
@@ -68,13 +73,14 @@ def _by_position(result: ContestResult, votes: Votes, printed: Printed) -> Itera
     other, where = votes.copy(), ""
     sheets = [tuple(sorted(range(len(pile.columns)), key=pile.columns.__getitem__)) for pile in result.piles]
     usual = next((sheet for sheet, times in Counter(sheets).items() if 2 * times > len(sheets)), ())
-    if len(sheets) == 2 and all(pile.seen for pile in result.piles) and (*ballot,) not in sheets:
-        usual = sheets[0]
+    if len(sheets) == 2 and all(pile.seen for pile in result.piles):
+        usual = (*ballot,) if (*ballot,) in sheets else sheets[0]
     for pile, sheet in zip(result.piles, sheets, strict=True):
-        odd = usual not in ((), sheet) and (not pile.seen or (not known and sum(map(ne, sheet, usual)) == 2))
+        odd = usual not in ((), sheet) and not (pile.seen and known)
         order = usual if odd else ballot
         moved = sum(map(ne, sheet, order))
-        if moved and (odd or (known and pile.seen) or moved == 2 < len(names) - 1):
+        by_machine = moved and sorted_by_a_program([names[at] for at in sheet])
+        if moved and (odd or (known and pile.seen) or moved == 2 < len(names) - 1 or by_machine):
             where = where or pile.name
             for headed, meant in zip(sheet, order, strict=True):
                 other[meant] += pile.count.candidates[headed].approve - pile.count.candidates[meant].approve
@@ -97,7 +103,8 @@ def _checked_in(out: Path, present: int, record: Mapping[str, Any]) -> Printed:
     return {}
 
 
-def _other_attendance(result: ContestResult, votes: Votes, printed: Printed, present: int) -> Iterator[Problem]:
+def _other_attendance(result: ContestResult, votes: Votes, printed: Printed, election: Election) -> Iterator[Problem]:
+    present = election.attendance.present or 0
     for paper, said in printed.items():
         noted = said.get("present")
         if (
@@ -106,7 +113,9 @@ def _other_attendance(result: ContestResult, votes: Votes, printed: Printed, pre
             and concerned(result, votes, votes, noted // 2 + 1)
         ):
             found = say("这里写实到{noted}名，计票按{present}名，过半数的人不同", noted=noted, present=present)
-            yield warning("T869", f"{OUT}/{paper}", found, say("对照签了字的清点人数报告单，核对 present"))
+            yield warning("T869", f"{OUT}/{paper}", found, COUNT_HEADS)
+        elif isinstance(noted, int) and (more := more_present(noted, [*votes.values()], result.contest, election)):
+            yield warning("T869", f"{OUT}/{paper}", more, COUNT_HEADS)
 
 
 def other_settings(printed: Printed, record: Mapping[str, Any]) -> Iterator[Problem]:

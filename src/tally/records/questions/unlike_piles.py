@@ -105,9 +105,11 @@ def _abstentions(result: ContestResult, whole: Count, pile: Pile) -> Iterator[Pr
     cells are so rare that a handful of ballots tells."""
     own, tries = pile.count.valid, _NEAR_THE_LINE * len(result.piles)
     empty, unused = sum(who.abstain for who in pile.count.candidates), _unused(result, pile.count)
+    opposed = any(who.oppose for who in pile.count.candidates)
     for at, (here, everywhere) in enumerate(zip(pile.count.candidates, whole.candidates, strict=True)):
         alone = 3 * here.abstain > 2 * empty and here.abstain <= 2 * unused
         many = 2 * here.abstain >= max(0 if alone else own, everywhere.abstain) and not _LAID_ASIDE.search(pile.name)
+        many &= opposed or here.abstain <= 2 * unused  # where only approvals are typed, all others abstain
         odd = many and _is_beyond_chance(here.abstain, own, everywhere.abstain, whole.valid, tries)
         if odd and (names := decided_by(result, votes_of(whole), Counter({at: here.abstain}), singly=True)):
             found = say(

@@ -1,0 +1,34 @@
+"""Another number of people present (实到) than is counted by, wherever it is written: whether it matters."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from tally.ballots.hand_results import passing
+from tally.domain.election import Contest, Election
+from tally.domain.message import Message, say
+
+COUNT_HEADS = say("对照签了字的清点人数报告单，核对 present")
+
+
+def other_present(noted: int, votes: Sequence[int], contest: Contest, election: Election) -> Message | None:
+    """Return that others pass with the number `noted`, or that those who are `more_present` could elect others."""
+    present = election.attendance.present
+    if present and passing(votes, contest, noted) != passing(votes, contest, present):
+        return say("这里写实到{noted}名，计票按{present}名，过半数的人不同", noted=noted, present=present)
+    return more_present(noted, votes, contest, election)
+
+
+def more_present(noted: int, votes: Sequence[int], contest: Contest, election: Election) -> Message | None:
+    """Return that more people are `noted`, whose ballots could elect others: `present` may be taken from the rows.
+
+    What is written the day before has all who are entitled; any other number was counted by somebody.
+    """
+    present = election.attendance.present or noted
+    if noted <= present or noted == election.attendance.entitled:
+        return None
+    raised = ([own + (noted - present) * (at == who) for at, own in enumerate(votes)] for who in range(len(votes)))
+    if all(passing(other, contest, present) == passing(votes, contest, present) for other in raised):
+        return None
+    figures = {"noted": noted, "present": present}
+    return say("照这里实到{noted}名，计票按{present}名；差的票要是投了而没有录入，当选的人可能不同", **figures)

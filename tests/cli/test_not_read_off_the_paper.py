@@ -1,0 +1,129 @@
+"""What stands in a workbook and was not read off the ballots as it seems: negations, formulas, copies, other orders."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from pathlib import Path
+from random import Random
+
+import pytest
+from openpyxl import load_workbook
+
+from building import a_folder, a_workbook, edit_settings
+from office import needs_office, saved_as
+from running import tally
+
+pytestmark = pytest.mark.long
+
+TWO = ("何秋分", "陈大雪")
+BALLOTS = Random(1).sample(["○×"] * 22 + ["×○"] * 18, 40)
+THREE, CLOSE = ("王小满", *TWO), Random(1).sample(["○○×"] * 14 + ["○×○"] * 16 + ["×○○"] * 10, 40)  # 30, 24, 26
+Rows = Sequence[Sequence[object]]
+
+
+def rows(names: Sequence[str] = TWO, ballots: Sequence[Sequence[str]] = BALLOTS, first: int = 1) -> Rows:
+    return [("票号", *names), *((at, *one) for at, one in enumerate(ballots, first))]
+
+
+def said(folder: Path, sheet: Rows, *more: str, kind: str = "") -> str:
+    file = a_workbook(a_folder(folder, names=TWO, seats=1, present=40) / "b.xlsx", {"党委委员": sheet})
+    if kind:
+        saved_as(kind, folder / "saved", file)
+        file.unlink()
+    run = tally("count", f"saved/b.{kind}" if kind else file.name, *more, cwd=folder)
+    return run.out + run.err
+
+
+def answers(question: str, others: Sequence[str] = ("",) * 40) -> Rows:
+    lines = ((at + 1, f"2026/11/20 10:{at:02}:00", TWO[one.index("○")], others[at]) for at, one in enumerate(BALLOTS))
+    return [("序号", "提交答卷时间", question, "姓名"), *lines]
+
+
+@pytest.mark.parametrize(
+    "heading",
+    [
+        "未赞成的候选人",
+        "没有同意的",
+        "未勾选",
+        "候选人（没投的）",
+        "请选择被差额的人选",
+        "请选出要下掉的人",
+        "Not selected",
+    ],
+)
+def test_a_negation_is_never_read_as_approval(heading: str, tmp_path: Path) -> None:
+    assert "错误 T686" in said(tmp_path, answers(f"1、{heading}的是"))
+    assert "错误 T686" in said(tmp_path, rows([heading], [[TWO[one.index("×")]] for one in BALLOTS]))
+
+
+@pytest.mark.parametrize(
+    "words",
+    ["不得多选", "不超过1人", "排名不分先后", "差额选举，不记名", "未勾选的视为弃权", "可以弃权", "no more than 1"],
+)
+def test_an_instruction_is_no_negation(words: str, tmp_path: Path) -> None:
+    assert "核验码" in said(tmp_path, answers(f"1、党委委员（{words}）"))
+
+
+@pytest.mark.parametrize(("times", "told"), [(25, True), (40, False), (2, False)])
+def test_a_box_for_other_names_that_is_headed_like_the_senders(times: int, told: bool, tmp_path: Path) -> None:
+    sheet = answers("1、党委委员", ["钱夏至"] * times + ["(空)"] * (40 - times))
+    assert (f"有{times}行写着“钱夏至”" in said(tmp_path, sheet)) == told
+
+
+@needs_office
+@pytest.mark.parametrize("kind", ["xlsx", "xls", "ods"])
+def test_one_candidate_worked_out_from_the_other(kind: str, tmp_path: Path) -> None:
+    marks = [(one[0], f'=IF(B{at}="○","×","○")') for at, one in enumerate(BALLOTS, 2)]
+    assert "› C2\n    这一格是公式" in said(tmp_path / "a", rows(ballots=marks), kind=kind)
+    people = [("姓名", "赞成", "不赞成"), (TWO[0], 22, 18), (TWO[1], "=40-B2", 22)]
+    told = said(tmp_path / "b", [*people, ("领回", 40), ("有效", 40), ("无效", 0)], kind=kind)
+    assert f"› B3\n    这个数是{'从 B2 算' if kind == 'xlsx' else '公式'}" in told
+    assert "注意" not in said(tmp_path / "c", [*rows(), ("合计", '=COUNTIF(B2:B41,"○")', 18)], kind=kind)
+
+
+@pytest.mark.parametrize("names", [TWO, TWO[::-1]])
+def test_headings_in_another_order_than_the_ballot(names: Sequence[str], tmp_path: Path) -> None:
+    assert ("表头要是调换过" in said(tmp_path / "a", rows(names))) == (names != TWO)
+    first, second = ["○×"] * 9 + ["×○"] * 11, ["○×", "×○", "○×"] * 6 + ["○×"] * 2
+    a_workbook(tmp_path / "c.xlsx", {"党委委员": rows(names, second, 21)})
+    assert ("T219" in said(tmp_path, rows(TWO, first), "c.xlsx")) == (names != TWO)
+
+
+@pytest.mark.parametrize("anew", [False, True])
+def test_a_second_entry_from_the_same_workbook(anew: bool, tmp_path: Path) -> None:
+    book = load_workbook(a_workbook(tmp_path / "b.xlsx", {"党委委员": rows()}))
+    book.properties.creator = "乙"
+    book.properties.created = book.properties.created.replace(year=2020) if anew else book.properties.created
+    book.save(tmp_path / "乙.xlsx")
+    assert ("出自同一个工作簿" in said(tmp_path, rows(), "--second", "乙.xlsx")) != anew
+
+
+def on_the_form(folder: Path, present: int, note: Sequence[object] = (), row: int = 25) -> str:
+    """Count an entry workbook that was made for so many `present`, after their number was set to that of the rows."""
+    tally("template", cwd=a_folder(folder, names=THREE, seats=2, present=present, entitled=50))
+    book = load_workbook(folder / "ballots.xlsx")
+    for at, cells in enumerate(rows(THREE, CLOSE)[1:], 2):
+        for column, cell in enumerate(cells, 2):
+            book["党委委员"].cell(at, column, str(cell))
+    for column, cell in enumerate(note, 1):
+        book["封面"].cell(row, column, str(cell))
+    book.save(folder / "ballots.xlsx")
+    edit_settings(folder, (f"present = {present}", "present = 40"))
+    run = tally("count", "ballots.xlsx", cwd=folder)
+    return run.err + run.account
+
+
+@pytest.mark.parametrize("row", [8, 25])
+@pytest.mark.parametrize("note", ["何秋分 赞成 25", "无效 5 9", "陈大雪 弃权"])
+def test_a_note_in_the_covers_own_words(note: str, row: int, tmp_path: Path) -> None:
+    assert f"“{note}”" in on_the_form(tmp_path, 40, note.split(), row)
+
+
+@pytest.mark.parametrize(("present", "asked"), [(41, False), (43, True), (50, False)])
+def test_fewer_present_than_the_cover_says(present: int, asked: bool, tmp_path: Path) -> None:
+    assert ("差的票要是投了" in on_the_form(tmp_path, present)) == asked
+
+
+def test_fewer_present_than_a_report_beside_the_ballots_says(tmp_path: Path) -> None:
+    a_workbook(tmp_path / "清点人数报告单.xlsx", {"Sheet1": [("应到", 50), ("实到", 43)]})
+    assert "差的票要是投了" in on_the_form(tmp_path, 40)

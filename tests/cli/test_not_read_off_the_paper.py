@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 from collections.abc import Sequence
 from pathlib import Path
 from random import Random
@@ -127,3 +128,15 @@ def test_fewer_present_than_the_cover_says(present: int, asked: bool, tmp_path: 
 def test_fewer_present_than_a_report_beside_the_ballots_says(tmp_path: Path) -> None:
     a_workbook(tmp_path / "清点人数报告单.xlsx", {"Sheet1": [("应到", 50), ("实到", 43)]})
     assert "差的票要是投了" in on_the_form(tmp_path, 40)
+
+
+@pytest.mark.parametrize("cycle", [["○×", "×○"], ["○×", "×○", "×○"]])
+def test_the_first_rows_dragged_down_a_whole_pile(cycle: list[str], tmp_path: Path) -> None:
+    assert "第1张起一连40张票重复同样的符号" in said(tmp_path, rows(ballots=(cycle * 20)[:40]))
+
+
+@pytest.mark.parametrize(("name", "told"), [("b(1)", True), ("c", False)])
+def test_a_later_version_just_outside_the_folder(name: str, told: bool, tmp_path: Path) -> None:
+    other = a_workbook(tmp_path / f"{name}.xlsx", {"党委委员": rows(TWO[::-1])})
+    os.utime(other, (0, other.stat().st_mtime + 600))
+    assert ("T873" in said(tmp_path / "town", rows())) == told

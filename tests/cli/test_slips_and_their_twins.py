@@ -149,6 +149,7 @@ def test_a_slip_in_the_row_of_a_great_heap(tmp_path: Path) -> None:
 def test_a_heap_whose_size_is_what_the_others_leave(tmp_path: Path) -> None:
     ballot, times = HEAPS[0]
     assert "减出来的" in said(tmp_path, heaps((*ballot, "=120-SUM(J3:J99)")), [times])
+    assert "减出来的" in said(tmp_path, heaps((*ballot, f"=120-{120 - times}")), [times])
     assert "减出来的" not in said(tmp_path, heaps((*ballot, f"={times + 1}-1")), [times])
 
 

@@ -27,6 +27,7 @@ _TELLING = 4  # different figures that two teams do not share by chance
 _CELL = r"(?<![!$\w])\$?([A-Z]{1,3})\$?(\d+)"
 _REFERENCE = r"(('[^']{1,99}'|[^!(]{1,99})!)?\$?[A-Z]{1,3}\$?\d+"
 _ELSEWHERE = r"![$A-Z\d:]+"  # cells of another sheet
+_REMAINDER = r"-(SUM)?\(?(\$?{}\$?|\d)\d"  # less other cells of a column, or less ten and more
 _MOST_BYTES = 1 << 18  # formulas are read slowly, and the hall waits
 _COMPARE = say("对照签了字的计票单，改正抄错的数")
 Cell = tuple[int, int]
@@ -106,7 +107,7 @@ def heaps_by_remainder(grid: Grid, piles: Sequence[Batch], file: Path) -> Iterat
     written = _formulas(grid, file)
     yield from _opaque(grid, {*product(rows, columns)} - {*written})
     for (row, column), text in written.items():
-        if row in rows and column in columns and re.search(rf"-(SUM)?\(?\$?{address(0, column)[:-1]}\$?\d", text):
+        if row in rows and column in columns and re.search(_REMAINDER.format(address(0, column)[:-1]), text):
             found = say("这个张数是减出来的，不是数出来的：漏录的票都会算进这一行，程序查不出")
             yield warning("T857", place(grid.place(), address(row, column)), found, say("数一遍这一摞，填上张数"))
             return

@@ -6,11 +6,12 @@ Texts among it are read by no count. Nobody can tell what they mean, so mostly i
 from __future__ import annotations
 
 import os
-from collections.abc import Callable, Collection, Container, Iterator, Sequence
+from collections.abc import Callable, Collection, Container, Iterable, Iterator, Sequence
 from contextlib import suppress
 from filecmp import cmp
 from pathlib import Path
 
+from tally.ballots.versions import called
 from tally.domain.count import AnyPile
 from tally.domain.election import Election
 from tally.domain.message import say
@@ -93,3 +94,19 @@ def _within(room: Path, *, folders: bool = False) -> list[Path]:
         wanted = (one for one in entries if (one.is_dir() if folders else one.is_file()))
         return sorted(room / one.name for one in wanted if one.name[0] not in "~.")
     return []
+
+
+def saved_above(folder: Path, files: Iterable[str]) -> set[Path]:
+    """Return the workbooks right outside an election's folder that are newer than one of its `files`, where one of
+    that name lies there: the folder was made from it, and people save what they have open under any name.
+    Else only its versions, such as ballots(1).xlsx."""
+    found = set[Path]()
+    for file in files:
+        with suppress(OSError):
+            above = folder.absolute().parent / file
+            if ".." not in file and not (above.parent / ELECTION).exists():
+                beside = (path for path in above.parent.iterdir() if path.suffix == above.suffix)
+                alike = [path for path in beside if path.name[0] not in "~."]
+                alike = alike if above.is_file() else [path for path in alike if called(path.name) == called(file)]
+                found.update(path for path in alike if path.stat().st_mtime > (folder / file).stat().st_mtime)
+    return found

@@ -21,9 +21,9 @@ from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, Severity, warning
 from tally.folder.roster import ROSTER
 from tally.records import journal
-from tally.records.lying_about import filled_in, put_by_people
+from tally.records.lying_about import filled_in, put_by_people, saved_above
 from tally.records.typed_since import renumbered_rulings, typed_since
-from tally.records.unused_ballots import piles_of, saved_above, unused_ballots
+from tally.records.unused_ballots import piles_of, unused_ballots
 from tally.records.vote_chain import seen_from
 from tally.sheets.paths import SheetPath, recorded_path
 

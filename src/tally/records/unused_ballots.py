@@ -35,7 +35,7 @@ from tally.folder.election import read_election
 from tally.folder.roster import ROSTER
 from tally.records import journal
 from tally.records.count_election import count_election
-from tally.records.lying_about import filled_in, put_by_people, rooms
+from tally.records.lying_about import filled_in, put_by_people, rooms, saved_above
 from tally.records.other_results import Record, elects_others, latest_first, other_people
 from tally.records.parts_beside import (
     TELLING,
@@ -127,21 +127,6 @@ def as_counted(record: Record, folder: Path) -> Election:
     from tally.records.as_recorded import as_collected
 
     return as_collected(read_election(folder / ELECTION), record)
-
-
-def saved_above(folder: Path, files: Iterable[str]) -> set[Path]:
-    """Return the workbooks right outside an election's folder that are newer than one of its `files`, where one of
-    that name lies there: the folder was made from it, and people save what they have open under any name."""
-    found = set[Path]()
-    for file in files:
-        with suppress(OSError):
-            above = folder.absolute().parent / file
-            if ".." not in file and above.is_file() and not (above.parent / ELECTION).exists():
-                alike = (
-                    path for path in above.parent.iterdir() if path.suffix == above.suffix and path.name[0] not in "~."
-                )
-                found.update(path for path in alike if path.stat().st_mtime > (folder / file).stat().st_mtime)
-    return found
 
 
 def _beside(record: Record, folder: Path, known: Collection[str], *, outside: bool) -> list[Path]:

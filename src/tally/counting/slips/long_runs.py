@@ -50,7 +50,8 @@ def long_runs(piles: Sequence[Marks], seats: int) -> Iterator[Run]:
             np.delete(whole, np.s_[first:last], 1),
             np.delete(piles[at], np.s_[first - start : last - start], 1),
         )
-        if beside.size and not in_heaps(rest, own, 3) and not in_heaps(beside, own, 3):
+        cycle = candidate is None and _is_varied(order[first:last])  # which no sorting makes
+        if cycle or (beside.size and not in_heaps(rest, own, 3) and not in_heaps(beside, own, 3)):
             yield Run(at, range(first - start, last - start), candidate)
     yield from _of_twins(piles, whole)
 

@@ -37,7 +37,7 @@ def _of_contest(result: ContestResult) -> Iterator[Problem]:
         for who in range(len(people)) if run.candidate is None else [run.candidate]:
             here = marks[who, run.ballots].tobytes().count(Mark.APPROVE)
             elsewhere = sum(one[who].tobytes().count(Mark.APPROVE) for _, one in piles) - here
-            more = elsewhere * length // (ballots - length) - here
+            more = elsewhere * length // max(ballots - length, 1) - here
             other[who] += more + max(-isqrt(length), min(more, isqrt(length)))  # and two spreads, by chance
         # What stood in those rows is lost, and a run in one column may be the trace of a slip in others.
         if names := concerned(result, votes, other) or within_reach(result, votes, length):

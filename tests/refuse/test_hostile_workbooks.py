@@ -57,7 +57,7 @@ def test_a_link_to_another_workbook_is_not_followed(tmp_path: Path) -> None:
     stored_formula(folder / "ballots.xlsx", "B2", f"[1]{SHEET}!A1", "○")
     run = tally("count", folder / "ballots.xlsx", "--election", folder, "--json")
     assert run.json["contests"] == wanted
-    assert [(problem["code"], problem["severity"]) for problem in run.json["problems"]] == [("T324", "info")]
+    assert [(problem["code"], problem["severity"]) for problem in run.json["problems"]] == [("T324", "warning")]
 
 
 def test_a_sheet_whose_part_lies_outside_the_package(tmp_path: Path) -> None:

@@ -186,7 +186,7 @@ def read_sheet(
             from tally.ballots.worked_out import heaps_by_remainder, marks_worked_out
 
             reading.problems += heaps_by_remainder(grid, read, target.file)
-            reading.problems += () if grid.drawn else marks_worked_out(grid, piles)
+            reading.problems += () if grid.drawn or grid.linked else marks_worked_out(grid, piles)
         reading.problems += not_mended(whole, piles, election.method.legend, own=True) if piles else ()
         reading.problems += (one for pile in piles if not election.title for one in perhaps_two(grid, pile.contest))
         reading.problems += made_up(whole, read, election)

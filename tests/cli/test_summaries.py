@@ -9,7 +9,7 @@ from random import Random
 import pytest
 
 from building import a_folder, a_workbook
-from running import tally
+from running import Run, tally
 
 pytestmark = pytest.mark.long
 
@@ -201,3 +201,43 @@ def test_the_headings_of_a_tally_sheet_exchanged(tmp_path: Path) -> None:
     rows = sheet({"": ONE})
     rows[3] = ("姓名", "不赞成", "赞成", "弃权")
     assert "T856" in said(tmp_path, {"b": rows}, 40)
+
+
+def with_others(folder: Path, *lines: str, numbered: bool = False) -> Run:
+    rows = sheet({"": (38, 37, 35, 21, 2, 1)})
+    rows[3:] = [(*[at or "序号"] * numbered, *row) for at, row in enumerate(rows[3:])]
+    a_folder(folder, names=NAMES, seats=4, present=40)
+    return tally("count", a_workbook(folder / "b.xlsx", {"党委委员": [*rows, *map(str.split, lines)]}), "--json")
+
+
+@pytest.mark.parametrize(
+    ("head", "line"),
+    [
+        ("姓名 票数", "钱夏至 25"),
+        ("姓名 正字 票数", "钱夏至 正正正正正 25"),
+        ("姓名 一组 二组 得票", "钱夏至 10 15 25"),
+        ("序号 姓名 单位 得票数", "1 钱夏至 东村党支部 25"),
+    ],
+)
+def test_a_table_of_those_written_in_is_read(head: str, line: str, tmp_path: Path) -> None:
+    run = with_others(tmp_path, "另选他人", head, line, numbered="序号" in head)
+    assert [(one["name"], one["approve"]) for one in run.json["contests"][0]["write_ins"]] == [("钱夏至", 25)]
+    assert "T887" not in run.codes
+
+
+@pytest.mark.parametrize(
+    "lines",
+    [
+        ("姓名 得票 流动票箱 合计", "钱夏至 15 10 25"),
+        ("姓名 得票 姓名 得票", "钱夏至 12 钱夏至 12"),
+        ("钱夏至 8 9 17",),
+        ("姓名 单位 多少", "钱夏至 东村党支部 25"),
+    ],
+)
+def test_no_figure_of_somebody_written_in_is_dropped_in_silence(lines: Sequence[str], tmp_path: Path) -> None:
+    assert "T887" in with_others(tmp_path, "另选他人", *lines).codes
+
+
+def test_the_odd_team_may_be_the_only_right_one(tmp_path: Path) -> None:
+    teams = [(38, 37, 35, 32, 11, 7), (36, 38, 34, 11, 32, 9), (37, 35, 36, 10, 35, 7), (35, 36, 37, 12, 34, 6)]
+    assert "T880" in said(tmp_path, {f"{at}组": sheet({"": own}) for at, own in enumerate(teams, 1)}, 160)

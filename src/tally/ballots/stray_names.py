@@ -35,11 +35,14 @@ def stray_names(
     known = written | {who.key for contest in contests for who in contest.candidates}
     names = grid.told(lambda text: 1 < len(text) <= LONGEST and text not in known and _is_stranger(text, known))
     cells = np.argwhere(names[grid.codes])[:_MOST].tolist() if names.any() else ()
+    below = min(grid.rows_with(lambda text: "另选" in text, grid.rows) if here else (), default=grid.rows)
     for column, row in cells:
         if here and _was_read(grid, row, column, here):
             continue
         sideways = "票" in grid.text(row + 1, column - 1)
-        beside = (grid.text(row, column + 1), grid.text(row + 1, column) if sideways else "")
+        beside = [grid.text(row, column + 1), grid.text(row + 1, column) if sideways else ""]
+        if here and row > below and not any(map(is_remark, grid.row_texts(row)[:column])):
+            beside += grid.row_texts(row)[column + 2 :]  # a unit or strokes may stand between
         votes = any(re.fullmatch(r"[1-9]\d{0,2}票?", text.strip()) for text in beside)
         labels = (grid.sheet, grid.text(row, column - 1), *(grid.text(row - up, column) for up in (1, 2)))
         announced = any(label.strip().startswith("另选") and not is_remark(label) for label in labels)

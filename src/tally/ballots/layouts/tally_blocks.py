@@ -206,7 +206,8 @@ def _kinds(headings: Sequence[str]) -> list[str]:
 def votes_column(headings: Sequence[str]) -> int | None:
     """Return the column of votes under a row that heads a table of its own of those written in."""
     kinds = _kinds(headings)
-    return kinds.index("approve") if "approve" in kinds else None
+    bare = (at for at, text in enumerate(headings) if _VOTES.fullmatch(text.strip()))
+    return kinds.index("approve") if "approve" in kinds else next(bare, None)
 
 
 def _head(grid: Grid, row: int) -> list[dict[str, int]]:
@@ -271,7 +272,8 @@ def _last(grid: Grid, row: int, person: int) -> int:
 
 def _heads_write_ins(texts: Sequence[str], person: int) -> bool:
     """Tell whether a row begins a table of those written in, and has nobody's votes itself."""
-    return WRITE_INS.fullmatch(folded(texts[person])) is not None and not _DIGIT.search("".join(texts[person + 1 :]))
+    label = texts[person].strip() or texts[max(person - 1, 0)]  # under 序号
+    return WRITE_INS.fullmatch(folded(label)) is not None and not _DIGIT.search("".join(texts[person + 1 :]))
 
 
 def _names_a_team(texts: Sequence[str]) -> bool:

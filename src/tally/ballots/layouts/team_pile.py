@@ -112,6 +112,7 @@ def team_pile(grid: Grid, block: Block, contest: Contest, name: str, team: str) 
                 again = say("“{name}”在另选他人里有两行，票数已加在一起", name=text)
                 remedy = say("对照签了字的计票单，改正抄错的数")
                 problems.append(warning("T885", grid.place(row, columns["person"]), again, remedy))
+            problems += _more_figures(grid, block, row, columns, numbers, totals.get("valid", 0))
             written[key] = written.get(key, 0) + numbers.get("approve", 0)
             places[key, f"approve {row}" if key in spellings else "approve"] = grid.place(row, columns["approve"])
             spellings[key] = other.written
@@ -146,6 +147,22 @@ def _table_of_write_ins(headings: Sequence[str]) -> dict[str, int]:
     if not votes or "person" not in kinds or any(text[:1].isdecimal() for text in headings[:votes]):
         return {}
     return {"person": kinds.index("person"), "approve": votes}
+
+
+def _more_figures(
+    grid: Grid, block: Block, row: int, columns: Mapping[str, int], read: Mapping[str, int], valid: int
+) -> list[Problem]:
+    """Warn of other figures in the row of somebody written in (T887): no identity tests that the right one is read."""
+    name, *cells = (text.strip().removesuffix("票") for text in grid.row_texts(row)[columns["person"] :])
+    figures, votes = [int(text) for text in cells if text.isdecimal() and len(text) < 7], read.get("approve", 0)
+    if "oppose" in columns:  # under the candidates' headings
+        odd = sum(read.values()) > valid or read.get("abstain") == votes + read.get("oppose", 0) > votes
+    else:  # alone, or with its parts
+        odd = sum(figures) not in (0, votes, 2 * votes)
+    if block.across is not None or not (odd or name in cells):
+        return []
+    found = say("{name}这一行有几个数：{figures}；只计了{votes}", name=name, figures=(*map(str, figures),), votes=votes)
+    return [warning("T887", grid.place(row, columns["approve"]), found, say("另选他人每人一行，这一格写得票的总数"))]
 
 
 def called(grid: Grid, block: Block, row: int) -> str:

@@ -59,8 +59,9 @@ def _approvals(result: ContestResult, whole: Count, pile: Pile) -> Iterator[Prob
     readings += [(who, Counter({**votes, **alike})) for who in [*apart][:1]]
     # Who is far from the line shows it best where columns have changed places; anybody may be that one.
     safe = (who for who in apart if _is_beyond_chance(here[who], own, votes[who], whole.valid, tries * len(votes)))
-    pairs = ((who, other) for who in safe for other in _likelier(votes, here, who, own, others))
-    readings += [(who, _exchanged(votes, here, who, other)) for who, other in pairs]
+    pairs = [(who, other) for who in safe for other in _likelier(votes, here, who, own, others)]
+    # The odd pile may be the only right one.
+    readings += [(who, _exchanged(votes, part, who, other)) for part in (here, votes - here) for who, other in pairs]
     for who, reading in readings:
         if names := concerned(result, votes, reading):
             found = say(

@@ -140,3 +140,9 @@ def test_a_later_version_just_outside_the_folder(name: str, told: bool, tmp_path
     other = a_workbook(tmp_path / f"{name}.xlsx", {"党委委员": rows(TWO[::-1])})
     os.utime(other, (0, other.stat().st_mtime + 600))
     assert ("T873" in said(tmp_path / "town", rows())) == told
+
+
+def test_explain_knows_who_has_withdrawn(tmp_path: Path) -> None:
+    a_folder(tmp_path, names=THREE, seats=1, present=40, contest='withdrawn = ["何秋分"]')
+    tally("count", a_workbook(tmp_path / "b.xlsx", {"党委委员": rows(THREE, [f"×{one}" for one in BALLOTS])}))
+    assert ["已在投票前退出" in tally("explain", name, cwd=tmp_path).out for name in TWO] == [True, False]

@@ -378,3 +378,9 @@ def test_one_team_that_types_only_approvals(seed: int, tmp_path: Path) -> None:
     teams: dict[str, Rows] = {"一组": hall[:41], "二组": [("票号", "赞成的候选人"), *named], "三组": [HEAD, *hall[81:]]}
     run = tally("count", a_workbook(a_folder(tmp_path, names=NAMES, seats=7, present=120) / "b.xlsx", teams))
     assert (run.status != 1, "T88" in run.err) == (True, False), run.err
+
+
+@pytest.mark.parametrize("heading", ["需要", "复点"])
+def test_a_table_of_votes_needed_is_no_hand_count(heading: str, tmp_path: Path) -> None:
+    table = [("实到", heading), *((present, present // 2 + 1) for present in range(100, 121))]
+    assert ("对不上的数" in said(tmp_path, rows(), 其他=table)) == (heading != "需要")

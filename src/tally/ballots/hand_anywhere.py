@@ -26,6 +26,7 @@ _BEHIND = regex(r"[\s:：得]*(\d{1,6})[票\s]")
 _OTHERWISE = frozenset({"年龄", "票号", "序号", "编号"})
 _COUNTED_AGAIN = regex(r"(?i)sheet\d*|(手工|人工)?(复[核点查]|重[数点计]|唱票|核对)(表|单|记录|结果)?")
 _OF_OTHER_THINGS = regex("[龄岁]|[票编位间]号|[得评总]分|人数|预选|推荐|[轮次]|会场")
+_OF_MAJORITIES = frozenset({"实到", "需要"})  # head the table of votes needed in the forms for counting by hand
 _FEW_CELLS = 60
 _TELLING = 4  # different figures that agree
 _EACH = 5  # numbers for a candidate; among more, any would be found
@@ -34,7 +35,7 @@ _MOST_TEXTS, _LONGEST = 500, 400
 
 def by_numbers_alone(grid: Grid, piles: Sequence[AnyPile], contest: Contest, election: Election) -> Iterator[Problem]:
     """Warn where somebody's votes are not there, and a figure near them that is left over would elect others (T857)."""
-    if len(grid.texts) > _MOST_TEXTS or is_other_list(grid):
+    if len(grid.texts) > _MOST_TEXTS or is_other_list(grid) or _OF_MAJORITIES.issubset(grid.texts):
         return
     numbers = {int(number) for text in grid.texts for number in _NUMBER.findall(text[:_LONGEST])}
     if not _TELLING < len(numbers) <= _EACH * len(contest.candidates):

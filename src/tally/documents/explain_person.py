@@ -8,6 +8,7 @@ from difflib import get_close_matches
 from tally.counting.writeins import RULES
 from tally.documents.attendance_words import too_few
 from tally.documents.collection_words import void
+from tally.documents.reservation_words import of_person
 from tally.documents.sentences import BASES, Part
 from tally.domain.frozen import frozen
 from tally.domain.kinds import Kind, Stage
@@ -86,6 +87,7 @@ def _explanation(record: Part, book: RuleBook, contest: Part, person: Part, *, p
         else say("得赞成票{approve}票，居{rank}；应选{places}名。", **figured),
         *_bar(record, book, contest, person),
         verdict,
+        *of_person(person["name"], contest, record),
         *(say("依据：{source}。", source=source_of(book, rule)) for rule in rules),
         *[say("出处后的字母：S 读过原文，T 有两种以上转述，P 通行做法，U 不确定。")] * bool(rules),
     )

@@ -34,6 +34,12 @@ def of_contest(contest: Part, record: Part) -> Iterator[Message]:
         )
 
 
+def of_person(name: str, contest: Part, record: Part) -> list[Message]:
+    """Return the reservation under which somebody is elected, if there is one."""
+    reason = reservations(contest, record["election"]["stage"]).get(name)
+    return [_sentence(name, reason)] if reason else []
+
+
 def _of_all_votes(record: Part) -> Iterator[tuple[str, str]]:
     for vote in record.get("votes_before", ()):
         for contest in vote["contests"]:

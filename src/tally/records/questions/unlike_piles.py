@@ -37,7 +37,8 @@ def unlike_piles(canvass: Canvass) -> Iterator[Problem]:
                 piles = sorted(result.piles, key=lambda pile: pile.count.valid)  # of two, the lesser is the odd one
                 asks = (_approvals, _overvotes, _abstentions, _all_void)
                 asked = (one for pile in piles for ask in asks for one in ask(result, whole, pile))
-                yield from filter(None, [next(asked, None)])
+                last = (one for pile in piles for one in _approvals(result, whole, pile, alone_right=True))
+                yield from islice(chain(asked, last), 1)
 
 
 def too_few_approvals(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Problem]:
@@ -48,7 +49,8 @@ def too_few_approvals(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Pro
                 yield from islice(chain(_undervotes(result, whole, pile), _line_reversed(result, whole, pile)), 1)
 
 
-def _approvals(result: ContestResult, whole: Count, pile: Pile) -> Iterator[Problem]:
+def _approvals(result: ContestResult, whole: Count, pile: Pile, *, alone_right: bool = False) -> Iterator[Problem]:
+    """Ask about a figure beyond chance. Where the pile is `alone_right`, all others have exchanged two columns."""
     votes, own, others = votes_of(whole), pile.count.valid, whole.valid - pile.count.valid
     here, tries = votes_of(pile.count), 2 * _NEAR_THE_LINE * len(result.piles)
     untyped = () if pile.count.write_ins else whole.write_ins  # one question for the pile, not one for each person
@@ -60,8 +62,8 @@ def _approvals(result: ContestResult, whole: Count, pile: Pile) -> Iterator[Prob
     # Who is far from the line shows it best where columns have changed places; anybody may be that one.
     safe = (who for who in apart if _is_beyond_chance(here[who], own, votes[who], whole.valid, tries * len(votes)))
     pairs = [(who, other) for who in safe for other in _likelier(votes, here, who, own, others)]
-    # The odd pile may be the only right one.
-    readings += [(who, _exchanged(votes, part, who, other)) for part in (here, votes - here) for who, other in pairs]
+    wrong = votes - here if alone_right else here
+    readings += [(who, _exchanged(votes, wrong, who, other)) for who, other in pairs]
     for who, reading in readings:
         if names := concerned(result, votes, reading):
             found = say(

@@ -239,5 +239,5 @@ def test_no_figure_of_somebody_written_in_is_dropped_in_silence(lines: Sequence[
 
 
 def test_the_odd_team_may_be_the_only_right_one(tmp_path: Path) -> None:
-    teams = [(38, 37, 35, 32, 11, 7), (36, 38, 34, 11, 32, 9), (37, 35, 36, 10, 35, 7), (35, 36, 37, 12, 34, 6)]
+    teams = [(37, 36, 35, 30, 18, 4), (36, 38, 34, 11, 32, 9), (37, 35, 36, 14, 31, 7), (35, 36, 37, 12, 34, 6)]
     assert "T880" in said(tmp_path, {f"{at}组": sheet({"": own}) for at, own in enumerate(teams, 1)}, 160)

@@ -167,13 +167,15 @@ def _notes(rows: Iterable[dict[Cell, str]], names: Sequence[str], *, wide: bool)
 
     Of headings it is what stands in brackets; of rows that tell of people, the 备注 and what describes nobody.
     """
-    people, remarks = False, set[int]()
+    people, remarks, personal = False, set[int](), set[int]()
     for row in rows:
+        personal |= {cell[1] for cell, text in row.items() if text in PERSONAL}
         if len(row) == 2 and re.fullmatch(_A_CHECK_LIST, " ".join(row.values())):
             continue  # the answers below are what matters
         if len(row) <= 2:
             people = people and len(row) == 2
-            yield from ((cell, text) for cell, text in row.items() if len(text) > 2)
+            notes = ((cell, text) for cell, text in row.items() if len(text) > 2)
+            yield from ((cell, text) for cell, text in notes if not (cell[1] in personal and describes(text)))
         elif wide and tells_of_people((texts := [*row.values()])[0], texts[1:]):
             yield from ((cell, text) for cell, text in row.items() if not (describes(text) or folded(text) in PERSONAL))
         elif wide:

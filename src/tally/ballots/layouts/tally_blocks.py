@@ -24,7 +24,7 @@ NUMBERS: Mapping[str, re.Pattern[str]] = {
     "valid": regex(r"(?:其中)?有效(选票|票)?(张数|票数|数)?[:：]?(\d{1,9})?张?"),
     "invalid": regex(r"(?:其中)?(无效|废)(选票|票)?(张数|票数|数)?[:：]?(\d{1,9})?张?"),
 }
-WRITE_INS = regex(r"另选他人\d{0,2}|另选他?人(姓名|得票(情况)?)?[:：]?")
+WRITE_INS = regex(r"(附:?|[二三23][、.]?)?另选(他人\d{0,2}|他?人员?(姓名|名单|(得票)?(情况|统计)?))[:：]?")
 MOST_PILES = 500
 BELOW = 4  # rows under the people in which a number of ballots is looked for
 _SUM = regex(r".{0,20}(合计|总计|共计|小计|累计|总数|总和|汇总)表?|(sub)?total|sum", re.IGNORECASE)
@@ -265,15 +265,25 @@ def _last(grid: Grid, row: int, person: int) -> int:
                 return line
         elif _heads_write_ins(grid.row_texts(line - 1), person) and votes_column(texts) and not _head(grid, line):
             continue  # 姓名 | 得票数
-        elif kind_of(texts[person]) == "person" or _names_a_team(texts):
+        elif (kind_of(texts[person]) == "person" and not _heads_write_ins(texts, person)) or _names_a_team(texts):
             return line
     return grid.rows
 
 
 def _heads_write_ins(texts: Sequence[str], person: int) -> bool:
     """Tell whether a row begins a table of those written in, and has nobody's votes itself."""
-    label = texts[person].strip() or texts[max(person - 1, 0)]  # under 序号
-    return WRITE_INS.fullmatch(folded(label)) is not None and not _DIGIT.search("".join(texts[person + 1 :]))
+    return write_in_label(texts, person) is not None and not _DIGIT.search("".join(texts[person + 1 :]))
+
+
+def write_in_label(texts: Sequence[str], person: int) -> int | None:
+    """Return where a row says 另选他人: in the column of people, or beside it where nobody stands in that.
+
+    >>> [write_in_label(row.split("|"), 1) for row in ("另选他人||", "另选他人|单位|票数", "另选他人|钱夏至|3")]
+    [0, 0, None]
+    """
+    free = not texts[person].strip() or (votes_column(texts) is not None and not _DIGIT.search("".join(texts)))
+    near = range(max(person - 1, 0), min(person + 2, len(texts))) if free else (person,)
+    return next((at for at in near if WRITE_INS.fullmatch(folded(texts[at]))), None)
 
 
 def _names_a_team(texts: Sequence[str]) -> bool:

@@ -7,9 +7,10 @@ from dataclasses import replace
 
 import numpy as np
 
+from tally.ballots.about_candidates import PERSONAL
 from tally.ballots.headings import folded
 from tally.ballots.layouts.layout import keys_of, kind_of
-from tally.ballots.layouts.tally_blocks import FIGURES, NUMBERS, WRITE_INS, Block, votes_column
+from tally.ballots.layouts.tally_blocks import FIGURES, NUMBERS, WRITE_INS, Block, votes_column, write_in_label
 from tally.ballots.layouts.tally_cells import figures_of, labelled, says_a_number
 from tally.ballots.layouts.tally_identities import adds_up, identities
 from tally.ballots.remarks import NOTHING
@@ -35,6 +36,7 @@ _A_FIGURE = regex(
 _A_SENTENCE = regex("。$|^当选.{0,4}[:：]")
 _SIGNS_BELOW = regex("总?[计监唱]票[人员](签[字名])?[:：]?")
 _VOTES = regex("得?票数?")
+_NO_VOTES = PERSONAL | {"代表团", "名次", "排名", "党龄"}
 _WRITTEN_IN = 64  # rows of a table of those written in
 
 
@@ -45,7 +47,7 @@ def team_pile(grid: Grid, block: Block, contest: Contest, name: str, team: str) 
     T374 a candidate's figures do not add up to 有效 (I2), T375 more approvals than possible (I3), T376 a candidate
     missing or twice, T377 a name nobody has.
     """
-    columns = block.columns
+    columns, head = block.columns, block.row
     rows = np.arange(block.row + 1, block.end, dtype=np.int64)
     merged = tuple(
         area for area in grid.merged if not (_is_one_cell(grid, block, area) or _spans_a_label(grid, block, area))
@@ -68,10 +70,11 @@ def team_pile(grid: Grid, block: Block, contest: Contest, name: str, team: str) 
     announced: tuple[int, dict[str, int], list[Problem]] | None = None
     for row in rows.tolist():
         text = called(grid, block, row)
-        if inside_write_ins and block.across is None and (below_it := _table_of_write_ins(grid.row_texts(row))):
-            columns = below_it
+        opens = WRITE_INS.fullmatch(folded(text)) is not None
+        if (inside_write_ins or opens) and (table := _table_of_write_ins(grid, block, row)):
+            columns, head, inside_write_ins = table, row, True
             continue
-        if columns["person"] != block.columns["person"] and (not text or text.isdecimal()):  # its 序号
+        if columns["person"] != block.columns["person"] and not (opens or _NOBODY.fullmatch(folded(text))):
             text = grid.text(row, columns["person"]).strip()
         cells = [grid.text(row, columns[kind]).strip() for kind in FIGURES if kind in columns]
         blank = all(cell in NOTHING for cell in cells)
@@ -88,10 +91,8 @@ def team_pile(grid: Grid, block: Block, contest: Contest, name: str, team: str) 
         if not text:
             problems.append(_stranger(grid, row, columns["person"], text, contest))
             continue
-        if WRITE_INS.fullmatch(folded(text)):
-            if block.across is None and (votes := votes_column(own)) is not None:
-                columns = {"person": columns["person"], "approve": votes}
-            elif not blank and not _VOTES.fullmatch("".join(cells)):
+        if opens:
+            if not blank and not _VOTES.fullmatch("".join(cells)):
                 announced = (row, *figures_of(grid, block, row, columns, write_in=True))
             inside_write_ins = True
             continue
@@ -112,7 +113,7 @@ def team_pile(grid: Grid, block: Block, contest: Contest, name: str, team: str) 
                 again = say("“{name}”在另选他人里有两行，票数已加在一起", name=text)
                 remedy = say("对照签了字的计票单，改正抄错的数")
                 problems.append(warning("T885", grid.place(row, columns["person"]), again, remedy))
-            problems += _more_figures(grid, block, row, columns, numbers, totals.get("valid", 0))
+            problems += () if block.across else _more_figures(grid, head, row, columns, numbers, totals.get("valid", 0))
             written[key] = written.get(key, 0) + numbers.get("approve", 0)
             places[key, f"approve {row}" if key in spellings else "approve"] = grid.place(row, columns["approve"])
             spellings[key] = other.written
@@ -141,25 +142,31 @@ def team_pile(grid: Grid, block: Block, contest: Contest, name: str, team: str) 
     return Tallied(contest.id, name, count, team, places), problems
 
 
-def _table_of_write_ins(headings: Sequence[str]) -> dict[str, int]:
-    """Return the columns of names and votes under a row such as 序号 | 姓名 | 得票数; none of any other row."""
-    kinds, votes = [*map(kind_of, headings)], votes_column(headings)
-    if not votes or "person" not in kinds or any(text[:1].isdecimal() for text in headings[:votes]):
+def _table_of_write_ins(grid: Grid, block: Block, row: int) -> dict[str, int]:
+    """Return the columns of names and votes under a row such as 序号 | 姓名 | 得票数 or 另选他人 | 单位 | 票数; none of
+    any other row. They need not be those of the candidates."""
+    headings, person = grid.row_texts(row), block.columns["person"]
+    votes, label = votes_column(headings), write_in_label(headings, person)
+    if block.across or not votes or any(text[:1].isdecimal() for text in headings[:votes]):
         return {}
-    return {"person": kinds.index("person"), "approve": votes}
+    named = [at for at, text in enumerate(headings) if kind_of(text) == "person"]
+    if label is not None:  # it may reach over 序号 and the names
+        named.append(label if headings[person].strip() else max(label, person))
+    return {"person": named[0], "approve": votes} if named else {}
 
 
 def _more_figures(
-    grid: Grid, block: Block, row: int, columns: Mapping[str, int], read: Mapping[str, int], valid: int
+    grid: Grid, head: int, row: int, columns: Mapping[str, int], read: Mapping[str, int], valid: int
 ) -> list[Problem]:
     """Warn of other figures in the row of somebody written in (T887): no identity tests that the right one is read."""
-    name, *cells = (text.strip().removesuffix("票") for text in grid.row_texts(row)[columns["person"] :])
+    beside = (at for at in range(columns["person"], grid.columns) if folded(grid.text(head, at)) not in _NO_VOTES)
+    name, *cells = (grid.text(row, at).strip().removesuffix("票") for at in beside)
     figures, votes = [int(text) for text in cells if text.isdecimal() and len(text) < 7], read.get("approve", 0)
     if "oppose" in columns:  # under the candidates' headings
         odd = sum(read.values()) > valid or read.get("abstain") == votes + read.get("oppose", 0) > votes
     else:  # alone, or with its parts
         odd = sum(figures) not in (0, votes, 2 * votes)
-    if block.across is not None or not (odd or name in cells):
+    if not (odd or name in cells):
         return []
     found = say("{name}这一行有几个数：{figures}；只计了{votes}", name=name, figures=(*map(str, figures),), votes=votes)
     return [warning("T887", grid.place(row, columns["approve"]), found, say("另选他人每人一行，这一格写得票的总数"))]
@@ -167,8 +174,10 @@ def _more_figures(
 
 def called(grid: Grid, block: Block, row: int) -> str:
     """Return whose figures a row holds; 合计 and 另选他人 may stand under 序号, left of the names."""
+    if (label := write_in_label(grid.row_texts(row), block.columns["person"])) is not None:
+        return grid.text(row, label).strip()
     own, left = (grid.text(row, block.columns["person"] - step).strip() for step in (0, 1))
-    return left if not own and (_NOBODY.fullmatch(folded(left)) or WRITE_INS.fullmatch(folded(left))) else own
+    return left if not own and _NOBODY.fullmatch(folded(left)) else own
 
 
 def _is_one_cell(grid: Grid, block: Block, area: Area) -> bool:
@@ -183,7 +192,8 @@ def _is_one_cell(grid: Grid, block: Block, area: Area) -> bool:
 def _spans_a_label(grid: Grid, block: Block, area: Area) -> bool:
     """Whether merged cells hold such a word, and no figure."""
     label = folded(called(grid, block, area.first_row))
-    narrow = area.first_row == area.last_row and area.last_column == block.columns["person"]
+    alone = sum(map(bool, grid.row_texts(area.first_row))) == 1
+    narrow = area.first_row == area.last_row and (alone or area.last_column == block.columns["person"])
     return narrow and bool(_NOBODY.fullmatch(label) or WRITE_INS.fullmatch(label))
 
 

@@ -38,17 +38,9 @@ def votes(folder: Path) -> list[tuple[int, int, int]]:
     return [(people[name]["approve"], people[name]["oppose"], people[name]["abstain"]) for name in NAMES]
 
 
-@pytest.mark.parametrize(
-    ("upper", "lower", "cells"),
-    [
-        ((*PLAIN, "另选他人"), ("",) * 5 + ("姓名", "符号"), "F1 另选他人1、G1 另选他人1符号；再删去第2行"),
-        (("票号", "候选人", "", "", "", "另选人"), ("", *NAMES, "姓名", "意见"), "G2 另选他人1符号；再删去第1行"),
-        ((*PLAIN, "另选他人"), ("",) * 5 + ("姓名", "符号") * 2, "H1 另选他人2、I1 另选他人2符号"),
-    ],
-)
-def test_a_heading_in_two_rows(tmp_path: Path, upper: Sequence[str], lower: Sequence[str], cells: str) -> None:
-    said = counted(tmp_path, [upper, lower, *ballot_rows(MARKS, PLAIN)[1:]])
-    assert (codes(said), cells in said) == (["T331"], True)
+def test_a_heading_in_two_rows_without_a_sign(tmp_path: Path) -> None:
+    said = counted(tmp_path, [(*PLAIN, "另选他人"), ("",) * 5 + ("姓名",), *ballot_rows(MARKS, PLAIN)[1:]])
+    assert (codes(said), "F1 另选他人1；再删去第2行" in said) == (["T331"], True)
 
 
 def test_a_row_that_parts_two_delegations_is_said_once(tmp_path: Path) -> None:

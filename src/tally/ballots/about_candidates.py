@@ -7,6 +7,7 @@ from collections.abc import Sequence
 from tally.ballots.headings import folded
 from tally.domain.legend import FAMILIES
 from tally.names.brackets import describes
+from tally.names.normalise import ADDED
 from tally.names.titles import ends_as_post_or_unit, is_likely_name
 from tally.sheets.grid import Grid
 
@@ -31,7 +32,7 @@ def tells_of_people(label: str, cells: Sequence[str]) -> bool:
         return 2 * sum(map(describes, said)) > len(said)
     if any(map(str.isdecimal, label)):
         return False
-    posts = (text for text in said if len(text) > 1 and not is_likely_name(text))
+    posts = (text for text in said if len(text) > 1 and not is_likely_name(ADDED.sub("", text)))
     return 2 * sum(map(ends_as_post_or_unit, posts)) > len(cells)
 
 

@@ -38,6 +38,7 @@ from tally.ballots.unread_words import unread_words
 from tally.ballots.unused_text import Unused, beside_ballots, beside_figures
 from tally.ballots.void_pile import called_void
 from tally.ballots.which_layout import parts_of
+from tally.ballots.write_in_boxes import with_boxes
 from tally.ballots.write_in_total import write_in_total
 from tally.domain.ballot import Batch, Marks
 from tally.domain.count import AnyPile, Tallied
@@ -98,7 +99,8 @@ def read_sheet(
         if is_a_spare_page(grid):
             reading.figures.append(grid)
             return True
-        whole, (grid, said) = grid, without_statistics(grid, election.contests)
+        whole = with_boxes(grid)
+        grid, said = without_statistics(whole, election.contests)
         parts = parts_of(grid, contests, setting_of(election, where))
     except Problems as found:
         if not own or any(contest.id not in skip for contest in own):

@@ -34,7 +34,8 @@ from tally.ballots.layouts.long import headings_of
 from tally.ballots.layouts.names import headings_of_names
 from tally.ballots.layouts.tally_blocks import blocks_of
 from tally.ballots.layouts.team_pile import candidates_of
-from tally.ballots.layouts.three_columns import heading_lines
+from tally.ballots.layouts.three_columns import ANSWERS, heading_lines
+from tally.ballots.write_in_boxes import with_boxes
 from tally.domain.election import Contest
 from tally.domain.kinds import Kind
 from tally.domain.legend import FAMILIES, ILLEGIBLE_WORDS, WORDS, fold
@@ -67,7 +68,7 @@ def guess_contests(grid: Grid) -> tuple[Contest, ...]:
     """
     if not grid.rows or not grid.columns:
         return ()
-    grid = _without_own_columns(grid)
+    grid = _without_own_columns(with_boxes(grid))
     profile = recognised(grid)
     if profile is not None:
         return _of_profile(grid, profile)
@@ -179,6 +180,8 @@ def _of_table(grid: Grid) -> tuple[Contest, ...]:
     if row is not None and columns_of_names:
         cells = {grid.texts[code] for column in columns_of_names for code in grid.codes[column, row + 1 :].tolist()}
         return _named(grid.sheet or grid.file, names_in(cells), exported=True)
+    if listed := _under_answers(grid):
+        return _named(grid.sheet or grid.file, listed, exported=True)
     across = _people_across(grid)
     if sum(not any(map(str.isdecimal, text)) for text in across) > MOST_PEOPLE:
         found = say("表头有{count}列，多得不像候选人", count=len(across))
@@ -201,8 +204,20 @@ def _of_table(grid: Grid) -> tuple[Contest, ...]:
     return _named(grid.sheet or grid.file, down if down and lies else across, exported=True)
 
 
+def _under_answers(grid: Grid) -> Sequence[str]:
+    """Return the people who are listed, several in a cell, under 赞成, 反对 or 弃权."""
+    for row in grid.rows_with(lambda text: kind_of(text) == "approve", 4, digits=False)[:1]:
+        columns = (at for at, text in enumerate(grid.row_texts(row)) if kind_of(text) in ANSWERS)
+        cells = {grid.texts[code].strip() for at in columns for code in grid.used(grid.codes[at, row + 1 :])}
+        people = names_in(cells)
+        if not cells <= {"", *people} and 2 * sum(map(is_likely_name, people)) > len(people):
+            return people
+    return ()
+
+
 def _are_figures(texts: Sequence[str]) -> bool:
-    return 2 * sum(any(map(str.isdecimal, text)) for text in texts) > len(texts)
+    bare = (name if is_likely_name(name := ADDED.sub("", text)) else text for text in texts)  # 1.甲一
+    return 2 * sum(any(map(str.isdecimal, text)) for text in bare) > len(texts)
 
 
 def _without_own_columns(grid: Grid) -> Grid:

@@ -96,7 +96,8 @@ def by_their_rows(grid: Grid, piles: Sequence[AnyPile], contest: Contest, electi
 def of_those_written_in(grid: Grid, piles: Sequence[AnyPile], election: Election) -> Iterator[Problem]:
     """Warn where more than half of the votes stand behind a name that is written on fewer ballots (T857)."""
     typed = Counter(name.key for pile in piles if isinstance(pile, Batch) for name in pile.write_ins if name.key)
-    if not typed or is_other_list(grid) or not all(isinstance(pile, Batch) for pile in piles):
+    typed = sum((Counter(pile.count.write_ins) for pile in piles if not isinstance(pile, Batch)), typed)
+    if not typed or is_other_list(grid):
         return
     ballots = sum(pile.ballots for pile in piles)
     half = (election.attendance.present or ballots) // 2
@@ -107,7 +108,7 @@ def of_those_written_in(grid: Grid, piles: Sequence[AnyPile], election: Election
             if (
                 said
                 and max(times, half) < int(said[1]) <= ballots
-                and not _OTHERWISE.intersection(grid.column_texts(column + 1)[:_EACH])
+                and not _OTHERWISE.intersection(grid.column_texts(column + 1)[:row])
             ):
                 found = say("这里{name}是{noted}票，录入的是{typed}票", name=name, noted=int(said[1]), typed=times)
                 yield warning("T857", grid.place(row, column), found, REMEDY)

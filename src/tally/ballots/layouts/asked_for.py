@@ -5,7 +5,7 @@ No list has all the ways to say no. So a negation that is not known to belong to
 
 from __future__ import annotations
 
-from tally.ballots.layouts.layout import APPROVE, OPPOSE
+from tally.ballots.layouts.layout import ABSTAIN, APPROVE, OPPOSE
 from tally.domain.regex import regex
 
 _APPROVED = regex("赞成|同意|支持|approve")
@@ -19,6 +19,7 @@ _OPPOSED = regex(
     r"(?![的人者,，请可则就]{0,4}(不|勿|无需|留空|空着))"
     r"|not ?(be ?)?(elect|approve|support)|disapprove"
 )
+_ABSTAINED = regex("弃权票?的?(候选人|姓名|名单|人[选员]?)?")
 _NEGATION = regex(r"[不未没非勿掉×✗✘]|弃权|放弃|出局|除名|被差|差下|差额的|\b(not|no|un[a-z]+ed|abstain)\b|n't")
 _INSTRUCTION = regex(
     r"[不未][得能可要应]?(超|多|少|过|重复|修改|更改|记名|署名|分先后|限|满(?!意)|足|删除|撤回|为空|定项)|非必[填答选]|非常|勿[多超重]"
@@ -35,6 +36,8 @@ def asked_for(question: str, *, ticked: bool) -> str:
     ['赞成', '不赞成', '']
     """
     asked = "".join(question.split()).lower()
+    if _ABSTAINED.fullmatch(asked):
+        return ABSTAIN
     rest = _OPPOSED.sub("", asked)
     if rest != asked:
         return "" if _APPROVED.search(rest) else OPPOSE

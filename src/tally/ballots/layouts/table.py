@@ -12,7 +12,7 @@ import numpy as np
 
 from tally.ballots.about_candidates import PERSONAL
 from tally.ballots.foot import ballots_above, is_note
-from tally.ballots.headings import folded, not_used, unheaded
+from tally.ballots.headings import COUNTING, folded, not_used, unheaded
 from tally.ballots.layouts.arranging import Matrix, cut, turned
 from tally.ballots.layouts.layout import (
     WITHIN,
@@ -264,12 +264,14 @@ def _blocks(grid: Grid, row: int, contest: Contest) -> list[Sequence[int]]:
     texts = [folded(text) for text in grid.row_texts(row)]
     filled = [column for column, text in enumerate(texts) if text]
     starts = [column for column in filled if kind_of(texts[column]) == "number"]
+    starts = starts or [column for column in filled if texts[column] in COUNTING]
     if len(starts) < 2 or starts[0] != filled[0]:
         return []
     ends = [*starts[1:], len(texts)]
     blocks = [[at for at in filled if start <= at < end] for start, end in zip(starts, ends, strict=True)]
-    heads = [[texts[column] for column in columns] for columns in blocks]
-    whole = hits(heads[0], keys_of(contest)) == len(contest.candidates)
+    keys = keys_of(contest)
+    heads = [[(texts[at], find_person(grid.text(row, at), keys)) for at in columns] for columns in blocks]
+    whole = hits((grid.text(row, at) for at in blocks[0]), keys) == len(contest.candidates)
     alike = all(head == heads[0] for head in heads) and all(
         _titled_alike(grid, row, blocks[0], block) for block in blocks
     )

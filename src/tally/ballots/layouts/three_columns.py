@@ -173,7 +173,7 @@ def _candidate(
         (int(rows[ballot]), int(columns[int((state[:, ballot] == NOUGHT).argmax())]))
         for ballot in np.flatnonzero(mixed).tolist()
     ]
-    unticked = np.flatnonzero(~ticked.any(axis=0)).tolist() if must_tick else []
+    unticked = np.flatnonzero(~ticked.any(axis=0) & grid.codes[:, rows].any(axis=0)).tolist() if must_tick else []
     problems = each(sorted(wrong), lambda cell: _contradiction(grid, *cell))
     return problems + each(unticked, lambda ballot: _unticked(grid, int(rows[ballot]), answers["approve"], name))
 

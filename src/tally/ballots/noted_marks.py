@@ -7,25 +7,27 @@ that it was checked or mended, the sign beside the name must be the one that cou
 from __future__ import annotations
 
 from collections.abc import Sequence
+from itertools import product
 
 import numpy as np
 
-from tally.ballots.ballot_columns import REMARK_HEADING
+from tally.ballots.ballot_columns import NUMBER_HEADING, REMARK_HEADING
 from tally.ballots.remarks import Cell, Pile
 from tally.domain.legend import Mark, fold
 from tally.domain.regex import regex
 from tally.sheets.grid import Grid
 
-_SIGN = regex("(不赞成|不同意|反对|弃权|[划涂]掉|划去|[×叉])|赞成|同意|[○√圈勾钩]")  # the group: no approval
+# The group: no approval.
+_SIGN = regex("(不赞成|不同意|反对|弃权|[划涂]掉|划去|[×叉]|^[不未没][选投])|赞成|同意|[○√圈勾钩]|^[选投](?!票)")
 
 
 def other_marks(tables: Sequence[Grid], piles: Sequence[Pile]) -> dict[Cell, str]:
-    """Return each 备注 that names one candidate, and whose last sign approves where the mark does not, or not where
-    it does. `tables` are what the `piles` were read from."""
+    """Return each 备注, and each name of a heap, that names one candidate, and whose last sign approves where the mark
+    does not, or not where it does. `tables` are what the `piles` were read from."""
     found = {}
-    for table, pile in zip(tables, piles, strict=False):
-        rows, column = pile.batch.rows, pile.batch.columns.get(REMARK_HEADING)
-        if rows is None or column is None:
+    for (table, pile), heading in product(zip(tables, piles, strict=False), (REMARK_HEADING, NUMBER_HEADING)):
+        rows, column = pile.batch.rows, pile.batch.columns.get(heading)
+        if rows is None or column is None or (heading == NUMBER_HEADING and pile.batch.nth is None):
             continue
         codes = table.codes[column, rows[: len(rows) - pile.batch.unlisted]]
         for code in table.used(codes):

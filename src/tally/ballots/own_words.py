@@ -40,6 +40,7 @@ _PAIRS = (  # a whole clause; a bare figure behind an answer may be its votes, b
 _KEY_BEHIND = (
     r"(?:^|[,;。:、(])(?P<answer>不?赞成|不?同意|反对|弃权)的?[画划打填录](?P<sign>[^\u4e00-\u9fff])(?![\d票张])"
 )
+_KEY_OVER = r"^(?P<answer>不?赞成|不?同意|反对|弃权)[票数,(画划打]*(?P<sign>[○×√])\)?$"  # a column of figures
 _BLANK = "[不未没]有?[画划填作做]|空白(?!票|处|格)|留空|空着"
 _OTHERWISE = "不(赞成|同意|算|计|是|作为)|反对|弃权|另选|无效"
 _OPPOSED_ALONE = (  # compiled when first needed
@@ -218,7 +219,7 @@ def _against(note: str, legend: Legend) -> Iterator[str]:
         approves = key["meant"] in ("赞成", "同意") or legend.meanings.get(key["meant"]) is Mark.APPROVE
         known = own is not None and (len(key["meant"]) > 1 or key["meant"] in legend.meanings)
         yield from [key[0]] if known and (own is Mark.APPROVE) != approves else ()
-    for key in (*_KEY.finditer(bare), *re.finditer(_KEY_BEHIND, bare)):
+    for key in (*_KEY.finditer(bare), *re.finditer(_KEY_BEHIND, bare), *re.finditer(_KEY_OVER, bare)):
         read = legend.empty if len(key["sign"]) > 1 else legend.meanings.get(fold(key["sign"]))
         if read is not None and (read is Mark.APPROVE) != (key["answer"] in ("赞成", "同意")):
             yield key.string[key.start(1) : key.end()]

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 
+from tally.ballots.check_figures import out_of_step
 from tally.ballots.hand_results import REMEDY
 from tally.ballots.hand_spellings import in_figures
 from tally.ballots.headings import folded
@@ -66,7 +67,8 @@ def tally_margins(grid: Grid, piles: Sequence[Tallied], contests: Sequence[Conte
                 else ()
             )
             for column in margin:
-                yield from _of_a_column(grid, rows, head, column)
+                printed = {who.name: rows[who.name] for who in people}
+                yield from [*_of_a_column(grid, rows, head, column)] or _worked_out(grid, printed, head, column, pile)
             yield from _other_strokes(grid, {name: rows[name]["approve"] for name in others})
     yield from (*_parked(grid), *_among_the_void(grid), *_ruled_valid(grid, piles), *_noted(grid, piles, contests))
 
@@ -108,6 +110,24 @@ def _of_a_column(grid: Grid, rows: Mapping[str, Row], head: int, column: int) ->
             found = say("{name}的票数旁边写着“{text}”，照写的数计入", name=name, text=texts[name])
             where = grid.place(rows[name]["approve"][0], column)
             yield warning("T885", where, found, say("对这个数有疑问的，重新数；没有的，不用改"))
+
+
+def _worked_out(grid: Grid, rows: Mapping[str, Row], head: int, column: int, pile: Tallied) -> Iterator[Problem]:
+    """Warn of a column that goes with the votes in all rows but one or two (T857), and of 序号 that were moved while
+    the names stayed in the ballot's order (T219)."""
+    lines, heading = [row["approve"][0] for row in rows.values()], folded(grid.text(head, column))
+    texts = [in_figures(grid.text(line, column).strip()).removesuffix("票") for line in lines]
+    in_order = [str(at + 1) for at in range(len(lines))]
+    if heading == "序号" and lines == sorted(lines) and texts != in_order and {*texts} == {*in_order}:
+        found = say("序号乱了，姓名还是选票上的次序；已照姓名计")
+        yield warning("T219", grid.place(head, column), found, say("对照签了字的计票单，改正抄错的数"))
+    votes = {kind: {name: _figure(grid, row, kind) for name, row in rows.items()} for kind in FIGURES}
+    votes["others"] = {name: pile.count.valid - got for name, got in votes["approve"].items()}
+    if name := out_of_step(dict(zip(rows, texts, strict=True)), votes, pile.count.valid):
+        found = say("这一列别人的数都与票数相符，{name}的不符", name=name)
+        yield warning(
+            "T857", grid.place(rows[name]["approve"][0], column), found, say("对照签了字的计票单，改正抄错的数")
+        )
 
 
 def _figure(grid: Grid, row: Row, kind: str) -> int:

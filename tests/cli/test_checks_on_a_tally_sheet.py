@@ -1,0 +1,66 @@
+"""What a sheet of figures says a second time, in whatever way, is held against the figures that are counted."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from pathlib import Path
+
+import pytest
+
+from building import a_folder, a_workbook
+from running import tally
+
+pytestmark = pytest.mark.long
+
+VOTES = {"王小满": 57, "周谷雨": 51, "马立春": 46, "何秋分": 41, "陈大雪": 33, "郑小暑": 8}
+HEAD = ("姓名", "赞成", "不赞成")
+PEOPLE = [(who, got, 60 - got) for who, got in VOTES.items()]
+Rows = Sequence[Sequence[object]]
+
+
+def said(folder: Path, rows: Rows, **others: Rows) -> str:
+    a_folder(folder, names=[*VOTES], seats=5, present=60)
+    a_workbook(folder / "b.xlsx", {"党委委员": [("领回60张，有效60张，无效0张",), *rows], **others})
+    return tally("count", "b.xlsx", cwd=folder).err
+
+
+@pytest.mark.parametrize("slip", [False, True])
+@pytest.mark.parametrize(
+    ("heading", "of"),
+    [
+        ("反对率", lambda got: f"{1 - got / 60:.0%}"),
+        ("比例", lambda got: round(got / 60, 3)),
+        ("超过半数", lambda got: got - 30),
+        ("与半数之差", lambda got: abs(got - 31)),
+    ],
+)
+def test_a_column_worked_out(heading: str, of: Callable[[int], object], slip: bool, tmp_path: Path) -> None:
+    rows = [(*row, of(row[1])) for row in PEOPLE]
+    rows[3] = ("何秋分", 19, 41, of(41)) if slip else rows[3]
+    told = said(tmp_path, [(*HEAD, heading), *rows])
+    assert ("T857" in told, "何秋分的不符" in told) == (slip, slip)
+
+
+@pytest.mark.parametrize("with_names", [False, True])
+def test_numbers_that_moved_without_the_names(with_names: bool, tmp_path: Path) -> None:
+    order = enumerate((0, 1, 2, 3, 5, 4))
+    rows = [(at + 1, PEOPLE[at if with_names else line][0], *PEOPLE[at][1:]) for line, at in order]
+    assert ("序号乱了" in said(tmp_path, [("序号", *HEAD), *rows])) != with_names
+
+
+@pytest.mark.parametrize("signs", ["○×", "×○"])
+def test_signs_in_the_headings(signs: str, tmp_path: Path) -> None:
+    head = ("姓名", f"赞成（{signs[0]}）", f"不赞成（画{signs[1]}）")
+    assert ("T878" in said(tmp_path, [head, *PEOPLE])) == (signs == "×○")
+
+
+@pytest.mark.parametrize("typed", [15, 45])
+def test_somebody_written_in_on_a_report_beside_it(typed: int, tmp_path: Path) -> None:
+    told = said(tmp_path, [HEAD, *PEOPLE, ("另选他人",), ("钱夏至", typed)], 报告单=[("钱夏至", 45, "当选")])
+    assert ("这里钱夏至是45票" in told) == (typed != 45)
+
+
+@pytest.mark.parametrize(("label", "told"), [("不选郑小暑", False), ("选陈大雪", False), ("选郑小暑", True)])
+def test_a_heap_called_after_its_vote(label: str, told: bool, tmp_path: Path) -> None:
+    answer = said(tmp_path, [("票号", *VOTES, "张数"), (label, *"○○○○○×", 40), ("其余", *"○○○○×○", 20)])
+    assert ("错误" in answer, f"“{label}”" in answer) == (False, told)

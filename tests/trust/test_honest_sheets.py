@@ -40,6 +40,7 @@ def boxes(random: Random) -> list[str]:
     return random.choice(
         [
             "另选他人 符号 另选他人 符号",
+            "另选人1 另选人1符号 另选人2 另选人2符号",
             "另选1 符号1 另选2 符号2",
             "另选人（一） 意见 另选人（二） 意见",
             "另选他人姓名1 另选他人符号1 另选他人姓名2 另选他人符号2",
@@ -96,7 +97,8 @@ def ticks(random: Random, ballots: Ballots) -> Rows:
 
 def names(random: Random, ballots: Ballots) -> Rows:
     head = [random.choice(["票号", "序号"]), *random.choice([("同意", "不同意"), ("赞成票", "反对票")]), *boxes(random)]
-    lists = (["、".join(who for who in PRINTED if (who in one) == yes) for yes in (True, False)] for one in ballots)
+    between = random.choice("、， ")
+    lists = ([between.join(who for who in PRINTED if (who in one) == yes) for yes in (True, False)] for one in ballots)
     return [[*head], *([at + 1, *own, *written(ballots[at])] for at, own in enumerate(lists))]
 
 
@@ -172,3 +174,16 @@ def test_whose_sign_it_is_is_never_guessed(head: str, tmp_path: Path) -> None:
     rows[0][-4:] = head.split()
     save(Random(0), rows, a_folder(tmp_path, names=PRINTED, seats=SEATS, present=PRESENT) / "b.xlsx")
     assert "错误 T331" in tally("count", "b.xlsx", cwd=tmp_path).err
+
+
+@pytest.mark.parametrize("name", ["王 小 满", "王小满同志", "1.王小满", "王小满（女）"])
+def test_a_trial_count_of_somebody_whom_nobody_crossed_out(name: str, tmp_path: Path) -> None:
+    rows: Rows = [[at, "", *("×" * (at % 5 == who) for who in range(5))] for at in range(1, 11)]
+    save(Random(0), [["票号", name, *PRINTED[1:]], *rows], tmp_path / "b.xlsx")
+    assert re.search(r"满\D+10 ", tally("count", "b.xlsx", "--seats", 5, "--legend", "L3", cwd=tmp_path).out)
+
+
+def test_a_trial_count_of_an_export_under_a_title(tmp_path: Path) -> None:
+    rows: Rows = [[at + 1, f"2026/11/20 10:0{at}:00", "┋".join(PRINTED[at : at + 3])] for at in range(4)]
+    save(Random(0), [["党委委员选举"], ["序号", "提交答卷时间", "1、党委委员"], *rows], tmp_path / "b.xlsx")
+    assert re.search("马立春 +3 ", tally("count", "b.xlsx", "--seats", 3, cwd=tmp_path).out)

@@ -72,6 +72,9 @@ def guess_contests(grid: Grid) -> tuple[Contest, ...]:
     profile = recognised(grid)
     if profile is not None:
         return _of_profile(grid, profile)
+    head = next((row for row in range(min(grid.rows, 4)) if np.count_nonzero(grid.codes[:, row]) > 1), 0)
+    if head and noted_columns([*map(folded, grid.row_texts(head))]):  # somebody has put a title over an export
+        grid = cut(grid, head, grid.rows, range(grid.columns))
     ways = (_of_several_lists, _under_offices, _of_options, _of_questions, _of_table, _of_form)
     return next(filter(None, (way(grid) for way in ways)), ())
 
@@ -154,7 +157,7 @@ def _of_form(grid: Grid) -> tuple[Contest, ...]:
         cells = {text.strip() for text in grid.column_texts(column, 1) if text not in UNANSWERED}
         people = [] if column in noted or kind_of(question) or "另选" in question else names_in(cells)
         chosen = not cells <= {"", *people} or re.search("候选人|委员|书记|赞成", question)  # several names, or one
-        if chosen and 2 * sum(is_likely_name(ADDED.sub("", one)) for one in people) > len(people):
+        if chosen and 2 * sum(map(_is_a_name, people)) > len(people):
             office = re.search(_OFFICE, question)
             found.setdefault(office[0] if office else question.strip(), []).extend(people)
     return tuple(contest for office, people in found.items() for contest in _named(office, people))
@@ -216,8 +219,12 @@ def _under_answers(grid: Grid) -> Sequence[str]:
 
 
 def _are_figures(texts: Sequence[str]) -> bool:
-    bare = (name if is_likely_name(name := ADDED.sub("", text)) else text for text in texts)  # 1.甲一
-    return 2 * sum(any(map(str.isdecimal, text)) for text in bare) > len(texts)
+    return 2 * sum(any(map(str.isdecimal, text)) and not _is_a_name(text) for text in texts) > len(texts)
+
+
+def _is_a_name(heading: str) -> bool:
+    """Whether a heading is likely somebody's, however it is spaced, numbered or annotated: 1.王 芳（女）."""
+    return not heading.isascii() and is_likely_name(normalise(ADDED.sub("", heading[:40])).key)
 
 
 def _without_own_columns(grid: Grid) -> Grid:
@@ -307,7 +314,7 @@ def _heading_them(texts: Sequence[str], signed: Flags, unsigned: Flags, filled: 
     numbered = sum(text.strip().isdecimal() for text in texts) > 1  # 1 and 0 are among their numbers
     people = [at for at, text in enumerate(texts) if _may_be_person(text) or (numbered and text.strip().isdecimal())]
     found = {at for at in people if signed[at] and texts[at].strip()}
-    if found & (names := {at for at in people if is_likely_name(texts[at])}):
+    if found & (names := {at for at in people if _is_a_name(texts[at])}):
         # An empty last column may be anything: 高亮.
         found |= {at for at in names if unsigned[at] and (len(texts[at]) > 2 or filled[at:].any())}
     return [texts[at] for at in sorted(found)]
@@ -334,7 +341,7 @@ def _is_sign(text: str) -> bool:
 def _may_be_person(text: str) -> bool:
     heading = folded(text)
     known = heading in NEVER_READ | COUNTING | CHECKED | VALID or heading in BOOKKEEPING
-    reserved = known or heading.startswith("另选他人") or bool(kind_of(heading))
+    reserved = known or heading.startswith("另选") or is_write_in(text) or bool(kind_of(heading))
     return not reserved and not SIGNED.match(text) and not _is_sign(text) and len(text.strip()) <= 120
 
 

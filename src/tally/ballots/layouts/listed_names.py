@@ -12,6 +12,7 @@ from tally.ballots.layouts.layout import ABSTAIN, APPROVE, OPPOSE
 from tally.domain.frozen import frozen
 from tally.domain.regex import regex
 from tally.names.normalise import find_person
+from tally.names.titles import is_likely_name
 
 # A name may have a comma in it, or a number a stroke: what is between stronger signs is looked up before it is parted.
 SIGNS = tuple(map(re.compile, (r"[;；|┋\n\r\t]+", "[、，,]+", "/+")))
@@ -98,7 +99,14 @@ def names_in(cells: Iterable[str]) -> list[str]:
     signs = next((sign for sign in SIGNS if any(sign.search(text) for text in texts)), SIGNS[-1])
     if signs is SIGNS[0]:
         signs = re.compile(f"{SIGNS[0].pattern}|{SIGNS[1].pattern}")
-    return sorted({part.strip() for text in texts for part in signs.split(text) if 0 < len(part.strip()) <= 40})
+    parts = {part.strip() for text in texts for part in signs.split(text) if 0 < len(part.strip()) <= 40}
+    # Two words are two people where either stands alone elsewhere.
+    pairs = {part: words for part in parts if _are_two(words := _BETWEEN.split(part), parts)}
+    return sorted({name for part in parts for name in pairs.get(part, [part])})
+
+
+def _are_two(words: Sequence[str], known: set[str]) -> bool:
+    return any(word in known for word in words) and all(word in known or is_likely_name(word) for word in words)
 
 
 def _is_spaced(text: str) -> bool:

@@ -11,10 +11,15 @@ from tally.domain.message import Message, say
 COUNT_HEADS = say("对照签了字的清点人数报告单，核对 present")
 
 
-def other_present(noted: int, votes: Sequence[int], contest: Contest, election: Election) -> Message | None:
-    """Return that others pass with the number `noted`, or that those who are `more_present` could elect others."""
+def other_present(
+    noted: int, votes: Sequence[int], contest: Contest, election: Election, *, signed: bool = False
+) -> Message | None:
+    """Return that others pass with the number `noted`, which may be of those who `signed` in, or that those who are
+    `more_present` could elect others."""
     present = election.attendance.present
     if present and passing(votes, contest, noted) != passing(votes, contest, present):
+        if signed:
+            return say("这里有{noted}人签到，计票按{present}名，过半数的人不同", noted=noted, present=present)
         return say("这里写实到{noted}名，计票按{present}名，过半数的人不同", noted=noted, present=present)
     return more_present(noted, votes, contest, election)
 

@@ -14,12 +14,12 @@ from itertools import islice, takewhile
 import numpy as np
 
 from tally.ballots.hand_figures import title_of
-from tally.ballots.hand_results import REMEDY, all_approvals, is_read, passing, surely_void
+from tally.ballots.hand_results import REMEDY, all_approvals, is_read, surely_void
 from tally.ballots.hand_void import MORE_THAN_ISSUED, RECOUNT, perhaps_void
 from tally.ballots.headings import HEADER_WITHIN
 from tally.ballots.layouts.layout import kind_of
 from tally.ballots.other_occasion import of_another_congress
-from tally.ballots.other_present import COUNT_HEADS, more_present
+from tally.ballots.other_present import COUNT_HEADS, other_present
 from tally.ballots.own_words import most_ballots
 from tally.ballots.remarks import Pile
 from tally.domain.count import AnyPile, Tallied
@@ -160,14 +160,9 @@ def _of_the_whole(
                 yield say("表里写着“{text}”，要计的是{count}张", text=one.text, count=fewest), MORE_THAN_ISSUED
     yield from _more_entitled([one for one in said if one.label == "应到"], present, election)
     for one in doubted("实到", [(present, present)]):
-        others = (passing(of.votes, of.contest, one.number) != passing(of.votes, of.contest, present) for of in held)
-        if one.number >= first.ballots and any(others):
-            found = say("这里写实到{noted}名，计票按{present}名，过半数的人不同", noted=one.number, present=present)
-            if not one.text:
-                found = say("这里有{noted}人签到，计票按{present}名，过半数的人不同", noted=one.number, present=present)
+        said_of = (other_present(one.number, of.votes, of.contest, election, signed=not one.text) for of in held)
+        if one.number >= min(first.ballots, present) and (found := next(filter(None, said_of), None)):
             yield found, COUNT_HEADS
-        elif more := [*filter(None, (more_present(one.number, of.votes, of.contest, election) for of in held))]:
-            yield more[0], COUNT_HEADS
 
 
 def _more_entitled(said: Sequence[Stated], present: int, election: Election) -> Iterator[tuple[Message, Message]]:

@@ -32,7 +32,8 @@ def tells_of_people(label: str, cells: Sequence[str]) -> bool:
         return 2 * sum(map(describes, said)) > len(said)
     if any(map(str.isdecimal, label)):
         return False
-    posts = (text for text in said if len(text) > 1 and not is_likely_name(ADDED.sub("", text)))
+    bare = (ADDED.sub("", text) for text in said)  # 同志 is no post
+    posts = (text for text in bare if len(text) > 1 and not is_likely_name(text))
     return 2 * sum(map(ends_as_post_or_unit, posts)) > len(cells)
 
 

@@ -9,6 +9,7 @@ from functools import lru_cache
 import numpy as np
 
 from tally.ballots.about_candidates import tells_of_people
+from tally.ballots.ballot_columns import ballot_column
 from tally.ballots.exports.columns_of_marks import contest_groups, heading_row
 from tally.ballots.exports.orders import find_orders
 from tally.ballots.exports.profiled import recognised
@@ -114,7 +115,7 @@ def _of_options(grid: Grid) -> tuple[Contest, ...]:
     found: dict[str, list[str]] = {}
     retyped: list[str] = []  # bare names, which are of the question beside them
     for column, text in enumerate(grid.row_texts(0)):
-        if (option := _OPTION.fullmatch(text.strip())) and not is_write_in(text):
+        if (option := _OPTION.fullmatch(text.strip())) and not (is_write_in(text) or ballot_column(option[1])):
             office = re.search(_OFFICE, option[1])
             again = found if A_NUMBER.fullmatch(option[1].rstrip(AFTER_A_NUMBER)) else ()  # a later option
             found.setdefault(office[0] if office else [option[1], *again][-1], []).extend((*retyped, option[2]))
@@ -169,7 +170,8 @@ def _of_table(grid: Grid) -> tuple[Contest, ...]:
         named = (rank for rank in ranks if not pools.is_write_in(rank))
         return _named(grid.sheet or grid.file, named, exported=True)
     if blocks := blocks_of(grid):
-        if grid.rows_with(lambda text: kind_of(text) == "number", WITHIN) and (ballots := _people_across(grid)):
+        numbered = grid.rows_with(lambda text: kind_of(text) == "number", WITHIN)
+        if numbered and (ballots := _people_across(grid)) and not _are_figures(ballots):
             return _named(grid.sheet or grid.file, ballots, exported=True)  # the figures beside add these up
         return _one(grid, candidates_of(grid, blocks[0]))
     row, places = headings_of(grid)
@@ -317,6 +319,7 @@ def _heading_them(texts: Sequence[str], signed: Flags, unsigned: Flags, filled: 
     if found & (names := {at for at in people if _is_a_name(texts[at])}):
         # An empty last column may be anything: 高亮.
         found |= {at for at in names if unsigned[at] and (len(texts[at]) > 2 or filled[at:].any())}
+        found |= {at for at in people if unsigned[at] and not filled[at] and {at - 1, at + 1} <= found}  # a rare name
     return [texts[at] for at in sorted(found)]
 
 

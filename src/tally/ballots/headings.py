@@ -173,6 +173,8 @@ def row_sums(grid: Grid) -> set[int]:
     for row in grid.rows_with(lambda text: _ROW_SUM.fullmatch(folded(text)), HEADER_WITHIN, digits=False)[:1]:
         headings, below = [*map(folded, grid.row_texts(row))], range(row + 1, grid.rows)
         sums = {at for at, text in enumerate(headings) if text not in NEVER_READ and is_row_sum(grid, text, at, below)}
+        ticked = {text for at, text in enumerate(headings) if at not in sums}
+        sums = {at for at in sums if headings[at] not in ticked}  # else somebody's column of 赞成 without a tick
         before = range(min(sums, default=0))
         signs = sum(fold(grid.text(row + 1, at)) in ("○", "×", "√") for at in before)
         if signs > 1 or sum(is_likely_name(headings[at]) for at in before) > 2:

@@ -14,7 +14,7 @@ from tally.domain.election import Contest
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.names.normalise import name_key
-from tally.names.titles import LONGEST, is_likely_name
+from tally.names.titles import LONGEST_TOLD, is_likely_name
 from tally.sheets.annotations import is_remark
 from tally.sheets.grid import Grid
 
@@ -33,7 +33,7 @@ def stray_names(
     # On a tally sheet a name is accounted for where its figure was read, whatever other teams have for it.
     written = {key for pile in piles for key in _written(pile) if not here}
     known = written | {who.key for contest in contests for who in contest.candidates}
-    names = grid.told(lambda text: 1 < len(text) <= LONGEST and text not in known and _is_stranger(text, known))
+    names = grid.told(lambda text: 1 < len(text) <= LONGEST_TOLD and text not in known and _is_stranger(text, known))
     cells = np.argwhere(names[grid.codes])[:_MOST].tolist() if names.any() else ()
     below = min(grid.rows_with(lambda text: "另选" in text, grid.rows) if here else (), default=grid.rows)
     for column, row in cells:

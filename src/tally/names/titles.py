@@ -32,6 +32,15 @@ _SURNAME = (
     "[王李张刘陈杨黄赵吴周徐孙朱胡郭何高林罗郑梁谢宋唐许韩冯邓曹彭曾肖田董袁潘于蒋蔡余杜叶程苏魏吕丁任沈姚卢姜崔钟谭陆汪范"
     "金石廖贾夏韦付方白邹孟熊秦邱尹薛段雷侯龙史陶黎贺顾毛郝龚邵万钱严覃武戴莫孔向汤]"
 )
+# These do not part two names: some stand inside long ones. Those that begin everyday words (应、全、关) are left out.
+_RARER = (
+    "江马闫阎康洪傅萧赖乔庞樊兰殷翟颜倪牛温芦俞鲁葛伍聂焦邢岳梅庄祝谷祁舒耿牟卜詹苗凌靳盛童欧甄裴屈鲍霍翁隋甘柏宁柯阮桂闵"
+    "柴冉岑蒲褚娄窦戚仇邬滕穆栾臧邝蔺郗佟喻鞠尤辛瞿卞芮邸奚鄢冼晏虞艾"
+)
+_SOUNDS = frozenset(  # with which Tibetan, Mongolian and Turkic names are usually written
+    "阿依古丽尔买提布热曼吾孜努娜玛扎西顿珠卓让才旺仁桑洛丹增措央拉姆巴特格日勒图斯琴木吉尼达娃朗嘎乌兰哈克艾麦吐逊苏莫"
+)
+_LONGEST_DOTTED = 16
 _NAMELESS = rf"(?:{_DOUBLE}|.)(?:{_POST}|[局总处科队工所哥姐叔姨]|某某?)|[老小]{_SURNAME}"
 _TWO = f"{_SURNAME}{_HAN}{{2}}{_SURNAME}{_HAN}{{2}}|{_SURNAME}{_HAN}{{1,2}}[和与及跟]{_SURNAME}{_HAN}{{1,2}}"
 
@@ -58,13 +67,20 @@ def with_title_in_brackets(text: str) -> str:
 
 
 def is_likely_name(text: str) -> bool:
-    """Tell whether a text begins with a frequent surname and is as long as a name.
+    """Tell whether a text begins with a known surname and is as long as a name, or is made like the names of peoples
+    that have none. No such list is complete: a name that is not likely may still be one.
 
-    >>> is_likely_name("钱夏至"), is_likely_name("无效"), is_likely_name("王")
-    (True, False, False)
+    >>> [*map(is_likely_name, ("钱夏至", "欧阳立春", "扎西顿珠", "阿依·买买提", "无效", "王", "扎西已退出"))]
+    [True, True, True, True, False, False, False]
     """
-    surnames = f"{_SURNAME}江马"  # they also stand inside long names, which must not be taken for two
-    return 1 < len(text) < LONGEST and all(map(_begins_chinese, text)) and text[0] in surnames
+    if not (1 < len(text) <= _LONGEST_DOTTED and all(map(_begins_chinese, text.replace("·", "")))):
+        return False
+    if len(text) < LONGEST and text[0] in _SURNAME + _RARER and "·" not in text:
+        return True
+    if len(text) <= LONGEST and text[:2] in _DOUBLE:
+        return True
+    sounds = sum(letter in _SOUNDS for letter in text)
+    return sounds > 1 and 3 * sounds >= (1 if "·" in text else 2) * len(text)
 
 
 def is_unit(note: str) -> bool:

@@ -21,7 +21,8 @@ Rows = Sequence[Sequence[object]]
 def said(folder: Path, rows: Rows, **others: Rows) -> str:
     a_folder(folder, names=[*VOTES], seats=5, present=60)
     a_workbook(folder / "b.xlsx", {"党委委员": [("领回60张，有效60张，无效0张",), *rows], **others})
-    return tally("count", "b.xlsx", cwd=folder).err
+    run = tally("count", "b.xlsx", cwd=folder)
+    return run.err + run.account
 
 
 @pytest.mark.parametrize("slip", [False, True])
@@ -64,3 +65,37 @@ def test_somebody_written_in_on_a_report_beside_it(typed: int, tmp_path: Path) -
 def test_a_heap_called_after_its_vote(label: str, told: bool, tmp_path: Path) -> None:
     answer = said(tmp_path, [("票号", *VOTES, "张数"), (label, *"○○○○○×", 40), ("其余", *"○○○○×○", 20)])
     assert ("错误" in answer, f"“{label}”" in answer) == (False, told)
+
+
+def test_a_note_in_a_heading_is_shown(tmp_path: Path) -> None:
+    assert "不含另3张" in said(tmp_path, [("姓名", "赞成（不含另3张）", "不赞成"), *PEOPLE])
+
+
+@pytest.mark.parametrize(("one", "other"), [("陈琳", "程玲"), ("欧阳夏至", "欧阳")])
+def test_a_write_in_parted_by_the_input_method(one: str, other: str, tmp_path: Path) -> None:
+    assert "当选人就不同" in said(tmp_path, [HEAD, *PEOPLE, ("另选他人",), (one, 29), (other, 6)])
+
+
+@pytest.mark.parametrize("name", ["岳夏至", "欧阳夏至", "扎西顿珠", "阿依古丽·买买提"])
+def test_a_stray_write_in_without_a_frequent_surname(name: str, tmp_path: Path) -> None:
+    assert "注意 T887" in said(tmp_path, [HEAD, *PEOPLE, (), (), (name, 35)])
+
+
+@pytest.mark.parametrize(
+    ("foot", "codes"),
+    [
+        ([("另选他人（党委委员）",), ("钱夏至", 35)], ["T377"]),
+        ([("另选他人",), ("钱夏至（党委）", 35)], ["T377"]),
+        ([("另选他人",), ("姓名", "得票", "选票类别"), ("钱夏至", 35, "党委委员")], ["T377"]),
+        ([(), ("另选他人",), ("钱夏至", 35)], ["T887"]),
+        ([(), ("另选他人（纪委委员）",), ("钱夏至（镇党委办）", 35)], []),
+        ([("另选他人",), ("钱夏至", 35)], []),
+    ],
+)
+def test_write_ins_below_both_committees(foot: Rows, codes: list[str], tmp_path: Path) -> None:
+    numbers, others = ("领回60张，有效60张，无效0张",), [("赵立夏", 40, 20), ("吴芒种", 36, 24), ("冯处暑", 5, 55)]
+    rows = [("党委委员",), numbers, HEAD, *PEOPLE, (), ("纪委委员",), numbers, HEAD, *others, *foot]
+    a_workbook(tmp_path / "b.xlsx", {"计票单": rows})
+    run = tally("count", "b.xlsx", "--seats", "5,2", "--present", 60, cwd=tmp_path)
+    assert [code for code in ("T377", "T887") if code in run.err] == codes
+    assert ("错误" in run.err) == ("T377" in codes)

@@ -146,3 +146,28 @@ def test_explain_knows_who_has_withdrawn(tmp_path: Path) -> None:
     a_folder(tmp_path, names=THREE, seats=1, present=40, contest='withdrawn = ["何秋分"]')
     tally("count", a_workbook(tmp_path / "b.xlsx", {"党委委员": rows(THREE, [f"×{one}" for one in BALLOTS])}))
     assert ["已在投票前退出" in tally("explain", name, cwd=tmp_path).out for name in TWO] == [True, False]
+
+
+@pytest.mark.parametrize(
+    ("question", "told"),
+    [
+        ("党委委员（反选）", True),
+        ("党委委员末位人选", True),
+        ("党委委员再次投票（二选一）", False),
+        ("您最支持谁", False),
+    ],
+)
+def test_unknown_words_in_a_question_between_two(question: str, told: bool, tmp_path: Path) -> None:
+    assert ("注意 T686" in said(tmp_path, answers(question))) == told
+
+
+@pytest.mark.parametrize("legend", ["L1", "L3"])
+def test_a_bare_name_where_electors_only_cross_out(legend: str, tmp_path: Path) -> None:
+    edit_settings(a_folder(tmp_path, names=TWO, seats=1, present=40), ("L1", legend))
+    file = a_workbook(tmp_path / "b.xlsx", {"党委委员": rows(["姓名"], [[TWO[one.index("×")]] for one in BALLOTS])})
+    assert ("注意 T686" in tally("count", file).err) == (legend == "L3")
+
+
+def test_a_sheet_called_after_the_county_delegates(tmp_path: Path) -> None:
+    file = a_workbook(a_folder(tmp_path, names=TWO, seats=1, present=40) / "b.xlsx", {"县党代表": rows()})
+    assert "注意 T877" in tally("count", file).err

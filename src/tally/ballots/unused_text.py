@@ -29,7 +29,7 @@ from tally.domain.problem import Problems
 from tally.domain.regex import regex
 from tally.domain.text_width import quoted
 from tally.names.normalise import NOTE, name_key
-from tally.names.titles import is_likely_name
+from tally.names.titles import is_likely_name, with_title_in_brackets
 from tally.sheets.annotations import is_total
 from tally.sheets.grid import Codes, Flags, Grid
 from tally.sheets.workbook import open_workbook
@@ -102,9 +102,13 @@ def beside_ballots(grid: Grid, piles: Sequence[Pile], tables: Sequence[Grid], ow
         for heading, at in pile.batch.columns.items() if pile.batch.write_ins else ():
             if is_write_in(heading):  # the name is read, and not what stands in brackets behind it
                 cells = table.codes[at, pile.batch.rows]
-                yield from _column(table, grid.place(), heading, cells * table.told(NOTE.search)[cells])
+                yield from _column(table, grid.place(), heading, cells * table.told(_is_annotated)[cells])
     if piles := [pile for pile in piles if pile.batch.ballots]:
         yield from _round_the_tables(grid, piles, own)
+
+
+def _is_annotated(name: str) -> bool:
+    return NOTE.search(with_title_in_brackets(name)) is not None
 
 
 def _round_the_tables(grid: Grid, piles: Sequence[Pile], own: Sequence[str]) -> Iterator[Unused]:
@@ -161,7 +165,9 @@ def beside_figures(grid: Grid, people: Iterable[str], own: Sequence[str]) -> Ite
         [*filterfalse(is_read, texts)] if {*map(name_key, texts[:2])} & names and texts[3:] else texts
         for texts in notes
     )
-    yield from _notes(grid, map(_line, lines), own)
+    headings = (text for row in sorted(heads) for text in grid.row_texts(row) if "辨认" not in text)
+    explained = ([text] for text in headings if any(len(note) > 2 for note in NOTE.findall(text)))
+    yield from _notes(grid, map(_line, (*explained, *lines)), own)
 
 
 def beside_rulings(grid: Grid) -> Iterator[Unused]:

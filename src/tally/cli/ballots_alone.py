@@ -93,7 +93,11 @@ def _question(contest: ContestSeen) -> Message:
 
 def _no_ballots(line: Line) -> Problem:
     found = say("没有认出选票，写不出选举文件的草稿")
-    return error("T353", line.paths[0], found, say("用 tally inspect 看读到了什么"))
+    remedy = say(
+        "逐张录入的，第一行写“票号”和各候选人的姓名，下面一票一行；只有"
+        "各人票数的，表头写 姓名、赞成、不赞成、弃权，再写明领回、有效、无效几张"
+    )
+    return error("T353", line.paths[0], found, remedy)
 
 
 def _seats_missing(line: Line, contests: Sequence[ContestSeen], seats: Sequence[int] | None) -> Problem:

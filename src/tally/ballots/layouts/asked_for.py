@@ -26,6 +26,11 @@ _INSTRUCTION = regex(
     r"|[不未没][^,，;；()（）]{1,12}?(不[要用必需]?[勾选填画划打]|勿|无需|留空|空着|(视|算|按|即|为|表示).{0,2}弃权)"
     r"|(可以?|视为|[少多]选或)(弃权|不[填勾])|弃权.{0,3}(不[要用必需]?[勾选填画划打]|留空)|(not|no) (more|fewer|less)"
 )
+_ONLY_AN_ELECTION = regex(
+    r".*(?:大会|党代会)|.{0,12}(?:镇|乡|街道)|第.{1,3}[届次轮]|[党纪]工?委|纪律检查|委员会?|副?书记|代表|候选人|人选|名[单额]|姓名|同志"
+    r"|差额选举|再次|另行|重新|正式|新一届|下列|以[下上]|认为|合适|适合|担任|满意|心目中|推[荐选]|选[举择出项]|[最至][多少]|排名"
+    r"|[请您你从在中的为只可能要应限当补预勾单多选投票给名人位个项题必填答过于谁哪一二两三四五六七八九十]|[^\u4e00-\u9fff]"
+)
 _LONGEST = 400  # characters
 
 
@@ -47,3 +52,13 @@ def asked_for(question: str, *, ticked: bool) -> str:
 def is_negated(heading: str) -> bool:
     """Whether a heading has a negation that is no part of an instruction such as 不得多选."""
     return _NEGATION.search(_INSTRUCTION.sub("", heading[:_LONGEST].lower())) is not None
+
+
+def says_more(question: str, office: str) -> bool:
+    """Whether a question that does not speak of approving has any words besides those of every election.
+
+    >>> [says_more(text, "党委委员") for text in ("请选出党委委员（不得多选）", "党委委员末位人选", "我最支持的")]
+    [False, True, False]
+    """
+    asked = question[:_LONGEST].replace(office, "")
+    return not _APPROVED.search(asked) and bool(_ONLY_AN_ELECTION.sub("", _INSTRUCTION.sub("", asked)))

@@ -10,10 +10,11 @@ from dataclasses import replace
 from pathlib import PurePosixPath
 
 from tally.ballots.headings import folded
-from tally.ballots.layouts.asked_for import is_negated
+from tally.ballots.layouts.asked_for import is_negated, says_more
 from tally.ballots.layouts.layout import APPROVE, OPPOSE, keys_of
 from tally.ballots.layouts.listed_names import read_names
 from tally.domain.election import Contest
+from tally.domain.legend import Legend, Mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, Severity, error
 from tally.domain.regex import regex
@@ -26,9 +27,11 @@ _FOR = regex("(?<![不未没])(?<!没有)(赞成|同意)")
 _LOOKED_AT = 500  # ballots
 
 
-def crossed_out_instead(grid: Grid, row: int, columns: Mapping[int, str], contest: Contest) -> list[Problem]:
+def crossed_out_instead(
+    grid: Grid, row: int, columns: Mapping[int, str], contest: Contest, legend: Legend
+) -> list[Problem]:
     """Refuse a bare heading where the title or the name of the sheet speaks of opposing alone; warn where most ballots
-    would fill the seats better with those whom they do not name (T686)."""
+    would fill the seats better with those whom they do not name, or as well where electors only cross out (T686)."""
     if OPPOSE in columns.values():
         return []
     named = [column for column, answer in columns.items() if answer == APPROVE]
@@ -46,7 +49,21 @@ def crossed_out_instead(grid: Grid, row: int, columns: Mapping[int, str], contes
     sizes = [sum(len(cell.words) for cell in cells) for cells in ballots if not any(cell.rest for cell in cells)]
     people, seats = len(contest.candidates), contest.seats
     turned = sum(size > 0 and abs(people - size - seats) + 1 < abs(size - seats) for size in sizes)
-    return [replace(problem, severity=Severity.WARNING)] if 2 * turned > len(rows) else []
+    open_ = 2 * turned > len(rows) or (legend.empty is Mark.APPROVE and bool(legend.oppose) and _either_way(contest))
+    return [replace(problem, severity=Severity.WARNING)] if open_ else []
+
+
+def oddly_asked(grid: Grid, row: int, column: int, question: str, contest: Contest) -> list[Problem]:
+    """Warn of a form's question with unknown words, where the number of ticks cannot show what they meant (T686)."""
+    if not (_either_way(contest) and says_more(question, contest.office)):
+        return []
+    found = say("题目是“{text}”，勾选的人都计作了赞成", text=question.strip()[:30])
+    return [replace(unclear(grid, row, column, contest), found=found, severity=Severity.WARNING)]
+
+
+def _either_way(contest: Contest) -> bool:
+    """Whether those left out are about as many as those elected."""
+    return abs(len(contest.candidates) - 2 * contest.seats) <= 1
 
 
 def unclear(grid: Grid, row: int, column: int, contest: Contest) -> Problem:

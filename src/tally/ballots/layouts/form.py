@@ -18,7 +18,7 @@ from tally.ballots.form_headings import AFTER_A_NUMBER, NUMBERED, UNANSWERED, no
 from tally.ballots.headings import COUNTING, WRITE_IN, folded, is_write_in
 from tally.ballots.layouts.arranging import Matrix
 from tally.ballots.layouts.asked_for import asked_for
-from tally.ballots.layouts.crossed_out import unclear
+from tally.ballots.layouts.crossed_out import oddly_asked, unclear
 from tally.ballots.layouts.form_write_ins import names_of_nobody, with_write_ins
 from tally.ballots.layouts.layout import (
     ABSTAIN,
@@ -194,6 +194,8 @@ def _parts(grid: Grid, row: int, questions: Sequence[Question], noted: frozenset
                     grid, row, asked, answers, others, number, circle_approves=legend.meanings.get("○") is Mark.APPROVE
                 )
             )
+        if answers == [APPROVE]:
+            parts[-1] = parts[-1].saying(*oddly_asked(grid, row, min(asked[0].columns), asked[0].text, contest))
     strange = [column for column in ignored if _is_option(grid, row, column, questions)]
     said = [_nobodys(grid, row, column) for column in strange]
     unread = [column for column in ignored if column not in strange]

@@ -89,7 +89,7 @@ def names(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[Par
         if column not in others and column not in columns
         for problem in unheaded(grid, row, column)
     ]
-    problems += crossed_out_instead(grid, row, columns, contest)
+    problems += crossed_out_instead(grid, row, columns, contest, setting.method.legend)
     undrawn = APPROVE not in columns.values() and not any(setting.method.legend.approve)
     everybody = {*columns.values()} == {APPROVE, OPPOSE} and setting.method.legend.empty is Mark.ABSTAIN
     lists = Lists(

@@ -23,7 +23,7 @@ from tally.ballots.layouts.layout import (
     stands,
 )
 from tally.ballots.layouts.table import matrix
-from tally.ballots.layouts.three_columns import three_columns
+from tally.ballots.layouts.three_columns import named_answer, three_columns
 from tally.ballots.remarks import names_contest, says_blank
 from tally.domain.election import Contest
 from tally.domain.message import say
@@ -233,8 +233,10 @@ def _with_number(texts: Sequence[str], first: int) -> int:
 def _by_people(grid: Grid, contests: Sequence[Contest]) -> tuple[list[tuple[int, Contest]], int]:
     """Find one row that names all candidates of one contest, then all of the next; somebody may stand in several."""
     narrowest = sum(sorted(len(contest.candidates) for contest in contests)[:2])
-    for row in rows_naming(grid, contests) if grid.columns >= narrowest else ():
-        texts = grid.row_texts(row)
+    if grid.columns < narrowest:
+        return [], 0
+    for row in sorted({*rows_naming(grid, contests), *grid.rows_with(named_answer, WITHIN, digits=False)}):
+        texts = [(named_answer(text) or (text,))[0] for text in grid.row_texts(row)]
         named = [at for at, text in enumerate(texts) if text.strip() and stands(text, contests)]
         once = [at for at in named if not at or texts[at] != texts[at - 1]]  # a name may stand over each of its answers
         found = in_turn(texts, named, contests) or in_turn(texts, once, contests)

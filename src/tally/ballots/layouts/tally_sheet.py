@@ -15,6 +15,7 @@ from tally.ballots.layouts.layout import WITHIN, Part, Setting, best_contest, ke
 from tally.ballots.layouts.tally_blocks import FIGURES, WRITE_INS, Block, blocks_of, is_sum, team_above
 from tally.ballots.layouts.tally_cells import has_numbers
 from tally.ballots.layouts.team_pile import called, candidates_of, team_pile
+from tally.ballots.layouts.whose_write_ins import whose_write_ins
 from tally.ballots.other_team import teams_named
 from tally.ballots.suspicion import each
 from tally.domain.count import AnyPile, Count, Tallied
@@ -41,6 +42,7 @@ def tally_sheet(grid: Grid, contests: Sequence[Contest], setting: Setting) -> li
     if _behind_ballots(grid, blocks[0], setting):
         return []
     found: dict[str, tuple[Contest, list[Tallied], list[Problem]]] = {}
+    read: list[tuple[Block, Contest]] = []
     for number, block in enumerate(blocks, start=1):
         label = team_above(grid, block) or (str(number) if len(blocks) > 1 else "")
         if is_sum(label) and len(blocks) == 1 and teams_named(grid.sheet) and not is_sum(grid.sheet):
@@ -62,9 +64,11 @@ def tally_sheet(grid: Grid, contests: Sequence[Contest], setting: Setting) -> li
         _, piles, said = found.setdefault(contest.id, (contest, [], []))
         if place(setting.name, label) in [pile.name for pile in piles]:
             said.append(_team_again(grid, block, label))
+        read.append((block, contest))
         piles += [pile] if pile else []
         said += problems or _other_sum(grid, block)
     lost = _outside(grid, blocks, [contest for contest, _, _ in found.values()])
+    lost += whose_write_ins(grid, read, setting.contests or contests)
     return [
         Part(contest, "tally-sheet", tallied=tuple(piles), problems=(*dict.fromkeys(said), *lost, _unseen(grid)))
         for contest, piles, said in found.values()

@@ -291,8 +291,8 @@ def heading_lines(grid: Grid) -> Lines | None:
 
 
 def _in_one_row(grid: Grid) -> Lines | None:
-    for row in grid.rows_with(_named_answer, WITHIN, digits=False):
-        found = [_named_answer(text) or ("", "") for text in grid.row_texts(row)]
+    for row in grid.rows_with(named_answer, WITHIN, digits=False):
+        found = [named_answer(text) or ("", "") for text in grid.row_texts(row)]
         answers: dict[str, set[str]] = {}
         for name, kind in found:
             answers.setdefault(name, set()).add(kind)
@@ -302,10 +302,10 @@ def _in_one_row(grid: Grid) -> Lines | None:
 
 
 @lru_cache(maxsize=4096)
-def _named_answer(text: str) -> tuple[str, str] | None:
+def named_answer(text: str) -> tuple[str, str] | None:
     """Return a name and the answer beside it.
 
-    >>> _named_answer("甲一（赞成）"), _named_answer("甲一-不赞成"), _named_answer("不赞成"), _named_answer("甲一")
+    >>> named_answer("甲一（赞成）"), named_answer("甲一-不赞成"), named_answer("不赞成"), named_answer("甲一")
     (('甲一', 'approve'), ('甲一', 'oppose'), None, None)
     """
     match = None if kind_of(text) or len(text) > LONGEST else _NAMED_ANSWER.fullmatch(text.strip())

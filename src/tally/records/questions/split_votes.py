@@ -36,7 +36,8 @@ def deciding_spellings(contest: Part) -> Iterator[Message]:
     for one, other in product(unopposed, [*votes][:_MOST_PEOPLE]):
         few, more = votes[one], votes[other]
         alike = len(one) == len(other) == 3 and sum(map(ne, one, other)) == 2 and one[0] != other[0] and 3 * few < more
-        near = one in written and few <= more and _one_off(one, other)
+        alike |= len(one) == len(other) == 2 and {one, other} <= written and 3 * few < more
+        near = one in written and few <= more and (_one_off(one, other) or (len(one) > 1 and one == other[:-2]))
         if (near or alike) and ahead(votes, *bar) != ahead({**votes, other: more + few}, *bar):
             yield say("“{one}”的{votes}票要是“{other}”写错的，当选人就不同", one=one, votes=few, other=other)
 

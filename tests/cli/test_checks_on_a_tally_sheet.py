@@ -15,12 +15,14 @@ pytestmark = pytest.mark.long
 VOTES = {"王小满": 57, "周谷雨": 51, "马立春": 46, "何秋分": 41, "陈大雪": 33, "郑小暑": 8}
 HEAD = ("姓名", "赞成", "不赞成")
 PEOPLE = [(who, got, 60 - got) for who, got in VOTES.items()]
+OTHERS = [("赵立夏", 40, 20), ("吴芒种", 36, 24), ("冯处暑", 5, 55)]
+NUMBERS = ("领回60张，有效60张，无效0张",)
 Rows = Sequence[Sequence[object]]
 
 
 def said(folder: Path, rows: Rows, **others: Rows) -> str:
     a_folder(folder, names=[*VOTES], seats=5, present=60)
-    a_workbook(folder / "b.xlsx", {"党委委员": [("领回60张，有效60张，无效0张",), *rows], **others})
+    a_workbook(folder / "b.xlsx", {"党委委员": [NUMBERS, *rows], **others})
     run = tally("count", "b.xlsx", cwd=folder)
     return run.err + run.account
 
@@ -93,9 +95,28 @@ def test_a_stray_write_in_without_a_frequent_surname(name: str, tmp_path: Path) 
     ],
 )
 def test_write_ins_below_both_committees(foot: Rows, codes: list[str], tmp_path: Path) -> None:
-    numbers, others = ("领回60张，有效60张，无效0张",), [("赵立夏", 40, 20), ("吴芒种", 36, 24), ("冯处暑", 5, 55)]
-    rows = [("党委委员",), numbers, HEAD, *PEOPLE, (), ("纪委委员",), numbers, HEAD, *others, *foot]
+    rows = [("党委委员",), NUMBERS, HEAD, *PEOPLE, ("纪委委员",), NUMBERS, HEAD, *OTHERS, *foot]
     a_workbook(tmp_path / "b.xlsx", {"计票单": rows})
     run = tally("count", "b.xlsx", "--seats", "5,2", "--present", 60, cwd=tmp_path)
     assert [code for code in ("T377", "T887") if code in run.err] == codes
     assert ("错误" in run.err) == ("T377" in codes)
+
+
+@pytest.mark.parametrize(
+    ("foot", "beside", "told"),
+    [
+        ([(), ("赵立夏", 35)], [], True),
+        ([("另选他人",), (), ("赵立夏", "正" * 7)], [], True),
+        ([(), ("钱夏至（另选）", 35)], [], True),
+        ([], [("票号", "另选他人"), (7, "赵立夏")], True),
+        ([("另选他人",), ("赵立夏", 3)], [], False),
+    ],
+)
+def test_written_in_from_the_other_ballot(foot: Rows, beside: Rows, told: bool, tmp_path: Path) -> None:
+    second = '[[contest]]\nid = "discipline"\noffice = "纪委委员"\nseats = 2\ncandidates = "jw.xlsx"\n'
+    a_folder(tmp_path, names=[*VOTES], seats=5, present=60, extra=second)
+    a_workbook(tmp_path / "jw.xlsx", {"名单": [row[:1] for row in (HEAD, *OTHERS)]})
+    a_workbook(tmp_path / "工作簿1.xlsx", {"Sheet1": beside})
+    sheets = {"党委委员": [NUMBERS, HEAD, *PEOPLE, *foot], "纪委委员": [NUMBERS, HEAD, *OTHERS]}
+    run = tally("count", a_workbook(tmp_path / "b.xlsx", sheets))
+    assert ("核验码" in run.out, "T857" in run.err, "T887" in run.err) == (True, False, told)

@@ -198,3 +198,12 @@ def test_a_tally_sheet_of_rows_that_are_typed(tmp_path: Path, first: int) -> Non
     two_files(tmp_path, box[:, :100], sheet, 50)
     told = tally("count", "a.xlsx", "b.xlsx", cwd=tmp_path).err
     assert f"第{first + 1}张起的50张票相同" in told if first < 100 else "T322" not in told
+
+
+def test_a_quarter_of_the_hall_with_few_patterns_sorted_anew() -> None:
+    random = np.random.default_rng(0)
+    one, others = np.repeat(range(9), [7, 6, 1, 1, 1, 1, 1, 1, 1]), [0, 1] * 12 + [*range(9, 25)]
+    hall = np.concatenate([random.permutation(one), one, others]).astype(np.uint32)
+    found = sorted_anew([hall])
+    assert found is not None
+    assert (found.first, found.second, found.length) == (0, 20, 20)

@@ -93,7 +93,7 @@ def by_their_rows(grid: Grid, piles: Sequence[AnyPile], contest: Contest, electi
         yield warning("T857", grid.place(row), found, REMEDY)
 
 
-def of_those_written_in(grid: Grid, piles: Sequence[AnyPile], election: Election) -> Iterator[Problem]:
+def of_those_written_in(grid: Grid, piles: Sequence[AnyPile], election: Election, but: set[str]) -> Iterator[Problem]:
     """Warn where more than half of the votes stand behind a name that is written on fewer ballots (T857)."""
     typed = Counter(name.key for pile in piles if isinstance(pile, Batch) for name in pile.write_ins if name.key)
     typed = sum((Counter(pile.count.write_ins) for pile in piles if not isinstance(pile, Batch)), typed)
@@ -101,7 +101,7 @@ def of_those_written_in(grid: Grid, piles: Sequence[AnyPile], election: Election
         return
     ballots = sum(pile.ballots for pile in piles)
     half = (election.attendance.present or ballots) // 2
-    for name, times in typed.most_common(_TELLING):
+    for name, times in (one for one in typed.most_common(_TELLING) if one[0] not in but):
         cells = np.argwhere(grid.told(re.compile(re.escape(name)).search)[grid.codes])
         for column, row in cells[-_MOST_TEXTS:].tolist():
             said = _BEHIND.match(f"{grid.text(row, column).partition(name)[2]} {grid.text(row, column + 1)} ")

@@ -23,7 +23,7 @@ from tally.ballots.hand_results import (
 from tally.ballots.other_team import not_added, teams_named
 from tally.ballots.own_words import most_ballots
 from tally.ballots.routine_words import HELP
-from tally.ballots.stray_names import stray_names
+from tally.ballots.stray_names import keys_written, stray_names
 from tally.domain.ballot import Batch
 from tally.domain.count import AnyPile
 from tally.domain.election import Contest, Election
@@ -53,7 +53,13 @@ def _anywhere(grids: Sequence[Grid], piles: Sequence[AnyPile], election: Electio
         if own and sum(pile.ballots for pile in own) >= most_ballots(contest, election):
             yield from () if is_read(grid, piles) else by_numbers_alone(grid, own, contest, election)
             yield from () if is_read(grid, piles) else by_their_rows(grid, own, contest, election)
-            yield from of_those_written_in(grid, own, election)
+            yield from of_those_written_in(grid, own, election, _elsewhere(piles, contest, election))
+
+
+def _elsewhere(piles: Sequence[AnyPile], contest: Contest, election: Election) -> set[str]:
+    """Return who has votes in another contest too: a figure behind such a name may be of either."""
+    printed = {who.key for other in election.contests if other.id != contest.id for who in other.candidates}
+    return printed.union(*(keys_written(pile) for pile in piles if pile.contest != contest.id))
 
 
 def _where_noted(grids: Sequence[Grid], piles: Sequence[AnyPile], election: Election) -> Iterator[Problem]:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable, Iterator, Sequence
 
 import numpy as np
@@ -13,12 +12,16 @@ from tally.domain.count import AnyPile, Tallied
 from tally.domain.election import Contest
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
+from tally.domain.regex import regex
 from tally.names.normalise import name_key
 from tally.names.titles import LONGEST_TOLD, is_likely_name
 from tally.sheets.annotations import is_remark
 from tally.sheets.grid import Grid
 
-_MOST = 200  # names of a sheet that are looked at
+_MOST = 600  # names of a sheet that are looked at
+_WORDS = 5_000
+_LABEL = regex(r"\s*(?:[党纪]工?委(?:委员)?的?|[一二三四\d][、.])?另选")
+_VOTES = regex(r"[1-9]\d{0,2}票?|正[正 ]*[止下丅丁T一]?")
 _A_NOTE = 8  # cells: a sheet with so few is no list of people with their ages
 
 
@@ -31,27 +34,58 @@ def stray_names(
     if not here and "另选" in grid.sheet and not any(isinstance(one, Batch) for one in piles):
         here = [one for one in piles if isinstance(one, Tallied)]
     # On a tally sheet a name is accounted for where its figure was read, whatever other teams have for it.
-    written = {key for pile in piles for key in _written(pile) if not here}
-    known = written | {who.key for contest in contests for who in contest.candidates}
-    names = grid.told(lambda text: 1 < len(text) <= LONGEST_TOLD and text not in known and _is_stranger(text, known))
+    written = {key for pile in piles for key in keys_written(pile) if not here}
+    standing = [{who.key for who in contest.candidates} for contest in contests]
+    printed = set[str]().union(*standing)
+    foreign = _of_another_ballot(grid, standing) if here or "另选" in grid.sheet or announces(grid) else set()
+    known = written | (set.intersection(*standing) if here else printed - foreign)
+
+    def is_somebody(text: str) -> bool:
+        key = name_key(text)
+        return key not in known and not kind_of(text) and (key in printed or is_likely_name(key))
+
+    names = grid.told(lambda text: 1 < len(text) <= LONGEST_TOLD and text not in known and is_somebody(text))
     cells = np.argwhere(names[grid.codes])[:_MOST].tolist() if names.any() else ()
     below = min(grid.rows_with(lambda text: "另选" in text, grid.rows) if here else (), default=grid.rows)
     for column, row in cells:
         if here and _was_read(grid, row, column, here):
             continue
-        sideways = "票" in grid.text(row + 1, column - 1)
-        beside = [grid.text(row, column + 1), grid.text(row + 1, column) if sideways else ""]
-        if here and row > below and not any(map(is_remark, grid.row_texts(row)[:column])):
-            beside += grid.row_texts(row)[column + 2 :]  # a unit or strokes may stand between
-        votes = any(re.fullmatch(r"[1-9]\d{0,2}票?", text.strip()) for text in beside)
+        name = grid.text(row, column).strip()
+        votes = _has_votes(grid, row, column, wide=row > below)
         labels = (grid.sheet, grid.text(row, column - 1), *(grid.text(row - up, column) for up in (1, 2)))
-        announced = any(label.strip().startswith("另选") and not is_remark(label) for label in labels)
+        announced = "另选" in name or any(_LABEL.match(label) and not is_remark(label) for label in labels)
+        if name_key(name) in printed and not (announced or (here and name_key(name) in foreign)):
+            continue
         if votes if figures else announced or (votes and grid.filled() <= _A_NOTE):
-            found = say("“{name}”像是另选的人，写在这里没有计入", name=grid.text(row, column).strip())
+            found = say("“{name}”像是另选的人，写在这里没有计入", name=name)
             remedy = say(
                 "逐票录入的，写在那张票的“另选他人1”一列；计票单上，紧接着候选人写一行“另选他人”，下面每人一行"
             )
             yield warning("T887", grid.place(row, column), found, remedy)
+
+
+def announces(grid: Grid) -> bool:
+    """Whether a sheet has a label or a heading for names written in."""
+    return any(_LABEL.match(text) for text in map(grid.texts.__getitem__, grid.texts.words) if "另选" in text)
+
+
+def _of_another_ballot(grid: Grid, standing: Sequence[set[str]]) -> set[str]:
+    """Return the candidates whom a sheet does not list with their rivals: who stands for one committee may be written
+    in for the other."""
+    if len(standing) < 2:
+        return set()
+    named = {name_key(text) for code in grid.texts.words[:_WORDS] if len(text := grid.texts[code]) <= LONGEST_TOLD}
+    listed = (keys for keys in standing if 2 * len(keys & named) > len(keys))
+    return set.union(*standing).difference(*listed)
+
+
+def _has_votes(grid: Grid, row: int, column: int, *, wide: bool) -> bool:
+    """Whether a figure or strokes follow a name; in a `wide` table a unit may stand between."""
+    sideways = "票" in grid.text(row + 1, column - 1)
+    beside = [grid.text(row, column + 1), grid.text(row + 1, column) if sideways else ""]
+    if wide and not any(map(is_remark, grid.row_texts(row)[:column])):
+        beside += grid.row_texts(row)[column + 2 :]
+    return any(_VOTES.fullmatch(text.strip()) for text in beside)
 
 
 def _was_read(grid: Grid, row: int, column: int, piles: Sequence[Tallied]) -> bool:
@@ -60,16 +94,12 @@ def _was_read(grid: Grid, row: int, column: int, piles: Sequence[Tallied]) -> bo
     own = [(pile, key) for pile in piles for key in pile.count.write_ins if name in key]
     line = {grid.place(row, at) for at in range(grid.columns)}
     total = sum(pile.count.write_ins[key] for pile, key in own)
-    read = (where for pile, key in own for (who, _), where in pile.places.items() if who == key)
+    read = (where for pile in piles for (who, _), where in pile.places.items() if name in who)
     return beside == str(total) or not line.isdisjoint(read)
 
 
-def _written(pile: AnyPile) -> Iterable[str]:
+def keys_written(pile: AnyPile) -> Iterable[str]:
+    """Return the keys of all who are written in on a pile's ballots."""
     if isinstance(pile, Batch):
         return (key for name in pile.write_ins for key in (name.key, name_key(name.name)))
     return pile.count.write_ins
-
-
-def _is_stranger(text: str, known: set[str]) -> bool:
-    key = name_key(text)
-    return not kind_of(text) and key not in known and is_likely_name(key)

@@ -151,7 +151,8 @@ def _read(grid: Grid, pile: Pile) -> tuple[Flags, Flags]:
 
 def beside_figures(grid: Grid, people: Iterable[str], own: Sequence[str]) -> Iterator[Unused]:
     """Yield the rows of a tally sheet that have other words than the `people` (keys), labels and headings."""
-    heads, names = {block.row for block in blocks_of(grid)}, {*people, *map(name_key, own)}
+    blocks, names = blocks_of(grid), {*people, *map(name_key, own)}
+    heads, inside = {block.row for block in blocks}, {row for block in blocks for row in range(block.row, block.end)}
 
     def is_read(text: str) -> bool:
         figure = text.removeprefix("0.").isdecimal() or _OF_THE_FORM.fullmatch(text)
@@ -159,12 +160,16 @@ def beside_figures(grid: Grid, people: Iterable[str], own: Sequence[str]) -> Ite
             figure or name_key(text) in names or is_label(text) or kind_of(text) not in ("", "remark") or is_total(text)
         )
 
-    rows = (_texts(grid, grid.codes[:, row]) for row in _ends(np.arange(grid.rows)) if row not in heads)
-    notes = (texts for texts in rows if ON_THE_FORM not in texts and not all(map(is_read, texts)))
-    lines = (
-        [*filterfalse(is_read, texts)] if {*map(name_key, texts[:2])} & names and texts[3:] else texts
-        for texts in notes
-    )
+    def unread(row: int) -> list[str]:
+        texts = _texts(grid, grid.codes[:, row])
+        named = {*map(name_key, texts)} & names
+        if row not in inside and named and any(map(str.isdecimal, texts)) and not any(map(is_label, texts)):
+            return texts  # however well known the name, its figure was not read
+        if ON_THE_FORM in texts or all(map(is_read, texts)):
+            return []
+        return [*filterfalse(is_read, texts)] if {*map(name_key, texts[:2])} & names and texts[3:] else texts
+
+    lines = (unread(row) for row in _ends(np.arange(grid.rows)) if row not in heads)
     headings = (text for row in sorted(heads) for text in grid.row_texts(row) if "辨认" not in text)
     explained = ([text] for text in headings if any(len(note) > 2 for note in NOTE.findall(text)))
     yield from _notes(grid, map(_line, (*explained, *lines)), own)

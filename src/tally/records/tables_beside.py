@@ -21,7 +21,7 @@ from tally.ballots.pointed_notes import of_a_ballot
 from tally.ballots.registers import unread_register
 from tally.ballots.remarks import Pile, notes_aside
 from tally.ballots.spread_notes import spread_notes
-from tally.ballots.stray_names import stray_names
+from tally.ballots.stray_names import announces, stray_names
 from tally.ballots.unread_words import OTHER_PAPERS, of_votes
 from tally.domain.ballot import Batch
 from tally.domain.count import AnyPile
@@ -64,7 +64,8 @@ def in_a_table(grid: Grid, election: Election, ruled: Collection[str], counted: 
     named = replace(grid, sheet=f"{called.sheet} {grid.sheet}")
     yield from (replace(one, place=grid.place()) for one in unread_register(named, election.contests, piles, ruled))
     yield from headless(grid, election)
-    if called.sheet.startswith("另选"):
+    if "另选" in named.sheet or announces(grid):
+        called = called if "另选" in called.sheet else grid
         yield from (replace(one, place=grid.place()) for one in stray_names(called, counted(), election.contests))
     yield from handed_out(grid, election, counted)
 

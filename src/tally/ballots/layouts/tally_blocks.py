@@ -32,6 +32,7 @@ COUNTED_AGAIN = "复[核点查计]|重[计点数录]|再[点数]"
 _OF_A_TEAM = r"(第.{1,4}|[\d一二三四五六七八九十]{1,3})(计票)?组|.{1,6}代表团|列席\w{0,3}"
 _NAMED_TEAM = regex(rf"({_OF_A_TEAM})([（(]?({COUNTED_AGAIN})[)）]?)?|复点|重[计点数]")
 _TITLE = regex(rf"^(?!.*(至|[-—~～、]\s*第?.组|{COUNTED_AGAIN})).*([计唱]票|统计)[单表]")  # of one team's first count
+_OFFICE = regex(r"([党纪]工?委|委员|书记|代表|计票[单表])\s*$")
 _TEAM_IN_TITLE = regex(r"第[\d一二三四五六七八九十]{1,3}(?:计票)?组")
 _ONCE_MORE = regex("正字|[划画]记|大写")  # the same figure in strokes or in words is no second team
 IN_STROKES, _VOTES = regex(r"[（(]正[)）]"), regex("得?票数")
@@ -265,7 +266,11 @@ def _last(grid: Grid, row: int, person: int) -> int:
                 return line
         elif _heads_write_ins(grid.row_texts(line - 1), person) and votes_column(texts) and not _head(grid, line):
             continue  # 姓名 | 得票数
-        elif (kind_of(texts[person]) == "person" and not _heads_write_ins(texts, person)) or _names_a_team(texts):
+        elif (
+            (kind_of(texts[person]) == "person" and not _heads_write_ins(texts, person))
+            or _names_a_team(texts)
+            or _is_a_title(grid, line)
+        ):
             return line
     return grid.rows
 
@@ -284,6 +289,13 @@ def write_in_label(texts: Sequence[str], person: int) -> int | None:
     free = not texts[person].strip() or (votes_column(texts) is not None and not _DIGIT.search("".join(texts)))
     near = range(max(person - 1, 0), min(person + 2, len(texts))) if free else (person,)
     return next((at for at in near if WRITE_INS.fullmatch(folded(texts[at]))), None)
+
+
+def _is_a_title(grid: Grid, row: int) -> bool:
+    """Tell whether a row has only the office whose figures follow."""
+    first, *others = filter(None, grid.row_texts(row))
+    below = range(row + 1, grid.rows)[:BELOW]
+    return not others and _OFFICE.search(first[-20:]) is not None and any(_head(grid, line) for line in below)
 
 
 def _names_a_team(texts: Sequence[str]) -> bool:

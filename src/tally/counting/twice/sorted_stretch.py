@@ -21,6 +21,7 @@ from tally.counting.twice.pasted_twice import SAID_ONCE_IN, Pasted
 from tally.counting.twice.similar_piles import Keys, keys
 
 _ONCE_IN = 4 * SAID_ONCE_IN  # one of the traces of a bundle that stands twice
+_OF_SHARES = 100  # once in so many deals will do for two equal shares of the hall, as for two files (`even_deal`)
 _KINDS = 5  # of patterns: fewer are dealt evenly too often
 _SMALLEST = 20  # ballots of a bundle; of fewer the same figures tell nothing
 _LONGEST = 256  # ballots at one end of a pile that are looked for in every other place
@@ -41,7 +42,8 @@ def sorted_anew(piles: Sequence[Order], among: int = 1) -> Pasted | None:
     for found, tried in (*_bundles(sums, bounds), *_ends(sums, bounds)):
         heaps = Counter(order[found.first : found.first + found.length].tolist())
         even, deals = prod(comb(2 * heap, heap) for heap in heaps.values()), comb(2 * found.length, found.length)
-        if SAID_ONCE_IN * among * even < deals:
+        shares = not (len(order) % found.length or found.first % found.length or found.second % found.length)
+        if (_OF_SHARES if shares else SAID_ONCE_IN) * among * even < deals:
             drawn = prod(comb(whole[pattern] - heap, heap) for pattern, heap in heaps.items())
             if limit * tried * even < deals or limit * tried * drawn < comb(len(order) - found.length, found.length):
                 return found

@@ -108,7 +108,7 @@ def test_write_ins_below_both_committees(foot: Rows, codes: list[str], tmp_path:
         ([(), ("赵立夏", 35)], [], True),
         ([("另选他人",), (), ("赵立夏", "正" * 7)], [], True),
         ([(), ("钱夏至（另选）", 35)], [], True),
-        ([], [("票号", "另选他人"), (7, "赵立夏")], True),
+        ([], [("另选他人", "票数"), ("赵立夏", 35)], True),
         ([("另选他人",), ("赵立夏", 3)], [], False),
     ],
 )
@@ -119,4 +119,5 @@ def test_written_in_from_the_other_ballot(foot: Rows, beside: Rows, told: bool, 
     a_workbook(tmp_path / "工作簿1.xlsx", {"Sheet1": beside})
     sheets = {"党委委员": [NUMBERS, HEAD, *PEOPLE, *foot], "纪委委员": [NUMBERS, HEAD, *OTHERS]}
     run = tally("count", a_workbook(tmp_path / "b.xlsx", sheets))
-    assert ("核验码" in run.out, "T857" in run.err, "T887" in run.err) == (True, False, told)
+    assert ("核验码" in run.out, "T887" in run.err) == (True, told)
+    assert beside or "T857" not in run.err  # another file does not say of which contest its figure is

@@ -144,7 +144,8 @@ def _of_another_vote(title: str, election: Election) -> bool:
         title = title.replace(contest.office, "") if "会" in contest.office else title
     if "会" in title and election.title and of_another_congress("".join(title.split()), election):
         return True
-    if _OF_DELEGATES.search(title) and election.title and all(one.kind is not Kind.DB for one in election.contests):
+    of_delegates = (one.kind is Kind.DB or "代表" in one.office for one in election.contests)
+    if _OF_DELEGATES.search(title) and election.title and not any(of_delegates):
         return True
     if "预选" in title and "正式" not in title and election.stage is Stage.FORMAL and election.title:
         return True

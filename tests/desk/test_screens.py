@@ -9,6 +9,7 @@ from typing import Any
 import pytest
 
 from at_the_desk import Started, few, press, type_ballot
+from calling import a_desk
 
 HOST = ("", "people", "present", "ballots", "settings", "typing", "compare", "count", "papers")
 NAMES = [
@@ -97,3 +98,13 @@ def test_papers_say_what_the_command_says_of_them(start: Callable[..., Started],
     page.goto(home)
     page.goto(f"{home.partition('?')[0]}papers")
     assert "梁寒露已经退出，仍印在纪委委员的选票上" in page.inner_text("main")
+
+
+def test_a_warning_is_seen_before_anybody_prints(page: Any, start: Callable[..., Started], tmp_path: Path) -> None:
+    desk = a_desk(tmp_path, *["○○○○○○○××"] * 10)
+    (desk.folder / "裁定.txt").write_text("第7号票无效", "utf-8")
+    page.set_viewport_size({"width": 1366, "height": 650})
+    page.goto(start(desk.folder).addresses["count"])
+    page.get_by_role("button", name="计票").click()
+    box = page.get_by_text("T511").bounding_box()
+    assert box["y"] + box["height"] < 650

@@ -131,6 +131,7 @@ def _round_the_tables(grid: Grid, piles: Sequence[Pile], own: Sequence[str]) -> 
     for at in _ends(np.flatnonzero(around.any(axis=0))):
         row, texts = int(others[at]), _texts(grid, around[:, at])
         heads = _are_headings(texts, names) or (row == first - 1 and around[read, at].all())
+        heads &= not (piles[0].across and texts[1:] and kind_of(texts[0]) in ("remark", "contest"))  # of the people
         if heads and taken[row : row + _HEADINGS + 1].any():
             apart = _texts(grid, around[~read, at]) if taken[row + 1] else texts
             notes += (_line([text]) for text in apart if not _are_headings([text], names))

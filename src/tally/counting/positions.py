@@ -4,11 +4,15 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+import numpy as np
+
 from tally.domain.ballot import Batch
 from tally.domain.count import Tallied
 from tally.domain.election import Contest
 
 _SURNAMES = 5  # fewer are often in order by chance
+_LOOKED_AT = 512  # ballots
+_ANSWERS = 3
 
 
 def of_ballots(batch: Batch, contest: Contest) -> tuple[int, ...]:
@@ -16,11 +20,15 @@ def of_ballots(batch: Batch, contest: Contest) -> tuple[int, ...]:
     columns = [batch.columns.get(who.key, 0) for who in contest.candidates]
     if batch.origin is None:
         return tuple(columns)
-    rows = batch.origin.rows
-    if len(rows) <= max(columns, default=0) or (rows[columns] != rows[columns, :1]).any():
-        return ()
-    lines = rows[columns, 0].tolist()
-    return tuple(lines) if len({*lines}) == len(lines) else ()
+    first = np.arange(min(batch.ballots, _LOOKED_AT))
+    first = first if batch.rows is None else batch.rows[first]
+    for places in np.broadcast_arrays(batch.origin.rows, batch.origin.columns) if columns and len(first) else ():
+        lines = places[:, first][columns]
+        # Names that are listed under 赞成 and 不赞成 share a place, or change theirs with the marks.
+        told = len(columns) > _ANSWERS or (batch.marks[:, : len(first)] != batch.marks[:, :1]).any()
+        if told and (np.diff(lines[lines[:, 0].argsort()], axis=0) > 0).all():
+            return tuple(lines[:, 0].tolist())
+    return ()
 
 
 def of_figures(pile: Tallied, contest: Contest) -> tuple[int, ...]:
@@ -29,7 +37,8 @@ def of_figures(pile: Tallied, contest: Contest) -> tuple[int, ...]:
     lines = tuple(listed.get(who.key, 0) for who in contest.candidates)
     votes = [one.approve for _, one in sorted(zip(lines, pile.count.candidates, strict=True), key=lambda two: two[0])]
     names = [name for _, name in sorted(zip(lines, (who.name for who in contest.candidates), strict=True))]
-    return () if votes == sorted(votes, reverse=True) and not sorted_by_a_program(names) else lines
+    ranked = votes == sorted(votes, reverse=True) and [*lines] != sorted(lines)
+    return () if ranked and not sorted_by_a_program(names) else lines
 
 
 def sorted_by_a_program(names: Sequence[str]) -> bool:

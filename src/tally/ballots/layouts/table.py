@@ -28,10 +28,12 @@ from tally.ballots.layouts.layout import (
 from tally.ballots.layouts.three_columns import ANSWERS
 from tally.ballots.matrix import is_mark
 from tally.ballots.suspicion import each, suspicious
+from tally.ballots.unread_words import not_followed
 from tally.domain.election import Contest, Method
 from tally.domain.legend import read_mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, info, warning
+from tally.names.brackets import describes
 from tally.names.normalise import find_person
 from tally.sheets.grid import Grid, Texts
 
@@ -116,11 +118,24 @@ def transposed(grid: Grid, contests: Sequence[Contest], setting: Setting) -> lis
     listed = cut(grid, heading, end, columns)
     part = Part(contest, "transposed", turned(_cornered(listed) if heading < first else listed))
     part = part.saying(*(not_used(grid, heading, column) for column in beside))
+    part = part.saying(*_said_of_people(grid, heading, people, range(first, end), (*range(people), *beside)))
     part = part.saying(*_left_of(grid, contest, people, range(first, end), setting))
     part = part.saying(*_sizes_above(grid, heading, columns[1:], end - first))
     if end < grid.rows:
         part = part.saying(info("T318", grid.place(end), say("从第{row}行起是表下的说明，没有读入", row=end + 1)))
     return [part]
+
+
+def _said_of_people(grid: Grid, heading: int, people: int, rows: range, columns: Sequence[int]) -> list[Problem]:
+    """Warn of what 备注 or 职务 beside the names says other than who they are (T885)."""
+    cells = {
+        grid.cell_of(row, at): f"{grid.text(row, people)}：{text}"
+        for at in columns
+        if folded(grid.text(heading, at)) in (*PERSONAL, "备注")
+        for row in rows
+        if len(text := grid.text(row, at).strip()) > 1 and not describes(text)
+    }
+    return not_followed(grid, cells)
 
 
 def _sizes_above(grid: Grid, heading: int, ballots: Sequence[int], people: int) -> Iterator[Problem]:

@@ -28,6 +28,7 @@ from tally.ballots.headings import (
     is_write_in,
     row_sums,
 )
+from tally.ballots.labelled_people import OFFICE, by_office
 from tally.ballots.layouts.arranging import cut, turned
 from tally.ballots.layouts.layout import WITHIN, kind_of
 from tally.ballots.layouts.listed_names import names_in
@@ -54,7 +55,6 @@ from tally.sheets.grid import Flags, Grid
 
 MOST_PEOPLE = 1000
 _NAMESAKES = 3  # of one name on one ballot
-_OFFICE = "[党纪]工?委(委员)?"
 _OPTION = regex(r"(.{1,60}?)\s*[\[【(（:：—–](?![^\[【(（]*[\]】)）].)(.{2,12}?)[\]】)）]?")
 _QUESTION = regex(r"\d{1,3}[、.．]\s*(.{2,12}?)(?:[(（\[【]单选题?.)?")
 SIGNLIKE = frozenset(
@@ -87,14 +87,14 @@ def _of_several_lists(grid: Grid) -> tuple[Contest, ...]:
         people = [*candidates_of(grid, block)]
         if all(2 * len({*people} & {*known}) <= len(people) for known in found.values()):
             above = (text for row in range(block.top, block.row) for text in block.own(grid.row_texts(row)))
-            offices = [one[0] for text in above for one in re.finditer(_OFFICE, text) if one[0] not in found]
+            offices = [one[0] for text in above for one in re.finditer(OFFICE, text) if one[0] not in found]
             found[offices[-1] if offices else f"委员{len(found) + 1}"] = people
     return tuple(one for office in found for one in _named(office, found[office])) if len(found) > 1 else ()
 
 
 def _under_offices(grid: Grid) -> tuple[Contest, ...]:
     """Return the contests that stand side by side, or one under another, each under its office."""
-    offices = grid.told(lambda text: re.fullmatch(_OFFICE, text.strip()))
+    offices = grid.told(lambda text: re.fullmatch(OFFICE, text.strip()))
     cells = np.argwhere(offices[grid.codes]).tolist() if offices.sum() > 1 else []
     if len(cells) != offices.sum():
         return ()
@@ -106,7 +106,8 @@ def _under_offices(grid: Grid) -> tuple[Contest, ...]:
         right = min((at for at, line in cells if line == row and at > column), default=grid.columns)
         below = min((line for _, line in cells if line > row), default=grid.rows)
         people = _people_across(cut(grid, row + 1, below, range(column, right)))
-        found += _named(grid.text(row, column).strip(), people)
+        printed = by_office(cut(grid, row, below, range(column, right)), people).get("", people)
+        found += _named(grid.text(row, column).strip(), printed)
     return tuple(found) if len(found) == len(cells) else ()
 
 
@@ -115,8 +116,8 @@ def _of_options(grid: Grid) -> tuple[Contest, ...]:
     found: dict[str, list[str]] = {}
     retyped: list[str] = []  # bare names, which are of the question beside them
     for column, text in enumerate(grid.row_texts(0)):
-        if (option := _OPTION.fullmatch(text.strip())) and not (is_write_in(text) or ballot_column(option[1])):
-            office = re.search(_OFFICE, option[1])
+        if (option := _OPTION.fullmatch(text.strip())) and _is_somebody(text) and not ballot_column(option[1]):
+            office = re.search(OFFICE, option[1])
             again = found if A_NUMBER.fullmatch(option[1].rstrip(AFTER_A_NUMBER)) else ()  # a later option
             found.setdefault(office[0] if office else [option[1], *again][-1], []).extend((*retyped, option[2]))
             retyped = []
@@ -159,7 +160,7 @@ def _of_form(grid: Grid) -> tuple[Contest, ...]:
         people = [] if column in noted or kind_of(question) or "另选" in question else names_in(cells)
         chosen = not cells <= {"", *people} or re.search("候选人|委员|书记|赞成", question)  # several names, or one
         if chosen and 2 * sum(map(_is_a_name, people)) > len(people):
-            office = re.search(_OFFICE, question)
+            office = re.search(OFFICE, question)
             found.setdefault(office[0] if office else question.strip(), []).extend(people)
     return tuple(contest for office, people in found.items() for contest in _named(office, people))
 
@@ -179,10 +180,10 @@ def _of_table(grid: Grid) -> tuple[Contest, ...]:
         return _one(grid, grid.column_texts(places["person"], row + 1))
     lines = heading_lines(grid)
     pairs = zip(lines.names, lines.kinds, strict=True) if lines is not None else ()
-    if three := _one(grid, (name for name, kind in pairs if kind)):
+    if three := _labelled(grid, dict.fromkeys(name for name, kind in pairs if kind and _may_be_person(name))):
         return three
     row, columns_of_names = headings_of_names(grid)
-    if row is not None and columns_of_names:
+    if row is not None and columns_of_names and sum(map(_is_a_name, _people_across(grid))) < 3:
         cells = {grid.texts[code] for column in columns_of_names for code in grid.codes[column, row + 1 :].tolist()}
         return _named(grid.sheet or grid.file, names_in(cells), exported=True)
     if listed := _under_answers(grid):
@@ -197,7 +198,7 @@ def _of_table(grid: Grid) -> tuple[Contest, ...]:
     numbers = all(text.strip().isdecimal() for text in across) and not all(text.strip().isdecimal() for text in down)
     cornered = kind_of(grid.text(0, 0)) == "number" and all(map(is_likely_name, down))
     if numbers and down and (cornered or len(down) <= len(across) + 1):  # a ballot numbered 1 looks like a sign
-        return _one(grid, down)
+        return _labelled(grid, filter(_may_be_person, down))
     counted = _are_figures(down) and not _are_figures(across)  # 序号 or times down the side, whatever they are called
     form = bool(noted_columns([*map(folded, grid.row_texts(0))]))
     if form and not any(map(is_likely_name, across)) and (asked := _of_form(grid)):
@@ -206,7 +207,7 @@ def _of_table(grid: Grid) -> tuple[Contest, ...]:
     lies = not across or (
         not counted and ("person" in headed or ("number" not in headed and len({*down}) > len(across)))
     )
-    return _named(grid.sheet or grid.file, down if down and lies else across, exported=True)
+    return _labelled(grid, down if down and lies else across)
 
 
 def _under_answers(grid: Grid) -> Sequence[str]:
@@ -350,6 +351,11 @@ def _may_be_person(text: str) -> bool:
 
 def _one(grid: Grid, people: Iterable[str]) -> tuple[Contest, ...]:
     return _named(grid.sheet or grid.file, people)
+
+
+def _labelled(grid: Grid, people: Iterable[str]) -> tuple[Contest, ...]:
+    groups = by_office(grid, [*people]).items()
+    return tuple(one for office, own in groups for one in _named(office or grid.sheet or grid.file, own, exported=True))
 
 
 def candidates_named(texts: Iterable[str]) -> tuple[Candidate, ...]:

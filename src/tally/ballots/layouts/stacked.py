@@ -65,7 +65,9 @@ def titled(text: str, contests: Sequence[Contest]) -> Contest | None:
 def all_transposed(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[Part]:
     """Turn the sheet; the candidates of several contests below one another are then side by side."""
     parts = transposed(grid, contests, setting)
-    for part in parts if len(contests) > 1 else ():
+    # Of two lists that are equally long, neither is the better one.
+    tried = (part for contest in contests for part in transposed(grid, [contest], setting))
+    for part in (parts or tried) if len(contests) > 1 else ():
         if part.grid is not None and (both := side_by_side(part.grid, contests, setting)):
             turned = [replace(part, layout="transposed") for part in both]
             return [turned[0].saying(*part.problems), *turned[1:]]

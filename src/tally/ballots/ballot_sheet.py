@@ -184,6 +184,10 @@ def read_sheet(
             reading.problems += tally_margins(grid, tallied, election.contests)
             if len(reading.piles) == before + 1:
                 reading.piles[-1] = with_its_teams(grid, tallied[0], election.contest(tallied[0].contest))
+        if whole.resorted and whole.origin is None:
+            from tally.ballots.sorted_apart import sorted_apart
+
+            reading.problems += sorted_apart(whole, whole.resorted, piles)
         if grid.formulas and read:
             from tally.ballots.worked_out import heaps_by_remainder, marks_worked_out
 

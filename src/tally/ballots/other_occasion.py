@@ -48,7 +48,7 @@ _TOWN = rf"(?!.*(?:出席|参加))[^镇乡]*?({_NAMED})(?:第.{{1,3}}[次届])?{
 def not_for_counting(grid: Grid, file: str, election: Election) -> list[Problem]:
     """Warn where the ballots of an official count call themselves another vote's, or discarded (T877)."""
     if election.mode != "official":
-        return []
+        return [] if election.title else _later_on_trial(grid, file)
     words = [name for name in (file, grid.sheet) if _not_of_this_vote(name, election)]
     words += (text for text in grid.margins if _is_no_election(text, election))
     texts = (*grid.words_within(_TITLES), *_over_headings(grid))
@@ -65,6 +65,14 @@ def not_for_counting(grid: Grid, file: str, election: Election) -> list[Problem]
         found = say("表上的日期是{text}，早于选举日，却计入了正式选举", text=days[0])
         return [warning("T877", grid.place(), found, WHOSE)]
     return [_said(grid.place(), word) for word in words[:1]]
+
+
+def _later_on_trial(grid: Grid, file: str) -> list[Problem]:
+    """Warn that a trial count knows nothing of the vote before, which decides how many votes elect in a later one."""
+    for text in filter(_LATER_VOTE.search, (file, grid.sheet, *_titles(grid))):
+        found = say("名称或标题是“{text}”；试算只按第一次投票的规则，再次投票不一定要过半数", text=text.strip()[:30])
+        return [warning("T877", grid.place(), found, say("在上一次投票的选举目录里输入 tally next，再计这些票"))]
+    return []
 
 
 def _dated(grid: Grid) -> Iterator[str]:

@@ -242,7 +242,7 @@ def doubtful_signs(
     mostly = 2 * inks > max(len(columns), 2)
     if count := _often(mostly) or int(np.count_nonzero(mostly & (inks == seats))):  # a full ballot tells by itself
         found = say(
-            "有{count}张票一多半候选人填的是{signs}：按 election.toml 是弃权，票上画的很可能是赞成",
+            "有{count}张票一多半候选人填的是{signs}：按现在的画法是弃权，票上画的很可能是赞成",
             count=count,
             signs=ink,
         )
@@ -256,7 +256,7 @@ def doubtful_signs(
         crossed = cells(legend.oppose)
         if count := _often((inked.sum(axis=0) == seats) & ~(crossed.any(axis=0) if len(crossed) else np.False_)):
             found = say(
-                "有{count}张票只有{signs}，个数正是应选名额：按 election.toml 是弃权，空着的才是赞成",
+                "有{count}张票只有{signs}，个数正是应选名额：按现在的画法是弃权，空着的才是赞成",
                 count=count,
                 signs=ink,
             )
@@ -266,7 +266,7 @@ def doubtful_signs(
     empty, chosen = (np.asarray(cells(signs).sum(axis=0)) for signs in (("",), approving))
     left = (2 * empty > len(columns)) & (empty < len(columns)) & (2 * chosen < seats)
     if legend.empty is not Mark.APPROVE and (count := _often(left)) >= _MANY:
-        found = say("有{count}张票一多半候选人没有符号：按 election.toml 是弃权，票上空白的很可能是赞成", count=count)
+        found = say("有{count}张票一多半候选人没有符号：按现在的画法是弃权，票上空白的很可能是赞成", count=count)
         remedy = say(
             "对照选票：录入员省去了 {sign} 的，先在弃权的格写“弃权”，再选中 {cells}，"
             "把空格全部替换为 {sign}（Ctrl+H）；"

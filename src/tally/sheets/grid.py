@@ -83,6 +83,7 @@ class Grid:
     drawn: tuple[tuple[int, int], ...] = ()  # cells whose formula takes a random number
     manual: bool = False  # whether the workbook is set to recalculate only when told to
     linked: bool = False  # whether formulas take values from another workbook
+    resorted: Area | None = None  # the range whose rows were sorted last
     formula_cells: frozenset[tuple[int, int]] = frozenset()  # in the first rows, as `cell_of` gives them
     _heads: dict[tuple[int, bool], list[int]] = field(init=False, default_factory=dict, repr=False, compare=False)
 
@@ -115,6 +116,7 @@ class Grid:
             drawn=tuple(scan.drawn),
             manual=scan.manual,
             linked=scan.linked,
+            resorted=scan.resorted,
             formula_cells=frozenset(scan.formula_cells),
             comments=scan.comments,
             shapes=scan.shapes,

@@ -45,6 +45,7 @@ _RANDOM = regex(rb"RAND(?:BETWEEN|ARRAY)?\(")
 FORMULA_ROWS = 256  # as far as tally sheets and heaps go
 _LINK = regex(rb"\[(?:\d{1,4}|[^<\[\]]{1,99}\.xls.?)\][^<!\[]{0,200}!")  # =[1]一组!B2
 _RANGE = regex(rb"""\bref=["']\$?([A-Z]{1,3})\$?([0-9]{1,7}):\$?([A-Z]{1,3})\$?([0-9]{1,7})["']""")
+_SORTED = regex(rb"sortState(?![^<>]{0,300}columnSort=.[1t])[^<>]{1,300}?" + _RANGE.pattern)
 # A cell and what is in it; no other cell is, so that cells which are never closed are not searched through again.
 _CELL = rb"<PREFIXc(\s[^<>]*+)?(?:(?<=/)>|>([^<]*+(?:<(?!/?PREFIXc[\s/>])[^<]*+)*+)</PREFIXc>)"
 _FILLED = regex(rb"""r=["']([A-Z]{1,3})([0-9]{1,7})["'](?:[^<>]*[^/<>])?>(?!</)""")
@@ -69,7 +70,7 @@ class Scan:
     page headers and footers; `computed` counts the `formulas` by column, in formats whose formulas nobody reads;
     `formula_cells` are those of any format in the first `FORMULA_ROWS`;
     `drawn` are cells whose formula takes a random number; `manual` is whether formulas wait to be recalculated,
-    `linked` whether some take their values from another workbook."""
+    `linked` whether some take their values from another workbook; `resorted` is the range that was sorted last."""
 
     flaws: dict[tuple[int, int], Flaw] = field(default_factory=dict)
     looks: Cells = field(default_factory=dict)
@@ -92,6 +93,7 @@ class Scan:
     odd: bool = False
     manual: bool = False
     linked: bool = False
+    resorted: Area | None = None
 
 
 Passed = Callable[[bytes, Scan], None]
@@ -131,6 +133,8 @@ def scan_sheet(stream: IO[bytes], looks: Looks | None = None, passed: Passed | N
             scan.merged += (_area(match) for match in _RANGE.finditer(chunk, chunk.index(b"mergeCell")))
         if _holds(chunk, b"g", b"conditionalFormatting"):
             scan.conditions += conditions_of(chunk, looks or Looks())
+        if _holds(chunk, b"S", b"sortState") and (sort := _SORTED.search(chunk)):
+            scan.resorted = _area(sort)
         if _holds(chunk, b"F", b"headerFooter"):
             scan.margins += margins_of(chunk)
         if _holds(chunk, b"V", b"dataValidation"):

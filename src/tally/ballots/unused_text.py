@@ -102,7 +102,8 @@ def beside_ballots(grid: Grid, piles: Sequence[Pile], tables: Sequence[Grid], ow
         for heading, at in pile.batch.columns.items() if pile.batch.write_ins else ():
             if is_write_in(heading):  # the name is read, and not what stands in brackets behind it
                 cells = table.codes[at, pile.batch.rows]
-                yield from _column(table, grid.place(), heading, cells * table.told(_is_annotated)[cells])
+                annotated = table.among([code for code in table.used(cells) if _is_annotated(table.texts[code])])
+                yield from _column(table, grid.place(), heading, cells * annotated[cells])
     if piles := [pile for pile in piles if pile.batch.ballots]:
         yield from _round_the_tables(grid, piles, own)
 

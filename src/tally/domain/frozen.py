@@ -36,6 +36,7 @@ def frozen(shape: Any = None, /, *, eq: bool = True, kw_only: bool = False) -> A
 
 
 def _as_value(shape: type, *, eq: bool, kw_only: bool) -> type:
+    shape.__doc__ = shape.__doc__ or shape.__name__  # or `dataclass` works out a signature to put there
     made: type = dataclass(init=False, repr=False, eq=False, kw_only=kw_only, slots=True)(shape)
     methods = {"init": _Constructor(made), "repr": _shown, "setattr": _refuse, "delattr": _refuse, "setstate": _restore}
     if eq:

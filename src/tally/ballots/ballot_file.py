@@ -9,21 +9,27 @@ from dataclasses import replace
 from pathlib import Path
 
 from tally.ballots.ballot_sheet import Reading, read_as, read_sheet
+from tally.ballots.by_hand.cover_figures import OnCover, against_cover, of_the_hall
+from tally.ballots.by_hand.figures import Noted, is_other_list
+from tally.ballots.by_hand.handed_out import handed_out
+from tally.ballots.by_hand.loose_figures import loose_figures
+from tally.ballots.by_hand.results import is_read, of_more_ballots
+from tally.ballots.by_hand.totals import not_their_own
+from tally.ballots.by_hand.void import more_void
+from tally.ballots.by_hand.which_ballots import other_result, other_statements
 from tally.ballots.by_number import beside_numbers
 from tally.ballots.columnar import read_whole
-from tally.ballots.cover_figures import OnCover, against_cover, of_the_hall
-from tally.ballots.hand_counts import other_result, other_statements
-from tally.ballots.hand_figures import Noted, is_other_list
-from tally.ballots.hand_results import is_read, of_more_ballots
-from tally.ballots.hand_totals import not_their_own
-from tally.ballots.hand_void import more_void
-from tally.ballots.handed_out import handed_out
 from tally.ballots.headings import COVER
 from tally.ballots.layouts.layout import Part, is_of
 from tally.ballots.layouts.tally_blocks import MOST_PILES, is_sum, too_many_piles
 from tally.ballots.layouts.tally_sheet import without_sums
-from tally.ballots.loose_figures import loose_figures
-from tally.ballots.notes_in_names import note_in_name, withdrawn_in_list
+from tally.ballots.notes.in_names import note_in_name, withdrawn_in_list
+from tally.ballots.notes.own_words import headless, other_cover
+from tally.ballots.notes.registers import unread_register
+from tally.ballots.notes.said_mended import not_mended
+from tally.ballots.notes.spread_notes import spread_notes
+from tally.ballots.notes.stray_names import stray_names
+from tally.ballots.notes.unused_text import Unused, beside_rulings, whole_sheet
 from tally.ballots.other_sheets import (
     is_a_table,
     look_like_ballots,
@@ -32,17 +38,11 @@ from tally.ballots.other_sheets import (
     numbered_on,
     votes_beside_ballots,
 )
-from tally.ballots.own_words import headless, other_cover
-from tally.ballots.registers import unread_register
 from tally.ballots.remarks import Pile, notes_aside
-from tally.ballots.routine_words import own_names
 from tally.ballots.rulings import holds_rulings, looks_like_rulings
-from tally.ballots.said_mended import not_mended
 from tally.ballots.senders import Senders
-from tally.ballots.spread_notes import spread_notes
-from tally.ballots.stray_names import stray_names
-from tally.ballots.unread_words import OTHER_PAPERS, unread_words
-from tally.ballots.unused_text import Unused, beside_rulings, whole_sheet
+from tally.ballots.unfollowed.routine_words import own_names
+from tally.ballots.unfollowed.unread_words import OTHER_PAPERS, unread_words
 from tally.domain.ballot import Batch
 from tally.domain.count import AnyPile
 from tally.domain.election import Contest, Election, InputFile
@@ -210,7 +210,7 @@ def _aside(reading: Reading, election: Election) -> list[Problem]:
             else:
                 problems += more_void(grid, piles, election)
     for grid, contest in reading.across if reading.piles and not reading.refused else ():
-        from tally.ballots.hand_across import against_votes_across
+        from tally.ballots.by_hand.across import against_votes_across
 
         reading.problems += against_votes_across(grid, contest, reading.piles, election)
     if reading.counted:

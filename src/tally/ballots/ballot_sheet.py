@@ -9,37 +9,37 @@ from pathlib import Path
 import numpy as np
 
 from tally.ballots.bracketed import bracketed, perhaps_two
+from tally.ballots.by_hand.figures import may_sum_up
+from tally.ballots.by_hand.loose_figures import loose_figures
+from tally.ballots.by_hand.outcome import by_votes_alone
+from tally.ballots.by_hand.void import more_void, other_number
+from tally.ballots.by_hand.which_ballots import may_state
+from tally.ballots.by_hand.write_in_total import write_in_total
 from tally.ballots.form_answers import doubtful_answers
-from tally.ballots.hand_counts import may_state
-from tally.ballots.hand_figures import may_sum_up
-from tally.ballots.hand_outcome import by_votes_alone
 from tally.ballots.hand_spellings import ELECTED
-from tally.ballots.hand_void import more_void, other_number
 from tally.ballots.layouts.arranging import within
 from tally.ballots.layouts.layout import Part, Setting, is_of
 from tally.ballots.layouts.statistics import without_statistics
 from tally.ballots.layouts.tally_sheet import is_a_spare_page
-from tally.ballots.loose_figures import loose_figures
 from tally.ballots.made_up import made_up
 from tally.ballots.matrix import read_matrix
 from tally.ballots.misplaced_names import misplaced_names, two_names
-from tally.ballots.other_occasion import not_for_counting, of_guests
+from tally.ballots.notes.other_occasion import not_for_counting, of_guests
+from tally.ballots.notes.own_words import called_opposed, cut_off, more_in_all, other_figures, other_key
+from tally.ballots.notes.requalified import requalified
+from tally.ballots.notes.said_mended import not_mended
+from tally.ballots.notes.spread_notes import spread_notes
+from tally.ballots.notes.stray_names import stray_names
+from tally.ballots.notes.unused_text import Unused, beside_ballots, beside_figures
+from tally.ballots.notes.void_pile import called_void
 from tally.ballots.other_team import of_another_team, short_of_its_name
-from tally.ballots.own_words import called_opposed, cut_off, more_in_all, other_figures, other_key
 from tally.ballots.remarks import Pile, taken_back
-from tally.ballots.requalified import requalified
-from tally.ballots.routine_words import own_names
-from tally.ballots.said_mended import not_mended
 from tally.ballots.senders import Senders, senders_of
 from tally.ballots.set_apart import set_apart
-from tally.ballots.spread_notes import spread_notes
-from tally.ballots.stray_names import stray_names
-from tally.ballots.unread_words import unread_words
-from tally.ballots.unused_text import Unused, beside_ballots, beside_figures
-from tally.ballots.void_pile import called_void
+from tally.ballots.unfollowed.routine_words import own_names
+from tally.ballots.unfollowed.unread_words import unread_words
 from tally.ballots.which_layout import parts_of
 from tally.ballots.write_in_boxes import with_boxes
-from tally.ballots.write_in_total import write_in_total
 from tally.domain.ballot import Batch, Marks
 from tally.domain.count import AnyPile, Tallied
 from tally.domain.election import Contest, Election
@@ -176,9 +176,9 @@ def read_sheet(
         reading.problems += () if skip else called_opposed(grid, target.file.stem, piles)
         reading.problems += of_guests(grid, target.file.stem, reading.piles[before:])
         if tallied := [pile for pile in reading.piles[before:] if isinstance(pile, Tallied)]:
-            from tally.ballots.summary import with_its_teams
-            from tally.ballots.tally_doubts import tally_doubts
-            from tally.ballots.tally_margins import tally_margins
+            from tally.ballots.tally_checks.doubts import tally_doubts
+            from tally.ballots.tally_checks.margins import tally_margins
+            from tally.ballots.tally_checks.summary import with_its_teams
 
             reading.problems += tally_doubts(grid, tallied, target.file)
             reading.problems += tally_margins(grid, tallied, election.contests)
@@ -229,7 +229,7 @@ def read_part(part: Part, where: str, parts: int, election: Election, reading: R
         part.grid, part.contest, election.method, name, doubles=reading.entry, finished=election.finished
     )
     if read.batch is None:
-        from tally.ballots.hand_across import as_a_tally_sheet
+        from tally.ballots.by_hand.across import as_a_tally_sheet
 
         reading.problems += as_a_tally_sheet(part.grid, part.contest) or read.problems
         reading.refused.add(part.contest.id)

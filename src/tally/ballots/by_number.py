@@ -13,9 +13,9 @@ from tally.ballots.ballot_numbers import number_key
 from tally.ballots.headings import HEADER_WITHIN
 from tally.ballots.layouts.layout import kind_of
 from tally.ballots.remarks import Cell, Pile, is_settled, says_blank, says_faulty, says_void, void_already
-from tally.ballots.routine_words import is_routine
 from tally.ballots.set_apart import is_a_mark, is_plain
-from tally.ballots.unread_columns import for_other_ends
+from tally.ballots.unfollowed.routine_words import is_routine
+from tally.ballots.unfollowed.unread_columns import for_other_ends
 from tally.domain.legend import fold
 from tally.domain.regex import regex
 from tally.names.normalise import name_key

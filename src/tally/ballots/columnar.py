@@ -21,7 +21,7 @@ from tally.ballots.matrix import Sheet, read_matrix
 from tally.ballots.plain_columns import NO_ROWS, Rows, plain_columns, texts_of
 from tally.ballots.remarks import Pile, taken_back
 from tally.ballots.suspicion import each
-from tally.ballots.unread_words import unread_words
+from tally.ballots.unfollowed.unread_words import unread_words
 from tally.domain.ballot import Batch, Marks, WriteIn
 from tally.domain.election import Contest, Method
 from tally.domain.frozen import frozen

@@ -9,16 +9,16 @@ from contextlib import suppress
 import numpy as np
 
 from tally.ballots.ballot_file import accompanies
-from tally.ballots.cover_figures import against_cover
-from tally.ballots.hand_counts import may_state, other_result, other_statements
-from tally.ballots.hand_figures import noted_for_each
+from tally.ballots.by_hand.cover_figures import against_cover
+from tally.ballots.by_hand.figures import noted_for_each
+from tally.ballots.by_hand.which_ballots import may_state, other_result, other_statements
 from tally.ballots.headings import COVER
+from tally.ballots.notes.own_words import headless, other_cover
 from tally.ballots.other_sheets import like_ballots, parts_beside
-from tally.ballots.own_words import headless, other_cover
 from tally.ballots.remarks import Pile
-from tally.ballots.routine_words import is_routine, own_names
 from tally.ballots.rulings import looks_like_rulings
-from tally.ballots.unread_words import unread_words
+from tally.ballots.unfollowed.routine_words import is_routine, own_names
+from tally.ballots.unfollowed.unread_words import unread_words
 from tally.domain.ballot import Batch
 from tally.domain.count import AnyPile
 from tally.domain.election import Election

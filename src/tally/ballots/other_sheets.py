@@ -8,7 +8,7 @@ from dataclasses import replace
 
 from tally.ballots.ballot_columns import NUMBER_HEADING
 from tally.ballots.ballot_sheet import Reading, read_part, setting_of
-from tally.ballots.hand_across import votes_across
+from tally.ballots.by_hand.across import votes_across
 from tally.ballots.hand_spellings import stroke_by_stroke
 from tally.ballots.layouts.layout import Part
 from tally.ballots.layouts.tally_blocks import is_sum

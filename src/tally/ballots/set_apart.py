@@ -16,12 +16,12 @@ from tally.ballots.headings import BOOKKEEPING, HEADER_WITHIN, HINTS, NEVER_READ
 from tally.ballots.layouts.layout import Part
 from tally.ballots.layouts.tally_blocks import IN_STROKES, Block, blocks_of, is_label, is_sum
 from tally.ballots.layouts.tally_cells import as_read
-from tally.ballots.own_words import most_ballots
+from tally.ballots.notes.own_words import most_ballots
 from tally.ballots.remarks import Cell, Pile
-from tally.ballots.summary import team_columns
-from tally.ballots.team_figures import OF_A_TEAM
-from tally.ballots.unread_columns import for_other_ends
-from tally.ballots.unread_words import is_harmless
+from tally.ballots.tally_checks.summary import team_columns
+from tally.ballots.tally_checks.team_figures import OF_A_TEAM
+from tally.ballots.unfollowed.unread_columns import for_other_ends
+from tally.ballots.unfollowed.unread_words import is_harmless
 from tally.domain.election import Election
 from tally.domain.legend import WORDS, fold
 from tally.domain.regex import regex
@@ -106,7 +106,7 @@ def is_a_mark(text: str) -> bool:
 def _beside_figures(grid: Grid, *, whole: bool) -> dict[Cell, str]:
     """Return the unread cells of a tally sheet that give a candidate a figure which is none of those read; columns of
     teams or boxes must add up to the approvals. Full columns that mostly agree with the `whole` count are a recount
-    of it, and held against its result elsewhere (`hand_results`)."""
+    of it, and held against its result elsewhere (`by_hand.results`)."""
     blocks = blocks_of(grid)
     found: dict[Cell, str] = {}
     for block in blocks:

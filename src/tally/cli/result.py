@@ -13,7 +13,7 @@ from tally.domain.message import say
 from tally.domain.problem import Problem, Severity
 
 if TYPE_CHECKING:
-    from tally.ballots.unused_text import Unused
+    from tally.ballots.notes.unused_text import Unused
     from tally.counting.canvass import Canvass
 
 NEEDS_PEOPLE = 3
@@ -30,7 +30,7 @@ def leave(
 ) -> None:
     """Write and show a result; exit with 3 when people must act. `ballots` are the files counted, if they are here;
     `places` are the folders in which they were counted; the files `along` are written with the record."""
-    from tally.ballots.unused_text import beside_candidates
+    from tally.ballots.notes.unused_text import beside_candidates
     from tally.records.other_folders import other_folders
     from tally.records.publish import publish
     from tally.records.questions.look_first import look_first
@@ -71,7 +71,7 @@ def leave(
 
 def show_unused(console: Console, unused: Iterable[Unused]) -> None:
     """Put before the counters what else their files hold."""
-    from tally.ballots.unused_account import account
+    from tally.ballots.notes.unused_account import account
 
     for line in account(unused, whole=console.verbose):
         console.note(line)

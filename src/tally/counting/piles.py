@@ -14,10 +14,10 @@ from enum import Enum
 
 from tally.ballots.ballot_file import SCANNED_PAGES
 from tally.ballots.ballot_numbers import row_number
+from tally.ballots.notes.unused_text import Unused
 from tally.ballots.paths import find_ballot_files
 from tally.ballots.rulings import Rulings, left_in_folder, read_rulings
 from tally.ballots.senders import sent_twice
-from tally.ballots.unused_text import Unused
 from tally.counting.canvass import Pile
 from tally.counting.cutting import Piece, cut
 from tally.counting.duplicates import cells_named_twice

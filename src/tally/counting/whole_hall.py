@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from itertools import chain, islice
 
-from tally.ballots.cover_figures import against_all
-from tally.ballots.hand_results import against_the_whole
-from tally.ballots.hand_totals import of_no_ballots
+from tally.ballots.by_hand.cover_figures import against_all
+from tally.ballots.by_hand.results import against_the_whole
+from tally.ballots.by_hand.totals import of_no_ballots
 from tally.counting.pieces import PieceCount, PileCount
 from tally.domain.count import Tallied
 from tally.domain.election import Election

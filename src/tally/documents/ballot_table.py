@@ -17,11 +17,11 @@ import numpy as np
 
 from tally.ballots.ballot_columns import NUMBER_HEADING
 from tally.ballots.ballot_file import read_ballot_file
-from tally.ballots.hand_results import is_read
+from tally.ballots.by_hand.results import is_read
 from tally.ballots.headings import read_headings
+from tally.ballots.notes.unused_text import Unused
 from tally.ballots.paths import still_open
 from tally.ballots.rulings import left_behind
-from tally.ballots.unused_text import Unused
 from tally.ballots.versions import other_versions
 from tally.documents.ballot_workbook import refuse_unfit, write_workbook
 from tally.domain.ballot import Batch

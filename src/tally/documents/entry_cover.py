@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
 from tally.ballots.headings import COVER
-from tally.ballots.routine_words import HELP, VERDICTS
+from tally.ballots.unfollowed.routine_words import HELP, VERDICTS
 from tally.documents.printed_sheets import print_on_a4
 from tally.documents.workbooks import keep_text
 from tally.domain.election import Contest, Election

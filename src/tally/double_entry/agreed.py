@@ -7,9 +7,9 @@ from dataclasses import replace
 
 from tally.ballots.ballot_file import AGREEMENT, AGREEMENT_HEADINGS
 from tally.ballots.headings import folded
+from tally.ballots.notes.unused_text import Unused
 from tally.ballots.paths import find_ballot_files
 from tally.ballots.rulings import left_behind
-from tally.ballots.unused_text import Unused
 from tally.counting.kernel import count
 from tally.counting.piles import Counted
 from tally.domain.count import AnyPile, Tallied

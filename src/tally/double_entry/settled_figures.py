@@ -9,7 +9,7 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from tally.ballots.ballot_file import read_ballot_file
-from tally.ballots.hand_counts import other_result
+from tally.ballots.by_hand.which_ballots import other_result
 from tally.domain.election import Election
 from tally.domain.problem import Problem
 from tally.double_entry.entry import Entry

@@ -19,8 +19,8 @@ from tally.ballots.layouts.layout import Setting
 from tally.ballots.layouts.tally_sheet import tally_sheet
 from tally.ballots.matrix import read_matrix
 from tally.ballots.remarks import says_blank
-from tally.ballots.routine_words import own_names
 from tally.ballots.rulings import read_rulings
+from tally.ballots.unfollowed.routine_words import own_names
 from tally.counting.positions import of_ballots, of_figures
 from tally.domain.count import Tallied
 from tally.domain.election import Contest, Election, InputFile

@@ -11,9 +11,9 @@ from contextlib import suppress
 from pathlib import Path
 
 from tally.ballots.ballot_file import read_ballot_file
-from tally.ballots.hand_counts import may_state, other_statements
+from tally.ballots.by_hand.which_ballots import may_state, other_statements
+from tally.ballots.notes.spread_notes import lists_void
 from tally.ballots.remarks import speaks_of_ballots
-from tally.ballots.spread_notes import lists_void
 from tally.domain.count import AnyPile
 from tally.domain.election import Election
 from tally.domain.kinds import Stage

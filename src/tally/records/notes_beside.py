@@ -11,13 +11,13 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
-from tally.ballots.hand_figures import VOTES, is_other_list, noted_for_each
-from tally.ballots.hand_results import REMEDY
+from tally.ballots.by_hand.figures import VOTES, is_other_list, noted_for_each
+from tally.ballots.by_hand.results import REMEDY
 from tally.ballots.layouts.layout import kind_of
 from tally.ballots.other_team import teams_named
-from tally.ballots.pointed_notes import of_a_ballot
 from tally.ballots.remarks import speaks_of_ballots
 from tally.ballots.rulings import looks_like_rulings
+from tally.ballots.unfollowed.pointed_notes import of_a_ballot
 from tally.domain.election import Contest
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, warning

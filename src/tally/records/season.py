@@ -16,9 +16,9 @@ from pathlib import Path
 from platform import node
 from typing import Any
 
+from tally.ballots.notes.unused_text import Unused
 from tally.ballots.paths import SUFFIXES, open_elsewhere
 from tally.ballots.rulings import left_in_folder, read_rulings
-from tally.ballots.unused_text import Unused
 from tally.counting.canvass import FOR_PEOPLE
 from tally.counting.engine import Engine, Load, here, run
 from tally.domain.election import Election

@@ -8,7 +8,7 @@ from contextlib import suppress
 from functools import cache
 from typing import Any
 
-from tally.ballots.other_occasion import in_other_folders
+from tally.ballots.notes.other_occasion import in_other_folders
 from tally.ballots.other_team import teams_named
 from tally.counting.canvass import Canvass, Pile
 from tally.counting.missing import seemingly_missing

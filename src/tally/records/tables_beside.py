@@ -10,19 +10,19 @@ from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import replace
 from pathlib import PurePath
 
+from tally.ballots.by_hand.figures import is_other_list
+from tally.ballots.by_hand.handed_out import handed_out
+from tally.ballots.by_hand.which_ballots import may_state, other_statements
 from tally.ballots.by_number import beside_numbers
-from tally.ballots.hand_counts import may_state, other_statements
-from tally.ballots.hand_figures import is_other_list
-from tally.ballots.handed_out import handed_out
 from tally.ballots.headings import HEADER_WITHIN
 from tally.ballots.layouts.layout import kind_of
-from tally.ballots.own_words import headless
-from tally.ballots.pointed_notes import of_a_ballot
-from tally.ballots.registers import unread_register
+from tally.ballots.notes.own_words import headless
+from tally.ballots.notes.registers import unread_register
+from tally.ballots.notes.spread_notes import spread_notes
+from tally.ballots.notes.stray_names import announces, stray_names
 from tally.ballots.remarks import Pile, notes_aside
-from tally.ballots.spread_notes import spread_notes
-from tally.ballots.stray_names import announces, stray_names
-from tally.ballots.unread_words import OTHER_PAPERS, of_votes
+from tally.ballots.unfollowed.pointed_notes import of_a_ballot
+from tally.ballots.unfollowed.unread_words import OTHER_PAPERS, of_votes
 from tally.domain.ballot import Batch
 from tally.domain.count import AnyPile
 from tally.domain.election import Election

@@ -14,10 +14,10 @@ from math import inf
 from operator import attrgetter
 from pathlib import Path
 
-from tally.ballots.hand_counts import other_result
-from tally.ballots.hand_figures import noted_for_each
+from tally.ballots.by_hand.figures import noted_for_each
+from tally.ballots.by_hand.other_present import COUNT_HEADS
+from tally.ballots.by_hand.which_ballots import other_result
 from tally.ballots.headings import COVER, HEADER_WITHIN
-from tally.ballots.other_present import COUNT_HEADS
 from tally.ballots.other_team import teams_named
 from tally.ballots.paths import SUFFIXES
 from tally.ballots.rulings import SHEETS, holds_rulings, is_a_blank_form, read_rulings

@@ -37,7 +37,7 @@ from tally.ballots.layouts.listed_names import parted
 from tally.ballots.layouts.names import Lists, headings_of_names, no_approvals, spread
 from tally.ballots.next_table import other_headings
 from tally.ballots.suspicion import suspicious
-from tally.ballots.unread_columns import unread_questions, unused_columns
+from tally.ballots.unfollowed.unread_columns import unread_questions, unused_columns
 from tally.domain.election import Contest
 from tally.domain.frozen import frozen
 from tally.domain.legend import Legend, Mark, fold, read_mark

@@ -22,7 +22,7 @@ from tally.ballots.layouts.layout import (
     named_contest,
 )
 from tally.ballots.suspicion import each, suspicious
-from tally.ballots.unread_columns import unused_columns
+from tally.ballots.unfollowed.unread_columns import unused_columns
 from tally.domain.election import Contest, Method
 from tally.domain.legend import Mark, read_mark
 from tally.domain.message import say

@@ -28,7 +28,7 @@ from tally.ballots.layouts.layout import (
 from tally.ballots.layouts.three_columns import ANSWERS
 from tally.ballots.matrix import is_mark
 from tally.ballots.suspicion import each, suspicious
-from tally.ballots.unread_words import not_followed
+from tally.ballots.unfollowed.unread_words import not_followed
 from tally.domain.election import Contest, Method
 from tally.domain.legend import read_mark
 from tally.domain.message import say

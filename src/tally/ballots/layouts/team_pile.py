@@ -14,8 +14,8 @@ from tally.ballots.layouts.tally_blocks import FIGURES, NUMBERS, WRITE_INS, Bloc
 from tally.ballots.layouts.tally_cells import figures_of, labelled, says_a_number
 from tally.ballots.layouts.tally_identities import adds_up, identities
 from tally.ballots.remarks import NOTHING
-from tally.ballots.routine_words import is_routine
 from tally.ballots.suspicion import suspicious
+from tally.ballots.unfollowed.routine_words import is_routine
 from tally.domain.ballot import VoidReason
 from tally.domain.count import CandidateCount, Count, Tallied
 from tally.domain.election import Contest

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterator
 
-from tally.ballots.hand_void import MORE_THAN_ISSUED
+from tally.ballots.by_hand.void import MORE_THAN_ISSUED
 from tally.counting.canvass import Canvass, ContestResult, Pile
 from tally.counting.missing import numbers_left_out
 from tally.domain.count import ahead

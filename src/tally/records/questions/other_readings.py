@@ -10,7 +10,7 @@ from operator import ne
 from pathlib import Path
 from typing import Any
 
-from tally.ballots.other_present import COUNT_HEADS, more_present
+from tally.ballots.by_hand.other_present import COUNT_HEADS, more_present
 from tally.counting.canvass import Canvass, ContestResult
 from tally.counting.positions import sorted_by_a_program
 from tally.domain.election import Election

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterator, Sequence
 
+from tally.ballots.by_hand.figures import VOTES
 from tally.ballots.foot import is_called_total
-from tally.ballots.hand_figures import VOTES
 from tally.ballots.headings import WRITE_IN, folded
 from tally.ballots.remarks import Pile
 from tally.domain.ballot import Choice

@@ -8,7 +8,7 @@ from collections.abc import Iterator, Sequence
 import numpy as np
 
 from tally.ballots.remarks import says_faulty
-from tally.ballots.unread_words import of_votes
+from tally.ballots.unfollowed.unread_words import of_votes
 from tally.domain.election import Contest
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning

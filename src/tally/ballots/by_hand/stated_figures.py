@@ -13,14 +13,14 @@ from itertools import islice, takewhile
 
 import numpy as np
 
-from tally.ballots.hand_figures import title_of
-from tally.ballots.hand_results import REMEDY, all_approvals, is_read, surely_void
-from tally.ballots.hand_void import MORE_THAN_ISSUED, RECOUNT, perhaps_void
+from tally.ballots.by_hand.figures import title_of
+from tally.ballots.by_hand.other_present import COUNT_HEADS, other_present
+from tally.ballots.by_hand.results import REMEDY, all_approvals, is_read, surely_void
+from tally.ballots.by_hand.void import MORE_THAN_ISSUED, RECOUNT, perhaps_void
 from tally.ballots.headings import HEADER_WITHIN
 from tally.ballots.layouts.layout import kind_of
-from tally.ballots.other_occasion import of_another_congress
-from tally.ballots.other_present import COUNT_HEADS, other_present
-from tally.ballots.own_words import most_ballots
+from tally.ballots.notes.other_occasion import of_another_congress
+from tally.ballots.notes.own_words import most_ballots
 from tally.ballots.remarks import Pile
 from tally.domain.count import AnyPile, Tallied
 from tally.domain.election import Contest, Election

@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterator, Sequence
 from pathlib import Path
 
-from tally.ballots.summary import cells_by_place
+from tally.ballots.tally_checks.summary import cells_by_place
 from tally.ballots.worked_out import Cell, figures_worked_out
 from tally.domain.count import Tallied
 from tally.domain.message import say

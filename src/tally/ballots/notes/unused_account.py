@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 
-from tally.ballots.unused_text import Unused
+from tally.ballots.notes.unused_text import Unused
 from tally.domain.message import Message, say
 from tally.domain.regex import regex
 

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from tally.ballots.hand_figures import WITHHELD
-from tally.ballots.hand_results import all_approvals
+from tally.ballots.by_hand.figures import WITHHELD
+from tally.ballots.by_hand.results import all_approvals
 from tally.ballots.layouts.layout import WITHIN, keys_of, kind_of
 from tally.ballots.layouts.tally_blocks import is_label
-from tally.ballots.own_words import most_ballots
+from tally.ballots.notes.own_words import most_ballots
 from tally.domain.count import AnyPile
 from tally.domain.election import Contest, Election
 from tally.domain.message import say

@@ -8,7 +8,7 @@ from __future__ import annotations
 import re
 from collections.abc import Sequence
 
-from tally.ballots.hand_figures import RANKS, Noted
+from tally.ballots.by_hand.figures import RANKS, Noted
 from tally.ballots.hand_spellings import ELECTED, UNSAID
 from tally.domain.count import ahead
 from tally.domain.election import Contest, Election

@@ -7,9 +7,9 @@ from itertools import chain, islice, product
 
 import numpy as np
 
-from tally.ballots.hand_anywhere import by_numbers_alone, by_their_rows, of_those_written_in
-from tally.ballots.hand_figures import Noted, may_be_votes, teams_together, title_of
-from tally.ballots.hand_results import (
+from tally.ballots.by_hand.anywhere import by_numbers_alone, by_their_rows, of_those_written_in
+from tally.ballots.by_hand.figures import Noted, may_be_votes, teams_together, title_of
+from tally.ballots.by_hand.results import (
     Team,
     against_a_team,
     against_the_whole,
@@ -20,10 +20,10 @@ from tally.ballots.hand_results import (
     passing,
     teams_among,
 )
+from tally.ballots.notes.own_words import most_ballots
+from tally.ballots.notes.stray_names import keys_written, stray_names
 from tally.ballots.other_team import not_added, teams_named
-from tally.ballots.own_words import most_ballots
-from tally.ballots.routine_words import HELP
-from tally.ballots.stray_names import keys_written, stray_names
+from tally.ballots.unfollowed.routine_words import HELP
 from tally.domain.ballot import Batch
 from tally.domain.count import AnyPile
 from tally.domain.election import Contest, Election
@@ -101,7 +101,7 @@ def other_statements(
     places = [f"{one.place} › " for one in told if one.code in ("T857", "T878")]
     for grid in grids if piles else ():
         if may_state(grid) and not any(place.startswith(f"{grid.place()} › ") for place in places):
-            from tally.ballots.stated_figures import against_stated
+            from tally.ballots.by_hand.stated_figures import against_stated
 
             yield from against_stated(grid, piles, election)
 

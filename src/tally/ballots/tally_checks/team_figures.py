@@ -10,7 +10,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from itertools import chain, combinations, islice, product
 
 from tally.ballots.other_team import team_called, teams_named
-from tally.ballots.summary import Summary
+from tally.ballots.tally_checks.summary import Summary
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex

@@ -8,10 +8,10 @@ from pathlib import PurePath
 
 import numpy as np
 
-from tally.ballots.hand_results import REMEDY, is_read, surely_void
-from tally.ballots.own_words import IN_ALL, most_ballots
-from tally.ballots.pointed_notes import texts_around
+from tally.ballots.by_hand.results import REMEDY, is_read, surely_void
+from tally.ballots.notes.own_words import IN_ALL, most_ballots
 from tally.ballots.remarks import Flags, Pile
+from tally.ballots.unfollowed.pointed_notes import texts_around
 from tally.domain.election import Election
 from tally.domain.legend import Mark, fold
 from tally.domain.message import say

@@ -12,11 +12,11 @@ from functools import cache
 from itertools import pairwise
 from pathlib import PurePath
 
-from tally.ballots.hand_results import REMEDY, is_read
-from tally.ballots.hand_void import MORE_THAN_ISSUED, perhaps_void
-from tally.ballots.own_words import LOOK_FOR_MORE, most_ballots
-from tally.ballots.pointed_notes import rows_around
+from tally.ballots.by_hand.results import REMEDY, is_read
+from tally.ballots.by_hand.void import MORE_THAN_ISSUED, perhaps_void
+from tally.ballots.notes.own_words import LOOK_FOR_MORE, most_ballots
 from tally.ballots.remarks import Pile
+from tally.ballots.unfollowed.pointed_notes import rows_around
 from tally.domain.election import Election
 from tally.domain.legend import Mark
 from tally.domain.message import Message, say

@@ -20,9 +20,9 @@ from tally.ballots.headings import HINTS, NEVER_READ, folded, is_write_in
 from tally.ballots.layouts.layout import kind_of
 from tally.ballots.layouts.tally_blocks import blocks_of, is_label
 from tally.ballots.remarks import BLANK_BALLOT, Pile
-from tally.ballots.routine_words import HELP, ON_THE_FORM, VERDICTS, own_names
 from tally.ballots.rulings import COLUMNS, PICTURE
 from tally.ballots.senders import TOOK
+from tally.ballots.unfollowed.routine_words import HELP, ON_THE_FORM, VERDICTS, own_names
 from tally.domain.election import Election
 from tally.domain.frozen import frozen
 from tally.domain.problem import Problems

@@ -16,7 +16,7 @@ from operator import eq
 
 import numpy as np
 
-from tally.ballots.hand_figures import (
+from tally.ballots.by_hand.figures import (
     RANKS,
     VOTES,
     WITHHELD,
@@ -26,11 +26,11 @@ from tally.ballots.hand_figures import (
     teams_together,
     title_of,
 )
-from tally.ballots.hand_outcome import other_outcome
+from tally.ballots.by_hand.outcome import other_outcome
 from tally.ballots.hand_spellings import ELECTED, LOST, UNSAID
 from tally.ballots.layouts.layout import kind_of
+from tally.ballots.notes.own_words import most_ballots
 from tally.ballots.other_team import are_other_teams, teams_named
-from tally.ballots.own_words import most_ballots
 from tally.ballots.remarks import Flags, Pile
 from tally.ballots.team_column import by_team
 from tally.domain.ballot import Batch

@@ -10,8 +10,8 @@ from collections.abc import Iterator, Sequence
 
 from tally.ballots.ballot_columns import ballot_column
 from tally.ballots.headings import folded
-from tally.ballots.pointed_notes import rows_around
 from tally.ballots.remarks import Pile, is_settled, void_already
+from tally.ballots.unfollowed.pointed_notes import rows_around
 from tally.domain.election import Contest
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning

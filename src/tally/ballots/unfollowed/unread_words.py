@@ -18,9 +18,6 @@ from tally.ballots.ballot_numbers import number_key
 from tally.ballots.equal_ballots import several_in_remark
 from tally.ballots.form_headings import noted_columns
 from tally.ballots.headings import BOOKKEEPING, HEADER_WITHIN, folded, is_write_in
-from tally.ballots.noted_marks import other_marks
-from tally.ballots.noted_numbers import of_spare_ballots, other_numbers
-from tally.ballots.pointed_notes import points, texts_around
 from tally.ballots.remarks import (
     BLANK_BALLOT,
     Cell,
@@ -31,7 +28,10 @@ from tally.ballots.remarks import (
     says_void,
     void_already,
 )
-from tally.ballots.routine_words import is_routine, objects
+from tally.ballots.unfollowed.noted_marks import other_marks
+from tally.ballots.unfollowed.noted_numbers import of_spare_ballots, other_numbers
+from tally.ballots.unfollowed.pointed_notes import points, texts_around
+from tally.ballots.unfollowed.routine_words import is_routine, objects
 from tally.domain.ballot import VOID_REASONS, Choice, VoidReason
 from tally.domain.election import Contest
 from tally.domain.legend import Mark, fold

@@ -8,16 +8,16 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 
-from tally.ballots.check_figures import out_of_step
-from tally.ballots.hand_results import REMEDY
+from tally.ballots.by_hand.results import REMEDY
 from tally.ballots.hand_spellings import in_figures
 from tally.ballots.headings import folded
 from tally.ballots.layouts.tally_blocks import COUNTED_AGAIN, FIGURES, IN_STROKES
 from tally.ballots.layouts.tally_cells import figure_in
-from tally.ballots.routine_words import is_routine
-from tally.ballots.summary import Cell, cells_by_place, summary_of
-from tally.ballots.team_figures import team_figures
-from tally.ballots.unread_words import is_harmless
+from tally.ballots.tally_checks.check_figures import out_of_step
+from tally.ballots.tally_checks.summary import Cell, cells_by_place, summary_of
+from tally.ballots.tally_checks.team_figures import team_figures
+from tally.ballots.unfollowed.routine_words import is_routine
+from tally.ballots.unfollowed.unread_words import is_harmless
 from tally.domain.count import Tallied
 from tally.domain.election import Contest
 from tally.domain.message import say

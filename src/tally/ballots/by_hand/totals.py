@@ -12,9 +12,9 @@ from itertools import accumulate
 import numpy as np
 import numpy.typing as npt
 
+from tally.ballots.by_hand.figures import VOTES, WITHHELD, Noted, is_other_list
+from tally.ballots.by_hand.results import all_approvals, by_contest, is_read, of_a_third_team, passing, teams_among
 from tally.ballots.foot import is_called_total
-from tally.ballots.hand_figures import VOTES, WITHHELD, Noted, is_other_list
-from tally.ballots.hand_results import all_approvals, by_contest, is_read, of_a_third_team, passing, teams_among
 from tally.ballots.other_team import not_added, not_counted, teams_named
 from tally.ballots.remarks import Pile
 from tally.domain.ballot import Batch

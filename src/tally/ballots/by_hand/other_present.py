@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from tally.ballots.hand_results import passing
+from tally.ballots.by_hand.results import passing
 from tally.domain.election import Contest, Election
 from tally.domain.message import Message, say
 

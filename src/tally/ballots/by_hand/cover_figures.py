@@ -9,10 +9,10 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import islice
 
-from tally.ballots.hand_results import REMEDY, all_approvals, surely_void
-from tally.ballots.hand_void import MORE_THAN_ISSUED, RECOUNT, is_a_slip, void_or_in_doubt
-from tally.ballots.other_present import COUNT_HEADS, other_present
-from tally.ballots.own_words import most_ballots, on_cover
+from tally.ballots.by_hand.other_present import COUNT_HEADS, other_present
+from tally.ballots.by_hand.results import REMEDY, all_approvals, surely_void
+from tally.ballots.by_hand.void import MORE_THAN_ISSUED, RECOUNT, is_a_slip, void_or_in_doubt
+from tally.ballots.notes.own_words import most_ballots, on_cover
 from tally.ballots.remarks import Pile
 from tally.domain.count import AnyPile, Tallied
 from tally.domain.election import Contest, Election

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
 
-from tally.ballots.hand_figures import is_other_list
-from tally.ballots.hand_results import teams_among
-from tally.ballots.hand_void import RECOUNT, is_a_slip
+from tally.ballots.by_hand.figures import is_other_list
+from tally.ballots.by_hand.results import teams_among
+from tally.ballots.by_hand.void import RECOUNT, is_a_slip
 from tally.ballots.headings import HEADER_WITHIN
+from tally.ballots.notes.own_words import LOOK_FOR_MORE, most_ballots
 from tally.ballots.other_team import ANOTHER_BOX, teams_named
-from tally.ballots.own_words import LOOK_FOR_MORE, most_ballots
 from tally.domain.count import AnyPile
 from tally.domain.election import Election
 from tally.domain.message import say

@@ -11,8 +11,8 @@ from collections.abc import Iterator, Sequence
 
 import numpy as np
 
-from tally.ballots.hand_figures import is_other_list
-from tally.ballots.hand_results import REMEDY, all_approvals, passing, votes_against
+from tally.ballots.by_hand.figures import is_other_list
+from tally.ballots.by_hand.results import REMEDY, all_approvals, passing, votes_against
 from tally.domain.ballot import Batch
 from tally.domain.count import AnyPile
 from tally.domain.election import Contest, Election

@@ -62,5 +62,10 @@ def test_tally_count(benchmark: Any, congress: Path, tmp_path: Path) -> None:
 
 
 @pytest.mark.benchmark(group="200 ballots × 2 contests, whole process", min_rounds=7)
+def test_only_loading_the_libraries(benchmark: Any) -> None:
+    benchmark(run, sys.executable, "-c", "import hashlib, json, tomllib, zipfile, numpy, python_calamine, typer")
+
+
+@pytest.mark.benchmark(group="200 ballots × 2 contests, whole process", min_rounds=7)
 def test_plain_pandas_openpyxl_script_of_one_contest_peer(benchmark: Any, congress: Path) -> None:
     benchmark(run, sys.executable, SCRIPT, congress / "ballots.xlsx", "党委委员", 7, 200)

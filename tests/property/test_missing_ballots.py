@@ -22,8 +22,8 @@ from tally.domain.election import Election
 from tally.domain.problem import Problems
 from tally.folder.election import read_election
 from tally.records.count_election import count_election
-from tally.records.merge import merge
-from tally.records.partial import make_partial, read_partial
+from tally.records.places.merge import merge
+from tally.records.places.partial import make_partial, read_partial
 
 HEADER = ("票号", *NAMES)
 BALLOTS = st.lists(st.text("○×", min_size=4, max_size=4), min_size=2, max_size=24)

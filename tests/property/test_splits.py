@@ -29,8 +29,8 @@ from tally.domain.check_code import canonical
 from tally.domain.election import Election
 from tally.folder.election import read_election
 from tally.records.count_election import count_election
-from tally.records.merge import merge
-from tally.records.partial import make_partial, read_partial
+from tally.records.places.merge import merge
+from tally.records.places.partial import make_partial, read_partial
 from tally.sheets import parquet as column_files
 
 pytestmark = pytest.mark.long

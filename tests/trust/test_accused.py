@@ -20,8 +20,8 @@ from ruling import ruling
 from running import tally
 from tally.records import journal
 from tally.records.after_the_count import corrected_elsewhere
-from tally.records.audit import TITLE
 from tally.records.corrections import corrections
+from tally.records.sampling.audit import TITLE
 from tally.records.store import read_record
 from trust.test_answers import ANNOUNCEMENT, announce, said
 from trust.test_corrections import TEN, B, numbered

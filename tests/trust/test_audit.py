@@ -20,8 +20,8 @@ from running import tally
 from tally.counting.decide import decide
 from tally.domain.outcome import Ranked
 from tally.records.plausibility import CHANCE_SQUARED, Limits, is_beyond_chance, tail
-from tally.records.risk_limit import GAMMA, Errors, draw, draws_needed, gathered, overstatement, risk
-from tally.records.vote_margin import Assertion, assertions, reaches
+from tally.records.sampling.risk_limit import GAMMA, Errors, draw, draws_needed, gathered, overstatement, risk
+from tally.records.sampling.vote_margin import Assertion, assertions, reaches
 
 
 def a_contest_record(approvals: list[int], seats: int, need: int) -> dict[str, Any]:

@@ -10,9 +10,9 @@ import pytest
 
 from building import canvassed
 from tally.domain.legend import Mark
-from tally.records.audit import ballots_of, overstatements, plans
 from tally.records.record import make_record
-from tally.records.vote_margin import reaches
+from tally.records.sampling.audit import ballots_of, overstatements, plans
+from tally.records.sampling.vote_margin import reaches
 from trust.random_elections import a_pile, an_election_and_its_ballots
 
 pytestmark = pytest.mark.long

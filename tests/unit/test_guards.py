@@ -31,13 +31,13 @@ from tally.folder.election import read_election
 from tally.records.count_election import count_election
 from tally.records.differences import differences
 from tally.records.doctor import checks
-from tally.records.partial import read_partial
+from tally.records.places.partial import read_partial
 from tally.records.plausibility import MOST_EXACT, is_beyond_chance
 from tally.records.publish import publish
 from tally.records.purge import purge
+from tally.records.sampling.vote_margin import assertions, reaches
 from tally.records.store import parse_record, read_record
 from tally.records.understood import at_hand
-from tally.records.vote_margin import assertions, reaches
 
 
 def test_i7_a_pile_is_counted_with_its_own_contest_and_counts_of_others_do_not_add() -> None:

@@ -22,7 +22,7 @@ from tally.domain.outcome import Status
 from tally.domain.previous import EarlierVote, Previous
 from tally.domain.problem import Problems
 from tally.domain.ruling import ReadAs, Ruling
-from tally.records.next_election import next_elections
+from tally.records.following.next_election import next_elections
 from tally.rules.succession import following_stage
 
 CHARTS = Path(__file__).parents[2] / "docs" / "state-charts.md"

@@ -18,8 +18,8 @@ from tally.domain.message import Message, say
 if TYPE_CHECKING:
     from fractions import Fraction
 
-    from tally.records.audit import Finding, Plan
-    from tally.records.vote_margin import Reach
+    from tally.records.sampling.audit import Finding, Plan
+    from tally.records.sampling.vote_margin import Reach
 
 Risk = Annotated[str, typer.Option("--risk", help="结果有错而抽样没有发现的概率，至多这么多", metavar="5%")]
 Share = Annotated[str, typer.Option("--share", help="无效票、空白票占到多少就提示", metavar="3%")]
@@ -68,9 +68,9 @@ def command(
     from tally.domain.problem import error, refuse
     from tally.records.after_the_count import replaced_since
     from tally.records.as_recorded import as_recorded
-    from tally.records.audit import compare, plans
     from tally.records.late_inputs import came_since
     from tally.records.later_votes import read_handed_on
+    from tally.records.sampling.audit import compare, plans
     from tally.records.store import read_record
     from tally.records.verify import election_of
     from tally.records.waiting import read_again

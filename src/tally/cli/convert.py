@@ -37,7 +37,7 @@ def command(
     from tally.folder.location import find_election
     from tally.records import compared_files
     from tally.records.atomic import replaced_atomically
-    from tally.records.superseded import note_made
+    from tally.records.beside.superseded import note_made
     from tally.sheets.parquet import COLUMNAR, ColumnFile
     from tally.sheets.paths import SheetPath
 

@@ -198,7 +198,7 @@ def count_place(
     from tally.domain.check_code import canonical
     from tally.records.atomic import write_atomically
     from tally.records.count_election import nothing_given, read_entered
-    from tally.records.partial import OF_THE_PLACE, SUFFIX, called_alike, make_partial
+    from tally.records.places.partial import OF_THE_PLACE, SUFFIX, called_alike, make_partial
     from tally.records.second_thoughts import not_counted
 
     if election.places and place not in election.places:
@@ -233,8 +233,8 @@ def count_place(
 
 def _in_place_of(partial: Mapping[str, Any], path: Path) -> tuple[Mapping[str, Any], list[Problem]]:
     """Return a place's count as it takes the place of an earlier one, whose code people may have noted (T691)."""
-    from tally.records.partial import read_partial
-    from tally.records.place_codes import in_place_of
+    from tally.records.places.partial import read_partial
+    from tally.records.places.place_codes import in_place_of
 
     with suppress(OSError, ValueError, LookupError, TypeError, RecursionError):
         earlier = json.loads(path.read_bytes())

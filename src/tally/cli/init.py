@@ -71,7 +71,7 @@ def command(
     from tally.cli.ballots_alone import Line, ballots_alone
     from tally.desk.starter import write_starter
     from tally.documents.scaffold import BODIES, scaffold, write_scaffold
-    from tally.records.superseded import note_made
+    from tally.records.beside.superseded import note_made
 
     check_legend(legend)
     directory, given = Path(folder), None if seats is None else seats_of(seats)
@@ -97,7 +97,7 @@ def command(
         console.note(say("录入表已复制为 {files}：从现在起只算这里的，要改就改这里的，改原来的文件不算", files=files))
     console.tell(unread_rulings(Path(), copies) if copies else ())
     if copies:
-        from tally.records.notes_beside import hand_counts_left_behind, notes_left_behind, teams_left_behind
+        from tally.records.beside.notes import hand_counts_left_behind, notes_left_behind, teams_left_behind
 
         originals = [file for file in copies.values() if isinstance(file, Path)]
         teams = [*teams_left_behind(originals)]

@@ -37,10 +37,10 @@ def command(
     """
     from tally.folder.election import read_election
     from tally.folder.location import find_election
-    from tally.records.merge import merge, places_called_alike
     from tally.records.outdated import check_code_of, left_out, outdated
-    from tally.records.partial import Partial, read_partial
-    from tally.records.place_codes import copies
+    from tally.records.places.merge import merge, places_called_alike
+    from tally.records.places.partial import Partial, read_partial
+    from tally.records.places.place_codes import copies
     from tally.records.understood import at_hand
 
     read = with_collected(console, read_election(find_election(election, partials[0], here_first=True)), collected)

@@ -13,7 +13,7 @@ from tally.cli.find_record import RecordPath
 from tally.domain.message import Message, say
 
 if TYPE_CHECKING:
-    from tally.records.next_election import NextElection
+    from tally.records.following.next_election import NextElection
 
 Out = Annotated[
     str | None,

@@ -65,7 +65,7 @@ def command(
     from tally.folder.election import read_election
     from tally.folder.location import find_election
     from tally.records import compared_files, journal
-    from tally.records.superseded import note_made
+    from tally.records.beside.superseded import note_made
 
     read = with_collected(console, read_election(find_election(election, a)), collected)
     refuse(open_elsewhere(read, (a, b, apply)) if apply else ())

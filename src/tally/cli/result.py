@@ -31,7 +31,7 @@ def leave(
     """Write and show a result; exit with 3 when people must act. `ballots` are the files counted, if they are here;
     `places` are the folders in which they were counted; the files `along` are written with the record."""
     from tally.ballots.notes.unused_text import beside_candidates
-    from tally.records.other_folders import other_folders
+    from tally.records.beside.other_folders import other_folders
     from tally.records.publish import publish
     from tally.records.questions.look_first import look_first
     from tally.records.second_thoughts import second_thoughts

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from tally.documents.ballot_sheets import sheet_title
 from tally.documents.printed_sheets import rule
 from tally.documents.workbooks import workbook_bytes
-from tally.records.audit import Plan, sample_rows
+from tally.records.sampling.audit import Plan, sample_rows
 
 
 def sample_workbook(plans: Sequence[Plan], seed: str) -> bytes:

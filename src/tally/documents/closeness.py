@@ -7,8 +7,8 @@ from collections.abc import Iterator
 from tally.documents.sentences import Part
 from tally.domain.message import Message, say
 from tally.records.questions.split_votes import deciding_spellings
+from tally.records.sampling.vote_margin import places
 from tally.records.vote_chain import preliminary
-from tally.records.vote_margin import places
 
 
 def closeness(contest: Part, record: Part) -> tuple[Message, ...]:

@@ -19,7 +19,7 @@ from tally.domain.election import Election
 from tally.domain.legend import Mark
 from tally.domain.message import Message, say
 from tally.domain.outcome import Status
-from tally.records.vote_margin import Reach, reaches
+from tally.records.sampling.vote_margin import Reach, reaches
 
 MEANING = say(
     "改画是说同一张选票上的赞成改给别人，或改成不赞成。少1张赞成票，差距小1票；改给对手，一减一加，差距小2票，"

@@ -16,8 +16,8 @@ from tally.records import journal
 from tally.records.after_the_count import ballots_changed
 from tally.records.atomic import SEAL
 from tally.records.doctor import unchanged_problems, unsettled_problems
-from tally.records.first_plenary import plenary_held_back, unrelated_problem
-from tally.records.next_election import NextElection, next_elections
+from tally.records.following.first_plenary import plenary_held_back, unrelated_problem
+from tally.records.following.next_election import NextElection, next_elections
 from tally.records.store import read_record
 from tally.records.vote_chain import outdated_problems, seen_from
 

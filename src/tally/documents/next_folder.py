@@ -16,7 +16,7 @@ from tally.domain.message import Message, Translate, say
 from tally.domain.people import Candidate
 from tally.domain.previous import Previous
 from tally.folder.roster import ROSTER
-from tally.records.next_election import RERUN, NextElection
+from tally.records.following.next_election import RERUN, NextElection
 from tally.records.vote_chain import seen_from
 from tally.rules.succession import STAGES
 

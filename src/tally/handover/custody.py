@@ -16,16 +16,16 @@ from tally.domain.problem import Problem, Problems, info, warning
 from tally.domain.regex import regex
 from tally.double_entry.settlement import SHEET
 from tally.records import journal
+from tally.records.beside.other_results import Record, elects_others
+from tally.records.beside.unused_ballots import MOST_BYTES
 from tally.records.compared_files import FILE as COMPARED
 from tally.records.compared_files import files_of
 from tally.records.loose_texts import text_of
 from tally.records.lying_about import TEXTS
-from tally.records.other_results import Record, elects_others
-from tally.records.place_codes import place_codes
+from tally.records.places.place_codes import place_codes
 from tally.records.printed_values import replaced_codes
 from tally.records.seal import files_beside, made_files
 from tally.records.store import FILE, REPLACED, read_record
-from tally.records.unused_ballots import MOST_BYTES
 from tally.records.vote_chain import seen_from
 from tally.sheets.workbook import open_workbook
 

@@ -26,6 +26,7 @@ from tally.handover.uncompared import other_records, uncompared, words_in_the_in
 from tally.records import journal
 from tally.records.after_the_count import corrected_elsewhere, replaced_since
 from tally.records.atomic import SEAL
+from tally.records.beside.superseded import superseded
 from tally.records.later_votes import (
     built_on,
     followed,
@@ -36,7 +37,7 @@ from tally.records.later_votes import (
 )
 from tally.records.noted_count import told_otherwise
 from tally.records.paper_index import said_before
-from tally.records.partial import remark_of
+from tally.records.places.partial import remark_of
 from tally.records.printed_values import PrintedValue, of_record, replaced_codes, sealed_as_replaced
 from tally.records.publish import out_folder
 from tally.records.put_back import put_back
@@ -44,7 +45,6 @@ from tally.records.questions.other_readings import other_settings
 from tally.records.seal import SAMPLE, damaged_manifest, elections_below, files_beside
 from tally.records.still_to_type import still_to_type
 from tally.records.store import FILE, REPLACED, parse_record, read_record
-from tally.records.superseded import superseded
 from tally.records.unpacked import without_originals
 from tally.records.unsealed import passed_over
 from tally.records.verify import Verification, verify

@@ -11,14 +11,14 @@ from typing import Any
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, warning
 from tally.folder.election import FILE as ELECTION
+from tally.records.beside.later_work import later_work
+from tally.records.beside.notes import notes_beside
+from tally.records.beside.other_results import later_results
+from tally.records.beside.superseded import superseded
 from tally.records.journal import sha256
 from tally.records.late_inputs import UNNAMED, came_or_went
-from tally.records.later_work import later_work
-from tally.records.notes_beside import notes_beside
-from tally.records.other_results import later_results
 from tally.records.saved_again import changed_since
 from tally.records.store import REPLACED, parse_record
-from tally.records.superseded import superseded
 from tally.records.vote_chain import OUT, seen_from
 
 _TYPED = ("ballots", "second", "rulings", "candidates", "roster", "rules")

@@ -16,7 +16,7 @@ from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, Severity, error, place, warning
 from tally.records.lying_about import rooms
-from tally.records.partial import Partial, read_partial
+from tally.records.places.partial import Partial, read_partial
 from tally.sheets.parquet import sha256_of
 
 

@@ -21,7 +21,7 @@ from tally.domain.text_file import json_as_written, script_as_written
 from tally.records import journal, originals, paper_index
 from tally.records.atomic import SEAL
 from tally.records.ballot_changes import files_changed, files_saved
-from tally.records.place_codes import PlaceCode, place_codes
+from tally.records.places.place_codes import PlaceCode, place_codes
 from tally.records.publish import PROOF, RECOUNT
 from tally.records.same_result import counted_alike, same_figures
 from tally.records.saved_again import SEE_SIGNED, shown_digest

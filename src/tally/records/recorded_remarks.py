@@ -11,7 +11,7 @@ from typing import Any
 
 from tally.domain.outcome import Status
 from tally.folder.roster import ROSTER
-from tally.records.partial import OF_THE_PLACE
+from tally.records.places.partial import OF_THE_PLACE
 
 Record = Mapping[str, Any]
 

@@ -32,7 +32,7 @@ from tally.records import journal
 from tally.records.atomic import SEAL
 from tally.records.count_election import count_election
 from tally.records.make_up import NOBODY, MakeUp, make_up
-from tally.records.partial import remark_of
+from tally.records.places.partial import remark_of
 from tally.records.publish import is_published, publish
 from tally.records.questions.look_first import look_first
 from tally.records.seal_check import check_seal

@@ -17,17 +17,17 @@ from tally.counting.strangers import in_letters, nobodys, strangers, surnames_al
 from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, place, warning
+from tally.records.beside.notes import notes_beside
+from tally.records.beside.other_results import counted_for_another_end
+from tally.records.beside.saved_early import saved_early
+from tally.records.beside.superseded import superseded
+from tally.records.beside.unused_ballots import MOST_BALLOTS, MOST_BYTES, MOST_FILES, other_ballots, piles_of
 from tally.records.lying_about import unread_texts
-from tally.records.notes_beside import notes_beside
-from tally.records.other_results import counted_for_another_end
 from tally.records.paper_index import said_before
 from tally.records.questions.about_the_elected import about_the_elected
 from tally.records.questions.other_readings import other_settings
 from tally.records.said_when_made import said_when_made
-from tally.records.saved_early import saved_early
-from tally.records.superseded import superseded
 from tally.records.unfinished_settings import unfinished_settings, without_effect
-from tally.records.unused_ballots import MOST_BALLOTS, MOST_BYTES, MOST_FILES, other_ballots, piles_of
 from tally.records.vote_chain import OUT
 from tally.sheets.paths import SheetPath
 from tally.sheets.workbook import open_workbook
@@ -54,7 +54,7 @@ def second_thoughts(
         problems += unfinished_settings(election, record)
         problems += without_effect(election, record)
     if election.previous:
-        from tally.records.earlier_ballots import counted_before
+        from tally.records.beside.earlier_ballots import counted_before
 
         problems += counted_before(canvass, record)
     numbers = [[pile.numbers for pile in result.piles] for result in canvass.results]

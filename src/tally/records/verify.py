@@ -30,7 +30,7 @@ from tally.records.late_inputs import came_since
 from tally.records.older_records import comes_of_its_age
 from tally.records.originals import FILE as ORIGINALS
 from tally.records.originals import laid_out, lying_at, original
-from tally.records.partial import remark_of
+from tally.records.places.partial import remark_of
 from tally.records.plain_words import place_words, value_words
 from tally.records.publish import out_folder
 from tally.records.questions.about_the_elected import about_the_elected

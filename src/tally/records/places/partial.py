@@ -26,7 +26,7 @@ from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, Severity, error, warning
 from tally.domain.ruling import ReadAs, Ruling
 from tally.names.namesakes import keys_meant
-from tally.records.partial_form import PARTIAL, adds_up, fits
+from tally.records.places.partial_form import PARTIAL, adds_up, fits
 from tally.records.store import leads_out
 
 SCHEMA = 1

@@ -28,7 +28,7 @@ from tally.domain.message import say
 from tally.domain.problem import Problem, Severity, error, place, warning
 from tally.domain.ruling import Ruling
 from tally.records.contest_record import unplaced_names
-from tally.records.partial import OF_THE_PLACE, Partial, identity
+from tally.records.places.partial import OF_THE_PLACE, Partial, identity
 from tally.records.record import make_record
 
 RULINGS = "rulings"

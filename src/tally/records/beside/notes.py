@@ -24,7 +24,7 @@ from tally.domain.problem import Problem, Problems, warning
 from tally.domain.regex import regex
 from tally.folder.candidate_notes import speaks_against
 from tally.names.normalise import name_key
-from tally.records.unused_ballots import MOST_BYTES, MOST_FILES
+from tally.records.beside.unused_ballots import MOST_BYTES, MOST_FILES
 from tally.sheets.grid import Grid
 from tally.sheets.workbook import open_workbook
 

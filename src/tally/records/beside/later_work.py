@@ -24,13 +24,13 @@ from tally.domain.problem import Problem, Problems, warning
 from tally.folder.election import FILE as ELECTION
 from tally.folder.election import read_election
 from tally.records import journal
+from tally.records.beside.no_entry import bears, is_no_entry
+from tally.records.beside.only_saved import is_as_compared
+from tally.records.beside.unused_ballots import MOST_BESIDE, MOST_BYTES, NO_BALLOTS
 from tally.records.lying_about import rooms
-from tally.records.no_entry import bears, is_no_entry
 from tally.records.saved_again import changed_since, shown_digest
-from tally.records.saved_beside import is_as_compared
 from tally.records.seal import read_manifest
 from tally.records.store import ENTRIES, FILE
-from tally.records.unused_ballots import MOST_BESIDE, MOST_BYTES, NO_BALLOTS
 from tally.records.vote_chain import OUT, seen_from
 from tally.sheets.paths import SheetPath
 

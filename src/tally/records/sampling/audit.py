@@ -28,9 +28,9 @@ from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, Severity, error, errors_among, place
 from tally.domain.ruling import Ruling
 from tally.names.namesakes import written_in
-from tally.records.risk_limit import Errors, draw, draws_needed, gathered, overstatement, risk
+from tally.records.sampling.risk_limit import Errors, draw, draws_needed, gathered, overstatement, risk
+from tally.records.sampling.vote_margin import Assertion, assertions
 from tally.records.understood import Piles
-from tally.records.vote_margin import Assertion, assertions
 from tally.sheets.workbook import open_workbook
 
 TITLE = "抽样核对：照选票原样填写，空白票在备注写“空白票”"

@@ -27,7 +27,7 @@ def later_results(record: Record, folder: Path) -> Iterator[Problem]:
     for path in latest_first(written):
         with suppress(Problems):
             if path.name != FILE:
-                from tally.records.partial import read_partial
+                from tally.records.places.partial import read_partial
 
                 if any(file.role == "ballots" and file.sha256 not in counted for file in read_partial(path).inputs):
                     found = say("这份分计票结果是后来的，没有合并进记录")

@@ -34,10 +34,8 @@ from tally.folder.election import FILE as ELECTION
 from tally.folder.election import read_election
 from tally.folder.roster import ROSTER
 from tally.records import journal
-from tally.records.count_election import count_election
-from tally.records.lying_about import filled_in, put_by_people, rooms, saved_above
-from tally.records.other_results import Record, elects_others, latest_first, other_people
-from tally.records.parts_beside import (
+from tally.records.beside.other_results import Record, elects_others, latest_first, other_people
+from tally.records.beside.parts import (
     TELLING,
     Part,
     each_team_once,
@@ -47,8 +45,10 @@ from tally.records.parts_beside import (
     nearest,
     recorded_piles,
 )
+from tally.records.beside.summed_parts import against_the_sum
+from tally.records.count_election import count_election
+from tally.records.lying_about import filled_in, put_by_people, rooms, saved_above
 from tally.records.store import ENTRIES, as_typed
-from tally.records.summed_parts import against_the_sum
 from tally.records.typed_since import BY_HAND, written
 from tally.records.vote_chain import OUT, seen_from
 from tally.sheets.grid import Grid
@@ -189,7 +189,7 @@ class _Count:
             other = read_piles(self.election, [str(part)], scope=Scope.ENTRY, rulings=self.counted.rulings)
         whole = "contests" in self.record  # one place elects nobody
         if found := list(self._of_file(other, path, shown) if whole else self._of_a_place(other, path, shown)):
-            from tally.records.no_entry import is_no_entry
+            from tally.records.beside.no_entry import is_no_entry
 
             of_people = (one for one in found if one.remedy == COUNT_HEADS)  # which a list of them may well say
             yield from of_people if is_no_entry(path, refused=bool(other.refused)) else found
@@ -294,7 +294,7 @@ class _Count:
             grids = map(book.grid, book.sheet_names[:MOST_FILES])
             contests = self.election.contests
             if noted := [grid for grid in grids if any(any(noted_for_each(grid, one)) for one in contests)]:
-                from tally.records.no_entry import is_no_entry
+                from tally.records.beside.no_entry import is_no_entry
 
                 self._figures += () if is_no_entry(path, refused=False) else noted
 
@@ -334,7 +334,7 @@ class _Count:
         from tally.double_entry.entry import entry_of
         from tally.double_entry.settled_by_hand import is_followed, is_left_blank
         from tally.double_entry.settlement import SHEET
-        from tally.records.tables_beside import RULE, in_a_table, of_unseen_ballots
+        from tally.records.beside.tables import RULE, in_a_table, of_unseen_ballots
 
         book = open_workbook(path, shown)
         grids = [*map(book.grid, book.sheet_names[:MOST_FILES])]

@@ -16,7 +16,7 @@ from typing import Any
 from tally.domain.check_code import canonical, check_code
 from tally.domain.frozen import frozen
 from tally.domain.problem import Problems
-from tally.records.partial import SUFFIX, read_partial
+from tally.records.places.partial import SUFFIX, read_partial
 
 Table = Mapping[str, Any]
 PLACES = "places"  # in an out folder

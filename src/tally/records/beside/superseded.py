@@ -21,9 +21,9 @@ from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, Severity, warning
 from tally.folder.roster import ROSTER
 from tally.records import journal
+from tally.records.beside.unused_ballots import piles_of, unused_ballots
 from tally.records.lying_about import filled_in, put_by_people, saved_above
 from tally.records.typed_since import renumbered_rulings, typed_since
-from tally.records.unused_ballots import piles_of, unused_ballots
 from tally.records.vote_chain import seen_from
 from tally.sheets.paths import SheetPath, recorded_path
 
@@ -134,7 +134,7 @@ def _changed_sources(lines: Sequence[journal.Line], files: Mapping[str, str], fo
             file, untouched = folder / source, files[path] == line["details"]["sha256"]
             changed = file.is_file() and journal.sha256(file) not in counted
             if changed and (untouched or file.stat().st_mtime > (folder / path).stat().st_mtime):
-                from tally.records.saved_beside import is_as_compared
+                from tally.records.beside.only_saved import is_as_compared
 
                 found = say("这一份是照 {source} 做的；那个文件后来又保存过，改动没有计入", source=source)
                 if not is_as_compared(file, folder / "out", digest):

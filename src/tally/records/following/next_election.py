@@ -15,8 +15,13 @@ from tally.domain.offices import holds_office
 from tally.domain.outcome import Status
 from tally.domain.previous import EarlierVote, Previous
 from tally.names.normalise import name_key
-from tally.records.first_plenary import as_approved, posts_to_fill, printed_before, unfinished_discipline_committee
-from tally.records.further_vote import further_candidates, further_choices
+from tally.records.following.first_plenary import (
+    as_approved,
+    posts_to_fill,
+    printed_before,
+    unfinished_discipline_committee,
+)
+from tally.records.following.further_vote import further_candidates, further_choices
 from tally.rules.book import RuleBook
 from tally.rules.candidate_surplus import still_standing, verify_margin
 from tally.rules.meeting import contest_quorum

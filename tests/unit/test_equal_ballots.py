@@ -219,3 +219,19 @@ def test_people_chosen_that_were_miscounted_once_are_asked_about_too(tmp_path: P
 def test_heaps_numbered_by_their_first_ballots(numbers: Sequence[int], said: bool, tmp_path: Path) -> None:
     rows = [(number, times, *"○○○×") for number, times in zip(numbers, (3, 2, 2, 1, 1, 1), strict=True)]
     assert ("T857" in tally("count", sorted_piles(tmp_path, rows) / "ballots.xlsx").err) == said
+
+
+@pytest.mark.parametrize("counted", ["×", "_", "×_", "○×"])
+def test_a_column_that_counts_any_kind_of_mark_is_asked_about(counted: str, tmp_path: Path) -> None:
+    ballots = ["○○××", "○×××", "○___", "○○__", "××__"] * 2
+    rows = [
+        (at, sum(map(row.count, counted)) or None, *(sign.strip("_") for sign in row))
+        for at, row in enumerate(ballots, 1)
+    ]
+    folder = sorted_piles(tmp_path, rows, ("票号", "个数", *NAMES))
+    assert "已选" in refused(tally("count", folder / "ballots.xlsx", "--json"))["T680"]
+
+
+def test_a_trial_count_says_that_rows_stand_for_several_ballots(tmp_path: Path) -> None:
+    a_workbook(tmp_path / "b.xlsx", {"党委委员": [HEADER, *PILES]})
+    assert "行各代表几张同样的票" in tally("count", "b.xlsx", "--seats", 3, cwd=tmp_path).out

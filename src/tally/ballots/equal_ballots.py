@@ -49,7 +49,7 @@ def with_equal_ballots(grid: Grid, headings: Headings, rows: Rows, batch: Batch)
     said (T325).
 
     Problems: T385 what is no whole number from one, T680 figures under 票数 and the like that may as well say how many
-    people each ballot chose, or that number the rows, T857 (a warning) figures that the 票号 contradict or that
+    marks each ballot has, or that number the rows, T857 (a warning) figures that the 票号 contradict or that
     were forgotten, T883 (a warning) a heap that stands twice.
     """
     column = headings.of_ballot.get("times")
@@ -64,8 +64,8 @@ def with_equal_ballots(grid: Grid, headings: Headings, rows: Rows, batch: Batch)
     first = int(several[0])
     where = grid.place(int(rows[first]), column)
     if unsure and _are_choices([grid.text(row, column) for row in rows.tolist()], batch):
-        found = say("“{heading}”一列的数像是每张票选的人数，分不清是不是同样的票的张数", heading=heading.strip())
-        remedy = say("是同样的票有几张的，表头改为“张数”；是每张票选了几人的，表头改为“已选”")
+        found = say("“{heading}”一列的数像是每张票上符号的个数，分不清是不是同样的票的张数", heading=heading.strip())
+        remedy = say("是同样的票有几张的，表头改为“张数”；是每张票上有几个符号的，表头改为“已选”")
         return batch, [error("T680", where, found, remedy)]
     if len(rows) > _SORTED and bool((np.diff(times) == 1).all()):
         found = say("“{heading}”一列的数一行比一行多1，像是第几张，不是同样的票的张数", heading=heading.strip())
@@ -221,11 +221,18 @@ def _times(text: str) -> int:
 
 
 def _are_choices(texts: Sequence[str], batch: Batch) -> bool:
-    """Tell whether cells hold how many people each ballot chose, or nothing; whoever counts by hand miscounts some."""
-    chosen = np.count_nonzero(batch.marks == Mark.APPROVE, axis=0)
+    """Tell whether cells hold how many people each ballot chose, opposed, passed over or marked at all."""
+    chosen, opposed, empty = ((batch.marks == mark).sum(axis=0) for mark in (Mark.APPROVE, Mark.OPPOSE, Mark.ABSTAIN))
+    written = np.zeros_like(chosen)
     for name in batch.write_ins:
-        chosen[name.ballot] += name.choice in (Choice.APPROVED, Choice.UNMARKED)
-    filled = [(text.strip(), str(number)) for text, number in zip(texts, chosen.tolist(), strict=True) if text.strip()]
+        written[name.ballot] += name.choice in (Choice.APPROVED, Choice.UNMARKED)
+    sums = (chosen + written, chosen, opposed, empty, opposed + empty, chosen + opposed)
+    return any(_are_mostly(texts, numbers.tolist()) for numbers in sums)
+
+
+def _are_mostly(texts: Sequence[str], numbers: Sequence[int]) -> bool:
+    """Tell whether cells hold these numbers, or nothing; whoever counts by hand miscounts some."""
+    filled = [(text.strip(), str(number)) for text, number in zip(texts, numbers, strict=True) if text.strip()]
     others = sum(text != number for text, number in filled)
     return _MOSTLY * others <= sum(text == number != "1" for text, number in filled)
 

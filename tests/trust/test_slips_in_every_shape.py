@@ -132,3 +132,18 @@ class TestATrialCountOfPeopleWithLabels:
 def test_a_trial_count_of_a_later_vote(sheet: str, told: bool, tmp_path: Path) -> None:
     a_workbook(tmp_path / "b.xlsx", {sheet: [("票号", *PRINTED[:2]), (1, "○", "×"), (2, "×", "×")]})
     assert ("tally next" in tally("count", "b.xlsx", "--seats", 1, cwd=tmp_path).err) == told
+
+
+@pytest.mark.parametrize("shape", [matrix, two_rows, ticks])
+@pytest.mark.parametrize(("copied", "told"), [(True, True), (False, False)])
+def test_three_rows_were_pasted_with_their_running_numbers(
+    shape: Shape, copied: bool, told: bool, tmp_path: Path
+) -> None:
+    def with_running_numbers(random: Random, ballots: Ballots) -> Rows:
+        lines = [*range(20), 17, 18, 19, *range(23, PRESENT)]
+        rows = shape(random, [ballots[at] for at in lines] if copied else ballots)
+        numbers = ["行", *[""] * (len(rows) - PRESENT - 1), *(at + 1 for at in lines)]
+        return [[number, *row] for number, row in zip(numbers, rows, strict=True)]
+
+    typed(tmp_path, with_running_numbers)
+    assert ("有3行的符号和这一列的编号" in said(tmp_path)) == told

@@ -34,6 +34,7 @@ from tally.ballots.notes.unused_text import Unused, beside_ballots, beside_figur
 from tally.ballots.notes.void_pile import called_void
 from tally.ballots.other_team import of_another_team, short_of_its_name
 from tally.ballots.remarks import Pile, taken_back
+from tally.ballots.running_numbers import copied_with_their_numbers
 from tally.ballots.senders import Senders, senders_of
 from tally.ballots.set_apart import set_apart
 from tally.ballots.unfollowed.routine_words import own_names
@@ -196,7 +197,9 @@ def read_sheet(
         reading.problems += not_mended(whole, piles, election.method.legend, own=True) if piles else ()
         reading.problems += (one for pile in piles if not election.title for one in perhaps_two(grid, pile.contest))
         reading.problems += made_up(whole, read, election)
-        reading.problems += doubtful_answers(grid, election) if piles else ()
+        reading.problems += (
+            (doubtful_answers(grid, election) or copied_with_their_numbers(grid, piles)) if piles else ()
+        )
         reading.senders += senders_of(grid, (pile.contest.id for pile in piles)) if piles else ()
     return True
 

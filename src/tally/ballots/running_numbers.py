@@ -1,0 +1,61 @@
+"""A running number that no count reads (行、序号), and that was copied along with its rows.
+
+Whoever pastes rows gives them new 票号, since doubles are refused. The other numbers stay as they were, and show a
+paste that is far too short for any reckoning of chance.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+import numpy as np
+
+from tally.ballots.remarks import Pile
+from tally.domain.message import say
+from tally.domain.problem import Problem, warning
+from tally.sheets.grid import Grid
+
+_MOST = 4096  # ballots
+_NAMED = 6  # rows
+_MOSTLY = 3  # rows that follow a rule, for each one that does not
+
+
+def copied_with_their_numbers(grid: Grid, piles: Sequence[Pile]) -> Iterator[Problem]:
+    """Warn of rows that have the running number of an earlier row, and its marks too (T886).
+
+    Numbers that begin anew are another team's or page's, unless every row comes again.
+    """
+    pile = piles[0]
+    if pile.across or not _MOSTLY < pile.batch.ballots <= _MOST:
+        return
+    if (numbers := pile.batch.numbers) and len({*numbers}) < len(numbers):  # refused for that
+        return
+    top, _ = grid.cell_of(0, 0)
+    rows, ballots = np.unique(pile.cells[0][0] - top, return_index=True)
+    marks = pile.batch.marks[:, ballots]
+    for column in range(grid.columns):
+        again = _again(grid, grid.codes[column].take(rows, mode="clip").tolist())
+        same = [int(rows[at]) for at, first in again if (marks[:, at] == marks[:, first]).all()]
+        others = len(again) - len(same)
+        if same and (not others or (again[0][1] and _MOSTLY * others <= len(same))):
+            found = say(
+                "有{count}行的符号和这一列的编号都与前面的一行相同，都已计入：{rows}",
+                count=len(same),
+                rows=tuple(map(grid.address, same[:_NAMED])),
+            )
+            remedy = say("对照这几张选票；录错的改正，没有错的不用改")
+            yield warning("T886", grid.place(same[0], column), found, remedy)
+            return
+
+
+def _again(grid: Grid, codes: Sequence[int]) -> list[tuple[int, int]]:
+    """Return where a number comes again and where it stood first, in cells that mostly count up by one."""
+    firsts = {code: at for at, code in reversed([*enumerate(codes)]) if code}
+    if not len(codes) <= 2 * len(firsts) < 2 * len(codes):
+        return []
+    texts = [grid.texts[code] for code in firsts]
+    steps = np.diff(sorted(int(text) for text in texts if text.isdecimal() and len(text) < 10))
+    running = int(np.count_nonzero(steps == 1))
+    if running <= max(_MOSTLY, _MOSTLY * (len(texts) - 1 - running)):
+        return []
+    return [(at, firsts[code]) for at, code in enumerate(codes) if code and firsts[code] < at]

@@ -32,8 +32,9 @@ from tally.counting.twice.copies import Copy, find_copies
 from tally.counting.twice.equal_figures import agree_beyond_chance, are_no_chance, rarity
 from tally.counting.twice.kept_crosses import kept_crosses
 from tally.counting.twice.likely_places import in_a_likely_place
-from tally.counting.twice.pasted_twice import pasted_twice, perhaps_pasted
+from tally.counting.twice.pasted_twice import MOST, pasted_twice, pasted_with_edits, perhaps_pasted
 from tally.counting.twice.rare_rows import rare_rows
+from tally.counting.twice.similar_piles import abreast
 from tally.counting.twice.sorted_stretch import sorted_anew
 from tally.counting.twice.unnamed_copies import each_twice, in_pairs, repeated, turned_over
 from tally.domain.ballot import Batch
@@ -92,6 +93,11 @@ HABITS = (as_they_lie, as_they_lie, in_heaps, the_line_first, nearly_in_heaps)
 
 def honest(chance: Chance) -> list[Copy]:
     """Divide the ballots of one honest election at random and return what passes for a copy."""
+    return find_copies(divided(chance))
+
+
+def divided(chance: Chance) -> list[dict[str, Patterns]]:
+    """Return each team's piles of one honest election."""
     teams = int(chance.choice((2, 2, 3, 5, 8, 12)))
     size = int(chance.choice((3, 5, 8, 12, 20, 35, 60, 120, 400)))
     sizes = size + chance.integers(0, 3, teams) * int(chance.choice((0, 1, size // 4)))
@@ -109,7 +115,7 @@ def honest(chance: Chance) -> list[Copy]:
             piles = np.split(box[:, chance.permutation(box.shape[1])], np.cumsum(sizes)[:-1], axis=1)
         for part, pile in zip(parts, piles, strict=True):
             part[contest] = patterns_of(a_batch(contest, lay(pile, chance)))
-    return find_copies(parts)
+    return parts
 
 
 def a_batch(contest: str, marks: Ballots) -> Batch:
@@ -141,6 +147,23 @@ def honest_elections(number: int, seed: int = 0) -> Counter[str]:
     for election in range(number):
         copies = honest(np.random.default_rng((seed, election)))
         told["refused" if any(copy.certain for copy in copies) else "said" if copies else ""] += 1
+    return told
+
+
+def honest_rows(number: int, seed: int = 0) -> Counter[str]:
+    """Return in how many honest elections rows pass for pasted: into another team's file, or in both contests."""
+    told: Counter[str] = Counter()
+    for election in range(number):
+        parts = divided(np.random.default_rng((seed, election)))
+        views = [[part[contest].order for part in parts] for contest in parts[0]]
+        both = [*map(abreast, zip(*views, strict=True))] if views[1:] else []
+        looked_at = (view for view in (*views, both) if 0 < sum(map(len, view)) <= MOST)
+        told["edited, across"] += any(pasted_with_edits(view, len(views) + 1) for view in looked_at)
+        told["both contests, refused"] += any(map(pasted_twice, both))
+        told["both contests, said"] += any(perhaps_pasted(order, 2 * len(parts)) for order in both)
+        one_sheet = np.concatenate(both or [np.zeros(0, dtype=np.uint32)])
+        told["both in one sheet, refused"] += pasted_twice(one_sheet) is not None
+        told["both in one sheet, said"] += perhaps_pasted(one_sheet, 2) is not None
     return told
 
 
@@ -227,6 +250,7 @@ def main(arguments: Sequence[str]) -> int:
     told = honest_elections(number)
     print(f"{number} honest elections: {told['refused']} refused, {told['said']} said", end=" ")
     print(f"({time.monotonic() - started:.0f} s)")
+    print("honest rows told of:", dict(honest_rows(number)))
     print("honest teams told of:", dict(honest_teams(number)))
     tries = max(20, number // 50)
     print(f"copies found, refused + said in per cent, {tries} tries each (5 teams, two contests, up to 2 changes each)")

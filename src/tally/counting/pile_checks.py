@@ -38,7 +38,7 @@ def each_ballot_once(
             problems += numbers_given_twice(election, contest, own)
         problems += wrong_sums(contest, whole)
         problems += figures_given_twice(whole)
-    return [*problems, *not_typed_over(election, piles, copies), *copies, *told_apart(election)]
+    return [*problems, *not_typed_over(election, piles, copies), *copies, *told_apart(election, piles, copies)]
 
 
 def not_typed_over(

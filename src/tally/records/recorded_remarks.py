@@ -35,7 +35,7 @@ def _of_a_void_vote(said: object, again: Record) -> bool:
 
 def _is_of_several(said: object) -> bool:
     """Whether a warning comes of comparing piles: `merge` has less to go by than a count of all files at once."""
-    codes = ("T322", "T857", "T872", "T879", "T880", "T881", "T883", "T886")
+    codes = ("T322", "T857", "T872", "T879", "T880", "T881", "T883", "T886", "T892")
     return isinstance(said, dict) and said.get("code") in codes
 
 

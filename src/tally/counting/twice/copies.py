@@ -28,7 +28,7 @@ from tally.counting.patterns import KEPT, Groups, Order, Patterns
 from tally.counting.twice.even_deal import TEAMS, too_alike
 from tally.counting.twice.pasted_across import met_again
 from tally.counting.twice.row_for_row import row_for_row
-from tally.counting.twice.similar_piles import keys, meeting_in_place, sharing, windows
+from tally.counting.twice.similar_piles import abreast, keys, meeting_in_place, sharing, windows
 from tally.domain.frozen import frozen
 
 SAID, REFUSED = 20, 40  # half bits: 2¹⁰ > a thousand, 2²⁰ > a million
@@ -97,9 +97,8 @@ def _in_the_same_rows(parts: Sequence[Mapping[str, Patterns]], pairs: int) -> It
     for (first, one), (second, other) in combinations(enumerate(parts), 2) if len(parts) <= TEAMS else ():
         views = [(one[contest].order, other[contest].order) for contest in sorted({*one} & {*other})]
         if len(views) > 1:
-            rows = min(len(order) for view in views for order in view)
-            mine, theirs = (keys(*(order[:rows] for order in side)) >> 32 for side in zip(*views, strict=True))
-            views.append((mine.astype(np.uint32), theirs.astype(np.uint32)))
+            mine, theirs = map(abreast, zip(*views, strict=True))
+            views.append((mine[: len(theirs)], theirs[: len(mine)]))
         for same in starmap(row_for_row, views):
             if same.once_in and (evidence := _log2(same.once_in**2, (pairs * len(views)) ** 2)) >= SAID:
                 yield Copy(first, second, same.agree, evidence, same.rows)

@@ -8,7 +8,8 @@ of places as the square of the ballots. Whole numbers decide.
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
+from fractions import Fraction
 from math import comb
 
 import numpy as np
@@ -22,6 +23,7 @@ MOST = 2048  # ballots of a pile that are looked at
 ONCE_IN = 1_000_000  # honest piles would agree so much less often
 SAID_ONCE_IN = 1_000
 EDITED = 2  # ballots of a pasted stretch that may have been changed since
+_OF_THE_LIMIT = 2  # one over the share that stretches in two piles have
 _SHIFTS = 3  # distances between two stretches that are looked at: those at which most ballots come again
 
 
@@ -70,7 +72,7 @@ def perhaps_pasted(order: Order, among: int = 1) -> Pasted | None:
     shifts = _likely_shifts(order[heaps], heaps)
     if not shifts or _is_sorted(order, len(heaps)):
         return None
-    alike, all_ = sum(count**2 for count in Counter(order[heaps].tolist()).values()), len(heaps) ** 2
+    alike, all_ = _alike(order[heaps]), len(heaps) ** 2
     for shift in shifts:
         for edited, told, found in _stretches(order, shift):
             if SAID_ONCE_IN * among * all_ * comb(found.length, edited) * alike**told < all_**told:
@@ -78,10 +80,35 @@ def perhaps_pasted(order: Order, among: int = 1) -> Pasted | None:
     return None
 
 
+def pasted_with_edits(piles: Sequence[Order], among: int = 1) -> Pasted | None:
+    """Return a stretch of a mixed pile that stands in another but for some edited ballots. Places count through all.
+
+    Two rows agree by chance no more often than two of the pile that is more of one mind.
+
+    >>> one, other = (np.array([*map(int, str(base**60))], dtype=np.uint32) for base in (7, 9))
+    >>> pasted_with_edits([one, np.concatenate([other, one[5:11], one[:1], one[12:20]])])
+    Pasted(first=5, second=109, length=15)
+    """
+    order, homes = np.concatenate(piles), np.repeat(np.arange(len(piles)), [*map(len, piles)])
+    heaps = np.flatnonzero(order[1:] != order[:-1]) + 1
+    for shift in _likely_shifts(order[heaps], heaps):
+        for edited, told, found in _stretches(order, shift):
+            both = [piles[at] for at in {homes[start + found.length // 2] for start in (found.first, found.second)}]
+            if len(both) == 2 and not any(_is_sorted(pile, int(np.count_nonzero(np.diff(pile)))) for pile in both):
+                chance = max(Fraction(_alike(pile), len(pile) ** 2) for pile in both) ** (told + min(edited, 1))
+                if _OF_THE_LIMIT * SAID_ONCE_IN * among * len(order) ** 2 * comb(found.length, edited) * chance < 2:
+                    return found
+    return None
+
+
+def _alike(order: Order) -> int:
+    """Return how many pairs of ballots are marked alike, each with itself too."""
+    return sum(count**2 for count in Counter(order.tolist()).values())
+
+
 def _is_sorted(order: Order, changes: int) -> bool:
     """Whether equal ballots lie together far more often than in a box: sorted heaps follow each other by habit."""
-    by_chance = sum(count**2 for count in Counter(order.tolist()).values()) // len(order)
-    return len(order) - changes > 2 * by_chance + 5
+    return len(order) - changes > 2 * (_alike(order) // len(order)) + 5
 
 
 def _likely_shifts(patterns: Order, places: npt.NDArray[np.int64]) -> list[int]:
@@ -109,7 +136,7 @@ def _stretches(order: Order, shift: int) -> Iterator[tuple[int, int, Pasted]]:
 
 def no_chance_from(patterns: Order, once_in: int) -> int | None:
     """Return how many changes in a row agree by chance less than once in so many piles; None where no number does."""
-    alike, all_ = sum(count**2 for count in Counter(patterns.tolist()).values()), len(patterns) ** 2
+    alike, all_ = _alike(patterns), len(patterns) ** 2
     if alike == all_:
         return None
     return next((told for told in range(1, len(patterns)) if once_in * all_ * alike**told < 2 * all_**told), None)

@@ -20,6 +20,7 @@ from tally.domain.election import Contest, Election
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Severity, error, info, place, warning
 
+DECLARED = "T892"  # no copies, by the word of people
 _UNCROSSED = 10  # ballots; fewer are no typist's habit
 
 
@@ -70,10 +71,22 @@ def _of_one_name(election: Election, piles: Piles) -> list[Problem]:
     return [*problems.values()]
 
 
-def told_apart(election: Election) -> list[Problem]:
-    """Note for the record which piles people have declared to be no copies (T892)."""
+def told_apart(election: Election, piles: Piles, said: Sequence[Problem]) -> list[Problem]:
+    """Note for the record which piles people have declared to be no copies, and what is not `said` for that (T892).
+
+    The line answers one question, and stays when files are added or typed anew.
+    """
+    if not election.distinct:
+        return []
     found = say("经手人写明 {piles} 是另一摞票，没有再查是不是副本", piles=election.distinct)
-    return [info("T892", "election.toml › input.distinct", found)] if election.distinct else []
+    known = {(one.place, str(one.found)) for one in said}
+    passed = (
+        say("{place}：{found}", place=one.place, found=one.found)
+        for one in ballots_given_twice(replace(election, distinct=()), piles)
+        if (one.place, str(one.found)) not in known
+    )
+    notes = (found, *(say("因 distinct 放过了 {found}", found=one) for one in passed))
+    return [info(DECLARED, "election.toml › input.distinct", note) for note in notes]
 
 
 def _put_back(election: Election, parts: Parts, piles: Piles) -> list[Problem]:

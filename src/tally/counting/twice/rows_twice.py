@@ -3,15 +3,16 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from itertools import groupby, islice
+from itertools import chain, groupby, islice
 
 import numpy as np
 
-from tally.counting.patterns import TOLD_BY
+from tally.counting.patterns import NO_PATTERNS, TOLD_BY, Order
 from tally.counting.pieces import PileCount
 from tally.counting.twice.likely_places import in_a_likely_place
-from tally.counting.twice.pasted_twice import MOST, Pasted, pasted_twice, perhaps_pasted
+from tally.counting.twice.pasted_twice import MOST, Pasted, pasted_twice, pasted_with_edits, perhaps_pasted
 from tally.counting.twice.rare_rows import rare_rows
+from tally.counting.twice.similar_piles import abreast
 from tally.counting.twice.sorted_stretch import sorted_anew
 from tally.counting.twice.unnamed_copies import each_twice, in_pairs, repeated, turned_over
 from tally.domain.election import Election
@@ -19,41 +20,58 @@ from tally.domain.message import Message, say
 from tally.domain.problem import Problem, error, warning
 
 COPY = "T322"  # ballots or figures that are there already; a warning where it might be chance
+_STRETCHES = 3  # of one pile that are named
 
 Piles = Mapping[str, Sequence[PileCount]]  # by contest
 Parts = Mapping[str, Mapping[str, PileCount]]  # the piles of each part of the input, by contest
 
 
 def in_one_pile(election: Election, parts: Parts, piles: Piles) -> list[Problem]:
-    """Say in which piles a stretch of rows comes again in the same order."""
+    """Say which stretches of rows come again in the same order, in each pile or else in all contests of a part."""
     among = sum(map(len, piles.values()))
-    return [
-        problem
-        for name, part in parts.items()
-        for pile in part.values()
-        for problem in pasted(election, name, pile) or _perhaps_pasted(election, name, pile, among)
-    ]
+    problems: list[Problem] = []
+    for name, part in parts.items():
+        remedy = _unless_other_rows(election, name)
+        own = [one for pile in part.values() for one in _each_stretch(pile.name, pile.patterns.order, among, remedy)]
+        problems += own or _each_stretch(name, _of_all_contests(part), among, remedy)
+    return problems
+
+
+def _of_all_contests(part: Mapping[str, PileCount]) -> Order:
+    """Return a pattern for each row of a part whose contests have equally many: who pastes rows pastes them in all."""
+    orders = [pile.patterns.order for pile in part.values()]
+    return abreast(orders) if orders[1:] and len({*map(len, orders)}) == 1 else NO_PATTERNS.order
+
+
+def _each_stretch(where: str, order: Order, among: int, remedy: Message) -> Iterator[Problem]:
+    """Yield the first few stretches that come twice (T322): one that people have looked at must not hide the next."""
+    rows = np.arange(len(order))
+    for _ in range(_STRETCHES):
+        certain = pasted_twice(order[rows])
+        if (again := certain or perhaps_pasted(order[rows], among)) is None:
+            return
+        told = Pasted(int(rows[again.first]), int(rows[again.second]), again.length)
+        found = say("第{second}张起的{count}张票，和第{first}张起的至多两张不同：可能粘贴了两遍", **_rows(told))
+        yield _refusal(where, told, remedy) if certain else warning(COPY, where, found, remedy)
+        rows = np.delete(rows, np.s_[again.second : again.second + again.length])
 
 
 def in_any_rows(election: Election, parts: Parts, among: int) -> list[Problem]:
     """Warn of a bundle, or else a few rows, that stand twice anywhere among the ballots of a contest."""
-    return [*_unnamed(election, parts, among)] or [*islice(_a_few_rows(election, parts), 1)]
+    return [*_unnamed(election, parts, among)] or [
+        *islice(chain(_a_few_rows(election, parts), _edited_across(election, parts)), 1)
+    ]
 
 
 def pasted(election: Election, name: str, pile: PileCount) -> list[Problem]:
     """Refuse a pile in which a stretch of rows comes twice (T322)."""
-    if (again := pasted_twice(pile.patterns.order)) is None:
-        return []
+    again = pasted_twice(pile.patterns.order)
+    return [_refusal(pile.name, again, _unless_other_rows(election, name))] if again else []
+
+
+def _refusal(where: str, again: Pasted, remedy: Message) -> Problem:
     found = say("第{second}张起的{count}张票，和第{first}张起的一张张相同：这些行粘贴了两遍", **_rows(again))
-    return [error(COPY, pile.name, found, _unless_other_rows(election, name))]
-
-
-def _perhaps_pasted(election: Election, name: str, pile: PileCount, among: int) -> list[Problem]:
-    """Warn of a pile, one `among` so many, in which a stretch of rows might come twice (T322)."""
-    if (again := perhaps_pasted(pile.patterns.order, among)) is None:
-        return []
-    found = say("第{second}张起的{count}张票，和第{first}张起的至多两张不同：可能粘贴了两遍", **_rows(again))
-    return [warning(COPY, pile.name, found, _unless_other_rows(election, name))]
+    return error(COPY, where, found, remedy)
 
 
 def _rows(again: Pasted) -> dict[str, int]:
@@ -115,6 +133,27 @@ def _a_few_rows(election: Election, parts: Parts) -> Iterator[Problem]:
             )
             found = found if rows else say("只看最后三名候选人：{found}", found=found)
             yield warning(COPY, piles[name].name, found, _unless_other_rows(election, name))
+
+
+def _edited_across(election: Election, parts: Parts) -> Iterator[Problem]:
+    """Warn of rows of one part that stand in another but for some edited ones, in a contest or in all (T322)."""
+    views = [
+        {name: part[contest.id].patterns.order for name, part in parts.items() if contest.id in part}
+        for contest in election.contests
+    ]
+    views.append({name: order for name, part in parts.items() if len(order := _of_all_contests(part))})
+    for orders in (orders for orders in views if len(orders) > 1 and sum(map(len, orders.values())) <= MOST):
+        if again := pasted_with_edits([*orders.values()], len(views)):
+            ballots = [(name, at + 1) for name, order in orders.items() for at in range(len(order))]
+            (other, first), (name, second) = ballots[again.first], ballots[again.second]
+            found = say(
+                "第{second}张起的{count}张票，和 {other} 第{first}张起的至多两张不同：可能粘贴了两遍",
+                second=second,
+                count=again.length,
+                other=other,
+                first=first,
+            )
+            yield warning(COPY, name, found, _unless_other_rows(election, name))
 
 
 def _unless_other_rows(election: Election, name: str) -> Message:

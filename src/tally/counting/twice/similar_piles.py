@@ -5,6 +5,7 @@ So a thousand piles are not compared half a million times.
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from functools import lru_cache
 
 import numpy as np
@@ -27,6 +28,12 @@ def keys(*columns: npt.NDArray[np.generic]) -> Keys:
         mixed *= np.uint64(odd)
         mixed ^= mixed >> np.uint64(29)
     return mixed
+
+
+def abreast(orders: Sequence[npt.NDArray[np.uint32]]) -> npt.NDArray[np.uint32]:
+    """Return the patterns of several contests' piles, a row of each taken for one ballot, as far as all have rows."""
+    rows = min(map(len, orders))
+    return (keys(*(order[:rows] for order in orders)) >> 32).astype(np.uint32)
 
 
 def windows(order: npt.NDArray[np.uint32], length: int) -> Keys:

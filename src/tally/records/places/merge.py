@@ -21,7 +21,7 @@ from tally.counting.rulings import is_ruled, not_once, on_other_files
 from tally.counting.seen_numbers import doubles
 from tally.counting.series import NUMERAL, value_of
 from tally.counting.twice.figures_twice import figures_given_twice
-from tally.counting.twice.piles_twice import ballots_given_twice, is_copy
+from tally.counting.twice.piles_twice import ballots_given_twice, is_copy, told_apart
 from tally.counting.twice.rows_twice import COPY
 from tally.domain.election import Contest, Election, InputFile
 from tally.domain.message import say
@@ -63,7 +63,7 @@ def merge(election: Election, partials: Sequence[Partial]) -> tuple[Canvass, dic
         if contest.id not in skip
     }
     copies = ballots_given_twice(election, piles)
-    problems += _with_places(copies, ordered)
+    problems += (*_with_places(copies, ordered), *told_apart(election, piles, copies))
     for contest_id, found in piles.items():
         contest = election.contest(contest_id)
         problems += wrong_sums(contest, found)

@@ -14,6 +14,7 @@ from tally.ballots.ballot_numbers import in_short
 from tally.counting.canvass import Canvass, ContestResult
 from tally.counting.slips.change_point import constant_from_the_top
 from tally.counting.slips.withheld import LOOKED_UP, Why
+from tally.counting.twice.piles_twice import DECLARED
 from tally.domain.message import Message, say
 from tally.records.questions.at_stake import decided_by, is_told, votes_of
 from tally.records.questions.other_readings import unproven_order
@@ -29,6 +30,8 @@ def look_first(canvass: Canvass) -> Iterator[Message]:
     """Yield a sentence for each kind of such ballots in a contest, with their 票号 and whom they concern."""
     for one in unproven_order(canvass) if canvass.election.title else ():
         yield say("{place}：{found}。{remedy}。", place=one.place, found=one.found, remedy=one.remedy)
+    for one in (one for one in canvass.remarks if one.code == DECLARED and "piles" not in one.found.values):
+        yield say("{found}。核对过的不是这一处的，宣布以前对照原票。", found=one.found)
     for result in canvass.results:
         yield from islice(chain(_sorted_or_dragged(canvass, result), _from_the_top(canvass, result)), 1)
         for why, what in _KINDS.items():

@@ -265,3 +265,14 @@ def test_a_place_where_nobody_typed_a_ballot_is_refused(town: Path) -> None:
     files = [a_text(town, "none", ())]
     assert codes(read_piles(an_election(town), files, scope=Scope.PLACE)) == ["T655"]
     assert codes(read_piles(an_election(town), files)) == []  # the canvass compares numbers
+
+
+def test_a_workbook_is_read_once_more_for_doubles_and_not_once_a_sheet(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    election = read_election(a_folder(tmp_path) / "election.toml")
+    sheets = {f"{team}组": [("票号", *NAMES), (1, *"○○○×")] for team in range(1, 6)}
+    again, read = [], duplicates.read_ballot_file
+    monkeypatch.setattr(duplicates, "read_ballot_file", lambda *given: again.append(given) or read(*given))
+    counted = read_piles(election, [str(a_workbook(tmp_path / "b.xlsx", sheets))])
+    assert ([one.code for one in counted.problems].count("T355"), len(again)) == (4, 1)

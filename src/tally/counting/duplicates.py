@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from contextlib import suppress
+from functools import lru_cache
 
 from tally.ballots.ballot_columns import NUMBER_HEADING
 from tally.ballots.ballot_file import read_ballot_file
@@ -113,13 +114,14 @@ def _holding(
     election: Election, contest: Contest, piles: Sequence[tuple[Piece, PileCount]], numbers: Collection[int | str]
 ) -> Iterator[tuple[Piece, Batch]]:
     """Yield the ballots of the pieces in which any of the numbers stand."""
+    piles_in = lru_cache(1)(lambda target: read_ballot_file(election, target).piles)  # not again for each of its sheets
     for piece, pile in piles:
         if not any(pile.numbers.has(str(number)) for number in numbers):
             continue
         if isinstance(pile.batch, Batch):
             yield piece, pile.batch
         elif piece.block is None:
-            batches = read_ballot_file(election, piece.target).piles
+            batches = piles_in(piece.target)
             yield from ((piece, batch) for batch in batches if isinstance(batch, Batch) and batch.name == pile.name)
         else:
             with suppress(Problems):  # a file that is another one by now is told elsewhere

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 
@@ -11,6 +12,7 @@ from tally.documents.contest_view import ContestView
 from tally.documents.context import view
 from tally.documents.layout import table
 from tally.domain.message import Message, Translate, say
+from tally.domain.regex import regex
 from tally.records.plain_words import rulings_by_number
 
 CANDIDATES = (say("序号"), say("候选人"), say("赞成"), say("不赞成"), say("弃权"), say("部分无效"), say("结果"))
@@ -18,6 +20,8 @@ _ONCE = say(
     "只录入了一遍：录串一格、错一行，一份录入自己看不出来。宣布以前由另一人再录一遍，用 --second 核对；"
     "来不及的，抽查原票：tally audit"
 )
+_PILES = 12  # that are named
+_NUMERALS = regex(r"[\d一二三四五六七八九十百]")
 _SLIP = 10  # one ballot in so many: fewer may be dragged, pasted or mistyped without a trace
 WRITE_INS = (say("序号"), say("另选他人"), say("得票"), say("结果"))
 
@@ -70,12 +74,24 @@ def _is_close(sentence: Message, gaps: Iterable[str], ballots: int) -> bool:
 
 def _contest(contest: ContestView, translate: Translate) -> str:
     about = say("【{about}】", about=contest.office).render(translate)
-    head = "\n".join(
-        part for part in (about, contest.ballots_sentence, contest.seats_sentence, contest.withdrawn) if part
-    )
+    sentences = (contest.ballots_sentence, *piles_counted(contest, translate), contest.seats_sentence)
+    head = "\n".join(part for part in (about, *sentences, contest.withdrawn) if part)
     if contest.void:
         return "\n".join([head, *contest.decision])
     return "\n".join([head, contest.majority_sentence, "", *figures(contest, translate), *contest.waivers])
+
+
+def piles_counted(contest: ContestView, translate: Translate) -> list[str]:
+    """Return the line that names a contest's piles, if there are several; of many, those that are called otherwise
+    than the rest. A file that does not belong there may be known by nothing but its name."""
+    if len(contest.piles) < 2:
+        return []
+    kinds = [_NUMERALS.sub("", pile.name) for pile in contest.piles]
+    times = Counter(kinds)
+    named = sorted(sorted(range(len(kinds)), key=lambda at: times[kinds[at]])[:_PILES])
+    piles = [say("{pile} {count}张", pile=contest.piles[at].name, count=contest.piles[at].drawn) for at in named]
+    more = ("…",) if len(named) < len(kinds) else ()
+    return [say("计入{count}摞：{piles}。", count=len(kinds), piles=(*piles, *more)).render(translate)]
 
 
 def figures(contest: ContestView, translate: Translate) -> list[str]:

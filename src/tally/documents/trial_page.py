@@ -9,7 +9,7 @@ from tally.counting.canvass import Canvass, ContestResult
 from tally.documents.collection_words import void_reasons
 from tally.documents.contest_view import ContestView
 from tally.documents.context import view
-from tally.documents.screen import figures
+from tally.documents.screen import figures, piles_counted
 from tally.domain.message import NOTHING, Message, Translate, say
 
 
@@ -49,4 +49,5 @@ def _head(result: ContestResult, record: Mapping[str, Any], contest: ContestView
             verdict=short,
         ),
     ]
-    return [*(line.render(translate) for line in lines), contest.majority_sentence]
+    *collected, margin = (line.render(translate) for line in lines)
+    return [*collected, *piles_counted(contest, translate), margin, contest.majority_sentence]

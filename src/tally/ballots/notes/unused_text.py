@@ -45,6 +45,8 @@ _OF_THE_COVER = regex(
     r"(录入|复核|监票)人：|第\W*\w?\W*份录入\W*共\W*\w?\W*份|选票类别|应[选到]|候选人|实到|发出|收回|已录入|[有无]效|核对|相符|一致"
     r"|不?赞成|弃权|\W*(（空白）)?\W*"
 )
+_A_LABEL = 4  # characters of a sheet's name, as 纪委委员
+_UNNAMED = regex(r"(?i)(sheet|工作表) ?\d+( \(\d+\))?|WpsReserved_\w+")
 _NUMBERED = "“0123456789"
 _OF_THE_FORM = regex(r"[正止下丅丁T一 ]+|组别\W?|第?\w{1,2}组|((其中)?(领回|收回|有效|无效)选?票?\d+张\W?)+")
 
@@ -73,6 +75,8 @@ def whole_sheet(grid: Grid, own: Sequence[str]) -> Iterator[Unused]:
         times = Counter(line.lstrip(_NUMBERED) for line in lines)
         lines.sort(key=lambda line: times[line.lstrip(_NUMBERED)])
         yield Unused(grid.place(), tuple(lines), len(filled))
+    elif not rows and len(grid.sheet) > _A_LABEL and not _UNNAMED.fullmatch(grid.sheet):  # a note on an empty tab
+        yield Unused(grid.file, (_line([grid.sheet]),), 1)
 
 
 def _added(texts: list[str], own: Sequence[str]) -> list[str]:

@@ -63,6 +63,7 @@ class Why(IntEnum):
     CONTRARY = auto()  # one of the few that oppose as many as are to be elected, and approve the rest: whom it opposes
     SHORT = auto()  # one of many that leave a seat unused and lie together: whom none of them approves
     APART = auto()  # one of a stretch that seems sorted out, or filled down: whom it does not approve
+    GAP = auto()  # one of the few that abstain on one person: that one; at the end of its row, all it does not approve
 
 
 OF_A_RUN = (Why.DRAGGED, Why.MISREAD, Why.INSTEAD, Why.BUNCHED)
@@ -100,6 +101,7 @@ def withheld(batch: Batch, contest: Contest, method: Method, rulings: Collection
         _oddly_marked(pile, method),
         _in_runs(pile),
         _passed_over(pile),
+        _with_a_gap(pile),
         _closed_by_rulings(pile, rulings),
         _written_in(pile, method),
     ):
@@ -190,6 +192,18 @@ def _passed_over(pile: _Pile) -> _Found:
         for ballot in (np.flatnonzero(column[1:] & ~column[:-1]) + 1).tolist():
             if batch.marks[at, -1] == Mark.ABSTAIN and pile.room(ballot) == -1 and not batch.void[ballot]:
                 yield Why.PULLED_UP, ballot, pile.approved(ballot)
+
+
+def _with_a_gap(pile: _Pile) -> _Found:
+    batch, people = pile.batch, pile.contest.candidates
+    odd = np.flatnonzero((batch.marks == int(Mark.ABSTAIN)).sum(axis=0) == 1).tolist() if len(people) > 2 else []
+    columns = sorted(range(len(people)), key=lambda who: batch.columns.get(people[who].key, who))
+    told = {ballot for ballot, _ in batch.skipped}
+    for ballot in odd if len(odd) <= min(batch.ballots // 3, LOOKED_UP) else ():
+        if pile.counts(ballot) and ballot not in told:
+            empty = pile.having(ballot, Mark.ABSTAIN)
+            slid = pile.having(ballot, Mark.OPPOSE) if empty[0] in (columns[0], columns[-1]) else []
+            yield Why.GAP, ballot, [*(empty if pile.room(ballot) else ()), *slid]
 
 
 def _closed_by_rulings(pile: _Pile, rulings: Collection[Ruling]) -> _Found:

@@ -22,6 +22,7 @@ from tally.records.questions.other_readings import unproven_order
 _KINDS = {
     Why.OVERVOTED: say("多选了一人，按无效票计"),
     Why.UNDERVOTED: say("每格都有符号，却少选了一人"),
+    Why.GAP: say("只有一格弃权：漏录一格、整行错了一列，也是这个样子"),
     Why.CONTRARY: say("不赞成的人数正好是应选名额，像是符号录反了"),
 }
 
@@ -35,7 +36,9 @@ def look_first(canvass: Canvass) -> Iterator[Message]:
     for result in canvass.results:
         yield from islice(chain(_sorted_or_dragged(canvass, result), _from_the_top(canvass, result)), 1)
         for why, what in _KINDS.items():
-            found = [(pile.name, one) for pile in result.piles for one in pile.withheld if one.why == why]
+            found = [
+                (pile.name, one) for pile in result.piles for one in pile.withheld if one.why == why and one.people
+            ]
             if result.count is None or not 0 < len(found) <= LOOKED_UP:
                 continue
             gains = Counter(who for _, one in found for who in one.people)

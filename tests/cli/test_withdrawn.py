@@ -57,3 +57,19 @@ def test_a_withdrawn_name_that_nobody_has_is_said(tmp_path: Path) -> None:
     run = tally("verify-margin", "--election", a_folder(tmp_path / "town", contest='withdrawn = ["丁死"]'))
     assert "T122" in run.err
     assert "丁死" in run.err
+
+
+def test_no_plenary_is_prepared_until_it_is_decided_whether_the_votes_count(tmp_path: Path) -> None:
+    for decided, status in (("", 1), ('\neligible = ["甲一"]', 0)):
+        fields = {"seats": 2, "contest": f'withdrawn = ["甲一"]{decided}'}
+        folder = a_whole_folder(tmp_path / str(status), ("○○××",) * 10, **fields)
+        tally("count", "ballots.xlsx", cwd=folder)
+        run = tally("next", "--out", "next", cwd=folder)
+        assert (run.status, "T444" in run.err, (folder / "next").exists()) == (status, bool(status), not status)
+
+
+def test_a_further_vote_is_prepared_with_a_word_about_it(tmp_path: Path) -> None:
+    folder = a_whole_folder(tmp_path, ("○○××", "○×○×") * 5, seats=2, contest='withdrawn = ["甲一"]')
+    tally("count", "ballots.xlsx", cwd=folder)
+    run = tally("next", "--out", "next", cwd=folder)
+    assert (run.status, "甲一已在投票前退出" in run.err) == (0, True)

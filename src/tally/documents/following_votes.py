@@ -6,10 +6,12 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from tally.documents.next_folder import next_folders
+from tally.documents.reservation_words import before_the_next_vote
 from tally.documents.scaffold import write_scaffold
 from tally.domain.frozen import frozen
+from tally.domain.kinds import Stage
 from tally.domain.message import Translate
-from tally.domain.problem import Problem, refuse
+from tally.domain.problem import Problem, errors_among, refuse
 from tally.folder.election import read_election
 from tally.folder.previous import read_previous
 from tally.records import journal
@@ -50,10 +52,13 @@ def prepare_votes(
         refuse([unrelated] if unrelated else [])
     following = next_elections(read, previous, finished)
     waiting = plenary_held_back(read, previous, finished)
+    plenary = any(one.stage is Stage.PLENARY for one in following)
+    unconfirmed = [*before_the_next_vote(content, plenary=plenary)] if following else []
+    refuse(errors_among(unconfirmed))
     directory = out or read.folder / "next"
     files = next_folders(read, previous, record, following, directory, translate)
     written = write_scaffold(directory, files)
-    remarks = [*ballots_changed(content, read.folder), *([waiting] if waiting else [])]
+    remarks = [*ballots_changed(content, read.folder), *unconfirmed, *([waiting] if waiting else [])]
     if following and not (record.parent / SEAL).exists():  # a sealed journal stays; the new elections name their record
         details = {"check_code": content["check_code"], "folders": [one.folder for one in following]}
         if out is not None:

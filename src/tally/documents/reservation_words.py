@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from tally.documents.sentences import BASES, Part
 from tally.domain.message import Message, say
 from tally.domain.outcome import TO_CONFIRM
+from tally.domain.problem import Problem, error, warning
 from tally.domain.reservations import UNCONFIRMED, WITHDRAWN, WITHOUT_HALF, reservations
 
 
@@ -19,6 +20,17 @@ def confirmed(record: Part) -> bool:
 def of_election(record: Part) -> list[Message]:
     """Return a sentence for each reservation of this vote and of those before it."""
     return [_sentence(name, reason) for name, reason in dict.fromkeys(_of_all_votes(record))]
+
+
+def before_the_next_vote(record: Part, *, plenary: bool) -> Iterator[Problem]:
+    """Yield who is still to be confirmed (T412, T444). A `plenary` has the elected for its electors, and its record
+    knows no reservations: it waits until it is decided whether somebody who withdrew is one of them."""
+    for name, reason in dict.fromkeys(_of_all_votes(record)):
+        if reason == WITHDRAWN:
+            remedy = say("在那次投票的 [[contest]] 写明 eligible（算数）或 ineligible（不算数），重新计票")
+            yield (error if plenary else warning)("T444", name, _sentence(name, reason), remedy, "M15")
+        elif reason == UNCONFIRMED:
+            yield warning("T412", name, _sentence(name, reason), say("先确认，再进行下一次投票"), "W14")
 
 
 def of_contest(contest: Part, record: Part) -> Iterator[Message]:

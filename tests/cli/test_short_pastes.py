@@ -85,3 +85,12 @@ def test_merged_places_show_it_too_and_verify(tmp_path: Path) -> None:
         tally("count", file, "--partial", "--place", file[0], cwd=folder)
     assert "因 distinct 放过了 2.xlsx" in tally("merge", *folder.glob("out/*.partial.json"), cwd=folder).out
     assert tally("verify", cwd=folder).status == 0
+
+
+@pytest.mark.parametrize("again", [True, False])
+def test_a_pile_typed_again_with_ballots_skipped_and_mistyped(again: bool, tmp_path: Path) -> None:
+    ballots = Random(6).choices(ONE_CROSS, (1, 1, 1, 1, 9, 9), k=120)
+    retyped = [*ballots[:8], TWO_CROSSES[0], *ballots[9:14], *ballots[15:21], TWO_CROSSES[1], *ballots[22:27]]
+    retyped += [ballots[0], *ballots[27:34], TWO_CROSSES[2], *ballots[35:40]]
+    files = {"1.xlsx": ballots[:40], "2.xlsx": ballots[40:80], "3.xlsx": retyped if again else ballots[80:]}
+    assert ("T322  3.xlsx" in counted(tmp_path, files).err) == again

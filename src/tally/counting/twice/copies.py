@@ -26,6 +26,7 @@ import numpy.typing as npt
 
 from tally.counting.patterns import KEPT, Groups, Order, Patterns
 from tally.counting.twice.even_deal import TEAMS, too_alike
+from tally.counting.twice.out_of_step import in_step
 from tally.counting.twice.pasted_across import met_again
 from tally.counting.twice.row_for_row import row_for_row
 from tally.counting.twice.similar_piles import abreast, keys, meeting_in_place, sharing, windows
@@ -34,6 +35,7 @@ from tally.domain.frozen import frozen
 SAID, REFUSED = 20, 40  # half bits: 2¹⁰ > a thousand, 2²⁰ > a million
 SAME_ORDER, SAME_PATTERNS, STRETCH, LEFT, MET = 2, 5, 6, 6, 8  # half bits: shares of the kinds of copies, not over one
 REVERSED = 14  # what those leave
+OUT_OF_STEP = 8  # a sixteenth beyond one; `make copies` shows how far all together stay below the limits
 
 _RUNS = (3, 16)  # ballots in a row; where there are two ways to mark, as in a revote, any three are common
 
@@ -140,6 +142,8 @@ class _Piles:
         for first, second in sharing(*self._features()):
             trace = max(self._same_patterns(first, second), self._reversed(first, second))
             found[first, second] = max(trace, found.get((first, second), NOTHING))
+        for first, second in combinations(range(len(self.piles)), 2) if len(self.piles) <= TEAMS else ():
+            found[first, second] = max(self._out_of_step(first, second), found.get((first, second), NOTHING))
         return {pair: trace for pair, trace in found.items() if trace[0] > 0}
 
     def _same_patterns(self, first: int, second: int) -> Trace:
@@ -182,6 +186,14 @@ class _Piles:
             return NOTHING
         bits, alike = self._in_order(first, second, mine, other)
         return bits - REVERSED, alike
+
+    def _out_of_step(self, first: int, second: int) -> Trace:
+        """Return the evidence that one pile is the other, but for ballots that were skipped or put in."""
+        if (aligned := in_step(self.piles[first].order, self.piles[second].order)) is None:
+            return NOTHING
+        mine, other, ways = aligned
+        bits, alike = self._in_order(first, second, mine, other)
+        return bits - _half_bits(ways) - OUT_OF_STEP, alike
 
     def _met_again(self, first: int, second: int, shift: int) -> Trace:
         """Return the evidence of the longest stretch of rows that both have."""

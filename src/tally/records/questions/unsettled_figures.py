@@ -4,11 +4,12 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator
+from itertools import islice, pairwise
 
 from tally.counting.canvass import Canvass, ContestResult, Pile
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
-from tally.records.questions.at_stake import Votes, decided_by, votes_of, within_reach
+from tally.records.questions.at_stake import Votes, concerned, decided_by, votes_of, within_reach
 
 _A_HEAP, _SELDOM = 8, 14  # ballots, and one in so many
 _FAR_MORE = 4  # times anybody else's abstentions
@@ -24,6 +25,7 @@ def unsettled_figures(canvass: Canvass) -> Iterator[Problem]:
             yield from _unread(result, votes, sheets)
             yield from _made_up(result, votes, sheets[0]) if len(result.piles) == 1 and not lacking else ()
             yield from _swapped(result, votes, sheets[0]) if len(result.piles) == 1 else ()  # several are compared
+            yield from islice((one for sheet in sheets for one in _line_again(result, votes, sheet)), 1)
 
 
 def _unread(result: ContestResult, votes: Votes, sheets: list[Pile]) -> Iterator[Problem]:
@@ -58,3 +60,25 @@ def _swapped(result: ContestResult, votes: Votes, sheet: Pile) -> Iterator[Probl
         if odd and (names := decided_by(result, votes, Counter({at: own.abstain - own.approve}), singly=True)):
             found = say("有一人的弃权比别人多得多，像是与赞成抄反了；这关系到{names}是否当选", names=names)
             yield warning("T888", sheet.name, found, say("对照签了字的计票单，改正抄错的数"))
+
+
+def _line_again(result: ContestResult, votes: Votes, sheet: Pile) -> Iterator[Problem]:
+    """Ask about two equal lines one above the other, where the other piles, or else the seats left unused, speak for
+    far other votes: the eye may have slipped. Each line adds up all the same."""
+    count, people, whole = sheet.count, result.contest.candidates, result.count or sheet.count
+    lines = sorted(range(len(people)), key=lambda who: sheet.columns[who] if sheet.columns else who)
+    unused, others = result.contest.seats * count.valid - votes_of(count).total(), whole.valid - count.valid
+    for pair in (pair for pair in pairwise(lines) if count.candidates[pair[0]] == count.candidates[pair[1]]):
+        for who in pair:
+            own = count.candidates[who].approve
+            most = min(own + unused, count.valid)
+            meant = (votes[who] - own) * count.valid // others if others else most
+            far = abs(meant - own) >= max(_A_HEAP // 2, count.valid // 4)
+            utmost = most if meant > own else 0  # what the paper may have
+            if far and (names := concerned(result, votes, Counter({**votes, who: votes[who] - own + utmost}))):
+                found = say(
+                    "{people}相邻两行的数完全相同，可能抄串了行；这关系到{names}是否当选",
+                    people=tuple(people[at].name for at in pair),
+                    names=names,
+                )
+                yield warning("T888", sheet.name, found, say("对照签了字的计票单，改正抄错的数"))

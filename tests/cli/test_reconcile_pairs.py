@@ -215,3 +215,16 @@ def test_a_difference_among_several_files_names_its_file(tmp_path: Path) -> None
         a_workbook(town / typist / "二组.xlsx", {"党委委员": ballot_rows([*VARIED[6:-1], last])})
     (found,) = tally("reconcile", "甲", "乙", "--json", cwd=town).json["differences"]
     assert (found["a_cell"], found["b_cell"]) == ("二组.xlsx#党委委员!B7",) * 2
+
+
+@pytest.mark.parametrize(
+    ("note", "told"), [("原票是×", True), ("已改×", True), ("原票不赞成", True), ("已核对", False)]
+)
+def test_a_note_that_names_a_mark_beside_its_line(note: str, told: bool, tmp_path: Path) -> None:
+    entries(tmp_path, numbered(VARIED), numbered(["○○××", *VARIED[1:]]))
+    tally("reconcile", "a.xlsx", "b.xlsx", "--out", "核对单.xlsx", cwd=tmp_path / "town")
+    sheet = load_workbook(file := settled(tmp_path / "town/核对单.xlsx", ["甲"])).worksheets[0]
+    sheet.cell(next(cell.row for cell in sheet["A"] if str(cell.value) == "1"), sheet.max_column + 1, note)
+    sheet.parent.save(file)
+    run = tally("reconcile", "a.xlsx", "b.xlsx", "--apply", file, "--out", "c.xlsx", cwd=tmp_path / "town")
+    assert (run.status, note in run.err) == (0, told)

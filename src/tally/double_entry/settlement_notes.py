@@ -14,6 +14,7 @@ from tally.folder.columns import Row
 from tally.sheets.table import Table
 
 _DECIDES = regex("[应改][为是成]|以[甲乙]为准|[按照][甲乙]|[甲乙][录是的]*[错对]")
+_OF_A_MARK = regex("[○×叉圈]|.√.|[是为]√|赞成|反对|弃权")  # however usual the words around it
 _ALONE = frozenset("甲乙○×√")
 _LONGEST_NAME = 3
 
@@ -28,7 +29,8 @@ def notes_on(table: Table, settled: Sequence[Row], printed: Sequence[str]) -> It
             if not text or text in printed or (column in columns.values() and not signed):
                 continue
             plain = is_routine(text, printed) or is_harmless(text) or (signed and _is_signature(text))
-            if _DECIDES.search(text) or (columns and not signed and text in _ALONE) or not plain:
+            of_its_line = _OF_A_MARK.search(text) or (not signed and text in _ALONE)
+            if _DECIDES.search(text) or (columns and of_its_line) or not plain:
                 found = say("这里写着“{note}”，计票时没有照它改", note=text[:50])
                 yield warning("T885", table.place(number, column), found, say("要改的，写在“核定”一列，再核定一次"))
 

@@ -48,7 +48,7 @@ def singled_out(grid: Grid, rows: npt.NDArray[np.int64], columns: Collection[int
     if not places:
         return []
     shown = tuple(place.rpartition(" › ")[2] for place in places[:_NAMED])
-    found = say("有{count}处涂了与别的选票不同的颜色，颜色没有读入：{places}", count=len(places), places=shown)
+    found = say("有{count}处涂了与别的选票不同的颜色或画了斜线，没有读入：{places}", count=len(places), places=shown)
     remedy = say("颜色若表示作废、赞成或改动，写进“整票无效”一列或改录符号；只是提醒自己的，不用改")
     return [warning("T882", places[0], found, remedy)]
 

@@ -65,12 +65,12 @@ class Look:
         >>> Look(format='[=1]"√"').seen("1", figure=True)[0], Look(signs="wingdings 2").seen("O", figure=False)[0]
         ('√', '×')
         """
-        if not held.strip() or self.flaw is not None:
+        if not held or self.flaw is not None:
             return held, self.flaw if held.strip() else None
         text = shown(self.format, held, figure=figure) if self.format else None
         text = held if text is None else text
         if not text.strip():
-            return held, Flaw.UNSEEN
+            return held, Flaw.UNSEEN if held.strip() else None
         if self.text is not None:
             text = self.text
         elif self.signs:

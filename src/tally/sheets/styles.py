@@ -111,14 +111,10 @@ def read_styles(styles: Element, colours: Colours) -> Looks:
         behind.append(fill)
         font = _of(fonts, cell.get("fontId"), Font())
         ringed = fill == WHITE and _of(red, cell.get("borderId"), False)
-        if (dress := dress_of(_RINGED if ringed else fill, font.colour)) != UNDRESSED:
+        lines = _of(crossed, cell.get("borderId"), False)  # all that an empty cell shows of them is a ground of its own
+        if (dress := dress_of(_RINGED if ringed else None if lines else fill, font.colour)) != UNDRESSED:
             dresses[number] = dress
-        look = look_of(
-            font,
-            fill,
-            formats.get(cell.get("numFmtId"), ""),
-            crossed=_of(crossed, cell.get("borderId"), False),
-        )
+        look = look_of(font, fill, formats.get(cell.get("numFmtId"), ""), crossed=lines)
         if look != PLAIN:
             looks[number] = look
     changes = [change_of(change, colours) for change in _children(styles, "dxfs")]

@@ -8,9 +8,11 @@ from pathlib import Path
 from random import Random
 
 import pytest
+from openpyxl import load_workbook
+from openpyxl.styles import Border, Side
 
 from building import a_workbook, ballot_rows
-from running import tally
+from running import Run, tally
 
 pytestmark = pytest.mark.long
 
@@ -64,3 +66,44 @@ def test_a_line_of_a_tally_sheet_that_repeats_its_neighbour(second: Sequence[int
         a_workbook(tmp_path / f"{team}.xlsx", {"党委委员": rows})
     run = tally("count", *tmp_path.glob("*.xlsx"), "--seats", 4, cwd=tmp_path)
     assert ("何秋分、陈大雪相邻两行" in run.err) == asked, run.err
+
+
+def remarked(folder: Path, heading: str, usual: Sequence[str], odd: str) -> Run:
+    head, *rows = ballot_rows(Random(2).choices(["○○○○×", "○○○×○", "×○○○○"], k=40), HEADER)
+    words = [*usual, odd, odd, odd, *[""] * 40]
+    a_workbook(folder / "b.xlsx", {"党委委员": [(*head, heading), *((*row, words.pop(0)) for row in rows)]})
+    return tally("count", "b.xlsx", "--seats", 4, cwd=folder)
+
+
+@pytest.mark.parametrize(
+    ("remark", "told"),
+    [
+        ("已核，有记号", True),
+        ("无公章，已核", True),
+        ("已核实为非本次选票", True),
+        ("已核，字迹较淡", False),
+        ("已核对过", False),
+    ],
+)
+def test_checked_is_not_mended(remark: str, told: bool, tmp_path: Path) -> None:
+    assert (remark in remarked(tmp_path, "备注", (), remark).err) == told
+
+
+def test_commonplaces_crowd_out_no_other_remark(tmp_path: Path) -> None:
+    usual = ("已核", "已复核", "核对无误", "已更正", "正常", "已改", "无", "补录")
+    assert "“已改：何×”×3" in remarked(tmp_path, "备注", usual, "已改：何×").account
+
+
+def test_typists_names_crowd_out_no_remark(tmp_path: Path) -> None:
+    assert "无公章" in remarked(tmp_path, "录入人", ("刘明", "张红", "李小军", "黄大伟", "林芳"), "无公章").account
+
+
+def test_empty_cells_that_show_a_cross(tmp_path: Path) -> None:
+    rows = ballot_rows(Random(2).choices(["○○○○×", "○○○_○"], k=20), HEADER)
+    first, second = [at for at, row in enumerate(rows, 1) if not row[4]][:2]
+    book = load_workbook(file := a_workbook(tmp_path / "b.xlsx", {"党委委员": rows}))
+    book.worksheets[0].cell(first, 5).border = Border(diagonal=Side("thin"), diagonalUp=True, diagonalDown=True)
+    book.worksheets[0].cell(second, 5, " ").number_format = ';;;"×"'
+    book.save(file)
+    said = tally("count", file, "--seats", 4, cwd=tmp_path).err
+    assert re.findall(r"(T8\d\d) .* › E(\d+)", said) == [("T803", str(second)), ("T882", str(first))]

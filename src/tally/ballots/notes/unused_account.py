@@ -4,9 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 
+from tally.ballots.ballot_columns import REMARK_HEADING
 from tally.ballots.notes.unused_text import Unused
+from tally.ballots.unfollowed.unread_words import is_commonplace
 from tally.domain.message import Message, say
 from tally.domain.regex import regex
+from tally.names.titles import is_likely_name
 
 _SHOWN, _IN_A_LINE, _PLACES = 12, 4, 3  # texts, and places of one text
 _USUAL = regex(  # titles, signatures and days; this decides the order alone
@@ -26,7 +29,7 @@ def account(unused: Iterable[Unused], *, whole: bool = False) -> Iterator[Messag
         (_is_usual(text, some[0]), nth, at, text)
         for at, some in enumerate(told)
         for nth, text in enumerate(sorted(some[0].texts, key=lambda text: _is_usual(text, some[0])))
-        if whole or nth < _IN_A_LINE or (some[0].heading is None and some[0].count <= _SHOWN)
+        if whole or nth < _IN_A_LINE or (some[0].heading in (None, REMARK_HEADING) and some[0].count <= _SHOWN)
     )
     unusual = sum(not usual for usual, *_ in ranked)
     room = min(unusual, _SHOWN) if unusual and len(ranked) > _IN_A_LINE else _IN_A_LINE
@@ -49,9 +52,12 @@ def account(unused: Iterable[Unused], *, whole: bool = False) -> Iterator[Messag
 
 
 def _is_usual(text: str, among: Unused) -> bool:
-    if among.heading is not None:
-        return among.heading.endswith(("人", "员")) and len(text.rpartition("×")[0]) <= len("“罗白云”")
-    return _USUAL.fullmatch(text) is not None
+    if among.heading is None:
+        return _USUAL.fullmatch(text) is not None
+    words = text.rpartition("×")[0].strip("“”")
+    if among.heading.endswith(("人", "员")):
+        return len(words) < 3 or words.isascii() or is_likely_name(words)
+    return among.heading == REMARK_HEADING and is_commonplace(words)
 
 
 def _called(some: list[Unused], *, whole: bool = False) -> tuple[str, ...]:

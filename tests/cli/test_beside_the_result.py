@@ -11,7 +11,7 @@ import pytest
 from openpyxl import load_workbook
 from openpyxl.styles import Border, Side
 
-from building import a_workbook, ballot_rows
+from building import a_whole_folder, a_workbook, ballot_rows
 from running import Run, tally
 
 pytestmark = pytest.mark.long
@@ -107,3 +107,30 @@ def test_empty_cells_that_show_a_cross(tmp_path: Path) -> None:
     book.save(file)
     said = tally("count", file, "--seats", 4, cwd=tmp_path).err
     assert re.findall(r"(T8\d\d) .* › E(\d+)", said) == [("T803", str(second)), ("T882", str(first))]
+
+
+@pytest.mark.parametrize(
+    ("note", "told"), [("3、9、31", True), ("3张", True), ("1张", True), ("7", True), ("1", False)]
+)
+def test_void_ballots_noted_in_the_heading(note: str, told: bool, tmp_path: Path) -> None:
+    assert ("括号里的话没有读" in remarked(tmp_path, f"整票无效（{note}）", (), "").err) == told
+
+
+@pytest.mark.parametrize(
+    ("heading", "others", "own", "told"),
+    [
+        ("身份", "正式党员", "", True),
+        ("身份", "正式党员", "正式党员", False),
+        ("身份", "", "", False),
+        ("入党时间", "2001.07", "2026.07", True),
+        ("入党时间", "2001.07", "2025.07", False),
+    ],
+)
+def test_somebody_elected_may_be_on_probation(heading: str, others: str, own: str, told: bool, tmp_path: Path) -> None:
+    a_whole_folder(tmp_path)
+    people = ["乙二", "丙三", "丁四", *(f"钱{letter}至" for letter in "春夏秋冬东西")]
+    a_workbook(
+        tmp_path / "roster.xlsx", {"名册": [("姓名", heading), ("甲一", own), *((who, others) for who in people)]}
+    )
+    run = tally("count", "ballots.xlsx", cwd=tmp_path)
+    assert (run.status, "甲一当选；名册里没有写" in run.err) == (0, told), run.err

@@ -16,6 +16,7 @@ from tally.sheets.grid import Grid
 
 _FAULTY = regex("(?<![含括])(废票|作废|无效)|(?<!没)有[误错疑]|不符")
 _A_CROSS = regex(r"[×xX✗][\s:：=为表示]*(有[误错疑]|不符)|(?<![√✓])(有[误错疑]|不符)的?[打画填][×xX✗]")  # as it is read
+_SOME_BALLOTS = regex(r"[共第]?[1-9]\d*([、,，\s]+\d+)*(?<!^1)[张票]?|共?1[张票]")  # 1 alone is what to type
 _LOOKED_AT = 3  # rows with brackets
 
 
@@ -27,6 +28,7 @@ def requalified(grid: Grid, own: Sequence[Contest], election: Election) -> Itera
         for column, text in enumerate(grid.row_texts(row)):
             notes, kind = "".join(NOTE.findall(text)), "check" if folded(text) in CHECKED else kind_of(text)
             elsewhere = kind in ("void", "approve") and any(word in notes for word in others)
-            if elsewhere or (kind in ("check", "times") and _FAULTY.search(_A_CROSS.sub("", notes))):
+            listed = kind in ("void", "remark") and _SOME_BALLOTS.fullmatch(notes.strip())
+            if elsewhere or listed or (kind in ("check", "times") and _FAULTY.search(_A_CROSS.sub("", notes))):
                 found = say("表头“{text}”括号里的话没有读，这一列照“{heading}”计", text=text[:30], heading=folded(text))
                 yield warning("T885", grid.place(row, column), found, say("是别的意思的，改正这一列；不是的，不用改"))

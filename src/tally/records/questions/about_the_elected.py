@@ -13,7 +13,7 @@ from tally.counting.writeins import is_confirmed
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.folder.candidate_notes import puts_in_doubt
-from tally.folder.roster import ROSTER
+from tally.folder.roster import PARTY_STATUSES, ROSTER
 from tally.names.normalise import name_key
 from tally.records.questions.at_stake import is_told
 from tally.records.questions.bundles import bundles
@@ -34,6 +34,8 @@ from tally.records.questions.unlike_piles import too_few_approvals, unlike_piles
 from tally.records.questions.unsettled_figures import unsettled_figures
 from tally.records.questions.withheld_approvals import lone_abstentions, seats_unused, short_ballots, withheld_approvals
 from tally.rules.candidate_surplus import votes_count
+
+_PROBATION = range(12)  # months in the Party
 
 
 def about_the_elected(canvass: Canvass, record: Mapping[str, Any], *, trial: bool = False) -> list[Problem]:
@@ -71,14 +73,20 @@ def _of_teams(canvass: Canvass, said: Sequence[Problem]) -> list[Problem]:
 
 
 def _noted_on_the_roster(canvass: Canvass) -> Iterator[Problem]:
-    """Show what the roster notes of somebody who is elected, where no rule reads it (T279)."""
+    """Show what the roster notes of somebody who is elected, where no rule reads it, and where it does not say that he
+    is a full member as it does of the rest (T279)."""
     elected = {
         result.contest.candidates[who].key if isinstance(who, int) else who
         for result in canvass.results
         for who in result.outcome.elected
     }
-    for person in canvass.election.people or ():
-        if person.key in elected and (note := next(filter(puts_in_doubt, person.notes), "")):
+    people = canvass.election.people or ()
+    full = sum(person.status == PARTY_STATUSES[0] for person in people)
+    for person in (person for person in people if person.key in elected):
+        if not person.status and (2 * full > len(people) or person.party_age in _PROBATION):
+            found = say("{name}当选；名册里没有写这个人的身份，是照正式党员算的", name=person.name)
+            yield warning("T279", ROSTER, found, say("核对以后填上“身份”，再计票"))
+        elif note := next(filter(puts_in_doubt, person.notes), ""):
             found = say("{name}当选；名册里这一行还写着“{note}”，没有读入", name=person.name, note=note[:20])
             remedy = say("关系到被选举权的，写进“身份”或“处分或措施”一列，再计票；无关的，不用改")
             yield warning("T279", ROSTER, found, remedy)

@@ -9,7 +9,7 @@ from random import Random
 
 import pytest
 from openpyxl import load_workbook
-from openpyxl.styles import Border, Side
+from openpyxl.styles import Border, Font, Side
 
 from building import a_whole_folder, a_workbook, ballot_rows
 from running import Run, tally
@@ -134,3 +134,11 @@ def test_somebody_elected_may_be_on_probation(heading: str, others: str, own: st
     )
     run = tally("count", "ballots.xlsx", cwd=tmp_path)
     assert (run.status, "甲一当选；名册里没有写" in run.err) == (0, told), run.err
+
+
+def test_what_is_struck_out_on_another_sheet_is_not_quoted_as_standing(tmp_path: Path) -> None:
+    sheets = {"党委委员": ballot_rows(["○○○○×", "○○○×○"], HEADER), "候选人名单": [("姓名",), *zip(NAMES)]}
+    book = load_workbook(file := a_workbook(tmp_path / "b.xlsx", sheets))
+    book["候选人名单"]["A5"].font = Font(strike=True)
+    book.save(file)
+    assert "b.xlsx › 候选人名单 里划掉了 “何秋分”，" in tally("count", file, "--seats", 4, cwd=tmp_path).err

@@ -23,7 +23,11 @@ def account(unused: Iterable[Unused], *, whole: bool = False) -> Iterator[Messag
     `whole` account. What several places have alike is said once, with their names."""
     alike: dict[object, list[Unused]] = {}
     for one in dict.fromkeys(unused):
-        alike.setdefault((one.heading, one.texts), []).append(one)
+        if one.struck:
+            more = (say("……共{count}处", count=one.count),) if one.texts[_SHOWN:] else ()
+            yield say("{place} 里划掉了 {texts}，计票没有照它", place=one.place, texts=(*one.texts[:_SHOWN], *more))
+        else:
+            alike.setdefault((one.heading, one.texts), []).append(one)
     told = [some for some in alike.values() if some[0].texts]
     ranked = sorted(
         (_is_usual(text, some[0]), nth, at, text)

@@ -9,7 +9,8 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
-from itertools import filterfalse
+from itertools import filterfalse, groupby
+from operator import itemgetter
 
 import numpy as np
 
@@ -32,6 +33,7 @@ from tally.names.normalise import NOTE, name_key
 from tally.names.titles import is_likely_name, with_title_in_brackets
 from tally.sheets.annotations import is_total
 from tally.sheets.grid import Codes, Flags, Grid
+from tally.sheets.table import Flaw
 from tally.sheets.workbook import open_workbook
 
 _KEPT = 120  # texts of a sheet or a column, and cells of a row
@@ -59,6 +61,7 @@ class Unused:
     texts: tuple[str, ...]
     count: int
     heading: str | None = None
+    struck: bool = False  # whether a line runs through them
 
 
 def whole_sheet(grid: Grid, own: Sequence[str]) -> Iterator[Unused]:
@@ -74,9 +77,17 @@ def whole_sheet(grid: Grid, own: Sequence[str]) -> Iterator[Unused]:
         lines = [*people][:1] or lines if len(lines) > 2 * _FEW else lines  # the screen may be the hall's
         times = Counter(line.lstrip(_NUMBERED) for line in lines)
         lines.sort(key=lambda line: times[line.lstrip(_NUMBERED)])
+        yield from _put_out(grid)
         yield Unused(grid.place(), tuple(lines), len(filled))
     elif not rows and len(grid.sheet) > _A_LABEL and not _UNNAMED.fullmatch(grid.sheet):  # a note on an empty tab
         yield Unused(grid.file, (_line([grid.sheet]),), 1)
+
+
+def _put_out(grid: Grid) -> Iterator[Unused]:
+    """Yield the cells that are struck out: quoted with the rest, they would look as if they stood."""
+    cells = sorted(at for at, flaw in grid.flaws.items() if flaw in (Flaw.STRUCK, Flaw.PARTLY_STRUCK))
+    rows = [_line([grid.text(*at) for at in own]) for _, own in groupby(cells, itemgetter(0))]
+    yield from [Unused(grid.place(), tuple(rows[:_KEPT]), len(rows), struck=True)] if rows else ()
 
 
 def _added(texts: list[str], own: Sequence[str]) -> list[str]:

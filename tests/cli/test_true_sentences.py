@@ -22,7 +22,7 @@ SECOND = '[[contest]]\nid = "discipline"\noffice = "纪委委员"\nseats = 2\nca
 TIE, CLEAR = (100, 90, 90), (120, 110, 20)
 
 
-def held(folder: Path, *approvals: Sequence[int]) -> dict[str, str]:
+def held(folder: Path, *approvals: Sequence[int], next_status: int = 0) -> dict[str, str]:
     """Count a vote, prepare those that follow, and return its papers by name."""
     figures = {
         contest.office: dict(zip((one.name for one in contest.candidates), votes, strict=True))
@@ -30,13 +30,13 @@ def held(folder: Path, *approvals: Sequence[int]) -> dict[str, str]:
     }
     run = vote(folder, figures, 148)
     assert run.status in (0, 3), run.out
-    assert tally("next", cwd=folder).status == 0
+    assert tally("next", cwd=folder).status == next_status
     return {Path(name).stem: text.decode() for name, text in render_all(record_of(folder), None, ["txt"], "zh")}
 
 
 def test_whoever_withdrew_is_named_with_reservation_to_the_last_vote(tmp_path: Path) -> None:
     folder = an_election_folder(tmp_path, 2, NAMES[:4], contest='withdrawn = ["甲立春"]')
-    first, last = held(folder, (*TIE, 5)), held(folder / "next/revote", (80, 60))
+    first, last = held(folder, (*TIE, 5)), held(folder / "next/revote", (80, 60), next_status=1)  # no plenary yet
     slip = first["D11-党委委员选举结果报告单"]
     assert slip.count("甲立春已经退出，不计入候选人数") == 2
     assert "已退出，待定" in slip

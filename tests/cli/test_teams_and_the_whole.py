@@ -140,15 +140,15 @@ def test_a_copy_in_a_vote_between_two(typed_over: slice, found: range | None) ->
     assert (same.rows if same.once_in > 1000 else None) == found
 
 
-@pytest.mark.parametrize(("less", "asked"), [((0, 0, 12, 0), True), ((3, 3, 3, 3), False)])
+@pytest.mark.parametrize(("less", "asked"), [((0, 0, 12, 0), True), ((3, 3, 3, 3), True), ((4, 3, 3, 3), False)])
 def test_a_team_whose_approvals_add_up_to_too_few(less: tuple[int, ...], asked: bool, tmp_path: Path) -> None:
-    short = [*map(int.__sub__, (40, 39, 24, 17), less)]  # a few blank ballots explain the second
+    short = [*map(int.__sub__, (40, 39, 24, 17), less)]  # blank ballots explain the last; the second fits to the vote
     for team, votes in zip(FIGURES, (short, (39, 40, 21, 20), (38, 39, 20, 23)), strict=True):
         rows: list[tuple[object, ...]] = [("领回", 40), ("有效", 40), ("无效", 0), ("姓名", "赞成", "不赞成")]
         rows += [(name, one, 40 - one) for name, one in zip(NAMES, votes, strict=True)]
         a_workbook(tmp_path / f"{team}.xlsx", {"党委委员": rows})
     run = tally("count", *(f"{team}.xlsx" for team in FIGURES), cwd=a_folder(tmp_path, present=120))
-    assert ("比选满少12票" in run.err) == asked
+    assert (f"比选满少{sum(less)}票" in run.err) == asked
 
 
 @pytest.mark.parametrize("pasted", [0, 5])

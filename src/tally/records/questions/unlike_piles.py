@@ -157,13 +157,15 @@ def _line_reversed(result: ContestResult, whole: Count, pile: Pile) -> Iterator[
     votes against changed places."""
     own, unused, others = pile.count.valid, _unused(result, pile.count), whole.valid - pile.count.valid
     blank = own - max(votes_of(pile.count).values(), default=0)  # at most
-    if 3 * unused <= 4 * result.contest.seats * blank:  # they would explain most of it
-        return
+    explained = 3 * unused <= 4 * result.contest.seats * blank  # most of it, by blank ballots
     usual = (_unused(result, whole) - unused) * own // max(others, 1)
     for at, who in enumerate(() if pile.seen or result.contest.seats < 2 else pile.count.candidates):
         more = who.oppose - who.approve
         fits = max(_A_PILE, 3 * usual, 0 if others else own // 3) < more <= unused <= more + 2 * usual + more // 8
-        if fits and (names := decided_by(result, votes_of(whole), Counter({at: more}), singly=True)):
+        exact = more == unused > _A_PILE and not usual and not min(one.abstain for one in pile.count.candidates)
+        if (exact or (fits and not explained)) and (
+            names := decided_by(result, votes_of(whole), Counter({at: more}), singly=True)
+        ):
             found = say(
                 "赞成票比选满少{unused}票，{name}的不赞成又比赞成多{more}票：两个数可能写反了；这关系到{names}是否当选",
                 unused=unused,

@@ -26,6 +26,7 @@ if TYPE_CHECKING:
 MOST_WORK = 50_000_000  # cells of all areas together; where copies of a format reach further, nobody reckons them
 _EACH = 20_000  # what one more area takes, as work with so many cells
 MOST = 2_000  # such formats of a sheet; programs that copy cells leave hundreds
+_MOST_PICKED = 50  # rows
 _OPENED = regex(rb"<(?:[\w.-]+:)?conditionalFormatting[\s>]")
 _CLOSED = b"conditionalFormatting>"
 _VALUE = r'"(?:[^"]|"")*"|-?[0-9]+(?:\.[0-9]+)?'
@@ -124,6 +125,17 @@ def _conditions(group: Element, looks: Looks) -> Iterator[Condition]:
             yield Condition(areas, look, _test(rule, areas[0]))
         elif rule.get("type") == "expression":
             yield from painting(areas, looks.paints.get(number, UNDRESSED), rule.findtext("formula") or "")
+        elif rule.get("type") == "cellIs" and rule.get("operator") in ("equal", "between"):
+            yield from painting(areas[:1], looks.paints.get(number, UNDRESSED), _as_picked(rule, group))
+
+
+def _as_picked(rule: Element, group: Element) -> str:
+    """Return the formula that picks the rows which a rule of 突出显示单元格 picks by the numbers in one column."""
+    ends = [int(text) for one in rule.iter("formula") if re.fullmatch("[0-9]{1,9}", text := one.text or "")]
+    column = re.fullmatch(r"([A-Z]{1,3})[0-9]*:\1[0-9]*", group.get("sqref", ""))
+    if not (column and ends and max(ends) - min(ends) < _MOST_PICKED):
+        return ""
+    return "OR({})".format(",".join(f"${column[1]}1={number}" for number in range(min(ends), max(ends) + 1)))
 
 
 def painting(areas: tuple[Area, ...], dress: Dress, formula: str) -> Iterator[Condition]:

@@ -74,7 +74,9 @@ def whole_sheet(grid: Grid, own: Sequence[str]) -> Iterator[Unused]:
         yield from _notes(grid, map(_line, added), own)
     elif grid.visible and (lines := [*filter(None, map(_line, rows))]):
         people = (line for line in lines[:_HEADINGS] if "姓名" in line or "提交" in line)
-        lines = [*people][:1] or lines if len(lines) > 2 * _FEW else lines  # the screen may be the hall's
+        if len(lines) > 2 * _FEW and (heading := next(people, "")):  # the screen may be the hall's
+            notes = (texts for texts in rows[_HEADINGS:] if len(texts) == 1 and not is_likely_name(texts[0]))
+            lines = [heading, *(_line(texts) for texts in notes if not texts[0].isascii())]
         times = Counter(line.lstrip(_NUMBERED) for line in lines)
         lines.sort(key=lambda line: times[line.lstrip(_NUMBERED)])
         yield from _put_out(grid)

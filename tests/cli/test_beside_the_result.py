@@ -9,9 +9,10 @@ from random import Random
 
 import pytest
 from openpyxl import load_workbook
-from openpyxl.styles import Border, Font, Side
+from openpyxl.formatting.rule import CellIsRule
+from openpyxl.styles import Border, Font, PatternFill, Side
 
-from building import a_whole_folder, a_workbook, ballot_rows
+from building import a_folder, a_whole_folder, a_workbook, ballot_rows
 from running import Run, tally
 
 pytestmark = pytest.mark.long
@@ -142,3 +143,52 @@ def test_what_is_struck_out_on_another_sheet_is_not_quoted_as_standing(tmp_path:
     book["候选人名单"]["A5"].font = Font(strike=True)
     book.save(file)
     assert "b.xlsx › 候选人名单 里划掉了 “何秋分”，" in tally("count", file, "--seats", 4, cwd=tmp_path).err
+
+
+@pytest.mark.parametrize(("last", "asked"), [(30, True), (28, False)])
+def test_a_line_reversed_that_makes_up_just_what_is_short(last: int, asked: bool, tmp_path: Path) -> None:
+    lines = [(name, got, 60 - got, 0) for name, got in zip(NAMES, (57, 57, 57, 21, last), strict=True)]
+    rows = [("领回60张，有效60张，无效0张",), ("姓名", "赞成", "不赞成", "弃权"), *lines]
+    run = tally("count", a_workbook(tmp_path / "b.xlsx", {"党委委员": rows}), "--seats", 4, cwd=tmp_path)
+    assert ("两个数可能写反了" in run.err) == asked, run.err
+
+
+def test_odd_ballots_of_several_kinds_decide_together(tmp_path: Path) -> None:
+    ballots = ["○○○○×"] * 20 + ["○○○×○"] * 23 + ["×○○○○"] * 10 + ["○○○××", "○○○_×"] * 2
+    a_workbook(tmp_path / "b.xlsx", {"党委委员": ballot_rows(Random(1).sample(ballots, len(ballots)), HEADER)})
+    assert "各有各的反常" in tally("count", "b.xlsx", "--seats", 4, cwd=tmp_path).out
+
+
+@pytest.mark.parametrize(("cells", "told"), [("A2:A21", True), ("G2:G21", False)])
+def test_numbers_highlighted_by_a_rule(cells: str, told: bool, tmp_path: Path) -> None:
+    head, *rows = ballot_rows(Random(2).choices(["○○○○×", "○○○×○"], k=20), HEADER)
+    sheets = {"党委委员": [(*head, "已选"), *((*row, 4) for row in rows)]}
+    book = load_workbook(file := a_workbook(tmp_path / "b.xlsx", sheets))
+    red = PatternFill(bgColor="FF0000", fill_type="solid")
+    book.worksheets[0].conditional_formatting.add(cells, CellIsRule("between", ["3", "5"], fill=red))
+    book.save(file)
+    assert ("T882" in tally("count", file, "--seats", 4, cwd=tmp_path).err) == told
+
+
+def test_a_note_under_a_long_list_of_people_is_quoted_and_they_are_not(tmp_path: Path) -> None:
+    people = [("序号", "姓名"), *((at, f"钱{chr(0x4E50 + at)}") for at in range(1, 40)), ("背面有字的是三和九",)]
+    a_workbook(tmp_path / "b.xlsx", {"党委委员": ballot_rows(["○○○○×", "○○○×○"], HEADER), "代表名册": people})
+    account = tally("count", "b.xlsx", "--seats", 4, cwd=tmp_path).account
+    assert ("背面有字的是三和九" in account, "钱" in account) == (True, False)
+
+
+@pytest.mark.parametrize(("noted", "told"), [(22, True), (20, False)])
+def test_more_present_on_the_cover_of_a_counting_place(noted: int, told: bool, tmp_path: Path) -> None:
+    tally("template", "--out", "p.xlsx", cwd=a_folder(tmp_path, names=NAMES, seats=4, present=20))
+    book = load_workbook(tmp_path / "p.xlsx")
+    label = next(cell for row in book["封面"] for cell in row if cell.value == "实到")
+    book["封面"].cell(label.row + 1, label.column, noted)
+    sheet = book["党委委员"]
+    sheet.delete_rows(2, sheet.max_row)
+    heads = [cell.value for cell in sheet[1]]
+    for row, cells in enumerate(ballot_rows(["○○○○×", "○○○×○"], HEADER)[1:], 2):
+        for heading, cell in zip(HEADER, cells, strict=True):
+            sheet.cell(row, heads.index(heading) + 1, cell)
+    book.save(tmp_path / "p.xlsx")
+    run = tally("count", "p.xlsx", "--partial", "--place", "东片", cwd=tmp_path)
+    assert (run.status, f"这里写实到{noted}名" in run.err) == (0, told), run.err

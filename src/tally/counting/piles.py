@@ -26,7 +26,7 @@ from tally.counting.pieces import PieceCount, PileCount, count_piece, joined
 from tally.counting.pile_checks import each_ballot_once, incomplete, nothing_typed
 from tally.counting.rulings import apply_rulings, is_ruled
 from tally.counting.unchanged import Unchanged, elsewhere_problems, seen_elsewhere
-from tally.counting.whole_hall import against_the_hall
+from tally.counting.whole_hall import against_the_hall, more_present_on_covers
 from tally.domain.count import AnyPile
 from tally.domain.election import Election, InputFile
 from tally.domain.frozen import frozen
@@ -164,6 +164,7 @@ def read_piles(
         problems += () if errors_among(problems) else against_the_hall(election, [count for _, count in parts], piles)
     if scope is Scope.PLACE and not refused:
         problems += nothing_typed(inputs.values(), piles)
+        problems += more_present_on_covers(election, [count for _, count in parts])
     problems += ruled.problems
     problems += [] if entry or scope is Scope.SOME else left_in_folder(election, {target.file for target in targets})
     placed = tuple(replace(file, path=recorded_path(target.file, election.folder)) for target, file in inputs.items())

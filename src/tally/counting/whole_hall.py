@@ -6,12 +6,14 @@ from collections.abc import Mapping, Sequence
 from itertools import chain, islice
 
 from tally.ballots.by_hand.cover_figures import against_all
+from tally.ballots.by_hand.other_present import COUNT_HEADS
 from tally.ballots.by_hand.results import against_the_whole
 from tally.ballots.by_hand.totals import of_no_ballots
 from tally.counting.pieces import PieceCount, PileCount
 from tally.domain.count import Tallied
 from tally.domain.election import Election
-from tally.domain.problem import Problem
+from tally.domain.message import say
+from tally.domain.problem import Problem, warning
 
 
 def against_the_hall(
@@ -28,3 +30,14 @@ def against_the_hall(
         if covered := [one for part in parts for one in part.covered if one.contest == key]:
             problems += against_all(covered, counted, election) if counted else ()
     return problems
+
+
+def more_present_on_covers(election: Election, parts: Sequence[PieceCount]) -> list[Problem]:
+    """Warn where a counting place's cover has more people present than the count (T857). Whether that elects others
+    only the merge could tell, and it sees no cover."""
+    present, entitled = election.attendance.present, election.attendance.entitled
+    noted = (one for part in parts for one in part.covered if one.label == "实到" and one.number != entitled)
+    for one in (one for one in noted if present and one.number > present):
+        found = say("这里写实到{noted}名，计票按{present}名", noted=one.number, present=present or 0)
+        return [warning("T857", one.place, found, COUNT_HEADS)]
+    return []

@@ -7,7 +7,7 @@ makes just such a ballot, and marks that are filled down just such a stretch: th
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from itertools import chain, islice
 
 from tally.ballots.ballot_numbers import in_short
@@ -35,24 +35,28 @@ def look_first(canvass: Canvass) -> Iterator[Message]:
         yield say("{found}。核对过的不是这一处的，宣布以前对照原票。", found=one.found)
     for result in canvass.results:
         yield from islice(chain(_sorted_or_dragged(canvass, result), _from_the_top(canvass, result)), 1)
-        for why, what in _KINDS.items():
-            found = [
-                (pile.name, one) for pile in result.piles for one in pile.withheld if one.why == why and one.people
-            ]
-            if result.count is None or not 0 < len(found) <= LOOKED_UP:
-                continue
-            gains = Counter(who for _, one in found for who in one.people)
-            if why is Why.CONTRARY:
-                gains = Counter({who: 2 * gains[who] - len(found) for who in range(len(result.contest.candidates))})
-            if names := decided_by(result, votes_of(result.count), gains, singly=why is not Why.CONTRARY):
-                piles = {name: [one.number for pile, one in found if pile == name] for name, _ in found}
-                ballots = tuple(say("{pile} 票号{numbers}", pile=name, numbers=in_short(piles[name])) for name in piles)
-                yield say(
-                    "先看这几张：{ballots}，{what}；要是录错了，关系到{names}是否当选。",
-                    ballots=ballots,
-                    what=what,
-                    names=names,
-                )
+        each = [one for why, what in _KINDS.items() for one in _deciding(result, (why,), what)]
+        yield from each or _deciding(result, (*_KINDS, Why.UNTYPED), say("各有各的反常，单看哪一种都不改变结果"))
+
+
+def _deciding(result: ContestResult, kinds: Sequence[Why], what: Message) -> Iterator[Message]:
+    """Yield the ballots of some kinds, if they are few and somebody's election hangs on them."""
+    found = [(pile.name, one) for pile in result.piles for one in pile.withheld if one.why in kinds and one.people]
+    present = {one.why for _, one in found}
+    if result.count is None or not 0 < len(found) <= LOOKED_UP or (kinds[1:] and len(present) < 2):
+        return
+    gains = Counter(who for _, one in found for who in one.people)
+    if contrary := present == {Why.CONTRARY}:
+        gains = Counter({who: 2 * gains[who] - len(found) for who in range(len(result.contest.candidates))})
+    if names := decided_by(result, votes_of(result.count), gains, singly=not contrary):
+        piles = {name: [*dict.fromkeys(one.number for pile, one in found if pile == name)] for name, _ in found}
+        ballots = tuple(say("{pile} 票号{numbers}", pile=name, numbers=in_short(piles[name])) for name in piles)
+        yield say(
+            "先看这几张：{ballots}，{what}；要是录错了，关系到{names}是否当选。",
+            ballots=ballots,
+            what=what,
+            names=names,
+        )
 
 
 def _sorted_or_dragged(canvass: Canvass, result: ContestResult) -> Iterator[Message]:

@@ -57,15 +57,11 @@ def test_ballots_with_one_gap_are_looked_at_where_they_decide(
     assert bool(re.search("先看这几张.*31.32.*只有一格弃权", out)) == named, out
 
 
-@pytest.mark.parametrize(
-    ("second", "asked"), [((25, 25, 25, 3, 3), True), ((25, 25, 25, 3, 4), False), ((25, 25, 24, 13, 13), False)]
-)
-def test_a_line_of_a_tally_sheet_that_repeats_its_neighbour(second: Sequence[int], asked: bool, tmp_path: Path) -> None:
-    for team, votes in (("一组", (25, 24, 24, 12, 15)), ("二组", second), ("三组", (24, 25, 25, 11, 14))):
-        lines = [(name, got, 25 - got, 0) for name, got in zip(NAMES, votes, strict=True)]
-        rows = [("领回25张，有效25张，无效0张",), ("姓名", "赞成", "不赞成", "弃权"), *lines]
-        a_workbook(tmp_path / f"{team}.xlsx", {"党委委员": rows})
-    run = tally("count", *tmp_path.glob("*.xlsx"), "--seats", 4, cwd=tmp_path)
+@pytest.mark.parametrize(("last", "asked"), [((9, 9), True), ((9, 10), False), ((33, 33), False)])
+def test_a_line_of_a_tally_sheet_that_repeats_its_neighbour(last: Sequence[int], asked: bool, tmp_path: Path) -> None:
+    lines = [(name, got, 60 - got, 0) for name, got in zip(NAMES, (57, 56, 55, *last), strict=True)]
+    rows = [("领回60张，有效60张，无效0张",), ("姓名", "赞成", "不赞成", "弃权"), *lines]
+    run = tally("count", a_workbook(tmp_path / "b.xlsx", {"党委委员": rows}), "--seats", 4, cwd=tmp_path)
     assert ("何秋分、陈大雪相邻两行" in run.err) == asked, run.err
 
 

@@ -31,7 +31,7 @@ from tally.records.questions.other_readings import other_order_on_trial, other_r
 from tally.records.questions.split_votes import split_votes
 from tally.records.questions.two_of_a_name import two_of_a_name
 from tally.records.questions.unlike_piles import too_few_approvals, unlike_piles
-from tally.records.questions.unsettled_figures import unsettled_figures
+from tally.records.questions.unsettled_figures import lines_again, unsettled_figures
 from tally.records.questions.withheld_approvals import lone_abstentions, seats_unused, short_ballots, withheld_approvals
 from tally.rules.candidate_surplus import votes_count
 
@@ -52,6 +52,7 @@ def about_the_elected(canvass: Canvass, record: Mapping[str, Any], *, trial: boo
     # From the most telling to the least: each is silent where one before it has named a slip.
     for ask in (deciding_runs, too_few_approvals, _of_teams, other_columns, short_ballots, lone_abstentions):
         problems += ask(canvass, tuple(problems))
+    problems += lines_again(canvass, tuple(problems))
     problems += bundles(canvass, tuple(problems), trial=trial)
     if trial:
         return [*problems, *short_on_trial(canvass), *empty_columns(canvass), *other_order_on_trial(canvass)]

@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from itertools import islice, pairwise
 
 from tally.counting.canvass import Canvass, ContestResult, Pile
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
-from tally.records.questions.at_stake import Votes, concerned, decided_by, votes_of, within_reach
+from tally.records.questions.at_stake import Votes, concerned, decided_by, is_told, votes_of, within_reach
 
 _A_HEAP, _SELDOM = 8, 14  # ballots, and one in so many
 _FAR_MORE = 4  # times anybody else's abstentions
@@ -25,6 +25,13 @@ def unsettled_figures(canvass: Canvass) -> Iterator[Problem]:
             yield from _unread(result, votes, sheets)
             yield from _made_up(result, votes, sheets[0]) if len(result.piles) == 1 and not lacking else ()
             yield from _swapped(result, votes, sheets[0]) if len(result.piles) == 1 else ()  # several are compared
+
+
+def lines_again(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Problem]:
+    """Ask about a line that repeats its neighbour (T888), where no slip was `said` to be in its tally sheet."""
+    for result in canvass.results:
+        if result.count and (sheets := [one for one in result.piles if not (one.seen or is_told(one, canvass, said))]):
+            votes = votes_of(result.count)
             yield from islice((one for sheet in sheets for one in _line_again(result, votes, sheet)), 1)
 
 

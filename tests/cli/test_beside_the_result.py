@@ -12,7 +12,7 @@ from openpyxl import load_workbook
 from openpyxl.formatting.rule import CellIsRule
 from openpyxl.styles import Border, Font, PatternFill, Side
 
-from building import a_folder, a_whole_folder, a_workbook, ballot_rows
+from building import a_folder, a_whole_folder, a_workbook, ballot_rows, edit_settings
 from running import Run, tally
 
 pytestmark = pytest.mark.long
@@ -173,9 +173,10 @@ def test_a_note_under_a_long_list_of_people_is_quoted_and_they_are_not(tmp_path:
     assert ("背面有字的是三和九" in account, "钱" in account) == (True, False)
 
 
-@pytest.mark.parametrize(("noted", "told"), [(22, True), (20, False)])
+@pytest.mark.parametrize(("noted", "told"), [(21, True), (20, False), (24, False)])
 def test_more_present_on_the_cover_of_a_counting_place(noted: int, told: bool, tmp_path: Path) -> None:
-    tally("template", "--out", "p.xlsx", cwd=a_folder(tmp_path, names=NAMES, seats=4, present=20))
+    edit_settings(a_folder(tmp_path, names=NAMES, seats=4, present=20), ("entitled = 20", "entitled = 24"))
+    tally("template", "--out", "p.xlsx", cwd=tmp_path)
     book = load_workbook(tmp_path / "p.xlsx")
     label = next(cell for row in book["封面"] for cell in row if cell.value == "实到")
     book["封面"].cell(label.row + 1, label.column, noted)

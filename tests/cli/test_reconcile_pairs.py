@@ -228,3 +228,16 @@ def test_a_note_that_names_a_mark_beside_its_line(note: str, told: bool, tmp_pat
     sheet.parent.save(file)
     run = tally("reconcile", "a.xlsx", "b.xlsx", "--apply", file, "--out", "c.xlsx", cwd=tmp_path / "town")
     assert (run.status, note in run.err) == (0, told)
+
+
+@pytest.mark.parametrize("void", [(2, 3, 4), (9, 10, 11)])
+@pytest.mark.parametrize("both", [True, False])
+def test_void_neighbours_typed_with_and_without_their_marks(tmp_path: Path, void: tuple[int, ...], both: bool) -> None:
+    a_folder(tmp_path, present=len(VARIED))
+    marked = [(*signs, "", "", "有记号" * (both and at in void)) for at, signs in enumerate(VARIED)]
+    bare = [(*"____", "", "", "有记号") if at in void else signs for at, signs in enumerate(VARIED)]
+    files = (
+        a_workbook(tmp_path / name, {"党委委员": ballot_rows(rows)})
+        for name, rows in (("a.xlsx", marked), ("b.xlsx", bare))
+    )
+    assert {*kinds(tally("reconcile", *files, "--json", cwd=tmp_path))} == {("cell", str(at + 1)) for at in void}

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import heapq
-from collections.abc import Hashable, Sequence
+from collections.abc import Callable, Hashable, Sequence
 
 from tally.domain.frozen import frozen
 
@@ -12,6 +12,7 @@ MOST_STEPS = 400_000
 
 Content = tuple[Hashable, ...]
 Pair = tuple[int | None, int | None]
+Apart = Callable[[Content, Content], int]
 
 
 @frozen
@@ -29,10 +30,12 @@ def differing(first: Content, second: Content) -> int:
     return sum(a != b for a, b in zip(first, second, strict=True))
 
 
-def align(first: Sequence[Content], second: Sequence[Content], most: int) -> list[Pair] | None:
+def align(
+    first: Sequence[Content], second: Sequence[Content], most: int, apart: Apart = differing
+) -> list[Pair] | None:
     """Return the pairs of the cheapest alignment, None when it costs more than `most` or takes too long to find.
 
-    A pair costs the number of its cells that differ, an item without a partner `GAP`. Equal items are paired as soon as
+    A pair costs how far `apart` its items are, an item without a partner `GAP`. Equal items are paired as soon as
     they meet, which is never dearer; of two ways on one diagonal the one that got further is as good or better.
 
     >>> align([("a",), ("b",), ("c",)], [("a",), ("c",)], most=9)
@@ -54,17 +57,19 @@ def align(first: Sequence[Content], second: Sequence[Content], most: int) -> lis
         run = _Run(start, other - (at - start), at - start, before)
         if at == len(first) and other == len(second):
             return _pairs(run)
-        for price, next_at, next_other in _moves(first, second, at, other):
+        for price, next_at, next_other in _moves(first, second, at, other, apart):
             if cost + price <= most:
                 pushed += 1
                 heapq.heappush(waiting, (cost + price, -next_at - next_other, pushed, next_at, next_other, run))
     return None
 
 
-def _moves(first: Sequence[Content], second: Sequence[Content], at: int, other: int) -> list[tuple[int, int, int]]:
+def _moves(
+    first: Sequence[Content], second: Sequence[Content], at: int, other: int, apart: Apart
+) -> list[tuple[int, int, int]]:
     moves = []
     if at < len(first) and other < len(second):
-        moves.append((differing(first[at], second[other]), at + 1, other + 1))
+        moves.append((apart(first[at], second[other]), at + 1, other + 1))
     if at < len(first):
         moves.append((GAP, at + 1, other))
     if other < len(second):

@@ -11,12 +11,13 @@ from __future__ import annotations
 from collections import Counter, defaultdict, deque
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from enum import StrEnum
+from itertools import groupby, zip_longest
 
-from tally.ballots.ballot_columns import NUMBER_HEADING, REMARK_HEADING
+from tally.ballots.ballot_columns import NUMBER_HEADING, REMARK_HEADING, VOID_HEADING, meanings
 from tally.domain.election import Contest
 from tally.domain.frozen import frozen
 from tally.domain.regex import regex
-from tally.double_entry.alignment import GAP, Content, Pair, align, differing
+from tally.double_entry.alignment import GAP, Apart, Content, Pair, align, differing
 from tally.double_entry.entry import Entry, Side, Typed, compared_columns, heading
 
 _A_NUMBER = regex("[1-9][0-9]{0,8}")
@@ -126,8 +127,9 @@ def matched_ballots(contest: Contest, first: Entry, second: Entry) -> Matched:
     numbered = all(ballot.number for ballot in (*a, *b))
     pairs = by_number(a, b) if numbered else by_position(a, b)
     plans = [Plan(contest, columns, a, b, tuple(pairs), numbered)]
-    price = cost(a, b, pairs)
-    moved = by_content(a, b, price) if price else None
+    apart = _apart(columns)
+    price = sum(GAP if i is None or j is None else apart(a[i].content, b[j].content) for i, j in pairs)
+    moved = by_content(a, b, price, apart) if price else None
     if moved is not None:
         plans.append(Plan(contest, columns, a, b, tuple(moved), numbered=False))
     tried = [(plan, plan.differences()) for plan in plans]
@@ -137,6 +139,17 @@ def matched_ballots(contest: Contest, first: Entry, second: Entry) -> Matched:
     best, differences = min(tried, key=lambda found: len(found[1]))
     ballots = tuple((None if i is None else a[i], None if j is None else b[j]) for i, j in best.pairs)
     return Matched(contest, ballots, tuple(differences), tuple(_remarks(contest, ballots)))
+
+
+def _apart(columns: Sequence[str]) -> Apart:
+    """Return how far apart two ballots are. Typing the marks of a void one or not is one choice, not a slip a cell."""
+    at, valid = columns.index(VOID_HEADING), meanings()[VOID_HEADING]("")
+
+    def apart(mine: Content, theirs: Content) -> int:
+        cells = differing(mine, theirs)
+        return cells if mine[at] == valid == theirs[at] else min(cells, GAP)
+
+    return apart
 
 
 def _keeps_the_order(differences: Sequence[Found], ballots: int) -> bool:
@@ -292,11 +305,17 @@ def by_position(a: Sequence[Typed], b: Sequence[Typed]) -> list[Pair]:
     return [(at if at < len(a) else None, at if at < len(b) else None) for at in range(longest)]
 
 
-def by_content(a: Sequence[Typed], b: Sequence[Typed], most: int) -> list[Pair] | None:
+def by_content(a: Sequence[Typed], b: Sequence[Typed], most: int, apart: Apart) -> list[Pair] | None:
     """Pair what holds the same, in order; None when that costs more than `most`. Neighbours left alone on both sides
     are one ballot, typed quite differently."""
-    pairs = align([ballot.content for ballot in a], [ballot.content for ballot in b], most)
-    return None if pairs is None else _joined(pairs, lambda i, j: True)
+    pairs = align([ballot.content for ballot in a], [ballot.content for ballot in b], most, apart)
+    return None if pairs is None else [*_side_by_side(pairs)]
+
+
+def _side_by_side(pairs: Iterable[Pair]) -> Iterator[Pair]:
+    for _, some in groupby(pairs, key=lambda pair: None in pair):
+        mine, theirs = ([at for at in side if at is not None] for side in zip(*some, strict=True))
+        yield from zip_longest(mine, theirs)
 
 
 def by_stack(a: Sequence[Typed], b: Sequence[Typed]) -> list[Pair]:
@@ -310,11 +329,6 @@ def by_stack(a: Sequence[Typed], b: Sequence[Typed]) -> list[Pair]:
     left = iter(sorted(j for others in same.values() for j in others))
     paired = [(i, next(left, None) if j is None else j) for i, j in pairs]
     return [*paired, *((None, j) for j in left)]
-
-
-def cost(a: Sequence[Typed], b: Sequence[Typed], pairs: Iterable[Pair]) -> int:
-    """Return what a pairing costs, as `align` reckons."""
-    return sum(GAP if i is None or j is None else differing(a[i].content, b[j].content) for i, j in pairs)
 
 
 def _joined(pairs: Iterable[Pair], is_one: Callable[[int, int], bool]) -> list[Pair]:

@@ -12,6 +12,8 @@ from running import tally
 
 pytestmark = pytest.mark.long
 
+RULED = ("选票类别", "票号", "候选人", "认定为", "理由", "裁定人")
+
 
 def said(folder: Path, sheets: dict[str, list[tuple[object, ...]]]) -> str:
     a_workbook(a_folder(folder) / "ballots.xlsx", sheets)
@@ -136,3 +138,21 @@ def test_ballots_that_go_on_in_another_sheet_are_no_second_election(
     rows = ballot_rows(TEN * 2)
     a_workbook(tmp_path / "ballots.xlsx", {"党委委员": rows[:11], sheet: [*head, *rows[11:]]})
     assert code in tally("count", "ballots.xlsx", "--seats", 3, cwd=tmp_path).err
+
+
+@pytest.mark.parametrize(
+    ("reason", "shown"),
+    [("先画圈后改叉", True), ("不算赞成", True), ("先画叉后改圈", False), ("改×为○", False), ("不算弃权", False)],
+)
+def test_a_reason_that_tells_which_sign_came_last(tmp_path: Path, reason: str, shown: bool) -> None:
+    ruled = [RULED, ("党委委员", 1, "丙三", "赞成", reason, "监票人")]
+    sheets = {"党委委员": ballot_rows([("○", "○", "○×", "×"), *TEN[1:]]), "裁定": ruled}
+    assert ("与认定的不同" in said(tmp_path, sheets)) == shown
+
+
+def test_a_ruling_on_a_row_of_several_ballots(tmp_path: Path) -> None:
+    rows = ballot_rows([(*"○○○×", "4"), (*"○○×○", "6")], ("票号", *NAMES, "张数"))
+    ruled = [RULED, ("党委委员", 2, "丙三", "弃权", "看不清", "监票人")]
+    a_workbook(a_folder(tmp_path) / "ballots.xlsx", {"党委委员": rows, "裁定": ruled})
+    run = tally("count", "ballots.xlsx", cwd=tmp_path)
+    assert (run.status, "2/1 至 2/6" in run.err, "没有票号" in run.err) == (1, True, False), run.err

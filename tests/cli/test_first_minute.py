@@ -260,3 +260,7 @@ def test_a_sheet_name_that_is_no_office_is_to_be_changed(tmp_path: Path, sheet: 
     a_workbook(tmp_path / "ballots.xlsx", {sheet: ballot_rows(TEN)})
     run = tally("init", "样板镇", "--from", "ballots.xlsx", "--seats", "3", cwd=tmp_path)
     assert (run.status, "把 office 改成所选的职务" in run.err) == (0, asked)
+
+
+def test_seats_parted_by_a_space_are_answered_with_the_line_meant(typed: Path) -> None:
+    assert "tally count ballots.xlsx --seats 7,5\n" in tally("count", "ballots.xlsx", "--seats", 7, 5, cwd=typed).err

@@ -181,7 +181,7 @@ def read_sheet(
             from tally.ballots.tally_checks.margins import tally_margins
             from tally.ballots.tally_checks.summary import with_its_teams
 
-            reading.problems += tally_doubts(grid, tallied, target.file)
+            reading.problems += tally_doubts(grid, tallied, election.contests, target.file)
             reading.problems += tally_margins(grid, tallied, election.contests)
             if len(reading.piles) == before + 1:
                 reading.piles[-1] = with_its_teams(grid, tallied[0], election.contest(tallied[0].contest))

@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 import re
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
 from itertools import pairwise
 
 import numpy as np
 
 from tally.ballots.ballot_columns import UNSURE_TIMES, times_of
+from tally.ballots.ballot_numbers import number_key
 from tally.ballots.foot import Rows
 from tally.ballots.headings import BOOKKEEPING, NEVER_READ, NOTES, Headings, folded
 from tally.ballots.suspicion import each
@@ -32,6 +33,7 @@ _RANGE = regex(  # 1-6, 第1至6号, 1、2、3
     r"第?(?P<first>\d{1,9})号?\s*(?P<sign>[-－—–―─~～〜→]{1,3}|[至到一]|\.\.+|…+)\s*第?(?P<last>\d{1,9})号?"
     r"|(?P<list>\d+(\s*[、;；+＋和]\s*\d+)+)号?"
 )
+_PAIR = regex(r"(\d{1,9})[/／\\_&\s]+(\d{1,9})")
 _COMMAS = regex(r"(?!\d\d?,\d{3}$)\d{1,9}(\s*[,，]\s*\d{1,9})+")
 _AND_SO_MANY = regex(r"(?P<first>\d{1,9})号?(\(共?|,?[等起]?共|[等起])(?P<count>\d{1,7})(?P<of>[张份票])?\)?")
 _A_HEAP = regex(r"(?P<first>.{0,8}?[^第\d-])[(,:]?共?(?<![第\d])(?P<count>\d{1,7})(?P<of>张)\)?")  # 第1摞26张
@@ -159,7 +161,25 @@ def several_numbers(numbers: Sequence[str]) -> dict[int, int]:
     ranges = [found[at][:2] if at in found else (0, 0) for at in range(len(numbers))]
     one_after_another = all(0 < last == first - 1 for (_, last), (first, _) in pairwise(ranges))
     named = {at: last - first + 1 for at, (first, last, sure) in found.items() if sure or plain or one_after_another}
+    named |= _from_to(numbers) if plain else {}
     return named | _with_commas(numbers, plain=plain) | _with_a_count(numbers)
+
+
+def _from_to(numbers: Sequence[str]) -> dict[int, int]:
+    """Return the pairs of numbers that go on from the row before, as a team's and its ballot's would not.
+
+    >>> _from_to(["56", "57/60"]), _from_to(["6", "7/1", "7/8"]), _from_to(["56", "2_15"])
+    ({1: 4}, {}, {})
+    """
+    pairs = {
+        at: (int(one[1]), int(one[2])) for at, text in enumerate(numbers) if (one := _PAIR.fullmatch(text.strip()))
+    }
+    times = Counter(first for first, _ in pairs.values())
+    return {
+        at: last - first + 1
+        for at, (first, last) in pairs.items()
+        if at and first < last and times[first] == 1 and number_key(numbers[at - 1]) == first - 1
+    }
 
 
 def _without_prefixes(numbers: Sequence[str]) -> Sequence[str]:
@@ -209,7 +229,7 @@ def _rises(text: str) -> bool:
     >>> _rises("13/19/23"), _rises("3 7 12"), _rises("7/2"), _rises("2026/1/3")
     (True, True, False, False)
     """
-    parts = re.split(r"[/／;；+&\s]+", text.strip())
+    parts = re.split(r"[/／\\;；+&._．。\s]+", text.strip())
     if len(parts) < 3 or not all(part.isdecimal() and len(part) < 10 for part in parts):
         return False
     return all(int(one) < int(following) for one, following in pairwise(parts))

@@ -19,8 +19,10 @@ import numpy.typing as npt
 from tally.ballots.headings import Headings
 from tally.domain.election import Contest
 from tally.domain.message import say
+from tally.domain.people import Candidate
 from tally.domain.problem import Problem, warning
-from tally.names.normalise import name_key
+from tally.names.namesakes import keys_of
+from tally.names.normalise import find_person, name_key
 from tally.sheets.colours import UNDRESSED, Dress, is_greyed, is_put_out, is_red
 from tally.sheets.grid import Grid
 
@@ -54,11 +56,8 @@ def singled_out(grid: Grid, rows: npt.NDArray[np.int64], columns: Collection[int
 
 
 def columns_put_out(grid: Grid, headings: Headings, rows: npt.NDArray[np.int64], contest: Contest) -> Iterator[Problem]:
-    """Warn of the one or two candidates whose heading, or all of whose marks, are grey or red (T882).
-
-    Leaders are set off by colour too, but they stand for a post.
-    """
-    out = {dress for dress in {*grid.colours.values()} if is_greyed(dress) or is_red(dress)}
+    """Warn of the one or two candidates whose heading, or all of whose marks, are grey or red (T882)."""
+    out = _grey_and_red(grid)
     if not out:
         return
 
@@ -70,11 +69,29 @@ def columns_put_out(grid: Grid, headings: Headings, rows: npt.NDArray[np.int64],
     marked = [column for column in people if is_out(column, _of_all_signs(grid, column, rows))]
     few = {column for some in (headed, marked) if len(some) <= min(2, len(people) // 3) for column in some}
     for column in sorted(few):
-        who = people[column]
-        if not who.post.endswith("书记") and who.key not in map(name_key, contest.withdrawn or ()):
-            found = say("{name}这一列涂成了灰色或红色，颜色没有读入，仍算候选人", name=who.name)
-            remedy = say('退出的，在 [[contest]] 写 withdrawn = ["{name}"]；没有退出的，不用改', name=who.name)
-            yield warning("T882", grid.place(headings.row, column), found, remedy)
+        yield from _still_stands(people[column], contest, grid.place(headings.row, column))
+
+
+def names_put_out(grid: Grid, contest: Contest, behind: Collection[int] = ()) -> Iterator[Problem]:
+    """Warn of the one or two candidates whose name is grey or red wherever it stands (T882), but for those who are
+    `behind`, by index: beside votes, that is how the losers are marked."""
+    out, keys = _grey_and_red(grid), keys_of(contest.candidates)
+    cells = sorted((cell for cell, dress in grid.colours.items() if dress in out), reverse=True) if out else ()
+    named = {who: cell for cell in cells if (who := find_person(grid.text(*cell), keys)) is not None}
+    for who in sorted({*named} - {*behind}) if len(named) <= min(2, len(keys) // 3) else ():
+        yield from _still_stands(contest.candidates[who], contest, grid.place(*named[who]))
+
+
+def _grey_and_red(grid: Grid) -> set[Dress]:
+    return {dress for dress in {*grid.colours.values()} if is_greyed(dress) or is_red(dress)}
+
+
+def _still_stands(who: Candidate, contest: Contest, where: str) -> Iterator[Problem]:
+    """Leaders are set off by colour too, but they stand for a post."""
+    if not who.post.endswith("书记") and who.key not in map(name_key, contest.withdrawn or ()):
+        found = say("{name}涂成了灰色或红色，颜色没有读入，仍算候选人", name=who.name)
+        remedy = say('退出的，在 [[contest]] 写 withdrawn = ["{name}"]；没有退出的，不用改', name=who.name)
+        yield warning("T882", where, found, remedy)
 
 
 def _of_all_signs(grid: Grid, column: int, rows: npt.NDArray[np.int64]) -> list[int]:

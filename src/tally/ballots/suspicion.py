@@ -38,7 +38,11 @@ def suspicious(grid: Grid, rows: Rows, columns: Collection[int], heading: int | 
         + each(misleading(grid, grid.flaws, wanted, columns, heading), lambda problem: problem)
         + _merged(grid, wanted, set(columns))
         + _hidden(grid, wanted, set(columns), int(rows[0]) if len(rows) else 0)
-        + (singled_out(grid, rows, columns) or _answers_put_out(grid, rows, columns))
+        + (
+            singled_out(grid, rows, columns)
+            or _answers_put_out(grid, rows, columns)
+            or _numbers_coloured(grid, rows, columns)
+        )
     )
 
 
@@ -48,6 +52,12 @@ def _answers_put_out(grid: Grid, rows: Rows, read: Collection[int]) -> list[Prob
         return []
     noted = noted_columns([*map(folded, grid.row_texts(int(rows[0]) - 1))]).difference(read)
     return _struck_only(grid, rows, read, lambda _, column: column in noted) or singled_out(grid, rows, noted)
+
+
+def _numbers_coloured(grid: Grid, rows: Rows, read: Collection[int]) -> list[Problem]:
+    """Return the ballots whose running number alone is coloured, in a column that is not read (T882)."""
+    before = range(min(read, default=0)) if grid.colours and len(rows) else ()
+    return singled_out(grid, rows, [at for at in before if grid.text(int(rows[0]), at).strip().isdecimal()])
 
 
 def struck_beside(grid: Grid, rows: Rows, headings: Headings) -> list[Problem]:

@@ -52,8 +52,10 @@ _COUNTED_AS = regex(
 )
 _STANDS = regex(
     r"([○×√])(?:更|较|是)?(?:清[楚晰]|有效|为准|在后|后画)|(?:保留|改[画为成]|[应实本][为是]|重新?画的?)([○×√])"
+    r"|(?:改|后来?又?[画划打])了?([○×√])(?![为成])"
     r"|^(?:[原选]?票[面上]?)?(?:[画划打]的?[是了]?|确认?[是为]|是)([○×√])[。.]?$"
 )
+_NOT_AS = regex("不[能可应宜得]?[算计视认按][作为]?(不?赞成|反对|弃权)")
 _STRUCK = regex(r"([○×√])(?:已经?|被|是)*(?:涂[掉改去黑抹]|[划擦][掉去]|作废|误画|画错)")
 _VOIDS = regex(r"(^|\W)(整张?票|此票|该票|应)?(作废|无效|按废票[计算]|为废票|不予?计[票入])[。.]?$")
 _DRAWN = str.maketrans("圈叉勾钩", "○×√√")
@@ -157,7 +159,12 @@ def not_meant(election: Election, rulings: Sequence[Ruling]) -> Iterator[Problem
             found = say("这条裁定写着还没有定，已照它计")
         elif reasoned and one.read_as not in (WORDS[word.replace("同意", "赞成")] for word in reasoned):
             found = say("理由写着按“{word}”计，与认定的不同；已照认定的计", word=reasoned[-1])
-        elif _voids(one) or _of_another_sign(one, election) or _of_another(one, election):
+        elif (
+            _voids(one)
+            or one.read_as in map(WORDS.get, _NOT_AS.findall(one.reason))
+            or _of_another_sign(one, election)
+            or _of_another(one, election)
+        ):
             found = say("理由写着“{reason}”，与认定的不同；已照认定的计", reason=one.reason[:20])
         elif _ALIKE.search(one.reason) and {*re.findall(r"(\d+)号", one.reason)} - {other.ballot for other in rulings}:
             found = say("理由写着“{reason}”；每张票要各写一条裁定，这里只裁定了一张", reason=one.reason[:30])

@@ -66,6 +66,7 @@ def ballots_alone(
     from tally.ballots.inspection import inspect_file
     from tally.ballots.paths import find_any_files, still_open
 
+    refuse(_parted_by_spaces(line, seats))
     files, problems = find_any_files(line.paths)
     refuse(still_open(files, Path()))
     seen = [replace(inspect_file(file), shown=str(file.file)) for file in files]  # a folder may name the office
@@ -85,6 +86,16 @@ def ballots_alone(
     if line.legend is None and "√" in signs and "○" not in signs:
         raise Problems([_other_signs(line, seats)])
     return BallotsAlone(files, contests, seats, line.legend or "L1")
+
+
+def _parted_by_spaces(line: Line, seats: Sequence[int] | None) -> list[Problem]:
+    """Refuse `--seats 7 5`, whose second number arrives as a file."""
+    more = [path for path in line.paths if path.isdecimal() and len(path) < 5 and not Path(path).exists()]
+    files = [path for path in line.paths if path not in more]
+    if not (seats and more and files):
+        return []
+    meant = replace(line, paths=files).with_seats([*seats, *map(int, more)])
+    return [error("T125", files[0], say("--seats 的几个数之间要写逗号，不留空格"), say("输入：{line}", line=meant))]
 
 
 def _question(contest: ContestSeen) -> Message:

@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 import re
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 
 import numpy as np
 
-from tally.ballots.ballot_numbers import in_short, number_key
+from tally.ballots.ballot_numbers import in_short, number_key, row_number
 from tally.ballots.rulings import double
 from tally.counting.doubt_bounds import is_open
 from tally.counting.odd_rulings import meant_for_a_cell, name_though_clear, valid_anyway, void_though_clear
@@ -74,11 +74,19 @@ def settle(
 ) -> Settled:
     """Apply the rulings on ballots of one pile.
 
-    Problems: T394 two rulings for one place, T396 a ruling that the ballot or the rules do not allow, T397 (warning) a
+    Problems: T392 a row of several ballots, T394 two rulings for one place,
+    T396 a ruling that the ballot or the rules do not allow, T397 (warning) a
     ruling that changes what was clear, T398 (warning) more names counted than are backed by a ×, T684 (warning) a
     ballot ruled valid of which only its being void was typed.
     """
-    by_ballot = _by_ballot(batch, contest, rulings)
+    own = [ruling for ruling in rulings if is_ruled(batch.name, contest.id, ruling)]
+    if heaps := _on_heaps(batch, own):
+        return Settled(
+            batch,
+            frozenset(ruling for ruled in _by_ballot(batch, own).values() for ruling in ruled).union(heaps),
+            (*heaps.values(),),
+        )
+    by_ballot = _by_ballot(batch, own)
     if not by_ballot:
         return Settled(batch, frozenset(), ())
     marks, void = batch.marks.copy(), batch.void.copy()
@@ -118,11 +126,25 @@ def _turn(ruling: Ruling) -> tuple[bool, bool, bool]:
     return ruling.whole, ruling.position is None, ruling.read_as is not ReadAs.NAME
 
 
-def _by_ballot(batch: Batch, contest: Contest, rulings: Iterable[Ruling]) -> dict[int, list[Ruling]]:
+def _on_heaps(batch: Batch, rulings: Sequence[Ruling]) -> dict[Ruling, Problem]:
+    """Refuse the rulings that name a row which stands for several ballots (T392): one may be meant, or all."""
+    if batch.nth is None or not batch.numbers or not rulings:
+        return {}
+    sizes = Counter(number_key(row_number(batch.numbers[at])) for at in np.flatnonzero(batch.nth).tolist())
+    refused = {}
+    for ruling in rulings:
+        if (size := sizes[number_key(ruling.ballot)]) > 1:
+            found = say("票号{ballot}这一行代表{count}张票，裁定没有说是哪一张", ballot=ruling.ballot, count=size)
+            first, last = f"{ruling.ballot}/1", f"{ruling.ballot}/{size}"
+            remedy = say("每张票写一条裁定，票号写作 {first} 至 {last}", first=first, last=last)
+            refused[ruling] = error("T392", ruling.place, found, remedy)
+    return refused
+
+
+def _by_ballot(batch: Batch, rulings: Iterable[Ruling]) -> dict[int, list[Ruling]]:
     wanted = defaultdict(list)
     for ruling in rulings:
-        if is_ruled(batch.name, contest.id, ruling):
-            wanted[number_key(ruling.ballot)].append(ruling)
+        wanted[number_key(ruling.ballot)].append(ruling)
     found = {}
     for ballot, number in enumerate(batch.numbers or ()) if wanted else ():
         ruled = wanted.get(number_key(number))
@@ -149,10 +171,7 @@ def not_once(
         hits = tuple(name for name, some in used if ruling in some)
         if not hits:
             found = say("{office}没有票号为{ballot}的选票", office=contest.office, ballot=ruling.ballot)
-            remedy = say(
-                "核对裁定的票号、选票类别和文件；一行代表几张同样的票的，写作 {first}；没有票号一列的，先加上",
-                first=f"{ruling.ballot}/1",
-            )
+            remedy = say("核对裁定的票号、选票类别和文件；没有票号一列的，先加上")
             if re.search(r"\d[、,，\s]+\d", ruling.ballot):
                 remedy = say("一条裁定只写一个票号；几张票的，各写一条")
             elif re.fullmatch(r"\d{4}-\d\d-\d\d", ruling.ballot):

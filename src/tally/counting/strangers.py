@@ -47,8 +47,11 @@ def strangers(canvass: Canvass) -> tuple[Problem, ...]:
     told = [*islice(found if election.roster is not None else _once(found), _TOLD + 1)]
     problems = [_stranger(*name, election) for name in told]
     if len(problems) > _TOLD:
-        more = say("还有别的姓名也是这样，没有一一列出")
-        problems[-1] = replace(problems[-1], found=more, remedy=say("对照选票核对姓名，由监票人裁定"))
+        more, rest = say("还有别的姓名也是这样，没有一一列出"), 1
+        if election.roster is not None:
+            rest = len(written) - _TOLD
+            more = say("还有{count}个姓名也是这样，tally doubtful 一一列出", count=rest)
+        problems[-1] = replace(problems[-1], found=more, remedy=say("对照选票核对姓名，由监票人裁定"), cells=rest)
     return tuple(problems)
 
 

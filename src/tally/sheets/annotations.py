@@ -58,6 +58,7 @@ _SIGNED_OFF = regex(  # 落款: who has made a list, and in which month
     "(主席团|秘书处|办公室|筹备组|领导小组|组织[部办科组]|党[政建]办|换届办|委员会)(制|印|印制|编)?)?"
     rf"({_NUMBER}年{_NUMBER}月({_NUMBER}日)?)?"
 )
+_MADE_BY = regex(r"\S{2,12}\s+(制|制表|填表|录入|整理|记录|核对|复核|审核)")  # only the space tells it from a name
 LONGEST = 40
 
 
@@ -121,9 +122,18 @@ def annotates(text: str) -> bool:
     (True, False)
     >>> [annotates(text) for text in ("大会主席团", "镇组织办 2026年12月", "二〇二六年十二月", "王小满 镇党政办")]
     [True, True, True, False]
+    >>> annotates("柳青青 制"), annotates("王 小 制")
+    (True, False)
     """
     signed = 2 < len(text.strip()) <= LONGEST and _SIGNED_OFF.fullmatch(_plain(text)) is not None
-    return is_total(text) or is_remark(text) or is_title(text) or is_day(text) or signed
+    return (
+        is_total(text)
+        or is_remark(text)
+        or is_title(text)
+        or is_day(text)
+        or signed
+        or bool(_MADE_BY.fullmatch(text.strip()))
+    )
 
 
 def is_day(text: str) -> bool:

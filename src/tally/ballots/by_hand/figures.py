@@ -261,7 +261,7 @@ def _figures_under(texts: Sequence[str], columns: Sequence[int]) -> list[str]:
     if all(map(_FIGURE.fullmatch, noted)):
         return noted
     some = _of_some(noted)
-    return some if some and any(map(_are_votes, texts[: min(columns)])) else []
+    return some if some and any(_are_votes(text) or kind_of(text) in WITHHELD for text in texts[: min(columns)]) else []
 
 
 def _first_naming(texts: Sequence[str], contest: Contest) -> list[int] | None:

@@ -158,7 +158,7 @@ def against_the_whole(
             yield from against_a_team([one], teams[0], contest, 1) if len(teams) == 1 else ()
             continue
         if one.kind in WITHHELD:
-            found = _against_the_opposed(one, piles, least, contest, election) if one.kind == "oppose" else None
+            found = _against_the_withheld(one, piles, least, contest, election)
         elif votes := _of_rates(one, sum(pile.ballots for pile in piles)):
             found = _against("得票", [*map(str, votes)], (least, most), contest, election)
         else:
@@ -176,28 +176,34 @@ def _are_its_rates(noted: Noted, pile: AnyPile, contest: Contest) -> bool:
     return bool(_of_rates(noted, valid) or _of_rates(noted, pile.ballots))
 
 
-def _against_the_opposed(
+def _against_the_withheld(
     noted: Noted, piles: Sequence[AnyPile], votes: Sequence[int], contest: Contest, election: Election
 ) -> Message | None:
-    """Say where others are elected if each × more or less in a hand count of all ballots is a ○ less or more."""
-    typed = [*map(sum, zip(*(votes_against(pile, contest) for pile in piles), strict=True))]
-    if not (said := noted.figures) or 10 * abs(sum(said) - sum(typed)) > sum(typed):
+    """Say where others are elected if each × or abstention more or less in a hand count of all ballots is a ○ less or
+    more. Abstentions are few, so a count is known to be of all by the people for whom it agrees."""
+    typed = [*map(sum, zip(*(votes_against(pile, contest, noted.kind) for pile in piles), strict=True))]
+    said = [noted.votes.get(at, got) for at, got in enumerate(typed)]
+    near = 10 * abs(sum(said) - sum(typed)) <= sum(typed)
+    if not (near if noted.kind == "oppose" else 2 * sum(map(eq, said, typed)) > len(typed)):
         return None
     present = election.attendance.present or 0
     other = [got + one - two for got, one, two in zip(votes, typed, said, strict=True)]
     for at in sorted(passing(votes, contest, present) ^ passing(other, contest, present)):
         if said[at] != typed[at]:
-            name = contest.candidates[at].name
-            return say("这里{name}不赞成的是{noted}票，录入的是{typed}票", name=name, noted=said[at], typed=typed[at])
+            figures = {"name": contest.candidates[at].name, "noted": said[at], "typed": typed[at]}
+            if noted.kind == "oppose":
+                return say("这里{name}不赞成的是{noted}票，录入的是{typed}票", **figures)
+            return say("这里{name}“{heading}”的是{noted}票，录入的是{typed}票", heading=noted.heading, **figures)
     return None
 
 
-def votes_against(pile: AnyPile, contest: Contest) -> list[int]:
-    """Return on how many valid ballots each candidate is opposed."""
+def votes_against(pile: AnyPile, contest: Contest, kind: str = "oppose") -> list[int]:
+    """Return on how many valid ballots each candidate has an answer of a `kind` that is `WITHHELD`."""
     if isinstance(pile, Tallied):
-        return [figures.oppose for figures in pile.count.candidates]
-    opposed: list[int] = (pile.marks == Mark.OPPOSE)[:, ~Pile(contest, pile).void].sum(axis=1).tolist()
-    return opposed
+        return [getattr(figures, kind) for figures in pile.count.candidates]
+    given = pile.marks >= Mark.ILLEGIBLE if kind == "unclear" else pile.marks == Mark[kind.upper()]
+    votes: list[int] = given[:, ~Pile(contest, pile).void].sum(axis=1).tolist()
+    return votes
 
 
 def against_a_team(noted: Sequence[Noted], pile: AnyPile, contest: Contest, piles: int) -> Iterator[Problem]:

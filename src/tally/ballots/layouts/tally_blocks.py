@@ -226,6 +226,8 @@ def _head(grid: Grid, row: int) -> list[dict[str, int]]:
         if not groups or kind in groups[-1] or groups[-1]["person"] != person:
             groups.append({"person": person})
         groups[-1][kind] = column
+    if len(groups) > 1 and groups[-1].keys() == {"person", "approve"} and groups[-1]["person"] != groups[-2]["person"]:
+        groups.pop()  # a small table beside the team, which is refused for what it is
     return groups if all({"approve", "oppose"} <= group.keys() for group in groups) else []
 
 

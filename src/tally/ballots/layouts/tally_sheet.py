@@ -12,7 +12,7 @@ from collections.abc import Sequence
 from tally.ballots.hand_spellings import in_figures
 from tally.ballots.headings import folded
 from tally.ballots.layouts.layout import WITHIN, Part, Setting, best_contest, keys_of, kind_of, named_contest
-from tally.ballots.layouts.tally_blocks import FIGURES, WRITE_INS, Block, blocks_of, is_sum, team_above
+from tally.ballots.layouts.tally_blocks import FIGURES, WRITE_INS, Block, blocks_of, is_sum, team_above, votes_column
 from tally.ballots.layouts.tally_cells import has_numbers
 from tally.ballots.layouts.team_pile import called, candidates_of, team_pile
 from tally.ballots.layouts.whose_write_ins import whose_write_ins
@@ -53,7 +53,7 @@ def tally_sheet(grid: Grid, contests: Sequence[Contest], setting: Setting) -> li
         contest = _contest(grid, block, people, contests)
         if contest is None:
             return []
-        parted = _parted_heading(grid, block) or _own_names(grid, block, contest)
+        parted = _parted_heading(grid, block) or _small_table(grid, block) or _own_names(grid, block, contest)
         if (
             parted := parted
             or _in_halves(grid, blocks[number - 1 : number + 1], contest)
@@ -94,6 +94,17 @@ def _parted_heading(grid: Grid, block: Block) -> Problem | None:
         row=grid.row_number(block.row + 1),
     )
     return error("T372", grid.place(block.row), say("“{heading}”的表头分成了两行", heading="赞成"), remedy)
+
+
+def _small_table(grid: Grid, block: Block) -> Problem | None:
+    """Refuse names with approvals alone to the right of the last team (T376): they would count for nobody."""
+    texts = grid.row_texts(block.row)
+    names = max((at for at, text in enumerate(texts) if kind_of(text) == "person"), default=0)
+    beside = texts[names:] if names > max(block.columns.values()) else ()
+    if votes_column(beside) is None or "oppose" in map(kind_of, beside):
+        return None
+    remedy = say("是另选他人的，紧接着候选人写一行“另选他人”，下面每人一行；是另一个组的，补上“不赞成”一列")
+    return error("T376", grid.place(block.row, names), say("计票单右边还有一张只有姓名和得票的表"), remedy)
 
 
 def _own_names(grid: Grid, block: Block, contest: Contest) -> Problem | None:

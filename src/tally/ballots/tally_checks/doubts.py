@@ -6,9 +6,11 @@ import re
 from collections.abc import Iterator, Sequence
 from pathlib import Path
 
+from tally.ballots.singled_out import names_put_out
 from tally.ballots.tally_checks.summary import cells_by_place
 from tally.ballots.worked_out import Cell, figures_worked_out
 from tally.domain.count import Tallied
+from tally.domain.election import Contest
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.sheets.colours import UNDRESSED
@@ -21,8 +23,8 @@ _A_SHARE = r"\W?(其中|内含|[已包]含)\W?\w{0,6}[箱组团站点](计票单
 _DISPUTED = 2  # cells; more are coloured by some plan
 
 
-def tally_doubts(grid: Grid, piles: Sequence[Tallied], file: Path) -> Iterator[Problem]:
-    """Warn of figures that are worked out from each other (T857), of one that has a colour of its own (T882), and of
+def tally_doubts(grid: Grid, piles: Sequence[Tallied], contests: Sequence[Contest], file: Path) -> Iterator[Problem]:
+    """Warn of figures that are worked out from each other (T857), of one, or a name, in a colour (T882), and of
     words that call ballots with fewer choices void, or a team's figures running totals or a share of others (T885)."""
     words = [grid.texts[code].strip() for code in grid.texts.words]
     if any(pile.count.invalid for pile in piles):
@@ -38,7 +40,15 @@ def tally_doubts(grid: Grid, piles: Sequence[Tallied], file: Path) -> Iterator[P
     if grid.colours or grid.formulas:
         people = _figures_by_person(grid, piles)
         yield from _coloured(grid, people)
+        yield from (one for contest in contests for one in _greyed_names(grid, piles, contest))
         yield from figures_worked_out(grid, people, file) if grid.formulas else ()
+
+
+def _greyed_names(grid: Grid, piles: Sequence[Tallied], contest: Contest) -> Iterator[Problem]:
+    """Warn of somebody among those ahead on a sheet whose name is grey or red (T882)."""
+    if grid.colours and (own := [pile.count.candidates for pile in piles if pile.contest == contest.id]):
+        votes = [sum(one.approve for one in figures) for figures in zip(*own, strict=True)]
+        yield from names_put_out(grid, contest, sorted(range(len(votes)), key=lambda who: -votes[who])[contest.seats :])
 
 
 def _figures_by_person(grid: Grid, piles: Sequence[Tallied]) -> list[list[Cell]]:

@@ -60,7 +60,7 @@ class Why(IntEnum):
     SPOILT = auto()  # void for its paper, with its marks typed: asked about where another contest has it void too
     OVERVOTED = auto()  # one of the few with one choice too many, which the typist has not called void
     UNDERVOTED = auto()  # one of the few with a × too many: whom it opposes
-    CONTRARY = auto()  # one of the few that oppose as many as are to be elected, and approve the rest: whom it opposes
+    CONTRARY = auto()  # one of the few that oppose as many as are to be elected, and not the rest: whom it opposes
     SHORT = auto()  # one of many that leave a seat unused and lie together: whom none of them approves
     APART = auto()  # one of a stretch that seems sorted out, or filled down: whom it does not approve
     GAP = auto()  # one of the few that abstain on one person: that one; at the end of its row, all it does not approve
@@ -233,7 +233,8 @@ def _one_off(batch: Batch, seats: int) -> Iterator[tuple[Why, int, Mark]]:
     plain = batch.void == 0
     plain[[name.ballot for name in batch.write_ins]] = False
     short = (chosen == seats - 1) & (chosen + opposed == len(batch.marks))
-    contrary = (opposed == seats) & (chosen + opposed == len(batch.marks)) & (2 * chosen < seats)
+    full = (chosen + opposed == len(batch.marks)) | ((chosen == 0) & (2 * (len(batch.marks) - seats) < seats))
+    contrary = (opposed == seats) & full & (2 * chosen < seats)  # under three headings a name, moved by a column too
     for why, odd, mark in (
         (Why.OVERVOTED, chosen == seats + 1, Mark.APPROVE),
         (Why.UNDERVOTED, short, Mark.OPPOSE),

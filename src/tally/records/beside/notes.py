@@ -23,9 +23,11 @@ from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, warning
 from tally.domain.regex import regex
 from tally.folder.candidate_notes import speaks_against
+from tally.folder.roster import ROSTER
 from tally.names.normalise import name_key
 from tally.records.beside.unused_ballots import MOST_BYTES, MOST_FILES
 from tally.sheets.grid import Grid
+from tally.sheets.table import Flaw
 from tally.sheets.workbook import open_workbook
 
 _SHORT = 4096  # bytes; a longer text is a speech or a method
@@ -36,8 +38,8 @@ _OF_OTHERS = regex("上一?届|[现连留]任|主席团|简[历介]")  # lists o
 
 
 def notes_beside(record: Mapping[str, Any], folder: Path) -> Iterator[Problem]:
-    """Warn of the first such note in each file and of another list without somebody elected (T885), and of somebody
-    elected whose row is hidden (T279)."""
+    """Warn of the first such note in each file and of another list that lacks or strikes out somebody elected
+    (T885), and of somebody elected whose row is hidden (T279)."""
     elected = ["".join(name.split()) for contest in record["contests"] for name in contest["outcome"]["elected"]]
     ruled = {str(ruling["ballot"]) for ruling in record.get("rulings", ())}
     roles = {folder / file["path"]: file["role"] for file in record["inputs"]}
@@ -51,6 +53,7 @@ def notes_beside(record: Mapping[str, Any], folder: Path) -> Iterator[Problem]:
         if named and ruled.isdisjoint(re.findall(r"\d+", path.stem)) and of_a_ballot(path.stem):
             yield from _said(path.name, [path.stem])
     rosters = dict.fromkeys(sorted(folder.glob("*名册*.xls*"))[:MOST_FILES], "")  # only roster.xlsx is read as one
+    rosters |= dict.fromkeys(folder.glob(ROSTER), "")  # which is no input while it has only the sheet 班子
     lists = (path for path in sorted(folder.glob("[!~.]*")) if _A_LIST.fullmatch(path.name) and path not in roles)
     rosters |= dict.fromkeys([*lists][:MOST_FILES], "candidates")
     for path, role in (rosters | roles).items():
@@ -124,6 +127,10 @@ def _in_a_list(path: Path, elected: Sequence[str], contests: Sequence[Mapping[st
         if hidden and contests:
             found = say("{names}在名单里被隐藏了，仍算候选人，已经当选", names=hidden)
             yield warning("T279", grid.place(), found, say("退出的，写 withdrawn，再计票；没有退出的，不用改"))
+        struck = ("".join(grid.text(*at).split()) for at, flaw in sorted(grid.flaws.items()) if flaw is Flaw.STRUCK)
+        if names := tuple(name for name in struck if name in elected and not _OF_OTHERS.search(grid.sheet)):
+            found = say("{names}在这张表里被划掉了；计票没有照它，已经当选", names=names)
+            yield warning("T885", grid.place(), found, say("退出的，写 withdrawn，再计票；没有退出的，不用改"))
         yield from (one for contest in contests for one in _other_votes(grid, contest))
         if not _OF_OTHERS.search(grid.sheet) and (gone := _left_out({text for row in rows for text in row}, contests)):
             found = say("这张表也列着候选人，却没有{names}；计票没有照它，已经当选", names=gone)

@@ -1,0 +1,63 @@
+"""Lines of a tally sheet that add up and may still be wrong, and what stands beside them."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from itertools import zip_longest
+from pathlib import Path
+
+import pytest
+from openpyxl import load_workbook
+from openpyxl.styles import Font
+
+from building import a_workbook
+from running import tally
+
+pytestmark = pytest.mark.long
+
+NAMES = ("王小满", "周谷雨", "马立春", "何秋分", "陈大雪")
+HEADER = ("票号", *NAMES)
+
+
+@pytest.mark.parametrize(("last", "asked"), [((9, 9), True), ((9, 10), False), ((33, 33), False)])
+def test_a_line_of_a_tally_sheet_that_repeats_its_neighbour(last: Sequence[int], asked: bool, tmp_path: Path) -> None:
+    lines = [(name, got, 60 - got, 0) for name, got in zip(NAMES, (57, 56, 55, *last), strict=True)]
+    rows = [("领回60张，有效60张，无效0张",), ("姓名", "赞成", "不赞成", "弃权"), *lines]
+    run = tally("count", a_workbook(tmp_path / "b.xlsx", {"党委委员": rows}), "--seats", 4, cwd=tmp_path)
+    assert ("何秋分、陈大雪相邻两行" in run.err) == asked, run.err
+
+
+@pytest.mark.parametrize(("last", "asked"), [(30, True), (28, False)])
+def test_a_line_reversed_that_makes_up_just_what_is_short(last: int, asked: bool, tmp_path: Path) -> None:
+    lines = [(name, got, 60 - got, 0) for name, got in zip(NAMES, (57, 57, 57, 21, last), strict=True)]
+    rows = [("领回60张，有效60张，无效0张",), ("姓名", "赞成", "不赞成", "弃权"), *lines]
+    run = tally("count", a_workbook(tmp_path / "b.xlsx", {"党委委员": rows}), "--seats", 4, cwd=tmp_path)
+    assert ("两个数可能写反了" in run.err) == asked, run.err
+
+
+def a_tally_sheet(beside: Sequence[Sequence[object]] = ()) -> list[tuple[object, ...]]:
+    lines = [(name, got, 60 - got, 0) for name, got in zip(NAMES, (57, 56, 55, 39, 33), strict=True)]
+    table = [("姓名", "赞成", "不赞成", "弃权"), *lines]
+    return [
+        ("领回60张，有效60张，无效0张",),
+        *((*row, "", *more) for row, more in zip_longest(table, beside, fillvalue=())),
+    ]
+
+
+@pytest.mark.parametrize(("cells", "told"), [(["A6"], True), (["A7"], False), (["A3", "A4", "A5", "A6"], False)])
+def test_a_greyed_name_unless_it_has_lost(cells: Sequence[str], told: bool, tmp_path: Path) -> None:
+    book = load_workbook(file := a_workbook(tmp_path / "b.xlsx", {"党委委员": a_tally_sheet()}))
+    for cell in cells:
+        book.worksheets[0][cell].font = Font(color="A6A6A6")
+    book.save(file)
+    assert ("何秋分涂成了灰色" in (said := tally("count", file, "--seats", 4, cwd=tmp_path).err), "T882" in said) == (
+        told,
+        told,
+    )
+
+
+@pytest.mark.parametrize("lines", [[("钱夏至", 1)], [*zip(NAMES, (9, 9, 9, 0, 9), strict=True)]])
+def test_names_and_votes_beside_it_are_refused_for_what_they_are(lines: list[Sequence[object]], tmp_path: Path) -> None:
+    a_workbook(tmp_path / "b.xlsx", {"党委委员": a_tally_sheet([("姓名", "赞成"), *lines])})
+    run = tally("count", "b.xlsx", "--seats", 4, cwd=tmp_path)
+    assert (run.status, "T376  b.xlsx › 党委委员 › F2" in run.err) == (1, True), run.err

@@ -1,0 +1,55 @@
+"""Ballots that are unlike the others are named where somebody's election hangs on them (先看这几张)."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+from pathlib import Path
+from random import Random
+
+import pytest
+
+from building import a_workbook, ballot_rows
+from running import tally
+
+pytestmark = pytest.mark.long
+
+NAMES = ("王小满", "周谷雨", "马立春", "何秋分", "陈大雪")
+HEADER = ("票号", *NAMES)
+
+
+@pytest.mark.parametrize(("typed", "lead", "named"), [("○○○_×", 1, True), ("○○×○_", 1, True), ("○○○_×", 9, False)])
+def test_ballots_with_one_gap_are_looked_at_where_they_decide(
+    typed: str, lead: int, named: bool, tmp_path: Path
+) -> None:
+    ballots = ["○○○○×"] * 20 + ["○○○×○"] * (20 + lead) + ["×○○○○"] * 10 + ["○_○○○"] * 3
+    Random(1).shuffle(ballots)
+    ballots[30:30] = [typed] * 2
+    a_workbook(tmp_path / "b.xlsx", {"党委委员": ballot_rows(ballots, HEADER)})
+    out = tally("count", "b.xlsx", "--seats", 4, cwd=tmp_path).out
+    assert bool(re.search("先看这几张.*31.32.*只有一格弃权", out)) == named, out
+
+
+def test_odd_ballots_of_several_kinds_decide_together(tmp_path: Path) -> None:
+    ballots = ["○○○○×"] * 20 + ["○○○×○"] * 23 + ["×○○○○"] * 10 + ["○○○××", "○○○_×"] * 2
+    a_workbook(tmp_path / "b.xlsx", {"党委委员": ballot_rows(Random(1).sample(ballots, len(ballots)), HEADER)})
+    assert "各有各的反常" in tally("count", "b.xlsx", "--seats", 4, cwd=tmp_path).out
+
+
+def in_three_columns(ballots: Sequence[str], moved: Sequence[int] = ()) -> list[tuple[object, ...]]:
+    ticks = {"○": ("√", "", ""), "×": ("", "√", "")}
+    rows = [[cell for sign in ballot for cell in ticks[sign]] for ballot in ballots]
+    return [
+        ("票号", *(cell for name in NAMES for cell in (name, "", ""))),
+        ("", *("赞成", "不赞成", "弃权") * len(NAMES)),
+        *((at, *(["", *row[:-1]] if at in moved else row)) for at, row in enumerate(rows, 1)),
+    ]
+
+
+@pytest.mark.parametrize(("lead", "named"), [(1, True), (15, False)])
+def test_rows_moved_by_a_column_under_three_headings_a_name(lead: int, named: bool, tmp_path: Path) -> None:
+    ballots = ["○○○○×"] * 20 + ["○○○×○"] * (20 + lead) + ["×○○○○"] * 10
+    Random(1).shuffle(ballots)
+    ballots[30:30] = ["○○○○×"] * 3
+    a_workbook(tmp_path / "b.xlsx", {"党委委员": in_three_columns(ballots, moved=(31, 32, 33))})
+    assert ("票号31—33" in tally("count", "b.xlsx", "--seats", 4, cwd=tmp_path).out) == named

@@ -1,0 +1,65 @@
+"""Lines and colours that say something else than the cells hold."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+from pathlib import Path
+from random import Random
+
+import pytest
+from openpyxl import load_workbook
+from openpyxl.formatting.rule import CellIsRule
+from openpyxl.styles import Border, Font, PatternFill, Side
+
+from building import a_workbook, ballot_rows
+from cli.test_look_first import in_three_columns
+from running import tally
+
+pytestmark = pytest.mark.long
+
+NAMES = ("王小满", "周谷雨", "马立春", "何秋分", "陈大雪")
+HEADER = ("票号", *NAMES)
+
+
+def test_empty_cells_that_show_a_cross(tmp_path: Path) -> None:
+    rows = ballot_rows(Random(2).choices(["○○○○×", "○○○_○"], k=20), HEADER)
+    first, second = [at for at, row in enumerate(rows, 1) if not row[4]][:2]
+    book = load_workbook(file := a_workbook(tmp_path / "b.xlsx", {"党委委员": rows}))
+    book.worksheets[0].cell(first, 5).border = Border(diagonal=Side("thin"), diagonalUp=True, diagonalDown=True)
+    book.worksheets[0].cell(second, 5, " ").number_format = ';;;"×"'
+    book.save(file)
+    said = tally("count", file, "--seats", 4, cwd=tmp_path).err
+    assert re.findall(r"(T8\d\d) .* › E(\d+)", said) == [("T803", str(second)), ("T882", str(first))]
+
+
+@pytest.mark.parametrize(("cells", "told"), [("A2:A21", True), ("G2:G21", False)])
+def test_numbers_highlighted_by_a_rule(cells: str, told: bool, tmp_path: Path) -> None:
+    head, *rows = ballot_rows(Random(2).choices(["○○○○×", "○○○×○"], k=20), HEADER)
+    sheets = {"党委委员": [(*head, "已选"), *((*row, 4) for row in rows)]}
+    book = load_workbook(file := a_workbook(tmp_path / "b.xlsx", sheets))
+    red = PatternFill(bgColor="FF0000", fill_type="solid")
+    book.worksheets[0].conditional_formatting.add(cells, CellIsRule("between", ["3", "5"], fill=red))
+    book.save(file)
+    assert ("T882" in tally("count", file, "--seats", 4, cwd=tmp_path).err) == told
+
+
+@pytest.mark.parametrize(("rows", "told"), [((4, 10, 17), True), (range(2, 22), False), (range(2, 22, 2), False)])
+def test_a_colour_on_running_numbers_that_are_not_read(rows: Sequence[int], told: bool, tmp_path: Path) -> None:
+    head, *typed = ballot_rows(Random(2).choices(["○○○○×", "○○○×○"], k=20), HEADER)
+    sheets = {"党委委员": [("行", *head), *((row[0], *row) for row in typed)]}
+    book = load_workbook(file := a_workbook(tmp_path / "b.xlsx", sheets))
+    for row in rows:
+        book.worksheets[0].cell(row, 1).fill = PatternFill("solid", fgColor="FF0000")
+    book.save(file)
+    assert ("T882" in tally("count", file, "--seats", 4, cwd=tmp_path).err) == told
+
+
+@pytest.mark.parametrize(("cells", "told"), [(["K1"], True), (["B1", "E1", "H1", "K1", "N1"], False)])
+def test_a_greyed_name_over_three_columns(cells: Sequence[str], told: bool, tmp_path: Path) -> None:
+    sheets = {"党委委员": in_three_columns(["○○○○×", "○○○×○", "○○○○×"])}
+    book = load_workbook(file := a_workbook(tmp_path / "b.xlsx", sheets))
+    for cell in cells:
+        book.worksheets[0][cell].font = Font(color="A6A6A6")
+    book.save(file)
+    assert ("何秋分涂成了灰色" in tally("count", file, "--seats", 4, cwd=tmp_path).err) == told

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import chain, groupby, islice
 
 import numpy as np
@@ -15,7 +15,8 @@ from tally.counting.twice.rare_rows import rare_rows
 from tally.counting.twice.similar_piles import abreast
 from tally.counting.twice.sorted_stretch import sorted_anew
 from tally.counting.twice.unnamed_copies import each_twice, in_pairs, repeated, turned_over
-from tally.domain.election import Election
+from tally.domain.election import Contest, Election
+from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, error, warning
 
@@ -78,61 +79,76 @@ def _rows(again: Pasted) -> dict[str, int]:
     return {"first": again.first + 1, "second": again.second + 1, "count": again.length}
 
 
+@frozen
+class _Ballot:
+    """Where a ballot stands: in which part of the input, in which pile, and as which ballot of it, from 1."""
+
+    part: str
+    pile: str
+    nth: int
+
+
+def _of_each_contest(election: Election, parts: Parts) -> Iterator[tuple[Contest, dict[str, PileCount]]]:
+    """Yield each contest that is small enough to be looked through, with its piles by part."""
+    for contest in election.contests:
+        piles = {name: part[contest.id] for name, part in parts.items() if contest.id in part}
+        if 0 < sum(pile.patterns.ballots for pile in piles.values()) <= MOST:
+            yield contest, piles
+
+
+def _in_turn(piles: Iterable[tuple[str, str, Order]]) -> list[_Ballot]:
+    """Return where each ballot stands when piles, given with their part and name, are laid end to end."""
+    return [_Ballot(part, pile, at + 1) for part, pile, order in piles for at in range(len(order))]
+
+
+def _both(again: Pasted, ballots: Sequence[_Ballot]) -> tuple[_Ballot, dict[str, str | int]]:
+    """Return where the second of two stretches begins, and what a sentence says of both."""
+    first, second = ballots[again.first], ballots[again.second]
+    return second, {"second": second.nth, "count": again.length, "other": first.pile, "first": first.nth}
+
+
+def _warned(election: Election, at: _Ballot, found: Message) -> Problem:
+    return warning(COPY, at.pile, found, _unless_other_rows(election, at.part))
+
+
 def _unnamed(election: Election, parts: Parts, among: int) -> Iterator[Problem]:
     """Warn of a bundle that stands twice in whichever order, in one pile of a contest or across them (T322)."""
-    for contest in election.contests:
-        piles = [(name, part[contest.id]) for name, part in parts.items() if contest.id in part]
-        orders = [pile.patterns.order for _, pile in piles]
-        if not 0 < sum(pile.patterns.ballots for _, pile in piles) <= MOST:
-            continue
-        ballots = [(name, pile.name, at + 1) for name, pile in piles for at in range(len(pile.patterns.order))]
+    for _, piles in _of_each_contest(election, parts):
+        orders = [pile.patterns.order for pile in piles.values()]
+        ballots = _in_turn((name, pile.name, pile.patterns.order) for name, pile in piles.items())
         order = np.concatenate(orders)
         again = repeated(order, among) or turned_over(order, among) or sorted_anew(orders, among)
         if again := again or in_a_likely_place(order, among):
-            (_, other, first), (name, where, second) = ballots[again.first], ballots[again.second]
+            at, both = _both(again, ballots)
             found = say(
                 "第{second}张起的{count}张票，和 {other} 第{first}张起的相同（不论次序），很少这样巧：可能是同一摞票",
-                second=second,
-                count=again.length,
-                other=other,
-                first=first,
+                **both,
             )
-            yield warning(COPY, where, found, _unless_other_rows(election, name))
+            yield _warned(election, at, found)
         elif each_twice(order, among):
-            found = say("每种画法的票都恰好是双数，很少这样巧：可能是一半的票录了两遍")
-            yield warning(COPY, ballots[0][1], found, _unless_other_rows(election, ballots[0][0]))
+            yield _warned(election, ballots[0], say("每种画法的票都恰好是双数，很少这样巧：可能是一半的票录了两遍"))
         elif again := in_pairs(order, among):
             stretch = ballots[again.first : again.first + again.length]  # chance may have it begin in the pile before
-            own = max(([*some] for _, some in groupby(stretch, lambda ballot: ballot[1])), key=len)
-            name, where, first = own[0]
+            own = max(([*some] for _, some in groupby(stretch, lambda ballot: ballot.pile)), key=len)
             found = say(
-                "第{first}张起的{count}张票两两相同，很少这样巧：可能每张都录了两遍", first=first, count=len(own)
+                "第{first}张起的{count}张票两两相同，很少这样巧：可能每张都录了两遍", first=own[0].nth, count=len(own)
             )
-            yield warning(COPY, where, found, _unless_other_rows(election, name))
+            yield _warned(election, own[0], found)
 
 
 def _a_few_rows(election: Election, parts: Parts) -> Iterator[Problem]:
     """Warn of a handful of rare rows that stand twice, and of a longer stretch whose last columns do (T322)."""
     among = 4 * len(election.contests)
-    for contest in election.contests:
-        piles = {name: part[contest.id] for name, part in parts.items() if contest.id in part}
-        if not 0 < sum(pile.patterns.ballots for pile in piles.values()) <= MOST:
-            continue
+    for contest, piles in _of_each_contest(election, parts):
         orders, ends = [pile.patterns.order for pile in piles.values()], [pile.patterns.ends for pile in piles.values()]
         rows = rare_rows(orders, among // 2)
         whole = [*map(len, ends)] == [*map(len, orders)] and len(contest.candidates) > TOLD_BY
         if again := rows or (repeated(np.concatenate(ends), among) if whole else None):
-            ballots = [(name, at + 1) for name, pile in piles.items() for at in range(len(pile.patterns.order))]
-            (other, first), (name, second) = ballots[again.first], ballots[again.second]
+            at, both = _both(again, _in_turn((name, pile.name, pile.patterns.order) for name, pile in piles.items()))
             found = say(
-                "第{second}张起的{count}张票，和 {other} 第{first}张起的一张张相同，很少这样巧：可能粘贴了两遍",
-                second=second,
-                count=again.length,
-                other=piles[other].name,
-                first=first,
+                "第{second}张起的{count}张票，和 {other} 第{first}张起的一张张相同，很少这样巧：可能粘贴了两遍", **both
             )
-            found = found if rows else say("只看最后三名候选人：{found}", found=found)
-            yield warning(COPY, piles[name].name, found, _unless_other_rows(election, name))
+            yield _warned(election, at, found if rows else say("只看最后三名候选人：{found}", found=found))
 
 
 def _edited_across(election: Election, parts: Parts) -> Iterator[Problem]:
@@ -144,16 +160,9 @@ def _edited_across(election: Election, parts: Parts) -> Iterator[Problem]:
     views.append({name: order for name, part in parts.items() if len(order := _of_all_contests(part))})
     for orders in (orders for orders in views if len(orders) > 1 and sum(map(len, orders.values())) <= MOST):
         if again := pasted_with_edits([*orders.values()], len(views)):
-            ballots = [(name, at + 1) for name, order in orders.items() for at in range(len(order))]
-            (other, first), (name, second) = ballots[again.first], ballots[again.second]
-            found = say(
-                "第{second}张起的{count}张票，和 {other} 第{first}张起的至多两张不同：可能粘贴了两遍",
-                second=second,
-                count=again.length,
-                other=other,
-                first=first,
-            )
-            yield warning(COPY, name, found, _unless_other_rows(election, name))
+            at, both = _both(again, _in_turn((name, name, order) for name, order in orders.items()))
+            found = say("第{second}张起的{count}张票，和 {other} 第{first}张起的至多两张不同：可能粘贴了两遍", **both)
+            yield _warned(election, at, found)
 
 
 def _unless_other_rows(election: Election, name: str) -> Message:

@@ -156,3 +156,18 @@ def test_a_ruling_on_a_row_of_several_ballots(tmp_path: Path) -> None:
     a_workbook(a_folder(tmp_path) / "ballots.xlsx", {"党委委员": rows, "裁定": ruled})
     run = tally("count", "ballots.xlsx", cwd=tmp_path)
     assert (run.status, "2/1 至 2/6" in run.err, "没有票号" in run.err) == (1, True, False), run.err
+
+
+@pytest.mark.parametrize("options", [(), ("--seats", 3)])
+def test_what_was_ruled_and_why_stands_beside_the_result(tmp_path: Path, options: tuple[object, ...]) -> None:
+    ruled = [RULED, *(("党委委员", number, "丙三", "弃权", "圈很淡", "监票人") for number in (1, 2))]
+    sheets = {"党委委员": ballot_rows([("○", "○", "○×", "×")] * 2 + [*TEN[2:]]), "裁定": ruled}
+    a_workbook((tmp_path if options else a_folder(tmp_path)) / "ballots.xlsx", sheets)
+    out = tally("count", "ballots.xlsx", *options, cwd=tmp_path).out
+    assert "票号1—2：丙三认定为弃权（监票人：圈很淡）" in out
+
+
+@pytest.mark.parametrize(("reason", "shown"), [("应为丙三×、丁四○", True), ("应为丙三○、丁四×", False)])
+def test_a_ballot_ruled_valid_for_a_reason_that_corrects_two_cells(tmp_path: Path, reason: str, shown: bool) -> None:
+    ruled = [RULED, ("党委委员", 1, "", "有效", reason, "监票人")]
+    assert ("T399" in said(tmp_path, {"党委委员": ballot_rows(["○○○×", *TEN[1:]]), "裁定": ruled})) == shown

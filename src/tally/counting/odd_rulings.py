@@ -17,6 +17,8 @@ from tally.domain.ruling import ReadAs, Ruling
 from tally.names.namesakes import keys_meant, written_in
 
 _ABOVE = 4  # rows of titles and headings, by which the number of a row exceeds the 票号 in it
+_ANSWERS = "不?赞成|不?同意|反对|弃权|[○×]|无效|作废|不[计算]|[划涂][掉去]"
+_APPROVES = ("赞成", "同意", "○")
 
 
 def name_though_clear(
@@ -79,17 +81,27 @@ def valid_anyway(batch: Batch, contest: Contest, by_ballot: Mapping[int, Sequenc
 
 
 def meant_for_a_cell(marks: Marks, contest: Contest, by_ballot: Mapping[int, Sequence[Ruling]]) -> Iterator[Problem]:
-    """Ask about a ballot ruled valid for a reason that gives one candidate another answer than the cell has."""
+    """Ask about a ballot ruled valid for a reason that gives a candidate another answer than the cell has."""
     for ballot, ruling in (
         (at, one) for at, ruled in by_ballot.items() for one in ruled if one.read_as is ReadAs.VALID
     ):
-        named = [at for at, who in enumerate(contest.candidates) if who.name in ruling.reason]
-        said = re.findall("不?赞成|不?同意|反对|弃权|[○×]|无效|作废|不[计算]|[划涂][掉去]", ruling.reason)
-        if len(named) != 1 or not said or (mark := marks[named[0], ballot]) >= Mark.ILLEGIBLE:
-            continue
-        if (said[-1] in ("赞成", "同意", "○")) != (mark == Mark.APPROVE):
-            name = contest.candidates[named[0]].name
+        said = (
+            (at, words) for at, words in _said_of_each(ruling.reason, contest) if marks[at, ballot] < Mark.ILLEGIBLE
+        )
+        others = (at for at, words in said if (words in _APPROVES) != (marks[at, ballot] == Mark.APPROVE))
+        if (at := next(others, None)) is not None:
+            name = contest.candidates[at].name
             found = say(
                 "票号{ballot}裁定整张票有效，“{name}”一格仍照录入的计，与理由不同", ballot=ruling.ballot, name=name
             )
             yield warning("T399", ruling.place, found, say("要改这一格的，“列”写姓名，“认定为”写赞成、不赞成或弃权"))
+
+
+def _said_of_each(reason: str, contest: Contest) -> Iterator[tuple[int, str]]:
+    """Yield the candidates whom a reason names, by index, with the last answer in it; of several, in their clause."""
+    people = list(enumerate(contest.candidates))
+    several = sum(who.name in reason for _, who in people) > 1
+    for clause in re.split("[，,、；;]", reason) if several else [reason]:
+        named, said = [at for at, who in people if who.name in clause], re.findall(_ANSWERS, clause)
+        if len(named) == 1 and said:
+            yield named[0], said[-1]

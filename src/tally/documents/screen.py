@@ -13,14 +13,15 @@ from tally.documents.context import view
 from tally.documents.layout import table
 from tally.domain.message import Message, Translate, say
 from tally.domain.regex import regex
-from tally.records.plain_words import rulings_by_number
+from tally.records.plain_words import ruling_words, rulings_by_number
 
 CANDIDATES = (say("序号"), say("候选人"), say("赞成"), say("不赞成"), say("弃权"), say("部分无效"), say("结果"))
 _ONCE = say(
     "只录入了一遍：录串一格、错一行，一份录入自己看不出来。宣布以前由另一人再录一遍，用 --second 核对；"
     "来不及的，抽查原票：tally audit"
 )
-_PILES = 12  # that are named
+_PILES = _RULINGS = 12  # that are named
+_OF_A_RULING = ("contest", "file", "column", "read_as", "by", "reason")
 _NUMERALS = regex(r"[\d一二三四五六七八九十百]")
 _SLIP = 10  # one ballot in so many: fewer may be dragged, pasted or mistyped without a trace
 WRITE_INS = (say("序号"), say("另选他人"), say("得票"), say("结果"))
@@ -31,15 +32,31 @@ def result_table(record: Mapping[str, Any], translate: Translate, to_look_at: It
     shown = view(record, translate)
     blocks = [f"{shown.title}\n{shown.attendance}"]
     blocks += [_contest(contest, translate) for contest in shown.contests]
-    if ruled := [str(ruling["ballot"]) for ruling in rulings_by_number(record)]:
-        numbers = in_short([*dict.fromkeys(ruled)])
-        blocks.append(say("已照{count}条裁定计：票号{numbers}", count=len(ruled), numbers=numbers).render(translate))
+    blocks += rulings_followed(record, translate)
     blocks.append(say("核验码 {code}　{entry}", code=shown.check_code, entry=shown.entry).render(translate))
     if _is_entered_once(record) and not shown.rehearsal:
         blocks.append("\n".join(line.render(translate) for line in (_ONCE, *to_check(record, to_look_at))))
     if shown.rehearsal:
         blocks.append(say("演练，不作为选举结果").render(translate))
     return "\n\n".join(blocks)
+
+
+def rulings_followed(record: Mapping[str, Any], translate: Translate) -> list[str]:
+    """Return the block that tells what was ruled and why, like rulings once; none without rulings. Only those who ruled
+    see at a glance that a reason says one thing and the line another."""
+    rulings = rulings_by_number(record)
+    alike: dict[object, list[Mapping[str, Any]]] = {}
+    for one in rulings:
+        alike.setdefault(tuple(one.get(key) for key in _OF_A_RULING), []).append(one)
+    head = say("已照{count}条裁定计：票号{numbers}", count=len(rulings), numbers=_numbers(rulings))
+    lines = [ruling_words({**some[0], "ballot": _numbers(some)}) for some in alike.values()]
+    if len(lines) > _RULINGS:
+        lines[_RULINGS:] = [say("……另有{count}条，列在公布单上", count=sum(map(len, [*alike.values()][_RULINGS:])))]
+    return ["\n  ".join(line.render(translate) for line in (head, *lines))] if rulings else []
+
+
+def _numbers(rulings: Iterable[Mapping[str, Any]]) -> str:
+    return in_short([*dict.fromkeys(str(one["ballot"]) for one in rulings)])
 
 
 def to_check(record: Mapping[str, Any], to_look_at: Iterable[Message] = ()) -> list[Message]:

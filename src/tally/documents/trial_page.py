@@ -9,7 +9,7 @@ from tally.counting.canvass import Canvass, ContestResult
 from tally.documents.collection_words import void_reasons
 from tally.documents.contest_view import ContestView
 from tally.documents.context import view
-from tally.documents.screen import figures, piles_counted
+from tally.documents.screen import figures, piles_counted, rulings_followed
 from tally.domain.message import NOTHING, Message, Translate, say
 
 
@@ -24,7 +24,7 @@ def trial_page(canvass: Canvass, record: Mapping[str, Any], translate: Translate
     blocks = [bar.render(translate)]
     for result, contest in zip(canvass.results, shown.contests, strict=True):
         blocks.append("\n".join([*_head(result, record, contest, translate), "", *figures(contest, translate)]))
-    return "\n\n".join(blocks)
+    return "\n\n".join([*blocks, *rulings_followed(record, translate)])
 
 
 def _head(result: ContestResult, record: Mapping[str, Any], contest: ContestView, translate: Translate) -> list[str]:

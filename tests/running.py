@@ -18,7 +18,7 @@ from typing import Any
 TALLY = Path(sys.executable).with_name("tally")
 _FORKING = Path(__file__).with_name("forking.py")
 _ONE_AT_A_TIME = Lock()
-_ACCOUNT = re.compile(r"(?m)^表里另外写着这些.*\n(?:  .*\n)*")
+_ACCOUNT = re.compile(r"(?m)^(?:表里另外写着这些|.*选举目录里还有这些文件).*\n(?:  .*\n)*")
 _TEST = "PYTEST_CURRENT_TEST"
 
 

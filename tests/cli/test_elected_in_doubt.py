@@ -52,3 +52,12 @@ def test_a_name_struck_out_on_another_sheet_of_the_candidates(cell: str, told: b
     sheet[cell].font = Font(strike=True)
     book.save(file)
     assert ("在这张表里被划掉了" in tally("count", "ballots.xlsx", cwd=tmp_path).err) == told
+
+
+@pytest.mark.parametrize(("remark", "quoted"), [("县里另有任用", True), ("财政所所长", False), ("已退出", False)])
+def test_a_remark_on_a_candidate_is_quoted_unless_it_describes_or_is_warned_of(
+    remark: str, quoted: bool, tmp_path: Path
+) -> None:
+    listed = [("姓名", "备注"), ("甲一", remark), ("乙二",), ("丙三",), ("丁四",)]
+    a_workbook(a_whole_folder(tmp_path) / "candidates.xlsx", {"党委委员": listed})
+    assert (f"“甲一 {remark}”" in tally("count", "ballots.xlsx", cwd=tmp_path).account) == quoted

@@ -31,6 +31,7 @@ def leave(
     """Write and show a result; exit with 3 when people must act. `ballots` are the files counted, if they are here;
     `places` are the folders in which they were counted; the files `along` are written with the record."""
     from tally.ballots.notes.unused_text import beside_candidates
+    from tally.records.beside.other_files import not_made_use_of
     from tally.records.beside.other_folders import other_folders
     from tally.records.publish import publish
     from tally.records.questions.look_first import look_first
@@ -60,7 +61,7 @@ def leave(
         files = ([one["path"] for one in record["inputs"] if one["role"] == role] for role in ("ballots", "second"))
         for sentence in of_one_origin(canvass.election.folder, *files):
             console.note(sentence)
-    show_unused(console, (*canvass.unused, *beside_candidates(canvass.election)))
+    show_unused(console, (*not_made_use_of(canvass, thoughts), *beside_candidates(canvass.election)))
     console.tell((*canvass.remarks, *remarks))
     unsaid(console, canvass.remarks)
     if not console.quiet:

@@ -27,6 +27,7 @@ from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, Severity, error
 from tally.folder.election import FILE, read_election
 from tally.records.after_the_count import ballots_changed
+from tally.records.beside.other_files import not_made_use_of
 from tally.records.count_election import count_election
 from tally.records.publish import publish
 from tally.records.questions.look_first import look_first
@@ -152,7 +153,7 @@ class CountPages:
     ) -> Response:
         contests = [] if record is None else record["contests"]
         lines = [*to_check(record, look_first(canvass) if canvass else ())] if record else []
-        unused = (*canvass.unused, *beside_candidates(canvass.election)) if canvass else ()
+        unused = (*not_made_use_of(canvass, remarks), *beside_candidates(canvass.election)) if canvass else ()
         return self.pages.show(
             "count.html",
             result=None if record is None else view(record, self.pages.translate),

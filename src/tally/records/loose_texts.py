@@ -31,6 +31,11 @@ _OTHER_PAPERS = regex(
 _EARLIER = regex("推荐|预选|测评|上[届次]")  # the same people had other votes there
 
 
+def is_a_usual_paper(path: Path) -> bool:
+    """Whether a file is called one of the papers that every meeting has."""
+    return _OTHER_PAPERS.search(path.stem) is not None
+
+
 def concerns_the_count(path: Path, election: Election) -> bool:
     """Whether a file corrects single ballots or names a candidate; one of the usual papers, with votes or as gone."""
     text = re.sub(r"[^\S\n]", "", text_of(path))
@@ -38,7 +43,7 @@ def concerns_the_count(path: Path, election: Election) -> bool:
     if _EARLIER.search(path.stem) and election.stage is Stage.FORMAL:
         return False
     gone = rf"取消.{{0,4}}({names})|({names})(同志)?[^，。\n]{{0,6}}(退出|不再作为|资格.{{0,2}}取消)"
-    named = rf"({names})\D{{0,8}}\d+票|{gone}" if _OTHER_PAPERS.search(path.stem) else names
+    named = rf"({names})\D{{0,8}}\d+票|{gone}" if is_a_usual_paper(path) else names
     if not (names and re.search(named, text)):
         return any("票" in line and (speaks_of_ballots(line[:200]) or lists_void(line)) for line in text.splitlines())
     # An entry saved as text is held against the count like any other.
@@ -49,7 +54,7 @@ def other_figures_in(
     path: Path, shown: str, election: Election, counted: Callable[[], Sequence[AnyPile]]
 ) -> list[Problem]:
     """Warn where a text that is none of the usual papers has other numbers of ballots or people (T857)."""
-    if _OTHER_PAPERS.search(path.stem):  # written beforehand, often over those of last time
+    if is_a_usual_paper(path):  # written beforehand, often over those of last time
         return []
     lines = [line for line in text_of(path).splitlines()[:_MOST_LINES] if line.strip()]
     grid = grid_of_rows(shown, "", [line.split("\t")[:_MOST_LINES] for line in lines])

@@ -30,6 +30,7 @@ from tally.domain.problem import Problem, Problems, Severity, error, errors_amon
 from tally.folder.election import FILE, read_election
 from tally.records import journal
 from tally.records.atomic import SEAL
+from tally.records.beside.other_files import not_made_use_of
 from tally.records.count_election import count_election
 from tally.records.make_up import NOBODY, MakeUp, make_up
 from tally.records.places.partial import remark_of
@@ -294,7 +295,7 @@ def count_folder(root: Path, folder: Path, second: str | None, resume: bool, tol
         said = (*canvass.remarks, *remarks, *thoughts)
         line = _line(name, election, record, said, needs_people=canvass.needs_people)
         odd = tuple(look_first(canvass)) if record["entry"] == "single" else ()
-        return replace(line, unused=canvass.unused, to_look_at=odd)
+        return replace(line, unused=(*not_made_use_of(canvass, thoughts),), to_look_at=odd)
     except Problems as refused:
         return Line(name, unit, "refused", problems=refused.problems)
     except Exception as failure:

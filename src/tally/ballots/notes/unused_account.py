@@ -23,9 +23,15 @@ def account(unused: Iterable[Unused], *, whole: bool = False) -> Iterator[Messag
     `whole` account. What several places have alike is said once, with their names."""
     alike: dict[object, list[Unused]] = {}
     for one in dict.fromkeys(unused):
+        more = (say("……共{count}处", count=one.count),) if one.texts[_SHOWN:] else ()
         if one.struck:
-            more = (say("……共{count}处", count=one.count),) if one.texts[_SHOWN:] else ()
             yield say("{place} 里划掉了 {texts}，计票没有照它", place=one.place, texts=(*one.texts[:_SHOWN], *more))
+        elif one.files:
+            yield say(
+                "{place}选举目录里还有这些文件，计票没有照它们：{texts}",
+                place=one.place,
+                texts=(*one.texts[:_SHOWN], *more),
+            )
         else:
             alike.setdefault((one.heading, one.texts), []).append(one)
     told = [some for some in alike.values() if some[0].texts]

@@ -26,9 +26,10 @@ from tally.ballots.senders import TOOK
 from tally.ballots.unfollowed.routine_words import HELP, ON_THE_FORM, VERDICTS, own_names
 from tally.domain.election import Election
 from tally.domain.frozen import frozen
-from tally.domain.problem import Problems
+from tally.domain.problem import Problem, Problems
 from tally.domain.regex import regex
 from tally.domain.text_width import quoted
+from tally.names.brackets import describes
 from tally.names.normalise import NOTE, name_key
 from tally.names.titles import is_likely_name, with_title_in_brackets
 from tally.sheets.annotations import is_total
@@ -62,6 +63,7 @@ class Unused:
     count: int
     heading: str | None = None
     struck: bool = False  # whether a line runs through them
+    files: bool = False  # whether they are names of files in the folder `place`
 
 
 def whole_sheet(grid: Grid, own: Sequence[str]) -> Iterator[Unused]:
@@ -71,24 +73,24 @@ def whole_sheet(grid: Grid, own: Sequence[str]) -> Iterator[Unused]:
     if any(texts[0].endswith(HELP[0]) for texts in rows if texts):
         last = max(at for at, texts in enumerate(rows) if texts and texts[0].endswith(tuple(HELP)))
         added = (texts if at > last else _added(texts, own) for at, texts in enumerate(rows))
-        yield from _notes(grid, map(_line, added), own)
-    elif grid.visible and (lines := [*filter(None, map(_line, rows))]):
+        yield from _notes(grid, map(quoted_line, added), own)
+    elif grid.visible and (lines := [*filter(None, map(quoted_line, rows))]):
         people = (line for line in lines[:_HEADINGS] if "姓名" in line or "提交" in line)
         if len(lines) > 2 * _FEW and (heading := next(people, "")):  # the screen may be the hall's
             notes = (texts for texts in rows[_HEADINGS:] if len(texts) == 1 and not is_likely_name(texts[0]))
-            lines = [heading, *(_line(texts) for texts in notes if not texts[0].isascii())]
+            lines = [heading, *(quoted_line(texts) for texts in notes if not texts[0].isascii())]
         times = Counter(line.lstrip(_NUMBERED) for line in lines)
         lines.sort(key=lambda line: times[line.lstrip(_NUMBERED)])
         yield from _put_out(grid)
         yield Unused(grid.place(), tuple(lines), len(filled))
     elif not rows and len(grid.sheet) > _A_LABEL and not _UNNAMED.fullmatch(grid.sheet):  # a note on an empty tab
-        yield Unused(grid.file, (_line([grid.sheet]),), 1)
+        yield Unused(grid.file, (quoted_line([grid.sheet]),), 1)
 
 
 def _put_out(grid: Grid) -> Iterator[Unused]:
     """Yield the cells that are struck out: quoted with the rest, they would look as if they stood."""
     cells = sorted(at for at, flaw in grid.flaws.items() if flaw in (Flaw.STRUCK, Flaw.PARTLY_STRUCK))
-    rows = [_line([grid.text(*at) for at in own]) for _, own in groupby(cells, itemgetter(0))]
+    rows = [quoted_line([grid.text(*at) for at in own]) for _, own in groupby(cells, itemgetter(0))]
     yield from [Unused(grid.place(), tuple(rows[:_KEPT]), len(rows), struck=True)] if rows else ()
 
 
@@ -152,9 +154,9 @@ def _round_the_tables(grid: Grid, piles: Sequence[Pile], own: Sequence[str]) -> 
         heads &= not (piles[0].across and texts[1:] and kind_of(texts[0]) in ("remark", "contest"))  # of the people
         if heads and taken[row : row + _HEADINGS + 1].any():
             apart = _texts(grid, around[~read, at]) if taken[row + 1] else texts
-            notes += (_line([text]) for text in apart if not _are_headings([text], names))
+            notes += (quoted_line([text]) for text in apart if not _are_headings([text], names))
         elif not _is_a_sum(texts):
-            notes.append(_line(texts))
+            notes.append(quoted_line(texts))
     yield from _notes(grid, notes, own)
 
 
@@ -191,7 +193,7 @@ def beside_figures(grid: Grid, people: Iterable[str], own: Sequence[str]) -> Ite
     lines = (unread(row) for row in _ends(np.arange(grid.rows)) if row not in heads)
     headings = (text for row in sorted(heads) for text in grid.row_texts(row) if "辨认" not in text)
     explained = ([text] for text in headings if any(len(note) > 2 for note in NOTE.findall(text)))
-    yield from _notes(grid, map(_line, (*explained, *lines)), own)
+    yield from _notes(grid, map(quoted_line, (*explained, *lines)), own)
 
 
 def beside_rulings(grid: Grid) -> Iterator[Unused]:
@@ -214,8 +216,19 @@ def beside_candidates(election: Election) -> Iterator[Unused]:
                 rows = [_texts(grid, grid.codes[:, row]) for row in _ends(np.arange(grid.rows))]
                 apart = [texts for texts in rows if listed.isdisjoint(map(name_key, texts))]
                 notes = (texts for texts in apart if 0 < len(texts) <= 2 and not texts[-1].endswith("名单"))
-                lines = (_line(texts) for texts in notes if not is_likely_name(texts[-1]))  # of another vote
+                lines = (quoted_line(texts) for texts in notes if not is_likely_name(texts[-1]))  # of another vote
                 yield from _notes(grid, lines, own) if grid.visible and NUMBER_HEADING not in grid.texts else ()
+
+
+def remarks_on_candidates(election: Election, said: Iterable[Problem]) -> Iterator[Unused]:
+    """Yield the 备注 of candidates that more than describe them, but for those of which something was `said`."""
+    told = {one.found.values.get("name") for one in said if one.code == "T279"}
+    for contest in election.contests:
+        times = Counter(who.remark for who in contest.candidates)
+        rare = (who for who in contest.candidates if who.remark and 2 * times[who.remark] <= times.total())
+        odd = (who for who in rare if who.name not in told and not describes(who.remark, (who,)))
+        if texts := tuple(quoted_line([who.name, who.remark]) for who in odd):
+            yield Unused(f"{contest.office}候选人", texts, len(texts), REMARK_HEADING)
 
 
 def _column(grid: Grid, place: str, heading: str, cells: Codes) -> Iterator[Unused]:
@@ -232,14 +245,14 @@ def _column(grid: Grid, place: str, heading: str, cells: Codes) -> Iterator[Unus
         forms = {at: (grid.texts[at].isascii(), grid.texts[at].isalnum()) for at in codes}
         alike = Counter(forms.values())
         codes = [at for at in codes if 4 * alike[forms[at]] < len(codes) and not forms[at][0]]
-    texts = [f"{_line([grid.texts[at]])}×{times[at]}" for at in codes if grid.texts[at] != BLANK_BALLOT]
+    texts = [f"{quoted_line([grid.texts[at]])}×{times[at]}" for at in codes if grid.texts[at] != BLANK_BALLOT]
     if texts or (personal and len(used)):
         yield Unused(place, tuple(texts[:_KEPT]), len(texts), quoted(heading) or "—")
 
 
 def _notes(grid: Grid, lines: Iterable[str], own: Sequence[str]) -> Iterator[Unused]:
     """Yield the lines that say more than the title or the unit, which are the first of an election's `own` names."""
-    margins = (_line([text]) for text in grid.margins if not _OF_THE_PAGE.fullmatch(text))
+    margins = (quoted_line([text]) for text in grid.margins if not _OF_THE_PAGE.fullmatch(text))
     notes = [line for line in dict.fromkeys((*lines, *margins)) if line and line[1:-1] not in own[:2]]
     yield from [Unused(grid.place(), tuple(notes), len(notes))] if notes else ()
 
@@ -263,7 +276,8 @@ def _texts(grid: Grid, cells: Codes) -> list[str]:
     return [text for code in cells[cells != 0][:_KEPT].tolist() if (text := grid.texts[code].strip())]
 
 
-def _line(texts: Sequence[str]) -> str:
+def quoted_line(texts: Sequence[str]) -> str:
+    """Return texts as one line in quotation marks, fit for the hall's screen: short, without anybody's numbers."""
     line = _OF_A_PERSON.sub("***", " ".join(" ".join(texts).split()))
     line = line if len(line) <= _LONGEST else f"{line[: _LONGEST // 2]}…{line[-_LONGEST // 2 :]}"
     return f"“{line}”" if line else ""

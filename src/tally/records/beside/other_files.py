@@ -1,0 +1,48 @@
+"""The files in an election's folder that no count reads (没有读的文件): a photograph, a PDF, a line in Notepad.
+
+Nobody can tell what they mean. So they are named beside the result, and short texts quoted, without a warning.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from pathlib import Path
+
+from tally.ballots.notes.unused_text import Unused, quoted_line, remarks_on_candidates
+from tally.counting.canvass import Canvass
+from tally.domain.problem import Problem
+from tally.records.lying_about import TEXTS, put_by_people, rooms
+from tally.records.paper_index import is_a_paper
+from tally.records.vote_chain import seen_from
+
+_KINDS = TEXTS | {".pdf", ".ofd", ".jpg", ".jpeg", ".png", ".heic", ".bmp", ".rtf", ".zip", ".rar", ".7z"}
+_SHORT = 400  # bytes; a longer text is a speech or a method
+_MOST = 64  # files
+
+
+def not_made_use_of(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Unused]:
+    """Yield what the counters are shown without a warning: texts of the ballot files, remarks on candidates, and the
+    other files of the folder, but for those of which something was `said`."""
+    election, said = canvass.election, (*canvass.remarks, *said)
+    yield from (*canvass.unused, *remarks_on_candidates(election, said))
+    folder, known = election.folder, {*(file.path for file in election.inputs), *(one.place for one in said)}
+    known |= {pile.name for result in canvass.results for pile in result.piles}
+    files = [path for path in sorted(put_by_people(folder, rooms(folder), _KINDS)) if not is_a_paper(path.name)]
+    if files := [path for path in files if seen_from(path, folder) not in known]:
+        from tally.records.loose_texts import is_a_usual_paper
+
+        alike = Counter((path.parent, path.suffix) for path in files)  # those of a series are scans: they come last
+        files.sort(key=lambda path: alike[path.parent, path.suffix])
+        if names := tuple(_named(path, folder) for path in files[:_MOST] if not is_a_usual_paper(path)):
+            yield Unused("", names, len(names) + len(files[_MOST:]), files=True)
+
+
+def _named(path: Path, folder: Path) -> str:
+    from tally.records.loose_texts import text_of
+
+    with suppress(OSError):
+        if path.suffix.lower() == ".txt" and path.stat().st_size <= _SHORT:
+            return seen_from(path, folder) + quoted_line([text_of(path)])
+    return seen_from(path, folder)

@@ -25,7 +25,8 @@ def said(folder: Path, change: Callable[[Workbook], object]) -> str:
 
 
 @pytest.mark.parametrize(
-    ("font", "code"), [(Font(strike=True), "T801"), (Font(color="FF0000"), "T882"), (Font(b=True), "")]
+    ("font", "code"),
+    [(Font(strike=True), "T801"), (Font(color="FF0000"), "T882"), (Font(b=True), "T882"), (Font(size=12), "")],
 )
 def test_the_time_of_an_answer_put_out(tmp_path: Path, font: Font, code: str) -> None:
     def as_a_form(book: Workbook) -> None:

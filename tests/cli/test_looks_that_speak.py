@@ -63,3 +63,33 @@ def test_a_greyed_name_over_three_columns(cells: Sequence[str], told: bool, tmp_
         book.worksheets[0][cell].font = Font(color="A6A6A6")
     book.save(file)
     assert ("何秋分涂成了灰色" in tally("count", file, "--seats", 4, cwd=tmp_path).err) == told
+
+
+def dressed(folder: Path, cells: Sequence[str], **style: object) -> str:
+    """Count twenty ballots, the third and ninth of which are void, with some cells in a style."""
+    typed = Random(2).choices(["○○○○×", "○○○×○"], k=20)
+    rows = ballot_rows([(*one, "有记号" * (at in (3, 9))) for at, one in enumerate(typed, 1)], (*HEADER, "整票无效"))
+    book = load_workbook(file := a_workbook(folder / "b.xlsx", {"党委委员": rows}))
+    for cell in (cell for area in cells for row in book.worksheets[0][area] for cell in row):
+        for name, value in style.items():
+            setattr(cell, name, value)
+    book.save(file)
+    return tally("count", file, "--seats", 4, cwd=folder).err
+
+
+@pytest.mark.parametrize("font", [Font(bold=True), Font(italic=True), Font(underline="double")])
+@pytest.mark.parametrize(
+    ("cells", "told"), [(["A6:F6", "A13:F13"], True), (["A1:G1"], False), (["A1:A21"], False), (["A1:G21"], False)]
+)
+def test_ballots_in_other_type(font: Font, cells: Sequence[str], told: bool, tmp_path: Path) -> None:
+    assert ("T882" in dressed(tmp_path, cells, font=font)) == told
+
+
+@pytest.mark.parametrize(("ink", "told"), [("A6A6A6", True), ("FF0000", False)])
+def test_every_reason_for_being_void_in_one_colour(ink: str, told: bool, tmp_path: Path) -> None:
+    assert ("G4、G10" in dressed(tmp_path, ["G4:G4", "G10:G10"], font=Font(color=ink))) == told
+
+
+@pytest.mark.parametrize(("cells", "told"), [("I6:I7", True), ("I2:I11", False)])
+def test_an_empty_cell_in_red_beside_the_table(cells: str, told: bool, tmp_path: Path) -> None:
+    assert ("I6、I7" in dressed(tmp_path, [cells], fill=PatternFill("solid", fgColor="FF0000"))) == told

@@ -28,7 +28,7 @@ from tally.ballots.number_order import put_back, said_by_number
 from tally.ballots.other_signs import doubtful_signs, foreign_signs, unread_marks
 from tally.ballots.remarks import DITTO, Pile, says_blank
 from tally.ballots.seen_otherwise import seen_otherwise
-from tally.ballots.singled_out import columns_put_out
+from tally.ballots.singled_out import columns_put_out, greyed_reasons
 from tally.ballots.skipped_cells import skipped_cells
 from tally.ballots.sums_beside import sums_that_differ
 from tally.ballots.suspicion import each, struck_beside, suspicious
@@ -107,6 +107,8 @@ def read_matrix(
     reads = bool if alone else lambda text: is_mark(text, method)
     problems += ballots_above(grid, headings.row, headings.number, people, reads)
     problems += suspicious(grid, rows, set(headings.read), headings.row)
+    if not any(problem.code == "T882" for problem in problems):
+        problems += greyed_reasons(grid, rows, headings.of_ballot.get("void"))
     problems += struck_beside(grid, rows, headings)
     problems += columns_put_out(grid, headings, rows, contest)
     problems += _empty_rows(grid, headings, blank, rows)

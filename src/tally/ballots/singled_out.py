@@ -27,6 +27,7 @@ from tally.sheets.colours import UNDRESSED, Dress, is_greyed, is_put_out, is_red
 from tally.sheets.grid import Grid
 
 _NAMED = 5  # rows or cells that a sentence names
+_SELDOM = 5  # ballots for each with a colour beside it: a team of its own colour has more
 _BY_HABIT = 8  # fewer of one sign may all stand in a ballot that was struck in red
 
 Row = tuple[Dress, ...]
@@ -47,10 +48,38 @@ def singled_out(grid: Grid, rows: npt.NDArray[np.int64], columns: Collection[int
             places += (
                 [grid.place(row)] if 2 * len(cells) > len(chosen) else [grid.place(row, column) for column in cells]
             )
+    return _warned(places)
+
+
+def coloured_beside(grid: Grid, rows: npt.NDArray[np.int64], read: Collection[int]) -> list[Problem]:
+    """Warn of the few ballots that have a colour beside them, in a column that is not read (T882)."""
+    ballots, columns = {*rows.tolist()} if grid.colours else (), defaultdict[int, list[int]](list)
+    for row, column in sorted(grid.colours):
+        if row in ballots and column not in read:
+            columns[column].append(row)
+    few = ((column, own) for column, own in columns.items() if _SELDOM * len(own) <= len(ballots))
+    return _warned([grid.place(row, column) for column, own in few if not _are_even(own, len(ballots)) for row in own])
+
+
+def greyed_reasons(grid: Grid, rows: npt.NDArray[np.int64], column: int | None) -> list[Problem]:
+    """Warn of reasons for being void that are written in grey (T882). Were all so, it would pass for the column's
+    colour; but that is how people take such a word back."""
+    filled = rows[grid.codes[column, rows] != 0].tolist() if grid.colours and column is not None else []
+    inks = ((row, grid.colours.get((row, column or 0), UNDRESSED)[1]) for row in filled)
+    return _warned([grid.place(row, column) for row, ink in inks if is_greyed((None, ink))])
+
+
+def _are_even(rows: Sequence[int], ballots: int) -> bool:
+    """Whether rows lie at equal distances through half of the ballots or more."""
+    steps = {after - before for before, after in pairwise(rows)}
+    return len(rows) > 2 and len(steps) == 1 and steps != {1} and 2 * max(steps) * len(rows) >= ballots
+
+
+def _warned(places: Sequence[str]) -> list[Problem]:
     if not places:
         return []
     shown = tuple(place.rpartition(" › ")[2] for place in places[:_NAMED])
-    found = say("有{count}处涂了与别的选票不同的颜色或画了斜线，没有读入：{places}", count=len(places), places=shown)
+    found = say("有{count}处的颜色、字形或斜线与别的选票不同，没有读入：{places}", count=len(places), places=shown)
     remedy = say("颜色若表示作废、赞成或改动，写进“整票无效”一列或改录符号；只是提醒自己的，不用改")
     return [warning("T882", places[0], found, remedy)]
 
@@ -136,7 +165,7 @@ def _without_the_signs_ink(worn: list[list[Dress]], codes: Sequence[Sequence[int
     for line, held in zip(worn, codes, strict=True):
         for (_, ink), code in zip(line, held, strict=True):
             inks[code][ink] += 1
-    inks.pop(0, None)
+    inks = {code: found for code, found in inks.items() if code > 0}  # neither empty cells nor 票号 are signs
     plain = sum(found[None] for found in inks.values())  # where all is coloured, no colour is a sign's own
     own = {code for code, found in inks.items() if len(found) == 1 and _BY_HABIT < found.total() <= plain}
     return [
@@ -159,8 +188,7 @@ def _usual(rows: Sequence[Row]) -> Iterator[Row]:
         places[dress].append(at)
     for dress, found in places.items():
         steps = {after - before for before, after in pairwise(found)}
-        striped = len(found) > 2 and len(steps) == 1 and steps != {1} and 2 * max(steps) * len(found) >= len(rows)
         banded = len(steps) == 2 and sum(after - before > 1 for before, after in pairwise(found)) > 1
         out = plain in places and not banded and 2 * sum(map(is_put_out, dress)) > len(dress)
-        if len(found) > 1 and (striped or (4 * len(found) >= len(rows) and not out)):
+        if len(found) > 1 and (_are_even(found, len(rows)) or (4 * len(found) >= len(rows) and not out)):
             yield dress

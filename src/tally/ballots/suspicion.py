@@ -11,7 +11,7 @@ import numpy.typing as npt
 
 from tally.ballots.form_headings import noted_columns
 from tally.ballots.headings import Headings, folded
-from tally.ballots.singled_out import singled_out
+from tally.ballots.singled_out import coloured_beside, singled_out
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, warning
 from tally.sheets.grid import Grid
@@ -41,7 +41,7 @@ def suspicious(grid: Grid, rows: Rows, columns: Collection[int], heading: int | 
         + (
             singled_out(grid, rows, columns)
             or _answers_put_out(grid, rows, columns)
-            or _numbers_coloured(grid, rows, columns)
+            or coloured_beside(grid, rows, columns)
         )
     )
 
@@ -52,12 +52,6 @@ def _answers_put_out(grid: Grid, rows: Rows, read: Collection[int]) -> list[Prob
         return []
     noted = noted_columns([*map(folded, grid.row_texts(int(rows[0]) - 1))]).difference(read)
     return _struck_only(grid, rows, read, lambda _, column: column in noted) or singled_out(grid, rows, noted)
-
-
-def _numbers_coloured(grid: Grid, rows: Rows, read: Collection[int]) -> list[Problem]:
-    """Return the ballots whose running number alone is coloured, in a column that is not read (T882)."""
-    before = range(min(read, default=0)) if grid.colours and len(rows) else ()
-    return singled_out(grid, rows, [at for at in before if grid.text(int(rows[0]), at).strip().isdecimal()])
 
 
 def struck_beside(grid: Grid, rows: Rows, headings: Headings) -> list[Problem]:

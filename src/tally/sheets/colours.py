@@ -13,6 +13,7 @@ from tally.sheets.table import column_of
 Dress = tuple[int | None, int | None]  # the colour behind the text and that of the text, None for an ordinary one
 Colours = dict[tuple[int, int], Dress]
 UNDRESSED: Dress = (None, None)
+STRESSED = 0x0000C1  # what stands for black text that is bold, italic or underlined
 MOST_ROWS = 5_000
 _GREY = 48  # of 255: text in which red, green and blue differ by less is some kind of black
 _GREYED = 0x7F  # unless it is so light: that is how people put a row out of use
@@ -56,6 +57,12 @@ def is_put_out(dress: Dress) -> bool:
     """
     fill, ink = dress
     return is_red(dress) or is_greyed((None if fill is None or min(_parts(fill)) > _SHADE else fill, ink))
+
+
+def unstressed(colours: Colours) -> Colours:
+    """Return the colours alone. Among names and figures bold is how people show who leads."""
+    plain = {at: (fill, None if ink == STRESSED else ink) for at, (fill, ink) in colours.items()}
+    return {at: dress for at, dress in plain.items() if dress != UNDRESSED}
 
 
 def coloured(chunk: bytes, dresses: Mapping[int, Dress]) -> Colours:

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from tally.domain.frozen import frozen
 from tally.domain.problem import Problem
+from tally.sheets.colours import unstressed
 from tally.sheets.extent import Allowance
 from tally.sheets.sheet_scan import Scan
 from tally.sheets.table import Table
@@ -83,4 +84,14 @@ def table_as_seen(file: str, sheet: str, rows: tuple[tuple[str, ...], ...], scan
 
     grid = grid_of_rows(file, sheet, rows).with_scan(scan, visible=True)
     seen = tuple(map(grid.row_texts, range(grid.rows)))
-    return Table(file, sheet, seen, grid.flaws, grid.comments, grid.shapes, grid.hidden_rows, grid.colours, grid.merged)
+    return Table(
+        file,
+        sheet,
+        seen,
+        grid.flaws,
+        grid.comments,
+        grid.shapes,
+        grid.hidden_rows,
+        unstressed(grid.colours),
+        grid.merged,
+    )

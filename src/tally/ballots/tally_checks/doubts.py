@@ -13,7 +13,7 @@ from tally.domain.count import Tallied
 from tally.domain.election import Contest
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
-from tally.sheets.colours import UNDRESSED
+from tally.sheets.colours import unstressed
 from tally.sheets.grid import Grid
 
 _FEWER = r"^(?!.*(有效|等于|[不无]少选)).*(少选|[未没不]选[满够]|选[得的]?[太过]少|少于应选)"
@@ -64,7 +64,8 @@ def _figures_by_person(grid: Grid, piles: Sequence[Tallied]) -> list[list[Cell]]
 
 def _coloured(grid: Grid, people: Sequence[Sequence[Cell]]) -> Iterator[Problem]:
     """Warn of one or two figures in a colour. People colour who leads, too: whole rows, or many."""
-    coloured = [cell for cells in people for cell in cells if grid.colours.get(cell, UNDRESSED) != UNDRESSED]
+    colours = unstressed(grid.colours)
+    coloured = [cell for cells in people for cell in cells if cell in colours]
     if 0 < len(coloured) <= _DISPUTED < sum(map(len, people)) // 2:
         found = say("这个数涂了与别的数不同的颜色，照写的计入")
         yield warning("T882", grid.place(*coloured[0]), found, say("对这个数有疑问的，重新数；没有的，不用改"))

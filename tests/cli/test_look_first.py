@@ -53,3 +53,13 @@ def test_rows_moved_by_a_column_under_three_headings_a_name(lead: int, named: bo
     ballots[30:30] = ["○○○○×"] * 3
     a_workbook(tmp_path / "b.xlsx", {"党委委员": in_three_columns(ballots, moved=(31, 32, 33))})
     assert ("票号31—33" in tally("count", "b.xlsx", "--seats", 4, cwd=tmp_path).out) == named
+
+
+@pytest.mark.parametrize(("dragged", "lead", "named"), [(12, 0, True), (5, 0, False), (12, 60, False)])
+def test_the_longest_run_of_equal_ballots(dragged: int, lead: int, named: bool, tmp_path: Path) -> None:
+    ballots = ["○○○○×"] * 40 + ["○○○×○"] * (40 + lead) + ["×○○○○"] * 5
+    Random(3).shuffle(ballots)
+    ballots[30:30] = ["×○○○○", *["○○○×○"] * dragged, "×○○○○"]
+    a_workbook(tmp_path / "b.xlsx", {"党委委员": ballot_rows(ballots, HEADER)})
+    run = tally("count", "b.xlsx", "--seats", 4, cwd=tmp_path)
+    assert (f"第32张起一连{dragged}张画得完全一样" in run.out) == named, run.out + run.err

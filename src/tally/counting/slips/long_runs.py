@@ -22,6 +22,7 @@ from tally.domain.legend import Mark
 
 _SHORTEST = 6  # ballots
 _TRIES = 4  # kinds of run that would move a seat
+_WORTH_A_LOOK = 60  # once in so many for one way of marking; about two ways are common enough
 _VARIED = 3  # changes of pattern
 _PERIODS = (1, 2, 3)  # rows that people select before they drag
 
@@ -54,6 +55,27 @@ def long_runs(piles: Sequence[Marks], seats: int) -> Iterator[Run]:
         if cycle or (beside.size and not in_heaps(rest, own, 3) and not in_heaps(beside, own, 3)):
             yield Run(at, range(first - start, last - start), candidate)
     yield from _of_twins(piles, whole)
+
+
+def longest_equal(piles: Sequence[Marks]) -> Run | None:
+    """Return the rarest run of equal ballots, if hardly one mixed count of thirty has the like. Too often for a
+    warning, but where a few ballots decide, these are the first to look at."""
+    whole = np.hstack(piles)
+    order = order_of(whole)
+    rows, again = order.tolist(), (order[1:] == order[:-1]).tobytes()
+    bounds = [*pairwise([0, *accumulate(pile.shape[1] for pile in piles)])]
+    runs = []
+    for at, first, end in _longest(again, [(start, max(stop - 1, 0)) for start, stop in bounds]):
+        length, times = end + 1 - first, rows.count(rows[first])
+        once_in = perm(len(rows), length) // ((len(rows) - times + len(piles)) * perm(times, length))
+        if once_in >= _WORTH_A_LOOK and times > length:
+            runs.append((once_in, at, first, end + 1))
+    if not runs:
+        return None
+    _, at, first, last = max(runs)
+    if in_heaps(np.delete(whole, np.s_[first:last], 1), 0, 3):
+        return None
+    return Run(at, range(first - bounds[at][0], last - bounds[at][0]), None)
 
 
 def _of_twins(piles: Sequence[Marks], whole: Marks) -> Iterator[Run]:

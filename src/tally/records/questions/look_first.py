@@ -11,12 +11,14 @@ from collections.abc import Iterator, Sequence
 from itertools import chain, islice
 
 from tally.ballots.ballot_numbers import in_short
+from tally.ballots.filled_down import MOST
 from tally.counting.canvass import Canvass, ContestResult
 from tally.counting.slips.change_point import constant_from_the_top
+from tally.counting.slips.long_runs import longest_equal
 from tally.counting.slips.withheld import LOOKED_UP, Why
 from tally.counting.twice.piles_twice import DECLARED
 from tally.domain.message import Message, say
-from tally.records.questions.at_stake import decided_by, is_told, votes_of
+from tally.records.questions.at_stake import decided_by, is_told, votes_of, within_reach
 from tally.records.questions.other_readings import unproven_order
 
 _KINDS = {
@@ -34,7 +36,9 @@ def look_first(canvass: Canvass) -> Iterator[Message]:
     for one in (one for one in canvass.remarks if one.code == DECLARED and "piles" not in one.found.values):
         yield say("{found}。核对过的不是这一处的，宣布以前对照原票。", found=one.found)
     for result in canvass.results:
-        yield from islice(chain(_sorted_or_dragged(canvass, result), _from_the_top(canvass, result)), 1)
+        yield from islice(
+            chain(_sorted_or_dragged(canvass, result), _from_the_top(canvass, result), _equal(canvass, result)), 1
+        )
         each = [one for why, what in _KINDS.items() for one in _deciding(result, (why,), what)]
         yield from each or _deciding(result, (*_KINDS, Why.UNTYPED), say("各有各的反常，单看哪一种都不改变结果"))
 
@@ -99,3 +103,23 @@ def _from_the_top(canvass: Canvass, result: ContestResult) -> Iterator[Message]:
                     name=people[at].name,
                     names=names,
                 )
+
+
+def _equal(canvass: Canvass, result: ContestResult) -> Iterator[Message]:
+    """Yield the longest run of equal ballots, where as many others in its place might elect somebody else."""
+    people = len(result.contest.candidates)
+    heaps = tuple(one.place for one in canvass.remarks if one.code == "T325")  # equal because their row says so
+    piles = [pile for pile in result.piles if not any(where.startswith(pile.name) for where in heaps)]
+    marks = {pile.name: pile.marks[:people] for pile in piles if pile.marks is not None}
+    if not (result.count and people and 0 < result.count.ballots <= MOST and marks):
+        return
+    if any(is_told(pile, canvass, ()) for pile in piles) or not (run := longest_equal([*marks.values()])):
+        return
+    if names := within_reach(result, votes_of(result.count), 3 * len(run.ballots) // 2):  # one gains, another loses
+        yield say(
+            "抽几张原票看看：{pile} 第{first}张起一连{count}张画得完全一样。要是整行拖下来的，关系到{names}的结果。",
+            pile=[*marks][run.pile],
+            first=run.ballots[0] + 1,
+            count=len(run.ballots),
+            names=names,
+        )

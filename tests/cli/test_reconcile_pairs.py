@@ -241,3 +241,14 @@ def test_void_neighbours_typed_with_and_without_their_marks(tmp_path: Path, void
         for name, rows in (("a.xlsx", marked), ("b.xlsx", bare))
     )
     assert {*kinds(tally("reconcile", *files, "--json", cwd=tmp_path))} == {("cell", str(at + 1)) for at in void}
+
+
+@pytest.mark.parametrize(("values", "told"), [(("×", "×"), True), (("乙", "乙"), False)])
+def test_a_ballot_settled_to_fewer_choices_than_either_typed(
+    tmp_path: Path, values: tuple[str, ...], told: bool
+) -> None:
+    entries(tmp_path, numbered(VARIED), numbered(["○○×○", *VARIED[1:]]))
+    folder = tmp_path / "town"
+    tally("reconcile", "a.xlsx", "b.xlsx", "--out", "k.xlsx", cwd=folder)
+    run = tally("reconcile", "a.xlsx", "b.xlsx", "--apply", settled(folder / "k.xlsx", values), cwd=folder)
+    assert (run.status, "与两份录入都不同" in run.err) == (0, told), run.err

@@ -69,3 +69,9 @@ def test_a_note_under_a_long_list_of_people_is_quoted_and_they_are_not(tmp_path:
     a_workbook(tmp_path / "b.xlsx", {"党委委员": ballot_rows(["○○○○×", "○○○×○"], HEADER), "代表名册": people})
     account = tally("count", "b.xlsx", "--seats", 4, cwd=tmp_path).account
     assert ("背面有字的是三和九" in account, "钱" in account) == (True, False)
+
+
+def test_a_note_far_below_the_ballots_is_one_problem(tmp_path: Path) -> None:
+    rows = [*ballot_rows(["○○○○×", "○○○×○"], HEADER), *[()] * 300, ("何陈两个录反了",)]
+    run = tally("count", a_workbook(tmp_path / "b.xlsx", {"党委委员": rows}), "--seats", 4, cwd=tmp_path)
+    assert ("何陈两个录反了" in run.err, "共1处错误" in run.err) == (True, True), run.err

@@ -113,3 +113,15 @@ def test_counting_all_folders_undoes_what_one_was_told(first: str, tmp_path: Pat
 def test_a_place_counts_an_entry_that_was_never_settled(tmp_path: Path) -> None:
     tally("reconcile", "ballots.xlsx", typed(a_whole_folder(tmp_path) / "b.xlsx", OTHERS), cwd=tmp_path)
     assert "T873" in tally("count", "b.xlsx", "--partial", "--place=一", cwd=tmp_path).err
+
+
+@pytest.mark.parametrize("retyped", [False, True])
+def test_a_team_in_the_middle_keeps_its_rows_of_the_first_vote(retyped: bool, tmp_path: Path) -> None:
+    old = Random(1).sample(["○○○×", "○○×○", "○×○○", "×○○○"], counts=[45, 45, 15, 15], k=120)
+    tally("count", "ballots.xlsx", cwd=a_whole_folder(tmp_path, old))
+    tally("next", cwd=tmp_path)
+    for at, team in enumerate((box(2, 40), box(3, 40) if retyped else old[40:80], box(4, 40))):
+        rows = [(40 * at + number, *one[2:]) for number, one in enumerate(team, 1)]
+        a_workbook(tmp_path / f"next/revote/{at + 1}组.xlsx", {"党委委员": [("票号", *HEADER[3:5]), *rows]})
+    said = tally("count", "1组.xlsx", "2组.xlsx", "3组.xlsx", cwd=tmp_path / "next/revote").err
+    assert ("40张票与上一次投票的" in said) != retyped, said

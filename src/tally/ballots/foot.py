@@ -209,11 +209,12 @@ def above_strange_foot(grid: Grid, rows: Rows, number: int | None, marks: Sequen
     end = len(rows)
     while end and not _is_numbered(grid, int(rows[end - 1]), number, int(rows[0])):
         end -= 1
-    if not 0 < len(rows) - end <= min(end, LONGEST_FOOT):
+    foot = rows[end:][grid.codes[:, rows[end:]].any(axis=0)]  # a note may stand far below
+    if not 0 < len(foot) <= min(end, LONGEST_FOOT):
         return rows, []
     signs = {grid.texts[code].strip() for column in marks for code in grid.used(grid.codes[column, rows[:end]])}
     problems = []
-    for row in rows[end:].tolist():
+    for row in foot.tolist():
         words = {column: text for column in (number, *marks) if (text := grid.text(row, column).strip())}
         if sum(map(len, words.values())) > 4 and all(len(text) > 1 and text not in signs for text in words.values()):
             found = say("选票下面的“{text}”不像选票，也认不出是不是说明", text=quoted(words[min(words)]))

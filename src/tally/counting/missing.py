@@ -266,6 +266,8 @@ def gaps(parts: Iterable[Numbers], lacking: int, *, to_the_end: bool = False) ->
     ['3', '5', '6']
     >>> gaps([Numbers.of(np.zeros(0, dtype=np.int64), ["A-1", "A-3", "B-1"])], 1)
     ['A-2']
+    >>> gaps([Numbers.of(np.array([1, 3, 5]), ["*2", "*4"])], 1)
+    []
     """
     runs: dict[str, list[tuple[int, int]]] = defaultdict(list)
     for part in parts:
@@ -273,7 +275,8 @@ def gaps(parts: Iterable[Numbers], lacking: int, *, to_the_end: bool = False) ->
         runs[""] += zip(starts.tolist(), stops.tolist(), strict=True)
         for text in part.texts:
             if ending := _LAST_DIGITS.fullmatch(text):
-                runs[ending[1].upper()].append((int(ending[2]), int(ending[2]) + 1))
+                series = ending[1].upper() if any(map(str.isalnum, ending[1])) else ""  # a star only points at a number
+                runs[series].append((int(ending[2]), int(ending[2]) + 1))
     between: list[tuple[str, range]] = []
     for prefix, held in runs.items():
         ends = [(0, 1), *sorted(held)]

@@ -19,7 +19,8 @@ _DRAGGED = 3  # cells with one and the same third reading
 def like_neither(
     contest: Contest, differences: Sequence[Found], settled: Mapping[int, str], method: Method
 ) -> Iterator[Problem]:
-    """Warn of ballots that choose too many only as settled, and of cells settled alike against both typists (T883).
+    """Warn of ballots that choose too many or too few only as settled, and of cells settled alike against both
+    typists (T883).
 
     `settled` has for each difference, by its `id`, 甲, 乙 or what the cell holds.
     """
@@ -38,7 +39,8 @@ def like_neither(
     numbers = [number for mark, number in thirds if alike[mark] >= _DRAGGED]
     for key, both in ballots.items():
         chosen = [meant[key].get(at, mark) for at, mark in enumerate(_marks(both[0]))].count(Mark.APPROVE)
-        if max(_marks(one).count(Mark.APPROVE) for one in both) <= contest.seats < chosen:
+        typed_as = {_marks(one).count(Mark.APPROVE) for one in both}
+        if max(typed_as) <= contest.seats < chosen or (typed_as == {contest.seats} and chosen < contest.seats):
             numbers.append(both[0].number)
     if numbers:
         shown = in_short([*dict.fromkeys(numbers)])

@@ -33,7 +33,8 @@ from tally.records.originals import laid_out
 from tally.records.store import read_record
 from tally.records.understood import at_hand
 
-MOST_PAIRS = 400  # of piles: twenty teams
+_TEAMS = 20
+MOST_PAIRS = _TEAMS**2  # of piles
 
 
 def counted_before(canvass: Canvass, record: Mapping[str, Any]) -> list[Problem]:
@@ -102,6 +103,8 @@ def _same_piles(
         alike = 0
         if both and isinstance(old, Batch) and isinstance(new, Batch):
             shifts = {0, -1, min(0, new.ballots - old.ballots)}  # rows too many were deleted
+            teams = range(new.ballots, old.ballots - new.ballots, new.ballots)  # or those of the other teams
+            shifts |= {-first for first in teams[:_TEAMS]}
             met = (met_again(_order(old, there), _order(new, here), shift) for shift in shifts)
             alike = max((one.length for one in met if one.likelier > least * one.honest), default=0)
             same = row_for_row(_order(old, there), _order(new, here))

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
 from itertools import zip_longest
 from pathlib import Path
@@ -61,3 +62,15 @@ def test_names_and_votes_beside_it_are_refused_for_what_they_are(lines: list[Seq
     a_workbook(tmp_path / "b.xlsx", {"党委委员": a_tally_sheet([("姓名", "赞成"), *lines])})
     run = tally("count", "b.xlsx", "--seats", 4, cwd=tmp_path)
     assert (run.status, "T376  b.xlsx › 党委委员 › F2" in run.err) == (1, True), run.err
+
+
+@pytest.mark.parametrize(("copied", "rival", "named"), [(18, 31, True), (18, 39, True), (33, 31, False)])
+def test_a_deciding_figure_far_from_the_other_teams(copied: int, rival: int, named: bool, tmp_path: Path) -> None:
+    teams = {"一组": (42, 41, 43, 36, 36), "二组": (42, 40, 41, copied, rival)}
+    head = [("领回50张，有效50张，无效0张",), ("姓名", "赞成", "不赞成", "弃权")]
+    sheets = {
+        team: [*head, *((name, got, 50 - got, 0) for name, got in zip(NAMES, votes, strict=True))]
+        for team, votes in teams.items()
+    }
+    run = tally("count", a_workbook(tmp_path / "b.xlsx", sheets), "--seats", 4, cwd=tmp_path)
+    assert (bool(re.search("先核对 b.xlsx › .组：何秋分", run.out)), "T880" in run.err) == (named, False), run.out

@@ -63,3 +63,12 @@ def test_the_longest_run_of_equal_ballots(dragged: int, lead: int, named: bool, 
     a_workbook(tmp_path / "b.xlsx", {"党委委员": ballot_rows(ballots, HEADER)})
     run = tally("count", "b.xlsx", "--seats", 4, cwd=tmp_path)
     assert (f"第32张起一连{dragged}张画得完全一样" in run.out) == named, run.out + run.err
+
+
+@pytest.mark.parametrize(("typed", "lead", "named"), [("○○×__", 1, True), ("○○○__", 1, True), ("○○×__", 9, False)])
+def test_rows_that_end_two_cells_short(typed: str, lead: int, named: bool, tmp_path: Path) -> None:
+    ballots = ["○○○○×"] * 20 + ["○○○×○"] * (20 + lead) + ["×○○○○"] * 10 + ["○_○○○"] * 3
+    Random(1).shuffle(ballots)
+    ballots[11:11], ballots[40:40] = [typed], [typed]
+    a_workbook(tmp_path / "b.xlsx", {"党委委员": ballot_rows(ballots, HEADER)})
+    assert ("票号12、41，没有选满" in tally("count", "b.xlsx", "--seats", 4, cwd=tmp_path).out) == named

@@ -47,13 +47,13 @@ def leave(
         from tally.domain.check_code import canonical
 
         console.show(canonical(record).decode("utf-8"))
-        for sentence in look_first(canvass) if record["entry"] == "single" else ():
+        for sentence in look_first(canvass, thoughts) if record["entry"] == "single" else ():
             console.note(sentence)
     else:
         from tally.documents.screen import result_table
 
         if not console.quiet:
-            console.show(result_table(record, console.translate, look_first(canvass)))
+            console.show(result_table(record, console.translate, look_first(canvass, thoughts)))
         console.wrote(written)
     if record["entry"] == "double":
         from tally.double_entry.copied_entry import of_one_origin

@@ -82,7 +82,7 @@ def try_count(
         console.show(trial_page(canvass, record, console.translate) + "\n")
         for heaps in (one for one in canvass.remarks if one.code == "T325"):  # no number from the box checks them
             console.show(say("{place}：{found}", place=heaps.place, found=heaps.found))
-        for sentence in look_first(canvass) if record["entry"] == "single" else ():
+        for sentence in look_first(canvass, strange) if record["entry"] == "single" else ():
             console.show(sentence)
         console.show(say("试算，什么也没有写。正式计票先建选举目录：{line}", line=line))
     show_unused(console, canvass.unused)

@@ -152,7 +152,7 @@ class CountPages:
         needs_people: bool = False,
     ) -> Response:
         contests = [] if record is None else record["contests"]
-        lines = [*to_check(record, look_first(canvass) if canvass else ())] if record else []
+        lines = [*to_check(record, look_first(canvass, remarks) if canvass else ())] if record else []
         unused = (*not_made_use_of(canvass, remarks), *beside_candidates(canvass.election)) if canvass else ()
         return self.pages.show(
             "count.html",

@@ -294,7 +294,7 @@ def count_folder(root: Path, folder: Path, second: str | None, resume: bool, tol
         _, remarks = publish(record, folder / OUT, election, paths, asked=bool(thoughts))
         said = (*canvass.remarks, *remarks, *thoughts)
         line = _line(name, election, record, said, needs_people=canvass.needs_people)
-        odd = tuple(look_first(canvass)) if record["entry"] == "single" else ()
+        odd = tuple(look_first(canvass, thoughts)) if record["entry"] == "single" else ()
         return replace(line, unused=(*not_made_use_of(canvass, thoughts),), to_look_at=odd)
     except Problems as refused:
         return Line(name, unit, "refused", problems=refused.problems)

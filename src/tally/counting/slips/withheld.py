@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from enum import IntEnum, auto
-from itertools import chain, filterfalse, pairwise
+from itertools import filterfalse, pairwise
 
 import numpy as np
 
@@ -64,6 +64,7 @@ class Why(IntEnum):
     SHORT = auto()  # one of many that leave a seat unused and lie together: whom none of them approves
     APART = auto()  # one of a stretch that seems sorted out, or filled down: whom it does not approve
     GAP = auto()  # one of the few that abstain on one person: that one; at the end of its row, all it does not approve
+    UNFILLED = auto()  # one of the few others that leave seats unused: whom it does not approve
 
 
 OF_A_RUN = (Why.DRAGGED, Why.MISREAD, Why.INSTEAD, Why.BUNCHED)
@@ -96,15 +97,17 @@ def withheld(batch: Batch, contest: Contest, method: Method, rulings: Collection
     if batch.ballots > _MOST:
         return
     pile = _Pile(batch, contest, Counter(name.ballot for name in batch.write_ins if name.choice is Choice.APPROVED))
-    for why, ballot, people in chain(
-        _called_void(pile),
-        _oddly_marked(pile, method),
-        _in_runs(pile),
-        _passed_over(pile),
-        _with_a_gap(pile),
-        _closed_by_rulings(pile, rulings),
-        _written_in(pile, method),
-    ):
+    found = [
+        *_called_void(pile),
+        *_oddly_marked(pile, method),
+        *_in_runs(pile),
+        *_passed_over(pile),
+        *_with_a_gap(pile),
+        *_closed_by_rulings(pile, rulings),
+        *_written_in(pile, method),
+    ]
+    explained = {ballot for why, ballot, _ in found if why not in (Why.APART, Why.SHORT)}
+    for why, ballot, people in (*found, *_unfilled(pile, explained)):
         yield Withheld(why, batch.numbers[ballot] if batch.numbers else str(ballot + 1), tuple(people))
 
 
@@ -204,6 +207,17 @@ def _with_a_gap(pile: _Pile) -> _Found:
             empty = pile.having(ballot, Mark.ABSTAIN)
             slid = pile.having(ballot, Mark.OPPOSE) if empty[0] in (columns[0], columns[-1]) else []
             yield Why.GAP, ballot, [*(empty if pile.room(ballot) else ()), *slid]
+
+
+def _unfilled(pile: _Pile, explained: Collection[int]) -> _Found:
+    """Yield the other ballots that choose somebody, but too few: whatever a typist drops from a row leaves it so."""
+    marks = pile.batch.marks
+    chosen = np.count_nonzero(marks == int(Mark.APPROVE), axis=0)
+    short = np.flatnonzero((chosen > 0) & (chosen < min(pile.contest.seats, len(marks) - 1))).tolist()
+    others = [ballot for ballot in short if ballot not in explained and pile.counts(ballot, 1)]
+    for ballot in others if len(others) <= min(pile.batch.ballots // 4, LOOKED_UP) else ():
+        if (marks[:, ballot] < Mark.ILLEGIBLE).all():  # else the scrutineers see it anyway
+            yield Why.UNFILLED, ballot, [*pile.having(ballot, Mark.OPPOSE), *pile.having(ballot, Mark.ABSTAIN)]
 
 
 def _closed_by_rulings(pile: _Pile, rulings: Collection[Ruling]) -> _Found:

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from itertools import chain, islice
+from itertools import islice
 
 from tally.ballots.ballot_numbers import in_short
 from tally.ballots.filled_down import MOST
@@ -18,27 +18,30 @@ from tally.counting.slips.long_runs import longest_equal
 from tally.counting.slips.withheld import LOOKED_UP, Why
 from tally.counting.twice.piles_twice import DECLARED
 from tally.domain.message import Message, say
+from tally.domain.problem import Problem
 from tally.records.questions.at_stake import decided_by, is_told, votes_of, within_reach
 from tally.records.questions.other_readings import unproven_order
+from tally.records.questions.unlike_piles import rather_unlike
 
 _KINDS = {
     Why.OVERVOTED: say("多选了一人，按无效票计"),
     Why.UNDERVOTED: say("每格都有符号，却少选了一人"),
     Why.GAP: say("只有一格弃权：漏录一格、整行错了一列，也是这个样子"),
     Why.CONTRARY: say("不赞成的人数正好是应选名额，像是符号录反了"),
+    Why.UNFILLED: say("没有选满：少录了几格、几个姓名，也是这个样子"),
 }
 
 
-def look_first(canvass: Canvass) -> Iterator[Message]:
-    """Yield a sentence for each kind of such ballots in a contest, with their 票号 and whom they concern."""
+def look_first(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Message]:
+    """Yield a sentence for each kind of such ballots in a contest, with their 票号 and whom they concern;
+    of stretches, only in piles of which no slip was `said`."""
     for one in unproven_order(canvass) if canvass.election.title else ():
         yield say("{place}：{found}。{remedy}。", place=one.place, found=one.found, remedy=one.remedy)
     for one in (one for one in canvass.remarks if one.code == DECLARED and "piles" not in one.found.values):
         yield say("{found}。核对过的不是这一处的，宣布以前对照原票。", found=one.found)
     for result in canvass.results:
-        yield from islice(
-            chain(_sorted_or_dragged(canvass, result), _from_the_top(canvass, result), _equal(canvass, result)), 1
-        )
+        looks = (_sorted_or_dragged, _from_the_top, _equal, _unlike)
+        yield from islice((one for look in looks for one in look(canvass, result, said)), 1)
         each = [one for why, what in _KINDS.items() for one in _deciding(result, (why,), what)]
         yield from each or _deciding(result, (*_KINDS, Why.UNTYPED), say("各有各的反常，单看哪一种都不改变结果"))
 
@@ -63,11 +66,11 @@ def _deciding(result: ContestResult, kinds: Sequence[Why], what: Message) -> Ite
         )
 
 
-def _sorted_or_dragged(canvass: Canvass, result: ContestResult) -> Iterator[Message]:
+def _sorted_or_dragged(canvass: Canvass, result: ContestResult, said: Sequence[Problem]) -> Iterator[Message]:
     """Yield such stretches, where those of all piles together decide."""
     lost = Counter(who for pile in result.piles for one in pile.withheld if one.why == Why.APART for who in one.people)
     for pile in sorted(result.piles, key=lambda pile: -pile.count.ballots) if lost else ():
-        if result.count is None or is_told(pile, canvass, ()):
+        if result.count is None or is_told(pile, canvass, said):
             continue
         apart, votes = [one for one in pile.withheld if one.why == Why.APART], votes_of(result.count)
         for at, who in sorted(enumerate(result.contest.candidates), key=lambda one: -votes[one[0]]):
@@ -84,11 +87,11 @@ def _sorted_or_dragged(canvass: Canvass, result: ContestResult) -> Iterator[Mess
                 )
 
 
-def _from_the_top(canvass: Canvass, result: ContestResult) -> Iterator[Message]:
+def _from_the_top(canvass: Canvass, result: ContestResult, said: Sequence[Problem]) -> Iterator[Message]:
     """Yield the candidates who have next to no votes in the whole count, and one sign down a pile that is mixed."""
     people = result.contest.candidates
     for pile in result.piles:
-        if result.count is None or pile.marks is None or is_told(pile, canvass, ()):
+        if result.count is None or pile.marks is None or is_told(pile, canvass, said):
             continue
         votes = votes_of(result.count)
         for at, first in constant_from_the_top(pile.marks[: len(people)]):
@@ -105,7 +108,7 @@ def _from_the_top(canvass: Canvass, result: ContestResult) -> Iterator[Message]:
                 )
 
 
-def _equal(canvass: Canvass, result: ContestResult) -> Iterator[Message]:
+def _equal(canvass: Canvass, result: ContestResult, said: Sequence[Problem]) -> Iterator[Message]:
     """Yield the longest run of equal ballots, where as many others in its place might elect somebody else."""
     people = len(result.contest.candidates)
     heaps = tuple(one.place for one in canvass.remarks if one.code == "T325")  # equal because their row says so
@@ -113,7 +116,7 @@ def _equal(canvass: Canvass, result: ContestResult) -> Iterator[Message]:
     marks = {pile.name: pile.marks[:people] for pile in piles if pile.marks is not None}
     if not (result.count and people and 0 < result.count.ballots <= MOST and marks):
         return
-    if any(is_told(pile, canvass, ()) for pile in piles) or not (run := longest_equal([*marks.values()])):
+    if any(is_told(pile, canvass, said) for pile in piles) or not (run := longest_equal([*marks.values()])):
         return
     if names := within_reach(result, votes_of(result.count), 3 * len(run.ballots) // 2):  # one gains, another loses
         yield say(
@@ -123,3 +126,9 @@ def _equal(canvass: Canvass, result: ContestResult) -> Iterator[Message]:
             count=len(run.ballots),
             names=names,
         )
+
+
+def _unlike(canvass: Canvass, result: ContestResult, said: Sequence[Problem]) -> Iterator[Message]:
+    """Yield the piles whose deciding figure is far from the others', though not far enough for a warning."""
+    if not any(is_told(pile, canvass, said) for pile in result.piles):
+        yield from (say("先核对 {pile}：{found}。", pile=one.place, found=one.found) for one in rather_unlike(result))

@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from itertools import chain, islice
-from math import comb
+from math import comb, isqrt
 
 from tally.counting.canvass import Canvass, ContestResult, Pile
 from tally.counting.slips.exchanged import ONCE_IN
@@ -23,6 +23,7 @@ from tally.records.questions.at_stake import Votes, concerned, decided_by, is_to
 
 _MOST = 4096  # ballots that people would look through again
 _NEAR_THE_LINE = 4  # candidates whose figures may decide
+_WORTH_A_LOOK = 50  # once in so many
 _A_PILE = 5  # ballots
 _LAID_ASIDE = regex("无效|废|[超多]选|弃权|空白|存疑|问题|记号|剔")
 _TOLD = ("T880", "T881", "T883", "T322")
@@ -41,6 +42,13 @@ def unlike_piles(canvass: Canvass) -> Iterator[Problem]:
                 yield from islice(chain(asked, last), 1)
 
 
+def rather_unlike(result: ContestResult) -> Iterator[Problem]:
+    """Yield the piles with a deciding figure that hardly one of fifty counts out of one box has, the smallest first."""
+    if (whole := result.count) and len(result.piles) > 1 and whole.ballots <= _MOST:
+        for pile in sorted(result.piles, key=lambda pile: pile.count.valid):
+            yield from _approvals(result, whole, pile, once_in=_WORTH_A_LOOK)
+
+
 def too_few_approvals(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Problem]:
     """Ask about a pile that leaves too many seats unused (T880), where nothing that was `said` shows the place."""
     for result in canvass.results:
@@ -49,15 +57,24 @@ def too_few_approvals(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Pro
                 yield from islice(chain(_undervotes(result, whole, pile), _line_reversed(result, whole, pile)), 1)
 
 
-def _approvals(result: ContestResult, whole: Count, pile: Pile, *, alone_right: bool = False) -> Iterator[Problem]:
+def _approvals(
+    result: ContestResult, whole: Count, pile: Pile, *, alone_right: bool = False, once_in: int = ONCE_IN
+) -> Iterator[Problem]:
     """Ask about a figure beyond chance. Where the pile is `alone_right`, all others have exchanged two columns."""
     votes, own, others = votes_of(whole), pile.count.valid, whole.valid - pile.count.valid
     here, tries = votes_of(pile.count), 2 * _NEAR_THE_LINE * len(result.piles)
     untyped = () if pile.count.write_ins else whole.write_ins  # one question for the pile, not one for each person
     asked = {who: len(result.piles) if who in untyped else tries for who in votes}
-    apart = {who: here[who] for who in votes if _is_beyond_chance(here[who], own, votes[who], whole.valid, asked[who])}
+    apart = {
+        who: here[who]
+        for who in votes
+        if _is_beyond_chance(here[who], own, votes[who], whole.valid, asked[who], once_in)
+    }
     alike = {who: (votes[who] - apart[who]) * whole.valid // others for who in apart}
     readings = [(who, Counter({**votes, who: alike[who]})) for who in apart]
+    if once_in < ONCE_IN:  # for a mere look, also two spreads beyond what the others let expect
+        further = {who: isqrt(own) if alike[who] > votes[who] else -isqrt(own) for who in apart}
+        readings += [(who, Counter({**votes, who: alike[who] + further[who]})) for who in apart]
     readings += [(who, Counter({**votes, **alike})) for who in [*apart][:1]]
     # Who is far from the line shows it best where columns have changed places; anybody may be that one.
     safe = (who for who in apart if _is_beyond_chance(here[who], own, votes[who], whole.valid, tries * len(votes)))
@@ -189,11 +206,11 @@ def _all_void(result: ContestResult, whole: Count, pile: Pile) -> Iterator[Probl
         yield warning("T880", pile.name, found, say("还没有照选票录入的，录完再计；本来就是挑出来的无效票，不用改"))
 
 
-def _is_beyond_chance(here: int, drawn: int, everywhere: int, total: int, tries: int) -> bool:
-    """Whether so many, or so few, are drawn less than once in a thousand times so many tries."""
+def _is_beyond_chance(here: int, drawn: int, everywhere: int, total: int, tries: int, once_in: int = ONCE_IN) -> bool:
+    """Whether so many, or so few, are drawn less than `once_in` so many times so many tries."""
     spread = drawn * everywhere * (total - everywhere) * (total - drawn)
     if not spread or (here * total - drawn * everywhere) ** 2 * total < 9 * spread:  # within three spreads
         return False
     from tally.records.plausibility import tail
 
-    return ONCE_IN * tries * tail(here, drawn, everywhere, total) < comb(total, drawn)
+    return once_in * tries * tail(here, drawn, everywhere, total) < comb(total, drawn)

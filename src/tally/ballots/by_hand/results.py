@@ -180,9 +180,10 @@ def _against_the_withheld(
     noted: Noted, piles: Sequence[AnyPile], votes: Sequence[int], contest: Contest, election: Election
 ) -> Message | None:
     """Say where others are elected if each × or abstention more or less in a hand count of all ballots is a ○ less or
-    more. Abstentions are few, so a count is known to be of all by the people for whom it agrees."""
+    more. Abstentions are few, so only more than were typed tell: fewer may be one team's."""
     typed = [*map(sum, zip(*(votes_against(pile, contest, noted.kind) for pile in piles), strict=True))]
     said = [noted.votes.get(at, got) for at, got in enumerate(typed)]
+    said = said if noted.kind == "oppose" else [*map(max, said, typed)]
     near = 10 * abs(sum(said) - sum(typed)) <= sum(typed)
     if not (near if noted.kind == "oppose" else 2 * sum(map(eq, said, typed)) > len(typed)):
         return None

@@ -12,7 +12,7 @@ from openpyxl import load_workbook
 from openpyxl.formatting.rule import CellIsRule
 from openpyxl.styles import Border, Font, PatternFill, Side
 
-from building import a_workbook, ballot_rows
+from building import a_folder, a_workbook, ballot_rows
 from cli.test_look_first import in_three_columns
 from running import tally
 
@@ -93,3 +93,25 @@ def test_every_reason_for_being_void_in_one_colour(ink: str, told: bool, tmp_pat
 @pytest.mark.parametrize(("cells", "told"), [("I6:I7", True), ("I2:I11", False)])
 def test_an_empty_cell_in_red_beside_the_table(cells: str, told: bool, tmp_path: Path) -> None:
     assert ("I6、I7" in dressed(tmp_path, [cells], fill=PatternFill("solid", fgColor="FF0000"))) == told
+
+
+def test_the_few_ballots_that_a_checker_has_left_without_colour(tmp_path: Path) -> None:
+    green = PatternFill("solid", fgColor="92D050")
+    assert "没有读入：6行、15行" in dressed(tmp_path, ["A2:G5", "A7:G14", "A16:G21"], fill=green)
+
+
+def test_a_pile_all_in_red_is_said_and_no_candidate_for_it(tmp_path: Path) -> None:
+    said = dressed(tmp_path, ["A2:G21"], fill=PatternFill("solid", fgColor="FF0000"))
+    assert ("这一摞的票都涂成了" in said, "仍算候选人" in said) == (True, False)
+
+
+def test_red_among_the_grey_running_numbers_of_the_entry_workbook(tmp_path: Path) -> None:
+    tally("template", cwd=a_folder(tmp_path, names=NAMES, seats=4, present=20))
+    sheet = (book := load_workbook(tmp_path / "ballots.xlsx"))["党委委员"]
+    heads = [cell.value for cell in sheet[1]]
+    for row, cells in enumerate(ballot_rows(Random(2).choices(["○○○○×", "○○○×○"], k=20), HEADER)[1:], 2):
+        for heading, cell in zip(HEADER, cells, strict=True):
+            sheet.cell(row, heads.index(heading) + 1, cell)
+    sheet["A9"].fill = PatternFill("solid", fgColor="FF0000")
+    book.save(tmp_path / "ballots.xlsx")
+    assert "没有读入：A9\n" in tally("count", "ballots.xlsx", cwd=tmp_path).err

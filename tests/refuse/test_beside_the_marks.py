@@ -44,7 +44,7 @@ def told(file: BallotFile) -> list[str]:
         ("A2:E5", "$A2=2", ["T882"]),
         ("A2:E5", "OR(ROW()=3, ROW()=9)", ["T882"]),
         ("A3:E3", "TRUE", ["T882"]),
-        ("A2:E5", "TRUE", []),
+        ("A2:E5", "TRUE", ["T882"]),  # a whole pile in red
         ("A2:E5", "MOD(ROW(),2)=0", []),
         ("A2:E5", '$B2="×"', []),
     ],

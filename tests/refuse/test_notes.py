@@ -55,7 +55,7 @@ def test_footers_and_picked_rows_as_an_office_program_saves_them(kind: str, tmp_
     saved_as(kind, tmp_path, path)
     said = tally("count", next(tmp_path.rglob(f"a.{kind}"))).err
     assert "页眉页脚“5号票作废”" in said
-    assert "有2处涂了" in said
+    assert "有2处的颜色" in said
 
 
 @pytest.mark.parametrize("note", ["last two columns swapped", "最后两位弄拧了"])

@@ -28,7 +28,9 @@ from tally.sheets.grid import Grid
 
 _NAMED = 5  # rows or cells that a sentence names
 _SELDOM = 5  # ballots for each with a colour beside it: a team of its own colour has more
+_BESIDE = 64  # columns that are looked at
 _BY_HABIT = 8  # fewer of one sign may all stand in a ballot that was struck in red
+_IF_MEANT = say("颜色若表示作废、赞成或改动，写进“整票无效”一列或改录符号；只是提醒自己的，不用改")
 
 Row = tuple[Dress, ...]
 
@@ -52,13 +54,16 @@ def singled_out(grid: Grid, rows: npt.NDArray[np.int64], columns: Collection[int
 
 
 def coloured_beside(grid: Grid, rows: npt.NDArray[np.int64], read: Collection[int]) -> list[Problem]:
-    """Warn of the few ballots that have a colour beside them, in a column that is not read (T882)."""
-    ballots, columns = {*rows.tolist()} if grid.colours else (), defaultdict[int, list[int]](list)
-    for row, column in sorted(grid.colours):
-        if row in ballots and column not in read:
-            columns[column].append(row)
-    few = ((column, own) for column, own in columns.items() if _SELDOM * len(own) <= len(ballots))
-    return _warned([grid.place(row, column) for column, own in few if not _are_even(own, len(ballots)) for row in own])
+    """Warn of the few ballots that have a colour of their own beside them, in a column that is not read (T882)."""
+    ballots, places = rows.tolist() if grid.colours else [], list[str]()
+    beside = {column for row, column in grid.colours if ballots and ballots[0] <= row <= ballots[-1]}.difference(read)
+    for column in sorted(beside)[:_BESIDE]:
+        dresses = [grid.colours.get((row, column), UNDRESSED) for row in ballots]
+        [(usual, _)] = Counter(dresses).most_common(1)
+        odd = [row for row, dress in zip(ballots, dresses, strict=True) if dress not in (usual, UNDRESSED)]
+        if _SELDOM * len(odd) <= len(ballots) and not _are_even(odd, len(ballots)):
+            places += (grid.place(row, column) for row in odd)
+    return _warned(places)
 
 
 def greyed_reasons(grid: Grid, rows: npt.NDArray[np.int64], column: int | None) -> list[Problem]:
@@ -80,8 +85,7 @@ def _warned(places: Sequence[str]) -> list[Problem]:
         return []
     shown = tuple(place.rpartition(" › ")[2] for place in places[:_NAMED])
     found = say("有{count}处的颜色、字形或斜线与别的选票不同，没有读入：{places}", count=len(places), places=shown)
-    remedy = say("颜色若表示作废、赞成或改动，写进“整票无效”一列或改录符号；只是提醒自己的，不用改")
-    return [warning("T882", places[0], found, remedy)]
+    return [warning("T882", places[0], found, _IF_MEANT)]
 
 
 def columns_put_out(grid: Grid, headings: Headings, rows: npt.NDArray[np.int64], contest: Contest) -> Iterator[Problem]:
@@ -96,6 +100,15 @@ def columns_put_out(grid: Grid, headings: Headings, rows: npt.NDArray[np.int64],
     people = dict(zip(headings.candidates, contest.candidates, strict=True))
     headed = [column for column in people if is_out(column, [headings.row])]
     marked = [column for column in people if is_out(column, _of_all_signs(grid, column, rows))]
+    if all(is_out(column, rows[grid.codes[column, rows] != 0].tolist()) for column in people):
+        marked = []  # the whole pile, which says nothing of anybody
+        if all(
+            is_put_out((grid.colours.get((row, column), UNDRESSED)[0], None))
+            for row in rows[:1].tolist()
+            for column in people
+        ):
+            found = say("这一摞的票都涂成了红色或灰色，颜色没有读入")
+            yield warning("T882", grid.place(), found, _IF_MEANT)
     few = {column for some in (headed, marked) if len(some) <= min(2, len(people) // 3) for column in some}
     for column in sorted(few):
         yield from _still_stands(people[column], contest, grid.place(headings.row, column))
@@ -182,7 +195,10 @@ def _ground(line: Sequence[Dress], codes: Sequence[int]) -> Dress | None:
 
 def _usual(rows: Sequence[Row]) -> Iterator[Row]:
     plain = (UNDRESSED,) * len(rows[0])
-    yield plain
+    [(commonest, times)] = Counter(rows).most_common(1)
+    ticked_off = 2 * commonest.count(UNDRESSED) < len(plain) and _SELDOM * (len(rows) - times) <= len(rows)
+    if not ticked_off:  # as by whoever colours each row that was checked: then the plain ones are the odd ones
+        yield plain
     places: dict[Row, list[int]] = defaultdict(list)
     for at, dress in enumerate(rows):
         places[dress].append(at)

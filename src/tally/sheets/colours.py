@@ -24,15 +24,17 @@ _HATCHED = 0x808080  # what stands for a background that is no single colour
 _STYLED = regex(rb"""r=["']([A-Z]{1,3})([0-9]{1,7})["'](?:\s[^<>]*?)?\ss=["']([0-9]{1,6})["']""")
 
 
-def dress_of(fill: int | None, text: int | None) -> Dress:
-    """Return what of two colours is one for a person.
+def dress_of(fill: int | None, text: int | None, *, stressed: bool = False) -> Dress:
+    """Return what of two colours is one for a person; `stressed` text is bold, italic or underlined.
 
     >>> dress_of(0xFFFFFF, 0x1F1F1F), dress_of(0xFFFF00, 0xFF0000)
     ((None, None), (16776960, 16711680))
     """
     behind = _HATCHED if fill is None else None if min(_parts(fill)) >= _PALE else fill
     ink = _parts(text or 0)
-    return behind, text if max(ink) - min(ink) >= _GREY or _GREYED <= min(ink) < _PALE else None
+    if max(ink) - min(ink) >= _GREY or _GREYED <= min(ink) < _PALE:
+        return behind, text
+    return behind, STRESSED if stressed else None
 
 
 def is_greyed(dress: Dress) -> bool:

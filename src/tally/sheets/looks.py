@@ -17,6 +17,7 @@ from tally.sheets.number_format import adds_words, shown, tells
 from tally.sheets.table import Flaw
 
 BLACK, WHITE = 0x000000, 0xFFFFFF
+BOLD = 600  # the weight of a font, in thousandths
 TOO_SMALL = 4  # points; nobody reads letters below
 _ALIKE = 24  # of 255, in red, green and blue: a colour on another one that near is not seen
 SIGNS: Mapping[str, Mapping[str, str]] = {  # what the keys give in fonts that hold signs in place of letters
@@ -37,6 +38,7 @@ class Font:
     size: float = 11
     colour: int | None = BLACK
     name: str = ""
+    stressed: bool = False  # bold, italic or underlined
 
 
 @frozen

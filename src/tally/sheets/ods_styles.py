@@ -88,7 +88,9 @@ class Styles:
         if name not in self._dresses:
             said = self._said(name)
             behind, text = said.get("fo:background-color", ""), said.get("fo:color", "")
-            self._dresses[name] = dress_of(_colour(behind, WHITE), _colour(text, BLACK))
+            ways = ("fo:font-weight", "fo:font-style", "style:text-underline-style")
+            stressed = any(said.get(way, "none") not in ("none", "normal", "400") for way in ways)
+            self._dresses[name] = dress_of(_colour(behind, WHITE), _colour(text, BLACK), stressed=stressed)
         return self._dresses[name]
 
     def condition(self, ranges: str, attributes: Attributes) -> Iterator[Condition]:

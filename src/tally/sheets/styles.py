@@ -11,7 +11,7 @@ from typing import TypeVar
 from xml.etree.ElementTree import Element, ParseError, fromstring
 
 from tally.domain.regex import regex
-from tally.sheets.colours import STRESSED, UNDRESSED, Dress, dress_of, is_red
+from tally.sheets.colours import UNDRESSED, Dress, dress_of, is_red
 from tally.sheets.looks import BLACK, PLAIN, WHITE, Font, Look, look_of, look_of_part, of_parts
 
 THEME = (WHITE, BLACK)  # where a workbook has no theme: background and text
@@ -100,7 +100,6 @@ def read_styles(styles: Element, colours: Colours) -> Looks:
     colours.renumber(styles)
     formats = {element.get("numFmtId"): element.get("formatCode", "") for element in _children(styles, "numFmts")}
     fonts = [_font(font, colours) for font in _children(styles, "fonts")]
-    stressed = [_is_stressed(font) for font in _children(styles, "fonts")]
     fills = [_fill(fill, colours) for fill in _children(styles, "fills")]
     crossed = [_is_crossed(border) for border in _children(styles, "borders")]
     red = [_is_ringed(border, colours) for border in _children(styles, "borders")]
@@ -113,10 +112,8 @@ def read_styles(styles: Element, colours: Colours) -> Looks:
         font = _of(fonts, cell.get("fontId"), Font())
         ringed = fill == WHITE and _of(red, cell.get("borderId"), False)
         lines = _of(crossed, cell.get("borderId"), False)  # all that an empty cell shows of them is a ground of its own
-        ground, ink = dress_of(_RINGED if ringed else None if lines else fill, font.colour)
-        if (
-            dress := (ground, STRESSED if ink is None and _of(stressed, cell.get("fontId"), False) else ink)
-        ) != UNDRESSED:
+        ground = _RINGED if ringed else None if lines else fill
+        if (dress := dress_of(ground, font.colour, stressed=font.stressed)) != UNDRESSED:
             dresses[number] = dress
         look = look_of(font, fill, formats.get(cell.get("numFmtId"), ""), crossed=lines)
         if look != PLAIN:
@@ -125,10 +122,6 @@ def read_styles(styles: Element, colours: Colours) -> Looks:
     changed = (_changed(change, colours) for change in _children(styles, "dxfs"))
     paints = {str(number): dress_of(fill, font.colour) for number, (font, fill, _) in enumerate(changed)}
     return Looks(looks, behind, colours=colours, changes=changes, dresses=dresses, paints=paints)
-
-
-def _is_stressed(font: Element) -> bool:
-    return any(_local(part) in ("b", "i", "u") and part.get("val") not in ("0", "false", "none") for part in font)
 
 
 def _is_ringed(border: Element, colours: Colours) -> bool:
@@ -191,6 +184,7 @@ def _font(font: Element, colours: Colours) -> Font:
         size=float(size) if re.fullmatch(r"\d{1,4}(\.\d+)?", size) else Font().size,
         colour=colours.of(own.get("color"), odd=WHITE),  # nobody can vouch that such a text is seen
         name="" if name is None else name.get("val", ""),
+        stressed=any(own[way].get("val") not in ("0", "false", "none") for way in "biu" if way in own),
     )
 
 

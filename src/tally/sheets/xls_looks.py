@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 
 from tally.sheets.colours import MOST_ROWS, UNDRESSED, Colours, Dress, dress_of
 from tally.sheets.conditions import Condition, painting
-from tally.sheets.looks import BLACK, PLAIN, WHITE, Cells, Font, Look, look_of, look_of_part, of_parts
+from tally.sheets.looks import BLACK, BOLD, PLAIN, WHITE, Cells, Font, Look, look_of, look_of_part, of_parts
 from tally.sheets.notes import Notes
 from tally.sheets.table import Area, Flaw, address
 
@@ -55,7 +55,8 @@ def cells_of(sheet: Sheet, looks: list[Look]) -> Cells:
 
 def dresses_of(book: Book) -> dict[int, Dress]:
     """Return the colours of the styles that have some, by number."""
-    dresses = (dress_of(_fill(book, style), _font(book, style.font_index).colour) for style in book.xf_list)
+    styles = ((_fill(book, style), _font(book, style.font_index)) for style in book.xf_list)
+    dresses = (dress_of(fill, font.colour, stressed=font.stressed) for fill, font in styles)
     return {number: dress for number, dress in enumerate(dresses) if dress != UNDRESSED}
 
 
@@ -115,7 +116,8 @@ def _look(book: Book, style: XF) -> Look:
 def _font(book: Book, at: int) -> Font:
     font = book.font_list[at]
     colour = _colour(book, font.colour_index, BLACK)
-    return Font(bool(font.struck_out), font.height / _TWIPS, colour, font.name)
+    stressed = bool(font.weight >= BOLD or font.italic or font.underline_type)
+    return Font(bool(font.struck_out), font.height / _TWIPS, colour, font.name, stressed)
 
 
 def _colour(book: Book, at: int, automatic: int) -> int:

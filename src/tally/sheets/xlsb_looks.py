@@ -8,7 +8,7 @@ from typing import TypeVar
 
 from tally.sheets.colours import UNDRESSED, Dress, dress_of
 from tally.sheets.conditions import Condition
-from tally.sheets.looks import BLACK, WHITE, Font, Look, look_of
+from tally.sheets.looks import BLACK, BOLD, WHITE, Font, Look, look_of
 from tally.sheets.styles import PALETTE, Looks, Parts
 from tally.sheets.table import Area, Flaw
 
@@ -19,6 +19,7 @@ _AUTOMATIC, _INDEXED, _THEME = 0, 1, 3
 _LINE, _LINES_BEFORE = 10, 4  # bytes of a border's line; the diagonal one comes last
 Records = Iterable[tuple[int, bytes]]
 T = TypeVar("T")
+_ITALIC = 0x2  # among the flags of a font
 
 
 def read_styles(records: Records) -> tuple[Looks, list[Font]]:
@@ -33,8 +34,9 @@ def read_styles(records: Records) -> tuple[Looks, list[Font]]:
         if kind == FORMAT and len(body) >= 6:
             formats[unpack_from("<H", body)[0]] = wide_text(body, 2)
         elif kind == FONT and len(body) >= 25:
-            height, flags = unpack_from("<HH", body)
-            fonts.append(Font(bool(flags & _STRUCK), height / _TWIPS, _colour(body[12:20], BLACK), wide_text(body, 21)))
+            height, flags, weight, _, underline = unpack_from("<4HB", body)
+            stressed, colour = bool(weight >= BOLD or flags & _ITALIC or underline), _colour(body[12:20], BLACK)
+            fonts.append(Font(bool(flags & _STRUCK), height / _TWIPS, colour, wide_text(body, 21), stressed))
         elif kind == FILL and len(body) >= 12:
             pattern = unpack_from("<I", body)[0]
             fills.append(_colour(body[4:12], BLACK) if pattern == _SOLID else None if pattern else WHITE)
@@ -47,10 +49,11 @@ def read_styles(records: Records) -> tuple[Looks, list[Font]]:
             _, code, font, fill, border = unpack_from("<5H", body)
             behind.append(_at(fills, fill, WHITE))
             line_through = _at(crossed, border, False)
-            look = look_of(_at(fonts, font, Font()), behind[-1], formats.get(code, ""), crossed=line_through)
+            own = _at(fonts, font, Font())
+            look = look_of(own, behind[-1], formats.get(code, ""), crossed=line_through)
             if look != Look():
                 looks[len(behind) - 1] = look
-            if (dress := dress_of(behind[-1], _at(fonts, font, Font()).colour)) != UNDRESSED:
+            if (dress := dress_of(behind[-1], own.colour, stressed=own.stressed)) != UNDRESSED:
                 dresses[len(behind) - 1] = dress
     return Looks(looks, behind, dresses=dresses), fonts
 

@@ -105,5 +105,8 @@ def test_the_refusal_names_a_team_that_is_called_by_a_letter(tmp_path: Path) -> 
 def test_a_dissenter_filled_to_the_bottom_of_a_hall_of_one_mind(dragged: bool, tmp_path: Path) -> None:
     ballots = Random(1).sample(["○○○×"] * 112 + ["○○×○"] * 4 + ["×○○○"] * 4, 120)
     ballots[22:] = ["○○×○"] * 98 if dragged else ballots[22:]
-    shown = tally("count", "ballots.xlsx", cwd=a_whole_folder(tmp_path, ballots)).out
-    assert "票号23—120 集中了98张没有赞成丙三的票" in shown if dragged else "先分类" not in shown
+    run = tally("count", "ballots.xlsx", cwd=a_whole_folder(tmp_path, ballots))
+    assert ("第23张起一连98张票" in run.err, "先分类" in run.out) == (
+        dragged,
+        False,
+    )  # warned of, and so not asked again

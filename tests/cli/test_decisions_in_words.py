@@ -171,3 +171,26 @@ def test_what_was_ruled_and_why_stands_beside_the_result(tmp_path: Path, options
 def test_a_ballot_ruled_valid_for_a_reason_that_corrects_two_cells(tmp_path: Path, reason: str, shown: bool) -> None:
     ruled = [RULED, ("党委委员", 1, "", "有效", reason, "监票人")]
     assert ("T399" in said(tmp_path, {"党委委员": ballot_rows(["○○○×", *TEN[1:]]), "裁定": ruled})) == shown
+
+
+@pytest.mark.parametrize(("number", "asked"), [(3, True), (2, False), (9, False)])
+def test_a_void_ballot_ruled_on_by_the_number_of_its_row(tmp_path: Path, number: int, asked: bool) -> None:
+    rows = ballot_rows([TEN[0], (*"○○○×", "", "", "破损"), *["○○○×"] * 8])
+    ruled = [RULED, ("党委委员", number, "", "无效", "破损", "监票人")]
+    assert ("旁边的票号2录入时已因同一原因无效" in said(tmp_path, {"党委委员": rows, "裁定": ruled})) == asked
+
+
+@pytest.mark.parametrize(
+    ("file", "text", "told"),
+    [("rulings.toml", '# [[ruling]]\n# ballot = "8"\n', "ballot = "), ("out/rulings.toml", "", "没有这个文件")],
+)
+def test_rulings_that_were_not_read(tmp_path: Path, file: str, text: str, told: str) -> None:
+    (a_whole_folder(tmp_path) / "out").mkdir()
+    (tmp_path / file).write_text(text, encoding="utf-8")
+    assert told in tally("count", "ballots.xlsx", cwd=tmp_path).err
+
+
+@pytest.mark.parametrize(("name", "told"), [("录入表(8号9号不算)", True), ("1号票箱（含废票）", False)])
+def test_void_ballots_in_the_name_of_the_file(tmp_path: Path, name: str, told: bool) -> None:
+    file = a_workbook(a_folder(tmp_path) / f"{name}.xlsx", {"党委委员": ballot_rows(TEN)})
+    assert ("T885" in tally("count", file, cwd=tmp_path).err) == told

@@ -11,7 +11,7 @@ import pytest
 from openpyxl import load_workbook
 from openpyxl.styles import Font
 
-from building import a_workbook
+from building import a_folder, a_workbook
 from running import tally
 
 pytestmark = pytest.mark.long
@@ -74,3 +74,23 @@ def test_a_deciding_figure_far_from_the_other_teams(copied: int, rival: int, nam
     }
     run = tally("count", a_workbook(tmp_path / "b.xlsx", sheets), "--seats", 4, cwd=tmp_path)
     assert (bool(re.search("先核对 b.xlsx › .组：何秋分", run.out)), "T880" in run.err) == (named, False), run.out
+
+
+def test_two_names_the_other_way_round_whose_figures_happen_to_fall(tmp_path: Path) -> None:
+    a_folder(tmp_path, names=(*NAMES[:3], NAMES[4], NAMES[3]), seats=4, present=60)
+    a_workbook(tmp_path / "b.xlsx", {"党委委员": a_tally_sheet()})
+    assert "T219" in tally("count", "b.xlsx", cwd=tmp_path).err
+
+
+def test_one_teams_abstentions_are_not_held_against_those_of_all(tmp_path: Path) -> None:
+    def team(*lines: tuple[int, int]) -> list[tuple[object, ...]]:
+        figures = ((name, got, 30 - got - blank, blank) for name, (got, blank) in zip(NAMES, lines, strict=True))
+        return [("领回30张，有效30张，无效0张",), ("姓名", "赞成", "不赞成", "弃权"), *figures]
+
+    sheets = {
+        "一组": team((29, 0), (28, 0), (27, 0), (18, 0), (17, 0)),
+        "二组": team((27, 0), (29, 0), (26, 0), (17, 0), (17, 2)),
+    }
+    a_workbook(a_folder(tmp_path, names=NAMES, seats=4, present=60) / "b.xlsx", sheets)
+    run = tally("count", "b.xlsx", cwd=tmp_path)
+    assert (run.status, "T857" in run.err) == (0, False), run.err

@@ -72,3 +72,22 @@ def test_rows_that_end_two_cells_short(typed: str, lead: int, named: bool, tmp_p
     ballots[11:11], ballots[40:40] = [typed], [typed]
     a_workbook(tmp_path / "b.xlsx", {"党委委员": ballot_rows(ballots, HEADER)})
     assert ("票号12、41，没有选满" in tally("count", "b.xlsx", "--seats", 4, cwd=tmp_path).out) == named
+
+
+@pytest.mark.parametrize(("lead", "named"), [(1, True), (9, False)])
+@pytest.mark.parametrize(
+    ("odd", "what"),
+    [
+        ((*"○○○○×", "有记号"), "写了或裁定了整票无效"),
+        ((*"×××××", ""), "没有选满"),
+        ((*"○○○○×", "", "钱夏至", "○"), "选得过多"),
+    ],
+)
+def test_the_last_ballots_give_nothing_to_anybody(
+    odd: Sequence[str], what: str, lead: int, named: bool, tmp_path: Path
+) -> None:
+    ballots: list[Sequence[str]] = ["○○○○×"] * 20 + ["○○○×○"] * (20 + lead) + ["×○○○○"] * 10
+    Random(1).shuffle(ballots)
+    rows = ballot_rows([*ballots, odd, odd], (*HEADER, "整票无效", "另选他人1", "另选他人1符号"))
+    run = tally("count", a_workbook(tmp_path / "b.xlsx", {"党委委员": rows}), "--seats", 4, cwd=tmp_path)
+    assert (f"票号{51 + lead}—{52 + lead}，{what}" in run.out) == named, run.out + run.err

@@ -8,6 +8,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
+from dataclasses import replace
 from filecmp import cmp
 from pathlib import Path, PurePosixPath
 
@@ -50,7 +51,18 @@ def other_versions(election: Election, files: Sequence[str]) -> list[Problem]:
     beside = sorted(
         ballot_files_beside(election, files) | settings | ({*_saved_elsewhere(election.folder, given)} - {*files})
     )
-    return _said(given, [other for other in beside if not _is_backup(election.folder, other, given)])
+    said = _said(given, [other for other in beside if not _is_backup(election.folder, other, given)])
+    return [
+        one if one.place not in _SETTINGS or (election.folder / one.place).exists() else _astray(one) for one in said
+    ]
+
+
+def _astray(said: Problem) -> Problem:
+    """Say of settings that seem to be a version of a file which is not there, that they were not read."""
+    found = say("没有这个文件；{other} 像是它，没有读", other=said.found.values["other"])
+    return replace(
+        said, found=found, remedy=say("要照它计的，改名为 {name}，放在选举目录里，重新计票", name=said.place)
+    )
 
 
 def _is_backup(folder: Path, other: str, given: Mapping[str, str]) -> bool:

@@ -63,14 +63,16 @@ def against_remarks(grid: Grid, headings: Headings, rows: Rows, marks: Marks) ->
     sign = grid.among(signs)[codes]
     if not (called_blank | sign).any():
         return []
-    column = headings.remark
+    column, remedy = headings.remark, say("多半是这一行错了列；对照选票重新录入这一行")
+    if 2 * np.count_nonzero(sign) > len(rows):
+        remedy = say("是核对过的记号的，把这一列的表头改为“复核”；是一名候选人的符号的，表头写上姓名")
     problems = each(
         rows[sign].tolist(),
         lambda row: error(
             "T342",
             grid.place(row, column),
             say("备注里填的是符号“{text}”", text=grid.text(row, column).strip()[:20]),
-            say("多半是这一行错了列；对照选票重新录入这一行"),
+            remedy,
         ),
     )
     return problems + each(

@@ -12,6 +12,7 @@ from tally.cli.usage import MisuseError
 from tally.domain.message import say
 
 FILE = "ballots.xlsx"
+_ORDER = say('各列按姓氏笔画排过。选票是自己照名单的次序印的，先在 [method] 写 ballot_order = "given"，再生成一份')
 Out = Annotated[
     str | None,
     typer.Option(
@@ -43,4 +44,6 @@ def command(
     path = Path(out) if out else read.folder / FILE
     write_new(path, entry_workbook(read))
     console.wrote(path)
+    if read.method.ballot_order != "given":
+        console.note(_ORDER)
     console.note(say("录好以后计票：tally count {path}", path=path))

@@ -8,7 +8,7 @@ from collections.abc import Iterator, Mapping, Sequence
 import numpy as np
 
 from tally.counting.writeins import WriteInRules, Written
-from tally.domain.ballot import Batch, Choice, Marks, VoidReason, WriteIn
+from tally.domain.ballot import VOID_REASONS, Batch, Choice, Marks, VoidReason, WriteIn
 from tally.domain.election import Contest
 from tally.domain.legend import Mark
 from tally.domain.message import say
@@ -78,6 +78,18 @@ def valid_anyway(batch: Batch, contest: Contest, by_ballot: Mapping[int, Sequenc
                 void=batch.numbers[void[-1]],
             )
             yield warning("T399", ruling.place, found, say("写的是行号的，改成票号；确是那几张票的，不用改"))
+
+
+def void_once_more(batch: Batch, by_ballot: Mapping[int, Sequence[Ruling]]) -> Iterator[Problem]:
+    """Ask about a ballot ruled void for the reason for which one just above it is typed void, and has no ruling: the
+    row's number was taken for the 票号, and one ballot is void twice over."""
+    for ballot, ruling in ((at, one) for at, ruled in by_ballot.items() for one in ruled if one.read_as is ReadAs.VOID):
+        near = (at for at in range(max(ballot - _ABOVE, 0), ballot) if batch.void[at] and at not in by_ballot)
+        alike = [at for at in near if VOID_REASONS[batch.void[at] - 1] is ruling.void]
+        if alike and batch.numbers and not batch.void[ballot]:
+            numbers = {"ballot": ruling.ballot, "void": batch.numbers[alike[-1]]}
+            found = say("票号{ballot}裁定为无效；旁边的票号{void}录入时已因同一原因无效，却没有裁定", **numbers)
+            yield warning("T397", ruling.place, found, say("写的是行号的，改成票号；确是那几张票的，不用改"))
 
 
 def meant_for_a_cell(marks: Marks, contest: Contest, by_ballot: Mapping[int, Sequence[Ruling]]) -> Iterator[Problem]:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from operator import ne
 
 import numpy as np
 
@@ -37,7 +38,7 @@ def of_figures(pile: Tallied, contest: Contest) -> tuple[int, ...]:
     lines = tuple(listed.get(who.key, 0) for who in contest.candidates)
     votes = [one.approve for _, one in sorted(zip(lines, pile.count.candidates, strict=True), key=lambda two: two[0])]
     names = [name for _, name in sorted(zip(lines, (who.name for who in contest.candidates), strict=True))]
-    ranked = votes == sorted(votes, reverse=True) and [*lines] != sorted(lines)
+    ranked = votes == sorted(votes, reverse=True) and sum(map(ne, lines, sorted(lines))) > 2  # two may have slipped
     return () if ranked and not sorted_by_a_program(names) else lines
 
 

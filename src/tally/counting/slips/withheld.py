@@ -65,6 +65,7 @@ class Why(IntEnum):
     APART = auto()  # one of a stretch that seems sorted out, or filled down: whom it does not approve
     GAP = auto()  # one of the few that abstain on one person: that one; at the end of its row, all it does not approve
     UNFILLED = auto()  # one of the few others that leave seats unused: whom it does not approve
+    OVERFILLED = auto()  # one of the few others that choose too many, and that the typist has not called void
 
 
 OF_A_RUN = (Why.DRAGGED, Why.MISREAD, Why.INSTEAD, Why.BUNCHED)
@@ -107,7 +108,7 @@ def withheld(batch: Batch, contest: Contest, method: Method, rulings: Collection
         *_written_in(pile, method),
     ]
     explained = {ballot for why, ballot, _ in found if why not in (Why.APART, Why.SHORT)}
-    for why, ballot, people in (*found, *_unfilled(pile, explained)):
+    for why, ballot, people in (*found, *_otherwise_filled(pile, explained)):
         yield Withheld(why, batch.numbers[ballot] if batch.numbers else str(ballot + 1), tuple(people))
 
 
@@ -209,15 +210,21 @@ def _with_a_gap(pile: _Pile) -> _Found:
             yield Why.GAP, ballot, [*(empty if pile.room(ballot) else ()), *slid]
 
 
-def _unfilled(pile: _Pile, explained: Collection[int]) -> _Found:
-    """Yield the other ballots that choose somebody, but too few: whatever a typist drops from a row leaves it so."""
-    marks = pile.batch.marks
-    chosen = np.count_nonzero(marks == int(Mark.APPROVE), axis=0)
-    short = np.flatnonzero((chosen > 0) & (chosen < min(pile.contest.seats, len(marks) - 1))).tolist()
-    others = [ballot for ballot in short if ballot not in explained and pile.counts(ballot, 1)]
-    for ballot in others if len(others) <= min(pile.batch.ballots // 4, LOOKED_UP) else ():
-        if (marks[:, ballot] < Mark.ILLEGIBLE).all():  # else the scrutineers see it anyway
-            yield Why.UNFILLED, ballot, [*pile.having(ballot, Mark.OPPOSE), *pile.having(ballot, Mark.ABSTAIN)]
+def _otherwise_filled(pile: _Pile, explained: Collection[int]) -> _Found:
+    """Yield the other ballots that choose too few, as whatever a typist drops from a row leaves it, or too many, as a
+    row does that was filled in beforehand. Blank ones are as they seem, and doubtful ones go to the scrutineers."""
+    batch, seats = pile.batch, pile.contest.seats
+    chosen = np.count_nonzero(batch.marks == int(Mark.APPROVE), axis=0)
+    chosen[[*pile.written_in]] += np.array([*pile.written_in.values()], dtype=chosen.dtype)
+    plain = (batch.marks < Mark.ILLEGIBLE).all(axis=0) & (batch.marks != Mark.ABSTAIN).any(axis=0) & (batch.void == 0)
+    plain[[*explained]] = False
+    for why, odd, marks in (
+        (Why.UNFILLED, chosen < min(seats, len(batch.marks) - 1), (Mark.OPPOSE, Mark.ABSTAIN)),
+        (Why.OVERFILLED, chosen > seats, (Mark.APPROVE,)),
+    ):
+        ballots = np.flatnonzero(odd & plain).tolist()
+        for ballot in ballots if len(ballots) <= min(batch.ballots // 4, LOOKED_UP) else ():
+            yield why, ballot, [who for mark in marks for who in pile.having(ballot, mark)]
 
 
 def _closed_by_rulings(pile: _Pile, rulings: Collection[Ruling]) -> _Found:

@@ -33,6 +33,8 @@ from tally.sheets.workbook import open_workbook
 _SHORT = 4096  # bytes; a longer text is a speech or a method
 _ROWS, _HEADINGS = 1000, 5
 _A_LIST = regex(r"(?i)(?!.*(初步|预备|推荐|预选|旧)).*(候选人|candidate).*\.(xlsx?|et|ods|csv)")
+_A_RULING = regex(r"\s*ballot\s*=")  # a line of rulings.toml that has kept its #
+_NOT_TO_COUNT = regex(r"\d号.{0,20}(不算|不计|作废|无效|废票)")
 _DROPPED = "withdrawn|不(选|参加)了|[去拿划删]掉"
 _OF_OTHERS = regex("上一?届|[现连留]任|主席团|简[历介]")  # lists on which most candidates stand anyway
 
@@ -46,12 +48,14 @@ def notes_beside(record: Mapping[str, Any], folder: Path) -> Iterator[Problem]:
     for path in sorted({*folder.glob("*.txt")} - {*roles})[:MOST_FILES] + sorted(folder.glob("*.toml")):
         with suppress(OSError):
             notes = (line for line in _lines(path) if ruled.isdisjoint(re.findall(r"\d+", line)))
-            told = [note for note in notes if _against(note, elected) or of_a_ballot(note)]
+            told = [note for note in notes if _against(note, elected) or of_a_ballot(note) or _A_RULING.match(note)]
             yield from _said(path.name, told)
     for path in sorted(folder.glob("*号*票*")):  # a photograph of a ballot, with what is wrong with it for a name
         named = any(name in path.stem for name in elected) or speaks_of_ballots(path.stem)
         if named and ruled.isdisjoint(re.findall(r"\d+", path.stem)) and of_a_ballot(path.stem):
             yield from _said(path.name, [path.stem])
+    for name in (path.name for path, role in roles.items() if role == "ballots" and _NOT_TO_COUNT.search(path.stem)):
+        yield from _said(name, [name] if "箱" not in name and ruled.isdisjoint(re.findall(r"\d+", name)) else [])
     rosters = dict.fromkeys(sorted(folder.glob("*名册*.xls*"))[:MOST_FILES], "")  # only roster.xlsx is read as one
     rosters |= dict.fromkeys(folder.glob(ROSTER), "")  # which is no input while it has only the sheet 班子
     lists = (path for path in sorted(folder.glob("[!~.]*")) if _A_LIST.fullmatch(path.name) and path not in roles)

@@ -29,6 +29,8 @@ _KINDS = {
     Why.GAP: say("只有一格弃权：漏录一格、整行错了一列，也是这个样子"),
     Why.CONTRARY: say("不赞成的人数正好是应选名额，像是符号录反了"),
     Why.UNFILLED: say("没有选满：少录了几格、几个姓名，也是这个样子"),
+    Why.OVERFILLED: say("选得过多，按无效票计：预先填好、没有改完的行，也是这个样子"),
+    Why.SPOILT: say("写了或裁定了整票无效，符号却没有超选：写错了行、另存时留下的，也是这个样子"),
 }
 
 
@@ -39,6 +41,9 @@ def look_first(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Message]:
         yield say("{place}：{found}。{remedy}。", place=one.place, found=one.found, remedy=one.remedy)
     for one in (one for one in canvass.remarks if one.code == DECLARED and "piles" not in one.found.values):
         yield say("{found}。核对过的不是这一处的，宣布以前对照原票。", found=one.found)
+    said = [
+        one for one in said if "numbers" not in one.found.values
+    ]  # what is asked of single ballots hides no stretch
     for result in canvass.results:
         looks = (_sorted_or_dragged, _from_the_top, _equal, _unlike)
         yield from islice((one for look in looks for one in look(canvass, result, said)), 1)

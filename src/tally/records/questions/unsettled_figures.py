@@ -28,9 +28,10 @@ def unsettled_figures(canvass: Canvass) -> Iterator[Problem]:
 
 
 def lines_again(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Problem]:
-    """Ask about a line that repeats its neighbour (T888), where no slip was `said` to be in its tally sheet."""
+    """Ask about a line that repeats its neighbour (T888), where no slip was `said` to be in any pile."""
     for result in canvass.results:
-        if result.count and (sheets := [one for one in result.piles if not (one.seen or is_told(one, canvass, said))]):
+        sheets = [one for one in result.piles if not one.seen]  # one that is wrong makes the others look so
+        if result.count and sheets and not any(is_told(one, canvass, said) for one in result.piles):
             votes = votes_of(result.count)
             yield from islice((one for sheet in sheets for one in _line_again(result, votes, sheet)), 1)
 

@@ -143,6 +143,8 @@ def seats_unused(canvass: Canvass) -> Iterator[Problem]:
                 "{office}应选{seats}名，{all}张票里选满的只有{full}张，少得少见", **figures, all=seen, full=full
             )
             yield warning("T856", known[0].name, found, remedy, "b2")
+        elif any(is_told(pile, canvass, ()) for pile in result.piles):  # whose slip is in the sum
+            continue
         elif not full and valid >= _HARDLY and (0 if exchanged else seats - 2) * valid < votes <= (seats - 1) * valid:
             found = say("{office}应选{seats}名，平均每张票选的却不超过{fewer}名，少得少见", **figures, fewer=seats - 1)
             yield warning("T856", result.piles[0].name, found, remedy, "b2")

@@ -88,7 +88,7 @@ def test_one_teams_abstentions_are_not_held_against_those_of_all(tmp_path: Path)
         return [("领回30张，有效30张，无效0张",), ("姓名", "赞成", "不赞成", "弃权"), *figures]
 
     sheets = {
-        "一组": team((29, 0), (28, 0), (27, 0), (18, 0), (17, 0)),
+        "一组": team((29, 0), (28, 1), (27, 0), (18, 0), (17, 0)),
         "二组": team((27, 0), (29, 0), (26, 0), (17, 0), (17, 2)),
     }
     a_workbook(a_folder(tmp_path, names=NAMES, seats=4, present=60) / "b.xlsx", sheets)

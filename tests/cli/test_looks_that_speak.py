@@ -115,3 +115,8 @@ def test_red_among_the_grey_running_numbers_of_the_entry_workbook(tmp_path: Path
     sheet["A9"].fill = PatternFill("solid", fgColor="FF0000")
     book.save(tmp_path / "ballots.xlsx")
     assert "没有读入：A9\n" in tally("count", "ballots.xlsx", cwd=tmp_path).err
+
+
+def test_nearly_all_ballots_in_red_are_the_odd_ones_still(tmp_path: Path) -> None:
+    red = PatternFill("solid", fgColor="FF0000")
+    assert "有19处的颜色" in dressed(tmp_path, ["A2:G20"], fill=red)

@@ -197,7 +197,8 @@ def _usual(rows: Sequence[Row]) -> Iterator[Row]:
     plain = (UNDRESSED,) * len(rows[0])
     [(commonest, times)] = Counter(rows).most_common(1)
     ticked_off = 2 * commonest.count(UNDRESSED) < len(plain) and _SELDOM * (len(rows) - times) <= len(rows)
-    if not ticked_off:  # as by whoever colours each row that was checked: then the plain ones are the odd ones
+    # Where each row that was checked is coloured, the plain ones are the odd ones; but nobody ticks off in red or grey.
+    if not ticked_off or any(map(is_put_out, commonest)):
         yield plain
     places: dict[Row, list[int]] = defaultdict(list)
     for at, dress in enumerate(rows):

@@ -41,9 +41,7 @@ def look_first(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Message]:
         yield say("{place}：{found}。{remedy}。", place=one.place, found=one.found, remedy=one.remedy)
     for one in (one for one in canvass.remarks if one.code == DECLARED and "piles" not in one.found.values):
         yield say("{found}。核对过的不是这一处的，宣布以前对照原票。", found=one.found)
-    said = [
-        one for one in said if "numbers" not in one.found.values
-    ]  # what is asked of single ballots hides no stretch
+    said = [one for one in said if "numbers" not in one.found.values]  # a word on single ballots hides no stretch
     for result in canvass.results:
         looks = (_sorted_or_dragged, _from_the_top, _equal, _unlike)
         yield from islice((one for look in looks for one in look(canvass, result, said)), 1)

@@ -11,6 +11,7 @@ import pytest
 import python_calamine
 from large import large_workbook
 
+from tally.sheets.fast_reader import values_of
 from tally.sheets.workbook import open_workbook
 
 OFFICE = "党委委员"
@@ -71,6 +72,6 @@ def test_python_calamine_to_python_peer(benchmark: Any, ghosts: Path) -> None:
     benchmark.group = f"a million ghost rows: {ghosts.parent.name[:-1]}"
 
     def read() -> list[list[object]]:
-        return python_calamine.load_workbook(str(ghosts)).get_sheet_by_name(OFFICE).to_python()
+        return values_of(python_calamine.load_workbook(str(ghosts)), OFFICE)
 
     assert len(benchmark.pedantic(read, rounds=2, warmup_rounds=1)) >= 201

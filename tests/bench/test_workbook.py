@@ -16,6 +16,7 @@ from running import TALLY
 from tally.counting.canvass import canvass_counts
 from tally.counting.piles import read_piles
 from tally.domain.election import Election
+from tally.sheets.fast_reader import values_of
 
 BALLOTS = 100_000
 OFFICE = "党委委员"
@@ -48,7 +49,7 @@ def test_tally_scan_read_count_decide(benchmark: Any, workbook: Path) -> None:
 @pytest.mark.benchmark(group=GROUP)
 def test_python_calamine_to_python_peer(benchmark: Any, workbook: Path) -> None:
     def read() -> int:
-        return len(python_calamine.load_workbook(str(workbook)).get_sheet_by_name(OFFICE).to_python())
+        return len(values_of(python_calamine.load_workbook(str(workbook)), OFFICE))
 
     assert benchmark.pedantic(read, rounds=5, warmup_rounds=1) == BALLOTS + 1
 

@@ -17,6 +17,7 @@ import python_calamine
 import tally as library
 from building import SHARED, a_folder, a_workbook
 from running import count_by_hand
+from tally.sheets.fast_reader import values_of
 
 REAL = SHARED / "real-data"
 OFFICE = "党委委员"
@@ -32,7 +33,7 @@ def expected_of(folder: Path, name: str = "expected.json") -> dict[str, Any]:
 
 def rows_of(path: Path, sheet: int = 0) -> list[list[Any]]:
     book = python_calamine.load_workbook(str(path))
-    rows = book.get_sheet_by_index(sheet).to_python()
+    rows = values_of(book, book.sheet_names[sheet])
     return [[int(cell) if isinstance(cell, float) else cell for cell in row] for row in rows]
 
 

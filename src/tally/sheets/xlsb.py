@@ -16,6 +16,7 @@ from tally.domain.message import say
 from tally.domain.problem import Problems, error, place
 from tally.sheets.colours import MOST_ROWS
 from tally.sheets.extent import too_far
+from tally.sheets.fast_reader import values_of
 from tally.sheets.looks import PLAIN
 from tally.sheets.package import MOST_SHEETS, NO_SHEETS, SAVE_AGAIN, Archive
 from tally.sheets.panics import panics_as_errors
@@ -217,7 +218,7 @@ def _values(data: bytes, shown: str, sheets: Sequence[str]) -> Iterator[list[lis
         for sheet in sheets:
             where = place(shown, sheet)
             with panics_as_errors():
-                rows = book.get_sheet_by_name(sheet).to_python(skip_empty_area=False)
+                rows = values_of(book, sheet)
             yield [[cell_text(value) for value in row] for row in rows]
     except (python_calamine.CalamineError, OSError, ValueError, python_calamine.WorksheetNotFound):
         raise Problems([error("T306", where, say("工作表读不出来，文件已损坏"), SAVE_AGAIN)]) from None

@@ -14,6 +14,7 @@ from typing import TYPE_CHECKING
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, error, place
 from tally.sheets.extent import MOST_CELLS, Allowance, reaches_too_far, refuse_long_texts, too_far
+from tally.sheets.fast_reader import values_of
 from tally.sheets.package import Package, SheetPart
 from tally.sheets.panics import panics_as_errors
 from tally.sheets.sheet_scan import Passed, Scan
@@ -108,9 +109,7 @@ class Spreadsheet:
             with panics_as_errors():
                 if self._reader is None:
                     self._reader = python_calamine.load_workbook(io.BytesIO(self._data))
-                rows: Sequence[Sequence[object]] = self._reader.get_sheet_by_name(sheet).to_python(
-                    skip_empty_area=False
-                )
+                rows = values_of(self._reader, sheet)
         except (python_calamine.CalamineError, OSError, ValueError, python_calamine.WorksheetNotFound):
             found, remedy = say("工作表读不出来，文件已损坏"), say("用表格软件打开，另存为新的 .xlsx")
             raise self._refuse("T306", sheet, found, remedy) from None

@@ -194,3 +194,12 @@ def test_rulings_that_were_not_read(tmp_path: Path, file: str, text: str, told: 
 def test_void_ballots_in_the_name_of_the_file(tmp_path: Path, name: str, told: bool) -> None:
     file = a_workbook(a_folder(tmp_path) / f"{name}.xlsx", {"党委委员": ballot_rows(TEN)})
     assert ("T885" in tally("count", file, cwd=tmp_path).err) == told
+
+
+@pytest.mark.parametrize(("number", "status"), [(1, 0), (2, 1)])
+def test_a_row_of_one_ballot_is_ruled_on_and_one_of_two_is_not(tmp_path: Path, number: int, status: int) -> None:
+    rows = ballot_rows([(*"○○○×", "1"), (*"○○×○", "2"), (*"○○○×", "7")], ("票号", *NAMES, "张数"))
+    ruled = [RULED, ("党委委员", number, "丙三", "弃权", "看不清", "监票人")]
+    a_workbook(a_folder(tmp_path) / "ballots.xlsx", {"党委委员": rows, "裁定": ruled})
+    run = tally("count", "ballots.xlsx", cwd=tmp_path)
+    assert (run.status, "代表2张票" in run.err) == (status, bool(status)), run.err

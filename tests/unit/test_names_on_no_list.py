@@ -12,7 +12,7 @@ from tally.counting.canvass import Canvass
 from tally.counting.strangers import Suggestions, strangers
 from tally.domain.count import Count
 from tally.domain.election import Contest, Election, Standing
-from tally.domain.problem import Problem
+from tally.domain.problem import Problem, causes
 
 PRINTED = ("王小明", "李大国")
 CONTEST = a_contest(1, PRINTED)
@@ -29,7 +29,7 @@ def told(problems: Sequence[Problem]) -> list[tuple[str, str, str]]:
     return [(problem.code, str(problem.found), str(problem.remedy)) for problem in problems]
 
 
-SOUND = "相近的有：王小明（“名”与“明”同音）；对照选票，由监票人裁定"
+SOUND, BY_HAND = "王小明（“名”与“明”同音）", "对照选票核对姓名，由监票人裁定"
 
 
 @pytest.mark.parametrize(
@@ -37,8 +37,8 @@ SOUND = "相近的有：王小明（“名”与“明”同音）；对照选�
     [
         ([], []),
         (["张建军", "王小明"], []),
-        (["王小名"], [("T269", "“王小名”不在名册", SOUND)]),
-        (["赵钱孙"], [("T269", "“赵钱孙”不在名册", "对照选票核对姓名，由监票人裁定")]),
+        (["王小名"], [("T269", f"“王小名”不在名册，相近的有：{SOUND}", BY_HAND)]),
+        (["赵钱孙"], [("T269", "“赵钱孙”不在名册", BY_HAND)]),
     ],
 )
 def test_w8_a_name_that_is_not_on_the_roster_is_told(names: list[str], expected: list[tuple[str, str, str]]) -> None:
@@ -50,15 +50,20 @@ def test_w8_a_name_that_is_not_on_the_roster_is_told(names: list[str], expected:
     [
         ([], []),
         (["赵钱孙", "王小明"], []),
-        (["王小名"], [("T269", "“王小名”与另一个姓名相近", SOUND)]),
-        (["赵钱孙", "赵钱笋"], [
-            ("T269", "“赵钱孙”与另一个姓名相近", "相近的有：赵钱笋（“孙”与“笋”同音）；对照选票，由监票人裁定")]),
+        (["王小名"], [("T269", f"“王小名”与另一个姓名相近：{SOUND}", BY_HAND)]),
+        (["赵钱孙", "赵钱笋"], [("T269", "“赵钱孙”与另一个姓名相近：赵钱笋（“孙”与“笋”同音）", BY_HAND)]),
     ],
-)  # fmt: skip
+)
 def test_without_a_roster_only_names_near_another_are_told(
     names: list[str], expected: list[tuple[str, str, str]]
 ) -> None:
     assert told(strangers(counted(names))) == expected
+
+
+def test_many_unknown_names_are_one_cause_that_holds_them_all() -> None:
+    names = [surname + given for surname in "赵钱孙周吴郑" for given in ("小明", "建军", "春雨", "秋实", "冬梅")]
+    [cause] = causes(strangers(counted(names, roster=ROSTER)))
+    assert sorted(str(one.found.values["name"]) for one in cause.listed) == sorted(names)
 
 
 def test_a_void_vote_has_no_names() -> None:

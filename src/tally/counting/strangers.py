@@ -9,9 +9,7 @@ What a name written in may be read as (name:…): suggestions for those who rule
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import replace
 from heapq import nlargest
-from itertools import islice
 
 from tally.counting.canvass import Canvass, ContestResult
 from tally.counting.writeins import WriteInRules
@@ -29,7 +27,9 @@ from tally.names.unlike_names import is_like_a_name
 
 Stranger = tuple[ContestResult, str, Sequence[Near]]
 _TRIED = 250  # names with the fewest votes, each against so many with the most: more than any hall writes in
-_TOLD = 20  # names: people are waiting
+_AGAINST_A_ROSTER = 20  # names for which the nearest are looked up at once; `doubtful` offers them for all
+# One remedy makes one message of many names, all of which --verbose lists.
+_BY_HAND, _IF_MISSPELT = say("对照选票核对姓名，由监票人裁定"), say("是写错的，改正这几张票，再计票")
 
 
 def strangers(canvass: Canvass) -> tuple[Problem, ...]:
@@ -43,16 +43,12 @@ def strangers(canvass: Canvass) -> tuple[Problem, ...]:
     if not written:
         return ()
     table = StrokeTable.of(election.folder, election.stroke_file)
-    found = ((result, name, nearest(name, _known(result, election, name), table)) for result, name in written[:_TRIED])
-    told = [*islice(found if election.roster is not None else _once(found), _TOLD + 1)]
-    problems = [_stranger(*name, election) for name in told]
-    if len(problems) > _TOLD:
-        more, rest = say("还有别的姓名也是这样，没有一一列出"), 1
-        if election.roster is not None:
-            rest = len(written) - _TOLD
-            more = say("还有{count}个姓名也是这样，tally doubtful 一一列出", count=rest)
-        problems[-1] = replace(problems[-1], found=more, remedy=say("对照选票核对姓名，由监票人裁定"), cells=rest)
-    return tuple(problems)
+    tried = _TRIED if election.roster is None else _AGAINST_A_ROSTER
+    found = (
+        (result, name, nearest(name, _known(result, election, name), table) if at < tried else ())
+        for at, (result, name) in enumerate(written)
+    )
+    return tuple(_stranger(*name, election) for name in (_once(found) if election.roster is None else found))
 
 
 def _once(found: Iterable[Stranger]) -> Iterator[Stranger]:
@@ -74,12 +70,11 @@ def misspelt_candidates(canvass: Canvass) -> Iterator[Problem]:
             few = 10 * own < count.valid
             if few and is_nameless(name):
                 found = say("“{name}”不是完整的姓名，已算作另一个人", name=name)
-                yield warning("T269", result.contest.office, found, say("对照选票核对姓名，由监票人裁定"))
+                yield warning("T269", result.contest.office, found, _BY_HAND)
             together = (other for other, one in people.items() if own < one.approve <= count.valid - own)
             others = [*people] if few else [other for other in together if len({*name} & {*other}) > 1]
             if others and (near := nearest(name, others, StrokeTable.of(election.folder, election.stroke_file))):
-                remedy = say("相近的有：{names}；是写错的，改正这几张票，再计票", names=tuple(map(_shown, near)))
-                yield warning("T269", result.contest.office, _found(name, listed=False), remedy)
+                yield warning("T269", result.contest.office, _near(name, map(_shown, near)), _IF_MISSPELT)
 
 
 def empty_columns(canvass: Canvass) -> Iterator[Problem]:
@@ -98,10 +93,9 @@ def surnames_alone(canvass: Canvass) -> Iterator[Problem]:
     """Warn of a surname written in by itself, with which another name written in begins (T269)."""
     for result in canvass.results if canvass.election.roster is None else ():
         names = sorted(result.count.spellings.values()) if result.count else []
-        for surname in [name for name in names if len(name) == 1 and has_chinese(name)][:_TOLD]:
+        for surname in [name for name in names if len(name) == 1 and has_chinese(name)][:_TRIED]:
             if whole := tuple(name for name in names if name != surname and name[0] == surname)[:3]:
-                remedy = say("相近的有：{names}；是写错的，改正这几张票，再计票", names=whole)
-                yield warning("T269", result.contest.office, _found(surname, listed=False), remedy)
+                yield warning("T269", result.contest.office, _near(surname, whole), _IF_MISSPELT)
 
 
 def in_letters(canvass: Canvass) -> Iterator[Problem]:
@@ -110,7 +104,7 @@ def in_letters(canvass: Canvass) -> Iterator[Problem]:
         names = sorted(name for name in result.count.spellings.values() if name.isascii()) if result.count else []
         if names and all(has_chinese(who.name) for who in result.contest.candidates):
             found = say("另选他人里的{names}不是汉字，已各算作一个人", names=tuple(names[:3]))
-            yield warning("T269", result.contest.office, found, say("对照选票核对姓名，由监票人裁定"))
+            yield warning("T269", result.contest.office, found, _BY_HAND)
 
 
 def nobodys(canvass: Canvass) -> Iterator[Problem]:
@@ -144,18 +138,17 @@ def _known(result: ContestResult, election: Election, name: str) -> list[str]:
 
 
 def _stranger(result: ContestResult, name: str, near: Sequence[Near], election: Election) -> Problem:
-    where = place(result.contest.office, say("另选他人"))
-    listed = election.roster is not None
-    remedy = (
-        say("相近的有：{names}；对照选票，由监票人裁定", names=tuple(map(_shown, near)))
-        if near
-        else say("对照选票核对姓名，由监票人裁定")
-    )
-    return warning("T269", where, _found(name, listed=listed), remedy, "w8")
+    if election.roster is None:
+        found = _near(name, map(_shown, near))
+    elif near:
+        found = say("“{name}”不在名册，相近的有：{names}", name=name, names=tuple(map(_shown, near)))
+    else:
+        found = say("“{name}”不在名册", name=name)
+    return warning("T269", place(result.contest.office, say("另选他人")), found, _BY_HAND, "w8")
 
 
-def _found(name: str, *, listed: bool) -> Message:
-    return say("“{name}”不在名册", name=name) if listed else say("“{name}”与另一个姓名相近", name=name)
+def _near(name: str, others: Iterable[Message | str]) -> Message:
+    return say("“{name}”与另一个姓名相近：{names}", name=name, names=tuple(others))
 
 
 def _shown(near: Near) -> Message:

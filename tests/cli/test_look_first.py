@@ -36,6 +36,15 @@ def test_odd_ballots_of_several_kinds_decide_together(tmp_path: Path) -> None:
     assert "各有各的反常" in tally("count", "b.xlsx", "--seats", 4, cwd=tmp_path).out
 
 
+def test_several_kinds_that_each_decide_are_one_sentence(tmp_path: Path) -> None:
+    ballots = ["○○○○×"] * 20 + ["○○○×○"] * 21 + ["×○○○○"] * 10
+    Random(1).shuffle(ballots)
+    ballots[10:10], ballots[30:30] = ["○○○××"] * 2, ["○○○_×"] * 2
+    a_workbook(tmp_path / "b.xlsx", {"党委委员": ballot_rows(ballots, HEADER)})
+    [line] = re.findall("先看这几张.*", tally("count", "b.xlsx", "--seats", 4, cwd=tmp_path).out)
+    assert re.search("票号11—12，每格都有符号，却少选了一人；.*票号31—32，只有一格弃权；要是录错了，关系到何秋分", line)
+
+
 def in_three_columns(ballots: Sequence[str], moved: Sequence[int] = ()) -> list[tuple[object, ...]]:
     ticks = {"○": ("√", "", ""), "×": ("", "√", "")}
     rows = [[cell for sign in ballot for cell in ticks[sign]] for ballot in ballots]

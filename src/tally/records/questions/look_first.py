@@ -8,14 +8,15 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
+from functools import reduce
 from itertools import islice
 
 from tally.ballots.ballot_numbers import in_short
 from tally.ballots.filled_down import MOST
-from tally.counting.canvass import Canvass, ContestResult
+from tally.counting.canvass import Canvass, ContestResult, Pile
 from tally.counting.slips.change_point import constant_from_the_top
 from tally.counting.slips.long_runs import longest_equal
-from tally.counting.slips.withheld import LOOKED_UP, Why
+from tally.counting.slips.withheld import LOOKED_UP, Why, Withheld
 from tally.counting.twice.piles_twice import DECLARED
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem
@@ -23,20 +24,20 @@ from tally.records.questions.at_stake import decided_by, is_told, votes_of, with
 from tally.records.questions.other_readings import unproven_order
 from tally.records.questions.unlike_piles import rather_unlike
 
-_KINDS = {
-    Why.OVERVOTED: say("多选了一人，按无效票计"),
-    Why.UNDERVOTED: say("每格都有符号，却少选了一人"),
-    Why.GAP: say("只有一格弃权：漏录一格、整行错了一列，也是这个样子"),
-    Why.CONTRARY: say("不赞成的人数正好是应选名额，像是符号录反了"),
-    Why.UNFILLED: say("没有选满：少录了几格、几个姓名，也是这个样子"),
-    Why.OVERFILLED: say("选得过多，按无效票计：预先填好、没有改完的行，也是这个样子"),
-    Why.SPOILT: say("写了或裁定了整票无效，符号却没有超选：写错了行、另存时留下的，也是这个样子"),
+_KINDS = {  # what such ballots are, and which slip looks the same
+    Why.OVERVOTED: (say("多选了一人，按无效票计"), None),
+    Why.UNDERVOTED: (say("每格都有符号，却少选了一人"), None),
+    Why.GAP: (say("只有一格弃权"), say("漏录一格、整行错了一列")),
+    Why.CONTRARY: (say("不赞成的人数正好是应选名额"), say("符号录反了")),
+    Why.UNFILLED: (say("没有选满"), say("少录了几格、几个姓名")),
+    Why.OVERFILLED: (say("选得过多，按无效票计"), say("预先填好、没有改完的行")),
+    Why.SPOILT: (say("写了或裁定了整票无效，符号却没有超选"), say("写错了行、另存时留下的")),
 }
 
 
 def look_first(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Message]:
-    """Yield a sentence for each kind of such ballots in a contest, with their 票号 and whom they concern;
-    of stretches, only in piles of which no slip was `said`."""
+    """Yield for each contest one sentence on such ballots, with their 票号 and whom they concern, and one on a
+    stretch, in a pile of which no slip was `said`."""
     for one in unproven_order(canvass) if canvass.election.title else ():
         yield say("{place}：{found}。{remedy}。", place=one.place, found=one.found, remedy=one.remedy)
     for one in (one for one in canvass.remarks if one.code == DECLARED and "piles" not in one.found.values):
@@ -45,28 +46,47 @@ def look_first(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Message]:
     for result in canvass.results:
         looks = (_sorted_or_dragged, _from_the_top, _equal, _unlike)
         yield from islice((one for look in looks for one in look(canvass, result, said)), 1)
-        each = [one for why, what in _KINDS.items() for one in _deciding(result, (why,), what)]
-        yield from each or _deciding(result, (*_KINDS, Why.UNTYPED), say("各有各的反常，单看哪一种都不改变结果"))
+        yield from _odd_ballots(result)
 
 
-def _deciding(result: ContestResult, kinds: Sequence[Why], what: Message) -> Iterator[Message]:
-    """Yield the ballots of some kinds, if they are few and somebody's election hangs on them."""
-    found = [(pile.name, one) for pile in result.piles for one in pile.withheld if one.why in kinds and one.people]
-    present = {one.why for _, one in found}
+def _odd_ballots(result: ContestResult) -> Iterator[Message]:
+    """Yield the kinds that decide, each by itself or else all together. Only beside a single one is there room to say
+    which slip it looks like: people are waiting."""
+    deciding = {(why,): what for why, (what, _) in _KINDS.items() if _concerned(result, (why,))}
+    if len(deciding) == 1:
+        [[why]] = deciding
+        what, slip = _KINDS[why]
+        deciding[why,] = say("{what}：{slip}，也是这个样子", what=what, slip=slip) if slip else what
+    elif not deciding and _concerned(result, together := (*_KINDS, Why.UNTYPED)):
+        deciding[together] = say("各有各的反常，单看哪一种都不改变结果")
+    if deciding:
+        parts = (say("{text}，{word}", text=_numbers(result, kinds), word=what) for kinds, what in deciding.items())
+        yield say(
+            "先看这几张：{ballots}；要是录错了，关系到{names}是否当选。",
+            ballots=reduce(lambda first, then: say("{first}；{then}", first=first, then=then), parts),
+            names=tuple(sorted({name for kinds in deciding for name in _concerned(result, kinds)})),
+        )
+
+
+def _of_kinds(pile: Pile, kinds: Sequence[Why]) -> list[Withheld]:
+    return [one for one in pile.withheld if one.why in kinds and one.people]
+
+
+def _concerned(result: ContestResult, kinds: Sequence[Why]) -> tuple[str, ...]:
+    """Return whose election hangs on the ballots of some kinds, if these are few."""
+    found = [one for pile in result.piles for one in _of_kinds(pile, kinds)]
+    present = {one.why for one in found}
     if result.count is None or not 0 < len(found) <= LOOKED_UP or (kinds[1:] and len(present) < 2):
-        return
-    gains = Counter(who for _, one in found for who in one.people)
+        return ()
+    gains = Counter(who for one in found for who in one.people)
     if contrary := present == {Why.CONTRARY}:
         gains = Counter({who: 2 * gains[who] - len(found) for who in range(len(result.contest.candidates))})
-    if names := decided_by(result, votes_of(result.count), gains, singly=not contrary):
-        piles = {name: [*dict.fromkeys(one.number for pile, one in found if pile == name)] for name, _ in found}
-        ballots = tuple(say("{pile} 票号{numbers}", pile=name, numbers=in_short(piles[name])) for name in piles)
-        yield say(
-            "先看这几张：{ballots}，{what}；要是录错了，关系到{names}是否当选。",
-            ballots=ballots,
-            what=what,
-            names=names,
-        )
+    return decided_by(result, votes_of(result.count), gains, singly=not contrary)
+
+
+def _numbers(result: ContestResult, kinds: Sequence[Why]) -> tuple[Message, ...]:
+    piles = ((pile.name, [*dict.fromkeys(one.number for one in _of_kinds(pile, kinds))]) for pile in result.piles)
+    return tuple(say("{pile} 票号{numbers}", pile=name, numbers=in_short(some)) for name, some in piles if some)
 
 
 def _sorted_or_dragged(canvass: Canvass, result: ContestResult, said: Sequence[Problem]) -> Iterator[Message]:

@@ -99,6 +99,20 @@ def test_a_second_entry_from_the_same_workbook(anew: bool, tmp_path: Path) -> No
     assert ("出自同一个工作簿" in said(tmp_path, rows(), "--second", "乙.xlsx")) != anew
 
 
+@needs_office
+@pytest.mark.parametrize("kind", ["xls", "ods"])
+@pytest.mark.parametrize(("year", "asked"), [(2020, True), (2021, False)])
+def test_a_second_entry_saved_in_another_format(kind: str, year: int, asked: bool, tmp_path: Path) -> None:
+    a_folder(tmp_path, names=TWO, seats=1, present=40)
+    for name, made in (("甲.xlsx", 2020), ("乙.xlsx", year)):
+        book = load_workbook(a_workbook(tmp_path / name, {"党委委员": rows()}))
+        book.properties.created = book.properties.created.replace(made, 12, 19, 9, 30, 7)
+        book.save(tmp_path / name)
+    saved_as(kind, tmp_path / "saved", tmp_path / "乙.xlsx")
+    run = tally("count", "甲.xlsx", "--second", f"saved/乙.{kind}", cwd=tmp_path)
+    assert (run.status, "出自同一个工作簿" in run.err) == (0, asked), run.err
+
+
 def on_the_form(folder: Path, present: int, note: Sequence[object] = (), row: int = 25) -> str:
     """Count an entry workbook that was made for so many `present`, after their number was set to that of the rows."""
     tally("template", cwd=a_folder(folder, names=THREE, seats=2, present=present, entitled=50))

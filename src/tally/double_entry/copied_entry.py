@@ -25,16 +25,14 @@ from tally.domain.problem import Problem, Problems, warning
 from tally.domain.regex import regex
 from tally.double_entry.entry import Entry
 from tally.sheets.grid import Grid
-from tally.sheets.package import Archive
+from tally.sheets.origin import created
 from tally.sheets.parquet import COLUMNAR
 from tally.sheets.paths import area_of
 from tally.sheets.stored import StoredWorkbook
 from tally.sheets.stored_results import formulas
 from tally.sheets.workbook import open_workbook
 
-PROPERTIES = "docProps/core.xml"
-_CREATED = regex(rb"<dcterms:created[^>]*>([^<]+)<")
-_BY_A_PROGRAM = b"1980"  # the date in every workbook that is written here
+_BY_A_PROGRAM = "1980"  # the date in every workbook that is written here
 _ELSEWHERE = regex(r"\[\d+\]")  # how a formula names another workbook
 _COPY = regex("副本|(?i:copy)")
 _TYPIST = regex(r"录入[人员][:：]?\|?([^\W\d_]{2,12})\|")
@@ -73,9 +71,9 @@ def copied_files(election: Election, first: Entry, second: Entry, converted: Con
 def of_one_origin(folder: Path, first: Iterable[str], second: Iterable[str]) -> Iterator[Message]:
     """Ask about two entries that were once one workbook, and do not name two typists. A form that was copied before
     anybody typed looks just like an entry that was copied afterwards: only people know which."""
-    created = {_created(folder / path): path for path in first}
+    origins = {created(folder / path): path for path in first}
     for path in second:
-        if (when := _created(folder / path)) and (other := created.get(when, path)) != path:
+        if (when := created(folder / path)) and (other := origins.get(when, path)) != path:
             ours = when.startswith(_BY_A_PROGRAM) and COVER not in open_workbook(folder / path, path).sheet_names
             if not ours and not all(_typist(folder / one) for one in (path, other)):
                 yield say(
@@ -162,8 +160,8 @@ def _saved_again(election: Election, first: Entry, second: Entry) -> list[Proble
         if (
             other is not None
             and (len(slips) >= FEWEST or mistyped or _COPY.search(Path(path).name))
-            and (created := _created(election.folder / path))
-            and created == _created(election.folder / other)
+            and (when := created(election.folder / path))
+            and when == created(election.folder / other)
         ):
             found = say("创建时间、备注和误录都与第一份录入 {first} 相同，像是由它另存的，按单人录入计", first=other)
             remedy = say("{remedy}；确是两个人录的，把第二份的各行粘贴到新建的工作簿里", remedy=_REMEDY)
@@ -201,12 +199,3 @@ def _of_batch(contest: Contest, batch: Batch, grid: Grid) -> set[tuple[str, str,
         (contest.id, batch.numbers[ballots[place]] if batch.numbers else str(place), column, text)
         for place, column, text in slips
     }
-
-
-def _created(path: Path) -> bytes:
-    """Return when a workbook was created, as it says itself; nothing where it does not."""
-    try:
-        found = _CREATED.search(Archive(path.read_bytes(), path.name).small(PROPERTIES))
-    except (OSError, Problems):
-        return b""
-    return found[1] if found else b""

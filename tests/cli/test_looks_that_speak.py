@@ -77,12 +77,34 @@ def dressed(folder: Path, cells: Sequence[str], **style: object) -> str:
     return tally("count", file, "--seats", 4, cwd=folder).err
 
 
-@pytest.mark.parametrize("font", [Font(bold=True), Font(italic=True), Font(underline="double")])
+@pytest.mark.parametrize(
+    "style",
+    [
+        *({"font": font} for font in (Font(bold=True), Font(italic=True), Font(underline="double"))),
+        *({"font": Font(size=size)} for size in (8, 16)),
+        {"border": Border(top=Side("thick"), bottom=Side("thick"))},
+    ],
+)
 @pytest.mark.parametrize(
     ("cells", "told"), [(["A6:F6", "A13:F13"], True), (["A1:G1"], False), (["A1:A21"], False), (["A1:G21"], False)]
 )
-def test_ballots_in_other_type(font: Font, cells: Sequence[str], told: bool, tmp_path: Path) -> None:
-    assert ("T882" in dressed(tmp_path, cells, font=font)) == told
+def test_ballots_in_other_type(style: dict[str, object], cells: Sequence[str], told: bool, tmp_path: Path) -> None:
+    assert ("T882" in dressed(tmp_path, cells, **style)) == told
+
+
+@pytest.mark.parametrize(
+    ("style", "told"),
+    [
+        ({"number_format": "[Red]@"}, True),
+        ({"number_format": "0;[Red]-0"}, False),
+        ({"font": Font(size=14)}, False),
+        ({"border": Border(bottom=Side("thick"))}, False),
+    ],
+)
+def test_what_sets_two_rows_off_and_what_comes_with_pasting(
+    style: dict[str, object], told: bool, tmp_path: Path
+) -> None:
+    assert ("T882" in dressed(tmp_path, ["A6:F6", "A13:F13"], **style)) == told
 
 
 @pytest.mark.parametrize(("ink", "told"), [("A6A6A6", True), ("FF0000", False)])

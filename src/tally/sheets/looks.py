@@ -12,13 +12,14 @@ from collections.abc import Callable, Mapping
 from dataclasses import replace
 
 from tally.domain.frozen import frozen
-from tally.sheets.colours import dress_of
+from tally.sheets.colours import Dress, dress_of
 from tally.sheets.number_format import adds_words, shown, tells
 from tally.sheets.table import Flaw
 
 BLACK, WHITE = 0x000000, 0xFFFFFF
 BOLD = 600  # the weight of a font, in thousandths
 TOO_SMALL = 4  # points; nobody reads letters below
+_SMALL, _LARGE = 8, 16  # points; tables are set between
 _ALIKE = 24  # of 255, in red, green and blue: a colour on another one that near is not seen
 SIGNS: Mapping[str, Mapping[str, str]] = {  # what the keys give in fonts that hold signs in place of letters
     "wingdings": {"û": "×", "ü": "√", "ý": "☒", "þ": "☑", "¡": "○", "¨": "□", "o": "□", "x": "☒", "l": "●", "m": "○"},
@@ -39,6 +40,14 @@ class Font:
     colour: int | None = BLACK
     name: str = ""
     stressed: bool = False  # bold, italic or underlined
+
+    def dress(self, fill: int | None, *, framed: bool = False) -> Dress:
+        """Return the colours of a cell in this font; a size in which no table is set stands out as bold does.
+
+        >>> Font(size=14).dress(WHITE), Font(size=20).dress(WHITE) == Font(stressed=True).dress(WHITE)
+        ((None, None), True)
+        """
+        return dress_of(fill, self.colour, stressed=self.stressed or framed or not _SMALL < self.size < _LARGE)
 
 
 @frozen

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field, replace
 
 from tally.domain.regex import regex
-from tally.sheets.colours import Dress, dress_of
+from tally.sheets.colours import Dress
 from tally.sheets.conditions import Condition, Test, areas_of, painting, value_of
 from tally.sheets.looks import BLACK, PLAIN, WHITE, Font, Look, look_of
 from tally.sheets.sheet_scan import LEAST_HEIGHT
@@ -87,10 +87,7 @@ class Styles:
         """Return the colours that a style gives cells."""
         if name not in self._dresses:
             said = self._said(name)
-            behind, text = said.get("fo:background-color", ""), said.get("fo:color", "")
-            ways = ("fo:font-weight", "fo:font-style", "style:text-underline-style")
-            stressed = any(said.get(way, "none") not in ("none", "normal", "400") for way in ways)
-            self._dresses[name] = dress_of(_colour(behind, WHITE), _colour(text, BLACK), stressed=stressed)
+            self._dresses[name] = _font(said).dress(_colour(said.get("fo:background-color", ""), WHITE))
         return self._dresses[name]
 
     def condition(self, ranges: str, attributes: Attributes) -> Iterator[Condition]:
@@ -123,16 +120,21 @@ class Styles:
 
     def _look(self, name: str) -> Look:
         said = self._said(name)
-        size = _SIZE.fullmatch(said.get("fo:font-size", ""))
-        lines = (said.get(f"style:text-line-through-{key}", "none") for key in ("style", "type"))
-        font = Font(
-            struck=any(line != "none" for line in lines),
-            size=float(size[1]) if size else Font().size,
-            colour=_colour(said.get("fo:color", ""), BLACK),
-            name=said.get("style:font-name", said.get("fo:font-family", "")).strip("'"),
-        )
         crossed = any(said.get(f"style:diagonal-{way}", "none") != "none" for way in ("bl-tr", "tl-br"))
-        return look_of(font, _colour(said.get("fo:background-color", ""), WHITE), crossed=crossed)
+        return look_of(_font(said), _colour(said.get("fo:background-color", ""), WHITE), crossed=crossed)
+
+
+def _font(said: Mapping[str, str]) -> Font:
+    size = _SIZE.fullmatch(said.get("fo:font-size", ""))
+    lines = (said.get(f"style:text-line-through-{key}", "none") for key in ("style", "type"))
+    ways = (said.get(way, "none") for way in ("fo:font-weight", "fo:font-style", "style:text-underline-style"))
+    return Font(
+        struck=any(line != "none" for line in lines),
+        size=float(size[1]) if size else Font().size,
+        colour=_colour(said.get("fo:color", ""), BLACK),
+        name=said.get("style:font-name", said.get("fo:font-family", "")).strip("'"),
+        stressed=any(way not in ("none", "normal", "400") for way in ways),
+    )
 
 
 def _colour(text: str, automatic: int) -> int:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import colorsys
 import re
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import lru_cache
 from typing import TypeVar
 from xml.etree.ElementTree import Element, ParseError, fromstring
@@ -26,7 +26,9 @@ PALETTE = bytes.fromhex(  # the colours that older workbooks name by number; the
 TELLING = regex(rb"strike|dings|arlett|<(?:[\w.-]+:)?color\s|<(?:[\w.-]+:)?sz\s+val=.[0-3]\b", re.IGNORECASE)
 _OF_THE_TEXT = (77, 81, 0x7FFF)  # numbers beyond the palette that stand for the system's colour of text
 _SYSTEM = {"window": WHITE, "windowText": BLACK}
-_RINGED = 0xFF0000  # what stands for a red border
+_RED = 0xFF0000  # also stands for a red border
+_IN_RED = regex(r"(?i)\[(red|红色)\]")  # at the head of a number format
+_HEAVY = ("medium", "thick", "double")
 _ROOT = regex(rb"<([\w.-]+:)?sst[\s>]")
 _PREFIX = regex(rb"(</?)[\w.-]+:(?=[\w.-]+[\s/>])")
 _PREFIXED = regex(rb"""\s[\w.-]+:[\w.-]+=(?:"[^"]*"|'[^']*')""")
@@ -103,6 +105,7 @@ def read_styles(styles: Element, colours: Colours) -> Looks:
     fills = [_fill(fill, colours) for fill in _children(styles, "fills")]
     crossed = [_is_crossed(border) for border in _children(styles, "borders")]
     red = [_is_ringed(border, colours) for border in _children(styles, "borders")]
+    heavy = [_is_framed(border) for border in _children(styles, "borders")]
     looks: dict[int, Look] = {}
     behind = []
     dresses: dict[int, Dress] = {}
@@ -112,10 +115,12 @@ def read_styles(styles: Element, colours: Colours) -> Looks:
         font = _of(fonts, cell.get("fontId"), Font())
         ringed = fill == WHITE and _of(red, cell.get("borderId"), False)
         lines = _of(crossed, cell.get("borderId"), False)  # all that an empty cell shows of them is a ground of its own
-        ground = _RINGED if ringed else None if lines else fill
-        if (dress := dress_of(ground, font.colour, stressed=font.stressed)) != UNDRESSED:
+        ground = _RED if ringed else None if lines else fill
+        code = formats.get(cell.get("numFmtId"), "")
+        inked = replace(font, colour=_RED) if _IN_RED.match(code) else font
+        if (dress := inked.dress(ground, framed=_of(heavy, cell.get("borderId"), False))) != UNDRESSED:
             dresses[number] = dress
-        look = look_of(font, fill, formats.get(cell.get("numFmtId"), ""), crossed=lines)
+        look = look_of(font, fill, code, crossed=lines)
         if look != PLAIN:
             looks[number] = look
     changes = [change_of(change, colours) for change in _children(styles, "dxfs")]
@@ -127,6 +132,11 @@ def read_styles(styles: Element, colours: Colours) -> Looks:
 def _is_ringed(border: Element, colours: Colours) -> bool:
     """Whether a border has a red line: people ring a cell as they colour it."""
     return any(is_red((colours.of(colour, None), None)) for side in border for colour in side)
+
+
+def _is_framed(border: Element) -> bool:
+    """Whether heavy lines run above and below a cell; the frame round a table, or a line under a team, gives it one."""
+    return {"top", "bottom"} <= {_local(side) for side in border if side.get("style") in _HEAVY}
 
 
 def change_of(change: Element, colours: Colours) -> Look:

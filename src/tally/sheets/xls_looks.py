@@ -56,7 +56,7 @@ def cells_of(sheet: Sheet, looks: list[Look]) -> Cells:
 def dresses_of(book: Book) -> dict[int, Dress]:
     """Return the colours of the styles that have some, by number."""
     styles = ((_fill(book, style), _font(book, style.font_index)) for style in book.xf_list)
-    dresses = (dress_of(fill, font.colour, stressed=font.stressed) for fill, font in styles)
+    dresses = (font.dress(fill) for fill, font in styles)
     return {number: dress for number, dress in enumerate(dresses) if dress != UNDRESSED}
 
 

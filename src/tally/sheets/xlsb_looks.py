@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator
 from struct import unpack_from
 from typing import TypeVar
 
-from tally.sheets.colours import UNDRESSED, Dress, dress_of
+from tally.sheets.colours import UNDRESSED, Dress
 from tally.sheets.conditions import Condition
 from tally.sheets.looks import BLACK, BOLD, WHITE, Font, Look, look_of
 from tally.sheets.styles import PALETTE, Looks, Parts
@@ -53,7 +53,7 @@ def read_styles(records: Records) -> tuple[Looks, list[Font]]:
             look = look_of(own, behind[-1], formats.get(code, ""), crossed=line_through)
             if look != Look():
                 looks[len(behind) - 1] = look
-            if (dress := dress_of(behind[-1], own.colour, stressed=own.stressed)) != UNDRESSED:
+            if (dress := own.dress(behind[-1])) != UNDRESSED:
                 dresses[len(behind) - 1] = dress
     return Looks(looks, behind, dresses=dresses), fonts
 

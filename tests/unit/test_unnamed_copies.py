@@ -121,6 +121,14 @@ def test_rows_pasted_askew(seed: int, slip: Callable[[Ballots], Ballots], start:
     assert any(abs(end - (start or 50)) < 8 for end in found[:2])
 
 
+def test_two_heaps_and_the_odd_ballots_behind_them_are_not_askew() -> None:
+    heaps = {"11211": 32, "21111": 18, "11121": 3, "11112": 2, "21211": 2, "12111": 1, "11011": 1, "01211": 1}
+    marks = np.array([[*map(int, one)] for one, times in heaps.items() for _ in range(times)], dtype=np.uint8).T
+    assert askew(marks) is None
+    marks[:, [10, 40, 54, 57]] = marks[:, [54, 57, 10, 40]]  # nobody has sorted these
+    assert askew(marks) is not None
+
+
 @SEEDS
 def test_ballots_sorted_by_two_rivals_are_not_askew(seed: int) -> None:
     marks = drawn(seed, 148)

@@ -87,6 +87,8 @@ def _cut(marks: Marks, sums: npt.NDArray[np.int64], widest: npt.NDArray[np.int64
     if not told:
         return None
     parts = marks[:, first:last], np.delete(marks, np.s_[first:last], axis=1)
+    if len(astray) == 2 and any(_was_laid_aside(part, marks) for part in parts):  # those for one of two rivals
+        return None
     return None if any(in_heaps(part, 0, 3) or _is_one_heap(part) for part in parts) else (first, last, astray)
 
 
@@ -103,6 +105,13 @@ def _evidence(ahead: npt.NDArray[np.int64], first: int, last: int) -> int:
 
 def _is_one_heap(marks: Marks) -> bool:
     return bool(10 * np.unique(marks, axis=1, return_counts=True)[1].max() > 9 * marks.shape[1])
+
+
+def _was_laid_aside(part: Marks, whole: Marks) -> bool:
+    """Whether most of a part are equal, and in the whole pile no other ballot lies between two of that kind."""
+    patterns, times = np.unique(part, axis=1, return_counts=True)
+    places = np.flatnonzero((whole == patterns[:, [times.argmax()]]).all(axis=0))
+    return bool(2 * times.max() > part.shape[1] and np.ptp(places) < len(places))
 
 
 def told_of_askew(batch: Batch, contest: Contest) -> Iterator[Problem]:

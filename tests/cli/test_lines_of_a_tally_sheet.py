@@ -94,3 +94,47 @@ def test_one_teams_abstentions_are_not_held_against_those_of_all(tmp_path: Path)
     a_workbook(a_folder(tmp_path, names=NAMES, seats=4, present=60) / "b.xlsx", sheets)
     run = tally("count", "b.xlsx", cwd=tmp_path)
     assert (run.status, "T857" in run.err) == (0, False), run.err
+
+
+BY_STROKES = ("马立春", "王小满", "白露", "孙惊蛰", "李清明", "何秋分", "陈大雪", "周谷雨", "郑小暑")
+
+
+def figures(names: Sequence[str], votes: Sequence[int], ballots: int) -> list[tuple[object, ...]]:
+    lines = [(name, got, ballots - got, 0) for name, got in zip(names, votes, strict=True)]
+    return [(f"领回{ballots}张，有效{ballots}张，无效0张",), ("姓名", "赞成", "不赞成", "弃权"), *lines]
+
+
+@pytest.mark.parametrize(
+    ("names", "votes", "asked"),
+    [
+        (BY_STROKES, (115, 114, 114, 107, 104, 102, 69, 66, 36), True),
+        (BY_STROKES, (36, 66, 69, 102, 104, 107, 114, 114, 115), True),
+        ((*BY_STROKES[-2:], *BY_STROKES[:-2]), (115, 114, 114, 107, 104, 102, 69, 66, 36), True),  # leaders first
+        (BY_STROKES, (115, 114, 114, 107, 104, 69, 102, 66, 36), False),
+        (BY_STROKES, (120, 120, 120, 120, 120, 120, 120, 0, 0), False),
+        ((*BY_STROKES[::2], *BY_STROKES[1::2]), (115, 114, 114, 107, 104, 102, 69, 66, 36), False),  # a list by votes
+    ],
+)
+def test_figures_in_their_order_beside_names_in_theirs(
+    names: Sequence[str], votes: Sequence[int], asked: bool, tmp_path: Path
+) -> None:
+    a_workbook(tmp_path / "b.xlsx", {"党委委员": figures(names, votes, 120)})
+    run = tally("count", "b.xlsx", "--seats", 7, cwd=tmp_path)
+    assert (run.status, "只把票数或姓名排了序" in run.err) == (0, asked), run.err
+
+
+@pytest.mark.parametrize(
+    ("other", "asked"),
+    [
+        ((38, 40, 37, 35, 34, 22, 33, 23, 12), "5名"),
+        ((37, 36, 39, 38, 34, 22, 33, 23, 12), "5名"),
+        ((39, 37, 38, 36, 34, 22, 31, 26, 11), "6名"),
+        ((39, 37, 36, 37, 32, 25, 34, 23, 12), ""),
+    ],
+)
+def test_a_tally_sheet_that_was_not_typed_over_to_its_end(other: Sequence[int], asked: str, tmp_path: Path) -> None:
+    for team, votes in (("一组", (39, 37, 38, 36, 34, 22, 33, 23, 12)), ("二组", other)):
+        a_workbook(tmp_path / f"{team}.xlsx", {"党委委员": figures(BY_STROKES, votes, 40)})
+    run = tally("count", "一组.xlsx", "二组.xlsx", "--seats", 7, cwd=tmp_path)
+    assert run.status == 0
+    assert re.search(f"T322.*\n.*{asked}候选人", run.err) if asked else "T322" not in run.err, run.err

@@ -58,6 +58,11 @@ class Pile:
     marks: Marks | None = field(default=None, compare=False)  # of its first ballots
     summed: Summed = field(default_factory=dict, compare=False)
 
+    @property
+    def lines(self) -> list[int]:
+        """The candidates, by index, as they stand in its sheet; as on the ballot where that is not known."""
+        return sorted(range(len(self.count.candidates)), key=lambda who: self.columns[who] if self.columns else who)
+
 
 @frozen
 class ContestResult:

@@ -12,7 +12,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from itertools import combinations, pairwise
+from itertools import combinations, pairwise, takewhile
 from math import comb, prod
 
 import numpy as np
@@ -24,6 +24,7 @@ from tally.domain.legend import Mark
 
 _TEAMS = 24
 _LINES = 5  # that differ on one sheet: then its voters did not follow each other, however few they are
+_AT_AN_END, _SELDOM = 3, 100  # unlike lines; once in so many counts
 
 
 def is_no_chance(team: Team, pairs: int) -> bool:
@@ -164,6 +165,24 @@ def nearly_equal(counts: Sequence[Count]) -> Iterator[tuple[int, int, int]]:
         shared = [mine for mine, theirs in zip(one.candidates, other.candidates, strict=True) if mine == theirs]
         if 0 < (differing := len(one.candidates) - len(shared)) <= 2 and len({*shared}) >= _LINES:
             yield first, second, differing
+
+
+def equal_at_an_end(
+    sheets: Sequence[Sequence[CandidateCount]], ballots: Sequence[int]
+) -> Iterator[tuple[int, int, int]]:
+    """Yield pairs of a hall's tally sheets, by index, whose first or last lines are the same, as in hardly one honest
+    count of some hundreds; and how many. Whoever types over a copy goes from one end to the other."""
+    tries = _SELDOM * 2 * comb(len(sheets), 2)
+    for first, second in combinations(range(len(sheets)), 2) if len(sheets) <= _TEAMS else ():
+        both = [*zip(sheets[first], sheets[second], strict=True)]
+        for lines in (both, both[::-1]):
+            shared = {mine for mine, _ in takewhile(lambda two: two[0] == two[1], lines)}
+            # With one more minority, for `rarity` leaves the largest out: here the other lines may make up for it.
+            figures = [*(who.approve for who in shared), ballots[first] // 2]
+            chance = rarity(figures, ballots[first]) * rarity([who.abstain for who in shared], ballots[first])
+            if len(shared) >= _AT_AN_END and sheets[first] != sheets[second] and chance > tries**2:
+                yield first, second, [mine == theirs for mine, theirs in lines].index(False)
+                break
 
 
 def _figures(count: Count) -> list[int]:

@@ -7,11 +7,12 @@ from itertools import islice
 
 from tally.counting.canvass import Canvass, ContestResult, Pile
 from tally.counting.slips.twin_columns import columns_again
-from tally.counting.twice.equal_figures import is_odd, nearly_equal
+from tally.counting.twice.equal_figures import equal_at_an_end, is_odd, nearly_equal
 from tally.counting.twice.rows_twice import COPY
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 
+_BOTH_SHEETS = say("对照两个组的纸质计票单；没有错的不用改")
 _LOOK_AGAIN = say("对照这几张选票；录错的改正，没有错的不用改")
 
 
@@ -25,15 +26,30 @@ def like_piles(canvass: Canvass) -> Iterator[Problem]:
             first = known.setdefault(pile.count.candidates, pile)
             if first is not pile and is_odd(pile.count, len(result.piles)):
                 found = say("每个数都与 {first} 的相同；票少，也可能是巧合", first=first.name)
-                yield warning(COPY, pile.name, found, say("对照两个组的纸质计票单；没有错的不用改"))
-        for one, other, lines in nearly_equal([pile.count for pile in result.piles]):
-            first, pile = result.piles[one], result.piles[other]
-            if not (first.seen and pile.seen):
-                found = say("除了{count}名候选人，每个数都与 {first} 的相同", count=lines, first=first.name)
-                yield warning(COPY, pile.name, found, say("对照两个组的纸质计票单；没有错的不用改"))
+                yield warning(COPY, pile.name, found, _BOTH_SHEETS)
+        yield from [*_nearly_equal(result.piles)] or _not_typed_over([pile for pile in result.piles if not pile.seen])
         yield from _without_its_crosses(result.piles)
     if not any(one.code == "T883" for one in canvass.remarks):
         yield from islice(_column_again(canvass.results), 1)
+
+
+def _nearly_equal(piles: Sequence[Pile]) -> Iterator[Problem]:
+    for one, other, lines in nearly_equal([pile.count for pile in piles]):
+        if not (piles[one].seen and piles[other].seen):
+            found = say("除了{count}名候选人，每个数都与 {first} 的相同", count=lines, first=piles[one].name)
+            yield warning(COPY, piles[other].name, found, _BOTH_SHEETS)
+
+
+def _not_typed_over(sheets: Sequence[Pile]) -> Iterator[Problem]:
+    """Ask about a tally sheet that begins or ends as another does, by the order of the first one's lines."""
+    lines = [[one.count.candidates[who] for who in sheets[0].lines] for one in sheets]
+    for one, other, same in equal_at_an_end(lines, [sheet.count.valid for sheet in sheets]):
+        found = say(
+            "开头或末尾一连{count}名候选人的数都与 {first} 的相同：可能是另存以后没有改完",
+            count=same,
+            first=sheets[one].name,
+        )
+        yield warning(COPY, sheets[other].name, found, _BOTH_SHEETS)
 
 
 def _column_again(results: Sequence[ContestResult]) -> Iterator[Problem]:

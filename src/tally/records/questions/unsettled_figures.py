@@ -74,9 +74,8 @@ def _line_again(result: ContestResult, votes: Votes, sheet: Pile) -> Iterator[Pr
     """Ask about two equal lines one above the other, where the other piles, or else the seats left unused, speak for
     far other votes: the eye may have slipped. Each line adds up all the same."""
     count, people, whole = sheet.count, result.contest.candidates, result.count or sheet.count
-    lines = sorted(range(len(people)), key=lambda who: sheet.columns[who] if sheet.columns else who)
     unused, others = result.contest.seats * count.valid - votes_of(count).total(), whole.valid - count.valid
-    for pair in (pair for pair in pairwise(lines) if count.candidates[pair[0]] == count.candidates[pair[1]]):
+    for pair in (pair for pair in pairwise(sheet.lines) if count.candidates[pair[0]] == count.candidates[pair[1]]):
         for who in pair:
             own = count.candidates[who].approve
             most = min(own + unused, count.valid)

@@ -1,0 +1,48 @@
+"""A tally sheet whose figures are ranked by votes beside names in the order of strokes (得票排了序，姓名没有).
+
+Papers list people either way, and each order is natural alone. Both at once is what comes of sorting, or pasting, one
+half of the table: every line still adds up, and every figure belongs to somebody else.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from math import factorial, prod
+
+from tally.counting.canvass import Canvass
+from tally.domain.message import say
+from tally.domain.problem import Problem, warning
+from tally.names.order import sort_names
+from tally.names.strokes import StrokeTable
+
+_ONCE_IN = 100  # orders of the figures, and of the names, for the one that is found
+_LEADERS = 3  # who may stand before those in the order of strokes
+
+
+def ranked_figures(canvass: Canvass) -> Iterator[Problem]:
+    """Ask about each such sheet (T219). Where it is one, nobody can tell who is elected."""
+    for result in canvass.results:
+        people = result.contest.candidates
+        for pile in (pile for pile in result.piles if not pile.seen and pile.columns):
+            votes = [pile.count.candidates[who].approve for who in pile.lines]
+            if is_ranked(votes) and _by_strokes([people[who].name for who in pile.lines]):
+                found = say("姓名按姓氏笔画排，赞成票又正好一行比一行多或少：可能只把票数或姓名排了序，已经对不上行")
+                yield warning("T219", pile.name, found, say("对照签了字的计票单，改正抄错的数"))
+
+
+def is_ranked(votes: Sequence[int]) -> bool:
+    """Whether figures fall or rise throughout, as hardly one of a hundred orders of them does.
+
+    >>> is_ranked((60, 58, 51, 40, 33, 9)), is_ranked((60, 60, 60, 60, 33, 9)), is_ranked((60, 51, 58, 40, 33, 9))
+    (True, False, False)
+    """
+    orders = factorial(len(votes)) // prod(map(factorial, Counter(votes).values()))
+    return sorted(votes) in ([*votes], [*votes][::-1]) and orders > 2 * _ONCE_IN
+
+
+def _by_strokes(names: Sequence[str]) -> bool:
+    """Whether names stand in that order behind a few leaders; a list by votes seldom does."""
+    table = StrokeTable.load()
+    rests = (names[first:] for first in range(_LEADERS + 1) if factorial(len(names[first:])) > _ONCE_IN)
+    return any(not any(map(table.unknown, rest)) and sort_names(rest, table) == [*rest] for rest in rests)

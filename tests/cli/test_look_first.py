@@ -100,3 +100,14 @@ def test_the_last_ballots_give_nothing_to_anybody(
     rows = ballot_rows([*ballots, odd, odd], (*HEADER, "整票无效", "另选他人1", "另选他人1符号"))
     run = tally("count", a_workbook(tmp_path / "b.xlsx", {"党委委员": rows}), "--seats", 4, cwd=tmp_path)
     assert (f"票号{51 + lead}—{52 + lead}，{what}" in run.out) == named, run.out + run.err
+
+
+@pytest.mark.parametrize(("pasted", "lead", "named"), [(13, 0, True), (7, 0, False), (13, 40, False)])
+def test_a_run_in_one_column_among_ballots_that_differ(pasted: int, lead: int, named: bool, tmp_path: Path) -> None:
+    against = ["○○○×○", "○○××○"]
+    ballots = ["○○○○×"] * (50 + lead) + against[:1] * 40 + against[1:] * 8 + ["×○○○○"] * 6
+    Random(5).shuffle(ballots)
+    ballots[30:30] = ["×○○○○", *(against[at in (1, 3, 4, 9)] for at in range(pasted)), "×○○○○"]
+    a_workbook(tmp_path / "b.xlsx", {"党委委员": ballot_rows(ballots, HEADER)})
+    run = tally("count", "b.xlsx", "--seats", 4, cwd=tmp_path)
+    assert (f"第32张起一连{pasted}张对何秋分的态度都一样" in run.out) == named, run.out + run.err

@@ -78,6 +78,26 @@ def longest_equal(piles: Sequence[Marks]) -> Run | None:
     return Run(at, range(first - bounds[at][0], last - bounds[at][0]), None)
 
 
+def longest_alike(piles: Sequence[Marks]) -> Iterator[Run]:
+    """Yield the runs of differing ballots that all approve somebody, or all do not, as in hardly one mixed count of
+    fifty: rows that were picked by a filter and pasted, or a short drag. They too are only worth a look."""
+    whole = np.hstack(piles)
+    order, approved = order_of(whole), whole == int(Mark.APPROVE)
+    bounds = [*pairwise([0, *accumulate(pile.shape[1] for pile in piles)])]
+    for flags in (approved, ~approved):
+        for candidate, column in enumerate(map(np.ndarray.tobytes, flags)):
+            for at, first, last in _longest(column, bounds):
+                times, length = column.count(1), last - first
+                tries = _WORTH_A_LOOK * (len(order) - times + len(bounds))
+                rare = perm(len(order), length) > tries * perm(times, length) and length < column.count(1, *bounds[at])
+                if (
+                    rare
+                    and _is_varied(order[first:last])
+                    and not in_heaps(np.delete(whole, np.s_[first:last], 1), candidate + 1, 3)
+                ):
+                    yield Run(at, range(first - bounds[at][0], last - bounds[at][0]), candidate)
+
+
 def _of_twins(piles: Sequence[Marks], whole: Marks) -> Iterator[Run]:
     """Yield the piles in which two mixed columns are the same that are not in the others."""
     tries = ONCE_IN * len(piles) * comb(len(whole), 2)

@@ -15,12 +15,14 @@ from tally.ballots.ballot_numbers import in_short
 from tally.ballots.filled_down import MOST
 from tally.counting.canvass import Canvass, ContestResult, Pile
 from tally.counting.slips.change_point import constant_from_the_top
-from tally.counting.slips.long_runs import longest_equal
+from tally.counting.slips.long_runs import longest_alike, longest_equal
 from tally.counting.slips.withheld import LOOKED_UP, Why, Withheld
 from tally.counting.twice.piles_twice import DECLARED
+from tally.domain.ballot import Marks
+from tally.domain.legend import Mark
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem
-from tally.records.questions.at_stake import decided_by, is_told, votes_of, within_reach
+from tally.records.questions.at_stake import concerned, decided_by, is_told, votes_of, within_reach
 from tally.records.questions.other_readings import unproven_order
 from tally.records.questions.unlike_piles import rather_unlike
 
@@ -52,7 +54,9 @@ def look_first(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Message]:
 def _odd_ballots(result: ContestResult) -> Iterator[Message]:
     """Yield the kinds that decide, each by itself or else all together. Only beside a single one is there room to say
     which slip it looks like: people are waiting."""
-    deciding = {(why,): what for why, (what, _) in _KINDS.items() if _concerned(result, (why,))}
+    deciding: dict[tuple[Why, ...], Message] = {
+        (why,): what for why, (what, _) in _KINDS.items() if _concerned(result, (why,))
+    }
     if len(deciding) == 1:
         [[why]] = deciding
         what, slip = _KINDS[why]
@@ -131,24 +135,45 @@ def _from_the_top(canvass: Canvass, result: ContestResult, said: Sequence[Proble
                 )
 
 
-def _equal(canvass: Canvass, result: ContestResult, said: Sequence[Problem]) -> Iterator[Message]:
-    """Yield the longest run of equal ballots, where as many others in its place might elect somebody else."""
+def _as_they_lay(canvass: Canvass, result: ContestResult, said: Sequence[Problem]) -> dict[str, Marks]:
+    """Return the marks of the piles that were typed ballot by ballot; none where a slip was named in one."""
     people = len(result.contest.candidates)
     heaps = tuple(one.place for one in canvass.remarks if one.code == "T325")  # equal because their row says so
     piles = [pile for pile in result.piles if not any(where.startswith(pile.name) for where in heaps)]
-    marks = {pile.name: pile.marks[:people] for pile in piles if pile.marks is not None}
-    if not (result.count and people and 0 < result.count.ballots <= MOST and marks):
+    if not (result.count and people and 0 < result.count.ballots <= MOST) or any(
+        is_told(pile, canvass, said) for pile in piles
+    ):
+        return {}
+    return {pile.name: pile.marks[:people] for pile in piles if pile.marks is not None}
+
+
+def _equal(canvass: Canvass, result: ContestResult, said: Sequence[Problem]) -> Iterator[Message]:
+    """Yield the longest run of equal ballots, where as many others in its place might elect somebody else; then the
+    runs in one column, where its candidate's election hangs on them."""
+    if not (result.count and (marks := _as_they_lay(canvass, result, said))):
         return
-    if any(is_told(pile, canvass, said) for pile in piles) or not (run := longest_equal([*marks.values()])):
-        return
-    if names := within_reach(result, votes_of(result.count), 3 * len(run.ballots) // 2):  # one gains, another loses
-        yield say(
+    votes, piles = votes_of(result.count), [*marks.values()]
+    if (run := longest_equal(piles)) and (names := within_reach(result, votes, 3 * len(run.ballots) // 2)):
+        yield say(  # one gains, another loses
             "抽几张原票看看：{pile} 第{first}张起一连{count}张画得完全一样。要是整行拖下来的，关系到{names}的结果。",
             pile=[*marks][run.pile],
             first=run.ballots[0] + 1,
             count=len(run.ballots),
             names=names,
         )
+    for run in longest_alike(piles):
+        who, count = run.candidate or 0, len(run.ballots)
+        moved = -count if piles[run.pile][who, run.ballots[0]] == Mark.APPROVE else count
+        if names := concerned(result, votes, Counter({**votes, who: votes[who] + moved})):
+            yield say(
+                "抽几张原票看看：{pile} 第{first}张起一连{count}张对{name}的态度都一样。"
+                "要是拖下来的，或筛选以后粘贴的，关系到{names}的结果。",
+                pile=[*marks][run.pile],
+                first=run.ballots[0] + 1,
+                count=count,
+                name=result.contest.candidates[who].name,
+                names=names,
+            )
 
 
 def _unlike(canvass: Canvass, result: ContestResult, said: Sequence[Problem]) -> Iterator[Message]:

@@ -14,7 +14,7 @@ from tally.counting.twice.pasted_twice import MOST, Pasted, pasted_twice, pasted
 from tally.counting.twice.rare_rows import rare_rows
 from tally.counting.twice.similar_piles import abreast
 from tally.counting.twice.sorted_stretch import sorted_anew
-from tally.counting.twice.unnamed_copies import each_twice, in_pairs, repeated, turned_over
+from tally.counting.twice.unnamed_copies import each_twice, in_pairs, is_certain, repeated, turned_over
 from tally.domain.election import Contest, Election
 from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
@@ -112,13 +112,20 @@ def _warned(election: Election, at: _Ballot, found: Message) -> Problem:
 
 
 def _unnamed(election: Election, parts: Parts, among: int) -> Iterator[Problem]:
-    """Warn of a bundle that stands twice in whichever order, in one pile of a contest or across them (T322)."""
+    """Warn of a bundle that stands twice in whichever order, in one pile of a contest or across them (T322); refuse
+    one that does so row for row beyond all chance."""
     for _, piles in _of_each_contest(election, parts):
         orders = [pile.patterns.order for pile in piles.values()]
         ballots = _in_turn((name, pile.name, pile.patterns.order) for name, pile in piles.items())
         order = np.concatenate(orders)
-        again = repeated(order, among) or turned_over(order, among) or sorted_anew(orders, among)
-        if again := again or in_a_likely_place(order, among):
+        again = repeated(order, among)
+        if again and is_certain(order, again, among):
+            at, both = _both(again, ballots)
+            found = say("第{second}张起的{count}张票，和 {other} 第{first}张起的一张张相同：这些行粘贴了两遍", **both)
+            yield error(COPY, at.pile, found, _unless_other_rows(election, at.part))
+        elif (
+            again := again or turned_over(order, among) or sorted_anew(orders, among) or in_a_likely_place(order, among)
+        ):
             at, both = _both(again, ballots)
             found = say(
                 "第{second}张起的{count}张票，和 {other} 第{first}张起的相同（不论次序），很少这样巧：可能是同一摞票",

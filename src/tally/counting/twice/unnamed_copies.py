@@ -15,7 +15,8 @@ import numpy as np
 
 from tally.ballots.filled_down import is_sorted
 from tally.counting.patterns import Order
-from tally.counting.twice.pasted_twice import SAID_ONCE_IN, Pasted, no_chance_from
+from tally.counting.twice.pasted_twice import ONCE_IN, SAID_ONCE_IN, Pasted, no_chance_from
+from tally.counting.twice.row_for_row import agreeing
 from tally.counting.twice.similar_piles import windows
 
 _TRACES = 4
@@ -43,6 +44,19 @@ def repeated(order: Order, among: int = 1) -> Pasted | None:
             rest = np.delete(order, np.s_[second:looked])
             return None if is_sorted(np.unique(rest, return_inverse=True)[1], 3) else Pasted(first, second, length)
     return None
+
+
+def is_certain(order: Order, again: Pasted, among: int = 1) -> bool:
+    """Whether a `repeated` stretch is one that hardly one honest count of a million has at any two places, even if its
+    team has a mind of its own.
+
+    >>> once = np.array([*map(int, format(0x9E3779B97F4A7C15, "b"))], dtype=np.uint32)
+    >>> [is_certain(np.concatenate([once, once[10:end]]), Pasted(10, 64, end - 10)) for end in (40, 55)]
+    [False, True]
+    """
+    stretch = order[again.second : again.second + again.length]
+    chance = max(agreeing(order, stretch), agreeing(stretch, stretch)) ** again.length
+    return again.first + again.length <= again.second and _TRACES * ONCE_IN * among * len(order) ** 2 * chance < 2
 
 
 def _is_varied(stretch: Order) -> bool:

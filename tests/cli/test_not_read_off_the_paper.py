@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import re
 from collections.abc import Sequence
 from pathlib import Path
 from random import Random
@@ -176,12 +177,48 @@ def test_unknown_words_in_a_question_between_two(question: str, told: bool, tmp_
 
 
 @pytest.mark.parametrize("legend", ["L1", "L3"])
-def test_a_bare_name_where_electors_only_cross_out(legend: str, tmp_path: Path) -> None:
+def test_a_bare_name_of_two_in_either_legend(legend: str, tmp_path: Path) -> None:
     edit_settings(a_folder(tmp_path, names=TWO, seats=1, present=40), ("L1", legend))
     file = a_workbook(tmp_path / "b.xlsx", {"党委委员": rows(["姓名"], [[TWO[one.index("×")]] for one in BALLOTS])})
-    assert ("注意 T686" in tally("count", file).err) == (legend == "L3")
+    assert "注意 T686" in tally("count", file).err
 
 
 def test_a_sheet_called_after_the_county_delegates(tmp_path: Path) -> None:
     file = a_workbook(a_folder(tmp_path, names=TWO, seats=1, present=40) / "b.xlsx", {"县党代表": rows()})
     assert "注意 T877" in tally("count", file).err
+
+
+@pytest.mark.parametrize(("copied", "word"), [(40, "错误 T322"), (27, "注意 T322")])
+def test_a_bundle_pasted_twice_in_a_vote_between_two(copied: int, word: str, tmp_path: Path) -> None:
+    ballots = Random(2).sample(["○×", "×○"] * 40, 80)
+    a_workbook(tmp_path / "b.xlsx", {"党委委员": rows(TWO, [*ballots, *ballots[:copied]])})
+    assert word in tally("count", "b.xlsx", "--seats", 1, cwd=tmp_path).err
+
+
+@pytest.mark.parametrize("number", ["×9", "x9", "废9", "作废9", "9-", "(9)", "※9", "9/"])
+def test_a_number_with_a_sign_before_or_behind_it(number: str, tmp_path: Path) -> None:
+    sheet = [(number, *row[1:]) if row[0] == 9 else row for row in rows()]
+    assert f"“{number}”" in said(tmp_path, sheet)
+
+
+@pytest.mark.parametrize(("title", "asked"), [("再次投票", True), ("各票赞成的人", False)])
+def test_one_of_two_names_under_a_bare_heading(title: str, asked: bool, tmp_path: Path) -> None:
+    sheet = [(title,), *rows(["姓名"], [[TWO[one.index("○")]] for one in BALLOTS])]
+    assert ("T686" in said(tmp_path, sheet)) == asked
+
+
+def test_ticks_for_rings_are_one_cause(tmp_path: Path) -> None:
+    a_folder(tmp_path, names=THREE, seats=2, present=40)
+    a_workbook(tmp_path / "b.xlsx", {"党委委员": rows(THREE, [one.replace("○", "√") for one in CLOSE])})
+    assert re.findall(r"T\d{3}", tally("count", "b.xlsx", cwd=tmp_path).err) == ["T681"]
+
+
+@pytest.mark.parametrize("heading", ["重复", "计数项:票号"])
+def test_heaps_under_the_headings_of_a_pivot_table(heading: str, tmp_path: Path) -> None:
+    a_workbook(tmp_path / "b.xlsx", {"党委委员": [(*TWO, heading), (*"○×", 22), (*"×○", 18)]})
+    [contest] = tally("count", "b.xlsx", "--seats", 1, "--json", cwd=tmp_path).json["contests"]
+    assert [who["approve"] for who in contest["candidates"]] == [22, 18]
+
+
+def test_ballots_numbered_under_id(tmp_path: Path) -> None:
+    assert "得票过半数1名" in said(tmp_path, [("ID", *TWO), *rows()[1:]])

@@ -263,17 +263,17 @@ xmlns:a="http://schemas.openxmlformats.org/drawingml/2006/main">
 </xdr:wsDr>"""
 
 
-def test_a_line_drawn_over_a_ballot_is_said(tmp_path: Path) -> None:
+@pytest.mark.parametrize("words", ["", "3号作废"])
+def test_a_shape_drawn_over_a_ballot_is_said_with_its_words(words: str, tmp_path: Path) -> None:
     folder = a_whole_folder(tmp_path / "town")
     kind = "http://schemas.openxmlformats.org/officeDocument/2006/relationships/drawing"
     listed = f'<Relationships><Relationship Id="rId1" Type="{kind}" Target="../drawings/drawing1.xml"/></Relationships>'
     with zipfile.ZipFile(folder / "ballots.xlsx", "a") as package:
-        package.writestr("xl/drawings/drawing1.xml", DRAWN)
+        package.writestr("xl/drawings/drawing1.xml", DRAWN.replace("</xdr:from>", f"</xdr:from><t>{words}</t>", 1))
         package.writestr("xl/worksheets/_rels/sheet1.xml.rels", listed)
-    run = tally("count", folder / "ballots.xlsx", "--election", folder, "--json")
-    assert [(problem["code"], problem["place"].split(" › ")[-1]) for problem in run.json["problems"]] == [
-        ("T808", "C4")
-    ]
+    [problem] = tally("count", folder / "ballots.xlsx", "--election", folder, "--json").json["problems"]
+    assert (problem["code"], problem["place"].split(" › ")[-1]) == ("T808", "C4")
+    assert problem["found"].endswith(f"C4“{words}”" if words else "C4")
 
 
 def test_dress_alone_is_nothing(tmp_path: Path) -> None:

@@ -29,7 +29,7 @@ TO_VOID = say("无效票要在“整票无效”一列逐张写明原因，写�
 # May also say how many people a ballot chose, or how many votes somebody got.
 UNSURE_TIMES = frozenset(
     {"票数", "人数", "数量", "选票数", "选票数量", "次数", "出现次数", "个数", "计数", "频数", "频次", "份", "相同票"}
-    | {"count", "weight", "ballots", "quantity"}
+    | {"重复", "计数项:票号", "计数项:序号", "count", "weight", "ballots", "quantity"}
 )
 _ALIKE = [word + of for word in ("同样", "相同", "一样", "同类", "重复", "代表") for of in ("", "的")]
 SURE_TIMES = frozenset(

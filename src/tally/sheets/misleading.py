@@ -12,6 +12,7 @@ from typing import Protocol
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, error, info, warning
 from tally.domain.regex import regex
+from tally.domain.text_width import quoted
 from tally.sheets.table import Flaw
 
 Notes = Mapping[tuple[int, int], str]
@@ -85,7 +86,8 @@ def noted(sheet: Sheet) -> list[Problem]:
         problems.append(warning("T807", sheet.place(*cells[0][0]), found, remedy))
         problems += (info("T807", sheet.place(*cells[0][0]), say("还写着{note}", note=note)) for note in rest[:_LISTED])
     if sheet.shapes:
-        first = tuple(_cell(sheet, at) for at in sorted(sheet.shapes)[:_NAMED])
+        shapes = sorted(sheet.shapes.items(), key=lambda shape: (not shape[1], shape))[:_NAMED]  # words say most
+        first = tuple(_cell(sheet, at) + (f"“{quoted(text)}”" if text else "") for at, text in shapes)
         found = say("表上画有{count}个图形、图片或控件，没有读入：{cells}", count=len(sheet.shapes), cells=first)
         remedy = say("用它们打勾、划去的，改成在格里录入符号")
         problems.append(warning("T808", sheet.place(*min(sheet.shapes)), found, remedy))

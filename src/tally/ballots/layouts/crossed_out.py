@@ -31,7 +31,7 @@ def crossed_out_instead(
     grid: Grid, row: int, columns: Mapping[int, str], contest: Contest, legend: Legend
 ) -> list[Problem]:
     """Refuse a bare heading where the title or the name of the sheet speaks of opposing alone; warn where most ballots
-    would fill the seats better with those whom they do not name, or as well where electors only cross out (T686)."""
+    would fill the seats better with those whom they do not name, or as well and nothing says which was meant (T686)."""
     if OPPOSE in columns.values():
         return []
     named = [column for column, answer in columns.items() if answer == APPROVE]
@@ -49,7 +49,8 @@ def crossed_out_instead(
     sizes = [sum(len(cell.words) for cell in cells) for cells in ballots if not any(cell.rest for cell in cells)]
     people, seats = len(contest.candidates), contest.seats
     turned = sum(size > 0 and abs(people - size - seats) + 1 < abs(size - seats) for size in sizes)
-    open_ = 2 * turned > len(rows) or (legend.empty is Mark.APPROVE and bool(legend.oppose) and _either_way(contest))
+    crossing = legend.empty is Mark.APPROVE and bool(legend.oppose)
+    open_ = 2 * turned > len(rows) or (_either_way(contest) and (crossing or not any(map(_FOR.search, titles))))
     return [replace(problem, severity=Severity.WARNING)] if open_ else []
 
 

@@ -58,7 +58,7 @@ def account(unused: Iterable[Unused], *, whole: bool = False) -> Iterator[Messag
     if rest := [some[0] for at, some in enumerate(told) if at not in chosen]:
         yield say("  另有{count}处，加 --verbose 看：{places}", count=len(rest), places=_called(rest))
     if bare := tuple(some[0].heading for some in alike.values() if not some[0].texts):
-        yield say("  各行不同的列：{headings}", headings=bare[: None if whole else _SHOWN])
+        yield say("  只列出表头的（时间、提交者一类）：{headings}", headings=bare[: None if whole else _SHOWN])
 
 
 def _is_usual(text: str, among: Unused) -> bool:

@@ -82,6 +82,7 @@ _CORRECTS = (
 )
 _AFTER_A_NUMBER = (
     r"^\d+([x×*]\d+|\W*(?![甲乙丙丁之]|流动)[\u4e00-\u9fff×]\D*|\((?!1\))\d+\)|['’′])$|^[新补改重疑]\D?\d+$"
+    r"|^(\W+|x|[作报]?废票?|删除?|无效票?|错)\W?\d+$|^\d+(\W+|x)$|^\W\d+\W$"  # struck, ringed or flagged by a sign
 )
 _OF_A_HEAP = "破损|记号|存疑|列席"
 _VALID = (

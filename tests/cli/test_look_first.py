@@ -102,7 +102,7 @@ def test_the_last_ballots_give_nothing_to_anybody(
     assert (f"票号{51 + lead}—{52 + lead}，{what}" in run.out) == named, run.out + run.err
 
 
-@pytest.mark.parametrize(("pasted", "lead", "named"), [(13, 0, True), (7, 0, False), (13, 40, False)])
+@pytest.mark.parametrize(("pasted", "lead", "named"), [(13, 0, True), (5, 0, False), (13, 40, False)])
 def test_a_run_in_one_column_among_ballots_that_differ(pasted: int, lead: int, named: bool, tmp_path: Path) -> None:
     against = ["○○○×○", "○○××○"]
     ballots = ["○○○○×"] * (50 + lead) + against[:1] * 40 + against[1:] * 8 + ["×○○○○"] * 6
@@ -110,4 +110,4 @@ def test_a_run_in_one_column_among_ballots_that_differ(pasted: int, lead: int, n
     ballots[30:30] = ["×○○○○", *(against[at in (1, 3, 4, 9)] for at in range(pasted)), "×○○○○"]
     a_workbook(tmp_path / "b.xlsx", {"党委委员": ballot_rows(ballots, HEADER)})
     run = tally("count", "b.xlsx", "--seats", 4, cwd=tmp_path)
-    assert (f"第32张起一连{pasted}张对何秋分的态度都一样" in run.out) == named, run.out + run.err
+    assert (f"第31张起一连{pasted + 2}张对陈大雪的态度都一样" in run.out) == named, run.out + run.err

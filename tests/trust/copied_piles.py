@@ -29,6 +29,7 @@ from tally.counting.slips.short_drags import short_drags
 from tally.counting.slips.twin_columns import columns_again, twins
 from tally.counting.slips.unlike_rows import askew, left_as_filled
 from tally.counting.twice.copies import Copy, find_copies
+from tally.counting.twice.edited_copy import edited_copies
 from tally.counting.twice.equal_figures import agree_beyond_chance, are_no_chance, rarity
 from tally.counting.twice.kept_crosses import kept_crosses
 from tally.counting.twice.likely_places import in_a_likely_place
@@ -36,7 +37,7 @@ from tally.counting.twice.pasted_twice import MOST, pasted_twice, pasted_with_ed
 from tally.counting.twice.rare_rows import rare_rows
 from tally.counting.twice.similar_piles import abreast
 from tally.counting.twice.sorted_stretch import sorted_anew
-from tally.counting.twice.unnamed_copies import each_twice, in_pairs, repeated, turned_over
+from tally.counting.twice.unnamed_copies import each_twice, in_pairs, is_certain, repeated, turned_over
 from tally.domain.ballot import Batch
 from tally.domain.count import CandidateCount
 
@@ -159,6 +160,7 @@ def honest_rows(number: int, seed: int = 0) -> Counter[str]:
         both = [*map(abreast, zip(*views, strict=True))] if views[1:] else []
         looked_at = (view for view in (*views, both) if 0 < sum(map(len, view)) <= MOST)
         told["edited, across"] += any(pasted_with_edits(view, len(views) + 1) for view in looked_at)
+        told["small and edited"] += any(any(edited_copies(view)) for view in views)
         told["both contests, refused"] += any(map(pasted_twice, both))
         told["both contests, said"] += any(perhaps_pasted(order, 2 * len(parts)) for order in both)
         one_sheet = np.concatenate(both or [np.zeros(0, dtype=np.uint32)])
@@ -205,6 +207,8 @@ def honest_teams(number: int, seed: int = 0) -> Counter[str]:
         told["a bundle twice"] += bool(
             repeated(whole) or turned_over(whole) or sorted_anew(orders) or each_twice(whole) or in_pairs(whole)
         )
+        again = repeated(whole)
+        told["a bundle twice, refused"] += bool(again and is_certain(whole, again))
         told["a few rows twice"] += rare_rows(orders, 2) is not None
         ends = np.concatenate([patterns_of(a_batch("", pile)).ends for pile in piles])
         told["last columns twice"] += repeated(ends, 4) is not None

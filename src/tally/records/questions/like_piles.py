@@ -6,7 +6,9 @@ from collections.abc import Iterator, Sequence
 from itertools import islice
 
 from tally.counting.canvass import Canvass, ContestResult, Pile
+from tally.counting.patterns import order_of
 from tally.counting.slips.twin_columns import columns_again
+from tally.counting.twice.edited_copy import edited_copies
 from tally.counting.twice.equal_figures import equal_at_an_end, is_odd, nearly_equal
 from tally.counting.twice.rows_twice import COPY
 from tally.domain.message import say
@@ -29,6 +31,7 @@ def like_piles(canvass: Canvass) -> Iterator[Problem]:
                 yield warning(COPY, pile.name, found, _BOTH_SHEETS)
         yield from [*_nearly_equal(result.piles)] or _not_typed_over([pile for pile in result.piles if not pile.seen])
         yield from _without_its_crosses(result.piles)
+        yield from islice(_edited(result), 1)
     if not any(one.code == "T883" for one in canvass.remarks):
         yield from islice(_column_again(canvass.results), 1)
 
@@ -50,6 +53,16 @@ def _not_typed_over(sheets: Sequence[Pile]) -> Iterator[Problem]:
             first=sheets[one].name,
         )
         yield warning(COPY, sheets[other].name, found, _BOTH_SHEETS)
+
+
+def _edited(result: ContestResult) -> Iterator[Problem]:
+    """Ask about a small pile that follows another one but for some rows."""
+    piles = {one.name: order_of(one.marks) for one in result.piles if one.marks is not None}
+    for first, second in edited_copies([*piles.values()]):
+        found = say(
+            "有一段票与 {first} 的依次相同（个别几张不同），很少这样巧：可能是另存以后只改了几行", first=[*piles][first]
+        )
+        yield warning(COPY, [*piles][second], found, _LOOK_AGAIN)
 
 
 def _column_again(results: Sequence[ContestResult]) -> Iterator[Problem]:

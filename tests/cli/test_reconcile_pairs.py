@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from pathlib import Path
+from random import Random
 from typing import Any
 
 import pytest
@@ -252,3 +253,22 @@ def test_a_ballot_settled_to_fewer_choices_than_either_typed(
     tally("reconcile", "a.xlsx", "b.xlsx", "--out", "k.xlsx", cwd=folder)
     run = tally("reconcile", "a.xlsx", "b.xlsx", "--apply", settled(folder / "k.xlsx", values), cwd=folder)
     assert (run.status, "与两份录入都不同" in run.err) == (0, told), run.err
+
+
+@pytest.mark.parametrize(
+    ("values", "lead", "told"),
+    [("甲" * 6, 0, True), ("乙" * 6, 0, True), ("甲甲甲甲乙乙", 0, False), ("甲" * 6, 8, False)],
+)
+def test_deciding_ballots_that_are_all_settled_for_one_typist(
+    tmp_path: Path, values: str, lead: int, told: bool
+) -> None:
+    rest = Random(1).sample(["○○○×"] * (10 + lead) + ["○○×○"] * 10 + ["×○○○"] * 4, 24 + lead)
+    a_folder(tmp_path, present=len(rest) + 3)
+    for name, three in (("a.xlsx", "○○○×"), ("b.xlsx", "○○×○")):
+        ballots = [*rest[:3], three, *rest[3:11], three, *rest[11:], three]
+        a_workbook(tmp_path / name, {"党委委员": ballot_rows(ballots)})
+    tally("reconcile", "a.xlsx", "b.xlsx", "--out", "k.xlsx", cwd=tmp_path)
+    filled = settled(tmp_path / "k.xlsx", [*values])
+    run = tally("reconcile", "a.xlsx", "b.xlsx", "--apply", filled, "--out", "c.xlsx", cwd=tmp_path)
+    assert (run.status, f"都核定为{values[0]}" in run.err) == (0, told), run.err
+    assert ("T613" in tally("count", "c.xlsx", cwd=tmp_path).err) == told

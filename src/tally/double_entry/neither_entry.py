@@ -1,16 +1,19 @@
-"""Settled ballots that are like neither entry (与两份录入都不同), as when one sign is dragged down the column 核定."""
+"""What a drag down the column 核定 leaves: ballots like neither entry, or all as one typist has them."""
 
 from __future__ import annotations
 
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 
+import numpy as np
+
 from tally.ballots.ballot_numbers import in_short
+from tally.domain.count import ahead
 from tally.domain.election import Contest, Method
 from tally.domain.legend import Mark, read_mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
-from tally.double_entry.entry import Typed
+from tally.double_entry.entry import Entry, Typed
 from tally.double_entry.reconcile import Difference, Found
 
 _DRAGGED = 3  # cells with one and the same third reading
@@ -46,6 +49,36 @@ def like_neither(
         shown = in_short([*dict.fromkeys(numbers)])
         said = say("票号{numbers}：核定以后与两份录入都不同，可能是拖下来的", numbers=shown)
         yield warning("T883", contest.office, said, say("对照这几张选票；录错的改正，没有错的不用改"))
+
+
+def all_for_one(
+    contest: Contest, differences: Sequence[Found], settled: Mapping[int, str], entries: Sequence[Entry], need: int
+) -> Iterator[Problem]:
+    """Warn where several ballots are all settled for one typist, and the other's would elect other people (T613).
+
+    `need` is the approvals that are more than half.
+    """
+    numbers = [*dict.fromkeys(found.first.number for found in differences if isinstance(found.first, Typed))]
+    sides = {settled[id(found)] for found in differences}
+    if len(numbers) >= _DRAGGED and sides in ({"甲"}, {"乙"}):
+        one, other = (ahead(_approvals(entry, contest), contest.seats, need) for entry in entries)
+        if names := tuple(contest.candidates[who].name for who in sorted(one ^ other)):
+            said = say(
+                "票号{numbers}都核定为{side}，这关系到{names}是否当选",
+                numbers=in_short(numbers),
+                side=min(sides),
+                names=names,
+            )
+            yield warning("T613", contest.office, said, say("核定是拖下来的，逐张对照原票再填；逐张看过的，不用改"))
+
+
+def _approvals(entry: Entry, contest: Contest) -> dict[int, int]:
+    """Return an entry's approvals by candidate, near enough to tell whether a question matters."""
+    votes = np.zeros(len(contest.candidates), dtype=np.int64)
+    for batch in entry.batches.get(contest.id, ()):
+        approved = batch.marks == Mark.APPROVE
+        votes += approved[:, (batch.void == 0) & (approved.sum(axis=0) <= contest.seats)].sum(axis=1)
+    return dict(enumerate(votes.tolist()))
 
 
 def _marks(ballot: Typed) -> list[int | None]:

@@ -33,7 +33,7 @@ from tally.domain.regex import regex
 from tally.domain.ruling import Ruling
 from tally.double_entry.compare import Comparison
 from tally.double_entry.entry import Entry, Side, Typed, columns_of, fingerprint, heading, meaning, positions_among
-from tally.double_entry.neither_entry import like_neither
+from tally.double_entry.neither_entry import all_for_one, like_neither
 from tally.double_entry.reconcile import Difference, Found, Matched
 from tally.double_entry.settlement_notes import notes_on, settled_elsewhere
 from tally.double_entry.team_entry import TEAM, MatchedTeams, Team, team_fingerprint, team_rows
@@ -128,6 +128,9 @@ def settle(election: Election, compared: Comparison, table: Table) -> tuple[tupl
     for pile in (pile for pile in compared.matched if isinstance(pile, Matched)):
         problems += _moved(pile, settled, ruled.rulings)
         problems += like_neither(pile.contest, pile.differences, settled, election.method)
+        problems += all_for_one(
+            pile.contest, pile.differences, settled, compared.entries, (election.attendance.present or 0) // 2 + 1
+        )
     return tuple(agreement for agreement in agreed if agreement is not None), tuple(problems)
 
 

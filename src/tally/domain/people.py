@@ -34,7 +34,7 @@ class Candidate:
     """A candidate (候选人) as printed: `name` cleaned for print, `key` for comparing, `note` in brackets after it.
 
     `nominated_by` names whose list put them forward: 主席团, or one joint nomination (M12, M13). `introduction` is what
-    electors are told of them (候选人简介), by heading.
+    electors are told of them (候选人简介), by heading; `listed` where they stand in their list, from nought.
     """
 
     name: str
@@ -48,6 +48,7 @@ class Candidate:
     distinction: str = ""
     nominated_by: str = ""
     introduction: Mapping[str, str] = field(default_factory=dict, compare=False, kw_only=True)
+    listed: int = field(default=0, compare=False, kw_only=True)
 
     @property
     def note(self) -> str:

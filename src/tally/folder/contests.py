@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 from typing import Any
 
 from tally.domain.election import Contest, Method, ReducedSeats
@@ -192,7 +193,8 @@ def _candidates(
         file.warn("T878", f"{path}.candidates", words, remedy)
     if method is None:
         return found.candidates
-    order, problems = in_ballot_order(found.candidates, leaders, kind, method, strokes, found.places)
+    people = tuple(replace(who, listed=at) for at, who in enumerate(found.candidates))
+    order, problems = in_ballot_order(people, leaders, kind, method, strokes, found.places)
     file.problems += problems
     return order
 

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from functools import reduce
 from itertools import islice
 
@@ -23,7 +24,7 @@ from tally.domain.legend import Mark
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem
 from tally.records.questions.at_stake import concerned, decided_by, is_told, votes_of, within_reach
-from tally.records.questions.other_readings import unproven_order
+from tally.records.questions.other_readings import printed_as_listed, unproven_order
 from tally.records.questions.unlike_piles import rather_unlike
 
 _KINDS = {  # what such ballots are, and which slip looks the same
@@ -42,6 +43,7 @@ def look_first(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Message]:
     stretch, in a pile of which no slip was `said`."""
     for one in unproven_order(canvass) if canvass.election.title else ():
         yield say("{place}：{found}。{remedy}。", place=one.place, found=one.found, remedy=one.remedy)
+    yield from printed_as_listed(canvass)
     for one in (one for one in canvass.remarks if one.code == DECLARED and "piles" not in one.found.values):
         yield say("{found}。核对过的不是这一处的，宣布以前对照原票。", found=one.found)
     said = [one for one in said if "numbers" not in one.found.values]  # a word on single ballots hides no stretch
@@ -64,7 +66,10 @@ def _odd_ballots(result: ContestResult) -> Iterator[Message]:
     elif not deciding and _concerned(result, together := (*_KINDS, Why.UNTYPED)):
         deciding[together] = say("各有各的反常，单看哪一种都不改变结果")
     if deciding:
-        parts = (say("{text}，{word}", text=_numbers(result, kinds), word=what) for kinds, what in deciding.items())
+        parts = (
+            say("{text}，{word}", text=_numbers(result, kinds, named=not at or len(result.piles) > 1), word=what)
+            for at, (kinds, what) in enumerate(deciding.items())
+        )
         yield say(
             "先看这几张：{ballots}；要是录错了，关系到{names}是否当选。",
             ballots=reduce(lambda first, then: say("{first}；{then}", first=first, then=then), parts),
@@ -88,9 +93,10 @@ def _concerned(result: ContestResult, kinds: Sequence[Why]) -> tuple[str, ...]:
     return decided_by(result, votes_of(result.count), gains, singly=not contrary)
 
 
-def _numbers(result: ContestResult, kinds: Sequence[Why]) -> tuple[Message, ...]:
+def _numbers(result: ContestResult, kinds: Sequence[Why], *, named: bool) -> tuple[Message, ...]:
     piles = ((pile.name, [*dict.fromkeys(one.number for one in _of_kinds(pile, kinds))]) for pile in result.piles)
-    return tuple(say("{pile} 票号{numbers}", pile=name, numbers=in_short(some)) for name, some in piles if some)
+    words = say("{pile} 票号{numbers}") if named else say("票号{numbers}")
+    return tuple(replace(words, values={"pile": name, "numbers": in_short(some)}) for name, some in piles if some)
 
 
 def _sorted_or_dragged(canvass: Canvass, result: ContestResult, said: Sequence[Problem]) -> Iterator[Message]:

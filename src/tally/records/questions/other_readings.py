@@ -14,7 +14,7 @@ from tally.ballots.by_hand.other_present import COUNT_HEADS, more_present
 from tally.counting.canvass import Canvass, ContestResult
 from tally.counting.positions import sorted_by_a_program
 from tally.domain.election import Election
-from tally.domain.message import say
+from tally.domain.message import Message, say
 from tally.domain.problem import Problem, info, warning
 from tally.records.paper_index import said_before, statements
 from tally.records.questions.at_stake import Votes, concerned, votes_of
@@ -57,6 +57,30 @@ def unproven_order(canvass: Canvass) -> Iterator[Problem]:
             yield info(
                 "T219", where, found, say("看一张原票：姓名的顺序与表头相同，就没有问题；不同的，照票号对照几张")
             )
+
+
+def printed_as_listed(canvass: Canvass) -> Iterator[Message]:
+    """Ask once whether ballots that were not printed here have the order of the list, where the sheets have that of
+    the settings and others would be elected. Whoever types by position does not see it, and no figure shows it."""
+    printed = said_before(canvass.election.folder / OUT)
+    for result in canvass.results:
+        people, key = result.contest.candidates, f"{result.contest.id}.order"
+        listed = sorted(range(len(people)), key=lambda who: people[who].listed)
+        as_set = all(pile.seen and pile.columns and pile.lines == sorted(listed) for pile in result.piles)
+        if result.count and as_set and not any(key in said for said in printed.values()):
+            votes = votes_of(result.count)
+            meant = Counter({**votes, **{who: votes[at] for at, who in enumerate(listed)}})
+            if concerned(result, votes, meant):
+                at = next(at for at, who in enumerate(listed) if who != at)
+                yield say(
+                    "看一张{office}原票：第{nth}个姓名要是{name}，就没有问题；"
+                    "要是{other}（名单的次序），照位置录入就录错了人。",
+                    office=result.contest.office,
+                    nth=at + 1,
+                    name=people[at].name,
+                    other=people[listed[at]].name,
+                )
+                return
 
 
 def _by_position(result: ContestResult, votes: Votes, printed: Printed) -> Iterator[tuple[str, tuple[str, ...]]]:

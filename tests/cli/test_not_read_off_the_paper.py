@@ -5,6 +5,7 @@ from __future__ import annotations
 import os
 import re
 from collections.abc import Sequence
+from itertools import combinations
 from pathlib import Path
 from random import Random
 
@@ -222,3 +223,45 @@ def test_heaps_under_the_headings_of_a_pivot_table(heading: str, tmp_path: Path)
 
 def test_ballots_numbered_under_id(tmp_path: Path) -> None:
     assert "得票过半数1名" in said(tmp_path, [("ID", *TWO), *rows()[1:]])
+
+
+@pytest.mark.parametrize(
+    ("printed", "listed", "asked"), [(False, TWO[::-1], True), (True, TWO[::-1], False), (False, TWO, False)]
+)
+def test_ballots_printed_elsewhere_may_follow_the_list(
+    printed: bool, listed: Sequence[str], asked: bool, tmp_path: Path
+) -> None:
+    edit_settings(a_folder(tmp_path, names=listed, seats=1, present=40), ('"given"', '"strokes"'))
+    if printed:
+        assert tally("report", "--only", "D6", cwd=tmp_path).status == 0
+    out = tally("count", a_workbook(tmp_path / "b.xlsx", {"党委委员": rows()}), cwd=tmp_path).out
+    assert ("第1个姓名要是何秋分，就没有问题；要是陈大雪" in out) == asked, out
+
+
+def test_a_second_entry_of_one_origin_keeps_the_advice_of_a_single_one(tmp_path: Path) -> None:
+    book = load_workbook(a_workbook(tmp_path / "b.xlsx", {"党委委员": rows()}))
+    book.properties.creator, book.properties.created = "乙", book.properties.created.replace(year=2020)
+    book.save(a_folder(tmp_path, names=TWO, seats=1, present=40) / "甲.xlsx")
+    book.properties.creator = "丙"
+    book.save(tmp_path / "乙.xlsx")
+    assert re.search(
+        "出自同一个工作簿.*\n党委委员差得很少", tally("count", "甲.xlsx", "--second", "乙.xlsx", cwd=tmp_path).err
+    )
+
+
+@pytest.mark.parametrize(("copy", "asked"), [("acacdcacaedghciaacjaa", True), ("caaedcgacajcfaicbahea", False)])
+def test_a_small_copy_with_rows_left_out_and_typed_over(copy: str, asked: bool, tmp_path: Path) -> None:
+    names = ("马立春", "王小满", "白露", "孙惊蛰", "李清明", *TWO)
+    ways = ["".join("×" if at in two else "○" for at in range(7)) for two in combinations(range(7), 2)][::-1]
+    piles = {"一组.xlsx": "abacdcacaefgehciaacjk", "二组.xlsx": copy, "三组.xlsx": "flmcnoaecedccncgaadphq"}
+    for at, (file, pile) in enumerate(piles.items()):
+        a_workbook(tmp_path / file, {"党委委员": rows(names, [ways[ord(one) - ord("a")] for one in pile], 1 + 21 * at)})
+    assert ("依次相同" in tally("count", *piles, "--seats", 5, cwd=tmp_path).err) == asked
+
+
+def test_a_line_behind_a_hash_is_one_cause(tmp_path: Path) -> None:
+    edit_settings(
+        a_folder(tmp_path, names=TWO, seats=1, present=40), ("seats = 1", 'seats = 1\n# withdrawn = ["何秋分"]')
+    )
+    err = tally("count", a_workbook(tmp_path / "b.xlsx", {"党委委员": rows()}), cwd=tmp_path).err
+    assert (err.count("T885"), "前面有 #" in err) == (1, True), err

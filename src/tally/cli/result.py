@@ -60,7 +60,11 @@ def leave(
 
         files = ([one["path"] for one in record["inputs"] if one["role"] == role] for role in ("ballots", "second"))
         for sentence in of_one_origin(canvass.election.folder, *files):
-            console.note(sentence)
+            from tally.documents.screen import to_check
+
+            # A copy must not take away what a single entry would be told.
+            for line in (sentence, *to_check({**record, "entry": "single"}, look_first(canvass, thoughts))):
+                console.note(line)
     show_unused(console, (*not_made_use_of(canvass, thoughts), *beside_candidates(canvass.election)))
     console.tell((*canvass.remarks, *remarks))
     unsaid(console, canvass.remarks)

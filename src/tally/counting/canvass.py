@@ -271,7 +271,7 @@ def _none_written_in_counts(contest: Contest, total: Count) -> list[Problem]:
     if not names or any(total.write_ins.values()) or total.doubt.ballots:
         return []
     found = say("{office}另选他人写有{names}，没有一票计入", office=contest.office, names=tuple(names))
-    remedy = say("对照选票：姓名旁画有符号的，补录符号；没有画的、没有反对候选人的，本来不计")
+    remedy = say("对照选票：姓名旁画有符号的，补录符号；没有画的、没有反对候选人的、写在无效票上的，本来不计")
     return [warning("T683", place("election.toml", contest.id), found, remedy, "w4")]
 
 

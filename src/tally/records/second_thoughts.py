@@ -51,7 +51,11 @@ def second_thoughts(
     ]
     if not trial:
         problems += other_settings(said_before(election.folder / OUT), record)
-        problems += unfinished_settings(election, record)
+        unfinished = [*unfinished_settings(election, record)]
+        lines = {one.found.values.get("line") for one in unfinished} - {
+            None
+        }  # these say better what is wrong with them
+        problems = [one for one in problems if one.found.values.get("note") not in lines] + unfinished
         problems += without_effect(election, record)
     if election.previous:
         from tally.records.beside.earlier_ballots import counted_before

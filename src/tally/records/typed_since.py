@@ -8,6 +8,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
+from tally.ballots.ballot_numbers import in_short
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, warning
 from tally.records import journal
@@ -62,11 +63,13 @@ def renumbered_rulings(folder: Path, record: Mapping[str, Any]) -> Iterator[Prob
             [line["details"] for line in journal.read(folder / "out") if line["act"] == "renumbered"] if ruled else []
         )
         moved = {(one["contest"], number) for one in said for number in one.get("ruled", ())}
-        for contest, number in sorted(ruled & moved):
-            yield moved_ruling(contest, number)
+        for contest in record["contests"] if ruled & moved else ():
+            yield from moved_rulings(contest["office"], [number for of, number in ruled & moved if of == contest["id"]])
 
 
-def moved_ruling(contest: str, number: str) -> Problem:
-    """Return the warning that a ruling may be of another ballot by now (T511)."""
-    found = say("票号{ballot}裁定以后，票号挪动过：裁定可能落在了另一张票上", ballot=number)
-    return warning("T511", contest, found, say("对照选票核对这条裁定；不对的，收回再裁定"))
+def moved_rulings(office: str, numbers: Collection[str]) -> Iterator[Problem]:
+    """Warn that the rulings on some 票号, if there are any, may be of other ballots by now (T511)."""
+    if numbers:
+        shown = in_short(sorted(numbers, key=lambda number: (len(number), number)), len(numbers))
+        found = say("票号{ballot}裁定以后，票号挪动过：裁定可能落在了另一张票上", ballot=shown)
+        yield warning("T511", office, found, say("对照选票核对这条裁定；不对的，收回再裁定"))

@@ -15,7 +15,7 @@ from tally.double_entry.entry import Entry, compared_columns, read_entry
 from tally.records import journal
 from tally.records.originals import laid_out
 from tally.records.store import FILE, as_typed
-from tally.records.typed_since import moved_ruling
+from tally.records.typed_since import moved_rulings
 
 Record = Mapping[str, Any]
 
@@ -85,9 +85,8 @@ def _renumbered(older: Record, root: Path, record: Record, election: Election) -
         changed = {key: content for key, content in new.items() if old.get(key) != content}
         arrived = {*changed.values()}
         moved = {key[1] for key in changed if old.get(key) in arrived}
-        for number, _ in sorted(_ruled(older, contest.id) & _ruled(record, contest.id)):
-            if number_key(number) in moved:
-                yield moved_ruling(contest.id, number)
+        ruled = _ruled(older, contest.id) & _ruled(record, contest.id)
+        yield from moved_rulings(contest.office, {number for number, _ in ruled if number_key(number) in moved})
 
 
 def _entry(election: Election, record: Record, root: Path) -> Entry:

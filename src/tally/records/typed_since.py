@@ -63,8 +63,10 @@ def renumbered_rulings(folder: Path, record: Mapping[str, Any]) -> Iterator[Prob
             [line["details"] for line in journal.read(folder / "out") if line["act"] == "renumbered"] if ruled else []
         )
         moved = {(one["contest"], number) for one in said for number in one.get("ruled", ())}
-        for contest in record["contests"] if ruled & moved else ():
-            yield from moved_rulings(contest["office"], [number for of, number in ruled & moved if of == contest["id"]])
+        offices = {one["id"]: one["office"] for one in record.get("contests", ())}  # a place's count has none
+        for contest in sorted({contest for contest, _ in moved}):
+            numbers = [number for of, number in ruled & moved if of == contest]
+            yield from moved_rulings(offices.get(contest, contest), numbers)
 
 
 def moved_rulings(office: str, numbers: Collection[str]) -> Iterator[Problem]:

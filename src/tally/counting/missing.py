@@ -108,12 +108,9 @@ def skipped_numbers(election: Election, contest: Contest, piles: Sequence[Entere
     where, entered = place("election.toml", contest.id), sum(pile.ballots for pile in piles)
     numbered = all(pile.numbers.size == pile.ballots for pile in piles)
     kept = (contest.issued or voted(contest, election.attendance)[0]) - entered
+    absent = (election.attendance.entitled or 0) - entered
+    clue = _teams_lacking(piles) if max(kept, absent) > MOST_IN_A_ROW else NOTHING
     if kept > MOST_IN_A_ROW:
-        names = {PurePosixPath(part).stem for pile in piles for part in (*pile.name.split(" › "), *pile.teams)}
-        several = piles[1:] or any(pile.teams[1:] for pile in piles)
-        series = lacking_in_series(name for name in names if re.search(ONE_TEAM, name)) if several else []
-        series = series or lacking_by_letter(names)
-        clue = say("找不到“{names}”；", names=_listed(series)) if series else NOTHING
         numbers = _gaps(election, piles, kept) if numbered else []
         clue = say("没有票号{numbers}；{more}", numbers=_listed(numbers), more=clue) if numbers else clue
         if clue is not NOTHING:
@@ -122,6 +119,10 @@ def skipped_numbers(election: Election, contest: Contest, piles: Sequence[Entere
             return [warning("T872", where, found, remedy, "I1")]
     skipped = _gaps(election, piles, MOST_IN_A_ROW)
     if contest.issued or contest.collected:  # else `seemingly_missing` speaks of them
+        if clue is not NOTHING:
+            found = say("{clue}{office}的票又比应到的人少{count}张", clue=clue, office=contest.office, count=absent)
+            remedy = say("实到、发出、收回都要由人清点，不是录入的行数；本来没有这个组的，不用改")
+            return [warning("T872", where, found, remedy, "I1")]
         round_ = ("0",) if _may_be_teams([pile.numbers for pile in piles]) else ()
         skipped += (gap for gap in _gaps(election, piles, entered // 4) if "–" in gap and not gap.endswith(round_))
     few = 0 < len(skipped) <= MOST_IN_A_ROW or (ONE_IN * len(skipped) <= entered and _are_scattered(skipped))
@@ -130,6 +131,14 @@ def skipped_numbers(election: Election, contest: Contest, piles: Sequence[Entere
     found = say("{office}没有票号{numbers}，录入的张数却够了", office=contest.office, numbers=_listed(skipped))
     remedy = say("点票时跳过了号的，不用改；不是的，对照选票：有一张漏录了，另有一张录了两遍")
     return [warning("T872", where, found, remedy, "I1")]
+
+
+def _teams_lacking(piles: Sequence[Entered]) -> Message:
+    names = {PurePosixPath(part).stem for pile in piles for part in (*pile.name.split(" › "), *pile.teams)}
+    several = piles[1:] or any(pile.teams[1:] for pile in piles)
+    series = lacking_in_series(name for name in names if re.search(ONE_TEAM, name)) if several else []
+    series = series or lacking_by_letter(names)
+    return say("找不到“{names}”；", names=_listed(series)) if series else NOTHING
 
 
 def numbers_left_out(election: Election, piles: Sequence[Numbers], ballots: int) -> tuple[str | Message, ...]:

@@ -120,7 +120,7 @@ def test_figures_in_their_order_beside_names_in_theirs(
 ) -> None:
     a_workbook(tmp_path / "b.xlsx", {"党委委员": figures(names, votes, 120)})
     run = tally("count", "b.xlsx", "--seats", 7, cwd=tmp_path)
-    assert (run.status, "只把票数或姓名排了序" in run.err) == (0, asked), run.err
+    assert (run.status, "票数正好按多少排" in run.out) == (0, asked), run.err
 
 
 @pytest.mark.parametrize(
@@ -128,6 +128,7 @@ def test_figures_in_their_order_beside_names_in_theirs(
     [
         ((38, 40, 37, 35, 34, 22, 33, 23, 12), "5名"),
         ((37, 36, 39, 38, 34, 22, 33, 23, 12), "5名"),
+        ((37, 36, 39, 38, 31, 22, 33, 23, 12), "4名"),
         ((39, 37, 38, 36, 34, 22, 31, 26, 11), "6名"),
         ((39, 37, 36, 37, 32, 25, 34, 23, 12), ""),
     ],

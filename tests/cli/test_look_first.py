@@ -111,3 +111,13 @@ def test_a_run_in_one_column_among_ballots_that_differ(pasted: int, lead: int, n
     a_workbook(tmp_path / "b.xlsx", {"党委委员": ballot_rows(ballots, HEADER)})
     run = tally("count", "b.xlsx", "--seats", 4, cwd=tmp_path)
     assert (f"第31张起一连{pasted + 2}张对陈大雪的态度都一样" in run.out) == named, run.out + run.err
+
+
+@pytest.mark.parametrize(("dragged", "elsewhere", "named"), [(4, 1, True), (4, 0, True), (3, 1, False), (4, 25, False)])
+def test_a_short_run_of_a_rare_ballot(dragged: int, elsewhere: int, named: bool, tmp_path: Path) -> None:
+    ballots = ["○○○○×"] * 40 + ["○○○×○"] * 41 + ["○×○○○"] * 6 + ["×○○○○"] * elsewhere
+    Random(3).shuffle(ballots)
+    ballots[30:30] = ["○×○○○", *["×○○○○"] * dragged, "○×○○○"]
+    a_workbook(tmp_path / "b.xlsx", {"党委委员": ballot_rows(ballots, HEADER)})
+    run = tally("count", "b.xlsx", "--seats", 4, cwd=tmp_path)
+    assert (f"第32张起一连{dragged}张画得完全一样" in run.out) == named, run.out + run.err

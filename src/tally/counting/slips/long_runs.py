@@ -19,10 +19,13 @@ from tally.counting.patterns import order_of
 from tally.domain.ballot import Marks
 from tally.domain.frozen import frozen
 from tally.domain.legend import Mark
+from tally.domain.regex import regex
 
 _SHORTEST = 6  # ballots
 _TRIES = 4  # kinds of run that would move a seat
 _WORTH_A_LOOK = 60  # once in so many for one way of marking; about two ways are common enough
+_A_DRAG = 4  # equal ballots, the fewest that are looked at
+_EQUAL = regex(b"\1{%d,}" % (_A_DRAG - 1))
 _VARIED = 3  # changes of pattern
 _PERIODS = (1, 2, 3)  # rows that people select before they drag
 
@@ -64,12 +67,17 @@ def longest_equal(piles: Sequence[Marks]) -> Run | None:
     order = order_of(whole)
     rows, again = order.tolist(), (order[1:] == order[:-1]).tobytes()
     bounds = [*pairwise([0, *accumulate(pile.shape[1] for pile in piles)])]
-    runs = []
-    for at, first, end in _longest(again, [(start, max(stop - 1, 0)) for start, stop in bounds]):
-        length, times = end + 1 - first, rows.count(rows[first])
-        once_in = perm(len(rows), length) // ((len(rows) - times + len(piles)) * perm(times, length))
-        if once_in >= _WORTH_A_LOOK and times > length:
-            runs.append((once_in, at, first, end + 1))
+    times, chosen = Counter(rows), np.count_nonzero(whole == int(Mark.APPROVE), axis=0)
+    ways, usual, runs = sum(count >= _A_DRAG for count in times.values()), np.bincount(chosen).argmax(), []
+    for at, (start, stop) in enumerate(bounds):
+        for found in _EQUAL.finditer(again, start, max(stop - 1, 0)):
+            first, length = found.start(), len(found[0]) + 1
+            count = times[rows[first]]
+            once_in = perm(len(rows), length) // ((len(rows) - count + len(piles)) * perm(count, length))
+            short = length <= _SHORTEST  # of whichever way of marking, so that each has its chance
+            a_heap = count == length and not (short and chosen[first] == usual)  # void ballots are laid together too
+            if not a_heap and once_in >= _WORTH_A_LOOK * (ways if short else 1):
+                runs.append((once_in, at, first, first + length))
     if not runs:
         return None
     _, at, first, last = max(runs)

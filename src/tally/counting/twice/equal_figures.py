@@ -24,7 +24,7 @@ from tally.domain.legend import Mark
 
 _TEAMS = 24
 _LINES = 5  # that differ on one sheet: then its voters did not follow each other, however few they are
-_AT_AN_END, _SELDOM = 3, 100  # unlike lines; once in so many counts
+_AT_AN_END, _SELDOM = 3, 50  # unlike lines; once in so many counts
 
 
 def is_no_chance(team: Team, pairs: int) -> bool:
@@ -73,8 +73,12 @@ def rarity(figures: Sequence[int], ballots: int) -> int:
     >>> rarity((30, 30, 20, 10), 30), rarity((28, 26, 23, 21, 19, 15), 30) > ONCE_IN**2
     (1, True)
     """
+    return prod(_odds(figures, ballots)[:-1])
+
+
+def _odds(figures: Sequence[int], ballots: int) -> list[int]:
     minorities = sorted({min(votes, ballots - votes) for votes in figures} - {0})
-    return prod(12 * votes * (ballots - votes) // ballots for votes in minorities[:-1])
+    return [12 * votes * (ballots - votes) // ballots for votes in minorities]
 
 
 def unchanged_copies(parts: Sequence[Mapping[str, PileCount]]) -> Iterator[tuple[PileCount, PileCount]]:
@@ -177,9 +181,9 @@ def equal_at_an_end(
         both = [*zip(sheets[first], sheets[second], strict=True)]
         for lines in (both, both[::-1]):
             shared = {mine for mine, _ in takewhile(lambda two: two[0] == two[1], lines)}
-            # With one more minority, for `rarity` leaves the largest out: here the other lines may make up for it.
-            figures = [*(who.approve for who in shared), ballots[first] // 2]
-            chance = rarity(figures, ballots[first]) * rarity([who.abstain for who in shared], ballots[first])
+            # No figure follows from the others here: the lines that differ may make up for it.
+            chance = prod(_odds([who.approve for who in shared], ballots[first]))
+            chance *= rarity([who.abstain for who in shared], ballots[first])
             if len(shared) >= _AT_AN_END and sheets[first] != sheets[second] and chance > tries**2:
                 yield first, second, [mine == theirs for mine, theirs in lines].index(False)
                 break

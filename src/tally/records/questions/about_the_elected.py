@@ -28,7 +28,6 @@ from tally.records.questions.fewer_ballots import (
 from tally.records.questions.like_piles import like_piles
 from tally.records.questions.other_columns import other_columns
 from tally.records.questions.other_readings import other_order_on_trial, other_readings
-from tally.records.questions.ranked_figures import ranked_figures
 from tally.records.questions.split_votes import split_votes
 from tally.records.questions.two_of_a_name import two_of_a_name
 from tally.records.questions.unlike_piles import too_few_approvals, unlike_piles
@@ -49,7 +48,6 @@ def about_the_elected(canvass: Canvass, record: Mapping[str, Any], *, trial: boo
         *_tied_unconfirmed(canvass),
         *more_than_printed(canvass),
         *two_of_a_name(canvass),
-        *ranked_figures(canvass),
     )
     # From the most telling to the least: each is silent where one before it has named a slip.
     for ask in (deciding_runs, too_few_approvals, _of_teams, other_columns, short_ballots, lone_abstentions):

@@ -42,3 +42,9 @@ def decided_by(result: ContestResult, votes: Votes, gains: Votes, *, singly: boo
 def within_reach(result: ContestResult, votes: Votes, ballots: int) -> tuple[str, ...]:
     """Return whose election depends on so many more approvals for any one person."""
     return decided_by(result, votes, Counter(dict.fromkeys(votes, ballots)), singly=True)
+
+
+def typed_singly(canvass: Canvass, result: ContestResult) -> list[Pile]:
+    """Return the piles without 张数 (T325): in the others, neighbours are equal because their row says so."""
+    heaps = [one.place for one in canvass.remarks if one.code == "T325"]
+    return [pile for pile in result.piles if not any(where.startswith(pile.name) for where in heaps)]

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from itertools import chain, islice
 from math import isqrt
 
@@ -14,14 +15,15 @@ from tally.counting.slips.long_runs import long_runs
 from tally.domain.legend import Mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
-from tally.records.questions.at_stake import concerned, is_told, votes_of, within_reach
+from tally.records.questions.at_stake import concerned, is_told, typed_singly, votes_of, within_reach
 
 
 def deciding_runs(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Problem]:
     """Ask about one run (T888) or leap (T880) of each contest, in a pile of which nothing like it has been `said`."""
     for result in canvass.results:
         told = {pile.name for pile in result.piles if pile.marks is not None and is_told(pile, canvass, said)}
-        asked = (one for one in chain(_of_contest(result), _leaps(result)) if one.place not in told)
+        singly = replace(result, piles=tuple(typed_singly(canvass, result)))
+        asked = (one for one in chain(_of_contest(singly), _leaps(result)) if one.place not in told)
         yield from islice(asked, 1)
 
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from itertools import islice
+from itertools import chain, groupby, islice
 
 from tally.counting.canvass import Canvass, ContestResult, Pile
 from tally.counting.patterns import order_of
@@ -11,9 +11,12 @@ from tally.counting.slips.twin_columns import columns_again
 from tally.counting.twice.edited_copy import edited_copies
 from tally.counting.twice.equal_figures import equal_at_an_end, is_odd, nearly_equal
 from tally.counting.twice.rows_twice import COPY
-from tally.domain.message import say
+from tally.domain.message import Message, say
 from tally.domain.problem import Problem, warning
+from tally.records.questions.at_stake import is_told, typed_singly, votes_of, within_reach
 
+_A_MINORITY = 3  # ballots; halls that are of one mind have equal piles
+_SIZES = 4  # that differ among a pile's heaps
 _BOTH_SHEETS = say("对照两个组的纸质计票单；没有错的不用改")
 _LOOK_AGAIN = say("对照这几张选票；录错的改正，没有错的不用改")
 
@@ -31,9 +34,28 @@ def like_piles(canvass: Canvass) -> Iterator[Problem]:
                 yield warning(COPY, pile.name, found, _BOTH_SHEETS)
         yield from [*_nearly_equal(result.piles)] or _not_typed_over([pile for pile in result.piles if not pile.seen])
         yield from _without_its_crosses(result.piles)
-        yield from islice(_edited(result), 1)
+        yield from islice(chain(_edited(result), _same_heaps(result, typed_singly(canvass, result))), 1)
     if not any(one.code == "T883" for one in canvass.remarks):
         yield from islice(_column_again(canvass.results), 1)
+
+
+def equal_piles(canvass: Canvass, result: ContestResult, said: Sequence[Problem]) -> Iterator[Message]:
+    """Yield piles that are wholly another one, where a pile can turn a seat. With few ballots, or one contested seat,
+    that happens by chance too often for a warning; but nothing is looked up faster."""
+    if canvass.election.distinct or result.count is None or any(is_told(one, canvass, said) for one in result.piles):
+        return
+    singly, known = {one.name for one in typed_singly(canvass, result)}, dict[object, str]()
+    for pile in result.piles:
+        rows = pile.marks.tobytes() if pile.marks is not None and pile.name in singly else None
+        first = known.setdefault((pile.count.candidates, rows), pile.name)
+        divided = any(min(who.approve, pile.count.valid - who.approve) >= _A_MINORITY for who in pile.count.candidates)
+        if first != pile.name and divided and (names := within_reach(result, votes_of(result.count), pile.count.valid)):
+            yield say(
+                "先核对 {pile}：与 {first} 完全相同。可能是巧合；要是另存以后没有改，关系到{names}的结果。",
+                pile=pile.name,
+                first=first,
+                names=names,
+            )
 
 
 def _nearly_equal(piles: Sequence[Pile]) -> Iterator[Problem]:
@@ -63,6 +85,17 @@ def _edited(result: ContestResult) -> Iterator[Problem]:
             "有一段票与 {first} 的依次相同（个别几张不同），很少这样巧：可能是另存以后只改了几行", first=[*piles][first]
         )
         yield warning(COPY, [*piles][second], found, _LOOK_AGAIN)
+
+
+def _same_heaps(result: ContestResult, singly: Sequence[Pile]) -> Iterator[Problem]:
+    """Ask about a pile whose 张数 are row for row another's. Those that only fall may well be, in teams of one size."""
+    known: dict[tuple[int, ...], str] = {}
+    for name, marks in ((one.name, one.marks) for one in result.piles if one.marks is not None and one not in singly):
+        sizes = [len([*heap]) for _, heap in groupby(order_of(marks).tolist())]
+        told = len({*sizes}) >= _SIZES + (sizes == sorted(sizes, reverse=True)) * 2
+        if told and (first := known.setdefault(tuple(sizes), name)) != name:
+            found = say("各行的张数与 {first} 的一行行相同：可能是另存以后没有改张数", first=first)
+            yield warning(COPY, name, found, _LOOK_AGAIN)
 
 
 def _column_again(results: Sequence[ContestResult]) -> Iterator[Problem]:

@@ -69,7 +69,9 @@ def printed_as_listed(canvass: Canvass) -> Iterator[Message]:
         as_set = all(pile.seen and pile.columns and pile.lines == sorted(listed) for pile in result.piles)
         if result.count and as_set and not any(key in said for said in printed.values()):
             votes = votes_of(result.count)
-            meant = Counter({**votes, **{who: votes[at] for at, who in enumerate(listed)}})
+            meant = votes.copy()
+            for at, who in enumerate(listed):
+                meant[who] = votes[at]
             if concerned(result, votes, meant):
                 at = next(at for at, who in enumerate(listed) if who != at)
                 yield say(

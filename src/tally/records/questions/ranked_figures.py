@@ -10,9 +10,8 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from math import factorial, prod
 
-from tally.counting.canvass import Canvass
-from tally.domain.message import say
-from tally.domain.problem import Problem, warning
+from tally.counting.canvass import ContestResult
+from tally.domain.message import Message, say
 from tally.names.order import sort_names
 from tally.names.strokes import StrokeTable
 
@@ -20,15 +19,17 @@ _ONCE_IN = 100  # orders of the figures, and of the names, for the one that is f
 _LEADERS = 3  # who may stand before those in the order of strokes
 
 
-def ranked_figures(canvass: Canvass) -> Iterator[Problem]:
-    """Ask about each such sheet (T219). Where it is one, nobody can tell who is elected."""
-    for result in canvass.results:
-        people = result.contest.candidates
-        for pile in (pile for pile in result.piles if not pile.seen and pile.columns):
-            votes = [pile.count.candidates[who].approve for who in pile.lines]
-            if is_ranked(votes) and _by_strokes([people[who].name for who in pile.lines]):
-                found = say("姓名按姓氏笔画排，赞成票又正好一行比一行多或少：可能只把票数或姓名排了序，已经对不上行")
-                yield warning("T219", pile.name, found, say("对照签了字的计票单，改正抄错的数"))
+def ranked_figures(result: ContestResult) -> Iterator[Message]:
+    """Yield a sentence for each such sheet. It is no warning: electors do strike out more towards a ballot's end."""
+    people = result.contest.candidates
+    for pile in (pile for pile in result.piles if not pile.seen and pile.columns):
+        votes = [pile.count.candidates[who].approve for who in pile.lines]
+        if is_ranked(votes) and _by_strokes([people[who].name for who in pile.lines]):
+            yield say(
+                "对一下签了字的计票单：{pile} 的票数正好按多少排，姓名却像是按姓氏笔画排的。"
+                "要是只排了其中一半，票数就安错了人。",
+                pile=pile.name,
+            )
 
 
 def is_ranked(votes: Sequence[int]) -> bool:

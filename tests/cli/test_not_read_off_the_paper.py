@@ -214,7 +214,7 @@ def test_ticks_for_rings_are_one_cause(tmp_path: Path) -> None:
     assert re.findall(r"T\d{3}", tally("count", "b.xlsx", cwd=tmp_path).err) == ["T681"]
 
 
-@pytest.mark.parametrize("heading", ["重复", "计数项:票号"])
+@pytest.mark.parametrize("heading", ["计数项:票号", "计数项：序号"])
 def test_heaps_under_the_headings_of_a_pivot_table(heading: str, tmp_path: Path) -> None:
     a_workbook(tmp_path / "b.xlsx", {"党委委员": [(*TWO, heading), (*"○×", 22), (*"×○", 18)]})
     [contest] = tally("count", "b.xlsx", "--seats", 1, "--json", cwd=tmp_path).json["contests"]

@@ -93,4 +93,4 @@ def test_a_bracket_that_says_the_names_are_those_crossed_out(tmp_path: Path, hea
     rows = [("票号", heading), *((at + 1, NAMES[at % 3 == 0]) for at in range(9))]
     a_workbook(a_folder(tmp_path, names=NAMES[:2], seats=1, present=9) / "ballots.xlsx", {"党委委员": rows})
     run = tally("count", "ballots.xlsx", cwd=tmp_path)
-    assert (run.status, "T686" in run.err) == (status, bool(status))
+    assert (run.status, ("错误 T686" if status else "注意 T686") in run.err) == (status, True)

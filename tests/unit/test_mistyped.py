@@ -74,7 +74,7 @@ ASKED = {
     "two settings on a line": ("x = 9 y = 8", "一行里写了两项"),
     "a day that does not exist": ("x = 2026-02-30", "不是一个完整的"),
     "a day without its year": ("x = 12月9日", "不是一个完整的"),
-    "the same key twice": ("after = 3", "前面已经写过"),
+    "the same key twice": ("after = 3", "这一项前面已经有了，这里又写"),
 }
 
 
@@ -100,7 +100,7 @@ def test_a_section_that_stands_twice_is_left_out_whole() -> None:
         "[officers]\ncounters = []\n[method]\nx = 1\n[officers]\ncounters = [1]\nchair = 2\n[input]\ny = 3"
     )
     assert tomllib.loads(toml) == {"officers": {"counters": []}, "method": {"x": 1}, "input": {"y": 3}}
-    assert [(slip.line, str(slip.fault)) for slip in slips] == [(5, "前面已经写过")]
+    assert [(slip.line, str(slip.fault)) for slip in slips] == [(5, "这一项前面已经有了，这里又写")]
 
 
 @pytest.mark.long

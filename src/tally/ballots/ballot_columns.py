@@ -29,7 +29,7 @@ TO_VOID = say("无效票要在“整票无效”一列逐张写明原因，写�
 # May also say how many people a ballot chose, or how many votes somebody got.
 UNSURE_TIMES = frozenset(
     {"票数", "人数", "数量", "选票数", "选票数量", "次数", "出现次数", "个数", "计数", "频数", "频次", "份", "相同票"}
-    | {"重复", "计数项:票号", "计数项:序号", "count", "weight", "ballots", "quantity"}
+    | {"计数项:票号", "计数项:序号", "count", "weight", "ballots", "quantity"}
 )
 _ALIKE = [word + of for word in ("同样", "相同", "一样", "同类", "重复", "代表") for of in ("", "的")]
 SURE_TIMES = frozenset(
@@ -91,7 +91,7 @@ def with_void(remedy: Message, text: str) -> Message:
 def with_times(remedy: Message, texts: Iterable[str]) -> Message:
     """Return the advice to delete a column; where its texts may be numbers of equal ballots, how to say that comes
     first: without them each heap would be counted as one ballot."""
-    times = {times_of(text) for text in texts}
+    times = {times_of(text) for text in texts if text != "0"}  # a team may have none of a heap
     if None in times or times <= {1}:
         return remedy
     return say("{one}；{rest}", one=say("是同样的票有几张的，表头改为“张数”，不要删去"), rest=remedy)

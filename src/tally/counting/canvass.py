@@ -22,6 +22,7 @@ from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.outcome import TO_CONFIRM, Outcome, Ranked, Status
 from tally.domain.problem import Problem, error, place, refuse, warning
+from tally.names.normalise import name_key
 from tally.rules.book import RuleBook
 from tally.rules.candidate_surplus import Surplus, contest_surplus, votes_count
 from tally.rules.checks.run import stands_against_counting
@@ -285,6 +286,10 @@ def _many_overvotes(contest: Contest, total: Count) -> list[Problem]:
         "{office}有{count}张票所选多于{seats}名，多得少见", office=contest.office, count=void, seats=contest.seats
     )
     remedy = say("对照选票上印的应选人数，核对 seats；没有写错的，对照选票核对这些票的录入")
+    gone = {*map(name_key, contest.withdrawn or ())}
+    if names := tuple(who.name for who in contest.candidates if who.key in gone):
+        first = say("{names}已经退出，那一列的赞成也占名额：选票上没有印的，从名单和录入表里删去", names=names)
+        remedy = say("{first}；{then}", first=first, then=remedy)
     return [warning("T856", place("election.toml", contest.id, "seats"), found, remedy, "b2")]
 
 

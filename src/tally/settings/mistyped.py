@@ -19,7 +19,7 @@ from tally.domain.numerals import number_in_words
 from tally.domain.regex import regex
 from tally.settings.keys import UNREAD
 
-TWICE = say("前面已经写过")
+TWICE = say("这一项前面已经有了，这里又写")
 DOUBLE, SINGLE = '"“”„‟＂〝〞「」『』', "'‘’‚‛＇`"
 OPEN, CLOSE, COMMAS, EQUALS, REMARK = "[［【〔", "]］】〕", ",，、;；", "=＝:：", "#＃"
 _AFTER_A_TEXT = f"{CLOSE}}}｝{COMMAS}{EQUALS}{REMARK}。"

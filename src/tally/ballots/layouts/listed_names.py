@@ -48,6 +48,8 @@ def read_names(text: str, keys: Mapping[str, int], word: str) -> Said:
     ({0: '赞成', 1: '赞成'}, '王五')
     """
     bare = "".join(text.split())
+    if bare.endswith(("..", "…", "。。")):  # cut short where it was copied from
+        return Said({}, "", text.strip())
     if (index := find_person(text, keys)) is not None:
         return Said({index: word})
     if bare in UNANSWERED or bare == "无":

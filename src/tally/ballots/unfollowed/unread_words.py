@@ -110,6 +110,7 @@ _OF_A_PART = (
 _OF_THE_OTHER = "两[张种]选?票[都均]|[党纪]委(委员)?的?选?票[也上]?(有|无效|作废)"
 _ON_BOTH = r"\d号[^。]{0,30}(两[种类]|党委.{0,4}纪委)[^。，,]{0,8}(?<!部分)(无效|作废)"  # one sheet cannot show that
 _A_CHECK_LIST = "票号 是否已?(抽查|复核|核对|录入)"
+_SIGNED = r"(录入|复核|核对|总?[监计唱]票)[人员][:：]? \w{2,3}"
 _A_SIGN = "^[^没未无不]*[○√圈勾钩]"
 _UNCLEAR = "不清|模糊|涂|划[掉去]|难辨"
 OTHER_PAPERS = "[议日流]程|名[册单]|签到|主持|办法|须知|座[位次]|简[历介]|分工"  # sheets that have words of their own
@@ -131,7 +132,7 @@ def unread_words(
     """
     typists = dict(_typists(grid))
     astray = {cell: text for cell, text in typists.items() if _is_no_typist(text)}
-    signed = {text for text in typists.values() if len(text) < 4 and _HINTS.isdisjoint(text)}
+    signed = {text for text in typists.values() if _is_a_signature(text)}
     cells = {**apart, **_remarks(tables, piles), **astray, **_within_numbers(tables, piles)}
     written = {name.name for pile in piles for name in pile.batch.write_ins}
     notes = grid.told(lambda text: not _HINTS.isdisjoint(text) and of_votes(text, contests, written))
@@ -174,6 +175,13 @@ def _notes(rows: Iterable[dict[Cell, str]], names: Sequence[str], *, wide: bool)
         personal |= {cell[1] for cell, text in row.items() if text in PERSONAL}
         if len(row) == 2 and re.fullmatch(_A_CHECK_LIST, " ".join(row.values())):
             continue  # the answers below are what matters
+        if (
+            len(row) == 2
+            and re.fullmatch(_SIGNED, " ".join(row.values()))
+            and _is_a_signature(name := [*row.values()][1])
+            and not _is_no_typist(name)
+        ):
+            continue
         if len(row) <= 2:
             people = people and len(row) == 2
             notes = ((cell, text) for cell, text in row.items() if len(text) > 2)
@@ -247,6 +255,10 @@ def _typists(grid: Grid) -> Iterator[tuple[Cell, str]]:
         for column in (at for at, heading in enumerate(grid.row_texts(head)) if heading in _TYPISTS):
             for row in (np.unique(grid.codes[column, head:], return_index=True)[1] + head).tolist():
                 yield grid.cell_of(row, column), grid.text(row, column)
+
+
+def _is_a_signature(text: str) -> bool:
+    return len(text) < 4 and _HINTS.isdisjoint(text)
 
 
 def _is_no_typist(text: str) -> bool:

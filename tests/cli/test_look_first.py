@@ -121,3 +121,16 @@ def test_a_short_run_of_a_rare_ballot(dragged: int, elsewhere: int, named: bool,
     a_workbook(tmp_path / "b.xlsx", {"党委委员": ballot_rows(ballots, HEADER)})
     run = tally("count", "b.xlsx", "--seats", 4, cwd=tmp_path)
     assert (f"第32张起一连{dragged}张画得完全一样" in run.out) == named, run.out + run.err
+
+
+@pytest.mark.parametrize(
+    ("edit", "lead", "asked"), [("deleted", 0, True), ("put in", 0, True), ("none", 0, False), ("deleted", 90, False)]
+)
+def test_a_column_that_slid_by_a_row(edit: str, lead: int, asked: bool, tmp_path: Path) -> None:
+    ballots = ["○○○○×"] * (22 + lead) + ["○○○×○"] * 20 + ["×○○○○"] * 6 + ["○○○××", "○○○○○"]
+    Random(2).shuffle(ballots)
+    last = [one[-1] for one in ballots]
+    moved = {"deleted": [*last[:-30], *last[-29:], "○"], "put in": [*last[:-30], "○", *last[-30:-1]], "none": last}
+    rows = ballot_rows([one[:-1] + sign for one, sign in zip(ballots, moved[edit], strict=True)], HEADER)
+    run = tally("count", a_workbook(tmp_path / "b.xlsx", {"党委委员": rows}), "--seats", 4, cwd=tmp_path)
+    assert bool(re.search("陈大雪的一列从第.*像是错了行：挪1格", run.err)) == asked, run.out + run.err

@@ -26,6 +26,7 @@ from tally.counting.slips.long_runs import long_runs
 from tally.counting.slips.rearranged import as_meant, rearranged
 from tally.counting.slips.reversed_rows import reversed_rows
 from tally.counting.slips.short_drags import short_drags
+from tally.counting.slips.slid_column import slid_column
 from tally.counting.slips.twin_columns import columns_again, twins
 from tally.counting.slips.unlike_rows import askew, left_as_filled
 from tally.counting.twice.copies import Copy, find_copies
@@ -184,6 +185,7 @@ def honest_teams(number: int, seed: int = 0) -> Counter[str]:
         told["twin columns"] += any(any(twins(pile)) for pile in piles)
         told["columns again"] += any(columns_again(piles))
         told["kept crosses"] += any(kept_crosses(*pair, teams * (teams - 1)) for pair in permutations(piles, 2))
+        told["slid column"] += any(slid_column(pile, max(1, len(pile) * 5 // 6)) for pile in piles)
         told["short drags"] += any(any(short_drags(pile)) for pile in piles)
         told["long runs"] += any(long_runs(piles, max(1, len(piles[0]) * 5 // 6)))
         told["reversed rows"] += any(any(reversed_rows(pile, len(pile) - 1)) for pile in (*piles, np.hstack(piles)))

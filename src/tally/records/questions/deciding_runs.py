@@ -12,6 +12,7 @@ from tally.ballots.filled_down import MOST
 from tally.counting.canvass import Canvass, ContestResult
 from tally.counting.slips.change_point import change_point
 from tally.counting.slips.long_runs import long_runs
+from tally.counting.slips.slid_column import slid_column
 from tally.domain.legend import Mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
@@ -23,8 +24,25 @@ def deciding_runs(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Problem
     for result in canvass.results:
         told = {pile.name for pile in result.piles if pile.marks is not None and is_told(pile, canvass, said)}
         singly = replace(result, piles=tuple(typed_singly(canvass, result)))
-        asked = (one for one in chain(_of_contest(singly), _leaps(result)) if one.place not in told)
+        asked = (one for one in chain(_slides(singly), _of_contest(singly), _leaps(result)) if one.place not in told)
         yield from islice(asked, 1)
+
+
+def _slides(result: ContestResult) -> Iterator[Problem]:
+    """Ask about a column that has slid: the overvotes that this makes are void for everybody."""
+    people = result.contest.candidates
+    for pile in result.piles if people else ():
+        slide = None if pile.marks is None else slid_column(pile.marks[: len(people)], result.contest.seats)
+        if slide and result.count and (names := within_reach(result, votes_of(result.count), slide.mended)):
+            found = say(
+                "{name}的一列从第{first}张前后起像是错了行：挪{rows}格，多选、少选的票就少{count}张；这关系到{names}是否当选",
+                name=people[slide.candidate].name,
+                first=slide.first + 1,
+                rows=abs(slide.down),
+                count=slide.mended,
+                names=names,
+            )
+            yield warning("T888", pile.name, found, say("对照这几张选票；录错的改正，没有错的不用改"))
 
 
 def _of_contest(result: ContestResult) -> Iterator[Problem]:

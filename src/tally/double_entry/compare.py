@@ -4,11 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from tally.ballots.ballot_columns import NUMBER_HEADING
 from tally.domain.election import Contest, Election
 from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, error, place, refuse
 from tally.double_entry.entry import Entry
+from tally.double_entry.pile_order import by_teams, in_one_order
 from tally.double_entry.reconcile import Found, Matched, matched_ballots
 from tally.double_entry.team_entry import MatchedTeams, matched_teams
 
@@ -48,9 +50,21 @@ def compare(election: Election, first: Entry, second: Entry) -> Comparison:
 
 def _matched(contest: Contest, first: Entry, second: Entry) -> Iterator[AnyMatched]:
     if first.batches.get(contest.id):
-        yield matched_ballots(contest, first, second)
+        yield _in_the_best_order(contest, first, second)
     if first.tallied.get(contest.id):
         yield matched_teams(contest, first.tallied[contest.id], second.tallied[contest.id])
+
+
+def _in_the_best_order(contest: Contest, first: Entry, second: Entry) -> Matched:
+    """Match the piles as they lie, or else as they belong together. A ballot beside a stranger shows differences that
+    are none, and hides a slip wherever the stranger has the same sign."""
+    tried = [matched_ballots(contest, first, second)]
+    if tried[0].differences and any(entry.batches[contest.id][1:] for entry in (first, second)):
+        tried.append(matched_ballots(contest, *in_one_order(first, second)))
+        tried.append(matched_ballots(contest, by_teams(first), by_teams(second)))
+    return min(
+        tried, key=lambda one: (sum(found.column != NUMBER_HEADING for found in one.differences), len(one.differences))
+    )
 
 
 def _of_one_kind(contest: Contest, first: Entry, second: Entry) -> Iterator[Problem]:

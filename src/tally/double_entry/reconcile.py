@@ -158,11 +158,11 @@ def _keeps_the_order(differences: Sequence[Found], ballots: int) -> bool:
     return 0 < IN_ORDER * len({id(one.first) for one in differences if one.kind is Difference.CELL}) <= ballots
 
 
-def _may_be_slips(mine: Content, theirs: Content, apart: int) -> bool:
+def _may_be_slips(mine: Content, theirs: Content, apart: int, people: int) -> bool:
     """Whether two ballots that seem to have changed places, so many rows `apart`, may as well hold a slip each: one
-    cell typed otherwise, or a sign in the box beside its own."""
+    cell typed otherwise, or a sign in the box beside its own, which between two `people` is any difference."""
     cells = [at for at, (one, other) in enumerate(zip(mine, theirs, strict=True)) if one != other]
-    return apart > 1 if len(cells) == 1 else apart > FAR and cells[-1] - cells[0] == 1
+    return apart > 1 if len(cells) == 1 or people == 2 else apart > FAR and cells[-1] - cells[0] == 1
 
 
 def _remarks(contest: Contest, pairs: Iterable[tuple[Typed | None, Typed | None]]) -> Iterator[Found]:
@@ -228,6 +228,7 @@ class Plan:
     def _moved(self) -> dict[int, int | None]:
         """Return the ballots of the first entry that stand elsewhere in the second, and where; of two that changed
         places with each other the second one stands nowhere else (None)."""
+        people = len(self.contest.candidates)
         moved: dict[int, int | None] = {}
         waiting: dict[object, list[int]] = {}
         alone: dict[object, list[int]] = {}
@@ -240,7 +241,7 @@ class Plan:
             if mine == theirs:
                 continue
             others = waiting.get((theirs, mine), [])
-            partner = next((other for other in others if not _may_be_slips(mine, theirs, at - other)), None)
+            partner = next((other for other in others if not _may_be_slips(mine, theirs, at - other, people)), None)
             if partner is None:
                 waiting.setdefault((mine, theirs), []).append(at)
             else:

@@ -9,9 +9,11 @@ from collections.abc import Sequence
 from dataclasses import fields
 
 from tally.ballots.headings import WRITE_IN, folded
+from tally.ballots.other_team import teams_named
 from tally.domain.count import CandidateCount, Tallied
 from tally.domain.election import Contest
 from tally.domain.frozen import frozen
+from tally.domain.regex import regex
 from tally.double_entry.entry import short_place
 from tally.double_entry.reconcile import Difference, Found
 
@@ -80,6 +82,7 @@ def matched_teams(contest: Contest, first: Sequence[Tallied], second: Sequence[T
     return MatchedTeams(contest, tuple(whole), tuple(found))
 
 
+_A_TEAM = regex(r"第?[\d一二三四五六七八九十]{1,2}(计票|小)?组")
 _Named = dict[tuple[str, int], Team]
 
 
@@ -87,10 +90,20 @@ def _by_name(contest: Contest, piles: Sequence[Tallied]) -> _Named:
     met: Counter[str] = Counter()
     teams: _Named = {}
     for pile in piles:
-        name = folded(pile.team)
+        name = _called(pile.team)
         teams[name, met[name]] = Team.of(pile, contest)
         met[name] += 1
     return teams
+
+
+def _called(team: str) -> str:
+    """Return a team's name as it is compared.
+
+    >>> _called("一组") == _called("第 1 组"), _called("一组") == _called("一组复点")
+    (True, False)
+    """
+    plain = _A_TEAM.fullmatch(folded(team)) and teams_named(team)
+    return str(min(plain)) if plain else folded(team)
 
 
 def _differences(contest: Contest, a: Team | None, b: Team | None, first: _Named, second: _Named) -> list[Found]:
@@ -104,7 +117,7 @@ def _differences(contest: Contest, a: Team | None, b: Team | None, first: _Named
 
 def other_figures(contest: Contest, a: Team, b: Team) -> list[Found]:
     """Return where two sheets of one team differ, its name included."""
-    columns = [*([TEAM] if folded(a.number) != folded(b.number) else []), *{**a.figures, **b.figures}]
+    columns = [*([TEAM] if _called(a.number) != _called(b.number) else []), *{**a.figures, **b.figures}]
     return [
         Found(Difference.CELL, contest, column, a, b)
         for column in columns

@@ -15,6 +15,7 @@ from tally.documents.workbooks import workbook_bytes
 from tally.domain.election import Election, InputFile
 from tally.domain.message import Message, Translate, say
 from tally.double_entry import agreed as double_entry
+from tally.double_entry.carried_rulings import renumbered
 from tally.double_entry.compare import AnyMatched, Comparison
 from tally.double_entry.entry import Entry
 from tally.double_entry.reconcile import Difference, Found
@@ -76,14 +77,11 @@ def summary(compared: Comparison) -> list[Message]:
 
 
 def _counted(any_matched: AnyMatched) -> Message:
-    known = {
-        "office": any_matched.contest.office,
-        "count": len(any_matched.pairs),
-        "differences": len(any_matched.differences),
-    }
+    known = {"office": any_matched.contest.office, "differences": len(any_matched.differences)}
     if isinstance(any_matched, MatchedTeams):
-        return say("{office}：核对计票单{count}张，差异{differences}处", **known)
-    return say("{office}：核对{count}张，差异{differences}处", **known)
+        return say("{office}：核对计票单{count}张，差异{differences}处", count=len(any_matched.pairs), **known)
+    ballots = max((sum(one.times for one in side if one) for side in zip(*any_matched.pairs, strict=True)), default=0)
+    return say("{office}：核对{count}张，差异{differences}处", count=ballots, **known)
 
 
 def sheet_to_settle(election: Election, compared: Comparison) -> bytes:
@@ -153,10 +151,11 @@ def agreed_entry(entries: Sequence[Entry], settled: InputFile, agreed: Sequence[
         for cell in sheet[1]:
             cell.font = Font(bold=True)
         sheet.freeze_panes = "B2"
+    carried = {place: new for agreement in agreed for place, new in agreement.carried.items()}
     for table_ in entries[0].sheets:
         if holds_rulings(table_.sheet):
             sheet = workbook.create_sheet(RULINGS)  # further ones are numbered
-            for number, row in enumerate(table_.rows, start=1):
+            for number, row in enumerate(renumbered(table_, carried), start=1):
                 _row(sheet, number, row)
     kept = workbook.create_sheet(AGREEMENT)
     for row in double_entry.certificate(entries, settled, agreed):

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import replace
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
+from dataclasses import field, replace
 from pathlib import Path, PurePath
 from typing import TypeVar
 
@@ -31,6 +31,7 @@ from tally.domain.people import Candidate
 from tally.domain.problem import Problem, Problems, error, errors_among, place, refuse, warning
 from tally.domain.regex import regex
 from tally.domain.ruling import Ruling
+from tally.double_entry.carried_rulings import new_numbers
 from tally.double_entry.compare import Comparison
 from tally.double_entry.entry import Entry, Side, Typed, columns_of, fingerprint, heading, meaning, positions_among
 from tally.double_entry.neither_entry import all_for_one, like_neither
@@ -70,11 +71,14 @@ EMPTY = frozenset({"空", "空白", "留空"})
 @frozen
 class Agreed:
     """A contest's agreed entry: its rows (ballots below their headings, or tally sheets), and under which names the
-    fingerprints of its piles are kept."""
+    fingerprints of its piles are kept. `anew` are the rows it was made of, where these have got the numbers from 1;
+    `carried` then has the new 票号 of rulings, by their place."""
 
     contest: Contest
     rows: tuple[tuple[str, ...], ...]
     fingerprints: tuple[tuple[str, str], ...]
+    anew: tuple[Typed, ...] = ()
+    carried: Mapping[str, str] = field(default_factory=dict)
 
 
 def read_settled(path: Path, election: Election) -> tuple[InputFile, Table]:
@@ -131,7 +135,24 @@ def settle(election: Election, compared: Comparison, table: Table) -> tuple[tupl
         problems += all_for_one(
             pile.contest, pile.differences, settled, compared.entries, (election.attendance.present or 0) // 2 + 1
         )
-    return tuple(agreement for agreement in agreed if agreement is not None), tuple(problems)
+    own = {table.file for table in compared.entries[0].sheets}
+    return tuple(_carried(one, ruled.rulings, own, problems) for one in agreed if one is not None), tuple(problems)
+
+
+def _carried(agreed: Agreed, rulings: Sequence[Ruling], own: Container[str], problems: list[Problem]) -> Agreed:
+    """Give new numbers to the rulings that stand in the entry's `own` files; of others, say theirs (T613)."""
+    carried = {}
+    for ruling, new in new_numbers(
+        agreed.anew, [one for one in rulings if agreed.anew and one.contest == agreed.contest.id]
+    ):
+        if new and ruling.place.partition(" › ")[0] in own:
+            carried[ruling.place] = new
+        elif new != ruling.ballot:
+            found = say(
+                "甲录入的票号{old}，核定后是票号{new}；这条裁定的票号没有改", old=ruling.ballot, new=new or "？"
+            )
+            problems.append(warning("T613", ruling.place, found, say("对照选票，核对裁定的是哪一张")))
+    return replace(agreed, carried=carried)
 
 
 def _printed(election: Election, compared: Comparison) -> list[str]:
@@ -144,6 +165,9 @@ def _moved(matched: Matched, settled: Mapping[int, str], rulings: Sequence[Rulin
     """Warn of rulings on a ballot that has another 票号 in the agreed entry than in the first (T613)."""
     stand = standing(matched.pairs, matched.differences, settled)
     numbers = {number_key(ballot.number): overrides.get(NUMBER_HEADING) for ballot, overrides in stand}
+    for found in matched.differences:
+        if found.kind is Difference.SWAPPED and settled[id(found)] == "乙":
+            numbers |= {number_key(found.a): found.b, number_key(found.b): found.a}
     for ruling in rulings:
         new = numbers.get(number_key(ruling.ballot))
         if ruling.contest == matched.contest.id and new and number_key(new) != number_key(ruling.ballot):
@@ -245,17 +269,27 @@ def _agreed(matched: Matched, settled: Mapping[int, str], election: Election, pr
     orders = (of_ballots(batch, contest) for batch in {id(one.batch): one.batch for one in _typed(matched)}.values())
     people = [who.key for who in _as_typed(contest, orders)]
     columns = (NUMBER_HEADING, *people, *columns_of(contest, positions, typed)[len(people) :], REMARK_HEADING)
+    stand, anew = [*standing(matched.pairs, matched.differences, settled)], tuple[Typed, ...]()
     rows = [
         _no_longer_blank(
             tuple(overrides.get(column, _text(ballot, column, election)) for column in columns), columns, contest
         )
-        for ballot, overrides in standing(matched.pairs, matched.differences, settled)
+        for ballot, overrides in stand
     ]
     if not all(row[0] for row in rows) or len({number_key(row[0]) for row in rows}) < len(rows):
         rows = [(str(number), *row[1:]) for number, row in enumerate(rows, start=1)]
+        anew = tuple(ballot for ballot, _ in stand)
         found = say("核定后的票号重新编为1到{count}", count=len(rows))
-        problems.append(warning("T613", contest.office, found, say("照新的票号在选票堆里找票；原有的裁定要改票号")))
-    return agreed_ballots(contest, (tuple(heading(column, contest) for column in columns), *rows), election, problems)
+        problems.append(
+            warning(
+                "T613",
+                contest.office,
+                found,
+                say("照新的票号在选票堆里找票；甲的“裁定”表已随着改号，别处的裁定要改票号"),
+            )
+        )
+    agreed = agreed_ballots(contest, (tuple(heading(column, contest) for column in columns), *rows), election, problems)
+    return agreed and replace(agreed, anew=anew)
 
 
 def _typed(matched: Matched) -> Iterator[Typed]:

@@ -1,0 +1,39 @@
+"""Rulings that go with their ballots into an agreed entry that is numbered anew (裁定随票改号).
+
+Teams that each number from 1 become one pile. A ruling that kept its 票号 would fall on another team's ballot.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+
+from tally.ballots.ballot_numbers import number_key
+from tally.ballots.rulings import COLUMNS
+from tally.counting.rulings import names_pile
+from tally.domain.ruling import Ruling
+from tally.double_entry.entry import Typed
+from tally.folder.columns import read_rows
+from tally.sheets.table import Table
+
+
+def new_numbers(ballots: Sequence[Typed], rulings: Sequence[Ruling]) -> Iterator[tuple[Ruling, str]]:
+    """Yield each ruling with the number, from 1, of its row among the `ballots`; with none where no one row is its."""
+    for ruling in rulings:
+        row, stroke, nth = ruling.ballot.partition("/")
+        own = [
+            f"{number}{stroke}{nth}"
+            for number, ballot in enumerate(ballots, start=1)
+            if number_key(ballot.number) == number_key(row) and names_pile(ruling.file, ballot.batch.name)
+        ]
+        yield ruling, own[0] if len(own) == 1 else ""
+
+
+def renumbered(table: Table, numbers: Mapping[str, str]) -> list[list[str]]:
+    """Return the rows of a sheet of rulings; those whose place has a new 票号 bear it, and name no file any more."""
+    rows = [[*row] for row in table.rows]
+    for row in read_rows(table, COLUMNS).rows if numbers else ():
+        if new := numbers.get(table.place(row.number, row.columns["ballot"])):
+            rows[row.number][row.columns["ballot"]] = new
+            if row.columns.get("file", len(rows[row.number])) < len(rows[row.number]):
+                rows[row.number][row.columns["file"]] = ""
+    return rows

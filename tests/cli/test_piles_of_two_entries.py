@@ -1,0 +1,119 @@
+"""Two typists name and order their teams' piles as they like: each pile is still compared with its own."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from pathlib import Path
+from random import Random
+
+import pytest
+
+from building import a_folder, a_workbook, ballot_rows
+from running import Run, tally
+from typists import VARIED, settled
+
+pytestmark = pytest.mark.long
+
+PILES = [Random(team).choices(VARIED[:5], k=12) for team in range(3)]
+SLIPPED = [PILES[0], [*PILES[1][:4], "××○○", *PILES[1][5:]], PILES[2]]
+NAMED, TWO = ("一组", "二组", "三组"), ("何秋分", "陈大雪")
+
+
+def typed(folder: Path, piles: Mapping[str, Sequence[str]], *, tabs: bool) -> str:
+    folder.mkdir()
+    if tabs:
+        a_workbook(folder / "全部.xlsx", {team: ballot_rows(pile) for team, pile in piles.items()})
+    for team, pile in () if tabs else piles.items():
+        a_workbook(folder / f"{team}.xlsx", {"党委委员": [(f"{folder.name}录入",), *ballot_rows(pile)]})
+    return folder.name
+
+
+def a_town(folder: Path) -> Path:
+    with (a_folder(folder, present=36) / "election.toml").open("a", encoding="utf-8") as settings:
+        settings.write('\n[input]\nnumbering = "per-file"\n')
+    return folder
+
+
+def cells(run: Run) -> set[tuple[str, str]]:
+    return {(one["kind"], one["ballot"]) for one in run.json["differences"] if one["column"] != "票号"}
+
+
+@pytest.mark.parametrize(
+    ("teams", "tabs"),
+    [(("第1组", "第2组", "第3组"), False), (("王五", "刘四", "张三"), False), (NAMED, True), (NAMED[::-1], True)],
+)
+def test_the_one_slip_is_the_only_difference(teams: Sequence[str], tabs: bool, tmp_path: Path) -> None:
+    first = typed(a_town(tmp_path) / "甲", dict(zip(NAMED, SLIPPED, strict=True)), tabs=False)
+    piles = PILES[::-1] if teams[0] == "三组" else PILES
+    second = typed(tmp_path / "乙", dict(zip(teams, piles, strict=True)), tabs=tabs)
+    run = tally("reconcile", first, second, "--json", "--out", "k.xlsx", cwd=tmp_path)
+    assert cells(run) == {("cell", "5")}
+    filled = settled(tmp_path / "k.xlsx", ["乙"] * len(run.json["differences"]))
+    assert tally("reconcile", first, second, "--apply", filled, "--out", "c.xlsx", cwd=tmp_path).status == 0
+    agreed, right = (tally("count", one, "--json", cwd=tmp_path).json["contests"][0] for one in ("c.xlsx", second))
+    assert agreed["candidates"] == right["candidates"]
+
+
+def test_files_of_teams_beside_one_sheet_of_all(tmp_path: Path) -> None:
+    first = typed(a_town(tmp_path) / "甲", dict(zip(NAMED, SLIPPED, strict=True)), tabs=False)
+    a_workbook(tmp_path / "乙.xlsx", {"党委委员": ballot_rows([one for pile in PILES for one in pile])})
+    assert cells(tally("reconcile", first, "乙.xlsx", "--json", cwd=tmp_path)) == {("cell", "5")}
+
+
+def test_tally_sheets_whose_teams_are_spelt_otherwise(tmp_path: Path) -> None:
+    a_folder(tmp_path, names=TWO, seats=1, present=36)
+    for file, teams, votes in (("a.xlsx", NAMED, (7, 5, 9)), ("b.xlsx", ("第1组", "第2组", "第3组"), (7, 4, 9))):
+        rows: list[Sequence[object]] = []
+        for team, got in zip(teams, votes, strict=True):
+            rows += [(team,), ("领回12张，有效12张，无效0张",), ("姓名", "赞成", "不赞成", "弃权")]
+            rows += [(TWO[0], got, 12 - got, 0), (TWO[1], 12 - got, got, 0), ()]
+        a_workbook(tmp_path / file, {"党委委员": rows})
+    differences = tally("reconcile", "a.xlsx", "b.xlsx", "--json", cwd=tmp_path).json["differences"]
+    assert [(one["kind"], one["ballot"]) for one in differences] == [("cell", "二组")] * 4
+
+
+def test_a_slip_of_each_typist_between_two_candidates_is_no_exchange_of_places(tmp_path: Path) -> None:
+    a_folder(tmp_path, names=TWO, seats=1, present=20)
+    for file, slip in (("a.xlsx", 5), ("b.xlsx", 7)):
+        ballots = ["×○" if at == slip or at % 4 == 0 else "○×" for at in range(1, 21)]
+        a_workbook(tmp_path / file, {"党委委员": ballot_rows(ballots, ("票号", *TWO))})
+    assert cells(tally("reconcile", "a.xlsx", "b.xlsx", "--json", cwd=tmp_path)) == {("cell", "5"), ("cell", "7")}
+
+
+def test_ballots_are_counted_and_not_rows(tmp_path: Path) -> None:
+    a_folder(tmp_path, names=TWO, seats=1, present=20)
+    for file, sizes in (("a.xlsx", (12, 8)), ("b.xlsx", (11, 9))):
+        a_workbook(tmp_path / file, {"党委委员": [(*TWO, "张数"), (*"○×", sizes[0]), (*"×○", sizes[1])]})
+    assert "核对20张" in tally("reconcile", "a.xlsx", "b.xlsx", cwd=tmp_path).out
+
+
+@pytest.mark.parametrize("named", [False, True])
+def test_a_teams_ruling_goes_with_its_ballot_into_the_agreed_entry(named: bool, tmp_path: Path) -> None:
+    first, second = (
+        typed(folder, dict(zip(NAMED, PILES, strict=True)), tabs=False)
+        for folder in (a_town(tmp_path) / "甲", tmp_path / "乙")
+    )
+    ruling = [
+        ("选票类别", "票号", "认定为", "裁定人", "理由", "文件"),
+        ("党委委员", 5, "无效", "监票人", "有记号", "二组.xlsx" * named),
+    ]
+    a_workbook(tmp_path / first / "二组.xlsx", {"党委委员": ballot_rows(PILES[1]), "裁定": ruling})
+    tally("reconcile", first, second, "--out", "k.xlsx", cwd=tmp_path)
+    assert tally("reconcile", first, second, "--apply", "k.xlsx", "--out", "c.xlsx", cwd=tmp_path).status == 0
+    own, agreed = (tally("count", one, "--json", cwd=tmp_path).json for one in (first, "c.xlsx"))
+    assert agreed["contests"][0]["candidates"] == own["contests"][0]["candidates"]
+    assert (agreed["entry"], [one["ballot"] for one in agreed["rulings"]]) == ("double", ["29"])
+    assert tally("verify", cwd=tmp_path).status == 0
+    assert tally("report", cwd=tmp_path).status == tally("seal", cwd=tmp_path).status == 0
+    assert tally("verify", cwd=tmp_path).status == 0
+
+
+@pytest.mark.parametrize("side", ["甲", "乙"])
+def test_a_ruling_on_a_ballot_that_changes_places(side: str, tmp_path: Path) -> None:
+    a_folder(tmp_path, present=len(VARIED))
+    ruling = [("选票类别", "票号", "认定为", "裁定人", "理由"), ("党委委员", 4, "无效", "监票人", "有记号")]
+    a_workbook(tmp_path / "a.xlsx", {"党委委员": ballot_rows(VARIED), "裁定": ruling})
+    a_workbook(tmp_path / "b.xlsx", {"党委委员": ballot_rows([*VARIED[:3], VARIED[4], VARIED[3], *VARIED[5:]])})
+    tally("reconcile", "a.xlsx", "b.xlsx", "--out", "k.xlsx", cwd=tmp_path)
+    run = tally("reconcile", "a.xlsx", "b.xlsx", "--apply", settled(tmp_path / "k.xlsx", [side]), cwd=tmp_path)
+    assert (run.status, "甲录入的票号4，核定后是票号5" in run.err) == (0, side == "乙"), run.err

@@ -236,6 +236,9 @@ def test_ballots_printed_elsewhere_may_follow_the_list(
         assert tally("report", "--only", "D6", cwd=tmp_path).status == 0
     out = tally("count", a_workbook(tmp_path / "b.xlsx", {"党委委员": rows()}), cwd=tmp_path).out
     assert ("第1个姓名要是何秋分，就没有问题；要是陈大雪" in out) == asked, out
+    second = a_workbook(tmp_path / "c.xlsx", {"党委委员": [("乙录入",), *rows()]})
+    run = tally("count", "b.xlsx", "--second", second, cwd=tmp_path)
+    assert ("双人录入" in run.out, run.err.count("第1个姓名要是何秋分")) == (True, asked), run.err
 
 
 def test_a_second_entry_of_one_origin_keeps_the_advice_of_a_single_one(tmp_path: Path) -> None:

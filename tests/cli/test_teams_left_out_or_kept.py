@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
 from pathlib import Path
 from random import Random
@@ -106,3 +107,17 @@ def test_two_tally_sheets_with_one_contested_seat(third: int, asked: bool, tmp_p
         a_workbook(tmp_path / f"{team}.xlsx", {"党委委员": rows})
     run = tally("count", "一组.xlsx", "二组.xlsx", "三组.xlsx", "--seats", 1, cwd=tmp_path)
     assert ("完全相同。可能是巧合" in run.out) == asked, run.out + run.err
+
+
+def test_a_summary_of_approvals_with_its_outcome_is_refused_once(tmp_path: Path) -> None:
+    a_folder(tmp_path, names=NAMES, seats=4, present=60)
+    lines = [(at, name, 31 - at, 30 - at, 61 - 2 * at, at, "是否"[at > 4]) for at, name in enumerate(NAMES, 1)]
+    err = counted(tmp_path, [("序号", "姓名", "一组", "二组", "合计", "名次", "是否当选"), *lines])
+    assert re.findall(r"T\d{3}", err) == ["T319"]
+
+
+def test_a_roster_in_two_blocks_is_not_to_lose_one(tmp_path: Path) -> None:
+    a_folder(tmp_path, names=NAMES, seats=4, present=4)
+    a_workbook(tmp_path / "roster.xlsx", {"名册": [("姓名", "姓名"), NAMES[:2], NAMES[2:4]]})
+    err = counted(tmp_path, ballot_rows(WAYS[:4], ("票号", *NAMES)))
+    assert (re.findall(r"T\d{3}", err), "剪切到左边" in err) == (["T252"], True)

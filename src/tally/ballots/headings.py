@@ -303,7 +303,7 @@ def _no_row(grid: Grid, contest: Contest) -> Problem:
         place(grid.file, grid.sheet),
         say("前{rows}行里没有写着候选人姓名的表头", rows=HEADER_WITHIN),
         say(
-            "第一行写“票号”，每一列上面写那一列是谁的符号（如{names}）；一格里写几个姓名的，写：票号、赞成的候选人",
+            "第一行写“票号”，每一列上面写那一列是谁的符号（如{names}）；一格里写几个姓名的，写：票号、赞成的候选人（不能只写编号）",
             names=tuple(candidate.name for candidate in contest.candidates[:3]),
         ),
     )

@@ -57,13 +57,21 @@ def leave(
         console.wrote(written)
     if record["entry"] == "double":
         from tally.double_entry.copied_entry import of_one_origin
+        from tally.records.questions.other_readings import printed_as_listed
 
+        for sentence in (order := [*printed_as_listed(canvass)]):  # two typists who go by position agree
+            console.note(sentence)
         files = ([one["path"] for one in record["inputs"] if one["role"] == role] for role in ("ballots", "second"))
         for sentence in of_one_origin(canvass.election.folder, *files):
             from tally.documents.screen import to_check
 
             # A copy must not take away what a single entry would be told.
-            for line in (sentence, *to_check({**record, "entry": "single"}, look_first(canvass, thoughts))):
+            for line in (
+                sentence,
+                *to_check(
+                    {**record, "entry": "single"}, (one for one in look_first(canvass, thoughts) if one not in order)
+                ),
+            ):
                 console.note(line)
     show_unused(console, (*not_made_use_of(canvass, thoughts), *beside_candidates(canvass.election)))
     console.tell((*canvass.remarks, *remarks))

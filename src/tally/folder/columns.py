@@ -159,7 +159,7 @@ def _place_columns(table: Table, header: int, by_heading: dict[str, Column]) -> 
                     "T252",
                     table.place(header, at),
                     say("“{heading}”一列出现两次", heading=cell.strip()),
-                    say("只留一列"),
+                    say("分成左右几栏的，把右边的各行剪切到左边一栏的下面；是多余的一列，删去"),
                 )
             )
         else:

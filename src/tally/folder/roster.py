@@ -192,6 +192,8 @@ def roster_problems(roster: Roster | None, attendance: Attendance) -> list[Probl
     """Say when the roster comes to another number of electors than the election file (T272)."""
     if roster is None or roster.electors.entitled == attendance.entitled:
         return []
+    if any(problem.code == "T252" for problem in roster.problems):  # only one of its blocks was read
+        return []
     return [
         error(
             "T272",

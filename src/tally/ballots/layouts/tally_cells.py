@@ -59,7 +59,7 @@ def labelled(grid: Grid, block: Block, kind: str) -> tuple[int, str] | Problem:
     found, remedy = say("计票单上没有“{label}”的张数", label=label), say("计票单上写明：领回选票、有效、无效各几张")
     if any(number_said(text, kind) is not None for text in grid.texts):
         found = say("分不清哪一个“{label}”张数是这一组的", label=label)
-        remedy = say("各组的领回、有效、无效都写在候选人的上面，或都写在下面")
+        remedy = say("每个组写明自己的领回、有效、无效，都写在候选人的上面，或都写在下面")
     return error("T372", grid.place(block.row), found, remedy, "I4")
 
 

@@ -23,10 +23,12 @@ from tally.domain.election import Contest
 from tally.domain.legend import read_mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, info, place, warning
+from tally.domain.regex import regex
 from tally.names.normalise import find_person
 from tally.sheets.grid import Grid
 
 _KIT = "断电备用：手工计票用表"
+_OF_THE_OUTCOME = regex("当选|结果|过半|率|比例|备注|性别|单位|职务")  # headings beside votes
 _BALLOTS = 3  # columns of signs
 
 
@@ -170,7 +172,8 @@ def _votes_alone(grid: Grid, contests: Sequence[Contest], setting: Setting) -> l
             continue
         keys = keys_of(contest)
         lines = [at for at, text in enumerate(people, row + 1) if find_person(text, keys) is not None]
-        cells = {text.strip() for at in lines for text in grid.row_texts(at)[person + 1 :] if text.strip()}
+        beside = [at for at in range(person + 1, grid.columns) if not _OF_THE_OUTCOME.search(grid.text(row, at))]
+        cells = {text.strip() for at in lines for text in map(grid.row_texts(at).__getitem__, beside) if text.strip()}
         cells = {in_figures(text).removesuffix("票") if "正" in text else text for text in cells}
         legend, foreign = setting.method.legend, setting.method.foreign_marks
         numbers = [text for text in cells if len(text) < 10 and text.isdecimal()]

@@ -17,7 +17,8 @@ from tally.domain.ballot import Marks
 from tally.domain.frozen import frozen
 from tally.domain.legend import Mark
 
-_MENDED = 5  # ballots, more than are spoilt; `make copies` measures how seldom honest piles have as many
+_MENDED = 6  # ballots, more than are spoilt; `make copies` measures how seldom honest piles have as many
+_SELDOM = 5  # ballots for each one that stays odd; where fewer are full, neighbours fit each other by chance
 _ROWS = (1, -1, 2, -2)  # by which the column is slid back, downwards
 
 
@@ -51,6 +52,7 @@ def slid_column(marks: Marks, seats: int) -> Slide | None:
         gains[np.s_[:down] if down > 0 else np.s_[down:]] = 0  # what rolls round belongs to no ballot
         below = gains[::-1].cumsum()
         first, mended = len(odd) - 1 - int(below.argmax()), int(below.max())
-        if mended >= _MENDED and 2 * mended > odd[first:].sum():
+        clear = mended >= _MENDED + np.count_nonzero(gains[first:] < 0) and 2 * mended > odd[first:].sum()
+        if clear and all(_SELDOM * (rows.sum() - mended) <= len(rows) for rows in (odd, odd[first:])):
             slides.append(Slide(candidate, down, first, mended))
     return max(slides, key=lambda slide: slide.mended, default=None)

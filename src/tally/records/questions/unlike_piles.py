@@ -27,7 +27,7 @@ _WORTH_A_LOOK = 50  # once in so many
 _A_PILE = 5  # ballots
 _LAID_ASIDE = regex("无效|废|[超多]选|弃权|空白|存疑|问题|记号|剔")
 _TOLD = ("T880", "T881", "T883", "T322")
-_REMEDY = say("抽几张票对照这一摞的表头和各列；录错的改正；没有错的（另一个票箱，先分过类再分给各组）不用改")
+_REMEDY = say("抽几张票对照这一摞的表头和各列（只有两摞的都看）；录错的改正；另一个票箱、先分过类再分组的，不用改")
 
 
 def unlike_piles(canvass: Canvass) -> Iterator[Problem]:

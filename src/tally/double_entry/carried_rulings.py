@@ -9,8 +9,7 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from tally.ballots.ballot_numbers import number_key
 from tally.ballots.rulings import COLUMNS
-from tally.counting.rulings import names_pile
-from tally.domain.ruling import Ruling
+from tally.domain.ruling import Ruling, names_pile
 from tally.double_entry.entry import Typed
 from tally.folder.columns import read_rows
 from tally.sheets.table import Table
@@ -28,7 +27,7 @@ def new_numbers(ballots: Sequence[Typed], rulings: Sequence[Ruling]) -> Iterator
         yield ruling, own[0] if len(own) == 1 else ""
 
 
-def renumbered(table: Table, numbers: Mapping[str, str]) -> list[list[str]]:
+def renumbered(table: Table, numbers: Mapping[str, str]) -> list[tuple[str, ...]]:
     """Return the rows of a sheet of rulings; those whose place has a new 票号 bear it, and name no file any more."""
     rows = [[*row] for row in table.rows]
     for row in read_rows(table, COLUMNS).rows if numbers else ():
@@ -36,4 +35,4 @@ def renumbered(table: Table, numbers: Mapping[str, str]) -> list[list[str]]:
             rows[row.number][row.columns["ballot"]] = new
             if row.columns.get("file", len(rows[row.number])) < len(rows[row.number]):
                 rows[row.number][row.columns["file"]] = ""
-    return rows
+    return [*map(tuple, rows)]

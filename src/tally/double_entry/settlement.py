@@ -165,9 +165,9 @@ def _moved(matched: Matched, settled: Mapping[int, str], rulings: Sequence[Rulin
     """Warn of rulings on a ballot that has another 票号 in the agreed entry than in the first (T613)."""
     stand = standing(matched.pairs, matched.differences, settled)
     numbers = {number_key(ballot.number): overrides.get(NUMBER_HEADING) for ballot, overrides in stand}
-    for found in matched.differences:
-        if found.kind is Difference.SWAPPED and settled[id(found)] == "乙":
-            numbers |= {number_key(found.a): found.b, number_key(found.b): found.a}
+    for one in matched.differences:
+        if one.kind is Difference.SWAPPED and settled[id(one)] == "乙":
+            numbers |= {number_key(one.a): one.b, number_key(one.b): one.a}
     for ruling in rulings:
         new = numbers.get(number_key(ruling.ballot))
         if ruling.contest == matched.contest.id and new and number_key(new) != number_key(ruling.ballot):

@@ -117,3 +117,34 @@ def test_a_ruling_on_a_ballot_that_changes_places(side: str, tmp_path: Path) -> 
     tally("reconcile", "a.xlsx", "b.xlsx", "--out", "k.xlsx", cwd=tmp_path)
     run = tally("reconcile", "a.xlsx", "b.xlsx", "--apply", settled(tmp_path / "k.xlsx", [side]), cwd=tmp_path)
     assert (run.status, "甲录入的票号4，核定后是票号5" in run.err) == (0, side == "乙"), run.err
+
+
+STACK = Random(7).choices(VARIED[:4], k=60)
+
+
+def of_one_stack(folder: Path, second: Sequence[str], *more: str, numbered: bool = False) -> Run:
+    """Reconcile a first entry that has mistyped its ballot 42 with a second one."""
+    a_folder(folder, present=60)
+    first = [*STACK[:41], next(one for one in VARIED if one != STACK[41]), *STACK[42:]]
+    for file, ballots in (("a.xlsx", first), ("b.xlsx", second)):
+        a_workbook(folder / file, {"党委委员": [row[not numbered :] for row in ballot_rows(ballots)]})
+    return tally("reconcile", "a.xlsx", "b.xlsx", *more, cwd=folder)
+
+
+@pytest.mark.parametrize("numbered", [False, True])
+@pytest.mark.parametrize("second", [STACK[::-1], STACK[25:] + STACK[:25]])
+def test_a_stack_turned_over_or_cut_shows_the_slip_where_it_is(
+    second: Sequence[str], numbered: bool, tmp_path: Path
+) -> None:
+    differences = of_one_stack(tmp_path, second, "--json", numbered=numbered).json["differences"]
+    assert {one["a_cell"][-2:] for one in differences} == {"43"}
+
+
+def test_a_shuffled_stack_says_that_places_are_not_known(tmp_path: Path) -> None:
+    assert "同样画法的每一张" in of_one_stack(tmp_path / "a", Random(1).sample(STACK, 60)).out
+    assert "同样画法的每一张" not in of_one_stack(tmp_path / "b", STACK).out
+
+
+def test_the_marks_of_a_ballot_that_one_typist_alone_has(tmp_path: Path) -> None:
+    out = of_one_stack(tmp_path, [*STACK[:41], *STACK[42:]], numbered=True).out
+    assert "党委委员!43行 只录了一遍（没有赞成" in out

@@ -106,7 +106,9 @@ def _places_of(contest: Contest, piles: Iterable[tuple[Piece, Batch]], numbers: 
 def number_twice(contest: Contest, where: str, number: str, first: str) -> Problem:
     """Return the problem of a 票号 that a ballot of another pile has already (T355)."""
     found = say("{office}票号{number}在 {first} 里已有", office=contest.office, number=number, first=first)
-    remedy = say('核对是否重复录入；各文件分别编号的，写 [input] numbering = "per-file"')
+    remedy = say(
+        '核对是否重复录入；各文件分别编号的，写 [input] numbering = "per-file"（分点计票的，各点也要照它再计）'
+    )
     return error("T355", where, found, remedy)
 
 

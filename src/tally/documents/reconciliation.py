@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING
 
 from tally.ballots.ballot_file import AGREEMENT
@@ -13,12 +13,13 @@ from tally.documents.layout import table
 from tally.documents.printed_sheets import print_on_a4
 from tally.documents.workbooks import workbook_bytes
 from tally.domain.election import Election, InputFile
+from tally.domain.legend import Mark
 from tally.domain.message import Message, Translate, say
 from tally.double_entry import agreed as double_entry
 from tally.double_entry.carried_rulings import renumbered
 from tally.double_entry.compare import AnyMatched, Comparison
-from tally.double_entry.entry import Entry
-from tally.double_entry.reconcile import Difference, Found
+from tally.double_entry.entry import Entry, Typed
+from tally.double_entry.reconcile import Difference, Found, Matched
 from tally.double_entry.settlement import COLUMNS, HOW, SHEET, SHIFTED, TITLE, Agreed, cells
 from tally.double_entry.team_entry import MatchedTeams
 
@@ -42,6 +43,7 @@ KIND_WORDS = {
     Difference.TWICE: say("重复录入"),
     Difference.SWAPPED: say("次序对调"),
 }
+_LONE = 5  # ballots that only one entry holds, whose marks are told
 _WIDTHS = {"number": 6, "contest": 12, "ballot": 13, "kind": 14, "column": 14, "a": 12, "b": 12, "a_cell": 18,
            "b_cell": 18, "settled": 12, "by": 12}  # fmt: skip
 
@@ -68,12 +70,33 @@ def summary(compared: Comparison) -> list[Message]:
         said.append(say("两份录入一致。"))
     if _are_shifted(compared):
         said.append(SHIFTED)
+    said += (line for one in compared.matched if isinstance(one, Matched) for line in _beyond_the_list(one))
     names = (say("甲录入"), say("乙录入"))
     return said + [
         say("{which} {path}  SHA-256 {sha256}", which=which, path=file.path, sha256=file.sha256)
         for which, entry in zip(names, compared.entries, strict=True)
         for file in entry.files
     ]
+
+
+def _beyond_the_list(matched: Matched) -> Iterator[Message]:
+    """Say what is to be looked at besides the cells that are listed: no second typist vouches for it."""
+    if matched.as_heaps and matched.differences:
+        yield say(
+            "{office}：两份的次序对不上，列出的位置只是这样画的票里的一张；同样画法的每一张都要对照原票。",
+            office=matched.contest.office,
+        )
+    lone = [one for one in matched.differences if one.kind in (Difference.MISSING_IN_A, Difference.MISSING_IN_B)]
+    for ballot in (one.first or one.second for one in lone[:_LONE]):
+        if isinstance(ballot, Typed):
+            marks = ballot.batch.marks[:, ballot.at].tolist()
+            names = tuple(
+                who.name for who, mark in zip(matched.contest.candidates, marks, strict=False) if mark != Mark.APPROVE
+            )
+            what = say("没有赞成{names}", names=names) if names else say("都赞成")
+            yield say(
+                "{place} 只录了一遍（{what}）：不只看有没有这张票，还要逐格对照。", place=ballot.cell(), what=what
+            )
 
 
 def _counted(any_matched: AnyMatched) -> Message:

@@ -19,6 +19,7 @@ from tally.domain.frozen import frozen
 from tally.domain.regex import regex
 from tally.double_entry.alignment import GAP, Apart, Content, Pair, align, differing
 from tally.double_entry.entry import Entry, Side, Typed, compared_columns, heading
+from tally.double_entry.handling import other_orders
 
 _A_NUMBER = regex("[1-9][0-9]{0,8}")
 IN_ORDER = 10  # ballots that agree for each one that does not
@@ -112,12 +113,13 @@ def papers(differences: Iterable[Found]) -> tuple[str, ...]:
 @frozen
 class Matched:
     """One contest of two entries: its ballots in pairs, in the order of the first entry, the differences, and where the
-    two have another 备注, which is none."""
+    two have another 备注, which is none. `as_heaps` they were paired by what they hold alone."""
 
     contest: Contest
     pairs: tuple[tuple[Typed | None, Typed | None], ...]
     differences: tuple[Found, ...]
     remarks: tuple[Found, ...] = ()
+    as_heaps: bool = False
 
 
 def matched_ballots(contest: Contest, first: Entry, second: Entry) -> Matched:
@@ -133,12 +135,28 @@ def matched_ballots(contest: Contest, first: Entry, second: Entry) -> Matched:
     if moved is not None:
         plans.append(Plan(contest, columns, a, b, tuple(moved), numbered=False))
     tried = [(plan, plan.differences()) for plan in plans]
+    if price and not any(_is_close(found, len(a)) for _, found in tried):
+        handled = (Plan(contest, columns, a, b, one, numbered=False) for one in _handled(a, b, apart))
+        tried += (one for plan in handled if _is_close((one := (plan, plan.differences()))[1], len(a)))
+    stack = None
     if price and not numbered and not any(_keeps_the_order(found, len(a)) for _, found in tried):
         stack = Plan(contest, columns, a, b, tuple(by_stack(a, b)), numbered)
         tried.append((stack, stack.differences()))
     best, differences = min(tried, key=lambda found: len(found[1]))
     ballots = tuple((None if i is None else a[i], None if j is None else b[j]) for i, j in best.pairs)
-    return Matched(contest, ballots, tuple(differences), tuple(_remarks(contest, ballots)))
+    return Matched(contest, ballots, tuple(differences), tuple(_remarks(contest, ballots)), best is stack)
+
+
+def _handled(a: Sequence[Typed], b: Sequence[Typed], apart: Apart) -> Iterator[tuple[Pair, ...]]:
+    """Yield the pairs for each way in which the stack may have been turned or cut."""
+    for order in other_orders(a, b):
+        if pairs := by_content(a, [b[at] for at in order], GAP * len(a) // IN_ORDER, apart):
+            yield tuple((i, None if j is None else order[j]) for i, j in pairs)
+
+
+def _is_close(differences: Sequence[Found], ballots: int) -> bool:
+    """Whether few ballots have a difference of any kind."""
+    return IN_ORDER * len({id(one.first or one.second) for one in differences}) <= ballots
 
 
 def _apart(columns: Sequence[str]) -> Apart:

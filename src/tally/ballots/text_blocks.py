@@ -130,6 +130,7 @@ class _Blocks:
         self.columns: dict[str, int] = {}
         self.notes: dict[Texts, Texts] = {}
         self.sample: list[Texts] = []
+        self.in_digits: set[bool] = set()  # of the 票号 so far
 
     def read(self, file: IO[bytes], size: int) -> Iterator[Batch]:
         at, first = 0, 1
@@ -167,6 +168,9 @@ class _Blocks:
         if self.columns and batch.columns != self.columns:
             raise NotPlainError
         self.columns = dict(batch.columns)
+        self.in_digits.update(map(str.isdecimal, batch.numbers or ()))
+        if len(self.in_digits) > 1:  # whether ×9 stands out among plain numbers, no block can tell by itself
+            raise NotPlainError
         return batch
 
     def _note(self, grid: Grid) -> None:

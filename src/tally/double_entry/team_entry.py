@@ -112,12 +112,12 @@ def _differences(contest: Contest, a: Team | None, b: Team | None, first: _Named
         again = alone is not None and any(other is alone and at for (_, at), other in names.items())
         kind = Difference.TWICE if again else Difference.MISSING_IN_B if b is None else Difference.MISSING_IN_A
         return [Found(kind, contest, "", a, b)]
-    return other_figures(contest, a, b)
+    return [one for one in other_figures(contest, a, b) if one.column != TEAM or _called(one.a) != _called(one.b)]
 
 
 def other_figures(contest: Contest, a: Team, b: Team) -> list[Found]:
     """Return where two sheets of one team differ, its name included."""
-    columns = [*([TEAM] if _called(a.number) != _called(b.number) else []), *{**a.figures, **b.figures}]
+    columns = [*([TEAM] if folded(a.number) != folded(b.number) else []), *{**a.figures, **b.figures}]
     return [
         Found(Difference.CELL, contest, column, a, b)
         for column in columns

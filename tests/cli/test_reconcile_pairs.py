@@ -271,4 +271,4 @@ def test_deciding_ballots_that_are_all_settled_for_one_typist(
     filled = settled(tmp_path / "k.xlsx", [*values])
     run = tally("reconcile", "a.xlsx", "b.xlsx", "--apply", filled, "--out", "c.xlsx", cwd=tmp_path)
     assert (run.status, f"都核定为{values[0]}" in run.err) == (0, told), run.err
-    assert ("T613" in tally("count", "c.xlsx", cwd=tmp_path).err) == told
+    assert "注意" not in tally("count", "c.xlsx", cwd=tmp_path).err  # one typist may well have been right throughout

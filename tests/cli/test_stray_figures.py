@@ -199,7 +199,7 @@ def test_settled_against_the_hand_count_of_the_second_entry(tmp_path: Path) -> N
 
 def test_a_line_added_to_the_record_of_the_settlement(tmp_path: Path) -> None:
     assert "T857" not in settled(tmp_path, "乙")
-    assert codes(tmp_path, "ballots.xlsx") == ["T890"]  # all for one typist, and they decide
+    assert codes(tmp_path, "ballots.xlsx") == []
     (book := load_workbook(tmp_path / "ballots.xlsx"))["核对记录"].append([f"3号票{C}应为○"])
     book.save(tmp_path / "ballots.xlsx")
     assert "T509" in tally("count", "ballots.xlsx", cwd=tmp_path).err

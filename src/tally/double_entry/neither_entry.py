@@ -54,7 +54,7 @@ def like_neither(
 def all_for_one(
     contest: Contest, differences: Sequence[Found], settled: Mapping[int, str], entries: Sequence[Entry], need: int
 ) -> Iterator[Problem]:
-    """Warn where several ballots are all settled for one typist, and the other's would elect other people (T613).
+    """Warn where several ballots are all settled for one typist, and the other's would elect other people (T883).
 
     `need` is the approvals that are more than half.
     """
@@ -69,7 +69,7 @@ def all_for_one(
                 side=min(sides),
                 names=names,
             )
-            yield warning("T613", contest.office, said, say("核定是拖下来的，逐张对照原票再填；逐张看过的，不用改"))
+            yield warning("T883", contest.office, said, say("核定是拖下来的，逐张对照原票再填；逐张看过的，不用改"))
 
 
 def _approvals(entry: Entry, contest: Contest) -> dict[int, int]:

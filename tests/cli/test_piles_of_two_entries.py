@@ -148,3 +148,11 @@ def test_a_shuffled_stack_says_that_places_are_not_known(tmp_path: Path) -> None
 def test_the_marks_of_a_ballot_that_one_typist_alone_has(tmp_path: Path) -> None:
     out = of_one_stack(tmp_path, [*STACK[:41], *STACK[42:]], numbered=True).out
     assert "党委委员!43行 只录了一遍（没有赞成" in out
+
+
+def test_piles_whose_names_say_nothing_are_paired_by_what_they_hold(tmp_path: Path) -> None:
+    """Four of them, in an order that no cut of the stack gives."""
+    fourth = Random(3).choices(VARIED[:5], k=12)
+    first = typed(a_town(tmp_path) / "甲", dict(zip("abcd", (*SLIPPED, fourth), strict=True)), tabs=False)
+    second = typed(tmp_path / "乙", dict(zip("acbd", (*PILES, fourth), strict=True)), tabs=False)
+    assert cells(tally("reconcile", first, second, "--json", cwd=tmp_path)) == {("cell", "5")}

@@ -114,7 +114,7 @@ def test_one_sign_dragged_down_the_settlements(settled: str, told: bool, tmp_pat
         row[heading.column - 1].value = settled if str(row[0].value).isdecimal() else None
     book.save(folder / "核对单.xlsx")
     run = tally("reconcile", "ballots.xlsx", "乙.xlsx", "--apply", "核对单.xlsx", "--out", "丙.xlsx", cwd=folder)
-    assert (run.status, "T883" in run.err) == (0, told)
+    assert (run.status, "与两份录入都不同" in run.err, "都核定为甲" in run.err) == (0, told, not told)
 
 
 def test_a_range_of_numbers_against_its_heap(tmp_path: Path) -> None:

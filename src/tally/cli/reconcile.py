@@ -60,7 +60,8 @@ def command(
     from tally.double_entry.copied_entry import copied_files
     from tally.double_entry.entry import read_entries
     from tally.double_entry.settled_figures import against_hand_counts
-    from tally.double_entry.settlement import read_settled, settle
+    from tally.double_entry.settlement import settle
+    from tally.double_entry.settlement_sheet import read_settled
     from tally.double_entry.versions import as_compared
     from tally.folder.election import read_election
     from tally.folder.location import find_election

@@ -18,9 +18,11 @@ from tally.domain.message import Message, Translate, say
 from tally.double_entry import agreed as double_entry
 from tally.double_entry.carried_rulings import renumbered
 from tally.double_entry.compare import AnyMatched, Comparison
+from tally.double_entry.difference import Difference, Found
 from tally.double_entry.entry import Entry, Typed
-from tally.double_entry.reconcile import Difference, Found, Matched
-from tally.double_entry.settlement import COLUMNS, HOW, SHEET, SHIFTED, TITLE, Agreed, cells
+from tally.double_entry.reconcile import Matched
+from tally.double_entry.settlement import Agreed
+from tally.double_entry.settlement_sheet import COLUMNS, HOW, SHEET, SHIFTED, TITLE, cells
 from tally.double_entry.team_entry import MatchedTeams
 
 if TYPE_CHECKING:

@@ -19,6 +19,7 @@ from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, Severity, error, errors_among, place, warning
 from tally.double_entry.compare import compare
 from tally.double_entry.copied_entry import Converted, copied_files
+from tally.double_entry.difference import Difference, Found
 from tally.double_entry.entry import (
     Entry,
     entry_of,
@@ -27,7 +28,6 @@ from tally.double_entry.entry import (
     fingerprint_in_order,
     read_entry,
 )
-from tally.double_entry.reconcile import Difference, Found
 from tally.double_entry.settlement import Agreed
 from tally.double_entry.team_entry import Team, team_fingerprint
 from tally.sheets.table import Table

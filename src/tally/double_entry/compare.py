@@ -9,9 +9,10 @@ from tally.domain.election import Contest, Election
 from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, error, place, refuse
+from tally.double_entry.difference import Found
 from tally.double_entry.entry import Entry
 from tally.double_entry.pile_order import by_teams, in_one_order
-from tally.double_entry.reconcile import Found, Matched, matched_ballots
+from tally.double_entry.reconcile import Matched, matched_ballots
 from tally.double_entry.team_entry import MatchedTeams, matched_teams
 
 AnyMatched = Matched | MatchedTeams

@@ -13,8 +13,8 @@ from tally.domain.election import Contest, Method
 from tally.domain.legend import Mark, read_mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
+from tally.double_entry.difference import Difference, Found
 from tally.double_entry.entry import Entry, Typed
-from tally.double_entry.reconcile import Difference, Found
 
 _DRAGGED = 3  # cells with one and the same third reading
 

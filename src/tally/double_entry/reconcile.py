@@ -2,112 +2,24 @@
 
 Ballots are paired by 票号, and also by what they hold: when one ballot was left out or typed twice, everything behind
 it has moved, and the pairing that leaves the fewest differences is the one that says what happened.
-
-Which ballot of one entry is which of the other: by 票号, by place, or by what the ballots hold.
 """
 
 from __future__ import annotations
 
-from collections import Counter, defaultdict, deque
-from collections.abc import Callable, Iterable, Iterator, Sequence
-from enum import StrEnum
-from itertools import groupby, zip_longest
+from collections import Counter
+from collections.abc import Iterable, Iterator, Sequence
 
 from tally.ballots.ballot_columns import NUMBER_HEADING, REMARK_HEADING, VOID_HEADING, meanings
 from tally.domain.election import Contest
 from tally.domain.frozen import frozen
-from tally.domain.regex import regex
-from tally.double_entry.alignment import GAP, Apart, Content, Pair, align, differing
-from tally.double_entry.entry import Entry, Side, Typed, compared_columns, heading
+from tally.double_entry.alignment import GAP, Apart, Content, Pair, differing
+from tally.double_entry.difference import Difference, Found
+from tally.double_entry.entry import Entry, Typed, compared_columns
 from tally.double_entry.handling import other_orders
+from tally.double_entry.pairing import by_content, by_number, by_position, by_stack
 
-_A_NUMBER = regex("[1-9][0-9]{0,8}")
 IN_ORDER = 10  # ballots that agree for each one that does not
 FAR = 4  # rows; ballots that lie further apart do not change places in a hand
-
-
-class Difference(StrEnum):
-    """What is different: a cell, a ballot only one entry has, one typed twice, two that changed places."""
-
-    CELL = "cell"
-    MISSING_IN_A = "missing_in_a"
-    MISSING_IN_B = "missing_in_b"
-    TWICE = "twice"
-    SWAPPED = "swapped"
-
-
-@frozen
-class Found:
-    """One difference. `first` and `second` are the ballots or teams concerned, None where the entry has none.
-
-    `column` is a candidate's key or a heading, "" for the whole ballot. Of two ballots that changed places, `second` is
-    where the second entry has what the first one typed in `first`.
-    """
-
-    kind: Difference
-    contest: Contest
-    column: str
-    first: Side | None
-    second: Side | None
-
-    @property
-    def ballot(self) -> str:
-        """Return the 票号, the first entry's where it has the ballot."""
-        side = self.first or self.second
-        return side.number if side else ""
-
-    @property
-    def paper(self) -> str:
-        """Return which paper to look at: behind a ballot that one entry left out, either 票号 may be the paper's."""
-        a, b = self.first, self.second
-        a_mark = self.kind is Difference.CELL and self.column != NUMBER_HEADING
-        if a_mark and isinstance(a, Typed) and isinstance(b, Typed) and a.number and b.number and a.key[1] != b.key[1]:
-            return f"甲{a.number}／乙{b.number}"
-        return self.ballot
-
-    @property
-    def heading(self) -> str:
-        """Return the column as people know it."""
-        return heading(self.column, self.contest)
-
-    @property
-    def a(self) -> str:
-        """Return what the first entry holds there, as typed; for a whole ballot its 票号."""
-        return self._typed(self.first)
-
-    @property
-    def b(self) -> str:
-        """Return what the second entry holds there, as typed."""
-        return self._typed(self.second)
-
-    def _typed(self, ballot: Side | None) -> str:
-        if ballot is None:
-            return ""
-        return ballot.text(self.column) if self.column else ballot.number
-
-    def as_json(self) -> dict[str, str]:
-        """Return the difference as the contract writes it (section 5)."""
-        return {
-            "kind": self.kind.value,
-            "contest": self.contest.id,
-            "ballot": self.ballot,
-            "column": self.heading,
-            "a": self.a,
-            "b": self.b,
-            "a_cell": self.first.cell(self.column) if self.first else "",
-            "b_cell": self.second.cell(self.column) if self.second else "",
-        }
-
-
-def papers(differences: Iterable[Found]) -> tuple[str, ...]:
-    """Return which papers to look at: both that changed places, and with its pile one whose 票号 other piles have."""
-    found = [(one.first or one.second, one) for one in differences if one.ballot]
-    several = any(isinstance(side, Typed) and (side.pile or side.file) for side, _ in found)
-    names: list[str] = []
-    for side, one in found:
-        pile = f"{side.file or side.grid.sheet} " if several and isinstance(side, Typed) else ""
-        names += (pile + number for number in ((one.a, one.b) if one.kind is Difference.SWAPPED else (one.paper,)))
-    return tuple(sorted({*names}, key=int) if all(map(_A_NUMBER.fullmatch, names)) else dict.fromkeys(names))
 
 
 @frozen
@@ -286,78 +198,3 @@ class Plan:
             for at in mine
             if any(0 <= near < len(own) and own[near].content == own[at].content for near in (at - 1, at + 1))
         }
-
-
-SAME_BALLOT = 1  # so many cells may differ where two 票号 that differ still mean one ballot
-
-
-def by_number(a: Sequence[Typed], b: Sequence[Typed]) -> list[Pair]:
-    """Pair equal 票号. A 票号 met again in one entry stays alone, behind the ballot it stands behind; neighbours that
-    are left alone and hold the same are one ballot whose 票号 was mistyped."""
-    where: dict[object, int] = {}
-    for j, ballot in enumerate(b):
-        where.setdefault(ballot.key, j)
-    taken: set[int] = set()
-    pairs: list[Pair] = []
-    for i, ballot in enumerate(a):
-        partner = where.get(ballot.key)
-        pairs.append((i, None if partner in taken else partner))
-        if partner is not None:
-            taken.add(partner)
-    behind: dict[int | None, list[Pair]] = defaultdict(list)
-    last: int | None = None
-    for j in range(len(b)):
-        if j in taken:
-            last = j
-        else:
-            behind[last].append((None, j))
-    ordered = [
-        *behind.pop(None, []),
-        *(item for pair in pairs for item in (pair, *behind.get(pair[1], []))),
-    ]
-    return _joined(ordered, lambda i, j: differing(a[i].content, b[j].content) <= SAME_BALLOT)
-
-
-def by_position(a: Sequence[Typed], b: Sequence[Typed]) -> list[Pair]:
-    """Pair the first with the first, and so on."""
-    longest = max(len(a), len(b))
-    return [(at if at < len(a) else None, at if at < len(b) else None) for at in range(longest)]
-
-
-def by_content(a: Sequence[Typed], b: Sequence[Typed], most: int, apart: Apart) -> list[Pair] | None:
-    """Pair what holds the same, in order; None when that costs more than `most`. Neighbours left alone on both sides
-    are one ballot, typed quite differently."""
-    pairs = align([ballot.content for ballot in a], [ballot.content for ballot in b], most, apart)
-    return None if pairs is None else [*_side_by_side(pairs)]
-
-
-def _side_by_side(pairs: Iterable[Pair]) -> Iterator[Pair]:
-    for _, some in groupby(pairs, key=lambda pair: None in pair):
-        mine, theirs = ([at for at in side if at is not None] for side in zip(*some, strict=True))
-        yield from zip_longest(mine, theirs)
-
-
-def by_stack(a: Sequence[Typed], b: Sequence[Typed]) -> list[Pair]:
-    """Pair what holds the same wherever it lies, what is left in order: without 票号 the order says nothing."""
-    same: dict[object, deque[int]] = defaultdict(deque)
-    for j, ballot in enumerate(b):
-        same[ballot.content].append(j)
-    pairs: list[Pair] = [
-        (i, same[ballot.content].popleft() if same[ballot.content] else None) for i, ballot in enumerate(a)
-    ]
-    left = iter(sorted(j for others in same.values() for j in others))
-    paired = [(i, next(left, None) if j is None else j) for i, j in pairs]
-    return [*paired, *((None, j) for j in left)]
-
-
-def _joined(pairs: Iterable[Pair], is_one: Callable[[int, int], bool]) -> list[Pair]:
-    joined: list[Pair] = []
-    for i, j in pairs:
-        first, second = joined[-1] if joined else (0, 0)
-        if i is None and j is not None and first is not None and second is None and is_one(first, j):
-            joined[-1] = (first, j)
-        elif j is None and i is not None and first is None and second is not None and is_one(i, second):
-            joined[-1] = (i, second)
-        else:
-            joined.append((i, j))
-    return joined

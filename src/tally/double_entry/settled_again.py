@@ -19,11 +19,12 @@ from tally.domain.problem import Problems
 from tally.double_entry.agreed import fingerprint_of, fingerprinted, sources_of
 from tally.double_entry.alignment import Content
 from tally.double_entry.compare import compare
+from tally.double_entry.difference import papers
 from tally.double_entry.entry import Entry, compared_columns
-from tally.double_entry.reconcile import papers
 from tally.double_entry.respelt import read_as_spelt_then
 from tally.double_entry.settled_by_hand import is_followed
-from tally.double_entry.settlement import COLUMNS, read_settled, settle
+from tally.double_entry.settlement import settle
+from tally.double_entry.settlement_sheet import COLUMNS, read_settled
 from tally.folder.columns import read_rows
 from tally.names.normalise import name_key
 from tally.sheets.table import Table

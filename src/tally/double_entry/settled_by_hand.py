@@ -6,9 +6,9 @@ from collections.abc import Iterator
 
 from tally.domain.election import Election
 from tally.domain.legend import fold
+from tally.double_entry.difference import Difference
 from tally.double_entry.entry import Entry, compared_columns, heading
-from tally.double_entry.reconcile import Difference
-from tally.double_entry.settlement import COLUMNS, EMPTY, KINDS, A, B
+from tally.double_entry.settlement_sheet import COLUMNS, EMPTY, KINDS, A, B
 from tally.folder.columns import read_rows
 from tally.sheets.table import Table
 

@@ -14,8 +14,8 @@ from tally.domain.count import CandidateCount, Tallied
 from tally.domain.election import Contest
 from tally.domain.frozen import frozen
 from tally.domain.regex import regex
+from tally.double_entry.difference import Difference, Found
 from tally.double_entry.entry import short_place
-from tally.double_entry.reconcile import Difference, Found
 
 TEAM = "组别"
 TOTALS = {"drawn": "领回", "valid": "有效", "invalid": "无效"}

@@ -12,8 +12,8 @@ from dataclasses import replace
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, Severity, info, place, warning
 from tally.double_entry.compare import compare
+from tally.double_entry.difference import Difference
 from tally.double_entry.entry import Entry
-from tally.double_entry.reconcile import Difference
 from tally.handover.evidence import MOST_FILES, Evidence
 from tally.handover.settled_entries import ASK, SEE_THE_PAPER
 from tally.records import compared_files

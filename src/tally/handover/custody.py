@@ -14,7 +14,7 @@ from pathlib import Path, PurePosixPath
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, info, warning
 from tally.domain.regex import regex
-from tally.double_entry.settlement import SHEET
+from tally.double_entry.settlement_sheet import SHEET
 from tally.records import journal
 from tally.records.beside.other_results import Record, elects_others
 from tally.records.beside.unused_ballots import MOST_BYTES

@@ -19,9 +19,9 @@ from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, Severity, errors_among, place, warning
 from tally.double_entry.compare import compare
-from tally.double_entry.reconcile import Found, papers
+from tally.double_entry.difference import Found, papers
 from tally.double_entry.settled_by_hand import cells_followed
-from tally.double_entry.settlement import SHEET
+from tally.double_entry.settlement_sheet import SHEET
 from tally.handover.changed_before import are_kept, beside_the_counted, changed_before
 from tally.handover.custody import gaps_in_custody, until_sealed
 from tally.handover.evidence import ENTRIES, MOST_FILES, Evidence, gathered

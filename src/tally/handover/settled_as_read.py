@@ -10,7 +10,7 @@ from pathlib import Path
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, info, warning
 from tally.domain.text_width import quoted
-from tally.double_entry.settlement import COLUMNS, SHEET
+from tally.double_entry.settlement_sheet import COLUMNS, SHEET
 from tally.folder.columns import read_rows
 from tally.sheets.workbook import open_workbook
 

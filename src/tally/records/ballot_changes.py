@@ -21,15 +21,16 @@ from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
 from tally.domain.problem import Problems
 from tally.double_entry.compare import AnyMatched, compare
+from tally.double_entry.difference import Difference, Found
 from tally.double_entry.entry import Entry, Typed, read_entry
 from tally.double_entry.pile_order import in_one_order
-from tally.double_entry.reconcile import Difference, Found, Matched
+from tally.double_entry.reconcile import Matched
 from tally.double_entry.team_entry import other_figures
 from tally.folder.election import FILE as ELECTION
 from tally.folder.election import read_election
 from tally.records.as_recorded import as_recorded
+from tally.records.comparable import in_any_order, of_one_kind
 from tally.records.originals import laid_out
-from tally.records.paired_piles import in_any_order, of_one_kind
 from tally.records.relisted import relisted, under_present_ids, winners_respelt
 from tally.records.saved_again import changed_since, dressed_since
 from tally.records.store import FILE, read_record

@@ -333,7 +333,7 @@ class _Count:
         """Warn of a list of rulings, and of any other table that says what was not counted so."""
         from tally.double_entry.entry import entry_of
         from tally.double_entry.settled_by_hand import is_followed, is_left_blank
-        from tally.double_entry.settlement import SHEET
+        from tally.double_entry.settlement_sheet import SHEET
         from tally.records.beside.tables import RULE, in_a_table, of_unseen_ballots
 
         book = open_workbook(path, shown)

@@ -93,6 +93,7 @@ copies: $(READY)
 slips: $(READY)
 	$(BIN)/python tests/trust/slips.py 5
 	$(BIN)/python tests/trust/slips.py 5 half
+	$(BIN)/python tests/trust/two_typists.py 1000
 
 SHEETS ?= 3000
 scans: $(READY)

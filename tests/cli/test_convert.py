@@ -194,3 +194,15 @@ def test_a_full_disk_is_said_in_one_sentence(
         copy_columns(ColumnFile(tmp_path / "a.parquet", "a.parquet"), tmp_path / f"b{suffix}", full)
     gc.collect()
     assert capfd.readouterr().err == ""
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("target", ["乙.xlsx", "乙.csv"])
+def test_no_sheet_is_written_over_that_somebody_may_have_typed_into(target: str, tmp_path: Path) -> None:
+    for ballots in (TEN, TEN[::-1]):  # its own, untouched, is made anew
+        assert tally("convert", "ballots.xlsx", target, cwd=a_whole_folder(tmp_path, ballots)).status == 0
+    tally("convert", "ballots.xlsx", "甲.parquet", cwd=tmp_path)
+    (tmp_path / target).write_bytes(b"typed")
+    for source in ("ballots.xlsx", "甲.parquet"):
+        assert tally("convert", source, target, "--json", cwd=tmp_path).codes == {"T650"}
+    assert (tmp_path / target).read_bytes() == b"typed"

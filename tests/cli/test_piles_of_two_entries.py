@@ -147,7 +147,7 @@ def test_a_shuffled_stack_says_that_places_are_not_known(tmp_path: Path) -> None
 
 def test_the_marks_of_a_ballot_that_one_typist_alone_has(tmp_path: Path) -> None:
     out = of_one_stack(tmp_path, [*STACK[:41], *STACK[42:]], numbered=True).out
-    assert "党委委员!43行 只录了一遍（没有赞成" in out
+    assert "甲录入的票号42（没有赞成" in out
 
 
 def test_piles_whose_names_say_nothing_are_paired_by_what_they_hold(tmp_path: Path) -> None:
@@ -156,3 +156,25 @@ def test_piles_whose_names_say_nothing_are_paired_by_what_they_hold(tmp_path: Pa
     first = typed(a_town(tmp_path) / "甲", dict(zip("abcd", (*SLIPPED, fourth), strict=True)), tabs=False)
     second = typed(tmp_path / "乙", dict(zip("acbd", (*PILES, fourth), strict=True)), tabs=False)
     assert cells(tally("reconcile", first, second, "--json", cwd=tmp_path)) == {("cell", "5")}
+
+
+@pytest.mark.parametrize("team", [0, 1])
+def test_rulings_on_one_number_of_two_teams(team: int, tmp_path: Path) -> None:
+    ruling = [("选票类别", "票号", "认定为", "裁定人", "理由"), ("党委委员", 5, "无效", "监票人", "有记号")]
+    for folder, at in ((a_town(tmp_path) / "甲", 0), (tmp_path / "乙", team)):
+        typed(folder, dict(zip(NAMED, PILES, strict=True)), tabs=False)
+        rows = [(f"{folder.name}录入",), *ballot_rows(PILES[at])]
+        a_workbook(folder / f"{NAMED[at]}.xlsx", {"党委委员": rows, "裁定": ruling})
+    assert ("T511" in tally("count", "甲", "--second", "乙", cwd=tmp_path).err) == bool(team)
+
+
+def test_tally_sheets_whose_files_alone_name_the_team(tmp_path: Path) -> None:
+    a_folder(tmp_path, names=TWO, seats=1, present=36)
+    for typist, teams, votes in (("甲", NAMED, (7, 3, 10)), ("乙", ("第1组", "第2组", "第3组"), (7, 4, 10))):
+        (tmp_path / typist).mkdir()
+        for team, got in zip(teams, votes, strict=True):
+            head = [("领回12张，有效12张，无效0张",), ("姓名", "赞成", "不赞成", "弃权")]
+            rows = [*head, (TWO[0], got, 12 - got, 0), (TWO[1], 12 - got, got, 0)]
+            a_workbook(tmp_path / typist / f"{team}.xlsx", {"党委委员": rows})
+    differences = tally("reconcile", "甲", "乙", "--json", cwd=tmp_path).json["differences"]
+    assert [one["b_cell"].partition("#")[0] for one in differences] == ["乙/第2组.xlsx"] * 4

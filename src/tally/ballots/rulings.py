@@ -10,6 +10,7 @@ from typing import Annotated
 
 from tally.ballots.ballot_columns import VOID_WORDS
 from tally.ballots.ballot_numbers import number_key
+from tally.ballots.other_team import are_other_teams
 from tally.ballots.words_of_rulings import (
     WORDS,
     is_foot,
@@ -122,9 +123,15 @@ def left_behind(election: Election, sheets: Iterable[Table], applied: Iterable[R
     def decision(one: Ruling) -> tuple[object, ...]:
         return one.contest, number_key(one.ballot), one.places, one.read_as, one.name
 
-    known = {*map(decision, applied)}
+    files: dict[object, list[str]] = {}
+    for one in applied:
+        files.setdefault(decision(one), []).append(one.file)
     found, remedy = say("这条裁定不在用来计票的文件里，不会计入"), say("要照它计的，写进 rulings.toml")
-    lost = (ruling for ruling in rulings_beside(election, sheets) if decision(ruling) not in known)
+    lost = (
+        one
+        for one in rulings_beside(election, sheets)
+        if all(are_other_teams(one.file, file) for file in files.get(decision(one), ()))
+    )
     return [warning("T511", ruling.place, found, remedy) for ruling in lost]
 
 

@@ -287,7 +287,7 @@ def _bad_name(grid: Grid, row: int, column: int, written: str, contest: Contest)
         )
     if fold(written) in ILLEGIBLE_WORDS or normalise(written).key in {person.key for person in contest.candidates}:
         return None
-    wrong = _no_name(written)
+    wrong = no_name(written)
     name = written_in(written, contest)
     if wrong is None and name.note and name.key not in contest.namesakes and not describes(name.note):
         wrong = say("姓名旁边写着“{text}”，分不清这一票算不算", text=written[:30]), NAME_AS_MEANT
@@ -295,7 +295,7 @@ def _bad_name(grid: Grid, row: int, column: int, written: str, contest: Contest)
 
 
 @lru_cache(maxsize=65536)
-def _no_name(text: str) -> tuple[Message, Message] | None:
+def no_name(text: str) -> tuple[Message, Message] | None:
     """Return what is wrong with a text where a name written in should stand, and what to do."""
     name, found = normalise(with_title_in_brackets(text)), say("姓名格里填的是“{text}”", text=text[:20])
     if not _BLANKS.isdisjoint(text):

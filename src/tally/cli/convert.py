@@ -32,11 +32,11 @@ def command(
     例：tally convert ballots.xlsx#党委委员 党委委员.parquet
         tally convert ballots.xlsx 文件夹/
     """
+    from tally.documents.ballot_sheets import in_place_of_no_entry
     from tally.documents.ballot_table import WRITTEN, copy_columns, tables_of, write_table
     from tally.folder.election import read_election
     from tally.folder.location import find_election
-    from tally.records import compared_files
-    from tally.records.atomic import replaced_atomically
+    from tally.records import compared_files, journal
     from tally.records.beside.superseded import note_made
     from tally.sheets.parquet import COLUMNAR, ColumnFile
     from tally.sheets.paths import SheetPath
@@ -49,7 +49,7 @@ def command(
         raise MisuseError(say("与 IN 是同一个文件"), "OUT")
     if wanted.file.suffix.lower() in COLUMNAR:
         to = path / f"{wanted.file.stem}.csv" if folder else path
-        rows = copy_columns(ColumnFile(wanted.file, wanted.file.name), to, replaced_atomically)
+        rows = copy_columns(ColumnFile(wanted.file, wanted.file.name), to, in_place_of_no_entry)
         console.wrote(to, say("已写入 {path}（{ballots}张）", path=to, ballots=rows))
         return
     read = read_election(find_election(election, source))
@@ -59,9 +59,10 @@ def command(
         raise Problems(
             [error("T483", source, found, say("指明 文件#工作表，或把 OUT 写成文件夹，每种选票各写一个文件"))]
         )
+    made = {digest for _, digest in journal.converted_from(read.folder / "out")}
     for contest, table in tables.items():
         to = path / f"{contest}.parquet" if folder else path
-        write_table(table, to, replaced_atomically)
+        write_table(table, to, lambda file: in_place_of_no_entry(file, made))
         note_made(read.folder, to, [wanted.file], remarks)
         compared_files.keep(read.folder / "out", [to])
         console.wrote(to, say("已写入 {path}（{ballots}张）", path=to, ballots=table.num_rows))

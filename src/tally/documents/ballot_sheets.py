@@ -3,12 +3,15 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Container, Iterator
+from contextlib import contextmanager
 from pathlib import Path
 
 from tally.domain.election import Contest
 from tally.domain.message import say
 from tally.domain.problem import Problems, error, place
-from tally.records.atomic import write_atomically
+from tally.records.atomic import replaced_atomically, write_atomically
+from tally.records.journal import sha256
 
 LONGEST_TITLE = 31
 _FORBIDDEN = re.compile(r"[\[\]:*?/\\]|^'|'$")
@@ -45,3 +48,15 @@ def write_new(path: Path, content: bytes) -> None:
             [error("T650", str(path), found, say("里面可能已有人填写的内容；用 --out 换一个文件名，或先把它移走"))]
         )
     write_atomically(path, content)
+
+
+@contextmanager
+def in_place_of_no_entry(path: Path, made_here: Container[str] = ()) -> Iterator[Path]:
+    """Give a path to write to, as `replaced_atomically` does. Raises `Problems` (T650) rather than replace a sheet
+    with another, unless it still has one of the hashes with which it was `made_here`."""
+    with replaced_atomically(path) as written:
+        yield written
+        typed = path.suffix.lower() in (".xlsx", ".csv") and path.is_file()
+        if typed and (there := sha256(path)) != sha256(written) and there not in made_here:
+            remedy = say("里面可能已有人填写的内容；换一个文件名，或先把它移走")
+            raise Problems([error("T650", str(path), say("已经有这个文件，没有覆盖"), remedy)])

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
 from tally.ballots.ballot_file import AGREEMENT
@@ -13,16 +13,17 @@ from tally.documents.layout import table
 from tally.documents.printed_sheets import print_on_a4
 from tally.documents.workbooks import workbook_bytes
 from tally.domain.election import Election, InputFile
-from tally.domain.legend import Mark
 from tally.domain.message import Message, Translate, say
+from tally.domain.text_width import wrapped
 from tally.double_entry import agreed as double_entry
 from tally.double_entry.carried_rulings import renumbered
 from tally.double_entry.compare import AnyMatched, Comparison
 from tally.double_entry.difference import Difference, Found
-from tally.double_entry.entry import Entry, Typed
+from tally.double_entry.entry import Entry
+from tally.double_entry.look_up import how_to_find, whole_ballots
 from tally.double_entry.reconcile import Matched
 from tally.double_entry.settlement import Agreed
-from tally.double_entry.settlement_sheet import COLUMNS, HOW, SHEET, SHIFTED, TITLE, cells
+from tally.double_entry.settlement_sheet import COLUMNS, HOW, SHEET, TITLE, cells
 from tally.double_entry.team_entry import MatchedTeams
 
 if TYPE_CHECKING:
@@ -45,8 +46,9 @@ KIND_WORDS = {
     Difference.TWICE: say("重复录入"),
     Difference.SWAPPED: say("次序对调"),
 }
-_LONE = 5  # ballots that only one entry holds, whose marks are told
-_WIDTHS = {"number": 6, "contest": 12, "ballot": 13, "kind": 14, "column": 14, "a": 12, "b": 12, "a_cell": 18,
+_LINE = 14  # points
+_LONE = 5  # whole ballots whose marks are told on the screen
+_WIDTHS = {"number": 6, "contest": 12, "ballot": 13, "kind": 14, "column": 36, "a": 12, "b": 12, "a_cell": 18,
            "b_cell": 18, "settled": 12, "by": 12}  # fmt: skip
 
 
@@ -70,9 +72,11 @@ def summary(compared: Comparison) -> list[Message]:
     said = [_counted(one) for one in compared.matched]
     if not compared.differences:
         said.append(say("两份录入一致。"))
-    if _are_shifted(compared):
-        said.append(SHIFTED)
-    said += (line for one in compared.matched if isinstance(one, Matched) for line in _beyond_the_list(one))
+    said += _hints(compared)
+    whole = _to_look_at(compared)
+    told = [found for found in compared.differences if id(found) in whole]
+    said += (say("  {place}：{texts}", place=one.contest.office, texts=whole[id(one)]) for one in told[:_LONE])
+    said += [say("  其余的写在核对单上（--out）")] if told[_LONE:] else []
     names = (say("甲录入"), say("乙录入"))
     return said + [
         say("{which} {path}  SHA-256 {sha256}", which=which, path=file.path, sha256=file.sha256)
@@ -81,24 +85,15 @@ def summary(compared: Comparison) -> list[Message]:
     ]
 
 
-def _beyond_the_list(matched: Matched) -> Iterator[Message]:
-    """Say what is to be looked at besides the cells that are listed: no second typist vouches for it."""
-    if matched.as_heaps and matched.differences:
-        yield say(
-            "{office}：两份的次序对不上，列出的位置只是这样画的票里的一张；同样画法的每一张都要对照原票。",
-            office=matched.contest.office,
-        )
-    lone = [one for one in matched.differences if one.kind in (Difference.MISSING_IN_A, Difference.MISSING_IN_B)]
-    for ballot in (one.first or one.second for one in lone[:_LONE]):
-        if isinstance(ballot, Typed):
-            marks = ballot.batch.marks[:, ballot.at].tolist()
-            names = tuple(
-                who.name for who, mark in zip(matched.contest.candidates, marks, strict=False) if mark != Mark.APPROVE
-            )
-            what = say("没有赞成{names}", names=names) if names else say("都赞成")
-            yield say(
-                "{place} 只录了一遍（{what}）：不只看有没有这张票，还要逐格对照。", place=ballot.cell(), what=what
-            )
+def _hints(compared: Comparison) -> list[Message]:
+    hints = (hint for one in compared.matched if isinstance(one, Matched) for hint in how_to_find(one))
+    return [*{str(hint): hint for hint in hints}.values()]
+
+
+def _to_look_at(compared: Comparison) -> dict[int, Message]:
+    """Return what to compare with the papers for each difference, by its `id`, that is a whole ballot."""
+    ballots = (one for one in compared.matched if isinstance(one, Matched))
+    return {id(found): words for one in ballots for found, _, words in whole_ballots(one)}
 
 
 def _counted(any_matched: AnyMatched) -> Message:
@@ -124,12 +119,14 @@ def sheet_to_settle(election: Election, compared: Comparison) -> bytes:
             sheet.append((name, None, None, file.path, None, None, None, file.sha256))
             sheet.cell(sheet.max_row, 8).font = Font(size=8)
     sheet.append((HOW,))
-    sheet.append((str(SHIFTED),) if _are_shifted(compared) else ())
+    for hint in _hints(compared):
+        sheet.append((str(hint),))
     head = sheet.max_row + 1
     _row(sheet, head, [column.headings[0] for column in COLUMNS])
-    differences = compared.differences
+    differences, whole = compared.differences, _to_look_at(compared)
     for at, difference in enumerate(differences):
-        _row(sheet, head + 1 + at, [cells(difference, at)[column.key] for column in COLUMNS])
+        line = cells(difference, at) | {"column": str(whole.get(id(difference), difference.heading))}
+        _row(sheet, head + 1 + at, [line[column.key] for column in COLUMNS])
     _row(sheet, head + len(differences) + 3, ["", "录入人（甲）：", "", "", "录入人（乙）：", "", "", "监票人："])
     choices = DataValidation(type="list", formula1='"甲,乙,空"', allow_blank=True, errorStyle="warning")
     settled = chr(ord("A") + [column.key for column in COLUMNS].index("settled"))
@@ -139,15 +136,14 @@ def sheet_to_settle(election: Election, compared: Comparison) -> bytes:
     return workbook_bytes(workbook)
 
 
-def _are_shifted(compared: Comparison) -> bool:
-    return any(found.paper != found.ballot for found in compared.differences)
-
-
 def _dress(sheet: Worksheet, head: int, last: int) -> None:
     from openpyxl.styles import Alignment, Border, Font, PatternFill, Side
 
     thin = Side(style="thin")
-    for row in sheet.iter_rows(min_row=head, max_row=last):
+    for number, row in enumerate(sheet.iter_rows(min_row=head, max_row=last), start=head):
+        room = zip(row, (_WIDTHS[column.key] - 2 for column in COLUMNS), strict=True)
+        lines = max(len(wrapped(str(cell.value or ""), wide)) for cell, wide in room)
+        sheet.row_dimensions[number].height = _LINE * lines + _LINE // 2  # not every program fits a row to its text
         for cell in row:
             cell.border = Border(thin, thin, thin, thin)
             cell.alignment = Alignment(horizontal="center", vertical="center", wrap_text=True)

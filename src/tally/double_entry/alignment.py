@@ -7,7 +7,7 @@ from collections.abc import Callable, Hashable, Sequence
 
 from tally.domain.frozen import frozen
 
-GAP = 3  # as much as three cells typed otherwise: one ballot left out explains a shift of many
+GAP = 5  # more than two mistyped ballots; one ballot left out explains a shift of many
 MOST_STEPS = 400_000
 
 Content = tuple[Hashable, ...]

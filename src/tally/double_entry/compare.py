@@ -53,7 +53,9 @@ def _matched(contest: Contest, first: Entry, second: Entry) -> Iterator[AnyMatch
     if first.batches.get(contest.id):
         yield _in_the_best_order(contest, first, second)
     if first.tallied.get(contest.id):
-        yield matched_teams(contest, first.tallied[contest.id], second.tallied[contest.id])
+        orders = ((first, second), in_one_order(first, second))  # sheets that name no team are paired as they lie
+        tried = (matched_teams(contest, a.tallied[contest.id], b.tallied[contest.id]) for a, b in orders)
+        yield min(tried, key=lambda one: len(one.differences))
 
 
 def _in_the_best_order(contest: Contest, first: Entry, second: Entry) -> Matched:

@@ -179,7 +179,7 @@ def _slips(election: Election, entry: Entry) -> dict[str, Slips]:
 
 
 def _of_batch(contest: Contest, batch: Batch, grid: Grid) -> set[tuple[str, str, str, str]]:
-    ballots = np.array(batch.first_of_rows())
+    ballots = np.array([at for at in batch.first_of_rows() if at < batch.ballots - batch.unlisted])
     if not len(ballots) or batch.rows is None:
         return set()
     rows = batch.rows[ballots]

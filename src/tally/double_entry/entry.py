@@ -87,7 +87,9 @@ class Typed:
     def text(self, column: str) -> str:
         """Return what was typed in a column; a mark's name where the layout has no cell for it."""
         at = self.batch.columns.get(column)
-        if at is not None:
+        if column == TIMES_HEADING and self.times > 1:  # it may stand for other rows too
+            return str(self.times)
+        if at is not None and self.at < self.batch.ballots - self.batch.unlisted:
             return self.grid.text(self.row, at).strip()
         return meaning(column, self.content[self.columns.index(column)]) if column in self.columns else ""
 

@@ -1,98 +1,85 @@
 """Two independent entries of one stack (双人录入核对): which ballots, and which cells, were typed differently.
 
 Ballots are paired by 票号, and also by what they hold: when one ballot was left out or typed twice, everything behind
-it has moved, and the pairing that leaves the fewest differences is the one that says what happened.
+it has moved. But among ballots that look alike, a few slips can be told as such a story too, and are then never looked
+up: so ballots are taken to have moved only where that explains many more of them.
 """
 
 from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass, replace
+from functools import cached_property
+from itertools import pairwise, takewhile
 
-from tally.ballots.ballot_columns import NUMBER_HEADING, REMARK_HEADING, VOID_HEADING, meanings
+from tally.ballots.ballot_columns import NUMBER_HEADING, REMARK_HEADING
 from tally.domain.election import Contest
 from tally.domain.frozen import frozen
-from tally.double_entry.alignment import GAP, Apart, Content, Pair, differing
+from tally.double_entry.alignment import GAP, Content, Pair
 from tally.double_entry.difference import Difference, Found
 from tally.double_entry.entry import Entry, Typed, compared_columns
 from tally.double_entry.handling import other_orders
-from tally.double_entry.pairing import by_content, by_number, by_position, by_stack
+from tally.double_entry.pairing import Pairing, apart, by_content, by_number, by_position, by_stack, gathered, marked
 
 IN_ORDER = 10  # ballots that agree for each one that does not
+SHIFT = 3  # mistyped ballots that are as likely as one left out or repeated without a trace in the 票号
+_BEYOND_CHANCE = 2  # ballots; so short a pile may be shuffled and lie much as before
 FAR = 4  # rows; ballots that lie further apart do not change places in a hand
 
 
 @frozen
 class Matched:
     """One contest of two entries: its ballots in pairs, in the order of the first entry, the differences, and where the
-    two have another 备注, which is none. `as_heaps` they were paired by what they hold alone."""
+    two have another 备注, which is none."""
 
     contest: Contest
     pairs: tuple[tuple[Typed | None, Typed | None], ...]
     differences: tuple[Found, ...]
-    remarks: tuple[Found, ...] = ()
-    as_heaps: bool = False
+    remarks: tuple[Found, ...]
+    by: Pairing
 
 
 def matched_ballots(contest: Contest, first: Entry, second: Entry) -> Matched:
-    """Pair the ballots of one contest by 票号 and by content; the pairing that leaves fewer differences stands."""
+    """Pair the ballots of one contest by 票号 and by content; the pairing that supposes the least stands."""
     columns = compared_columns(contest, first, second)
     a, b = first.ballots(contest, columns), second.ballots(contest, columns)
-    numbered = all(ballot.number for ballot in (*a, *b))
-    pairs = by_number(a, b) if numbered else by_position(a, b)
-    plans = [Plan(contest, columns, a, b, tuple(pairs), numbered)]
-    apart = _apart(columns)
-    price = sum(GAP if i is None or j is None else apart(a[i].content, b[j].content) for i, j in pairs)
-    moved = by_content(a, b, price, apart) if price else None
-    if moved is not None:
-        plans.append(Plan(contest, columns, a, b, tuple(moved), numbered=False))
-    tried = [(plan, plan.differences()) for plan in plans]
-    if price and not any(_is_close(found, len(a)) for _, found in tried):
-        handled = (Plan(contest, columns, a, b, one, numbered=False) for one in _handled(a, b, apart))
-        tried += (one for plan in handled if _is_close((one := (plan, plan.differences()))[1], len(a)))
-    stack = None
-    if price and not numbered and not any(_keeps_the_order(found, len(a)) for _, found in tried):
-        stack = Plan(contest, columns, a, b, tuple(by_stack(a, b)), numbered)
-        tried.append((stack, stack.differences()))
-    best, differences = min(tried, key=lambda found: len(found[1]))
-    ballots = tuple((None if i is None else a[i], None if j is None else b[j]) for i, j in best.pairs)
-    return Matched(contest, ballots, tuple(differences), tuple(_remarks(contest, ballots)), best is stack)
+    if all(ballot.number for ballot in (*a, *b)):
+        plain = Plan(contest, columns, a, b, by_number(a, b), Pairing.NUMBER)
+    else:
+        plain = Plan(contest, columns, a, b, by_position(a, b), Pairing.ORDER)
+    plans = [plain]
+    if price := sum(GAP if i is None or j is None else apart(a[i].content, b[j].content) for i, j in plain.pairs):
+        if moved := by_content(a, b, price):
+            plans.append(replace(plain, pairs=moved, by=Pairing.ORDER))
+        if not any(one.is_close for one in plans):
+            handled = (replace(plain, pairs=pairs, by=Pairing.HANDLED) for pairs in _handled(a, b))
+            plans += (one for one in handled if one.is_close)
+        if not any(one.keeps_the_order for one in plans):
+            plans += _as_heaps(plain)
+    best = min(plans, key=lambda one: one.supposed)
+    return Matched(contest, best.rows, tuple(best.differences), tuple(_remarks(contest, best.rows)), best.by)
 
 
-def _handled(a: Sequence[Typed], b: Sequence[Typed], apart: Apart) -> Iterator[tuple[Pair, ...]]:
+def _as_heaps(plain: Plan) -> Iterator[Plan]:
+    """Yield the pairing that knows no order: for ballots without 票号, and for those that were sorted out (张数), where
+    each typist takes the heaps as they come and numbers the rows."""
+    a, b = plain.a, plain.b
+    if any(row.times > 1 for row in (*a, *b)):
+        if 4 * sum(not (one and other) or marked(one) != marked(other) for one, other in plain.rows) <= len(a):
+            return
+        if abs(len(a) - len(b)) > 1:
+            a, b = gathered(a), gathered(b)
+    elif plain.numbered:
+        return
+    yield replace(plain, a=a, b=b, pairs=by_stack(a, b), by=Pairing.HEAPS)
+
+
+def _handled(a: Sequence[Typed], b: Sequence[Typed]) -> Iterator[tuple[Pair, ...]]:
     """Yield the pairs for each way in which the stack may have been turned or cut."""
     for order in other_orders(a, b):
-        if pairs := by_content(a, [b[at] for at in order], GAP * len(a) // IN_ORDER, apart):
+        if pairs := by_content(a, [b[at] for at in order], GAP * len(a) // IN_ORDER):
             yield tuple((i, None if j is None else order[j]) for i, j in pairs)
-
-
-def _is_close(differences: Sequence[Found], ballots: int) -> bool:
-    """Whether few ballots have a difference of any kind."""
-    return IN_ORDER * len({id(one.first or one.second) for one in differences}) <= ballots
-
-
-def _apart(columns: Sequence[str]) -> Apart:
-    """Return how far apart two ballots are. Typing the marks of a void one or not is one choice, not a slip a cell."""
-    at, valid = columns.index(VOID_HEADING), meanings()[VOID_HEADING]("")
-
-    def apart(mine: Content, theirs: Content) -> int:
-        cells = differing(mine, theirs)
-        return cells if mine[at] == valid == theirs[at] else min(cells, GAP)
-
-    return apart
-
-
-def _keeps_the_order(differences: Sequence[Found], ballots: int) -> bool:
-    """Whether so few ballots have other cells that both plainly typed the pile in one order. Taken as a heap, a slip of
-    one typist would then cancel the same slip of the other on another ballot."""
-    return 0 < IN_ORDER * len({id(one.first) for one in differences if one.kind is Difference.CELL}) <= ballots
-
-
-def _may_be_slips(mine: Content, theirs: Content, apart: int, people: int) -> bool:
-    """Whether two ballots that seem to have changed places, so many rows `apart`, may as well hold a slip each: one
-    cell typed otherwise, or a sign in the box beside its own, which between two `people` is any difference."""
-    cells = [at for at, (one, other) in enumerate(zip(mine, theirs, strict=True)) if one != other]
-    return apart > 1 if len(cells) == 1 or people == 2 else apart > FAR and cells[-1] - cells[0] == 1
 
 
 def _remarks(contest: Contest, pairs: Iterable[tuple[Typed | None, Typed | None]]) -> Iterator[Found]:
@@ -101,17 +88,52 @@ def _remarks(contest: Contest, pairs: Iterable[tuple[Typed | None, Typed | None]
             yield Found(Difference.CELL, contest, REMARK_HEADING, ballot, other)
 
 
-@frozen
+@dataclass(frozen=True)
 class Plan:
-    """One way of pairing the ballots. In a `numbered` one pairs have the same 票号 unless it was mistyped."""
+    """One way of pairing the ballots."""
 
     contest: Contest
     columns: tuple[str, ...]
     a: Sequence[Typed]
     b: Sequence[Typed]
-    pairs: tuple[Pair, ...]
-    numbered: bool
+    pairs: Sequence[Pair]
+    by: Pairing
 
+    @property
+    def numbered(self) -> bool:
+        """Whether pairs have the same 票号, unless it was mistyped."""
+        return self.by is Pairing.NUMBER
+
+    @cached_property
+    def rows(self) -> tuple[tuple[Typed | None, Typed | None], ...]:
+        """The pairs, as what was typed."""
+        return tuple((None if i is None else self.a[i], None if j is None else self.b[j]) for i, j in self.pairs)
+
+    @property
+    def supposed(self) -> int:
+        """Return how much must have gone wrong if these are the pairs, in mistyped ballots."""
+        lone = [None in pair for pair in self.pairs]
+        traceless = sum(takewhile(bool, reversed(lone)) if self.numbered else lone)
+        renumbered = sum(one.column == NUMBER_HEADING for one in self.differences)
+        if self.by is Pairing.ORDER:  # numbers that part, or meet again, where no ballot is said to be missing
+            equal = (a and b and a.key == b.key for a, b in self.rows)
+            renumbered += SHIFT * sum({one, other} == {True, False} for one, other in pairwise(equal))
+        return sum(a.content != b.content for a, b in self.rows if a and b) + SHIFT * traceless + sum(lone) + renumbered
+
+    @property
+    def is_close(self) -> bool:
+        """Whether few ballots have a difference: few of all, or far fewer than differ from the row above."""
+        ballots = len({id(one.first or one.second) for one in self.differences})
+        changes = sum(one.content != other.content for one, other in pairwise(self.a))
+        return IN_ORDER * ballots <= len(self.a) or 2 * (ballots + _BEYOND_CHANCE) <= changes
+
+    @property
+    def keeps_the_order(self) -> bool:
+        """Whether both plainly typed the pile in one order, and not all cells alike. Taken as a heap, a slip of one
+        typist would then cancel the same slip of the other on another ballot."""
+        return any(one.kind is Difference.CELL for one in self.differences) and self.is_close
+
+    @cached_property
     def differences(self) -> list[Found]:
         """Return the differences that this pairing leaves, in the order of the first entry."""
         moved = self._moved()
@@ -131,7 +153,7 @@ class Plan:
             elif j is not None and j not in explained:
                 kind = Difference.TWICE if ~j in twice else Difference.MISSING_IN_A
                 found.append(self._found(kind, "", None, j))
-        return found or self._numbers(self.pairs)
+        return found if found or self.by is Pairing.HEAPS else self._numbers(self.pairs)
 
     def _found(self, kind: Difference, column: str, i: int | None, j: int | None) -> Found:
         return Found(kind, self.contest, column, None if i is None else self.a[i], None if j is None else self.b[j])
@@ -152,13 +174,16 @@ class Plan:
         return [
             self._found(Difference.CELL, NUMBER_HEADING, i, j)
             for i, j in pairs
-            if i is not None and j is not None and self.a[i].key != self.b[j].key
+            if i is not None
+            and j is not None
+            and self.a[i].key != self.b[j].key
+            and self.a[i].number
+            and self.b[j].number
         ]
 
     def _moved(self) -> dict[int, int | None]:
         """Return the ballots of the first entry that stand elsewhere in the second, and where; of two that changed
         places with each other the second one stands nowhere else (None)."""
-        people = len(self.contest.candidates)
         moved: dict[int, int | None] = {}
         waiting: dict[object, list[int]] = {}
         alone: dict[object, list[int]] = {}
@@ -171,27 +196,39 @@ class Plan:
             if mine == theirs:
                 continue
             others = waiting.get((theirs, mine), [])
-            partner = next((other for other in others if not _may_be_slips(mine, theirs, at - other, people)), None)
+            partner = next((other for other in others if not self._may_be_slips(mine, theirs, at - other)), None)
             if partner is None:
                 waiting.setdefault((mine, theirs), []).append(at)
             else:
                 others.remove(partner)
                 moved |= {self.pairs[partner][0] or 0: j, i: None}
         for i, j in self.pairs:
-            if i is not None and j is None and alone.get(self.a[i].content):
+            if i is not None and j is None and alone.get(self.a[i].content) and self._times[self.a[i].content] == 1:
                 moved[i] = alone[self.a[i].content].pop(0)
         return moved
+
+    @cached_property
+    def _times(self) -> Counter[Content]:
+        return Counter(ballot.content for ballot in self.a)
+
+    def _may_be_slips(self, mine: Content, theirs: Content, rows: int) -> bool:
+        """Whether two ballots that seem to have changed places, so many `rows` apart, may as well hold a slip each: one
+        cell typed otherwise, a sign in the box beside its own, or one usual way of marking for another."""
+        cells = [at for at, (one, other) in enumerate(zip(mine, theirs, strict=True)) if one != other]
+        if len(cells) == 1 or len(self.contest.candidates) == 2 or min(self._times[mine], self._times[theirs]) > 1:
+            return rows > 1
+        return rows > FAR and cells[-1] - cells[0] == 1
 
     def _twice(self, own: Sequence[Typed], mine: Sequence[int], theirs: Sequence[int]) -> set[int]:
         """Return which of the ballots without a partner were typed twice here, and not left out there.
 
-        By 票号: the number is there again. Otherwise a neighbour holds the same; where one entry alone has too many,
-        the number of ballots collected tells which of the two is wrong.
+        By 票号: the number is there again. Otherwise a neighbour holds the same, and the ballots collected are not
+        just those that either entry has.
         """
         if self.numbered:
             times = Counter(ballot.key for ballot in own)
             return {at for at in mine if times[own[at].key] > 1}
-        if mine and not theirs and self.contest.collected == sum(ballot.times for ballot in own):
+        if (self.contest.collected or self.contest.issued) == sum(ballot.times for ballot in own) + len(theirs):
             return set()
         return {
             at

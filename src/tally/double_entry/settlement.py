@@ -26,12 +26,15 @@ from tally.domain.legend import WORDS, Mark, read_mark
 from tally.domain.message import say
 from tally.domain.people import Candidate
 from tally.domain.problem import Problem, errors_among, refuse, warning
-from tally.domain.ruling import Ruling
+from tally.domain.ruling import Ruling, names_pile
 from tally.double_entry.carried_rulings import new_numbers
+from tally.double_entry.closed_up import closed_up
 from tally.double_entry.compare import Comparison
 from tally.double_entry.difference import Difference, Found
 from tally.double_entry.entry import Side, Typed, columns_of, fingerprint, heading, meaning, positions_among
+from tally.double_entry.look_up import HANDLED
 from tally.double_entry.neither_entry import all_for_one, like_neither
+from tally.double_entry.pairing import Pairing
 from tally.double_entry.reconcile import Matched
 from tally.double_entry.settlement_sheet import (
     SHEET,
@@ -102,17 +105,38 @@ def _carried(agreed: Agreed, rulings: Sequence[Ruling], own: Container[str], pro
 
 
 def _moved(matched: Matched, settled: Mapping[int, str], rulings: Sequence[Ruling]) -> Iterator[Problem]:
-    """Warn of rulings on a ballot that has another 票号 in the agreed entry than in the first (T613)."""
-    stand = standing(matched.pairs, matched.differences, settled)
-    numbers = {number_key(ballot.number): overrides.get(NUMBER_HEADING) for ballot, overrides in stand}
+    """Warn of rulings on a ballot that has another 票号 in the agreed entry than in the first, and of a stack that the
+    typists numbered from different ballots on (T613). Only people know by whose numbers a ruling goes."""
+    look = say("对照选票，核对裁定的是哪一张")
+    unsettled = not any(one.column == NUMBER_HEADING for one in matched.differences)
+    if matched.by is Pairing.HANDLED and unsettled and all(ballot.number for ballot in _typed(matched)):
+        yield warning("T613", matched.contest.office, HANDLED, say("裁定的票号，照核定后的录入表写"))
+    numbers: dict[Side | None, str] = {
+        ballot: own.get(NUMBER_HEADING, ballot.number) for ballot, own in _numbered(matched, settled)
+    }
     for one in matched.differences:
         if one.kind is Difference.SWAPPED and settled[id(one)] == "乙":
-            numbers |= {number_key(one.a): one.b, number_key(one.b): one.a}
-    for ruling in rulings:
-        new = numbers.get(number_key(ruling.ballot))
-        if ruling.contest == matched.contest.id and new and number_key(new) != number_key(ruling.ballot):
+            partners: dict[Side | None, Side | None] = {a: b for pair in matched.pairs for a, b in (pair, pair[::-1])}
+            numbers |= {one.first: numbers[one.second], partners[one.second]: numbers.get(partners[one.first], "")}
+    for ruling in (one for one in rulings if one.contest == matched.contest.id):
+        old = number_key(ruling.ballot.partition("/")[0])
+        rows = (
+            row for row, _ in matched.pairs if row and row.key[1] == old and names_pile(ruling.file, row.batch.name)
+        )
+        if new := next((one for one in map(numbers.get, rows) if one and number_key(one) != old), ""):
             found = say("甲录入的票号{old}，核定后是票号{new}；这条裁定的票号没有改", old=ruling.ballot, new=new)
-            yield warning("T613", ruling.place, found, say("对照选票，核对裁定的是哪一张"))
+            yield warning("T613", ruling.place, found, look)
+
+
+def _numbered(matched: Matched, settled: Mapping[int, str]) -> list[tuple[Typed, dict[str, str]]]:
+    """Return what is `standing`, with the 票号 put right that the first entry has behind a row too many or too few."""
+    stand = [*standing(matched.pairs, matched.differences, settled)]
+    mended = any(one.kind is not Difference.CELL and settled[id(one)] == "乙" for one in matched.differences)
+    if matched.by is not Pairing.ORDER or not mended or not all(ballot.number for ballot in _typed(matched)):
+        return stand
+    kept = {ballot for ballot, _ in stand}
+    rows = [(a.number if a else "", b.number if b else "", a in kept or b in kept) for a, b in matched.pairs]
+    return [(ballot, {**own, NUMBER_HEADING: new}) for (ballot, own), new in zip(stand, closed_up(rows), strict=True)]
 
 
 def _agreed(matched: Matched, settled: Mapping[int, str], election: Election, problems: list[Problem]) -> Agreed | None:
@@ -122,7 +146,7 @@ def _agreed(matched: Matched, settled: Mapping[int, str], election: Election, pr
     orders = (of_ballots(batch, contest) for batch in {id(one.batch): one.batch for one in _typed(matched)}.values())
     people = [who.key for who in _as_typed(contest, orders)]
     columns = (NUMBER_HEADING, *people, *columns_of(contest, positions, typed)[len(people) :], REMARK_HEADING)
-    stand, anew = [*standing(matched.pairs, matched.differences, settled)], tuple[Typed, ...]()
+    stand, anew = _numbered(matched, settled), tuple[Typed, ...]()
     rows = [
         _no_longer_blank(
             tuple(overrides.get(column, _text(ballot, column, election)) for column in columns), columns, contest
@@ -131,7 +155,7 @@ def _agreed(matched: Matched, settled: Mapping[int, str], election: Election, pr
     ]
     if not all(row[0] for row in rows) or len({number_key(row[0]) for row in rows}) < len(rows):
         rows = [(str(number), *row[1:]) for number, row in enumerate(rows, start=1)]
-        anew = tuple(ballot for ballot, _ in stand)
+        anew = tuple(replace(ballot, number=own.get(NUMBER_HEADING, ballot.number)) for ballot, own in stand)
         found = say("核定后的票号重新编为1到{count}", count=len(rows))
         problems.append(
             warning(
@@ -210,10 +234,7 @@ def standing(
             overrides[id(difference.first)][difference.column] = {"甲": difference.a, "乙": difference.b}.get(
                 text, text
             )
-    shifted = {*chosen.values()} == {"乙"} and any(second is None for _, second in pairs)
     for first, second in pairs:
-        if shifted and isinstance(first, Typed) and second is not None and second.number:
-            overrides[id(first)].setdefault(NUMBER_HEADING, second.number)  # behind a row too many, 甲's are off
         side = next((chosen[id(typed)] for typed in (first, second) if id(typed) in chosen), "甲")
         standing, other = (first, second) if side == "甲" else (second, first)
         if standing is not None:

@@ -8,14 +8,16 @@ from pathlib import Path, PurePath
 from tally.ballots.ballot_columns import NUMBER_HEADING, meanings
 from tally.ballots.headings import SIGN, WRITE_IN
 from tally.ballots.unfollowed.routine_words import own_names
+from tally.ballots.written_cells import no_name
 from tally.domain.election import Election, InputFile
-from tally.domain.legend import fold, read_mark
+from tally.domain.legend import ILLEGIBLE_WORDS, fold, read_mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, error, place, refuse, warning
 from tally.domain.regex import regex
 from tally.double_entry.compare import Comparison
 from tally.double_entry.difference import Difference, Found
 from tally.double_entry.entry import Entry
+from tally.double_entry.look_up import HINTS
 from tally.double_entry.settlement_notes import notes_on, settled_elsewhere
 from tally.double_entry.team_entry import TEAM, Team
 from tally.folder.columns import Column, Row, read_rows
@@ -25,7 +27,6 @@ from tally.sheets.workbook import open_workbook
 
 SHEET, TITLE = "核对", "两份录入核对单"
 HOW = "对照选票填写“核定”：哪一份与选票相符就填甲或乙；内容不同的，也可照选票填写（空的填“空”）。"
-SHIFTED = say("票号有两个的：一份录入漏了或重了票，此后的票号错了位。纸上的票号，照没有漏、没有重的那一份找。")
 COLUMNS: Sequence[Column] = (
     Column("number", ("序号",), required=True),
     Column("contest", ("选票类别",)),
@@ -39,7 +40,7 @@ COLUMNS: Sequence[Column] = (
     Column("settled", ("核定",), required=True),
     Column("by", ("核定人",)),
 )
-_FIXED = frozenset({"contest", "ballot", "kind", "column"})
+_FIXED = ("contest", "ballot", "kind")
 KINDS: Mapping[Difference, str] = {
     Difference.CELL: "内容不同",
     Difference.MISSING_IN_A: "甲没有这张票",
@@ -91,8 +92,9 @@ def settlements(election: Election, compared: Comparison, table: Table) -> tuple
     settled: dict[int, str] = {}
     for at, difference in enumerate(differences):
         row = rows.pop(str(at + 1), None)
+        fixed = (*_FIXED, "column") if difference.column else _FIXED  # else it tells what to look at
         if row is None or any(
-            row[key] != value.strip() for key, value in cells(difference, at).items() if key in _FIXED
+            row[key] != value.strip() for key, value in cells(difference, at).items() if key in fixed
         ):
             raise Problems([_other_differences(table)])
         text, found = _settlement(difference, row, table, election)
@@ -109,7 +111,14 @@ def settlements(election: Election, compared: Comparison, table: Table) -> tuple
 def _printed(election: Election, compared: Comparison) -> list[str]:
     """Return the words that the program puts on the sheet, besides the differences."""
     files = [text for entry in compared.entries for file in entry.files for text in (file.path, file.sha256)]
-    return [*own_names(election), *files, TITLE, HOW, str(SHIFTED), *(column.headings[0] for column in COLUMNS)]
+    return [
+        *own_names(election),
+        *files,
+        TITLE,
+        HOW,
+        *map(str, HINTS),
+        *(column.headings[0] for column in COLUMNS),
+    ]
 
 
 def _foreign(table: Table, entries: tuple[Entry, Entry]) -> list[Problem]:
@@ -169,7 +178,7 @@ def _fits(found: Found, text: str, election: Election) -> bool:
     if means := meanings().get(found.column):
         return means(text) is not None
     if found.column.startswith(WRITE_IN) and not found.column.endswith(SIGN):
-        return not _OF_AN_ENTRY.fullmatch(text)
+        return not text or fold(text) in ILLEGIBLE_WORDS or not (_OF_AN_ENTRY.fullmatch(text) or no_name(text))
     sign_of_name = found.column.startswith(WRITE_IN)
     method = election.method
     return (sign_of_name and not text) or read_mark(text, method.legend, method.foreign_marks) is not None

@@ -56,8 +56,9 @@ class Team:
         return self.places.get(column, self.pile.name)
 
     def cell(self, column: str = "") -> str:
-        """Return `sheet!D17`."""
-        return short_place(self.place(column))
+        """Return `sheet!D17`; `file#sheet!D17` where nothing but its file tells the team."""
+        file, *within = (place := self.place(column)).split(" › ")
+        return f"{file}#{short_place(place)}" if "/" in file and within[1:] and not self.number else short_place(place)
 
 
 @frozen

@@ -109,7 +109,7 @@ def withheld(batch: Batch, contest: Contest, method: Method, rulings: Collection
     ]
     explained = {ballot for why, ballot, _ in found if why not in (Why.APART, Why.SHORT)}
     for why, ballot, people in (*found, *_otherwise_filled(pile, explained)):
-        yield Withheld(why, batch.numbers[ballot] if batch.numbers else str(ballot + 1), tuple(people))
+        yield Withheld(why, (batch.numbers and batch.numbers[ballot]) or str(ballot + 1), tuple(people))
 
 
 _Found = Iterator[tuple[Why, int, Iterable[int | str]]]  # with the ballot's index, and the people

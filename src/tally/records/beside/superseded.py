@@ -58,6 +58,7 @@ def superseded(
         problems += () if record["entry"] == "double" else _unsettled(lines, files)
         problems += (changed := [*_changed_sources(lines, files, folder)])
         named += (str(one.found.values["other"]) for one in changed if "other" in one.found.values)
+        problems += () if changed else _settled_anew(lines, files, folder)
         named += _kin(lines, files)
     problems += [*unread_rulings(folder, [*inputs, *named]), *typed_since(folder, files)] if more else ()
     problems += _unsaved(folder, [*inputs, *named])
@@ -117,6 +118,22 @@ def _unsettled(lines: Sequence[journal.Line], files: Mapping[str, str]) -> Itera
         if differences.get(digest):
             found = say("这一份核对时与另一份录入不同，此后没有改过")
             yield warning("T873", path, found, say("核定过的，改用核定后的录入表计票"))
+
+
+def _settled_anew(lines: Sequence[journal.Line], files: Mapping[str, str], folder: Path) -> Iterator[Problem]:
+    """Warn where an agreed entry is counted whose entries were settled once more since, into a file that is not."""
+    counted, later = {*files, *files.values()}, list[journal.Line]()
+    for line in reversed([line for line in lines if line["act"] == "copied"]):
+        made, sources = line["details"], {*line["inputs"].values()}
+        if counted.isdisjoint((made["path"], made["sha256"])):
+            later += [line] if len(sources) > 1 and (folder / made["path"]).is_file() else []
+            continue
+        counted |= sources
+        again = (one["details"]["path"] for one in later if sources & {*one["inputs"].values()})
+        if len(sources) > 1 and (other := next(again, None)):
+            found = say("这一份核定以后又核定过一次，写在 {other}，没有计入", other=other)
+            yield warning("T873", made["path"], found, say("核对哪一份是改好的；要计另一份的，重新计票"))
+            return
 
 
 def _changed_sources(lines: Sequence[journal.Line], files: Mapping[str, str], folder: Path) -> Iterator[Problem]:

@@ -1,0 +1,97 @@
+"""What to compare with the papers (对照原票) where a difference is not one cell.
+
+"Left out", "typed twice" and "changed places" are the likeliest stories, no more: a slip among ballots that look alike
+tells the same. So people are not asked whether the story is true, but what each of these papers shows.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from itertools import groupby
+
+from tally.ballots.ballot_numbers import in_short
+from tally.domain.election import Contest
+from tally.domain.legend import Mark
+from tally.domain.message import Message, say
+from tally.double_entry.difference import Difference, Found
+from tally.double_entry.entry import Typed, heading
+from tally.double_entry.pairing import Pairing
+from tally.double_entry.reconcile import Matched
+
+SHIFTED = say("票号有两个的：一份录入漏了或重了票，此后的票号错了位。纸上的票号，照没有漏、没有重的那一份找。")
+HANDLED = say("两份录入的先后不同：这摞票翻过或切过。先弄清哪一份的票号与票堆相符；核定后的录入表用甲的票号。")
+HEAPED = say("两份的次序对不上，列出的位置只是这样画的票里的一张；同样画法的每一张都要对照原票。")
+_EQUAL_HEAPS = say("两份的次序不同，比的只是每种画法各有几张。")
+NEITHER = say("整张票的差异，照写明的逐张对照；两份都与选票不符的，先改正录入，再重新核对。")
+HINTS = (SHIFTED, HANDLED, HEAPED, _EQUAL_HEAPS, NEITHER)
+
+
+def how_to_find(matched: Matched) -> Iterator[Message]:
+    """Yield what people must know to find the papers of a contest's differences."""
+    if matched.by is Pairing.HEAPS:
+        yield HEAPED if matched.differences else _EQUAL_HEAPS
+    elif matched.by is Pairing.HANDLED and matched.differences:
+        yield HANDLED
+    elif any(found.paper != found.ballot for found in matched.differences):
+        yield SHIFTED
+    if any(found.kind is not Difference.CELL for found in matched.differences):
+        yield NEITHER
+
+
+def whole_ballots(matched: Matched) -> Iterator[tuple[Found, Sequence[Typed], Message]]:
+    """Yield each difference that is no cell, with the rows to compare with their papers and what is typed in them."""
+    partners = {second: first for first, second in matched.pairs if first and second}
+    mine, theirs = _runs(matched, 0), _runs(matched, 1)
+    for found in matched.differences:
+        row = found.first or found.second
+        if found.kind is Difference.CELL or not isinstance(row, Typed):
+            continue
+        if isinstance(found.second, Typed) and (other := partners.get(found.second)):
+            yield found, (row, other), _exchanged(matched.contest, row, other)
+        else:
+            run = (mine if found.first else theirs).get(row, [row])
+            yield found, run, _one_more(found, run, matched.by)
+
+
+def _runs(matched: Matched, side: int) -> dict[Typed, list[Typed]]:
+    """Return each row of one entry with its equal neighbours: unless 票号 tell, any of them may be the one too many."""
+    if matched.by in (Pairing.NUMBER, Pairing.HEAPS):
+        return {}
+    rows = (row for pair in matched.pairs if (row := pair[side]))
+    runs = ([*run] for _, run in groupby(rows, key=lambda row: row.content))
+    return {row: run for run in runs for row in run}
+
+
+def _exchanged(contest: Contest, one: Typed, other: Typed) -> Message:
+    columns = [column for column, a, b in zip(one.columns, one.content, other.content, strict=True) if a != b]
+    return say(
+        "两张都要看：甲录的{one}是{marks}，{other}是{others}；乙正相反",
+        one=_called([one]),
+        marks=_cells(contest, one, columns),
+        other=_called([other]),
+        others=_cells(contest, other, columns),
+    )
+
+
+def _one_more(found: Found, run: Sequence[Typed], by: Pairing) -> Message:
+    row, people = run[0], found.contest.candidates
+    names = tuple(who.name for who, mark in zip(people, row.content, strict=False) if mark != Mark.APPROVE)
+    rest = _cells(found.contest, row, [column for column in row.columns[len(people) :] if row.text(column)])
+    what = say("没有赞成{names}", names=names) if names else say("都赞成")
+    what = say("{first}；{then}", first=what, then=rest) if rest else what
+    known = {"which": say("甲录入") if found.first else say("乙录入"), "rows": _called(run), "what": what}
+    if by is Pairing.NUMBER and found.kind is Difference.TWICE:
+        return say("{which}的{rows}又有一行（{what}）：看是同一张票，还是另有一张", **known)
+    if len(run) == 1:
+        return say("{which}的{rows}（{what}）：看有没有这一张，还要逐格对照", **known)
+    return say("{which}的{rows}一连{count}张相同（{what}），另一份较少：逐张对照，数一数", count=len(run), **known)
+
+
+def _cells(contest: Contest, row: Typed, columns: Sequence[str]) -> tuple[str, ...]:
+    return tuple(f"{heading(column, contest)}“{row.text(column)}”" for column in columns)
+
+
+def _called(rows: Sequence[Typed]) -> Message | str:
+    if all(row.number for row in rows):
+        return say("票号{numbers}", numbers=in_short([row.number for row in rows]))
+    return "—".join(dict.fromkeys(row.cell() for row in (rows[0], rows[-1])))

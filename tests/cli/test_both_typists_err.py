@@ -1,0 +1,144 @@
+"""Neither entry is wholly right. Settled by the papers, the agreed one is the papers, under their own numbers."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from pathlib import Path
+from random import Random
+
+import pytest
+from openpyxl import load_workbook
+
+from building import NAMES, a_folder, a_workbook, ballot_rows, edit_settings
+from running import Run, tally
+from trust.two_typists import VOTES, WAYS, is_any_hidden
+from typists import VARIED, numbered, settled
+
+pytestmark = pytest.mark.long
+
+Rows = Sequence[Sequence[object]]
+PAPERS = Random(5).choices(VARIED[:4], k=60)
+HEAD, RULINGS = ("票号", *NAMES), ("选票类别", "票号", "认定为", "裁定人", "理由")
+
+
+def compared(folder: Path, a: Rows, b: Rows, *more: str, ruled: int = 0) -> Run:
+    ruling = {"裁定": [RULINGS, ("党委委员", ruled, "无效", "监票人", "有记号")]} if ruled else {}
+    if not (folder / "election.toml").exists():
+        a_folder(folder, present=60, contest="issued = 60")
+    for file, rows in (("a.xlsx", a), ("b.xlsx", b)):
+        a_workbook(folder / file, {"党委委员": rows, **ruling})
+    return tally("reconcile", "a.xlsx", "b.xlsx", "--out", "k.xlsx", *more, cwd=folder)
+
+
+def applied(folder: Path, answers: Sequence[str], out: str = "c.xlsx", sheet: str = "k.xlsx") -> Run:
+    return tally("reconcile", "a.xlsx", "b.xlsx", "--apply", settled(folder / sheet, answers), "--out", out, cwd=folder)
+
+
+def printed(folder: Path) -> str:
+    return str([*load_workbook(folder / "k.xlsx")["核对"].values])
+
+
+@pytest.mark.parametrize("vote", VOTES)
+@pytest.mark.parametrize("way", [way for way, (numbers, _) in WAYS.items() if numbers == "paper"])
+def test_under_true_numbers_every_slip_is_named(vote: str, way: str) -> None:
+    assert not [seed for seed in range(150) if is_any_hidden(vote, way, seed)]
+
+
+@pytest.mark.parametrize("start", [1, 101])
+@pytest.mark.parametrize(
+    ("a", "b", "answers", "then"),
+    [
+        (PAPERS[:8] + PAPERS[7:], PAPERS[:49] + PAPERS[50:], "乙甲", 39),
+        (PAPERS[:7] + PAPERS[8:], PAPERS[:49] + PAPERS[50:], "乙甲", 41),
+        (PAPERS[1:], PAPERS, "乙", 41),
+        (PAPERS, PAPERS[:7] + PAPERS[8:], "甲", 0),
+    ],
+)
+def test_numbers_that_ran_on_are_put_right(
+    a: list[str], b: list[str], answers: str, then: int, start: int, tmp_path: Path
+) -> None:
+    numbers = range(start, start + 61)
+    compared(tmp_path, [HEAD, *numbered(a, numbers)], [HEAD, *numbered(b, numbers)], ruled=numbers[39])
+    run = applied(tmp_path, answers)
+    book = load_workbook(tmp_path / "c.xlsx")
+    assert [row[:5] for row in book["党委委员"].values] == [HEAD, *numbered(PAPERS, numbers)]
+    assert book["裁定"]["B2"].value == numbers[39]
+    assert f"票号{numbers[39]}，核定后是票号{numbers[then - 1]}" in run.err if then else "注意" not in run.err
+    assert ("裁定可能落在别的票上" in tally("count", "c.xlsx", cwd=tmp_path).err) == bool(then)
+
+
+def test_each_skips_a_number_in_one_heap(tmp_path: Path) -> None:
+    rows = ballot_rows(["○○○×"] * 40 + ["○○×○"] * 20)
+    run = compared(tmp_path, rows[:9] + rows[10:], [*rows[:35], *rows[36:60], (60, *"○○××")], "--json")
+    found = [(one["kind"], one["ballot"]) for one in run.json["differences"]]
+    assert found == [("missing_in_a", "9"), ("missing_in_b", "35"), ("cell", "60")]
+
+
+def test_a_stack_numbered_from_its_other_end(tmp_path: Path) -> None:
+    run = compared(tmp_path, ballot_rows(PAPERS[::-1]), ballot_rows([PAPERS[0].replace("×", "_"), *PAPERS[1:]]))
+    assert ("翻过或切过" in run.out, "漏了或重了" in run.out) == (True, False)
+    assert "T613" in applied(tmp_path, "甲").err
+
+
+def test_the_sheet_shows_both_ballots_that_seem_to_have_changed_places(tmp_path: Path) -> None:
+    compared(tmp_path, ballot_rows(VARIED), ballot_rows([VARIED[1], VARIED[0], *VARIED[2:]]))
+    assert "甲录的票号1是丙三“○”、丁四“×”，票号2是丙三“×”、丁四“○”" in printed(tmp_path)
+    assert "T885" not in applied(tmp_path, "甲").err
+
+
+def test_the_sheet_names_the_whole_run_in_which_one_is_missing(tmp_path: Path) -> None:
+    compared(tmp_path, ballot_rows([VARIED[0]] * 3 + [*VARIED]), ballot_rows([VARIED[0]] * 2 + [*VARIED]))
+    assert "票号1—4一连4张相同（没有赞成丁四）" in printed(tmp_path)
+
+
+@pytest.mark.parametrize("size", [19, 60])
+def test_two_slips_do_not_cancel_without_numbers(size: int, tmp_path: Path) -> None:
+    places = [at for at, one in enumerate(PAPERS[:size]) if one == "○○○×"]
+    a, b = ([NAMES, *PAPERS[:at], "○×○○", *PAPERS[at + 1 : size]] for at in (places[0], places[-1]))
+    assert [one["kind"] for one in compared(tmp_path, a, b, "--json").json["differences"]] == ["cell"] * 4
+
+
+def test_one_typist_has_no_numbers(tmp_path: Path) -> None:
+    assert compared(tmp_path, ballot_rows(PAPERS), [NAMES, *PAPERS]).status == 0
+
+
+def heaps(papers: Sequence[str], patterns: Sequence[str]) -> Rows:
+    return [(*HEAD, "张数"), *((at, *one, papers.count(one)) for at, one in enumerate(patterns, start=1))]
+
+
+@pytest.mark.parametrize("right", ["甲", "乙"])
+@pytest.mark.parametrize("single", [False, True])
+def test_heaps_beside_single_ballots_or_in_another_order(single: bool, right: str, tmp_path: Path) -> None:
+    wrong = [next(one for one in VARIED if one != PAPERS[0]), *PAPERS[1:]]
+    a, b = (PAPERS, wrong) if right == "甲" else (wrong, PAPERS)
+    first = ballot_rows(a) if single else heaps(a, VARIED[3::-1])
+    assert "每种画法各有几张" in compared(tmp_path / "same", first, heaps(a, VARIED[:4])).out
+    run = compared(folder := tmp_path / "other", first, heaps(b, VARIED[:4]), "--json")
+    assert [one["column"] for one in run.json["differences"]] == ["张数"] * 2
+    applied(folder, right * 2)
+    people = tally("count", "c.xlsx", "--json", cwd=folder).json["contests"][0]["candidates"]
+    assert [who["approve"] for who in people] == [sum(one[at] == "○" for one in PAPERS) for at in range(4)]
+
+
+def test_entries_of_exceptions(tmp_path: Path) -> None:
+    edit_settings(a_folder(tmp_path, present=60), ('"L1"', '"L3"'))
+    typed = [one.replace("○", "_") for one in PAPERS[:58]]
+    a, b = ([*ballot_rows([first, *typed[1:]]), ("其余全部赞成", 2)] for first in ("×___", "××__"))
+    assert len(compared(tmp_path, a, b, "--json").json["differences"]) == 1
+    assert applied(tmp_path, "乙").status == 0
+    agreed, right = (tally("count", one, "--json", cwd=tmp_path).json["contests"][0] for one in ("c.xlsx", "b.xlsx"))
+    assert (agreed["candidates"], agreed["ballots"]) == (right["candidates"], right["ballots"])
+
+
+def test_a_word_that_is_no_name_is_refused_where_it_was_written(tmp_path: Path) -> None:
+    compared(tmp_path, *(ballot_rows([(*"○○××", name, "○"), *PAPERS[1:]]) for name in ("冯小寒", "冯大寒")))
+    assert "T612  k.xlsx › 核对 › J" in applied(tmp_path, "无").err
+
+
+def test_an_agreed_entry_that_was_settled_once_more(tmp_path: Path) -> None:
+    compared(tmp_path, *(ballot_rows([first, *PAPERS[1:]]) for first in ("○○○×", "○○××")))
+    (tmp_path / "k2.xlsx").write_bytes((tmp_path / "k.xlsx").read_bytes())
+    applied(tmp_path, "甲")
+    applied(tmp_path, "乙", "d.xlsx", "k2.xlsx")
+    assert "又核定过一次，写在 d.xlsx" in tally("count", "c.xlsx", cwd=tmp_path).err
+    assert "又核定过" not in tally("count", "d.xlsx", cwd=tmp_path).err

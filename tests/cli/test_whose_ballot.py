@@ -11,6 +11,7 @@ from openpyxl.styles import Font
 from building import a_folder, a_workbook
 from cli.test_beside_a_place import OTHERS, OWN, typed
 from cli.test_named_twice import PER_FILE
+from office import needs_office, saved_as
 from running import Run, tally
 from trust.test_recount import recount
 
@@ -98,3 +99,21 @@ def test_settling_two_entries_revives_no_ruling(struck: bool, status: int, code:
     tally("reconcile", "甲.xlsx", "乙.xlsx", "--out", "k.xlsx", cwd=tmp_path)
     run = tally("reconcile", "甲.xlsx", "乙.xlsx", "--apply", "k.xlsx", cwd=tmp_path)
     assert (run.status, code in run.err) == (status, True)
+
+
+@needs_office
+@pytest.mark.parametrize(
+    ("number", "kind"), [("=ROW()-1", "xlsx"), ("=A{}+1", "xls"), ("=ROW()-1", "ods"), ("{}", "xlsx")]
+)
+def test_a_ruling_on_a_number_that_stays_behind_when_rows_move(number: str, kind: str, tmp_path: Path) -> None:
+    head, first, *rest = typed(OWN)
+    rows = [
+        head,
+        first,
+        *((number.format(at), *row[1:]) for at, row in enumerate(rest, start=2)),
+        ("合计", '=COUNTIF(B2:B31,"○")'),
+    ]
+    town = a_folder(tmp_path / "town", present=len(OWN))
+    saved_as(kind, town, a_workbook(tmp_path / "b.xlsx", {"党委委员": rows, "裁定": [HEAD, THIRD]}))
+    run = tally("count", f"b.{kind}", cwd=town)
+    assert ("已照1条裁定计" in run.out, "票号是公式" in run.err) == (True, number[0] == "="), run.err

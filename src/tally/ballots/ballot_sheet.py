@@ -190,8 +190,9 @@ def read_sheet(
 
             reading.problems += sorted_apart(whole, whole.resorted, piles)
         if grid.formulas and read:
-            from tally.ballots.worked_out import heaps_by_remainder, marks_worked_out
+            from tally.ballots.worked_out import heaps_by_remainder, marks_worked_out, with_numbers_worked_out
 
+            reading.piles[before:] = [with_numbers_worked_out(grid, pile) for pile in reading.piles[before:]]
             reading.problems += heaps_by_remainder(grid, read, target.file)
             reading.problems += () if grid.drawn or grid.linked else marks_worked_out(grid, piles)
         reading.problems += not_mended(whole, piles, election.method.legend, own=True) if piles else ()

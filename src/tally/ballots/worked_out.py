@@ -6,15 +6,17 @@ import re
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
+from dataclasses import replace
 from itertools import islice, product
 from pathlib import Path
 from xml.etree.ElementTree import ParseError
 
 import numpy as np
 
-from tally.ballots.ballot_columns import TIMES_HEADING
+from tally.ballots.ballot_columns import NUMBER_HEADING, TIMES_HEADING
 from tally.ballots.remarks import Pile
 from tally.domain.ballot import Batch
+from tally.domain.count import AnyPile
 from tally.domain.message import say
 from tally.domain.problem import Problem, place, warning
 from tally.sheets.grid import Grid
@@ -73,6 +75,15 @@ def marks_worked_out(grid: Grid, piles: Sequence[Pile]) -> Iterator[Problem]:
                 where = place(grid.place(), address(*min(worked)))
                 yield warning("T857", where, found, say("清除这些公式，照选票录入"))
                 return
+
+
+def with_numbers_worked_out(grid: Grid, pile: AnyPile) -> AnyPile:
+    """Return a pile that knows whether its 票号 are formulas (=ROW()-1; =A2+1, below a first one that is typed)."""
+    if isinstance(pile, Batch) and any(
+        pile.cell(at, NUMBER_HEADING) in grid.formula_cells for at in pile.first_of_rows()[:2]
+    ):
+        return replace(pile, numbered_by_formula=True)
+    return pile
 
 
 def _added_twice(grid: Grid, cells: Sequence[Cell], written: Mapping[Cell, str]) -> Iterator[Problem]:

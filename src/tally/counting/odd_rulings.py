@@ -7,6 +7,7 @@ from collections.abc import Iterator, Mapping, Sequence
 
 import numpy as np
 
+from tally.ballots.ballot_numbers import in_short
 from tally.counting.writeins import WriteInRules, Written
 from tally.domain.ballot import VOID_REASONS, Batch, Choice, Marks, VoidReason, WriteIn
 from tally.domain.election import Contest
@@ -90,6 +91,18 @@ def void_once_more(batch: Batch, by_ballot: Mapping[int, Sequence[Ruling]]) -> I
             numbers = {"ballot": ruling.ballot, "void": batch.numbers[alike[-1]]}
             found = say("票号{ballot}裁定为无效；旁边的票号{void}录入时已因同一原因无效，却没有裁定", **numbers)
             yield warning("T397", ruling.place, found, say("写的是行号的，改成票号；确是那几张票的，不用改"))
+
+
+def void_by_its_row(batch: Batch, by_ballot: Mapping[int, Sequence[Ruling]]) -> Iterator[Problem]:
+    """Ask about ballots ruled void where formulas give the 票号: those stay behind when rows are sorted or put in, and
+    no mark shows that such a ruling has come to lie on another ballot."""
+    void = [
+        one for at, ruled in by_ballot.items() for one in ruled if one.read_as is ReadAs.VOID and not batch.void[at]
+    ]
+    if void and batch.numbered_by_formula:
+        numbers = in_short([one.ballot for one in void])
+        found = say("票号{numbers}裁定为无效；票号是公式，裁定以后排过序、增删过行的，已经是另一张票", numbers=numbers)
+        yield warning("T397", void[0].place, found, say("对照选票核对这几行，再把票号一列粘贴为数值"))
 
 
 def meant_for_a_cell(marks: Marks, contest: Contest, by_ballot: Mapping[int, Sequence[Ruling]]) -> Iterator[Problem]:

@@ -16,6 +16,7 @@ from tally.counting.odd_rulings import (
     meant_for_a_cell,
     name_though_clear,
     valid_anyway,
+    void_by_its_row,
     void_once_more,
     void_though_clear,
 )
@@ -122,7 +123,7 @@ def settle(
         if blind and still and not names[ballot] and not any(ruling.whole for ruling in ruled):
             void[ballot] = VOID_REASONS.index(VoidReason.UNREADABLE) + 1  # b5, whoever found it so
     problems += (*valid_anyway(batch, contest, by_ballot), *meant_for_a_cell(marks, contest, by_ballot))
-    problems += void_once_more(batch, by_ballot)
+    problems += (*void_once_more(batch, by_ballot), *void_by_its_row(batch, by_ballot))
     written = tuple(name for ballot in sorted(names) for name in names[ballot])
     used = frozenset(ruling for ruled in by_ballot.values() for ruling in ruled)
     return Settled(replace(batch, marks=marks, void=void, write_ins=written), used, tuple(problems))

@@ -107,7 +107,7 @@ class Batch:
     A row may stand for several equal ballots (张数): `nth[ballot]` is which of them a ballot is, from one, and 0 where
     a row is one ballot; None where all rows are. The third ballot of the row with 票号 7 has the number 7/3.
     `skipped` are ballots and candidates whose empty cell the typist seems to have passed over. `teams[ballot]` is the
-    team that counted it, where the sheet says so.
+    team that counted it, where the sheet says so. `numbered_by_formula`: its 票号 belong to rows, not to ballots.
     """
 
     contest: str
@@ -124,6 +124,7 @@ class Batch:
     nth: npt.NDArray[np.int64] | None = None
     skipped: tuple[tuple[int, int], ...] = ()
     teams: tuple[str, ...] = ()
+    numbered_by_formula: bool = False
 
     def taken(self, ballots: npt.NDArray[np.int64]) -> Batch:
         """Return some of the ballots, in this order, to be looked at by themselves."""

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 import typer
 
 from tally.cli.console import Console
-from tally.domain.message import say
+from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Severity
 
 if TYPE_CHECKING:
@@ -55,24 +55,8 @@ def leave(
         if not console.quiet:
             console.show(result_table(record, console.translate, look_first(canvass, thoughts)))
         console.wrote(written)
-    if record["entry"] == "double":
-        from tally.double_entry.copied_entry import of_one_origin
-        from tally.records.questions.other_readings import printed_as_listed
-
-        for sentence in (order := [*printed_as_listed(canvass)]):  # two typists who go by position agree
-            console.note(sentence)
-        files = ([one["path"] for one in record["inputs"] if one["role"] == role] for role in ("ballots", "second"))
-        for sentence in of_one_origin(canvass.election.folder, *files):
-            from tally.documents.screen import to_check
-
-            # A copy must not take away what a single entry would be told.
-            for line in (
-                sentence,
-                *to_check(
-                    {**record, "entry": "single"}, (one for one in look_first(canvass, thoughts) if one not in order)
-                ),
-            ):
-                console.note(line)
+    for sentence in _despite_two_entries(canvass, record, thoughts) if record["entry"] == "double" else ():
+        console.note(sentence)
     show_unused(console, (*not_made_use_of(canvass, thoughts), *beside_candidates(canvass.election)))
     console.tell((*canvass.remarks, *remarks))
     unsaid(console, canvass.remarks)
@@ -80,6 +64,20 @@ def leave(
         console.tell(thoughts)
     if canvass.needs_people:
         raise typer.Exit(NEEDS_PEOPLE)
+
+
+def _despite_two_entries(canvass: Canvass, record: Mapping[str, Any], said: Sequence[Problem]) -> list[Message]:
+    """Return what agreement does not prove. Two typists who go by position agree on a wrong order; and a second entry
+    that may be a copy must not take away what a single one would be told."""
+    from tally.documents.screen import close_seats
+    from tally.double_entry.copied_entry import of_one_origin
+    from tally.records.questions.look_first import look_first
+    from tally.records.questions.other_readings import printed_as_listed
+
+    files = ([one["path"] for one in record["inputs"] if one["role"] == role] for role in ("ballots", "second"))
+    if copied := [*of_one_origin(canvass.election.folder, *files)]:
+        return [*copied, *close_seats(record), *look_first(canvass, said)]
+    return [*printed_as_listed(canvass)]
 
 
 def show_unused(console: Console, unused: Iterable[Unused]) -> None:

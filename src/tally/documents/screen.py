@@ -61,14 +61,14 @@ def _numbers(rulings: Iterable[Mapping[str, Any]]) -> str:
 
 def to_check(record: Mapping[str, Any], to_look_at: Iterable[Message] = ()) -> list[Message]:
     """Return whom, and which ballots, to compare with the paper first; nothing where two entries agree."""
-    return [*_at_stake(record), *to_look_at] if _is_entered_once(record) else []
+    return [*close_seats(record), *to_look_at] if _is_entered_once(record) else []
 
 
 def _is_entered_once(record: Mapping[str, Any]) -> bool:
     return record["entry"] == "single" and any(one["outcome"]["status"] != "void" for one in record["contests"])
 
 
-def _at_stake(record: Mapping[str, Any]) -> Iterator[Message]:
+def close_seats(record: Mapping[str, Any]) -> Iterator[Message]:
     """Yield where so few ballots decide a seat that one slip of a typist may, which no search for slips can find."""
     for contest in record["contests"]:
         most = contest["ballots"]["collected"]

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from building import a_folder, a_workbook
+from building import TEN, a_folder, a_whole_folder, a_workbook, edit_settings
 from cli.test_slips_and_their_twins import HALL, NAMES, VOTES, Rows, figures, rows, said, votes
 from running import tally
 from tally.names.unlike_names import unlike_names
@@ -118,3 +118,14 @@ def test_other_tables_of_the_same_people_are_no_ballots(tmp_path: Path) -> None:
 def test_a_hint_in_a_question_does_not_turn_it_round(hint: str, tmp_path: Path) -> None:
     answers = ((at, None, "┋".join(chosen(one))) for at, one in enumerate(HALL, 1))
     assert re.search(RIGHT, tried(tmp_path, [("序号", "提交答卷时间", f"请选择党委委员（{hint}）"), *answers]))
+
+
+@pytest.mark.parametrize(("legend", "sign"), [("L1", "△"), ("L2", "●"), ("L3", "☆")])
+def test_a_sign_without_a_usual_meaning_gets_a_line_for_each(legend: str, sign: str, tmp_path: Path) -> None:
+    ballots = [one.replace("○", sign).replace("_", "×") for one in TEN]
+    edit_settings(a_whole_folder(tmp_path, ballots, extra="[input]\n"), ('"L1"', f'"{legend}"'))
+    lines = re.findall("(typed = {.*?})（是(.*?)的）", tally("count", "ballots.xlsx", cwd=tmp_path).err)
+    assert [means for _, means in lines] == ["赞成", "不赞成", "弃权"]
+    edit_settings(tmp_path, ("[input]", f"[input]\n{lines[0][0]}"))
+    people = tally("count", "ballots.xlsx", "--json", cwd=tmp_path).json["contests"][0]["candidates"]
+    assert [who["approve"] for who in people] == [9, 10, 7, 3]

@@ -198,8 +198,19 @@ def foreign_signs(
     if line and drawn and (_often(approving) or (approving & foreign.any(axis=0)).any()):
         found = say("{found}（也有填{drawn}的：先对照选票弄清各是什么意思）", found=found, drawn=drawn)
     ruled = say("是选举人这样画的，由监票人裁定（tally doubtful 列出各票）")
-    asked = say("是录入员用它代替的，在 election.toml 的 [input] 下写 {line}；{ruled}", line=line, ruled=ruled)
-    return [warning("T681", grid.place(), found, asked if line else ruled)]
+    lines = line or _for_each_answer(signs[0], legend)
+    asked = say("是录入员用它代替的，在 election.toml 的 [input] 下写 {line}；{ruled}", line=lines, ruled=ruled)
+    return [warning("T681", grid.place(), found, asked)]
+
+
+def _for_each_answer(sign: str, legend: Legend) -> tuple[Message, ...]:
+    """Return a line for each answer that a sign without a usual meaning may stand for."""
+    answers = zip((legend.approve, legend.oppose, legend.abstain), _WORDS.values(), strict=True)
+    return tuple(
+        say("{line}（是{means}的）", line=typed_line([sign], legend, {sign: drawn[0]}), means=means)
+        for drawn, means in answers
+        if drawn
+    )
 
 
 def doubtful_signs(

@@ -16,6 +16,11 @@ from tally.domain.ballot import Marks
 _HEAP = 6  # ballots; fewer may well lie together among the odd ones
 
 
+def lie_together(order: npt.ArrayLike, spreads: int) -> bool:
+    """Whether equal ballots are neighbours more often than in a mixed pile, by so many spreads."""
+    return is_sorted(np.unique(order, return_inverse=True)[1], spreads)
+
+
 def beside_heaps(order: Order) -> npt.NDArray[np.int64]:
     """Return the places of the ballots that lie in no heap; of a mixed pile all.
 
@@ -23,7 +28,7 @@ def beside_heaps(order: Order) -> npt.NDArray[np.int64]:
     [18, 19, 20, 21]
     """
     lengths = np.diff(np.flatnonzero(order[1:] != order[:-1]), prepend=-1, append=len(order) - 1)
-    if lengths.max() < _HEAP or not is_sorted(np.unique(order, return_inverse=True)[1], 3):
+    if lengths.max() < _HEAP or not lie_together(order, 3):
         return np.arange(len(order))
     return np.flatnonzero(np.repeat(lengths < _HEAP, lengths))
 

@@ -14,7 +14,8 @@ from math import comb, perm, prod
 
 import numpy as np
 
-from tally.ballots.filled_down import ONCE_IN, in_heaps, is_sorted
+from tally.ballots.filled_down import ONCE_IN, in_heaps
+from tally.counting.heaps import lie_together
 from tally.counting.patterns import order_of
 from tally.domain.ballot import Marks
 from tally.domain.frozen import frozen
@@ -150,7 +151,7 @@ def _of_columns(whole: Marks, order: np.ndarray, bounds: _Bounds, seats: int) ->
                     here, among = short.count(1, first, last), sum(map(min, short, column))
                     rare = comb(ballots, length) > tries * _at_least(here, length, among, times)
                 sorted_out = kind < 2 and column.count(1, *bounds[at]) == length
-                if rare and not sorted_out and _is_varied(order[first:last]) and not _is_sorted(order[first:last]):
+                if rare and not sorted_out and _is_varied(order[first:last]) and not lie_together(order[first:last], 4):
                     yield at, candidate, first, last
 
 
@@ -171,8 +172,3 @@ def _is_varied(order: np.ndarray) -> bool:
     """Whether ballots differ from their neighbours more often than in heaps."""
     changes = np.count_nonzero(order[1:] != order[:-1])
     return bool(changes >= _VARIED and 3 * changes >= len(order))
-
-
-def _is_sorted(order: np.ndarray) -> bool:
-    """Whether equal ballots lie together within a stretch: the rest of its pile may be too short to show it."""
-    return is_sorted(np.unique(order, return_inverse=True)[1], 4)

@@ -11,7 +11,7 @@ from itertools import product
 
 import numpy as np
 
-from tally.ballots.filled_down import is_sorted
+from tally.counting.heaps import lie_together
 from tally.counting.patterns import order_of
 from tally.domain.ballot import Marks
 from tally.domain.frozen import frozen
@@ -41,7 +41,7 @@ def slid_column(marks: Marks, seats: int) -> Slide | None:
     >>> slid_column(np.array([one, 3 - one]), 1), slid_column(np.array([one, slid]), 1).mended
     (None, 8)
     """
-    if is_sorted(np.unique(order_of(marks), return_inverse=True)[1], 3):  # there the odd ballots lie together anyway
+    if lie_together(order_of(marks), 3):  # there the odd ballots lie together anyway
         return None
     approved = (marks == int(Mark.APPROVE)).astype(np.int64)
     chosen = approved.sum(axis=0)

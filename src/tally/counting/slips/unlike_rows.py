@@ -11,8 +11,8 @@ from collections.abc import Iterator, Sequence
 import numpy as np
 import numpy.typing as npt
 
-from tally.ballots.filled_down import MOST, in_heaps, is_sorted
-from tally.counting.heaps import beside_heaps, is_sort_key
+from tally.ballots.filled_down import MOST, in_heaps
+from tally.counting.heaps import beside_heaps, is_sort_key, lie_together
 from tally.counting.patterns import Order, order_of
 from tally.counting.positions import of_ballots
 from tally.counting.slips.exchanged import Team, differences, fits, fits_closely
@@ -145,7 +145,7 @@ def left_as_filled(piles: Sequence[Order]) -> Iterator[tuple[int, int]]:
         own, rest = teams
         [(apart, spread)] = differences(own, rest)
         more = own.approve[0] * rest.ballots > rest.approve[0] * own.ballots
-        if more and apart > _ASTRAY * spread and not is_sorted(np.unique(others, return_inverse=True)[1], 3):
+        if more and apart > _ASTRAY * spread and not lie_together(others, 3):
             yield at, int(np.flatnonzero(pile != pile[-1]).max(initial=-1)) + 1
 
 

@@ -15,7 +15,7 @@ from math import comb
 
 import numpy as np
 
-from tally.ballots.filled_down import is_sorted
+from tally.counting.heaps import lie_together
 from tally.counting.patterns import Order
 from tally.counting.twice.even_deal import TEAMS
 
@@ -37,14 +37,10 @@ def edited_copies(piles: Sequence[Order]) -> Iterator[tuple[int, int]]:
         return
     whole = Counter(np.concatenate(piles).tolist())
     needed = _eighths(_ONCE_IN * comb(len(piles), 2), 1) + 1
-    mixed = [at for at, pile in enumerate(piles) if 0 < len(pile) <= _SMALL and not _is_in_heaps(pile)]
+    mixed = [at for at, pile in enumerate(piles) if 0 < len(pile) <= _SMALL and not lie_together(pile, 2)]
     for first, second in combinations(mixed, 2):
         if _evidence(piles[first].tolist(), piles[second].tolist(), whole) >= needed:
             yield first, second
-
-
-def _is_in_heaps(pile: Order) -> bool:
-    return is_sorted(np.unique(pile, return_inverse=True)[1], 2)
 
 
 def _evidence(one: Sequence[int], other: Sequence[int], whole: Counter[int]) -> int:

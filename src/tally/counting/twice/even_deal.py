@@ -13,7 +13,7 @@ from math import comb, isqrt
 
 import numpy as np
 
-from tally.ballots.filled_down import is_sorted
+from tally.counting.heaps import lie_together
 from tally.counting.patterns import KEPT, Order, Patterns
 
 MOST_CHANGED = 16  # ballots of a pile without their like in the other; the work grows with the cube
@@ -50,7 +50,7 @@ def too_alike(parts: Sequence[Mapping[str, Patterns]]) -> Iterator[tuple[int, in
 
 
 def _is_mixed(order: Order) -> bool:
-    return not is_sorted(np.unique(order, return_inverse=True)[1], 2)
+    return not lie_together(order, 2)
 
 
 def dealt_alike(first: Order, second: Order) -> tuple[int, int, int]:

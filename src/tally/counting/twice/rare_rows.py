@@ -17,8 +17,7 @@ from math import prod
 
 import numpy as np
 
-from tally.ballots.filled_down import is_sorted
-from tally.counting.heaps import beside_heaps, one_heap_each
+from tally.counting.heaps import beside_heaps, lie_together, one_heap_each
 from tally.counting.patterns import Order
 from tally.counting.twice.pasted_twice import Pasted
 from tally.counting.twice.similar_piles import windows
@@ -68,7 +67,7 @@ def _among_all(piles: Sequence[Order], among: int) -> Pasted | None:
         if (rest * size) ** len(told) > _SURPRISE * among * places * lengths * honest:
             others = np.delete(order, np.s_[second : second + length])
             sorted_once = homes[0] == homes[1] and one_heap_each(others)  # else teams may have sorted alike
-            if sorted_once or not is_sorted(np.unique(others, return_inverse=True)[1], 3):
+            if sorted_once or not lie_together(others, 3):
                 return again
     return None
 

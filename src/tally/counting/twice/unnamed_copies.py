@@ -13,7 +13,7 @@ from math import prod
 
 import numpy as np
 
-from tally.ballots.filled_down import is_sorted
+from tally.counting.heaps import lie_together
 from tally.counting.patterns import Order
 from tally.counting.twice.pasted_twice import ONCE_IN, SAID_ONCE_IN, Pasted, no_chance_from
 from tally.counting.twice.row_for_row import agreeing
@@ -42,7 +42,7 @@ def repeated(order: Order, among: int = 1) -> Pasted | None:
         looked = second + length
         if _is_varied(order[second:looked]):
             rest = np.delete(order, np.s_[second:looked])
-            return None if is_sorted(np.unique(rest, return_inverse=True)[1], 3) else Pasted(first, second, length)
+            return None if lie_together(rest, 3) else Pasted(first, second, length)
     return None
 
 
@@ -113,7 +113,7 @@ def in_pairs(order: Order, among: int = 1) -> Pasted | None:
             anywhere = len(order) ** (len(pairs) - 1) > limit * prod(whole[one] ** heap for one, heap in heaps.items())
             spreads = 3 if changes >= 2 + len(heaps) else 1  # patterns that do not come back may be sorted heaps
             mixed = changes >= _CHANGES + len(heaps)  # whatever the rest is, which may hold further pairs
-            if here and anywhere and (mixed or not is_sorted(np.unique(rest, return_inverse=True)[1], spreads)):
+            if here and anywhere and (mixed or not lie_together(rest, spreads)):
                 return Pasted(first, first + 1, last - first)
     return None
 

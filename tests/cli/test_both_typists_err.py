@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from itertools import combinations
 from pathlib import Path
 from random import Random
 
@@ -114,7 +115,9 @@ def test_heaps_beside_single_ballots_or_in_another_order(single: bool, right: st
     first = ballot_rows(a) if single else heaps(a, VARIED[3::-1])
     assert "每种画法各有几张" in compared(tmp_path / "same", first, heaps(a, VARIED[:4])).out
     run = compared(folder := tmp_path / "other", first, heaps(b, VARIED[:4]), "--json")
-    assert [one["column"] for one in run.json["differences"]] == ["张数"] * 2
+    assert [one["column"] for one in run.json["differences"]] in (
+        [[*two] for two in combinations(NAMES, 2)] if single else [["张数"] * 2]
+    )
     applied(folder, right * 2)
     people = tally("count", "c.xlsx", "--json", cwd=folder).json["contests"][0]["candidates"]
     assert [who["approve"] for who in people] == [sum(one[at] == "○" for one in PAPERS) for at in range(4)]
@@ -142,3 +145,52 @@ def test_an_agreed_entry_that_was_settled_once_more(tmp_path: Path) -> None:
     applied(tmp_path, "乙", "d.xlsx", "k2.xlsx")
     assert "又核定过一次，写在 d.xlsx" in tally("count", "c.xlsx", cwd=tmp_path).err
     assert "又核定过" not in tally("count", "d.xlsx", cwd=tmp_path).err
+
+
+@pytest.mark.parametrize("numbers", [[*range(1, 5), *range(6, 62)], range(1, 121, 2), range(60, 0, -1)])
+def test_numbers_are_those_of_the_typist_who_missed_nothing(numbers: Sequence[int], tmp_path: Path) -> None:
+    whole = [HEAD, *numbered(PAPERS, numbers)]
+    compared(tmp_path, [HEAD, *numbered(PAPERS[:18] + PAPERS[19:], numbers)], whole)
+    applied(tmp_path, "乙")
+    assert [row[:5] for row in load_workbook(tmp_path / "c.xlsx")["党委委员"].values] == whole
+
+
+def test_a_mistyped_mark_hides_no_number_that_differs(tmp_path: Path) -> None:
+    first = numbered([PAPERS[0].replace("×", " "), *PAPERS[1:]], [*range(1, 41), *range(42, 62)])
+    run = compared(tmp_path, [HEAD, *first], ballot_rows(PAPERS), "--json")
+    assert [one["b"] for one in run.json["differences"]] == ["×", *map(str, range(41, 61))]
+
+
+@pytest.mark.parametrize(
+    ("second", "kind"), [(PAPERS[:20] + PAPERS[30:], "missing_in_b"), (PAPERS[:30] + PAPERS[20:], "twice")]
+)
+def test_a_page_skipped_or_typed_twice_is_one_stretch(second: list[str], kind: str, tmp_path: Path) -> None:
+    first = [*PAPERS[:36], next(one for one in VARIED if one != PAPERS[36]), *PAPERS[37:]]
+    found = compared(tmp_path, ballot_rows(first), ballot_rows(second), "--json").json["differences"]
+    assert [one["kind"] for one in found] == [kind] * 10 + ["cell"] * 2
+    assert (int(found[9]["ballot"]) - int(found[0]["ballot"]), found[10]["ballot"]) == (9, "37")
+
+
+def test_slips_in_the_heaps_of_two_teams_do_not_cancel(tmp_path: Path) -> None:
+    a_folder(tmp_path, present=60, extra='[input]\nnumbering = "per-file"\n')
+    one, two = (["○○○×", *PAPERS[at : at + 29]] for at in (0, 30))
+    a_workbook(tmp_path / "a.xlsx", {"一组": heaps(["○○×○", *one[1:]], VARIED[:4]), "二组": heaps(two, VARIED[:4])})
+    a_workbook(tmp_path / "b.xlsx", {"一组": ballot_rows(one), "二组": ballot_rows(["○○×○", *two[1:]])})
+    found = tally("reconcile", "a.xlsx", "b.xlsx", "--out", "k.xlsx", "--json", cwd=tmp_path).json["differences"]
+    assert [one["a_cell"][:2] for one in found] == ["一组", "一组", "二组", "二组"]
+    applied(tmp_path, "乙乙甲甲")
+    people = tally("count", "c.xlsx", "--json", cwd=tmp_path).json["contests"][0]["candidates"]
+    assert [who["approve"] for who in people] == [sum(paper[at] == "○" for paper in one + two) for at in range(4)]
+
+
+def test_single_ballots_keep_their_numbers_beside_heaps(tmp_path: Path) -> None:
+    compared(tmp_path, ballot_rows(PAPERS), heaps(PAPERS, VARIED[:4]), ruled=40)
+    applied(tmp_path, "")
+    assert "已照1条裁定计：票号40" in tally("count", "c.xlsx", cwd=tmp_path).out
+
+
+def test_a_ruling_on_a_number_that_is_another_heap_for_each_typist(tmp_path: Path) -> None:
+    papers = [VARIED[4], *PAPERS[1:]]
+    compared(tmp_path, heaps(papers, VARIED[:5]), heaps(papers, VARIED[4::-1]), ruled=5)
+    for run in (tally("count", "a.xlsx", "--second", "b.xlsx", cwd=tmp_path), applied(tmp_path, "")):
+        assert "票号5在两份录入里不是同一张票" in run.err

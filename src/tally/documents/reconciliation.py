@@ -74,7 +74,7 @@ def summary(compared: Comparison) -> list[Message]:
         said.append(say("两份录入一致。"))
     said += _hints(compared)
     whole = _to_look_at(compared)
-    told = [found for found in compared.differences if id(found) in whole]
+    told = [*{(one.contest.id, str(whole[id(one)])): one for one in compared.differences if id(one) in whole}.values()]
     said += (say("  {place}：{texts}", place=one.contest.office, texts=whole[id(one)]) for one in told[:_LONE])
     said += [say("  其余的写在核对单上（--out）")] if told[_LONE:] else []
     names = (say("甲录入"), say("乙录入"))

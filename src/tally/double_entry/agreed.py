@@ -28,6 +28,8 @@ from tally.double_entry.entry import (
     fingerprint_in_order,
     read_entry,
 )
+from tally.double_entry.look_up import ruled_by_the_first
+from tally.double_entry.reconcile import Matched
 from tally.double_entry.settlement import Agreed
 from tally.double_entry.team_entry import Team, team_fingerprint
 from tally.sheets.table import Table
@@ -71,6 +73,8 @@ def second_entry(
         problems += map(_difference, contest.differences[:SHOWN_AT_MOST])
         if contest.differences:
             problems += _approvals(election, contest.contest, entries)
+        elif isinstance(contest, Matched):
+            problems += ruled_by_the_first(contest, first.rulings.rulings)
     if copies := copied_files(election, *entries, converted):
         return (), (*problems, *copies), ()
     problems += left_behind(election, theirs.sheets, first.rulings.rulings)

@@ -87,8 +87,8 @@ class Typed:
     def text(self, column: str) -> str:
         """Return what was typed in a column; a mark's name where the layout has no cell for it."""
         at = self.batch.columns.get(column)
-        if column == TIMES_HEADING and self.times > 1:  # it may stand for other rows too
-            return str(self.times)
+        if column == TIMES_HEADING and (self.times > 1 or (self.batch.nth is not None and self.batch.nth[self.at])):
+            return str(self.times)  # of a part of the row, if it was cut to fit the other entry
         if at is not None and self.at < self.batch.ballots - self.batch.unlisted:
             return self.grid.text(self.row, at).strip()
         return meaning(column, self.content[self.columns.index(column)]) if column in self.columns else ""

@@ -6,15 +6,18 @@ tells the same. So people are not asked whether the story is true, but what each
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from itertools import groupby
 
-from tally.ballots.ballot_numbers import in_short
+from tally.ballots.ballot_numbers import in_short, number_key
 from tally.domain.election import Contest
 from tally.domain.legend import Mark
 from tally.domain.message import Message, say
+from tally.domain.problem import Problem, warning
+from tally.domain.ruling import Ruling
 from tally.double_entry.difference import Difference, Found
 from tally.double_entry.entry import Typed, heading
+from tally.double_entry.heaps import marked
 from tally.double_entry.pairing import Pairing
 from tally.double_entry.reconcile import Matched
 
@@ -32,10 +35,22 @@ def how_to_find(matched: Matched) -> Iterator[Message]:
         yield HEAPED if matched.differences else _EQUAL_HEAPS
     elif matched.by is Pairing.HANDLED and matched.differences:
         yield HANDLED
-    elif any(found.paper != found.ballot for found in matched.differences):
+    elif any(found.paper != found.ballot for found in matched.differences) and not all(map(all, matched.pairs)):
         yield SHIFTED
     if any(found.kind is not Difference.CELL for found in matched.differences):
         yield NEITHER
+
+
+def ruled_by_the_first(matched: Matched, rulings: Iterable[Ruling]) -> Iterator[Problem]:
+    """Warn of rulings on a 票号 that each typist gave to another heap (T613)."""
+    for ruling in rulings if matched.by is Pairing.HEAPS else ():
+        number = number_key(ruling.ballot.partition("/")[0])
+        mine, theirs = (
+            {marked(row) for row in side if row and row.key[1] == number} for side in zip(*matched.pairs, strict=True)
+        )
+        if ruling.contest == matched.contest.id and mine and theirs and mine != theirs:
+            found = say("票号{ballot}在两份录入里不是同一张票；裁定照甲录入的计", ballot=ruling.ballot)
+            yield warning("T613", ruling.place, found, say("对照选票，核对裁定的是哪一张"))
 
 
 def whole_ballots(matched: Matched) -> Iterator[tuple[Found, Sequence[Typed], Message]]:

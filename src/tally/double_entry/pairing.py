@@ -2,18 +2,15 @@
 
 from __future__ import annotations
 
-from collections import defaultdict, deque
+from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from dataclasses import replace
 from enum import Enum, auto
-from itertools import groupby, product, zip_longest
+from itertools import accumulate, groupby, zip_longest
 
-from tally.ballots.ballot_columns import TIMES_HEADING
 from tally.double_entry.alignment import Content, Pair, align, differing
 from tally.double_entry.entry import Typed
 
 _ONE_SLIP = 2  # cells
-_MOST = 1 << 14  # pairs that are compared
 SAME_BALLOT = 1  # so many cells may differ where two 票号 that differ still mean one ballot
 
 
@@ -72,47 +69,22 @@ def by_content(a: Sequence[Typed], b: Sequence[Typed], most: int) -> list[Pair] 
     return None if pairs is None else [*_side_by_side(pairs)]
 
 
+def by_page(a: Sequence[Typed], b: Sequence[Typed]) -> list[Pair]:
+    """Pair in order, but for one stretch of the longer entry: a page that was skipped, or typed twice. Row by row such
+    a stretch would be scattered among the ballots that look like its own."""
+    if len(a) < len(b):
+        return [(i, j) for j, i in by_page(b, a)]
+    more = len(a) - len(b)
+    dearer = ((a[at].content != row.content) - (a[at + more].content != row.content) for at, row in enumerate(b))
+    prices = [*accumulate(dearer, initial=0)]
+    start = min(reversed(range(len(prices))), key=prices.__getitem__)
+    return [(at, at if at < start else None if at < start + more else at - more) for at in range(len(a))]
+
+
 def _side_by_side(pairs: Iterable[Pair]) -> Iterator[Pair]:
     for _, some in groupby(pairs, key=lambda pair: None in pair):
         mine, theirs = ([at for at in side if at is not None] for side in zip(*some, strict=True))
         yield from zip_longest(mine, theirs)
-
-
-def by_stack(a: Sequence[Typed], b: Sequence[Typed]) -> list[Pair]:
-    """Pair what holds the same wherever it lies, what is left by likeness: without 票号 the order says nothing."""
-    same: dict[object, deque[int]] = defaultdict(deque)
-    for j, ballot in enumerate(b):
-        same[ballot.content].append(j)
-    pairs: list[Pair] = [
-        (i, same[ballot.content].popleft() if same[ballot.content] else None) for i, ballot in enumerate(a)
-    ]
-    mine, theirs = [i for i, (_, j) in enumerate(pairs) if j is None], {j for some in same.values() for j in some}
-    tried = product(mine, sorted(theirs)) if len(mine) * len(theirs) <= _MOST else ()
-    for i, j in sorted(tried, key=lambda pair: differing(a[pair[0]].content, b[pair[1]].content)):
-        if pairs[i][1] is None and j in theirs:
-            pairs[i] = i, j
-            theirs.remove(j)
-    left = iter(sorted(theirs))
-    paired = [(i, next(left, None) if j is None else j) for i, j in pairs]
-    return [*paired, *((None, j) for j in left)]
-
-
-def marked(row: Typed) -> Content:
-    """Return what each of the ballots holds that a row stands for."""
-    return tuple(cell for column, cell in zip(row.columns, row.content, strict=True) if column != TIMES_HEADING)
-
-
-def gathered(rows: Sequence[Typed]) -> list[Typed]:
-    """Return the first row of each way of marking, with the 张数 of all that are marked so."""
-    heaps: dict[Content, list[Typed]] = defaultdict(list)
-    for row in rows:
-        heaps[marked(row)].append(row)
-    return [_for_so_many(heap[0], sum(row.times for row in heap)) for heap in heaps.values()]
-
-
-def _for_so_many(row: Typed, times: int) -> Typed:
-    at = row.columns.index(TIMES_HEADING)
-    return replace(row, content=(*row.content[:at], times, *row.content[at + 1 :]), times=times)
 
 
 def _joined(pairs: Iterable[Pair], is_one: Callable[[int, int], bool]) -> list[Pair]:

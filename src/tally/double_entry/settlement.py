@@ -32,7 +32,7 @@ from tally.double_entry.closed_up import closed_up
 from tally.double_entry.compare import Comparison
 from tally.double_entry.difference import Difference, Found
 from tally.double_entry.entry import Side, Typed, columns_of, fingerprint, heading, meaning, positions_among
-from tally.double_entry.look_up import HANDLED
+from tally.double_entry.look_up import HANDLED, ruled_by_the_first
 from tally.double_entry.neither_entry import all_for_one, like_neither
 from tally.double_entry.pairing import Pairing
 from tally.double_entry.reconcile import Matched
@@ -46,6 +46,7 @@ from tally.sheets.table import Table
 
 S = TypeVar("S", bound=Side)
 
+_BY_THE_AGREED = say("裁定的票号，照核定后的录入表写")
 _OF_LOOKS = ("T80", "T348", "T877", "T882")
 
 
@@ -79,7 +80,7 @@ def settle(election: Election, compared: Comparison, table: Table) -> tuple[tupl
     # Only the texts of these sheets go into the agreed entry: what was struck out or hidden would count there unseen.
     problems += refuse(one for one in ruled.problems if one.code.startswith(_OF_LOOKS))
     for pile in (pile for pile in compared.matched if isinstance(pile, Matched)):
-        problems += _moved(pile, settled, ruled.rulings)
+        problems += (*_moved(pile, settled, ruled.rulings), *ruled_by_the_first(pile, ruled.rulings))
         problems += like_neither(pile.contest, pile.differences, settled, election.method)
         problems += all_for_one(
             pile.contest, pile.differences, settled, compared.entries, (election.attendance.present or 0) // 2 + 1
@@ -110,7 +111,9 @@ def _moved(matched: Matched, settled: Mapping[int, str], rulings: Sequence[Rulin
     look = say("对照选票，核对裁定的是哪一张")
     unsettled = not any(one.column == NUMBER_HEADING for one in matched.differences)
     if matched.by is Pairing.HANDLED and unsettled and all(ballot.number for ballot in _typed(matched)):
-        yield warning("T613", matched.contest.office, HANDLED, say("裁定的票号，照核定后的录入表写"))
+        yield warning("T613", matched.contest.office, HANDLED, _BY_THE_AGREED)
+    if len(_right_about_rows(matched, settled)) > 1:
+        yield warning("T613", matched.contest.office, say("两份录入的票号都错了位，核定后照次序编过"), _BY_THE_AGREED)
     numbers: dict[Side | None, str] = {
         ballot: own.get(NUMBER_HEADING, ballot.number) for ballot, own in _numbered(matched, settled)
     }
@@ -125,18 +128,27 @@ def _moved(matched: Matched, settled: Mapping[int, str], rulings: Sequence[Rulin
         )
         if new := next((one for one in map(numbers.get, rows) if one and number_key(one) != old), ""):
             found = say("甲录入的票号{old}，核定后是票号{new}；这条裁定的票号没有改", old=ruling.ballot, new=new)
+            if any(row.pile for row in _typed(matched)):
+                found = say("{found}（指各组的票号并成一套以前）", found=found)
             yield warning("T613", ruling.place, found, look)
 
 
 def _numbered(matched: Matched, settled: Mapping[int, str]) -> list[tuple[Typed, dict[str, str]]]:
     """Return what is `standing`, with the 票号 put right that the first entry has behind a row too many or too few."""
     stand = [*standing(matched.pairs, matched.differences, settled)]
-    mended = any(one.kind is not Difference.CELL and settled[id(one)] == "乙" for one in matched.differences)
-    if matched.by is not Pairing.ORDER or not mended or not all(ballot.number for ballot in _typed(matched)):
+    if "乙" not in (right := _right_about_rows(matched, settled)):
         return stand
     kept = {ballot for ballot, _ in stand}
     rows = [(a.number if a else "", b.number if b else "", a in kept or b in kept) for a, b in matched.pairs]
-    return [(ballot, {**own, NUMBER_HEADING: new}) for (ballot, own), new in zip(stand, closed_up(rows), strict=True)]
+    theirs = right == {"乙"} and all(a.pile == b.pile for a, b in matched.pairs if a and b)
+    numbers = (number for _, number, stands in rows if stands) if theirs else closed_up(rows)
+    return [(ballot, {NUMBER_HEADING: new, **own}) for (ballot, own), new in zip(stand, numbers, strict=True)]
+
+
+def _right_about_rows(matched: Matched, settled: Mapping[int, str]) -> set[str]:
+    """Return for which entries whole ballots were settled, where the 票号 of one of them have run on."""
+    shifted = matched.by is Pairing.ORDER and all(ballot.number for ballot in _typed(matched))
+    return {settled[id(one)] for one in matched.differences if shifted and one.kind is not Difference.CELL}
 
 
 def _agreed(matched: Matched, settled: Mapping[int, str], election: Election, problems: list[Problem]) -> Agreed | None:

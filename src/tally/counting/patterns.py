@@ -41,7 +41,8 @@ class Patterns:
     `order` without the difference between × and an empty cell, which a typist may not make; `uncrossed` ballots have
     empty cells and no ×. `ends` are the patterns of the last three columns, which are typed over last.
     Of a pile that was read at once, `marks` are those of the first `MARKS_KEPT`; `void` and `written` are the
-    reasons and the names on them. `numbered` is `order` by 票号, where the rows do not stand so.
+    reasons and the names on them. `numbered` is `order` by 票号, where the rows do not stand so. In a `heaped`
+    pile some rows stand for several ballots (张数).
     """
 
     ballots: int = 0
@@ -54,6 +55,7 @@ class Patterns:
     void: Beside = frozenset()
     written: Beside = frozenset()
     numbered: Order = field(default_factory=_nothing)
+    heaped: bool = False
 
     def __add__(self, other: Patterns) -> Patterns:
         """Return the patterns of two parts of one pile, this one first."""
@@ -81,7 +83,11 @@ def patterns_of(batch: Batch, *, part: bool = False) -> Patterns:
     ends = order_of(marks[-TOLD_BY:])
     groups = _groups(batch.marks) if part or batch.ballots > KEPT // 2 else None
     uncrossed = np.count_nonzero((marks == int(Mark.ABSTAIN)).any(axis=0) > (marks == int(Mark.OPPOSE)).any(axis=0))
-    single = () if part else (marks[:, :MARKS_KEPT].copy(), *_beside(batch), _by_number(batch, orders[0]))
+    single = (
+        ()
+        if part
+        else (marks[:, :MARKS_KEPT].copy(), *_beside(batch), _by_number(batch, orders[0]), batch.nth is not None)
+    )
     return Patterns(batch.ballots, orders[0], groups, orders[1], int(uncrossed), ends, *single)
 
 

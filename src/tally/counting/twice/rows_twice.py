@@ -140,7 +140,8 @@ def _unnamed(election: Election, parts: Parts, among: int) -> Iterator[Problem]:
             found = say(
                 "第{first}张起的{count}张票两两相同，很少这样巧：可能每张都录了两遍", first=own[0].nth, count=len(own)
             )
-            yield _warned(election, own[0], found)
+            if not piles[own[0].part].patterns.heaped:  # there equal ballots are neighbours because their row says so
+                yield _warned(election, own[0], found)
 
 
 def _a_few_rows(election: Election, parts: Parts) -> Iterator[Problem]:

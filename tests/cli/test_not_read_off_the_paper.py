@@ -268,3 +268,9 @@ def test_a_line_behind_a_hash_is_one_cause(tmp_path: Path) -> None:
     )
     err = tally("count", a_workbook(tmp_path / "b.xlsx", {"党委委员": rows()}), cwd=tmp_path).err
     assert (err.count("T885"), "前面有 #" in err) == (1, True), err
+
+
+@needs_office
+def test_a_ballot_that_only_points_at_another(tmp_path: Path) -> None:
+    marks = [*BALLOTS[:30], ("=B5", "=C5"), *BALLOTS[31:]]
+    assert "› B32\n    这张票各格都是公式" in said(tmp_path, rows(ballots=marks), kind="xlsx")

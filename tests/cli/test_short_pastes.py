@@ -94,3 +94,21 @@ def test_a_pile_typed_again_with_ballots_skipped_and_mistyped(again: bool, tmp_p
     retyped += [ballots[0], *ballots[27:34], TWO_CROSSES[2], *ballots[35:40]]
     files = {"1.xlsx": ballots[:40], "2.xlsx": ballots[40:80], "3.xlsx": retyped if again else ballots[80:]}
     assert ("T322  3.xlsx" in counted(tmp_path, files).err) == again
+
+
+@pytest.mark.parametrize(("pasted", "lead"), [(True, 0), (False, 0), (True, 30)])
+def test_a_few_usual_rows_that_follow_themselves_where_they_decide(pasted: bool, lead: int, tmp_path: Path) -> None:
+    ballots = Random(4).sample(ONE_CROSS, counts=(3, 3, 3, 3, 36 - lead, 36 + lead), k=84)
+    few = [ONE_CROSS[at] for at in (5, 4, 4, 3, 5, 5, 4, 5)]
+    ballots[40:40] = few + (few if pasted else sorted(few))
+    run = counted(tmp_path, {"b.xlsx": ballots})
+    assert ("的8张，紧接着又是一遍" in run.out) == (pasted and not lead), run.out + run.err
+
+
+@pytest.mark.parametrize("heaped", [True, False])
+def test_heaps_of_two_are_not_ballots_typed_twice(heaped: bool, tmp_path: Path) -> None:
+    pairs, rest = Random(2).choices(TWO_CROSSES, k=15), Random(2).choices(ONE_CROSS, k=70)
+    twice = [(*one, "2") for one in pairs] if heaped else [one for one in pairs for _ in range(2)]
+    a_folder(tmp_path, names=NAMES, seats=5, present=100)
+    file = a_workbook(tmp_path / "b.xlsx", {"党委委员": ballot_rows([*twice, *rest], ("票号", *NAMES, "张数"))})
+    assert ("两两相同" in tally("count", file, cwd=tmp_path).err) != heaped

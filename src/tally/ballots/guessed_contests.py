@@ -36,7 +36,7 @@ from tally.ballots.layouts.long import headings_of
 from tally.ballots.layouts.names import headings_of_names
 from tally.ballots.layouts.tally_blocks import blocks_of
 from tally.ballots.layouts.team_pile import candidates_of
-from tally.ballots.layouts.three_columns import ANSWERS, heading_lines
+from tally.ballots.layouts.three_headings import ANSWERS, heading_lines
 from tally.ballots.write_in_boxes import with_boxes
 from tally.domain.election import Contest
 from tally.domain.kinds import Kind

@@ -64,14 +64,19 @@ def _from_a_rival(grid: Grid, people: Sequence[Sequence[Cell]], written: Mapping
 
 
 def marks_worked_out(grid: Grid, piles: Sequence[Pile]) -> Iterator[Problem]:
-    """Warn of a ballot on which some marks are typed and others are formulas (T857): nobody read those off it."""
+    """Warn of marks that are formulas where the rest of the ballot, or most ballots, are typed (T857): nobody read
+    those off a paper."""
     for pile in piles:
         own = [pile.batch.columns[who.key] for who in pile.contest.candidates if who.key in pile.batch.columns]
         places = (pile.cells[0], np.c_[own]) if pile.batch.origin is None else (one[own] for one in pile.cells)
         rows, columns = (one[:, :FORMULA_ROWS].T.tolist() for one in np.broadcast_arrays(*places))
-        for cells in ({*zip(*ballot, strict=True)} for ballot in zip(rows, columns, strict=True)):
-            if (worked := cells & grid.formula_cells) and worked != cells:
+        ballots = [{*zip(*ballot, strict=True)} for ballot in zip(rows, columns, strict=True)]
+        mostly_typed = 2 * sum(map(grid.formula_cells.isdisjoint, ballots)) > len(ballots)
+        for cells in ballots:
+            if (worked := cells & grid.formula_cells) and (worked != cells or mostly_typed):
                 found = say("这一格是公式，同一张票的别的格却是录入的：它不是照选票录的")
+                if worked == cells:
+                    found = say("这张票各格都是公式，别的票却是录入的：它不是照选票录的")
                 where = place(grid.place(), address(*min(worked)))
                 yield warning("T857", where, found, say("清除这些公式，照选票录入"))
                 return

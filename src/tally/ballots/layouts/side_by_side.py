@@ -23,7 +23,8 @@ from tally.ballots.layouts.layout import (
     stands,
 )
 from tally.ballots.layouts.table import matrix
-from tally.ballots.layouts.three_columns import named_answer, three_columns
+from tally.ballots.layouts.three_columns import three_columns
+from tally.ballots.layouts.three_headings import named_answer
 from tally.ballots.remarks import names_contest, says_blank
 from tally.domain.election import Contest
 from tally.domain.message import say

@@ -25,12 +25,12 @@ from tally.ballots.layouts.layout import (
     last_filled,
     rows_naming,
 )
-from tally.ballots.layouts.three_columns import ANSWERS
+from tally.ballots.layouts.three_headings import ANSWERS
 from tally.ballots.matrix import is_mark
 from tally.ballots.suspicion import each, suspicious
 from tally.ballots.unfollowed.unread_words import not_followed
 from tally.domain.election import Contest, Method
-from tally.domain.legend import read_mark
+from tally.domain.legend import fold, read_mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, info, warning
 from tally.names.brackets import describes
@@ -140,10 +140,10 @@ def _said_of_people(grid: Grid, heading: int, people: int, rows: range, columns:
 
 def _sizes_above(grid: Grid, heading: int, ballots: Sequence[int], people: int) -> Iterator[Problem]:
     """Warn of a row of figures over the ballots that neither numbers them nor counts their marks (T857), and of one
-    that ticks some as void (T885)."""
+    that ticks some, maybe as void (T885)."""
     for row in range(min(heading, WITHIN)):
         label, *ticks = [*filter(None, grid.row_texts(row))] or [""]
-        if (
+        if fold(label) in ("×", "√", "○") or (
             re.search("无效|废", label)
             and (ticks[1:] or "√" in ticks)
             and len({*ticks} - {*"0无否"}) == 1

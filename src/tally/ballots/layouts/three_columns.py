@@ -1,19 +1,15 @@
-"""Layout *three columns* (三栏): for each candidate 赞成, 不赞成 and 弃权, one of which is ticked.
-
-The headings of the layout *three columns*: which column is of whom, and of which answer.
-"""
+"""Layout *three columns* (三栏): for each candidate 赞成, 不赞成 and 弃权, one of which is ticked."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from functools import lru_cache
 
 import numpy as np
 import numpy.typing as npt
 
-from tally.ballots.foot import ballots_above, without_foot
+from tally.ballots.foot import ballots_above, is_note, without_foot
 from tally.ballots.headings import folded, unheaded
-from tally.ballots.layouts.arranging import Matrix, turned
+from tally.ballots.layouts.arranging import Matrix, cut, turned
 from tally.ballots.layouts.layout import (
     ABSTAIN,
     APPROVE,
@@ -27,6 +23,10 @@ from tally.ballots.layouts.layout import (
     kind_of,
     last_filled,
 )
+from tally.ballots.layouts.three_headings import (
+    Lines,
+    heading_lines,
+)
 from tally.ballots.singled_out import names_put_out
 from tally.ballots.suspicion import each, suspicious
 from tally.domain.election import Contest
@@ -34,7 +34,6 @@ from tally.domain.frozen import frozen
 from tally.domain.legend import ILLEGIBLE_WORDS, WORDS, Mark, fold, read_mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, error
-from tally.domain.regex import regex
 from tally.names.normalise import find_person
 from tally.sheets.grid import Grid
 
@@ -45,6 +44,7 @@ MEANING: Mapping[str, Mark] = {
     "abstain": Mark.ABSTAIN,
     "unclear": Mark.ILLEGIBLE,
 }
+_TITLE = 3  # characters; fewer may be a mark over one ballot
 TICKS = frozenset({"√", "1", "是", "有"})  # say "here" and nothing else
 NOUGHTS = frozenset({"0", "否", "无"})
 EMPTY, TICK, NOUGHT, DOUBT, FOREIGN, WRONG = range(6)
@@ -65,7 +65,7 @@ def three_columns(grid: Grid, contests: Sequence[Contest], setting: Setting) -> 
     Problems: T360 a candidate's columns that cannot be told, T334 a column without a heading, T361 a cell that
     contradicts its column, or nothing ticked where that says nothing.
     """
-    sideways = (turned(grid),) if _answers_beside(grid) else ()
+    sideways = (turned(_without_margins(grid)),) if _answers_beside(grid) else ()
     for sheet in (grid, *sideways):
         lines = heading_lines(sheet)
         contest = best_contest(lines.names, contests) if lines else None
@@ -81,6 +81,25 @@ def _answers_beside(grid: Grid) -> bool:
     corner = grid.codes[:WITHIN, :WITHIN]
     approving = [code for code in grid.used(corner) if kind_of(grid.texts[code]) == "approve"]
     return bool(approving) and int(np.isin(corner, approving).sum(axis=1).max()) > 1
+
+
+def _without_margins(grid: Grid) -> Grid:
+    """Return a sheet without its title and the signatures below it: turned, they would be headings of columns."""
+    filled = [[text for text in grid.row_texts(row) if text.strip()] for row in range(min(grid.rows, WITHIN))]
+    top = next(
+        (
+            row
+            for row, texts in enumerate(filled)
+            if texts[1:] or any(kind_of(text) or len(text) < _TITLE for text in texts)
+        ),
+        0,
+    )
+    end = grid.rows
+    while end > top + 1 and all(
+        is_note(text) and not kind_of(text) for text in grid.row_texts(end - 1) if text.strip()
+    ):
+        end -= 1
+    return cut(grid, top, end, range(grid.columns))
 
 
 def _part(grid: Grid, lines: Lines, contest: Contest, setting: Setting) -> Part:
@@ -132,6 +151,13 @@ def _head(grid: Grid, lines: Lines, contest: Contest) -> tuple[Head, list[Proble
         for index, candidate in enumerate(contest.candidates)
         if not {"approve", "oppose"} <= people.get(index, {}).keys()
     ]
+    orders = [tuple(answers) for answers in people.values()]
+    if not problems and lines.name_row != lines.answer_row:  # whoever ticks by position has not noticed
+        problems += (
+            _in_another_order(grid, lines.answer_row, min(answers.values()), contest.candidates[index].name)
+            for index, answers in people.items()
+            if tuple(answers) != max(orders, key=orders.count)
+        )
     return Head(people, others), problems
 
 
@@ -234,6 +260,11 @@ def _unsure(grid: Grid, row: int, column: int | None, name: str) -> Problem:
     )
 
 
+def _in_another_order(grid: Grid, row: int, column: int, name: str) -> Problem:
+    found = say("“{name}”的赞成、不赞成、弃权各栏，次序与别的候选人不同", name=name)
+    return error("T360", grid.place(row, column), found, say("对照几张选票：表头写错的改正表头，没有写错的整栏对调"))
+
+
 def _nobody(grid: Grid, row: int, column: int, contest: Contest) -> Problem:
     name = folded(grid.text(row, column))
     return error(
@@ -242,112 +273,3 @@ def _nobody(grid: Grid, row: int, column: int, contest: Contest) -> Problem:
         say("“{name}”不是{office}的候选人", name=name, office=contest.office),
         say("改正姓名，与候选人名单一致"),
     )
-
-
-ANSWERS = frozenset({"approve", "oppose", "abstain", "unclear"})
-LONGEST = 60  # characters of a name with an answer
-_NAMED_ANSWER = regex(r"(.+?)[\s\-—–_:：/]*[（(\[【]?\s*((?:不?(?:赞成|同意)|反对|弃权)票?)\s*[)）\]】]?")
-
-
-@frozen
-class Lines:
-    """The rows of names and of answers, one right above the other or the same, and of each column the name that stands
-    there and the kind of answer ("" where there is none)."""
-
-    name_row: int
-    answer_row: int
-    names: Sequence[str]
-    kinds: Sequence[str]
-
-    @property
-    def first(self) -> int:
-        """The upper row."""
-        return min(self.name_row, self.answer_row)
-
-    @property
-    def last(self) -> int:
-        """The lower row."""
-        return max(self.name_row, self.answer_row)
-
-
-def heading_lines(grid: Grid) -> Lines | None:
-    """Return the headings: answers under or over each candidate's name, each answer over all the names, or a name with
-    its answer in every cell of one row."""
-    for row in grid.rows_with(lambda text: kind_of(text) == "approve", WITHIN, digits=False):
-        kinds = [kind if (kind := kind_of(text)) in ANSWERS else "" for text in grid.row_texts(row)]
-        at = [column for column, kind in enumerate(kinds) if kind]
-        found = [kinds[column] for column in at]
-        if not {"approve", "oppose"} <= set(found):
-            continue
-        if spread := _over_all_names(grid, row, at, kinds):
-            return Lines(row + 1, row, grid.row_texts(row + 1), spread)
-        each_has = found.index(found[0], 1) if found.count(found[0]) > 1 else len(found)
-        if found == found[:each_has] * (len(found) // each_has):
-            groups = [at[start : start + each_has] for start in range(0, len(at), each_has)]
-            if names := _one_name_each(grid, row - 1, groups):
-                return Lines(row - 1, row, names, kinds)
-            if (names := _one_name_each(grid, row + 1, groups)) and _no_ballot(grid, row, kinds):
-                return Lines(row + 1, row, names, kinds)
-    return _in_one_row(grid)
-
-
-def _in_one_row(grid: Grid) -> Lines | None:
-    for row in grid.rows_with(named_answer, WITHIN, digits=False):
-        found = [named_answer(text) or ("", "") for text in grid.row_texts(row)]
-        answers: dict[str, set[str]] = {}
-        for name, kind in found:
-            answers.setdefault(name, set()).add(kind)
-        if all({"approve", "oppose"} <= kinds for name, kinds in answers.items() if name):
-            return Lines(row, row, [name for name, _ in found], [kind for _, kind in found])
-    return None
-
-
-@lru_cache(maxsize=4096)
-def named_answer(text: str) -> tuple[str, str] | None:
-    """Return a name and the answer beside it.
-
-    >>> named_answer("甲一（赞成）"), named_answer("甲一-不赞成"), named_answer("不赞成"), named_answer("甲一")
-    (('甲一', 'approve'), ('甲一', 'oppose'), None, None)
-    """
-    match = None if kind_of(text) or len(text) > LONGEST else _NAMED_ANSWER.fullmatch(text.strip())
-    return (match[1].strip(), kind_of(match[2])) if match else None
-
-
-def _no_ballot(grid: Grid, row: int, kinds: Sequence[str]) -> bool:
-    """Tell whether the row below the answers is a heading too: it holds nothing under a heading such as 票号."""
-    beside = (column for column, kind in enumerate(kinds) if not kind)
-    both = ((folded(grid.text(row, column)), folded(grid.text(row + 1, column))) for column in beside)
-    return all(not above or below in ("", above) for above, below in both)
-
-
-def _one_name_each(grid: Grid, row: int, groups: Sequence[Sequence[int]]) -> list[str]:
-    """Return the row where one name stands at each group of answers, in its first cell or in every one; nothing where
-    none does. Names that all stand over the middle of three are put into the first."""
-    texts = [*grid.row_texts(row)] if 0 <= row < grid.rows else [""] * grid.columns
-    if all([bool(texts[column].strip()) for column in group] == [False, True, False] for group in groups):
-        for first, middle, _ in groups:
-            texts[first], texts[middle] = texts[middle], ""
-    for group in groups:
-        names = [texts[column].strip() for column in group]
-        if not names[0] or any(name not in ("", names[0]) for name in names[1:]):
-            return []
-    return texts
-
-
-def _over_all_names(grid: Grid, row: int, at: Sequence[int], kinds: Sequence[str]) -> list[str] | None:
-    """Return the answer of each column where each answer stands over the same names in the same order."""
-    starts = [column for column in at if not (column and kinds[column - 1] == kinds[column])]
-    wide = starts[1] - starts[0]
-    under = [[grid.text(row + 1, column).strip() for column in range(start, start + wide)] for start in starts]
-    people = under[0]
-    if (
-        wide < 2
-        or not all(people)
-        or len(set(people)) < wide
-        or any(sorted(names) != sorted(people) for names in under)
-    ):
-        return None
-    spread = [""] * len(kinds)
-    for start in starts:
-        spread[start : start + wide] = [kinds[start]] * wide
-    return spread if all(spread[column] == kinds[column] for column in at) else None

@@ -6,16 +6,21 @@ whole bundle. Each of these ways has only as many as there are ballots.
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from math import prod
 
 import numpy as np
 
+from tally.counting.heaps import lie_together
 from tally.counting.patterns import MARKS_KEPT, Order
 from tally.counting.twice.pasted_twice import SAID_ONCE_IN, Pasted
 from tally.counting.twice.row_for_row import agreeing, is_varied
 
 _SHORTEST = 10  # ballots
 _WAYS = 6
+_ECHOES = range(4, 21)  # ballots
+_WORTH_A_LOOK = 20  # places that chance must be given for each one there is (docs/limits.md)
 
 
 def in_a_likely_place(order: Order, among: int = 1) -> Pasted | None:
@@ -34,6 +39,25 @@ def in_a_likely_place(order: Order, among: int = 1) -> Pasted | None:
         if is_varied(stretch) and tries * agreeing(order, stretch) ** found.length < 1:
             return found
     return None
+
+
+def echoes(piles: Sequence[Order]) -> Iterator[tuple[int, Pasted]]:
+    """Yield, with its pile's index, a few mixed rows that come again at once: too few for a warning, and seldom enough
+    for a look at the papers. Each repeats as often as its pattern stands in the rest of the count.
+
+    >>> box = np.array([*map(int, str(7**60))], dtype=np.uint32)
+    >>> [*echoes([box])], [*echoes([np.concatenate([box[:25], box[20:]])])]
+    ([], [(0, Pasted(first=20, second=25, length=5))])
+    """
+    whole = Counter(one for pile in piles for one in pile.tolist())
+    ballots = whole.total()
+    for at, pile in enumerate(piles):
+        for length in () if lie_together(pile, 3) else _ECHOES:
+            if (first := (pile[length:] == pile[:-length]).tobytes().find(b"\1" * length)) >= 0:
+                copy = Counter(pile[first : first + length].tolist())
+                honest = prod((whole[one] - times) ** times for one, times in copy.items())
+                if len(copy) > 1 and (ballots - length) ** length > _WORTH_A_LOOK * ballots * honest:
+                    yield at, Pasted(first, first + length, length)
 
 
 def _at_an_end(text: str) -> Iterator[Pasted]:

@@ -10,9 +10,11 @@ from collections.abc import Iterator, Sequence
 
 from tally.ballots.filled_down import MOST
 from tally.counting.canvass import Canvass, ContestResult
+from tally.counting.patterns import order_of
 from tally.counting.slips.change_point import constant_from_the_top
 from tally.counting.slips.long_runs import longest_alike, longest_equal
 from tally.counting.slips.withheld import Why
+from tally.counting.twice.likely_places import echoes
 from tally.domain.ballot import Marks
 from tally.domain.legend import Mark
 from tally.domain.message import Message, say
@@ -22,7 +24,7 @@ from tally.records.questions.at_stake import concerned, decided_by, is_told, typ
 
 def tidy_stretches(canvass: Canvass, result: ContestResult, said: Sequence[Problem]) -> Iterator[Message]:
     """Yield a sentence for each, the most telling first, in piles of which no slip was `said`."""
-    for look in (_sorted_or_dragged, _from_the_top, _equal):
+    for look in (_echoed, _sorted_or_dragged, _from_the_top, _equal):
         yield from look(canvass, result, said)
 
 
@@ -104,5 +106,19 @@ def _equal(canvass: Canvass, result: ContestResult, said: Sequence[Problem]) -> 
                 first=run.ballots[0] + 1,
                 count=count,
                 name=result.contest.candidates[who].name,
+                names=names,
+            )
+
+
+def _echoed(canvass: Canvass, result: ContestResult, said: Sequence[Problem]) -> Iterator[Message]:
+    """Yield the rows that follow themselves at once, where as many others might elect somebody else."""
+    marks = _as_they_lay(canvass, result, said)
+    for at, again in echoes([*map(order_of, marks.values())]):
+        if result.count and (names := within_reach(result, votes_of(result.count), again.length)):
+            yield say(
+                "抽几张原票看看：{pile} 第{first}张起的{count}张，紧接着又是一遍。要是粘贴的，关系到{names}的结果。",
+                pile=[*marks][at],
+                first=again.first + 1,
+                count=again.length,
                 names=names,
             )

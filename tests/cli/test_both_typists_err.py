@@ -194,3 +194,51 @@ def test_a_ruling_on_a_number_that_is_another_heap_for_each_typist(tmp_path: Pat
     compared(tmp_path, heaps(papers, VARIED[:5]), heaps(papers, VARIED[4::-1]), ruled=5)
     for run in (tally("count", "a.xlsx", "--second", "b.xlsx", cwd=tmp_path), applied(tmp_path, "")):
         assert "票号5在两份录入里不是同一张票" in run.err
+
+
+@pytest.mark.parametrize(
+    ("line", "status"),
+    [
+        ({"C": 11, "E": "丙三", "J": "×"}, 1),
+        ({"C": "11号", "J": "○"}, 1),
+        ({"C": 11, "F": "×"}, 1),
+        ({"J": "罗白云"}, 0),
+    ],
+)
+@pytest.mark.parametrize("below", [-2, 2])
+def test_a_line_added_to_the_sheet(line: dict[str, object], status: int, below: int, tmp_path: Path) -> None:
+    compared(tmp_path, *(ballot_rows([first, *PAPERS[1:]]) for first in ("○○○×", "○○××")))
+    sheet = load_workbook(tmp_path / "k.xlsx")["核对"]
+    row = sheet.max_row + below
+    for column, value in line.items():
+        sheet[f"{column}{row}"] = value
+    sheet.parent.save(tmp_path / "k.xlsx")
+    run = applied(tmp_path, "甲")
+    assert (run.status, "这一行是后加的" in run.err) == (status, bool(status)), run.err
+
+
+@pytest.mark.parametrize(("answers", "told"), [("甲甲乙乙", True), ("乙乙甲甲", False), ("甲甲甲甲", False)])
+def test_a_settlement_that_elects_whom_neither_entry_does(answers: str, told: bool, tmp_path: Path) -> None:
+    rest = Random(1).sample(VARIED[:4], counts=(21, 20, 9, 8), k=58)
+    compared(tmp_path, ballot_rows([VARIED[1], *rest, VARIED[0]]), ballot_rows([VARIED[0], *rest, VARIED[1]]))
+    assert ("丙三、丁四是否当选，两份录入本来相同" in applied(tmp_path, answers).err) == told
+
+
+def test_a_slip_where_the_numbers_of_both_are_off(tmp_path: Path) -> None:
+    slipped = [*PAPERS[:49], PAPERS[49].replace("×", "_"), *PAPERS[50:]]
+    compared(tmp_path, ballot_rows(slipped[:8] + slipped[7:]), ballot_rows(PAPERS[:35] + PAPERS[34:]))
+    assert "可能都错了位" in printed(tmp_path)
+    assert "内容不同的现在是票号50，" in applied(tmp_path, "乙甲乙").err
+
+
+def test_one_ballot_left_out_of_a_sheet_that_was_sorted_afterwards(tmp_path: Path) -> None:
+    first = sorted(numbered(PAPERS[:7] + PAPERS[8:]), key=lambda row: row[1:])
+    assert len(compared(tmp_path, [HEAD, *first], ballot_rows(PAPERS), "--json").json["differences"]) == 1
+    applied(tmp_path, "乙")
+    assert [row[:5] for row in load_workbook(tmp_path / "c.xlsx")["党委委员"].values] == [HEAD, *numbered(PAPERS)]
+
+
+def test_a_ruling_by_the_paper_beside_heaps(tmp_path: Path) -> None:
+    papers = [*PAPERS[1:], VARIED[4]]
+    compared(tmp_path, heaps(papers, VARIED[:5]), ballot_rows(papers), ruled=5)
+    assert "不是同一张票" in tally("count", "a.xlsx", "--second", "b.xlsx", cwd=tmp_path).err

@@ -9,6 +9,7 @@ from random import Random
 import pytest
 
 from building import a_folder, a_workbook, ballot_rows
+from cli.test_whose_ballot import IN_TOML
 from running import Run, tally
 from typists import VARIED, settled
 
@@ -178,3 +179,14 @@ def test_tally_sheets_whose_files_alone_name_the_team(tmp_path: Path) -> None:
             a_workbook(tmp_path / typist / f"{team}.xlsx", {"党委委员": rows})
     differences = tally("reconcile", "甲", "乙", "--json", cwd=tmp_path).json["differences"]
     assert [one["b_cell"].partition("#")[0] for one in differences] == ["乙/第2组.xlsx"] * 4
+
+
+@pytest.mark.parametrize("crossed", [True, False])
+def test_a_ruling_in_a_file_that_bears_another_teams_name(crossed: bool, tmp_path: Path) -> None:
+    typed(a_town(tmp_path) / "甲", dict(zip(NAMED[::-1] if crossed else NAMED, PILES, strict=True)), tabs=False)
+    typed(tmp_path / "乙", dict(zip(NAMED, PILES, strict=True)), tabs=False)
+    (tmp_path / "rulings.toml").write_text(IN_TOML + 'file = "一组.xlsx"', "utf-8")
+    assert ("不是同一张票" in tally("count", "甲", "--second", "乙", cwd=tmp_path).err) == crossed
+    tally("reconcile", "甲", "乙", "--out", "k.xlsx", cwd=tmp_path)
+    tally("reconcile", "甲", "乙", "--apply", "k.xlsx", "--out", "c.xlsx", cwd=tmp_path)
+    assert "票号也要改成新的" in tally("count", "c.xlsx", cwd=tmp_path).err

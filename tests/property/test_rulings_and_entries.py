@@ -20,7 +20,7 @@ from tally.domain.ruling import ReadAs, Ruling
 from tally.double_entry.alignment import GAP, align, differing
 from tally.double_entry.entry import Entry
 from tally.double_entry.reconcile import Matched, matched_ballots
-from tally.double_entry.settlement import standing
+from tally.double_entry.standing import standing
 from tally.names.normalise import normalise
 from tally.sheets.grid import grid_of_rows
 

@@ -187,6 +187,8 @@ def not_once(
             elif used and not any(names_pile(ruling.file, name) for name, _ in used):
                 piles = _in_fewest_words([name for name, _ in used])
                 remedy = say("在裁定里写明文件（file），是其中的哪一个：{piles}", piles=piles)
+                if len(used) == 1:
+                    remedy = say("{remedy}。各组的票号已经并成一套的，票号也要改成新的", remedy=remedy)
             problems.append(error("T392", ruling.place, found, remedy))
         elif len(hits) > 1:
             found = say(

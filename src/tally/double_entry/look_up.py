@@ -10,23 +10,24 @@ from collections.abc import Iterable, Iterator, Sequence
 from itertools import groupby
 
 from tally.ballots.ballot_numbers import in_short, number_key
+from tally.ballots.other_team import are_other_teams
 from tally.domain.election import Contest
 from tally.domain.legend import Mark
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, warning
-from tally.domain.ruling import Ruling
+from tally.domain.ruling import Ruling, names_pile
 from tally.double_entry.difference import Difference, Found
 from tally.double_entry.entry import Typed, heading
-from tally.double_entry.heaps import marked
 from tally.double_entry.pairing import Pairing
 from tally.double_entry.reconcile import Matched
 
 SHIFTED = say("票号有两个的：一份录入漏了或重了票，此后的票号错了位。纸上的票号，照没有漏、没有重的那一份找。")
-HANDLED = say("两份录入的先后不同：这摞票翻过或切过。先弄清哪一份的票号与票堆相符；核定后的录入表用甲的票号。")
+HANDLED = say("两份录入的先后不同：这摞票翻过或切过。先弄清哪一份的票号与票堆相符。")
 HEAPED = say("两份的次序对不上，列出的位置只是这样画的票里的一张；同样画法的每一张都要对照原票。")
 _EQUAL_HEAPS = say("两份的次序不同，比的只是每种画法各有几张。")
 NEITHER = say("整张票的差异，照写明的逐张对照；两份都与选票不符的，先改正录入，再重新核对。")
-HINTS = (SHIFTED, HANDLED, HEAPED, _EQUAL_HEAPS, NEITHER)
+_TWICE_SHIFTED = say("漏了、重了的不止一处，两份的票号可能都错了位：先改正这几处，重新核对，再看内容不同的。")
+HINTS = (_TWICE_SHIFTED, SHIFTED, HANDLED, HEAPED, _EQUAL_HEAPS, NEITHER)
 
 
 def how_to_find(matched: Matched) -> Iterator[Message]:
@@ -35,20 +36,35 @@ def how_to_find(matched: Matched) -> Iterator[Message]:
         yield HEAPED if matched.differences else _EQUAL_HEAPS
     elif matched.by is Pairing.HANDLED and matched.differences:
         yield HANDLED
+    elif matched.by is Pairing.ORDER and _is_behind_two_gaps(matched):
+        yield _TWICE_SHIFTED
     elif any(found.paper != found.ballot for found in matched.differences) and not all(map(all, matched.pairs)):
         yield SHIFTED
     if any(found.kind is not Difference.CELL for found in matched.differences):
         yield NEITHER
 
 
+def _is_behind_two_gaps(matched: Matched) -> bool:
+    """Whether a cell differs where each entry may have slipped by a row: then neither 票号 need be the paper's."""
+    stretches = [[*pairs] for _, pairs in groupby(matched.pairs, key=all)]
+    gaps = [at for at, pairs in enumerate(stretches) if not all(pairs[0])]
+    behind = stretches[gaps[1] :] if gaps[1:] else []
+    return any(a and b and a.content != b.content for pairs in behind for a, b in pairs)
+
+
 def ruled_by_the_first(matched: Matched, rulings: Iterable[Ruling]) -> Iterator[Problem]:
-    """Warn of rulings on a 票号 that each typist gave to another heap (T613)."""
-    for ruling in rulings if matched.by is Pairing.HEAPS else ():
+    """Warn of rulings on a 票号 that each typist gave to another heap, or has in another team's file (T613)."""
+    heaped = any(row and row.times > 1 for pair in matched.pairs for row in pair)
+    for ruling in (one for one in rulings if one.contest == matched.contest.id):
         number = number_key(ruling.ballot.partition("/")[0])
-        mine, theirs = (
-            {marked(row) for row in side if row and row.key[1] == number} for side in zip(*matched.pairs, strict=True)
-        )
-        if ruling.contest == matched.contest.id and mine and theirs and mine != theirs:
+        ruled = [
+            (a, b) for a, b in matched.pairs if a and b and a.key[1] == number and names_pile(ruling.file, a.batch.name)
+        ]
+        if any(
+            (heaped and b.number and b.key[1] != number)
+            or (ruling.file and are_other_teams(a.batch.name, b.batch.name))
+            for a, b in ruled
+        ):
             found = say("票号{ballot}在两份录入里不是同一张票；裁定照甲录入的计", ballot=ruling.ballot)
             yield warning("T613", ruling.place, found, say("对照选票，核对裁定的是哪一张"))
 

@@ -34,6 +34,11 @@ class Matched:
     remarks: tuple[Found, ...]
     by: Pairing
 
+    @property
+    def typed(self) -> Iterator[Typed]:
+        """The rows of both entries."""
+        return (row for pair in self.pairs for row in pair if row)
+
 
 def matched_ballots(contest: Contest, first: Entry, second: Entry) -> Matched:
     """Pair the ballots of one contest by 票号 and by content; the pairing that supposes the least stands."""
@@ -51,11 +56,18 @@ def matched_ballots(contest: Contest, first: Entry, second: Entry) -> Matched:
             plans.append(replace(plain, pairs=moved, by=Pairing.ORDER))
         if not any(one.is_close for one in plans):
             handled = (replace(plain, pairs=pairs, by=Pairing.HANDLED) for pairs in _handled(a, b))
-            plans += (one for one in handled if one.is_close)
+            plans += (one for one in (*handled, *_sorted_back(plain, price)) if one.is_close)
         if not any(one.keeps_the_order for one in plans):
             plans += _as_heaps(plain)
     best = min(plans, key=lambda one: one.supposed)
     return Matched(contest, best.rows, tuple(best.differences), tuple(_remarks(contest, best.rows)), best.by)
+
+
+def _sorted_back(plain: Plan, most: int) -> Iterator[Plan]:
+    """Yield the pairing in the order of the 票号, where a sheet was sorted otherwise after its numbers had run on."""
+    a, b = (sorted(side, key=lambda row: (row.pile, len(row.number), row.number)) for side in (plain.a, plain.b))
+    if plain.numbered and (a, b) != ([*plain.a], [*plain.b]) and (pairs := by_content(a, b, most)):
+        yield replace(plain, a=a, b=b, pairs=pairs, by=Pairing.ORDER)
 
 
 def _as_heaps(plain: Plan) -> Iterator[Plan]:

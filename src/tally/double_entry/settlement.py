@@ -2,10 +2,8 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
-from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Container, Iterable, Mapping, Sequence
 from dataclasses import field, replace
-from typing import TypeVar
 
 from tally.ballots.ballot_columns import (
     NUMBER_HEADING,
@@ -19,6 +17,7 @@ from tally.ballots.matrix import read_matrix
 from tally.ballots.remarks import says_blank
 from tally.ballots.rulings import read_rulings
 from tally.counting.positions import of_ballots, of_figures
+from tally.domain.ballot import Batch
 from tally.domain.count import Tallied
 from tally.domain.election import Contest, Election
 from tally.domain.frozen import frozen
@@ -26,27 +25,22 @@ from tally.domain.legend import WORDS, Mark, read_mark
 from tally.domain.message import say
 from tally.domain.people import Candidate
 from tally.domain.problem import Problem, errors_among, refuse, warning
-from tally.domain.ruling import Ruling, names_pile
+from tally.domain.ruling import Ruling
 from tally.double_entry.carried_rulings import new_numbers
-from tally.double_entry.closed_up import closed_up
 from tally.double_entry.compare import Comparison
-from tally.double_entry.difference import Difference, Found
-from tally.double_entry.entry import Side, Typed, columns_of, fingerprint, heading, meaning, positions_among
-from tally.double_entry.look_up import HANDLED, ruled_by_the_first
-from tally.double_entry.neither_entry import all_for_one, like_neither
-from tally.double_entry.pairing import Pairing
+from tally.double_entry.entry import Typed, columns_of, fingerprint, heading, meaning, positions_among
+from tally.double_entry.look_up import ruled_by_the_first
+from tally.double_entry.neither_entry import all_for_one, elects_as_neither, like_neither
 from tally.double_entry.reconcile import Matched
 from tally.double_entry.settlement_sheet import (
     SHEET,
     settlements,
 )
+from tally.double_entry.standing import numbered, numbers_changed, standing
 from tally.double_entry.team_entry import TEAM, MatchedTeams, team_fingerprint, team_rows
 from tally.sheets.grid import grid_of_rows
 from tally.sheets.table import Table
 
-S = TypeVar("S", bound=Side)
-
-_BY_THE_AGREED = say("裁定的票号，照核定后的录入表写")
 _OF_LOOKS = ("T80", "T348", "T877", "T882")
 
 
@@ -61,6 +55,7 @@ class Agreed:
     fingerprints: tuple[tuple[str, str], ...]
     anew: tuple[Typed, ...] = ()
     carried: Mapping[str, str] = field(default_factory=dict)
+    batch: Batch | None = None  # its ballots, as they are read
 
 
 def settle(election: Election, compared: Comparison, table: Table) -> tuple[tuple[Agreed, ...], tuple[Problem, ...]]:
@@ -79,12 +74,13 @@ def settle(election: Election, compared: Comparison, table: Table) -> tuple[tupl
     ruled = read_rulings(election, compared.entries[0].sheets)
     # Only the texts of these sheets go into the agreed entry: what was struck out or hidden would count there unseen.
     problems += refuse(one for one in ruled.problems if one.code.startswith(_OF_LOOKS))
+    need = (election.attendance.present or 0) // 2 + 1
+    for one in filter(None, agreed):
+        problems += elects_as_neither(one.contest, one.batch, compared.entries, need) if one.batch else ()
     for pile in (pile for pile in compared.matched if isinstance(pile, Matched)):
-        problems += (*_moved(pile, settled, ruled.rulings), *ruled_by_the_first(pile, ruled.rulings))
+        problems += (*numbers_changed(pile, settled, ruled.rulings), *ruled_by_the_first(pile, ruled.rulings))
         problems += like_neither(pile.contest, pile.differences, settled, election.method)
-        problems += all_for_one(
-            pile.contest, pile.differences, settled, compared.entries, (election.attendance.present or 0) // 2 + 1
-        )
+        problems += all_for_one(pile.contest, pile.differences, settled, compared.entries, need)
     own = {table.file for table in compared.entries[0].sheets}
     return tuple(_carried(one, ruled.rulings, own, problems) for one in agreed if one is not None), tuple(problems)
 
@@ -105,60 +101,14 @@ def _carried(agreed: Agreed, rulings: Sequence[Ruling], own: Container[str], pro
     return replace(agreed, carried=carried)
 
 
-def _moved(matched: Matched, settled: Mapping[int, str], rulings: Sequence[Ruling]) -> Iterator[Problem]:
-    """Warn of rulings on a ballot that has another 票号 in the agreed entry than in the first, and of a stack that the
-    typists numbered from different ballots on (T613). Only people know by whose numbers a ruling goes."""
-    look = say("对照选票，核对裁定的是哪一张")
-    unsettled = not any(one.column == NUMBER_HEADING for one in matched.differences)
-    if matched.by is Pairing.HANDLED and unsettled and all(ballot.number for ballot in _typed(matched)):
-        yield warning("T613", matched.contest.office, HANDLED, _BY_THE_AGREED)
-    if len(_right_about_rows(matched, settled)) > 1:
-        yield warning("T613", matched.contest.office, say("两份录入的票号都错了位，核定后照次序编过"), _BY_THE_AGREED)
-    numbers: dict[Side | None, str] = {
-        ballot: own.get(NUMBER_HEADING, ballot.number) for ballot, own in _numbered(matched, settled)
-    }
-    for one in matched.differences:
-        if one.kind is Difference.SWAPPED and settled[id(one)] == "乙":
-            partners: dict[Side | None, Side | None] = {a: b for pair in matched.pairs for a, b in (pair, pair[::-1])}
-            numbers |= {one.first: numbers[one.second], partners[one.second]: numbers.get(partners[one.first], "")}
-    for ruling in (one for one in rulings if one.contest == matched.contest.id):
-        old = number_key(ruling.ballot.partition("/")[0])
-        rows = (
-            row for row, _ in matched.pairs if row and row.key[1] == old and names_pile(ruling.file, row.batch.name)
-        )
-        if new := next((one for one in map(numbers.get, rows) if one and number_key(one) != old), ""):
-            found = say("甲录入的票号{old}，核定后是票号{new}；这条裁定的票号没有改", old=ruling.ballot, new=new)
-            if any(row.pile for row in _typed(matched)):
-                found = say("{found}（指各组的票号并成一套以前）", found=found)
-            yield warning("T613", ruling.place, found, look)
-
-
-def _numbered(matched: Matched, settled: Mapping[int, str]) -> list[tuple[Typed, dict[str, str]]]:
-    """Return what is `standing`, with the 票号 put right that the first entry has behind a row too many or too few."""
-    stand = [*standing(matched.pairs, matched.differences, settled)]
-    if "乙" not in (right := _right_about_rows(matched, settled)):
-        return stand
-    kept = {ballot for ballot, _ in stand}
-    rows = [(a.number if a else "", b.number if b else "", a in kept or b in kept) for a, b in matched.pairs]
-    theirs = right == {"乙"} and all(a.pile == b.pile for a, b in matched.pairs if a and b)
-    numbers = (number for _, number, stands in rows if stands) if theirs else closed_up(rows)
-    return [(ballot, {NUMBER_HEADING: new, **own}) for (ballot, own), new in zip(stand, numbers, strict=True)]
-
-
-def _right_about_rows(matched: Matched, settled: Mapping[int, str]) -> set[str]:
-    """Return for which entries whole ballots were settled, where the 票号 of one of them have run on."""
-    shifted = matched.by is Pairing.ORDER and all(ballot.number for ballot in _typed(matched))
-    return {settled[id(one)] for one in matched.differences if shifted and one.kind is not Difference.CELL}
-
-
 def _agreed(matched: Matched, settled: Mapping[int, str], election: Election, problems: list[Problem]) -> Agreed | None:
     contest = matched.contest
-    typed = next((ballot.columns for ballot in _typed(matched)), ())
+    typed = next((ballot.columns for ballot in matched.typed), ())
     positions = max(positions_among(typed), contest.writein_boxes)
-    orders = (of_ballots(batch, contest) for batch in {id(one.batch): one.batch for one in _typed(matched)}.values())
+    orders = (of_ballots(batch, contest) for batch in {id(one.batch): one.batch for one in matched.typed}.values())
     people = [who.key for who in _as_typed(contest, orders)]
     columns = (NUMBER_HEADING, *people, *columns_of(contest, positions, typed)[len(people) :], REMARK_HEADING)
-    stand, anew = _numbered(matched, settled), tuple[Typed, ...]()
+    stand, anew = numbered(matched, settled), tuple[Typed, ...]()
     rows = [
         _no_longer_blank(
             tuple(overrides.get(column, _text(ballot, column, election)) for column in columns), columns, contest
@@ -181,10 +131,6 @@ def _agreed(matched: Matched, settled: Mapping[int, str], election: Election, pr
     return agreed and replace(agreed, anew=anew)
 
 
-def _typed(matched: Matched) -> Iterator[Typed]:
-    return (ballot for pair in matched.pairs for ballot in pair if ballot)
-
-
 def _as_typed(contest: Contest, orders: Iterable[tuple[int, ...]]) -> tuple[Candidate, ...]:
     """Return the candidates in the order that all sheets had: two typists who go by position agree on a wrong one."""
     found = {tuple(sorted(range(len(order)), key=order.__getitem__)) for order in orders}
@@ -200,7 +146,7 @@ def agreed_ballots(
     problems += read.problems
     if read.batch is None:
         return None
-    return Agreed(contest, tuple(table), ((contest.id, fingerprint(read.batch, contest)),))
+    return Agreed(contest, tuple(table), ((contest.id, fingerprint(read.batch, contest)),), batch=read.batch)
 
 
 def _no_longer_blank(row: tuple[str, ...], columns: Sequence[str], contest: Contest) -> tuple[str, ...]:
@@ -230,28 +176,6 @@ def _agreed_teams(
     problems += found
     prints = tuple((f"{contest.id} {folded(pile.team)}", team_fingerprint(pile)) for pile in piles)
     return None if found else Agreed(contest, tuple(rows), prints)
-
-
-def standing(
-    pairs: Sequence[tuple[S | None, S | None]], differences: Sequence[Found], settled: Mapping[int, str]
-) -> Iterator[tuple[S, dict[str, str]]]:
-    """Yield what stands, each with the cells that were settled otherwise than its entry has them."""
-    chosen: dict[int, str] = {}  # by ballot or team: which entry is right about it
-    overrides: dict[int, dict[str, str]] = defaultdict(dict)
-    for difference in differences:
-        text = settled[id(difference)]
-        if difference.kind is not Difference.CELL:
-            chosen |= {id(side): text for side in (difference.first, difference.second) if side is not None}
-        elif difference.first is not None:
-            overrides[id(difference.first)][difference.column] = {"甲": difference.a, "乙": difference.b}.get(
-                text, text
-            )
-    for first, second in pairs:
-        side = next((chosen[id(typed)] for typed in (first, second) if id(typed) in chosen), "甲")
-        standing, other = (first, second) if side == "甲" else (second, first)
-        if standing is not None:
-            remark = other.text(REMARK_HEADING) if other is not None and not standing.text(REMARK_HEADING) else ""
-            yield standing, {**({REMARK_HEADING: remark} if remark else {}), **overrides[id(first)]}
 
 
 def _text(ballot: Typed, column: str, election: Election) -> str:

@@ -17,6 +17,8 @@ _DECIDES = regex("[应改][为是成]|以[甲乙]为准|[按照][甲乙]|[甲乙
 _OF_A_MARK = regex("[○×叉圈]|.√.|[是为]√|赞成|反对|弃权")  # however usual the words around it
 _ALONE = frozenset("甲乙○×√")
 _LONGEST_NAME = 3
+BOTH_WRONG = say("没有列出的票两份都录错了的，改正两份录入，再重新核对")
+_WHERE = say("{first}；{then}", first=say("要改的，写在“核定”一列，再核定一次"), then=BOTH_WRONG)
 
 
 def notes_on(table: Table, settled: Sequence[Row], printed: Sequence[str]) -> Iterator[Problem]:
@@ -32,7 +34,7 @@ def notes_on(table: Table, settled: Sequence[Row], printed: Sequence[str]) -> It
             of_its_line = _OF_A_MARK.search(text) or (not signed and text in _ALONE)
             if _DECIDES.search(text) or (columns and of_its_line) or not plain:
                 found = say("这里写着“{note}”，计票时没有照它改", note=text[:50])
-                yield warning("T885", table.place(number, column), found, say("要改的，写在“核定”一列，再核定一次"))
+                yield warning("T885", table.place(number, column), found, _WHERE)
 
 
 def settled_elsewhere(table: Table, others: Iterable[Table]) -> Iterator[Problem]:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from pathlib import Path, PurePath
 
 from tally.ballots.ballot_columns import NUMBER_HEADING, meanings
@@ -18,7 +18,7 @@ from tally.double_entry.compare import Comparison
 from tally.double_entry.difference import Difference, Found
 from tally.double_entry.entry import Entry
 from tally.double_entry.look_up import HINTS
-from tally.double_entry.settlement_notes import notes_on, settled_elsewhere
+from tally.double_entry.settlement_notes import BOTH_WRONG, notes_on, settled_elsewhere
 from tally.double_entry.team_entry import TEAM, Team
 from tally.folder.columns import Column, Row, read_rows
 from tally.sheets.paths import shown_path
@@ -102,6 +102,7 @@ def settlements(election: Election, compared: Comparison, table: Table) -> tuple
         settled[id(difference)] = text
     if rows:
         raise Problems([_other_differences(table)])
+    problems += _added(table, read.rows)
     problems += notes_on(table, [row for row in read.rows if row["number"]], _printed(election, compared))
     problems += _called_the_other(compared.entries, table)
     refuse(problems)
@@ -142,6 +143,17 @@ def _called_the_other(entries: tuple[Entry, Entry], table: Table) -> Iterator[Pr
         yield warning(
             "T613", place(table.file, table.sheet), found, say("照文件名填了甲、乙的，把“核定”一列对调，再核定一次")
         )
+
+
+def _added(table: Table, rows: Iterable[Row]) -> Iterator[Problem]:
+    """Refuse lines that people have added, for a ballot that both typed alike and wrong (T610)."""
+    for row in rows:
+        signed = any(text.startswith(("录入人", "监票人")) for text in table.rows[row.number])
+        decides = row["settled"] and (row["ballot"] or row["column"] or row["a_cell"])
+        if not (row["number"] or signed) and (decides or row["ballot"].isdecimal()):
+            yield error(
+                "T610", table.place(row.number), say("这一行是后加的，不是两份录入的差异，不能在这里核定"), BOTH_WRONG
+            )
 
 
 def _other_differences(table: Table) -> Problem:

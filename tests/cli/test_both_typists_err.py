@@ -242,3 +242,29 @@ def test_a_ruling_by_the_paper_beside_heaps(tmp_path: Path) -> None:
     papers = [*PAPERS[1:], VARIED[4]]
     compared(tmp_path, heaps(papers, VARIED[:5]), ballot_rows(papers), ruled=5)
     assert "不是同一张票" in tally("count", "a.xlsx", "--second", "b.xlsx", cwd=tmp_path).err
+
+
+@pytest.mark.parametrize(("text", "told"), [("改乙", True), ("未核", True), ("罗白云", False)])
+def test_a_second_thought_in_the_place_of_the_signature(text: str, told: bool, tmp_path: Path) -> None:
+    compared(tmp_path, *(ballot_rows([first, *PAPERS[1:]]) for first in ("○○○×", "○○××")))
+    sheet = load_workbook(tmp_path / "k.xlsx")["核对"]
+    sheet[f"K{sheet.max_row - 3}"] = text
+    sheet.parent.save(tmp_path / "k.xlsx")
+    assert ("T885" in applied(tmp_path, "甲").err) == told
+
+
+@pytest.mark.parametrize(
+    "ruling",
+    [
+        ("党委委员", 5, "无效", "监票人", ""),
+        ("党委委员", 5, "废票", "监票人", "有记号"),
+        ("党委", 5, "无效", "监票人", "有记号"),
+    ],
+)
+def test_a_ruling_that_cannot_be_read_is_passed_over_nowhere(ruling: Sequence[object], tmp_path: Path) -> None:
+    a_workbook(a_folder(tmp_path, present=60) / "a.xlsx", {"党委委员": ballot_rows(PAPERS), "裁定": [RULINGS, ruling]})
+    a_workbook(tmp_path / "b.xlsx", {"党委委员": ballot_rows(PAPERS)})
+    assert "T511  a.xlsx › 裁定" in tally("count", "b.xlsx", "--second", "a.xlsx", cwd=tmp_path).err
+    assert "a.xlsx › 裁定" in tally("convert", "a.xlsx", "a.csv", cwd=tmp_path).err
+    assert "a.xlsx › 裁定" in tally("reconcile", "a.xlsx", "b.xlsx", "--out", "k.xlsx", cwd=tmp_path).err
+    assert (applied(tmp_path, "").status, (tmp_path / "c.xlsx").exists()) == (1, False)

@@ -167,6 +167,7 @@ def test_rulings_on_one_number_of_two_teams(team: int, tmp_path: Path) -> None:
         rows = [(f"{folder.name}录入",), *ballot_rows(PILES[at])]
         a_workbook(folder / f"{NAMED[at]}.xlsx", {"党委委员": rows, "裁定": ruling})
     assert ("T511" in tally("count", "甲", "--second", "乙", cwd=tmp_path).err) == bool(team)
+    assert ("T511" in tally("reconcile", "甲", "乙", cwd=tmp_path).err) == bool(team)
 
 
 def test_tally_sheets_whose_files_alone_name_the_team(tmp_path: Path) -> None:
@@ -190,3 +191,17 @@ def test_a_ruling_in_a_file_that_bears_another_teams_name(crossed: bool, tmp_pat
     tally("reconcile", "甲", "乙", "--out", "k.xlsx", cwd=tmp_path)
     tally("reconcile", "甲", "乙", "--apply", "k.xlsx", "--out", "c.xlsx", cwd=tmp_path)
     assert "票号也要改成新的" in tally("count", "c.xlsx", cwd=tmp_path).err
+
+
+@pytest.mark.parametrize(("shift", "entry"), [((1, 1, 1), "double"), ((1, 0, 1), "single")])
+def test_one_team_that_one_typist_has_in_both_entries(shift: Sequence[int], entry: str, tmp_path: Path) -> None:
+    people = ("柳青青", "杜晓星", "林间路", "柳青青")
+    for side, folder in enumerate((a_town(tmp_path) / "甲", tmp_path / "乙")):
+        folder.mkdir()
+        for at, pile in enumerate(PILES):
+            cover, rows = [("录入人", people[at + side * shift[at]])], [(f"{folder.name}录入",), *ballot_rows(pile)]
+            a_workbook(folder / f"{NAMED[at]}.xlsx", {"封面": cover, "党委委员": rows})
+    tally("reconcile", "甲", "乙", "--out", "k.xlsx", cwd=tmp_path)
+    run = tally("reconcile", "甲", "乙", "--apply", "k.xlsx", "--out", "c.xlsx", cwd=tmp_path)
+    assert "甲/二组.xlsx › 党委委员 票号25—36" in run.err
+    assert tally("count", "c.xlsx", "--json", cwd=tmp_path).json["entry"] == entry

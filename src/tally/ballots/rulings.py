@@ -127,12 +127,11 @@ def left_behind(election: Election, sheets: Iterable[Table], applied: Iterable[R
     for one in applied:
         files.setdefault(decision(one), []).append(one.file)
     found, remedy = say("这条裁定不在用来计票的文件里，不会计入"), say("要照它计的，写进 rulings.toml")
-    lost = (
-        one
-        for one in rulings_beside(election, sheets)
-        if all(are_other_teams(one.file, file) for file in files.get(decision(one), ()))
-    )
-    return [warning("T511", ruling.place, found, remedy) for ruling in lost]
+    flaws: list[Problem] = []
+    read = rulings_beside(election, sheets, flaws)
+    lost = [one.place for one in read if all(are_other_teams(one.file, file) for file in files.get(decision(one), ()))]
+    lost += (one.place for one in errors_among(flaws))  # somebody has ruled, though not in due form
+    return [warning("T511", where, found, remedy) for where in dict.fromkeys(lost)]
 
 
 def holds_rulings(name: str) -> bool:

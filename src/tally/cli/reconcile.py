@@ -13,7 +13,7 @@ from tally.cli.console import Console, ElectionPath, with_console
 from tally.cli.result import show_unused
 from tally.cli.usage import MisuseError
 from tally.domain.message import say
-from tally.domain.problem import refuse
+from tally.domain.problem import Severity, errors_among, refuse
 
 if TYPE_CHECKING:
     from tally.cli.console import Console, with_console
@@ -53,11 +53,11 @@ def command(
     if out is not None and Path(out).suffix.lower() != ".xlsx":
         raise MisuseError(say("要写成 {endings}", endings=".xlsx"), "--out")
     from tally.ballots.paths import open_elsewhere
-    from tally.ballots.rulings import left_behind, rulings_beside
+    from tally.ballots.rulings import left_behind, read_rulings
     from tally.documents import reconciliation
     from tally.documents.ballot_sheets import write_new
     from tally.double_entry.compare import compare
-    from tally.double_entry.copied_entry import copied_files
+    from tally.double_entry.copied_entry import copied_files, of_one_origin
     from tally.double_entry.entry import read_entries
     from tally.double_entry.settled_figures import against_hand_counts
     from tally.double_entry.settlement import settle
@@ -75,6 +75,11 @@ def command(
     remarks = [problem for entry in compared.entries for problem in entry.problems]
     copies = copied_files(read, *compared.entries, journal.converted_from(read.folder / "out"))
     remarks += copies
+    ruled = read_rulings(read, compared.entries[0].sheets)
+    unread = [one for one in errors_among(ruled.problems) if one.code != "T830"]  # open lines wait for the count
+    refuse(unread if apply else ())  # such a ruling would not follow its ballot to a new number
+    remarks += (replace(one, severity=Severity.WARNING) for one in unread)
+    remarks += left_behind(read, compared.entries[1].sheets, ruled.rulings)
     target = Path(out) if out else None
     if apply is not None:
         settled, table = read_settled(Path(apply), read)
@@ -86,7 +91,7 @@ def command(
             agreed = tuple(replace(one, fingerprints=()) for one in agreed)
         target = target or read.folder / "out" / "agreed.xlsx"
         write_new(target, reconciliation.agreed_entry((first, second), settled, agreed))
-        remarks += [*found, *left_behind(read, second.sheets, rulings_beside(read, first.sheets))]
+        remarks += found
         remarks += against_hand_counts(read, compared.entries, target, remarks)
         sources = [Path(apply), *(read.folder / one.path for one in (*first.files, *second.files))]
         note_made(read.folder, target, sources, remarks)
@@ -111,6 +116,9 @@ def command(
     _journal(console, read, (a, b), compared, settled=apply is not None)
     if target is not None:
         console.wrote(target)
+    files = ([file.path for file in entry.files] for entry in compared.entries)
+    for sentence in of_one_origin(read.folder, *files) if apply and not copies else ():
+        console.note(sentence)
     show_unused(console, (one for entry in compared.entries for one in entry.unused))
     console.tell(remarks)
     if not agree and apply is None:

@@ -16,6 +16,7 @@ import numpy as np
 
 from tally.ballots.ballot_columns import REMARK_HEADING
 from tally.ballots.headings import COVER
+from tally.ballots.other_team import teams_named
 from tally.ballots.remarks import BLANK_BALLOT
 from tally.domain.ballot import Batch
 from tally.domain.election import Contest, Election, InputFile
@@ -78,7 +79,7 @@ def of_one_origin(folder: Path, first: Iterable[str], second: Iterable[str]) -> 
             if not ours and not all(_typist(folder / one) for one in (path, other)):
                 yield say(
                     "{second} 与 {first} 出自同一个工作簿，又没有写两位录入人。"
-                    "是录完以后另存的，不算双人录入：去掉 --second 再计。",
+                    "是录完以后另存的，不算双人录入：只计第一份，去掉 --second。",
                     second=path,
                     first=other,
                 )
@@ -92,14 +93,19 @@ def _converted(first: Entry, second: Entry, converted: Converted) -> Iterator[Pr
 
 
 def _one_typist(election: Election, first: Entry, second: Entry) -> Iterator[Problem]:
-    """Warn where the covers of both entries name one and the same typist, as a copy does that was saved again."""
-    names = {_typist(election.folder / file.path) for file in second.files}
-    apart = {file.path for file in first.files}.isdisjoint(file.path for file in second.files)
-    one = apart and len(names) == 1 and all(names)
-    if one and names == {_typist(election.folder / file.path) for file in first.files}:
-        found = say("两份录入的封面上，录入人都是{name}：像是另存的，按单人录入计", name=min(names))
-        remedy = say("{remedy}；确是两个人录的，改正封面", remedy=_REMEDY)
-        yield warning("T359", second.files[0].path, found, remedy)
+    """Warn where the covers of both entries, or of both for one team, name one and the same typist, as a copy does that
+    was saved again."""
+    theirs = {file.path: _typist(election.folder / file.path) for file in second.files}
+    mine = {file.path: _typist(election.folder / file.path) for file in first.files if any(theirs.values())}
+    alone = len({*mine.values(), *theirs.values()}) == 1
+    for path, name in theirs.items() if mine.keys().isdisjoint(theirs) else ():
+        team = teams_named(path) or Path(path).stem
+        if name and (
+            alone or any(who == name and (teams_named(one) or Path(one).stem) == team for one, who in mine.items())
+        ):
+            found = say("两份录入的封面上，录入人都是{name}：像是另存的，按单人录入计", name=name)
+            yield warning("T359", path, found, say("{remedy}；确是两个人录的，改正封面", remedy=_REMEDY))
+            return
 
 
 def _typist(path: Path) -> str:

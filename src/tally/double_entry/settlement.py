@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Container, Iterable, Mapping, Sequence
 from dataclasses import field, replace
 
@@ -9,7 +10,7 @@ from tally.ballots.ballot_columns import (
     NUMBER_HEADING,
     REMARK_HEADING,
 )
-from tally.ballots.ballot_numbers import number_key
+from tally.ballots.ballot_numbers import in_short, number_key
 from tally.ballots.headings import WRITE_IN, folded
 from tally.ballots.layouts.layout import Setting
 from tally.ballots.layouts.tally_sheet import tally_sheet
@@ -22,7 +23,7 @@ from tally.domain.count import Tallied
 from tally.domain.election import Contest, Election
 from tally.domain.frozen import frozen
 from tally.domain.legend import WORDS, Mark, read_mark
-from tally.domain.message import say
+from tally.domain.message import Message, say
 from tally.domain.people import Candidate
 from tally.domain.problem import Problem, errors_among, refuse, warning
 from tally.domain.ruling import Ruling
@@ -119,6 +120,8 @@ def _agreed(matched: Matched, settled: Mapping[int, str], election: Election, pr
         rows = [(str(number), *row[1:]) for number, row in enumerate(rows, start=1)]
         anew = tuple(replace(ballot, number=own.get(NUMBER_HEADING, ballot.number)) for ballot, own in stand)
         found = say("核定后的票号重新编为1到{count}", count=len(rows))
+        if len(piles := _piles_anew(matched, stand)) > 1:
+            found = say("{first}；{then}", first=found, then=piles)
         problems.append(
             warning(
                 "T613",
@@ -129,6 +132,15 @@ def _agreed(matched: Matched, settled: Mapping[int, str], election: Election, pr
         )
     agreed = agreed_ballots(contest, (tuple(heading(column, contest) for column in columns), *rows), election, problems)
     return agreed and replace(agreed, anew=anew)
+
+
+def _piles_anew(matched: Matched, stand: Sequence[tuple[Typed, object]]) -> tuple[Message, ...]:
+    """Return which of the new numbers each pile has: piles follow the names of their files, 三组 before 二组."""
+    called = {b.batch.name: a.batch.name for a, b in matched.pairs if a and b}
+    numbers: dict[str, list[str]] = defaultdict(list)
+    for number, (row, _) in enumerate(stand, start=1):
+        numbers[called.get(row.batch.name, row.batch.name)].append(str(number))
+    return tuple(say("{pile} 票号{numbers}", pile=pile, numbers=in_short(own)) for pile, own in numbers.items())
 
 
 def _as_typed(contest: Contest, orders: Iterable[tuple[int, ...]]) -> tuple[Candidate, ...]:

@@ -13,7 +13,8 @@ from tally.domain.regex import regex
 from tally.folder.columns import Row
 from tally.sheets.table import Table
 
-_DECIDES = regex("[应改][为是成]|以[甲乙]为准|[按照][甲乙]|[甲乙][录是的]*[错对]")
+_DECIDES = regex("[应改][为是成]|以[甲乙]为准|[按照改应是选取][甲乙]|[甲乙][录是的]*[错对]")
+_NO_SIGNATURE = regex("[未没待]核|作废|无效")
 _OF_A_MARK = regex("[○×叉圈]|.√.|[是为]√|赞成|反对|弃权")  # however usual the words around it
 _ALONE = frozenset("甲乙○×√")
 _LONGEST_NAME = 3
@@ -56,4 +57,4 @@ def _settles(text: str) -> bool:
 
 
 def _is_signature(text: str) -> bool:
-    return text.isascii() or len(text) <= _LONGEST_NAME
+    return text.isascii() or (len(text) <= _LONGEST_NAME and not _NO_SIGNATURE.search(text))

@@ -268,3 +268,11 @@ def test_a_ruling_that_cannot_be_read_is_passed_over_nowhere(ruling: Sequence[ob
     assert "a.xlsx › 裁定" in tally("convert", "a.xlsx", "a.csv", cwd=tmp_path).err
     assert "a.xlsx › 裁定" in tally("reconcile", "a.xlsx", "b.xlsx", "--out", "k.xlsx", cwd=tmp_path).err
     assert (applied(tmp_path, "").status, (tmp_path / "c.xlsx").exists()) == (1, False)
+
+
+def test_an_exchange_of_each_typist_under_numbers_that_differ(tmp_path: Path) -> None:
+    papers = [*PAPERS[:10], *VARIED[4:6], *PAPERS[12:40], *VARIED[6:8], *PAPERS[42:]]
+    a, b = ([*papers[:at], papers[at + 1], papers[at], *papers[at + 2 :]] for at in (10, 40))
+    compared(tmp_path, [HEAD, *numbered(a, range(2, 62))], ballot_rows(b))
+    assert applied(tmp_path, "乙甲" + "乙" * 60).status == 0
+    assert [row[:5] for row in load_workbook(tmp_path / "c.xlsx")["党委委员"].values] == [HEAD, *numbered(papers)]

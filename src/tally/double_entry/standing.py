@@ -73,7 +73,8 @@ def numbers_changed(matched: Matched, settled: Mapping[int, str], rulings: Seque
         ballot: own.get(NUMBER_HEADING, ballot.number) for ballot, own in numbered(matched, settled)
     }
     if len(_right_about_rows(matched, settled)) > 1:
-        cells = in_short([*dict.fromkeys(numbers[one.first] for one in matched.differences if one.column)])
+        marks = (one for one in matched.differences if one.column not in ("", NUMBER_HEADING))
+        cells = in_short([*dict.fromkeys(numbers[one.first] for one in marks)])
         again = say(
             "内容不同的现在是票号{numbers}，看的不是这几张的，重新核定；{remedy}", numbers=cells, remedy=_BY_THE_AGREED
         )

@@ -7,10 +7,15 @@ from pathlib import Path
 from random import Random
 
 import pytest
+from openpyxl import load_workbook
 
 from building import a_folder, a_workbook, ballot_rows
 from cli.test_whose_ballot import IN_TOML
 from running import Run, tally
+from tally.double_entry.entry import fingerprint, read_entry
+from tally.double_entry.settled_again import settled_again
+from tally.folder.election import read_election
+from tally.records.journal import sha256
 from typists import VARIED, settled
 
 pytestmark = pytest.mark.long
@@ -103,7 +108,7 @@ def test_a_teams_ruling_goes_with_its_ballot_into_the_agreed_entry(named: bool, 
     assert tally("reconcile", first, second, "--apply", "k.xlsx", "--out", "c.xlsx", cwd=tmp_path).status == 0
     own, agreed = (tally("count", one, "--json", cwd=tmp_path).json for one in (first, "c.xlsx"))
     assert agreed["contests"][0]["candidates"] == own["contests"][0]["candidates"]
-    assert (agreed["entry"], [one["ballot"] for one in agreed["rulings"]]) == ("double", ["29"])
+    assert (agreed["entry"], [one["ballot"] for one in agreed["rulings"]]) == ("double", ["第2组-5"])
     assert tally("verify", cwd=tmp_path).status == 0
     assert tally("report", cwd=tmp_path).status == tally("seal", cwd=tmp_path).status == 0
     assert tally("verify", cwd=tmp_path).status == 0
@@ -203,5 +208,47 @@ def test_one_team_that_one_typist_has_in_both_entries(shift: Sequence[int], entr
             a_workbook(folder / f"{NAMED[at]}.xlsx", {"封面": cover, "党委委员": rows})
     tally("reconcile", "甲", "乙", "--out", "k.xlsx", cwd=tmp_path)
     run = tally("reconcile", "甲", "乙", "--apply", "k.xlsx", "--out", "c.xlsx", cwd=tmp_path)
-    assert "甲/二组.xlsx › 党委委员 票号25—36" in run.err
+    assert "甲/二组.xlsx › 党委委员 票号第2组-1—第2组-12" in run.err
     assert tally("count", "c.xlsx", "--json", cwd=tmp_path).json["entry"] == entry
+
+
+def agreed_by_teams(folder: Path, teams: Sequence[str]) -> None:
+    for typist in (a_town(folder) / "甲", folder / "乙"):
+        typed(typist, dict(zip(teams, PILES, strict=True)), tabs=False)
+    tally("reconcile", "甲", "乙", "--out", "k.xlsx", cwd=folder)
+    assert tally("reconcile", "甲", "乙", "--apply", "k.xlsx", "--out", "c.xlsx", cwd=folder).status == 0
+
+
+@pytest.mark.parametrize(("teams", "number"), [(NAMED, "第2组-5"), (("a示范", "b流动", "c"), "B-5")])
+def test_a_later_ruling_by_the_papers_number_falls_on_no_other_team(
+    teams: Sequence[str], number: str, tmp_path: Path
+) -> None:
+    agreed_by_teams(tmp_path, teams)
+    ruling = (
+        '[[ruling]]\ncontest = "committee"\ncolumn = ""\nread_as = "void"\nby = "监票人"\nreason = "有记号"\nballot = '
+    )
+    (tmp_path / "rulings.toml").write_text(f'{ruling}"5"', "utf-8")
+    assert "T392" in tally("count", "c.xlsx", cwd=tmp_path).err
+    (tmp_path / "rulings.toml").write_text(f'{ruling}"{number}"', "utf-8")
+    [contest] = tally("count", "c.xlsx", "--json", cwd=tmp_path).json["contests"]
+    valid = [*PILES[0], *PILES[1][:4], *PILES[1][5:], *PILES[2]]
+    votes = {
+        name: column.count("○") for name, column in zip(ballot_rows([])[0][1:], zip(*valid, strict=True), strict=False)
+    }
+    assert {who["name"]: who["approve"] for who in contest["candidates"]} == votes
+
+
+def test_an_entry_that_an_earlier_version_numbered_through_is_still_followed(tmp_path: Path) -> None:
+    agreed_by_teams(tmp_path, NAMED)
+    election, book = read_election(tmp_path / "election.toml"), load_workbook(path := tmp_path / "c.xlsx")
+    for number, cell in enumerate(book["党委委员"]["A"][1:], start=1):
+        cell.value = number
+    book.save(path)
+    [pile] = read_entry(election, [str(path)]).batches["committee"]
+    book["核对记录"]["C"][-1].value = fingerprint(pile, election.contests[0])
+    book.save(path)
+    assert tally("count", "c.xlsx", "--json", cwd=tmp_path).json["entry"] == "double"
+    there = {file.relative_to(tmp_path).as_posix(): sha256(file) for file in tmp_path.rglob("*.xlsx")}
+    originals = {digest: tmp_path / name for name, digest in there.items()}
+    [settling] = settled_again(election, read_entry(election, [str(path)]), there, originals)
+    assert settling.follows

@@ -66,16 +66,22 @@ def in_short(numbers: Sequence[str], most: int = MOST_SHOWN) -> str:
 
     >>> in_short(["3", "4", "5", "6", "9"]), in_short(["A-1", "A-3"])
     ('3—6、9', 'A-1、A-3')
+    >>> in_short(["第1组-9", "第1组-10", "第2组-11"])
+    '第1组-9—第1组-10、第2组-11'
     """
     runs: list[list[str]] = []
     for number in numbers:
-        key = number_key(number)
-        if runs and isinstance(key, int) and number_key(runs[-1][-1]) == key - 1:
+        if runs and _follows(number, runs[-1][-1]):
             runs[-1].append(number)
         else:
             runs.append([number])
     shown = [run[0] if len(run) == 1 else f"{run[0]}—{run[-1]}" for run in runs[:most]]
     return "、".join(shown) + ("……" if len(runs) > most else "")
+
+
+def _follows(number: str, before: str) -> bool:
+    (pile, _, own), (its_pile, _, other) = number.rpartition("-"), before.rpartition("-")
+    return pile == its_pile and isinstance(key := number_key(own), int) and number_key(other) == key - 1
 
 
 def shape(text: str) -> str:

@@ -1,6 +1,6 @@
 """Rulings that go with their ballots into an agreed entry that is numbered anew (裁定随票改号).
 
-Teams that each number from 1 become one pile. A ruling that kept its 票号 would fall on another team's ballot.
+Teams that each number from 1 become one pile. A ruling that kept its 票号 would find no ballot, or another.
 """
 
 from __future__ import annotations
@@ -15,13 +15,13 @@ from tally.folder.columns import read_rows
 from tally.sheets.table import Table
 
 
-def new_numbers(ballots: Sequence[Typed], rulings: Sequence[Ruling]) -> Iterator[tuple[Ruling, str]]:
-    """Yield each ruling with the number, from 1, of its row among the `ballots`; with none where no one row is its."""
+def new_numbers(numbers: Mapping[Typed, str], rulings: Sequence[Ruling]) -> Iterator[tuple[Ruling, str]]:
+    """Yield each ruling with the new number of its row; with none where no one row is its."""
     for ruling in rulings:
         row, stroke, nth = ruling.ballot.partition("/")
         own = [
             f"{number}{stroke}{nth}"
-            for number, ballot in enumerate(ballots, start=1)
+            for ballot, number in numbers.items()
             if number_key(ballot.number) == number_key(row) and names_pile(ruling.file, ballot.batch.name)
         ]
         yield ruling, own[0] if len(own) == 1 else ""

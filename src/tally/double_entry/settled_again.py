@@ -23,7 +23,7 @@ from tally.double_entry.difference import papers
 from tally.double_entry.entry import Entry, compared_columns
 from tally.double_entry.respelt import read_as_spelt_then
 from tally.double_entry.settled_by_hand import is_followed
-from tally.double_entry.settlement import settle
+from tally.double_entry.settlement import numbered_through, settle
 from tally.double_entry.settlement_sheet import COLUMNS, read_settled
 from tally.folder.columns import read_rows
 from tally.names.normalise import name_key
@@ -99,6 +99,7 @@ def _settled(election: Election, counted: Entry, settling: Settling, entries: Se
     if numbers := _by_number(election, counted, entries, table):
         return replace(settling, follows=True, ballots=numbers)
     agreed = settle(election, compared, table)[0]
+    agreed += tuple(numbered_through(one, election) for one in agreed if one.anew)
     own = {
         (fingerprinted(pile), fingerprint_of(pile, contest))
         for contest in election.contests

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
 from collections.abc import Container, Iterable, Mapping, Sequence
 from dataclasses import field, replace
 
@@ -10,7 +9,6 @@ from tally.ballots.ballot_columns import (
     NUMBER_HEADING,
     REMARK_HEADING,
 )
-from tally.ballots.ballot_numbers import in_short, number_key
 from tally.ballots.headings import WRITE_IN, folded
 from tally.ballots.layouts.layout import Setting
 from tally.ballots.layouts.tally_sheet import tally_sheet
@@ -23,7 +21,7 @@ from tally.domain.count import Tallied
 from tally.domain.election import Contest, Election
 from tally.domain.frozen import frozen
 from tally.domain.legend import WORDS, Mark, read_mark
-from tally.domain.message import Message, say
+from tally.domain.message import say
 from tally.domain.people import Candidate
 from tally.domain.problem import Problem, errors_among, refuse, warning
 from tally.domain.ruling import Ruling
@@ -32,6 +30,7 @@ from tally.double_entry.compare import Comparison
 from tally.double_entry.entry import Typed, columns_of, fingerprint, heading, meaning, positions_among
 from tally.double_entry.look_up import ruled_by_the_first
 from tally.double_entry.neither_entry import all_for_one, elects_as_neither, like_neither
+from tally.double_entry.one_numbering import are_one_set, from_one, one_set
 from tally.double_entry.reconcile import Matched
 from tally.double_entry.settlement_sheet import (
     SHEET,
@@ -48,7 +47,7 @@ _OF_LOOKS = ("T80", "T348", "T877", "T882")
 @frozen
 class Agreed:
     """A contest's agreed entry: its rows (ballots below their headings, or tally sheets), and under which names the
-    fingerprints of its piles are kept. `anew` are the rows it was made of, where these have got the numbers from 1;
+    fingerprints of its piles are kept. `anew` are the rows it was made of, where these have got other numbers;
     `carried` then has the new 票号 of rulings, by their place."""
 
     contest: Contest
@@ -89,9 +88,8 @@ def settle(election: Election, compared: Comparison, table: Table) -> tuple[tupl
 def _carried(agreed: Agreed, rulings: Sequence[Ruling], own: Container[str], problems: list[Problem]) -> Agreed:
     """Give new numbers to the rulings that stand in the entry's `own` files; of others, say theirs (T613)."""
     carried = {}
-    for ruling, new in new_numbers(
-        agreed.anew, [one for one in rulings if agreed.anew and one.contest == agreed.contest.id]
-    ):
+    numbers = {ballot: row[0] for ballot, row in zip(agreed.anew, agreed.rows[1:], strict=False)}
+    for ruling, new in new_numbers(numbers, [one for one in rulings if numbers and one.contest == agreed.contest.id]):
         if new and ruling.place.partition(" › ")[0] in own:
             carried[ruling.place] = new
         elif new != ruling.ballot:
@@ -116,31 +114,23 @@ def _agreed(matched: Matched, settled: Mapping[int, str], election: Election, pr
         )
         for ballot, overrides in stand
     ]
-    if not all(row[0] for row in rows) or len({number_key(row[0]) for row in rows}) < len(rows):
-        rows = [(str(number), *row[1:]) for number, row in enumerate(rows, start=1)]
+    if not are_one_set([row[0] for row in rows]):
         anew = tuple(replace(ballot, number=own.get(NUMBER_HEADING, ballot.number)) for ballot, own in stand)
-        found = say("核定后的票号重新编为1到{count}", count=len(rows))
-        if len(piles := _piles_anew(matched, stand)) > 1:
-            found = say("{first}；{then}", first=found, then=piles)
-        problems.append(
-            warning(
-                "T613",
-                contest.office,
-                found,
-                say("照新的票号在选票堆里找票；甲的“裁定”表已随着改号，别处的裁定要改票号"),
-            )
-        )
+        numbers, said = one_set(matched, anew)
+        rows = _under(numbers, rows)
+        problems.append(said)
     agreed = agreed_ballots(contest, (tuple(heading(column, contest) for column in columns), *rows), election, problems)
     return agreed and replace(agreed, anew=anew)
 
 
-def _piles_anew(matched: Matched, stand: Sequence[tuple[Typed, object]]) -> tuple[Message, ...]:
-    """Return which of the new numbers each pile has: piles follow the names of their files, 三组 before 二组."""
-    called = {b.batch.name: a.batch.name for a, b in matched.pairs if a and b}
-    numbers: dict[str, list[str]] = defaultdict(list)
-    for number, (row, _) in enumerate(stand, start=1):
-        numbers[called.get(row.batch.name, row.batch.name)].append(str(number))
-    return tuple(say("{pile} 票号{numbers}", pile=pile, numbers=in_short(own)) for pile, own in numbers.items())
+def numbered_through(agreed: Agreed, election: Election) -> Agreed:
+    """Return an agreed entry as earlier versions wrote it: all its piles with the 票号 from 1."""
+    head, *rows = agreed.rows
+    return agreed_ballots(agreed.contest, (head, *_under(from_one(rows), rows)), election, []) or agreed
+
+
+def _under(numbers: Sequence[str], rows: Sequence[tuple[str, ...]]) -> list[tuple[str, ...]]:
+    return [(number, *row[1:]) for number, row in zip(numbers, rows, strict=True)]
 
 
 def _as_typed(contest: Contest, orders: Iterable[tuple[int, ...]]) -> tuple[Candidate, ...]:

@@ -2,15 +2,14 @@
 
 from __future__ import annotations
 
-import re
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from contextlib import suppress
 from pathlib import Path
 from typing import Annotated
 
-from tally.ballots.ballot_columns import VOID_WORDS
 from tally.ballots.ballot_numbers import number_key
 from tally.ballots.other_team import are_other_teams
+from tally.ballots.ruling_places import A_NAME, WHOLE, contest_called, doubles, place_called, resolve
 from tally.ballots.words_of_rulings import (
     WORDS,
     is_foot,
@@ -21,19 +20,15 @@ from tally.ballots.words_of_rulings import (
     said_around,
     taken_back,
 )
-from tally.domain.ballot import VoidReason
-from tally.domain.election import Contest, Election, InputFile
+from tally.domain.election import Election, InputFile
 from tally.domain.frozen import frozen
 from tally.domain.legend import ILLEGIBLE_WORDS, fold
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, error, errors_among, info, place, warning
-from tally.domain.regex import regex
-from tally.domain.ruling import MARKS, OF_A_BALLOT, OF_A_NAME, ReadAs, Ruling, as_a_pile
+from tally.domain.ruling import ReadAs, Ruling
 from tally.domain.setting import Setting, Version
 from tally.folder.columns import Column, Row, read_rows
 from tally.folder.settings_file import SettingsFile
-from tally.names.namesakes import keys_of, written_in
-from tally.names.normalise import find_person, normalise
 from tally.settings.toml_file import misnamed
 from tally.sheets.grid import Grid
 from tally.sheets.misleading import noted
@@ -53,9 +48,6 @@ COLUMNS: Sequence[Column] = (
     Column("reason", ("理由", "reason")),
     Column("file", ("文件", "file"), spans=True),
 )
-WHOLE = frozenset({"", "整票", "整票无效"})
-_NAME = regex(r"(?:name|姓名)\s*[:：](.*)", re.IGNORECASE | re.DOTALL)
-_BOX = regex(r"另选他人(\d{0,3})(符号)?")
 
 
 @frozen
@@ -99,10 +91,10 @@ def read_rulings(election: Election, sheets: Iterable[Table] = ()) -> Rulings:
         for number, ruling in enumerate(file.values.get("ruling", ()), start=1):
             if ruling.whole:
                 where = place(FILE, f"ruling[{number}]")
-                _resolve({**ruling, "ballot": str(ruling["ballot"])}, where, election, rulings, problems)
+                resolve({**ruling, "ballot": str(ruling["ballot"])}, where, election, rulings, problems)
         problems += file.problems
     rulings += rulings_beside(election, sheets, problems)
-    problems += [*_doubles(rulings), *left_over(rulings), *not_meant(election, rulings)]
+    problems += [*doubles(rulings), *left_over(rulings), *not_meant(election, rulings)]
     scanned = any(PICTURE in row for sheet in sheets for row in sheet.rows[:1])
     problems += [_undecided(line, scanned=scanned) for line in open_lines(election, sheets, rulings)]
     return Rulings(tuple(rulings), inputs, tuple(problems))
@@ -188,10 +180,10 @@ def open_lines(election: Election, sheets: Iterable[Table], rulings: Sequence[Ru
     for sheet in sheets:
         if holds_rulings(sheet.sheet) and any(map(any, sheet.rows)):
             for row in read_rows(sheet, COLUMNS).rows:
-                contest = _contest(row["contest"], election) if _is_open(row) else None
+                contest = contest_called(row["contest"], election) if _is_open(row) else None
                 if contest is not None:
                     column = row["column"].strip()
-                    candidate, position = _place(column, contest)
+                    candidate, position = place_called(column, contest)
                     where = sheet.place(row.number, row.columns["read_as"])
                     file = sheet.file if election.numbering == "per-file" else ""
                     line = Ruling(contest.id, row["ballot"].strip(), column, ReadAs.UNCLEAR, "", "", file,
@@ -268,7 +260,7 @@ def _of_sheet(table: Table, election: Election, rulings: list[Ruling], problems:
         else:
             file = table.file if election.numbering == "per-file" else ""
             problems += of_another_file(table, row, read.rows) if file and not row["file"] else ()
-            _resolve({"file": file, **{k: v for k, v in row.values.items() if v}}, where, election, rulings, problems)
+            resolve({"file": file, **{k: v for k, v in row.values.items() if v}}, where, election, rulings, problems)
 
 
 def _above_the_heading(table: Table) -> Iterator[Problem]:
@@ -277,107 +269,5 @@ def _above_the_heading(table: Table) -> Iterator[Problem]:
         texts = [text.strip() for text in row]
         if not {*texts}.isdisjoint(COLUMNS[1].headings):
             return
-        if any(map(str.isdecimal, texts)) and any(text in WORDS or _NAME.fullmatch(text) for text in texts):
+        if any(map(str.isdecimal, texts)) and any(text in WORDS or A_NAME.fullmatch(text) for text in texts):
             yield error("T330", table.place(number), say("这一行像是裁定，却在表头上面"), say("把表头移回第一行"))
-
-
-def _resolve(
-    values: Mapping[str, str], where: str, election: Election, rulings: list[Ruling], problems: list[Problem]
-) -> None:
-    """Point a ruling at its contest and place, or say why it cannot be."""
-    contest = _contest(values["contest"], election)
-    if contest is None:
-        found = say("没有“{contest}”这种选票", contest=values["contest"])
-        ids = tuple(f"{contest.id}（{contest.office}）" for contest in election.contests)
-        problems.append(error("T390", where, found, say("可以是：{contests}", contests=ids)))
-        return
-    column = values.get("column", "").strip()
-    candidate, position = _place(column, contest)
-    if candidate is None and position is None and column not in WHOLE:
-        found = say("{office}的选票上没有“{column}”这一列", office=contest.office, column=column)
-        remedy = say("写候选人姓名、另选他人1 等，整张票留空")
-        problems.append(error("T390", where, found, remedy))
-        return
-    if values.get("file") and election.numbering != "per-file":
-        found = say("票号在各文件中是统一编的，不必写文件“{file}”", file=values["file"])
-        problems.append(
-            error("T393", where, found, say('删去 file；各文件分别编号的，写 [input] numbering = "per-file"'))
-        )
-        return
-    text = values["read_as"].strip()
-    named = _NAME.fullmatch(text)
-    read_as = ReadAs.NAME if named else WORDS.get(text.lower())
-    allowed = OF_A_NAME if position is not None else MARKS if candidate is not None else OF_A_BALLOT
-    name = written_in(named[1], contest) if named else None
-    if read_as not in allowed or (name is not None and not name.key) or (named and column.endswith("符号")):
-        problems.append(_unfit(text, column, where, allowed))
-        return
-    rulings.append(
-        Ruling(
-            contest.id,
-            values["ballot"].strip(),
-            column,
-            read_as,
-            values["by"].strip(),
-            values["reason"].strip(),
-            as_a_pile(values.get("file", "")),
-            candidate,
-            position,
-            name.written if name else "",
-            VOID_WORDS.get(fold(values["reason"]), VoidReason.OTHER),
-            where,
-        )
-    )
-
-
-def _contest(text: str, election: Election) -> Contest | None:
-    folded = "".join(text.split())
-    return next(
-        (contest for contest in election.contests if folded in (contest.id, "".join(contest.office.split()))), None
-    )
-
-
-def _place(column: str, contest: Contest) -> tuple[int | None, int | None]:
-    match = _BOX.fullmatch("".join(normalise(column).written.split())) if column else None
-    if match:
-        return None, int(match[1] or 1)
-    return find_person(column, keys_of(contest.candidates)), None
-
-
-def _said(read_as: ReadAs, *, in_words: bool) -> str:
-    """Return how a sheet, in words, or the file writes what a place is read as."""
-    if read_as is ReadAs.NAME:
-        return "姓名：…" if in_words else "name:…"
-    return next(word for word, known in WORDS.items() if known is read_as and (word != known.value or not in_words))
-
-
-def _unfit(text: str, column: str, where: str, allowed: frozenset[ReadAs]) -> Problem:
-    allowed_here = [ReadA for ReadA in ReadAs if ReadA in allowed]
-    return error(
-        "T391",
-        where,
-        say("“{column}”不能认定为“{text}”", column=column or say("整张票"), text=text[:40]),
-        say(
-            "可以认定为：{values}",
-            values=tuple(_said(reading, in_words=not where.startswith(FILE)) for reading in allowed_here),
-        ),
-    )
-
-
-def _doubles(rulings: Sequence[Ruling]) -> list[Problem]:
-    first: dict[object, Ruling] = {}
-    problems = []
-    for ruling in rulings:
-        for place_ in ruling.places:
-            other = first.setdefault((ruling.contest, number_key(ruling.ballot), ruling.file, place_), ruling)
-            if other is not ruling:
-                problems.append(double(ruling, other))
-                break
-    return problems
-
-
-def double(ruling: Ruling, other: Ruling) -> Problem:
-    """Return the problem of two rulings for one place (T394)."""
-    column = ruling.column or say("整张票")
-    found = say("票号{ballot}的“{column}”在 {first} 已有裁定", ballot=ruling.ballot, column=column, first=other.place)
-    return error("T394", ruling.place, found, say("一处只能有一条裁定，删去多余的"))

@@ -20,8 +20,8 @@ from tally.ballots.notes.own_words import most_ballots
 from tally.ballots.remarks import Cell, Pile
 from tally.ballots.tally_checks.summary import team_columns
 from tally.ballots.tally_checks.team_figures import OF_A_TEAM
+from tally.ballots.unfollowed.harmless import is_harmless
 from tally.ballots.unfollowed.unread_columns import for_other_ends
-from tally.ballots.unfollowed.unread_words import is_harmless
 from tally.domain.election import Election
 from tally.domain.legend import WORDS, fold
 from tally.domain.regex import regex

@@ -9,8 +9,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from tally.ballots.ballot_numbers import number_key
 from tally.ballots.other_team import are_other_teams
 from tally.ballots.remarks import names_contest, says_void
+from tally.ballots.unfollowed.harmless import is_harmless
 from tally.ballots.unfollowed.routine_words import is_routine
-from tally.ballots.unfollowed.unread_words import is_harmless
 from tally.domain.election import Election
 from tally.domain.legend import Mark, fold
 from tally.domain.message import say

@@ -10,7 +10,7 @@ from dataclasses import replace
 import numpy as np
 
 from tally.ballots.ballot_numbers import in_short, number_key, row_number
-from tally.ballots.rulings import double
+from tally.ballots.ruling_places import double
 from tally.counting.doubt_bounds import is_open
 from tally.counting.odd_rulings import (
     meant_for_a_cell,

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 
+from tally.ballots.unfollowed.harmless import is_harmless
 from tally.ballots.unfollowed.pointed_notes import of_a_ballot
 from tally.ballots.unfollowed.routine_words import is_routine
-from tally.ballots.unfollowed.unread_words import is_harmless
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, place, warning
 from tally.domain.regex import regex

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator
 
 from tally.ballots.ballot_columns import REMARK_HEADING
 from tally.ballots.notes.unused_text import Unused
-from tally.ballots.unfollowed.unread_words import is_commonplace
+from tally.ballots.unfollowed.harmless import is_commonplace
 from tally.domain.message import Message, say
 from tally.domain.regex import regex
 from tally.names.titles import is_likely_name

@@ -16,8 +16,8 @@ from tally.ballots.layouts.tally_cells import figure_in
 from tally.ballots.tally_checks.check_figures import out_of_step
 from tally.ballots.tally_checks.summary import Cell, cells_by_place, summary_of
 from tally.ballots.tally_checks.team_figures import team_figures
+from tally.ballots.unfollowed.harmless import is_harmless
 from tally.ballots.unfollowed.routine_words import is_routine
-from tally.ballots.unfollowed.unread_words import is_harmless
 from tally.domain.count import Tallied
 from tally.domain.election import Contest
 from tally.domain.message import say

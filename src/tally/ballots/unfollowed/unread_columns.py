@@ -12,7 +12,8 @@ from collections.abc import Iterator, Sequence
 
 from tally.ballots.form_headings import A_NUMBER, NUMBERED, UNANSWERED, noted_columns
 from tally.ballots.headings import BOOKKEEPING, COUNTING, NEVER_READ, folded
-from tally.ballots.unfollowed.unread_words import is_harmless, not_followed
+from tally.ballots.unfollowed.harmless import is_harmless
+from tally.ballots.unfollowed.unread_words import not_followed
 from tally.domain.message import say
 from tally.domain.problem import Problem, info, warning
 from tally.domain.regex import regex

@@ -15,7 +15,6 @@ import numpy as np
 from tally.ballots.about_candidates import PERSONAL, tells_of_people
 from tally.ballots.ballot_columns import NUMBER_HEADING, REMARK_HEADING, VOID_HEADING, ballot_column
 from tally.ballots.ballot_numbers import number_key
-from tally.ballots.equal_ballots import several_in_remark
 from tally.ballots.form_headings import noted_columns
 from tally.ballots.headings import BOOKKEEPING, HEADER_WITHIN, folded, is_write_in
 from tally.ballots.remarks import (
@@ -23,23 +22,26 @@ from tally.ballots.remarks import (
     Cell,
     Pile,
     is_settled,
-    names_contest,
-    says_blank,
     says_void,
     void_already,
 )
+from tally.ballots.unfollowed.explained import (
+    NUMBER,
+    OF_A_HEAP,
+    VALID,
+    unexplained,
+)
+from tally.ballots.unfollowed.harmless import DISAGREES, is_harmless
 from tally.ballots.unfollowed.noted_marks import other_marks
 from tally.ballots.unfollowed.noted_numbers import of_spare_ballots, other_numbers
 from tally.ballots.unfollowed.pointed_notes import points, texts_around
 from tally.ballots.unfollowed.routine_words import is_routine, objects
-from tally.domain.ballot import VOID_REASONS, Choice, VoidReason
 from tally.domain.election import Contest
-from tally.domain.legend import Mark, fold
+from tally.domain.legend import fold
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, info, warning
 from tally.domain.text_width import quoted
 from tally.names.brackets import describes
-from tally.names.titles import is_likely_name
 from tally.sheets.grid import Grid
 from tally.sheets.table import address
 
@@ -48,18 +50,6 @@ _PUT_IN = 50  # ballots with a number such as 7甲; more are numbered in some wa
 _LONGEST = 200  # characters of a note
 _HINTS = frozenset("+删测撕补正票张行反错串调换倒为是投算计废退弃消撤要")  # no other text is worth a closer look
 # Compiled when first needed: most sheets have no note.
-_NUMBER = r"[\d一二两三四五六七八九十]{1,5}"
-_HARMLESS = (
-    r"已(改|更正)|.*第\d+页|.{0,8}([组团箱村]|支部|社区)|[主分]会场|[上下]午|\d+:\d\d"
-    r"|[正 ]+[止下丅丁T一]?|\w{0,3}\W?画?正字\W?"
-    r"|[^\w*※△▲★☆!#〃′\"“”'‘’↑↓]*|无(异常)?|正[常确]|合格|(?i:.k)|补录|(全部?|均)?(赞成|同意)|代写|(少选|只选|弃权(?=\d))了?([\d一二两三四五六]+[人名个])?"
-    r"|(已|[两双]人)?(与原票)?([核复][对核]|录入?|抽查|唱票|对照)?[,，]?(与?原票)?(无误|一致|相符|√)?"
-    r"|([字笔墨]迹|符号|画?圈)(比?较|[偏略稍很]|有点)?([淡浅轻小]|潦草|清[楚晰])(\W?但?[可能]以?辨认?)?"
-    r"|用?(铅|钢|圆珠|签字|中性)笔(填写|[填写画划]票?)?的?|圈(画得)?不圆|(票面)?(有?(折痕|褶皱)|(有点|[起揉弄])?[皱折卷][了过]?(一?[角边])?)"
-)
-_CHECKED = r"\W?已经?核[对实查验]?[过了]?(无误|一致)?\W?"
-_WHO, _DID = r"([^\W未没不待需要重漏错误多已]{2,3})", "已?(?:录入|复核|核对)"
-_DISAGREES = "不[符对一相]|对不上|不认可|(?<!没)有([误出]|[争异]议)"
 _NO_VOTES = (  # clauses on papers that never were in the box, on none, on the method
     r"[^,，。;；]*(备用|未发|未使用|剩余|补[发印领选]|可以?另选|(无|没有)(废|无效)票|(?<!\d)0[票张])[^,，。;；]*"
     r"([,，](已|均|全部|当场)*剪角(作废|销毁|封存)?(?![^,，。;；]))?"
@@ -72,9 +62,9 @@ _RULE = (
 )
 _TYPISTS = frozenset(heading for heading in BOOKKEEPING if heading.endswith(("人", "员")))
 _ADDS = (
-    rf"((?<!参)加|减|扣|补|另有|还有|[少多漏][计算记])[^,，。;；\d]{{0,8}}{_NUMBER}[票张]|另[选推].{{2,12}}{_NUMBER}票"
+    rf"((?<!参)加|减|扣|补|另有|还有|[少多漏][计算记])[^,，。;；\d]{{0,8}}{NUMBER}[票张]|另[选推].{{2,12}}{NUMBER}票"
 )
-_SOME = rf"(最后|末尾?|[第前后]|以[上下]){_NUMBER}[张行]"
+_SOME = rf"(最后|末尾?|[第前后]|以[上下]){NUMBER}[张行]"
 _CHANGES = "[录填写弄记][反错串]|对调|互换|颠倒|[应实改][为是投]|不[算计]|作废|退出|放弃|取消|撤回"
 _CORRECTS = (
     r"\+\d{1,3}|[应实改][为是]\d+票?|补票数?|(更正|修正|调整)[后数]|已?删除|测试(票|数据)?|撕毁"
@@ -84,35 +74,9 @@ _AFTER_A_NUMBER = (
     r"^\d+([x×*]\d+|\W*(?![甲乙丙丁之]|流动)[\u4e00-\u9fff×]\D*|\((?!1\))\d+\)|['’′])$|^[新补改重疑]\D?\d+$"
     r"|^(\W+|x|[作报]?废票?|删除?|无效票?|错)\W?\d+$|^\d+(\W+|x)$|^\W\d+\W$"  # struck, ringed or flagged by a sign
 )
-_OF_A_HEAP = "破损|记号|存疑|列席"
-_VALID = (
-    "(?<![不非])(认定|裁定|复核|核对|应|算|仍)[为是]?有效|(^|[,，])有效票?$|(?<![不未])(可以?|应当?|仍|照常)计入"
-    "|(?<![不未])(照|仍然?)[计算]$|^(正常|合格)$|改判为?有效|其[余他它].{0,3}有效|^有效[,，]|(?<!全)部分无效"
-    "|不(是|算|属于?)(记号|标记|破损|废票|无效)|不影响|不作废|(?<![不非否])(?<!不[是算])有效选?票?(计算?|处理)?$"
-)
-_OF_THE_ROW = rf"其中有?{_NUMBER}张|[录输]错|应[为是][○×√赞反弃]|不要|{_VALID}"  # what no ballot explains
-_OF_OTHERS = (
-    r"[上下前后][一两二三几\d面]+[张行]|\d号|\d[-—–~至到]\d|以[上下]|[上下]同|也[是一算]|其实|实际"
-    "|[敲点按录输][错多成反]|[多误][录敲点按输标]|恢复"
-)
-_OF_THE_PAPER = (
-    "[画划圈勾钩叉涂撕破损污残缺皱湿签写字名章印废○×√]|记号|标记|符号|[超多另全]选|选[了多]|无效|辨|不清|模糊"
-    "|[裁认待]定|存疑|监票|本次|选票|空白|赞成|反对|弃权"
-)
-_WAITS = (
-    "待|暂|未定|存疑|有疑|[交请问报给].{0,3}监票|[未没]有?([交录收找]|送)|[丢遗][了失]|凑|占位"
-    "|找不|不见|^缺[票失少]?$|[缺空跳]号|[无没]有?[此这]"  # a row that stands in for a missing ballot
-)
-_OF_THE_WHOLE = "^[^不非]*(签名|有记号|[未没]有?盖章|撕毁|复印)"
-_OF_A_PART = (
-    r"(一[栏格处]|[一1]个?人|部分|另选.{0,5})的?(符号)?(看不清|无法辨|模糊)|符号清[楚晰]|写了另选"  # voids no ballot
-)
-_OF_THE_OTHER = "两[张种]选?票[都均]|[党纪]委(委员)?的?选?票[也上]?(有|无效|作废)"
 _ON_BOTH = r"\d号[^。]{0,30}(两[种类]|党委.{0,4}纪委)[^。，,]{0,8}(?<!部分)(无效|作废)"  # one sheet cannot show that
 _A_CHECK_LIST = "票号 是否已?(抽查|复核|核对|录入)"
 _SIGNED = r"(录入|复核|核对|总?[监计唱]票)[人员][:：]? \w{2,3}"
-_A_SIGN = "^[^没未无不]*[○√圈勾钩]"
-_UNCLEAR = "不清|模糊|涂|划[掉去]|难辨"
 OTHER_PAPERS = "[议日流]程|名[册单]|签到|主持|办法|须知|座[位次]|简[历介]|分工"  # sheets that have words of their own
 
 
@@ -161,7 +125,7 @@ def unread_words(
     cells |= {cell: text for cell, text in lone.items() if cell not in read}
     margins = [text for text in grid.margins if is_note(text) or of_votes(text, contests, written)]
     if tables:
-        cells = _unexplained(cells, piles) | other_marks(tables, piles) | other_numbers(tables, piles)
+        cells = unexplained(cells, piles) | other_marks(tables, piles) | other_numbers(tables, piles)
     return not_followed(grid, cells, margins)
 
 
@@ -213,7 +177,7 @@ def _remarks(tables: Sequence[Grid], piles: Sequence[Pile]) -> dict[Cell, str]:
             void = rows[(codes != 0) & pile.void[: len(rows)]].tolist()
             told = [
                 *rows[strange[codes]].tolist(),
-                *(row for row in void if re.search(_VALID, table.text(row, column))),
+                *(row for row in void if re.search(VALID, table.text(row, column))),
             ]
             found |= {table.cell_of(row, column): table.text(row, column) for row in told}
     return found
@@ -232,7 +196,7 @@ def _within_numbers(tables: Sequence[Grid], piles: Sequence[Pile]) -> dict[Cell,
                 again = marks.get(re.split(r"\D", text)[0], b"") == marks.get(text) and pile.batch.nth is None
                 if (
                     again
-                    or re.search(f"[*?!＊？！]|{_OF_A_HEAP}", text)
+                    or re.search(f"[*?!＊？！]|{OF_A_HEAP}", text)
                     or re.search(_AFTER_A_NUMBER, str(number_key(text)))
                 ):
                     found[table.cell_of(row, column)] = text
@@ -263,7 +227,7 @@ def _is_a_signature(text: str) -> bool:
 
 def _is_no_typist(text: str) -> bool:
     sentence = len(text) > 4 and text.count(" ") >= 2 * text.isascii() and not is_routine(text)
-    return sentence or re.search(_DISAGREES, text) is not None
+    return sentence or re.search(DISAGREES, text) is not None
 
 
 def _is_unknown(text: str, piles: Sequence[Pile], names: Sequence[str]) -> bool:
@@ -274,67 +238,6 @@ def _is_unknown(text: str, piles: Sequence[Pile], names: Sequence[str]) -> bool:
     rest = re.sub(f"{_NO_VOTES}|{_RULE}", "", text)
     clauses = re.split("[,，。;；:：]", rest)
     return objects(rest) or not all(is_routine(clause, names) or is_harmless(clause) for clause in clauses)
-
-
-def _unexplained(found: dict[Cell, str], piles: Sequence[Pile]) -> dict[Cell, str]:
-    """Leave out words that describe the ballot beside them where it is void, in doubt, or has a name written in."""
-    for pile in piles if found else ():
-        in_doubt = np.asarray((pile.batch.marks >= Mark.ILLEGIBLE).any(axis=0))
-        unusual = pile.void | in_doubt
-        names = {name.ballot: name.name for name in pile.batch.write_ins}
-        unusual[[*names]] = True
-        unsigned = {name.ballot for name in pile.batch.write_ins if name.choice is Choice.UNMARKED}
-        for cell, ballots in pile.beside(found).items():
-            text, reason = (
-                fold(found[cell]),
-                (pile.batch.void[ballots] == 1 + VOID_REASONS.index(VoidReason.OTHER)).any(),
-            )
-            written = (names.get(ballot) for ballot in ballots)
-            explains = (
-                reason
-                or re.search(_OF_THE_PAPER, text)
-                or is_routine(text)
-                or any(name and name in text for name in written)
-            )
-            # Nobody is asked about a void ballot, though it may only be parked, or one of its ○ too many be unclear.
-            waits = _WAITS if pile.batch.void[ballots].any() else f"{_WAITS}|{_UNCLEAR}"
-            if pile.void[ballots].any() and re.search(waits, text) and not in_doubt[ballots].any():
-                continue
-            if pile.batch.void[ballots].any() and any(text == who.key for who in pile.contest.candidates):
-                continue  # one cell, then, and not the whole ballot
-            if pile.batch.void[ballots].any() and re.search(_OF_A_PART, text):
-                continue
-            if len(piles) == 1 and re.search(_OF_THE_OTHER, text) and not names_contest(text, pile.contest):
-                continue  # which stands in another sheet
-            if in_doubt[ballots].any() and not pile.void[ballots].any() and re.search(_OF_THE_WHOLE, text):
-                continue  # a ruling on the cell in doubt would not answer that
-            if unsigned.intersection(ballots) and re.search(_A_SIGN, text) and not pile.void[ballots].any():
-                continue  # which belongs into the column of signs
-            if not names_contest(text, pile.contest) and any(names_contest(text, one.contest) for one in piles):
-                continue  # the other ballot of this row
-            if unusual[ballots].any() and explains and not re.search(f"{_OF_THE_ROW}|{_OF_OTHERS}", text):
-                del found[cell]
-    return found
-
-
-def is_harmless(text: str) -> bool:
-    """Tell whether words beside a ballot are known to leave it as it is."""
-    who = re.fullmatch(rf"{_WHO}\s*{_DID}|{_DID}[人员]?\W+{_WHO}[)）]?", text.strip())
-    if re.search(_DISAGREES, text):
-        return False
-    if who and (is_likely_name(name := who[1] or who[2]) or name[0] in "老小" or name.isascii()):
-        return True
-    blank = says_blank(re.sub(_CHECKED, "", text))
-    return bool(blank or is_settled(text) or several_in_remark(text) or is_commonplace(text))
-
-
-def is_commonplace(text: str) -> bool:
-    """Tell whether words beside a ballot are, all of them, of the kind that says nothing of it.
-
-    >>> [is_commonplace(text) for text in ("已核", "已核，字迹较淡", "已更正", "已核，有记号", "已更正为×")]
-    [True, True, True, False, False]
-    """
-    return any(re.fullmatch(_HARMLESS, fold(words)) for words in (text, re.sub(_CHECKED, "", text)))
 
 
 def of_votes(text: str, contests: Sequence[Contest], written: set[str]) -> bool:

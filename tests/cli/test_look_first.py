@@ -134,3 +134,13 @@ def test_a_column_that_slid_by_a_row(edit: str, lead: int, asked: bool, tmp_path
     rows = ballot_rows([one[:-1] + sign for one, sign in zip(ballots, moved[edit], strict=True)], HEADER)
     run = tally("count", a_workbook(tmp_path / "b.xlsx", {"党委委员": rows}), "--seats", 4, cwd=tmp_path)
     assert bool(re.search("陈大雪的一列从第.*像是错了行：挪1格", run.err)) == asked, run.out + run.err
+
+
+def test_each_of_several_piles_is_named_once(tmp_path: Path) -> None:
+    for lead, team in enumerate(("一组", "二组")):
+        ballots = ["○○○○×"] * 20 + ["○○○×○"] * (20 + lead) + ["×○○○○"] * 10
+        Random(lead).shuffle(ballots)
+        ballots[10:10], ballots[8 + lead : 8] = ["○○○××"], ["○○○○○"]
+        a_workbook(tmp_path / f"{team}.xlsx", {"党委委员": ballot_rows(ballots, HEADER)})
+    run = tally("count", "一组.xlsx", "二组.xlsx", "--seats", 4, cwd=tmp_path)
+    assert "党委委员选票：一组 票号9、12、二组 票号10、12，有多选" in run.out, run.out + run.err

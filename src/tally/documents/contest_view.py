@@ -23,6 +23,7 @@ from tally.domain.frozen import frozen
 from tally.domain.message import NOTHING, say
 from tally.domain.offices import deputy_secretaries
 from tally.domain.percent import rate
+from tally.domain.pile_name import pile_called
 from tally.domain.text_width import text_width
 from tally.records.plain_words import ruling_words, rulings_by_number
 from tally.records.vote_chain import preliminary
@@ -328,9 +329,7 @@ def _write_in(number: int, part: Part, outcome: str) -> WriteInLine:
 
 def _pile(pile: Part, office: str) -> Pile:
     lines = tuple(_line(number, candidate) for number, candidate in enumerate(pile["candidates"], start=1))
-    name = re.sub(r"\.(xlsx|xlsm|xls|csv|ods|parquet)\b", "", pile["name"], flags=re.IGNORECASE)
-    name = name.removesuffix(f" › {office}")
-    return Pile(name, pile["drawn"], pile["valid"], pile["invalid"], lines)
+    return Pile(pile_called(pile["name"], office), pile["drawn"], pile["valid"], pile["invalid"], lines)
 
 
 def _introduced(candidates: Sequence[Part], text: Text) -> tuple[tuple[str, str, int], ...]:

@@ -8,7 +8,6 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 from functools import reduce
 from itertools import chain, islice
 
@@ -17,6 +16,7 @@ from tally.counting.canvass import Canvass, ContestResult, Pile
 from tally.counting.slips.withheld import LOOKED_UP, Why, Withheld
 from tally.counting.twice.piles_twice import DECLARED
 from tally.domain.message import Message, say
+from tally.domain.pile_name import pile_called
 from tally.domain.problem import Problem
 from tally.records.questions.at_stake import decided_by, is_told, votes_of
 from tally.records.questions.like_piles import equal_piles
@@ -25,6 +25,7 @@ from tally.records.questions.ranked_figures import ranked_figures
 from tally.records.questions.tidy_stretches import tidy_stretches
 from tally.records.questions.unlike_piles import rather_unlike
 
+_TOLD_APART = 2  # kinds
 _KINDS = {  # what such ballots are, and which slip looks the same
     Why.OVERVOTED: (say("多选了一人，按无效票计"), None),
     Why.UNDERVOTED: (say("每格都有符号，却少选了一人"), None),
@@ -64,14 +65,15 @@ def _odd_ballots(result: ContestResult) -> Iterator[Message]:
     elif not deciding and _concerned(result, together := (*_KINDS, Why.UNTYPED)):
         deciding[together] = say("各有各的反常，单看哪一种都不改变结果")
     if deciding:
-        parts = (
-            say("{text}，{word}", text=_numbers(result, kinds, named=not at or len(result.piles) > 1), word=what)
-            for at, (kinds, what) in enumerate(deciding.items())
-        )
+        names = tuple(sorted({name for kinds in deciding for name in _concerned(result, kinds)}))
+        if len(deciding) > _TOLD_APART or (len(deciding) > 1 and result.piles[1:]):  # each pile is gone through once
+            deciding = {tuple(chain(*deciding)): say("有多选、少选、弃权或无效的")}
+        parts = (say("{text}，{word}", text=(*_numbers(result, kinds),), word=what) for kinds, what in deciding.items())
         yield say(
-            "先看这几张：{ballots}；要是录错了，关系到{names}是否当选。",
+            "先看这几张{office}选票：{ballots}；要是录错了，关系到{names}是否当选。",
+            office=result.contest.office,
             ballots=reduce(lambda first, then: say("{first}；{then}", first=first, then=then), parts),
-            names=tuple(sorted({name for kinds in deciding for name in _concerned(result, kinds)})),
+            names=names,
         )
 
 
@@ -91,10 +93,15 @@ def _concerned(result: ContestResult, kinds: Sequence[Why]) -> tuple[str, ...]:
     return decided_by(result, votes_of(result.count), gains, singly=not contrary)
 
 
-def _numbers(result: ContestResult, kinds: Sequence[Why], *, named: bool) -> tuple[Message, ...]:
-    piles = ((pile.name, [*dict.fromkeys(one.number for one in _of_kinds(pile, kinds))]) for pile in result.piles)
-    words = say("{pile} 票号{numbers}") if named else say("票号{numbers}")
-    return tuple(replace(words, values={"pile": name, "numbers": in_short(some)}) for name, some in piles if some)
+def _numbers(result: ContestResult, kinds: Sequence[Why]) -> Iterator[Message]:
+    for pile in result.piles:
+        if own := sorted({one.number for one in _of_kinds(pile, kinds)}, key=lambda number: (len(number), number)):
+            name, numbers = pile_called(pile.name, result.contest.office), in_short(own, LOOKED_UP)
+            yield (
+                say("{pile} 票号{numbers}", pile=name, numbers=numbers)
+                if result.piles[1:]
+                else say("票号{numbers}", numbers=numbers)
+            )
 
 
 def _unlike(canvass: Canvass, result: ContestResult, said: Sequence[Problem]) -> Iterator[Message]:

@@ -252,3 +252,11 @@ def test_an_entry_that_an_earlier_version_numbered_through_is_still_followed(tmp
     originals = {digest: tmp_path / name for name, digest in there.items()}
     [settling] = settled_again(election, read_entry(election, [str(path)]), there, originals)
     assert settling.follows
+
+
+@pytest.mark.parametrize("crossed", [True, False])
+def test_teams_whose_names_are_exchanged_are_no_stack_that_was_cut(crossed: bool, tmp_path: Path) -> None:
+    typed(a_town(tmp_path) / "甲", dict(zip(NAMED[1::-1] if crossed else NAMED, SLIPPED[:2], strict=False)), tabs=False)
+    typed(tmp_path / "乙", dict(zip(NAMED, PILES[:2], strict=False)), tabs=False)
+    said = tally("reconcile", "甲", "乙", cwd=tmp_path).out
+    assert ("不是同一个组" in said, "切过" in said) == (crossed, False)

@@ -13,10 +13,9 @@ from tally.cli.console import Console, ElectionPath, with_console
 from tally.cli.result import show_unused
 from tally.cli.usage import MisuseError
 from tally.domain.message import say
-from tally.domain.problem import Severity, errors_among, refuse
+from tally.domain.problem import refuse
 
 if TYPE_CHECKING:
-    from tally.cli.console import Console, with_console
     from tally.domain.election import Election
     from tally.double_entry.compare import Comparison
 
@@ -53,12 +52,12 @@ def command(
     if out is not None and Path(out).suffix.lower() != ".xlsx":
         raise MisuseError(say("要写成 {endings}", endings=".xlsx"), "--out")
     from tally.ballots.paths import open_elsewhere
-    from tally.ballots.rulings import left_behind, read_rulings
     from tally.documents import reconciliation
     from tally.documents.ballot_sheets import write_new
     from tally.double_entry.compare import compare
     from tally.double_entry.copied_entry import copied_files, of_one_origin
     from tally.double_entry.entry import read_entries
+    from tally.double_entry.remarks import of_the_entries, of_the_rulings
     from tally.double_entry.settled_figures import against_hand_counts
     from tally.double_entry.settlement import settle
     from tally.double_entry.settlement_sheet import read_settled
@@ -72,14 +71,8 @@ def command(
     refuse(open_elsewhere(read, (a, b, apply)) if apply else ())
     compared = compare(read, *read_entries(read, (a,), (b,)))
     agree = not compared.differences
-    remarks = [problem for entry in compared.entries for problem in entry.problems]
     copies = copied_files(read, *compared.entries, journal.converted_from(read.folder / "out"))
-    remarks += copies
-    ruled = read_rulings(read, compared.entries[0].sheets)
-    unread = [one for one in errors_among(ruled.problems) if one.code != "T830"]  # open lines wait for the count
-    refuse(unread if apply else ())  # such a ruling would not follow its ballot to a new number
-    remarks += (replace(one, severity=Severity.WARNING) for one in unread)
-    remarks += left_behind(read, compared.entries[1].sheets, ruled.rulings)
+    remarks = [*of_the_entries(read, compared), *copies, *of_the_rulings(read, compared, settling=bool(apply))]
     target = Path(out) if out else None
     if apply is not None:
         settled, table = read_settled(Path(apply), read)

@@ -7,7 +7,7 @@ tells the same. So people are not asked whether the story is true, but what each
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from itertools import groupby
+from itertools import groupby, starmap
 
 from tally.ballots.ballot_numbers import in_short, number_key
 from tally.ballots.other_team import are_other_teams
@@ -27,14 +27,18 @@ HEAPED = say("两份的次序对不上，列出的位置只是这样画的票里
 _EQUAL_HEAPS = say("两份的次序不同，比的只是每种画法各有几张。")
 NEITHER = say("整张票的差异，照写明的逐张对照；两份都与选票不符的，先改正录入，再重新核对。")
 _TWICE_SHIFTED = say("漏了、重了的不止一处，两份的票号可能都错了位：先改正这几处，重新核对，再看内容不同的。")
-HINTS = (_TWICE_SHIFTED, SHIFTED, HANDLED, HEAPED, _EQUAL_HEAPS, NEITHER)
+_OTHER_TEAMS = say("同一摞票，两份录入写的不是同一个组：先弄清是哪个组的，改正文件或工作表的名称。")
+HINTS = (_OTHER_TEAMS, _TWICE_SHIFTED, SHIFTED, HANDLED, HEAPED, _EQUAL_HEAPS, NEITHER)
 
 
 def how_to_find(matched: Matched) -> Iterator[Message]:
     """Yield what people must know to find the papers of a contest's differences."""
+    piles = {(a.batch.name, b.batch.name) for a, b in matched.pairs if a and b}
+    if crossed := len(dict(piles)) == len(piles) and any(starmap(are_other_teams, piles)):
+        yield _OTHER_TEAMS
     if matched.by is Pairing.HEAPS:
         yield HEAPED if matched.differences else _EQUAL_HEAPS
-    elif matched.by is Pairing.HANDLED and matched.differences:
+    elif matched.by is Pairing.HANDLED and matched.differences and not crossed:
         yield HANDLED
     elif matched.by is Pairing.ORDER and _is_behind_two_gaps(matched):
         yield _TWICE_SHIFTED

@@ -66,6 +66,7 @@ class Why(IntEnum):
     GAP = auto()  # one of the few that abstain on one person: that one; at the end of its row, all it does not approve
     UNFILLED = auto()  # one of the few others that leave seats unused: whom it does not approve
     OVERFILLED = auto()  # one of the few others that choose too many, and that the typist has not called void
+    VOID_HEAP = auto()  # void for its paper, as the other ballots of its row are (张数)
 
 
 OF_A_RUN = (Why.DRAGGED, Why.MISREAD, Why.INSTEAD, Why.BUNCHED)
@@ -140,11 +141,19 @@ def _called_void(pile: _Pile) -> _Found:
     batch = pile.batch
     for ballot in np.flatnonzero(batch.void).tolist():
         if pile.room(ballot) >= 0:
-            in_a_heap = batch.nth is not None and batch.nth[ballot]  # one torn ballot is not its whole heap
-            why = Why.VOIDED if batch.void[ballot] in _FOR_ITS_MARKS else Why.ALL_VOID if in_a_heap else Why.SPOILT
+            in_a_heap = _is_void_with_its_heap(batch, ballot)
+            why = Why.VOIDED if batch.void[ballot] in _FOR_ITS_MARKS else Why.VOID_HEAP if in_a_heap else Why.SPOILT
             yield why, ballot, pile.approved(ballot)
         if batch.void[ballot] == _OTHER and len(empty := pile.having(ballot, Mark.ABSTAIN)) == len(batch.marks):
             yield Why.UNEXPLAINED, ballot, empty
+
+
+def _is_void_with_its_heap(batch: Batch, ballot: int) -> bool:
+    """Whether the ballot beside it in its row (张数) is void too: one torn ballot is not its whole heap."""
+    if batch.nth is None or not (nth := batch.nth[ballot]):
+        return False
+    beside = (at for at in (ballot - 1, ballot + 1) if 0 <= at < batch.ballots and batch.nth[at])
+    return any(batch.void[at] and int(batch.nth[at]) - int(nth) == at - ballot for at in beside)
 
 
 def _oddly_marked(pile: _Pile, method: Method) -> _Found:

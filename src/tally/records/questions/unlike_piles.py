@@ -102,8 +102,10 @@ def _likelier(votes: Votes, here: Votes, who: int | str, own: int, others: int) 
 
 
 def _exchanged(votes: Votes, here: Votes, one: int | str, other: int | str) -> Votes:
+    """Return the votes had two columns been the other way round. Who is written in has no column to exchange."""
     moved = here[other] - here[one]
-    return Counter({**votes, one: votes[one] + moved, other: votes[other] - moved})
+    lost = moved if isinstance(one, int) and isinstance(other, int) else 0
+    return Counter({**votes, one: votes[one] + moved, other: votes[other] - lost})
 
 
 def _overvotes(result: ContestResult, whole: Count, pile: Pile) -> Iterator[Problem]:

@@ -14,14 +14,14 @@ from checking import previously
 from tally.counting.canvass import Canvass, Pile, canvass, canvass_counts, preconditions, void_before_counting
 from tally.counting.decide import could_change, decide, void
 from tally.counting.identities import identity_problems
-from tally.counting.stages import elected_before, with_plenary
-from tally.counting.writeins import ineligible
+from tally.counting.stages import with_plenary
 from tally.domain.count import CandidateCount, Count, Tallied
 from tally.domain.election import Officers, ReducedSeats, Standing, Waiver
 from tally.domain.kinds import Kind, Stage
 from tally.domain.outcome import Ranked, Status
 from tally.domain.people import Candidate
 from tally.domain.problem import Problems
+from tally.rules.struck_out import elected_before, ineligible
 
 APPROVALS = (140, 135, 130, 126, 110, 100, 90, 60, 50)
 

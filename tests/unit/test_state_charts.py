@@ -14,7 +14,7 @@ import pytest
 from building import a_box, a_contest, a_count, a_method, an_election, decided
 from tally.counting.kernel import doubtful_ballots, judge_all, void_reasons
 from tally.counting.rulings import settle
-from tally.counting.writeins import WriteInRules, ineligible, judge
+from tally.counting.writeins import WriteInRules, judge
 from tally.domain.ballot import VOID_REASONS, Batch, VoidReason
 from tally.domain.election import Contest, ReducedSeats, Standing
 from tally.domain.kinds import Kind, Stage
@@ -23,6 +23,7 @@ from tally.domain.previous import EarlierVote, Previous
 from tally.domain.problem import Problems
 from tally.domain.ruling import ReadAs, Ruling
 from tally.records.following.next_election import next_elections
+from tally.rules.struck_out import ineligible
 from tally.rules.succession import following_stage
 
 CHARTS = Path(__file__).parents[2] / "docs" / "state-charts.md"

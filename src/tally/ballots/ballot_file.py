@@ -39,7 +39,7 @@ from tally.ballots.other_sheets import (
     votes_beside_ballots,
 )
 from tally.ballots.remarks import Pile, notes_aside
-from tally.ballots.rulings import holds_rulings, looks_like_rulings
+from tally.ballots.rulings import holds_rulings, looks_like_rulings, not_called_rulings
 from tally.ballots.senders import Senders
 from tally.ballots.unfollowed.routine_words import own_names
 from tally.ballots.unfollowed.unread_words import OTHER_PAPERS, unread_words
@@ -191,8 +191,7 @@ def _aside(reading: Reading, election: Election) -> list[Problem]:
     problems, aside = [], {grid.sheet for grid in reading.aside}
     for grid in reading.aside:
         if looks_like_rulings(grid):
-            found = say("工作表“{sheet}”像是裁定，名称里却没有“裁定”，没有读入", sheet=grid.sheet)
-            problems.append(error("T511", grid.place(), found, say("改名为“裁定”；不是裁定的，移到别的文件")))
+            problems.append(not_called_rulings(grid))
         else:
             own, apart = own_names(election), beside_numbers(grid, piles)
             problems += (

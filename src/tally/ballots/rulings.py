@@ -42,7 +42,7 @@ PICTURE = "图"
 COLUMNS: Sequence[Column] = (
     Column("contest", ("选票类别", "contest")),
     Column("ballot", ("票号", "选票编号", "ballot"), required=True),
-    Column("column", ("列", "column", "候选人", "候选人姓名", "栏")),
+    Column("column", ("列", "column", "候选人", "候选人姓名", "栏"), spans=True),
     Column("read_as", ("认定为", "read as"), required=True),
     Column("by", ("裁定人", "by")),
     Column("reason", ("理由", "reason")),
@@ -140,6 +140,19 @@ def looks_like_rulings(grid: Grid) -> bool:
     wanted = {column.headings[0] for column in COLUMNS if column.required}
     rows = grid.rows_with(lambda text: text.strip() in wanted, 10, digits=False)
     return any(wanted <= {*map(str.strip, grid.row_texts(row))} and row + 1 < grid.rows for row in rows)
+
+
+def not_called_rulings(grid: Grid) -> Problem:
+    """Return the problem of a sheet that `looks_like_rulings` (T511); that of a text file has no name to change."""
+    if not grid.sheet:
+        return error(
+            "T511",
+            grid.place(),
+            say("像是裁定；文本表格里的裁定不读"),
+            say("另存为 .xlsx，工作表改名为“裁定”；或写进 rulings.toml"),
+        )
+    found = say("工作表“{sheet}”像是裁定，名称里却没有“裁定”，没有读入", sheet=grid.sheet)
+    return error("T511", grid.place(), found, say("改名为“裁定”；不是裁定的，移到别的文件"))
 
 
 def left_in_folder(election: Election, given: Collection[Path]) -> list[Problem]:

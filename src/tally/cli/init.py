@@ -70,7 +70,8 @@ def command(
     from tally.ballots.unread_files import unread_rulings
     from tally.cli.ballots_alone import Line, ballots_alone
     from tally.desk.starter import write_starter
-    from tally.documents.scaffold import BODIES, scaffold, write_scaffold
+    from tally.documents.scaffold import scaffold, write_scaffold
+    from tally.domain.bodies import BODIES
     from tally.records.beside.superseded import note_made
 
     check_legend(legend)
@@ -85,7 +86,8 @@ def command(
         legend=found.legend if found else legend or "L1",
         several_files=found is not None and found.in_piles,
     )
-    contents = {name: file.read_bytes() for name, file in (copies | _rulings(copies.values())).items()}
+    rulings = _rulings(copies.values())
+    contents = {name: file.read_bytes() for name, file in (copies | rulings).items()}
     for path in write_scaffold(directory, {**scaffold(election, console.translate), **contents}):
         console.wrote(path)
     if starter := write_starter(directory):
@@ -95,7 +97,7 @@ def command(
     if copies:
         files = tuple(str(directory / name) for name in copies)
         console.note(say("录入表已复制为 {files}：从现在起只算这里的，要改就改这里的，改原来的文件不算", files=files))
-    console.tell(unread_rulings(Path(), copies) if copies else ())
+    console.tell(unread_rulings(Path(), [*copies, *(one.as_posix() for one in rulings.values())]) if copies else ())
     if copies:
         from tally.records.beside.notes import hand_counts_left_behind, notes_left_behind, teams_left_behind
 
@@ -132,15 +134,13 @@ def _with_seats(console: Console, bodies: Sequence[Contest], seats: Sequence[int
 
 
 def _contests(found: BallotsAlone) -> tuple[Contest, ...]:
-    from tally.documents.scaffold import BODIES
     from tally.domain.election import Contest
     from tally.domain.people import Candidate
     from tally.names.normalise import normalise
 
-    usual = {body.office: body.id for body in BODIES}
     return tuple(
         Contest(
-            id=usual.get(contest.office, contest.id),
+            id=contest.id,
             office=contest.office,
             kind=contest.kind,
             seats=seats,

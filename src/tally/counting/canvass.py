@@ -12,9 +12,8 @@ from tally.counting.kernel import count
 from tally.counting.missing import Entered, number_problem, skipped_numbers
 from tally.counting.seen_numbers import Numbers
 from tally.counting.slips.exchanged import exchange_problems
-from tally.counting.slips.withheld import Withheld
+from tally.counting.slips.why_withheld import Withheld
 from tally.counting.stages import need_of, places_of, with_plenary
-from tally.counting.writeins import ineligible, is_confirmed
 from tally.domain.ballot import Marks, VoidReason
 from tally.domain.count import AnyPile, Count, Summed, Tallied
 from tally.domain.election import Contest, Election
@@ -37,6 +36,7 @@ from tally.rules.meeting import (
     without_quorum,
 )
 from tally.rules.rulebook import rule_book
+from tally.rules.struck_out import ineligible, is_confirmed
 
 # Or two piles may be one, a bare quorum was not accepted yet, signs may mean the contrary or be lost, or the file may
 # say another number of seats than the ballots.
@@ -86,6 +86,7 @@ class ContestResult:
     piles: tuple[Pile, ...]
     outcome: Outcome
     could_change: bool = False
+    struck_out: frozenset[int | str] = frozenset()  # who has votes, and may not be elected
 
 
 @frozen
@@ -201,7 +202,8 @@ def _contest_result(
     changes = total.doubt
     most = _eligible(election, contest, changes.most)
     matters = could_change(standings, places, need, changes.least, most, changes.unnamed)
-    return replace(result, count=total, piles=piles, outcome=outcome, could_change=matters), problems
+    struck = frozenset((*range(len(total.candidates)), *total.write_ins)) - {one.person for one in standings}
+    return replace(result, count=total, piles=piles, outcome=outcome, could_change=matters, struck_out=struck), problems
 
 
 def _limit(election: Election, contest: Contest) -> int:

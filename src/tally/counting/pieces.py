@@ -34,7 +34,8 @@ from tally.counting.slips.exchanged import exchange_problems
 from tally.counting.slips.pages import as_one_pile, told_of_pages
 from tally.counting.slips.twin_columns import told_of_twins
 from tally.counting.slips.unlike_rows import told_of_askew
-from tally.counting.slips.withheld import OF_A_RUN, Withheld, full_ballots, withheld
+from tally.counting.slips.why_withheld import OF_A_RUN, Withheld
+from tally.counting.slips.withheld import full_ballots, withheld
 from tally.domain.ballot import Batch
 from tally.domain.count import AnyPile, Count, Summed, Tallied
 from tally.domain.election import Contest, Election, InputFile

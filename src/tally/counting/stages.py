@@ -8,10 +8,10 @@ from tally.domain.election import Contest, Election
 from tally.domain.kinds import Kind, Stage
 from tally.domain.offices import leads_as
 from tally.domain.outcome import NextVote, Outcome, Status
-from tally.domain.people import Candidate
 from tally.rules.book import RuleBook
 from tally.rules.candidate_surplus import verify_margin
 from tally.rules.meeting import Majority
+from tally.rules.struck_out import elected_before
 
 
 def need_of(book: RuleBook, election: Election, bar: Majority) -> int | None:
@@ -52,12 +52,6 @@ def formal_seats(election: Election, contest: Contest) -> int:
     return contest.seats if earlier is None else earlier.formal_seats
 
 
-def elected_before(election: Election, contest: Contest) -> dict[str, Candidate]:
-    """Return who was elected to the body in the votes before this one, by key."""
-    earlier = election.previous.contests.get(contest.id) if election.previous is not None else None
-    return dict(earlier.members) if earlier is not None and _same_body(election) else {}
-
-
 def plenary_posts(contest: Contest) -> dict[str, int]:
     """Return the posts that the first plenary of a committee fills, with the number of each, as the election says.
 
@@ -78,9 +72,3 @@ def with_plenary(outcome: Outcome, election: Election, contest: Contest) -> Outc
     if len(members) < sum(posts.values()):  # not a whole committee
         return outcome
     return replace(outcome, next=NextVote("plenary", sum(posts.values()), members))
-
-
-def _same_body(election: Election) -> bool:
-    """The elected of a 预选 are formal candidates: the formal vote starts with every seat open."""
-    assert election.previous is not None
-    return not election.previous.preliminary or election.preliminary

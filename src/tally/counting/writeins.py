@@ -1,23 +1,15 @@
-"""Names written in (另选他人) on one ballot: which of them are choices, which of them count (w1–w11).
-
-Whether a person written in may be elected: struck out before ranking where not (w9, W14–W17).
-"""
+"""Names written in (另选他人) on one ballot: which of them are choices, which of them count (w1–w11)."""
 
 from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Mapping, Sequence
 
-from tally.counting.stages import elected_before
 from tally.domain.ballot import Choice, Marks, Ruled, WriteIn
-from tally.domain.election import Contest, Election, Method, Standing
+from tally.domain.election import Contest, Method, Standing
 from tally.domain.frozen import frozen
-from tally.domain.kinds import Stage
 from tally.domain.legend import Mark
-from tally.domain.message import Message, say
-from tally.names.namesakes import keys_meant
 from tally.names.normalise import name_key
-from tally.rules.candidate_surplus import has_withdrawn, votes_count
 
 
 @frozen
@@ -128,50 +120,3 @@ def _repeated(written: Sequence[WriteIn], rules: WriteInRules) -> int:
 def _stronger(first: Ruled, second: Ruled) -> Ruled:
     """Return the stronger of two rulings on one name: that it counts, then nothing, then that it does not."""
     return next(ruled for ruled in (Ruled.COUNTS, Ruled.NOT, Ruled.DROPPED, Ruled.SETTLED) if ruled in (first, second))
-
-
-DEPUTY = "代表"
-ONLY_THE_TIED = say("再次投票只在得票相等的人中进行")
-ALREADY = say("上一次投票已经当选")
-NO_MEMBER = say("没有当选委员")
-NOT_A_DEPUTY = say("不是代表")
-FOUND_UNFIT = say("经核对没有被选举权")
-WITHDREW = say("已退出，经决定得票不算数")
-RULES = {
-    str(ONLY_THE_TIED): "W6",
-    str(ALREADY): "W8",
-    str(NO_MEMBER): "W15",
-    str(NOT_A_DEPUTY): "W16",
-    str(WITHDREW): "M15",
-}
-
-
-def ineligible(election: Election, contest: Contest, key: int | str) -> Message | None:
-    """Return why a name written in, or the candidate at a place, is struck out, None when it may be elected.
-
-    A revote is among the tied only (W6); nobody is elected to one body twice; the secretaries come from the elected
-    members (W15), 主席 and 副主席 from the deputies (W16); the roster says who has no right to stand (E1, E2).
-    Without a roster every name may stand of whom people have not found the contrary.
-    """
-    if isinstance(key, int):
-        return WITHDREW if votes_count(contest, contest.candidates[key].name) is False else None
-    if election.stage is Stage.REVOTE:
-        return ONLY_THE_TIED
-    if key in elected_before(election, contest):
-        return ALREADY
-    if contest.members is not None and key not in contest.members:
-        return NO_MEMBER
-    if key in keys_meant(contest.ineligible):
-        return WITHDREW if has_withdrawn(contest, key) else FOUND_UNFIT
-    people = (election.roster or {}).get(key, ())
-    reason = next((person.reason for person in people if person.reason), "")
-    if reason:
-        return say("{reason}", reason=reason)
-    if contest.deputies_only and any(person.status != DEPUTY for person in people):
-        return NOT_A_DEPUTY
-    return None
-
-
-def is_confirmed(election: Election, contest: Contest, key: str) -> bool:
-    """Whether it is known that a name written in may be elected: by a roster, by the members who vote, or by people."""
-    return election.roster is not None or contest.members is not None or key in keys_meant(contest.eligible)

@@ -8,7 +8,7 @@ from typing import Any
 from tally.ballots.ballot_columns import NUMBER_HEADING
 from tally.ballots.ballot_numbers import number_key
 from tally.counting.kernel import doubtful_ballots, judge_all, void_reasons
-from tally.counting.writeins import WriteInRules, Written
+from tally.counting.writeins import WriteInRules, Written, judge
 from tally.documents.collection_words import REASONS
 from tally.documents.explain_person import Explanation, source_of
 from tally.domain.ballot import VOID_REASONS, Batch, Choice, VoidReason
@@ -104,12 +104,13 @@ def _explanation(
     marks = [Mark(int(mark)) for mark in batch.marks[:, at]]
     number = batch.numbers[at] if batch.numbers else ""
     row = address(batch.cell(at, NUMBER_HEADING)[0]) if batch.rows is not None else ""
-    names = written.get(at)
-    chosen = len(names.chosen) if names else 0
+    names = judge([one for one in batch.write_ins if one.ballot == at], batch.marks[:, at], rules)
+    chosen = len(names.chosen)
     lines = (
         *_cells(contest, marks),
         *_names(batch, at, names, valid=reason is None),
         *_sum(contest, marks.count(Mark.APPROVE), chosen),
+        *([say("整票无效是录入或裁定的，不是照这些符号算出来的。")] if batch.void[at] else ()),
         _verdict(reason, book),
         *(_waiting(names) if doubtful else ()),
         *_rulings(record, contest, batch, number),
@@ -139,11 +140,11 @@ def _cells(contest: Contest, marks: Sequence[Mark]) -> Iterator[Message]:
             yield say("{word}{count}名：{names}", word=word, count=len(names), names=names)
 
 
-def _names(batch: Batch, at: int, judged: Written | None, *, valid: bool) -> Iterator[Message]:
+def _names(batch: Batch, at: int, judged: Written, *, valid: bool) -> Iterator[Message]:
     for write_in in batch.write_ins:
         if write_in.ballot != at:
             continue
-        if judged is None or write_in.key not in judged.chosen:
+        if write_in.key not in judged.chosen:
             came = say("不是所选的人")
         elif write_in.key in judged.counted and valid:
             came = say("计一票")

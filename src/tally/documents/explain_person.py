@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from difflib import get_close_matches
 
-from tally.counting.writeins import RULES
 from tally.documents.attendance_words import too_few
 from tally.documents.collection_words import void
 from tally.documents.reservation_words import of_person
@@ -17,6 +16,7 @@ from tally.domain.problem import Problem, Problems, error
 from tally.names.normalise import normalise
 from tally.records.vote_chain import preliminary
 from tally.rules.book import RuleBook, Threshold
+from tally.rules.struck_out import RULES
 
 
 @frozen

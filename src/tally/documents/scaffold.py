@@ -14,7 +14,6 @@ from tally.documents.layout import ordinal
 from tally.documents.templates import environment
 from tally.domain.election import Contest
 from tally.domain.frozen import frozen
-from tally.domain.kinds import Kind
 from tally.domain.message import Translate, say
 from tally.domain.problem import Problems, error
 from tally.folder.candidates import COLUMNS as CANDIDATES
@@ -31,7 +30,6 @@ if TYPE_CHECKING:
     from openpyxl.worksheet.worksheet import Worksheet
 
 BOOK = "jiceng-2020"
-BODIES = (Contest("committee", "党委委员", Kind.DW, 7, ()), Contest("discipline", "纪委委员", Kind.JW, 5, ()))
 _KEYS = ("name", "gender", "ethnic_group", "born", "post", "position", "remark")
 _LISTED = tuple(column for column in CANDIDATES if column.key in _KEYS)
 _WORD = "党委委员"  # whoever says it in English gets English headings

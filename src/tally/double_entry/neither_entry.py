@@ -5,12 +5,13 @@ from __future__ import annotations
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 
-import numpy as np
-
 from tally.ballots.ballot_numbers import in_short
+from tally.ballots.by_hand.cut_off import CutOff
+from tally.counting.canvass import ranked_people
+from tally.counting.kernel import count
 from tally.domain.ballot import Batch
 from tally.domain.count import ahead
-from tally.domain.election import Contest, Method
+from tally.domain.election import Contest, Election, Method
 from tally.domain.legend import Mark, read_mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
@@ -53,17 +54,18 @@ def like_neither(
 
 
 def all_for_one(
-    contest: Contest, differences: Sequence[Found], settled: Mapping[int, str], entries: Sequence[Entry], need: int
+    contest: Contest,
+    differences: Sequence[Found],
+    settled: Mapping[int, str],
+    entries: Sequence[Entry],
+    election: Election,
 ) -> Iterator[Problem]:
-    """Warn where several ballots are all settled for one typist, and the other's would elect other people (T883).
-
-    `need` is the approvals that are more than half.
-    """
+    """Warn where several ballots are all settled for one typist, and the other's would elect other people (T883)."""
     numbers = [*dict.fromkeys(found.first.number for found in differences if isinstance(found.first, Typed))]
     sides = {settled[id(found)] for found in differences}
     if len(numbers) >= _DRAGGED and sides in ({"甲"}, {"乙"}):
-        one, other = (ahead(_approvals(entry.batches[contest.id], contest), contest.seats, need) for entry in entries)
-        if names := tuple(contest.candidates[who].name for who in sorted(one ^ other)):
+        one, other = (_elected(election, contest, entry.batches[contest.id]) for entry in entries)
+        if names := tuple(sorted(one ^ other)):
             said = say(
                 "票号{numbers}都核定为{side}，这关系到{names}是否当选",
                 numbers=in_short(numbers),
@@ -73,25 +75,26 @@ def all_for_one(
             yield warning("T883", contest.office, said, say("核定是拖下来的，逐张对照原票再填；逐张看过的，不用改"))
 
 
-def elects_as_neither(contest: Contest, agreed: Batch, entries: Sequence[Entry], need: int) -> Iterator[Problem]:
+def elects_as_neither(
+    contest: Contest, agreed: Batch, entries: Sequence[Entry], election: Election
+) -> Iterator[Problem]:
     """Warn where both entries elect the same people and the agreed one others (T613). Both typists may have slipped;
     or both lie a row off, and the papers that were looked up were not those of the rows."""
     piles = ([agreed], *(entry.batches[contest.id] for entry in entries))
-    own, one, other = (ahead(_approvals(some, contest), contest.seats, need) for some in piles)
+    own, one, other = (_elected(election, contest, some) for some in piles)
     if one == other != own:
-        names = tuple(contest.candidates[who].name for who in sorted(one ^ own))
+        names = tuple(sorted(one ^ own))
         said = say("{names}是否当选，两份录入本来相同，核定以后却变了", names=names)
         remedy = say("可能两份都错了位：再对照差异后面的几张和最后一张；都相符的，不用改")
         yield warning("T613", contest.office, said, remedy)
 
 
-def _approvals(batches: Sequence[Batch], contest: Contest) -> dict[int, int]:
-    """Return some piles' approvals by candidate, near enough to tell whether a question matters."""
-    votes = np.zeros(len(contest.candidates), dtype=np.int64)
-    for batch in batches:
-        approved = batch.marks == Mark.APPROVE
-        votes += approved[:, (batch.void == 0) & (approved.sum(axis=0) <= contest.seats)].sum(axis=1)
-    return dict(enumerate(votes.tolist()))
+def _elected(election: Election, contest: Contest, batches: Sequence[Batch]) -> set[str]:
+    """Return whom some piles elect before any ruling."""
+    first, *rest = (count(batch, contest, election.method, election.roster) for batch in batches)
+    votes = {one.person: one.approve for one in ranked_people(election, contest, sum(rest, first))}
+    people = ahead(votes, contest.seats, CutOff.of(election, contest).need())
+    return {contest.candidates[who].name if isinstance(who, int) else who for who in people}
 
 
 def _marks(ballot: Typed) -> list[int | None]:

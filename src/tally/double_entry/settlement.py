@@ -74,13 +74,12 @@ def settle(election: Election, compared: Comparison, table: Table) -> tuple[tupl
     ruled = read_rulings(election, compared.entries[0].sheets)
     # Only the texts of these sheets go into the agreed entry: what was struck out or hidden would count there unseen.
     problems += refuse(one for one in ruled.problems if one.code.startswith(_OF_LOOKS))
-    need = (election.attendance.present or 0) // 2 + 1
     for one in filter(None, agreed):
-        problems += elects_as_neither(one.contest, one.batch, compared.entries, need) if one.batch else ()
+        problems += elects_as_neither(one.contest, one.batch, compared.entries, election) if one.batch else ()
     for pile in (pile for pile in compared.matched if isinstance(pile, Matched)):
         problems += (*numbers_changed(pile, settled, ruled.rulings), *ruled_by_the_first(pile, ruled.rulings))
         problems += like_neither(pile.contest, pile.differences, settled, election.method)
-        problems += all_for_one(pile.contest, pile.differences, settled, compared.entries, need)
+        problems += all_for_one(pile.contest, pile.differences, settled, compared.entries, election)
     own = {table.file for table in compared.entries[0].sheets}
     return tuple(_carried(one, ruled.rulings, own, problems) for one in agreed if one is not None), tuple(problems)
 

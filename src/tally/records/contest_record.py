@@ -9,8 +9,7 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Any
 
 from tally.counting.canvass import Canvass, ContestResult
-from tally.counting.stages import elected_before, formal_seats
-from tally.counting.writeins import WITHDREW, ineligible, is_confirmed
+from tally.counting.stages import formal_seats
 from tally.domain.check_code import figure_code
 from tally.domain.count import CandidateCount, Count
 from tally.domain.election import Contest, Election, ReducedSeats
@@ -21,6 +20,7 @@ from tally.domain.problem import Problem, warning
 from tally.names.order import stroke_key
 from tally.names.strokes import StrokeTable
 from tally.rules.candidate_surplus import has_withdrawn, votes_count
+from tally.rules.struck_out import WITHDREW, elected_before, ineligible, is_confirmed
 
 
 def contest_record(result: ContestResult, election: Election, order: Order) -> dict[str, Any]:

@@ -12,7 +12,6 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from tally.counting.stages import need_of, places_of
-from tally.counting.writeins import ineligible
 from tally.domain.election import Contest, Election, Method
 from tally.domain.frozen import frozen
 from tally.domain.legend import FAMILIES
@@ -21,6 +20,7 @@ from tally.records.differences import Difference, differences
 from tally.records.published import recount
 from tally.rules.meeting import majority
 from tally.rules.rulebook import rule_book
+from tally.rules.struck_out import ineligible
 
 BALLOTS = 200
 FEWEST, MOST = 40, 300

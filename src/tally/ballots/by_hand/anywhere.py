@@ -11,8 +11,9 @@ from collections.abc import Iterator, Sequence
 
 import numpy as np
 
+from tally.ballots.by_hand.cut_off import CutOff
 from tally.ballots.by_hand.figures import is_other_list
-from tally.ballots.by_hand.results import REMEDY, all_approvals, passing, votes_against
+from tally.ballots.by_hand.results import REMEDY, all_approvals, votes_against
 from tally.domain.ballot import Batch
 from tally.domain.count import AnyPile
 from tally.domain.election import Contest, Election
@@ -45,11 +46,12 @@ def by_numbers_alone(grid: Grid, piles: Sequence[AnyPile], contest: Contest, ele
     agree = {got for got in votes if got in numbers and got > counted_off}
     if len(agree) < _TELLING or 2 * len(agree) <= len({*votes}):
         return
+    cut_off = CutOff.of(election, contest, piles)
     spare = sorted(numbers - {*votes, present, present // 2, present // 2 + 1, sum(pile.ballots for pile in piles)})
     for at, got in enumerate(votes):
         near = [number for number in spare if 4 * abs(number - got) <= got]
         for noted in near if numbers.isdisjoint(range(got, most[at] + 1)) else ():
-            if passing([*votes[:at], noted, *votes[at + 1 :]], contest, present) != passing(votes, contest, present):
+            if cut_off.concerned(votes, [*votes[:at], noted, *votes[at + 1 :]]):
                 found = say(
                     "这里写着多数候选人的得票，却没有{name}的{typed}票；对不上的数有{numbers}",
                     name=contest.candidates[at].name,
@@ -65,7 +67,7 @@ def by_their_rows(grid: Grid, piles: Sequence[AnyPile], contest: Contest, electi
     if grid.filled() > _FEW_CELLS or not _COUNTED_AGAIN.fullmatch(grid.sheet) or is_other_list(grid):
         return
     words = " ".join(grid.words_within(grid.rows))
-    (votes, most), present = all_approvals(piles, contest), election.attendance.present or 0
+    votes, most = all_approvals(piles, contest)
     against = bool(re.search("反对|不赞成|不同意|×", words)) and not re.search("(?<!不)(赞成|同意)|得票|○", words)
     opposed: list[int] = [*map(sum, zip(*(votes_against(pile, contest) for pile in piles), strict=True))]
     typed, noted = opposed if against else votes, {}
@@ -83,9 +85,7 @@ def by_their_rows(grid: Grid, piles: Sequence[AnyPile], contest: Contest, electi
             if 4 * (most[at] - votes[at]) < 4 * abs(nearest - typed[at]) <= typed[at]:
                 noted[at] = row, nearest
     moved = {at: (typed[at] - figure if against else figure - typed[at]) for at, (_, figure) in noted.items()}
-    if passing([got + moved.get(at, 0) for at, got in enumerate(votes)], contest, present) != passing(
-        votes, contest, present
-    ):
+    if CutOff.of(election, contest, piles).concerned(votes, [got + moved.get(at, 0) for at, got in enumerate(votes)]):
         at, (row, figure) = min(noted.items())
         found = say(
             "这里{name}是{noted}票，录入的是{typed}票", name=contest.candidates[at].name, noted=figure, typed=typed[at]

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from tally.ballots.by_hand.results import passing
+from tally.ballots.by_hand.cut_off import CutOff
 from tally.domain.election import Contest, Election
 from tally.domain.message import Message, say
 
@@ -16,8 +16,8 @@ def other_present(
 ) -> Message | None:
     """Return that others pass with the number `noted`, which may be of those who `signed` in, or that those who are
     `more_present` could elect others."""
-    present = election.attendance.present
-    if present and passing(votes, contest, noted) != passing(votes, contest, present):
+    present, cut_off = election.attendance.present, CutOff.of(election, contest)
+    if present and cut_off.passing(votes, noted) != cut_off.passing(votes):
         if signed:
             return say("这里有{noted}人签到，计票按{present}名，过半数的人不同", noted=noted, present=present)
         return say("这里写实到{noted}名，计票按{present}名，过半数的人不同", noted=noted, present=present)
@@ -33,7 +33,7 @@ def more_present(noted: int, votes: Sequence[int], contest: Contest, election: E
     if noted <= present or noted == election.attendance.entitled:
         return None
     raised = ([own + (noted - present) * (at == who) for at, own in enumerate(votes)] for who in range(len(votes)))
-    if all(passing(other, contest, present) == passing(votes, contest, present) for other in raised):
+    if not any(CutOff.of(election, contest).concerned(votes, other) for other in raised):
         return None
     figures = {"noted": noted, "present": present}
     return say("照这里实到{noted}名，计票按{present}名；差的票要是投了而没有录入，当选的人可能不同", **figures)

@@ -8,9 +8,9 @@ from __future__ import annotations
 import re
 from collections.abc import Sequence
 
+from tally.ballots.by_hand.cut_off import CutOff
 from tally.ballots.by_hand.figures import RANKS, Noted
 from tally.ballots.hand_spellings import ELECTED, UNSAID
-from tally.domain.count import ahead
 from tally.domain.election import Contest, Election
 from tally.domain.message import Message, say
 
@@ -24,17 +24,15 @@ def by_votes_alone(contest: Contest, election: Election) -> bool:
     return not (election.previous or election.preliminary or contest.withdrawn)
 
 
-def other_outcome(
-    noted: Noted, least: Sequence[int], most: Sequence[int], contest: Contest, election: Election
-) -> Message | None:
+def other_outcome(noted: Noted, least: Sequence[int], most: Sequence[int], cut_off: CutOff) -> Message | None:
     """Say of whom a sheet notes otherwise than the approvals do, be those in doubt left out (`least`) or not."""
-    if not by_votes_alone(contest, election):
+    if not by_votes_alone(contest := cut_off.contest, cut_off.election):
         return None
-    attendance, halved = election.attendance, "过半" in noted.heading
-    base = {"entitled": attendance.entitled, "all": attendance.everyone}.get(election.method.majority_base or "")
-    need, names = (base or attendance.present or 0) // 2 + 1, [who.name for who in contest.candidates]
-    places = len(names) if halved else contest.seats
-    one, other = (ahead(dict(enumerate(votes)), places, need) for votes in (least, most))
+    halved, need, names = "过半" in noted.heading, cut_off.need(), [who.name for who in contest.candidates]
+    one, other = (
+        {at for at, got in enumerate(votes) if got >= need} if halved else cut_off.passing(votes)
+        for votes in (least, most)
+    )
     if UNSAID in noted.texts:
         for at in (at for at, text in enumerate(noted.texts) if text == ELECTED and at not in one | other):
             return say("这里写{name}当选，按录入的{typed}票没有当选", name=names[at], typed=least[at])

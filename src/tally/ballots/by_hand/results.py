@@ -16,6 +16,7 @@ from operator import eq
 
 import numpy as np
 
+from tally.ballots.by_hand.cut_off import CutOff
 from tally.ballots.by_hand.figures import (
     RANKS,
     VOTES,
@@ -34,7 +35,7 @@ from tally.ballots.other_team import are_other_teams, teams_named
 from tally.ballots.remarks import Flags, Pile
 from tally.ballots.team_column import by_team
 from tally.domain.ballot import Batch
-from tally.domain.count import AnyPile, Tallied, ahead
+from tally.domain.count import AnyPile, Tallied
 from tally.domain.election import Contest, Election
 from tally.domain.kinds import Stage
 from tally.domain.legend import Mark
@@ -144,6 +145,7 @@ def against_the_whole(
 ) -> Iterator[Problem]:
     """Warn where what is noted for each candidate has them in another order than all ballots do, or elects others."""
     least, most = all_approvals(piles, contest)
+    cut_off = CutOff.of(election, contest, piles)
     answered = {one.grid.place() for one in noted if one.kind in WITHHELD}
     for one in noted:
         if one.kind != "approve" and len({*one.figures}) == 1 and one.grid.place() in answered:
@@ -160,10 +162,10 @@ def against_the_whole(
         if one.kind in WITHHELD:
             found = _against_the_withheld(one, piles, least, contest, election)
         elif votes := _of_rates(one, sum(pile.ballots for pile in piles)):
-            found = _against("得票", [*map(str, votes)], (least, most), contest, election)
+            found = _against("得票", [*map(str, votes)], (least, most), cut_off)
         else:
-            found = _against(one.heading, one.texts, (least, most), contest, election)
-        found = found or other_outcome(one, least, most, contest, election)
+            found = _against(one.heading, one.texts, (least, most), cut_off)
+        found = found or other_outcome(one, least, most, cut_off)
         if found:
             yield warning("T857", one.place, found, REMEDY)
 
@@ -187,9 +189,8 @@ def _against_the_withheld(
     near = 10 * abs(sum(said) - sum(typed)) <= sum(typed)
     if not (near if noted.kind == "oppose" else 2 * sum(map(eq, said, typed)) > len(typed)):
         return None
-    present = election.attendance.present or 0
     other = [got + one - two for got, one, two in zip(votes, typed, said, strict=True)]
-    for at in sorted(passing(votes, contest, present) ^ passing(other, contest, present)):
+    for at in CutOff.of(election, contest, piles).concerned(votes, other):
         if said[at] != typed[at]:
             figures = {"name": contest.candidates[at].name, "noted": said[at], "typed": typed[at]}
             if noted.kind == "oppose":
@@ -256,11 +257,10 @@ def _of_some(texts: Sequence[str], typed: Sequence[int]) -> list[int]:
     return [int(one[0][:-1]) if one else low for one, low in zip(said, typed, strict=True)]
 
 
-def _against(
-    heading: str, texts: Sequence[str], bounds: Bounds, contest: Contest, election: Election
-) -> Message | None:
+def _against(heading: str, texts: Sequence[str], bounds: Bounds, cut_off: CutOff) -> Message | None:
     """Say what a column has against the ballots. Votes are known by their heading, or because most of them agree,
     or all in another order."""
+    contest, election = cut_off.contest, cut_off.election
     names, (least, most) = [who.name for who in contest.candidates], bounds
     if _CORRECTED.search(heading) and "" in texts and all(map(_FIGURE.fullmatch, filter(None, texts))):
         texts = [f"{text.removesuffix('票')}票" if text else UNSAID for text in texts]
@@ -272,7 +272,7 @@ def _against(
             of_all = of_all and 2 * (sum(said) - sum(least)) < theirs
         if not of_all:
             return None
-        return _against("得票", [*map(str, said)], bounds, contest, election) or _of_the_first(texts, bounds, contest)
+        return _against("得票", [*map(str, said)], bounds, cut_off) or _of_the_first(texts, bounds, contest)
     noted = [int(text.removesuffix("票")) for text in texts if _FIGURE.fullmatch(text)]
     if _RATE.fullmatch(heading) and all(map(_SHARE.fullmatch, texts)):
         return _other_order([Decimal(text.removesuffix("%")) for text in texts], bounds, names)
@@ -291,8 +291,7 @@ def _against(
         of_all = 4 * sum(noted) > 3 * sum(typed)  # and not of one team
         if not (headed and of_all) and 2 * sum(map(eq, noted, typed)) <= len(names):
             return None
-        present = election.attendance.present or 0
-        for at in sorted(passing(noted, contest, present) ^ passing(typed, contest, present)):
+        for at in cut_off.concerned(noted, typed):
             if noted[at] != typed[at]:
                 return say("这里{name}是{noted}票，录入的是{typed}票", name=names[at], noted=noted[at], typed=least[at])
     return _other_order(noted, bounds, names)
@@ -358,11 +357,6 @@ def _other_elected(
                 return say("这里写{other}落选，录入的选票里比{one}的票多", one=names[one], other=names[other])
             return say("这里写{one}当选，录入的选票是{other}的票更多", one=names[one], other=names[other])
     return None
-
-
-def passing(votes: Sequence[int], contest: Contest, present: int) -> set[int]:
-    """Return the candidates, by index, whom so many votes elect."""
-    return ahead(dict(enumerate(votes)), contest.seats, present // 2 + 1)
 
 
 def approvals(pile: AnyPile, contest: Contest) -> Bounds:

@@ -12,8 +12,9 @@ from itertools import accumulate
 import numpy as np
 import numpy.typing as npt
 
+from tally.ballots.by_hand.cut_off import CutOff
 from tally.ballots.by_hand.figures import VOTES, WITHHELD, Noted, is_other_list
-from tally.ballots.by_hand.results import all_approvals, by_contest, is_read, of_a_third_team, passing, teams_among
+from tally.ballots.by_hand.results import all_approvals, by_contest, is_read, of_a_third_team, teams_among
 from tally.ballots.foot import is_called_total
 from tally.ballots.other_team import not_added, not_counted, teams_named
 from tally.ballots.remarks import Pile
@@ -60,7 +61,8 @@ def not_their_own(
 def _would_decide(noted: Noted, piles: Sequence[AnyPile], contest: Contest, election: Election) -> bool:
     votes, present = all_approvals(piles, contest)[0], election.attendance.present or 0
     added = [got + more for got, more in zip(votes, noted.figures, strict=True)]
-    return passing(added, contest, present + max(noted.figures)) != passing(votes, contest, present)
+    cut_off = CutOff.of(election, contest, piles)
+    return cut_off.passing(added, present + max(noted.figures)) != cut_off.passing(votes)
 
 
 def _of_further_ballots(noted: Sequence[Noted], piles: Sequence[AnyPile], contest: Contest) -> Iterator[Noted]:

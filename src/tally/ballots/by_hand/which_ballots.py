@@ -8,6 +8,7 @@ from itertools import chain, islice, product
 import numpy as np
 
 from tally.ballots.by_hand.anywhere import by_numbers_alone, by_their_rows, of_those_written_in
+from tally.ballots.by_hand.cut_off import CutOff
 from tally.ballots.by_hand.figures import Noted, may_be_votes, teams_together, title_of
 from tally.ballots.by_hand.results import (
     Team,
@@ -17,7 +18,6 @@ from tally.ballots.by_hand.results import (
     approvals,
     by_contest,
     is_read,
-    passing,
     teams_among,
 )
 from tally.ballots.notes.own_words import most_ballots
@@ -171,7 +171,6 @@ def _not_added(
     """Warn of a few votes that decide if they are of further ballots. Beside greater figures they are a part of
     those, and a team's are among the ballots typed."""
     votes, ballots = all_approvals(piles, contest)[0], sum(pile.ballots for pile in piles)
-    present = election.attendance.present or 0
     counts = [one for one in noted if one.votes and may_be_votes(one.grid, one.heading)]
     great = {one.grid.place() for one in counts if 4 * max(one.votes.values()) > ballots}
     # Small numbers stand beside names for many ends, so here the heading must not be just any.
@@ -179,5 +178,5 @@ def _not_added(
     few = [one for one in few if sorted(one.votes.values()) != [*range(1, len(votes) + 1)]]  # places on a list
     for one in few if 4 * sum(max(one.votes.values()) for one in few) <= 3 * ballots else ():
         added = [got + one.votes.get(at, 0) for at, got in enumerate(votes)]
-        if passing(added, contest, present) != passing(votes, contest, present) and not _teams_of(one):
+        if CutOff.of(election, contest, piles).concerned(added, votes) and not _teams_of(one):
             yield not_added(one.place)

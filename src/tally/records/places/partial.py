@@ -15,7 +15,7 @@ from tally.counting.patterns import Order, Patterns
 from tally.counting.pieces import PileCount
 from tally.counting.piles import Counted
 from tally.counting.seen_numbers import Numbers
-from tally.counting.slips.withheld import Withheld
+from tally.counting.slips.why_withheld import Withheld
 from tally.domain.ballot import VoidReason
 from tally.domain.check_code import canonical, check_code, is_whole
 from tally.domain.count import CandidateCount, Count, Doubt

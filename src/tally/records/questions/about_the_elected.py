@@ -9,7 +9,6 @@ from typing import Any
 
 from tally.counting.canvass import Canvass
 from tally.counting.strangers import empty_columns, misspelt_candidates
-from tally.counting.writeins import is_confirmed
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.folder.candidate_notes import puts_in_doubt
@@ -34,6 +33,7 @@ from tally.records.questions.unlike_piles import too_few_approvals, unlike_piles
 from tally.records.questions.unsettled_figures import lines_again, unsettled_figures
 from tally.records.questions.withheld_approvals import lone_abstentions, seats_unused, short_ballots, withheld_approvals
 from tally.rules.candidate_surplus import votes_count
+from tally.rules.struck_out import is_confirmed
 
 _PROBATION = range(12)  # months in the Party
 

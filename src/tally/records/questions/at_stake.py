@@ -26,10 +26,20 @@ def votes_of(count: Count) -> Votes:
     return votes
 
 
+def placed(result: ContestResult, votes: Votes, need: int) -> tuple[set[int | str], set[int | str]]:
+    """Return who is elected by some figures, and who is tied for the places left. Who is struck out takes none."""
+    standing = {who: got for who, got in votes.items() if got >= need and who not in result.struck_out}
+    elected = ahead(standing, result.places, need)
+    rest = {who: got for who, got in standing.items() if who not in elected and len(elected) < result.places}
+    best = max(rest.values(), default=0)
+    return elected, {who for who, got in rest.items() if got == best}
+
+
 def concerned(result: ContestResult, votes: Votes, other: Votes, need: int | None = None) -> tuple[str, ...]:
-    """Return whose election depends on which figures are right."""
+    """Return whose election depends on which figures are right; or else, whether they stand in a revote."""
     bar = result.need or 1
-    people = ahead(votes, result.places, bar) ^ ahead(other, result.places, need or bar)
+    (elected, tied), (others, tied_then) = placed(result, votes, bar), placed(result, other, need or bar)
+    people = elected ^ others or tied ^ tied_then
     return tuple(sorted(result.contest.candidates[who].name if isinstance(who, int) else who for who in people))
 
 

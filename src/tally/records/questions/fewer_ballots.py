@@ -11,11 +11,10 @@ from collections.abc import Iterator
 from tally.ballots.by_hand.void import MORE_THAN_ISSUED
 from tally.counting.canvass import Canvass, ContestResult, Pile
 from tally.counting.missing import numbers_left_out
-from tally.domain.count import ahead
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, place, warning
 from tally.folder.election import FILE
-from tally.records.questions.at_stake import concerned, decided_by, votes_of
+from tally.records.questions.at_stake import concerned, decided_by, placed, votes_of
 from tally.rules.meeting import voted
 
 _ONE_MORE_IN = 20
@@ -100,7 +99,7 @@ def just_over_half(canvass: Canvass, *, trial: bool = False) -> Iterator[Problem
             continue
         votes = votes_of(result.count)
         if names := concerned(result, votes, votes, most // 2 + 1):
-            least = min(votes[who] for who in ahead(votes, result.places, result.need))
+            least = min(votes[who] for some in placed(result, votes, result.need) for who in some)
             figures = {"names": names, "base": base, "more": 2 * least - base}
             if by_rows:
                 found = say("{names}按{base}张票才过半数；实到的人再多{more}名，就有人不过半数", **figures)

@@ -12,8 +12,9 @@ from functools import reduce
 from itertools import chain, islice
 
 from tally.ballots.ballot_numbers import in_short
-from tally.counting.canvass import Canvass, ContestResult, Pile
-from tally.counting.slips.withheld import LOOKED_UP, Why, Withheld
+from tally.counting.canvass import Canvass, ContestResult
+from tally.counting.slips.why_withheld import Why
+from tally.counting.slips.withheld import LOOKED_UP
 from tally.counting.twice.piles_twice import DECLARED
 from tally.domain.message import Message, say
 from tally.domain.pile_name import pile_called
@@ -24,6 +25,7 @@ from tally.records.questions.other_readings import printed_as_listed, unproven_o
 from tally.records.questions.ranked_figures import ranked_figures
 from tally.records.questions.tidy_stretches import tidy_stretches
 from tally.records.questions.unlike_piles import rather_unlike
+from tally.records.questions.withholding import at_most, withholding
 
 _TOLD_APART = 2  # kinds
 _KINDS = {  # what such ballots are, and which slip looks the same
@@ -77,25 +79,24 @@ def _odd_ballots(result: ContestResult) -> Iterator[Message]:
         )
 
 
-def _of_kinds(pile: Pile, kinds: Sequence[Why]) -> list[Withheld]:
-    return [one for one in pile.withheld if one.why in kinds and one.people]
-
-
 def _concerned(result: ContestResult, kinds: Sequence[Why]) -> tuple[str, ...]:
     """Return whose election hangs on the ballots of some kinds, if these are few."""
-    found = [one for pile in result.piles for one in _of_kinds(pile, kinds)]
+    found = withholding(result, kinds)
     present = {one.why for one in found}
     if result.count is None or not 0 < len(found) <= LOOKED_UP or (kinds[1:] and len(present) < 2):
         return ()
-    gains = Counter(who for one in found for who in one.people)
+    gains = at_most(found)
     if contrary := present == {Why.CONTRARY}:
         gains = Counter({who: 2 * gains[who] - len(found) for who in range(len(result.contest.candidates))})
     return decided_by(result, votes_of(result.count), gains, singly=not contrary)
 
 
 def _numbers(result: ContestResult, kinds: Sequence[Why]) -> Iterator[Message]:
+    ballots = withholding(result, kinds)
     for pile in result.piles:
-        if own := sorted({one.number for one in _of_kinds(pile, kinds)}, key=lambda number: (len(number), number)):
+        if own := sorted(
+            {one.number for one in ballots if one.pile == pile.name}, key=lambda number: (len(number), number)
+        ):
             name, numbers = pile_called(pile.name, result.contest.office), in_short(own, LOOKED_UP)
             yield (
                 say("{pile} 票号{numbers}", pile=name, numbers=numbers)

@@ -31,6 +31,7 @@ def deciding_spellings(contest: Part) -> Iterator[Message]:
     counted = (who for who in (*contest["candidates"], *contest["write_ins"]) if who.get("approve"))
     people = sorted(counted, key=lambda who: -who["approve"])
     votes, written = {who["name"]: who["approve"] for who in people}, {who["name"] for who in contest["write_ins"]}
+    standing = {who["name"]: who["approve"] for who in people if who.get("eligible") is not False}
     bar = contest.get("places") or contest["seats"], contest["majority"]["need"] or 1
     unopposed = (who["name"] for who in people[:_MOST_PEOPLE] if who["name"] in written or not who.get("oppose"))
     for one, other in product(unopposed, [*votes][:_MOST_PEOPLE]):
@@ -38,7 +39,11 @@ def deciding_spellings(contest: Part) -> Iterator[Message]:
         alike = len(one) == len(other) == 3 and sum(map(ne, one, other)) == 2 and one[0] != other[0] and 3 * few < more
         alike |= len(one) == len(other) == 2 and {one, other} <= written and 3 * few < more
         near = one in written and few <= more and (_one_off(one, other) or (len(one) > 1 and one == other[:-2]))
-        if (near or alike) and ahead(votes, *bar) != ahead({**votes, other: more + few}, *bar):
+        if (
+            (near or alike)
+            and other in standing
+            and ahead(standing, *bar) != ahead({**standing, other: more + few}, *bar)
+        ):
             yield say("“{one}”的{votes}票要是“{other}”写错的，当选人就不同", one=one, votes=few, other=other)
 
 

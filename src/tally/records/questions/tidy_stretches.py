@@ -13,7 +13,7 @@ from tally.counting.canvass import Canvass, ContestResult
 from tally.counting.patterns import order_of
 from tally.counting.slips.change_point import constant_from_the_top
 from tally.counting.slips.long_runs import longest_alike, longest_equal
-from tally.counting.slips.withheld import Why
+from tally.counting.slips.why_withheld import Why
 from tally.counting.twice.likely_places import echoes
 from tally.domain.ballot import Marks
 from tally.domain.legend import Mark

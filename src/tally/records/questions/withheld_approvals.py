@@ -8,13 +8,26 @@ from itertools import takewhile
 
 from tally.ballots.ballot_numbers import in_short
 from tally.counting.canvass import Canvass, ContestResult
-from tally.counting.slips.withheld import Why
+from tally.counting.slips.why_withheld import Why
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.records.questions.at_stake import Votes, concerned, decided_by, is_told, votes_of
+from tally.records.questions.withholding import at_most, hanging_on, withholding
 
 # Not all of these were approvals.
 _SINGLY = (Why.PADDED, Why.SKIPPED, Why.UNEXPLAINED, Why.BUNCHED, Why.CALLED_VALID, Why.PULLED_UP)
+# Any of these ballots may be right, and the next one wrong.
+_EACH_BY_ITSELF = (
+    Why.VOIDED,
+    Why.VOID_HEAP,
+    Why.ALL_VOID,
+    Why.SPOILT,
+    Why.UNRULED,
+    Why.UNSIGNED,
+    Why.UNOPPOSED,
+    Why.GAINSAID,
+    Why.UNTYPED,
+)
 _HARDLY = 20  # one ballot in so many
 _LOOK_AGAIN = say("再看原票：符号漏录、录错的改正；与原票相同的，不用改")
 _WITHHELD = {
@@ -28,7 +41,7 @@ _WITHHELD = {
     ),
     Why.UNRULED: (
         say("只裁定了整张票有效，存疑的格没有算作赞成"),
-        say("认定那一格是赞成的，裁定里写明候选人一列和“赞成”；不是的，不用改"),
+        say("认定那一格是赞成的，另写一条裁定，写明是哪一列（候选人，或另选他人1）；不是的，不用改"),
     ),
     Why.UNTYPED: (say("只有不赞成，其余各格都按弃权计"), _LOOK_AGAIN),
     Why.UNOPPOSED: (say("票上一个不赞成也没有，另选的人没有算作赞成"), _LOOK_AGAIN),
@@ -157,15 +170,12 @@ def seats_unused(canvass: Canvass) -> Iterator[Problem]:
 def _withheld(result: ContestResult, votes: Votes, told: Sequence[Why]) -> Iterator[Problem]:
     """Ask about each kind that decides by itself; where none does, about those that do with the others and with the
     doubtful ballots."""
-    kinds = {
-        why: [(pile, one) for pile in result.piles for one in pile.withheld if one.why == why and one.people]
-        for why in _WITHHELD
-        if why not in told
-    }
-    gains = {why: Counter(who for _, one in ballots for who in one.people) for why, ballots in kinds.items()}
+    kinds = {why: withholding(result, (why,)) for why in _WITHHELD if why not in told}
+    gains = {why: at_most(ballots) for why, ballots in kinds.items()}
     gains.get(Why.MISREAD, Counter()).subtract(_people(result, Why.INSTEAD))
     gains[Why.ONE_TOO_MANY] = Counter({who: -lost for who, lost in gains[Why.ONE_TOO_MANY].items()})
     names = {why: decided_by(result, votes, more, singly=why in _SINGLY) for why, more in gains.items()}
+    names |= {why: hanging_on(result, votes, kinds[why]) for why in _EACH_BY_ITSELF if why in kinds}
     if not names[Why.SKIPPED] and (lost := _people(result, Why.MOVED_UP)):
         names[Why.SKIPPED] = concerned(result, votes, votes + gains[Why.SKIPPED] - lost)
     if not any(names.values()) and not result.could_change and result.count:
@@ -175,8 +185,8 @@ def _withheld(result: ContestResult, votes: Votes, told: Sequence[Why]) -> Itera
             names = {why: decided_by(result, votes, more, singly=True) for why, more in theirs.items()}
     for why, ballots in kinds.items():
         what, remedy = _WITHHELD[why]
-        for where in dict.fromkeys(pile.name for pile, _ in ballots if names[why]):
-            numbers = in_short([*dict.fromkeys(one.number for pile, one in ballots if pile.name == where)])
+        for where in dict.fromkeys(one.pile for one in ballots if names[why]):
+            numbers = in_short([*dict.fromkeys(one.number for one in ballots if one.pile == where)])
             found = say("票号{numbers}：{what}；这关系到{names}是否当选", numbers=numbers, what=what, names=names[why])
             yield warning("T888", where, found, remedy)
 

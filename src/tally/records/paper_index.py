@@ -9,7 +9,7 @@ from __future__ import annotations
 import hashlib
 import json
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from glob import escape
 from pathlib import Path
 from typing import Any
@@ -28,12 +28,14 @@ def note_papers(
     folder: Path, papers: Sequence[tuple[str, bytes]], check_code: str, says: Mapping[str, Any] | None = None
 ) -> None:
     """Note papers that were printed into a folder from the record with this check code, "" before there was one; in a
-    sealed folder nothing is noted. What a paper `says` is kept of its last printing alone, in whatever format."""
+    sealed folder nothing is noted. What a paper `says` is kept of its last printing alone, in whatever format; but of
+    a ballot every order that it was printed in, since any of them may have been handed out."""
     if not papers or (folder / SEAL).exists():  # D16 alone comes later, and carries its code
         return
     noted: dict[str, dict[str, Any]] = {
         name: {"check_code": check_code, "sha256": hashlib.sha256(content).hexdigest()} for name, content in papers
     }
+    says = says and {**says, **_earlier_orders(says, said_before(folder).values())}
     stems, known = {name.rpartition(".")[0] for name in noted}, known_papers(folder) | noted
     for name in known:
         if name.rpartition(".")[0] in stems:
@@ -42,6 +44,21 @@ def note_papers(
         known[papers[0][0]]["says"] = says
     kept = json.dumps(known, ensure_ascii=False, sort_keys=True, indent=2) + "\n"
     write_atomically(folder / FILE, kept.encode("utf-8"))
+
+
+def _earlier_orders(says: Mapping[str, Any], before: Collection[Mapping[str, Any]]) -> dict[str, list[list[str]]]:
+    orders = {key: orders_printed(before, key, now) for key, now in says.items() if key.endswith(".order")}
+    return {f"{key}s": other for key, all_ in orders.items() if (other := [one for one in all_ if one != says[key]])}
+
+
+def orders_printed(said: Iterable[Mapping[str, Any]], key: str, names: Sequence[str]) -> list[list[str]]:
+    """Return the orders in which a ballot of just these `names` was ever printed; `key` is `committee.order`."""
+    orders: list[list[str]] = []
+    for one in said:
+        for order in (*(earlier if isinstance(earlier := one.get(f"{key}s"), list) else ()), one.get(key)):
+            if isinstance(order, list) and sorted(map(str, order)) == sorted(names) and order not in orders:
+                orders.append([*map(str, order)])
+    return orders
 
 
 def statements(record: Mapping[str, Any], code: str, contest: str | None) -> dict[str, Any]:

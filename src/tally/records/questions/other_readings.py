@@ -13,10 +13,10 @@ from typing import Any
 from tally.ballots.by_hand.other_present import COUNT_HEADS, more_present
 from tally.counting.canvass import Canvass, ContestResult
 from tally.counting.positions import sorted_by_a_program
-from tally.domain.election import Election
+from tally.domain.election import Contest, Election
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, info, warning
-from tally.records.paper_index import said_before, statements
+from tally.records.paper_index import orders_printed, said_before, statements
 from tally.records.questions.at_stake import Votes, concerned, votes_of
 from tally.records.vote_chain import OUT
 
@@ -60,29 +60,40 @@ def unproven_order(canvass: Canvass) -> Iterator[Problem]:
 
 
 def printed_as_listed(canvass: Canvass) -> Iterator[Message]:
-    """Ask once whether ballots that were not printed here have the order of the list, where the sheets have that of
+    """Ask once whether ballots have the order of the list, or of an earlier printing, where the sheets have that of
     the settings and others would be elected. Whoever types by position does not see it, and no figure shows it."""
     printed = said_before(canvass.election.folder / OUT)
     for result in canvass.results:
-        people, key = result.contest.candidates, f"{result.contest.id}.order"
-        listed = sorted(range(len(people)), key=lambda who: people[who].listed)
-        as_set = all(pile.seen and pile.columns and pile.lines == sorted(listed) for pile in result.piles)
-        if result.count and as_set and not any(key in said for said in printed.values()):
-            votes = votes_of(result.count)
+        people = result.contest.candidates
+        as_set = all(pile.seen and pile.columns and pile.lines == [*range(len(people))] for pile in result.piles)
+        if not (result.count and as_set):
+            continue
+        votes = votes_of(result.count)
+        for order, whose in _other_printings(result.contest, printed):
             meant = votes.copy()
-            for at, who in enumerate(listed):
+            for at, who in enumerate(order):
                 meant[who] = votes[at]
             if concerned(result, votes, meant):
-                at = next(at for at, who in enumerate(listed) if who != at)
+                at = next(at for at, who in enumerate(order) if who != at)
                 yield say(
                     "看一张{office}原票：第{nth}个姓名要是{name}，就没有问题；"
-                    "要是{other}（名单的次序），照位置录入就录错了人。",
+                    "要是{other}（{whose}），照位置录入就录错了人。",
                     office=result.contest.office,
                     nth=at + 1,
                     name=people[at].name,
-                    other=people[listed[at]].name,
+                    other=people[order[at]].name,
+                    whose=whose,
                 )
                 return
+
+
+def _other_printings(contest: Contest, printed: Printed) -> Iterator[tuple[list[int], Message]]:
+    """Yield the orders that the paper may have, but for that of the last printing, which is warned of (T219)."""
+    names, key = [who.name for who in contest.candidates], f"{contest.id}.order"
+    if not (last := [said[key] for said in printed.values() if key in said]):
+        yield sorted(range(len(names)), key=lambda who: contest.candidates[who].listed), say("名单的次序")
+    for order in (one for one in orders_printed(printed.values(), key, names) if one not in last):
+        yield [*map(names.index, order)], say("先前打印过的次序")
 
 
 def _by_position(result: ContestResult, votes: Votes, printed: Printed) -> Iterator[tuple[str, tuple[str, ...]]]:

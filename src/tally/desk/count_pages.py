@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
+from itertools import product
 from typing import TYPE_CHECKING, Any
 
 from tally.ballots.notes.unused_account import account
@@ -18,10 +19,11 @@ from tally.desk.entry_log import NumberTakenError
 from tally.desk.entry_pages import EntryPages
 from tally.desk.outdated import count_again
 from tally.desk.renumbering import renumber
+from tally.desk.take_back import still_disputed
 from tally.desk.typed import Form
 from tally.desk.wire import as_sent
 from tally.documents.context import view
-from tally.documents.screen import to_check
+from tally.documents.screen import rulings_followed, to_check
 from tally.documents.sources import OUT
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, Severity, error
@@ -31,11 +33,13 @@ from tally.records.beside.other_files import not_made_use_of
 from tally.records.count_election import count_election
 from tally.records.publish import publish
 from tally.records.questions.look_first import look_first
+from tally.records.questions.other_readings import printed_as_listed
 from tally.records.second_thoughts import second_thoughts
 from tally.records.store import FILE as RECORD
 from tally.records.store import read_record
 from tally.records.typed_since import BALLOTS
 from tally.records.verify import located, recount
+from tally.records.vote_chain import outdated_problems
 
 if TYPE_CHECKING:
     from starlette.requests import Request
@@ -118,14 +122,14 @@ class CountPages:
         if not path.exists():
             return self._shown(None)
         record = read_record(path)
-        if outdated := count_again(self.desk, record):
+        if outdated := outdated_problems(record, self.desk.folder) or count_again(self.desk, record):
             return self._shown(record, outdated)
         folder, changed = self.desk.folder, ballots_changed(record, self.desk.folder)
         files = {at: located(file, folder, path.parent) for at, file in enumerate(record["inputs"])}
         if record["entry"] != "none" and all(files.values()):
             with suppress(Problems):  # whoever prints need not be who pressed the button
                 canvass, _ = recount(record, folder / FILE, files)
-                said = (*canvass.remarks, *second_thoughts(canvass, record), *changed)
+                said = (*canvass.remarks, *second_thoughts(canvass, record), *changed, *self._of_the_typing())
                 return self._shown(record, [*dict.fromkeys(said)], canvass)
         return self._shown(record, changed)
 
@@ -140,8 +144,16 @@ class CountPages:
         thoughts = second_thoughts(canvass, record)
         _, told = publish(record, self.desk.folder / OUT, election, paths, asked=bool(thoughts))
         self.pages.changed()
-        said = (*canvass.remarks, *told, *thoughts, *typed_in_another_order(self.desk, election))
+        said = (*canvass.remarks, *told, *thoughts, *self._of_the_typing())
         return self._shown(record, said, canvass, needs_people=canvass.needs_people)
+
+    def _of_the_typing(self) -> Iterator[Problem]:
+        """Yield what only the typists' files tell: the workbook that is counted shows none of it."""
+        election = self.desk.election()
+        yield from typed_in_another_order(self.desk, election)
+        for contest, typist in product(election.contests, (FIRST, SECOND, SETTLED)):
+            entries = self.desk.typed(contest, typist)
+            yield from (*entries.problems, *still_disputed(self.desk.folder, entries))
 
     def _shown(
         self,
@@ -159,6 +171,8 @@ class CountPages:
             result=None if record is None else view(record, self.pages.translate),
             problems=self.pages.problems(one for one in remarks if one.severity is not Severity.INFO),
             to_check=[one.render(self.pages.translate) for one in lines],
+            asked=[self.pages.text(one) for one in printed_as_listed(canvass) if one not in lines] if canvass else (),
+            ruled="".join(rulings_followed(record, self.pages.translate) if record else ()).splitlines(),
             unused=[one.render(self.pages.translate) for one in account(unused, whole=True)],
             needs_people=needs_people,
             open_doubts=any(contest["doubtful"]["could_change_result"] for contest in contests),

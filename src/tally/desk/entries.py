@@ -9,7 +9,7 @@ from dataclasses import field, replace
 from itertools import zip_longest
 from typing import Any, TypeVar
 
-from tally.desk.typed import Form, Signs, TypedBallot
+from tally.desk.typed import MOST_NUMBER, Form, Signs, TypedBallot
 from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.problem import Problem, place, warning
@@ -20,29 +20,32 @@ T = TypeVar("T")
 @frozen
 class Renumbering:
     """A ballot of the pile was passed over at a number (漏录), or one was typed twice (录重): those after it had the
-    wrong numbers, and get the right ones."""
+    wrong numbers, and get the right ones; those beyond `through` are another part of the pile, and keep theirs."""
 
     number: int
     twice: bool
+    through: int = MOST_NUMBER
 
     @classmethod
     def parse(cls, line: Mapping[str, Any], lines: Mapping[int, int]) -> Renumbering | None:
         """Return what a line of the file says, None where it says no such thing of the ballots that stand."""
         number, struck = line.get("passed_over"), line.get("typed_twice")
         if type(struck) is int and struck in lines and lines[struck] == line.get("replaces"):
-            return cls(struck, twice=True)
+            return cls(struck, True, last if type(last := line.get("through")) is int else MOST_NUMBER)
         return cls(number, twice=False) if type(number) is int and number in lines else None
 
     def as_json(self, lines: Mapping[int, int]) -> dict[str, int]:
         """Return the line that says it; a ballot that is struck out is named by its own line."""
-        return {"typed_twice": self.number, "replaces": lines[self.number]} if self.twice else {
-            "passed_over": self.number}  # fmt: skip
+        if not self.twice:
+            return {"passed_over": self.number}
+        part = {"through": self.through} if self.through < MOST_NUMBER else {}
+        return {"typed_twice": self.number, "replaces": lines[self.number], **part}
 
     def of(self, number: int) -> int:
         """Return the number that a ballot has from now on, 0 for the one that is struck out."""
         if self.twice and number == self.number:
             return 0
-        return number if number < self.number else number - 1 if self.twice else number + 1
+        return number + (-1 if self.twice else 1) * (self.number <= number <= self.through)
 
     def over(self, by_number: Mapping[int, T]) -> dict[int, T]:
         """Return what is known by number under the new numbers."""
@@ -82,7 +85,12 @@ class Entries:
     @property
     def slip(self) -> str:
         """Return the page's own mark of the ballot typed last."""
-        return next((slip for slip, number in self.slips.items() if number == self.latest), "")
+        return self.last_slips.get(self.latest, "")
+
+    @property
+    def last_slips(self) -> dict[int, str]:
+        """Return by number the mark under which each ballot was last saved; `slips` has the earlier ones too."""
+        return {number: slip for slip, number in self.slips.items() if number}
 
     def free(self, after: int | None = None, *, most: int | None = None) -> int:
         """Return the next number that no ballot has, above the one typed last or `after` another; when that is more
@@ -102,7 +110,8 @@ class Entries:
 
     def in_another_order(self, form: Form) -> list[int]:
         """Return the numbers of the ballots that were typed while the screen had the candidates in another order."""
-        return sorted(number for number, line in self.lines.items() if self.form != form or line < self.reordered)
+        other = self.form is not None and self.form.candidates != form.candidates
+        return sorted(number for number, line in self.lines.items() if other or line < self.reordered)
 
     def is_copy_of(self, other: Entries) -> bool:
         """Whether some of these ballots are another typist's: no two pages give a ballot the same mark."""
@@ -148,7 +157,7 @@ class Entries:
             if known is not None and (not ballots or known.has_people_of(form)):
                 ballots = {number: typed.moved(form, known) for number, typed in ballots.items()}
                 written_in = line.get("signs") if line and isinstance(line.get("signs"), dict) else None
-                form, reordered = known, reordered if known == form else self.count + at
+                form, reordered = known, reordered if form and known.candidates == form.candidates else self.count + at
                 continue
             ballot = (
                 TypedBallot.parse(line, form, allowed.union(map(str, (written_in or {}).values())))
@@ -159,6 +168,7 @@ class Entries:
                 problems.append(_changed(self.file, self.count + at, line))
                 continue
             ballots[ballot.number], lines[ballot.number] = ballot.in_signs(written_in, self.signs), self.count + at
+            problems = [one for one in problems if one.found.values.get("number") != ballot.number]  # typed again
             settles |= {self.count + at: line["settles"]} if "settles" in line else {}
             slips[str(line.get("slip", ""))] = latest = ballot.number
         return replace(

@@ -13,11 +13,13 @@ import json
 import os
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
+from dataclasses import replace
 from pathlib import Path
 from threading import Lock
 from typing import Any
 
 from tally.desk.entries import Entries, Renumbering
+from tally.desk.other_computer import Brought, brings
 from tally.desk.typed import Form, Signs, TypedBallot
 from tally.documents.sources import OUT
 from tally.domain.message import say
@@ -75,13 +77,15 @@ class EntryLog:
         *,
         again: bool = False,
         renumbered: int | None = None,
+        seen: int | None = None,
         settles: Sequence[int] = (),
     ) -> Entries:
         """Write one ballot, wait until it is on the disk, and return what stands then; `slip` is the page's own mark
         of it, so that one sent twice is kept once. A ballot on which the typists differ `settles` their two lines.
 
-        Raises `NumberTakenError` unless the ballot is typed `again`, and where ballots have got other numbers since the
-        page learnt them (`renumbered`); or `Problems` (T640) when it cannot be written: it was not acknowledged then.
+        Raises `NumberTakenError` unless the ballot is typed `again` in place of the line that the page has `seen`, and
+        where ballots have got other numbers since the page learnt them (`renumbered`); or `Problems` (T640, T843) when
+        it cannot be written: it was not acknowledged then.
         """
         with self._mine, _alone(self.path.parent):
             entries = self._read()
@@ -90,9 +94,10 @@ class EntryLog:
                 return entries
             if (there is not None and not again) or renumbered not in (None, entries.renumbered):
                 raise NumberTakenError
-            replaced = {} if there is None else {"replaces": entries.lines[ballot.number]}
+            if again and seen not in (None, entries.lines.get(ballot.number)):
+                raise NumberTakenError
             between = {"settles": list(settles)} if settles else {}
-            self._append(entries, form, [{**ballot.as_json(), "slip": slip, **replaced, **between}])
+            self._append(entries, form, [_line(entries, ballot, slip) | between])
             return self._kept[1]
 
     def renumber(self, change: Renumbering, known: int | None = None) -> Entries:
@@ -115,24 +120,15 @@ class EntryLog:
             if entries.form is not None and entries.form.respelt([old, new]):
                 self._append(entries, entries.form, [{"respelt": [old, new]}])
 
-    def add_all(self, others: Entries) -> tuple[Entries, int]:
-        """Add the ballots of another file whose numbers are free here; return what stands then, and how many were new.
-
-        Raises `Problems` (T844) when they are on another form.
-        """
+    def add_all(self, others: Entries) -> tuple[Entries, Brought]:
+        """Add what another computer's file `brings`; return what stands then, and what that was."""
         with self._mine, _alone(self.path.parent):
             entries = self._read()
-            slips = {number: slip for slip, number in others.slips.items()}
-            free = sorted(others.ballots.keys() - entries.ballots.keys())
-            here = entries.slips.keys() - {""}  # some under another number, or struck out
-            new = [others.ballots[number] for number in free if slips.get(number, "") not in here]
-            if new and others.form is not None:
-                if not others.form.has_people_of(entries.form):
-                    found, remedy = say("是按另一份候选人名单录的"), say("核对两台电脑上的候选人名单")
-                    raise Problems([error("T844", self.path.name, found, remedy)])
-                lines = [{**ballot.as_json(), "slip": slips.get(ballot.number, "")} for ballot in new]
+            brought = brings(others, entries)
+            lines = [_line(entries, ballot, slip) for ballot, slip in (*brought.corrected, *brought.new)]
+            if lines and others.form is not None:
                 self._append(entries, others.form, lines)
-            return self._kept[1], len(new)
+            return self._kept[1], brought
 
     def _append(self, entries: Entries, form: Form, lines: Sequence[Mapping[str, Any]]) -> None:
         """Write lines below those that count, the form and signs first where they are others; raises `Problems`
@@ -141,8 +137,20 @@ class EntryLog:
         known = (entries.form, entries.written_in) == (form, self.signs)
         headed = lines if known else [{"form": form.as_json(), "signs": dict(self.signs)}, *lines]
         content = b"".join(_chained(headed, entries.last))
+        if replace(entries, problems=()).with_lines(content).problems:  # nothing is acknowledged that would not count
+            raise Problems([unfit(self.path.name)])
         _write(self.path, entries.end, content)
         self._kept = _stamp(self.path), entries.with_lines(content)
+
+
+def unfit(where: str) -> Problem:
+    """Return that what was sent is no ballot of this form (T843)."""
+    return error("T843", where, say("这张票的内容和选票对不上"), say("刷新这一页，再录这张票"))
+
+
+def _line(entries: Entries, ballot: TypedBallot, slip: str) -> dict[str, Any]:
+    replaced = {"replaces": entries.lines[ballot.number]} if ballot.number in entries.lines else {}
+    return {**ballot.as_json(), "slip": slip, **replaced}
 
 
 def _stamp(path: Path) -> tuple[int, int] | None:

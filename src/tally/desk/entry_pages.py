@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
 from starlette.responses import JSONResponse
@@ -11,11 +10,12 @@ from tally.desk.access import TYPISTS
 from tally.desk.day import why_void
 from tally.desk.desk import SETTLED
 from tally.desk.entries import Entries, Renumbering
-from tally.desk.entry_log import NumberTakenError
+from tally.desk.entry_log import NumberTakenError, unfit
+from tally.desk.entry_words import words_for
 from tally.desk.renumbering import renumber
 from tally.desk.typed import Form
 from tally.desk.wire import as_sent, ballot_sent, form_of, is_shown_now
-from tally.domain.message import Message, say
+from tally.domain.message import say
 from tally.domain.problem import Problems, error
 
 if TYPE_CHECKING:
@@ -27,62 +27,6 @@ if TYPE_CHECKING:
     from tally.desk.desk import Desk
     from tally.desk.pages import Pages
     from tally.domain.election import Contest, Election
-
-
-WORDS: Mapping[str, Message] = {
-    "unread": say("还没有念"),
-    "missing": say("没有录这张票"),
-    "approve": say("赞成"),
-    "oppose": say("不赞成"),
-    "abstain": say("没有画"),
-    "tick": say("打了√"),
-    "two": say("两个符号"),
-    "unreadable": say("看不清"),
-    "unsigned": say("没有画符号"),
-    "chosen": say("选了 {count} 名"),
-    "called": say("念到 {count} 名"),
-    "count": say("选票上赞成的有几名？数一遍，按那个数；录错了按 ⌫"),
-    "doubted": say("上一张也多选了。有没有漏按一个键？按 ⌫ 重来，再按 - 看上一张；这张真的也多选，按 *"),
-    "paper": say("拿出第 {number} 张选票，照着从头录一遍"),
-    "rest": say("其余{count}名是：1 赞成　2 不赞成　3 没有画"),
-    "place": say("哪一位的符号特别？按他的数字"),
-    "which": say("{name}：1 打了√　2 两个符号　3 看不清"),
-    "void": say("整票无效："),
-    "is_void": say("整票无效：{reason}。按 Enter 存"),
-    "bundle": say("已录 {count} 张。手里还有票的，接着录"),
-    "done": say("录完了：{count} 张，和收回的一样多。手里还有票的，按 + 接着录"),
-    "passed": say("刚才按的没有录进去：收回的 {count} 张已经录完。手里还有票的，按 + 接着录"),
-    "beyond": say("比收回的多录了 {more} 张：看看有没有一张录了两遍，收回的张数数对没有"),
-    "name": say("写上去的姓名，按 Enter；没有画符号的先按 *"),
-    "remark": say("无效的原因："),
-    "jump": say("第几张？"),
-    "unsaved": say("第 {number} 张改了还没有存：按 + 存下，按 ⌫ 不改"),
-    "kept": say("第 {number} 张，原来这样录的；改好按 Enter；录重了按两次 Delete"),
-    "strike": say("再按一次 Delete，删去第 {number} 张，后面的往前移一张；不删按 Enter"),
-    "struck": say("第 {number} 张删去了，后面的往前移了一张"),
-    "renumbered": say("票号刚才改过：第 {number} 张没有动。按 G 再找那一张"),
-    "was_saved": say("第 {number} 张断开以前已经存好，不用再录"),
-    "was_lost": say("第 {number} 张断开时没有存，再录一次"),
-    "moved": say("另一页也在录入：刚才那张存为第 {number} 张"),
-    "saved": say("第 {number} 张已存"),
-    "closed": say("计票台重新启动过：第 {number} 张没有存。请用新地址打开，从那里接着录"),
-    "lost": say("计票台没有回应：第 {number} 张没有存。看看计票台是不是关了，再按 Enter"),
-    "against": say("{names}：甲和乙录的都不是这样。再看一眼选票，没有错就按 Enter"),
-    "pen_paper": say("赞成的；按两次是 ×"),
-    "pen_read": say("念到的；按两次是 ×"),
-    "pen_oppose": say("不赞成"),
-    "pen_approve": say("赞成"),
-    "pen_abstain": say("没有画"),
-    "key_blank": say("接着的没有画"),
-    "key_sparse": say("大多没有画"),
-    "key_which": say("看不清"),
-    "key_write": say("另选"),
-    "key_void": say("无效"),
-    "key_again": say("重来"),
-    "key_before": say("上一张"),
-    "key_jump": say("第几张"),
-    "key_next": say("下一张"),
-}
 
 
 class EntryPages:
@@ -133,7 +77,11 @@ class EntryPages:
         """Return what the script of a typing page must know."""
         keys = {SETTLED: "host/settle", **{name: role for role, name in TYPISTS.items()}}
         sent_to = f"/{keys[typist]}/{contest.id}/ballots"
-        known = {**form_of(election, contest), "words": self.pages.words(WORDS), "ballots": sent_to}
+        known = {
+            **form_of(election, contest),
+            "words": self.pages.words(words_for(election.method.legend)),
+            "ballots": sent_to,
+        }
         return self.pages.data(known | values)
 
     def kept(self, request: Request) -> Response:
@@ -143,7 +91,8 @@ class EntryPages:
         number = max((known for known in entries.ballots if known <= wanted), default=None)
         if number is None or entries.form is None:
             return JSONResponse({"ballot": None})
-        return JSONResponse({"ballot": as_sent(entries.ballots[number], election, contest, entries.form)})
+        ballot = as_sent(entries.ballots[number], election, contest, entries.form)
+        return JSONResponse({"ballot": ballot | {"line": entries.lines[number]}})
 
     def strike(self, request: Request) -> Response:
         """Strike out a ballot that was typed twice; those after it move down by one."""
@@ -174,14 +123,15 @@ class EntryPages:
             raise Problems([error("T843", contest.office, found, say("按 F5 刷新，照新的次序重录这张票"))])
         ballot = ballot_sent(sent, election, contest)
         if ballot is None or not isinstance(sent, dict):
-            found = say("这张票的内容和选票对不上")
-            raise Problems([error("T843", contest.office, found, say("刷新这一页，再录这张票"))])
+            raise Problems([unfit(contest.office)])
         log = self.desk.log(contest, typist_of(request))
         try:
             slip, again, known = str(sent.get("slip", "")), sent.get("replace") is True, sent.get("renumbered")
             settles = self.desk.typed_lines(contest, ballot.number) if typist_of(request) == SETTLED else ()
             again = again or bool(settles and ballot.number not in self.desk.settled(contest))
-            entries = log.add(Form.of(contest), ballot, slip, again=again, renumbered=known, settles=settles)
+            entries = log.add(
+                Form.of(contest), ballot, slip, again=again, renumbered=known, seen=sent.get("seen"), settles=settles
+            )
         except NumberTakenError:
             now = log.read()
             next_ = now.free(ballot.number if known == now.renumbered else None)

@@ -15,6 +15,7 @@ from tally.desk.desk import FIRST, SECOND
 from tally.desk.doubts import Question, questions
 from tally.desk.rulings_file import PLACE, add_ruling, rulings_in, take_back
 from tally.desk.scanned import open_boxes, picture_of, scanned_ballots
+from tally.desk.typed import signs_of
 from tally.desk.typed_piles import typed_in_doubt
 from tally.desk.wire import known_names
 from tally.documents.doubtful import WORDS as READINGS
@@ -43,7 +44,7 @@ AS_SEEN, SCRUTINEERS = say("照选票认定"), say("监票人")
 CELLS: Mapping[str, Message] = {
     "approve": say("赞成"),
     "oppose": say("不赞成"),
-    "abstain": say("没有画"),
+    "abstain": say("弃权"),
     "doubtful": say("存疑"),
     "settled": say("部分无效"),
 }
@@ -176,7 +177,13 @@ def _by(election: Election, question: Question, given: Sequence[Mapping[str, Any
 
 
 def _signs(legend: Legend) -> dict[str, str]:
-    return {"approve": legend.approve[0], "oppose": legend.oppose[0], "abstain": "", "doubtful": "?", "settled": "—"}
+    return {
+        "approve": legend.approve[0],
+        "oppose": legend.oppose[0],
+        "abstain": signs_of(legend)["abstain"],
+        "doubtful": "?",
+        "settled": "—",
+    }
 
 
 def handed_on(folder: Path) -> dict[str, bool]:

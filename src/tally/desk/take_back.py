@@ -1,16 +1,24 @@
-"""Entries that were typed on another computer (取回录入): taken from a stick, nothing is overwritten."""
+"""Entries that were typed on another computer (取回录入): from a stick, as often as people like."""
 
 from __future__ import annotations
 
+import json
+from collections.abc import Iterator
+from pathlib import Path
 from typing import TYPE_CHECKING
 
 from tally.desk.access import TYPISTS
 from tally.desk.ballots_file import copied
 from tally.desk.entries import Entries
 from tally.desk.entry_log import SUFFIX
+from tally.desk.other_computer import struck_there
+from tally.desk.renumbering import renumber
+from tally.documents.sources import OUT
 from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, error, warning
+from tally.records.atomic import refuse_sealed, write_atomically
+from tally.records.store import ENTRIES
 
 if TYPE_CHECKING:
     from starlette.requests import Request
@@ -19,6 +27,8 @@ if TYPE_CHECKING:
 
     from tally.desk.desk import Desk
     from tally.desk.pages import Pages
+
+DISPUTED = "disputed.json"  # by file, the lines of the ballots that another computer had otherwise
 
 
 class TakeBackPages:
@@ -55,7 +65,7 @@ class TakenBack:
 
 
 def take_back(desk: Desk, name: str, content: bytes) -> TakenBack:
-    """Add the ballots of another computer's file to those here.
+    """Add the ballots of another computer's file to those here, and follow what it has corrected or struck out since.
 
     Raises `Problems`: T851 a file that belongs to no contest and typist of this election, T844 other candidates,
     T848 a copy of the other typist's.
@@ -73,13 +83,43 @@ def take_back(desk: Desk, name: str, content: bytes) -> TakenBack:
     theirs = Entries(name, log.signs).with_lines(content)
     if any(theirs.is_copy_of(desk.log(contest, other).read()) for other in TYPISTS.values() if other != typist):
         raise Problems([copied(contest)])
-    here, added = log.add_all(theirs)
-    moved = {number for slip, number in theirs.slips.items() if slip and here.slips.get(slip, number) != number}
-    same = sorted(theirs.ballots.keys() & here.ballots.keys() - moved)  # the others got their right numbers here
-    differing = tuple(number for number in same if not theirs.agrees(here, number))
+    if theirs.ballots and theirs.form and not theirs.form.has_people_of(log.read().form):
+        raise Problems([error("T844", name, say("是按另一份候选人名单录的"), say("核对两台电脑上的候选人名单"))])
+    struck = 0
+    while change := struck_there(theirs, log.read()):
+        renumber(desk, contest, typist, change)
+        struck += 1
+    here, brought = log.add_all(theirs)
+    if brought.disputed:
+        lines = {*_disputed(desk.folder).get(name, ()), *(here.lines[number] for number in brought.disputed)}
+        kept = json.dumps(_disputed(desk.folder) | {name: sorted(lines)}, ensure_ascii=False)
+        refuse_sealed(desk.folder / OUT)
+        write_atomically(desk.folder / ENTRIES / DISPUTED, kept.encode())
+    added = len(brought.new)
     values = {"office": contest.office, "typist": typist, "added": added, "there": len(theirs.ballots) - added}
     said = say("{office}，录入员{typist}：取回{added}张，原来就有{there}张", **values)
-    found = say("这几张两台电脑录得不同：{numbers}；这里的没有动", numbers=differing)
-    remedy = say("拿出这几张选票，在录入页按 G 跳到那里核对")
-    told = [warning("T852", name, found, remedy)] if differing else []
-    return TakenBack(said, (*theirs.problems, *told))
+    if struck or brought.corrected:
+        said = say(
+            "{said}；照那边后来的改动，改正{corrected}张，删去{struck}张",
+            said=said,
+            corrected=len(brought.corrected),
+            struck=struck,
+        )
+    return TakenBack(said, (*theirs.problems, *still_disputed(desk.folder, here)))
+
+
+def still_disputed(folder: Path, entries: Entries) -> Iterator[Problem]:
+    """Warn of the ballots that another computer had otherwise, until somebody has saved each again (T852)."""
+    lines = _disputed(folder).get(entries.file, [])
+    if numbers := tuple(sorted(number for number, line in entries.lines.items() if line in lines)):
+        found = say("这几张两台电脑录得不同：{numbers}；这里的没有动", numbers=numbers)
+        yield warning("T852", entries.file, found, say("拿出这几张选票，在录入页按 G 跳到那里核对，按 Enter 存好"))
+
+
+def _disputed(folder: Path) -> dict[str, list[int]]:
+    try:
+        return {
+            name: [*map(int, lines)] for name, lines in json.loads((folder / ENTRIES / DISPUTED).read_bytes()).items()
+        }
+    except (OSError, ValueError, TypeError, AttributeError):
+        return {}

@@ -37,10 +37,8 @@ class Form:
         return cls(tuple(names), positions) if _texts(names) and type(positions) is int else None
 
     def has_people_of(self, other: Form | None) -> bool:
-        """Whether another form has the same people and positions, in whatever order."""
-        return other is None or (
-            sorted(self.candidates) == sorted(other.candidates) and self.positions == other.positions
-        )
+        """Whether another form has the same people, in whatever order."""
+        return other is None or sorted(self.candidates) == sorted(other.candidates)
 
     def respells(self, other: Form | None) -> tuple[str, str] | None:
         """Return the other form's name and this one's, where one name is all that they differ in.
@@ -48,7 +46,7 @@ class Form:
         >>> Form(("贺秋分", "甲一"), 1).respells(Form(("甲一", "何秋分"), 1))
         ('何秋分', '贺秋分')
         """
-        if other is None or self.positions != other.positions:
+        if other is None:
             return None
         old, new = set(other.candidates) - set(self.candidates), set(self.candidates) - set(other.candidates)
         return (old.pop(), new.pop()) if len(old) == len(new) == 1 else None
@@ -85,7 +83,7 @@ class TypedBallot:
             return None
         if not isinstance(names, list) or len(names) > form.positions or not all(map(_texts, names)):
             return None
-        if any(len(pair) != 2 or not pair[0].strip() or pair[1] not in signs for pair in names):
+        if any(len(pair) != 2 or not pair[0].strip() or pair[1] not in ("", *signs) for pair in names):
             return None
         if void not in ("", *VOID_WORDS) or not _texts([void, remark]):
             return None
@@ -132,7 +130,8 @@ class TypedBallot:
 
 def rows(ballots: Sequence[TypedBallot], form: Form) -> list[list[str]]:
     """Return an entry as the rows of a sheet, its headings first."""
-    written = [f"{WRITE_IN}{at}{what}" for at in range(1, form.positions + 1) for what in ("", SIGN)]
+    boxes = max([form.positions, *(len(ballot.names) for ballot in ballots)])  # there may have been more at first
+    written = [f"{WRITE_IN}{at}{what}" for at in range(1, boxes + 1) for what in ("", SIGN)]
     headings = [NUMBER_HEADING, *form.candidates, *written, VOID_HEADING, REMARK_HEADING]
     return [headings, *([ballot.cells(form).get(heading, "") for heading in headings] for ballot in ballots)]
 

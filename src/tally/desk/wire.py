@@ -54,7 +54,7 @@ def ballot_sent(values: object, election: Election, contest: Contest) -> TypedBa
         spelt = {**values, "signs": [signs[cell] for cell in cells], "names": written}
     except (KeyError, TypeError, ValueError):
         return None
-    return TypedBallot.parse(spelt, Form.of(contest), frozenset(signs.values()) | {""})
+    return TypedBallot.parse(spelt, Form.of(contest), frozenset(signs.values()))
 
 
 def as_sent(ballot: TypedBallot, election: Election, contest: Contest, form: Form) -> dict[str, Any]:

@@ -20,6 +20,7 @@ export class Ballot {
     this.names = [];
     this.reason = this.remark = this.digits = "";
     this.waits = ""; // "place" and "which" after *, "void" after /, "count" with too many choices, "rest" with cells unread
+    this.stray = null; // keys that meant nothing, and the word for why
   }
 
   fill(kept) {
@@ -49,6 +50,7 @@ export class Ballot {
   // Returns "save" when the ballot is ready, "write" when a name is to be written in, "remark" when a reason wants words.
   press(key) {
     if (key === "Backspace") this.clear();
+    else if (this.stray) return "";
     else if (this.waits === "count") return this.countAgain(key);
     else if (this.waits === "rest") this.readRest(key);
     else if (this.waits === "which") this.markAs(key);
@@ -59,9 +61,9 @@ export class Ballot {
   }
 
   command(key) {
-    this.digits = "";
+    if (this.digits) return this.refuse(this.digits, "two_digits");
     if (key === "Enter") return this.ready();
-    if (key === "+" && this.names.length < this.form.positions) return "write";
+    if (key === "+") return this.names.length < this.form.positions ? "write" : this.refuse(key, "no_box");
     if (key === ".") {
       this.pen = this.fresh ? this.usual : "abstain"; // pressed twice it is taken back
       this.fresh = this.pen === "abstain";
@@ -71,20 +73,28 @@ export class Ballot {
     return "";
   }
 
+  // The typist meant something by every key. To pass one over would leave an approval that is not on the paper.
+  refuse(keys, why = "no_key") {
+    this.stray = { keys, why };
+    this.waits = "anew";
+    return "";
+  }
+
   // More than nine candidates have two digits each.
   digit(key) {
     this.digits += key;
     if (this.form.candidates.length > 9 && this.digits.length < 2) return;
     const at = Number(this.digits) - 1;
+    if (at >= this.marks.length) return this.refuse(this.digits, this.digits.length > 1 ? "two_digits" : "no_key");
     this.digits = "";
     this.fresh = false;
     if (at < 0) {
       this.rest = this.rest === "abstain" ? this.start : "abstain";
       this.pen = this.usual;
-    } else if (at < this.marks.length && this.waits === "place") {
+    } else if (this.waits === "place") {
       this.place = at;
       this.waits = "which";
-    } else if (at < this.marks.length) this.mark(at, this.pen);
+    } else this.mark(at, this.pen);
   }
 
   // The same key again takes a sign back; where all is read aloud it makes × of ○ first.
@@ -97,11 +107,13 @@ export class Ballot {
   markAs(key) {
     this.waits = "";
     if (WHICH[key]) this.mark(this.place, WHICH[key]);
+    else if (key !== "*") this.refuse(`* ${this.place + 1} ${key}`);
   }
 
   makeVoid(key) {
     this.waits = "";
     const reason = this.form.reasons[Number(key) - 1] || "";
+    if (!reason && key !== "/") return this.refuse(`/ ${key}`);
     this.reason = this.reason === reason ? "" : reason;
     return this.reason && Number(key) === this.form.reasons.length ? "remark" : "";
   }

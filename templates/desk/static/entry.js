@@ -11,10 +11,13 @@ const page = document.body;
 const view = new BallotView(at("ballot"), form);
 const ballot = new Ballot(form, form.start);
 const waiting = [];
+const warned = new Set(); // what was said against this settlement already
 const sentKey = `sent ${form.ballots}`;
 let number = form.next, typed = form.typed, slip = newSlip(), replace = false, busy = false, note = "";
 let draft = null; // the ballot in the typist's hand, while an earlier one is looked at
 let recalled = ""; // that earlier one as it is kept
+let seen = null; // and in which line: another page may replace that meanwhile
+let leaving = false; // a ballot is settled, and the page makes way for the next
 let held = false; // it was changed, and is not left before the typist says whether that stands
 let stage = isDone() ? "done" : "typing"; // "done" at the last ballot
 let passed = false; // keys pressed after the last ballot kept nothing: whoever looks at the paper alone must learn it
@@ -44,7 +47,7 @@ function draw() {
   at("written").innerHTML = ballot.names.map(([name, sign]) => `<span>${escaped(name)} ${escaped(form.signs[sign] || words.unsigned)}</span>`).join("");
   const [kind, text] = told();
   at("bar").className = `bar ${kind}`;
-  at("bar").innerHTML = `${["", "few"].includes(kind) && !ballot.reason ? dots() : ""}<span>${ballot.waits ? withKeys(text) : text}</span>`;
+  at("bar").innerHTML = `${["", "few"].includes(kind) && !ballot.reason ? dots() : ""}<span>${ballot.waits && !ballot.stray ? withKeys(text) : text}</span>`;
   at("hints").innerHTML = hints();
 }
 
@@ -56,13 +59,14 @@ function told() {
   const place = ballot.place === undefined ? "" : form.candidates[ballot.place];
   if (stage === "done") return passed ? ["stop", said("passed", { count: typed })] : ["done", said("done", { count: typed })];
   if (held) return ["stop", said("unsaved", { number })];
+  if (ballot.stray) return ["stop", said(ballot.stray.why, ballot.stray)];
   if (ballot.waits === "count") return ["stop", said(ballot.doubted && !ballot.sure ? "doubted" : "count", { count: ballot.chosen })];
   if (ballot.waits === "rest") return ["ask", said("rest", { count: ballot.unread.length })];
   if (ballot.waits === "place") return ["ask", said("place")];
   if (ballot.waits === "which") return ["ask", said("which", { name: escaped(place) })];
   if (ballot.waits === "void") return ["ask", `${said("void")} ${form.reasons.map((reason, at) => `${at + 1} ${reason}`).join("　")}`];
-  if (ballot.reason) return ["ask", said("is_void", { reason: `${ballot.reason} ${escaped(ballot.remark)}` })];
-  if (note) return ["ask", escaped(note)];
+  const voided = ballot.reason && said("is_void", { reason: `${ballot.reason} ${escaped(ballot.remark)}` });
+  if (note || voided) return ["ask", [escaped(note), voided].filter(Boolean).join("　")];
   if (form.pair && ballot.unread.length === form.candidates.length) return ["ask", said("paper", { number })];
   const few = ballot.chosen < form.seats && !ballot.unread.length;
   return [few ? "few" : "", said(ballot.start || form.pair ? "chosen" : "called", { count: ballot.chosen })];
@@ -95,16 +99,18 @@ function ask(label, options = []) {
     field.addEventListener("keydown", (event) => {
       event.stopPropagation();
       if (event.isComposing) return;
+      const text = field.value.replace(/[*＊]/g, "").trim(); // an input method writes the key into the field
       if (event.key === "*") {
         event.preventDefault();
         plain = true;
-      } else if (event.key === "Enter" && field.value.trim()) answer([field.value.trim(), plain]);
+      } else if (event.key === "Enter" && text) answer([text, plain || text !== field.value.trim()]);
       else if (event.key === "Escape") answer(null);
     });
   });
 }
 
 async function take(pressed) {
+  if (leaving) return;
   if (stage === "done" && !["-", "g", "+"].includes(pressed)) return void (passed = true);
   passed = false;
   const leaves = ["-", "g"].includes(pressed);
@@ -120,6 +126,7 @@ async function take(pressed) {
   const asked = note;
   note = "";
   if (pressed === "Delete") return replace && !form.pair ? strike(asked) : void 0;
+  if (pressed === "Backspace") warned.clear();
   const wanted = ballot.press(pressed);
   if (wanted === "write") {
     const answer = await ask(said("name"), form.known);
@@ -130,8 +137,10 @@ async function take(pressed) {
     else ballot.reason = "";
   } else if (wanted === "save") {
     const against = againstBoth();
-    if (against && against !== asked) note = against;
+    ballot.waits = ballot.digits = ""; // whatever is said next must be seen
+    if (against && !warned.has(against)) note = against;
     else await save();
+    warned.add(against);
   }
 }
 
@@ -173,19 +182,23 @@ async function jump() {
   if (answer && /^\d{1,6}$/.test(answer[0])) await recall(Number(answer[0]), true);
 }
 
-async function recall(wanted, exact = false) {
-  let kept;
+// Resolves to the ballot of a number or the last below it, to null without any, to undefined when the desk is gone.
+async function asKept(wanted) {
   try {
-    ({ ballot: kept } = await (await fetch(`${form.ballots}/${wanted}`)).json());
+    return (await (await fetch(`${form.ballots}/${wanted}`)).json()).ballot;
   } catch {
     note = said("closed", { number });
-    return;
   }
+}
+
+async function recall(wanted, exact = false) {
+  const kept = await asKept(wanted);
+  if (kept === undefined) return;
   if (!replace && stage === "typing") draft = { number, ...ballot.asJson() };
   if (kept && (!exact || kept.number === wanted)) {
     ballot.fill(kept);
     recalled = JSON.stringify(ballot.asJson());
-    [number, replace, stage] = [kept.number, true, "typing"];
+    [number, seen, replace, stage] = [kept.number, kept.line, true, "typing"];
     note = said("kept", { number });
   } else if (exact && wanted > 0) {
     ballot.clear();
@@ -201,12 +214,12 @@ function before() {
 }
 
 async function save() {
-  const sent = { ...ballot.asJson(), number, slip, replace, candidates: form.candidates, signs: form.signs };
+  const sent = { ...ballot.asJson(), number, slip, replace, seen, candidates: form.candidates, signs: form.signs };
   for (;;) {
     at("saved").textContent = "";
     localStorage.setItem(sentKey, JSON.stringify({ number, slip }));
     const answer = await post(form.ballots, { ...sent, number, renumbered: form.renumbered });
-    if (answer.taken && replace) return renumbered(answer);
+    if (answer.taken && (replace || form.pair)) return overtaken(answer);
     if (answer.taken) [number, form.renumbered] = [answer.next, answer.renumbered]; // another page is typing too: this paper is the next one
     else if (answer.saved) {
       if (answer.saved !== sent.number) note = said("moved", { number: answer.saved });
@@ -216,6 +229,21 @@ async function save() {
       return;
     }
   }
+}
+
+// This very paper was saved by another page meanwhile. It is no other paper for that, and people say which is right.
+async function overtaken(answer) {
+  localStorage.removeItem(sentKey);
+  if (form.pair) {
+    const kept = await asKept(number), mine = ballot.asJson();
+    if (!kept) return;
+    if (["cells", "names", "void"].every((part) => String(kept[part]) === String(mine[part]))) return next();
+    [seen, replace, note] = [kept.line, true, said("settled", { number })];
+  } else if (answer.renumbered === form.renumbered) {
+    await recall(number, true);
+    note = said("changed", { number });
+  } else renumbered(answer);
+  waiting.length = 0; // keys that were pressed before it was said are no answer
 }
 
 function why(answer) {
@@ -236,7 +264,8 @@ async function post(address, sent) {
 
 function next(answer) {
   localStorage.removeItem(sentKey);
-  if (form.pair) return location.reload();
+  leaving = Boolean(form.pair);
+  if (leaving) return location.reload();
   const bundles = Math.floor(typed / form.bundle);
   typed = answer.typed;
   page.dataset.saved = Math.max(answer.saved, page.dataset.saved);
@@ -269,7 +298,7 @@ addEventListener("keydown", (event) => {
   const pressed = meant(event);
   if (!pressed || event.target.matches("input")) return;
   event.preventDefault();
-  press(pressed);
+  if (!event.repeat || pressed === "-") press(pressed); // a key held down would mark and unmark, or save again
 });
 // A tap on a name is its number, but where a number is counted on the paper.
 at("ballot").addEventListener("click", (event) => {
@@ -277,7 +306,7 @@ at("ballot").addEventListener("click", (event) => {
   if (stage === "typing" && ["", "place"].includes(ballot.waits)) [...key].forEach(press);
 });
 addEventListener("beforeunload", (event) => {
-  if (ballot.marks.some(Boolean)) event.preventDefault();
+  if (!leaving && (replace ? isChanged() : ballot.marks.some(Boolean) || ballot.names.length || ballot.reason)) event.preventDefault();
 });
 note = before() || beyond();
 draw();

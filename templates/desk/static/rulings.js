@@ -15,6 +15,8 @@ addEventListener("submit", (event) => {
   if (sent) event.preventDefault();
   sent = true;
 });
+// The second click of a double one falls on the next page, whose buttons lie in the same places.
+addEventListener("click", (event) => event.detail > 1 && event.target.closest("button") && event.preventDefault());
 addEventListener("pageshow", () => (sent = false));
 addEventListener("keydown", (event) => {
   const field = event.target.closest?.("input");

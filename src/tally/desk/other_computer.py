@@ -1,0 +1,52 @@
+"""What a typist's file from another computer (带来的底账) has that this one has not.
+
+A number says little: either side may have struck a ballot out since the file was last brought. A ballot is known by
+the marks (`slips`) under which pages saved it, the first time and at each correction.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from dataclasses import field, replace
+
+from tally.desk.entries import Entries, Renumbering
+from tally.desk.typed import TypedBallot
+from tally.domain.frozen import frozen
+
+
+@frozen
+class Brought:
+    """Ballots under their numbers here, each with its mark: `new` ones, and those `corrected` there alone. `disputed`
+    are the numbers that each side has otherwise without knowing of the other."""
+
+    new: list[tuple[TypedBallot, str]] = field(default_factory=list)
+    corrected: list[tuple[TypedBallot, str]] = field(default_factory=list)
+    disputed: list[int] = field(default_factory=list)
+
+
+def struck_there(theirs: Entries, here: Entries) -> Renumbering | None:
+    """Return the first ballot that came from there and was struck out there since; those that came with it move."""
+    shared = {number for slip, number in here.slips.items() if slip and slip in theirs.slips}
+    struck = {number for slip, number in here.slips.items() if slip and number and theirs.slips.get(slip) == 0}
+    return Renumbering(min(struck), twice=True, through=max(shared)) if struck else None
+
+
+def brings(theirs: Entries, here: Entries) -> Brought:
+    """Return what their ballots come to; both are of the same people. What was changed here alone stands."""
+    brought, history, mine = Brought(), defaultdict[int, list[str]](list), here.last_slips
+    for slip, number in theirs.slips.items():
+        history[number] += [slip] if slip else []
+    marks, own = (one.marks(theirs.form) if theirs.form else {} for one in (theirs, here))
+    for ballot in theirs.numbered:
+        *earlier, slip = history[ballot.number] or [""]
+        known = [one for one in history[ballot.number] if one in here.slips]
+        number = here.slips[known[-1]] if known else ballot.number
+        if not number or (slip in known and mine[number] != slip):
+            continue
+        if number not in here.ballots:
+            brought.new.append((ballot, slip))
+        elif mine.get(number) in earlier:
+            brought.corrected.append((replace(ballot, number=number), slip))
+        elif own[number] != marks[ballot.number]:
+            brought.disputed.append(number)
+    return brought

@@ -1,0 +1,69 @@
+"""A typist's file is brought from another computer, again and again, while the typist goes on there."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from pathlib import Path
+from random import Random
+from typing import Any
+
+import pytest
+
+from at_the_desk import Started, few, type_ballot
+from desk.test_renumbering import AGAINST, against, typed
+from tally.desk.desk import FIRST, Desk
+from tally.desk.entries import Renumbering
+from tally.desk.entry_log import EntryLog
+from tally.desk.take_back import take_back
+from tally.desk.typed import Form, TypedBallot
+
+
+def ballot(number: int, crossed: str) -> TypedBallot:
+    return TypedBallot(number, tuple("×" if str(at) in crossed else "○" for at in range(1, 10)))
+
+
+@pytest.mark.parametrize("seed", range(12))
+def test_whatever_is_done_there_stands_here(seed: int, congress: Path, tmp_path: Path) -> None:
+    desk, draw = Desk(congress), Random(seed)
+    contest = desk.election().contests[0]
+    form, here = Form.of(contest), desk.log(contest, FIRST)
+    there = EntryLog(tmp_path / "there" / here.path.name, here.signs)
+    here.add(form, own := ballot(100, "12"), "own")  # of the part that is typed here
+    for step in range(40):
+        numbers, act = [*there.read().ballots], draw.choice(("type", "type", "type", "correct", "strike"))
+        if act == "strike" and numbers:
+            there.renumber(Renumbering(draw.choice(numbers), twice=True))
+        else:
+            number = draw.choice(numbers) if act == "correct" and numbers else len(numbers) + 1
+            there.add(form, ballot(number, draw.choice(AGAINST[:3])), str(step), again=True)
+        for _ in range(draw.choice((0, 0, 0, 0, 1, 2))):
+            assert take_back(desk, here.path.name, there.path.read_bytes()).problems == ()
+            assert EntryLog(here.path, here.signs).read().numbered == [*there.read().numbered, own]
+
+
+def test_an_old_file_takes_no_correction_back(congress: Path) -> None:
+    desk = Desk(congress)
+    log = desk.log(contest := typed(desk, FIRST, AGAINST[:2]), FIRST)
+    old = log.path.read_bytes()
+    log.add(Form.of(contest), ballot(2, "12"), "corrected", again=True)
+    assert take_back(desk, log.path.name, old).problems == ()
+    assert against(log.read().ballots[2]) == "12"
+
+
+def test_a_dispute_is_told_with_the_result(
+    page: Any, start: Callable[..., Started], congress: Path, tmp_path: Path
+) -> None:
+    desk = Desk(few(congress))
+    here = desk.log(contest := typed(desk, FIRST, AGAINST[:3]), FIRST)
+    there = EntryLog(tmp_path / "there" / here.path.name, here.signs)
+    there.add(Form.of(contest), ballot(3, "12"), "theirs")
+    take_back(desk, here.path.name, there.path.read_bytes())
+    started = start(congress)
+    page.goto(started.addresses["count"])
+    page.get_by_role("button", name="计票").click()
+    page.get_by_text("两台电脑录得不同：3").wait_for()
+    page.goto(started.entry("committee"))
+    type_ballot(page, 3, ["-", "Enter"])
+    page.get_by_text("第 3 张已存").wait_for()
+    page.goto(started.addresses["count"])
+    assert "两台电脑" not in page.inner_text("main")

@@ -10,7 +10,6 @@ from pathlib import PurePath
 from tally.ballots.inspection import FileSeen, PartSeen
 from tally.ballots.layouts.tally_blocks import is_sum
 from tally.ballots.other_team import teams_named
-from tally.domain.bodies import BODIES
 from tally.domain.frozen import frozen
 from tally.domain.kinds import Kind
 from tally.domain.legend import fold
@@ -110,9 +109,8 @@ def contests_seen(parts: Sequence[PartSeen]) -> tuple[ContestSeen, ...]:
         alike = (office for office, theirs in offices.items() if _mostly_the_same(part.candidates, theirs))
         office = part.office if part.office in offices else next(alike, None) or _office(part, found)
         found.setdefault(office, []).append(part)
-    usual, called = {body.office: body.id for body in BODIES}, {one: _for_all_teams(one, found) for one in found}
     return tuple(
-        _together(usual.pop(called[office], f"c{number}"), called[office], found[office])
+        _together(f"c{number}", _for_all_teams(office, found), found[office])
         for number, office in enumerate(found, start=1)
     )
 

@@ -65,6 +65,7 @@ def ballots_alone(
     from tally.ballots.contests_seen import ballots_seen, contests_seen, signs_seen, two_spellings
     from tally.ballots.inspection import inspect_file
     from tally.ballots.paths import find_any_files, still_open
+    from tally.domain.bodies import BODIES
 
     refuse(_parted_by_spaces(line, seats))
     files, problems = find_any_files(line.paths)
@@ -74,7 +75,8 @@ def ballots_alone(
     if problems or not parts:
         problems += errors_among(problem for file in seen for problem in file.all_problems)
         raise Problems([*(before if seats is None else ()), *problems] or [_no_ballots(line)])
-    contests = contests_seen(parts)
+    usual = {body.office: body.id for body in BODIES}
+    contests = tuple(replace(one, id=usual.pop(one.office, one.id)) for one in contests_seen(parts))
     refuse(two_spellings(parts, line.paths[0]))
     if seats is not None and len(seats) > len(contests):  # a sheet that was refused is no contest less
         refuse(errors_among(problem for file in seen for problem in file.all_problems))

@@ -65,7 +65,7 @@ def all_for_one(
     sides = {settled[id(found)] for found in differences}
     if len(numbers) >= _DRAGGED and sides in ({"甲"}, {"乙"}):
         one, other = (_elected(election, contest, entry.batches[contest.id]) for entry in entries)
-        if names := tuple(sorted(one ^ other)):
+        if names := _named(contest, one ^ other):
             said = say(
                 "票号{numbers}都核定为{side}，这关系到{names}是否当选",
                 numbers=in_short(numbers),
@@ -83,18 +83,22 @@ def elects_as_neither(
     piles = ([agreed], *(entry.batches[contest.id] for entry in entries))
     own, one, other = (_elected(election, contest, some) for some in piles)
     if one == other != own:
-        names = tuple(sorted(one ^ own))
+        names = _named(contest, one ^ own)
         said = say("{names}是否当选，两份录入本来相同，核定以后却变了", names=names)
         remedy = say("可能两份都错了位：再对照差异后面的几张和最后一张；都相符的，不用改")
         yield warning("T613", contest.office, said, remedy)
 
 
-def _elected(election: Election, contest: Contest, batches: Sequence[Batch]) -> set[str]:
+def _elected(election: Election, contest: Contest, batches: Sequence[Batch]) -> set[int | str]:
     """Return whom some piles elect before any ruling."""
     first, *rest = (count(batch, contest, election.method, election.roster) for batch in batches)
     votes = {one.person: one.approve for one in ranked_people(election, contest, sum(rest, first))}
-    people = ahead(votes, contest.seats, CutOff.of(election, contest).need())
-    return {contest.candidates[who].name if isinstance(who, int) else who for who in people}
+    return ahead(votes, contest.seats, CutOff.of(election, contest).need())
+
+
+def _named(contest: Contest, people: set[int | str]) -> tuple[str, ...]:
+    printed = (who.name for at, who in enumerate(contest.candidates) if at in people)
+    return (*printed, *sorted(who for who in people if isinstance(who, str)))
 
 
 def _marks(ballot: Typed) -> list[int | None]:

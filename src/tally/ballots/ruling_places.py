@@ -70,6 +70,7 @@ def resolve(
             name.written if name else "",
             VOID_WORDS.get(fold(values["reason"]), VoidReason.OTHER),
             where,
+            name.note if name else "",
         )
     )
 

@@ -252,7 +252,8 @@ def _rule_name(ruling: Ruling, names: list[WriteIn], contest: Contest, rules: Wr
         return [error("T396", ruling.place, found, say("核对票号和列"))]
     name = names[at]
     if ruling.read_as is ReadAs.NAME:
-        names[at] = replace(name, name=ruling.name, key=written_in(ruling.name, contest).key)
+        meant = written_in(ruling.name, contest)
+        names[at] = replace(name, name=ruling.name, key=meant.key, note=ruling.note or name.note)
         if name.key not in (rules.roster or {}) or name.key == names[at].key:
             return []
         found = say(

@@ -45,6 +45,7 @@ class EarlierVote:
     before: Mapping[str, Candidate]
     margin_holds: bool
     formal_seats: int = 0
+    withdrawn: tuple[str, ...] = ()  # the names of those who withdrew, unless it was decided that their votes count
 
     @property
     def members(self) -> Mapping[str, Candidate]:

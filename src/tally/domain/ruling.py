@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from dataclasses import field
 from enum import StrEnum
 from typing import Annotated
 
@@ -51,6 +52,7 @@ class Ruling:
     name: str = ""
     void: VoidReason = VoidReason.OTHER
     place: str = ""
+    note: str = field(default="", compare=False)  # what stood beside the `name`
 
     @property
     def whole(self) -> bool:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from dataclasses import replace
 from pathlib import Path
 
@@ -77,10 +78,7 @@ def read_election(path: Path, *, before_the_vote: bool = False) -> Election:
         rules=book.id,
         attendance=attendance,
         method=method,
-        contests=tuple(
-            replace(contest, namesakes=namesakes(contest.candidates, people or {}, _written_in(contest, previous)))
-            for contest in contests
-        ),
+        contests=tuple(_with_namesakes(contest, people or (), previous) for contest in contests),
         rule_file=data["rules"] if _is_a_file(data["rules"]) else "",
         roster=people,
         inputs=tuple(dict.fromkeys(file.inputs)),
@@ -224,6 +222,11 @@ def _with_members(contest: Contest, file: SettingsFile, previous: Previous | Non
         return contest
     file.inputs.append(source)
     return replace(contest, members=members)
+
+
+def _with_namesakes(contest: Contest, roster: Iterable[str], previous: Previous | None) -> Contest:
+    known = (*roster, *(contest.members or ()))
+    return replace(contest, namesakes=namesakes(contest.candidates, known, _written_in(contest, previous)))
 
 
 def _written_in(contest: Contest, previous: Previous | None) -> list[str]:

@@ -216,6 +216,7 @@ def _contest(table: Table) -> EarlierVote:
         before={key[person["name"]]: _person(person, key[person["name"]]) for person in before},
         margin_holds=bool(margin["holds"] or margin["waived"]),
         formal_seats=int(table.get("formal_seats", len(before) + table["seats"])),
+        withdrawn=tuple(who["name"] for who in table["candidates"] if who.get("withdrawn") and not who.get("eligible")),
     )
 
 

@@ -34,7 +34,9 @@ def with_namesakes(people: People, labels: Mapping[str, Sequence[str]]) -> dict[
     return {**people, **apart}
 
 
-def namesakes(candidates: Sequence[Candidate], people: People, declared: Iterable[str] = ()) -> dict[str, int | None]:
+def namesakes(
+    candidates: Sequence[Candidate], people: Iterable[str], declared: Iterable[str] = ()
+) -> dict[str, int | None]:
     """Return the keys of persons of one name who are told apart, with the candidate each of them is, if any.
 
     Where a candidate stands on the ballot without a note, nobody knows whether a person of that name with a note is the
@@ -54,6 +56,12 @@ def namesakes(candidates: Sequence[Candidate], people: People, declared: Iterabl
     return apart
 
 
+def on_the_roster(candidate: Candidate, people: People) -> tuple[Standing, ...]:
+    """Return who a candidate may be: the one of several with the same 区分, else everybody of that name."""
+    name = normalise(candidate.name)
+    return people.get(told_apart(name.key, candidate.distinction or name.note)) or people.get(name.key, ())
+
+
 def keys_meant(names: Iterable[str]) -> set[str]:
     """Return the keys that names in the settings may stand for: without their notes, and told apart by them.
 
@@ -62,6 +70,16 @@ def keys_meant(names: Iterable[str]) -> set[str]:
     """
     read = [*map(normalise, names)]
     return {name.key for name in read} | {told_apart(name.key, name.note) for name in read if name.note}
+
+
+def may_be_among(person: str, names: Iterable[str]) -> bool:
+    """Whether somebody is one of some people: by name, and by what tells namesakes apart where both places say it.
+
+    >>> [may_be_among("李明（东村）", [name]) for name in ("李明", "李明（东村）", "李明（西村）")]
+    [True, True, False]
+    """
+    own, said = normalise(person), map(normalise, names)
+    return any(name.key == own.key and (not name.note or not own.note or name.note == own.note) for name in said)
 
 
 def is_anothers_note(key: str, note: str, candidates: Sequence[Candidate]) -> bool:

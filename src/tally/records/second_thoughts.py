@@ -21,6 +21,7 @@ from tally.records.beside.notes import notes_beside
 from tally.records.beside.other_results import counted_for_another_end
 from tally.records.beside.saved_early import saved_early
 from tally.records.beside.superseded import superseded
+from tally.records.beside.unread_lists import unread_lists
 from tally.records.beside.unused_ballots import MOST_BALLOTS, MOST_BYTES, MOST_FILES, other_ballots, piles_of
 from tally.records.lying_about import unread_texts
 from tally.records.paper_index import said_before
@@ -56,7 +57,7 @@ def second_thoughts(
             None
         }  # these say better what is wrong with them
         problems = [one for one in problems if one.found.values.get("note") not in lines] + unfinished
-        problems += without_effect(election, record)
+        problems += (*without_effect(election, record), *unread_lists(election, record))
     if election.previous:
         from tally.records.beside.earlier_ballots import counted_before
 

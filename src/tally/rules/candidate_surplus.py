@@ -11,7 +11,7 @@ from tally.domain.message import say
 from tally.domain.people import Candidate
 from tally.domain.percent import decimal, percent, rate
 from tally.domain.problem import Problem, Problems, Severity, error, place
-from tally.names.normalise import normalise
+from tally.names.namesakes import may_be_among
 from tally.rules.book import MarginRule, RuleBook
 from tally.rules.share import Share
 
@@ -105,21 +105,15 @@ def still_standing(contest: Contest) -> tuple[Candidate, ...]:
 
 def has_withdrawn(contest: Contest, candidate: str) -> bool:
     """Whether a candidate, given by name, has left the list before the vote."""
-    return bool(contest.withdrawn and _among(candidate, contest.withdrawn))
+    return bool(contest.withdrawn and may_be_among(candidate, contest.withdrawn))
 
 
 def votes_count(contest: Contest, candidate: str) -> bool | None:
     """Whether a candidate's votes can elect. Of one who withdrew people decide it: None until they say one thing."""
     if not has_withdrawn(contest, candidate):
         return True
-    yes, no = _among(candidate, contest.eligible), _among(candidate, contest.ineligible)
+    yes, no = may_be_among(candidate, contest.eligible), may_be_among(candidate, contest.ineligible)
     return None if yes == no else yes
-
-
-def _among(candidate: str, names: tuple[str, ...]) -> bool:
-    """One of several persons of a name is meant by what tells them apart, where both places say it."""
-    own, said = normalise(candidate), map(normalise, names)
-    return any(name.key == own.key and (not name.note or not own.note or name.note == own.note) for name in said)
 
 
 def contest_surplus(book: RuleBook, election: Election, contest: Contest) -> Surplus:

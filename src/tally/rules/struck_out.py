@@ -2,11 +2,14 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
+
 from tally.domain.election import Contest, Election
 from tally.domain.kinds import Stage
 from tally.domain.message import Message, say
 from tally.domain.people import Candidate
-from tally.names.namesakes import keys_meant
+from tally.names.namesakes import keys_meant, may_be_among
+from tally.names.normalise import name_key
 from tally.rules.candidate_surplus import has_withdrawn, votes_count
 
 DEPUTY = "代表"
@@ -36,9 +39,10 @@ def ineligible(election: Election, contest: Contest, key: int | str) -> Message 
         return WITHDREW if votes_count(contest, contest.candidates[key].name) is False else None
     if election.stage is Stage.REVOTE:
         return ONLY_THE_TIED
-    if key in elected_before(election, contest):
+    before = elected_before(election, contest)
+    if key in before or (key != name_key(key) and key in keys_meant(who.name for who in before.values())):
         return ALREADY
-    if contest.members is not None and key not in contest.members:
+    if contest.members is not None and key not in contest.members and not _is_the_member(key, contest.members):
         return NO_MEMBER
     if key in keys_meant(contest.ineligible):
         return WITHDREW if has_withdrawn(contest, key) else FOUND_UNFIT
@@ -49,6 +53,11 @@ def ineligible(election: Election, contest: Contest, key: int | str) -> Message 
     if contest.deputies_only and any(person.status != DEPUTY for person in people):
         return NOT_A_DEPUTY
     return None
+
+
+def _is_the_member(key: str, members: Mapping[str, str]) -> bool:
+    """Whether one of a roster's namesakes may be the only member of that name."""
+    return name_key(key) in members and may_be_among(key, members.values())
 
 
 def is_confirmed(election: Election, contest: Contest, key: str) -> bool:

@@ -43,6 +43,7 @@ class Why(IntEnum):
     OVERFILLED = auto()  # one of the few others that choose too many, and that the typist has not called void
     VOID_HEAP = auto()  # void for its paper, as the other ballots of its row are (张数)
     PERHAPS = auto()  # beside another reason: whom the ballot's doubtful places may mean
+    PRINTED = auto()  # a candidate's name written in: whom it would choose, were that a namesake
 
 
 OF_A_RUN = (Why.DRAGGED, Why.MISREAD, Why.INSTEAD, Why.BUNCHED)

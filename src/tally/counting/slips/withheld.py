@@ -49,7 +49,7 @@ def withheld(batch: Batch, contest: Contest, method: Method, rulings: Collection
         return
     pile = Choices.of(batch, contest, method)
     found = [
-        *_called_void(pile),
+        *_called_void(pile, rulings),
         *_oddly_marked(pile, method),
         *_in_runs(pile),
         *_passed_over(pile),
@@ -57,7 +57,7 @@ def withheld(batch: Batch, contest: Contest, method: Method, rulings: Collection
         *_closed_by_rulings(pile, rulings),
         *_written_in(pile),
     ]
-    explained = {ballot for why, ballot, _ in found if why not in (Why.APART, Why.SHORT)}
+    explained = {ballot for why, ballot, _ in found if why not in (Why.APART, Why.SHORT, Why.PRINTED)}
     for why, ballot, people in (*found, *_otherwise_filled(pile, explained)):
         if people or why is not Why.PERHAPS:
             yield Withheld(why, (batch.numbers and batch.numbers[ballot]) or str(ballot + 1), tuple(people))
@@ -66,11 +66,12 @@ def withheld(batch: Batch, contest: Contest, method: Method, rulings: Collection
 _Found = Iterator[tuple[Why, int, Sequence[int | str]]]  # with the ballot's index, and the people
 
 
-def _called_void(pile: Choices) -> _Found:
-    batch = pile.batch
+def _called_void(pile: Choices, rulings: Collection[Ruling]) -> _Found:
+    batch, ruled = pile.batch, {number_key(one.ballot) for one in rulings}
     for ballot in np.flatnonzero(batch.void).tolist():
         if pile.room(ballot) >= 0:
-            in_a_heap = _is_void_with_its_heap(batch, ballot)
+            singly = batch.numbers and number_key(batch.numbers[ballot]) in ruled
+            in_a_heap = not singly and _is_void_with_its_heap(batch, ballot)
             why = Why.VOIDED if batch.void[ballot] in _FOR_ITS_MARKS else Why.VOID_HEAP if in_a_heap else Why.SPOILT
             yield why, ballot, pile.chosen(ballot)
             yield Why.PERHAPS, ballot, pile.in_doubt(ballot)
@@ -187,8 +188,8 @@ def _written_in(pile: Choices) -> _Found:
     for name in (name for name in pile.batch.write_ins if (name.key or not name.ruled) and pile.counts(name.ballot)):
         ballot, bare = name.ballot, name.choice is Choice.UNMARKED
         if name.key in pile.rules.printed:
-            continue
-        if pile.rules.chooses(name) is not Choice.OTHER:
+            yield Why.PRINTED, ballot, [name.key] * (pile.room(ballot) > 0 and not name.ruled and not name.note)
+        elif pile.rules.chooses(name) is not Choice.OTHER:
             if pile.rules.needs_oppose and not pile.having(ballot, Mark.OPPOSE):
                 yield Why.UNOPPOSED, ballot, [name.key]
                 yield Why.PERHAPS, ballot, [ANYBODY]

@@ -127,3 +127,23 @@ def more_than_printed(canvass: Canvass) -> Iterator[Problem]:
             figures = {"office": contest.office, "count": result.collected, "printed": contest.printed}
             found = say("{office}计了{count}张，印制的却只有{printed}张", **figures)
             yield warning("T872", place(FILE, contest.id), found, MORE_THAN_ISSUED, "I1")
+
+
+def fewer_entitled(canvass: Canvass) -> Iterator[Problem]:
+    """Ask where the bar is of those entitled, who were others at the vote before, and that decides (T405)."""
+    election = canvass.election
+    for result in canvass.results:
+        earlier = (
+            election.previous.votes[-1:]
+            if election.previous and result.contest.id in election.previous.contests
+            else ()
+        )
+        then, now = next((vote["attendance"]["entitled"] for vote in earlier), None), election.attendance.entitled
+        if result.count and then and result.majority.base == "entitled" and result.need == now // 2 + 1:
+            votes = votes_of(result.count)
+            if names := concerned(result, votes, votes, then // 2 + 1):
+                found = say(
+                    "应到上一次是{then}名，这一次是{now}名；这关系到{names}是否当选", then=then, now=now, names=names
+                )
+                remedy = say("有人离场只改实到（present），不改应到")
+                yield warning("T405", place("election.toml", "attendance.entitled"), found, remedy)

@@ -48,6 +48,10 @@ _WITHHELD = {
     Why.UNSIGNED: (say("另选他人只有姓名、没有符号，没有算作赞成"), _LOOK_AGAIN),
     Why.ONE_TOO_MANY: (say("已经选满，另选他人只有姓名、没有符号，按有效票计；画了符号的就是超选"), _LOOK_AGAIN),
     Why.GAINSAID: (say("另选他人的符号不是赞成，没有算作赞成"), _LOOK_AGAIN),
+    Why.PRINTED: (
+        say("另选的是票上已印的姓名，没有另外计票：可能是同名的另一个人"),
+        say("是另一个人的，在姓名后面的括号里写明是哪一位，再计票"),
+    ),
     Why.DRAGGED: (say("同一人一连都是不赞成或都空着，不像巧合：可能是拖下来的"), _LOOK_AGAIN),
     Why.UNWRITTEN: (say("同一摞里别的票常另选同一个人，这一段却一张也没有，不像巧合：可能漏录了另选他人"), _LOOK_AGAIN),
     Why.ALL_VOID: (say("都因同一个原因无效，多得少见，或连在一起：可能是拖下来的"), _LOOK_AGAIN),

@@ -9,6 +9,7 @@ from tally.domain.kinds import Kind
 from tally.domain.message import say
 from tally.domain.people import YEAR
 from tally.domain.problem import Severity
+from tally.names.namesakes import on_the_roster
 from tally.names.normalise import normalise
 from tally.rules.candidate_surplus import still_standing
 from tally.rules.checks.finding import Case, Finding, after, before, holds, judged, reference_day, untested
@@ -49,7 +50,7 @@ def may_stand(case: Case) -> Iterator[Finding]:
     """Warn of a candidate who by the roster has no right to stand (E1, E2); the one there may be a namesake."""
     for contest in case.contests if case.book.party and case.election.roster else ():
         for candidate in still_standing(contest):
-            people = (case.election.roster or {}).get(normalise(candidate.name).key, ())
+            people = on_the_roster(candidate, case.election.roster or {})
             if people and not any(person.eligible for person in people):
                 yield judged(
                     False,

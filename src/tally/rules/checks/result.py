@@ -9,7 +9,7 @@ from tally.domain.election import Contest
 from tally.domain.kinds import Kind, Stage
 from tally.domain.message import NOTHING, Message, say
 from tally.domain.problem import Severity, place
-from tally.names.normalise import normalise
+from tally.names.namesakes import keys_meant
 from tally.rules.checks.finding import Case, Finding, after, holds, judged, told, untested
 from tally.rules.share import Share
 
@@ -293,7 +293,7 @@ def who_may_be_written_in(case: Case) -> Iterator[Finding]:
             needs = place("election.toml", contest.id, "pool") if rule == "W15" else "roster.xlsx"
             yield untested(rule, say("{office}：另选他人须是{among}，没有名单可核对", **figures), needs, contest.id)
             continue
-        others = tuple(name for name in elected if normalise(name).key not in (allowed or ()))
+        others = tuple(name for name in elected if keys_meant([name]).isdisjoint(allowed or ()))
         yield judged(
             not others,
             rule,

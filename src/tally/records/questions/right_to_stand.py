@@ -1,0 +1,103 @@
+"""Somebody is elected, or tied, against whom another place speaks (被选举权): the roster, another contest or vote."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from tally.counting.canvass import Canvass, ContestResult
+from tally.domain.message import say
+from tally.domain.problem import Problem, warning
+from tally.folder.candidate_notes import puts_in_doubt
+from tally.folder.roster import PARTY_STATUSES, ROSTER
+from tally.names.namesakes import may_be_among
+from tally.names.normalise import name_key
+from tally.rules.candidate_surplus import has_withdrawn, votes_count
+from tally.rules.struck_out import elected_before, is_confirmed, same_body
+
+_PROBATION = range(12)  # months in the Party
+
+
+def right_to_stand(canvass: Canvass) -> Iterator[Problem]:
+    """Ask all of these questions (T279)."""
+    for ask in (_noted_on_the_roster, _left_out_elsewhere, _own_deputy, _tied_unconfirmed):
+        yield from ask(canvass)
+
+
+def _elected(result: ContestResult) -> list[str]:
+    return [result.contest.candidates[who].key if isinstance(who, int) else who for who in result.outcome.elected]
+
+
+def _left_out_elsewhere(canvass: Canvass) -> Iterator[Problem]:
+    """Ask of somebody elected who withdrew from another contest or an earlier vote, or is called ineligible there: the
+    line may stand under one alone."""
+    election = canvass.election
+    for result in canvass.results:
+        contest, others = result.contest, [one for one in election.contests if one.id != result.contest.id]
+        earlier = election.previous.contests.get(contest.id) if election.previous else None
+        for name in _elected(result):
+            if may_be_among(name, contest.withdrawn or ()):
+                continue
+            facts, remedy = (
+                {"name": name, "office": contest.office},
+                say("退出的，写 withdrawn，再计票；没有退出的，不用改"),
+            )
+            if any(has_withdrawn(one, name) for one in others):
+                found = say("{name}退出了另一种选举，却当选{office}", **facts)
+            elif earlier and may_be_among(name, earlier.withdrawn):
+                found = say("{name}在上一次投票时已经退出，却当选{office}", **facts)
+            elif any(may_be_among(name, one.ineligible) for one in others):
+                found = say("{name}在另一种选举里写着没有被选举权，却当选{office}", **facts)
+            else:
+                continue
+            if name in result.outcome.elected:  # written in
+                remedy = say("不能当选的，在这一节 [[contest]] 下面写 ineligible，再计票；可以的，不用改")
+            yield warning("T279", contest.office, found, remedy)
+
+
+def _noted_on_the_roster(canvass: Canvass) -> Iterator[Problem]:
+    """Show what the roster notes of somebody who is elected, where no rule reads it, and where it does not say that he
+    is a full member as it does of the rest (T279)."""
+    elected = {name_key(who) for result in canvass.results for who in _elected(result)}
+    people = canvass.election.people or ()
+    full = sum(person.status == PARTY_STATUSES[0] for person in people)
+    for person in (person for person in people if person.key in elected):
+        if not person.status and (2 * full > len(people) or person.party_age in _PROBATION):
+            found = say("{name}当选；名册里没有写这个人的身份，是照正式党员算的", name=person.name)
+            yield warning("T279", ROSTER, found, say("核对以后填上“身份”，再计票"))
+        elif note := next(filter(puts_in_doubt, person.notes), ""):
+            found = say("{name}当选；名册里这一行还写着“{note}”，没有读入", name=person.name, note=note[:20])
+            remedy = say("关系到被选举权的，写进“身份”或“处分或措施”一列，再计票；无关的，不用改")
+            yield warning("T279", ROSTER, found, remedy)
+
+
+def _tied_unconfirmed(canvass: Canvass) -> Iterator[Problem]:
+    """Ask of somebody tied who has withdrawn, or is written in and unknown (T279): the revote prints the name, and then
+    nothing asks any more."""
+    for result in canvass.results:
+        contest, gone = result.contest, {*map(name_key, result.contest.withdrawn or ())}
+        for who in result.outcome.tied:
+            name = contest.candidates[who].name if isinstance(who, int) else who
+            if isinstance(who, str) and not is_confirmed(canvass.election, contest, who):
+                found = say("另选他人{name}票数相等，要再次投票，没有名册可核对其资格", name=name)
+            elif name_key(name) in gone and votes_count(contest, name) is None:
+                found = say("{name}已经退出，却因票数相等列入再次投票", name=name)
+            else:
+                continue
+            remedy = say(
+                '再次投票以前核对：可以当选的写 eligible = ["{name}"]，不可以的写 ineligible，重新计票', name=name
+            )
+            yield warning("T279", contest.office, found, remedy)
+
+
+def _own_deputy(canvass: Canvass) -> Iterator[Problem]:
+    """Ask of somebody who is elected to a post and as its deputy (T279)."""
+    previous = canvass.election.previous
+    complete = previous.complete if previous and same_body(canvass.election) else ()
+    elected = {body["office"]: {"".join(who["name"].split()) for who in body["elected"]} for body in complete}
+    for one in canvass.results:
+        elected[one.contest.office] = {*_elected(one), *elected_before(canvass.election, one.contest)}
+    for deputy in (office for office in elected if "副" in office):
+        office = deputy.replace("副", "")
+        if both := tuple(sorted(elected[deputy] & elected.get(office, set()))):
+            found = say("{names}既当选{office}，又当选{deputy}", names=both, office=office, deputy=deputy)
+            yield warning("T279", deputy, found, say("宣布以前，请示上级怎样处理"))

@@ -10,7 +10,9 @@ from typing import Any
 import pytest
 
 from at_the_desk import Started, few, type_ballot
+from building import edit_settings
 from desk.test_renumbering import AGAINST, against, typed
+from tally.desk.ballots_file import typed_as_blank
 from tally.desk.desk import FIRST, Desk
 from tally.desk.entries import Renumbering
 from tally.desk.entry_log import EntryLog
@@ -56,14 +58,28 @@ def test_a_dispute_is_told_with_the_result(
     desk = Desk(few(congress))
     here = desk.log(contest := typed(desk, FIRST, AGAINST[:3]), FIRST)
     there = EntryLog(tmp_path / "there" / here.path.name, here.signs)
-    there.add(Form.of(contest), ballot(3, "12"), "theirs")
+    there.add(Form.of(contest), ballot(3, AGAINST[2]), "theirs")  # another paper, which looks alike
     take_back(desk, here.path.name, there.path.read_bytes())
     started = start(congress)
     page.goto(started.addresses["count"])
     page.get_by_role("button", name="计票").click()
-    page.get_by_text("两台电脑录得不同：3").wait_for()
+    page.get_by_text("只算了这里的：3").wait_for()
     page.goto(started.entry("committee"))
     type_ballot(page, 3, ["-", "Enter"])
     page.get_by_text("第 3 张已存").wait_for()
     page.goto(started.addresses["count"])
     assert "两台电脑" not in page.inner_text("main")
+
+
+def test_what_was_typed_on_another_form_there_is_known_here(congress: Path, tmp_path: Path) -> None:
+    desk = Desk(congress)
+    form = Form.of(contest := desk.election().contests[0])
+    there = EntryLog(tmp_path / "there" / "committee-甲.jsonl", desk.log(contest, FIRST).signs)
+    there.add(Form(form.candidates[::-1], form.positions), ballot(1, "12"), "reversed")
+    there.add(form, TypedBallot(2, (*"○" * 7, "×", "")), "blank")
+    there.add(form, ballot(3, "12"), "plain")
+    edit_settings(congress, ('"L1"', '"L3"'))
+    take_back(desk := Desk(congress), there.path.name, there.path.read_bytes())
+    here = desk.typed(contest, FIRST)
+    assert here.in_another_order(form) == [1]
+    assert [one.found.values["numbers"] for one in typed_as_blank(contest, here)] == ["2"]

@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING
 from tally.ballots.ballot_numbers import in_short
 from tally.counting.canvass import void_before_counting
 from tally.desk.desk import FIRST, SECOND, SETTLED
+from tally.desk.entries import Entries
 from tally.desk.entry_log import SUFFIX
 from tally.desk.scanned import scanned_ballots
 from tally.desk.typed import Form, TypedBallot, rows
@@ -19,7 +20,7 @@ from tally.documents.entry_workbook import entry_workbook
 from tally.documents.reconciliation import agreed_entry
 from tally.domain.election import Contest, Election, InputFile
 from tally.domain.message import say
-from tally.domain.problem import Problem, Problems, error, refuse, warning
+from tally.domain.problem import Problem, Problems, error, place, refuse, warning
 from tally.double_entry.entry import read_entries
 from tally.double_entry.settlement import agreed_ballots
 from tally.records.atomic import write_atomically, write_together
@@ -131,6 +132,16 @@ def typed_in_another_order(desk: Desk, election: Election) -> Iterator[Problem]:
             values = {"typist": typist, "numbers": in_short([*map(str, numbers)])}
             found = say("录入员{typist}录第{numbers}张时，屏幕上候选人的次序与现在的选票不同；已按姓名计", **values)
             yield warning("T219", contest.office, found, say("是照选票上的位置按键的，重录这几张；照姓名录的，不用改"))
+
+
+def typed_as_blank(contest: Contest, entries: Entries) -> Iterator[Problem]:
+    """Warn of cells typed as 没有画 under other signs: they count as abstentions, and an empty space is none (T869)."""
+    if numbers := [str(number) for number, line in sorted(entries.lines.items()) if line in entries.left_blank]:
+        found = say(
+            "第{numbers}张有的格录的是“没有画”，按弃权计；照现在的画法，没有画的不是弃权",
+            numbers=in_short(numbers, len(numbers)),
+        )
+        yield warning("T869", place(contest.office, entries.file), found, say("照选票重录这几张"))
 
 
 def copied(contest: Contest) -> Problem:

@@ -12,6 +12,7 @@ from tally.counting.stages import need_of
 from tally.desk.announcement import is_announced, last_record
 from tally.desk.called_votes import CalledVotes
 from tally.desk.desk import FIRST
+from tally.desk.outdated import is_outdated
 from tally.domain.election import Contest, Election
 from tally.rules.meeting import majority
 from tally.rules.rulebook import rule_book
@@ -28,8 +29,9 @@ Board = list[dict[str, Any]]
 def board(desk: Desk, called: CalledVotes) -> Board:
     """Return what the hall may see of each contest: after the report its result, before it strokes or progress only."""
     election = desk.election()
-    announced = is_announced(desk.folder)
-    results = {one["id"]: one for one in last_record(desk.folder).get("contests", ())} if announced else {}
+    record = last_record(desk.folder)
+    announced = is_announced(desk.folder) and not (record and is_outdated(desk, record))
+    results = {one["id"]: one for one in record.get("contests", ())} if announced else {}
     public = announced or election.method.public_count or not rule_book(election).party
     shown = []
     for contest in election.contests:

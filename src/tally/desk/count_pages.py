@@ -12,7 +12,7 @@ from tally.ballots.notes.unused_text import beside_candidates
 from tally.desk.access import TYPISTS
 from tally.desk.announcement import has_open_seats
 from tally.desk.answers import Answers, go_to, with_answers
-from tally.desk.ballots_file import is_foreign, standing, typed_in_another_order, write_ballots
+from tally.desk.ballots_file import is_foreign, standing, typed_as_blank, typed_in_another_order, write_ballots
 from tally.desk.desk import FIRST, SECOND, SETTLED
 from tally.desk.entries import Renumbering
 from tally.desk.entry_log import NumberTakenError
@@ -153,7 +153,11 @@ class CountPages:
         yield from typed_in_another_order(self.desk, election)
         for contest, typist in product(election.contests, (FIRST, SECOND, SETTLED)):
             entries = self.desk.typed(contest, typist)
-            yield from (*entries.problems, *still_disputed(self.desk.folder, entries))
+            yield from (
+                *entries.problems,
+                *typed_as_blank(contest, entries),
+                *still_disputed(self.desk.folder, entries),
+            )
 
     def _shown(
         self,

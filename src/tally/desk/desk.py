@@ -84,17 +84,18 @@ class Desk:
         first, second = (self.typed(contest, typist).ballots.keys() for typist in (FIRST, SECOND))
         return frozenset(first & second)
 
-    def typed_lines(self, contest: Contest, number: int) -> list[int]:
-        """Return in which line of each typist's file a ballot stands now, nought where it has none."""
-        return [self.typed(contest, typist).lines.get(number, 0) for typist in (FIRST, SECOND)]
+    def typed_lines(self, contest: Contest, number: int) -> list[int | str]:
+        """Return in which line of each typist's file a ballot stands now, nought where it has none; then under which
+        mark, since a file that was begun anew has the same lines."""
+        both = [self.typed(contest, typist) for typist in (FIRST, SECOND)]
+        return [*(one.lines.get(number, 0) for one in both), *(one.last_slips.get(number, "") for one in both)]
 
     def settled(self, contest: Contest) -> frozenset[int]:
         """Return the numbers of the ballots that were settled, and that no typist has corrected or renumbered since."""
         third = self.typed(contest, SETTLED)
         between = {number: third.settles.get(line) for number, line in third.lines.items()}
-        return frozenset(
-            number for number, lines in between.items() if lines in (None, self.typed_lines(contest, number))
-        )
+        now = {number: self.typed_lines(contest, number) for number in between}  # earlier versions kept less
+        return frozenset(number for number, then in between.items() if then in (None, now[number][:2], now[number]))
 
     def differing(self, contest: Contest) -> list[int]:
         """Return the numbers of the ballots that the two typists have otherwise, and nobody has settled since."""

@@ -71,8 +71,10 @@ class Entries:
     """Of settled ballots, by their own lines: which lines of the two typists they were settled between."""
     written_in: Signs | None = None
     """The signs of the last lines. Typists press what a mark means: under other `signs` it means the same."""
-    reordered: int = 0
-    """The last line before the candidates got the order of `form`."""
+    reordered: frozenset[int] = frozenset()
+    """The lines that were typed before the candidates got the order of `form`, here or on another computer."""
+    left_blank: frozenset[int] = frozenset()
+    """The lines with a cell typed as 没有画 while that abstained, which under the `signs` of now it does not."""
     latest: int = 0
     """The number that was typed last."""
     renumbered: int = 0
@@ -111,7 +113,14 @@ class Entries:
     def in_another_order(self, form: Form) -> list[int]:
         """Return the numbers of the ballots that were typed while the screen had the candidates in another order."""
         other = self.form is not None and self.form.candidates != form.candidates
-        return sorted(number for number, line in self.lines.items() if other or line < self.reordered)
+        return sorted(number for number, line in self.lines.items() if other or line in self.reordered)
+
+    def typed_otherwise(self, slip: str) -> dict[str, bool]:
+        """Return what a ballot's line must say in another file, whose own forms do not tell it."""
+        line = self.lines.get(self.slips.get(slip, 0))
+        return {
+            key: True for key, some in (("reordered", self.reordered), ("left_blank", self.left_blank)) if line in some
+        }
 
     def is_copy_of(self, other: Entries) -> bool:
         """Whether some of these ballots are another typist's: no two pages give a ballot the same mark."""
@@ -140,7 +149,8 @@ class Entries:
         parsed = [_parsed(text) for text in texts]
         ballots, lines, slips = dict(self.ballots), dict(self.lines), dict(self.slips)
         form, latest, problems = self.form, self.latest, list(self.problems)
-        renumbered, settles, reordered = self.renumbered, dict(self.settles), self.reordered
+        renumbered, settles, reordered = self.renumbered, dict(self.settles), {*self.reordered}
+        left_blank = {*self.left_blank}
         written_in, allowed = self.written_in, frozenset(self.signs.values())
         for at, (line, after) in enumerate(zip_longest(parsed, parsed[1:]), start=1):
             broken = after is not None and after.get("before") != hashes[at - 1]
@@ -157,7 +167,8 @@ class Entries:
             if known is not None and (not ballots or known.has_people_of(form)):
                 ballots = {number: typed.moved(form, known) for number, typed in ballots.items()}
                 written_in = line.get("signs") if line and isinstance(line.get("signs"), dict) else None
-                form, reordered = known, reordered if form and known.candidates == form.candidates else self.count + at
+                reordered.update(() if form and known.candidates == form.candidates else lines.values())
+                form = known
                 continue
             ballot = (
                 TypedBallot.parse(line, form, allowed.union(map(str, (written_in or {}).values())))
@@ -169,6 +180,10 @@ class Entries:
                 continue
             ballots[ballot.number], lines[ballot.number] = ballot.in_signs(written_in, self.signs), self.count + at
             problems = [one for one in problems if one.found.values.get("number") != ballot.number]  # typed again
+            if line.get("reordered"):
+                reordered.add(self.count + at)
+            if self.signs.get("abstain") and (line.get("left_blank") or ("" in ballot.signs and not ballot.void)):
+                left_blank.add(self.count + at)
             settles |= {self.count + at: line["settles"]} if "settles" in line else {}
             slips[str(line.get("slip", ""))] = latest = ballot.number
         return replace(
@@ -177,7 +192,8 @@ class Entries:
             lines=lines,
             slips=slips,
             settles=settles,
-            reordered=reordered,
+            reordered=frozenset(reordered),
+            left_blank=frozenset(left_blank),
             written_in=written_in,
             form=form,
             latest=latest,

@@ -78,7 +78,7 @@ class EntryLog:
         again: bool = False,
         renumbered: int | None = None,
         seen: int | None = None,
-        settles: Sequence[int] = (),
+        settles: Sequence[int | str] = (),
     ) -> Entries:
         """Write one ballot, wait until it is on the disk, and return what stands then; `slip` is the page's own mark
         of it, so that one sent twice is kept once. A ballot on which the typists differ `settles` their two lines.
@@ -125,7 +125,10 @@ class EntryLog:
         with self._mine, _alone(self.path.parent):
             entries = self._read()
             brought = brings(others, entries)
-            lines = [_line(entries, ballot, slip) for ballot, slip in (*brought.corrected, *brought.new)]
+            lines = [
+                _line(entries, ballot, slip) | others.typed_otherwise(slip)
+                for ballot, slip in (*brought.corrected, *brought.new)
+            ]
             if lines and others.form is not None:
                 self._append(entries, others.form, lines)
             return self._kept[1], brought

@@ -13,10 +13,11 @@ from tally.desk.entries import Entries, Renumbering
 from tally.desk.entry_log import NumberTakenError, unfit
 from tally.desk.entry_words import words_for
 from tally.desk.renumbering import renumber
-from tally.desk.typed import Form
+from tally.desk.typed import Form, TypedBallot
+from tally.desk.typed_piles import pile_of, while_typing
 from tally.desk.wire import as_sent, ballot_sent, form_of, is_shown_now
 from tally.domain.message import say
-from tally.domain.problem import Problems, error
+from tally.domain.problem import Problems, error, errors_among
 
 if TYPE_CHECKING:
     from markupsafe import Markup
@@ -124,6 +125,7 @@ class EntryPages:
         ballot = ballot_sent(sent, election, contest)
         if ballot is None or not isinstance(sent, dict):
             raise Problems([unfit(contest.office)])
+        _check_names(election, contest, ballot)
         log = self.desk.log(contest, typist_of(request))
         try:
             slip, again, known = str(sent.get("slip", "")), sent.get("replace") is True, sent.get("renumbered")
@@ -153,6 +155,16 @@ class EntryPages:
         if reason := why_void(election, contest):
             raise Problems([reason])
         return election, contest, self.desk.typed(contest, typist_of(request))
+
+
+def _check_names(election: Election, contest: Contest, ballot: TypedBallot) -> None:
+    """Raise `Problems` (T843) for a name that the count would refuse, while the paper is still in the hand."""
+    try:
+        if ballot.names:
+            pile_of(while_typing(election), contest, [ballot], Form.of(contest))
+    except Problems as refused:
+        remedy = say("这张票没有存。按 ⌫ 重来：一次写一个姓名，不写符号；画了×的另选他人不用录")
+        raise Problems([error("T843", contest.office, errors_among(refused.problems)[0].found, remedy)]) from refused
 
 
 def typist_of(request: Request) -> str:

@@ -17,7 +17,7 @@ from tally.domain.frozen import frozen
 @frozen
 class Brought:
     """Ballots under their numbers here, each with its mark: `new` ones, and those `corrected` there alone. `disputed`
-    are the numbers that each side has otherwise without knowing of the other."""
+    are the numbers that each side has typed without knowing of the other: two papers may well look alike."""
 
     new: list[tuple[TypedBallot, str]] = field(default_factory=list)
     corrected: list[tuple[TypedBallot, str]] = field(default_factory=list)
@@ -47,6 +47,6 @@ def brings(theirs: Entries, here: Entries) -> Brought:
             brought.new.append((ballot, slip))
         elif mine.get(number) in earlier:
             brought.corrected.append((replace(ballot, number=number), slip))
-        elif own[number] != marks[ballot.number]:
+        elif own[number] != marks[ballot.number] or (slip and not known):
             brought.disputed.append(number)
     return brought

@@ -22,14 +22,18 @@ DECIDES = ("election", "candidates", "rules", "rulings")
 
 
 def is_outdated(desk: Desk, record: Mapping[str, Any]) -> bool:
-    """Whether settings, candidates, rulings or typed ballots have changed since a count."""
+    """Whether settings, candidates, rulings or typed ballots have changed since a count, or a second typist has
+    typed otherwise."""
     counted = {file["path"]: file["sha256"] for file in record["inputs"] if file["role"] in DECIDES}
     paths = {path: desk.folder / path for path in {*counted, RULINGS}}
     now = {path: sha256(file) for path, file in paths.items() if file.is_file()}
     if now != counted or changed_files(record, desk.folder):
         return True
     typed = written(desk.folder).get("typed")  # none of ballots that nobody typed here
-    return bool(typed) and typed != typed_now(desk, desk.election())
+    if not typed:
+        return False
+    election = desk.election()
+    return typed != typed_now(desk, election) or any(map(desk.differing, election.contests))
 
 
 def count_again(desk: Desk, record: Mapping[str, Any]) -> list[Problem]:

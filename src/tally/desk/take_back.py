@@ -28,7 +28,7 @@ if TYPE_CHECKING:
     from tally.desk.desk import Desk
     from tally.desk.pages import Pages
 
-DISPUTED = "disputed.json"  # by file, the lines of the ballots that another computer had otherwise
+DISPUTED = "disputed.json"  # by file, the lines of the ballots that another computer has typed too
 
 
 class TakeBackPages:
@@ -57,7 +57,7 @@ class TakeBackPages:
 class TakenBack:
     """What a file came to: whose it was, how many ballots were new and how many were here; what is wrong in it.
 
-    T852 (a warning): ballots that were typed otherwise here; those here stand.
+    T852 (a warning): ballots that were typed here too; those here stand.
     """
 
     said: Message
@@ -76,7 +76,7 @@ def take_back(desk: Desk, name: str, content: bytes) -> TakenBack:
         for typist in TYPISTS.values()
     }
     if name not in known:
-        found = say("“{name}”不是这次选举的录入底账", name=name[:60])
+        found = say("“{name}”不是这次选举里甲或乙的录入底账", name=name[:60])
         raise Problems([error("T851", name[:60], found, say("从另一台电脑选举目录的 entry/ 里选 .jsonl 文件"))])
     contest, typist = known[name]
     log = desk.log(contest, typist)
@@ -109,11 +109,16 @@ def take_back(desk: Desk, name: str, content: bytes) -> TakenBack:
 
 
 def still_disputed(folder: Path, entries: Entries) -> Iterator[Problem]:
-    """Warn of the ballots that another computer had otherwise, until somebody has saved each again (T852)."""
+    """Warn of the ballots that another computer has typed too, until somebody has saved each again (T852)."""
     lines = _disputed(folder).get(entries.file, [])
     if numbers := tuple(sorted(number for number, line in entries.lines.items() if line in lines)):
-        found = say("这几张两台电脑录得不同：{numbers}；这里的没有动", numbers=numbers)
-        yield warning("T852", entries.file, found, say("拿出这几张选票，在录入页按 G 跳到那里核对，按 Enter 存好"))
+        found = say("这几个票号两台电脑各录过，只算了这里的：{numbers}", numbers=numbers)
+        yield warning(
+            "T852",
+            entries.file,
+            found,
+            say("先看前面有没有一张录了两遍；再拿出这几张选票，在录入页按 G 跳到那里核对，按 Enter 存好"),
+        )
 
 
 def _disputed(folder: Path) -> dict[str, list[int]]:

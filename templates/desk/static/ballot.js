@@ -1,6 +1,7 @@
 // One paper ballot while it is typed. `press` takes a key and changes it; nothing here knows of the page or the server.
 const WHICH = { 1: "tick", 2: "two", 3: "unreadable" };
 const CALLED = { approve: "oppose", oppose: "" };
+const UNDOING = ["Esc", "Delete", "Ctrl+Z"]; // in a spreadsheet; nobody knows how much they are to take back
 const REST = { 1: "approve", 2: "oppose", 3: "abstain" };
 
 export class Ballot {
@@ -25,10 +26,19 @@ export class Ballot {
 
   fill(kept) {
     this.clear();
-    this.marks = [...kept.cells];
+    this.marks = kept.cells.map((cell) => (cell === this.start ? "" : cell)); // as if just typed: keys mean the same
     this.names = kept.names.map((pair) => [...pair]);
     this.reason = kept.void;
     this.remark = kept.remark;
+  }
+
+  // All that keys have made of it, to go on from later: `Object.assign` puts it back.
+  get state() {
+    return { ...this, marks: [...this.marks], names: [...this.names] };
+  }
+
+  get begun() {
+    return this.marks.some(Boolean) || this.names.length > 0 || Boolean(this.reason) || this.rest !== this.start;
   }
 
   get cells() {
@@ -62,6 +72,8 @@ export class Ballot {
 
   command(key) {
     if (this.digits) return this.refuse(this.digits, "two_digits");
+    if (this.waits === "place" && key !== "*") return this.refuse(`* ${key}`);
+    if (UNDOING.includes(key) && this.begun) return this.refuse(key);
     if (key === "Enter") return this.ready();
     if (key === "+") return this.names.length < this.form.positions ? "write" : this.refuse(key, "no_box");
     if (key === ".") {

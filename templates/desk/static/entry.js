@@ -17,6 +17,8 @@ let number = form.next, typed = form.typed, slip = newSlip(), replace = false, b
 let draft = null; // the ballot in the typist's hand, while an earlier one is looked at
 let recalled = ""; // that earlier one as it is kept
 let seen = null; // and in which line: another page may replace that meanwhile
+let last = 0; // the last new ballot of this page: the number below may be that of another page
+let failed = ""; // why the ballot on the screen was not saved; the next one's keys must not mark it
 let leaving = false; // a ballot is settled, and the page makes way for the next
 let held = false; // it was changed, and is not left before the typist says whether that stands
 let stage = isDone() ? "done" : "typing"; // "done" at the last ballot
@@ -58,6 +60,7 @@ function withKeys(text) {
 function told() {
   const place = ballot.place === undefined ? "" : form.candidates[ballot.place];
   if (stage === "done") return passed ? ["stop", said("passed", { count: typed })] : ["done", said("done", { count: typed })];
+  if (failed) return ["stop", escaped(failed)];
   if (held) return ["stop", said("unsaved", { number })];
   if (ballot.stray) return ["stop", said(ballot.stray.why, ballot.stray)];
   if (ballot.waits === "count") return ["stop", said(ballot.doubted && !ballot.sure ? "doubted" : "count", { count: ballot.chosen })];
@@ -111,6 +114,7 @@ function ask(label, options = []) {
 
 async function take(pressed) {
   if (leaving) return;
+  if (failed) return afterFailure(pressed);
   if (stage === "done" && !["-", "g", "+"].includes(pressed)) return void (passed = true);
   passed = false;
   const leaves = ["-", "g"].includes(pressed);
@@ -120,12 +124,12 @@ async function take(pressed) {
     return pressed === "+" ? take("Enter") : recall(number, true);
   }
   if (leaves && !ballot.waits && isChanged()) return void (held = true);
-  if (pressed === "-" && !form.pair && !ballot.waits) return recall(number - 1);
+  if (pressed === "-" && !form.pair && !ballot.waits) return recall((!replace && last) || number - 1);
   if (pressed === "g" && !form.pair && !ballot.waits) return jump();
   if (stage === "done") return void (stage = "typing");
   const asked = note;
   note = "";
-  if (pressed === "Delete") return replace && !form.pair ? strike(asked) : void 0;
+  if (pressed === "Delete" && replace && !form.pair) return strike(asked);
   if (pressed === "Backspace") warned.clear();
   const wanted = ballot.press(pressed);
   if (wanted === "write") {
@@ -144,11 +148,22 @@ async function take(pressed) {
   }
 }
 
-// Both typists have the same sign where the third entry has another one: that is looked at twice.
+// Enter sends the same ballot again, which the desk keeps once.
+async function afterFailure(pressed) {
+  if (!["Enter", "Backspace"].includes(pressed)) return void (passed = true);
+  failed = "";
+  if (pressed === "Backspace") return take(pressed);
+  await save();
+  if (passed) note = said("unheard", { number });
+}
+
+// What the third entry has as neither typist has it is looked at twice.
 function againstBoth() {
-  const [first, second] = Object.values(form.pair ?? {});
-  if (!first || !second) return "";
-  const names = form.candidates.filter((_, at) => first.cells[at] === second.cells[at] && first.cells[at] !== ballot.cells[at]);
+  const typists = Object.values(form.pair ?? {}).filter(Boolean), mine = ballot.asJson();
+  if (typists.length < 2) return "";
+  const marked = [...form.candidates.map((name, at) => [name, (one) => one.cells[at]]), [words.key_write, (one) => String(one.names)]];
+  const parts = [[words.key_void, (one) => Boolean(one.void)], ...(mine.void ? [] : marked)];
+  const names = parts.filter(([, of]) => typists.every((one) => of(one) !== of(mine))).map(([name]) => name);
   return names.length ? said("against", { names: names.join("、") }) : "";
 }
 
@@ -161,9 +176,10 @@ async function strike(asked) {
   else if (answer.taken) renumbered(answer);
   else {
     const struck = number;
+    last = 0;
     [typed, number, replace, form.renumbered] = [answer.typed, answer.next, false, answer.renumbered];
     ballot.clear();
-    if (draft) ballot.fill(draft);
+    if (draft) Object.assign(ballot, draft.state);
     draft = null;
     stage = isDone() ? "done" : "typing";
     at("saved").textContent = said("struck", { number: struck });
@@ -173,13 +189,16 @@ async function strike(asked) {
 // The numbers are others than this page knew: nothing is replaced by guess.
 function renumbered(answer) {
   note = said("renumbered", { number });
+  last = 0;
   ballot.clear();
   [number, replace, form.renumbered] = [answer.next, false, answer.renumbered];
 }
 
 async function jump() {
   const answer = await ask(said("jump"));
-  if (answer && /^\d{1,6}$/.test(answer[0])) await recall(Number(answer[0]), true);
+  const digits = answer?.[0].normalize("NFKC") ?? "";
+  if (/^\d{1,6}$/.test(digits)) await recall(Number(digits), true);
+  else if (answer) ballot.refuse(`G ${escaped(answer[0])}`);
 }
 
 // Resolves to the ballot of a number or the last below it, to null without any, to undefined when the desk is gone.
@@ -194,7 +213,7 @@ async function asKept(wanted) {
 async function recall(wanted, exact = false) {
   const kept = await asKept(wanted);
   if (kept === undefined) return;
-  if (!replace && stage === "typing") draft = { number, ...ballot.asJson() };
+  if (!replace && stage === "typing") draft = { number, state: ballot.state };
   if (kept && (!exact || kept.number === wanted)) {
     ballot.fill(kept);
     recalled = JSON.stringify(ballot.asJson());
@@ -210,14 +229,14 @@ async function recall(wanted, exact = false) {
 function before() {
   const sent = JSON.parse(localStorage.getItem(sentKey) || "null");
   localStorage.removeItem(sentKey);
-  return sent ? said(sent.slip === form.last ? "was_saved" : "was_lost", sent) : form.told ?? "";
+  return sent ? said(sent.slip === form.last ? "was_saved" : sent.replace ? "was_not_changed" : "was_lost", sent) : form.told ?? "";
 }
 
 async function save() {
   const sent = { ...ballot.asJson(), number, slip, replace, seen, candidates: form.candidates, signs: form.signs };
   for (;;) {
     at("saved").textContent = "";
-    localStorage.setItem(sentKey, JSON.stringify({ number, slip }));
+    localStorage.setItem(sentKey, JSON.stringify({ number, slip, replace }));
     const answer = await post(form.ballots, { ...sent, number, renumbered: form.renumbered });
     if (answer.taken && (replace || form.pair)) return overtaken(answer);
     if (answer.taken) [number, form.renumbered] = [answer.next, answer.renumbered]; // another page is typing too: this paper is the next one
@@ -225,7 +244,7 @@ async function save() {
       if (answer.saved !== sent.number) note = said("moved", { number: answer.saved });
       return next(answer);
     } else {
-      note = why(answer);
+      failed = why(answer);
       return;
     }
   }
@@ -270,10 +289,11 @@ function next(answer) {
   typed = answer.typed;
   page.dataset.saved = Math.max(answer.saved, page.dataset.saved);
   at("saved").textContent = said("saved", { number: answer.saved });
+  if (!replace) last = answer.saved;
   [number, slip, replace] = [answer.next, newSlip(), false];
   ballot.doubted = !ballot.reason && ballot.chosen > form.seats;
   ballot.clear();
-  if (draft?.number === number) ballot.fill(draft);
+  if (draft?.number === number) Object.assign(ballot, draft.state);
   draft = null;
   if (isDone()) stage = "done";
   note ||= beyond();
@@ -306,7 +326,7 @@ at("ballot").addEventListener("click", (event) => {
   if (stage === "typing" && ["", "place"].includes(ballot.waits)) [...key].forEach(press);
 });
 addEventListener("beforeunload", (event) => {
-  if (!leaving && (replace ? isChanged() : ballot.marks.some(Boolean) || ballot.names.length || ballot.reason)) event.preventDefault();
+  if (!leaving && (replace ? isChanged() : ballot.begun)) event.preventDefault();
 });
 note = before() || beyond();
 draw();

@@ -3,10 +3,11 @@ const FULL_WIDTH = "０１２３４５６７８９．＊＋－／。、×÷";
 const HALF_WIDTH = "0123456789.*+-/./*/";
 const PLACES = {
   Period: ".", NumpadDecimal: ".", Slash: "/", NumpadDivide: "/", Minus: "-", NumpadSubtract: "-",
-  NumpadAdd: "+", NumpadMultiply: "*", NumpadEnter: "Enter", Enter: "Enter", Backspace: "Backspace", Delete: "Delete", KeyG: "g",
+  NumpadAdd: "+", NumpadMultiply: "*", NumpadEnter: "Enter", Enter: "Enter", Backspace: "Backspace", Delete: "Delete", KeyG: "g", Escape: "Esc",
 };
 
 export function meant(event) {
+  if ((event.ctrlKey || event.metaKey) && event.code === "KeyZ") return "Ctrl+Z";
   if (event.ctrlKey || event.altKey || event.metaKey) return "";
   const place = event.code || "";
   if (/^Numpad[0-9]$/.test(place)) return place.slice(-1);

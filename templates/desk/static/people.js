@@ -13,25 +13,41 @@ function keep() {
 
 form.addEventListener("change", keep);
 
-// A block copied from a spreadsheet is spread over the cells from the one it is pasted into.
+// A block copied from a spreadsheet is spread over the cells from the one it is pasted into; what has no cell is said.
 form.addEventListener("paste", (event) => {
   const sheet = event.target.closest(".sheet");
-  const rows = event.clipboardData.getData("text").replace(/\r?\n$/, "").split(/\r?\n/).map((line) => line.split("\t"));
+  const rows = block(event.clipboardData.getData("text"));
   if (!sheet || (rows.length < 2 && rows[0].length < 2)) return;
   event.preventDefault();
-  const headings = [...sheet.rows[0].cells].map((cell) => cell.textContent.trim());
+  const headings = [...sheet.rows[0].cells].map((cell) => bare(cell.textContent));
   const [first, column] = [event.target.closest("tr").rowIndex, event.target.closest("td").cellIndex];
-  const headed = rows[0].some((cell) => headings.includes(cell.trim()));
-  const columns = headed ? rows.shift().map((cell) => headings.indexOf(cell.trim())) : rows[0].map((_, at) => column + at);
+  const own = rows[0].some((cell) => headings.includes(bare(cell))) ? rows.shift().map(bare) : null;
+  const columns = own?.map((cell, at) => (own.indexOf(cell) === at ? headings.indexOf(cell) : -1));
+  const left = [];
   rows.forEach((cells, at) => {
     const line = sheet.rows[first + at] ?? added(sheet);
     cells.forEach((text, cell) => {
-      const field = line.cells[columns[cell]]?.firstElementChild;
+      const field = line.cells[columns ? columns[cell] : column + cell]?.firstElementChild;
       if (field) field.value = text.trim();
+      else if (text.trim() && own?.[cell] !== "序号") (left[cell] ??= new Set()).add(text.trim());
     });
   });
+  const notice = sheet.nextElementSibling;
+  notice.querySelector("span").textContent = left.flatMap((texts, at) => `${own?.[at] ?? ""}“${[...texts].join("、")}”`).join("；");
+  notice.hidden = !left.length;
   keep();
 });
+
+// A cell with a line break in it comes in quotation marks.
+function block(text) {
+  const inLines = text.replace(/(^|[\t\n])"((?:[^"\t]|"")*\n(?:[^"\t]|"")*)"(?=[\t\r\n]|$)/g,
+    (_, before, cell) => before + cell.replace(/\r?\n/g, " ").replaceAll('""', '"'));
+  return inLines.replace(/\r?\n$/, "").split(/\r?\n/).map((line) => line.split("\t"));
+}
+
+function bare(heading) {
+  return heading.replace(/\s/g, "").replace(/^候选人(姓名)?$/, "姓名");
+}
 
 // Enter and the arrows move as in a spreadsheet; with an input method on, they belong to it.
 form.addEventListener("keydown", (event) => {

@@ -32,9 +32,10 @@ form.addEventListener("paste", (event) => {
       else if (text.trim() && own?.[cell] !== "序号") (left[cell] ??= new Set()).add(text.trim());
     });
   });
-  const notice = sheet.nextElementSibling;
+  const notice = sheet.previousElementSibling;
   notice.querySelector("span").textContent = left.flatMap((texts, at) => `${own?.[at] ?? ""}“${[...texts].join("、")}”`).join("；");
   notice.hidden = !left.length;
+  notice.scrollIntoView({ block: "nearest" });
   keep();
 });
 

@@ -84,9 +84,7 @@ def test_the_settings_speak_of_another(setting: str, name: str, tmp_path: Path) 
 def test_a_tally_sheet_with_a_name_that_two_have(
     written: Sequence[Sequence[object]], asked: bool, tmp_path: Path
 ) -> None:
-    lines = [(name, got, 10 - got, 0) for name, got in zip(NAMES, (10, 9, 3, 1, 1), strict=True)]
-    rows = [("领回10张，有效10张，无效0张",), ("姓名", "赞成", "不赞成", "弃权"), *lines, ("另选他人",), *written]
-    run = tally("count", a_workbook(town(tmp_path, *TWO) / "b.xlsx", {"党委委员": rows}), cwd=tmp_path)
+    run = tally("count", a_tally_sheet(town(tmp_path, *TWO) / "b.xlsx", *written), cwd=tmp_path)
     assert (run.status, "有1票看不出是哪一位" in run.err) == (3, asked)
 
 
@@ -122,3 +120,45 @@ def test_fewer_are_entitled_at_the_next_vote(ballots: int, asked: bool, tmp_path
     elect(tmp_path, NAMES[:2])
     edit_settings(further := following(tmp_path), ("= 12", "= 10"))
     assert ("应到上一次是12名" in elect(further, ["何秋分"], ballots=ballots).err) == asked
+
+
+def with_a_distinction(folder: Path) -> Path:
+    a_workbook(folder / "candidates.xlsx", {"党委委员": [("姓名", "区分"), ("马立春", "东村"), *zip(NAMES[1:])]})
+    return folder
+
+
+def ruled(folder: Path, read_as: str) -> None:
+    line = 'contest = "committee"\ncolumn = "另选他人1"\nby = "监票人"\nreason = "经辨认"'
+    lines = (f'[[ruling]]\n{line}\nballot = {at}\nread_as = "{read_as}"\n' for at in range(1, 11))
+    (folder / "rulings.toml").write_text("".join(lines), "utf-8")
+
+
+@pytest.mark.parametrize("known", [True, False])
+def test_a_ruling_names_the_namesake_of_a_candidate(known: bool, tmp_path: Path) -> None:
+    ruled(with_a_distinction(town(tmp_path, *[("马立春", "东村"), ("马立春", "西村")] * known)), "name:马立春（西村）")
+    run = elect(tmp_path, [*NAMES[:2], "无法辨认"])
+    assert (run.status, 'eligible = ["马立春（西村）"]' in run.err) == ((0, False) if known else (3, True))
+
+
+def test_a_ruling_that_it_counts_does_not_say_for_whom(tmp_path: Path) -> None:
+    ruled(town(tmp_path, *TWO), "count")
+    assert "有10票看不出是哪一位" in elect(tmp_path, [*NAMES[:2], "钱夏至"]).err
+
+
+def a_tally_sheet(path: Path, *written: Sequence[object]) -> Path:
+    lines = [(name, got, 10 - got, 0) for name, got in zip(NAMES, (10, 9, 3, 1, 1), strict=True)]
+    rows = [("领回10张，有效10张，无效0张",), ("姓名", "赞成", "不赞成", "弃权"), *lines, ("另选他人",), *written]
+    return a_workbook(path, {"党委委员": rows})
+
+
+@pytest.mark.parametrize("declared", [True, False])
+def test_a_tally_sheet_elects_no_name_twice(declared: bool, tmp_path: Path) -> None:
+    with_a_distinction(town(tmp_path, contest='eligible = ["马立春（西村）"]' * declared))
+    run = tally("count", a_tally_sheet(tmp_path / "b.xlsx", ("马立春（西村）", 6)), cwd=tmp_path)
+    assert (run.status, "与候选人同名" in run.err) == ((0, False) if declared else (1, True))
+
+
+@pytest.mark.parametrize("second", [EAST, WEST])
+def test_two_entries_mean_two_people(second: str, tmp_path: Path) -> None:
+    entries = a_tally_sheet(town(tmp_path) / "a.xlsx", (EAST, 6)), a_tally_sheet(tmp_path / "b.xlsx", (second, 6))
+    assert ("T512" in tally("reconcile", *entries, cwd=tmp_path).err) == (second == WEST)

@@ -16,6 +16,7 @@ import numpy.typing as npt
 from tally.ballots.ballot_columns import BALLOT_COLUMNS
 from tally.ballots.bracketed import NAME_AS_MEANT
 from tally.ballots.headings import WRITE_IN, Headings
+from tally.ballots.of_one_name import counted_as_one, taken_for_the_candidate
 from tally.ballots.other_signs import unread_marks
 from tally.ballots.remarks import DITTO, says_blank
 from tally.ballots.suspicion import LISTED_AT_MOST, each
@@ -23,12 +24,12 @@ from tally.domain.ballot import VOID_REASONS, Choice, Marks, VoidReason, WriteIn
 from tally.domain.election import Contest, Method
 from tally.domain.legend import FAMILIES, ILLEGIBLE_WORDS, WORDS, Mark, fold, read_mark
 from tally.domain.message import Message, say
-from tally.domain.problem import Problem, error, info, warning
+from tally.domain.problem import Problem, error, info
 from tally.domain.regex import regex
 from tally.folder.election_settings import HOW_UNMARKED
 from tally.names.brackets import describes
 from tally.names.misnomers import misnomers
-from tally.names.namesakes import is_anothers_note, told_apart, written_in
+from tally.names.namesakes import is_anothers_note, written_in
 from tally.names.normalise import name_key, normalise, says_an_answer, with_a_sign
 from tally.names.titles import (
     are_two,
@@ -42,7 +43,6 @@ from tally.names.titles import (
 from tally.sheets.grid import FEW_ROWS, Grid
 
 NAME_ALONE = say("只写姓名，单位职务写在后面的括号里")
-TELL_APART = say("是两个人的，在名册里写明“区分”，并在姓名后面的括号里写同样的字")
 NOT_ONE = say("一格写一个人的姓名；没有另选他人的留空，看不清的填“无法辨认”")
 _NOTHING = frozenset({"0", "nan", "null", "none"})  # what programs write for an empty cell, as people draw / or —
 _BLANKS = frozenset("\u3164\uffa0\u2800")  # letters and signs to Unicode, nothing to the eye
@@ -228,21 +228,10 @@ def _titles(grid: Grid, headings: Headings, rows: Rows, found: Sequence[WriteIn]
     problems = [info("T320", grid.place(*next(iter(titled.values()))), said)] if titled else []
     for key, notes in beside.items():
         if others := tuple(note for note in notes if is_anothers_note(key, note, contest.candidates)):
-            told = say(
-                "另选的“{name}”旁边写着{notes}，当作票上已印的同名候选人，没有另外计票", name=key, notes=others[:_SHOWN]
-            )
-            line = f'eligible = ["{told_apart(key, others[0])}"]'
-            declare = say("是另一个人、又有被选举权的，在 [[contest]] 写 {line}，重新计票", line=line)
-            problems.append(warning("T512", grid.place(*notes[others[0]]), told, declare, "w6"))
+            problems.append(taken_for_the_candidate(grid.place(*notes[others[0]]), key, others))
         elif len(units := [*filter(is_unit, notes)]) > 1:
             problems.append(counted_as_one(grid.place(*notes[units[1]]), key, units))
     return problems
-
-
-def counted_as_one(where: str, name: str, notes: Sequence[str]) -> Problem:
-    """Warn that a name with different notes beside it was counted as one person's (T512)."""
-    found = say("“{name}”旁边写的不同（{notes}），按一个人计", name=name, notes=tuple(notes[:_SHOWN]))
-    return warning("T512", where, found, TELL_APART, "w8")
 
 
 def _unsigned(grid: Grid, headings: Headings, cells: Sequence[tuple[int, int]], counts_as: str | None) -> list[Problem]:

@@ -254,7 +254,7 @@ def _rule_name(ruling: Ruling, names: list[WriteIn], contest: Contest, rules: Wr
     if ruling.read_as is ReadAs.NAME:
         meant = written_in(ruling.name, contest)
         names[at] = replace(name, name=ruling.name, key=meant.key, note=ruling.note or name.note)
-        if name.key not in (rules.roster or {}) or name.key == names[at].key:
+        if name.key not in (rules.roster or {}) or name.key in (meant.key, name_key(meant.key)):
             return []
         found = say(
             "票号{ballot}写的{name}在名册上，裁定改读作{other}", ballot=ruling.ballot, name=name.name, other=ruling.name

@@ -2,14 +2,18 @@
 
 from __future__ import annotations
 
+import re
 from collections import Counter
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from itertools import combinations
 
 from tally.domain.election import Contest, Standing
 from tally.domain.people import Candidate
 from tally.names.normalise import Name, name_key, normalise
 from tally.names.titles import with_title_in_brackets
 
+_MOST_NOTES = 64
+_SORTS = ("^[男女]性?$", "族$")  # notes that contradict only their like
 People = Mapping[str, tuple[Standing, ...]]
 
 
@@ -35,20 +39,22 @@ def with_namesakes(people: People, labels: Mapping[str, Sequence[str]]) -> dict[
 
 
 def namesakes(
-    candidates: Sequence[Candidate], people: Iterable[str], declared: Iterable[str] = ()
+    candidates: Sequence[Candidate], people: Collection[str], declared: Iterable[str] = ()
 ) -> dict[str, int | None]:
     """Return the keys of persons of one name who are told apart, with the candidate each of them is, if any.
 
     Where a candidate stands on the ballot without a note, nobody knows whether a person of that name with a note is the
     candidate: the name stays the candidate's, and people rule, unless they have `declared` somebody of that name with
-    a note that is not the candidate's.
+    a note that is not the candidate's, or the candidate's 区分 says which of the `people` he is.
     """
     plain = {candidate.key for candidate in candidates if candidate.key == name_key(candidate.name)}
     apart: dict[str, int | None] = {
         candidate.key: at for at, candidate in enumerate(candidates) if candidate.key != name_key(candidate.name)
     }
+    own = {key for one in candidates if (key := told_apart(one.key, one.distinction)) in people}
+    plain -= {*map(name_key, own)}
     for key in people:
-        if key != name_key(key) and name_key(key) not in plain:
+        if key != name_key(key) and name_key(key) not in plain and key not in own:
             apart.setdefault(key, None)
     for name in map(normalise, declared):
         if name.note and is_anothers_note(name.key, name.note, candidates):
@@ -118,3 +124,13 @@ def written_in(text: str, contest: Contest) -> Name:
     if not name.note or key not in contest.namesakes:
         return name
     return Name(told_apart(name.written, name.note), key, name.note, name.changes)
+
+
+def contrary_notes(notes: Iterable[str]) -> tuple[str, ...]:
+    """Return two notes that need not be of one person.
+
+    >>> contrary_notes(["大", "小"]), contrary_notes(["女", "男"]), contrary_notes(["女", "财政所", "财政所所长"])
+    (('大', '小'), ('女', '男'), ())
+    """
+    sorts = {note: [bool(re.search(sort, note)) for sort in _SORTS] for note in sorted({*notes} - {""})[:_MOST_NOTES]}
+    return next(((a, b) for a, b in combinations(sorts, 2) if sorts[a] == sorts[b] and a not in b and b not in a), ())

@@ -13,6 +13,7 @@ from tally.ballots.layouts.layout import keys_of, kind_of
 from tally.ballots.layouts.tally_blocks import FIGURES, NUMBERS, WRITE_INS, Block, votes_column, write_in_label
 from tally.ballots.layouts.tally_cells import figures_of, labelled, says_a_number
 from tally.ballots.layouts.tally_identities import adds_up, identities
+from tally.ballots.of_one_name import declare_namesake
 from tally.ballots.remarks import NOTHING
 from tally.ballots.suspicion import suspicious
 from tally.ballots.unfollowed.routine_words import is_routine
@@ -23,7 +24,7 @@ from tally.domain.message import Message, say
 from tally.domain.problem import Problem, error, errors_among, info, warning
 from tally.domain.regex import regex
 from tally.names.namesakes import written_in
-from tally.names.normalise import find_person
+from tally.names.normalise import find_person, name_key
 from tally.sheets.annotations import is_day, is_remark
 from tally.sheets.grid import Grid
 from tally.sheets.table import Area
@@ -109,7 +110,11 @@ def team_pile(grid: Grid, block: Block, contest: Contest, name: str, team: str) 
         elif inside_write_ins:
             other = written_in(text, contest)
             key = other.key
-            if key in written:
+            if any(key == name_key(who.name) for who in contest.candidates):
+                unsure = say("另选的“{name}”与候选人同名，看不出是不是同一个人", name=text)
+                remedy = declare_namesake(key, other.note or "…")
+                problems.append(replace(_person(grid, row, columns["person"], unsure), remedy=remedy))
+            elif key in written:
                 again = say("“{name}”在另选他人里有两行，票数已加在一起", name=text)
                 remedy = say("对照签了字的计票单，改正抄错的数")
                 problems.append(warning("T885", grid.place(row, columns["person"]), again, remedy))

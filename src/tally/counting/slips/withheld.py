@@ -25,6 +25,7 @@ from tally.domain.ballot import VOID_REASONS, Batch, Choice, Ruled, VoidReason
 from tally.domain.election import Contest, Method
 from tally.domain.legend import Mark
 from tally.domain.ruling import ReadAs, Ruling
+from tally.names.normalise import name_key
 
 _FOR_ITS_MARKS = {1 + VOID_REASONS.index(why) for why in (VoidReason.OVERVOTE, VoidReason.UNREADABLE, VoidReason.OTHER)}
 _OTHER = 1 + VOID_REASONS.index(VoidReason.OTHER)
@@ -188,7 +189,12 @@ def _written_in(pile: Choices) -> _Found:
     for name in (name for name in pile.batch.write_ins if (name.key or not name.ruled) and pile.counts(name.ballot)):
         ballot, bare = name.ballot, name.choice is Choice.UNMARKED
         if name.key in pile.rules.printed:
-            yield Why.PRINTED, ballot, [name.key] * (pile.room(ballot) > 0 and not name.ruled and not name.note)
+            others = [key for key, at in pile.contest.namesakes.items() if at is None and name_key(key) == name.key]
+            yield (
+                Why.PRINTED,
+                ballot,
+                (others or [name.key]) * (pile.room(ballot) > 0 and not name.ruled and not name.note),
+            )
         elif pile.rules.chooses(name) is not Choice.OTHER:
             if pile.rules.needs_oppose and not pile.having(ballot, Mark.OPPOSE):
                 yield Why.UNOPPOSED, ballot, [name.key]

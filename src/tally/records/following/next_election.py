@@ -14,7 +14,8 @@ from tally.domain.message import Message, say
 from tally.domain.offices import holds_office
 from tally.domain.outcome import Status
 from tally.domain.previous import EarlierVote, Previous
-from tally.names.normalise import name_key
+from tally.names.namesakes import is_anothers_note
+from tally.names.normalise import normalise
 from tally.records.following.first_plenary import (
     as_approved,
     posts_to_fill,
@@ -202,7 +203,12 @@ def _cleared(contest: Contest, **changes: Any) -> Contest:
     """
     cleared = replace(contest, printed=None, spoiled=None, issued=None, collected=None, reduce_seats=None)
     printed = {candidate.key for candidate in contest.candidates}
-    unfit = tuple(name for name in contest.ineligible if name_key(name) not in printed)  # they may be written in again
+    said = ((text, normalise(text)) for text in contest.ineligible)  # those not printed may be written in again
+    unfit = tuple(
+        text
+        for text, name in said
+        if name.key not in printed or is_anothers_note(name.key, name.note, contest.candidates)
+    )
     following = replace(cleared, ineligible=unfit, **changes)
     leaders = tuple(
         post

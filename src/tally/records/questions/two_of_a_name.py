@@ -5,24 +5,19 @@ A sheet sees its own cells only, and one team may have had all the ballots for o
 
 from __future__ import annotations
 
-import re
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from itertools import combinations
 
-from tally.ballots.written_cells import TELL_APART, counted_as_one
+from tally.ballots.of_one_name import TELL_APART, counted_as_one, taken_for_the_candidate
 from tally.counting.canvass import Canvass, ContestResult
 from tally.domain.count import Count
 from tally.domain.election import Contest, Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
-from tally.names.namesakes import keys_meant, may_be_among, on_the_roster
+from tally.names.namesakes import contrary_notes, is_anothers_note, keys_meant, may_be_among, on_the_roster
 from tally.names.normalise import name_key, normalise
 from tally.records.questions.at_stake import votes_of
 from tally.rules.struck_out import elected_before
-
-_MOST_NOTES = 64
-_SORTS = ("^[男女]性?$", "族$")  # notes that contradict only their like
 
 
 def two_of_a_name(canvass: Canvass) -> Iterator[Problem]:
@@ -37,9 +32,10 @@ def two_of_a_name(canvass: Canvass) -> Iterator[Problem]:
         struck = (who for who in votes if who in result.struck_out and votes[who] >= (result.need or 1))
         for who in (*result.outcome.elected, *result.outcome.tied, *struck):
             key = contest.candidates[who].key if isinstance(who, int) else who
-            notes = sorted({*_notes(canvass.election, contest, count, who)} - {""})
-            if key not in (*said, *both) and (contrary := _contrary(notes[:_MOST_NOTES])):
+            notes = _notes(canvass.election, contest, count, who)
+            if key not in (*said, *both) and (contrary := contrary_notes(notes)):
                 yield counted_as_one(contest.office, key, contrary)
+        yield from _with_anothers_note(canvass.election, result, count, said)
         yield from (*_of_several(canvass.election, result, count), *_which_of_them(canvass.election, result))
         for key in sorted(count.write_ins.keys() & both):
             found = say("“{name}”在 eligible 和 ineligible 里都有，按没有被选举权的一个人计", name=key)
@@ -61,13 +57,26 @@ def _notes(election: Election, contest: Contest, count: Count, who: int | str) -
     yield from (name.note for name in map(normalise, named) if name.key == key)
 
 
+def _with_anothers_note(
+    election: Election, result: ContestResult, count: Count, said: Sequence[object]
+) -> Iterator[Problem]:
+    """Warn of names that gave no vote because they were taken for a candidate, or for somebody elected before, though
+    the note beside them is not known to be that person's."""
+    contest, before = result.contest, [*elected_before(election, result.contest).values()]
+    for key, note in sorted(one for one in count.notes if one[0] not in said):
+        if is_anothers_note(key, note, contest.candidates):
+            yield taken_for_the_candidate(contest.office, key, [note])
+        elif count.write_ins.get(key, 0) >= (result.need or 1) and is_anothers_note(key, note, before):
+            found = say("另选的“{name}”旁边写着{note}，当作已经当选的同名的人", name=key, note=note)
+            yield warning("T512", contest.office, found, TELL_APART, "w8")
+
+
 def _of_several(election: Election, result: ContestResult, count: Count) -> Iterator[Problem]:
     """Warn of votes under a name that several people have, where no ballot waits for a ruling on it: those of tally
-    sheets, and those for members of a committee."""
+    sheets, those ruled to count, and those for members of a committee."""
     members = Counter(map(name_key, result.contest.members or ()))
-    tallied = {key for pile in result.piles if not pile.seen for key in pile.count.write_ins}
     for key, votes in sorted(count.write_ins.items()):
-        if members[key] > 1 or (key in tallied and len((election.roster or {}).get(key, ())) > 1):
+        if members[key] > 1 or len((election.roster or {}).get(key, ())) > 1:
             together = sum(got for other, got in count.write_ins.items() if name_key(other) == key)
             found = say("叫{name}的不止一人，有{votes}票看不出是哪一位的；这关系到谁当选", name=key, votes=votes)
             remedy = say("由监票人对照选票认定，在姓名后面的括号里照名单写明“区分”，再计票")
@@ -94,13 +103,3 @@ def _which_of_them(election: Election, result: ContestResult) -> Iterator[Proble
         elif may_be_among(who, (one.name for one in elected_before(election, contest).values())):
             found = say("另选的{name}当选；此前已经当选的也有这个姓名，可能是同一个人", name=who)
             yield warning("T512", contest.office, found, remedy, "w8")
-
-
-def _contrary(notes: Sequence[str]) -> tuple[str, ...]:
-    """Return two notes that need not be of one person.
-
-    >>> _contrary(["大", "小"]), _contrary(["女", "男"]), _contrary(["女", "财政所", "财政所所长"])
-    (('大', '小'), ('女', '男'), ())
-    """
-    sorts = {note: [bool(re.search(sort, note)) for sort in _SORTS] for note in notes}
-    return next(((a, b) for a, b in combinations(notes, 2) if sorts[a] == sorts[b] and a not in b and b not in a), ())

@@ -2,20 +2,24 @@
 
 from __future__ import annotations
 
+from contextlib import nullcontext
 from pathlib import Path
 from typing import Any
 
 import pytest
 
 from at_the_desk import few, type_ballot, wait_for
+from building import a_folder, edit_settings
 from desk.test_every_key import Start, keys, stands
 from desk.test_renumbering import AGAINST, against, typed
 from tally.desk.announcement import announce, last_record
+from tally.desk.ballots_file import overturned, typed_as_blank, write_ballots
 from tally.desk.board import board
 from tally.desk.called_votes import CalledVotes
 from tally.desk.desk import FIRST, SECOND, SETTLED, Desk
 from tally.desk.outdated import is_outdated
 from tally.desk.typed import Form, TypedBallot
+from tally.domain.problem import Problems
 
 
 def test_a_look_back_at_any_key_changes_no_ballot(page: Any, start: Start, congress: Path) -> None:
@@ -102,3 +106,38 @@ def test_a_pasted_column_without_a_place_is_said(page: Any, start: Start, congre
     )
     assert [page.input_value(f'[name="0.{row}.0"]') for row in (0, 1)] == ["黄小寒", "高小雪"]
     page.get_by_text("状态“已退出”", exact=True).wait_for()
+
+
+def test_back_to_the_ballot_in_the_hand_by_its_number(page: Any, start: Start, congress: Path) -> None:
+    page.goto(start(congress).entry("committee"))
+    keys(page, "89E5-g")
+    page.locator("#asked").wait_for()
+    type_ballot(page, 2, ["Tab", "2", "Enter", "1", "Enter"])
+    assert [*map(against, stands(congress))] == ["89", "15"]
+
+
+@pytest.mark.parametrize("names", [1, 2])
+def test_fewer_boxes_than_at_first(names: int, tmp_path: Path) -> None:
+    desk = Desk(a_folder(tmp_path))
+    form = Form(Form.of(contest := desk.election().contests[0]).candidates, 2)
+    desk.log(contest, FIRST).add(form, TypedBallot(1, (*"○○××",), (("钱夏至", "○"),) * names), "early")
+    with pytest.raises(Problems) if names > 1 else nullcontext():
+        assert write_ballots(desk, desk.election())
+
+
+def test_a_typist_overturns_a_settlement(congress: Path) -> None:
+    typed(desk := Desk(congress), FIRST, ["89"])
+    form = Form.of(contest := typed(desk, SECOND, ["79"]))
+    right, wrong = (desk.typed(contest, typist).ballots[1] for typist in (FIRST, SECOND))
+    desk.log(contest, SETTLED).add(form, right, "third", settles=desk.typed_lines(contest, 1))
+    assert [*overturned(desk, contest)] == []
+    desk.log(contest, FIRST).add(form, wrong, "later", again=True)
+    assert [one.code for one in overturned(desk, contest)] == ["T613"]
+
+
+def test_an_empty_space_approves_no_longer(congress: Path) -> None:
+    edit_settings(congress, ('"L1"', '"L3"'))
+    contest = Desk(congress).election().contests[0]
+    Desk(congress).log(contest, FIRST).add(Form.of(contest), TypedBallot(1, (*["赞成"] * 7, *"××")), "early")
+    edit_settings(congress, ('"L3"', '"L1"'))
+    assert [one.code for one in typed_as_blank(contest, Desk(congress).typed(contest, FIRST))] == ["T869"]

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import shutil
 from collections.abc import Callable
 from pathlib import Path
 from random import Random
@@ -18,6 +19,7 @@ from tally.desk.entries import Renumbering
 from tally.desk.entry_log import EntryLog
 from tally.desk.take_back import take_back
 from tally.desk.typed import Form, TypedBallot
+from tally.domain.problem import Problems
 
 
 def ballot(number: int, crossed: str) -> TypedBallot:
@@ -83,3 +85,35 @@ def test_what_was_typed_on_another_form_there_is_known_here(congress: Path, tmp_
     here = desk.typed(contest, FIRST)
     assert here.in_another_order(form) == [1]
     assert [one.found.values["numbers"] for one in typed_as_blank(contest, here)] == ["2"]
+
+
+def test_each_side_strikes_out_one_of_two(congress: Path, tmp_path: Path) -> None:
+    desk = Desk(congress)
+    here = desk.log(typed(desk, FIRST, ("89", "79", "79", "19")), FIRST)
+    there = EntryLog(Path(shutil.copytree(here.path.parent, tmp_path / "there")) / here.path.name, here.signs)
+    here.renumber(Renumbering(2, twice=True))
+    there.renumber(Renumbering(3, twice=True))
+    [said] = take_back(desk, here.path.name, there.path.read_bytes()).problems
+    assert ([*map(against, here.read().numbered)], said.found.values["numbers"]) == (["89", "79", "19"], (2,))
+
+
+def test_the_file_of_an_earlier_vote(congress: Path) -> None:
+    later = Path(shutil.copytree(congress, congress / "next" / "revote", ignore=shutil.ignore_patterns("next")))
+    log = Desk(congress).log(typed(Desk(congress), FIRST, AGAINST[:2]), FIRST)
+    with pytest.raises(Problems) as refused:
+        take_back(Desk(later), log.path.name, log.path.read_bytes())
+    assert "此前一次投票" in str(refused.value.problems[0].found)
+
+
+def test_striking_out_moves_no_other_part(
+    page: Any, start: Callable[..., Started], congress: Path, tmp_path: Path
+) -> None:
+    desk = Desk(congress)
+    here = desk.log(contest := typed(desk, FIRST, ("89", "89", "79")), FIRST)
+    there = EntryLog(tmp_path / "there" / here.path.name, here.signs)
+    there.add(Form.of(contest), ballot(4, "12"), "theirs")
+    take_back(desk, here.path.name, there.path.read_bytes())
+    page.goto(start(congress).entry("committee"))
+    type_ballot(page, 4, [*"---", "Delete", "Delete", "1", "9", "Enter"])
+    page.get_by_text("第 3 张已存").wait_for()
+    assert [*map(against, here.read().numbered)] == ["89", "79", "19", "12"]

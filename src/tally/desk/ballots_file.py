@@ -5,7 +5,9 @@ from __future__ import annotations
 import hashlib
 import json
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from itertools import product
+from operator import eq
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -47,6 +49,7 @@ def write_ballots(desk: Desk, election: Election) -> list[str]:
     if is_foreign(desk.folder):
         raise Problems([_foreign()])
     logs = {path.name: sha256(path) for path in sorted((desk.folder / ENTRIES).glob(f"*{SUFFIX}"))}
+    refuse(problem for contest in contests for problem in _too_few_boxes(desk, contest))
     double = any(map(desk.is_double, contests))
     refuse(problem for contest in contests if double for problem in _unsettled(desk, contest))
     for typist in (FIRST, SECOND) if double else (FIRST,):
@@ -78,7 +81,9 @@ def _write_entry(desk: Desk, election: Election, contests: Sequence[Contest], ty
     filled = {}
     for contest in contests:
         entries = desk.typed(contest, typist)
-        filled[contest.id] = rows(entries.numbered, entries.form or Form.of(contest))
+        filled[contest.id] = rows(
+            entries.numbered, replace(entries.form or Form.of(contest), positions=contest.writein_boxes)
+        )
     path, content = _entry_file(desk, typist), entry_workbook(election, filled)
     known = written(desk.folder).get("sources", {}).get(path.name)
     if known and path.is_file() and (now := sha256(path)) != known:
@@ -135,13 +140,33 @@ def typed_in_another_order(desk: Desk, election: Election) -> Iterator[Problem]:
 
 
 def typed_as_blank(contest: Contest, entries: Entries) -> Iterator[Problem]:
-    """Warn of cells typed as 没有画 under other signs: they count as abstentions, and an empty space is none (T869)."""
+    """Warn of ballots typed while an empty space meant something else (T869)."""
     if numbers := [str(number) for number, line in sorted(entries.lines.items()) if line in entries.left_blank]:
         found = say(
-            "第{numbers}张有的格录的是“没有画”，按弃权计；照现在的画法，没有画的不是弃权",
+            "录第{numbers}张以后画法改过：没有画的格，仍照原来的意思计",
             numbers=in_short(numbers, len(numbers)),
         )
-        yield warning("T869", place(contest.office, entries.file), found, say("照选票重录这几张"))
+        yield warning("T869", place(contest.office, entries.file), found, say("对照这几张选票，有空格的重录"))
+
+
+def overturned(desk: Desk, contest: Contest) -> Iterator[Problem]:
+    """Warn where one typist has come to agree with the other, against what was settled from the paper (T613)."""
+    first, second, third = (desk.typed(contest, typist) for typist in (FIRST, SECOND, SETTLED))
+    for number in sorted(desk.both(contest) & third.ballots.keys()):
+        then = third.settles.get(third.lines[number])
+        one_stands = isinstance(then, list) and any(map(eq, then[2:], desk.typed_lines(contest, number)[2:]))
+        if one_stands and first.agrees(second, number) and not first.agrees(third, number):
+            found = say("第{number}张核对以后又有人改过，所计的与核对时录的不同", number=number)
+            yield warning("T613", contest.office, found, say("对照这几张选票；录错的改正，没有错的不用改"))
+
+
+def _too_few_boxes(desk: Desk, contest: Contest) -> Iterator[Problem]:
+    ballots = (one for typist in (FIRST, SECOND, SETTLED) for one in desk.typed(contest, typist).numbered)
+    for ballot in [one for one in ballots if len(one.names) > contest.writein_boxes][:1]:
+        found = say(
+            "第{number}张录了{count}名另选他人，多于设置里的栏数", number=ballot.number, count=len(ballot.names)
+        )
+        yield error("T844", contest.office, found, say("在“设置”里把另选他人的栏数改回来"))
 
 
 def copied(contest: Contest) -> Problem:

@@ -12,7 +12,14 @@ from tally.ballots.notes.unused_text import beside_candidates
 from tally.desk.access import TYPISTS
 from tally.desk.announcement import has_open_seats
 from tally.desk.answers import Answers, go_to, with_answers
-from tally.desk.ballots_file import is_foreign, standing, typed_as_blank, typed_in_another_order, write_ballots
+from tally.desk.ballots_file import (
+    is_foreign,
+    overturned,
+    standing,
+    typed_as_blank,
+    typed_in_another_order,
+    write_ballots,
+)
 from tally.desk.desk import FIRST, SECOND, SETTLED
 from tally.desk.entries import Renumbering
 from tally.desk.entry_log import NumberTakenError
@@ -151,6 +158,7 @@ class CountPages:
         """Yield what only the typists' files tell: the workbook that is counted shows none of it."""
         election = self.desk.election()
         yield from typed_in_another_order(self.desk, election)
+        yield from (one for contest in election.contests for one in overturned(self.desk, contest))
         for contest, typist in product(election.contests, (FIRST, SECOND, SETTLED)):
             entries = self.desk.typed(contest, typist)
             yield from (

@@ -74,7 +74,9 @@ class Entries:
     reordered: frozenset[int] = frozenset()
     """The lines that were typed before the candidates got the order of `form`, here or on another computer."""
     left_blank: frozenset[int] = frozenset()
-    """The lines with a cell typed as 没有画 while that abstained, which under the `signs` of now it does not."""
+    """The lines that may have an empty space, typed while that meant something else than under the `signs` of now."""
+    brought: frozenset[str] = frozenset()
+    """The marks of the ballots that came from another computer."""
     latest: int = 0
     """The number that was typed last."""
     renumbered: int = 0
@@ -109,6 +111,12 @@ class Entries:
     def numbered(self) -> list[TypedBallot]:
         """Return the ballots in the order of their numbers."""
         return [self.ballots[number] for number in sorted(self.ballots)]
+
+    def end_of_part(self, number: int) -> int:
+        """Return how far the part of the pile reaches that has a ballot: to where another computer's begins."""
+        brought = {self.slips[slip] for slip in self.brought}
+        beyond = (one for one in self.ballots if one > number and (one in brought) != (number in brought))
+        return min(beyond, default=MOST_NUMBER + 1) - 1
 
     def in_another_order(self, form: Form) -> list[int]:
         """Return the numbers of the ballots that were typed while the screen had the candidates in another order."""
@@ -150,7 +158,7 @@ class Entries:
         ballots, lines, slips = dict(self.ballots), dict(self.lines), dict(self.slips)
         form, latest, problems = self.form, self.latest, list(self.problems)
         renumbered, settles, reordered = self.renumbered, dict(self.settles), {*self.reordered}
-        left_blank = {*self.left_blank}
+        left_blank, brought = {*self.left_blank}, {*self.brought}
         written_in, allowed = self.written_in, frozenset(self.signs.values())
         for at, (line, after) in enumerate(zip_longest(parsed, parsed[1:]), start=1):
             broken = after is not None and after.get("before") != hashes[at - 1]
@@ -182,7 +190,9 @@ class Entries:
             problems = [one for one in problems if one.found.values.get("number") != ballot.number]  # typed again
             if line.get("reordered"):
                 reordered.add(self.count + at)
-            if self.signs.get("abstain") and (line.get("left_blank") or ("" in ballot.signs and not ballot.void)):
+            if line.get("brought"):
+                brought.add(str(line.get("slip", "")))
+            if line.get("left_blank") or ballot.may_differ(written_in, self.signs):
                 left_blank.add(self.count + at)
             settles |= {self.count + at: line["settles"]} if "settles" in line else {}
             slips[str(line.get("slip", ""))] = latest = ballot.number
@@ -193,6 +203,7 @@ class Entries:
             slips=slips,
             settles=settles,
             reordered=frozenset(reordered),
+            brought=frozenset(brought),
             left_blank=frozenset(left_blank),
             written_in=written_in,
             form=form,

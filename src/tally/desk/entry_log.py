@@ -126,7 +126,7 @@ class EntryLog:
             entries = self._read()
             brought = brings(others, entries)
             lines = [
-                _line(entries, ballot, slip) | others.typed_otherwise(slip)
+                _line(entries, ballot, slip) | {"brought": True, **others.typed_otherwise(slip)}
                 for ballot, slip in (*brought.corrected, *brought.new)
             ]
             if lines and others.form is not None:

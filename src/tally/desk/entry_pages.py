@@ -96,16 +96,17 @@ class EntryPages:
         return JSONResponse({"ballot": ballot | {"line": entries.lines[number]}})
 
     def strike(self, request: Request) -> Response:
-        """Strike out a ballot that was typed twice; those after it move down by one."""
+        """Strike out a ballot that was typed twice; those after it in its part of the pile move down by one."""
         _, contest, entries = self.asked(request)
-        change, known = Renumbering(int(request.path_params["number"]), twice=True), request.query_params.get("known")
+        number, known = int(request.path_params["number"]), request.query_params.get("known")
+        change = Renumbering(number, twice=True, through=entries.end_of_part(number))
         try:
             entries = renumber(self.desk, contest, typist_of(request), change, int(known or -1))
         except (NumberTakenError, ValueError):
             return JSONResponse({"taken": change.number, "next": entries.free(), "renumbered": entries.renumbered}, 409)
         self.pages.changed()
         values = {"typed": len(entries.ballots), "renumbered": entries.renumbered}
-        return JSONResponse({"next": entries.free(max(entries.ballots, default=0)), **values})
+        return JSONResponse({"next": entries.free(min(max(entries.ballots, default=0), change.through - 1)), **values})
 
     async def save(self, request: Request) -> Response:
         """Keep a ballot; answer once it is on the disk, with the next free number."""

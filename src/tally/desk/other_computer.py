@@ -25,15 +25,25 @@ class Brought:
 
 
 def struck_there(theirs: Entries, here: Entries) -> Renumbering | None:
-    """Return the first ballot that came from there and was struck out there since; those that came with it move."""
+    """Return the first ballot that came from there and was struck out there since; those that came with it move.
+    None where another was struck out here: that may be the second of the same two."""
     shared = {number for slip, number in here.slips.items() if slip and slip in theirs.slips}
-    struck = {number for slip, number in here.slips.items() if slip and number and theirs.slips.get(slip) == 0}
+    struck = () if _struck(here, theirs) else _struck(theirs, here)
     return Renumbering(min(struck), twice=True, through=max(shared)) if struck else None
+
+
+def _struck(one: Entries, other: Entries) -> set[int]:
+    """Return the numbers under which the `other` side still has ballots that `one` has struck out."""
+    return {number for slip, number in other.slips.items() if slip and number and one.slips.get(slip) == 0}
 
 
 def brings(theirs: Entries, here: Entries) -> Brought:
     """Return what their ballots come to; both are of the same people. What was changed here alone stands."""
-    brought, history, mine = Brought(), defaultdict[int, list[str]](list), here.last_slips
+    brought, history, mine = (
+        Brought(disputed=sorted(_struck(theirs, here))),
+        defaultdict[int, list[str]](list),
+        here.last_slips,
+    )
     for slip, number in theirs.slips.items():
         history[number] += [slip] if slip else []
     marks, own = (one.marks(theirs.form) if theirs.form else {} for one in (theirs, here))

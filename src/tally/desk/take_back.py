@@ -10,13 +10,14 @@ from typing import TYPE_CHECKING
 from tally.desk.access import TYPISTS
 from tally.desk.ballots_file import copied
 from tally.desk.entries import Entries
-from tally.desk.entry_log import SUFFIX
+from tally.desk.entry_log import SUFFIX, EntryLog
 from tally.desk.other_computer import struck_there
 from tally.desk.renumbering import renumber
 from tally.documents.sources import OUT
 from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, error, warning
+from tally.folder.election import FILE
 from tally.records.atomic import refuse_sealed, write_atomically
 from tally.records.store import ENTRIES
 
@@ -85,6 +86,10 @@ def take_back(desk: Desk, name: str, content: bytes) -> TakenBack:
         raise Problems([copied(contest)])
     if theirs.ballots and theirs.form and not theirs.form.has_people_of(log.read().form):
         raise Problems([error("T844", name, say("是按另一份候选人名单录的"), say("核对两台电脑上的候选人名单"))])
+    earlier = (EntryLog(home / ENTRIES / name, log.signs) for home in desk.folder.parents if (home / FILE).is_file())
+    if any(theirs.is_copy_of(one.read()) for one in earlier):
+        found = say("这是此前一次投票的录入底账")
+        raise Problems([error("T851", name, found, say("从这一次投票的目录（在 next 里）的 entry/ 里选"))])
     struck = 0
     while change := struck_there(theirs, log.read()):
         renumber(desk, contest, typist, change)

@@ -109,6 +109,12 @@ class TypedBallot:
         names = tuple((name, sign and now.get(sign, sign)) for name, sign in self.names)
         return replace(self, signs=tuple(now.get(sign, sign) for sign in self.signs), names=names)
 
+    def may_differ(self, old: Signs | None, new: Signs) -> bool:
+        """Whether the paper would be typed otherwise under `new` signs, by which an empty space means another thing."""
+        if old is None or self.void or bool(old.get("abstain")) == bool(new.get("abstain")):
+            return False
+        return bool(old.get("abstain")) or "" in self.signs  # where an empty space approved, no key was pressed for it
+
     def as_json(self) -> dict[str, Any]:
         """Return the ballot as pages and entry files hold it."""
         return {

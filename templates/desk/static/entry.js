@@ -97,7 +97,11 @@ function ask(label, options = []) {
   at("bar").innerHTML = `<label>${label} <input id="asked" list="known" autocomplete="off"></label><datalist id="known">${options.map((name) => `<option>${escaped(name)}</option>`).join("")}</datalist>`;
   const field = at("asked");
   field.focus();
-  return new Promise((answer) => {
+  return new Promise((resolve) => {
+    const answer = (words) => {
+      field.remove(); // the next keys are the ballot's again
+      resolve(words);
+    };
     let plain = false;
     field.addEventListener("keydown", (event) => {
       event.stopPropagation();
@@ -221,7 +225,8 @@ async function recall(wanted, exact = false) {
     note = said("kept", { number });
   } else if (exact && wanted > 0) {
     ballot.clear();
-    [number, replace, stage] = [wanted, false, "typing"];
+    if (draft?.number === wanted) Object.assign(ballot, draft.state);
+    [number, replace, stage, note] = [wanted, false, "typing", ""];
   }
 }
 
@@ -317,13 +322,14 @@ async function press(pressed) {
 addEventListener("keydown", (event) => {
   const pressed = meant(event);
   if (!pressed || event.target.matches("input")) return;
+  if (at("asked")) return at("asked").focus(); // the field was left; keys must not pile up unseen behind it
   event.preventDefault();
   if (!event.repeat || pressed === "-") press(pressed); // a key held down would mark and unmark, or save again
 });
 // A tap on a name is its number, but where a number is counted on the paper.
 at("ballot").addEventListener("click", (event) => {
   const key = event.target.closest(".person")?.querySelector("kbd").textContent ?? "";
-  if (stage === "typing" && ["", "place"].includes(ballot.waits)) [...key].forEach(press);
+  if (stage === "typing" && !at("asked") && ["", "place"].includes(ballot.waits)) [...key].forEach(press);
 });
 addEventListener("beforeunload", (event) => {
   if (!leaving && (replace ? isChanged() : ballot.begun)) event.preventDefault();

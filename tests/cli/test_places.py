@@ -62,6 +62,9 @@ def test_rulings_are_applied_at_the_places(town: Path) -> None:
     whole = tally("count", town / "a.xlsx", town / "b.xlsx", "--election", town, "--json")
     files = [partial(town, "a.xlsx", "一号"), partial(town, "b.xlsx", "二号")]
     assert tally("merge", *files, "--election", town, "--json").out == whole.out
+    (written,) = json.loads(files[0].read_bytes())["rulings"]
+    changed(files[0], rulings=[{key: value for key, value in written.items() if key != "note"}])  # an earlier version's
+    assert tally("merge", *files, "--election", town, "--json").out == whole.out
     (town / "rulings.toml").write_text("", encoding="utf-8")
     older = [partial(town, "a.xlsx", "一号"), partial(town, "b.xlsx", "二号")]
     (town / "rulings.toml").write_text(f'{ruling}by = "总监票人"\nreason = "笔迹清楚"\n', encoding="utf-8")

@@ -153,6 +153,8 @@ def read_partial(path: Path) -> Partial:
         for count in (values, *({**earlier, "check_code": ""} for earlier in values.pop("replaces", ()))):
             for contest in count["contests"]:  # of a place whose program did not tell these yet
                 contest["piles"] = [_UNTOLD | pile for pile in contest["piles"]]
+            for ruling in count["rulings"]:
+                ruling.setdefault("note", "")
             if not fits(count, PARTIAL) or not adds_up(count):
                 raise ValueError
         return _partial(values, path.name)

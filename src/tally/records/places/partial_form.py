@@ -104,7 +104,7 @@ PARTIAL: Form = {
     "rulings": [
         {
             **dict.fromkeys(("contest", "ballot", "column", "read_as", "by", "reason", "file"), str),
-            **dict.fromkeys(("name", "void", "place"), str),
+            **dict.fromkeys(("name", "void", "place", "note"), str),
             **dict.fromkeys(("candidate", "position"), (_whole, NoneType)),
         }
     ],

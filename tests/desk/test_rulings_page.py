@@ -46,6 +46,18 @@ def test_one_key_a_place(page: Any, start: Callable[..., Started], tmp_path: Pat
     assert rulings(folder)[-1]["read_as"] == "oppose"
 
 
+def test_a_key_pressed_twice_decides_one_place(page: Any, start: Callable[..., Started], tmp_path: Path) -> None:
+    folder = a_desk(tmp_path, *CLOSE, *DOUBTS).folder
+    page.clock.set_fixed_time(1000)
+    page.goto(start(folder).addresses["rulings"])
+    decide(page, 10, "1")
+    decide(page, 9, "1")  # the next page was faster than the finger
+    page.clock.set_fixed_time(1001)
+    decide(page, 9, "2")
+    page.get_by_text("没有要裁定的选票").wait_for()
+    assert [one["read_as"] for one in rulings(folder)] == ["approve", "oppose"]
+
+
 def test_a_ballot_can_be_ruled_on_while_others_are_typed(
     page: Any, start: Callable[..., Started], tmp_path: Path
 ) -> None:

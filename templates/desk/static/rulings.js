@@ -2,6 +2,8 @@
 import { meant } from "./keys.js";
 import { BallotView } from "./view.js";
 
+const BOUNCE = 700; // milliseconds
+
 const ballot = document.getElementById("ballot");
 if (ballot) {
   const form = JSON.parse(document.getElementById("form").textContent);
@@ -18,6 +20,13 @@ addEventListener("submit", (event) => {
 // The second click of a double one falls on the next page, whose buttons lie in the same places.
 addEventListener("click", (event) => event.detail > 1 && event.target.closest("button") && event.preventDefault());
 addEventListener("pageshow", () => (sent = false));
+/** Whether a key follows itself so closely that nobody has read the page between: that is already the next place. */
+function bounced(key) {
+  const [last, then] = JSON.parse(sessionStorage.getItem("pressed") ?? "[]");
+  if (last === key && Date.now() - then < BOUNCE) return true;
+  sessionStorage.setItem("pressed", JSON.stringify([key, Date.now()]));
+  return false;
+}
 addEventListener("keydown", (event) => {
   const field = event.target.closest?.("input");
   if (field) {
@@ -31,8 +40,9 @@ addEventListener("keydown", (event) => {
   const key = meant(event);
   if (event.repeat || !key) return;
   const button = document.querySelector(`[data-key="${key}"]`);
-  if (button && !sent) button.click();
-  else if (key === "+") document.getElementById("name")?.focus();
+  if (button && !sent) {
+    if (!bounced(key)) button.click();
+  } else if (key === "+") document.getElementById("name")?.focus();
   else return;
   event.preventDefault();
 });

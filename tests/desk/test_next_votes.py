@@ -13,6 +13,9 @@ import pytest
 
 from at_the_desk import Started
 from calling import a_desk
+from running import tally
+from tally.desk.typed import Form, TypedBallot
+from tally.folder.election import read_election
 
 
 def test_a_tie_leads_to_the_next_vote(page: Any, start: Callable[..., Started], tmp_path: Path) -> None:
@@ -38,6 +41,38 @@ def test_a_tie_leads_to_the_next_vote(page: Any, start: Callable[..., Started], 
     assert not page.evaluate(
         "fetch('/host/', {cache: 'no-store'}).then(() => true, () => false)"
     )  # it ended with the first one
+
+
+@pytest.mark.parametrize(
+    ("corrected", "left"),
+    [("○×○○○○○×○", ["revote"]), ("○○○○○○×○×", ["plenary-committee", "replaced"])],
+    ids=["the same tie", "no tie"],
+)
+def test_a_correction_after_the_next_vote_was_prepared(
+    corrected: str, left: list[str], page: Any, start: Callable[..., Started], tmp_path: Path
+) -> None:
+    desk = a_desk(tmp_path, *["○○○○○○○××"] * 4, *["○○○○○○×○×"] * 4, *["×○○○○○○○×"] * 2)
+    started, contest = start(desk.folder), desk.election().contests[0]
+
+    def count_and_prepare(button: str) -> None:
+        page.goto(started.addresses["count"])
+        page.get_by_role("button", name="计票").click()
+        page.get_by_text("核验码").first.wait_for()
+        page.goto(page.url.replace("/count", "/next"))
+        assert "再次投票" not in page.get_by_role("button").all_inner_texts()
+        page.get_by_role("button", name=button).click()
+        page.get_by_text("在自己的计票台里办").wait_for()
+
+    count_and_prepare("准备")
+    desk.log(contest, "甲").add(Form.of(contest), TypedBallot(1, (*corrected,)), "corrected", again=True)
+    page.goto(page.url)
+    page.get_by_text("T698").wait_for()
+    count_and_prepare("照新的结果准备")
+    assert sorted(path.name for path in (desk.folder / "next").iterdir()) == left
+    if left == ["revote"]:
+        assert read_election(desk.folder / "next" / "revote" / "election.toml", before_the_vote=True).previous
+    else:
+        assert (tally("seal", cwd=desk.folder).status, tally("verify", cwd=desk.folder).status) == (0, 0)
 
 
 @pytest.mark.skipif(os.name != "posix", reason="a starter for Linux")

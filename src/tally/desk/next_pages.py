@@ -6,20 +6,23 @@ import json
 import os
 import subprocess
 import sys
+from collections.abc import Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING
 
 from tally.desk.announcement import last_record
 from tally.desk.answers import Answers, go_to, with_answers
 from tally.desk.outdated import count_again
+from tally.desk.prepared_votes import FOLDER, follow_the_correction, obsolete, prepared
 from tally.desk.settings_form import document_of
 from tally.desk.starter import PROGRAM, write_starter
 from tally.documents.next_folder import purpose
 from tally.documents.sources import OUT
 from tally.domain.kinds import Stage
 from tally.domain.message import Message, say
-from tally.domain.problem import Problems, error, refuse
+from tally.domain.problem import Problem, Problems, error, refuse
 from tally.folder.election import FILE
+from tally.records.after_the_count import ballots_changed
 from tally.records.store import FILE as RECORD
 
 if TYPE_CHECKING:
@@ -29,8 +32,6 @@ if TYPE_CHECKING:
 
     from tally.desk.desk import Desk
     from tally.desk.pages import Pages
-
-FOLDER = "next"
 
 
 def _purpose(folder: Path) -> Message:
@@ -57,30 +58,40 @@ class NextPages:
             Route("/next/open", with_answers(self.open), methods=["POST"]),
         ]
 
-    def _folders(self) -> list[Path]:
-        found = (path.parent for path in (self.desk.folder / FOLDER).glob(f"*/{FILE}"))
-        return sorted(
-            found, key=lambda folder: (folder.name.startswith("plenary"), folder.name)
-        )  # committees meet last
-
-    def shown(self, request: Request) -> Response:
-        """List the votes that are prepared, or offer to prepare them."""
-        votes = [(folder.name, _purpose(folder)) for folder in self._folders()]
-        return self.pages.show("next.html", votes=votes)
+    def shown(self, request: Request, said: Sequence[Problem] = ()) -> Response:
+        """List the votes that are prepared, or offer to prepare them; none is offered of a count that is outdated."""
+        home, record = self.desk.folder, last_record(self.desk.folder)
+        refuse(count_again(self.desk, record))
+        votes = [(folder.name, _purpose(folder)) for folder in prepared(home)]
+        problems = self.pages.problems(said or (ballots_changed(record, home) if record else ()))
+        return self.pages.show("next.html", votes=votes, obsolete=obsolete(home, record), problems=problems)
 
     def prepare(self, request: Request, answers: Answers) -> Response:
         """Write their folders; raises `Problems` while something of the count is not settled."""
         from tally.documents.following_votes import prepare_votes  # loads the count's libraries
 
-        refuse(count_again(self.desk, last_record(self.desk.folder)))
-        prepare_votes(self.desk.folder / FILE, self.desk.folder / OUT / RECORD, self.pages.translate)
-        for folder in self._folders():
+        home, record = self.desk.folder, last_record(self.desk.folder)
+        refuse(count_again(self.desk, record))
+        for folder in obsolete(home, record):
+            self._close(folder)
+        follow_the_correction(home, record)
+        if prepared(home):
+            return go_to("/host/next")
+        said = prepare_votes(home / FILE, home / OUT / RECORD, self.pages.translate).remarks
+        for folder in prepared(home):
             write_starter(folder)
-        return go_to("/host/next")
+        return self.shown(request, said)
+
+    def _close(self, folder: Path) -> None:
+        """End a vote's desk: a page that is still open there must not type into the vote that takes its place."""
+        if folder.name in self._open:
+            running, _ = self._open.pop(folder.name)
+            running.terminate()
+            running.communicate()
 
     def open(self, request: Request, answers: Answers) -> Response:
         """Start a desk for one of them, once, and go there; it ends with this one."""
-        folder = next((one for one in self._folders() if one.name == answers.get("folder")), None)
+        folder = next((one for one in prepared(self.desk.folder) if one.name == answers.get("folder")), None)
         if folder is None:
             raise Problems([error("T843", FOLDER, say("没有这一页"), say("回到“今天”"))])
         running, address = self._open.get(folder.name, (None, ""))

@@ -1,0 +1,55 @@
+"""The votes that were prepared (已准备的投票), and what becomes of them when the count before them is corrected."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from contextlib import suppress
+from itertools import count
+from pathlib import Path
+from typing import Any
+
+from tally.desk.settings_form import document_of
+from tally.domain.problem import Problems
+from tally.folder.election import FILE
+from tally.records.atomic import refuse_sealed, write_atomically
+from tally.records.store import FILE as RECORD
+from tally.records.store import REPLACED, read_record
+from tally.records.vote_chain import OUT, handed_on
+
+FOLDER = "next"
+
+
+def prepared(folder: Path) -> list[Path]:
+    """Return the folders of the votes that follow an election's, in the order of the day: committees meet last."""
+    found = (path.parent for path in (folder / FOLDER).glob(f"*/{FILE}"))
+    return sorted(found, key=lambda vote: (vote.name.startswith("plenary"), vote.name))
+
+
+def obsolete(folder: Path, record: Mapping[str, Any]) -> dict[Path, bool]:
+    """Return the votes that were prepared from a count that the `record` has replaced, and whether each still stands:
+    so it does where the same people are elected and tied."""
+    found = {}
+    for vote in prepared(folder):
+        code = document_of(vote).get("previous", {}).get("check_code")
+        with suppress(Problems):  # it follows no count that was replaced here
+            if record and code != record["check_code"]:
+                found[vote] = handed_on(read_record(folder / OUT / REPLACED / str(code) / RECORD)) == handed_on(record)
+    return found
+
+
+def follow_the_correction(folder: Path, record: Mapping[str, Any]) -> None:
+    """Let the votes that still stand name the new `record`; put the others aside whole, in `next/replaced/`.
+
+    Raises `Problems` (T634) for one that stands and is sealed.
+    """
+    import tomlkit
+
+    for vote, stands in obsolete(folder, record).items():
+        if stands:
+            refuse_sealed(vote / OUT)
+            settings: Any = document_of(vote)
+            settings["previous"]["check_code"] = record["check_code"]
+            write_atomically(vote / FILE, tomlkit.dumps(settings).encode())
+        else:
+            (aside := folder / FOLDER / REPLACED).mkdir(exist_ok=True)
+            vote.rename(next(path for at in count(1) if not (path := aside / f"{vote.name}-{at}").exists()))

@@ -18,7 +18,7 @@ from building import a_workbook, edit_settings
 from calling import a_desk, type_in
 from ruling import LETTERS
 from running import tally
-from tally.desk.ballots_file import standing, typed_in_another_order, write_ballots
+from tally.desk.ballots_file import standing, write_ballots
 from tally.desk.desk import FIRST, SECOND, Desk
 from tally.desk.entries import Renumbering
 from tally.desk.host_pages import HostPages
@@ -27,6 +27,7 @@ from tally.desk.renumbering import renumber
 from tally.desk.settings_form import document_of
 from tally.desk.take_back import take_back
 from tally.desk.typed import Form, TypedBallot
+from tally.desk.typing_doubts import typing_doubts
 from tally.domain.problem import Problems
 
 
@@ -129,10 +130,10 @@ def test_a_correction_after_settling_is_settled_again(page: Any, start: Callable
 
 def test_ballots_typed_under_another_order_are_named(tmp_path: Path) -> None:
     desk = a_desk(tmp_path, "○○○○○○○××", "○○○○○○○××")
-    assert not [*typed_in_another_order(desk, desk.election())]
+    assert not typing_doubts(desk)
     a_workbook(desk.folder / "candidates.xlsx", {"党委委员": [("姓名",), *((name,) for name in reversed(LETTERS))]})
     type_in(desk, "○○○○○○○××")
-    assert ["第1—2张" in str(one.found) for one in typed_in_another_order(desk, desk.election())] == [True]
+    assert ["第1—2张" in str(one.problem().found) for one in typing_doubts(desk)] == [True]
 
 
 @pytest.mark.parametrize(("legend", "signs"), [("L2", "√×"), ("L3", "赞成×○")])

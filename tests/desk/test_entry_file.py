@@ -130,7 +130,7 @@ def test_from_another_computer(congress: Path, tmp_path: Path) -> None:
             log.add(form, ballot(number, signs), str(number))
     taken = take_back(desk, "discipline-甲.jsonl", there.path.read_bytes())
     assert (taken.said.values["added"], taken.said.values["there"]) == (1, 2)
-    assert [(problem.code, problem.found.values["numbers"]) for problem in taken.problems] == [("T852", (2,))]
+    assert [(problem.code, problem.found.values["numbers"]) for problem in taken.problems] == [("T852", "2")]
     kept = [json.loads(line)["number"] for line in here.path.read_text(encoding="utf-8").splitlines()[1:]]
     assert kept == [1, 2, 3]
     with pytest.raises(Problems):

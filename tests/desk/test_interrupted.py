@@ -13,12 +13,13 @@ from building import a_folder, edit_settings
 from desk.test_every_key import Start, keys, stands
 from desk.test_renumbering import AGAINST, against, typed
 from tally.desk.announcement import announce, last_record
-from tally.desk.ballots_file import overturned, typed_as_blank, write_ballots
+from tally.desk.ballots_file import write_ballots
 from tally.desk.board import board
 from tally.desk.called_votes import CalledVotes
 from tally.desk.desk import FIRST, SECOND, SETTLED, Desk
 from tally.desk.outdated import is_outdated
 from tally.desk.typed import Form, TypedBallot
+from tally.desk.typing_doubts import typing_doubts
 from tally.domain.problem import Problems
 
 
@@ -130,9 +131,9 @@ def test_a_typist_overturns_a_settlement(congress: Path) -> None:
     form = Form.of(contest := typed(desk, SECOND, ["79"]))
     right, wrong = (desk.typed(contest, typist).ballots[1] for typist in (FIRST, SECOND))
     desk.log(contest, SETTLED).add(form, right, "third", settles=desk.typed_lines(contest, 1))
-    assert [*overturned(desk, contest)] == []
+    assert typing_doubts(desk) == []
     desk.log(contest, FIRST).add(form, wrong, "later", again=True)
-    assert [one.code for one in overturned(desk, contest)] == ["T613"]
+    assert [one.code for one in typing_doubts(desk)] == ["T613"]
 
 
 def test_an_empty_space_approves_no_longer(congress: Path) -> None:
@@ -140,4 +141,4 @@ def test_an_empty_space_approves_no_longer(congress: Path) -> None:
     contest = Desk(congress).election().contests[0]
     Desk(congress).log(contest, FIRST).add(Form.of(contest), TypedBallot(1, (*["赞成"] * 7, *"××")), "early")
     edit_settings(congress, ('"L3"', '"L1"'))
-    assert [one.code for one in typed_as_blank(contest, Desk(congress).typed(contest, FIRST))] == ["T869"]
+    assert [one.code for one in typing_doubts(Desk(congress))] == ["T869"]

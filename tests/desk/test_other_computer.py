@@ -12,13 +12,18 @@ import pytest
 
 from at_the_desk import Started, few, type_ballot
 from building import edit_settings
+from calling import a_desk
 from desk.test_renumbering import AGAINST, against, typed
-from tally.desk.ballots_file import typed_as_blank
+from running import tally
+from tally.desk.announcement import last_record
+from tally.desk.ballots_file import write_ballots
 from tally.desk.desk import FIRST, Desk
 from tally.desk.entries import Renumbering
 from tally.desk.entry_log import EntryLog
+from tally.desk.outdated import is_outdated
 from tally.desk.take_back import take_back
 from tally.desk.typed import Form, TypedBallot
+from tally.desk.typing_doubts import typing_doubts
 from tally.domain.problem import Problems
 
 
@@ -73,6 +78,29 @@ def test_a_dispute_is_told_with_the_result(
     assert "两台电脑" not in page.inner_text("main")
 
 
+def test_every_command_tells_of_a_dispute_until_it_is_looked_at(tmp_path: Path) -> None:
+    desk = a_desk(tmp_path, *["○○○○○○○××"] * 10)
+    here, form = desk.log(contest := desk.election().contests[0], FIRST), Form.of(contest)
+    there = EntryLog(tmp_path / "there" / here.path.name, here.signs)
+    there.add(form, ballot(3, "12"), "theirs")
+
+    def told(*commands: str) -> list[bool]:
+        write_ballots(desk, desk.election())
+        return ["T852" in tally(*command.split(), cwd=desk.folder).err for command in commands]
+
+    assert told("count ballots.xlsx") == [False]
+    take_back(desk, here.path.name, there.path.read_bytes())
+    assert is_outdated(desk, last_record(desk.folder))  # though no ballot has changed
+    assert all(told("count ballots.xlsx", "report --only D12 --format txt", "verify", "next"))
+    shutil.copytree(desk.folder, sealed := tmp_path / "copy" / "town")
+    assert all("T852" in tally(command, cwd=sealed).err for command in ("seal", "verify"))
+    here.add(form, here.read().ballots[3], "looked at", again=True)
+    assert take_back(desk, here.path.name, there.path.read_bytes()).problems == ()
+    assert told("count ballots.xlsx", "verify") == [False, False]
+    there.add(form, ballot(3, "13"), "corrected there", again=True)
+    assert [one.code for one in take_back(desk, here.path.name, there.path.read_bytes()).problems] == ["T852"]
+
+
 def test_what_was_typed_on_another_form_there_is_known_here(congress: Path, tmp_path: Path) -> None:
     desk = Desk(congress)
     form = Form.of(contest := desk.election().contests[0])
@@ -82,9 +110,7 @@ def test_what_was_typed_on_another_form_there_is_known_here(congress: Path, tmp_
     there.add(form, ballot(3, "12"), "plain")
     edit_settings(congress, ('"L1"', '"L3"'))
     take_back(desk := Desk(congress), there.path.name, there.path.read_bytes())
-    here = desk.typed(contest, FIRST)
-    assert here.in_another_order(form) == [1]
-    assert [one.found.values["numbers"] for one in typed_as_blank(contest, here)] == ["2"]
+    assert [(one.code, one.numbers) for one in typing_doubts(desk)] == [("T219", (1,)), ("T869", (2,))]
 
 
 def test_each_side_strikes_out_one_of_two(congress: Path, tmp_path: Path) -> None:
@@ -94,7 +120,7 @@ def test_each_side_strikes_out_one_of_two(congress: Path, tmp_path: Path) -> Non
     here.renumber(Renumbering(2, twice=True))
     there.renumber(Renumbering(3, twice=True))
     [said] = take_back(desk, here.path.name, there.path.read_bytes()).problems
-    assert ([*map(against, here.read().numbered)], said.found.values["numbers"]) == (["89", "79", "19"], (2,))
+    assert ([*map(against, here.read().numbered)], said.found.values["numbers"]) == (["89", "79", "19"], "2")
 
 
 def test_the_file_of_an_earlier_vote(congress: Path) -> None:

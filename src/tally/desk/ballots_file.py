@@ -5,24 +5,21 @@ from __future__ import annotations
 import hashlib
 import json
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
-from itertools import product
-from operator import eq
+from dataclasses import astuple, replace
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from tally.ballots.ballot_numbers import in_short
 from tally.counting.canvass import void_before_counting
 from tally.desk.desk import FIRST, SECOND, SETTLED
-from tally.desk.entries import Entries
 from tally.desk.entry_log import SUFFIX
 from tally.desk.scanned import scanned_ballots
 from tally.desk.typed import Form, TypedBallot, rows
+from tally.desk.typing_doubts import typing_doubts
 from tally.documents.entry_workbook import entry_workbook
 from tally.documents.reconciliation import agreed_entry
 from tally.domain.election import Contest, Election, InputFile
 from tally.domain.message import say
-from tally.domain.problem import Problem, Problems, error, place, refuse, warning
+from tally.domain.problem import Problem, Problems, error, refuse
 from tally.double_entry.entry import read_entries
 from tally.double_entry.settlement import agreed_ballots
 from tally.records.atomic import write_atomically, write_together
@@ -56,7 +53,7 @@ def write_ballots(desk: Desk, election: Election) -> list[str]:
         _write_entry(desk, election, contests, typist)
     ballots = _agreed(desk, election, contests) if double else _entry_file(desk, FIRST).read_bytes()
     of_these = {"sha256": hashlib.sha256(ballots).hexdigest(), "typed": typed_now(desk, election)}
-    _write(desk, desk.folder / BALLOTS, ballots, logs, **of_these)
+    _write(desk, desk.folder / BALLOTS, ballots, logs, **of_these, doubts=[*map(astuple, typing_doubts(desk))])
     return [str(desk.folder / BALLOTS)]
 
 
@@ -91,10 +88,10 @@ def _write_entry(desk: Desk, election: Election, contests: Sequence[Contest], ty
     _write(desk, path, content, {path.name: hashlib.sha256(content).hexdigest()})
 
 
-def _write(desk: Desk, path: Path, content: bytes, sources: dict[str, str], **hashes: str) -> None:
-    """Write a workbook together with the hashes by which later changes are known."""
+def _write(desk: Desk, path: Path, content: bytes, sources: dict[str, str], **about: object) -> None:
+    """Write a workbook together with what is known `about` it, and the hashes by which later changes show."""
     known = written(desk.folder)
-    known |= {**hashes, "sources": known.get("sources", {}) | sources}
+    known |= {**about, "sources": known.get("sources", {}) | sources}
     write_together({desk.folder / ENTRIES / WRITTEN: json.dumps(known).encode(), path: content})
 
 
@@ -128,36 +125,6 @@ def standing(desk: Desk, contest: Contest) -> list[TypedBallot]:
 def _foreign() -> Problem:
     found = say("选举目录里已有一份 {file}，不是计票台写的，没有动它", file=BALLOTS)
     return error("T847", BALLOTS, found, say("要用它计票的，用 tally count；不用的，给它另起一个名称，再按“计票”"))
-
-
-def typed_in_another_order(desk: Desk, election: Election) -> Iterator[Problem]:
-    """Warn of ballots typed on a screen whose order was not the ballot's (T219): keys go by place, marks by name."""
-    for contest, typist in product(election.contests, (FIRST, SECOND)):
-        if numbers := desk.typed(contest, typist).in_another_order(Form.of(contest)):
-            values = {"typist": typist, "numbers": in_short([*map(str, numbers)])}
-            found = say("录入员{typist}录第{numbers}张时，屏幕上候选人的次序与现在的选票不同；已按姓名计", **values)
-            yield warning("T219", contest.office, found, say("是照选票上的位置按键的，重录这几张；照姓名录的，不用改"))
-
-
-def typed_as_blank(contest: Contest, entries: Entries) -> Iterator[Problem]:
-    """Warn of ballots typed while an empty space meant something else (T869)."""
-    if numbers := [str(number) for number, line in sorted(entries.lines.items()) if line in entries.left_blank]:
-        found = say(
-            "录第{numbers}张以后画法改过：没有画的格，仍照原来的意思计",
-            numbers=in_short(numbers, len(numbers)),
-        )
-        yield warning("T869", place(contest.office, entries.file), found, say("对照这几张选票，有空格的重录"))
-
-
-def overturned(desk: Desk, contest: Contest) -> Iterator[Problem]:
-    """Warn where one typist has come to agree with the other, against what was settled from the paper (T613)."""
-    first, second, third = (desk.typed(contest, typist) for typist in (FIRST, SECOND, SETTLED))
-    for number in sorted(desk.both(contest) & third.ballots.keys()):
-        then = third.settles.get(third.lines[number])
-        one_stands = isinstance(then, list) and any(map(eq, then[2:], desk.typed_lines(contest, number)[2:]))
-        if one_stands and first.agrees(second, number) and not first.agrees(third, number):
-            found = say("第{number}张核对以后又有人改过，所计的与核对时录的不同", number=number)
-            yield warning("T613", contest.office, found, say("对照这几张选票；录错的改正，没有错的不用改"))
 
 
 def _too_few_boxes(desk: Desk, contest: Contest) -> Iterator[Problem]:

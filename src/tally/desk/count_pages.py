@@ -12,21 +12,13 @@ from tally.ballots.notes.unused_text import beside_candidates
 from tally.desk.access import TYPISTS
 from tally.desk.announcement import has_open_seats
 from tally.desk.answers import Answers, go_to, with_answers
-from tally.desk.ballots_file import (
-    is_foreign,
-    overturned,
-    standing,
-    typed_as_blank,
-    typed_in_another_order,
-    write_ballots,
-)
+from tally.desk.ballots_file import is_foreign, standing, write_ballots
 from tally.desk.desk import FIRST, SECOND, SETTLED
 from tally.desk.entries import Renumbering
 from tally.desk.entry_log import NumberTakenError
 from tally.desk.entry_pages import EntryPages
 from tally.desk.outdated import count_again
 from tally.desk.renumbering import renumber
-from tally.desk.take_back import still_disputed
 from tally.desk.typed import Form
 from tally.desk.wire import as_sent
 from tally.documents.context import view
@@ -137,7 +129,7 @@ class CountPages:
             with suppress(Problems):  # whoever prints need not be who pressed the button
                 canvass, _ = recount(record, folder / FILE, files)
                 said = (*canvass.remarks, *second_thoughts(canvass, record), *changed, *self._of_the_typing())
-                return self._shown(record, [*dict.fromkeys(said)], canvass)
+                return self._shown(record, said, canvass)
         return self._shown(record, changed)
 
     def count(self, request: Request, answers: Answers) -> Response:
@@ -155,17 +147,9 @@ class CountPages:
         return self._shown(record, said, canvass, needs_people=canvass.needs_people)
 
     def _of_the_typing(self) -> Iterator[Problem]:
-        """Yield what only the typists' files tell: the workbook that is counted shows none of it."""
-        election = self.desk.election()
-        yield from typed_in_another_order(self.desk, election)
-        yield from (one for contest in election.contests for one in overturned(self.desk, contest))
-        for contest, typist in product(election.contests, (FIRST, SECOND, SETTLED)):
-            entries = self.desk.typed(contest, typist)
-            yield from (
-                *entries.problems,
-                *typed_as_blank(contest, entries),
-                *still_disputed(self.desk.folder, entries),
-            )
+        """Yield what is wrong with the typists' files themselves; the count has the doubts about ballots."""
+        for contest, typist in product(self.desk.election().contests, (FIRST, SECOND, SETTLED)):
+            yield from self.desk.typed(contest, typist).problems
 
     def _shown(
         self,
@@ -181,7 +165,7 @@ class CountPages:
         return self.pages.show(
             "count.html",
             result=None if record is None else view(record, self.pages.translate),
-            problems=self.pages.problems(one for one in remarks if one.severity is not Severity.INFO),
+            problems=self.pages.problems(one for one in dict.fromkeys(remarks) if one.severity is not Severity.INFO),
             to_check=[one.render(self.pages.translate) for one in lines],
             asked=[self.pages.text(one) for one in printed_as_listed(canvass) if one not in lines] if canvass else (),
             ruled="".join(rulings_followed(record, self.pages.translate) if record else ()).splitlines(),

@@ -13,6 +13,7 @@ from tally.desk.typed import MOST_NUMBER, Form, Signs, TypedBallot
 from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.problem import Problem, place, warning
+from tally.records.typing_doubts import changed_line
 
 T = TypeVar("T")
 
@@ -226,11 +227,7 @@ def _parsed(text: bytes) -> dict[str, Any] | None:
 
 def _changed(name: str, at: int, line: Mapping[str, Any] | None) -> Problem:
     number = line.get("number") if line else None
-    where = place(name, f"{at}行")
-    if type(number) is int:
-        found = say("第{number}张的这一行被改动过，不再算数", number=number)
-        return warning("T840", where, found, say("从票堆里找出第{number}张，重新录入", number=number))
-    return warning("T840", where, say("这一行被改动过，不再算数"), say("看哪个号码空着，找出那张票重新录入"))
+    return changed_line(place(name, f"{at}行"), number if type(number) is int else None)
 
 
 def _cut_off(name: str) -> Problem:

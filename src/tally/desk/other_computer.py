@@ -17,33 +17,31 @@ from tally.domain.frozen import frozen
 @frozen
 class Brought:
     """Ballots under their numbers here, each with its mark: `new` ones, and those `corrected` there alone. `disputed`
-    are the numbers that each side has typed without knowing of the other: two papers may well look alike."""
+    are, by mark, the numbers that each side has typed without knowing of the other: two papers may well look alike.
+    """
 
     new: list[tuple[TypedBallot, str]] = field(default_factory=list)
     corrected: list[tuple[TypedBallot, str]] = field(default_factory=list)
-    disputed: list[int] = field(default_factory=list)
+    disputed: dict[str, int] = field(default_factory=dict)
 
 
 def struck_there(theirs: Entries, here: Entries) -> Renumbering | None:
     """Return the first ballot that came from there and was struck out there since; those that came with it move.
     None where another was struck out here: that may be the second of the same two."""
     shared = {number for slip, number in here.slips.items() if slip and slip in theirs.slips}
-    struck = () if _struck(here, theirs) else _struck(theirs, here)
+    struck = () if _struck(here, theirs) else _struck(theirs, here).values()
     return Renumbering(min(struck), twice=True, through=max(shared)) if struck else None
 
 
-def _struck(one: Entries, other: Entries) -> set[int]:
-    """Return the numbers under which the `other` side still has ballots that `one` has struck out."""
-    return {number for slip, number in other.slips.items() if slip and number and one.slips.get(slip) == 0}
+def _struck(one: Entries, other: Entries) -> dict[str, int]:
+    """Return by mark the numbers under which the `other` side still has ballots that `one` has struck out."""
+    return {slip: number for slip, number in other.slips.items() if slip and number and one.slips.get(slip) == 0}
 
 
 def brings(theirs: Entries, here: Entries) -> Brought:
     """Return what their ballots come to; both are of the same people. What was changed here alone stands."""
-    brought, history, mine = (
-        Brought(disputed=sorted(_struck(theirs, here))),
-        defaultdict[int, list[str]](list),
-        here.last_slips,
-    )
+    brought = Brought(disputed={f"struck {slip}": number for slip, number in _struck(theirs, here).items()})
+    history, mine = defaultdict[int, list[str]](list), here.last_slips
     for slip, number in theirs.slips.items():
         history[number] += [slip] if slip else []
     marks, own = (one.marks(theirs.form) if theirs.form else {} for one in (theirs, here))
@@ -58,5 +56,5 @@ def brings(theirs: Entries, here: Entries) -> Brought:
         elif mine.get(number) in earlier:
             brought.corrected.append((replace(ballot, number=number), slip))
         elif own[number] != marks[ballot.number] or (slip and not known):
-            brought.disputed.append(number)
+            brought.disputed[slip or repr(ballot)] = number
     return brought

@@ -7,12 +7,13 @@ from typing import TYPE_CHECKING, Any
 
 from tally.ballots.rulings import FILE as RULINGS
 from tally.desk.ballots_file import typed_now
+from tally.desk.typing_doubts import typing_doubts
 from tally.domain.message import say
 from tally.domain.problem import Problem, error
 from tally.records.after_the_count import changed_files
 from tally.records.journal import sha256
 from tally.records.store import FILE as RECORD
-from tally.records.typed_since import written
+from tally.records.typed_since import kept_doubts, written
 
 if TYPE_CHECKING:
     from tally.desk.desk import Desk
@@ -22,8 +23,8 @@ DECIDES = ("election", "candidates", "rules", "rulings")
 
 
 def is_outdated(desk: Desk, record: Mapping[str, Any]) -> bool:
-    """Whether settings, candidates, rulings or typed ballots have changed since a count, or a second typist has
-    typed otherwise."""
+    """Whether settings, candidates, rulings or typed ballots or the doubts about them have changed since a count, or a
+    second typist has typed otherwise."""
     counted = {file["path"]: file["sha256"] for file in record["inputs"] if file["role"] in DECIDES}
     paths = {path: desk.folder / path for path in {*counted, RULINGS}}
     now = {path: sha256(file) for path, file in paths.items() if file.is_file()}
@@ -33,7 +34,9 @@ def is_outdated(desk: Desk, record: Mapping[str, Any]) -> bool:
     if not typed:
         return False
     election = desk.election()
-    return typed != typed_now(desk, election) or any(map(desk.differing, election.contests))
+    if typed != typed_now(desk, election) or any(map(desk.differing, election.contests)):
+        return True
+    return kept_doubts(desk.folder) != typing_doubts(desk)
 
 
 def count_again(desk: Desk, record: Mapping[str, Any]) -> list[Problem]:

@@ -7,11 +7,13 @@ from typing import TYPE_CHECKING
 from tally.desk.announcement import last_record
 from tally.desk.answers import Answers, go_to, with_answers
 from tally.desk.outdated import count_again
+from tally.desk.typing_doubts import typing_doubts
 from tally.documents.sources import OUT
-from tally.domain.problem import refuse
+from tally.domain.problem import Problem, refuse
 from tally.folder.election import FILE
+from tally.records.after_the_count import ballots_changed
 from tally.records.seal import sealing_figures
-from tally.records.typed_since import BALLOTS, typed_since
+from tally.records.typed_since import BALLOTS, kept_doubts, typed_since
 
 if TYPE_CHECKING:
     from starlette.requests import Request
@@ -27,6 +29,7 @@ class SealPages:
 
     def __init__(self, desk: Desk, pages: Pages) -> None:
         self.desk, self.pages = desk, pages
+        self._said: tuple[Problem, ...] = ()
 
     def routes(self) -> list[BaseRoute]:
         """Return where the page and its paper stand."""
@@ -39,16 +42,19 @@ class SealPages:
         ]
 
     def shown(self, request: Request) -> Response:
-        """Show what sealing does, or what it came to."""
-        return self.pages.show("seal.html", figures=sealing_figures(self.desk.folder / OUT))
+        """Show what sealing does and what is still open, or what it came to."""
+        record, figures = last_record(self.desk.folder), sealing_figures(self.desk.folder / OUT)
+        said = ballots_changed(record, self.desk.folder) if record and not figures.get("manifest") else self._said
+        return self.pages.show("seal.html", figures=figures, problems=self.pages.problems(said))
 
     def seal(self, request: Request, answers: Answers) -> Response:
         """Seal, as the command does; raises `Problems` with what does not verify."""
         from tally.handover.sealing import seal_election  # loads the count's libraries
 
-        if typed_since(self.desk.folder, [BALLOTS]):  # the workbook that was counted still verifies
-            refuse(count_again(self.desk, last_record(self.desk.folder)))
-        seal_election(self.desk.folder / OUT, self.desk.folder / FILE, self.pages.lang, formats=["pdf"])
+        folder = self.desk.folder
+        if typed_since(folder, [BALLOTS]) or typing_doubts(self.desk) != kept_doubts(folder):
+            refuse(count_again(self.desk, last_record(folder)))  # the workbook that was counted still verifies
+        self._said = seal_election(folder / OUT, folder / FILE, self.pages.lang, formats=["pdf"]).remarks
         self.pages.changed()
         return go_to("/host/seal")
 

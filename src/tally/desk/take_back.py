@@ -2,9 +2,6 @@
 
 from __future__ import annotations
 
-import json
-from collections.abc import Iterator
-from pathlib import Path
 from typing import TYPE_CHECKING
 
 from tally.desk.access import TYPISTS
@@ -13,12 +10,11 @@ from tally.desk.entries import Entries
 from tally.desk.entry_log import SUFFIX, EntryLog
 from tally.desk.other_computer import struck_there
 from tally.desk.renumbering import renumber
-from tally.documents.sources import OUT
+from tally.desk.typing_doubts import disputed, note_disputes
 from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
-from tally.domain.problem import Problem, Problems, error, warning
+from tally.domain.problem import Problem, Problems, error
 from tally.folder.election import FILE
-from tally.records.atomic import refuse_sealed, write_atomically
 from tally.records.store import ENTRIES
 
 if TYPE_CHECKING:
@@ -28,8 +24,6 @@ if TYPE_CHECKING:
 
     from tally.desk.desk import Desk
     from tally.desk.pages import Pages
-
-DISPUTED = "disputed.json"  # by file, the lines of the ballots that another computer has typed too
 
 
 class TakeBackPages:
@@ -95,11 +89,7 @@ def take_back(desk: Desk, name: str, content: bytes) -> TakenBack:
         renumber(desk, contest, typist, change)
         struck += 1
     here, brought = log.add_all(theirs)
-    if brought.disputed:
-        lines = {*_disputed(desk.folder).get(name, ()), *(here.lines[number] for number in brought.disputed)}
-        kept = json.dumps(_disputed(desk.folder) | {name: sorted(lines)}, ensure_ascii=False)
-        refuse_sealed(desk.folder / OUT)
-        write_atomically(desk.folder / ENTRIES / DISPUTED, kept.encode())
+    note_disputes(desk.folder, here, brought.disputed)
     added = len(brought.new)
     values = {"office": contest.office, "typist": typist, "added": added, "there": len(theirs.ballots) - added}
     said = say("{office}，录入员{typist}：取回{added}张，原来就有{there}张", **values)
@@ -110,26 +100,5 @@ def take_back(desk: Desk, name: str, content: bytes) -> TakenBack:
             corrected=len(brought.corrected),
             struck=struck,
         )
-    return TakenBack(said, (*theirs.problems, *still_disputed(desk.folder, here)))
-
-
-def still_disputed(folder: Path, entries: Entries) -> Iterator[Problem]:
-    """Warn of the ballots that another computer has typed too, until somebody has saved each again (T852)."""
-    lines = _disputed(folder).get(entries.file, [])
-    if numbers := tuple(sorted(number for number, line in entries.lines.items() if line in lines)):
-        found = say("这几个票号两台电脑各录过，只算了这里的：{numbers}", numbers=numbers)
-        yield warning(
-            "T852",
-            entries.file,
-            found,
-            say("先看前面有没有一张录了两遍；再拿出这几张选票，在录入页按 G 跳到那里核对，按 Enter 存好"),
-        )
-
-
-def _disputed(folder: Path) -> dict[str, list[int]]:
-    try:
-        return {
-            name: [*map(int, lines)] for name, lines in json.loads((folder / ENTRIES / DISPUTED).read_bytes()).items()
-        }
-    except (OSError, ValueError, TypeError, AttributeError):
-        return {}
+    doubt = disputed(desk.folder, here)
+    return TakenBack(said, (*theirs.problems, *([doubt.problem()] if doubt.numbers else [])))

@@ -14,9 +14,10 @@ from tally.domain.problem import Problem, Problems, warning
 from tally.records import journal
 from tally.records.lying_about import rooms
 from tally.records.store import ENTRIES
+from tally.records.typing_doubts import TypingDoubt
 
 BALLOTS = "ballots.xlsx"
-WRITTEN = "written.json"  # hashes: of the ballots.xlsx that the desk wrote, the typed ballots in it, its sources
+WRITTEN = "written.json"  # hashes: of the ballots.xlsx that the desk wrote, its typed ballots and sources; doubts
 BY_HAND = "-改-"  # in the name of a typist's workbook that was put aside, for somebody had changed it
 _TYPED_BY = ("-甲", "-乙", "-核对")  # how the names of the logs end that the desk reads
 
@@ -27,6 +28,17 @@ def written(folder: Path) -> dict[str, Any]:
         return {**json.loads((folder / ENTRIES / WRITTEN).read_bytes())}
     except (OSError, ValueError, TypeError):
         return {}
+
+
+def kept_doubts(folder: Path) -> list[TypingDoubt]:
+    """Return what was open when the desk wrote its workbook."""
+    kept = written(folder).get("doubts")
+    return [*filter(None, map(TypingDoubt.parse, kept))] if isinstance(kept, list) else []
+
+
+def open_at_the_desk(folder: Path, counted: Collection[str]) -> list[Problem]:
+    """Warn of what was open when the desk wrote its workbook, where that is `counted`: saving it answers nothing."""
+    return [doubt.problem() for doubt in kept_doubts(folder)] if BALLOTS in counted else []
 
 
 def typed_since(folder: Path, counted: Collection[str]) -> list[Problem]:

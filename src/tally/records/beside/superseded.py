@@ -23,7 +23,7 @@ from tally.folder.roster import ROSTER
 from tally.records import journal
 from tally.records.beside.unused_ballots import piles_of, unused_ballots
 from tally.records.lying_about import filled_in, put_by_people, saved_above
-from tally.records.typed_since import renumbered_rulings, typed_since
+from tally.records.typed_since import open_at_the_desk, renumbered_rulings, typed_since
 from tally.records.vote_chain import seen_from
 from tally.sheets.paths import SheetPath, recorded_path
 
@@ -61,6 +61,7 @@ def superseded(
         problems += () if changed else _settled_anew(lines, files, folder)
         named += _kin(lines, files)
     problems += [*unread_rulings(folder, [*inputs, *named]), *typed_since(folder, files)] if more else ()
+    problems += open_at_the_desk(folder, files)
     problems += _unsaved(folder, [*inputs, *named])
     if election:
         problems += unread_ballots(election, files, named) if more else ()

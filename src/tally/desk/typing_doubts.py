@@ -1,0 +1,76 @@
+"""Finding what the typists' files leave open (录入时的疑问), though the ballots in them can be counted."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator, Mapping
+from operator import eq
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from tally.desk.desk import FIRST, SECOND, SETTLED
+from tally.desk.typed import Form
+from tally.domain.problem import place
+from tally.records.atomic import refuse_sealed, write_atomically
+from tally.records.store import ENTRIES
+from tally.records.typing_doubts import TypingDoubt
+from tally.records.vote_chain import OUT
+
+if TYPE_CHECKING:
+    from tally.desk.desk import Desk
+    from tally.desk.entries import Entries
+    from tally.domain.election import Contest
+
+DISPUTED = "disputed.json"  # by file and by the other computer's mark of a ballot, the line that has its number here
+
+
+def typing_doubts(desk: Desk) -> list[TypingDoubt]:
+    """Return all that is open now."""
+    return [doubt for contest in desk.election().contests for doubt in _of_contest(desk, contest) if doubt.numbers]
+
+
+def _of_contest(desk: Desk, contest: Contest) -> Iterator[TypingDoubt]:
+    yield TypingDoubt("T613", contest.office, (*_overturned(desk, contest),))
+    for typist in (FIRST, SECOND, SETTLED):
+        entries = desk.typed(contest, typist)
+        blank = sorted(number for number, line in entries.lines.items() if line in entries.left_blank)
+        yield TypingDoubt("T219", contest.office, (*entries.in_another_order(Form.of(contest)),), typist)
+        yield TypingDoubt("T869", place(contest.office, entries.file), (*blank,))
+        yield disputed(desk.folder, entries)
+        for problem in entries.problems:  # a line without a number has left a gap, which the count finds
+            if isinstance(number := problem.found.values.get("number"), int):
+                yield TypingDoubt("T840", problem.place, (number,))
+
+
+def _overturned(desk: Desk, contest: Contest) -> Iterator[int]:
+    """Yield where one typist has come to agree with the other, against what was settled from the paper."""
+    first, second, third = (desk.typed(contest, typist) for typist in (FIRST, SECOND, SETTLED))
+    for number in sorted(desk.both(contest) & third.ballots.keys()):
+        then = third.settles.get(third.lines[number])
+        one_stands = isinstance(then, list) and any(map(eq, then[2:], desk.typed_lines(contest, number)[2:]))
+        if one_stands and first.agrees(second, number) and not first.agrees(third, number):
+            yield number
+
+
+def disputed(folder: Path, entries: Entries) -> TypingDoubt:
+    """Return the ballots that another computer has typed too, until somebody has saved each again."""
+    lines = {*_disputes(folder).get(entries.file, {}).values()}
+    return TypingDoubt("T852", entries.file, (*sorted(one for one, line in entries.lines.items() if line in lines),))
+
+
+def note_disputes(folder: Path, entries: Entries, numbers: Mapping[str, int]) -> None:
+    """Keep which ballots here stand against which there, by mark; one that is brought again was asked about."""
+    kept = _disputes(folder)
+    known = kept.get(entries.file, {})
+    if new := {slip: entries.lines[number] for slip, number in numbers.items() if slip not in known}:
+        refuse_sealed(folder / OUT)
+        content = json.dumps(kept | {entries.file: known | new}, ensure_ascii=False)
+        write_atomically(folder / ENTRIES / DISPUTED, content.encode())
+
+
+def _disputes(folder: Path) -> dict[str, dict[str, int]]:
+    try:
+        kept = json.loads((folder / ENTRIES / DISPUTED).read_bytes())
+        return {name: {slip: int(line) for slip, line in lines.items()} for name, lines in kept.items()}
+    except (OSError, ValueError, TypeError, AttributeError):
+        return {}

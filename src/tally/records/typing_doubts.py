@@ -1,0 +1,66 @@
+"""What the typists' files leave open (录入时的疑问): the workbook that the desk writes from them shows none of it.
+
+The desk keeps these beside the workbook, as facts and not as sentences, so that every command that counts, prints,
+seals or verifies it asks the same, in its own language.
+"""
+
+from __future__ import annotations
+
+from tally.ballots.ballot_numbers import in_short
+from tally.domain.frozen import frozen
+from tally.domain.message import say
+from tally.domain.problem import Problem, warning
+
+
+@frozen
+class TypingDoubt:
+    """Some ballots by 票号, where they were typed, and which doubt it is by its `code`.
+
+    T219 typed on a screen with another order than the ballot's; T869 typed while an empty space meant something else;
+    T613 changed after it was settled from the paper; T852 typed on two computers; T840 a line changed by hand.
+    """
+
+    code: str
+    place: str
+    numbers: tuple[int, ...]
+    typist: str = ""
+
+    @classmethod
+    def parse(cls, kept: object) -> TypingDoubt | None:
+        """Return the doubt that the desk has kept, None where it is none.
+
+        >>> TypingDoubt.parse(["T852", "a", [3], "甲"]).numbers, TypingDoubt.parse(["T852", "a", ["3"], "甲"])
+        ((3,), None)
+        """
+        match kept:
+            case ["T219" | "T613" | "T840" | "T852" | "T869" as code, str(place), list(numbers), str(typist)]:
+                return cls(code, place, (*numbers,), typist) if all(type(one) is int for one in numbers) else None
+        return None
+
+    def problem(self) -> Problem:
+        """Return the warning."""
+        numbers = in_short([*map(str, self.numbers)], len(self.numbers))
+        match self.code:
+            case "T219":
+                values = {"typist": self.typist, "numbers": numbers}
+                found = say("录入员{typist}录第{numbers}张时，屏幕上候选人的次序与现在的选票不同；已按姓名计", **values)
+                return warning("T219", self.place, found, say("是照选票上的位置按键的，重录这几张；照姓名录的，不用改"))
+            case "T869":
+                found = say("录第{numbers}张以后画法改过：没有画的格，仍照原来的意思计", numbers=numbers)
+                return warning("T869", self.place, found, say("对照这几张选票，有空格的重录"))
+            case "T613":
+                found = say("第{number}张核对以后又有人改过，所计的与核对时录的不同", number=numbers)
+                return warning("T613", self.place, found, say("对照这几张选票；录错的改正，没有错的不用改"))
+            case "T852":
+                found = say("这几个票号两台电脑各录过，只算了这里的：{numbers}", numbers=numbers)
+                remedy = say("先看前面有没有一张录了两遍；再拿出这几张选票，在录入页按 G 跳到那里核对，按 Enter 存好")
+                return warning("T852", self.place, found, remedy)
+        return changed_line(self.place, *self.numbers[:1])
+
+
+def changed_line(place: str, number: int | None = None) -> Problem:
+    """Return that a line of a typist's file was changed by hand and counts no longer (T840)."""
+    if number is None:
+        return warning("T840", place, say("这一行被改动过，不再算数"), say("看哪个号码空着，找出那张票重新录入"))
+    found = say("第{number}张的这一行被改动过，不再算数", number=number)
+    return warning("T840", place, found, say("从票堆里找出第{number}张，重新录入", number=number))

@@ -10,6 +10,10 @@ from urllib.parse import urljoin
 import pytest
 
 from at_the_desk import Started, few
+from building import a_workbook, ballot_rows
+from calling import a_desk, type_in
+from ruling import LETTERS
+from running import tally
 from tally.desk.announcement import last_record
 from tally.desk.ballots_file import write_ballots
 from tally.desk.day import steps
@@ -70,3 +74,17 @@ def test_the_desk_asks_what_the_command_asks(counted: Desk, start: Callable[...,
     page.get_by_text("像是同一份录入表").wait_for()
     page.goto(urljoin(page.url, "/host/count"))
     page.get_by_text("像是同一份录入表").wait_for()
+
+
+@pytest.mark.parametrize(("typist", "typed", "outdated"), [("甲", 10, True), ("甲", 2, False), ("乙", 10, False)])
+@pytest.mark.parametrize("name", ["ballots.xlsx", "一组.xlsx"])
+def test_typed_here_beside_a_workbook_from_elsewhere(
+    name: str, typist: str, typed: int, outdated: bool, tmp_path: Path
+) -> None:
+    desk = a_desk(tmp_path)
+    a_workbook(desk.folder / name, {"党委委员": ballot_rows(["○○○○○○○××"] * 10, ("票号", *LETTERS))})
+    assert "T873" not in tally("count", name, cwd=desk.folder).err
+    type_in(desk, *["○○○○○○×○×"] * typed, typist=typist)
+    assert is_outdated(desk, last_record(desk.folder)) == outdated
+    for command in (("count", name), ("report", "--only", "D12", "--format", "txt"), ("seal",), ("verify",)):
+        assert f"committee-{typist}.jsonl" in tally(*command, cwd=desk.folder).err, command

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Any
 
 from tally.ballots.rulings import FILE as RULINGS
 from tally.desk.ballots_file import typed_now
+from tally.desk.desk import FIRST
 from tally.desk.typing_doubts import typing_doubts
 from tally.domain.message import say
 from tally.domain.problem import Problem, error
@@ -17,6 +18,7 @@ from tally.records.typed_since import kept_doubts, written
 
 if TYPE_CHECKING:
     from tally.desk.desk import Desk
+    from tally.domain.election import Contest
 
 DECIDES = ("election", "candidates", "rules", "rulings")
 """Inputs of a count, by role, that people change here."""
@@ -30,13 +32,18 @@ def is_outdated(desk: Desk, record: Mapping[str, Any]) -> bool:
     now = {path: sha256(file) for path, file in paths.items() if file.is_file()}
     if now != counted or changed_files(record, desk.folder):
         return True
-    typed = written(desk.folder).get("typed")  # none of ballots that nobody typed here
-    if not typed:
-        return False
-    election = desk.election()
+    typed, election = written(desk.folder).get("typed"), desk.election()
+    if not typed:  # the ballots came another way; a few that were tried here are only warned of
+        return any(_typed_anew(desk, contest, record) for contest in election.contests)
     if typed != typed_now(desk, election) or any(map(desk.differing, election.contests)):
         return True
     return kept_doubts(desk.folder) != typing_doubts(desk)
+
+
+def _typed_anew(desk: Desk, contest: Contest, record: Mapping[str, Any]) -> bool:
+    """Whether a whole pile was typed here as the first entry."""
+    counted = (one["ballots"]["collected"] for one in record.get("contests", ()) if one["id"] == contest.id)
+    return 0 < (next(counted, 0) or 0) <= len(desk.log(contest, FIRST).read().ballots)
 
 
 def count_again(desk: Desk, record: Mapping[str, Any]) -> list[Problem]:

@@ -44,7 +44,7 @@ from tally.records.put_back import put_back
 from tally.records.questions.other_readings import other_settings
 from tally.records.seal import SAMPLE, damaged_manifest, elections_below, files_beside
 from tally.records.still_to_type import still_to_type
-from tally.records.store import FILE, REPLACED, parse_record, read_record
+from tally.records.store import ENTRIES, FILE, REPLACED, parse_record, read_record
 from tally.records.typed_since import open_at_the_desk
 from tally.records.unpacked import without_originals
 from tally.records.unsealed import passed_over
@@ -221,6 +221,7 @@ def _one_vote(path: Path, election: Path | None, verified: Collection[Path] = ()
             along = {one.place for one in problems if one.code == "T867"}
             beside = superseded(result.record, root) if result.holds else ()
             problems += (one for one in beside if one.place.partition(" › ")[0].removeprefix(f"{OUT}/") in along)
+            problems += (one for one in beside if one.place == ENTRIES)
             problems += open_at_the_desk(root, [file["path"] for file in result.record["inputs"]])
         elif result.holds and not replaced_since(path):
             problems += corrected_elsewhere(result.record, root)

@@ -42,15 +42,25 @@ def open_at_the_desk(folder: Path, counted: Collection[str]) -> list[Problem]:
 
 
 def typed_since(folder: Path, counted: Collection[str]) -> list[Problem]:
-    """Warn where the desk's workbook is `counted` and lacks what was typed, or changed in `entry/`, later (T873)."""
-    known, home = written(folder) if BALLOTS in counted else {}, folder / ENTRIES
-    if "sha256" not in known or not isinstance(sources := known.get("sources"), dict):
-        return []
+    """Warn where the files `counted` lack what was typed at the desk, or changed in `entry/` later (T873)."""
+    known, home = written(folder), folder / ENTRIES
+    sources = known["sources"] if isinstance(known.get("sources"), dict) else {}
+    if BALLOTS not in counted or "sha256" not in known:
+        return _never_counted(home, sources)
     files = (path for path in home.iterdir() if path.suffix == ".jsonl" or path.name in sources or BY_HAND in path.name)
     later = sorted(f"{ENTRIES}/{path.name}" for path in files if journal.sha256(path) != sources.get(path.name))
     found = say("{files} 里后来的改动不在这一份里，没有计入", files=tuple(later))
     remedy = say("在计票台的“录入”页改好，再按“计票”；entry 里用表格软件改过的文件不读，用不着了就移走")
     return [*([warning("T873", BALLOTS, found, remedy)] if later else []), *_stray_logs(folder)]
+
+
+def _never_counted(home: Path, sources: Mapping[str, str]) -> list[Problem]:
+    """Warn of typists' logs that are in no workbook, beside ballots that were entered in another way."""
+    logs = (path for path in sorted(home.glob("*.jsonl")) if path.stem.endswith(_TYPED_BY) and path.is_file())
+    files = tuple(f"{ENTRIES}/{path.name}" for path in logs if journal.sha256(path) != sources.get(path.name))
+    found = say("计票台里还录着选票，没有计入，也没有与所计的比较：{files}", files=files)
+    remedy = say("要照它计的，在计票台按“计票”；只是试录的，把这些文件移出选举目录")
+    return [warning("T873", ENTRIES, found, remedy)] if files else []
 
 
 def _stray_logs(folder: Path) -> Iterator[Problem]:

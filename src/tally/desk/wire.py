@@ -21,6 +21,7 @@ def form_of(election: Election, contest: Contest) -> dict[str, Any]:
         "positions": contest.writein_boxes,
         "seats": contest.seats,
         "signs": {**signs_of(election.method.legend), "approve": election.method.legend.approve[0]},
+        "digits_differ": len({len(one.candidates) > 9 for one in election.contests}) > 1,
         "reasons": list(REASONS),
         "collected": contest.collected,
         "bundle": BUNDLE,

@@ -133,8 +133,14 @@ export class Ballot {
   ready() {
     if (this.reason) this.rest ||= "abstain";
     else if (this.unread.length) this.waits = "rest";
-    else if (this.chosen > this.form.seats) this.waits = "count";
+    else if (this.chosen > this.form.seats || this.mayBePadded) this.waits = "count";
     return this.waits ? "" : "save";
+  }
+
+  // Who comes from the other ballot, where 04 is the fourth name, says here that he alone is approved.
+  get mayBePadded() {
+    const { digits_differ, candidates, seats } = this.form;
+    return digits_differ && candidates.length <= 9 && this.start && this.rest === "abstain" && 0 < this.chosen && this.chosen < seats;
   }
 
   // Only their number, counted on the paper, lets a ballot with too many choices pass. Who types on without looking may

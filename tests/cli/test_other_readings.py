@@ -121,3 +121,20 @@ def test_numbers_that_run_on_and_overlap(tmp_path: Path) -> None:
     a_whole_folder(tmp_path, TEN[:7], present=10, extra='[input]\nnumbering = "per-file"')
     a_workbook(tmp_path / "more.xlsx", {"党委委员": [HEADER, *ballot_rows(TEN)[7:10]]})
     assert "T355" in said(tmp_path, "more.xlsx")
+
+
+@pytest.mark.parametrize(
+    ("on_paper", "code"),
+    [
+        (("甲一", "乙二", "丁四", "炳三"), "T219"),
+        (("家一", "乙二", "定四", "炳三"), "T219"),
+        (("甲一", "乙二", "炳三", "丁四"), ""),
+        (("甲一", "戊五", "乙二", "丙三", "丁四"), "T869"),
+    ],
+)
+def test_the_list_was_put_right_after_printing(on_paper: tuple[str, ...], code: str, tmp_path: Path) -> None:
+    listed = (a_whole_folder(tmp_path) / "candidates.xlsx").read_bytes()
+    a_workbook(tmp_path / "candidates.xlsx", {"党委委员": [("姓名",), *zip(on_paper)]})
+    printed(tmp_path, "D6", "docx")
+    (tmp_path / "candidates.xlsx").write_bytes(listed)
+    assert "".join(one for one in ("T219", "T869") if one in said(tmp_path)) == code

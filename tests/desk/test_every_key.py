@@ -10,14 +10,16 @@ import pytest
 from openpyxl import load_workbook
 
 from at_the_desk import Started, few, press, type_ballot, wait_for
-from building import edit_settings
-from calling import a_desk
+from building import a_workbook, edit_settings
+from calling import a_desk, type_in
 from desk.test_renumbering import AGAINST, against, typed
 from desk.test_rulings_page import CLOSE, DOUBTS, rulings
 from running import tally
 from tally.desk.ballots_file import standing
 from tally.desk.desk import FIRST, SECOND, Desk
+from tally.desk.respelling import respell
 from tally.desk.typed import Form, TypedBallot
+from tally.desk.typing_doubts import typing_doubts
 from tally.domain.problem import Problems
 
 Start = Callable[..., Started]
@@ -68,12 +70,17 @@ def test_an_old_page_takes_no_correction_back(page: Any, start: Start, congress:
     assert [*map(against, stands(congress))] == ["79"]
 
 
-def test_keys_that_mean_nothing_stop_the_ballot(page: Any, start: Start, congress: Path) -> None:
+def one_more(congress: Path) -> None:
+    """Give the first contest a tenth candidate."""
     book = load_workbook(congress / "candidates.xlsx")
     sheet = book.worksheets[0]
     column = next(cell.column for row in sheet for cell in row if cell.value == "姓名")
     sheet.cell(sheet.max_row + 1, column, "黄小寒")
     book.save(congress / "candidates.xlsx")
+
+
+def test_keys_that_mean_nothing_stop_the_ballot(page: Any, start: Start, congress: Path) -> None:
+    one_more(congress)
     page.goto(start(congress).entry("committee"))
     for stray in ("6", "56", "6.05", "*054", "/7"):
         keys(page, f"070809{stray}E")
@@ -143,3 +150,28 @@ def test_ballots_printed_in_two_orders(page: Any, start: Start, congress: Path) 
     page.get_by_role("button", name="计票").click()
     page.get_by_text(f"要是{names[0]}（先前打印过的次序）").wait_for()
     assert "papers.json" not in tally("verify", cwd=congress).err
+
+
+def test_two_digits_on_the_ballot_that_has_one(page: Any, start: Start, congress: Path) -> None:
+    one_more(congress)
+    page.goto(start(congress).entry("discipline"))
+    keys(page, "04E")
+    page.get_by_text("赞成的有几名").wait_for()
+    keys(page, "5E")  # so many are on the paper
+    assert not (congress / "entry").exists()
+    type_ballot(page, 1, ["Backspace", "4", "Enter"])
+    type_ballot(page, 2, [*"04", "Enter", "1"])
+    desk = Desk(congress)
+    assert [one.signs.count("○") for one in standing(desk, desk.election().contests[1])] == [5, 1]
+
+
+def test_a_name_put_right_keeps_its_place_on_the_paper(page: Any, start: Start, tmp_path: Path) -> None:
+    names = ["丁一", "王二", "白三", "孙四"]
+    desk = a_desk(tmp_path, "○○○×", "○○○×", names=names, seats=3)
+    assert tally("report", "--only", "D6", cwd=desk.folder).status == 0
+    a_workbook(desk.folder / "candidates.xlsx", {"党委委员": [["姓名"], ["丁一"], ["王二"], ["孙四"], ["柏三"]]})
+    respell(desk, desk.election().contests[0], "白三", "柏三")
+    page.goto(start(desk.folder).entry("committee"))
+    page.get_by_text("第3个是柏三，这里是孙四").wait_for()
+    type_in(desk, *["○○○×"] * 8)
+    assert [(one.code, one.numbers) for one in typing_doubts(desk)] == [("T219", (*range(3, 11),))]

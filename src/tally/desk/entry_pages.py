@@ -15,6 +15,7 @@ from tally.desk.entry_words import words_for
 from tally.desk.renumbering import renumber
 from tally.desk.typed import Form, TypedBallot
 from tally.desk.typed_piles import pile_of, while_typing
+from tally.desk.typing_doubts import unlike_the_paper
 from tally.desk.wire import as_sent, ballot_sent, form_of, is_shown_now
 from tally.domain.message import say
 from tally.domain.problem import Problems, error, errors_among
@@ -72,7 +73,7 @@ class EntryPages:
         form = self.form(election, contest, typist, **values)
         saved = max(entries.ballots, default=0)
         return self.pages.show("entry.html", form=form, start=start, contest=contest, typist=typist, next=number,
-                               saved=saved)  # fmt: skip
+                               saved=saved, unlike=unlike_the_paper(self.desk.folder, contest))  # fmt: skip
 
     def form(self, election: Election, contest: Contest, typist: str, **values: object) -> Markup:
         """Return what the script of a typing page must know."""

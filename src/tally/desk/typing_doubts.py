@@ -10,8 +10,11 @@ from typing import TYPE_CHECKING
 
 from tally.desk.desk import FIRST, SECOND, SETTLED
 from tally.desk.typed import Form
+from tally.domain.message import Message, say
 from tally.domain.problem import place
 from tally.records.atomic import refuse_sealed, write_atomically
+from tally.records.paper_index import said_before
+from tally.records.printed_order import last_order
 from tally.records.store import ENTRIES
 from tally.records.typing_doubts import TypingDoubt
 from tally.records.vote_chain import OUT
@@ -34,12 +37,26 @@ def _of_contest(desk: Desk, contest: Contest) -> Iterator[TypingDoubt]:
     for typist in (FIRST, SECOND, SETTLED):
         entries = desk.typed(contest, typist)
         blank = sorted(number for number, line in entries.lines.items() if line in entries.left_blank)
-        yield TypingDoubt("T219", contest.office, (*entries.in_another_order(Form.of(contest)),), typist)
+        moved = {*entries.in_another_order(Form.of(contest))}
+        if moved and unlike_the_paper(desk.folder, contest):  # it is the screen of now that the ballot is not like
+            moved ^= entries.ballots.keys()
+        yield TypingDoubt("T219", contest.office, (*sorted(moved),), typist)
         yield TypingDoubt("T869", place(contest.office, entries.file), (*blank,))
         yield disputed(desk.folder, entries)
         for problem in entries.problems:  # a line without a number has left a gap, which the count finds
             if isinstance(number := problem.found.values.get("number"), int):
                 yield TypingDoubt("T840", problem.place, (number,))
+
+
+def unlike_the_paper(folder: Path, contest: Contest) -> Message | None:
+    """Return the first place in which the screen has another name than the ballot that was printed here."""
+    names = Form.of(contest).candidates
+    printed = last_order(said_before(folder / OUT).values(), contest.id, names) or names
+    for nth, (name, other) in enumerate(zip(printed, names, strict=True), start=1):
+        if name != other:
+            values = {"nth": nth, "name": name, "other": other}
+            return say("打印的选票上第{nth}个是{name}，这里是{other}：照姓名按键，不要照位置", **values)
+    return None
 
 
 def _overturned(desk: Desk, contest: Contest) -> Iterator[int]:

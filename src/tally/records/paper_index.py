@@ -9,12 +9,13 @@ from __future__ import annotations
 import hashlib
 import json
 import re
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from glob import escape
 from pathlib import Path
 from typing import Any
 
 from tally.records.atomic import SEAL, write_atomically
+from tally.records.printed_order import orders_printed
 
 FILE = "papers.json"
 EARLY = ("D3", "D4", "D5", "D6", "D20", "D21", "KIT")  # printed from the election folder, before there is any record
@@ -49,16 +50,6 @@ def note_papers(
 def _earlier_orders(says: Mapping[str, Any], before: Collection[Mapping[str, Any]]) -> dict[str, list[list[str]]]:
     orders = {key: orders_printed(before, key, now) for key, now in says.items() if key.endswith(".order")}
     return {f"{key}s": other for key, all_ in orders.items() if (other := [one for one in all_ if one != says[key]])}
-
-
-def orders_printed(said: Iterable[Mapping[str, Any]], key: str, names: Sequence[str]) -> list[list[str]]:
-    """Return the orders in which a ballot of just these `names` was ever printed; `key` is `committee.order`."""
-    orders: list[list[str]] = []
-    for one in said:
-        for order in (*(earlier if isinstance(earlier := one.get(f"{key}s"), list) else ()), one.get(key)):
-            if isinstance(order, list) and sorted(map(str, order)) == sorted(names) and order not in orders:
-                orders.append([*map(str, order)])
-    return orders
 
 
 def statements(record: Mapping[str, Any], code: str, contest: str | None) -> dict[str, Any]:

@@ -16,7 +16,8 @@ from tally.counting.positions import sorted_by_a_program
 from tally.domain.election import Contest, Election
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, info, warning
-from tally.records.paper_index import orders_printed, said_before, statements
+from tally.records.paper_index import said_before, statements
+from tally.records.printed_order import last_order, orders_printed
 from tally.records.questions.at_stake import Votes, concerned, votes_of
 from tally.records.vote_chain import OUT
 
@@ -32,13 +33,13 @@ def other_order_on_trial(canvass: Canvass) -> Iterator[Problem]:
 
 def other_readings(canvass: Canvass, record: Mapping[str, Any]) -> Iterator[Problem]:
     """Warn of columns in another order than the ballot's (T219), and of papers printed before the count that say
-    another number present (T869)."""
+    another number present or other candidates (T869)."""
     out, present = canvass.election.folder / OUT, record["attendance"]["present"]
     printed = said_before(out)
     for result in canvass.results:
         if result.count is not None:
             votes = votes_of(result.count)
-            yield from _other_order(result, votes, printed)
+            yield from (*_other_order(result, votes, printed), *_other_people(result.contest, printed))
             yield from _other_attendance(
                 result, votes, {**printed, **_checked_in(out, present, record)}, canvass.election
             )
@@ -90,9 +91,9 @@ def printed_as_listed(canvass: Canvass) -> Iterator[Message]:
 def _other_printings(contest: Contest, printed: Printed) -> Iterator[tuple[list[int], Message]]:
     """Yield the orders that the paper may have, but for that of the last printing, which is warned of (T219)."""
     names, key = [who.name for who in contest.candidates], f"{contest.id}.order"
-    if not (last := [said[key] for said in printed.values() if key in said]):
+    if not (last := last_order(printed.values(), contest.id, names)):
         yield sorted(range(len(names)), key=lambda who: contest.candidates[who].listed), say("名单的次序")
-    for order in (one for one in orders_printed(printed.values(), key, names) if one not in last):
+    for order in (one for one in orders_printed(printed.values(), key, names) if one != last):
         yield [*map(names.index, order)], say("先前打印过的次序")
 
 
@@ -103,10 +104,9 @@ def _by_position(result: ContestResult, votes: Votes, printed: Printed) -> Itera
     have changed places are asked about. So it is with tally sheets, which are mostly filled in by name; but one is read
     as most others are where it differs from them. Names that a program has sorted may have left their figures.
     """
-    names, key = [who.name for who in result.contest.candidates], f"{result.contest.id}.order"
-    on_paper = next((said[key] for said in printed.values() if key in said), None)
-    known = isinstance(on_paper, list) and all(on_paper.count(name) == 1 for name in names)
-    ballot = sorted(range(len(names)), key=lambda at: on_paper.index(names[at]) if on_paper and known else at)
+    names = [who.name for who in result.contest.candidates]
+    on_paper = last_order(printed.values(), result.contest.id, names) if len({*names}) == len(names) else None
+    known, ballot = bool(on_paper), [*map(names.index, on_paper)] if on_paper else [*range(len(names))]
     other, where = votes.copy(), ""
     sheets = [tuple(sorted(range(len(pile.columns)), key=pile.columns.__getitem__)) for pile in result.piles]
     usual = next((sheet for sheet, times in Counter(sheets).items() if 2 * times > len(sheets)), ())
@@ -129,6 +129,17 @@ def _other_order(result: ContestResult, votes: Votes, printed: Printed) -> Itera
     for where, people in _by_position(result, votes, printed):
         found = say("姓名的顺序与选票上或别的组的不同；要是照位置录的，关系到{names}是否当选", names=people)
         yield warning("T219", where, found, say("拿几张原票对照：照位置录的，改正表头；照姓名录的，不用改"))
+
+
+def _other_people(contest: Contest, printed: Printed) -> Iterator[Problem]:
+    """Yield a ballot that had somebody who is on the list no longer, or lacked somebody: all after him have moved."""
+    names = {who.name for who in contest.candidates}
+    for paper, said in printed.items():
+        if isinstance(order := said.get(f"{contest.id}.order"), list) and len(order) != len(contest.candidates):
+            values = {"printed": len(order), "names": (*sorted(names ^ {*map(str, order)}),)}
+            found = say("打印的选票上有{printed}名候选人，与所计的名单不同：{names}", **values)
+            remedy = say("对照发出的选票；退出的人留在名单上，写进 withdrawn；照位置录入的，核对有没有错位")
+            yield warning("T869", f"{OUT}/{paper}", found, remedy)
 
 
 def _checked_in(out: Path, present: int, record: Mapping[str, Any]) -> Printed:

@@ -175,3 +175,18 @@ def test_a_name_put_right_keeps_its_place_on_the_paper(page: Any, start: Start, 
     page.get_by_text("第3个是柏三，这里是孙四").wait_for()
     type_in(desk, *["○○○×"] * 8)
     assert [(one.code, one.numbers) for one in typing_doubts(desk)] == [("T219", (*range(3, 11),))]
+
+
+def test_keys_meant_for_a_field_mark_no_ballot(page: Any, start: Start, congress: Path) -> None:
+    typed(Desk(congress), FIRST, ("89", "79"))
+    page.goto(start(congress).entry("committee"))
+    slow: list[Any] = []
+    page.route("**/ballots", lambda route: slow.append(route), times=1)
+    with page.expect_request("**/ballots"):
+        keys(page, "19E")
+    keys(page, "g2E")  # while the disk is busy
+    slow[0].continue_()
+    page.get_by_text("刚才按得太快").wait_for()
+    keys(page, "2E")
+    page.get_by_text("原来这样录的").wait_for()
+    assert [*map(against, stands(congress))] == ["89", "79", "19"]

@@ -59,7 +59,7 @@ def _never_counted(home: Path, sources: Mapping[str, str]) -> list[Problem]:
     logs = (path for path in sorted(home.glob("*.jsonl")) if path.stem.endswith(_TYPED_BY) and path.is_file())
     files = tuple(f"{ENTRIES}/{path.name}" for path in logs if journal.sha256(path) != sources.get(path.name))
     found = say("计票台里还录着选票，没有计入，也没有与所计的比较：{files}", files=files)
-    remedy = say("要照它计的，在计票台按“计票”；只是试录的，把这些文件移出选举目录")
+    remedy = say("要照它计的，甲录完以后在计票台按“计票”；只是试录的，把这些文件移出选举目录")
     return [warning("T873", ENTRIES, found, remedy)] if files else []
 
 

@@ -1,5 +1,6 @@
 // Typing paper ballots: keys go through one queue, and the next ballot appears when the last one is on the disk.
 import { Ballot } from "./ballot.js";
+import { askIn, dots, hints, withKeys } from "./bar.js";
 import { meant } from "./keys.js";
 import { BallotView, escaped } from "./view.js";
 import { sayer } from "./words.js";
@@ -49,12 +50,8 @@ function draw() {
   at("written").innerHTML = ballot.names.map(([name, sign]) => `<span>${escaped(name)} ${escaped(form.signs[sign] || words.unsigned)}</span>`).join("");
   const [kind, text] = told();
   at("bar").className = `bar ${kind}`;
-  at("bar").innerHTML = `${["", "few"].includes(kind) && !ballot.reason ? dots() : ""}<span>${ballot.waits && !ballot.stray ? withKeys(text) : text}</span>`;
-  at("hints").innerHTML = hints();
-}
-
-function withKeys(text) {
-  return text.replace(/([：\s])(\d) /g, "$1<kbd>$2</kbd> ");
+  at("bar").innerHTML = `${["", "few"].includes(kind) && !ballot.reason ? dots(ballot) : ""}<span>${ballot.waits && !ballot.stray ? withKeys(text) : text}</span>`;
+  at("hints").innerHTML = hints(ballot);
 }
 
 function told() {
@@ -75,45 +72,10 @@ function told() {
   return [few ? "few" : "", said(ballot.start || form.pair ? "chosen" : "called", { count: ballot.chosen })];
 }
 
-function dots() {
-  const shown = Array.from({ length: Math.max(form.seats, ballot.chosen) }, (_, at) =>
-    `<i class="${at >= ballot.chosen ? "open" : at >= form.seats ? "over" : ""}"></i>`);
-  return `<span class="dots" aria-hidden="true">${shown.join("")}</span>`;
-}
-
-function hints() {
-  const count = form.candidates.length, two = count > 9 ? "0" : "";
-  const firstPress = form.pair ? "pen_paper" : "pen_read";
-  const pen = ballot.rest || ballot.pen !== "approve" ? `pen_${ballot.pen}` : firstPress;
-  const shown = [[`${two}1`, ""], [count, words[pen]], [".", words.key_blank], [`${two}0`, words.key_sparse], ["*", words.key_which], ["+", form.positions ? words.key_write : ""], ["/", words.key_void], ["⌫", words.key_again],
-    ["-", form.pair ? "" : words.key_before], ["G", form.pair ? "" : words.key_jump], ["Enter", words.key_next]];
-  const [first, ...others] = shown;
-  return `<span><kbd>${first[0]}</kbd>–${others.filter(([, text]) => text).map(([name, text]) => `<kbd>${name}</kbd> ${text}</span>`).join("<span>")}`;
-}
-
-// Asks for words in the bar; resolves to null when the typist leaves it with Esc.
-function ask(label, options = []) {
-  at("bar").className = "bar ask";
-  at("bar").innerHTML = `<label>${label} <input id="asked" list="known" autocomplete="off"></label><datalist id="known">${options.map((name) => `<option>${escaped(name)}</option>`).join("")}</datalist>`;
-  const field = at("asked");
-  field.focus();
-  return new Promise((resolve) => {
-    const answer = (words) => {
-      field.remove(); // the next keys are the ballot's again
-      resolve(words);
-    };
-    let plain = false;
-    field.addEventListener("keydown", (event) => {
-      event.stopPropagation();
-      if (event.isComposing) return;
-      const text = field.value.replace(/[*＊]/g, "").trim(); // an input method writes the key into the field
-      if (event.key === "*") {
-        event.preventDefault();
-        plain = true;
-      } else if (event.key === "Enter" && text) answer([text, plain || text !== field.value.trim()]);
-      else if (event.key === "Escape") answer(null);
-    });
-  });
+// Keys that wait already were meant for the field, which was not there yet: afterwards they would mark the ballot.
+function ask(label, options) {
+  const early = waiting.splice(0).length;
+  return askIn(at("bar"), early ? `${said("early")} ${label}` : label, options);
 }
 
 async function take(pressed) {

@@ -230,7 +230,9 @@ def test_a_later_ruling_by_the_papers_number_falls_on_no_other_team(
     (tmp_path / "rulings.toml").write_text(f'{ruling}"5"', "utf-8")
     assert "T392" in tally("count", "c.xlsx", cwd=tmp_path).err
     (tmp_path / "rulings.toml").write_text(f'{ruling}"{number}"', "utf-8")
-    [contest] = tally("count", "c.xlsx", "--json", cwd=tmp_path).json["contests"]
+    run = tally("count", "c.xlsx", "--json", cwd=tmp_path)
+    assert "票号变过" not in run.err  # every ballot has kept its own
+    [contest] = run.json["contests"]
     valid = [*PILES[0], *PILES[1][:4], *PILES[1][5:], *PILES[2]]
     votes = {
         name: column.count("○") for name, column in zip(ballot_rows([])[0][1:], zip(*valid, strict=True), strict=False)

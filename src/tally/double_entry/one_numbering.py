@@ -26,8 +26,8 @@ def are_one_set(numbers: Sequence[str]) -> bool:
 
 
 def one_set(matched: Matched, rows: Sequence[Typed]) -> tuple[list[str], Problem]:
-    """Return a 票号 for each of the `rows` that stand, and what people must know of them (T613). A pile that has no
-    set of its own is numbered from 1."""
+    """Return a 票号 for each of the `rows` that stand, and what people must know of them (T893). A pile that has no
+    set of its own is numbered from 1 (T613)."""
     of_the_first = {b.batch.name: a.batch.name for a, b in matched.pairs if a and b}
     piles: dict[str, list[Typed]] = {}
     for row in rows:
@@ -35,16 +35,19 @@ def one_set(matched: Matched, rows: Sequence[Typed]) -> tuple[list[str], Problem
     if len(piles) == 1:
         found = say("核定后的票号重新编为1到{count}", count=len(rows))
         return from_one(rows), warning("T613", matched.contest.office, found, _REMEDY)
-    numbers, told = dict[Typed, str](), []
+    numbers, told, all_kept = dict[Typed, str](), [], True
     for (pile, own), prefix in zip(piles.items(), _prefixes(piles), strict=True):
         typed = [row.number for row in own]
         kept = are_one_set(typed)
+        all_kept &= kept
         new = [f"{prefix}-{number}" for number in (map(number_key, typed) if kept else from_one(own))]
         numbers.update(zip(own, new, strict=True))
         words = say("{pile} 票号{numbers}", pile=pile, numbers=in_short(new, 1))
         told.append(words if kept else say("{text}，{word}", text=words, word=say("照录入的次序重新编过")))
     found = say("核定后的票号前面写明是哪一摞：{piles}", piles=tuple(told))
-    return [numbers[row] for row in rows], warning("T613", matched.contest.office, found, _REMEDY)
+    office = matched.contest.office
+    said = warning("T893", office, found, _REMEDY) if all_kept else warning("T613", office, found, _REMEDY)
+    return [numbers[row] for row in rows], said
 
 
 def from_one(rows: Sequence[object]) -> list[str]:

@@ -20,6 +20,7 @@ from tally.sheets.paths import SheetPath
 
 # These are of the marks themselves, which were settled since, and of which the count asks again.
 _OF_THE_MARKS = frozenset({"T378", "T510", "T681", "T684", "T855", "T874", "T875", "T876", "T880", "T881", "T883"})
+_PREFIXED = "T893"  # every ballot kept its 票号, and a ruling that lacks the team is refused
 _IN_WORDS = {
     "T512": say("T512（同名的另选他人按一个人计）"),
     "T613": say("T613（票号变过，裁定可能落在别的票上；或核定的有疑问）"),
@@ -35,7 +36,7 @@ def said_when_made(election: Election, record: Mapping[str, Any], said: Sequence
     with suppress(Problems, OSError, KeyError, AttributeError, TypeError):  # no journal, or not as it was written
         copies = [line for line in journal.read(election.folder / OUT) if line.get("act") == "copied"]
         for path, made in _steps(copies, files):
-            codes = {*made["details"].get("warned", ())} - _OF_THE_MARKS
+            codes = {*made["details"].get("warned", ())} - _OF_THE_MARKS - {_PREFIXED}
             again = [one for one in _of_sources(election, made["inputs"]) if one.code in codes] if codes else []
             for problem in again:
                 if (key := (problem.code, str(problem.found))) not in known:

@@ -12,6 +12,7 @@ from at_the_desk import Started, press
 from building import a_workbook, ballot_rows
 from calling import a_desk, type_in
 from ruling import HEADER
+from tally.desk.scanned import open_boxes
 from tally.scanning.pictures import box_name, packed
 
 CLOSE = ("○○○○○○○__",) * 5 + ("○○○○○○_○_",) * 3  # the seventh has five of ten and needs six
@@ -93,3 +94,17 @@ def test_what_a_scanner_left_open_is_decided_by_its_picture(
             page.keyboard.insert_text(key) if key == "钱" else page.keyboard.press(key)
     page.get_by_text("先改好这些").wait_for()
     assert [(one["column"], one["read_as"]) for one in rulings(folder)] == [("庚", "approve"), ("另选他人1", "name:钱")]
+
+
+def test_the_papers_page_says_what_still_waits(page: Any, start: Callable[..., Started], tmp_path: Path) -> None:
+    page.goto(start(a_desk(tmp_path, *CLOSE, *DOUBTS).folder).addresses["count"])
+    page.get_by_role("button", name="计票").click()
+    page.get_by_role("link", name="文书", exact=True).click()
+    page.get_by_text("有存疑选票没有裁定").wait_for()
+
+
+def test_a_scan_without_a_sheet_of_rulings(tmp_path: Path) -> None:
+    desk = a_desk(tmp_path)
+    (desk.folder / "scan").mkdir()
+    a_workbook(desk.folder / "scan" / "ballots.xlsx", {"党委委员": ballot_rows(CLOSE, HEADER)})
+    assert open_boxes(desk, desk.election()) == []

@@ -19,7 +19,15 @@ from tally.documents.paper_kinds import (
     PAPERS,
     PaperKind,
 )
-from tally.documents.sources import OUT, Source, font_file, paper_problems, placeholder_problems, sources
+from tally.documents.sources import (
+    OUT,
+    Source,
+    font_file,
+    paper_problems,
+    papers_waiting,
+    placeholder_problems,
+    sources,
+)
 from tally.documents.write import write_papers
 from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
@@ -72,7 +80,7 @@ class PaperPages:
         found = sources(None, self.desk.folder, CODES if counted else [code for code in CODES if code in early])
         offered = self._offered(found)
         before = (problem for source in found for problem in paper_problems(*source))
-        remarks = ballots_changed(record, self.desk.folder) if counted else [*before]
+        remarks = [*papers_waiting(record), *ballots_changed(record, self.desk.folder)] if counted else [*before]
         moments = (COUNTED, MEETING, AFTER, BEFORE) if counted else (BEFORE, MEETING)
         groups = [(moment, offered[moment]) for moment in moments if offered.get(moment)]
         return self.pages.show("papers.html", groups=groups, outdated=outdated, problems=self.pages.problems(remarks))

@@ -30,8 +30,9 @@ def open_boxes(desk: Desk, election: Election) -> list[Ruling]:
     path = scanned_ballots(desk, election)
     if path is None:
         return []
-    sheet = open_workbook(path, f"{SCANS}/{BALLOTS}").table(SHEET)
-    return open_lines(election, [sheet], read_rulings(election).rulings)
+    book = open_workbook(path, f"{SCANS}/{BALLOTS}")
+    sheets = [book.table(SHEET)] if SHEET in book.sheet_names else []
+    return open_lines(election, sheets, read_rulings(election).rulings)
 
 
 def picture_of(folder: Path, contest: str, ballot: str, column: str) -> bytes | None:

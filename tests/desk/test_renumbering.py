@@ -14,7 +14,7 @@ from tally.desk.ballots_file import standing
 from tally.desk.day import steps
 from tally.desk.desk import FIRST, SECOND, SETTLED, Desk, Slipped
 from tally.desk.entries import Renumbering
-from tally.desk.entry_log import NumberTakenError, entry_file
+from tally.desk.entry_log import EntryLog, NumberTakenError, entry_file
 from tally.desk.renumbering import renumber
 from tally.desk.take_back import take_back
 from tally.desk.typed import Form, TypedBallot
@@ -58,7 +58,7 @@ def test_typed_twice(desk: Desk) -> None:
     desk.log(contest, SETTLED).add(Form.of(contest), TypedBallot(4, ("○",) * 9), "")
     slipped = desk.slipped(contest)
     assert slipped is not None
-    assert (slipped.longer, slipped.number in (3, 4)) == (SECOND, True)
+    assert (slipped.longer, slipped.number) == (SECOND, 4)
     assert next(step.page for step in steps(desk) if not step.done) == "compare"
     renumber(desk, contest, SECOND, Renumbering(slipped.number, twice=True))
     assert (desk.slipped(contest), desk.differing(contest)) == (None, [])
@@ -145,3 +145,26 @@ def test_from_the_comparison_to_the_count(page: Any, start: Callable[..., Starte
     assert [one["oppose"] for one in record["contests"][0]["candidates"]] == [
         sum(str(at) in marks for marks in AGAINST) for at in range(1, 10)
     ]
+
+
+def test_typed_twice_is_told_from_passed_over(page: Any, start: Callable[..., Started], desk: Desk) -> None:
+    pile = (*AGAINST[:3], AGAINST[2], *AGAINST[4:])  # two papers are alike
+    typed(desk, FIRST, (*pile[:3], *pile[2:-1]))  # the third was typed twice, and the last is left in the hand
+    contest = typed(desk, SECOND, pile)
+    page.goto(start(desk.folder).addresses["compare"])
+    page.get_by_text("拿出第5张").wait_for()
+    paper = ["×" if str(at) in pile[4] else "○" for at in range(1, 10)]
+    [pair] = [one for one in page.locator("tbody").all() if one.locator("td").all_inner_texts()[:9] == paper]
+    pair.get_by_role("button").click()
+    page.get_by_text("录入员甲还有1张没有录，从第12张起").wait_for()
+    assert tuple(map(against, standing(desk, contest))) == pile[:-1]
+
+
+def test_room_is_made_within_the_part_that_was_typed_here(desk: Desk, tmp_path: Path) -> None:
+    here = desk.log(contest := typed(desk, SECOND, (*AGAINST[:2], *AGAINST[3:6])), SECOND)
+    there = EntryLog(tmp_path / "there" / here.path.name, here.signs)
+    there.add(Form.of(contest), TypedBallot(7, ("×",) * 9), "theirs")
+    take_back(desk, here.path.name, there.path.read_bytes())
+    for number, then in ((3, [1, 2, 4, 5, 6, 7]), (5, [1, 2, 4, 6, 7, 8])):  # the second time the part is full
+        renumber(desk, contest, SECOND, here.read().within_its_part(number, twice=False))
+        assert sorted(Desk(desk.folder).typed(contest, SECOND).ballots) == then

@@ -14,11 +14,11 @@ from tally.desk.announcement import has_open_seats
 from tally.desk.answers import Answers, go_to, with_answers
 from tally.desk.ballots_file import is_foreign, standing, write_ballots
 from tally.desk.desk import FIRST, SECOND, SETTLED
-from tally.desk.entries import Renumbering
 from tally.desk.entry_log import NumberTakenError
 from tally.desk.entry_pages import EntryPages
 from tally.desk.outdated import count_again
 from tally.desk.renumbering import renumber
+from tally.desk.shift import stories
 from tally.desk.typed import Form
 from tally.desk.wire import as_sent
 from tally.documents.context import view
@@ -91,12 +91,12 @@ class CountPages:
         return self.pages.show("compare.html", contest=contest, number=number, left=len(differing), form=form)
 
     def _slipped(self, contest: Contest, slipped: Slipped) -> Response:
-        """Ask about a ballot that only one typist has, with its neighbours: one that was typed twice stands there."""
-        entries, form = self.desk.typed(contest, slipped.longer), Form.of(contest)
-        near = range(slipped.number - 1, slipped.number + 2)
-        rows = [entries.ballots[number].moved(entries.form, form) for number in near if number in entries.ballots]
-        trailing = slipped.number not in self.desk.typed(contest, slipped.shorter).ballots
-        return self.pages.show("slipped.html", contest=contest, slipped=slipped, rows=rows, trailing=trailing)
+        """Ask how two papers look; beyond the other typist's last ballot, whether there is such a paper."""
+        form, number = Form.of(contest), slipped.number
+        mine, theirs = (self.desk.typed(contest, typist).marks(form) for typist in (slipped.longer, slipped.shorter))
+        passed, twice = stories(mine, theirs, number)
+        shown = [passed, twice] if number in theirs else [passed]
+        return self.pages.show("slipped.html", contest=contest, slipped=slipped, stories=shown, trailing=not shown[1:])
 
     def renumber(self, request: Request, answers: Answers) -> Response:
         """Leave room for the ballot that one typist passed over, or strike out the one that the other typed twice."""
@@ -105,8 +105,9 @@ class CountPages:
             if slipped and [slipped.longer, str(slipped.number)] == [answers.get("longer"), answers.get("number")]:
                 twice = "twice" in answers
                 typist = slipped.longer if twice else slipped.shorter
+                change = self.desk.typed(contest, typist).within_its_part(slipped.number, twice=twice)
                 with suppress(NumberTakenError):  # pressed on two pages at once
-                    renumber(self.desk, contest, typist, Renumbering(slipped.number, twice))
+                    renumber(self.desk, contest, typist, change)
                 self.pages.changed()
         return go_to("/host/compare")
 

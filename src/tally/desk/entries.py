@@ -31,15 +31,16 @@ class Renumbering:
     def parse(cls, line: Mapping[str, Any], lines: Mapping[int, int]) -> Renumbering | None:
         """Return what a line of the file says, None where it says no such thing of the ballots that stand."""
         number, struck = line.get("passed_over"), line.get("typed_twice")
+        through = last if type(last := line.get("through")) is int else MOST_NUMBER
         if type(struck) is int and struck in lines and lines[struck] == line.get("replaces"):
-            return cls(struck, True, last if type(last := line.get("through")) is int else MOST_NUMBER)
-        return cls(number, twice=False) if type(number) is int and number in lines else None
+            return cls(struck, True, through)
+        return cls(number, False, through) if type(number) is int and number in lines and through not in lines else None
 
     def as_json(self, lines: Mapping[int, int]) -> dict[str, int]:
         """Return the line that says it; a ballot that is struck out is named by its own line."""
-        if not self.twice:
-            return {"passed_over": self.number}
         part = {"through": self.through} if self.through < MOST_NUMBER else {}
+        if not self.twice:
+            return {"passed_over": self.number, **part}
         return {"typed_twice": self.number, "replaces": lines[self.number], **part}
 
     def of(self, number: int) -> int:
@@ -113,11 +114,13 @@ class Entries:
         """Return the ballots in the order of their numbers."""
         return [self.ballots[number] for number in sorted(self.ballots)]
 
-    def end_of_part(self, number: int) -> int:
-        """Return how far the part of the pile reaches that has a ballot: to where another computer's begins."""
+    def within_its_part(self, number: int, *, twice: bool) -> Renumbering:
+        """Return the renumbering from a ballot up to where another computer's part of the pile begins; room for one
+        that was passed over is made beyond that only where the part has none."""
         brought = {self.slips[slip] for slip in self.brought}
         beyond = (one for one in self.ballots if one > number and (one in brought) != (number in brought))
-        return min(beyond, default=MOST_NUMBER + 1) - 1
+        end = min(beyond, default=MOST_NUMBER + 1) - 1
+        return Renumbering(number, twice, end if twice or end not in self.ballots else MOST_NUMBER)
 
     def in_another_order(self, form: Form) -> list[int]:
         """Return the numbers of the ballots that were typed while the screen had the candidates in another order."""

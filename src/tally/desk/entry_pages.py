@@ -9,7 +9,7 @@ from starlette.responses import JSONResponse
 from tally.desk.access import TYPISTS
 from tally.desk.day import why_void
 from tally.desk.desk import SETTLED
-from tally.desk.entries import Entries, Renumbering
+from tally.desk.entries import Entries
 from tally.desk.entry_log import NumberTakenError, unfit
 from tally.desk.entry_words import words_for
 from tally.desk.renumbering import renumber
@@ -100,7 +100,7 @@ class EntryPages:
         """Strike out a ballot that was typed twice; those after it in its part of the pile move down by one."""
         _, contest, entries = self.asked(request)
         number, known = int(request.path_params["number"]), request.query_params.get("known")
-        change = Renumbering(number, twice=True, through=entries.end_of_part(number))
+        change = entries.within_its_part(number, twice=True)
         try:
             entries = renumber(self.desk, contest, typist_of(request), change, int(known or -1))
         except (NumberTakenError, ValueError):

@@ -7,8 +7,12 @@ other so that the fewest ballots differ; a ballot that only one of them has must
 from __future__ import annotations
 
 from collections.abc import Hashable, Mapping
+from itertools import takewhile
+from typing import TypeVar
 
 from tally.domain.frozen import frozen
+
+T = TypeVar("T", bound=Hashable)
 
 # What a way to lay them beside each other costs. Two ballots passed over near each other, one by each typist, look like
 # two ballots that differ, and must not be settled as such: a third one would be lost. But one that stays ahead to the
@@ -28,13 +32,16 @@ class Shift:
 def first_shift(first: Mapping[int, Hashable], second: Mapping[int, Hashable]) -> Shift | None:
     """Return the first place at which the entries slip apart; None where they do not.
 
-    The end of the longer one explains nothing: its typist is only further on.
+    The end of the longer one explains nothing: its typist is only further on. Among equal ballots any may be the one
+    more. The last is named, for only there do the entries differ: only that paper tells which of them is right.
 
     >>> first_shift(dict(enumerate("abcdefgh", 1)), dict(enumerate("abdefgh", 1)))
     Shift(longer=0, number=3)
     >>> first_shift(dict(enumerate("abcdefgh", 1)), dict(enumerate("abXdYfgh", 1)))
     >>> first_shift(dict(enumerate("abcefgh", 1)), dict(enumerate("acdefgh", 1)))
     Shift(longer=0, number=2)
+    >>> first_shift(dict(enumerate("abbbcdef", 1)), dict(enumerate("abbcdefg", 1)))
+    Shift(longer=0, number=4)
     """
     ends = max(first, default=0), max(second, default=0)
     # `least[ahead]`: the fewest differences when `at` ballots of the first stand beside `at + ahead` of the second,
@@ -59,7 +66,24 @@ def first_shift(first: Mapping[int, Hashable], second: Mapping[int, Hashable]) -
                 if at == ends[0] or at + ahead == ends[1]:
                     reached.append((least[ahead][0] + AHEAD_AT_END * abs(ahead), least[ahead][1]))
         before = least
-    return min(reached, key=lambda way: way[0])[1] if reached else None
+    shift = min(reached, key=lambda way: way[0])[1] if reached else None
+    while shift and shift.number <= min(ends) and not _differ(first.get(shift.number), second.get(shift.number)):
+        shift = Shift(shift.longer, shift.number + 1)
+    return shift
+
+
+def stories(longer: Mapping[int, T], shorter: Mapping[int, T], number: int) -> tuple[list[T], list[T]]:
+    """Return what the paper of a number and the next one are if the `shorter` entry passed it over, and what they are
+    if the `longer` has one too many there. The first paper tells these two apart; the second, either from a wrong key.
+
+    >>> stories({4: "b", 5: "c", 6: "d"}, {4: "c", 5: "d"}, 4)
+    (['b', 'c'], ['c', 'd'])
+    """
+    passed = longer.get(number), shorter.get(number)
+    twice = longer.get(number + 1), longer.get(number + 2)
+    if twice[0] in (None, passed[0]):
+        twice = shorter.get(number), shorter.get(number + 1)
+    return [*takewhile(bool, passed)], [*takewhile(bool, twice)]
 
 
 def _differ(one: Hashable, other: Hashable) -> bool:

@@ -7,7 +7,6 @@ other so that the fewest ballots differ; a ballot that only one of them has must
 from __future__ import annotations
 
 from collections.abc import Hashable, Mapping
-from itertools import takewhile
 from typing import TypeVar
 
 from tally.domain.frozen import frozen
@@ -83,7 +82,11 @@ def stories(longer: Mapping[int, T], shorter: Mapping[int, T], number: int) -> t
     twice = longer.get(number + 1), longer.get(number + 2)
     if twice[0] in (None, passed[0]):
         twice = shorter.get(number), shorter.get(number + 1)
-    return [*takewhile(bool, passed)], [*takewhile(bool, twice)]
+    return _as_far_as_typed(*passed), _as_far_as_typed(*twice)
+
+
+def _as_far_as_typed(first: T | None, then: T | None) -> list[T]:
+    return [] if first is None else [first] if then is None else [first, then]
 
 
 def _differ(one: Hashable, other: Hashable) -> bool:

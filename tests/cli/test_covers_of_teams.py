@@ -95,3 +95,12 @@ def test_a_teams_headings_in_another_order_on_trial(tmp_path: Path) -> None:
         turned = (*head[:3], head[4], head[3], *head[5:]) if team == "一组" else head
         a_workbook(tmp_path / f"{team}.xlsx", {"党委委员": [turned, *rows]})
     assert "T219" in tally("count", *FILES[::-1], "--seats", 3, cwd=tmp_path).err
+
+
+@pytest.mark.parametrize("heading", [[], [("票号", 1, 2, 3, 4)]], ids=["none", "numbers"])
+def test_the_team_without_names_is_the_one_refused_on_trial(heading: list[tuple[object, ...]], tmp_path: Path) -> None:
+    for at, (team, votes) in enumerate(TEAMS.items()):
+        names, *rows = (row[:5] for row in marked(votes, 10 * at + 1))
+        a_workbook(tmp_path / f"{team}.xlsx", {"党委委员": [*(heading if at == 2 else [names]), *rows]})
+    run = tally("count", *FILES, "--seats", "3", "--json", cwd=tmp_path)
+    assert [(one["code"], one["place"].split()[0]) for one in run.json["problems"]] == [("T330", FILES[2])]

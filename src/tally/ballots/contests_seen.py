@@ -66,7 +66,9 @@ def ballots_seen(files: Sequence[FileSeen]) -> list[PartSeen]:
         [(file.shown, part) for file, part in seen if part.guessed and part.ballots and part.candidates]
     )
     # Ballots that go on in a sheet without headings look like so many candidates called by their 票号.
-    headed = [part for part in parts if not (_is_of_a_team(part) and "".join(part.candidates).isdecimal())]
+    figures = [part for part in parts if "".join(part.candidates).isdecimal()]
+    named = {part.office for part in parts if not "".join(part.candidates).isdecimal()}
+    headed = [part for part in parts if not (part in figures and (_is_of_a_team(part) or part.office in named))]
     return headed or parts
 
 

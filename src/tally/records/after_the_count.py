@@ -28,7 +28,7 @@ def ballots_changed(record: Mapping[str, Any], folder: Path | None) -> list[Prob
     """Say when ballots or rulings were changed after the count (T698), or lie in files that it did not read."""
     if folder is None or record["entry"] == "none":
         return []
-    found, remedy = say("计票以后改动过，文书上仍是改动前的结果"), say("先重新计票：tally count；再打印文书")
+    found, remedy = say("计票以后改动过，文书上仍是改动前的结果"), say("先照上次的命令重新计票，再打印文书")
     changed = [warning("T698", path, found, remedy) for path in changed_files(record, folder)]
     return changed + corrected_elsewhere(record, folder)
 

@@ -58,9 +58,9 @@ def test_typed_twice(desk: Desk) -> None:
     desk.log(contest, SETTLED).add(Form.of(contest), TypedBallot(4, ("○",) * 9), "")
     slipped = desk.slipped(contest)
     assert slipped is not None
-    assert (slipped.longer, slipped.number) == (SECOND, 4)
+    assert (slipped.longer, slipped.number) == (SECOND, 5)  # the fourth paper has been looked at
     assert next(step.page for step in steps(desk) if not step.done) == "compare"
-    renumber(desk, contest, SECOND, Renumbering(slipped.number, twice=True))
+    renumber(desk, contest, SECOND, Renumbering(4, twice=True))
     assert (desk.slipped(contest), desk.differing(contest)) == (None, [])
     assert tuple(map(against, standing(desk, contest))) == AGAINST
     assert [ballot.number for ballot in Desk(desk.folder).typed(contest, SECOND).numbered] == [*range(1, 13)]
@@ -152,12 +152,24 @@ def test_typed_twice_is_told_from_passed_over(page: Any, start: Callable[..., St
     typed(desk, FIRST, (*pile[:3], *pile[2:-1]))  # the third was typed twice, and the last is left in the hand
     contest = typed(desk, SECOND, pile)
     page.goto(start(desk.folder).addresses["compare"])
-    page.get_by_text("拿出第5张").wait_for()
+    page.get_by_text("从第5张起").wait_for()
     paper = ["×" if str(at) in pile[4] else "○" for at in range(1, 10)]
     [pair] = [one for one in page.locator("tbody").all() if one.locator("td").all_inner_texts()[:9] == paper]
     pair.get_by_role("button").click()
     page.get_by_text("录入员甲还有1张没有录，从第12张起").wait_for()
     assert tuple(map(against, standing(desk, contest))) == pile[:-1]
+
+
+def test_a_wrong_key_is_settled_before_the_shift(page: Any, start: Callable[..., Started], desk: Desk) -> None:
+    typed(desk, FIRST, (*AGAINST[:4], *AGAINST[3:-1]))
+    typed(desk, SECOND, (*AGAINST[:2], AGAINST[3], *AGAINST[3:]))  # it looks as if the third were passed over
+    page.goto(start(desk.folder).addresses["compare"])
+    page.get_by_text("从第3张起").wait_for()
+    page.get_by_role("link", name="都不是").click()
+    page.get_by_text("拿出第 3 张").wait_for()
+    for key in (*"1199", "Enter", "1", "Enter"):
+        press(page, key)
+    page.get_by_text("从第5张起").wait_for()
 
 
 def test_room_is_made_within_the_part_that_was_typed_here(desk: Desk, tmp_path: Path) -> None:

@@ -2,14 +2,13 @@
 
 from __future__ import annotations
 
-from operator import eq
-
-from hypothesis import given
+from hypothesis import example, given
 from hypothesis import strategies as st
 
 from tally.desk.shift import first_shift, stories
 
 BALLOT = st.sampled_from("aaaabbcd")  # most are alike
+KEY = st.tuples(st.just("key"), st.integers(0, 99), BALLOT)
 SLIPS = st.lists(st.tuples(st.sampled_from(("twice", "passed", "key")), st.integers(0, 99), BALLOT), max_size=3)
 
 
@@ -23,14 +22,15 @@ def mistyped(papers: list[str], slips: list[tuple[str, int, str]]) -> list[str]:
 
 def compared(papers: list[str], entries: list[list[str]]) -> None:
     """Answer every question about a shift by its paper, until there is none or neither story is true."""
+    true = dict(enumerate(papers, start=1)).items()
     while shift := first_shift(*(numbered := [dict(enumerate(entry, start=1)) for entry in entries])):
         longer, shorter, at = shift.longer, 1 - shift.longer, shift.number - 1
         if at >= min(len(papers), *map(len, entries)):
             return
         passed, twice = stories(numbered[longer], numbered[shorter], shift.number)
-        if all(map(eq, passed, papers[at:])):
+        if passed.items() <= true:
             entries[shorter].insert(at, papers[at])
-        elif all(map(eq, twice, papers[at:])):
+        elif twice.items() <= true:
             del entries[longer][at]
         else:
             return
@@ -48,3 +48,15 @@ def test_a_wrong_key_is_not_taken_for_a_ballot_passed_over() -> None:
     entries = [[*"abbbcdabcda"], mistaken := [*"abdcdabcdab"]]
     compared([*"abbcdabcdab"], entries)
     assert "".join(mistaken) == "abdcdabcdab"
+
+
+@given(st.lists(BALLOT, min_size=8, max_size=30), st.tuples(KEY, KEY))
+@example([*"dcdccdcdabd"], (("key", 2, "c"), ("key", 0, "c")))
+def test_a_wrong_key_of_each_is_not_made_to_agree(papers: list[str], keys: tuple[tuple[str, int, str], ...]) -> None:
+    def unseen() -> int:
+        return sum(one == other != paper for one, other, paper in zip(*entries, papers, strict=False))
+
+    entries = [mistyped(papers, [key]) for key in keys]
+    before = unseen()
+    compared(papers, entries)
+    assert unseen() <= before

@@ -19,7 +19,6 @@ from tally.desk.entry_pages import EntryPages
 from tally.desk.outdated import count_again
 from tally.desk.renumbering import renumber
 from tally.desk.shift import stories
-from tally.desk.typed import Form
 from tally.desk.wire import as_sent
 from tally.documents.context import view
 from tally.documents.screen import rulings_followed, to_check
@@ -76,7 +75,8 @@ class CountPages:
         election = self.desk.election()
         double = [contest for contest in election.contests if self.desk.is_double(contest)]
         for contest in double:
-            if "each" not in request.query_params and (slipped := self.desk.slipped(contest)):
+            slipped = self.desk.slipped(contest)
+            if slipped and request.query_params.get("neither") != f"{contest.id}:{slipped.number}":
                 return self._slipped(contest, slipped)
         differing = [(contest, number) for contest in double for number in self.desk.differing(contest)]
         if not differing:
@@ -92,10 +92,10 @@ class CountPages:
 
     def _slipped(self, contest: Contest, slipped: Slipped) -> Response:
         """Ask how two papers look; beyond the other typist's last ballot, whether there is such a paper."""
-        form, number = Form.of(contest), slipped.number
-        mine, theirs = (self.desk.typed(contest, typist).marks(form) for typist in (slipped.longer, slipped.shorter))
+        number = slipped.number
+        mine, theirs = (self.desk.marks(contest, typist) for typist in (slipped.longer, slipped.shorter))
         passed, twice = stories(mine, theirs, number)
-        shown = [passed, twice] if number in theirs else [passed]
+        shown = [passed, twice] if number in theirs else [{number: mine[number]} if number in mine else {}]
         return self.pages.show("slipped.html", contest=contest, slipped=slipped, stories=shown, trailing=not shown[1:])
 
     def renumber(self, request: Request, answers: Answers) -> Response:

@@ -10,7 +10,7 @@ from tally.desk.access import TYPISTS
 from tally.desk.entries import Entries
 from tally.desk.entry_log import EntryLog, entry_file
 from tally.desk.shift import first_shift
-from tally.desk.typed import Form, signs_of
+from tally.desk.typed import Form, TypedBallot, signs_of
 from tally.documents.sources import OUT
 from tally.domain.election import Contest, Election
 from tally.domain.frozen import frozen
@@ -103,12 +103,20 @@ class Desk:
         unsettled = self.both(contest) - self.settled(contest)
         return sorted(number for number in unsettled if not first.agrees(second, number))
 
+    def marks(self, contest: Contest, typist: str) -> dict[int, TypedBallot]:
+        """Return a typist's ballots by number, those that differed as they were settled from the paper."""
+        form = Form.of(contest)
+        first, second, third = (self.typed(contest, one) for one in (FIRST, SECOND, SETTLED))
+        settled = (number for number in self.both(contest) & self.settled(contest) if not first.agrees(second, number))
+        from_the_paper = third.marks(form)
+        return self.typed(contest, typist).marks(form) | {number: from_the_paper[number] for number in settled}
+
     def slipped(self, contest: Contest) -> Slipped | None:
         """Return the first ballot that only one typist has though both went on after it, or that is more than were
         collected; None where nothing tells of one."""
         first, second = (self.typed(contest, typist) for typist in (FIRST, SECOND))
-        form, missing = Form.of(contest), self.missing(contest)
-        if self.differing(contest) and (shift := first_shift(first.marks(form), second.marks(form))):
+        missing = self.missing(contest)
+        if self.differing(contest) and (shift := first_shift(self.marks(contest, FIRST), self.marks(contest, SECOND))):
             longer, shorter = (FIRST, SECOND) if shift.longer == 0 else (SECOND, FIRST)
             return Slipped(longer, shorter, shift.number)
         for longer, shorter, entries in ((FIRST, SECOND, first), (SECOND, FIRST, second)):

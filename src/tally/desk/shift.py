@@ -7,6 +7,7 @@ other so that the fewest ballots differ; a ballot that only one of them has must
 from __future__ import annotations
 
 from collections.abc import Hashable, Mapping
+from itertools import islice
 from typing import TypeVar
 
 from tally.domain.frozen import frozen
@@ -71,22 +72,28 @@ def first_shift(first: Mapping[int, Hashable], second: Mapping[int, Hashable]) -
     return shift
 
 
-def stories(longer: Mapping[int, T], shorter: Mapping[int, T], number: int) -> tuple[list[T], list[T]]:
-    """Return what the paper of a number and the next one are if the `shorter` entry passed it over, and what they are
-    if the `longer` has one too many there. The first paper tells these two apart; the second, either from a wrong key.
+def stories(longer: Mapping[int, T], shorter: Mapping[int, T], number: int) -> tuple[dict[int, T], dict[int, T]]:
+    """Return by number what two papers are if the `shorter` entry passed one over, and what two are if the `longer`
+    has one too many. The first, of that `number`, tells these stories apart. The second tells either from wrong keys:
+    it is the next that the accused entry has right only if it has moved.
 
-    >>> stories({4: "b", 5: "c", 6: "d"}, {4: "c", 5: "d"}, 4)
-    (['b', 'c'], ['c', 'd'])
+    >>> stories(dict(enumerate("abcccde", 1)), dict(enumerate("acccde", 1)), 2)
+    ({2: 'b', 5: 'c'}, {2: 'c', 5: 'd'})
     """
-    passed = longer.get(number), shorter.get(number)
-    twice = longer.get(number + 1), longer.get(number + 2)
-    if twice[0] in (None, passed[0]):
-        twice = shorter.get(number), shorter.get(number + 1)
-    return _as_far_as_typed(*passed), _as_far_as_typed(*twice)
+    extra = longer.get(number + 1) not in (None, longer.get(number))
+    passed = {number: longer.get(number), **_telling(shorter, number + 2, -1)}
+    twice = {number: longer[number + 1] if extra else shorter.get(number), **_telling(longer, number + 1, 1)}
+    return _typed(passed), _typed(twice)
 
 
-def _as_far_as_typed(first: T | None, then: T | None) -> list[T]:
-    return [] if first is None else [first] if then is None else [first, then]
+def _telling(entry: Mapping[int, T], start: int, moved: int) -> dict[int, T]:
+    """Return the first paper from `start` on that is another ballot if the entry has it so many numbers further."""
+    numbers = (at for at in sorted(entry) if at >= start and _differ(entry[at], entry.get(at + moved)))
+    return {at: entry[at + moved] for at in islice(numbers, 1)}
+
+
+def _typed(papers: Mapping[int, T | None]) -> dict[int, T]:
+    return {number: ballot for number, ballot in papers.items() if ballot is not None}
 
 
 def _differ(one: Hashable, other: Hashable) -> bool:

@@ -8,14 +8,17 @@ import subprocess
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any
+from unittest.mock import patch
 
 import pytest
 
 from at_the_desk import Started
 from calling import a_desk
 from running import tally
+from tally.desk.prepared_votes import obsolete
 from tally.desk.typed import Form, TypedBallot
 from tally.folder.election import read_election
+from tally.records.atomic import SEAL
 
 
 def test_a_tie_leads_to_the_next_vote(page: Any, start: Callable[..., Started], tmp_path: Path) -> None:
@@ -85,3 +88,18 @@ def test_the_starter_finds_the_program(tmp_path: Path) -> None:
     bare = {name: value for name, value in os.environ.items() if name != "PYTHONPATH"}
     text = starter.read_text("utf-8").replace('" -m tally', '" -S -c "import tally" -m tally')
     assert subprocess.run(["sh", "-c", text], env=bare, check=False).returncode == 0
+
+
+def test_a_revote_stands_when_the_other_committee_is_corrected(tmp_path: Path) -> None:
+    def record(code: str, *discipline: str) -> dict[str, Any]:
+        tied = {"status": "revote", "open_seats": 1, "elected": ["甲"], "tied": ["乙", "丙"]}
+        done = {"status": "complete", "open_seats": 0, "elected": discipline, "tied": []}
+        contests = [{"id": key, "office": key, "seats": 2, "outcome": one} for key, one in (("a", tied), ("b", done))]
+        return {"check_code": code, "election": dict.fromkeys(("rules", "mode", "stage")), "contests": contests}
+
+    (vote := tmp_path / "next" / "revote" / "out").mkdir(parents=True)
+    (vote.parent / "election.toml").write_text('[previous]\ncheck_code = "old"\n', "utf-8")
+    with patch("tally.desk.prepared_votes.read_record", return_value=record("old", "丁", "戊")):
+        assert obsolete(tmp_path, record("new", "丁", "己")) == {vote.parent: True}
+        (vote / SEAL).touch()
+        assert obsolete(tmp_path, record("new", "丁", "己")) == {}

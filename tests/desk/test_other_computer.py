@@ -143,3 +143,23 @@ def test_striking_out_moves_no_other_part(
     type_ballot(page, 4, [*"---", "Delete", "Delete", "1", "9", "Enter"])
     page.get_by_text("第 3 张已存").wait_for()
     assert [*map(against, here.read().numbered)] == ["89", "79", "19", "12"]
+
+
+def test_a_dispute_ends_when_the_other_ballot_has_room(congress: Path, tmp_path: Path) -> None:
+    desk = Desk(congress)
+    here = desk.log(contest := typed(desk, FIRST, ("89", "89", "79")), FIRST)
+    there = EntryLog(tmp_path / "there" / here.path.name, here.signs)
+    there.add(Form.of(contest), ballot(3, "12"), "theirs")
+    assert take_back(desk, here.path.name, there.path.read_bytes()).problems
+    here.renumber(Renumbering(2, twice=True))
+    assert take_back(desk, here.path.name, there.path.read_bytes()).problems == ()
+    assert [*map(against, here.read().numbered)] == ["89", "79", "12"]
+
+
+def test_the_numbers_of_the_last_part_run_out(page: Any, start: Callable[..., Started], congress: Path) -> None:
+    desk = Desk(few(congress, 12))
+    contest = desk.election().contests[0]
+    desk.log(contest, FIRST).add(Form.of(contest), ballot(11, "12"), "begun here")
+    page.goto(start(congress).entry("committee"))
+    type_ballot(page, 12, [*"89", "Enter"])
+    page.get_by_text("票号回到了第 1 张").wait_for()

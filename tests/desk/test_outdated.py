@@ -90,11 +90,15 @@ def test_typed_here_beside_a_workbook_from_elsewhere(
         assert f"committee-{typist}.jsonl" in tally(*command, cwd=desk.folder).err, command
 
 
-def test_a_corrected_workbook_is_not_forgotten(page: Any, start: Callable[..., Started], tmp_path: Path) -> None:
+@pytest.mark.parametrize("first", ["the desk", "the workbook"])
+def test_a_workbook_put_aside_is_not_forgotten(
+    first: str, page: Any, start: Callable[..., Started], tmp_path: Path
+) -> None:
     folder = a_desk(tmp_path, *["○○○○○○○××"] * 6, *["○○○○○○×○×"] * 4).folder
     page.goto(start(folder).addresses["count"])
-    page.get_by_role("button", name="计票").click()
-    page.get_by_text("核验码").wait_for()
+    if first == "the desk":
+        page.get_by_role("button", name="计票").click()
+        page.get_by_text("核验码").wait_for()
     corrected = ballot_rows([*["○○○○○○○××"] * 4, *["○○○○○○×○×"] * 6], ("票号", *LETTERS))
     a_workbook(folder / "ballots.xlsx", {"党委委员": corrected})
     assert tally("count", "ballots.xlsx", cwd=folder).status == 0

@@ -35,7 +35,7 @@ from tally.records.questions.other_readings import printed_as_listed
 from tally.records.second_thoughts import second_thoughts
 from tally.records.store import FILE as RECORD
 from tally.records.store import read_record
-from tally.records.typed_since import BALLOTS, written
+from tally.records.typed_since import BALLOTS
 from tally.records.verify import located, recount
 from tally.records.vote_chain import outdated_problems
 
@@ -179,9 +179,7 @@ class CountPages:
         )
 
     def _free_name(self) -> str:
-        """Return a name for a workbook that is in the way. What is called a correction is held against every count."""
-        stem = "ballots-修改" if "sha256" in written(self.desk.folder) else "ballots"
-        names = (f"{stem}-{number}.xlsx" for number in range(1, 1000))
+        names = (f"ballots-{number}.xlsx" for number in range(1, 1000))
         return next(name for name in names if not (self.desk.folder / name).exists())
 
     def _move_away(self, name: str) -> None:

@@ -33,6 +33,7 @@ WORDS: Mapping[str, Message] = {
     "beyond": say("比收回的多录了 {more} 张：看看有没有一张录了两遍，收回的张数数对没有"),
     "name": say("写上去的姓名，按 Enter；没有画符号的，姓名后面加 *"),
     "remark": say("无效的原因："),
+    "wrapped": say("票号回到了第 {number} 张。只录后一段的：手里还有票，就是这一段里有一张录了两遍，先找出来删去"),
     "early": say("刚才按得太快，没有录进去，从这里接着按。"),
     "jump": say("第几张？"),
     "unsaved": say("第 {number} 张改了还没有存：按 + 存下，按 ⌫ 不改"),

@@ -72,7 +72,7 @@ class NextPages:
 
         home, record = self.desk.folder, last_record(self.desk.folder)
         refuse(count_again(self.desk, record))
-        for folder in obsolete(home, record):
+        for folder in (folder for folder, stands in obsolete(home, record).items() if not stands):
             self._close(folder)
         follow_the_correction(home, record)
         if prepared(home):

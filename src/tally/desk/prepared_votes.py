@@ -9,9 +9,10 @@ from pathlib import Path
 from typing import Any
 
 from tally.desk.settings_form import document_of
+from tally.domain.outcome import Status
 from tally.domain.problem import Problems
 from tally.folder.election import FILE
-from tally.records.atomic import refuse_sealed, write_atomically
+from tally.records.atomic import SEAL, write_atomically
 from tally.records.store import FILE as RECORD
 from tally.records.store import REPLACED, read_record
 from tally.records.vote_chain import OUT, handed_on
@@ -27,26 +28,29 @@ def prepared(folder: Path) -> list[Path]:
 
 def obsolete(folder: Path, record: Mapping[str, Any]) -> dict[Path, bool]:
     """Return the votes that were prepared from a count that the `record` has replaced, and whether each still stands:
-    so it does where the same people are elected and tied."""
-    found = {}
-    for vote in prepared(folder):
+    so it does where the same people are elected and tied. One that stands and is sealed stays as it is."""
+    found, votes = {}, prepared(folder)
+    facts = handed_on if any(vote.name.startswith("plenary") for vote in votes) else _left_open
+    for vote in votes:
         code = document_of(vote).get("previous", {}).get("check_code")
         with suppress(Problems):  # it follows no count that was replaced here
             if record and code != record["check_code"]:
-                found[vote] = handed_on(read_record(folder / OUT / REPLACED / str(code) / RECORD)) == handed_on(record)
-    return found
+                found[vote] = facts(read_record(folder / OUT / REPLACED / str(code) / RECORD)) == facts(record)
+    return {vote: stands for vote, stands in found.items() if not (stands and (vote / OUT / SEAL).exists())}
+
+
+def _left_open(record: Mapping[str, Any]) -> list[object]:
+    """Return what a further vote goes by; a contest that is decided has no part in it."""
+    contests = [one for one in record["contests"] if one["outcome"]["status"] != Status.COMPLETE]
+    return handed_on({**record, "contests": contests})
 
 
 def follow_the_correction(folder: Path, record: Mapping[str, Any]) -> None:
-    """Let the votes that still stand name the new `record`; put the others aside whole, in `next/replaced/`.
-
-    Raises `Problems` (T634) for one that stands and is sealed.
-    """
+    """Let the votes that still stand name the new `record`; put the others aside whole, in `next/replaced/`."""
     import tomlkit
 
     for vote, stands in obsolete(folder, record).items():
         if stands:
-            refuse_sealed(vote / OUT)
             settings: Any = document_of(vote)
             settings["previous"]["check_code"] = record["check_code"]
             write_atomically(vote / FILE, tomlkit.dumps(settings).encode())

@@ -70,8 +70,8 @@ def _overturned(desk: Desk, contest: Contest) -> Iterator[int]:
 
 
 def disputed(folder: Path, entries: Entries) -> TypingDoubt:
-    """Return the ballots that another computer has typed too, until somebody has saved each again."""
-    lines = {*_disputes(folder).get(entries.file, {}).values()}
+    """Return the ballots that another computer has typed too, until each is saved again or the other has room."""
+    lines = {line for slip, line in _disputes(folder).get(entries.file, {}).items() if slip not in entries.brought}
     return TypingDoubt("T852", entries.file, (*sorted(one for one, line in entries.lines.items() if line in lines),))
 
 

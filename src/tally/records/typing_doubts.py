@@ -53,7 +53,10 @@ class TypingDoubt:
                 return warning("T613", self.place, found, say("对照这几张选票；录错的改正，没有错的不用改"))
             case "T852":
                 found = say("这几个票号两台电脑各录过，只算了这里的：{numbers}", numbers=numbers)
-                remedy = say("先看前面有没有一张录了两遍；再拿出这几张选票，在录入页按 G 跳到那里核对，按 Enter 存好")
+                remedy = say(
+                    "先看两台电脑各录的一段里有没有一张录了两遍，有就删去，再取回一次；"
+                    "没有，在录入页按 G 对照这几张选票，按 Enter 存好"
+                )
                 return warning("T852", self.place, found, remedy)
         return changed_line(self.place, *self.numbers[:1])
 

@@ -257,6 +257,7 @@ function next(answer) {
   page.dataset.saved = Math.max(answer.saved, page.dataset.saved);
   at("saved").textContent = said("saved", { number: answer.saved });
   if (!replace) last = answer.saved;
+  if (!replace && answer.next < answer.saved) note ||= said("wrapped", { number: answer.next });
   [number, slip, replace] = [answer.next, newSlip(), false];
   ballot.doubted = !ballot.reason && ballot.chosen > form.seats;
   ballot.clear();

@@ -145,7 +145,8 @@ def _beside(record: Record, folder: Path, known: Collection[str], *, outside: bo
             found |= {path for path in typed if path.name not in desks and BY_HAND not in path.name}
         found = {*found, *filled_in(folder, SHEETS)} - own | saved_above(folder, files)
         with suppress(Problems, KeyError, AttributeError, TypeError):  # no journal, or not as it was written
-            lines = journal.read(folder / OUT) if found else ()
+            # What the desk has put aside was only in its way: nobody has said that it is the worse entry.
+            lines = journal.read(folder / OUT) if found and not desks else ()
             before.update(*(line["inputs"].values() for line in lines if line.get("act") == "loaded"))
         small = (path for path in latest_first(found) if path.stat().st_size <= MOST_BYTES)
         latest = max((path.stat().st_mtime for file in files if (path := folder / file).is_file()), default=inf)

@@ -11,7 +11,9 @@ from collections.abc import Iterator, Sequence
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.names.normalise import normalise
+from tally.names.titles import is_likely_name
 
+_LONGEST_LIST = 60  # characters
 _FIRST = (  # surnames, and what names of other peoples begin with
     "赵钱孙李周吴郑王冯陈卫蒋沈韩杨朱秦尤许何吕施张孔曹严华金魏陶姜戚谢邹喻柏水章云苏潘葛范彭郎鲁韦昌马苗凤花方俞任袁"
     "柳鲍史唐费廉薛雷贺倪汤殷罗毕郝安常乐于时傅皮卞齐康伍余元卜顾孟平黄和穆萧尹姚邵湛汪祁毛禹狄米贝明计伏成戴谈宋茅庞"
@@ -49,9 +51,21 @@ def unlike_names(names: Sequence[str], places: Sequence[str]) -> Iterator[Proble
         for both in (both for both in cuts if known.issuperset(both)):
             found = say("“{name}”像是两个姓名连在了一起，已算作另一名候选人", name=names[at][:20])
             yield warning("T281", places[at], found, say("是两个人的，改成 {names}", names=both))
+        if _is_a_list(key):
+            found = say("“{name}”像是几个姓名连在了一起，已算作一名候选人", name=names[at][:20])
+            yield warning("T281", places[at], found, say("是几个人的，用“、”分开；是姓名的，不用改"))
     for at in strange if 2 * len(strange) < len(keys) else ():
         found = say("“{name}”不像姓名，已算作一名候选人", name=names[at][:20])
         yield warning("T281", places[at], found, say("不是人的，删去；是姓名的，不用改"))
+
+
+def _is_a_list(key: str) -> bool:
+    """Tell whether a text is three short names or more in a row, whatever stands between them."""
+    letters = re.sub(r"[\W\d]", "", key)
+    ends = {0}
+    for at in range(min(len(letters), _LONGEST_LIST)):
+        ends |= {at + length for length in (2, 3) if at in ends and is_likely_name(letters[at : at + length])}
+    return len(letters) > 6 and len(letters) in ends and "·" not in key and not is_likely_name(letters)
 
 
 def is_like_a_name(key: str) -> bool:

@@ -4,15 +4,15 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Container, Iterable, Mapping, Sequence
 from dataclasses import field
 
 from tally.ballots.form_headings import UNANSWERED
 from tally.ballots.layouts.layout import ABSTAIN, APPROVE, OPPOSE
 from tally.domain.frozen import frozen
 from tally.domain.regex import regex
-from tally.names.normalise import find_person
-from tally.names.titles import is_likely_name
+from tally.names.normalise import find_person, normalise
+from tally.names.titles import LONGEST, is_likely_name
 
 # A name may have a comma in it, or a number a stroke: what is between stronger signs is looked up before it is parted.
 SIGNS = tuple(map(re.compile, (r"[;；|┋\n\r\t]+", "[、，,]+", "/+")))
@@ -22,6 +22,7 @@ WRITTEN_IN = regex(r"(?:其[他它]|另选)[^〖〗、，,;；|┋]{0,12}〖([^�
 ABSTAINED = regex(r"(全部|全体|均|都)?弃权|空白|空白票|白票")
 EXCEPT = regex(r"除了?\s*(.+?)\s*(以外|之外|外)\s*[，,、]?\s*(其余|其他)?(全部|全体|均|都|全)?(同意|赞成)", re.DOTALL)
 _STROKE = regex(r"(?<=[\u4e00-\u9fff]{2})/(?=[\u4e00-\u9fff]{2})")
+_PADDED = regex(r"(?<![\u4e00-\u9fff])([\u4e00-\u9fff])[ 　]{1,4}([\u4e00-\u9fff])(?![\u4e00-\u9fff])")  # 白　露
 _BETWEEN = regex(  # two whole Chinese names; 白 露 and 欧阳 明华 are one each
     r"(?<=[\u4e00-\u9fff]{2})(?<!欧阳|司马|上官|诸葛)[ 　/]{1,4}(?=[\u4e00-\u9fff]{2})"
 )
@@ -95,7 +96,7 @@ def parted(text: str, keys: Mapping[str, int], signs: Sequence[re.Pattern[str]] 
 
 def names_in(cells: Iterable[str]) -> list[str]:
     """Return the names in cells when nobody has said whose they are: a stroke parts them where nothing else does."""
-    texts = [WRITTEN_IN.sub("", text) for text in cells]
+    texts = [_PADDED.sub(r"\1\2", WRITTEN_IN.sub("", text)) for text in cells]
     texts = [but[1] if (but := EXCEPT.fullmatch(text.strip())) else text for text in texts]
     texts = [_BETWEEN.sub("、", text) if _is_spaced(text) else _STROKE.sub("、", text) for text in texts]
     signs = next((sign for sign in SIGNS if any(sign.search(text) for text in texts)), SIGNS[-1])
@@ -104,7 +105,24 @@ def names_in(cells: Iterable[str]) -> list[str]:
     parts = {part.strip() for text in texts for part in signs.split(text) if 0 < len(part.strip()) <= 40}
     # Two words are two people where either stands alone elsewhere.
     pairs = {part: words for part in parts if _are_two(words := _BETWEEN.split(part), parts)}
-    return sorted({name for part in parts for name in pairs.get(part, [part])})
+    found = {name for part in parts for name in pairs.get(part, [part])}
+    known = {name for name in found if is_likely_name(name)}
+    return sorted({name for text in found for name in _unglued(text, known)})
+
+
+def _unglued(text: str, known: Container[str]) -> list[str]:
+    """Return the people in a text that holds somebody's name and more. As a candidate it would take the votes of all
+    in it; without it the cell is read as a list, or refused.
+
+    >>> [_unglued(text, {"王伟", "扎西"}) for text in ("王伟.李娜", "王伟等7人", "王伟华", "扎西顿珠", "王伟（东村）")]
+    [['王伟', '李娜'], ['王伟'], ['王伟华'], ['扎西顿珠'], ['王伟（东村）']]
+    """
+    key = normalise(text).key
+    inside = (key[at : at + length] for at in range(len(key)) for length in (4, 3, 2))
+    first = next((name for name in inside if name != key and name in known), None)
+    if first is None or (not key.endswith("等") and (len(key) < LONGEST or "·" in key or is_likely_name(key))):
+        return [text]
+    return [first, *(word for word in re.split(r"[\W\d]+", text) if first not in word and is_likely_name(word))]
 
 
 def _are_two(words: Sequence[str], known: set[str]) -> bool:

@@ -298,7 +298,7 @@ def _unknown(grid: Grid, row: int, column: int, text: str, contest: Contest) -> 
         "T367",
         grid.place(row, column),
         say("“{text}”不是{office}的候选人", text=text[:20], office=contest.office),
-        say("改正姓名；是另选他人的，填在“另选他人1”一列，旁边的“另选他人1符号”一列填所画的符号"),
+        say("改正姓名，几个姓名之间写“、”；是另选他人的，填在“另选他人1”一列，旁边的“另选他人1符号”一列填所画的符号"),
     )
 
 

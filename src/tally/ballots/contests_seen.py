@@ -18,12 +18,14 @@ from tally.domain.offices import body_of
 from tally.domain.problem import Problem, error
 from tally.domain.regex import regex
 from tally.names.normalise import name_key
+from tally.names.titles import is_likely_name
 from tally.rules.book import RuleBook
 from tally.rules.candidate_surplus import verify_margin
 
 _UNNAMED = regex(r"(Sheet|工作表) ?\d+|.*(续表?|[页箱]|副本|补录?|[上下]午[)）]?|[(（][续\d]+[)）]|委员?\d)\d*")
 _OF_A_VOTE = regex("委|书记|长|主[席任]|代表(?!团)|[轮次]|预选|正式|演练")  # what else a sheet is called is a team
 _OTHER_BUSINESS = regex(r"(\w{0,4}(名册|[签报]到|联审|物资|分工)|工作人员|(举手)?表决|民主(测评|推荐))(情况)?[表单]?")
+_FEWEST_OF_BOTH = 6  # seats: three and three
 _MOST_LISTS = 50  # different headings that are compared
 NAMED_ALWAYS = frozenset({"", "?", "？", "赞成", "不赞成", "弃权"})  # what a typist may write whatever the legend
 
@@ -51,6 +53,13 @@ class ContestSeen:
     def names_an_office(self) -> bool:
         """Whether somebody can be elected to what the sheet is called: not to Sheet1, or 录入页."""
         return bool(_OF_A_VOTE.search(self.office))
+
+    def may_be_both(self, seats: int) -> bool:
+        """Whether these may be the candidates of both committees: each has an odd number of seats, so both together
+        an even one, and the sheet is called after neither."""
+        neither = ("党委" in self.office) == ("纪委" in self.office) and "代表" not in self.office
+        of_people = 2 * sum(is_likely_name(name_key(name)) for name in self.candidates) > len(self.candidates)
+        return seats >= _FEWEST_OF_BOTH and not seats % 2 and neither and of_people
 
     def most_seats(self, book: RuleBook) -> int:
         """Return the greatest number of seats for which there are enough candidates (M1); 1 at least."""

@@ -11,11 +11,13 @@ from tally.cli.asking import ask_number, can_ask
 from tally.cli.console import Console
 from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
-from tally.domain.problem import Problem, Problems, error, errors_among, refuse
+from tally.domain.problem import Problem, Problems, error, errors_among, refuse, warning
 
 if TYPE_CHECKING:
     from tally.ballots.contests_seen import ContestSeen
     from tally.sheets.paths import SheetPath
+
+_PART_THEM = say("党委、纪委的候选人在一张表里的，分成两张工作表，叫“党委委员”“纪委委员”，--seats 各写一个数")
 
 
 @frozen
@@ -48,6 +50,14 @@ class BallotsAlone:
     def in_piles(self) -> bool:
         """Whether the ballots stand in several files or teams' sheets, each of which may be numbered from 1."""
         return len(self.files) > 1 or any(contest.teams > 1 for contest in self.contests)
+
+    def taken_as_one(self, where: str) -> list[Problem]:
+        """Warn of a sole contest that may be both committees (T125): one would get a seat of the other's."""
+        first, *others = self.contests
+        values = {"count": len(first.candidates), "seats": self.seats[0]}
+        found = say("{count}名候选人按一种选票计，应选{seats}名；像是党委、纪委两种加在了一起，那样会选错人", **values)
+        remedy = say("{one}；{rest}", one=_PART_THEM, rest=say("只有一种选票的，不用改"))
+        return [warning("T125", where, found, remedy)] if not others and first.may_be_both(self.seats[0]) else []
 
 
 def ballots_alone(
@@ -134,6 +144,8 @@ def _seats_missing(line: Line, contests: Sequence[ContestSeen], seats: Sequence[
             "几种选票并排的，在表头上面加一行，各在第一名候选人上面写“党委委员”“纪委委员”，再输入同一条命令；"
             "不是并排的，--seats 每种选票写一个数"
         )
+    elif seats is None and len(contests) == 1 and contests[0].may_be_both(likely[0]):
+        remedy = say("{one}；{rest}", one=_PART_THEM, rest=say("只有一种选票的，{remedy}", remedy=remedy))
     return error("T101" if seats is None else "T125", line.paths[0], found, remedy)
 
 

@@ -1,0 +1,58 @@
+"""Without a list of candidates, no cell of names becomes a candidate and no two committees become one unsaid."""
+
+from __future__ import annotations
+
+from collections import Counter
+from itertools import chain, combinations
+from pathlib import Path
+
+import pytest
+
+from building import a_workbook
+from running import Run, tally
+
+pytestmark = pytest.mark.long
+PEOPLE = ("王伟", "李娜", "张建国", "刘强", "陈志明", "杨静")
+CHOICES = [*combinations(PEOPLE, 4), *[PEOPLE[:4]] * 10]
+OTHERS = ("赵立夏", "吴霜降", "丁芒种", "田处暑")
+
+
+def on_trial(folder: Path, cells: list[str]) -> Run:
+    a_workbook(folder / "b.xlsx", {"党委委员": [("票号", "赞成的候选人"), *enumerate(cells, start=1)]})
+    return tally("count", "b.xlsx", "--seats", "4", "--json", cwd=folder)
+
+
+def padded(name: str) -> str:
+    return "  ".join(name) if len(name) == 2 else name
+
+
+@pytest.mark.parametrize("usual", ["、", " ", "，"])
+@pytest.mark.parametrize("odd", [" ", "", ".", "+", "\\", "和", "等、"])
+@pytest.mark.parametrize("pad", [str, padded])
+def test_one_odd_cell_is_read_rightly_or_refused(usual: str, odd: str, pad: type[str], tmp_path: Path) -> None:
+    run = on_trial(tmp_path, [odd.join(map(pad, CHOICES[0])), *map(usual.join, CHOICES[1:])])
+    if run.status == 1:
+        assert odd != " "
+        assert {one["place"].split()[-1] for one in run.json["problems"] if one["severity"] == "error"} == {"B2"}
+    else:
+        [contest] = run.json["contests"]
+        assert {who["name"]: who["approve"] for who in contest["candidates"]} == Counter(chain(*CHOICES))
+
+
+def test_all_short_names_are_padded(tmp_path: Path) -> None:
+    [contest] = on_trial(tmp_path, [" ".join(map(padded, names)) for names in CHOICES]).json["contests"]
+    assert {who["name"]: who["approve"] for who in contest["candidates"]} == Counter(chain(*CHOICES))
+
+
+def test_names_that_never_stand_apart_are_said(tmp_path: Path) -> None:
+    run = on_trial(tmp_path, [*map("".join, CHOICES)])
+    assert run.status == 1 or "T281" in run.codes
+
+
+@pytest.mark.parametrize(("sheet", "seats", "said"), [("Sheet1", 8, True), ("Sheet1", 7, False), ("党委", 8, False)])
+def test_both_committees_under_one_heading(sheet: str, seats: int, said: bool, tmp_path: Path) -> None:
+    rows = [(at, *"○○○○××○○○×") for at in range(1, 11)]
+    a_workbook(tmp_path / "b.xlsx", {sheet: [("票号", *PEOPLE, *OTHERS), *rows]})
+    assert ("分成两张工作表" in tally("count", "b.xlsx", cwd=tmp_path).err) == (sheet == "Sheet1")
+    for command in (("count",), ("init", "镇", "--from")):
+        assert ("T125" in tally(*command, "b.xlsx", "--seats", str(seats), cwd=tmp_path).err) == said

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from building import a_workbook
+from building import a_workbook, ballot_rows
 from running import Run, tally
 
 pytestmark = pytest.mark.long
@@ -56,3 +56,46 @@ def test_both_committees_under_one_heading(sheet: str, seats: int, said: bool, t
     assert ("分成两张工作表" in tally("count", "b.xlsx", cwd=tmp_path).err) == (sheet == "Sheet1")
     for command in (("count",), ("init", "镇", "--from")):
         assert ("T125" in tally(*command, "b.xlsx", "--seats", str(seats), cwd=tmp_path).err) == said
+
+
+CROSSED = [*combinations(PEOPLE[1:], 2)]  # nobody is against the first
+
+
+@pytest.mark.parametrize(
+    ("rows", "legend"),
+    [
+        ([("票号", "不赞成的候选人"), *enumerate(map("、".join, CROSSED), start=1)], "L3"),
+        ([("票号", "赞成的候选人"), *((at, f"除{'、'.join(two)}外同意") for at, two in enumerate(CROSSED, 1))], "L1"),
+        ([("票号", "候选人", "符号"), *((at, who, "×") for at, two in enumerate(CROSSED, 1) for who in two)], "L3"),
+    ],
+    ids=["opposed", "all but", "long"],
+)
+def test_somebody_whom_nobody_opposed(rows: list[tuple[object, ...]], legend: str, tmp_path: Path) -> None:
+    a_workbook(tmp_path / "b.xlsx", {"党委委员": rows})
+    for command in (("count",), ("init", "镇", "--from")):
+        assert "现在是5名" in tally(*command, "b.xlsx", "--seats", "4", "--legend", legend, cwd=tmp_path).err
+
+
+@pytest.mark.parametrize(("last", "said"), [("汤强", True), ("刘强", False)])
+def test_a_name_that_few_ballots_have(last: str, said: bool, tmp_path: Path) -> None:
+    run = on_trial(tmp_path, [*map("、".join, CHOICES), f"王伟、李娜、张建国、{last}"])
+    assert ("T894" in run.codes) == said
+
+
+def test_words_and_notes_are_nobody(tmp_path: Path) -> None:
+    cells = ["，".join(names).replace("杨静", "杨静（女，回族）") for names in CHOICES]
+    [contest] = on_trial(tmp_path, [*cells, "全部弃权", "全部不同意"]).json["contests"]
+    assert {who["name"]: who["approve"] for who in contest["candidates"]} == Counter(chain(*CHOICES))
+
+
+def test_a_team_that_spaces_every_name(tmp_path: Path) -> None:
+    first, second = (ballot_rows(["○○○○××"] * 3, ("票号", *names)) for names in (PEOPLE, map(" ".join, PEOPLE)))
+    a_workbook(tmp_path / "b.xlsx", {"一组": first, "二组": second})
+    [contest] = tally("count", "b.xlsx", "--seats", "4", "--json", cwd=tmp_path).json["contests"]
+    assert [who["approve"] for who in contest["candidates"]] == [6, 6, 6, 6, 0, 0]
+
+
+@pytest.mark.parametrize("note", ["划掉", "划掉，不算", "女，划掉", "回族、不赞成"])
+def test_a_note_against_a_name_is_no_vote_unsaid(note: str, tmp_path: Path) -> None:
+    run = on_trial(tmp_path, [*map("、".join, CHOICES), f"王伟、李娜、张建国、杨静（{note}）"])
+    assert any(note[-2:] in one["found"] for one in run.json["problems"] if one["severity"] != "info")

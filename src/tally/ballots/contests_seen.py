@@ -178,7 +178,8 @@ def _teams_among(parts: Sequence[PartSeen]) -> int:
 
 
 def _mostly_the_same(people: Collection[str], others: Collection[str]) -> bool:
-    return 2 * len({*people} & {*others}) > len({*people, *others})
+    mine, theirs = ({*map(name_key, some)} for some in (people, others))
+    return 2 * len(mine & theirs) > len(mine | theirs)
 
 
 def _is_of_a_team(part: PartSeen) -> bool:

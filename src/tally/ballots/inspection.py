@@ -21,7 +21,8 @@ from tally.ballots.exports.ranked import PROFILE, people_of_ranks
 from tally.ballots.guessed_contests import guess_contests, seats_said
 from tally.ballots.headings import COVER, read_headings
 from tally.ballots.layouts.arranging import within
-from tally.ballots.layouts.layout import Part, Setting, is_of
+from tally.ballots.layouts.layout import ABSTAIN, Part, Setting, is_of
+from tally.ballots.layouts.listed_names import ALL, EXCEPT
 from tally.ballots.layouts.statistics import without_statistics
 from tally.ballots.layouts.tally_sheet import without_sums
 from tally.ballots.matrix import read_matrix
@@ -52,7 +53,8 @@ class PartSeen:
 
     `guessed` is whether the candidates are the sheet's own headings, because no election said who they are; then
     `candidates` are they, and `seats` how many the file says may be chosen. `ordered` is whether the ballots are orders
-    of choice.
+    of choice. Where names are written out ballot by ballot, `mentions` is on how many each is chosen or opposed, and
+    `by_exception` whether some approve of whoever they do not name.
     """
 
     office: str
@@ -66,6 +68,8 @@ class PartSeen:
     candidates: tuple[str, ...] = ()
     seats: int | None = None
     ordered: bool = False
+    mentions: Mapping[str, int] = field(default_factory=dict)
+    by_exception: bool = False
 
 
 @frozen
@@ -163,7 +167,8 @@ def _sheet(grid: Grid, name: str, where: str, election: Election | None, beside:
             found = _parts(grid, guess_contests(grid), setting)
             said = seats_said(grid)
             parts = [
-                _guessed(_part(part, setting, guessed=True), part, said.get(part.contest.office)) for part in found
+                _guessed(_part(part, setting, guessed=True), part, grid, said.get(part.contest.office))
+                for part in found
             ]
     except Problems as found:
         problems = found.problems
@@ -178,10 +183,15 @@ def _parts(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[Pa
     return list(parts_of(ballots, contests, setting))
 
 
-def _guessed(seen: PartSeen, part: Part, seats: int | None) -> PartSeen:
+def _guessed(seen: PartSeen, part: Part, sheet: Grid, seats: int | None) -> PartSeen:
     candidates = tuple(candidate.name for candidate in part.contest.candidates)
     unsaid = ("T257", "T857")  # nobody has said how many are to be elected, nor which sign approves
     problems = tuple(problem for problem in seen.problems if problem.code not in unsaid)
+    if seen.mentions:
+        commonest = next((fold(sign) for sign in seen.signs if sign), "")
+        all_but = any(ALL.fullmatch(text) or EXCEPT.fullmatch(text) for text in map(str.strip, sheet.texts))
+        opposed = "" in seen.signs and commonest in ("×", "不赞成", "反对")
+        seen = replace(seen, by_exception=all_but or opposed)
     return replace(seen, problems=problems, candidates=candidates, seats=seats, ordered=part.ordered)
 
 
@@ -200,7 +210,14 @@ def _part(part: Part, setting: Setting, *, guessed: bool) -> PartSeen:
     columns = _columns(read.batch, part.grid, part.contest)
     ballots = read.batch.ballots + part.rest
     signs = _signs(read.batch, part.grid, part.contest)
-    return PartSeen(office, layout, profile, guessed, columns, ballots, signs, problems)
+    mentions = _mentions(read.batch, part.grid, part.contest) if guessed and layout in ("names", "long") else {}
+    return PartSeen(office, layout, profile, guessed, columns, ballots, signs, problems, mentions=mentions)
+
+
+def _mentions(batch: Batch, grid: Grid, contest: Contest) -> dict[str, int]:
+    filled = np.array([text.strip() not in ("", ABSTAIN) for text in grid.texts], dtype=bool)
+    rows = np.arange(0) if batch.rows is None else batch.rows
+    return {who.name: int(filled[grid.codes[batch.columns[who.key], rows]].sum()) for who in contest.candidates}
 
 
 def _texts(grid: Grid, contest: Contest) -> list[str]:

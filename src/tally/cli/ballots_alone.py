@@ -39,25 +39,19 @@ class Line:
 
 @frozen
 class BallotsAlone:
-    """The files, the contests in them in order, how many each elects, and the legend of the signs on the ballots."""
+    """The files, the contests in them in order, how many each elects, and the legend of the signs on the ballots;
+    `doubts` about what was told from them are for whoever counts or makes the folder."""
 
     files: Sequence[SheetPath]
     contests: Sequence[ContestSeen]
     seats: Sequence[int]
     legend: str
+    doubts: Sequence[Problem]
 
     @property
     def in_piles(self) -> bool:
         """Whether the ballots stand in several files or teams' sheets, each of which may be numbered from 1."""
         return len(self.files) > 1 or any(contest.teams > 1 for contest in self.contests)
-
-    def taken_as_one(self, where: str) -> list[Problem]:
-        """Warn of a sole contest that may be both committees (T125): one would get a seat of the other's."""
-        first, *others = self.contests
-        values = {"count": len(first.candidates), "seats": self.seats[0]}
-        found = say("{count}名候选人按一种选票计，应选{seats}名；像是党委、纪委两种加在了一起，那样会选错人", **values)
-        remedy = say("{one}；{rest}", one=_PART_THEM, rest=say("只有一种选票的，不用改"))
-        return [warning("T125", where, found, remedy)] if not others and first.may_be_both(self.seats[0]) else []
 
 
 def ballots_alone(
@@ -75,6 +69,7 @@ def ballots_alone(
     from tally.ballots.contests_seen import ballots_seen, contests_seen, signs_seen, two_spellings
     from tally.ballots.inspection import inspect_file
     from tally.ballots.paths import find_any_files, still_open
+    from tally.ballots.unsure_people import unsure_people
     from tally.domain.bodies import BODIES
 
     refuse(_parted_by_spaces(line, seats))
@@ -97,7 +92,17 @@ def ballots_alone(
     signs = signs_seen(parts)
     if line.legend is None and "√" in signs and "○" not in signs:
         raise Problems([_other_signs(line, seats)])
-    return BallotsAlone(files, contests, seats, line.legend or "L1")
+    doubts = [one for contest in contests for one in unsure_people(contest, parts, line.paths[0])]
+    return BallotsAlone(files, contests, seats, line.legend or "L1", [*_taken_as_one(line, contests, seats), *doubts])
+
+
+def _taken_as_one(line: Line, contests: Sequence[ContestSeen], seats: Sequence[int]) -> list[Problem]:
+    """Warn of a sole contest that may be both committees (T125): one would get a seat of the other's."""
+    first, *others = contests
+    values = {"count": len(first.candidates), "seats": seats[0]}
+    found = say("{count}名候选人按一种选票计，应选{seats}名；像是党委、纪委两种加在了一起，那样会选错人", **values)
+    remedy = say("{one}；{rest}", one=_PART_THEM, rest=say("只有一种选票的，不用改"))
+    return [warning("T125", line.paths[0], found, remedy)] if not others and first.may_be_both(seats[0]) else []
 
 
 def _parted_by_spaces(line: Line, seats: Sequence[int] | None) -> list[Problem]:

@@ -115,7 +115,7 @@ def command(
         console.note(
             say("职务暂照表名写作“{offices}”，会印在文书上：在 election.toml 把 office 改成所选的职务", offices=unsure)
         )
-    console.tell(found.taken_as_one(from_[0]) if found and from_ else ())
+    console.tell(found.doubts if found else ())
     console.note(_next_step(election, directory, copies))
 
 

@@ -69,7 +69,7 @@ def try_count(
     strange = [
         one for seen in found.contests for one in unlike_names(seen.candidates, [paths[0]] * len(seen.candidates))
     ]
-    strange += (*found.taken_as_one(paths[0]), *second_thoughts(canvass, record, trial=True))
+    strange += (*found.doubts, *second_thoughts(canvass, record, trial=True))
     if legend is None and any(one.code == "T681" and "√" in str(one.found) for one in canvass.remarks):
         again = Line("count", paths, present).with_seats(found.seats)
         remedy = say("选举办法规定赞成画√的，输入：{line} --legend L2", line=again)

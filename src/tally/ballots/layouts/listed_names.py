@@ -22,6 +22,7 @@ WRITTEN_IN = regex(r"(?:其[他它]|另选)[^〖〗、，,;；|┋]{0,12}〖([^�
 ABSTAINED = regex(r"(全部|全体|均|都)?弃权|空白|空白票|白票")
 EXCEPT = regex(r"除了?\s*(.+?)\s*(以外|之外|外)\s*[，,、]?\s*(其余|其他)?(全部|全体|均|都|全)?(同意|赞成)", re.DOTALL)
 _STROKE = regex(r"(?<=[\u4e00-\u9fff]{2})/(?=[\u4e00-\u9fff]{2})")
+_NOTES = regex(r"(?<=[\u4e00-\u9fff])[(（]([^()（）、，,]{1,20}[、，,][^()（）]{1,30})[)）]")
 _PADDED = regex(r"(?<![\u4e00-\u9fff])([\u4e00-\u9fff])[ 　]{1,4}([\u4e00-\u9fff])(?![\u4e00-\u9fff])")  # 白　露
 _BETWEEN = regex(  # two whole Chinese names; 白 露 and 欧阳 明华 are one each
     r"(?<=[\u4e00-\u9fff]{2})(?<!欧阳|司马|上官|诸葛)[ 　/]{1,4}(?=[\u4e00-\u9fff]{2})"
@@ -73,7 +74,7 @@ def read_names(text: str, keys: Mapping[str, int], word: str) -> Said:
 
 def _listed(text: str, keys: Mapping[str, int]) -> Said:
     named: list[int] = []
-    for part in parted(text, keys):
+    for part in parted(_notes_whole(text), keys):
         indices = _tokens(part.split(), keys)
         if indices is None:
             return Said(dict.fromkeys(named, ""), "", part)
@@ -96,7 +97,8 @@ def parted(text: str, keys: Mapping[str, int], signs: Sequence[re.Pattern[str]] 
 
 def names_in(cells: Iterable[str]) -> list[str]:
     """Return the names in cells when nobody has said whose they are: a stroke parts them where nothing else does."""
-    texts = [_PADDED.sub(r"\1\2", WRITTEN_IN.sub("", text)) for text in cells]
+    texts = [_PADDED.sub(r"\1\2", _notes_whole(WRITTEN_IN.sub("", text))) for text in cells]
+    texts = [text for text in texts if not any(words.fullmatch(text.strip()) for words in (ALL, NONE, ABSTAINED))]
     texts = [but[1] if (but := EXCEPT.fullmatch(text.strip())) else text for text in texts]
     texts = [_BETWEEN.sub("、", text) if _is_spaced(text) else _STROKE.sub("、", text) for text in texts]
     signs = next((sign for sign in SIGNS if any(sign.search(text) for text in texts)), SIGNS[-1])
@@ -123,6 +125,20 @@ def _unglued(text: str, known: Container[str]) -> list[str]:
     if first is None or (not key.endswith("等") and (len(key) < LONGEST or "·" in key or is_likely_name(key))):
         return [text]
     return [first, *(word for word in re.split(r"[\W\d]+", text) if first not in word and is_likely_name(word))]
+
+
+def _notes_whole(text: str) -> str:
+    """Return a list without the commas that part nobody.
+
+    >>> _notes_whole("何秋分（女，回族），王伟（李娜、刘强）")
+    '何秋分（女 回族），王伟（李娜、刘强）'
+    """
+
+    def whole(note: re.Match[str]) -> str:
+        words = SIGNS[1].split(note[1])
+        return note[0] if any(map(is_likely_name, words)) else f"（{' '.join(words)}）"
+
+    return _NOTES.sub(whole, text)
 
 
 def _are_two(words: Sequence[str], known: set[str]) -> bool:

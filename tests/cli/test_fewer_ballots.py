@@ -59,7 +59,10 @@ def test_a_trial_speaks_of_the_other_contest_and_of_no_election_file(tmp_path: P
 
 def test_two_names_run_together_on_trial(tmp_path: Path) -> None:
     cells = ["王小满、周谷雨", "马立春、孙惊蛰", "王小满周谷雨"]
-    (said,) = told(tried(tmp_path, {"党委委员": [("票号", "赞成的候选人"), *enumerate(cells, 1)]}), "T281")
+    run = tried(tmp_path, {"党委委员": [("票号", "赞成的候选人"), *enumerate(cells, 1)]})
+    assert (run.status, told(run, "T367")) == (1, ["a.xlsx › 党委委员 › B4：“王小满周谷雨”不是党委委员的候选人"])
+    headed = [("票号", "王小满", "周谷雨", "马立春", cells[2]), *but(9)[1:]]
+    (said,) = told(tried(tmp_path, {"党委委员": headed}), "T281")
     assert "两个姓名连在了一起" in said
 
 

@@ -79,7 +79,8 @@ def test_somebody_whom_nobody_opposed(rows: list[tuple[object, ...]], legend: st
 @pytest.mark.parametrize(("last", "said"), [("汤强", True), ("刘强", False)])
 def test_a_name_that_few_ballots_have(last: str, said: bool, tmp_path: Path) -> None:
     run = on_trial(tmp_path, [*map("、".join, CHOICES), f"王伟、李娜、张建国、{last}"])
-    assert ("T894" in run.codes) == said
+    found = [one["found"].partition("，")[0] for one in run.json["problems"] if one["code"] == "T894"]
+    assert found == ["党委委员：汤强1票"] * said
 
 
 def test_words_and_notes_are_nobody(tmp_path: Path) -> None:

@@ -60,3 +60,11 @@ def test_a_wrong_key_of_each_is_not_made_to_agree(papers: list[str], keys: tuple
     before = unseen()
     compared(papers, entries)
     assert unseen() <= before
+
+
+@given(st.integers(0, 7), st.sampled_from(("twice", "passed")))
+def test_one_slip_is_put_right(at: int, kind: str) -> None:
+    papers = [*"abbcaaadabcdbadcabdc"]
+    entries = [mistyped(papers, [(kind, at, "")]), [*papers]]
+    compared(papers, entries)
+    assert entries == [papers[:-1] if kind == "twice" else papers, papers]

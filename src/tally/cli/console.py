@@ -22,7 +22,19 @@ from tally.cli.long_lists import first_of_each_folder, in_all, with_few_files
 from tally.cli.usage import MisuseError
 from tally.domain.failure import failure_problem
 from tally.domain.message import Message, Translate, say
-from tally.domain.problem import Cause, Problem, Problems, Severity, causes, errors_among, place, shared_place
+from tally.domain.problem import (
+    FEW,
+    SHOWN,
+    Cause,
+    Problem,
+    Problems,
+    Severity,
+    causes,
+    errors_among,
+    leading,
+    place,
+    shared_place,
+)
 
 
 def _of_the_line(context: typer.Context, value: str) -> str:
@@ -42,7 +54,6 @@ ElectionPath = Annotated[
     str | None, typer.Option("--election", help="选举目录或 election.toml", metavar="PATH", show_default=False)
 ]
 
-SHOWN, FEW = 3, 5  # places of one cause that are shown; a few are all shown
 _STEERING = re.compile("\r(?!\n)|[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\u202a-\u202e\u2066-\u2069]")
 _SEVERITY = {Severity.ERROR: say("错误"), Severity.WARNING: say("注意"), Severity.INFO: say("说明")}
 
@@ -103,7 +114,8 @@ class Console:
             Severity.WARNING: not self.quiet,
             Severity.INFO: self.verbose or (remarks and not self.quiet),
         }
-        for cause in causes(problem for problem in problems if shown[problem.severity]):
+        said = problems if self.verbose else leading(problems)
+        for cause in causes(problem for problem in said if shown[problem.severity]):
             files = remarks and len({problem.place.partition(" › ")[0] for problem in cause.listed}) > 1
             sys.stderr.write(self._lines(cause, files=files))
 
@@ -136,7 +148,7 @@ class Console:
         if self.as_json:
             self.show_json({"problems": [problem.as_json(self.translate) for problem in gathered]})
         self.tell(gathered)
-        errors = errors_among(gathered)
+        errors = errors_among(gathered if self.verbose else leading(gathered))
         said = say("共{count}处错误，没有写入任何文件。", count=sum(problem.cells for problem in errors))
         sys.stderr.write(self.text(said) + "\n")
         if not self.verbose and any(len(cause.listed) > FEW for cause in causes(errors)):

@@ -15,7 +15,7 @@ from tally.desk.settings_form import NUMBER
 from tally.documents.templates import environment
 from tally.domain.failure import failure_problem
 from tally.domain.message import Message, Translate
-from tally.domain.problem import Problem, Problems
+from tally.domain.problem import FEW, Problem, Problems, causes, leading
 
 if TYPE_CHECKING:
     from markupsafe import Markup
@@ -77,9 +77,13 @@ class Pages:
         page = self._sandbox.get_template(f"desk/{template}").render(**values)
         return HTMLResponse(page, status, {"cache-control": "no-store"})
 
-    def problems(self, problems: Iterable[Problem]) -> list[dict[str, str | None]]:
-        """Return problems in the words in which the commands say them."""
-        return [problem.as_json(self.translate) for problem in problems]
+    def problems(self, problems: Iterable[Problem]) -> list[dict[str, Any]]:
+        """Return problems as the commands say them. A cause with many places is said once, with the `others`."""
+        said: list[dict[str, Any]] = []
+        for cause in causes(leading(problems)):
+            first, *others = (problem.as_json(self.translate) for problem in cause.problems)
+            said += [{**first, "others": others, "cells": cause.cells}] if cause.cells > FEW else [first, *others]
+        return said
 
     async def refused(self, request: Request, failure: Exception) -> Response:
         """Say problems, and failures of the computer or the program, in the words of the commands: on a page, or as

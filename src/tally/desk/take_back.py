@@ -45,7 +45,8 @@ class TakeBackPages:
 
         taken = await run_in_threadpool(take_back, self.desk, request.path_params["name"], await request.body())
         self.pages.changed()
-        return JSONResponse({"said": self.pages.text(taken.said), "problems": self.pages.problems(taken.problems)})
+        problems = [problem.as_json(self.pages.translate) for problem in taken.problems]
+        return JSONResponse({"said": self.pages.text(taken.said), "problems": problems})
 
 
 @frozen

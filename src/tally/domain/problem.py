@@ -12,6 +12,8 @@ from enum import Enum
 from tally.domain.frozen import frozen
 from tally.domain.message import NOTHING, Message, Translate
 
+SHOWN, FEW = 3, 5  # places of one cause that are shown; a few are all shown
+
 
 class Severity(Enum):
     """How far a problem reaches: an error refuses, a warning stands in the record, info is only said."""
@@ -27,7 +29,7 @@ class Problem:
 
     `code` can be read over the telephone and never changes its meaning; `place` is `file › sheet › cell`
     as the user sees it; `rule` is a rule id (M1, W6, …) or None. `cells` is how many places it speaks for: the last of
-    very many problems stands for those that are not listed.
+    very many problems stands for those that are not listed. One that `follows` from another goes when that is mended.
     """
 
     code: str
@@ -37,6 +39,7 @@ class Problem:
     remedy: Message = NOTHING
     rule: str | None = None
     cells: int = 1
+    follows: bool = False
 
     def as_json(self, translate: Translate = str) -> dict[str, str | None]:
         """Return the problem as the contract writes it (section 5)."""
@@ -81,6 +84,13 @@ class Cause:
     def listed(self) -> tuple[Problem, ...]:
         """Return the problems that speak for one place each."""
         return tuple(problem for problem in self.problems if problem.cells == 1) or self.problems
+
+
+def leading(problems: Iterable[Problem]) -> list[Problem]:
+    """Return the problems without those that follow from another; never a refusal without its reason."""
+    gathered = list(problems)
+    first = [problem for problem in gathered if not problem.follows]
+    return first if errors_among(first) else gathered
 
 
 def causes(problems: Iterable[Problem]) -> list[Cause]:

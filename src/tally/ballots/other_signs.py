@@ -5,11 +5,13 @@ The first is said once in the election file, `[input] typed`; on the second the 
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Collection, Mapping, Sequence
 
 import numpy as np
 import numpy.typing as npt
 
+from tally.ballots.ballot_columns import with_void
 from tally.ballots.suspicion import each
 from tally.domain.legend import WORDS, Legend, Mark, fold
 from tally.domain.message import Message, say
@@ -38,7 +40,7 @@ _SETS: Sequence[Sequence[tuple[str, Mark]]] = (
     (("对", Mark.APPROVE), ("错", Mark.OPPOSE)),
     (("赞", Mark.APPROVE), ("反", Mark.OPPOSE)),
     (("V", Mark.APPROVE),),
-    (("☑", Mark.APPROVE),),
+    *((("☑", Mark.APPROVE),), (("✅", Mark.APPROVE),), (("❌", Mark.OPPOSE),)),
     (("☐", Mark.ABSTAIN),),
     (("弃", Mark.ABSTAIN),),
     *((("/", Mark.ABSTAIN),), (("—", Mark.ABSTAIN),), (("空", Mark.ABSTAIN),), (("无", Mark.ABSTAIN),)),
@@ -46,6 +48,7 @@ _SETS: Sequence[Sequence[tuple[str, Mark]]] = (
 _NOT_CHOSEN = frozenset({"0", "否", "N", "FALSE", "-", "不选", "未选", "未选中", "☐"})  # a × was drawn, or nothing
 _OPTION = regex(r"^\(?[A-Da-d1-4][.、):]?")  # how a form numbers its answers: A.赞成
 _STROKES = frozenset({"/", "\\", "-", "—"})
+_NO_SIGNS = frozenset('"\\〃同废')  # ditto and void stand for no one mark
 _SHOWN = 3
 _MANY = 5  # ballots with hardly a sign: fewer may be those of people who abstain
 _WORDS = {Mark.APPROVE: say("赞成"), Mark.OPPOSE: say("不赞成"), Mark.ABSTAIN: say("弃权")}
@@ -123,12 +126,29 @@ def unread_marks(
         line = typed_line(texts, legend, {**unsure, "0": ""})
         own = say("{remedy}。表里没有一个空格：0 是没有画符号的，写 {line}", remedy=own, line=line)
 
+    remedies = _of_unheard_signs([fold(text) for _, _, text in cells], typed, legend) or dict.fromkeys(typed, own)
+
     def problem(cell: tuple[int, int, str]) -> Problem:
         row, column, text = cell
         found = say("读不懂“{text}”", text=text.strip()[:20])
-        return error("T339", grid.place(row, column), found, own if fold(text) in typed else other)
+        return error("T339", grid.place(row, column), found, remedies.get(fold(text)) or with_void(other, text))
 
     return each(cells, problem)
+
+
+def _of_unheard_signs(cells: Sequence[str], usual: Collection[str], legend: Legend) -> dict[str, Message]:
+    """Return one remedy for all signs where many cells hold some that have no usual meaning. The line that it gives is
+    refused until people have said what each stands for."""
+    often = {sign for sign, times in Counter(cells).items() if times >= _MANY and len(sign.removeprefix("-")) <= 1}
+    signs = sorted(often | {*usual}.intersection(cells))
+    if often <= {*usual} or len(signs) > _MANY or often & _NO_SIGNS:
+        return {}
+    remedy = say(
+        "录入员用的记号，在 election.toml 的 [input] 下写 {line}，把 … 换成选票上画的符号；"
+        "选票上就是这样画的，录为“无法辨认”，由监票人裁定",
+        line=typed_line(signs, legend, dict.fromkeys(signs, "…")),
+    )
+    return dict.fromkeys(signs, remedy)
 
 
 def _typed_remedy(texts: Collection[str], legend: Legend) -> Message:

@@ -154,7 +154,11 @@ def read_workbook(
     for name in (target.file.stem, *workbook.sheet_names) if reading.piles else ():
         reading.problems += () if aside and name != target.file.stem else note_in_name(shown, name, election.contests)
     if strange and not reading.known:
-        reading.problems += [] if errors_among(aside) and not entry else [_nothing_here(shown, strange, election)]
+        from tally.ballots.diagnosis.in_headings import of_several_contests
+
+        mixed = [one for grid in reading.aside if "票号" in grid.texts for one in of_several_contests(grid)]
+        if entry or not errors_among(aside):
+            reading.problems += mixed or [_nothing_here(shown, strange, election)]
         reading.refused.update(contest.id for contest in election.contests)
     reading.problems += [_left_out(shown, name) for name in strange if reading.known]
     reading.piles, summed = without_sums(reading.piles, election.contests)

@@ -34,7 +34,7 @@ from tally.ballots.notes.unused_text import Unused, beside_ballots, beside_figur
 from tally.ballots.notes.void_pile import called_void
 from tally.ballots.other_team import of_another_team, short_of_its_name
 from tally.ballots.remarks import Pile, taken_back
-from tally.ballots.running_numbers import copied_with_their_numbers
+from tally.ballots.running_numbers import copied_with_their_numbers, deleted_with_their_numbers
 from tally.ballots.senders import Senders, senders_of
 from tally.ballots.set_apart import set_apart
 from tally.ballots.unfollowed.routine_words import own_names
@@ -46,7 +46,7 @@ from tally.domain.count import AnyPile, Tallied
 from tally.domain.election import Contest, Election
 from tally.domain.legend import Mark
 from tally.domain.message import say
-from tally.domain.problem import Problem, Problems, Severity, info, place, warning
+from tally.domain.problem import Problem, Problems, Severity, errors_among, info, place, warning
 from tally.sheets.grid import Grid
 from tally.sheets.misleading import noted
 from tally.sheets.paths import SheetPath
@@ -93,7 +93,7 @@ def read_sheet(
     where = place(shown, "" if target.file.suffix.lower() in DELIMITED else name)
     own = contests if len(contests) < len(election.contests) or len(contests) == 1 else ()
     try:
-        grid = workbook.grid(name)
+        grid = brought = workbook.grid(name)
         if target.area is not None:
             reading.problems += cut_off(grid, target.area)
             grid = within(grid, target.area)
@@ -136,12 +136,19 @@ def read_sheet(
             *more_in_all(grid, [part.contest for part in parts], election),
         ]
     reading.problems += own_words
-    before, refused = len(reading.piles), set(reading.refused)
+    before, refused, earlier = len(reading.piles), set(reading.refused), len(reading.problems)
     for part in parts:
         if part.contest.id not in skip:
             if part.contest not in named or part.layout != "matrix":
                 reading.problems.append(read_as(part, where))
             read_part(part, where, len(parts), election, reading)
+    if errors_among(reading.problems[earlier:]):
+        from tally.ballots.diagnosis.first_cause import traced
+        from tally.ballots.diagnosis.in_headings import named_in
+
+        reading.problems[earlier:] = traced(brought, election.contests, reading.problems[earlier:])
+        done = {pile.contest for pile in reading.piles} | skip  # the others are not to be looked for elsewhere
+        reading.refused |= {contest.id for contest in named_in(grid, election.contests)} - done
     if reading.refused == refused:
         read = [pile for pile in reading.piles[before:] if isinstance(pile, Batch)]
         piles = [Pile(election.contest(pile.contest), pile) for pile in read]
@@ -197,6 +204,7 @@ def read_sheet(
             reading.problems += () if grid.drawn or grid.linked else marks_worked_out(grid, piles)
         reading.problems += not_mended(whole, piles, election.method.legend, own=True) if piles else ()
         reading.problems += (one for pile in piles if not election.title for one in perhaps_two(grid, pile.contest))
+        reading.problems += deleted_with_their_numbers(grid, piles[0]) if piles and not election.title else ()
         reading.problems += made_up(whole, read, election)
         reading.problems += (
             (doubtful_answers(grid, election) or copied_with_their_numbers(grid, piles)) if piles else ()

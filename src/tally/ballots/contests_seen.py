@@ -54,12 +54,16 @@ class ContestSeen:
         """Whether somebody can be elected to what the sheet is called: not to Sheet1, or 录入页."""
         return bool(_OF_A_VOTE.search(self.office))
 
+    @property
+    def is_of_people(self) -> bool:
+        """Whether most candidates have Chinese names: other countries' exports have projects and numbers."""
+        return 2 * sum(is_likely_name(name_key(name)) for name in self.candidates) > len(self.candidates)
+
     def may_be_both(self, seats: int) -> bool:
         """Whether these may be the candidates of both committees: each has an odd number of seats, so both together
         an even one, and the sheet is called after neither."""
         neither = ("党委" in self.office) == ("纪委" in self.office) and "代表" not in self.office
-        of_people = 2 * sum(is_likely_name(name_key(name)) for name in self.candidates) > len(self.candidates)
-        return seats >= _FEWEST_OF_BOTH and not seats % 2 and neither and of_people
+        return seats >= _FEWEST_OF_BOTH and not seats % 2 and neither and self.is_of_people
 
     def most_seats(self, book: RuleBook) -> int:
         """Return the greatest number of seats for which there are enough candidates (M1); 1 at least."""

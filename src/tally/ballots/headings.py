@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Container, Mapping, Sequence
 from dataclasses import field
 from functools import lru_cache
 from typing import TypeVar
@@ -258,7 +258,7 @@ def unheaded(grid: Grid, row: int, column: int) -> list[Problem]:
             "T334",
             grid.place(first, column),
             say("这一列没有表头，却填有“{text}”", text=grid.text(first, column).strip()[:20]),
-            say("在第{row}行写上这一列的表头，或清空这一列", row=row + 1),
+            say("在第{row}行写上这一列的表头，或清空这一列", row=grid.row_number(row)),
         )
     ]
 
@@ -276,8 +276,8 @@ def _stranger(grid: Grid, row: int, column: int, contest: Contest) -> Problem:
     return error("T331", grid.place(row, column), found, with_times(with_void(remedy, heading), below))
 
 
-def without_column(grid: Grid, row: int, contest: Contest, people: Mapping[int, int]) -> list[Problem]:
-    """Say which candidates have no column (T333). `people` are the columns of those who have, by candidate."""
+def without_column(grid: Grid, row: int, contest: Contest, people: Container[int]) -> list[Problem]:
+    """Say which candidates have no column (T333). `people` are those who have, by index."""
     return [
         error(
             "T333",

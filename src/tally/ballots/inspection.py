@@ -16,9 +16,10 @@ import numpy as np
 from tally.ballots.ballot_file import accompanies, no_such_sheet, read_ballot_file
 from tally.ballots.ballot_sheet import setting_of
 from tally.ballots.column_grid import as_grid
+from tally.ballots.diagnosis.first_cause import traced
 from tally.ballots.exports.profiled import recognised
 from tally.ballots.exports.ranked import PROFILE, people_of_ranks
-from tally.ballots.guessed_contests import guess_contests, seats_said
+from tally.ballots.guessing.contests import guess_contests, seats_said
 from tally.ballots.headings import COVER, read_headings
 from tally.ballots.layouts.arranging import within
 from tally.ballots.layouts.layout import ABSTAIN, Part, Setting, is_of
@@ -40,7 +41,7 @@ from tally.sheets.grid import Grid
 from tally.sheets.parquet import COLUMNAR, ColumnFile, sha256_of
 from tally.sheets.paths import SheetPath
 from tally.sheets.stored import StoredWorkbook
-from tally.sheets.table import address
+from tally.sheets.table import address, addressed
 from tally.sheets.workbook import DELIMITED, Workbook, open_workbook
 
 MOST_SIGNS, SHOWN = 200, 40
@@ -170,6 +171,8 @@ def _sheet(grid: Grid, name: str, where: str, election: Election | None, beside:
                 _guessed(_part(part, setting, guessed=True), part, grid, said.get(part.contest.office))
                 for part in found
             ]
+            contests = [part.contest for part in found]
+            parts = [replace(part, problems=(*traced(grid, contests, part.problems),)) for part in parts]
     except Problems as found:
         problems = found.problems
     hidden = len(grid.hidden_rows) + len(grid.hidden_columns)
@@ -187,12 +190,24 @@ def _guessed(seen: PartSeen, part: Part, sheet: Grid, seats: int | None) -> Part
     candidates = tuple(candidate.name for candidate in part.contest.candidates)
     unsaid = ("T257", "T857")  # nobody has said how many are to be elected, nor which sign approves
     problems = tuple(problem for problem in seen.problems if problem.code not in unsaid)
+    if part.grid is sheet:
+        problems = tuple(_perhaps_unopposed(problem, sheet) for problem in problems)
     if seen.mentions:
         commonest = next((fold(sign) for sign in seen.signs if sign), "")
         all_but = any(ALL.fullmatch(text) or EXCEPT.fullmatch(text) for text in map(str.strip, sheet.texts))
         opposed = "" in seen.signs and commonest in ("×", "不赞成", "反对")
         seen = replace(seen, by_exception=all_but or opposed)
     return replace(seen, problems=problems, candidates=candidates, seats=seats, ordered=part.ordered)
+
+
+def _perhaps_unopposed(problem: Problem, sheet: Grid) -> Problem:
+    """Give the way out for a heading with nothing under it: a rare name that nobody crossed out looks like any word."""
+    row, column = (addressed(problem.place) if problem.code == "T331" else None) or (0, None)
+    if column is None or sheet.origin is not None or sheet.codes[column, row + 1 :].any():
+        return problem
+    found = say("“{heading}”下面一格也没有填，看不出是不是候选人", heading=sheet.text(row, column).strip())
+    remedy = say("是候选人的，在第一张票的这一格照票面写“赞成”或“弃权”；不是的，删去这一列")
+    return replace(problem, found=found, remedy=remedy)
 
 
 def _part(part: Part, setting: Setting, *, guessed: bool) -> PartSeen:

@@ -225,10 +225,11 @@ def _empty_rows(grid: Grid, headings: Headings, blank: Flags, rows: Rows) -> lis
     first = int(held.argmax()) if held.any() and headings.number is not None else 0
     free = first if first and grid.text(int(rows[first]), headings.number or 0).strip() == str(first + 1) else 0
     empty = rows[free:][~held[free:]]
-    return each(empty.tolist(), lambda row: _empty_row(grid, row))
+    return each(empty.tolist(), lambda row: empty_row(grid, row))
 
 
-def _empty_row(grid: Grid, row: int) -> Problem:
+def empty_row(grid: Grid, row: int) -> Problem:
+    """Return the problem of an empty row between ballots (T336)."""
     return error(
         "T336",
         grid.place(row),
@@ -275,7 +276,7 @@ def _unmarked(
     tail = each(rows[end:].tolist(), lambda row: untyped_ballot(grid, row, column))
     between = rows[:end][~marked[:end]]
     if headings.number is None:
-        return problems + each(between.tolist(), lambda row: _empty_row(grid, row)), tail
+        return problems + each(between.tolist(), lambda row: empty_row(grid, row)), tail
     silent = marked & _abstains_in_codes(grid, headings, rows)
     others = marked & ~silent if (marked & ~silent).any() else marked
     strange = unlike_numbers(grid, column, [*between.tolist(), *rows[silent].tolist()], rows[others].tolist())

@@ -27,7 +27,8 @@ def above_next_table(grid: Grid, headings: Headings, rows: Rows) -> tuple[Rows, 
     if not is_heading.any():
         return rows, []
     row = int(rows[int(np.argmax(is_heading))])
-    return rows[rows < row], [other_headings(grid, row, headings.row)]
+    title = np.count_nonzero(grid.codes[:, row - 1]) == 1  # which is that table's
+    return rows[rows < row - title], [other_headings(grid, row, headings.row)]
 
 
 def other_headings(grid: Grid, row: int, first: int) -> Problem:

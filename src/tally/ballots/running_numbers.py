@@ -1,4 +1,4 @@
-"""A running number that no count reads (行、序号), and that was copied along with its rows.
+"""A running number that no count reads (行、序号), and that was copied or deleted along with its rows.
 
 Whoever pastes rows gives them new 票号, since doubles are refused. The other numbers stay as they were, and show a
 paste that is far too short for any reckoning of chance.
@@ -10,6 +10,8 @@ from collections.abc import Iterator, Sequence
 
 import numpy as np
 
+from tally.ballots.ballot_numbers import in_short
+from tally.ballots.headings import COUNTING, folded
 from tally.ballots.remarks import Pile
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
@@ -46,6 +48,21 @@ def copied_with_their_numbers(grid: Grid, piles: Sequence[Pile]) -> Iterator[Pro
             remedy = say("对照这几张选票；录错的改正，没有错的不用改")
             yield warning("T886", grid.place(same[0], column), found, remedy)
             return
+
+
+def deleted_with_their_numbers(grid: Grid, pile: Pile) -> Iterator[Problem]:
+    """Warn of gaps in a running number other than the 票号 (T872), where no number from the box tells what lacks."""
+    if pile.across or not _MOSTLY < pile.batch.ballots <= _MOST:
+        return
+    rows = np.unique(pile.cells[0][0] - grid.cell_of(0, 0)[0]).tolist()
+    for column in (at for at in range(grid.columns) if folded(grid.text(rows[0] - 1, at)) in {*COUNTING, "行"}):
+        texts = {text.strip() for text in grid.column_texts(column, rows[0])}
+        numbers = {int(text) for text in texts if text.isdecimal() and len(text) < 5}
+        lacking = [str(one) for one in range(min(numbers, default=0), max(numbers, default=0)) if one not in numbers]
+        if 0 < _MOSTLY * len(lacking) <= len(numbers) and not texts >= {*(pile.batch.numbers or ["?"])}:
+            found = say("这一列的编号少了{numbers}：可能删去过几行", numbers=in_short(lacking))
+            remedy = say("对照选票查找漏录的票，核对实到人数和收回张数")
+            yield warning("T872", grid.place(rows[0] - 1, column), found, remedy)
 
 
 def _again(grid: Grid, codes: Sequence[int]) -> list[tuple[int, int]]:

@@ -13,8 +13,6 @@ from tally.ballots.contests_seen import ContestSeen
 from tally.ballots.inspection import PartSeen
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
-from tally.names.normalise import name_key
-from tally.names.titles import is_likely_name
 
 _SELDOM = 10  # a candidate is named on more than one ballot in so many
 _SHOWN = 5
@@ -28,7 +26,6 @@ def unsure_people(contest: ContestSeen, parts: Sequence[PartSeen], where: str) -
     remedy = say("对照一张选票：候选人不同的，建选举目录，在 candidates.xlsx 里照选票改好再计；相同的，不用改")
     mentions = sum((Counter(part.mentions) for part in own), Counter[str]())
     seldom = [name for name in contest.candidates if _SELDOM * mentions[name] <= contest.ballots]
-    of_people = 2 * sum(is_likely_name(name_key(name)) for name in contest.candidates) > len(contest.candidates)
     if any(part.by_exception for part in own):
         found = say(
             "{office}：有的票只写了例外，候选人却只能从写到的姓名里认。没有人写到的候选人不在里面，"
@@ -38,7 +35,7 @@ def unsure_people(contest: ContestSeen, parts: Sequence[PartSeen], where: str) -
             names=contest.candidates[: 4 * _SHOWN],
         )
         yield warning("T894", where, found, remedy)
-    elif seldom and of_people:
+    elif seldom and contest.is_of_people:
         names = tuple(say("{name}{votes}票", name=name, votes=mentions[name]) for name in seldom[:_SHOWN])
         found = say("{office}：{names}，也算作了候选人；可能是写错的姓名或另选的人", office=contest.office, names=names)
         yield warning("T894", where, found, remedy)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
+from operator import le
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -89,6 +90,7 @@ def ballots_alone(
         seats = [ask_number(console, _question(contest)) for contest in contests]
     if seats is None or len(seats) != len(contests):
         raise Problems([_seats_missing(line, contests, seats)])
+    refuse(_in_the_other_order(line, contests, seats))
     signs = signs_seen(parts)
     if line.legend is None and "√" in signs and "○" not in signs:
         raise Problems([_other_signs(line, seats)])
@@ -103,6 +105,17 @@ def _taken_as_one(line: Line, contests: Sequence[ContestSeen], seats: Sequence[i
     found = say("{count}名候选人按一种选票计，应选{seats}名；像是党委、纪委两种加在了一起，那样会选错人", **values)
     remedy = say("{one}；{rest}", one=_PART_THEM, rest=say("只有一种选票的，不用改"))
     return [warning("T125", line.paths[0], found, remedy)] if not others and first.may_be_both(seats[0]) else []
+
+
+def _in_the_other_order(line: Line, contests: Sequence[ContestSeen], seats: Sequence[int]) -> list[Problem]:
+    """Refuse more seats than candidates where the numbers fit the other way round (T125)."""
+    people = [len(contest.candidates) for contest in contests]
+    if all(map(le, seats, people)) or not all(map(le, seats[::-1], people)):
+        return []
+    found = say(
+        "应选的比候选人还多；--seats 要照文件里的先后写：{offices}", offices=tuple(one.office for one in contests)
+    )
+    return [error("T125", line.paths[0], found, say("输入：{line}", line=line.with_seats(seats[::-1])))]
 
 
 def _parted_by_spaces(line: Line, seats: Sequence[int] | None) -> list[Problem]:

@@ -57,7 +57,7 @@ def teams_kept(
 def tables(cells: Mapping[str, Message], beside: Path) -> dict[tuple[str, int], dict[str, Message]]:
     """Return the cells by sheet and by how many rows of headings stand above them, their own too. Such a row has a
     heading of 票号, or nothing but the title of a contest of the record in `beside`."""
-    from tally.ballots.layouts.stacked import titled
+    from tally.ballots.layouts.office_titles import titled
 
     contests: tuple[Contest, ...] = ()
     with suppress(Problems):

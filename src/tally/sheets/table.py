@@ -5,6 +5,7 @@ What a cell holds, as the one text that a person would read in it, whichever rea
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping
 from dataclasses import field
 from datetime import date, datetime, time, timedelta
@@ -68,6 +69,16 @@ def address(row: int, column: int | None = None) -> str:
         column, rest = divmod(column - 1, 26)
         letters = chr(65 + rest) + letters
     return f"{letters}{row + 1}"
+
+
+def addressed(place: str) -> tuple[int, int | None] | None:
+    """Return the row and the column with which a place ends: the reverse of `address`.
+
+    >>> addressed("a.xlsx › 党委委员 › D17"), addressed("a.csv › 17行"), addressed("a.xlsx › 党委委员")
+    ((16, 3), (16, None), None)
+    """
+    found = re.search(r" › ([A-Z]{0,3})([0-9]{1,9})行?$", place)
+    return (int(found[2]) - 1, column_of(found[1]) - 1 if found[1] else None) if found else None
 
 
 def column_address(column: int) -> str:

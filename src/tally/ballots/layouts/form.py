@@ -13,7 +13,7 @@ from collections.abc import Iterator, Mapping, Sequence
 import numpy as np
 
 from tally.ballots.ballot_columns import BALLOT_COLUMNS
-from tally.ballots.foot import above_foot
+from tally.ballots.foot import Rows, above_foot
 from tally.ballots.form_headings import AFTER_A_NUMBER, NUMBERED, UNANSWERED, noted_columns, question_number
 from tally.ballots.headings import COUNTING, WRITE_IN, folded, is_write_in
 from tally.ballots.layouts.arranging import Matrix
@@ -35,6 +35,7 @@ from tally.ballots.layouts.layout import (
 )
 from tally.ballots.layouts.listed_names import parted
 from tally.ballots.layouts.names import Lists, headings_of_names, no_approvals, spread
+from tally.ballots.matrix import blank_between
 from tally.ballots.next_table import other_headings
 from tally.ballots.suspicion import suspicious
 from tally.ballots.unfollowed.unread_columns import unread_questions, unused_columns
@@ -251,6 +252,12 @@ def _number(grid: Grid, row: int) -> int | None:
     return next(iter(numbered + [at for at, text in enumerate(headings) if text in COUNTING | NUMBERED]), None)
 
 
+def _wiped(grid: Grid, rows: Rows, columns: Sequence[int], number: int | None) -> list[Problem]:
+    """Say which answers are wholly empty (T684) in an export that writes something for a box without a tick."""
+    empty = rows[grid.marked(grid.blank(), columns, rows).all(axis=0)].tolist()
+    return [] if number is None else blank_between(grid, number, [row for row in empty if grid.text(row, number)])
+
+
 def _ticks(
     grid: Grid,
     row: int,
@@ -295,6 +302,7 @@ def _ticks(
     for person, cells in marks.items():
         matrix.add(contest.candidates[person].name, *cells)
     if ticked:
+        problems += _wiped(grid, rows, [*columns], number) if any(_UNTICKED & {*signs.values()}) else []
         problems += [] if APPROVE in answers else [no_approvals(grid, row, min(columns))]
         problems.append(info("T366", grid.place(row), say("按网上表单读入：没有勾选的候选人记作弃权")))
     return Part(contest, "form", matrix.grid(), problems=tuple(problems))

@@ -19,8 +19,8 @@ from tally.ballots.layouts.layout import (
     keys_of,
     kind_of,
     last_filled,
-    named_contest,
 )
+from tally.ballots.layouts.office_titles import titled
 from tally.ballots.suspicion import each, suspicious
 from tally.ballots.unfollowed.unread_columns import unused_columns
 from tally.domain.election import Contest, Method
@@ -54,10 +54,7 @@ def long(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[Part
     problems += ballots_above(grid, row, places["number"], [places["person"]])
     per_contest: dict[str, list[int]] = {}
     if "contest" in places:
-        known = {
-            code: named_contest(grid.texts[code], contests)
-            for code in set(grid.codes[places["contest"], rows].tolist())
-        }
+        known = {code: titled(grid.texts[code], contests) for code in set(grid.codes[places["contest"], rows].tolist())}
         for at, code in enumerate(grid.codes[places["contest"], rows].tolist()):
             contest = known[code]
             if contest is None:

@@ -28,7 +28,7 @@ from tally.ballots.layouts.layout import (
     last_filled,
 )
 from tally.ballots.layouts.listed_names import ABSTAINED, ALL, EXCEPT, WRITTEN_IN, Said, parted, read_names
-from tally.ballots.matrix import blank_between, untyped_ballot
+from tally.ballots.matrix import blank_between, empty_row, untyped_ballot
 from tally.ballots.remarks import BLANK_BALLOT, says_blank
 from tally.ballots.suspicion import each, suspicious
 from tally.domain.election import Contest
@@ -37,6 +37,7 @@ from tally.domain.legend import Mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, info, warning
 from tally.domain.regex import regex
+from tally.names.normalise import name_key
 from tally.sheets.grid import Grid
 
 APPROVED = regex(
@@ -253,8 +254,8 @@ def _named_twice(grid: Grid, cells: Sequence[tuple[int, int, int]], contest: Con
 
 
 def _nameless(grid: Grid, rows: Rows, lists: Lists) -> tuple[Flags, list[Problem]]:
-    """Return which ballots are blank, and what may be none: the last rows (T338), a 票号 like no other (T343); of
-    others between ballots it is said (T684)."""
+    """Return which ballots are blank, and what may be none: the last rows (T338), a 票号 like no other (T343), an
+    empty row (T336); of others between ballots it is said (T684)."""
     blank, columns, headings, number = grid.blank(), lists.columns, lists.others, lists.number
     beside = [at for at, text in headings.items() if not is_of_the_row(kind_of(text))]
     empty = blank[grid.codes[np.array([*columns, *beside])[:, np.newaxis], rows]].all(axis=0)
@@ -268,7 +269,9 @@ def _nameless(grid: Grid, rows: Rows, lists: Lists) -> tuple[Flags, list[Problem
     unsure = rows[empty & ~told & ~followed].tolist()
     problems = each(unsure, lambda row: untyped_ballot(grid, row, next(iter(columns))))
     if number is not None:
-        between = rows[empty & ~told & followed].tolist()
+        inner, unnumbered = empty & ~told & followed, blank[grid.codes[number, rows]]
+        problems += each(rows[inner & unnumbered].tolist(), lambda row: empty_row(grid, row))
+        between = rows[inner & ~unnumbered].tolist()
         strange = unlike_numbers(grid, number, between, rows[~empty].tolist())
         problems += strange or blank_between(grid, number, between, all_approved=lists.undrawn)
     return told | (empty & followed), problems
@@ -294,6 +297,9 @@ def _unnamed(grid: Grid, row: int, name: str) -> Problem:
 
 
 def _unknown(grid: Grid, row: int, column: int, text: str, contest: Contest) -> Problem:
+    if namesakes := tuple(who.name for who in contest.candidates if who.distinction and name_key(who.name) == text):
+        found = say("“{text}”分不清是哪一位：{names}", text=text, names=namesakes)
+        return error("T367", grid.place(row, column), found, say("对照选票，连括号里的区分一起写"))
     return error(
         "T367",
         grid.place(row, column),

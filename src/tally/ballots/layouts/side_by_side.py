@@ -22,6 +22,7 @@ from tally.ballots.layouts.layout import (
     rows_naming,
     stands,
 )
+from tally.ballots.layouts.names import names
 from tally.ballots.layouts.table import matrix
 from tally.ballots.layouts.three_columns import three_columns
 from tally.ballots.layouts.three_headings import named_answer
@@ -32,7 +33,7 @@ from tally.domain.problem import Problem, error
 from tally.names.normalise import normalise
 from tally.sheets.grid import Flags, Grid
 
-INSIDE: Sequence[Callable[[Grid, Sequence[Contest], Setting], list[Part]]] = (three_columns, matrix)
+INSIDE: Sequence[Callable[[Grid, Sequence[Contest], Setting], list[Part]]] = (three_columns, matrix, names)
 
 
 def side_by_side(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[Part]:

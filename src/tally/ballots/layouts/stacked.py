@@ -8,19 +8,17 @@ from dataclasses import replace
 import numpy as np
 
 from tally.ballots.layouts.arranging import cut
-from tally.ballots.layouts.layout import Part, Setting, named_contest
+from tally.ballots.layouts.layout import Part, Setting
 from tally.ballots.layouts.long import long
 from tally.ballots.layouts.names import names
+from tally.ballots.layouts.office_titles import titled
 from tally.ballots.layouts.side_by_side import side_by_side
 from tally.ballots.layouts.table import matrix, transposed
 from tally.ballots.layouts.three_columns import three_columns
 from tally.domain.election import Contest
-from tally.domain.regex import regex
 from tally.sheets.grid import Grid
 
 INSIDE = (long, three_columns, names, matrix, transposed)
-_TITLE = regex(r"(?:[(（]?[一二三四1-4][、.．)）])?(.+?)(?:选票)?(?:计票表|录入表|登记表)?(?:[(（]应选\w{1,4}[)）])?")
-_LONGEST = 40  # characters
 
 
 def stacked(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[Part]:
@@ -54,12 +52,6 @@ def _offices(grid: Grid, contests: Sequence[Contest]) -> list[tuple[int, Contest
         if contest is not None:
             found.append((row, contest))
     return found
-
-
-def titled(text: str, contests: Sequence[Contest]) -> Contest | None:
-    """Return the contest that a title names: 一、党委委员选票（应选7名）."""
-    title = _TITLE.fullmatch(text.strip()) if len(text) <= _LONGEST else None
-    return named_contest(text, contests) or (named_contest(title[1], contests) if title else None)
 
 
 def all_transposed(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[Part]:

@@ -8,7 +8,7 @@ import numpy as np
 import numpy.typing as npt
 
 from tally.ballots.foot import ballots_above, is_note, without_foot
-from tally.ballots.headings import folded, unheaded
+from tally.ballots.headings import folded, unheaded, without_column
 from tally.ballots.layouts.arranging import Matrix, cut, turned
 from tally.ballots.layouts.layout import (
     ABSTAIN,
@@ -149,8 +149,9 @@ def _head(grid: Grid, lines: Lines, contest: Contest) -> tuple[Head, list[Proble
     problems += [
         _unsure(grid, lines.name_row, None, candidate.name)
         for index, candidate in enumerate(contest.candidates)
-        if not {"approve", "oppose"} <= people.get(index, {}).keys()
+        if index in people and not {"approve", "oppose"} <= people[index].keys()
     ]
+    problems += without_column(grid, lines.name_row, contest, people)
     orders = [tuple(answers) for answers in people.values()]
     if not problems and lines.name_row != lines.answer_row:  # whoever ticks by position has not noticed
         problems += (

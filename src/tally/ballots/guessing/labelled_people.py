@@ -8,11 +8,11 @@ from itertools import accumulate, groupby
 import numpy as np
 
 from tally.ballots.layouts.layout import WITHIN
+from tally.ballots.layouts.office_titles import OFFICE
 from tally.domain.regex import regex
 from tally.names.normalise import normalise
 from tally.sheets.grid import Grid
 
-OFFICE = "[党纪]工?委(委员)?"
 _FOR_AN_OFFICE = regex(f"({OFFICE})(候选人)?")
 _WRITTEN_IN = regex(r"\W*(另[选推提](他?人员?|的人?)?|非(正式)?候选人|名单以?外|候选人以外|[自手][填写]|票外)\d?栏?\W*")
 _NEAR = 2  # lines before and behind the names

@@ -1,0 +1,29 @@
+"""One slip, one message: the problems of a refused sheet, traced to their causes.
+
+Each step of a reader reports what it sees, so one merged cell is also two rows without 票号 and a blank ballot. Nothing
+is taken away here and no verdict changes: what follows from another problem is marked, and people are spared it.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from tally.ballots.diagnosis.in_headings import name_mistyped, table_misread
+from tally.ballots.diagnosis.in_rows import traced_in_rows
+from tally.domain.election import Contest
+from tally.domain.problem import Problem, errors_among
+from tally.sheets.grid import Grid
+
+_OF_A_COUNT = "T378"  # what a tally sheet cannot prove matters once it is counted
+
+
+def traced(sheet: Grid, contests: Sequence[Contest], problems: Sequence[Problem]) -> list[Problem]:
+    """Return the problems of a `sheet`, as it was brought, with those marked that follow from another; `contests` are
+    all of the election."""
+    if not errors_among(problems):
+        return [*problems]
+    if cause := table_misread(sheet, contests, problems):
+        return [cause, *(replace(one, follows=True) for one in problems)]
+    found = traced_in_rows(sheet, name_mistyped(problems))
+    return [replace(one, follows=True) if one.code == _OF_A_COUNT else one for one in found]

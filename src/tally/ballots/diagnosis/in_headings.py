@@ -1,0 +1,105 @@
+"""Slips in the headings (表头), after which whatever stands below them looks wrong."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from itertools import chain
+
+from tally.ballots.layouts.layout import WITHIN, kind_of, named_contest, rows_naming, stands
+from tally.ballots.layouts.long import headings_of
+from tally.ballots.layouts.office_titles import offices_by_row
+from tally.ballots.layouts.three_headings import heading_lines
+from tally.domain.election import Contest
+from tally.domain.legend import FAMILIES, fold
+from tally.domain.message import say
+from tally.domain.problem import Problem, error, errors_among
+from tally.sheets.grid import Grid
+
+_WORDS = 4096  # distinct texts that are looked through
+_NOBODYS = ("T331", "T332", "T334", "T360", "T377")  # a column, or a tally sheet's row, that is no candidate's own
+_LACKING = ("T333", "T376")
+
+
+def table_misread(sheet: Grid, contests: Sequence[Contest], problems: Sequence[Problem]) -> Problem | None:
+    """Return why a whole table could not be understood: T895 the ballots of several contests in it, T330 another
+    contest's name on the sheet or headings beside their columns, T360 answers that are not the same under each name."""
+    codes = {one.code for one in errors_among(problems)}
+    found = chain(
+        of_several_contests(sheet),
+        _named_after_another(sheet, contests) if codes & {"T330", "T333", "T367"} else (),
+        chain(_moved_aside(sheet), _uneven_answers(sheet, contests)) if "T334" in codes else (),
+    )
+    return next(found, None)
+
+
+def of_several_contests(sheet: Grid) -> Iterator[Problem]:
+    """Refuse a table in which only a column tells the contests apart (T895)."""
+    if (kinds := offices_by_row(sheet)) and headings_of(sheet)[0] is None:  # a row for each mark may have it
+        heading = sheet.text(kinds.row, kinds.column).strip()
+        found = say("几种选票录在一张表里，只凭“{heading}”一列区分", heading=heading)
+        remedy = say(
+            "把这张工作表复制成几张，分别叫{offices}；每张只留这一种的行和候选人，再删去“{heading}”一列",
+            offices=tuple(f"{office.removesuffix('委员')}委员" for office in kinds.rows),
+            heading=heading,
+        )
+        yield error("T895", sheet.place(kinds.row, kinds.column), found, remedy)
+
+
+def _named_after_another(sheet: Grid, contests: Sequence[Contest]) -> Iterator[Problem]:
+    called, named = named_contest(sheet.sheet, contests), named_in(sheet, contests)
+    for theirs in named if called and called not in named else ():
+        found = say("工作表叫“{sheet}”，里面却是{office}的候选人", sheet=sheet.sheet, office=theirs.office)
+        yield error("T330", sheet.place(), found, say("看录的是哪一种选票：是表里这些人的，改工作表的名称，表头不要动"))
+
+
+def named_in(sheet: Grid, contests: Sequence[Contest]) -> list[Contest]:
+    """Return the contests most of whose candidates a sheet names."""
+    words = "、".join("".join(sheet.texts[code].split()) for code in sheet.texts.words[:_WORDS])
+    return [one for one in contests if 2 * sum(who.key in words for who in one.candidates) > len(one.candidates)]
+
+
+def _moved_aside(sheet: Grid) -> Iterator[Problem]:
+    for row in sheet.rows_with(lambda text: kind_of(text) == "number", WITHIN, digits=False)[:1]:
+        column = [*map(kind_of, sheet.row_texts(row))].index("number")
+        left, below = (sheet.text(row + 1, at).strip() for at in (column - 1, column))
+        if left.isdecimal() and fold(below) in FAMILIES and not sheet.text(row, column - 1):
+            found = say("“票号”下面是画票符号，票号在它左边：表头像是向右错了一列")
+            yield error("T330", sheet.place(row, column), found, say("把整行表头向左移一列，再拿一张选票对一对各列"))
+
+
+def _uneven_answers(sheet: Grid, contests: Sequence[Contest]) -> Iterator[Problem]:
+    for row in rows_naming(sheet, contests)[:1] if heading_lines(sheet) is None else ():
+        answers = Counter(kind_of(sheet.text(row + 1, column)) for column in range(sheet.columns))
+        people = len({text for text in sheet.row_texts(row) if stands(text, contests)})
+        if answers["approve"] > 1 and answers["oppose"] > 1 and answers["approve"] + answers["oppose"] > people + 1:
+            found = say(
+                "两行表头对不齐：候选人{people}名，赞成{approve}栏，不赞成{oppose}栏，弃权{abstain}栏",
+                people=people,
+                **{kind: answers[kind] for kind in ("approve", "oppose", "abstain")},
+            )
+            remedy = say("每名候选人下面都写同样的几栏；姓名写在第一栏上面，另外几栏上面空着")
+            yield error("T360", sheet.place(row), found, remedy)
+
+
+def name_mistyped(problems: Sequence[Problem]) -> list[Problem]:
+    """Where as many candidates are lacking as columns are nobody's, say both at once: adding a column would be the
+    wrong mend."""
+    errors = {at: one for at, one in enumerate(problems) if errors_among([one])}
+    lacking = {at: one for at, one in errors.items() if _is_of_somebody_lacking(one)}
+    odd = {at: one for at, one in errors.items() if one.code in _NOBODYS}
+    if len(odd) != len(lacking):
+        return [*problems]
+    names = tuple(dict.fromkeys(one.found.values["name"] for one in lacking.values()))
+    remedy = say(
+        "表里少了{names}。对照选票：就是这里的，照候选人名单改正姓名（名单写错的，改名单）；不是的，先补上少了的人",
+        names=names,
+    )
+    said = {at: replace(one, remedy=remedy) for at, one in odd.items()}
+    said |= {at: replace(one, follows=True) for at, one in lacking.items()}
+    return [said.get(at, one) for at, one in enumerate(problems)]
+
+
+def _is_of_somebody_lacking(problem: Problem) -> bool:
+    return problem.code in _LACKING and problem.found.template.startswith("没有候选人")

@@ -1,0 +1,105 @@
+"""Slips in single rows: a cell without a value, cells merged, a row typed one column off, a stray word."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
+
+import numpy as np
+
+from tally.domain.frozen import frozen
+from tally.domain.message import say
+from tally.domain.problem import Problem
+from tally.sheets.grid import Grid
+from tally.sheets.table import addressed
+
+_LOST = ("T345", "T346")
+_UNREAD = ("T343", "T339", "T367")
+_MERGED, _EMPTY_ROW, _UNNUMBERED, _UNHEADED = "T347", "T336", "T337", "T334"
+_OF_EMPTY_CELLS = (_EMPTY_ROW, "T338", "T364", "T374", "T684")
+
+
+@frozen
+class _Placed:
+    """A problem, its index among the sheet's, and its column unless it is of a whole row."""
+
+    problem: Problem
+    index: int
+    column: int | None
+
+
+_Rows = Mapping[int, Sequence[_Placed]]
+_Changes = Iterator[tuple[int, Problem]]
+
+
+def traced_in_rows(sheet: Grid, problems: Sequence[Problem]) -> list[Problem]:
+    """Return the problems with those marked that follow from another in their row. One explanation holds for a row."""
+    rows: dict[int, list[_Placed]] = defaultdict(list)
+    for index, problem in enumerate(problems):
+        if cell := addressed(problem.place):
+            rows[cell[0]].append(_Placed(problem, index, cell[1]))
+    changed = dict(_below_merged(sheet, rows)) | dict(_heaps_for_numbers(sheet, rows))
+    for row, own in rows.items():
+        changed |= dict(_lost(own)) or dict(_moved_right(sheet, row, own)) or dict(_stray(sheet, row, rows))
+    return [changed.get(index, problem) for index, problem in enumerate(problems)]
+
+
+def _of(placed: Iterable[_Placed], *codes: str) -> list[_Placed]:
+    return [one for one in placed if one.problem.code in codes]
+
+
+def _following(placed: Iterable[_Placed]) -> _Changes:
+    return ((one.index, replace(one.problem, follows=True)) for one in placed)
+
+
+def _heaps_for_numbers(sheet: Grid, rows: _Rows) -> _Changes:
+    """3张 is no 票号, and so none that stands twice."""
+    heaps = {sheet.text(row, one.column or 0) for row, own in rows.items() for one in _of(own, "T385")}
+    for row, own in rows.items():
+        yield from _following(one for one in _of(own, "T344") if sheet.text(row, one.column or 0) in heaps)
+
+
+def _lost(row: Sequence[_Placed]) -> _Changes:
+    """An error value, or a formula without a result, is an empty cell to every other step."""
+    if columns := {one.column for one in _of(row, *_LOST)}:
+        yield from _following(one for one in row if one.column in columns and one.problem.code not in _LOST)
+        yield from _following(_of(row, *_OF_EMPTY_CELLS))
+
+
+def _below_merged(sheet: Grid, rows: _Rows) -> _Changes:
+    """So are all merged cells but the first; and a word merged over a row is mended together with the merging."""
+    refused = {(row, one.column): one for row, own in rows.items() for one in _of(own, _MERGED)}
+    unread = {(row, one.column): one for row, own in rows.items() for one in _of(own, *_UNREAD)}
+    covered: set[int] = set()
+    for area in sheet.merged:
+        if merged := refused.get(first := (area.first_row, area.first_column)):
+            covered.update(range(area.first_row + 1, area.last_row + 1))
+            if word := unread.get(first):
+                yield word.index, replace(word.problem, remedy=say("取消合并。{remedy}", remedy=word.problem.remedy))
+                yield from _following([merged])
+    for row in covered & rows.keys():
+        yield from _following(_of(rows[row], _UNNUMBERED, *_OF_EMPTY_CELLS))
+
+
+def _moved_right(sheet: Grid, row: int, own: Sequence[_Placed]) -> _Changes:
+    """The 票号 that is due stands in the first cell for marks. Whoever only types it again has every mark wrong."""
+    for one in _of(own, *_UNREAD)[:1]:
+        column = one.column or 0
+        number, above = sheet.text(row, column), sheet.text(row - 1, column - 1)
+        due = int(above) + 1 if above.isdecimal() and len(above) < 10 else 1
+        if above and number == str(due) and not sheet.text(row, column - 1):
+            yield from _following(_of(own, _UNNUMBERED, _UNHEADED))
+            found = say("票号{number}不在“票号”一列：这一行像是向右错了一列", number=number)
+            yield one.index, replace(one.problem, found=found, remedy=say("把这一行整个向左移一列，再对照选票"))
+
+
+def _stray(sheet: Grid, row: int, rows: _Rows) -> _Changes:
+    """A row with one word is no ballot; below the table, it has made the empty rows above it inner ones."""
+    said = _of(rows[row], _UNNUMBERED) or _of(rows[row], *_UNREAD)
+    if said and row < sheet.rows and np.count_nonzero(sheet.codes[:, row]) == 1:
+        yield from _following(one for one in _of(rows[row], *_UNREAD, *_OF_EMPTY_CELLS) if one is not said[0])
+        above = row - 1
+        while row == sheet.rows - 1 and (empty := _of(rows.get(above, ()), _EMPTY_ROW)):
+            yield from _following(empty)
+            above -= 1

@@ -1,0 +1,86 @@
+"""The contests of an on-line form (网上表单), told from its questions and their answers."""
+
+from __future__ import annotations
+
+import re
+
+from tally.ballots.ballot_columns import ballot_column
+from tally.ballots.form_headings import A_NUMBER, AFTER_A_NUMBER, UNANSWERED, noted_columns, question_number
+from tally.ballots.guessing.people import (
+    contest_of,
+    is_a_name,
+    is_sign,
+    may_be_person,
+    sole_contest,
+)
+from tally.ballots.headings import (
+    folded,
+)
+from tally.ballots.layouts.layout import WITHIN, kind_of
+from tally.ballots.layouts.listed_names import names_in
+from tally.ballots.layouts.office_titles import OFFICE
+from tally.domain.election import Contest
+from tally.domain.regex import regex
+from tally.names.normalise import ASKED
+from tally.names.titles import is_likely_name
+from tally.sheets.grid import Grid
+
+_OPTION = regex(r"(.{1,60}?)\s*[\[【(（:：—–](?![^\[【(（]*[\]】)）].)(.{2,12}?)[\]】)）]?")
+_QUESTION = regex(r"\d{1,3}[、.．]\s*(.{2,12}?)(?:[(（\[【]单选题?.)?")
+
+
+def of_options(grid: Grid) -> tuple[Contest, ...]:
+    """Return a contest for each question of an on-line form that has a column for each name: 党委委员 [甲一]."""
+    found: dict[str, list[str]] = {}
+    retyped: list[str] = []  # bare names, which are of the question beside them
+    for column, text in enumerate(grid.row_texts(0)):
+        if (option := _OPTION.fullmatch(text.strip())) and _is_somebody(text) and not ballot_column(option[1]):
+            office = re.search(OFFICE, option[1])
+            again = found if A_NUMBER.fullmatch(option[1].rstrip(AFTER_A_NUMBER)) else ()  # a later option
+            found.setdefault(office[0] if office else [option[1], *again][-1], []).extend((*retyped, option[2]))
+            retyped = []
+        elif is_likely_name(text) and may_be_person(text) and all(map(is_sign, {*grid.column_texts(column, 1)})):
+            retyped.append(text)
+        elif found and (asked := _QUESTION.fullmatch(text)) and _is_of_the_one_before(grid, column):
+            [*found.values()][-1].append(asked[1])
+    for last in [*found.values()][-1:]:
+        last += retyped
+    named = {
+        office: people
+        for office, people in found.items()
+        if 2 * sum(map(is_likely_name, people)) > len(people) > 1 and not is_likely_name(office)  # 李明（东村）
+    }
+    return tuple(one for office, people in named.items() for one in contest_of(office, filter(_is_somebody, people)))
+
+
+def _is_of_the_one_before(grid: Grid, column: int) -> bool:
+    return question_number(grid.text(0, column)) == question_number(grid.text(0, column - 1))
+
+
+def of_questions(grid: Grid) -> tuple[Contest, ...]:
+    """Return the contest of an on-line form that has a numbered question for each name: 1、甲一."""
+    bare = (ASKED.sub("", text).removesuffix("同志") for text in grid.row_texts(0))
+    asked = [one[1] for one in map(_QUESTION.fullmatch, bare) if one and _is_somebody(one[1])]
+    of_people = 2 * sum(map(is_likely_name, asked)) > len(asked) > 1
+    return sole_contest(grid, asked) if of_people and noted_columns([*map(folded, grid.row_texts(0))]) else ()
+
+
+def _is_somebody(option: str) -> bool:
+    return not option.startswith(("其他", "其它", "另选"))
+
+
+def of_form(grid: Grid) -> tuple[Contest, ...]:
+    """Return a contest for each question of an on-line form, or each office beside 票号, over names in cells."""
+    noted = noted_columns([*map(folded, grid.row_texts(0))])
+    found: dict[str, list[str]] = {}
+    numbered = "number" in map(kind_of, grid.row_texts(0))
+    for column, question in enumerate(grid.row_texts(0)[:WITHIN]):
+        if not (noted or (numbered and re.search(OFFICE, question))):
+            continue
+        cells = {text.strip() for text in grid.column_texts(column, 1) if text not in UNANSWERED}
+        people = [] if column in noted or kind_of(question) or "另选" in question else names_in(cells)
+        chosen = not cells <= {"", *people} or re.search("候选人|委员|书记|赞成", question)  # several names, or one
+        if chosen and 2 * sum(map(is_a_name, people)) > len(people):
+            office = re.search(OFFICE, question)
+            found.setdefault(office[0] if office else question.strip(), []).extend(people)
+    return tuple(contest for office, people in found.items() for contest in contest_of(office, people))

@@ -1,0 +1,154 @@
+"""Which texts of a sheet are candidates (候选人): those that head columns of signs, each person once."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from functools import lru_cache
+
+import numpy as np
+
+from tally.ballots.about_candidates import tells_of_people
+from tally.ballots.headings import (
+    BOOKKEEPING,
+    CHECKED,
+    COUNTING,
+    NEVER_READ,
+    SIGNED,
+    VALID,
+    folded,
+    is_write_in,
+)
+from tally.ballots.layouts.layout import WITHIN, kind_of
+from tally.ballots.layouts.three_headings import ANSWERS
+from tally.domain.election import Contest
+from tally.domain.kinds import Kind
+from tally.domain.legend import FAMILIES, ILLEGIBLE_WORDS, WORDS, fold
+from tally.domain.people import Candidate
+from tally.names.brackets import describes
+from tally.names.namesakes import told_apart
+from tally.names.normalise import ADDED, normalise
+from tally.names.titles import is_likely_name
+from tally.sheets.annotations import is_result
+from tally.sheets.grid import Flags, Grid
+
+MOST_PEOPLE = 1000
+_NAMESAKES = 3  # of one name on one ballot
+SIGNLIKE = frozenset(
+    {"", "1", "0", "是", "否", "approve", "oppose", "yes", "no", "true", "false", "y", "n", "同意", "不同意"}
+)
+
+
+def people_across(grid: Grid) -> list[str]:
+    """Return the headings of the row that has most columns of signs under it."""
+    best: list[str] = []
+    for row, people in enumerate(_over_signs(grid)):
+        named = len(set(people)) == len(best) and are_figures(best) and not are_figures(people)
+        if (named or len(set(people)) > len(best)) and not _tells_of_them(grid.text(row, 0), people):
+            best = people
+    return best if len(best) >= 2 else []
+
+
+def _over_signs(grid: Grid) -> Iterator[list[str]]:
+    """Yield for each of the first rows the texts that head a column of signs."""
+    signlike, blank = np.array([is_sign(text) for text in grid.texts], dtype=bool), grid.blank()
+    signlike |= _own_signs(grid)
+    coded = signlike | np.array([text in ("2", "3", "-1") for text in grid.texts], dtype=bool)
+    sparse = 2 * np.count_nonzero(grid.codes[1:, 1:]) < grid.codes[1:, 1:].size
+    for row in range(min(grid.rows - 1, WITHIN)):
+        below = grid.codes[:, row + 1 :]
+        some: Flags = np.any(~blank[below], axis=1)
+        signed = some & (signlike[below].mean(axis=1) >= 0.6)
+        # Nobody has crossed them out, or most have, with a sign of the typist's own.
+        unsigned = np.where(some, coded[below].all(axis=1), sparse)
+        yield _heading_them(grid.row_texts(row), signed, unsigned, some)
+
+
+def _own_signs(grid: Grid) -> Flags:
+    """Flag the single characters that stand again and again in several columns: a typist's own signs (v, *)."""
+    corner, single = grid.codes[:WITHIN, :WITHIN], grid.told(lambda text: len(fold(text)) == 1)
+    cells = ((code, corner == code) for code in grid.used(corner) if single[code])
+    return grid.among([code for code, at in cells if np.count_nonzero(at.sum(axis=1) > 2) > 1])
+
+
+def _heading_them(texts: Sequence[str], signed: Flags, unsigned: Flags, filled: Flags) -> list[str]:
+    """Return the people over `signed` columns; if names are among them, the names over `unsigned` ones too."""
+    numbered = sum(text.strip().isdecimal() for text in texts) > 1  # 1 and 0 are among their numbers
+    people = [at for at, text in enumerate(texts) if may_be_person(text) or (numbered and text.strip().isdecimal())]
+    found = {at for at in people if signed[at] and texts[at].strip()}
+    if found & (names := {at for at in people if is_a_name(texts[at])}):
+        # An empty last column may be anything: 高亮.
+        found |= {at for at in names if unsigned[at] and (len(texts[at]) > 2 or filled[at:].any())}
+        found |= {at for at in people if unsigned[at] and not filled[at] and {at - 1, at + 1} <= found}  # a rare name
+    return [texts[at] for at in sorted(found)]
+
+
+def _tells_of_them(label: str, texts: Sequence[str]) -> bool:
+    """Whether a row has the candidates' posts, votes or the like, with or without a `label` that says so."""
+    return is_result(label) or tells_of_people(label, texts) or (kind_of(label) in ANSWERS and are_figures(texts))
+
+
+def are_figures(texts: Sequence[str]) -> bool:
+    """Whether most of some texts are numbers or times, and no names."""
+    return 2 * sum(any(map(str.isdecimal, text)) and not is_a_name(text) for text in texts) > len(texts)
+
+
+def is_a_name(heading: str) -> bool:
+    """Whether a heading is likely somebody's, however it is spaced, numbered or annotated: 1.王 芳（女）."""
+    return not heading.isascii() and is_likely_name(normalise(ADDED.sub("", heading[:40])).key)
+
+
+@lru_cache(maxsize=4096)
+def is_sign(text: str) -> bool:
+    """Whether a text is a mark in some legend or export."""
+    sign = fold(text)
+    families = set(FAMILIES)
+    return (
+        sign.casefold() in SIGNLIKE
+        or sign in WORDS
+        or sign in ILLEGIBLE_WORDS
+        or (bool(sign) and set(sign) <= families)
+    )
+
+
+@lru_cache(maxsize=4096)
+def may_be_person(text: str) -> bool:
+    """Whether a heading is none that the program knows."""
+    heading = folded(text)
+    known = heading in NEVER_READ | COUNTING | CHECKED | VALID or heading in BOOKKEEPING
+    reserved = known or heading.startswith("另选") or is_write_in(text) or bool(kind_of(heading))
+    return not reserved and not SIGNED.match(text) and not is_sign(text) and len(text.strip()) <= 120
+
+
+def candidates_named(texts: Iterable[str]) -> tuple[Candidate, ...]:
+    """Return a candidate for each name; one that has different notes is several people's, and without any nobody's.
+
+    >>> [who.key for who in candidates_named(["李明（大）", "王 芳（女）", "李明（小）", "王芳", "李明(大)"])]
+    ['李明（大）', '李明（小）', '王芳']
+    """
+    notes: dict[str, dict[str, str]] = {}
+    for text in (ADDED.sub("", text) for text in texts):
+        if (name := normalise(text)).key:
+            notes.setdefault(name.key, {}).setdefault(name.note, " ".join(text.split()))
+        if len(notes) >= MOST_PEOPLE:
+            break
+    found: list[Candidate] = []
+    for key, written in notes.items():
+        apart = [*filter(None, written)]
+        if 1 < len(apart) <= _NAMESAKES and all(map(describes, apart)):
+            found += (Candidate(told_apart(key, note), told_apart(key, note), distinction=note) for note in apart)
+        else:
+            found.append(Candidate(next(iter(written.values())), key))
+    return tuple(found)
+
+
+def contest_of(office: str, people: Iterable[str], *, exported: bool = False) -> tuple[Contest, ...]:
+    """Return the contest of some people, none without any; `exported` ones may be called anything."""
+    listed = candidates_named(text for text in people if exported or may_be_person(text))
+    if not listed:
+        return ()
+    return (Contest(office or "?", office or "?", Kind.DW, len(listed), listed, writein_boxes=len(listed)),)
+
+
+def sole_contest(grid: Grid, people: Iterable[str]) -> tuple[Contest, ...]:
+    """Return the contest of some people, called after their sheet."""
+    return contest_of(grid.sheet or grid.file, people)

@@ -1,0 +1,55 @@
+"""Where the tables of several contests lie on one sheet (一张表里的几种选票), when no election says who stands."""
+
+from __future__ import annotations
+
+from itertools import pairwise
+
+import numpy as np
+
+from tally.ballots.layouts.arranging import cut
+from tally.ballots.layouts.layout import WITHIN, kind_of
+from tally.ballots.layouts.office_titles import office_in
+from tally.domain.frozen import frozen
+from tally.sheets.grid import Grid
+
+_MOST = 8  # tables
+
+
+@frozen
+class Titled:
+    """One table: its office, the cell of its title, and the table with the row of that title as its first."""
+
+    office: str
+    row: int
+    column: int
+    table: Grid
+
+    @property
+    def below(self) -> Grid:
+        """The table without its title."""
+        return cut(self.table, 1, self.table.rows, range(self.table.columns))
+
+
+def under_titles(grid: Grid) -> list[Titled]:
+    """Return the tables that stand side by side, or one under another, each under another office."""
+    bare = grid.told(lambda text: "委" in text and office_in(text) == text.strip())
+    titles = bare if bare.sum() > 1 else grid.told(office_in)
+    cells = np.argwhere(titles[grid.codes])[: _MOST + 1].tolist() if titles.sum() > 1 else []
+    offices = [office_in(grid.text(row, column)) for column, row in cells]
+    if len(cells) < 2 or len({office.removesuffix("委员") for office in offices}) < len(cells):
+        return []
+    found = []
+    for office, (column, row) in zip(offices, cells, strict=True):
+        right = min((at for at, line in cells if line == row and at > column), default=grid.columns)
+        below = min((line for _, line in cells if line > row), default=grid.rows)
+        found.append(Titled(office, row, column, cut(grid, row, below, range(column, right))))
+    return found
+
+
+def from_their_numbers(grid: Grid) -> list[Grid]:
+    """Return the tables that stand side by side, each from a 票号 of its own on."""
+    for row in grid.rows_with(lambda text: kind_of(text) == "number", WITHIN, digits=False)[:1]:
+        starts = [column for column, text in enumerate(grid.row_texts(row)) if kind_of(text) == "number"]
+        if 1 < len(starts) <= _MOST:
+            return [cut(grid, row, grid.rows, range(*ends)) for ends in pairwise([*starts, grid.columns])]
+    return []

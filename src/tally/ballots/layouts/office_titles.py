@@ -1,0 +1,72 @@
+"""How a sheet with both committees' ballots says which are whose: by a title over each table, or by a column 类别."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping, Sequence
+
+import numpy as np
+
+from tally.ballots.layouts.layout import WITHIN, kind_of, named_contest
+from tally.domain.election import Contest
+from tally.domain.frozen import frozen
+from tally.domain.regex import regex
+from tally.sheets.grid import Grid
+
+OFFICE = "[党纪]工?委(委员)?"
+_TITLE = regex(
+    r"(?:[(（]?[一二三四1-4][、.．)）])?(.+?)(?:选举)?(?:选?票)?(?:计票表|录入表|登记表|统计表)?(?:[(（]应选\w{1,4}[)）])?"
+)
+_CONGRESS = regex(r"^\w*(?:镇|乡|街道|大会|党代会|届)(?=[党纪])")
+_OF_THE_KIND = regex("(选票|选举)?(类别|种类|类型)|票[种别]")
+_LONGEST = 40  # characters
+
+
+@frozen
+class Kinds:
+    """Where the heading 类别 stands, and the rows of each office that is named under it."""
+
+    row: int
+    column: int
+    rows: Mapping[str, Sequence[int]]
+
+
+def titled(text: str, contests: Sequence[Contest]) -> Contest | None:
+    """Return the contest that a title names: 一、党委委员选票（应选7名）."""
+    office = office_in(text).removesuffix("委员")
+    names = (text, _bare(text), *((office, f"{office}委员") if office else ()))
+    return next(filter(None, (named_contest(name, contests) for name in names)), None)
+
+
+def office_in(title: str) -> str:
+    """Return the committee that a title names, where no election says which there are.
+
+    >>> [office_in(text) for text in ("样板镇纪委委员选举计票表", "一、党委选票", "党委委员预选", "党委、纪委")]
+    ['纪委委员', '党委', '', '']
+    """
+    office = _bare(title) if "委" in title else ""
+    office = office if title.strip().endswith("委") else _CONGRESS.sub("", office)  # 样板镇党委 signs a sheet
+    return office if re.fullmatch(OFFICE, office) else ""
+
+
+def _bare(text: str) -> str:
+    title = _TITLE.fullmatch(text.strip()) if len(text) <= _LONGEST else None
+    return title[1] if title else ""
+
+
+def offices_by_row(grid: Grid) -> Kinds | None:
+    """Return the column that has several committees under a heading such as 类别."""
+    for row in grid.rows_with(_is_of_the_kind, WITHIN, digits=False)[:1]:
+        column = [*map(_is_of_the_kind, grid.row_texts(row))].index(True)
+        rows: dict[str, list[int]] = {}
+        for line in np.flatnonzero(grid.told(office_in)[grid.codes[column]]).tolist():
+            if line > row:
+                rows.setdefault(office_in(grid.text(line, column)), []).append(line)
+        if len({office[0] for office in rows}) > 1:
+            return Kinds(row, column, rows)
+    return None
+
+
+def _is_of_the_kind(heading: str) -> bool:
+    """职务 is what the candidates are now as often as what they stand for."""
+    return bool(_OF_THE_KIND.fullmatch(heading.strip())) or (kind_of(heading) == "contest" and "职务" not in heading)

@@ -1,0 +1,117 @@
+"""Both committees on one sheet: the same figures with a folder and without, or one message on how to part them."""
+
+from __future__ import annotations
+
+import re
+from pathlib import Path
+
+import pytest
+
+from building import a_workbook
+from running import Run, tally
+
+Rows = list[list[str]]
+PEOPLE = {"党委": ("孙惊蛰", "周谷雨", "马立春", "王小满"), "纪委": ("赵立夏", "丁芒种", "王小满")}
+BALLOTS = {
+    "党委": ("○○○×", "○○×○", "○○○×", "○×○○", "○○○×", "×○○○", "○○○×"),
+    "纪委": ("○×○", "○○×", "○○×", "○○×", "×○○", "○○×", "○×○"),
+}
+VOTES = [{"孙惊蛰": 6, "周谷雨": 6, "马立春": 6, "王小满": 3}, {"赵立夏": 6, "丁芒种": 5, "王小满": 3}]
+
+
+def marks(body: str) -> Rows:
+    return [["票号", *PEOPLE[body]], *([str(at), *signs] for at, signs in enumerate(BALLOTS[body], 1))]
+
+
+def names(body: str, heading: str = "赞成的候选人") -> Rows:
+    chosen = (zip(PEOPLE[body], signs, strict=True) for signs in BALLOTS[body])
+    cells = ("、".join(who for who, sign in ballot if sign == "○") for ballot in chosen)
+    return [["票号", heading], *([str(at), cell] for at, cell in enumerate(cells, 1))]
+
+
+def lines(body: str) -> Rows:
+    return [[body, row[0], *mark] for row in marks(body)[1:] for mark in zip(PEOPLE[body], row[1:], strict=True)]
+
+
+def beside(left: Rows, right: Rows, first: int = 0) -> Rows:
+    return [[*one, *other[first:]] for one, other in zip(left, right, strict=True)]
+
+
+TWO_LISTS = beside(names("党委", "赞成的党委委员"), names("纪委", "赞成的纪委委员"), 1)
+READ = {
+    "titles": [["一、党委委员选票（应选3名）"], *marks("党委"), [], ["二、纪委委员选票（应选2名）"], *marks("纪委")],
+    "long titles": [["样板镇党委选举计票表"], *marks("党委"), [], ["样板镇纪委选举计票表"], *marks("纪委")],
+    "names, stacked": [["党委委员"], *names("党委"), [], ["纪委委员"], *names("纪委")],
+    "two lists": TWO_LISTS,
+    "two lists and a title": [["计票表"], *TWO_LISTS],
+    "lists under offices": [["", "党委委员", "纪委委员"], *beside(names("党委"), names("纪委"), 1)],
+    "own numbers": beside(marks("党委"), marks("纪委")),
+    "own titles": [["党委委员选票", "", "", "", "", "纪委委员选票"], *beside(marks("党委"), marks("纪委"))],
+    "a row for each mark": [["类别", "票号", "姓名", "符号"], *lines("党委"), *lines("纪委")],
+}
+REFUSED = {
+    "T895": [["票种", *names("党委")[0]], *([body, *row] for body in PEOPLE for row in names(body)[1:])],
+    "T858": [*marks("党委"), [], ["另一种"], *marks("纪委")],
+}
+
+
+def a_town(folder: Path) -> Path:
+    a_workbook(folder / "a.xlsx", {f"{body}委员": marks(body) for body in PEOPLE})
+    assert tally("init", "样板镇", "--from", "a.xlsx", "--seats", "3,2", "--present", 7, cwd=folder).status == 0
+    return folder / "样板镇"
+
+
+def counted(folder: Path, rows: Rows, way: str) -> Run:
+    """Count as a trial, in a folder that has its lists, or in one that was made from the sheet."""
+    folder = a_town(folder) if way == "listed" else folder
+    a_workbook(folder / "ballots.xlsx", {"Sheet1": rows})
+    if way == "made":
+        tally("init", "样板镇", "--from", "ballots.xlsx", "--seats", "3,2", "--present", 7, cwd=folder)
+        folder /= "样板镇"
+    return tally("count", "ballots.xlsx", "--json", *(("--seats", "3,2") if way == "trial" else ()), cwd=folder)
+
+
+def votes(run: Run) -> list[dict[str, int]]:
+    assert run.status == 0, run.err
+    return [{who["name"]: who["approve"] for who in one["candidates"]} for one in run.json["contests"]]
+
+
+@pytest.mark.parametrize("way", ["trial", *(pytest.param(way, marks=pytest.mark.long) for way in ("listed", "made"))])
+@pytest.mark.parametrize("shape", READ)
+def test_they_are_read(shape: str, way: str, tmp_path: Path) -> None:
+    assert votes(counted(tmp_path, READ[shape], way)) == VOTES
+
+
+@pytest.mark.parametrize("way", ["trial", "listed"])
+@pytest.mark.parametrize("code", REFUSED)
+def test_they_are_to_be_parted(code: str, way: str, tmp_path: Path) -> None:
+    run = counted(tmp_path, REFUSED[code], way)
+    assert (run.status, re.findall(r"T\d{3}", run.err)) == (1, [code]), run.err
+
+
+def test_sheets_called_after_each_other_keep_their_headings(tmp_path: Path) -> None:
+    a_workbook((town := a_town(tmp_path)) / "ballots.xlsx", {"党委委员": marks("纪委"), "纪委委员": marks("党委")})
+    said = tally("count", "ballots.xlsx", cwd=town).err
+    assert (re.findall(r"T\d{3}", said), "改工作表的名称" in said) == (["T330"], True), said
+
+
+def test_seats_in_the_other_order_than_the_sheets(tmp_path: Path) -> None:
+    book = a_workbook(tmp_path / "a.xlsx", {"纪委委员": marks("纪委"), "党委委员": marks("党委")})
+    run = tally("count", book, "--seats", "4,3")
+    assert (run.status, "--seats 3,4" in run.err) == (1, True)
+
+
+def test_a_bare_name_does_not_make_one_of_two_namesakes(tmp_path: Path) -> None:
+    rows = [[at, cell.replace("孙惊蛰", "张伟（大）").replace("王小满", "张伟（小）")] for at, cell in names("党委")]
+    rows[1][1] = rows[1][1].replace("（大）", "")
+    run = tally("count", a_workbook(tmp_path / "a.xlsx", {"党委委员": rows}), "--seats", 3)
+    assert (run.status, "B2\n    “张伟”分不清是哪一位：张伟（大）、张伟（小）" in run.err) == (1, True)
+
+
+def test_a_rare_name_that_nobody_crossed_out(tmp_path: Path) -> None:
+    rows = [["票号", "仉一", "周谷雨", "马立春"], ["1", "", "", "×"], ["2", "", "×", ""], ["3", "", "", "×"]]
+    line = ("count", a_workbook(tmp_path / "a.xlsx", {"党委委员": rows}), "--seats", 2, "--legend", "L3", "--json")
+    assert "在第一张票的这一格照票面写“赞成”" in tally(*line).err
+    rows[1][1] = "赞成"
+    a_workbook(tmp_path / "a.xlsx", {"党委委员": rows})
+    assert votes(tally(*line)) == [{"仉一": 3, "周谷雨": 2, "马立春": 1}]

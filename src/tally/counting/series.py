@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import re
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
+from itertools import pairwise
 
 from tally.counting.seen_numbers import Numbers
 from tally.domain.regex import regex
@@ -110,3 +112,17 @@ def value_of(numeral: str) -> int:
 def _in_words(number: int) -> str:
     tens, ones = divmod(number, 10)
     return ("" if tens < 2 else _DIGITS[tens]) + ("十" if tens else "") + (_DIGITS[ones] if ones else "")
+
+
+def lacking_by_range(names: Iterable[str]) -> list[str]:
+    """Return the stretches that lack between files or sheets called after their ballots, from the first on.
+
+    >>> [lacking_by_range(names.split()) for names in ("1-25 76-100 第26至50号", "1-25 26-50", "3-4 7-8", "1-2 1-4")]
+    [['51-75'], [], [], []]
+    """
+    found = (re.fullmatch(r"\D*([0-9]{1,4})[-—–~～至到]([0-9]{1,4})\D*", name) for name in names)
+    ranges = sorted({(int(one[1]), int(one[2])) for one in found if one})
+    if not ranges or ranges[0][0] != 1 or any(first >= last for first, last in ranges):
+        return []
+    steps = ((last + 1, first - 1) for (_, last), (first, _) in pairwise(ranges))
+    return [f"{first}-{last}" for first, last in steps if first <= last and last % 100]  # teams begin at 101, 201

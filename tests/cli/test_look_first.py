@@ -45,6 +45,16 @@ def test_several_kinds_that_each_decide_are_one_sentence(tmp_path: Path) -> None
     assert re.search("票号11—12，每格都有符号，却少选了一人；.*票号31—32，只有一格弃权；要是录错了，关系到何秋分", line)
 
 
+def test_of_many_ballots_a_handful_is_named(tmp_path: Path) -> None:
+    ballots = Random(1).sample(["○○○○×"] * 40 + ["○○○×○"] * 41 + ["×○○○○"] * 20, 101)
+    for at in range(14):
+        ballots.insert(7 * at, "○○○××" if at > 3 else "○××○○")
+    a_workbook(tmp_path / "b.xlsx", {"党委委员": ballot_rows(ballots, HEADER)})
+    short, whole = (tally("count", "b.xlsx", "--seats", 4, *more, cwd=tmp_path).out for more in ((), ["--verbose"]))
+    assert "票号29、36、43、50、57、64、71、78、85、92等14张" in short
+    assert "票号1、8、15、22、29、36、43、50、57、64、71、78、85、92，" in whole
+
+
 def in_three_columns(ballots: Sequence[str], moved: Sequence[int] = ()) -> list[tuple[object, ...]]:
     ticks = {"○": ("√", "", ""), "×": ("", "√", "")}
     rows = [[cell for sign in ballot for cell in ticks[sign]] for ballot in ballots]

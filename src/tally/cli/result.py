@@ -53,7 +53,7 @@ def leave(
         from tally.documents.screen import result_table
 
         if not console.quiet:
-            console.show(result_table(record, console.translate, look_first(canvass, thoughts)))
+            console.show(result_table(record, console.translate, look_first(canvass, thoughts, whole=console.verbose)))
         console.wrote(written)
     for sentence in _despite_two_entries(canvass, record, thoughts) if record["entry"] == "double" else ():
         console.note(sentence)

@@ -45,6 +45,7 @@ def try_count(
     from tally.records.count_election import count_election
     from tally.records.questions.fewer_ballots import is_of_a_folder
     from tally.records.questions.look_first import look_first
+    from tally.records.questions.part_of_the_hall import part_of_the_hall
     from tally.records.second_thoughts import second_thoughts
 
     found = ballots_alone(console, Line("count", paths, present, legend), seats, no_election.problems)
@@ -74,6 +75,7 @@ def try_count(
         again = Line("count", paths, present).with_seats(found.seats)
         remedy = say("选举办法规定赞成画√的，输入：{line} --legend L2", line=again)
         strange.insert(0, warning("T126", paths[0], say("选票上有√也有○，试算把○当作赞成"), remedy))
+    remarks = [one for one in canvass.remarks if not is_of_a_folder(one.code, one.place)]
     if console.as_json:
         kept = (one for one in record["problems"] if not is_of_a_folder(one["code"], one["place"]))
         said = [*kept, *(one.as_json() for one in strange)]
@@ -82,12 +84,15 @@ def try_count(
         console.show(trial_page(canvass, record, console.translate) + "\n")
         for heaps in (one for one in canvass.remarks if one.code == "T325"):  # no number from the box checks them
             console.show(say("{place}：{found}", place=heaps.place, found=heaps.found))
-        for sentence in look_first(canvass, strange) if record["entry"] == "single" else ():
+        lacking = any(one.code == "T872" for one in (*remarks, *strange))
+        for sentence in () if present or collected or lacking else part_of_the_hall(canvass):
+            console.show(sentence)
+        for sentence in look_first(canvass, strange, whole=console.verbose) if record["entry"] == "single" else ():
             console.show(sentence)
         console.show(say("试算，什么也没有写。正式计票先建选举目录：{line}", line=line))
     show_unused(console, canvass.unused)
-    remarks = (one for one in canvass.remarks if not is_of_a_folder(one.code, one.place))
-    console.tell(_of_the_line(one) for one in (*remarks, *strange) if one.code != "T403")  # the page says it
+    told = (one for one in (*remarks, *strange) if one.code != "T403")  # the page says it
+    console.tell(_without_a_folder(_of_the_line(one), line) for one in told)
     if canvass.needs_people:
         raise typer.Exit(NEEDS_PEOPLE)
 

@@ -23,10 +23,12 @@ from tally.records.questions.at_stake import decided_by, is_told, votes_of
 from tally.records.questions.like_piles import equal_piles
 from tally.records.questions.other_readings import printed_as_listed, unproven_order
 from tally.records.questions.ranked_figures import ranked_figures
+from tally.records.questions.spare_crosses import spare_crosses
 from tally.records.questions.tidy_stretches import tidy_stretches
 from tally.records.questions.unlike_piles import rather_unlike
-from tally.records.questions.withholding import at_most, withholding
+from tally.records.questions.withholding import Withholding, at_most, withholding
 
+_HANDFUL = 10  # numbers or ranges in one sentence
 _TOLD_APART = 2  # kinds
 _KINDS = {  # what such ballots are, and which slip looks the same
     Why.OVERVOTED: (say("多选了一人，按无效票计"), None),
@@ -39,9 +41,9 @@ _KINDS = {  # what such ballots are, and which slip looks the same
 }
 
 
-def look_first(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Message]:
+def look_first(canvass: Canvass, said: Sequence[Problem], *, whole: bool = True) -> Iterator[Message]:
     """Yield for each contest one sentence on such ballots, with their 票号 and whom they concern, and one on a
-    stretch, in a pile of which no slip was `said`."""
+    stretch, in a pile of which no slip was `said`. Unless it is to be `whole`, it names a handful of ballots."""
     for one in unproven_order(canvass) if canvass.election.title else ():
         yield say("{place}：{found}。{remedy}。", place=one.place, found=one.found, remedy=one.remedy)
     yield from printed_as_listed(canvass)
@@ -51,10 +53,11 @@ def look_first(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Message]:
     for result in canvass.results:
         looks = (equal_piles, tidy_stretches, _unlike)
         yield from islice(chain(ranked_figures(result), *(look(canvass, result, said) for look in looks)), 1)
-        yield from _odd_ballots(result)
+        yield from spare_crosses(result)
+        yield from _odd_ballots(result, whole=whole)
 
 
-def _odd_ballots(result: ContestResult) -> Iterator[Message]:
+def _odd_ballots(result: ContestResult, *, whole: bool) -> Iterator[Message]:
     """Yield the kinds that decide, each by itself or else all together. Only beside a single one is there room to say
     which slip it looks like: people are waiting."""
     deciding: dict[tuple[Why, ...], Message] = {
@@ -70,7 +73,8 @@ def _odd_ballots(result: ContestResult) -> Iterator[Message]:
         names = tuple(sorted({name for kinds in deciding for name in _concerned(result, kinds)}))
         if len(deciding) > _TOLD_APART or (len(deciding) > 1 and result.piles[1:]):  # each pile is gone through once
             deciding = {tuple(chain(*deciding)): say("有多选、少选、弃权或无效的")}
-        parts = (say("{text}，{word}", text=(*_numbers(result, kinds),), word=what) for kinds, what in deciding.items())
+        most = None if whole else _HANDFUL // len(deciding)
+        parts = (say("{text}，{word}", text=_some(result, kinds, most), word=what) for kinds, what in deciding.items())
         yield say(
             "先看这几张{office}选票：{ballots}；要是录错了，关系到{names}是否当选。",
             office=result.contest.office,
@@ -91,8 +95,20 @@ def _concerned(result: ContestResult, kinds: Sequence[Why]) -> tuple[str, ...]:
     return decided_by(result, votes_of(result.count), gains, singly=not contrary)
 
 
-def _numbers(result: ContestResult, kinds: Sequence[Why]) -> Iterator[Message]:
+def _some(result: ContestResult, kinds: Sequence[Why], most: int | None) -> Message | tuple[Message, ...]:
+    """Name the ballots of some kinds; of more than people will fetch, first those that bear on whoever is concerned."""
     ballots = withholding(result, kinds)
+    every = (*_numbers(result, ballots),)
+    if most is None or sum(str(one).count("、") + 1 for one in every) <= most:
+        return every
+    names = _concerned(result, kinds)
+    people = {*names, *(at for at, who in enumerate(result.contest.candidates) if who.name in names)}
+    first = sorted(ballots, key=lambda one: people.isdisjoint(one.might))[:most]
+    count = len({(one.pile, one.number) for one in ballots})
+    return say("{numbers}等{count}张（--verbose 列全）", numbers=(*_numbers(result, first),), count=count)
+
+
+def _numbers(result: ContestResult, ballots: Sequence[Withholding]) -> Iterator[Message]:
     for pile in result.piles:
         if own := sorted(
             {one.number for one in ballots if one.pile == pile.name}, key=lambda number: (len(number), number)

@@ -44,7 +44,10 @@ _WITHHELD = {
         say("认定那一格是赞成的，另写一条裁定，写明是哪一列（候选人，或另选他人1）；不是的，不用改"),
     ),
     Why.UNTYPED: (say("只有不赞成，其余各格都按弃权计"), _LOOK_AGAIN),
-    Why.UNOPPOSED: (say("票上一个不赞成也没有，另选的人没有算作赞成"), _LOOK_AGAIN),
+    Why.UNOPPOSED: (
+        say("票上一个不赞成也没有，另选的人没有算作赞成"),
+        say("再看原票：画了不赞成的补录（写姓名的表，加一列“不赞成的候选人”）；与原票相同的，不用改"),
+    ),
     Why.UNSIGNED: (say("另选他人只有姓名、没有符号，没有算作赞成"), _LOOK_AGAIN),
     Why.ONE_TOO_MANY: (say("已经选满，另选他人只有姓名、没有符号，按有效票计；画了符号的就是超选"), _LOOK_AGAIN),
     Why.GAINSAID: (say("另选他人的符号不是赞成，没有算作赞成"), _LOOK_AGAIN),

@@ -1,0 +1,31 @@
+"""A tally sheet with more opposed than the margin asks for (多出的不赞成).
+
+Whoever writes a name in opposes one more candidate. Every candidate's line has its sum to prove it, the line of a name
+written in has none: if it is left out or miscopied, these crosses are all that remains of it.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator
+
+from tally.counting.canvass import ContestResult
+from tally.domain.message import Message, say
+from tally.records.questions.at_stake import concerned, votes_of
+
+
+def spare_crosses(result: ContestResult) -> Iterator[Message]:
+    """Yield a sentence where so many more votes for a name written in would elect others. Electors may just oppose."""
+    contest, whole = result.contest, result.count
+    if whole is None or not contest.writein_boxes or all(pile.seen for pile in result.piles):
+        return
+    due = (len(contest.candidates) - contest.seats) * whole.valid + sum(whole.write_ins.values())
+    spare = sum(who.oppose for who in whole.candidates) - due
+    votes, foremost = votes_of(whole), max(sorted(whole.write_ins), key=whole.write_ins.__getitem__, default="")
+    if spare > 0 and concerned(result, votes, votes + Counter({foremost: min(spare, whole.valid - votes[foremost])})):
+        yield say(
+            "对一下签了字的计票单：{office}的不赞成，除去差额和另选的，还多{count}票。"
+            "要是另选他人漏抄、少抄了，当选的就不同。",
+            office=contest.office,
+            count=spare,
+        )

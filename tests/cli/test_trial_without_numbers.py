@@ -56,6 +56,12 @@ def test_what_may_be_a_part_is_named(numbers: Sequence[object], file: str, count
     assert "计的只是" not in tally("count", f"{file}.xlsx", "--seats", 3, "--present", 30, cwd=tmp_path).out
 
 
+def test_a_file_lacks_among_those_called_after_their_ballots(tmp_path: Path) -> None:
+    for name, ballots in (("1-10", BALLOTS[:10]), ("21-30", BALLOTS[20:])):
+        a_workbook(tmp_path / f"{name}.xlsx", {"党委委员": [NAMES, *ballots]})
+    assert "11-20" in tally("count", "1-10.xlsx", "21-30.xlsx", "--seats", 3, cwd=tmp_path).err
+
+
 def test_one_odd_number_does_not_turn_a_sheet_round(tmp_path: Path) -> None:
     rows = ballot_rows(BALLOTS, ("票号", *NAMES))
     rows[6] = ("6补", *rows[6][1:])

@@ -22,6 +22,7 @@ from tally.counting.series import (
     NUMERAL,
     ONE_TEAM,
     lacking_by_letter,
+    lacking_by_range,
     lacking_in_series,
     teams_without_numbers,
     value_of,
@@ -181,6 +182,7 @@ def seemingly_missing(
     lacking = lacking or ([] if teams else _lacking_otherwise(files))
     pages = {sheet for sheet in sheets if re.fullmatch("第.{1,3}[页摞批]", sheet)}
     lacking = lacking or lacking_in_series(pages) or lacking_by_letter({*map(called, files), *sheets})
+    lacking = lacking or lacking_by_range({*map(called, files), *sheets})
     lacking = lacking or next(filter(None, map(teams_without_numbers, numbers)), [])
     clue = say("找不到“{names}”；", names=_listed(lacking)) if lacking else NOTHING
     clue = say("没有给出 {files}；{more}", files=_listed(beside), more=NOTHING) if beside else clue

@@ -17,6 +17,12 @@ settings.register_profile("explore", deadline=None, max_examples=1000, suppress_
 settings.load_profile("same")
 
 
+def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:
+    """Leave files of long tests unread where those are left out: every worker would compile them all first."""
+    short = config.getoption("markexpr") == "not long" and collection_path.match("test_*.py")
+    return True if short and b"\npytestmark = pytest.mark.long\n" in collection_path.read_bytes() else None
+
+
 def pytest_itemcollected(item: pytest.Item) -> None:
     """Whatever waits for an office suite is a long test, whether or not it says so."""
     if needs_office.mark in item.own_markers:

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
+import re
 from pathlib import Path
 
 import pytest
 
-from building import a_folder, a_whole_folder, a_workbook, ballot_rows
+from building import a_folder, a_whole_folder, a_workbook, ballot_rows, edit_settings
 from running import tally
 from tally.cli.console import Console
 from tally.domain.message import say
@@ -99,3 +100,12 @@ def test_a_setting_that_no_ballot_depends_on_stops_no_count(tmp_path: Path) -> N
     assert [(one["code"], one["place"][-2:]) for one in refused.json["problems"] if one["severity"] == "error"] == [
         ("T112", "F4")
     ]
+
+
+@pytest.mark.parametrize(
+    ("right", "wrong", "codes"),
+    [("seats", "seas", ["T103"]), ("legend", "legnd", ["T103"]), ("seats", "x", ["T103", "T104"])],
+)
+def test_a_misspelt_key_is_not_missed_as_well(right: str, wrong: str, codes: list[str], tmp_path: Path) -> None:
+    edit_settings(a_folder(tmp_path), (right, wrong))
+    assert re.findall(r"T\d{3}", tally("verify-margin", cwd=tmp_path).err) == codes

@@ -8,6 +8,7 @@ import re
 import tomllib
 import unicodedata
 from collections.abc import Callable, Iterable, Mapping, Sequence
+from dataclasses import replace
 from difflib import get_close_matches
 from enum import Enum
 from functools import cache
@@ -72,10 +73,12 @@ class Reader:
         self.codes = codes or {}
         self.problems: list[Problem] = []
         self._top: Mapping[str, Key] = {}
+        self._meant: set[str] = set()  # paths of keys that seem to be misspelt
 
     def add(self, code: str, path: str, found: Message, remedy: Message, rule: str | None = None) -> None:
-        """Note a problem at a path of the file."""
-        self.problems.append(error(self.codes.get(code, code), place(self.file, path), found, remedy, rule))
+        """Note a problem at a path of the file. That a key lacks follows from its being misspelt."""
+        problem = error(self.codes.get(code, code), place(self.file, path), found, remedy, rule)
+        self.problems.append(replace(problem, follows=path in self._meant))
 
     def read(self, shape: Any, data: Mapping[str, Any], path: str = "") -> Table:
         """Return the values of a table that fit the keys which a dataclass or a `TypedDict` declares.
@@ -104,7 +107,8 @@ class Reader:
         for typed, written in data.items():
             name = typed if typed in keys else the_one_like(typed, [key for key in keys if key not in data])
             if name is None:
-                self._unknown(typed, keys, join(path, typed))
+                proposed = self._unknown(typed, keys, join(path, typed))
+                self._meant |= {join(path, key) for key in proposed if key not in data}
                 continue
             if name != typed:
                 self.read_as(join(path, typed), typed, name)
@@ -136,15 +140,17 @@ class Reader:
         table.whole = _are_whole(table.values())
         return table
 
-    def _unknown(self, name: str, known: Iterable[Any], path: str) -> None:
+    def _unknown(self, name: str, known: Iterable[Any], path: str) -> list[str]:
+        """Note a key that is none (T103); return the one that is proposed for it, if any."""
         if where := self._proper_place(name):  # a line added at the end falls into the last section
             self.add("T103", path, say("“{key}”不能写在这里", key=name), where)
-            return
+            return []
         names = tuple(sorted(map(str, known)))
         near = get_close_matches(name, names, n=1)
         usable = say("删去这一行；可用的有：{keys}", keys=names)
         remedy = say("是不是想写“{near}”？", near=near[0]) if near else usable
         self.add("T103", path, say("不认识“{key}”", key=name), remedy)
+        return near
 
     def _proper_place(self, name: str) -> Message | None:
         sections = tuple(sections_with(name, self._top))

@@ -101,3 +101,12 @@ def test_a_name_written_in_that_a_tally_sheet_lost(
     rows += [(name, votes, 30 - votes, 0) for name, votes in zip(NAMES, (25, 28, 3, 16), strict=True)]
     rows += [("另选他人",), ("钱夏至", *written)] if written else []
     assert re.findall(r"还多(\d+)票", tried(tmp_path, rows).out) == spare
+
+
+def test_two_heaps_are_no_stretch_that_slipped(tmp_path: Path) -> None:
+    heaps = {"×○○○○○×○○": 31, "○○○○○○×○×": 9, "×○○○○○○○×": 7, "××○○○○×○○": 2, "_○○○○○_○○": 2, "_○○○○○×○○": 2}
+    heaps |= {"×○○○○○_○○": 2, "○○×○○○×○○": 2, "×○○○○○×○×": 1, "_○○○○○_○×": 1, "×○×○○○○○○": 1}
+    header = ("票号", *NAMES, "白露", "李清明", "何秋分", "陈大雪", "郑小暑", "张数")
+    rows = ballot_rows([(*signs, str(times)) for signs, times in heaps.items()], header)
+    run = tally("count", a_workbook(tmp_path / "b.xlsx", {"党委委员": rows}), "--seats", 7)
+    assert ("选票60张" in run.out, "T880" in run.err) == (True, False)

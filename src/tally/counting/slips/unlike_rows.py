@@ -26,6 +26,7 @@ _ASTRAY, _BEYOND_CHANCE = 16, 36  # spreads, squared: at one given place; at whi
 _OF_TWO = 50  # spreads, squared, of two candidates together who are no rivals
 _FEW = 4  # candidates: of so few, two teams may well favour one each
 _SHORTEST = 15  # ballots
+_HEAPS = 2  # rows with 张数: their ballots lie together because they were sorted
 
 Askew = tuple[int, int, tuple[int, ...]]
 
@@ -119,6 +120,8 @@ def told_of_askew(batch: Batch, contest: Contest) -> Iterator[Problem]:
     as_typed = np.argsort(of_ballots(batch, contest) or np.arange(len(batch.marks)), kind="stable")
     if batch.ballots <= MOST and (found := askew(batch.marks[as_typed])):
         first, last, astray = found
+        if batch.nth is not None and sum(first <= at < last for at in batch.first_of_rows()) <= _HEAPS:
+            return
         said = say(
             "第{first}至{last}张票上，{names}的得票与其余的票大不相同，不像巧合：两段里可能有一段错了列，或录反了符号",
             first=first + 1,

@@ -21,7 +21,7 @@ def tried(folder: Path, rows: list[tuple[object, ...]], file: str = "b") -> Run:
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("signs", ["vx", "⭕❌", "O*", "AB", "1#"])
+@pytest.mark.parametrize("signs", ["vx", "⭕❌", "O*", "AB", "1#", "/×"])
 def test_the_way_out_for_any_signs_leads_to_the_count(signs: str, tmp_path: Path) -> None:
     typed = [ballot.translate(str.maketrans("○×", signs)) for ballot in BALLOTS]
     said = tried(tmp_path, ballot_rows(typed, ("票号", *NAMES))).err
@@ -78,6 +78,12 @@ def test_rows_deleted_and_numbered_anew(deleted: tuple[int, ...], lacking: list[
 def test_a_warning_that_needs_a_setting_says_how_to_come_by_the_file(tmp_path: Path) -> None:
     typed = [["同意" if sign == "○" else "不同意" for sign in ballot] for ballot in BALLOTS]
     assert "还没有 election.toml，先输入：tally init" in tried(tmp_path, ballot_rows(typed, ("票号", *NAMES))).err
+
+
+@pytest.mark.parametrize(("odd", "said"), [(["赞成", "赞成", "○", "反对"], True), (["○", "○", "赞成", "×"], False)])
+def test_a_circle_among_words(odd: list[str], said: bool, tmp_path: Path) -> None:
+    typed = [["赞成" if sign == "○" else "反对" for sign in ballot] for ballot in BALLOTS]
+    assert ("T874" in tried(tmp_path, ballot_rows([*typed, odd], ("票号", *NAMES))).err) == said
 
 
 def test_votes_under_the_names_are_nobody(tmp_path: Path) -> None:

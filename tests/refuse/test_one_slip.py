@@ -64,6 +64,7 @@ def said(folder: Path, rows: Rows, *slips: Slip) -> list[str]:
         ("matrix", [new_row, put(A4="第二组"), merge("A4:E4")], ["T343"]),
         ("matrix", [put(B30="小李录的")], ["T337.*A30"]),
         ("matrix", [put(A2="2张", A3="2张")], ["T385"]),
+        ("matrix", [put(E4=1)], ["T339.*读不懂"]),
         ("names", [new_row], ["T336.*4行"]),
         ("names", [merge("B3:C4")], ["T347"]),
         ("names", [put(B30="○")], ["T367.*B30"]),

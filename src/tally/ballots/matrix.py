@@ -364,5 +364,6 @@ def _marks(
     empty = any(not grid.texts[code].strip() for code in used)
     places = [(int(rows[ballot]), headings.candidates[at]) for ballot, at in cells.tolist()]
     unread = [(*cell, grid.text(*cell)) for cell in places]
-    opposed = Mark.OPPOSE in meaning[used]
-    return marks, folded, unread_marks(grid, unread, method.legend, with_empty=empty, with_opposing=opposed)
+    opposed, approved = (mark in meaning[used] for mark in (Mark.OPPOSE, Mark.APPROVE))
+    said = unread_marks(grid, unread, method.legend, with_empty=empty, with_opposing=opposed, with_approving=approved)
+    return marks, folded, said

@@ -101,11 +101,13 @@ def unread_marks(
     *,
     with_empty: bool = True,
     with_opposing: bool = True,
+    with_approving: bool = True,
 ) -> list[Problem]:
     """Return the problems of cells (row, column, text) that no rule reads (T339), each with what to write.
 
     Where no cell is left empty (`with_empty`), 0 may stand for the empty space as well as for ×; without any 1 it may
-    be a ○ that was typed with the wrong key. Where nobody is opposed (`with_opposing`), a stroke may be a ×.
+    be a ○ that was typed with the wrong key. Where nobody is opposed (`with_opposing`), a stroke may be a ×; where
+    nobody would be approved of (`with_approving`), no sign has its usual meaning.
     """
     if not cells:
         return []
@@ -126,7 +128,8 @@ def unread_marks(
         line = typed_line(texts, legend, {**unsure, "0": ""})
         own = say("{remedy}。表里没有一个空格：0 是没有画符号的，写 {line}", remedy=own, line=line)
 
-    remedies = _of_unheard_signs([fold(text) for _, _, text in cells], typed, legend) or dict.fromkeys(typed, own)
+    usual = typed if with_approving or unsure or Mark.APPROVE in typed.values() else {}
+    remedies = _of_unheard_signs([fold(text) for _, _, text in cells], usual, legend) or dict.fromkeys(typed, own)
 
     def problem(cell: tuple[int, int, str]) -> Problem:
         row, column, text = cell
@@ -139,9 +142,9 @@ def unread_marks(
 def _of_unheard_signs(cells: Sequence[str], usual: Collection[str], legend: Legend) -> dict[str, Message]:
     """Return one remedy for all signs where many cells hold some that have no usual meaning. The line that it gives is
     refused until people have said what each stands for."""
-    often = {sign for sign, times in Counter(cells).items() if times >= _MANY and len(sign.removeprefix("-")) <= 1}
-    signs = sorted(often | {*usual}.intersection(cells))
-    if often <= {*usual} or len(signs) > _MANY or often & _NO_SIGNS:
+    times = Counter(cells)
+    signs = sorted(sign for sign in times.keys() - _NO_SIGNS if sign in usual or len(sign.removeprefix("-")) <= 1)
+    if len(signs) > _MANY or all(sign in usual or times[sign] < _MANY for sign in signs):
         return {}
     remedy = say(
         "录入员用的记号，在 election.toml 的 [input] 下写 {line}，把 … 换成选票上画的符号；"
@@ -268,6 +271,8 @@ def doubtful_signs(
     if legend.empty is Mark.APPROVE and not problems:
         spelt = cells([sign for sign, means in {**WORDS, **legend.meanings}.items() if sign and means is Mark.APPROVE])
         problems += _blank_beside_approvals(grid, spelt, cells(("",)), drawn=any(legend.approve))
+    if "○" in legend.approve and legend.oppose and not problems and len(words := cells(("赞成",))):
+        problems += _circles_among_words(grid, words, cells(("○",)))
     ink = tuple(sign for sign in legend.abstain if sign)
     inks = np.asarray(cells((*ink, *(own for own, drawn in legend.typed if drawn in ink))).sum(axis=0))
     mostly = 2 * inks > max(len(columns), 2)
@@ -339,6 +344,14 @@ def _blank_beside_approvals(grid: Grid, spelt: Cells, empty: Cells, *, drawn: bo
     count = 0 if drawn or not (len(spelt) and len(empty)) else np.count_nonzero(spelt.any(axis=0) & empty.any(axis=0))
     found = say("有{count}张票写明了赞成，却还有空格；空格也读作赞成", count=int(count))
     return [warning("T874", grid.place(), found, say("对照这几张选票：空格是弃权的，写上弃权的符号"))] if count else []
+
+
+def _circles_among_words(grid: Grid, words: Cells, circles: Cells) -> list[Problem]:
+    """Ask of a few ○ on ballots whose approvals are spelt out: in other places that sign abstains."""
+    drawn = circles.sum(axis=0)
+    count = int(np.count_nonzero((drawn > 0) & (words.sum(axis=0) > drawn)))
+    found = say("有{count}张票写的是“赞成”，却夹着 ○；○ 也读作赞成", count=count)
+    return [warning("T874", grid.place(), found, say("对照这几张选票：○ 是弃权的，改写“弃权”"))] if count else []
 
 
 def _nought_for_a_circle(grid: Grid, ballots: int) -> list[Problem]:

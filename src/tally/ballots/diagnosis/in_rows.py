@@ -84,7 +84,7 @@ def _below_merged(sheet: Grid, rows: _Rows) -> _Changes:
 
 def _moved_right(sheet: Grid, row: int, own: Sequence[_Placed]) -> _Changes:
     """The 票号 that is due stands in the first cell for marks. Whoever only types it again has every mark wrong."""
-    for one in _of(own, *_UNREAD)[:1]:
+    for one in _of(own, *_UNREAD)[:1] if _of(own, _UNNUMBERED, _UNHEADED) else ():
         column = one.column or 0
         number, above = sheet.text(row, column), sheet.text(row - 1, column - 1)
         due = int(above) + 1 if above.isdecimal() and len(above) < 10 else 1

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Callable
 from pathlib import Path
 
 import pytest
@@ -29,6 +30,10 @@ def names(body: str, heading: str = "赞成的候选人") -> Rows:
     return [["票号", heading], *([str(at), cell] for at, cell in enumerate(cells, 1))]
 
 
+def asked(body: str, question: str = "{}委员-") -> Rows:
+    return [["票号", *(question.format(body) + name for name in PEOPLE[body])], *marks(body)[1:]]
+
+
 def lines(body: str) -> Rows:
     return [[body, row[0], *mark] for row in marks(body)[1:] for mark in zip(PEOPLE[body], row[1:], strict=True)]
 
@@ -47,6 +52,8 @@ READ = {
     "lists under offices": [["", "党委委员", "纪委委员"], *beside(names("党委"), names("纪委"), 1)],
     "own numbers": beside(marks("党委"), marks("纪委")),
     "own titles": [["党委委员选票", "", "", "", "", "纪委委员选票"], *beside(marks("党委"), marks("纪委"))],
+    "office and name": beside(asked("党委"), asked("纪委"), 1),
+    "turned": [row for body in PEOPLE for row in ([f"{body}委员"], *map(list, zip(*marks(body), strict=True)))],
     "a row for each mark": [["类别", "票号", "姓名", "符号"], *lines("党委"), *lines("纪委")],
 }
 REFUSED = {
@@ -87,6 +94,55 @@ def test_they_are_read(shape: str, way: str, tmp_path: Path) -> None:
 def test_they_are_to_be_parted(code: str, way: str, tmp_path: Path) -> None:
     run = counted(tmp_path, REFUSED[code], way)
     assert (run.status, re.findall(r"T\d{3}", run.err)) == (1, [code]), run.err
+
+
+def with_column(rows: Rows, *cells: str) -> Rows:
+    return [[*row, cell] for row, cell in zip(rows, [*cells, *[""] * len(rows)], strict=False)]
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("way", ["trial", "listed"])
+@pytest.mark.parametrize("table", [asked, lambda body: names(body, f"{body}委员赞成的候选人")])
+@pytest.mark.parametrize(
+    ("first", "last"), [("整票无效", ("整票无效", "破损")), ("备注", ("整票无效", "破损")), ("张数", ("张数", "2"))]
+)
+def test_one_committees_column_is_not_the_others_too(
+    way: str, table: Callable[[str], Rows], first: str, last: tuple[str, str], tmp_path: Path
+) -> None:
+    run = counted(tmp_path, beside(with_column(table("党委"), first), with_column(table("纪委"), *last), 1), way)
+    assert (run.status, re.findall(r"T\d{3}", run.err)) == (1, ["T331"]), run.err
+
+
+def test_a_void_column_that_names_the_other_committee(tmp_path: Path) -> None:
+    rows = beside(with_column(marks("党委"), "整票无效（纪委）", "破损"), marks("纪委"), 1)
+    assert "分不清" in counted(tmp_path, [["", "党委委员", "", "", "", "", "纪委委员"], *rows], "listed").err
+
+
+def test_a_title_in_the_corner_does_not_claim_the_only_void_column(tmp_path: Path) -> None:
+    front = with_column([row[:1] for row in marks("党委")], "整票无效", "破损")
+    rows = beside(beside(front, marks("党委"), 1), marks("纪委"), 1)
+    assert "分不清" in counted(tmp_path, [["党委委员", "", "", "", "", "", "纪委委员"], *rows], "listed").err
+
+
+def test_the_same_question_on_both_sheets(tmp_path: Path) -> None:
+    book = a_workbook(tmp_path / "a.xlsx", {f"{body}委员": asked(body, "请选择：") for body in PEOPLE})
+    assert votes(tally("count", book, "--seats", "3,2", "--json")) == VOTES
+
+
+@pytest.mark.parametrize("way", ["trial", "listed"])
+def test_a_tally_sheet_in_sections(way: str, tmp_path: Path) -> None:
+    rows = [["领回选票", "7", "有效", "7", "无效 0"], ["姓名", "赞成", "不赞成", "弃权"]]
+    for body, figures in zip(PEOPLE, VOTES, strict=True):
+        rows += [[f"{body}委员"], *([name, str(got), str(7 - got), "0"] for name, got in figures.items())]
+    assert re.findall(r"T\d{3}", counted(tmp_path, rows, way).err) == ["T895"]
+
+
+def test_one_typists_signs_on_both_sheets_are_one_message(tmp_path: Path) -> None:
+    signs = str.maketrans("○×", "10")
+    sheets = {f"{body}委员": [[cell.translate(signs) for cell in row] for row in marks(body)] for body in PEOPLE}
+    sheets["党委委员"][1][1] = ""
+    said = tally("count", a_workbook(tmp_path / "a.xlsx", sheets), "--seats", "3,2").err
+    assert (said.count("T339"), "0 代替的是什么" in said) == (1, True)
 
 
 def test_sheets_called_after_each_other_keep_their_headings(tmp_path: Path) -> None:

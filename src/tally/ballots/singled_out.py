@@ -10,7 +10,7 @@ Of columns only a candidate's is, that is grey or red where the others are not: 
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from itertools import pairwise
 
 import numpy as np
@@ -21,11 +21,13 @@ from tally.domain.election import Contest
 from tally.domain.message import say
 from tally.domain.people import Candidate
 from tally.domain.problem import Problem, warning
+from tally.domain.regex import regex
 from tally.names.namesakes import keys_of
 from tally.names.normalise import find_person, name_key
 from tally.sheets.colours import UNDRESSED, Dress, is_greyed, is_put_out, is_red
 from tally.sheets.grid import Grid
 
+_BESIDE_A_NAME = regex(r"[-—_:：()（）\[\]【】]")
 _NAMED = 5  # rows or cells that a sentence names
 _SELDOM = 5  # ballots for each with a colour beside it: a team of its own colour has more
 _BESIDE = 64  # columns that are looked at
@@ -119,9 +121,15 @@ def names_put_out(grid: Grid, contest: Contest, behind: Collection[int] = ()) ->
     `behind`, by index: beside votes, that is how the losers are marked."""
     out, keys = _grey_and_red(grid), keys_of(contest.candidates)
     cells = sorted((cell for cell, dress in grid.colours.items() if dress in out), reverse=True) if out else ()
-    named = {who: cell for cell in cells if (who := find_person(grid.text(*cell), keys)) is not None}
+    named = {who: cell for cell in cells if (who := _headed(grid.text(*cell), keys)) is not None}
     for who in sorted({*named} - {*behind}) if len(named) <= min(2, len(keys) // 3) else ():
         yield from _still_stands(contest.candidates[who], contest, grid.place(*named[who]))
+
+
+def _headed(text: str, keys: Mapping[str, int]) -> int | None:
+    """Return whom a heading names, alone or beside a question or an answer: 党委委员 [甲一], 甲一-赞成."""
+    people = (find_person(part, keys) for part in (text, *_BESIDE_A_NAME.split(text, 4)))
+    return next((who for who in people if who is not None), None)
 
 
 def _grey_and_red(grid: Grid) -> set[Dress]:

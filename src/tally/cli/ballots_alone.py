@@ -83,6 +83,7 @@ def ballots_alone(
         raise Problems([*(before if seats is None else ()), *problems] or [_no_ballots(line)])
     usual = {body.office: body.id for body in BODIES}
     contests = tuple(replace(one, id=usual.pop(one.office, one.id)) for one in contests_seen(parts))
+    refuse(one for part in parts for one in part.problems if one.code == "T332")  # its ballots were counted amiss
     refuse(two_spellings(parts, line.paths[0]))
     if seats is not None and len(seats) > len(contests):  # a sheet that was refused is no contest less
         refuse(errors_among(problem for file in seen for problem in file.all_problems))

@@ -291,4 +291,6 @@ def _joined(found: Sequence[tuple[Piece, PileCount]], *, numbers: bool) -> tuple
 def refuse_errors(problems: Sequence[Problem], before: Sequence[Problem] = ()) -> None:
     """Raise `Problems` with `before` and all of `problems` if any of these is an error."""
     if errors_among(problems):
-        raise Problems(dict.fromkeys([*before, *problems]))
+        from tally.ballots.diagnosis.one_line import with_one_typed_line
+
+        raise Problems(dict.fromkeys(with_one_typed_line([*before, *problems])))

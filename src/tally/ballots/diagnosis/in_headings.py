@@ -7,9 +7,11 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import chain
 
+import numpy as np
+
 from tally.ballots.layouts.layout import WITHIN, kind_of, named_contest, rows_naming, stands
 from tally.ballots.layouts.long import headings_of
-from tally.ballots.layouts.office_titles import offices_by_row
+from tally.ballots.layouts.office_titles import office_in, offices_by_row
 from tally.ballots.layouts.three_headings import heading_lines
 from tally.domain.election import Contest
 from tally.domain.legend import FAMILIES, fold
@@ -28,6 +30,7 @@ def table_misread(sheet: Grid, contests: Sequence[Contest], problems: Sequence[P
     codes = {one.code for one in errors_among(problems)}
     found = chain(
         of_several_contests(sheet),
+        _in_sections(sheet),
         _named_after_another(sheet, contests) if codes & {"T330", "T333", "T367"} else (),
         chain(_moved_aside(sheet), _uneven_answers(sheet, contests)) if "T334" in codes else (),
     )
@@ -45,6 +48,18 @@ def of_several_contests(sheet: Grid) -> Iterator[Problem]:
             heading=heading,
         )
         yield error("T895", sheet.place(kinds.row, kinds.column), found, remedy)
+
+
+def _in_sections(sheet: Grid) -> Iterator[Problem]:
+    """One row of headings over the figures of both committees, each of which begins with its office."""
+    heads, titles = (
+        np.flatnonzero(sheet.told(tell)[sheet.codes].any(axis=0)).tolist()
+        for tell in (lambda text: kind_of(text) == "approve", office_in)
+    )
+    alone = [row for row in titles[:WITHIN] if np.count_nonzero(sheet.codes[:, row]) == 1]
+    if len(heads) == 1 and len(alone) > 1 and heads[0] < alone[0]:
+        found, remedy = say("几种选票共用一个表头"), say("每种选票各用一张工作表，以所选职务为名")
+        yield error("T895", sheet.place(alone[1]), found, remedy)
 
 
 def _named_after_another(sheet: Grid, contests: Sequence[Contest]) -> Iterator[Problem]:

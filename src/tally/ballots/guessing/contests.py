@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Sequence
+from dataclasses import replace
 from itertools import combinations
 
 import numpy as np
@@ -37,7 +38,7 @@ from tally.ballots.layouts.layout import WITHIN, kind_of
 from tally.ballots.layouts.listed_names import names_in
 from tally.ballots.layouts.long import headings_of
 from tally.ballots.layouts.names import headings_of_names
-from tally.ballots.layouts.office_titles import OFFICE, offices_by_row
+from tally.ballots.layouts.office_titles import OFFICE, office_in, offices_by_row
 from tally.ballots.layouts.tally_blocks import blocks_of
 from tally.ballots.layouts.team_pile import candidates_of
 from tally.ballots.layouts.three_headings import ANSWERS, heading_lines
@@ -66,7 +67,10 @@ def guess_contests(grid: Grid) -> tuple[Contest, ...]:
     if head and (asked or noted_columns([*map(folded, grid.row_texts(head))])):  # a title over questions
         grid = cut(grid, head, grid.rows, range(grid.columns))
     ways = (_of_several_lists, _under_offices, _abreast, of_options, of_questions, _of_table, of_form)
-    return next(filter(None, (way(grid) for way in ways)), ())
+    found = next(filter(None, (way(grid) for way in ways)), ())
+    if len(found) == 1 and office_in(grid.sheet) and not re.search("委|书记", found[0].office):  # 请选择 on both sheets
+        return (replace(found[0], id=grid.sheet, office=grid.sheet),)
+    return found
 
 
 def _of_several_lists(grid: Grid) -> tuple[Contest, ...]:
@@ -91,6 +95,7 @@ def _under_offices(grid: Grid) -> tuple[Contest, ...]:
     found: list[Contest] = []
     for one in tables:
         people = _listed(one.below, numbered=False) or people_across(one.below)
+        people = people_across(_sideways(one.below)) if are_figures(people) else people
         found += contest_of(one.office, by_office(one.table, people).get("", people))
     return tuple(found) if len(found) == len(tables) else ()
 
@@ -141,8 +146,7 @@ def _of_table(grid: Grid) -> tuple[Contest, ...]:
     if sum(not any(map(str.isdecimal, text)) for text in across) > MOST_PEOPLE:
         found = say("表头有{count}列，多得不像候选人", count=len(across))
         raise Problems([error("T310", grid.place(), found, say("把选票复制到新工作表，一名候选人一列"))])
-    sideways = turned(cut(grid, 0, grid.rows, range(min(grid.columns, WITHIN))))
-    down = people_across(sideways) if grid.columns > 2 else []
+    down = people_across(_sideways(grid)) if grid.columns > 2 else []
     headed = {kind_of(text) for text in grid.column_texts(0)[:WITHIN]}
     numbers = all(text.strip().isdecimal() for text in across) and not all(text.strip().isdecimal() for text in down)
     numbers |= are_figures(across) and 2 * sum(map(is_a_name, down)) > len(down)  # 6补 is a 票号 too
@@ -151,13 +155,17 @@ def _of_table(grid: Grid) -> tuple[Contest, ...]:
         return _labelled(grid, filter(may_be_person, down))
     counted = are_figures(down) and not are_figures(across)  # 序号 or times down the side, whatever they are called
     form = bool(noted_columns([*map(folded, grid.row_texts(0))]))
-    if form and not any(map(is_likely_name, across)) and (asked := of_form(grid)):
+    if not any(map(is_likely_name, across)) and (asked := of_form(grid)):
         return asked  # its 总分 or 是否确认 only looks like a column of signs
     counted |= form  # it has a row for each answer
     lies = not across or (
         not counted and ("person" in headed or ("number" not in headed and len({*down}) > len(across)))
     )
     return _labelled(grid, down if down and lies else across)
+
+
+def _sideways(grid: Grid) -> Grid:
+    return turned(cut(grid, 0, grid.rows, range(min(grid.columns, WITHIN))))
 
 
 def _under_answers(grid: Grid) -> Sequence[str]:

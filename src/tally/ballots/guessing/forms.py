@@ -25,7 +25,7 @@ from tally.names.normalise import ASKED
 from tally.names.titles import is_likely_name
 from tally.sheets.grid import Grid
 
-_OPTION = regex(r"(.{1,60}?)\s*[\[【(（:：—–](?![^\[【(（]*[\]】)）].)(.{2,12}?)[\]】)）]?")
+_OPTION = regex(r"(.{1,60}?)\s*(?:[\[【(（:：—–]|(?<=[委员])[-_])(?![^\[【(（]*[\]】)）].)(.{2,12}?)[\]】)）]?")
 _QUESTION = regex(r"\d{1,3}[、.．]\s*(.{2,12}?)(?:[(（\[【]单选题?.)?")
 
 

@@ -37,6 +37,7 @@ from tally.ballots.layouts.listed_names import parted
 from tally.ballots.layouts.names import Lists, headings_of_names, no_approvals, spread
 from tally.ballots.matrix import blank_between
 from tally.ballots.next_table import other_headings
+from tally.ballots.singled_out import names_put_out
 from tally.ballots.suspicion import suspicious
 from tally.ballots.unfollowed.unread_columns import unread_questions, unused_columns
 from tally.domain.election import Contest
@@ -202,8 +203,7 @@ def _parts(grid: Grid, row: int, questions: Sequence[Question], noted: frozenset
     unread = [column for column in ignored if column not in strange]
     said += unused_columns(grid, row, unread) + unread_questions(grid, row, unread)
     said += names_of_nobody(grid, row, noted.intersection(unread))
-    if len(parts) > 1:
-        said += _whose(grid, row, [*others])
+    said += _whose(grid, row, [*others], several=len(parts) > 1)
     return [parts[0].saying(*said), *parts[1:]]
 
 
@@ -238,10 +238,15 @@ def _of_the_ballot(heading: str) -> bool:
     return kind_of(heading) in BALLOT_COLUMNS.keys() - {"number"} or is_write_in(heading)
 
 
-def _whose(grid: Grid, row: int, columns: Sequence[int]) -> Iterator[Problem]:
-    """Refuse names written in where a form asks about several contests (T331)."""
+def _whose(grid: Grid, row: int, columns: Sequence[int], *, several: bool) -> Iterator[Problem]:
+    """Refuse what is of one paper only, names written in and void reasons, where a row holds `several` contests; and a
+    column that has a twin, however empty: each may be another contest's (T331)."""
+    kinds = [*map(kind_of, grid.row_texts(row))]
     for column in columns:
-        if is_write_in(grid.text(row, column)) and grid.codes[column, row + 1 :].any():
+        known = BALLOT_COLUMNS.get(kinds[column])
+        of_one_paper = is_write_in(grid.text(row, column)) or (known and known.on_the_paper)
+        twin = kinds[column] in ("void", "times") and kinds.count(kinds[column]) > 1
+        if twin or (several and of_one_paper):
             found = say("分不清这一列是哪一种选票的：{text}", text=grid.text(row, column).strip()[:20])
             yield error("T331", grid.place(row, column), found, say("每种选票各用一张工作表，以所选职务为名"))
 
@@ -276,7 +281,7 @@ def _ticks(
     }
     rows = np.arange(row + 1, last_filled(grid, range(grid.columns)) + 1, dtype=np.int64)
     rows, problems = above_foot(grid, rows, number, columns)
-    problems += suspicious(grid, rows, {*columns, *others})
+    problems += (*suspicious(grid, rows, {*columns, *others}, row), *names_put_out(grid, contest))
     matrix = Matrix(grid, rows, row)
     for column, heading in others.items():
         matrix.take(heading, column)

@@ -111,7 +111,7 @@ def spread(grid: Grid, lists: Lists) -> Part:
     rows = np.arange(row + 1, last_filled(grid, held) + 1, dtype=np.int64)
     rows, problems = above_foot(grid, rows, number, columns)
     problems += [] if APPROVE in columns.values() or lists.undrawn else [no_approvals(grid, row, min(columns))]
-    problems += suspicious(grid, rows, {*others, *columns})
+    problems += suspicious(grid, rows, {*others, *columns}, row)
     problems += ballots_above(grid, row, number, [*columns]) if number is not None else []
     matrix = Matrix(grid, rows, row)
     for column, heading in others.items():

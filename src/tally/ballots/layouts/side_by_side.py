@@ -134,6 +134,7 @@ def _whose(grid: Grid, row: int, starts: Sequence[tuple[int, Contest]], by_offic
     }
     kinds = {column: kind for column in range(grid.columns) if (kind := _shared_kind(grid, row, column))}
     before = {column for column in kinds if column < first}
+    before |= _before_everybody(grid, row, kinds, starts[0][1])
     own = {kind for column, kind in kinds.items() if first <= column < last}
     behind = {column for column, kind in kinds.items() if column >= last and column not in covered and kind not in own}
     leading = {kinds[column] for column in before}  # then each may begin a contest
@@ -150,7 +151,8 @@ def _whose(grid: Grid, row: int, starts: Sequence[tuple[int, Contest]], by_offic
         column
         for (start, contest), (stop, _) in pairwise([*starts, (grid.columns, contests[0])])
         for column in range(start, stop)
-        if _of_another(grid.text(row, column), contest, contests)
+        for line in range(row, row + (3 if column in kinds else 1))
+        if _of_another(grid.text(line, column), contest, contests)
     }
     filled = ((column, _first_filled(grid, row, column)) for column in sorted(before | behind | between | others))
     return [
@@ -158,11 +160,22 @@ def _whose(grid: Grid, row: int, starts: Sequence[tuple[int, Contest]], by_offic
             "T331",
             grid.place(line, column),
             say("分不清这一列是哪一种选票的：{text}", text=grid.text(line, column).strip()[:20]),
-            say("每种选票各有一列，排在它的候选人后面，上面写着它的职务"),
+            say("每种选票都加上这样的一列，没有内容的空着，各紧接在自己的候选人后面；或者每种选票各用一张工作表"),
         )
         for column, line in filled
         if line is not None
     ]
+
+
+def _before_everybody(grid: Grid, row: int, kinds: Mapping[int, str], first: Contest) -> set[int]:
+    """Return the only 整票无效 if it stands before the first candidate: a title in the corner does not claim it."""
+    void = [column for column, kind in kinds.items() if kind == "void"]
+    left = (grid.text(line, at) for column in void for at in range(column) for line in range(row, row + 3))
+    return (
+        {*void}
+        if len(void) == 1 and not any(who.key in folded(text) for text in left for who in first.candidates)
+        else set()
+    )
 
 
 def _numbered_otherwise(grid: Grid, row: int, first: int, numbers: int) -> Iterator[Problem]:

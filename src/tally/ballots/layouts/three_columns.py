@@ -111,7 +111,7 @@ def _part(grid: Grid, lines: Lines, contest: Contest, setting: Setting) -> Part:
     marks = [at for answers in head.people.values() for at in answers.values()]
     rows = np.arange(lines.last + 1, last_filled(grid, columns) + 1, dtype=np.int64)
     rows, problems = without_foot(grid, rows, number, marks)
-    problems += (*suspicious(grid, rows, columns), *names_put_out(grid, contest))
+    problems += (*suspicious(grid, rows, columns, lines.name_row), *names_put_out(grid, contest))
     problems += ballots_above(grid, lines.first, number, marks, lambda text: _state(text, "approve", setting) != WRONG)
     matrix = Matrix(grid, rows, lines.name_row)
     for column, heading in sorted(head.others.items()):

@@ -137,6 +137,13 @@ def test_a_tally_sheet_in_sections(way: str, tmp_path: Path) -> None:
     assert re.findall(r"T\d{3}", counted(tmp_path, rows, way).err) == ["T895"]
 
 
+@pytest.mark.parametrize("way", ["trial", "listed"])
+def test_fewer_ballots_of_one_committee_cost_the_other_no_row(way: str, tmp_path: Path) -> None:
+    rows = beside(marks("党委"), [*marks("纪委")[:-1], []], 1)
+    said = counted(tmp_path, [["", "党委委员", "", "", "", "纪委委员"], *rows], way).err
+    assert ("纪委委员：末尾" in said, "删去这一行" in said) == (True, False), said
+
+
 def test_one_typists_signs_on_both_sheets_are_one_message(tmp_path: Path) -> None:
     signs = str.maketrans("○×", "10")
     sheets = {f"{body}委员": [[cell.translate(signs) for cell in row] for row in marks(body)] for body in PEOPLE}

@@ -15,6 +15,7 @@ from tally.ballots.by_hand.outcome import by_votes_alone
 from tally.ballots.by_hand.void import more_void, other_number
 from tally.ballots.by_hand.which_ballots import may_state
 from tally.ballots.by_hand.write_in_total import write_in_total
+from tally.ballots.diagnosis.shared_rows import of_its_contest
 from tally.ballots.form_answers import doubtful_answers
 from tally.ballots.hand_spellings import ELECTED
 from tally.ballots.layouts.arranging import within
@@ -229,7 +230,7 @@ def setting_of(election: Election, where: str) -> Setting:
 
 def read_part(part: Part, where: str, parts: int, election: Election, reading: Reading) -> None:
     """Read one contest's part of a sheet that has so many `parts`."""
-    reading.problems += part.problems
+    reading.problems += of_its_contest(part, parts, part.problems)
     if any(problem.severity is Severity.ERROR for problem in part.problems):
         reading.refused.add(part.contest.id)
         return
@@ -243,10 +244,10 @@ def read_part(part: Part, where: str, parts: int, election: Election, reading: R
     if read.batch is None:
         from tally.ballots.by_hand.across import as_a_tally_sheet
 
-        reading.problems += as_a_tally_sheet(part.grid, part.contest) or read.problems
+        reading.problems += as_a_tally_sheet(part.grid, part.contest) or of_its_contest(part, parts, read.problems)
         reading.refused.add(part.contest.id)
         return
-    reading.problems += read.problems
+    reading.problems += of_its_contest(part, parts, read.problems)
     reading.piles.append(with_rest(read.batch, part.rest, part.rest_row) if part.rest else read.batch)
     if reading.cells:
         reading.grids.append(part.grid)

@@ -17,6 +17,7 @@ from tally.ballots.ballot_file import accompanies, no_such_sheet, read_ballot_fi
 from tally.ballots.ballot_sheet import setting_of
 from tally.ballots.column_grid import as_grid
 from tally.ballots.diagnosis.first_cause import traced
+from tally.ballots.diagnosis.shared_rows import of_its_contest
 from tally.ballots.exports.profiled import recognised
 from tally.ballots.exports.ranked import PROFILE, people_of_ranks
 from tally.ballots.guessing.contests import guess_contests, seats_said
@@ -102,7 +103,7 @@ class FileSeen:
         """Return everything to be said about the file, its sheets and their ballots."""
         inside = [*(problem for sheet in self.sheets for problem in sheet.problems)]
         inside += [problem for sheet in self.sheets for part in sheet.parts for problem in part.problems]
-        return (*self.problems, *inside)
+        return (*dict.fromkeys((*self.problems, *inside)),)  # a shared 票号 is read once for each contest
 
 
 def inspect_file(target: SheetPath, election: Election | None = None, opened: Workbook | None = None) -> FileSeen:
@@ -171,8 +172,10 @@ def _sheet(grid: Grid, name: str, where: str, election: Election | None, beside:
                 _guessed(_part(part, setting, guessed=True), part, grid, said.get(part.contest.office))
                 for part in found
             ]
-            contests = [part.contest for part in found]
-            parts = [replace(part, problems=(*traced(grid, contests, part.problems),)) for part in parts]
+        contests = [part.contest for part in found] if parts else []
+        for at, seen in enumerate(parts):
+            own = [*of_its_contest(found[at], len(parts), seen.problems)]
+            parts[at] = replace(seen, problems=(*traced(grid, contests, own),))
     except Problems as found:
         problems = found.problems
     hidden = len(grid.hidden_rows) + len(grid.hidden_columns)

@@ -51,6 +51,7 @@ from tally.domain.message import say
 from tally.domain.problem import Problem, error, errors_among, info, warning
 from tally.sheets.grid import FEW_ROWS, Grid
 
+UNTYPED = say("末尾的这张票一个符号也没有，可能还没有录入")
 _UNREAD = 255
 
 
@@ -324,7 +325,7 @@ def untyped_ballot(grid: Grid, row: int, column: int) -> Problem:
     return error(
         "T338",
         grid.place(row, column),
-        say("末尾的这张票一个符号也没有，可能还没有录入"),
+        UNTYPED,
         say("对照选票补录；确是空白票的，备注写“空白票”；整行没有录入、也没有这张票的，删去这一行"),
     )
 

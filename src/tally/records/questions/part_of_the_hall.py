@@ -1,5 +1,8 @@
-"""Whether a trial count (试算) has all the ballots. Without a number from the hall nothing can tell; but where the 票号
-are not simply 1, 2, 3, or all are one team's, the counters are shown what was counted."""
+"""Whether a trial count (试算) has all the ballots.
+
+Without a number from the hall nothing can tell; but where the 票号 are not simply 1, 2, 3, or all are one team's, the
+counters are shown what was counted.
+"""
 
 from __future__ import annotations
 

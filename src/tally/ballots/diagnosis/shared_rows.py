@@ -1,0 +1,25 @@
+"""Rows that hold a ballot of each contest (并排): one that is empty for one contest still has the other's ballot."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from dataclasses import replace
+
+from tally.ballots.layouts.layout import Part
+from tally.ballots.matrix import UNTYPED
+from tally.domain.message import say
+from tally.domain.problem import Problem
+
+
+def of_its_contest(part: Part, parts: int, problems: Iterable[Problem]) -> Iterator[Problem]:
+    """Say of rows without marks whose are meant (T338, T684), and tell nobody to delete the others with them."""
+    if parts < 2 or part.layout not in ("side-by-side", "form"):
+        yield from problems
+        return
+    remedy = say(
+        "对照选票补录；确是空白票的，备注写“空白票”。这一种本来就少几张的，每种选票各用一张工作表；"
+        "另一种也空着的行才可以删去"
+    )
+    for one in problems:
+        named = replace(one, found=say("{place}：{found}", place=part.contest.office, found=one.found))
+        yield replace(named, remedy=remedy) if one.found == UNTYPED else named if one.code == "T684" else one

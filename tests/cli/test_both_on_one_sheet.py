@@ -144,6 +144,21 @@ def test_fewer_ballots_of_one_committee_cost_the_other_no_row(way: str, tmp_path
     assert ("纪委委员：末尾" in said, "删去这一行" in said) == (True, False), said
 
 
+@pytest.mark.parametrize(("heading", "step"), [("票号", 1), ("票号", -1), ("序号", -1), ("纪委票号", -1)])
+def test_a_second_numbering_is_not_passed_over(heading: str, step: int, tmp_path: Path) -> None:
+    first, (head, *ballots) = (names(body, f"{body}委员赞成的候选人") for body in PEOPLE)
+    run = counted(tmp_path, beside(first, [[heading, head[1]], *ballots[::step]]), "trial")
+    assert (run.status, "T331" in run.codes) == ((0, False) if step == 1 else (1, True))
+
+
+def test_the_typists_signs_hold_under_headings_with_the_office(tmp_path: Path) -> None:
+    rows = [[cell.translate(str.maketrans("○×", "01")) for cell in row] for row in READ["office and name"]]
+    a_workbook((town := a_town(tmp_path)) / "ballots.xlsx", {"Sheet1": rows})
+    with (town / "election.toml").open("a", encoding="utf-8") as settings:
+        settings.write('\n[input]\ntyped = { "0" = "○", "1" = "×" }\n')
+    assert votes(tally("count", "ballots.xlsx", "--json", cwd=town)) == VOTES
+
+
 def test_one_typists_signs_on_both_sheets_are_one_message(tmp_path: Path) -> None:
     signs = str.maketrans("○×", "10")
     sheets = {f"{body}委员": [[cell.translate(signs) for cell in row] for row in marks(body)] for body in PEOPLE}

@@ -9,6 +9,7 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
 
 import numpy as np
 
@@ -19,6 +20,7 @@ from tally.ballots.headings import COUNTING, WRITE_IN, folded, is_write_in
 from tally.ballots.layouts.arranging import Matrix
 from tally.ballots.layouts.asked_for import asked_for
 from tally.ballots.layouts.crossed_out import oddly_asked, unclear
+from tally.ballots.layouts.form_columns import of_which_contest
 from tally.ballots.layouts.form_write_ins import names_of_nobody, with_write_ins
 from tally.ballots.layouts.layout import (
     ABSTAIN,
@@ -191,10 +193,9 @@ def _parts(grid: Grid, row: int, questions: Sequence[Question], noted: frozenset
             }
             parts.append(spread(grid, Lists(row, contest, columns, others, number, handed_in=bool(noted))))
         else:
+            by_hand = not noted and answers == [APPROVE]  # else `typed` is of somebody else's sheet
             parts.append(
-                _ticks(
-                    grid, row, asked, answers, others, number, circle_approves=legend.meanings.get("○") is Mark.APPROVE
-                )
+                _ticks(grid, row, asked, answers, others, number, legend if by_hand else replace(legend, typed=()))
             )
         if answers == [APPROVE]:
             parts[-1] = parts[-1].saying(*oddly_asked(grid, row, min(asked[0].columns), asked[0].text, contest))
@@ -203,7 +204,7 @@ def _parts(grid: Grid, row: int, questions: Sequence[Question], noted: frozenset
     unread = [column for column in ignored if column not in strange]
     said += unused_columns(grid, row, unread) + unread_questions(grid, row, unread)
     said += names_of_nobody(grid, row, noted.intersection(unread))
-    said += _whose(grid, row, [*others], several=len(parts) > 1)
+    said += of_which_contest(grid, row, [*others], sorted(read), several=len(parts) > 1)
     return [parts[0].saying(*said), *parts[1:]]
 
 
@@ -238,19 +239,6 @@ def _of_the_ballot(heading: str) -> bool:
     return kind_of(heading) in BALLOT_COLUMNS.keys() - {"number"} or is_write_in(heading)
 
 
-def _whose(grid: Grid, row: int, columns: Sequence[int], *, several: bool) -> Iterator[Problem]:
-    """Refuse what is of one paper only, names written in and void reasons, where a row holds `several` contests; and a
-    column that has a twin, however empty: each may be another contest's (T331)."""
-    kinds = [*map(kind_of, grid.row_texts(row))]
-    for column in columns:
-        known = BALLOT_COLUMNS.get(kinds[column])
-        of_one_paper = is_write_in(grid.text(row, column)) or (known and known.on_the_paper)
-        twin = kinds[column] in ("void", "times") and kinds.count(kinds[column]) > 1
-        if twin or (several and of_one_paper):
-            found = say("分不清这一列是哪一种选票的：{text}", text=grid.text(row, column).strip()[:20])
-            yield error("T331", grid.place(row, column), found, say("每种选票各用一张工作表，以所选职务为名"))
-
-
 def _number(grid: Grid, row: int) -> int | None:
     headings = [folded(text) for text in grid.row_texts(row)]
     numbered = [at for at, text in enumerate(headings) if kind_of(_ASKED.sub("", text)) == "number"]
@@ -270,8 +258,7 @@ def _ticks(
     answers: Sequence[str],
     others: Mapping[int, str],
     number: int | None,
-    *,
-    circle_approves: bool,
+    legend: Legend,
 ) -> Part:
     """Arrange a column for each candidate: ticked means what the question asks for, ticked under two that nobody can
     tell. Where nothing is ticked the cells hold marks, and are taken as they stand, like the `others`."""
@@ -288,7 +275,8 @@ def _ticks(
     used = grid.used(*(grid.codes[column, rows] for column in columns))
     signs = {code: fold(grid.texts[code]).upper() for code in used}
     named = {code: person for code in used if (person := find_person(grid.texts[code], keys)) is not None}
-    drawn = circle_approves and {"√", "○"} <= {*signs.values()}  # the ballot's own signs
+    drawn = legend.meanings.get("○") is Mark.APPROVE and {"√", "○"} <= {*signs.values()}  # the ballot's own signs
+    drawn |= {*signs.values()} & (_TICKED | _UNTICKED) <= {"", *(own.upper() for own, _ in legend.typed)}
     ticked = bool(named) or (not drawn and any(sign in _TICKED for sign in signs.values()))
     nothing = matrix.code(ABSTAIN)
     marks: dict[int, tuple[Codes, int]] = {}

@@ -7,6 +7,7 @@ from collections.abc import Callable
 from pathlib import Path
 
 import pytest
+from openpyxl import load_workbook
 
 from building import a_workbook
 from running import Run, tally
@@ -157,6 +158,33 @@ def test_the_typists_signs_hold_under_headings_with_the_office(tmp_path: Path) -
     with (town / "election.toml").open("a", encoding="utf-8") as settings:
         settings.write('\n[input]\ntyped = { "0" = "○", "1" = "×" }\n')
     assert votes(tally("count", "ballots.xlsx", "--json", cwd=town)) == VOTES
+
+
+@pytest.mark.parametrize(("top", "merged", "status"), [("整票无效", ["F1:H1", "I1:I2"], 1), ("", ["F1:I1"], 0)])
+def test_only_its_office_over_it_makes_the_last_column_a_committees(
+    top: str, merged: list[str], status: int, tmp_path: Path
+) -> None:
+    rows = with_column(beside(marks("党委"), marks("纪委"), 1), "整票无效", "破损")
+    book = load_workbook(
+        path := a_workbook(
+            tmp_path / "a.xlsx", {"Sheet1": [["", "党委委员", "", "", "", "纪委委员", "", "", top], *rows]}
+        )
+    )
+    for area in ("B1:E1", *merged):
+        book.worksheets[0].merge_cells(area)
+    book.save(path)
+    run = tally("count", path, "--seats", "3,2")
+    assert (run.status, "分不清" in run.err) == (status, bool(status))
+
+
+@pytest.mark.parametrize("way", ["trial", "listed"])
+def test_names_written_in_behind_the_second_number_are_not_the_firsts(way: str, tmp_path: Path) -> None:
+    def table(body: str, *written: str) -> Rows:
+        front = with_column([row[:1] for row in marks(body)], "另选1", *written)
+        return beside(with_column(front, "符号1", *"○" * len(written)), marks(body), 1)
+
+    run = counted(tmp_path, beside(table("党委"), table("纪委", "钱夏至")), way)
+    assert (run.status, "分不清" in run.err) == (1, True), run.err
 
 
 def test_one_typists_signs_on_both_sheets_are_one_message(tmp_path: Path) -> None:

@@ -2,14 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import replace
-from itertools import pairwise
 
 import numpy as np
 
 from tally.ballots.ballot_columns import BALLOT_COLUMNS, is_of_the_row
-from tally.ballots.headings import COUNTING, WRITE_IN, folded
+from tally.ballots.headings import folded
 from tally.ballots.layouts.arranging import cut
 from tally.ballots.layouts.layout import (
     WITHIN,
@@ -26,11 +25,9 @@ from tally.ballots.layouts.names import names
 from tally.ballots.layouts.table import matrix
 from tally.ballots.layouts.three_columns import three_columns
 from tally.ballots.layouts.three_headings import named_answer
+from tally.ballots.layouts.whose_columns import numbered_otherwise, of_another, whose, whose_times
 from tally.ballots.remarks import names_contest, says_blank
 from tally.domain.election import Contest
-from tally.domain.message import say
-from tally.domain.problem import Problem, error
-from tally.names.normalise import normalise
 from tally.sheets.grid import Flags, Grid
 
 INSIDE: Sequence[Callable[[Grid, Sequence[Contest], Setting], list[Part]]] = (three_columns, matrix, names)
@@ -75,17 +72,9 @@ def side_by_side(grid: Grid, contests: Sequence[Contest], setting: Setting) -> l
                 break
     if len(parts) < 2:
         return []
-    numbered = _numbered_otherwise(grid, row, starts[0][0], shared["number"]) if "number" in shared else ()
-    unclear = (*_whose(grid, row, starts, by_office), *_whose_times(grid, row, starts[0][0], shared))
+    numbered = numbered_otherwise(grid, row, starts[0][0], shared["number"]) if "number" in shared else ()
+    unclear = (*whose(grid, row, starts, by_office), *whose_times(grid, row, starts[0][0], shared))
     return [*parts[:-1], parts[-1].saying(*unclear, *numbered)]
-
-
-def _whose_times(grid: Grid, row: int, first: int, shared: Mapping[str, int]) -> list[Problem]:
-    """Refuse 张数 before the `first` contest where it stands more than once: nobody can tell whose it is."""
-    lines = range(row, min(row + 3, grid.rows))
-    cells = [(line, at) for at in range(first) for line in lines if kind_of(grid.text(line, at)) == "times"]
-    found, remedy = say("“张数”不止一列，分不清各是哪种选票的"), say("每种选票放一张工作表，各带自己的“张数”一列")
-    return [error("T332", grid.place(*cells[0]), found, remedy)] if cells and "times" not in shared else []
 
 
 def _of_the_row(grid: Grid, row: int) -> dict[str, int]:
@@ -118,93 +107,6 @@ def _only_office(grid: Grid, row: int, start: int, stop: int, contest: Contest) 
     """Tell whether an office stands in the very row of its candidates with nothing under it: a turned sheet's row."""
     below = any(grid.text(line, start).strip() for line in range(grid.rows) if line != row)
     return not below and bool(hits(_line(grid, row, range(start + 1, stop)), keys_of(contest)))
-
-
-def _whose(grid: Grid, row: int, starts: Sequence[tuple[int, Contest]], by_office: bool) -> list[Problem]:
-    """Refuse what stands before all contests, or behind the last one alone without its office over it.
-
-    整票无效 there may be meant of every contest's ballot, and a name written in as well.
-    """
-    first, last = starts[0][0], starts[-1][0]
-    covered = {
-        column
-        for area in grid.merged
-        if by_office and area.first_row <= row <= area.last_row and area.first_column >= last
-        for column in range(area.first_column, area.last_column + 1)
-    }
-    kinds = {column: kind for column in range(grid.columns) if (kind := _shared_kind(grid, row, column))}
-    before = {column for column in kinds if column < first}
-    before |= _before_everybody(grid, row, kinds, starts[0][1])
-    own = {kind for column, kind in kinds.items() if first <= column < last}
-    behind = {column for column, kind in kinds.items() if column >= last and column not in covered and kind not in own}
-    leading = {kinds[column] for column in before}  # then each may begin a contest
-    between = {column for column, kind in kinds.items() if kind in leading}
-    between |= {column for column in kinds if first < column < last and not grid.codes[column - 1].any()}  # set apart
-    titled = {column for column in kinds if by_office and grid.text(row, column).strip()}
-    between |= {
-        column
-        for column in titled
-        if any(names_contest(grid.text(row, column), one) for _, one in starts[:-1]) and column > last
-    }
-    contests = [contest for _, contest in starts]
-    others = {
-        column
-        for (start, contest), (stop, _) in pairwise([*starts, (grid.columns, contests[0])])
-        for column in range(start, stop)
-        for line in range(row, row + (3 if column in kinds else 1))
-        if _of_another(grid.text(line, column), contest, contests)
-    }
-    filled = ((column, _first_filled(grid, row, column)) for column in sorted(before | behind | between | others))
-    return [
-        error(
-            "T331",
-            grid.place(line, column),
-            say("分不清这一列是哪一种选票的：{text}", text=grid.text(line, column).strip()[:20]),
-            say("每种选票都加上这样的一列，没有内容的空着，各紧接在自己的候选人后面；或者每种选票各用一张工作表"),
-        )
-        for column, line in filled
-        if line is not None
-    ]
-
-
-def _before_everybody(grid: Grid, row: int, kinds: Mapping[int, str], first: Contest) -> set[int]:
-    """Return the only 整票无效 if it stands before the first candidate: a title in the corner does not claim it."""
-    void = [column for column, kind in kinds.items() if kind == "void"]
-    left = (grid.text(line, at) for column in void for at in range(column) for line in range(row, row + 3))
-    return (
-        {*void}
-        if len(void) == 1 and not any(who.key in folded(text) for text in left for who in first.candidates)
-        else set()
-    )
-
-
-def _numbered_otherwise(grid: Grid, row: int, first: int, numbers: int) -> Iterator[Problem]:
-    """Refuse a 序号 among the contests that is not the one 票号: a ruling would meet another ballot by each."""
-    for line in range(row, min(row + 3, grid.rows)):
-        for column in range(max(first, numbers) + 2, grid.columns - 1):
-            if folded(grid.text(line, column)) in COUNTING:
-                own, common = (grid.codes[at, line + 1 :] for at in (column, numbers))
-                if ((own != common) & (own != 0) & (common != 0)).any():
-                    found = say("这一列的序号与前面的票号不同，分不清后一种选票按哪一列编号")
-                    remedy = say("是它自己的票号的，表头改为“票号”；不是的，删去这一列")
-                    yield error("T331", grid.place(line, column), found, remedy)
-
-
-def _shared_kind(grid: Grid, row: int, column: int) -> str:
-    for line in range(row, min(row + 3, grid.rows)):
-        kind = kind_of(grid.text(line, column))
-        if kind in BALLOT_COLUMNS and BALLOT_COLUMNS[kind].on_the_paper:
-            return kind
-        if folded(grid.text(line, column)).startswith(WRITE_IN):
-            return "write-in"
-    return ""
-
-
-def _first_filled(grid: Grid, row: int, column: int) -> int | None:
-    """Return the first row of ballots in which a column holds something besides its heading."""
-    filled = [line for line in range(row, grid.rows) if grid.text(line, column).strip()]
-    headings = [line for line in filled[:1] if kind_of(grid.text(line, column)) or "另选" in grid.text(line, column)]
-    return next((line for line in filled if line not in headings), None)
 
 
 def _line(grid: Grid, row: int, columns: Sequence[int]) -> list[str]:
@@ -273,17 +175,10 @@ def in_turn(
     found = []
     for contest in contests:
         mine = named[: len(contest.candidates)]
-        own = [texts[column] for column in mine if not _of_another(texts[column], contest, every or contests)]
+        own = [texts[column] for column in mine if not of_another(texts[column], contest, every or contests)]
         if own and hits(own, keys_of(contest)) == len(contest.candidates):
             rest = in_turn(
                 texts, named[len(mine) :], [other for other in contests if other is not contest], every or contests
             )
             found += [((mine[0], contest), *following) for following in rest]
     return found
-
-
-def _of_another(heading: str, contest: Contest, contests: Sequence[Contest]) -> bool:
-    """Tell whether the note behind a heading says that it is of another contest: 白露（纪委）."""
-    note = normalise(heading).note
-    said = [one for one in contests if note.removesuffix("委员") == one.office.removesuffix("委员")]
-    return bool(note and said) and contest not in said

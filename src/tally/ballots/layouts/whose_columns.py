@@ -1,0 +1,146 @@
+"""Columns among contests side by side (并排) of which nobody can tell whose they are: they are refused, not placed."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from itertools import pairwise
+
+from tally.ballots.ballot_columns import BALLOT_COLUMNS
+from tally.ballots.headings import COUNTING, folded
+from tally.ballots.layouts.layout import (
+    is_of,
+    kind_of,
+)
+from tally.ballots.remarks import names_contest
+from tally.domain.election import Contest
+from tally.domain.message import say
+from tally.domain.problem import Problem, error
+from tally.names.normalise import normalise
+from tally.sheets.grid import Grid
+
+
+def whose(grid: Grid, row: int, starts: Sequence[tuple[int, Contest]], by_office: bool) -> list[Problem]:
+    """Refuse what stands before all contests, or behind the last one alone without its office over it.
+
+    整票无效 there may be meant of every contest's ballot, and a name written in as well.
+    """
+    first, last = starts[0][0], starts[-1][0]
+    covered = {
+        column
+        for area in grid.merged
+        if area.first_row <= row <= area.last_row and area.first_column >= last
+        if by_office and _names(grid.text(area.first_row, area.first_column), starts[-1][1])
+        for column in range(area.first_column, area.last_column + 1)
+    }
+    kinds = {column: kind for column in range(grid.columns) if (kind := _shared_kind(grid, row, column))}
+    before = {column for column in kinds if column < first}
+    before |= _before_everybody(grid, row, kinds, starts[0][1])
+    own = {kind for column, kind in kinds.items() if first <= column < last}
+    behind = {column for column, kind in kinds.items() if column >= last and column not in covered and kind not in own}
+    leading = {kinds[column] for column in before}  # then each may begin a contest
+    between = {column for column, kind in kinds.items() if kind in leading}
+    between |= {column for column in kinds if first < column < last and not grid.codes[column - 1].any()}  # set apart
+    between |= {
+        column
+        for one, (stop, _) in pairwise(starts)
+        for column in _of_the_next(grid, row, *one, stop)
+        if column in kinds
+    }
+    titled = {column for column in kinds if by_office and grid.text(row, column).strip()}
+    between |= {
+        column
+        for column in titled
+        if any(names_contest(grid.text(row, column), one) for _, one in starts[:-1]) and column > last
+    }
+    contests = [contest for _, contest in starts]
+    others = {
+        column
+        for (start, contest), (stop, _) in pairwise([*starts, (grid.columns, contests[0])])
+        for column in range(start, stop)
+        for line in range(row, row + (3 if column in kinds else 1))
+        if of_another(grid.text(line, column), contest, contests)
+    }
+    filled = ((column, _first_filled(grid, row, column)) for column in sorted(before | behind | between | others))
+    return [
+        error(
+            "T331",
+            grid.place(line, column),
+            say("分不清这一列是哪一种选票的：{text}", text=grid.text(line, column).strip()[:20]),
+            say("每种选票都加上这样的一列，没有内容的空着，各紧接在自己的候选人后面；或者每种选票各用一张工作表"),
+        )
+        for column, line in filled
+        if line is not None
+    ]
+
+
+def _names(heading: str, contest: Contest) -> bool:
+    return is_of(heading, contest) or names_contest(heading, contest)
+
+
+def _before_everybody(grid: Grid, row: int, kinds: Mapping[int, str], first: Contest) -> set[int]:
+    """Return the only 整票无效 if it stands before the first candidate: a title in the corner does not claim it."""
+    void = [column for column, kind in kinds.items() if kind == "void"]
+    return (
+        {*void} if len(void) == 1 and not any(_is_somebodys(grid, row, at, first) for at in range(void[0])) else set()
+    )
+
+
+def _of_the_next(grid: Grid, row: int, start: int, contest: Contest, stop: int) -> range:
+    """Return the columns behind a contest's candidates from a gap or another 票号 on: the next table begins there."""
+    last = max((at for at in range(start, stop) if _is_somebodys(grid, row, at, contest)), default=stop)
+    for at in range(last, stop):
+        headings = [grid.text(line, at) for line in range(row, row + 3)]
+        if not grid.codes[at].any() or any(kind_of(text) == "number" or folded(text) in COUNTING for text in headings):
+            return range(at, stop)
+    return range(0)
+
+
+def _is_somebodys(grid: Grid, row: int, column: int, contest: Contest) -> bool:
+    headings = (folded(grid.text(line, column)) for line in range(row, row + 3))
+    return not _shared_kind(grid, row, column) and any(
+        who.key in text for text in headings for who in contest.candidates
+    )
+
+
+def _shared_kind(grid: Grid, row: int, column: int) -> str:
+    for line in range(row, min(row + 3, grid.rows)):
+        kind = kind_of(grid.text(line, column))
+        if kind in BALLOT_COLUMNS and BALLOT_COLUMNS[kind].on_the_paper:
+            return kind
+        if folded(grid.text(line, column)).startswith("另选"):
+            return "write-in"
+    return ""
+
+
+def _first_filled(grid: Grid, row: int, column: int) -> int | None:
+    """Return the first row of ballots in which a column holds something besides its heading."""
+    filled = [line for line in range(row, grid.rows) if grid.text(line, column).strip()]
+    headings = [line for line in filled[:1] if kind_of(grid.text(line, column)) or "另选" in grid.text(line, column)]
+    return next((line for line in filled if line not in headings), None)
+
+
+def whose_times(grid: Grid, row: int, first: int, shared: Mapping[str, int]) -> list[Problem]:
+    """Refuse 张数 before the `first` contest where it stands more than once: nobody can tell whose it is."""
+    lines = range(row, min(row + 3, grid.rows))
+    cells = [(line, at) for at in range(first) for line in lines if kind_of(grid.text(line, at)) == "times"]
+    found, remedy = say("“张数”不止一列，分不清各是哪种选票的"), say("每种选票放一张工作表，各带自己的“张数”一列")
+    return [error("T332", grid.place(*cells[0]), found, remedy)] if cells and "times" not in shared else []
+
+
+def numbered_otherwise(grid: Grid, row: int, first: int, numbers: int) -> Iterator[Problem]:
+    """Refuse a 序号 among the contests that is not the one 票号: a ruling would meet another ballot by each."""
+    for line in range(row, min(row + 3, grid.rows)):
+        for column in range(max(first, numbers) + 2, grid.columns - 1):
+            if folded(grid.text(line, column)) in COUNTING:
+                own, common = (grid.codes[at, line + 1 :] for at in (column, numbers))
+                if ((own != common) & (own != 0) & (common != 0)).any():
+                    found = say("这一列的序号与前面的票号不同，分不清后一种选票按哪一列编号")
+                    remedy = say("是它自己的票号的，表头改为“票号”；不是的，删去这一列")
+                    yield error("T331", grid.place(line, column), found, remedy)
+
+
+def of_another(heading: str, contest: Contest, contests: Sequence[Contest]) -> bool:
+    """Tell whether the note behind a heading says that it is of another contest: 白露（纪委）."""
+    note = normalise(heading).note
+    said = [one for one in contests if note.removesuffix("委员") == one.office.removesuffix("委员")]
+    return bool(note and said) and contest not in said

@@ -94,7 +94,7 @@ def test_they_are_read(shape: str, way: str, tmp_path: Path) -> None:
 @pytest.mark.parametrize("code", REFUSED)
 def test_they_are_to_be_parted(code: str, way: str, tmp_path: Path) -> None:
     run = counted(tmp_path, REFUSED[code], way)
-    assert (run.status, re.findall(r"T\d{3}", run.err)) == (1, [code]), run.err
+    assert (run.status, re.findall(r" (T\d{3}) ", run.err)) == (1, [code]), run.err
 
 
 def with_column(rows: Rows, *cells: str) -> Rows:
@@ -111,7 +111,7 @@ def test_one_committees_column_is_not_the_others_too(
     way: str, table: Callable[[str], Rows], first: str, last: tuple[str, str], tmp_path: Path
 ) -> None:
     run = counted(tmp_path, beside(with_column(table("党委"), first), with_column(table("纪委"), *last), 1), way)
-    assert (run.status, re.findall(r"T\d{3}", run.err)) == (1, ["T331"]), run.err
+    assert (run.status, re.findall(r" (T\d{3}) ", run.err)) == (1, ["T331"]), run.err
 
 
 def test_a_void_column_that_names_the_other_committee(tmp_path: Path) -> None:
@@ -135,7 +135,7 @@ def test_a_tally_sheet_in_sections(way: str, tmp_path: Path) -> None:
     rows = [["领回选票", "7", "有效", "7", "无效 0"], ["姓名", "赞成", "不赞成", "弃权"]]
     for body, figures in zip(PEOPLE, VOTES, strict=True):
         rows += [[f"{body}委员"], *([name, str(got), str(7 - got), "0"] for name, got in figures.items())]
-    assert re.findall(r"T\d{3}", counted(tmp_path, rows, way).err) == ["T895"]
+    assert re.findall(r" (T\d{3}) ", counted(tmp_path, rows, way).err) == ["T895"]
 
 
 @pytest.mark.parametrize("way", ["trial", "listed"])
@@ -198,7 +198,7 @@ def test_one_typists_signs_on_both_sheets_are_one_message(tmp_path: Path) -> Non
 def test_sheets_called_after_each_other_keep_their_headings(tmp_path: Path) -> None:
     a_workbook((town := a_town(tmp_path)) / "ballots.xlsx", {"党委委员": marks("纪委"), "纪委委员": marks("党委")})
     said = tally("count", "ballots.xlsx", cwd=town).err
-    assert (re.findall(r"T\d{3}", said), "改工作表的名称" in said) == (["T330"], True), said
+    assert (re.findall(r" (T\d{3}) ", said), "改工作表的名称" in said) == (["T330"], True), said
 
 
 def test_seats_in_the_other_order_than_the_sheets(tmp_path: Path) -> None:

@@ -25,7 +25,7 @@ def tried(folder: Path, rows: list[tuple[object, ...]], file: str = "b") -> Run:
 def test_the_way_out_for_any_signs_leads_to_the_count(signs: str, tmp_path: Path) -> None:
     typed = [ballot.translate(str.maketrans("○×", signs)) for ballot in BALLOTS]
     said = tried(tmp_path, ballot_rows(typed, ("票号", *NAMES))).err
-    assert re.findall(r"T\d{3}", said) == ["T339"], said
+    assert re.findall(r" (T\d{3}) ", said) == ["T339"], said
     tally("init", "选举", "--from", "b.xlsx", "--seats", 3, "--present", 30, cwd=tmp_path)
     [line], settings = re.findall("typed = {.*?}", said), tmp_path / "选举" / "election.toml"
     before = settings.read_text("utf-8")
@@ -88,7 +88,7 @@ def test_a_circle_among_words(odd: list[str], said: bool, tmp_path: Path) -> Non
 
 def test_votes_under_the_names_are_nobody(tmp_path: Path) -> None:
     rows = [("姓名", *NAMES), ("赞成", 28, 28, 24, 10), ("不赞成", 2, 2, 6, 20), ("弃权", 0, 0, 0, 0)]
-    assert re.findall(r"T\d{3}", tried(tmp_path, rows).err) == ["T353"]
+    assert re.findall(r" (T\d{3}) ", tried(tmp_path, rows).err) == ["T353"]
 
 
 @pytest.mark.parametrize(("unticked", "said"), [("FALSE", True), ("", False)])

@@ -99,5 +99,5 @@ def test_any_one_cell(layout: str, wrong: str, tmp_path: Path) -> None:
 def test_who_asks_is_told_what_follows_too(tmp_path: Path) -> None:
     said(tmp_path, LAYOUTS["matrix"](), merge("A3:A4"))
     short, whole = (tally("count", "ballots.xlsx", option, cwd=tmp_path) for option in ("--json", "--verbose"))
-    assert ("T337" in short.err, "T337" in short.codes, "T337" in whole.err) == (False, True, True)
-    assert "共1处错误" in short.err
+    assert ("没有票号" in short.err, "T337" in short.codes, "没有票号" in whole.err) == (False, True, True)
+    assert "共1处错误，没有写入任何文件。\n连带的问题（T337）" in short.err

@@ -108,4 +108,4 @@ def test_a_setting_that_no_ballot_depends_on_stops_no_count(tmp_path: Path) -> N
 )
 def test_a_misspelt_key_is_not_missed_as_well(right: str, wrong: str, codes: list[str], tmp_path: Path) -> None:
     edit_settings(a_folder(tmp_path), (right, wrong))
-    assert re.findall(r"T\d{3}", tally("verify-margin", cwd=tmp_path).err) == codes
+    assert re.findall(r" (T\d{3}) ", tally("verify-margin", cwd=tmp_path).err) == codes

@@ -148,10 +148,14 @@ class Console:
         if self.as_json:
             self.show_json({"problems": [problem.as_json(self.translate) for problem in gathered]})
         self.tell(gathered)
-        errors = errors_among(gathered if self.verbose else leading(gathered))
+        told = gathered if self.verbose else leading(gathered)
+        errors = errors_among(told)
         said = say("共{count}处错误，没有写入任何文件。", count=sum(problem.cells for problem in errors))
         sys.stderr.write(self.text(said) + "\n")
-        if not self.verbose and any(len(cause.listed) > FEW for cause in causes(errors)):
+        spared = {one.code for one in gathered if one.severity is not Severity.INFO} - {one.code for one in told}
+        if spared:
+            sys.stderr.write(self.text(say("连带的问题（{codes}）：加 --verbose", codes=(*sorted(spared),))) + "\n")
+        elif not self.verbose and any(len(cause.listed) > FEW for cause in causes(errors)):
             sys.stderr.write(self.text(say("每一处的位置：加 --verbose")) + "\n")
 
 

@@ -271,7 +271,7 @@ def doubtful_signs(
     if legend.empty is Mark.APPROVE and not problems:
         spelt = cells([sign for sign, means in {**WORDS, **legend.meanings}.items() if sign and means is Mark.APPROVE])
         problems += _blank_beside_approvals(grid, spelt, cells(("",)), drawn=any(legend.approve))
-    if "○" in legend.approve and legend.oppose and not problems and len(words := cells(("赞成",))):
+    if "○" in legend.approve and legend.oppose and not (problems or grid.coded) and len(words := cells(("赞成",))):
         problems += _circles_among_words(grid, words, cells(("○",)))
     ink = tuple(sign for sign in legend.abstain if sign)
     inks = np.asarray(cells((*ink, *(own for own, drawn in legend.typed if drawn in ink))).sum(axis=0))

@@ -95,7 +95,8 @@ def _under_offices(grid: Grid) -> tuple[Contest, ...]:
     found: list[Contest] = []
     for one in tables:
         people = _listed(one.below, numbered=False) or people_across(one.below)
-        people = max(people, people_across(_sideways(one.below)), key=lambda some: sum(map(is_a_name, {*some})))
+        if np.count_nonzero(one.table.codes[:, 0]) == 1:  # else the office stands beside the first of its people
+            people = max(people, people_across(_sideways(one.below)), key=lambda some: sum(map(is_a_name, {*some})))
         found += contest_of(one.office, by_office(one.table, people).get("", people))
     return tuple(found) if len(found) == len(tables) else ()
 

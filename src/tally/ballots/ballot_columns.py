@@ -46,7 +46,7 @@ _IN_A_CORNER = [
     for pair in ((who, number), (number, who))
     for line in ("", "\\", "/")
 ]
-_OF_VALIDITY = regex("[有无]效|废|状态")
+OF_VALIDITY = regex("[有无]效|废|状态")
 _SO_MANY = regex(r"([0-9０-９]{1,8})\s*[张份]?")
 
 
@@ -85,7 +85,7 @@ def _void_reason(text: str) -> Hashable | None:
 
 def with_void(remedy: Message, text: str) -> Message:
     """Return the advice to delete a text; where it may say which ballots are void, how to say that comes first."""
-    return say("{one}；{rest}", one=TO_VOID, rest=remedy) if _OF_VALIDITY.search(text) else remedy
+    return say("{one}；{rest}", one=TO_VOID, rest=remedy) if OF_VALIDITY.search(text) else remedy
 
 
 def with_times(remedy: Message, texts: Iterable[str]) -> Message:

@@ -13,7 +13,7 @@ from tally.domain.problem import Problem
 
 def of_its_contest(part: Part, parts: int, problems: Iterable[Problem]) -> Iterator[Problem]:
     """Say of rows without marks whose are meant (T338, T684), and tell nobody to delete the others with them."""
-    if parts < 2 or part.layout not in ("side-by-side", "form"):
+    if parts < 2 or part.layout not in ("side-by-side", "form", "names"):
         yield from problems
         return
     remedy = say(

@@ -13,14 +13,14 @@ from dataclasses import replace
 
 import numpy as np
 
-from tally.ballots.ballot_columns import BALLOT_COLUMNS
+from tally.ballots.ballot_columns import BALLOT_COLUMNS, OF_VALIDITY
 from tally.ballots.foot import Rows, above_foot
 from tally.ballots.form_headings import AFTER_A_NUMBER, NUMBERED, UNANSWERED, noted_columns, question_number
 from tally.ballots.headings import COUNTING, WRITE_IN, folded, is_write_in
 from tally.ballots.layouts.arranging import Matrix
 from tally.ballots.layouts.asked_for import asked_for
 from tally.ballots.layouts.crossed_out import oddly_asked, unclear
-from tally.ballots.layouts.form_columns import of_which_contest
+from tally.ballots.layouts.form_columns import names_going_on, of_which_contest, ticked_void
 from tally.ballots.layouts.form_write_ins import names_of_nobody, with_write_ins
 from tally.ballots.layouts.layout import (
     ABSTAIN,
@@ -74,8 +74,8 @@ def form(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[Part
     """Find the questions of a form, and arrange the answers of each contest as ballots.
 
     Problems: T686 a question that does not say whether the names are approved of, or two for one contest; those of
-    `spread`; T331 an option that is nobody's; T858 another export below; T255 (said) columns that are not read,
-    T886 (a warning) questions.
+    `spread`; T331 an option that is nobody's; those of `form_columns`;
+    T858 another export below; T255 (said) columns that are not read, T886 (a warning) questions.
     """
     filled = (sum(bool(text.strip()) for text in grid.row_texts(row)) for row in range(min(WITHIN, grid.rows)))
     row = next((row for row, cells in enumerate(filled) if cells > 1), None)
@@ -88,10 +88,15 @@ def form(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[Part
         at for at, text in enumerate(grid.row_texts(row)) if not (at in read or at in noted or _of_the_ballot(text))
     ]
     others = [at for at in others if not (noted and folded(grid.text(row, at)) in _FLAGS)]
-    if not questions or any(_holds_marks(grid, row, column, setting) for column in others):
+    marked = [column for column in others if _holds_marks(grid, row, column, setting)] if questions else []
+    if not questions or not all(OF_VALIDITY.search(grid.text(row, column)) for column in marked):
         return []
     if (again := _another_export(grid, row)) is not None:
         return [Part(questions[0].contest, "form", problems=(other_headings(grid, again, row),))]
+    lists = (column for one in questions for column, who in one.columns.items() if who is None)
+    if unread := (*names_going_on(grid, row, lists), *(ticked_void(grid, row, at) for at in marked)):
+        asked = {one.contest.id: one.contest for one in questions}.values()
+        return [Part(contest, "form", problems=() if at else unread) for at, contest in enumerate(asked)]
     return _parts(with_write_ins(grid, row, read), row, questions, noted, setting.method.legend)
 
 
@@ -192,6 +197,8 @@ def _parts(grid: Grid, row: int, questions: Sequence[Question], noted: frozenset
                 column: answer for question, answer in zip(asked, answers, strict=True) for column in question.columns
             }
             parts.append(spread(grid, Lists(row, contest, columns, others, number, handed_in=bool(noted))))
+            if noted and _is_typed_from_paper(grid, row, noted):
+                parts[-1] = parts[-1].saying(*_untyped(grid, row, {*columns, *others}, number))
         else:
             by_hand = not noted and answers == [APPROVE]  # else `typed` is of somebody else's sheet
             parts.append(
@@ -243,6 +250,17 @@ def _number(grid: Grid, row: int) -> int | None:
     headings = [folded(text) for text in grid.row_texts(row)]
     numbered = [at for at, text in enumerate(headings) if kind_of(_ASKED.sub("", text)) == "number"]
     return next(iter(numbered + [at for at, text in enumerate(headings) if text in COUNTING | NUMBERED]), None)
+
+
+def _is_typed_from_paper(grid: Grid, row: int, noted: frozenset[int]) -> bool:
+    """Whether rows have a 票号, or not the time that every form notes: then an empty one may be a typist's slip."""
+    numbered = any(kind_of(_ASKED.sub("", folded(text))) == "number" for text in grid.row_texts(row))
+    return numbered or not any(re.search("时|日期|time", folded(grid.text(row, at))) for at in noted)
+
+
+def _untyped(grid: Grid, row: int, read: set[int], number: int | None) -> list[Problem]:
+    rows = [at for at in range(row + 1, grid.rows) if re.search(r"\d$", grid.text(at, number or 0))]
+    return _wiped(grid, np.array(rows, dtype=np.int64), [at for at in read if at != number], number)
 
 
 def _wiped(grid: Grid, rows: Rows, columns: Sequence[int], number: int | None) -> list[Problem]:

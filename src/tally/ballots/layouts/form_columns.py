@@ -1,14 +1,16 @@
-"""Columns beside a form's questions that are of one contest's paper only, though the whole row is read for each."""
+"""Columns beside a form's questions that bear on the count, and of which the sheet does not say how."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
+from itertools import takewhile
 
-from tally.ballots.ballot_columns import BALLOT_COLUMNS
+from tally.ballots.ballot_columns import BALLOT_COLUMNS, TO_VOID
 from tally.ballots.headings import COUNTING, folded, is_write_in
 from tally.ballots.layouts.layout import kind_of
 from tally.domain.message import say
 from tally.domain.problem import Problem, error
+from tally.names.titles import is_likely_name
 from tally.sheets.grid import Grid
 
 
@@ -24,6 +26,25 @@ def of_which_contest(
     for column in sorted(unsure):
         found = say("分不清这一列是哪一种选票的：{text}", text=grid.text(row, column).strip()[:20])
         yield error("T331", grid.place(row, column), found, say("每种选票各用一张工作表，以所选职务为名"))
+
+
+def names_going_on(grid: Grid, row: int, lists: Iterable[int]) -> Iterator[Problem]:
+    """Refuse names under no heading right beside one of the `lists` (T334): only the first of each row would count."""
+    remedy = say("一格一个姓名的，每一列都写上左边那样的表头（合并的先取消合并）；是另选的人的，表头写“另选他人1”")
+    for first in lists:
+        for column in takewhile(lambda at: not grid.text(row, at).strip(), range(first + 1, grid.columns)):
+            cells = [text.strip() for text in grid.column_texts(column, row + 1) if text.strip()]
+            if not cells:
+                break
+            if 2 * sum(map(is_likely_name, cells)) > len(cells):
+                yield error("T334", grid.place(row, column), say("这一列写着姓名，却没有自己的表头"), remedy)
+
+
+def ticked_void(grid: Grid, row: int, column: int) -> Problem:
+    """Return the problem of signs under a heading such as 废票 (T331): a void ballot needs its reason."""
+    found = say("“{heading}”一列只画了符号", heading=grid.text(row, column).strip()[:20])
+    remedy = say("{remedy}。写好以后删去这一列", remedy=TO_VOID)
+    return error("T331", grid.place(row, column), found, remedy)
 
 
 def _is_on_the_paper(heading: str) -> bool:

@@ -8,7 +8,15 @@ from dataclasses import field
 from functools import lru_cache
 from typing import TypeVar
 
-from tally.ballots.ballot_columns import BALLOT_COLUMNS, SURE_TIMES, UNSURE_TIMES, ballot_column, with_times, with_void
+from tally.ballots.ballot_columns import (
+    BALLOT_COLUMNS,
+    SURE_TIMES,
+    UNSURE_TIMES,
+    ballot_column,
+    times_of,
+    with_times,
+    with_void,
+)
 from tally.ballots.form_headings import noted_columns
 from tally.ballots.parted_heading import parted_heading
 from tally.domain.election import Contest
@@ -108,7 +116,9 @@ def read_headings(grid: Grid, contest: Contest) -> tuple[Headings | None, list[P
         kind = ballot_column(heading) or ("number" if counting and not numbered else None)
         kind = "remark" if heading in NOTES and not remarked else kind
         kind = None if kind and find_person(text, keys) is not None else kind  # 张数 may be somebody
-        if not heading or heading in NEVER_READ or (counting and numbered):
+        if heading == "提示" and _has_figures(grid, column, row):  # the entry workbook's own hints are words
+            problems.append(_stranger(grid, row, column, contest))
+        elif not heading or heading in NEVER_READ or (counting and numbered):
             problems += unheaded(grid, row, column) if not heading else []
         elif weighed and heading in UNSURE_TIMES and _all_figures(grid, column, range(row + 1, grid.rows)):
             problems.append(not_used(grid, row, column))
@@ -187,6 +197,11 @@ def _all_figures(grid: Grid, column: int, rows: range) -> bool:
     own = grid.text(rows.start - 1, column).strip()
     cells = (grid.text(row, column).strip() for row in rows)
     return all(not cell or cell.isdecimal() or cell == own for cell in cells)
+
+
+def _has_figures(grid: Grid, column: int, row: int) -> bool:
+    below = (grid.texts[code].strip() for code in grid.used(grid.codes[column, row + 1 :]))
+    return any((times_of(text) or 1) > 1 for text in below)
 
 
 def not_used(grid: Grid, row: int, column: int) -> Problem:

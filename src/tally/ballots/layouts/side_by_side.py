@@ -25,7 +25,7 @@ from tally.ballots.layouts.names import names
 from tally.ballots.layouts.table import matrix
 from tally.ballots.layouts.three_columns import three_columns
 from tally.ballots.layouts.three_headings import named_answer
-from tally.ballots.layouts.whose_columns import numbered_otherwise, of_another, whose, whose_times
+from tally.ballots.layouts.whose_columns import numbered_otherwise, of_another, times_between, whose, whose_times
 from tally.ballots.remarks import names_contest, says_blank
 from tally.domain.election import Contest
 from tally.sheets.grid import Flags, Grid
@@ -72,6 +72,8 @@ def side_by_side(grid: Grid, contests: Sequence[Contest], setting: Setting) -> l
                 break
     if len(parts) < 2:
         return []
+    if "times" in shared and (between := (*times_between(grid, row, contests, shared["times"]),)):
+        return [Part(part.contest, part.layout, problems=() if at else between) for at, part in enumerate(parts)]
     numbered = numbered_otherwise(grid, row, starts[0][0], shared["number"]) if "number" in shared else ()
     unclear = (*whose(grid, row, starts, by_office), *whose_times(grid, row, starts[0][0], shared))
     return [*parts[:-1], parts[-1].saying(*unclear, *numbered)]

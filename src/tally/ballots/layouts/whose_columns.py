@@ -127,6 +127,14 @@ def whose_times(grid: Grid, row: int, first: int, shared: Mapping[str, int]) -> 
     return [error("T332", grid.place(*cells[0]), found, remedy)] if cells and "times" not in shared else []
 
 
+def times_between(grid: Grid, row: int, contests: Sequence[Contest], times: int) -> Iterator[Problem]:
+    """Refuse the only 张数 where it has candidates on both sides (T331): it may be of one table alone."""
+    named = [at for at in range(grid.columns) if any(_is_somebodys(grid, row, at, one) for one in contests)]
+    if named and named[0] < times < named[-1]:
+        found = say("分不清这一列是哪一种选票的：{text}", text="张数")
+        yield error("T331", grid.place(row, times), found, say("每种选票各用一张工作表，以所选职务为名"))
+
+
 def numbered_otherwise(grid: Grid, row: int, first: int, numbers: int) -> Iterator[Problem]:
     """Refuse a 序号 among the contests that is not the one 票号: a ruling would meet another ballot by each."""
     for line in range(row, min(row + 3, grid.rows)):

@@ -12,6 +12,7 @@ import numpy as np
 
 from tally.ballots.headings import folded
 from tally.ballots.layouts.layout import kind_of
+from tally.ballots.layouts.office_titles import office_in
 from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, error
@@ -95,8 +96,9 @@ def blocks_of(grid: Grid) -> list[Block]:
             continue
         spans = [_across(group, groups) for group in groups]
         over = [_over(grid, top, row, across) for across in spans]
+        common = _team_of_all(over)
         for group, across, words in zip(groups, spans, over, strict=True):
-            blocks.append(Block(row, group, ends[at], top, across, _team(words, over)))
+            blocks.append(Block(row, group, ends[at], top, across, common or _team(words, over)))
     return _with_lines(grid, blocks) if blocks else []
 
 
@@ -247,6 +249,13 @@ def _over(grid: Grid, top: int, row: int, across: tuple[int, int]) -> list[str]:
         if named and not is_label(named[0]):
             found.append("".join(named) if named[0] == "第" else named[0])
     return found
+
+
+def _team_of_all(over: Sequence[Sequence[str]]) -> str:
+    """Return the one team that is named over tables each of which is of another committee; else ""."""
+    offices = {next(filter(None, map(office_in, words)), "") for words in over} - {""}
+    teams = {text for words in over for text in words if _NAMED_TEAM.fullmatch("".join(text.split()))}
+    return teams.pop() if len(offices) == len(over) and len(teams) == 1 else ""
 
 
 def _team(own: Sequence[str], others: Sequence[Sequence[str]]) -> str:

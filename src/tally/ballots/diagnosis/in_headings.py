@@ -9,6 +9,7 @@ from itertools import chain
 
 import numpy as np
 
+from tally.ballots.layouts.exceptions import REST
 from tally.ballots.layouts.layout import WITHIN, kind_of, named_contest, rows_naming, stands
 from tally.ballots.layouts.long import headings_of
 from tally.ballots.layouts.office_titles import office_in, offices_by_row
@@ -26,11 +27,14 @@ _LACKING = ("T333", "T376")
 
 def table_misread(sheet: Grid, contests: Sequence[Contest], problems: Sequence[Problem]) -> Problem | None:
     """Return why a whole table could not be understood: T895 the ballots of several contests in it, T330 another
-    contest's name on the sheet or headings beside their columns, T360 answers that are not the same under each name."""
+    contest's name on the sheet or headings beside their columns, T360 answers that are not the same under each name,
+    T332 a second table of the same people."""
     codes = {one.code for one in errors_among(problems)}
     found = chain(
         of_several_contests(sheet),
         _in_sections(sheet),
+        _tables_abreast(sheet, contests) if codes & {"T332", "T685"} else (),
+        _rest_of_both(sheet) if "T343" in codes and len(named_in(sheet, contests)) > 1 else (),
         _named_after_another(sheet, contests) if codes & {"T330", "T333", "T367"} else (),
         chain(_moved_aside(sheet), _uneven_answers(sheet, contests)) if "T334" in codes else (),
     )
@@ -60,6 +64,24 @@ def _in_sections(sheet: Grid) -> Iterator[Problem]:
     if len(heads) == 1 and len(alone) > 1 and heads[0] < alone[0]:
         found, remedy = say("几种选票共用一个表头"), say("每种选票各用一张工作表，以所选职务为名")
         yield error("T895", sheet.place(alone[1]), found, remedy)
+
+
+def _tables_abreast(sheet: Grid, contests: Sequence[Contest]) -> Iterator[Problem]:
+    """The ballots go on in a second table to the right. Whoever keeps one column of each two loses half of them."""
+    for row in rows_naming(sheet, contests)[:1]:
+        texts = [text.strip() for text in sheet.row_texts(row)]
+        people = Counter(text for text in texts if text and stands(text, contests))
+        if len(people) > 1 and min(people.values()) > 1 and [*map(kind_of, texts)].count("number") > 1:
+            first = next(iter(people))
+            where = sheet.place(row, texts.index(first, texts.index(first) + 1))
+            remedy = say("是另一些选票的，把右边的各行移到左边那张表的下面，对准姓名；是第二遍录入的，移到另一个文件")
+            yield error("T332", where, say("同样的候选人从这里起又排了一遍：几张表左右并排"), remedy)
+
+
+def _rest_of_both(sheet: Grid) -> Iterator[Problem]:
+    for row in sheet.rows_with(lambda text: REST.fullmatch(text.strip()), sheet.rows, digits=False)[:1]:
+        found = say("几种选票在一张表里，分不清“其余”的各是几张")
+        yield error("T895", sheet.place(row), found, say("每种选票各用一张工作表，以所选职务为名"))
 
 
 def _named_after_another(sheet: Grid, contests: Sequence[Contest]) -> Iterator[Problem]:

@@ -69,7 +69,7 @@ def _among_each_other(grid: Grid, contest: Contest, row: int, contests: Sequence
         return []
     offices = tuple(each_contest.office for each_contest in (contest, *others))
     found = say("这一行里有{offices}的候选人，分不清哪一列是哪一种选票的", offices=offices)
-    remedy = say("每种选票各用一张工作表；或者一种的候选人全部排在另一种的前面，一个也不少")
+    remedy = say("每种选票各用一张工作表；或者一种的候选人全部排在另一种的前面，一个也不少，上面不写职务")
     problem = error("T685", grid.place(row), found, remedy)
     return [Part(each_contest, "matrix", problems=(problem,)) for each_contest in (contest, *others)]
 

@@ -15,7 +15,7 @@ from tally.domain.kinds import Kind
 from tally.domain.legend import fold
 from tally.domain.message import say
 from tally.domain.offices import body_of
-from tally.domain.problem import Problem, error
+from tally.domain.problem import Problem, error, place
 from tally.domain.regex import regex
 from tally.names.normalise import name_key
 from tally.names.titles import is_likely_name
@@ -34,7 +34,8 @@ NAMED_ALWAYS = frozenset({"", "?", "？", "赞成", "不赞成", "弃权"})  # w
 class ContestSeen:
     """One contest as all the files have it: its office, the candidates in the order of the headings, its ballots.
 
-    `seats` is how many a ballot may choose, 0 where the files do not say; `teams` have a sheet each.
+    `seats` is how many a ballot may choose, 0 where the files do not say; `teams` have a sheet each; `piles` are where
+    the ballots stand, and how many in each place.
     """
 
     id: str
@@ -43,6 +44,7 @@ class ContestSeen:
     ballots: int
     seats: int = 0
     teams: int = 0
+    piles: tuple[tuple[str, int], ...] = ()
 
     @property
     def kind(self) -> Kind:
@@ -87,7 +89,12 @@ def ballots_seen(files: Sequence[FileSeen]) -> list[PartSeen]:
 
 def _of_the_vote(file: FileSeen) -> list[PartSeen]:
     """Return a file's parts but for other lists with ticks, and sums of its ballots; alone, either is all there is."""
-    found = [(sheet.name, part) for sheet in file.sheets for part in sheet.parts if part.ballots]
+    found = [
+        (sheet.name, replace(part, place=place(file.shown, sheet.name)))
+        for sheet in file.sheets
+        for part in sheet.parts
+        if part.ballots
+    ]
     found = [one for one in found if not _OTHER_BUSINESS.fullmatch(one[0])] or found
     piles = [part for name, part in found if not (part.layout == "tally-sheet" and is_sum(name))]
     return [
@@ -132,7 +139,8 @@ def contests_seen(parts: Sequence[PartSeen]) -> tuple[ContestSeen, ...]:
 
 def two_spellings(parts: Sequence[PartSeen], where: str) -> Iterator[Problem]:
     """Refuse sheets whose headings are the same but for one name (T333): no list says which of the two is right."""
-    headed = {frozenset(map(name_key, part.candidates)): part for part in parts if part.layout == "matrix"}
+    tables = (part for part in parts if part.layout in ("matrix", "side-by-side", "stacked", "three-columns"))
+    headed = {frozenset(map(name_key, part.candidates)): part for part in tables}
     for (first, one), (second, other) in combinations([*headed.items()][:_MOST_LISTS], 2):
         if len(first - second) == len(second - first) == 1 and len(first) > 3 and _is_same_vote(one, other):
             (mine,), (theirs,) = first - second, second - first
@@ -159,6 +167,7 @@ def _together(contest_id: str, office: str, parts: Sequence[PartSeen]) -> Contes
         ballots=sum(part.ballots or 0 for part in parts),
         seats=next((seats for seats in reversed(said) if seats), 0),
         teams=_teams_among(parts),
+        piles=tuple((part.place, part.ballots or 0) for part in parts),
     )
 
 

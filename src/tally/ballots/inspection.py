@@ -72,6 +72,7 @@ class PartSeen:
     ordered: bool = False
     mentions: Mapping[str, int] = field(default_factory=dict)
     by_exception: bool = False
+    place: str = ""
 
 
 @frozen

@@ -125,6 +125,8 @@ class Console:
         few = first_of_each_folder(listed) if files else listed[:SHOWN]
         some = listed if self.verbose or len(listed) <= FEW else few
         where, cells = shared_place([problem.place for problem in some])
+        if len({*cells}) == 1 and not where:
+            where, cells = cells[0], [""] * len(cells)
         found = [self.text(one.found if self.verbose else with_few_files(one.found)) for one in some]
         rule = f"（{first.rule}）" if first.rule else ""
         end = in_all(cause.cells) if files else say("……共{count}处", count=cause.cells)

@@ -23,6 +23,8 @@ if TYPE_CHECKING:
     from tally.counting.engine import Engine
     from tally.domain.election import Election
 
+_NAMED = 12  # piles
+
 
 def try_count(
     console: Console,
@@ -66,7 +68,8 @@ def try_count(
         with bar(console) as watch:
             canvass, record = count_election(election, paths, second, engine=engine, watch=watch)
     except Problems as refused:  # too few candidates stop no trial, and nobody has given leave
-        raise Problems(_without_a_folder(one, line) for one in refused.problems if one.code != "T403") from None
+        left = (_of_the_headings(one, paths[0]) for one in refused.problems if one.code != "T403")
+        raise Problems(_without_a_folder(one, line) for one in left) from None
     strange = [
         one for seen in found.contests for one in unlike_names(seen.candidates, [paths[0]] * len(seen.candidates))
     ]
@@ -109,6 +112,18 @@ def _not_as_collected(election: Election, given: Sequence[str] | None) -> Iterat
             yield not_as_collected(contest, entered, collected, "--collected", remedy)
 
 
+def _of_the_headings(problem: Problem, where: str) -> Problem:
+    """Say what a trial's T506 means: nobody counted at the box, its number is that of the first look at the sheets."""
+    if problem.code != "T506" or "entered" not in problem.found.values:
+        return problem
+    figures = {key: problem.found.values[key] for key in ("office", "entered", "collected")}
+    found = say("{office}的选票，凭表头认出{collected}张，照这些候选人读到{entered}张：有的表认不准", **figures)
+    remedy = say(
+        "各表用同样的表头（职务的一行也要有），不是选票的表移走；tally inspect {file} 看各表读成了什么", file=where
+    )
+    return error("T506", where, found, remedy)
+
+
 def _of_the_line(problem: Problem) -> Problem:
     """Name the option where a problem names the setting that stands for it."""
     return replace(problem, place="--seats") if problem.place.endswith(" › seats") else problem
@@ -126,4 +141,7 @@ def _too_many(paths: Sequence[str], contest: ContestSeen, present: int) -> Probl
     """Refuse more rows than people: no box was counted by hand, so it is no void vote but a mistake in the file."""
     figures = {"office": contest.office, "ballots": contest.ballots, "present": present}
     found = say("{office}有选票{ballots}张，多于实到{present}名", **figures)
+    if len(contest.piles) > 1:
+        piles = tuple(say("{file} {count}张", file=name, count=count) for name, count in contest.piles[:_NAMED])
+        found = say("{place}：{found}", place=found, found=(*piles, *("…",) * (len(contest.piles) > _NAMED)))
     return error("T128", paths[0], found, say("核对实到人数，再看有没有重复录入的选票"))

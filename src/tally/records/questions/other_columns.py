@@ -21,6 +21,7 @@ from tally.records.questions.at_stake import concerned, is_told, votes_of, withi
 
 def other_columns(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Problem]:
     """Ask about one pile of each contest, or a stretch of it (T880), where no slip was `said` to be in any."""
+    heaps = tuple(one.place.rpartition(" › ")[0] for one in canvass.remarks if one.code == "T325")  # sheets with 张数
     for result in canvass.results:
         whole = result.count
         if (
@@ -29,11 +30,13 @@ def other_columns(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Problem
             and whole.ballots <= MOST
             and not any(is_told(pile, canvass, said) for pile in result.piles)
         ):
-            yield from islice(_of_contest(result, whole), 1)
+            yield from islice(_of_contest(result, whole, heaps), 1)
 
 
-def _of_contest(result: ContestResult, whole: Count) -> Iterator[Problem]:
+def _of_contest(result: ContestResult, whole: Count, heaps: tuple[str, ...]) -> Iterator[Problem]:
     for pile, rows, typed, meant in _readings(result.piles, whole):
+        if rows and pile.name.startswith(heaps) and _is_of_heaps(pile, rows):
+            continue
         votes, more = votes_of(whole), meant - typed
         mended = votes + Counter(dict(enumerate(more.tolist())))
         # Of two columns with like figures nobody knows which was whose.
@@ -52,6 +55,11 @@ def _of_contest(result: ContestResult, whole: Count) -> Iterator[Problem]:
                 found = say("第{first}至{last}张里，{found}", first=rows.start + 1, last=rows.stop, found=found)
             remedy = say("抽几张票对照表头和这几列；错位的，把列改正后重新计票；没有错的，不用改")
             yield warning("T880", pile.name, found, remedy)
+
+
+def _is_of_heaps(pile: Pile, rows: range) -> bool:
+    """Whether most ballots of a stretch equal their neighbour: under 张数 they were sorted, and chance says nothing."""
+    return pile.marks is not None and 2 * int(np.diff(pile.marks[:, rows]).any(axis=0).sum()) < len(rows)
 
 
 def _readings(piles: Sequence[Pile], whole: Count) -> Iterator[tuple[Pile, range, Figures, Figures]]:

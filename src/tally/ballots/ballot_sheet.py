@@ -124,6 +124,7 @@ def read_sheet(
     if not grid.visible and any(part.contest.id not in skip for part in parts):
         reading.problems.append(_hidden_sheet(shown, name))
     own_words: list[Problem] = []
+    first = len(reading.problems)
     if any(part.contest.id not in skip for part in parts):
         reading.problems += [
             *_computed(grid, where, target.file),
@@ -144,10 +145,11 @@ def read_sheet(
                 reading.problems.append(read_as(part, where))
             read_part(part, where, len(parts), election, reading)
     if errors_among(reading.problems[earlier:]):
-        from tally.ballots.diagnosis.first_cause import traced
+        from tally.ballots.diagnosis.first_cause import once_a_cell, traced
         from tally.ballots.diagnosis.in_headings import named_in
 
         reading.problems[earlier:] = traced(brought, election.contests, reading.problems[earlier:])
+        reading.problems[first:] = once_a_cell(reading.problems[first:])
         done = {pile.contest for pile in reading.piles} | skip  # the others are not to be looked for elsewhere
         reading.refused |= {contest.id for contest in named_in(grid, election.contests)} - done
     if reading.refused == refused:

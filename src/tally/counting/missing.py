@@ -93,14 +93,27 @@ def number_problem(election: Election, contest: Contest, piles: Sequence[Entered
         if gap
         else say("参加投票的只有{people}人", people=took_part),
     )
+    clues = _clues(election, contest, piles, wanted - entered)
+    if not entered:
+        clues = say("还没有录入的，照选票录入、保存以后再计；{remedy}", remedy=clues)
     remedy = say(
         "{clues}录入没有错漏的，请监票人当场清点收回的选票，用清点的张数计票：--collected {id}=张数",
-        clues=_clues(election, contest, piles, wanted - entered),
+        clues=clues,
         id=contest.id,
     )
-    if not entered:
-        remedy = say("还没有录入的，照选票录入、保存以后再计；{remedy}", remedy=remedy)
     return error("T507", where, found, remedy, "I1")
+
+
+def lacking_alike(problems: Sequence[Problem]) -> list[Problem]:
+    """Give one remedy to contests that lack the same ballots (T507): a forgotten file is one cause."""
+    clues = {at: str(one.remedy.values["clues"]) for at, one in enumerate(problems) if one.code == "T507"}
+    said = [*problems]
+    for at, own in clues.items():
+        remedy, *others = (problems[other].remedy for other, theirs in clues.items() if theirs == own)
+        for other in others:
+            remedy = say("{remedy} --collected {id}=张数", remedy=remedy, id=other.values["id"])
+        said[at] = replace(problems[at], remedy=remedy)
+    return said
 
 
 def skipped_numbers(election: Election, contest: Contest, piles: Sequence[Entered]) -> list[Problem]:

@@ -21,6 +21,7 @@ from tally.domain.problem import Problem, error, place, warning
 from tally.domain.regex import regex
 from tally.domain.setting import Setting
 from tally.settings.keys import UNREAD, Key, choices_of, is_table, keys_of, reads_itself, sections_with
+from tally.settings.misplaced import merely_misplaced
 
 MOST = 2_000_000_000
 EARLIEST, LATEST = 1949, 2199
@@ -87,7 +88,9 @@ class Reader:
         or date out of range.
         """
         self._top = self._top if path else keys_of(shape)
-        return self._table(keys_of(shape), data, path)
+        table = self._table(keys_of(shape), data, path)
+        self.problems[:] = merely_misplaced(self.problems)
+        return table
 
     def missing(self, shape: Any, path: str, rule: str | None = None) -> None:
         """Note (T104) that the last key of a path, which `shape` declares, is not there although it must."""

@@ -15,6 +15,7 @@ from tally.domain.election import Contest
 from tally.domain.problem import Problem, errors_among
 from tally.sheets.grid import Grid
 
+_OF_ITS_LOOKS = {"T807": "T806", "T882": "T801"}  # a warning, and the refusal that says more of the same cell
 _OF_A_COUNT = "T378"  # what a tally sheet cannot prove matters once it is counted
 
 
@@ -27,3 +28,14 @@ def traced(sheet: Grid, contests: Sequence[Contest], problems: Sequence[Problem]
         return [cause, *(replace(one, follows=True) for one in problems)]
     found = traced_in_rows(sheet, name_mistyped(problems))
     return [replace(one, follows=True) if one.code == _OF_A_COUNT else one for one in found]
+
+
+def once_a_cell(problems: Sequence[Problem]) -> list[Problem]:
+    """Mark the warning of a comment or a colour where its only cell is refused for the same."""
+    refused = {(one.code, one.place) for one in errors_among(problems)}
+    return [
+        replace(one, follows=True)
+        if (_OF_ITS_LOOKS.get(one.code), one.place) in refused and one.found.values.get("count", 1) == 1
+        else one
+        for one in problems
+    ]

@@ -168,7 +168,7 @@ def _more_figures(
     name, *cells = (grid.text(row, at).strip().removesuffix("票") for at in beside)
     figures, votes = [int(text) for text in cells if text.isdecimal() and len(text) < 7], read.get("approve", 0)
     if "oppose" in columns:  # under the candidates' headings
-        odd = sum(read.values()) > valid or read.get("abstain") == votes + read.get("oppose", 0) > votes
+        odd = sum(read.values()) > valid > 0 or read.get("abstain") == votes + read.get("oppose", 0) > votes
     else:  # alone, or with its parts
         odd = sum(figures) not in (0, votes, 2 * votes)
     if not (odd or name in cells):

@@ -142,10 +142,13 @@ def _spoilt_on_both(canvass: Canvass, result: ContestResult) -> bool:
 
 def _approvals_left_out(canvass: Canvass, result: ContestResult) -> bool:
     """Whether it was said of every pile that its empty cells seem to be approvals (T875), or most of its marks are in
-    a sign of the typist's own (T681)."""
+    a sign of the typist's own (T681) or in that for abstaining (T510)."""
     unread = {pile.name for pile in result.piles if sum(who.unclear - who.approve for who in pile.count.candidates) > 0}
     told = (one.place for one in canvass.remarks if one.code == "T875" or (one.code == "T681" and one.place in unread))
-    return {pile.name for pile in result.piles} <= {*told}
+    inked = {one.place: one.found.values.get("count") for one in canvass.remarks if one.code == "T510"}
+    return {pile.name for pile in result.piles if 2 * int(str(inked.get(pile.name) or 0)) <= pile.count.ballots} <= {
+        *told
+    }
 
 
 def seats_unused(canvass: Canvass) -> Iterator[Problem]:

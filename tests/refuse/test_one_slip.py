@@ -88,8 +88,7 @@ def test_as_many_messages_as_slips(layout: str, slips: list[Slip], messages: lis
 @pytest.mark.parametrize("wrong", ["", "#REF!", "=Z9", "某某某"])
 def test_any_one_cell(layout: str, wrong: str, tmp_path: Path) -> None:
     rows = LAYOUTS[layout]()
-    first = layout in ("long", "names")  # without one of their few headings, these pass for another layout
-    for row in range(first, len(rows)):
+    for row in range(len(rows)):
         for column in range(len(rows[row])):
             changed = LAYOUTS[layout]()
             changed[row][column] = wrong

@@ -33,6 +33,7 @@ def table_misread(sheet: Grid, contests: Sequence[Contest], problems: Sequence[P
     found = chain(
         of_several_contests(sheet),
         _in_sections(sheet),
+        _a_row_a_mark(sheet, contests) if codes & {"T332", "T334", "T344"} else (),
         _tables_abreast(sheet, contests) if codes & {"T332", "T685"} else (),
         _rest_of_both(sheet) if "T343" in codes and len(named_in(sheet, contests)) > 1 else (),
         _named_after_another(sheet, contests) if codes & {"T330", "T333", "T367"} else (),
@@ -64,6 +65,17 @@ def _in_sections(sheet: Grid) -> Iterator[Problem]:
     if len(heads) == 1 and len(alone) > 1 and heads[0] < alone[0]:
         found, remedy = say("几种选票共用一个表头"), say("每种选票各用一张工作表，以所选职务为名")
         yield error("T895", sheet.place(alone[1]), found, remedy)
+
+
+def _a_row_a_mark(sheet: Grid, contests: Sequence[Contest]) -> Iterator[Problem]:
+    """The same 票号 beside one candidate after another, each with a sign: only the headings are not those known."""
+    for row in rows_naming(sheet, contests)[:1] if headings_of(sheet)[0] is None else ():
+        for column in range(1, min(sheet.columns - 1, WITHIN)):
+            numbers, people, signs = ({sheet.text(at, column + step) for at in (row, row + 1)} for step in (-1, 0, 1))
+            of_one = len(numbers) == 1 and min(numbers).isdecimal() and all(fold(sign) in FAMILIES for sign in signs)
+            if of_one and sum(stands(name, contests) for name in people) == 2:
+                found, remedy = say("像是一行一个符号的表，表头却认不出"), say("这三列的表头依次写：票号、候选人、符号")
+                yield error("T330", sheet.place(max(row - 1, 0), column - 1), found, remedy)
 
 
 def _tables_abreast(sheet: Grid, contests: Sequence[Contest]) -> Iterator[Problem]:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from functools import lru_cache
 from itertools import zip_longest
 
@@ -96,7 +97,10 @@ def names(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[Par
     lists = Lists(
         row, contest, columns, others, number, undrawn=undrawn, everybody=everybody, finished=setting.finished
     )
-    return [spread(grid, lists).saying(*problems)]
+    part = spread(grid, lists)
+    if any(one.code == "T334" for one in problems):  # those approved of may be the names without a heading
+        part = replace(part, problems=tuple(replace(one, follows=one.code == "T330") for one in part.problems))
+    return [part.saying(*problems)]
 
 
 def spread(grid: Grid, lists: Lists) -> Part:

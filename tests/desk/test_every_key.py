@@ -190,3 +190,12 @@ def test_keys_meant_for_a_field_mark_no_ballot(page: Any, start: Start, congress
     keys(page, "2E")
     page.get_by_text("原来这样录的").wait_for()
     assert [*map(against, stands(congress))] == ["89", "79", "19"]
+
+
+def test_a_correction_says_what_it_changed(page: Any, start: Start, congress: Path) -> None:
+    people = typed(Desk(congress), FIRST, ("69",)).candidates
+    page.goto(start(congress).entry("committee"))
+    keys(page, "-")
+    page.get_by_text("整张重录先按").wait_for()
+    keys(page, "79E")  # meant as the whole ballot
+    page.get_by_text(f"改了：{people[6].name} 赞成 → 不赞成、{people[8].name} 不赞成 → 赞成").wait_for()

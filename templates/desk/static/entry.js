@@ -1,6 +1,7 @@
 // Typing paper ballots: keys go through one queue, and the next ballot appears when the last one is on the disk.
 import { Ballot } from "./ballot.js";
 import { askIn, dots, hints, withKeys } from "./bar.js";
+import { changes, unlikeAll } from "./changes.js";
 import { meant } from "./keys.js";
 import { BallotView, escaped } from "./view.js";
 import { sayer } from "./words.js";
@@ -125,11 +126,8 @@ async function afterFailure(pressed) {
 
 // What the third entry has as neither typist has it is looked at twice.
 function againstBoth() {
-  const typists = Object.values(form.pair ?? {}).filter(Boolean), mine = ballot.asJson();
-  if (typists.length < 2) return "";
-  const marked = [...form.candidates.map((name, at) => [name, (one) => one.cells[at]]), [words.key_write, (one) => String(one.names)]];
-  const parts = [[words.key_void, (one) => Boolean(one.void)], ...(mine.void ? [] : marked)];
-  const names = parts.filter(([, of]) => typists.every((one) => of(one) !== of(mine))).map(([name]) => name);
+  const typists = Object.values(form.pair ?? {}).filter(Boolean);
+  const names = typists.length < 2 ? [] : unlikeAll(form, ballot.asJson(), typists);
   return names.length ? said("against", { names: names.join("、") }) : "";
 }
 
@@ -256,6 +254,9 @@ function next(answer) {
   typed = answer.typed;
   page.dataset.saved = Math.max(answer.saved, page.dataset.saved);
   at("saved").textContent = said("saved", { number: answer.saved });
+  const mended = replace ? changes(form, JSON.parse(recalled), ballot.asJson()) : [];
+  const shown = mended.slice(0, 3).join("、") + (mended.length > 3 ? "…" : "");
+  if (shown) at("saved").append(`　${said("mended", { changes: shown })}`);
   if (!replace) last = answer.saved;
   if (!replace && answer.next < answer.saved) note ||= said("wrapped", { number: answer.next });
   [number, slip, replace] = [answer.next, newSlip(), false];

@@ -14,6 +14,7 @@ import numpy.typing as npt
 from tally.ballots.about_candidates import is_about
 from tally.ballots.ballot_columns import BALLOT_COLUMNS
 from tally.ballots.ballot_numbers import check_numbers, in_short, unlike_numbers
+from tally.ballots.doubtful_signs import doubtful_signs
 from tally.ballots.equal_ballots import several_in_one, with_equal_ballots
 from tally.ballots.filled_down import MOST, told_of_filling
 from tally.ballots.foot import above_strange_foot, ballots_above, unlabelled_sums, without_foot
@@ -25,7 +26,7 @@ from tally.ballots.headings import (
 )
 from tally.ballots.next_table import above_next_table
 from tally.ballots.number_order import put_back, said_by_number
-from tally.ballots.other_signs import doubtful_signs, foreign_signs, unread_marks
+from tally.ballots.other_signs import foreign_signs, unread_marks
 from tally.ballots.remarks import DITTO, Pile, says_blank
 from tally.ballots.seen_otherwise import seen_otherwise
 from tally.ballots.singled_out import columns_put_out, greyed_reasons

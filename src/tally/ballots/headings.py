@@ -225,14 +225,15 @@ def _find_row(grid: Grid, keys: Mapping[str, int]) -> int | None:
 
 def _with_those_above(grid: Grid, row: int) -> list[str]:
     """Return the headings; where one is empty and 票号, 备注 and the like stand in the row above, that."""
-    texts = list(grid.row_texts(row))
-    for column, text in enumerate(grid.row_texts(row - 1) if row else ()):
-        heading = folded(text)
-        if not texts[column].strip() and (
-            ballot_column(heading) or heading in COUNTING | NEVER_READ or is_write_in(text)
-        ):
-            texts[column] = text
-    return texts
+    return [text if text.strip() else heading_above(grid, row, at) for at, text in enumerate(grid.row_texts(row))]
+
+
+def heading_above(grid: Grid, row: int, column: int) -> str:
+    """Return the cell above if it heads a column that is no candidate's; else ""."""
+    heading = folded(text := grid.text(row - 1, column) if row else "")
+    if heading in BOOKKEEPING:  # unless it reaches down, it labels a line above the table
+        return text * any(area.first_column == column and area.first_row < row <= area.last_row for area in grid.merged)
+    return text if ballot_column(heading) or heading in COUNTING | NEVER_READ or is_write_in(text) else ""
 
 
 def is_write_in(text: str) -> bool:

@@ -8,7 +8,7 @@ from dataclasses import replace
 import numpy as np
 
 from tally.ballots.ballot_columns import BALLOT_COLUMNS, is_of_the_row
-from tally.ballots.headings import folded
+from tally.ballots.headings import COUNTING, folded, is_write_in
 from tally.ballots.layouts.arranging import cut
 from tally.ballots.layouts.layout import (
     WITHIN,
@@ -25,7 +25,15 @@ from tally.ballots.layouts.names import names
 from tally.ballots.layouts.table import matrix
 from tally.ballots.layouts.three_columns import three_columns
 from tally.ballots.layouts.three_headings import named_answer
-from tally.ballots.layouts.whose_columns import numbered_otherwise, of_another, times_between, whose, whose_times
+from tally.ballots.layouts.whose_columns import (
+    headed_too_high,
+    is_somebodys,
+    numbered_otherwise,
+    of_another,
+    times_between,
+    whose,
+    whose_times,
+)
 from tally.ballots.remarks import names_contest, says_blank
 from tally.domain.election import Contest
 from tally.sheets.grid import Flags, Grid
@@ -45,10 +53,9 @@ def side_by_side(grid: Grid, contests: Sequence[Contest], setting: Setting) -> l
     by_office = len(starts) >= 2
     if not by_office:
         starts, row = _by_people(grid, contests)
-    else:
-        starts = _from_their_numbers(grid, row, starts)
     if len(starts) < 2:
         return []
+    starts = _from_their_numbers(grid, row, starts)
     shared = _of_the_row(grid, row)
     remark = shared.get("remark")
     blocks = []
@@ -76,7 +83,7 @@ def side_by_side(grid: Grid, contests: Sequence[Contest], setting: Setting) -> l
         return [Part(part.contest, part.layout, problems=() if at else between) for at, part in enumerate(parts)]
     numbered = numbered_otherwise(grid, row, starts[0][0], shared["number"]) if "number" in shared else ()
     unclear = (*whose(grid, row, starts, by_office), *whose_times(grid, row, starts[0][0], shared))
-    return [*parts[:-1], parts[-1].saying(*unclear, *numbered)]
+    return [*parts[:-1], parts[-1].saying(*unclear, *numbered, *headed_too_high(grid, row, starts[0][0]))]
 
 
 def _of_the_row(grid: Grid, row: int) -> dict[str, int]:
@@ -86,6 +93,7 @@ def _of_the_row(grid: Grid, row: int) -> dict[str, int]:
         kinds = {kind_of(grid.text(line, column)) for line in range(row, min(row + 3, grid.rows))}
         for kind in kinds & found.keys():
             found[kind].append(column)
+    found["number"] = _numbers(grid, row)
     return {kind: columns[0] for kind, columns in found.items() if len(columns) == 1}
 
 
@@ -129,24 +137,34 @@ def _by_office(grid: Grid, contests: Sequence[Contest]) -> tuple[list[tuple[int,
     return [], 0
 
 
+def _numbers(grid: Grid, row: int) -> list[int]:
+    """Return the columns of 票号; where there is none, those of 序号."""
+    cells = [(at, grid.text(line, at)) for at in range(grid.columns) for line in range(row, row + 3)]
+    numbers = {at for at, text in cells if kind_of(text) == "number"}
+    return sorted(numbers or {at for at, text in cells if folded(text) in COUNTING})
+
+
 def _from_their_numbers(grid: Grid, row: int, starts: Sequence[tuple[int, Contest]]) -> list[tuple[int, Contest]]:
     """Let each contest begin at its own 票号, where every one has that before its office and behind the last people."""
-    found, contests = [], [contest for _, contest in starts]
+    found, numbers = [], _numbers(grid, row)
     for start, contest in starts:
         for column in range(start, -1, -1):
-            headings = [grid.text(line, column) for line in (row + 1, row + 2)]
-            if "number" in map(kind_of, headings):
+            if column in numbers:
                 found.append((column, contest))
                 break
-            if column < start and any(stands(text, contests) for text in headings if text.strip()):
+            if column < start and any(is_somebodys(grid, row, column, one) for _, one in starts):
                 break
     return found if len({at for at, _ in found}) == len(starts) else [*starts]
 
 
-def _with_number(texts: Sequence[str], first: int) -> int:
-    """Return where a contest begins: at the 票号 right before its candidates, where several contests have their own."""
-    several = sum(kind_of(text) == "number" for text in texts) > 1
-    return first - 1 if several and first and kind_of(texts[first - 1]) == "number" else first
+def _first_heading_row(grid: Grid, row: int) -> int:
+    """Return where the headings begin: 票号 and its like often reach down from the row of the titles."""
+    for line in range(max(row - 2, 0), row):
+        for column, text in enumerate(grid.row_texts(line)):
+            known = kind_of(text) in BALLOT_COLUMNS or folded(text) in COUNTING
+            if (known and not grid.text(row, column).strip()) or is_write_in(text):
+                return line
+    return row
 
 
 def _by_people(grid: Grid, contests: Sequence[Contest]) -> tuple[list[tuple[int, Contest]], int]:
@@ -162,8 +180,8 @@ def _by_people(grid: Grid, contests: Sequence[Contest]) -> tuple[list[tuple[int,
         if len(found) != 1 or len(found[0]) < 2:
             continue
         starts = found[0]
-        if not any("另选他人" in folded(text) for text in texts[: starts[0][0]]):
-            return [(_with_number(texts, first), contest) for first, contest in starts], row
+        if not any("另选" in folded(text) for text in texts[: starts[0][0]]):
+            return [*starts], _first_heading_row(grid, row)
     return [], 0
 
 

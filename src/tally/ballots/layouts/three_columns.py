@@ -8,7 +8,7 @@ import numpy as np
 import numpy.typing as npt
 
 from tally.ballots.foot import ballots_above, is_note, without_foot
-from tally.ballots.headings import folded, unheaded, without_column
+from tally.ballots.headings import folded, heading_above, unheaded, without_column
 from tally.ballots.layouts.arranging import Matrix, cut, turned
 from tally.ballots.layouts.layout import (
     ABSTAIN,
@@ -141,7 +141,9 @@ def _head(grid: Grid, lines: Lines, contest: Contest) -> tuple[Head, list[Proble
             mine[answer] = column
         elif not answer:
             person = None
-            heading = grid.text(lines.answer_row, column).strip() or name.strip()
+            heading = (
+                grid.text(lines.answer_row, column).strip() or name.strip() or heading_above(grid, lines.first, column)
+            )
             if heading:
                 others[column] = heading
             else:

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from itertools import pairwise
 
 from tally.ballots.ballot_columns import BALLOT_COLUMNS
-from tally.ballots.headings import COUNTING, folded
+from tally.ballots.headings import COUNTING, folded, unheaded
 from tally.ballots.layouts.layout import (
     is_of,
     kind_of,
@@ -80,22 +80,28 @@ def _names(heading: str, contest: Contest) -> bool:
 def _before_everybody(grid: Grid, row: int, kinds: Mapping[int, str], first: Contest) -> set[int]:
     """Return the only 整票无效 if it stands before the first candidate: a title in the corner does not claim it."""
     void = [column for column, kind in kinds.items() if kind == "void"]
-    return (
-        {*void} if len(void) == 1 and not any(_is_somebodys(grid, row, at, first) for at in range(void[0])) else set()
-    )
+    return {*void} if len(void) == 1 and not any(is_somebodys(grid, row, at, first) for at in range(void[0])) else set()
 
 
 def _of_the_next(grid: Grid, row: int, start: int, contest: Contest, stop: int) -> range:
-    """Return the columns behind a contest's candidates from a gap or another 票号 on: the next table begins there."""
-    last = max((at for at in range(start, stop) if _is_somebodys(grid, row, at, contest)), default=stop)
+    """Return the columns behind a contest's candidates from a gap, a 票号 or a title on: the next table begins."""
+    last = max((at for at in range(start, stop) if is_somebodys(grid, row, at, contest)), default=stop)
     for at in range(last, stop):
         headings = [grid.text(line, at) for line in range(row, row + 3)]
         if not grid.codes[at].any() or any(kind_of(text) == "number" or folded(text) in COUNTING for text in headings):
             return range(at, stop)
+        if at > last and any(_is_a_title(grid, line, at, stop) for line in range(max(row - 2, 0), row + 2)):
+            return range(at, stop)
     return range(0)
 
 
-def _is_somebodys(grid: Grid, row: int, column: int, contest: Contest) -> bool:
+def _is_a_title(grid: Grid, row: int, column: int, stop: int) -> bool:
+    """Whether a cell names a committee, with nothing beside it as far as the column `stop`."""
+    return "委" in grid.text(row, column) and not grid.codes[column + 1 : stop + 1, row].any()
+
+
+def is_somebodys(grid: Grid, row: int, column: int, contest: Contest) -> bool:
+    """Whether the headings of a column, which begin in a `row`, name a candidate of a contest."""
     headings = (folded(grid.text(line, column)) for line in range(row, row + 3))
     return not _shared_kind(grid, row, column) and any(
         who.key in text for text in headings for who in contest.candidates
@@ -127,9 +133,22 @@ def whose_times(grid: Grid, row: int, first: int, shared: Mapping[str, int]) -> 
     return [error("T332", grid.place(*cells[0]), found, remedy)] if cells and "times" not in shared else []
 
 
+def headed_too_high(grid: Grid, row: int, first: int) -> Iterator[Problem]:
+    """Refuse 票号 and its like before the `first` contest that are headed only above the `row` of headings (T334)."""
+    for column in range(first):
+        above = grid.column_texts(column)[:row]
+        known = any(kind_of(text) in BALLOT_COLUMNS or folded(text) in COUNTING or "另选" in text for text in above)
+        if (
+            known
+            and not grid.text(row, column).strip()
+            and not any(kind_of(grid.text(line, column)) for line in range(row, row + 3))
+        ):
+            yield from unheaded(grid, row, column)
+
+
 def times_between(grid: Grid, row: int, contests: Sequence[Contest], times: int) -> Iterator[Problem]:
     """Refuse the only 张数 where it has candidates on both sides (T331): it may be of one table alone."""
-    named = [at for at in range(grid.columns) if any(_is_somebodys(grid, row, at, one) for one in contests)]
+    named = [at for at in range(grid.columns) if any(is_somebodys(grid, row, at, one) for one in contests)]
     if named and named[0] < times < named[-1]:
         found = say("分不清这一列是哪一种选票的：{text}", text="张数")
         yield error("T331", grid.place(row, times), found, say("每种选票各用一张工作表，以所选职务为名"))

@@ -12,7 +12,7 @@ import numpy as np
 
 from tally.ballots.about_candidates import PERSONAL
 from tally.ballots.foot import ballots_above, is_note
-from tally.ballots.headings import COUNTING, folded, not_used, unheaded
+from tally.ballots.headings import COUNTING, folded, is_write_in, not_used, unheaded
 from tally.ballots.layouts.arranging import Matrix, cut, turned
 from tally.ballots.layouts.layout import (
     WITHIN,
@@ -120,7 +120,8 @@ def transposed(grid: Grid, contests: Sequence[Contest], setting: Setting) -> lis
     part = part.saying(*(not_used(grid, heading, column) for column in beside))
     part = part.saying(*_said_of_people(grid, heading, people, range(first, end), (*range(people), *beside)))
     part = part.saying(*_left_of(grid, contest, people, range(first, end), setting))
-    part = part.saying(*_sizes_above(grid, heading, columns[1:], end - first))
+    above = [*_on_the_paper_above(grid, heading, people)]
+    part = part.saying(*(above or _sizes_above(grid, heading, columns[1:], end - first)))
     if end < grid.rows:
         part = part.saying(info("T318", grid.place(end), say("从第{row}行起是表下的说明，没有读入", row=end + 1)))
     return [part]
@@ -136,6 +137,17 @@ def _said_of_people(grid: Grid, heading: int, people: int, rows: range, columns:
         if len(text := grid.text(row, at).strip()) > 1 and not describes(text)
     }
     return not_followed(grid, cells)
+
+
+def _on_the_paper_above(grid: Grid, heading: int, people: int) -> Iterator[Problem]:
+    """Refuse names written in, and void reasons, above the row at which reading begins (T331)."""
+    for row in range(min(heading, WITHIN)):
+        labels = (text for text in grid.row_texts(row)[: people + 1] if kind_of(text) == "void" or is_write_in(text))
+        if (label := next(labels, "")) and any(
+            not text.isdecimal() for text in grid.row_texts(row)[people + 1 :] if text
+        ):
+            found = say("“{heading}”一行在票号的上面，读不到", heading=label.strip())
+            yield error("T331", grid.place(row), found, say("把这一行移到这种选票最后一名候选人的下面"))
 
 
 def _sizes_above(grid: Grid, heading: int, ballots: Sequence[int], people: int) -> Iterator[Problem]:

@@ -46,9 +46,13 @@ from tally.ballots.write_in_boxes import with_boxes
 from tally.domain.election import Contest
 from tally.domain.message import say
 from tally.domain.problem import Problems, error
+from tally.domain.regex import regex
 from tally.folder.profiles import Profile, fold_label, shipped
 from tally.names.titles import is_likely_name
 from tally.sheets.grid import Grid
+
+_PREFIXED = regex(rf"{OFFICE}[-_—:：].+")
+_TITLES = 5  # rows
 
 
 def guess_contests(grid: Grid) -> tuple[Contest, ...]:
@@ -66,6 +70,9 @@ def guess_contests(grid: Grid) -> tuple[Contest, ...]:
     asked = kind_of(grid.text(head, 0)) == "number" and re.search(OFFICE, grid.text(head, 1))
     if head and (asked or noted_columns([*map(folded, grid.row_texts(head))])):  # a title over questions
         grid = cut(grid, head, grid.rows, range(grid.columns))
+    for row in grid.rows_with(_PREFIXED.fullmatch, _TITLES, digits=False)[:1]:  # the office is no part of a name
+        if options := of_options(cut(grid, row, grid.rows, range(grid.columns))):
+            return options
     ways = (_of_several_lists, _under_offices, _abreast, of_options, of_questions, _of_table, of_form)
     found = next(filter(None, (way(grid) for way in ways)), ())
     if len(found) == 1 and office_in(grid.sheet) and not re.search("委|书记", found[0].office):  # 请选择 on both sheets
@@ -148,6 +155,7 @@ def _of_table(grid: Grid) -> tuple[Contest, ...]:
         found = say("表头有{count}列，多得不像候选人", count=len(across))
         raise Problems([error("T310", grid.place(), found, say("把选票复制到新工作表，一名候选人一列"))])
     down = people_across(_sideways(grid)) if grid.columns > 2 else []
+    down = [] if any(sum(map(is_likely_name, text.split("、"))) > 1 for text in down) else down  # those are ballots
     headed = {kind_of(text) for text in grid.column_texts(0)[:WITHIN]}
     numbers = all(text.strip().isdecimal() for text in across) and not all(text.strip().isdecimal() for text in down)
     numbers |= are_figures(across) and 2 * sum(map(is_a_name, down)) > len(down)  # 6补 is a 票号 too

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 
 from tally.counting.canvass import Canvass, ContestResult, Pile
 from tally.domain.count import Count, ahead
-from tally.domain.problem import Problem
+from tally.domain.problem import Problem, place
 
 Votes = Counter[int | str]
 
@@ -57,4 +57,6 @@ def within_reach(result: ContestResult, votes: Votes, ballots: int) -> tuple[str
 def typed_singly(canvass: Canvass, result: ContestResult) -> list[Pile]:
     """Return the piles without 张数 (T325): in the others, neighbours are equal because their row says so."""
     heaps = [one.place for one in canvass.remarks if one.code == "T325"]
+    # One of several contests on a sheet is called after its office, and has the addresses of the sheet.
+    heaps += [place(where.rpartition(" › ")[0], result.contest.office) for where in heaps]
     return [pile for pile in result.piles if not any(where.startswith(pile.name) for where in heaps)]

@@ -16,12 +16,11 @@ from tally.domain.count import Count
 from tally.domain.legend import Mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, place, warning
-from tally.records.questions.at_stake import concerned, is_told, votes_of, within_reach
+from tally.records.questions.at_stake import concerned, is_told, typed_singly, votes_of, within_reach
 
 
 def other_columns(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Problem]:
     """Ask about one pile of each contest, or a stretch of it (T880), where no slip was `said` to be in any."""
-    heaps = tuple(one.place.rpartition(" › ")[0] for one in canvass.remarks if one.code == "T325")  # sheets with 张数
     for result in canvass.results:
         whole = result.count
         if (
@@ -30,12 +29,12 @@ def other_columns(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Problem
             and whole.ballots <= MOST
             and not any(is_told(pile, canvass, said) for pile in result.piles)
         ):
-            yield from islice(_of_contest(result, whole, heaps), 1)
+            yield from islice(_of_contest(result, whole, typed_singly(canvass, result)), 1)
 
 
-def _of_contest(result: ContestResult, whole: Count, heaps: tuple[str, ...]) -> Iterator[Problem]:
+def _of_contest(result: ContestResult, whole: Count, singly: Sequence[Pile]) -> Iterator[Problem]:
     for pile, rows, typed, meant in _readings(result.piles, whole):
-        if rows and pile.name.startswith(heaps) and _is_of_heaps(pile, rows):
+        if rows and not any(pile is one for one in singly) and _is_of_heaps(pile, rows):
             continue
         votes, more = votes_of(whole), meant - typed
         mended = votes + Counter(dict(enumerate(more.tolist())))

@@ -15,7 +15,7 @@ from tally.desk.settings_form import NUMBER
 from tally.documents.templates import environment
 from tally.domain.failure import failure_problem
 from tally.domain.message import Message, Translate
-from tally.domain.problem import FEW, Problem, Problems, causes, leading
+from tally.domain.problem import FEW, Problem, Problems, Severity, causes, leading
 
 if TYPE_CHECKING:
     from markupsafe import Markup
@@ -88,7 +88,8 @@ class Pages:
     async def refused(self, request: Request, failure: Exception) -> Response:
         """Say problems, and failures of the computer or the program, in the words of the commands: on a page, or as
         JSON to a page that sent something."""
-        found = self.problems(failure.problems if isinstance(failure, Problems) else [failure_problem(failure)])
+        problems = failure.problems if isinstance(failure, Problems) else [failure_problem(failure)]
+        found = self.problems(one for one in problems if one.severity is not Severity.INFO)  # these need no mending
         if "application/json" in request.headers.get("content-type", ""):
             return JSONResponse({"problems": found}, 409)
         return self.show("refused.html", 409, problems=found, path=request.url.path)

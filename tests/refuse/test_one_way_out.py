@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from building import a_workbook
+from building import a_folder, a_workbook
 from cli.test_both_on_one_sheet import PEOPLE, VOTES, Rows, a_town, beside, counted, marks, names, votes, with_column
 from running import Run, tally
 
@@ -121,3 +121,46 @@ def test_a_misplaced_setting_is_not_missing_too(lost: str, last: str, tmp_path: 
     file = a_town(tmp_path) / "election.toml"
     file.write_text(re.sub(f"(?m)^{lost}.*", "", file.read_text("utf-8")) + last, "utf-8")
     assert said(tally("count", "../a.xlsx", cwd=file.parent)) == ["T103"]
+
+
+def test_tables_below_one_another_without_titles(tmp_path: Path) -> None:
+    assert said(counted(tmp_path, [*marks("纪委"), [], *marks("党委")], "listed")) == ["T895"]
+
+
+@both_ways
+def test_a_void_column_under_the_next_title(way: str, tmp_path: Path) -> None:
+    rows = beside(with_column(marks("党委"), "整票无效", "破损"), marks("纪委"), 1)
+    assert said(counted(tmp_path, [["", "党委委员候选人", "", "", "", "纪委委员候选人"], *rows], way)) == ["T331"]
+
+
+def test_void_ballots_above_the_numbers_of_a_turned_table(tmp_path: Path) -> None:
+    book = a_workbook(tmp_path / "a.xlsx", {"党委委员": [["整票无效", "", "破损"], *zip(*marks("党委"), strict=True)]})
+    assert said(tally("count", book, "--seats", 3)) == ["T331"]
+
+
+def test_a_reason_that_names_a_committee_is_not_just_shortened(tmp_path: Path) -> None:
+    rows = beside(with_column(marks("党委"), "整票无效"), with_column(marks("纪委"), "整票无效", "党委票破损"), 1)
+    assert "这一列只管一种选票" in counted(tmp_path, rows, "listed").err
+
+
+@pytest.mark.parametrize(("ticked", "asked"), [((2, 9), True), ((2, 3, 4, 5), True), ((2, 3, 4, 5, 6), False)])
+def test_typed_makes_no_vote_of_an_electors_tick_unsaid(ticked: tuple[int, ...], asked: bool, tmp_path: Path) -> None:
+    folder = a_folder(tmp_path, present=12)
+    with (folder / "election.toml").open("a", encoding="utf-8") as file:
+        file.write('\n[input]\ntyped = { "√" = "○" }\n')
+    rows = [[at, *("√√√×" if at in ticked else "○○×○")] for at in range(1, 13)]
+    book = a_workbook(folder / "ballots.xlsx", {"党委委员": [["票号", "甲一", "乙二", "丙三", "丁四"], *rows]})
+    run = tally("count", book)
+    assert (run.status != 1, "前后的票录的是 ○，3行" in run.err) == (True, asked), run.err
+
+
+def test_offices_over_a_second_row_of_headings(tmp_path: Path) -> None:
+    run = counted(tmp_path, [["票号", "党委委员", "纪委委员"], ["", "赞成", "赞成"], *LISTS[1:]], "listed")
+    assert (said(run), "“党委委员赞成的候选人”" in run.err, "删去第2行" in run.err) == (["T686"], True, True)
+
+
+def test_an_unnumbered_row_that_holds_the_other_ballot(tmp_path: Path) -> None:
+    rows = [row[1:] for row in beside(marks("党委"), marks("纪委"), 1)]
+    rows[3][:4] = [""] * 4
+    run = counted(tmp_path, rows, "listed")
+    assert (said(run), "另一种也空着的行才可以删去" in run.err) == (["T336"], True)

@@ -99,6 +99,8 @@ def with_times(remedy: Message, texts: Iterable[str]) -> Message:
 
 def _no_void_reason(where: str, text: str) -> Problem:
     remedy = say("填：{words}；不是整票无效的留空", words=tuple(VOID_WORDS))
+    if "党委" in text or "纪委" in text:  # without these words it would void the ballot of whoever has the column
+        remedy = say("这一列只管一种选票；每种选票各用一列“整票无效”，紧接在自己的候选人后面。{remedy}", remedy=remedy)
     return error("T340", where, say("读不懂整票无效的原因“{text}”", text=text), remedy)
 
 

@@ -37,7 +37,7 @@ SIGNED = regex(r"\s*(总?[监计唱记]票[人员]|录入[人员]?|复核人?)\s
 WRITE_IN, SIGN = "另选他人", "符号"  # 另选他人1, 另选他人1符号
 # The 票号 where there is no other, else never read.
 COVER = "封面"  # the first sheet of an entry workbook: the figures of the count, and who typed
-COUNTING = frozenset({"序号", "id", "no", "no.", "选票", "票型"})
+COUNTING = frozenset({"序号", "id", "no", "no.", "选票", "票型", "票序", "票次", "顺序号", "流水号"})
 NEVER_READ = frozenset({"行", "已选", "提示"})
 HINTS = ("缺票号", "票号重复", "超选", "空白票请在备注写明")  # what the entry workbook works out under 提示
 # What a counting table writes down for itself beside the ballots.
@@ -255,6 +255,8 @@ def _twice(grid: Grid, row: int, first: int, column: int) -> Problem:
         found = say("“{one}”和“{other}”两列，读作了同一个人的", one=one, other=other)
         remedy = say("是两个人的，两个表头都在括号里写上区分，有候选人名单的也照此写明；是一个人的，只留一列")
         return error("T332", grid.place(row, column), found, remedy)
+    if one and other and folded(one) != folded(other):
+        found = say("“{one}”和“{other}”两列，读作了同一列", one=one, other=other)
     same = bool((grid.codes[first, row + 1 :] == grid.codes[column, row + 1 :]).all())
     differ = say(
         "两列填的不同：改正写错的表头；其中一列是另一种选票的，"
@@ -288,6 +290,9 @@ def _stranger(grid: Grid, row: int, column: int, contest: Contest) -> Problem:
         "规定的列有：{columns}、另选他人1、另选他人1符号",
         columns=tuple(known.heading for known in BALLOT_COLUMNS.values()),
     )
+    if "票号" in heading:
+        remedy = say("是选票上的号、裁定也照它写的，表头改为“票号”，每种选票只留一列；不是的，删去这一列")
+        return error("T331", grid.place(row, column), found, remedy)
     below = (grid.texts[code].strip() for code in grid.used(grid.codes[column, row + 1 :]))
     return error("T331", grid.place(row, column), found, with_times(with_void(remedy, heading), below))
 

@@ -16,6 +16,7 @@ from tally.domain.problem import Problem, errors_among
 from tally.sheets.grid import Grid
 
 _OF_ITS_LOOKS = {"T807": "T806", "T882": "T801"}  # a warning, and the refusal that says more of the same cell
+_MIXED = "T685"  # where the contests cannot be parted, each seems to lack people
 _OF_A_COUNT = "T378"  # what a tally sheet cannot prove matters once it is counted
 
 
@@ -26,6 +27,8 @@ def traced(sheet: Grid, contests: Sequence[Contest], problems: Sequence[Problem]
         return [*problems]
     if cause := table_misread(sheet, contests, problems):
         return [cause, *(replace(one, follows=True) for one in problems)]
+    if any(one.code == _MIXED for one in problems):
+        return [replace(one, follows=one.code != _MIXED) for one in problems]
     found = traced_in_rows(sheet, name_mistyped(problems))
     return [replace(one, follows=True) if one.code == _OF_A_COUNT else one for one in found]
 

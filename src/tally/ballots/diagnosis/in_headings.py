@@ -10,7 +10,7 @@ from itertools import chain
 import numpy as np
 
 from tally.ballots.layouts.exceptions import REST
-from tally.ballots.layouts.layout import WITHIN, kind_of, named_contest, rows_naming, stands
+from tally.ballots.layouts.layout import WITHIN, hits, keys_of, kind_of, named_contest, rows_naming, stands
 from tally.ballots.layouts.long import headings_of
 from tally.ballots.layouts.office_titles import office_in, offices_by_row
 from tally.ballots.layouts.three_headings import heading_lines
@@ -35,6 +35,7 @@ def table_misread(sheet: Grid, contests: Sequence[Contest], problems: Sequence[P
         _in_sections(sheet),
         _a_row_a_mark(sheet, contests) if codes & {"T332", "T334", "T344"} else (),
         _tables_abreast(sheet, contests) if codes & {"T332", "T685"} else (),
+        _one_below_another(sheet, contests) if codes & {"T330", "T361"} else (),
         _rest_of_both(sheet) if "T343" in codes and len(named_in(sheet, contests)) > 1 else (),
         _named_after_another(sheet, contests) if codes & {"T330", "T333", "T367"} else (),
         chain(_moved_aside(sheet), _uneven_answers(sheet, contests)) if "T334" in codes else (),
@@ -88,6 +89,20 @@ def _tables_abreast(sheet: Grid, contests: Sequence[Contest]) -> Iterator[Proble
             where = sheet.place(row, texts.index(first, texts.index(first) + 1))
             remedy = say("是另一些选票的，把右边的各行移到左边那张表的下面，对准姓名；是第二遍录入的，移到另一个文件")
             yield error("T332", where, say("同样的候选人从这里起又排了一遍：几张表左右并排"), remedy)
+
+
+def _one_below_another(sheet: Grid, contests: Sequence[Contest]) -> Iterator[Problem]:
+    """Two tables without titles that part them. To move the lower headings to the top would give them all ballots."""
+    rows = sheet.rows_with(lambda text: stands(text, contests), sheet.rows, digits=False)[:WITHIN]
+    heads = {
+        row: one.id
+        for row in rows
+        for one in contests
+        if hits(sheet.row_texts(row), keys_of(one)) == len(one.candidates) > 1
+    }
+    if len({*heads.values()}) > 1:
+        found = say("几种选票上下排在一张表里，分不清各到哪一行为止")
+        yield error("T895", sheet.place(max(heads)), found, say("每种选票各用一张工作表，以所选职务为名"))
 
 
 def _rest_of_both(sheet: Grid) -> Iterator[Problem]:

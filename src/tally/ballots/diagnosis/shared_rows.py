@@ -12,7 +12,7 @@ from tally.domain.problem import Problem
 
 
 def of_its_contest(part: Part, parts: int, problems: Iterable[Problem]) -> Iterator[Problem]:
-    """Say of rows without marks whose are meant (T338, T684), and tell nobody to delete the others with them."""
+    """Say of rows without marks whose are meant (T336, T338, T684), and let nobody delete the others with them."""
     if parts < 2 or part.layout not in ("side-by-side", "form", "names"):
         yield from problems
         return
@@ -21,5 +21,6 @@ def of_its_contest(part: Part, parts: int, problems: Iterable[Problem]) -> Itera
         "另一种也空着的行才可以删去"
     )
     for one in problems:
+        empty = one.found == UNTYPED or one.code == "T336"
         named = replace(one, found=say("{place}：{found}", place=part.contest.office, found=one.found))
-        yield replace(named, remedy=remedy) if one.found == UNTYPED else named if one.code == "T684" else one
+        yield replace(named, remedy=remedy) if empty else named if one.code == "T684" else one

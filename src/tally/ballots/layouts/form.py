@@ -13,14 +13,14 @@ from dataclasses import replace
 
 import numpy as np
 
-from tally.ballots.ballot_columns import BALLOT_COLUMNS, OF_VALIDITY
+from tally.ballots.ballot_columns import BALLOT_COLUMNS, OF_VALIDITY, with_void
 from tally.ballots.foot import Rows, above_foot
 from tally.ballots.form_headings import AFTER_A_NUMBER, NUMBERED, UNANSWERED, noted_columns, question_number
 from tally.ballots.headings import COUNTING, WRITE_IN, folded, is_write_in
 from tally.ballots.layouts.arranging import Matrix
 from tally.ballots.layouts.asked_for import asked_for
 from tally.ballots.layouts.crossed_out import oddly_asked, unclear
-from tally.ballots.layouts.form_columns import names_going_on, of_which_contest, ticked_void
+from tally.ballots.layouts.form_columns import headed_twice, names_going_on, of_which_contest, ticked_void
 from tally.ballots.layouts.form_write_ins import names_of_nobody, with_write_ins
 from tally.ballots.layouts.layout import (
     ABSTAIN,
@@ -93,8 +93,9 @@ def form(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[Part
         return []
     if (again := _another_export(grid, row)) is not None:
         return [Part(questions[0].contest, "form", problems=(other_headings(grid, again, row),))]
-    lists = (column for one in questions for column, who in one.columns.items() if who is None)
-    if unread := (*names_going_on(grid, row, lists), *(ticked_void(grid, row, at) for at in marked)):
+    lists = [column for one in questions for column, who in one.columns.items() if who is None]
+    unheaded = [*headed_twice(grid, row, lists)] or names_going_on(grid, row, lists)
+    if unread := (*unheaded, *(ticked_void(grid, row, at) for at in marked)):
         asked = {one.contest.id: one.contest for one in questions}.values()
         return [Part(contest, "form", problems=() if at else unread) for at, contest in enumerate(asked)]
     return _parts(with_write_ins(grid, row, read), row, questions, noted, setting.method.legend)
@@ -239,7 +240,7 @@ def _is_option(grid: Grid, row: int, column: int, questions: Sequence[Question])
 def _nobodys(grid: Grid, row: int, column: int) -> Problem:
     found = say("有人选了“{heading}”，这一项却不是候选人", heading=grid.text(row, column).strip()[:30])
     remedy = say("是候选人的，补进候选人名单；下面写的是另选的人的，表头改为“另选他人1”")
-    return error("T331", grid.place(row, column), found, remedy)
+    return error("T331", grid.place(row, column), found, with_void(remedy, grid.text(row, column)))
 
 
 def _of_the_ballot(heading: str) -> bool:

@@ -10,8 +10,11 @@ from tally.ballots.headings import COUNTING, folded, is_write_in
 from tally.ballots.layouts.layout import kind_of
 from tally.domain.message import say
 from tally.domain.problem import Problem, error
+from tally.domain.regex import regex
 from tally.names.titles import is_likely_name
 from tally.sheets.grid import Grid
+
+_AN_ANSWER = regex("(不?(赞成|同意)|反对)的?(候选人|姓名|名单|人)?")
 
 
 def of_which_contest(
@@ -28,9 +31,25 @@ def of_which_contest(
         yield error("T331", grid.place(row, column), found, say("每种选票各用一张工作表，以所选职务为名"))
 
 
+def headed_twice(grid: Grid, row: int, lists: Iterable[int]) -> Iterator[Problem]:
+    """Refuse `lists` whose first answer is a second row of headings (T686): the office above, 赞成 below."""
+    below = [column for column in lists if _AN_ANSWER.fullmatch(folded(grid.text(row + 1, column)))]
+    for column in below[:1] if below and not any(map(str.isdecimal, grid.row_texts(row + 1))) else ():
+        remedy = say(
+            "取消表头的合并，在第{row}行给每一列写全，"
+            "如“党委委员赞成的候选人”“党委委员不赞成的候选人”，再删去第{other}行",
+            row=grid.row_number(row),
+            other=grid.row_number(row + 1),
+        )
+        found = say("“{heading}”的表头分成了两行", heading=grid.text(row, column).strip()[:20])
+        yield error("T686", grid.place(row, column), found, remedy)
+
+
 def names_going_on(grid: Grid, row: int, lists: Iterable[int]) -> Iterator[Problem]:
     """Refuse names under no heading right beside one of the `lists` (T334): only the first of each row would count."""
-    remedy = say("一格一个姓名的，每一列都写上左边那样的表头（合并的先取消合并）；是另选的人的，表头写“另选他人1”")
+    remedy = say(
+        "是接着左边写的，每一列都写上那个表头（合并的先取消合并）；是不赞成的人，表头写明；是另选的人，写“另选他人1”"
+    )
     for first in lists:
         for column in takewhile(lambda at: not grid.text(row, at).strip(), range(first + 1, grid.columns)):
             cells = [text.strip() for text in grid.column_texts(column, row + 1) if text.strip()]

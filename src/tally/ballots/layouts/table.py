@@ -113,7 +113,9 @@ def transposed(grid: Grid, contests: Sequence[Contest], setting: Setting) -> lis
     again = (row for row in range(first + 1, end) if column[row] == column[first] and heading < first)
     if second := next((row - 1 for row in again if column[row - 1] == column[heading]), 0):
         said = say("一人一行的表分成了上下几段")
-        remedy = say("把下面的各段剪切到第一段的右边（不带姓名一列），或每段放一张工作表")
+        remedy = say(
+            "每段连姓名一起放一张工作表；各段姓名的先后完全相同的，也可以把下面的剪切到第一段的右边（不带姓名一列）"
+        )
         return [Part(contest, "transposed", problems=(error("T330", grid.place(second), said, remedy),))]
     listed = cut(grid, heading, end, columns)
     part = Part(contest, "transposed", turned(_cornered(listed) if heading < first else listed))

@@ -21,7 +21,7 @@ _DOT = "·"
 _INVISIBLE = regex(
     r"[\u00ad\u034f\u061c\u115f\u1160\u17b4\u17b5\u180b-\u180f\u200b-\u200f\u202a-\u202e\u2060-\u206f\ufe00-\ufe0f\ufeff\U000e0000-\U000e0fff]"
 )
-NOTE = regex(r"[（(\[【〔]([^（）()\[\]【】〔〕]*)[）)\]】〕]")
+NOTE = regex(r"[（(\[［【〔]([^（）()\[\]［］【】〔〕]*)[）)\]］】〕]")
 _ANSWER = regex(r".*(赞成|同意|反对|弃权|无效|作废|划掉|[不难]清|模糊|涂改|存疑).*|否|[√✓✔×✕✖╳xX○〇◯?？]+")
 _BESIDE = regex(r"^\s*[√✓✔×✕✖╳xX○〇◯Oo?？]+|([√✓✔×✕✖╳xX○◯Oo?？]+|赞成|同意|反对|弃权)\s*$")
 ADDED = regex(  # an on-line form's question or letter, a number in a list, 同志
@@ -31,6 +31,7 @@ ADDED = regex(  # an on-line form's question or letter, a number in a list, 同�
 ASKED = regex("[您你]?是否(赞成|同意)[?？]?|(?<=同志)[?？]$")  # round the name in a form's question
 _PLAIN = regex(r"[\u4e00-\u9fff]+|[0-9]+")
 _LONGEST = 400  # characters of a name with all that may stand round it
+_DEEPEST = 8  # brackets within brackets
 _SPACES = regex(r"\s+")
 _HAN = ("\u4e00\u9fff", "\u3400\u4dbf", "\U00020000\U0003ffff", "\uf900\ufaff", "\u2e80\u2fd5", "\u3007\u3007")
 
@@ -67,8 +68,9 @@ def normalise(text: str) -> Name:
         return after
 
     bare = note_change("invisible", text, _INVISIBLE.sub("", text))
-    notes = "，".join(part.strip() for part in NOTE.findall(bare) if part.strip())
-    bare = note_change("note", bare, without_note(bare))
+    rest, parts = _apart(bare)
+    notes = "，".join(part.strip() for part in parts if part.strip())
+    bare = note_change("note", bare, rest)
     folded = "".join(_character(character, changes) for character in bare)
     spaced = _SPACES.sub(" ", folded).strip()
     chinese = has_chinese(spaced)
@@ -96,8 +98,21 @@ def without_note(text: str) -> str:
     >>> without_note("李明（女）"), without_note("（空缺）")
     ('李明', '（空缺）')
     """
-    bare = NOTE.sub("", text)
-    return bare if bare.strip() else text
+    return _apart(text)[0]
+
+
+def _apart(text: str) -> tuple[str, list[str]]:
+    """Return a name and its notes, the outer ones first.
+
+    >>> _apart("李明［东村（二组）］")
+    ('李明', ['东村', '二组'])
+    """
+    bare, notes = text, list[str]()
+    for _ in range(_DEEPEST):
+        if not (found := NOTE.findall(bare)):
+            break
+        bare, notes = NOTE.sub("", bare), found + notes
+    return bare if bare.strip() else text, notes
 
 
 @lru_cache(maxsize=65536)

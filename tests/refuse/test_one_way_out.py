@@ -134,7 +134,8 @@ def test_a_void_column_under_the_next_title(way: str, tmp_path: Path) -> None:
 
 
 def test_void_ballots_above_the_numbers_of_a_turned_table(tmp_path: Path) -> None:
-    book = a_workbook(tmp_path / "a.xlsx", {"党委委员": [["整票无效", "", "破损"], *zip(*marks("党委"), strict=True)]})
+    rows = [["计票表", "整票无效", "", "破损"], *(["", *line] for line in zip(*marks("党委"), strict=True))]
+    book = a_workbook(tmp_path / "a.xlsx", {"党委委员": rows})
     assert said(tally("count", book, "--seats", 3)) == ["T331"]
 
 

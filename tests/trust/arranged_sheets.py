@@ -160,9 +160,10 @@ def arranged(path: Path, chance: Random) -> list[list[Paper]]:
 
 
 def papers_read(election: Election, path: Path) -> list[list[Paper]] | None:
-    """Return None for a refusal; that of a committee without ballots comes later."""
+    """Return None for a refusal, or a warning that 整票无效 was not read. A missing committee is refused later."""
     read = read_ballot_file(election, SheetPath(path))
-    if errors_among(read.problems) or len({pile.contest for pile in read.piles}) != len(PEOPLE):
+    unread = any(one.code == "T885" and "整票无效" in str(one.found) for one in read.problems)
+    if unread or errors_among(read.problems) or len({pile.contest for pile in read.piles}) != len(PEOPLE):
         return None
 
     def paper(pile: Any, at: int) -> Paper:

@@ -142,12 +142,12 @@ def _said_of_people(grid: Grid, heading: int, people: int, rows: range, columns:
 
 
 def _on_the_paper_above(grid: Grid, heading: int, people: int) -> Iterator[Problem]:
-    """Refuse names written in, and void reasons, above the row at which reading begins (T331)."""
+    """Refuse names written in, and void reasons, above the row at which reading begins (T331). A row that begins
+    with 整票无效 is a note like others, and is warned of as one (T885)."""
     for row in range(min(heading, WITHIN)):
-        labels = (text for text in grid.row_texts(row)[: people + 1] if kind_of(text) == "void" or is_write_in(text))
-        if (label := next(labels, "")) and any(
-            not text.isdecimal() for text in grid.row_texts(row)[people + 1 :] if text
-        ):
+        *before, label = grid.row_texts(row)[: people + 1]
+        filled = any(not text.isdecimal() for text in grid.row_texts(row)[people + 1 :] if text)
+        if filled and (is_write_in(label) or (kind_of(label) == "void" and any(before))):
             found = say("“{heading}”一行在票号的上面，读不到", heading=label.strip())
             yield error("T331", grid.place(row), found, say("把这一行移到这种选票最后一名候选人的下面"))
 

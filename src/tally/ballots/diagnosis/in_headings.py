@@ -160,6 +160,8 @@ def name_mistyped(problems: Sequence[Problem]) -> list[Problem]:
         "表里少了{names}。对照选票：就是这里的，照候选人名单改正姓名（名单写错的，改名单）；不是的，先补上少了的人",
         names=names,
     )
+    if names and {one.found.values.get("heading") for one in odd.values()} == {*names}:
+        remedy = say("{names}在另一种选票的职务下面：把职务写在各自第一名候选人的上面", names=names)
     said = {at: replace(one, remedy=remedy) for at, one in odd.items()}
     said |= {at: replace(one, follows=True) for at, one in lacking.items()}
     return [said.get(at, one) for at, one in enumerate(problems)]

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Container, Mapping, Sequence
+from collections.abc import Container, Iterator, Mapping, Sequence
 from dataclasses import field
 from functools import lru_cache
 from typing import TypeVar
@@ -139,6 +139,7 @@ def read_headings(grid: Grid, contest: Contest) -> tuple[Headings | None, list[P
         else:
             problems.append(_stranger(grid, row, column, contest))
     problems += without_column(grid, row, contest, people)
+    problems += _of_the_other(grid, row, texts, contest)
     problems += [
         error(
             "T335",
@@ -155,6 +156,15 @@ def read_headings(grid: Grid, contest: Contest) -> tuple[Headings | None, list[P
     problems += _headed_otherwise(grid, row, columns, keys)
     of_ballot = {kind: single[kind] for kind in BALLOT_COLUMNS if kind in single}
     return Headings(row, columns, positions[False], positions[True], of_ballot, tuple(checks)), problems
+
+
+def _of_the_other(grid: Grid, row: int, texts: Sequence[str], contest: Contest) -> Iterator[Problem]:
+    """Refuse 整票无效（纪委） beside the marks for 党委, and its like (T331)."""
+    for column, text in enumerate(texts):
+        on_the_paper = "委" in text and (ballot_column(folded(text)) == "void" or is_write_in(text))
+        if on_the_paper and {normalise(text).note[:2], contest.office[:2]} == {"党委", "纪委"}:
+            found = say("分不清这一列是哪一种选票的：{text}", text=text.strip()[:20])
+            yield error("T331", grid.place(row, column), found, say("把它移到那种选票的候选人后面；写错的，改正表头"))
 
 
 def _headed_otherwise(grid: Grid, row: int, columns: Sequence[int], keys: Mapping[str, int]) -> list[Problem]:

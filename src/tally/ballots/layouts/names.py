@@ -29,6 +29,7 @@ from tally.ballots.layouts.layout import (
     last_filled,
 )
 from tally.ballots.layouts.listed_names import ABSTAINED, ALL, EXCEPT, WRITTEN_IN, Said, parted, read_names
+from tally.ballots.layouts.qualified_lists import qualified_lists
 from tally.ballots.matrix import blank_between, empty_row, untyped_ballot
 from tally.ballots.remarks import BLANK_BALLOT, says_blank
 from tally.ballots.suspicion import each, suspicious
@@ -36,7 +37,7 @@ from tally.domain.election import Contest
 from tally.domain.frozen import frozen
 from tally.domain.legend import Mark
 from tally.domain.message import say
-from tally.domain.problem import Problem, error, info, warning
+from tally.domain.problem import Problem, error, errors_among, info, warning
 from tally.domain.regex import regex
 from tally.names.normalise import name_key
 from tally.sheets.grid import Grid
@@ -91,7 +92,8 @@ def names(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[Par
         if column not in others and column not in columns
         for problem in unheaded(grid, row, column)
     ]
-    problems += crossed_out_instead(grid, row, columns, contest, setting.method.legend)
+    crossed = crossed_out_instead(grid, row, columns, contest, setting.method.legend)
+    problems += errors_among(crossed) or [*qualified_lists(grid, row, columns)] or crossed
     undrawn = APPROVE not in columns.values() and not any(setting.method.legend.approve)
     everybody = {*columns.values()} == {APPROVE, OPPOSE} and setting.method.legend.empty is Mark.ABSTAIN
     lists = Lists(

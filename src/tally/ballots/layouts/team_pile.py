@@ -170,7 +170,8 @@ def _more_figures(
     if "oppose" in columns:  # under the candidates' headings
         odd = sum(read.values()) > valid > 0 or read.get("abstain") == votes + read.get("oppose", 0) > votes
     else:  # alone, or with its parts
-        odd = sum(figures) not in (0, votes, 2 * votes)
+        void = (at for at, text in enumerate(grid.row_texts(head)) if "无效" in text or "废" in text)
+        odd = sum(figures) not in (0, votes, 2 * votes) or any(grid.text(row, at).strip(" 0") for at in void)
     if not (odd or name in cells):
         return []
     found = say("{name}这一行有几个数：{figures}；只计了{votes}", name=name, figures=(*map(str, figures),), votes=votes)

@@ -22,6 +22,9 @@ _TITLE = regex(  # stricter than a name: within a sheet the same words begin its
     r"(?!.*(有效|[含除不为是没]|无[无废]))(\w{0,2}类别[:：])?\w{0,20}[(（]?(无效|废)选?票[)）]?((情况)?(登记|统计|录入)表?)?([(（]\D+)?"
     r"|.{0,8}[□☐]有效票[☑☒■√✓]□?(无效|废)票"
 )
+_HEADING = regex(
+    r"\s*\w{0,2}[票序编]号\s*[(（](?!.*(有效|[含除]))\w{0,4}(无效|废|存疑|待定|不[计算]|剔除|列席)\w{0,3}[)）]\s*"
+)
 _MOST_TITLES, _LONGEST = 8, 80
 
 
@@ -34,7 +37,17 @@ def called_void(grid: Grid, names: Sequence[str], piles: Sequence[Pile]) -> Iter
     if called and (valid := sum(int(np.count_nonzero(~pile.void)) for pile in piles)):
         yield _said(grid.place(), called[0], valid)
     elif not called and piles and not any(pile.across for pile in piles):
-        yield from _further_down(grid, piles)
+        yield from [*_further_down(grid, piles)] or _in_a_heading(grid, piles)
+
+
+def _in_a_heading(grid: Grid, piles: Sequence[Pile]) -> Iterator[Problem]:
+    """Warn of 票号（无效票） over ballots that count: a heading is known without its bracket."""
+    for row in grid.rows_with(_HEADING.fullmatch, grid.rows, digits=False)[:1]:
+        if any((~pile.void & (pile.cells[0].max(axis=0) > grid.cell_of(row, 0)[0])).any() for pile in piles):
+            found = say(
+                "表头是“{text}”，下面却有按有效票计入的", text=next(filter(_HEADING.fullmatch, grid.row_texts(row)))
+            )
+            yield warning("T877", grid.place(row), found, TO_VOID)
 
 
 def _further_down(grid: Grid, piles: Sequence[Pile]) -> Iterator[Problem]:

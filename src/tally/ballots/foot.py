@@ -5,6 +5,7 @@ What stands above a heading row and is no title: ballots, when somebody sorted t
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Callable, Collection, Sequence
 from functools import lru_cache
 
@@ -20,6 +21,7 @@ from tally.domain.message import say
 from tally.domain.problem import Problem, error, info, warning
 from tally.domain.regex import regex
 from tally.domain.text_width import quoted
+from tally.names.normalise import normalise
 from tally.names.titles import is_likely_name
 from tally.sheets.annotations import is_day, is_remark, is_result, is_total
 from tally.sheets.grid import Grid
@@ -156,7 +158,12 @@ def _without_headings(grid: Grid, rows: Rows, number: int | None, marks: Collect
 
 
 def _says_the_same(grid: Grid, row: int, heading: int) -> bool:
-    return [*map(folded, grid.row_texts(row))] == [*map(folded, grid.row_texts(heading))]
+    """Brackets matter where they alone tell columns apart: 张伟（东村）, 甲一（赞成）."""
+    times = Counter(map(folded, grid.row_texts(heading)))
+    return all(
+        folded(one) == folded(other) and (times[folded(one)] < 2 or normalise(one).note == normalise(other).note)
+        for one, other in zip(grid.row_texts(row), grid.row_texts(heading), strict=True)
+    )
 
 
 def _holds_marks(grid: Grid, rows: Rows, marks: Collection[int]) -> npt.NDArray[np.bool_]:

@@ -9,7 +9,6 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import replace
 
 import numpy as np
 
@@ -201,10 +200,8 @@ def _parts(grid: Grid, row: int, questions: Sequence[Question], noted: frozenset
             if noted and _is_typed_from_paper(grid, row, noted):
                 parts[-1] = parts[-1].saying(*_untyped(grid, row, {*columns, *others}, number))
         else:
-            by_hand = not noted and answers == [APPROVE]  # else `typed` is of somebody else's sheet
-            parts.append(
-                _ticks(grid, row, asked, answers, others, number, legend if by_hand else replace(legend, typed=()))
-            )
+            by_hand = not _is_timed(grid, row, noted) and answers == [APPROVE]
+            parts.append(_ticks(grid, row, asked, answers, others, number, legend, by_hand=by_hand))
         if answers == [APPROVE]:
             parts[-1] = parts[-1].saying(*oddly_asked(grid, row, min(asked[0].columns), asked[0].text, contest))
     strange = [column for column in ignored if _is_option(grid, row, column, questions)]
@@ -256,7 +253,11 @@ def _number(grid: Grid, row: int) -> int | None:
 def _is_typed_from_paper(grid: Grid, row: int, noted: frozenset[int]) -> bool:
     """Whether rows have a 票号, or not the time that every form notes: then an empty one may be a typist's slip."""
     numbered = any(kind_of(_ASKED.sub("", folded(text))) == "number" for text in grid.row_texts(row))
-    return numbered or not any(re.search("时|日期|time", folded(grid.text(row, at))) for at in noted)
+    return numbered or not _is_timed(grid, row, noted)
+
+
+def _is_timed(grid: Grid, row: int, noted: frozenset[int]) -> bool:
+    return any(re.search("时|日期|time", folded(grid.text(row, at))) for at in noted)
 
 
 def _untyped(grid: Grid, row: int, read: set[int], number: int | None) -> list[Problem]:
@@ -278,6 +279,8 @@ def _ticks(
     others: Mapping[int, str],
     number: int | None,
     legend: Legend,
+    *,
+    by_hand: bool,
 ) -> Part:
     """Arrange a column for each candidate: ticked means what the question asks for, ticked under two that nobody can
     tell. Where nothing is ticked the cells hold marks, and are taken as they stand, like the `others`."""
@@ -295,7 +298,9 @@ def _ticks(
     signs = {code: fold(grid.texts[code]).upper() for code in used}
     named = {code: person for code in used if (person := find_person(grid.texts[code], keys)) is not None}
     drawn = legend.meanings.get("○") is Mark.APPROVE and {"√", "○"} <= {*signs.values()}  # the ballot's own signs
-    drawn |= {*signs.values()} & (_TICKED | _UNTICKED) <= {"", *(own.upper() for own, _ in legend.typed)}
+    drawn |= by_hand and {"√", "×"} <= {*signs.values()}
+    typed = legend.typed if by_hand else ()  # else it is of somebody else's sheet
+    drawn |= {*signs.values()} & (_TICKED | _UNTICKED) <= {"", *(own.upper() for own, _ in typed)}
     ticked = bool(named) or (not drawn and any(sign in _TICKED for sign in signs.values()))
     nothing = matrix.code(ABSTAIN)
     marks: dict[int, tuple[Codes, int]] = {}

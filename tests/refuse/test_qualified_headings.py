@@ -10,6 +10,7 @@ from refuse.layouts import LAYOUTS
 from refuse.test_one_slip import put, said
 from running import tally
 
+NAMES = ("甲一", "乙二", "丙三", "丁四")
 BALLOTS = [[1, "甲一、乙二", "丁四"], [2, "甲一、乙二", "丙三"], [3, "甲一、丙三", "丁四"], [4, "乙二、丙三", "甲一"]]
 
 
@@ -19,6 +20,7 @@ BALLOTS = [[1, "甲一、乙二", "丁四"], [2, "甲一、乙二", "丙三"], [
         ("票号|候选人（赞成）|候选人（不赞成）", "C1"),
         ("票号|姓名（○）|姓名（×）", "C1"),
         ("票号|赞成的候选人|赞成的候选人（说不准的）", "C1"),
+        ("票号|赞成的候选人|姓名", "C1"),
         ("票号|姓名（弃权）|不赞成的候选人", "B1"),
         ("|赞成|不赞成/票号|姓名|姓名", "C1"),
         ("|有效票|无效票/票号|赞成的候选人|赞成的候选人", "C1"),
@@ -55,3 +57,24 @@ def test_numbers_headed_as_those_of_void_ballots(note: str, asked: bool, tmp_pat
 def test_a_write_ins_votes_of_which_some_are_void(parts: tuple[str, str], asked: bool, tmp_path: Path) -> None:
     said(tmp_path, [*LAYOUTS["tally-sheet"](), ["另选他人"], ["姓名", "票数", *parts], ["钱夏至", 2, 1, 1]])
     assert ("有几个数" in tally("count", "ballots.xlsx", cwd=tmp_path).err) == asked
+
+
+@pytest.mark.parametrize("order", [1, -1])
+def test_headings_again_with_their_brackets_exchanged(order: int, tmp_path: Path) -> None:
+    def page(answers: tuple[str, ...], first: int) -> list[list[object]]:
+        headings = (f"{name}（{answer}）" for name in NAMES for answer in answers)
+        return [["票号", *headings], *([at, *["√", ""] * 3, "", "√"] for at in (first, first + 1))]
+
+    answers = ("赞成", "不赞成")
+    assert bool(said(tmp_path, page(answers, 1) + page(answers[::order], 3))) == (order < 0)
+
+
+def test_a_candidates_name_marked_as_written_in(tmp_path: Path) -> None:
+    said(tmp_path, [["票号", "赞成的候选人"], *(row[:2] for row in BALLOTS[:3]), [4, "甲一（另选）"]])
+    assert "算作了同一个人" in tally("count", "ballots.xlsx", cwd=tmp_path).err
+
+
+@pytest.mark.parametrize("office", ["", "党委委员-"])
+def test_an_office_before_the_names_makes_no_vote_of_a_tick(office: str, tmp_path: Path) -> None:
+    said(tmp_path, [["票号", *(office + name for name in NAMES)], *([at, *"√√√×"] for at in range(1, 5))])
+    assert "T681" in tally("count", "ballots.xlsx", cwd=tmp_path).err

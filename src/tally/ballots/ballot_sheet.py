@@ -206,7 +206,10 @@ def read_sheet(
             reading.problems += heaps_by_remainder(grid, read, target.file)
             reading.problems += () if grid.drawn or grid.linked else marks_worked_out(grid, piles)
         reading.problems += not_mended(whole, piles, election.method.legend, own=True) if piles else ()
-        reading.problems += (one for pile in piles if not election.title for one in perhaps_two(grid, pile.contest))
+        lists = piles if not election.title or any(part.layout != "matrix" for part in parts) else ()
+        reading.problems += (
+            one for pile in lists for one in perhaps_two(grid, pile.contest, listed=bool(election.title))
+        )
         reading.problems += deleted_with_their_numbers(grid, piles[0]) if piles and not election.title else ()
         reading.problems += made_up(whole, read, election)
         reading.problems += (

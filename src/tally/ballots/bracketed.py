@@ -55,17 +55,20 @@ def bracketed(
     return each(sorted(cell for cell in single if cells[cell] in plain), refusal), said
 
 
-def perhaps_two(grid: Grid, contest: Contest) -> Iterator[Problem]:
-    """Warn of a name that stands again and again with a note and without it (T885). A trial count has no list that
-    tells whether these are two people, and takes them for one."""
+def perhaps_two(grid: Grid, contest: Contest, *, listed: bool) -> Iterator[Problem]:
+    """Warn of a name that stands again and again with a note and without it, or once as written in (T885): they are
+    taken for one person. Where the candidates are `listed`, a second one can only be a write-in."""
     keys = [who.key for who in contest.candidates if not who.distinction]
     noted = {code: [*notes_of(grid.texts[code], keys)] for code in grid.texts.words if NOTE.search(grid.texts[code])}
     for key, note in sorted({one for notes in noted.values() for one in notes if describes(one[1])})[:_OFTEN]:
         named = [code for code in grid.texts.words if key in grid.texts[code]]
         sides = ([code for code in named if ((key, note) in noted.get(code, ())) == side] for side in (True, False))
-        if all(np.count_nonzero(grid.among(codes)[grid.codes]) >= _OFTEN for codes in sides):
+        with_it, without = (np.count_nonzero(grid.among(codes)[grid.codes]) for codes in sides)
+        if without >= _OFTEN and (with_it >= _OFTEN or "另选" in note):
             found = say("“{name}”与“{name}（{note}）”算作了同一个人", name=key, note=note)
-            yield warning("T885", grid.place(), found, say("是两个人的，给另一位也加上括号和区分；是一个人的，不用改"))
+            apart = say("是两个人的，给另一位也加上括号和区分；是一个人的，不用改")
+            written = say("是写在另选他人栏里的，填在“另选他人1”一列；就是这名候选人的，不用改")
+            yield warning("T885", grid.place(), found, written if listed else apart)
             return
 
 

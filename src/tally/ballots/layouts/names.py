@@ -93,7 +93,9 @@ def names(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[Par
         for problem in unheaded(grid, row, column)
     ]
     crossed = crossed_out_instead(grid, row, columns, contest, setting.method.legend)
-    problems += errors_among(crossed) or [*qualified_lists(grid, row, columns)] or crossed
+    if not errors_among(crossed) and (qualified := (*qualified_lists(grid, row, columns),)):
+        return [Part(contest, "names", problems=(*problems, *qualified))]
+    problems += crossed
     undrawn = APPROVE not in columns.values() and not any(setting.method.legend.approve)
     everybody = {*columns.values()} == {APPROVE, OPPOSE} and setting.method.legend.empty is Mark.ABSTAIN
     lists = Lists(

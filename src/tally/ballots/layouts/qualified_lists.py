@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 
+from tally.ballots.headings import folded
 from tally.ballots.layouts.layout import APPROVE
 from tally.domain.message import say
 from tally.domain.problem import Problem, error
@@ -20,6 +21,7 @@ _NO_APPROVAL = regex(
 )
 _AN_INSTRUCTION = regex("不[写填录用含]|除外|多选|另[写填列]")
 _COUNTED = regex(r"[\d一二三四五六七八九十第名位个人续\s]")
+_BARE = regex(r"(候选人|姓名|人选|名单)\d*")  # beside 赞成的候选人 these may be anybody
 _ABOVE = 2  # rows
 
 
@@ -28,8 +30,9 @@ def qualified_lists(grid: Grid, row: int, columns: Mapping[int, str]) -> Iterato
     of which a bracket or a cell above says that they are not approved of (T686)."""
     remedy = say(
         "表头只写一行，不加括号：“赞成的候选人”“不赞成的候选人”“弃权的候选人”；"
-        "更正的改在原来那一格；无效票在“整票无效”一列写原因；看不清的由监票人裁定"
+        "更正的改在原来那一格；无效票在“整票无效”一列写原因；看不清的由监票人裁定；两种选票各用一张工作表"
     )
+    explicit = any(folded(grid.text(row, column)).startswith(("赞成", "同意")) for column in columns)
     first: dict[str, str] = {}
     above = [at for at in range(max(row - _ABOVE, 0), row) if not any(map(str.isdecimal, grid.row_texts(at)))]
     for column, answer in columns.items():
@@ -38,6 +41,9 @@ def qualified_lists(grid: Grid, row: int, columns: Mapping[int, str]) -> Iterato
         words = {row: note} | {at: "".join(grid.text(at, column).split()) for at in above}
         odd = [at for at, text in words.items() if answer == APPROVE and _denies(text)]
         odd += [row] if bare not in ("", first.setdefault(answer, bare)) else []
+        heading = folded(grid.text(row, column))
+        if explicit and answer == APPROVE and not odd and _BARE.fullmatch(heading):
+            odd, words = [row], {row: heading}
         for at in odd[:1]:
             found = say("表头里写着“{text}”，这一列却会读作{answer}的人", text=words[at][:20], answer=answer)
             yield error("T686", grid.place(at, column), found, remedy)

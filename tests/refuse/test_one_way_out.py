@@ -8,7 +8,19 @@ from pathlib import Path
 import pytest
 
 from building import a_folder, a_workbook
-from cli.test_both_on_one_sheet import PEOPLE, VOTES, Rows, a_town, beside, counted, marks, names, votes, with_column
+from cli.test_both_on_one_sheet import (
+    BALLOTS,
+    PEOPLE,
+    VOTES,
+    Rows,
+    a_town,
+    beside,
+    counted,
+    marks,
+    names,
+    votes,
+    with_column,
+)
 from running import Run, tally
 
 pytestmark = pytest.mark.long
@@ -165,3 +177,10 @@ def test_an_unnumbered_row_that_holds_the_other_ballot(tmp_path: Path) -> None:
     rows[3][:4] = [""] * 4
     run = counted(tmp_path, rows, "listed")
     assert (said(run), "另一种也空着的行才可以删去" in run.err) == (["T336"], True)
+
+
+def test_circles_where_ticks_approve_are_one_question(tmp_path: Path) -> None:
+    rows = [[at, *BALLOTS["党委"][at * at % 11 % 7]] for at in range(1, 41)]
+    book = a_workbook(tmp_path / "a.xlsx", {"党委委员": [marks("党委")[0], *rows]})
+    found = said(tally("count", book, "--seats", 3, "--legend", "L2"))
+    assert {*found} & {"T510", "T856", "T888"} == {"T510"}

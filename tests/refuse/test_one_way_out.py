@@ -184,3 +184,13 @@ def test_circles_where_ticks_approve_are_one_question(tmp_path: Path) -> None:
     book = a_workbook(tmp_path / "a.xlsx", {"党委委员": [marks("党委")[0], *rows]})
     found = said(tally("count", book, "--seats", 3, "--legend", "L2"))
     assert {*found} & {"T510", "T856", "T888"} == {"T510"}
+
+
+@both_ways
+@pytest.mark.parametrize("number", ["票号", "序号"])
+@pytest.mark.parametrize("twice", [False, True])
+def test_numbers_headed_in_the_row_of_the_titles(way: str, number: str, twice: bool, tmp_path: Path) -> None:
+    rows = [[number, "党委委员候选人", "", "", "", "纪委委员候选人"], *beside(marks("党委"), marks("纪委"), 1)]
+    rows[1][0], rows[-1][0] = "", "6" if twice else "7"
+    run = counted(tmp_path, rows, way)
+    assert said(run) == ["T344"] if twice else votes(run) == VOTES, run.err

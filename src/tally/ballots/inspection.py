@@ -24,6 +24,7 @@ from tally.ballots.guessing.contests import guess_contests, seats_said
 from tally.ballots.headings import COVER, read_headings
 from tally.ballots.layouts.arranging import within
 from tally.ballots.layouts.layout import ABSTAIN, Part, Setting, is_of
+from tally.ballots.layouts.like_figures import like_figures
 from tally.ballots.layouts.listed_names import ALL, EXCEPT
 from tally.ballots.layouts.statistics import without_statistics
 from tally.ballots.layouts.tally_sheet import without_sums
@@ -37,7 +38,7 @@ from tally.domain.election import Contest, Election, Method
 from tally.domain.frozen import frozen
 from tally.domain.legend import Legend, fold
 from tally.domain.message import say
-from tally.domain.problem import Problem, Problems, place, warning
+from tally.domain.problem import Problem, Problems, place, refuse, warning
 from tally.sheets.grid import Grid
 from tally.sheets.parquet import COLUMNAR, ColumnFile, sha256_of
 from tally.sheets.paths import SheetPath
@@ -165,6 +166,7 @@ def _sheet(grid: Grid, name: str, where: str, election: Election | None, beside:
             if beside is not None and not of_others:
                 problems = tuple(problem for _, problem in like_ballots(found, beside, name))
         if not parts and name.strip() != COVER and not of_others:
+            refuse(like_figures(grid))
             profile = PROFILE if recognised(grid) is None and people_of_ranks(grid) else ""
             setting = Setting(UNSAID, profile=profile, choices="any", folder=Path(), name=where)
             found = _parts(grid, guess_contests(grid), setting)

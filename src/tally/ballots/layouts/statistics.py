@@ -6,12 +6,13 @@ which is said; a sheet that holds nothing but figures is a tally sheet.
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 
 import numpy as np
 
 from tally.ballots.layouts.arranging import cut
 from tally.ballots.layouts.layout import WITHIN, best_contest, keys_of, kind_of
+from tally.ballots.layouts.like_figures import like_figures
 from tally.ballots.layouts.long import headings_of
 from tally.ballots.layouts.names import headings_of_names
 from tally.ballots.layouts.tally_blocks import NUMBERS, blocks_of, number_said
@@ -44,7 +45,8 @@ def ballots_head(grid: Grid, contests: Sequence[Contest]) -> int | None:
 def without_statistics(grid: Grid, contests: Sequence[Contest]) -> tuple[Grid, list[Problem]]:
     """Return the sheet without tables of votes to the right of its ballots, above and below them, and what is said
     (T318). T515 where a tally sheet stands beside the ballots and cannot be told apart. Raises `Problems` (T331) where
-    a write-in's columns only look like one."""
+    ballots only look like one."""
+    refuse(like_figures(grid))
     head = ballots_head(grid, contests)
     if head is None:
         return grid, []
@@ -63,21 +65,10 @@ def without_statistics(grid: Grid, contests: Sequence[Contest]) -> tuple[Grid, l
         problems.append(_left_out(grid, grid.codes[:, below:], below, 0))
         grid = cut(grid, 0, below, range(grid.columns))
     if tally_sheet := blocks_of(grid):
-        refuse(_write_in_with_answers(grid))
         found = say("这张工作表里既有逐张选票，又有计票的数，分不清计哪一种")
         remedy = say("把计票的表移到别的文件；要计的是计票单，移走逐张的选票")
         problems.append(error("T515", grid.place(tally_sheet[0].row), found, remedy))
     return grid, problems
-
-
-def _write_in_with_answers(grid: Grid) -> Iterator[Problem]:
-    """另选他人 over 姓名, 赞成 and 不赞成, behind the candidates' own answers, looks like a team's figures."""
-    for row in grid.rows_with(lambda text: kind_of(text) == "person", WITHIN, digits=False)[:1]:
-        kinds = [*map(kind_of, grid.row_texts(row))]
-        at = kinds.index("person")
-        if "另选" in grid.text(row - 1, at) and "approve" in kinds[:at] and kinds[at + 1 : at + 2] == ["approve"]:
-            remedy = say("改成两列：“另选他人1”写姓名，“另选他人1符号”写 赞成、不赞成 或 弃权；表头只写在上面一行")
-            yield error("T331", grid.place(row - 1, at), say("另选他人也分成了赞成、不赞成几栏，读不了"), remedy)
 
 
 def _gaps(empty: Flags) -> list[int]:

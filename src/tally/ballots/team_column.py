@@ -21,6 +21,11 @@ TEAMS_IN_ALL = regex(r"[共分][为成]?\s*(\w{1,2}?)\s*个?小?组")
 _MOST_TEAMS = 32  # more are something else, or too small to compare
 
 
+def is_team_heading(heading: str) -> bool:
+    """Tell whether a folded heading stands over teams, boxes or typists."""
+    return heading in _CALLED
+
+
 def teams_of(grid: Grid, heading: int, batch: Batch) -> tuple[str, ...]:
     """Return each ballot's team, where a column in the row `heading` names them, or a title above it one for all.
 

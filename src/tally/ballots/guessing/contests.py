@@ -16,7 +16,7 @@ from tally.ballots.exports.ranked import PROFILE as RANKS
 from tally.ballots.exports.ranked import choice_columns, people_of_ranks
 from tally.ballots.exports.sections import find_sections, most_marks, people_of
 from tally.ballots.form_headings import noted_columns
-from tally.ballots.guessing.forms import of_form, of_options, of_questions
+from tally.ballots.guessing.forms import is_of_each_row, of_form, of_options, of_questions
 from tally.ballots.guessing.labelled_people import by_office
 from tally.ballots.guessing.people import (
     MOST_PEOPLE,
@@ -34,6 +34,7 @@ from tally.ballots.headings import (
     row_sums,
 )
 from tally.ballots.layouts.arranging import cut, turned
+from tally.ballots.layouts.form_margins import row_of_questions
 from tally.ballots.layouts.layout import WITHIN, kind_of
 from tally.ballots.layouts.listed_names import names_in
 from tally.ballots.layouts.long import headings_of
@@ -66,8 +67,8 @@ def guess_contests(grid: Grid) -> tuple[Contest, ...]:
     profile = recognised(grid)
     if profile is not None:
         return _of_profile(grid, profile)
-    head = next((row for row in range(min(grid.rows, 4)) if np.count_nonzero(grid.codes[:, row]) > 1), 0)
-    asked = kind_of(grid.text(head, 0)) == "number" and re.search(OFFICE, grid.text(head, 1))
+    head = row_of_questions(grid) or 0
+    asked = is_of_each_row(grid.text(head, 0)) and re.search(OFFICE, grid.text(head, 1))
     if head and (asked or noted_columns([*map(folded, grid.row_texts(head))])):  # a title over questions
         grid = cut(grid, head, grid.rows, range(grid.columns))
     for row in grid.rows_with(_PREFIXED.fullmatch, _TITLES, digits=False)[:1]:  # the office is no part of a name

@@ -14,6 +14,7 @@ from tally.ballots.guessing.people import (
     sole_contest,
 )
 from tally.ballots.headings import (
+    COUNTING,
     folded,
 )
 from tally.ballots.layouts.layout import WITHIN, kind_of
@@ -69,18 +70,26 @@ def _is_somebody(option: str) -> bool:
     return not option.startswith(("其他", "其它", "另选"))
 
 
+def is_of_each_row(heading: str) -> bool:
+    """Tell whether a heading numbers the rows below it, or says for how many ballots each stands."""
+    return kind_of(heading) in ("number", "times") or folded(heading) in COUNTING
+
+
 def of_form(grid: Grid) -> tuple[Contest, ...]:
     """Return a contest for each question of an on-line form, or each office beside 票号, over names in cells."""
     noted = noted_columns([*map(folded, grid.row_texts(0))])
     found: dict[str, list[str]] = {}
-    numbered = "number" in map(kind_of, grid.row_texts(0))
+    numbered = any(map(is_of_each_row, grid.row_texts(0)))
+    on_papers = "number" in map(kind_of, grid.row_texts(0))  # 序号 beside an office may be a list of candidates
     for column, question in enumerate(grid.row_texts(0)[:WITHIN]):
-        if not (noted or (numbered and re.search(OFFICE, question))):
+        answer = re.search("(赞成|同意|反对)的", question)
+        if not (noted or (numbered and answer) or (on_papers and re.search(OFFICE, question))):
             continue
         cells = {text.strip() for text in grid.column_texts(column, 1) if text not in UNANSWERED}
         people = [] if column in noted or kind_of(question) or "另选" in question else names_in(cells)
         chosen = not cells <= {"", *people} or re.search("候选人|委员|书记|赞成", question)  # several names, or one
         if chosen and 2 * sum(map(is_a_name, people)) > len(people):
             office = re.search(OFFICE, question)
-            found.setdefault(office[0] if office else question.strip(), []).extend(people)
+            untitled = question.strip() if noted else grid.sheet or grid.file
+            found.setdefault(office[0] if office else untitled, []).extend(people)
     return tuple(contest for office, people in found.items() for contest in contest_of(office, people))

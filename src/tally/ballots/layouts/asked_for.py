@@ -20,7 +20,9 @@ _OPPOSED = regex(
     r"|not ?(be ?)?(elect|approve|support)|disapprove"
 )
 _ABSTAINED = regex("弃权票?的?(候选人|姓名|名单|人[选员]?)?")
-_NEGATION = regex(r"[不未没非勿掉×✗✘]|弃权|放弃|出局|除名|被差|差下|差额的|\b(not|no|un[a-z]+ed|abstain)\b|n't")
+_NEGATION = regex(
+    r"[不未没非勿掉×✗✘]|弃权|放弃|出局|除名|除了?[谁哪]|被差|差下|差额的|\b(not|no|un[a-z]+ed|abstain)\b|n't"
+)
 _INSTRUCTION = regex(
     r"[不未][得能可要应]?(超|多|少|过|重复|修改|更改|记名|署名|分先后|限|满(?!意)|足|删除|撤回|为空|定项)|非必[填答选]|非常|勿[多超重]"
     r"|[不未没][^,，;；()（）]{1,12}?(不[要用必需]?[勾选填画划打]|勿|无需|留空|空着|(视|算|按|即|为|表示).{0,2}弃权)"

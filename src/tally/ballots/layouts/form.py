@@ -7,22 +7,22 @@ candidate with the question before the name. Beside them stand times, sources an
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 
 import numpy as np
 
-from tally.ballots.ballot_columns import BALLOT_COLUMNS, OF_VALIDITY
+from tally.ballots.ballot_columns import OF_VALIDITY
 from tally.ballots.form_headings import NUMBERED, noted_columns
-from tally.ballots.headings import COUNTING, folded, is_write_in
+from tally.ballots.headings import COUNTING, folded
 from tally.ballots.layouts.asked_for import asked_for
 from tally.ballots.layouts.crossed_out import oddly_asked, unclear
 from tally.ballots.layouts.form_columns import headed_twice, names_going_on, of_which_contest, ticked_void
+from tally.ballots.layouts.form_margins import of_the_ballot, own_columns, row_of_questions
 from tally.ballots.layouts.form_questions import Question, are_one, questions_in
 from tally.ballots.layouts.form_ticks import is_option, nobodys, ticks, wiped
 from tally.ballots.layouts.form_write_ins import names_of_nobody, with_write_ins
 from tally.ballots.layouts.layout import (
     APPROVE,
-    WITHIN,
     Part,
     Setting,
     kind_of,
@@ -47,15 +47,17 @@ def form(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[Part
     `spread`; T331 an option that is nobody's; those of `form_columns`;
     T858 another export below; T255 (said) columns that are not read, T886 (a warning) questions.
     """
-    filled = (sum(bool(text.strip()) for text in grid.row_texts(row)) for row in range(min(WITHIN, grid.rows)))
-    row = next((row for row, cells in enumerate(filled) if cells > 1), None)
+    row = row_of_questions(grid)
     if row is None or headings_of_names(grid)[0] is not None:
         return []
     noted = noted_columns([*map(folded, grid.row_texts(row))])
     questions = [*questions_in(grid, row, contests, noted)]
-    read = {column for question in questions for column in question.columns}
+    whose = {column: question.contest for question in questions for column in question.columns}
+    asked = {one.contest.id: one.contest for one in questions}.values()
+    own = {contest.id: own_columns(grid, row, whose, contest) for contest in asked}
+    read = {*whose}.union(*own.values())
     others = [
-        at for at, text in enumerate(grid.row_texts(row)) if not (at in read or at in noted or _of_the_ballot(text))
+        at for at, text in enumerate(grid.row_texts(row)) if not (at in read or at in noted or of_the_ballot(text))
     ]
     others = [at for at in others if not (noted and folded(grid.text(row, at)) in _FLAGS)]
     marked = [column for column in others if _holds_marks(grid, row, column, setting)] if questions else []
@@ -66,9 +68,8 @@ def form(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[Part
     lists = [column for one in questions for column, who in one.columns.items() if who is None]
     unheaded = [*headed_twice(grid, row, lists)] or names_going_on(grid, row, lists)
     if unread := (*unheaded, *(ticked_void(grid, row, at) for at in marked)):
-        asked = {one.contest.id: one.contest for one in questions}.values()
         return [Part(contest, "form", problems=() if at else unread) for at, contest in enumerate(asked)]
-    return _parts(with_write_ins(grid, row, read), row, questions, noted, setting.method.legend)
+    return _parts(with_write_ins(grid, row, read), row, questions, noted, own, setting.method.legend)
 
 
 def _another_export(grid: Grid, row: int) -> int | None:
@@ -87,16 +88,25 @@ def _holds_marks(grid: Grid, row: int, column: int, setting: Setting) -> bool:
     return 2 * marks > len(cells)
 
 
-def _parts(grid: Grid, row: int, questions: Sequence[Question], noted: frozenset[int], legend: Legend) -> list[Part]:
+def _parts(
+    grid: Grid,
+    row: int,
+    questions: Sequence[Question],
+    noted: frozenset[int],
+    own: Mapping[str, Mapping[int, str]],
+    legend: Legend,
+) -> list[Part]:
     number = _number(grid, row)
     read = {column for question in questions for column in question.columns}
-    beside = {at: text for at, text in enumerate(grid.row_texts(row)) if at not in read and at != number}
-    others = {at: text for at, text in beside.items() if _of_the_ballot(text) and grid.codes[at, row + 1 :].any()}
+    taken = {number, *read}.union(*own.values())
+    beside = {at: text for at, text in enumerate(grid.row_texts(row)) if at not in taken}
+    others = {at: text for at, text in beside.items() if of_the_ballot(text) and grid.codes[at, row + 1 :].any()}
     ignored = [at for at, text in beside.items() if text.strip() and at not in others]
     others |= {number: "票号"} if number is not None else {}
     parts = []
     for contest in {question.contest.id: question.contest for question in questions}.values():
         asked = [question for question in questions if question.contest is contest]
+        along = {**others, **own[contest.id]}
         ticked = bool(noted) or None not in asked[0].columns.values()
         answers = [asked_for(question.text, ticked=ticked) for question in asked]
         abreast = all(None in one.columns.values() for one in asked) and are_one(grid, row, asked)
@@ -112,12 +122,12 @@ def _parts(grid: Grid, row: int, questions: Sequence[Question], noted: frozenset
             columns = {
                 column: answer for question, answer in zip(asked, answers, strict=True) for column in question.columns
             }
-            parts.append(spread(grid, Lists(row, contest, columns, others, number, handed_in=bool(noted))))
+            parts.append(spread(grid, Lists(row, contest, columns, along, number, handed_in=bool(noted))))
             if noted and _is_typed_from_paper(grid, row, noted):
                 parts[-1] = parts[-1].saying(*_untyped(grid, row, {*columns, *others}, number))
         else:
             by_hand = not _is_timed(grid, row, noted) and answers == [APPROVE]
-            parts.append(ticks(grid, row, asked, answers, others, number, legend, by_hand=by_hand))
+            parts.append(ticks(grid, row, asked, answers, along, number, legend, by_hand=by_hand))
         if answers == [APPROVE]:
             parts[-1] = parts[-1].saying(*oddly_asked(grid, row, min(asked[0].columns), asked[0].text, contest))
     strange = [column for column in ignored if is_option(grid, row, column, questions)]
@@ -127,10 +137,6 @@ def _parts(grid: Grid, row: int, questions: Sequence[Question], noted: frozenset
     said += names_of_nobody(grid, row, noted.intersection(unread))
     said += of_which_contest(grid, row, [*others], sorted(read), several=len(parts) > 1)
     return [parts[0].saying(*said), *parts[1:]]
-
-
-def _of_the_ballot(heading: str) -> bool:
-    return kind_of(heading) in BALLOT_COLUMNS.keys() - {"number"} or is_write_in(heading)
 
 
 def _number(grid: Grid, row: int) -> int | None:

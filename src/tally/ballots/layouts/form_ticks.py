@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 
 import numpy as np
 
@@ -25,7 +25,7 @@ from tally.ballots.singled_out import names_put_out
 from tally.ballots.suspicion import suspicious
 from tally.domain.legend import Legend, Mark, fold
 from tally.domain.message import say
-from tally.domain.problem import Problem, error, info
+from tally.domain.problem import Problem, error, info, warning
 from tally.domain.regex import regex
 from tally.names.normalise import find_person
 from tally.sheets.grid import Codes, Grid
@@ -67,6 +67,10 @@ def ticks(
     drawn |= {*signs.values()} & (_TICKED | _UNTICKED) <= {"", *(own.upper() for own, _ in typed)}
     ticked = bool(named) or (not drawn and any(sign in _TICKED for sign in signs.values()))
     nothing = matrix.code(ABSTAIN)
+    empty = grid.marked(grid.blank(), [*columns], rows)
+    # Who types 0 for no tick leaves no cell empty on purpose: see `skipped_cells`.
+    with_noughts = by_hand and legend.empty is Mark.ABSTAIN and any(_UNTICKED & {*signs.values()})
+    skipped = dict(zip(columns, empty & ~empty.all(axis=0) & with_noughts, strict=True))
     marks: dict[int, tuple[Codes, int]] = {}
     for column, (person, answer) in columns.items():
         meant = np.arange(len(grid.texts), dtype=np.int32)
@@ -75,7 +79,7 @@ def ticks(
                 meant[code] = matrix.code(answer)
             elif sign in _UNTICKED:
                 meant[code] = nothing
-        codes = meant[grid.codes[column, rows]]
+        codes = np.where(skipped[column], matrix.code(""), meant[grid.codes[column, rows]])
         if person in marks:
             before = marks[person][0]
             codes = np.select([codes == nothing, before == nothing], [before, codes], matrix.code(UNCLEAR))
@@ -85,8 +89,19 @@ def ticks(
     if ticked:
         problems += wiped(grid, rows, [*columns], number) if any(_UNTICKED & {*signs.values()}) else []
         problems += [] if APPROVE in answers else [no_approvals(grid, row, min(columns))]
+        problems += _against_typed(grid, row, {*signs.values()}, legend) if answers == [APPROVE] else ()
         problems.append(info("T366", grid.place(row), say("按网上表单读入：没有勾选的候选人记作弃权")))
     return Part(contest, "form", matrix.grid(), problems=tuple(problems))
+
+
+def _against_typed(grid: Grid, row: int, signs: set[str], legend: Legend) -> Iterator[Problem]:
+    """Warn where the election file has the tick of a form for a sign that does not approve (T886)."""
+    for own, sign in legend.typed:
+        if own.upper() in signs & _TICKED and legend.meanings.get(own) is not Mark.APPROVE:
+            found = say("这张表按网上表单读，{own} 是赞成；typed 里写的却是“{sign}”", own=own, sign=sign)
+            yield warning(
+                "T886", grid.place(row), found, say("是照纸票录入的，表头只留票号和姓名；是表单导出的，不用改")
+            )
 
 
 def wiped(grid: Grid, rows: Rows, columns: Sequence[int], number: int | None) -> list[Problem]:

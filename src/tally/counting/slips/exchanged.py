@@ -176,7 +176,8 @@ def differences(team: Team, rest: Team) -> Iterator[tuple[int, int]]:
 
 def exchange_problems(contest: Contest, piles: Sequence[tuple[str, Count]]) -> list[Problem]:
     """Warn of named piles that seem to have columns exchanged (T880) or signs that mean the contrary (T881), or one
-    column filled down (T883)."""
+    column filled down (T883). A pile that is in doubt throughout has no votes to compare yet."""
+    piles = [(name, count) for name, count in piles if count.doubt.ballots < count.ballots]
     teams = [
         Team(count.valid, tuple(one.approve for one in count.candidates), tuple(one.oppose for one in count.candidates))
         for _, count in piles

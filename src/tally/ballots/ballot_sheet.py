@@ -172,7 +172,7 @@ def read_sheet(
             taken_back(grid, piles)
             or unclear
             or unread_words(grid, piles, election.contests, tables, own_texts, apart | notes)
-            or (spread_notes(grid, piles, election.contests, own=True) if tables and own_texts and not skip else ())
+            or (spread_notes(whole, piles, election.contests, own=True) if tables and own_texts and not skip else ())
         )
         if not skip and not any(part.profile for part in parts):
             reading.problems += stray_names(grid, reading.piles, election.contests, figures=not piles)

@@ -28,6 +28,7 @@ _MOST_ROWS = 200  # rows between and below ballots that are looked at
 _SHOWN = 3
 _BEHIND_A_FIGURE = regex(r"\s?[票张人]$|(\s?[/／:：]\s?\d{1,9}){1,3}$")
 _WITHHELD = regex("(不赞成|不同意|反对|弃权)票?数?$")
+_CHOSEN = regex("赞成|同意|[已所]选|选中")
 _A_HEAP = regex("(?<!部分)((?P<void>无效|废)|(?P<blank>空白|弃权)|不?赞成|不?同意|反对)票?")
 Figures = npt.NDArray[np.int64]
 
@@ -115,7 +116,8 @@ def _beside(
         said = _figures(grid.text(row, column) for row in rows.tolist())
         told = (said >= 0) & ~(void & (said == 0))
         opposed, abstained = (np.count_nonzero(batch.marks == mark, axis=0) for mark in (Mark.OPPOSE, Mark.ABSTAIN))
-        made = [chosen, chosen + written, opposed, abstained, chosen + opposed, chosen + written + opposed]
+        made = [chosen, chosen + written, chosen + opposed, chosen + written + opposed]
+        made += () if _CHOSEN.match(heading) else (opposed, abstained)
         if all((told & (said != sums)).any() for sums in made):
             usual = np.count_nonzero(_in_usual_signs(grid, headings, batch) == Mark.APPROVE, axis=0)
             approved = [name.ballot for name in batch.write_ins if name.choice is Choice.APPROVED]

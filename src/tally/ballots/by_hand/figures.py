@@ -249,10 +249,12 @@ def _over_names(grid: Grid, row: int, columns: Sequence[int]) -> Iterator[Found]
 
 
 def _labelled_rows(grid: Grid, rows: Iterable[int], columns: Sequence[int]) -> Iterator[Found]:
-    """Yield the rows that are called ranks, rates or results, with what they have for each candidate."""
+    """Yield the rows that are called votes, ranks, rates or results, with what they have for each candidate."""
     for row in rows:
-        if min(columns) and is_result(grid.text(row, 0)):
-            yield (row, 0), [grid.text(row, column).strip() for column in columns]
+        noted = [grid.text(row, column).strip() for column in columns]
+        votes = _are_votes(grid.text(row, 0)) and all(map(_WHOLE.fullmatch, noted))
+        if min(columns) and (votes or is_result(grid.text(row, 0))):
+            yield (row, 0), noted
 
 
 def _figures_under(texts: Sequence[str], columns: Sequence[int]) -> list[str]:

@@ -7,6 +7,7 @@ stands below it.
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from operator import lt
 
 from tally.ballots.ballot_columns import ballot_column
 from tally.ballots.headings import folded
@@ -23,8 +24,10 @@ _LIST = regex(rf"(?:{_NUMBERS})票?")
 _VOID = r"(?<!部分)(?:无效|废|[超多]选)选?票?"
 _LISTED_VOID = regex(rf"{_VOID}(?:的?[票编序]?号码?)?[:：|]+(?:\d+张\|)?({_NUMBERS})(?![\d张%.])")
 _NUMBERED_VOID = regex(rf"(?:{_VOID}的?[票编]?号码?|^整票无效)[:：]?((?:\|\d{{1,5}})+)$")
+_RISING_VOID = regex(rf"{_VOID}[:：]?\|(\d{{1,5}}(?:\|\d{{1,5}})+)$")
 _RULED = regex(r"(?:^|\|)(\d{1,5})号?\|(?:[^|\d]{2,12}\|)?(无效|废票|作废|不?赞成|弃权)(?:\||$)(?!\d)")
 _CHANGES = regex(r"\|(不计|不算|作废|退出|取消资格)$|^(退出|取消资格|不计)\||^(流动票箱|补计|追加)\|.*\|\d{1,4}票?$")
+_MANY = 9  # void ballots of one team
 _CELLS, _LONGEST, _BELOW = 40, 200, 8
 
 
@@ -73,6 +76,8 @@ def _called_void(grid: Grid, row: int, line: str, *, of_a_contest: bool) -> str:
     """Return the numbers that a row calls void, or that stand under words or in a sheet that do."""
     if said := _LISTED_VOID.search(line) or _NUMBERED_VOID.search(line):
         return said[1]
+    if (said := _RISING_VOID.match(line)) and _are_numbers([*map(int, said[1].split("|"))]):
+        return said[1]
     if of_a_contest and (ruled := _RULED.search(line)) and "赞成" not in ruled[2] and ruled[2] != "弃权":
         return ruled[1]
     for column, text in enumerate(grid.row_texts(row)[:_CELLS]):
@@ -81,6 +86,16 @@ def _called_void(grid: Grid, row: int, line: str, *, of_a_contest: bool) -> str:
             if any(_LISTED_VOID.search(f"{label}|{text.strip()}") for label in (*above, grid.sheet)):
                 return text
     return ""
+
+
+def _are_numbers(figures: Sequence[int]) -> bool:
+    """Whether figures behind 无效票 are 票号, and not how many each team had, with or without their sum.
+
+    >>> [*map(_are_numbers, ([15, 22, 33], [7, 31], [1, 2], [3, 0, 12], [4, 7, 11]))]
+    [True, True, False, False, False]
+    """
+    teams = figures[:-1] if figures[-1] == sum(figures[:-1]) else figures
+    return all(map(lt, (0, *figures), figures)) and teams[-1] > _MANY
 
 
 def _above_the_numbers(grid: Grid) -> range:

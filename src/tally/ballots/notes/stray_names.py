@@ -22,6 +22,7 @@ _MOST = 600  # names of a sheet that are looked at
 _WORDS = 5_000
 _LABEL = regex(r"\s*(?:[党纪]工?委(?:委员)?的?|[一二三四\d][、.])?另选")
 _VOTES = regex(r"[1-9]\d{0,2}票?|正[正 ]*[止下丅丁T一]?")
+_A_FEW = 3  # names
 _A_NOTE = 8  # cells: a sheet with so few is no list of people with their ages
 
 
@@ -56,12 +57,19 @@ def stray_names(
         announced = "另选" in name or any(_LABEL.match(label) and not is_remark(label) for label in labels)
         if name_key(name) in printed and not (announced or (here and name_key(name) in foreign)):
             continue
-        if votes if figures else announced or (votes and grid.filled() <= _A_NOTE):
+        alone = len(cells) <= _A_FEW and _is_a_line_of_its_own(grid, row, piles)
+        if votes if figures else announced or (votes and (alone or grid.filled() <= _A_NOTE)):
             found = say("“{name}”像是另选的人，写在这里没有计入", name=name)
             remedy = say(
                 "逐票录入的，写在那张票的“另选他人1”一列；计票单上，紧接着候选人写一行“另选他人”，下面每人一行"
             )
             yield warning("T887", grid.place(row, column), found, remedy)
+
+
+def _is_a_line_of_its_own(grid: Grid, row: int, piles: Sequence[AnyPile]) -> bool:
+    """Whether a row has two cells and no more, in a sheet of ballots."""
+    of_ballots = any(f"{one.name} › ".startswith(f"{grid.place()} › ") for one in piles)
+    return of_ballots and np.count_nonzero(grid.codes[:, row]) == 2
 
 
 def announces(grid: Grid) -> bool:

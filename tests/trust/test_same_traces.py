@@ -1,0 +1,98 @@
+"""No layout is silent of what another one warns of."""
+
+from __future__ import annotations
+
+import re
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from cli.test_both_on_one_sheet import votes
+from running import Run, tally
+from tally import load
+from tally.ballots.ballot_file import read_ballot_file
+from tally.domain.election import Election
+from tally.domain.problem import Severity
+from tally.sheets.paths import SheetPath
+from trust.same_traces import LAYOUTS, PEOPLE, SOME, TABLES, VOTES, Rows, an_election, book_of, wrongly_read
+
+
+@pytest.fixture(scope="module")
+def election(tmp_path_factory: pytest.TempPathFactory) -> Election:
+    return an_election(tmp_path_factory.mktemp("traces"))
+
+
+@pytest.mark.parametrize(
+    "layout", [one if one == "both, offices" else pytest.param(one, marks=pytest.mark.long) for one in LAYOUTS]
+)
+def test_every_trace_is_said_and_no_honest_twin(layout: str, election: Election) -> None:
+    assert wrongly_read(election, layout) == {}
+
+
+def tried(folder: Path, rows: Rows, seats: str = "3") -> Run:
+    book_of(rows).save(folder / "a.xlsx")
+    return tally("count", "a.xlsx", "--seats", seats, "--present", 40, "--json", cwd=folder)
+
+
+def with_column(rows: Rows, heading: str, few: object, others: object = "") -> Rows:
+    return [[*row, few if at in SOME else others if at else heading] for at, row in enumerate(rows)]
+
+
+@pytest.mark.parametrize(
+    "rows",
+    [
+        [["序号", "党委委员赞成的候选人"], *TABLES["names"][1:]],
+        with_column([row[1:] for row in TABLES["names"]], "张数", 1, 1),
+        [["单位：样板镇", "计票人：江月明"], *TABLES["office, names"]],
+        [["单位：", "样板镇"], *TABLES["form, ticks"]],
+    ],
+)
+def test_a_trial_reads_what_a_folder_does(rows: Rows, tmp_path: Path) -> None:
+    assert votes(tried(tmp_path, rows)) == [dict(zip(PEOPLE, VOTES, strict=True))]
+
+
+def test_a_column_with_an_office_is_that_contests_wherever_it_stands(election: Election) -> None:
+    rows = with_column(TABLES["both, offices"], "纪委委员-整票无效", "破损")
+    rows = with_column(with_column(rows, "党委委员-另选他人", "钱夏至"), "党委委员-另选他人符号", "○")
+    piles = {len(pile.marks): (sum(pile.void != 0), len(pile.write_ins)) for pile in read(election, rows).piles}
+    assert piles == {3: (3, 0), 5: (0, 3)}
+
+
+def read(election: Election, rows: Rows) -> Any:
+    book_of(rows).save(path := election.folder / "ballots.xlsx")
+    return read_ballot_file(election, SheetPath(path))
+
+
+def said(election: Election, rows: Rows) -> list[str]:
+    return [one.code for one in read(election, rows).problems if one.severity is not Severity.INFO]
+
+
+def test_none_chosen_is_not_taken_for_none_abstained(election: Election) -> None:
+    assert said(election, with_column(TABLES["signs"], "已选", 0)) == ["T857"]
+    assert said(election, with_column(TABLES["signs"], "弃权数", 0)) == []
+
+
+def test_a_sum_of_both_contests_is_neithers(election: Election) -> None:
+    assert said(election, with_column(TABLES["both, offices"], "已选", 4, 5)) == []
+
+
+def test_an_empty_cell_among_noughts_may_be_skipped(election: Election) -> None:
+    rows = [[*row] for row in TABLES["office, ticks"]]
+    rows[7][2] = ""
+    assert [ballot for ballot, _ in read(election, rows).piles[0].skipped] == [6]
+
+
+@pytest.mark.parametrize(("typed", "codes"), [('"1" = "×", "0" = "○"', ["T886"]), ('"1" = "○", "0" = "×"', [])])
+def test_a_tick_that_the_settings_call_a_cross(typed: str, codes: list[str], tmp_path: Path) -> None:
+    path = an_election(tmp_path).folder / "election.toml"
+    text = re.sub(r"(?m)^\[input\].*$", "", path.read_text("utf-8"))
+    path.write_text(f"{text}\n[input]\ntyped = {{ {typed} }}\n", "utf-8")
+    assert said(load(path.parent), TABLES["form, ticks"]) == codes
+
+
+def test_ticks_beside_each_name_are_no_tally_sheet(election: Election, tmp_path: Path) -> None:
+    marks = ((row[0], *mark) for row in TABLES["signs"][1:] for mark in zip(PEOPLE, row[1:], strict=True))
+    ticked = ([number, name, "√" * (sign == "○"), "√" * (sign == "×")] for number, name, sign in marks)
+    rows = [["票号", "候选人", "赞成", "不赞成"], *ticked]
+    assert said(election, rows) == [one["code"] for one in tried(tmp_path, rows).json["problems"]] == ["T331"]

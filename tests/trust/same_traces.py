@@ -75,7 +75,8 @@ LAYOUTS = (*TABLES, "turned", "folded", "stacked")
 # A further column: its heading, what most ballots have there, and what a few have.
 COLUMNS = {
     "已选": (3, 2), "赞成数": (3, 0), "合计": (3, 4), "复核": ("√", "×"), "核对": ("√", ""), "是否有效": ("是", "否"),
-    "有效": ("√", ""), "备注": ("", "作废"), "说明": ("", "同样的6张"), "组别": ("一组", "废票"), "": ("", "废"),
+    "有效": ("√", ""), "有效票": (1, 0),
+    "备注": ("", "作废"), "说明": ("", "同样的6张"), "组别": ("一组", "废票"), "": ("", "废"),
 }  # fmt: skip
 NOTES = {
     "void, a cell each": ["废票", *SOME],
@@ -83,6 +84,14 @@ NOTES = {
     "void, how many": ["无效票", "3张"],
     "written in": ["钱夏至", 32],
     "another box": ["另有流动票箱3张未录入"],
+}
+# A further row with something under each candidate: as the ballots have it, and otherwise.
+RANKS = [1 + sum(other > own for other in VOTES) for own in VOTES]
+MORE, LAST = [*VOTES[:-1], VOTES[-1] + 3], RANKS.index(max(RANKS))
+OF_EACH: dict[str, tuple[list[Any], list[Any]]] = {
+    "得票": (VOTES, MORE),
+    "黑板": (VOTES, [30 if at == LAST else "" for at in range(len(PEOPLE))]),
+    "排序": (RANKS, [6 - rank for rank in RANKS]),
 }
 DRESSES = {
     "struck": ("font", Font(strike=True)),
@@ -94,7 +103,7 @@ DRESSES = {
 }
 TRACES = (
     *(("column", heading) for heading in COLUMNS),
-    *((side, note) for side in ("above", "below") for note in (*NOTES, "votes")),
+    *((side, note) for side in ("above", "below") for note in (*NOTES, *OF_EACH)),
     *((part, dress) for part in ("number", "last") for dress in DRESSES),
     *(("row", slip) for slip in ("empty", "twice", "5-10", "5废")),
 )
@@ -110,12 +119,12 @@ def drawn(layout: str, where: str, what: str, *, honest: bool) -> Workbook | Non
         kept = rows[5][: 1 + layout.startswith("form")]
         blank = [*kept, *[""] * (len(rows[5]) - len(kept))]
         rows[5] = {"empty": blank, "twice": rows[4]}.get(what, [what, *rows[5][1:]])
-    if what == "votes":
+    if what in OF_EACH:
         if "name" in layout or layout == "turned":
             return None
-        votes = dict(zip(PEOPLE, [*VOTES[:-1], VOTES[-1] + len(few)], strict=True))
+        votes = dict(zip(PEOPLE, OF_EACH[what][not honest], strict=True))
         over = (next((votes[one] for one in votes if one in text and "不" not in text), "") for text in rows[0][1:])
-        note = ["得票", *over]
+        note = [what, *over]
     for at in few if what in DRESSES else ():
         column = 0 if where == "number" else max(column for column, cell in enumerate(rows[at]) if cell)
         rows[at][column] = (rows[at][column], *DRESSES[what])
@@ -152,7 +161,7 @@ def wrongly_read(election: Election, layout: str) -> dict[tuple[str, str], str]:
     """Return the traces of which nothing is said, and the codes of what is said of their honest twins."""
     wrong = {}
     for where, what in TRACES:
-        for honest in (False, True)[: 1 + (where == "column" or what == "votes")]:
+        for honest in (False, True)[: 1 + (where == "column" or what in OF_EACH)]:
             if book := drawn(layout, where, what, honest=honest):
                 book.save(path := election.folder / "ballots.xlsx")
                 problems = read_ballot_file(election, SheetPath(path)).problems

@@ -96,3 +96,35 @@ def test_ticks_beside_each_name_are_no_tally_sheet(election: Election, tmp_path:
     ticked = ([number, name, "√" * (sign == "○"), "√" * (sign == "×")] for number, name, sign in marks)
     rows = [["票号", "候选人", "赞成", "不赞成"], *ticked]
     assert said(election, rows) == [one["code"] for one in tried(tmp_path, rows).json["problems"]] == ["T331"]
+
+
+def warned(run: Run) -> list[str]:
+    return re.findall(r"^(?:注意|错误) (T\d+)", run.err, re.MULTILINE)
+
+
+@pytest.mark.parametrize(
+    ("rows", "code"),
+    [
+        *(([[label, 6, 5, 0, 6, 1], *TABLES["signs"]], "T857") for label in ("手工", "二组得票", "上页合计")),
+        *(([*TABLES["signs"], [label, 6, 5, 0, 6, 1]], "T857") for label in ("手工", "上页合计")),
+        ([["二组", 6, 5, 0, 6, 1], *TABLES["signs"]], "T879"),
+        ([*TABLES["signs"], ["合计", *VOTES], ["核对", *"√√√×√"]], "T857"),
+        ([["代表46人"], *TABLES["signs"]], "T857"),
+        ([*TABLES["signs"], [], ["领票40张"]], "T343"),
+        (with_column(TABLES["signs"], "批次", "第二轮", "第一轮"), "T877"),
+        (with_column(TABLES["form, names"], "代表团", "列席", "一团"), "T877"),
+        (
+            [
+                [*row, f"甲{at}" + "（列席）" * (at == 3) if at else "提交者"]
+                for at, row in enumerate(TABLES["form, names"])
+            ],
+            "T877",
+        ),
+        ([["未得票统计"], *([cell if cell != "×" else "" for cell in row] for row in TABLES["signs"])], "T878"),
+    ],
+)
+def test_one_word_of_what_a_trial_has_not_followed(rows: Rows, code: str, tmp_path: Path) -> None:
+    book_of(rows).save(tmp_path / "a.xlsx")
+    run = tally("count", "a.xlsx", "--seats", 3, "--present", 40, cwd=tmp_path)
+    assert warned(run) == [code]
+    assert "不赞成的是" not in run.err

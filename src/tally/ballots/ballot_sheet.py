@@ -192,7 +192,9 @@ def read_sheet(
             from tally.ballots.tally_checks.summary import with_its_teams
 
             reading.problems += tally_doubts(grid, tallied, election.contests, target.file)
-            reading.problems += tally_margins(grid, tallied, election.contests)
+            shown_already = " ".join(str(one.found) for one in reading.problems[first:] if one.code == "T885")
+            margins = tally_margins(grid, tallied, election.contests)
+            reading.problems += (one for one in margins if f"“{one.found.values.get('note')}”" not in shown_already)
             if len(reading.piles) == before + 1:
                 reading.piles[-1] = with_its_teams(grid, tallied[0], election.contest(tallied[0].contest))
         if whole.resorted and whole.origin is None:

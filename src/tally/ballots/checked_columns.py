@@ -17,7 +17,7 @@ from tally.domain.regex import regex
 from tally.names.titles import is_likely_name
 from tally.sheets.grid import Grid
 
-_VALID = regex("√|是|有效票?")
+_VALID = regex("√|是|1|有效票?")
 _CHECKED = regex("√|是|对|正确|通过|(?i:.k)|已?([复审]?核对?|校对)?(无误|一致)?")
 _FEW, _NAMED = 4, 5  # one ballot in so many; cells that a sentence names
 _OBJECTS = regex("[不未没无否错误疑待废改差漏重]")
@@ -29,7 +29,7 @@ def against_checks(grid: Grid, headings: Headings, rows: Rows, pile: Pile) -> It
     for column in headings.checks:
         codes, heading = grid.codes[column, rows], grid.text(headings.row, column).strip()
         if folded(heading) in VALID:
-            valid = grid.told(lambda text: _VALID.fullmatch(fold(text)))[codes]
+            valid = grid.among([code for code in grid.used(codes) if _VALID.fullmatch(fold(grid.texts[code]))])[codes]
             # Where the valid ones are ticked, no tick says something too.
             wrong = ~valid & ~pile.void & (valid.any() | ~grid.blank()[codes])
             remedy = TO_VOID

@@ -33,12 +33,12 @@ _ADDED_UP = "([合小总统累共]计|总数|汇总)"
 _FIGURES = regex(  # what a row of results is called where a 票号 would stand
     rf"(.{{0,4}}得票(得?票)?(数|张数|票数|人数)?|得?票数){_ADDED_UP}?"
     rf"|(赞成|同意|不赞成|不同意|反对|弃权|部分无效)票?数?{_ADDED_UP}?|(得票|赞成|同意)率"
-    "|[减扣]除?:?(无效|废)票"
+    rf"|[减扣]除?:?(无效|废)票|[上前]一?页{_ADDED_UP}"
     "|(手工|人工|电脑|黑板|唱票|复核|复点)+(合计|统计|汇总|计票|得票|结果|票数?|数)?"
 )
 _OF_A_HEAP = regex(r"(弃权|反对|不赞成|不同意)票?:?|复核|复点|\W*(以下|下面)均?为?(空白|无内容)\W*")
 _SHORT_LABELS = frozenset({*"○×√空", "差额", "差数"})
-_TICKED = regex("(核对|校验)(结果|情况)?[:：]?")  # right below totals
+CHECK_OF_TOTALS = regex("(核对|校验)(结果|情况)?[:：]?")  # right below totals
 _SENTENCE = regex(r"(?=.*[，,。；;：:！!])(?=.*[\u4e00-\u9fff\d]{8})")  # no list of names: none is that long
 _OF_THE_COUNT = regex(
     r"(无效|废|弃权|空白)票[:：]|当选人?\S*[:：]|半数[为是]|一半|核对无误|^另选他人[:：].{2,4}\d+票|剩余.*剪角|(工作|指导)组|主席团"
@@ -83,7 +83,7 @@ def without_foot(grid: Grid, rows: Rows, number: int | None, marks: Collection[i
     if dropped.any() and marks:
         dropped[dropped] = ~_holds_marks(grid, rows[dropped], marks)
     if number is not None:  # what follows from the totals
-        ticked = grid.told(_TICKED.fullmatch)[grid.codes[number, rows]]
+        ticked = grid.told(CHECK_OF_TOTALS.fullmatch)[grid.codes[number, rows]]
         dropped[1:] |= ticked[1:] & dropped[:-1]
         dropped |= grid.told(is_result)[grid.codes[number, rows]]
     if dropped.any():
@@ -223,7 +223,9 @@ def above_strange_foot(grid: Grid, rows: Rows, number: int | None, marks: Sequen
     problems = []
     for row in foot.tolist():
         words = {column: text for column in (number, *marks) if (text := grid.text(row, column).strip())}
-        if sum(map(len, words.values())) > 4 and all(len(text) > 1 and text not in signs for text in words.values()):
+        if sum(map(len, words.values())) + (number in words) > 4 and all(
+            len(text) > 1 and text not in signs for text in words.values()
+        ):
             found = say("选票下面的“{text}”不像选票，也认不出是不是说明", text=quoted(words[min(words)]))
             remedy = say("是说明的，前面写“注：”，或删去这一行；是选票的，照选票写上票号和符号")
             if all(_FIGURE.fullmatch(words.get(column, "")) for column in marks):
@@ -235,9 +237,11 @@ def above_strange_foot(grid: Grid, rows: Rows, number: int | None, marks: Sequen
 
 
 def _is_numbered(grid: Grid, row: int, number: int, first: int) -> bool:
-    """Tell whether a row has a 票号; words alone in their row are none unless that of the `first` is as long."""
+    """Tell whether a row has a 票号; words alone in their row are none unless that of the `first` is as long, and no
+    empty row sets them apart."""
     text = grid.text(row, number)
     wordy = len(shape(text)) > len(shape(grid.text(first, number))) + 3 and not text.isascii()
+    wordy |= not text.isascii() and grid.text(first, number).isascii() and _is_left_free(grid, row - 1)
     return _NUMBERED.search(text) is not None and not (wordy and np.count_nonzero(grid.codes[:, row]) == 1)
 
 

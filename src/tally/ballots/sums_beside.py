@@ -14,8 +14,9 @@ import numpy as np
 import numpy.typing as npt
 
 from tally.ballots.ballot_columns import TO_VOID
+from tally.ballots.foot import is_called_total
 from tally.ballots.headings import Headings, folded, is_row_sum
-from tally.ballots.other_team import ANOTHER_BOX, are_other_teams, not_added
+from tally.ballots.other_team import ANOTHER_BOX, are_other_teams, not_added, teams_named
 from tally.domain.ballot import Batch, Choice
 from tally.domain.legend import Mark
 from tally.domain.message import say
@@ -176,8 +177,13 @@ def _below(grid: Grid, headings: Headings, batch: Batch, void: npt.NDArray[np.bo
         alike = 2 * int(np.count_nonzero(~differ & (said > 0))) > len(said)
         if differ.any() and (alike or misplaced or 10 * int(np.abs(said - sums).sum()) <= int(said.sum())):
             yield _problem(grid, [(row, headings.candidates[at]) for at in told[differ].tolist()])
-        elif differ.any() and row < headings.row and any(map(ANOTHER_BOX.search, grid.row_texts(row))):
+        elif differ.any() and row < headings.row and _of_other_ballots(grid.row_texts(row)):
             yield not_added(grid.place(row))
+
+
+def _of_other_ballots(texts: Sequence[str]) -> bool:
+    """Whether a row is called after a box or a team; one that is called a total is held against all files."""
+    return any(ANOTHER_BOX.search(text) or (teams_named(text) and not is_called_total(text)) for text in texts)
 
 
 def _of_some(grid: Grid, row: int, headings: Headings, since: int) -> bool:

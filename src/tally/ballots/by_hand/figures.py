@@ -13,6 +13,7 @@ from dataclasses import replace
 
 import numpy as np
 
+from tally.ballots.foot import CHECK_OF_TOTALS, is_called_total
 from tally.ballots.hand_spellings import (
     UNSAID,
     bare_key,
@@ -57,7 +58,7 @@ _SUMS_UP = regex(
 )
 Found = tuple[Cell, list[str]]
 VOTES = frozenset({"得票", "得票数", "票数", "总票数"})
-RANKS = ("名次", "排名")
+RANKS = ("名次", "排名", "排序")
 _ABOVE = 3  # rows over the headings
 _ABREAST = 8  # cells next to a name
 _SIGNED = regex(r"[-+]?\d{1,6}票?")
@@ -78,14 +79,22 @@ def may_sum_up(grid: Grid) -> bool:
     words = grid.texts.words
     if len(words) > _MOST_WORDS or not grid.rows:
         return False
-    last = (*(grid.text(row, 0) for row in range(grid.rows)[-_ABREAST:]), *grid.row_texts(0)[-_ABREAST:])
+    ends = (*range(grid.rows)[:_ABOVE], *range(grid.rows)[-_ABREAST:])
+    last = (*(grid.text(row, 0) for row in ends), *grid.row_texts(0)[-_ABREAST:])
     if grid.text(grid.rows - 1, 1).isdecimal() and is_likely_name(grid.text(grid.rows - 1, 0)):
         return True
-    return bool(_SUMS_UP.search(" ".join(grid.texts[code] for code in words))) or any(map(_approves, last))
+    texts = [grid.texts[code] for code in words]
+    labels = (*last, *(text for text in texts if len(text) < _NAME and not kind_of(text)))  # 赞成 may be a mark
+    return bool(_SUMS_UP.search(" ".join(texts))) or any(called_sums(label) or _follows(label) for label in labels)
 
 
-def _approves(label: str) -> bool:
-    return not label.isdecimal() and kind_of(label) == "approve"
+def called_sums(label: str) -> bool:
+    """Whether a label heads totals: whatever makes the reader leave a row out must have it compared."""
+    return not label.isdecimal() and (kind_of(label) == "approve" or is_called_total(label))
+
+
+def _follows(label: str) -> bool:
+    return is_result(label) or CHECK_OF_TOTALS.fullmatch(label) is not None
 
 
 @frozen
@@ -230,12 +239,12 @@ def _under_names(grid: Grid, contest: Contest) -> Iterator[Found]:
             yield from _over_names(grid, row, columns) if row and not numbered else ()
         elif columns and kind_of(texts[0]) == "number" and all(is_likely_name(texts[at]) for at in sorted(columns)[:2]):
             columns = []  # the table of another contest begins
-        elif columns and is_result(texts[0]):
+        elif columns and _follows(texts[0]):
             yield from _labelled_rows(grid, [row], columns)
         elif columns and (noted := _figures_under(texts, columns)):
             labels = [*enumerate(texts[: min(columns)])]
             answers = (at for at, text in labels if kind_of(text) in WITHHELD)  # 不赞成 | 合计
-            label = next(answers, next((at for at, text in labels if _SUMS_UP.search(text) or _approves(text)), None))
+            label = next(answers, next((at for at, text in labels if _SUMS_UP.search(text) or called_sums(text)), None))
             if apart or label is not None or grid.rows == 2 or (not numbered and max(map(len, noted)) > 1):
                 yield (row, label or 0), noted
         apart = apart or (bool(columns) and not any(texts))
@@ -250,10 +259,11 @@ def _over_names(grid: Grid, row: int, columns: Sequence[int]) -> Iterator[Found]
 
 def _labelled_rows(grid: Grid, rows: Iterable[int], columns: Sequence[int]) -> Iterator[Found]:
     """Yield the rows that are called votes, ranks, rates or results, with what they have for each candidate."""
-    for row in rows:
-        noted = [grid.text(row, column).strip() for column in columns]
-        votes = _are_votes(grid.text(row, 0)) and all(map(_WHOLE.fullmatch, noted))
-        if min(columns) and (votes or is_result(grid.text(row, 0))):
+    for row in rows if min(columns) else ():
+        texts = [text.strip() for text in grid.row_texts(row)[:_LINES]]
+        if _follows(texts[0]):
+            yield (row, 0), [texts[column] for column in columns]
+        elif called_sums(texts[0]) and (noted := _figures_under(texts, columns)):
             yield (row, 0), noted
 
 
@@ -263,7 +273,12 @@ def _figures_under(texts: Sequence[str], columns: Sequence[int]) -> list[str]:
     if all(map(_FIGURE.fullmatch, noted)):
         return noted
     some = _of_some(noted)
-    return some if some and any(_are_votes(text) or kind_of(text) in WITHHELD for text in texts[: min(columns)]) else []
+    return (
+        some
+        if some
+        and any(_are_votes(text) or called_sums(text) or kind_of(text) in WITHHELD for text in texts[: min(columns)])
+        else []
+    )
 
 
 def _first_naming(texts: Sequence[str], contest: Contest) -> list[int] | None:

@@ -40,6 +40,7 @@ _VOID, _VALID = regex("无效|废|[多超]选票"), regex("有效")
 _BLANK = regex("(白票|弃权票)[^#]{0,2}#(张|$)")
 _COLLECTED = regex("收[回票到]|回收|实收|开箱")
 _COULD_VOTE = regex("(实到|发出)[^#]{0,4}#")
+_HAVE_A_VOTE = regex("(^|[:：])(代表|有选举权的?)#[名人]")  # whether they came or not
 _CAME = regex("实到|到会|出席|参[加会]|投票|清点|[发领]票|发[出放]|选票总数|总票数|(^|[:：])共有?#[名人]")
 
 
@@ -91,7 +92,8 @@ def _against(words: str, number: int, piles: Sequence[Pile], election: Election)
         return (say("要计的是{count}张", count=max(wanted)), LOOK_FOR_MORE) if odd else None
     if _COULD_VOTE.search(words) and len(piles) == 1 and number < typed >= max(wanted) and _is_near(number, typed):
         return say("要计的是{count}张", count=typed), MORE_THAN_ISSUED
-    odd = _CAME.search(words) is not None and number > max(people) and _is_near(number, max(people))
+    came = _CAME.search(words) or (number != entitled and _HAVE_A_VOTE.search(words))
+    odd = bool(came) and number > max(people) and _is_near(number, max(people))
     return (say("计票按实到{count}名", count=present), LOOK_FOR_MORE) if odd else None
 
 

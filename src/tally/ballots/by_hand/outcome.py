@@ -14,8 +14,8 @@ from tally.ballots.hand_spellings import ELECTED, UNSAID
 from tally.domain.election import Contest, Election
 from tally.domain.message import Message, say
 
-_COMPARED = "一致|相符|核对|复核|与(唱票|手工|黑板|计票单).{0,2}(相差|之差|差异)|误差"
-_OTHERWISE = "否|×|不符|不一致|[-+]?[1-9]票?"
+_COMPARED = "一致|相符|核对|复核|校验|与(唱票|手工|黑板|计票单).{0,2}(相差|之差|差异)|误差"
+_OTHERWISE = "否|×|不符|不一致|不对|错误?|有误|[-+]?[1-9]票?"
 _YES = (ELECTED, "是", "√", "★")
 
 

@@ -22,6 +22,7 @@ from tally.ballots.by_hand.figures import (
     VOTES,
     WITHHELD,
     Noted,
+    called_sums,
     may_be_votes,
     noted_for_each,
     teams_together,
@@ -268,7 +269,7 @@ def _against(heading: str, texts: Sequence[str], bounds: Bounds, cut_off: CutOff
         said = _of_some(texts, least)
         theirs = sum(low for low, text in zip(least, texts, strict=True) if text != UNSAID)
         of_all = 4 * (sum(least) - sum(said)) < theirs
-        if heading not in VOTES and kind_of(heading) != "approve":  # and far more, under any heading, something else
+        if not (heading in VOTES or called_sums(heading)):  # and far more, under any heading, something else
             of_all = of_all and 2 * (sum(said) - sum(least)) < theirs
         if not of_all:
             return None

@@ -102,7 +102,10 @@ def of_no_ballots(noted: Sequence[Noted], piles: Sequence[Tallied], contest: Con
 
 def _otherwise(noted: Noted, readings: Sequence[tuple[str, Figures]], contest: Contest) -> Problem:
     """Name the greatest difference from the nearest of the `readings`, each an answer and everybody's votes."""
-    kind, typed = min(readings, key=lambda reading: int(np.abs(reading[1] - noted.figures).sum()))
+    apart = [(int(np.abs(typed - noted.figures).sum()), kind, typed) for kind, typed in readings]
+    # Few votes are nearer to the crosses than to the approvals without being anything like them.
+    likely = (one for one in apart if one[1] == "approve" or 2 * one[0] <= one[2].sum())
+    _, kind, typed = min(likely, key=lambda one: one[0])
     at = int(np.abs(typed - noted.figures).argmax())
     figures = {"name": contest.candidates[at].name, "noted": noted.figures[at], "typed": int(typed[at])}
     found = say("这里{name}是{noted}票，录入的是{typed}票", **figures)

@@ -115,7 +115,7 @@ def may_be_person(text: str) -> bool:
     """Whether a heading is none that the program knows."""
     heading = folded(text)
     known = heading in NEVER_READ | COUNTING | CHECKED | VALID or heading in BOOKKEEPING
-    reserved = known or heading.startswith("另选") or is_write_in(text) or bool(kind_of(heading))
+    reserved = known or heading == "状态" or heading.startswith("另选") or is_write_in(text) or bool(kind_of(heading))
     return not reserved and not SIGNED.match(text) and not is_sign(text) and len(text.strip()) <= 120
 
 

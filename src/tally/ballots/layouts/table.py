@@ -11,7 +11,7 @@ from collections.abc import Container, Iterator, Sequence
 import numpy as np
 
 from tally.ballots.about_candidates import PERSONAL
-from tally.ballots.foot import ballots_above, is_note
+from tally.ballots.foot import Rows, above_foot, ballots_above, is_note
 from tally.ballots.headings import COUNTING, folded, is_write_in, not_used, unheaded
 from tally.ballots.layouts.arranging import Matrix, cut, turned
 from tally.ballots.layouts.layout import (
@@ -271,7 +271,7 @@ def pages_beside(grid: Grid, contest: Contest, row: int, method: Method) -> Part
     blocks = _blocks(grid, row, contest)
     if len(blocks) < 2:
         return None
-    lines = [np.arange(row + 1, last_filled(grid, columns) + 1, dtype=np.int64) for columns in blocks]
+    lines = [_rows_of(grid, row, columns) for columns in blocks]
     rows = np.concatenate(lines)
     problems = suspicious(grid, np.unique(rows), {column for columns in blocks for column in columns}, row)
     keys = keys_of(contest)
@@ -286,6 +286,14 @@ def pages_beside(grid: Grid, contest: Contest, row: int, method: Method) -> Part
         matrix.add(grid.text(row, columns[0]), codes, np.repeat(columns, [len(part) for part in lines]))
     said = info("T320", grid.place(row), say("表头左右重复{count}次，各段的选票从左到右依次读入", count=len(blocks)))
     return Part(contest, "matrix", matrix.grid(), problems=(*problems, said))
+
+
+def _rows_of(grid: Grid, heading: int, columns: Sequence[int]) -> Rows:
+    """Return a block's rows but the empty ones below its last 票号: they would stand between two blocks' ballots."""
+    rows = np.arange(heading + 1, last_filled(grid, columns) + 1, dtype=np.int64)
+    ballots, _ = above_foot(grid, rows, columns[0], columns[1:])
+    kept: Rows = rows[(rows <= ballots.max(initial=0)) | grid.codes[np.ix_(columns, rows)].any(axis=0)]
+    return kept
 
 
 def _blocks(grid: Grid, row: int, contest: Contest) -> list[Sequence[int]]:

@@ -8,6 +8,8 @@ from pathlib import PurePosixPath
 
 import numpy as np
 
+from tally.ballots.form_headings import noted_columns
+from tally.ballots.headings import folded
 from tally.domain.ballot import Batch
 from tally.domain.count import AnyPile
 from tally.domain.election import Election
@@ -16,11 +18,12 @@ from tally.domain.message import say
 from tally.domain.numerals import number_in_words
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
+from tally.names.normalise import NOTE
 from tally.sheets.grid import Grid
 
 _TITLES, _MOST_ROWS = 2, 4096  # rows
 _REHEARSED = regex("演练|彩排|模拟|练习|测试数据|预演|演习|试投票?$")
-_BATCHES = ("批次", "批号", "票箱", "箱号")  # columns that name a pile, and are not read
+_BATCHES = ("批次", "批号", "票箱", "箱号", "组别")  # columns that name a pile, and are not read
 _SOUNDED = regex("(?<!经)(摸底|民主推荐|民主测评|意向性?投票)(?!.*(产生|确定|正式))")
 _DISCARDED = regex(
     "(作废|勿用|弃用)(?!的?选?票)|(更正|改)前|未剔除|[未没]录完|待补|待重[录做]|需重录|[草初]稿|自动恢复|冲突副本"
@@ -48,16 +51,13 @@ _TOWN = rf"(?!.*(?:出席|参加))[^镇乡]*?({_NAMED})(?:第.{{1,3}}[次届])?{
 def not_for_counting(grid: Grid, file: str, election: Election) -> list[Problem]:
     """Warn where the ballots of an official count call themselves another vote's, or discarded (T877)."""
     if election.mode != "official":
-        return [] if election.title else _later_on_trial(grid, file)
+        return [] if election.title else _two_votes(grid) or _later_on_trial(grid, file)
     words = [name for name in (file, grid.sheet) if _not_of_this_vote(name, election)]
     words += (text for text in grid.margins if _is_no_election(text, election))
     texts = (*grid.words_within(_TITLES), *_over_headings(grid))
     heads = [re.sub(r"(?<=\b\w)\s+(?=\w\b)", "", text) for text in texts]  # 预 选 计 票 表
     words += (text for text in heads if _is_no_election(text, election) or _of_another_vote(text, election))
-    for head in grid.rows_with(_BATCHES.__contains__, _ROUND_IT, digits=False)[:1]:
-        for at in (at for at, text in enumerate(grid.row_texts(head)) if text in _BATCHES):
-            batches = (grid.texts[code] for code in grid.used(grid.codes[at, head + 1 :])[:_WIDEST])
-            words += (text for text in batches if _not_of_this_vote(text, election))
+    words += (text for batches in _batches(grid) for text in batches if _not_of_this_vote(text, election))
     for title in _titles(grid):
         marked = any(map(_NOT_MEANT.search, re.findall("[(（【]([^()（）【】]*)", title)))
         words += [title] if marked or _of_an_earlier_day(title, election) else []
@@ -65,6 +65,24 @@ def not_for_counting(grid: Grid, file: str, election: Election) -> list[Problem]
         found = say("表上的日期是{text}，早于选举日，却计入了正式选举", text=days[0])
         return [warning("T877", grid.place(), found, WHOSE)]
     return [_said(grid.place(), word) for word in words[:1]]
+
+
+def _batches(grid: Grid) -> Iterator[list[str]]:
+    """Yield the different texts of each column that names piles."""
+    for head in grid.rows_with(_BATCHES.__contains__, _ROUND_IT, digits=False)[:1]:
+        for at in (at for at, text in enumerate(grid.row_texts(head)) if text in _BATCHES):
+            beside = np.count_nonzero(grid.codes[:, head + 1 :], axis=0) > 1  # a note has its row to itself
+            yield [grid.texts[code] for code in grid.used(grid.codes[at, head + 1 :][beside])[:_WIDEST]]
+
+
+def _two_votes(grid: Grid) -> list[Problem]:
+    """Warn where a trial count adds the rows of a rehearsal or of another round to the rest."""
+    for batches in _batches(grid):
+        other = [text for text in batches if "预选" in text or _REHEARSED.search(text) or _LATER_VOTE.search(text)]
+        if 0 < len(other) < len(batches):
+            found = say("写着“{text}”的行与其余各行加在了一起", text=other[0].strip()[:30])
+            return [warning("T877", grid.place(), found, say("不是同一次投票的，各存一个文件，分别计票"))]
+    return []
 
 
 def _later_on_trial(grid: Grid, file: str) -> list[Problem]:
@@ -85,10 +103,14 @@ def _dated(grid: Grid) -> Iterator[str]:
 
 
 def of_guests(grid: Grid, file: str, piles: Sequence[AnyPile]) -> list[Problem]:
-    """Warn where a file, a sheet or a delegation is called after people who have no vote (列席): T877."""
+    """Warn where a file, a sheet, a delegation or a sender is called after people who have no vote (列席): T877."""
     teams = sorted({team for pile in piles for team in (pile.teams if isinstance(pile, Batch) else [pile.team])})
     titled = (part for title in _over_headings(grid) for part in re.split("[()（）]", title))
-    for word in filter(_GUESTS.fullmatch, (file, grid.sheet, *teams, *titled) if piles else ()):
+    senders = noted_columns([*map(folded, grid.row_texts(0))])
+    noted = (
+        note for at in sorted(senders) for code in grid.used(grid.codes[at]) for note in NOTE.findall(grid.texts[code])
+    )
+    for word in filter(_GUESTS.fullmatch, (file, grid.sheet, *teams, *titled, *noted) if piles else ()):
         found = say("有选票写着“{text}”，也已计入；列席的人没有选举权", text=word.strip())
         return [warning("T877", grid.place(), found, say("不是选举人的票，不要录入；是选举人的，不用改"))]
     return []

@@ -24,6 +24,7 @@ from tally.sheets.table import Area
 
 LOOK_FOR_MORE = say("对照选票查找漏录的票，核对实到人数和收回张数")
 _COVER = ("应选", "实到", "发出", "收回")
+_AGAINST = regex("不赞成|不同意|反对|([未不没]得|失|扣|差额|落选|否决|×)票|[划差]掉")
 _BOTH = regex("党工?委(委员)?[、和与及 ]*纪工?委|两委")
 _EXPLAINS = regex("赞成|同意|反对|弃权|[×xX叉]的|[示表替为是=画打:：-][○×√]|[○×][录记填输用=]")
 _KEY = regex(
@@ -65,8 +66,8 @@ def called_opposed(grid: Grid, name: str, piles: Sequence[Pile]) -> Iterator[Pro
     """Warn where a sheet without any opposing mark speaks of votes against, and never of votes for (T878): in a vote
     between two, nothing else shows that those crossed out were ticked."""
     words = [name, grid.sheet, *map(grid.texts.__getitem__, grid.texts.words)] if _none_opposed(piles) else []
-    against = next((text for text in words if re.search("不赞成|不同意|反对", text)), None)
-    if against and not any(re.search("(?<!不)(赞成|同意)|得票", text) for text in words):
+    against = next((text for text in words if _AGAINST.search(text)), None)
+    if against and not any(re.search("(?<!不)(赞成|同意)|(?<![未不没])得票", text) for text in words):
         found = say("写着“{text}”，表里的符号却都读作赞成", text=against.strip()[:30])
         yield warning("T878", grid.place(), found, say("对照选票：录的是不赞成的，改成每个人都照选票录入符号"))
 

@@ -30,7 +30,7 @@ ABSTAINING = frozenset({"弃权", "弃权票", "得弃权票", "abstain", "blank
 UNCLEARING = frozenset(
     {"部分无效", "无法辨认", "模糊", "模糊无法辨认", "部分无效(模糊无法辨认)", "部分无效（模糊无法辨认）", "unclear"}
 )
-PEOPLE = frozenset({"候选人", "姓名", "候选人姓名", "被选举人", "candidate", "name", "choice"})
+PEOPLE = frozenset({"候选人", "姓名", "候选人姓名", "被选举人", "行标签", "candidate", "name", "choice"})
 CONTESTS = frozenset({"选票类别", "职务", "选举", "类别", "contest", "office"})
 
 

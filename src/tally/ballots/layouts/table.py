@@ -292,7 +292,7 @@ def _rows_of(grid: Grid, heading: int, columns: Sequence[int]) -> Rows:
     """Return a block's rows but the empty ones below its last 票号: they would stand between two blocks' ballots."""
     rows = np.arange(heading + 1, last_filled(grid, columns) + 1, dtype=np.int64)
     ballots, _ = above_foot(grid, rows, columns[0], columns[1:])
-    kept: Rows = rows[(rows <= ballots.max(initial=0)) | grid.codes[np.ix_(columns, rows)].any(axis=0)]
+    kept: Rows = rows[(rows <= ballots.max(initial=0)) | grid.codes[[*columns]][:, rows].any(axis=0)]
     return kept
 
 

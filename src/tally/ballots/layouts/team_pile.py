@@ -37,7 +37,7 @@ _A_FIGURE = regex(
 _A_SENTENCE = regex("。$|^当选.{0,4}[:：]")
 _SIGNS_BELOW = regex("总?[计监唱]票[人员](签[字名])?[:：]?")
 _VOTES = regex("得?票数?")
-_NO_VOTES = PERSONAL | {"代表团", "名次", "排名", "党龄", "票号"}
+_NO_VOTES = PERSONAL | {"代表团", "名次", "排名", "票号"}
 _WRITTEN_IN = 64  # rows of a table of those written in
 
 

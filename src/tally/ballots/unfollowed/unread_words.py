@@ -109,7 +109,7 @@ def unread_words(
 
     @cache
     def is_note(text: str) -> bool:
-        if text in own or text in signed:
+        if text in own or text in signed or text in PERSONAL:
             return False
         gone = any(name in text for contest in contests for name in contest.withdrawn or ())
         of_both = len(contests) > len({pile.contest.id for pile in piles}) > 0 and re.search(_ON_BOTH, text)

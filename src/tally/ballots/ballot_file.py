@@ -24,6 +24,7 @@ from tally.ballots.layouts.layout import Part, is_of
 from tally.ballots.layouts.tally_blocks import MOST_PILES, is_sum, too_many_piles
 from tally.ballots.layouts.tally_sheet import without_sums
 from tally.ballots.notes.in_names import note_in_name, withdrawn_in_list
+from tally.ballots.notes.other_people import other_list
 from tally.ballots.notes.own_words import headless, other_cover
 from tally.ballots.notes.registers import unread_register
 from tally.ballots.notes.said_mended import not_mended
@@ -202,6 +203,7 @@ def _aside(reading: Reading, election: Election) -> list[Problem]:
                 notes_aside(grid, piles)
                 or (unread_words(grid, piles, election.contests, own=own, apart=apart) if reading.piles else [])
                 or [*withdrawn_in_list(grid, election.contests)]
+                or [*other_list(grid, election)]
                 or [*(spread_notes(grid, piles, election.contests, own=False) if piles else ())]
                 or (unread_register(grid, election.contests, lambda: piles) if piles else ())
             )

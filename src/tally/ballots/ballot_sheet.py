@@ -26,6 +26,7 @@ from tally.ballots.made_up import made_up
 from tally.ballots.matrix import read_matrix
 from tally.ballots.misplaced_names import misplaced_names, two_names
 from tally.ballots.notes.other_occasion import not_for_counting, of_guests
+from tally.ballots.notes.other_people import number_skipped, other_committee
 from tally.ballots.notes.own_words import called_opposed, cut_off, more_in_all, other_figures, other_key
 from tally.ballots.notes.requalified import requalified
 from tally.ballots.notes.said_mended import not_mended
@@ -179,6 +180,8 @@ def read_sheet(
         reading.problems += (one for part in parts for one in misplaced_names(grid, part.contest))
         headed = (part for part in parts if part.layout not in ("names", "exceptions", "long", "ranked"))
         reading.problems += (one for part in headed for one in two_names(grid, part.contest))
+        reading.problems += (one for pile in piles for one in number_skipped(grid, pile.contest, election))
+        reading.problems += other_committee(grid, parts[0].contest) if len(parts) == 1 else ()
         reading.problems += requalified(grid, [part.contest for part in parts], election)
         reading.problems += (*more_void(whole, piles, election), *write_in_total(grid, piles))
         reading.problems += () if skip or any("张" in text for text in quoted) else other_number(whole, piles, election)

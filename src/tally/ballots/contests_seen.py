@@ -24,6 +24,9 @@ from tally.rules.candidate_surplus import verify_margin
 
 _UNNAMED = regex(r"(Sheet|工作表) ?\d+|.*(续表?|[页箱]|副本|补录?|[上下]午[)）]?|[(（][续\d]+[)）]|委员?\d)\d*")
 _OF_A_VOTE = regex("委|书记|长|主[席任]|代表(?!团)|[轮次]|预选|正式|演练")  # what else a sheet is called is a team
+_SOME_OF_IT = regex(  # a committee beside the name of a pile: 党委甲组, 纪委（会场）, 机关代表团党委
+    r"^[党纪]工?委(委员|(?!委员))(?![会的候选人举票录入计登记统表单\W]*$|.*(另行|再|重|补选))|(?<=[组团箱场片点])\W?[党纪]工?委(委员)?"
+)
 _OTHER_BUSINESS = regex(r"(\w{0,4}(名册|[签报]到|联审|物资|分工)|工作人员|(举手)?表决|民主(测评|推荐))(情况)?[表单]?")
 _FEWEST_OF_BOTH = 6  # seats: three and three
 _MOST_LISTS = 50  # different headings that are compared
@@ -196,7 +199,7 @@ def _mostly_the_same(people: Collection[str], others: Collection[str]) -> bool:
 
 
 def _is_of_a_team(part: PartSeen) -> bool:
-    nobodys = not (PurePath(part.office).suffix or _OF_A_VOTE.search(part.office))
+    nobodys = not (PurePath(part.office).suffix or _OF_A_VOTE.search(_SOME_OF_IT.sub("", part.office)))
     return bool(nobodys or teams_named(part.office) or _UNNAMED.fullmatch(part.office))
 
 

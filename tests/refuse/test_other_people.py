@@ -7,10 +7,10 @@ from pathlib import Path
 import pytest
 
 from building import a_workbook
-from cli.test_both_on_one_sheet import beside
+from cli.test_both_on_one_sheet import beside, votes
 from running import tally
 from tally.domain.problem import errors_among, leading
-from trust.same_traces import OTHERS, PEOPLE, TABLES, Rows, an_election, table
+from trust.same_traces import OTHERS, PEOPLE, TABLES, VOTES, Rows, an_election, table
 from trust.test_same_traces import read, said, warned
 
 SIGNS = TABLES["signs"]
@@ -74,3 +74,27 @@ def test_one_message_whose_advice_works(rows: Rows, advice: str, as_advised: Row
     (problem,) = errors_among(leading(read(election, rows).problems))
     assert advice in str(problem.remedy)
     assert said(election, as_advised) == []
+
+
+@pytest.mark.parametrize(
+    "tabs", ["党委甲组 党委乙组", "党委委员（会场） 党委委员（流动票箱）", "党委1-20 党委21-40", "东片党委 西片党委"]
+)
+def test_one_committee_on_two_tabs_is_one_contest(tabs: str, tmp_path: Path) -> None:
+    a_workbook(tmp_path / "a.xlsx", dict(zip(tabs.split(), (SIGNS[:21], SIGNS[:1] + SIGNS[21:]), strict=True)))
+    assert votes(tally("count", "a.xlsx", "--seats", 3, "--json", cwd=tmp_path)) == [
+        dict(zip(PEOPLE, VOTES, strict=True))
+    ]
+
+
+@pytest.mark.parametrize("later", ["党委第二轮", "党委另行选举", "党委预选", "党委书记"])
+def test_another_vote_is_not_added(later: str, tmp_path: Path) -> None:
+    a_workbook(tmp_path / "a.xlsx", {"党委会场": SIGNS[:21], later: SIGNS[:1] + SIGNS[21:]})
+    assert tally("count", "a.xlsx", "--seats", 3, cwd=tmp_path).status == 1
+
+
+@pytest.mark.parametrize("exchanged", [False, True])
+def test_a_hand_count_with_two_names_misspelt(exchanged: bool, tmp_path: Path) -> None:
+    (least, last), *others, (most, first) = sorted(zip(VOTES, PEOPLE, strict=True))
+    misspelt = zip((last[:2] + "芬", first[:2] + "学"), (most, least) if exchanged else (least, most), strict=True)
+    by_hand = [["姓名", "得票"], *([name, got] for got, name in others), *([name, got] for name, got in misspelt)]
+    assert of_a_trial(tmp_path, SIGNS, 唱票=by_hand) == ["T857"] * exchanged

@@ -207,8 +207,8 @@ def _in_usual_signs(grid: Grid, headings: Headings, batch: Batch) -> Figures:
 def _of_approvals(grid: Grid, row: int, *, first: bool) -> bool:
     """Whether a reader takes a row of sums for approvals: it says so, or is the `first` and says only 合计, 唱票."""
     words = "".join(text for text in map(folded, grid.row_texts(row)) if not text.isdecimal())
-    rest = re.sub("[合总小共统]计|[手人]工|复[核点]|结果|[唱点计票数]", "", words)
-    return rest in ("赞成", "同意", "得") or ((first or words[:1] in "复手人唱") and bool(words) and not rest)
+    rest = re.sub("[合总小共统]计|[手人]工|黑板|电脑|复[核点]|结果|[唱点计票数]", "", words)
+    return rest in ("赞成", "同意", "得") or ((first or words[:1] in "复手人唱黑电") and bool(words) and not rest)
 
 
 def _in_any_order(said: Figures, made: Sequence[Figures]) -> list[Figures]:

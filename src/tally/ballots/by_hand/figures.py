@@ -13,6 +13,7 @@ from dataclasses import replace
 
 import numpy as np
 
+from tally.ballots.by_hand.respelt import respelt
 from tally.ballots.foot import CHECK_OF_TOTALS, is_called_total
 from tally.ballots.hand_spellings import (
     UNSAID,
@@ -159,6 +160,7 @@ def teams_together(noted: Sequence[Noted]) -> Iterator[Noted]:
 
 def _found(grid: Grid, contest: Contest) -> Iterator[Found]:
     if len(grid.texts.words) <= _MOST_WORDS:
+        grid = respelt(grid, contest)
         words = [grid.texts[code][:_SENTENCE] for code in grid.texts.words]
         together = "|".join("".join(text.split()) for text in words)
         titles = f"{grid.sheet} {grid.text(0, 0)[:_LINES]}", title_of(grid)

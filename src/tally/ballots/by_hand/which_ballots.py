@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from functools import reduce
 from itertools import chain, islice, product
 
 import numpy as np
@@ -10,6 +11,7 @@ import numpy as np
 from tally.ballots.by_hand.anywhere import by_numbers_alone, by_their_rows, of_those_written_in
 from tally.ballots.by_hand.cut_off import CutOff
 from tally.ballots.by_hand.figures import Noted, may_be_votes, teams_together, title_of
+from tally.ballots.by_hand.respelt import respelt
 from tally.ballots.by_hand.results import (
     Team,
     against_a_team,
@@ -81,7 +83,7 @@ def _only_by_hand(noted: Sequence[Noted], piles: Sequence[AnyPile], election: El
     counts = (one for one in noted if one.figures and may_be_votes(one.grid, one.heading))
     for grid in {one.grid.place(): one.grid for one in counts if not is_read(one.grid, piles)}.values():
         said = {one.place for one in stray_names(grid, piles, election.contests)}
-        names = stray_names(grid, piles, election.contests, figures=True)
+        names = stray_names(reduce(respelt, election.contests, grid), piles, election.contests, figures=True)
         before = election.previous.contests.values() if election.previous else ()
         stood = {who.name for contest in before for who in contest.standing}
         yield from islice((one for one in names if one.place not in said and one.found.values["name"] not in stood), 1)

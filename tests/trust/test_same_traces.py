@@ -111,6 +111,8 @@ def warned(run: Run) -> list[str]:
         ([*TABLES["signs"], ["合计", *VOTES], ["核对", *"√√√×√"]], "T857"),
         ([["代表46人"], *TABLES["signs"]], "T857"),
         ([*TABLES["signs"], [], ["领票40张"]], "T343"),
+        (with_column(TABLES["signs"], "组别", "争议票", "会场"), "T877"),
+        ([*TABLES["signs"][:-1], ["7-1", *"○××××"]], "T885"),
         (with_column(TABLES["signs"], "批次", "第二轮", "第一轮"), "T877"),
         (with_column(TABLES["form, names"], "代表团", "列席", "一团"), "T877"),
         (
@@ -128,3 +130,14 @@ def test_one_word_of_what_a_trial_has_not_followed(rows: Rows, code: str, tmp_pa
     run = tally("count", "a.xlsx", "--seats", 3, "--present", 40, cwd=tmp_path)
     assert warned(run) == [code]
     assert "不赞成的是" not in run.err
+
+
+@pytest.mark.parametrize(
+    ("name", "codes"),
+    [("更正", ["T873"]), ("抽查表", ["T873"]), ("待定", ["T877"]), ("党委（无效）", ["T877"]), ("补录", [])],
+)
+def test_a_few_ballots_in_a_file_of_their_own(name: str, codes: list[str], tmp_path: Path) -> None:
+    head, *rows = TABLES["signs"]
+    book_of([head, *rows[:35]]).save(tmp_path / "录入.xlsx")
+    book_of([head, *rows[35:]]).save(tmp_path / f"{name}.xlsx")
+    assert warned(tally("count", "录入.xlsx", f"{name}.xlsx", "--seats", 3, cwd=tmp_path)) == codes

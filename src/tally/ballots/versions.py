@@ -25,6 +25,7 @@ _LATER = regex(
     r"(的|后|好|过|版|稿|本)*\d{0,2}[)）]?|v\d{1,2}|toml|final|new|old|20\d{6}|\d{1,2}月\d{1,2}日)$",
     re.IGNORECASE,
 )
+_RETYPED = regex(r"(更正|改正|订正|修[改正]|勘误|重新?录入?|抽[查样]|复[核查点录])的?(选?票|表|记录)?\d?")
 _SETTINGS = ("rulings.toml", "election.toml")
 _UNREAD = ("rulings?*.toml", "election?*.toml", "*.toml.txt", "election.txt", "out/rulings.toml")
 _FIRST = regex(r"^(副本|copy of|备份)[\s_\-—]*", re.IGNORECASE)
@@ -55,6 +56,14 @@ def other_versions(election: Election, files: Sequence[str]) -> list[Problem]:
     return [
         one if one.place not in _SETTINGS or (election.folder / one.place).exists() else _astray(one) for one in said
     ]
+
+
+def added_though_retyped(piles: Sequence[str]) -> Iterator[Problem]:
+    """Warn of a pile that is called a correction or a check, and is added to others that are not (T873)."""
+    again = [pile for pile in piles if any(_RETYPED.fullmatch(PurePosixPath(part).stem) for part in pile.split(" › "))]
+    for pile in again[:1] if len(again) < len(piles) else ():
+        found = say("名称像是又录了一遍的票，却与别的加在了一起")
+        yield warning("T873", pile, found, say("是同一些票的，在原来那几行上改，不计这一份；是另一些票的，不用改"))
 
 
 def _astray(said: Problem) -> Problem:

@@ -10,6 +10,7 @@ from typing import Any
 
 from tally.ballots.notes.other_occasion import in_other_folders
 from tally.ballots.other_team import teams_named
+from tally.ballots.versions import added_though_retyped
 from tally.counting.canvass import Canvass, Pile
 from tally.counting.missing import seemingly_missing
 from tally.counting.seen_numbers import doubles
@@ -69,6 +70,7 @@ def second_thoughts(
         if all(pile.teams for pile in piles if pile.count.ballots):  # else any other pile may be the team that lacks
             sheets += (team for pile in piles for team in pile.teams)
         problems += seemingly_missing(election, files, numbers, sheets)
+        problems += added_though_retyped([pile.name for pile in piles])
     for result in canvass.results if election.numbering == "per-file" or trial else ():
         problems += _numbered_twice(result.piles)
     return [*problems, *_untyped(canvass)]

@@ -7,6 +7,7 @@ from collections.abc import Iterator, Sequence
 import numpy as np
 
 from tally.ballots.ballot_columns import TO_VOID
+from tally.ballots.layouts.office_titles import OFFICE
 from tally.ballots.remarks import Pile
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
@@ -15,8 +16,8 @@ from tally.sheets.annotations import is_remark
 from tally.sheets.grid import Grid
 
 _NAME = regex(
-    r"(?!.*(有效|[含除]|不))[^\d，。]{0,30}(无效|废|存疑|待定|待裁定|有?问题|有疑问|有记号)的?选?票[^\d，。]{0,6}"
-    r"(\d{1,3}张?\W?)?|(有记号|已?剔[除出]|[未没]有?盖章|破损|撕毁|不计入?|无效)的?(选?票)?\W?(\d{1,3}张\W?)?"
+    r"(?!.*(有效|[含除]|不))[^\d，。]{0,30}(无效|废|存疑|待定|待裁定|有?问题|有?疑问|有?争议|异常|可疑|有记号)的?选?票[^\d，。]{0,6}"
+    r"(\d{1,3}张?\W?)?|(有记号|已?剔[除出]|[未没]有?盖章|破损|撕毁|不计入?|无效|废|不合[格规]|存疑|待裁?定|有?争议)的?(选?票)?\W?(\d{1,3}张\W?)?"
 )
 _TITLE = regex(  # stricter than a name: within a sheet the same words begin its figures and its rules
     r"(?!.*(有效|[含除不为是没]|无[无废]))(\w{0,2}类别[:：])?\w{0,20}[(（]?(无效|废)选?票[)）]?((情况)?(登记|统计|录入)表?)?([(（]\D+)?"
@@ -25,6 +26,7 @@ _TITLE = regex(  # stricter than a name: within a sheet the same words begin its
 _HEADING = regex(
     r"\s*\w{0,2}[票序编]号\s*[(（](?!.*(有效|[含除]))\w{0,4}(无效|废|存疑|待定|不[计算]|剔除|列席)\w{0,3}[)）]\s*"
 )
+_WHOSE = regex(rf"^.{{0,20}}?({OFFICE}|组|箱|团|选票|ballots)+(选举|[计选]?票|录入|表)*[\W_]*")
 _MOST_TITLES, _LONGEST = 8, 80
 
 
@@ -32,12 +34,33 @@ def called_void(grid: Grid, names: Sequence[str], piles: Sequence[Pile]) -> Iter
     """Warn where one of the `names` of a file, its sheet, its page or a title calls a pile the void ballots, and some
     of them count (T877)."""
     titles = grid.row_texts(0) if grid.rows and np.count_nonzero(grid.codes[:, 0]) == 1 else ()
-    called = [text for text in (*names, grid.sheet, *titles) if _NAME.fullmatch("".join(text.split()))]
+    called = [text for text in (*names, grid.sheet, *titles) if _is_so_called(text)]
     called += filter(_is_a_title, grid.margins)
     if called and (valid := sum(int(np.count_nonzero(~pile.void)) for pile in piles)):
         yield _said(grid.place(), called[0], valid)
+    elif teams := [*_of_a_team(grid, piles)]:
+        yield teams[0]
     elif not called and piles and not any(pile.across for pile in piles):
         yield from [*_further_down(grid, piles)] or _in_a_heading(grid, piles)
+
+
+def _is_so_called(name: str) -> bool:
+    """Whether a name is that of ballots set aside, by itself or behind whose they are.
+
+    >>> [*map(_is_so_called, ("党委（无效）", "一组纪委-存疑", "不合格票", "党委（含无效）", "党委有效"))]
+    [True, True, True, False, False]
+    """
+    bare = "".join(name.split())
+    return any(map(_NAME.fullmatch, (bare, _WHOSE.sub("", bare))))
+
+
+def _of_a_team(grid: Grid, piles: Sequence[Pile]) -> Iterator[Problem]:
+    """Warn of ballots that are so called in the column of teams or boxes; of 无效 and 废 the reader speaks."""
+    for pile in piles:
+        for team in filter(_is_so_called, dict.fromkeys(pile.batch.teams)):
+            valid = int(np.count_nonzero((np.array(pile.batch.teams) == team) & ~pile.void))
+            if valid and "无效" not in team and "废" not in team:
+                yield _said(grid.place(), team, valid)
 
 
 def _in_a_heading(grid: Grid, piles: Sequence[Pile]) -> Iterator[Problem]:

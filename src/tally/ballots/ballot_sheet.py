@@ -20,7 +20,6 @@ from tally.ballots.form_answers import doubtful_answers
 from tally.ballots.hand_spellings import ELECTED
 from tally.ballots.layouts.arranging import within
 from tally.ballots.layouts.layout import Part, Setting, is_of
-from tally.ballots.layouts.statistics import without_statistics
 from tally.ballots.layouts.tally_sheet import is_a_spare_page
 from tally.ballots.made_up import made_up
 from tally.ballots.matrix import read_matrix
@@ -34,11 +33,13 @@ from tally.ballots.notes.spread_notes import spread_notes
 from tally.ballots.notes.stray_names import stray_names
 from tally.ballots.notes.unused_text import Unused, beside_ballots, beside_figures
 from tally.ballots.notes.void_pile import called_void
+from tally.ballots.other_tables import ballots_left_over, without_ballots
 from tally.ballots.other_team import of_another_team, short_of_its_name
 from tally.ballots.remarks import Pile, taken_back
 from tally.ballots.running_numbers import copied_with_their_numbers, deleted_with_their_numbers
 from tally.ballots.senders import Senders, senders_of
 from tally.ballots.set_apart import set_apart
+from tally.ballots.statistics import without_statistics
 from tally.ballots.unfollowed.routine_words import own_names
 from tally.ballots.unfollowed.unread_words import unread_words
 from tally.ballots.which_layout import parts_of
@@ -93,6 +94,7 @@ def read_sheet(
 ) -> bool:
     """Read one sheet; False when it holds something and is nobody's ballots."""
     where = place(shown, "" if target.file.suffix.lower() in DELIMITED else name)
+    setting = setting_of(election, where)
     own = contests if len(contests) < len(election.contests) or len(contests) == 1 else ()
     try:
         grid = brought = workbook.grid(name)
@@ -103,8 +105,8 @@ def read_sheet(
             reading.figures.append(grid)
             return True
         whole = with_boxes(grid)
-        grid, said = without_statistics(whole, election.contests)
-        parts = parts_of(grid, contests, setting_of(election, where))
+        grid, said = without_statistics(whole, election.contests, setting)
+        parts = parts_of(grid, contests, setting)
     except Problems as found:
         if not own or any(contest.id not in skip for contest in own):
             reading.problems += found.problems
@@ -168,6 +170,11 @@ def read_sheet(
             reading.unused += beside_figures(grid, written, own_names(election))
         elif not any(part.profile or part.contest.id in skip for part in parts):
             reading.unused += beside_ballots(whole, piles, tables, own_names(election))
+            reading.problems += ballots_left_over(whole, piles, parts[0].layout, setting) if piles else ()
+        if (
+            said and piles and parts[0].layout == "long"
+        ):  # its column of names would pass for the list that has the votes
+            reading.figures.append(without_ballots(whole, piles))
         unclear, notes = bracketed(grid, piles, tables, election.contests, written)
         reading.note(
             taken_back(grid, piles)

@@ -275,7 +275,7 @@ def _is_remark(grid: Grid, row: int, marks: Collection[int]) -> bool:
     if "月" in texts and is_day("".join(texts)):
         return True
     texts = [text for text in texts if text.strip() != "张"] if texts[2:3] == ["张"] else texts
-    if texts and not len(texts) % 2 and all(map(_is_labelled, texts[::2], texts[1::2])):
+    if texts and not len(texts) % 2 and all(map(is_labelled, texts[::2], texts[1::2])):
         return True
     if any(map(says_blank, texts)):
         return False
@@ -292,7 +292,7 @@ def _is_signature(text: str) -> bool:
     return is_note(text) or (1 < len(bare) <= 4 and bare.isalpha() and not (bare in WORDS or _ANSWER.search(bare)))
 
 
-def _is_labelled(label: str, value: str) -> bool:
+def is_labelled(label: str, value: str) -> bool:
     """Whether two cells are a number of ballots or a signature, behind what it is: 无效票 | 0, 计票人 | 张敏."""
     label, value = label.strip(), value.strip()
     if (number := value.removesuffix("张")).isdecimal():

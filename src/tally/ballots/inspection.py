@@ -26,11 +26,11 @@ from tally.ballots.layouts.arranging import within
 from tally.ballots.layouts.layout import ABSTAIN, Part, Setting, is_of
 from tally.ballots.layouts.like_figures import like_figures
 from tally.ballots.layouts.listed_names import ALL, EXCEPT
-from tally.ballots.layouts.statistics import without_statistics
 from tally.ballots.layouts.tally_sheet import without_sums
 from tally.ballots.matrix import read_matrix
 from tally.ballots.other_sheets import like_ballots
 from tally.ballots.paths import find_ballot_files
+from tally.ballots.statistics import without_statistics
 from tally.ballots.which_layout import parts_of
 from tally.ballots.write_in_boxes import with_boxes
 from tally.domain.ballot import Batch
@@ -188,7 +188,7 @@ def _sheet(grid: Grid, name: str, where: str, election: Election | None, beside:
 def _parts(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[Part]:
     if not contests or not grid.rows:
         return []
-    ballots, _ = without_statistics(with_boxes(grid), contests)
+    ballots, _ = without_statistics(with_boxes(grid), contests, setting)
     return list(parts_of(ballots, contests, setting))
 
 

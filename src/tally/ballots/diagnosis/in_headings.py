@@ -12,9 +12,9 @@ import numpy as np
 from tally.ballots.layouts.exceptions import REST
 from tally.ballots.layouts.layout import WITHIN, hits, keys_of, kind_of, named_contest, rows_naming, stands
 from tally.ballots.layouts.long import headings_of
-from tally.ballots.layouts.names import headings_of_names
 from tally.ballots.layouts.office_titles import office_in, offices_by_row
 from tally.ballots.layouts.three_headings import heading_lines
+from tally.ballots.next_table import tables_abreast
 from tally.domain.election import Contest
 from tally.domain.legend import FAMILIES, fold
 from tally.domain.message import say
@@ -35,7 +35,6 @@ def table_misread(sheet: Grid, contests: Sequence[Contest], problems: Sequence[P
         of_several_contests(sheet),
         _in_sections(sheet),
         _under_each_name(sheet, contests) if codes & {"T334", "T858"} else (),
-        _lists_abreast(sheet) if "T332" in codes and len(named_in(sheet, contests)) == 1 else (),
         _a_row_a_mark(sheet, contests) if codes & {"T332", "T334", "T344"} else (),
         _tables_abreast(sheet, contests) if codes & {"T332", "T685"} else (),
         _one_below_another(sheet, contests) if codes & {"T330", "T361"} else (),
@@ -86,18 +85,6 @@ def _under_each_name(sheet: Grid, contests: Sequence[Contest]) -> Iterator[Probl
             yield error("T330", sheet.place(row), say("每名候选人下面写的又是姓名，不是符号"), remedy)
 
 
-def _lists_abreast(sheet: Grid) -> Iterator[Problem]:
-    row, columns = headings_of_names(sheet)
-    numbers = [] if row is None else [at for at, text in enumerate(sheet.row_texts(row)) if kind_of(text) == "number"]
-    if row is not None and numbers[1:] and min(columns) < numbers[1] < max(columns):
-        yield _abreast(sheet.place(row, numbers[1]))
-
-
-def _abreast(where: str) -> Problem:
-    remedy = say("是另一些选票的，把右边的各行移到左边那张表的下面，对准姓名；是第二遍录入的，移到另一个文件")
-    return error("T332", where, say("同样的候选人从这里起又排了一遍：几张表左右并排"), remedy)
-
-
 def _a_row_a_mark(sheet: Grid, contests: Sequence[Contest]) -> Iterator[Problem]:
     """The same 票号 beside one candidate after another, each with a sign: only the headings are not those known."""
     for row in rows_naming(sheet, contests)[:1] if headings_of(sheet)[0] is None else ():
@@ -116,7 +103,7 @@ def _tables_abreast(sheet: Grid, contests: Sequence[Contest]) -> Iterator[Proble
         people = Counter(text for text in texts if text and stands(text, contests))
         if len(people) > 1 and min(people.values()) > 1 and [*map(kind_of, texts)].count("number") > 1:
             first = next(iter(people))
-            yield _abreast(sheet.place(row, texts.index(first, texts.index(first) + 1)))
+            yield tables_abreast(sheet.place(row, texts.index(first, texts.index(first) + 1)))
 
 
 def _one_below_another(sheet: Grid, contests: Sequence[Contest]) -> Iterator[Problem]:

@@ -13,7 +13,7 @@ import numpy.typing as npt
 from tally.ballots.ballot_columns import BALLOT_COLUMNS, REMARK_HEADING, is_of_the_row
 from tally.ballots.ballot_numbers import unlike_numbers
 from tally.ballots.foot import Rows, above_foot, ballots_above
-from tally.ballots.headings import SIGN, WRITE_IN, folded, is_write_in, unheaded
+from tally.ballots.headings import COUNTING, SIGN, WRITE_IN, folded, is_write_in, unheaded
 from tally.ballots.layouts.arranging import Matrix
 from tally.ballots.layouts.crossed_out import crossed_out_instead
 from tally.ballots.layouts.layout import (
@@ -31,6 +31,7 @@ from tally.ballots.layouts.layout import (
 from tally.ballots.layouts.listed_names import ABSTAINED, ALL, EXCEPT, WRITTEN_IN, Said, parted, read_names
 from tally.ballots.layouts.qualified_lists import qualified_lists
 from tally.ballots.matrix import blank_between, empty_row, untyped_ballot
+from tally.ballots.next_table import tables_abreast
 from tally.ballots.remarks import BLANK_BALLOT, says_blank
 from tally.ballots.suspicion import each, suspicious
 from tally.domain.election import Contest
@@ -92,6 +93,9 @@ def names(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[Par
         if column not in others and column not in columns
         for problem in unheaded(grid, row, column)
     ]
+    numbers = [at for at, text in others.items() if kind_of(text) == "number" or folded(text) in COUNTING]
+    if numbers[1:] and numbers[0] < min(columns) < numbers[-1] < max(columns):
+        return [Part(contest, "names", problems=(tables_abreast(grid.place(row, numbers[-1])),))]
     crossed = crossed_out_instead(grid, row, columns, contest, setting.method.legend)
     if not errors_among(crossed) and (qualified := (*qualified_lists(grid, row, columns),)):
         return [Part(contest, "names", problems=(*problems, *qualified))]

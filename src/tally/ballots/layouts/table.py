@@ -11,7 +11,7 @@ from collections.abc import Container, Iterator, Sequence
 import numpy as np
 
 from tally.ballots.about_candidates import PERSONAL
-from tally.ballots.foot import Rows, above_foot, ballots_above, is_note
+from tally.ballots.foot import Rows, above_foot, ballots_above, is_labelled, is_note
 from tally.ballots.headings import COUNTING, folded, is_write_in, not_used, unheaded
 from tally.ballots.layouts.arranging import Matrix, cut, turned
 from tally.ballots.layouts.layout import (
@@ -247,7 +247,8 @@ def _end(grid: Grid, people: int, first: int) -> int:
     while end > first + 1:
         filled = [column for column, text in enumerate(grid.row_texts(end - 1)) if text.strip()]
         of_ballots = len(filled) > 1 and kind_of(grid.text(end - 1, people))  # a row 备注
-        if of_ballots or not all(is_note(grid.text(end - 1, column)) for column in filled):
+        texts = [grid.text(end - 1, column) for column in filled]
+        if of_ballots or not (all(map(is_note, texts)) or (len(texts) == 2 and is_labelled(*texts))):
             break
         end -= 1
     return end

@@ -8,6 +8,7 @@ The sums (合计、汇总) beside the teams they add up: compared with the teams
 from __future__ import annotations
 
 from collections.abc import Sequence
+from itertools import chain, islice
 
 from tally.ballots.hand_spellings import in_figures
 from tally.ballots.headings import folded
@@ -29,6 +30,7 @@ from tally.sheets.grid import Grid
 
 _KIT = "断电备用：手工计票用表"
 _OF_THE_OUTCOME = regex("当选|结果|过半|率|比例|备注|性别|单位|职务")  # headings beside votes
+_TICKED = 8  # columns of 1 and 0: so many teams never have one ballot each
 _BALLOTS = 3  # columns of signs
 
 
@@ -148,9 +150,13 @@ def _numbers_once(grid: Grid, blocks: Sequence[Block]) -> Problem | None:
 
 
 def _behind_ballots(grid: Grid, block: Block, setting: Setting) -> bool:
-    """Whether single ballots stand between the people and their figures, which then only add them up."""
+    """Whether single ballots stand in the rows of the people and their figures, which then only add them up."""
     between = range(block.columns["person"] + 1, min(at for kind, at in block.columns.items() if kind != "person"))
-    columns = ({grid.text(row, at).strip() for row in range(block.row + 1, block.end)} for at in between)
+    numbered = (at for at in range(between.stop, grid.columns) if any(map(str.isdecimal, grid.text(block.row, at))))
+    rows = range(block.row + 1, block.end)[:WITHIN]
+    columns = [{grid.text(row, at).strip() for row in rows} for at in islice(chain(between, numbered), WITHIN)]
+    if sum({"1"} <= texts <= {"", "0", "1"} for texts in columns) >= _TICKED:
+        return True
     legend, foreign = setting.method.legend, setting.method.foreign_marks
     signs = (
         any(text and not text.isdecimal() and read_mark(text, legend, foreign) is not None for text in texts)

@@ -133,7 +133,7 @@ def _is_annotated(name: str) -> bool:
 
 def _round_the_tables(grid: Grid, piles: Sequence[Pile], own: Sequence[str]) -> Iterator[Unused]:
     codes = grid.codes.T if piles[0].across else grid.codes
-    each = [_read(grid, pile)[:: -1 if piles[0].across else 1] for pile in piles]
+    each = [lines_read(grid, pile)[:: -1 if piles[0].across else 1] for pile in piles]
     taken, read = (np.any(flags, axis=0) for flags in zip(*each, strict=True))
     first, others = int(taken.argmax()), np.flatnonzero(~taken)
     around, names, notes = codes[:, others], {*map(name_key, own)}, list[str]()
@@ -160,7 +160,7 @@ def _round_the_tables(grid: Grid, piles: Sequence[Pile], own: Sequence[str]) -> 
     yield from _notes(grid, notes, own)
 
 
-def _read(grid: Grid, pile: Pile) -> tuple[Flags, Flags]:
+def lines_read(grid: Grid, pile: Pile) -> tuple[Flags, Flags]:
     """Return which rows of a sheet hold a pile's ballots, and which columns were read."""
     found = np.zeros(grid.rows, dtype=bool), np.zeros(grid.columns, dtype=bool)
     own = np.array([*pile.batch.columns.values()])

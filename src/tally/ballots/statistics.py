@@ -11,11 +11,12 @@ from collections.abc import Sequence
 import numpy as np
 
 from tally.ballots.layouts.arranging import cut
-from tally.ballots.layouts.layout import WITHIN, best_contest, keys_of, kind_of
+from tally.ballots.layouts.layout import WITHIN, Setting, best_contest, keys_of, kind_of
 from tally.ballots.layouts.like_figures import like_figures
 from tally.ballots.layouts.long import headings_of
 from tally.ballots.layouts.names import headings_of_names
 from tally.ballots.layouts.tally_blocks import NUMBERS, blocks_of, number_said
+from tally.ballots.other_tables import ballots_beside_figures
 from tally.ballots.remarks import speaks_of_ballots
 from tally.domain.election import Contest
 from tally.domain.message import say
@@ -42,12 +43,14 @@ def ballots_head(grid: Grid, contests: Sequence[Contest]) -> int | None:
     return None if head in {block.row for block in blocks_of(grid)} else head
 
 
-def without_statistics(grid: Grid, contests: Sequence[Contest]) -> tuple[Grid, list[Problem]]:
+def without_statistics(grid: Grid, contests: Sequence[Contest], setting: Setting) -> tuple[Grid, list[Problem]]:
     """Return the sheet without tables of votes to the right of its ballots, above and below them, and what is said
-    (T318). T515 where a tally sheet stands beside the ballots and cannot be told apart. Raises `Problems` (T331) where
+    (T318). Raises `Problems`: T515 where a tally sheet stands beside the ballots and cannot be told apart, T331 where
     ballots only look like one."""
     refuse(like_figures(grid))
     head = ballots_head(grid, contests)
+    if head is None and not setting.profile and grid.told(lambda text: kind_of(text) == "person").any():
+        head = ballots_beside_figures(grid, contests, setting)
     if head is None:
         return grid, []
     problems = []
@@ -67,7 +70,7 @@ def without_statistics(grid: Grid, contests: Sequence[Contest]) -> tuple[Grid, l
     if tally_sheet := blocks_of(grid):
         found = say("这张工作表里既有逐张选票，又有计票的数，分不清计哪一种")
         remedy = say("把计票的表移到别的文件；要计的是计票单，移走逐张的选票")
-        problems.append(error("T515", grid.place(tally_sheet[0].row), found, remedy))
+        refuse([error("T515", grid.place(tally_sheet[0].row), found, remedy)])
     return grid, problems
 
 

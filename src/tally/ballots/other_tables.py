@@ -1,0 +1,105 @@
+"""Several tables on one sheet (一张工作表里的几张表): ballots that the layout which was recognised has not read.
+
+The first layout that knows a sheet takes it. So whatever it leaves is cut at its empty rows and columns, and each piece
+is offered to all layouts again.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from dataclasses import replace
+from itertools import chain, islice
+
+import numpy as np
+import numpy.typing as npt
+
+from tally.ballots.foot import is_called_total
+from tally.ballots.layouts.arranging import cut
+from tally.ballots.layouts.layout import WITHIN, Setting
+from tally.ballots.layouts.tally_blocks import blocks_of
+from tally.ballots.notes.unused_text import lines_read
+from tally.ballots.remarks import Pile
+from tally.ballots.which_layout import parts_of
+from tally.domain.election import Contest
+from tally.domain.legend import WORDS, fold
+from tally.domain.message import say
+from tally.domain.problem import Problem, Problems, error
+from tally.domain.regex import regex
+from tally.sheets.annotations import is_result
+from tally.sheets.grid import Flags, Grid
+
+_MARKS = frozenset({*"○×√01是否", *WORDS})
+_NO_BALLOT = regex("示例|样[例票]|票样|过半|当选|核对|是否")
+_PIECES = 4  # at each end
+_FEWEST = 2  # ballots: one may be an example
+
+
+def ballots_beside_figures(grid: Grid, contests: Sequence[Contest], setting: Setting) -> int | None:
+    """Return the row in which a table of single ballots begins, where another table has people and their votes."""
+    codes = grid.codes.copy()
+    for block in blocks_of(grid):
+        codes[min(block.columns.values()) : max(block.columns.values()) + 1, block.row : block.end] = 0
+    rest = replace(grid, codes=codes)
+    tables = ((band.start, table) for band in _runs(codes.any(axis=0)) for table in _pieces(rest, band))
+    return next((row for row, one in tables if one.filled() < grid.filled() and _layout(one, contests, setting)), None)
+
+
+def ballots_left_over(grid: Grid, piles: Sequence[Pile], layout: str, setting: Setting) -> Iterator[Problem]:
+    """Refuse a further table of the same contests' ballots round those that a `layout` has read (T858)."""
+    rows, columns = _read(grid, piles)
+    contests, bands = [pile.contest for pile in piles], _runs(grid.codes.any(axis=0) & ~rows)
+    bands += [band[:-heads] for band in bands for heads in (1, 2) if rows[band.stop : band.stop + 1].any()]
+    around = (table for band in bands for table in _pieces(grid, band) if _layout(table, contests, setting))
+    beside = (cut(grid, 0, WITHIN, run) for run in _runs(~columns) if len(run) > 1)
+    # A layout knows its own kind of columns, and need not take a mark from each.
+    abreast = (table for table in beside if _layout(table, contests, setting) not in ("", layout))
+    for table in islice(chain(around, abreast), 1):
+        remedy = say("是选票的，连表头移到另一个文件，一起计票；不是的，删去")
+        yield error("T858", table.place(0, 0), say("这里还有一张排法不同的录入表，读不到"), remedy)
+
+
+def without_ballots(grid: Grid, piles: Sequence[Pile]) -> Grid:
+    """Return a sheet in which the rows of the piles' ballots, and their headings, are empty."""
+    rows, _ = _read(grid, piles)
+    return replace(grid, codes=grid.codes * ~(rows | np.roll(rows, -1)))
+
+
+def _read(grid: Grid, piles: Sequence[Pile]) -> tuple[Flags, ...]:
+    return tuple(np.any(flags, axis=0) for flags in zip(*(lines_read(grid, pile) for pile in piles), strict=True))
+
+
+def _pieces(grid: Grid, band: range) -> Iterator[Grid]:
+    """Yield what stands between empty columns in a band of rows."""
+    for columns in _runs(grid.codes[:, band.start : band.stop].any(axis=1)) if len(band) > _FEWEST else ():
+        yield cut(grid, band.start, band.stop, columns)
+
+
+def _runs(flags: npt.ArrayLike) -> list[range]:
+    edges = np.flatnonzero(np.diff(flags, prepend=False, append=False)).reshape(-1, 2).tolist()
+    return [range(*run) for run in (*edges[:_PIECES], *edges[_PIECES:][-_PIECES:])]
+
+
+def _layout(table: Grid, contests: Sequence[Contest], setting: Setting) -> str:
+    """Return the layout that finds ballots, however faulty: a slip in them must not hand the sheet to their sums."""
+    words = "".join("".join(table.words_within(WITHIN)).split())
+    if not any(who.key in words for contest in contests for who in contest.candidates[:WITHIN]):
+        return ""
+    with suppress(Problems):
+        for part in parts_of(table, contests, replace(setting, layout="")):
+            arranged = part.grid or table
+            if part.layout != "tally-sheet":
+                rows = map(arranged.row_texts, range(1, min(arranged.rows, WITHIN)))
+                return part.layout if sum(_is_a_ballot(row, part.contest) for row in rows) >= _FEWEST else ""
+    return ""
+
+
+def _is_a_ballot(texts: Sequence[str], contest: Contest) -> bool:
+    if any(
+        is_result(text) or is_called_total(text) or _NO_BALLOT.search(text) for text in texts[:1] if text not in WORDS
+    ):
+        return False
+    marks = sum(fold(text) in _MARKS for text in texts)
+    listed = any(sum(who.key in text for who in contest.candidates[:WITHIN]) > 1 for text in texts)
+    figures = sum(text.isdecimal() and text not in _MARKS for text in texts[1:])
+    return listed or marks > 2 * figures or any(fold(text) in ("○", "×") for text in texts)

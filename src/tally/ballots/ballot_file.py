@@ -145,7 +145,7 @@ def read_workbook(
             return BallotFile(
                 None, problems=(too_many_piles(shown),), refused=frozenset(one.id for one in election.contests)
             )
-    votes_beside_ballots(workbook, reading)
+    votes_beside_ballots(workbook, election, reading)
     if target.sheet is None:
         reading.aside += (grid for name, _ in beside if name.strip() == AGREEMENT for grid in _added(workbook, name))
     for name in (name for name, table in beside if holds_rulings(name) and sum(map(any, table.rows)) > 1):

@@ -30,6 +30,8 @@ _WORKED = regex(
 _LESS, _OUT_OF = regex(r"(\d{2,3})\s*[-－]\s*(\d)"), regex(r"(\d{1,3})\s*[/／]\s*(\d{2,3})")
 _MONTHS, _DAYS = 12, 31  # up to these, two numbers may be a date
 _AGAIN = regex("(复[核点查]|重[点数唱])(结果|后)?([:：]|$)")
+_AN_OPTION = regex(r".{0,4}[党纪]工?委(?:委员)?(?:[(（]应选.{1,3}[)）])?[-_—:：(（\[\s]+(.{2,4}?)[)）\]]?")
+_OF_A_SUM = regex(r"^(求和|计数)项[:：]|^[A-Z][.、](?=[^\x00-\x7f])|(?<=..)得票数?$")
 _NUMBERED = regex(r"^[(（]?\d{1,3}号?[.．、)）\s]*(?=[^\W\d])")
 _FIVES = regex(r"(?:[正5]\s*[×xX*＊]\s*(\d{1,4})|(\d{1,4})\s*个?正字?)\s*(?:[+＋加零]?\s*([1-4])[笔画划票]?)?")
 _AFTER_A_SURNAME = regex(r"(?<![^\W\d票])([^\W\d])[:：(（]?(\d{1,6})(?![\d号组年月日])")
@@ -189,5 +191,7 @@ def of_another_contest(words: Sequence[str], contest: Contest) -> bool:
 
 
 def bare_key(text: str) -> str:
-    """Return the key of a name, be it written with its number, 同志 or a colon, or without."""
+    """Return the key of a name, be it written with its number, its office, 同志 or a colon, or without."""
+    text = option[1] if "委" in text and (option := _AN_OPTION.fullmatch(text.strip())) else text
+    text = _OF_A_SUM.sub("", text)
     return name_key(_NUMBERED.sub("", text.strip()).rstrip(":：").removesuffix("同志"))

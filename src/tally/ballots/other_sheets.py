@@ -176,11 +176,13 @@ def is_a_table(workbook: Workbook, name: str, election: Election) -> bool:
     """Whether a sheet holds figures for each candidate, and no single ballots."""
     with suppress(Problems):
         parts = parts_of(workbook.grid(name), election.contests, setting_of(election, name))
-        return any(part.tallied for part in parts) and all(part.grid is None for part in parts)
+        return any(part.tallied or part.layout == "tally-sheet" for part in parts) and all(
+            part.grid is None for part in parts
+        )
     return False
 
 
-def votes_beside_ballots(workbook: Workbook, reading: Reading) -> None:
+def votes_beside_ballots(workbook: Workbook, election: Election, reading: Reading) -> None:
     """Take sheets of bare votes (T319) for a hand count, to be compared, where all else was read as single ballots;
     beside tally sheets, those that are called their sum."""
     errors = errors_among(reading.problems)
@@ -191,4 +193,6 @@ def votes_beside_ballots(workbook: Workbook, reading: Reading) -> None:
     if reading.refused <= typed:
         reading.problems[:] = (one for one in reading.problems if one not in errors)
         reading.figures += (workbook.grid(name) for name in sorted(sheets - {grid.sheet for grid in reading.figures}))
+        sums = (part for name in sorted(filter(is_sum, sheets)) for part in parts_beside(workbook.grid(name), election))
+        reading.across += ((part.grid, part.contest) for part in sums if part.grid is not None)
         reading.refused.clear()

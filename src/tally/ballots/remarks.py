@@ -48,10 +48,10 @@ _BLANK = regex(
 TELLING = "[废效算计除疑定复错漏重应改正选推]"  # no other text is worth a closer look
 _FLAWED = (
     "[未没无]盖?公?章|非本次|重复|"
-    "记号|破损|存疑|有疑|疑问|待[定裁查核]|问题票|涂改|[超多]选|[看认]不清|辨认|^(更正|改正|要改|待改)$"
+    "记号|破损|存疑|有疑|疑问|待[定裁查核]|问题票|涂改|[超多]选(?!题)|[看认]不清|辨认|^(更正|改正|要改|待改)$"
 )
 _TELLING = regex(TELLING)
-_VOID = regex(r"废|超选|多选|选多|无效|剔除|不[算计](?!较)|不予?统计")
+_VOID = regex(r"废|超选|多选(?!题)|选多|无效|剔除|不[算计](?!较)|不予?统计")
 _IN_DOUBT = regex(r"存疑|疑问|待(裁|认|核|商)?定|待[核查]")
 _MISTYPED = regex(r"重复|应[为是该]|[录填输写打看]错|[录填]串|错[录填行列]|漏[录填]|重新?[录填输]")
 _CHANGED = regex(r"改[为成]|更正|补录|应按")  # electors change marks too: said of a ballot elsewhere, not beside it

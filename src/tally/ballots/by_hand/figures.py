@@ -29,7 +29,7 @@ from tally.ballots.hand_spellings import (
     without_names,
 )
 from tally.ballots.headings import COVER, folded
-from tally.ballots.layouts.layout import kind_of
+from tally.ballots.layouts.layout import kind_of, stands
 from tally.ballots.layouts.tally_blocks import IN_STROKES
 from tally.ballots.remarks import Cell
 from tally.domain.election import Contest
@@ -117,7 +117,9 @@ class Noted:
         before = self.grid.text(self.cell[0], self.cell[1] - 1) if self.cell[1] and self.heading in VOTES else ""
         if self.heading == "×" and "person" in map(kind_of, self.grid.row_texts(self.cell[0])):  # no ballot's
             return "oppose"
-        return kind_of(before if IN_STROKES.search(before) else self.heading)
+        return kind_of(
+            before if IN_STROKES.search(before) else re.sub("票?数?([合总小共统累]计|总数|汇总)$", "", self.heading)
+        )
 
     @property
     def place(self) -> str:
@@ -236,8 +238,8 @@ def _under_names(grid: Grid, contest: Contest) -> Iterator[Found]:
     for row in _at_the_ends(grid.rows):
         texts = [text.strip() for text in grid.row_texts(row)[:_LINES]]
         if (named := _first_naming(texts, contest)) is not None:
+            yield from () if named == columns else _labelled_rows(grid, range(max(row - _ABOVE, 0), row), named)
             columns, numbered = named, "number" in map(kind_of, texts)
-            yield from _labelled_rows(grid, range(max(row - _ABOVE, 0), row), columns)
             yield from _over_names(grid, row, columns) if row and not numbered else ()
         elif columns and kind_of(texts[0]) == "number" and all(is_likely_name(texts[at]) for at in sorted(columns)[:2]):
             columns = []  # the table of another contest begins
@@ -287,7 +289,22 @@ def _first_naming(texts: Sequence[str], contest: Contest) -> list[int] | None:
     """Return the first heading that names each candidate, if each has one of their own."""
     bare = [name_key(text[:_NAME]) + "".join(text.split()) if 0 < len(text) <= _HEADING else "" for text in texts]
     found = [next((at for at, text in enumerate(bare) if who.key in text), -1) for who in contest.candidates]
-    return found if len({*found} - {-1}) == len(found) else None
+    if len({*found} - {-1}) < len(found):
+        return None
+    # Who stands in two contests has a column among the people of each.
+    middle = sorted(found)[len(found) // 2] if found else 0
+    others = [at for at, text in enumerate(texts) if _is_anothers(text, contest)]
+    for who, at in enumerate(found):
+        if any(at < other < middle for other in others) or _is_anothers(texts[at], contest):
+            again = (later for later in range(at + 1, len(bare)) if contest.candidates[who].key in bare[later])
+            found[who] = next((later for later in again if not _is_anothers(texts[later], contest)), at)
+    return found
+
+
+def _is_anothers(heading: str, contest: Contest) -> bool:
+    """Whether a heading begins with the other committee, or names somebody who does not stand in this contest."""
+    office = re.match(r"[\d\W]*([党纪])工?委", heading)
+    return office[1] not in contest.office if office else is_likely_name(heading) and not stands(heading, [contest])
 
 
 def _behind_names(grid: Grid, contest: Contest, together: str) -> Iterator[Found]:

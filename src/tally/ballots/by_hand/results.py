@@ -151,6 +151,8 @@ def against_the_whole(
     for one in noted:
         if one.kind != "approve" and len({*one.figures}) == 1 and one.grid.place() in answered:
             continue  # of all answers
+        if "小计" in one.heading and 0 < 4 * sum(one.figures) < 3 * sum(least) and is_read(one.grid, piles):
+            continue  # of a page: see `totals`
         if len(piles) > 1 and any(
             one.figures in (approvals(pile, contest)[0], votes_against(pile, contest))
             for pile in piles

@@ -10,6 +10,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from itertools import chain, islice
 
+from tally.ballots.about_candidates import PERSONAL
 from tally.ballots.hand_spellings import in_figures
 from tally.ballots.headings import folded
 from tally.ballots.layouts.layout import WITHIN, Part, Setting, best_contest, keys_of, kind_of, named_contest
@@ -179,6 +180,7 @@ def _votes_alone(grid: Grid, contests: Sequence[Contest], setting: Setting) -> l
         keys = keys_of(contest)
         lines = [at for at, text in enumerate(people, row + 1) if find_person(text, keys) is not None]
         beside = [at for at in range(person + 1, grid.columns) if not _OF_THE_OUTCOME.search(grid.text(row, at))]
+        beside = [at for at in beside if grid.text(row, at).strip() not in PERSONAL]
         cells = {text.strip() for at in lines for text in map(grid.row_texts(at).__getitem__, beside) if text.strip()}
         cells = {in_figures(text).removesuffix("票") if "正" in text else text for text in cells}
         legend, foreign = setting.method.legend, setting.method.foreign_marks

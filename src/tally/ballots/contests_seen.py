@@ -130,7 +130,7 @@ def contests_seen(parts: Sequence[PartSeen]) -> tuple[ContestSeen, ...]:
     found: dict[str, list[PartSeen]] = {}
     named = [part for part in parts if not (_is_of_a_team(part) or PurePath(part.office).suffix)]
     offices = {part.office: set(part.candidates) for part in named}
-    for part in parts:
+    for part in (one for whole in parts for one in _parted(whole, offices)):
         alike = (office for office, theirs in offices.items() if _mostly_the_same(part.candidates, theirs))
         office = part.office if part.office in offices else next(alike, None) or _office(part, found)
         found.setdefault(office, []).append(part)
@@ -138,6 +138,18 @@ def contests_seen(parts: Sequence[PartSeen]) -> tuple[ContestSeen, ...]:
         _together(f"c{number}", _for_all_teams(office, found), found[office])
         for number, office in enumerate(found, start=1)
     )
+
+
+def _parted(part: PartSeen, offices: Mapping[str, set[str]]) -> list[PartSeen]:
+    """Return a team's sheet that has just the people of several contests, which other sheets name, as one of each."""
+    people = {*part.candidates}
+    within = {office: theirs for office, theirs in offices.items() if theirs < people}
+    if part.office in offices or people != set[str]().union(*within.values()):
+        return [part]
+    return [
+        replace(part, office=office, candidates=tuple(name for name in part.candidates if name in theirs))
+        for office, theirs in within.items()
+    ]
 
 
 def two_spellings(parts: Sequence[PartSeen], where: str) -> Iterator[Problem]:

@@ -105,7 +105,7 @@ TRACES = (
     *(("column", heading) for heading in COLUMNS),
     *((side, note) for side in ("above", "below") for note in (*NOTES, *OF_EACH)),
     *((part, dress) for part in ("number", "last") for dress in DRESSES),
-    *(("row", slip) for slip in ("empty", "twice", "5-10", "5废")),
+    *(("row", slip) for slip in ("empty", "wiped", "twice", "5-10", "5废")),
 )
 
 
@@ -118,7 +118,7 @@ def drawn(layout: str, where: str, what: str, *, honest: bool) -> Workbook | Non
     if where == "row" and not honest:
         kept = rows[5][: 1 + layout.startswith("form")]
         blank = [*kept, *[""] * (len(rows[5]) - len(kept))]
-        rows[5] = {"empty": blank, "twice": rows[4]}.get(what, [what, *rows[5][1:]])
+        rows[5] = {"empty": blank, "wiped": [""] * len(blank), "twice": rows[4]}.get(what, [what, *rows[5][1:]])
     if what in OF_EACH:
         if "name" in layout or layout == "turned":
             return None

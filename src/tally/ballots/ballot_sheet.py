@@ -19,6 +19,7 @@ from tally.ballots.diagnosis.shared_rows import of_its_contest
 from tally.ballots.form_answers import doubtful_answers
 from tally.ballots.hand_spellings import ELECTED
 from tally.ballots.layouts.arranging import within
+from tally.ballots.layouts.form_margins import from_its_headings
 from tally.ballots.layouts.layout import Part, Setting, is_of
 from tally.ballots.layouts.tally_sheet import is_a_spare_page
 from tally.ballots.made_up import made_up
@@ -170,7 +171,7 @@ def read_sheet(
             reading.unused += beside_figures(grid, written, own_names(election))
         elif not any(part.profile or part.contest.id in skip for part in parts):
             reading.unused += beside_ballots(whole, piles, tables, own_names(election))
-            reading.problems += ballots_left_over(whole, piles, parts[0].layout, setting) if piles else ()
+            reading.problems += ballots_left_over(whole, piles, parts[0].layout, setting)
         if (
             said and piles and parts[0].layout == "long"
         ):  # its column of names would pass for the list that has the votes
@@ -223,11 +224,12 @@ def read_sheet(
             one for pile in lists for one in perhaps_two(grid, pile.contest, listed=bool(election.title))
         )
         reading.problems += deleted_with_their_numbers(grid, piles[0]) if piles and not election.title else ()
+        export = from_its_headings(grid)
         reading.problems += made_up(whole, read, election)
         reading.problems += (
-            (doubtful_answers(grid, election) or copied_with_their_numbers(grid, piles)) if piles else ()
+            (doubtful_answers(export, election) or copied_with_their_numbers(grid, piles)) if piles else ()
         )
-        reading.senders += senders_of(grid, (pile.contest.id for pile in piles)) if piles else ()
+        reading.senders += senders_of(export, (pile.contest.id for pile in piles)) if piles else ()
     return True
 
 

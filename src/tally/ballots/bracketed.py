@@ -20,7 +20,7 @@ from tally.names.normalise import NOTE, has_chinese, name_key, says_an_answer
 from tally.sheets.grid import Grid
 from tally.sheets.table import address
 
-_OF_THE_RESULT = regex(r"[未不]?(当选|过半数?)|落选|得?\d+票|签[字名]")  # honest anywhere but on a ballot
+_OF_THE_RESULT = regex(r"[未不]?(当选|过半数?)|落选|得?\d+票?|签[字名]")  # honest anywhere but on a ballot
 _OFTEN = 3  # cells
 NAME_AS_MEANT = say("对照选票：票上没有选这个人的，连姓名一起删去；选了的，删去括号和里面的字")
 
@@ -90,9 +90,10 @@ def _strange(
     keys = [*people]
     for code in codes:
         text = grid.texts[code]
-        if has_chinese(text) and not all(map(describes, NOTE.findall(text))):
+        if has_chinese(text) and any(note.isdecimal() or not describes(note) for note in NOTE.findall(text)):
             for key, note in notes_of(text, keys):
-                if not (describes(note, people[key]) or says_an_answer(note) or name_key(note) in people):
+                known = describes(note, people[key]) or says_an_answer(note) or name_key(note) in people
+                if not known or (note.isdecimal() and len(people[key]) == 1):  # on one row it may be so many votes
                     yield code, (key, note)
 
 

@@ -82,7 +82,9 @@ def without_foot(grid: Grid, rows: Rows, number: int | None, marks: Collection[i
             dropped |= called & figures[cells].all(axis=0)
     if dropped.any() and marks:
         dropped[dropped] = ~_holds_marks(grid, rows[dropped], marks)
-    if number is not None:  # what follows from the totals
+    if number is None:
+        dropped |= grid.told(is_result)[grid.codes[0, rows]] & (0 not in marks)
+    else:  # what follows from the totals
         ticked = grid.told(CHECK_OF_TOTALS.fullmatch)[grid.codes[number, rows]]
         dropped[1:] |= ticked[1:] & dropped[:-1]
         dropped |= grid.told(is_result)[grid.codes[number, rows]]

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Container, Iterator, Sequence
 from itertools import pairwise
 
 import numpy as np
@@ -24,6 +24,7 @@ _PAUSE = 30  # minutes
 _MOMENT = regex(r"(\d{4})\D(\d\d?)\D(\d\d?)\D+(\d\d?):(\d\d)(:\d\d)?.*")
 _DAY = regex(r"(?:(20\d\d)[-/.年]|(?=\d\d?月))(\d\d?)[-/.月](\d\d?)(?!\d)")
 _TRIED = regex("(?i)(问卷|表单)?(预览|测试|试填|preview|test)(答卷|数据|提交|用户|账号|员)?[\\W_]*\\d*")
+_STRUCK_OFF = regex(r"(试填|误填|重[投填]|非代表|工作人员|删除?)\W?$")  # what a clerk writes behind a sender
 _REMEDY = say("是试填的、重复的，由监票人决定，删去那几行")
 
 
@@ -109,7 +110,7 @@ def _of_one_address(grid: Grid, headings: Sequence[str]) -> Iterator[Problem]:
     noted = noted_columns(headings)
     answers = [at for at, heading in enumerate(headings) if at not in noted and heading not in COUNTING]
     for column in (at for at in noted if "ip" in headings[at]):
-        rows = [row for row in range(1, grid.rows) if grid.codes[column, row]]
+        rows = _from_the_form(grid, column)
         first: dict[bytes, int] = {}
         again = [row for row in rows if first.setdefault(grid.codes[[column, *answers], row].tobytes(), row) != row]
         if again and 5 * len({*grid.codes[column, rows].tolist()}) > 4 * len(rows):
@@ -133,6 +134,14 @@ def _tried_out(grid: Grid, columns: Sequence[int]) -> Iterator[Problem]:
                 rows=tuple(map(grid.address, rows[:_NAMED])),
             )
             yield warning("T886", grid.place(0, column), found, _REMEDY)
+        elif noted := {row: word[1] for row, text in enumerate(texts, 1) if (word := _STRUCK_OFF.search(text))}:
+            found = say(
+                "有{count}行注着“{text}”，都已计入：{rows}",
+                count=len(noted),
+                text=noted[min(noted)],
+                rows=tuple(map(grid.address, [*noted][:_NAMED])),
+            )
+            yield from [warning("T886", grid.place(0, column), found, _REMEDY)] * (4 * len(noted) < len(texts))
 
 
 def _of_another_day(grid: Grid, column: int, moments: Sequence[re.Match[str] | None]) -> Iterator[Problem]:
@@ -191,15 +200,31 @@ def _repeated(grid: Grid, column: int, headings: Sequence[str]) -> Iterator[Prob
     tells how long each took, or where the clock goes back for several rows that were there before."""
     told = [at for at, heading in enumerate(headings) if heading not in (*COUNTING, "票号")]
     first: dict[bytes, int] = {}
-    rows = [row for row in range(1, grid.rows) if grid.codes[column, row]]
+    rows = _from_the_form(grid, column)
     again = {row: was for row in rows if (was := first.setdefault(grid.codes[told, row].tobytes(), row)) != row}
     times = grid.codes[column]
     pasted = {times[row] for row in again if again.get(row - 1) == again[row] - 1 and times[row] != times[row - 1]}
     timed = any(map(TOOK.search, headings)) and 0 < 10 * len(again) < len(rows)
-    if timed or len(pasted) >= _PASTED:
+    if timed or len(pasted) >= _PASTED or (again and _out_of_turn(grid, column, rows, {*again, *again.values()})):
         found = say(
             "有{count}行除序号以外与前面的一行完全相同，连提交时间也是，都已计入：{rows}",
             count=len(again),
             rows=tuple(map(grid.address, [*again][:_NAMED])),
         )
         yield warning("T886", grid.place(0, column), found, _REMEDY)
+
+
+def _out_of_turn(grid: Grid, column: int, rows: Sequence[int], alike: Container[int]) -> bool:
+    """Whether an export is in the order of its times, either way, but for some rows that are `alike`."""
+    moments = {row: [*map(int, re.findall(r"\d{1,9}", grid.text(row, column)))] for row in rows}
+    every, others = [*moments.values()], [moment for row, moment in moments.items() if row not in alike]
+    return (
+        2 * len(others) > len(rows)
+        and sorted(others) in (others, others[::-1])
+        and sorted(every) not in (every, every[::-1])
+    )
+
+
+def _from_the_form(grid: Grid, column: int) -> list[int]:
+    """Return the rows with a time or an address; beside a paper ballot a clerk writes 纸质 there, or a dash."""
+    return [row for row, text in enumerate(grid.column_texts(column, 1), 1) if any(map(str.isdecimal, text))]

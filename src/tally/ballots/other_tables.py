@@ -47,6 +47,8 @@ def ballots_beside_figures(grid: Grid, contests: Sequence[Contest], setting: Set
 
 def ballots_left_over(grid: Grid, piles: Sequence[Pile], layout: str, setting: Setting) -> Iterator[Problem]:
     """Refuse a further table of the same contests' ballots round those that a `layout` has read (T858)."""
+    if not any(pile.batch.ballots for pile in piles):
+        return
     rows, columns = _read(grid, piles)
     contests, bands = [pile.contest for pile in piles], _runs(grid.codes.any(axis=0) & ~rows)
     bands += [band[:-heads] for band in bands for heads in (1, 2) if rows[band.stop : band.stop + 1].any()]

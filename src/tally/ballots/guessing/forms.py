@@ -17,6 +17,7 @@ from tally.ballots.headings import (
     COUNTING,
     folded,
 )
+from tally.ballots.layouts.form_ticks import are_votes
 from tally.ballots.layouts.layout import WITHIN, kind_of
 from tally.ballots.layouts.listed_names import names_in
 from tally.ballots.layouts.office_titles import OFFICE
@@ -24,21 +25,26 @@ from tally.domain.election import Contest
 from tally.domain.regex import regex
 from tally.names.normalise import ASKED
 from tally.names.titles import is_likely_name
+from tally.sheets.annotations import is_total
 from tally.sheets.grid import Grid
 
-_OPTION = regex(r"(.{1,60}?)\s*(?:[\[【(（:：—–]|(?<=[委员])[-_])(?![^\[【(（]*[\]】)）].)(.{2,12}?)[\]】)）]?")
+_OPTION = regex(r"(.{1,60}?)\s*(?:[\[【(（:：—–]|(?<=[委员])[-_\n])(?![^\[【(（]*[\]】)）].)(.{2,12}?)[\]】)）]?")
 _QUESTION = regex(r"\d{1,3}[、.．]\s*(.{2,12}?)(?:[(（\[【]单选题?.)?")
 
 
 def of_options(grid: Grid) -> tuple[Contest, ...]:
     """Return a contest for each question of an on-line form that has a column for each name: 党委委员 [甲一]."""
     found: dict[str, list[str]] = {}
+    if are_votes(grid.text(1, at) for at, text in enumerate(grid.row_texts(0)) if _OPTION.fullmatch(text.strip())):
+        return ()
     retyped: list[str] = []  # bare names, which are of the question beside them
     for column, text in enumerate(grid.row_texts(0)):
         if (option := _OPTION.fullmatch(text.strip())) and _is_somebody(text) and not ballot_column(option[1]):
             office = re.search(OFFICE, option[1])
             again = found if A_NUMBER.fullmatch(option[1].rstrip(AFTER_A_NUMBER)) else ()  # a later option
-            found.setdefault(office[0] if office else [option[1], *again][-1], []).extend((*retyped, option[2]))
+            found.setdefault(office[0] if office else [option[1], *again][-1], []).extend(
+                (*retyped, _closed(option[2]))
+            )
             retyped = []
         elif is_likely_name(text) and may_be_person(text) and all(map(is_sign, {*grid.column_texts(column, 1)})):
             retyped.append(text)
@@ -54,6 +60,11 @@ def of_options(grid: Grid) -> tuple[Contest, ...]:
     return tuple(one for office, people in named.items() for one in contest_of(office, filter(_is_somebody, people)))
 
 
+def _closed(name: str) -> str:
+    """Return a name with the end of its own bracket, which looked like the end of the option: 李明（大）."""
+    return f"{name}）" if re.search("[(（][^)）]+$", name) else name
+
+
 def _is_of_the_one_before(grid: Grid, column: int) -> bool:
     return question_number(grid.text(0, column)) == question_number(grid.text(0, column - 1))
 
@@ -67,7 +78,7 @@ def of_questions(grid: Grid) -> tuple[Contest, ...]:
 
 
 def _is_somebody(option: str) -> bool:
-    return not option.startswith(("其他", "其它", "另选"))
+    return not option.startswith(("其他", "其它", "另选")) and not is_total(option)
 
 
 def is_of_each_row(heading: str) -> bool:

@@ -16,9 +16,17 @@ from tally.ballots.form_headings import NUMBERED, noted_columns
 from tally.ballots.headings import COUNTING, folded
 from tally.ballots.layouts.asked_for import asked_for
 from tally.ballots.layouts.crossed_out import oddly_asked, unclear
-from tally.ballots.layouts.form_columns import headed_twice, names_going_on, of_which_contest, ticked_void
+from tally.ballots.layouts.form_columns import (
+    asked_twice,
+    headed_twice,
+    marks_of_nobody,
+    names_going_on,
+    of_which_contest,
+    ticked_void,
+)
 from tally.ballots.layouts.form_margins import of_the_ballot, own_columns, row_of_questions
 from tally.ballots.layouts.form_questions import Question, are_one, questions_in
+from tally.ballots.layouts.form_rows import answers_astray, no_answers
 from tally.ballots.layouts.form_ticks import is_option, nobodys, ticks, wiped
 from tally.ballots.layouts.form_write_ins import names_of_nobody, with_write_ins
 from tally.ballots.layouts.layout import (
@@ -61,13 +69,17 @@ def form(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[Part
     ]
     others = [at for at in others if not (noted and folded(grid.text(row, at)) in _FLAGS)]
     marked = [column for column in others if _holds_marks(grid, row, column, setting)] if questions else []
-    if not questions or not all(OF_VALIDITY.search(grid.text(row, column)) for column in marked):
+    strange = [column for column in marked if not OF_VALIDITY.search(grid.text(row, column))]
+    with_office = sum(
+        len(one.columns) for one in questions if one.contest.office in one.text and None not in one.columns.values()
+    )
+    if not questions or (strange and 2 * len(strange) >= with_office):
         return []
     if (again := _another_export(grid, row)) is not None:
         return [Part(questions[0].contest, "form", problems=(other_headings(grid, again, row),))]
     lists = [column for one in questions for column, who in one.columns.items() if who is None]
     unheaded = [*headed_twice(grid, row, lists)] or names_going_on(grid, row, lists)
-    if unread := (*unheaded, *(ticked_void(grid, row, at) for at in marked)):
+    if unread := (*unheaded, *((marks_of_nobody if at in strange else ticked_void)(grid, row, at) for at in marked)):
         return [Part(contest, "form", problems=() if at else unread) for at, contest in enumerate(asked)]
     return _parts(with_write_ins(grid, row, read), row, questions, noted, own, setting.method.legend)
 
@@ -115,9 +127,9 @@ def _parts(
             or (len(set(answers)) < len(answers) and not abreast)
             or len({None in one.columns.values() for one in asked}) > 1
         ):
-            unsaid = [one for one, answer in zip(asked, answers, strict=True) if not answer] or asked[-1:]
+            unsaid = [one for one, answer in zip(asked, answers, strict=True) if not answer]
             problems = tuple(unclear(grid, row, min(one.columns), contest) for one in unsaid)
-            parts.append(Part(contest, "form", problems=problems))
+            parts.append(Part(contest, "form", problems=problems or (asked_twice(grid, row, asked[-1]),)))
         elif all(None in question.columns.values() for question in asked):
             columns = {
                 column: answer for question, answer in zip(asked, answers, strict=True) for column in question.columns
@@ -136,6 +148,9 @@ def _parts(
     said += unused_columns(grid, row, unread) + unread_questions(grid, row, unread)
     said += names_of_nobody(grid, row, noted.intersection(unread))
     said += of_which_contest(grid, row, [*others], sorted(read), several=len(parts) > 1)
+    said += answers_astray(grid, row, noted, [part.contest for part in parts])
+    told = {one.code for part in parts for one in part.problems}
+    said += (one for one in no_answers(grid, row, read, noted, number) if one.code not in told)
     return [parts[0].saying(*said), *parts[1:]]
 
 

@@ -7,6 +7,7 @@ from itertools import takewhile
 
 from tally.ballots.ballot_columns import BALLOT_COLUMNS, TO_VOID
 from tally.ballots.headings import COUNTING, folded, is_write_in
+from tally.ballots.layouts.form_questions import Question
 from tally.ballots.layouts.layout import kind_of
 from tally.domain.message import say
 from tally.domain.problem import Problem, error
@@ -26,6 +27,8 @@ def of_which_contest(
     unsure = {at for at in filled if kinds[at] in ("void", "times") and kinds.count(kinds[at]) > 1}
     if several:
         unsure |= {at for at in filled if _is_on_the_paper(grid.text(row, at))} | _other_numbers(grid, row, asked)
+    elif len(unsure) > len({kinds[at] for at in unsure}):
+        return  # both are filled, and are refused as one column twice
     for column in sorted(unsure):
         found = say("分不清这一列是哪一种选票的：{text}", text=grid.text(row, column).strip()[:20])
         yield error("T331", grid.place(row, column), found, say("每种选票各用一张工作表，以所选职务为名"))
@@ -43,6 +46,17 @@ def headed_twice(grid: Grid, row: int, lists: Iterable[int]) -> Iterator[Problem
         )
         found = say("“{heading}”的表头分成了两行", heading=grid.text(row, column).strip()[:20])
         yield error("T686", grid.place(row, column), found, remedy)
+
+
+def asked_twice(grid: Grid, row: int, question: Question) -> Problem:
+    """Return the problem of a second question that cannot be joined with the first one of its contest (T686)."""
+    found = say(
+        "“{heading}”下面又是{office}的姓名，分不清与前面的怎样合起来",
+        heading=question.text.strip()[:30],
+        office=question.contest.office,
+    )
+    remedy = say("是同一张票上的，把姓名并到前面那一格；是不赞成的人，表头写明；是另一次投票的，移到别的文件")
+    return error("T686", grid.place(row, min(question.columns)), found, remedy)
 
 
 def names_going_on(grid: Grid, row: int, lists: Iterable[int]) -> Iterator[Problem]:
@@ -64,6 +78,12 @@ def ticked_void(grid: Grid, row: int, column: int) -> Problem:
     found = say("“{heading}”一列只画了符号", heading=grid.text(row, column).strip()[:20])
     remedy = say("{remedy}。写好以后删去这一列", remedy=TO_VOID)
     return error("T331", grid.place(row, column), found, remedy)
+
+
+def marks_of_nobody(grid: Grid, row: int, column: int) -> Problem:
+    """Return the problem of signs under a heading that names no contest, where the others do (T331)."""
+    remedy = say("表头照别的列写全，如“党委委员-某某”“党委委员-另选他人符号”；不是选票内容的，删去这一列")
+    return error("T331", grid.place(row, column), say("这一列画着符号，表头却没有写是哪一种选票的谁"), remedy)
 
 
 def _is_on_the_paper(heading: str) -> bool:

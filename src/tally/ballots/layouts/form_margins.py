@@ -11,12 +11,14 @@ from itertools import islice, pairwise
 from tally.ballots.ballot_columns import BALLOT_COLUMNS
 from tally.ballots.form_headings import noted_columns
 from tally.ballots.headings import BOOKKEEPING, CHECKED, COUNTING, VALID, folded, is_row_sum, is_write_in
+from tally.ballots.layouts.arranging import cut
 from tally.ballots.layouts.layout import WITHIN, kind_of
-from tally.ballots.layouts.office_titles import OFFICE
+from tally.ballots.layouts.office_titles import OFFICE, titled
 from tally.ballots.team_column import is_team_heading
 from tally.domain.election import Contest
 from tally.domain.legend import fold
 from tally.domain.regex import regex
+from tally.names.normalise import normalise
 from tally.sheets.grid import Grid
 
 _ABOVE = 3  # lines of several cells
@@ -34,9 +36,16 @@ def row_of_questions(grid: Grid) -> int | None:
         if "number" in map(kind_of, texts) or COUNTING.intersection(headings) or noted_columns(headings):
             return row if any(map(_NAMES_AN_OFFICE.search, texts)) else lines[0][0]
         labelled = (_A_LINE.fullmatch(text) or before.endswith((":", "：")) for before, text in pairwise(texts))
-        if texts[0].isdecimal() or not all(labelled) or any(map(_HEADS_TOO.search, texts)):
+        if texts[0].isdecimal() or not all(labelled) or any(map(_HEADS_TOO.search, texts[texts[1].isdecimal() :])):
             break
     return lines[0][0] if lines else None
+
+
+def from_its_headings(grid: Grid) -> Grid:
+    """Return an export without the title and the lines that somebody has put above it; any other sheet as it is."""
+    row = row_of_questions(grid)
+    exported = row and noted_columns([*map(folded, grid.row_texts(row))])
+    return cut(grid, row, grid.rows, range(grid.columns)) if row and exported else grid
 
 
 def of_the_ballot(heading: str) -> bool:
@@ -52,11 +61,14 @@ def own_columns(grid: Grid, row: int, asked: Mapping[int, Contest], contest: Con
     for at, text in enumerate(map(str.strip, grid.row_texts(row))):
         if at in asked or not grid.codes[at, row + 1 :].any():
             continue
-        rest = text.removeprefix(contest.office).lstrip("-_—:： ")
-        heading, named = folded(rest), text.startswith(contest.office)
+        rest = text.removeprefix(contest.office).lstrip("-_—:： \n")
+        heading, named = (
+            folded(rest),
+            text.startswith(contest.office) or titled(normalise(text).note, [contest]) is contest,
+        )
         behind = asked.get(at - 1) is contest and _fits(grid.column_texts(at, row + 1), contest)
         # 小计 may be a number of ballots, and words under 有效 the form's own verdict: `unused_columns` shows those.
-        sums = heading != "小计" and is_row_sum(grid, heading, at, below)
+        sums = (named or heading != "小计") and is_row_sum(grid, heading, at, below)
         ticked_off = heading in VALID | CHECKED and all(
             fold(cell) in "√×" for cell in {*grid.column_texts(at, row + 1)}
         )

@@ -23,7 +23,7 @@ from tally.names.normalise import find_person
 from tally.sheets.grid import Grid
 
 _NO_QUESTION = frozenset({*BALLOT_COLUMNS, "person", "contest"})
-BEFORE_A_NAME = frozenset("[【(（:：/|-—–_>")
+BEFORE_A_NAME = frozenset("[【(（:：/|-—–_>\n")
 
 
 @frozen
@@ -66,7 +66,7 @@ def _option(heading: str, contests: Sequence[Contest]) -> tuple[str, str] | None
     for at, sign in enumerate(heading):
         if sign in BEFORE_A_NAME:
             rest = heading[at + 1 :].strip()
-            for name in (rest, rest[:-1]):
+            for name in (rest, rest[:-1] if rest[-1:] not in "×✕✗xX否" else ""):
                 if name and stands(name, contests):
                     return heading[:at].strip(), name
     return None

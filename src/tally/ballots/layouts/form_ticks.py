@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 import numpy as np
 
 from tally.ballots.ballot_columns import with_void
 from tally.ballots.foot import Rows, above_foot
 from tally.ballots.form_headings import AFTER_A_NUMBER, UNANSWERED, question_number
-from tally.ballots.layouts.arranging import Matrix
+from tally.ballots.layouts.arranging import Matrix, Places
 from tally.ballots.layouts.form_questions import BEFORE_A_NAME, Question
 from tally.ballots.layouts.layout import (
     ABSTAIN,
@@ -62,16 +62,19 @@ def ticks(
     signs = {code: fold(grid.texts[code]).upper() for code in used}
     named = {code: person for code in used if (person := find_person(grid.texts[code], keys)) is not None}
     drawn = legend.meanings.get("○") is Mark.APPROVE and {"√", "○"} <= {*signs.values()}  # the ballot's own signs
-    drawn |= by_hand and {"√", "×"} <= {*signs.values()}
+    drawn |= by_hand and not {"○", "×"}.isdisjoint(signs.values())
+    # Where an empty space approves, what is typed among empty cells may be the crosses.
+    drawn |= by_hand and bool(legend.oppose) and legend.empty is Mark.APPROVE and not any(_UNTICKED & {*signs.values()})
     typed = legend.typed if by_hand else ()  # else it is of somebody else's sheet
     drawn |= {*signs.values()} & (_TICKED | _UNTICKED) <= {"", *(own.upper() for own, _ in typed)}
+    drawn |= are_votes(grid.text(row + 1, column) for column in columns)  # of a team, and one of them may be 1
     ticked = bool(named) or (not drawn and any(sign in _TICKED for sign in signs.values()))
     nothing = matrix.code(ABSTAIN)
     empty = grid.marked(grid.blank(), [*columns], rows)
     # Who types 0 for no tick leaves no cell empty on purpose: see `skipped_cells`.
-    with_noughts = by_hand and legend.empty is Mark.ABSTAIN and any(_UNTICKED & {*signs.values()})
+    with_noughts = answers == [APPROVE] and legend.empty is Mark.ABSTAIN and any(_UNTICKED & {*signs.values()})
     skipped = dict(zip(columns, empty & ~empty.all(axis=0) & with_noughts, strict=True))
-    marks: dict[int, tuple[Codes, int]] = {}
+    marks: dict[int, tuple[Codes, Places]] = {}
     for column, (person, answer) in columns.items():
         meant = np.arange(len(grid.texts), dtype=np.int32)
         for code, sign in signs.items() if ticked else ():
@@ -80,10 +83,12 @@ def ticks(
             elif sign in _UNTICKED:
                 meant[code] = nothing
         codes = np.where(skipped[column], matrix.code(""), meant[grid.codes[column, rows]])
+        stood = np.full(len(rows), column)
         if person in marks:
-            before = marks[person][0]
+            before, there = marks[person]
+            stood = np.where(codes == nothing, there, stood)
             codes = np.select([codes == nothing, before == nothing], [before, codes], matrix.code(UNCLEAR))
-        marks[person] = codes, column
+        marks[person] = codes, stood
     for person, cells in marks.items():
         matrix.add(contest.candidates[person].name, *cells)
     if ticked:
@@ -92,6 +97,12 @@ def ticks(
         problems += _against_typed(grid, row, {*signs.values()}, legend) if answers == [APPROVE] else ()
         problems.append(info("T366", grid.place(row), say("按网上表单读入：没有勾选的候选人记作弃权")))
     return Part(contest, "form", matrix.grid(), problems=tuple(problems))
+
+
+def are_votes(cells: Iterable[str]) -> bool:
+    """Tell whether most cells of a row are greater figures than any that stand for a mark."""
+    great = [text.isdecimal() and text.lstrip("0") not in ("", *"123") for text in cells]
+    return 2 * sum(great) > len(great)
 
 
 def _against_typed(grid: Grid, row: int, signs: set[str], legend: Legend) -> Iterator[Problem]:

@@ -37,3 +37,13 @@ def test_the_usual_pairs(tmp_path: Path) -> None:
     ]
     assert [verdict(election, rows, honest=True) for rows, _ in sheets] == [said for _, said in sheets]
     assert verdict(election, [*sums_first, *SUMS["stale"][-3:]], honest=False) in ("warned", "refused")
+
+
+@pytest.mark.parametrize("side", ["above", "below", "right"])
+@pytest.mark.parametrize("own", [{"○": "v", "×": ""}, {"○": 1, "×": 2}, {name: name[0] for name in PEOPLE}])
+def test_ballots_that_nothing_reads_do_not_yield_to_their_sums(
+    own: dict[str, object], side: str, tmp_path: Path
+) -> None:
+    rows = [[own.get(cell, cell) for cell in row] for row in ballots("序号")]
+    run = tried(tmp_path, together(rows, SUMS["right"], side, 1))
+    assert [one["code"] for one in run.json["problems"]] == ["T515"]

@@ -16,8 +16,8 @@ import numpy.typing as npt
 
 from tally.ballots.foot import is_called_total
 from tally.ballots.layouts.arranging import cut
-from tally.ballots.layouts.layout import WITHIN, Setting
-from tally.ballots.layouts.tally_blocks import blocks_of
+from tally.ballots.layouts.layout import WITHIN, Setting, stands
+from tally.ballots.layouts.tally_blocks import Block, blocks_of
 from tally.ballots.notes.unused_text import lines_read
 from tally.ballots.remarks import Pile
 from tally.ballots.which_layout import parts_of
@@ -27,22 +27,42 @@ from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, error
 from tally.domain.regex import regex
 from tally.sheets.annotations import is_result
-from tally.sheets.grid import Flags, Grid
+from tally.sheets.grid import Codes, Flags, Grid
 
 _MARKS = frozenset({*"○×√01是否", *WORDS})
 _NO_BALLOT = regex("示例|样[例票]|票样|过半|当选|核对|是否")
+_A_SIGN = regex(r"(?i)[○×√*+12a-z是]|true|\d\d?([,、]\d\d?)+")  # any typist's, or the numbers of those chosen
+_SIGNS = 24  # cells, besides each team's number and its void ballots
 _PIECES = 4  # at each end
 _FEWEST = 2  # ballots: one may be an example
 
 
 def ballots_beside_figures(grid: Grid, contests: Sequence[Contest], setting: Setting) -> int | None:
     """Return the row in which a table of single ballots begins, where another table has people and their votes."""
-    codes = grid.codes.copy()
-    for block in blocks_of(grid):
-        codes[min(block.columns.values()) : max(block.columns.values()) + 1, block.row : block.end] = 0
+    codes = _without_figures(grid, blocks_of(grid))
     rest = replace(grid, codes=codes)
     tables = ((band.start, table) for band in _runs(codes.any(axis=0)) for table in _pieces(rest, band))
     return next((row for row, one in tables if one.filled() < grid.filled() and _layout(one, contests, setting)), None)
+
+
+def signs_beside_figures(grid: Grid, contests: Sequence[Contest]) -> bool:
+    """Tell whether much of what a tally sheet has besides its figures is signs: ballots that no layout can read."""
+    if not (blocks := blocks_of(grid)):
+        return False
+    codes = _without_figures(grid, blocks)
+    for block in blocks:  # ticks in a candidate's own row are about that person
+        rows, people = range(block.row, block.end), block.columns["person"]
+        codes[:, [row for row in rows if (name := grid.text(row, people)) and stands(name, contests)]] = 0
+    texts = ((code, fold(grid.texts[code])) for code in grid.used(codes))
+    signs = grid.among([code for code, text in texts if text in WORDS or _A_SIGN.fullmatch(text)])[codes].sum()
+    return bool(signs >= _SIGNS + 2 * len(blocks) and 5 * signs > 2 * np.count_nonzero(codes))
+
+
+def _without_figures(grid: Grid, blocks: Sequence[Block]) -> Codes:
+    codes = grid.codes.copy()
+    for block in blocks:
+        codes[min(block.columns.values()) : max(block.columns.values()) + 1, block.row : block.end] = 0
+    return codes
 
 
 def ballots_left_over(grid: Grid, piles: Sequence[Pile], layout: str, setting: Setting) -> Iterator[Problem]:
@@ -97,9 +117,8 @@ def _layout(table: Grid, contests: Sequence[Contest], setting: Setting) -> str:
 
 
 def _is_a_ballot(texts: Sequence[str], contest: Contest) -> bool:
-    if any(
-        is_result(text) or is_called_total(text) or _NO_BALLOT.search(text) for text in texts[:1] if text not in WORDS
-    ):
+    label = "" if texts[0] in WORDS else texts[0]
+    if is_result(label) or is_called_total(label) or _NO_BALLOT.search(label):
         return False
     marks = sum(fold(text) in _MARKS for text in texts)
     listed = any(sum(who.key in text for who in contest.candidates[:WITHIN]) > 1 for text in texts)

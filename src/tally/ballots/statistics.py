@@ -6,7 +6,7 @@ which is said; a sheet that holds nothing but figures is a tally sheet.
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 
 import numpy as np
 
@@ -16,7 +16,7 @@ from tally.ballots.layouts.like_figures import like_figures
 from tally.ballots.layouts.long import headings_of
 from tally.ballots.layouts.names import headings_of_names
 from tally.ballots.layouts.tally_blocks import NUMBERS, blocks_of, number_said
-from tally.ballots.other_tables import ballots_beside_figures
+from tally.ballots.other_tables import ballots_beside_figures, signs_beside_figures
 from tally.ballots.remarks import speaks_of_ballots
 from tally.domain.election import Contest
 from tally.domain.message import say
@@ -51,6 +51,7 @@ def without_statistics(grid: Grid, contests: Sequence[Contest], setting: Setting
     head = ballots_head(grid, contests)
     if head is None and not setting.profile and grid.told(lambda text: kind_of(text) == "person").any():
         head = ballots_beside_figures(grid, contests, setting)
+        refuse(_with_a_tally_sheet(grid) if head is None and signs_beside_figures(grid, contests) else ())
     if head is None:
         return grid, []
     problems = []
@@ -67,11 +68,15 @@ def without_statistics(grid: Grid, contests: Sequence[Contest], setting: Setting
     if below is not None:
         problems.append(_left_out(grid, grid.codes[:, below:], below, 0))
         grid = cut(grid, 0, below, range(grid.columns))
-    if tally_sheet := blocks_of(grid):
+    refuse(_with_a_tally_sheet(grid))
+    return grid, problems
+
+
+def _with_a_tally_sheet(grid: Grid) -> Iterator[Problem]:
+    for block in blocks_of(grid)[:1]:
         found = say("这张工作表里既有逐张选票，又有计票的数，分不清计哪一种")
         remedy = say("把计票的表移到别的文件；要计的是计票单，移走逐张的选票")
-        refuse([error("T515", grid.place(tally_sheet[0].row), found, remedy)])
-    return grid, problems
+        yield error("T515", grid.place(block.row), found, remedy)
 
 
 def _gaps(empty: Flags) -> list[int]:

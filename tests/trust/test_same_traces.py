@@ -112,7 +112,6 @@ def warned(run: Run) -> list[str]:
         ([["代表46人"], *TABLES["signs"]], "T857"),
         ([*TABLES["signs"], [], ["领票40张"]], "T343"),
         (with_column(TABLES["signs"], "组别", "争议票", "会场"), "T877"),
-        ([*TABLES["signs"][:-1], ["7-1", *"○××××"]], "T885"),
         (with_column(TABLES["signs"], "批次", "第二轮", "第一轮"), "T877"),
         (with_column(TABLES["form, names"], "代表团", "列席", "一团"), "T877"),
         (

@@ -75,7 +75,9 @@ def _batches(grid: Grid) -> Iterator[list[str]]:
     for head in grid.rows_with(_BATCHES.__contains__, _ROUND_IT, digits=False)[:1]:
         for at in (at for at, text in enumerate(grid.row_texts(head)) if text in _BATCHES):
             beside = np.count_nonzero(grid.codes[:, head + 1 :], axis=0) > 1  # a note has its row to itself
-            yield [grid.texts[code] for code in grid.used(grid.codes[at, head + 1 :][beside])[:_WIDEST]]
+            texts = (grid.texts[code] for code in grid.used(grid.codes[at, head + 1 :][beside])[:_WIDEST])
+            of_teams = grid.text(head, at) == "组别"  # of a team called 演练 `made_up` speaks
+            yield [text for text in texts if not (of_teams and _REHEARSED.search(text))]
 
 
 def _two_votes(grid: Grid) -> list[Problem]:

@@ -183,16 +183,9 @@ def _remarks(tables: Sequence[Grid], piles: Sequence[Pile]) -> dict[Cell, str]:
     return found
 
 
-def _is_far_from_its_own(number: str, numbers: Sequence[str]) -> bool:
-    """Whether 7甲 or 7-1 has no 7 next to it, where there is one: it may be that ballot typed again."""
-    at = numbers.index(number)
-    plain, *near = (re.split(r"\D", text)[0] for text in (number, *numbers[max(at - 1, 0) : at + 2]))
-    return plain in numbers and near.count(plain) < 2
-
-
 def _within_numbers(tables: Sequence[Grid], piles: Sequence[Pile]) -> dict[Cell, str]:
     """Return the few 票号 among plain ones that go on with words or a factor (7撕, 7x3). 7甲 is a ballot put in,
-    unless it is just like 7, or stands far from it."""
+    unless it is just like 7."""
     found = {}
     for table, pile in zip(tables, piles, strict=False):
         rows, numbers, column = pile.batch.rows, pile.batch.numbers, pile.batch.columns.get(NUMBER_HEADING)
@@ -203,7 +196,6 @@ def _within_numbers(tables: Sequence[Grid], piles: Sequence[Pile]) -> dict[Cell,
                 again = marks.get(re.split(r"\D", text)[0], b"") == marks.get(text) and pile.batch.nth is None
                 if (
                     again
-                    or (marks and pile.batch.nth is None and _is_far_from_its_own(text, numbers))
                     or re.search(f"[*?!＊？！]|{OF_A_HEAP}", text)
                     or re.search(_AFTER_A_NUMBER, str(number_key(text)))
                 ):

@@ -98,3 +98,9 @@ def test_a_hand_count_with_two_names_misspelt(exchanged: bool, tmp_path: Path) -
     misspelt = zip((last[:2] + "芬", first[:2] + "学"), (most, least) if exchanged else (least, most), strict=True)
     by_hand = [["姓名", "得票"], *([name, got] for got, name in others), *([name, got] for name, got in misspelt)]
     assert of_a_trial(tmp_path, SIGNS, 唱票=by_hand) == ["T857"] * exchanged
+
+
+def test_empty_sheets_are_refused_in_words(tmp_path: Path) -> None:
+    folder = an_election(tmp_path).folder
+    a_workbook(folder / "ballots.xlsx", {"党委委员": [], "候选人": []})
+    assert "T330" in warned(tally("count", "ballots.xlsx", cwd=folder))

@@ -59,7 +59,7 @@ def not_for_counting(grid: Grid, file: str, election: Election) -> list[Problem]
     heads = [re.sub(r"(?<=\b\w)\s+(?=\w\b)", "", text) for text in texts]  # 预 选 计 票 表
     words += (text for text in heads if _is_no_election(text, election) or _of_another_vote(text, election))
     words += (text for batches in _batches(grid) for text in batches if _not_of_this_vote(text, election))
-    questions = (text for text in grid.row_texts(0)[:_WIDEST] if "委员" in text)
+    questions = (text for text in grid.words_within(1) if "委员" in text)
     words += (text for text in questions if any(map(_NOT_THE_FORM.fullmatch, NOTE.findall(text))))
     for title in _titles(grid):
         marked = any(map(_NOT_MEANT.search, re.findall("[(（【]([^()（）【】]*)", title)))
@@ -77,7 +77,7 @@ def _batches(grid: Grid) -> Iterator[list[str]]:
             beside = np.count_nonzero(grid.codes[:, head + 1 :], axis=0) > 1  # a note has its row to itself
             texts = (grid.texts[code] for code in grid.used(grid.codes[at, head + 1 :][beside])[:_WIDEST])
             of_teams = grid.text(head, at) == "组别"  # of a team called 演练 `made_up` speaks
-            yield [text for text in texts if not (of_teams and _REHEARSED.search(text))]
+            yield [text for text in texts if not (of_teams and re.search("演练|模拟|练习|测试", text))]
 
 
 def _two_votes(grid: Grid) -> list[Problem]:
@@ -111,7 +111,7 @@ def of_guests(grid: Grid, file: str, piles: Sequence[AnyPile]) -> list[Problem]:
     """Warn where a file, a sheet, a delegation or a sender is called after people who have no vote (列席): T877."""
     teams = sorted({team for pile in piles for team in (pile.teams if isinstance(pile, Batch) else [pile.team])})
     titled = (part for title in _over_headings(grid) for part in re.split("[()（）]", title))
-    senders = noted_columns([*map(folded, grid.row_texts(0))])
+    senders = noted_columns([*map(folded, grid.row_texts(0))]) if grid.rows else ()
     noted = (
         note for at in sorted(senders) for code in grid.used(grid.codes[at]) for note in NOTE.findall(grid.texts[code])
     )

@@ -95,8 +95,16 @@ def _breaks(grid: Grid, head: int, contests: Sequence[Contest]) -> list[int]:
     if number is not None and not grid.text(grid.rows - 1, number).isdecimal():
         named = grid.told(lambda text: kind_of(text) == "person" or _is_candidate(text, contests))
         rows = np.union1d(rows, np.flatnonzero(named[grid.codes[number, head + 1 :]])[:1] + head + 1)
-    found: list[int] = rows[rows > head].tolist()
-    return found
+    return [row for row in rows[rows > head].tolist() if not _goes_on(grid, row, contests)]
+
+
+def _goes_on(grid: Grid, gap: int, contests: Sequence[Contest]) -> bool:
+    """Whether the rows on both sides of a gap are a number and names: ballots with a name in each cell."""
+    sides = (gap - 1, gap + int(grid.codes[:, gap:].any(axis=0).argmax()))
+    return all(
+        grid.text(row, 0).isdecimal() and any(_is_candidate(text, contests) for text in grid.row_texts(row) if text)
+        for row in sides
+    )
 
 
 def _is_candidate(text: str, contests: Sequence[Contest]) -> bool:

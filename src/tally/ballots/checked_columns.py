@@ -1,12 +1,14 @@
-"""Columns in which somebody ticks the ballots off (复核, 是否有效). They change none, so must agree with each."""
+"""Columns with a verdict on each ballot (复核, 是否有效, 是否超选). They change none, so must agree with each."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from functools import partial
 
+import numpy as np
+
 from tally.ballots.ballot_columns import TO_VOID
-from tally.ballots.headings import VALID, Headings, folded
+from tally.ballots.headings import CHECKED, VALID, VOID, Headings, folded
 from tally.ballots.remarks import Pile
 from tally.ballots.suspicion import each
 from tally.ballots.written_cells import Rows
@@ -15,33 +17,44 @@ from tally.domain.message import Message, say
 from tally.domain.problem import Problem, error, warning
 from tally.domain.regex import regex
 from tally.names.titles import is_likely_name
-from tally.sheets.grid import Grid
+from tally.sheets.grid import Codes, Flags, Grid
 
-_VALID = regex("√|是|1|有效票?")
-_CHECKED = regex("√|是|对|正确|通过|(?i:.k)|已?([复审]?核对?|校对)?(无误|一致)?")
+_YES, _NO = regex("(?i:√|是|1|true)"), regex("(?i:否|0|false)")
+_SOUND = regex("有效票?|正常|合格|[未不]超选?|无")
+_UNSOUND = regex("(无效|作?废)票?|[超多]选票?|不合格")
+_CHECKED = regex("√|是|对|正确|通过|(?i:.k|true)|已?([复审]?核对?|校对)?(无误|一致)?")
 _FEW, _NAMED = 4, 5  # one ballot in so many; cells that a sentence names
 _OBJECTS = regex("[不未没无否错误疑待废改差漏重]")
 
 
 def against_checks(grid: Grid, headings: Headings, rows: Rows, pile: Pile) -> Iterator[Problem]:
-    """Refuse a ballot that is not ticked off as valid and counts, and one that a checker objects to (T340); warn of a
-    void one that is called valid (T885)."""
+    """Refuse a ballot that counts and is called void, or not ticked off as valid, and one that a checker objects to
+    (T340); warn of a void one that is called valid (T885)."""
     for column in headings.checks:
-        codes, heading = grid.codes[column, rows], grid.text(headings.row, column).strip()
-        if folded(heading) in VALID:
-            valid = grid.among([code for code in grid.used(codes) if _VALID.fullmatch(fold(grid.texts[code]))])[codes]
-            # Where the valid ones are ticked, no tick says something too.
-            wrong = ~valid & ~pile.void & (valid.any() | ~grid.blank()[codes])
-            remedy = TO_VOID
-            for row in rows[valid & pile.void][:1].tolist():
-                found = say("这里写着有效，这张票却按无效计（超选，或写了整票无效）")
-                yield warning("T885", grid.place(row, column), found, say("对照这几张选票；录错的改正，没有错的不用改"))
-        else:
-            wrong = ~grid.among([code for code in grid.used(codes) if _agrees(fold(grid.texts[code]))])[codes]
-            yield from _passed_over(grid, column, heading, rows[grid.blank()[codes] & ~pile.void].tolist(), len(rows))
+        heading = grid.text(headings.row, column).strip()
+        asks, says = folded(heading), partial(_cells_that, grid, grid.codes[column, rows])
+        empty, sound, unsound = says("".__eq__), says(_SOUND.fullmatch), says(_UNSOUND.fullmatch)
+        remedy = TO_VOID
+        if asks in VALID:
+            sound |= says(_YES.fullmatch)
+            wrong = ~sound & ~pile.void & (sound.any() | ~empty)  # where the valid ones are ticked, no tick says no
+        elif asks in CHECKED:
+            wrong = ~(sound | says(_agrees) | (unsound & pile.void))
             remedy = say("对照选票改好这一行，再把这一格改成“√”或清空")
+            yield from _passed_over(grid, column, heading, rows[empty & ~pile.void].tolist(), len(rows))
+        else:
+            sound |= says(_NO.fullmatch)
+            wrong = ~sound & ~empty & ~pile.void
+        # Whoever works it out from the marks knows nothing of a torn ballot.
+        for row in rows[sound & (pile.void if asks in VALID | VOID else pile.overvoted)][:1].tolist():
+            found = say("这里写着有效，这张票却按无效计（超选，或写了整票无效）")
+            yield warning("T885", grid.place(row, column), found, say("对照这几张选票；录错的改正，没有错的不用改"))
         said = [(row, grid.text(row, column).strip()[:20]) for row in rows[wrong].tolist()]
         yield from each(said, partial(_not_ticked, grid, column, heading, remedy))
+
+
+def _cells_that(grid: Grid, codes: Codes, fit: Callable[[str], object]) -> Flags:
+    return np.asarray(grid.among([code for code in grid.used(codes) if fit(fold(grid.texts[code]))])[codes])
 
 
 def _passed_over(grid: Grid, column: int, heading: str, rows: list[int], ballots: int) -> Iterator[Problem]:

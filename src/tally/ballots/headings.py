@@ -46,8 +46,15 @@ BOOKKEEPING = frozenset(
     | {"计票组", "票箱", "箱号", "票箱号", "页码", "页", "代表团", "选区", "批次", "批号", "扫描时间"}
     | {"监票人", "监票员", "计票人", "计票员", "唱票人", "审核人"}
 )
-CHECKED = frozenset({"复核", "核对", "校对", "审核", "是否复核", "是否核对"})  # see `checked_columns`
-VALID = frozenset({"是否有效", "有效", "有效票", "有效性"})
+# Verdicts on each ballot, by what a tick under them means: see `checked_columns`.
+CHECKED = frozenset(
+    {"是否复核", "是否核对", "有效/无效", "结论"}
+    | {done + result for done in ("复核", "核对", "校对", "审核", "校验", "检查", "判定") for result in ("", "结果")}
+)
+VALID = frozenset({"是否有效", "有效", "有效票", "有效性", "是否有效票", "有效否"})
+VOID = frozenset({"是否无效", "是否无效票", "是否废票", "是否作废"})
+OVERVOTED = frozenset({"是否超选", "是否多选", "超选", "多选", "超选否", "超选检查", "超选判断"})
+VERDICTS = CHECKED | VALID | VOID | OVERVOTED
 NOTES = frozenset({"说明", "情况", "情况说明", "核对情况", "附注"})  # the 备注 where there is no other, else never read
 _ROW_SUM = regex(
     r"(不?赞成|不?同意|反对|弃权)[人票]?(个?数|合计)?|(选中|[已所]选|画|[画划打]?[○〇√×圈叉勾]的?|空[格白]?)[人票]?(个?数|合计)"
@@ -134,7 +141,7 @@ def read_headings(grid: Grid, contest: Contest) -> tuple[Headings | None, list[P
             or is_row_sum(grid, heading, column, range(row + 1, grid.rows))
         ):
             problems.append(not_used(grid, row, column))
-        elif heading in CHECKED | VALID and row + 1 < grid.rows:  # of a file in columns its cells would stay unseen
+        elif heading in VERDICTS and row + 1 < grid.rows:  # of a file in columns its cells would stay unseen
             checks.append(column)
         else:
             problems.append(_stranger(grid, row, column, contest))

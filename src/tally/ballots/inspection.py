@@ -224,7 +224,7 @@ def _part(part: Part, setting: Setting, *, guessed: bool) -> PartSeen:
         return PartSeen(office, layout, profile, guessed, (), ballots, {}, (*part.problems, *summed))
     typed = _texts(part.grid, part.contest)
     method = replace(setting.method, legend=_every(typed)) if guessed else setting.method
-    read = read_matrix(part.grid, part.contest, method, setting.name)
+    read = read_matrix(part.grid, part.contest, method, setting.name, guessed=guessed)
     problems = (*part.problems, *read.problems)
     if read.batch is None:
         return PartSeen(office, layout, profile, guessed, (), None, {}, problems)

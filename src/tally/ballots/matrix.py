@@ -78,13 +78,14 @@ def read_matrix(
     doubles: bool = False,
     stretch: bool = False,
     finished: bool = False,
+    guessed: bool = False,
 ) -> Sheet:
     """Read one contest's ballots from a sheet; `name` is how the pile is called in the record.
 
     With `doubles` a 票号 twice is no problem yet, nor a 备注 against the marks: an entry that is compared with another
     one may hold them. A `stretch` is a part of a file in columns: each of its rows is there because somebody wrote it,
     its 票号 are compared with those of the whole file, and more may follow. In a `finished` entry the last rows
-    may be blank ballots like any others.
+    may be blank ballots like any others. Of a `guessed` contest nobody knows the seats, so no verdict is compared.
 
     Problems: T330–T335 (headings), T330 ballots above them, T858 other headings below them,
     T336 an empty row, T337 a row without 票号, T338 an unmarked last row, T339 a cell nothing reads,
@@ -148,7 +149,7 @@ def read_matrix(
         problems += _in_a_row(grid, headings, contest, batch) or said_by_number(
             _in_a_row(grid, headings, contest, put_back(batch))
         )
-    if headings.checks:
+    if headings.checks and not guessed:
         from tally.ballots.checked_columns import against_checks
 
         problems += against_checks(grid, headings, rows, Pile(contest, batch))

@@ -165,10 +165,15 @@ class Pile:
     @cached_property
     def void(self) -> Flags:
         """Which ballots do not count: void as typed, or with too many choices."""
+        return np.asarray((self.batch.void != 0) | self.overvoted)
+
+    @cached_property
+    def overvoted(self) -> Flags:
+        """Which ballots have more choices typed than there are seats (超选)."""
         chosen = np.count_nonzero(self.batch.marks == Mark.APPROVE, axis=0)
         for ballot, _ in {(name.ballot, name.key) for name in self.batch.write_ins if name.as_read_chooses}:
             chosen[ballot] += 1
-        return np.asarray((self.batch.void != 0) | (chosen > self.contest.seats))
+        return np.asarray(chosen > self.contest.seats)
 
     def beside(self, cells: Collection[Cell]) -> dict[Cell, list[int]]:
         """Return the ballots that each cell stands beside; where several share its line, those it belongs to."""

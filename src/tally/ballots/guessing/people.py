@@ -10,11 +10,10 @@ import numpy as np
 from tally.ballots.about_candidates import tells_of_people
 from tally.ballots.headings import (
     BOOKKEEPING,
-    CHECKED,
     COUNTING,
     NEVER_READ,
     SIGNED,
-    VALID,
+    VERDICTS,
     folded,
     is_write_in,
 )
@@ -26,7 +25,7 @@ from tally.domain.legend import FAMILIES, ILLEGIBLE_WORDS, WORDS, fold
 from tally.domain.people import Candidate
 from tally.names.brackets import describes
 from tally.names.namesakes import told_apart
-from tally.names.normalise import ADDED, normalise
+from tally.names.normalise import ADDED, ASKED, normalise
 from tally.names.titles import is_likely_name
 from tally.sheets.annotations import is_result
 from tally.sheets.grid import Flags, Grid
@@ -114,7 +113,8 @@ def is_sign(text: str) -> bool:
 def may_be_person(text: str) -> bool:
     """Whether a heading is none that the program knows."""
     heading = folded(text)
-    known = heading in NEVER_READ | COUNTING | CHECKED | VALID or heading in BOOKKEEPING
+    known = heading in NEVER_READ or heading in COUNTING or heading in VERDICTS or heading in BOOKKEEPING
+    known |= heading.startswith("是否") and not ASKED.match(heading)
     reserved = known or heading == "状态" or heading.startswith("另选") or is_write_in(text) or bool(kind_of(heading))
     return not reserved and not SIGNED.match(text) and not is_sign(text) and len(text.strip()) <= 120
 

@@ -43,8 +43,7 @@ from tally.ballots.set_apart import set_apart
 from tally.ballots.statistics import without_statistics
 from tally.ballots.unfollowed.routine_words import own_names
 from tally.ballots.unfollowed.unread_words import unread_words
-from tally.ballots.which_layout import parts_of
-from tally.ballots.write_in_boxes import with_boxes
+from tally.ballots.which_layout import in_usual_words, parts_of
 from tally.domain.ballot import Batch, Marks
 from tally.domain.count import AnyPile, Tallied
 from tally.domain.election import Contest, Election
@@ -105,7 +104,7 @@ def read_sheet(
         if is_a_spare_page(grid):
             reading.figures.append(grid)
             return True
-        whole = with_boxes(grid)
+        whole = in_usual_words(grid)
         grid, said = without_statistics(whole, election.contests, setting)
         parts = parts_of(grid, contests, setting)
     except Problems as found:

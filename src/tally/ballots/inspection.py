@@ -31,8 +31,7 @@ from tally.ballots.matrix import read_matrix
 from tally.ballots.other_sheets import like_ballots
 from tally.ballots.paths import find_ballot_files
 from tally.ballots.statistics import without_statistics
-from tally.ballots.which_layout import parts_of
-from tally.ballots.write_in_boxes import with_boxes
+from tally.ballots.which_layout import in_usual_words, parts_of
 from tally.domain.ballot import Batch
 from tally.domain.election import Contest, Election, Method
 from tally.domain.frozen import frozen
@@ -188,7 +187,7 @@ def _sheet(grid: Grid, name: str, where: str, election: Election | None, beside:
 def _parts(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[Part]:
     if not contests or not grid.rows:
         return []
-    ballots, _ = without_statistics(with_boxes(grid), contests, setting)
+    ballots, _ = without_statistics(in_usual_words(grid), contests, setting)
     return list(parts_of(ballots, contests, setting))
 
 

@@ -16,6 +16,8 @@ from tally.ballots.layouts.table import matrix
 from tally.ballots.layouts.tally_sheet import tally_sheet
 from tally.ballots.layouts.three_columns import three_columns
 from tally.ballots.matrix import is_mark
+from tally.ballots.office_prefixes import without_needless_offices
+from tally.ballots.write_in_boxes import with_boxes
 from tally.domain.election import Contest
 from tally.sheets.grid import Grid
 
@@ -46,6 +48,11 @@ LAYOUTS: Mapping[str, Layout] = {
     "matrix": matrix,
     "transposed": all_transposed,
 }
+
+
+def in_usual_words(grid: Grid) -> Grid:
+    """Return a sheet with the headings that the layouts know, where people have their own for the same."""
+    return with_boxes(without_needless_offices(grid))
 
 
 def parts_of(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[Part]:

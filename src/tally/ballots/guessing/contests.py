@@ -43,16 +43,15 @@ from tally.ballots.layouts.office_titles import OFFICE, office_in, offices_by_ro
 from tally.ballots.layouts.tally_blocks import blocks_of
 from tally.ballots.layouts.team_pile import candidates_of
 from tally.ballots.layouts.three_headings import ANSWERS, heading_lines
-from tally.ballots.write_in_boxes import with_boxes
+from tally.ballots.office_prefixes import PREFIXED
+from tally.ballots.which_layout import in_usual_words
 from tally.domain.election import Contest
 from tally.domain.message import say
 from tally.domain.problem import Problems, error
-from tally.domain.regex import regex
 from tally.folder.profiles import Profile, fold_label, shipped
 from tally.names.titles import is_likely_name
 from tally.sheets.grid import Grid
 
-_PREFIXED = regex(rf"{OFFICE}[-_—:：].+")
 _TITLES = 5  # rows
 
 
@@ -63,7 +62,7 @@ def guess_contests(grid: Grid) -> tuple[Contest, ...]:
     """
     if not grid.rows or not grid.columns:
         return ()
-    grid = _without_own_columns(with_boxes(grid))
+    grid = _without_own_columns(in_usual_words(grid))
     profile = recognised(grid)
     if profile is not None:
         return _of_profile(grid, profile)
@@ -71,7 +70,7 @@ def guess_contests(grid: Grid) -> tuple[Contest, ...]:
     asked = is_of_each_row(grid.text(head, 0)) and re.search(OFFICE, grid.text(head, 1))
     if head and (asked or noted_columns([*map(folded, grid.row_texts(head))])):  # a title over questions
         grid = cut(grid, head, grid.rows, range(grid.columns))
-    for row in grid.rows_with(_PREFIXED.fullmatch, _TITLES, digits=False)[:1]:  # the office is no part of a name
+    for row in grid.rows_with(PREFIXED.fullmatch, _TITLES, digits=False)[:1]:  # the office is no part of a name
         if options := of_options(cut(grid, row, grid.rows, range(grid.columns))):
             return options
     ways = (_of_several_lists, _under_offices, _abreast, of_options, of_questions, _of_table, of_form)

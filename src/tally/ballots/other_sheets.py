@@ -49,7 +49,8 @@ def look_like_ballots(
             reading.problems += (replace(one, severity=Severity.WARNING) for one in far)
             continue
         tables = [(part.grid, part.contest) for part in parts if part.grid is not None]
-        if len(parts) == len(tables) > 1 and all(votes_across(*table) for table in tables):
+        several = len(parts) > 1 or any(part.layout == "form" for part in parts)  # 求和项:某某 reads like a question
+        if several and len(parts) == len(tables) and all(votes_across(*table) for table in tables):
             reading.across += tables
             continue
         if len(parts) == 1 and parts[0].layout == "matrix":

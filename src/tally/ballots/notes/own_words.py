@@ -52,7 +52,7 @@ _OPPOSED_ALONE = (  # compiled when first needed
 _PRESENT = regex(
     r"(?:实到|(?<!应)(?:到会|出席|参加[选投][举票]的?))(?:名额|人数|代表|[党纪委员]{2,4})?[:：\s]*(\d{1,6})[名人]"
 )
-_LABEL = regex(r"(应选|差额|实到|发出|收回|过?半数|当选线)(名额|人数|代表|选?票|张数)?[:：]?")
+_LABEL = regex(r"(应选|差额|实到|发出|收回|过?半数|当选线)(名额|人数|代表|选?票|[张票]数|线)?[:：]?")
 _AWAY = regex(r"应到(?:人数|代表|党员)?[:：\s]*(\d{1,6})[名人]\W[^\d]{0,10}(?:请假|缺席)[:：\s]*(\d{1,6})[名人]\W*$")
 _MAJORITY = regex(r"(?:半数|当选线|当选票数)(?:票数?|线)?[为是即:：(（\s]*(\d{1,6})(?:票|\W|$)")
 _SURPLUS = regex(r"差额(?:人数)?[:：\s]*(\d{1,3})[名人]")
@@ -110,7 +110,7 @@ def _stating(grid: Grid, letters: str) -> list[str]:
     for label in filter(_LABEL.fullmatch, words):
         for column, row in np.argwhere(grid.codes == grid.texts.index(label))[:1].tolist():
             figure, more = (grid.text(row, column + step).strip() for step in (1, 2))
-            texts += [label + figure] if figure.isdecimal() and not more.isdecimal() else []
+            texts += [label + figure] if figure.isdecimal() and (more == figure or not more.isdecimal()) else []
     return [as_stated(text) for text in texts if len(text) > 2]
 
 

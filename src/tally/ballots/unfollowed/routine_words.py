@@ -51,6 +51,7 @@ _WORDS = (
     "可以进行 有选举权 实到会 女代表 女性 实际 达到 收到 相等 方可 最低 所需 项目 基本 "
     "原票 如下 多少 校验 正确 决议 顺序 数值 电脑 指导 监督 风气 执行主席 过程 全程 当场 封存 "
     "属实 完毕 组织部 秘书处 上报 留存 选填 必填 原因 注明 写明 如有 名次 排名 是否 超过 过半 半数 相符 主持 主席团 "
+    "行标签 列标签 计数项 求和项 true false "
     "ballots ballot sheet page of total date signature signed entry election committee approve oppose abstain note"
 )
 _LETTERS = (

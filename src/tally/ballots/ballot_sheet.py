@@ -37,7 +37,7 @@ from tally.ballots.notes.void_pile import called_void
 from tally.ballots.other_tables import ballots_left_over, without_ballots
 from tally.ballots.other_team import of_another_team, short_of_its_name
 from tally.ballots.remarks import Pile, taken_back
-from tally.ballots.running_numbers import copied_with_their_numbers, deleted_with_their_numbers
+from tally.ballots.running_numbers import copied_with_their_numbers, deleted_with_their_numbers, perhaps_retyped
 from tally.ballots.senders import Senders, senders_of
 from tally.ballots.set_apart import set_apart
 from tally.ballots.statistics import without_statistics
@@ -136,7 +136,7 @@ def read_sheet(
         ]
         own_words = [
             *not_for_counting(grid, target.file.stem, election),
-            *other_key(grid, election),
+            *other_key(grid, target.file.stem, election),
             *other_figures(grid, election),
             *more_in_all(grid, [part.contest for part in parts], election),
         ]
@@ -222,7 +222,8 @@ def read_sheet(
         reading.problems += (
             one for pile in lists for one in perhaps_two(grid, pile.contest, listed=bool(election.title))
         )
-        reading.problems += deleted_with_their_numbers(grid, piles[0]) if piles and not election.title else ()
+        if piles and not election.title:  # no number from the box vouches for the rows
+            reading.problems += (*deleted_with_their_numbers(grid, piles[0]), *perhaps_retyped(grid, piles[0]))
         export = from_its_headings(grid)
         reading.problems += made_up(whole, read, election)
         reading.problems += (

@@ -15,8 +15,10 @@ from tally.ballots.headings import COUNTING, folded
 from tally.ballots.remarks import Pile
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
+from tally.domain.regex import regex
 from tally.sheets.grid import Grid
 
+_MADE_FROM = regex(r"(\d+)(?:\W?[a-zA-Z甲乙丙丁]|[-_之(（]\d[)）]?)")
 _MOST = 4096  # ballots
 _NAMED = 6  # rows
 _MOSTLY = 3  # rows that follow a rule, for each one that does not
@@ -63,6 +65,20 @@ def deleted_with_their_numbers(grid: Grid, pile: Pile) -> Iterator[Problem]:
             found = say("这一列的编号少了{numbers}：可能删去过几行", numbers=in_short(lacking))
             remedy = say("对照选票查找漏录的票，核对实到人数和收回张数")
             yield warning("T872", grid.place(rows[0] - 1, column), found, remedy)
+
+
+def perhaps_retyped(grid: Grid, pile: Pile) -> Iterator[Problem]:
+    """Warn of a few 票号 made from others (11-1, 11a) that are marked otherwise than these (T885): a ballot put in
+    later, or the same one corrected. Those that are marked alike are said with the other unread words."""
+    numbers = pile.batch.numbers
+    if not numbers or pile.batch.nth is not None or len(numbers) > _MOST or "".join(numbers).isdecimal():
+        return
+    marks = dict(zip(numbers, map(bytes, pile.batch.marks.T), strict=True))
+    made = {text: one[1] for text in numbers if (one := _MADE_FROM.fullmatch(text))}
+    pairs = [f"{first} + {text}" for text, first in made.items() if marks.get(first, marks[text]) != marks[text]]
+    if pairs and _MOSTLY * len(made) < len(numbers):
+        found = say("这几对票号各按两张票计了：{pairs}", pairs=tuple(pairs[:_NAMED]))
+        yield warning("T885", grid.place(), found, say("是同一张票重录的，删去录错的那一行；是两张票的，不用改"))
 
 
 def _again(grid: Grid, codes: Sequence[int]) -> list[tuple[int, int]]:

@@ -16,6 +16,7 @@ from tally.ballots.foot import Rows, above_foot, ballots_above
 from tally.ballots.headings import COUNTING, SIGN, WRITE_IN, folded, is_write_in, unheaded
 from tally.ballots.layouts.arranging import Matrix
 from tally.ballots.layouts.crossed_out import crossed_out_instead
+from tally.ballots.layouts.figures_before import figures_before_names
 from tally.ballots.layouts.layout import (
     ABSTAIN,
     APPROVE,
@@ -241,7 +242,8 @@ def _spread(grid: Grid, matrix: Matrix, lists: Lists) -> list[Problem]:
     if not any(kind_of(heading) == "remark" for heading in lists.others.values()):
         marks = np.where(blank_ballots, matrix.code(BLANK_BALLOT), matrix.code(""))
         matrix.add(REMARK_HEADING, marks, next(iter(columns)))
-    return each(problems, lambda problem: problem) + _named_twice(grid, again, contest)
+    problems = each(problems, lambda problem: problem) + _named_twice(grid, again, contest)
+    return [*problems, *figures_before_names(grid, rows, columns, keys)]
 
 
 def _add_written_in(grid: Grid, matrix: Matrix, lists: Lists) -> None:

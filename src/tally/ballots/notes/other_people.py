@@ -10,7 +10,7 @@ from collections.abc import Iterator, Sequence
 from itertools import groupby
 
 from tally.ballots.layouts.layout import WITHIN, hits, keys_of, kind_of, rows_naming, stands
-from tally.ballots.layouts.office_titles import office_in
+from tally.ballots.layouts.office_titles import OFFICE, office_in
 from tally.domain.election import Contest, Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
@@ -21,6 +21,7 @@ from tally.sheets.grid import Grid
 
 _A_LIST = regex("候选人(名[单册]|$)|^名单$|票样")
 _OF_EARLIER = regex("初步|预备|建议|推荐|预选|酝酿|上一?届|^[原旧]|当选|书记")
+_ASKS = regex("请.{0,6}选|选出|[多单]选|最多选|赞成的")
 _FEW, _TITLES = 2, 3  # people, of whom more make another list; rows
 _REMEDY = say("对照一张选票：候选人不同的，改好录入表和候选人名单再计；相同的，不用改")
 
@@ -68,10 +69,13 @@ def number_skipped(grid: Grid, contest: Contest, election: Election) -> Iterator
 
 
 def other_committee(grid: Grid, contest: Contest) -> Iterator[Problem]:
-    """Warn where the sheet of one committee's ballots is titled after the other one alone (T877)."""
-    titles = {office[0]: text for text in grid.words_within(_TITLES) if (office := office_in(text))}
+    """Warn where one committee's ballots have a title, or a form's question, of the other one alone (T877)."""
+    words = grid.words_within(_TITLES)
+    titles = {office[0]: text for text in words if (office := office_in(text))}
+    asked = {office[0][0]: text for text in words if _ASKS.search(text) for office in re.finditer(OFFICE, text)}
+    titles |= asked
     own = office_in(contest.office)[:1]
     for text in titles.values() if own and own not in titles else ():
-        if re.search("[票表]", text):  # else a post
+        if re.search("[票表]", text) or text in asked.values():  # else a post
             found = say("标题是“{text}”，却按{office}的选票计了", text=text.strip()[:30], office=contest.office)
             yield warning("T877", grid.place(), found, say("对照一张选票，改正工作表的名称或标题"))

@@ -78,9 +78,11 @@ def _none_opposed(piles: Sequence[Pile]) -> bool:
     )
 
 
-def other_key(grid: Grid, election: Election) -> list[Problem]:
-    """Warn where a note says of a sign that it approves and it is not read so, or the other way round (T878)."""
-    words = map(grid.texts.__getitem__, grid.texts.words)
+def other_key(grid: Grid, name: str, election: Election) -> list[Problem]:
+    """Warn where a note, or the `name` of the file or the sheet, says of a sign that it approves and it is not read so,
+    or the other way round (T878)."""
+    called = (re.sub(r"[_\s]|(?<=\D)-(?=\d\D)", ",", text) for text in (name, grid.sheet))
+    words = (*called, *map(grid.texts.__getitem__, grid.texts.words))
     notes = (text for text in words if len(text) > 2 and _EXPLAINS.search(text))  # 赞成 alone explains nothing
     said = next((part for note in (*notes, *grid.margins) for part in _against(note, election.method.legend)), None)
     remedy = say("对照选票：录入员是照这句话录的，把符号换成票上的再计票；不是的，删去这句话")

@@ -8,14 +8,18 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import replace
+from functools import partial
+from itertools import product
 from pathlib import PurePath
+
+import numpy as np
 
 from tally.ballots.by_hand.figures import is_other_list
 from tally.ballots.by_hand.handed_out import handed_out
 from tally.ballots.by_hand.which_ballots import may_state, other_statements
 from tally.ballots.by_number import beside_numbers
 from tally.ballots.headings import HEADER_WITHIN
-from tally.ballots.layouts.layout import kind_of
+from tally.ballots.layouts.layout import kind_of, stands
 from tally.ballots.notes.own_words import headless
 from tally.ballots.notes.registers import unread_register
 from tally.ballots.notes.spread_notes import spread_notes
@@ -26,6 +30,7 @@ from tally.ballots.unfollowed.unread_words import OTHER_PAPERS, of_votes
 from tally.domain.ballot import Batch
 from tally.domain.count import AnyPile
 from tally.domain.election import Election
+from tally.domain.legend import fold
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
@@ -34,6 +39,7 @@ from tally.sheets.grid import Grid
 Piles = Callable[[], Sequence[AnyPile]]  # the ballots counted are read again only where a table asks for them
 RULE = say("要照它计的，写进 rulings.toml")
 _SPREAD = regex("无效|废|[超多]选|不[计算]|赞成")  # without these words the ballots are not read again
+_FOR, _NOT_FOR = ("○", "√", "1", "赞成"), ("", "×", "0", "不赞成", "反对", "弃权")
 _NAMED = 6  # ballots
 
 
@@ -68,6 +74,20 @@ def in_a_table(grid: Grid, election: Election, ruled: Collection[str], counted: 
         called = called if "另选" in called.sheet else grid
         yield from (replace(one, place=grid.place()) for one in stray_names(called, counted(), election.contests))
     yield from handed_out(grid, election, counted)
+
+
+def has_marks_under_names(grid: Grid, election: Election) -> bool:
+    """Tell whether most candidates of a contest head columns that approve some and not others, or such rows: ballots,
+    though a name is misspelt and nobody has numbered them."""
+    approving, others = (np.array([fold(text) in some for text in grid.texts]) for some in (_FOR, _NOT_FOR))
+    for contest, lines in product(election.contests, (grid.codes, grid.codes.T)):
+        named = grid.told(partial(stands, contests=[contest]))[lines[:, :HEADER_WITHIN]]
+        for head in np.flatnonzero(2 * named.sum(axis=0) > max(len(contest.candidates), 2))[:1].tolist():
+            marks = lines[named[:, head], head + 1 :]
+            chosen, passed_over = approving[marks], others[marks]
+            if np.count_nonzero((chosen | passed_over).all(axis=0) & chosen.any(axis=0) & passed_over.any(axis=0)) > 1:
+                return True
+    return False
 
 
 def of_unseen_ballots(grid: Grid, ruled: Collection[str]) -> Iterator[Problem]:

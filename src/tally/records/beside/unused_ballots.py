@@ -335,14 +335,15 @@ class _Count:
         from tally.double_entry.entry import entry_of
         from tally.double_entry.settled_by_hand import is_followed, is_left_blank
         from tally.double_entry.settlement_sheet import SHEET
-        from tally.records.beside.tables import RULE, in_a_table, of_unseen_ballots
+        from tally.records.beside.tables import RULE, has_marks_under_names, in_a_table, of_unseen_ballots
 
         book = open_workbook(path, shown)
         grids = [*map(book.grid, book.sheet_names[:MOST_FILES])]
         if any(row < grid.rows - 1 for grid in grids for row in grid.rows_with("认定为".__eq__, HEADER_WITHIN)):
             yield from () if is_a_blank_form(path) else [warning("T511", shown, say("表头像是裁定，没有读入"), RULE)]
             return
-        if any(_is_another_vote(grid, self.record) for grid in [one for one in grids if one.sheet != COVER][:1]):
+        another = any(_is_another_vote(grid, self.record) for grid in [one for one in grids if one.sheet != COVER][:1])
+        if another or any(has_marks_under_names(grid, self.election) for grid in grids):
             later = {journal.sha256(one) for one in self.election.folder.glob(f"next/*/**/*{path.suffix}")}
             if journal.sha256(path) not in later:
                 yield warning("T873", shown, _UNREAD, _REMEDY)

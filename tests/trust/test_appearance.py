@@ -240,3 +240,22 @@ def test_a_proof_that_cannot_be_compared_is_not_called_changed(town: Path) -> No
     in_parts(BOOKS[2], "<sheets>", "<sheets> ")(town)
     (town / "out/counted.zip").unlink()
     assert "保存过或改动过" in tally("verify", cwd=town).err
+
+
+@pytest.mark.parametrize(
+    ("value", "code", "named"),
+    [
+        (46346.4, "yyyy/m/d h:mm", False),
+        (46346, 'yyyy"年"m"月"d"日"', False),
+        (0.4, "h:mm:ss", False),
+        (46346, "d", True),
+        (82, "m/d", True),
+        (46346, 'm/d"废票"', True),
+    ],
+)
+def test_a_day_in_the_format_of_a_day_is_not_masked(value: float, code: str, named: bool, tmp_path: Path) -> None:
+    def change(sheet: Worksheet) -> None:
+        sheet["J2"], sheet["J2"].number_format = value, code
+
+    in_book(BOOKS[0], change)(a_whole_folder(tmp_path))
+    assert any("masked" in trait for trait in new_in(tmp_path / BOOKS[0], ())) == named

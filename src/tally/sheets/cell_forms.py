@@ -34,6 +34,11 @@ _AS_IT_IS = regex(
     r"(\[\$-\w{3,4}\])?(General|@|(#,##)?0+(\.0+)?(_.|\\? )?)(;[^;=<>@]+)?", re.IGNORECASE
 )  # number formats
 _BUILT_IN = dict.fromkeys(("0", "1", "2", "3", "4", "49"), "General")  # those of them that have only a number
+_BUILT_IN |= dict.fromkeys(("14", "20", "21", "22", "31", "32", "33", "57", "58"), "yyyy/m/d")
+_BETWEEN = r'(?:\\?[-/:., ]|"[-/:年月日时分秒 ]{1,2}"|[年月日时分秒])'
+_A_DAY = regex(  # or a time: two parts of it at least
+    rf"(?i)(\[\$-[\w,-]{{3,20}}\])?([ymdhs]{{1,4}}{_BETWEEN}{{1,3}}){{1,6}}[ymdhs]{{1,4}}{_BETWEEN}?(AM/PM)?(;@)?"
+)
 _LEAST_CONTRAST = 59.7  # of 255, in brightness: yellow on white has 29, red on black 76
 _PARTS = {"font": "applyFont", "fill": "applyFill", "border": "applyBorder"}
 
@@ -49,6 +54,7 @@ class Form:
     wraps: bool
     from_the_left: bool
     level: str  # where in its row's height the text stands
+    dated: bool  # whether all that masks a cell is the format of a day or a time
 
 
 def not_plain(part: Element) -> Iterator[str]:
@@ -72,7 +78,8 @@ def form_of(parts: list[Element], colours: Colours, *, conditional: bool = False
 
     traits = {trait for part in parts for trait in not_plain(part)}
     code, font = value("numFmt", "formatCode", "?"), value("name") or value("rFont")
-    if (code and not _AS_IT_IS.fullmatch(code)) or value("strike", otherwise="1") in ON:
+    struck = value("strike", otherwise="1") in ON
+    if (code and not _AS_IT_IS.fullmatch(code)) or struck:
         traits.add("masked:")  # as a day, 82 votes are 22
     if shows_other_signs(font):
         traits.add(f"font:{font}")
@@ -88,7 +95,8 @@ def form_of(parts: list[Element], colours: Colours, *, conditional: bool = False
         traits.add("coloured:")
     wraps, side = value("alignment", "wrapText") in ON, value("alignment", "horizontal")
     size, level = float(value("sz") or 11), value("alignment", "vertical") or "bottom"
-    return Form(frozenset(traits), ink, fill, size, wraps, side in ("", "general", "left"), level)
+    dated = not struck and _A_DAY.fullmatch(code) is not None
+    return Form(frozenset(traits), ink, fill, size, wraps, side in ("", "general", "left"), level, dated)
 
 
 def forms_of(styles: Element, colours: Colours) -> Iterator[tuple[Form, Form]]:

@@ -9,6 +9,7 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
 from functools import cache
 from hashlib import sha256
 from itertools import product
@@ -26,6 +27,7 @@ _WITHOUT_TEXT = ("crossed:", "covered:", "coloured:")  # what is seen of an empt
 _MOST_CELLS = 2_000_000
 _WIDTH, _HEIGHT, _LINE = 8.7, 14.0, 1.2  # letters and points where nothing is said; a line to the size of its letters
 _TALL = 33.3  # points: more than two lines, and no round figure that saving would cross
+_A_MOMENT = regex(r"[45]\d{4}(\.\d+)?|0\.\d+")  # days since 1900: from 2009 on, or a part of one
 _DENIAL = regex("有?不|未")
 _COMPARES = regex(r"([=>]|COUNTIFS?\([^()]*,)$")
 _PLAIN_TABLE = regex(r"(TableStyle(Light|Medium)\d+)?")
@@ -123,12 +125,21 @@ class _Sheet:
             for (top, left), (bottom, right) in self.merged.items()
             for at in product(rows.intersection(range(top, bottom + 1)), columns.intersection(range(left, right + 1)))
         }.difference(self.merged)
-        alike = Counter((at[1], self._style(at), self._runs(at)) for at in product(rows, columns) if at not in under)
+        cells = (at for at in product(rows, columns) if at not in under)
+        alike = Counter((at[1], self._style(at), self._runs(at), self._is_dated(at)) for at in cells)
         found: Counter[str] = Counter()
-        for (column, style, runs), times in alike.items():
-            for trait in _traits(self.book.forms[style], runs, list(rules)):
+        for (column, style, runs, dated), times in alike.items():
+            forms = [_unmasked(one) if dated and one.dated else one for one in self.book.forms[style]]
+            for trait in _traits(forms, runs, list(rules)):
                 found[f"{trait} {self._place(column)}"] += times
         yield from (f"{trait} ×{times}" for trait, times in found.items())
+
+    def _is_dated(self, at: At) -> bool:
+        """Whether a cell holds a day or a time, which the format of one shows as what it is."""
+        cell = self.cells.get(at)
+        if cell is None or cell.get("t", "n") != "n" or cell.find("{*}f") is not None:
+            return False
+        return _A_MOMENT.fullmatch(cell.findtext("{*}v") or "") is not None
 
     def _rules(self) -> Iterator[Form]:
         for rule in self.root.iterfind(".//{*}cfRule"):
@@ -204,6 +215,10 @@ class _Sheet:
         for style in (one.get("name", "") for one in table.iterfind("{*}tableStyleInfo")):
             if style in own or not _PLAIN_TABLE.fullmatch(style):
                 yield f"form:{style}"
+
+
+def _unmasked(form: Form) -> Form:
+    return replace(form, traits=form.traits - {"masked:"})
 
 
 def _traits(forms: Sequence[Form], runs: Sequence[Form] | None, rules: Sequence[Form]) -> set[str]:

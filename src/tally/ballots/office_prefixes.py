@@ -7,7 +7,6 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import replace
-from itertools import accumulate
 
 from tally.ballots.layouts.layout import WITHIN
 from tally.ballots.layouts.office_titles import OFFICE, office_in
@@ -37,7 +36,9 @@ def without_needless_offices(grid: Grid) -> Grid:
 def _under_their_titles(grid: Grid, row: int) -> Iterator[tuple[int, int]]:
     """Yield the headings with an office, if the row above names both committees and each stands under its own."""
     titles = [office_in(text)[:1] for text in grid.row_texts(row - 1)] if row else []
-    reaching = [*accumulate(titles, lambda last, title: title or last)]
+    reaching = [*titles]
+    for at in range(1, len(titles)):
+        reaching[at] = titles[at] or reaching[at - 1]
     named = {at: text[0] for at, text in enumerate(grid.row_texts(row)) if PREFIXED.fullmatch(text)}
     if len({*titles} - {""}) > 1 and all(reaching[at] == committee for at, committee in named.items()):
         yield from ((row, at) for at in named)

@@ -10,8 +10,9 @@ from pathlib import Path
 
 from tally.ballots.ballot_sheet import Reading, read_as, read_sheet
 from tally.ballots.by_hand.cover_figures import OnCover, against_cover, of_the_hall
-from tally.ballots.by_hand.figures import Noted, is_other_list
+from tally.ballots.by_hand.figures import Noted
 from tally.ballots.by_hand.handed_out import handed_out
+from tally.ballots.by_hand.labels import is_other_list
 from tally.ballots.by_hand.loose_figures import loose_figures
 from tally.ballots.by_hand.results import is_read, of_more_ballots
 from tally.ballots.by_hand.totals import not_their_own

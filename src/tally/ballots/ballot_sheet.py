@@ -9,7 +9,7 @@ from pathlib import Path
 import numpy as np
 
 from tally.ballots.bracketed import bracketed, perhaps_two
-from tally.ballots.by_hand.figures import may_sum_up
+from tally.ballots.by_hand.labels import may_sum_up
 from tally.ballots.by_hand.loose_figures import loose_figures
 from tally.ballots.by_hand.outcome import by_votes_alone
 from tally.ballots.by_hand.void import more_void, other_number

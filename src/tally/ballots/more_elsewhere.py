@@ -7,7 +7,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from tally.ballots.by_hand.figures import WITHHELD, is_other_list, noted_for_each
+from tally.ballots.by_hand.figures import noted_for_each
+from tally.ballots.by_hand.labels import WITHHELD, is_other_list
 from tally.ballots.by_hand.results import approvals, teams_among
 from tally.ballots.other_team import ANOTHER_BOX, not_added, not_counted, teams_named
 from tally.ballots.team_column import TEAMS_IN_ALL

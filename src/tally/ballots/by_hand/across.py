@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from tally.ballots.by_hand.figures import WITHHELD
+from tally.ballots.by_hand.labels import WITHHELD
 from tally.ballots.by_hand.results import all_approvals
 from tally.ballots.layouts.layout import WITHIN, keys_of, kind_of
 from tally.ballots.layouts.tally_blocks import is_label

@@ -12,7 +12,7 @@ from collections.abc import Iterator, Sequence
 import numpy as np
 
 from tally.ballots.by_hand.cut_off import CutOff
-from tally.ballots.by_hand.figures import is_other_list
+from tally.ballots.by_hand.labels import is_other_list
 from tally.ballots.by_hand.results import REMEDY, all_approvals, votes_against
 from tally.domain.ballot import Batch
 from tally.domain.count import AnyPile

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
 
-from tally.ballots.by_hand.figures import is_other_list
+from tally.ballots.by_hand.labels import is_other_list
 from tally.ballots.by_hand.results import teams_among
 from tally.ballots.by_hand.void import RECOUNT, is_a_slip
 from tally.ballots.headings import HEADER_WITHIN

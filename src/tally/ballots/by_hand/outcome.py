@@ -9,7 +9,8 @@ import re
 from collections.abc import Sequence
 
 from tally.ballots.by_hand.cut_off import CutOff
-from tally.ballots.by_hand.figures import RANKS, Noted
+from tally.ballots.by_hand.figures import Noted
+from tally.ballots.by_hand.labels import RANKS
 from tally.ballots.hand_spellings import ELECTED, UNSAID
 from tally.domain.election import Contest, Election
 from tally.domain.message import Message, say

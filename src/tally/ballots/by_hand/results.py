@@ -17,17 +17,8 @@ from operator import eq
 import numpy as np
 
 from tally.ballots.by_hand.cut_off import CutOff
-from tally.ballots.by_hand.figures import (
-    RANKS,
-    VOTES,
-    WITHHELD,
-    Noted,
-    called_sums,
-    may_be_votes,
-    noted_for_each,
-    teams_together,
-    title_of,
-)
+from tally.ballots.by_hand.figures import Noted, noted_for_each, teams_together
+from tally.ballots.by_hand.labels import RANKS, VOTES, WITHHELD, called_sums, may_be_votes, title_of
 from tally.ballots.by_hand.outcome import other_outcome
 from tally.ballots.hand_spellings import ELECTED, LOST, UNSAID
 from tally.ballots.layouts.layout import kind_of

@@ -13,7 +13,7 @@ from itertools import islice, takewhile
 
 import numpy as np
 
-from tally.ballots.by_hand.figures import title_of
+from tally.ballots.by_hand.labels import title_of
 from tally.ballots.by_hand.other_present import COUNT_HEADS, other_present
 from tally.ballots.by_hand.results import REMEDY, all_approvals, is_read, surely_void
 from tally.ballots.by_hand.void import MORE_THAN_ISSUED, RECOUNT, perhaps_void

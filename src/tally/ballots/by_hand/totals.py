@@ -13,7 +13,8 @@ import numpy as np
 import numpy.typing as npt
 
 from tally.ballots.by_hand.cut_off import CutOff
-from tally.ballots.by_hand.figures import VOTES, WITHHELD, Noted, is_other_list
+from tally.ballots.by_hand.figures import Noted
+from tally.ballots.by_hand.labels import VOTES, WITHHELD, is_other_list
 from tally.ballots.by_hand.results import all_approvals, by_contest, is_read, of_a_third_team, teams_among
 from tally.ballots.foot import is_called_total
 from tally.ballots.other_team import not_added, not_counted, teams_named

@@ -10,7 +10,8 @@ import numpy as np
 
 from tally.ballots.by_hand.anywhere import by_numbers_alone, by_their_rows, of_those_written_in
 from tally.ballots.by_hand.cut_off import CutOff
-from tally.ballots.by_hand.figures import Noted, may_be_votes, teams_together, title_of
+from tally.ballots.by_hand.figures import Noted, teams_together
+from tally.ballots.by_hand.labels import may_be_votes, title_of
 from tally.ballots.by_hand.respelt import respelt
 from tally.ballots.by_hand.results import (
     Team,

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterator, Sequence
 
-from tally.ballots.by_hand.figures import VOTES
+from tally.ballots.by_hand.labels import VOTES
 from tally.ballots.foot import is_called_total
 from tally.ballots.headings import WRITE_IN, folded
 from tally.ballots.remarks import Pile

@@ -11,7 +11,8 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
-from tally.ballots.by_hand.figures import VOTES, is_other_list, noted_for_each
+from tally.ballots.by_hand.figures import noted_for_each
+from tally.ballots.by_hand.labels import VOTES, is_other_list
 from tally.ballots.by_hand.results import REMEDY
 from tally.ballots.layouts.layout import kind_of
 from tally.ballots.other_team import teams_named

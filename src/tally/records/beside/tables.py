@@ -14,8 +14,8 @@ from pathlib import PurePath
 
 import numpy as np
 
-from tally.ballots.by_hand.figures import is_other_list
 from tally.ballots.by_hand.handed_out import handed_out
+from tally.ballots.by_hand.labels import is_other_list
 from tally.ballots.by_hand.which_ballots import may_state, other_statements
 from tally.ballots.by_number import beside_numbers
 from tally.ballots.headings import HEADER_WITHIN

@@ -12,6 +12,7 @@ import numpy as np
 
 from tally.ballots.equal_ballots import several_in_remark
 from tally.ballots.foot import Rows
+from tally.ballots.hand_spellings import are_strokes, in_figures
 from tally.ballots.headings import BOOKKEEPING, HEADER_WITHIN, HINTS, NEVER_READ, folded, row_sums
 from tally.ballots.layouts.layout import Part
 from tally.ballots.layouts.tally_blocks import IN_STROKES, Block, blocks_of, is_label, is_sum
@@ -145,7 +146,9 @@ def _may_hold_votes(grid: Grid, row: int, column: int) -> bool:
 
 
 def _said(grid: Grid, row: int, columns: Sequence[int]) -> list[int]:
-    return [int(figure) for column in columns for figure in _A_FIGURE.findall(grid.text(row, column))]
+    texts = (grid.text(row, column).strip() for column in columns)
+    drawn = (in_figures(text) if "正" in text and are_strokes(text) else text for text in texts)
+    return [int(figure) for text in drawn for figure in _A_FIGURE.findall(text)]
 
 
 def _figures(grid: Grid, row: int, blocks: Sequence[Block]) -> set[int]:

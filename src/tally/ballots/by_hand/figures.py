@@ -105,7 +105,9 @@ def teams_together(noted: Sequence[Noted]) -> Iterator[Noted]:
     be it in several sheets. The greatest of these may be their sum already."""
     alike: dict[str, list[Noted]] = defaultdict(list)
     for one in (one for one in noted if one.figures and not (one.heading in VOTES and one.kind in WITHHELD)):
-        alike["" if _TEAM.fullmatch(re.sub("[合小共]计$", "", one.heading)) else f" {one.heading}"].append(one)
+        # 赞成（正） has the votes of 赞成 once more.
+        own = f" {one.heading}" + "正" * bool(IN_STROKES.search(one.grid.text(*one.cell)))
+        alike["" if _TEAM.fullmatch(re.sub("[合小共]计$", "", one.heading)) else own].append(one)
         if not (one.kind or are_votes(one.heading) or _SO_FAR.search(one.heading)) and may_be_votes(
             one.grid, one.heading
         ):

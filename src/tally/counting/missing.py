@@ -24,6 +24,7 @@ from tally.counting.series import (
     lacking_by_letter,
     lacking_by_range,
     lacking_in_series,
+    lacking_of_so_many,
     teams_without_numbers,
     value_of,
 )
@@ -196,6 +197,7 @@ def seemingly_missing(
     pages = {sheet for sheet in sheets if re.fullmatch("第.{1,3}[页摞批]", sheet)}
     lacking = lacking or lacking_in_series(pages) or lacking_by_letter({*map(called, files), *sheets})
     lacking = lacking or lacking_by_range({*map(called, files), *sheets})
+    lacking = lacking or lacking_of_so_many({*map(called, files), *sheets})
     lacking = lacking or next(filter(None, map(teams_without_numbers, numbers)), [])
     clue = say("找不到“{names}”；", names=_listed(lacking)) if lacking else NOTHING
     clue = say("没有给出 {files}；{more}", files=_listed(beside), more=NOTHING) if beside else clue

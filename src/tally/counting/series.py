@@ -18,6 +18,7 @@ _ALPHABETS = ("甲乙丙丁戊己庚辛", "ABCDEFGH", "123456789", _DIGITS[1:])
 _LETTER = regex(rf"([甲乙丙丁戊己庚辛]|(?<![A-Za-z])[A-H])(?={_OF_TEAMS.pattern})|^[甲乙丙丁A-H]$")
 _PREFIX = regex(r"([a-h](?=[-\d])|[1-9](?=-)|[一二三四五六七八九])组?-?\d+")
 _A_NAME = regex(r"[ ._、-]?(?![月日号张点时])[^\W\d]{2}")
+_ONE_OF = regex(r"(?i)(?<![0-9])([1-9])(?:[ _-]?of[ _-]?|[／∕]|[份个批摞组]?\W?共(?=.[份个批摞组]))([2-9])(?![0-9])")
 _FEWEST = 2  # teams that show a series where nothing but the 票号 does
 
 _Series = dict[tuple[str, str, bool], set[int]]  # numbers by what stands before and behind, and whether in digits
@@ -112,6 +113,24 @@ def value_of(numeral: str) -> int:
 def _in_words(number: int) -> str:
     tens, ones = divmod(number, 10)
     return ("" if tens < 2 else _DIGITS[tens]) + ("十" if tens else "") + (_DIGITS[ones] if ones else "")
+
+
+def lacking_of_so_many(names: Iterable[str]) -> list[str]:
+    """Return the parts that lack where each name says of how many it is one.
+
+    >>> lacking_of_so_many(["计票1of3", "计票2of3"]), lacking_of_so_many(["第2份（共2份）"])
+    (['计票3of3'], ['第1份（共2份）'])
+    >>> lacking_of_so_many(["1 of 2", "2 of 2"]), lacking_of_so_many(["第1组共30张"])
+    ([], [])
+    """
+    parts = [part for part in map(_ONE_OF.search, sorted(names)) if part and int(part[1]) <= int(part[2])]
+    held = {int(part[1]) for part in parts}
+    return [
+        f"{part.string[: part.start(1)]}{number}{part.string[part.end(1) :]}"
+        for part in parts[:1]
+        for number in range(1, int(part[2]) + 1)
+        if number not in held
+    ]
 
 
 def lacking_by_range(names: Iterable[str]) -> list[str]:

@@ -32,6 +32,7 @@ from tally.sheets.grid import Flags, Grid
 
 MOST_PEOPLE = 1000
 _NAMESAKES = 3  # of one name on one ballot
+_OF_THE_BALLOT = frozenset({"状态", "无效", "无效票", "废票", "作废", "空白票", "存疑", "存疑票"})
 SIGNLIKE = frozenset(
     {"", "1", "0", "是", "否", "approve", "oppose", "yes", "no", "true", "false", "y", "n", "同意", "不同意"}
 )
@@ -114,8 +115,8 @@ def may_be_person(text: str) -> bool:
     """Whether a heading is none that the program knows."""
     heading = folded(text)
     known = heading in NEVER_READ or heading in COUNTING or heading in VERDICTS or heading in BOOKKEEPING
-    known |= heading.startswith("是否") and not ASKED.match(heading)
-    reserved = known or heading == "状态" or heading.startswith("另选") or is_write_in(text) or bool(kind_of(heading))
+    known |= heading in _OF_THE_BALLOT or (heading.startswith("是否") and not ASKED.match(heading))
+    reserved = known or heading.startswith("另选") or is_write_in(text) or bool(kind_of(heading))
     return not reserved and not SIGNED.match(text) and not is_sign(text) and len(text.strip()) <= 120
 
 

@@ -132,7 +132,8 @@ def read_workbook(
     reading = Reading(cells, entry, problems=list(workbook.problems))
     beside = _beside(workbook, target, reading.problems)
     strange: list[str] = []
-    for name, contests in _sheets(workbook, target, shown, election, reading):
+    sheets = _sheets(workbook, target, shown, election, reading)
+    for name, contests in sorted(sheets, key=lambda sheet: is_sum(sheet[0])):  # a sum may stand before its parts
         typed = {pile.contest for pile in reading.piles if isinstance(pile, Batch)}
         if (
             is_sum(name)

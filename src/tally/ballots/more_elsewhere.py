@@ -6,10 +6,12 @@ An election knows how many ballots there are, and refuses fewer. A trial count h
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from itertools import islice, product
 
 from tally.ballots.by_hand.figures import noted_for_each
-from tally.ballots.by_hand.labels import WITHHELD, is_other_list
+from tally.ballots.by_hand.labels import VOTES, WITHHELD, is_other_list
 from tally.ballots.by_hand.results import approvals, teams_among
+from tally.ballots.layouts.tally_blocks import is_sum
 from tally.ballots.other_team import ANOTHER_BOX, not_added, not_counted, teams_named
 from tally.ballots.team_column import TEAMS_IN_ALL
 from tally.domain.ballot import Batch
@@ -50,6 +52,17 @@ def more_elsewhere(
             yield not_counted(grid, named.pop())
     boxes = [grid for grid in aside if ANOTHER_BOX.search(grid.sheet) or _goes_on(grid)]
     yield from _other_boxes(boxes, piles, election)
+    yield from islice(_sums_of_more([grid for grid in aside if is_sum(grid.sheet)], election), 1)
+
+
+def _sums_of_more(grids: Sequence[Grid], election: Election) -> Iterator[Problem]:
+    """Warn of a sum in which somebody has more votes than there are ballots: a team is lacking (T872)."""
+    for grid, contest in product(grids, election.contests):
+        for one in noted_for_each(grid, contest):
+            votes, ballots = max(one.figures, default=0), contest.collected or 0
+            if votes > ballots and (one.kind == "approve" or one.heading in VOTES):
+                found = say("这里有人得{votes}票，计入的却只有{count}张选票", votes=votes, count=ballots)
+                yield warning("T872", one.place, found, say("对照选票查找漏录的票，核对实到人数和收回张数"))
 
 
 def _goes_on(grid: Grid) -> bool:

@@ -28,7 +28,11 @@ NUMBERS: Mapping[str, re.Pattern[str]] = {
 WRITE_INS = regex(r"(附:?|[二三23][、.]?)?另选(他人\d{0,2}|他?人员?(姓名|名单|(得票)?(情况|统计)?))[:：]?")
 MOST_PILES = 500
 BELOW = 4  # rows under the people in which a number of ballots is looked for
-_SUM = regex(r".{0,20}(合计|总计|共计|小计|累计|总数|总和|汇总)表?|(sub)?total|sum", re.IGNORECASE)
+_SUM = regex(
+    r".{0,20}(合计|总计|共计|小计|累计|总数|总和|汇总)表?|(sub)?total|sum"
+    "|(总|全(镇|乡|街道|场)总?)(计票[单表]?|计票结果|得?票数|得票|结果|表)|选举结果报告单",
+    re.IGNORECASE,
+)
 COUNTED_AGAIN = "复[核点查计]|重[计点数录]|再[点数]"
 _OF_A_TEAM = r"(第.{1,4}|[\d一二三四五六七八九十]{1,3})(计票)?组|.{1,6}代表团|列席\w{0,3}"
 _NAMED_TEAM = regex(rf"({_OF_A_TEAM})([（(]?({COUNTED_AGAIN})[)）]?)?|复点|重[计点数]")

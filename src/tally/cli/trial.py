@@ -47,7 +47,7 @@ def try_count(
     from tally.records.count_election import count_election
     from tally.records.questions.fewer_ballots import is_of_a_folder
     from tally.records.questions.look_first import look_first
-    from tally.records.questions.part_of_the_hall import part_of_the_hall
+    from tally.records.questions.part_of_the_hall import more_than_the_hall, part_of_the_hall
     from tally.records.second_thoughts import second_thoughts
 
     found = ballots_alone(console, Line("count", paths, present, legend), seats, no_election.problems)
@@ -89,6 +89,9 @@ def try_count(
             console.show(say("{place}：{found}", place=heaps.place, found=heaps.found))
         lacking = any(one.code == "T872" for one in (*remarks, *strange))
         for sentence in () if present or collected or lacking else part_of_the_hall(canvass):
+            console.show(sentence)
+        twice = any(one.code == "T322" for one in (*remarks, *strange))
+        for sentence in () if present or collected or twice else more_than_the_hall(canvass):
             console.show(sentence)
         for sentence in look_first(canvass, strange, whole=console.verbose) if record["entry"] == "single" else ():
             console.show(sentence)

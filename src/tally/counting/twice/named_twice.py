@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
+from itertools import chain
 from pathlib import PurePosixPath
 
 from tally.ballots.layouts.layout import is_of
@@ -16,11 +17,15 @@ from tally.ballots.other_team import teams_named
 from tally.ballots.versions import called
 from tally.counting.pieces import PileCount
 from tally.counting.seen_numbers import doubles
+from tally.counting.twice.counted_again import is_nearer, of_one_size
 from tally.domain.election import Contest
 from tally.domain.regex import regex
 
-_OF_THE_SAME = regex(rf"{COUNTED_AGAIN}|第.遍|核对|[计唱]票[单表]|唱票|录入表?|手工|[\s()（）_\-—]")
-_AGAIN = regex(COUNTED_AGAIN)
+_ONCE_MORE = f"(重新|再次)(计票?|清?点|统计|唱票|录入)|({COUNTED_AGAIN})票?|[更改订修]正后?"
+_OF_THE_SAME = regex(
+    rf"{_ONCE_MORE}|初[计点数录]票?|第.[遍次]|核对|[计唱]票([单表]|结果)?|统计表?|录入表?|手工|[\s()（）_\-—]"
+)
+_AGAIN = regex(_ONCE_MORE)
 _A_BOX = regex("流动|分会场")
 _NEAR = 4  # approvals: two ballots that were corrected
 _MOST = 16  # piles that one is compared with; more are named by a program
@@ -29,8 +34,8 @@ _MOST = 16  # piles that one is compared with; more are named by a program
 def named_twice(contest: Contest, piles: Sequence[PileCount]) -> Iterator[tuple[PileCount, PileCount]]:
     """Yield piles, each with an earlier one of its name that it may be again.
 
-    A name that is nobody's (ballots(1), 复点) tells only where the figures are nearly the same. 票号 that the other
-    does not have tell of other ballots.
+    A name that is nobody's (ballots(1), 复点) tells only where the figures are nearly the same, or one of the two is
+    called a recount. 票号 that the other does not have tell of other ballots.
     """
     known: dict[object, list[PileCount]] = defaultdict(list)
     others = [pile for pile in piles if not _AGAIN.search(pile.name)][:_MOST]
@@ -41,7 +46,8 @@ def named_twice(contest: Contest, piles: Sequence[PileCount]) -> Iterator[tuple[
         own = bool(team) or "遍" in pile.name or any(map(_A_BOX.search, steps))
         named = alike[:_MOST] + (others if _AGAIN.search(pile.name) else [])
         earlier = (one for one in named if (own and _steps(one.name, contest) == steps) or _are_near(one, pile))
-        if first := next((one for one in earlier if not _numbered_apart(one, pile)), None):
+        recounts = (one for one in alike[:_MOST] if _is_its_recount(pile, one))
+        if first := next((one for one in chain(earlier, recounts) if not _numbered_apart(one, pile)), None):
             yield first, pile
         alike.append(pile)
 
@@ -62,7 +68,13 @@ def _team(steps: Sequence[str], pile: PileCount) -> frozenset[tuple[int, str]]:
 def _are_near(one: PileCount, other: PileCount) -> bool:
     pairs = zip(one.count.candidates, other.count.candidates, strict=True)
     apart = sum(abs(mine.approve - theirs.approve) for mine, theirs in pairs)
-    return one.read == other.read and apart <= _NEAR
+    by_hand = not (one.seen and other.seen)  # whoever counts strokes again gets a little else for many people
+    return (one.read == other.read and apart <= _NEAR) or (by_hand and is_nearer(one.count, other.count, 2))
+
+
+def _is_its_recount(pile: PileCount, other: PileCount) -> bool:
+    """Whether one of two piles of one name and size is called counted again or corrected, however much has changed."""
+    return of_one_size(pile.count, other.count) and any(_AGAIN.search(one.name) for one in (pile, other))
 
 
 def _numbered_apart(one: PileCount, other: PileCount) -> bool:

@@ -5,9 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from itertools import chain, groupby, islice
 
+from tally.ballots.other_team import are_other_teams
 from tally.counting.canvass import Canvass, ContestResult, Pile
 from tally.counting.patterns import order_of
 from tally.counting.slips.twin_columns import columns_again
+from tally.counting.twice.counted_again import counted_again
 from tally.counting.twice.edited_copy import edited_copies
 from tally.counting.twice.equal_figures import equal_at_an_end, is_odd, nearly_equal
 from tally.counting.twice.rows_twice import COPY
@@ -32,7 +34,8 @@ def like_piles(canvass: Canvass) -> Iterator[Problem]:
             if first is not pile and is_odd(pile.count, len(result.piles)):
                 found = say("每个数都与 {first} 的相同；票少，也可能是巧合", first=first.name)
                 yield warning(COPY, pile.name, found, _BOTH_SHEETS)
-        yield from [*_nearly_equal(result.piles)] or _not_typed_over([pile for pile in result.piles if not pile.seen])
+        sheets = [pile for pile in result.piles if not pile.seen]
+        yield from [*_nearly_equal(result.piles)] or [*_not_typed_over(sheets)] or islice(_counted_again(result), 1)
         yield from _without_its_crosses(result.piles)
         yield from islice(chain(_edited(result), _same_heaps(result, typed_singly(canvass, result))), 1)
     if not any(one.code == "T883" for one in canvass.remarks):
@@ -63,6 +66,21 @@ def _nearly_equal(piles: Sequence[Pile]) -> Iterator[Problem]:
         if not (piles[one].seen and piles[other].seen):
             found = say("除了{count}名候选人，每个数都与 {first} 的相同", count=lines, first=piles[one].name)
             yield warning(COPY, piles[other].name, found, _BOTH_SHEETS)
+
+
+def _counted_again(result: ContestResult) -> Iterator[Problem]:
+    """Ask about a tally sheet that is a little off another pile for many people, where a pile can turn a seat."""
+    if result.count is None:
+        return
+    for first, second in counted_again([pile.count for pile in result.piles]):
+        one, other = result.piles[first], result.piles[second]
+        if one.count.candidates == other.count.candidates or (one.seen and other.seen):
+            continue  # there is better evidence on these
+        if not are_other_teams(one.name, other.name) and within_reach(
+            result, votes_of(result.count), other.count.valid
+        ):
+            found = say("各人的票数都与 {first} 的只差一点，张数也相当：可能是同一摞票又数了一遍", first=one.name)
+            yield warning(COPY, other.name, found, say("核对是不是同一摞票录了两遍；是两摞的，不用改"))
 
 
 def _not_typed_over(sheets: Sequence[Pile]) -> Iterator[Problem]:

@@ -1,7 +1,7 @@
-"""Whether a trial count (试算) has all the ballots.
+"""Whether a trial count (试算) has all the ballots, and each once.
 
 Without a number from the hall nothing can tell; but where the 票号 are not simply 1, 2, 3, or all are one team's, the
-counters are shown what was counted.
+counters are shown what was counted, and where one pile is large enough to be all the others again.
 """
 
 from __future__ import annotations
@@ -9,11 +9,16 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from tally.ballots.ballot_numbers import in_short
-from tally.ballots.other_team import teams_named
+from tally.ballots.other_team import ANOTHER_BOX, teams_named
 from tally.counting.canvass import Canvass, Pile
+from tally.counting.seen_numbers import doubles
 from tally.domain.message import Message, say
+from tally.domain.regex import regex
 
 _MOST = 4096  # ballots
+_TEAMS = 5  # of which one alone may be there beside their sum
+_A_PART = regex("[组团箱村片点队]|支部|社区|选区")
+_NO_PART = regex("[各全].|[复清重再初]点|主席团")
 _SHOWN = 6  # ranges
 
 
@@ -22,6 +27,33 @@ def part_of_the_hall(canvass: Canvass) -> Iterator[Message]:
     piles = [pile for result in canvass.results if result.collected <= _MOST for pile in result.piles]
     if counted := _uneven_numbers(piles) or _sole_team(piles):
         yield say("计的只是{counted}。还有别的票的，一起给出；写 --present 实到人数，就核对张数。", counted=counted)
+
+
+def more_than_the_hall(canvass: Canvass) -> Iterator[Message]:
+    """Yield one sentence if a pile may be the sum of the others, or the same ballots counted again: it is called no
+    team's, is about as large as they are together or larger, and no 票号 tell them apart."""
+    for result in canvass.results:
+        total = sum(pile.count.ballots for pile in result.piles)
+        for pile in result.piles:
+            rest = total - (own := pile.count.ballots)
+            large = 0 < 9 * rest <= 10 * own <= 10 * _TEAMS * rest
+            if large and not _is_a_part(pile, result.piles):
+                yield say(
+                    "“{pile}”的{own}张，与其余的{rest}张加在了一起。它是合计，或是同一些票又数了一遍的，只计一边；"
+                    "写 --present 实到人数，就核对张数。",
+                    pile=pile.name,
+                    own=own,
+                    rest=rest,
+                )
+                return
+
+
+def _is_a_part(pile: Pile, piles: Sequence[Pile]) -> bool:
+    """Whether names or 票号 tell that a pile has other ballots than the rest."""
+    if _A_PART.search(_NO_PART.sub("", pile.name)) or any(ANOTHER_BOX.search(one.name) for one in piles):
+        return True
+    numbers = [one.numbers for one in piles if one.count.ballots]
+    return all(some.size for some in numbers) and not doubles(numbers)
 
 
 def _uneven_numbers(piles: Sequence[Pile]) -> Message | None:

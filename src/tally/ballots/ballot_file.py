@@ -8,7 +8,7 @@ from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
 
-from tally.ballots.ballot_sheet import Reading, read_as, read_sheet
+from tally.ballots.ballot_sheet import read_as, read_sheet
 from tally.ballots.by_hand.cover_figures import OnCover, against_cover, of_the_hall
 from tally.ballots.by_hand.figures import Noted
 from tally.ballots.by_hand.handed_out import handed_out
@@ -40,6 +40,7 @@ from tally.ballots.other_sheets import (
     numbered_on,
     votes_beside_ballots,
 )
+from tally.ballots.reading import Reading
 from tally.ballots.remarks import Pile, notes_aside
 from tally.ballots.rulings import holds_rulings, looks_like_rulings, not_called_rulings
 from tally.ballots.senders import Senders

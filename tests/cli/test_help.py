@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from functools import cache
 
 import pytest
 from wcwidth import wcswidth
@@ -24,6 +25,7 @@ CHINESE_BY_NATURE = {"裁定", "核定", "党委委员", "姓名", "副镇长", 
 CHINESE_BY_NATURE |= {"中国共产党", "镇第", "次代表大会", "柳溪镇"}
 
 
+@cache
 def help_of(words: tuple[str, ...], lang: str) -> str:
     run = tally(*words, "--help", "--lang", lang, COLUMNS="200")
     assert (run.status, run.err) == (0, "")

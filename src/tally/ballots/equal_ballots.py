@@ -30,7 +30,8 @@ _MOSTLY = 4  # rows that follow a rule, for each one that does not
 _SELDOM = 10  # rows for each ballot that stands in a heap
 _SORTED, _MOST_KINDS = 5, 4096  # rows of a kind each that show ballots to be sorted; the most that are looked at
 _RANGE = regex(  # 1-6, 第1至6号, 1、2、3
-    r"第?(?P<first>\d{1,9})号?\s*(?P<sign>[-－—–―─~～〜→]{1,3}|[至到一]|\.\.+|…+)\s*第?(?P<last>\d{1,9})号?"
+    r"(?:第|(?P<letter>[A-Za-z]))?(?P<first>\d{1,9})[号张]?\s*(?P<sign>[-－—–―─~～〜→]{1,3}>?|[至到一]|\.\.+|…+)\s*"
+    r"(?(letter)(?P=letter)|第?)(?P<last>\d{1,9})[号张]?票?"
     r"|(?P<list>\d+(\s*[、;；+＋和]\s*\d+)+)号?"
 )
 _PAIR = regex(r"(\d{1,9})[/／\\_&\s]+(\d{1,9})")
@@ -151,7 +152,7 @@ def several_numbers(numbers: Sequence[str]) -> dict[int, int]:
     if "".join(numbers).isdecimal():
         return {}
     numbers = _without_prefixes(numbers)
-    plain = any(text.strip().isdecimal() for text in numbers)
+    plain = any(isinstance(number_key(text), int) for text in numbers)
     for at, text in enumerate(numbers):
         match = _RANGE.fullmatch(text.strip())
         if (match and match["list"]) or (plain and _rises(text)):

@@ -10,7 +10,7 @@ from building import NAMES, a_folder, a_whole_folder, a_workbook
 from cli.test_honest_habits import SIGNS, tried
 from running import tally
 from trust.same_traces import TABLES, Rows
-from trust.test_same_traces import warned
+from trust.test_same_traces import warned, with_column
 
 
 @pytest.mark.parametrize(
@@ -65,3 +65,15 @@ MISSPELT = [*NAMES[:3], "丁思"]
 def test_uncounted_ballots_with_a_misspelt_name_and_no_numbers(rows: Rows, said: bool, tmp_path: Path) -> None:
     a_workbook(a_whole_folder(tmp_path) / "另一份.xlsx", {"Sheet1": rows})
     assert ("T873" in tally("count", "ballots.xlsx", cwd=tmp_path).err) == said
+
+
+@pytest.mark.parametrize("form", ["{}", "{}号", "第{}张"])
+@pytest.mark.parametrize("last", ["40号-43号", "第40-43号", "第40号-第43号", "第40-43张", "A40-A43", "40->43"])
+def test_a_range_among_numbers_however_written(form: str, last: str, tmp_path: Path) -> None:
+    rows = [SIGNS[0], *([form.format(row[0]), *row[1:]] for row in SIGNS[1:40]), [last, *SIGNS[40][1:]]]
+    assert warned(tried(tmp_path, rows)) == ["T385"]
+
+
+def test_a_trial_gives_the_right_line_for_the_sign_of_a_write_in(tmp_path: Path) -> None:
+    run = tried(tmp_path, with_column(with_column(SIGNS, "另选他人1", "钱夏至"), "另选他人1符号", 1))
+    assert (run.status, '"1" = "○"' in run.err) == (1, True), run.err

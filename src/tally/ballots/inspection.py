@@ -241,11 +241,11 @@ def _mentions(batch: Batch, grid: Grid, contest: Contest) -> dict[str, int]:
 
 
 def _texts(grid: Grid, contest: Contest) -> list[str]:
-    """Return what stands in the candidates' columns: all of it is signs when nobody says which signs there are."""
+    """Return what stands in the columns of signs: all of it is signs when nobody says which signs there are."""
     headings, _ = read_headings(grid, contest)
     if headings is None:
         return []
-    codes = grid.used(grid.codes[np.array(headings.candidates)][:, headings.row + 1 :])
+    codes = grid.used(grid.codes[np.array([*headings.candidates, *headings.signs.values()])][:, headings.row + 1 :])
     return sorted({fold(grid.texts[code]) for code in codes if grid.texts[code].strip()})[:MOST_SIGNS]
 
 

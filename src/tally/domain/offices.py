@@ -12,6 +12,12 @@ from tally.domain.people import Candidate
 from tally.domain.regex import regex
 
 _BETWEEN = regex(r"[、，,；;/\s（）()]+|(?<=.)兼任?(?!职)")
+# A line may break anywhere, and a bracket stand within a title: 纪委⏎书记 and 纪委（监察办）书记 are no 书记.
+_WITHIN_A_TITLE = regex(
+    r"(?<![记长员任席选人事、，,；;/\s）)])(?<!常委)(?:\s|[（(][^（）()]{1,20}[）)])+(?=副?书\s*记|记|委员)"
+)
+_GLUED = regex(r"(?<=书记)(?=[副常]?务?[镇乡]长|政法|[组宣]|纪委|人大)")
+_OF_A_DEPUTY = regex("(专职|常务)(?=.{0,3}副书记)")
 _PROPOSED = regex(r"^(拟任|拟提名|提名|拟)|(提名)?(人选|候选人)$")
 _COMMITTEE = regex(
     r"(中共|中国共产党)?(.{0,20}(乡|镇|街道|办事处|苏木|区|县|市|旗))?"
@@ -24,8 +30,11 @@ def offices(text: str) -> tuple[str, ...]:
 
     >>> offices("副书记、镇长候选人"), offices("党委书记（兼）"), offices("副书记兼镇长")
     (('副书记', '镇长'), ('党委书记',), ('副书记', '镇长'))
+    >>> offices("委员 纪委 书记"), offices("党委专职副书记镇长")
+    (('委员', '纪委书记'), ('党委副书记', '镇长'))
     """
-    return tuple(office for part in _BETWEEN.split(text) if (office := _PROPOSED.sub("", part)))
+    plain = _GLUED.sub("、", _OF_A_DEPUTY.sub("", _WITHIN_A_TITLE.sub("", text)))
+    return tuple(office for part in _BETWEEN.split(plain) if (office := _PROPOSED.sub("", part)))
 
 
 @lru_cache(maxsize=4096)

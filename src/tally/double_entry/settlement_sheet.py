@@ -21,6 +21,8 @@ from tally.double_entry.look_up import HINTS
 from tally.double_entry.settlement_notes import BOTH_WRONG, notes_on, settled_elsewhere
 from tally.double_entry.team_entry import TEAM, Team
 from tally.folder.columns import Column, Row, read_rows
+from tally.names.normalise import has_chinese
+from tally.names.titles import is_likely_name
 from tally.sheets.paths import shown_path
 from tally.sheets.table import Table
 from tally.sheets.workbook import open_workbook
@@ -190,7 +192,14 @@ def _fits(found: Found, text: str, election: Election) -> bool:
     if means := meanings().get(found.column):
         return means(text) is not None
     if found.column.startswith(WRITE_IN) and not found.column.endswith(SIGN):
-        return not text or fold(text) in ILLEGIBLE_WORDS or not (_OF_AN_ENTRY.fullmatch(text) or no_name(text))
+        return not text or fold(text) in ILLEGIBLE_WORDS or _may_be_the_name(found, text)
     sign_of_name = found.column.startswith(WRITE_IN)
     method = election.method
     return (sign_of_name and not text) or read_mark(text, method.legend, method.foreign_marks) is not None
+
+
+def _may_be_the_name(found: Found, text: str) -> bool:
+    """Whether a text is a third reading of a name, and no slip for 乙 (已, 以) or a word on the entries."""
+    if _OF_AN_ENTRY.fullmatch(text) or no_name(text) or len(text) < 2:
+        return False
+    return is_likely_name(text) or not has_chinese(text) or not {*text}.isdisjoint(found.a + found.b)

@@ -210,6 +210,8 @@ def test_w13_m16_a_preliminary_is_followed_by_an_equal_formal_vote(tmp_path: Pat
     assert (run.status, elected(run)) == (0, set(NAMES[:3]))
     assert tally("next", "--election", folder, "--out", tmp_path).status == 0
     formal = tmp_path / "formal"
+    margin = tally("verify-margin", "--json", cwd=formal)
+    assert (margin.status, margin.json[0]["holds"], margin.json[0]["required"]) == (0, False, False)
     run = vote(formal, {"党委委员": dict(zip(NAMES[:3], (140, 130, 120), strict=True))}, 148, seats=3)
     assert (run.status, elected(run), run.json["election"]["stage"]) == (0, set(NAMES[:3]), "formal")
     assert first(run)["elected_before"] == []

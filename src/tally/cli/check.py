@@ -37,12 +37,13 @@ def command(
     from tally.folder.location import find_election
     from tally.handover.election_papers import vote_on_method
     from tally.records.atomic import SEAL
+    from tally.records.beside.other_candidates import margin_in_doubt
     from tally.records.printed_method import printed_method
     from tally.rules.checks.run import run
     from tally.rules.rulebook import rule_book
 
     read = read_election(find_election(election))
-    console.tell(read.remarks)
+    console.tell((*read.remarks, *margin_in_doubt(read)))
     book = rule_book(read)
     record = None if before and not after else _record(read.folder, asked=after)
     sealed = (read.folder / "out" / SEAL).is_file()

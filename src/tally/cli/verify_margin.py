@@ -14,7 +14,9 @@ from tally.domain.message import NOTHING, Message, say
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
+    from tally.domain.election import Election
     from tally.domain.kinds import Kind
+    from tally.domain.problem import Problem
     from tally.rules.book import RuleBook
     from tally.rules.candidate_surplus import Surplus
 
@@ -63,7 +65,7 @@ def command(
     else:
         for _, sentence in verdicts:
             console.show(sentence)
-    if any(not verdict["holds"] and not verdict["waived"] for verdict, _ in verdicts):
+    if any(not verdict["holds"] and not verdict["waived"] and verdict.get("required", True) for verdict, _ in verdicts):
         raise typer.Exit(1)
 
 
@@ -110,21 +112,37 @@ def _reading(book: RuleBook, kind: Kind, office: str) -> Iterator[Message]:
 def _of_election(given: str | None, console: Console) -> list[Verdict]:
     from tally.folder.election import read_election
     from tally.folder.location import find_election
-    from tally.rules.candidate_surplus import contest_surplus
+    from tally.rules.candidate_surplus import contest_surplus, surplus_is_required
     from tally.rules.rulebook import rule_book
 
     election = read_election(find_election(Path(given) if given else None))
-    console.tell(election.remarks)
     book = rule_book(election)
+    console.tell((*election.remarks, *_doubts(election, book)))
     verdicts = []
     for contest in election.contests:
         margin = contest_surplus(book, election, contest)
         waived = election.waived(margin.rule, contest.id) is not None
-        verdicts.append(_verdict(contest.id, contest.office, margin, waived=waived))
+        required = surplus_is_required(book, election, contest)
+        verdicts.append(_verdict(contest.id, contest.office, margin, waived=waived, required=required))
     return verdicts
 
 
-def _verdict(contest_id: str | None, office: str, margin: Surplus, *, waived: bool) -> Verdict:
+def _doubts(election: Election, book: RuleBook) -> Iterator[Problem]:
+    """Yield what speaks against the list whose margin is proved: other files, the roster, changes not saved."""
+    from tally.records.beside.other_candidates import margin_in_doubt
+
+    yield from margin_in_doubt(election)
+    if election.roster:
+        from tally.rules.checks.run import run
+
+        yield from (one.problem() for one in run(election, book, after=False, only=("E1",)) if one.code == "T279")
+    if any(election.folder.glob("*~*")):
+        from tally.records.beside.superseded import unsaved
+
+        yield from unsaved(election.folder, (file.path for file in election.inputs))
+
+
+def _verdict(contest_id: str | None, office: str, margin: Surplus, *, waived: bool, required: bool = True) -> Verdict:
     waived = waived and not margin.holds
     result = {
         "id": contest_id,
@@ -140,6 +158,8 @@ def _verdict(contest_id: str | None, office: str, margin: Surplus, *, waived: bo
     }
     if margin.holds:
         judgement = say("符合")
+    elif not required:
+        result["required"], judgement = False, say("这一轮不要求")
     elif waived:
         judgement = say("不符合，已经批准")
     else:

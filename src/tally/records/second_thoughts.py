@@ -18,7 +18,9 @@ from tally.counting.strangers import in_letters, nobodys, strangers, surnames_al
 from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, place, warning
+from tally.names.normalise import name_key
 from tally.records.beside.notes import notes_beside
+from tally.records.beside.other_candidates import margin_in_doubt
 from tally.records.beside.other_results import counted_for_another_end
 from tally.records.beside.saved_early import saved_early
 from tally.records.beside.superseded import superseded
@@ -59,6 +61,8 @@ def second_thoughts(
         }  # these say better what is wrong with them
         problems = [one for one in problems if one.found.values.get("note") not in lines] + unfinished
         problems += (*without_effect(election, record), *unread_lists(election, record))
+        elected = {name_key(name) for contest in record["contests"] for name in contest["outcome"]["elected"]}
+        problems += margin_in_doubt(election, asked_about=elected)
     if election.previous:
         from tally.records.beside.earlier_ballots import counted_before
 

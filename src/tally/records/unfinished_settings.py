@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from typing import Any
+from unicodedata import normalize
 
 from tally.domain.election import Election
 from tally.domain.message import say
@@ -15,6 +16,7 @@ from tally.names.normalise import name_key
 
 _FROM_ROWS = regex(r"\s*present\s*=\s*(\d+)\s*#.*tally init\D*\1(?!\d)")
 _NOTED = regex(r"\s*withdrawn\s*=\s*\[[^#]*#(.+)")
+_A_NUMBER = regex(r"\W*(\d+)")  # 61张, "61"
 _BEHIND_A_HASH = regex(r"\s*[#＃]+\s*((collected|issued|withdrawn|ineligible)\s*[=＝]\s*([^#\s][^#]*))")
 
 
@@ -75,4 +77,5 @@ def _matters(key: str, value: str, election: Election, record: Mapping[str, Any]
         return any(name in value for contest in record["contests"] for name in contest["outcome"]["elected"])
     unsaid = any(getattr(contest, key) is None for contest in election.contests)
     counted = {str(contest["ballots"]["collected"]) for contest in record["contests"]}
-    return unsaid and value.isdecimal() and value not in counted
+    said = _A_NUMBER.match(normalize("NFKC", value))
+    return unsaid and said is not None and said[1] not in counted

@@ -23,21 +23,17 @@ from tally.domain.election import Contest
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, warning
 from tally.domain.regex import regex
-from tally.folder.candidate_notes import speaks_against
 from tally.folder.roster import ROSTER
 from tally.names.normalise import name_key
+from tally.records.beside.other_candidates import A_LIST, OF_OTHERS, is_against, short_lines
 from tally.records.beside.unused_ballots import MOST_BYTES, MOST_FILES
 from tally.sheets.grid import Grid
 from tally.sheets.table import Flaw
 from tally.sheets.workbook import open_workbook
 
-_SHORT = 4096  # bytes; a longer text is a speech or a method
 _ROWS, _HEADINGS = 1000, 5
-_A_LIST = regex(r"(?i)(?!.*(初步|预备|推荐|预选|旧)).*(候选人|candidate).*\.(xlsx?|et|ods|csv)")
 _A_RULING = regex(r"\s*ballot\s*=")  # a line of rulings.toml that has kept its #
 _NOT_TO_COUNT = regex(r"\d号.{0,20}(不算|不计|作废|无效|废票)")
-_DROPPED = "withdrawn|不(选|参加)了|[去拿划删]掉"
-_OF_OTHERS = regex("上一?届|[现连留]任|主席团|简[历介]")  # lists on which most candidates stand anyway
 
 
 def notes_beside(record: Mapping[str, Any], folder: Path) -> Iterator[Problem]:
@@ -48,8 +44,8 @@ def notes_beside(record: Mapping[str, Any], folder: Path) -> Iterator[Problem]:
     roles = {folder / file["path"]: file["role"] for file in record["inputs"]}
     for path in sorted({*folder.glob("*.txt")} - {*roles})[:MOST_FILES] + sorted(folder.glob("*.toml")):
         with suppress(OSError):
-            notes = (line for line in _lines(path) if ruled.isdisjoint(re.findall(r"\d+", line)))
-            told = [note for note in notes if _against(note, elected) or of_a_ballot(note) or _A_RULING.match(note)]
+            notes = (line for line in short_lines(path) if ruled.isdisjoint(re.findall(r"\d+", line)))
+            told = [note for note in notes if is_against(note, elected) or of_a_ballot(note) or _A_RULING.match(note)]
             yield from _said(path.name, told)
     for path in sorted(folder.glob("*号*票*")):  # a photograph of a ballot, with what is wrong with it for a name
         named = any(name in path.stem for name in elected) or speaks_of_ballots(path.stem)
@@ -59,7 +55,7 @@ def notes_beside(record: Mapping[str, Any], folder: Path) -> Iterator[Problem]:
         yield from _said(name, [name] if "箱" not in name and ruled.isdisjoint(re.findall(r"\d+", name)) else [])
     rosters = dict.fromkeys(sorted(folder.glob("*名册*.xls*"))[:MOST_FILES], "")  # only roster.xlsx is read as one
     rosters |= dict.fromkeys(folder.glob(ROSTER), "")  # which is no input while it has only the sheet 班子
-    lists = (path for path in sorted(folder.glob("[!~.]*")) if _A_LIST.fullmatch(path.name) and path not in roles)
+    lists = (path for path in sorted(folder.glob("[!~.]*")) if A_LIST.fullmatch(path.name) and path not in roles)
     rosters |= dict.fromkeys([*lists][:MOST_FILES], "candidates")
     for path, role in (rosters | roles).items():
         with suppress(Problems, OSError):
@@ -71,7 +67,7 @@ def notes_left_behind(files: Collection[Path]) -> Iterator[Problem]:
     """Warn of notes on single ballots beside files that are copied into a new folder: no count will see them (T885)."""
     for path in sorted({path for file in files for path in file.parent.glob("*.txt")} - {*files})[:MOST_FILES]:
         with suppress(OSError):
-            yield from _said(str(path), [*filter(of_a_ballot, _lines(path))])
+            yield from _said(str(path), [*filter(of_a_ballot, short_lines(path))])
 
 
 def teams_left_behind(files: Collection[Path]) -> Iterator[Problem]:
@@ -107,25 +103,13 @@ def _lists_ballots(grid: Grid) -> bool:
     return any(grid.text(row + 1, grid.row_texts(row).index("票号")).strip().isdecimal() for row in heads)
 
 
-def _lines(path: Path) -> list[str]:
-    """Return the lines of a short text, and of settings the comments."""
-    settings = path.suffix == ".toml"
-    content = (
-        path.read_bytes() if path.is_file() and path.stat().st_size <= (MOST_BYTES if settings else _SHORT) else b""
-    )
-    for encoding in ("utf-8-sig", "gb18030", "utf-16"):
-        with suppress(UnicodeError):
-            return re.findall("#(.+)" if settings else ".+", content.decode(encoding))
-    return []
-
-
 def _in_a_list(path: Path, elected: Sequence[str], contests: Sequence[Mapping[str, Any]]) -> Iterator[Problem]:
     """Look through a workbook of people; `contests` are given where it holds their candidates."""
     workbook = open_workbook(path, path.name)
     for grid in map(workbook.grid, workbook.sheet_names[:MOST_FILES]):
         rows = [["".join(text.split()) for text in grid.row_texts(row) if text] for row in range(min(grid.rows, _ROWS))]
         notes = [" ".join([grid.sheet, *(text for text in row if len(row) < 3 or len(text) <= 20)]) for row in rows]
-        yield from _said(grid.place(), [note for note in (*notes, *grid.margins) if _against(note, elected)])
+        yield from _said(grid.place(), [note for note in (*notes, *grid.margins) if is_against(note, elected)])
         if looks_like_rulings(grid):
             yield warning("T511", grid.place(), say("表头像是裁定，没有读入"), say("要照它计的，写进 rulings.toml"))
         hidden = tuple(text for at, row in enumerate(rows) if at in grid.hidden_rows for text in row if text in elected)
@@ -133,11 +117,11 @@ def _in_a_list(path: Path, elected: Sequence[str], contests: Sequence[Mapping[st
             found = say("{names}在名单里被隐藏了，仍算候选人，已经当选", names=hidden)
             yield warning("T279", grid.place(), found, say("退出的，写 withdrawn，再计票；没有退出的，不用改"))
         struck = ("".join(grid.text(*at).split()) for at, flaw in sorted(grid.flaws.items()) if flaw is Flaw.STRUCK)
-        if names := tuple(name for name in struck if name in elected and not _OF_OTHERS.search(grid.sheet)):
+        if names := tuple(name for name in struck if name in elected and not OF_OTHERS.search(grid.sheet)):
             found = say("{names}在这张表里被划掉了；计票没有照它，已经当选", names=names)
             yield warning("T885", grid.place(), found, say("退出的，写 withdrawn，再计票；没有退出的，不用改"))
         yield from (one for contest in contests for one in _other_votes(grid, contest))
-        if not _OF_OTHERS.search(grid.sheet) and (gone := _left_out({text for row in rows for text in row}, contests)):
+        if not OF_OTHERS.search(grid.sheet) and (gone := _left_out({text for row in rows for text in row}, contests)):
             found = say("这张表也列着候选人，却没有{names}；计票没有照它，已经当选", names=gone)
             yield warning("T885", grid.place(), found, say("退出的，写 withdrawn，再计票；没有退出的，不用改"))
 
@@ -177,10 +161,6 @@ def _left_out(listed: set[str], contests: Sequence[Mapping[str, Any]]) -> tuple[
         for name in names
         if name in contest["outcome"]["elected"]
     )
-
-
-def _against(note: str, elected: Sequence[str]) -> bool:
-    return any(name in note for name in elected) and bool(re.search(_DROPPED, note) or speaks_against(note))
 
 
 def _said(where: str, notes: Sequence[str]) -> Iterator[Problem]:

@@ -62,7 +62,7 @@ def superseded(
         named += _kin(lines, files)
     problems += [*unread_rulings(folder, [*inputs, *named]), *typed_since(folder, files)] if more else ()
     problems += open_at_the_desk(folder, files)
-    problems += _unsaved(folder, [*inputs, *named])
+    problems += unsaved(folder, [*inputs, *named])
     if election:
         problems += unread_ballots(election, files, named) if more else ()
         problems += renumbered_rulings(folder, record)
@@ -102,7 +102,7 @@ def _holds_more(folder: Path, known: set[str]) -> bool:
         return True
 
 
-def _unsaved(folder: Path, files: Iterable[str]) -> Iterator[Problem]:
+def unsaved(folder: Path, files: Iterable[str]) -> Iterator[Problem]:
     """Warn of files that are open: a correction may stand on the screen alone."""
     remedy = say("改动过的，保存、关闭，再重新计票；只是打开看的，不用改")
     for problem in still_open((SheetPath(folder / file) for file in files), folder):

@@ -1,0 +1,83 @@
+"""Traces beside the list of candidates that fewer stand than it has (差额可能不够): a note, a later list.
+
+Whoever leaves need not be a winner to matter. So these are asked wherever one candidate fewer would break the margin.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Iterator, Sequence
+from contextlib import suppress
+from pathlib import Path
+
+from tally.domain.election import Contest, Election
+from tally.domain.message import say
+from tally.domain.problem import Problem, Problems, place, warning
+from tally.domain.regex import regex
+from tally.folder.candidate_notes import speaks_against
+from tally.names.normalise import name_key
+from tally.rules.candidate_surplus import contest_surplus, still_standing, surplus_is_required
+from tally.rules.rulebook import rule_book
+from tally.sheets.workbook import open_workbook
+
+A_LIST = regex(r"(?i)(?!.*(初步|预备|推荐|预选|旧)).*(候选人|candidate).*\.(xlsx?|et|ods|csv)")
+OF_OTHERS = regex("上一?届|[现连留]任|主席团|简[历介]")  # lists on which most candidates stand anyway
+_EARLIER = regex("初步|预备|推荐|预选|[旧原]|前[)）]?$")
+_DROPPED = regex("withdrawn|不(选|参加)了|[去拿划删]掉")
+_SHORT, _SMALL = 4096, 1 << 18  # bytes; a longer text is a speech or a method
+_FILES, _FEW = 8, 2  # looked into; people whom a later list lacks
+_REMEDY = say("退出的，写 withdrawn，再核对差额；没有退出的，不用改")
+
+
+def margin_in_doubt(election: Election, asked_about: Collection[str] = ()) -> Iterator[Problem]:
+    """Warn of such traces (T885), but for people who are `asked_about` elsewhere, by key."""
+    book = rule_book(election)
+    for contest in election.contests:
+        margin = contest_surplus(book, election, contest)
+        if margin.holds and surplus_is_required(book, election, contest):
+            spare = margin.candidates - margin.need_candidates
+            for where, names in (*_noted(election, contest), *_left_out(election, contest)):
+                if len(names) > spare and not any(name_key(name) in asked_about for name in names):
+                    found = say("照这里，{names}不再是{office}候选人，差额就不够了", names=names, office=contest.office)
+                    yield warning("T885", where, found, _REMEDY, margin.rule)
+
+
+def _noted(election: Election, contest: Contest) -> Iterator[tuple[str, tuple[str, ...]]]:
+    for path in (*sorted(election.folder.glob("*.txt"))[:_FILES], election.folder / "election.toml"):
+        with suppress(OSError):
+            notes = short_lines(path)
+            standing = (who.name for who in still_standing(contest))
+            yield path.name, tuple(name for name in standing if any(is_against(note, [name]) for note in notes))
+
+
+def _left_out(election: Election, contest: Contest) -> Iterator[tuple[str, tuple[str, ...]]]:
+    """Yield the sheets that have all candidates but one or two, and more than the seats: else they are the team."""
+    own = {election.folder / file.path for file in election.inputs if file.role == "candidates"}
+    others = sorted(path for path in election.folder.glob("[!~.]*") if A_LIST.fullmatch(path.name))
+    standing = still_standing(contest)
+    for path in sorted({*own, *others[:_FILES]}):
+        with suppress(Problems, OSError):
+            if path.stat().st_size > _SMALL:
+                continue
+            book = open_workbook(path, path.name)
+            for sheet in book.sheet_names[:_FILES]:
+                if not (OF_OTHERS.search(sheet) or _EARLIER.search(sheet)):
+                    keys = {name_key(text) for row in book.table(sheet).rows for text in row if len(text) <= 20}
+                    lacking = tuple(who.name for who in standing if name_key(who.name) not in keys)
+                    if len(lacking) <= _FEW and len(standing) - len(lacking) > max(contest.seats, _FEW):
+                        yield place(path.name, sheet), lacking
+
+
+def short_lines(path: Path) -> list[str]:
+    """Return the lines of a short text, and of settings the comments."""
+    settings = path.suffix == ".toml"
+    content = path.read_bytes() if path.is_file() and path.stat().st_size <= (_SMALL if settings else _SHORT) else b""
+    for encoding in ("utf-8-sig", "gb18030", "utf-16"):
+        with suppress(UnicodeError):
+            return re.findall("#(.+)" if settings else ".+", content.decode(encoding))
+    return []
+
+
+def is_against(note: str, names: Sequence[str]) -> bool:
+    """Whether a note says of one of these people that they stand no longer, or may not."""
+    return any(name in note for name in names) and bool(_DROPPED.search(note) or speaks_against(note))

@@ -33,7 +33,7 @@ from tally.settings.toml_file import misnamed
 from tally.sheets.grid import Grid
 from tally.sheets.misleading import noted
 from tally.sheets.table import Table
-from tally.sheets.workbook import open_workbook
+from tally.sheets.workbook import DELIMITED, open_workbook
 
 FILE = "rulings.toml"
 SHEETS = frozenset({".xlsx", ".xlsm", ".xls", ".xlsb", ".ods", ".et", ".csv"})
@@ -162,8 +162,10 @@ def left_in_folder(election: Election, given: Collection[Path]) -> list[Problem]
     beside = sorted(path for one in folders if isinstance(one, Path) and one.is_dir() for path in one.iterdir())
     found = say("文件名像是裁定，没有和选票一起给出，没有读入")
     remedy = say("写在 tally count 后面，和录入表一起给出；不用的，移到别的文件夹")
+    as_text = say("另存为 .xlsx，工作表改名为“裁定”；或写进 rulings.toml")
+    as_text = say("{first}；{then}", first=as_text, then=say("这个文件移到别的文件夹"))
     return [
-        error("T511", path.name, found, remedy)
+        error("T511", path.name, found, as_text if path.suffix.lower() in DELIMITED else remedy)
         for path in beside
         if holds_rulings(path.stem)
         and path.suffix.lower() in SHEETS

@@ -79,7 +79,7 @@ def of_one_origin(folder: Path, first: Iterable[str], second: Iterable[str]) -> 
             if not ours and not all(_typist(folder / one) for one in (path, other)):
                 yield say(
                     "{second} 与 {first} 出自同一个工作簿，又没有写两位录入人。"
-                    "是录完以后另存的，不算双人录入：只拿第一份计票。",
+                    "两人各录一份空表的，不用改；如果是录完以后另存的，不算双人录入：只拿第一份计票。",
                     second=path,
                     first=other,
                 )

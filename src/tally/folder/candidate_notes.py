@@ -17,11 +17,12 @@ from tally.names.brackets import describes
 from tally.names.normalise import normalise
 from tally.sheets.table import Table
 
-_LEAVES = regex("退出(?!现役)|放弃|不再作为候选人|撤回提名|已调离|去世|病故|取消.{0,3}资格|资格已?被?取消|退选")
+_LEAVES = regex("退出(?!现役)|放弃|不再作为候选人|撤回提名|已调离|去世|病故|取消.{0,6}资格|资格已?被?取消|退选")
+_STRUCK_OFF = regex("取消.{0,3}(候选人|参选|提名)资格|不再作为候选人|撤回提名")  # under any heading
 _MAY_NOT = regex("得票无效|不再?参(选|加选举)|预备党员|留党察看|[无没]有?被选举权")
 _DENIES = regex(
     "^[否×✕✗✘╳xX?？]$|[改转][为作].{0,8}候选|取消|票无效|不[再参作列予能宜符选当是合同通]|未[通获]|无法|[撤删]|辞去|离任|暂缓|[替换拿]下|立案|了$"
-    "|列席|(权|资格|正式.{0,2}|转正)：[无没否×0]"
+    "|列席|备用|[替递]补|(候补|后备)人选|(权|资格|正式.{0,2}|转正)：[无没否×0]"
     "|预备(党员|期)|非.{0,2}党员|[无没].{0,4}(权|资格)|调[离往走出]|已调(?![研解])|转[出往]|免[去职]|停[职止]|留置|察看|开除|接受.{0,4}[审调]查"
 )
 _GONE = regex(  # behind a post, or in its place
@@ -55,6 +56,11 @@ _LONGEST = 20  # characters; longer texts in columns of other names tell of a li
 def speaks_against(text: str) -> bool:
     """Whether a text, which may be about anything, is known to say that somebody does not stand or may not."""
     return bool(_LEAVES.search(text) or _MAY_NOT.search(text))
+
+
+def denies(text: str) -> bool:
+    """Whether a text has any of the words with which somebody's right to stand is denied."""
+    return speaks_against(text) or _DENIES.search(text) is not None
 
 
 def puts_in_doubt(note: str) -> bool:
@@ -126,6 +132,7 @@ def doubting_notes(table: Table, rows: Sequence[Row], candidates: Sequence[Candi
         others = [who.distinction, who.post, *(text for text in unread.values() if len(text) <= _LONGEST)]
         others += (heading for at, heading in leaving.items() if _affirms(table.text(row.number, at)))
         others += (text for text in table.rows[row.number] if re.fullmatch("已?退[出选]", text.strip()))
+        others += (said[0] for text in table.rows[row.number] if (said := _STRUCK_OFF.search(text)))
         rare = (text for text in remarks if text and common[text] <= max(len(rows) // 2, 1))
         unknown = (text for text in rare if puts_in_doubt(text))
         leaves = next(filter(_LEAVES.search, filter(None, (*remarks, *others))), "")

@@ -109,10 +109,15 @@ def read_candidates(table: Table, leaders: Sequence[str] = (), kind: Kind = Kind
 
 def _of_the_other_body(table: Table, rows: Sequence[Row], kind: Kind) -> Iterator[Problem]:
     """Warn where a list goes on with the other committee's candidates, under a title or by a column (T281)."""
-    for number in range(rows[0].number, rows[-1].number + 1) if rows and kind in _OTHER_BODY else ():
+    if kind not in _OTHER_BODY:
+        return
+    # One of them may be proposed for both committees.
+    posts = sum(_OTHER_BODY[kind].fullmatch(row["post"]) is not None for row in rows) > 1
+    for number in range(rows[0].number, rows[-1].number + 1) if rows else ():
         alone = sum(map(bool, table.rows[number])) == 1
         for at, text in enumerate(table.rows[number]):
             sorts = table.text(rows[0].number - 1, at).endswith(("类别", "类型"))
+            sorts |= posts and at == rows[0].columns["post"]
             if (alone or sorts) and _OTHER_BODY[kind].fullmatch(text.strip()):
                 found = say("这里写着“{text}”，这张表上的人却都算作同一种选票的候选人", text=text.strip()[:20])
                 yield warning("T281", table.place(number, at), found, say("每种选票各用一张工作表，以所选职务为名"))

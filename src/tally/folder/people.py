@@ -15,7 +15,7 @@ from tally.sheets.table import Table
 
 FULL_ROWS = 3  # so many rows tell what a row of this list has in it
 _TO_BE_SIGNED = regex(r"(人|员|签[字名]\W?)[:：]?$")
-_OF_GUESTS = regex("(以下[为是]?)?(列席|特邀|旁听|预备)(人员|代表|党员|嘉宾)?(名单)?")
+_OF_GUESTS = regex("(以下[为是]?)?(列席|特邀|旁听|预备|不再提名|后备|备用|退出)(人[员选]|代表|党员|嘉宾)?(名单)?")
 
 
 def read_people(table: Table, columns: Sequence[Column]) -> Rows:
@@ -31,11 +31,10 @@ def read_people(table: Table, columns: Sequence[Column]) -> Rows:
     named = []
     for at, row in enumerate(sheet.rows):
         if not normalise(row["name"]).key and at not in wrong:
-            problems.append(nameless(table, row))
+            heading = _lone_words(table, row) if at + 1 < len(sheet.rows) else ""
+            problems.append(_heads_others("T260", table, row, heading) if heading else nameless(table, row))
         elif _OF_GUESTS.fullmatch(normalise(row["name"]).key):
-            found = say("“{name}”像是小标题，不是姓名；它下面的人会当作与上面的一样", name=row["name"].strip())
-            remedy = say("删去这一行；没有选举权的人，在“身份”一列写明，或从名单里删去")
-            problems.append(error("T276", table.place(row.number, row.columns["name"]), found, remedy))
+            problems.append(_heads_others("T276", table, row, row["name"].strip()))
         elif at in wrong:
             remedy = say("一行写一个人，姓名中间的间隔写“·”；还没有定的、不是人的，删去这一行")
             problems.append(error("T276", table.place(row.number, row.columns["name"]), wrong[at], remedy))
@@ -43,6 +42,20 @@ def read_people(table: Table, columns: Sequence[Column]) -> Rows:
             named.append(row)
     problems += [*_figures(table, named), *([*_bare(table, named)] or _signed(table, named))]
     return Rows(tuple(named), tuple(problems))
+
+
+def _lone_words(table: Table, row: Row) -> str:
+    """Return the words that a row has before the names' column, if it has nothing else."""
+    filled = [(at, text.strip()) for at, text in enumerate(table.rows[row.number]) if text.strip()]
+    return (
+        filled[0][1] if len(filled) == 1 and filled[0][0] < row.columns["name"] and not filled[0][1].isascii() else ""
+    )
+
+
+def _heads_others(code: str, table: Table, row: Row, heading: str) -> Problem:
+    found = say("“{name}”像是小标题，不是姓名；它下面的人会当作与上面的一样", name=heading[:30])
+    remedy = say("下面的人不是候选人、没有选举权的，先把他们从名单里删去（名册也可以在“身份”一列写明），再删去这一行")
+    return error(code, table.place(row.number, row.columns["name"]), found, remedy)
 
 
 def _figures(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:

@@ -17,6 +17,7 @@ from tally.domain.people import Candidate, Person, TeamMember
 from tally.domain.problem import Problem, Problems, error, place, warning
 from tally.folder.candidate_notes import speaks_against, unread_notes
 from tally.folder.columns import Cells, Column, Row
+from tally.folder.footnotes import footnotes
 from tally.folder.people import read_people
 from tally.folder.team import DEPUTIES_SHEET, TEAM_SHEET, read_names, read_team
 from tally.names.brackets import describes
@@ -59,6 +60,7 @@ class Roster:
     lines: tuple[Person, ...]
     electors: Electors
     problems: tuple[Problem, ...]
+    unread: tuple[str, ...] = ()  # further sheets of its workbook
 
 
 def read_roster(table: Table, book: RuleBook, reference: date, kinds: Sequence[str] = ()) -> Roster:
@@ -78,8 +80,8 @@ def read_roster(table: Table, book: RuleBook, reference: date, kinds: Sequence[s
     standings: dict[str, tuple[Standing, ...]] = {}
     labels: dict[str, list[str]] = {}
     lines: list[Person] = []
-    for row, notes in zip(sheet.rows, unread_notes(table, sheet.rows), strict=True):
-        name = normalise(row["name"])
+    for row, own, around in zip(sheet.rows, unread_notes(table, sheet.rows), footnotes(table, sheet.rows), strict=True):
+        name, notes = normalise(row["name"]), (*around, *own)
         if row["measure"] in _NO_MEASURE:
             row = replace(row, values=row.values | {"measure": ""})
         problems += _unknown_words(table, row, book)
@@ -175,6 +177,7 @@ def read_roster_file(
         names = workbook.sheet_names
         rosters = [name for name in filled_sheets(workbook) if name not in (TEAM_SHEET, DEPUTIES_SHEET)]
         roster = read_roster(workbook.table(rosters[0]), book, reference, kinds) if rosters else None
+        roster = roster and replace(roster, unread=tuple(rosters[1:]))
         team = read_team(workbook.table(TEAM_SHEET), reference) if TEAM_SHEET in names else None
         deputies = read_names(workbook.table(DEPUTIES_SHEET)) if DEPUTIES_SHEET in names else None
     except Problems as problems:
@@ -192,8 +195,12 @@ def roster_problems(roster: Roster | None, attendance: Attendance) -> list[Probl
     """Say when the roster comes to another number of electors than the election file (T272)."""
     if roster is None or roster.electors.entitled == attendance.entitled:
         return []
-    if any(problem.code == "T252" for problem in roster.problems):  # only one of its blocks was read
+    if any(problem.code in ("T252", "T270", "T271") for problem in roster.problems):  # it was not read rightly
         return []
+    remedy = say("核对名册（身份、处分或措施、应到扣除及其批准）和应到人数")
+    if roster.unread and roster.electors.entitled < (attendance.entitled or 0):
+        together = say("名册只读第一张工作表；{sheets}里也是选举人的，接到它的末尾", sheets=roster.unread[:5])
+        remedy = say("{one}；{rest}", one=together, rest=remedy)
     return [
         error(
             "T272",
@@ -203,7 +210,7 @@ def roster_problems(roster: Roster | None, attendance: Attendance) -> list[Probl
                 given=attendance.entitled,
                 counted=roster.electors.entitled,
             ),
-            say("核对名册（身份、处分或措施、应到扣除及其批准）和应到人数"),
+            remedy,
             "E1",
         )
     ]

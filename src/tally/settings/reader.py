@@ -149,7 +149,7 @@ class Reader:
             self.add("T103", path, say("“{key}”不能写在这里", key=name), where)
             return []
         names = tuple(sorted(map(str, known)))
-        near = get_close_matches(name, names, n=1)
+        near = get_close_matches(name, names, n=1) or _meaning(name, known)
         usable = say("删去这一行；可用的有：{keys}", keys=names)
         remedy = say("是不是想写“{near}”？", near=near[0]) if near else usable
         self.add("T103", path, say("不认识“{key}”", key=name), remedy)
@@ -313,6 +313,12 @@ def expected(kind: Any) -> Message:
 
 def _is_enumeration(kind: Any) -> bool:
     return isinstance(kind, type) and issubclass(kind, Enum)
+
+
+def _meaning(name: str, known: Iterable[Any]) -> list[str]:
+    """Return the first key whose explanation has a word that somebody wrote in the place of a key: 退出, 实到."""
+    keys = known if isinstance(known, Mapping) and len(name) > 1 and not name.isascii() else {}
+    return [key for key, declared in keys.items() if name in declared.setting.meaning][:1]
 
 
 def _are_whole(values: Iterable[Any]) -> bool:

@@ -1,0 +1,151 @@
+"""Lists of candidates and rosters with posts over two lines, footnotes, and traces that somebody stands no longer."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from pathlib import Path
+
+import pytest
+from openpyxl import load_workbook
+from openpyxl.styles import Font, PatternFill
+
+from building import a_folder, a_whole_folder, a_workbook, edit_settings
+from running import tally
+from tally.domain.kinds import Kind
+from tally.domain.offices import leading_office
+from trust.same_traces import Rows
+from trust.test_same_traces import warned
+
+NINE = ("孙惊蛰", "周谷雨", "王小满", "马立春", "赵立夏", "李清明", "郑小暑", "何秋分", "陈大雪")
+LOSER = NINE[-1]
+
+
+@pytest.mark.parametrize(
+    ("post", "leads_as"),
+    [
+        ("委员、纪委\n书记", None),
+        ("纪委（监察办）书记", None),
+        ("村党总支 书记", None),
+        ("党委副\n书记", "副书记"),
+        ("专职副书记", "副书记"),
+        ("党委副书记镇长", "副书记"),
+        ("镇长 副书记", "副书记"),
+        ("委员\n书记", "书记"),
+        ("党委 书 记", "书记"),
+        ("人大主席（兼）书记", "书记"),
+    ],
+)
+def test_a_post_however_its_cell_is_broken(post: str, leads_as: str | None) -> None:
+    assert leading_office(post, ("书记", "副书记"), Kind.DW) == leads_as
+
+
+def listed(*names: str) -> Rows:
+    return [["姓名"], *([name] for name in names)]
+
+
+def with_a_sheet(title: str, *names: str) -> Callable[[Path], object]:
+    return lambda town: a_workbook(town / "candidates.xlsx", {"党委委员": listed(*NINE), title: listed(*names)})
+
+
+def with_a_cell(heading: str, text: str, people: int = 1) -> Callable[[Path], object]:
+    rows = [["姓名", heading], *([name, text * (name in NINE[-people:])] for name in NINE)]
+    return lambda town: a_workbook(town / "candidates.xlsx", {"党委委员": rows})
+
+
+def behind_a_hash(town: Path) -> None:
+    edit_settings(town, ("writein_boxes", f'# withdrawn = ["{LOSER}"]\nwritein_boxes'))
+
+
+def barred(town: Path) -> None:
+    others = ([f"钱{name}", ""] for name in ("立冬", "小雪"))
+    rows = [["姓名", "处分或措施"], *([name, "留置" * (name == LOSER)] for name in NINE), *others]
+    a_workbook(town / "roster.xlsx", {"名册": rows})
+
+
+FEWER = {
+    "a later sheet": (with_a_sheet("党委委员（调整后）", *NINE[:-1]), ["T885"]),
+    "a later file": (lambda town: a_workbook(town / "候选人名单（最终）.xlsx", {"名单": listed(*NINE[:-1])}), ["T885"]),
+    "a comment": (behind_a_hash, ["T885"]),
+    "a text": (lambda town: (town / "说明.txt").write_text(f"{LOSER}同志已退出", "utf-8"), ["T885"]),
+    "among honours": (with_a_cell("奖惩", "2020年记三等功；被留置，取消候选人资格"), ["T279"]),
+    "in reserve": (with_a_cell("备注", "备用人选"), ["T279"]),
+    "of the other committee": (with_a_cell("拟任职务", "纪委委员", 2), ["T281"]),
+    "on the roster": (barred, ["T279"]),
+    "not saved": (lambda town: (town / "~$candidates.xlsx").touch(), ["T924"]),
+    "the team": (with_a_sheet("拟任班子", *NINE[:7]), []),
+    "an earlier list": (with_a_sheet("初步人选", *NINE[:-1]), []),
+}
+
+
+@pytest.mark.parametrize("trace", FEWER)
+def test_the_margin_is_not_proved_in_silence(trace: str, tmp_path: Path) -> None:
+    change, codes = FEWER[trace]
+    change(a_folder(tmp_path, names=NINE, seats=7))
+    assert warned(tally("verify-margin", cwd=tmp_path)) == codes
+
+
+@pytest.mark.parametrize(("seats", "said"), [(7, True), (6, False)])
+def test_a_loser_who_left_is_asked_about_where_the_margin_needs_him(seats: int, said: bool, tmp_path: Path) -> None:
+    town = a_folder(tmp_path, names=NINE, seats=seats)
+    behind_a_hash(town)
+    rows = [["票号", *NINE], *([number, *"○" * seats, *"×" * (9 - seats)] for number in range(1, 11))]
+    a_workbook(town / "ballots.xlsx", {"党委委员": rows})
+    runs = (tally("check", "--before", cwd=town), tally("count", "ballots.xlsx", cwd=town))
+    assert ["差额就不够了" in run.err for run in runs] == [said, said]
+
+
+ELECTORS = [f"钱{name}" for name in ("立春", "雨水", "惊蛰", "春分", "清明", "谷雨", "立夏", "小满", "芒种", "夏至")]
+WRITTEN_IN = [(*"○○××", ELECTORS[-1], "○")] * 7 + [(*"○○○×", "", "")] * 3
+
+
+@pytest.mark.parametrize(
+    ("note", "sign", "dress", "said"),
+    [
+        ("注：红字为受留党察看处分人员", "", ("font", Font(color="FF0000")), True),
+        ("注：标黄的为预备党员", "", ("fill", PatternFill("solid", fgColor="FFFF00")), True),
+        ("注：△为预备党员。", "△", None, True),
+        ("注：序号3、10为预备党员", "", None, True),
+        ("注：序号1为预备党员", "", None, False),
+        ("注：△为女代表；▲为预备党员", "△", None, False),
+        ("注：红字为预备党员", "", None, False),
+    ],
+)
+def test_a_footnote_on_the_roster(
+    note: str, sign: str, dress: tuple[str, object] | None, said: bool, tmp_path: Path
+) -> None:
+    rows = [[at, name, sign * (at == 10)] for at, name in enumerate(ELECTORS, 1)]
+    roster = a_workbook(
+        a_whole_folder(tmp_path, WRITTEN_IN) / "roster.xlsx", {"名册": [["序号", "姓名", "备注"], *rows, [note]]}
+    )
+    book = load_workbook(roster)
+    for cell in book["名册"][11] if dress else ():
+        setattr(cell, *dress or ())
+    book.save(roster)
+    assert ("钱夏至当选；名册里这一行还写着" in tally("count", "ballots.xlsx", cwd=tmp_path).err) == said
+
+
+def test_a_roster_that_is_not_read_rightly_has_one_message(tmp_path: Path) -> None:
+    roster = a_folder(tmp_path) / "roster.xlsx"
+    a_workbook(roster, {"名册": [["姓名", "身份"], *([name, "中共党员"] for name in ELECTORS)]})
+    assert warned(tally("verify-margin", cwd=tmp_path)) == ["T270"]
+    a_workbook(roster, {"第一代表团": listed(*ELECTORS[:5]), "第二代表团": listed(*ELECTORS[5:])})
+    run = tally("verify-margin", cwd=tmp_path)
+    assert (warned(run), "第二代表团" in run.err) == (["T272"], True)
+
+
+@pytest.mark.parametrize("heading", [["不再提名人员"], ["", "后备人选"]])
+def test_the_people_below_a_heading_are_not_lost_with_it(heading: list[str], tmp_path: Path) -> None:
+    rows = [["序号", "姓名"], *([at, name] for at, name in enumerate(NINE, 1))]
+    a_workbook(a_folder(tmp_path, seats=7) / "candidates.xlsx", {"党委委员": [*rows[:-1], heading, rows[-1]]})
+    run = tally("verify-margin", cwd=tmp_path)
+    assert (run.status, "先把他们从名单里删去" in run.err) == (1, True)
+
+
+@pytest.mark.parametrize("number", ["11张", '"11"', "１１，", "11（含废票）"])
+def test_a_number_behind_a_hash_however_written(number: str, tmp_path: Path) -> None:
+    town = a_whole_folder(tmp_path, contest=f"# collected = {number}")
+    assert "前面有 #" in tally("count", "ballots.xlsx", cwd=town).err
+
+
+def test_a_key_in_chinese_is_not_to_be_deleted(tmp_path: Path) -> None:
+    assert "是不是想写“withdrawn”" in tally("verify-margin", cwd=a_folder(tmp_path, contest='"退出" = ["丁四"]')).err

@@ -139,3 +139,14 @@ def test_void_is_no_candidate(tmp_path: Path) -> None:
     rows = [[*row, "无效" if at == 0 else "√" * (at == 7)] for at, row in enumerate(typed(BALLOTS))]
     run = tried(tmp_path, {"党委委员": [*map(list, zip(*rows, strict=True))]})
     assert (said(run), "整票无效" in run.err) == (["T331"], True)
+
+
+@pytest.mark.parametrize(("last", "ballots"), [("三组计票汇总表", 90), ("前三组合计", None), ("二组小计", None)])
+def test_a_teams_own_summary_is_one_more_team(last: str, ballots: int | None, tmp_path: Path) -> None:
+    run = tried(tmp_path, {"一组": sheet(BALLOTS[:30]), "二组": sheet(BALLOTS[30:60]), last: sheet(BALLOTS[60:])})
+    assert (f"选票{ballots}张" in run.out, said(run)) == ((True, []) if ballots else (False, ["T328"]))
+
+
+def test_numbers_of_ballots_below_their_labels_are_nobodys_votes(tmp_path: Path) -> None:
+    rows: Rows = [*sheet(BALLOTS, {0: -2})[1:], ["另选他人"], ["钱夏至", 2], ["领回", "有效", "无效"], [90, 90, 0]]
+    assert official(tmp_path, {"计票单": rows}) == []

@@ -22,7 +22,7 @@ from tally.ballots.by_number import beside_numbers
 from tally.ballots.columnar import read_whole
 from tally.ballots.headings import COVER
 from tally.ballots.layouts.layout import Part, is_of
-from tally.ballots.layouts.tally_blocks import MOST_PILES, is_sum, too_many_piles
+from tally.ballots.layouts.tally_blocks import MOST_PILES, is_sum, sums_up, too_many_piles
 from tally.ballots.layouts.tally_sheet import without_sums
 from tally.ballots.notes.in_names import note_in_name, withdrawn_in_list
 from tally.ballots.notes.other_people import other_list
@@ -137,7 +137,7 @@ def read_workbook(
     for name, contests in sorted(sheets, key=lambda sheet: is_sum(sheet[0])):  # a sum may stand before its parts
         typed = {pile.contest for pile in reading.piles if isinstance(pile, Batch)}
         if (
-            is_sum(name)
+            sums_up(name, [pile.name.partition(" › ")[2] for pile in reading.piles if isinstance(pile, Batch)])
             and all(contest.id in typed for contest in election.contests)
             and is_a_table(workbook, name, election)
         ):

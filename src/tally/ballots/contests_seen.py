@@ -8,7 +8,7 @@ from itertools import combinations
 from pathlib import PurePath
 
 from tally.ballots.inspection import FileSeen, PartSeen
-from tally.ballots.layouts.tally_blocks import is_sum
+from tally.ballots.layouts.tally_blocks import is_sum, sums_up
 from tally.ballots.other_team import teams_named
 from tally.domain.frozen import frozen
 from tally.domain.kinds import Kind
@@ -99,7 +99,9 @@ def _of_the_vote(file: FileSeen) -> list[PartSeen]:
         if part.ballots
     ]
     found = [one for one in found if not _OTHER_BUSINESS.fullmatch(one[0])] or found
-    piles = [part for name, part in found if not (part.layout == "tally-sheet" and is_sum(name))]
+    sheets = dict.fromkeys(name for name, _ in found)
+    sums = {name for name in sheets if sums_up(name, [other for other in sheets if not is_sum(other)])}
+    piles = [part for name, part in found if not (part.layout == "tally-sheet" and name in sums)]
     return [
         part
         for _, part in found

@@ -185,14 +185,11 @@ def seemingly_missing(
     series = {NUMERAL.sub("", name) for name in given}
     others = (file for file in ballot_files_beside(election, teams) if called(file) not in given)
     beside = sorted(file for file in others if NUMERAL.sub("", called(file)) in series)
-    held = {value_of(numeral) for file in teams for numeral, _ in re.findall(ONE_TEAM, called(file))}
-    names = lacking_in_series(given)
-    lacking = [name for name in names if not held.issuperset(map(value_of, NUMERAL.findall(name)))]
-    lacking = lacking if len(teams) > 1 else []
+    lacking = _nobody_has(lacking_in_series(given), given) if len(teams) > 1 else []
     numbers, sheets = [*numbers], {*sheets}
     innermost = ([part for part in sheet.split(" › ") if re.search(ONE_TEAM, part)][-1:] for sheet in sheets)
     if len(of_teams := {team for some in innermost for team in some}) > 1 and not teams:
-        lacking = lacking_in_series(of_teams)
+        lacking = _nobody_has(lacking_in_series(of_teams), of_teams)
     lacking = lacking or ([] if teams else _lacking_otherwise(files))
     pages = {sheet for sheet in sheets if re.fullmatch("第.{1,3}[页摞批]", sheet)}
     lacking = lacking or lacking_in_series(pages) or lacking_by_letter({*map(called, files), *sheets})
@@ -210,6 +207,12 @@ def seemingly_missing(
             break
     remedy = say("对照选票查找漏录的票，核对实到人数和收回张数")
     return [] if clue is NOTHING else [warning("T872", files[0], say("{clue}选票可能不全", clue=clue), remedy, "I1")]
+
+
+def _nobody_has(lacking: Iterable[str], names: Iterable[str]) -> list[str]:
+    """Return those that lack in a series and whose team is not among the `names` in some other spelling."""
+    held = {value_of(numeral) for name in names for numeral, _ in re.findall(ONE_TEAM, name)}
+    return [name for name in lacking if not held.issuperset(map(value_of, NUMERAL.findall(name)))]
 
 
 def _may_be_teams(parts: Sequence[Numbers]) -> bool:

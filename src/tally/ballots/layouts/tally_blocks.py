@@ -13,6 +13,7 @@ import numpy as np
 from tally.ballots.headings import folded
 from tally.ballots.layouts.layout import kind_of
 from tally.ballots.layouts.office_titles import office_in
+from tally.ballots.other_team import are_other_teams
 from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, error
@@ -33,6 +34,7 @@ _SUM = regex(
     "|(总|全(镇|乡|街道|场)总?)(计票[单表]?|计票结果|得?票数|得票|结果|表)|选举结果报告单",
     re.IGNORECASE,
 )
+_SO_FAR = regex("累计|[前至到]|[-—~～、]")
 COUNTED_AGAIN = "复[核点查计]|重[计点数录]|再[点数]"
 _OF_A_TEAM = r"(第.{1,4}|[\d一二三四五六七八九十]{1,3})(计票)?组|.{1,6}代表团|列席\w{0,3}"
 _NAMED_TEAM = regex(rf"({_OF_A_TEAM})([（(]?({COUNTED_AGAIN})[)）]?)?|复点|重[计点数]")
@@ -169,6 +171,17 @@ def is_sum(name: str) -> bool:
     (True, True, True, False)
     """
     return _SUM.fullmatch(folded(name)) is not None or "累计" in name
+
+
+def sums_up(name: str, others: Sequence[str]) -> bool:
+    """Tell whether figures so called are the sum of the `others` beside them, and not those of one more team.
+
+    >>> [sums_up(name, ["一组", "二组"]) for name in ("汇总", "三组汇总表", "二组小计", "前三组合计")]
+    [True, False, True, True]
+    """
+    if not is_sum(name):
+        return False
+    return not others or bool(_SO_FAR.search(name)) or not all(are_other_teams(name, other) for other in others)
 
 
 def team_above(grid: Grid, block: Block) -> str:

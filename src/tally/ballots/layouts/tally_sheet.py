@@ -14,7 +14,16 @@ from tally.ballots.about_candidates import PERSONAL
 from tally.ballots.hand_spellings import in_figures
 from tally.ballots.headings import folded
 from tally.ballots.layouts.layout import WITHIN, Part, Setting, best_contest, keys_of, kind_of, named_contest
-from tally.ballots.layouts.tally_blocks import FIGURES, WRITE_INS, Block, blocks_of, is_sum, team_above, votes_column
+from tally.ballots.layouts.tally_blocks import (
+    FIGURES,
+    WRITE_INS,
+    Block,
+    blocks_of,
+    is_sum,
+    sums_up,
+    team_above,
+    votes_column,
+)
 from tally.ballots.layouts.tally_cells import has_numbers
 from tally.ballots.layouts.team_pile import called, candidates_of, team_pile
 from tally.ballots.layouts.whose_write_ins import whose_write_ins
@@ -276,11 +285,10 @@ def without_sums(piles: Sequence[AnyPile], contests: Sequence[Contest]) -> tuple
 
     Problems: T328 a sum that is not that of the teams (I1), T329 (said) the sums agree.
     """
-    teams = [pile for pile in piles if not isinstance(pile, Tallied) or not _called_sum(pile)]
+    sums = [pile for pile in piles if isinstance(pile, Tallied) and _called_sum(pile, piles)]
+    teams = [pile for pile in piles if not any(pile is one for one in sums)]
     kept, problems = list(teams), list[Problem]()
-    for pile in piles:
-        if not isinstance(pile, Tallied) or not _called_sum(pile):
-            continue
+    for pile in sums:
         counts = [other.count for other in teams if isinstance(other, Tallied) and other.contest == pile.contest]
         if not counts:
             kept.append(pile)
@@ -291,8 +299,9 @@ def without_sums(piles: Sequence[AnyPile], contests: Sequence[Contest]) -> tuple
     return kept, problems
 
 
-def _called_sum(pile: Tallied) -> bool:
-    return any(is_sum(part) for part in pile.name.split(" › ")[1:])
+def _called_sum(pile: Tallied, piles: Sequence[AnyPile]) -> bool:
+    others = [one.name.partition(" › ")[2] for one in piles if one is not pile and one.contest == pile.contest]
+    return any(sums_up(part, others) for part in pile.name.split(" › ")[1:])
 
 
 def _differences(told: Tallied, total: Count, contest: Contest) -> list[Problem]:

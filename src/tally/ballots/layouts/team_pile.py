@@ -10,7 +10,15 @@ import numpy as np
 from tally.ballots.about_candidates import PERSONAL
 from tally.ballots.headings import folded
 from tally.ballots.layouts.layout import keys_of, kind_of
-from tally.ballots.layouts.tally_blocks import FIGURES, NUMBERS, WRITE_INS, Block, votes_column, write_in_label
+from tally.ballots.layouts.tally_blocks import (
+    FIGURES,
+    NUMBERS,
+    WRITE_INS,
+    Block,
+    is_label,
+    votes_column,
+    write_in_label,
+)
 from tally.ballots.layouts.tally_cells import figures_of, labelled, says_a_number
 from tally.ballots.layouts.tally_identities import adds_up, identities
 from tally.ballots.of_one_name import declare_namesake
@@ -81,6 +89,8 @@ def team_pile(grid: Grid, block: Block, contest: Contest, name: str, team: str) 
         blank = all(cell in NOTHING for cell in cells)
         index, own = find_person(text, keys), block.own(grid.row_texts(row))
         if index is None and (_NOBODY.fullmatch(folded(text)) or says_a_number(own) or (blank and text in NOTHING)):
+            continue
+        if text.isdecimal() and is_label(called(grid, block, row - 1)):  # 领回 | 有效 | 无效 stand above them
             continue
         said = _is_signed([text]) or bool(_CLOSING.match(text) and is_routine(text)) if text else _is_signed(own)
         votes_beside = any(cell.removesuffix("票").isdecimal() for cell in cells)

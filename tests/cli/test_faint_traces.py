@@ -77,3 +77,21 @@ def test_a_range_among_numbers_however_written(form: str, last: str, tmp_path: P
 def test_a_trial_gives_the_right_line_for_the_sign_of_a_write_in(tmp_path: Path) -> None:
     run = tried(tmp_path, with_column(with_column(SIGNS, "另选他人1", "钱夏至"), "另选他人1符号", 1))
     assert (run.status, '"1" = "○"' in run.err) == (1, True), run.err
+
+
+@pytest.mark.parametrize("line", ["合计：{}票", "总计{}", "共计：{}人"])
+@pytest.mark.parametrize(("number", "codes"), [(44, ["T878"]), (40, []), (120, [])])
+def test_a_total_that_does_not_say_of_what(line: str, number: int, codes: list[str], tmp_path: Path) -> None:
+    assert warned(tried(tmp_path, [*SIGNS, [line.format(number)]])) == codes
+
+
+@pytest.mark.parametrize(("label", "codes"), [("第{at}摞{size}张", {"T385"}), ("一组40张", set())])
+def test_the_size_of_a_heap_in_its_label(label: str, codes: set[str], tmp_path: Path) -> None:
+    rows = [[label.format(at=at, size=2 + at % 5) if at else "组别", *row[1:]] for at, row in enumerate(SIGNS)]
+    assert {*warned(tried(tmp_path, rows))} == codes
+
+
+def test_a_trial_names_the_heaps_without_a_size(tmp_path: Path) -> None:
+    rows = [[*row, size] for row, size in zip(SIGNS, ("张数", 14, "", 9, 5), strict=False)]
+    a_workbook(tmp_path / "a.xlsx", {"党委委员": rows})
+    assert "有1行没有填张数，各按1张计，请核对：G3" in tally("count", "a.xlsx", "--seats", 3, cwd=tmp_path).out

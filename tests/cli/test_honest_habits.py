@@ -11,7 +11,7 @@ from cli.test_both_on_one_sheet import VOTES as OF_BOTH
 from cli.test_both_on_one_sheet import asked, beside, counted, votes
 from refuse.test_one_way_out import both_ways
 from running import Run, tally
-from trust.same_traces import BALLOTS, PEOPLE, SOME, TABLES, VOTES, Rows
+from trust.same_traces import BALLOTS, OTHERS, PEOPLE, SECOND, SOME, TABLES, VOTES, Rows
 from trust.test_same_traces import warned, with_column
 
 SIGNS = TABLES["signs"]
@@ -83,3 +83,16 @@ def test_an_office_is_no_part_of_a_name_on_a_tally_sheet(tmp_path: Path) -> None
     lines = [[f"党委委员-{name}", got, len(BALLOTS) - got, 0] for name, got in zip(PEOPLE, VOTES, strict=True)]
     run = tried(tmp_path, [["领回", 40], ["有效", 40], ["无效", 0], ["姓名", "赞成", "不赞成", "弃权"], *lines])
     assert votes(run) == [dict(zip(PEOPLE, VOTES, strict=True))]
+
+
+def test_the_totals_of_one_committee_are_not_those_of_the_next(tmp_path: Path) -> None:
+    second = [["票号", *OTHERS], *([at, *signs] for at, signs in enumerate(SECOND, 1))]
+    sums = [signs.count("○") for signs in zip(*SECOND, strict=True)]
+    rows: Rows = [["党委委员"], *SIGNS, ["得票数", *VOTES], [], ["纪委委员"], *second, ["得票数", *sums]]
+    a_workbook(tmp_path / "a.xlsx", {"计票": rows})
+    assert warned(tally("count", "a.xlsx", "--seats", "3,2", "--present", 40, cwd=tmp_path)) == []
+
+
+def test_a_title_and_a_signature_round_lists_of_names(tmp_path: Path) -> None:
+    rows = [["样板镇计票表"], ["序号", "赞成的候选人"], *TABLES["names"][1:], ["计票人：江月明", "监票人：罗白云"]]
+    assert votes(tried(tmp_path, rows)) == [dict(zip(PEOPLE, VOTES, strict=True))]

@@ -9,7 +9,7 @@ from itertools import pairwise
 
 import numpy as np
 
-from tally.ballots.ballot_columns import UNSURE_TIMES, times_of
+from tally.ballots.ballot_columns import TIMES_HEADING, UNSURE_TIMES, times_of
 from tally.ballots.ballot_numbers import number_key
 from tally.ballots.foot import Rows
 from tally.ballots.headings import BOOKKEEPING, NEVER_READ, NOTES, Headings, folded
@@ -103,6 +103,8 @@ def several_in_one(grid: Grid, headings: Headings, rows: Rows, numbers: Sequence
             if ballots := {code: several for code in meant if (several := several_in_remark(texts[code]))}:
                 at_rows = zip(rows.tolist(), grid.codes[column, rows].tolist(), strict=True)
                 said |= {row: (column, ballots[code], texts[code]) for row, code in at_rows if code in ballots}
+        if folded(heading) in BOOKKEEPING:
+            said |= _heaps_by_label(grid, column, rows)
     if headings.number is not None:
         ranges = several_numbers(numbers)
         sizes = {at: several_in_remark(text) for at, text in enumerate(numbers) if text.endswith("张")}
@@ -115,6 +117,26 @@ def several_in_one(grid: Grid, headings: Headings, rows: Rows, numbers: Sequence
         if ballots != (_times(grid.text(row, times)) if times is not None else 1)
     ]
     return each(wrong, lambda row: _several(grid, times, *row))
+
+
+def _heaps_by_label(grid: Grid, column: int, rows: Rows) -> dict[int, tuple[int, int, str]]:
+    """Return the rows of a column such as 组别 in which each has a label of its own, with a size: 第1摞14张."""
+    codes = grid.codes[column, rows]
+    if not 1 < len(rows) == len(grid.used(codes)) <= _MOST_KINDS:
+        return {}
+    labels = ((row, _A_HEAP.fullmatch(fold(grid.text(row, column)))) for row in rows.tolist())
+    return {row: (column, int(heap["count"]), heap[0]) for row, heap in labels if heap}
+
+
+def left_empty(table: Grid, batch: Batch) -> Iterator[Problem]:
+    """Say which rows among heaps have no 张数 (T325): each is one ballot, and may be none, or a figure forgotten."""
+    column = batch.columns.get(TIMES_HEADING)
+    if column is not None and batch.nth is not None and batch.rows is not None:
+        rows = np.unique(batch.rows[: batch.ballots - batch.unlisted])
+        if empty := rows[table.blank()[table.codes[column, rows]]].tolist():
+            cells = tuple(table.address(row, column) for row in empty[:_SORTED])
+            found = say("有{count}行没有填张数，各按1张计，请核对：{cells}", count=len(empty), cells=cells)
+            yield info("T325", table.place(empty[0], column), found)
 
 
 def _several(grid: Grid, times: int | None, row: int, column: int, ballots: int, text: str) -> Problem:

@@ -13,6 +13,7 @@ from tally.ballots.by_hand.loose_figures import loose_figures
 from tally.ballots.by_hand.outcome import by_votes_alone
 from tally.ballots.by_hand.void import more_void, other_number
 from tally.ballots.by_hand.write_in_total import write_in_total
+from tally.ballots.equal_ballots import left_empty
 from tally.ballots.form_answers import doubtful_answers
 from tally.ballots.hand_spellings import ELECTED
 from tally.ballots.layouts.form_margins import from_its_headings
@@ -187,5 +188,7 @@ def _rows(sheet: ReadSheet, piles: Sequence[Pile]) -> Iterator[Problem]:
         yield from (one for pile in piles for one in perhaps_two(grid, pile.contest, listed=not trial))
     if trial:  # no number from the box vouches for the rows
         yield from (*deleted_with_their_numbers(grid, piles[0]), *perhaps_retyped(grid, piles[0]))
+        for table, pile in zip(sheet.tables(piles), piles, strict=False):
+            yield from left_empty(table, pile.batch)
     yield from made_up(sheet.whole, [pile.batch for pile in piles], election)
     yield from doubtful_answers(from_its_headings(grid), election) or copied_with_their_numbers(grid, piles)

@@ -88,7 +88,7 @@ def under_names(grid: Grid, contest: Contest) -> Iterator[Found]:
     for row in _at_the_ends(grid.rows):
         texts = [text.strip() for text in grid.row_texts(row)[:LINES]]
         if (named := _first_naming(texts, contest)) is not None:
-            yield from () if named == columns else _labelled_rows(grid, range(max(row - ABOVE, 0), row), named)
+            yield from () if named == columns else _labelled_rows(grid, _rows_above(grid, row), named)
             columns, numbered = named, "number" in map(kind_of, texts)
             yield from _over_names(grid, row, columns) if row and not numbered else ()
         elif columns and kind_of(texts[0]) == "number" and all(is_likely_name(texts[at]) for at in sorted(columns)[:2]):
@@ -102,6 +102,14 @@ def under_names(grid: Grid, contest: Contest) -> Iterator[Found]:
             if apart or label is not None or grid.rows == 2 or (not numbered and max(map(len, noted)) > 1):
                 yield (row, label or 0), noted
         apart = apart or (bool(columns) and not any(texts))
+
+
+def _rows_above(grid: Grid, head: int) -> range:
+    """Return the rows over some headings, but for those that close the ballots of another table."""
+    first = max(head - ABOVE, 0)
+    gap = next((row for row in reversed(range(first, head)) if not grid.codes[:, row].any()), first)
+    closes = any(grid.text(row, 0).isdecimal() for row in range(max(gap - 2 * ABOVE, 0), gap))
+    return range(gap if closes else first, head)
 
 
 def _over_names(grid: Grid, row: int, columns: Sequence[int]) -> Iterator[Found]:

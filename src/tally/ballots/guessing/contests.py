@@ -67,7 +67,8 @@ def guess_contests(grid: Grid) -> tuple[Contest, ...]:
     if profile is not None:
         return _of_profile(grid, profile)
     head = row_of_questions(grid) or 0
-    asked = is_of_each_row(grid.text(head, 0)) and re.search(OFFICE, grid.text(head, 1))
+    listed = head and re.search("(赞成|同意|反对)的", grid.text(head, 1)) and not under_titles(grid)
+    asked = is_of_each_row(grid.text(head, 0)) and (listed or re.search(OFFICE, grid.text(head, 1)))
     if head and (asked or noted_columns([*map(folded, grid.row_texts(head))])):  # a title over questions
         grid = cut(grid, head, grid.rows, range(grid.columns))
     for row in grid.rows_with(PREFIXED.fullmatch, _TITLES, digits=False)[:1]:  # the office is no part of a name

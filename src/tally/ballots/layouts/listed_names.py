@@ -13,6 +13,7 @@ from tally.domain.frozen import frozen
 from tally.domain.regex import regex
 from tally.names.normalise import find_person, normalise
 from tally.names.titles import LONGEST, is_likely_name
+from tally.sheets.annotations import is_remark
 
 # A name may have a comma in it, or a number a stroke: what is between stronger signs is looked up before it is parted.
 SIGNS = tuple(map(re.compile, (r"[;；|┋\n\r\t]+", "[、，,]+", "/+")))
@@ -98,6 +99,7 @@ def parted(text: str, keys: Mapping[str, int], signs: Sequence[re.Pattern[str]] 
 def names_in(cells: Iterable[str]) -> list[str]:
     """Return the names in cells when nobody has said whose they are: a stroke parts them where nothing else does."""
     texts = [_PADDED.sub(r"\1\2", _notes_whole(WRITTEN_IN.sub("", text))) for text in cells]
+    texts = [text for text in texts if not is_remark(text)]  # a signature below the ballots
     texts = [text for text in texts if not any(words.fullmatch(text.strip()) for words in (ALL, NONE, ABSTAINED))]
     texts = [but[1] if (but := EXCEPT.fullmatch(text.strip())) else text for text in texts]
     texts = [_BETWEEN.sub("、", text) if _is_spaced(text) else _STROKE.sub("、", text) for text in texts]

@@ -59,6 +59,7 @@ _SURPLUS = regex(r"差额(?:人数)?[:：\s]*(\d{1,3})[名人]")
 _STANDING = regex(r"(?<![记长席])候选人(?:人数)?[共:：\s]*(\d{1,3})[名人]")
 _ISSUED = regex(r"(?:发出|实发|发放|分发|下发)了?(?:选票)?[:：\s]*(\d{1,6})张")
 _UP_TO = regex(r"(?:票号?|编号)[:：\s]*0*1号?[-－—–~～至到]+(\d{1,6})(?![-\d])|(?<![\d第])(\d{2,6})张")
+_BARE_TOTAL = regex(r"([共合总小]计:?(\d{1,9})[票人份]?)")
 IN_ALL = r"(?:^|\W|本表|以上|全部|张(?=收))((?:共|[共合总]计|共?收回)(?:选票)?:?(\d{1,9})张)"
 
 
@@ -189,8 +190,9 @@ def more_in_all(grid: Grid, contests: Sequence[Contest], election: Election) -> 
             found = say("写着“{text}”，要计的却只有{count}张", text=named[0], count=most)
             yield warning("T878", grid.place(), found, LOOK_FOR_MORE)
             return
-    for note in _stating(grid, "张收"):
-        said = re.search(IN_ALL, fold(note))
+    for note in _stating(grid, "张收计"):
+        bare = _BARE_TOTAL.fullmatch(fold(note))  # a far greater one is that of the votes
+        said = re.search(IN_ALL, fold(note)) or (bare if bare and 2 * int(bare[2]) < 3 * most else None)
         if said and 0 < most < int(said[2]) != together:
             found = say("表里写着“{text}”，要计的却只有{count}张", text=said[1], count=most)
             yield warning("T878", grid.place(), found, LOOK_FOR_MORE)

@@ -6,7 +6,7 @@ Whoever leaves need not be a winner to matter. So these are asked wherever one c
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
 
@@ -15,6 +15,7 @@ from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, place, warning
 from tally.domain.regex import regex
 from tally.folder.candidate_notes import speaks_against
+from tally.folder.election import FILE
 from tally.names.normalise import name_key
 from tally.rules.candidate_surplus import contest_surplus, still_standing, surplus_is_required
 from tally.rules.rulebook import rule_book
@@ -26,46 +27,56 @@ _EARLIER = regex("初步|预备|推荐|预选|[旧原]|前[)）]?$")
 _DROPPED = regex("withdrawn|不(选|参加)了|[去拿划删]掉")
 _SHORT, _SMALL = 4096, 1 << 18  # bytes; a longer text is a speech or a method
 _FILES, _FEW = 8, 2  # looked into; people whom a later list lacks
+_NAME = 20  # characters
 _REMEDY = say("退出的，写 withdrawn，再核对差额；没有退出的，不用改")
 
 
 def margin_in_doubt(election: Election, asked_about: Collection[str] = ()) -> Iterator[Problem]:
     """Warn of such traces (T885), but for people who are `asked_about` elsewhere, by key."""
-    book = rule_book(election)
+    book, notes, lists = rule_book(election), dict(_notes(election)), dict(_other_lists(election))
     for contest in election.contests:
         margin = contest_surplus(book, election, contest)
         if margin.holds and surplus_is_required(book, election, contest):
             spare = margin.candidates - margin.need_candidates
-            for where, names in (*_noted(election, contest), *_left_out(election, contest)):
+            for where, names in _gone(contest, notes, lists):
                 if len(names) > spare and not any(name_key(name) in asked_about for name in names):
                     found = say("照这里，{names}不再是{office}候选人，差额就不够了", names=names, office=contest.office)
                     yield warning("T885", where, found, _REMEDY, margin.rule)
 
 
-def _noted(election: Election, contest: Contest) -> Iterator[tuple[str, tuple[str, ...]]]:
-    for path in (*sorted(election.folder.glob("*.txt"))[:_FILES], election.folder / "election.toml"):
+def _gone(
+    contest: Contest, notes: Mapping[str, Sequence[str]], lists: Mapping[str, Collection[str]]
+) -> Iterator[tuple[str, tuple[str, ...]]]:
+    """Yield each place with those who stand no longer by it. A list of no more people than seats is the team."""
+    standing = [who.name for who in still_standing(contest)]
+    for where, lines in notes.items():
+        yield where, tuple(name for name in standing if any(is_against(line, [name]) for line in lines))
+    for where, keys in lists.items():
+        lacking = tuple(name for name in standing if name_key(name) not in keys)
+        if len(lacking) <= _FEW and len(standing) - len(lacking) > max(contest.seats, _FEW):
+            yield where, lacking
+
+
+def _notes(election: Election) -> Iterator[tuple[str, list[str]]]:
+    for path in (*sorted(election.folder.glob("*.txt"))[:_FILES], election.folder / FILE):
         with suppress(OSError):
-            notes = short_lines(path)
-            standing = (who.name for who in still_standing(contest))
-            yield path.name, tuple(name for name in standing if any(is_against(note, [name]) for note in notes))
+            yield path.name, short_lines(path)
 
 
-def _left_out(election: Election, contest: Contest) -> Iterator[tuple[str, tuple[str, ...]]]:
-    """Yield the sheets that have all candidates but one or two, and more than the seats: else they are the team."""
+def _other_lists(election: Election) -> Iterator[tuple[str, set[str]]]:
+    """Yield the sheets beside those of the candidates, and those of other files so called, with their texts as keys."""
     own = {election.folder / file.path for file in election.inputs if file.role == "candidates"}
     others = sorted(path for path in election.folder.glob("[!~.]*") if A_LIST.fullmatch(path.name))
-    standing = still_standing(contest)
+    read = {contest.office for contest in election.contests}
     for path in sorted({*own, *others[:_FILES]}):
         with suppress(Problems, OSError):
             if path.stat().st_size > _SMALL:
                 continue
             book = open_workbook(path, path.name)
             for sheet in book.sheet_names[:_FILES]:
-                if not (OF_OTHERS.search(sheet) or _EARLIER.search(sheet)):
-                    keys = {name_key(text) for row in book.table(sheet).rows for text in row if len(text) <= 20}
-                    lacking = tuple(who.name for who in standing if name_key(who.name) not in keys)
-                    if len(lacking) <= _FEW and len(standing) - len(lacking) > max(contest.seats, _FEW):
-                        yield place(path.name, sheet), lacking
+                if not (OF_OTHERS.search(sheet) or _EARLIER.search(sheet) or (path in own and sheet in read)):
+                    texts = (text for row in book.table(sheet).rows for text in row if len(text) <= _NAME)
+                    yield place(path.name, sheet), {*map(name_key, texts)}
 
 
 def short_lines(path: Path) -> list[str]:

@@ -103,11 +103,12 @@ def test_a_second_count_is_known_by_its_figures_too(again: Rows, codes: list[str
 
 
 @pytest.mark.parametrize("line", [0, 0.5, 0.8])
-def test_honest_piles_are_seldom_so_near(line: float) -> None:
+@pytest.mark.parametrize("sizes", [(45, 45), (45, 42), (20, 18)])
+def test_honest_piles_are_seldom_so_near(line: float, sizes: tuple[int, int]) -> None:
     chance, near = np.random.default_rng(20), 0
     for _ in range(1000):
         fill_in = an_electorate(chance, 9, line)
-        near += any(counted_again([a_count((fill_in(45) == 1).sum(axis=1).tolist(), 45) for _ in range(2)]))
+        near += any(counted_again([a_count((fill_in(size) == 1).sum(axis=1).tolist(), size) for size in sizes]))
     assert near <= 10
 
 
@@ -150,3 +151,30 @@ def test_a_teams_own_summary_is_one_more_team(last: str, ballots: int | None, tm
 def test_numbers_of_ballots_below_their_labels_are_nobodys_votes(tmp_path: Path) -> None:
     rows: Rows = [*sheet(BALLOTS, {0: -2})[1:], ["另选他人"], ["钱夏至", 2], ["领回", "有效", "无效"], [90, 90, 0]]
     assert official(tmp_path, {"计票单": rows}) == []
+
+
+def less_void(ballots: Sequence[list[str]], void: int) -> Rows:
+    return [["领回", len(ballots), "有效", len(ballots) - void, "无效", void], *sheet(ballots[void:])[1:]]
+
+
+@pytest.mark.parametrize("void", [1, 3])
+def test_a_second_count_after_ballots_were_made_void(void: int, tmp_path: Path) -> None:
+    assert said(tried(tmp_path, {**TEAMS, "唱票": less_void(BALLOTS[:30], void)})) == ["T322"]
+
+
+@pytest.mark.parametrize(("name", "codes"), [("东片定稿", ["T322"]), ("东片（核定）", ["T322"]), ("东片（续）", [])])
+def test_any_word_behind_the_name_of_a_pile(name: str, codes: list[str], tmp_path: Path) -> None:
+    assert official(tmp_path, {"东片": sheet(BALLOTS[:45]), name: sheet(BALLOTS[45:])}) == codes
+
+
+def test_the_sum_of_three_teams_may_not_be_the_third(tmp_path: Path) -> None:
+    assert ADDED in tried(tmp_path, {"一组": TEAMS["一组"], "二组": TEAMS["二组"], "三组汇总表": sheet(BALLOTS)}).out
+
+
+def test_a_sheet_of_some_of_the_others(tmp_path: Path) -> None:
+    assert "T873" in said(tried(tmp_path, {**TEAMS, "其中流动票箱": sheet(BALLOTS[3:8])}))
+
+
+def test_the_majority_below_a_tally_sheet_called_after_the_rulings(tmp_path: Path) -> None:
+    run = tried(tmp_path, {"一组裁定后": [*sheet(BALLOTS), ["过半数线", 46]]})
+    assert ("选票90张" in run.out, said(run)) == (True, [])

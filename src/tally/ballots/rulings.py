@@ -132,7 +132,7 @@ def holds_rulings(name: str) -> bool:
     >>> [holds_rulings(name) for name in ("裁定", "裁定表", "存疑票裁定 (2)", "裁定说明", "党委委员")]
     [True, True, True, False, False]
     """
-    return SHEET in name and not name.strip().endswith(("说明", "办法", "流程"))
+    return SHEET in name and not name.strip().rstrip(")）").endswith(("说明", "办法", "流程", "裁定后", "裁定前"))
 
 
 def looks_like_rulings(grid: Grid) -> bool:

@@ -25,7 +25,7 @@ _LATER = regex(
     r"(的|后|好|过|版|稿|本)*\d{0,2}[)）]?|v\d{1,2}|toml|final|new|old|20\d{6}|\d{1,2}月\d{1,2}日)$",
     re.IGNORECASE,
 )
-_RETYPED = regex(r"(更正|改正|订正|修[改正]|勘误|重新?录入?|抽[查样]|复[核查点录])的?(选?票|表|记录)?\d?")
+_RETYPED = regex(r"(更正|改正|订正|修[改正]|勘误|重新?录入?|抽[查样]|复[核查点录])的?(选?票|表|记录)?\d?|其中.+")
 _SETTINGS = ("rulings.toml", "election.toml")
 _UNREAD = ("rulings?*.toml", "election?*.toml", "*.toml.txt", "election.txt", "out/rulings.toml")
 _FIRST = regex(r"^(副本|copy of|备份)[\s_\-—]*", re.IGNORECASE)

@@ -27,6 +27,8 @@ _OF_THE_SAME = regex(
 )
 _AGAIN = regex(_ONCE_MORE)
 _A_BOX = regex("流动|分会场")
+_OF_MORE = regex(r"[续补二三四五六七八九乙丙丁下\d]|流动|分会场|新?村$")  # further ballots under the same name
+_ENDING = regex(r"\.[a-z]{2,7}$")
 _NEAR = 4  # approvals: two ballots that were corrected
 _MOST = 16  # piles that one is compared with; more are named by a program
 
@@ -47,7 +49,8 @@ def named_twice(contest: Contest, piles: Sequence[PileCount]) -> Iterator[tuple[
         named = alike[:_MOST] + (others if _AGAIN.search(pile.name) else [])
         earlier = (one for one in named if (own and _steps(one.name, contest) == steps) or _are_near(one, pile))
         recounts = (one for one in alike[:_MOST] if _is_its_recount(pile, one))
-        if first := next((one for one in chain(earlier, recounts) if not _numbered_apart(one, pile)), None):
+        shorter = (one for one in others if len(piles) <= _MOST and _is_its_later_word(pile, one))
+        if first := next((one for one in chain(earlier, recounts, shorter) if not _numbered_apart(one, pile)), None):
             yield first, pile
         alike.append(pile)
 
@@ -75,6 +78,16 @@ def _are_near(one: PileCount, other: PileCount) -> bool:
 def _is_its_recount(pile: PileCount, other: PileCount) -> bool:
     """Whether one of two piles of one name and size is called counted again or corrected, however much has changed."""
     return of_one_size(pile.count, other.count) and any(_AGAIN.search(one.name) for one in (pile, other))
+
+
+def _is_its_later_word(pile: PileCount, other: PileCount) -> bool:
+    """Whether a pile is called as another of its size is, with any word behind: 一组（核定）. One is a tally sheet."""
+    if (pile.seen and other.seen) or not of_one_size(pile.count, other.count):
+        return False
+    own, theirs = ([_ENDING.sub("", step) for step in one.name.split(" › ")] for one in (pile, other))
+    added = [long.removeprefix(short) for long, short in zip(own, theirs, strict=False) if long != short]
+    prefixed = len(own) == len(theirs) and all(map(str.startswith, own, theirs))
+    return prefixed and len(added) == 1 and not added[0].isascii() and not _OF_MORE.search(added[0])
 
 
 def _numbered_apart(one: PileCount, other: PileCount) -> bool:

@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from tally.ballots.ballot_numbers import in_short
+from tally.ballots.layouts.tally_blocks import is_sum
 from tally.ballots.other_team import ANOTHER_BOX, teams_named
 from tally.counting.canvass import Canvass, Pile
 from tally.counting.seen_numbers import doubles
@@ -50,6 +51,8 @@ def more_than_the_hall(canvass: Canvass) -> Iterator[Message]:
 
 def _is_a_part(pile: Pile, piles: Sequence[Pile]) -> bool:
     """Whether names or 票号 tell that a pile has other ballots than the rest."""
+    if is_sum(pile.name.rpartition(" › ")[2]):  # 三组汇总 may be that of three teams
+        return False
     if _A_PART.search(_NO_PART.sub("", pile.name)) or any(ANOTHER_BOX.search(one.name) for one in piles):
         return True
     numbers = [one.numbers for one in piles if one.count.ballots]

@@ -149,3 +149,20 @@ def test_a_number_behind_a_hash_however_written(number: str, tmp_path: Path) -> 
 
 def test_a_key_in_chinese_is_not_to_be_deleted(tmp_path: Path) -> None:
     assert "是不是想写“withdrawn”" in tally("verify-margin", cwd=a_folder(tmp_path, contest='"退出" = ["丁四"]')).err
+
+
+@pytest.mark.parametrize(
+    ("note", "codes"),
+    [
+        ("注：加粗的为预备党员", ["T279"]),
+        ("第七位已留置", ["T279"]),
+        ("钱某已留置", ["T279"]),
+        ("注：预备党员没有选举权，未列入", []),
+    ],
+)
+@pytest.mark.parametrize("apart", [False, True])
+def test_a_footnote_whose_rows_cannot_be_found(note: str, codes: list[str], apart: bool, tmp_path: Path) -> None:
+    rows = [["序号", "姓名"], *([at, name] for at, name in enumerate(ELECTORS, 1))]
+    sheets = {"名册": rows, "说明": [[note]]} if apart else {"名册": [*rows, [f"说明：{note}"]]}
+    a_workbook(a_folder(tmp_path) / "roster.xlsx", sheets)
+    assert warned(tally("verify-margin", cwd=tmp_path)) == codes

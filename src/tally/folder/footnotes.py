@@ -4,8 +4,11 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
+from itertools import chain, islice
 
+from tally.domain.message import say
+from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
 from tally.folder.candidate_notes import denies
 from tally.folder.columns import Row
@@ -14,20 +17,43 @@ from tally.sheets.table import Table
 _SIGNS = frozenset("*＊※△▲★☆#●◆◇○□■")
 _BY_LOOKS = regex("[红黄绿蓝橙紫灰粉][色底字的]|标[红黄绿蓝橙紫灰粉]|[底颜]色|底纹")
 _BY_NUMBER = regex(r"序号([\d、，,和及]+)|([\d、，,和及]+)号")
+_POINTS = regex("加粗|[粗斜黑]体|下[划画]线|第.{1,3}[位号行]|最后.{1,2}[位名人]|某|带.{1,3}的|括号")
 _MOST = 20  # notes
 
 
-def footnotes(table: Table, rows: Sequence[Row]) -> Iterator[tuple[str, ...]]:
-    """Yield for each row the notes against somebody's rights that point at it by a colour, a sign or its number."""
-    listed = {row.number for row in rows}
-    lines = ("".join(texts) for at, texts in enumerate(table.rows) if at not in listed and sum(map(bool, texts)) <= 2)
-    clauses = (clause.strip() for line in lines for clause in re.split("[。；;\n]", line))
-    notes = [*filter(denies, clauses)][:_MOST]
-    dresses = [_dress(table, row) for row in rows] if notes else [None] * len(rows)
+def footnotes(
+    table: Table, rows: Sequence[Row], others: Sequence[Table]
+) -> tuple[list[tuple[str, ...]], list[Problem]]:
+    """Return for each row the notes against somebody's rights that point at it by a colour, a sign or its number; they
+    stand round the rows, or on `others` of the workbook's sheets. Warn of one whose rows cannot be found (T279)."""
+    notes = dict(islice(chain(_notes(table, {row.number for row in rows}), *map(_notes, others)), _MOST))
+    if not notes:
+        return [()] * len(rows), []
+    dresses = [_dress(table, row) for row in rows]
     usual = next((dress for dress, _ in Counter(dresses).most_common(1)), None)
-    for row, dress in zip(rows, dresses, strict=True):
-        texts = table.rows[row.number] if notes else ()
-        yield tuple(note for note in notes if (dress != usual and _BY_LOOKS.search(note)) or _points_at(note, texts))
+    own = [
+        tuple(
+            note
+            for note in notes
+            if (dress != usual and _BY_LOOKS.search(note)) or _points_at(note, table.rows[row.number])
+        )
+        for row, dress in zip(rows, dresses, strict=True)
+    ]
+    followed = {note for some in own for note in some}
+    lost = [note for note in notes if note not in followed and _POINTS.search(note)]
+    remedy = say("关系到被选举权的，写进“身份”或“处分或措施”一列，再计票；无关的，不用改")
+    return own, [
+        warning("T279", notes[note], say("这里写着“{note}”，看不出说的是谁，没有读入", note=note[:50]), remedy)
+        for note in lost[:1]
+    ]
+
+
+def _notes(table: Table, listed: Collection[int] = ()) -> Iterator[tuple[str, str]]:
+    """Yield each clause that denies something, with its place."""
+    for at, texts in enumerate(table.rows):
+        if at not in listed and sum(map(bool, texts)) <= 2:
+            clauses = map(str.strip, re.split("[。；;\n]", "".join(texts)))
+            yield from ((clause, table.place(at)) for clause in clauses if denies(clause))
 
 
 def _dress(table: Table, row: Row) -> object:

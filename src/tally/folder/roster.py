@@ -63,10 +63,13 @@ class Roster:
     unread: tuple[str, ...] = ()  # further sheets of its workbook
 
 
-def read_roster(table: Table, book: RuleBook, reference: date, kinds: Sequence[str] = ()) -> Roster:
+def read_roster(
+    table: Table, book: RuleBook, reference: date, kinds: Sequence[str] = (), others: Sequence[Table] = ()
+) -> Roster:
     """Read the roster by a rule book; `kinds` are the kinds of election, some of which only deputies vote in.
 
-    Ages and times served are measured on the day `reference`. Problems: those of `read_people`,
+    Ages and times served are measured on the day `reference`. `others` are the further sheets of its workbook.
+    Problems: those of `read_people` and `footnotes`,
     T270 an unknown status, T271 an unknown measure, T273 a date that cannot be, T274 a length of service,
     T348 (a warning) hidden rows.
     """
@@ -80,7 +83,9 @@ def read_roster(table: Table, book: RuleBook, reference: date, kinds: Sequence[s
     standings: dict[str, tuple[Standing, ...]] = {}
     labels: dict[str, list[str]] = {}
     lines: list[Person] = []
-    for row, own, around in zip(sheet.rows, unread_notes(table, sheet.rows), footnotes(table, sheet.rows), strict=True):
+    pointed, lost = footnotes(table, sheet.rows, others)
+    problems += lost
+    for row, own, around in zip(sheet.rows, unread_notes(table, sheet.rows), pointed, strict=True):
         name, notes = normalise(row["name"]), (*around, *own)
         if row["measure"] in _NO_MEASURE:
             row = replace(row, values=row.values | {"measure": ""})
@@ -95,7 +100,8 @@ def read_roster(table: Table, book: RuleBook, reference: date, kinds: Sequence[s
         standings[person.key] = (*standings.get(person.key, ()), standing)
         labels.setdefault(person.key, []).append(row["distinction"] or name.note)
         lines.append(person)
-    return Roster(with_namesakes(standings, labels), tuple(lines), electors(book, lines, kinds), tuple(problems))
+    people, unread = with_namesakes(standings, labels), tuple(other.sheet for other in others)
+    return Roster(people, tuple(lines), electors(book, lines, kinds), tuple(problems), unread)
 
 
 def _person(row: Row, name: str, key: str, cells: Cells, notes: tuple[str, ...]) -> Person:
@@ -176,8 +182,8 @@ def read_roster_file(
         workbook = open_workbook(path, ROSTER)
         names = workbook.sheet_names
         rosters = [name for name in filled_sheets(workbook) if name not in (TEAM_SHEET, DEPUTIES_SHEET)]
-        roster = read_roster(workbook.table(rosters[0]), book, reference, kinds) if rosters else None
-        roster = roster and replace(roster, unread=tuple(rosters[1:]))
+        tables = [*map(workbook.table, rosters)]
+        roster = read_roster(tables[0], book, reference, kinds, tables[1:]) if tables else None
         team = read_team(workbook.table(TEAM_SHEET), reference) if TEAM_SHEET in names else None
         deputies = read_names(workbook.table(DEPUTIES_SHEET)) if DEPUTIES_SHEET in names else None
     except Problems as problems:

@@ -68,7 +68,10 @@ def test_uncounted_ballots_with_a_misspelt_name_and_no_numbers(rows: Rows, said:
 
 
 @pytest.mark.parametrize("form", ["{}", "{}号", "第{}张"])
-@pytest.mark.parametrize("last", ["40号-43号", "第40-43号", "第40号-第43号", "第40-43张", "A40-A43", "40->43"])
+@pytest.mark.parametrize(
+    "last",
+    ["40号-43号", "第40-43号", "第40号-第43号", "第40-43张", "A40-A43", "40->43", "40号、41号", "No.40-43", "#40-#43"],
+)
 def test_a_range_among_numbers_however_written(form: str, last: str, tmp_path: Path) -> None:
     rows = [SIGNS[0], *([form.format(row[0]), *row[1:]] for row in SIGNS[1:40]), [last, *SIGNS[40][1:]]]
     assert warned(tried(tmp_path, rows)) == ["T385"]
@@ -95,3 +98,9 @@ def test_a_trial_names_the_heaps_without_a_size(tmp_path: Path) -> None:
     rows = [[*row, size] for row, size in zip(SIGNS, ("张数", 14, "", 9, 5), strict=False)]
     a_workbook(tmp_path / "a.xlsx", {"党委委员": rows})
     assert "有1行没有填张数，各按1张计，请核对：G3" in tally("count", "a.xlsx", "--seats", 3, cwd=tmp_path).out
+
+
+@pytest.mark.parametrize(("name", "said"), [("何陈两列对调", True), ("未扣除废票", True), ("已把两列对调", False)])
+def test_a_file_called_after_what_is_wrong_in_it(name: str, said: bool, tmp_path: Path) -> None:
+    file = (a_whole_folder(tmp_path) / "ballots.xlsx").rename(tmp_path / f"选票（{name}）.xlsx")
+    assert ("名称里写着" in tally("count", file, cwd=tmp_path).err) == said

@@ -96,3 +96,8 @@ def test_the_totals_of_one_committee_are_not_those_of_the_next(tmp_path: Path) -
 def test_a_title_and_a_signature_round_lists_of_names(tmp_path: Path) -> None:
     rows = [["样板镇计票表"], ["序号", "赞成的候选人"], *TABLES["names"][1:], ["计票人：江月明", "监票人：罗白云"]]
     assert votes(tried(tmp_path, rows)) == [dict(zip(PEOPLE, VOTES, strict=True))]
+
+
+@pytest.mark.parametrize(("form", "codes"), [("{}\n委员", ["T330"]), ("{} 副书记", ["T330"]), ("{}（委员）", [])])
+def test_names_with_their_posts_do_not_turn_the_table(form: str, codes: list[str], tmp_path: Path) -> None:
+    assert warned(tried(tmp_path, [["票号", *map(form.format, PEOPLE)], *SIGNS[1:]])) == codes

@@ -30,10 +30,11 @@ _MOSTLY = 4  # rows that follow a rule, for each one that does not
 _SELDOM = 10  # rows for each ballot that stands in a heap
 _SORTED, _MOST_KINDS = 5, 4096  # rows of a kind each that show ballots to be sorted; the most that are looked at
 _RANGE = regex(  # 1-6, 第1至6号, 1、2、3
-    r"(?:第|(?P<letter>[A-Za-z]))?(?P<first>\d{1,9})[号张]?\s*(?P<sign>[-－—–―─~～〜→]{1,3}>?|[至到一]|\.\.+|…+)\s*"
-    r"(?(letter)(?P=letter)|第?)(?P<last>\d{1,9})[号张]?票?"
-    r"|(?P<list>\d+(\s*[、;；+＋和]\s*\d+)+)号?"
+    r"(?P<letter>[A-Za-z])?(?P<first>\d{1,9})\s*(?P<sign>[-－—–―─~～〜→]{1,3}>?|[至到一]|\.\.+|…+)\s*"
+    r"(?(letter)(?P=letter))(?P<last>\d{1,9})"
+    r"|(?P<list>\d+(\s*[、;；+＋和]\s*\d+)+)"
 )
+_ROUND_A_NUMBER = regex(r"(?i)(第|no\.?|#)\s?(?=\d)|(?<=\d)[号张]票?(?!\d)")
 _PAIR = regex(r"(\d{1,9})[/／\\_&\s]+(\d{1,9})")
 _COMMAS = regex(r"(?!\d\d?,\d{3}$)\d{1,9}(\s*[,，]\s*\d{1,9})+")
 _AND_SO_MANY = regex(r"(?P<first>\d{1,9})号?(\(共?|,?[等起]?共|[等起])(?P<count>\d{1,7})(?P<of>[张份票])?\)?")
@@ -176,7 +177,7 @@ def several_numbers(numbers: Sequence[str]) -> dict[int, int]:
     numbers = _without_prefixes(numbers)
     plain = any(isinstance(number_key(text), int) for text in numbers)
     for at, text in enumerate(numbers):
-        match = _RANGE.fullmatch(text.strip())
+        match = _RANGE.fullmatch(_ROUND_A_NUMBER.sub("", text).strip())
         if (match and match["list"]) or (plain and _rises(text)):
             found[at] = (0, len(re.findall(r"\d+", text)) - 1, True)
         elif match and int(match["first"]) <= int(match["last"]):

@@ -328,14 +328,19 @@ def without_column(grid: Grid, row: int, contest: Contest, people: Container[int
     ]
 
 
+def more_than_a_name(grid: Grid, row: int, column: int) -> Problem:
+    """Return the problem of headings that have other words beside the names (T330)."""
+    found = say("表头里姓名以外还有别的字：“{text}”", text=" ".join(grid.text(row, column).split())[:30])
+    remedy = say("每格只写姓名，各列的次序不要动；职务可以写在姓名后面的括号里")
+    return error("T330", grid.place(row, column), found, remedy)
+
+
 def _no_row(grid: Grid, contest: Contest) -> Problem:
     keys = [who.key for who in contest.candidates]
     for row in grid.rows_with(lambda text: sum(key in text for key in keys) == 1, HEADER_WITHIN, digits=False)[:1]:
         named = [at for at, text in enumerate(grid.row_texts(row)) if any(key in text for key in keys)]
         if 2 * len(named) > len(keys):
-            found = say("表头里姓名以外还有别的字：“{text}”", text=" ".join(grid.text(row, named[0]).split())[:30])
-            remedy = say("每格只写姓名，各列的次序不要动；职务可以写在姓名后面的括号里")
-            return error("T330", grid.place(row, named[0]), found, remedy)
+            return more_than_a_name(grid, row, named[0])
     return error(
         "T330",
         place(grid.file, grid.sheet),

@@ -199,7 +199,8 @@ def _fits(found: Found, text: str, election: Election) -> bool:
 
 
 def _may_be_the_name(found: Found, text: str) -> bool:
-    """Whether a text is a third reading of a name, and no slip for 乙 (已, 以) or a word on the entries."""
+    """Whether a text is a third reading of a name, and no slip for 乙 (已, yi) or a word on the entries."""
     if _OF_AN_ENTRY.fullmatch(text) or no_name(text) or len(text) < 2:
         return False
-    return is_likely_name(text) or not has_chinese(text) or not {*text}.isdisjoint(found.a + found.b)
+    typed = found.a + found.b
+    return is_likely_name(text) or not has_chinese(typed + text) or not {*text}.isdisjoint(typed)

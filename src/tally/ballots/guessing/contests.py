@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from itertools import combinations
 
@@ -31,6 +31,7 @@ from tally.ballots.guessing.tables import from_their_numbers, under_titles
 from tally.ballots.headings import (
     NEVER_READ,
     folded,
+    more_than_a_name,
     row_sums,
 )
 from tally.ballots.layouts.arranging import cut, turned
@@ -47,9 +48,9 @@ from tally.ballots.office_prefixes import PREFIXED
 from tally.ballots.which_layout import in_usual_words
 from tally.domain.election import Contest
 from tally.domain.message import say
-from tally.domain.problem import Problems, error
+from tally.domain.problem import Problem, Problems, error, refuse
 from tally.folder.profiles import Profile, fold_label, shipped
-from tally.names.titles import is_likely_name
+from tally.names.titles import ends_as_post_or_unit, is_likely_name
 from tally.sheets.grid import Grid
 
 _TITLES = 5  # rows
@@ -58,7 +59,7 @@ _TITLES = 5  # rows
 def guess_contests(grid: Grid) -> tuple[Contest, ...]:
     """Return the contests that a sheet seems to hold ballots of; their seats are as many as their candidates.
 
-    Raises `Problems` (T310) where there are more headings than any ballot has names.
+    Raises `Problems` (T310) where there are more headings than any ballot has names, T330 where they hold posts.
     """
     if not grid.rows or not grid.columns:
         return ()
@@ -151,6 +152,7 @@ def _of_table(grid: Grid) -> tuple[Contest, ...]:
         return contest_of(grid.sheet or grid.file, written, exported=True)
     if listed := _under_answers(grid):
         return contest_of(grid.sheet or grid.file, listed, exported=True)
+    refuse(_with_their_posts(grid))
     across = people_across(grid)
     if sum(not any(map(str.isdecimal, text)) for text in across) > MOST_PEOPLE:
         found = say("表头有{count}列，多得不像候选人", count=len(across))
@@ -172,6 +174,19 @@ def _of_table(grid: Grid) -> tuple[Contest, ...]:
         not counted and ("person" in headed or ("number" not in headed and len({*down}) > len(across)))
     )
     return _labelled(grid, down if down and lies else across)
+
+
+def _with_their_posts(grid: Grid) -> Iterator[Problem]:
+    """Refuse headings beside 票号 of which most are a name and a post (T330): they would pass for a row of posts."""
+    for row in grid.rows_with(lambda text: kind_of(text) == "number", _TITLES, digits=False)[:1]:
+        headings = {at: text for at, text in enumerate(grid.row_texts(row)) if may_be_person(text)}
+        posted = [at for at, text in headings.items() if is_likely_name(text.split()[0]) and _has_a_post(text)]
+        if 2 * len(posted) > len(headings) > 1:
+            yield more_than_a_name(grid, row, posted[0])
+
+
+def _has_a_post(heading: str) -> bool:
+    return ends_as_post_or_unit(heading.strip()) and len(heading.split()) > 1 and not is_a_name(heading)
 
 
 def _sideways(grid: Grid) -> Grid:

@@ -16,7 +16,7 @@ from tally.folder.candidate_notes import speaks_against
 from tally.names.normalise import name_key
 from tally.sheets.grid import Grid
 
-_UNFINISHED = "(?<!没)有错|待改|还没[录改]"
+_UNFINISHED = "(?<!没)有错|待改|还没[录改]|^(?!.*已).*([列行](对调|[弄录写]?反了)|未[扣剔]除)"
 _LONGEST, _MOST = 20, 50  # characters of a remark; remarks that are looked at
 
 

@@ -142,7 +142,8 @@ def _heading(grid: Grid, row: int, column: int) -> str:
 
 def _may_hold_votes(grid: Grid, row: int, column: int) -> bool:
     heading = _heading(grid, row, column)
-    return not (heading in BOOKKEEPING or _BESIDE_VOTES.search(heading) or IN_STROKES.search(grid.text(row, column)))
+    drawn = IN_STROKES.search(grid.text(row, column)) or "正字" in grid.text(row, column)
+    return not (heading in BOOKKEEPING or _BESIDE_VOTES.search(heading) or drawn)
 
 
 def _said(grid: Grid, row: int, columns: Sequence[int]) -> list[int]:

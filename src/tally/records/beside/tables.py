@@ -80,7 +80,8 @@ def has_marks_under_names(grid: Grid, election: Election) -> bool:
     """Tell whether most candidates of a contest head columns that approve some and not others, or such rows: ballots,
     though a name is misspelt and nobody has numbered them."""
     approving, others = (np.array([fold(text) in some for text in grid.texts]) for some in (_FOR, _NOT_FOR))
-    for contest, lines in product(election.contests, (grid.codes, grid.codes.T)):
+    listed = "票号" in grid.texts  # beside it, names down a column are corrections or differences
+    for contest, lines in product(election.contests, (grid.codes,) if listed else (grid.codes, grid.codes.T)):
         named = grid.told(partial(stands, contests=[contest]))[lines[:, :HEADER_WITHIN]]
         for head in np.flatnonzero(2 * named.sum(axis=0) > max(len(contest.candidates), 2))[:1].tolist():
             marks = lines[named[:, head], head + 1 :]

@@ -52,7 +52,7 @@ def test_numbers_that_tell_of_more_ballots(numbers: Sequence[object], codes: lis
 @pytest.mark.parametrize("same", [True, False])
 def test_a_ballot_again_under_a_longer_number(same: bool, tmp_path: Path) -> None:
     again = CLOSE[10] if same else "××○○"
-    assert on_trial([*range(1, 47), "11-1"], tmp_path, [*CLOSE, again]) == ["T885"] * same
+    assert on_trial([*range(1, 47), "11-1"], tmp_path, [*CLOSE, again]) == ["T885"]  # copied, or corrected
 
 
 def test_a_whole_column_crossed_out(tmp_path: Path) -> None:

@@ -26,7 +26,7 @@ def said(folder: Path, *words: object) -> str:
         ("withdrawn = [] # 丙三", "T885"),
         ("#collected = 11", "T885"),
         ('ineligible = ["钱夏致"]', "T122"),
-        ('# withdrawn = ["丁四"]', ""),
+        ('# withdrawn = ["丁四"]', "T885"),  # a loser, without whom the margin falls short
         ("# collected = 10", ""),
         ("# collected =    # 收回选票", ""),
     ],

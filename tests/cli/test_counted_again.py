@@ -16,6 +16,8 @@ from trust.copied_piles import an_electorate
 from trust.same_traces import Rows
 from trust.test_same_traces import warned
 
+pytestmark = pytest.mark.long
+
 PEOPLE = ("孙惊蛰", "周谷雨", "王小满", "马立春", "赵立夏", "李清明", "何秋分", "陈大雪", "郑小暑")
 SLIPS = {0: -1, 1: 1, 3: -1, 4: 1, 6: -1, 7: 1}
 ADDED = "加在了一起。"

@@ -12,6 +12,8 @@ from running import tally
 from trust.same_traces import TABLES, Rows
 from trust.test_same_traces import warned, with_column
 
+pytestmark = pytest.mark.long
+
 
 @pytest.mark.parametrize(
     ("number", "codes"), [("11-1", ["T885"]), ("11a", ["T885"]), ("11（1）", ["T885"]), ("11之1", ["T885"]), (40, [])]

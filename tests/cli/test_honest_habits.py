@@ -14,6 +14,8 @@ from running import Run, tally
 from trust.same_traces import BALLOTS, OTHERS, PEOPLE, SECOND, SOME, TABLES, VOTES, Rows
 from trust.test_same_traces import warned, with_column
 
+pytestmark = pytest.mark.long
+
 SIGNS = TABLES["signs"]
 OVERVOTED = [[row[0], *"○○○○×"] if at in SOME else row for at, row in enumerate(SIGNS)]
 VERDICTS = {

@@ -16,6 +16,8 @@ from tally.domain.offices import leading_office
 from trust.same_traces import Rows
 from trust.test_same_traces import warned
 
+pytestmark = pytest.mark.long
+
 NINE = ("孙惊蛰", "周谷雨", "王小满", "马立春", "赵立夏", "李清明", "郑小暑", "何秋分", "陈大雪")
 LOSER = NINE[-1]
 

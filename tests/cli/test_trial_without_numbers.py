@@ -12,6 +12,8 @@ import pytest
 from building import a_workbook, ballot_rows
 from running import Run, tally
 
+pytestmark = pytest.mark.long
+
 NAMES = ("孙惊蛰", "周谷雨", "马立春", "王小满")
 BALLOTS = Random(2).sample(["○○○×"] * 20 + ["○○×○"] * 5 + ["○×○○"] * 3 + ["×○○○"] * 2, 30)
 

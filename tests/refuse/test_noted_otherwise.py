@@ -10,6 +10,8 @@ import pytest
 from building import NAMES, a_folder, a_whole_folder, a_workbook, ballot_rows
 from running import tally
 
+pytestmark = pytest.mark.long
+
 BALLOTS = ("○○○×", "○○×○") * 7 + ("○×○○", "×○○○") * 2 + ("○○×○",) * 2  # 18, 18, 11, 13
 ROWS = ballot_rows(BALLOTS, ("票号", *NAMES))
 

@@ -13,6 +13,8 @@ from tally.domain.problem import errors_among, leading
 from trust.same_traces import OTHERS, PEOPLE, TABLES, VOTES, Rows, an_election, table
 from trust.test_same_traces import read, said, warned
 
+pytestmark = pytest.mark.long
+
 SIGNS = TABLES["signs"]
 
 

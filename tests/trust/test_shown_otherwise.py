@@ -27,6 +27,8 @@ from tally.sheets.word_seen import seen
 from trust.frauds import in_book, in_parts
 from trust.test_what_papers_show import rewritten
 
+pytestmark = pytest.mark.long
+
 BOOK = "ballots.xlsx"
 CROSS = Border(diagonal=Side("thin"), diagonalDown=True)
 Change = Callable[[Path], None]

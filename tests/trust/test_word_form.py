@@ -17,6 +17,8 @@ from running import tally
 from tally.sheets.word_seen import seen
 from trust.test_what_papers_show import rewritten
 
+pytestmark = pytest.mark.long
+
 TEXT, STYLES, LINKS = "word/document.xml", "word/styles.xml", "word/_rels/document.xml.rels"
 VOTES, MORE, X = "<w:t>82</w:t>", "<w:r><w:t>1</w:t></w:r>", 'xmlns:x="urn:x"'
 BEGIN, END = (f'<w:fldChar w:fldCharType="{kind}"/>' for kind in ("begin", "end"))

@@ -1,0 +1,120 @@
+"""A 票号 that names several ballots (1-6, 7、8、9, 第1摞26张), told from a team's prefix (2-1) by its neighbours."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from collections.abc import Sequence
+from itertools import pairwise
+
+from tally.ballots.ballot_numbers import number_key
+from tally.domain.legend import fold
+from tally.domain.regex import regex
+
+_RANGE = regex(  # 1-6, 第1至6号, 1、2、3
+    r"(?P<letter>[A-Za-z])?(?P<first>\d{1,9})\s*(?P<sign>[-－—–―─~～〜→]{1,3}>?|[至到一]|\.\.+|…+)\s*"
+    r"(?(letter)(?P=letter))(?P<last>\d{1,9})"
+    r"|(?P<list>\d+(\s*[、;；+＋和]\s*\d+)+)"
+)
+_ROUND_A_NUMBER = regex(r"(?i)(第|no\.?|#)\s?(?=\d)|(?<=\d)[号张]票?(?!\d)")
+_PAIR = regex(r"(\d{1,9})[/／\\_&\s]+(\d{1,9})")
+_COMMAS = regex(r"(?!\d\d?,\d{3}$)\d{1,9}(\s*[,，]\s*\d{1,9})+")
+_AND_SO_MANY = regex(r"(?P<first>\d{1,9})号?(\(共?|,?[等起]?共|[等起])(?P<count>\d{1,7})(?P<of>[张份票])?\)?")
+A_HEAP = regex(r"(?P<first>.{0,8}?[^第\d-])[(,:]?共?(?<![第\d])(?P<count>\d{1,7})(?P<of>张)\)?")  # 第1摞26张
+
+
+def several_numbers(numbers: Sequence[str]) -> dict[int, int]:
+    """Return which 票号 are ranges or lists of several, with how many they name.
+
+    A hyphen also parts a team from its ballots (2-1, 2-2): then it makes a range only beside plain numbers, or where
+    each range goes on from the one before.
+
+    >>> several_numbers(["1-6", "7-9", "10"]), several_numbers(["1-1", "1-2", "2-3"]), several_numbers(["3至5", "6"])
+    ({0: 6, 1: 3}, {}, {0: 3})
+    """
+    found: dict[int, tuple[int, int, bool]] = {}
+    if "".join(numbers).isdecimal():
+        return {}
+    numbers = _without_prefixes(numbers)
+    plain = any(isinstance(number_key(text), int) for text in numbers)
+    for at, text in enumerate(numbers):
+        match = _RANGE.fullmatch(_ROUND_A_NUMBER.sub("", text).strip())
+        if (match and match["list"]) or (plain and _rises(text)):
+            found[at] = (0, len(re.findall(r"\d+", text)) - 1, True)
+        elif match and int(match["first"]) <= int(match["last"]):
+            found[at] = (int(match["first"]), int(match["last"]), match["sign"] not in "-－")
+    ranges = [found[at][:2] if at in found else (0, 0) for at in range(len(numbers))]
+    one_after_another = all(0 < last == first - 1 for (_, last), (first, _) in pairwise(ranges))
+    named = {at: last - first + 1 for at, (first, last, sure) in found.items() if sure or plain or one_after_another}
+    named |= _from_to(numbers) if plain else {}
+    return named | _with_commas(numbers, plain=plain) | _with_a_count(numbers)
+
+
+def _from_to(numbers: Sequence[str]) -> dict[int, int]:
+    """Return the pairs of numbers that go on from the row before, as a team's and its ballot's would not.
+
+    >>> _from_to(["56", "57/60"]), _from_to(["6", "7/1", "7/8"]), _from_to(["56", "2_15"])
+    ({1: 4}, {}, {})
+    """
+    pairs = {
+        at: (int(one[1]), int(one[2])) for at, text in enumerate(numbers) if (one := _PAIR.fullmatch(text.strip()))
+    }
+    times = Counter(first for first, _ in pairs.values())
+    return {
+        at: last - first + 1
+        for at, (first, last) in pairs.items()
+        if at and first < last and times[first] == 1 and number_key(numbers[at - 1]) == first - 1
+    }
+
+
+def _without_prefixes(numbers: Sequence[str]) -> Sequence[str]:
+    """Return 票号 without the words or letters that most of them have before a plain number.
+
+    >>> _without_prefixes(["A1", "A2", "A3-A8"]), _without_prefixes(["A1-1", "A1-2"])
+    (['1', '2', '3-8'], ['A1-1', 'A1-2'])
+    """
+    bare = [text.rstrip("0123456789") for text in numbers]
+    known = {one for one in {*bare} if one.isalpha()}
+    if not len(numbers) > sum(map(known.__contains__, bare)) > len(numbers) // 2:
+        return numbers
+    firsts = (re.split(r"\d", text, maxsplit=1)[0] for text in numbers)
+    return [text.replace(first, "") if first in known else text for text, first in zip(numbers, firsts, strict=True)]
+
+
+def _with_commas(numbers: Sequence[str], *, plain: bool) -> dict[int, int]:
+    """Return the lists with commas. Two numbers may be a team's and its ballot's, or one of thousands.
+
+    >>> _with_commas(["1,2,3", "4，5", "1,234"], plain=False), _with_commas(["1,1", "1,2"], plain=False)
+    ({0: 3, 1: 2}, {})
+    """
+    lists = {at: re.findall(r"\d+", text) for at, text in enumerate(numbers) if _COMMAS.fullmatch(text.strip())}
+    rising = {at: len(own) for at, own in lists.items() if all(int(a) < int(b) for a, b in pairwise(own))}
+    return rising if plain or max(rising.values(), default=0) > 2 else {}
+
+
+def _with_a_count(numbers: Sequence[str]) -> dict[int, int]:
+    """Return the numbers that go on with how many there are. Bare figures in brackets say so only where they cannot
+    be teams, which come in turn, or ballots of one.
+
+    >>> _with_a_count(["1", "2（6张）", "8等3张"]), _with_a_count(["1(16)", "2(9)"]), _with_a_count(["1(1)", "2(2)"])
+    ({1: 6, 2: 3}, {0: 16, 1: 9}, {})
+    >>> _with_a_count(["第1摞（26张）", "2号21张", "丙类共3张"]), _with_a_count(["一组第2张", "第12张", "1组-3张"])
+    ({0: 26, 1: 21, 2: 3}, {})
+    """
+    found = {at: said for at, text in enumerate(numbers) if (said := _AND_SO_MANY.fullmatch(fold(text)))}
+    found |= {at: said for at, text in enumerate(numbers) if "张" in text and (said := A_HEAP.fullmatch(fold(text)))}
+    counts = [int(said["count"]) for said in found.values()]
+    heaps = len({said["first"] for said in found.values()}) == len(numbers) and counts != sorted(counts)
+    return {at: int(said["count"]) for at, said in found.items() if int(said["count"]) > 1 and (said["of"] or heaps)}
+
+
+def _rises(text: str) -> bool:
+    """Tell whether a text has three numbers and more, each above the last, with whatever between them.
+
+    >>> _rises("13/19/23"), _rises("3 7 12"), _rises("7/2"), _rises("2026/1/3")
+    (True, True, False, False)
+    """
+    parts = re.split(r"[/／\\;；+&._．。\s]+", text.strip())
+    if len(parts) < 3 or not all(part.isdecimal() and len(part) < 10 for part in parts):
+        return False
+    return all(int(one) < int(following) for one, following in pairwise(parts))

@@ -20,6 +20,7 @@ _ROUND_A_NUMBER = regex(r"(?i)(第|no\.?|#)\s?(?=\d)|(?<=\d)[号张]票?(?!\d)")
 _PAIR = regex(r"(\d{1,9})[/／\\_&\s]+(\d{1,9})")
 _COMMAS = regex(r"(?!\d\d?,\d{3}$)\d{1,9}(\s*[,，]\s*\d{1,9})+")
 _AND_SO_MANY = regex(r"(?P<first>\d{1,9})号?(\(共?|,?[等起]?共|[等起])(?P<count>\d{1,7})(?P<of>[张份票])?\)?")
+_HEAP_AND_FIGURE = regex(r"(?P<first>.{0,8}?[摞叠沓堆类种].{0,3}?)[(,:×xX*](?P<count>\d{1,7})(?P<of>[份票])?\)?")
 A_HEAP = regex(r"(?P<first>.{0,8}?[^第\d-])[(,:]?共?(?<![第\d])(?P<count>\d{1,7})(?P<of>张)\)?")  # 第1摞26张
 
 
@@ -100,11 +101,16 @@ def _with_a_count(numbers: Sequence[str]) -> dict[int, int]:
     ({1: 6, 2: 3}, {0: 16, 1: 9}, {})
     >>> _with_a_count(["第1摞（26张）", "2号21张", "丙类共3张"]), _with_a_count(["一组第2张", "第12张", "1组-3张"])
     ({0: 26, 1: 21, 2: 3}, {})
+    >>> _with_a_count(["第1摞（14）", "乙类：20", "第3摞"]), _with_a_count(["第1摞（1）", "第1摞（2）"])
+    ({0: 14, 1: 20}, {})
     """
     found = {at: said for at, text in enumerate(numbers) if (said := _AND_SO_MANY.fullmatch(fold(text)))}
+    called = {at: said for at, text in enumerate(numbers) if (said := _HEAP_AND_FIGURE.fullmatch(fold(text)))}
+    found |= called
     found |= {at: said for at, text in enumerate(numbers) if "张" in text and (said := A_HEAP.fullmatch(fold(text)))}
     counts = [int(said["count"]) for said in found.values()]
-    heaps = len({said["first"] for said in found.values()}) == len(numbers) and counts != sorted(counts)
+    firsts = {said["first"] for said in found.values()}
+    heaps = len(firsts) == len(found) == len(called) or (len(firsts) == len(numbers) and counts != sorted(counts))
     return {at: int(said["count"]) for at, said in found.items() if int(said["count"]) > 1 and (said["of"] or heaps)}
 
 

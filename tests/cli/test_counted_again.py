@@ -180,3 +180,20 @@ def test_a_sheet_of_some_of_the_others(tmp_path: Path) -> None:
 def test_the_majority_below_a_tally_sheet_called_after_the_rulings(tmp_path: Path) -> None:
     run = tried(tmp_path, {"一组裁定后": [*sheet(BALLOTS), ["过半数线", 46]]})
     assert ("选票90张" in run.out, said(run)) == (True, [])
+
+
+@pytest.mark.parametrize(("name", "named"), [("流动票箱汇总", True), ("东片小计", True), ("候选人名单", False)])
+@pytest.mark.parametrize("collected", ["", "collected = 70"])
+def test_lacking_ballots_are_looked_for_in_unread_sheets(
+    name: str, named: bool, collected: str, tmp_path: Path
+) -> None:
+    a_folder(tmp_path, names=PEOPLE, seats=7, present=70, contest=collected)
+    rows = sheet(BALLOTS[60:70]) if named else [["姓名"], *([who] for who in PEOPLE)]
+    run = tally("count", a_workbook(tmp_path / "a.xlsx", {"党委委员": typed(BALLOTS[:60]), name: rows}), cwd=tmp_path)
+    assert (run.status, f"a.xlsx › {name} 写着候选人" in run.err) == (1, named)
+
+
+@pytest.mark.parametrize(("ballots", "advice"), [(BALLOTS[60:], "另一摞"), (BALLOTS, "少了哪个组")])
+def test_a_sum_of_other_ballots_is_one_problem(ballots: list[list[str]], advice: str, tmp_path: Path) -> None:
+    run = tried(tmp_path, {"主会场": sheet(BALLOTS[:60]), "东片汇总": sheet(ballots)})
+    assert (said(run), "共1处错误" in run.err, advice in run.err) == (["T328"], True, True)

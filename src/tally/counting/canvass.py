@@ -146,21 +146,27 @@ def canvass(election: Election, piles: Mapping[str, Sequence[AnyPile]], remarks:
     return canvass_counts(election, counted, remarks)
 
 
-def canvass_counts(election: Election, piles: Mapping[str, Sequence[Pile]], remarks: Iterable[Problem] = ()) -> Canvass:
+def canvass_counts(
+    election: Election,
+    piles: Mapping[str, Sequence[Pile]],
+    remarks: Iterable[Problem] = (),
+    unused: tuple[Unused, ...] = (),
+) -> Canvass:
     """Decide every contest from the counts of its piles; see `canvass`."""
     book = rule_book(election)
     problems = [*remarks, *preconditions(election)]
     already_void, results = void_before_counting(election), []
     for contest in election.contests:
         counted = None if contest.id in already_void else tuple(piles.get(contest.id, ()))
-        result, found = _contest_result(election, book, contest, counted)
+        result, found = _contest_result(election, book, contest, counted, unused)
         problems += found
         results.append(result)
-    return Canvass(election, book, election_quorum(book, election), tuple(results), refuse(lacking_alike(problems)))
+    said = refuse(lacking_alike(problems))
+    return Canvass(election, book, election_quorum(book, election), tuple(results), said, unused)
 
 
 def _contest_result(
-    election: Election, book: RuleBook, contest: Contest, piles: tuple[Pile, ...] | None
+    election: Election, book: RuleBook, contest: Contest, piles: tuple[Pile, ...] | None, unused: Sequence[Unused]
 ) -> tuple[ContestResult, list[Problem]]:
     """Decide one contest; `piles` are None where its vote is void before a ballot is looked at."""
     margin = contest_surplus(book, election, contest)
@@ -188,7 +194,7 @@ def _contest_result(
     if piles is None:
         return result, problems
     entered = [Entered(pile.name, pile.count.ballots, pile.numbers, (*pile.teams,)) for pile in piles]
-    missing = number_problem(election, contest, entered)
+    missing = number_problem(election, contest, entered, unused)
     if missing is not None:
         return result, [*problems, missing]
     problems += skipped_numbers(election, contest, entered)

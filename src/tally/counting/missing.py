@@ -15,6 +15,7 @@ from itertools import pairwise
 from pathlib import PurePosixPath
 from unicodedata import normalize
 
+from tally.ballots.notes.unused_text import Unused
 from tally.ballots.paths import ballot_files_beside
 from tally.ballots.versions import called
 from tally.counting.seen_numbers import Numbers, doubles
@@ -65,9 +66,11 @@ def not_as_collected(contest: Contest, entered: int, collected: int, where: str,
     return error("T506", where, found, remedy, "I1")
 
 
-def number_problem(election: Election, contest: Contest, piles: Sequence[Entered]) -> Problem | None:
+def number_problem(
+    election: Election, contest: Contest, piles: Sequence[Entered], unused: Sequence[Unused] = ()
+) -> Problem | None:
     """Return the problem that another number of ballots was entered than collected (T506), or where nobody counted
-    these by hand than issued, or that more were issued than people took part (T507)."""
+    these by hand than issued, or that more were issued than people took part (T507). What lacks may be `unused`."""
     entered = sum(pile.ballots for pile in piles)
     where = place("election.toml", contest.id)
     if contest.collected is not None:
@@ -75,7 +78,7 @@ def number_problem(election: Election, contest: Contest, piles: Sequence[Entered
             return None
         remedy = say(
             "{clues}对照选票查找漏录或重录的票，或核对 collected",
-            clues=_clues(election, contest, piles, contest.collected - entered),
+            clues=_clues(election, contest, piles, contest.collected - entered, unused),
         )
         return not_as_collected(contest, entered, contest.collected, where, remedy)
     took_part, _ = voted(replace(contest, issued=None), election.attendance)
@@ -94,7 +97,7 @@ def number_problem(election: Election, contest: Contest, piles: Sequence[Entered
         if gap
         else say("参加投票的只有{people}人", people=took_part),
     )
-    clues = _clues(election, contest, piles, wanted - entered)
+    clues = _clues(election, contest, piles, wanted - entered, unused)
     if not entered:
         clues = say("还没有录入的，照选票录入、保存以后再计；{remedy}", remedy=clues)
     remedy = say(
@@ -253,8 +256,10 @@ def _run_on(parts: Sequence[Numbers]) -> bool:
     return len(parts) > 1 == sum(part.has("1") for part in parts) and not doubles(parts)
 
 
-def _clues(election: Election, contest: Contest, piles: Sequence[Entered], lacking: int) -> Message:
-    """Say which 票号, files and members of a series are not there, where ballots are `lacking`."""
+def _clues(
+    election: Election, contest: Contest, piles: Sequence[Entered], lacking: int, unused: Sequence[Unused]
+) -> Message:
+    """Say which 票号, files, sheets and members of a series are not there, where ballots are `lacking`."""
     if not lacking:
         return NOTHING
     entered: dict[str, int] = defaultdict(int)
@@ -271,9 +276,17 @@ def _clues(election: Election, contest: Contest, piles: Sequence[Entered], lacki
     stems = {PurePosixPath(name).stem for name in names | beside}
     series = lacking_in_series(stems) or lacking_by_letter(stems)
     more = say("找不到“{names}”；", names=_listed(series)) if series else NOTHING
+    if sheets := [one.place for one in unused if one.sheet and _names_candidates(one, election)]:
+        more = say("{sheets} 写着候选人，没有计入；{more}", sheets=_listed(sheets), more=more)
     more = say("没有给出 {files}；{more}", files=_listed(sorted(beside)), more=more) if beside else more
     more = say("没有票号{numbers}；{more}", numbers=_listed(numbers), more=more) if numbers else more
     return say("已录入{files}；{more}", files=_listed(given), more=more) if given else more
+
+
+def _names_candidates(sheet: Unused, election: Election) -> bool:
+    """Whether most candidates of some contest stand in a sheet; of any, so that all contests get the same clue."""
+    text = "".join("".join(sheet.texts).split())
+    return any(2 * sum(who.key in text for who in one.candidates) > len(one.candidates) for one in election.contests)
 
 
 def _listed(texts: Sequence[str | Message]) -> tuple[str | Message, ...]:

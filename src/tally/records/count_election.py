@@ -46,8 +46,8 @@ def count_election(
     problems = (*entered.counted.problems, *entered.remarks)
     if errors_among(problems):
         refuse_errors(problems, before=preconditions(election))
-    result = canvass_counts(election, entered.counted.counts, [*election.remarks, *problems])
-    result = replace(result, remarks=(*result.remarks, *unplaced_names(result)), unused=entered.counted.unused)
+    result = canvass_counts(election, entered.counted.counts, [*election.remarks, *problems], entered.counted.unused)
+    result = replace(result, remarks=(*result.remarks, *unplaced_names(result)))
     rulings = entered.counted.rulings
     return result, make_record(
         result,

@@ -306,6 +306,9 @@ def _called_sum(pile: Tallied, piles: Sequence[AnyPile]) -> bool:
 
 def _differences(told: Tallied, total: Count, contest: Contest) -> list[Problem]:
     written, added = _figures(told.count, contest), _figures(total, contest)
+    others = sum(one != other for one, other in zip(told.count.candidates, total.candidates, strict=True))
+    if told.ballots != total.ballots and 2 * others > len(total.candidates):
+        return [_of_other_ballots(told, total.ballots)]
     return [
         error(
             "T328",
@@ -317,6 +320,15 @@ def _differences(told: Tallied, total: Count, contest: Contest) -> list[Problem]
         for at in {**added, **written}
         if written.get(at, 0) != added.get(at, 0)
     ]
+
+
+def _of_other_ballots(told: Tallied, ballots: int) -> Problem:
+    """Refuse a sum of more or fewer ballots than the teams have: a whole pile is at stake, and no figure miscopied."""
+    found = say("这份合计是{told}张票的，各组加起来是{total}张", told=told.ballots, total=ballots)
+    remedy = say("查找少了哪个组的计票单；各组都在的，重新合计")
+    if told.ballots < ballots:
+        remedy = say("它是另一摞票的，名称里去掉“汇总”“合计”一类的字；是合计的，看哪个组没有加进去，或给了两遍")
+    return error("T328", told.name, found, remedy, "I1")
 
 
 def _figures(count: Count, contest: Contest) -> dict[tuple[str, str], int]:

@@ -15,6 +15,7 @@ from operator import itemgetter
 import numpy as np
 
 from tally.ballots.ballot_columns import NUMBER_HEADING, REMARK_HEADING
+from tally.ballots.by_hand.labels import is_other_list
 from tally.ballots.foot import is_called_total
 from tally.ballots.form_headings import ACCOUNT
 from tally.ballots.headings import HINTS, NEVER_READ, folded, is_write_in
@@ -64,6 +65,7 @@ class Unused:
     heading: str | None = None
     struck: bool = False  # whether a line runs through them
     files: bool = False  # whether they are names of files in the folder `place`
+    sheet: bool = False  # whether they are the rows of a whole sheet that is not called a list of people
 
 
 def whole_sheet(grid: Grid, own: Sequence[str]) -> Iterator[Unused]:
@@ -82,7 +84,7 @@ def whole_sheet(grid: Grid, own: Sequence[str]) -> Iterator[Unused]:
         times = Counter(line.lstrip(_NUMBERED) for line in lines)
         lines.sort(key=lambda line: times[line.lstrip(_NUMBERED)])
         yield from _put_out(grid)
-        yield Unused(grid.place(), tuple(lines), len(filled))
+        yield Unused(grid.place(), tuple(lines), len(filled), sheet=not is_other_list(grid))
     elif not rows and len(grid.sheet) > _A_LABEL and not _UNNAMED.fullmatch(grid.sheet):  # a note on an empty tab
         yield Unused(grid.file, (quoted_line([grid.sheet]),), 1)
 

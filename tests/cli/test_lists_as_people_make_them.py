@@ -123,7 +123,7 @@ def test_a_footnote_on_the_roster(
     for cell in book["名册"][11] if dress else ():
         setattr(cell, *dress or ())
     book.save(roster)
-    assert ("钱夏至当选；名册里这一行还写着" in tally("count", "ballots.xlsx", cwd=tmp_path).err) == said
+    assert ("钱夏至当选；名册里还写着" in tally("count", "ballots.xlsx", cwd=tmp_path).err) == said
 
 
 def test_a_roster_that_is_not_read_rightly_has_one_message(tmp_path: Path) -> None:
@@ -168,3 +168,39 @@ def test_a_footnote_whose_rows_cannot_be_found(note: str, codes: list[str], apar
     sheets = {"名册": rows, "说明": [[note]]} if apart else {"名册": [*rows, [f"说明：{note}"]]}
     a_workbook(a_folder(tmp_path) / "roster.xlsx", sheets)
     assert warned(tally("verify-margin", cwd=tmp_path)) == codes
+
+
+def with_a_column(heading: str, usual: str, last: str, above: str = "") -> dict[str, Rows]:
+    cells = [*[usual] * (len(ELECTORS) - 2), above or usual, last]
+    return {"名册": [["姓名", heading], *map(list, zip(ELECTORS, cells, strict=True))]}
+
+
+@pytest.mark.parametrize(
+    ("sheets", "said"),
+    [
+        (with_a_column("转正时间", "2011-07-01", "2026.11.21"), True),
+        (with_a_column("转正时间", "2026-11-20", "2026-11-20"), False),
+        (with_a_column("代表团", "东片", "列席人员"), True),
+        (with_a_column("职务", "", "西村村民（群众）"), True),
+        (with_a_column("职务", "", "群众工作办主任"), False),
+        (with_a_column("备注", "", "", "以下二人为预备党员"), True),
+        (with_a_column("备注", "", "", "预备党员"), False),
+        ({"名册": [*listed(*ELECTORS), ["注：钱夏至同志尚在预备期"]]}, True),
+        ({"名册": [*listed(*ELECTORS), ["填表人：钱夏至"]]}, False),
+        ({"名册": listed(*ELECTORS), "受处分人员": listed("钱夏至")}, True),
+        ({"名册": listed(*ELECTORS), "Sheet2": [["已转出党员"], *listed("钱夏至")]}, True),
+        ({"名册": listed(*ELECTORS), "签到表": listed(*ELECTORS)}, False),
+    ],
+)
+def test_what_else_the_roster_says_of_the_elected(sheets: dict[str, Rows], said: bool, tmp_path: Path) -> None:
+    a_workbook(a_whole_folder(tmp_path, WRITTEN_IN) / "roster.xlsx", sheets)
+    run = tally("count", "ballots.xlsx", cwd=tmp_path)
+    assert (run.status, "钱夏至当选；名册里" in run.err) == (0, said)
+
+
+def test_a_remark_merged_over_two_people(tmp_path: Path) -> None:
+    file = a_workbook(a_whole_folder(tmp_path, WRITTEN_IN) / "roster.xlsx", with_a_column("备注", "", "", "预备党员"))
+    book = load_workbook(file)
+    book["名册"].merge_cells("B10:B11")
+    book.save(file)
+    assert "钱夏至当选；名册里" in tally("count", "ballots.xlsx", cwd=tmp_path).err

@@ -82,7 +82,7 @@ class Person:
     party_age: int | None = None
     in_post: int | None = None
     in_towns: int | None = None
-    notes: tuple[str, ...] = ()  # what sets the line apart in columns that nothing reads
+    notes: tuple[str, ...] = ()  # what may speak against this person where nothing reads it
 
 
 @frozen

@@ -15,9 +15,10 @@ from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.people import Candidate, Person, TeamMember
 from tally.domain.problem import Problem, Problems, error, place, warning
-from tally.folder.candidate_notes import speaks_against, unread_notes
+from tally.folder.candidate_notes import puts_in_doubt, speaks_against, unread_notes
 from tally.folder.columns import Cells, Column, Row
 from tally.folder.footnotes import footnotes
+from tally.folder.mentions import mentions
 from tally.folder.people import read_people
 from tally.folder.team import DEPUTIES_SHEET, TEAM_SHEET, read_names, read_team
 from tally.names.brackets import describes
@@ -85,12 +86,14 @@ def read_roster(
     lines: list[Person] = []
     pointed, lost = footnotes(table, sheet.rows, others)
     problems += lost
-    for row, own, around in zip(sheet.rows, unread_notes(table, sheet.rows), pointed, strict=True):
+    elsewhere = mentions(table, sheet.rows, others, reference)
+    for row, own, around, against in zip(sheet.rows, unread_notes(table, sheet.rows), pointed, elsewhere, strict=True):
         name, notes = normalise(row["name"]), (*around, *own)
         if row["measure"] in _NO_MEASURE:
             row = replace(row, values=row.values | {"measure": ""})
         problems += _unknown_words(table, row, book)
         notes += (name.note,) if speaks_against(name.note) or not describes(name.note) else ()
+        notes = (*filter(puts_in_doubt, notes), *against)
         person = _person(row, name.written, name.key, Cells(table, row, reference, problems), notes)
         problems += _impossible(table, row, person, reference)
         note = Candidate(person.name, person.key, person.gender, person.ethnic_group).note

@@ -47,7 +47,7 @@ def _barred(grid: Grid, elected: set[str]) -> Iterator[Problem]:
         texts = grid.row_texts(row)
         for name in sorted(elected & {name_key(text[:20]) for text in texts}):
             found = say(
-                "{name}当选；名册里这一行还写着“{note}”，没有读入",
+                "{name}当选；名册里还写着“{note}”，没有读入",
                 name=name,
                 note=next(filter(_BARS.search, texts))[:20],
             )

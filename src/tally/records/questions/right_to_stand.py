@@ -7,7 +7,6 @@ from collections.abc import Iterator
 from tally.counting.canvass import Canvass, ContestResult
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
-from tally.folder.candidate_notes import puts_in_doubt
 from tally.folder.roster import PARTY_STATUSES, ROSTER
 from tally.names.namesakes import may_be_among
 from tally.names.normalise import name_key
@@ -64,8 +63,8 @@ def _noted_on_the_roster(canvass: Canvass) -> Iterator[Problem]:
         if not person.status and (2 * full > len(people) or person.party_age in _PROBATION):
             found = say("{name}当选；名册里没有写这个人的身份，是照正式党员算的", name=person.name)
             yield warning("T279", ROSTER, found, say("核对以后填上“身份”，再计票"))
-        elif note := next(filter(puts_in_doubt, person.notes), ""):
-            found = say("{name}当选；名册里这一行还写着“{note}”，没有读入", name=person.name, note=note[:20])
+        elif person.notes:
+            found = say("{name}当选；名册里还写着“{note}”，没有读入", name=person.name, note=person.notes[0][:40])
             remedy = say("关系到被选举权的，写进“身份”或“处分或措施”一列，再计票；无关的，不用改")
             yield warning("T279", ROSTER, found, remedy)
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from pathlib import Path
 
+from tally.domain.command_line import argument
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, error
 from tally.folder.election import FILE
@@ -26,7 +27,7 @@ def find_election(
         found = path / FILE if path.is_dir() else path
         if found.is_file():
             return found
-        raise Problems([misnamed(found) or _missing([found])])
+        raise Problems([_misnamed(found) or _missing([found])])
     here = Path(FILE)
     above = _nearest(named) if named else None
     if not here.is_file():
@@ -34,7 +35,7 @@ def find_election(
             return Path("..", FILE)
         if above is None:
             tried = [here, *([_folder_of(named) / FILE] if named else [])]
-            raise Problems([next(filter(None, map(misnamed, tried)), _missing(tried))])
+            raise Problems([next(filter(None, map(_misnamed, tried)), _missing(tried))])
         return above
     if above is None or here_first or above.samefile(here):
         return here
@@ -43,10 +44,16 @@ def find_election(
     return above
 
 
+def _misnamed(path: Path) -> Problem | None:
+    return misnamed(path, f"{path.stem}.txt")
+
+
 def _two_elections(above: Path, here: Path, named: str) -> Problem:
     files = {"named": named, "above": above, "here": here.absolute()}
     found = say("有两个选举：离 {named} 最近的是 {above}，当前目录里的是 {here}", **files)
-    return error("T124", named, found, say("写明是哪一个：--election {above}，或 --election .", above=above.parent))
+    return error(
+        "T124", named, found, say("写明是哪一个：--election {above}，或 --election .", above=argument(above.parent))
+    )
 
 
 def _folder_of(named: str | Path) -> Path:

@@ -10,8 +10,9 @@ from typing import Any
 
 from tally.domain.election import InputFile
 from tally.domain.message import NOTHING, Message, say
-from tally.domain.problem import Problems, errors_among, place, warning
+from tally.domain.problem import Problems, place, warning
 from tally.settings.reader import Reader
+from tally.settings.said_once import once_a_line
 from tally.settings.toml_file import read_toml
 from tally.sheets.paths import shown_path, stands
 from tally.sheets.table import Table
@@ -30,9 +31,7 @@ class SettingsFile(Reader):
         self.inputs = [InputFile(role, path.name, hashlib.sha256(content).hexdigest())]
         self._open = cache(open_workbook)  # both lists of one workbook come from the same bytes
         self.values = self.read(shape, tables)
-        refused = tuple(f"{problem.place} › " for problem in errors_among(self.problems))
-        # How a line was read is nothing to know where what came of it is refused.
-        self.problems = [one for one in self.problems if one.code != "T129" or not one.place.startswith(refused)]
+        self.problems = once_a_line(problems, self.problems[len(problems) :])
 
     def warn(self, code: str, path: str, found: Message, remedy: Message, rule: str | None = None) -> None:
         """Note at a path of the file what people should know and the record keeps."""

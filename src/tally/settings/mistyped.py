@@ -20,16 +20,22 @@ from tally.domain.regex import regex
 from tally.settings.keys import UNREAD
 
 TWICE = say("这一项前面已经有了，这里又写")
+SAME_LINE = say("节名和设置写在了一行")
 DOUBLE, SINGLE = '"“”„‟＂〝〞「」『』', "'‘’‚‛＇`"
 OPEN, CLOSE, COMMAS, EQUALS, REMARK = "[［【〔", "]］】〕", ",，、;；", "=＝:：", "#＃"
 _AFTER_A_TEXT = f"{CLOSE}}}｝{COMMAS}{EQUALS}{REMARK}。"
 _UNSEEN = regex("[\u00ad\u200b-\u200f\u2060\ufeff]")
 _IN_BRACKETS = regex(rf"([{re.escape(OPEN)}]{{1,2}})([^{re.escape(OPEN + CLOSE)}]+)([{re.escape(CLOSE)}]{{0,2}})")
+_ONE_LINE = regex(r"[\[［【]([a-z_]+)[\]］】]\s*([a-z_]+\s*[=＝].*)")
 _BARE_KEY = regex(r"[\w.-]+", re.ASCII)
 _DATE = regex(
     r"(\d{4})\s*[-/.年]\s*(\d{1,2})\s*[-/.月]\s*(\d{1,2})\s*日?[T\s]*"
     r"(?:(上午|下午|晚上)?\s*(\d{1,2})\s*[:时点]\s*(\d{1,2})?\s*分?(?::(\d{1,2}))?)?"
 )
+_DATE_IN_WORDS = regex(
+    "^([〇零○Oo0一二三四五六七八九]{4})年([一二三四五六七八九十]{1,2})月([一二三四五六七八九十]{1,3})日"
+)
+_DIGITS = str.maketrans("〇零○Oo一二三四五六七八九", "00000123456789")
 _PART_OF_A_DATE = regex(r"(?!\d{3}-)\d{1,4}(?:[-年月]\d{1,2})+日?(?:[T ][\d:]*)?")
 _COUNTED = regex(r"(\d{1,3}(?:,\d{3})+|\d+)\s*(?:[名人位个张票席岁年]|人次)?\.?")
 _COUNTED_IN_WORDS = regex(r"([一二两三四五六七八九十]+)\s*[名人位个张票席岁年]")
@@ -61,7 +67,7 @@ class _AskError(Exception):
 
 
 def mended(text: str) -> tuple[str, tuple[Slip, ...]]:
-    """Return a text that is TOML, each statement in the line it began in, and what was not so in the one given.
+    """Return a text that is TOML, each statement where it stood, and what was not so in the one given.
 
     >>> toml, slips = mended("unit = “样板镇”\\nseats = 9名\\n【【contest】】\\ndate = 2026年12月9日，")
     >>> toml.splitlines()
@@ -71,9 +77,14 @@ def mended(text: str) -> tuple[str, tuple[Slip, ...]]:
     """
     lines, read, slips = re.split("\r\n|\r|\n", text), list[str](), list[Slip]()
     section, times, paths = "", Counter[str](), dict[int, str]()
+    apart: dict[int, tuple[str, str]] = {}
     while (at := len(read)) < len(lines):
         statement, taken = _statement(lines, at)
         meant, fault, date = statement, NOTHING, ""
+        if whole := _with_its_section(statement):
+            apart[at] = whole
+            read.append("")
+            continue
         if _says_nothing(statement) and not _is_toml(statement):
             meant = statement = ""
         elif not _is_toml(statement):
@@ -94,13 +105,35 @@ def mended(text: str) -> tuple[str, tuple[Slip, ...]]:
         if fault is not NOTHING and not header:
             meant = f"{key} = {UNREAD.isoformat()}" if key else ""
         read += meant.split("\n") if meant is statement else [meant, *[""] * (taken - 1)]
-    return _without_doubles(lines, read, paths, slips)
+    toml = _without_doubles(lines, read, paths, slips)
+    for at, (section, setting) in apart.items():
+        path, moved = f"{section}.{setting.partition('=')[0].strip()}", _below(toml, section, setting)
+        toml, meant, fault = (moved, f"{section}.{setting}", NOTHING) if _is_toml(moved) else (toml, "", TWICE)
+        slips.append(Slip(at + 1, path, lines[at].strip(), meant, fault))
+    return toml, tuple(sorted(slips, key=lambda slip: slip.line))
 
 
-def _without_doubles(
-    lines: list[str], read: list[str], paths: dict[int, str], slips: list[Slip]
-) -> tuple[str, tuple[Slip, ...]]:
-    """Leave out what stands twice, which TOML refuses as a whole: a key, or a section with all its keys."""
+def _with_its_section(line: str) -> tuple[str, str] | None:
+    """Return section and setting of a line that has both, as messages and guides write them: `[input] distinct = …`.
+    It may be pasted anywhere, so the lines after it stay in the section that they were in."""
+    found = _ONE_LINE.fullmatch(line.strip())
+    try:
+        setting = found and (found[2] if _is_toml(found[2]) else _read(found[2]))
+    except _AskError:
+        return None
+    return (found[1], setting) if found and setting else None
+
+
+def _below(toml: str, section: str, setting: str) -> str:
+    """Return a text with one more setting in a section, which is added where there is none."""
+    head = re.search(rf"(?m)^[ \t]*\[ *{section} *\].*\n", toml)
+    return f"{toml[: head.end()]}{setting}\n{toml[head.end() :]}" if head else f"{toml}[{section}]\n{setting}\n"
+
+
+def _without_doubles(lines: list[str], read: list[str], paths: dict[int, str], slips: list[Slip]) -> str:
+    """Leave out what stands twice, which TOML refuses as a whole: a key, or a section with all its keys. It is
+    added to the `slips`."""
+    told = {slip.line for slip in slips if slip.fault is SAME_LINE}
     while True:
         toml = "\n".join([*read, "# end"])
         try:
@@ -110,14 +143,15 @@ def _without_doubles(
             at = int(line[1]) - 1 if line else len(read) - 1
             while at and not read[at]:
                 at -= 1
-            slips.append(Slip(at + 1, paths.get(at, ""), lines[at].strip(), "", TWICE))
+            if at + 1 not in told:
+                slips.append(Slip(at + 1, paths.get(at, ""), lines[at].strip(), "", TWICE))
             alone = not read[at].lstrip().startswith("[")
             read[at] = ""
             while not alone and at + 1 < len(read) and not read[at + 1].lstrip().startswith("["):
                 at += 1
                 read[at] = ""
         else:
-            return toml.removesuffix("# end"), tuple(sorted(slips, key=lambda slip: slip.line))
+            return toml.removesuffix("# end")
 
 
 def _is_toml(text: str) -> bool:
@@ -178,6 +212,8 @@ def _header(text: str) -> str:
     names = ".".join(map(_name, unicodedata.normalize("NFKC", found[2]).replace("。", ".").split(".")))
     meant = "[" * brackets + names + "]" * brackets
     rest = text[found.end() :].strip()
+    if len(found[1]) == len(found[3]) and rest[:1] not in REMARK and any(sign in rest for sign in "=＝"):
+        raise _AskError(SAME_LINE, meant)
     if len(found[1]) != len(found[3]) or (rest and rest[0] not in REMARK):
         raise _AskError(say("方括号没有成对"), meant)
     return meant
@@ -281,7 +317,7 @@ def _bare(written: str) -> str:
     word = unicodedata.normalize("NFKC", re.sub("[–—−‐]", "-", text))
     if "=" in word:
         raise _AskError(say("一行里写了两项"))
-    if date := _DATE.fullmatch(word):
+    if date := _DATE.fullmatch(_DATE_IN_WORDS.sub(_in_digits, word)):
         return _day(date)
     if _PART_OF_A_DATE.fullmatch(word):
         raise _AskError(say("“{value}”不是一个完整的、存在的日期", value=text), date=text)
@@ -295,6 +331,10 @@ def _bare(written: str) -> str:
     if any(sign in bare for sign in DOUBLE):
         raise _AskError(say("引号没有成对"))
     return json.dumps(bare, ensure_ascii=False)
+
+
+def _in_digits(date: re.Match[str]) -> str:
+    return f"{date[1].translate(_DIGITS)}年{number_in_words(date[2])}月{number_in_words(date[3])}日"
 
 
 def _day(date: re.Match[str]) -> str:

@@ -121,7 +121,7 @@ def _decoded(content: bytes, file: str) -> tuple[str, list[Problem]]:
 
 def _told(slips: tuple[Slip, ...], file: str) -> Iterator[Problem]:
     """Yield a problem for each statement that is no TOML, with its line and the signs that are to blame."""
-    from tally.settings.mistyped import TWICE
+    from tally.settings.mistyped import SAME_LINE, TWICE
 
     for slip in slips:
         where = place(file, slip.path, say("第{number}行", number=slip.line))
@@ -131,6 +131,10 @@ def _told(slips: tuple[Slip, ...], file: str) -> Iterator[Problem]:
         elif slip.fault.template:
             found = say("{fault}：{line}", fault=slip.fault, line=line)
             remedy = say("写成：{meant}", meant=slip.meant) if slip.meant else _TWICE if slip.fault is TWICE else _CHECK
+            if slip.fault is SAME_LINE:
+                remedy = say(
+                    "{section} 单独占一行，设置另起一行写在它下面；已经有这一节的，写到那一节里", section=slip.meant
+                )
             yield error("T102", where, found, remedy)
         else:
             yield warning("T129", where, _reading(line, slip.meant))
@@ -142,6 +146,8 @@ def _reading(line: str, meant: str) -> Message:
     if "#" not in meant:
         line = line.partition("#")[0].strip() or line  # a comment may have whatever signs
     signs = "".join(sign for sign in dict.fromkeys(line) if not (sign.isalnum() or sign.isspace() or sign in meant))
+    if unseen := tuple(f"U+{ord(sign):04X}" for sign in signs if not sign.isprintable()):
+        return say("这一行有看不见的字符（{signs}）；按 {meant} 读", signs=unseen, meant=meant)
     if not signs.isascii():
         return say("{signs} 不是英文半角符号；按 {meant} 读", signs=signs, meant=meant)
     return say("{line} 按 {meant} 读", line=line, meant=meant)

@@ -1,0 +1,38 @@
+"""One message for a mistyped line, which is read in two steps: first as TOML, then as the value that its key takes."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+from dataclasses import replace
+
+from tally.domain.message import say
+from tally.domain.problem import Problem, errors_among
+
+_READ_AS = "T129"
+
+
+def once_a_line(of_lines: Sequence[Problem], of_values: Sequence[Problem]) -> list[Problem]:
+    """Return the problems of both steps. Two readings of a line are one; none is told where its value is refused."""
+    refused = {*map(_key, errors_among(of_values))}
+    read = (one for one in of_values if one.code == _READ_AS)
+    again = {_key(one): one for one in read if not _is_of_the_key(one)}
+    said, joined = [], set()
+    for one in of_lines:
+        key = _key(one) if one.code == _READ_AS else ""
+        if key and key in again:
+            said.append(replace(one, found=say("{first}；{then}", first=one.found, then=again[key].found)))
+            joined.add(id(again[key]))
+        elif not (key and key in refused):
+            said.append(one)
+    return [*said, *(one for one in of_values if id(one) not in joined)]
+
+
+def _is_of_the_key(reading: Problem) -> bool:
+    """A misspelt key is a slip of its own."""
+    return reading.place.endswith(str(reading.found.values.get("line")))
+
+
+def _key(problem: Problem) -> str:
+    """Return the path in a place as both steps spell it: the first knows no ids, and quotes what is not English."""
+    return re.sub(r' \(.*?\)|"', "", "".join(problem.place.split(" › ")[1:2]))

@@ -17,6 +17,7 @@ from typing import Annotated, Any
 import typer
 
 from tally.cli import interrupts
+from tally.cli.extent import extent
 from tally.cli.language import LANGUAGES
 from tally.cli.long_lists import first_of_each_folder, in_all, with_few_files
 from tally.cli.usage import MisuseError
@@ -139,6 +140,7 @@ class Console:
                 f"{cell}  {text}{rule}" if cell else f"{text}{rule}" for cell, text in zip(cells, found, strict=True)
             ]
             lines += [more] if more else []
+        lines += map(self.text, extent(cause, some))
         remedy = self.text(first.remedy)
         lines += [f"→ {remedy}"] if remedy else []
         head = f"{self.text(_SEVERITY[first.severity])} {first.code}  {where}"

@@ -13,6 +13,7 @@ import typer
 from tally.cli.console import Console, ElectionPath, with_console
 from tally.cli.find_record import RecordPath, find_record
 from tally.cli.usage import MisuseError
+from tally.domain.command_line import argument
 from tally.domain.message import Message, say
 
 if TYPE_CHECKING:
@@ -124,7 +125,9 @@ def command(
         beside = Path() if (path.parent / SEAL).exists() else path.parent
         target = Path(out) if out else beside / "audit-sample.xlsx"
         write_new(target, sample_workbook(made, seed))
-        next_step = say("已写入 {path}；照选票填好后：tally audit --seed {seed} --check {path}", path=target, seed=seed)
+        next_step = say(
+            "已写入 {path}；照选票填好后：tally audit --seed {seed} --check {path}", path=argument(target), seed=seed
+        )
         console.wrote(target, next_step)
     elif not (seed or console.as_json) and any(plan.draws for plan in made):
         console.note(say("抽票：当众掷骰子得出至少10位数字，再运行 tally audit --seed 数字"))

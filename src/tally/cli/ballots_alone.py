@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 
 from tally.cli.asking import ask_number, can_ask
 from tally.cli.console import Console
+from tally.domain.command_line import argument
 from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, error, errors_among, refuse, warning
@@ -33,7 +34,7 @@ class Line:
     def with_seats(self, seats: Sequence[int]) -> str:
         """Return the whole line."""
         option = "--from " if self.to.startswith("init") else ""
-        files = " ".join(f"{option}'{path}'" if set(path) & set(" ()&;'\"") else option + path for path in self.paths)
+        files = " ".join(option + argument(path) for path in self.paths)
         options = {"seats": ",".join(map(str, seats)), "present": self.present, "legend": self.legend}
         return f"tally {self.to} {files}" + "".join(f" --{name} {value}" for name, value in options.items() if value)
 
@@ -171,4 +172,5 @@ def _seats_missing(line: Line, contests: Sequence[ContestSeen], seats: Sequence[
 def _other_signs(line: Line, seats: Sequence[int]) -> Problem:
     found = say("选票上画的是√，没有○")
     remedy = say("选举办法规定赞成画√的，输入：{line} --legend L2", line=line.with_seats(seats))
-    return error("T126", line.paths[0], found, remedy)
+    typist = say("票上画的是○、录入员录成了√的，试算照下面写，建目录时写 --legend L1")
+    return error("T126", line.paths[0], found, say("{first}；{then}", first=typist, then=remedy))

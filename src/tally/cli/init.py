@@ -13,6 +13,7 @@ import typer
 from tally.cli.asking import ask, ask_number, can_ask, check_legend, seats_of
 from tally.cli.console import Console, with_console
 from tally.cli.usage import MisuseError
+from tally.domain.command_line import argument
 from tally.domain.message import Message, say
 from tally.domain.problem import refuse
 
@@ -215,7 +216,7 @@ def _next_step(election: NewElection, directory: Path, copies: Collection[str]) 
             "下一步：改好 election.toml 里写着“改”的地方，在 candidates.xlsx 填写候选人；看名单：tally candidates"
         )
     figures = {"entitled": election.entitled, "present": election.present}
-    files = " ".join(str(directory / name) for name in copies) or str(directory / "ballots.xlsx")
+    files = " ".join(argument(directory / name) for name in copies or ["ballots.xlsx"])
     return say(
         "应到写的是{entitled}名，实到{present}名：在 election.toml 核对、改正，然后计票：tally count {files}",
         **figures,

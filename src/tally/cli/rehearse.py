@@ -10,6 +10,7 @@ import typer
 
 from tally.cli.console import Console, ElectionPath, with_console
 from tally.cli.usage import MisuseError
+from tally.domain.command_line import argument
 from tally.domain.message import say
 from tally.domain.problem import Problems, error
 
@@ -55,7 +56,7 @@ def command(
         say(
             "打印 {folder}/deck.html，按票号录入 {folder}/entry.xlsx，再运行\n"
             "tally rehearse --check {folder}/entry.xlsx --election {folder}",
-            folder=folder,
+            folder=argument(folder),
         )
     )
     console.note(
@@ -63,7 +64,7 @@ def command(
             "试用扫描仪：打印选票（D6），照 {folder}/to-scan.xlsx 填三十张，按票号的顺序扫描，再运行\n"
             "tally scan 扫描件 --election {folder}\n"
             "tally reconcile {folder}/scan/ballots.xlsx {folder}/to-scan.xlsx --election {folder}",
-            folder=folder,
+            folder=argument(folder),
         )
     )
 

@@ -9,6 +9,7 @@ import typer
 
 from tally.cli.console import Console, ElectionPath, with_console
 from tally.cli.usage import MisuseError
+from tally.domain.command_line import argument
 from tally.domain.message import say
 
 FILE = "ballots.xlsx"
@@ -46,4 +47,4 @@ def command(
     console.wrote(path)
     if read.method.ballot_order != "given":
         console.note(_ORDER)
-    console.note(say("录好以后计票：tally count {path}", path=path))
+    console.note(say("录好以后计票：tally count {path}", path=argument(path)))

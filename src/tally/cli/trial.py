@@ -14,6 +14,7 @@ from tally.cli.collected import numbers_collected
 from tally.cli.console import Console
 from tally.cli.progress import bar
 from tally.cli.result import NEEDS_PEOPLE, show_unused
+from tally.domain.command_line import argument
 from tally.domain.legend import LEGENDS
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, error, refuse, warning
@@ -122,7 +123,8 @@ def _of_the_headings(problem: Problem, where: str) -> Problem:
     figures = {key: problem.found.values[key] for key in ("office", "entered", "collected")}
     found = say("{office}的选票，凭表头认出{collected}张，照这些候选人读到{entered}张：有的表认不准", **figures)
     remedy = say(
-        "各表用同样的表头（职务的一行也要有），不是选票的表移走；tally inspect {file} 看各表读成了什么", file=where
+        "各表用同样的表头（职务的一行也要有），不是选票的表移走；tally inspect {file} 看各表读成了什么",
+        file=argument(where),
     )
     return error("T506", where, found, remedy)
 

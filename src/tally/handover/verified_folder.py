@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import Any
 
 from tally.documents.sealed_folder import script_findings, seal_findings
+from tally.domain.command_line import argument
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, Severity, error, errors_among, info, refuse, warning
 from tally.folder.election import FILE as ELECTION
@@ -267,7 +268,7 @@ def _later_vote(root: Path, name: str, verified: Collection[Path], *, follows: b
     asked about its ballots."""
     if not (root / name / OUT / FILE).is_file():
         return [info("T688", name, say("为后来的投票准备的目录，没有计票记录：里面的文件都不是结果"))]
-    remedy = say("看是哪一处：tally verify {folder}", folder=(root / name).as_posix())
+    remedy = say("看是哪一处：tally verify {folder}", folder=argument((root / name).as_posix()))
     try:
         result = _one_vote(root / name / OUT / FILE, None, verified)
         problems = result.problems

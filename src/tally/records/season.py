@@ -21,6 +21,7 @@ from tally.ballots.paths import SUFFIXES, open_elsewhere
 from tally.ballots.rulings import left_in_folder, read_rulings
 from tally.counting.canvass import FOR_PEOPLE
 from tally.counting.engine import Engine, Load, here, run
+from tally.domain.command_line import argument
 from tally.domain.election import Election
 from tally.domain.failure import failure_problem
 from tally.domain.frozen import frozen
@@ -242,7 +243,7 @@ def _unused_entries(folders: Sequence[Path], second: str | None) -> dict[str, Pr
             "T873",
             file.name,
             say("{count}个选举目录里有这个文件，这一次都没有读", count=count),
-            say("是第二份录入的，加 --second {name} 核对；是改好的，换下 ballots 再计", name=file.stem),
+            say("是第二份录入的，加 --second {name} 核对；是改好的，换下 ballots 再计", name=argument(file.stem)),
         )
         for file, count in sorted(found.items())
         if count >= USUAL

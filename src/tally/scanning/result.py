@@ -10,6 +10,7 @@ from statistics import median
 from typing import Any
 
 from tally.counting.engine import chosen
+from tally.domain.command_line import argument
 from tally.domain.election import Election
 from tally.domain.frozen import frozen
 from tally.domain.message import Message, Translate, say
@@ -93,7 +94,7 @@ class ScanResult:
         if self.open_boxes:
             yield say("有{count}处要人看图认定：“裁定”表，或 tally desk", count=self.open_boxes)
         else:
-            yield say("没有要人认定的格子。计票：tally count {path}", path=self.workbook)
+            yield say("没有要人认定的格子。计票：tally count {path}", path=argument(self.workbook))
 
     def as_json(self) -> dict[str, Any]:
         """Return the figures for programs."""

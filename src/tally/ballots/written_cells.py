@@ -15,18 +15,18 @@ import numpy.typing as npt
 
 from tally.ballots.ballot_columns import BALLOT_COLUMNS
 from tally.ballots.bracketed import NAME_AS_MEANT
-from tally.ballots.headings import WRITE_IN, Headings
+from tally.ballots.headings import Headings
 from tally.ballots.of_one_name import counted_as_one, taken_for_the_candidate
 from tally.ballots.other_signs import unread_marks
 from tally.ballots.remarks import DITTO, says_blank
 from tally.ballots.suspicion import LISTED_AT_MOST, each
+from tally.ballots.unsigned_names import is_unprovided, unprovided, without_signs
 from tally.domain.ballot import VOID_REASONS, Choice, Marks, VoidReason, WriteIn
 from tally.domain.election import Contest, Method
 from tally.domain.legend import FAMILIES, ILLEGIBLE_WORDS, WORDS, Mark, fold, read_mark
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, error, info
 from tally.domain.regex import regex
-from tally.folder.election_settings import HOW_UNMARKED
 from tally.names.brackets import describes
 from tally.names.misnomers import misnomers
 from tally.names.namesakes import is_anothers_note, written_in
@@ -154,7 +154,7 @@ def read_void(grid: Grid, headings: Headings, rows: Rows) -> tuple[npt.NDArray[n
 def read_write_ins(
     grid: Grid, headings: Headings, rows: Rows, blank: Flags, contest: Contest, method: Method
 ) -> tuple[tuple[WriteIn, ...], list[Problem]]:
-    """Return the names written in, in the order of ballots and positions (T339, T341, T342, T349); see `_unsigned` for
+    """Return the names written in, in the order of ballots and positions (T339, T341, T342, T349); T682 and T112
     names without a sign."""
     found: list[WriteIn] = []
     problems: list[Problem] = []
@@ -186,7 +186,11 @@ def read_write_ins(
                     WriteIn(ballot, position, name.written, key, choice, as_read_chooses=chooses, note=name.note)
                 )
     found.sort(key=lambda name: (name.ballot, name.position))
-    problems += _unsigned(grid, headings, bare, method.writein_unmarked)
+    void = cells_of(grid, headings, "void", rows) if bare else {}
+    open_ = [one for one in found if not void.get(one.ballot) and is_unprovided(one, contest, method)]
+    problems += without_signs(grid, headings, bare, method.writein_unmarked) or each(
+        open_, lambda one: unprovided(grid.place(int(rows[one.ballot]), headings.names[one.position]))
+    )
     problems += _names_in_one(grid, headings, rows, found, contest)
     problems += _titles(grid, headings, rows, found, contest)
     return tuple(found), unread_marks(grid, unread, method.legend) + problems
@@ -232,31 +236,6 @@ def _titles(grid: Grid, headings: Headings, rows: Rows, found: Sequence[WriteIn]
         elif len(units := [*filter(is_unit, notes)]) > 1:
             problems.append(counted_as_one(grid.place(*notes[units[1]]), key, units))
     return problems
-
-
-def _unsigned(grid: Grid, headings: Headings, cells: Sequence[tuple[int, int]], counts_as: str | None) -> list[Problem]:
-    """Return what is to be asked about names (row, column) without a sign, unless such a name approves (w4).
-
-    Problems: T682 no column for the signs, so that nobody knows what was drawn; T112 the election file does not say
-    what such a name counts as.
-    """
-    if not cells or counts_as == "approve":
-        return []
-    without = {headings.names[position] for position in headings.names.keys() - headings.signs.keys()}
-    unheaded = [cell for cell in cells if cell[1] in without]
-    if unheaded:
-        return each(unheaded, lambda cell: _no_signs(grid, headings.row, *cell))
-    if counts_as:
-        return []
-    found = say("没有写明“另选他人只写姓名、没有画符号”算什么，这张票上有")
-    return each(cells, lambda cell: error("T112", grid.place(*cell), found, HOW_UNMARKED, "w4"))
-
-
-def _no_signs(grid: Grid, heading_row: int, row: int, column: int) -> Problem:
-    heading = grid.text(heading_row, column).strip() or WRITE_IN
-    found = say("写有姓名“{name}”，却没有录入旁边符号的一列", name=grid.text(row, column).strip()[:20])
-    remedy = say("在“{heading}”后面加“{heading}符号”一列，照选票录入姓名旁的符号；票上没有画的留空", heading=heading)
-    return error("T682", grid.place(row, column), found, remedy, "w4")
 
 
 def _bad_name(grid: Grid, row: int, column: int, written: str, contest: Contest) -> Problem | None:

@@ -11,6 +11,7 @@ import numpy as np
 
 from tally.ballots.ballot_numbers import in_short, number_key, row_number
 from tally.ballots.ruling_places import double
+from tally.ballots.unsigned_names import is_unprovided, unprovided
 from tally.counting.doubt_bounds import is_open
 from tally.counting.odd_rulings import (
     meant_for_a_cell,
@@ -81,7 +82,7 @@ def settle(
 ) -> Settled:
     """Apply the rulings on ballots of one pile.
 
-    Problems: T392 a row of several ballots, T394 two rulings for one place,
+    Problems: T392 a row of several ballots, T394 two rulings for one place, T112 a bare name that matters only now,
     T396 a ruling that the ballot or the rules do not allow, T397 (warning) a
     ruling that changes what was clear, T398 (warning) more names counted than are backed by a ×, T684 (warning) a
     ballot ruled valid of which only its being void was typed.
@@ -107,6 +108,7 @@ def settle(
         problems += _doubles(ruled)
         before = judge(names[ballot], marks[:, ballot], rules)
         problems += name_though_clear(ruled, contest, names[ballot], before, rules)
+        signed = names[ballot]
         for ruling in sorted(ruled, key=_turn):
             if ruling.position is not None:
                 problems += _rule_name(ruling, names[ballot], contest, rules)
@@ -114,8 +116,11 @@ def settle(
                 problems += _rule_mark(ruling, ruling.candidate, contest, marks[:, ballot], names[ballot])
             else:
                 problems += void_though_clear(ruling, contest, batch.marks[:, ballot], before)
+                signed = [*signed]  # a ruling on the whole ballot settles bare names too
                 void[ballot] = _rule_ballot(ruling, method, marks[:, ballot], names[ballot], rules)
         problems += _contradictions(ruled, contest, marks[:, ballot], names[ballot], bool(void[ballot]), rules)
+        if not void[ballot] and any(is_unprovided(name, contest, method) for name in signed):
+            problems.append(unprovided(ruled[0].place))
         if batch.void[ballot] and not (void[ballot] or names[ballot]) and (marks[:, ballot] == Mark.ABSTAIN).all():
             found = say("票号{ballot}裁定有效，却没有录入符号，按空白票计", ballot=ruled[0].ballot)
             problems.append(warning("T684", ruled[0].place, found, say("照选票补录这张票的符号；确是空白票的，不用改")))

@@ -39,7 +39,9 @@ from tally.rules.meeting import voted
 SHOWN_AT_MOST = 20
 MOST_IN_A_ROW = 3  # numbers that are told one by one
 ONE_IN = 8  # where more 票号 lack, ballots were not numbered one after another
+_FIGURES = str.maketrans("①②③④⑤⑥⑦⑧⑨１２３４５６７８９０", "1234567891234567890")
 _EARLY = 60  # ballots
+_OF_A_TEAM = regex(r"^\w\W?$|[\d组团箱]")  # before a number; the ballots that lack may then be another team's
 _LAST_DIGITS = regex(r"(.*?)(\d{1,9})", re.DOTALL)
 
 
@@ -273,7 +275,7 @@ def _clues(
     beside = {file for file in ballot_files_beside(election, files) if called(file) not in known}
     names = {part for pile in piles for part in (*pile.name.split(" › "), *pile.teams)} - {contest.office}
     numbers = _gaps(election, piles, lacking, to_the_end=True)
-    stems = {PurePosixPath(name).stem for name in names | beside}
+    stems = {PurePosixPath(name).stem.translate(_FIGURES) for name in names | beside}
     series = lacking_in_series(stems) or lacking_by_letter(stems)
     more = say("找不到“{names}”；", names=_listed(series)) if series else NOTHING
     if sheets := [one.place for one in unused if one.sheet and _names_candidates(one, election)]:
@@ -308,10 +310,13 @@ def gaps(parts: Iterable[Numbers], lacking: int, *, to_the_end: bool = False) ->
     ['3', '5', '6']
     >>> gaps([Numbers.of(np.zeros(0, dtype=np.int64), ["A-1", "A-3", "B-1"])], 1)
     ['A-2']
+    >>> gaps([Numbers.of(np.zeros(0, dtype=np.int64), ["DW-002", "DW-003"])], 2, to_the_end=True)
+    ['DW-001', 'DW-004']
     >>> gaps([Numbers.of(np.array([1, 3, 5]), ["*2", "*4"])], 1)
     []
     """
     runs: dict[str, list[tuple[int, int]]] = defaultdict(list)
+    widths: dict[str, int] = {}  # of numbers that are filled up with noughts
     for part in parts:
         starts, stops = part.runs
         runs[""] += zip(starts.tolist(), stops.tolist(), strict=True)
@@ -319,16 +324,20 @@ def gaps(parts: Iterable[Numbers], lacking: int, *, to_the_end: bool = False) ->
             if ending := _LAST_DIGITS.fullmatch(text):
                 series = ending[1].upper() if any(map(str.isalnum, ending[1])) else ""  # a star only points at a number
                 runs[series].append((int(ending[2]), int(ending[2]) + 1))
+                widths |= {series: len(ending[2])} if series and ending[2].startswith("0") else {}
     between: list[tuple[str, range]] = []
     for prefix, held in runs.items():
         ends = [(0, 1), *sorted(held)]
         between += [(prefix, range(before[1], after[0])) for before, after in pairwise(ends) if before[1] < after[0]]
     left = lacking - sum(len(gap) for _, gap in between)
-    if to_the_end and left > 0 and runs[""] and len(runs) == 1:
-        last = max(stop for _, stop in runs[""])
-        between.append(("", range(last, last + left)))
+    used = [prefix for prefix, held in runs.items() if held]
+    if to_the_end and left > 0 and len(used) == 1 and not _OF_A_TEAM.search(used[0]):
+        last = max(stop for _, stop in runs[used[0]])
+        between.append((used[0], range(last, last + left)))
     found: list[str] = []
     for prefix, gap in between:
         if len(gap) <= lacking:
-            found += [f"{prefix}{gap[0]}–{gap[-1]}"] if len(gap) > MOST_IN_A_ROW else [f"{prefix}{at}" for at in gap]
+            form = f"0{widths.get(prefix, 1)}"
+            stretch = f"{prefix}{gap[0]:{form}}–{gap[-1]:{form}}"
+            found += [stretch] if len(gap) > MOST_IN_A_ROW else [f"{prefix}{at:{form}}" for at in gap]
     return found

@@ -36,7 +36,8 @@ _FIGURES = regex(  # what a row of results is called where a 票号 would stand
     rf"|[减扣]除?:?(无效|废)票|[上前]一?页{_ADDED_UP}"
     "|(手工|人工|电脑|黑板|唱票|复核|复点)+(合计|统计|汇总|计票|得票|结果|票数?|数)?"
 )
-_OF_A_HEAP = regex(r"(弃权|反对|不赞成|不同意)票?:?|复核|复点|\W*(以下|下面)均?为?(空白|无内容)\W*")
+_NO_MORE = regex(r"[^\w○×√]*(以下|下面)均?为?(空白|无内容)[^\w○×√]*")
+_OF_A_HEAP = regex(rf"(弃权|反对|不赞成|不同意)票?:?|复核|复点|{_NO_MORE.pattern}")
 _SHORT_LABELS = frozenset({*"○×√空", "差额", "差数"})
 CHECK_OF_TOTALS = regex("(核对|校验)(结果|情况)?[:：]?")  # right below totals
 _SENTENCE = regex(r"(?=.*[，,。；;：:！!])(?=.*[\u4e00-\u9fff\d]{8})")  # no list of names: none is that long
@@ -274,8 +275,8 @@ def unlabelled_sums(grid: Grid, rows: Rows, number: int | None, marks: Sequence[
 
 def _is_remark(grid: Grid, row: int, marks: Collection[int]) -> bool:
     texts = [text for text in grid.row_texts(row) if text.strip()]
-    if "月" in texts and is_day("".join(texts)):
-        return True
+    if ("月" in texts and is_day("".join(texts))) or (len(texts) > 2 and _NO_MORE.fullmatch("".join(texts))):
+        return True  # written across the cells
     texts = [text for text in texts if text.strip() != "张"] if texts[2:3] == ["张"] else texts
     if texts and not len(texts) % 2 and all(map(is_labelled, texts[::2], texts[1::2])):
         return True

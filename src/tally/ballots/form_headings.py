@@ -8,7 +8,7 @@ from tally.domain.regex import regex
 
 _ADDED = regex(
     "(提交|答卷|答题|填写|开始|结束|完成|创建|修改|更新|作答|收集)+(时间|日期|用时|时长)|所用时间|用时|时间戳|时间戳记"
-    "|来源(详情|渠道)?|来自ip|ip(地址)?|地理位置|省份|城市|设备(类型|型号)?|浏览器|操作系统|总分|得分|(答卷)?状态"
+    "|来源(详情|渠道)?|(提交|填写|答题)?渠道|来自ip|ip(地址)?|地理位置|省份|城市|设备(类型|型号)?|浏览器|操作系统|总分|得分|(答卷)?状态"
     "|timestamp|(start|completion|submission|lastmodified|submit|created)time|source|totalpoints|score|quizfeedback"
 )
 _WHO = regex(

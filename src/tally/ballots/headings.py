@@ -26,7 +26,7 @@ from tally.domain.message import say
 from tally.domain.problem import Problem, error, info, place, warning
 from tally.domain.regex import regex
 from tally.names.namesakes import keys_of
-from tally.names.normalise import find_person, normalise
+from tally.names.normalise import find_person, name_key, normalise
 from tally.names.titles import is_likely_name
 from tally.sheets.grid import Grid
 
@@ -316,12 +316,14 @@ def _stranger(grid: Grid, row: int, column: int, contest: Contest) -> Problem:
 
 def without_column(grid: Grid, row: int, contest: Contest, people: Container[int]) -> list[Problem]:
     """Say which candidates have no column (T333). `people` are those who have, by index."""
+    gone = {*map(name_key, contest.withdrawn or ())}
+    left = say("这个人已经退出：选票上没有印的，从候选人名单里删去；印着的，补上这一列，照选票录入")
     return [
         error(
             "T333",
             grid.place(row),
             say("没有候选人“{name}”的一列", name=candidate.name),
-            say("补上这一列；姓名应与候选人名单一致"),
+            left if candidate.key in gone else say("补上这一列；姓名应与候选人名单一致"),
         )
         for index, candidate in enumerate(contest.candidates)
         if index not in people

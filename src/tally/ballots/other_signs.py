@@ -7,11 +7,13 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Collection, Mapping, Sequence
+from json import dumps
 
 import numpy as np
 import numpy.typing as npt
 
 from tally.ballots.ballot_columns import with_void
+from tally.ballots.form_headings import UNANSWERED
 from tally.ballots.suspicion import each
 from tally.domain.legend import WORDS, Legend, Mark, fold
 from tally.domain.message import Message, say
@@ -38,15 +40,16 @@ _SETS: Sequence[Sequence[tuple[str, Mark]]] = (
     (("对", Mark.APPROVE), ("错", Mark.OPPOSE)),
     (("赞", Mark.APPROVE), ("反", Mark.OPPOSE)),
     (("V", Mark.APPROVE),),
-    *((("☑", Mark.APPROVE),), (("✅", Mark.APPROVE),), (("❌", Mark.OPPOSE),)),
-    (("☐", Mark.ABSTAIN),),
+    (("☑", Mark.APPROVE), ("□", Mark.ABSTAIN)),
+    *((("✅", Mark.APPROVE),), (("❌", Mark.OPPOSE),)),
     (("弃", Mark.ABSTAIN),),
     *((("/", Mark.ABSTAIN),), (("—", Mark.ABSTAIN),), (("空", Mark.ABSTAIN),), (("无", Mark.ABSTAIN),)),
+    *(((sign, Mark.ABSTAIN),) for sign in ("\\", *sorted(UNANSWERED))),
 )
-_NOT_CHOSEN = frozenset({"0", "否", "N", "FALSE", "-", "不选", "未选", "未选中", "☐"})  # a × was drawn, or nothing
+_NOT_CHOSEN = frozenset({"0", "否", "N", "FALSE", "-", "不选", "未选", "未选中"})  # a × was drawn, or nothing
 _OPTION = regex(r"^\(?[A-Da-d1-4][.、):]?")  # how a form numbers its answers: A.赞成
 _STROKES = frozenset({"/", "\\", "-", "—"})
-_NO_SIGNS = frozenset('"\\〃同废')  # ditto and void stand for no one mark
+_NO_SIGNS = frozenset('"〃同废')  # ditto and void stand for no one mark
 _SHOWN = 3
 _MANY = 5  # signs, or cells with one of them
 _WORDS = {Mark.APPROVE: say("赞成"), Mark.OPPOSE: say("不赞成"), Mark.ABSTAIN: say("弃权")}
@@ -88,7 +91,7 @@ def typed_line(signs: Collection[str], legend: Legend, meant: Mapping[str, str] 
     drawn = {mark: next((sign for sign, means in legend.meanings.items() if means is mark), "") for mark in _WORDS}
     own = {sign: drawn[mark] for sign, mark in typed_signs(signs, legend).items() if meant is None or sign in signs}
     own |= meant or {}
-    pairs = [f'"{sign}" = "{means}"' for sign, means in (dict(legend.typed) | own).items()]
+    pairs = [f'{dumps(sign, ensure_ascii=False)} = "{means}"' for sign, means in (dict(legend.typed) | own).items()]
     return f"typed = {{ {', '.join(pairs)} }}" if own else ""
 
 

@@ -14,7 +14,7 @@ from tally.domain.problem import Problem, warning
 from tally.sheets.grid import Grid
 
 _ASTRAY = 6  # spaces: about the width of a column of marks
-_USUAL = frozenset({*"".join(FAMILIES.values()), *"☑☒—\ufe0e\ufe0f"})
+_USUAL = frozenset({*"".join(FAMILIES.values()), *"☑☒✅❌—\ufe0e\ufe0f"})
 
 
 def seen_otherwise(grid: Grid, rows: Rows, columns: Sequence[int], used: Sequence[int]) -> list[Problem]:

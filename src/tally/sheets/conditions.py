@@ -17,7 +17,7 @@ from tally.domain.regex import regex
 from tally.sheets.colours import UNDRESSED, Dress
 from tally.sheets.looks import PLAIN, Cells, Look
 from tally.sheets.styles import Looks, change_of, without_prefixes
-from tally.sheets.table import Area, Flaw, column_of
+from tally.sheets.table import Area, Flaw, address, column_of
 
 if TYPE_CHECKING:
     from numpy import int32
@@ -121,12 +121,21 @@ def _conditions(group: Element, looks: Looks) -> Iterator[Condition]:
             look = looks.changes[int(number)]
         if any(shown.get("showValue", "1") in ("0", "false") for kind in _HIDING for shown in rule.iter(kind)):
             yield Condition(areas, Look(Flaw.PERHAPS), None)
+        elif areas and _is_for_errors(rule, areas[0]):
+            continue  # such a cell is refused however it looks
         elif look != PLAIN and areas:
             yield Condition(areas, look, _test(rule, areas[0]))
         elif rule.get("type") == "expression":
             yield from painting(areas, looks.paints.get(number, UNDRESSED), rule.findtext("formula") or "")
         elif rule.get("type") == "cellIs" and rule.get("operator") in ("equal", "between"):
             yield from painting(areas[:1], looks.paints.get(number, UNDRESSED), _as_picked(rule, group))
+
+
+def _is_for_errors(rule: Element, first: Area) -> bool:
+    """Whether a rule holds for nothing but cells that have an error value themselves."""
+    own = address(first.first_row, first.first_column)
+    tests = (f"{test}({own})" for test in ("ISERROR", "ISERR", "ISNA"))
+    return rule.get("type") in ("expression", "containsErrors") and rule.findtext("formula") in tests
 
 
 def _as_picked(rule: Element, group: Element) -> str:

@@ -23,6 +23,7 @@ _LINES = {
     Flaw.CROSSED: say("被单元格的斜线划过"),
 }
 _OF_HEADINGS = (Flaw.STRUCK, Flaw.PARTLY_STRUCK, Flaw.WORDED, Flaw.SHOWN_OTHERWISE)
+_OF_A_ROW = ("票号", "序号", "编号", "选票编号", "张数")  # headings
 _LONGEST = 20  # characters of a cell that a sentence shows
 _LISTED = 50  # further comments
 _NAMED = 3  # cells that a sentence names
@@ -62,7 +63,7 @@ def misleading(
     looks = {
         at: flaw for at, flaw in sorted(looks.items()) if at[0] in rows or (at[0] == heading and flaw in _OF_HEADINGS)
     }
-    problems += _struck(sheet, looks, columns)
+    problems += _struck(sheet, looks, columns, heading)
     problems += [_unseen(sheet, *at) for at, flaw in looks.items() if flaw is Flaw.UNSEEN]
     problems += _worded(sheet, [at for at, flaw in looks.items() if flaw is Flaw.WORDED], len(rows))
     shown = [at for at, flaw in looks.items() if flaw is Flaw.SHOWN_OTHERWISE]
@@ -110,7 +111,7 @@ def _last_line(text: str) -> str:
     return (text.splitlines() or [""])[-1].strip()[:_LONGEST]
 
 
-def _struck(sheet: Sheet, looks: FlawsByCell, columns: Collection[int]) -> Iterator[Problem]:
+def _struck(sheet: Sheet, looks: FlawsByCell, columns: Collection[int], heading: int | None) -> Iterator[Problem]:
     """Yield a problem for each struck cell, and a single one for a row all of which is struck."""
     by_row: dict[int, list[int]] = {}
     for (row, column), flaw in looks.items():
@@ -122,7 +123,21 @@ def _struck(sheet: Sheet, looks: FlawsByCell, columns: Collection[int]) -> Itera
             continue
         for column in struck:
             found = say("“{text}”{line}", text=_short(sheet, row, column), line=_LINES[looks[row, column]])
-            yield error("T801", sheet.place(row, column), found, say("作废的，清空这一格；仍然有效的，取消删除线"))
+            title = "" if heading is None else "".join(sheet.text(heading, column).split())
+            remedy = _instead_of_a_line(looks[row, column], title, heads=row == heading)
+            yield error("T801", sheet.place(row, column), found, remedy)
+
+
+def _instead_of_a_line(flaw: Flaw, title: str, *, heads: bool) -> Message:
+    """Say what to do with a struck cell under a `title`, or one that `heads` its column: an emptied cell would lose a
+    corrected mark, and leave a ballot without its number or a column without its name."""
+    if flaw is Flaw.PARTLY_STRUCK:
+        return say("只删去划掉的字，留下其余的；划错了的，取消删除线")
+    if heads:
+        return say("取消删除线；是候选人退出了的，再在 election.toml 的 [[contest]] 下写 withdrawn")
+    if title in _OF_A_ROW:
+        return say("不算的，删去这一行；仍然算的，取消删除线")
+    return say("作废的，清空这一格；仍然有效的，取消删除线")
 
 
 def _unseen(sheet: Sheet, row: int, column: int) -> Problem:

@@ -11,6 +11,7 @@ import numpy as np
 from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.problem import Problem
+from tally.sheets.annotations import is_remark
 from tally.sheets.grid import Grid
 from tally.sheets.table import addressed
 
@@ -42,6 +43,7 @@ def traced_in_rows(sheet: Grid, problems: Sequence[Problem]) -> list[Problem]:
     changed = dict(_below_merged(sheet, rows)) | dict(_heaps_for_numbers(sheet, rows))
     for row, own in rows.items():
         changed |= dict(_lost(own)) or dict(_moved_right(sheet, row, own)) or dict(_stray(sheet, row, rows))
+        changed |= dict(_closing(sheet, row, own))
     return [changed.get(index, problem) for index, problem in enumerate(problems)]
 
 
@@ -103,3 +105,15 @@ def _stray(sheet: Grid, row: int, rows: _Rows) -> _Changes:
         while row == sheet.rows - 1 and (empty := _of(rows.get(above, ()), _EMPTY_ROW)):
             yield from _following(empty)
             above -= 1
+
+
+def _closing(sheet: Grid, row: int, own: Sequence[_Placed]) -> _Changes:
+    """A row that is ruled off, or says 以下空白 behind a 票号 printed in advance, has no signs to be explained."""
+    if not (unread := _of(own, *_UNREAD)) or row >= sheet.rows:
+        return
+    first, *rest = [text.strip() for text in sheet.row_texts(row) if text.strip()] or [""]
+    ruled_off = bool(rest) and not "".join([first, *rest]).strip("/\\-—－") and bool(_of(own, "T343", _UNNUMBERED))
+    if ruled_off or (first.isdecimal() and is_remark("".join(rest))):
+        yield from _following(_of(own, *_UNREAD, _UNNUMBERED))
+        remedy = say("没有这张票的，删去这一行；有的，照选票写上票号和符号")
+        yield unread[0].index, replace(unread[0].problem, remedy=remedy)

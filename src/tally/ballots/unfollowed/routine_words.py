@@ -11,6 +11,7 @@ from unicodedata import normalize
 
 from tally.domain.election import Election
 from tally.names.titles import is_likely_name
+from tally.sheets.annotations import WORK
 
 ON_THE_FORM = "每得一票画一笔，五笔一个“正”字；部分无效指该栏无法辨认。一名候选人四项相加应等于有效票数。"  # KIT
 HELP = (  # on the cover of the entry workbook
@@ -24,7 +25,7 @@ HELP = (  # on the cover of the entry workbook
 VERDICTS = ("待填收回", "录入与收回不符", "待填有效、无效", "有效＋无效≠收回", "收回多于实到")  # of its formula
 # Compiled when first needed: most sheets have no note.
 _UNIT = r"^[^没未不了错漏]{0,24}(镇|乡|街道|[县市区]委?|村|支部|代表团|大会|礼堂|会议室)"
-_WORK = "录入?|[复审]核|[核校]对|[计监唱记]票|[制填]表|统计|负责|经办|联系|记录|主持"
+_WORK = f"{WORK}|录|记录|主持"
 _WHO = rf"由?([^\W\d号由]{{2,3}})(?={_WORK})|(?:{_WORK})[人员](\w{{2,3}})$"
 _SIGNED = (
     rf"((?:{_WORK})[人员]|[制填]表|(?:录入|复核)(?=:\s*[老小]))(\(?签[字名]\)?)?:\s*\w{{2,3}}(、\w{{2,3}})*\b"
@@ -98,6 +99,6 @@ def objects(text: str) -> bool:
 def _is_usual(clause: str) -> bool:
     if len(clause) == 1 or (len(clause) <= 4 and is_likely_name(clause)):
         return True
-    words = rf"{_UNIT}|{_WORDS.replace(' ', '|')}|[\d{_LETTERS}]"
+    words = rf"{_UNIT}|({WORK})[人员]|{_WORDS.replace(' ', '|')}|[\d{_LETTERS}]"
     unsigned = re.sub(_WHO, lambda who: "" if is_likely_name(who[1] or who[2]) else who[0], clause)
     return any(len(re.sub(words, "", text)) < 2 for text in (clause, unsigned))

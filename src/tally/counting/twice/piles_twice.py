@@ -16,9 +16,10 @@ from tally.counting.twice.figures_twice import same_team
 from tally.counting.twice.named_twice import named_twice
 from tally.counting.twice.pasted_twice import MOST
 from tally.counting.twice.rows_twice import COPY, Parts, Piles, in_any_rows, in_one_pile, pasted, with_distinct
+from tally.counting.twice.thinned_copy import thinned_copies
 from tally.domain.election import Contest, Election
 from tally.domain.message import Message, say
-from tally.domain.problem import Problem, Severity, error, info, place, warning
+from tally.domain.problem import Problem, Severity, error, errors_among, info, place, warning
 
 DECLARED = "T892"  # no copies, by the word of people
 _UNCROSSED = 10  # ballots; fewer are no typist's habit
@@ -40,7 +41,7 @@ def ballots_given_twice(election: Election, piles: Piles) -> list[Problem]:
     alone = {name: part for name, part in parts.items() if not _is_distinct(election, name)}
     problems += in_one_pile(election, alone, piles)
     refused = any(one.severity is Severity.ERROR for one in problems)
-    return (
+    said = (
         ([] if refused else _twice_by_approvals(election, parts))
         or problems
         or _of_teams(election, piles)
@@ -48,6 +49,26 @@ def ballots_given_twice(election: Election, piles: Piles) -> list[Problem]:
         or in_any_rows(election, alone, len(piles))
         or _put_back(election, alone, piles)
     )
+    thinned = [] if errors_among(said) else _thinned(election, piles)
+    return thinned if errors_among(thinned) else said or thinned
+
+
+def _thinned(election: Election, piles: Piles) -> list[Problem]:
+    """Say which piles are what a filter has left of others, once for each file or sheet whatever its contests."""
+    problems: dict[str, Problem] = {}
+    for key, found in piles.items():
+        single = [pile for pile in found if not (pile.patterns.heaped or _is_distinct(election, pile.name))]
+        names = [_part_of(pile, election.contest(key)) for pile in single]
+        for one in thinned_copies([pile.patterns.order for pile in single], len(piles)):
+            name, sources = names[one.copy], tuple(names[at] for at in one.sources)
+            said = say(
+                "{count}张票都依次见于 {piles}，不像巧合：像是从那里筛选、复制来的",
+                count=single[one.copy].read,
+                piles=sources,
+            )
+            if one.certain or name not in problems:
+                problems[name] = (error if one.certain else warning)(COPY, name, said, _unless_distinct(election, name))
+    return [*problems.values()]
 
 
 def _of_teams(election: Election, piles: Piles) -> list[Problem]:

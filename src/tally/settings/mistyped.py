@@ -24,6 +24,7 @@ SAME_LINE = say("节名和设置写在了一行")
 DOUBLE, SINGLE = '"“”„‟＂〝〞「」『』', "'‘’‚‛＇`"
 OPEN, CLOSE, COMMAS, EQUALS, REMARK = "[［【〔", "]］】〕", ",，、;；", "=＝:：", "#＃"
 _AFTER_A_TEXT = f"{CLOSE}}}｝{COMMAS}{EQUALS}{REMARK}。"
+_MOST = 100  # statements for each of which the whole text is parsed again
 _UNSEEN = regex("[\u00ad\u200b-\u200f\u2060\ufeff]")
 _IN_BRACKETS = regex(rf"([{re.escape(OPEN)}]{{1,2}})([^{re.escape(OPEN + CLOSE)}]+)([{re.escape(CLOSE)}]{{0,2}})")
 _ONE_LINE = regex(r"[\[［【]([a-z_]+)[\]］】]\s*([a-z_]+\s*[=＝].*)")
@@ -69,6 +70,8 @@ class _AskError(Exception):
 def mended(text: str) -> tuple[str, tuple[Slip, ...]]:
     """Return a text that is TOML, each statement where it stood, and what was not so in the one given.
 
+    Raises `ValueError` or `RecursionError` of what nobody types: hundreds of doubles, digits or brackets.
+
     >>> toml, slips = mended("unit = “样板镇”\\nseats = 9名\\n【【contest】】\\ndate = 2026年12月9日，")
     >>> toml.splitlines()
     ['unit = "样板镇"', 'seats = 9', '[[contest]]', 'date = 2026-12-09']
@@ -81,7 +84,7 @@ def mended(text: str) -> tuple[str, tuple[Slip, ...]]:
     while (at := len(read)) < len(lines):
         statement, taken = _statement(lines, at)
         meant, fault, date = statement, NOTHING, ""
-        if whole := _with_its_section(statement):
+        if len(apart) < _MOST and (whole := _with_its_section(statement)):
             apart[at] = whole
             read.append("")
             continue
@@ -134,7 +137,7 @@ def _without_doubles(lines: list[str], read: list[str], paths: dict[int, str], s
     """Leave out what stands twice, which TOML refuses as a whole: a key, or a section with all its keys. It is
     added to the `slips`."""
     told = {slip.line for slip in slips if slip.fault is SAME_LINE}
-    while True:
+    for _ in range(_MOST):
         toml = "\n".join([*read, "# end"])
         try:
             tomllib.loads(toml)
@@ -152,6 +155,7 @@ def _without_doubles(lines: list[str], read: list[str], paths: dict[int, str], s
                 read[at] = ""
         else:
             return toml.removesuffix("# end")
+    raise ValueError(_MOST)
 
 
 def _is_toml(text: str) -> bool:

@@ -47,6 +47,7 @@ LISTS: Mapping[Any, Message] = {
     datetime.date: say("日期的列表（如 [2026-10-01, 2026-10-02]）"),
 }
 _WRONG = object()
+_LONGEST = 200  # characters of a text that may have been meant as another kind of value
 _BETWEEN_NAMES = regex("[、，,;；](?![^（(]*[）)])")
 
 
@@ -269,7 +270,7 @@ def _plain_word(text: str) -> str:
 def _as_meant(name: str, kind: Any, written: object) -> Message | None:
     """Return the line that would be right where only quotation marks are too many or missing, else None."""
     value: Any = None
-    if isinstance(written, str) and written.isprintable():
+    if isinstance(written, str) and written.isprintable() and len(written) <= _LONGEST:
         from tally.settings.mistyped import mended
 
         value = tomllib.loads(mended(f"value = {written}")[0]).get("value", UNREAD)

@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Any
 
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, error, place, warning
+from tally.domain.regex import regex
 
 if TYPE_CHECKING:
     from tally.settings.mistyped import Slip
@@ -20,6 +21,8 @@ NOT_TEXT = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0", b"{\\rtf")
 _KEPT_ASIDE = ("~", ".bak", ".old", ".orig", ".swp")
 LONGEST_LINE = 60
 MOST_FAULTS = 20
+_ENDLESS_KEY = regex(r"""(?:\.[ \t]*+(?:[\w-]++|"[^"\n]*+"|'[^'\n]*+')[ \t]*+){64}""")  # parsed in squared time
+_ONE_A_LINE = say("核对文件名；设置文件每行写一项：名称 = 值")
 _CHECK = say("检查这一行的引号、等号和括号（应为英文半角）")
 _TWICE = say("同一项只留一处；同名的两节（如 [input]）并成一节，只有 [[contest]] 这样两层括号的可以写几节")
 
@@ -79,15 +82,21 @@ def _read(path: Path) -> tuple[bytes, dict[str, Any], list[Problem]]:
         found = say("打不开这个文件：{reason}", reason=reason)
         raise Problems([error("T102", path.name, found, say("检查文件是否存在、是否有读取权限"))]) from None
     text, problems = _decoded(content, path.name)
+    excessive = error("T102", path.name, say("这不像设置文件：层次、位数或重复的项多得出奇"), _ONE_A_LINE)
+    if _ENDLESS_KEY.search(text):
+        raise Problems([excessive])
     tables = _tables(text)
     if tables is None:
         from tally.settings.mistyped import mended
 
-        toml, slips = mended(text)
+        try:
+            toml, slips = mended(text)
+        except (RecursionError, ValueError):
+            raise Problems([excessive]) from None
         asked = sum(slip.fault.template != "" for slip in slips)
         if asked > MOST_FAULTS and 2 * asked > len(text.splitlines()):
             found = say("这不是设置文件：{count}行都读不懂", count=asked)
-            raise Problems([error("T102", path.name, found, say("核对文件名；设置文件每行写一项：名称 = 值"))])
+            raise Problems([error("T102", path.name, found, _ONE_A_LINE)])
         tables, problems = tomllib.loads(toml), [*problems, *_told(slips, path.name)]
     return content, tables, problems
 

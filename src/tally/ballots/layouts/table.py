@@ -25,6 +25,7 @@ from tally.ballots.layouts.layout import (
     last_filled,
     rows_naming,
 )
+from tally.ballots.layouts.tally_blocks import too_many_piles
 from tally.ballots.layouts.three_headings import ANSWERS
 from tally.ballots.matrix import is_mark
 from tally.ballots.suspicion import each, suspicious
@@ -32,13 +33,14 @@ from tally.ballots.unfollowed.unread_words import not_followed
 from tally.domain.election import Contest, Method
 from tally.domain.legend import fold, read_mark
 from tally.domain.message import say
-from tally.domain.problem import Problem, error, info, warning
+from tally.domain.problem import Problem, Problems, error, info, warning
 from tally.names.brackets import describes
 from tally.names.normalise import find_person
 from tally.sheets.grid import Grid, Texts
 
 CORNER = frozenset({"number", "person"})
 DOWN = 1000  # of candidates below one another more are never read
+_MOST_ABREAST = 100  # pages side by side; each is looked at with the whole width of the sheet
 
 
 def matrix(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[Part]:
@@ -267,7 +269,7 @@ def _cornered(grid: Grid) -> Grid:
 def pages_beside(grid: Grid, contest: Contest, row: int, method: Method) -> Part | None:
     """Put the blocks one under another, which is said (T320); None where the headings do not repeat.
 
-    Problems: T330 ballots above the headings, T334 a column without a heading.
+    Problems: T330 ballots above the headings, T334 a column without a heading. Raises T311 of too many.
     """
     blocks = _blocks(grid, row, contest)
     if len(blocks) < 2:
@@ -305,6 +307,8 @@ def _blocks(grid: Grid, row: int, contest: Contest) -> list[Sequence[int]]:
     starts = starts or [column for column in filled if texts[column] in COUNTING]
     if len(starts) < 2 or starts[0] != filled[0]:
         return []
+    if len(starts) > _MOST_ABREAST:
+        raise Problems([too_many_piles(grid.place(), _MOST_ABREAST)])
     ends = [*starts[1:], len(texts)]
     blocks = [[at for at in filled if start <= at < end] for start, end in zip(starts, ends, strict=True)]
     keys = keys_of(contest)

@@ -108,9 +108,9 @@ def blocks_of(grid: Grid) -> list[Block]:
     return _with_lines(grid, blocks) if blocks else []
 
 
-def too_many_piles(where: str) -> Problem:
+def too_many_piles(where: str, most: int = MOST_PILES) -> Problem:
     """Refuse a file with more piles than any hall has (T311): each would be compared with every other."""
-    found = say("一个文件里的计票单、录入表多于{most}份", most=MOST_PILES)
+    found = say("一个文件里的计票单、录入表多于{most}份", most=most)
     return error("T311", where, found, say("核对是不是这次选举的文件；是的，分成几个文件"))
 
 

@@ -1,0 +1,33 @@
+"""Small files whose work would grow faster than they do are refused before that work is begun."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+
+from building import NAMES, a_folder, a_workbook
+from running import tally
+
+SETTINGS = {
+    "brackets": "a = " + "[" * 5000,
+    "digits": "a = " + "9" * 5000,
+    "dots": "a" + ".a" * 15000 + " = 1",
+    "quoted dots": "a = { a" + ' . "a"' * 5000 + " = 1 }",
+    "doubles": "a = 1\n" * 5000,
+    "sections in a line": "[input] a = 1\n" * 5000,
+}
+
+
+@pytest.mark.parametrize("kind", SETTINGS)
+def test_settings_that_nobody_typed(kind: str, tmp_path: Path) -> None:
+    [problem] = tally("verify-margin", "--json", cwd=a_folder(tmp_path, extra=SETTINGS[kind])).json["problems"]
+    assert problem["code"] == "T102"
+
+
+@pytest.mark.parametrize("pages", [100, 101])
+def test_pages_side_by_side(pages: int, tmp_path: Path) -> None:
+    rows = [["票号", *NAMES] * pages, [cell for page in range(pages) for cell in (page + 1, *"○○○×")]]
+    file = a_workbook(a_folder(tmp_path, present=pages) / "ballots.xlsx", {"党委委员": rows})
+    run = tally("count", file, "--json", cwd=tmp_path)
+    assert (run.status, "T311" in run.codes) == ((1, True) if pages > 100 else (0, False))

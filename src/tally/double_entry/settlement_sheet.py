@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from pathlib import Path, PurePath
+from pathlib import Path
 
 from tally.ballots.ballot_columns import NUMBER_HEADING, meanings
 from tally.ballots.headings import SIGN, WRITE_IN
@@ -51,6 +51,8 @@ KINDS: Mapping[Difference, str] = {
     Difference.SWAPPED: "次序对调",
 }
 A, B = frozenset({"甲", "a", "A"}), frozenset({"乙", "b", "B"})
+_FIRST, _SECOND = regex("甲|第[一1][份遍]|(?<![A-Za-z])A$"), regex("乙|第[二2][份遍]|(?<![A-Za-z])B$")
+_NOT_YET = regex("^([待暂未][查核定议复确]|存疑|不确定)|[?？]")  # where a signature belongs
 _OF_AN_ENTRY = regex(r"[同按照以取用选]?[甲乙ABab][方份]?(录入?)?的?(对|错|是|为准|正确|有误|[√×])?的?了?")  # no name
 EMPTY = frozenset({"空", "空白", "留空"})
 
@@ -138,9 +140,9 @@ def _foreign(table: Table, entries: tuple[Entry, Entry]) -> list[Problem]:
 
 
 def _called_the_other(entries: tuple[Entry, Entry], table: Table) -> Iterator[Problem]:
-    """Warn where the entry that the sheet calls 甲 is called 乙 by its files, and the other way round (T613)."""
-    first, second = ([PurePath(file.path).stem for file in entry.files] for entry in entries)
-    if all("乙" in name for name in first) and all("甲" in name for name in second):
+    """Warn where the entry that the sheet calls 甲 is called 乙 by its paths, and the other way round (T613)."""
+    first, second = ([file.path.rpartition(".")[0] for file in entry.files] for entry in entries)
+    if all(map(_SECOND.search, first)) and all(map(_FIRST.search, second)):
         found = say("核对单上的“甲”是 {first}，“乙”是 {second}，与文件名相反", first=(*first,), second=(*second,))
         yield warning(
             "T613", place(table.file, table.sheet), found, say("照文件名填了甲、乙的，把“核定”一列对调，再核定一次")
@@ -172,6 +174,9 @@ def _settlement(difference: Found, row: Row, table: Table, election: Election) -
     if not text:
         found = say("第{number}处差异没有核定", number=row["number"])
         return "", [error("T611", where, found, expected)]
+    if _NOT_YET.search(row["by"]):
+        found = say("核定人写的是“{text}”，这一处像是还没有定", text=row["by"][:20])
+        return "", [error("T611", where, found, say("对照选票核定，再写上核定人的姓名"))]
     if text in A or text in B:
         side, typed = ("a", difference.a) if text in A else ("b", difference.b)
         if cell and side in row.columns and fold(row[side]) != fold(typed):

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
+from datetime import date
 from operator import le
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -72,7 +73,10 @@ def ballots_alone(
     from tally.ballots.inspection import inspect_file
     from tally.ballots.paths import find_any_files, still_open
     from tally.ballots.unsure_people import unsure_people
+    from tally.counting.trial import trial_election
     from tally.domain.bodies import BODIES
+    from tally.domain.legend import L1
+    from tally.records.beside.other_candidates import lists_beside
 
     refuse(_parted_by_spaces(line, seats))
     files, problems = find_any_files(line.paths)
@@ -97,6 +101,8 @@ def ballots_alone(
     if line.legend is None and "√" in signs and "○" not in signs:
         raise Problems([_other_signs(line, seats)])
     doubts = [one for contest in contests for one in unsure_people(contest, parts, line.paths[0])]
+    election = trial_election(contests, seats, L1, None, date.today())
+    doubts += lists_beside((one.file for one in files if isinstance(one.file, Path)), election)
     return BallotsAlone(files, contests, seats, line.legend or "L1", [*_taken_as_one(line, contests, seats), *doubts])
 
 

@@ -19,16 +19,17 @@ from tally.names.normalise import find_person
 from tally.names.titles import is_likely_name
 from tally.sheets.grid import Grid
 
-_A_LIST = regex("候选人(名[单册]|$)|^名单$|票样")
+_A_LIST = regex("候选人(名[单册]|$)|^名单$|票样|^candidates$")
 _OF_EARLIER = regex("初步|预备|建议|推荐|预选|酝酿|上一?届|^[原旧]|当选|书记")
 _ASKS = regex("请.{0,6}选|选出|[多单]选|最多选|赞成的")
 _FEW, _TITLES = 2, 3  # people, of whom more make another list; rows
 _REMEDY = say("对照一张选票：候选人不同的，改好录入表和候选人名单再计；相同的，不用改")
 
 
-def other_list(grid: Grid, election: Election) -> Iterator[Problem]:
-    """Warn where a sheet that lists the candidates of a first vote has one or two more, or fewer (T894)."""
-    titles = (grid.sheet.strip(), grid.text(0, 0).strip())
+def other_list(grid: Grid, election: Election, called: str = "") -> Iterator[Problem]:
+    """Warn where a sheet that lists the candidates of a first vote has one or two more, or fewer (T894); its file may
+    be `called` a list."""
+    titles = (grid.sheet.strip(), grid.text(0, 0).strip(), called)
     if election.previous or election.preliminary or not any(map(_A_LIST.search, titles)):
         return
     lists = [] if any(map(_OF_EARLIER.search, titles)) else [*_runs_of_names(grid, election.contests)]

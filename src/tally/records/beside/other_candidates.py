@@ -6,7 +6,7 @@ Whoever leaves need not be a winner to matter. So these are asked wherever one c
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
 
@@ -42,6 +42,20 @@ def margin_in_doubt(election: Election, asked_about: Collection[str] = ()) -> It
                 if len(names) > spare and not any(name_key(name) in asked_about for name in names):
                     found = say("照这里，{names}不再是{office}候选人，差额就不够了", names=names, office=contest.office)
                     yield warning("T885", where, found, _REMEDY, margin.rule)
+
+
+def lists_beside(ballots: Iterable[Path], election: Election) -> Iterator[Problem]:
+    """Warn where candidates were taken from the headings of `ballots`, and a list next to these has others (T894)."""
+    from tally.ballots.notes.other_people import other_list
+
+    given = {*ballots}
+    beside = {path for folder in {one.parent for one in given} for path in folder.glob("[!~.]*")} - given
+    for path in sorted(path for path in beside if A_LIST.fullmatch(path.name))[:_FILES]:
+        with suppress(Problems, OSError):
+            if path.stat().st_size <= _SMALL:
+                book = open_workbook(path, str(path))
+                for sheet in book.sheet_names[:_FILES]:
+                    yield from other_list(book.grid(sheet), election, path.stem)
 
 
 def _gone(

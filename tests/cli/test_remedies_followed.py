@@ -171,3 +171,80 @@ def test_a_setting_is_asked_for_once_a_ballot_needs_it(
         (tmp_path / "rulings.toml").write_text(text.format(*ruling) + 'reason = "看得清"', encoding="utf-8")
     run = count(tmp_path)
     assert (run.status == 1, "T112" in warned(run)) == (stops, stops)
+
+
+@pytest.mark.parametrize(
+    ("heading", "cells", "meant"), [("张次", range(1, 11), "票号"), ("得票数", [one.count("○") for one in TEN], "已选")]
+)
+def test_a_strange_column_is_known_by_its_cells(heading: str, cells: list[int], meant: str, tmp_path: Path) -> None:
+    rows = [(cell, *row[1:]) for cell, row in zip((heading, *cells), ballot_rows(TEN), strict=True)]
+    a_workbook(a_folder(tmp_path) / "ballots.xlsx", {"党委委员": rows})
+    assert re.findall("表头改为“(.*?)”", count(tmp_path).err) == [meant]
+    a_workbook(tmp_path / "ballots.xlsx", {"党委委员": [(meant, *rows[0][1:]), *rows[1:]]})
+    assert figures(tmp_path) == FIGURES
+
+
+def test_totals_under_a_label_of_their_own(tmp_path: Path) -> None:
+    a_workbook(a_folder(tmp_path) / "ballots.xlsx", {"党委委员": [*ballot_rows(TEN), ["○的个数", 9, 10, 7, 3]]})
+    run = count(tmp_path)
+    assert (warned(run), "“合计”" in run.err) == (["T343"], True)
+
+
+def test_every_cell_with_another_sign_is_to_be_had(tmp_path: Path) -> None:
+    a_whole_folder(tmp_path, [ballot.replace("○", "√") for ballot in TEN])
+    runs = [tally("count", "ballots.xlsx", *more, cwd=tmp_path) for more in ((), ["--verbose"], ["--json"])]
+    assert ["C11、D11" in run.out + run.err for run in runs] == [False, True, True]
+
+
+def test_many_folders_are_told_what_to_put_into_each(tmp_path: Path) -> None:
+    a_whole_folder(tmp_path / "东", present=11)
+    a_folder(tmp_path / "西")
+    said = tally("count", "--all", ".", cwd=tmp_path).err
+    assert ("collected = 张数" in said, "放进这个选举目录" in said) == (True, True)
+
+
+@pytest.mark.parametrize(("folder", "codes"), [("选举", False), ("柳溪镇", False), ("样板镇", True)])
+def test_a_folder_without_a_name_suspects_no_title(folder: str, codes: bool, tmp_path: Path) -> None:
+    a_workbook(tmp_path / "a.xlsx", {"党委委员": [["柳溪镇第五次党代会党委委员选举计票表"], *ballot_rows(TEN)]})
+    tally("init", folder, "--from", "a.xlsx", "--seats", 3, "--present", 10, cwd=tmp_path)
+    run = tally("count", f"{folder}/a.xlsx", cwd=tmp_path)
+    assert (run.status, "T877" in warned(run)) == (0, codes)
+
+
+@pytest.mark.parametrize("file", ["候选人名单.xlsx", "candidates.xlsx"])
+@pytest.mark.parametrize("command", [["count"], ["init", "选举", "--from"]])
+@pytest.mark.parametrize("more", [(), ("钱夏至",)])
+def test_a_list_beside_ballots_without_a_folder(
+    file: str, command: list[str], more: tuple[str, ...], tmp_path: Path
+) -> None:
+    a_workbook(tmp_path / "a.xlsx", {"党委委员": ballot_rows(TEN)})
+    a_workbook(tmp_path / file, {"Sheet1": [[name] for name in ("姓名", *NAMES, *more)]})
+    assert ("T894" in warned(tally(*command, "a.xlsx", "--seats", 3, cwd=tmp_path))) == bool(more)
+
+
+@pytest.mark.parametrize(("text", "words"), [("二、预备党员", "小标题"), ("丁四已调离，资格终止", "先照它改好")])
+def test_a_row_about_others_is_not_just_deleted(text: str, words: str, tmp_path: Path) -> None:
+    assert words in tally("verify-margin", cwd=a_folder(tmp_path, names=(*NAMES, text, "戊五"))).err
+
+
+@pytest.mark.parametrize(
+    ("files", "by", "codes"),
+    [
+        ("甲/录入 乙/录入", "江月明", []),
+        ("乙/录入 甲/录入", "江月明", ["T613"]),
+        ("B A", "江月明", ["T613"]),
+        ("第二份 第一份", "", ["T613"]),
+        ("A B", "待查", ["T611"]),
+    ],
+)
+def test_who_settled_for_which_entry(files: str, by: str, codes: list[str], tmp_path: Path) -> None:
+    paths = [a_folder(tmp_path) / f"{name}.xlsx" for name in files.split()]
+    for path, last in zip(paths, ("×○○_", "×○○×"), strict=True):
+        path.parent.mkdir(exist_ok=True)
+        a_workbook(path, {"党委委员": ballot_rows([*TEN[:-1], last])})
+    tally("reconcile", *paths, "--out", slip := tmp_path / "核对单.xlsx", cwd=tmp_path)
+    book = load_workbook(slip)
+    for cell in [cell for row in book.worksheets[0].rows for cell in row if cell.value in ("核定", "核定人")]:
+        cell.offset(1).value = "甲" if cell.value == "核定" else by
+    book.save(slip)
+    assert warned(tally("reconcile", *paths, "--apply", slip, "--out", "ballots.xlsx", cwd=tmp_path)) == codes

@@ -14,11 +14,10 @@ from tally.ballots.ballot_columns import (
     UNSURE_TIMES,
     ballot_column,
     times_of,
-    with_times,
-    with_void,
 )
 from tally.ballots.form_headings import noted_columns
 from tally.ballots.parted_heading import parted_heading
+from tally.ballots.strange_column import strange_column
 from tally.domain.election import Contest
 from tally.domain.frozen import frozen
 from tally.domain.legend import fold
@@ -124,7 +123,7 @@ def read_headings(grid: Grid, contest: Contest) -> tuple[Headings | None, list[P
         kind = "remark" if heading in NOTES and not remarked else kind
         kind = None if kind and find_person(text, keys) is not None else kind  # 张数 may be somebody
         if heading == "提示" and _has_figures(grid, column, row):  # the entry workbook's own hints are words
-            problems.append(_stranger(grid, row, column, contest))
+            problems.append(strange_column(grid, row, column, contest))
         elif not heading or heading in NEVER_READ or (counting and numbered):
             problems += unheaded(grid, row, column) if not heading else []
         elif weighed and heading in UNSURE_TIMES and _all_figures(grid, column, range(row + 1, grid.rows)):
@@ -144,7 +143,7 @@ def read_headings(grid: Grid, contest: Contest) -> tuple[Headings | None, list[P
         elif heading in VERDICTS and row + 1 < grid.rows:  # of a file in columns its cells would stay unseen
             checks.append(column)
         else:
-            problems.append(_stranger(grid, row, column, contest))
+            problems.append(strange_column(grid, row, column, contest))
     problems += without_column(grid, row, contest, people)
     problems += _of_the_other(grid, row, texts, contest)
     problems += [
@@ -296,22 +295,6 @@ def unheaded(grid: Grid, row: int, column: int) -> list[Problem]:
             say("在第{row}行写上这一列的表头，或清空这一列", row=grid.row_number(row)),
         )
     ]
-
-
-def _stranger(grid: Grid, row: int, column: int, contest: Contest) -> Problem:
-    heading = grid.text(row, column).strip()
-    found = say("“{heading}”不是{office}的候选人，也不是规定的列", heading=heading, office=contest.office)
-    remedy = say(
-        "改正姓名；是另一种选票的候选人，移到那种选票的工作表；是另选的人，把姓名逐票填在“另选他人1”一列；"
-        "不是选票内容的，删去这一列。"
-        "规定的列有：{columns}、另选他人1、另选他人1符号",
-        columns=tuple(known.heading for known in BALLOT_COLUMNS.values()),
-    )
-    if "票号" in heading:
-        remedy = say("是选票上的号、裁定也照它写的，表头改为“票号”，每种选票只留一列；不是的，删去这一列")
-        return error("T331", grid.place(row, column), found, remedy)
-    below = (grid.texts[code].strip() for code in grid.used(grid.codes[column, row + 1 :]))
-    return error("T331", grid.place(row, column), found, with_times(with_void(remedy, heading), below))
 
 
 def without_column(grid: Grid, row: int, contest: Contest, people: Container[int]) -> list[Problem]:

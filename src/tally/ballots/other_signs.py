@@ -14,10 +14,10 @@ import numpy.typing as npt
 
 from tally.ballots.ballot_columns import with_void
 from tally.ballots.form_headings import UNANSWERED
-from tally.ballots.suspicion import each
+from tally.ballots.suspicion import LISTED_AT_MOST, each
 from tally.domain.legend import WORDS, Legend, Mark, fold
 from tally.domain.message import Message, say
-from tally.domain.problem import Problem, error, warning
+from tally.domain.problem import Problem, error, info, warning
 from tally.domain.regex import regex
 from tally.sheets.grid import Grid
 
@@ -206,6 +206,7 @@ def foreign_signs(
     """Ask whose signs they are that are known but not prescribed, where they stand on many ballots (T681, a warning).
 
     One elector in many draws another sign than the one prescribed; a typist who does so does it on every ballot.
+    T809 (said) lists all the cells.
     """
     foreign = marks == Mark.FOREIGN
     ballots = int(np.count_nonzero(foreign.any(axis=0)))
@@ -224,7 +225,8 @@ def foreign_signs(
     ruled = say("是选举人这样画的，由监票人裁定（tally doubtful 列出各票）")
     lines = line or _for_each_answer(signs[0], legend)
     asked = say("是录入员用它代替的，在 election.toml 的 [input] 下写 {line}；{ruled}", line=lines, ruled=ruled)
-    return [warning("T681", grid.place(), found, asked)]
+    every = say("不是规定符号的各格：{cells}", cells=tuple(grid.address(*cell) for cell in cells[:LISTED_AT_MOST]))
+    return [warning("T681", grid.place(), found, asked), *[info("T809", grid.place(), every)] * (len(cells) > _SHOWN)]
 
 
 def _for_each_answer(sign: str, legend: Legend) -> tuple[Message, ...]:

@@ -7,6 +7,7 @@ from collections.abc import Iterator, Sequence
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, warning
 from tally.domain.regex import regex
+from tally.folder.candidate_notes import denies
 from tally.folder.columns import Column, Row, Rows, nameless, read_rows
 from tally.names.misnomers import misnomers
 from tally.names.normalise import normalise
@@ -15,7 +16,10 @@ from tally.sheets.table import Table
 
 FULL_ROWS = 3  # so many rows tell what a row of this list has in it
 _TO_BE_SIGNED = regex(r"(人|员|签[字名]\W?)[:：]?$")
-_OF_GUESTS = regex("(以下[为是]?)?(列席|特邀|旁听|预备|不再提名|后备|备用|退出)(人[员选]|代表|党员|嘉宾)?(名单)?")
+_OF_GUESTS = regex(
+    r"(\W?[\d一二三四五六七八九十]\W{0,2})?"
+    "(以下[为是]?)?(列席|特邀|旁听|预备|不再提名|后备|备用|退出)(人[员选]|代表|党员|嘉宾)?(名单)?:?"
+)
 
 
 def read_people(table: Table, columns: Sequence[Column]) -> Rows:
@@ -37,6 +41,8 @@ def read_people(table: Table, columns: Sequence[Column]) -> Rows:
             problems.append(_heads_others("T276", table, row, row["name"].strip()))
         elif at in wrong:
             remedy = say("一行写一个人，姓名中间的间隔写“·”；还没有定的、不是人的，删去这一行")
+            if denies(row["name"]):  # deleted as it stands, it would leave somebody eligible
+                remedy = say("这一行说到有人不能参选或当选：先照它改好那些人的行（名册写“身份”“处分或措施”），再删去它")
             problems.append(error("T276", table.place(row.number, row.columns["name"]), wrong[at], remedy))
         else:
             named.append(row)

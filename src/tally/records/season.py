@@ -298,9 +298,19 @@ def count_folder(root: Path, folder: Path, second: str | None, resume: bool, tol
         odd = tuple(look_first(canvass, thoughts)) if record["entry"] == "single" else ()
         return replace(line, unused=(*not_made_use_of(canvass, thoughts),), to_look_at=odd)
     except Problems as refused:
-        return Line(name, unit, "refused", problems=refused.problems)
+        return Line(name, unit, "refused", problems=tuple(map(_for_a_season, refused.problems)))
     except Exception as failure:
         return Line(name, unit, "refused", problems=(failure_problem(failure, name),))
+
+
+def _for_a_season(problem: Problem) -> Problem:
+    """Say what to put into the folder, where a single count would be told on its command line."""
+    if problem.code == "T356":
+        return replace(problem, remedy=say("把录入表放进这个选举目录：叫 ballots.xlsx，或都放在 ballots 文件夹里"))
+    if problem.code != "T507":
+        return problem
+    in_the_file = say("和 --all 一起计的，写在这个目录的 election.toml 里：[[contest]] 下面写 collected = 张数")
+    return replace(problem, remedy=say("{one}；{rest}", one=problem.remedy, rest=in_the_file))
 
 
 def _second(folder: Path, second: str | None) -> list[str]:

@@ -43,7 +43,7 @@ def traced_in_rows(sheet: Grid, problems: Sequence[Problem]) -> list[Problem]:
     changed = dict(_below_merged(sheet, rows)) | dict(_heaps_for_numbers(sheet, rows))
     for row, own in rows.items():
         changed |= dict(_lost(own)) or dict(_moved_right(sheet, row, own)) or dict(_stray(sheet, row, rows))
-        changed |= dict(_closing(sheet, row, own))
+        changed |= dict(_closing(sheet, row, own)) or dict(_of_figures(sheet, row, own))
     return [changed.get(index, problem) for index, problem in enumerate(problems)]
 
 
@@ -117,3 +117,13 @@ def _closing(sheet: Grid, row: int, own: Sequence[_Placed]) -> _Changes:
         yield from _following(_of(own, *_UNREAD, _UNNUMBERED))
         remedy = say("没有这张票的，删去这一行；有的，照选票写上票号和符号")
         yield unread[0].index, replace(unread[0].problem, remedy=remedy)
+
+
+def _of_figures(sheet: Grid, row: int, own: Sequence[_Placed]) -> _Changes:
+    """Various figures behind a word that is no 票号 (○的个数, 栏次) are no typist's signs."""
+    unread = _of(own, "T339")
+    figures = {sheet.text(row, one.column or 0).strip() for one in unread}
+    for label in _of(own, "T343")[:1] if len(figures) > 2 and all(map(str.isdecimal, figures)) else ():
+        yield from _following(unread)
+        totals = say("是各人的得票的，在票号一列改写“合计”，计票时会与录入的对照")
+        yield label.index, replace(label.problem, remedy=say("{one}；{rest}", one=totals, rest=label.problem.remedy))

@@ -16,6 +16,7 @@ from tally.domain.election import Election
 from tally.domain.kinds import Kind, Stage
 from tally.domain.message import say
 from tally.domain.numerals import number_in_words
+from tally.domain.placeholders import unfilled
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
 from tally.names.normalise import NOTE
@@ -201,7 +202,8 @@ def of_another_congress(title: str, election: Election) -> bool:
     if own and said and own.isdisjoint(said):
         return True
     town = re.match(_TOWN, title) if re.search("[镇乡]|街道", election.title) else None
-    return bool(town and town[1] not in election.title + election.unit)
+    named = not unfilled({"town": election.title.partition("第")[0]})  # ××镇 is no other township
+    return bool(town and named and town[1] not in election.title + election.unit)
 
 
 def _ordinal(text: str) -> int:

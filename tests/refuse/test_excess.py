@@ -31,3 +31,9 @@ def test_pages_side_by_side(pages: int, tmp_path: Path) -> None:
     file = a_workbook(a_folder(tmp_path, present=pages) / "ballots.xlsx", {"党委委员": rows})
     run = tally("count", file, "--json", cwd=tmp_path)
     assert (run.status, "T311" in run.codes) == ((1, True) if pages > 100 else (0, False))
+
+
+def test_tally_sheets_side_by_side(tmp_path: Path) -> None:
+    rows = [["姓名", "赞成", "不赞成"] * 101, *([name, "3", "2"] * 101 for name in NAMES)]
+    file = a_workbook(a_folder(tmp_path) / "ballots.xlsx", {"党委委员": rows})
+    assert tally("count", file, "--json", cwd=tmp_path).codes == {"T311"}

@@ -134,7 +134,7 @@ def _conditions(group: Element, looks: Looks) -> Iterator[Condition]:
 def _is_for_errors(rule: Element, first: Area) -> bool:
     """Whether a rule holds for nothing but cells that have an error value themselves."""
     own = address(first.first_row, first.first_column)
-    tests = (f"{test}({own})" for test in ("ISERROR", "ISERR", "ISNA"))
+    tests = [f"{test}({own})" for test in ("ISERROR", "ISERR", "ISNA")]
     return rule.get("type") in ("expression", "containsErrors") and rule.findtext("formula") in tests
 
 

@@ -25,7 +25,7 @@ from tally.ballots.layouts.layout import (
     last_filled,
     rows_naming,
 )
-from tally.ballots.layouts.tally_blocks import too_many_piles
+from tally.ballots.layouts.tally_blocks import MOST_ABREAST, too_many_abreast
 from tally.ballots.layouts.three_headings import ANSWERS
 from tally.ballots.matrix import is_mark
 from tally.ballots.suspicion import each, suspicious
@@ -40,7 +40,6 @@ from tally.sheets.grid import Grid, Texts
 
 CORNER = frozenset({"number", "person"})
 DOWN = 1000  # of candidates below one another more are never read
-_MOST_ABREAST = 100  # pages side by side; each is looked at with the whole width of the sheet
 
 
 def matrix(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[Part]:
@@ -307,8 +306,8 @@ def _blocks(grid: Grid, row: int, contest: Contest) -> list[Sequence[int]]:
     starts = starts or [column for column in filled if texts[column] in COUNTING]
     if len(starts) < 2 or starts[0] != filled[0]:
         return []
-    if len(starts) > _MOST_ABREAST:
-        raise Problems([too_many_piles(grid.place(), _MOST_ABREAST)])
+    if len(starts) > MOST_ABREAST:
+        raise Problems([too_many_abreast(grid.place())])
     ends = [*starts[1:], len(texts)]
     blocks = [[at for at in filled if start <= at < end] for start, end in zip(starts, ends, strict=True)]
     keys = keys_of(contest)

@@ -28,6 +28,7 @@ NUMBERS: Mapping[str, re.Pattern[str]] = {
 }
 WRITE_INS = regex(r"(附:?|[二三23][、.]?)?另选(他人\d{0,2}|他?人员?(姓名|名单|(得票)?(情况|统计)?))[:：]?")
 MOST_PILES = 500
+MOST_ABREAST = 100  # piles side by side; each is looked at with the whole width of the sheet
 BELOW = 4  # rows under the people in which a number of ballots is looked for
 _SUM = regex(
     r".{0,20}(合计|总计|共计|小计|累计|总数|总和|汇总)表?|(sub)?total|sum"
@@ -86,13 +87,15 @@ def _figure_of(heading: str) -> str:
 def blocks_of(grid: Grid) -> list[Block]:
     """Return the blocks of figures: rows of people under a heading of 姓名, 赞成 and 不赞成.
 
-    Raises `Problems` (T311) of more than `MOST_PILES`.
+    Raises `Problems` (T311) of more than `MOST_PILES`, or `MOST_ABREAST` in a row.
     """
     approving = grid.told(lambda text: _figure_of(_IN_ALL.sub("", text)) == "approve")
     rows = np.flatnonzero(approving[grid.codes].any(axis=0)).tolist() if approving.any() else []
     heads = [(row, groups) for row in rows if (groups := _head(grid, row))]
     if sum(len(groups) for _, groups in heads) > MOST_PILES:
         raise Problems([too_many_piles(grid.place())])
+    if any(len(groups) > MOST_ABREAST for _, groups in heads):
+        raise Problems([too_many_abreast(grid.place())])
     ends = [_last(grid, row, groups[0]["person"]) for row, groups in heads]
     blocks = []
     for at, (row, groups) in enumerate(heads):
@@ -108,9 +111,15 @@ def blocks_of(grid: Grid) -> list[Block]:
     return _with_lines(grid, blocks) if blocks else []
 
 
-def too_many_piles(where: str, most: int = MOST_PILES) -> Problem:
+def too_many_piles(where: str) -> Problem:
     """Refuse a file with more piles than any hall has (T311): each would be compared with every other."""
-    found = say("一个文件里的计票单、录入表多于{most}份", most=most)
+    found = say("一个文件里的计票单、录入表多于{most}份", most=MOST_PILES)
+    return error("T311", where, found, say("核对是不是这次选举的文件；是的，分成几个文件"))
+
+
+def too_many_abreast(where: str) -> Problem:
+    """Refuse a sheet with more piles side by side than anybody scrolls through (T311)."""
+    found = say("左右并排的计票单、录入表多于{most}份", most=MOST_ABREAST)
     return error("T311", where, found, say("核对是不是这次选举的文件；是的，分成几个文件"))
 
 
@@ -314,9 +323,12 @@ def write_in_label(texts: Sequence[str], person: int) -> int | None:
     >>> [write_in_label(row.split("|"), 1) for row in ("另选他人||", "另选他人|单位|票数", "另选他人|钱夏至|3")]
     [0, 0, None]
     """
-    free = not texts[person].strip() or (votes_column(texts) is not None and not _DIGIT.search("".join(texts)))
-    near = range(max(person - 1, 0), min(person + 2, len(texts))) if free else (person,)
-    return next((at for at in near if WRITE_INS.fullmatch(folded(texts[at]))), None)
+
+    def is_free() -> bool:  # asked last: it reads the whole row
+        return not texts[person].strip() or (not _DIGIT.search("".join(texts)) and votes_column(texts) is not None)
+
+    near = range(max(person - 1, 0), min(person + 2, len(texts)))
+    return next((at for at in near if WRITE_INS.fullmatch(folded(texts[at])) and (at == person or is_free())), None)
 
 
 def _is_a_title(grid: Grid, row: int) -> bool:

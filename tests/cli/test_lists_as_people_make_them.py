@@ -9,7 +9,7 @@ import pytest
 from openpyxl import load_workbook
 from openpyxl.styles import Font, PatternFill
 
-from building import a_folder, a_whole_folder, a_workbook, edit_settings
+from building import NAMES, a_folder, a_whole_folder, a_workbook, edit_settings
 from running import tally
 from tally.domain.kinds import Kind
 from tally.domain.offices import leading_office
@@ -204,3 +204,19 @@ def test_a_remark_merged_over_two_people(tmp_path: Path) -> None:
     book["名册"].merge_cells("B10:B11")
     book.save(file)
     assert "钱夏至当选；名册里" in tally("count", "ballots.xlsx", cwd=tmp_path).err
+
+
+@pytest.mark.parametrize(("last", "said"), [("钱夏至", False), ("孙小寒", True), ("江月明", True)])
+def test_an_answer_from_somebody_without_a_vote(last: str, said: bool, tmp_path: Path) -> None:
+    people = [["姓名", "身份"], *([name, "正式党员"] for name in ELECTORS), ["孙小寒", "预备党员"]]
+    a_workbook(a_folder(tmp_path) / "roster.xlsx", {"名册": people})
+    rows = ([f"10:0{at}", who, *"○○○×"] for at, who in enumerate((*ELECTORS[:-1], last)))
+    a_workbook(tmp_path / "ballots.xlsx", {"党委委员": [["提交时间", "提交者", *NAMES], *rows]})
+    run = tally("count", "ballots.xlsx", cwd=tmp_path)
+    assert (run.status, "没有选举权，都已计入：11行" in run.err, last in run.err) == (0, said, False)
+
+
+def test_an_odd_word_among_many_villages(tmp_path: Path) -> None:
+    rows = ([at + 1, *"○○○×", "未盖章" if at % 25 == 3 else f"{chr(0x6C40 + at % 34)}河村"] for at in range(100))
+    a_workbook(a_folder(tmp_path, present=100) / "a.xlsx", {"党委委员": [["票号", *NAMES, "代表团"], *rows]})
+    assert "“未盖章”×4" in tally("count", "a.xlsx", cwd=tmp_path).account

@@ -1,16 +1,18 @@
-"""Who handed in the answers of an on-line form (提交者), and whether somebody did so in two exports."""
+"""Who handed in the answers of an on-line form (提交者), and whether somebody did so twice, or without a vote."""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from tally.ballots.form_headings import ACCOUNT, NUMBERED, noted_columns
 from tally.ballots.headings import folded
+from tally.domain.election import Standing
 from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
+from tally.names.normalise import name_key
 from tally.sheets.grid import Grid
 
 ONCE = say("一个人交了两次的，由监票人决定算哪一次，删去另一行")
@@ -96,3 +98,18 @@ def sent_twice(columns: Iterable[Senders]) -> Iterator[Problem]:
                     rows=found.values["rows"],
                 )
             yield warning("T886", column.place, found, ONCE)
+
+
+def without_a_vote(columns: Iterable[Senders], roster: Mapping[str, Sequence[Standing]] | None) -> Iterator[Problem]:
+    """Warn of answers from people who are not on the roster, or barred by it, where most senders are on it (T886)."""
+    for column in columns:
+        if roster and not column.by_time:
+            listed = {row: roster.get(name_key(who), ()) for who, row in column.rows.items()}
+            rows = [row for row, people in listed.items() if not any(one.eligible for one in people)]
+            if 0 < 2 * len(rows) < len(listed):
+                found = say(
+                    "有{count}行的提交者不在名册上，或没有选举权，都已计入：{rows}",
+                    count=len(rows),
+                    rows=(*rows[:_NAMED],),
+                )
+                yield warning("T886", column.place, found, say("不是选举人的票，不要录入；是选举人的，不用改"))

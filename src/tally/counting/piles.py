@@ -17,7 +17,7 @@ from tally.ballots.ballot_numbers import row_number
 from tally.ballots.notes.unused_text import Unused
 from tally.ballots.paths import find_ballot_files
 from tally.ballots.rulings import Rulings, left_in_folder, read_rulings
-from tally.ballots.senders import sent_twice
+from tally.ballots.senders import sent_twice, without_a_vote
 from tally.counting.canvass import Pile
 from tally.counting.cutting import Piece, cut
 from tally.counting.duplicates import cells_named_twice
@@ -158,7 +158,8 @@ def read_piles(
     }
     piles = {contest_id: _joined(pieces, numbers=scope is Scope.PLACE) for contest_id, pieces in found.items()}
     problems += each_ballot_once(election, found, piles, numbered=not entry)
-    problems += sent_twice(column for _, count in parts for column in count.senders)
+    senders = [column for _, count in parts for column in count.senders]
+    problems += (*sent_twice(senders), *without_a_vote(senders, election.roster))
     if paths and scope is Scope.ELECTION:
         problems += incomplete(election, piles, ruled, refused)
         problems += () if errors_among(problems) else against_the_hall(election, [count for _, count in parts], piles)

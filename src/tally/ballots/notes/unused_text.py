@@ -247,6 +247,8 @@ def _column(grid: Grid, place: str, heading: str, cells: Codes) -> Iterator[Unus
         forms = {at: (grid.texts[at].isascii(), grid.texts[at].isalnum()) for at in codes}
         alike = Counter(forms.values())
         codes = [at for at in codes if 4 * alike[forms[at]] < len(codes) and not forms[at][0]]
+    endings = Counter(grid.texts[at][-1:] for at in codes)
+    codes.sort(key=lambda at: endings[grid.texts[at][-1:]] > _FEW)  # 列席 is not to be lost among thirty villages
     texts = [f"{quoted_line([grid.texts[at]])}×{times[at]}" for at in codes if grid.texts[at] != BLANK_BALLOT]
     if texts or (personal and len(used)):
         yield Unused(place, tuple(texts[:_KEPT]), len(texts), quoted(heading) or "—")

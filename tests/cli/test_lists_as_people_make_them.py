@@ -189,7 +189,9 @@ def with_a_column(heading: str, usual: str, last: str, above: str = "") -> dict[
         ({"名册": [*listed(*ELECTORS), ["填表人：钱夏至"]]}, False),
         ({"名册": listed(*ELECTORS), "受处分人员": listed("钱夏至")}, True),
         ({"名册": listed(*ELECTORS), "Sheet2": [["已转出党员"], *listed("钱夏至")]}, True),
-        ({"名册": listed(*ELECTORS), "签到表": listed(*ELECTORS)}, False),
+        ({"名册": listed(*ELECTORS), "签到表": listed(*ELECTORS[:-1])}, False),
+        ({"名册": listed(*ELECTORS), "最终": listed(*ELECTORS[:-1], "孙小寒")}, True),
+        ({"名册": listed(*ELECTORS[:-1], "钱夏至（群众）")}, True),
     ],
 )
 def test_what_else_the_roster_says_of_the_elected(sheets: dict[str, Rows], said: bool, tmp_path: Path) -> None:
@@ -220,3 +222,27 @@ def test_an_odd_word_among_many_villages(tmp_path: Path) -> None:
     rows = ([at + 1, *"○○○×", "未盖章" if at % 25 == 3 else f"{chr(0x6C40 + at % 34)}河村"] for at in range(100))
     a_workbook(a_folder(tmp_path, present=100) / "a.xlsx", {"党委委员": [["票号", *NAMES, "代表团"], *rows]})
     assert "“未盖章”×4" in tally("count", "a.xlsx", cwd=tmp_path).account
+
+
+@pytest.mark.parametrize(("file", "people", "status"), [("roster", ELECTORS, 1), ("candidates", NAMES, 0)])
+def test_a_list_on_a_hidden_sheet(file: str, people: tuple[str, ...], status: int, tmp_path: Path) -> None:
+    sheets = {"党委委员": listed(*people), "最终": listed(*people)}
+    book = load_workbook(path := a_workbook(a_whole_folder(tmp_path) / f"{file}.xlsx", sheets))
+    book["党委委员"].sheet_state = "hidden"
+    book.save(path)
+    run = tally("count", "ballots.xlsx", cwd=tmp_path)
+    assert (run.status, warned(run)) == (status, ["T317"])
+
+
+@pytest.mark.parametrize(
+    ("heading", "text", "said"),
+    [
+        ("奖惩", "开除党籍", True),
+        ("现实表现", "被逮捕", True),
+        ("拟任职务", "不提名", True),
+        ("简历", "曾在留置中心工作", False),
+    ],
+)
+def test_a_bar_in_any_column_of_a_candidate(heading: str, text: str, said: bool, tmp_path: Path) -> None:
+    with_a_cell(heading, text)(a_folder(tmp_path, names=NINE, seats=7))
+    assert ("T279" in warned(tally("verify-margin", cwd=tmp_path))) == said

@@ -248,3 +248,8 @@ def test_who_settled_for_which_entry(files: str, by: str, codes: list[str], tmp_
         cell.offset(1).value = "甲" if cell.value == "核定" else by
     book.save(slip)
     assert warned(tally("reconcile", *paths, "--apply", slip, "--out", "ballots.xlsx", cwd=tmp_path)) == codes
+
+
+def test_choices_headed_as_heaps(tmp_path: Path) -> None:
+    rows = [["票号", *NAMES, "张数"], *([at, *one, 3] for at, one in enumerate(TEN[:-1], 1))]
+    assert "表头改为“已选”" in tally("count", a_workbook(tmp_path / "a.xlsx", {"党委委员": rows}), "--seats", 3).err

@@ -174,6 +174,7 @@ def read_workbook(
         for grid in (*by_hand, *(grid for grid, _ in reading.across))
         if not is_read(grid, reading.piles)
     }
+    unread = (whole_sheet(grid, own_names(election), a_list=is_other_list(grid)) for grid in others.values())
     return BallotFile(
         InputFile("ballots", shown, workbook.sha256, ballots, target.part),
         tuple(reading.piles),
@@ -188,7 +189,7 @@ def read_workbook(
         ),
         tuple(reading.senders),
         tuple(not_their_own(by_hand, reading.piles, election, reading.problems)),
-        (*reading.unused, *(one for grid in others.values() for one in whole_sheet(grid, own_names(election)))),
+        (*reading.unused, *(one for sheet in unread for one in sheet)),
     )
 
 

@@ -78,6 +78,9 @@ def with_equal_ballots(grid: Grid, headings: Headings, rows: Rows, batch: Batch)
     said += _odd_heaps(grid, column, rows, times)
     said += (*_forgotten(grid, column, rows, times), *_heap_twice(grid, column, rows, batch, times))
     said += _no_heaps(grid, column, rows, times)
+    if len(several) > _SORTED and np.array_equal(times, (batch.marks == Mark.APPROVE).sum(axis=0)):
+        found = say("每一行的张数都恰是这一行赞成的人数，却当作同样的票计入了")
+        said.append(warning("T857", where, found, say("是每张票选了几人的，表头改为“已选”")))
     return batch.repeated(times), said
 
 

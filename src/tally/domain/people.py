@@ -83,6 +83,7 @@ class Person:
     in_post: int | None = None
     in_towns: int | None = None
     notes: tuple[str, ...] = ()  # what may speak against this person where nothing reads it
+    lacking_in: str = ""  # a sheet beside the roster that has most of the others
 
 
 @frozen

@@ -21,6 +21,8 @@ _NO_MEMBER = regex(r"列席|特邀|旁听|预备(党员|期)|非党员|已(转�
 _PUNISHED = regex("(?<![未无])受.{0,6}处分|处分(人员|名单)|未转正")
 _NEIGHBOURS = regex(r"以([上下])(?:(\d{1,3})[人名位]|[均都为是])")
 _DAY = regex(r"(\d{4})[-./年]?(\d{1,2})(?:[-./月]?(\d{1,2}))?")
+_NO_LATER_ROSTER = regex("[签报实]到|出席|领票|座[次位]|上一?届|[旧原]|初[步稿]")
+_VERSIONS = 4
 _MOST, _LONGEST = 200, 200  # notes, and characters of each
 
 _Notes = Iterator[tuple[Row, str]]
@@ -61,8 +63,16 @@ def _line(texts: Sequence[str]) -> str:
     return " ".join(text.strip() for text in texts if not text.isascii())[:_LONGEST]
 
 
+def left_out(rows: Sequence[Row], others: Sequence[Table]) -> Iterator[tuple[int, str]]:
+    """Yield the rows that another version of the roster lacks, with its sheet: it may be the later one."""
+    for sheet in [one for one in others if one.visible and not _NO_LATER_ROSTER.search(one.sheet)][:_VERSIONS]:
+        there = {name_key(text[:_LONGEST]) for text in {*chain(*sheet.rows)} if not text.isascii()}
+        lacking = [row for row in rows if name_key(row["name"]) not in there]
+        yield from ((row.number, sheet.sheet) for row in lacking if 5 * len(lacking) <= len(rows))
+
+
 def _described(rows: Sequence[Row]) -> _Notes:
-    return ((row, row[key]) for row in rows for key in ("delegation", "post") if _NO_MEMBER.search(row[key]))
+    return ((row, row[key]) for row in rows for key in ("name", "delegation", "post") if _NO_MEMBER.search(row[key]))
 
 
 def _beside(table: Table, rows: Sequence[Row]) -> _Notes:

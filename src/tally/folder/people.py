@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from tally.domain.message import say
-from tally.domain.problem import Problem, error, warning
+from tally.domain.problem import Problem, error, place, warning
 from tally.domain.regex import regex
 from tally.folder.candidate_notes import denies
 from tally.folder.columns import Column, Row, Rows, nameless, read_rows
@@ -27,11 +27,14 @@ def read_people(table: Table, columns: Sequence[Column]) -> Rows:
 
     Problems: those of `read_rows`; T260 a row without a name, T276 one whose name is none; T277 (a warning) a name with
     a figure in it, T278 (a warning) a row with nothing but a name where every other one tells more, or below
-    a label such as 填表人：.
+    a label such as 填表人：, T317 (a warning) a hidden sheet.
     """
     sheet = read_rows(table, columns)
     wrong = misnomers([row["name"] for row in sheet.rows])
     problems = [*sheet.problems]
+    if not table.visible:
+        remedy = say("取消隐藏看一看；是不用的旧名单，删去它，换成现在的名单")
+        problems.append(warning("T317", place(table.file, table.sheet), say("读入的名单在隐藏的工作表里"), remedy))
     named = []
     for at, row in enumerate(sheet.rows):
         if not normalise(row["name"]).key and at not in wrong:

@@ -14,11 +14,11 @@ from tally.domain.election import Attendance, InputFile, Standing
 from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.people import Candidate, Person, TeamMember
-from tally.domain.problem import Problem, Problems, error, place, warning
+from tally.domain.problem import Problem, Problems, Severity, error, errors_among, place, warning
 from tally.folder.candidate_notes import puts_in_doubt, speaks_against, unread_notes
 from tally.folder.columns import Cells, Column, Row
 from tally.folder.footnotes import footnotes
-from tally.folder.mentions import mentions
+from tally.folder.mentions import left_out, mentions
 from tally.folder.people import read_people
 from tally.folder.team import DEPUTIES_SHEET, TEAM_SHEET, read_names, read_team
 from tally.names.brackets import describes
@@ -72,10 +72,12 @@ def read_roster(
     Ages and times served are measured on the day `reference`. `others` are the further sheets of its workbook.
     Problems: those of `read_people` and `footnotes`,
     T270 an unknown status, T271 an unknown measure, T273 a date that cannot be, T274 a length of service,
-    T348 (a warning) hidden rows.
+    T348 (a warning) hidden rows, T317 a hidden roster beside a sheet that is seen.
     """
     sheet = read_people(table, COLUMNS)
     problems = list(sheet.problems)
+    if any(other.visible for other in others):  # then people take that one for the roster
+        problems = [replace(one, severity=Severity.ERROR) if one.code == "T317" else one for one in problems]
     if hidden := [row for row in sheet.rows if row.number in table.hidden_rows]:
         found = say("有{count}行被隐藏，其中的人仍算在名册里", count=len(hidden))
         problems.append(
@@ -86,7 +88,7 @@ def read_roster(
     lines: list[Person] = []
     pointed, lost = footnotes(table, sheet.rows, others)
     problems += lost
-    elsewhere = mentions(table, sheet.rows, others, reference)
+    elsewhere, lacking = mentions(table, sheet.rows, others, reference), dict(left_out(sheet.rows, others))
     for row, own, around, against in zip(sheet.rows, unread_notes(table, sheet.rows), pointed, elsewhere, strict=True):
         name, notes = normalise(row["name"]), (*around, *own)
         if row["measure"] in _NO_MEASURE:
@@ -102,7 +104,7 @@ def read_roster(
         standing = Standing(person.name, reason, note, person.gender, person.ethnic_group, person.born, status)
         standings[person.key] = (*standings.get(person.key, ()), standing)
         labels.setdefault(person.key, []).append(row["distinction"] or name.note)
-        lines.append(person)
+        lines.append(replace(person, lacking_in=lacking[row.number]) if row.number in lacking else person)
     people, unread = with_namesakes(standings, labels), tuple(other.sheet for other in others)
     return Roster(people, tuple(lines), electors(book, lines, kinds), tuple(problems), unread)
 
@@ -204,7 +206,7 @@ def roster_problems(roster: Roster | None, attendance: Attendance) -> list[Probl
     """Say when the roster comes to another number of electors than the election file (T272)."""
     if roster is None or roster.electors.entitled == attendance.entitled:
         return []
-    if any(problem.code in ("T252", "T270", "T271") for problem in roster.problems):  # it was not read rightly
+    if any(one.code in ("T252", "T270", "T271", "T317") for one in errors_among(roster.problems)):  # it was misread
         return []
     remedy = say("核对名册（身份、处分或措施、应到扣除及其批准）和应到人数")
     if roster.unread and roster.electors.entitled < (attendance.entitled or 0):

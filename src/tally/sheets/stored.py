@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
+from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from tally.domain.frozen import frozen
@@ -54,7 +55,9 @@ class StoredWorkbook:
     def table(self, sheet: str) -> Table:
         """Return the rows as a table."""
         stored = self._sheets[sheet]
-        return table_as_seen(self.shown, sheet, tuple(map(tuple, stored.rows)), stored.scan)
+        return replace(
+            table_as_seen(self.shown, sheet, tuple(map(tuple, stored.rows)), stored.scan), visible=stored.visible
+        )
 
     def grid(self, sheet: str) -> Grid:
         """Return the rows as a grid."""

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import io
 from collections.abc import Sequence
+from dataclasses import replace
 from functools import cached_property
 from typing import TYPE_CHECKING
 
@@ -60,7 +61,7 @@ class Spreadsheet:
         refuse_long_texts(self.shown, sheet, (text for row in rows for text in row))
         if scan.odd or scan.values != sum(text != "" for row in rows for text in row):
             self._package.check_cells(part, scan)
-        return table_as_seen(self.shown, sheet, rows, scan)
+        return replace(table_as_seen(self.shown, sheet, rows, scan), visible=part.visible)
 
     def grid(self, sheet: str) -> Grid:
         """Return a sheet of any size as a grid."""

@@ -15,7 +15,6 @@ from operator import itemgetter
 import numpy as np
 
 from tally.ballots.ballot_columns import NUMBER_HEADING, REMARK_HEADING
-from tally.ballots.by_hand.labels import is_other_list
 from tally.ballots.foot import is_called_total
 from tally.ballots.form_headings import ACCOUNT
 from tally.ballots.headings import HINTS, NEVER_READ, folded, is_write_in
@@ -68,7 +67,7 @@ class Unused:
     sheet: bool = False  # whether they are the rows of a whole sheet that is not called a list of people
 
 
-def whole_sheet(grid: Grid, own: Sequence[str]) -> Iterator[Unused]:
+def whole_sheet(grid: Grid, own: Sequence[str], *, a_list: bool = False) -> Iterator[Unused]:
     """Yield the rows of a sheet of which nothing is counted; of an entry workbook's cover, what people have added."""
     filled = np.flatnonzero(grid.codes.any(axis=0))
     rows = [_texts(grid, grid.codes[:, row]) for row in _ends(filled)]
@@ -84,7 +83,7 @@ def whole_sheet(grid: Grid, own: Sequence[str]) -> Iterator[Unused]:
         times = Counter(line.lstrip(_NUMBERED) for line in lines)
         lines.sort(key=lambda line: times[line.lstrip(_NUMBERED)])
         yield from _put_out(grid)
-        yield Unused(grid.place(), tuple(lines), len(filled), sheet=not is_other_list(grid))
+        yield Unused(grid.place(), tuple(lines), len(filled), sheet=not a_list)
     elif not rows and len(grid.sheet) > _A_LABEL and not _UNNAMED.fullmatch(grid.sheet):  # a note on an empty tab
         yield Unused(grid.file, (quoted_line([grid.sheet]),), 1)
 

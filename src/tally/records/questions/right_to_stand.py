@@ -67,6 +67,9 @@ def _noted_on_the_roster(canvass: Canvass) -> Iterator[Problem]:
             found = say("{name}当选；名册里还写着“{note}”，没有读入", name=person.name, note=person.notes[0][:40])
             remedy = say("关系到被选举权的，写进“身份”或“处分或措施”一列，再计票；无关的，不用改")
             yield warning("T279", ROSTER, found, remedy)
+        elif person.lacking_in:
+            found = say("{name}当选；名册里的另一张表“{sheet}”没有这个人", name=person.name, sheet=person.lacking_in)
+            yield warning("T279", ROSTER, found, say("名册只读第一张工作表：把现在的名册移到最前面，再计票"))
 
 
 def _tied_unconfirmed(canvass: Canvass) -> Iterator[Problem]:

@@ -180,6 +180,9 @@ def with_a_column(heading: str, usual: str, last: str, above: str = "") -> dict[
     [
         (with_a_column("转正时间", "2011-07-01", "2026.11.21"), True),
         (with_a_column("转正时间", "2026-11-20", "2026-11-20"), False),
+        (with_a_column("转正时间", "38534", "38534"), False),
+        ({"名册": listed(*ELECTORS), "审查": [["钱夏至", "没有受过党纪处分"]]}, False),
+        ({"名册": listed(*ELECTORS), "代表及列席人员住宿": listed(*ELECTORS)}, False),
         (with_a_column("代表团", "东片", "列席人员"), True),
         (with_a_column("职务", "", "西村村民（群众）"), True),
         (with_a_column("职务", "", "群众工作办主任"), False),
@@ -246,3 +249,25 @@ def test_a_list_on_a_hidden_sheet(file: str, people: tuple[str, ...], status: in
 def test_a_bar_in_any_column_of_a_candidate(heading: str, text: str, said: bool, tmp_path: Path) -> None:
     with_a_cell(heading, text)(a_folder(tmp_path, names=NINE, seats=7))
     assert ("T279" in warned(tally("verify-margin", cwd=tmp_path))) == said
+
+
+def test_only_the_bar_is_quoted(tmp_path: Path) -> None:
+    sheets = {"名册": listed(*ELECTORS), "变动": [["钱夏至", "住院，电话13800000000", "已立案"]]}
+    a_workbook(a_whole_folder(tmp_path, WRITTEN_IN) / "roster.xlsx", sheets)
+    said = tally("count", "ballots.xlsx", "--verbose", cwd=tmp_path).err
+    assert ("“立案”" in said, "住院" in said, "13800000000" in said) == (True, False, False)
+
+
+def test_merged_branches_hide_no_remark(tmp_path: Path) -> None:
+    rows = [[name, "机关支部" * (at == 4), "已被留置" * (at == 9)] for at, name in enumerate(ELECTORS)]
+    file = a_workbook(a_whole_folder(tmp_path, WRITTEN_IN) / "roster.xlsx", {"名册": [["姓名", "支部", "备注"], *rows]})
+    book = load_workbook(file)
+    book["名册"].merge_cells("B6:B11")
+    book.save(file)
+    said = tally("count", "ballots.xlsx", cwd=tmp_path).err
+    assert ("已被留置" in said, "机关支部" in said) == (True, False)
+
+
+def test_a_notice_of_correction_is_no_usual_paper(tmp_path: Path) -> None:
+    (a_whole_folder(tmp_path) / "更正通知.txt").write_text("二组把丙三和丁四两列录反了", encoding="utf-8")
+    assert "更正通知.txt" in tally("count", "ballots.xlsx", cwd=tmp_path).err

@@ -77,8 +77,7 @@ def unread_notes(table: Table, rows: Sequence[Row]) -> list[tuple[str, ...]]:
     most rows have the same, or nothing."""
     notes: list[tuple[str, ...]] = [()] * len(rows)
     for at in sorted({*range(max(map(len, table.rows)))} - {*rows[0].columns.values()}) if rows else ():
-        merged = table.merged_down(at, rows[0].number)
-        texts = [merged.get(row.number, table.text(row.number, at)) for row in rows]
+        texts = [table.text(row.number, at) for row in rows]
         [(usual, times)] = Counter(texts).most_common(1)
         most = 2 * times > len(rows)
         headings = "".join(table.text(row, at) for row in range(rows[0].number))

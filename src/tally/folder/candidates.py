@@ -47,7 +47,7 @@ COLUMNS: Sequence[Column] = (
     Column("born", ("出生年月", "出生日期", "born", "date of birth")),
     Column("post", ("拟任职务", "拟任", "post")),
     Column("position", ("单位及职务", "工作单位及职务", "现任职务", "单位职务", "position")),
-    Column("remark", ("备注", "remark", "remarks", "note")),
+    Column("remark", ("备注", "remark", "remarks", "note"), spans=True),
     Column("distinction", ("区分", "distinction")),
     Column("nominated_by", ("提名人", "提名", "nominated by")),
     *INTRODUCTION,

@@ -95,7 +95,9 @@ def _lists(file: SettingsFile, book: RuleBook | None, contests: tuple[Contest, .
     day = file.values.get("unit_facts", {}).get("reference_date", file.values.get("date"))
     if book is None or day is None:
         return RosterFile()
-    return read_roster_file(file.folder, book, [contest.kind for contest in contests], day, file.inputs, file)
+    return read_roster_file(
+        file.folder, book, [contest.kind for contest in contests], day, file.inputs, file, file.values.get("date")
+    )
 
 
 def _one_electorate(contests: tuple[Contest, ...], file: SettingsFile) -> None:

@@ -15,7 +15,7 @@ from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.people import Candidate, Person, TeamMember
 from tally.domain.problem import Problem, Problems, Severity, error, errors_among, place, warning
-from tally.folder.candidate_notes import puts_in_doubt, speaks_against, unread_notes
+from tally.folder.candidate_notes import denies, puts_in_doubt, speaks_against, unread_notes
 from tally.folder.columns import Cells, Column, Row
 from tally.folder.footnotes import footnotes
 from tally.folder.mentions import left_out, mentions
@@ -65,11 +65,17 @@ class Roster:
 
 
 def read_roster(
-    table: Table, book: RuleBook, reference: date, kinds: Sequence[str] = (), others: Sequence[Table] = ()
+    table: Table,
+    book: RuleBook,
+    reference: date,
+    kinds: Sequence[str] = (),
+    others: Sequence[Table] = (),
+    day: date | None = None,
 ) -> Roster:
     """Read the roster by a rule book; `kinds` are the kinds of election, some of which only deputies vote in.
 
-    Ages and times served are measured on the day `reference`. `others` are the further sheets of its workbook.
+    Ages and times served are measured on the day `reference`. `others` are the further sheets of its workbook,
+    `day` is that of the vote where it is another.
     Problems: those of `read_people` and `footnotes`,
     T270 an unknown status, T271 an unknown measure, T273 a date that cannot be, T274 a length of service,
     T348 (a warning) hidden rows, T317 a hidden roster beside a sheet that is seen.
@@ -88,14 +94,15 @@ def read_roster(
     lines: list[Person] = []
     pointed, lost = footnotes(table, sheet.rows, others)
     problems += lost
-    elsewhere, lacking = mentions(table, sheet.rows, others, reference), dict(left_out(sheet.rows, others))
+    elsewhere, lacking = mentions(table, sheet.rows, others, day or reference), dict(left_out(sheet.rows, others))
     for row, own, around, against in zip(sheet.rows, unread_notes(table, sheet.rows), pointed, elsewhere, strict=True):
         name, notes = normalise(row["name"]), (*around, *own)
         if row["measure"] in _NO_MEASURE:
             row = replace(row, values=row.values | {"measure": ""})
         problems += _unknown_words(table, row, book)
         notes += (name.note,) if speaks_against(name.note) or not describes(name.note) else ()
-        notes = (*filter(puts_in_doubt, notes), *against)
+        notes = (*sorted(filter(puts_in_doubt, notes), key=denies, reverse=True),)
+        notes = (*notes, *against) if any(map(denies, notes)) else (*against, *notes)  # the first is shown
         person = _person(row, name.written, name.key, Cells(table, row, reference, problems), notes)
         problems += _impossible(table, row, person, reference)
         note = Candidate(person.name, person.key, person.gender, person.ethnic_group).note
@@ -177,7 +184,13 @@ def filled_sheets(workbook: Workbook) -> tuple[str, ...]:
 
 
 def read_roster_file(
-    folder: Path, book: RuleBook, kinds: Sequence[str], reference: date, inputs: list[InputFile], reader: Reader
+    folder: Path,
+    book: RuleBook,
+    kinds: Sequence[str],
+    reference: date,
+    inputs: list[InputFile],
+    reader: Reader,
+    day: date | None,
 ) -> RosterFile:
     """Read the workbook where the folder has one; problems go to the reader."""
     path = folder / ROSTER
@@ -188,7 +201,7 @@ def read_roster_file(
         names = workbook.sheet_names
         rosters = [name for name in filled_sheets(workbook) if name not in (TEAM_SHEET, DEPUTIES_SHEET)]
         tables = [*map(workbook.table, rosters)]
-        roster = read_roster(tables[0], book, reference, kinds, tables[1:]) if tables else None
+        roster = read_roster(tables[0], book, reference, kinds, tables[1:], day) if tables else None
         team = read_team(workbook.table(TEAM_SHEET), reference) if TEAM_SHEET in names else None
         deputies = read_names(workbook.table(DEPUTIES_SHEET)) if DEPUTIES_SHEET in names else None
     except Problems as problems:

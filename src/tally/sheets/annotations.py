@@ -63,10 +63,10 @@ _SIGNED_OFF = regex(  # 落款: who has made a list, and in which month
     rf"({_NUMBER}年{_NUMBER}月({_NUMBER}日)?)?"
 )
 _MADE_BY = regex(r"\S{2,12}\s+(制|制表|填表|录入|整理|记录|核对|复核|审核)")  # only the space tells it from a name
-# Only the characters of the words above; a name is never converted.
+# Of totals and signatures only. A note (註、說明) stays refused: nothing would understand what it says.
 _SIMPLIFIED = str.maketrans(
-    "計總數匯彙頁組團場張額應選實製報寫錄複覆對審簽監記經辦統負責聯繫發見證員備註說單時間點電話蓋餘為無內廢當黨紀書冊",
-    "计总数汇汇页组团场张额应选实制报写录复复对审签监记经办统负责联系发见证员备注说单时间点电话盖余为无内废当党纪书册",
+    "計總數匯彙頁組團場張額應選實製報寫錄複覆對審簽監記經辦統負責聯繫發見證員單時間點電話蓋餘為無內廢當黨紀書冊",
+    "计总数汇汇页组团场张额应选实制报写录复复对审签监记经办统负责联系发见证员单时间点电话盖余为无内废当党纪书册",
 )
 LONGEST = 40
 

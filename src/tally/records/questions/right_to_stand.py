@@ -69,7 +69,9 @@ def _noted_on_the_roster(canvass: Canvass) -> Iterator[Problem]:
             yield warning("T279", ROSTER, found, remedy)
         elif person.lacking_in:
             found = say("{name}当选；名册里的另一张表“{sheet}”没有这个人", name=person.name, sheet=person.lacking_in)
-            yield warning("T279", ROSTER, found, say("名册只读第一张工作表：把现在的名册移到最前面，再计票"))
+            yield warning(
+                "T279", ROSTER, found, say("名册只读第一张工作表：把现在的名册移到最前面，再计票；那不是名册的，不用改")
+            )
 
 
 def _tied_unconfirmed(canvass: Canvass) -> Iterator[Problem]:

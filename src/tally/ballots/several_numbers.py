@@ -103,14 +103,17 @@ def _with_a_count(numbers: Sequence[str]) -> dict[int, int]:
     ({0: 26, 1: 21, 2: 3}, {})
     >>> _with_a_count(["第1摞（14）", "乙类：20", "第3摞"]), _with_a_count(["第1摞（1）", "第1摞（2）"])
     ({0: 14, 1: 20}, {})
+    >>> _with_a_count(["1", "第2摞：2", "3", "第3摞：4"])
+    {}
     """
     found = {at: said for at, text in enumerate(numbers) if (said := _AND_SO_MANY.fullmatch(fold(text)))}
     called = {at: said for at, text in enumerate(numbers) if (said := _HEAP_AND_FIGURE.fullmatch(fold(text)))}
+    called = {at: said for at, said in called.items() if int(said["count"]) != at + 1}  # else its first ballot's number
     found |= called
     found |= {at: said for at, text in enumerate(numbers) if "张" in text and (said := A_HEAP.fullmatch(fold(text)))}
     counts = [int(said["count"]) for said in found.values()]
     firsts = {said["first"] for said in found.values()}
-    heaps = len(firsts) == len(found) == len(called) or (len(firsts) == len(numbers) and counts != sorted(counts))
+    heaps = len(firsts) == len(found) == len(called) > 1 or (len(firsts) == len(numbers) and counts != sorted(counts))
     return {at: int(said["count"]) for at, said in found.items() if int(said["count"]) > 1 and (said["of"] or heaps)}
 
 

@@ -52,7 +52,7 @@ KINDS: Mapping[Difference, str] = {
 }
 A, B = frozenset({"甲", "a", "A"}), frozenset({"乙", "b", "B"})
 _FIRST, _SECOND = regex("甲|第[一1][份遍]|(?<![A-Za-z])A$"), regex("乙|第[二2][份遍]|(?<![A-Za-z])B$")
-_NOT_YET = regex("^([待暂未][查核定议复确]|存疑|不确定)|[?？]")  # where a signature belongs
+_NOT_YET = regex("^(尚?[待暂未][查核定议复确]|存疑|不确定)|[?？]")  # where a signature belongs
 _OF_AN_ENTRY = regex(r"[同按照以取用选]?[甲乙ABab][方份]?(录入?)?的?(对|错|是|为准|正确|有误|[√×])?的?了?")  # no name
 EMPTY = frozenset({"空", "空白", "留空"})
 

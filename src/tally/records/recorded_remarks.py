@@ -19,11 +19,18 @@ Record = Mapping[str, Any]
 def comparable(record: Record, again: Record) -> tuple[list[Any], list[Any], list[Any]]:
     """Return the remarks of a record and of its recount that have to agree, and those that only the recount makes."""
     then, now = (_of_inputs(one["problems"], record) for one in (record, again))
+    if not any(map(_lists_cells, then)):
+        now = [*filterfalse(_lists_cells, now)]
     then = [one for one in then if one in now or not (_of_a_place(one) or _of_a_void_vote(one, again))]
     if len({file["path"] for file in record["inputs"] if file["role"] == "ballots"}) < 2:
         return then, now, []
     unseen = [one for one in now if _is_of_several(one) and one not in then]
     return [*filterfalse(_is_of_several, then)], [*filterfalse(_is_of_several, now)], unseen
+
+
+def _lists_cells(said: object) -> bool:
+    """Whether a remark only spells out a warning, which older records have without it."""
+    return isinstance(said, dict) and said.get("code") == "T809"
 
 
 def _of_a_void_vote(said: object, again: Record) -> bool:

@@ -44,17 +44,19 @@ def of_uneven_teams(chance: Chance) -> str:
     return verdict([[order_of(lay(fill_in(size), chance)) for size in chance.integers(3, 70, chance.integers(2, 5))]])
 
 
-def of_a_copy(chance: Chance, size: int, line: float) -> str:
-    """The third pile is two thirds of the first one's rows, picked at random."""
+def of_a_copy(chance: Chance, size: int, line: float, changed: int = 0) -> str:
+    """The third pile is two thirds of the first one's rows, picked at random; some are marked anew."""
     fill_in = an_electorate(chance, 9, line)
     piles = [order_of(fill_in(size * 3 // 2)) for _ in range(2)]
-    return verdict([[*piles, piles[0][np.sort(chance.permutation(len(piles[0]))[:size])]]])
+    copy = piles[0][np.sort(chance.permutation(len(piles[0]))[:size])]
+    copy[chance.permutation(size)[:changed]] += 1
+    return verdict([[*piles, copy]])
 
 
 if __name__ == "__main__":
     for honest in (of_even_teams, of_uneven_teams):
         print(honest.__name__, Counter(map(honest, chances(int(sys.argv[1])))))
     for name, line in LIKENESS.items():
-        print(
-            name, {size: {**Counter(of_a_copy(one, size, line) for one in chances(200))} for size in (10, 20, 40, 80)}
-        )
+        for changed in (0, 2):
+            for size in (10, 20, 40, 80):
+                print(name, changed, size, Counter(of_a_copy(one, size, line, changed) for one in chances(200)))

@@ -12,6 +12,7 @@ from tally.counting.patterns import Order, Patterns
 from tally.counting.pieces import PileCount
 from tally.counting.twice.copies import Copy, find_copies
 from tally.counting.twice.equal_figures import equal_figures, figures_of_a_stretch, mostly_equal, unchanged_copies
+from tally.counting.twice.even_deal import TEAMS
 from tally.counting.twice.figures_twice import same_team
 from tally.counting.twice.named_twice import named_twice
 from tally.counting.twice.pasted_twice import MOST
@@ -36,7 +37,7 @@ def ballots_given_twice(election: Election, piles: Piles) -> list[Problem]:
     if not any(copy.certain for copy in copies):
         numbered = _by_numbers(election, parts)
         copies = [*{copy.second: copy for copy in (*copies, *numbered)}.values()]
-    problems = [_told_of(election, [*parts], copy) for copy in copies]
+    problems = [_told_of(election, [*parts], copy, copies) for copy in copies]
     problems += _same_figures(election, piles, [*parts.values()], copies)
     alone = {name: part for name, part in parts.items() if not _is_distinct(election, name)}
     problems += in_one_pile(election, alone, piles)
@@ -63,7 +64,7 @@ def _thinned(election: Election, piles: Piles) -> list[Problem]:
             name, sources = names[one.copy], tuple(names[at] for at in one.sources)
             said = say(
                 "{count}张票都依次见于 {piles}，不像巧合：像是从那里筛选、复制来的",
-                count=single[one.copy].read,
+                count=one.alike,
                 piles=sources,
             )
             if one.certain or name not in problems:
@@ -172,7 +173,9 @@ def _clearest_copies(election: Election, parts: Parts) -> list[Copy]:
     return [*clearest.values()]
 
 
-def _told_of(election: Election, names: Sequence[str], copy: Copy) -> Problem:
+def _told_of(election: Election, names: Sequence[str], copy: Copy, among: Sequence[Copy] = ()) -> Problem:
+    """Tell of a copy. Those `among` others that are of the same pile have one cause, and so one remedy."""
+    fellows = [names[one.second] for one in among or [copy] if (one.first, one.certain) == (copy.first, copy.certain)]
     first, second = names[copy.first], names[copy.second]
     if copy.certain:
         said = say("{count}张票与 {first} 的相同，不会是巧合：这是同一摞票", count=copy.alike, first=first)
@@ -180,7 +183,7 @@ def _told_of(election: Election, names: Sequence[str], copy: Copy) -> Problem:
         said = say("{count}张票与 {first} 的相同，很少这样巧：可能是同一摞票", count=copy.alike, first=first)
     if copy.rows:
         said = say("第{first}至{last}张里，{found}", first=copy.rows.start + 1, last=copy.rows.stop, found=said)
-    return (error if copy.certain else warning)(COPY, second, said, _unless_distinct(election, second))
+    return (error if copy.certain else warning)(COPY, second, said, _unless_distinct(election, *fellows[:TEAMS]))
 
 
 def _same_figures(
@@ -224,10 +227,10 @@ def _is_distinct(election: Election, name: str) -> bool:
     return any(f" › {known.replace('#', ' › ')} › " in f" › {name} › " for known in election.distinct)
 
 
-def _unless_distinct(election: Election, name: str) -> Message:
+def _unless_distinct(election: Election, *names: str) -> Message:
     return say(
         "是副本的，换成这一组自己的录入；核对过，确是两摞票的，写 [input] distinct = [{distinct}]",
-        distinct=with_distinct(election, name),
+        distinct=with_distinct(election, *names),
     )
 
 

@@ -180,6 +180,6 @@ def _unless_other_rows(election: Election, name: str) -> Message:
     )
 
 
-def with_distinct(election: Election, name: str) -> str:
-    """Return what `[input] distinct` would list with one more name."""
-    return ", ".join(f'"{known}"' for known in (*election.distinct, name.replace(" › ", "#")))
+def with_distinct(election: Election, *names: str) -> str:
+    """Return what `[input] distinct` would list with these names too."""
+    return ", ".join(f'"{known}"' for known in (*election.distinct, *(name.replace(" › ", "#") for name in names)))

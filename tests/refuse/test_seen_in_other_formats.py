@@ -22,6 +22,11 @@ STYLES = """<office:automatic-styles>
 <style:style style:name="struck" style:family="table-cell" style:parent-style-name="x">
 <style:text-properties style:text-line-through-style="solid"/></style:style>
 <style:style style:name="white" style:family="table-cell"><style:text-properties fo:color="#ffffff"/></style:style>
+<n:number-style xmlns:n="urn:oasis:names:tc:opendocument:xmlns:datastyle:1.0" style:name="N1">
+<style:text-properties fo:color="#ff0000"/></n:number-style>
+<n:text-style xmlns:n="urn:oasis:names:tc:opendocument:xmlns:datastyle:1.0" style:name="N2">
+<style:text-properties fo:color="#ffffff"/></n:text-style>
+<style:style style:name="whitened" style:family="table-cell" style:data-style-name="N2"/>
 <style:style style:name="red" style:family="table-cell"><style:text-properties fo:color="#ff0000"/></style:style>
 <style:style style:name="sign" style:family="table-cell" style:data-style-name="N144"/>
 <style:style style:name="flat"><style:table-row-properties style:row-height="0.035cm"/></style:style>
@@ -60,6 +65,7 @@ IN_SPANS = COMMENT.replace("应为×", "<text:span>应为</text:span><text:span>
     ("cell", "code"),
     [
         (TEXT.format("struck", "○"), "T801"),
+        (TEXT.format("whitened", "○"), "T802"),
         (TEXT.format("x", '<text:span text:style-name="span">○</text:span>×'), "T801"),
         (TEXT.format("white", "○"), "T802"),
         (FIGURE.format(""), "T802"),

@@ -14,7 +14,7 @@ from xml.etree.ElementTree import Element, ParseError, fromstring
 
 from tally.domain.frozen import frozen
 from tally.domain.regex import regex
-from tally.sheets.colours import UNDRESSED, Dress
+from tally.sheets.colours import UNDRESSED, Colours, Dress
 from tally.sheets.looks import PLAIN, Cells, Look
 from tally.sheets.styles import Looks, change_of, without_prefixes
 from tally.sheets.table import Area, Flaw, address, column_of
@@ -87,7 +87,8 @@ class Test:
 class Condition:
     """Where a format may apply, how cells look where it does, and when; `test` is None where nobody here can tell.
 
-    One that only colours has its `dress`, and the `formula` that picks rows by hand.
+    One that only colours has its `dress`, and the `formula` that picks rows by hand. One that gives its `look`
+    `only` to cells of some colours names these.
     """
 
     areas: tuple[Area, ...]
@@ -95,6 +96,7 @@ class Condition:
     test: Test | None
     dress: Dress = UNDRESSED
     formula: str = ""
+    only: frozenset[Dress] = frozenset()
 
 
 def conditions_of(chunk: bytes, looks: Looks) -> Iterator[Condition]:
@@ -119,6 +121,8 @@ def _conditions(group: Element, looks: Looks) -> Iterator[Condition]:
         look = PLAIN if own is None else change_of(own, looks.colours)
         if number.isdecimal() and int(number) < len(looks.changes):
             look = looks.changes[int(number)]
+        if areas and number in looks.drowned and not _is_for_errors(rule, areas[0]):
+            yield Condition(areas, Look(Flaw.UNSEEN), _test(rule, areas[0]), only=looks.drowned[number])
         if any(shown.get("showValue", "1") in ("0", "false") for kind in _HIDING for shown in rule.iter(kind)):
             yield Condition(areas, Look(Flaw.PERHAPS), None)
         elif areas and _is_for_errors(rule, areas[0]):
@@ -203,30 +207,47 @@ def value_of(written: str) -> str | float | None:
     return written[1:-1].replace('""', '"') if written.startswith('"') else float(written)
 
 
-def formatted(conditions: Sequence[Condition], codes: NDArray[int32], texts: Sequence[str]) -> Cells:
+def formatted(conditions: Sequence[Condition], codes: NDArray[int32], texts: Sequence[str], colours: Colours) -> Cells:
     """Return the filled cells of a grid that conditional formats make look otherwise.
 
-    `codes[column, row]` point into `texts`.
+    `codes[column, row]` point into `texts`; `colours` are those that cells have by themselves.
     """
     import numpy as np
 
-    cells: Cells = {}
+    telling = [one for one in dict.fromkeys(conditions) if one.look != PLAIN]
+    if not telling:
+        return {}
     columns, rows = codes.shape
-    work = 0
-    for condition in dict.fromkeys(conditions):
-        for area in condition.areas if condition.look != PLAIN else ():
+    worn = {dress: at for at, dress in enumerate({dress for one in telling for dress in one.only}, 1)}
+    dresses, last = np.zeros_like(codes), np.zeros_like(codes)  # of each cell, in `worn` and `looks`
+    for (row, column), dress in colours.items() if worn else ():
+        dresses[column : column + 1, row : row + 1] = worn.get(dress, 0)
+    looks, work = [PLAIN], 0
+    for condition in telling:
+        for area in condition.areas:
             across = np.arange(area.first_column, min(area.last_column + 1, columns))
             down = np.arange(area.first_row, min(area.last_row + 1, rows))
             work += len(across) * len(down) + _EACH
-            test = condition.test if work < MOST_WORK else None
-            filled = codes[across[:, np.newaxis], down] != 0 if work < MOST_WORK or not cells else np.zeros((0, 0))
-            if test is not None:
-                filled &= _holds(test, codes, texts, across, down)
-            look = condition.look if test is not None else Look(Flaw.PERHAPS)
-            for column, row in np.argwhere(filled).tolist():
-                at = int(down[row]), int(across[column])
-                cells[at] = (look, texts[codes[at[1], at[0]]].replace(".", "", 1).isdecimal())
-    return cells
+            if work >= MOST_WORK:  # one vast format may hide behind many small ones
+                last[(codes != 0) & (last == 0)] = len(looks)
+                return _cells(last, [*looks, Look(Flaw.PERHAPS)], codes, texts)
+            block = np.ix_(across, down)
+            meant = codes[block] != 0
+            if condition.only:
+                meant &= np.isin(dresses[block], [worn[dress] for dress in condition.only])
+            if condition.test is not None:
+                meant &= _holds(condition.test, codes, texts, across, down)
+            last[block] = np.where(meant, len(looks), last[block])
+            looks.append(Look(Flaw.PERHAPS) if condition.test is None else condition.look)
+    return _cells(last, looks, codes, texts)
+
+
+def _cells(chosen: NDArray[int32], looks: Sequence[Look], codes: NDArray[int32], texts: Sequence[str]) -> Cells:
+    columns, rows = (places.tolist() for places in chosen.nonzero())
+    return {
+        (row, column): (looks[chosen[column, row]], texts[codes[column, row]].replace(".", "", 1).isdecimal())
+        for column, row in zip(columns, rows, strict=True)
+    }
 
 
 def _holds(test: Test, codes: NDArray[int32], texts: Sequence[str], across: Any, down: Any) -> Any:

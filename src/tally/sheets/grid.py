@@ -90,7 +90,7 @@ class Grid:
     def with_scan(self, scan: Scan, visible: bool) -> Grid:
         """Return the grid as a person sees it, with what the scan of its XML found; a cell that shows blank but is
         flawed lies inside it. Raises `Problems` (T311) when merged ranges overlap."""
-        seen, flaws = as_seen(formatted(scan.conditions, self.codes, self.texts), self.text)
+        seen, flaws = as_seen(formatted(scan.conditions, self.codes, self.texts, scan.colours), self.text)
         own_seen, own_flaws = as_seen(scan.looks, self.text)
         sure = {at: flaw for at, flaw in flaws.items() if flaw in (Flaw.STRUCK, Flaw.UNSEEN)}
         seen, flaws = own_seen | seen, flaws | own_flaws | sure

@@ -9,7 +9,7 @@ from dataclasses import dataclass, field, replace
 from tally.domain.regex import regex
 from tally.sheets.colours import Dress
 from tally.sheets.conditions import Condition, Test, areas_of, painting, value_of
-from tally.sheets.looks import BLACK, PLAIN, WHITE, Font, Look, look_of
+from tally.sheets.looks import BLACK, PLAIN, WHITE, Font, Look, alike, look_of
 from tally.sheets.sheet_scan import LEAST_HEIGHT
 from tally.sheets.table import Flaw
 
@@ -29,7 +29,7 @@ class _Style:
     page: str = ""
     said: dict[str, str] = field(default_factory=dict)
     applied: list[str] = field(default_factory=list)  # under conditions
-    formats: bool = False  # whether it has a number format of its own
+    format: str = ""  # the name of its own number format
 
 
 class Styles:
@@ -37,6 +37,7 @@ class Styles:
 
     def __init__(self) -> None:
         self._styles: dict[str, _Style] = {}
+        self._formats: dict[str, _Style] = {}  # of texts
         self._own = _Style()
         self._looks: dict[str, Look] = {}
         self._dresses: dict[str, Dress] = {}
@@ -49,7 +50,11 @@ class Styles:
                 if key in attributes:
                     self._styles[attributes[key]] = self._own
             self._own.page = attributes.get("style:master-page-name", "")
-            self._own.formats = attributes.get("style:data-style-name", "N0") != "N0"
+            self._own.format = "" if (own := attributes.get("style:data-style-name", "")) == "N0" else own
+        elif name.startswith("number:") and name.endswith("-style"):  # its colour is not that of the style before it
+            self._own = _Style()
+            if name == "number:text-style":
+                self._formats[attributes.get("style:name", "")] = self._own
         elif name in _PROPERTIES:
             self._own.said |= attributes
         elif name == "style:map":
@@ -94,7 +99,7 @@ class Styles:
         """Yield a conditional format of newer programs, which stands beside the cells, if it changes what is seen."""
         name, rule = attributes.get("calcext:apply-style-name", ""), attributes.get("calcext:value", "")
         look = self._look(name)
-        if look == PLAIN and name in self._styles and self._styles[name].formats:
+        if look == PLAIN and name in self._styles and self._styles[name].format:
             look = Look(Flaw.PERHAPS)
         areas = tuple(areas_of(_SHEET.sub("", ranges)))
         if look == PLAIN or not areas:
@@ -121,7 +126,10 @@ class Styles:
     def _look(self, name: str) -> Look:
         said = self._said(name)
         crossed = any(said.get(f"style:diagonal-{way}", "none") != "none" for way in ("bl-tr", "tl-br"))
-        return look_of(_font(said), _colour(said.get("fo:background-color", ""), WHITE), crossed=crossed)
+        own = self._formats.get(self._styles.get(name, _Style()).format, _Style())
+        fill = _colour(said.get("fo:background-color", ""), WHITE)
+        hides = "fo:color" in own.said and not own.applied and alike(_font(own.said).colour, fill)
+        return look_of(_font(said), fill, "[White]@" * hides, crossed=crossed)
 
 
 def _font(said: Mapping[str, str]) -> Font:

@@ -11,8 +11,8 @@ from typing import TypeVar
 from xml.etree.ElementTree import Element, ParseError, fromstring
 
 from tally.domain.regex import regex
-from tally.sheets.colours import UNDRESSED, Dress, dress_of, is_red
-from tally.sheets.looks import BLACK, PLAIN, WHITE, Font, Look, look_of, look_of_part, of_parts
+from tally.sheets.colours import STRESSED, UNDRESSED, Dress, dress_of, is_red
+from tally.sheets.looks import BLACK, PLAIN, WHITE, Font, Look, alike, look_of, look_of_part, of_parts
 
 THEME = (WHITE, BLACK)  # where a workbook has no theme: background and text
 PALETTE = bytes.fromhex(  # the colours that older workbooks name by number; the last two are text and background
@@ -28,6 +28,7 @@ _OF_THE_TEXT = (77, 81, 0x7FFF)  # numbers beyond the palette that stand for the
 _SYSTEM = {"window": WHITE, "windowText": BLACK}
 _RED = 0xFF0000  # also stands for a red border
 _IN_RED = regex(r"(?i)\[(red|红色)\]")  # at the head of a number format
+_MOST_DRESSES = 256
 _HEAVY = ("medium", "thick", "double")
 _ROOT = regex(rb"<([\w.-]+:)?sst[\s>]")
 _PREFIX = regex(rb"(</?)[\w.-]+:(?=[\w.-]+[\s/>])")
@@ -41,7 +42,8 @@ T = TypeVar("T")
 class Looks:
     """How the cells of a workbook look: styles that tell something by number, the colour behind each style's text, the
     shared texts with parts that tell something by number, the looks that conditional formats give (`changes`),
-    and the colours of styles that have some (`dresses`) and of conditional formats (`paints`)."""
+    and the colours of styles that have some (`dresses`) and of conditional formats (`paints`); the dresses whose text
+    a conditional format leaves unseen by changing just one of the two colours (`drowned`)."""
 
     styles: Mapping[int, Look] = field(default_factory=dict)
     fills: Sequence[int | None] = ()
@@ -50,6 +52,7 @@ class Looks:
     changes: Sequence[Look] = ()
     dresses: Mapping[int, Dress] = field(default_factory=dict)
     paints: Mapping[str, Dress] = field(default_factory=dict)
+    drowned: Mapping[str, frozenset[Dress]] = field(default_factory=dict)
     _known: dict[tuple[int, Parts], Look] = field(default_factory=dict)
 
     def of_cell(self, style: int, parts: Parts = ()) -> Look:
@@ -126,7 +129,18 @@ def read_styles(styles: Element, colours: Colours) -> Looks:
     changes = [change_of(change, colours) for change in _children(styles, "dxfs")]
     changed = (_changed(change, colours) for change in _children(styles, "dxfs"))
     paints = {str(number): dress_of(fill, font.colour) for number, (font, fill, _) in enumerate(changed)}
-    return Looks(looks, behind, colours=colours, changes=changes, dresses=dresses, paints=paints)
+    worn = [*dict.fromkeys(dresses.values())][:_MOST_DRESSES]
+    each = {paint: _drowned(paint, worn) for paint in [*dict.fromkeys(paints.values())][:_MOST_DRESSES]}
+    drowned = {number: each[paint] for number, paint in paints.items() if each.get(paint)}
+    return Looks(looks, behind, colours=colours, changes=changes, dresses=dresses, paints=paints, drowned=drowned)
+
+
+def _drowned(paint: Dress, dresses: Sequence[Dress]) -> frozenset[Dress]:
+    """Return the dresses whose text has the colour that a format lays behind it, or the other way round."""
+    fill, ink = paint
+    if ink is None:
+        return frozenset(one for one in dresses if one[1] != STRESSED and alike(one[1], fill))
+    return frozenset(one for one in dresses if fill is None and alike(ink, one[0]))
 
 
 def _is_ringed(border: Element, colours: Colours) -> bool:

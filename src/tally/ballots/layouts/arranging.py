@@ -79,6 +79,16 @@ def turned(grid: Grid) -> Grid:
     )
 
 
+def headed(grid: Grid, row: int, headings: Mapping[int, str]) -> Grid:
+    """Return the sheet with other headings over some columns."""
+    if not headings:
+        return grid
+    codes, texts = grid.codes.copy(), Texts((*grid.texts, *sorted({*headings.values()}.difference(grid.texts))))
+    for column, heading in headings.items():
+        codes[column, row] = texts.index(heading)
+    return replace(grid, codes=codes, texts=texts)
+
+
 def spread(grid: Grid, first_row: int, columns: Collection[int]) -> Grid:
     """Return the sheet with a merged cell's text in every row that it reaches over, in these columns from a row on: one
     票号 beside the rows of its ballot."""

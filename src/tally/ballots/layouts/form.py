@@ -12,8 +12,8 @@ from collections.abc import Mapping, Sequence
 import numpy as np
 
 from tally.ballots.ballot_columns import OF_VALIDITY
-from tally.ballots.form_headings import NUMBERED, noted_columns
-from tally.ballots.headings import COUNTING, folded
+from tally.ballots.form_headings import noted_columns
+from tally.ballots.headings import folded
 from tally.ballots.layouts.asked_for import asked_for
 from tally.ballots.layouts.crossed_out import oddly_asked, unclear
 from tally.ballots.layouts.form_columns import (
@@ -25,6 +25,7 @@ from tally.ballots.layouts.form_columns import (
     ticked_void,
 )
 from tally.ballots.layouts.form_margins import of_the_ballot, own_columns, row_of_questions
+from tally.ballots.layouts.form_numbers import number_column, plainly_headed, rival_numbers
 from tally.ballots.layouts.form_questions import Question, are_one, questions_in
 from tally.ballots.layouts.form_rows import answers_astray, no_answers
 from tally.ballots.layouts.form_ticks import is_option, nobodys, ticks, wiped
@@ -37,14 +38,12 @@ from tally.ballots.layouts.layout import (
 )
 from tally.ballots.layouts.names import Lists, headings_of_names, spread
 from tally.ballots.next_table import other_headings
-from tally.ballots.unfollowed.unread_columns import unread_questions, unused_columns
+from tally.ballots.unfollowed.unread_columns import for_other_ends, unread_questions, unused_columns
 from tally.domain.election import Contest
 from tally.domain.legend import Legend, read_mark
-from tally.domain.problem import Problem
-from tally.domain.regex import regex
+from tally.domain.problem import Problem, errors_among
 from tally.sheets.grid import Grid
 
-_ASKED = regex(r"^(\d+[、.．])?(请?(填写|输入))?|[:：]$")  # what a form puts round a question
 _FLAGS = frozenset({"星标", "标星", "标记"})  # what the owner of a form sets on single answers
 
 
@@ -52,12 +51,13 @@ def form(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[Part
     """Find the questions of a form, and arrange the answers of each contest as ballots.
 
     Problems: T686 a question that does not say whether the names are approved of, or two for one contest; those of
-    `spread`; T331 an option that is nobody's; those of `form_columns`;
+    `spread`; T331 an option that is nobody's; those of `form_columns` and `rival_numbers`;
     T858 another export below; T255 (said) columns that are not read, T886 (a warning) questions.
     """
     row = row_of_questions(grid)
     if row is None or headings_of_names(grid)[0] is not None:
         return []
+    grid = plainly_headed(grid, row)
     noted = noted_columns([*map(folded, grid.row_texts(row))])
     questions = [*questions_in(grid, row, contests, noted)]
     whose = {column: question.contest for question in questions for column in question.columns}
@@ -108,7 +108,7 @@ def _parts(
     own: Mapping[str, Mapping[int, str]],
     legend: Legend,
 ) -> list[Part]:
-    number = _number(grid, row)
+    number = number_column(grid, row)
     read = {column for question in questions for column in question.columns}
     taken = {number, *read}.union(*own.values())
     beside = {at: text for at, text in enumerate(grid.row_texts(row)) if at not in taken}
@@ -148,21 +148,20 @@ def _parts(
     said += unused_columns(grid, row, unread) + unread_questions(grid, row, unread)
     said += names_of_nobody(grid, row, noted.intersection(unread))
     said += of_which_contest(grid, row, [*others], sorted(read), several=len(parts) > 1)
+    said += (
+        ()
+        if errors_among(said)
+        else rival_numbers(grid, row, number, sorted({*unread}.difference(for_other_ends(grid.row_texts(row)))))
+    )
     said += answers_astray(grid, row, noted, [part.contest for part in parts])
     told = {one.code for part in parts for one in part.problems}
     said += (one for one in no_answers(grid, row, read, noted, number) if one.code not in told)
     return [parts[0].saying(*said), *parts[1:]]
 
 
-def _number(grid: Grid, row: int) -> int | None:
-    headings = [folded(text) for text in grid.row_texts(row)]
-    numbered = [at for at, text in enumerate(headings) if kind_of(_ASKED.sub("", text)) == "number"]
-    return next(iter(numbered + [at for at, text in enumerate(headings) if text in COUNTING | NUMBERED]), None)
-
-
 def _is_typed_from_paper(grid: Grid, row: int, noted: frozenset[int]) -> bool:
     """Whether rows have a 票号, or not the time that every form notes: then an empty one may be a typist's slip."""
-    numbered = any(kind_of(_ASKED.sub("", folded(text))) == "number" for text in grid.row_texts(row))
+    numbered = any(kind_of(text) == "number" for text in grid.row_texts(row))
     return numbered or not _is_timed(grid, row, noted)
 
 

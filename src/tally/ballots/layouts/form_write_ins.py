@@ -8,11 +8,12 @@ from dataclasses import replace
 
 from tally.ballots.form_headings import UNANSWERED
 from tally.ballots.headings import SIGN, WRITE_IN, is_write_in
+from tally.ballots.layouts.arranging import headed
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
 from tally.names.titles import is_likely_name
-from tally.sheets.grid import Grid, Texts
+from tally.sheets.grid import Grid
 
 _A_NAME = regex("(?i)姓名|名字|名称|name")
 _FOR_A_NAME = regex(rf"(?s)(?!.*(是否|理由|原因|单位|职务|{SIGN})).*(另[选推]|另提(他人|人选)|其[他它]人选)")
@@ -26,13 +27,11 @@ def with_write_ins(grid: Grid, row: int, read: Collection[int]) -> Grid:
     asked = [at for at, text in enumerate(grid.row_texts(row)) if at not in read and _FOR_A_NAME.match(text)]
     if not asked:
         return grid
-    codes, texts, unanswered = grid.codes.copy(), [*grid.texts], grid.told(lambda text: text.strip() in UNANSWERED)
-    for box, column in enumerate(asked, start=1):
+    codes, unanswered = grid.codes.copy(), grid.told(lambda text: text.strip() in UNANSWERED)
+    for column in asked:
         codes[column, unanswered[codes[column]]] = 0
-        if not is_write_in(grid.text(row, column)):
-            texts += {heading := f"{WRITE_IN}{box}"}.difference(texts)
-            codes[column, row] = texts.index(heading)
-    return replace(grid, codes=codes, texts=Texts(texts))
+    boxes = {at: f"{WRITE_IN}{box}" for box, at in enumerate(asked, start=1) if not is_write_in(grid.text(row, at))}
+    return headed(replace(grid, codes=codes), row, boxes)
 
 
 def names_of_nobody(grid: Grid, row: int, unread: Collection[int]) -> Iterator[Problem]:

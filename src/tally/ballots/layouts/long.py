@@ -11,6 +11,7 @@ from tally.ballots.ballot_numbers import in_short, number_key, unlike_numbers
 from tally.ballots.foot import above_foot, ballots_above
 from tally.ballots.headings import WRITE_IN, double_column, folded, unheaded
 from tally.ballots.layouts.arranging import Matrix, spread
+from tally.ballots.layouts.form_numbers import rival_numbers
 from tally.ballots.layouts.layout import (
     WITHIN,
     Part,
@@ -108,7 +109,8 @@ def unread_columns(grid: Grid, row: int, rows: np.ndarray, places: Mapping[str, 
             problems.append(_unread(grid, row, column))
         else:
             unread.append(column)
-    return problems + unused_columns(grid, row, unread)
+    named = (column for column in unread if "票" in grid.text(row, column))  # any other number counts the rows
+    return [*problems, *unused_columns(grid, row, unread), *rival_numbers(grid, row, places["number"], named)]
 
 
 def _part(grid: Grid, contest: Contest, rows: np.ndarray, row: int, places: dict[str, int], method: Method) -> Part:

@@ -71,6 +71,10 @@ def _among_each_other(grid: Grid, contest: Contest, row: int, contests: Sequence
     offices = tuple(each_contest.office for each_contest in (contest, *others))
     found = say("这一行里有{offices}的候选人，分不清哪一列是哪一种选票的", offices=offices)
     remedy = say("每种选票各用一张工作表；或者一种的候选人全部排在另一种的前面，一个也不少，上面不写职务")
+    if renamed := tuple(text for text in strangers if find_person(text.rstrip("0123456789._"), keys) is not None)[:3]:
+        remedy = say(
+            "表格软件给重名的表头加了编号：把{headings}改回姓名（套用了表格的，先转换为区域）", headings=renamed
+        )
     problem = error("T685", grid.place(row), found, remedy)
     return [Part(each_contest, "matrix", problems=(problem,)) for each_contest in (contest, *others)]
 

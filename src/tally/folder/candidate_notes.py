@@ -29,7 +29,7 @@ _GONE = regex(  # behind a post, or in its place
     "([(（][^)）]{0,8}|^(?=已))(已被?[免撤停]职|调离|已调(?![研解])|不再?参[加选]|立案|留置)|被(留置|逮捕)|开除党籍"
 )
 _DESCRIBES = regex(
-    "[任员长族岁届村镇乡县区局办所站校男女兼]|书记|主席|干部|人选|候选|提名|推荐|[差等]额|新[进增提]|提拔|交流|挂职|选调"
+    "[任员长族岁届村镇乡县区局办所站校男女兼]|(支部|社区)$|书记|主席|干部|人选|候选|提名|推荐|[差等]额|新[进增提]|提拔|交流|挂职|选调"
     "|学[历士位]|[本专正副]科|大[专学]|研究生|[硕博]士|现役|退[役伍]|转业|代表|得票|另选|同名|[分主]管|负责|年轻|[0-9]后"
     r"|优秀|先进|模范|合格|通过|同意|正常|在[职编岗]|班子|[考审][察查核]|^[\W\d]*(无|是|参选)?$"
 )
@@ -50,6 +50,7 @@ _OF_A_LIFE = regex("次数|[上历往]一?届|首次|初次|连任|[职执从专
 _POINTS = regex(
     r"[\d一二三四五六七八九十]号|序号\d|第.{1,2}[位名行]|最后|[*＊※△▲★☆#]|斜体|[粗色线]|标[红黄灰]|[红灰]字|括号"
 )
+_MERGED = 50  # columns
 _LONGEST = 20  # characters; longer texts in columns of other names tell of a life
 
 
@@ -76,8 +77,10 @@ def unread_notes(table: Table, rows: Sequence[Row]) -> list[tuple[str, ...]]:
     """Return what sets each row apart in the columns that are not read: in one of remarks, and in any other where
     most rows have the same, or nothing."""
     notes: list[tuple[str, ...]] = [()] * len(rows)
+    merged = sorted({area.first_column for area in table.merged})[:_MERGED]
     for at in sorted({*range(max(map(len, table.rows)))} - {*rows[0].columns.values()}) if rows else ():
-        texts = [table.text(row.number, at) for row in rows]
+        shown = table.merged_down(at, rows[0].number) if at in merged else {}
+        texts = [shown.get(row.number) or table.text(row.number, at) for row in rows]
         [(usual, times)] = Counter(texts).most_common(1)
         most = 2 * times > len(rows)
         headings = "".join(table.text(row, at) for row in range(rows[0].number))

@@ -19,12 +19,13 @@ from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, place, warning
 from tally.names.normalise import name_key
+from tally.records.beside.barred_elsewhere import barred_elsewhere
 from tally.records.beside.notes import notes_beside
 from tally.records.beside.other_candidates import margin_in_doubt
 from tally.records.beside.other_results import counted_for_another_end
 from tally.records.beside.saved_early import saved_early
 from tally.records.beside.superseded import superseded
-from tally.records.beside.unread_lists import unread_lists
+from tally.records.beside.unread_rules import unread_rules
 from tally.records.beside.unused_ballots import MOST_BALLOTS, MOST_BYTES, MOST_FILES, other_ballots, piles_of
 from tally.records.lying_about import unread_texts
 from tally.records.paper_index import said_before
@@ -60,7 +61,8 @@ def second_thoughts(
             None
         }  # these say better what is wrong with them
         problems = [one for one in problems if one.found.values.get("note") not in lines] + unfinished
-        problems += (*without_effect(election, record), *unread_lists(election, record))
+        problems += (*without_effect(election, record), *unread_rules(election))
+        problems += barred_elsewhere(election, record, (*election.remarks, *problems))
         elected = {name_key(name) for contest in record["contests"] for name in contest["outcome"]["elected"]}
         problems += margin_in_doubt(election, asked_about=elected)
     if election.previous:

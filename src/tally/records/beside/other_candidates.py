@@ -33,7 +33,7 @@ _REMEDY = say("退出的，写 withdrawn，再核对差额；没有退出的，�
 
 def margin_in_doubt(election: Election, asked_about: Collection[str] = ()) -> Iterator[Problem]:
     """Warn of such traces (T885), but for people who are `asked_about` elsewhere, by key."""
-    book, notes, lists = rule_book(election), dict(_notes(election)), dict(_other_lists(election))
+    book, notes, lists = rule_book(election), dict(notes_in(election)), dict(_other_lists(election))
     for contest in election.contests:
         margin = contest_surplus(book, election, contest)
         if margin.holds and surplus_is_required(book, election, contest):
@@ -71,7 +71,8 @@ def _gone(
             yield where, lacking
 
 
-def _notes(election: Election) -> Iterator[tuple[str, list[str]]]:
+def notes_in(election: Election) -> Iterator[tuple[str, list[str]]]:
+    """Yield the short texts of the folder and the comments of its settings, by the name of their file."""
     for path in (*sorted(election.folder.glob("*.txt"))[:_FILES], election.folder / FILE):
         with suppress(OSError):
             yield path.name, short_lines(path)

@@ -31,6 +31,7 @@ from tally.ballots.matrix import read_matrix
 from tally.ballots.other_sheets import like_ballots
 from tally.ballots.paths import find_ballot_files
 from tally.ballots.statistics import without_statistics
+from tally.ballots.unsigned_names import unprovided
 from tally.ballots.which_layout import in_usual_words, parts_of
 from tally.domain.ballot import Batch
 from tally.domain.election import Contest, Election, Method
@@ -227,6 +228,7 @@ def _part(part: Part, setting: Setting, *, guessed: bool) -> PartSeen:
     problems = (*part.problems, *read.problems)
     if read.batch is None:
         return PartSeen(office, layout, profile, guessed, (), None, {}, problems)
+    problems += (*unprovided(read.batch.write_ins, read.batch.marks, read.batch.void, part.contest, method),)
     columns = _columns(read.batch, part.grid, part.contest)
     ballots = read.batch.ballots + part.rest
     signs = _signs(read.batch, part.grid, part.contest)

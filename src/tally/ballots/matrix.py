@@ -34,6 +34,7 @@ from tally.ballots.skipped_cells import skipped_cells
 from tally.ballots.sums_beside import sums_that_differ
 from tally.ballots.suspicion import each, struck_beside, suspicious
 from tally.ballots.team_column import teams_of
+from tally.ballots.unsigned_names import unprovided
 from tally.ballots.untyped_column import told_of_untyped
 from tally.ballots.written_cells import (
     Flags,
@@ -132,7 +133,9 @@ def read_matrix(
     problems += several_in_one(grid, headings, rows, numbers or ())
     problems += [] if doubles else against_remarks(grid, headings, rows, marks)
     if errors_among(problems):
-        return Sheet(None, tuple(problems))
+        # Of a pile that can be read this is asked after the rulings.
+        bare = () if any(one.code == "T682" for one in misread) else unprovided(write_ins, marks, void, contest, method)
+        return Sheet(None, (*problems, *bare))
     batch = Batch(
         contest=contest.id,
         name=name,

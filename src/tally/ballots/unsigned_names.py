@@ -2,28 +2,36 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
+
+import numpy as np
+import numpy.typing as npt
 
 from tally.ballots.headings import WRITE_IN, Headings
 from tally.ballots.suspicion import each
-from tally.domain.ballot import Choice, WriteIn
+from tally.domain.ballot import Choice, Marks, WriteIn
 from tally.domain.election import Contest, Method
+from tally.domain.legend import Mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, error
 from tally.folder.election_settings import HOW_UNMARKED
 from tally.sheets.grid import Grid
 
 
-def is_unprovided(name: WriteIn, contest: Contest, method: Method) -> bool:
-    """Whether a name on a valid ballot depends on `writein_unmarked`, and the election file has none. A printed
-    candidate's is dropped whatever its sign (w6)."""
-    unsaid = method.writein_unmarked is None and name.choice is Choice.UNMARKED
-    return unsaid and all(name.key != who.key for who in contest.candidates)
+def unprovided(
+    names: Iterable[WriteIn], marks: Marks, void: npt.NDArray[np.uint8], contest: Contest, method: Method
+) -> list[Problem]:
+    """Refuse to guess what names without a sign count as (T112), where the election file has no `writein_unmarked`.
 
-
-def unprovided(where: str) -> Problem:
-    """Refuse to guess what such a name counts as (T112)."""
-    return error("T112", where, say("没有写明“另选他人只写姓名、没有画符号”算什么，这张票上有"), HOW_UNMARKED, "w4")
+    Nothing depends on it on a ballot that is void anyway, nor for a printed candidate, whose name is dropped (w6).
+    """
+    if method.writein_unmarked is not None:
+        return []
+    printed = {who.key for who in contest.candidates}
+    bare = (one for one in names if one.choice is Choice.UNMARKED and one.key not in printed and not void[one.ballot])
+    cells = (one.place for one in bare if np.count_nonzero(marks[:, one.ballot] == Mark.APPROVE) <= contest.seats)
+    found = say("没有写明“另选他人只写姓名、没有画符号”算什么，这张票上有")
+    return each([*dict.fromkeys(cells)], lambda cell: error("T112", cell, found, HOW_UNMARKED, "w4"))
 
 
 def without_signs(

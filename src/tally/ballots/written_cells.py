@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Sequence
+from dataclasses import replace
 from functools import lru_cache
 from typing import Any
 
@@ -20,7 +21,7 @@ from tally.ballots.of_one_name import counted_as_one, taken_for_the_candidate
 from tally.ballots.other_signs import unread_marks
 from tally.ballots.remarks import DITTO, says_blank
 from tally.ballots.suspicion import LISTED_AT_MOST, each
-from tally.ballots.unsigned_names import is_unprovided, unprovided, without_signs
+from tally.ballots.unsigned_names import without_signs
 from tally.domain.ballot import VOID_REASONS, Choice, Marks, VoidReason, WriteIn
 from tally.domain.election import Contest, Method
 from tally.domain.legend import FAMILIES, ILLEGIBLE_WORDS, WORDS, Mark, fold, read_mark
@@ -154,8 +155,8 @@ def read_void(grid: Grid, headings: Headings, rows: Rows) -> tuple[npt.NDArray[n
 def read_write_ins(
     grid: Grid, headings: Headings, rows: Rows, blank: Flags, contest: Contest, method: Method
 ) -> tuple[tuple[WriteIn, ...], list[Problem]]:
-    """Return the names written in, in the order of ballots and positions (T339, T341, T342, T349); T682 and T112
-    names without a sign."""
+    """Return the names written in, in the order of ballots and positions (T339, T341, T342, T349); T682 names
+    without a column for their signs."""
     found: list[WriteIn] = []
     problems: list[Problem] = []
     unread: list[tuple[int, int, str]] = []
@@ -171,7 +172,8 @@ def read_write_ins(
             mark = read_mark(sign, method.legend, method.foreign_marks) if sign else None
             if len(problems) > LISTED_AT_MOST:
                 break
-            if sign and mark is None and sign_column is not None:
+            ruled_off = sign == written and no_name(written) is not None  # one stroke through both cells
+            if sign and mark is None and sign_column is not None and not ruled_off:
                 unread.append((row, sign_column, sign))
             elif problem := _bad_name(grid, row, name_column, written, contest):
                 problems.append(problem)
@@ -182,15 +184,12 @@ def read_write_ins(
                 choice = Choice.UNMARKED if mark is None else _choice(mark)
                 chooses = choice is Choice.APPROVED or (mark is None and method.writein_unmarked == "approve")
                 chooses = chooses and key not in no_others
+                one = WriteIn(ballot, position, name.written, key, choice, as_read_chooses=chooses, note=name.note)
                 found.append(
-                    WriteIn(ballot, position, name.written, key, choice, as_read_chooses=chooses, note=name.note)
+                    one if sign or method.writein_unmarked else replace(one, place=grid.place(row, name_column))
                 )
     found.sort(key=lambda name: (name.ballot, name.position))
-    void = cells_of(grid, headings, "void", rows) if bare else {}
-    open_ = [one for one in found if not void.get(one.ballot) and is_unprovided(one, contest, method)]
-    problems += without_signs(grid, headings, bare, method.writein_unmarked) or each(
-        open_, lambda one: unprovided(grid.place(int(rows[one.ballot]), headings.names[one.position]))
-    )
+    problems += without_signs(grid, headings, bare, method.writein_unmarked)
     problems += _names_in_one(grid, headings, rows, found, contest)
     problems += _titles(grid, headings, rows, found, contest)
     return tuple(found), unread_marks(grid, unread, method.legend) + problems

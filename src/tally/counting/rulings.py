@@ -11,7 +11,7 @@ import numpy as np
 
 from tally.ballots.ballot_numbers import in_short, number_key, row_number
 from tally.ballots.ruling_places import double
-from tally.ballots.unsigned_names import is_unprovided, unprovided
+from tally.ballots.unsigned_names import unprovided
 from tally.counting.doubt_bounds import is_open
 from tally.counting.odd_rulings import (
     meant_for_a_cell,
@@ -82,7 +82,7 @@ def settle(
 ) -> Settled:
     """Apply the rulings on ballots of one pile.
 
-    Problems: T392 a row of several ballots, T394 two rulings for one place, T112 a bare name that matters only now,
+    Problems: T392 a row of several ballots, T394 two rulings for one place, T112 a bare name that still matters,
     T396 a ruling that the ballot or the rules do not allow, T397 (warning) a
     ruling that changes what was clear, T398 (warning) more names counted than are backed by a ×, T684 (warning) a
     ballot ruled valid of which only its being void was typed.
@@ -96,11 +96,12 @@ def settle(
         )
     by_ballot = _by_ballot(batch, own)
     if not by_ballot:
-        return Settled(batch, frozenset(), ())
+        return Settled(batch, frozenset(), (*unprovided(batch.write_ins, batch.marks, batch.void, contest, method),))
     marks, void = batch.marks.copy(), batch.void.copy()
     names: dict[int, list[WriteIn]] = defaultdict(list)
     for name in batch.write_ins:
         names[name.ballot].append(name)
+    signed = dict(names)
     problems: list[Problem] = []
     rules = WriteInRules.of(contest, method, roster)
     for ballot, ruled in by_ballot.items():
@@ -108,7 +109,6 @@ def settle(
         problems += _doubles(ruled)
         before = judge(names[ballot], marks[:, ballot], rules)
         problems += name_though_clear(ruled, contest, names[ballot], before, rules)
-        signed = names[ballot]
         for ruling in sorted(ruled, key=_turn):
             if ruling.position is not None:
                 problems += _rule_name(ruling, names[ballot], contest, rules)
@@ -116,17 +116,16 @@ def settle(
                 problems += _rule_mark(ruling, ruling.candidate, contest, marks[:, ballot], names[ballot])
             else:
                 problems += void_though_clear(ruling, contest, batch.marks[:, ballot], before)
-                signed = [*signed]  # a ruling on the whole ballot settles bare names too
+                signed[ballot] = [*names[ballot]]  # a ruling on the whole ballot settles bare names too
                 void[ballot] = _rule_ballot(ruling, method, marks[:, ballot], names[ballot], rules)
         problems += _contradictions(ruled, contest, marks[:, ballot], names[ballot], bool(void[ballot]), rules)
-        if not void[ballot] and any(is_unprovided(name, contest, method) for name in signed):
-            problems.append(unprovided(ruled[0].place))
         if batch.void[ballot] and not (void[ballot] or names[ballot]) and (marks[:, ballot] == Mark.ABSTAIN).all():
             found = say("票号{ballot}裁定有效，却没有录入符号，按空白票计", ballot=ruled[0].ballot)
             problems.append(warning("T684", ruled[0].place, found, say("照选票补录这张票的符号；确是空白票的，不用改")))
         still = np.isin(marks[:, ballot], (Mark.ILLEGIBLE, Mark.SETTLED)).all()
         if blind and still and not names[ballot] and not any(ruling.whole for ruling in ruled):
             void[ballot] = VOID_REASONS.index(VoidReason.UNREADABLE) + 1  # b5, whoever found it so
+    problems += unprovided((name for own in signed.values() for name in own), marks, void, contest, method)
     problems += (*valid_anyway(batch, contest, by_ballot), *meant_for_a_cell(marks, contest, by_ballot))
     problems += (*void_once_more(batch, by_ballot), *void_by_its_row(batch, by_ballot))
     written = tuple(name for ballot in sorted(names) for name in names[ballot])

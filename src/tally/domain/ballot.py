@@ -67,6 +67,7 @@ class WriteIn:
     ruled: Ruled = Ruled.NOT
     as_read_chooses: bool = field(default=False, compare=False)
     note: str = field(default="", compare=False)  # what stands beside the name: a unit, 大, 女
+    place: str = field(default="", compare=False)  # its cell, where it has no sign and no setting says what that means
 
 
 @frozen

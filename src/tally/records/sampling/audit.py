@@ -16,6 +16,7 @@ from typing import Any
 
 from tally.ballots.ballot_numbers import number_key
 from tally.ballots.matrix import read_matrix
+from tally.ballots.unsigned_names import unprovided
 from tally.counting.kernel import judge_all, void_reasons
 from tally.counting.rulings import settle
 from tally.counting.writeins import WriteInRules
@@ -25,7 +26,7 @@ from tally.domain.election import Contest, Election
 from tally.domain.frozen import frozen
 from tally.domain.legend import Mark
 from tally.domain.message import say
-from tally.domain.problem import Problem, Problems, Severity, error, errors_among, place
+from tally.domain.problem import Problem, Problems, Severity, error, errors_among, place, refuse
 from tally.domain.ruling import Ruling
 from tally.names.namesakes import written_in
 from tally.records.sampling.risk_limit import Errors, draw, draws_needed, gathered, overstatement, risk
@@ -217,6 +218,7 @@ def _papers(election: Election, plan: Plan, seed: str, path: Path) -> Batch:
     unseen = [replace(one, severity=Severity.ERROR) for one in read.problems if one.code in ("T348", "T684")]
     if read.batch is None or unseen:  # hidden rows, and rows that were passed over
         raise Problems(errors_among(read.problems) or unseen)
+    refuse(unprovided(read.batch.write_ins, read.batch.marks, read.batch.void, plan.contest, election.method))
     return read.batch
 
 

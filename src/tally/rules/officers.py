@@ -8,8 +8,12 @@ from tally.domain.election import Contest, Officers
 from tally.domain.kinds import Kind
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Severity, place
+from tally.domain.regex import regex
 from tally.names.normalise import normalise
 from tally.rules.book import RuleBook
+
+# Several people in one text, or 同志 behind a name. A space or 和 after a single character is within a name.
+_BETWEEN = regex(r"\s*同志|[/／]|(?<=\w\w)(?:\s+|[和及与])(?=\w\w)(?![^（(]*[）)])")
 
 
 def officer_problems(book: RuleBook, officers: Officers, contests: Sequence[Contest]) -> Iterator[tuple[Problem, str]]:
@@ -21,7 +25,7 @@ def officer_problems(book: RuleBook, officers: Officers, contests: Sequence[Cont
     )
     standing = {candidate.key: contest for contest in contests for candidate in contest.candidates}
     for key, level, people, role in roles:
-        for person in dict.fromkeys(people):
+        for person in dict.fromkeys(name for text in people for name in (text, *_BETWEEN.split(text))):
             contest = standing.get(normalise(person).key)
             if contest is not None:
                 plenary = key == "scrutineers" and contest.kind is Kind.ZW

@@ -1,0 +1,28 @@
+"""What the column 序号 shows of a list of candidates: a row that is none of its people, or another list below it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from tally.domain.message import say
+from tally.domain.problem import Problem, warning
+from tally.folder.columns import Row
+from tally.sheets.table import Table
+
+_TELLING = 3  # numbered rows
+
+
+def out_of_line(table: Table, rows: Sequence[Row], said: set[int]) -> Iterator[Problem]:
+    """Warn where a list that began with 1, 2, 3 has a word for a number, begins anew, or goes on without numbers
+    after a gap (T278): whoever stands there helps to prove the margin. Of some rows enough is `said`."""
+    for column in range(rows[0].columns["name"]) if len(rows) > _TELLING else ():
+        numbers = [table.text(row.number, column).rstrip(".、") for row in rows]
+        if numbers[:_TELLING] == ["1", "2", "3"]:
+            for before, row, number in [*zip(rows, rows[1:], numbers[1:], strict=False)][_TELLING - 1 :]:
+                if number == "1" or number.isalpha() or (not number and row.number > before.number + 1):
+                    found = say("序号到“{name}”这一行接不上了，这个人和下面的人仍算候选人", name=row["name"][:30])
+                    remedy = say("是别的名单、签名的，移出这张工作表；是候选人的，把序号接着编")
+                    if said.isdisjoint(range(before.number + 1, row.number + 1)):
+                        yield warning("T278", table.place(row.number, column), found, remedy)
+                    break
+            return

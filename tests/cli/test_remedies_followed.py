@@ -158,6 +158,10 @@ def test_nobody_proves_the_margin(text: str, tmp_path: Path) -> None:
         ("无法辨认", "", (), True),
         ("钱夏至", "破损", (), False),
         ("钱夏至", "破损", ("", "valid"), True),
+        ("钱夏至", "", ("", "void"), False),
+        ("钱夏至", "", ("", "valid"), True),
+        ("钱夏至", "", ("另选他人1", "approve"), False),
+        ("钱夏至", "", ("丙三", "oppose"), True),
         ("丁四", "", (), False),
         ("丁四", "", ("另选他人1", "name:钱夏至"), True),
     ],
@@ -253,3 +257,24 @@ def test_who_settled_for_which_entry(files: str, by: str, codes: list[str], tmp_
 def test_choices_headed_as_heaps(tmp_path: Path) -> None:
     rows = [["票号", *NAMES, "张数"], *([at, *one, 3] for at, one in enumerate(TEN[:-1], 1))]
     assert "表头改为“已选”" in tally("count", a_workbook(tmp_path / "a.xlsx", {"党委委员": rows}), "--seats", 3).err
+
+
+@pytest.mark.parametrize(("marks", "codes"), [("○○○○", set()), ("○○○×", {"T112"}), ("○○×昨", {"T112", "T339"})])
+def test_a_bare_name_on_an_overvote_needs_no_setting(marks: str, codes: set[str], tmp_path: Path) -> None:
+    edit_settings(a_whole_folder(tmp_path, [[*marks, "钱夏至"], *TEN[1:]]), ('writein_unmarked = "abstain"', ""))
+    assert {*re.findall(r"错误 (T\d+)", count(tmp_path).err)} == codes
+
+
+@pytest.mark.parametrize("section", ["[contest]", "[[contest]]", "【contest】"])
+def test_a_line_for_some_contest_is_one_question(section: str, tmp_path: Path) -> None:
+    run = count(a_whole_folder(tmp_path, contest=f"{section} collected = 10"))
+    assert (warned(run), "哪一种选票" in run.err) == (["T102"], True)
+    edit_settings(tmp_path, (f"{section} collected", "collected"))
+    assert figures(tmp_path) == FIGURES
+
+
+def test_a_numbered_row_that_is_ruled_off_is_no_typists_sign(tmp_path: Path) -> None:
+    a_workbook(a_folder(tmp_path) / "ballots.xlsx", {"党委委员": ballot_rows([*TEN, "////"])})
+    assert "删去这一行" in count(tmp_path).err
+    a_workbook(tmp_path / "ballots.xlsx", {"党委委员": ballot_rows([*TEN[2:], "○○×/", "////"])})
+    assert "删去这一行" not in count(tmp_path).err

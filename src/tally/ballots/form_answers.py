@@ -30,7 +30,21 @@ _REMEDY = say("是试填的、重复的，由监票人决定，删去那几行")
 
 def doubtful_answers(grid: Grid, election: Election) -> list[Problem]:
     """Warn of rows of a form's export, or of any sheet with times, that may not be meant to count (T886)."""
-    return [*_of_a_form(grid)] or [*_before_the_vote(grid, election), *_entered_at_once(grid)][:1]
+    return [*_of_a_form(grid)] or [*_before_the_vote(grid, election), *_entered_at_once(grid), *_of_one_id(grid)][:1]
+
+
+def _of_one_id(grid: Grid) -> Iterator[Problem]:
+    """Warn of a few answers that have the number which the form gave to an earlier one."""
+    headings = [*map(folded, grid.row_texts(0))]
+    for column in (at for at, text in enumerate(headings) if text in NUMBERED):
+        first: dict[str, int] = {}
+        ids = enumerate(grid.column_texts(column, 1), 1)
+        again = [row for row, text in ids if text.strip() and first.setdefault(text, row) != row]
+        if again and 4 * len(again) < len(first):
+            rows = tuple(map(grid.address, again[:_NAMED]))
+            found = say("有{count}行的答卷编号前面已经有了，都已计入：{rows}", count=len(again), rows=rows)
+            yield warning("T886", grid.place(0, column), found, ONCE)
+        return
 
 
 def _entered_at_once(grid: Grid) -> Iterator[Problem]:

@@ -15,7 +15,7 @@ from tally.ballots.ballot_columns import (
     ballot_column,
     times_of,
 )
-from tally.ballots.form_headings import noted_columns
+from tally.ballots.form_headings import NUMBERED, noted_columns
 from tally.ballots.parted_heading import parted_heading
 from tally.ballots.strange_column import strange_column
 from tally.domain.election import Contest
@@ -59,6 +59,7 @@ _ROW_SUM = regex(
     r"(不?赞成|不?同意|反对|弃权)[人票]?(个?数|合计)?|(选中|[已所]选|画|[画划打]?[○〇√×圈叉勾]的?|空[格白]?)[人票]?(个?数|合计)"
     r"|已选|[合小总共]计|总数"
 )
+_TIERS = 5  # rows of headings
 _NUMBERED = regex(r"^(\d+)\D.*")
 _WRITE_IN = regex(r"(?:另选他?人|另推他人|推荐人选)(\d{0,3})(符号)?")
 
@@ -137,6 +138,7 @@ def read_headings(grid: Grid, contest: Contest) -> tuple[Headings | None, list[P
         elif (
             heading in BOOKKEEPING | NOTES
             or column in noted
+            or (noted and heading in NUMBERED)
             or is_row_sum(grid, heading, column, range(row + 1, grid.rows))
         ):
             problems.append(not_used(grid, row, column))
@@ -176,8 +178,10 @@ def _of_the_other(grid: Grid, row: int, texts: Sequence[str], contest: Contest) 
 def _headed_otherwise(grid: Grid, row: int, columns: Sequence[int], keys: Mapping[str, int]) -> list[Problem]:
     """Warn where the headings, or a row above them, name the candidates of these `columns` or number them otherwise."""
     own = [grid.text(row, column).strip() for column in columns]
-    numbers = [_NUMBERED.sub(r"\1", text) for text in own] if all(text[:1].isdecimal() for text in own) else []
-    in_order = [str(sorted(columns).index(column) + 1) for column in columns] if row or numbers else []
+    places = {column: str(at) for at, column in enumerate(sorted(columns), 1)}
+    in_order = [places[column] for column in columns]
+    given = [_NUMBERED.sub(r"\1", text) if text[:1].isdecimal() else "" for text in own]
+    numbers = [number or place for number, place in zip(given, in_order, strict=True)] if any(given) else []
     for line in range(max(row - 3, 0), row + bool(numbers and numbers != own)):
         texts = numbers if line == row else [grid.text(line, column).strip() for column in columns]
         named = [find_person(text, keys) not in (None, at) for at, text in enumerate(texts)]
@@ -245,11 +249,14 @@ def _with_those_above(grid: Grid, row: int) -> list[str]:
 
 
 def heading_above(grid: Grid, row: int, column: int) -> str:
-    """Return the cell above if it heads a column that is no candidate's; else ""."""
-    heading = folded(text := grid.text(row - 1, column) if row else "")
-    if heading in BOOKKEEPING:  # unless it reaches down, it labels a line above the table
+    """Return the cell above, or the one merged down to here, if it heads a column that is no candidate's; else ""."""
+    top = next((at for at in range(row - 1, max(row - _TIERS, -1), -1) if grid.text(at, column).strip()), row)
+    heading = folded(text := grid.text(top, column) if top < row else "")
+    if not (ballot_column(heading) or heading in BOOKKEEPING | COUNTING | NEVER_READ or is_write_in(text)):
+        return ""
+    if heading in BOOKKEEPING or top < row - 1:  # unless it reaches down, it labels a line above the table
         return text * any(area.first_column == column and area.first_row < row <= area.last_row for area in grid.merged)
-    return text if ballot_column(heading) or heading in COUNTING | NEVER_READ or is_write_in(text) else ""
+    return text
 
 
 def is_write_in(text: str) -> bool:

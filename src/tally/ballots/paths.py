@@ -4,8 +4,10 @@ from __future__ import annotations
 
 import os
 from collections.abc import Collection, Iterable, Sequence
+from contextlib import suppress
 from pathlib import Path
 
+from tally.domain.command_line import argument
 from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, error
@@ -15,6 +17,7 @@ from tally.sheets.parquet import COLUMNAR
 from tally.sheets.paths import SheetPath, answering, is_address, shown_path
 from tally.sheets.workbook import DELIMITED
 
+_MOST_ROOMS = 16
 WILD = frozenset("*?[")
 SUFFIXES = DELIMITED | COLUMNAR | {".xlsx", ".xlsm", ".xls", ".xlsb", ".ods", ".et"}
 
@@ -61,17 +64,22 @@ def _files(paths: Iterable[str], problems: list[Problem], own: Collection[Path] 
             found[target] = None
             continue
         inside = _inside(target.file, own)
-        if not inside:
-            problems.append(
-                error(
-                    "T350",
-                    text,
-                    say("这个文件夹里没有录入表"),
-                    say("能读的文件：{suffixes}", suffixes=" ".join(sorted(SUFFIXES))),
-                )
-            )
+        problems += [] if inside else [_no_files(target.file, text, own)]
         found.update(dict.fromkeys(SheetPath(path) for path in inside))
     return list(found)
+
+
+def _no_files(folder: Path, named: str, own: Collection[Path]) -> Problem:
+    """Refuse a folder without ballot files (T350); those one step down are not taken unasked, some may be copies."""
+    remedy = say("能读的文件：{suffixes}", suffixes=" ".join(sorted(SUFFIXES)))
+    with suppress(OSError):
+        rooms = sorted(path for path in folder.iterdir() if path.is_dir() and path.name not in ("out", "templates"))
+        if below := [argument(str(room)) for room in rooms[:_MOST_ROOMS] if _inside(room, own)]:
+            remedy = say(
+                "下一层的文件夹里有；把要计的都写上：{folders}",
+                folders=" ".join(below + ["…"] * bool(rooms[_MOST_ROOMS:])),
+            )
+    return error("T350", named, say("这个文件夹里没有录入表"), remedy)
 
 
 def _own(election: Election) -> dict[str, Path]:

@@ -9,6 +9,7 @@ from tally.domain.message import Message, say
 from tally.domain.problem import Problem, error
 from tally.sheets.grid import Grid
 
+_VOID = ("废票", "无效", "无效票", "作废")
 _TELLING = 8  # rows
 _WIDE = 200  # columns; in wider sheets rows are not counted out for each
 
@@ -28,6 +29,8 @@ def _remedy(grid: Grid, row: int, column: int) -> Message:
         return say("是选票上的号、裁定也照它写的，表头改为“票号”，每种选票只留一列；不是的，删去这一列")
     if len(figures) == _TELLING and grid.columns <= _WIDE and figures == [_approvals(grid, line) for line in first]:
         return say("这一列像是每张票选了几人：表头改为“已选”，计票时会与符号对照")
+    if "".join(heading.split()) in _VOID:
+        return with_void(say("写好以后删去这一列"), heading)
     remedy = say(
         "改正姓名；是另一种选票的候选人，移到那种选票的工作表；是另选的人，把姓名逐票填在“另选他人1”一列；"
         "不是选票内容的，删去这一列。"

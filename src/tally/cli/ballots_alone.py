@@ -178,5 +178,8 @@ def _seats_missing(line: Line, contests: Sequence[ContestSeen], seats: Sequence[
 def _other_signs(line: Line, seats: Sequence[int]) -> Problem:
     found = say("选票上画的是√，没有○")
     remedy = say("选举办法规定赞成画√的，输入：{line} --legend L2", line=line.with_seats(seats))
-    typist = say("票上画的是○、录入员录成了√的，试算照下面写，建目录时写 --legend L1")
+    typist = say(
+        "票上画的是○、录入员录成了√的，试算照下面写，建目录时写 --legend L1，再加一行 {line}",
+        line='[input] typed = { "√" = "○" }',
+    )
     return error("T126", line.paths[0], found, say("{first}；{then}", first=typist, then=remedy))

@@ -79,6 +79,12 @@ def try_count(
         again = Line("count", paths, present).with_seats(found.seats)
         remedy = say("选举办法规定赞成画√的，输入：{line} --legend L2", line=again)
         strange.insert(0, warning("T126", paths[0], say("选票上有√也有○，试算把○当作赞成"), remedy))
+    if legend is None and not any(who["approve"] for contest in record["contests"] for who in contest["candidates"]):
+        remedy = say(
+            "选举办法规定赞成不画符号的，输入：{line} --legend L3",
+            line=Line("count", paths, present).with_seats(found.seats),
+        )
+        strange.insert(0, warning("T126", paths[0], say("没有一个赞成的符号，试算把空格当作弃权"), remedy))
     remarks = [one for one in canvass.remarks if not is_of_a_folder(one.code, one.place)]
     if console.as_json:
         kept = (one for one in record["problems"] if not is_of_a_folder(one["code"], one["place"]))

@@ -70,6 +70,8 @@ def lacking_in_series(names: Iterable[str]) -> list[str]:
     ['第九代表团', '第十一代表团']
     >>> lacking_in_series(["一组刘芳", "二组张三", "黄丽四组"]), lacking_in_series(["1东村", "2西村", "4南村"])
     (['三组'], ['3…'])
+    >>> lacking_in_series(["计票1-小王", "计票2-小李", "计票4-小张"])
+    ['计票3…']
     """
     series: _Series = defaultdict(set)
     for name in names:
@@ -89,8 +91,8 @@ def _without_own_names(series: _Series) -> _Series:
     for before, behind, digits in (key for key, held in series.items() if len(held) == 1):
         if kind := _OF_TEAMS.match(behind):
             alone["", kind[0], digits].append((before, behind, digits))
-        elif digits and not before and _A_NAME.match(behind):
-            alone["", "…", digits].append((before, behind, digits))
+        elif digits and (not before or before.isalpha()) and _A_NAME.match(behind):
+            alone[before, "…", digits].append((before, behind, digits))
     joined = dict(series)
     for key, some in alone.items():
         if len(some) + (key in series and key not in some) > 1 + (key[1] == "…"):

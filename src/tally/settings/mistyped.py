@@ -21,6 +21,7 @@ from tally.settings.keys import UNREAD
 
 TWICE = say("这一项前面已经有了，这里又写")
 SAME_LINE = say("节名和设置写在了一行")
+WHICH_CONTEST = say("看不出这一项是哪一种选票的")
 DOUBLE, SINGLE = '"“”„‟＂〝〞「」『』', "'‘’‚‛＇`"
 OPEN, CLOSE, COMMAS, EQUALS, REMARK = "[［【〔", "]］】〕", ",，、;；", "=＝:：", "#＃"
 _AFTER_A_TEXT = f"{CLOSE}}}｝{COMMAS}{EQUALS}{REMARK}。"
@@ -28,6 +29,7 @@ _MOST = 100  # statements for each of which the whole text is parsed again
 _UNSEEN = regex("[\u00ad\u200b-\u200f\u2060\ufeff]")
 _IN_BRACKETS = regex(rf"([{re.escape(OPEN)}]{{1,2}})([^{re.escape(OPEN + CLOSE)}]+)([{re.escape(CLOSE)}]{{0,2}})")
 _ONE_LINE = regex(r"[\[［【]([a-z_]+)[\]］】]\s*([a-z_]+\s*[=＝].*)")
+_OF_A_CONTEST = regex(r"\s*[\[［【]{1,2}contest[\]］】]{1,2}\s*(?!(?:id|office)\b)[a-z_]+\s*[=＝]")
 _BARE_KEY = regex(r"[\w.-]+", re.ASCII)
 _DATE = regex(
     r"(\d{4})\s*[-/.年]\s*(\d{1,2})\s*[-/.月]\s*(\d{1,2})\s*日?[T\s]*"
@@ -84,6 +86,10 @@ def mended(text: str) -> tuple[str, tuple[Slip, ...]]:
     while (at := len(read)) < len(lines):
         statement, taken = _statement(lines, at)
         meant, fault, date = statement, NOTHING, ""
+        if _OF_A_CONTEST.match(statement):
+            slips.append(Slip(at + 1, "contest", statement.strip(), "", WHICH_CONTEST))
+            read.append("")
+            continue
         if len(apart) < _MOST and (whole := _with_its_section(statement)):
             apart[at] = whole
             read.append("")
@@ -322,7 +328,7 @@ def _bare(written: str) -> str:
     if "=" in word:
         raise _AskError(say("一行里写了两项"))
     if date := _DATE.fullmatch(_DATE_IN_WORDS.sub(_in_digits, word)):
-        return _day(date)
+        return _day(date, text)
     if _PART_OF_A_DATE.fullmatch(word):
         raise _AskError(say("“{value}”不是一个完整的、存在的日期", value=text), date=text)
     if counted := _COUNTED.fullmatch(word):
@@ -341,11 +347,11 @@ def _in_digits(date: re.Match[str]) -> str:
     return f"{date[1].translate(_DIGITS)}年{number_in_words(date[2])}月{number_in_words(date[3])}日"
 
 
-def _day(date: re.Match[str]) -> str:
+def _day(date: re.Match[str], written: str) -> str:
     year, month, day, half, hour, minute, second = date.groups()
     later = 12 if half in ("下午", "晚上") and int(hour) < 12 else 0
     try:
         moment = datetime(int(year), int(month), int(day), int(hour or 0) + later, int(minute or 0), int(second or 0))
     except ValueError:
-        raise _AskError(say("“{value}”不是一个完整的、存在的日期", value=date[0]), date=date[0]) from None
+        raise _AskError(say("“{value}”不是一个完整的、存在的日期", value=written), date=written) from None
     return moment.isoformat() if hour else moment.date().isoformat()

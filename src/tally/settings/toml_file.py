@@ -130,7 +130,7 @@ def _decoded(content: bytes, file: str) -> tuple[str, list[Problem]]:
 
 def _told(slips: tuple[Slip, ...], file: str) -> Iterator[Problem]:
     """Yield a problem for each statement that is no TOML, with its line and the signs that are to blame."""
-    from tally.settings.mistyped import SAME_LINE, TWICE
+    from tally.settings.mistyped import SAME_LINE, TWICE, WHICH_CONTEST
 
     for slip in slips:
         where = place(file, slip.path, say("第{number}行", number=slip.line))
@@ -144,6 +144,8 @@ def _told(slips: tuple[Slip, ...], file: str) -> Iterator[Problem]:
                 remedy = say(
                     "{section} 单独占一行，设置另起一行写在它下面；已经有这一节的，写到那一节里", section=slip.meant
                 )
+            elif slip.fault is WHICH_CONTEST:
+                remedy = say("删去开头的节名，把这一行移到那种选票的 seats 下面")
             yield error("T102", where, found, remedy)
         else:
             yield warning("T129", where, _reading(line, slip.meant))

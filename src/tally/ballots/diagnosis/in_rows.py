@@ -15,6 +15,7 @@ from tally.sheets.annotations import is_remark
 from tally.sheets.grid import Grid
 from tally.sheets.table import addressed
 
+_STROKES = "/\\-—－"
 _LOST = ("T345", "T346")
 _UNREAD = ("T343", "T339", "T367")
 _MERGED, _EMPTY_ROW, _UNNUMBERED, _UNHEADED = "T347", "T336", "T337", "T334"
@@ -41,9 +42,10 @@ def traced_in_rows(sheet: Grid, problems: Sequence[Problem]) -> list[Problem]:
         if cell := addressed(problem.place):
             rows[cell[0]].append(_Placed(problem, index, cell[1]))
     changed = dict(_below_merged(sheet, rows)) | dict(_heaps_for_numbers(sheet, rows))
+    alone = sum(bool(_of(own, *_UNREAD)) for own in rows.values()) == 1
     for row, own in rows.items():
         changed |= dict(_lost(own)) or dict(_moved_right(sheet, row, own)) or dict(_stray(sheet, row, rows))
-        changed |= dict(_closing(sheet, row, own)) or dict(_of_figures(sheet, row, own))
+        changed |= dict(_closing(sheet, row, own, alone=alone)) or dict(_of_figures(sheet, row, own))
     return [changed.get(index, problem) for index, problem in enumerate(problems)]
 
 
@@ -107,13 +109,15 @@ def _stray(sheet: Grid, row: int, rows: _Rows) -> _Changes:
             above -= 1
 
 
-def _closing(sheet: Grid, row: int, own: Sequence[_Placed]) -> _Changes:
-    """A row that is ruled off, or says 以下空白 behind a 票号 printed in advance, has no signs to be explained."""
+def _closing(sheet: Grid, row: int, own: Sequence[_Placed], *, alone: bool) -> _Changes:
+    """A row that is ruled off, or says 以下空白 behind a 票号 printed in advance, has no signs to be explained; unless
+    it is `alone` in being unread, its strokes may be a typist's."""
     if not (unread := _of(own, *_UNREAD)) or row >= sheet.rows:
         return
     first, *rest = [text.strip() for text in sheet.row_texts(row) if text.strip()] or [""]
-    ruled_off = bool(rest) and not "".join([first, *rest]).strip("/\\-—－") and bool(_of(own, "T343", _UNNUMBERED))
-    if ruled_off or (first.isdecimal() and is_remark("".join(rest))):
+    ruled_off = bool(rest) and not "".join([first, *rest]).strip(_STROKES) and bool(_of(own, "T343", _UNNUMBERED))
+    last = alone and row == sheet.rows - 1 and len(rest) > 1 and not "".join(rest).strip(_STROKES)
+    if ruled_off or (first.isdecimal() and (last or is_remark("".join(rest)))):
         yield from _following(_of(own, *_UNREAD, _UNNUMBERED))
         remedy = say("没有这张票的，删去这一行；有的，照选票写上票号和符号")
         yield unread[0].index, replace(unread[0].problem, remedy=remedy)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
+from json import dumps
 
 from tally.domain.legend import fold
 from tally.domain.message import NOTHING
@@ -16,5 +17,9 @@ def with_one_typed_line(problems: Sequence[Problem]) -> list[Problem]:
     typed = {at: one for at, one in unread.items() if "typed = " in str(one.remedy)}
     fullest = max((one.remedy for one in typed.values()), key=lambda remedy: len(str(remedy)), default=NOTHING)
     said = str(fullest)
-    covered = {at for at, one in typed.items() if f'"{fold(str(one.found.values["text"]))}" =' in said}
+    covered = {at for at, one in typed.items() if f"{_key(one)} =" in said}
     return [replace(one, remedy=fullest) if at in covered else one for at, one in enumerate(problems)]
+
+
+def _key(unread: Problem) -> str:
+    return dumps(fold(str(unread.found.values["text"])), ensure_ascii=False)

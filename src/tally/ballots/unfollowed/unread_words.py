@@ -196,7 +196,7 @@ def _within_numbers(tables: Sequence[Grid], piles: Sequence[Pile]) -> dict[Cell,
                 again = marks.get(re.split(r"\D", text)[0], b"") == marks.get(text) and pile.batch.nth is None
                 if (
                     again
-                    or re.search(f"[*?!＊？！]|{OF_A_HEAP}", text)
+                    or re.search(f"[*?!＊？！#＃]|{OF_A_HEAP}", text)
                     or re.search(_AFTER_A_NUMBER, str(number_key(text)))
                 ):
                     found[table.cell_of(row, column)] = text

@@ -135,7 +135,7 @@ def _other_election(partial: Partial) -> Problem:
         "T625",
         partial.path,
         say("这份分计票结果不是本次选举的，或者选举办法、规则、候选人、名册与这里的不同"),
-        say("核对选举目录；各计票点须用同一份选举目录重新计票"),
+        say("核对选举目录；各计票点须用同一份选举目录重新计票。有一个点加了 typed、numbering 的，各点和这里都要照加"),
     )
 
 

@@ -44,12 +44,14 @@ def test_a_ruling_meets_the_ballot_with_that_number(first: str, heading: str, tm
         ("1、这是第几张选票", BACKWARDS, ["T331"]),
         ("号码", BACKWARDS, ["T886"]),
         ("号码", range(1, 11), []),
+        ("1、是否清楚选票上的画票符号", "是" * 10, []),
+        ("1、整票无效", "否" * 10, []),
         ("座位号", BACKWARDS, []),
         ("年龄", range(41, 51), []),
     ],
 )
 def test_other_numbers_beside_those_of_the_form(
-    heading: str, answers: Sequence[int], codes: list[str], tmp_path: Path
+    heading: str, answers: Sequence[object], codes: list[str], tmp_path: Path
 ) -> None:
     exported(tmp_path, heading, answers)
     assert warned(count(tmp_path)) == codes

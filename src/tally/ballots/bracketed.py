@@ -47,9 +47,12 @@ def bracketed(
     plain = {noted for noted in {cells[cell] for cell in single} if _stands_without(grid, *noted)}
     shown = {cell: "{}（{}）".format(*noted) for cell, noted in cells.items()}
 
+    namesakes = len({key for key, _ in plain}) < len(plain)
+
     def refusal(cell: Cell) -> Problem:
         found = say("姓名旁边写着“{text}”，分不清这一票算不算", text=shown[cell][:30])
-        return error("T367", place(grid.place(), address(*cell)), found, NAME_AS_MEANT)
+        two = say("是同名的两个人的，括号里写全单位（如“东村”），不要删去；{remedy}", remedy=NAME_AS_MEANT)
+        return error("T367", place(grid.place(), address(*cell)), found, two if namesakes else NAME_AS_MEANT)
 
     said = {cell: text for cell, text in shown.items() if not _OF_THE_RESULT.fullmatch(cells[cell][1])}
     return each(sorted(cell for cell in single if cells[cell] in plain), refusal), said

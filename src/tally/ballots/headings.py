@@ -169,7 +169,7 @@ def read_headings(grid: Grid, contest: Contest) -> tuple[Headings | None, list[P
 def _of_the_other(grid: Grid, row: int, texts: Sequence[str], contest: Contest) -> Iterator[Problem]:
     """Refuse 整票无效（纪委） beside the marks for 党委, and its like (T331)."""
     for column, text in enumerate(texts):
-        on_the_paper = "委" in text and (ballot_column(folded(text)) == "void" or is_write_in(text))
+        on_the_paper = "委" in text and (ballot_column(folded(text)) in ("void", "number") or is_write_in(text))
         if on_the_paper and {normalise(text).note[:2], contest.office[:2]} == {"党委", "纪委"}:
             found = say("分不清这一列是哪一种选票的：{text}", text=text.strip()[:20])
             yield error("T331", grid.place(row, column), found, say("把它移到那种选票的候选人后面；写错的，改正表头"))

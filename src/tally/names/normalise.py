@@ -25,7 +25,7 @@ NOTE = regex(r"[（(\[［【〔]([^（）()\[\]［］【】〔〕]*)[）)\]］�
 _ANSWER = regex(r".*(赞成|同意|反对|弃权|无效|作废|划掉|[不难]清|模糊|涂改|存疑).*|否|[√✓✔×✕✖╳xX○〇◯?？]+")
 _BESIDE = regex(r"^\s*[√✓✔×✕✖╳xX○〇◯Oo?？]+|([√✓✔×✕✖╳xX○◯Oo?？]+|赞成|同意|反对|弃权)\s*$")
 ADDED = regex(  # an on-line form's question or letter, a number in a list, 同志
-    r"^\s*(\d{1,3}[.．、][^—]{1,60}—+|[A-Z][.．、])\s*(?=[^ -~])"
+    r"^\s*(\d{1,3}[.．、](?:(?!\W\d+[.．])[^—]){1,60}—+|[A-Z][.．、])\s*(?=[^ -~])"
     r"|^\s*[(（]?\d{1,3}(\s*[)）.．、:：号]|\s)\s*(?=\D)|\s*同\s*志\s*$"
 )
 ASKED = regex("[您你]?是否(赞成|同意)[?？]?|(?<=同志)[?？]$")  # round the name in a form's question
@@ -138,6 +138,8 @@ def find_person(text: str, persons: Mapping[str, T]) -> T | None:
     if len(text) > _LONGEST and len(text.strip()) > _LONGEST:
         return None
     found = _find(text, persons)
+    if found is None and "—" in text and _find(_without_added(text.partition("—")[0]), persons) is not None:
+        return None  # no question, but another person
     return _find(bare, persons) if found is None and (bare := _without_added(text)) != text else found
 
 

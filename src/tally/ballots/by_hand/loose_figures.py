@@ -35,6 +35,7 @@ _OF_SOMETHING_ELSE = regex(
     "应[到选]|候选|列席|印|备用|剩|剪角|销毁|未|其中|预选|推荐|测评|上[届次]|第.[轮次]|编号|票号|部分|每|另选"
     "|#[名人].{0,4}[有无]效"  # so many may be chosen
 )
+_A_QUESTION = ("#、整票无效", "#、是否废票", "#、是否有效", "#、是否无效")  # of a form, behind its number
 _ELECTS = regex("半数|当选线|票及?以上|(得票|赞成票)数?[须需应要]?(超过|不少于|达到|[≥>])")
 _VOID, _VALID = regex("无效|废|[多超]选票"), regex("有效")
 _BLANK = regex("(白票|弃权票)[^#]{0,2}#(张|$)")
@@ -55,7 +56,7 @@ def loose_figures(grid: Grid, piles: Sequence[Pile], election: Election) -> Iter
         for clause in _CLAUSE.finditer(as_stated(line[:_LONGEST])) if any(map(str.isdecimal, line)) else ():
             words = f"{clause[1]}#{clause[3] or ''}"
             words = words.replace("应到", "到会") if _ALL_CAME.search(line[:_LONGEST]) else words
-            if _OF_SOMETHING_ELSE.search(words) or any(name in line for name in names):
+            if _OF_SOMETHING_ELSE.search(words) or words.endswith(_A_QUESTION) or any(name in line for name in names):
                 continue
             if against := compared(words, int(clause[2])):
                 said = say("表里写着“{text}”，{own}", text=" ".join(clause[0].split())[-30:], own=against[0])

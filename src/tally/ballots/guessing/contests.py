@@ -21,6 +21,7 @@ from tally.ballots.guessing.labelled_people import by_office
 from tally.ballots.guessing.people import (
     MOST_PEOPLE,
     are_figures,
+    ballots_cells,
     contest_of,
     is_a_name,
     may_be_person,
@@ -123,7 +124,7 @@ def _listed(grid: Grid, *, numbered: bool = True) -> list[str] | None:
     row, columns = headings_of_names(grid, numbered=numbered)
     if row is None or not columns or sum(map(is_a_name, people_across(grid))) >= 3:
         return None
-    return names_in({grid.texts[code] for code in grid.used(grid.codes[[*columns], row + 1 :])})
+    return names_in(ballots_cells(grid, row, [*columns]))
 
 
 def _of_table(grid: Grid) -> tuple[Contest, ...]:
@@ -167,7 +168,8 @@ def _of_table(grid: Grid) -> tuple[Contest, ...]:
         return _labelled(grid, filter(may_be_person, down))
     counted = are_figures(down) and not are_figures(across)  # 序号 or times down the side, whatever they are called
     form = bool(noted_columns([*map(folded, grid.row_texts(0))]))
-    if not any(map(is_likely_name, across)) and (asked := of_form(grid)):
+    listing = any(re.search("(赞成|同意)的", text) for text in grid.row_texts(0)) and is_of_each_row(grid.text(0, 0))
+    if (listing or not any(map(is_likely_name, across))) and (asked := of_form(grid)):
         return asked  # its 总分 or 是否确认 only looks like a column of signs
     counted |= form  # it has a row for each answer
     lies = not across or (

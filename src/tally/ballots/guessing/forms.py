@@ -7,6 +7,7 @@ import re
 from tally.ballots.ballot_columns import ballot_column
 from tally.ballots.form_headings import A_NUMBER, AFTER_A_NUMBER, UNANSWERED, noted_columns, question_number
 from tally.ballots.guessing.people import (
+    ballots_cells,
     contest_of,
     is_a_name,
     is_sign,
@@ -28,7 +29,9 @@ from tally.names.titles import is_likely_name
 from tally.sheets.annotations import is_total
 from tally.sheets.grid import Grid
 
-_OPTION = regex(r"(.{1,60}?)\s*(?:[\[【(（:：—–]|(?<=[委员])[-_\n])(?![^\[【(（]*[\]】)）].)(.{2,12}?)[\]】)）]?")
+_OPTION = regex(
+    r"(.{1,60}?)\s*(?:[\[【(（:：—–]|(?<=[委员])[-_\n])(?![^\[【(（]*[\]】)）].)(.{2,12}?|\w{2,12}·\w{2,12})[\]】)）]?"
+)
 _QUESTION = regex(r"\d{1,3}[、.．]\s*(.{2,12}?)(?:[(（\[【]单选题?.)?")
 
 
@@ -96,11 +99,11 @@ def of_form(grid: Grid) -> tuple[Contest, ...]:
         answer = re.search("(赞成|同意|反对)的", question)
         if not (noted or (numbered and answer) or (on_papers and re.search(OFFICE, question))):
             continue
-        cells = {text.strip() for text in grid.column_texts(column, 1) if text not in UNANSWERED}
+        cells = {text.strip() for text in ballots_cells(grid, 0, [column]) - UNANSWERED}
         people = [] if column in noted or kind_of(question) or "另选" in question else names_in(cells)
         chosen = not cells <= {"", *people} or re.search("候选人|委员|书记|赞成", question)  # several names, or one
         if chosen and 2 * sum(map(is_a_name, people)) > len(people):
-            office = re.search(OFFICE, question)
+            office = re.search("[党纪]工?委委员", question) or re.search(OFFICE, question)
             untitled = question.strip() if noted else grid.sheet or grid.file
             found.setdefault(office[0] if office else untitled, []).extend(people)
     return tuple(contest for office, people in found.items() for contest in contest_of(office, people))

@@ -27,7 +27,7 @@ from tally.names.brackets import describes
 from tally.names.namesakes import told_apart
 from tally.names.normalise import ADDED, ASKED, normalise
 from tally.names.titles import is_likely_name
-from tally.sheets.annotations import is_result
+from tally.sheets.annotations import is_remark, is_result, is_total
 from tally.sheets.grid import Flags, Grid
 
 MOST_PEOPLE = 1000
@@ -46,6 +46,14 @@ def people_across(grid: Grid) -> list[str]:
         if (named or len(set(people)) > len(best)) and not _tells_of_them(grid.text(row, 0), people):
             best = people
     return best if len(best) >= 2 else []
+
+
+def ballots_cells(grid: Grid, heading: int, columns: Sequence[int]) -> set[str]:
+    """Return the texts of some columns below their heading, but for rows that sign, add up or head the table again."""
+    first = grid.codes[0, heading + 1 :]
+    nobodys = grid.told(lambda text: is_remark(text) or is_total(text))[first]
+    codes = grid.codes[[*columns], heading + 1 :][:, ~nobodys]
+    return {grid.texts[code] for code in grid.used(codes)} - {grid.text(heading, column) for column in columns}
 
 
 def _over_signs(grid: Grid) -> Iterator[list[str]]:

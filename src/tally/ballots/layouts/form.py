@@ -37,7 +37,9 @@ from tally.ballots.layouts.layout import (
     kind_of,
 )
 from tally.ballots.layouts.names import Lists, headings_of_names, spread
+from tally.ballots.matrix import is_mark
 from tally.ballots.next_table import other_headings
+from tally.ballots.not_void import NO, without_noes
 from tally.ballots.unfollowed.unread_columns import for_other_ends, unread_questions, unused_columns
 from tally.domain.election import Contest
 from tally.domain.legend import Legend, read_mark
@@ -58,8 +60,10 @@ def form(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[Part
     if row is None or headings_of_names(grid)[0] is not None:
         return []
     grid = plainly_headed(grid, row)
+    grid = without_noes(grid) if NO in grid.texts and not is_mark(NO, setting.method) else grid
     noted = noted_columns([*map(folded, grid.row_texts(row))])
     questions = [*questions_in(grid, row, contests, noted)]
+    grid, astray = with_write_ins(grid, row, questions)
     whose = {column: question.contest for question in questions for column in question.columns}
     asked = {one.contest.id: one.contest for one in questions}.values()
     own = {contest.id: own_columns(grid, row, whose, contest) for contest in asked}
@@ -79,9 +83,13 @@ def form(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[Part
         return [Part(questions[0].contest, "form", problems=(other_headings(grid, again, row),))]
     lists = [column for one in questions for column, who in one.columns.items() if who is None]
     unheaded = [*headed_twice(grid, row, lists)] or names_going_on(grid, row, lists)
-    if unread := (*unheaded, *((marks_of_nobody if at in strange else ticked_void)(grid, row, at) for at in marked)):
+    if unread := (
+        *astray,
+        *unheaded,
+        *((marks_of_nobody if at in strange else ticked_void)(grid, row, at) for at in marked),
+    ):
         return [Part(contest, "form", problems=() if at else unread) for at, contest in enumerate(asked)]
-    return _parts(with_write_ins(grid, row, read), row, questions, noted, own, setting.method.legend)
+    return _parts(grid, row, questions, noted, own, setting.method.legend)
 
 
 def _another_export(grid: Grid, row: int) -> int | None:
@@ -114,7 +122,8 @@ def _parts(
     beside = {at: text for at, text in enumerate(grid.row_texts(row)) if at not in taken}
     others = {at: text for at, text in beside.items() if of_the_ballot(text) and grid.codes[at, row + 1 :].any()}
     ignored = [at for at, text in beside.items() if text.strip() and at not in others]
-    others |= {number: "票号"} if number is not None else {}
+    if number is not None:  # its own heading may say whose it is: 票号（纪委）
+        others[number] = text if kind_of(text := grid.text(row, number)) == "number" else "票号"
     parts = []
     for contest in {question.contest.id: question.contest for question in questions}.values():
         asked = [question for question in questions if question.contest is contest]

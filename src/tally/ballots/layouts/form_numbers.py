@@ -19,7 +19,7 @@ from tally.domain.regex import regex
 from tally.sheets.grid import Grid
 
 _ASKED = regex(r"^\W*([Qq]?\d+[\W_]*|第\d+题\W*)?(请?(填写?|输入))?|(\W[必选]填)?[^\w)）#.]*$|[(（][必选]填[)）]\W*$")
-_ON_THE_PAPER = regex("(?<![监计唱投])票[^箱人员]{0,8}[号序]|第几张")
+_ON_THE_PAPER = regex("(?<![监计唱投写])票([^箱人员处符]{0,8}号|序)|第几张")
 _A_NUMBER = regex(r"(\D{0,4}|\w{1,3}-)\d{1,4}[号张]?")
 _ANYBODYS = "编号"  # forms call their own numbers so, too
 _LONGEST, _TELLING = 40, 8  # characters of a heading; rows
@@ -66,8 +66,10 @@ def rival_numbers(grid: Grid, row: int, number: int | None, unread: Iterable[int
         cells = [text.strip() for text in grid.column_texts(column, row + 1)]
         numbers = {text for text in cells if _A_NUMBER.fullmatch(text)}
         many = len(cells) >= _TELLING and 5 * len(numbers) > 4 * len(cells)
-        keys = zip(map(number_key, cells), read or [None] * len(cells), strict=True)
-        if (many or (of_the_paper and any(cells))) and any(one and one != other for one, other in keys):
+        keys = zip(map(number_key, cells), read or [""] * len(cells), strict=True)
+        if (many or (of_the_paper and any(map(str.isdecimal, "".join(cells))))) and any(
+            one and one != other for one, other in keys
+        ):
             found = say("“{heading}”像是选票上的号，却没有当作票号", heading=grid.text(row, column).strip()[:20])
             remedy = say("是选票上的号、裁定也照它写的，表头改为“票号”，每种选票只留一列；不是的，删去这一列")
             where = grid.place(row, column)

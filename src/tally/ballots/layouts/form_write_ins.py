@@ -3,35 +3,60 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 
 from tally.ballots.form_headings import UNANSWERED
 from tally.ballots.headings import SIGN, WRITE_IN, is_write_in
 from tally.ballots.layouts.arranging import headed
+from tally.ballots.layouts.form_questions import Question
 from tally.domain.message import say
-from tally.domain.problem import Problem, warning
+from tally.domain.problem import Problem, error, warning
 from tally.domain.regex import regex
 from tally.names.titles import is_likely_name
 from tally.sheets.grid import Grid
 
+_AN_OFFICE = regex("[党纪]工?委|副?书记|后备|[乡镇]长")
 _A_NAME = regex("(?i)姓名|名字|名称|name")
 _FOR_A_NAME = regex(rf"(?s)(?!.*(是否|理由|原因|单位|职务|{SIGN})).*(另[选推]|另提(他人|人选)|其[他它]人选)")
 
 
-def with_write_ins(grid: Grid, row: int, read: Collection[int]) -> Grid:
-    """Return a form with such questions in `row` headed 另选他人, and empty where nobody answered them.
-
-    The columns that are `read` as choices among the candidates stay as they are, whatever their question says.
-    """
-    asked = [at for at, text in enumerate(grid.row_texts(row)) if at not in read and _FOR_A_NAME.match(text)]
+def with_write_ins(grid: Grid, row: int, questions: Sequence[Question]) -> tuple[Grid, list[Problem]]:
+    """Return a form with such questions in `row` headed 另选他人, behind the office where they name one, and empty
+    where nobody answered them. Problems: T331 names for an office whose ballots are not read here."""
+    read, headings = {at for one in questions for at in one.columns}, grid.row_texts(row)
+    asked = [at for at, text in enumerate(headings) if at not in read and _FOR_A_NAME.match(text)]
     if not asked:
-        return grid
+        return grid, []
     codes, unanswered = grid.codes.copy(), grid.told(lambda text: text.strip() in UNANSWERED)
+    several = len({one.contest.id for one in questions}) > 1
+    boxes, plain, problems = Counter[str](), dict[int, str](), list[Problem]()
     for column in asked:
         codes[column, unanswered[codes[column]]] = 0
-    boxes = {at: f"{WRITE_IN}{box}" for box, at in enumerate(asked, start=1) if not is_write_in(grid.text(row, at))}
-    return headed(replace(grid, codes=codes), row, boxes)
+        text = headings[column].strip()
+        offices = _offices(text, questions)
+        office = min(offices) if several and len(offices) == 1 else ""
+        boxes[office] += 1
+        if not offices:
+            problems += [_for_another_office(grid, row, column)] if codes[column, row + 1 :].any() else []
+        elif not is_write_in(text.removeprefix(min(offices)).lstrip("-_—:： \n")):
+            plain[column] = f"{office}{WRITE_IN}{boxes[office]}"
+            if is_write_in(behind := grid.text(row, column + 1)) and behind.endswith(SIGN):
+                plain[column + 1] = plain[column] + SIGN
+    return headed(replace(grid, codes=codes), row, plain), problems
+
+
+def _offices(heading: str, questions: Sequence[Question]) -> set[str]:
+    """Return the offices that a heading may ask about: all, where it names none."""
+    words = _AN_OFFICE.findall(heading)
+    meant = (one for one in questions if all(word in one.contest.office + one.text for word in words))
+    return {one.contest.office for one in meant}
+
+
+def _for_another_office(grid: Grid, row: int, column: int) -> Problem:
+    found = say("“{heading}”问的不是这张表所选的职务", heading=grid.text(row, column).strip()[:30])
+    remedy = say("是另一种选票的，移到那种选票的工作表，那里已有的删去；确是这种选票另选的人，表头改为“另选他人1”")
+    return error("T331", grid.place(row, column), found, remedy)
 
 
 def names_of_nobody(grid: Grid, row: int, unread: Collection[int]) -> Iterator[Problem]:

@@ -26,6 +26,7 @@ from tally.ballots.layouts.table import matrix
 from tally.ballots.layouts.three_columns import three_columns
 from tally.ballots.layouts.three_headings import named_answer
 from tally.ballots.layouts.whose_columns import (
+    before_all,
     headed_too_high,
     is_somebodys,
     numbered_otherwise,
@@ -81,8 +82,11 @@ def side_by_side(grid: Grid, contests: Sequence[Contest], setting: Setting) -> l
         return []
     if "times" in shared and (between := (*times_between(grid, row, contests, shared["times"]),)):
         return [Part(part.contest, part.layout, problems=() if at else between) for at, part in enumerate(parts)]
-    numbered = numbered_otherwise(grid, row, starts[0][0], shared["number"]) if "number" in shared else ()
+    numbered = (
+        numbered_otherwise(grid, row, starts[0][0], starts[-1][0], shared["number"]) if "number" in shared else ()
+    )
     unclear = (*whose(grid, row, starts, by_office), *whose_times(grid, row, starts[0][0], shared))
+    unclear = unclear or (*before_all(grid, row, sorted({*range(starts[0][0])} - {*shared.values()})),)
     return [*parts[:-1], parts[-1].saying(*unclear, *numbered, *headed_too_high(grid, row, starts[0][0]))]
 
 

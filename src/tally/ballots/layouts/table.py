@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Container, Iterator, Sequence
+from itertools import islice
 
 import numpy as np
 
@@ -38,6 +39,7 @@ from tally.names.brackets import describes
 from tally.names.normalise import find_person
 from tally.sheets.grid import Grid, Texts
 
+_TIERS = 4  # rows over the candidates
 CORNER = frozenset({"number", "person"})
 DOWN = 1000  # of candidates below one another more are never read
 
@@ -105,7 +107,7 @@ def transposed(grid: Grid, contests: Sequence[Contest], setting: Setting) -> lis
     keys = {key: 0 for contest in contests for key in keys_of(contest)}
     column = [grid.text(row, people) for row in range(grid.rows)]
     first = next(row for row, text in enumerate(column) if hits([text], keys))
-    heading = next((row for row in range(first - 1, -1, -1) if _numbers_a_row(grid, row, people)), first)
+    heading = _row_of_numbers(grid, first, people)
     end = _end(grid, people, first)
     beside = [] if heading == first else _about_people(grid, heading, people, range(first, end), setting)
     columns = [column for column in range(people, grid.columns) if column not in beside]
@@ -238,6 +240,20 @@ def _left_of(grid: Grid, contest: Contest, people: int, lines: range, setting: S
             say("把候选人姓名移到第一列，选票都在它的右边"),
         ),
     )
+
+
+def _row_of_numbers(grid: Grid, first: int, people: int) -> int:
+    """Return the row that numbers the ballots, `first` (that of the first candidate) where there is none. It is the
+    nearest that may, unless one above is called 票号 or 序号 and has other numbers: rulings go by those."""
+    rows = [*islice((row for row in range(first - 1, -1, -1) if _numbers_a_row(grid, row, people)), _TIERS)]
+    if not rows:
+        return first
+    nearest, cells = rows[0], grid.codes[people + 1 :]
+    full = [row for row in rows if 2 * np.count_nonzero(cells[:, row]) > np.count_nonzero(cells[:, nearest])]
+    called = [row for row in full if kind_of(grid.text(row, people)) == "number"]
+    called += (row for row in full if folded(grid.text(row, people)) in COUNTING)
+    own = cells[:, called[0]] if called else cells[:, nearest]
+    return called[0] if ((own != cells[:, nearest]) & (own != 0)).any() else nearest
 
 
 def _numbers_a_row(grid: Grid, row: int, people: int) -> bool:

@@ -96,7 +96,7 @@ def blocks_of(grid: Grid) -> list[Block]:
         raise Problems([too_many_piles(grid.place())])
     if any(len(groups) > MOST_ABREAST for _, groups in heads):
         raise Problems([too_many_abreast(grid.place())])
-    ends = [_last(grid, row, groups[0]["person"]) for row, groups in heads]
+    ends = [max(_last(grid, row, at) for at in {groups[0]["person"], groups[-1]["person"]}) for row, groups in heads]
     blocks = []
     for at, (row, groups) in enumerate(heads):
         top = ends[at - 1] if at else 0

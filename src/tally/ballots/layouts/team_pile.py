@@ -33,6 +33,7 @@ from tally.domain.problem import Problem, error, errors_among, info, warning
 from tally.domain.regex import regex
 from tally.names.namesakes import written_in
 from tally.names.normalise import find_person, name_key
+from tally.names.titles import is_likely_name
 from tally.sheets.annotations import is_day, is_remark
 from tally.sheets.grid import Grid
 from tally.sheets.table import Area
@@ -88,7 +89,9 @@ def team_pile(grid: Grid, block: Block, contest: Contest, name: str, team: str) 
         cells = [grid.text(row, columns[kind]).strip() for kind in FIGURES if kind in columns]
         blank = all(cell in NOTHING for cell in cells)
         index, own = find_person(text, keys), block.own(grid.row_texts(row))
-        if index is None and (_NOBODY.fullmatch(folded(text)) or says_a_number(own) or (blank and text in NOTHING)):
+        somebody = opens or (inside_write_ins and not blank and is_likely_name(name_key(text)))  # 有效 may stand beside
+        of_ballots = says_a_number([text, *cells] if somebody else own)
+        if index is None and (_NOBODY.fullmatch(folded(text)) or of_ballots or (blank and text in NOTHING)):
             continue
         if text.isdecimal() and is_label(called(grid, block, row - 1)):  # 领回 | 有效 | 无效 stand above them
             continue

@@ -2,21 +2,25 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import pairwise
 
-from tally.ballots.ballot_columns import BALLOT_COLUMNS
-from tally.ballots.headings import COUNTING, folded, unheaded
+from tally.ballots.ballot_columns import BALLOT_COLUMNS, with_void
+from tally.ballots.headings import COUNTING, VERDICTS, folded, unheaded
 from tally.ballots.layouts.layout import (
     is_of,
     kind_of,
 )
 from tally.ballots.remarks import names_contest
 from tally.domain.election import Contest
+from tally.domain.legend import fold
 from tally.domain.message import say
 from tally.domain.problem import Problem, error
+from tally.domain.regex import regex
 from tally.names.normalise import normalise
 from tally.sheets.grid import Grid
+
+_OF_THE_PAPER = regex(r"^\w{0,6}(票(编|序)?号|[张份]数|同票数|废票?|无效票?)$")
 
 
 def whose(grid: Grid, row: int, starts: Sequence[tuple[int, Contest]], by_office: bool) -> list[Problem]:
@@ -146,6 +150,18 @@ def headed_too_high(grid: Grid, row: int, first: int) -> Iterator[Problem]:
             yield from unheaded(grid, row, column)
 
 
+def before_all(grid: Grid, row: int, columns: Iterable[int]) -> Iterator[Problem]:
+    """Refuse those of the `columns` that no contest reads, and that hold marks or speak of the paper (T331)."""
+    for column in (at for at in columns if not _shared_kind(grid, row, at)):
+        heading, *cells = [*filter(None, map(str.strip, grid.column_texts(column, row)))] or [""]
+        marks = 2 * sum(fold(text) in ("○", "×", "√") for text in cells) > len(cells)
+        known = kind_of(heading) or folded(heading) in VERDICTS or not heading[:1].isalpha()
+        if cells and not known and (marks or _OF_THE_PAPER.search(heading)):
+            found = say("分不清这一列是哪一种选票的：{text}", text=heading[:20])
+            remedy = say("每种选票各用一张工作表，以所选职务为名")
+            yield error("T331", grid.place(row, column), found, with_void(remedy, heading))
+
+
 def times_between(grid: Grid, row: int, contests: Sequence[Contest], times: int) -> Iterator[Problem]:
     """Refuse the only 张数 where it has candidates on both sides (T331): it may be of one table alone."""
     named = [at for at in range(grid.columns) if any(is_somebodys(grid, row, at, one) for one in contests)]
@@ -154,14 +170,16 @@ def times_between(grid: Grid, row: int, contests: Sequence[Contest], times: int)
         yield error("T331", grid.place(row, times), found, say("每种选票各用一张工作表，以所选职务为名"))
 
 
-def numbered_otherwise(grid: Grid, row: int, first: int, numbers: int) -> Iterator[Problem]:
-    """Refuse a 序号 among the contests that is not the one 票号: a ruling would meet another ballot by each."""
+def numbered_otherwise(grid: Grid, row: int, first: int, last: int, numbers: int) -> Iterator[Problem]:
+    """Refuse a 序号 among the contests that is not the one 票号: a ruling would meet another ballot by each.
+    The `first` and the `last` contest begin in these columns."""
+    amid = first + 1 < numbers <= last  # then it begins a table of its own
     for line in range(row, min(row + 3, grid.rows)):
-        for column in range(max(first, numbers) + 2, grid.columns - 1):
+        for column in range(0 if amid else max(first, numbers) + 2, grid.columns - 1):
             if folded(grid.text(line, column)) in COUNTING:
                 own, common = (grid.codes[at, line + 1 :] for at in (column, numbers))
                 if ((own != common) & (own != 0) & (common != 0)).any():
-                    found = say("这一列的序号与前面的票号不同，分不清后一种选票按哪一列编号")
+                    found = say("这一列的序号与“票号”一列不同，分不清它旁边的选票按哪一列编号")
                     remedy = say("是它自己的票号的，表头改为“票号”；不是的，删去这一列")
                     yield error("T331", grid.place(line, column), found, remedy)
 

@@ -34,6 +34,13 @@ FIRST_SHEETS = [
         ([["姓名", "身份"], ["甲一", "预备"]], True),
         ([["正式党员姓名", "预备党员姓名"], ["丁四", "甲一"]], True),
         ([["正式党员姓名", "预备党员姓名"], ["甲一", "丁四"]], False),
+        ([["姓名", "奖惩"], ["甲一", "未曾受过留党察看处分"]], False),
+        ([["姓名", "奖惩"], ["甲一", "因非法集资被逮捕"]], True),
+        ([["姓名", "预备期是否已满", "无留置情况"], ["甲一", "是", "√"]], False),
+        ([["姓名", "阶段", "介绍人"], ["高小军", "已故", "甲一"]], False),
+        ([["措施", "人员"], ["留置", "高小军、甲一同志"]], True),
+        ([["一、请假"], ["丁四"], ["二、停止党籍"], ["甲一"]], True),
+        ([["一、停止党籍"], ["丁四"], ["二、请假"], ["甲一"]], False),
         ([["甲一", "住东街3号", "已被逮捕"]], True),
     ],
 )
@@ -69,3 +76,17 @@ def test_a_guest_whose_name_begins_alike_is_somebody_else(tmp_path: Path) -> Non
     town = a_whole_folder(tmp_path, [(*"○○××", "白露", "○")] * 7 + [(*"○○○×", "", "")] * 3)
     a_workbook(town / "roster.xlsx", {"名册": listed("白露", *ELECTORS[1:]), "列席人员": listed("白露露")})
     assert "T279" not in warned(tally("count", "ballots.xlsx", cwd=town))
+
+
+@pytest.mark.parametrize(
+    ("file", "cell"),
+    [
+        ("预备党员名单.xlsx", "东街"),
+        ("党员名册.xlsx", "在东街赌博被留党察看"),
+        ("党员名册.xlsx", "2026年10月12日在东街被县监委采取留置措施，已通报，正在调查"),
+    ],
+)
+def test_in_another_roster(file: str, cell: str, tmp_path: Path) -> None:
+    a_workbook(a_whole_folder(tmp_path) / file, {"现任代表": [["姓名", "情况"], ["甲一", cell]]})
+    run = tally("count", "ballots.xlsx", cwd=tmp_path)
+    assert (warned(run).count("T885"), "东街" in run.err) == (1, False), run.err

@@ -183,6 +183,7 @@ def with_a_column(heading: str, usual: str, last: str, above: str = "") -> dict[
         (with_a_column("转正时间", "38534", "38534"), False),
         ({"名册": listed(*ELECTORS), "审查": [["钱夏至", "没有受过党纪处分"]]}, False),
         ({"名册": listed(*ELECTORS), "代表及列席人员住宿": listed(*ELECTORS)}, False),
+        (with_a_column("正式党员", "√", ""), True),
         (with_a_column("代表团", "东片", "列席人员"), True),
         (with_a_column("职务", "", "西村村民（群众）"), True),
         (with_a_column("职务", "", "群众工作办主任"), False),

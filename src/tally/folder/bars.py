@@ -13,38 +13,54 @@ from tally.sheets.table import Table
 
 NO_MEMBER = regex(r"列席|特邀|旁听|预备(党员|期)|非党员|已(转出|调离)|(?<!\w)(群众|(入党)?积极分子|发展对象)(?!\w)")
 LONGEST = 200  # characters that are looked at
-_BARS = regex(
-    "留置|逮捕|留党察看|开除|除名|立案|转出|调离|去世|病故|未转正|[无没]有?被?选举权|受.{0,6}处分|处分(人员|名单)"
-    "|(取消|终止|停止|暂停).{0,4}(资格|权利)|(资格|权利)已?被?(取消|终止|停止)"
+SURE = regex(  # in whatever list they stand; the other words are in many a life and many a post
+    "留置(?!看护|场所|中心|保障|管理)|逮捕|判刑|留党察看|留察|开除党籍|双开|除名|退党|劝退|去世|病故|已故|死亡|未转正|预备党员|不得当选"
+    "|([无没]有?|不具[有备])被?选举权|(取消|终止|停止|暂停).{0,4}(资格|权利|党籍)|(资格|权利)已?被?(取消|终止|停止)"
 )
-_CLEARS = regex("(没有?|未|无)(受|被(?!选)|发现|处分|立案|留置|逮捕|留党)|非预备")
-_OF_THE_RIGHT = regex("(是否|有无)?(具?有|为|已)?(被选举权|(代表|参选|候选人)资格|资格审查(结果|意见)?|正式党员|转正)")
+_PERHAPS = regex("开除|立案|转出|调离|受.{0,6}处分|处分(人员|名单)")
+_DENIED = regex(  # before such words; 因非法集资被 and 未缴党费被 deny nothing
+    "((没|未|无|不存在|不是)([曾经有受到过被因和或及、]|任何|违[纪法]|发现|党纪|政务|组织|立案|[审调]查|处分|采取|留置|逮捕)*|非)$"
+)
+_AT_WORK = regex("(负责|办理|查办|牵头|主持|宣读|分管|发展|培养)[^被]*$")  # the discipline committee detains others
+_OF_THE_RIGHT = regex(
+    "(是否|有无)?(具?有|为|已)?(被选举权|(代表|参选|候选人)资格|(资格)?审查(结果|意见)?|通过|正式党员|转正)"
+)
 _OF_STANDING = regex("身份|政治面貌|党员(类[别型]|状态)|党籍")
 _YES, _NO = ("是", "有", "√"), ("否", "无", "没有", "×", "不合格", "未通过", "不通过")
+_A_SECTION = regex(r"\W?[一二三四五六七八九十]\W.+")
 _HEADINGS = 5  # rows
 
 
 def bar(text: str) -> str:
-    """Return the words of a text that take somebody's rights away.
+    """Return the words of a text that take somebody's rights away, the surest first.
 
-    >>> bar("因病住院，已转出"), bar("没有受过处分")
-    ('转出', '')
+    >>> [bar(text) for text in ("因病住院，已转出", "立案并留置", "未曾受过处分", "办理留置案件")]
+    ['转出', '留置', '', '']
     """
-    clauses = (one for one in re.split("[，,。；;|]", text[:LONGEST]) if not _CLEARS.search(one))
-    return next((said[0] for one in clauses if (said := _BARS.search(one) or NO_MEMBER.search(one))), "")
+    clauses = re.split("[，,。；;|]", text[:LONGEST])
+    found = (said for words in (SURE, _PERHAPS, NO_MEMBER) for clause in clauses for said in words.finditer(clause))
+    return next((said[0] for said in found if not _is_undone(said.string[: said.start()])), "")
 
 
-def barred_rows(sheet: Table) -> Iterator[tuple[int, Sequence[str], str]]:
+def _is_undone(before: str) -> bool:
+    return bool(_DENIED.search(before) or _AT_WORK.search(before))
+
+
+def barred_rows(sheet: Table, file: str = "") -> Iterator[tuple[int, Sequence[str], str]]:
     """Yield each row with a bar, the cells that may name whom it means, and the bar: it stands in the row, in a cell
-    with its heading, over the names, or in what the sheet is called."""
-    titles = (sheet.sheet, *("".join(texts) for texts in sheet.rows[:2] if sum(map(bool, texts)) == 1))
-    called = next(filter(None, map(_of_all, titles)), "")
+    with its heading, over the names, or in what the section, the sheet or its `file` is called."""
+    titles = (sheet.sheet, *("".join(texts) for texts in sheet.rows[:2] if sum(map(bool, texts)) == 1), file)
+    called = next(filter(None, (_of_all(title) for title in titles if not _A_SECTION.match(title))), "")
     heads = next((row for row in sheet.rows[:_HEADINGS] if any(_bare(text).endswith("姓名") for text in row)), ())
-    headings = [*map(_bare, heads)]
-    over = {at: words for at, text in enumerate(headings) if text.endswith("姓名") and (words := _of_all(text))}
-    for number, texts in enumerate(sheet.rows):
-        if words := bar("|".join(texts)) or next(filter(None, map(_answered, headings, texts)), called):
-            yield number, texts, words
+    headings, section = [*map(_bare, heads)], ""
+    people = [at for at, text in enumerate(headings) if text.endswith("姓名")]
+    over = {at: words for at in people if (words := _of_all(headings[at]))}
+    for number, texts in ((number, texts) for number, texts in enumerate(sheet.rows) if any(texts)):
+        if _A_SECTION.match(texts[0]) and not any(texts[1:]):
+            section = _of_all(texts[0])
+        own = bar("|".join(filter(None, texts))) or next(filter(None, map(_answered, headings, texts)), "")
+        if words := own or section or called:  # other columns name a father, or whoever vouches
+            yield number, [name for at in people if (name := sheet.text(number, at))] or texts, words
         else:
             yield from ((number, (text,), over[at]) for at, text in enumerate(texts) if text and at in over)
 
@@ -55,12 +71,12 @@ def _bare(text: str) -> str:
 
 def _of_all(title: str) -> str:
     """Return the bar in what a list is called, unless it lists others too."""
-    return "" if re.search("[及和与含]", title) else bar(title)
+    return bar(title) if all(map(bar, re.split("[及和与含]", title[:LONGEST]))) else ""
 
 
 def _answered(heading: str, cell: str) -> str:
     """Return a cell with its heading where the two are a bar: 是否有被选举权：否."""
     text = cell.strip()
-    denied = text in _NO and _OF_THE_RIGHT.fullmatch(heading)
-    affirmed = (text in _YES and bar(heading)) or (text == "预备" and _OF_STANDING.search(heading))
-    return f"{heading}：{text}" if denied or affirmed else ""
+    denied = text in _NO and _OF_THE_RIGHT.fullmatch(heading) and not (text in ("无", "没有") and "审查" in heading)
+    asked = text in _YES and "满" not in heading and bar(heading.removeprefix("有无"))
+    return f"{heading}：{text}" if denied or asked or (text == "预备" and _OF_STANDING.search(heading)) else ""

@@ -46,6 +46,7 @@ _STANDING = regex(
 _YES = ("是", "√", "已", "1")
 _STAYS = regex("[不未没无否]|正常|继续|参[选加]|保留|(?i:false|n)")
 _OF_THE_RIGHT = regex("被选举权|资格|是否(为?预备|正式|转正|列席)")  # headings
+_OF_FULL_MEMBERS = regex("(是否)?(正式党员|有?被选举权)")  # headings
 _OF_A_LIFE = regex("次数|[上历往]一?届|首次|初次|连任|[职执从专]业.{0,2}资格|教师资格|期满(时间|日期)")  # headings
 _POINTS = regex(
     r"[\d一二三四五六七八九十]号|序号\d|第.{1,2}[位名行]|最后|[*＊※△▲★☆#]|斜体|[粗色线]|标[红黄灰]|[红灰]字|括号"
@@ -92,6 +93,8 @@ def unread_notes(table: Table, rows: Sequence[Row]) -> list[tuple[str, ...]]:
             head = f"{head}党员" if head == "预备" else head
             telling = _DENIES.search(head) or _LEAVES.search(head) or (most and _OF_THE_RIGHT.search(head))
             asked = f"{head}：" if telling else ""  # a tick says nothing by itself
+            if most and usual in _YES and _OF_FULL_MEMBERS.fullmatch(head):  # there no tick says something
+                asked, texts = f"{head}：", [text or "无" for text in texts]
             notes = [
                 known if text in plain else (*known, asked + text) for known, text in zip(notes, texts, strict=True)
             ]

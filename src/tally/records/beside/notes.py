@@ -23,6 +23,7 @@ from tally.domain.election import Contest
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, warning
 from tally.domain.regex import regex
+from tally.folder.bars import bar
 from tally.folder.roster import ROSTER
 from tally.names.normalise import name_key
 from tally.records.beside.other_candidates import A_LIST, OF_OTHERS, is_against, short_lines
@@ -109,7 +110,8 @@ def _in_a_list(path: Path, elected: Sequence[str], contests: Sequence[Mapping[st
     for grid in map(workbook.grid, workbook.sheet_names[:MOST_FILES]):
         rows = [["".join(text.split()) for text in grid.row_texts(row) if text] for row in range(min(grid.rows, _ROWS))]
         notes = [" ".join([grid.sheet, *(text for text in row if len(row) < 3 or len(text) <= 20)]) for row in rows]
-        yield from _said(grid.place(), [note for note in (*notes, *grid.margins) if is_against(note, elected)])
+        against = [note for note in (*notes, *grid.margins) if is_against(note, elected)]
+        yield from _said(grid.place(), against if contests else [_name_and_bar(note, elected) for note in against])
         if looks_like_rulings(grid):
             yield warning("T511", grid.place(), say("表头像是裁定，没有读入"), say("要照它计的，写进 rulings.toml"))
         hidden = tuple(text for at, row in enumerate(rows) if at in grid.hidden_rows for text in row if text in elected)
@@ -124,6 +126,11 @@ def _in_a_list(path: Path, elected: Sequence[str], contests: Sequence[Mapping[st
         if not OF_OTHERS.search(grid.sheet) and (gone := _left_out({text for row in rows for text in row}, contests)):
             found = say("这张表也列着候选人，却没有{names}；计票没有照它，已经当选", names=gone)
             yield warning("T885", grid.place(), found, say("退出的，写 withdrawn，再计票；没有退出的，不用改"))
+
+
+def _name_and_bar(note: str, elected: Sequence[str]) -> str:
+    """Return no more of a roster's row than these, where it has a bar."""
+    return " ".join([*(name for name in elected if name in note), words]) if (words := bar(note)) else note
 
 
 def _heads_votes(text: str) -> bool:

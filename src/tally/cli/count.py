@@ -22,7 +22,7 @@ from tally.cli.result import leave, show_unused, unsaid
 from tally.cli.season import count_all, is_name
 from tally.cli.usage import MisuseError
 from tally.domain.message import say
-from tally.domain.problem import Problem, Problems, error, warning
+from tally.domain.problem import Problem, Problems, Severity, error, warning
 
 if TYPE_CHECKING:
     from tally.counting.engine import Engine
@@ -67,6 +67,7 @@ Resume = Annotated[bool, typer.Option("--resume", help="与 --all 合用：没�
 IsPartial = Annotated[bool, typer.Option("--partial", help="只计一个计票点，结果由 tally merge 合并")]
 Place = Annotated[str | None, typer.Option("--place", help="计票点名称", metavar="NAME", show_default=False)]
 MOST_WORKERS = 256
+_NAMED = 12  # files
 FORBIDDEN = frozenset('/\\:*?"<>|\0\n\r\t')
 """What no file name may hold on some system."""
 
@@ -226,6 +227,11 @@ def count_place(
     inputs = [*map(asdict, (*election.inputs, *counted.rulings.inputs, *counted.inputs, *entered.second))]
     record = {"inputs": inputs, "entry": partial["entry"], "rulings": partial["rulings"]}
     around = not_counted(election, record, said=counted.problems)
+    if beside := [one.place for one in around if one.severity is Severity.INFO and one.code == "T873"]:
+        files = (*sorted(beside)[:_NAMED], *["…"] * bool(beside[_NAMED:]))
+        console.note(
+            say("{files} 里也有选票，没有计入这个点：是别的点的，不用管；是这个点的，写上它重新计", files=files)
+        )
     show_unused(console, counted.unused)
     console.tell((*noted, *counted.problems, *remarks, *around, *earlier, *called_alike(counted.inputs, place)))
     unsaid(console, (*counted.problems, *remarks))

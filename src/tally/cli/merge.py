@@ -39,6 +39,7 @@ def command(
     from tally.folder.location import find_election
     from tally.records.outdated import check_code_of, left_out, outdated
     from tally.records.places.merge import merge, places_called_alike
+    from tally.records.places.own_figures import own_figures
     from tally.records.places.partial import Partial, read_partial
     from tally.records.places.place_codes import copies
     from tally.records.understood import at_hand
@@ -58,9 +59,8 @@ def command(
         console.note(say("{place}：核验码 {code}", place=partial.place, code=check_code_of(Path(path))))
     console.tell(left_out(read, [*map(Path, partials)], found))
     canvass, record = merge(read, found)
-    console.tell([*places_called_alike(read, found)])
+    said = (*places_called_alike(read, found), *own_figures(canvass, found))
     folder = Path(out) if out else read.folder / "out"
     places = [Path(path).absolute().parents[1] for path in partials if Path(path).absolute().parent.name == "out"]
-    leave(
-        console, canvass, record, folder, at_hand(record, read.folder), places, copies([*map(Path, partials)], folder)
-    )
+    along = copies([*map(Path, partials)], folder)
+    leave(console, canvass, record, folder, at_hand(record, read.folder), places, along, said)

@@ -27,9 +27,11 @@ def leave(
     ballots: Sequence[str] | None,
     places: Sequence[Path] = (),
     along: Mapping[Path, bytes] | None = None,
+    doubts: Sequence[Problem] = (),
 ) -> None:
     """Write and show a result; exit with 3 when people must act. `ballots` are the files counted, if they are here;
-    `places` are the folders in which they were counted; the files `along` are written with the record."""
+    `places` are the folders in which they were counted; the files `along` are written with the record;
+    `doubts` are said last, where they are seen."""
     from tally.ballots.notes.unused_text import beside_candidates
     from tally.records.beside.other_files import not_made_use_of
     from tally.records.beside.other_folders import other_folders
@@ -61,7 +63,7 @@ def leave(
     console.tell((*canvass.remarks, *remarks))
     unsaid(console, canvass.remarks)
     if not console.quiet:
-        console.tell(thoughts)
+        console.tell((*thoughts, *doubts))
     if canvass.needs_people:
         raise typer.Exit(NEEDS_PEOPLE)
 

@@ -18,7 +18,7 @@ from tally.domain.problem import Problem
 from tally.names.normalise import name_key
 from tally.names.order import why
 from tally.names.strokes import StrokeTable
-from tally.rules.candidate_surplus import still_standing
+from tally.rules.candidate_surplus import has_withdrawn, still_standing
 from tally.sheets.inert import inert
 
 if TYPE_CHECKING:
@@ -45,6 +45,7 @@ def as_json(election: Election) -> list[dict[str, Any]]:
             "office": contest.office,
             "seats": contest.seats,
             "ballot_order": election.method.ballot_order,
+            "withdrawn": [who.name for who in contest.candidates if has_withdrawn(contest, who.name)],
             "candidates": [
                 {field: getattr(candidate, field) for field in HEADINGS} for candidate in contest.candidates
             ],
@@ -133,6 +134,8 @@ def frame(contest: Contest) -> pd.DataFrame:
         {str(heading): getattr(candidate, field) for field, heading in HEADINGS.items()}
         for candidate in contest.candidates
     ]
+    for row in (row for row in rows if has_withdrawn(contest, row["姓名"]) and "退出" not in row["备注"]):
+        row["备注"] = f"已退出 {row['备注']}".strip()
     content = pd.DataFrame(rows, columns=list(map(str, HEADINGS.values())), dtype=str)
     content.insert(0, "序号", range(1, len(rows) + 1))
     return content

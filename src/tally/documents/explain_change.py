@@ -20,6 +20,7 @@ from tally.domain.legend import Mark
 from tally.domain.message import Message, say
 from tally.domain.outcome import Status
 from tally.records.sampling.vote_margin import Reach, reaches
+from tally.rules.candidate_surplus import has_withdrawn
 
 MEANING = say(
     "改画是说同一张选票上的赞成改给别人，或改成不赞成。少1张赞成票，差距小1票；改给对手，一减一加，差距小2票，"
@@ -123,6 +124,10 @@ def _lines(
     votes: Mapping[int | str, int],
 ) -> Iterator[Message]:
     effect = say("即可列为正式候选人") if election.preliminary else say("即可当选")
+    called = {
+        who: say("{name}（已退出）", name=name) if has_withdrawn(result.contest, name) else name
+        for who, name in names.items()
+    }
     doubt = result.count.doubt.ballots if result.count else 0
     by_rulings = [change for change in changes if change.rulings is not None]
     if doubt and by_rulings:
@@ -132,7 +137,7 @@ def _lines(
                 effect=effect,
                 doubt=doubt,
                 rulings=ruling.rulings,
-                name=names[ruling.person],
+                name=called[ruling.person],
                 approve=votes[ruling.person],
             )
     elif doubt and result.could_change:
@@ -145,7 +150,7 @@ def _lines(
         yield say("没有其他人可以列为正式候选人。") if election.preliminary else say("没有其他人可以当选。")
     for change in sorted(changes, key=lambda change: (change.ballots, str(change.person)))[:3]:
         figures = {
-            "name": names[change.person],
+            "name": called[change.person],
             "approve": votes[change.person],
             "ballots": change.ballots,
             "effect": effect,

@@ -30,6 +30,7 @@ from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, Severity, error, errors_among, warning
 from tally.folder.election import FILE, read_election
 from tally.records import journal
+from tally.records.as_before import as_before
 from tally.records.atomic import SEAL
 from tally.records.beside.other_files import not_made_use_of
 from tally.records.count_election import count_election
@@ -290,7 +291,8 @@ def count_folder(root: Path, folder: Path, second: str | None, resume: bool, tol
         if record is not None:
             return replace(_as_it_stands(name, election, record, not_counted(election, record, told)), unchanged=True)
         paths = [str(path) for path in ballots_in(folder)]
-        canvass, record = count_election(election, paths, _second(folder, second) if paths else [])
+        election, compared = as_before(election)
+        canvass, record = count_election(election, paths, (_second(folder, second) or compared) if paths else [])
         thoughts = second_thoughts(canvass, record, told=told)
         _, remarks = publish(record, folder / OUT, election, paths, asked=bool(thoughts))
         said = (*canvass.remarks, *remarks, *thoughts)

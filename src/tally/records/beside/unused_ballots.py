@@ -25,10 +25,11 @@ from tally.counting.canvass import ranked_people
 from tally.counting.decide import decide
 from tally.counting.pieces import PileCount
 from tally.counting.piles import Counted, Scope, read_piles
+from tally.counting.seen_numbers import doubles
 from tally.domain.count import AnyPile, Count
 from tally.domain.election import Election
 from tally.domain.message import say
-from tally.domain.problem import Problem, Problems, warning
+from tally.domain.problem import Problem, Problems, info, warning
 from tally.domain.regex import regex
 from tally.folder.election import FILE as ELECTION
 from tally.folder.election import read_election
@@ -186,6 +187,9 @@ class _Count:
         other, path = read_piles(self.election, [str(part)], scope=Scope.ENTRY), part.file
         if not however_old and self._is_overtaken(other, path):
             return
+        if any(one.code == "T112" for one in other.problems):  # nobody knows whom it would elect
+            yield warning("T873", shown, _UNREAD, _REMEDY)
+            return
         if self._lacks_our_rulings(other):
             other = read_piles(self.election, [str(part)], scope=Scope.ENTRY, rulings=self.counted.rulings)
         whole = "contests" in self.record  # one place elects nobody
@@ -216,16 +220,23 @@ class _Count:
         return typed or (bool(other.refused) and not {one.code for one in other.problems} & (NO_BALLOTS | _OF_FIGURES))
 
     def _of_a_place(self, other: Counted, path: Path, shown: str) -> Iterator[Problem]:
-        """Yield what a file has against one place's count; the files of other places may lie here too."""
+        """Yield what a file has against one place's count; the files of other places are only named."""
         if other.refused and len(self.files) == 1 and teams_named(shown) <= teams_named(Path(self.files[0]).name):
             self._note_figures(other, path, shown)
-        if other.refused and {one.code for one in other.problems} & NO_BALLOTS:
-            yield from self._by_numbers(path, shown)
-        pairs = (
-            pair for key, piles in other.piles.items() if piles for pair in product(piles, self.counted.piles[key])
-        )
-        if not _EARLIER.search(path.stem) and any(is_a_version(*pair) for pair in pairs):
+        if other.refused:  # an entry with slips may be another place's, a list of our own 票号 is not
+            listed = {one.code for one in other.problems} & NO_BALLOTS
+            yield from (one for one in self._by_numbers(path, shown) if listed or one.code == "T511")
+        piles = [] if _EARLIER.search(path.stem) else [pile for pile in chain(*other.piles.values()) if pile.read]
+        new = [pile for pile in piles if not is_among(pile, self.counted.piles[pile.contest])]
+        pairs = ((pile, own) for pile in piles for own in self.counted.piles[pile.contest])
+        unique = self.election.numbering != "per-file"  # then no other place has the same 票号
+        if any(
+            is_a_version(one, own) or (unique and one in new and doubles([one.numbers, own.numbers]))
+            for one, own in pairs
+        ):
             yield warning("T873", shown, _OTHERS, _REMEDY)
+        elif new:
+            yield info("T873", shown, _OTHERS)
 
     def against_the_parts(self) -> Iterator[Problem]:
         """Yield what the parts that were met have against the record: all teams together, or one in its own place."""

@@ -5,7 +5,7 @@ from __future__ import annotations
 import hashlib
 import json
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import asdict, replace
+from dataclasses import asdict, field, replace
 from pathlib import Path, PurePosixPath
 from typing import Any
 
@@ -46,6 +46,15 @@ _UNTOLD = {
 }
 
 
+@frozen
+class Stated:
+    """What a place's own settings say beside the `identity`. No count goes by it."""
+
+    present: int | None = None
+    collected: Mapping[str, int] = field(default_factory=dict)
+    places: Sequence[str] = ()
+
+
 @frozen(eq=False)
 class Partial:
     """One place's count. `identity` tells elections apart; `path` is the file as users know it."""
@@ -58,6 +67,7 @@ class Partial:
     remarks: tuple[Problem, ...]
     entry: str
     path: str = ""
+    stated: Stated = field(default_factory=Stated)
 
 
 def identity(election: Election) -> str:
@@ -106,6 +116,7 @@ def make_partial(
     """Return a partial count as it is written. `second` are the files of a second entry that agrees; `doubled` is
     whether the ballots stand on two entries."""
     rulings = counted.rulings.rulings
+    collected = {one.id: one.collected for one in election.contests if one.collected is not None}
     partial: dict[str, Any] = {
         "schema": SCHEMA,
         "kind": "partial",
@@ -113,6 +124,7 @@ def make_partial(
         "title": election.title,
         "rules": election.rules,
         "identity": identity(election),
+        "stated": {"present": election.attendance.present, "collected": collected, "places": [*election.places]},
         "entry": counted.entered(doubled=doubled),
         "contests": [
             {
@@ -155,6 +167,7 @@ def read_partial(path: Path) -> Partial:
                 contest["piles"] = [_UNTOLD | pile for pile in contest["piles"]]
             for ruling in count["rulings"]:
                 ruling.setdefault("note", "")
+            count.setdefault("stated", {"present": None, "collected": {}, "places": []})
             if not fits(count, PARTIAL) or not adds_up(count):
                 raise ValueError
         return _partial(values, path.name)
@@ -258,6 +271,7 @@ def _partial(values: dict[str, Any], path: str) -> Partial:
         tuple(remark_of(problem) for problem in values["problems"]),
         str(values["entry"]),
         path,
+        Stated(**values["stated"]),
     )
 
 

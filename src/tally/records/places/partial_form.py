@@ -99,6 +99,7 @@ PARTIAL: Form = {
     **dict.fromkeys(("kind", "place", "title", "rules", "identity", "check_code"), str),
     "entry": _entry,
     "schema": int,
+    "stated": {"present": (_whole, NoneType), "collected": {str: _whole}, "places": [str]},
     "contests": [{"id": str, "office": str, "piles": [_PILE]}],
     "inputs": [{"role": _role, "path": _path, "sha256": str, "ballots": (_whole, NoneType), "sheet": (str, NoneType)}],
     "rulings": [

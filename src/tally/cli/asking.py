@@ -9,6 +9,7 @@ import unicodedata
 from tally.cli.console import Console
 from tally.cli.usage import MisuseError
 from tally.domain.message import Message, say
+from tally.domain.numerals import number_in_words
 
 _BETWEEN = re.compile(r"[,、;\s]+")
 
@@ -40,11 +41,14 @@ def ask_number(console: Console, question: Message, default: int | None = None, 
 def whole(text: str) -> int | None:
     """Return a whole number however it was typed, None when there is none.
 
-    >>> whole("７名"), whole("7"), whole("七")
-    (7, 7, None)
+    >>> whole("７名"), whole("7"), whole("七"), whole("七名"), whole("第五次")
+    (7, 7, None, 7, 5)
     """
-    digits = unicodedata.normalize("NFKC", text).strip().removesuffix("名").removesuffix("人").strip()
-    return int(digits) if digits.isascii() and digits.isdecimal() and len(digits) < 10 else None
+    typed = unicodedata.normalize("NFKC", text).strip()
+    bare = typed.removeprefix("第").rstrip("名人次").strip()
+    if bare.isascii() and bare.isdecimal() and len(bare) < 10:
+        return int(bare)
+    return (number_in_words(bare) or None) if bare != typed else None  # as in the settings, with its measure word
 
 
 def check_legend(legend: str | None) -> None:

@@ -14,6 +14,7 @@ from tally.cli.collected import numbers_collected
 from tally.cli.console import Console
 from tally.cli.progress import bar
 from tally.cli.result import NEEDS_PEOPLE, show_unused
+from tally.domain.ballot import VoidReason
 from tally.domain.command_line import argument
 from tally.domain.legend import LEGENDS
 from tally.domain.message import say
@@ -22,6 +23,7 @@ from tally.domain.problem import Problem, Problems, error, refuse, warning
 if TYPE_CHECKING:
     from tally.ballots.contests_seen import ContestSeen
     from tally.counting.engine import Engine
+    from tally.domain.count import Count
     from tally.domain.election import Election
 
 _NAMED = 12  # piles
@@ -79,7 +81,7 @@ def try_count(
         again = Line("count", paths, present).with_seats(found.seats)
         remedy = say("选举办法规定赞成画√的，输入：{line} --legend L2", line=again)
         strange.insert(0, warning("T126", paths[0], say("选票上有√也有○，试算把○当作赞成"), remedy))
-    if legend is None and not any(who["approve"] for contest in record["contests"] for who in contest["candidates"]):
+    if legend is None and not any(_approves(one.count) for one in canvass.results if one.count):
         remedy = say(
             "选举办法规定赞成不画符号的，输入：{line} --legend L3",
             line=Line("count", paths, present).with_seats(found.seats),
@@ -108,6 +110,10 @@ def try_count(
     console.tell(_without_a_folder(_of_the_line(one), line) for one in told)
     if canvass.needs_people:
         raise typer.Exit(NEEDS_PEOPLE)
+
+
+def _approves(count: Count) -> bool:
+    return VoidReason.OVERVOTE in count.invalid or any(who.approve for who in count.candidates)
 
 
 def _not_as_collected(election: Election, given: Sequence[str] | None) -> Iterator[Problem]:

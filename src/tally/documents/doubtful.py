@@ -117,6 +117,8 @@ def _lines(
     """Return what is asked of ballots that wait for the same reasons; the cells are those of the first."""
     ballot = ballots[0]
     weight = say("这一张可能改变当选结果") if ballot.could_change else say("这一张不改变当选结果")
+    if ballots[1:] and not ballot.could_change and contest.result.could_change:
+        weight = say("单看一张不改变当选结果，几张加起来可能改变")
     figures = {"pile": ballot.batch.name, "weight": weight}
     numbers = in_short([waiting.number for waiting in ballots]) if ballot.number and cells else say("（无票号）")
     head = say("票号{ballot}　{pile}　{weight}", ballot=numbers, **figures)

@@ -164,8 +164,9 @@ def _otherwise_filled(pile: Choices, explained: Collection[int]) -> _Found:
         (Why.UNFILLED, chosen < min(seats, len(batch.marks) - 1), pile.passed_over),
         (Why.OVERFILLED, chosen > seats, pile.chosen),
     ):
-        ballots = np.flatnonzero(odd & plain).tolist()
-        for ballot in ballots if len(ballots) <= min(batch.ballots // 4, LOOKED_UP) else ():
+        # Where many leave a seat or two unused, those that leave most of them still stand out.
+        kinds = (np.flatnonzero(some & plain).tolist() for some in (odd, odd & (2 * chosen < seats)))
+        for ballot in next((some for some in kinds if len(some) <= min(batch.ballots // 4, LOOKED_UP)), ()):
             yield why, ballot, people(ballot)
 
 

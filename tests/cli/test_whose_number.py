@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable, Sequence
 from pathlib import Path
 
 import pytest
@@ -76,7 +77,8 @@ def test_each_question_for_a_further_name_is_its_own_committees(tmp_path: Path) 
 
 
 @pytest.mark.parametrize(
-    "question", ["2、纪委委员如另选他人，请填写姓名", "纪委委员-另选他人", "2、后备干部的其他人选"]
+    "question",
+    ["2、纪委委员如另选他人，请填写姓名", "纪委委员-另选他人", "2、纪检委员另选他人", "2、后备干部的其他人选"],
 )
 def test_a_name_for_another_office_counts_for_none_here(question: str, tmp_path: Path) -> None:
     own = answers(("1、请选出党委委员", "甲一┋乙二"), (question, "钱夏至"))
@@ -84,10 +86,12 @@ def test_a_name_for_another_office_counts_for_none_here(question: str, tmp_path:
     assert (run.status, warned(run)) == (1, ["T331"])
 
 
-def test_a_word_beside_somebody_written_in_on_a_tally_sheet(tmp_path: Path) -> None:
+@pytest.mark.parametrize(("word", "said"), [("有效", False), ("无效", True), ("有效5", True), ("2", True)])
+def test_a_word_beside_somebody_written_in_on_a_tally_sheet(word: str, said: bool, tmp_path: Path) -> None:
     people = [[name, votes, 10 - votes, 0] for name, votes in zip(NAMES, (9, 8, 4, 2), strict=True)]
     head: Rows = [["领回", 10], ["有效", 10], ["无效", 0], ["姓名", "赞成", "不赞成", "弃权", "备注"]]
-    entered(tmp_path, [*head, *people, ["另选他人"], ["钱夏至", 7, "", "", "有效"]])
+    entered(tmp_path, [*head, *people, ["另选他人"], ["钱夏至", 7, "", "", word]])
+    assert ("T887" in warned(count(tmp_path))) == said
     assert "钱夏至" in tally("count", "ballots.xlsx", "--json", cwd=tmp_path).json["contests"][0]["outcome"]["elected"]
 
 
@@ -97,3 +101,39 @@ def test_a_trial_takes_no_signature_or_heading_for_a_candidate(line: list[str], 
     a_workbook(tmp_path / "票.xlsx", {"党委委员": [["票号", "赞成的候选人"], *enumerate(lists, 1), line]})
     [contest] = tally("count", "票.xlsx", "--seats=3", "--json", cwd=tmp_path).json["contests"]
     assert {who["name"] for who in contest["candidates"]} == {*NAMES}
+
+
+def sideways(rows: Rows) -> Rows:
+    return [*map(list, zip(*rows, strict=True))]
+
+
+@pytest.mark.parametrize("arranged", [list, sideways])
+@pytest.mark.parametrize(
+    ("heading", "cells", "said"),
+    [
+        ("是否有效", "是是否是是是是是是是", True),
+        ("是否有效", "是" * 10, False),
+        ("是否作废", "  √       ", True),
+        ("是否作废", "否" * 10, False),
+        ("已录", "√" * 10, False),
+        ("其他人选", ["钱夏至"] * 6 + [""] * 4, True),
+        ("录入人", ["江月明"] * 6 + [""] * 4, False),
+        ("票面号", BACKWARDS, True),
+        ("票面号", range(1, 11), False),
+    ],
+)
+def test_a_line_that_neither_committee_reads(
+    heading: str, cells: Sequence[object], said: bool, arranged: Callable[[Rows], Rows], tmp_path: Path
+) -> None:
+    rows = [[number, cell, *marks, *"○×"] for (number, *marks), cell in zip(ROWS, cells, strict=True)]
+    run = count(of_both(tmp_path, {"录入": arranged([["票号", heading, *NAMES, *OTHERS], *rows])}))
+    assert (run.status, "T885" in warned(run)) == (0, said), run.err
+
+
+@pytest.mark.parametrize("arranged", [list, sideways])
+@pytest.mark.parametrize(("over", "said"), [("纪委委员", True), ("党委委员", False)])
+def test_the_committee_over_each_line(over: str, said: bool, arranged: Callable[[Rows], Rows], tmp_path: Path) -> None:
+    offices = ["", *["党委委员"] * 4, over, *["纪委委员"] * 2]
+    rows = [[*row, "破损" * (row[0] == 8), *"○×"] for row in ROWS]
+    run = count(of_both(tmp_path, {"录入": arranged([offices, ["票号", *NAMES, "整票无效", *OTHERS], *rows])}))
+    assert (run.status, "却按党委委员的选票计了" in run.err) == (0, said), run.err

@@ -167,8 +167,11 @@ def read_headings(grid: Grid, contest: Contest) -> tuple[Headings | None, list[P
 
 
 def _of_the_other(grid: Grid, row: int, texts: Sequence[str], contest: Contest) -> Iterator[Problem]:
-    """Refuse 整票无效（纪委） beside the marks for 党委, and its like (T331)."""
+    """Refuse 整票无效（纪委） beside the marks for 党委, 另选他人（不赞成）, and their like (T331)."""
     for column, text in enumerate(texts):
+        if is_write_in(text) and re.fullmatch("不赞成|不同意|反对|弃权|×", normalise(text).note):
+            found = say("“{heading}”下面的人，会当作别的另选他人一样计", heading=text.strip()[:20])
+            yield error("T331", grid.place(row, column), found, say("删去括号，把所画的符号录在它后面的“符号”一列"))
         on_the_paper = "委" in text and (ballot_column(folded(text)) in ("void", "number") or is_write_in(text))
         if on_the_paper and {normalise(text).note[:2], contest.office[:2]} == {"党委", "纪委"}:
             found = say("分不清这一列是哪一种选票的：{text}", text=text.strip()[:20])

@@ -138,8 +138,6 @@ def find_person(text: str, persons: Mapping[str, T]) -> T | None:
     if len(text) > _LONGEST and len(text.strip()) > _LONGEST:
         return None
     found = _find(text, persons)
-    if found is None and "—" in text and _find(_without_added(text.partition("—")[0]), persons) is not None:
-        return None  # no question, but another person
     return _find(bare, persons) if found is None and (bare := _without_added(text)) != text else found
 
 

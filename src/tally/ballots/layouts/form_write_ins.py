@@ -10,13 +10,15 @@ from tally.ballots.form_headings import UNANSWERED
 from tally.ballots.headings import SIGN, WRITE_IN, is_write_in
 from tally.ballots.layouts.arranging import headed
 from tally.ballots.layouts.form_questions import Question
+from tally.ballots.layouts.office_titles import committees_in
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, warning
 from tally.domain.regex import regex
 from tally.names.titles import is_likely_name
 from tally.sheets.grid import Grid
 
-_AN_OFFICE = regex("[党纪]工?委|副?书记|后备|[乡镇]长")
+_ANOTHER_OFFICE = regex("副?书记|后备|[乡镇]长")
+_AN_INSTRUCTION = regex("[(（][^()（）]{0,30}([不勿含]|另行|除外)[^()（）]{0,30}[)）]")
 _A_NAME = regex("(?i)姓名|名字|名称|name")
 _FOR_A_NAME = regex(rf"(?s)(?!.*(是否|理由|原因|单位|职务|{SIGN})).*(另[选推]|另提(他人|人选)|其[他它]人选)")
 
@@ -48,9 +50,13 @@ def with_write_ins(grid: Grid, row: int, questions: Sequence[Question]) -> tuple
 
 def _offices(heading: str, questions: Sequence[Question]) -> set[str]:
     """Return the offices that a heading may ask about: all, where it names none."""
-    words = _AN_OFFICE.findall(heading)
-    meant = (one for one in questions if all(word in one.contest.office + one.text for word in words))
-    return {one.contest.office for one in meant}
+    named = _named(heading)
+    return {one.contest.office for one in questions if named <= (_named(one.contest.office) or _named(one.text))}
+
+
+def _named(text: str) -> set[str]:
+    bare = _AN_INSTRUCTION.sub("", text)
+    return {*committees_in(bare), *_ANOTHER_OFFICE.findall(bare)}
 
 
 def _for_another_office(grid: Grid, row: int, column: int) -> Problem:

@@ -77,7 +77,7 @@ def _listed(text: str, keys: Mapping[str, int]) -> Said:
     named: list[int] = []
     for part in parted(_notes_whole(text), keys):
         indices = _tokens(part.split(), keys)
-        if indices is None:
+        if indices is None or ("—" in part and find_person(part.partition("—")[0], keys) not in (None, *indices)):
             return Said(dict.fromkeys(named, ""), "", part)
         named += indices
     twice = tuple(who for who, times in Counter(named).items() if times > 1)

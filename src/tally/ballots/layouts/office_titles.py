@@ -50,6 +50,17 @@ def office_in(title: str) -> str:
     return office if re.fullmatch(OFFICE, office) else ""
 
 
+def committees_in(text: str) -> set[str]:
+    """Return the committees that a text names, each by its short name.
+
+    >>> committees_in("纪律检查委员会委员"), committees_in("整票无效（镇党工委）"), committees_in("另选他人")
+    ({'纪委'}, {'党委'}, set())
+    """
+    return {
+        f"{said[0]}委" for said in re.findall("[党纪]工?委|纪律检查|纪检|党的委员会|(?<=[(（])[党纪](?=[)）])", text)
+    }
+
+
 def _bare(text: str) -> str:
     title = _TITLE.fullmatch(text.strip()) if len(text) <= _LONGEST else None
     return title[1] if title else ""

@@ -12,6 +12,7 @@ from itertools import islice
 import numpy as np
 
 from tally.ballots.about_candidates import PERSONAL
+from tally.ballots.ballot_numbers import number_key
 from tally.ballots.foot import Rows, above_foot, ballots_above, is_labelled, is_note
 from tally.ballots.headings import COUNTING, folded, is_write_in, not_used, unheaded
 from tally.ballots.layouts.arranging import Matrix, cut, turned
@@ -251,9 +252,11 @@ def _row_of_numbers(grid: Grid, first: int, people: int) -> int:
     nearest, cells = rows[0], grid.codes[people + 1 :]
     full = [row for row in rows if 2 * np.count_nonzero(cells[:, row]) > np.count_nonzero(cells[:, nearest])]
     called = [row for row in full if kind_of(grid.text(row, people)) == "number"]
-    called += (row for row in full if folded(grid.text(row, people)) in COUNTING)
-    own = cells[:, called[0]] if called else cells[:, nearest]
-    return called[0] if ((own != cells[:, nearest]) & (own != 0)).any() else nearest
+    label = grid.text(nearest, people)
+    if label.strip() and not kind_of(label):  # no corner of a table: 已选, 组别
+        called += (row for row in full if folded(grid.text(row, people)) in COUNTING)
+    pairs = zip(*(grid.row_texts(row)[people + 1 :] for row in ([*called, nearest][0], nearest)), strict=True)
+    return called[0] if any(own and number_key(own) != number_key(other) for own, other in pairs) else nearest
 
 
 def _numbers_a_row(grid: Grid, row: int, people: int) -> bool:

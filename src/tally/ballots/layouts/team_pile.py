@@ -36,6 +36,7 @@ from tally.names.normalise import find_person, name_key
 from tally.names.titles import is_likely_name
 from tally.sheets.annotations import is_day, is_remark
 from tally.sheets.grid import Grid
+from tally.sheets.misleading import misleading
 from tally.sheets.table import Area
 
 _NOBODY = regex("[合小总共]计|(应到|实到|发出|印制|剩余)(会|代表|党员|选票)?(人数|张数|数)?[:：]?")
@@ -47,6 +48,7 @@ _A_SENTENCE = regex("。$|^当选.{0,4}[:：]")
 _SIGNS_BELOW = regex("总?[计监唱]票[人员](签[字名])?[:：]?")
 _VOTES = regex("得?票数?")
 _NO_VOTES = PERSONAL | {"代表团", "名次", "排名", "票号"}
+_NOT_ALL_COUNT = regex(r"(^|[(（])((无效|作?废)票?|有效票?\d+|(其中)?无效票?\d+)[张票]?[)）]?$")
 _WRITTEN_IN = 64  # rows of a table of those written in
 
 
@@ -82,6 +84,8 @@ def team_pile(grid: Grid, block: Block, contest: Contest, name: str, team: str) 
         text = called(grid, block, row)
         opens = WRITE_INS.fullmatch(folded(text)) is not None
         if (inside_write_ins or opens) and (table := _table_of_write_ins(grid, block, row)):
+            unread_so_far = {*table.values()} - {*columns.values()}
+            problems += misleading(grid, grid.flaws, range(row + 1, block.end), unread_so_far)
             columns, head, inside_write_ins = table, row, True
             continue
         if columns["person"] != block.columns["person"] and not (opens or _NOBODY.fullmatch(folded(text))):
@@ -90,7 +94,7 @@ def team_pile(grid: Grid, block: Block, contest: Contest, name: str, team: str) 
         blank = all(cell in NOTHING for cell in cells)
         index, own = find_person(text, keys), block.own(grid.row_texts(row))
         somebody = opens or (inside_write_ins and not blank and is_likely_name(name_key(text)))  # 有效 may stand beside
-        of_ballots = says_a_number([text, *cells] if somebody else own)
+        of_ballots = says_a_number([text, *cells] if somebody and not block.across else own)
         if index is None and (_NOBODY.fullmatch(folded(text)) or of_ballots or (blank and text in NOTHING)):
             continue
         if text.isdecimal() and is_label(called(grid, block, row - 1)):  # 领回 | 有效 | 无效 stand above them
@@ -185,6 +189,13 @@ def _more_figures(
     else:  # alone, or with its parts
         void = (at for at, text in enumerate(grid.row_texts(head)) if "无效" in text or "废" in text)
         odd = sum(figures) not in (0, votes, 2 * votes) or any(grid.text(row, at).strip(" 0") for at in void)
+    texts = ["", *map(str.strip, grid.row_texts(row)), ""]
+    for at, (before, text, behind) in enumerate(zip(texts, texts[1:], texts[2:], strict=False)):
+        noted = at > max(columns.values()) and grid.text(head, at).strip() in ("", "备注") and "oppose" in columns
+        odd |= noted and text.isdecimal() and not before[-1:].isalpha() and text != str(votes)
+        if (text == name or not behind[:1].isdecimal()) and _NOT_ALL_COUNT.search(text):
+            found = say("这里写着“{note}”，计票时没有照它改", note=text[:30])
+            return [warning("T887", grid.place(row, at), found, say("对照签了字的计票单，只写算数的得票"))]
     if not (odd or name in cells):
         return []
     found = say("{name}这一行有几个数：{figures}；只计了{votes}", name=name, figures=(*map(str, figures),), votes=votes)

@@ -18,6 +18,7 @@ from tally.domain.message import say
 from tally.domain.problem import Problem, error
 from tally.domain.regex import regex
 from tally.names.normalise import normalise
+from tally.names.titles import is_likely_name
 from tally.sheets.grid import Grid
 
 _OF_THE_PAPER = regex(r"^\w{0,6}(票(编|序)?号|[张份]数|同票数|废票?|无效票?)$")
@@ -151,12 +152,12 @@ def headed_too_high(grid: Grid, row: int, first: int) -> Iterator[Problem]:
 
 
 def before_all(grid: Grid, row: int, columns: Iterable[int]) -> Iterator[Problem]:
-    """Refuse those of the `columns` that no contest reads, and that hold marks or speak of the paper (T331)."""
+    """Refuse `columns` that no contest reads, where they hold somebody's marks or speak of the paper (T331)."""
     for column in (at for at in columns if not _shared_kind(grid, row, at)):
         heading, *cells = [*filter(None, map(str.strip, grid.column_texts(column, row)))] or [""]
         marks = 2 * sum(fold(text) in ("○", "×", "√") for text in cells) > len(cells)
         known = kind_of(heading) or folded(heading) in VERDICTS or not heading[:1].isalpha()
-        if cells and not known and (marks or _OF_THE_PAPER.search(heading)):
+        if cells and not known and ((marks and is_likely_name(heading)) or _OF_THE_PAPER.search(heading)):
             found = say("分不清这一列是哪一种选票的：{text}", text=heading[:20])
             remedy = say("每种选票各用一张工作表，以所选职务为名")
             yield error("T331", grid.place(row, column), found, with_void(remedy, heading))

@@ -65,9 +65,9 @@ def test_a_partial_count_without_its_settings_is_still_read(tmp_path: Path) -> N
     ids=["its own numbers", "corrections", "further ballots", "some of those counted"],
 )
 def test_a_file_beside_those_of_a_place(rows: Rows, codes: list[str], named: bool, tmp_path: Path) -> None:
-    a_workbook(a_folder(tmp_path / "东片") / "新表.xlsx", {"Sheet1": rows})
+    a_workbook(a_folder(tmp_path / "东片") / "更正.xlsx", {"Sheet1": rows})
     run = counted_at(tmp_path / "东片", ROWS[:4])
-    assert (warned(run), "新表.xlsx" in run.err) == (codes, named)
+    assert (warned(run), "更正.xlsx" in run.err) == (codes, named)
 
 
 @pytest.mark.parametrize("option", ["--collected=11", "--collected=10", "--second=乙.xlsx"])
@@ -90,3 +90,11 @@ def test_a_list_that_is_handed_on_says_who_has_withdrawn(tmp_path: Path) -> None
     assert tally("candidates", "--out=名单.csv", "--json", cwd=tmp_path).json[0]["withdrawn"] == ["乙二"]
     lines = (tmp_path / "名单.csv").read_text("utf-8-sig").splitlines()
     assert ["乙二" in line for line in lines if "已退出" in line] == [True]
+
+
+def test_a_number_is_said_to_be_taken_over_and_holds_for_no_other_ballots(tmp_path: Path) -> None:
+    town = a_whole_folder(tmp_path / "样板镇", TEN[:9], present=10)
+    tally("count", "ballots.xlsx", "--collected=9", cwd=town)
+    assert "committee=9" in tally("count", "--all", tmp_path).err
+    a_whole_folder(town, TEN[1:], present=10)
+    assert "T507" in warned(tally("count", "--all", tmp_path))

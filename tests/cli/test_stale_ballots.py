@@ -103,11 +103,13 @@ def test_what_came_after_a_place_was_counted(late: str, tmp_path: Path) -> None:
     assert (run.status, "T873" in run.err, Path(late).name in run.err) == (0, bool(late), True)
 
 
-@pytest.mark.parametrize("first", ["核定.xlsx", "--collected=11"])
-def test_counting_all_folders_undoes_what_one_was_told(first: str, tmp_path: Path) -> None:
+@pytest.mark.parametrize(
+    ("first", "said"), [("核定.xlsx", "当选人与上一次计票不同"), ("--collected=11", "沿用了上一次")]
+)
+def test_counting_all_folders_says_what_became_of_what_one_was_told(first: str, said: str, tmp_path: Path) -> None:
     typed(a_whole_folder(tmp_path) / "核定.xlsx", OTHERS)
     tally("count", first, cwd=tmp_path)
-    assert "当选人与上一次计票不同" in tally("count", "--all", tmp_path, "--resume").err
+    assert said in tally("count", "--all", tmp_path, "--resume").err
 
 
 def test_a_place_counts_an_entry_that_was_never_settled(tmp_path: Path) -> None:

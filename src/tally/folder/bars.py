@@ -14,7 +14,7 @@ from tally.sheets.table import Table
 NO_MEMBER = regex(r"列席|特邀|旁听|预备(党员|期)|非党员|已(转出|调离)|(?<!\w)(群众|(入党)?积极分子|发展对象)(?!\w)")
 LONGEST = 200  # characters that are looked at
 SURE = regex(  # in whatever list they stand; the other words are in many a life and many a post
-    "留置(?!看护|场所|中心|保障|管理)|逮捕|判刑|留党察看|留察|开除党籍|双开|除名|退党|劝退|去世|病故|已故|死亡|未转正|预备党员|不得当选"
+    "留置(?!看护|场所|中心|保障|管理)|逮捕|判刑|留党察看|留察|开除党籍|双开|除名|退党|劝退|去世|病故|已故|死亡|未转正|预备党员|预备期(?![满是已])|已转出|不得当选"
     "|([无没]有?|不具[有备])被?选举权|(取消|终止|停止|暂停).{0,4}(资格|权利|党籍)|(资格|权利)已?被?(取消|终止|停止)"
 )
 _PERHAPS = regex("开除|立案|转出|调离|受.{0,6}处分|处分(人员|名单)")
@@ -22,6 +22,8 @@ _DENIED = regex(  # before such words; 因非法集资被 and 未缴党费被 de
     "((没|未|无|不存在|不是)([曾经有受到过被因和或及、]|任何|违[纪法]|发现|党纪|政务|组织|立案|[审调]查|处分|采取|留置|逮捕)*|非)$"
 )
 _AT_WORK = regex("(负责|办理|查办|牵头|主持|宣读|分管|发展|培养)[^被]*$")  # the discipline committee detains others
+_OF_KIN = regex("([父母]亲?|[家亲][属人]|爱人|配偶)(因病|已)?$")
+_VOUCHES = regex("承办|经办|介绍|联系")  # headings
 _OF_THE_RIGHT = regex(
     "(是否|有无)?(具?有|为|已)?(被选举权|(代表|参选|候选人)资格|(资格)?审查(结果|意见)?|通过|正式党员|转正)"
 )
@@ -35,7 +37,7 @@ def bar(text: str) -> str:
     """Return the words of a text that take somebody's rights away, the surest first.
 
     >>> [bar(text) for text in ("因病住院，已转出", "立案并留置", "未曾受过处分", "办理留置案件")]
-    ['转出', '留置', '', '']
+    ['已转出', '留置', '', '']
     """
     clauses = re.split("[，,。；;|]", text[:LONGEST])
     found = (said for words in (SURE, _PERHAPS, NO_MEMBER) for clause in clauses for said in words.finditer(clause))
@@ -43,7 +45,7 @@ def bar(text: str) -> str:
 
 
 def _is_undone(before: str) -> bool:
-    return bool(_DENIED.search(before) or _AT_WORK.search(before))
+    return any(words.search(before) for words in (_DENIED, _AT_WORK, _OF_KIN))
 
 
 def barred_rows(sheet: Table, file: str = "") -> Iterator[tuple[int, Sequence[str], str]]:
@@ -53,7 +55,7 @@ def barred_rows(sheet: Table, file: str = "") -> Iterator[tuple[int, Sequence[st
     called = next(filter(None, (_of_all(title) for title in titles if not _A_SECTION.match(title))), "")
     heads = next((row for row in sheet.rows[:_HEADINGS] if any(_bare(text).endswith("姓名") for text in row)), ())
     headings, section = [*map(_bare, heads)], ""
-    people = [at for at, text in enumerate(headings) if text.endswith("姓名")]
+    people = [at for at, text in enumerate(headings) if text.endswith("姓名") and not _VOUCHES.search(text)]
     over = {at: words for at in people if (words := _of_all(headings[at]))}
     for number, texts in ((number, texts) for number, texts in enumerate(sheet.rows) if any(texts)):
         if _A_SECTION.match(texts[0]) and not any(texts[1:]):

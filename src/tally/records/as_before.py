@@ -6,20 +6,30 @@ from contextlib import suppress
 
 from tally.counting.missing import with_collected
 from tally.domain.election import Election
-from tally.domain.problem import Problems
+from tally.domain.message import say
+from tally.domain.problem import Problem, Problems, warning
+from tally.records import journal
 from tally.records.store import FILE, as_typed, leads_out, read_record
 from tally.records.vote_chain import OUT
 
 
-def as_before(election: Election) -> tuple[Election, list[str]]:
-    """Return the election with the numbers that were counted at the box, and the second entry as far as it lies in the
-    folder. A number in the election file is the later word."""
+def as_before(election: Election) -> tuple[Election, list[str], list[Problem]]:
+    """Return the election with the numbers that were counted at the box, while none of that count's files has changed;
+    the second entry as far as it lies in the folder; and a warning (T873) where such a number is not that issued."""
     with suppress(Problems, OSError, KeyError, TypeError):  # no record, or not as it was written
         record = read_record(election.folder / OUT / FILE)
-        unsaid = {contest.id for contest in election.contests if contest.collected is None}
-        ballots = {one["id"]: one["ballots"] for one in record["contests"] if one["id"] in unsaid}
+        files = [(file, election.folder / file["path"]) for file in record["inputs"] if file["role"] != "previous"]
+        if any(leads_out(file["path"]) or not path.is_file() for file, path in files):
+            return election, [], []
+        same = all(journal.sha256(path) == file["sha256"] for file, path in files)
+        unsaid = {
+            one.id: one.issued or election.attendance.present for one in election.contests if one.collected is None
+        }
+        ballots = {one["id"]: one["ballots"] for one in record["contests"] if same and one["id"] in unsaid}
         given = {key: one["collected"] for key, one in ballots.items() if one["collected_from"] == "given"}
-        second = [(file, election.folder / file["path"]) for file in record["inputs"] if file["role"] == "second"]
-        at_hand = all(not leads_out(file["path"]) and path.is_file() for file, path in second)
-        return with_collected(election, given), [as_typed(*one) for one in second if at_hand]
-    return election, []
+        odd = tuple(f"{key}={number}" for key, number in given.items() if number != unsaid[key])
+        found = say("沿用了上一次计票时用 --collected 给的收回张数：{numbers}", numbers=odd)
+        remedy = say("不是这个数的，在这个目录的 election.toml 里写 collected = 张数")
+        second = [as_typed(file, path) for file, path in files if file["role"] == "second"]
+        return with_collected(election, given), second, [warning("T873", f"{OUT}/{FILE}", found, remedy)] if odd else []
+    return election, [], []

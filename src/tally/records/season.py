@@ -276,7 +276,7 @@ def _size(folder: Path) -> int:
 def count_folder(root: Path, folder: Path, second: str | None, resume: bool, told: Sequence[str]) -> Line:
     """Count one folder, whatever becomes of it. Of some files in it people are `told` for the whole season."""
     name = folder.relative_to(root).as_posix()
-    unit = ""
+    unit, taken_over = "", list[Problem]()
     try:
         if not folder.exists():
             raise Problems([error("T919", node(), say("那里看不到这个选举目录"), _SHARED)])
@@ -291,16 +291,16 @@ def count_folder(root: Path, folder: Path, second: str | None, resume: bool, tol
         if record is not None:
             return replace(_as_it_stands(name, election, record, not_counted(election, record, told)), unchanged=True)
         paths = [str(path) for path in ballots_in(folder)]
-        election, compared = as_before(election)
+        election, compared, taken_over = as_before(election)
         canvass, record = count_election(election, paths, (_second(folder, second) or compared) if paths else [])
         thoughts = second_thoughts(canvass, record, told=told)
         _, remarks = publish(record, folder / OUT, election, paths, asked=bool(thoughts))
-        said = (*canvass.remarks, *remarks, *thoughts)
+        said = (*canvass.remarks, *remarks, *thoughts, *taken_over)
         line = _line(name, election, record, said, needs_people=canvass.needs_people)
         odd = tuple(look_first(canvass, thoughts)) if record["entry"] == "single" else ()
         return replace(line, unused=(*not_made_use_of(canvass, thoughts),), to_look_at=odd)
     except Problems as refused:
-        return Line(name, unit, "refused", problems=tuple(map(_for_a_season, refused.problems)))
+        return Line(name, unit, "refused", problems=(*map(_for_a_season, refused.problems), *taken_over))
     except Exception as failure:
         return Line(name, unit, "refused", problems=(failure_problem(failure, name),))
 

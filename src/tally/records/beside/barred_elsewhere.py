@@ -21,6 +21,7 @@ from tally.sheets.table import Table
 from tally.sheets.workbook import open_workbook
 
 _OF_PEOPLE = regex(r"(?i).*(roster|名[册单]|(党员|代表|选举人).*表|人员|处分|审查|反馈).*\.(xls[xmb]?|et|ods|csv)")
+_A_ROSTER = regex("(?i)roster|名册")
 _SHORT = 20  # characters of a remark; beside a candidate, longer cells tell of a life
 
 _Bars = Iterator[tuple[str, str, str]]  # where, whom by key, with which words
@@ -41,6 +42,8 @@ def barred_elsewhere(election: Election, record: Mapping[str, Any], said: Sequen
                 "不能当选的，在 election.toml 的 [[contest]] 下写 {lines}，一项一行，再计票；可以的，不用改",
                 lines=lines,
             )
+            if _A_ROSTER.search(file := where.partition(" › ")[0]) and file != ROSTER:
+                remedy = say("只读叫 roster.xlsx 的名册：核对以后另存为这个名称，再计票")
             yield warning("T885", where, found, remedy)
 
 

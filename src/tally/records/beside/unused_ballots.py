@@ -229,9 +229,9 @@ class _Count:
         piles = [] if _EARLIER.search(path.stem) else [pile for pile in chain(*other.piles.values()) if pile.read]
         new = [pile for pile in piles if not is_among(pile, self.counted.piles[pile.contest])]
         pairs = ((pile, own) for pile in piles for own in self.counted.piles[pile.contest])
-        unique = self.election.numbering != "per-file"  # then no other place has the same 票号
+        mends = self.election.numbering != "per-file" and _CORRECTED.search(path.stem)  # ballots with our 票号
         if any(
-            is_a_version(one, own) or (unique and one in new and doubles([one.numbers, own.numbers]))
+            is_a_version(one, own) or (mends and one in new and doubles([one.numbers, own.numbers]))
             for one, own in pairs
         ):
             yield warning("T873", shown, _OTHERS, _REMEDY)

@@ -98,3 +98,5 @@ def test_a_number_is_said_to_be_taken_over_and_holds_for_no_other_ballots(tmp_pa
     assert "committee=9" in tally("count", "--all", tmp_path).err
     a_whole_folder(town, TEN[1:], present=10)
     assert "T507" in warned(tally("count", "--all", tmp_path))
+    a_whole_folder(town)
+    assert "没有沿用" in tally("count", "--all", tmp_path).err

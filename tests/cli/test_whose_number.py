@@ -42,6 +42,7 @@ def test_a_turned_sheet_is_numbered_by_the_row_so_called(between: list[object], 
     [
         ("废票", "是", True),
         ("钱夏至", "○", True),
+        ("钱夏至同志", "○", True),
         ("纪委票号", 7, True),
         ("党委张数", 2, True),
         ("复核", "√", False),
@@ -78,7 +79,13 @@ def test_each_question_for_a_further_name_is_its_own_committees(tmp_path: Path) 
 
 @pytest.mark.parametrize(
     "question",
-    ["2、纪委委员如另选他人，请填写姓名", "纪委委员-另选他人", "2、纪检委员另选他人", "2、后备干部的其他人选"],
+    [
+        "2、纪委委员如另选他人，请填写姓名",
+        "纪委委员-另选他人",
+        "2、纪检委员另选他人",
+        "2、另选他人（纪委委员，不得超过5人）",
+        "2、后备干部的其他人选",
+    ],
 )
 def test_a_name_for_another_office_counts_for_none_here(question: str, tmp_path: Path) -> None:
     own = answers(("1、请选出党委委员", "甲一┋乙二"), (question, "钱夏至"))
@@ -86,7 +93,9 @@ def test_a_name_for_another_office_counts_for_none_here(question: str, tmp_path:
     assert (run.status, warned(run)) == (1, ["T331"])
 
 
-@pytest.mark.parametrize(("word", "said"), [("有效", False), ("无效", True), ("有效5", True), ("2", True)])
+@pytest.mark.parametrize(
+    ("word", "said"), [("有效", False), ("无效", True), ("有效5", True), ("有效7票", False), ("2", True)]
+)
 def test_a_word_beside_somebody_written_in_on_a_tally_sheet(word: str, said: bool, tmp_path: Path) -> None:
     people = [[name, votes, 10 - votes, 0] for name, votes in zip(NAMES, (9, 8, 4, 2), strict=True)]
     head: Rows = [["领回", 10], ["有效", 10], ["无效", 0], ["姓名", "赞成", "不赞成", "弃权", "备注"]]
@@ -115,6 +124,7 @@ def sideways(rows: Rows) -> Rows:
         ("是否有效", "是" * 10, False),
         ("是否作废", "  √       ", True),
         ("是否作废", "否" * 10, False),
+        ("有效票数", [4] * 10, False),
         ("已录", "√" * 10, False),
         ("其他人选", ["钱夏至"] * 6 + [""] * 4, True),
         ("录入人", ["江月明"] * 6 + [""] * 4, False),
@@ -131,7 +141,7 @@ def test_a_line_that_neither_committee_reads(
 
 
 @pytest.mark.parametrize("arranged", [list, sideways])
-@pytest.mark.parametrize(("over", "said"), [("纪委委员", True), ("党委委员", False)])
+@pytest.mark.parametrize(("over", "said"), [("纪委委员", True), ("党委委员", False), ("纪委办13800000000", False)])
 def test_the_committee_over_each_line(over: str, said: bool, arranged: Callable[[Rows], Rows], tmp_path: Path) -> None:
     offices = ["", *["党委委员"] * 4, over, *["纪委委员"] * 2]
     rows = [[*row, "破损" * (row[0] == 8), *"○×"] for row in ROWS]

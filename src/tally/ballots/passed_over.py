@@ -26,22 +26,21 @@ from tally.sheets.grid import Grid
 from tally.sheets.table import Flaw
 
 _CUT_UP = ("side-by-side", "transposed", "stacked")  # layouts; forms speak of their unread questions themselves
-_VOID, _VALID = regex("(?<!部分)无效|废"), regex("有效")
-_NUMBERS, _SIZES = regex("(?<![监计唱投写])票[^箱人员处符]{0,2}号"), regex("[票张份]数|[小合]计")
-_SOMEBODY_AT_WORK = regex("[录核监计唱签校]|提交|填写")
-_YES, _NO = ("是", "√", "1", "有效", "有效票", "○", "true"), ("", "否", "0", "无", "/", "-", "有效", "false")
+_VOID, _VALID = regex("(?<!部分)无效|废"), regex("有效(?!票?数)")
+_NUMBERS, _SIZES = regex("(?<![监计唱投写])票[^箱袋人员处符]{0,2}号"), regex("^(?!累计).*([票张份]数|[小合]计)")
+_SOMEBODY_AT_WORK = regex("[录核监计唱签校长办]|提交|填写")
+_A_TITLE = regex(r"[:：].|\d{3}|\d张|[盖公]章|[单表]$|[镇乡道][党纪]工?委$")
+_YES = ("是", "√", "1", "○", "y", "true", "有效", "有效票", "正常", "合格")
+_NO = ("", "否", "0", "无", "/", "-", "—", "n", "false", "有效", "正常")
 _TIERS, _MOST, _SHORT = 3, 200_000, 16  # cells that head a line; cells of a sheet; characters of a heading
 
 
 def passed_over(sheet: Grid, piles: Sequence[Pile], layout: str) -> Iterator[Problem]:
     """Warn of such lines where they bear on the `piles`, which are all that were read from the sheet (T885)."""
     piles = [pile for pile in piles if pile.batch.ballots]
-    if (
-        sheet.origin is not None
-        or sheet.codes.size > _MOST
-        or layout == "long"
-        or len({one.across for one in piles}) != 1
-    ):
+    if sheet.origin is not None or sheet.codes.size > _MOST or layout == "long":
+        return
+    if len({one.across for one in piles}) != 1:
         return
     across = piles[0].across
     grid = turned(sheet) if across else sheet  # now each ballot is a row
@@ -50,28 +49,24 @@ def passed_over(sheet: Grid, piles: Sequence[Pile], layout: str) -> Iterator[Pro
     if layout not in (*_CUT_UP, "form", "names"):
         return
     lines = [pile.cells[across][0].tolist() for pile in piles]
-    rows, read = (
-        sorted(set[int]().union(*lines)),
-        {at for one in piles for at in np.unique(one.cells[not across]).tolist()},
-    )
+    rows = sorted(set[int]().union(*lines))
+    read = {at for one in piles for at in np.unique(one.cells[not across]).tolist()}
     for column in sorted({*range(grid.columns)} - read):
         cells = {row: grid.text(row, column).strip() for row in rows}
-        heading = "".join(_heads(grid, rows[0], column))
+        heading = "".join(_heads(grid, rows[0], column)[-1:])
         if struck := [row for row in rows if cells[row].isdecimal() and grid.flaws.get((row, column)) is Flaw.STRUCK]:
             found, remedy = say("这一格被划掉，这一行的票却没有"), say("不算的，删去这张票；仍然算的，取消删除线")
             yield warning("T885", grid.place(struck[0], column), found, remedy)
         elif layout in _CUT_UP and any(cells.values()) and (todo := _to_be_read(heading, cells, piles, lines)):
-            found = say(
-                "“{heading}”的各格没有读入，像是关系到票怎样算",
-                heading=heading or next(filter(None, cells.values()))[:_SHORT],
-            )
+            called = heading or next(filter(is_likely_name, cells.values()), "")
+            found = say("“{heading}”的各格没有读入，像是关系到票怎样算", heading=called)
             yield warning("T885", grid.place(max(rows[0] - 1, 0), column), found, todo)
 
 
 def _heads(grid: Grid, first: int, column: int) -> list[str]:
-    """Return the short texts over a column's `first` ballot; longer ones are titles."""
+    """Return the short texts over a column's `first` ballot; longer ones, and lines such as 单位：…, are titles."""
     texts = (grid.text(row, column).strip() for row in range(max(first - _TIERS, 0), first))
-    return [text for text in texts if 0 < len(text) <= _SHORT]
+    return [text for text in texts if 0 < len(text) <= _SHORT and not _A_TITLE.search(text)]
 
 
 def _under_another_committee(grid: Grid, pile: Pile, *, alone: bool) -> Iterator[Problem]:

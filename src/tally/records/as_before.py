@@ -19,17 +19,21 @@ def as_before(election: Election) -> tuple[Election, list[str], list[Problem]]:
     with suppress(Problems, OSError, KeyError, TypeError):  # no record, or not as it was written
         record = read_record(election.folder / OUT / FILE)
         files = [(file, election.folder / file["path"]) for file in record["inputs"] if file["role"] != "previous"]
-        if any(leads_out(file["path"]) or not path.is_file() for file, path in files):
-            return election, [], []
-        same = all(journal.sha256(path) == file["sha256"] for file, path in files)
+        here = [(file, path) for file, path in files if not leads_out(file["path"]) and path.is_file()]
+        same = here == files and all(journal.sha256(path) == file["sha256"] for file, path in files)
         unsaid = {
             one.id: one.issued or election.attendance.present for one in election.contests if one.collected is None
         }
-        ballots = {one["id"]: one["ballots"] for one in record["contests"] if same and one["id"] in unsaid}
+        ballots = {one["id"]: one["ballots"] for one in record["contests"] if one["id"] in unsaid}
         given = {key: one["collected"] for key, one in ballots.items() if one["collected_from"] == "given"}
         odd = tuple(f"{key}={number}" for key, number in given.items() if number != unsaid[key])
         found = say("沿用了上一次计票时用 --collected 给的收回张数：{numbers}", numbers=odd)
-        remedy = say("不是这个数的，在这个目录的 election.toml 里写 collected = 张数")
-        second = [as_typed(file, path) for file, path in files if file["role"] == "second"]
+        if not same:
+            found, given = (
+                say("上一次计票时用 --collected 给过收回张数 {numbers}；文件改过了，没有沿用", numbers=odd),
+                {},
+            )
+        remedy = say("把清点的张数写在这个目录的 election.toml 里：collected = 张数")
+        second = [as_typed(file, path) for file, path in here if file["role"] == "second"]
         return with_collected(election, given), second, [warning("T873", f"{OUT}/{FILE}", found, remedy)] if odd else []
     return election, [], []

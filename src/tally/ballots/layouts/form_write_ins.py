@@ -18,7 +18,9 @@ from tally.names.titles import is_likely_name
 from tally.sheets.grid import Grid
 
 _ANOTHER_OFFICE = regex("副?书记|后备|[乡镇]长")
-_AN_INSTRUCTION = regex("[(（][^()（）]{0,30}([不勿含]|另行|除外)[^()（）]{0,30}[)）]")
+_AN_INSTRUCTION = regex(
+    "(不[得能可要]|勿|含)[^，,；;()（）]{0,30}|[^，,；;()（）]{0,30}(另行(选举|投票)|除外)(?=[，,；;)）])"
+)
 _A_NAME = regex("(?i)姓名|名字|名称|name")
 _FOR_A_NAME = regex(rf"(?s)(?!.*(是否|理由|原因|单位|职务|{SIGN})).*(另[选推]|另提(他人|人选)|其[他它]人选)")
 

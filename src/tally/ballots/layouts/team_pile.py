@@ -192,9 +192,11 @@ def _more_figures(
     texts = ["", *map(str.strip, grid.row_texts(row)), ""]
     for at, (before, text, behind) in enumerate(zip(texts, texts[1:], texts[2:], strict=False)):
         noted = at > max(columns.values()) and grid.text(head, at).strip() in ("", "备注") and "oppose" in columns
-        odd |= noted and text.isdecimal() and not before[-1:].isalpha() and text != str(votes)
-        if (text == name or not behind[:1].isdecimal()) and _NOT_ALL_COUNT.search(text):
-            found = say("这里写着“{note}”，计票时没有照它改", note=text[:30])
+        alone = not grid.text(head + 1, at).strip()  # the candidates have a sum or a rank there, too
+        odd |= noted and alone and text in map(str, figures) and not before[-1:].isalpha() and text != str(votes)
+        said = _NOT_ALL_COUNT.search(text) if text == name or not behind[:1].isdecimal() else None
+        if said and said[2].replace("票", "") not in (f"有效{votes}", "无效0"):
+            found = say("这里写着“{note}”，计票时没有照它改", note=said[2])
             return [warning("T887", grid.place(row, at), found, say("对照签了字的计票单，只写算数的得票"))]
     if not (odd or name in cells):
         return []

@@ -157,7 +157,11 @@ def before_all(grid: Grid, row: int, columns: Iterable[int]) -> Iterator[Problem
         heading, *cells = [*filter(None, map(str.strip, grid.column_texts(column, row)))] or [""]
         marks = 2 * sum(fold(text) in ("○", "×", "√") for text in cells) > len(cells)
         known = kind_of(heading) or folded(heading) in VERDICTS or not heading[:1].isalpha()
-        if cells and not known and ((marks and is_likely_name(heading)) or _OF_THE_PAPER.search(heading)):
+        if (
+            cells
+            and not known
+            and ((marks and is_likely_name(folded(heading).removesuffix("同志"))) or _OF_THE_PAPER.search(heading))
+        ):
             found = say("分不清这一列是哪一种选票的：{text}", text=heading[:20])
             remedy = say("每种选票各用一张工作表，以所选职务为名")
             yield error("T331", grid.place(row, column), found, with_void(remedy, heading))

@@ -100,3 +100,21 @@ def test_a_number_is_said_to_be_taken_over_and_holds_for_no_other_ballots(tmp_pa
     assert "T507" in warned(tally("count", "--all", tmp_path))
     a_whole_folder(town)
     assert "没有沿用" in tally("count", "--all", tmp_path).err
+
+
+@pytest.mark.parametrize(
+    ("file", "rows", "said"),
+    [
+        ("更正.xlsx", [HEAD, *([number, *"○×○○"] for number in range(1, 5))], True),
+        ("处分名单.xlsx", [["姓名", "情况"], ["甲一", "留党察看"]], True),
+        ("处分名单.xlsx", [["姓名", "情况"], ["钱夏至", "留党察看"]], False),
+    ],
+)
+def test_the_merge_hears_of_what_a_place_was_warned(file: str, rows: Rows, said: bool, tmp_path: Path) -> None:
+    east, west, main = (a_folder(tmp_path / name) for name in ("东片", "西片", "总"))
+    a_workbook(east / file, {"Sheet1": rows})
+    assert (file in counted_at(east, ROWS[:4]).err, warned(counted_at(west, ROWS[4:]))) == (said, [])
+    sent = [shutil.copy(one, main) for one in sorted(tmp_path.glob("*/out/*.json"))]
+    run = tally("merge", *sent, cwd=main)
+    assert (run.status, file in run.err) == (0, said), run.err
+    assert not any("留党察看" in Path(one).read_text("utf-8") for one in sent)

@@ -198,8 +198,9 @@ def count_place(
     from tally.counting.piles import Scope, refuse_errors
     from tally.domain.check_code import canonical
     from tally.records.atomic import write_atomically
+    from tally.records.beside.barred_elsewhere import barred_at_a_place
     from tally.records.count_election import nothing_given, read_entered
-    from tally.records.places.partial import OF_THE_PLACE, SUFFIX, called_alike, make_partial
+    from tally.records.places.partial import OF_THE_PLACE, SUFFIX, called_alike, make_partial, with_warnings
     from tally.records.second_thoughts import not_counted
 
     if election.places and place not in election.places:
@@ -214,8 +215,12 @@ def count_place(
     refuse_errors([*counted.problems, *remarks])
     noted = [one for one in election.remarks if one.code in OF_THE_PLACE]
     made = make_partial(election, place, counted, [*remarks, *noted], entered.second, doubled=entered.doubled)
+    inputs = [*map(asdict, (*election.inputs, *counted.rulings.inputs, *counted.inputs, *entered.second))]
+    record = {"inputs": inputs, "entry": made["entry"], "rulings": made["rulings"]}
+    around = not_counted(election, record, said=counted.problems)
+    around += barred_at_a_place(election, counted, (*election.remarks, *around))
     path = folder / f"{place}{SUFFIX}"
-    partial, earlier = _in_place_of(made, path)
+    partial, earlier = _in_place_of(with_warnings(made, around), path)
     write_atomically(path, canonical(partial))
     if console.as_json:
         console.show(canonical(partial).decode("utf-8"))
@@ -224,9 +229,6 @@ def count_place(
         console.note(say("{office}：{ballots}张", office=contest.office, ballots=read))
     console.note(say("核验码 {code}", code=str(partial["check_code"])))
     console.wrote(path)
-    inputs = [*map(asdict, (*election.inputs, *counted.rulings.inputs, *counted.inputs, *entered.second))]
-    record = {"inputs": inputs, "entry": partial["entry"], "rulings": partial["rulings"]}
-    around = not_counted(election, record, said=counted.problems)
     if beside := [one.place for one in around if one.severity is Severity.INFO and one.code == "T873"]:
         files = (*sorted(beside)[:_NAMED], *["…"] * bool(beside[_NAMED:]))
         console.note(

@@ -37,9 +37,9 @@ def command(
     """
     from tally.folder.election import read_election
     from tally.folder.location import find_election
-    from tally.records.outdated import check_code_of, left_out, outdated
+    from tally.records.outdated import check_code_of, left_out, outdated, was_counted_here
     from tally.records.places.merge import merge, places_called_alike
-    from tally.records.places.own_figures import own_figures
+    from tally.records.places.own_figures import own_figures, warned_there
     from tally.records.places.partial import Partial, read_partial
     from tally.records.places.place_codes import copies
     from tally.records.understood import at_hand
@@ -59,7 +59,9 @@ def command(
         console.note(say("{place}：核验码 {code}", place=partial.place, code=check_code_of(Path(path))))
     console.tell(left_out(read, [*map(Path, partials)], found))
     canvass, record = merge(read, found)
-    said = (*places_called_alike(read, found), *own_figures(canvass, found))
+    said = [*places_called_alike(read, found), *own_figures(canvass, found)]
+    for partial in found:  # what lies in this folder is looked at anew
+        said += () if was_counted_here(read, partial) else warned_there(partial)
     folder = Path(out) if out else read.folder / "out"
     places = [Path(path).absolute().parents[1] for path in partials if Path(path).absolute().parent.name == "out"]
     along = copies([*map(Path, partials)], folder)

@@ -59,6 +59,14 @@ def left_out(election: Election, paths: Sequence[Path], partials: Sequence[Parti
                 yield warning("T873", path.name, found, say("漏了的，写在 tally merge 后面，再合并一次"))
 
 
+def was_counted_here(election: Election, partial: Partial) -> bool:
+    """Whether a place's result and all files that it names lie in the election's own folder."""
+    files = (f"out/{partial.path}", *(file.path for file in partial.inputs), *partial.stated.warned)
+    with suppress(OSError):
+        return all((election.folder / file).is_file() for file in files)
+    return False
+
+
 def _others(election: Election, paths: Sequence[Path]) -> list[Path]:
     folders = {path.absolute().parent for path in paths} | {election.folder.absolute() / room for room in ("", "out")}
     given = {path.absolute() for path in paths}

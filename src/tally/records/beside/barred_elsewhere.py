@@ -8,6 +8,8 @@ from contextlib import suppress
 from itertools import chain
 from typing import Any
 
+from tally.counting.piles import Counted
+from tally.domain.count import Count
 from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, warning
@@ -22,6 +24,7 @@ from tally.sheets.workbook import open_workbook
 
 _OF_PEOPLE = regex(r"(?i).*(roster|名[册单]|(党员|代表|选举人).*表|人员|处分|审查|反馈).*\.(xls[xmb]?|et|ods|csv)")
 _A_ROSTER = regex("(?i)roster|名册")
+_MANY = 4  # ballots of a place for each that writes somebody in
 _SHORT = 20  # characters of a remark; beside a candidate, longer cells tell of a life
 
 _Bars = Iterator[tuple[str, str, str]]  # where, whom by key, with which words
@@ -30,13 +33,30 @@ _Bars = Iterator[tuple[str, str, str]]  # where, whom by key, with which words
 def barred_elsewhere(election: Election, record: Mapping[str, Any], said: Sequence[Problem]) -> Iterator[Problem]:
     """Warn once of each such person (T885), unless the same was `said` or people have declared him eligible."""
     elected = {name_key(name) for contest in record["contests"] for name in contest["outcome"]["elected"]}
-    elected -= {name_key(name) for contest in election.contests for name in contest.eligible}
+    return _barred(election, elected, said, elected=True)
+
+
+def barred_at_a_place(election: Election, counted: Counted, said: Sequence[Problem]) -> Iterator[Problem]:
+    """The same at a counting place, which elects nobody: of all who stand, and of those whom many there wrote in."""
+    people = set[str]()
+    for contest in election.contests:
+        counts = [pile.count for pile in counted.piles[contest.id]]
+        total = sum(counts, Count.zero(contest.id, len(contest.candidates)))
+        often = (name for name, votes in total.write_ins.items() if _MANY * votes > total.ballots)
+        out = {*map(name_key, (*(contest.withdrawn or ()), *contest.ineligible))}
+        people |= {*map(name_key, (*often, *(who.name for who in contest.candidates)))} - out
+    return _barred(election, people, said, elected=False)
+
+
+def _barred(election: Election, people: set[str], said: Sequence[Problem], *, elected: bool) -> Iterator[Problem]:
+    people -= {name_key(name) for contest in election.contests for name in contest.eligible}
     printed = {name_key(who.name) for contest in election.contests for who in contest.candidates}
     told = [str(one.found) for one in said if one.code in ("T279", "T885")]
-    for where, name, words in chain(_in_lists(election, elected), _in_notes(election, elected)):
+    for where, name, words in chain(_in_lists(election, people), _in_notes(election, people)):
         if (SURE.search(words) or "：" in words) and not any(name in one and words in one for one in told):
-            elected.discard(name)
+            people.discard(name)
             found = say("{name}当选；这里写着“{note}”，没有读入", name=name, note=words)
+            found = found if elected else say("这里写着{name}“{note}”，没有读入", name=name, note=words)
             lines = tuple(f'{key} = ["{name}"]' for key in ("withdrawn", "ineligible")[name not in printed :])
             remedy = say(
                 "不能当选的，在 election.toml 的 [[contest]] 下写 {lines}，一项一行，再计票；可以的，不用改",

@@ -16,6 +16,8 @@ from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, warning
 from tally.records.places.partial import Partial
 
+_NAMED = 5  # files
+
 
 def own_figures(canvass: Canvass, partials: Sequence[Partial]) -> Iterator[Problem]:
     """Warn of another number present that elects others, of a number collected that is neither the place's nor the
@@ -25,6 +27,15 @@ def own_figures(canvass: Canvass, partials: Sequence[Partial]) -> Iterator[Probl
     for partial in partials:
         for found in _differences(canvass, partial, merged):
             yield warning("T857", partial.path, found, remedy)
+
+
+def warned_there(partial: Partial) -> Iterator[Problem]:
+    """Pass on that a place was warned of files which stayed on its computer (T873)."""
+    if files := [f"{file[:60]} {code[:4]}" for file, code in partial.stated.warned.items()]:
+        shown = (*files[:_NAMED], *["…"] * bool(files[_NAMED:]))
+        found = say("这个点计票时，对它那里的文件有过提醒：{files}", files=shown)
+        remedy = say("问那个点核对过没有（在那里再计一次就能看到原话）；有要改的，改好重新计票，再合并")
+        yield warning("T873", partial.path, found, remedy)
 
 
 def _differences(canvass: Canvass, partial: Partial, merged: set[str]) -> Iterator[Message]:

@@ -48,11 +48,13 @@ _UNTOLD = {
 
 @frozen
 class Stated:
-    """What a place's own settings say beside the `identity`. No count goes by it."""
+    """What a place's own settings say beside the `identity`, and the files round its count that it was `warned` of,
+    each with the warning's code: their words stay at the place. No count goes by any of it."""
 
     present: int | None = None
     collected: Mapping[str, int] = field(default_factory=dict)
     places: Sequence[str] = ()
+    warned: Mapping[str, str] = field(default_factory=dict)
 
 
 @frozen(eq=False)
@@ -139,6 +141,16 @@ def make_partial(
         "problems": [problem.as_json() for problem in (*counted.problems, *remarks)],
     }
     return {**partial, "check_code": check_code(partial)}
+
+
+def with_warnings(partial: Mapping[str, Any], around: Iterable[Problem]) -> Mapping[str, Any]:
+    """Return a partial count that tells the merge of which files round it the place was warned. T877 is left out: it
+    depends on the computer's clock and on what its folders are called."""
+    said = (one for one in around if one.severity is Severity.WARNING and one.code != "T877")
+    if not (warned := {one.place.partition(" › ")[0]: one.code for one in said}):
+        return partial
+    told = {**partial, "stated": {**partial["stated"], "warned": warned}}
+    return {**told, "check_code": check_code(told)}
 
 
 def called_alike(files: Iterable[InputFile], place: str) -> list[Problem]:

@@ -47,5 +47,5 @@ def without_signs(
 def _no_signs(grid: Grid, heading_row: int, row: int, column: int) -> Problem:
     heading = grid.text(heading_row, column).strip() or WRITE_IN
     found = say("写有姓名“{name}”，却没有录入旁边符号的一列", name=grid.text(row, column).strip()[:20])
-    remedy = say("在“{heading}”后面加“{heading}符号”一列，照选票录入姓名旁的符号；票上没有画的留空", heading=heading)
+    remedy = say("在这一列后面加“{heading}符号”一列，照选票录入姓名旁的符号；票上没有画的留空", heading=heading)
     return error("T682", grid.place(row, column), found, remedy, "w4")

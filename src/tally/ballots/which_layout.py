@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 
 from tally.ballots.ballot_columns import NUMBER_HEADING
+from tally.ballots.form_wording import in_a_forms_words
 from tally.ballots.layouts.exceptions import exceptions
 from tally.ballots.layouts.form import form
 from tally.ballots.layouts.layout import Layout, Part, Setting, hits, keys_of
@@ -52,7 +53,7 @@ LAYOUTS: Mapping[str, Layout] = {
 
 def in_usual_words(grid: Grid) -> Grid:
     """Return a sheet with the headings that the layouts know, where people have their own for the same."""
-    return with_boxes(without_needless_offices(grid))
+    return with_boxes(without_needless_offices(in_a_forms_words(grid)))
 
 
 def parts_of(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[Part]:

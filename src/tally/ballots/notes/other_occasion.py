@@ -188,6 +188,7 @@ def _of_another_vote(title: str, election: Election) -> bool:
     if election.previous and re.search("第一[次轮](投票|选举)", title):
         return True
     first = election.stage is Stage.FORMAL and not (election.previous or election.preliminary)
+    title = re.sub("书记另行选举(?=[)）])", "", title) if "委员" in title or "另选" in title else title  # an aside
     if first and not title.isascii() and _LATER_VOTE.search(title) and not _LATER_VOTE.search(election.title):
         return True
     years = re.findall(r"(20\d\d)年[\d选]", title) if "年" in title and "票" in title and election.title else ()

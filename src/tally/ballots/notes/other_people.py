@@ -21,7 +21,7 @@ from tally.sheets.grid import Grid
 
 _A_LIST = regex("候选人(名[单册]|$)|^名单$|票样|^candidates$")
 _OF_EARLIER = regex("初步|预备|建议|推荐|预选|酝酿|上一?届|^[原旧]|当选|书记")
-_ASKS = regex("请.{0,6}选|选出|[多单]选|最多选|赞成的")
+_ASKS = regex(r"请.{0,6}选|选出|[多单]选|最多选|赞成的|^(\d+\W)?[党纪]工?委委员 ?[-_:：\[][^\W\d]{2,4}\]?$")
 _FEW, _TITLES = 2, 3  # people, of whom more make another list; rows
 _REMEDY = say("对照一张选票：候选人不同的，改好录入表和候选人名单再计；相同的，不用改")
 

@@ -38,7 +38,13 @@ def rooms(folder: Path) -> list[Path]:
     for room in found:
         for path in _within(room, folders=True) if room == folder or len(found) < _MOST_ROOMS else ():
             with suppress(OSError):
-                if path.name not in (OUT, ENTRIES) and not (path / FILE).exists() and not is_another(path, folder):
+                own = path.name in (OUT, ENTRIES) and (room / ELECTION).exists()
+                if (
+                    not own
+                    and path not in (folder / OUT, folder / ENTRIES)
+                    and not (path / FILE).exists()
+                    and not is_another(path, folder)
+                ):
                     found.append(path)
     return found
 

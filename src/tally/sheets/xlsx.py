@@ -84,6 +84,10 @@ class Spreadsheet:
             self._package.check_cells(part, scan)
         return grid.with_scan(scan, part.visible)
 
+    def reach(self) -> int:
+        """Return over how many cells, empty ones too, the contents of all sheets reach: reading costs as much."""
+        return sum(scan.rows * scan.columns for scan in map(self._package.scan, self._package.sheets))
+
     def _part(self, sheet: str) -> SheetPart:
         return next(part for part in self._package.sheets if part.name == sheet)
 

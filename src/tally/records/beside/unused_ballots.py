@@ -35,6 +35,7 @@ from tally.folder.election import FILE as ELECTION
 from tally.folder.election import read_election
 from tally.folder.roster import ROSTER
 from tally.records import journal
+from tally.records.beside.far_cells import too_wide
 from tally.records.beside.other_results import Record, elects_others, latest_first, other_people
 from tally.records.beside.parts import (
     TELLING,
@@ -84,8 +85,11 @@ def unused_ballots(
     if left := beside[most:]:
         found = say("选举目录里的表格太多，较早的{count}个没有看里面有没有选票", count=len(left))
         yield warning("T873", seen_from(left[0], folder), found, say("把与计票无关的表格移出选举目录，再计一次"))
+    if wide := too_wide(paths):
+        found = say("有{count}个表格在很远的格里有内容，读起来太慢，没有看里面有没有选票", count=len(wide))
+        yield warning("T873", seen_from(wide[0], folder), found, say("把与计票无关的表格移出选举目录，再计一次"))
     with suppress(Problems, OSError):
-        if paths:
+        if paths := [path for path in paths if path not in wide]:
             count = _Count(record, election or as_counted(record, folder))
             said = set[str]()
             for path in paths:

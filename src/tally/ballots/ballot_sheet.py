@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from dataclasses import replace
 from pathlib import Path
 
@@ -143,13 +144,21 @@ def read_part(part: Part, where: str, parts: int, election: Election, reading: R
     if read.batch is None:
         from tally.ballots.by_hand.across import as_a_tally_sheet
 
-        reading.problems += as_a_tally_sheet(part.grid, part.contest) or of_its_contest(part, parts, read.problems)
+        said = [*map(_of_a_turned_sheet, read.problems)] if part.layout == "transposed" else read.problems
+        reading.problems += as_a_tally_sheet(part.grid, part.contest) or of_its_contest(part, parts, said)
         reading.refused.add(part.contest.id)
         return
     reading.problems += of_its_contest(part, parts, read.problems)
     reading.piles.append(with_rest(read.batch, part.rest, part.rest_row) if part.rest else read.batch)
     if reading.cells:
         reading.grids.append(part.grid)
+
+
+def _of_a_turned_sheet(problem: Problem) -> Problem:
+    """Return a problem that was found in the plain table, for those who see a row for each candidate."""
+    if not re.search("[一两这该的”各][行列]", f"{problem.found}{problem.remedy}"):
+        return problem
+    return replace(problem, remedy=say("{remedy}（这张表一人一行，所说的行、列要对调）", remedy=problem.remedy))
 
 
 def _computed(grid: Grid, where: str, file: Path) -> list[Problem]:

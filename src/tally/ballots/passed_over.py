@@ -12,16 +12,20 @@ from collections.abc import Iterator, Mapping, Sequence
 import numpy as np
 
 from tally.ballots.ballot_columns import TIMES_HEADING, TO_VOID, VOID_HEADING
-from tally.ballots.ballot_numbers import number_key
-from tally.ballots.headings import BOOKKEEPING, CHECKED, WRITE_IN, folded
+from tally.ballots.ballot_numbers import in_short, number_key
+from tally.ballots.headings import BOOKKEEPING, CHECKED, WRITE_IN, folded, is_write_in
 from tally.ballots.layouts.arranging import turned
+from tally.ballots.layouts.layout import kind_of
 from tally.ballots.layouts.office_titles import committees_in
 from tally.ballots.remarks import Pile
+from tally.domain.election import Contest
 from tally.domain.legend import fold
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
+from tally.names.normalise import name_key
 from tally.names.titles import is_likely_name
+from tally.sheets.colours import UNDRESSED
 from tally.sheets.grid import Grid
 from tally.sheets.table import Flaw
 
@@ -30,6 +34,7 @@ _VOID, _VALID = regex("(?<!部分)无效|废"), regex("有效(?!票?数)")
 _NUMBERS, _SIZES = regex("(?<![监计唱投写])票[^箱袋人员处符]{0,2}号"), regex("^(?!累计).*([票张份]数|[小合]计)")
 _SOMEBODY_AT_WORK = regex("[录核监计唱签校长办]|提交|填写")
 _A_TITLE = regex(r"[:：].|\d{3}|\d张|[盖公]章|[单表]$|[镇乡道][党纪]工?委$")
+_NOTED = regex(r"(.{2,12}?)\s*([(（].{0,2}[党纪](?:工?委|律检查委员会)?(?:委员)?[)）])")
 _YES = ("是", "√", "1", "○", "y", "true", "有效", "有效票", "正常", "合格")
 _NO = ("", "否", "0", "无", "/", "-", "—", "n", "false", "有效", "正常")
 _TIERS, _MOST, _SHORT = 3, 200_000, 16  # cells that head a line; cells of a sheet; characters of a heading
@@ -57,16 +62,55 @@ def passed_over(sheet: Grid, piles: Sequence[Pile], layout: str) -> Iterator[Pro
         if struck := [row for row in rows if cells[row].isdecimal() and grid.flaws.get((row, column)) is Flaw.STRUCK]:
             found, remedy = say("这一格被划掉，这一行的票却没有"), say("不算的，删去这张票；仍然算的，取消删除线")
             yield warning("T885", grid.place(struck[0], column), found, remedy)
+        elif layout in _CUT_UP and (odd := _coloured(grid, column, cells, read)):
+            found = say(
+                "这几个号的颜色与别的不同，票都已照常计入：{numbers}", numbers=in_short([cells[row] for row in odd])
+            )
+            yield warning(
+                "T882", grid.place(odd[0], column), found, say("问录入的人颜色是什么意思；不算的，删去这张票")
+            )
         elif layout in _CUT_UP and any(cells.values()) and (todo := _to_be_read(heading, cells, piles, lines)):
             called = heading or next(filter(is_likely_name, cells.values()), "")
             found = say("“{heading}”的各格没有读入，像是关系到票怎样算", heading=called)
             yield warning("T885", grid.place(max(rows[0] - 1, 0), column), found, todo)
 
 
+def of_another_committee(grid: Grid, contest: Contest, contests: Sequence[Contest]) -> Iterator[Problem]:
+    """Warn where the sheet of one contest has another committee in brackets behind 整票无效, 另选他人 or somebody who
+    stands for both (T885). Behind anybody else it says where he works."""
+    own = committees_in(contest.office)
+    others = {who.key for one in contests if one.id != contest.id for who in one.candidates}
+    both = others & {who.key for who in contest.candidates}
+    for code in grid.texts.words if own and grid.codes.size <= _MOST else ():
+        noted = _NOTED.fullmatch(text := grid.texts[code].strip())
+        if noted and (named := committees_in(noted[2])) and not named & own:
+            bears = is_write_in(noted[1]) or kind_of(noted[1]) == "void" or name_key(noted[1]) in both
+            for column, row in np.argwhere(grid.codes == code)[: int(bears)].tolist():
+                if grid.codes[column, row + 1 :].any() or grid.text(row, 0).isdecimal():  # a heading, or a long row
+                    yield _counted_for(contest, grid.place(row, column), text)
+                    return
+
+
+def _counted_for(contest: Contest, where: str, text: str) -> Problem:
+    found = say("这里写着“{text}”，却按{office}的选票计了", text=text, office=contest.office)
+    return warning("T885", where, found, say("把它移到那种选票的候选人后面；写错的，改正表头"))
+
+
 def _heads(grid: Grid, first: int, column: int) -> list[str]:
     """Return the short texts over a column's `first` ballot; longer ones, and lines such as 单位：…, are titles."""
     texts = (grid.text(row, column).strip() for row in range(max(first - _TIERS, 0), first))
     return [text for text in texts if 0 < len(text) <= _SHORT and not _A_TITLE.search(text)]
+
+
+def _coloured(grid: Grid, column: int, cells: Mapping[int, str], read: set[int]) -> list[int]:
+    """Return the few rows whose running number has a colour of its own, which no cell that was `read` there has."""
+    if not grid.colours or not all(map(str.isdecimal, cells.values())) or len({*cells.values()}) < len(cells):
+        return []
+    dresses = {row: grid.colours.get((row, column), UNDRESSED) for row in cells}
+    [(usual, _)] = Counter(dresses.values()).most_common(1)
+    odd = [row for row, dress in dresses.items() if dress not in (usual, UNDRESSED)]
+    few = odd if 4 * len(odd) < len(cells) else []
+    return [row for row in few if all(grid.colours.get((row, at)) != dresses[row] for at in read)]
 
 
 def _under_another_committee(grid: Grid, pile: Pile, *, alone: bool) -> Iterator[Problem]:
@@ -80,11 +124,7 @@ def _under_another_committee(grid: Grid, pile: Pile, *, alone: bool) -> Iterator
             heads = _heads(grid, int(rows.min()), column)
             named = committees_in(" ".join(heads))
             if named and not named & own and grid.codes[column].take(rows, mode="clip").any():
-                found = say(
-                    "这里写着“{text}”，却按{office}的选票计了", text=" ".join(heads), office=pile.contest.office
-                )
-                remedy = say("把它移到那种选票的候选人后面；写错的，改正表头")
-                yield warning("T885", grid.place(int(rows.min()) - 1, column), found, remedy)
+                yield _counted_for(pile.contest, grid.place(int(rows.min()) - 1, column), " ".join(heads))
 
 
 def _to_be_read(

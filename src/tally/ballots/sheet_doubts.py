@@ -31,7 +31,7 @@ from tally.ballots.notes.unused_text import beside_ballots, beside_figures
 from tally.ballots.notes.void_pile import called_void
 from tally.ballots.other_tables import ballots_left_over, without_ballots
 from tally.ballots.other_team import short_of_its_name
-from tally.ballots.passed_over import passed_over
+from tally.ballots.passed_over import of_another_committee, passed_over
 from tally.ballots.reading import Reading
 from tally.ballots.remarks import Pile, taken_back
 from tally.ballots.running_numbers import copied_with_their_numbers, deleted_with_their_numbers, perhaps_retyped
@@ -99,6 +99,10 @@ def look_over(sheet: ReadSheet, reading: Reading, *, summed: bool) -> None:
         lines = () if sheet.skip or sheet.exported else passed_over(sheet.grid, piles, sheet.parts[0].layout)
         reading.problems += (one for one in lines if f"“{one.found.values.get('heading')}" not in told)
         reading.senders += senders_of(from_its_headings(sheet.grid), (pile.contest.id for pile in piles))
+    if len({part.contest.id for part in sheet.parts}) == 1 and own and not sheet.exported:
+        said = {one.found.template for one in reading.problems[sheet.first_problem :]}
+        noted = of_another_committee(sheet.grid, sheet.parts[0].contest, sheet.election.contests)
+        reading.problems += (one for one in noted if one.found.template not in said)
 
 
 def _left_unused(sheet: ReadSheet, piles: Sequence[Pile], reading: Reading, *, summed: bool) -> None:

@@ -42,6 +42,7 @@ _NONE = r"[(（]?(本次|此次)?(无|没有)(存疑票?|裁定)?[)）。]?"
 _ANNULS = "撤[销消回]|取消|作废|删[除去]|不[算要用]|有误|改[判为]"
 _RULES_TOO = regex(r"\d\s*号(?![票投]*箱)|票号\s*\d|裁定.{0,6}(撤[销消回]|作废|取消|不算)")
 _MORE_BALLOTS = regex(r"\w{0,4}(票号|张数|票数|份数|数量)|同[类样]\w{0,4}|[至到止]")  # a column of one's own
+_NUMBERS = regex(r"\d{1,3}([、，, ]+\d{1,3})*")
 _TICKS = ("√", "✓", "是", "已", "1")
 _NOT_IN_FORCE = regex("作废|[旧待]|示例|样[例表]|草[稿案]|撤销|不用")
 _UPHOLDS = r"是|已?(通过|采纳|确认|签字|执行)|维持(原?裁定|原判)?|[\d\W]*"
@@ -79,6 +80,7 @@ def said_around(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
         notes = (text for text in texts if _RULES_TOO.search(text))
         if number in ruled:
             notes = (text for at, text in enumerate(texts) if at in more and text.strip() not in ("", "1", "无"))
+            ticked += _further_numbers(texts, above[-1] if above else ())
         for note in (*notes, *ticked):
             found = say("这里写着“{note}”，计票时没有照它改", note=note.strip()[:50])
             yield warning("T885", table.place(number), found, say("裁定每张票写一行；撤销的裁定，删去那一行再计票"))
@@ -92,6 +94,13 @@ def said_around(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
     if _NOT_IN_FORCE.search(table.sheet) and any(row["read_as"] for row in rows):
         found = say("工作表叫“{sheet}”，里面的裁定都算数了", sheet=table.sheet)
         yield warning("T877", place(table.file, table.sheet), found, say("不算数的，删去这张工作表再计票"))
+
+
+def _further_numbers(texts: Sequence[str], headings: Sequence[str]) -> list[str]:
+    """Return, as one note, the numbers to the right of the last heading: more ballots that are to be ruled alike."""
+    last = max((at for at, text in enumerate(headings) if text.strip()), default=len(texts))
+    numbers = [text.strip() for text in texts[last + 1 :] if _NUMBERS.fullmatch(text.strip())]
+    return ["、".join(numbers)] if numbers else []
 
 
 def taken_back(table: Table, row: Row, election: Election) -> list[Problem]:

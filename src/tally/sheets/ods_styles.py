@@ -128,8 +128,9 @@ class Styles:
         crossed = any(said.get(f"style:diagonal-{way}", "none") != "none" for way in ("bl-tr", "tl-br"))
         own = self._formats.get(self._styles.get(name, _Style()).format, _Style())
         fill = _colour(said.get("fo:background-color", ""), WHITE)
-        hides = "fo:color" in own.said and not own.applied and alike(_font(own.said).colour, fill)
-        return look_of(_font(said), fill, "[White]@" * hides, crossed=crossed)
+        hides = "fo:color" in own.said and alike(_font(own.said).colour, fill)
+        code = "0;0;0;[White]@" if own.applied else "[White]@"  # figures then have formats of their own
+        return look_of(_font(said), fill, code * hides, crossed=crossed)
 
 
 def _font(said: Mapping[str, str]) -> Font:

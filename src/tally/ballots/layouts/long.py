@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 
 import numpy as np
 
@@ -21,6 +21,7 @@ from tally.ballots.layouts.layout import (
     kind_of,
     last_filled,
 )
+from tally.ballots.layouts.named_amiss import LOOK_THEM_UP, approved_unnamed, misnumbered
 from tally.ballots.layouts.office_titles import titled
 from tally.ballots.suspicion import each, suspicious
 from tally.ballots.unfollowed.unread_columns import unused_columns
@@ -32,6 +33,7 @@ from tally.names.normalise import find_person
 from tally.sheets.grid import Grid
 
 SIGNS = frozenset({"符号", "画票", "意见", "标记", "票", "选择", "mark", "sign", "vote"})
+_PLACE_IN_THE_LIST = ("候选人序号", "候选人编号", "候选人号", "候选人id")
 NEEDED = ("number", "person", "sign")
 # Here 整票无效 is a row of its own, and 票数 beside a mark may be that mark's votes.
 _BESIDE = tuple(kind for kind in BALLOT_COLUMNS if kind not in ("number", "void", "times"))
@@ -148,6 +150,8 @@ def _part(grid: Grid, contest: Contest, rows: np.ndarray, row: int, places: dict
             continue
         cells[first[key], heading] = line
     problems += _missing(grid, contest, places, order, cells, method)
+    listed = next((at for at, text in enumerate(grid.row_texts(row)) if folded(text) in _PLACE_IN_THE_LIST), None)
+    problems += (*misnumbered(grid, rows, [person], keys, listed), *_undrawn(grid, contest, sign, cells, method))
     matrix = Matrix(grid, np.array(order, dtype=np.int64), row)
     matrix.take("票号", number)
     headings = [candidate.name for candidate in contest.candidates]
@@ -207,6 +211,22 @@ def _missing(
             say("核对票号；空白的也写一行"),
         ),
     )
+
+
+def _undrawn(
+    grid: Grid, contest: Contest, sign: int, cells: Mapping[tuple[int, str], int], method: Method
+) -> Iterator[Problem]:
+    """Warn of a few rows without a sign (T364) where people beside whom nothing was drawn have no row otherwise."""
+    people = {who.name: at for at, who in enumerate(contest.candidates)}
+    lines = [line for (_, heading), line in cells.items() if heading in people]
+    rowless = len({ballot for ballot, _ in cells}) * len(people) - len(lines)
+    bare = [line for line in lines if not grid.text(line, sign).strip()]
+    if 0 < 4 * len(bare) < min(rowless, len(lines)):
+        shown = tuple(grid.address(line, sign) for line in bare[:3])
+        found = say("有{count}行写了候选人，没有写符号，已按没有画符号计：{cells}", count=len(bare), cells=shown)
+        yield warning("T364", grid.place(), found, LOOK_THEM_UP)
+    if method.legend.empty is Mark.APPROVE:
+        yield from approved_unnamed(grid, contest, {people[name] for _, name in cells if name in people})
 
 
 def _heading(name: str, keys: dict[str, int], contest: Contest) -> str | None:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import lru_cache
 from itertools import zip_longest
@@ -30,6 +30,7 @@ from tally.ballots.layouts.layout import (
     last_filled,
 )
 from tally.ballots.layouts.listed_names import ABSTAINED, ALL, EXCEPT, WRITTEN_IN, Said, parted, read_names
+from tally.ballots.layouts.named_amiss import LOOK_THEM_UP, approved_unnamed, gaps, misnumbered
 from tally.ballots.layouts.qualified_lists import qualified_lists
 from tally.ballots.matrix import blank_between, empty_row, untyped_ballot
 from tally.ballots.next_table import tables_abreast
@@ -243,7 +244,19 @@ def _spread(grid: Grid, matrix: Matrix, lists: Lists) -> list[Problem]:
         marks = np.where(blank_ballots, matrix.code(BLANK_BALLOT), matrix.code(""))
         matrix.add(REMARK_HEADING, marks, next(iter(columns)))
     problems = each(problems, lambda problem: problem) + _named_twice(grid, again, contest)
-    return [*problems, *figures_before_names(grid, rows, columns, keys)]
+    return [*problems, *_traces(grid, rows, lists, [*said.values()])]
+
+
+def _traces(grid: Grid, rows: Rows, lists: Lists, said: Sequence[Said]) -> Iterator[Problem]:
+    """Warn of what may be slips in cells that could all be read."""
+    keys = keys_of(lists.contest)
+    yield from [*figures_before_names(grid, rows, lists.columns, keys)] or misnumbered(
+        grid, rows, [*lists.columns], keys
+    )
+    if not lists.handed_in:
+        yield from gaps(grid, rows, [at for at, answer in lists.columns.items() if answer == APPROVE])
+    if lists.undrawn or any(cell.rest == APPROVE for cell in said):
+        yield from approved_unnamed(grid, lists.contest, {who for cell in said for who in cell.words})
 
 
 def _add_written_in(grid: Grid, matrix: Matrix, lists: Lists) -> None:
@@ -264,7 +277,7 @@ def _named_twice(grid: Grid, cells: Sequence[tuple[int, int, int]], contest: Con
         return []
     shown = tuple(f"{grid.address(row, column)} {contest.candidates[who].name}" for row, column, who in cells[:3])
     found = say("有{count}处同一个姓名写了两遍，只算一次：{cells}", count=len(cells), cells=shown)
-    return [warning("T885", grid.place(), found, say("对照这几张选票；录错的改正，没有错的不用改"))]
+    return [warning("T885", grid.place(), found, LOOK_THEM_UP)]
 
 
 def _nameless(grid: Grid, rows: Rows, lists: Lists) -> tuple[Flags, list[Problem]]:

@@ -1,0 +1,74 @@
+"""Traces of slips in ballots that are typed as names (写名时留下的痕迹), where no column shows what is missing."""
+
+from __future__ import annotations
+
+from collections import Counter, defaultdict
+from collections.abc import Container, Iterator, Mapping, Sequence
+from itertools import product
+
+import numpy as np
+
+from tally.ballots.foot import Rows
+from tally.ballots.layouts.listed_names import parted
+from tally.domain.election import Contest
+from tally.domain.message import say
+from tally.domain.problem import Problem, warning
+from tally.domain.regex import regex
+from tally.names.normalise import find_person, name_key
+from tally.sheets.grid import Grid
+
+LOOK_THEM_UP = say("对照这几张选票；录错的改正，没有错的不用改")
+_NUMBERED = regex(r"(?<!\d)(\d{1,2})[.．、号 ]?([^\d.．、号 ]\D{0,30})")
+_SELDOM = 5  # cases for each odd one; more odd ones are the typist's way
+_NAMED, _MOST = 3, 10_000  # cells; rows
+
+
+def misnumbered(
+    grid: Grid, rows: Rows, columns: Sequence[int], keys: Mapping[str, int], beside: int | None = None
+) -> Iterator[Problem]:
+    """Warn where each candidate has a number, before the name or in the column `beside` it, and a few cells give one
+    another's (T885)."""
+    cells = defaultdict[str, list[tuple[int, int]]](list)
+    for row, column in product(rows[:_MOST].tolist(), columns):
+        cells[("" if beside is None else grid.text(row, beside)) + grid.text(row, column)].append((row, column))
+    pairs = {text: [*_numbered(text, keys)] for text in cells}
+    numbers = defaultdict[int, Counter[int]](Counter)
+    for text, own in pairs.items():
+        for who, number in own:
+            numbers[who][number] += len(cells[text])
+    usual = {who: seen.most_common(1)[0][0] for who, seen in numbers.items()}
+    odd = sorted(cell for text, own in pairs.items() if not usual.items() >= {*own} for cell in cells[text])
+    if len({*usual.values()}) == len(usual) > 2 and 0 < _SELDOM * len(odd) <= len(rows):
+        shown = tuple(grid.address(*cell) for cell in odd[:_NAMED])
+        found = say("有{count}格的姓名与前面的编号不是同一个人，已按姓名计：{cells}", count=len(odd), cells=shown)
+        yield warning("T885", grid.place(), found, LOOK_THEM_UP)
+
+
+def _numbered(text: str, keys: Mapping[str, int]) -> Iterator[tuple[int, int]]:
+    for number, rest in _NUMBERED.findall(text):
+        names = parted(rest, keys)
+        if len(names) == 1 and (who := find_person(names[0], keys)) is not None:
+            yield who, int(number)
+
+
+def gaps(grid: Grid, rows: Rows, columns: Sequence[int]) -> Iterator[Problem]:
+    """Warn of empty cells between names, where few rows have any (T885)."""
+    if len(columns) < 3:
+        return
+    empty = grid.marked(grid.blank(), columns, rows)
+    holes = empty[:-1] & ~empty[1:]
+    if 0 < _SELDOM * np.count_nonzero(holes.any(axis=0)) <= len(rows):
+        at = np.argwhere(holes.T).tolist()
+        cells = tuple(grid.address(int(rows[row]), columns[column]) for row, column in at[:_NAMED])
+        found = say("有{count}处空着一格，后面又有姓名，可能漏了一个人：{cells}", count=len(at), cells=cells)
+        yield warning("T885", grid.place(), found, LOOK_THEM_UP)
+
+
+def approved_unnamed(grid: Grid, contest: Contest, named: Container[int]) -> Iterator[Problem]:
+    """Warn of those who have withdrawn and are `named` on no ballot, where the unnamed are approved of (T885): if the
+    ballots were printed without them, that makes overvotes."""
+    gone = {*map(name_key, contest.withdrawn or ())}
+    if names := tuple(who.name for at, who in enumerate(contest.candidates) if who.key in gone and at not in named):
+        found = say("{names}已退出，表里没有一处写到；“其余赞成”却也算上了他，可能把票算成多选", names=names)
+        remedy = say("选票上没有印他的，从候选人名单和 withdrawn 里都删去，再计票；印着的，不用改")
+        yield warning("T885", grid.place(), found, remedy)

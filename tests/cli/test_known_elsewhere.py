@@ -118,3 +118,14 @@ def test_the_merge_hears_of_what_a_place_was_warned(file: str, rows: Rows, said:
     run = tally("merge", *sent, cwd=main)
     assert (run.status, file in run.err) == (0, said), run.err
     assert not any("留党察看" in Path(one).read_text("utf-8") for one in sent)
+
+
+def test_a_stray_file_leaves_the_code_of_a_place_as_it_is(tmp_path: Path) -> None:
+    counted_at(east := a_folder(tmp_path / "东片"), ROWS)
+    alone = (path := east / "out/东片.partial.json").read_bytes()
+    a_workbook(stray := east / "处分名单.xlsx", {"Sheet1": [["姓名", "情况"], ["甲一", "留党察看"]]})
+    again = ("count", "东片.xlsx", "--partial", "--place", "东片")
+    assert warned(tally(*again, cwd=east)) == ["T885"]
+    assert json.loads(path.read_bytes()) == json.loads(alone) | {"warned": {stray.name: "T885"}}
+    stray.unlink()
+    assert (warned(tally(*again, cwd=east)), path.read_bytes()) == ([], alone)

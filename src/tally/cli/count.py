@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-import json
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import asdict
@@ -220,7 +219,8 @@ def count_place(
     around = not_counted(election, record, said=counted.problems)
     around += barred_at_a_place(election, counted, (*election.remarks, *around))
     path = folder / f"{place}{SUFFIX}"
-    partial, earlier = _in_place_of(with_warnings(made, around), path)
+    partial, earlier = _in_place_of(made, path)
+    partial = with_warnings(partial, around)
     write_atomically(path, canonical(partial))
     if console.as_json:
         console.show(canonical(partial).decode("utf-8"))
@@ -241,11 +241,11 @@ def count_place(
 
 def _in_place_of(partial: Mapping[str, Any], path: Path) -> tuple[Mapping[str, Any], list[Problem]]:
     """Return a place's count as it takes the place of an earlier one, whose code people may have noted (T691)."""
-    from tally.records.places.partial import read_partial
+    from tally.records.places.partial import as_signed, read_partial
     from tally.records.places.place_codes import in_place_of
 
     with suppress(OSError, ValueError, LookupError, TypeError, RecursionError):
-        earlier = json.loads(path.read_bytes())
+        earlier = as_signed(path)
         with suppress(Problems):  # one that was changed by hand hands nothing on
             read_partial(path)
             partial = in_place_of(partial, earlier)

@@ -61,7 +61,7 @@ def left_out(election: Election, paths: Sequence[Path], partials: Sequence[Parti
 
 def was_counted_here(election: Election, partial: Partial) -> bool:
     """Whether a place's result and all files that it names lie in the election's own folder."""
-    files = (f"out/{partial.path}", *(file.path for file in partial.inputs), *partial.stated.warned)
+    files = (f"out/{partial.path}", *(file.path for file in partial.inputs), *partial.warned)
     with suppress(OSError):
         return all((election.folder / file).is_file() for file in files)
     return False
@@ -85,7 +85,7 @@ def _is_another(path: Path, partial: Partial, other: Path) -> bool:
     except Problems:
         return False
     same_place = (found.place, found.identity) == (partial.place, partial.identity)
-    return same_place and other.read_bytes() != path.read_bytes()
+    return same_place and check_code_of(other) != check_code_of(path)
 
 
 def _another(path: Path, partial: Partial, other: Path) -> Problem:

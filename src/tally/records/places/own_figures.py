@@ -31,7 +31,7 @@ def own_figures(canvass: Canvass, partials: Sequence[Partial]) -> Iterator[Probl
 
 def warned_there(partial: Partial) -> Iterator[Problem]:
     """Pass on that a place was warned of files which stayed on its computer (T873)."""
-    if files := [f"{file[:60]} {code[:4]}" for file, code in partial.stated.warned.items()]:
+    if files := [f"{file[:60]} {code[:4]}" for file, code in partial.warned.items()]:
         shown = (*files[:_NAMED], *["…"] * bool(files[_NAMED:]))
         found = say("这个点计票时，对它那里的文件有过提醒：{files}", files=shown)
         remedy = say("问那个点核对过没有（在那里再计一次就能看到原话）；有要改的，改好重新计票，再合并")

@@ -32,6 +32,7 @@ from tally.records.store import leads_out
 SCHEMA = 1
 OF_THE_PLACE = ("T122", "T279")  # of its settings and candidate list: those at the merge may be older
 SUFFIX = ".partial.json"
+WARNED = "warned"  # the one key outside the check code, which must stay when a stray file comes or goes
 _UNTOLD = {
     "summed": {},
     "teams": [],
@@ -48,18 +49,17 @@ _UNTOLD = {
 
 @frozen
 class Stated:
-    """What a place's own settings say beside the `identity`, and the files round its count that it was `warned` of,
-    each with the warning's code: their words stay at the place. No count goes by any of it."""
+    """What a place's own settings say beside the `identity`. No count goes by it."""
 
     present: int | None = None
     collected: Mapping[str, int] = field(default_factory=dict)
     places: Sequence[str] = ()
-    warned: Mapping[str, str] = field(default_factory=dict)
 
 
 @frozen(eq=False)
 class Partial:
-    """One place's count. `identity` tells elections apart; `path` is the file as users know it."""
+    """One place's count. `identity` tells elections apart; `path` is the file as users know it; `warned` has the
+    files round the count that the place was warned of, each with the warning's code: its words stay there."""
 
     place: str
     identity: str
@@ -70,6 +70,7 @@ class Partial:
     entry: str
     path: str = ""
     stated: Stated = field(default_factory=Stated)
+    warned: Mapping[str, str] = field(default_factory=dict)
 
 
 def identity(election: Election) -> str:
@@ -147,10 +148,13 @@ def with_warnings(partial: Mapping[str, Any], around: Iterable[Problem]) -> Mapp
     """Return a partial count that tells the merge of which files round it the place was warned. T877 is left out: it
     depends on the computer's clock and on what its folders are called."""
     said = (one for one in around if one.severity is Severity.WARNING and one.code != "T877")
-    if not (warned := {one.place.partition(" › ")[0]: one.code for one in said}):
-        return partial
-    told = {**partial, "stated": {**partial["stated"], "warned": warned}}
-    return {**told, "check_code": check_code(told)}
+    warned = {one.place.partition(" › ")[0]: one.code for one in said}
+    return {**partial, WARNED: warned} if warned else partial
+
+
+def as_signed(path: Path) -> dict[str, Any]:
+    """Return what the check code of a partial count stands for, with that code."""
+    return {key: value for key, value in dict(json.loads(path.read_bytes())).items() if key != WARNED}
 
 
 def called_alike(files: Iterable[InputFile], place: str) -> list[Problem]:
@@ -172,6 +176,10 @@ def read_partial(path: Path) -> Partial:
         values = json.loads(content)
         if values["kind"] != "partial" or values["schema"] != SCHEMA:
             raise ValueError
+        warned = values.get(WARNED, {})
+        if warned and fits(warned, {str: str}) and content == canonical(values):
+            del values[WARNED]
+            content = canonical(values)
         if not is_whole(values, content):
             raise _refused(path, say("核验码与内容不符，文件被改动过"))
         for count in (values, *({**earlier, "check_code": ""} for earlier in values.pop("replaces", ()))):
@@ -182,7 +190,7 @@ def read_partial(path: Path) -> Partial:
             count.setdefault("stated", {"present": None, "collected": {}, "places": []})
             if not fits(count, PARTIAL) or not adds_up(count):
                 raise ValueError
-        return _partial(values, path.name)
+        return replace(_partial(values, path.name), warned=warned)
     except OSError as failure:
         raise _refused(path, say("文件读不出（{reason}）", reason=failure.strerror or "")) from None
     except (ValueError, KeyError, TypeError, AttributeError, RecursionError, OverflowError, IndexError):

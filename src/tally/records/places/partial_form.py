@@ -95,12 +95,11 @@ _TEAM: dict[str, Form] = {
     "teams": lambda value: value == [],
 }
 _PILE: Form = {**_TEAM, "teams": [_TEAM]}
-_STATED: dict[str, Form] = {"present": (_whole, NoneType), "collected": {str: _whole}, "places": [str]}
 PARTIAL: Form = {
     **dict.fromkeys(("kind", "place", "title", "rules", "identity", "check_code"), str),
     "entry": _entry,
     "schema": int,
-    "stated": (_STATED, {**_STATED, "warned": {str: str}}),
+    "stated": {"present": (_whole, NoneType), "collected": {str: _whole}, "places": [str]},
     "contests": [{"id": str, "office": str, "piles": [_PILE]}],
     "inputs": [{"role": _role, "path": _path, "sha256": str, "ballots": (_whole, NoneType), "sheet": (str, NoneType)}],
     "rulings": [

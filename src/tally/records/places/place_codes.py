@@ -16,7 +16,7 @@ from typing import Any
 from tally.domain.check_code import canonical, check_code
 from tally.domain.frozen import frozen
 from tally.domain.problem import Problems
-from tally.records.places.partial import SUFFIX, read_partial
+from tally.records.places.partial import SUFFIX, as_signed, read_partial
 
 Table = Mapping[str, Any]
 PLACES = "places"  # in an out folder
@@ -90,7 +90,7 @@ def _counts(out: Path, elsewhere: Sequence[Path]) -> Iterator[Table]:
     for path in sorted((*out.glob(f"*{SUFFIX}"), *out.glob(f"{PLACES}/*{SUFFIX}"), *elsewhere)):
         with suppress(Problems):
             read_partial(path)
-            last = json.loads(path.read_bytes())
+            last = as_signed(path)
             earlier = last.get("replaces", [])
             yield from (_after(one, earlier[:at]) for at, one in enumerate(earlier))
             yield last

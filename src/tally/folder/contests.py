@@ -19,7 +19,7 @@ from tally.folder.candidate_notes import somebody_left
 from tally.folder.candidates import read_candidates
 from tally.folder.seats_said import other_seats, other_total, out_of, to_elect
 from tally.folder.settings_file import SettingsFile
-from tally.names.normalise import ADDED, name_key
+from tally.folder.withdrawn import candidates_meant, withdrawn_nobody
 from tally.names.order import stroke_key
 from tally.names.strokes import StrokeTable
 from tally.rules.book import RuleBook
@@ -46,7 +46,7 @@ def read_contests(
         contests += [contest] if contest is not None else []
         paths += [path] if contest is not None else []
     for contest, path in zip(contests, paths, strict=True):
-        _withdrawn_nobody(contest, contests, f"{path}.withdrawn", file)
+        withdrawn_nobody(contest, contests, f"{path}.withdrawn", file)
     return tuple(contests)
 
 
@@ -64,6 +64,8 @@ def _contest(
         candidates = _candidates(values, kind or Kind.DW, method, strokes, path, file)
     if kind is None or not values.whole:
         return None
+    for key in sorted(values.keys() & {"withdrawn", "ineligible"}):
+        values[key] = candidates_meant(values[key], candidates, f"{path}.{key}", file)
     contest = build(
         Contest,
         values,
@@ -109,28 +111,6 @@ def usual_body(kind: Kind, unit: str, term: str) -> str | None:
     """
     named = {Kind.DW: f"{term}委员会", Kind.JW: "纪律检查委员会"}
     return f"{unit}{named[kind]}" if unit and kind in named and not unfilled({"unit": unit, "term": term}) else None
-
-
-def _withdrawn_nobody(contest: Contest, contests: Sequence[Contest], path: str, file: SettingsFile) -> None:
-    """Say which names among the withdrawn no candidate has, and who is called ineligible alone: both still stand."""
-    listed = {candidate.key.partition("（")[0] for candidate in contest.candidates}
-    unknown = tuple(name for name in contest.withdrawn or () if name_key(name) not in listed)
-    for name in unknown:
-        meant = name_key(ADDED.sub("", name))
-        there = ((one, who) for one in (contest, *contests) for who in one.candidates if who.key == meant)
-        if (found_there := next(there, None)) and meant not in map(name_key, found_there[0].withdrawn or ()):
-            facts = {"name": found_there[1].name, "office": found_there[0].office}
-            found = say("这一行没有起作用：{name}仍是{office}的候选人", **facts)
-            remedy = say('在{office}那一节 [[contest]] 下面写 withdrawn = ["{name}"]，删去这里的', **facts)
-            file.warn("T122", path, found, remedy, "M15")
-            unknown = tuple(other for other in unknown if other != name)
-    if unknown and listed:
-        found = say("退出的{names}不在候选人名单里", names=unknown)
-        file.warn("T122", path, found, say("核对姓名；名单里已经删去的，这里也删去"), "M15")
-    standing = listed - {*map(name_key, contest.withdrawn or ())}
-    if unfit := tuple(name for name in contest.ineligible if name_key(name) in standing):
-        found = say("{names}写在 ineligible 里，却没有写在 withdrawn 里，仍可当选", names=unfit)
-        file.warn("T122", path, found, say("不再作为候选人的，两处都写"), "M15")
 
 
 def _kind(values: Table, book: RuleBook | None, path: str, file: SettingsFile) -> Kind | None:

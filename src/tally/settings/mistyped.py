@@ -18,6 +18,7 @@ from tally.domain.message import NOTHING, Message, say
 from tally.domain.numerals import number_in_words
 from tally.domain.regex import regex
 from tally.settings.keys import UNREAD
+from tally.settings.two_tables import joined
 
 TWICE = say("这一项前面已经有了，这里又写")
 SAME_LINE = say("节名和设置写在了一行")
@@ -33,13 +34,13 @@ _OF_A_CONTEST = regex(r"\s*[\[［【]{1,2}contest[\]］】]{1,2}\s*(?!(?:id|offi
 _BARE_KEY = regex(r"[\w.-]+", re.ASCII)
 _DATE = regex(
     r"(\d{4})\s*[-/.年]\s*(\d{1,2})\s*[-/.月]\s*(\d{1,2})\s*日?[T\s]*"
-    r"(?:(上午|下午|晚上)?\s*(\d{1,2})\s*[:时点]\s*(\d{1,2})?\s*分?(?::(\d{1,2}))?)?"
+    r"(?:(上午|下午|晚上)?\s*(\d{1,2})\s*[:时点]\s*(\d{1,2})?\s*分?(?::(\d{1,2}))?|[上下]午|\(?(?:星期|周)[一二三四五六日天]\)?)?"
 )
 _DATE_IN_WORDS = regex(
     "^([〇零○Oo0一二三四五六七八九]{4})年([一二三四五六七八九十]{1,2})月([一二三四五六七八九十]{1,3})日"
 )
 _DIGITS = str.maketrans("〇零○Oo一二三四五六七八九", "00000123456789")
-_PART_OF_A_DATE = regex(r"(?!\d{3}-)\d{1,4}(?:[-年月]\d{1,2})+日?(?:[T ][\d:]*)?")
+_PART_OF_A_DATE = regex(r"(?!\d{3}-|[3-9]\d-\d+$)\d{1,4}(?:[-年月]\d{1,2})+日?(?:[T ][\d:]*)?")
 _COUNTED = regex(r"(\d{1,3}(?:,\d{3})+|\d+)\s*(?:[名人位个张票席岁年]|人次)?\.?")
 _COUNTED_IN_WORDS = regex(r"([一二两三四五六七八九十]+)\s*[名人位个张票席岁年]")
 _FLAGS = {"true": "true", "是": "true", "真": "true", "false": "false", "否": "false", "假": "false"}
@@ -152,7 +153,11 @@ def _without_doubles(lines: list[str], read: list[str], paths: dict[int, str], s
             at = int(line[1]) - 1 if line else len(read) - 1
             while at and not read[at]:
                 at -= 1
-            if at + 1 not in told:
+            first = next((line for line, path in paths.items() if path == paths.get(at)), at)
+            if first < at and (both := joined(read[first], read[at])):
+                read[first] = both
+                slips.append(Slip(at + 1, paths[at], lines[at].strip(), both))
+            elif at + 1 not in told:
                 slips.append(Slip(at + 1, paths.get(at, ""), lines[at].strip(), "", TWICE))
             alone = not read[at].lstrip().startswith("[")
             read[at] = ""

@@ -42,7 +42,7 @@ ONE_IN = 8  # where more 票号 lack, ballots were not numbered one after anothe
 _FIGURES = str.maketrans("①②③④⑤⑥⑦⑧⑨１２３４５６７８９０", "1234567891234567890")
 _EARLY = 60  # ballots
 _OF_A_TEAM = regex(r"^\w\W?$|[\d组团箱]")  # before a number; the ballots that lack may then be another team's
-_LAST_DIGITS = regex(r"(.*?)(\d{1,9})", re.DOTALL)
+_LAST_DIGITS = regex(r"(.*?)(\d{1,9})号?", re.DOTALL)
 
 
 @frozen
@@ -220,6 +220,16 @@ def _nobody_has(lacking: Iterable[str], names: Iterable[str]) -> list[str]:
     return [name for name in lacking if not held.issuperset(map(value_of, NUMERAL.findall(name)))]
 
 
+def _in_no_spelling(lacking: Iterable[str], names: Iterable[str]) -> list[str]:
+    """Return those that lack unless they are there with another kind of numeral: 第2组 for 二组."""
+
+    def plain(name: str) -> str:
+        return NUMERAL.sub(lambda found: str(value_of(found[0])), name.replace("第", ""))
+
+    held = {*map(plain, names)}
+    return [*{key: name for name in lacking if (key := plain(name)) not in held}.values()]
+
+
 def _may_be_teams(parts: Sequence[Numbers]) -> bool:
     """Whether stretches of 票号 may each be a team's: they stand in several piles, or are of like lengths."""
     lengths = [length for part in parts for length in (part.runs[1] - part.runs[0]).tolist()]
@@ -276,7 +286,9 @@ def _clues(
     names = {part for pile in piles for part in (*pile.name.split(" › "), *pile.teams)} - {contest.office}
     numbers = _gaps(election, piles, lacking, to_the_end=True)
     stems = {PurePosixPath(name).stem.translate(_FIGURES) for name in names | beside}
-    series = lacking_in_series(stems) or lacking_by_letter(stems)
+    stems |= {PurePosixPath(file).parent.name for file in (*files, *beside)}
+    series = _in_no_spelling(lacking_in_series(stems), stems) or lacking_by_letter(stems)
+    series = series or lacking_by_range(stems) or lacking_of_so_many(stems)
     more = say("找不到“{names}”；", names=_listed(series)) if series else NOTHING
     if sheets := [one.place for one in unused if one.sheet and _names_candidates(one, election)]:
         more = say("{sheets} 写着候选人，没有计入；{more}", sheets=_listed(sheets), more=more)

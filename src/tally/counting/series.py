@@ -15,7 +15,7 @@ NUMERAL = regex(r"[二三四五六七八九]?十[一二三四五六七八九]?|[
 _OF_TEAMS = regex(r"小?组|代表团|团|队|号?票?箱|号?计票点")
 ONE_TEAM = rf"(?<![\d{_DIGITS}十][-~至到、])({NUMERAL.pattern})({_OF_TEAMS.pattern})"  # not 1-3团
 _ALPHABETS = ("甲乙丙丁戊己庚辛", "ABCDEFGH", "123456789", _DIGITS[1:])
-_LETTER = regex(rf"([甲乙丙丁戊己庚辛]|(?<![A-Za-z])[A-H])(?={_OF_TEAMS.pattern})|^[甲乙丙丁A-H]$")
+_LETTER = regex(rf"([甲乙丙丁戊己庚辛]|(?<![A-Za-z])[A-H])(?={_OF_TEAMS.pattern})|(?:^|(?<=[箱组点]))[甲乙丙丁A-H]$")
 _PREFIX = regex(r"([a-h](?=[-\d])|[1-9](?=-)|[一二三四五六七八九])组?-?\d+")
 _A_NAME = regex(r"[ ._、-]?(?![月日号张点时])[^\W\d]{2}")
 _ONE_OF = regex(r"(?i)(?<![0-9])([1-9])(?:[ _-]?of[ _-]?|[／∕]|[份个批摞组]?\W?共(?=.[份个批摞组]))([2-9])(?![0-9])")

@@ -26,6 +26,7 @@ _LATER = regex(
     re.IGNORECASE,
 )
 _RETYPED = regex(r"(更正|改正|订正|修[改正]|勘误|重新?录入?|抽[查样]|复[核查点录])的?(选?票|表|记录)?\d?|其中.+")
+UNDERSTOOD = "选举,出处,票号,"  # how out/ballots.csv begins
 _SETTINGS = ("rulings.toml", "election.toml")
 _UNREAD = ("rulings?*.toml", "election?*.toml", "*.toml.txt", "election.txt", "out/rulings.toml")
 _FIRST = regex(r"^(副本|copy of|备份)[\s_\-—]*", re.IGNORECASE)
@@ -114,7 +115,7 @@ def _saved_elsewhere(folder: Path, given: Mapping[str, str]) -> Iterator[str]:
             path
             for home in {folder, folder / "out", *homes, *later}
             for path in home.glob("*.*")
-            if path not in counted
+            if path not in counted and not _is_as_understood(path)
         ):
             shown, file = path.relative_to(folder).as_posix(), folder / given.get(called(path.name), "")
             alike = file.suffix == path.suffix and file.is_file()
@@ -122,3 +123,11 @@ def _saved_elsewhere(folder: Path, given: Mapping[str, str]) -> Iterator[str]:
                 yield from [shown] if path.name != file.name else ()
             elif alike and path.stat().st_mtime > file.stat().st_mtime and not cmp(path, file, shallow=False):
                 yield shown
+
+
+def _is_as_understood(path: Path) -> bool:
+    """Whether a file is the table of all ballots that each count writes, whatever the entry is called."""
+    if path.parts[-2:] != ("out", "ballots.csv") or not path.is_file():
+        return False
+    with path.open(encoding="utf-8-sig", errors="replace") as file:
+        return file.read(len(UNDERSTOOD)) == UNDERSTOOD

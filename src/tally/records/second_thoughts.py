@@ -26,7 +26,8 @@ from tally.records.beside.other_results import counted_for_another_end
 from tally.records.beside.saved_early import saved_early
 from tally.records.beside.superseded import superseded
 from tally.records.beside.unread_rules import unread_rules
-from tally.records.beside.unused_ballots import MOST_BALLOTS, MOST_BYTES, MOST_FILES, other_ballots, piles_of
+from tally.records.beside.unused_ballots import MOST_BALLOTS, MOST_FILES, other_ballots, piles_of
+from tally.records.beside.workbooks import MOST_BYTES
 from tally.records.lying_about import unread_texts
 from tally.records.paper_index import said_before
 from tally.records.questions.about_the_elected import about_the_elected

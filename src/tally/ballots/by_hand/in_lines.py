@@ -23,7 +23,7 @@ from tally.ballots.hand_spellings import (
     bare_key,
     in_figures,
 )
-from tally.ballots.headings import folded
+from tally.ballots.headings import COUNTING, folded
 from tally.ballots.layouts.layout import kind_of, stands
 from tally.domain.election import Contest
 from tally.domain.regex import regex
@@ -91,7 +91,7 @@ def under_names(grid: Grid, contest: Contest) -> Iterator[Found]:
             yield from () if named == columns else _labelled_rows(grid, _rows_above(grid, row), named)
             columns, numbered = named, "number" in map(kind_of, texts)
             yield from _over_names(grid, row, columns) if row and not numbered else ()
-        elif columns and kind_of(texts[0]) == "number" and all(is_likely_name(texts[at]) for at in sorted(columns)[:2]):
+        elif columns and _heads_ballots(texts, columns):
             columns = []  # the table of another contest begins
         elif columns and follows(texts[0]):
             yield from _labelled_rows(grid, [row], columns)
@@ -102,6 +102,12 @@ def under_names(grid: Grid, contest: Contest) -> Iterator[Found]:
             if apart or label is not None or grid.rows == 2 or (not numbered and max(map(len, noted)) > 1):
                 yield (row, label or 0), noted
         apart = apart or (bool(columns) and not any(texts))
+
+
+def _heads_ballots(texts: Sequence[str], columns: Sequence[int]) -> bool:
+    """Whether a row has 票号, 序号 or 张数 before the candidates' columns, and names in them."""
+    counts = (kind_of(text) in ("number", "times") or folded(text) in COUNTING for text in texts[: min(columns) or 1])
+    return any(counts) and all(is_likely_name(texts[at]) for at in sorted(columns)[:2])
 
 
 def _rows_above(grid: Grid, head: int) -> range:

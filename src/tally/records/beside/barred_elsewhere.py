@@ -18,7 +18,8 @@ from tally.folder.bars import LONGEST, SURE, bar, barred_rows
 from tally.folder.roster import ROSTER
 from tally.names.normalise import name_key
 from tally.records.beside.other_candidates import A_LIST, notes_in
-from tally.records.beside.unused_ballots import MOST_BYTES, MOST_FILES
+from tally.records.beside.unused_ballots import MOST_FILES
+from tally.records.beside.workbooks import MOST_BYTES, too_wide
 from tally.sheets.table import Table
 from tally.sheets.workbook import open_workbook
 
@@ -70,7 +71,7 @@ def _barred(election: Election, people: set[str], said: Sequence[Problem], *, el
 def _in_lists(election: Election, people: Collection[str]) -> _Bars:
     own = {election.folder / file.path for file in election.inputs if file.role == "candidates"}
     others = sorted(path for path in election.folder.glob("[!~.]*") if _OF_PEOPLE.fullmatch(path.name))
-    for path in sorted({*own, *others[:MOST_FILES]}):
+    for path in sorted({*own, *others[:MOST_FILES]}.difference(too_wide(others[:MOST_FILES]))):
         with suppress(Problems, OSError):
             if path.is_file() and path.stat().st_size <= MOST_BYTES:
                 book = open_workbook(path, path.name)

@@ -26,7 +26,8 @@ from tally.folder.election import read_election
 from tally.records import journal
 from tally.records.beside.no_entry import bears, is_no_entry
 from tally.records.beside.only_saved import is_as_compared
-from tally.records.beside.unused_ballots import MOST_BESIDE, MOST_BYTES, NO_BALLOTS
+from tally.records.beside.unused_ballots import MOST_BESIDE, NO_BALLOTS
+from tally.records.beside.workbooks import MOST_BYTES
 from tally.records.lying_about import rooms
 from tally.records.saved_again import changed_since, shown_digest
 from tally.records.seal import read_manifest

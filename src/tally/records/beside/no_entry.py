@@ -7,12 +7,13 @@ from contextlib import suppress
 from itertools import chain
 from pathlib import Path
 
+from tally.ballots.versions import UNDERSTOOD
 from tally.domain.problem import Problems
 from tally.domain.regex import regex
 from tally.sheets.workbook import open_workbook
 
 # How an audit's sample and the exports of figures and of ballots begin, under whatever name they were saved.
-_OWN = ("抽样核对：", "contest,part,name,", "选举,出处,票号,")
+_OWN = ("抽样核对：", "contest,part,name,", UNDERSTOOD)
 _PROOF = ("本表算得", "记录", "与记录")
 _OF_PEOPLE = regex("签[到名字]|分工|任务|职责|工作|金额|补[贴助]|电话|应到|人数|主持|[年党]龄|[政联]审|(联系|介绍)人")
 _OF_VOTES = regex("票(?![人员])|赞成|同意")

@@ -27,7 +27,8 @@ from tally.folder.bars import bar
 from tally.folder.roster import ROSTER
 from tally.names.normalise import name_key
 from tally.records.beside.other_candidates import A_LIST, OF_OTHERS, is_against, short_lines
-from tally.records.beside.unused_ballots import MOST_BYTES, MOST_FILES
+from tally.records.beside.unused_ballots import MOST_FILES
+from tally.records.beside.workbooks import MOST_BYTES
 from tally.sheets.grid import Grid
 from tally.sheets.table import Flaw
 from tally.sheets.workbook import open_workbook

@@ -12,14 +12,17 @@ from pathlib import Path
 
 from tally.ballots.notes.unused_text import Unused, quoted_line, remarks_on_candidates
 from tally.counting.canvass import Canvass
-from tally.domain.problem import Problem
+from tally.domain.problem import Problem, Problems
 from tally.records.lying_about import TEXTS, put_by_people, rooms
 from tally.records.paper_index import is_a_paper
 from tally.records.vote_chain import seen_from
+from tally.sheets.workbook import open_workbook
+from tally.sheets.xlsx import Spreadsheet
 
 _KINDS = TEXTS | {".pdf", ".ofd", ".jpg", ".jpeg", ".png", ".heic", ".bmp", ".rtf", ".zip", ".rar", ".7z"}
 _SHORT = 400  # bytes; a longer text is a speech or a method
-_MOST = 64  # files
+_MOST, _BOOKS = 64, 16  # files; workbooks that are opened
+_SMALL, _FEW = 1 << 15, 48  # bytes, cells
 
 
 def not_made_use_of(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Unused]:
@@ -29,14 +32,31 @@ def not_made_use_of(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Unuse
     yield from (*canvass.unused, *remarks_on_candidates(election, said))
     folder, known = election.folder, {*(file.path for file in election.inputs), *(one.place for one in said)}
     known |= {pile.name for result in canvass.results for pile in result.piles}
+    read = {folder / name.partition(" › ")[0] for name in known}
+    books = sorted(put_by_people(folder, [folder], {".xlsx"}) - read)[:_BOOKS] if election.title else ()
     files = [path for path in sorted(put_by_people(folder, rooms(folder), _KINDS)) if not is_a_paper(path.name)]
+    files += filter(_is_a_note, books)
     if files := [path for path in files if seen_from(path, folder) not in known]:
         from tally.records.loose_texts import is_a_usual_paper
 
         alike = Counter((path.parent, path.suffix) for path in files)  # those of a series are scans: they come last
         files.sort(key=lambda path: alike[path.parent, path.suffix])
-        if names := tuple(_named(path, folder) for path in files[:_MOST] if not is_a_usual_paper(path)):
+        if names := tuple(
+            _named(path, folder) for path in files[:_MOST] if "当选" in path.stem or not is_a_usual_paper(path)
+        ):
             yield Unused("", names, len(names) + len(files[_MOST:]), files=True)
+
+
+def _is_a_note(path: Path) -> bool:
+    """Whether a workbook has a few cells only, as where it serves for a slip of paper, and no ballots or rulings."""
+    from tally.records.beside.no_entry import is_no_entry
+
+    with suppress(Problems, OSError):
+        book = open_workbook(path, path.name) if path.stat().st_size <= _SMALL else None
+        if isinstance(book, Spreadsheet) and 0 < book.reach() <= _FEW:
+            numbered = any("票号" in row for name in book.sheet_names for row in book.table(name).rows)
+            return not numbered and not is_no_entry(path, refused=True)
+    return False
 
 
 def _named(path: Path, folder: Path) -> str:

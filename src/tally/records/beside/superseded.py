@@ -70,7 +70,7 @@ def superseded(
             from tally.ballots.left_out import left_out
 
             problems += left_out(election, parts, lambda: piles_of(record, election))
-    if more or saved_above(folder, files):
+    if more or saved_above(folder, files) or (election and election.previous):
         problems += unused_ballots(record, folder, [*told, *named, *(problem.place for problem in problems)], election)
     return problems
 

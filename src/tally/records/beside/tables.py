@@ -10,12 +10,13 @@ from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import replace
 from functools import partial
 from itertools import product
-from pathlib import PurePath
+from pathlib import Path, PurePath
 
 import numpy as np
 
 from tally.ballots.by_hand.handed_out import handed_out
 from tally.ballots.by_hand.labels import is_other_list
+from tally.ballots.by_hand.other_present import COUNT_HEADS
 from tally.ballots.by_hand.which_ballots import may_state, other_statements
 from tally.ballots.by_number import beside_numbers
 from tally.ballots.headings import HEADER_WITHIN
@@ -35,12 +36,13 @@ from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
 from tally.sheets.grid import Grid
+from tally.sheets.workbook import open_workbook
 
 Piles = Callable[[], Sequence[AnyPile]]  # the ballots counted are read again only where a table asks for them
 RULE = say("要照它计的，写进 rulings.toml")
 _SPREAD = regex("无效|废|[超多]选|不[计算]|赞成")  # without these words the ballots are not read again
 _FOR, _NOT_FOR = ("○", "√", "1", "赞成"), ("", "×", "0", "不赞成", "反对", "弃权")
-_NAMED = 6  # ballots
+_NAMED, _SHEETS = 6, 8  # ballots; sheets
 
 
 def in_a_table(grid: Grid, election: Election, ruled: Collection[str], counted: Piles) -> Iterator[Problem]:
@@ -74,6 +76,14 @@ def in_a_table(grid: Grid, election: Election, ruled: Collection[str], counted: 
         called = called if "另选" in called.sheet else grid
         yield from (replace(one, place=grid.place()) for one in stray_names(called, counted(), election.contests))
     yield from handed_out(grid, election, counted)
+
+
+def heads_counted(path: Path, shown: str, election: Election, counted: Piles) -> Iterator[Problem]:
+    """Warn of another number present in a list of people (T857). With the candidates ticked off in it, a list of
+    those who signed in looks like a ballot to every other step."""
+    book = open_workbook(path, shown)
+    for grid in filter(may_state, map(book.grid, book.sheet_names[:_SHEETS])):
+        yield from (one for one in other_statements([grid], counted(), election) if one.remedy == COUNT_HEADS)
 
 
 def has_marks_under_names(grid: Grid, election: Election) -> bool:

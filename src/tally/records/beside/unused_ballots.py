@@ -10,16 +10,13 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from functools import cached_property
 from itertools import chain, islice, product
-from math import inf
 from operator import attrgetter
 from pathlib import Path
 
 from tally.ballots.by_hand.figures import noted_for_each
-from tally.ballots.by_hand.other_present import COUNT_HEADS
 from tally.ballots.by_hand.which_ballots import other_result
 from tally.ballots.headings import COVER, HEADER_WITHIN
 from tally.ballots.other_team import teams_named
-from tally.ballots.paths import SUFFIXES
 from tally.ballots.rulings import SHEETS, holds_rulings, is_a_blank_form, read_rulings
 from tally.counting.canvass import ranked_people
 from tally.counting.decide import decide
@@ -33,10 +30,8 @@ from tally.domain.problem import Problem, Problems, info, warning
 from tally.domain.regex import regex
 from tally.folder.election import FILE as ELECTION
 from tally.folder.election import read_election
-from tally.folder.roster import ROSTER
 from tally.records import journal
-from tally.records.beside.far_cells import too_wide
-from tally.records.beside.other_results import Record, elects_others, latest_first, other_people
+from tally.records.beside.other_results import Record, elects_others, other_people
 from tally.records.beside.parts import (
     TELLING,
     Part,
@@ -48,25 +43,22 @@ from tally.records.beside.parts import (
     recorded_piles,
 )
 from tally.records.beside.summed_parts import against_the_sum
+from tally.records.beside.workbooks import CORRECTED, HAND_COUNT, LATER, too_wide, workbooks_beside
 from tally.records.count_election import count_election
-from tally.records.lying_about import filled_in, put_by_people, rooms, saved_above
 from tally.records.store import ENTRIES, as_typed
-from tally.records.typed_since import BY_HAND, written
-from tally.records.vote_chain import OUT, seen_from
+from tally.records.typed_since import written
+from tally.records.vote_chain import seen_from
 from tally.sheets.grid import Grid
 from tally.sheets.paths import SheetPath
 from tally.sheets.workbook import open_workbook
 
 # The hall waits, so only what it types by hand is looked into.
-MOST_BALLOTS, MOST_BYTES, MOST_FILES = 4096, 1 << 18, 8
+MOST_BALLOTS, MOST_FILES = 4096, 8
 MOST_BESIDE = 64  # workbooks: a secretariat keeps its agenda and seating plans in the same folder
 NO_BALLOTS = frozenset({"T330", "T333", "T353", "T378"})  # how lists of names and printed results are refused
 _OF_FIGURES = frozenset({"T319", "T378"})
 _AGAINST_THE_MARKS = frozenset({"T340", "T509", "T511", "T857", "T878", "T879", "T882", "T807", "T885", "T887"})
 _EARLIER = regex("推荐|预选|测评|酝酿|上[届次]|第.[轮次]投票")  # the same people had other votes there
-# Votes alone in a file of another name may be a box that came late.
-_BY_HAND = regex("唱票|手工|统计|汇总|结果|当选|复[核点]|核对")
-_CORRECTED = regex("(?<![未待])(更正|改正|修[改订]|最[终新]|定稿)(?!以?前)")  # in a name, whatever time its copy has
 _OTHERS = say("这里的选票没有计入，或与所计的不同")
 _UNREAD = say("这个文件里可能也有选票，没有读入")
 _REMEDY = say("是漏计的，和其他录入表一起计票；是更正，改进所计的那一份；用不着的，移出选举目录")
@@ -80,7 +72,7 @@ def unused_ballots(
     counted = [file for file in record["inputs"] if file["role"] == "ballots"]
     if not 0 < sum(file.get("ballots", 0) for file in counted) <= MOST_BALLOTS:
         return
-    beside, most = _beside(record, folder, known, outside=election is not None), MOST_BESIDE + len(counted)
+    beside, most = workbooks_beside(record, folder, known, outside=election is not None), MOST_BESIDE + len(counted)
     paths = beside[:most]
     if left := beside[most:]:
         found = say("选举目录里的表格太多，较早的{count}个没有看里面有没有选票", count=len(left))
@@ -134,36 +126,6 @@ def as_counted(record: Record, folder: Path) -> Election:
     return as_collected(read_election(folder / ELECTION), record)
 
 
-def _beside(record: Record, folder: Path, known: Collection[str], *, outside: bool) -> list[Path]:
-    """Return the small workbooks in the folder and among its ballots, but for those that a count has read as they are
-    now and whose place later files have taken. Only whoever counts looks `outside`: a record may lead anywhere."""
-    files = [file["path"] for file in record["inputs"] if file["role"] == "ballots"]
-    own = {folder / name for name in (ROSTER, *known, *(file["path"] for file in record["inputs"]))}
-    read, before = {file["sha256"] for file in record["inputs"]}, set[str]()
-    with suppress(OSError):
-        away = {(folder / file).parent for file in files if outside and ".." in file}
-        homes = {*rooms(folder), *((folder / file).parent for file in files if ".." not in file)}
-        homes |= {home for home in away if not (home / ELECTION).exists()}
-        found = put_by_people(folder, homes - {folder / OUT}, SUFFIXES) | put_by_people(folder, [folder / OUT], SHEETS)
-        if desks := written(folder).get("sources"):  # a typist may have used a spreadsheet program beside the desk
-            typed = put_by_people(folder, [folder / ENTRIES], SHEETS)
-            found |= {path for path in typed if path.name not in desks and BY_HAND not in path.name}
-        found = {*found, *filled_in(folder, SHEETS)} - own | saved_above(folder, files)
-        with suppress(Problems, KeyError, AttributeError, TypeError):  # no journal, or not as it was written
-            # What the desk has put aside was only in its way: nobody has said that it is the worse entry.
-            lines = journal.read(folder / OUT) if found and not desks else ()
-            before.update(*(line["inputs"].values() for line in lines if line.get("act") == "loaded"))
-        small = (path for path in latest_first(found) if path.stat().st_size <= MOST_BYTES)
-        latest = max((path.stat().st_mtime for file in files if (path := folder / file).is_file()), default=inf)
-        return [
-            path
-            for path in small
-            if (digest := journal.sha256(path)) not in read
-            and (digest not in before or path.stat().st_mtime > latest or _CORRECTED.search(path.stem))
-        ]
-    return []
-
-
 class _Count:
     """A record and the files that it was counted from; they are read again only where a part lies beside them."""
 
@@ -199,9 +161,10 @@ class _Count:
         whole = "contests" in self.record  # one place elects nobody
         if found := list(self._of_file(other, path, shown) if whole else self._of_a_place(other, path, shown)):
             from tally.records.beside.no_entry import is_no_entry
+            from tally.records.beside.tables import heads_counted
 
-            of_people = (one for one in found if one.remedy == COUNT_HEADS)  # which a list of them may well say
-            yield from of_people if is_no_entry(path, refused=bool(other.refused)) else found
+            listed = is_no_entry(path, refused=bool(other.refused))
+            yield from heads_counted(path, shown, self.election, self._ruled) if listed else found
 
     def _lacks_our_rulings(self, other: Counted) -> bool:
         """Whether an entry has only some of the record's rulings: those on a counted sheet hold for its ballots too."""
@@ -233,7 +196,7 @@ class _Count:
         piles = [] if _EARLIER.search(path.stem) else [pile for pile in chain(*other.piles.values()) if pile.read]
         new = [pile for pile in piles if not is_among(pile, self.counted.piles[pile.contest])]
         pairs = ((pile, own) for pile in piles for own in self.counted.piles[pile.contest])
-        mends = self.election.numbering != "per-file" and _CORRECTED.search(path.stem)  # ballots with our 票号
+        mends = self.election.numbering != "per-file" and CORRECTED.search(path.stem)  # ballots with our 票号
         if any(
             is_a_version(one, own) or (mends and one in new and doubles([one.numbers, own.numbers]))
             for one, own in pairs
@@ -284,7 +247,7 @@ class _Count:
     def _of_file(self, other: Counted, path: Path, shown: str) -> Iterator[Problem]:
         codes, earlier = {one.code for one in other.problems}, _EARLIER.search(path.stem)
         self._note_figures(other, path, shown)
-        listed = codes & NO_BALLOTS or (codes & _OF_FIGURES and (earlier or _BY_HAND.search(path.stem)))
+        listed = codes & NO_BALLOTS or (codes & _OF_FIGURES and (earlier or HAND_COUNT.search(path.stem)))
         if other.inputs and other.refused and not listed:
             yield warning("T873", shown, _UNREAD, _REMEDY)
         elif any(pile.read for piles in other.piles.values() for pile in piles):
@@ -305,7 +268,8 @@ class _Count:
         """Keep the sheets of a file that has votes beside the names, and no piles to compare."""
         codes, earlier = {one.code for one in other.problems}, _EARLIER.search(path.stem)
         lists = other.refused and (codes & _OF_FIGURES or (codes & NO_BALLOTS and path.suffix in SHEETS))
-        if not earlier and (lists or self._is_of_some_rows(other)):
+        later = not self.election.previous and LATER.search(path.stem)
+        if not (earlier or later) and (lists or self._is_of_some_rows(other)):
             book = open_workbook(path, shown)
             grids = map(book.grid, book.sheet_names[:MOST_FILES])
             contests = self.election.contests

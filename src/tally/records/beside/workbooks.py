@@ -1,0 +1,81 @@
+"""Which workbooks round a count are looked into (旁边的表格): the hall waits, so only the small ones."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Iterator
+from contextlib import suppress
+from math import inf
+from pathlib import Path
+
+from tally.ballots.paths import SUFFIXES
+from tally.ballots.rulings import SHEETS
+from tally.domain.problem import Problems
+from tally.domain.regex import regex
+from tally.folder.election import FILE as ELECTION
+from tally.folder.roster import ROSTER
+from tally.records import journal
+from tally.records.beside.other_results import Record, latest_first
+from tally.records.lying_about import filled_in, put_by_people, rooms, saved_above
+from tally.records.store import ENTRIES
+from tally.records.typed_since import BY_HAND, written
+from tally.records.vote_chain import OUT
+from tally.sheets.workbook import open_workbook
+from tally.sheets.xlsx import LARGE_GRID, Spreadsheet
+
+MOST_BYTES = 1 << 18
+LATER = regex("再次投票|另行选举|重新[投选]")
+# Votes alone in a file of another name may be a box that came late.
+HAND_COUNT = regex("唱票|手工|统计|汇总|结果|当选|复[核点]|核对")
+CORRECTED = regex("(?<![未待])(更正|改正|修[改订]|最[终新]|定稿)(?!以?前)")  # in a name, whatever time its copy has
+_MOST = 2_000_000  # cells of all that are nearly empty: about a second
+
+
+def workbooks_beside(record: Record, folder: Path, known: Collection[str], *, outside: bool) -> list[Path]:
+    """Return the small workbooks in the folder and among its ballots, but for those that a count has read as they are
+    now and whose place later files have taken. Only whoever counts looks `outside`: a record may lead anywhere."""
+    files = [file["path"] for file in record["inputs"] if file["role"] == "ballots"]
+    own = {folder / name for name in (ROSTER, *known, *(file["path"] for file in record["inputs"]))}
+    read, before = {file["sha256"] for file in record["inputs"]}, set[str]()
+    with suppress(OSError):
+        away = {(folder / file).parent for file in files if outside and ".." in file}
+        homes = {*rooms(folder), *((folder / file).parent for file in files if ".." not in file)}
+        homes |= {home for home in away if not (home / ELECTION).exists()}
+        found = put_by_people(folder, homes - {folder / OUT}, SUFFIXES) | put_by_people(folder, [folder / OUT], SHEETS)
+        found.update(_with_the_first_vote(record, folder) if outside else ())
+        if desks := written(folder).get("sources"):  # a typist may have used a spreadsheet program beside the desk
+            typed = put_by_people(folder, [folder / ENTRIES], SHEETS)
+            found |= {path for path in typed if path.name not in desks and BY_HAND not in path.name}
+        found = {*found, *filled_in(folder, SHEETS)} - own | saved_above(folder, files)
+        with suppress(Problems, KeyError, AttributeError, TypeError):  # no journal, or not as it was written
+            # What the desk has put aside was only in its way: nobody has said that it is the worse entry.
+            lines = journal.read(folder / OUT) if found and not desks else ()
+            before.update(*(line["inputs"].values() for line in lines if line.get("act") == "loaded"))
+        small = (path for path in latest_first(found) if path.stat().st_size <= MOST_BYTES)
+        latest = max((path.stat().st_mtime for file in files if (path := folder / file).is_file()), default=inf)
+        return [
+            path
+            for path in small
+            if (digest := journal.sha256(path)) not in read
+            and (digest not in before or path.stat().st_mtime > latest or CORRECTED.search(path.stem))
+        ]
+    return []
+
+
+def _with_the_first_vote(record: Record, folder: Path) -> Iterator[Path]:
+    """Yield the hand counts of a second vote that were saved where the day's other files are."""
+    for home in ((folder / one["path"]).parent.parent for one in record["inputs"] if one["role"] == "previous"):
+        if home.resolve().parent.name != "next":  # there they are that vote's own
+            found = put_by_people(folder, [home], SHEETS)
+            yield from (path for path in found if LATER.search(path.stem) and HAND_COUNT.search(path.stem))
+
+
+def too_wide(paths: Iterable[Path]) -> list[Path]:
+    """Return those that a cell in a far corner makes too slow to read, after the ones before them."""
+    left, found = _MOST, []
+    for path in (path for path in paths if path.suffix.lower() in (".xlsx", ".xlsm", ".et")):
+        with suppress(Problems):
+            book = open_workbook(path, path.name)
+            if isinstance(book, Spreadsheet) and (cells := book.reach()) > LARGE_GRID:
+                found += [path] if cells > left else []
+                left -= cells if cells <= left else 0
+    return found

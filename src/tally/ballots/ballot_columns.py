@@ -35,6 +35,7 @@ _ALIKE = [word + of for word in ("同样", "相同", "一样", "同类", "重复
 SURE_TIMES = frozenset(
     {f"{alike}{ballot}{unit}数" for alike in ("", *_ALIKE) for ballot in ("", "票", "选票") for unit in "张份"}
     | {f"{alike}{ballot}数" for alike in _ALIKE for ballot in ("票", "选票")}
+    | {f"{this}{heap}{unit}数" for this in "本该此每" for heap in "类种" for unit in ("张", "票", "票张")}
     | {"重复次数", "几张", "copies"}
 )
 _OF_NUMBERS = ("票號", "选票号", "选票号码", "选票编号", "选票序号", "编号")

@@ -142,6 +142,8 @@ def check_numbers(grid: Grid, column: int, rows: Rows) -> list[Problem]:
     def met_before(again: tuple[int, str, int]) -> Problem:
         row, text, before = again
         found = say("票号{number}已在第{row}行用过", number=text[:20], row=grid.row_number(before))
+        if grid.row_number(before) == grid.row_number(row):  # ballots stand beside one another
+            found = say("票号{number}已在 {cell} 用过", number=text[:20], cell=grid.address(before, column))
         return error(
             "T344",
             grid.place(row, column),

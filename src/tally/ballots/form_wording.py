@@ -12,12 +12,16 @@ import numpy as np
 
 from tally.ballots.layouts.arranging import headed
 from tally.domain.regex import regex
+from tally.names.normalise import name_key
+from tally.names.titles import is_likely_name
 from tally.sheets.grid import Grid, Texts
 
 _SENTENCE = regex(
-    r"(?:[Qq]?\d{1,3}[.．、_])?[您你]?是否(?:赞成|同意)(?:选举)?(?P<name>[^不未没]{2,16}?)(?:同志)?(?:担任|当选为?|为)"
-    r"(?:新一届)?(?P<office>[党纪]工?委委员)[?？]?(?:[(（\[【](?:单选题?|必[填答])[)）\]】])*"
+    r"(?:[Qq]?\d{1,3}[.．、_])?[您你]?是否(?:赞成|同意)(?:选举)?(?P<name>[^不未没]{2,16}?)(?:同志)?"
+    r"(?:(?:继续)?[担连出]任|当选为?|[成作]为|(?<=同志)为)"
+    r"(?:新一届)?(?:[镇乡]|街道)?(?P<office>[党纪]工?委委员)[?？]?(?:[(（\[【](?:单选题?|必[填答])[)）\]】])*"
 )
+_ASKS, _TITLES = regex("(?s)是否.{0,40}委员"), 4  # rows
 _ANSWERS = {
     "是": "赞成",
     "同意": "赞成",
@@ -27,21 +31,25 @@ _ANSWERS = {
     "(空)": "",
     "(跳过)": "",
 }
-_QUOTED = regex(r"""["']([\u4e00-\u9fff][^"'\\]{0,40})["']""")
+_QUOTED = regex(r"""["']((?:\w{1,2}\.)?[\u4e00-\u9fff][^"'\\]{0,40})["']""")
 _A_LIST = regex(rf"\[\s*{_QUOTED.pattern}(\s*,\s*{_QUOTED.pattern})*\s*\]")
 
 
 def in_a_forms_words(grid: Grid) -> Grid:
-    """Return a sheet with 党委委员:甲一 for each such sentence in its first row, and 甲一┋乙二 for each such list."""
-    headings = enumerate(grid.row_texts(0)) if grid.rows else ()
-    asked = {at: one for at, text in headings if "是否" in text and (one := _SENTENCE.fullmatch("".join(text.split())))}
-    if len(asked) > 1:
-        grid = headed(
-            _reworded(grid, asked, _ANSWERS), 0, {at: one.expand(r"\g<office>:\g<name>") for at, one in asked.items()}
-        )
+    """Return a sheet with 党委委员:甲一 for each such sentence among its headings, and 甲一┋乙二 for each such list."""
+    for row in (row for row in range(grid.rows)[:_TITLES] if "是否" in "".join(grid.row_texts(row))):
+        asked = {at: _option(text) for at, text in enumerate(grid.row_texts(row)) if _ASKS.search(text)}
+        if len(asked) > 1 and all(asked.values()):  # without one of them a trial would lack a candidate
+            grid = headed(_reworded(grid, asked, _ANSWERS), row, asked)
     texts = (text for code in grid.texts.words if (text := grid.texts[code]).startswith("["))
     lists = {text: "┋".join(_QUOTED.findall(text)) for text in texts if _A_LIST.fullmatch(text)}
-    return _reworded(grid, range(grid.columns), lists | {"[]": "(空)"}) if lists else grid
+    return _reworded(grid, range(grid.columns), lists | {"[]": ""}) if lists else grid
+
+
+def _option(question: str) -> str:
+    sentence = _SENTENCE.fullmatch("".join(question.split()))
+    key = name_key(sentence["name"]) if sentence else ""  # a longer one may have taken words of the sentence along
+    return "{office}:{name}".format_map(sentence) if sentence and (len(key) < 4 or is_likely_name(key)) else ""
 
 
 def _reworded(grid: Grid, columns: Iterable[int], words: Mapping[str, str]) -> Grid:

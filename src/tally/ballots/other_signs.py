@@ -12,7 +12,7 @@ from json import dumps
 import numpy as np
 import numpy.typing as npt
 
-from tally.ballots.ballot_columns import with_void
+from tally.ballots.ballot_columns import times_of, with_void
 from tally.ballots.form_headings import UNANSWERED
 from tally.ballots.suspicion import LISTED_AT_MOST, each
 from tally.domain.legend import WORDS, Legend, Mark, fold
@@ -39,6 +39,8 @@ _SETS: Sequence[Sequence[tuple[str, Mark]]] = (
     (("勾", Mark.APPROVE), ("叉", Mark.OPPOSE)),
     (("对", Mark.APPROVE), ("错", Mark.OPPOSE)),
     (("赞", Mark.APPROVE), ("反", Mark.OPPOSE)),
+    (("圈", Mark.APPROVE), ("叉", Mark.OPPOSE)),
+    (("CHECKED", Mark.APPROVE), ("UNCHECKED", Mark.ABSTAIN)),
     (("V", Mark.APPROVE),),
     (("☑", Mark.APPROVE), ("□", Mark.ABSTAIN)),
     *((("✅", Mark.APPROVE),), (("❌", Mark.OPPOSE),)),
@@ -47,9 +49,12 @@ _SETS: Sequence[Sequence[tuple[str, Mark]]] = (
     *(((sign, Mark.ABSTAIN),) for sign in ("\\", *sorted(UNANSWERED))),
 )
 _NOT_CHOSEN = frozenset({"0", "否", "N", "FALSE", "-", "不选", "未选", "未选中"})  # a × was drawn, or nothing
-_OPTION = regex(r"^\(?[A-Da-d1-4][.、):]?")  # how a form numbers its answers: A.赞成
+_OPTION = regex(r"^\(?[A-Da-d1-4][.、):]?|(?<=..)(票|\([○×√]\))$")  # round a form's answers: A.赞成, 赞成（○）
+_ANSWERS = {**WORDS, "同意": Mark.APPROVE, "不同意": Mark.OPPOSE}
 _STROKES = frozenset({"/", "\\", "-", "—"})
 _NO_SIGNS = frozenset('"〃同废')  # ditto and void stand for no one mark
+_NO_MARK = regex(r"效|废|同[上前左]|\d\d|[#=]")
+_OFTEN, _WORD = 20, 12  # cells that make a word a sign; its characters
 _SHOWN = 3
 _MANY = 5  # signs, or cells with one of them
 _WORDS = {Mark.APPROVE: say("赞成"), Mark.OPPOSE: say("不赞成"), Mark.ABSTAIN: say("弃权")}
@@ -76,7 +81,7 @@ def typed_signs(signs: Collection[str], legend: Legend) -> Mapping[str, Mark]:
             if sign not in legend.meanings:
                 found.setdefault(sign, mark)
     options = ((sign, _OPTION.sub("", sign)) for sign in sorted(own))
-    return found | {sign: WORDS[word] for sign, word in options if WORDS.get(word) in _WORDS}
+    return found | {sign: _ANSWERS[word] for sign, word in options if _ANSWERS.get(word) in _WORDS}
 
 
 def typed_line(signs: Collection[str], legend: Legend, meant: Mapping[str, str] | None = None) -> str:
@@ -113,6 +118,11 @@ def unread_marks(
     if not cells:
         return []
     texts = sorted({fold(text) for _, _, text in cells})
+    if _are_heaps(cells):
+        heaps = say("这一列不像符号：是同样的票有几张的，表头改为“张数”；是候选人的，照选票改录符号")
+        return each(
+            cells, lambda cell: error("T339", grid.place(*cell[:2]), say("读不懂“{text}”", text=cell[2]), heaps)
+        )
     typed = typed_signs(texts, legend)
     told_apart = "" in legend.approve and Mark.APPROVE in typed.values()  # the empty space has its sign already
     not_chosen = () if with_empty or told_apart else _NOT_CHOSEN
@@ -130,6 +140,7 @@ def unread_marks(
         own = say("{remedy}。表里没有一个空格：0 是没有画符号的，写 {line}", remedy=own, line=line)
 
     usual = typed if with_approving or unsure or Mark.APPROVE in typed.values() else {}
+    usual = {} if len(unsure) > 1 and not with_opposing else usual  # they cannot all mean the same
     remedies = _of_unheard_signs([fold(text) for _, _, text in cells], usual, legend) or dict.fromkeys(typed, own)
 
     def problem(cell: tuple[int, int, str]) -> Problem:
@@ -140,15 +151,29 @@ def unread_marks(
     return each(cells, problem)
 
 
+def _are_heaps(cells: Sequence[tuple[int, int, str]]) -> bool:
+    """Whether all cells stand in one column, and hold various figures, some greater than any that stands for a mark."""
+    times = {times_of(text) or 0 for _, _, text in cells}
+    return (
+        len({column for _, column, _ in cells}) == 1 and len(times) > 2 and 0 not in times and max(times) > len(_WORDS)
+    )
+
+
 def _of_unheard_signs(cells: Sequence[str], usual: Collection[str], legend: Legend) -> dict[str, Message]:
     """Return one remedy for all signs where many cells hold some that have no usual meaning. The line that it gives is
     refused until people have said what each stands for."""
     times = Counter(cells)
-    signs = sorted(sign for sign in times.keys() - _NO_SIGNS if sign in usual or len(sign.removeprefix("-")) <= 1)
+    words = {sign for sign in times if times[sign] >= _OFTEN and len(sign) <= _WORD and not _NO_MARK.search(sign)}
+    words |= {
+        sign for sign in times if words and len(sign) <= _WORD and times[sign] >= _MANY and not _NO_MARK.search(sign)
+    }
+    signs = sorted(
+        sign for sign in times.keys() - _NO_SIGNS if sign in usual or sign in words or len(sign.removeprefix("-")) <= 1
+    )
     if len(signs) > _MANY or all(sign in usual or times[sign] < _MANY for sign in signs):
         return {}
     remedy = say(
-        "录入员用的记号，在 election.toml 的 [input] 下写 {line}，把 … 换成选票上画的符号；"
+        "录入员用的记号，在 election.toml 的 [input] 下写 {line}，把 … 换成选票上画的符号（没有画的，删去 …）；"
         "选票上就是这样画的，录为“无法辨认”，由监票人裁定",
         line=typed_line(signs, legend, dict.fromkeys(signs, "…")),
     )

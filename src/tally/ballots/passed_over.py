@@ -23,7 +23,6 @@ from tally.domain.legend import fold
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
-from tally.names.normalise import name_key
 from tally.names.titles import is_likely_name
 from tally.sheets.colours import UNDRESSED
 from tally.sheets.grid import Grid
@@ -75,20 +74,21 @@ def passed_over(sheet: Grid, piles: Sequence[Pile], layout: str) -> Iterator[Pro
             yield warning("T885", grid.place(max(rows[0] - 1, 0), column), found, todo)
 
 
-def of_another_committee(grid: Grid, contest: Contest, contests: Sequence[Contest]) -> Iterator[Problem]:
-    """Warn where the sheet of one contest has another committee in brackets behind 整票无效, 另选他人 or somebody who
-    stands for both (T885). Behind anybody else it says where he works."""
+def of_another_committee(grid: Grid, contest: Contest) -> Iterator[Problem]:
+    """Warn where the sheet of one contest has another committee in brackets behind 整票无效 or 另选他人 (T885).
+    Behind a candidate it says where he works."""
     own = committees_in(contest.office)
-    others = {who.key for one in contests if one.id != contest.id for who in one.candidates}
-    both = others & {who.key for who in contest.candidates}
-    for code in grid.texts.words if own and grid.codes.size <= _MOST else ():
-        noted = _NOTED.fullmatch(text := grid.texts[code].strip())
-        if noted and (named := committees_in(noted[2])) and not named & own:
-            bears = is_write_in(noted[1]) or kind_of(noted[1]) == "void" or name_key(noted[1]) in both
-            for column, row in np.argwhere(grid.codes == code)[: int(bears)].tolist():
-                if grid.codes[column, row + 1 :].any() or grid.text(row, 0).isdecimal():  # a heading, or a long row
-                    yield _counted_for(contest, grid.place(row, column), text)
-                    return
+
+    def is_anothers(text: str) -> bool:
+        noted = _NOTED.fullmatch(text.strip())
+        bears = noted is not None and (is_write_in(noted[1]) or kind_of(noted[1]) == "void")
+        return bears and bool(committees_in(text) - own)
+
+    if own and (codes := [code for code in grid.texts.words if is_anothers(grid.texts[code])]):
+        for column, row in np.argwhere(grid.among(codes)[grid.codes]).tolist():
+            if grid.codes[column, row + 1 :].any() or grid.text(row, 0).isdecimal():  # a heading, or a ballot's row
+                yield _counted_for(contest, grid.place(row, column), grid.text(row, column).strip())
+                return
 
 
 def _counted_for(contest: Contest, where: str, text: str) -> Problem:

@@ -101,7 +101,7 @@ def look_over(sheet: ReadSheet, reading: Reading, *, summed: bool) -> None:
         reading.senders += senders_of(from_its_headings(sheet.grid), (pile.contest.id for pile in piles))
     if len({part.contest.id for part in sheet.parts}) == 1 and own and not sheet.exported:
         said = {one.found.template for one in reading.problems[sheet.first_problem :]}
-        noted = of_another_committee(sheet.grid, sheet.parts[0].contest, sheet.election.contests)
+        noted = of_another_committee(sheet.grid, sheet.parts[0].contest)
         reading.problems += (one for one in noted if one.found.template not in said)
 
 

@@ -17,7 +17,7 @@ from tally.domain.regex import regex
 from tally.double_entry.settlement_sheet import SHEET
 from tally.records import journal
 from tally.records.beside.other_results import Record, elects_others
-from tally.records.beside.unused_ballots import MOST_BYTES
+from tally.records.beside.workbooks import MOST_BYTES
 from tally.records.compared_files import FILE as COMPARED
 from tally.records.compared_files import files_of
 from tally.records.loose_texts import text_of

@@ -17,7 +17,7 @@ from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, info
 from tally.handover.counted_books import further_sheets
 from tally.handover.free_words import letters, voted_on
-from tally.records.beside.unused_ballots import MOST_BYTES
+from tally.records.beside.workbooks import MOST_BYTES
 from tally.sheets.appearance import WORKBOOKS
 from tally.sheets.workbook import open_workbook
 

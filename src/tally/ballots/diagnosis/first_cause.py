@@ -10,12 +10,13 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from tally.ballots.diagnosis.in_headings import name_mistyped, table_misread
-from tally.ballots.diagnosis.in_rows import traced_in_rows
+from tally.ballots.diagnosis.in_rows import LOST, traced_in_rows
 from tally.domain.election import Contest
 from tally.domain.problem import Problem, errors_among
 from tally.sheets.grid import Grid
 
 _OF_ITS_LOOKS = {"T807": "T806", "T882": "T801"}  # a warning, and the refusal that says more of the same cell
+_MOSTLY_EMPTY = "T875"  # as cells seem whose values are lost
 _MIXED = "T685"  # where the contests cannot be parted, each seems to lack people
 _OF_A_COUNT = "T378"  # what a tally sheet cannot prove matters once it is counted
 
@@ -30,7 +31,8 @@ def traced(sheet: Grid, contests: Sequence[Contest], problems: Sequence[Problem]
     if any(one.code == _MIXED for one in problems):
         return [replace(one, follows=one.code != _MIXED) for one in problems]
     found = traced_in_rows(sheet, name_mistyped(problems))
-    return [replace(one, follows=True) if one.code == _OF_A_COUNT else one for one in found]
+    spared = {_OF_A_COUNT, *(_MOSTLY_EMPTY for one in problems if one.code in LOST)}
+    return [replace(one, follows=True) if one.code in spared else one for one in found]
 
 
 def once_a_cell(problems: Sequence[Problem]) -> list[Problem]:

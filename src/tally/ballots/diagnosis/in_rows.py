@@ -15,8 +15,9 @@ from tally.sheets.annotations import is_remark
 from tally.sheets.grid import Grid
 from tally.sheets.table import addressed
 
+_FEW = 8  # columns
 _STROKES = "/\\-—－"
-_LOST = ("T345", "T346")
+LOST = ("T345", "T346")
 _UNREAD = ("T343", "T339", "T367")
 _MERGED, _EMPTY_ROW, _UNNUMBERED, _UNHEADED = "T347", "T336", "T337", "T334"
 _OF_EMPTY_CELLS = (_EMPTY_ROW, "T338", "T364", "T374", "T684")
@@ -43,7 +44,10 @@ def traced_in_rows(sheet: Grid, problems: Sequence[Problem]) -> list[Problem]:
             rows[cell[0]].append(_Placed(problem, index, cell[1]))
     changed = dict(_below_merged(sheet, rows)) | dict(_heaps_for_numbers(sheet, rows))
     alone = sum(bool(_of(own, *_UNREAD)) for own in rows.values()) == 1
+    strange = [one.column or 0 for own in rows.values() for one in _of(own, "T331")][:_FEW]
     for row, own in rows.items():
+        if any(sheet.text(row, column).strip() for column in strange):  # 废票 says why it has no marks
+            changed |= _following(_of(own, _EMPTY_ROW))
         changed |= dict(_lost(own)) or dict(_moved_right(sheet, row, own)) or dict(_stray(sheet, row, rows))
         changed |= dict(_closing(sheet, row, own, alone=alone)) or dict(_of_figures(sheet, row, own))
     return [changed.get(index, problem) for index, problem in enumerate(problems)]
@@ -66,8 +70,8 @@ def _heaps_for_numbers(sheet: Grid, rows: _Rows) -> _Changes:
 
 def _lost(row: Sequence[_Placed]) -> _Changes:
     """An error value, or a formula without a result, is an empty cell to every other step."""
-    if columns := {one.column for one in _of(row, *_LOST)}:
-        yield from _following(one for one in row if one.column in columns and one.problem.code not in _LOST)
+    if columns := {one.column for one in _of(row, *LOST)}:
+        yield from _following(one for one in row if one.column in columns and one.problem.code not in LOST)
         yield from _following(_of(row, *_OF_EMPTY_CELLS))
 
 

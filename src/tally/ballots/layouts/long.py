@@ -220,7 +220,9 @@ def _undrawn(
     people = {who.name: at for at, who in enumerate(contest.candidates)}
     lines = [line for (_, heading), line in cells.items() if heading in people]
     rowless = len({ballot for ballot, _ in cells}) * len(people) - len(lines)
-    bare = [line for line in lines if not grid.text(line, sign).strip()]
+    drawn = {ballot for (ballot, _), line in cells.items() if grid.text(line, sign).strip()}  # others are blank: T684
+    own = (line for (ballot, heading), line in cells.items() if heading in people and ballot in drawn)
+    bare = [line for line in own if not grid.text(line, sign).strip()]
     if 0 < 4 * len(bare) < min(rowless, len(lines)):
         shown = tuple(grid.address(line, sign) for line in bare[:3])
         found = say("有{count}行写了候选人，没有写符号，已按没有画符号计：{cells}", count=len(bare), cells=shown)

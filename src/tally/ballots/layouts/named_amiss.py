@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from collections.abc import Container, Iterator, Mapping, Sequence
-from itertools import product
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
+from itertools import pairwise, product
 
 import numpy as np
 
@@ -37,11 +37,19 @@ def misnumbered(
         for who, number in own:
             numbers[who][number] += len(cells[text])
     usual = {who: seen.most_common(1)[0][0] for who, seen in numbers.items()}
+    if beside is None and all(_count_up(pairs[grid.text(row, at)] for at in columns) for row in rows[:_MOST].tolist()):
+        return
     odd = sorted(cell for text, own in pairs.items() if not usual.items() >= {*own} for cell in cells[text])
     if len({*usual.values()}) == len(usual) > 2 and 0 < _SELDOM * len(odd) <= len(rows):
         shown = tuple(grid.address(*cell) for cell in odd[:_NAMED])
         found = say("有{count}格的姓名与前面的编号不是同一个人，已按姓名计：{cells}", count=len(odd), cells=shown)
         yield warning("T885", grid.place(), found, LOOK_THEM_UP)
+
+
+def _count_up(cells: Iterable[Sequence[tuple[int, int]]]) -> bool:
+    """Whether the numbers of a row only count its names."""
+    numbers = [0, *(number for cell in cells for _, number in cell)]
+    return all(number in (1, before + 1) for before, number in pairwise(numbers))
 
 
 def _numbered(text: str, keys: Mapping[str, int]) -> Iterator[tuple[int, int]]:

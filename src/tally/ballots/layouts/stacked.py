@@ -8,6 +8,7 @@ from dataclasses import replace
 import numpy as np
 
 from tally.ballots.layouts.arranging import cut
+from tally.ballots.layouts.form import form
 from tally.ballots.layouts.layout import Part, Setting
 from tally.ballots.layouts.long import long
 from tally.ballots.layouts.names import names
@@ -18,7 +19,7 @@ from tally.ballots.layouts.three_columns import three_columns
 from tally.domain.election import Contest
 from tally.sheets.grid import Grid
 
-INSIDE = (long, three_columns, names, matrix, transposed)
+INSIDE = (long, three_columns, names, matrix, transposed, form)
 
 
 def stacked(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[Part]:

@@ -36,7 +36,7 @@ _EARLIER = regex("推荐|预选|测评|上[届次]")  # the same people had othe
 
 def is_a_usual_paper(path: Path) -> bool:
     """Whether a file is called one of the papers that every meeting has."""
-    return _OTHER_PAPERS.search(path.stem) is not None and not re.search("更正|勘误|纠正", path.stem)
+    return _OTHER_PAPERS.search(path.stem) is not None and not re.search("更正|勘误|纠正|退出", path.stem)
 
 
 def concerns_the_count(path: Path, election: Election) -> bool:

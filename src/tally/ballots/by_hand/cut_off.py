@@ -14,6 +14,19 @@ from tally.domain.kinds import Stage
 from tally.rules.struck_out import ineligible
 
 
+def approvals_written_in(election: Election, contest: Contest, piles: Iterable[AnyPile]) -> Counter[str]:
+    """Return the votes of those written in, by key, before any ruling."""
+    signs = (Choice.APPROVED, *[Choice.UNMARKED] * (election.method.writein_unmarked == "approve"))
+    votes = Counter[str]()
+    for pile in piles:
+        if isinstance(pile, Tallied):
+            votes.update(pile.count.write_ins)
+        elif pile.write_ins:
+            void = Pile(contest, pile).void
+            votes.update(one.key for one in pile.write_ins if one.key and one.choice in signs and not void[one.ballot])
+    return votes
+
+
 @frozen
 class CutOff:
     """A contest, with the votes of those `written_in`: they may take a seat from a candidate."""
@@ -25,16 +38,7 @@ class CutOff:
     @classmethod
     def of(cls, election: Election, contest: Contest, piles: Iterable[AnyPile] = ()) -> CutOff:
         """Gather the names written in on some piles, as they were typed."""
-        signs = (Choice.APPROVED, *[Choice.UNMARKED] * (election.method.writein_unmarked == "approve"))
-        votes = Counter[str]()
-        for pile in piles:
-            if isinstance(pile, Tallied):
-                votes.update(pile.count.write_ins)
-            elif pile.write_ins:
-                void = Pile(contest, pile).void
-                votes.update(
-                    one.key for one in pile.write_ins if one.key and one.choice in signs and not void[one.ballot]
-                )
+        votes = approvals_written_in(election, contest, piles)
         standing = [(key, got) for key, got in votes.most_common() if not ineligible(election, contest, key)]
         return cls(election, contest, dict(standing[: contest.seats]))
 

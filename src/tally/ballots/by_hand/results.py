@@ -98,13 +98,14 @@ def by_contest(
     """Yield each contest for which something is noted, with that, its piles, and whether these are all its ballots."""
     for contest in election.contests:
         own = [pile for pile in piles if pile.contest == contest.id]
-        sheets = [grid for grid in grids if not _is_of_an_earlier_vote(grid, own, election)] if own else []
+        sheets = [grid for grid in grids if not is_of_an_earlier_vote(grid, own, election)] if own else []
         found = (_in_order(one, own, contest) for grid in sheets for one in noted_for_each(grid, contest))
         if noted := [one for one in found if not _are_the_votes_before(one, contest, election)]:
             yield contest, noted, own, sum(pile.ballots for pile in own) >= most_ballots(contest, election)
 
 
-def _is_of_an_earlier_vote(grid: Grid, piles: Sequence[AnyPile], election: Election) -> bool:
+def is_of_an_earlier_vote(grid: Grid, piles: Sequence[AnyPile], election: Election) -> bool:
+    """Whether a sheet is called that of a preliminary vote, a sounding, or another election."""
     titled = "预选" in grid.text(0, 0) and election.stage is Stage.FORMAL and "正式选举" not in grid.text(0, 0)
     return (
         "预选" in grid.sheet

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from functools import reduce
 from itertools import chain, islice, product
+from operator import eq
 
 import numpy as np
 
@@ -20,9 +21,11 @@ from tally.ballots.by_hand.results import (
     all_approvals,
     approvals,
     by_contest,
+    is_of_an_earlier_vote,
     is_read,
     teams_among,
 )
+from tally.ballots.headings import COVER
 from tally.ballots.notes.own_words import most_ballots
 from tally.ballots.notes.stray_names import keys_written, stray_names
 from tally.ballots.other_team import not_added, teams_named
@@ -57,6 +60,11 @@ def _anywhere(grids: Sequence[Grid], piles: Sequence[AnyPile], election: Electio
             yield from () if is_read(grid, piles) else by_numbers_alone(grid, own, contest, election)
             yield from () if is_read(grid, piles) else by_their_rows(grid, own, contest, election)
             yield from of_those_written_in(grid, own, election, _elsewhere(piles, contest, election))
+        if own and grid.sheet != COVER and not is_read(grid, piles) and not is_of_an_earlier_vote(grid, own, election):
+            from tally.ballots.by_hand.corrected import not_corrected
+            from tally.ballots.by_hand.written_in import written_in_by_hand
+
+            yield from (*written_in_by_hand(grid, own, contest, election), *not_corrected(grid, own, contest))
 
 
 def _elsewhere(piles: Sequence[AnyPile], contest: Contest, election: Election) -> set[str]:
@@ -122,6 +130,10 @@ def _of_named_teams(noted: Sequence[Noted], piles: Sequence[AnyPile], contest: C
     known = teams_among(piles) if named else {}
     for team, pile in known.items():
         yield from against_a_team([one for teams, one in named if team in teams], pile, contest, 1)
+    for one in (one for one in noted if len(one.figures) >= _TELLING and piles[1:] and not _teams_of(one)):
+        agree = [sum(map(eq, one.figures, approvals(pile, contest)[0])) for pile in piles]
+        if 3 * max(agree) > 2 * len(one.figures) and may_be_votes(one.grid, one.heading):  # its figures say whose it is
+            yield from against_a_team([one], piles[agree.index(max(agree))], contest, 1)
     if len(piles) == 1 and isinstance(batch := piles[0], Batch) and not known:
         for one in (one for one in noted if one.figures and may_be_votes(one.grid, one.heading)):
             if part := _numbered(one, batch) or _share(one, batch, contest):

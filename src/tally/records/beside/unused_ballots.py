@@ -24,7 +24,7 @@ from tally.counting.pieces import PileCount
 from tally.counting.piles import Counted, Scope, read_piles
 from tally.counting.seen_numbers import doubles
 from tally.domain.count import AnyPile, Count
-from tally.domain.election import Election
+from tally.domain.election import Contest, Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, info, warning
 from tally.domain.regex import regex
@@ -273,7 +273,7 @@ class _Count:
             book = open_workbook(path, shown)
             grids = map(book.grid, book.sheet_names[:MOST_FILES])
             contests = self.election.contests
-            if noted := [grid for grid in grids if any(any(noted_for_each(grid, one)) for one in contests)]:
+            if noted := [grid for grid in grids if any(_has_votes(grid, one) for one in contests)]:
                 from tally.records.beside.no_entry import is_no_entry
 
                 self._figures += () if is_no_entry(path, refused=False) else noted
@@ -345,6 +345,12 @@ class _Count:
     def _kept(self) -> Counted:
         scope = Scope.ELECTION if "contests" in self.record else Scope.PLACE
         return read_piles(self.election, self.files, keep=True, scope=scope)
+
+
+def _has_votes(grid: Grid, contest: Contest) -> bool:
+    from tally.ballots.by_hand.corrected import corrections
+
+    return any(noted_for_each(grid, contest)) or any(corrections(grid, contest))
 
 
 def _is_another_vote(grid: Grid, record: Record) -> bool:

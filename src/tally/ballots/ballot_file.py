@@ -2,50 +2,34 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Callable, Sequence
 from contextlib import suppress
-from dataclasses import replace
 from pathlib import Path
 
 from tally.ballots.ballot_sheet import read_as, read_sheet
-from tally.ballots.by_hand.cover_figures import OnCover, against_cover, of_the_hall
+from tally.ballots.by_hand.cover_figures import OnCover, of_the_hall
 from tally.ballots.by_hand.figures import Noted
-from tally.ballots.by_hand.handed_out import handed_out
 from tally.ballots.by_hand.labels import is_other_list
-from tally.ballots.by_hand.loose_figures import loose_figures
 from tally.ballots.by_hand.results import is_read, of_more_ballots
 from tally.ballots.by_hand.totals import not_their_own
-from tally.ballots.by_hand.void import more_void
-from tally.ballots.by_hand.which_ballots import other_result, other_statements
-from tally.ballots.by_number import beside_numbers
 from tally.ballots.columnar import read_whole
 from tally.ballots.headings import COVER
 from tally.ballots.layouts.layout import Part, is_of
 from tally.ballots.layouts.tally_blocks import MOST_PILES, is_sum, sums_up, too_many_piles
 from tally.ballots.layouts.tally_sheet import without_sums
-from tally.ballots.notes.in_names import note_in_name, withdrawn_in_list
-from tally.ballots.notes.other_people import other_list
-from tally.ballots.notes.own_words import headless, other_cover
-from tally.ballots.notes.registers import unread_register
-from tally.ballots.notes.said_mended import not_mended
-from tally.ballots.notes.spread_notes import spread_notes
-from tally.ballots.notes.stray_names import stray_names
+from tally.ballots.notes.in_names import note_in_name
 from tally.ballots.notes.unused_text import Unused, beside_rulings, whole_sheet
 from tally.ballots.other_sheets import (
     is_a_table,
     look_like_ballots,
     mere_lists,
-    noted_beside,
-    numbered_on,
     votes_beside_ballots,
 )
 from tally.ballots.reading import Reading
-from tally.ballots.remarks import Pile, notes_aside
-from tally.ballots.rulings import holds_rulings, looks_like_rulings, not_called_rulings
+from tally.ballots.rulings import holds_rulings
 from tally.ballots.senders import Senders
+from tally.ballots.sheets_aside import against_the_piles
 from tally.ballots.unfollowed.routine_words import own_names
-from tally.ballots.unfollowed.unread_words import OTHER_PAPERS, unread_words
 from tally.domain.ballot import Batch
 from tally.domain.count import AnyPile
 from tally.domain.election import Contest, Election, InputFile
@@ -153,7 +137,7 @@ def read_workbook(
         reading.aside += (grid for name, _ in beside if name.strip() == AGREEMENT for grid in _added(workbook, name))
     for name in (name for name, table in beside if holds_rulings(name) and sum(map(any, table.rows)) > 1):
         reading.unused += beside_rulings(workbook.grid(name))
-    aside = _aside(reading, election)
+    aside = against_the_piles(reading, election)
     reading.note(aside)
     for name in (target.file.stem, *workbook.sheet_names) if reading.piles else ():
         reading.problems += () if aside and name != target.file.stem else note_in_name(shown, name, election.contests)
@@ -191,58 +175,6 @@ def read_workbook(
         tuple(not_their_own(by_hand, reading.piles, election, reading.problems)),
         (*reading.unused, *(one for sheet in unread for one in sheet)),
     )
-
-
-def _aside(reading: Reading, election: Election) -> list[Problem]:
-    """Return what stands against the count in sheets that hold no ballots: rulings under another name (T511), ballots
-    taken back (T509); and notes that speak of votes (T857, T878, T879, T885, T887)."""
-    piles = [Pile(election.contest(pile.contest), pile) for pile in reading.piles if isinstance(pile, Batch)]
-    problems, aside = [], {grid.sheet for grid in reading.aside}
-    for grid in reading.aside:
-        if looks_like_rulings(grid):
-            problems.append(not_called_rulings(grid))
-        else:
-            own, apart = own_names(election), beside_numbers(grid, piles)
-            problems += (
-                notes_aside(grid, piles)
-                or (unread_words(grid, piles, election.contests, own=own, apart=apart) if reading.piles else [])
-                or [*withdrawn_in_list(grid, election.contests)]
-                or [*other_list(grid, election)]
-                or [*(spread_notes(grid, piles, election.contests, own=False) if piles else ())]
-                or (unread_register(grid, election.contests, lambda: piles) if piles else ())
-            )
-            problems += stray_names(grid, reading.piles, election.contests) if not reading.refused else ()
-            problems += (*headless(grid, election), *noted_beside(grid)) if piles else ()
-            problems += (*not_mended(grid, piles, election.method.legend, own=False), *numbered_on(grid, piles))
-            if grid.sheet == COVER:
-                problems += [*other_cover(grid, election)] or against_cover(grid, piles, election)
-            else:
-                problems += more_void(grid, piles, election)
-    for grid, contest in reading.across if reading.piles and not reading.refused else ():
-        from tally.ballots.by_hand.across import against_votes_across
-
-        reading.problems += against_votes_across(grid, contest, reading.piles, election)
-    if reading.counted:
-        from tally.ballots.more_elsewhere import more_elsewhere
-
-        counted = {grid.sheet for grid in reading.counted if is_read(grid, reading.piles)}
-        others = {grid.sheet: grid for grid in (*reading.counted, *reading.aside, *reading.figures)}
-        unread = [grid for sheet, grid in others.items() if sheet not in counted]
-        problems += more_elsewhere(reading.counted, unread, () if reading.refused else reading.piles, election)
-    for grid in (grid for grid in reading.figures if not is_read(grid, reading.piles) and grid.sheet not in aside):
-        problems += noted_beside(replace(grid, shapes={}))
-    told = {one.place for one in reading.problems if one.code == "T857"}
-    grids = [grid for grid in (*reading.aside, *reading.figures) if grid.place() not in told]
-    problems += other_statements(grids, () if reading.refused else reading.piles, election, problems + reading.problems)
-    said = [one.found for one in reading.problems]
-    whole = [pile for pile in reading.piles if pile.contest not in reading.refused]
-    problems += (one for one in other_result(grids, whole, election) if one.found not in said)
-    if not reading.refused and not any(one.code in ("T857", "T878") for one in (*problems, *reading.problems)):
-        covers = [grid for grid in reading.aside if not is_other_list(grid) and not re.search(OTHER_PAPERS, grid.sheet)]
-        loose = (one for grid in covers for one in loose_figures(grid, piles, election))
-        given = (one for grid in covers if whole for one in handed_out(grid, election, lambda: whole))
-        problems += [*reading.loose, *loose, *given][:1]
-    return [*dict.fromkeys(problems)]
 
 
 def columns_of(

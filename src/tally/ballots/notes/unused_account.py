@@ -39,7 +39,10 @@ def account(unused: Iterable[Unused], *, whole: bool = False) -> Iterator[Messag
         (_is_usual(text, some[0]), nth, at, text)
         for at, some in enumerate(told)
         for nth, text in enumerate(sorted(some[0].texts, key=lambda text: _is_usual(text, some[0])))
-        if whole or nth < _IN_A_LINE or (some[0].heading in (None, REMARK_HEADING) and some[0].count <= _SHOWN)
+        if whole
+        or nth < _IN_A_LINE
+        or text in some[0].texts[: some[0].notes]
+        or (some[0].heading in (None, REMARK_HEADING) and some[0].count <= _SHOWN)
     )
     unusual = sum(not usual for usual, *_ in ranked)
     room = min(unusual, _SHOWN) if unusual and len(ranked) > _IN_A_LINE else _IN_A_LINE

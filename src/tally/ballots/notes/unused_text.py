@@ -20,6 +20,7 @@ from tally.ballots.form_headings import ACCOUNT
 from tally.ballots.headings import HINTS, NEVER_READ, folded, is_write_in
 from tally.ballots.layouts.layout import kind_of
 from tally.ballots.layouts.tally_blocks import blocks_of, is_label
+from tally.ballots.notes.plain_rows import is_a_plain_row
 from tally.ballots.remarks import BLANK_BALLOT, Pile
 from tally.ballots.rulings import COLUMNS, PICTURE
 from tally.ballots.senders import TOOK
@@ -43,7 +44,7 @@ _FEW = 12  # ballots, among which every text may be another
 _MOST = 2000  # texts of a column that are looked at
 _LONGEST = 100  # characters of a line; of a longer one both ends are kept
 _OF_A_PERSON = regex(r"(?<!\d)(?<!0\.)\d{11,}[Xx]?|(\d{1,3}\.){3}\d{1,3}")  # telephone, identity card, IP address
-_OF_THE_PAGE = regex(r"[第共页\W]*|\w+\s\w+选票录入表（应选\d+名）")  # as the entry workbook is printed
+_OF_THE_PAGE = regex(r"[第共页\W]*|第1页，共99页|\w+\s\w+选票录入表（应选\d+名）")  # as the entry workbook is printed
 _OF_THE_COVER = regex(
     r"(录入|复核|监票)人：|第\W*\w?\W*份录入\W*共\W*\w?\W*份|选票类别|应[选到]|候选人|实到|发出|收回|已录入|[有无]效|核对|相符|一致"
     r"|不?赞成|弃权|\W*(（空白）)?\W*"
@@ -65,6 +66,7 @@ class Unused:
     struck: bool = False  # whether a line runs through them
     files: bool = False  # whether they are names of files in the folder `place`
     sheet: bool = False  # whether they are the rows of a whole sheet that is not called a list of people
+    notes: int = 0  # how many of the first stand round a table of totals
 
 
 def whole_sheet(grid: Grid, own: Sequence[str], *, a_list: bool = False) -> Iterator[Unused]:
@@ -77,13 +79,19 @@ def whole_sheet(grid: Grid, own: Sequence[str], *, a_list: bool = False) -> Iter
         yield from _notes(grid, map(quoted_line, added), own)
     elif grid.visible and (lines := [*filter(None, map(quoted_line, rows))]):
         people = (line for line in lines[:_HEADINGS] if "姓名" in line or "提交" in line)
-        if len(lines) > 2 * _FEW and (heading := next(people, "")):  # the screen may be the hall's
+        keys = {*map(name_key, own)}
+        plain = {quoted_line(texts) for texts in rows if is_a_plain_row(texts, keys)}
+        if sum(line not in plain for line in lines) > 2 * _FEW and (
+            heading := next(people, "")
+        ):  # the screen may be the hall's
             notes = (texts for texts in rows[_HEADINGS:] if len(texts) == 1 and not is_likely_name(texts[0]))
             lines = [heading, *(quoted_line(texts) for texts in notes if not texts[0].isascii())]
         times = Counter(line.lstrip(_NUMBERED) for line in lines)
         lines.sort(key=lambda line: times[line.lstrip(_NUMBERED)])
+        totals = len(plain) > _HEADINGS  # whatever else stands there must not be lost behind them
+        lines.sort(key=lambda line: totals and line in plain)
         yield from _put_out(grid)
-        yield Unused(grid.place(), tuple(lines), len(filled), sheet=not a_list)
+        yield Unused(grid.place(), tuple(lines), len(filled), sheet=not a_list, notes=totals * len({*lines} - plain))
     elif not rows and len(grid.sheet) > _A_LABEL and not _UNNAMED.fullmatch(grid.sheet):  # a note on an empty tab
         yield Unused(grid.file, (quoted_line([grid.sheet]),), 1)
 

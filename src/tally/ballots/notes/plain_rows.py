@@ -1,0 +1,48 @@
+"""A sheet of totals (汇总、统计) without its table: the figures are compared, and the rest is words like any."""
+
+from __future__ import annotations
+
+from collections.abc import Container, Sequence
+from dataclasses import replace
+
+import numpy as np
+
+from tally.ballots.foot import is_called_total
+from tally.ballots.layouts.layout import kind_of
+from tally.ballots.layouts.tally_blocks import is_label
+from tally.domain.regex import regex
+from tally.names.normalise import name_key
+from tally.sheets.annotations import is_result
+from tally.sheets.grid import Grid
+
+_MOST = 200  # rows, and cells of one
+_PLAIN = regex(r"[\d.]*[%票]?|[正止下丅丁T一 ]+|[未不]?(当选|过半数?)|落选|[是否/—-]|序号|第?\w{1,2}组")
+
+
+def is_plain(text: str, people: Container[str]) -> bool:
+    """Whether a cell is one that every table of totals has: a name among `people` (keys), a figure, a heading."""
+    if _PLAIN.fullmatch(text.strip()) or name_key(text) in people:
+        return True
+    return kind_of(text) not in ("", "number") or is_label(text) or is_called_total(text) or is_result(text)
+
+
+def is_a_plain_row(texts: Sequence[str], people: Container[str]) -> bool:
+    """Whether the filled cells of a row are a line of such a table."""
+    named = any(name_key(text) in people for text in texts)
+    return len(texts) > 1 and (named or not texts[0].isdecimal()) and all(is_plain(text, people) for text in texts)
+
+
+def without_plain_rows(grid: Grid, people: Container[str]) -> Grid:
+    """Return a sheet in which those rows are empty, down to any heading 票号; of a person's row that says more, the
+    name and the words are left."""
+    codes = grid.codes.copy()
+    for row in np.flatnonzero(codes.any(axis=0))[:_MOST].tolist():
+        cells = {at: text for at, text in enumerate(grid.row_texts(row)[:_MOST]) if text.strip()}
+        named = {at for at, text in cells.items() if name_key(text) in people}
+        if any("票" in text and kind_of(text) == "number" for text in cells.values()):
+            break
+        if is_a_plain_row([*cells.values()], people):
+            codes[[*cells], row] = 0
+        elif named:
+            codes[[at for at, text in cells.items() if at not in named and is_plain(text, people)], row] = 0
+    return replace(grid, codes=codes)

@@ -1,0 +1,115 @@
+"""What the sheets of a ballot file that hold no ballots (封面、汇总、说明) have against those that do."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+
+from tally.ballots.by_hand.cover_figures import against_cover
+from tally.ballots.by_hand.handed_out import handed_out
+from tally.ballots.by_hand.labels import LINES, is_other_list
+from tally.ballots.by_hand.loose_figures import loose_figures
+from tally.ballots.by_hand.results import is_read
+from tally.ballots.by_hand.void import more_void
+from tally.ballots.by_hand.which_ballots import other_result, other_statements
+from tally.ballots.by_number import beside_numbers
+from tally.ballots.headings import COVER
+from tally.ballots.layouts.arranging import cut
+from tally.ballots.notes.in_names import withdrawn_in_list
+from tally.ballots.notes.other_people import other_list
+from tally.ballots.notes.own_words import headless, other_cover, other_figures
+from tally.ballots.notes.plain_rows import without_plain_rows
+from tally.ballots.notes.registers import unread_register
+from tally.ballots.notes.said_mended import not_mended
+from tally.ballots.notes.spread_notes import spread_notes
+from tally.ballots.notes.stray_names import stray_names
+from tally.ballots.other_sheets import (
+    noted_beside,
+    numbered_on,
+)
+from tally.ballots.reading import Reading
+from tally.ballots.remarks import Pile, notes_aside
+from tally.ballots.rulings import looks_like_rulings, not_called_rulings
+from tally.ballots.unfollowed.routine_words import own_names
+from tally.ballots.unfollowed.unread_words import OTHER_PAPERS, unread_words
+from tally.domain.ballot import Batch
+from tally.domain.election import Election
+from tally.domain.message import say
+from tally.domain.problem import Problem, Severity, warning
+from tally.names.normalise import name_key
+from tally.sheets.grid import Grid
+
+
+def against_the_piles(reading: Reading, election: Election) -> list[Problem]:
+    """Return what stands against the count in sheets that hold no ballots: rulings under another name (T511), ballots
+    taken back (T509); and notes that speak of votes (T857, T878, T879, T885, T887)."""
+    piles = [Pile(election.contest(pile.contest), pile) for pile in reading.piles if isinstance(pile, Batch)]
+    problems, aside = [], {grid.sheet for grid in reading.aside}
+    for grid in reading.aside:
+        if looks_like_rulings(grid):
+            problems.append(not_called_rulings(grid))
+        else:
+            problems += _words(grid, piles, election, own_names(election) if reading.piles else None)
+            problems += stray_names(grid, reading.piles, election.contests) if not reading.refused else ()
+            problems += (*headless(grid, election), *noted_beside(grid)) if piles else ()
+            problems += (*not_mended(grid, piles, election.method.legend, own=False), *numbered_on(grid, piles))
+            if grid.sheet == COVER:
+                problems += [*other_cover(grid, election)] or against_cover(grid, piles, election)
+            else:
+                problems += more_void(grid, piles, election)
+    for grid, contest in reading.across if reading.piles and not reading.refused else ():
+        from tally.ballots.by_hand.across import against_votes_across
+
+        reading.problems += against_votes_across(grid, contest, reading.piles, election)
+    if reading.counted:
+        from tally.ballots.more_elsewhere import more_elsewhere
+
+        counted = {grid.sheet for grid in reading.counted if is_read(grid, reading.piles)}
+        others = {grid.sheet: grid for grid in (*reading.counted, *reading.aside, *reading.figures)}
+        unread = [grid for sheet, grid in others.items() if sheet not in counted]
+        problems += more_elsewhere(reading.counted, unread, () if reading.refused else reading.piles, election)
+    totals = {grid.sheet: grid for grid in (*reading.figures, *(grid for grid, _ in reading.across))}
+    for grid in (grid for sheet, grid in totals.items() if not is_read(grid, reading.piles) and sheet not in aside):
+        problems += noted_beside(replace(grid, shapes={}))
+        problems += _round_the_totals(grid, piles, election) if reading.piles and not reading.refused else ()
+    told = {one.place for one in reading.problems if one.code == "T857"}
+    grids = [grid for grid in (*reading.aside, *reading.figures) if grid.place() not in told]
+    problems += other_statements(grids, () if reading.refused else reading.piles, election, problems + reading.problems)
+    said = [one.found for one in reading.problems]
+    whole = [pile for pile in reading.piles if pile.contest not in reading.refused]
+    problems += (one for one in other_result(grids, whole, election) if one.found not in said)
+    if not reading.refused and not any(one.code in ("T857", "T878") for one in (*problems, *reading.problems)):
+        covers = [grid for grid in reading.aside if not is_other_list(grid) and not re.search(OTHER_PAPERS, grid.sheet)]
+        loose = (one for grid in covers for one in loose_figures(grid, piles, election))
+        given = (one for grid in covers if whole for one in handed_out(grid, election, lambda: whole))
+        problems += [*reading.loose, *loose, *given][:1]
+    return [*dict.fromkeys(problems)]
+
+
+def _words(grid: Grid, piles: Sequence[Pile], election: Election, own: Sequence[str] | None) -> Sequence[Problem]:
+    """Return the weightiest kind of notes in a sheet. `own` are the words known already (see `unread_words`), None
+    where the file has nothing that they could be about."""
+    contests = election.contests
+    return (
+        notes_aside(grid, piles)
+        or (() if own is None else unread_words(grid, piles, contests, own=own, apart=beside_numbers(grid, piles)))
+        or [*withdrawn_in_list(grid, contests)]
+        or [*(other_list(grid, election) if own != () else ())]
+        or [*(spread_notes(grid, piles, contests, own=False) if piles else ())]
+        or [*(unread_register(grid, contests, lambda: piles) if piles else ())]
+    )
+
+
+def _round_the_totals(grid: Grid, piles: Sequence[Pile], election: Election) -> Iterator[Problem]:
+    """Warn of what else stands on a sheet of totals: notes, rulings, further ballots. It often reports what was
+    decided elsewhere, so nothing is refused."""
+    rest = without_plain_rows(grid, {*map(name_key, own_names(election))})
+    tables = [cut(rest, row, rest.rows, range(rest.columns)) for row in rest.rows_with("票号".__eq__, 2 * LINES)[:1]]
+    for table in tables:
+        if looks_like_rulings(table):
+            yield warning("T511", table.place(0), say("表头像是裁定，没有读入"), say("要照它计的，写进 rulings.toml"))
+            return
+    yield from other_figures(rest, election)
+    further = [one for table in tables for one in numbered_on(table, piles)]
+    yield from (replace(one, severity=Severity.WARNING) for one in further or _words(rest, piles, election, ()))

@@ -16,7 +16,7 @@ def joined(first: str, second: str) -> str:
     with suppress(ValueError):
         [(key, one)], [other] = tomllib.loads(first).items(), tomllib.loads(second).values()
         if key.isascii() and key.isalpha() and isinstance(one, dict) and isinstance(other, dict):
-            both = one | other
-            if both == other | one and all(isinstance(value, str) for value in both.values()):
+            both = one | other  # a heading such as [input] is an empty table
+            if one and other and both == other | one and all(isinstance(value, str) for value in both.values()):
                 return f"{key} = {{ {json.dumps(both, ensure_ascii=False, separators=(', ', ' = '))[1:-1]} }}"
     return ""

@@ -58,8 +58,8 @@ def doubts(run: Run) -> list[str]:
         ([["无效票号", 16, 19]], ["T885"]),
         ([["选票类别", "票号", "认定为"], ["党委委员", 16, "无效"]], ["T511"]),
         ([HEAD, a_ballot(61), a_ballot(62)], ["T879"]),
-        ([["应选", 3]], ["T878"]),
-        ([["应选", 4]], []),
+        ([["党委委员应选3名"]], ["T878"]),
+        ([["党委委员应选4名，纪委委员应选5名"]], []),
     ],
 )
 def test_what_stands_below(below: Rows, codes: list[str], tmp_path: Path) -> None:
@@ -98,3 +98,73 @@ def test_one_team_counted_again(slip: bool, off: int, tmp_path: Path) -> None:
     teams = {"一组": {"党委委员": [HEAD, *BALLOTS[:30]]}, "二组": {"党委委员": [HEAD, *BALLOTS[30:]]}}
     run = counted(tmp_path, {**teams, "复核": {"Sheet1": correction if slip else [*rows, [name, again]]}})
     assert doubts(run) == ["T857"][:off]
+
+
+RULINGS = ["选票类别", "票号", "列", "认定为", "裁定人", "理由"]
+
+
+@pytest.mark.parametrize(
+    ("notes", "said"),
+    [(["第17号票裁定为无效票"], False), (["17、19号票作废"], True), (["第17号票作废", "何秋分同志已退出选举"], True)],
+)
+def test_a_note_that_a_ruling_answers(notes: list[str], said: bool, tmp_path: Path) -> None:
+    ruled: Rows = [RULINGS, ["党委委员", 17, "", "无效", "罗白云", "有记号"]]
+    sheets = {"党委委员": [HEAD, *BALLOTS], "统计": [*totals(), *zip(notes)], "裁定": ruled}
+    assert bool({"T509", "T885"} & {*doubts(counted(tmp_path, {"ballots": sheets}))}) == said
+
+
+@pytest.mark.parametrize(
+    ("sheet", "rows"),
+    [
+        ("裁定", [RULINGS]),
+        ("候选人名单", [["姓名", "性别", "单位"], *([name, "男", "党政办"] for name in PEOPLE * 3)]),
+        ("计票流程", [["时间", "事项", "经办人"], *([f"9:{at}", "清点", "江月明"] for at in range(10, 30))]),
+    ],
+)
+def test_a_note_is_not_lost_behind_a_table(sheet: str, rows: Rows, tmp_path: Path) -> None:
+    run = counted(tmp_path, {"ballots": {"党委委员": [HEAD, *BALLOTS], sheet: [*rows, ["注：有列席人员投的，应剔除"]]}})
+    assert "应剔除" in run.account
+
+
+def test_a_list_of_other_people_stays_off_the_screen(tmp_path: Path) -> None:
+    staff = [[f"{surname}立夏", "138-0000-0000", "样板路"] for surname in "赵钱孙李周吴郑"]
+    run = with_totals(tmp_path, [*totals(), ["工作人员", "电话", "住址"], *staff])
+    assert "138" not in run.account + run.err
+
+
+def test_a_note_under_totals_that_were_not_named(tmp_path: Path) -> None:
+    with_totals(tmp_path, [*totals(), ["16、19号票作废"]])
+    assert "作废" in tally("count", "ballots.xlsx#党委委员", cwd=tmp_path).err
+
+
+@pytest.mark.parametrize(
+    ("label", "number", "said"), [("无效", 2, True), ("无效", 0, False), ("收回", 63, True), ("收回", 60, False)]
+)
+def test_the_numbers_of_the_hall_in_one_teams_workbook(label: str, number: int, said: bool, tmp_path: Path) -> None:
+    first = {"党委委员": [HEAD, *BALLOTS[:30]], "统计": [*totals(), [label, number]]}
+    run = counted(tmp_path, {"一组": first, "二组": {"党委委员": [HEAD, *BALLOTS[30:]]}})
+    assert doubts(run) == ["T857"] * said
+
+
+@pytest.mark.parametrize(
+    ("called", "below", "said"),
+    [
+        (BALLOTS[:30], [["领回", 30], ["有效", 30], ["无效", 0]], False),
+        (BALLOTS[:30], [["有效票", 28]], True),
+        (BALLOTS[30:], [], False),
+        (BALLOTS[:30], [["无效票", 2]], True),
+        (BALLOTS[:30], [["领回", 33]], True),
+        ([*BALLOTS[:30], *map(a_ballot, range(61, 67))], [], True),
+    ],
+)
+def test_a_teams_own_hand_count(called: Rows, below: Rows, said: bool, tmp_path: Path) -> None:
+    sheet = "二组唱票" if called == BALLOTS[30:] else "唱票"
+    first = {"党委委员": [HEAD, *BALLOTS[:30]], sheet: [*totals(called), *below]}
+    run = counted(tmp_path, {"一组": first, "二组": {"党委委员": [HEAD, *BALLOTS[30:]]}})
+    assert doubts(run) == ["T857"] * said
+
+
+def test_void_ballots_on_a_sheet_that_was_not_named(tmp_path: Path) -> None:
+    with_totals(tmp_path, totals())
+    a_workbook(tmp_path / "ballots.xlsx", {"党委委员": [HEAD, *BALLOTS], "无效票": [["票号"], [16], [19]]})
+    assert "T509" in warned(tally("count", "ballots.xlsx#党委委员", cwd=tmp_path))

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from contextlib import suppress
+from itertools import chain
 from pathlib import Path
 
 from tally.ballots.ballot_sheet import read_as, read_sheet
@@ -26,7 +27,7 @@ from tally.ballots.other_sheets import (
     votes_beside_ballots,
 )
 from tally.ballots.reading import Reading
-from tally.ballots.rulings import holds_rulings
+from tally.ballots.rulings import COLUMNS, holds_rulings
 from tally.ballots.senders import Senders
 from tally.ballots.sheets_aside import against_the_piles
 from tally.ballots.unfollowed.routine_words import own_names
@@ -135,12 +136,17 @@ def read_workbook(
     votes_beside_ballots(workbook, election, reading)
     if target.sheet is None:
         reading.aside += (grid for name, _ in beside if name.strip() == AGREEMENT for grid in _added(workbook, name))
-    for name in (name for name, table in beside if holds_rulings(name) and sum(map(any, table.rows)) > 1):
+    for name in (name for name, table in beside if holds_rulings(name) and _is_written_on(table)):
         reading.unused += beside_rulings(workbook.grid(name))
     aside = against_the_piles(reading, election)
     reading.note(aside)
+    told = {place(*one.place.split(" › ")[:2]) for one in aside}
     for name in (target.file.stem, *workbook.sheet_names) if reading.piles else ():
-        reading.problems += () if aside and name != target.file.stem else note_in_name(shown, name, election.contests)
+        reading.problems += (
+            ()
+            if place(shown, name) in told and name != target.file.stem
+            else note_in_name(shown, name, election.contests)
+        )
     if strange and not reading.known:
         from tally.ballots.diagnosis.in_headings import of_several_contests
 
@@ -175,6 +181,11 @@ def read_workbook(
         tuple(not_their_own(by_hand, reading.piles, election, reading.problems)),
         (*reading.unused, *(one for sheet in unread for one in sheet)),
     )
+
+
+def _is_written_on(rulings: Table) -> bool:
+    """Whether a sheet of rulings has more than the headings that an entry workbook comes with."""
+    return not {"", *(column.headings[0] for column in COLUMNS)}.issuperset(chain(*rulings.rows))
 
 
 def columns_of(

@@ -5,25 +5,32 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
+from dataclasses import replace
+from functools import cache
 
 import numpy as np
 
 from tally.ballots.ballot_file import accompanies
 from tally.ballots.by_hand.cover_figures import against_cover
 from tally.ballots.by_hand.figures import noted_for_each
+from tally.ballots.by_hand.results import is_of_an_earlier_vote
 from tally.ballots.by_hand.which_ballots import may_state, other_result, other_statements
 from tally.ballots.headings import COVER
+from tally.ballots.notes.in_names import withdrawn_in_list
 from tally.ballots.notes.own_words import headless, other_cover
-from tally.ballots.other_sheets import like_ballots, parts_beside
+from tally.ballots.notes.stray_names import stray_names
+from tally.ballots.other_sheets import like_ballots, noted_beside, parts_beside
 from tally.ballots.remarks import Pile
 from tally.ballots.rulings import looks_like_rulings
+from tally.ballots.sheets_aside import notes_on
 from tally.ballots.unfollowed.routine_words import is_routine, own_names
-from tally.ballots.unfollowed.unread_words import unread_words
+from tally.ballots.unfollowed.unread_words import not_followed, unread_words
+from tally.ballots.weighty_words import UNDOES, weight
 from tally.domain.ballot import Batch
 from tally.domain.count import AnyPile
 from tally.domain.election import Election
 from tally.domain.message import say
-from tally.domain.problem import Problem, Problems, warning
+from tally.domain.problem import Problem, Problems, Severity, warning
 from tally.sheets.grid import Grid
 from tally.sheets.parquet import COLUMNAR
 from tally.sheets.paths import area_of
@@ -31,13 +38,15 @@ from tally.sheets.stored import StoredWorkbook
 from tally.sheets.table import Area
 from tally.sheets.workbook import DELIMITED, open_workbook
 
+_A_LABEL = 4  # characters: 存疑票
+
 
 def left_out(
     election: Election, parts: Iterable[tuple[str, str]], counted: Callable[[], Sequence[AnyPile]]
 ) -> Iterator[Problem]:
     """Warn of ballots and notes that lie in none of the `parts`, each a file and what was named of it (T879), and of
     figures there that the ballots `counted` do not give (T857, T878); only for these are they read again."""
-    beside: list[Grid] = []
+    beside, counted = list[Grid](), cache(counted)
     named: dict[str, dict[str, list[Area]]] = defaultdict(lambda: defaultdict(list))
     for file, part in parts:
         area = area_of(part)
@@ -56,7 +65,7 @@ def left_out(
                     yield from _outside(workbook.grid(name), sheets[name], own_names(election))
                     beside.append(workbook.grid(name))
                 elif name not in sheets and not accompanies(name, workbook.grid) and not apart:
-                    yield from (said := [*_not_named(workbook.grid(name), election)])
+                    yield from (said := [*_not_named(workbook.grid(name), election, counted)])
                     beside += [] if any(one.code == "T879" for one in said) else [workbook.grid(name)]
     with suppress(Problems):
         yield from _by_hand(beside, election, counted)
@@ -74,14 +83,27 @@ def _by_hand(grids: Sequence[Grid], election: Election, counted: Callable[[], Se
     return [*problems, *other_statements(grids, piles, election, problems)]
 
 
-def _not_named(grid: Grid, election: Election) -> Iterator[Problem]:
+def _not_named(grid: Grid, election: Election, counted: Callable[[], Sequence[AnyPile]]) -> Iterator[Problem]:
     parts = parts_beside(grid, election)
     if like_ballots(parts, grid.place(), grid.sheet) or looks_like_rulings(grid):
         remedy = say("是这次选举的票的，也写在 tally count 后面；是裁定的，改名为“裁定”")
         yield warning("T879", grid.place(), say("这张工作表像是选票或裁定，没有写明要计，没有读入"), remedy)
     elif not parts:
         yield from headless(grid, election)
-        yield from unread_words(grid, (), election.contests, own=own_names(election))
+        said = unread_words(grid, (), election.contests, own=own_names(election))
+        yield from said or (_notes(grid, election, counted()) if grid.rows and grid.sheet != COVER else ())
+    elif not is_of_an_earlier_vote(grid, (), election):  # totals, of which the screen quotes nothing here
+        yield from (*withdrawn_in_list(grid, election.contests), *noted_beside(replace(grid, shapes={})))
+        undoing = grid.told(lambda text: len(text) > _A_LABEL and weight(text) == UNDOES)
+        cells = np.argwhere(undoing[grid.codes]).tolist()
+        yield from not_followed(grid, {(row, column): grid.text(row, column) for column, row in cells})
+
+
+def _notes(grid: Grid, election: Election, piles: Sequence[AnyPile]) -> Iterator[Problem]:
+    """Warn of what the sheet would have had against the ballots, had the whole workbook been named."""
+    typed = [Pile(election.contest(pile.contest), pile) for pile in piles if isinstance(pile, Batch)]
+    for one in (*notes_on(grid, typed, election, ()), *stray_names(grid, piles, election.contests)) if piles else ():
+        yield replace(one, severity=Severity.WARNING) if one.severity is Severity.ERROR else one
 
 
 def _outside(grid: Grid, areas: list[Area], names: list[str]) -> Iterator[Problem]:

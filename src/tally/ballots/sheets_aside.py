@@ -6,11 +6,14 @@ import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
+import numpy as np
+
+from tally.ballots.by_hand.answered import unless_ruled
 from tally.ballots.by_hand.cover_figures import against_cover
 from tally.ballots.by_hand.handed_out import handed_out
 from tally.ballots.by_hand.labels import LINES, is_other_list
 from tally.ballots.by_hand.loose_figures import loose_figures
-from tally.ballots.by_hand.results import is_read
+from tally.ballots.by_hand.results import is_of_an_earlier_vote, is_read
 from tally.ballots.by_hand.void import more_void
 from tally.ballots.by_hand.which_ballots import other_result, other_statements
 from tally.ballots.by_number import beside_numbers
@@ -18,7 +21,8 @@ from tally.ballots.headings import COVER
 from tally.ballots.layouts.arranging import cut
 from tally.ballots.notes.in_names import withdrawn_in_list
 from tally.ballots.notes.other_people import other_list
-from tally.ballots.notes.own_words import headless, other_cover, other_figures
+from tally.ballots.notes.other_seats import other_seats_in
+from tally.ballots.notes.own_words import headless, other_cover
 from tally.ballots.notes.plain_rows import without_plain_rows
 from tally.ballots.notes.registers import unread_register
 from tally.ballots.notes.said_mended import not_mended
@@ -29,7 +33,7 @@ from tally.ballots.other_sheets import (
     numbered_on,
 )
 from tally.ballots.reading import Reading
-from tally.ballots.remarks import Pile, notes_aside
+from tally.ballots.remarks import Pile, notes_aside, void_already
 from tally.ballots.rulings import looks_like_rulings, not_called_rulings
 from tally.ballots.unfollowed.routine_words import own_names
 from tally.ballots.unfollowed.unread_words import OTHER_PAPERS, unread_words
@@ -37,8 +41,11 @@ from tally.domain.ballot import Batch
 from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, Severity, warning
+from tally.domain.regex import regex
 from tally.names.normalise import name_key
 from tally.sheets.grid import Grid
+
+_NUMBERS = regex(r"票号[:： ]*[\d、，,和 ]+|\d[\d、，,和]{0,60}号")
 
 
 def against_the_piles(reading: Reading, election: Election) -> list[Problem]:
@@ -50,7 +57,7 @@ def against_the_piles(reading: Reading, election: Election) -> list[Problem]:
         if looks_like_rulings(grid):
             problems.append(not_called_rulings(grid))
         else:
-            problems += _words(grid, piles, election, own_names(election) if reading.piles else None)
+            problems += notes_on(grid, piles, election, own_names(election) if reading.piles else None)
             problems += stray_names(grid, reading.piles, election.contests) if not reading.refused else ()
             problems += (*headless(grid, election), *noted_beside(grid)) if piles else ()
             problems += (*not_mended(grid, piles, election.method.legend, own=False), *numbered_on(grid, piles))
@@ -73,6 +80,9 @@ def against_the_piles(reading: Reading, election: Election) -> list[Problem]:
     for grid in (grid for sheet, grid in totals.items() if not is_read(grid, reading.piles) and sheet not in aside):
         problems += noted_beside(replace(grid, shapes={}))
         problems += _round_the_totals(grid, piles, election) if reading.piles and not reading.refused else ()
+    for grid in (*(grid for grid in reading.aside if "办法" in grid.sheet), *totals.values()):
+        if not is_read(grid, reading.piles) and not is_of_an_earlier_vote(grid, (), election):
+            problems += other_seats_in(grid.words_within(2 * LINES), grid.place(), election)
     told = {one.place for one in reading.problems if one.code == "T857"}
     grids = [grid for grid in (*reading.aside, *reading.figures) if grid.place() not in told]
     problems += other_statements(grids, () if reading.refused else reading.piles, election, problems + reading.problems)
@@ -87,7 +97,7 @@ def against_the_piles(reading: Reading, election: Election) -> list[Problem]:
     return [*dict.fromkeys(problems)]
 
 
-def _words(grid: Grid, piles: Sequence[Pile], election: Election, own: Sequence[str] | None) -> Sequence[Problem]:
+def notes_on(grid: Grid, piles: Sequence[Pile], election: Election, own: Sequence[str] | None) -> Sequence[Problem]:
     """Return the weightiest kind of notes in a sheet. `own` are the words known already (see `unread_words`), None
     where the file has nothing that they could be about."""
     contests = election.contests
@@ -104,12 +114,32 @@ def _words(grid: Grid, piles: Sequence[Pile], election: Election, own: Sequence[
 def _round_the_totals(grid: Grid, piles: Sequence[Pile], election: Election) -> Iterator[Problem]:
     """Warn of what else stands on a sheet of totals: notes, rulings, further ballots. It often reports what was
     decided elsewhere, so nothing is refused."""
+    if is_of_an_earlier_vote(grid, (), election):
+        return
     rest = without_plain_rows(grid, {*map(name_key, own_names(election))})
     tables = [cut(rest, row, rest.rows, range(rest.columns)) for row in rest.rows_with("票号".__eq__, 2 * LINES)[:1]]
-    for table in tables:
-        if looks_like_rulings(table):
-            yield warning("T511", table.place(0), say("表头像是裁定，没有读入"), say("要照它计的，写进 rulings.toml"))
-            return
-    yield from other_figures(rest, election)
-    further = [one for table in tables for one in numbered_on(table, piles)]
-    yield from (replace(one, severity=Severity.WARNING) for one in further or _words(rest, piles, election, ()))
+    found, remedy = say("表头像是裁定，没有读入"), say("要照它计的，写进 rulings.toml")
+    said = (
+        [warning("T511", table.place(0), found, remedy) for table in tables if looks_like_rulings(table)]
+        or [one for table in tables for one in numbered_on(table, piles)]
+        or notes_on(rest, piles, election, ())
+    )
+    named = dict(_ballots_named(rest)) if said else {}
+    others = replace(rest, codes=rest.codes * ~np.isin(np.arange(rest.rows), [*named]))
+    apart = notes_on(others, piles, election, ()) if named else said  # no ruling answers these
+    ballots = [one for some in named.values() for one in some if not (one[1] and void_already(f"{one[0]}号", piles))]
+    open_ = (unless_ruled(one, ballots) for one in said if (ballots or not any(named.values())) and one not in apart)
+    for one in (*open_, *apart):
+        yield replace(one, severity=Severity.WARNING) if one.severity is Severity.ERROR else one
+
+
+def _ballots_named(grid: Grid) -> Iterator[tuple[int, list[tuple[str, bool]]]]:
+    """Yield the rows that have 票号, with these and whether the row calls them void; their heading with none."""
+    column = None
+    for row in range(grid.rows)[: 2 * LINES]:
+        texts = grid.row_texts(row)[:LINES]
+        line, cell = " ".join(texts)[: 4 * LINES], "" if column is None else texts[column]
+        numbers = [cell] if cell.isdecimal() else re.findall(r"\d+", " ".join(_NUMBERS.findall(line)))
+        column = texts.index("票号") if "票号" in texts else column
+        if numbers or "票号" in texts:
+            yield row, [(number, bool(re.search("(?<!部分)无效|废", line))) for number in numbers]

@@ -97,6 +97,7 @@ class PieceCount:
     elsewhere: str = ""
     noted: tuple[tuple[str, Noted], ...] = ()  # by contest: figures by hand that only all files together can answer
     covered: tuple[OnCover, ...] = ()  # and such on its cover
+    signed: tuple[Grid, ...] = ()  # and its lists of those who signed in
     senders: tuple[Senders, ...] = ()
     totals: tuple[tuple[str, Noted], ...] = ()  # by contest: sums beside its ballots that these do not give
     unused: tuple[Unused, ...] = ()
@@ -176,6 +177,7 @@ def _count(election: Election, piece: Piece, skip: frozenset[str], rulings: Sequ
         read.sheets,
         read.refused,
         noted=read.noted,
+        signed=tuple(grid for grid in read.by_hand if "签到" in grid.sheet),
         totals=read.totals,
         covered=read.covered,
         senders=read.senders,

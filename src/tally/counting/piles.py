@@ -11,9 +11,12 @@ from collections import defaultdict
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from enum import Enum
+from functools import reduce
+from operator import add
 
 from tally.ballots.ballot_file import SCANNED_PAGES
 from tally.ballots.ballot_numbers import row_number
+from tally.ballots.by_hand.answered import unanswered
 from tally.ballots.notes.unused_text import Unused
 from tally.ballots.paths import find_ballot_files
 from tally.ballots.rulings import Rulings, left_in_folder, read_rulings
@@ -166,6 +169,9 @@ def read_piles(
     if scope is Scope.PLACE and not refused:
         problems += nothing_typed(inputs.values(), piles)
         problems += more_present_on_covers(election, [count for _, count in parts])
+    if ruled.rulings:
+        totals = {key: reduce(add, (pile.count for pile in some)) for key, some in piles.items() if some}
+        problems = [*unanswered(problems, ruled.rulings, totals)]
     problems += ruled.problems
     problems += [] if entry or scope is Scope.SOME else left_in_folder(election, {target.file for target in targets})
     placed = tuple(replace(file, path=recorded_path(target.file, election.folder)) for target, file in inputs.items())

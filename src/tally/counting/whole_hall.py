@@ -4,12 +4,15 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import chain, islice
+from operator import sub
 
 from tally.ballots.by_hand.cover_figures import against_all
 from tally.ballots.by_hand.figures import Noted
+from tally.ballots.by_hand.labels import WITHHELD
 from tally.ballots.by_hand.other_present import COUNT_HEADS
-from tally.ballots.by_hand.results import against_the_whole, is_read
+from tally.ballots.by_hand.results import REMEDY, against_the_whole, all_approvals, is_read, of_a_third_team
 from tally.ballots.by_hand.totals import of_no_ballots
+from tally.ballots.by_hand.which_ballots import other_statements
 from tally.counting.pieces import PieceCount, PileCount
 from tally.domain.count import Tallied
 from tally.domain.election import Contest, Election
@@ -27,10 +30,42 @@ def against_the_hall(
         noted = [one for part in parts for of, one in part.noted if of == key]
         totals = [one for part in parts for of, one in part.totals if of == key]
         whole = _other_figures(noted, counted, contest, election) if noted else ()
-        problems += islice(chain(whole, of_no_ballots(totals, counted, contest) if totals else ()), 1)
+        teams = (one for part in parts for one in _of_its_own_team(part, counted, contest))
+        problems += islice(chain(whole, of_no_ballots(totals, counted, contest) if totals else (), teams), 1)
         if covered := [one for part in parts for one in part.covered if one.contest == key]:
             problems += against_all(covered, counted, election) if counted else ()
-    return problems
+    return [*problems, *_stated(election, parts, piles, problems)] if parts[1:] else problems
+
+
+def _of_its_own_team(part: PieceCount, piles: Sequence[Tallied], contest: Contest) -> Iterator[Problem]:
+    """Warn of more votes than a file has, which are yet nearer to its own than to any other ballots': the team has
+    called more ballots than it typed."""
+    noted = [one for of, one in part.noted if of == contest.id and one.figures and one.kind not in WITHHELD]
+    names = {pile.name for pile in part.piles}
+    if not noted or not (others := [pile for pile in piles if pile.name not in names]):
+        return
+    own = [pile for pile in piles if pile.name in names]
+    heaps = (own, piles, *([pile] for pile in others), *([*own, pile] for pile in others))
+    typed, *rest = (all_approvals(some, contest)[0] for some in heaps)
+    for one in noted:
+        apart, *further = ([*map(abs, map(sub, one.figures, votes))] for votes in (typed, *rest))
+        # Teams vote alike, so another one's is known only where it fits but for a slip.
+        anothers = any(2 * sum(off) < sum(apart) and 2 * off.count(0) > len(off) for off in further)
+        if 0 < 3 * sum(apart) <= sum(typed) and sum(apart) < sum(further[0]) and not anothers:
+            at = apart.index(max(apart))
+            figures = {"name": contest.candidates[at].name, "noted": one.figures[at], "typed": typed[at]}
+            if len({*one.figures}) > 1 and not any(of_a_third_team(one, pile) for pile in own):
+                yield warning("T857", one.place, say("这里{name}是{noted}票，录入的是{typed}票", **figures), REMEDY)
+
+
+def _stated(
+    election: Election, parts: Sequence[PieceCount], piles: Mapping[str, Sequence[PileCount]], told: Sequence[Problem]
+) -> Iterator[Problem]:
+    """Warn of the numbers of ballots and people that stand with the hall's votes, or follow from its signatures."""
+    counted = [Tallied(key, pile.name, pile.count) for key, found in piles.items() for pile in found]
+    sheets = (grid for part in parts for grid in (*(one.grid for _, one in part.noted), *part.signed))
+    unread = {grid.place(): grid for grid in sheets if not is_read(grid, counted)}
+    return other_statements([*unread.values()], counted, election, [*told, *chain(*(part.problems for part in parts))])
 
 
 def _other_figures(

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Iterator, Sequence
 
 from tally.domain.numerals import number_in_words
@@ -27,6 +28,17 @@ def to_elect(texts: Iterable[str]) -> Iterator[tuple[str, int]]:
     [('应选七名', 7), ('选6人', 6), ('设委员4名', 4)]
     """
     return ((said[0], _number(said[1])) for text in texts for said in _TO_ELECT.finditer(text))
+
+
+def for_office(texts: Iterable[str], office: str) -> Iterator[tuple[str, int]]:
+    """Yield the words that say 应选 of one office by its name: a method speaks of delegates and officers too.
+
+    >>> [*for_office(["党委委员候选人9名，应选7名，代表应选12名", "应选党委委员六名"], "党委委员")]
+    [('党委委员候选人9名，应选7名', 7), ('应选党委委员六名', 6)]
+    """
+    named = re.escape(office)
+    words = rf"(?:{named}(?:候选人\w{{1,3}}[名人])?[，,：:（(]?应选(?:名额|人数)?|应选{named})为?{_NUMBER}[名人]"
+    return ((said[0], _number(said[1])) for text in texts if "应选" in text for said in re.finditer(words, text))
 
 
 def out_of(texts: Iterable[str], candidates: int) -> Iterator[tuple[str, int]]:

@@ -12,16 +12,14 @@ from pathlib import Path
 
 from tally.ballots.ballot_file import read_ballot_file
 from tally.ballots.by_hand.which_ballots import may_state, other_statements
-from tally.ballots.layouts.office_titles import committees_in
+from tally.ballots.notes.other_seats import other_seats_in
 from tally.ballots.notes.spread_notes import lists_void
 from tally.ballots.remarks import speaks_of_ballots
 from tally.domain.count import AnyPile
 from tally.domain.election import Election
-from tally.domain.kinds import Kind, Stage
-from tally.domain.message import say
-from tally.domain.problem import Problem, Problems, warning
+from tally.domain.kinds import Stage
+from tally.domain.problem import Problem, Problems
 from tally.domain.regex import regex
-from tally.folder.seats_said import other_seats, to_elect
 from tally.sheets.grid import grid_of_rows
 from tally.sheets.package import Archive
 from tally.sheets.paths import SheetPath
@@ -66,20 +64,10 @@ def other_figures_in(
     return []
 
 
-def other_seats_in(path: Path, shown: str, election: Election) -> Iterator[Problem]:
-    """Warn where the 选举办法 has a committee of another size than the first formal vote is counted for (T878)."""
-    if "办法" not in path.stem or _EARLIER.search(path.stem) or election.previous or election.stage is not Stage.FORMAL:
-        return
-    sentences = re.split("[。；;\n]|，(?=[^，]{0,30}委员)", text_of(path))
-    for contest in (one for one in election.contests if one.kind in (Kind.DW, Kind.JW)):
-        own = (
-            text for text in sentences if committees_in(text) == committees_in(contest.office) and "书记" not in text
-        )
-        if said := other_seats(to_elect(own), [contest.seats]):
-            found = say(
-                "这里写着“{text}”，{office}却按应选{seats}名计", text=said, office=contest.office, seats=contest.seats
-            )
-            yield warning("T878", shown, found, say("对照选举办法，核对应选名额和候选人"))
+def another_method(path: Path, shown: str, election: Election) -> Iterator[Problem]:
+    """Warn where this election's 选举办法 has other seats than the count (T878)."""
+    if "办法" in path.stem and not _EARLIER.search(path.stem):
+        yield from other_seats_in([text_of(path).replace(" ", "")], shown, election)
 
 
 def text_of(path: Path) -> str:

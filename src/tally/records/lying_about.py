@@ -75,9 +75,9 @@ def unread_texts(
     folder = election.folder
     paths = put_by_people(folder, [*rooms(folder), folder / OUT], TEXTS) - {folder / name for name in known}
     for path in sorted(paths, key=lambda path: (len(path.parts), path))[:_MOST_TEXTS]:
-        from tally.records.loose_texts import concerns_the_count, other_figures_in, other_seats_in
+        from tally.records.loose_texts import another_method, concerns_the_count, other_figures_in
 
-        yield from other_seats_in(path, seen_from(path, folder), election)
+        yield from another_method(path, seen_from(path, folder), election)
         if concerns_the_count(path, election):
             found = say("这个文件写到了候选人或某几张票，计票时没有读")
             remedy = say("是手工数的票数，与结果对一遍；是监票人的决定，写进 rulings.toml 再计票；无关的，不用改")

@@ -16,7 +16,7 @@ from pathlib import Path
 from platform import node
 from typing import Any
 
-from tally.ballots.notes.unused_text import Unused
+from tally.ballots.notes.unused_text import Unused, beside_candidates
 from tally.ballots.paths import SUFFIXES, open_elsewhere
 from tally.ballots.rulings import left_in_folder, read_rulings
 from tally.counting.canvass import FOR_PEOPLE
@@ -298,7 +298,9 @@ def count_folder(root: Path, folder: Path, second: str | None, resume: bool, tol
         said = (*canvass.remarks, *remarks, *thoughts, *taken_over)
         line = _line(name, election, record, said, needs_people=canvass.needs_people)
         odd = tuple(look_first(canvass, thoughts)) if record["entry"] == "single" else ()
-        return replace(line, unused=(*not_made_use_of(canvass, thoughts),), to_look_at=odd)
+        return replace(
+            line, unused=(*not_made_use_of(canvass, thoughts), *beside_candidates(canvass.election)), to_look_at=odd
+        )
     except Problems as refused:
         return Line(name, unit, "refused", problems=(*map(_for_a_season, refused.problems), *taken_over))
     except Exception as failure:

@@ -6,6 +6,7 @@ import re
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 
+from tally.ballots.by_hand.answered import unless_counted
 from tally.ballots.by_hand.labels import LINES, is_other_list
 from tally.ballots.by_hand.results import REMEDY, all_approvals, teams_among
 from tally.ballots.other_team import teams_named
@@ -17,13 +18,13 @@ from tally.domain.regex import regex
 from tally.sheets.grid import Grid
 from tally.sheets.table import Flaw
 
-_AGAIN = "(?:[更改修订]正|[改应]为|复[点核]|重[数点])(?!.?前)"
-_IN_ONE = regex(rf"(?:{_AGAIN}[后为是:： ]*|\d票?\s*(?:改成?|→|->|[(（](?=\d+[)）]))\s*)(\d{{1,6}})(?![\d.%号张次])")
+_AGAIN = "(?:[更改修订]正|[改应]为|[复终][点核]|重[数点])(?!.?前)"
+_IN_ONE = regex(rf"(?:{_AGAIN}[后为是:： ]*|\d票?\s*(?:改成?|→|->)\s*)(\d{{1,6}})(?![\d.%号张次])")
 _HEADED = regex(rf"{_AGAIN}[后为的]*(得?票数?|赞成票?数?|结果|数)?")
 
 
 def corrections(grid: Grid, contest: Contest) -> Iterator[tuple[int, int, set[int], int]]:
-    """Yield the rows that correct a figure: the row, the candidate, all his figures in the sheet, and the new one."""
+    """Yield the rows that correct a figure: the row, the candidate, his figures, and the new one."""
     headed, noted = set[int](), defaultdict[int, set[int]](set)
     for row in range(grid.rows) if grid.rows <= LINES and not is_other_list(grid) else ():
         texts = [text.strip()[:LINES] for text in grid.row_texts(row)[:LINES]]
@@ -34,7 +35,8 @@ def corrections(grid: Grid, contest: Contest) -> Iterator[tuple[int, int, set[in
         later = (text for at, text in figures if at in headed or _replaces_one_struck(grid, row, at))
         named = [at for at, who in enumerate(contest.candidates) if who.key in "".join(line.split())]
         for who in named if len(named) == 1 else ():
-            noted[who] |= {*map(int, re.findall(r"\d+", line))}
+            own = [*map(int, re.findall(r"\d+", line))]
+            noted[who] = {*own} if own[1:] else noted[who] | {*own}  # a figure alone corrects his row before
             if new := [*later, *_IN_ONE.findall(line)]:
                 yield row, who, noted[who], int(new[-1])
 
@@ -57,5 +59,5 @@ def not_corrected(grid: Grid, piles: Sequence[AnyPile], contest: Contest) -> Ite
                 if 4 * abs(new - old) <= old:
                     name = contest.candidates[who].name
                     found = say("这里把{name}改为{noted}票，录入的仍是{typed}票", name=name, noted=new, typed=old)
-                    yield warning("T857", grid.place(row), found, REMEDY)
+                    yield unless_counted(warning("T857", grid.place(row), found, REMEDY), contest.id, who, new)
                     return

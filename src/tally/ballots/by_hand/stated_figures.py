@@ -9,7 +9,7 @@ import re
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from itertools import islice, takewhile
+from itertools import chain, islice, takewhile
 
 import numpy as np
 
@@ -34,7 +34,7 @@ from tally.sheets.annotations import is_total
 from tally.sheets.grid import Grid
 
 _SAME = {"实发": "发出", "发放": "发出", "实收": "收回", "废": "无效"}
-_WORD = "(应到|实到|发出|实发|发放|收回|实收|有效|无效|废)(?:的?选?票|代表|党员)?(?:[人张]?数量?)?"
+_WORD = "(应到|实到|发出|实发|发放|收回|领回|实收|有效|无效|废)(?:的?选?票|代表|党员)?(?:[人张]?数量?)?"
 _LABEL = regex(rf"(?:其中:?|共|选票)?{_WORD}(?:\([张人名]\))?:?")
 _SENTENCE = regex(rf"(?<![分作]){_WORD}[:共为有]{{0,2}}(\d{{1,9}})[张人名](?!以[上下])")
 _FIGURE = regex(r"(\d{1,9})[张人名票]?")
@@ -44,6 +44,7 @@ _EARLIER = regex("预选|推荐|测评|上[届次]|第.轮|第.次投票|[示范
 _LATER = regex("再次投票|重新投票|另行选举|补选")
 _SIGNS_IN = regex("(是否)?(签到|到会|出席|签名|签字)(情况|状态|时间)?")
 _CAME = regex(r"[√✓✔○是1]|已?(签到?|到会?)|出席|[-/\d]{1,12}:\d\d(:\d\d)?")
+_NO_ELECTOR = regex(r"列席|特邀|旁听|(?<!\w)工作人员|无选举权|预备党员")
 _LABELS, _LINES, _LONGEST = 40, 64, 200
 
 
@@ -89,7 +90,7 @@ def against_stated(grid: Grid, piles: Sequence[AnyPile], election: Election) -> 
         if meant and all(one.ballots >= most_ballots(one.contest, election) for one in meant):
             found = _of_the_whole(said, meant, election, part=_PART.search(title) is not None)
         else:
-            found = _of_a_team(said, meant)
+            found = chain(_of_a_team(said, meant), () if is_read(grid, piles) else _with_its_votes(said, meant, grid))
         for sentence, remedy in islice(found, 1):
             yield warning("T857", grid.place(), sentence, remedy)
             return
@@ -120,6 +121,21 @@ def _of_a_team(said: Sequence[Stated], held: Sequence[Held]) -> Iterator[tuple[M
             yield say("表里写着“{text}”，录入的票里有{count}张无效", text=void[0].text, count=least), REMEDY
 
 
+def _with_its_votes(said: Sequence[Stated], held: Sequence[Held], grid: Grid) -> Iterator[tuple[Message, Message]]:
+    """So are all figures of a sheet that has most of the team's votes, and none of many more ballots."""
+    numbers = {int(text) for text in grid.texts if text.isdecimal() and len(text) < 4}
+    ballots, void = max((one.ballots for one in held), default=0), sum(one.void[1] for one in held)
+    known = any(3 * len(numbers & {*one.votes}) > 2 * len({*one.votes}) > 4 for one in held)
+    once = (one for one in said if len({other.number for other in said if other.label == one.label}) == 1)
+    for one in once if known and 4 * max(*numbers, *(one.number for one in said)) <= 5 * ballots else ():
+        if (one.label == "无效" and one.number > void) or (
+            one.label == "有效" and all(ballots < 2 * one.number < 2 * (of.ballots - of.void[1]) for of in held)
+        ):
+            yield say("表里写着“{text}”，录入的票里至多{count}张无效", text=one.text, count=void), REMEDY
+        elif one.label in ("收回", "领回") and one.number > ballots:
+            yield say("表里写着“{text}”，要计的是{count}张", text=one.text, count=ballots), RECOUNT
+
+
 def _of_the_whole(
     said: Sequence[Stated], held: Sequence[Held], election: Election, *, part: bool
 ) -> Iterator[tuple[Message, Message]]:
@@ -131,7 +147,8 @@ def _of_the_whole(
     def doubted(label: str, fits: Sequence[tuple[int, int]]) -> list[Stated]:
         """Return what is near enough to be meant for all ballots, unless something stated lies in one of `fits`."""
         alike = [one for one in said if one.label == label]
-        whole = [one for one in alike if not part and (is_total(one.whose) or not _PART.search(one.whose))]
+        whole = [one for one in alike if is_total(one.whose) or not _PART.search(one.whose)]
+        whole = [one for one in whole if not part or all(one.number > high for _, high in fits)]  # no team has more
         if len(parts := [one.number for one in alike if "合计" not in one.whose]) > 1:
             whole.append(Stated(label, sum(parts), f"{label}{'+'.join(map(str, parts[:8]))}"))
         if any(low <= one.number <= high for one in (*alike, *whole) for low, high in fits):
@@ -199,7 +216,7 @@ def _stated(grid: Grid, election: Election) -> Iterator[Stated]:
         found = (one if _offices(one.whose, election) else replace(one, block=block) for one in found)
         # A candidate has void votes of their own.
         yield from (one for one in found if not _EARLIER.search(one.whose) and not any(n in one.whose for n in names))
-    yield from _signed_in(grid)
+    yield from () if "预备会" in title_of(grid) else _signed_in(grid)
 
 
 def _block(grid: Grid, row: int, election: Election) -> str:
@@ -243,7 +260,11 @@ def _signed_in(grid: Grid) -> Iterator[Stated]:
     for head in grid.rows_with(lambda text: fold(text).endswith("姓名"), HEADER_WITHIN, digits=False)[:1]:
         columns = [at for at, text in enumerate(grid.row_texts(head)) if _SIGNS_IN.fullmatch(fold(text))]
         lines = (grid.row_texts(row) for row in range(head + 1, grid.rows if columns else 0))
-        rows = [row for row in takewhile(lambda row: "列席" not in row[0], lines) if "列席" not in "".join(row)]
+        rows = [
+            row for row in takewhile(lambda row: "列席" not in row[0], lines) if not _NO_ELECTOR.search("|".join(row))
+        ]
         for at in columns:
-            came = sum(bool(row[at] and (_CAME.fullmatch(fold(row[at])) or row[at] in row[:at])) for row in rows)
+            signed = [row for row in rows if row[at] and (_CAME.fullmatch(fold(row[at])) or row[at] in row[:at])]
+            people = {tuple(text for text in row if not text.isascii()) for row in signed}
+            came = len(people if "时间" in grid.text(head, at) else signed)  # a machine notes who comes in twice
             yield from [Stated("实到", came, "")] if came else ()

@@ -42,7 +42,7 @@ _ADDED = regex(r"^[-+\d正止下丅丁一]*$|[票加减补计]|调整|赞成|同
 _STRETCH = regex(r"(?<![-\d.年月])(票号:?)?(\d{1,4})号?[-—–~至到]+第?(\d{1,4})(?(1)|[号张])")
 _TEAMS, _SLIP, _TELLING = 8, 2, 4  # at most so many teams, votes off; at least so many candidates
 _STATES = regex(
-    r"(?m)(?<!整票)(?<!部分)([应实]到|实[发收]|发[出放]|收回|[有无]效|废票)|签到|^(是否)?(到会|出席|签[名字])"
+    r"(?m)(?<!整票)(?<!部分)([应实]到|实[发收]|发[出放]|[收领]回|[有无]效|废票)|签到|^(是否)?(到会|出席|签[名字])"
 )
 _MOST_WORDS = 5_000  # distinct texts of a sheet that people look through themselves
 
@@ -130,7 +130,7 @@ def _of_named_teams(noted: Sequence[Noted], piles: Sequence[AnyPile], contest: C
     known = teams_among(piles) if named else {}
     for team, pile in known.items():
         yield from against_a_team([one for teams, one in named if team in teams], pile, contest, 1)
-    for one in (one for one in noted if len(one.figures) >= _TELLING and piles[1:] and not _teams_of(one)):
+    for one in (one for one in noted if len(one.figures) >= _TELLING and piles[1:] and not named):
         agree = [sum(map(eq, one.figures, approvals(pile, contest)[0])) for pile in piles]
         if 3 * max(agree) > 2 * len(one.figures) and may_be_votes(one.grid, one.heading):  # its figures say whose it is
             yield from against_a_team([one], piles[agree.index(max(agree))], contest, 1)

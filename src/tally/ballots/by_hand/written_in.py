@@ -7,8 +7,9 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from itertools import product
+from itertools import islice, product
 
+from tally.ballots.by_hand.answered import unless_counted
 from tally.ballots.by_hand.cut_off import approvals_written_in
 from tally.ballots.by_hand.labels import LINES, is_other_list
 from tally.ballots.by_hand.results import REMEDY, all_approvals
@@ -18,7 +19,7 @@ from tally.ballots.layouts.layout import keys_of
 from tally.domain.ballot import Batch
 from tally.domain.count import AnyPile
 from tally.domain.election import Contest, Election
-from tally.domain.message import Message, say
+from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
 from tally.names.normalise import find_person, name_key
@@ -27,7 +28,7 @@ from tally.sheets.grid import Grid
 
 _LINE = regex(r"(?P<label>[(（]?另选他?人?\W*)?(?P<name>\D{0,20}?)[:： ]*(?:得?(?P<votes>\d{1,6})票)?")
 _MANY = 4  # ballots for each vote of somebody who may be elected
-_TEAMS = 16
+_TEAMS, _ALIKE = 16, 4  # piles; columns with the votes of the same ballots
 
 
 def written_in_by_hand(grid: Grid, piles: Sequence[AnyPile], contest: Contest, election: Election) -> Iterator[Problem]:
@@ -39,16 +40,18 @@ def written_in_by_hand(grid: Grid, piles: Sequence[AnyPile], contest: Contest, e
         rows = [[text.strip() for text in sheet.row_texts(row)] for row in range(sheet.rows)]
         standing = [*_candidates(rows, contest)]
         for some in (piles, *teams) if standing else ():
-            for row, column in _counts_of(some, rows, standing, contest):
-                for line, found in _differences(
-                    [*_others(rows, row, column, contest, election)], some, contest, election
-                ):
-                    yield warning("T857", sheet.place(line, column), found, REMEDY)
+            for row, column in islice(_counts_of(some, rows, standing, contest), _ALIKE):
+                noted = [*_others(rows, row, column, contest, election)]
+                for line, name, votes, typed in _differences(noted, some, contest, election):
+                    found = say("这里{name}是{noted}票，录入的是{typed}票", name=name, noted=votes, typed=typed)
+                    yield unless_counted(
+                        warning("T857", sheet.place(line, column), found, REMEDY), contest.id, name, votes
+                    )
 
 
 def _differences(
     noted: Sequence[tuple[int, str, int]], piles: Sequence[AnyPile], contest: Contest, election: Election
-) -> Iterator[tuple[int, Message]]:
+) -> Iterator[tuple[int, str, int, int]]:
     ballots, (least, most) = sum(pile.ballots for pile in piles), _typed(piles, contest, election)
     spare = contest.seats * ballots - sum(all_approvals(piles, contest)[0])
     # More votes than the ballots have room for are those of a contest that is counted in another folder.
@@ -56,7 +59,7 @@ def _differences(
     for row, name, votes in (one for one in noted if fit or most[one[1]]):
         fewer = votes < least[name] and name != WRITE_IN  # that may be a number of people
         if (fewer or votes > most[name]) and votes <= ballots < _MANY * max(votes, least[name]):
-            yield row, say("这里{name}是{noted}票，录入的是{typed}票", name=name, noted=votes, typed=least[name])
+            yield row, name, votes, least[name]
 
 
 def _candidates(rows: Sequence[Sequence[str]], contest: Contest) -> Iterator[tuple[int, int]]:

@@ -2,34 +2,54 @@
 
 from __future__ import annotations
 
-from collections.abc import Container, Sequence
+from collections import Counter
+from collections.abc import Container, Iterator, Sequence
 from dataclasses import replace
+from itertools import compress
 
 import numpy as np
 
 from tally.ballots.foot import is_called_total
 from tally.ballots.layouts.layout import kind_of
 from tally.ballots.layouts.tally_blocks import is_label
+from tally.ballots.weighty_words import weight
 from tally.domain.regex import regex
 from tally.names.normalise import name_key
+from tally.names.titles import is_likely_name
 from tally.sheets.annotations import is_result
 from tally.sheets.grid import Grid
 
 _MOST = 200  # rows, and cells of one
+_NARROW = 8  # cells; a wider row tells of a life
 _PLAIN = regex(r"[\d.]*[%票]?|[正止下丅丁T一 ]+|[未不]?(当选|过半数?)|落选|[是否/—-]|序号|第?\w{1,2}组")
 
 
-def is_plain(text: str, people: Container[str]) -> bool:
+def _is_plain(text: str, people: Container[str]) -> bool:
     """Whether a cell is one that every table of totals has: a name among `people` (keys), a figure, a heading."""
     if _PLAIN.fullmatch(text.strip()) or name_key(text) in people:
         return True
     return kind_of(text) not in ("", "number") or is_label(text) or is_called_total(text) or is_result(text)
 
 
-def is_a_plain_row(texts: Sequence[str], people: Container[str]) -> bool:
+def _is_a_plain_row(texts: Sequence[str], people: Container[str]) -> bool:
     """Whether the filled cells of a row are a line of such a table."""
     named = any(name_key(text) in people for text in texts)
-    return len(texts) > 1 and (named or not texts[0].isdecimal()) and all(is_plain(text, people) for text in texts)
+    return len(texts) > 1 and (named or not texts[0].isdecimal()) and all(_is_plain(text, people) for text in texts)
+
+
+def standing_out(grid: Grid, rows: Sequence[int], people: Container[str]) -> Iterator[list[str]]:
+    """Yield what some rows have that is no part of a table: a text alone, the row of a candidate that fills other
+    cells than the rest, and words of weight. No row of a list of other people is yielded whole."""
+    cells = [{at: text for at, text in enumerate(grid.row_texts(row)[:_MOST]) if text.strip()} for row in rows]
+    of_people = [any(name_key(text) in people for text in row.values()) for row in cells]
+    shapes = Counter(map(tuple, compress(cells, of_people)))
+    for row, named in zip(cells, of_people, strict=True):
+        texts = [*row.values()]
+        lone = len(texts) == 1 and not (is_likely_name(texts[0]) or texts[0].isascii())
+        if lone or (named and shapes.total() > 2 and shapes[tuple(row)] == 1 < len(texts) <= _NARROW):
+            yield texts
+        elif said := [text for text in texts if weight(text) and not _PLAIN.fullmatch(text)]:
+            yield [*(text for text in texts if name_key(text) in people), *said]
 
 
 def without_plain_rows(grid: Grid, people: Container[str]) -> Grid:
@@ -41,8 +61,8 @@ def without_plain_rows(grid: Grid, people: Container[str]) -> Grid:
         named = {at for at, text in cells.items() if name_key(text) in people}
         if any("票" in text and kind_of(text) == "number" for text in cells.values()):
             break
-        if is_a_plain_row([*cells.values()], people):
+        if _is_a_plain_row([*cells.values()], people):
             codes[[*cells], row] = 0
         elif named:
-            codes[[at for at, text in cells.items() if at not in named and is_plain(text, people)], row] = 0
+            codes[[at for at, text in cells.items() if at not in named and _is_plain(text, people)], row] = 0
     return replace(grid, codes=codes)

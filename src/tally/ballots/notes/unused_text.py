@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
-from itertools import filterfalse, groupby
+from itertools import filterfalse, groupby, islice
 from operator import itemgetter
 
 import numpy as np
@@ -20,11 +20,12 @@ from tally.ballots.form_headings import ACCOUNT
 from tally.ballots.headings import HINTS, NEVER_READ, folded, is_write_in
 from tally.ballots.layouts.layout import kind_of
 from tally.ballots.layouts.tally_blocks import blocks_of, is_label
-from tally.ballots.notes.plain_rows import is_a_plain_row
+from tally.ballots.notes.plain_rows import standing_out
 from tally.ballots.remarks import BLANK_BALLOT, Pile
 from tally.ballots.rulings import COLUMNS, PICTURE
 from tally.ballots.senders import TOOK
 from tally.ballots.unfollowed.routine_words import HELP, ON_THE_FORM, VERDICTS, own_names
+from tally.ballots.weighty_words import weight
 from tally.domain.election import Election
 from tally.domain.frozen import frozen
 from tally.domain.problem import Problem, Problems
@@ -39,7 +40,7 @@ from tally.sheets.table import Flaw
 from tally.sheets.workbook import open_workbook
 
 _KEPT = 120  # texts of a sheet or a column, and cells of a row
-_HEADINGS = 3  # rows
+_HEADINGS, _A_LINE = 3, 4  # rows: over a table, and that one line of the screen quotes
 _FEW = 12  # ballots, among which every text may be another
 _MOST = 2000  # texts of a column that are looked at
 _LONGEST = 100  # characters of a line; of a longer one both ends are kept
@@ -66,7 +67,7 @@ class Unused:
     struck: bool = False  # whether a line runs through them
     files: bool = False  # whether they are names of files in the folder `place`
     sheet: bool = False  # whether they are the rows of a whole sheet that is not called a list of people
-    notes: int = 0  # how many of the first stand round a table of totals
+    notes: int = 0  # how many of the first stand out from the rows of its tables
 
 
 def whole_sheet(grid: Grid, own: Sequence[str], *, a_list: bool = False) -> Iterator[Unused]:
@@ -76,24 +77,28 @@ def whole_sheet(grid: Grid, own: Sequence[str], *, a_list: bool = False) -> Iter
     if any(texts[0].endswith(HELP[0]) for texts in rows if texts):
         last = max(at for at, texts in enumerate(rows) if texts and texts[0].endswith(tuple(HELP)))
         added = (texts if at > last else _added(texts, own) for at, texts in enumerate(rows))
-        yield from _notes(grid, map(quoted_line, added), own)
+        yield from _notes(grid, (*map(quoted_line, added), *_beside_cells(grid, private=False)), own)
     elif grid.visible and (lines := [*filter(None, map(quoted_line, rows))]):
-        people = (line for line in lines[:_HEADINGS] if "姓名" in line or "提交" in line)
-        keys = {*map(name_key, own)}
-        plain = {quoted_line(texts) for texts in rows if is_a_plain_row(texts, keys)}
-        if sum(line not in plain for line in lines) > 2 * _FEW and (
-            heading := next(people, "")
-        ):  # the screen may be the hall's
-            notes = (texts for texts in rows[_HEADINGS:] if len(texts) == 1 and not is_likely_name(texts[0]))
-            lines = [heading, *(quoted_line(texts) for texts in notes if not texts[0].isascii())]
+        heading = next((line for line in lines[:_HEADINGS] if "姓名" in line or "提交" in line), "")
+        private = bool(heading) and len(lines) > 2 * _FEW  # the screen may be the hall's
         times = Counter(line.lstrip(_NUMBERED) for line in lines)
-        lines.sort(key=lambda line: times[line.lstrip(_NUMBERED)])
-        totals = len(plain) > _HEADINGS  # whatever else stands there must not be lost behind them
-        lines.sort(key=lambda line: totals and line in plain)
+        lines = [heading] if private else sorted(lines, key=lambda line: times[line.lstrip(_NUMBERED)])
+        odd = standing_out(grid, _ends(filled), {*map(name_key, own)}) if len(rows) > _A_LINE else ()
+        notes = [*dict.fromkeys((*map(quoted_line, odd), *_beside_cells(grid, private=private or a_list)))]
+        notes.sort(key=lambda line: -weight(line[1:]))
+        lines = [*notes, *(line for line in lines if line not in notes)]
         yield from _put_out(grid)
-        yield Unused(grid.place(), tuple(lines), len(filled), sheet=not a_list, notes=totals * len({*lines} - plain))
+        yield Unused(grid.place(), tuple(lines), max(len(filled), len(lines)), sheet=not a_list, notes=len(notes))
     elif not rows and len(grid.sheet) > _A_LABEL and not _UNNAMED.fullmatch(grid.sheet):  # a note on an empty tab
         yield Unused(grid.file, (quoted_line([grid.sheet]),), 1)
+
+
+def _beside_cells(grid: Grid, *, private: bool) -> Iterator[str]:
+    """Yield a sheet's comments, text boxes and margins; of a `private` one, those that may bear on the count."""
+    margins = (text for text in grid.margins if not _OF_THE_PAGE.fullmatch(text))
+    for text in islice((*grid.comments.values(), *grid.shapes.values(), *margins), _KEPT):
+        if text.strip() and (weight(text) or not private):
+            yield quoted_line([text])
 
 
 def _put_out(grid: Grid) -> Iterator[Unused]:
@@ -206,12 +211,15 @@ def beside_figures(grid: Grid, people: Iterable[str], own: Sequence[str]) -> Ite
 
 
 def beside_rulings(grid: Grid) -> Iterator[Unused]:
-    """Yield the columns of a sheet of rulings that are none of theirs."""
+    """Yield the columns of a sheet of rulings that are none of theirs, and the lines round them."""
     known = {"序号", PICTURE, *(heading for column in COLUMNS for heading in column.headings)}
     for row in grid.rows_with("认定为".__eq__, _KEPT)[:1]:
         for at, heading in enumerate(grid.row_texts(row)[:_KEPT]):
             if heading not in known:
                 yield from _column(grid, grid.place(), heading, grid.codes[at, row + 1 :])
+        lone = (_texts(grid, grid.codes[:, at]) for at in _ends(np.arange(grid.rows)))
+        asides = ([text] for text in grid.row_texts(row) if len(text) > 2 * _A_LABEL)
+        yield from _notes(grid, (quoted_line(texts) for texts in (*lone, *asides) if len(texts) <= 2), ())
 
 
 def beside_candidates(election: Election) -> Iterator[Unused]:

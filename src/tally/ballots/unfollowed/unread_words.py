@@ -36,6 +36,7 @@ from tally.ballots.unfollowed.noted_marks import other_marks
 from tally.ballots.unfollowed.noted_numbers import of_spare_ballots, other_numbers
 from tally.ballots.unfollowed.pointed_notes import points, texts_around
 from tally.ballots.unfollowed.routine_words import is_routine, objects
+from tally.ballots.weighty_words import weight
 from tally.domain.election import Contest
 from tally.domain.legend import fold
 from tally.domain.message import Message, say
@@ -262,14 +263,13 @@ def not_followed(grid: Grid, cells: dict[Cell, str], margins: Sequence[str] = ()
     if not cells and not margins:
         return []
     first = {quoted(text): cell for cell, text in sorted(cells.items(), reverse=True)}
-    shown: tuple[str | Message, ...] = tuple(
-        f"{address(*first[text])}“{text}”" for text in sorted(first, key=first.__getitem__)[:_NAMED]
-    )
+    order = sorted(first, key=lambda text: (len(first) > _NAMED and -weight(text), first[text]))
+    shown: tuple[str | Message, ...] = tuple(f"{address(*first[text])}“{text}”" for text in order[:_NAMED])
     if len(first) > _NAMED:  # the first few may be harmless
         shown += (say("另有{count}种说法，都要看（加 --verbose）", count=len(first) - _NAMED),)
     printed = (say("页眉页脚“{text}”", text=quoted(text)) for text in margins[:_NAMED])
     found = say("有{count}处文字，计票时没有照它改：{notes}", count=len(cells) + len(margins), notes=(*shown, *printed))
     remedy = say("关系到票怎样算的，改录符号、张数、另选他人或整票无效；有人退出的，写 withdrawn；只是记一笔的，不用改")
-    more = sorted(first, key=first.__getitem__)[_NAMED:_PUT_IN]
+    more = order[_NAMED:_PUT_IN]
     rest = (info("T885", grid.place(), say("还写着{note}", note=f"{address(*first[text])}“{text}”")) for text in more)
     return [warning("T885", grid.place(), found, remedy), *rest]

@@ -11,6 +11,7 @@ from contextlib import suppress
 from pathlib import Path
 
 from tally.ballots.notes.unused_text import Unused, quoted_line, remarks_on_candidates
+from tally.ballots.weighty_words import UNDOES, weight
 from tally.counting.canvass import Canvass
 from tally.domain.problem import Problem, Problems
 from tally.records.lying_about import TEXTS, put_by_people, rooms
@@ -22,7 +23,7 @@ from tally.sheets.xlsx import Spreadsheet
 _KINDS = TEXTS | {".pdf", ".ofd", ".jpg", ".jpeg", ".png", ".heic", ".bmp", ".rtf", ".zip", ".rar", ".7z"}
 _SHORT = 400  # bytes; a longer text is a speech or a method
 _MOST, _BOOKS = 64, 16  # files; workbooks that are opened
-_SMALL, _FEW = 1 << 15, 48  # bytes, cells
+_SMALL, _A_PAGE, _FEW = 1 << 15, 1000, 48  # bytes, cells, filled ones
 
 
 def not_made_use_of(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Unused]:
@@ -48,14 +49,17 @@ def not_made_use_of(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Unuse
 
 
 def _is_a_note(path: Path) -> bool:
-    """Whether a workbook has a few cells only, as where it serves for a slip of paper, and no ballots or rulings."""
+    """Whether a workbook serves for a slip of paper: a few cells or words of weight, and no ballots or rulings."""
     from tally.records.beside.no_entry import is_no_entry
 
     with suppress(Problems, OSError):
         book = open_workbook(path, path.name) if path.stat().st_size <= _SMALL else None
-        if isinstance(book, Spreadsheet) and 0 < book.reach() <= _FEW:
-            numbered = any("票号" in row for name in book.sheet_names for row in book.table(name).rows)
-            return not numbered and not is_no_entry(path, refused=True)
+        if isinstance(book, Spreadsheet) and 0 < book.reach() <= _A_PAGE:
+            texts = [text for name in book.sheet_names for row in book.table(name).rows for text in row if text]
+            most = max(map(weight, texts), default=0)
+            if "票号" in texts:
+                return most == UNDOES and len(texts) <= _FEW and "认定为" not in texts
+            return most == UNDOES or ((most > 0 or len(texts) <= _FEW) and not is_no_entry(path, refused=True))
     return False
 
 

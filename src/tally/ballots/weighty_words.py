@@ -1,0 +1,19 @@
+"""Which of many texts to show first (先看哪几句), where the screen has room for a few. It decides no figure."""
+
+from __future__ import annotations
+
+from tally.domain.regex import regex
+
+_UNDOES = regex("录[反错串]|[漏错多少][录计]|剔除|作废|存疑|退出|不再|对调|未录|未盖")
+_COUNTS = regex(r"[\d两二三四五六七八九十几]\s*(张|号?票)|另有|迟到|更正|应[为是]|^(备?注|说明)[:：]")
+_LONGEST = 200  # characters
+UNDOES = 2
+
+
+def weight(text: str) -> int:
+    """Return `UNDOES` for words that take something back, 1 for those that count ballots or people, else nought.
+
+    >>> [weight(text) for text in ("两列录反了", "另有4名代表", "分发两种选票")]
+    [2, 1, 0]
+    """
+    return UNDOES if _UNDOES.search(text[:_LONGEST]) else int(bool(_COUNTS.search(text[:_LONGEST])))

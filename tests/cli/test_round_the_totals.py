@@ -105,7 +105,12 @@ RULINGS = ["选票类别", "票号", "列", "认定为", "裁定人", "理由"]
 
 @pytest.mark.parametrize(
     ("notes", "said"),
-    [(["第17号票裁定为无效票"], False), (["17、19号票作废"], True), (["第17号票作废", "何秋分同志已退出选举"], True)],
+    [
+        (["第17号票裁定为无效票"], False),
+        (["17、19号票作废"], True),
+        (["纪委17号票作废"], True),
+        (["第17号票作废", "何秋分同志已退出选举"], True),
+    ],
 )
 def test_a_note_that_a_ruling_answers(notes: list[str], said: bool, tmp_path: Path) -> None:
     ruled: Rows = [RULINGS, ["党委委员", 17, "", "无效", "罗白云", "有记号"]]
@@ -168,3 +173,14 @@ def test_void_ballots_on_a_sheet_that_was_not_named(tmp_path: Path) -> None:
     with_totals(tmp_path, totals())
     a_workbook(tmp_path / "ballots.xlsx", {"党委委员": [HEAD, *BALLOTS], "无效票": [["票号"], [16], [19]]})
     assert "T509" in warned(tally("count", "ballots.xlsx#党委委员", cwd=tmp_path))
+
+
+def test_a_remark_in_a_roster_stays_off_the_screen(tmp_path: Path) -> None:
+    roster = [["姓名", "住址", "备注"], *([name, "样板路"] for name in PEOPLE[1:]), [PEOPLE[0], "样板路", "住院"]]
+    roster += ([f"{surname}{name}", "样板路"] for surname in "赵钱孙李周吴郑" for name in ("立夏", "霜降", "寒露"))
+    assert "住院" not in counted(tmp_path, {"ballots": {"党委委员": [HEAD, *BALLOTS], "代表名册": roster}}).account
+
+
+def test_the_number_of_the_hall_beside_a_small_box(tmp_path: Path) -> None:
+    hall = {"党委委员": [HEAD, *BALLOTS[:56]], "统计": [*totals(BALLOTS[:56]), ["收回", 60]]}
+    assert doubts(counted(tmp_path, {"会场": hall, "流动": {"党委委员": [HEAD, *BALLOTS[56:]]}})) == []

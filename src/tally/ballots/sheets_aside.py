@@ -8,7 +8,7 @@ from dataclasses import replace
 
 import numpy as np
 
-from tally.ballots.by_hand.answered import unless_ruled
+from tally.ballots.by_hand.answered import VOID, unless_ruled
 from tally.ballots.by_hand.cover_figures import against_cover
 from tally.ballots.by_hand.handed_out import handed_out
 from tally.ballots.by_hand.labels import LINES, is_other_list
@@ -127,14 +127,19 @@ def _round_the_totals(grid: Grid, piles: Sequence[Pile], election: Election) -> 
     named = dict(_ballots_named(rest)) if said else {}
     others = replace(rest, codes=rest.codes * ~np.isin(np.arange(rest.rows), [*named]))
     apart = notes_on(others, piles, election, ()) if named else said  # no ruling answers these
-    ballots = [one for some in named.values() for one in some if not (one[1] and void_already(f"{one[0]}号", piles))]
+    ballots = [
+        one
+        for some in named.values()
+        for one in some
+        if not (VOID.search(one[1]) and void_already(f"{one[0]}号", piles))
+    ]
     open_ = (unless_ruled(one, ballots) for one in said if (ballots or not any(named.values())) and one not in apart)
     for one in (*open_, *apart):
         yield replace(one, severity=Severity.WARNING) if one.severity is Severity.ERROR else one
 
 
-def _ballots_named(grid: Grid) -> Iterator[tuple[int, list[tuple[str, bool]]]]:
-    """Yield the rows that have 票号, with these and whether the row calls them void; their heading with none."""
+def _ballots_named(grid: Grid) -> Iterator[tuple[int, list[tuple[str, str]]]]:
+    """Yield the rows that have 票号, each of these with the words of the row; their heading with none."""
     column = None
     for row in range(grid.rows)[: 2 * LINES]:
         texts = grid.row_texts(row)[:LINES]
@@ -142,4 +147,4 @@ def _ballots_named(grid: Grid) -> Iterator[tuple[int, list[tuple[str, bool]]]]:
         numbers = [cell] if cell.isdecimal() else re.findall(r"\d+", " ".join(_NUMBERS.findall(line)))
         column = texts.index("票号") if "票号" in texts else column
         if numbers or "票号" in texts:
-            yield row, [(number, bool(re.search("(?<!部分)无效|废", line))) for number in numbers]
+            yield row, [(number, line) for number in numbers]

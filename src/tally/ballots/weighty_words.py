@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from tally.domain.regex import regex
 
-_UNDOES = regex("录[反错串]|[漏错多少][录计]|剔除|作废|存疑|退出|不再|对调|未录|未盖")
+_UNDOES = regex("录[反错串]|[漏错多少][录计]|剔除|作废|存疑|退出|不再[作参是]|对调|未录|未盖")
 _COUNTS = regex(r"[\d两二三四五六七八九十几]\s*(张|号?票)|另有|迟到|更正|应[为是]|^(备?注|说明)[:：]")
+_NOTHING_AMISS = regex("(无(?![效法])|没有|未发现|剩余)[^，,。；;]*")
 _LONGEST = 200  # characters
 UNDOES = 2
 
@@ -13,7 +14,8 @@ UNDOES = 2
 def weight(text: str) -> int:
     """Return `UNDOES` for words that take something back, 1 for those that count ballots or people, else nought.
 
-    >>> [weight(text) for text in ("两列录反了", "另有4名代表", "分发两种选票")]
+    >>> [weight(text) for text in ("两列录反了", "另有4名代表", "无错录、漏录")]
     [2, 1, 0]
     """
-    return UNDOES if _UNDOES.search(text[:_LONGEST]) else int(bool(_COUNTS.search(text[:_LONGEST])))
+    undone = _UNDOES.search(_NOTHING_AMISS.sub("", text[:_LONGEST]))
+    return UNDOES if undone else int(bool(_COUNTS.search(text[:_LONGEST])))

@@ -171,7 +171,7 @@ def read_piles(
         problems += more_present_on_covers(election, [count for _, count in parts])
     if ruled.rulings:
         totals = {key: reduce(add, (pile.count for pile in some)) for key, some in piles.items() if some}
-        problems = [*unanswered(problems, ruled.rulings, totals)]
+        problems = [*unanswered(problems, ruled.rulings, totals, election)]
     problems += ruled.problems
     problems += [] if entry or scope is Scope.SOME else left_in_folder(election, {target.file for target in targets})
     placed = tuple(replace(file, path=recorded_path(target.file, election.folder)) for target, file in inputs.items())

@@ -19,6 +19,8 @@ from tally.domain.election import Contest, Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 
+_SLIPS = 32  # votes for each that a count of the whole hall may lack; a running total lacks more
+
 
 def against_the_hall(
     election: Election, parts: Sequence[PieceCount], piles: Mapping[str, Sequence[PileCount]]
@@ -63,7 +65,11 @@ def _stated(
 ) -> Iterator[Problem]:
     """Warn of the numbers of ballots and people that stand with the hall's votes, or follow from its signatures."""
     counted = [Tallied(key, pile.name, pile.count) for key, found in piles.items() for pile in found]
-    sheets = (grid for part in parts for grid in (*(one.grid for _, one in part.noted), *part.signed))
+    votes = {key: sum(who.approve for pile in some for who in pile.count.candidates) for key, some in piles.items()}
+    noted = (
+        one for part in parts for key, one in part.noted if _SLIPS * sum(one.figures) > (_SLIPS - 1) * votes.get(key, 0)
+    )
+    sheets = (*(one.grid for one in noted), *(grid for part in parts for grid in part.signed))
     unread = {grid.place(): grid for grid in sheets if not is_read(grid, counted)}
     return other_statements([*unread.values()], counted, election, [*told, *chain(*(part.problems for part in parts))])
 

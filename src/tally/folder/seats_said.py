@@ -36,8 +36,8 @@ def for_office(texts: Iterable[str], office: str) -> Iterator[tuple[str, int]]:
     >>> [*for_office(["党委委员候选人9名，应选7名，代表应选12名", "应选党委委员六名"], "党委委员")]
     [('党委委员候选人9名，应选7名', 7), ('应选党委委员六名', 6)]
     """
-    named = re.escape(office)
-    words = rf"(?:{named}(?:候选人\w{{1,3}}[名人])?[，,：:（(]?应选(?:名额|人数)?|应选{named})为?{_NUMBER}[名人]"
+    named, between = re.escape(office), r"(?:，?(?:候选人|差额)\w{1,3}[名人]){0,2}"
+    words = rf"(?:{named}{between}[，,：:（(]?应选(?:名额|人数)?|应选{named})为?{_NUMBER}[名人]"
     return ((said[0], _number(said[1])) for text in texts if "应选" in text for said in re.finditer(words, text))
 
 

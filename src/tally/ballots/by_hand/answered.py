@@ -10,16 +10,20 @@ from dataclasses import replace
 from typing import cast
 
 from tally.ballots.ballot_numbers import number_key
+from tally.ballots.layouts.office_titles import committees_in
 from tally.domain.count import Count
+from tally.domain.election import Election
 from tally.domain.problem import Problem
+from tally.domain.regex import regex
 from tally.domain.ruling import ReadAs, Ruling
 
+VOID = regex("(?<!部分)无效|废")
 _BALLOTS, _VOTES = "unless_ruled", "unless_counted"
 
 
-def unless_ruled(problem: Problem, ballots: Iterable[tuple[str, bool]]) -> Problem:
-    """Return a warning that falls where each 票号 was ruled on: as void, if it is called so, and else not."""
-    return _with(problem, _BALLOTS, tuple((number_key(number), void) for number, void in ballots))
+def unless_ruled(problem: Problem, ballots: Iterable[tuple[str, str]]) -> Problem:
+    """Return a warning that falls where each 票号 was ruled on as the line beside it says."""
+    return _with(problem, _BALLOTS, tuple(ballots))
 
 
 def unless_counted(problem: Problem, contest: str, who: int | str, votes: int) -> Problem:
@@ -32,14 +36,25 @@ def _with(problem: Problem, key: str, value: object) -> Problem:
 
 
 def unanswered(
-    problems: Iterable[Problem], rulings: Sequence[Ruling], counts: Mapping[str, Count]
+    problems: Iterable[Problem], rulings: Sequence[Ruling], counts: Mapping[str, Count], election: Election
 ) -> Iterator[Problem]:
     """Yield the problems that stand after the `rulings`, which led to these `counts` by contest."""
-    ruled = {(number_key(one.ballot), one.read_as is ReadAs.VOID) for one in rulings}
     for problem in problems:
-        ballots = cast("tuple[object, ...]", problem.found.values.get(_BALLOTS, ()))
+        ballots = cast("tuple[tuple[str, str], ...]", problem.found.values.get(_BALLOTS, ()))
         contest, who, votes = cast("tuple[str, int | str, int]", problem.found.values.get(_VOTES, ("", "", 0)))
         count = counts.get(contest)
         got = count and (count.candidates[who].approve if isinstance(who, int) else count.write_ins.get(who, 0))
-        if got != votes and not (ballots and ruled.issuperset(ballots)):
+        ruled = (any(_answers(one, number, line, election) for one in rulings) for number, line in ballots)
+        if got != votes and not (ballots and all(ruled)):
             yield problem
+
+
+def _answers(ruling: Ruling, number: str, line: str, election: Election) -> bool:
+    """Whether a ruling is of the ballot, committee and candidate that a line names, and voids it if the line does."""
+    contest, void = election.contest(ruling.contest), ruling.read_as is ReadAs.VOID
+    if number_key(number) != number_key(ruling.ballot) or void != bool(VOID.search(line)):
+        return False
+    offices, named = committees_in(line), {at for at, who in enumerate(contest.candidates) if who.key in line}
+    return (not offices or offices >= committees_in(contest.office)) and (
+        void or not named or ruling.candidate in named
+    )

@@ -44,7 +44,7 @@ _EARLIER = regex("预选|推荐|测评|上[届次]|第.轮|第.次投票|[示范
 _LATER = regex("再次投票|重新投票|另行选举|补选")
 _SIGNS_IN = regex("(是否)?(签到|到会|出席|签名|签字)(情况|状态|时间)?")
 _CAME = regex(r"[√✓✔○是1]|已?(签到?|到会?)|出席|[-/\d]{1,12}:\d\d(:\d\d)?")
-_NO_ELECTOR = regex(r"列席|特邀|旁听|(?<!\w)工作人员|无选举权|预备党员")
+_NO_ELECTOR = regex(r"列席|特邀|旁听|无选举权|预备党员")
 _LABELS, _LINES, _LONGEST = 40, 64, 200
 
 
@@ -90,7 +90,10 @@ def against_stated(grid: Grid, piles: Sequence[AnyPile], election: Election) -> 
         if meant and all(one.ballots >= most_ballots(one.contest, election) for one in meant):
             found = _of_the_whole(said, meant, election, part=_PART.search(title) is not None)
         else:
-            found = chain(_of_a_team(said, meant), () if is_read(grid, piles) else _with_its_votes(said, meant, grid))
+            hall = {most_ballots(one.contest, election) for one in meant}
+            of_all = any(one.label == "收回" and (one.number in hall or not election.title) for one in said)
+            own_sheet = () if of_all or is_read(grid, piles) else _with_its_votes(said, meant, grid)
+            found = chain(_of_a_team(said, meant), own_sheet)
         for sentence, remedy in islice(found, 1):
             yield warning("T857", grid.place(), sentence, remedy)
             return
@@ -263,6 +266,8 @@ def _signed_in(grid: Grid) -> Iterator[Stated]:
         rows = [
             row for row in takewhile(lambda row: "列席" not in row[0], lines) if not _NO_ELECTOR.search("|".join(row))
         ]
+        roles = [at for at, text in enumerate(grid.row_texts(head)) if "职" not in text]  # a delegate may be a clerk
+        rows = [row for row in rows if all(row[at] != "工作人员" for at in roles)]
         for at in columns:
             signed = [row for row in rows if row[at] and (_CAME.fullmatch(fold(row[at])) or row[at] in row[:at])]
             people = {tuple(text for text in row if not text.isascii()) for row in signed}

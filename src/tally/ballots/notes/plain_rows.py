@@ -21,6 +21,7 @@ from tally.sheets.grid import Grid
 
 _MOST = 200  # rows, and cells of one
 _NARROW = 8  # cells; a wider row tells of a life
+_OF_THE_VOTE = regex("票|候选|选举|另有|录")
 _PLAIN = regex(r"[\d.]*[%票]?|[正止下丅丁T一 ]+|[未不]?(当选|过半数?)|落选|[是否/—-]|序号|第?\w{1,2}组")
 
 
@@ -37,18 +38,21 @@ def _is_a_plain_row(texts: Sequence[str], people: Container[str]) -> bool:
     return len(texts) > 1 and (named or not texts[0].isdecimal()) and all(_is_plain(text, people) for text in texts)
 
 
-def standing_out(grid: Grid, rows: Sequence[int], people: Container[str]) -> Iterator[list[str]]:
+def standing_out(grid: Grid, rows: Sequence[int], people: Container[str], *, private: bool) -> Iterator[list[str]]:
     """Yield what some rows have that is no part of a table: a text alone, the row of a candidate that fills other
-    cells than the rest, and words of weight. No row of a list of other people is yielded whole."""
+    cells than the rest, and words of weight. Of a `private` list no row is yielded whole."""
     cells = [{at: text for at, text in enumerate(grid.row_texts(row)[:_MOST]) if text.strip()} for row in rows]
     of_people = [any(name_key(text) in people for text in row.values()) for row in cells]
     shapes = Counter(map(tuple, compress(cells, of_people)))
+    prose = 2 * sum(len(row) == 1 for row in cells) > len(cells) and not private
     for row, named in zip(cells, of_people, strict=True):
         texts = [*row.values()]
-        lone = len(texts) == 1 and not (is_likely_name(texts[0]) or texts[0].isascii())
-        if lone or (named and shapes.total() > 2 and shapes[tuple(row)] == 1 < len(texts) <= _NARROW):
+        lone = len(texts) == 1 and not (prose or is_likely_name(texts[0]) or texts[0].isascii())
+        odd = named and shapes.total() > 2 and shapes[tuple(row)] == 1 < len(texts) <= _NARROW
+        weighty = (text for text in texts if weight(text) and not _PLAIN.fullmatch(text))
+        if lone or (odd and not private):
             yield texts
-        elif said := [text for text in texts if weight(text) and not _PLAIN.fullmatch(text)]:
+        elif said := [text for text in weighty if not private or _OF_THE_VOTE.search(text)]:
             yield [*(text for text in texts if name_key(text) in people), *said]
 
 

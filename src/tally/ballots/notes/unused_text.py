@@ -83,7 +83,11 @@ def whole_sheet(grid: Grid, own: Sequence[str], *, a_list: bool = False) -> Iter
         private = bool(heading) and len(lines) > 2 * _FEW  # the screen may be the hall's
         times = Counter(line.lstrip(_NUMBERED) for line in lines)
         lines = [heading] if private else sorted(lines, key=lambda line: times[line.lstrip(_NUMBERED)])
-        odd = standing_out(grid, _ends(filled), {*map(name_key, own)}) if len(rows) > _A_LINE else ()
+        odd = (
+            standing_out(grid, _ends(filled), {*map(name_key, own)}, private=private or a_list)
+            if len(rows) > _A_LINE
+            else ()
+        )
         notes = [*dict.fromkeys((*map(quoted_line, odd), *_beside_cells(grid, private=private or a_list)))]
         notes.sort(key=lambda line: -weight(line[1:]))
         lines = [*notes, *(line for line in lines if line not in notes)]

@@ -1,17 +1,20 @@
 """What some on-line forms (网上表单) write their own way, put as the layout *form* knows it.
 
-A sentence for each candidate (您是否同意甲一同志担任党委委员？), and ticked names as a list of JSON (["甲一", "乙二"]).
+A sentence for each candidate (您是否同意甲一同志担任党委委员？), ticked names as a list of JSON (["甲一", "乙二"]),
+options with a post (甲一 镇长), and a blank that was filled in (其他：钱夏至).
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 
 import numpy as np
 
+from tally.ballots.form_headings import UNANSWERED
 from tally.ballots.layouts.arranging import headed
 from tally.domain.regex import regex
+from tally.names.brackets import describes
 from tally.names.normalise import name_key
 from tally.names.titles import is_likely_name
 from tally.sheets.grid import Grid, Texts
@@ -33,6 +36,11 @@ _ANSWERS = {
 }
 _QUOTED = regex(r"""["']((?:\w{1,2}\.)?[\u4e00-\u9fff][^"'\\]{0,40})["']""")
 _A_LIST = regex(rf"\[\s*{_QUOTED.pattern}(\s*,\s*{_QUOTED.pattern})*\s*\]")
+_HANDED_IN = regex("(提交|答卷|填写|开始|完成)+时间|时间戳记?")
+_BRACKETED, _BETWEEN = regex(r"\[[^][]*\]"), regex(r"[┋|;；,，、](?![^（(〖]{0,40}[）)〗])")
+_FILLED_IN = regex(r"(?:其[他它]|另选他?人)\s?[:：]\s?(\w{2,4})")
+_WITH_A_POST = regex(r"(\w{2,4})[\s\-—－]{1,3}(\w{2,20})")
+_QUESTIONS, _MOST = 8, 4096  # columns; different answers in one
 
 
 def in_a_forms_words(grid: Grid) -> Grid:
@@ -43,7 +51,35 @@ def in_a_forms_words(grid: Grid) -> Grid:
             grid = headed(_reworded(grid, asked, _ANSWERS), row, asked)
     texts = (text for code in grid.texts.words if (text := grid.texts[code]).startswith("["))
     lists = {text: "┋".join(_QUOTED.findall(text)) for text in texts if _A_LIST.fullmatch(text)}
-    return _reworded(grid, range(grid.columns), lists | {"[]": ""}) if lists else grid
+    grid = _reworded(grid, range(grid.columns), lists | {"[]": ""}) if lists else grid
+    for row in grid.rows_with(_HANDED_IN.fullmatch, _TITLES, digits=False)[:1]:
+        for column in [at for at, text in enumerate(grid.row_texts(row)) if "委" in text][:_QUESTIONS]:
+            if words := _plain_options([grid.texts[code] for code in grid.used(grid.codes[column, row + 1 :])]):
+                grid = _reworded(grid, [column], words)
+    return grid
+
+
+def _plain_options(answers: Sequence[str]) -> dict[str, str]:
+    """Return the answers to one question that need other words. A post is known by standing behind every option, and
+    behind each name always the same: a form prints it, and nobody types it.
+
+    >>> _plain_options(["[王伟 镇长, 李娜 东村支书]", "[王伟 镇长, 其他：钱夏至]"]).popitem()[1]
+    '王伟（镇长）┋其他〖钱夏至〗'
+    """
+    answers = [text for text in answers if text and text not in UNANSWERED]
+    if len(answers) > _MOST:
+        return {}
+    bracketed = all(map(_BRACKETED.fullmatch, answers))
+    ticked = {text: [*map(str.strip, _BETWEEN.split(text[1:-1] if bracketed else text))] for text in answers}
+    options = {option for some in ticked.values() for option in some if option and "〖" not in option}
+    filled_in = filter(None, map(_FILLED_IN.fullmatch, options))
+    words = {one[0]: f"其他〖{one[1]}〗" for one in filled_in if is_likely_name(one[1])}
+    posts = [one for one in map(_WITH_A_POST.fullmatch, options) if one and describes(one[2])]
+    names = {one[1] for one in posts if not is_likely_name(one[2].removesuffix("同志"))}
+    if len(names) == len(options) - len(words) > 1:
+        words |= {one[0]: f"{one[1]}（{one[2]}）" for one in posts}
+    changed = {text: some for text, some in ticked.items() if bracketed or words.keys() & some}
+    return {text: "┋".join(words.get(option, option) for option in some) for text, some in changed.items()}
 
 
 def _option(question: str) -> str:

@@ -16,10 +16,12 @@ from tally.ballots.layouts.stacked import all_transposed, stacked
 from tally.ballots.layouts.table import matrix
 from tally.ballots.layouts.tally_sheet import tally_sheet
 from tally.ballots.layouts.three_columns import three_columns
+from tally.ballots.layouts.whole_tables import whole_tables
 from tally.ballots.matrix import is_mark
 from tally.ballots.office_prefixes import without_needless_offices
 from tally.ballots.write_in_boxes import with_boxes
 from tally.domain.election import Contest
+from tally.domain.problem import errors_among
 from tally.sheets.grid import Grid
 
 
@@ -66,6 +68,14 @@ def parts_of(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[
         from tally.ballots.not_void import without_noes
 
         grid = without_noes(grid)
+    parts = _as_one_table(grid, contests, setting)
+    sound = {part.contest.id for part in parts if not errors_among(part.problems)}
+    if len(sound) < max(len(parts), 2) and setting.layout in ("", "side-by-side"):
+        return whole_tables(grid, contests, setting) or parts
+    return parts
+
+
+def _as_one_table(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[Part]:
     if len(contests) < len(setting.contests) and setting.layout in ("", "side-by-side"):
         together = side_by_side(grid, setting.contests, setting)
         if any(part.contest in contests for part in together):

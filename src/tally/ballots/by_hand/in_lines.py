@@ -48,7 +48,9 @@ def beside_names(grid: Grid, contest: Contest) -> Iterator[Found]:
             bare = column == 1 and min(lists[0]) == 0 and before[-1].isdecimal() and int(before[-1][:9]) > len(keys)
             if bare or before[-1] in RANKS or (are_votes(before[-1]) and "person" not in map(kind_of, before)):
                 yield (head, column - 1), [grid.text(rows[line], column - 1).strip() for line in lists[0]]
-        elif any(kind_of(text) == "person" for text in texts):  # another list begins
+        elif any(kind_of(text) == "person" for text in texts) or (
+            lists and not grid.codes[column - 1].any() and all(is_likely_name(keys[at]) for at in sorted(lists[0])[:3])
+        ):  # another list begins
             lists = []
         else:
             for lines in lists:

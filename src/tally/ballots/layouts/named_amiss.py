@@ -65,6 +65,8 @@ def gaps(grid: Grid, rows: Rows, columns: Sequence[int]) -> Iterator[Problem]:
         return
     empty = grid.marked(grid.blank(), columns, rows)
     holes = empty[:-1] & ~empty[1:]
+    if all(len({*grid.codes[at, rows].tolist()} - {0}) <= 1 for at in columns):  # each has a column of their own
+        return
     if 0 < _SELDOM * np.count_nonzero(holes.any(axis=0)) <= len(rows):
         at = np.argwhere(holes.T).tolist()
         cells = tuple(grid.address(int(rows[row]), columns[column]) for row, column in at[:_NAMED])

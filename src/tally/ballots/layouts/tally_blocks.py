@@ -78,7 +78,7 @@ class Block:
         return texts[first : last + 1] if first == self.columns["person"] else texts
 
 
-def _figure_of(heading: str) -> str:
+def figure_of(heading: str) -> str:
     """Return what a heading announces over figures, where it may speak of their number: 赞成票数, 得票数."""
     bare = heading.strip().removesuffix("数")
     return "approve" if bare == "得票" else kind_of(heading) or kind_of(bare)
@@ -89,7 +89,7 @@ def blocks_of(grid: Grid) -> list[Block]:
 
     Raises `Problems` (T311) of more than `MOST_PILES`, or `MOST_ABREAST` in a row.
     """
-    approving = grid.told(lambda text: _figure_of(_IN_ALL.sub("", text)) == "approve")
+    approving = grid.told(lambda text: figure_of(_IN_ALL.sub("", text)) == "approve")
     rows = np.flatnonzero(approving[grid.codes].any(axis=0)).tolist() if approving.any() else []
     heads = [(row, groups) for row in rows if (groups := _head(grid, row))]
     if sum(len(groups) for _, groups in heads) > MOST_PILES:
@@ -218,8 +218,8 @@ def _kinds(headings: Sequence[str]) -> list[str]:
     >>> _kinds(["候选人", "赞成（正）", "", "票数", "不赞成（正）"])
     ['person', '', '', 'approve', 'oppose']
     """
-    kinds = ["" if _ONCE_MORE.search(text) else _figure_of(text) for text in headings]
-    sums = [_figure_of(_IN_ALL.sub("", text)) if _IN_ALL.search(text) else "" for text in headings]
+    kinds = ["" if _ONCE_MORE.search(text) else figure_of(text) for text in headings]
+    sums = [figure_of(_IN_ALL.sub("", text)) if _IN_ALL.search(text) else "" for text in headings]
     kinds = [one if one in FIGURES and one not in kinds else kind for kind, one in zip(kinds, sums, strict=True)]
     for before, at in pairwise(at for at, text in enumerate(headings) if text.strip()):
         if IN_STROKES.search(headings[before]) and (

@@ -19,6 +19,7 @@ from tally.ballots.layouts.tally_blocks import (
     WRITE_INS,
     Block,
     blocks_of,
+    figure_of,
     is_sum,
     sums_up,
     team_above,
@@ -115,7 +116,7 @@ def _small_table(grid: Grid, block: Block) -> Problem | None:
     texts = grid.row_texts(block.row)
     names = max((at for at, text in enumerate(texts) if kind_of(text) == "person"), default=0)
     beside = texts[names:] if names > max(block.columns.values()) else ()
-    if votes_column(beside) is None or "oppose" in map(kind_of, beside):
+    if votes_column(beside) is None or "oppose" in map(figure_of, beside):
         return None
     remedy = say("是另选他人的，紧接着候选人写一行“另选他人”，下面每人一行；是另一个组的，补上“不赞成”一列")
     return error("T376", grid.place(block.row, names), say("计票单右边还有一张只有姓名和得票的表"), remedy)

@@ -99,6 +99,8 @@ def team_pile(grid: Grid, block: Block, contest: Contest, name: str, team: str) 
             continue
         if text.isdecimal() and is_label(called(grid, block, row - 1)):  # 领回 | 有效 | 无效 stand above them
             continue
+        if text.isdecimal() and blank and is_label(grid.text(row, max(columns["person"] - 1, 0))):  # under 序号
+            continue
         said = _is_signed([text]) or bool(_CLOSING.match(text) and is_routine(text)) if text else _is_signed(own)
         votes_beside = any(cell.removesuffix("票").isdecimal() for cell in cells)
         below = len(figures) == len(contest.candidates) and _is_of_the_foot(text, votes_beside=votes_beside)
@@ -115,7 +117,7 @@ def team_pile(grid: Grid, block: Block, contest: Contest, name: str, team: str) 
             inside_write_ins = True
             continue
         numbers, unread = figures_of(grid, block, row, columns, write_in=inside_write_ins)
-        problems += unread
+        problems += unread if index is not None or inside_write_ins else (replace(one, follows=True) for one in unread)
         if index is not None:
             if index in figures:
                 problems.append(_person(grid, row, columns["person"], say("候选人“{name}”有两行", name=text)))

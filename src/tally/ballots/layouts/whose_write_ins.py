@@ -26,7 +26,7 @@ def whose_write_ins(
         for row, other in [(row, one) for row, one in named if one.id != own.id][:1]:
             found = say("这里写的是{other}，却在{office}的计票单下面", other=other.office, office=own.office)
             yield error("T377", grid.place(row), found, _REMEDY)
-        above = grid.row_texts(rows[0] - 1)
+        above = block.own(grid.row_texts(rows[0] - 1))
         apart = block.row == blocks[-1][0].row and (not any(above) or says_a_number(above))
         if apart and len(lists) == 1 and not named and any(one.id != own.id for _, one in blocks):
             found = say("几种选票下面只有这一份另选他人，都计给了{office}", office=own.office)

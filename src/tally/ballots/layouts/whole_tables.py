@@ -1,0 +1,57 @@
+"""Whole tables next to one another (各自完整的并排表): each under its office, an empty column between them.
+
+They share nothing, not even their rows: each has its own 票号 or 张数, its own length, its own foot.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+import numpy as np
+
+from tally.ballots.layouts.arranging import cut
+from tally.ballots.layouts.layout import WITHIN, Part, Setting, kind_of
+from tally.ballots.layouts.office_titles import titled
+from tally.ballots.layouts.stacked import INSIDE
+from tally.ballots.layouts.tally_blocks import blocks_of
+from tally.ballots.layouts.tally_sheet import tally_sheet
+from tally.domain.election import Contest
+from tally.sheets.grid import Grid
+
+_OF_A_BALLOT = frozenset({"number", "times", "void", "remark"})  # in one table alone, these may be meant for all
+
+
+def whole_tables(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[Part]:
+    """Read each table as if it were a sheet; none unless all that the sheet holds is such tables, made alike."""
+    edges = np.flatnonzero(np.diff(grid.codes.any(axis=1), prepend=False, append=False)).reshape(-1, 2).tolist()
+    if not 1 < len(edges) <= len(contests):
+        return []
+    tables = {}
+    for table in (cut(grid, 0, grid.rows, range(*ends)) for ends in edges):
+        if contest := _office_over(table, contests):
+            tables[contest.id] = contest, cut(table, 0, _length(table), range(table.columns))
+    if len(tables) < len(edges) or len({_own_columns(table) for _, table in tables.values()}) > 1:
+        return []
+    found = [_parts(table, contest, setting) for contest, table in tables.values()]
+    return [part for parts in found for part in parts] if all(found) else []
+
+
+def _parts(table: Grid, contest: Contest, setting: Setting) -> list[Part]:
+    if blocks_of(table):
+        return tally_sheet(table, [contest], setting)
+    found = next(filter(None, (layout(table, [contest], setting) for layout in INSIDE)), list[Part]())
+    return [part if part.layout == "transposed" else replace(part, layout="side-by-side") for part in found]
+
+
+def _length(table: Grid) -> int:
+    return int(np.flatnonzero(table.codes.any(axis=0))[-1]) + 1
+
+
+def _office_over(table: Grid, contests: Sequence[Contest]) -> Contest | None:
+    named = {one.id: one for text in table.words_within(WITHIN) if (one := titled(text, contests))}
+    return named.popitem()[1] if len(named) == 1 else None
+
+
+def _own_columns(table: Grid) -> frozenset[str]:
+    return _OF_A_BALLOT.intersection(kind_of(table.texts[code]) for code in table.used(table.codes))

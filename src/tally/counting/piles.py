@@ -17,6 +17,7 @@ from operator import add
 from tally.ballots.ballot_file import SCANNED_PAGES
 from tally.ballots.ballot_numbers import row_number
 from tally.ballots.by_hand.answered import unanswered
+from tally.ballots.by_hand.figures import Noted
 from tally.ballots.notes.unused_text import Unused
 from tally.ballots.paths import find_ballot_files
 from tally.ballots.rulings import Rulings, left_in_folder, read_rulings
@@ -29,7 +30,7 @@ from tally.counting.pieces import PieceCount, PileCount, count_piece, joined
 from tally.counting.pile_checks import each_ballot_once, incomplete, nothing_typed
 from tally.counting.rulings import apply_rulings, is_ruled
 from tally.counting.unchanged import Unchanged, elsewhere_problems, seen_elsewhere
-from tally.counting.whole_hall import against_the_hall, more_present_on_covers
+from tally.counting.whole_hall import against_the_hall, more_present_on_covers, of_the_whole_hall
 from tally.domain.count import AnyPile
 from tally.domain.election import Election, InputFile
 from tally.domain.frozen import frozen
@@ -76,6 +77,7 @@ class Counted:
     sheets: tuple[Table, ...] = ()
     refused: frozenset[str] = frozenset()
     unused: tuple[Unused, ...] = ()
+    noted: tuple[tuple[str, Noted], ...] = ()  # hand counts of more ballots than their file has, by contest
 
     @property
     def counts(self) -> dict[str, tuple[Pile, ...]]:
@@ -166,6 +168,8 @@ def read_piles(
     if paths and scope is Scope.ELECTION:
         problems += incomplete(election, piles, ruled, refused)
         problems += () if errors_among(problems) else against_the_hall(election, [count for _, count in parts], piles)
+    if entry and parts[1:] and not errors_among(problems) and (whole := of_the_whole_hall(election, piles)):
+        problems += against_the_hall(election, [count for _, count in parts], whole)
     if scope is Scope.PLACE and not refused:
         problems += nothing_typed(inputs.values(), piles)
         problems += more_present_on_covers(election, [count for _, count in parts])
@@ -176,7 +180,8 @@ def read_piles(
     problems += [] if entry or scope is Scope.SOME else left_in_folder(election, {target.file for target in targets})
     placed = tuple(replace(file, path=recorded_path(target.file, election.folder)) for target, file in inputs.items())
     unused = tuple(one for _, count in parts for one in count.unused)
-    return Counted(piles, placed, ruled, tuple(problems), sheets, refused, unused)
+    noted = tuple(one for _, count in parts for one in count.noted)
+    return Counted(piles, placed, ruled, tuple(problems), sheets, refused, unused, noted)
 
 
 def _count_pieces(

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
-from itertools import chain, islice
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from itertools import chain, groupby, islice
 from operator import sub
 
 from tally.ballots.by_hand.cover_figures import against_all
@@ -13,6 +13,7 @@ from tally.ballots.by_hand.other_present import COUNT_HEADS
 from tally.ballots.by_hand.results import REMEDY, against_the_whole, all_approvals, is_read, of_a_third_team
 from tally.ballots.by_hand.totals import of_no_ballots
 from tally.ballots.by_hand.which_ballots import other_statements
+from tally.ballots.notes.own_words import most_ballots
 from tally.counting.pieces import PieceCount, PileCount
 from tally.domain.count import Tallied
 from tally.domain.election import Contest, Election
@@ -32,21 +33,33 @@ def against_the_hall(
         noted = [one for part in parts for of, one in part.noted if of == key]
         totals = [one for part in parts for of, one in part.totals if of == key]
         whole = _other_figures(noted, counted, contest, election) if noted else ()
-        teams = (one for part in parts for one in _of_its_own_team(part, counted, contest))
+        teams = of_its_own_team(noted, counted, contest)
         problems += islice(chain(whole, of_no_ballots(totals, counted, contest) if totals else (), teams), 1)
         if covered := [one for part in parts for one in part.covered if one.contest == key]:
             problems += against_all(covered, counted, election) if counted else ()
     return [*problems, *_stated(election, parts, piles, problems)] if parts[1:] else problems
 
 
-def _of_its_own_team(part: PieceCount, piles: Sequence[Tallied], contest: Contest) -> Iterator[Problem]:
+def of_the_whole_hall(election: Election, piles: Mapping[str, Sequence[PileCount]]) -> dict[str, Sequence[PileCount]]:
+    """Return an entry's piles, by contest, where they are all its ballots: an entry may as well be one team's."""
+    due = {key: most_ballots(election.contest(key), election) for key in piles}
+    return {key: some for key, some in piles.items() if sum(pile.read for pile in some) == due[key] > 0}
+
+
+def of_its_own_team(noted: Sequence[Noted], piles: Sequence[Tallied], contest: Contest) -> Iterator[Problem]:
     """Warn of more votes than a file has, which are yet nearer to its own than to any other ballots': the team has
     called more ballots than it typed."""
-    noted = [one for of, one in part.noted if of == contest.id and one.figures and one.kind not in WITHHELD]
-    names = {pile.name for pile in part.piles}
-    if not noted or not (others := [pile for pile in piles if pile.name not in names]):
+    approving = (one for one in noted if one.figures and one.kind not in WITHHELD)
+    for file, some in groupby(approving, lambda one: one.grid.file):
+        yield from _more_than_typed(file, some, piles, contest)
+
+
+def _more_than_typed(
+    file: str, noted: Iterable[Noted], piles: Sequence[Tallied], contest: Contest
+) -> Iterator[Problem]:
+    own = [pile for pile in piles if pile.name.partition(" › ")[0] == file]
+    if not (others := [pile for pile in piles if pile.name.partition(" › ")[0] != file]):
         return
-    own = [pile for pile in piles if pile.name in names]
     heaps = (own, piles, *([pile] for pile in others), *([*own, pile] for pile in others))
     typed, *rest = (all_approvals(some, contest)[0] for some in heaps)
     for one in noted:

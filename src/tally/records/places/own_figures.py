@@ -14,6 +14,7 @@ from tally.counting.canvass import Canvass, canvass_counts
 from tally.counting.missing import with_collected
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, warning
+from tally.records.places.hand_counts import against_the_merged
 from tally.records.places.partial import Partial
 
 _NAMED = 5  # files
@@ -21,12 +22,13 @@ _NAMED = 5  # files
 
 def own_figures(canvass: Canvass, partials: Sequence[Partial]) -> Iterator[Problem]:
     """Warn of another number present that elects others, of a number collected that is neither the place's nor the
-    hall's, and of places that were expected there and are not merged (T857)."""
+    hall's, of places that were expected there and are not merged, and of hand counts that differ (T857)."""
     merged = {partial.place for partial in partials}
     remedy = say("问明哪个数对：在这里的 election.toml 改正，或补上漏的票，再合并；那个点的设置是旧的，不用改")
     for partial in partials:
         for found in _differences(canvass, partial, merged):
             yield warning("T857", partial.path, found, remedy)
+        yield from against_the_merged(canvass, partial.by_hand)
 
 
 def warned_there(partial: Partial) -> Iterator[Problem]:

@@ -26,6 +26,7 @@ from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, Severity, error, warning
 from tally.domain.ruling import ReadAs, Ruling
 from tally.names.namesakes import keys_meant
+from tally.records.places.hand_counts import HandCount, sent_along
 from tally.records.places.partial_form import PARTIAL, adds_up, fits
 from tally.records.store import leads_out
 
@@ -71,6 +72,7 @@ class Partial:
     path: str = ""
     stated: Stated = field(default_factory=Stated)
     warned: Mapping[str, str] = field(default_factory=dict)
+    by_hand: Sequence[HandCount] = ()
 
 
 def identity(election: Election) -> str:
@@ -141,6 +143,7 @@ def make_partial(
         "rulings": [asdict(ruling) for ruling in rulings],
         "problems": [problem.as_json() for problem in (*counted.problems, *remarks)],
     }
+    partial |= {"by_hand": sent_along(counted.noted)} if counted.noted else {}
     return {**partial, "check_code": check_code(partial)}
 
 
@@ -188,6 +191,7 @@ def read_partial(path: Path) -> Partial:
             for ruling in count["rulings"]:
                 ruling.setdefault("note", "")
             count.setdefault("stated", {"present": None, "collected": {}, "places": []})
+            count.setdefault("by_hand", [])
             if not fits(count, PARTIAL) or not adds_up(count):
                 raise ValueError
         return replace(_partial(values, path.name), warned=warned)
@@ -292,6 +296,7 @@ def _partial(values: dict[str, Any], path: str) -> Partial:
         str(values["entry"]),
         path,
         Stated(**values["stated"]),
+        by_hand=values["by_hand"],
     )
 
 

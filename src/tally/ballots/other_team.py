@@ -60,7 +60,7 @@ def of_another_team(grid: Grid, file: str) -> list[Problem]:
 
 def not_counted(grid: Grid, team: tuple[int, str]) -> Problem:
     """Warn of a sheet that is called after a `team` of which no ballot is counted (T879)."""
-    found = say("所计的票里没有{team}的，这张工作表没有读入", team=team_called(*team))
+    found = say("这个文件所计的票里没有{team}的，这张工作表没有读入", team=team_called(*team))
     return warning("T879", grid.place(), found, _TYPE_THEM)
 
 

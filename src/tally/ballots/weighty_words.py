@@ -2,13 +2,29 @@
 
 from __future__ import annotations
 
+from itertools import islice
+
 from tally.domain.regex import regex
 
 _UNDOES = regex("录[反错串]|[漏错多少][录计]|剔除|作废|存疑|退出|不再[作参是]|对调|未录|未盖")
 _COUNTS = regex(r"[\d两二三四五六七八九十几]\s*(张|号?票)|另有|迟到|更正|应[为是]|^(备?注|说明)[:：]")
 _NOTHING_AMISS = regex("(无(?![效法])|没有|未发现|剩余)[^，,。；;]*")
-_LONGEST = 200  # characters
+_CLAUSE = regex("[^，,。；; ]{1,50}")
+_LONGEST, _A_SPEECH = 200, 2000  # characters
 UNDOES = 2
+
+
+def shortened(text: str, length: int) -> str:
+    """Return about so many characters of a long text: both ends, and between them what takes something back.
+
+    >>> shortened("一二三四五六七八，两张应作废。一二三四五六七八", 8)
+    '一二三四…两张应作废…五六七八'
+    """
+    half = length // 2
+    clauses = _CLAUSE.finditer(text[:_A_SPEECH])
+    lost = (one[0] for one in clauses if one.end() > half and one.start() < len(text) - half)
+    middle = islice((clause for clause in lost if weight(clause) == UNDOES), 2)
+    return text if len(text) <= length else "…".join((text[:half], *middle, text[-half:]))
 
 
 def weight(text: str) -> int:

@@ -47,6 +47,7 @@ def try_count(
     from tally.counting.trial import trial_election
     from tally.documents.trial_page import trial_page
     from tally.names.unlike_names import unlike_names
+    from tally.records.beside.other_files import slips_beside
     from tally.records.count_election import count_election
     from tally.records.questions.fewer_ballots import is_of_a_folder
     from tally.records.questions.look_first import look_first
@@ -105,7 +106,7 @@ def try_count(
         for sentence in look_first(canvass, strange, whole=console.verbose) if record["entry"] == "single" else ():
             console.show(sentence)
         console.show(say("试算，什么也没有写。正式计票先建选举目录：{line}", line=line))
-    show_unused(console, canvass.unused)
+    show_unused(console, (*canvass.unused, *slips_beside(canvass, strange)))
     told = (one for one in (*remarks, *strange) if one.code != "T403")  # the page says it
     console.tell(_without_a_folder(_of_the_line(one), line) for one in told)
     if canvass.needs_people:

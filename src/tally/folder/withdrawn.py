@@ -13,6 +13,8 @@ from tally.folder.settings_file import SettingsFile
 from tally.names.normalise import ADDED, name_key
 from tally.names.titles import is_likely_name
 
+_FEW = 8  # names
+
 
 def candidates_meant(
     written: Sequence[str], candidates: Sequence[Candidate], path: str, file: SettingsFile
@@ -46,13 +48,24 @@ def withdrawn_nobody(contest: Contest, contests: Sequence[Contest], path: str, f
             remedy = say('在{office}那一节 [[contest]] 下面写 withdrawn = ["{name}"]，删去这里的', **facts)
             file.warn("T122", path, found, remedy, "M15")
             unknown = tuple(other for other in unknown if other != name)
+    standing = listed - {*map(name_key, contest.withdrawn or ())}
     if unknown and listed:
         found = say("退出的{names}不在候选人名单里", names=unknown)
-        file.warn("T122", path, found, say("核对姓名；名单里已经删去的，这里也删去"), "M15")
-    standing = listed - {*map(name_key, contest.withdrawn or ())}
+        remedy = say("核对姓名；名单里已经删去的，这里也删去")
+        if near := _spelt_alike(unknown, sorted(standing)):
+            remedy = say("是不是{names}？照现在的写法，仍可当选。{remedy}", names=near, remedy=remedy)
+        file.warn("T122", path, found, remedy, "M15")
     if unfit := tuple(name for name in contest.ineligible if name_key(name) in standing):
         found = say("{names}写在 ineligible 里，却没有写在 withdrawn 里，仍可当选", names=unfit)
         file.warn("T122", path, found, say("不再作为候选人的，两处都写"), "M15")
+
+
+def _spelt_alike(written: Sequence[str], standing: Sequence[str]) -> tuple[str, ...]:
+    from tally.names.similar import nearest
+    from tally.names.strokes import StrokeTable
+
+    table = StrokeTable.load()
+    return tuple(near.name for name in written[:_FEW] for near in nearest(name, standing, table)[:1])
 
 
 def _is_in(key: str, text: str) -> bool:

@@ -172,7 +172,7 @@ class Reader:
             return _WRONG if written == UNREAD else written
         written = self._as_intended(key, written, path)
         if not _is_of(key.type, written):
-            remedy = _as_meant(path.rpartition(".")[2], key.type, written)
+            remedy = _as_meant(path.rpartition(".")[2], key.type, written) or _no_digits(key.type, written)
             found = say("这里写的是 {value}", value=_shown(written))
             self.add("T105", path, found, remedy or say("应为{expected}", expected=expected(key.type)))
             return _WRONG
@@ -279,6 +279,12 @@ def _as_meant(name: str, kind: Any, written: object) -> Message | None:
     if value == UNREAD or isinstance(value, str) != (kind is str) or not _is_of(kind, value):
         return None
     return say("写成：{meant}", meant=f"{name} = {_shown(value) if kind is not str else json.dumps(value)}")
+
+
+def _no_digits(kind: Any, written: object) -> Message | None:
+    """Name what stands in a number that begins with digits: a letter O looks like a nought."""
+    other = re.match(r"\d+\s*(\D.{0,19})", written) if kind is int and isinstance(written, str) else None
+    return say("应为整数，“{text}”不是数字；说明写在 # 后面", text=other[1]) if other else None
 
 
 def _is_of(kind: Any, written: object) -> bool:

@@ -9,7 +9,7 @@ from dataclasses import replace
 from tally.domain.message import say
 from tally.domain.problem import Problem, errors_among
 
-_READ_AS = "T129"
+_READ_AS, _WRONG_KIND = "T129", "T105"
 
 
 def once_a_line(of_lines: Sequence[Problem], of_values: Sequence[Problem]) -> list[Problem]:
@@ -25,7 +25,19 @@ def once_a_line(of_lines: Sequence[Problem], of_values: Sequence[Problem]) -> li
             joined.add(id(again[key]))
         elif not (key and key in refused):
             said.append(one)
-    return [*said, *(one for one in of_values if id(one) not in joined)]
+    lines = {_key(one): one for one in of_lines if one.code == _READ_AS and "line" in one.found.values}
+    return [*said, *(_with_its_line(one, lines.get(_key(one))) for one in of_values if id(one) not in joined)]
+
+
+def _with_its_line(problem: Problem, reading: Problem | None) -> Problem:
+    """Show the line of a value that is of the wrong kind, where the `reading` of that line is not told."""
+    if reading is None or problem.code != _WRONG_KIND:
+        return problem
+    line = {
+        "number": "".join(filter(str.isdecimal, reading.place.rpartition(" › ")[2])),
+        "line": reading.found.values["line"],
+    }
+    return replace(problem, found=say("第{number}行是 {line}", **line))
 
 
 def _is_of_the_key(reading: Problem) -> bool:

@@ -11,6 +11,7 @@ from dataclasses import replace
 
 from tally.ballots.diagnosis.in_headings import name_mistyped, table_misread
 from tally.ballots.diagnosis.in_rows import LOST, traced_in_rows
+from tally.ballots.diagnosis.own_totals import traced_to_totals
 from tally.domain.election import Contest
 from tally.domain.problem import Problem, errors_among
 from tally.sheets.grid import Grid
@@ -30,7 +31,7 @@ def traced(sheet: Grid, contests: Sequence[Contest], problems: Sequence[Problem]
         return [cause, *(replace(one, follows=True) for one in problems)]
     if any(one.code == _MIXED for one in problems):
         return [replace(one, follows=one.code != _MIXED) for one in problems]
-    found = traced_in_rows(sheet, name_mistyped(problems))
+    found = traced_to_totals(sheet, contests, traced_in_rows(sheet, name_mistyped(problems)))
     spared = {_OF_A_COUNT, *(_MOSTLY_EMPTY for one in problems if one.code in LOST)}
     return [replace(one, follows=True) if one.code in spared else one for one in found]
 

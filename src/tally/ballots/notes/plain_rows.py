@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Container, Iterator, Sequence
+from collections.abc import Container, Iterator, Mapping, Sequence
 from dataclasses import replace
 from itertools import compress
 
@@ -40,20 +40,32 @@ def _is_a_plain_row(texts: Sequence[str], people: Container[str]) -> bool:
 
 def standing_out(grid: Grid, rows: Sequence[int], people: Container[str], *, private: bool) -> Iterator[list[str]]:
     """Yield what some rows have that is no part of a table: a text alone, the row of a candidate that fills other
-    cells than the rest, and words of weight. Of a `private` list no row is yielded whole."""
+    cells than the rest or stands once more, and words of weight. Of a `private` list no row is yielded whole."""
     cells = [{at: text for at, text in enumerate(grid.row_texts(row)[:_MOST]) if text.strip()} for row in rows]
     of_people = [any(name_key(text) in people for text in row.values()) for row in cells]
     shapes = Counter(map(tuple, compress(cells, of_people)))
     prose = 2 * sum(len(row) == 1 for row in cells) > len(cells) and not private
-    for row, named in zip(cells, of_people, strict=True):
+    again = _once_more(cells, people)
+    for at, (row, named) in enumerate(zip(cells, of_people, strict=True)):
         texts = [*row.values()]
         lone = len(texts) == 1 and not (prose or is_likely_name(texts[0]) or texts[0].isascii())
-        odd = named and shapes.total() > 2 and shapes[tuple(row)] == 1 < len(texts) <= _NARROW
+        odd = named and shapes.total() > 2 and (at in again or shapes[tuple(row)] == 1) and 1 < len(texts) <= _NARROW
         weighty = (text for text in texts if weight(text) and not _PLAIN.fullmatch(text))
         if lone or (odd and not private):
             yield texts
         elif said := [text for text in weighty if not private or _OF_THE_VOTE.search(text)]:
             yield [*(text for text in texts if name_key(text) in people), *said]
+
+
+def _once_more(rows: Sequence[Mapping[int, str]], people: Container[str]) -> list[int]:
+    """Return which rows have a figure for somebody who has one further up, where few do."""
+    first: dict[str, int] = {}
+    again = []
+    for at, row in enumerate(rows):
+        name = next((key for key in map(name_key, row.values()) if key in people), "")
+        if name and any(map(str.isdecimal, row.values())) and first.setdefault(name, at) != at:
+            again.append(at)
+    return again if 2 * len(again) < len(first) else []
 
 
 def without_plain_rows(grid: Grid, people: Container[str]) -> Grid:

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
-from itertools import filterfalse, groupby, islice
+from itertools import chain, filterfalse, groupby, islice
 from operator import itemgetter
 
 import numpy as np
@@ -22,10 +22,10 @@ from tally.ballots.layouts.layout import kind_of
 from tally.ballots.layouts.tally_blocks import blocks_of, is_label
 from tally.ballots.notes.plain_rows import standing_out
 from tally.ballots.remarks import BLANK_BALLOT, Pile
-from tally.ballots.rulings import COLUMNS, PICTURE
+from tally.ballots.rulings import COLUMNS, PICTURE, holds_rulings
 from tally.ballots.senders import TOOK
 from tally.ballots.unfollowed.routine_words import HELP, ON_THE_FORM, VERDICTS, own_names
-from tally.ballots.weighty_words import weight
+from tally.ballots.weighty_words import UNDOES, shortened, weight
 from tally.domain.election import Election
 from tally.domain.frozen import frozen
 from tally.domain.problem import Problem, Problems
@@ -227,8 +227,9 @@ def beside_rulings(grid: Grid) -> Iterator[Unused]:
 
 
 def beside_candidates(election: Election) -> Iterator[Unused]:
-    """Yield the lines round the candidate lists, but for their titles."""
+    """Yield the lines round the candidate lists, but for their titles, and what their workbooks say of ballots."""
     own = own_names(election)
+    people = [who.key for contest in election.contests for who in contest.candidates]
     listed = {"姓名", "name", *map(name_key, own)}
     for name in dict.fromkeys(file.path for file in election.inputs if file.role == "candidates"):
         with suppress(Problems):  # a list in a text
@@ -238,7 +239,12 @@ def beside_candidates(election: Election) -> Iterator[Unused]:
                 apart = [texts for texts in rows if listed.isdisjoint(map(name_key, texts))]
                 notes = (texts for texts in apart if 0 < len(texts) <= 2 and not texts[-1].endswith("名单"))
                 lines = (quoted_line(texts) for texts in notes if not is_likely_name(texts[-1]))  # of another vote
-                yield from _notes(grid, lines, own) if grid.visible and NUMBER_HEADING not in grid.texts else ()
+                logged = (text for texts in apart if texts[2:] for text in texts if "票" in text)
+                undoing = (quoted_line([text]) for text in logged if weight(text) == UNDOES)
+                if NUMBER_HEADING not in grid.texts:
+                    yield from _notes(grid, (*undoing, *lines), own) if grid.visible else ()
+                elif rows[1:] and not holds_rulings(grid.sheet) and not any(map("".join(chain(*rows)).count, people)):
+                    yield from whole_sheet(grid, own)
 
 
 def remarks_on_candidates(election: Election, said: Iterable[Problem]) -> Iterator[Unused]:
@@ -302,8 +308,7 @@ def _texts(grid: Grid, cells: Codes) -> list[str]:
 def quoted_line(texts: Sequence[str]) -> str:
     """Return texts as one line in quotation marks, fit for the hall's screen: short, without anybody's numbers."""
     line = _OF_A_PERSON.sub("***", " ".join(" ".join(texts).split()))
-    line = line if len(line) <= _LONGEST else f"{line[: _LONGEST // 2]}…{line[-_LONGEST // 2 :]}"
-    return f"“{line}”" if line else ""
+    return f"“{shortened(line, _LONGEST)}”" if line else ""
 
 
 def _ends(rows: Sequence[int] | np.ndarray) -> list[int]:

@@ -78,6 +78,8 @@ _AFTER_A_NUMBER = (
 _ON_BOTH = r"\d号[^。]{0,30}(两[种类]|党委.{0,4}纪委)[^。，,]{0,8}(?<!部分)(无效|作废)"  # one sheet cannot show that
 _A_CHECK_LIST = "票号 是否已?(抽查|复核|核对|录入)"
 _SIGNED = r"(录入|复核|核对|总?[监计唱]票)[人员][:：]? \w{2,3}"
+_OF_A_ROSTER = ("身份证", "住址", "家庭住址")  # headings; the screen may be the hall's
+_OF_THE_VOTE = "票|选|录|[迟未]到|列席|预备"
 OTHER_PAPERS = "[议日流]程|名[册单]|签到|主持|办法|须知|座[位次]|简[历介]|分工"  # sheets that have words of their own
 
 
@@ -135,7 +137,7 @@ def _notes(rows: Iterable[dict[Cell, str]], names: Sequence[str], *, wide: bool)
 
     Of headings it is what stands in brackets; of rows that tell of people, the 备注 and what describes nobody.
     """
-    people, remarks, personal = False, set[int](), set[int]()
+    people, private, remarks, personal = False, False, set[int](), set[int]()
     for row in rows:
         personal |= {cell[1] for cell, text in row.items() if text in PERSONAL}
         if len(row) == 2 and re.fullmatch(_A_CHECK_LIST, " ".join(row.values())):
@@ -158,10 +160,12 @@ def _notes(rows: Iterable[dict[Cell, str]], names: Sequence[str], *, wide: bool)
             heads = [cell for cell, label in labels.items() if ballot_column(label) or is_write_in(label)]
             people = people or "姓名" in labels.values()
             listed = people or heads or noted_columns([*labels.values()]) or not {*names}.isdisjoint(labels.values())
+            private = private or any(label.startswith(_OF_A_ROSTER) for label in labels.values())
+            ours = not private or not {*names}.isdisjoint(labels.values())
             for cell, text in row.items():
                 if cell in heads:
                     yield from ((cell, note) for note in re.findall(r"[(（]([^()（）]{3,})", text))
-                elif len(text) > 4 and (not listed or cell[1] in remarks):
+                elif len(text) > 4 and (not listed or (cell[1] in remarks and (ours or re.search(_OF_THE_VOTE, text)))):
                     yield cell, text
             remarks |= {cell[1] for cell in heads if labels[cell] == REMARK_HEADING}
 

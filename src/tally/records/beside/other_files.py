@@ -14,6 +14,8 @@ from tally.ballots.notes.unused_text import Unused, quoted_line, remarks_on_cand
 from tally.ballots.weighty_words import UNDOES, weight
 from tally.counting.canvass import Canvass
 from tally.domain.problem import Problem, Problems
+from tally.domain.regex import regex
+from tally.records.beside.other_candidates import short_lines
 from tally.records.lying_about import TEXTS, put_by_people, rooms
 from tally.records.paper_index import is_a_paper
 from tally.records.vote_chain import seen_from
@@ -21,6 +23,7 @@ from tally.sheets.workbook import open_workbook
 from tally.sheets.xlsx import Spreadsheet
 
 _KINDS = TEXTS | {".pdf", ".ofd", ".jpg", ".jpeg", ".png", ".heic", ".bmp", ".rtf", ".zip", ".rar", ".7z"}
+_OF_BALLOTS = regex("[选张号废效疑]票|候选|[党纪]委|[列行]录")
 _SHORT = 400  # bytes; a longer text is a speech or a method
 _MOST, _BOOKS = 64, 16  # files; workbooks that are opened
 _SMALL, _A_PAGE, _FEW = 1 << 15, 1000, 48  # bytes, cells, filled ones
@@ -48,18 +51,42 @@ def not_made_use_of(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Unuse
             yield Unused("", names, len(names) + len(files[_MOST:]), files=True)
 
 
+def slips_beside(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Unused]:
+    """Yield the slips of paper next to a trial's files, but for those of which something was `said`. Its folder may
+    be somebody's desktop, so only lines that take something back from a ballot or a candidate."""
+    files = {Path(pile.name.partition(" › ")[0]) for result in canvass.results for pile in result.piles}
+    known = {*files, *(Path(one.place.partition(" › ")[0]) for one in (*canvass.remarks, *said))}
+    people = [who.key for contest in canvass.election.contests for who in contest.candidates]
+    beside = put_by_people(Path(), {Path(), *(file.parent for file in files)}, {".txt", ".xlsx"}) - known
+    for path in sorted(beside, key=lambda path: (path.suffix, path))[:_MOST]:
+        texts = _short_texts(path)
+        undoing = (text for text in texts if weight(text) == UNDOES) if len(texts) <= _FEW else ()
+        if ours := [text for text in undoing if _OF_BALLOTS.search(text) or any(name in text for name in people)]:
+            yield Unused(path.as_posix(), tuple(quoted_line([text]) for text in ours), len(ours))
+
+
+def _short_texts(path: Path) -> list[str]:
+    """Return the lines of a short text, or the cells of a workbook of one page."""
+    with suppress(Problems, OSError):
+        if path.suffix.lower() == ".txt":
+            return [*short_lines(path)]
+        book = open_workbook(path, path.name) if path.stat().st_size <= _SMALL else None
+        if isinstance(book, Spreadsheet) and 0 < book.reach() <= _A_PAGE:
+            return [text for name in book.sheet_names for row in book.table(name).rows for text in row if text]
+    return []
+
+
 def _is_a_note(path: Path) -> bool:
     """Whether a workbook serves for a slip of paper: a few cells or words of weight, and no ballots or rulings."""
     from tally.records.beside.no_entry import is_no_entry
 
+    if not (texts := _short_texts(path)):
+        return False
+    most = max(map(weight, texts))
+    if "票号" in texts:
+        return most == UNDOES and len(texts) <= _FEW and "认定为" not in texts
     with suppress(Problems, OSError):
-        book = open_workbook(path, path.name) if path.stat().st_size <= _SMALL else None
-        if isinstance(book, Spreadsheet) and 0 < book.reach() <= _A_PAGE:
-            texts = [text for name in book.sheet_names for row in book.table(name).rows for text in row if text]
-            most = max(map(weight, texts), default=0)
-            if "票号" in texts:
-                return most == UNDOES and len(texts) <= _FEW and "认定为" not in texts
-            return most == UNDOES or ((most > 0 or len(texts) <= _FEW) and not is_no_entry(path, refused=True))
+        return most == UNDOES or ((most > 0 or len(texts) <= _FEW) and not is_no_entry(path, refused=True))
     return False
 
 

@@ -1,0 +1,115 @@
+"""What a count of all files would be told is told in a merge, a second entry and a trial too."""
+
+from __future__ import annotations
+
+import json
+import shutil
+from pathlib import Path
+
+import pytest
+
+from building import a_folder, a_whole_folder, a_workbook, edit_settings
+from cli.test_lists_as_people_make_them import listed
+from cli.test_round_the_totals import BALLOTS, HEAD, PEOPLE, counted, totals, with_totals
+from running import Run, tally
+from trust.same_traces import Rows
+from trust.test_same_traces import warned
+
+pytestmark = pytest.mark.long
+
+EAST, WEST = BALLOTS[:30], BALLOTS[30:]
+LEADER = max(totals()[1:], key=lambda row: int(str(row[1])))[0]
+MISCOUNTED = [[name, 31 if name == LEADER else got] for name, got in totals()]
+
+
+def a_town(folder: Path, **sheets: Rows) -> Path:
+    a_workbook(a_folder(folder, present=60, seats=4) / "candidates.xlsx", {"党委委员": listed(*PEOPLE), **sheets})
+    return folder
+
+
+def merged(root: Path, by_hand: Rows) -> Run:
+    main = a_town(root / "总")
+    for place, sheets in (
+        ("东片", {"党委委员": [HEAD, *EAST], "唱票": by_hand}),
+        ("西片", {"党委委员": [HEAD, *WEST]}),
+    ):
+        a_workbook(a_town(root / place) / f"{place}.xlsx", sheets)
+        assert not warned(tally("count", f"{place}.xlsx", "--partial", "--place", place, cwd=root / place))
+    return tally("merge", *(shutil.copy(one, main) for one in sorted(root.glob("*/out/*.json"))), cwd=main)
+
+
+@pytest.mark.parametrize(
+    ("by_hand", "said"),
+    [(MISCOUNTED, True), (totals(BALLOTS[:36]), True), (totals(), False), (totals(EAST), False)],
+    ids=["the hall's, with another winner", "of six more than were typed", "the hall's", "its own"],
+)
+def test_a_hand_count_reaches_the_merge(by_hand: Rows, said: bool, tmp_path: Path) -> None:
+    run = merged(tmp_path, by_hand)
+    assert run.status != 1
+    assert ("T857  东片.xlsx › 唱票 › B1" in run.err) == said, run.err
+    assert ("by_hand" in json.loads((tmp_path / "总/东片.partial.json").read_bytes())) == (by_hand != totals(EAST))
+
+
+@pytest.mark.parametrize("by_hand", [MISCOUNTED, totals()])
+def test_the_halls_hand_count_in_one_file_of_a_second_entry(by_hand: Rows, tmp_path: Path) -> None:
+    a_workbook(a_town(tmp_path) / "甲.xlsx", {"党委委员": [HEAD, *BALLOTS]})
+    a_workbook(tmp_path / "乙1.xlsx", {"党委委员": [HEAD, *EAST], "唱票": by_hand})
+    a_workbook(tmp_path / "乙2.xlsx", {"党委委员": [HEAD, *WEST]})
+    run = tally("count", "甲.xlsx", "--second=乙1.xlsx", "--second=乙2.xlsx", cwd=tmp_path)
+    assert (run.status != 1, "T857" in warned(run)) == (True, by_hand is MISCOUNTED)
+
+
+@pytest.mark.parametrize(("note", "shown"), [("第3、4列录反了", True), ("两张选票应作废", True), ("发票作废", False)])
+@pytest.mark.parametrize("kind", ["txt", "xlsx"])
+def test_a_slip_beside_a_trial(note: str, shown: bool, kind: str, tmp_path: Path) -> None:
+    a_workbook(tmp_path / "ballots.xlsx", {"党委委员": [HEAD, *BALLOTS]})
+    if kind == "txt":
+        (tmp_path / "便条.txt").write_text(note, "utf-8")
+    else:
+        a_workbook(tmp_path / "便条.xlsx", {"Sheet1": [[note]]})
+    run = tally("count", "ballots.xlsx", "--seats=4", cwd=tmp_path)
+    assert ("便条" in run.account + run.err) == shown
+
+
+@pytest.mark.parametrize("rows", [[["票号", "原因"], [16, "未盖章"]], [["11:00", "两张选票未盖章", "江月明"]]])
+def test_what_the_candidates_workbook_says_of_ballots(rows: Rows, tmp_path: Path) -> None:
+    a_workbook(a_town(tmp_path, 记录=rows) / "ballots.xlsx", {"党委委员": [HEAD, *BALLOTS]})
+    assert "未盖章" in tally("count", "ballots.xlsx", cwd=tmp_path).account
+
+
+def test_a_second_figure_for_somebody_is_shown_first(tmp_path: Path) -> None:
+    assert "统计：“何秋分 7”" in with_totals(tmp_path, [*totals(), [], ["何秋分", 7]]).account
+
+
+@pytest.mark.parametrize(("remark", "shown"), [("因病长期住院", False), ("领了票没有投", True)])
+def test_a_roster_that_is_not_called_one(remark: str, shown: bool, tmp_path: Path) -> None:
+    people = [[at, f"钱{chr(0x5C71 + at)}", "东村", remark * (at == 7)] for at in range(1, 41)]
+    sheets = {"党委委员": [HEAD, *BALLOTS], "Sheet2": [["序号", "姓名", "住址", "备注"], *people]}
+    run = counted(tmp_path, {"ballots": sheets})
+    assert (remark in run.err + run.account) == shown
+
+
+@pytest.mark.parametrize(("sign", "codes"), [("○", ["T515"]), ("圈儿", ["T339", "T515"])])
+def test_totals_with_somebody_written_in_are_one_cause(sign: str, codes: list[str], tmp_path: Path) -> None:
+    rows = [HEAD, [1, sign, *BALLOTS[0][2:]], *BALLOTS[1:], [], *totals(), ["钱夏至", 33]]
+    a_workbook(a_town(tmp_path) / "ballots.xlsx", {"党委委员": rows})
+    told = tally("count", "ballots.xlsx", cwd=tmp_path).err.splitlines()
+    assert sorted(line.split()[1] for line in told if line.startswith("错误")) == codes
+
+
+def test_a_remark_of_so_many_copies_is_refused(tmp_path: Path) -> None:
+    a_workbook(tmp_path / "ballots.xlsx", {"党委委员": [["票号", *PEOPLE, "备注"], [1, *"○○○○××", "一式6份"]]})
+    assert "T385" in tally("count", "ballots.xlsx", "--seats=4", cwd=tmp_path).err
+
+
+def test_a_letter_in_a_number_is_named_with_its_line(tmp_path: Path) -> None:
+    edit_settings(a_whole_folder(tmp_path), ("present = 10", "present = 1O"))
+    number = (tmp_path / "election.toml").read_text("utf-8").splitlines().index("present = 1O") + 1
+    told = tally("count", "ballots.xlsx", cwd=tmp_path).err
+    assert f"第{number}行是 present = 1O" in told
+    assert "“O”不是数字" in told
+
+
+def test_a_misspelt_withdrawal_names_who_still_stands(tmp_path: Path) -> None:
+    edit_settings(a_town(tmp_path), ("seats", 'withdrawn = ["何秋芬"]\nseats'))
+    assert "是不是何秋分？" in tally("verify-margin", cwd=tmp_path).err

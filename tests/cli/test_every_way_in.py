@@ -4,14 +4,18 @@ from __future__ import annotations
 
 import json
 import shutil
+from dataclasses import replace
 from pathlib import Path
+from zipfile import ZipFile
 
 import pytest
 
-from building import a_folder, a_whole_folder, a_workbook, edit_settings
+from building import a_folder, a_whole_folder, a_workbook, ballot_rows, edit_settings
 from cli.test_lists_as_people_make_them import listed
 from cli.test_round_the_totals import BALLOTS, HEAD, PEOPLE, counted, totals, with_totals
 from running import Run, tally
+from tally.ballots.notes.unused_text import whole_sheet
+from tally.sheets.grid import grid_of_rows
 from trust.same_traces import Rows
 from trust.test_same_traces import warned
 
@@ -113,3 +117,24 @@ def test_a_letter_in_a_number_is_named_with_its_line(tmp_path: Path) -> None:
 def test_a_misspelt_withdrawal_names_who_still_stands(tmp_path: Path) -> None:
     edit_settings(a_town(tmp_path), ("seats", 'withdrawn = ["何秋芬"]\nseats'))
     assert "是不是何秋分？" in tally("verify-margin", cwd=tmp_path).err
+
+
+@pytest.mark.parametrize("name", ["ballots.xlsx最终", "ballots.最新", "三组.xlsx.crdownload", "entry/ballots.xlsx"])
+def test_a_later_workbook_wherever_it_was_saved(name: str, tmp_path: Path) -> None:
+    (a_whole_folder(tmp_path) / "entry").mkdir()
+    a_workbook(tmp_path / name, {"党委委员": ballot_rows(["×○○○"] * 10)})
+    run = tally("count", "ballots.xlsx", cwd=tmp_path)
+    assert name in run.account + run.err
+
+
+def test_a_workbook_too_large_to_be_looked_into_is_named(tmp_path: Path) -> None:
+    with ZipFile(a_workbook(a_whole_folder(tmp_path) / "小王的.xlsx", {"党委委员": [HEAD]}), "a") as book:
+        book.writestr("xl/media/image1.jpeg", bytes(300_000))
+    run = tally("count", "ballots.xlsx", cwd=tmp_path)
+    assert "小王的.xlsx" in run.account + run.err
+
+
+@pytest.mark.parametrize(("text", "shown"), [("两列反了", "“两列反了”"), ("", "[图片或图形]")])
+def test_a_sheet_with_nothing_but_a_drawing(text: str, shown: str) -> None:
+    sheet = replace(grid_of_rows("ballots.xlsx", "Sheet2", []), shapes={(7, 0): text})
+    assert [one.texts for one in whole_sheet(sheet, ())] == [(shown,)]

@@ -59,7 +59,7 @@ def leave(
         console.wrote(written)
     for sentence in _despite_two_entries(canvass, record, thoughts) if record["entry"] == "double" else ():
         console.note(sentence)
-    show_unused(console, (*not_made_use_of(canvass, thoughts), *beside_candidates(canvass.election)))
+    show_unused(console, (*not_made_use_of(canvass, thoughts, record), *beside_candidates(canvass.election)))
     console.tell((*canvass.remarks, *remarks))
     unsaid(console, canvass.remarks)
     if not console.quiet:

@@ -162,7 +162,11 @@ class CountPages:
     ) -> Response:
         contests = [] if record is None else record["contests"]
         lines = [*to_check(record, look_first(canvass, remarks) if canvass else ())] if record else []
-        unused = (*not_made_use_of(canvass, remarks), *beside_candidates(canvass.election)) if canvass else ()
+        unused = (
+            (*not_made_use_of(canvass, remarks, record), *beside_candidates(canvass.election))
+            if canvass and record
+            else ()
+        )
         return self.pages.show(
             "count.html",
             result=None if record is None else view(record, self.pages.translate),

@@ -11,11 +11,13 @@ from contextlib import suppress
 from filecmp import cmp
 from pathlib import Path
 
+from tally.ballots.paths import SUFFIXES
 from tally.ballots.versions import called
 from tally.domain.count import AnyPile
 from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, warning
+from tally.domain.regex import regex
 from tally.folder.election import FILE as ELECTION
 from tally.records import journal
 from tally.records.paper_index import is_a_paper, is_as_noted, known_papers
@@ -25,6 +27,7 @@ from tally.records.vote_chain import OUT, seen_from
 TEXTS = frozenset({".txt", ".md", ".docx", ".doc", ".wps", ".odt"})
 _WRITTEN = ("ballots.csv", "ballots-shuffled.csv", "proof.xlsx", "audit-sample.xlsx", "season.xlsx")
 _OF_THE_PROGRAM = ("README.md", *(f"{OUT}/{name}" for name in _WRITTEN))
+_AN_ENDING, _ANOTHER_KIND = regex(r"(?i)xlsx|[.。](xls|csv|ods)"), regex(r"\.[A-Za-z]\w{1,4}")
 _FORMS = ("D7-", "D8-", "D9-", "KIT-")
 _MOST_ROOMS, _MOST_TEXTS = 64, 32  # the folder may be somebody's desktop, and the hall waits
 
@@ -94,6 +97,18 @@ def filled_in(folder: Path, suffixes: Container[str]) -> list[Path]:
     """Return the program's forms for the figures of the hall (D7–D9, KIT) that are not as it printed them."""
     forms = (path for home in (folder, folder / OUT) for path in _within(home) if path.name.startswith(_FORMS))
     return [path for path in forms if path.suffix in suffixes and not is_as_noted(path)]
+
+
+def misnamed_workbooks(homes: Iterable[Path], counted: Collection[Path]) -> list[Path]:
+    """Return the files that are workbooks by a name which lost its ending: 二组.xlsx最终, 三组.xlsx.crdownload, and
+    ballots.最新 beside a `counted` ballots.xlsx."""
+    stems = {path.stem for path in counted}
+    files = (path for home in homes for path in _within(home) if path.suffix.lower() not in (*SUFFIXES, ".lnk"))
+    return [
+        path
+        for path in files
+        if _AN_ENDING.search(path.name) or (path.stem in stems and not _ANOTHER_KIND.fullmatch(path.suffix))
+    ]
 
 
 def _within(room: Path, *, folders: bool = False) -> list[Path]:

@@ -299,7 +299,9 @@ def count_folder(root: Path, folder: Path, second: str | None, resume: bool, tol
         line = _line(name, election, record, said, needs_people=canvass.needs_people)
         odd = tuple(look_first(canvass, thoughts)) if record["entry"] == "single" else ()
         return replace(
-            line, unused=(*not_made_use_of(canvass, thoughts), *beside_candidates(canvass.election)), to_look_at=odd
+            line,
+            unused=(*not_made_use_of(canvass, thoughts, record), *beside_candidates(canvass.election)),
+            to_look_at=odd,
         )
     except Problems as refused:
         return Line(name, unit, "refused", problems=(*map(_for_a_season, refused.problems), *taken_over))

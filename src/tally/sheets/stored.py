@@ -52,6 +52,10 @@ class StoredWorkbook:
         """Return how many cells of some columns are formulas."""
         return sum(self._sheets[sheet].scan.computed[column] for column in columns)
 
+    def reach(self) -> int:
+        """Return over how many cells, empty ones too, the contents of all sheets reach."""
+        return sum(sheet.scan.rows * sheet.scan.columns for sheet in self._sheets.values())
+
     def table(self, sheet: str) -> Table:
         """Return the rows as a table."""
         stored = self._sheets[sheet]

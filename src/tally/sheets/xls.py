@@ -96,6 +96,9 @@ def _sheet(sheet: Sheet, records: _Records, looks: list[Look], dresses: dict[int
     scan.colours, scan.margins = colours_of(sheet, dresses), records.margins
     scan.shapes, rows = records.shapes, []
     for row in range(sheet.nrows):
+        if not sheet.row_len(row):  # one cell far below makes thousands of these
+            rows.append(list[str]())
+            continue
         types, values = sheet.row_types(row), sheet.row_values(row)
         rows.append([_text(kind, value, datemode) for kind, value in zip(types, values, strict=True)])
         scan.flaws |= {(row, column): Flaw.ERROR_VALUE for column, kind in enumerate(types) if kind == XL_CELL_ERROR}

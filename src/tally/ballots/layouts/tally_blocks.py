@@ -26,6 +26,7 @@ NUMBERS: Mapping[str, re.Pattern[str]] = {
     "valid": regex(r"(?:其中)?有效(选票|票)?(张数|票数|数)?[:：]?(\d{1,9})?张?"),
     "invalid": regex(r"(?:其中)?(无效|废)(选票|票)?(张数|票数|数)?[:：]?(\d{1,9})?张?"),
 }
+_IN_EVERY_LABEL = frozenset("领收效废")  # one of them
 WRITE_INS = regex(r"(附:?|[二三23][、.]?)?另选(他人\d{0,2}|他?人员?(姓名|名单|(得票)?(情况|统计)?))[:：]?")
 MOST_PILES = 500
 MOST_ABREAST = 100  # piles side by side; each is looked at with the whole width of the sheet
@@ -163,6 +164,8 @@ def number_said(text: str, kind: str) -> str | None:
     >>> [number_said(text, "valid") for text in ("有 效 票", "第一组（领回选票 12 张，有效 11 张）", "有效期")]
     ['', '11', None]
     """
+    if _IN_EVERY_LABEL.isdisjoint(text):
+        return None
     text = _BLANK_LINE.sub(r"\1", text)
     bare = "".join(text.split())
     if match := NUMBERS[kind].fullmatch(bare):

@@ -52,6 +52,7 @@ _OF_THE_COVER = regex(
 )
 _A_LABEL = 4  # characters of a sheet's name, as 纪委委员
 _UNNAMED = regex(r"(?i)(sheet|工作表) ?\d+( \(\d+\))?|WpsReserved_\w+")
+_A_PICTURE = "[图片或图形]"
 _NUMBERED = "“0123456789"
 _OF_THE_FORM = regex(r"[正止下丅丁T一 ]+|组别\W?|第?\w{1,2}组|((其中)?(领回|收回|有效|无效)选?票?\d+张\W?)+")
 
@@ -93,6 +94,9 @@ def whole_sheet(grid: Grid, own: Sequence[str], *, a_list: bool = False) -> Iter
         lines = [*notes, *(line for line in lines if line not in notes)]
         yield from _put_out(grid)
         yield Unused(grid.place(), tuple(lines), max(len(filled), len(lines)), sheet=not a_list, notes=len(notes))
+    elif grid.visible and (grid.shapes or grid.comments):  # a page for a text box, or a photograph of the blackboard
+        over = (*_beside_cells(grid, private=a_list),) or (_A_PICTURE,)
+        yield Unused(grid.place(), over, len(over))
     elif not rows and len(grid.sheet) > _A_LABEL and not _UNNAMED.fullmatch(grid.sheet):  # a note on an empty tab
         yield Unused(grid.file, (quoted_line([grid.sheet]),), 1)
 

@@ -11,12 +11,15 @@ from contextlib import suppress
 from pathlib import Path
 
 from tally.ballots.notes.unused_text import Unused, quoted_line, remarks_on_candidates
+from tally.ballots.rulings import SHEETS
 from tally.ballots.weighty_words import UNDOES, weight
 from tally.counting.canvass import Canvass
 from tally.domain.problem import Problem, Problems
 from tally.domain.regex import regex
 from tally.records.beside.other_candidates import short_lines
-from tally.records.lying_about import TEXTS, put_by_people, rooms
+from tally.records.beside.other_results import Record
+from tally.records.beside.workbooks import MOST_BYTES
+from tally.records.lying_about import TEXTS, misnamed_workbooks, put_by_people, rooms
 from tally.records.paper_index import is_a_paper
 from tally.records.vote_chain import seen_from
 from tally.sheets.workbook import open_workbook
@@ -29,17 +32,21 @@ _MOST, _BOOKS = 64, 16  # files; workbooks that are opened
 _SMALL, _A_PAGE, _FEW = 1 << 15, 1000, 48  # bytes, cells, filled ones
 
 
-def not_made_use_of(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Unused]:
+def not_made_use_of(canvass: Canvass, said: Sequence[Problem], record: Record) -> Iterator[Unused]:
     """Yield what the counters are shown without a warning: texts of the ballot files, remarks on candidates, and the
-    other files of the folder, but for those of which something was `said`."""
+    other files of the folder, but for those of which something was `said` and those in the `record`."""
     election, said = canvass.election, (*canvass.remarks, *said)
     yield from (*canvass.unused, *remarks_on_candidates(election, said))
-    folder, known = election.folder, {*(file.path for file in election.inputs), *(one.place for one in said)}
+    folder, known = election.folder, {*(file["path"] for file in record["inputs"]), *(one.place for one in said)}
     known |= {pile.name for result in canvass.results for pile in result.piles}
     read = {folder / name.partition(" › ")[0] for name in known}
+    homes = rooms(folder)
     books = sorted(put_by_people(folder, [folder], {".xlsx"}) - read)[:_BOOKS] if election.title else ()
-    files = [path for path in sorted(put_by_people(folder, rooms(folder), _KINDS)) if not is_a_paper(path.name)]
+    files = [path for path in sorted(put_by_people(folder, homes, _KINDS)) if not is_a_paper(path.name)]
     files += filter(_is_a_note, books)
+    files += sorted(
+        {*misnamed_workbooks(homes, read), *filter(_is_large, put_by_people(folder, homes, SHEETS))} - {*read, *files}
+    )
     if files := [path for path in files if seen_from(path, folder) not in known]:
         from tally.records.loose_texts import is_a_usual_paper
 
@@ -63,6 +70,13 @@ def slips_beside(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Unused]:
         undoing = (text for text in texts if weight(text) == UNDOES) if len(texts) <= _FEW else ()
         if ours := [text for text in undoing if _OF_BALLOTS.search(text) or any(name in text for name in people)]:
             yield Unused(path.as_posix(), tuple(quoted_line([text]) for text in ours), len(ours))
+
+
+def _is_large(path: Path) -> bool:
+    """Whether a workbook is not looked into for its size; one photograph pasted into it is enough."""
+    with suppress(OSError):
+        return path.stat().st_size > MOST_BYTES
+    return False
 
 
 def _short_texts(path: Path) -> list[str]:

@@ -19,6 +19,7 @@ from tally.records.lying_about import filled_in, put_by_people, rooms, saved_abo
 from tally.records.store import ENTRIES
 from tally.records.typed_since import BY_HAND, written
 from tally.records.vote_chain import OUT
+from tally.sheets.stored import StoredWorkbook
 from tally.sheets.workbook import open_workbook
 from tally.sheets.xlsx import LARGE_GRID, Spreadsheet
 
@@ -42,7 +43,8 @@ def workbooks_beside(record: Record, folder: Path, known: Collection[str], *, ou
         homes |= {home for home in away if not (home / ELECTION).exists()}
         found = put_by_people(folder, homes - {folder / OUT}, SUFFIXES) | put_by_people(folder, [folder / OUT], SHEETS)
         found.update(_with_the_first_vote(record, folder) if outside else ())
-        if desks := written(folder).get("sources"):  # a typist may have used a spreadsheet program beside the desk
+        desks = written(folder).get("sources") or {}  # a typist may have used a spreadsheet program beside the desk
+        if desks or not any((folder / ENTRIES).glob("*.json*")):
             typed = put_by_people(folder, [folder / ENTRIES], SHEETS)
             found |= {path for path in typed if path.name not in desks and BY_HAND not in path.name}
         found = {*found, *filled_in(folder, SHEETS)} - own | saved_above(folder, files)
@@ -72,10 +74,10 @@ def _with_the_first_vote(record: Record, folder: Path) -> Iterator[Path]:
 def too_wide(paths: Iterable[Path]) -> list[Path]:
     """Return those that a cell in a far corner makes too slow to read, after the ones before them."""
     left, found = _MOST, []
-    for path in (path for path in paths if path.suffix.lower() in (".xlsx", ".xlsm", ".et")):
+    for path in (path for path in paths if path.suffix.lower() in (".xlsx", ".xlsm", ".et", ".xls", ".ods")):
         with suppress(Problems):
             book = open_workbook(path, path.name)
-            if isinstance(book, Spreadsheet) and (cells := book.reach()) > LARGE_GRID:
+            if isinstance(book, Spreadsheet | StoredWorkbook) and (cells := book.reach()) > LARGE_GRID:
                 found += [path] if cells > left else []
                 left -= cells if cells <= left else 0
     return found

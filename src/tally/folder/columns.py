@@ -16,7 +16,7 @@ from tally.domain.message import Message, say
 from tally.domain.people import YEAR, Month
 from tally.domain.problem import Problem, error, info, place
 from tally.domain.regex import regex
-from tally.sheets.annotations import annotates, is_day, is_remark, is_total
+from tally.sheets.annotations import annotates, is_day, is_remark, is_total, says_how_many
 from tally.sheets.misleading import misleading, noted
 from tally.sheets.table import Flaw, Table
 
@@ -113,9 +113,9 @@ def _annotates(table: Table, row: int, header: int, entry: int) -> bool:
         return True
     first = filled[0]
     labelled = _folded(table.text(header, texts.index(first))) in UNUSED or ":" in first or "：" in first
-    if is_total(name) or is_remark(name) or is_day(name) or (labelled and first != name and is_remark(first)):
+    if says_how_many(name) or is_remark(name) or is_day(name) or (labelled and first != name and is_remark(first)):
         return True
-    if is_total(first):
+    if says_how_many(first):
         return not name or name.isdecimal()
     if len(filled) == 1 and annotates(first):
         return True

@@ -10,6 +10,7 @@ import unicodedata
 from functools import lru_cache
 
 from tally.domain.regex import regex
+from tally.sheets.set_phrases import counts_people, signs_or_closes
 
 _NUMBER = r"[\d〇零一二两三四五六七八九十百千壹贰叁肆伍陆柒捌玖拾]+"
 _SUM = r"(合计|小计|总计|共计|累计|总数|总和|汇总|总共)"
@@ -101,7 +102,15 @@ def is_remark(text: str) -> bool:
     >>> [is_remark(text) for text in ("注霜降", "计小满", "甲一", "空白票")]
     [False, False, False, False]
     """
-    return not text.isdecimal() and _REMARK.match(_plain(text[:LONGEST])) is not None
+    if text.isdecimal():
+        return False
+    plain = _plain(text[:LONGEST])
+    return _REMARK.match(plain) is not None or (1 < len(text) <= LONGEST and signs_or_closes(plain))
+
+
+def says_how_many(text: str) -> bool:
+    """Whether a text in a list of people is their total, in whatever words: 候选人总数, 以上候选人共9名."""
+    return is_total(text) or (3 < len(text) <= LONGEST and counts_people(_plain(text)))
 
 
 def is_result(text: str) -> bool:
@@ -136,7 +145,7 @@ def annotates(text: str) -> bool:
     """
     signed = 2 < len(text.strip()) <= LONGEST and _SIGNED_OFF.fullmatch(_plain(text)) is not None
     return (
-        is_total(text)
+        says_how_many(text)
         or is_remark(text)
         or is_title(text)
         or is_day(text)

@@ -31,10 +31,10 @@ def a_town(folder: Path, **sheets: Rows) -> Path:
     return folder
 
 
-def merged(root: Path, by_hand: Rows) -> Run:
+def merged(root: Path, by_hand: Rows, foot: Rows = ()) -> Run:
     main = a_town(root / "总")
     for place, sheets in (
-        ("东片", {"党委委员": [HEAD, *EAST], "唱票": by_hand}),
+        ("东片", {"党委委员": [HEAD, *EAST, *foot], "唱票": by_hand}),
         ("西片", {"党委委员": [HEAD, *WEST]}),
     ):
         a_workbook(a_town(root / place) / f"{place}.xlsx", sheets)
@@ -138,3 +138,34 @@ def test_a_workbook_too_large_to_be_looked_into_is_named(tmp_path: Path) -> None
 def test_a_sheet_with_nothing_but_a_drawing(text: str, shown: str) -> None:
     sheet = replace(grid_of_rows("ballots.xlsx", "Sheet2", []), shapes={(7, 0): text})
     assert [one.texts for one in whole_sheet(sheet, ())] == [(shown,)]
+
+
+@pytest.mark.parametrize(("ballots", "said"), [(BALLOTS[:40], True), (BALLOTS, False), (EAST, False)])
+def test_a_row_of_totals_reaches_the_merge(ballots: Rows, said: bool, tmp_path: Path) -> None:
+    run = merged(tmp_path, [], foot=[["合计", *(got for _, got in totals(ballots)[1:])]])
+    assert (run.status != 1, "T857" in warned(run)) == (True, said)
+
+
+@pytest.mark.parametrize(
+    "row",
+    [
+        "党委书记签字",
+        "候选人总数|4",
+        "以下无人员",
+        "组织办盖章",
+        "单位负责人",
+        "（此页无其他人员）",
+        "以上候选人共四名",
+    ],
+)
+def test_a_set_phrase_proves_no_margin(row: str, tmp_path: Path) -> None:
+    rows = [["姓名", "备注"], *([name] for name in PEOPLE[:4]), row.split("|")]
+    run = tally("verify-margin", cwd=a_town(tmp_path, 党委委员=rows))
+    assert (run.status, "4 − 4" in run.out) == (1, True)
+
+
+def test_who_took_which_ballot_is_not_quoted(tmp_path: Path) -> None:
+    a_town(tmp_path, 发票登记=[["票号", "领票人", "备注"], [1, "冯雨水", "因病住院"]])
+    a_workbook(tmp_path / "ballots.xlsx", {"党委委员": [HEAD, *BALLOTS]})
+    shown = tally("count", "ballots.xlsx", cwd=tmp_path).account
+    assert ("发票登记" in shown, "冯雨水" in shown) == (True, False)

@@ -83,15 +83,17 @@ def votes(run: Run) -> dict[str, int]:
 def test_each_table_is_read_by_itself(layout: Layout, trial: bool, tmp_path: Path) -> None:
     run = counted(tmp_path, abreast(layout, layout), trial=trial)
     assert votes(run) == VOTES
+    assert [contest["office"] for contest in run.json["contests"]] == [*PEOPLE]
     assert not {"T857", "T885", "T887"} & {*warned(run)}, run.err
 
 
-def test_a_column_that_one_table_alone_has_may_be_meant_for_both(tmp_path: Path) -> None:
-    def with_a_void_one(people: Sequence[str]) -> Rows:
+@pytest.mark.parametrize(("heading", "text"), [("整票无效", "破损"), ("另选他人", "钱夏至")])
+def test_a_column_that_one_table_alone_has_may_be_meant_for_both(heading: str, text: str, tmp_path: Path) -> None:
+    def with_one_more(people: Sequence[str]) -> Rows:
         head, first, *rest = by_names(people)
-        return [[*head, "整票无效"], [*first, "破损"], *rest]
+        return [[*head, heading], [*first, text], *rest]
 
-    assert counted(tmp_path, abreast(by_names, with_a_void_one)).status == 1
+    assert counted(tmp_path, abreast(by_names, with_one_more)).status == 1
 
 
 def a_form(cell: Callable[[list[str]], str]) -> Rows:
@@ -101,7 +103,7 @@ def a_form(cell: Callable[[list[str]], str]) -> Rows:
 
 @pytest.mark.parametrize("trial", [False, True])
 @pytest.mark.parametrize(
-    ("whole", "between", "option"), [("{}", "┋", "{} 副镇长"), ("[{}]", ", ", "{}"), ("[{}]", ",", "{}-东村支书")]
+    ("whole", "between", "option"), [("{}", "┋", "{} 副书记、镇长"), ("[{}]", ", ", "{}"), ("[{}]", ",", "{}-东村支书")]
 )
 def test_options_as_a_form_prints_them(whole: str, between: str, option: str, trial: bool, tmp_path: Path) -> None:
     rows = a_form(lambda names: whole.format(between.join(map(option.format, names))))
@@ -120,3 +122,16 @@ def test_a_blank_filled_in_is_the_same_however_a_form_writes_it(tmp_path: Path) 
         for at, text in enumerate(("其他：钱夏至", "其他〖钱夏至〗"))
     )
     assert one == other
+
+
+def test_a_sum_of_somebody_written_in_is_on_no_ballot(tmp_path: Path) -> None:
+    rows = [*turned(PEOPLE["党委委员"]), [], ["另选他人", "钱夏至", 25]]
+    a_workbook(a_folder(tmp_path, names=PEOPLE["党委委员"], present=40) / "ballots.xlsx", {"党委委员": rows})
+    assert "错误 T331" in tally("count", "ballots.xlsx", cwd=tmp_path).err
+
+
+@pytest.mark.parametrize(("void", "said"), [(3, True), (0, False)])
+def test_a_second_figure_of_void_ballots(void: int, said: bool, tmp_path: Path) -> None:
+    rows = [*in_figures(PEOPLE["党委委员"]), ["废票", void]]
+    a_workbook(a_folder(tmp_path, names=PEOPLE["党委委员"], present=40) / "ballots.xlsx", {"党委委员": rows})
+    assert ("T857" in warned(tally("count", "ballots.xlsx", cwd=tmp_path))) == said

@@ -31,7 +31,10 @@ _SORTED, _MOST_KINDS = 5, 4096  # rows of a kind each that show ballots to be so
 _NUMBER = r"(\d{1,7}|[一两二三四五六七八九十]{1,3})"
 _BALLOTS = regex(rf"(?<![第\d一二三四五六七八九十百]){_NUMBER}(?:张|份|票|人(?=都?这样[投选画]))")
 _SAME = "同样|相同|一样|同上|下同|[同此]类|这样的|同此"
-_AS_THIS, _ALIKE = regex(f"(?<!录入|核对|复核|结果)({_SAME})"), regex(f"{_SAME}|^一式|重复|代表|一致|这样[投选画]")
+_AS_THIS, _ALIKE = (
+    regex(f"(?<!录入|核对|复核|结果)({_SAME})"),
+    regex(f"{_SAME}|^一式|一个样|^[本此这]一?行[算按是共]|重复|代表|一致|这样[投选画]"),
+)
 _UNREAD = NEVER_READ | BOOKKEEPING | NOTES
 _SEVERAL = regex(rf"(?:共|计|合计|共计|有|以上|此票)*(?=[×xX*]|.*[张份票])[×xX*]?{_NUMBER}(?:张|份)?(?:选票|票)?")
 _WITHHELD = regex(r"redact|aggregat|\*{2,}", re.IGNORECASE)

@@ -37,9 +37,11 @@ _ANSWERS = {
 _QUOTED = regex(r"""["']((?:\w{1,2}\.)?[\u4e00-\u9fff][^"'\\]{0,40})["']""")
 _A_LIST = regex(rf"\[\s*{_QUOTED.pattern}(\s*,\s*{_QUOTED.pattern})*\s*\]")
 _HANDED_IN = regex("(提交|答卷|填写|开始|完成)+时间|时间戳记?")
-_BRACKETED, _BETWEEN = regex(r"\[[^][]*\]"), regex(r"[┋|;；,，、](?![^（(〖]{0,40}[）)〗])")
+_BRACKETED, _BETWEEN = regex(r"\[[^][]*\]"), regex(r"[;；,，、](?![^（(〖]{0,40}[）)〗])")
+_A_BAR = regex("[┋|]")
 _FILLED_IN = regex(r"(?:其[他它]|另选他?人)\s?[:：]\s?(\w{2,4})")
-_WITH_A_POST = regex(r"(\w{2,4})[\s\-—－]{1,3}(\w{2,20})")
+_WITH_A_POST = regex(r"(\w{2,4})[\s\-—－]{1,3}([\w、]{2,20})")
+_NOBODY = regex("〖|^弃权$")
 _QUESTIONS, _MOST = 8, 4096  # columns; different answers in one
 
 
@@ -70,8 +72,9 @@ def _plain_options(answers: Sequence[str]) -> dict[str, str]:
     if len(answers) > _MOST:
         return {}
     bracketed = all(map(_BRACKETED.fullmatch, answers))
-    ticked = {text: [*map(str.strip, _BETWEEN.split(text[1:-1] if bracketed else text))] for text in answers}
-    options = {option for some in ticked.values() for option in some if option and "〖" not in option}
+    between = _A_BAR if any(map(_A_BAR.search, answers)) else _BETWEEN  # then 、 may stand within a post
+    ticked = {text: [*map(str.strip, between.split(text[1:-1] if bracketed else text))] for text in answers}
+    options = {option for some in ticked.values() for option in some if option and not _NOBODY.search(option)}
     filled_in = filter(None, map(_FILLED_IN.fullmatch, options))
     words = {one[0]: f"其他〖{one[1]}〗" for one in filled_in if is_likely_name(one[1])}
     posts = [one for one in map(_WITH_A_POST.fullmatch, options) if one and describes(one[2])]

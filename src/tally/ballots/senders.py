@@ -17,6 +17,7 @@ from tally.sheets.grid import Grid
 
 ONCE = say("一个人交了两次的，由监票人决定算哪一次，删去另一行")
 _NOBODY = r"^\W*$|匿名|[游访]客|未登录|^微信用户$|空\W|\*|anonym"
+_A_GUEST = regex("[游访]客|未登录")
 _NAMED, _MOST = 6, 20_000  # rows
 COUNTING = frozenset({*NUMBERED, "序号", "编号", "票号"})
 TOOK = regex("用时|所用时间|时长|开始时间|starttime")
@@ -35,6 +36,7 @@ class Senders:
     contests: frozenset[str]
     rows: Mapping[str, str]
     by_time: bool = False  # there is no account: an answer is known by all its cells
+    guests: tuple[str, ...] = ()  # addresses of the rows that came from somebody who had not signed in
 
 
 def accounts(grid: Grid) -> Iterator[tuple[int, dict[int, str]]]:
@@ -53,9 +55,18 @@ def senders_of(grid: Grid, contests: Iterable[str]) -> list[Senders]:
     """Return the columns of accounts on a sheet that holds ballots of these contests."""
     of = frozenset(contests)
     return [
-        Senders(grid.place(0, column), of, {text: grid.address(row) for row, text in who.items()})
+        Senders(
+            grid.place(0, column),
+            of,
+            {text: grid.address(row) for row, text in who.items()},
+            guests=_guests(grid, column),
+        )
         for column, who in accounts(grid)
     ] or [Senders(grid.place(0, 0), of, rows, by_time=True) for rows in [_timed(grid)] if rows]
+
+
+def _guests(grid: Grid, column: int) -> tuple[str, ...]:
+    return tuple(grid.address(row) for row, text in enumerate(grid.column_texts(column, 1), 1) if _A_GUEST.search(text))
 
 
 def _timed(grid: Grid) -> dict[str, str]:
@@ -105,6 +116,7 @@ def without_a_vote(columns: Iterable[Senders], roster: Mapping[str, Sequence[Sta
     for column in columns:
         if roster and not column.by_time:
             listed = {row: roster.get(name_key(who), ()) for who, row in column.rows.items()}
+            listed |= dict.fromkeys(column.guests if 2 * len(column.guests) < len(listed) else (), ())
             rows = [row for row, people in listed.items() if not any(one.eligible for one in people)]
             if 0 < 2 * len(rows) < len(listed):
                 found = say(

@@ -78,6 +78,7 @@ class Counted:
     refused: frozenset[str] = frozenset()
     unused: tuple[Unused, ...] = ()
     noted: tuple[tuple[str, Noted], ...] = ()  # hand counts of more ballots than their file has, by contest
+    totals: tuple[tuple[str, Noted], ...] = ()  # and totals that are not those of its ballots
 
     @property
     def counts(self) -> dict[str, tuple[Pile, ...]]:
@@ -181,7 +182,8 @@ def read_piles(
     placed = tuple(replace(file, path=recorded_path(target.file, election.folder)) for target, file in inputs.items())
     unused = tuple(one for _, count in parts for one in count.unused)
     noted = tuple(one for _, count in parts for one in count.noted)
-    return Counted(piles, placed, ruled, tuple(problems), sheets, refused, unused, noted)
+    sums = tuple(one for _, count in parts for one in count.totals)
+    return Counted(piles, placed, ruled, tuple(problems), sheets, refused, unused, noted, sums)
 
 
 def _count_pieces(

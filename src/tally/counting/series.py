@@ -19,6 +19,7 @@ _LETTER = regex(rf"([甲乙丙丁戊己庚辛]|(?<![A-Za-z])[A-H])(?={_OF_TEAMS.
 _PREFIX = regex(r"([a-h](?=[-\d])|[1-9](?=-)|[一二三四五六七八九])组?-?\d+")
 _A_NAME = regex(r"[ ._、-]?(?![月日号张点时])[^\W\d]{2}")
 _ONE_OF = regex(r"(?i)(?<![0-9])([1-9])(?:[ _-]?of[ _-]?|[／∕]|[份个批摞组]?\W?共(?=.[份个批摞组]))([2-9])(?![0-9])")
+_PLAIN = str.maketrans("①②③④⑤⑥⑦⑧⑨ⅠⅡⅢⅣⅤⅥⅦⅧⅨ壹贰叁肆", "123456789123456789一二三四")  # 伍 and 陆 are surnames
 _FEWEST = 2  # teams that show a series where nothing but the 票号 does
 
 _Series = dict[tuple[str, str, bool], set[int]]  # numbers by what stands before and behind, and whether in digits
@@ -72,9 +73,11 @@ def lacking_in_series(names: Iterable[str]) -> list[str]:
     (['三组'], ['3…'])
     >>> lacking_in_series(["计票1-小王", "计票2-小李", "计票4-小张"])
     ['计票3…']
+    >>> lacking_in_series(["选票①", "选票③"])
+    ['选票2']
     """
     series: _Series = defaultdict(set)
-    for name in names:
+    for name in (name.translate(_PLAIN) for name in names):
         for found in NUMERAL.finditer(name):
             series[name[: found.start()], name[found.end() :], found[0].isascii()].add(value_of(found[0]))
     lacking = []

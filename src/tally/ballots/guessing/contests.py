@@ -90,7 +90,8 @@ def _of_several_lists(grid: Grid) -> tuple[Contest, ...]:
         people = [*candidates_of(grid, block)]
         if all(2 * len({*people} & {*known}) <= len(people) for known in found.values()):
             above = (text for row in range(block.top, block.row) for text in block.own(grid.row_texts(row)))
-            offices = [one[0] for text in above for one in re.finditer(OFFICE, text) if one[0] not in found]
+            left = (grid.text(row, max(block.columns["person"] - 1, 0)) for row in range(block.top, block.row))  # 序号
+            offices = [one[0] for text in (*left, *above) for one in re.finditer(OFFICE, text) if one[0] not in found]
             found[offices[-1] if offices else f"委员{len(found) + 1}"] = people
     return tuple(one for office in found for one in contest_of(office, found[office])) if len(found) > 1 else ()
 

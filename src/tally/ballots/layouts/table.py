@@ -38,6 +38,7 @@ from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, error, info, warning
 from tally.names.brackets import describes
 from tally.names.normalise import find_person
+from tally.names.titles import is_likely_name
 from tally.sheets.grid import Grid, Texts
 
 _TIERS = 4  # rows over the candidates
@@ -92,7 +93,7 @@ def _named_down(grid: Grid, contest: Contest, row: int) -> bool:
     return any(hits((grid.text(at, column) for at in range(min(grid.rows, DOWN))), keys) > across for column in columns)
 
 
-_TYPED_INSTEAD = frozenset("01vVyYnN是否")  # such a sheet is refused for its signs, and not passed over
+_TYPED_INSTEAD = frozenset((*"01vVyYnN是否☑☐☒■□✅❌", "true", "false", "TRUE", "FALSE"))  # refused for its signs, then
 
 
 def transposed(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[Part]:
@@ -129,6 +130,7 @@ def transposed(grid: Grid, contests: Sequence[Contest], setting: Setting) -> lis
     part = Part(contest, "transposed", turned(_cornered(listed) if heading < first else listed))
     part = part.saying(*(not_used(grid, heading, column) for column in beside))
     part = part.saying(*_said_of_people(grid, heading, people, range(first, end), (*range(people), *beside)))
+    part = part.saying(*_votes_written_in(grid, people, range(first, end), columns[1:]))
     part = part.saying(*_left_of(grid, contest, people, range(first, end), setting))
     above = [*_on_the_paper_above(grid, heading, people)]
     part = part.saying(*(above or _sizes_above(grid, heading, columns[1:], end - first)))
@@ -147,6 +149,15 @@ def _said_of_people(grid: Grid, heading: int, people: int, rows: range, columns:
         if len(text := grid.text(row, at).strip()) > 1 and not describes(text)
     }
     return not_followed(grid, cells)
+
+
+def _votes_written_in(grid: Grid, people: int, rows: range, ballots: Sequence[int]) -> Iterator[Problem]:
+    """Refuse 另选他人 | 钱夏至 | 25 (T331): that is a sum, and would be read as two names on the first two ballots."""
+    for row in (row for row in rows[:DOWN] if is_write_in(grid.text(row, people))):
+        name, votes = [*(grid.text(row, at).strip() for at in ballots[:2]), "", ""][:2]
+        if is_likely_name(name) and re.fullmatch(r"[1-9]\d*票?", votes):
+            found = say("这一行像是另选他人的得票合计，看不出写在哪几张票上")
+            yield error("T331", grid.place(row), found, say("把姓名填在写了他的每张票那一列，删去票数"))
 
 
 def _on_the_paper_above(grid: Grid, heading: int, people: int) -> Iterator[Problem]:

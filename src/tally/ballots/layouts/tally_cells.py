@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from itertools import pairwise
 
 from tally.ballots.hand_spellings import STROKES, are_strokes
 from tally.ballots.layouts.tally_blocks import FIGURES, NUMBERS, Block, number_said
 from tally.ballots.remarks import NOTHING
 from tally.domain.message import Message, say
-from tally.domain.problem import Problem, error
+from tally.domain.problem import Problem, error, warning
 from tally.sheets.grid import Grid
 
 MOST = 100_000_000
@@ -61,6 +61,16 @@ def labelled(grid: Grid, block: Block, kind: str) -> tuple[int, str] | Problem:
         found = say("分不清哪一个“{label}”张数是这一组的", label=label)
         remedy = say("每个组写明自己的领回、有效、无效，都写在候选人的上面，或都写在下面")
     return error("T372", grid.place(block.row), found, remedy, "I4")
+
+
+def more_void_below(grid: Grid, block: Block, void: int) -> Iterator[Problem]:
+    """Warn of a second figure right below that of a team's `void` ballots, and greater: 无效票 0, 废票 3 (T857)."""
+    lines = ([text.strip() for text in block.own(grid.row_texts(row)) if text] for row in block.lines["invalid"])
+    for row, (above, texts) in zip(block.lines["invalid"][1:], pairwise(lines), strict=False):
+        both = all(len(one) == 2 and number_said(one[0], "invalid") == "" for one in (above, texts))
+        if both and above[1] == str(void) and texts[1].isdecimal() and int(texts[1][:9]) > void:
+            found = say("表里写着“{text}”，录入的票里有{count}张无效", text="".join(texts)[:20], count=void)
+            yield warning("T857", grid.place(row), found, say("对照签了字的计票单，改正抄错的数"))
 
 
 def _of_all_teams(texts: Sequence[str], first: int, block: Block) -> int:

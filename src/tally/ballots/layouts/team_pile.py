@@ -19,7 +19,7 @@ from tally.ballots.layouts.tally_blocks import (
     votes_column,
     write_in_label,
 )
-from tally.ballots.layouts.tally_cells import figures_of, labelled, says_a_number
+from tally.ballots.layouts.tally_cells import figures_of, labelled, more_void_below, says_a_number
 from tally.ballots.layouts.tally_identities import adds_up, identities
 from tally.ballots.of_one_name import declare_namesake
 from tally.ballots.remarks import NOTHING
@@ -153,6 +153,7 @@ def team_pile(grid: Grid, block: Block, contest: Contest, name: str, team: str) 
     problems += identities(grid, block, contest, name, totals, figures, written)
     if errors_among(problems):
         return None, problems
+    problems += more_void_below(grid, block, totals["invalid"])
     invalid = {VoidReason.OTHER: totals["invalid"]} if totals["invalid"] else {}
     count = Count(
         contest.id,

@@ -10,9 +10,10 @@ from dataclasses import replace
 
 import numpy as np
 
+from tally.ballots.headings import WRITE_IN, is_write_in
 from tally.ballots.layouts.arranging import cut
 from tally.ballots.layouts.layout import WITHIN, Part, Setting, kind_of
-from tally.ballots.layouts.office_titles import titled
+from tally.ballots.layouts.office_titles import committees_in, titled
 from tally.ballots.layouts.stacked import INSIDE
 from tally.ballots.layouts.tally_blocks import blocks_of
 from tally.ballots.layouts.tally_sheet import tally_sheet
@@ -49,9 +50,14 @@ def _length(table: Grid) -> int:
 
 
 def _office_over(table: Grid, contests: Sequence[Contest]) -> Contest | None:
-    named = {one.id: one for text in table.words_within(WITHIN) if (one := titled(text, contests))}
+    words = [*table.words_within(WITHIN)]
+    named = {one.id: one for text in words if (one := titled(text, contests))}
+    committees = committees_in("|".join(words))  # in any title; the layouts look for the candidates
+    named = named or {one.id: one for one in contests if committees & committees_in(one.office)}
     return named.popitem()[1] if len(named) == 1 else None
 
 
 def _own_columns(table: Grid) -> frozenset[str]:
-    return _OF_A_BALLOT.intersection(kind_of(table.texts[code]) for code in table.used(table.codes))
+    texts = [table.texts[code] for code in table.used(table.codes)]
+    written_in = any(map(is_write_in, texts)) and not blocks_of(table)  # a tally sheet has them only if there are any
+    return _OF_A_BALLOT.intersection(map(kind_of, texts)).union([WRITE_IN] * written_in)

@@ -243,12 +243,16 @@ def beside_candidates(election: Election) -> Iterator[Unused]:
                 apart = [texts for texts in rows if listed.isdisjoint(map(name_key, texts))]
                 notes = (texts for texts in apart if 0 < len(texts) <= 2 and not texts[-1].endswith("名单"))
                 lines = (quoted_line(texts) for texts in notes if not is_likely_name(texts[-1]))  # of another vote
-                logged = (text for texts in apart if texts[2:] for text in texts if "票" in text)
-                undoing = (quoted_line([text]) for text in logged if weight(text) == UNDOES)
+                undoing = (line for line in _undoing(texts for texts in apart if texts[2:]) if "票" in line)
                 if NUMBER_HEADING not in grid.texts:
                     yield from _notes(grid, (*undoing, *lines), own) if grid.visible else ()
                 elif rows[1:] and not holds_rulings(grid.sheet) and not any(map("".join(chain(*rows)).count, people)):
-                    yield from whole_sheet(grid, own)
+                    heads = next((texts for texts in rows if NUMBER_HEADING in texts), [NUMBER_HEADING])
+                    yield from _notes(grid, (quoted_line(heads), *_undoing(rows)), own)  # the rest may be of people
+
+
+def _undoing(rows: Iterable[Sequence[str]]) -> Iterator[str]:
+    return (quoted_line([text]) for texts in rows for text in texts if weight(text) == UNDOES)
 
 
 def remarks_on_candidates(election: Election, said: Iterable[Problem]) -> Iterator[Unused]:

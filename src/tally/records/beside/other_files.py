@@ -26,7 +26,7 @@ from tally.sheets.workbook import open_workbook
 from tally.sheets.xlsx import Spreadsheet
 
 _KINDS = TEXTS | {".pdf", ".ofd", ".jpg", ".jpeg", ".png", ".heic", ".bmp", ".rtf", ".zip", ".rar", ".7z"}
-_OF_BALLOTS = regex("[选张号废效疑]票|候选|[党纪]委|[列行]录")
+_OF_BALLOTS = regex("[选张号废效疑]票|候选|[党纪]委(?![办会])|[列行]录")
 _SHORT = 400  # bytes; a longer text is a speech or a method
 _MOST, _BOOKS = 64, 16  # files; workbooks that are opened
 _SMALL, _A_PAGE, _FEW = 1 << 15, 1000, 48  # bytes, cells, filled ones
@@ -65,7 +65,7 @@ def slips_beside(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Unused]:
     known = {*files, *(Path(one.place.partition(" › ")[0]) for one in (*canvass.remarks, *said))}
     people = [who.key for contest in canvass.election.contests for who in contest.candidates]
     beside = put_by_people(Path(), {Path(), *(file.parent for file in files)}, {".txt", ".xlsx"}) - known
-    for path in sorted(beside, key=lambda path: (path.suffix, path))[:_MOST]:
+    for path in sorted(beside, key=lambda path: (path.suffix, path))[: 2 * _BOOKS]:
         texts = _short_texts(path)
         undoing = (text for text in texts if weight(text) == UNDOES) if len(texts) <= _FEW else ()
         if ours := [text for text in undoing if _OF_BALLOTS.search(text) or any(name in text for name in people)]:
@@ -85,7 +85,7 @@ def _short_texts(path: Path) -> list[str]:
         if path.suffix.lower() == ".txt":
             return [*short_lines(path)]
         book = open_workbook(path, path.name) if path.stat().st_size <= _SMALL else None
-        if isinstance(book, Spreadsheet) and 0 < book.reach() <= _A_PAGE:
+        if isinstance(book, Spreadsheet) and not book.sheet_names[_BOOKS:] and 0 < book.reach() <= _A_PAGE:
             return [text for name in book.sheet_names for row in book.table(name).rows for text in row if text]
     return []
 

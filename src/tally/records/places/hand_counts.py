@@ -14,7 +14,9 @@ import numpy as np
 
 from tally.ballots.by_hand.figures import Noted
 from tally.ballots.by_hand.results import against_the_whole
+from tally.ballots.by_hand.totals import of_no_ballots
 from tally.counting.canvass import Canvass
+from tally.counting.piles import Counted
 from tally.counting.whole_hall import of_its_own_team
 from tally.domain.ballot import Origin
 from tally.domain.count import Tallied
@@ -25,17 +27,19 @@ HandCount = Mapping[str, Any]
 _MOST, _LONGEST = 64, 20  # hand counts of a place; characters of a cell
 
 
-def sent_along(noted: Sequence[tuple[str, Noted]]) -> list[HandCount]:
-    """Return what is noted, by contest id, as a partial count has it: a heading, and a text for each candidate."""
+def sent_along(counted: Counted) -> list[HandCount]:
+    """Return what a place could not test as a partial count has it: a heading, and a text for each candidate."""
     return [
         {
             "contest": contest,
+            "total": total,
             "file": one.grid.file,
             "sheet": one.grid.sheet,
             "cell": [*one.grid.cell_of(*one.cell)],
             "heading": one.grid.text(*one.cell)[:_LONGEST],
             "texts": [text[:_LONGEST] for text in one.texts],
         }
+        for total, noted in ((False, counted.noted), (True, counted.totals))
         for contest, one in noted[:_MOST]
     ]
 
@@ -44,11 +48,15 @@ def against_the_merged(canvass: Canvass, sent: Sequence[HandCount]) -> Iterator[
     """Warn, once for a contest, where one place's hand counts are not what the ballots give (T857)."""
     for result in (result for result in canvass.results if result.piles):
         contest, people = result.contest, len(result.contest.candidates)
-        noted = [_noted(one) for one in sent[:_MOST] if (one["contest"], len(one["texts"])) == (contest.id, people)]
-        piles = [Tallied(contest.id, pile.name, pile.count) for pile in result.piles]
-        if noted:
-            whole = against_the_whole(noted, piles, contest, canvass.election)
-            yield from islice(chain(whole, of_its_own_team(noted, piles, contest)), 1)
+        if own := [one for one in sent[: 2 * _MOST] if (one["contest"], len(one["texts"])) == (contest.id, people)]:
+            noted, totals = ([_noted(one) for one in own if one["total"] is total] for total in (False, True))
+            piles = [Tallied(contest.id, pile.name, pile.count) for pile in result.piles]
+            found = chain(
+                against_the_whole(noted, piles, contest, canvass.election),
+                of_no_ballots([one for one in totals if one.figures], piles, contest),
+                of_its_own_team(noted, piles, contest),
+            )
+            yield from islice(found, 1)
 
 
 def _noted(sent: HandCount) -> Noted:

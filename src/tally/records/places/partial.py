@@ -143,7 +143,7 @@ def make_partial(
         "rulings": [asdict(ruling) for ruling in rulings],
         "problems": [problem.as_json() for problem in (*counted.problems, *remarks)],
     }
-    partial |= {"by_hand": sent_along(counted.noted)} if counted.noted else {}
+    partial |= {"by_hand": by_hand} if (by_hand := sent_along(counted)) else {}
     return {**partial, "check_code": check_code(partial)}
 
 

@@ -100,7 +100,9 @@ PARTIAL: Form = {
     "entry": _entry,
     "schema": int,
     "stated": {"present": (_whole, NoneType), "collected": {str: _whole}, "places": [str]},
-    "by_hand": [{**dict.fromkeys(("contest", "file", "sheet", "heading"), str), "cell": _run, "texts": [str]}],
+    "by_hand": [
+        {**dict.fromkeys(("contest", "file", "sheet", "heading"), str), "total": bool, "cell": _run, "texts": [str]}
+    ],
     "contests": [{"id": str, "office": str, "piles": [_PILE]}],
     "inputs": [{"role": _role, "path": _path, "sha256": str, "ballots": (_whole, NoneType), "sheet": (str, NoneType)}],
     "rulings": [

@@ -6,8 +6,10 @@ import json
 import shutil
 from dataclasses import replace
 from pathlib import Path
+from random import Random
 from zipfile import ZipFile
 
+import numpy as np
 import pytest
 
 from building import a_folder, a_whole_folder, a_workbook, ballot_rows, edit_settings
@@ -15,6 +17,8 @@ from cli.test_lists_as_people_make_them import listed
 from cli.test_round_the_totals import BALLOTS, HEAD, PEOPLE, counted, totals, with_totals
 from running import Run, tally
 from tally.ballots.notes.unused_text import whole_sheet
+from tally.counting.slips.long_runs import longest_equal
+from tally.domain.legend import Mark
 from tally.sheets.grid import grid_of_rows
 from trust.same_traces import Rows
 from trust.test_same_traces import warned
@@ -169,3 +173,25 @@ def test_who_took_which_ballot_is_not_quoted(tmp_path: Path) -> None:
     a_workbook(tmp_path / "ballots.xlsx", {"党委委员": [HEAD, *BALLOTS]})
     shown = tally("count", "ballots.xlsx", cwd=tmp_path).account
     assert ("发票登记" in shown, "冯雨水" in shown) == (True, False)
+
+
+@pytest.mark.parametrize(
+    ("remark", "said"), [("改为14", True), ("又来了2名", True), ("应到12，由9改为10", False), ("实际9点清点", False)]
+)
+def test_another_figure_in_a_comment_of_the_settings(remark: str, said: bool, tmp_path: Path) -> None:
+    edit_settings(a_whole_folder(tmp_path), ("present = 10", f"present = 10  # {remark}"))
+    assert ("T885" in warned(tally("count", "ballots.xlsx", cwd=tmp_path))) == said
+
+
+@pytest.mark.parametrize(("last", "run"), [(Mark.ABSTAIN, range(60, 120)), (Mark.APPROVE, None)])
+def test_one_electors_way_of_marking_is_no_heap(last: Mark, run: range | None) -> None:
+    yes, no = Mark.APPROVE, Mark.OPPOSE
+    mixed = Random(1).choices([(yes, no, no), (no, yes, no)], k=60)
+    found = longest_equal([np.array([*mixed, *[(yes, no, last)] * 60], dtype=np.uint8).T])
+    assert (found and found.ballots) == run
+
+
+def test_ditto_marks_in_a_text_swallow_rows(tmp_path: Path) -> None:
+    lines = [",".join([*map(str, row[1:7]), '"' * (row[0] in (10, 40))]) for row in BALLOTS]
+    (tmp_path / "ballots.csv").write_text("\n".join([",".join([*PEOPLE, "备注"]), *lines]), "utf-8")
+    assert "下面30行" in tally("count", "ballots.csv", "--seats=4", cwd=tmp_path).err

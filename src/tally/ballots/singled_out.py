@@ -139,7 +139,7 @@ def _grey_and_red(grid: Grid) -> set[Dress]:
 def _still_stands(who: Candidate, contest: Contest, where: str) -> Iterator[Problem]:
     """Leaders are set off by colour too, but they stand for a post."""
     if not who.post.endswith("书记") and who.key not in map(name_key, contest.withdrawn or ()):
-        found = say("{name}涂成了灰色或红色，颜色没有读入，仍算候选人", name=who.name)
+        found = say("{name}涂成了灰色、红色，或画了斜线；这些没有读入，仍算候选人", name=who.name)
         remedy = say('退出的，在 [[contest]] 写 withdrawn = ["{name}"]；没有退出的，不用改', name=who.name)
         yield warning("T882", where, found, remedy)
 

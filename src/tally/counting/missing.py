@@ -22,6 +22,7 @@ from tally.counting.seen_numbers import Numbers, doubles
 from tally.counting.series import (
     NUMERAL,
     ONE_TEAM,
+    PLAIN_NUMERALS,
     lacking_by_letter,
     lacking_by_range,
     lacking_in_series,
@@ -196,6 +197,7 @@ def seemingly_missing(
     if len(of_teams := {team for some in innermost for team in some}) > 1 and not teams:
         lacking = _nobody_has(lacking_in_series(of_teams), of_teams)
     lacking = lacking or ([] if teams else _lacking_otherwise(files))
+    lacking = lacking or _lacking_otherwise([sheet for sheet in sheets if re.fullmatch(r"[①-⑨]|\d[^\W\d]{2,8}", sheet)])
     pages = {sheet for sheet in sheets if re.fullmatch("第.{1,3}[页摞批]", sheet)}
     lacking = lacking or lacking_in_series(pages) or lacking_by_letter({*map(called, files), *sheets})
     lacking = lacking or lacking_by_range({*map(called, files), *sheets})
@@ -239,7 +241,7 @@ def _may_be_teams(parts: Sequence[Numbers]) -> bool:
 def _lacking_otherwise(files: Sequence[str]) -> list[str]:
     """Return what lacks among teams' folders, or among three files and more that are numbered."""
     folders = {name for file in files if re.search(ONE_TEAM, name := PurePosixPath(file).parent.name)}
-    names = {normalize("NFKC", PurePosixPath(file).stem) for file in files}
+    names = {normalize("NFKC", PurePosixPath(file).stem.translate(PLAIN_NUMERALS)) for file in files}
     alike = len({NUMERAL.sub("", name) for name in names}) == 1 or all(re.fullmatch(r"\d\D+", name) for name in names)
     numbered = len(names) > 2 and alike
     lacking = lacking_in_series(folders if len(folders) > 1 else names if numbered else ())

@@ -19,7 +19,8 @@ _LETTER = regex(rf"([甲乙丙丁戊己庚辛]|(?<![A-Za-z])[A-H])(?={_OF_TEAMS.
 _PREFIX = regex(r"([a-h](?=[-\d])|[1-9](?=-)|[一二三四五六七八九])组?-?\d+")
 _A_NAME = regex(r"[ ._、-]?(?![月日号张点时])[^\W\d]{2}")
 _ONE_OF = regex(r"(?i)(?<![0-9])([1-9])(?:[ _-]?of[ _-]?|[／∕]|[份个批摞组]?\W?共(?=.[份个批摞组]))([2-9])(?![0-9])")
-_PLAIN = str.maketrans("①②③④⑤⑥⑦⑧⑨ⅠⅡⅢⅣⅤⅥⅦⅧⅨ壹贰叁肆", "123456789123456789一二三四")  # 伍 and 陆 are surnames
+# 伍 and 陆 are surnames.
+PLAIN_NUMERALS = str.maketrans("①②③④⑤⑥⑦⑧⑨ⅠⅡⅢⅣⅤⅥⅦⅧⅨ壹贰叁肆", "123456789123456789一二三四")
 _FEWEST = 2  # teams that show a series where nothing but the 票号 does
 
 _Series = dict[tuple[str, str, bool], set[int]]  # numbers by what stands before and behind, and whether in digits
@@ -77,7 +78,7 @@ def lacking_in_series(names: Iterable[str]) -> list[str]:
     ['选票2']
     """
     series: _Series = defaultdict(set)
-    for name in (name.translate(_PLAIN) for name in names):
+    for name in (name.translate(PLAIN_NUMERALS) for name in names):
         for found in NUMERAL.finditer(name):
             series[name[: found.start()], name[found.end() :], found[0].isascii()].add(value_of(found[0]))
     lacking = []

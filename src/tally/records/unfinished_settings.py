@@ -16,6 +16,10 @@ from tally.names.normalise import name_key
 
 _FROM_ROWS = regex(r"\s*present\s*=\s*(\d+)\s*#.*tally init\D*\1(?!\d)")
 _NOTED = regex(r"\s*withdrawn\s*=\s*\[[^#]*#(.+)")
+_REMARKED = regex(r"\s*(?:seats|present|issued|collected)\s*=\s*(\d+)\s*[#＃](.+)")
+_AMENDS = regex(
+    r"(?:[改减增应实整正][为成到是](?<!应到)|实际|还[差有缺]|又[来到]|迟到)[^\d\W]{0,6}\s?(\d+)(?![\d:：点时月年])"
+)
 _A_NUMBER = regex(r"\W*(\d+)")  # 61张, "61"
 _BEHIND_A_HASH = regex(r"\s*[#＃]+\s*((collected|issued|withdrawn|ineligible)\s*[=＝]\s*([^#\s][^#]*))")
 
@@ -33,6 +37,11 @@ def unfinished_settings(election: Election, record: Mapping[str, Any]) -> Iterat
             found = say("“{line}”前面有 #，没有读入", line=noted[1].strip()[:50])
             remedy = say("退出的，把姓名写进方括号里，加上引号，再计票")
             yield warning("T885", place(FILE, f"{number}行"), found, remedy)
+        elif (figure := _REMARKED.match(line)) and {*_AMENDS.findall(figure[2][:100])} - {figure[1]}:
+            found = say("“{line}”前面有 #，没有读入", line=figure[2].strip()[:50])
+            yield warning(
+                "T885", place(FILE, f"{number}行"), found, say("要照它计的，改等号后面的数；只是记一笔的，不用改")
+            )
         elif (unread := _BEHIND_A_HASH.match(line)) and _matters(unread[2], unread[3].strip(), election, record):
             found = say("“{line}”前面有 #，没有读入", line=unread[1].strip()[:50])
             yield warning("T885", place(FILE, f"{number}行"), found, say("要照它计的，删去行首的 #，再计票"))

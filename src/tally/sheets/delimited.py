@@ -9,8 +9,9 @@ import csv
 import io
 import re
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from functools import cache
+from itertools import islice
 from typing import TYPE_CHECKING, Any
 
 from tally.domain.message import say
@@ -59,7 +60,18 @@ def read_delimited(data: bytes, shown: str, *, quoted: bool = True) -> tuple[lis
         ) from None
     if may_hold_inert(text):
         rows = [[*map(as_written, row)] for row in rows]
+    if quoted and '"' in text and text.count("\n") > len(rows):
+        remarks += tuple(islice(_swallowed(rows, delimiter_of(text), shown), 1))
     return rows, (*remarks, *_short_rows(rows, shown)) if quoted else remarks
+
+
+def _swallowed(rows: Sequence[Sequence[str]], delimiter: str, shown: str) -> Iterator[Problem]:
+    """Warn of a cell that holds whole rows (T315): two ditto marks make one text of all that stands between them."""
+    for number, row in enumerate(rows):
+        for column, text in (cell for cell in enumerate(row) if "\n" in cell[1] and len(row) > 3):
+            if count := sum(line.count(delimiter) == len(row) - 1 for line in text.split("\n")[1:]):
+                found = say("这一格的引号把下面{count}行都括了进去，这些行没有读入", count=count)
+                yield warning("T315", place(shown, address(number, column)), found, say("用记事本删去多余的引号"))
 
 
 def _short_rows(rows: Sequence[Sequence[str]], shown: str) -> list[Problem]:

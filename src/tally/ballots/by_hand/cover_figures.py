@@ -9,7 +9,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import islice
 
-from tally.ballots.by_hand.other_present import COUNT_HEADS, other_present
+from tally.ballots.by_hand.other_present import COUNT_HEADS, are_too_many_entitled, not_by_those_entitled, other_present
 from tally.ballots.by_hand.results import REMEDY, all_approvals, surely_void
 from tally.ballots.by_hand.void import MORE_THAN_ISSUED, RECOUNT, is_a_slip, void_or_in_doubt
 from tally.ballots.notes.own_words import most_ballots, on_cover
@@ -52,8 +52,24 @@ def against_cover(cover: Grid, piles: Sequence[Pile], election: Election) -> Ite
             if 3 * typed <= 4 * number < 4 * typed:
                 found = say("表里写着“{text}”，这张表录入的是{count}张", text=f"{label}{number}", count=typed)
                 yield warning("T857", where, found, MORE_THAN_ISSUED)
+        yield from _of_the_people(cover, contest, typed, election)
         if said := [one for one, of_more in _said(cover, batches, contest, election) if not of_more]:
             yield from _against(said, batches, _void(own), contest, election)
+
+
+def _of_the_people(cover: Grid, contest: Contest, typed: int, election: Election) -> Iterator[Problem]:
+    """Warn where the vote is none by its cover's own figures: too few came, or more ballots were collected."""
+    said = {
+        label: (number, where) for label, number, where in on_cover(cover, contest, election, ("应到", "实到", "收回"))
+    }
+    (entitled, where), (came, cell), (collected, _) = (said.get(label, (0, "")) for label in ("应到", "实到", "收回"))
+    if election.previous or election.preliminary or not typed:  # people come and go between votes
+        return
+    if are_too_many_entitled(entitled, max(came, election.attendance.present or typed), election):
+        yield warning("T857", where, *not_by_those_entitled(f"应到{entitled}"))
+    elif 0 < came < collected == typed:
+        found = say("表里写着“{text}”，要计的是{count}张", text=f"实到{came}", count=typed)
+        yield warning("T857", cell, found, COUNT_HEADS)
 
 
 def of_the_hall(cover: Grid, piles: Sequence[AnyPile], election: Election) -> Iterator[OnCover]:

@@ -53,10 +53,12 @@ def loose_figures(grid: Grid, piles: Sequence[Pile], election: Election) -> Iter
     compared = cache(lambda words, number: _against(words, number, piles, election))
     names = [who.name for contest in election.contests for who in contest.candidates]
     for line in (line for line in _lines(grid, piles) if any(map(str.isalpha, line[:_LONGEST]))):
-        for clause in _CLAUSE.finditer(as_stated(line[:_LONGEST])) if any(map(str.isdecimal, line)) else ():
+        if not any(map(str.isdecimal, line)) or any(name in line for name in names):
+            continue
+        for clause in _CLAUSE.finditer(as_stated(line[:_LONGEST])):
             words = f"{clause[1]}#{clause[3] or ''}"
             words = words.replace("应到", "到会") if _ALL_CAME.search(line[:_LONGEST]) else words
-            if _OF_SOMETHING_ELSE.search(words) or words.endswith(_A_QUESTION) or any(name in line for name in names):
+            if _OF_SOMETHING_ELSE.search(words) or words.endswith(_A_QUESTION):
                 continue
             if against := compared(words, int(clause[2])):
                 said = say("表里写着“{text}”，{own}", text=" ".join(clause[0].split())[-30:], own=against[0])

@@ -37,3 +37,17 @@ def more_present(noted: int, votes: Sequence[int], contest: Contest, election: E
         return None
     figures = {"noted": noted, "present": present}
     return say("照这里实到{noted}名，计票按{present}名；差的票要是投了而没有录入，当选的人可能不同", **figures)
+
+
+def are_too_many_entitled(noted: int, present: int, election: Election) -> bool:
+    """Whether a number of people entitled (应到) is above the election's, and the majority is taken of it, or more than
+    a fifth of them would be absent."""
+    entitled = (election.title and election.attendance.entitled) or present
+    most = entitled if election.method.majority_base == "entitled" else max(entitled, present * 5 // 4)
+    return most < noted <= 2 * entitled
+
+
+def not_by_those_entitled(text: str) -> tuple[Message, Message]:
+    """Return what is said of a text with such a number, and what to do."""
+    found = say("表里写着“{text}”，计票没有按这个数算法定人数和过半数", text=text)
+    return found, say("对照签了字的清点人数报告单，在 election.toml 把 entitled 照实写上")

@@ -14,8 +14,9 @@ from itertools import chain, islice, takewhile
 import numpy as np
 
 from tally.ballots.by_hand.labels import title_of
-from tally.ballots.by_hand.other_present import COUNT_HEADS, other_present
+from tally.ballots.by_hand.other_present import COUNT_HEADS, are_too_many_entitled, not_by_those_entitled, other_present
 from tally.ballots.by_hand.results import REMEDY, all_approvals, is_read, surely_void
+from tally.ballots.by_hand.signed_in import signed_in
 from tally.ballots.by_hand.void import MORE_THAN_ISSUED, RECOUNT, perhaps_void
 from tally.ballots.headings import HEADER_WITHIN
 from tally.ballots.layouts.layout import kind_of
@@ -42,9 +43,6 @@ _OFFICE = regex("党委|纪委|副?书记")
 _PART = regex(r"[\d一二三四五六七八九十甲乙丙丁本该]号?(计票|小|代表)?[组团页摞]|会场|箱|支部|村|社区")
 _EARLIER = regex("预选|推荐|测评|上[届次]|第.轮|第.次投票|[示范样]例|模板")
 _LATER = regex("再次投票|重新投票|另行选举|补选")
-_SIGNS_IN = regex("(是否)?(签到|到会|出席|签名|签字)(情况|状态|时间)?")
-_CAME = regex(r"[√✓✔○是1]|已?(签到?|到会?)|出席|[-/\d]{1,12}:\d\d(:\d\d)?")
-_NO_ELECTOR = regex(r"列席|特邀|旁听|无选举权|预备党员")
 _LABELS, _LINES, _LONGEST = 40, 64, 200
 
 
@@ -57,6 +55,7 @@ class Stated:
     text: str
     whose: str = ""
     block: str = ""  # the title that stands over it, where that names an office
+    signed: bool = False  # counted in a list of those who signed in; without a `text`, some may have forgotten to
 
 
 @frozen
@@ -178,21 +177,13 @@ def _of_the_whole(
         if all(one.number < fewest and one.text for one in said if one.label == label):
             for one in (one for one in doubted(label, [(fewest, fewest)]) if one.number < fewest):
                 yield say("表里写着“{text}”，要计的是{count}张", text=one.text, count=fewest), MORE_THAN_ISSUED
-    yield from _more_entitled([one for one in said if one.label == "应到"], present, election)
+    entitled = [one for one in said if one.label == "应到"]
+    if entitled and all(are_too_many_entitled(one.number, present, election) for one in entitled):
+        yield not_by_those_entitled(entitled[0].text)
     for one in doubted("实到", [(present, present)]):
-        said_of = (other_present(one.number, of.votes, of.contest, election, signed=not one.text) for of in held)
+        said_of = (other_present(one.number, of.votes, of.contest, election, signed=one.signed) for of in held)
         if one.number >= min(first.ballots, present) and (found := next(filter(None, said_of), None)):
             yield found, COUNT_HEADS
-
-
-def _more_entitled(said: Sequence[Stated], present: int, election: Election) -> Iterator[tuple[Message, Message]]:
-    """Quote a number of people entitled that is above the election's, where the majority is taken of it, or more than a
-    fifth of them would be absent."""
-    entitled = (election.title and election.attendance.entitled) or present
-    most = entitled if election.method.majority_base == "entitled" else max(entitled, present * 5 // 4)
-    if said and all(most < one.number <= 2 * entitled for one in said):
-        found = say("表里写着“{text}”，计票没有按这个数算法定人数和过半数", text=said[0].text)
-        yield found, say("对照签了字的清点人数报告单，在 election.toml 把 entitled 照实写上")
 
 
 def _bare(text: str) -> str:
@@ -219,7 +210,10 @@ def _stated(grid: Grid, election: Election) -> Iterator[Stated]:
         found = (one if _offices(one.whose, election) else replace(one, block=block) for one in found)
         # A candidate has void votes of their own.
         yield from (one for one in found if not _EARLIER.search(one.whose) and not any(n in one.whose for n in names))
-    yield from () if "预备会" in title_of(grid) else _signed_in(grid)
+    for came, absent in () if "预备会" in title_of(grid) else signed_in(grid):
+        text = f"签到{came}人、未到{absent}人" if absent else ""
+        yield Stated("实到", came, text, signed=True)
+        yield from [Stated("应到", came + absent, text)] if absent else ()
 
 
 def _block(grid: Grid, row: int, election: Election) -> str:
@@ -256,20 +250,3 @@ def _by_label(grid: Grid, row: int, column: int, label: str) -> Iterator[Stated]
 
 def _is_of_the_table(text: str) -> bool:
     return not text or bool(_FIGURE.fullmatch(_bare(text)) or _LABEL.fullmatch(_bare(text)))
-
-
-def _signed_in(grid: Grid) -> Iterator[Stated]:
-    """Yield how many people are ticked off, or have put their name, in each such column of a list; guests apart."""
-    for head in grid.rows_with(lambda text: fold(text).endswith("姓名"), HEADER_WITHIN, digits=False)[:1]:
-        columns = [at for at, text in enumerate(grid.row_texts(head)) if _SIGNS_IN.fullmatch(fold(text))]
-        lines = (grid.row_texts(row) for row in range(head + 1, grid.rows if columns else 0))
-        rows = [
-            row for row in takewhile(lambda row: "列席" not in row[0], lines) if not _NO_ELECTOR.search("|".join(row))
-        ]
-        roles = [at for at, text in enumerate(grid.row_texts(head)) if "职" not in text]  # a delegate may be a clerk
-        rows = [row for row in rows if all(row[at] != "工作人员" for at in roles)]
-        for at in columns:
-            signed = [row for row in rows if row[at] and (_CAME.fullmatch(fold(row[at])) or row[at] in row[:at])]
-            people = {tuple(text for text in row if not text.isascii()) for row in signed}
-            came = len(people if "时间" in grid.text(head, at) else signed)  # a machine notes who comes in twice
-            yield from [Stated("实到", came, "")] if came else ()

@@ -77,6 +77,7 @@ def longest_equal(piles: Sequence[Marks]) -> Run | None:
             once_in = perm(len(rows), length) // ((len(rows) - count + len(piles)) * perm(count, length))
             short = length <= _SHORTEST  # of whichever way of marking, so that each has its chance
             a_heap = count == length and not (short and chosen[first] == usual)  # void ballots are laid together too
+            a_heap = a_heap and not _is_an_odd_way(whole, first, first + length)
             if not a_heap and once_in >= _WORTH_A_LOOK * (ways if short else 1):
                 runs.append((once_in, at, first, first + length))
     if not runs:
@@ -85,6 +86,14 @@ def longest_equal(piles: Sequence[Marks]) -> Run | None:
     if in_heaps(np.delete(whole, np.s_[first:last], 1), 0, 3):
         return None
     return Run(at, range(first - bounds[at][0], last - bounds[at][0]), None)
+
+
+def _is_an_odd_way(whole: Marks, first: int, last: int) -> bool:
+    """Whether many equal ballots leave a place empty where the many others that choose the same people do not: one
+    elector marks so, and no heap."""
+    own, rest = whole[:, first, None], np.delete(whole, np.s_[first:last], 1)
+    same = ((rest == int(Mark.APPROVE)) == (own == int(Mark.APPROVE))).all(axis=0)
+    return last - first > _SHORTEST and Mark.ABSTAIN in own.tobytes() and np.count_nonzero(same) > _SHORTEST
 
 
 def longest_alike(piles: Sequence[Marks]) -> Iterator[Run]:

@@ -45,7 +45,7 @@ def is_no_entry(path: Path, *, refused: bool) -> bool:
     with suppress(Problems):
         book = open_workbook(path, path.name)
         tables = [book.table(name).rows for name in book.sheet_names]
-        if all(rows and ",".join(rows[0]).startswith(_OWN) for rows in tables):
+        if all(map(_begins_as_ours, tables)):
             return True
         if refused and _is_a_proof(tables[0]):
             return True
@@ -57,6 +57,17 @@ def is_no_entry(path: Path, *, refused: bool) -> bool:
             widths = [sum(map(bool, row)) for row in tables[0] if any(row)]
             return 2 * widths.count(1) >= len(widths)
     return False
+
+
+def states_nothing(path: Path) -> bool:
+    """Whether a file's numbers of ballots are nobody's count: the program wrote them, or somebody before the vote."""
+    book = open_workbook(path, path.name)
+    first = book.table(book.sheet_names[0]).rows
+    return _begins_as_ours(first) or _is_a_proof(first) or _BEFOREHAND.search(path.stem) is not None
+
+
+def _begins_as_ours(rows: Sequence[Sequence[str]]) -> bool:
+    return bool(rows) and ",".join(rows[0]).startswith(_OWN)
 
 
 def bears(path: Path, check_code: str) -> bool:

@@ -21,6 +21,7 @@ from tally.ballots.by_hand.which_ballots import may_state, other_statements
 from tally.ballots.by_number import beside_numbers
 from tally.ballots.headings import HEADER_WITHIN
 from tally.ballots.layouts.layout import kind_of, stands
+from tally.ballots.notes.other_seats import other_seats_in
 from tally.ballots.notes.own_words import headless
 from tally.ballots.notes.registers import unread_register
 from tally.ballots.notes.spread_notes import spread_notes
@@ -35,6 +36,7 @@ from tally.domain.legend import fold
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
+from tally.records.beside.no_entry import states_nothing
 from tally.sheets.grid import Grid
 from tally.sheets.workbook import open_workbook
 
@@ -42,7 +44,7 @@ Piles = Callable[[], Sequence[AnyPile]]  # the ballots counted are read again on
 RULE = say("要照它计的，写进 rulings.toml")
 _SPREAD = regex("无效|废|[超多]选|不[计算]|赞成")  # without these words the ballots are not read again
 _FOR, _NOT_FOR = ("○", "√", "1", "赞成"), ("", "×", "0", "不赞成", "反对", "弃权")
-_NAMED, _SHEETS = 6, 8  # ballots; sheets
+_NAMED, _SHEETS, _A_METHOD = 6, 8, 100  # ballots; sheets; rows
 
 
 def in_a_table(grid: Grid, election: Election, ruled: Collection[str], counted: Piles) -> Iterator[Problem]:
@@ -58,6 +60,8 @@ def in_a_table(grid: Grid, election: Election, ruled: Collection[str], counted: 
     if listed and (some := piles()) and (beside_numbers(grid, some) or notes_aside(called, some)):
         yield warning("T511", grid.file, say("这里按票号写着怎样处理，没有读入，计票也不是这样计的"), RULE)
     yield from other_statements([grid], counted(), election) if may_state(grid) else ()
+    if "选举办法" in called.sheet and not re.search("预选|上届|草案", called.sheet):
+        yield from other_seats_in(grid.words_within(_A_METHOD), grid.place(), election)
     if is_other_list(grid) or re.search(OTHER_PAPERS, f"{called.sheet} {grid.sheet}"):
         return
     names = [who.name for contest in election.contests for who in contest.candidates]
@@ -79,11 +83,12 @@ def in_a_table(grid: Grid, election: Election, ruled: Collection[str], counted: 
 
 
 def heads_counted(path: Path, shown: str, election: Election, counted: Piles) -> Iterator[Problem]:
-    """Warn of another number present in a list of people (T857). With the candidates ticked off in it, a list of
-    those who signed in looks like a ballot to every other step."""
+    """Warn of other numbers of people or ballots in a list or a report of them (T857). With the candidates ticked
+    off in it, a list of those who signed in looks like a ballot to every other step."""
     book = open_workbook(path, shown)
     for grid in filter(may_state, map(book.grid, book.sheet_names[:_SHEETS])):
-        yield from (one for one in other_statements([grid], counted(), election) if one.remedy == COUNT_HEADS)
+        found = other_statements([grid], counted(), election)
+        yield from (one for one in found if one.remedy == COUNT_HEADS or not states_nothing(path))
 
 
 def has_marks_under_names(grid: Grid, election: Election) -> bool:

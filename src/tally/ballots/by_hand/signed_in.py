@@ -1,0 +1,35 @@
+"""A list in which people sign in (签到表), as anybody makes it: how many came, and how many did not."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from itertools import takewhile
+
+from tally.ballots.headings import HEADER_WITHIN
+from tally.domain.legend import fold
+from tally.domain.regex import regex
+from tally.sheets.grid import Grid
+
+_SIGNS_IN = regex("(是否)?(签到|到会|出席|签名|签字)(情况|状态|时间)?")
+_CAME = regex(r"[√✓✔○是1]|已?(签到?|到会?)|出席|[-/\d]{1,12}:\d\d(:\d\d)?")
+_ABSENT = regex("(因[病事公])?([请病事]假|缺席)|未到会?|[×否]")
+_NO_ELECTOR = regex(r"列席|特邀|旁听|无选举权|预备党员")
+
+
+def signed_in(grid: Grid) -> Iterator[tuple[int, int]]:
+    """Yield for each such column how many people are ticked off, or have put their name, guests apart; and how many
+    are called absent, nought unless these are all the others."""
+    for head in grid.rows_with(lambda text: fold(text).endswith("姓名"), HEADER_WITHIN, digits=False)[:1]:
+        columns = [at for at, text in enumerate(grid.row_texts(head)) if _SIGNS_IN.fullmatch(fold(text))]
+        lines = (grid.row_texts(row) for row in range(head + 1, grid.rows if columns else 0))
+        rows = [
+            row for row in takewhile(lambda row: "列席" not in row[0], lines) if not _NO_ELECTOR.search("|".join(row))
+        ]
+        roles = [at for at, text in enumerate(grid.row_texts(head)) if "职" not in text]  # a delegate may be a clerk
+        rows = [row for row in rows if any(row) and all(row[at] != "工作人员" for at in roles)]
+        for at in columns:
+            signed = [row for row in rows if row[at] and (_CAME.fullmatch(fold(row[at])) or row[at] in row[:at])]
+            people = {tuple(text for text in row if not text.isascii()) for row in signed}
+            came = len(people if "时间" in grid.text(head, at) else signed)  # a machine notes who comes in twice
+            absent = sum(_ABSENT.fullmatch(fold(row[at])) is not None for row in rows)
+            yield from [(came, absent if came + absent == len(rows) and not columns[1:] else 0)] if came else ()

@@ -1,0 +1,49 @@
+"""Reports, sign-in lists and covers by which ballots are missing, the vote is void, or too few came."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+
+from cli.test_round_the_totals import BALLOTS, HEAD, counted, doubts
+from tally.ballots.unfollowed.routine_words import HELP
+from trust.same_traces import Rows
+
+pytestmark = pytest.mark.long
+
+TYPED = {"党委委员": [HEAD, *BALLOTS]}
+
+
+def beside(folder: Path, name: str, rows: Rows) -> list[str]:
+    return doubts(counted(folder, {"ballots": TYPED, name: {"Sheet1": rows}}))
+
+
+@pytest.mark.parametrize(
+    ("figures", "codes"),
+    [((80, 78, 78, 78), ["T857"]), ((60, 58, 58, 60), ["T857"]), ((76, 60, 60, 60), ["T857"]), ((75, 60, 60, 60), [])],
+)
+def test_a_report_that_begins_with_those_entitled(figures: tuple[int, ...], codes: list[str], tmp_path: Path) -> None:
+    assert beside(tmp_path, "清点报告单", [*zip(("应到", "实到", "发出", "收回"), figures, strict=True)]) == codes
+
+
+@pytest.mark.parametrize(
+    ("came", "others", "codes"),
+    [(56, ["请假"] * 4, ["T857"]), (60, ["缺席"] * 16, ["T857"]), (60, ["请假"] * 15, []), (56, ["请假", ""] * 4, [])],
+)
+def test_a_list_that_accounts_for_everybody(came: int, others: list[str], codes: list[str], tmp_path: Path) -> None:
+    rows = [[f"冯{chr(0x5C71 + at)}", sign] for at, sign in enumerate([*"√" * came, *others])]
+    assert beside(tmp_path, "签到表", [["姓名", "签到"], *rows]) == codes
+
+
+@pytest.mark.parametrize(
+    ("figures", "codes"), [((76, 60, 60), ["T857"]), ((60, 59, 60), ["T857"]), ((60, 59, ""), []), ((75, 60, 60), [])]
+)
+def test_a_cover_by_which_the_vote_is_none(figures: tuple[object, ...], codes: list[str], tmp_path: Path) -> None:
+    cover = [["选票类别", "应到", "实到", "收回"], ["党委委员", *figures], [HELP[0]]]
+    assert doubts(counted(tmp_path, {"ballots": {"封面": cover, **TYPED}})) == codes
+
+
+@pytest.mark.parametrize(("seats", "codes"), [(3, ["T878"]), (4, [])])
+def test_the_method_in_a_workbook(seats: int, codes: list[str], tmp_path: Path) -> None:
+    assert beside(tmp_path, "选举办法", [[f"党委委员应选{seats}名"]]) == codes

@@ -55,7 +55,7 @@ class Stated:
     text: str
     whose: str = ""
     block: str = ""  # the title that stands over it, where that names an office
-    signed: bool = False  # counted in a list of those who signed in; without a `text`, some may have forgotten to
+    absent: int = 0  # of a sign-in list, which has no `text`: all the others, where it calls them so
 
 
 @frozen
@@ -181,9 +181,14 @@ def _of_the_whole(
     if entitled and all(are_too_many_entitled(one.number, present, election) for one in entitled):
         yield not_by_those_entitled(entitled[0].text)
     for one in doubted("实到", [(present, present)]):
-        said_of = (other_present(one.number, of.votes, of.contest, election, signed=one.signed) for of in held)
+        said_of = (other_present(one.number, of.votes, of.contest, election, signed=not one.text) for of in held)
         if one.number >= min(first.ballots, present) and (found := next(filter(None, said_of), None)):
             yield found, COUNT_HEADS
+    for one in (one for one in said if one.absent and not part and is_meant(one, fewest)):
+        if one.number < fewest or are_too_many_entitled(one.number + one.absent, max(one.number, present), election):
+            figures = {"came": one.number, "absent": one.absent, "count": fewest}
+            found = say("这里有{came}人签到、{absent}人未到，要计的是{count}张；照这张表，选举可能无效", **figures)
+            yield found, say("对照签了字的清点人数报告单，核对 entitled 和 present")
 
 
 def _bare(text: str) -> str:
@@ -211,9 +216,7 @@ def _stated(grid: Grid, election: Election) -> Iterator[Stated]:
         # A candidate has void votes of their own.
         yield from (one for one in found if not _EARLIER.search(one.whose) and not any(n in one.whose for n in names))
     for came, absent in () if "预备会" in title_of(grid) else signed_in(grid):
-        text = f"签到{came}人、未到{absent}人" if absent else ""
-        yield Stated("实到", came, text, signed=True)
-        yield from [Stated("应到", came + absent, text)] if absent else ()
+        yield Stated("实到", came, "", absent=absent)
 
 
 def _block(grid: Grid, row: int, election: Election) -> str:

@@ -93,7 +93,7 @@ def _is_an_odd_way(whole: Marks, first: int, last: int) -> bool:
     elector marks so, and no heap."""
     own, rest = whole[:, first, None], np.delete(whole, np.s_[first:last], 1)
     same = ((rest == int(Mark.APPROVE)) == (own == int(Mark.APPROVE))).all(axis=0)
-    return last - first > _SHORTEST and Mark.ABSTAIN in own.tobytes() and np.count_nonzero(same) > _SHORTEST
+    return last - first > _SHORTEST and Mark.ABSTAIN in own.tobytes() and int(same.sum()) > _SHORTEST
 
 
 def longest_alike(piles: Sequence[Marks]) -> Iterator[Run]:

@@ -10,7 +10,7 @@ from dataclasses import replace
 
 import numpy as np
 
-from tally.ballots.headings import WRITE_IN, is_write_in
+from tally.ballots.headings import BOOKKEEPING, COUNTING, WRITE_IN, folded, is_write_in
 from tally.ballots.layouts.arranging import cut
 from tally.ballots.layouts.layout import WITHIN, Part, Setting, kind_of
 from tally.ballots.layouts.office_titles import committees_in, titled
@@ -60,4 +60,5 @@ def _office_over(table: Grid, contests: Sequence[Contest]) -> Contest | None:
 def _own_columns(table: Grid) -> frozenset[str]:
     texts = [table.texts[code] for code in table.used(table.codes)]
     written_in = any(map(is_write_in, texts)) and not blocks_of(table)  # a tally sheet has them only if there are any
-    return _OF_A_BALLOT.intersection(map(kind_of, texts)).union([WRITE_IN] * written_in)
+    kept = (heading for heading in map(folded, texts) if heading in COUNTING or heading in BOOKKEEPING)  # 序号, 组别
+    return _OF_A_BALLOT.intersection(map(kind_of, texts)).union(kept, [WRITE_IN] * written_in)

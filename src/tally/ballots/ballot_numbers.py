@@ -18,6 +18,7 @@ from tally.domain.regex import regex
 from tally.sheets.grid import Grid
 
 _DATE = regex(r"\d{4}-\d\d-\d\d([ T].*)?|\d\d:\d\d:\d\d")
+_TWO_NUMBERS = regex(r"(?<=\d)\s+(?=\d)|(?<=[①-⑳])\s*(?=[①-⑳])")  # 3 5 is not 35
 _NUMBERING = regex(r"[\dA-Za-z]")
 # 7号, 第7号, No.7 and #7 are 7, and so is what somebody noted beside it: 7补录, 7（作废）, 7*
 _WORDED = regex(
@@ -44,6 +45,7 @@ def number_key(text: str) -> int | str:
     if stroke and nth.isdecimal() and len(nth) < 10:
         return f"{number_key(row)}/{int(nth)}"
     if not bare.isdecimal():
+        bare = _TWO_NUMBERS.sub("、", bare)
         plain = bare if bare.isascii() else unicodedata.normalize("NFKC", bare)
         bare = "".join(plain.casefold().split())
         worded = _WORDED.fullmatch(bare)

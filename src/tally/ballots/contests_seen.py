@@ -8,6 +8,7 @@ from itertools import combinations
 from pathlib import PurePath
 
 from tally.ballots.inspection import FileSeen, PartSeen
+from tally.ballots.layouts.office_titles import office_in
 from tally.ballots.layouts.tally_blocks import is_sum, sums_up
 from tally.ballots.other_team import teams_named
 from tally.domain.frozen import frozen
@@ -130,6 +131,7 @@ def _told_apart(parts: Sequence[tuple[str, PartSeen]]) -> list[PartSeen]:
 def contests_seen(parts: Sequence[PartSeen]) -> tuple[ContestSeen, ...]:
     """Return the contests in the order in which they first appear; sheets of one office are one contest."""
     found: dict[str, list[PartSeen]] = {}
+    parts = [*_called_alike(parts)]
     named = [part for part in parts if not (_is_of_a_team(part) or PurePath(part.office).suffix)]
     offices = {part.office: set(part.candidates) for part in named}
     for part in (one for whole in parts for one in _parted(whole, offices)):
@@ -140,6 +142,15 @@ def contests_seen(parts: Sequence[PartSeen]) -> tuple[ContestSeen, ...]:
         _together(f"c{number}", _for_all_teams(office, found), found[office])
         for number, office in enumerate(found, start=1)
     )
+
+
+def _called_alike(parts: Sequence[PartSeen]) -> Iterator[PartSeen]:
+    """Yield the parts with one name for a committee and its people, where teams say 党委, 党委选票 and 党委委员."""
+    first: dict[str, PartSeen] = {}
+    for part in parts:
+        body = office_in(part.office).removesuffix("委员")
+        earlier = first.setdefault(body, part) if body else part
+        yield replace(part, office=earlier.office) if _mostly_the_same(part.candidates, earlier.candidates) else part
 
 
 def _parted(part: PartSeen, offices: Mapping[str, set[str]]) -> list[PartSeen]:

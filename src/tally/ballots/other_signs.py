@@ -96,8 +96,20 @@ def typed_line(signs: Collection[str], legend: Legend, meant: Mapping[str, str] 
     drawn = {mark: next((sign for sign, means in legend.meanings.items() if means is mark), "") for mark in _WORDS}
     own = {sign: drawn[mark] for sign, mark in typed_signs(signs, legend).items() if meant is None or sign in signs}
     own |= meant or {}
-    pairs = [f'{dumps(sign, ensure_ascii=False)} = "{means}"' for sign, means in (dict(legend.typed) | own).items()]
+    pairs = [
+        f'{dumps(_spelt(sign), ensure_ascii=False)} = "{means}"' for sign, means in (dict(legend.typed) | own).items()
+    ]
     return f"typed = {{ {', '.join(pairs)} }}" if own else ""
+
+
+def _spelt(sign: str) -> str:
+    """Return a word with the letter that was folded as if it were a ring.
+
+    >>> _spelt(fold("off")), _spelt("○")
+    ('off', '○')
+    """
+    word = sign.replace("○", "O" if sign.isupper() else "o")
+    return word if word.isascii() and word.isalpha() and sign.strip("○") else sign
 
 
 def unread_marks(

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Sequence
-from itertools import pairwise
+from itertools import pairwise, takewhile
 
 from tally.ballots.ballot_numbers import number_key
 from tally.domain.legend import fold
@@ -17,9 +17,10 @@ _RANGE = regex(  # 1-6, 第1至6号, 1、2、3
     r"|(?P<list>\d+(\s*[、;；+＋和]\s*\d+)+)"
 )
 _ROUND_A_NUMBER = regex(r"(?i)(第|no\.?|#)\s?(?=\d)|(?<=\d)[号张]票?(?!\d)")
+_A_SIZE = regex(r"[x×*](\d{1,7})|(\d{1,7})[人份]")
 _PAIR = regex(r"(\d{1,9})[/／\\_&\s]+(\d{1,9})")
 _COMMAS = regex(r"(?!\d\d?,\d{3}$)\d{1,9}(\s*[,，]\s*\d{1,9})+")
-_AND_SO_MANY = regex(r"(?P<first>\d{1,9})号?(\(共?|,?[等起]?共|[等起])(?P<count>\d{1,7})(?P<of>[张份票])?\)?")
+_AND_SO_MANY = regex(r"(?P<first>\d{1,9})号?(\(共?|,?[等起]?共|[等起])(?P<count>\d{1,7})(?P<of>[张份票人])?\)?")
 _HEAP_AND_FIGURE = regex(r"(?P<first>.{0,8}?[摞叠沓堆类种].{0,3}?)[(,:×xX*](?P<count>\d{1,7})(?P<of>[份票])?\)?")
 A_HEAP = regex(r"(?P<first>.{0,8}?[^第\d-])[(,:]?共?(?<![第\d])(?P<count>\d{1,7})(?P<of>张)\)?")  # 第1摞26张
 
@@ -47,8 +48,20 @@ def several_numbers(numbers: Sequence[str]) -> dict[int, int]:
     ranges = [found[at][:2] if at in found else (0, 0) for at in range(len(numbers))]
     one_after_another = all(0 < last == first - 1 for (_, last), (first, _) in pairwise(ranges))
     named = {at: last - first + 1 for at, (first, last, sure) in found.items() if sure or plain or one_after_another}
+    named |= _sizes_alone(numbers)
     named |= _from_to(numbers) if plain else {}
     return named | _with_commas(numbers, plain=plain) | _with_a_count(numbers)
+
+
+def _sizes_alone(numbers: Sequence[str]) -> dict[int, int]:
+    """Return the figures of a column that has only sizes, such as 40人 or x40. Numbers would run on.
+
+    >>> _sizes_alone(["x40", "x1", "x3"]), _sizes_alone(["x12", "x11", "x13"])
+    ({0: 40, 2: 3}, {})
+    """
+    sizes = [int(one[1] or one[2]) for one in takewhile(bool, map(_A_SIZE.fullmatch, numbers)) if one]
+    scattered = len(sizes) == len(numbers) > 1 and 2 * len(sizes) < max(sizes) - min(sizes)
+    return {at: size for at, size in enumerate(sizes) if size > 1} if scattered else {}
 
 
 def _from_to(numbers: Sequence[str]) -> dict[int, int]:

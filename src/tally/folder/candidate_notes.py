@@ -22,7 +22,7 @@ _STRUCK_OFF = regex("取消.{0,3}(候选人|参选|提名)资格|不再作为候
 _MAY_NOT = regex("得票无效|不再?参(选|加选举)|预备党员|留党察看|[无没]有?被选举权")
 _DENIES = regex(
     "^[否×✕✗✘╳xX?？]$|[改转][为作].{0,8}候选|取消|票无效|不[再参作列予能宜符选当是合同通]|未[通获]|无法|[撤删]|辞去|离任|暂缓|[替换拿]下|立案|了$"
-    "|列席|备用|[替递]补|(候补|后备)人选|(权|资格|正式.{0,2}|转正)：[无没否×0]"
+    "|被差|差额?[掉下]|淘汰|非(正式)?候选|死亡|列席|备用|[替递]补|(候补|后备)人选|(权|资格|正式.{0,2}|转正)：[无没否×0]"
     "|预备(党员|期)|非.{0,2}党员|[无没].{0,4}(权|资格)|调[离往走出]|已调(?![研解])|转[出往]|免[去职]|停[职止]|留置|逮捕|不提名|察看|开除|接受.{0,4}[审调]查"
 )
 _GONE = regex(  # behind a post, or in its place
@@ -150,6 +150,17 @@ def somebody_left(table: Table, candidates: Sequence[Candidate]) -> str:
     notes = ("".join(row) for row in table.rows if sum(map(bool, row)) <= 2)
     said = (note for note in notes if speaks_against(note) and _POINTS.search(note))
     return next((note for note in said if not any(who.name in note for who in candidates)), "")
+
+
+def called_written_in(table: Table, candidates: Sequence[Candidate]) -> list[Candidate]:
+    """Return those whom their row calls 另选他人: somebody has added them to the list after the vote."""
+    rows = (
+        row
+        for row in table.rows
+        if any(re.fullmatch(r"\W*另选(他?人员?|的)?\W*", text) for text in row if len(text) < 9)
+    )
+    keys = {normalise(text).key for row in rows for text in row if len(text) <= _LONGEST}
+    return [who for who in candidates if who.key in keys]
 
 
 def _affirms(text: str) -> bool:

@@ -121,10 +121,17 @@ def _of_the_other_body(table: Table, rows: Sequence[Row], kind: Kind) -> Iterato
         for at, text in enumerate(table.rows[number]):
             sorts = table.text(rows[0].number - 1, at).endswith(("类别", "类型"))
             sorts |= posts and at == rows[0].columns["post"]
-            if (alone or sorts) and _OTHER_BODY[kind].fullmatch(text.strip()):
+            if _OTHER_BODY[kind].fullmatch(text.strip()) and (alone or sorts or _all_say_which(table, rows, at)):
                 found = say("这里写着“{text}”，这张表上的人却都算作同一种选票的候选人", text=text.strip()[:20])
                 yield warning("T281", table.place(number, at), found, say("每种选票各用一张工作表，以所选职务为名"))
                 return
+
+
+def _all_say_which(table: Table, rows: Sequence[Row], column: int) -> bool:
+    """Whether 拟任职务 or 备注 names a committee for most people: then it says for which one they stand."""
+    texts = (table.text(row.number, column).strip() for row in rows)
+    proposed = (text for text in texts if column == rows[0].columns.get("post") or "候选人" in text)
+    return 2 * sum(any(body.fullmatch(text) for body in _OTHER_BODY.values()) for text in proposed) > len(rows)
 
 
 def _candidate(row: Row) -> Candidate:

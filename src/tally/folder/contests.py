@@ -15,7 +15,7 @@ from tally.domain.people import Candidate
 from tally.domain.placeholders import unfilled
 from tally.domain.problem import Problem, Problems, error
 from tally.domain.regex import regex
-from tally.folder.candidate_notes import somebody_left
+from tally.folder.candidate_notes import called_written_in, somebody_left
 from tally.folder.candidates import read_candidates
 from tally.folder.seats_said import other_seats, other_total, out_of, to_elect
 from tally.folder.settings_file import SettingsFile
@@ -163,6 +163,14 @@ def _candidates(
         if said := other_seats([*to_elect(titles), *out_of(titles, len(found.candidates))], [values["seats"]]):
             words = say("候选人名单上写着“{text}”，这里却是{seats}名", text=said, seats=values["seats"])
             file.warn("T878", f"{path}.seats", words, say("对照选举办法，核对应选名额"))
+        for who in called_written_in(table, found.candidates):
+            words = say("{name}的备注写着“{remark}”，名单上仍算候选人", name=who.name, remark="另选他人")
+            file.warn(
+                "T279",
+                f"{path}.candidates",
+                words,
+                say("没有印在选票上的，从名单里删去，录在另选他人一列；印着的，不用改"),
+            )
     if not values.get("withdrawn") and (said := somebody_left(table, found.candidates)):
         words = say("候选人名单上写着“{note}”，列出的人却都仍算候选人", note=said[:50])
         file.warn("T885", f"{path}.candidates", words, say("退出的，写 withdrawn，再计票；没有退出的，不用改"))

@@ -15,7 +15,7 @@ from tally.sheets.annotations import is_remark
 from tally.sheets.table import Table
 
 FULL_ROWS = 3  # so many rows tell what a row of this list has in it
-_TO_BE_SIGNED = regex(r"(人|员|签[字名]\W?)[:：]?$")
+_TO_BE_SIGNED = regex(r"(人|员|签[字名]\W?|以下空白\W*)[:：]?$")
 _OF_GUESTS = regex(
     r"(\W?[\d一二三四五六七八九十]\W{0,2})?"
     "(以下[为是]?)?(列席|特邀|旁听|预备|不再提名|后备|备用|退出)(人[员选]|代表|党员|嘉宾)?(名单)?:?"
@@ -102,5 +102,7 @@ def _signed(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
                 "T278",
                 table.place(row.number, row.columns["name"]),
                 found,
-                say("是签名的，接在冒号后面写，或删去这一行"),
+                say("是签名的，接在冒号后面写，或删去这一行")
+                if "空白" not in label
+                else say("不是名单上的人，删去这一行"),
             )

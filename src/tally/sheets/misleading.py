@@ -22,7 +22,7 @@ _LINES = {
     Flaw.PARTLY_STRUCK: say("有一部分打了删除线"),
     Flaw.CROSSED: say("被单元格的斜线划过"),
 }
-_OF_HEADINGS = (Flaw.STRUCK, Flaw.PARTLY_STRUCK, Flaw.WORDED, Flaw.SHOWN_OTHERWISE)
+_OF_HEADINGS = (Flaw.STRUCK, Flaw.PARTLY_STRUCK, Flaw.WORDED, Flaw.SHOWN_OTHERWISE, Flaw.PERHAPS)
 _OF_A_ROW = ("票号", "序号", "编号", "选票编号", "张数")  # headings
 _LONGEST = 20  # characters of a cell that a sentence shows
 _LISTED = 50  # further comments

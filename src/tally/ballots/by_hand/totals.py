@@ -89,7 +89,7 @@ def of_no_ballots(noted: Sequence[Noted], piles: Sequence[Tallied], contest: Con
         kinds = ("approve", "oppose") if is_total(one.heading) else ("approve",)  # some type the crosses alone
         if any(_may_be(one.figures, count, kind) for count in counts for kind in kinds):
             continue
-        if _is_of_another_vote(one, so_far[-1]):
+        if _is_of_another_vote(one, so_far[-1]) and not (is_total(one.heading) and is_read(one.grid, piles)):
             continue
         called = teams_named(one.heading) or teams_named(one.grid.sheet)
         meant = [pile.count for pile in piles if any(teams.get(team) is pile for team in called)]

@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Callable, Sequence
 from dataclasses import replace
+from itertools import product
 
 import numpy as np
 
@@ -22,6 +24,7 @@ from tally.ballots.layouts.layout import (
     stands,
 )
 from tally.ballots.layouts.names import names
+from tally.ballots.layouts.office_titles import titled
 from tally.ballots.layouts.table import matrix
 from tally.ballots.layouts.three_columns import three_columns
 from tally.ballots.layouts.three_headings import named_answer
@@ -37,6 +40,7 @@ from tally.ballots.layouts.whose_columns import (
 )
 from tally.ballots.remarks import names_contest, says_blank
 from tally.domain.election import Contest
+from tally.names.normalise import name_key, normalise
 from tally.sheets.grid import Flags, Grid
 
 INSIDE: Sequence[Callable[[Grid, Sequence[Contest], Setting], list[Part]]] = (three_columns, matrix, names)
@@ -180,6 +184,7 @@ def _by_people(grid: Grid, contests: Sequence[Contest]) -> tuple[list[tuple[int,
         texts = [(named_answer(text) or (text,))[0] for text in grid.row_texts(row)]
         named = [at for at, text in enumerate(texts) if text.strip() and stands(text, contests)]
         once = [at for at in named if not at or texts[at] != texts[at - 1]]  # a name may stand over each of its answers
+        texts = _with_their_offices(grid, row, texts, named, contests)
         found = in_turn(texts, named, contests) or in_turn(texts, once, contests)
         if len(found) != 1 or len(found[0]) < 2:
             continue
@@ -187,6 +192,20 @@ def _by_people(grid: Grid, contests: Sequence[Contest]) -> tuple[list[tuple[int,
         if not any("另选" in folded(text) for text in texts[: starts[0][0]]):
             return [*starts], _first_heading_row(grid, row)
     return [], 0
+
+
+def _with_their_offices(
+    grid: Grid, row: int, texts: Sequence[str], named: Sequence[int], contests: Sequence[Contest]
+) -> list[str]:
+    """Return headings with the office in brackets where one name has another over or under each of its columns."""
+    found, columns = [*texts], defaultdict[str, list[int]](list)
+    for at in named:
+        columns[name_key(texts[at])].append(at)
+    for line, (name, own) in product((max(row - 1, 0), row + 1), columns.items()):
+        offices = {one.office: at for at in own if (one := titled(grid.text(line, at), contests))}
+        for office, at in offices.items() if len(offices) == len(own) > 1 else ():
+            found[at] = texts[at] if normalise(texts[at]).note else f"{name}（{office}）"
+    return found
 
 
 def in_turn(

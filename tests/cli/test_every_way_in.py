@@ -67,7 +67,10 @@ def test_the_halls_hand_count_in_one_file_of_a_second_entry(by_hand: Rows, tmp_p
     assert (run.status != 1, "T857" in warned(run)) == (True, by_hand is MISCOUNTED)
 
 
-@pytest.mark.parametrize(("note", "shown"), [("第3、4列录反了", True), ("两张选票应作废", True), ("发票作废", False)])
+@pytest.mark.parametrize(
+    ("note", "shown"),
+    [("第3、4列录反了", True), ("两张选票应作废", True), ("发票作废", False), ("纪委谈话：何秋分的说法存疑", False)],
+)
 @pytest.mark.parametrize("kind", ["txt", "xlsx"])
 def test_a_slip_beside_a_trial(note: str, shown: bool, kind: str, tmp_path: Path) -> None:
     a_workbook(tmp_path / "ballots.xlsx", {"党委委员": [HEAD, *BALLOTS]})
@@ -76,7 +79,7 @@ def test_a_slip_beside_a_trial(note: str, shown: bool, kind: str, tmp_path: Path
     else:
         a_workbook(tmp_path / "便条.xlsx", {"Sheet1": [[note]]})
     run = tally("count", "ballots.xlsx", "--seats=4", cwd=tmp_path)
-    assert ("便条" in run.account + run.err) == shown
+    assert (note in run.account + run.err) == shown
 
 
 @pytest.mark.parametrize("rows", [[["票号", "原因"], [16, "未盖章"]], [["11:00", "两张选票未盖章", "江月明"]]])
@@ -176,7 +179,15 @@ def test_who_took_which_ballot_is_not_quoted(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize(
-    ("remark", "said"), [("改为14", True), ("又来了2名", True), ("应到12，由9改为10", False), ("实际9点清点", False)]
+    ("remark", "said"),
+    [
+        ("改为14", True),
+        ("又来了2名", True),
+        ("应到12，由9改为10", False),
+        ("实际9点清点", False),
+        ("又来1人已计入", False),
+        ("实际应到12", False),
+    ],
 )
 def test_another_figure_in_a_comment_of_the_settings(remark: str, said: bool, tmp_path: Path) -> None:
     edit_settings(a_whole_folder(tmp_path), ("present = 10", f"present = 10  # {remark}"))

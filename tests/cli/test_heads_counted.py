@@ -47,3 +47,8 @@ def test_a_cover_by_which_the_vote_is_none(figures: tuple[object, ...], codes: l
 @pytest.mark.parametrize(("seats", "codes"), [(3, ["T878"]), (4, [])])
 def test_the_method_in_a_workbook(seats: int, codes: list[str], tmp_path: Path) -> None:
     assert beside(tmp_path, "选举办法", [[f"党委委员应选{seats}名"]]) == codes
+
+
+def test_the_list_of_another_sitting(tmp_path: Path) -> None:
+    rows = [[f"冯{chr(0x5C71 + at)}", sign] for at, sign in enumerate([*"√" * 59, "请假"])]
+    assert beside(tmp_path, "开幕式签到表", [["姓名", "签到"], *rows]) == []

@@ -18,7 +18,7 @@ from tally.domain.regex import regex
 from tally.sheets.grid import Grid
 
 _DATE = regex(r"\d{4}-\d\d-\d\d([ T].*)?|\d\d:\d\d:\d\d")
-_TWO_NUMBERS = regex(r"(?<=\d)\s+(?=\d)|(?<=[①-⑳])\s*(?=[①-⑳])")  # 3 5 is not 35
+_TWO_NUMBERS = regex(r"(?<=\d)\s+(?=\d)(?!\d{3})|(?<=[①-⑳])\s*(?=[①-⑳])")  # 3 5 is not 35; 1 005 is 1005
 _NUMBERING = regex(r"[\dA-Za-z]")
 # 7号, 第7号, No.7 and #7 are 7, and so is what somebody noted beside it: 7补录, 7（作废）, 7*
 _WORDED = regex(

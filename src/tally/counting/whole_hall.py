@@ -34,7 +34,8 @@ def against_the_hall(
         totals = [one for part in parts for of, one in part.totals if of == key]
         whole = _other_figures(noted, counted, contest, election) if noted else ()
         teams = of_its_own_team(noted, counted, contest)
-        problems += islice(chain(whole, of_no_ballots(totals, counted, contest) if totals else (), teams), 1)
+        nobodys = of_no_ballots(totals, counted, contest, trial=not election.title) if totals else ()
+        problems += islice(chain(whole, nobodys, teams), 1)
         if covered := [one for part in parts for one in part.covered if one.contest == key]:
             problems += against_all(covered, counted, election) if counted else ()
     return [*problems, *_stated(election, parts, piles, problems)] if parts[1:] else problems

@@ -18,7 +18,7 @@ _FROM_ROWS = regex(r"\s*present\s*=\s*(\d+)\s*#.*tally init\D*\1(?!\d)")
 _NOTED = regex(r"\s*withdrawn\s*=\s*\[[^#]*#(.+)")
 _REMARKED = regex(r"\s*(?:seats|present|issued|collected)\s*=\s*(\d+)\s*[#＃](.+)")
 _AMENDS = regex(
-    r"(?:[改减增应实整正][为成到是](?<!应到)|实际|还[差有缺]|又[来到]|迟到)[^\d\W]{0,6}\s?(\d+)(?![\d:：点时月年])"
+    r"(?:[改减增整正][为成到]|^\W*(?:[应实][为是]|实际是?)|(?:还[差缺]|又[来到])[^\d\W]{0,6})\s?(\d+)(?![\d:：点时月年]|.*已)"
 )
 _A_NUMBER = regex(r"\W*(\d+)")  # 61张, "61"
 _BEHIND_A_HASH = regex(r"\s*[#＃]+\s*((collected|issued|withdrawn|ineligible)\s*[=＝]\s*([^#\s][^#]*))")

@@ -13,6 +13,9 @@ _SIGNS = regex("签[字名章署]|盖章|[公印]章|负责(人|同志)")
 _CLOSES = regex(
     "^(以下|下面|下方|下|[此本][页表行处]|其余|余下).*(无|没有|空白|略)|(名单|到此|本表|以上).*(结束|完毕?|为止)$"
 )
+_OF_A_BALLOT = regex(
+    "[无有]|空白|其[他它]|本人|代表|党员|候选|选举人|^(签署|印章)"
+)  # 无公章 and 代表签名 say why one is void
 _COUNTS = regex("[总人]数|名额|[合共总小]计|共有?#|#[人名位]")
 _WORD = regex(
     "签字|签名|签章|签署|盖章|公章|印章|加盖|确认|意见|负责|主要|分管|领导|同志|书记|主任|主席|组长|团长|部长|镇长|乡长|秘书"
@@ -31,9 +34,12 @@ def signs_or_closes(text: str) -> bool:
 
     >>> [*map(signs_or_closes, ("主要领导签字", "(此页无其他人员)", "其余略", "以下无效", "王略", "甲一未签字"))]
     [True, True, True, False, False, False]
+    >>> any(map(signs_or_closes, ("无公章", "有签名", "以下无印章", "本人签名")))
+    False
     """
     bare = "".join(filter(str.isalnum, text))
-    return bool(_SIGNS.search(bare) or _CLOSES.search(bare)) and _is_made_of_them(bare)
+    of_the_form = not _OF_A_BALLOT.search(bare) if _SIGNS.search(bare) else _CLOSES.search(bare)
+    return bool(of_the_form) and _is_made_of_them(bare)
 
 
 def counts_people(text: str) -> bool:

@@ -80,16 +80,19 @@ def _of_further_ballots(noted: Sequence[Noted], piles: Sequence[AnyPile], contes
             yield one
 
 
-def of_no_ballots(noted: Sequence[Noted], piles: Sequence[Tallied], contest: Contest) -> Iterator[Problem]:
+def of_no_ballots(
+    noted: Sequence[Noted], piles: Sequence[Tallied], contest: Contest, *, trial: bool = False
+) -> Iterator[Problem]:
     """Warn of totals, the greatest first, that are those of no pile, of none with all before it, and so not of the
-    whole count either (T857); in a sheet of their own and of no pile, T879."""
+    whole count either (T857); in a sheet of their own and of no pile, T879. Only a number from the box shows that
+    far greater ones are of another vote, and a `trial` has none."""
     so_far, teams = [*accumulate(pile.count for pile in piles)], teams_among(piles)
     counts = [*(pile.count for pile in piles), *so_far]
     for one in sorted(noted, key=lambda one: -sum(one.figures)) if piles else ():
         kinds = ("approve", "oppose") if is_total(one.heading) else ("approve",)  # some type the crosses alone
         if any(_may_be(one.figures, count, kind) for count in counts for kind in kinds):
             continue
-        if _is_of_another_vote(one, so_far[-1]) and not (is_total(one.heading) and is_read(one.grid, piles)):
+        if _is_of_another_vote(one, so_far[-1]) and not (trial and is_read(one.grid, piles)):
             continue
         called = teams_named(one.heading) or teams_named(one.grid.sheet)
         meant = [pile.count for pile in piles if any(teams.get(team) is pile for team in called)]

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
+from itertools import filterfalse
 
 import numpy as np
 
@@ -18,8 +19,10 @@ from tally.ballots.layouts.stacked import INSIDE
 from tally.ballots.layouts.tally_blocks import blocks_of
 from tally.ballots.layouts.tally_sheet import tally_sheet
 from tally.domain.election import Contest
+from tally.domain.regex import regex
 from tally.sheets.grid import Grid
 
+_ANOTHER_VOTE = regex("书记|常委|预选|推荐")
 _OF_A_BALLOT = frozenset({"number", "times", "void", "remark"})  # in one table alone, these may be meant for all
 
 
@@ -52,7 +55,7 @@ def _length(table: Grid) -> int:
 def _office_over(table: Grid, contests: Sequence[Contest]) -> Contest | None:
     words = [*table.words_within(WITHIN)]
     named = {one.id: one for text in words if (one := titled(text, contests))}
-    committees = committees_in("|".join(words))  # in any title; the layouts look for the candidates
+    committees = committees_in("|".join(filterfalse(_ANOTHER_VOTE.search, words)))  # the layouts test the names
     named = named or {one.id: one for one in contests if committees & committees_in(one.office)}
     return named.popitem()[1] if len(named) == 1 else None
 

@@ -16,7 +16,7 @@ from tally.ballots.weighty_words import UNDOES, weight
 from tally.counting.canvass import Canvass
 from tally.domain.problem import Problem, Problems
 from tally.domain.regex import regex
-from tally.records.beside.other_candidates import short_lines
+from tally.records.beside.other_candidates import is_against, short_lines
 from tally.records.beside.other_results import Record
 from tally.records.beside.workbooks import MOST_BYTES
 from tally.records.lying_about import TEXTS, misnamed_workbooks, put_by_people, rooms
@@ -26,7 +26,7 @@ from tally.sheets.workbook import open_workbook
 from tally.sheets.xlsx import Spreadsheet
 
 _KINDS = TEXTS | {".pdf", ".ofd", ".jpg", ".jpeg", ".png", ".heic", ".bmp", ".rtf", ".zip", ".rar", ".7z"}
-_OF_BALLOTS = regex("[选张号废效疑]票|候选|[党纪]委(?![办会])|[列行]录")
+_OF_BALLOTS = regex("[选张号废效疑]票|[党纪]委[票0-9]|[列行]录")
 _SHORT = 400  # bytes; a longer text is a speech or a method
 _MOST, _BOOKS = 64, 16  # files; workbooks that are opened
 _SMALL, _A_PAGE, _FEW = 1 << 15, 1000, 48  # bytes, cells, filled ones
@@ -68,7 +68,7 @@ def slips_beside(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Unused]:
     for path in sorted(beside, key=lambda path: (path.suffix, path))[: 2 * _BOOKS]:
         texts = _short_texts(path)
         undoing = (text for text in texts if weight(text) == UNDOES) if len(texts) <= _FEW else ()
-        if ours := [text for text in undoing if _OF_BALLOTS.search(text) or any(name in text for name in people)]:
+        if ours := [text for text in undoing if _OF_BALLOTS.search(text) or is_against(text, people)]:
             yield Unused(path.as_posix(), tuple(quoted_line([text]) for text in ours), len(ours))
 
 

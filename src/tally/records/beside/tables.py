@@ -85,10 +85,10 @@ def in_a_table(grid: Grid, election: Election, ruled: Collection[str], counted: 
 def heads_counted(path: Path, shown: str, election: Election, counted: Piles) -> Iterator[Problem]:
     """Warn of other numbers of people or ballots in a list or a report of them (T857). With the candidates ticked
     off in it, a list of those who signed in looks like a ballot to every other step."""
-    book = open_workbook(path, shown)
+    book, prose = open_workbook(path, shown), path.suffix.lower() == ".txt"  # of which `unread_texts` speaks
     for grid in filter(may_state, map(book.grid, book.sheet_names[:_SHEETS])):
         found = other_statements([grid], counted(), election)
-        yield from (one for one in found if one.remedy == COUNT_HEADS or not states_nothing(path))
+        yield from (one for one in found if one.remedy == COUNT_HEADS or not (prose or states_nothing(path)))
 
 
 def has_marks_under_names(grid: Grid, election: Election) -> bool:

@@ -41,13 +41,15 @@ class Font:
     name: str = ""
     stressed: bool = False  # bold, italic or underlined
 
-    def dress(self, fill: int | None, *, framed: bool = False) -> Dress:
-        """Return the colours of a cell in this font; a size in which no table is set stands out as bold does.
+    def dress(self, fill: int | None, *, framed: bool = False, crossed: bool = False) -> Dress:
+        """Return the colours of a cell in this font; a size in which no table is set stands out as bold does, and
+        lines through a cell as a ground of its own: an empty one shows nothing else.
 
         >>> Font(size=14).dress(WHITE), Font(size=20).dress(WHITE) == Font(stressed=True).dress(WHITE)
         ((None, None), True)
         """
-        return dress_of(fill, self.colour, stressed=self.stressed or framed or not _SMALL < self.size < _LARGE)
+        stressed = self.stressed or framed or not _SMALL < self.size < _LARGE
+        return dress_of(None if crossed else fill, self.colour, stressed=stressed)
 
 
 @frozen
@@ -80,7 +82,7 @@ class Look:
             return held, self.flaw if held.strip() else None
         text = shown(self.format, held, figure=figure) if self.format else None
         text = held if text is None else text
-        if not text.strip():
+        if not text.strip() and (held.strip() or not self.text):
             return held, Flaw.UNSEEN if held.strip() else None
         if self.text is not None:
             text = self.text

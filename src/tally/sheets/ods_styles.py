@@ -92,7 +92,7 @@ class Styles:
         """Return the colours that a style gives cells."""
         if name not in self._dresses:
             said = self._said(name)
-            self._dresses[name] = _font(said).dress(_colour(said.get("fo:background-color", ""), WHITE))
+            self._dresses[name] = _font(said).dress(_fill(said), crossed=_is_crossed(said))
         return self._dresses[name]
 
     def condition(self, ranges: str, attributes: Attributes) -> Iterator[Condition]:
@@ -125,12 +125,19 @@ class Styles:
 
     def _look(self, name: str) -> Look:
         said = self._said(name)
-        crossed = any(said.get(f"style:diagonal-{way}", "none") != "none" for way in ("bl-tr", "tl-br"))
         own = self._formats.get(self._styles.get(name, _Style()).format, _Style())
-        fill = _colour(said.get("fo:background-color", ""), WHITE)
+        fill = _fill(said)
         hides = "fo:color" in own.said and alike(_font(own.said).colour, fill)
         code = "0;0;0;[White]@" if own.applied else "[White]@"  # figures then have formats of their own
-        return look_of(_font(said), fill, code * hides, crossed=crossed)
+        return look_of(_font(said), fill, code * hides, crossed=_is_crossed(said))
+
+
+def _fill(said: Mapping[str, str]) -> int:
+    return _colour(said.get("fo:background-color", ""), WHITE)
+
+
+def _is_crossed(said: Mapping[str, str]) -> bool:
+    return any(said.get(f"style:diagonal-{way}", "none") != "none" for way in ("bl-tr", "tl-br"))
 
 
 def _font(said: Mapping[str, str]) -> Font:

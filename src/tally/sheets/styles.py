@@ -117,11 +117,11 @@ def read_styles(styles: Element, colours: Colours) -> Looks:
         behind.append(fill)
         font = _of(fonts, cell.get("fontId"), Font())
         ringed = fill == WHITE and _of(red, cell.get("borderId"), False)
-        lines = _of(crossed, cell.get("borderId"), False)  # all that an empty cell shows of them is a ground of its own
-        ground = _RED if ringed else None if lines else fill
+        lines = _of(crossed, cell.get("borderId"), False)
+        ground, framed = _RED if ringed else fill, _of(heavy, cell.get("borderId"), False)
         code = formats.get(cell.get("numFmtId"), "")
         inked = replace(font, colour=_RED) if _IN_RED.match(code) else font
-        if (dress := inked.dress(ground, framed=_of(heavy, cell.get("borderId"), False))) != UNDRESSED:
+        if (dress := inked.dress(ground, framed=framed, crossed=lines and not ringed)) != UNDRESSED:
             dresses[number] = dress
         look = look_of(font, fill, code, crossed=lines)
         if look != PLAIN:

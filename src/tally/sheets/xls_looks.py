@@ -20,7 +20,7 @@ if TYPE_CHECKING:
 
 CONDITIONAL, RULE = 0x01B0, 0x01B1  # records: where a conditional format is for, and each of its rules
 _CHANGES = 0x02000000 | 0x04000000  # the number format or the font, not only the colour behind
-_FILLS = 0x20000000
+_FILLS, _SAME_GROUND, _PALETTE_BLACK = 0x20000000, 0x00040000, 8
 _MOST_AREAS = 32  # that people pick by hand
 _SOME_COLOUR = dress_of(None, None)
 # Formulas stand operands first. TRUE, 1 or 1=1; ROW() or a cell of a fixed column equal to a number; OR and spaces.
@@ -55,8 +55,7 @@ def cells_of(sheet: Sheet, looks: list[Look]) -> Cells:
 
 def dresses_of(book: Book) -> dict[int, Dress]:
     """Return the colours of the styles that have some, by number."""
-    styles = ((_fill(book, style), _font(book, style.font_index)) for style in book.xf_list)
-    dresses = (font.dress(fill) for fill, font in styles)
+    dresses = (_font(book, one.font_index).dress(_fill(book, one), crossed=_is_crossed(one)) for one in book.xf_list)
     return {number: dress for number, dress in enumerate(dresses) if dress != UNDRESSED}
 
 
@@ -80,8 +79,10 @@ def condition_of(record: bytes, rules: bytes) -> Iterator[Condition]:
     """Yield where a conditional format may change what is seen, or colours rows that somebody picked."""
     if len(record) < 12 or len(rules) < 10:
         return
-    compared, length, changes = unpack_from("<xBH2xI", rules)
-    if changes & _CHANGES:
+    compared, length, second, changes = unpack_from("<xBHHI", rules)
+    colours = int.from_bytes(rules[: len(rules) - length - second][-2:], "little")  # a fill ends before the formulas
+    blackens = changes & (_FILLS | _SAME_GROUND) == _FILLS and colours >> 7 & 0x7F == _PALETTE_BLACK
+    if changes & _CHANGES or blackens:
         top, bottom, left, right = unpack_from("<4H", record, 4)
         yield Condition((Area(top, left, bottom, right),), Look(Flaw.PERHAPS), None)
     elif changes & _FILLS and not compared and len(record) % 8 == 6:
@@ -105,12 +106,14 @@ def _fill(book: Book, style: XF) -> int | None:
     return _colour(book, behind.pattern_colour_index, BLACK) if behind.fill_pattern == _SOLID else None
 
 
+def _is_crossed(style: XF) -> bool:
+    return bool((style.border.diag_down or style.border.diag_up) and style.border.diag_line_style)
+
+
 def _look(book: Book, style: XF) -> Look:
-    fill, border = _fill(book, style), style.border
-    crossed = bool((border.diag_down or border.diag_up) and border.diag_line_style)
     number_format = book.format_map.get(style.format_key)
     code = number_format.format_str if number_format is not None else ""
-    return look_of(_font(book, style.font_index), fill, code, crossed=crossed)
+    return look_of(_font(book, style.font_index), _fill(book, style), code, crossed=_is_crossed(style))
 
 
 def _font(book: Book, at: int) -> Font:

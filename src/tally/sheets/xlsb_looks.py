@@ -53,7 +53,7 @@ def read_styles(records: Records) -> tuple[Looks, list[Font]]:
             look = look_of(own, behind[-1], formats.get(code, ""), crossed=line_through)
             if look != Look():
                 looks[len(behind) - 1] = look
-            if (dress := own.dress(behind[-1])) != UNDRESSED:
+            if (dress := own.dress(behind[-1], crossed=line_through)) != UNDRESSED:
                 dresses[len(behind) - 1] = dress
     return Looks(looks, behind, dresses=dresses), fonts
 

@@ -1,0 +1,54 @@
+"""What is said of the looks of an .xlsx is said of the same workbook saved as .xls or .ods."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from pathlib import Path
+
+import pytest
+from openpyxl import load_workbook
+from openpyxl.formatting.rule import FormulaRule
+from openpyxl.styles import Border, PatternFill, Side
+from openpyxl.worksheet.worksheet import Worksheet
+
+from building import a_workbook
+from cli.test_every_way_in import a_town
+from cli.test_round_the_totals import BALLOTS, HEAD
+from office import needs_office, saved_as
+from running import tally
+
+pytestmark = [pytest.mark.long, needs_office]
+
+Edit = Callable[[Worksheet], None]
+OF_LOOKS = {"T802", "T803", "T805", "T882"}
+
+
+def a_cross_of_borders(sheet: Worksheet) -> None:
+    sheet["C9"], sheet["C9"].border = None, Border(diagonal=Side("thin"), diagonalUp=True, diagonalDown=True)
+
+
+def a_space_shown_as_a_cross(sheet: Worksheet) -> None:
+    sheet["C9"], sheet["C9"].number_format = " ", ';;;"×"'
+
+
+def crosses_on(colour: str) -> Edit:
+    rule = FormulaRule(['C2="×"'], fill=PatternFill(bgColor=colour))
+    return lambda sheet: sheet.conditional_formatting.add("C2:C61", rule)
+
+
+@pytest.mark.parametrize("kind", ["xlsx", "xls", "ods"])
+@pytest.mark.parametrize(
+    ("edit", "said"),
+    [
+        (a_cross_of_borders, True),
+        (a_space_shown_as_a_cross, True),
+        pytest.param(crosses_on("FF000000"), True, id="black"),
+        pytest.param(crosses_on("FFFFFF00"), False, id="yellow"),
+    ],
+)
+def test_looks(edit: Edit, said: bool, kind: str, tmp_path: Path) -> None:
+    book = load_workbook(file := a_workbook(tmp_path / "typed.xlsx", {"党委委员": [HEAD, *BALLOTS]}))
+    edit(book.worksheets[0])
+    book.save(file)
+    run = tally("count", f"typed.{kind}", cwd=saved_as(kind, a_town(tmp_path / "town"), file))
+    assert any(code in run.err for code in OF_LOOKS) == said, run.err

@@ -20,9 +20,9 @@ from tally.sheets.grid import Grid
 _DATE = regex(r"\d{4}-\d\d-\d\d([ T].*)?|\d\d:\d\d:\d\d")
 _TWO_NUMBERS = regex(r"(?<=\d)\s+(?=\d)(?!\d{3})|(?<=[①-⑳])\s*(?=[①-⑳])")  # 3 5 is not 35; 1 005 is 1005
 _NUMBERING = regex(r"[\dA-Za-z]")
-# 7号, 第7号, No.7 and #7 are 7, and so is what somebody noted beside it: 7补录, 7（作废）, 7*
+# 7号, 第7号, 7., No.7 and #7 are 7, and so is what somebody noted beside it: 7补录, 7（作废）, 7*
 _WORDED = regex(
-    r"(?!\d+张)(?:第|no\.?|[#'‘’`]|选?票号?:?)?(\d+)[号张]?\(?(?:补录?|重录?|改|更正|空白|作?废|无效|票|[*?!])*\)?"
+    r"(?!\d+张)(?:第|no\.?|[#'‘’`]|选?票号?:?)?(\d+)[号张.、]?\(?(?:补录?|重录?|改|更正|空白|作?废|无效|票|[*?!])*\)?"
 )
 
 MOST_SHOWN = 10
@@ -187,7 +187,7 @@ def is_mangled(text: str) -> bool:
     >>> [is_mangled(text) for text in ("2026-01-02", "01:02:00", "-3", "1.5", "1-2", "A-7")]
     [True, True, True, True, False, False]
     """
-    return not text.isdecimal() and (
+    return not text.removesuffix(".").isdecimal() and (
         text.lstrip("-").replace(".", "", 1).isdecimal() or _DATE.fullmatch(text) is not None
     )
 

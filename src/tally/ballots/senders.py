@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from tally.ballots.form_headings import ACCOUNT, NUMBERED, noted_columns
@@ -19,6 +20,7 @@ ONCE = say("一个人交了两次的，由监票人决定算哪一次，删去�
 _NOBODY = r"^\W*$|匿名|[游访]客|未登录|^微信用户$|空\W|\*|anonym"
 _A_GUEST = regex("[游访]客|未登录")
 _NAMED, _MOST = 6, 20_000  # rows
+_TYPISTS = 4  # more who each answered once are electors, however often another did
 COUNTING = frozenset({*NUMBERED, "序号", "编号", "票号"})
 TOOK = regex("用时|所用时间|时长|开始时间|starttime")
 _TIMED = regex("用时|时间|时长|time")
@@ -47,7 +49,7 @@ def accounts(grid: Grid) -> Iterator[tuple[int, dict[int, str]]]:
         texts = grid.column_texts(column, 1) if ACCOUNT.fullmatch(heading) else []
         bare = enumerate(("".join(text.split()) for text in texts), 1)
         who = {row: text for row, text in bare if not re.search(_NOBODY, text)}
-        if 2 * len({*who.values()}) > len(who):
+        if 2 * len(times := Counter(who.values())) > len(who) or [*times.values()].count(1) > _TYPISTS:
             yield column, who
 
 

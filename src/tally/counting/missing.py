@@ -27,6 +27,7 @@ from tally.counting.series import (
     lacking_by_range,
     lacking_in_series,
     lacking_of_so_many,
+    one_by_one,
     teams_without_numbers,
     value_of,
 )
@@ -191,9 +192,11 @@ def seemingly_missing(
     series = {NUMERAL.sub("", name) for name in given}
     others = (file for file in ballot_files_beside(election, teams) if called(file) not in given)
     beside = sorted(file for file in others if NUMERAL.sub("", called(file)) in series)
-    lacking = _nobody_has(lacking_in_series(given), given) if len(teams) > 1 else []
+    each = [name for name in one_by_one(map(called, files)) if re.search(ONE_TEAM, name)]
+    lacking = _nobody_has(lacking_in_series(each), each) if len(teams) > 1 or (each[1:] and files[1:]) else []
     numbers, sheets = [*numbers], {*sheets}
-    innermost = ([part for part in sheet.split(" › ") if re.search(ONE_TEAM, part)][-1:] for sheet in sheets)
+    paths = (sheet.split(" › ") for sheet in one_by_one(sheets))
+    innermost = ([part for part in path if re.search(ONE_TEAM, part)][-1:] for path in paths)
     if len(of_teams := {team for some in innermost for team in some}) > 1 and not teams:
         lacking = _nobody_has(lacking_in_series(of_teams), of_teams)
     lacking = lacking or ([] if teams else _lacking_otherwise(files))

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
 
 from tally.ballots.rulings import Rulings
 from tally.counting.cutting import Piece
@@ -17,7 +18,7 @@ from tally.counting.twice.other_contest import told_of_other_contest
 from tally.counting.twice.piles_twice import ballots_given_twice, is_copy, told_apart
 from tally.domain.election import Contest, Election, InputFile
 from tally.domain.message import say
-from tally.domain.problem import Problem, error, place
+from tally.domain.problem import Problem, error, errors_among, place
 
 
 def each_ballot_once(
@@ -38,7 +39,13 @@ def each_ballot_once(
             problems += numbers_given_twice(election, contest, own)
         problems += wrong_sums(contest, whole)
         problems += figures_given_twice(whole)
+    refused = {one.place for one in problems if one.code == "T316"}
+    copies = [replace(one, follows=True) if _asks_about(one, refused) else one for one in copies]
     return [*problems, *not_typed_over(election, piles, copies), *copies, *told_apart(election, piles, copies)]
+
+
+def _asks_about(doubt: Problem, piles: Container[str]) -> bool:
+    return not errors_among([doubt]) and any(str(one) in piles for one in (doubt.place, *doubt.found.values.values()))
 
 
 def not_typed_over(

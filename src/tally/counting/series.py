@@ -14,6 +14,10 @@ _DIGITS = "零一二三四五六七八九"
 NUMERAL = regex(r"[二三四五六七八九]?十[一二三四五六七八九]?|[一二三四五六七八九]|(?<!\d)\d\d?(?!\d)")
 _OF_TEAMS = regex(r"小?组|代表团|团|队|号?票?箱|号?计票点")
 ONE_TEAM = rf"(?<![\d{_DIGITS}十][-~至到、])({NUMERAL.pattern})({_OF_TEAMS.pattern})"  # not 1-3团
+_SEVERAL = regex(
+    rf"(?<![\d十{_DIGITS}])(?:[1-9{_DIGITS[1:]}](?:(?P<to>[-~至到])|[、和与及+，,])){{1,8}}"
+    rf"[1-9{_DIGITS[1:]}](?={_OF_TEAMS.pattern})"
+)
 _ALPHABETS = ("甲乙丙丁戊己庚辛", "ABCDEFGH", "123456789", _DIGITS[1:])
 _LETTER = regex(rf"([甲乙丙丁戊己庚辛]|(?<![A-Za-z])[A-H])(?={_OF_TEAMS.pattern})|(?:^|(?<=[箱组点]))[甲乙丙丁A-H]$")
 _PREFIX = regex(r"([a-h](?=[-\d])|[1-9](?=-)|[一二三四五六七八九])组?-?\d+")
@@ -78,7 +82,7 @@ def lacking_in_series(names: Iterable[str]) -> list[str]:
     ['选票2']
     """
     series: _Series = defaultdict(set)
-    for name in (name.translate(PLAIN_NUMERALS) for name in names):
+    for name in (name.translate(PLAIN_NUMERALS) for name in one_by_one(names)):
         for found in NUMERAL.finditer(name):
             series[name[: found.start()], name[found.end() :], found[0].isascii()].add(value_of(found[0]))
     lacking = []
@@ -87,6 +91,26 @@ def lacking_in_series(names: Iterable[str]) -> list[str]:
             others = sorted(set(range(1, max(held))) - held)
             lacking += [f"{before}{number if digits else _in_words(number)}{behind}" for number in others]
     return lacking
+
+
+def one_by_one(names: Iterable[str]) -> list[str]:
+    """Return a name for each of the teams that share a file or a sheet, unless a team would then be in two.
+
+    >>> one_by_one(["四、五组", "第1-3组票", "十二组"]), one_by_one(["1-2组", "1-4组"])
+    (['十二组', '四组', '五组', '第1组票', '第2组票', '第3组票'], ['1-2组', '1-4组'])
+    """
+    given = sorted({*names})
+    each = [team for name in given for team in _teams_in(name)]
+    return each if len({*each}) == len(each) else given
+
+
+def _teams_in(name: str) -> list[str]:
+    if not (shared := _SEVERAL.search(name)):
+        return [name]
+    numbers = [*map(value_of, NUMERAL.findall(shared[0]))]
+    each = range(numbers[0], numbers[-1] + 1) if shared["to"] else numbers
+    spelt = (str(number) if shared[0][0].isascii() else _in_words(number) for number in each)
+    return [name[: shared.start()] + number + name[shared.end() :] for number in spelt] or [name]
 
 
 def _without_own_names(series: _Series) -> _Series:

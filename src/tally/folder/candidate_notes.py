@@ -9,6 +9,7 @@ import re
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
+from itertools import accumulate
 
 from tally.domain.people import Candidate
 from tally.domain.regex import regex
@@ -81,7 +82,7 @@ def unread_notes(table: Table, rows: Sequence[Row]) -> list[tuple[str, ...]]:
     merged = sorted({area.first_column for area in table.merged})[:_MERGED]
     for at in sorted({*range(max(map(len, table.rows)))} - {*rows[0].columns.values()}) if rows else ():
         shown = table.merged_down(at, rows[0].number) if at in merged else {}
-        texts = [shown.get(row.number) or table.text(row.number, at) for row in rows]
+        texts = _by_group([shown.get(row.number) or table.text(row.number, at) for row in rows])
         [(usual, times)] = Counter(texts).most_common(1)
         most = 2 * times > len(rows)
         headings = "".join(table.text(row, at) for row in range(rows[0].number))
@@ -99,6 +100,16 @@ def unread_notes(table: Table, rows: Sequence[Row]) -> list[tuple[str, ...]]:
                 known if text in plain else (*known, asked + text) for known, text in zip(notes, texts, strict=True)
             ]
     return notes
+
+
+def _by_group(texts: list[str]) -> list[str]:
+    """Fill a column down that names each group beside its first person alone, beginning with those who have a vote.
+
+    >>> _by_group(["正式党员", "", "预备党员", ""]), _by_group(["", "预备党员", ""])
+    (['正式党员', '正式党员', '预备党员', '预备党员'], ['', '预备党员', ''])
+    """
+    grouped = texts[0] in ("正式党员", "正式代表", "正式") and texts[1:2] == [""]
+    return [*accumulate(texts, lambda last, text: text or last)] if grouped else texts
 
 
 def put_out_of_use(table: Table, rows: Sequence[Row]) -> Iterator[Row]:

@@ -17,7 +17,7 @@ from tally.ballots.exports.ranked import choice_columns, people_of_ranks
 from tally.ballots.exports.sections import find_sections, most_marks, people_of
 from tally.ballots.form_headings import noted_columns
 from tally.ballots.guessing.forms import is_of_each_row, of_form, of_options, of_questions
-from tally.ballots.guessing.labelled_people import by_office
+from tally.ballots.guessing.labelled_people import by_office, printed_ones
 from tally.ballots.guessing.people import (
     MOST_PEOPLE,
     are_figures,
@@ -87,7 +87,7 @@ def _of_several_lists(grid: Grid) -> tuple[Contest, ...]:
     """Return the contests whose tally sheets stand on one sheet, each called as the words above it have it."""
     found: dict[str, list[str]] = {}
     for block in blocks_of(grid):
-        people = [*candidates_of(grid, block)]
+        people = printed_ones(grid, candidates_of(grid, block))
         if all(2 * len({*people} & {*known}) <= len(people) for known in found.values()):
             above = (text for row in range(block.top, block.row) for text in block.own(grid.row_texts(row)))
             left = (grid.text(row, max(block.columns["person"] - 1, 0)) for row in range(block.top, block.row))  # 序号
@@ -137,7 +137,7 @@ def _of_table(grid: Grid) -> tuple[Contest, ...]:
         numbered = grid.rows_with(lambda text: kind_of(text) == "number", WITHIN)
         if numbered and (ballots := people_across(grid)) and not are_figures(ballots):
             return contest_of(grid.sheet or grid.file, ballots, exported=True)  # the figures beside add these up
-        return sole_contest(grid, candidates_of(grid, blocks[0]))
+        return sole_contest(grid, printed_ones(grid, candidates_of(grid, blocks[0])))
     row, places = headings_of(grid)
     if row is not None and (kinds := offices_by_row(grid)):
         people = grid.column_texts(places["person"])

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from itertools import accumulate, groupby
 
 import numpy as np
@@ -31,6 +31,14 @@ def by_office(grid: Grid, people: Sequence[str]) -> dict[str, list[str]]:
         if whole and len(stretches) == len(dict(stretches)) > 1:
             return dict(stretches)
     return {"": [people[at] for at in printed] or [*people]}
+
+
+def printed_ones(grid: Grid, people: Iterable[str]) -> list[str]:
+    """Return the `people` of a tally sheet but those whom their row, which is theirs alone, calls written in."""
+    listed = [*people]
+    rows = ({*grid.row_texts(row)} & {*listed} for row in grid.rows_with(_WRITTEN_IN.fullmatch, _MOST, digits=False))
+    added = {who for row in rows if len(row) == 1 for who in row}
+    return [who for who in listed if who not in added]
 
 
 def _labels(grid: Grid, people: Sequence[str]) -> Iterator[list[str]]:

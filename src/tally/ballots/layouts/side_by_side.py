@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 from itertools import product
 
@@ -40,6 +40,8 @@ from tally.ballots.layouts.whose_columns import (
 )
 from tally.ballots.remarks import names_contest, says_blank
 from tally.domain.election import Contest
+from tally.domain.message import say
+from tally.domain.problem import Problem, error
 from tally.names.normalise import name_key, normalise
 from tally.sheets.grid import Flags, Grid
 
@@ -192,6 +194,18 @@ def _by_people(grid: Grid, contests: Sequence[Contest]) -> tuple[list[tuple[int,
         if not any("另选" in folded(text) for text in texts[: starts[0][0]]):
             return [*starts], _first_heading_row(grid, row)
     return [], 0
+
+
+def against_their_offices(grid: Grid, contests: Sequence[Contest]) -> Iterator[Problem]:
+    """Refuse names that part into contests by their order, but not by the offices written beside them (T685)."""
+    for row in rows_naming(grid, contests):
+        texts = grid.row_texts(row)
+        named = [at for at, text in enumerate(texts) if text.strip() and stands(text, contests)]
+        called = _with_their_offices(grid, row, texts, named, contests)
+        both = [at for at in named if called[at] != texts[at]]
+        if both and not in_turn(called, named, contests):
+            found = say("{name}旁边写的职务，与他排在哪一种选票的候选人里不合", name=texts[both[0]].strip())
+            yield error("T685", grid.place(row, both[0]), found, say("每种选票各用一张工作表，以所选职务为名"))
 
 
 def _with_their_offices(

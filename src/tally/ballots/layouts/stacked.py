@@ -7,13 +7,13 @@ from dataclasses import replace
 
 import numpy as np
 
-from tally.ballots.layouts.arranging import cut
+from tally.ballots.layouts.arranging import cut, turned
 from tally.ballots.layouts.form import form
-from tally.ballots.layouts.layout import Part, Setting
+from tally.ballots.layouts.layout import WITHIN, Part, Setting
 from tally.ballots.layouts.long import long
 from tally.ballots.layouts.names import names
 from tally.ballots.layouts.office_titles import titled
-from tally.ballots.layouts.side_by_side import side_by_side
+from tally.ballots.layouts.side_by_side import against_their_offices, side_by_side
 from tally.ballots.layouts.table import matrix, transposed
 from tally.ballots.layouts.three_columns import three_columns
 from tally.domain.election import Contest
@@ -62,6 +62,7 @@ def all_transposed(grid: Grid, contests: Sequence[Contest], setting: Setting) ->
     tried = (part for contest in contests for part in transposed(grid, [contest], setting))
     for part in (parts or tried) if len(contests) > 1 else ():
         if part.grid is not None and (both := side_by_side(part.grid, contests, setting)):
-            turned = [replace(part, layout="transposed") for part in both]
-            return [turned[0].saying(*part.problems), *turned[1:]]
+            first, *others = (replace(part, layout="transposed") for part in both)
+            labels = turned(cut(grid, 0, grid.rows, range(min(grid.columns, WITHIN))))
+            return [first.saying(*part.problems, *against_their_offices(labels, contests)), *others]
     return parts

@@ -9,6 +9,7 @@ from typing import TypeVar
 import numpy as np
 import numpy.typing as npt
 
+from tally.ballots.ballot_columns import ballot_column
 from tally.ballots.form_headings import noted_columns
 from tally.ballots.headings import Headings, folded
 from tally.ballots.singled_out import coloured_beside, singled_out
@@ -90,15 +91,25 @@ def _merged(grid: Grid, rows: set[int], columns: set[int]) -> list[Problem]:
         first = next((row for row in range(area.first_row, area.last_row + 1) if row in rows), None)
         if first is not None and inside:
             across.append((first, min(inside), area.last_row))
+    remedy = say("取消合并，每一格分别填写")
+    if across and _is_under_numbers(grid, *min(across)[:2]):
+        remedy = say("取消合并，一张票只占一行：赞成的几个姓名写在一格里，另选的第二个人写在右边的“另选他人2”一列")
     return each(
-        across,
+        sorted(across),
         lambda area: error(
             "T347",
             grid.place(area[0], area[1]),
             say("选票行里有合并的单元格（到第{row}行）", row=area[2] + 1),
-            say("取消合并，每一格分别填写"),
+            remedy,
         ),
     )
+
+
+def _is_under_numbers(grid: Grid, row: int, column: int) -> bool:
+    """Whether a merged cell is a 票号 over a row that holds less than its first, or one name: no ballot of its own."""
+    first, further = (sum(map(bool, grid.row_texts(at)[column + 1 :])) for at in (row, min(row + 1, grid.rows - 1)))
+    headed = any(ballot_column(folded(text)) == "number" for text in grid.column_texts(column)[:row])
+    return headed and not grid.text(row + 1, column) and (further < first or further == 1)
 
 
 def _hidden(grid: Grid, rows: set[int], columns: set[int], first_row: int) -> list[Problem]:

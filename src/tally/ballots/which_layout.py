@@ -19,6 +19,7 @@ from tally.ballots.layouts.three_columns import three_columns
 from tally.ballots.layouts.whole_tables import whole_tables
 from tally.ballots.matrix import is_mark
 from tally.ballots.office_prefixes import without_needless_offices
+from tally.ballots.tall_ballots import names_gathered, one_row_each
 from tally.ballots.write_in_boxes import with_boxes
 from tally.domain.election import Contest
 from tally.domain.problem import errors_among
@@ -54,8 +55,8 @@ LAYOUTS: Mapping[str, Layout] = {
 
 
 def in_usual_words(grid: Grid) -> Grid:
-    """Return a sheet with the headings that the layouts know, where people have their own for the same."""
-    return with_boxes(without_needless_offices(in_a_forms_words(grid)))
+    """Return a sheet with the headings and cells that the layouts know, where people have their own for the same."""
+    return with_boxes(without_needless_offices(in_a_forms_words(names_gathered(grid))))
 
 
 def parts_of(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[Part]:
@@ -68,6 +69,7 @@ def parts_of(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[
         from tally.ballots.not_void import without_noes
 
         grid = without_noes(grid)
+    grid = one_row_each(grid)
     parts = _as_one_table(grid, contests, setting)
     sound = {part.contest.id for part in parts if not errors_among(part.problems)}
     if len(sound) < max(len(parts), 2) and setting.layout in ("", "side-by-side"):

@@ -1,0 +1,92 @@
+"""Ballots that take several rows under one merged 票号 (一张票占几行), put into one row each.
+
+Merging also swallows a ballot by mistake. So it must be the habit of the sheet, and no number may be skipped.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Container, Mapping, Sequence
+from dataclasses import replace
+
+import numpy as np
+
+from tally.ballots.layouts.arranging import cut, turned
+from tally.ballots.layouts.layout import WITHIN, kind_of
+from tally.ballots.layouts.names import headings_of_names
+from tally.names.normalise import name_key
+from tally.names.titles import is_likely_name
+from tally.sheets.grid import Grid, Texts
+from tally.sheets.table import Area
+
+_MOST = 200_000  # cells
+
+
+def names_gathered(grid: Grid) -> Grid:
+    """Return the sheet with names that stand one under another beside a 票号 in its first row; all rows stay."""
+    tall, further = _tall(grid)
+    filled = np.flatnonzero(grid.codes[:, [*further]].any(axis=1)).tolist() if tall else []
+    if not filled or not {*filled} <= {*headings_of_names(grid)[1]}:
+        return grid
+    codes, known, texts = grid.codes.copy(), {text: code for code, text in enumerate(grid.texts)}, [*grid.texts]
+    for area, at in ((area, at) for area in tall for at in filled):
+        names = [name for row in range(area.first_row, area.last_row + 1) if (name := grid.text(row, at).strip())]
+        if names[1:] and not _are_single_names(names):
+            return grid
+        codes[at, area.first_row] = code = known.setdefault("、".join(names), len(texts))
+        texts += ["、".join(names)] * (code == len(texts))
+    codes[:, [*further]] = 0
+    return replace(grid, codes=codes, texts=Texts(texts))
+
+
+def one_row_each(grid: Grid) -> Grid:
+    """Return the sheet without the further rows of its ballots, if all of them are empty."""
+    tall, further = _tall(grid)
+    if not tall or grid.codes[:, [*further]].any():
+        return grid
+    ends = {area.first_row: area.last_row for area in tall}
+    merged = tuple(area for area in grid.merged if not _is_beside(area, ends))
+    sideways = turned(replace(grid, merged=merged))
+    return turned(cut(sideways, 0, sideways.rows, [row for row in range(grid.rows) if row not in further]))
+
+
+def _tall(grid: Grid) -> tuple[list[Area], set[int]]:
+    """Return the merged 票号 and their rows but the first; none where these show something that would be lost."""
+    tall = _merged_numbers(grid) if grid.merged[1:] and grid.codes.size <= _MOST else []
+    ends = {area.first_row: area.last_row for area in tall}
+    further = {row for first, last in ends.items() for row in range(first + 1, min(last + 1, grid.rows))}
+    reaching = (area for area in grid.merged if area.first_row in further or area.last_row in further)
+    plain = further and all(_is_beside(area, ends) for area in reaching) and not _shows_more(grid, further)
+    return (tall, further) if plain else ([], set())
+
+
+def _merged_numbers(grid: Grid) -> list[Area]:
+    """Return the merged cells under the only heading 票号, if most numbers have one and each is the last plus one."""
+    for head in grid.rows_with(lambda text: kind_of(text) == "number", WITHIN, digits=False)[:1]:
+        column, *others = (at for at, text in enumerate(grid.row_texts(head)) if kind_of(text) == "number")
+        cells = enumerate(grid.column_texts(column, head + 1), head + 1)
+        numbers = {row: int(text) for row, text in cells if text.isdecimal() and len(text) < 10}
+        tall = {
+            area.first_row: area
+            for area in grid.merged
+            if area.first_column == column == area.last_column and area.first_row in numbers
+        }
+        run_on = len({number - nth for nth, number in enumerate(numbers.values())}) == 1
+        apart = sum(area.last_row - area.first_row for area in tall.values()) < grid.rows
+        if run_on and apart and not others and 2 * len(tall) > len(numbers):
+            return [*tall.values()]
+    return []
+
+
+def _is_beside(area: Area, ends: Mapping[int, int]) -> bool:
+    """Whether a merged cell lies in one column, and has just the rows of a 票号."""
+    return area.first_column == area.last_column and ends.get(area.first_row) == area.last_row
+
+
+def _shows_more(grid: Grid, rows: Container[int]) -> bool:
+    coloured = (at for at, dress in grid.colours.items() if dress != grid.colours.get((at[0] - 1, at[1])))
+    noted = (*grid.flaws, *grid.comments, *grid.shapes, *grid.drawn, *(at for at in coloured if grid.text(*at)))
+    return any(row in rows for row in (*grid.hidden_rows, *(row for row, _ in noted)))
+
+
+def _are_single_names(texts: Sequence[str]) -> bool:
+    return all(is_likely_name(key) or ("·" in key and "、" not in key) for key in map(name_key, texts))

@@ -13,6 +13,7 @@ from tally.counting.twice.likely_places import in_a_likely_place
 from tally.counting.twice.pasted_twice import MOST, Pasted, pasted_twice, pasted_with_edits, perhaps_pasted
 from tally.counting.twice.rare_rows import rare_rows
 from tally.counting.twice.similar_piles import abreast
+from tally.counting.twice.sorted_and_edited import sorted_and_edited
 from tally.counting.twice.sorted_stretch import sorted_anew
 from tally.counting.twice.unnamed_copies import each_twice, in_pairs, is_certain, repeated, turned_over
 from tally.domain.election import Contest, Election
@@ -60,7 +61,7 @@ def _each_stretch(where: str, order: Order, among: int, remedy: Message) -> Iter
 def in_any_rows(election: Election, parts: Parts, among: int) -> list[Problem]:
     """Warn of a bundle, or else a few rows, that stand twice anywhere among the ballots of a contest."""
     return [*_unnamed(election, parts, among)] or [
-        *islice(chain(_a_few_rows(election, parts), _edited_across(election, parts)), 1)
+        *islice(chain(_a_few_rows(election, parts), _edited_across(election, parts), _sorted_too(election, parts)), 1)
     ]
 
 
@@ -170,6 +171,17 @@ def _edited_across(election: Election, parts: Parts) -> Iterator[Problem]:
         if again := pasted_with_edits([*orders.values()], len(views)):
             at, both = _both(again, _in_turn((name, name, order) for name, order in orders.items()))
             found = say("第{second}张起的{count}张票，和 {other} 第{first}张起的至多两张不同：可能粘贴了两遍", **both)
+            yield _warned(election, at, found)
+
+
+def _sorted_too(election: Election, parts: Parts) -> Iterator[Problem]:
+    """Warn of a bundle that stands twice in another order and but for a few ballots (T322)."""
+    for _, piles in _of_each_contest(election, parts):
+        if again := sorted_and_edited([pile.patterns.order for pile in piles.values()], len(election.contests)):
+            at, both = _both(again, _in_turn((name, pile.name, pile.patterns.order) for name, pile in piles.items()))
+            found = say(
+                "第{second}张起的{count}张票，和 {other} 第{first}张起的几乎相同（不论次序）：可能是同一摞票", **both
+            )
             yield _warned(election, at, found)
 
 

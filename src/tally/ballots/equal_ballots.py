@@ -110,7 +110,8 @@ def several_in_one(grid: Grid, headings: Headings, rows: Rows, numbers: Sequence
     wrong = [
         (row, column, ballots, text)
         for row, (column, ballots, text) in sorted(said.items())
-        if ballots != (_times(grid.text(row, times)) if times is not None else 1)
+        if (_times(grid.text(row, times)) if times is not None else 1)
+        not in (ballots, ballots + text.startswith(("另", "还有", "其余")))
     ]
     return each(wrong, lambda row: _several(grid, times, *row))
 

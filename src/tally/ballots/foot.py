@@ -216,9 +216,8 @@ def above_strange_foot(grid: Grid, rows: Rows, number: int | None, marks: Sequen
     """
     if number is None:
         return rows, []
-    end = len(rows)
-    while end and not _is_numbered(grid, int(rows[end - 1]), number, int(rows[0])):
-        end -= 1
+    upwards = np.flatnonzero(grid.codes[number, rows])[::-1]
+    end = next((int(at) + 1 for at in upwards if _is_numbered(grid, int(rows[at]), number, int(rows[0]))), 0)
     foot = rows[end:][grid.codes[:, rows[end:]].any(axis=0)]  # a note may stand far below
     if not 0 < len(foot) <= min(end, LONGEST_FOOT):
         return rows, []

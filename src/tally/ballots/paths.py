@@ -18,6 +18,7 @@ from tally.sheets.paths import SheetPath, answering, is_address, shown_path
 from tally.sheets.workbook import DELIMITED
 
 _MOST_ROOMS = 16
+_LISTS = ("candidates.xlsx", ROSTER)
 WILD = frozenset("*?[")
 SUFFIXES = DELIMITED | COLUMNAR | {".xlsx", ".xlsm", ".xls", ".xlsb", ".ods", ".et"}
 
@@ -66,7 +67,9 @@ def _files(paths: Iterable[str], problems: list[Problem], own: Collection[Path] 
         inside = _inside(target.file, own)
         problems += [] if inside else [_no_files(target.file, text, own)]
         found.update(dict.fromkeys(SheetPath(path) for path in inside))
-    return list(found)
+    lists = {path.resolve() for path in own if path.name in _LISTS}  # the shell has put them in for *.xlsx
+    meant = [one for one in found if one.part or one.file.name not in _LISTS or one.file.resolve() not in lists]
+    return meant or list(found)
 
 
 def _no_files(folder: Path, named: str, own: Collection[Path]) -> Problem:

@@ -48,9 +48,16 @@ def several_numbers(numbers: Sequence[str]) -> dict[int, int]:
     ranges = [found[at][:2] if at in found else (0, 0) for at in range(len(numbers))]
     one_after_another = all(0 < last == first - 1 for (_, last), (first, _) in pairwise(ranges))
     named = {at: last - first + 1 for at, (first, last, sure) in found.items() if sure or plain or one_after_another}
+    named = {at: size for at, size in named.items() if found[at][2] or not _is_of_a_team(numbers, at, *ranges[at])}
     named |= _sizes_alone(numbers)
     named |= _from_to(numbers) if plain else {}
     return named | _with_commas(numbers, plain=plain) | _with_a_count(numbers)
+
+
+def _is_of_a_team(numbers: Sequence[str], at: int, team: int, own: int) -> bool:
+    """Whether 2-7 follows 2-6, or comes before 2-8: ranges would overlap."""
+    near = (text.strip().replace("－", "-").partition("-") for text in numbers[max(at - 1, 0) : at + 2])
+    return any(number_key(first) == team and number_key(last) in (own - 1, own + 1) for first, _, last in near)
 
 
 def _sizes_alone(numbers: Sequence[str]) -> dict[int, int]:

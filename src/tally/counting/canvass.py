@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import field, replace
 
 from tally.ballots.notes.unused_text import Unused
@@ -158,7 +158,8 @@ def canvass_counts(
     already_void, results = void_before_counting(election), []
     for contest in election.contests:
         counted = None if contest.id in already_void else tuple(piles.get(contest.id, ()))
-        result, found = _contest_result(election, book, contest, counted, unused)
+        others = {pile.name.partition(" › ")[0] for key, own in piles.items() if key != contest.id for pile in own}
+        result, found = _contest_result(election, book, contest, counted, unused, others)
         problems += found
         results.append(result)
     said = refuse(lacking_alike(problems))
@@ -166,7 +167,12 @@ def canvass_counts(
 
 
 def _contest_result(
-    election: Election, book: RuleBook, contest: Contest, piles: tuple[Pile, ...] | None, unused: Sequence[Unused]
+    election: Election,
+    book: RuleBook,
+    contest: Contest,
+    piles: tuple[Pile, ...] | None,
+    unused: Sequence[Unused],
+    others: Collection[str],
 ) -> tuple[ContestResult, list[Problem]]:
     """Decide one contest; `piles` are None where its vote is void before a ballot is looked at."""
     margin = contest_surplus(book, election, contest)
@@ -194,7 +200,7 @@ def _contest_result(
     if piles is None:
         return result, problems
     entered = [Entered(pile.name, pile.count.ballots, pile.numbers, (*pile.teams,)) for pile in piles]
-    missing = number_problem(election, contest, entered, unused)
+    missing = number_problem(election, contest, entered, unused, others)
     if missing is not None:
         return result, [*problems, missing]
     problems += skipped_numbers(election, contest, entered)

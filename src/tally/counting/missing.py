@@ -9,7 +9,7 @@ from __future__ import annotations
 
 import re
 from collections import defaultdict
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import replace
 from itertools import pairwise
 from pathlib import PurePosixPath
@@ -34,6 +34,7 @@ from tally.counting.series import (
 from tally.domain.election import Contest, Election
 from tally.domain.frozen import frozen
 from tally.domain.message import NOTHING, Message, say
+from tally.domain.pile_name import pile_called
 from tally.domain.problem import Problem, error, place, warning
 from tally.domain.regex import regex
 from tally.rules.meeting import voted
@@ -71,10 +72,15 @@ def not_as_collected(contest: Contest, entered: int, collected: int, where: str,
 
 
 def number_problem(
-    election: Election, contest: Contest, piles: Sequence[Entered], unused: Sequence[Unused] = ()
+    election: Election,
+    contest: Contest,
+    piles: Sequence[Entered],
+    unused: Sequence[Unused] = (),
+    others: Collection[str] = (),
 ) -> Problem | None:
     """Return the problem that another number of ballots was entered than collected (T506), or where nobody counted
-    these by hand than issued, or that more were issued than people took part (T507). What lacks may be `unused`."""
+    these by hand than issued, or that more were issued than people took part (T507). What lacks may be `unused`,
+    or belong in one of the files that hold the ballots of `others`."""
     entered = sum(pile.ballots for pile in piles)
     where = place("election.toml", contest.id)
     if contest.collected is not None:
@@ -82,7 +88,7 @@ def number_problem(
             return None
         remedy = say(
             "{clues}对照选票查找漏录或重录的票，或核对 collected",
-            clues=_clues(election, contest, piles, contest.collected - entered, unused),
+            clues=_clues(election, contest, piles, contest.collected - entered, unused, others),
         )
         return not_as_collected(contest, entered, contest.collected, where, remedy)
     took_part, _ = voted(replace(contest, issued=None), election.attendance)
@@ -101,7 +107,7 @@ def number_problem(
         if gap
         else say("参加投票的只有{people}人", people=took_part),
     )
-    clues = _clues(election, contest, piles, wanted - entered, unused)
+    clues = _clues(election, contest, piles, wanted - entered, unused, others)
     if not entered:
         clues = say("还没有录入的，照选票录入、保存以后再计；{remedy}", remedy=clues)
     remedy = say(
@@ -231,7 +237,7 @@ def _in_no_spelling(lacking: Iterable[str], names: Iterable[str]) -> list[str]:
     def plain(name: str) -> str:
         return NUMERAL.sub(lambda found: str(value_of(found[0])), name.replace("第", ""))
 
-    held = {*map(plain, names)}
+    held = {plain(spelt) for name in one_by_one(names) for spelt in (name, *map("".join, re.findall(ONE_TEAM, name)))}
     return [*{key: name for name in lacking if (key := plain(name)) not in held}.values()]
 
 
@@ -260,12 +266,20 @@ def _numbered_together(parts: Sequence[Numbers]) -> list[Sequence[Numbers]]:
     return [[part] for part in parts if part.has("1") or any(map(part.has, early))]
 
 
-def _gaps(election: Election, piles: Sequence[Entered], lacking: int, *, to_the_end: bool = False) -> list[str]:
-    """Return the 票号 that are not there, of each file alone where files are numbered each from one."""
+def _gaps(
+    election: Election, piles: Sequence[Entered], lacking: int, *, to_the_end: bool = False, office: str = ""
+) -> list[str]:
+    """Return the 票号 that are not there, of each pile alone where each is numbered from one. Given their `office`,
+    the last of each pile says which that is."""
     run_on = election.numbering == "unique" or _run_on([pile.numbers for pile in piles])
     groups = [piles] if run_on else [[pile] for pile in piles]
     through = to_the_end and len(groups) == 1 and all(pile.numbers.size == pile.ballots for pile in piles)
-    return [gap for group in groups for gap in gaps([pile.numbers for pile in group], lacking, to_the_end=through)]
+    return [
+        f"{gap}（{pile_called(group[0].name, office)}）" if office and groups[1:] and nth == len(own) else gap
+        for group in groups
+        for own in [gaps([pile.numbers for pile in group], lacking, to_the_end=through)]
+        for nth, gap in enumerate(own, 1)
+    ]
 
 
 def _run_on(parts: Sequence[Numbers]) -> bool:
@@ -274,22 +288,24 @@ def _run_on(parts: Sequence[Numbers]) -> bool:
 
 
 def _clues(
-    election: Election, contest: Contest, piles: Sequence[Entered], lacking: int, unused: Sequence[Unused]
+    election: Election,
+    contest: Contest,
+    piles: Sequence[Entered],
+    lacking: int,
+    unused: Sequence[Unused],
+    others: Collection[str],
 ) -> Message:
     """Say which 票号, files, sheets and members of a series are not there, where ballots are `lacking`."""
     if not lacking:
         return NOTHING
-    entered: dict[str, int] = defaultdict(int)
-    for pile in piles:
-        entered[pile.name.partition(" › ")[0]] += pile.ballots
-    files = list(entered)
-    given = tuple(say("{file} {count}张", file=file, count=count) for file, count in entered.items())
+    files = [*dict.fromkeys(pile.name.partition(" › ")[0] for pile in piles)]
+    given = tuple(say("{file} {count}张", file=at, count=count) for at, count in _sizes(contest, piles, others).items())
     if lacking < 0:
         return say("核对有没有重复的选票：{files}；", files=_listed(given))
     known = {*map(called, files)}
     beside = {file for file in ballot_files_beside(election, files) if called(file) not in known}
     names = {part for pile in piles for part in (*pile.name.split(" › "), *pile.teams)} - {contest.office}
-    numbers = _gaps(election, piles, lacking, to_the_end=True)
+    numbers = _gaps(election, piles, lacking, to_the_end=True, office=contest.office)
     stems = {PurePosixPath(name).stem.translate(_FIGURES) for name in names | beside}
     stems |= {PurePosixPath(file).parent.name for file in (*files, *beside)}
     series = _in_no_spelling(lacking_in_series(stems), stems) or lacking_by_letter(stems)
@@ -297,9 +313,21 @@ def _clues(
     more = say("找不到“{names}”；", names=_listed(series)) if series else NOTHING
     if sheets := [one.place for one in unused if one.sheet and _names_candidates(one, election)]:
         more = say("{sheets} 写着候选人，没有计入；{more}", sheets=_listed(sheets), more=more)
+    beside -= {*others}
     more = say("没有给出 {files}；{more}", files=_listed(sorted(beside)), more=more) if beside else more
     more = say("没有票号{numbers}；{more}", numbers=_listed(numbers), more=more) if numbers else more
     return say("已录入{files}；{more}", files=_listed(given), more=more) if given else more
+
+
+def _sizes(contest: Contest, piles: Sequence[Entered], others: Collection[str]) -> dict[str, int]:
+    """Return the ballots of each file, or of each sheet where teams share a file. Where teams have all contests in
+    one file, the files of the `others` belong to it."""
+    files = [pile.name.partition(" › ")[0] for pile in piles]
+    by_sheet = len({*files}) < len(piles) <= SHOWN_AT_MOST
+    sizes: dict[str, int] = defaultdict(int)
+    for file, pile in zip(files, piles, strict=True):
+        sizes[pile.name.removesuffix(f" › {contest.office}") if by_sheet else file] += pile.ballots
+    return sizes | dict.fromkeys(sorted({*others} - {*files}) if {*others} & {*files} else (), 0)
 
 
 def _names_candidates(sheet: Unused, election: Election) -> bool:

@@ -15,7 +15,7 @@ NUMERAL = regex(r"[二三四五六七八九]?十[一二三四五六七八九]?|[
 _OF_TEAMS = regex(r"小?组|代表团|团|队|号?票?箱|号?计票点")
 ONE_TEAM = rf"(?<![\d{_DIGITS}十][-~至到、])({NUMERAL.pattern})({_OF_TEAMS.pattern})"  # not 1-3团
 _SEVERAL = regex(
-    rf"(?<![\d十{_DIGITS}])(?:[1-9{_DIGITS[1:]}](?:(?P<to>[-~至到])|[、和与及+，,])){{1,8}}"
+    rf"(?<![\d十{_DIGITS}])(?:[1-9{_DIGITS[1:]}](?:(?P<to>[-~至到])|[、和与及+，,])|^[{_DIGITS[1:]}]){{1,8}}"
     rf"[1-9{_DIGITS[1:]}](?={_OF_TEAMS.pattern})"
 )
 _ALPHABETS = ("甲乙丙丁戊己庚辛", "ABCDEFGH", "123456789", _DIGITS[1:])

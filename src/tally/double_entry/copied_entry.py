@@ -74,6 +74,9 @@ def of_one_origin(folder: Path, first: Iterable[str], second: Iterable[str]) -> 
     anybody typed looks just like an entry that was copied afterwards: only people know which."""
     origins = {created(folder / path): path for path in first}
     for path in second:
+        if path in origins.values():
+            yield say("两份录入都在 {file} 里。两人各录一遍的，不用改；录完以后复制的，不算双人录入。", file=path)
+            return
         if (when := created(folder / path)) and (other := origins.get(when, path)) != path:
             ours = when.startswith(_BY_A_PROGRAM) and COVER not in open_workbook(folder / path, path).sheet_names
             if not ours and not all(_typist(folder / one) for one in (path, other)):

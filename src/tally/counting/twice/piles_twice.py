@@ -37,7 +37,7 @@ def ballots_given_twice(election: Election, piles: Piles) -> list[Problem]:
     if not any(copy.certain for copy in copies):
         numbered = _by_numbers(election, parts)
         copies = [*{copy.second: copy for copy in (*copies, *numbered)}.values()]
-    problems = [_told_of(election, [*parts], copy, copies) for copy in copies]
+    problems = [_told_of(election, parts, copy, copies) for copy in copies]
     problems += _same_figures(election, piles, [*parts.values()], copies)
     alone = {name: part for name, part in parts.items() if not _is_distinct(election, name)}
     problems += in_one_pile(election, alone, piles)
@@ -78,7 +78,7 @@ def _of_teams(election: Election, piles: Piles) -> list[Problem]:
         return []
     teams = {key: [team for pile in found for team in pile.teams or (pile,)] for key, found in piles.items()}
     parts = _parts(election, teams)
-    return [_told_of(election, [*parts], copy) for copy in _clearest_copies(election, parts)]
+    return [_told_of(election, parts, copy) for copy in _clearest_copies(election, parts)]
 
 
 def _of_one_name(election: Election, piles: Piles) -> list[Problem]:
@@ -134,7 +134,7 @@ def _twice_by_approvals(election: Election, parts: Parts) -> list[Problem]:
     if not (kept and ballots <= MOST and _UNCROSSED <= uncrossed < ballots):
         return []
     plain = _seen_as(parts, lambda patterns: patterns.approvals)
-    certain = [_told_of(election, [*plain], copy) for copy in _clearest_copies(election, plain) if copy.certain]
+    certain = [_told_of(election, plain, copy) for copy in _clearest_copies(election, plain) if copy.certain]
     for name, part in plain.items():
         for pile in part.values() if not _is_distinct(election, name) else ():
             certain += pasted(election, name, pile)
@@ -173,8 +173,9 @@ def _clearest_copies(election: Election, parts: Parts) -> list[Copy]:
     return [*clearest.values()]
 
 
-def _told_of(election: Election, names: Sequence[str], copy: Copy, among: Sequence[Copy] = ()) -> Problem:
+def _told_of(election: Election, parts: Parts, copy: Copy, among: Sequence[Copy] = ()) -> Problem:
     """Tell of a copy. Those `among` others that are of the same pile have one cause, and so one remedy."""
+    names = [*parts]
     fellows = [names[one.second] for one in among or [copy] if (one.first, one.certain) == (copy.first, copy.certain)]
     first, second = names[copy.first], names[copy.second]
     if copy.certain:
@@ -183,7 +184,31 @@ def _told_of(election: Election, names: Sequence[str], copy: Copy, among: Sequen
         said = say("{count}张票与 {first} 的相同，很少这样巧：可能是同一摞票", count=copy.alike, first=first)
     if copy.rows:
         said = say("第{first}至{last}张里，{found}", first=copy.rows.start + 1, last=copy.rows.stop, found=said)
-    return (error if copy.certain else warning)(COPY, second, said, _unless_distinct(election, *fellows[:TEAMS]))
+    remedy = _unless_distinct(election, *fellows[:TEAMS])
+    if copy.certain and not fellows[1:] and _are_too_many(election, parts):
+        remedy = say(
+            "{leave}；核对过，确是两摞票的，写 [input] distinct = [{distinct}]",
+            leave=_which_to_leave(parts, first, second),
+            distinct=with_distinct(election, second),
+        )
+    return (error if copy.certain else warning)(COPY, second, said, remedy)
+
+
+def _are_too_many(election: Election, parts: Parts) -> bool:
+    """Whether a copy stands beside all ballots, and not in the place of a team's. A trial count cannot tell."""
+    entered = (sum(part[one.id].read for part in parts.values() if one.id in part) for one in election.contests)
+    return not election.title or max(entered) > (election.attendance.present or 0)
+
+
+def _which_to_leave(parts: Parts, *names: str) -> Message:
+    (few, smaller), (many, larger) = sorted((sum(pile.read for pile in parts[name].values()), name) for name in names)
+    if 10 * few < 9 * many:
+        return say(
+            "{larger} 是后来存的或合并的，把它已经包括的（如 {smaller}）移走；只是多粘了几行的，删去那几行",
+            larger=larger,
+            smaller=smaller,
+        )
+    return say("同一摞票只计一份，另一份移走；是另一个人录的，写在 --second 后面核对")
 
 
 def _same_figures(

@@ -15,7 +15,7 @@ from tally.domain.frozen import frozen
 from tally.domain.kinds import Kind
 from tally.domain.legend import fold
 from tally.domain.message import say
-from tally.domain.offices import body_of
+from tally.domain.offices import body_of, kind_named
 from tally.domain.problem import Problem, error, place
 from tally.domain.regex import regex
 from tally.names.normalise import name_key
@@ -53,7 +53,7 @@ class ContestSeen:
     @property
     def kind(self) -> Kind:
         """Return what is elected, as far as the office tells."""
-        return body_of(self.office, None) or Kind.DW
+        return kind_named(self.office) or body_of(self.office, None) or Kind.DW
 
     @property
     def names_an_office(self) -> bool:

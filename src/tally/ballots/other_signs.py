@@ -153,6 +153,7 @@ def unread_marks(
 
     usual = typed if with_approving or unsure or Mark.APPROVE in typed.values() else {}
     usual = {} if len(unsure) > 1 and not with_opposing else usual  # they cannot all mean the same
+    usual = {} if {"0", "1", "2"} <= {*texts} else usual  # either of 0 and 2 may oppose
     remedies = _of_unheard_signs([fold(text) for _, _, text in cells], usual, legend) or dict.fromkeys(typed, own)
 
     def problem(cell: tuple[int, int, str]) -> Problem:

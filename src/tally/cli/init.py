@@ -114,7 +114,10 @@ def command(
         )
     if unsure := tuple(one.office for one in (found.contests if found else ()) if not one.names_an_office):
         console.note(
-            say("职务暂照表名写作“{offices}”，会印在文书上：在 election.toml 把 office 改成所选的职务", offices=unsure)
+            say(
+                "职务暂照表名写作“{offices}”，会印在文书上：在 election.toml 把 office 改成所选的职务，kind 也要相符",
+                offices=unsure,
+            )
         )
     console.tell(found.doubts if found else ())
     console.note(_next_step(election, directory, copies))

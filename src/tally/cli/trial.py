@@ -27,6 +27,10 @@ if TYPE_CHECKING:
     from tally.domain.election import Election
 
 _NAMED = 12  # piles
+_BARE_NAMES = say(
+    "漏录的符号补上。票上只写了姓名的，试算暂按弃权；选举办法规定算赞成的，在 election.toml 照抄：{line}",
+    line='writein_unmarked = "approve"',
+)
 
 
 def try_count(
@@ -77,18 +81,21 @@ def try_count(
     strange = [
         one for seen in found.contests for one in unlike_names(seen.candidates, [paths[0]] * len(seen.candidates))
     ]
-    strange += (*found.doubts, *second_thoughts(canvass, record, trial=True))
+    strange += (*found.doubts, *map(_of_bare_names, second_thoughts(canvass, record, trial=True)))
     if legend is None and any(one.code == "T681" and "√" in str(one.found) for one in canvass.remarks):
         again = Line("count", paths, present).with_seats(found.seats)
         remedy = say("选举办法规定赞成画√的，输入：{line} --legend L2", line=again)
         strange.insert(0, warning("T126", paths[0], say("选票上有√也有○，试算把○当作赞成"), remedy))
-    if legend is None and not any(_approves(one.count) for one in canvass.results if one.count):
+    misspelt = any(one.code == "T681" and '= "○"' in str(one.remedy) for one in canvass.remarks)
+    if legend is None and not misspelt and not any(_approves(one.count) for one in canvass.results if one.count):
         remedy = say(
             "选举办法规定赞成不画符号的，输入：{line} --legend L3",
             line=Line("count", paths, present).with_seats(found.seats),
         )
         strange.insert(0, warning("T126", paths[0], say("没有一个赞成的符号，试算把空格当作弃权"), remedy))
     remarks = [one for one in canvass.remarks if not is_of_a_folder(one.code, one.place)]
+    if any(one.remedy is _BARE_NAMES for one in strange):  # which says why nobody written in has a vote
+        remarks = [one for one in remarks if one.code != "T683"]
     if console.as_json:
         kept = (one for one in record["problems"] if not is_of_a_folder(one["code"], one["place"]))
         said = [*kept, *(one.as_json() for one in strange)]
@@ -111,6 +118,12 @@ def try_count(
     console.tell(_without_a_folder(_of_the_line(one), line) for one in told)
     if canvass.needs_people:
         raise typer.Exit(NEEDS_PEOPLE)
+
+
+def _of_bare_names(problem: Problem) -> Problem:
+    """Say that it is only assumed what a name without a sign means, where a seat hangs on that."""
+    bare = problem.code == "T888" and "只有姓名、没有符号" in str(problem.found)
+    return replace(problem, remedy=_BARE_NAMES) if bare else problem
 
 
 def _approves(count: Count) -> bool:

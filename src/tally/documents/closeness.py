@@ -54,6 +54,9 @@ def _sentences(contest: Part, nominating: bool) -> Iterator[Message]:
     people = [one for one in (*contest["candidates"], *contest["write_ins"]) if one.get("eligible") is not False]
     elected = [one for one in people if one["elected"]]
     others = [one for one in people if not one["elected"] and one["name"] not in tied]
+    others = [
+        {**one, "name": say("{name}（已退出）", name=one["name"])} if one.get("withdrawn") else one for one in others
+    ]
     last = min(elected, key=lambda one: one["approve"], default=None)
     following = max(others, key=lambda one: one["approve"], default=None)
     yield from _distances(contest, last, following, nominating)

@@ -69,7 +69,8 @@ def ranking(contest: Part) -> list[Part]:
 
 def _explanation(record: Part, book: RuleBook, contest: Part, person: Part, *, printed: bool) -> Explanation:
     status = "candidate" if printed else "write_in"
-    about = say("{office}：{name}", office=contest["office"], name=person["name"])
+    name = say("{name}（已退出）", name=person["name"]) if person.get("withdrawn") else person["name"]
+    about = say("{office}：{name}", office=contest["office"], name=name)
     if contest["outcome"]["status"] == "void":
         why, rule = _void(record, book, contest)
         return Explanation(about, (why,), {"contest": contest["id"], "name": person["name"], "status": status,

@@ -19,6 +19,11 @@ _WITHIN_A_TITLE = regex(
 _GLUED = regex(r"(?<=书记)(?=[副常]?务?[镇乡]长|政法|[组宣]|纪委|人大)")
 _OF_A_DEPUTY = regex("(专职|常务)(?=.{0,3}副书记)")
 _PROPOSED = regex(r"^(拟任|拟提名|提名|拟)|(提名)?(人选|候选人)$")
+_CALLED = {
+    Kind.DW: regex("党工?委"),
+    Kind.JW: regex("纪(工?委|检|律检查)"),
+    Kind.DB: regex("(党|党代会|党员?代表大会)的?代表(候选人|选票)?$"),
+}
 _COMMITTEE = regex(
     r"(中共|中国共产党)?(.{0,20}(乡|镇|街道|办事处|苏木|区|县|市|旗))?"
     r"(党委|党工委|(工作)?委员会|纪委|纪工委|纪律检查(工作)?委员会)(?=.)"
@@ -76,6 +81,16 @@ def _within(office: str, kind: Kind) -> str:
     if committee is None or ("纪" in committee[4]) != (kind is Kind.JW):
         return office
     return office[committee.end() :]
+
+
+def kind_named(office: str) -> Kind | None:
+    """Return what the congress elects to an office so called, where its name leaves no doubt.
+
+    >>> [str(kind_named(one)) for one in ("镇党委委员", "纪检委员", "出席县党代会代表", "党委、纪委委员", "第一代表团")]
+    ['DW', 'JW', 'DB', 'None', 'None']
+    """
+    kinds = [kind for kind, called in _CALLED.items() if called.search(office)]
+    return kinds[0] if len(kinds) == 1 else None
 
 
 def body_of(office: str, body: str | None) -> Kind | None:

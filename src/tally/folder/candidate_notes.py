@@ -109,7 +109,8 @@ def _by_group(texts: list[str]) -> list[str]:
     (['正式党员', '正式党员', '预备党员', '预备党员'], ['', '预备党员', ''])
     """
     grouped = texts[0] in ("正式党员", "正式代表", "正式") and texts[1:2] == [""]
-    return [*accumulate(texts, lambda last, text: text or last)] if grouped else texts
+    filled = accumulate(texts, lambda last, text: text or last)
+    return [*filled] if grouped else texts
 
 
 def put_out_of_use(table: Table, rows: Sequence[Row]) -> Iterator[Row]:

@@ -10,7 +10,7 @@ from tally.domain.election import Contest, Method, ReducedSeats
 from tally.domain.kinds import Kind, Stage
 from tally.domain.message import say
 from tally.domain.numerals import as_stated
-from tally.domain.offices import leading_office
+from tally.domain.offices import kind_named, leading_office
 from tally.domain.people import Candidate
 from tally.domain.placeholders import unfilled
 from tally.domain.problem import Problem, Problems, error
@@ -78,7 +78,10 @@ def _contest(
     )
     if book is not None and "previous" not in file.values:
         _other_margin(contest, book, f"{path}.fixed_margin", file)
-    if _is_another_s(contest.body or "", contest.office):
+    if (named := kind_named(contest.office)) and named is not kind and named.electorate == kind.electorate:
+        found = say("{office}的类别写的是 {kind}：规则、公告和随后的全会都照它", office=contest.office, kind=kind.value)
+        file.warn("T130", f"{path}.kind", found, say("写成：{meant}", meant=f'kind = "{named.value}"'))
+    elif _is_another_s(contest.body or "", contest.office):
         found = say("{office}的机构写的是“{body}”：当选名单和公告会照它印", office=contest.office, body=contest.body)
         file.warn("T130", f"{path}.body", found, say("核对党委、纪委的 body 有没有写反"))
     return contest

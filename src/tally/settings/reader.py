@@ -172,8 +172,10 @@ class Reader:
             return _WRONG if written == UNREAD else written
         written = self._as_intended(key, written, path)
         if not _is_of(key.type, written):
-            remedy = _as_meant(path.rpartition(".")[2], key.type, written) or _no_digits(key.type, written)
-            found = say("这里写的是 {value}", value=_shown(written))
+            meant = _as_meant(name := path.rpartition(".")[2], key.type, written)
+            found, remedy = say("这里写的是 {value}", value=_shown(written)), meant or _no_digits(key.type, written)
+            if meant and isinstance(written, str):
+                found = say("{line} 多了引号", line=f'{name} = "{written}"')
             self.add("T105", path, found, remedy or say("应为{expected}", expected=expected(key.type)))
             return _WRONG
         if isinstance(written, dict):

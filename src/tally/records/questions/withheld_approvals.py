@@ -13,6 +13,7 @@ from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.records.questions.at_stake import Votes, concerned, decided_by, is_told, votes_of
 from tally.records.questions.withholding import at_most, hanging_on, withholding
+from tally.rules.candidate_surplus import has_withdrawn
 
 # Not all of these were approvals.
 _SINGLY = (Why.PADDED, Why.SKIPPED, Why.UNEXPLAINED, Why.BUNCHED, Why.CALLED_VALID, Why.PULLED_UP)
@@ -115,7 +116,8 @@ def lone_abstentions(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Prob
         votes, everybodys = votes_of(count), sum(who.abstain for who in count.candidates)
         for at, own in enumerate(who.abstain for who in count.candidates):
             room = own <= contest.seats * count.valid - votes.total() or own == count.valid  # or all columns slid
-            alone = room and own > 2 and 5 * own >= 4 * everybodys
+            left = has_withdrawn(contest, contest.candidates[at].name)
+            alone = room and own > 2 and 5 * own >= 4 * everybodys and not left
             untold = alone and not any(is_told(pile, canvass, said) for pile in result.piles)
             if untold and (names := decided_by(result, votes, Counter({at: own}), singly=True)):
                 found = say(

@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from pathlib import Path
+from random import Random
 
 import pytest
 
-from building import a_folder, a_workbook
+from building import a_folder, a_workbook, ballot_rows
 from cli.test_every_way_in import EAST, WEST, a_town
 from cli.test_lists_as_people_make_them import listed
 from cli.test_round_the_totals import BALLOTS, HEAD, PEOPLE, a_ballot, counted, doubts
@@ -78,3 +79,11 @@ def test_a_second_entry_in_the_same_workbook_is_asked_about(tmp_path: Path) -> N
     a_workbook(a_town(tmp_path) / "b.xlsx", dict.fromkeys(("党委委员", "党委委员 (2)"), (HEAD, *BALLOTS)))
     run = tally("count", "b.xlsx#党委委员", "--second", "b.xlsx#党委委员 (2)", cwd=tmp_path)
     assert "录完以后复制的，不算双人录入" in run.out + run.err
+
+
+def test_rows_left_as_filled_come_before_the_electors_odd_ballots(tmp_path: Path) -> None:
+    marks = ["○○○○××"] * 36 + ["○○○×○×"] * 38 + ["○○×○○×"] * 24 + ["○○○×××"] * 12 + ["○○○_××"] * 6
+    Random(3).shuffle(marks)
+    a_workbook(tmp_path / "b.xlsx", {"党委委员": ballot_rows([*marks, *["○○○○○○"] * 4], HEAD)})
+    shown = tally("count", "b.xlsx", "--seats=4", cwd=tmp_path).out
+    assert "117—120" in shown.partition("先看这几张")[2], shown

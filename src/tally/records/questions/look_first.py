@@ -11,15 +11,16 @@ from collections.abc import Iterator, Sequence
 from functools import reduce
 from itertools import chain, islice
 
-from tally.ballots.ballot_numbers import in_short
+from tally.ballots.ballot_numbers import in_short, number_key
 from tally.counting.canvass import Canvass, ContestResult
 from tally.counting.slips.why_withheld import Why
 from tally.counting.slips.withheld import LOOKED_UP
 from tally.counting.twice.piles_twice import DECLARED
+from tally.domain.election import Contest
 from tally.domain.message import Message, say
 from tally.domain.pile_name import pile_called
 from tally.domain.problem import Problem
-from tally.records.questions.at_stake import decided_by, is_told, votes_of
+from tally.records.questions.at_stake import decided_by, is_told, votes_of, within_reach
 from tally.records.questions.like_piles import equal_piles
 from tally.records.questions.other_readings import printed_as_listed, unproven_order
 from tally.records.questions.ranked_figures import ranked_figures
@@ -29,6 +30,8 @@ from tally.records.questions.unlike_piles import rather_unlike
 from tally.records.questions.withholding import Withholding, at_most, withholding
 
 _HANDFUL = 10  # numbers or ranges in one sentence
+_A_RUN = 4  # ballots
+_WITH_BLANKS = (Why.GAP, Why.UNFILLED)  # one slip makes both
 _TOLD_APART = 2  # kinds
 _KINDS = {  # what such ballots are, and which slip looks the same
     Why.OVERVOTED: (say("多选了一人，按无效票计"), None),
@@ -92,18 +95,38 @@ def _concerned(result: ContestResult, kinds: Sequence[Why]) -> tuple[str, ...]:
     gains = at_most(found)
     if contrary := present == {Why.CONTRARY}:
         gains = Counter({who: 2 * gains[who] - len(found) for who in range(len(result.contest.candidates))})
-    return decided_by(result, votes_of(result.count), gains, singly=not contrary)
+    votes = votes_of(result.count)
+    runs = _in_runs(withholding(result, _WITH_BLANKS))
+    slid = 0 if runs.isdisjoint(found) else len(runs)  # such rows take from one what they give to the next
+    return decided_by(result, votes, gains, singly=not contrary) or within_reach(result, votes, 2 * slid)
+
+
+def _in_runs(ballots: Sequence[Withholding]) -> set[Withholding]:
+    """Return the ballots of one kind that follow one another: electors are scattered, a typist's slips are not."""
+    kinds = ((Why.GAP if one.why in _WITH_BLANKS else one.why, one) for one in ballots)
+    at = {(why, one.pile, key): one for why, one in kinds if isinstance(key := number_key(one.number), int)}
+    runs = ([(why, pile, first + step) for step in range(_A_RUN)] for why, pile, first in at)
+    return {at[key] for run in runs if all(key in at for key in run) for key in run}
+
+
+def _oddness(ballot: Withholding, contest: Contest) -> int:
+    """Return about how many marks a ballot is from a usual one."""
+    usual = contest.seats if ballot.why in (Why.OVERVOTED, Why.OVERFILLED) else len(contest.candidates) - contest.seats
+    return 1 if ballot.why == Why.SPOILT else max(len(ballot.would) - usual, 1)
 
 
 def _some(result: ContestResult, kinds: Sequence[Why], most: int | None) -> Message | tuple[Message, ...]:
-    """Name the ballots of some kinds; of more than people will fetch, first those that bear on whoever is concerned."""
+    """Name the ballots of some kinds; of more than people will fetch, first runs of them, then the oddest of those
+    that bear on whoever is concerned."""
     ballots = withholding(result, kinds)
     every = (*_numbers(result, ballots),)
     if most is None or sum(str(one).count("、") + 1 for one in every) <= most:
         return every
     names = _concerned(result, kinds)
     people = {*names, *(at for at, who in enumerate(result.contest.candidates) if who.name in names)}
-    first = sorted(ballots, key=lambda one: people.isdisjoint(one.might))[:most]
+    runs = _in_runs(withholding(result, _KINDS))
+    ranks = {one: (one not in runs, people.isdisjoint(one.might), -_oddness(one, result.contest)) for one in ballots}
+    first = sorted(ballots, key=ranks.__getitem__)[:most]
     count = len({(one.pile, one.number) for one in ballots})
     return say("{numbers}等{count}张（--verbose 列全）", numbers=(*_numbers(result, first),), count=count)
 

@@ -11,6 +11,7 @@ from tally.names.normalise import ADDED
 from tally.names.titles import ends_as_post_or_unit, is_likely_name
 from tally.sheets.grid import Grid
 
+_SIGNS = 3  # 1, 2 and 3 may be a typist's signs; a longer series numbers the columns
 PERSONAL = frozenset(
     {"性别", "民族", "年龄", "出生年月", "出生日期", "学历", "党派", "单位", "工作单位", "单位及职务", "单位职务"}
     | {"职务", "现任职务", "拟任职务", "类别", "政治面貌", "入党时间", "党龄", "籍贯", "文化程度"}
@@ -41,4 +42,7 @@ def is_about(grid: Grid, row: int, people: Sequence[int]) -> bool:
     """Tell whether a row tells of those whose marks stand in the columns `people`, and holds no more than its label."""
     texts = grid.row_texts(row)
     beside = [text for column, text in enumerate(texts) if text.strip() and column not in people]
+    numbered = [texts[at].strip("()（）号") for at in sorted(people)] == [str(at + 1) for at in range(len(people))]
+    if numbered and len(people) > _SIGNS and "".join(beside) in ("", "栏次", "序号", "编号"):
+        return True
     return len(beside) <= 1 and tells_of_people("".join(beside), [texts[column] for column in people])

@@ -12,7 +12,7 @@ from tally.ballots.headings import CHECKED, VALID, VOID, Headings, folded
 from tally.ballots.remarks import Pile
 from tally.ballots.suspicion import each
 from tally.ballots.written_cells import Rows
-from tally.domain.legend import fold
+from tally.domain.legend import Mark, fold
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, error, warning
 from tally.domain.regex import regex
@@ -21,6 +21,7 @@ from tally.sheets.grid import Codes, Flags, Grid
 
 _YES, _NO = regex("(?i:√|是|1|true)"), regex("(?i:否|0|false)")
 _SOUND = regex("有效票?|正常|合格|[未不]超选?|无")
+_SHORT = regex("少选|[未没]选满")
 _UNSOUND = regex("(无效|作?废)票?|[超多]选票?|不合格")
 _CHECKED = regex("√|是|对|正确|通过|(?i:.k|true)|已?([复审]?核对?|校对)?(无误|一致)?")
 _FEW, _NAMED = 4, 5  # one ballot in so many; cells that a sentence names
@@ -39,7 +40,8 @@ def against_checks(grid: Grid, headings: Headings, rows: Rows, pile: Pile) -> It
             sound |= says(_YES.fullmatch)
             wrong = ~sound & ~pile.void & (sound.any() | ~empty)  # where the valid ones are ticked, no tick says no
         elif asks in CHECKED:
-            wrong = ~(sound | says(_agrees) | (unsound & pile.void))
+            short = says(_SHORT.fullmatch) & ((pile.batch.marks == Mark.APPROVE).sum(axis=0) < pile.contest.seats)
+            wrong = ~(sound | short | says(_agrees) | (unsound & pile.void))
             remedy = say("对照选票改好这一行，再把这一格改成“√”或清空")
             yield from _passed_over(grid, column, heading, rows[empty & ~pile.void].tolist(), len(rows))
         else:

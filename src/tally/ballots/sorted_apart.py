@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from itertools import chain
 
 import numpy as np
 
 from tally.ballots.ballot_columns import NUMBER_HEADING, REMARK_HEADING
 from tally.ballots.layouts.arranging import Places
-from tally.ballots.layouts.tally_blocks import blocks_of
+from tally.ballots.layouts.long import headings_of
+from tally.ballots.layouts.tally_blocks import blocks_of, is_sum
 from tally.ballots.remarks import Pile
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
@@ -24,12 +26,13 @@ def sorted_apart(grid: Grid, area: Area, piles: Sequence[Pile]) -> Iterator[Prob
 
     Without `piles` the sheet is a tally sheet. `grid` is the sheet as it was brought.
     """
-    for lines in (_of_ballots(pile) for pile in piles if pile.batch.ballots) if piles else _of_figures(grid):
+    ballots = (_of_ballots(pile) for pile in piles if pile.batch.ballots)
+    for lines in chain(ballots, _of_single_marks(grid)) if piles else _of_figures(grid):
         rows, columns = np.broadcast_arrays(*lines)
         abreast = (area.first_row <= rows) & (rows <= area.last_row)
         moved = abreast & (area.first_column <= columns) & (columns <= area.last_column)
         for column in np.unique(columns[abreast & ~moved & moved.any(axis=1, keepdims=True)]).tolist():
-            own = rows[abreast & (columns == column)]
+            own = np.unique(rows[abreast])
             if len(np.unique(grid.codes[column, own])) > 1:
                 cells = f"{address(area.first_row, area.first_column)}:{address(area.last_row, area.last_column)}"
                 found = say("文件里记着 {cells} 单独排过序，这一列不在其中，可能已经对不上行", cells=cells)
@@ -50,8 +53,16 @@ def _of_ballots(pile: Pile) -> Lines:
     return pile.cells[0][own].T, pile.cells[1][own].T
 
 
+def _of_single_marks(grid: Grid) -> Iterator[Lines]:
+    """Yield 票号, name and sign where each mark has a row."""
+    row, places = headings_of(grid)
+    if row is not None:
+        columns = [at for kind, at in places.items() if kind != "remark"]
+        yield np.arange(row + 1, grid.rows)[:, np.newaxis], np.array([columns])
+
+
 def _of_figures(grid: Grid) -> Iterator[Lines]:
     for block in blocks_of(grid):
-        if not block.across:
+        if not is_sum(block.team):  # formulas follow the rows beside them
             columns = [block.columns[kind] for kind in ("person", "approve")]
             yield np.arange(block.row + 1, block.end)[:, np.newaxis], np.array([columns])

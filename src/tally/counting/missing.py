@@ -371,8 +371,10 @@ def gaps(parts: Iterable[Numbers], lacking: int, *, to_the_end: bool = False) ->
                 runs[series].append((int(ending[2]), int(ending[2]) + 1))
                 widths |= {series: len(ending[2])} if series and ending[2].startswith("0") else {}
     between: list[tuple[str, range]] = []
+    lasts = {max(held)[1] for held in runs.values() if held}
     for prefix, held in runs.items():
-        ends = [(0, 1), *sorted(held)]
+        goes_on = held and min(held)[0] in lasts  # A-40, B-41
+        ends = [*[(0, 1)] * (not goes_on), *sorted(held)]
         between += [(prefix, range(before[1], after[0])) for before, after in pairwise(ends) if before[1] < after[0]]
     left = lacking - sum(len(gap) for _, gap in between)
     used = [prefix for prefix, held in runs.items() if held]

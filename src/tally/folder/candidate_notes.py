@@ -18,8 +18,12 @@ from tally.names.brackets import describes
 from tally.names.normalise import normalise
 from tally.sheets.table import Table
 
-_LEAVES = regex("退出(?!现役)|放弃|不再作为候选人|撤回提名|已调离|去世|病故|取消.{0,6}资格|资格已?被?取消|退选")
-_STRUCK_OFF = regex("取消.{0,3}(候选人|参选|提名)资格|不再作为候选人|撤回提名")  # under any heading
+_LEAVES = regex(
+    "退出(?!现役)|放弃|不再作为候选人|撤回提名|已调离|去世|病故|取消.{0,6}资格|资格已?被?取消|退选|不再?参加[本这]次(换届)?选举"
+)
+_STRUCK_OFF = regex(
+    "取消.{0,3}(候选人|参选|提名)资格|不再作为候选人|撤回提名|(不再?参加|退出)[本这]次(换届)?选举"
+)  # under any heading
 _MAY_NOT = regex("得票无效|不再?参(选|加选举)|预备党员|留党察看|[无没]有?被选举权")
 _DENIES = regex(
     "^[否×✕✗✘╳xX?？]$|[改转][为作].{0,8}候选|取消|票无效|不[再参作列予能宜符选当是合同通]|未[通获]|无法|[撤删]|辞去|离任|暂缓|[替换拿]下|立案|了$"
@@ -109,8 +113,11 @@ def _by_group(texts: list[str]) -> list[str]:
     (['正式党员', '正式党员', '预备党员', '预备党员'], ['', '预备党员', ''])
     """
     grouped = texts[0] in ("正式党员", "正式代表", "正式") and texts[1:2] == [""]
-    filled = accumulate(texts, lambda last, text: text or last)
-    return [*filled] if grouped else texts
+    return [*accumulate(texts, _held)] if grouped else texts
+
+
+def _held(last: str, text: str) -> str:
+    return text or last
 
 
 def put_out_of_use(table: Table, rows: Sequence[Row]) -> Iterator[Row]:

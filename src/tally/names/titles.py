@@ -42,6 +42,7 @@ _SOUNDS = frozenset(  # with which Tibetan, Mongolian and Turkic names are usual
 )
 _LONGEST_DOTTED = 16
 _NAMELESS = rf"(?:{_DOUBLE}|.)(?:{_POST}|[局总处科队工所哥姐叔姨]|某某?)|[老小]{_SURNAME}"
+_TWO_SHORT = f"(?!{_DOUBLE}){_SURNAME}(?!{_SURNAME}){_HAN}{{1,2}}{_SURNAME}{_HAN}{{1,2}}"
 _TWO = f"{_SURNAME}{_HAN}{{2}}{_SURNAME}{_HAN}{{2}}|{_SURNAME}{_HAN}{{1,2}}[和与及跟]{_SURNAME}{_HAN}{{1,2}}"
 
 
@@ -136,10 +137,14 @@ def are_two(text: str, known: Container[str]) -> bool:
 
     >>> [are_two(text, ()) for text in ("钱夏至孙立冬", "李明和王红", "阿布都热合曼", "欧阳明华", "张和平")]
     [True, True, False, False, False]
+    >>> [are_two(text, ()) for text in ("李明王芳", "张杨子涵", "白玛罗布")]
+    [True, False, False]
     >>> are_two("李明王红", {"李明", "王红"})
     True
     """
     if len(text) < LONGEST:
         return False
+    if re.fullmatch(_TWO_SHORT, text) and sum(letter in _SOUNDS for letter in text) < 2:  # unlike 白玛罗布
+        return True
     cuts = [(text[:at], text[at:]) for at in range(2, len(text) - 1)] if re.fullmatch(f"{_HAN}{{4,8}}", text) else []
     return re.fullmatch(_TWO, text) is not None or any(first in known and second in known for first, second in cuts)

@@ -174,7 +174,7 @@ class Reader:
         if not _is_of(key.type, written):
             meant = _as_meant(name := path.rpartition(".")[2], key.type, written)
             found, remedy = say("这里写的是 {value}", value=_shown(written)), meant or _no_digits(key.type, written)
-            if meant and isinstance(written, str):
+            if meant and isinstance(written, str) and key.type is not bool:  # there the spelling may be wrong too
                 found = say("{line} 多了引号", line=f'{name} = "{written}"')
             self.add("T105", path, found, remedy or say("应为{expected}", expected=expected(key.type)))
             return _WRONG

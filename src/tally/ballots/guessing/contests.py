@@ -43,7 +43,6 @@ from tally.ballots.layouts.long import headings_of
 from tally.ballots.layouts.names import headings_of_names
 from tally.ballots.layouts.office_titles import OFFICE, office_in, offices_by_row
 from tally.ballots.layouts.tally_blocks import blocks_of
-from tally.ballots.layouts.team_pile import candidates_of
 from tally.ballots.layouts.three_headings import ANSWERS, heading_lines
 from tally.ballots.office_prefixes import PREFIXED
 from tally.ballots.which_layout import in_usual_words
@@ -87,7 +86,7 @@ def _of_several_lists(grid: Grid) -> tuple[Contest, ...]:
     """Return the contests whose tally sheets stand on one sheet, each called as the words above it have it."""
     found: dict[str, list[str]] = {}
     for block in blocks_of(grid):
-        people = printed_ones(grid, candidates_of(grid, block))
+        people = printed_ones(grid, block)
         if all(2 * len({*people} & {*known}) <= len(people) for known in found.values()):
             above = (text for row in range(block.top, block.row) for text in block.own(grid.row_texts(row)))
             left = (grid.text(row, max(block.columns["person"] - 1, 0)) for row in range(block.top, block.row))  # 序号
@@ -137,7 +136,7 @@ def _of_table(grid: Grid) -> tuple[Contest, ...]:
         numbered = grid.rows_with(lambda text: kind_of(text) == "number", WITHIN)
         if numbered and (ballots := people_across(grid)) and not are_figures(ballots):
             return contest_of(grid.sheet or grid.file, ballots, exported=True)  # the figures beside add these up
-        return sole_contest(grid, printed_ones(grid, candidates_of(grid, blocks[0])))
+        return sole_contest(grid, printed_ones(grid, blocks[0]))
     row, places = headings_of(grid)
     if row is not None and (kinds := offices_by_row(grid)):
         people = grid.column_texts(places["person"])

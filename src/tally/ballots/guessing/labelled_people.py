@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from itertools import accumulate, groupby
 
 import numpy as np
 
 from tally.ballots.layouts.layout import WITHIN
 from tally.ballots.layouts.office_titles import OFFICE
+from tally.ballots.layouts.tally_blocks import Block
+from tally.ballots.layouts.team_pile import candidates_of
 from tally.domain.regex import regex
 from tally.names.normalise import normalise
 from tally.sheets.grid import Grid
@@ -33,12 +35,11 @@ def by_office(grid: Grid, people: Sequence[str]) -> dict[str, list[str]]:
     return {"": [people[at] for at in printed] or [*people]}
 
 
-def printed_ones(grid: Grid, people: Iterable[str]) -> list[str]:
-    """Return the `people` of a tally sheet but those whom their row, which is theirs alone, calls written in."""
-    listed = [*people]
-    rows = ({*grid.row_texts(row)} & {*listed} for row in grid.rows_with(_WRITTEN_IN.fullmatch, _MOST, digits=False))
-    added = {who for row in rows if len(row) == 1 for who in row}
-    return [who for who in listed if who not in added]
+def printed_ones(grid: Grid, block: Block) -> list[str]:
+    """Return the people of a tally sheet's block but those whom their row calls written in."""
+    rows = (grid.row_texts(row) for row in range(block.row + 1, block.end) if block.across is None)
+    added = {row[block.columns["person"]] for row in rows if any(map(_WRITTEN_IN.fullmatch, row))}
+    return [who for who in candidates_of(grid, block) if who not in added]
 
 
 def _labels(grid: Grid, people: Sequence[str]) -> Iterator[list[str]]:

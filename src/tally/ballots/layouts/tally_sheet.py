@@ -27,6 +27,7 @@ from tally.ballots.layouts.tally_blocks import (
 )
 from tally.ballots.layouts.tally_cells import has_numbers
 from tally.ballots.layouts.team_pile import called, candidates_of, team_pile
+from tally.ballots.layouts.whose_figures import of_other_people
 from tally.ballots.layouts.whose_write_ins import whose_write_ins
 from tally.ballots.other_team import teams_named
 from tally.ballots.suspicion import each
@@ -68,9 +69,10 @@ def tally_sheet(grid: Grid, contests: Sequence[Contest], setting: Setting) -> li
         contest = _contest(grid, block, people, contests)
         if contest is None:
             return []
-        parted = _parted_heading(grid, block) or _small_table(grid, block) or _own_names(grid, block, contest)
+        parted = _parted_heading(grid, block) or _small_table(grid, block)
         if (
             parted := parted
+            or next(of_other_people(grid, block, contest), None)
             or _in_halves(grid, blocks[number - 1 : number + 1], contest)
             or _numbers_once(grid, blocks[number - 1 :])
         ):
@@ -120,21 +122,6 @@ def _small_table(grid: Grid, block: Block) -> Problem | None:
         return None
     remedy = say("是另选他人的，紧接着候选人写一行“另选他人”，下面每人一行；是另一个组的，补上“不赞成”一列")
     return error("T376", grid.place(block.row, names), say("计票单右边还有一张只有姓名和得票的表"), remedy)
-
-
-def _own_names(grid: Grid, block: Block, contest: Contest) -> Problem | None:
-    """Refuse a team that would be read by its neighbour's names, and has others right beside its figures (T376)."""
-    if block.across is None or block.across[0] <= block.columns["person"] + 1:
-        return None
-    keys, rows = keys_of(contest), range(block.row + 1, block.end)
-    read = [find_person(grid.text(row, block.columns["person"]), keys) for row in rows]
-    for column in range(block.across[0] - 2, block.across[1] + 2):
-        own = [find_person(grid.text(row, column), keys) for row in rows]
-        if own != read and {*own} - {None} == {*read} - {None}:
-            found = say("这一列也是候选人的姓名，次序却与左边的不同：分不清这一组的数是照哪一列写的")
-            remedy = say("是这一组的姓名，放在它的票数左边，表头写“姓名”；不是的，移到别的工作表")
-            return error("T376", grid.place(block.row, column), found, remedy)
-    return None
 
 
 def _in_halves(grid: Grid, blocks: Sequence[Block], contest: Contest) -> Problem | None:

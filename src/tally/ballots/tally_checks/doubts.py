@@ -6,6 +6,7 @@ import re
 from collections.abc import Iterator, Sequence
 from pathlib import Path
 
+from tally.ballots.layouts.tally_blocks import is_sum
 from tally.ballots.singled_out import names_put_out
 from tally.ballots.tally_checks.summary import cells_by_place
 from tally.ballots.worked_out import Cell, figures_worked_out
@@ -38,10 +39,10 @@ def tally_doubts(grid: Grid, piles: Sequence[Tallied], contests: Sequence[Contes
         found = say("“{text}”像是已经含在别的数里，却另外加上了", text=text[:30])
         yield warning("T885", grid.place(), found, say("已经含在里面的，删去这一份；不是的，不用改"))
     if grid.colours or grid.formulas:
-        people = _figures_by_person(grid, piles)
-        yield from _coloured(grid, people)
+        yield from _coloured(grid, _figures_by_person(grid, piles))
         yield from (one for contest in contests for one in _greyed_names(grid, piles, contest))
-        yield from figures_worked_out(grid, people, file) if grid.formulas else ()
+        teams = [pile for pile in piles if not is_sum(pile.team)] or piles  # their sum is only compared
+        yield from figures_worked_out(grid, _figures_by_person(grid, teams), file) if grid.formulas else ()
 
 
 def _greyed_names(grid: Grid, piles: Sequence[Tallied], contest: Contest) -> Iterator[Problem]:

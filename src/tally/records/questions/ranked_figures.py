@@ -7,10 +7,11 @@ half of the table: every line still adds up, and every figure belongs to somebod
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
+from itertools import compress
 from math import factorial, prod
 
-from tally.counting.canvass import ContestResult
+from tally.counting.canvass import ContestResult, Pile
 from tally.domain.message import Message, say
 from tally.names.order import sort_names
 from tally.names.strokes import StrokeTable
@@ -22,14 +23,40 @@ _LEADERS = 3  # who may stand before those in the order of strokes
 def ranked_figures(result: ContestResult) -> Iterator[Message]:
     """Yield a sentence for each such sheet. It is no warning: electors do strike out more towards a ballot's end."""
     people = result.contest.candidates
-    for pile in (pile for pile in result.piles if not pile.seen and pile.columns):
-        votes = [pile.count.candidates[who].approve for who in pile.lines]
-        if is_ranked(votes) and _by_strokes([people[who].name for who in pile.lines]):
+    sheets = [pile for pile in result.piles if not pile.seen and pile.columns]
+    ranked = [is_ranked(_votes([pile], pile.lines)) for pile in sheets]
+    others = [pile for pile, is_so in zip(sheets, ranked, strict=True) if not is_so]
+    for pile in compress(sheets, ranked):
+        borne_out = others and _ahead([pile], result) == _ahead(others, result)
+        if not borne_out and _by_strokes([people[who].name for who in pile.lines]):
             yield say(
                 "对一下签了字的计票单：{pile} 的票数正好按多少排，姓名却像是按姓氏笔画排的。"
                 "要是只排了其中一半，票数就安错了人。",
                 pile=pile.name,
             )
+    yield from _one_team_sorted(result, others)
+
+
+def _one_team_sorted(result: ContestResult, unranked: Sequence[Pile]) -> Iterator[Message]:
+    """Ask where the names of a sheet with several teams follow the votes of one: people sort by the total."""
+    for other in [pile for pile in unranked if pile.lines != sorted(pile.lines)][:1]:
+        sheet = other.name.rpartition(" › ")[0]
+        teams = [pile for pile in result.piles if not pile.seen and pile.name.startswith(f"{sheet} › ")]
+        ranked = [pile for pile in teams if is_ranked(_votes([pile], other.lines))]
+        if ranked and not is_ranked(_votes(teams, other.lines)):
+            yield say(
+                "对一下签了字的计票单：姓名是照 {pile} 的票数排的序。要是别的组没有跟着排，票数就安错了人。",
+                pile=ranked[0].name,
+            )
+
+
+def _votes(piles: Sequence[Pile], people: Iterable[int]) -> list[int]:
+    return [sum(pile.count.candidates[who].approve for pile in piles) for who in people]
+
+
+def _ahead(piles: Sequence[Pile], result: ContestResult) -> set[int]:
+    votes = _votes(piles, everybody := range(len(result.contest.candidates)))
+    return {*sorted(everybody, key=lambda who: -votes[who])[: result.places]}
 
 
 def is_ranked(votes: Sequence[int]) -> bool:

@@ -58,13 +58,17 @@ def doubtful_signs(
     if "○" in legend.approve and legend.oppose and not (problems or grid.coded) and len(words := cells(("赞成",))):
         problems += _circles_among_words(grid, words, cells(("○",)))
     ink = tuple(sign for sign in legend.abstain if sign)
-    inks = np.asarray(cells((*ink, *(own for own, drawn in legend.typed if drawn in ink))).sum(axis=0))
+    abstaining = cells((*ink, *(own for own, drawn in legend.typed if drawn in ink)))
+    inks = np.asarray(abstaining.sum(axis=0))
     mostly = 2 * inks > max(len(columns), 2)
     if count := often(mostly) or int(np.count_nonzero(mostly & (inks == seats))):  # a full ballot tells by itself
         found = say(
-            "有{count}张票一多半候选人填的是{signs}：按现在的画法是弃权，票上画的很可能是赞成",
+            "有{count}张票一多半候选人填的是{signs}：按现在的画法是弃权，票上画的很可能是赞成（{cells}……）",
             count=count,
             signs=ink,
+            cells=tuple(
+                grid.address(int(rows[at]), columns[who]) for at, who in np.argwhere((abstaining & mostly).T)[:3]
+            ),
         )
         remedy = say(
             "对照选票：录入员用 {signs} 代替赞成的，改正这些票；"

@@ -65,9 +65,16 @@ def test_a_fault_has_its_own_address(tmp_path: Path) -> None:
         pytest.param(HEAD, two_rows_high, BALLOTS[::2], "", id="numbers skipped"),
         pytest.param(HEAD, lambda marks: [marks, marks], BALLOTS, "", id="two rows of marks"),
         pytest.param(LISTED, lambda _: [["王小满、周谷雨"], ["马立春、何秋分"]], BALLOTS, "", id="two lists"),
+        pytest.param(LISTED, lambda _: [["王小满"], [], ["马立春"]], BALLOTS, "", id="a hole"),
         pytest.param(LISTED, a_name_a_row, BALLOTS, "B3", id="a name struck out"),
     ],
 )
 def test_nothing_is_swallowed(head: Sequence[str], rows_of: Typing, ballots: Rows, struck: str, tmp_path: Path) -> None:
     typed(a_town(tmp_path), head, rows_of, ballots, struck)
     assert "T347" in tally("count", "ballots.xlsx", "--json", cwd=tmp_path).codes
+
+
+def test_the_last_ballots_with_one_name_are_no_table_of_votes(tmp_path: Path) -> None:
+    ballots = [*BALLOTS[:20], *([at, *"××○×××"] for at in (21, 22, 23))]
+    run = tally("count", "ballots.xlsx", "--json", "--seats=4", cwd=typed(tmp_path, LISTED, a_name_a_row, ballots))
+    assert votes(run) == {row[0]: row[1] for row in totals(ballots)[1:]}

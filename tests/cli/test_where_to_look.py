@@ -52,10 +52,17 @@ def test_teams_that_share_a_file_are_there(tmp_path: Path) -> None:
 
 @pytest.mark.parametrize(
     ("first", "second", "way_out"),
-    [(EAST, BALLOTS, "b.xlsx 是后来存的"), (BALLOTS, BALLOTS, "--second"), (EAST, EAST, "换成这一组自己的录入")],
+    [
+        (EAST, BALLOTS, "b.xlsx 是后来存的"),
+        (BALLOTS, BALLOTS, "--second"),
+        (EAST, EAST, "换成这一组自己的录入"),
+        (BALLOTS[:40], BALLOTS[10:], "换成这一组自己的录入"),
+    ],
 )
 def test_what_to_do_with_a_copy(first: Rows, second: Rows, way_out: str, tmp_path: Path) -> None:
-    assert way_out in refusal(tmp_path, {"a": {"党委委员": first}, "b": {"党委委员": second[::-1]}})
+    assert way_out in refusal(
+        tmp_path, {"a": {"党委委员": first}, "b": {"党委委员": [[f"B{at}", *row] for at, *row in second]}}
+    )
 
 
 @pytest.mark.parametrize(("source", "said"), [(EAST, ["T322"]), (WEST, [])])

@@ -40,7 +40,7 @@ def against_checks(grid: Grid, headings: Headings, rows: Rows, pile: Pile) -> It
             sound |= says(_YES.fullmatch)
             wrong = ~sound & ~pile.void & (sound.any() | ~empty)  # where the valid ones are ticked, no tick says no
         elif asks in CHECKED:
-            short = says(_SHORT.fullmatch) & ((pile.batch.marks == Mark.APPROVE).sum(axis=0) < pile.contest.seats)
+            short = says(_SHORT.fullmatch) & _leave_a_seat(pile)
             wrong = ~(sound | short | says(_agrees) | (unsound & pile.void))
             remedy = say("对照选票改好这一行，再把这一格改成“√”或清空")
             yield from _passed_over(grid, column, heading, rows[empty & ~pile.void].tolist(), len(rows))
@@ -53,6 +53,13 @@ def against_checks(grid: Grid, headings: Headings, rows: Rows, pile: Pile) -> It
             yield warning("T885", grid.place(row, column), found, say("对照这几张选票；录错的改正，没有错的不用改"))
         said = [(row, grid.text(row, column).strip()[:20]) for row in rows[wrong].tolist()]
         yield from each(said, partial(_not_ticked, grid, column, heading, remedy))
+
+
+def _leave_a_seat(pile: Pile) -> Flags:
+    chosen = (pile.batch.marks == Mark.APPROVE).sum(axis=0)
+    for name in pile.batch.write_ins:
+        chosen[name.ballot] += 1
+    return np.asarray(chosen < pile.contest.seats)
 
 
 def _cells_that(grid: Grid, codes: Codes, fit: Callable[[str], object]) -> Flags:

@@ -15,10 +15,11 @@ from tally.folder.roster import ROSTER
 from tally.sheets.approval_lists import LISTS
 from tally.sheets.parquet import COLUMNAR
 from tally.sheets.paths import SheetPath, answering, is_address, shown_path
-from tally.sheets.workbook import DELIMITED
+from tally.sheets.workbook import DELIMITED, open_workbook
 
 _MOST_ROOMS = 16
 _LISTS = ("candidates.xlsx", ROSTER)
+_OF_BALLOTS = frozenset({"票号", "○", "×", "赞成"})
 WILD = frozenset("*?[")
 SUFFIXES = DELIMITED | COLUMNAR | {".xlsx", ".xlsm", ".xls", ".xlsb", ".ods", ".et"}
 
@@ -67,9 +68,16 @@ def _files(paths: Iterable[str], problems: list[Problem], own: Collection[Path] 
         inside = _inside(target.file, own)
         problems += [] if inside else [_no_files(target.file, text, own)]
         found.update(dict.fromkeys(SheetPath(path) for path in inside))
-    lists = {path.resolve() for path in own if path.name in _LISTS}  # the shell has put them in for *.xlsx
-    meant = [one for one in found if one.part or one.file.name not in _LISTS or one.file.resolve() not in lists]
-    return meant or list(found)
+    return [one for one in found if not _is_a_list(one, own)] or list(found)
+
+
+def _is_a_list(target: SheetPath, own: Collection[Path]) -> bool:
+    """Whether a file is the election's list of people and no more, which a shell puts in for *.xlsx."""
+    if not target.part and target.file.name in _LISTS and target.file.resolve() in map(Path.resolve, own):
+        with suppress(Problems):
+            book = open_workbook(target.file, target.file.name)
+            return all(_OF_BALLOTS.isdisjoint(book.grid(name).texts) for name in book.sheet_names)
+    return False
 
 
 def _no_files(folder: Path, named: str, own: Collection[Path]) -> Problem:

@@ -17,6 +17,7 @@ _RANGE = regex(  # 1-6, 第1至6号, 1、2、3
     r"|(?P<list>\d+(\s*[、;；+＋和]\s*\d+)+)"
 )
 _ROUND_A_NUMBER = regex(r"(?i)(第|no\.?|#)\s?(?=\d)|(?<=\d)[号张]票?(?!\d)")
+_TEAMS = 24  # a hall has no more
 _A_SIZE = regex(r"[x×*](\d{1,7})|(\d{1,7})[人份]")
 _PAIR = regex(r"(\d{1,9})[/／\\_&\s]+(\d{1,9})")
 _COMMAS = regex(r"(?!\d\d?,\d{3}$)\d{1,9}(\s*[,，]\s*\d{1,9})+")
@@ -57,7 +58,9 @@ def several_numbers(numbers: Sequence[str]) -> dict[int, int]:
 def _is_of_a_team(numbers: Sequence[str], at: int, team: int, own: int) -> bool:
     """Whether 2-7 follows 2-6, or comes before 2-8: ranges would overlap."""
     near = (text.strip().replace("－", "-").partition("-") for text in numbers[max(at - 1, 0) : at + 2])
-    return any(number_key(first) == team and number_key(last) in (own - 1, own + 1) for first, _, last in near)
+    return team <= _TEAMS and any(
+        number_key(first) == team and number_key(last) in (own - 1, own + 1) for first, _, last in near
+    )
 
 
 def _sizes_alone(numbers: Sequence[str]) -> dict[int, int]:

@@ -18,6 +18,7 @@ from tally.ballots.layouts.names import headings_of_names
 from tally.ballots.layouts.tally_blocks import NUMBERS, blocks_of, number_said
 from tally.ballots.other_tables import ballots_beside_figures, signs_beside_figures
 from tally.ballots.remarks import speaks_of_ballots
+from tally.ballots.tall_ballots import further_rows
 from tally.domain.election import Contest
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, info, refuse
@@ -89,7 +90,7 @@ def _breaks(grid: Grid, head: int, contests: Sequence[Contest]) -> list[int]:
     """Return the rows below the `head` in which another table may begin: the empty ones, and the first that has 姓名 or
     a candidate under 票号."""
     empty = ~np.asarray(grid.codes.any(axis=0))
-    empty[: head + 1] = False
+    empty[: head + 1] = empty[further_rows(grid)] = False
     rows = np.array(_gaps(empty), dtype=np.int64)
     number = next((at for at, text in enumerate(grid.row_texts(head)) if kind_of(text) == "number"), None)
     if number is not None and not grid.text(grid.rows - 1, number).isdecimal():

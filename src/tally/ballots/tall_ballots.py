@@ -12,6 +12,7 @@ import numpy as np
 
 from tally.ballots.layouts.arranging import cut, turned
 from tally.ballots.layouts.layout import WITHIN, kind_of
+from tally.ballots.layouts.long import headings_of
 from tally.ballots.layouts.names import headings_of_names
 from tally.names.normalise import name_key
 from tally.names.titles import is_likely_name
@@ -25,12 +26,13 @@ def names_gathered(grid: Grid) -> Grid:
     """Return the sheet with names that stand one under another beside a 票号 in its first row; all rows stay."""
     tall, further = _tall(grid)
     filled = np.flatnonzero(grid.codes[:, [*further]].any(axis=1)).tolist() if tall else []
-    if not filled or not {*filled} <= {*headings_of_names(grid)[1]}:
+    if not filled or not {*filled} <= {*headings_of_names(grid)[1]} or headings_of(grid)[0] is not None:
         return grid
     codes, known, texts = grid.codes.copy(), {text: code for code, text in enumerate(grid.texts)}, [*grid.texts]
     for area, at in ((area, at) for area in tall for at in filled):
-        names = [name for row in range(area.first_row, area.last_row + 1) if (name := grid.text(row, at).strip())]
-        if names[1:] and not _are_single_names(names):
+        cells = [grid.text(row, at).strip() for row in range(area.first_row, area.last_row + 1)]
+        names = [*filter(None, cells)]
+        if names != cells[: len(names)] or (names[1:] and not _are_single_names(names)):  # a hole may be a name lost
             return grid
         codes[at, area.first_row] = code = known.setdefault("、".join(names), len(texts))
         texts += ["、".join(names)] * (code == len(texts))
@@ -47,6 +49,11 @@ def one_row_each(grid: Grid) -> Grid:
     merged = tuple(area for area in grid.merged if not _is_beside(area, ends))
     sideways = turned(replace(grid, merged=merged))
     return turned(cut(sideways, 0, sideways.rows, [row for row in range(grid.rows) if row not in further]))
+
+
+def further_rows(grid: Grid) -> list[int]:
+    """Return the rows that belong to the ballot above them: empty as they are, no table ends there."""
+    return sorted(_tall(grid)[1])
 
 
 def _tall(grid: Grid) -> tuple[list[Area], set[int]]:
@@ -84,7 +91,7 @@ def _is_beside(area: Area, ends: Mapping[int, int]) -> bool:
 
 def _shows_more(grid: Grid, rows: Container[int]) -> bool:
     coloured = (at for at, dress in grid.colours.items() if dress != grid.colours.get((at[0] - 1, at[1])))
-    noted = (*grid.flaws, *grid.comments, *grid.shapes, *grid.drawn, *(at for at in coloured if grid.text(*at)))
+    noted = (*grid.flaws, *grid.comments, *grid.shapes, *grid.drawn, *coloured)
     return any(row in rows for row in (*grid.hidden_rows, *(row for row, _ in noted)))
 
 

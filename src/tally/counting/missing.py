@@ -371,7 +371,8 @@ def gaps(parts: Iterable[Numbers], lacking: int, *, to_the_end: bool = False) ->
                 runs[series].append((int(ending[2]), int(ending[2]) + 1))
                 widths |= {series: len(ending[2])} if series and ending[2].startswith("0") else {}
     between: list[tuple[str, range]] = []
-    lasts = {max(held)[1] for held in runs.values() if held}
+    spans = sorted((min(held)[0], max(held)[1]) for held in runs.values() if held)
+    lasts = {stop for _, stop in spans} if all(one[1] <= other[0] for one, other in pairwise(spans)) else set()
     for prefix, held in runs.items():
         goes_on = held and min(held)[0] in lasts  # A-40, B-41
         ends = [*[(0, 1)] * (not goes_on), *sorted(held)]

@@ -14,9 +14,10 @@ _DIGITS = "零一二三四五六七八九"
 NUMERAL = regex(r"[二三四五六七八九]?十[一二三四五六七八九]?|[一二三四五六七八九]|(?<!\d)\d\d?(?!\d)")
 _OF_TEAMS = regex(r"小?组|代表团|团|队|号?票?箱|号?计票点")
 ONE_TEAM = rf"(?<![\d{_DIGITS}十][-~至到、])({NUMERAL.pattern})({_OF_TEAMS.pattern})"  # not 1-3团
-_SEVERAL = regex(
-    rf"(?<![\d十{_DIGITS}])(?:[1-9{_DIGITS[1:]}](?:(?P<to>[-~至到])|[、和与及+，,])|^[{_DIGITS[1:]}]){{1,8}}"
-    rf"[1-9{_DIGITS[1:]}](?={_OF_TEAMS.pattern})"
+_A_TEAM = f"[1-9{_DIGITS[1:]}]"
+_SEVERAL = regex(  # 1-3组, 二、四组, 一二组
+    rf"(?<![-~至到、\d十{_DIGITS}])({_A_TEAM}((?P<to>[-~至到]){_A_TEAM}|([、和与及+，,]{_A_TEAM}){{1,8}})"
+    rf"|^(一二|二三|三四|四五|五六))(?={_OF_TEAMS.pattern})"
 )
 _ALPHABETS = ("甲乙丙丁戊己庚辛", "ABCDEFGH", "123456789", _DIGITS[1:])
 _LETTER = regex(rf"([甲乙丙丁戊己庚辛]|(?<![A-Za-z])[A-H])(?={_OF_TEAMS.pattern})|(?:^|(?<=[箱组点]))[甲乙丙丁A-H]$")
@@ -101,7 +102,8 @@ def one_by_one(names: Iterable[str]) -> list[str]:
     """
     given = sorted({*names})
     each = [team for name in given for team in _teams_in(name)]
-    return each if len({*each}) == len(each) else given
+    alone, shared = ({*re.findall(ONE_TEAM, " ".join(some))} for some in ({*each} & {*given}, {*each} - {*given}))
+    return each if len({*each}) == len(each) and alone.isdisjoint(shared) else given
 
 
 def _teams_in(name: str) -> list[str]:

@@ -38,7 +38,9 @@ def by_office(grid: Grid, people: Sequence[str]) -> dict[str, list[str]]:
 def printed_ones(grid: Grid, block: Block) -> list[str]:
     """Return the people of a tally sheet's block but those whom their row calls written in."""
     rows = (grid.row_texts(row) for row in range(block.row + 1, block.end) if block.across is None)
-    added = {row[block.columns["person"]] for row in rows if any(map(_WRITTEN_IN.fullmatch, row))}
+    person = block.columns["person"]
+    end = [*grid.row_texts(block.row), ""].index("", person + 1)  # notes beside the table are nobody's
+    added = {row[person] for row in rows if any(map(_WRITTEN_IN.fullmatch, row[:end]))}
     return [who for who in candidates_of(grid, block) if who not in added]
 
 

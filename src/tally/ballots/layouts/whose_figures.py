@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from tally.ballots.layouts.layout import keys_of, kind_of
-from tally.ballots.layouts.tally_blocks import Block
+from tally.ballots.layouts.layout import keys_of
+from tally.ballots.layouts.tally_blocks import Block, figure_of
 from tally.domain.election import Contest
 from tally.domain.message import say
 from tally.domain.problem import Problem, error
@@ -25,7 +25,8 @@ def of_other_people(grid: Grid, block: Block, contest: Contest) -> Iterator[Prob
     read = [find_person(grid.text(row, person), keys) for row in rows]
     beside: Sequence[int] = range(first - 2, last + 2) if first > person + 1 else ()
     if block.columns["approve"] < person:  # then the next team's names may stand behind its figures too
-        beside = [at for at, text in enumerate(grid.row_texts(block.row)) if kind_of(text) == "person"]
+        kinds = [*map(figure_of, grid.row_texts(block.row))]
+        beside = [at for at, kind in enumerate(kinds) if kind == "person" and at > person + 1]
     for column in beside:
         own = [find_person(grid.text(row, column), keys) for row in rows]
         if own != read and {*own} - {None} == {*read} - {None}:

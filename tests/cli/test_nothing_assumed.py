@@ -50,3 +50,23 @@ def test_nobody_marks_who_has_withdrawn(tmp_path: Path) -> None:
     run = tally("count", "ballots.xlsx", cwd=tmp_path)
     assert (run.status, "漏录的格" in run.err) == (0, False), run.err
     assert "丁四（已退出）" in tally("explain", "丁四", cwd=tmp_path).out
+
+
+@pytest.mark.parametrize(("gone", "asked"), [("何秋分", False), ("李清明", True)])
+def test_a_remark_that_was_followed_is_not_asked_about_again(gone: str, asked: bool, tmp_path: Path) -> None:
+    rows = [["姓名", "备注"], *([name, "已退出" * (name == "何秋分")] for name in PEOPLE)]
+    a_workbook(a_folder(tmp_path, contest=f'withdrawn = ["{gone}"]') / "candidates.xlsx", {"党委委员": rows})
+    assert ("T279" in tally("verify-margin", cwd=tmp_path).err) == asked
+
+
+def test_a_line_pasted_from_a_message_is_no_slip(tmp_path: Path) -> None:
+    run = tally("count", "ballots.xlsx", cwd=a_whole_folder(tmp_path, extra='[input] numbering = "per-file"'))
+    assert (run.status, "T129" in run.err) == (0, False), run.err
+
+
+@pytest.mark.parametrize("command", [("count", "b.xlsx"), ("init", "柳溪镇", "--from=b.xlsx")])
+@pytest.mark.parametrize(("unchosen", "asked"), [("", 1), ("×", 0)])
+def test_a_column_for_somebody_written_in(command: tuple[str, ...], unchosen: str, asked: int, tmp_path: Path) -> None:
+    rows = ([*row[:7], "○" if "钱夏至" in row else unchosen] for row in BALLOTS)
+    a_workbook(tmp_path / "b.xlsx", {"党委委员": [[*HEAD[:7], "钱夏至"], *rows]})
+    assert tally(*command, "--seats=4", cwd=tmp_path).err.count("T281") == asked

@@ -7,7 +7,7 @@ from random import Random
 
 import pytest
 
-from building import a_folder, a_workbook, ballot_rows
+from building import a_folder, a_whole_folder, a_workbook, ballot_rows
 from cli.test_every_way_in import EAST, WEST, a_town
 from cli.test_lists_as_people_make_them import listed
 from cli.test_round_the_totals import BALLOTS, HEAD, PEOPLE, a_ballot, counted, doubts
@@ -72,8 +72,9 @@ def test_half_a_sheet_is_the_other_half_sorted_and_edited(source: Rows, said: li
     assert [code for code in doubts(run) if code == "T322"] == said
 
 
-def test_only_the_second_team_has_a_prefix(tmp_path: Path) -> None:
-    second = ([f"2-{at}", *row[1:]] for at, row in enumerate(WEST, 1))
+@pytest.mark.parametrize("team", ["2", "二组"])
+def test_only_the_second_team_has_a_prefix(team: str, tmp_path: Path) -> None:
+    second = ([f"{team}-{at}", *row[1:]] for at, row in enumerate(WEST, 1))
     assert not doubts(counted(tmp_path, {"ballots": {"党委委员": [HEAD, *EAST, *second]}}))
 
 
@@ -94,3 +95,20 @@ def test_rows_left_as_filled_come_before_the_electors_odd_ballots(tmp_path: Path
     a_workbook(tmp_path / "b.xlsx", {"党委委员": ballot_rows([*marks, *["○○○○○○"] * 4], HEAD)})
     shown = tally("count", "b.xlsx", "--seats=4", cwd=tmp_path).out
     assert "117—120" in shown.partition("先看这几张")[2], shown
+
+
+def test_which_committee_was_not_typed_anew(tmp_path: Path) -> None:
+    again = [[row[0], *other[1:]] for row, other in zip(WEST, EAST, strict=True)]
+    files = {"一组": {"党委委员": EAST, "纪委委员": EAST}, "二组": {"党委委员": WEST, "纪委委员": again}}
+    assert "张不同、纪委委员全都相同" in refusal(tmp_path, files, SECOND)
+
+
+def test_a_second_teams_sheet_is_renamed_as_told(tmp_path: Path) -> None:
+    assert "“一组党委”“二组党委”" in refusal(tmp_path, {"b": {"党委委员": EAST, "党委委员 (2)": WEST}})
+    a_workbook(tmp_path / "b.xlsx", {"一组党委": [HEAD, *EAST], "二组党委": [HEAD, *WEST]})
+    assert tally("count", "b.xlsx", cwd=tmp_path).status != 1
+
+
+def test_more_rows_than_people_may_be_too_few_people(tmp_path: Path) -> None:
+    said = tally("count", "ballots.xlsx", cwd=a_whole_folder(tmp_path, present=9, contest="issued = 10")).err
+    assert ("present" in said, "无效" in said) == (True, False), said

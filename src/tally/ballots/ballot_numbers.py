@@ -150,7 +150,7 @@ def check_numbers(grid: Grid, column: int, rows: Rows) -> list[Problem]:
             "T344",
             grid.place(row, column),
             found,
-            say("核对是否重复录入了同一张票；几个组各从1编起的，票号前面加上组号（2-1），或一组一张工作表"),
+            say("核对是否重复录入了同一张票；几个组各从1编起的，票号前面加上组名（二组-1），或一组一张工作表"),
         )
 
     return (

@@ -58,7 +58,7 @@ class ContestSeen:
     @property
     def names_an_office(self) -> bool:
         """Whether somebody can be elected to what the sheet is called: not to Sheet1, or 录入页."""
-        return bool(_OF_A_VOTE.search(self.office))
+        return bool(_OF_A_VOTE.search(self.office)) and self.office not in ("党委", "纪委")
 
     @property
     def is_of_people(self) -> bool:
@@ -165,7 +165,7 @@ def _parted(part: PartSeen, offices: Mapping[str, set[str]]) -> list[PartSeen]:
     ]
 
 
-def two_spellings(parts: Sequence[PartSeen], where: str) -> Iterator[Problem]:
+def two_spellings(parts: Sequence[PartSeen]) -> Iterator[Problem]:
     """Refuse sheets whose headings are the same but for one name (T333): no list says which of the two is right."""
     tables = (part for part in parts if part.layout in ("matrix", "side-by-side", "stacked", "three-columns"))
     headed = {frozenset(map(name_key, part.candidates)): part for part in tables}
@@ -173,7 +173,7 @@ def two_spellings(parts: Sequence[PartSeen], where: str) -> Iterator[Problem]:
         if len(first - second) == len(second - first) == 1 and len(first) > 3 and _is_same_vote(one, other):
             (mine,), (theirs,) = first - second, second - first
             found = say("几张表的表头只差一个姓名：有的写“{one}”，有的写“{two}”", one=mine, two=theirs)
-            yield error("T333", where, found, say("对照选票，改正写错的那个表头；不要另加一列"))
+            yield error("T333", f"{one.place}、{other.place}", found, say("对照选票，改正写错的那个表头；不要另加一列"))
 
 
 def _is_same_vote(one: PartSeen, other: PartSeen) -> bool:

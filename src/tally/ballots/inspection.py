@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import field, replace
-from itertools import pairwise
+from itertools import pairwise, takewhile
 from pathlib import Path
 
 import numpy as np
@@ -47,6 +47,7 @@ from tally.sheets.table import address, addressed
 from tally.sheets.workbook import DELIMITED, Workbook, open_workbook
 
 MOST_SIGNS, SHOWN = 200, 40
+_TELLING = 20  # ballots
 UNSAID = Method(Legend(approve=("",), oppose=(), abstain=()), writein_unmarked="approve")
 
 
@@ -72,6 +73,7 @@ class PartSeen:
     seats: int | None = None
     ordered: bool = False
     mentions: Mapping[str, int] = field(default_factory=dict)
+    added: tuple[str, ...] = ()  # whose columns look like those of people written in
     by_exception: bool = False
     place: str = ""
 
@@ -233,7 +235,20 @@ def _part(part: Part, setting: Setting, *, guessed: bool) -> PartSeen:
     ballots = read.batch.ballots + part.rest
     signs = _signs(read.batch, part.grid, part.contest)
     mentions = _mentions(read.batch, part.grid, part.contest) if guessed and layout in ("names", "long") else {}
-    return PartSeen(office, layout, profile, guessed, columns, ballots, signs, problems, mentions=mentions)
+    added = _added(read.batch, part.grid, part.contest) if guessed and layout == "matrix" else ()
+    return PartSeen(office, layout, profile, guessed, columns, ballots, signs, problems, mentions=mentions, added=added)
+
+
+def _added(batch: Batch, grid: Grid, contest: Contest) -> tuple[str, ...]:
+    """Return the last candidates if their cells are often empty and else alike, where all others' are filled."""
+    filled = _mentions(batch, grid, contest)
+    full = len([*takewhile(lambda cells: 5 * cells > 4 * batch.ballots, filled.values())])
+    rest = contest.candidates[full:] if 3 * full > 2 * len(filled) and batch.ballots >= _TELLING else ()
+    of_one_sign = (who for who in rest if len(grid.used(grid.codes[batch.columns[who.key], batch.rows])) == 2)
+    opposed = any(
+        len({*grid.used(grid.codes[batch.columns[who.key], batch.rows])} - {0}) > 1 for who in contest.candidates
+    )
+    return tuple(who.name for who in of_one_sign if opposed and 0 < 5 * filled[who.name] <= 4 * batch.ballots)
 
 
 def _mentions(batch: Batch, grid: Grid, contest: Contest) -> dict[str, int]:

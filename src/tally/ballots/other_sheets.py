@@ -122,7 +122,8 @@ def like_ballots(parts: Sequence[Part], shown: str, sheet: str, first: str = "")
         part for part in parts if (part.grid is not None and part.grid.rows > 1) or (part.tallied and not is_sum(sheet))
     ]
     remedy = say(
-        "是选票的，改用所选职务作名称；几组各一张的，计票时逐张写明，如 {one}；是副本的，删去",
+        "是选票的，改用所选职务作名称；几组各一张的，连第一组的一起改名为“一组党委”“二组党委”……，"
+        "或计票时每一张都写明，如 {one}；是副本的，删去",
         one=f'"{shown}#{first or sheet}"',
     )
     return [

@@ -19,8 +19,12 @@ _SHOWN = 5
 
 
 def unsure_people(contest: ContestSeen, parts: Sequence[PartSeen], where: str) -> Iterator[Problem]:
-    """Warn where a contest's candidates may be others than its ballot had (T894)."""
+    """Warn where a contest's candidates may be others than its ballot had (T894, T281)."""
     own = [part for part in parts if {*part.candidates} <= {*contest.candidates}]
+    for name in dict.fromkeys(name for part in own for name in part.added):
+        found = say("“{name}”一列常常空着，与别人不同，已算作一名候选人，也算进了差额", name=name)
+        remedy = say("是另选的人，把姓名逐票填在“另选他人1”一列，删去这一列；不是人的，删去；印在选票上的，不用改")
+        yield warning("T281", where, found, remedy)
     if not all(part.mentions for part in own):  # some sheet has them as headings
         return
     remedy = say("对照一张选票：候选人不同的，建选举目录，在 candidates.xlsx 里照选票改好再计；相同的，不用改")

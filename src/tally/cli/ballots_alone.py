@@ -89,7 +89,7 @@ def ballots_alone(
     usual = {body.office: body.id for body in BODIES}
     contests = tuple(replace(one, id=usual.pop(one.office, one.id)) for one in contests_seen(parts))
     refuse(one for part in parts for one in part.problems if one.code == "T332")  # its ballots were counted amiss
-    refuse(two_spellings(parts, line.paths[0]))
+    refuse(two_spellings(parts))
     if seats is not None and len(seats) > len(contests):  # a sheet that was refused is no contest less
         refuse(errors_among(problem for file in seen for problem in file.all_problems))
     if seats is None and can_ask(console):
@@ -172,6 +172,8 @@ def _seats_missing(line: Line, contests: Sequence[ContestSeen], seats: Sequence[
         )
     elif seats is None and len(contests) == 1 and contests[0].may_be_both(likely[0]):
         remedy = say("{one}；{rest}", one=_PART_THEM, rest=say("只有一种选票的，{remedy}", remedy=remedy))
+    if seats is None and (below := tuple(str(path.parent) for path in sorted(Path().glob("*/election.toml"))[:3])):
+        remedy = say("正式计票，先进入已经建好的选举目录（{folders}）；试算，{remedy}", folders=below, remedy=remedy)
     return error("T101" if seats is None else "T125", line.paths[0], found, remedy)
 
 

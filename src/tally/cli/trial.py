@@ -22,13 +22,14 @@ from tally.domain.problem import Problem, Problems, error, refuse, warning
 
 if TYPE_CHECKING:
     from tally.ballots.contests_seen import ContestSeen
+    from tally.counting.canvass import Canvass
     from tally.counting.engine import Engine
     from tally.domain.count import Count
     from tally.domain.election import Election
 
 _NAMED = 12  # piles
 _BARE_NAMES = say(
-    "漏录的符号补上。票上只写了姓名的，试算暂按弃权；选举办法规定算赞成的，在 election.toml 照抄：{line}",
+    "漏录的符号补上。票上只写了姓名的，试算暂按弃权；选举办法规定算赞成的，election.toml 的那一行应是 {line}",
     line='writein_unmarked = "approve"',
 )
 
@@ -81,24 +82,18 @@ def try_count(
     strange = [
         one for seen in found.contests for one in unlike_names(seen.candidates, [paths[0]] * len(seen.candidates))
     ]
-    strange += (*found.doubts, *map(_of_bare_names, second_thoughts(canvass, record, trial=True)))
-    if legend is None and any(one.code == "T681" and "√" in str(one.found) for one in canvass.remarks):
-        again = Line("count", paths, present).with_seats(found.seats)
-        remedy = say("选举办法规定赞成画√的，输入：{line} --legend L2", line=again)
-        strange.insert(0, warning("T126", paths[0], say("选票上有√也有○，试算把○当作赞成"), remedy))
-    misspelt = any(one.code == "T681" and '= "○"' in str(one.remedy) for one in canvass.remarks)
-    if legend is None and not misspelt and not any(_approves(one.count) for one in canvass.results if one.count):
-        remedy = say(
-            "选举办法规定赞成不画符号的，输入：{line} --legend L3",
-            line=Line("count", paths, present).with_seats(found.seats),
-        )
-        strange.insert(0, warning("T126", paths[0], say("没有一个赞成的符号，试算把空格当作弃权"), remedy))
+    asked = {("T281", one.found.values.get("name")) for one in found.doubts if one.code == "T281"}
+    later = map(_of_bare_names, second_thoughts(canvass, record, trial=True))
+    strange += (*found.doubts, *(one for one in later if (one.code, one.found.values.get("name")) not in asked))
+    legends = (
+        [] if legend else [*_other_legends(canvass, paths[0], Line("count", paths, present).with_seats(found.seats))]
+    )
     remarks = [one for one in canvass.remarks if not is_of_a_folder(one.code, one.place)]
     if any(one.remedy is _BARE_NAMES for one in strange):  # which says why nobody written in has a vote
         remarks = [one for one in remarks if one.code != "T683"]
     if console.as_json:
         kept = (one for one in record["problems"] if not is_of_a_folder(one["code"], one["place"]))
-        said = [*kept, *(one.as_json() for one in strange)]
+        said = [*kept, *(one.as_json() for one in (*legends, *strange))]
         console.show_json({"trial": True, "contests": record["contests"], "problems": said})
     else:
         console.show(trial_page(canvass, record, console.translate) + "\n")
@@ -114,10 +109,26 @@ def try_count(
             console.show(sentence)
         console.show(say("试算，什么也没有写。正式计票先建选举目录：{line}", line=line))
     show_unused(console, (*canvass.unused, *slips_beside(canvass, strange)))
-    told = (one for one in (*remarks, *strange) if one.code != "T403")  # the page says it
+    told = (one for one in (*legends, *remarks, *strange) if one.code != "T403")  # the page says it
     console.tell(_without_a_folder(_of_the_line(one), line) for one in told)
     if canvass.needs_people:
         raise typer.Exit(NEEDS_PEOPLE)
+
+
+def _other_legends(canvass: Canvass, where: str, line: str) -> Iterator[Problem]:
+    """Ask whether the ballots follow another legend than the usual one, which nobody has confirmed (T126)."""
+    foreign = [one for one in canvass.remarks if one.code == "T681"]
+    unmarked = say("选举办法规定赞成不画符号的，输入：{line} --legend L3", line=line)
+    blank = {one.place for one in canvass.remarks if one.code == "T875"}
+    if any("√" in str(one.found) for one in foreign):
+        remedy = say("选举办法规定赞成画√的，输入：{line} --legend L2", line=line)
+        yield warning("T126", where, say("选票上有√也有○，试算把○当作赞成"), remedy)
+    elif any('= "○"' in str(one.remedy) for one in foreign):  # the approvals are there, in a typist's words
+        return
+    elif not any(_approves(one.count) for one in canvass.results if one.count):
+        yield warning("T126", where, say("没有一个赞成的符号，试算把空格当作弃权"), unmarked)
+    elif all(pile.name in blank for one in canvass.results for pile in one.piles):
+        yield warning("T126", where, say("多数格空着，试算把空格当作弃权"), unmarked)
 
 
 def _of_bare_names(problem: Problem) -> Problem:

@@ -202,7 +202,7 @@ def _contest_result(
     entered = [Entered(pile.name, pile.count.ballots, pile.numbers, (*pile.teams,)) for pile in piles]
     missing = number_problem(election, contest, entered, unused, others)
     if missing is not None:
-        return result, [*problems, missing]
+        return result, [*(one for one in problems if one.code != "T413"), missing]  # rows make no vote void
     problems += skipped_numbers(election, contest, entered)
     problems += identity_problems(total, contest.seats, collected, [candidate.name for candidate in contest.candidates])
     standings = ranked_people(election, contest, total)

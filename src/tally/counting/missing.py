@@ -108,7 +108,9 @@ def number_problem(
         else say("参加投票的只有{people}人", people=took_part),
     )
     clues = _clues(election, contest, piles, wanted - entered, unused, others)
-    if not entered:
+    if entered > took_part:
+        clues = say("{clues}核对 election.toml 的实到人数（present）有没有写少；", clues=clues)
+    elif not entered:
         clues = say("还没有录入的，照选票录入、保存以后再计；{remedy}", remedy=clues)
     remedy = say(
         "{clues}录入没有错漏的，请监票人当场清点收回的选票，用清点的张数计票：--collected {id}=张数",

@@ -77,7 +77,16 @@ def foreign_record(record: Mapping[str, Any], folder: Path | None) -> list[Probl
         return []
     if _another_election(record, folder):
         found = say("这份记录是“{title}”的，不是这个目录里的选举", title=record["election"]["title"])
-        raise Problems([error("T671", FILE, found, say("核对 RECORD 和 --election"))])
+        raise Problems(
+            [
+                error(
+                    "T671",
+                    FILE,
+                    found,
+                    say("计票以后改了 title 的，重新运行 tally count；不是的，核对 RECORD 和 --election"),
+                )
+            ]
+        )
     found = say("计票之后选举文件改动过，文书仍按计票时的记录")
     return [warning("T672", ELECTION, found, say("改动与结果有关的，重新运行 tally count"))]
 

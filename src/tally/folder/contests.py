@@ -20,6 +20,7 @@ from tally.folder.candidates import read_candidates
 from tally.folder.seats_said import other_seats, other_total, out_of, to_elect
 from tally.folder.settings_file import SettingsFile
 from tally.folder.withdrawn import candidates_meant, withdrawn_nobody
+from tally.names.normalise import name_key
 from tally.names.order import stroke_key
 from tally.names.strokes import StrokeTable
 from tally.rules.book import RuleBook
@@ -159,7 +160,10 @@ def _candidates(
     except Problems as refused:
         file.problems += refused.problems
         return ()
-    file.problems += found.problems
+    gone = {*map(name_key, values.get("withdrawn", ()))}  # of them the list's remark has been followed
+    file.problems += (
+        one for one in found.problems if one.code != "T279" or name_key(str(one.found.values.get("name"))) not in gone
+    )
     if "seats" in values and "previous" not in file.values and file.values.get("stage", Stage.FORMAL) == Stage.FORMAL:
         around = (*table.rows[:_TITLES], *table.rows[-_TITLES:])
         titles = [as_stated(text) for row in around if sum(map(bool, row)) <= 2 for text in row]

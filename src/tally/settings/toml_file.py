@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from tally.domain.message import Message, say
-from tally.domain.problem import Problem, Problems, error, place, warning
+from tally.domain.problem import Problem, Problems, error, info, place, warning
 from tally.domain.regex import regex
 
 if TYPE_CHECKING:
@@ -147,6 +147,8 @@ def _told(slips: tuple[Slip, ...], file: str) -> Iterator[Problem]:
             elif slip.fault is WHICH_CONTEST:
                 remedy = say("删去开头的节名，把这一行移到那种选票的 seats 下面")
             yield error("T102", where, found, remedy)
+        elif slip.written.startswith("[") and slip.written[1:].replace("] ", ".", 1) == slip.meant:
+            yield info("T129", where, _reading(line, slip.meant))  # pasted just as a message gives it
         else:
             yield warning("T129", where, _reading(line, slip.meant))
 

@@ -42,7 +42,7 @@ def traced_in_rows(sheet: Grid, problems: Sequence[Problem]) -> list[Problem]:
     for index, problem in enumerate(problems):
         if cell := addressed(problem.place):
             rows[cell[0]].append(_Placed(problem, index, cell[1]))
-    changed = dict(_below_merged(sheet, rows)) | dict(_heaps_for_numbers(sheet, rows))
+    changed = dict(_below_merged(sheet, rows)) | dict(_no_numbers(sheet, rows))
     alone = sum(bool(_of(own, *_UNREAD)) for own in rows.values()) == 1
     strange = [one.column or 0 for own in rows.values() for one in _of(own, "T331")][:_FEW]
     for row, own in rows.items():
@@ -61,8 +61,12 @@ def _following(placed: Iterable[_Placed]) -> _Changes:
     return ((one.index, replace(one.problem, follows=True)) for one in placed)
 
 
-def _heaps_for_numbers(sheet: Grid, rows: _Rows) -> _Changes:
-    """3张 is no 票号, and so none that stands twice."""
+def _no_numbers(sheet: Grid, rows: _Rows) -> _Changes:
+    """3张 is no 票号, and so none that stands twice; nor is that of a row which was struck out and typed again."""
+    struck = {row for row, own in rows.items() for one in _of(own, "T801") if one.column is None}
+    for row, own in rows.items() if struck else ():
+        twice = ((one, int(str(one.problem.found.values.get("row", 0))) - 1) for one in _of(own, "T344"))
+        yield from _following(one for one, first in twice if struck & {row, first})
     heaps = {sheet.text(row, one.column or 0) for row, own in rows.items() for one in _of(own, "T385")}
     for row, own in rows.items():
         yield from _following(one for one in _of(own, "T344") if sheet.text(row, one.column or 0) in heaps)

@@ -18,6 +18,7 @@ from tally.counting.twice.named_twice import named_twice
 from tally.counting.twice.pasted_twice import MOST
 from tally.counting.twice.rows_twice import COPY, Parts, Piles, in_any_rows, in_one_pile, pasted, with_distinct
 from tally.counting.twice.thinned_copy import thinned_copies
+from tally.counting.twice.what_to_do import what_to_do
 from tally.domain.election import Contest, Election
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Severity, error, errors_among, info, place, warning
@@ -185,30 +186,9 @@ def _told_of(election: Election, parts: Parts, copy: Copy, among: Sequence[Copy]
     if copy.rows:
         said = say("第{first}至{last}张里，{found}", first=copy.rows.start + 1, last=copy.rows.stop, found=said)
     remedy = _unless_distinct(election, *fellows[:TEAMS])
-    if copy.certain and not fellows[1:] and (leave := _which_to_leave(election, parts, copy)):
-        remedy = say(
-            "{leave}；核对过，确是两摞票的，写 [input] distinct = [{distinct}]",
-            leave=leave,
-            distinct=with_distinct(election, second),
-        )
+    if copy.certain and not fellows[1:]:
+        remedy = what_to_do(election, parts, copy, remedy)
     return (error if copy.certain else warning)(COPY, second, said, remedy)
-
-
-def _which_to_leave(election: Election, parts: Parts, copy: Copy) -> Message | None:
-    """Say so where a whole part can be spared: it is all in the other, and stands in the place of no team's."""
-    sizes = [(max(pile.read for pile in part.values()), name) for name, part in parts.items()]
-    (few, smaller), (many, larger) = sorted((sizes[copy.first], sizes[copy.second]))
-    entered = max(sum(part[one.id].read for part in parts.values() if one.id in part) for one in election.contests)
-    spare = entered > (election.attendance.present or 0)
-    if copy.alike == few < many and (spare or not election.title):  # a trial count knows no number of ballots
-        return say(
-            "{larger} 是后来存的或合并的，把它已经包括的（如 {smaller}）移走；只是多粘了几行的，删去那几行",
-            larger=larger,
-            smaller=smaller,
-        )
-    if spare and few == many and 10 * copy.alike > 9 * few:
-        return say("同一摞票只计一份，另一份移走；是另一个人录的，写在 --second 后面核对")
-    return None
 
 
 def _same_figures(

@@ -47,7 +47,10 @@ _WITHHELD = {
     Why.UNTYPED: (say("只有不赞成，其余各格都按弃权计"), _LOOK_AGAIN),
     Why.UNOPPOSED: (
         say("票上一个不赞成也没有，另选的人没有算作赞成"),
-        say("再看原票：画了不赞成的补录（写姓名的表，加一列“不赞成的候选人”）；与原票相同的，不用改"),
+        say(
+            "再看原票：画了不赞成的补录（写姓名的表，加一列“不赞成的候选人”）；与原票相同的，不用改。"
+            "大会通过的办法允许不反对就另选的，在 election.toml 的 legend 下面照抄：writein_needs_oppose = false"
+        ),
     ),
     Why.UNSIGNED: (say("另选他人只有姓名、没有符号，没有算作赞成"), _LOOK_AGAIN),
     Why.ONE_TOO_MANY: (say("已经选满，另选他人只有姓名、没有符号，按有效票计；画了符号的就是超选"), _LOOK_AGAIN),

@@ -100,7 +100,7 @@ def test_a_row_that_numbers_the_columns(tmp_path: Path) -> None:
     assert not doubts(counted(tmp_path, {"ballots": {"党委委员": [HEAD, ["", *range(1, 7)], *BALLOTS]}}))
 
 
-@pytest.mark.parametrize(("first", "said"), [(31, False), (1, False), (3, True)])
+@pytest.mark.parametrize(("first", "said"), [(31, False), (1, False), (3, True), (30, True), (32, True)])
 def test_numbers_go_on_under_the_next_teams_letter(first: int, said: bool, tmp_path: Path) -> None:
     numbers = [*(f"A{at:03}" for at in range(1, 31)), *(f"B{at:03}" for at in range(first, first + 30))]
     rows = ([number, *row[1:]] for number, row in zip(numbers, BALLOTS, strict=True))

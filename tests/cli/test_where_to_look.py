@@ -53,7 +53,7 @@ def test_teams_that_share_a_file_are_there(tmp_path: Path) -> None:
 @pytest.mark.parametrize(
     ("first", "second", "way_out"),
     [
-        (EAST, BALLOTS, "b.xlsx 是后来存的"),
+        (EAST, BALLOTS, "a.xlsx 的票都在 b.xlsx 里"),
         (BALLOTS, BALLOTS, "--second"),
         (EAST, EAST, "换成这一组自己的录入"),
         (BALLOTS[:40], BALLOTS[10:], "换成这一组自己的录入"),

@@ -42,7 +42,7 @@ def is_about(grid: Grid, row: int, people: Sequence[int]) -> bool:
     """Tell whether a row tells of those whose marks stand in the columns `people`, and holds no more than its label."""
     texts = grid.row_texts(row)
     beside = [text for column, text in enumerate(texts) if text.strip() and column not in people]
-    numbered = [texts[at].strip("()（）号") for at in sorted(people)] == [str(at + 1) for at in range(len(people))]
-    if numbered and len(people) > _SIGNS and "".join(beside) in ("", "栏次", "序号", "编号"):
+    figures = [text.strip("()（）号") for text in texts if text not in ("", "栏次", "序号", "编号")]
+    if len(figures) >= len(people) > _SIGNS and figures == [str(at + 1) for at in range(len(figures))]:
         return True
     return len(beside) <= 1 and tells_of_people("".join(beside), [texts[column] for column in people])

@@ -316,7 +316,7 @@ def _nothing_here(shown: str, names: Sequence[str], election: Election) -> Probl
         return error("T353", shown, found, say("{headed}；用 tally inspect 看程序读到了什么", headed=headed))
     offices = " 或 ".join(contest.office for contest in election.contests)
     found = say("没有哪张工作表的名称是所选职务，也看不出是谁的选票：{sheets}", sheets=tuple(names))
-    remedy = say("把装选票的工作表改名为 {offices}；{headed}", offices=offices, headed=headed)
+    remedy = say("不是选票的文件不要给出；把装选票的工作表改名为 {offices}；{headed}", offices=offices, headed=headed)
     return error("T353", shown, found, remedy)
 
 

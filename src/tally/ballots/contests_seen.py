@@ -25,6 +25,7 @@ from tally.rules.candidate_surplus import verify_margin
 
 _UNNAMED = regex(r"(Sheet|工作表) ?\d+|.*(续表?|[页箱]|副本|补录?|[上下]午[)）]?|[(（][续\d]+[)）]|委员?\d)\d*")
 _OF_A_VOTE = regex("委|书记|长|主[席任]|代表(?!团)|[轮次]|预选|正式|演练")  # what else a sheet is called is a team
+_OF_A_PAPER = regex("([党纪]委|票|(?<!代)表|单|录入|统计|候选人)$")  # nobody is elected 党委委员选票
 _SOME_OF_IT = regex(  # a committee beside the name of a pile: 党委甲组, 纪委（会场）, 机关代表团党委
     r"^[党纪]工?委(委员|(?!委员))(?![会的候选人举票录入计登记统表单\W]*$|.*(另行|再|重|补选))|(?<=[组团箱场片点])\W?[党纪]工?委(委员)?"
 )
@@ -58,7 +59,7 @@ class ContestSeen:
     @property
     def names_an_office(self) -> bool:
         """Whether somebody can be elected to what the sheet is called: not to Sheet1, or 录入页."""
-        return bool(_OF_A_VOTE.search(self.office)) and self.office not in ("党委", "纪委")
+        return bool(_OF_A_VOTE.search(self.office)) and not _OF_A_PAPER.search(self.office)
 
     @property
     def is_of_people(self) -> bool:

@@ -15,7 +15,8 @@ from tally.ballots.layouts.layout import WITHIN, kind_of
 from tally.ballots.layouts.long import headings_of
 from tally.ballots.layouts.names import headings_of_names
 from tally.names.normalise import name_key
-from tally.names.titles import is_likely_name
+from tally.names.titles import LONGEST
+from tally.names.unlike_names import is_like_a_name
 from tally.sheets.grid import Grid, Texts
 from tally.sheets.table import Area
 
@@ -96,4 +97,7 @@ def _shows_more(grid: Grid, rows: Container[int]) -> bool:
 
 
 def _are_single_names(texts: Sequence[str]) -> bool:
-    return all(is_likely_name(key) or ("·" in key and "、" not in key) for key in map(name_key, texts))
+    return all(
+        is_like_a_name(key) and key.replace("·", "").isalpha() and (len(key) <= LONGEST or "·" in key)
+        for key in map(name_key, texts)
+    )

@@ -23,7 +23,9 @@ def unsure_people(contest: ContestSeen, parts: Sequence[PartSeen], where: str) -
     own = [part for part in parts if {*part.candidates} <= {*contest.candidates}]
     for name in dict.fromkeys(name for part in own for name in part.added):
         found = say("“{name}”一列常常空着，与别人不同，已算作一名候选人，也算进了差额", name=name)
-        remedy = say("是另选的人，把姓名逐票填在“另选他人1”一列，删去这一列；不是人的，删去；印在选票上的，不用改")
+        remedy = say(
+            "没有印在选票上的，删去这一列，已有 candidates.xlsx 的也从里面删去；另选的人逐票填在“另选他人1”一列"
+        )
         yield warning("T281", where, found, remedy)
     if not all(part.mentions for part in own):  # some sheet has them as headings
         return

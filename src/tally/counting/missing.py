@@ -11,13 +11,13 @@ import re
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import replace
-from itertools import pairwise
 from pathlib import PurePosixPath
 from unicodedata import normalize
 
 from tally.ballots.notes.unused_text import Unused
 from tally.ballots.paths import ballot_files_beside
 from tally.ballots.versions import called
+from tally.counting.gaps import LAST_DIGITS, MOST_IN_A_ROW, gaps, overlaps
 from tally.counting.seen_numbers import Numbers, doubles
 from tally.counting.series import (
     NUMERAL,
@@ -36,16 +36,12 @@ from tally.domain.frozen import frozen
 from tally.domain.message import NOTHING, Message, say
 from tally.domain.pile_name import pile_called
 from tally.domain.problem import Problem, error, place, warning
-from tally.domain.regex import regex
 from tally.rules.meeting import voted
 
 SHOWN_AT_MOST = 20
-MOST_IN_A_ROW = 3  # numbers that are told one by one
 ONE_IN = 8  # where more 票号 lack, ballots were not numbered one after another
 _FIGURES = str.maketrans("①②③④⑤⑥⑦⑧⑨１２３４５６７８９０", "1234567891234567890")
 _EARLY = 60  # ballots
-_OF_A_TEAM = regex(r"^\w\W?$|[\d组团箱]")  # before a number; the ballots that lack may then be another team's
-_LAST_DIGITS = regex(r"(.*?)(\d{1,9})号?", re.DOTALL)
 
 
 @frozen
@@ -137,6 +133,11 @@ def skipped_numbers(election: Election, contest: Contest, piles: Sequence[Entere
     some may be missing and others entered twice, or the number collected was taken from the rows."""
     where, entered = place("election.toml", contest.id), sum(pile.ballots for pile in piles)
     numbered = all(pile.numbers.size == pile.ballots for pile in piles)
+    if twice := overlaps(pile.numbers for pile in piles):
+        found = say("{office}的票号是接着编的，两个组却都有{numbers}", office=contest.office, numbers=_listed(twice))
+        return [
+            warning("T872", where, found, say("看交接处的票是不是录了两遍，另有一张漏录；是两张票的，不用改"), "I1")
+        ]
     kept = (contest.issued or voted(contest, election.attendance)[0]) - entered
     absent = (election.attendance.entitled or 0) - entered
     clue = _teams_lacking(piles) if max(kept, absent) > MOST_IN_A_ROW else NOTHING
@@ -186,7 +187,7 @@ def _are_scattered(skipped: Sequence[str]) -> bool:
     >>> [_are_scattered(skipped.split()) for skipped in ("3 17 20 31", "18 19 20 39 40")]
     [True, False]
     """
-    numbers = {int(ending[2]) for text in skipped if (ending := _LAST_DIGITS.fullmatch(text))}
+    numbers = {int(ending[2]) for text in skipped if (ending := LAST_DIGITS.fullmatch(text))}
     return any(number % 10 and number + 1 not in numbers for number in numbers)
 
 
@@ -340,54 +341,3 @@ def _names_candidates(sheet: Unused, election: Election) -> bool:
 
 def _listed(texts: Sequence[str | Message]) -> tuple[str | Message, ...]:
     return (*texts[:SHOWN_AT_MOST], *(["…"] if len(texts) > SHOWN_AT_MOST else []))
-
-
-def gaps(parts: Iterable[Numbers], lacking: int, *, to_the_end: bool = False) -> list[str]:
-    """Return the 票号 that are not there though others before and behind them are, or that a numbering from 1
-    has; with `to_the_end` also those that follow, where nothing else lacks.
-
-    Stretches longer than the ballots `lacking` are nobody's: teams number from 101 and from 201.
-
-    >>> import numpy as np
-    >>> gaps([Numbers.of(np.array([2, 3, 5, 101, 103, 104]))], 3)
-    ['1', '4', '102']
-    >>> gaps([Numbers.of(np.array([1, 2, 8]))], 5)
-    ['3–7']
-    >>> gaps([Numbers.of(np.array([1, 2, 4]))], 3, to_the_end=True)
-    ['3', '5', '6']
-    >>> gaps([Numbers.of(np.zeros(0, dtype=np.int64), ["A-1", "A-3", "B-1"])], 1)
-    ['A-2']
-    >>> gaps([Numbers.of(np.zeros(0, dtype=np.int64), ["DW-002", "DW-003"])], 2, to_the_end=True)
-    ['DW-001', 'DW-004']
-    >>> gaps([Numbers.of(np.array([1, 3, 5]), ["*2", "*4"])], 1)
-    []
-    """
-    runs: dict[str, list[tuple[int, int]]] = defaultdict(list)
-    widths: dict[str, int] = {}  # of numbers that are filled up with noughts
-    for part in parts:
-        starts, stops = part.runs
-        runs[""] += zip(starts.tolist(), stops.tolist(), strict=True)
-        for text in part.texts:
-            if ending := _LAST_DIGITS.fullmatch(text):
-                series = ending[1].upper() if any(map(str.isalnum, ending[1])) else ""  # a star only points at a number
-                runs[series].append((int(ending[2]), int(ending[2]) + 1))
-                widths |= {series: len(ending[2])} if series and ending[2].startswith("0") else {}
-    between: list[tuple[str, range]] = []
-    spans = sorted((min(held)[0], max(held)[1]) for held in runs.values() if held)
-    lasts = {stop for _, stop in spans} if all(one[1] <= other[0] for one, other in pairwise(spans)) else set()
-    for prefix, held in runs.items():
-        goes_on = held and min(held)[0] in lasts  # A-40, B-41
-        ends = [*[(0, 1)] * (not goes_on), *sorted(held)]
-        between += [(prefix, range(before[1], after[0])) for before, after in pairwise(ends) if before[1] < after[0]]
-    left = lacking - sum(len(gap) for _, gap in between)
-    used = [prefix for prefix, held in runs.items() if held]
-    if to_the_end and left > 0 and len(used) == 1 and not _OF_A_TEAM.search(used[0]):
-        last = max(stop for _, stop in runs[used[0]])
-        between.append((used[0], range(last, last + left)))
-    found: list[str] = []
-    for prefix, gap in between:
-        if len(gap) <= lacking:
-            form = f"0{widths.get(prefix, 1)}"
-            stretch = f"{prefix}{gap[0]:{form}}–{gap[-1]:{form}}"
-            found += [stretch] if len(gap) > MOST_IN_A_ROW else [f"{prefix}{at:{form}}" for at in gap]
-    return found

@@ -19,6 +19,8 @@ def what_to_do(election: Election, parts: Parts, copy: Copy, usual: Message) -> 
     if leave := _which_to_leave(election, parts, copy):
         distinct = with_distinct(election, name)
         usual = say("{leave}；核对过，确是两摞票的，写 [input] distinct = [{distinct}]", leave=leave, distinct=distinct)
+    elif copy.alike < min(max(pile.read for pile in part.values()) for part in (first, second)):
+        usual = say("另存以后留下的旧行，删去；{remedy}", remedy=usual)
     unlike = {election.contest(key).office: count for key, count in _unlike(first, second).items()}
     how = tuple(
         say("{office}至少{count}张不同", office=office, count=count)
@@ -46,7 +48,8 @@ def _which_to_leave(election: Election, parts: Parts, copy: Copy) -> Message | N
     spare = entered > (election.attendance.present or 0)
     if copy.alike == few < many and (spare or not election.title):  # a trial count knows no number of ballots
         return say(
-            "{larger} 是后来存的，移走 {smaller}；是各组的合并表，只计它，或只计各组的；是多粘了几行，删去那几行",
+            "{smaller} 的票都在 {larger} 里：先后存的，只计改好的（不一定是票多的）；"
+            "合并表和各组的表，只计一种；多粘的行，删去",
             larger=larger,
             smaller=smaller,
         )

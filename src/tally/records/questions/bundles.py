@@ -7,7 +7,7 @@ from itertools import chain, combinations, islice, pairwise, permutations
 
 from tally.ballots.other_team import teams_named
 from tally.counting.canvass import Canvass, Pile
-from tally.counting.missing import gaps
+from tally.counting.gaps import gaps
 from tally.counting.twice.even_deal import TEAMS
 from tally.domain.message import say
 from tally.domain.problem import Problem, place, warning

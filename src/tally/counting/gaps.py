@@ -1,0 +1,89 @@
+"""票号 that lack between others (缺号), and those that two teams have where one goes on from the other."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterable
+from itertools import pairwise
+
+from tally.counting.seen_numbers import Numbers
+from tally.domain.regex import regex
+
+MOST_IN_A_ROW = 3  # numbers that are told one by one
+_OF_A_TEAM = regex(r"^\w\W?$|[\d组团箱]")  # before a number; the ballots that lack may then be another team's
+LAST_DIGITS = regex(r"(?s)(.*?)(\d{1,9})号?")
+
+_Runs = dict[str, list[tuple[int, int]]]  # first numbers and stops, by what stands before them
+
+
+def gaps(parts: Iterable[Numbers], lacking: int, *, to_the_end: bool = False) -> list[str]:
+    """Return the 票号 that are not there though others before and behind them are, or that a numbering from 1
+    has; with `to_the_end` also those that follow, where nothing else lacks.
+
+    Stretches longer than the ballots `lacking` are nobody's: teams number from 101 and from 201.
+
+    >>> import numpy as np
+    >>> gaps([Numbers.of(np.array([2, 3, 5, 101, 103, 104]))], 3)
+    ['1', '4', '102']
+    >>> gaps([Numbers.of(np.array([1, 2, 8]))], 5)
+    ['3–7']
+    >>> gaps([Numbers.of(np.array([1, 2, 4]))], 3, to_the_end=True)
+    ['3', '5', '6']
+    >>> gaps([Numbers.of(np.zeros(0, dtype=np.int64), ["A-1", "A-3", "B-1"])], 1)
+    ['A-2']
+    >>> gaps([Numbers.of(np.zeros(0, dtype=np.int64), ["DW-002", "DW-003"])], 2, to_the_end=True)
+    ['DW-001', 'DW-004']
+    >>> gaps([Numbers.of(np.array([1, 3, 5]), ["*2", "*4"])], 1)
+    []
+    """
+    runs, widths = _by_prefix(parts)
+    between: list[tuple[str, range]] = []
+    due = _first_due(runs)
+    for prefix, held in runs.items():
+        ends = [(0, due.get(prefix, 1)), *sorted(held)]
+        between += [(prefix, range(before[1], after[0])) for before, after in pairwise(ends) if before[1] < after[0]]
+    left = lacking - sum(len(gap) for _, gap in between)
+    used = [prefix for prefix, held in runs.items() if held]
+    if to_the_end and left > 0 and len(used) == 1 and not _OF_A_TEAM.search(used[0]):
+        last = max(stop for _, stop in runs[used[0]])
+        between.append((used[0], range(last, last + left)))
+    found: list[str] = []
+    for prefix, gap in between:
+        if len(gap) <= lacking:
+            form = f"0{widths.get(prefix, 1)}"
+            stretch = f"{prefix}{gap[0]:{form}}–{gap[-1]:{form}}"
+            found += [stretch] if len(gap) > MOST_IN_A_ROW else [f"{prefix}{at:{form}}" for at in gap]
+    return found
+
+
+def overlaps(parts: Iterable[Numbers]) -> list[str]:
+    """Return the numbers that one team ends with and the next begins with, each under its own letter."""
+    runs, _ = _by_prefix(parts)
+    return [str(at) for prefix, due in _first_due(runs).items() for at in range(min(runs[prefix])[0], due)]
+
+
+def _first_due(runs: _Runs) -> dict[str, int]:
+    """Return with which number each series would begin, where all go on from one another: A-40, B-41.
+
+    >>> _first_due({"A": [(1, 41)], "B": [(40, 81)]}), _first_due({"A": [(1, 41)], "B": [(3, 41)]})
+    ({'B': 41}, {})
+    """
+    steps = [*pairwise(sorted((min(held)[0], max(held)[1], prefix) for prefix, held in runs.items() if held))]
+    run_on = all(
+        max(one[0], 1, one[1] - MOST_IN_A_ROW - 1) < other[0] and one[1] + 1 < other[1] for one, other in steps
+    )
+    return {other[2]: one[1] for one, other in steps} if run_on else {}
+
+
+def _by_prefix(parts: Iterable[Numbers]) -> tuple[_Runs, dict[str, int]]:
+    runs: _Runs = defaultdict(list)
+    widths: dict[str, int] = {}  # of numbers that are filled up with noughts
+    for part in parts:
+        starts, stops = part.runs
+        runs[""] += zip(starts.tolist(), stops.tolist(), strict=True)
+        for text in part.texts:
+            if ending := LAST_DIGITS.fullmatch(text):
+                series = ending[1].upper() if any(map(str.isalnum, ending[1])) else ""  # a star only points at a number
+                runs[series].append((int(ending[2]), int(ending[2]) + 1))
+                widths |= {series: len(ending[2])} if series and ending[2].startswith("0") else {}
+    return runs, widths

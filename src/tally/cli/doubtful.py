@@ -8,7 +8,7 @@ import typer
 
 from tally.cli.collected import Collected, with_collected
 from tally.cli.console import Console, ElectionPath, with_console
-from tally.domain.message import say
+from tally.domain.message import Message, say
 
 BallotPaths = Annotated[
     list[str] | None,
@@ -30,7 +30,7 @@ def command(
 
     裁定写在 rulings.toml 或录入表的“裁定”一页，再运行 tally count。
     """
-    from tally.documents.doubtful import ContestInDoubt, as_json, on_screen
+    from tally.documents.doubtful import ContestInDoubt, a_ruling, as_json, on_screen
     from tally.domain.outcome import TO_CONFIRM
     from tally.folder.election import read_election
     from tally.folder.location import find_election
@@ -42,7 +42,11 @@ def command(
     if console.as_json:
         console.show_json(as_json(contests, console.translate))
     else:
-        console.show(on_screen(contests, console.translate))
+        console.show(on_screen(contests, console.translate, whole=console.verbose))
         if any(contest.waiting for contest in contests):
             console.note(say("裁定写在 rulings.toml，或录入表的“裁定”一页；写好后再运行 tally count。"))
+            first = max(contests, key=lambda one: (bool(one.waiting), one.result.could_change))
+            if lines := a_ruling(first, per_file=read.numbering == "per-file"):
+                console.note(say("rulings.toml 里一处写一段，填上认定为什么（如“赞成”）、裁定人和理由："))
+                console.note(Message("{lines}", {"lines": lines}))
     console.tell(remark for remark in canvass.remarks if remark.code not in TO_CONFIRM)

@@ -20,7 +20,7 @@ from tally.domain.election import Contest, Election
 from tally.domain.frozen import frozen
 from tally.domain.legend import Mark
 from tally.domain.message import Message, say
-from tally.domain.outcome import Ranked
+from tally.domain.outcome import Outcome, Ranked
 from tally.domain.ruling import ReadAs, Ruling
 
 Changes = Mapping[int | str, int]
@@ -50,7 +50,8 @@ class Reason:
 @frozen
 class Reading:
     """One ruling that could be made: whose approvals change by how much, whether the ballot becomes void, and whether,
-    everything else as it stands, others would be elected (None: the same). `name` is what a name is read as."""
+    everything else as it stands, others would be elected (None: the same), and who would be `tied` for the seats left
+    then. `name` is what a name is read as."""
 
     column: str
     read_as: ReadAs
@@ -58,6 +59,7 @@ class Reading:
     void: bool
     elected: tuple[int | str, ...] | None
     name: str = ""
+    tied: tuple[int | str, ...] = ()
 
 
 @frozen
@@ -176,9 +178,10 @@ def _reading(
     batch = settle(alone, contest, election.method, election.roster, [ruling]).batch
     after = count(batch, contest, election.method, election.roster)
     changes = _changes(before, after)
-    now = _elected(election, result, total, {})
-    then = _elected(election, result, total, changes)
-    return Reading(reason.column, read_as, changes, after.void > 0, None if set(now) == set(then) else then, name)
+    now = _outcome(election, result, total, {})
+    then = _outcome(election, result, total, changes)
+    elected = None if set(now.elected) == set(then.elected) else then.elected
+    return Reading(reason.column, read_as, changes, after.void > 0, elected, name, then.tied)
 
 
 def _approvals(count: Count) -> dict[int | str, int]:
@@ -193,12 +196,12 @@ def _changes(before: Count, after: Count) -> Changes:
     return {person: gap for person, gap in gaps.items() if gap}
 
 
-def _elected(election: Election, result: ContestResult, total: Count, changes: Changes) -> tuple[int | str, ...]:
+def _outcome(election: Election, result: ContestResult, total: Count, changes: Changes) -> Outcome:
     people = {
         person.person: person.approve for person in ranked_people(election, result.contest, _named(total, changes))
     }
     ranked = [Ranked(person, votes + changes.get(person, 0)) for person, votes in people.items()]
-    return decide(ranked, result.places, result.need).elected
+    return decide(ranked, result.places, result.need)
 
 
 def _named(total: Count, changes: Changes) -> Count:

@@ -2,7 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+import json
+from collections import Counter
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
 from typing import Any
 
 from tally.ballots.ballot_numbers import in_short
@@ -23,6 +26,9 @@ WORDS: Mapping[ReadAs, Message] = {
     ReadAs.DROP: say("不计入"),
 }
 OF_ANY_NAME = ("w5", "w8", "w9")  # where another name than those suggested may be meant
+_FOREIGN = "c7"
+_PATIENCE = 80  # lines
+_RUNS_THROUGH = 20  # cells
 
 
 @frozen
@@ -89,8 +95,9 @@ def _ballot(ballot: Waiting, contest: ContestInDoubt, translate: Translate) -> d
     }
 
 
-def on_screen(contests: Sequence[ContestInDoubt], translate: Translate) -> str:
-    """Return the ballots that wait, a block each, contest by contest."""
+def on_screen(contests: Sequence[ContestInDoubt], translate: Translate, *, whole: bool = True) -> str:
+    """Return the ballots that wait, a block each, contest by contest. Unless the `whole` is asked for, a long list
+    gives one block to a sign that runs through a pile."""
     blocks = []
     for contest in contests:
         verdict = (
@@ -104,11 +111,47 @@ def on_screen(contests: Sequence[ContestInDoubt], translate: Translate) -> str:
         )
         nothing = say("【{office}】没有待裁定的选票", office=contest.result.contest.office)
         blocks.append((head if contest.waiting else nothing).render(translate))
-        alike: dict[str, list[Waiting]] = {}
-        for ballot in contest.waiting:  # equal ballots, or one sign on all of them, are one question
-            alike.setdefault("\n".join(_lines([ballot], contest, translate, cells=False)), []).append(ballot)
-        blocks += ["\n".join(_lines(ballots, contest, translate)) for ballots in alike.values()]
+        listed = _blocks(contest.waiting, contest, translate)
+        too_long = not whole and sum(block.count("\n") for block in listed) > _PATIENCE
+        blocks += _in_brief(contest, translate) if too_long else listed
     return "\n\n".join(blocks)
+
+
+def a_ruling(contest: ContestInDoubt, *, per_file: bool) -> str:
+    """Return the lines of rulings.toml for the first ballot that matters, with what people decide left empty; ""
+    where no ballot has the 票号 that a ruling needs."""
+    numbered = [ballot for ballot in contest.waiting if ballot.number and ballot.reasons]
+    if not numbered:
+        return ""
+    ballot = max(numbered, key=lambda one: one.could_change)
+    values = {"contest": contest.result.contest.id, "ballot": ballot.number}
+    values |= {"file": ballot.batch.name} if per_file else {}
+    values |= {"column": contest.heading(ballot.reasons[0].column), "read_as": "", "by": "", "reason": ""}
+    return "[[ruling]]" + "".join(f"\n{key} = {json.dumps(text, ensure_ascii=False)}" for key, text in values.items())
+
+
+def _blocks(waiting: Sequence[Waiting], contest: ContestInDoubt, translate: Translate) -> list[str]:
+    alike: dict[str, list[Waiting]] = {}
+    for ballot in waiting:  # equal ballots, or one sign on all of them, are one question
+        alike.setdefault("\n".join(_lines([ballot], contest, translate, cells=False)), []).append(ballot)
+    return ["\n".join(_lines(ballots, contest, translate)) for ballots in alike.values()]
+
+
+def _in_brief(contest: ContestInDoubt, translate: Translate) -> Iterator[str]:
+    """Yield a block for each pile with many signs that the method does not know, then all else that is asked."""
+    cells = Counter(one.batch.name for one in contest.waiting for reason in one.reasons if reason.rule == _FOREIGN)
+    numbers: dict[str, list[str]] = {pile: [] for pile, count in cells.items() if count >= _RUNS_THROUGH}
+    rest = []
+    for ballot in contest.waiting:
+        left = tuple(one for one in ballot.reasons if one.rule != _FOREIGN or ballot.batch.name not in numbers)
+        if left != ballot.reasons:
+            numbers[ballot.batch.name].append(ballot.number)
+        rest += [replace(ballot, reasons=left)] if left else []
+    for pile, some in numbers.items():
+        weight = say("共{count}格不是规定的符号（c7）；每一格和各种认定：加 --verbose", count=cells[pile])
+        figures = {"ballot": in_short(some) if some[0] else say("（无票号）"), "count": len(some), "pile": pile}
+        yield say("票号{ballot}（共{count}张）　{pile}　{weight}", **figures, weight=weight).render(translate)
+    yield from _blocks(rest, contest, translate)
 
 
 def _lines(
@@ -168,6 +211,8 @@ def effect_of(reading: Reading, contest: ContestInDoubt, *, brief: bool = False)
     if reading.elected is not None and contest.finished:
         elected = tuple(names.get(who, str(who)) for who in reading.elected)
         effect = say("{effect}；当选改为：{elected}", effect=effect, elected=elected or say("无人"))
+        if tied := tuple(names.get(who, str(who)) for who in reading.tied):
+            effect = say("{effect}；{tied}票数相等", effect=effect, tied=tied)
     return effect
 
 

@@ -96,16 +96,19 @@ def _breaks(grid: Grid, head: int, contests: Sequence[Contest]) -> list[int]:
     if number is not None and not grid.text(grid.rows - 1, number).isdecimal():
         named = grid.told(lambda text: kind_of(text) == "person" or _is_candidate(text, contests))
         rows = np.union1d(rows, np.flatnonzero(named[grid.codes[number, head + 1 :]])[:1] + head + 1)
-    return [row for row in rows[rows > head].tolist() if not _goes_on(grid, row, contests)]
+    return [row for row in rows[rows > head].tolist() if not _goes_on(grid, row, number or 0, contests)]
 
 
-def _goes_on(grid: Grid, gap: int, contests: Sequence[Contest]) -> bool:
-    """Whether the rows on both sides of a gap are a number and names: ballots with a name in each cell."""
+def _goes_on(grid: Grid, gap: int, number: int, contests: Sequence[Contest]) -> bool:
+    """Whether ballots with their names written out stand on both sides of a gap: each row has a `number`, and a name
+    in a cell of its own, unless the numbers run on."""
     sides = (gap - 1, gap + int(grid.codes[:, gap:].any(axis=0).argmax()))
-    return all(
-        grid.text(row, 0).isdecimal() and any(_is_candidate(text, contests) for text in grid.row_texts(row) if text)
-        for row in sides
-    )
+    above, below = (any(_is_candidate(text, contests) for text in grid.row_texts(row) if text) for row in sides)
+    for column in {0, number} if below else ():
+        last, first = (grid.text(row, column)[:9] for row in sides)
+        if last.isdecimal() and first.isdecimal() and (above or 0 < int(first) - int(last) <= sides[1] - sides[0]):
+            return True
+    return False
 
 
 def _is_candidate(text: str, contests: Sequence[Contest]) -> bool:

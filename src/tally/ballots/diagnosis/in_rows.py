@@ -48,6 +48,8 @@ def traced_in_rows(sheet: Grid, problems: Sequence[Problem]) -> list[Problem]:
     for row, own in rows.items():
         if any(sheet.text(row, column).strip() for column in strange):  # 废票 says why it has no marks
             changed |= _following(_of(own, _EMPTY_ROW))
+        if _of(own, _EMPTY_ROW) and row < sheet.rows and not sheet.codes[:, row].any():
+            changed |= _following(_of(own, _UNNUMBERED))  # a list of no names was spread as abstentions
         changed |= dict(_lost(own)) or dict(_moved_right(sheet, row, own)) or dict(_stray(sheet, row, rows))
         changed |= dict(_closing(sheet, row, own, alone=alone)) or dict(_of_figures(sheet, row, own))
     return [changed.get(index, problem) for index, problem in enumerate(problems)]

@@ -6,6 +6,7 @@ from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from contextlib import suppress
 from functools import lru_cache
+from itertools import islice
 
 from tally.ballots.ballot_columns import NUMBER_HEADING
 from tally.ballots.ballot_file import read_ballot_file
@@ -14,10 +15,13 @@ from tally.ballots.columnar import read_block, read_head
 from tally.counting.cutting import Piece
 from tally.counting.pieces import PileCount
 from tally.counting.seen_numbers import MOST_TEXTS, doubles, texts_in
+from tally.counting.shared_numbers import EACH_BY_ITSELF, NUMBERED_BEFOREHAND, number_twice, what_to_mend
 from tally.domain.ballot import Batch
 from tally.domain.election import Contest, Election, InputFile
-from tally.domain.message import say
-from tally.domain.problem import Problem, Problems, error, place
+from tally.domain.frozen import frozen
+from tally.domain.legend import Mark
+from tally.domain.message import Message, say
+from tally.domain.problem import FEW, Problem, Problems, error, place
 from tally.sheets.parquet import ColumnFile
 from tally.sheets.paths import SheetPath, area_of
 from tally.sheets.table import address
@@ -77,39 +81,54 @@ def numbers_given_twice(
             )
         )
     for found in groups.values():
-        if twice := frozenset(doubles([pile.numbers for _, pile in found])):
-            problems += _places_of(contest, _holding(election, contest, found, twice), twice)
+        parts = [pile.numbers for _, pile in found]
+        if twice := doubles(parts):
+            rows = _rows_of(_holding(election, contest, found, twice), frozenset(twice), election.method.legend.empty)
+            problems += _told(contest, [*islice(_pairs(rows), SHOWN_AT_MOST)], what_to_mend(parts, twice))
     return problems
 
 
-def _places_of(contest: Contest, piles: Iterable[tuple[Piece, Batch]], numbers: Collection[int | str]) -> list[Problem]:
-    first: dict[int | str, tuple[SheetPath, str, int]] = {}
-    problems: list[Problem] = []
+@frozen
+class _Row:
+    """Where a 票号 stands, and whether anything was typed beside it."""
+
+    number: str
+    target: SheetPath
+    pile: str
+    cell: tuple[int, int | None]
+    untyped: bool
+
+    @property
+    def place(self) -> str:
+        return place(self.pile, address(*self.cell))
+
+
+def _rows_of(piles: Iterable[tuple[Piece, Batch]], numbers: Collection[int | str], empty: Mark) -> Iterator[_Row]:
     for piece, batch in piles:
         for ballot, text in batch.typed_numbers():
-            if _key(text) not in numbers:
-                continue
-            row, column = batch.cell(ballot, NUMBER_HEADING)
-            standing = (piece.target, batch.name, row)
-            earlier = first.setdefault(_key(text), standing)
-            where = place(batch.name, address(row, column))
-            if earlier[:2] != standing[:2]:
-                problems.append(number_twice(contest, where, text, earlier[1]))
-            elif earlier != standing:
-                found = say("票号{number}已在第{row}行用过", number=text[:20], row=earlier[2] + 1)
-                problems.append(error("T344", where, found, say("核对是否重复录入了同一张票；票号不能重复")))
-            if len(problems) >= SHOWN_AT_MOST:
-                return problems
-    return problems
+            if _key(text) in numbers:
+                untyped = not batch.void[ballot] and bool((batch.marks[:, ballot] == empty).all())
+                yield _Row(text, piece.target, batch.name, batch.cell(ballot, NUMBER_HEADING), untyped)
 
 
-def number_twice(contest: Contest, where: str, number: str, first: str) -> Problem:
-    """Return the problem of a 票号 that a ballot of another pile has already (T355)."""
-    found = say("{office}票号{number}在 {first} 里已有", office=contest.office, number=number, first=first)
-    remedy = say(
-        '核对是否重复录入；各文件分别编号的，写 [input] numbering = "per-file"（分点计票的，各点也要照它再计）'
-    )
-    return error("T355", where, found, remedy)
+def _pairs(rows: Iterable[_Row]) -> Iterator[tuple[_Row, _Row]]:
+    first: dict[int | str, _Row] = {}
+    for row in rows:
+        earlier = first.setdefault(_key(row.number), row)
+        if (earlier.target, earlier.pile, earlier.cell[0]) != (row.target, row.pile, row.cell[0]):
+            yield earlier, row
+
+
+def _told(contest: Contest, pairs: Sequence[tuple[_Row, _Row]], remedy: Message) -> Iterator[Problem]:
+    if len(pairs) > FEW and all(earlier.untyped or row.untyped for earlier, row in pairs):
+        remedy = NUMBERED_BEFOREHAND
+    for earlier, row in pairs:
+        if (earlier.target, earlier.pile) != (row.target, row.pile):
+            first = earlier.pile if remedy is EACH_BY_ITSELF else earlier.place
+            yield number_twice(contest, row.place, row.number, first, remedy)
+        else:
+            found = say("票号{number}已在第{row}行用过", number=row.number[:20], row=earlier.cell[0] + 1)
+            yield error("T344", row.place, found, say("核对是否重复录入了同一张票；票号不能重复"))
 
 
 def _holding(

@@ -29,6 +29,7 @@ from tally.counting.engine import Engine, Load, here, run
 from tally.counting.pieces import PieceCount, PileCount, count_piece, joined
 from tally.counting.pile_checks import each_ballot_once, incomplete, nothing_typed
 from tally.counting.rulings import apply_rulings, is_ruled
+from tally.counting.shared_numbers import traced_to_the_form
 from tally.counting.unchanged import Unchanged, elsewhere_problems, seen_elsewhere
 from tally.counting.whole_hall import against_the_hall, more_present_on_covers, of_the_whole_hall
 from tally.domain.count import AnyPile
@@ -168,6 +169,8 @@ def read_piles(
     problems += (*sent_twice(senders), *without_a_vote(senders, election.roster))
     if paths and scope is Scope.ELECTION:
         problems += incomplete(election, piles, ruled, refused)
+        if not errors_among(problems) and {election.contest(key).collected for key in piles} == {0}:
+            problems += nothing_typed(inputs.values(), piles)  # with any other number, the rows are too few
         problems += () if errors_among(problems) else against_the_hall(election, [count for _, count in parts], piles)
     if entry and parts[1:] and not errors_among(problems) and (whole := of_the_whole_hall(election, piles)):
         problems += against_the_hall(election, [count for _, count in parts], whole)
@@ -307,4 +310,4 @@ def refuse_errors(problems: Sequence[Problem], before: Sequence[Problem] = ()) -
     if errors_among(problems):
         from tally.ballots.diagnosis.one_line import with_one_typed_line
 
-        raise Problems(dict.fromkeys(with_one_typed_line([*before, *problems])))
+        raise Problems(dict.fromkeys(with_one_typed_line([*before, *traced_to_the_form(problems)])))

@@ -13,13 +13,14 @@ from tally.ballots.rulings import FILE, left_in_folder, read_rulings
 from tally.ballots.versions import called
 from tally.ballots.words_of_rulings import left_over
 from tally.counting.canvass import Canvass, canvass_counts, preconditions, void_before_counting
-from tally.counting.duplicates import cells_named_twice, number_twice
+from tally.counting.duplicates import cells_named_twice
 from tally.counting.pieces import PileCount
 from tally.counting.pile_checks import contests_without_piles, not_typed_over, wrong_sums
 from tally.counting.piles import as_pile, refuse_errors
 from tally.counting.rulings import is_ruled, not_once, on_other_files
 from tally.counting.seen_numbers import doubles
 from tally.counting.series import NUMERAL, value_of
+from tally.counting.shared_numbers import number_twice, what_to_mend
 from tally.counting.twice.figures_twice import figures_given_twice
 from tally.counting.twice.piles_twice import ballots_given_twice, is_copy, told_apart
 from tally.counting.twice.rows_twice import COPY
@@ -84,7 +85,7 @@ def merge(election: Election, partials: Sequence[Partial]) -> tuple[Canvass, dic
     known = {str(one.found) for one in election.remarks}
     noted = {str(one.found): one for partial in ordered for one in partial.remarks if one.code in OF_THE_PLACE}
     remarks += (one for found, one in noted.items() if found not in known)
-    refuse_errors(problems, before=preconditions(election))
+    refuse_errors(_traced_to_files(problems), before=preconditions(election))
     counts = {key: [*map(as_pile, found)] for key, found in piles.items()}
     result = canvass_counts(election, counts, [*election.remarks, *remarks, *problems])
     result = replace(result, remarks=(*result.remarks, *unplaced_names(result)))
@@ -192,6 +193,16 @@ def _files_twice(partials: Sequence[Partial]) -> list[Problem]:
     return problems
 
 
+def _traced_to_files(problems: Sequence[Problem]) -> list[Problem]:
+    """Mark what follows from one file at two places: that its ballots, figures and 票号 are there twice."""
+    twice = (where for one in problems if one.code == "T351" for where in (one.place, str(one.found.values["first"])))
+    files = {where.partition(" › ")[2] for where in twice}
+    return [
+        replace(one, follows=True) if one.code in (COPY, "T316", "T355") and files & {*one.place.split(" › ")} else one
+        for one in problems
+    ]
+
+
 def _is_of(pile: PileCount, file: InputFile) -> bool:
     """Whether a pile comes from a file."""
     return f"{pile.name} › ".startswith(f"{file.path} › ")
@@ -212,10 +223,13 @@ def _numbers_twice(election: Election, contest: Contest, piles: Sequence[PileCou
     """Say which 票号 stand at two places (T355)."""
     if election.numbering == "per-file":
         return []
-    problems = []
-    for number in map(str, doubles([pile.numbers for pile in piles])):
-        names = [pile.name for pile in piles if pile.numbers.has(number)]
-        problems.append(number_twice(contest, names[-1], number, names[0]))
+    parts = [pile.numbers for pile in piles]
+    if not (twice := doubles(parts)):
+        return []
+    problems, remedy = list[Problem](), what_to_mend(parts, twice)
+    for number in map(str, twice):
+        first, *others = [pile.name for pile in piles if pile.numbers.has(number)]
+        problems += (number_twice(contest, name, number, first, remedy) for name in others or [first])
     return problems
 
 

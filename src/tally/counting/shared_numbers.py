@@ -1,0 +1,46 @@
+"""A 票号 in two piles (重号, T355), and which of three things has happened.
+
+Each file was numbered by itself; or all teams got one numbered form and left the others' rows empty; or one number was
+mistyped, one ballot typed twice. Only the first is mended by a setting: it would let the last through.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from tally.counting.gaps import gaps
+from tally.counting.seen_numbers import Numbers
+from tally.domain.election import Contest
+from tally.domain.message import NOTHING, Message, say
+from tally.domain.problem import FEW, Problem, error
+
+EACH_BY_ITSELF = say(
+    '核对是否重复录入；各文件分别编号的，写 [input] numbering = "per-file"（分点计票的，各点也要照它再计）'
+)
+NUMBERED_BEFOREHAND = say("票号是预先编好的：各组的表里只留自己录的票，前面、后面只有票号的行都删去")
+
+
+def number_twice(contest: Contest, where: str, number: str, first: str, remedy: Message) -> Problem:
+    """Return the problem of a 票号 that a ballot of another pile has already."""
+    found = say("{office}票号{number}在 {first} 里已有", office=contest.office, number=number, first=first)
+    return error("T355", where, found, remedy)
+
+
+def what_to_mend(parts: Sequence[Numbers], twice: Sequence[int | str]) -> Message:
+    """Return the remedy for numbers that stand `twice`: the setting, unless the piles go on from each other."""
+    shared = [sum(part.has(str(number)) for number in twice) for part in parts]
+    starts = [int(part.runs[0][0]) for part, count in zip(parts, shared, strict=True) if count and part.runs[0].size]
+    anew = len(twice) > 1 and len({*starts}) < len(starts)
+    if anew or any(count and 2 * count >= part.size for part, count in zip(parts, shared, strict=True)):
+        return EACH_BY_ITSELF
+    lacking = tuple(gaps(parts, len(twice))[:FEW])
+    clue = say("没有票号{numbers}；{more}", numbers=lacking, more=NOTHING) if lacking else NOTHING
+    return say("{clue}两处都对照原票：票号写错的，改正；同一张票录了两遍的，删去一行", clue=clue)
+
+
+def traced_to_the_form(problems: Sequence[Problem]) -> list[Problem]:
+    """Mark what is said of empty rows where these are other teams' ballots."""
+    if all(one.remedy != NUMBERED_BEFOREHAND for one in problems):
+        return [*problems]
+    return [replace(one, follows=True) if one.code == "T684" else one for one in problems]

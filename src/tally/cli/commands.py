@@ -13,6 +13,7 @@ from typer.core import TyperCommand, TyperGroup
 from tally.cli.help import A_COMMAND, page, usage
 from tally.cli.language import translator_of
 from tally.cli.overview import overview
+from tally.cli.several_files import option_repeated
 from tally.cli.spaced_codes import codes_joined
 from tally.cli.usage import MisuseError, unknown, visible
 from tally.domain.message import say
@@ -22,6 +23,7 @@ if TYPE_CHECKING:
     from typer._click import Context, Parameter
 
 _WITH_CODES = ("verify", "diff")
+_WITH_FILES = {"count": "--second", "init": "--from"}
 
 
 class Command(TyperCommand):
@@ -40,6 +42,7 @@ class Command(TyperCommand):
 
     def parse_args(self, ctx: Context, args: list[str]) -> list[str]:
         """Parse as typer does; what is wrong is said of this command, and words too many are."""
+        args = option_repeated(args, _WITH_FILES[self.name]) if self.name in _WITH_FILES else args
         with _of(ctx):
             left = super().parse_args(ctx, codes_joined(args) if self.name in _WITH_CODES else args)
         if left and not ctx.resilient_parsing:

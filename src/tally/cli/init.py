@@ -76,6 +76,8 @@ def command(
     from tally.records.beside.superseded import note_made
 
     check_legend(legend)
+    if from_ and Path(folder).is_file():
+        raise MisuseError(say("先写新建的目录，再写录入表：tally init 柳溪镇 --from {file}", file=argument(from_[0])))
     directory, given = Path(folder), None if seats is None else seats_of(seats)
     found = ballots_alone(console, Line(f"init {folder}", from_, present, legend), given) if from_ else None
     ballots = max(contest.ballots for contest in found.contests) if found else None
@@ -120,7 +122,9 @@ def command(
             )
         )
     console.tell(found.doubts if found else ())
-    console.note(_next_step(election, directory, copies))
+    if found and not election.title:
+        console.note(say("election.toml 里大会的名称还带着“×”：计票以前填好 title、unit、term，否则不能打印文书"))
+    console.note(_next_step(election, directory, found.files if found else ()))
 
 
 def _with_seats(console: Console, bodies: Sequence[Contest], seats: Sequence[int] | None) -> Iterator[Contest]:
@@ -213,13 +217,13 @@ def _asked(
     )
 
 
-def _next_step(election: NewElection, directory: Path, copies: Collection[str]) -> Message:
+def _next_step(election: NewElection, directory: Path, given: Sequence[SheetPath]) -> Message:
     if not election.listed:
         return say(
             "下一步：改好 election.toml 里写着“改”的地方，在 candidates.xlsx 填写候选人；看名单：tally candidates"
         )
     figures = {"entitled": election.entitled, "present": election.present}
-    files = " ".join(argument(directory / name) for name in copies or ["ballots.xlsx"])
+    files = " ".join(argument(str(replace(one, file=directory / one.file.name))) for one in given)
     return say(
         "应到写的是{entitled}名，实到{present}名：在 election.toml 核对、改正，然后计票：tally count {files}",
         **figures,

@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
+from itertools import islice
 
 from tally.ballots.ballot_file import AGREEMENT, AGREEMENT_HEADINGS
 from tally.ballots.headings import folded
@@ -12,16 +14,18 @@ from tally.ballots.paths import find_ballot_files
 from tally.ballots.rulings import left_behind
 from tally.counting.kernel import count
 from tally.counting.piles import Counted
+from tally.domain.ballot import Batch
 from tally.domain.count import AnyPile, Tallied
 from tally.domain.election import Contest, Election, InputFile
 from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
-from tally.domain.problem import Problem, Problems, Severity, error, errors_among, place, warning
+from tally.domain.problem import FEW, Problem, Problems, Severity, error, errors_among, place, warning
 from tally.double_entry.compare import compare
 from tally.double_entry.copied_entry import Converted, copied_files
 from tally.double_entry.difference import Difference, Found
 from tally.double_entry.entry import (
     Entry,
+    Typed,
     entry_of,
     fingerprint,
     fingerprint_as_listed,
@@ -70,9 +74,13 @@ def second_entry(
     entries = compared.entries
     problems: list[Problem] = []
     for contest in compared.matched:
-        problems += map(_difference, contest.differences[:SHOWN_AT_MOST])
+        single = _entered_once(entries[0].batches.get(contest.contest.id, ()), contest.differences)
+        found, remedy = say("这一摞没有第二份录入"), say("把各组的第二份录入都写在 --second 后面，或写它们所在的文件夹")
+        problems += (error("T357", name, found, remedy) for name in single)
+        others = (one for one in contest.differences if _pile_of(one) not in single)
+        problems += map(_difference, islice(others, SHOWN_AT_MOST))
         if contest.differences:
-            problems += _approvals(election, contest.contest, entries)
+            problems += (replace(one, follows=bool(single)) for one in _approvals(election, contest.contest, entries))
         elif isinstance(contest, Matched):
             problems += ruled_by_the_first(contest, first.rulings.rulings)
     if copies := copied_files(election, *entries, converted):
@@ -87,6 +95,17 @@ def second_entry(
         tuple(problems),
         theirs.unused,
     )
+
+
+def _entered_once(piles: Sequence[Batch], differences: Sequence[Found]) -> list[str]:
+    """Return the piles that the second entry lacks altogether, unless it has ballots that the first one lacks."""
+    lacking = Counter(_pile_of(one) for one in differences if one.kind is Difference.MISSING_IN_B)
+    renumbered = any(one.kind is Difference.MISSING_IN_A for one in differences)
+    return [] if renumbered else [pile.name for pile in piles if lacking[pile.name] == pile.ballots > FEW]
+
+
+def _pile_of(found: Found) -> str:
+    return found.first.batch.name if isinstance(found.first, Typed) else ""
 
 
 def _difference(found: Found) -> Problem:

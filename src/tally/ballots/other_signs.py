@@ -151,6 +151,10 @@ def unread_marks(
         line = typed_line(texts, legend, {**unsure, "0": ""})
         own = say("{remedy}。表里没有一个空格：0 是没有画符号的，写 {line}", remedy=own, line=line)
 
+    if with_empty and not with_opposing and {*map(typed.get, texts)} == {Mark.APPROVE} and legend.empty is Mark.ABSTAIN:
+        own = say("{remedy}。空格按弃权计：票上是不赞成的，要补录", remedy=own)
+    if with_approving and len(cells) < _MANY < grid.rows:
+        own = say("只有这几格，多半是打错的：照选票改正就行。不是的，{rather}", rather=own)
     usual = typed if with_approving or unsure or Mark.APPROVE in typed.values() else {}
     usual = {} if len(unsure) > 1 and not with_opposing else usual  # they cannot all mean the same
     usual = {} if {"0", "1", "2"} <= {*texts} else usual  # either of 0 and 2 may oppose

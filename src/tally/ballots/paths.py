@@ -10,7 +10,7 @@ from pathlib import Path
 from tally.domain.command_line import argument
 from tally.domain.election import Election
 from tally.domain.message import say
-from tally.domain.problem import Problem, Problems, error
+from tally.domain.problem import FEW, Problem, Problems, error
 from tally.folder.roster import ROSTER
 from tally.sheets.approval_lists import LISTS
 from tally.sheets.parquet import COLUMNAR
@@ -128,15 +128,15 @@ def still_open(targets: Iterable[SheetPath], folder: Path) -> list[Problem]:
     """
     files = [*dict.fromkeys(target.file for target in targets if isinstance(target.file, Path))]
     locked = {home for home in {file.parent for file in files} if _may_hold_locks(home)}
-    problems = []
+    locks = {}
     for file in (file for file in files if file.parent in locked):
         beside = (f"~${file.name}", f"~${file.name[2:]}", f".~{file.name}", f".~lock.{file.name}#")
-        lock = next((name for name in beside if name != file.name and file.with_name(name).is_file()), None)
-        if lock is not None:
-            found = say("正在别的程序里打开，没有保存的内容不在文件里")
-            remedy = say("保存并关闭，再计票；早已关闭的，删去旁边的 {lock}", lock=lock)
-            problems.append(error("T924", shown_path(file, folder), found, remedy))
-    return problems
+        if lock := next((name for name in beside if name != file.name and file.with_name(name).is_file()), None):
+            locks[file] = lock
+    names = [*dict.fromkeys(locks.values())]
+    found = say("正在别的程序里打开，没有保存的内容不在文件里")
+    remedy = say("保存并关闭，再计票；早已关闭的，删去旁边的 {lock}", lock=(*names[:FEW], *["…"] * (len(names) > FEW)))
+    return [error("T924", shown_path(file, folder), found, remedy) for file in locks]
 
 
 def _may_hold_locks(folder: Path) -> bool:

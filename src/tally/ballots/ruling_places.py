@@ -100,16 +100,13 @@ def _said(read_as: ReadAs, *, in_words: bool) -> str:
 
 def _unfit(text: str, column: str, where: str, allowed: frozenset[ReadAs]) -> Problem:
     allowed_here = [reading for reading in ReadAs if reading in allowed]
+    in_words = not where.partition(" › ")[0].endswith(".toml")
+    remedy = say("可以认定为：{values}", values=tuple(_said(reading, in_words=in_words) for reading in allowed_here))
+    if allowed is OF_A_BALLOT and WORDS.get(text.lower()) in MARKS:
+        cells = say("符号要一格一条，写明候选人（tally doubtful --verbose 都写好了）；只认定整张票有效，存疑的格不得票")
+        remedy = say("{first}；{then}", first=cells, then=remedy)
     return error(
-        "T391",
-        where,
-        say("“{column}”不能认定为“{text}”", column=column or say("整张票"), text=text[:40]),
-        say(
-            "可以认定为：{values}",
-            values=tuple(
-                _said(reading, in_words=not where.partition(" › ")[0].endswith(".toml")) for reading in allowed_here
-            ),
-        ),
+        "T391", where, say("“{column}”不能认定为“{text}”", column=column or say("整张票"), text=text[:40]), remedy
     )
 
 

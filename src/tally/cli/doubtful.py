@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
+from itertools import islice
 from typing import Annotated
 
 import typer
 
 from tally.cli.collected import Collected, with_collected
 from tally.cli.console import Console, ElectionPath, with_console
-from tally.domain.message import Message, say
+from tally.domain.message import say
 
 BallotPaths = Annotated[
     list[str] | None,
@@ -30,7 +31,7 @@ def command(
 
     裁定写在 rulings.toml 或录入表的“裁定”一页，再运行 tally count。
     """
-    from tally.documents.doubtful import ContestInDoubt, a_ruling, as_json, on_screen
+    from tally.documents.doubtful import ContestInDoubt, as_json, blank_rulings, on_screen
     from tally.domain.outcome import TO_CONFIRM
     from tally.folder.election import read_election
     from tally.folder.location import find_election
@@ -45,8 +46,13 @@ def command(
         console.show(on_screen(contests, console.translate, whole=console.verbose))
         if any(contest.waiting for contest in contests):
             console.note(say("裁定写在 rulings.toml，或录入表的“裁定”一页；写好后再运行 tally count。"))
-            first = max(contests, key=lambda one: (bool(one.waiting), one.result.could_change))
-            if lines := a_ruling(first, per_file=read.numbering == "per-file"):
-                console.note(say("rulings.toml 里一处写一段，填上认定为什么（如“赞成”）、裁定人和理由："))
-                console.note(Message("{lines}", {"lines": lines}))
+        if forms := [
+            *islice(blank_rulings(contests, per_file=read.numbering == "per-file"), None if console.verbose else 1)
+        ]:
+            console.note(
+                say(
+                    "一处写一段，填上认定为什么（如“赞成”）、裁定人和理由；加 --verbose，每一处都写出来：\n{lines}",
+                    lines="\n\n".join(forms),
+                )
+            )
     console.tell(remark for remark in canvass.remarks if remark.code not in TO_CONFIRM)

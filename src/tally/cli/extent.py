@@ -11,7 +11,10 @@ from tally.sheets.table import addressed
 
 
 def extent(cause: Cause, shown: Sequence[Problem]) -> Iterator[Message]:
-    """Yield what the problems `shown` do not tell of a cause: the other sheets, or the sum of all sheets' figures."""
+    """Yield what the problems `shown` do not tell of a cause: other signs and sheets, or the sum of all sheets."""
+    signs = [{str(one.found.values.get("text", "")) for one in some} for some in (cause.listed, shown)]
+    if cause.first.code == "T339" and (others := sorted(signs[0] - signs[1] - {""})):
+        yield say("其中还有：{signs}", signs=(*others[:FEW], *["…"] * (len(others) > FEW)))
     sheets = Counter[str]()
     for problem in cause.problems:
         sheets[_sheet(problem)] += problem.cells

@@ -74,7 +74,7 @@ def command(
     from tally.documents.write import write_papers
     from tally.folder.location import find_election
     from tally.handover.election_papers import note_papers_before, print_election_papers
-    from tally.records.after_the_count import ballots_changed, replaced_since
+    from tally.records.after_the_count import ballots_changed, replaced_since, warned_of_ballots
     from tally.records.originals import keep_late
     from tally.records.paper_index import note_papers, statements
     from tally.records.vote_chain import outdated_problems
@@ -127,6 +127,8 @@ def command(
         if formats == ("txt",):
             console.show("\n\n".join(text.decode("utf-8") for _, text in papers))
         console.show(to_print(printed, drawn, directory, console.translate, every=every or chosen is not None))
+        if reminder := warned_of_ballots(found[-1][0], out_folder):
+            console.note(reminder)
 
 
 def _ballots_of_several_pages(printed: list[PrintedPaper]) -> Iterator[Problem]:

@@ -57,6 +57,8 @@ def leave(
         if not console.quiet:
             console.show(result_table(record, console.translate, look_first(canvass, thoughts, whole=console.verbose)))
         console.wrote(written)
+        if any(one.could_change for one in canvass.results) and all(one.code != "T681" for one in canvass.remarks):
+            console.note(say("存疑的是哪几格：tally doubtful。录入员打错的，照选票改正；票上就是这样的，由监票人裁定"))
     for sentence in _despite_two_entries(canvass, record, thoughts) if record["entry"] == "double" else ():
         console.note(sentence)
     show_unused(console, (*not_made_use_of(canvass, thoughts, record), *beside_candidates(canvass.election)))

@@ -57,6 +57,7 @@ def try_count(
     from tally.records.questions.fewer_ballots import is_of_a_folder
     from tally.records.questions.look_first import look_first
     from tally.records.questions.part_of_the_hall import more_than_the_hall, part_of_the_hall
+    from tally.records.questions.withheld_approvals import is_of_bare_names
     from tally.records.second_thoughts import second_thoughts
 
     found = ballots_alone(console, Line("count", paths, present, legend), seats, no_election.problems)
@@ -83,7 +84,8 @@ def try_count(
         one for seen in found.contests for one in unlike_names(seen.candidates, [paths[0]] * len(seen.candidates))
     ]
     asked = {("T281", one.found.values.get("name")) for one in found.doubts if one.code == "T281"}
-    later = map(_of_bare_names, second_thoughts(canvass, record, trial=True))
+    thoughts = second_thoughts(canvass, record, trial=True)
+    later = (replace(one, remedy=_BARE_NAMES) if is_of_bare_names(one) else one for one in thoughts)
     strange += (*found.doubts, *(one for one in later if (one.code, one.found.values.get("name")) not in asked))
     legends = (
         [] if legend else [*_other_legends(canvass, paths[0], Line("count", paths, present).with_seats(found.seats))]
@@ -120,21 +122,15 @@ def _other_legends(canvass: Canvass, where: str, line: str) -> Iterator[Problem]
     foreign = [one for one in canvass.remarks if one.code == "T681"]
     unmarked = say("选举办法规定赞成不画符号的，输入：{line} --legend L3", line=line)
     blank = {one.place for one in canvass.remarks if one.code == "T875"}
-    if any("√" in str(one.found) for one in foreign):
+    if ticked := [one.place for one in foreign if "√" in str(one.found)]:
         remedy = say("选举办法规定赞成画√的，输入：{line} --legend L2", line=line)
-        yield warning("T126", where, say("选票上有√也有○，试算把○当作赞成"), remedy)
+        yield warning("T126", ticked[0].partition(" › ")[0], say("选票上有√也有○，试算把○当作赞成"), remedy)
     elif any('= "○"' in str(one.remedy) for one in foreign):  # the approvals are there, in a typist's words
         return
     elif not any(_approves(one.count) for one in canvass.results if one.count):
         yield warning("T126", where, say("没有一个赞成的符号，试算把空格当作弃权"), unmarked)
     elif all(pile.name in blank for one in canvass.results for pile in one.piles):
         yield warning("T126", where, say("多数格空着，试算把空格当作弃权"), unmarked)
-
-
-def _of_bare_names(problem: Problem) -> Problem:
-    """Say that it is only assumed what a name without a sign means, where a seat hangs on that."""
-    bare = problem.code == "T888" and "只有姓名、没有符号" in str(problem.found)
-    return replace(problem, remedy=_BARE_NAMES) if bare else problem
 
 
 def _approves(count: Count) -> bool:

@@ -86,6 +86,9 @@ def number_problem(
             "{clues}对照选票查找漏录或重录的票，或核对 collected",
             clues=_clues(election, contest, piles, contest.collected - entered, unused, others),
         )
+        for_all = sum(one.collected == contest.collected for one in election.contests) > 1
+        if for_all and entered == (contest.issued or election.attendance.present):
+            remedy = say("{remedy}；各种选票收回的张数不同的，分开写：--collected 职务=张数", remedy=remedy)
         return not_as_collected(contest, entered, contest.collected, where, remedy)
     took_part, _ = voted(replace(contest, issued=None), election.attendance)
     wanted = took_part if contest.issued is None else contest.issued

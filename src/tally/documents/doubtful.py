@@ -28,7 +28,7 @@ WORDS: Mapping[ReadAs, Message] = {
 OF_ANY_NAME = ("w5", "w8", "w9")  # where another name than those suggested may be meant
 _FOREIGN = "c7"
 _PATIENCE = 80  # lines
-_RUNS_THROUGH = 20  # cells
+_RUNS_THROUGH = 10  # cells
 
 
 @frozen
@@ -117,17 +117,17 @@ def on_screen(contests: Sequence[ContestInDoubt], translate: Translate, *, whole
     return "\n\n".join(blocks)
 
 
-def a_ruling(contest: ContestInDoubt, *, per_file: bool) -> str:
-    """Return the lines of rulings.toml for the first ballot that matters, with what people decide left empty; ""
-    where no ballot has the 票号 that a ruling needs."""
-    numbered = [ballot for ballot in contest.waiting if ballot.number and ballot.reasons]
-    if not numbered:
-        return ""
-    ballot = max(numbered, key=lambda one: one.could_change)
-    values = {"contest": contest.result.contest.id, "ballot": ballot.number}
-    values |= {"file": ballot.batch.name} if per_file else {}
-    values |= {"column": contest.heading(ballot.reasons[0].column), "read_as": "", "by": "", "reason": ""}
-    return "[[ruling]]" + "".join(f"\n{key} = {json.dumps(text, ensure_ascii=False)}" for key, text in values.items())
+def blank_rulings(contests: Sequence[ContestInDoubt], *, per_file: bool) -> Iterator[str]:
+    """Yield the lines of rulings.toml for each place that waits, those that matter first, with what people decide left
+    empty. A ballot without 票号 cannot be ruled on."""
+    for contest in sorted(contests, key=lambda one: not one.result.could_change):
+        for ballot in sorted((one for one in contest.waiting if one.number), key=lambda one: not one.could_change):
+            which = {"contest": contest.result.contest.id, "ballot": ballot.number}
+            which |= {"file": ballot.batch.name} if per_file else {}
+            for column in dict.fromkeys(reason.column for reason in ballot.reasons):
+                values = which | {"column": contest.heading(column), "read_as": "", "by": "", "reason": ""}
+                lines = (f"{key} = {json.dumps(text, ensure_ascii=False)}" for key, text in values.items())
+                yield "\n".join(("[[ruling]]", *lines))
 
 
 def _blocks(waiting: Sequence[Waiting], contest: ContestInDoubt, translate: Translate) -> list[str]:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
+from pathlib import PurePosixPath
 from typing import Any
 
 from tally.ballots.ballot_columns import NUMBER_HEADING
@@ -47,14 +48,14 @@ def explain_ballot(
 
     Raises `Problems`: T663 no such ballot, T666 several ballots of that number in one contest.
     """
-    file, _, bare = number.rpartition(":")
+    file, _, bare = number.replace("：", ":").rpartition(":")
     wanted = number_key(bare)
     found = [
         (one, batch, at)
         for one in election.contests
         if contest in ("", one.id, one.office)
         for batch in ballots.batches.get(one.id, ())
-        if names_pile(file, batch.name)
+        if names_pile(file, batch.name) or file == PurePosixPath(batch.name.partition(" › ")[0]).stem
         for at, text in enumerate(batch.numbers or ())
         if number_key(text) == wanted
     ]

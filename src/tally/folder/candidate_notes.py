@@ -19,10 +19,11 @@ from tally.names.normalise import normalise
 from tally.sheets.table import Table
 
 _LEAVES = regex(
-    "退出(?!现役)|放弃|不再作为候选人|撤回提名|已调离|去世|病故|取消.{0,6}资格|资格已?被?取消|退选|不再?参加[本这]次(换届)?选举"
+    "退出(?!现役)|放弃|不再?(作为|列为|列入)(正式)?候选人|撤回提名|已调离|去世|病故"
+    "|取消.{0,6}资格|资格已?被?取消|退选|不再?参加[本这]次(换届)?选举"
 )
 _STRUCK_OFF = regex(
-    "取消.{0,3}(候选人|参选|提名)资格|不再作为候选人|撤回提名|(不再?参加|退出)[本这]次(换届)?选举"
+    "取消.{0,3}(候选人|参选|提名)资格|不再?(作为|列为|列入)(正式)?候选人|撤回提名|(不再?参加|退出)[本这]次(换届)?选举"
 )  # under any heading
 _MAY_NOT = regex("得票无效|不再?参(选|加选举)|预备党员|留党察看|[无没]有?被选举权")
 _DENIES = regex(
@@ -48,6 +49,7 @@ _PASSES = regex("[√是有1]|通过|同意|正式|合格")
 _STANDING = regex(
     "[候参当]选|结果|状态|正式|批复|[审报]批|批准|同意|确定|列入|上票|序号|类[别型]|性质|资格|被选举权"
 )  # headings
+_IN_A_WORD = ("退", "撤", "删", "已撤", "已删")  # under any heading
 _YES = ("是", "√", "已", "1")
 _STAYS = regex("[不未没无否]|正常|继续|参[选加]|保留|(?i:false|n)")
 _OF_THE_RIGHT = regex("被选举权|资格|是否(为?预备|正式|转正|列席)")  # headings
@@ -151,7 +153,7 @@ def doubting_notes(table: Table, rows: Sequence[Row], candidates: Sequence[Candi
         unread = {at: text.strip() for at, text in enumerate(table.rows[row.number]) if at not in row.columns.values()}
         named = [text for _, text in around[:100] if who.name in text and not re.match(r"\w{2,3}人[:：]", text)]
         remarks = [who.remark, *named, *(text for at, text in unread.items() if at in states or at not in headed)]
-        remarks += (text for text in unread.values() if _FAILS.fullmatch(text))
+        remarks += (text for text in unread.values() if _FAILS.fullmatch(text) or text in _IN_A_WORD)
         remarks += [who.post] if _DENIES.search(who.post) else []
         remarks += (text for text in table.rows[row.number] if len(text) <= 2 * _LONGEST and _GONE.search(text))
         others = [who.distinction, who.post, *(text for text in unread.values() if len(text) <= _LONGEST)]

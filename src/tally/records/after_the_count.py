@@ -8,19 +8,21 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
-from tally.domain.message import say
+from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, warning
 from tally.folder.election import FILE as ELECTION
+from tally.records.atomic import SEAL
 from tally.records.beside.later_work import later_work
 from tally.records.beside.notes import notes_beside
 from tally.records.beside.other_results import later_results
 from tally.records.beside.superseded import superseded
-from tally.records.journal import sha256
+from tally.records.journal import sha256, was_asked
 from tally.records.late_inputs import UNNAMED, came_or_went
 from tally.records.saved_again import changed_since
 from tally.records.store import REPLACED, parse_record
 from tally.records.vote_chain import OUT, seen_from
 
+_OF_THE_ENTRY = ("T322", "T684", "T857", "T872", "T874", "T875", "T876", "T880", "T881", "T883")
 _TYPED = ("ballots", "second", "rulings", "candidates", "roster", "rules")
 
 
@@ -31,6 +33,14 @@ def ballots_changed(record: Mapping[str, Any], folder: Path | None) -> list[Prob
     found, remedy = say("计票以后改动过，文书上仍是改动前的结果"), say("先照上次的命令重新计票，再打印文书")
     changed = [warning("T698", path, found, remedy) for path in changed_files(record, folder)]
     return changed + corrected_elsewhere(record, folder)
+
+
+def warned_of_ballots(record: Mapping[str, Any], out: Path) -> Message | None:
+    """Remind whoever prints, who may not have seen the count, that it warned of the ballots or their entry."""
+    warned = any(one["code"] in _OF_THE_ENTRY and one["severity"] == "warning" for one in record.get("problems", ()))
+    if record["entry"] == "none" or (out / SEAL).is_file() or not (warned or was_asked(out, record["check_code"])):
+        return None
+    return say("计票时有过提醒：问计票人核对过没有，再签字。照上次的命令再计一次，就能看到原话")
 
 
 def replaced_since(path: Path) -> list[Problem]:

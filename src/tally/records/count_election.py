@@ -15,6 +15,7 @@ from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, error, errors_among
 from tally.records.contest_record import unplaced_names
+from tally.records.number_known import with_number_known
 from tally.records.record import make_record
 
 
@@ -46,7 +47,12 @@ def count_election(
     problems = (*entered.counted.problems, *entered.remarks)
     if errors_among(problems):
         refuse_errors(problems, before=preconditions(election))
-    result = canvass_counts(election, entered.counted.counts, [*election.remarks, *problems], entered.counted.unused)
+    try:
+        result = canvass_counts(
+            election, entered.counted.counts, [*election.remarks, *problems], entered.counted.unused
+        )
+    except Problems as refused:
+        raise Problems(with_number_known(election, refused.problems)) from None
     result = replace(result, remarks=(*result.remarks, *unplaced_names(result)))
     rulings = entered.counted.rulings
     return result, make_record(

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
@@ -76,11 +77,17 @@ def second_thoughts(
         sheets = [pile.name.partition(" › ")[2] for pile in piles]
         if all(pile.teams for pile in piles if pile.count.ballots):  # else any other pile may be the team that lacks
             sheets += (team for pile in piles for team in pile.teams)
-        problems += seemingly_missing(election, files, numbers, sheets)
+        problems = _with_missing(problems, seemingly_missing(election, files, numbers, sheets))
         problems += added_though_retyped([pile.name for pile in piles])
     for result in canvass.results if election.numbering == "per-file" or trial else ():
         problems += _numbered_twice(result.piles)
     return [*problems, *_untyped(canvass)]
+
+
+def _with_missing(said: Sequence[Problem], missing: Sequence[Problem]) -> list[Problem]:
+    """Name a team's file that was not given once: as missing, unless more is known of it than that it holds ballots."""
+    named = {word for one in missing for word in re.split("[ 、；]", str(one.found))}
+    return [*(one for one in said if one.code != "T873" or one.found.values or one.place not in named), *missing]
 
 
 def _numbered_twice(piles: Sequence[Pile]) -> Iterator[Problem]:

@@ -10,7 +10,7 @@ from typing import Any
 from tally.ballots.ballot_numbers import number_key
 from tally.domain.election import Election
 from tally.domain.message import say
-from tally.domain.problem import Problem, Problems, warning
+from tally.domain.problem import FEW, Problem, Problems, warning
 from tally.double_entry.entry import Entry, compared_columns, read_entry
 from tally.records import journal
 from tally.records.originals import laid_out
@@ -33,7 +33,7 @@ def undone(older: Record, record: Record, out: Path, election: Election) -> Iter
         unsaid = (then["collected_from"], counted["collected_from"]) == ("given", "files")
         # With the same files, settings included, another number was given on the command line alone.
         if others or unsaid or (then["collected"] != counted["collected"] and _hashes(older) <= _hashes(record)):
-            given += [*[*files][:3], say("收回{count}张", count=then["collected"])]
+            given += [*[*files][:FEW], *["…"] * (len(files) > FEW), say("收回{count}张", count=then["collected"])]
         else:
             given += [say("改过的 {file}（现在又是改以前的）", file=file) for file in _as_before(files, now, out)]
             if not given and files != now and _stood_before(new, out):

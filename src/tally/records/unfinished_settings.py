@@ -60,6 +60,12 @@ def void_by_rows(election: Election, record: Mapping[str, Any]) -> Iterator[Prob
                 yield error("T506", place(FILE, f"{number}行"), found, remedy, "I1")
 
 
+def unread_collected(election: Election) -> tuple[int, ...]:
+    """Return the numbers of the lines that say behind a # how many ballots were collected."""
+    unread = ((number, _BEHIND_A_HASH.match(line)) for number, line in _lines(election))
+    return tuple(number for number, one in unread if one and one[2] == "collected" and _A_NUMBER.match(one[3]))
+
+
 def _lines(election: Election) -> list[tuple[int, str]]:
     with suppress(OSError):
         return [*enumerate((election.folder / FILE).read_bytes().decode("utf-8", "replace").splitlines(), start=1)]

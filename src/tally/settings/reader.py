@@ -48,6 +48,7 @@ LISTS: Mapping[Any, Message] = {
 }
 _WRONG = object()
 _LONGEST = 200  # characters of a text that may have been meant as another kind of value
+_NOBODY = regex(r"(?is).?|\W*|暂?(无|没有?)人?(退出)?|待定|no(ne)?|.*\s.*")  # or not for certain one person
 _BETWEEN_NAMES = regex("[、，,;；](?![^（(]*[）)])")
 
 
@@ -191,7 +192,8 @@ class Reader:
         if key.setting.people and isinstance(written, str | list):
             texts = [written] if isinstance(written, str) else written
             people = [name.strip() for text in texts if isinstance(text, str) for name in _BETWEEN_NAMES.split(text)]
-            if all(isinstance(text, str) for text in texts) and people != texts:
+            alone = isinstance(written, str) and not _NOBODY.fullmatch(written)
+            if all(isinstance(text, str) for text in texts) and (alone or people != texts):
                 self.read_as(path, _shown(written), json.dumps(people, ensure_ascii=False))
                 return people
         if isinstance(written, dict) and get_origin(key.type) is tuple and is_table(get_args(key.type)[0]):

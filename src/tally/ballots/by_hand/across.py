@@ -28,10 +28,12 @@ def votes_across(grid: Grid, contest: Contest) -> dict[int, list[int]]:
     for row in range(grid.rows) if grid.rows <= WITHIN else ():
         texts = [text.strip() for text in grid.row_texts(row)]
         kinds, cells = {*map(kind_of, texts)}, [texts[column] for column in columns]
-        if not columns:
+        if not columns or all(find_person(cell, keys) is not None for cell in cells):  # each team may have its own
             named = {find_person(text, keys): at for at, text in enumerate(texts)}
             people = range(len(contest.candidates))
             columns = [named[who] for who in people] if {*people} <= {*named} and "number" not in kinds else []
+            if cells and not columns:
+                return {}
         elif all(cell.isdecimal() and len(cell) < 10 for cell in cells):
             figures = [*map(int, cells)]
             of_all = any(map(is_total, texts)) and len({*figures}) == 1 and answers  # 赞成 + 不赞成 + 弃权

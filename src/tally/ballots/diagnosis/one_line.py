@@ -7,18 +7,22 @@ from dataclasses import replace
 from json import dumps
 
 from tally.domain.legend import fold
-from tally.domain.message import NOTHING
+from tally.domain.message import NOTHING, say
 from tally.domain.problem import Problem
 
 
 def with_one_typed_line(problems: Sequence[Problem]) -> list[Problem]:
-    """Give the fullest of the remedies for unread signs (T339), which asks most, to every sign that it speaks of."""
+    """Give the fullest of the remedies for unread signs (T339), which asks most, to every sign that it speaks of.
+
+    A few stray cells are corrected where they stand: a line that another sheet needs would hold for them too.
+    """
     unread = {at: one for at, one in enumerate(problems) if one.code == "T339" and "text" in one.found.values}
     typed = {at: one for at, one in unread.items() if "typed = " in str(one.remedy)}
-    fullest = max((one.remedy for one in typed.values()), key=lambda remedy: len(str(remedy)), default=NOTHING)
-    said = str(fullest)
-    covered = {at for at, one in typed.items() if f"{_key(one)} =" in said}
-    return [replace(one, remedy=fullest) if at in covered else one for at, one in enumerate(problems)]
+    habits = {at: one for at, one in typed.items() if "rather" not in one.remedy.values} or typed
+    fullest = max((one.remedy for one in habits.values()), key=lambda remedy: len(str(remedy)), default=NOTHING)
+    said, stray = str(fullest), say("先照选票改正这几格：为别的表写的 typed 对它们也有效，意思却未必相同")
+    covered = {at: fullest if at in habits else stray for at, one in typed.items() if f"{_key(one)} =" in said}
+    return [replace(one, remedy=covered[at]) if at in covered else one for at, one in enumerate(problems)]
 
 
 def _key(unread: Problem) -> str:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from itertools import accumulate, groupby
+from itertools import accumulate, cycle, groupby
 
 import numpy as np
 
@@ -51,7 +51,7 @@ def _labels(grid: Grid, people: Sequence[str]) -> Iterator[list[str]]:
     wanted = [code_of.get(who, -1) for who in people]
     for lines in (grid.codes.T[:WITHIN, : 4 * _MOST], grid.codes[:WITHIN, : 4 * _MOST]) if code_of else ():
         for at in [at for at, line in enumerate(lines) if np.isin(wanted, line).all()][:1]:
-            places = [lines[at].tolist().index(code) for code in wanted]
+            places = _places(lines[at].tolist(), wanted)
             for near in range(max(at - _NEAR, 0), min(at + _NEAR + 1, len(lines))):
                 texts = [grid.texts[code].strip() for code in lines[near].tolist()]
                 if near == at:  # a label has nothing under it, unlike a box for names
@@ -59,3 +59,13 @@ def _labels(grid: Grid, people: Sequence[str]) -> Iterator[list[str]]:
                     texts = ["" if head else text for text, head in zip(texts, heads, strict=True)]
                 held = [*accumulate(texts, lambda last, text: text or last)] if near <= at else texts
                 yield [held[place] for place in places]
+
+
+def _places(line: Sequence[int], people: Sequence[int]) -> list[int]:
+    """Return where people stand in a line; one who stands for two offices has two places.
+
+    >>> _places([0, 7, 8, 7, 9], [7, 8, 7, 9])
+    [1, 2, 3, 4]
+    """
+    own = {who: cycle([at for at, code in enumerate(line) if code == who]) for who in {*people}}
+    return [next(own[who]) for who in people]

@@ -11,6 +11,7 @@ from tally.ballots.headings import SIGN, WRITE_IN, is_write_in
 from tally.ballots.layouts.arranging import headed
 from tally.ballots.layouts.form_questions import Question
 from tally.ballots.layouts.office_titles import committees_in
+from tally.ballots.remarks import NOTHING
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, warning
 from tally.domain.regex import regex
@@ -32,7 +33,7 @@ def with_write_ins(grid: Grid, row: int, questions: Sequence[Question]) -> tuple
     asked = [at for at, text in enumerate(headings) if at not in read and _FOR_A_NAME.match(text)]
     if not asked:
         return grid, []
-    codes, unanswered = grid.codes.copy(), grid.told(lambda text: text.strip() in UNANSWERED)
+    codes, unanswered = grid.codes.copy(), grid.told(lambda text: text.strip() in UNANSWERED or text.strip() in NOTHING)
     several = len({one.contest.id for one in questions}) > 1
     boxes, plain, problems = Counter[str](), dict[int, str](), list[Problem]()
     for column in asked:

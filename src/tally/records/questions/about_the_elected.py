@@ -7,7 +7,7 @@ from dataclasses import replace
 from itertools import chain, islice
 from typing import Any
 
-from tally.counting.canvass import Canvass
+from tally.counting.canvass import Canvass, ContestResult
 from tally.counting.strangers import empty_columns, misspelt_candidates
 from tally.domain.problem import Problem
 from tally.records.questions.at_stake import is_told
@@ -33,21 +33,32 @@ from tally.records.questions.unlike_piles import too_few_approvals, unlike_piles
 from tally.records.questions.unsettled_figures import lines_again, unsettled_figures
 from tally.records.questions.withheld_approvals import lone_abstentions, seats_unused, short_ballots, withheld_approvals
 
+_FEW = 5  # ballots
+
 
 def about_the_elected(canvass: Canvass, record: Mapping[str, Any], *, trial: bool = False) -> list[Problem]:
     """Ask where a likely slip in what was counted would mean that others are elected."""
     problems = [*like_piles(canvass), *right_to_stand(canvass), *misspelt_candidates(canvass)]
-    problems += (*withheld_approvals(canvass), *unlike_piles(canvass), *seats_unused(canvass), *split_votes(record))
-    problems += (*just_over_half(canvass, trial=trial), *fewer_entitled(canvass), *unsettled_figures(canvass))
+    read = replace(canvass, results=tuple(one for one in canvass.results if not _waits_for_a_sign(canvass, one)))
+    problems += (*withheld_approvals(read), *unlike_piles(read), *seats_unused(read), *split_votes(record))
+    problems += (*just_over_half(read, trial=trial), *fewer_entitled(canvass), *unsettled_figures(canvass))
     problems += (*more_than_printed(canvass), *two_of_a_name(canvass))
     # From the most telling to the least: each is silent where one before it has named a slip.
     for ask in (deciding_runs, too_few_approvals, _of_teams, other_columns, short_ballots, lone_abstentions):
-        problems += ask(canvass, tuple(problems))
+        problems += ask(read, tuple(problems))
     problems += lines_again(canvass, tuple(problems))
     problems += bundles(canvass, tuple(problems), trial=trial)
     if trial:
         return [*problems, *short_on_trial(canvass), *empty_columns(canvass), *other_order_on_trial(canvass)]
     return [*problems, *short_of_people(canvass), *not_returned(canvass), *other_readings(canvass, record)]
+
+
+def _waits_for_a_sign(canvass: Canvass, result: ContestResult) -> bool:
+    """Whether a sign that decides is unread on most ballots of a pile (T681): all that is odd in the figures comes
+    from there, and they will be counted again."""
+    places = [one.place for one in canvass.remarks if one.code == "T681"]
+    unread = (pile for pile in result.piles if 2 * pile.count.doubt.ballots > pile.count.ballots > _FEW)
+    return result.could_change and any(pile.name.startswith(where) for pile in unread for where in places)
 
 
 def _of_teams(canvass: Canvass, said: Sequence[Problem]) -> list[Problem]:

@@ -27,6 +27,7 @@ from tally.records.questions.ranked_figures import ranked_figures
 from tally.records.questions.spare_crosses import spare_crosses
 from tally.records.questions.tidy_stretches import tidy_stretches
 from tally.records.questions.unlike_piles import rather_unlike
+from tally.records.questions.warned_of import warnings_that_decide
 from tally.records.questions.withholding import Withholding, at_most, withholding
 
 _HANDFUL = 10  # numbers or ranges in one sentence
@@ -54,6 +55,7 @@ def look_first(canvass: Canvass, said: Sequence[Problem], *, whole: bool = True)
         yield say("{found}。核对过的不是这一处的，宣布以前对照原票。", found=one.found)
     said = [one for one in said if "numbers" not in one.found.values]  # a word on single ballots hides no stretch
     for result in canvass.results:
+        yield from warnings_that_decide(canvass, result)
         looks = (equal_piles, tidy_stretches, _unlike)
         yield from islice(chain(ranked_figures(result), *(look(canvass, result, said) for look in looks)), 1)
         yield from spare_crosses(result)

@@ -32,8 +32,11 @@ _REMEDY = say("抽几张票对照这一摞的表头和各列（只有两摞的�
 
 def unlike_piles(canvass: Canvass) -> Iterator[Problem]:
     """Ask about one pile of each contest whose approvals, abstentions or void ballots are beyond chance (T880)."""
+    unmarked = {remark.place for remark in canvass.remarks if remark.code == "T875"}
     if not any(remark.code in _TOLD for remark in canvass.remarks):
         for result in canvass.results:
+            if any(pile.name in unmarked for pile in result.piles):  # beside that one, every pile is odd
+                continue
             if (whole := result.count) and len(result.piles) > 1 and whole.ballots <= _MOST:
                 piles = sorted(result.piles, key=lambda pile: pile.count.valid)  # of two, the lesser is the odd one
                 asks = (_approvals, _overvotes, _abstentions, _all_void)

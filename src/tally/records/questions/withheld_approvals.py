@@ -90,6 +90,11 @@ def withheld_approvals(canvass: Canvass) -> Iterator[Problem]:
         yield from _withheld(result, votes_of(result.count), told + own) if result.count is not None else ()
 
 
+def is_of_bare_names(problem: Problem) -> bool:
+    """Whether a question is about names written in without a sign."""
+    return problem.found.values.get("what") in [_WITHHELD[why][0] for why in (Why.UNSIGNED, Why.ONE_TOO_MANY)]
+
+
 def short_ballots(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Problem]:
     """Ask about short ballots that lie together and decide (T888), where no slip was `said` to be in their pile."""
     for result, pile in ((one, pile) for one in canvass.results for pile in one.piles):

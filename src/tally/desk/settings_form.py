@@ -13,9 +13,9 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from tally.desk.answers import Answers
-from tally.documents.layout import ordinal
 from tally.domain.frozen import frozen
 from tally.domain.message import Message, say
+from tally.domain.numerals import ordinal
 from tally.domain.problem import Problems, error, refuse
 from tally.folder.election import FILE
 from tally.settings.toml_file import read_toml, toml_text

@@ -113,17 +113,6 @@ def _number(part: str) -> int:
 _DIGITS = "零一二三四五六七八九十"
 
 
-def ordinal(number: int) -> str:
-    """Return a number up to 99 as titles write it.
-
-    >>> ordinal(5), ordinal(10), ordinal(12), ordinal(21)
-    ('五', '十', '十二', '二十一')
-    """
-    digits = "〇一二三四五六七八九"
-    tens, rest = divmod(number, 10)
-    return (f"{digits[tens] if tens > 1 else ''}十" if tens else "") + (digits[rest] if rest else "")
-
-
 def right_of_body(body: str, date: str) -> float:
     """Return how many characters in from the right the signing body stands, to be centred over a date four in.
 

@@ -10,11 +10,11 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from tally.documents.ballot_sheets import sheet_title
-from tally.documents.layout import ordinal
 from tally.documents.templates import environment
 from tally.domain.election import Contest
 from tally.domain.frozen import frozen
 from tally.domain.message import Translate, say
+from tally.domain.numerals import ordinal
 from tally.domain.problem import Problems, error
 from tally.folder.candidates import COLUMNS as CANDIDATES
 from tally.folder.candidates import INTRODUCTION

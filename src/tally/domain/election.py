@@ -218,7 +218,7 @@ class Election:
     schema: Annotated[Version, Setting("这种文件的版本", required=True)] = 1
     title: Annotated[str, Setting("大会的全称，印在文书上")]
     unit: Annotated[str, Setting("单位")]
-    term: Annotated[str, Setting("第几届")] = ""
+    term: Annotated[str, Setting("第几届", nth="届")] = ""
     date: Annotated[date, Setting("选举日期")]
     rules: Annotated[str, Setting("选举规则的编号，或自己的规则文件")]
     stage: Annotated[Stage, Setting("哪一次投票：正式选举、预选、再次投票、另行选举、第一次全会")] = Stage.FORMAL

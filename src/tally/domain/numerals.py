@@ -30,6 +30,15 @@ def number_in_words(text: str) -> int:
     return _NUMBERS.get(text.replace("两", "二").replace("一十", "十"), 0)
 
 
+def ordinal(number: int) -> str:
+    """Return a number up to 99 as titles write it.
+
+    >>> ordinal(5), ordinal(10), ordinal(12), ordinal(21)
+    ('五', '十', '十二', '二十一')
+    """
+    return _TENS[number // 10] + _ONES[number % 10]
+
+
 def in_digits(text: str) -> str:
     """Return a text with the numbers of ballots, votes and people in digits, and a number that ends it.
 

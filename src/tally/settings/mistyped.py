@@ -31,6 +31,8 @@ _UNSEEN = regex("[\u00ad\u200b-\u200f\u2060\ufeff]")
 _IN_BRACKETS = regex(rf"([{re.escape(OPEN)}]{{1,2}})([^{re.escape(OPEN + CLOSE)}]+)([{re.escape(CLOSE)}]{{0,2}})")
 _ONE_LINE = regex(r"[\[［【]([a-z_]+)[\]］】]\s*([a-z_]+\s*[=＝].*)")
 _OF_A_CONTEST = regex(r"\s*[\[［【]{1,2}contest[\]］】]{1,2}\s*(?!(?:id|office)\b)[a-z_]+\s*[=＝]")
+_BLANK_BEFORE = regex(r'\s*(?:""|\[\])(?=\s*\w)')
+_WORDS_BEHIND = regex(rf'\s*("[^"]+")\s+([^{DOUBLE}{REMARK}=＝\s][^{DOUBLE}=＝]*)')
 _BARE_KEY = regex(r"[\w.-]+", re.ASCII)
 _DATE = regex(
     r"(\d{4})\s*[-/.年]\s*(\d{1,2})\s*[-/.月]\s*(\d{1,2})\s*日?[T\s]*"
@@ -212,9 +214,15 @@ def _read(statement: str) -> str:
         name, _, value = text.strip().partition(" ")
         raise _AskError(say("没有等号"), f"{_name(name)} = {value.strip()}" if value.strip() else "")
     name = _name(key[2], quoted=bool(key[1]))
+    blank = _BLANK_BEFORE.match(text, key.end())
     try:
-        value = _Value(text, key.end()).whole()
+        value = _Value(text, (blank or key).end()).whole()
+        if blank and value:  # it may as well be a remark that has lost its #
+            listed = "[" in blank[0] and not value.startswith("[")
+            raise _AskError(say("写在了引号或括号的外面"), f"[{value}]" if listed else value)
     except _AskError as asked:
+        if not blank and (behind := _WORDS_BEHIND.fullmatch(text, key.end())):
+            raise _AskError(say("引号后面还有字"), f"{name} = {behind[1]}  # {behind[2]}") from None
         raise _AskError(asked.fault, f"{name} = {asked.meant}" if asked.meant else f"{name} =", asked.date) from None
     return f"{name} = {value}" if value else ""
 

@@ -16,7 +16,7 @@ from typing import Any, get_args, get_origin
 
 from tally.domain.message import NOTHING, Message, say
 from tally.domain.moment import Moment
-from tally.domain.numerals import number_in_words
+from tally.domain.numerals import number_in_words, ordinal
 from tally.domain.problem import Problem, error, place, warning
 from tally.domain.regex import regex
 from tally.domain.setting import Setting
@@ -161,6 +161,8 @@ class Reader:
         sections = tuple(sections_with(name, self._top))
         if "" in sections:
             return say("把这一行挪到文件开头，第一个 [ ] 以前")
+        if sections == ("[[contest]]",):
+            return say("把这一行挪到 [[contest]] 下面；每种选票各有一节，看清 office，放在它说的那一种里")
         if sections:
             return say("把这一行挪到 {sections} 下面；还没有这一节的，先加上", sections=" / ".join(sections[:3]))
         if name in ("ruling", "rulings", "裁定") and "ruling" not in self._top:
@@ -202,6 +204,9 @@ class Reader:
         if key.type is int and isinstance(written, str) and (number := number_in_words(written)):
             self.read_as(path, written, str(number))
             return number
+        if key.setting.nth and (number := _small_number(str(written))):
+            self.read_as(path, str(written), meant := f"第{ordinal(number)}{key.setting.nth}")
+            return meant
         return written
 
     def as_known(self, path: str, written: Any, known: Sequence[Any]) -> Any:
@@ -283,6 +288,10 @@ def _as_meant(name: str, kind: Any, written: object) -> Message | None:
     if value == UNREAD or isinstance(value, str) != (kind is str) or not _is_of(kind, value):
         return None
     return say("写成：{meant}", meant=f"{name} = {_shown(value) if kind is not str else json.dumps(value)}")
+
+
+def _small_number(text: str) -> int:
+    return int(text) if text.isdecimal() and len(text) <= 2 else number_in_words(text)
 
 
 def _no_digits(kind: Any, written: object) -> Message | None:

@@ -106,6 +106,8 @@ def _plain(line: Line) -> Row:
 
 def _row(line: Line, translate: Translate) -> Row:
     status = STATUS[line.status]
+    if line.doubtful:
+        status = say("待裁定：{status}", status=status)
     if line.preliminary:
         status = say("预选：{status}", status=status)
     if line.rehearsal:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from contextlib import suppress
+from pathlib import Path
 
 from tally.counting.missing import with_collected
 from tally.domain.election import Election
@@ -11,6 +12,15 @@ from tally.domain.problem import Problem, Problems, warning
 from tally.records import journal
 from tally.records.store import FILE, as_typed, leads_out, read_record
 from tally.records.vote_chain import OUT
+
+
+def ballots_before(folder: Path) -> list[str]:
+    """Return the ballot files of a folder's last count, where all of them lie in it."""
+    with suppress(Problems, OSError, KeyError, TypeError):
+        files = [file for file in read_record(folder / OUT / FILE)["inputs"] if file["role"] == "ballots"]
+        if all(not leads_out(file["path"]) and (folder / file["path"]).is_file() for file in files):
+            return [as_typed(file, folder / file["path"]) for file in files]
+    return []
 
 
 def as_before(election: Election) -> tuple[Election, list[str], list[Problem]]:

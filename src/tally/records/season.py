@@ -30,7 +30,7 @@ from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, Severity, error, errors_among, warning
 from tally.folder.election import FILE, read_election
 from tally.records import journal
-from tally.records.as_before import as_before
+from tally.records.as_before import as_before, ballots_before
 from tally.records.atomic import SEAL
 from tally.records.beside.other_files import not_made_use_of
 from tally.records.count_election import count_election
@@ -143,6 +143,7 @@ class Line:
     ballots: int = 0
     preliminary: bool = False
     rehearsal: bool = False
+    doubtful: bool = False  # rulings may yet elect others
     vote: tuple[str, ...] = ()  # what tells it from every other vote
     unused: tuple[Unused, ...] = ()
     to_look_at: tuple[Message, ...] = ()  # ballots of a single entry that decide a seat, if they were mistyped
@@ -290,7 +291,7 @@ def count_folder(root: Path, folder: Path, second: str | None, resume: bool, tol
         record = unchanged_record(election, second) if resume else None
         if record is not None:
             return replace(_as_it_stands(name, election, record, not_counted(election, record, told)), unchanged=True)
-        paths = [str(path) for path in ballots_in(folder)]
+        paths = [str(path) for path in ballots_in(folder)] or ballots_before(folder)
         election, compared, taken_over = as_before(election)
         canvass, record = count_election(election, paths, (_second(folder, second) or compared) if paths else [])
         thoughts = second_thoughts(canvass, record, told=told)
@@ -365,6 +366,7 @@ def _line(
         ballots=sum(file.get("ballots", 0) for file in record["inputs"]),
         preliminary=election.preliminary,
         rehearsal=rehearsal,
+        doubtful=any(contest["doubtful"]["could_change_result"] for contest in contests),
         vote=() if rehearsal else which_vote(election),
     )
 

@@ -11,6 +11,7 @@ import numpy as np
 from tally.ballots.ballot_columns import TIMES_HEADING, UNSURE_TIMES, times_of
 from tally.ballots.foot import Rows
 from tally.ballots.headings import BOOKKEEPING, NEVER_READ, NOTES, Headings, folded
+from tally.ballots.mixed_heaps import some_of_a_heap
 from tally.ballots.several_numbers import A_HEAP, several_numbers
 from tally.ballots.suspicion import each
 from tally.domain.ballot import Batch, Choice
@@ -71,6 +72,8 @@ def with_equal_ballots(grid: Grid, headings: Headings, rows: Rows, batch: Batch)
         wrong.append(int(rows[times.argmax()]))
     if wrong:
         remedy = say("写整数：这一行代表几张同样的票；只代表一张的留空")
+        if any(grid.text(row, column).strip() == "0" for row in wrong):
+            remedy = say("一张也没有的，删去那一行。{remedy}", remedy=remedy)
         return batch, each(wrong, lambda row: _no_number(grid, row, column, remedy))
     number = batch.numbers[first] if batch.numbers else ""
     found = say("有{rows}行各代表几张同样的票，共{ballots}张", rows=len(several), ballots=int(times[several].sum()))
@@ -80,7 +83,7 @@ def with_equal_ballots(grid: Grid, headings: Headings, rows: Rows, batch: Batch)
     said += _against_numbers(grid, column, rows, batch.numbers, times) if batch.numbers else []
     said += _odd_heaps(grid, column, rows, times)
     said += (*_forgotten(grid, column, rows, times), *_heap_twice(grid, column, rows, batch, times))
-    said += _no_heaps(grid, column, rows, times)
+    said += (*_no_heaps(grid, column, rows, times), *some_of_a_heap(grid, headings.remark, rows, times))
     if len(several) > _SORTED and np.array_equal(times, (batch.marks == Mark.APPROVE).sum(axis=0)):
         found = say("每一行的张数都恰是这一行赞成的人数，却当作同样的票计入了")
         said.append(warning("T857", where, found, say("是每张票选了几人的，表头改为“已选”")))

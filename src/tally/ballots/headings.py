@@ -316,7 +316,7 @@ def without_column(grid: Grid, row: int, contest: Contest, people: Container[int
             "T333",
             grid.place(row),
             say("没有候选人“{name}”的一列", name=candidate.name),
-            left if candidate.key in gone else say("补上这一列；姓名应与候选人名单一致"),
+            left if candidate.key in gone else say("补上这一列；姓名应与候选人名单一致；选票上没有这个人的，改名单"),
         )
         for index, candidate in enumerate(contest.candidates)
         if index not in people

@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from tally.ballots.ballot_columns import BALLOT_COLUMNS, with_times, with_void
 from tally.domain.election import Contest
-from tally.domain.legend import fold
+from tally.domain.legend import FAMILIES, fold
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, error
+from tally.names.titles import is_likely_name
 from tally.sheets.grid import Grid
 
 _VOID = ("废票", "无效", "无效票", "作废")
@@ -31,6 +32,11 @@ def _remedy(grid: Grid, row: int, column: int) -> Message:
         return say("这一列像是每张票选了几人：表头改为“已选”，计票时会与符号对照")
     if "".join(heading.split()) in _VOID:
         return with_void(say("写好以后删去这一列"), heading)
+    if is_likely_name(heading.strip()) and 2 * sum(fold(text) in FAMILIES for text in cells) > len(cells):
+        return say(
+            "改正姓名；是另一种选票的候选人，移到那种选票的工作表；是另选的人，把姓名逐票填在“另选他人1”一列；"
+            "选票上印着的，写进候选人名单（退出了的再写 withdrawn），不要删去这一列：有没有超选，要连它一起看"
+        )
     remedy = say(
         "改正姓名；是另一种选票的候选人，移到那种选票的工作表；是另选的人，把姓名逐票填在“另选他人1”一列；"
         "不是选票内容的，删去这一列。"

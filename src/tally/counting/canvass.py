@@ -9,7 +9,7 @@ from tally.ballots.notes.unused_text import Unused
 from tally.counting.decide import could_change, decide, void
 from tally.counting.identities import identity_problems
 from tally.counting.kernel import count
-from tally.counting.missing import Entered, lacking_alike, number_problem, skipped_numbers
+from tally.counting.missing import Entered, lacking_alike, number_problem, said_above, skipped_numbers
 from tally.counting.seen_numbers import Numbers
 from tally.counting.slips.exchanged import exchange_problems
 from tally.counting.slips.why_withheld import Withheld
@@ -162,7 +162,7 @@ def canvass_counts(
         result, found = _contest_result(election, book, contest, counted, unused, others)
         problems += found
         results.append(result)
-    said = refuse(lacking_alike(problems))
+    said = refuse(said_above(lacking_alike(problems)))
     return Canvass(election, book, election_quorum(book, election), tuple(results), said, unused)
 
 

@@ -131,6 +131,17 @@ def lacking_alike(problems: Sequence[Problem]) -> list[Problem]:
     return said
 
 
+def said_above(problems: Sequence[Problem]) -> list[Problem]:
+    """Send people to a figure in their own sheet that does not agree (T857), before they count the box again."""
+    where = next((one.place for one in problems if one.code == "T857"), "")
+    return [
+        replace(one, remedy=say("先照 T857 核对 {place}；{remedy}", place=where, remedy=one.remedy))
+        if where and one.code == "T507"
+        else one
+        for one in problems
+    ]
+
+
 def skipped_numbers(election: Election, contest: Contest, piles: Sequence[Entered]) -> list[Problem]:
     """Ask about 票号 or teams that are not there although as many ballots were entered as there are (T872, a warning):
     some may be missing and others entered twice, or the number collected was taken from the rows."""

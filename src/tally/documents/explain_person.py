@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Mapping
 from difflib import get_close_matches
 
@@ -194,6 +195,10 @@ def _nobody(record: Part, name: str) -> Problem:
     names = [
         person["name"] for contest in record["contests"] for person in (*contest["candidates"], *contest["write_ins"])
     ]
+    written = re.compile(f"(写有|、){re.escape(normalise(name).written)}[、，]")
+    if any(one["code"] == "T683" and written.search(one["found"]) for one in record["problems"]):
+        found = say("{name}写在另选他人栏里，没有一票计入", name=name)
+        return error("T662", "result.json", found, say("看其中一张为什么不计：tally explain --ballot 票号"))
     near = get_close_matches(normalise(name).written, names, n=3, cutoff=0.5)
     return error(
         "T662",

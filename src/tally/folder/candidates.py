@@ -35,6 +35,9 @@ _OTHER_BODY = {
     kind: regex(rf"(.{{1,3}}[、.)）])?{other}工?委(委员)?(候选人.{{0,12}})?[:：]?")
     for kind, other in ((Kind.DW, "纪"), (Kind.JW, "党"))
 }
+A_SHEET_EACH = say("每种选票各用一张工作表，以所选职务为名")
+DOUBTS = ("T278", "T279", "T281")
+"""The warnings that somebody in a list may be no candidate."""
 INTRODUCTION: Sequence[Column] = (
     Column("resume", ("简历", "个人简历", "主要简历", "resume")),
     Column("conduct", ("现实表现", "主要表现", "conduct")),
@@ -123,7 +126,7 @@ def _of_the_other_body(table: Table, rows: Sequence[Row], kind: Kind) -> Iterato
             sorts |= posts and at == rows[0].columns["post"]
             if _OTHER_BODY[kind].fullmatch(text.strip()) and (alone or sorts or _all_say_which(table, rows, at)):
                 found = say("这里写着“{text}”，这张表上的人却都算作同一种选票的候选人", text=text.strip()[:20])
-                yield warning("T281", table.place(number, at), found, say("每种选票各用一张工作表，以所选职务为名"))
+                yield warning("T281", table.place(number, at), found, A_SHEET_EACH)
                 return
 
 

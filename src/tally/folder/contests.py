@@ -16,7 +16,7 @@ from tally.domain.placeholders import unfilled
 from tally.domain.problem import Problem, Problems, error
 from tally.domain.regex import regex
 from tally.folder.candidate_notes import called_written_in, somebody_left
-from tally.folder.candidates import read_candidates
+from tally.folder.candidates import A_SHEET_EACH, read_candidates
 from tally.folder.seats_said import other_seats, other_total, out_of, to_elect
 from tally.folder.settings_file import SettingsFile
 from tally.folder.withdrawn import candidates_meant, withdrawn_nobody
@@ -46,9 +46,21 @@ def read_contests(
                 file.add("T113", f"{path}.{key}", found, say("每种选票的 id 和 office 各不相同"))
         contests += [contest] if contest is not None else []
         paths += [path] if contest is not None else []
+    _one_list_for_both(contests, paths, file)
     for contest, path in zip(contests, paths, strict=True):
         withdrawn_nobody(contest, contests, f"{path}.withdrawn", file)
     return tuple(contests)
+
+
+def _one_list_for_both(contests: Sequence[Contest], paths: Sequence[str], file: SettingsFile) -> None:
+    """Refuse one sheet for both committees where it says itself that it holds two lists (T113)."""
+    lists = {one.kind: ({who.key for who in one.candidates}, path) for one, path in zip(contests, paths, strict=True)}
+    parted = [one for one in file.problems if one.remedy == A_SHEET_EACH]
+    if parted and lists.keys() >= {Kind.DW, Kind.JW} and lists[Kind.DW][0] == lists[Kind.JW][0]:
+        file.problems[:] = [one for one in file.problems if one not in parted]
+        found = say("党委、纪委的候选人在同一张工作表里（{place}），分不开", place=parted[0].place)
+        remedy = say("{remedy}，写在 candidates 的 # 后面", remedy=A_SHEET_EACH)
+        file.add("T113", f"{lists[Kind.JW][1]}.candidates", found, remedy)
 
 
 def _contest(

@@ -4,13 +4,14 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Mapping
+from dataclasses import replace
 from functools import cache
 from pathlib import Path
 from typing import Any
 
 from tally.domain.election import InputFile
 from tally.domain.message import NOTHING, Message, say
-from tally.domain.problem import Problems, place, warning
+from tally.domain.problem import Problem, Problems, place, warning
 from tally.settings.reader import Reader
 from tally.settings.said_once import once_a_line
 from tally.settings.toml_file import read_toml
@@ -77,5 +78,10 @@ class SettingsFile(Reader):
         try:
             return workbook.table(the_sheet(workbook, sheet if mark else None, place(self.file, path)))
         except Problems as refused:
-            self.problems += refused.problems
+            self.problems += map(_a_sheet_each, refused.problems) if role == "candidates" else refused.problems
             return None
+
+
+def _a_sheet_each(problem: Problem) -> Problem:
+    remedy = say("{first}；{then}", first=problem.remedy, then=say("每种选票各用一张工作表，以所选职务为名"))
+    return replace(problem, remedy=remedy) if problem.code == "T266" else problem

@@ -22,7 +22,7 @@ from tally.records.saved_again import changed_since
 from tally.records.store import REPLACED, parse_record
 from tally.records.vote_chain import OUT, seen_from
 
-_OF_THE_ENTRY = ("T322", "T684", "T857", "T872", "T874", "T875", "T876", "T880", "T881", "T883")
+_OF_THE_ENTRY = ("T322", "T684", "T856", "T857", "T872", "T874", "T875", "T876", "T880", "T881", "T883")
 _TYPED = ("ballots", "second", "rulings", "candidates", "roster", "rules")
 
 

@@ -14,6 +14,7 @@ from tally.domain.election import Election, InputFile
 from tally.domain.frozen import frozen
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, error, errors_among
+from tally.folder.candidates import DOUBTS
 from tally.records.contest_record import unplaced_names
 from tally.records.number_known import with_number_known
 from tally.records.record import make_record
@@ -46,7 +47,9 @@ def count_election(
     entered = read_entered(election, paths, second, skip, engine, watch)
     problems = (*entered.counted.problems, *entered.remarks)
     if errors_among(problems):
-        refuse_errors(problems, before=preconditions(election))
+        lacking = any(one.code in ("T333", "T376") for one in problems)  # whom the list may have wrongly
+        of_the_list = (one for one in election.remarks if lacking and one.code in DOUBTS)
+        refuse_errors(problems, before=(*preconditions(election), *of_the_list))
     try:
         result = canvass_counts(
             election, entered.counted.counts, [*election.remarks, *problems], entered.counted.unused

@@ -8,6 +8,7 @@ from tally.domain.election import Contest, Election
 from tally.domain.kinds import Stage
 from tally.domain.message import say
 from tally.domain.problem import Problem, place, warning
+from tally.folder.candidates import DOUBTS
 from tally.rules.book import RuleBook
 from tally.rules.candidate_surplus import still_standing
 from tally.rules.officers import officer_problems
@@ -17,7 +18,8 @@ def paper_remarks(book: RuleBook, election: Election) -> Mapping[str, tuple[Prob
     """Return the problems of each paper by its number.
 
     D5: a scrutineer or counter who is a candidate (T406). D20 (T280): a candidate of whom less is told than of others.
-    D21 (T445): nobody has filled in the team whose structure the plan explains. D6 (T448): somebody withdrew.
+    D21 (T445): nobody has filled in the team whose structure the plan explains. D6 (T448): somebody withdrew,
+    or may be no candidate (`DOUBTS`).
     """
     officers = tuple(problem for problem, _ in officer_problems(book, election.officers, election.contests))
     introductions = tuple(problem for contest in election.contests for problem in _unequal(contest))
@@ -25,6 +27,7 @@ def paper_remarks(book: RuleBook, election: Election) -> Mapping[str, tuple[Prob
     explained = election.stage in (Stage.FORMAL, Stage.PRELIMINARY) and not election.team
     team = () if not explained else (warning("T445", "roster.xlsx › 班子", found, remedy),)
     ballots = tuple(problem for contest in election.contests for problem in _still_printed(contest))
+    ballots += tuple(problem for problem in election.remarks if problem.code in DOUBTS)
     return {"D5": officers, "D6": ballots, "D20": introductions, "D21": team}
 
 

@@ -23,6 +23,12 @@ _LINES = {
     Flaw.CROSSED: say("被单元格的斜线划过"),
 }
 _OF_HEADINGS = (Flaw.STRUCK, Flaw.PARTLY_STRUCK, Flaw.WORDED, Flaw.SHOWN_OTHERWISE, Flaw.PERHAPS)
+_OF_A_PERSON = ("姓名", "候选人", "候选人姓名")  # headings
+_OF_THE_ROW = say("不算的，删去这一行；仍然算的，取消删除线")
+_OF_THE_WITHDRAWN = say(
+    "{remedy}。退出的候选人，选票上印着的不要删：取消删除线，在 election.toml 的 [[contest]] 下写 withdrawn",
+    remedy=_OF_THE_ROW,
+)
 _OF_A_ROW = ("票号", "序号", "编号", "选票编号", "张数")  # headings
 _LONGEST = 20  # characters of a cell that a sentence shows
 _LISTED = 50  # further comments
@@ -63,7 +69,7 @@ def misleading(
     looks = {
         at: flaw for at, flaw in sorted(looks.items()) if at[0] in rows or (at[0] == heading and flaw in _OF_HEADINGS)
     }
-    problems += _struck(sheet, looks, columns, heading)
+    problems += _struck(sheet, looks, columns, min(rows, default=0) - 1 if heading is None else heading)
     problems += [_unseen(sheet, *at) for at, flaw in looks.items() if flaw is Flaw.UNSEEN]
     problems += _worded(sheet, [at for at, flaw in looks.items() if flaw is Flaw.WORDED], len(rows))
     shown = [at for at, flaw in looks.items() if flaw is Flaw.SHOWN_OTHERWISE]
@@ -111,20 +117,28 @@ def _last_line(text: str) -> str:
     return (text.splitlines() or [""])[-1].strip()[:_LONGEST]
 
 
-def _struck(sheet: Sheet, looks: FlawsByCell, columns: Collection[int], heading: int | None) -> Iterator[Problem]:
+def _struck(sheet: Sheet, looks: FlawsByCell, columns: Collection[int], heading: int) -> Iterator[Problem]:
     """Yield a problem for each struck cell, and a single one for a row all of which is struck."""
     by_row: dict[int, list[int]] = {}
     for (row, column), flaw in looks.items():
         if flaw in _LINES:
             by_row.setdefault(row, []).append(column)
+    titles = {column: "".join(sheet.text(heading, column).split()) for column in columns}
+    gone = {*by_row.get(heading, ())}  # with its heading, a column is one cause
+    of_people = not {*titles.values()}.isdisjoint(_OF_A_PERSON) and "票号" not in titles.values()
+    of_a_row = _OF_THE_WITHDRAWN if of_people else _OF_THE_ROW
     for row, struck in by_row.items():
         if 1 < len(struck) == sum(sheet.text(row, column).strip() != "" for column in {*columns}):
-            yield error("T801", sheet.place(row), say("整行被划掉"), say("不算的，删去这一行；仍然算的，取消删除线"))
+            yield error("T801", sheet.place(row), say("整行被划掉"), of_a_row)
             continue
         for column in struck:
             found = say("“{text}”{line}", text=_short(sheet, row, column), line=_LINES[looks[row, column]])
-            title = "" if heading is None else "".join(sheet.text(heading, column).split())
-            remedy = _instead_of_a_line(looks[row, column], title, heads=row == heading)
+            named = of_people and titles.get(column) in _OF_A_PERSON and looks[row, column] is not Flaw.PARTLY_STRUCK
+            remedy = (
+                of_a_row
+                if named
+                else _instead_of_a_line(looks[row, column], titles.get(column, ""), heads=column in gone)
+            )
             yield error("T801", sheet.place(row, column), found, remedy)
 
 
@@ -136,7 +150,7 @@ def _instead_of_a_line(flaw: Flaw, title: str, *, heads: bool) -> Message:
     if heads:
         return say("取消删除线；是候选人退出了的，再在 election.toml 的 [[contest]] 下写 withdrawn")
     if title in _OF_A_ROW:
-        return say("不算的，删去这一行；仍然算的，取消删除线")
+        return _OF_THE_ROW
     return say("作废的，清空这一格；仍然有效的，取消删除线")
 
 

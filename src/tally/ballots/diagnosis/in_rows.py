@@ -51,6 +51,7 @@ def traced_in_rows(sheet: Grid, problems: Sequence[Problem]) -> list[Problem]:
         if _of(own, _EMPTY_ROW) and row < sheet.rows and not sheet.codes[:, row].any():
             changed |= _following(_of(own, _UNNUMBERED))  # a list of no names was spread as abstentions
         changed |= dict(_lost(own)) or dict(_moved_right(sheet, row, own)) or dict(_stray(sheet, row, rows))
+        changed |= dict(_sum_of_heaps(sheet, row, own))
         changed |= dict(_closing(sheet, row, own, alone=alone)) or dict(_of_figures(sheet, row, own))
     return [changed.get(index, problem) for index, problem in enumerate(problems)]
 
@@ -117,6 +118,15 @@ def _stray(sheet: Grid, row: int, rows: _Rows) -> _Changes:
         while row == sheet.rows - 1 and (empty := _of(rows.get(above, ()), _EMPTY_ROW)):
             yield from _following(empty)
             above -= 1
+
+
+def _sum_of_heaps(sheet: Grid, row: int, own: Sequence[_Placed]) -> _Changes:
+    """A last row with nothing but the sum of the figures above it is a total. A 票号 would make it a heap."""
+    cells = np.flatnonzero(sheet.codes[:, row]).tolist() if row == sheet.rows - 1 else []
+    for one in _of(own, _UNNUMBERED) if len(cells) == 1 else ():
+        *above, last = sheet.column_texts(cells[0])
+        if last == str(sum(int(text) for text in above if text.isdecimal() and len(text) < 10)):
+            yield one.index, replace(one.problem, remedy=say("这个数是上面各行之和：在票号一列写“合计”"))
 
 
 def _closing(sheet: Grid, row: int, own: Sequence[_Placed], *, alone: bool) -> _Changes:

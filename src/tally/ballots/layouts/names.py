@@ -10,7 +10,7 @@ from itertools import zip_longest
 import numpy as np
 import numpy.typing as npt
 
-from tally.ballots.ballot_columns import BALLOT_COLUMNS, REMARK_HEADING, is_of_the_row
+from tally.ballots.ballot_columns import BALLOT_COLUMNS, OF_VALIDITY, REMARK_HEADING, is_of_the_row, with_void
 from tally.ballots.ballot_numbers import unlike_numbers
 from tally.ballots.foot import Rows, above_foot, ballots_above
 from tally.ballots.headings import COUNTING, SIGN, WRITE_IN, folded, is_write_in, unheaded
@@ -331,7 +331,11 @@ def _unknown(grid: Grid, row: int, column: int, text: str, contest: Contest) -> 
         "T367",
         grid.place(row, column),
         say("“{text}”不是{office}的候选人", text=text[:20], office=contest.office),
-        say("改正姓名，几个姓名之间写“、”；是另选他人的，填在“另选他人1”一列，旁边的“另选他人1符号”一列填所画的符号"),
+        with_void(say("再清空这一格"), text)
+        if OF_VALIDITY.search(text)
+        else say(
+            "改正姓名，几个姓名之间写“、”；是另选他人的，填在“另选他人1”一列，旁边的“另选他人1符号”一列填所画的符号"
+        ),
     )
 
 

@@ -26,6 +26,7 @@ from tally.ballots.layouts.layout import (
     kind_of,
     last_filled,
     rows_naming,
+    stands,
 )
 from tally.ballots.layouts.tally_blocks import MOST_ABREAST, too_many_abreast
 from tally.ballots.layouts.three_headings import ANSWERS
@@ -80,7 +81,24 @@ def _among_each_other(grid: Grid, contest: Contest, row: int, contests: Sequence
             "表格软件给重名的表头加了编号：把{headings}改回姓名（套用了表格的，先转换为区域）", headings=renamed
         )
     problem = error("T685", grid.place(row), found, remedy)
+    problem = problem if renamed else _somebody_lacks(grid, row, (contest, *others)) or problem
     return [Part(each_contest, "matrix", problems=(problem,)) for each_contest in (contest, *others)]
+
+
+def _somebody_lacks(grid: Grid, row: int, contests: Sequence[Contest]) -> Problem | None:
+    """Name the candidate or two for want of whom a row does not part into its contests, and who is there instead."""
+    texts = grid.row_texts(row)
+    there = [(one, {find_person(text, keys_of(one)) for text in texts}) for one in contests]
+    names = tuple(who.name for one, found in there for at, who in enumerate(one.candidates) if at not in found)
+    if not 0 < len(names) <= 2:
+        return None
+    strange = (at for at, text in enumerate(texts) if is_likely_name(text.strip()) and not kind_of(text))
+    column = next((at for at in strange if not stands(texts[at], contests)), None)
+    found = say("几种选票排在一行，却少了{names}", names=names)
+    found = found if column is None else say("{found}，多了“{text}”", found=found, text=texts[column].strip())
+    return error(
+        "T685", grid.place(row, column), found, say("照候选人名单改正姓名，或补上少了的一列；名单写错的，改名单")
+    )
 
 
 def _named_down(grid: Grid, contest: Contest, row: int) -> bool:

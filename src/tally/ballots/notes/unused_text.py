@@ -45,6 +45,7 @@ _FEW = 12  # ballots, among which every text may be another
 _MOST = 2000  # texts of a column that are looked at
 _LONGEST = 100  # characters of a line; of a longer one both ends are kept
 _OF_A_PERSON = regex(r"(?<!\d)(?<!0\.)\d{11,}[Xx]?|(\d{1,3}\.){3}\d{1,3}")  # telephone, identity card, IP address
+_OF_A_FORM = regex("(?i)来源(详情)?|来自IP|提交(答卷)?时间")  # headings
 _OF_THE_PAGE = regex(r"[第共页\W]*|第1页，共99页|\w+\s\w+选票录入表（应选\d+名）")  # as the entry workbook is printed
 _OF_THE_COVER = regex(
     r"(录入|复核|监票)人：|第\W*\w?\W*份录入\W*共\W*\w?\W*份|选票类别|应[选到]|候选人|实到|发出|收回|已录入|[有无]效|核对|相符|一致"
@@ -276,6 +277,8 @@ def _column(grid: Grid, place: str, heading: str, cells: Codes) -> Iterator[Unus
     personal |= bool(
         ACCOUNT.fullmatch(folded(heading)) or TOOK.search(heading) or ("姓名" in heading and times.max() == 1)
     )
+    # What a form notes of every answer alike tells nothing: one source, one day.
+    personal |= bool(_OF_A_FORM.fullmatch(heading)) and len({grid.texts[at].partition(" ")[0] for at in used}) == 1
     if personal:
         forms = {at: (grid.texts[at].isascii(), grid.texts[at].isalnum()) for at in codes}
         alike = Counter(forms.values())

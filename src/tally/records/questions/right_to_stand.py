@@ -40,7 +40,10 @@ def _left_out_elsewhere(canvass: Canvass) -> Iterator[Problem]:
                 {"name": name, "office": contest.office},
                 say("退出的，写 withdrawn，再计票；没有退出的，不用改"),
             )
-            if any(has_withdrawn(one, name) for one in others):
+            left = [one for one in others if has_withdrawn(one, name)]
+            if left and all(who.key != name for one in left for who in one.candidates):
+                found = say("{name}写在{other}的 withdrawn 里，却当选{office}", other=left[0].office, **facts)
+            elif left:
                 found = say("{name}退出了另一种选举，却当选{office}", **facts)
             elif earlier and may_be_among(name, earlier.withdrawn):
                 found = say("{name}在上一次投票时已经退出，却当选{office}", **facts)

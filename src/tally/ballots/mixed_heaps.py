@@ -1,0 +1,33 @@
+"""A heap whose remark says that its ballots are not all alike (其中1张另选某某): the row holds for each of them."""
+
+from __future__ import annotations
+
+from tally.ballots.foot import Rows
+from tally.ballots.suspicion import each
+from tally.domain.message import say
+from tally.domain.numerals import number_in_words
+from tally.domain.problem import Problem, error
+from tally.domain.regex import regex
+from tally.domain.text_width import quoted
+from tally.sheets.grid import Grid
+
+_SOME = regex(r"(?:其中|[内含]|[^另还没]有|^有)有?\s*([\d一两二三四五六七八九十]{1,3})\s*[张票](?![没未不])\w{0,2}另选")
+
+
+def some_of_a_heap(grid: Grid, remarks: int | None, rows: Rows, times: Rows) -> list[Problem]:
+    """Refuse rows of several ballots, only some of which have a name written in (T385)."""
+    if remarks is None:
+        return []
+    remedy = say("把不一样的票另起一行，两行各写自己的张数，再删去这句备注")
+
+    def problem(row: int) -> Problem:
+        found = say("备注写着“{text}”，这一行的每一张却都照同样的计", text=quoted(grid.text(row, remarks)))
+        return error("T385", grid.place(row, remarks), found, remedy)
+
+    noted = grid.told(_SOME.search)[grid.codes[remarks, rows]]
+    heaps = zip(rows[noted].tolist(), times[noted].tolist(), strict=True)
+    return each([row for row, ballots in heaps if _how_many(grid.text(row, remarks)) < ballots], problem)
+
+
+def _how_many(remark: str) -> int:
+    return min(int(some) if some.isdecimal() else number_in_words(some) for some in _SOME.findall(remark))

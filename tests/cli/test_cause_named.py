@@ -10,8 +10,9 @@ from openpyxl import load_workbook
 from openpyxl.styles import Font
 
 from building import NAMES, a_folder, a_whole_folder, a_workbook, ballot_rows
+from cli.test_every_way_in import EAST, WEST
 from cli.test_one_way_on import codes
-from cli.test_round_the_totals import PEOPLE
+from cli.test_round_the_totals import HEAD, PEOPLE
 from cli.test_teams_advised import teams
 from running import Run, tally
 from tally.settings.mistyped import mended
@@ -74,6 +75,8 @@ def test_one_name_mistyped_in_a_row_of_both_committees(tmp_path: Path) -> None:
     [
         ([2, 4, *"○○××", "其中1张另选钱夏至"], "另起一行"),
         ([2, 4, *"○○××", "有4张另选钱夏至"], "T885"),
+        ([2, 4, *"○○××", "不含1张另选票"], "T885"),
+        ([2, 4, *"○○××", "其中1张另选钱夏至，已另起一行"], "T885"),
         ([2, 0, *"○○××"], "删去那一行"),
         (["", 6], "写“合计”"),
         (["废票", 4], "先照 T857 核对 b.xlsx › 党委委员 › B3"),
@@ -94,11 +97,10 @@ def test_who_was_written_in_in_vain_is_no_stranger(tmp_path: Path) -> None:
     assert "没有一票计入" in tally("explain", "钱夏至", cwd=tmp_path).err
 
 
-@pytest.mark.parametrize("term", ["15", '"15"', '"十五"'])
-def test_a_bare_number_for_the_term(term: str, tmp_path: Path) -> None:
+def test_a_bare_number_for_the_term(tmp_path: Path) -> None:
     settings = a_whole_folder(tmp_path, TEN) / "election.toml"
     lines = [line for line in settings.read_text("utf-8").splitlines() if not line.startswith("term")]
-    settings.write_text("\n".join([f"term = {term}", *lines]), "utf-8")
+    settings.write_text("\n".join(["term = 15", *lines]), "utf-8")
     assert json.loads(tally("count", "ballots.xlsx", "--json", cwd=tmp_path).out)["election"]["term"] == "第十五届"
 
 
@@ -116,3 +118,14 @@ def test_a_county_counts_the_files_that_a_township_counted(tmp_path: Path) -> No
     a_whole_folder(tmp_path / "乙镇", ["√√√×"] * 10)
     table = tally("count", "--all", tmp_path).out
     assert (json.loads(before)["check_code"] in table, "待裁定：另行选举" in table) == (True, True)
+
+
+def test_a_county_makes_no_single_entry_of_a_double_one(tmp_path: Path) -> None:
+    second = a_workbook(tmp_path / "乙.xlsx", {"党委委员": [HEAD, *EAST, *WEST]})
+    teams(tmp_path / "县/甲镇", EAST, WEST, "--second", str(second))
+    assert "T356" in tally("count", "--all", tmp_path / "县").err
+    assert json.loads((tmp_path / "县/甲镇/out/result.json").read_bytes())["entry"] == "double"
+
+
+def test_a_second_name_is_not_made_a_remark() -> None:
+    assert mended('withdrawn = "甲一" 乙二')[1][0].meant == ""

@@ -44,6 +44,14 @@ def test_one_numbered_form_for_all_teams(tmp_path: Path) -> None:
     assert (codes(run), "预先编好" in run.err, "per-file" in run.err) == (["T355"], True, False)
 
 
+def test_blank_ballots_with_numbers_of_their_own_are_not_to_be_deleted(tmp_path: Path) -> None:
+    a_workbook(
+        tmp_path / "空.xlsx", {"党委委员": [[*HEAD[:7], "备注"], *([at, *[""] * 6, "空白票"] for at in range(1, 9))]}
+    )
+    said = teams(tmp_path, EAST, WEST[:-8], "空.xlsx").err
+    assert ("per-file" in said, "预先编好" in said) == (True, False)
+
+
 def test_a_stray_nought_is_not_covered_by_another_teams_line(tmp_path: Path) -> None:
     stray = [[1, 0, *EAST[0][2:]], *EAST[1:]]
     assert "照选票改正就行" in teams(tmp_path, stray).err

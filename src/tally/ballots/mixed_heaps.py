@@ -11,7 +11,9 @@ from tally.domain.regex import regex
 from tally.domain.text_width import quoted
 from tally.sheets.grid import Grid
 
-_SOME = regex(r"(?:其中|[内含]|[^另还没]有|^有)有?\s*([\d一两二三四五六七八九十]{1,3})\s*[张票](?![没未不])\w{0,2}另选")
+_SOME = regex(
+    r"^(?!.*(?:已|另起|单列|见))\W*(?:其中|内?含|内)?有?\s*([\d一两二三四五六七八九十]{1,3})\s*[张票](?![没未不])\w{0,2}另选"
+)
 
 
 def some_of_a_heap(grid: Grid, remarks: int | None, rows: Rows, times: Rows) -> list[Problem]:

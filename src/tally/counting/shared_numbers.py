@@ -10,7 +10,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from tally.counting.gaps import gaps
-from tally.counting.seen_numbers import Numbers
+from tally.counting.seen_numbers import SHOWN_AT_MOST, Numbers
 from tally.domain.election import Contest
 from tally.domain.message import NOTHING, Message, say
 from tally.domain.problem import FEW, Problem, error
@@ -31,7 +31,7 @@ def what_to_mend(parts: Sequence[Numbers], twice: Sequence[int | str]) -> Messag
     """Return the remedy for numbers that stand `twice`: the setting, unless the piles go on from each other."""
     shared = [sum(part.has(str(number)) for number in twice) for part in parts]
     starts = [int(part.runs[0][0]) for part, count in zip(parts, shared, strict=True) if count and part.runs[0].size]
-    anew = len(twice) > 1 and len({*starts}) < len(starts)
+    anew = len(twice) >= SHOWN_AT_MOST or (len(twice) > 1 and len({*starts}) < len(starts))
     if anew or any(count and 2 * count >= part.size for part, count in zip(parts, shared, strict=True)):
         return EACH_BY_ITSELF
     lacking = tuple(gaps(parts, len(twice))[:FEW])
@@ -40,7 +40,10 @@ def what_to_mend(parts: Sequence[Numbers], twice: Sequence[int | str]) -> Messag
 
 
 def traced_to_the_form(problems: Sequence[Problem]) -> list[Problem]:
-    """Mark what is said of empty rows where these are other teams' ballots."""
+    """Mark what is said of untyped rows (T684) where these are other teams' ballots. Where nothing is, the rows
+    without marks are called blank ballots, in a file with numbers of its own."""
+    if all(one.code != "T684" for one in problems):
+        return [replace(one, remedy=EACH_BY_ITSELF) if one.remedy == NUMBERED_BEFOREHAND else one for one in problems]
     if all(one.remedy != NUMBERED_BEFOREHAND for one in problems):
         return [*problems]
     return [replace(one, follows=True) if one.code == "T684" else one for one in problems]

@@ -49,7 +49,7 @@ _PASSES = regex("[√是有1]|通过|同意|正式|合格")
 _STANDING = regex(
     "[候参当]选|结果|状态|正式|批复|[审报]批|批准|同意|确定|列入|上票|序号|类[别型]|性质|资格|被选举权"
 )  # headings
-_IN_A_WORD = ("退", "撤", "删", "已撤", "已删")  # under any heading
+_IN_A_WORD = ("退", "撤", "删", "已撤", "已删")
 _YES = ("是", "√", "已", "1")
 _STAYS = regex("[不未没无否]|正常|继续|参[选加]|保留|(?i:false|n)")
 _OF_THE_RIGHT = regex("被选举权|资格|是否(为?预备|正式|转正|列席)")  # headings
@@ -153,7 +153,8 @@ def doubting_notes(table: Table, rows: Sequence[Row], candidates: Sequence[Candi
         unread = {at: text.strip() for at, text in enumerate(table.rows[row.number]) if at not in row.columns.values()}
         named = [text for _, text in around[:100] if who.name in text and not re.match(r"\w{2,3}人[:：]", text)]
         remarks = [who.remark, *named, *(text for at, text in unread.items() if at in states or at not in headed)]
-        remarks += (text for text in unread.values() if _FAILS.fullmatch(text) or text in _IN_A_WORD)
+        remarks += (text for text in unread.values() if _FAILS.fullmatch(text))
+        remarks += (unread[at] for at, _ in standing if unread.get(at) in _IN_A_WORD)
         remarks += [who.post] if _DENIES.search(who.post) else []
         remarks += (text for text in table.rows[row.number] if len(text) <= 2 * _LONGEST and _GONE.search(text))
         others = [who.distinction, who.post, *(text for text in unread.values() if len(text) <= _LONGEST)]

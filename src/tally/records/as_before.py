@@ -15,11 +15,11 @@ from tally.records.vote_chain import OUT
 
 
 def ballots_before(folder: Path) -> list[str]:
-    """Return the ballot files of a folder's last count, where all of them lie in it."""
+    """Return the ballot files of a folder's last count, where they and their second entry lie in it."""
     with suppress(Problems, OSError, KeyError, TypeError):
-        files = [file for file in read_record(folder / OUT / FILE)["inputs"] if file["role"] == "ballots"]
+        files = [file for file in read_record(folder / OUT / FILE)["inputs"] if file["role"] in ("ballots", "second")]
         if all(not leads_out(file["path"]) and (folder / file["path"]).is_file() for file in files):
-            return [as_typed(file, folder / file["path"]) for file in files]
+            return [as_typed(file, folder / file["path"]) for file in files if file["role"] == "ballots"]
     return []
 
 

@@ -222,7 +222,10 @@ def _read(statement: str) -> str:
             raise _AskError(say("写在了引号或括号的外面"), f"[{value}]" if listed else value)
     except _AskError as asked:
         if not blank and (behind := _WORDS_BEHIND.fullmatch(text, key.end())):
-            raise _AskError(say("引号后面还有字"), f"{name} = {behind[1]}  # {behind[2]}") from None
+            remark = (
+                f" {behind[1]}  # {behind[2]}" if behind[2].startswith("改：") else ""
+            )  # else perhaps a second name
+            raise _AskError(say("引号后面还有字"), f"{name} ={remark}") from None
         raise _AskError(asked.fault, f"{name} = {asked.meant}" if asked.meant else f"{name} =", asked.date) from None
     return f"{name} = {value}" if value else ""
 

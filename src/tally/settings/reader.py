@@ -48,7 +48,7 @@ LISTS: Mapping[Any, Message] = {
 }
 _WRONG = object()
 _LONGEST = 200  # characters of a text that may have been meant as another kind of value
-_NOBODY = regex(r"(?is).?|\W*|暂?(无|没有?)人?(退出)?|待定|no(ne)?|.*\s.*")  # or not for certain one person
+_NOBODY = regex(r"(?is).?|\W*|暂?[无没].*|待定|no(ne)?|.*\s.*")  # or not for certain one person
 _BETWEEN_NAMES = regex("[、，,;；](?![^（(]*[）)])")
 
 
@@ -204,8 +204,8 @@ class Reader:
         if key.type is int and isinstance(written, str) and (number := number_in_words(written)):
             self.read_as(path, written, str(number))
             return number
-        if key.setting.nth and (number := _small_number(str(written))):
-            self.read_as(path, str(written), meant := f"第{ordinal(number)}{key.setting.nth}")
+        if key.setting.nth and type(written) is int and 0 < written < 100:
+            self.read_as(path, str(written), meant := f"第{ordinal(written)}{key.setting.nth}")
             return meant
         return written
 
@@ -288,10 +288,6 @@ def _as_meant(name: str, kind: Any, written: object) -> Message | None:
     if value == UNREAD or isinstance(value, str) != (kind is str) or not _is_of(kind, value):
         return None
     return say("写成：{meant}", meant=f"{name} = {_shown(value) if kind is not str else json.dumps(value)}")
-
-
-def _small_number(text: str) -> int:
-    return int(text) if text.isdecimal() and len(text) <= 2 else number_in_words(text)
 
 
 def _no_digits(kind: Any, written: object) -> Message | None:

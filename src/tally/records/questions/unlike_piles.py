@@ -35,7 +35,7 @@ def unlike_piles(canvass: Canvass) -> Iterator[Problem]:
     unmarked = {remark.place for remark in canvass.remarks if remark.code == "T875"}
     if not any(remark.code in _TOLD for remark in canvass.remarks):
         for result in canvass.results:
-            if any(pile.name in unmarked for pile in result.piles):  # beside that one, every pile is odd
+            if any(pile.name in unmarked and _lacks_all_approvals(pile, result) for pile in result.piles):
                 continue
             if (whole := result.count) and len(result.piles) > 1 and whole.ballots <= _MOST:
                 piles = sorted(result.piles, key=lambda pile: pile.count.valid)  # of two, the lesser is the odd one
@@ -43,6 +43,12 @@ def unlike_piles(canvass: Canvass) -> Iterator[Problem]:
                 asked = (one for pile in piles for ask in asks for one in ask(result, whole, pile))
                 last = (one for pile in piles for one in _approvals(result, whole, pile, alone_right=True))
                 yield from islice(chain(asked, last), 1)
+
+
+def _lacks_all_approvals(pile: Pile, result: ContestResult) -> bool:
+    """Whether a team's share of the ballots has none: beside it every pile is odd, until it is typed anew."""
+    a_share = 2 * len(result.piles) * pile.count.ballots >= sum(one.count.ballots for one in result.piles)
+    return a_share and not any(who.approve for who in pile.count.candidates)
 
 
 def rather_unlike(result: ContestResult) -> Iterator[Problem]:

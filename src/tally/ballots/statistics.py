@@ -10,6 +10,7 @@ from collections.abc import Iterator, Sequence
 
 import numpy as np
 
+from tally.ballots.going_on import going_on_beside, last_ballot
 from tally.ballots.layouts.arranging import cut
 from tally.ballots.layouts.layout import WITHIN, Setting, best_contest, keys_of, kind_of
 from tally.ballots.layouts.like_figures import like_figures
@@ -29,6 +30,7 @@ from tally.sheets.grid import Codes, Flags, Grid
 
 _FIGURE = regex(r"\d[\d,.]*%?|\d+/\d+")
 _LABEL = regex(r".{0,12}(得票|票数|统计|计票|结果|名次|排名|[应当]选|落选|过半|[赞成对同意权效]率|百分比).{0,8}")
+_SIGNED = regex("[票计][人员组]")
 _MOST_GAPS = 32
 _HEADS = frozenset({"person", "approve", "oppose", "abstain", "unclear"})
 _YES_OR_NO = frozenset({"是", "否"})
@@ -47,8 +49,9 @@ def ballots_head(grid: Grid, contests: Sequence[Contest]) -> int | None:
 def without_statistics(grid: Grid, contests: Sequence[Contest], setting: Setting) -> tuple[Grid, list[Problem]]:
     """Return the sheet without tables of votes to the right of its ballots, above and below them, and what is said
     (T318). Raises `Problems`: T515 where a tally sheet stands beside the ballots and cannot be told apart, T331 where
-    ballots only look like one."""
+    ballots only look like one, T332 where they go on to the right."""
     refuse(like_figures(grid))
+    refuse(() if setting.profile else going_on_beside(grid, contests))
     head = ballots_head(grid, contests)
     if head is None and not setting.profile and grid.told(lambda text: kind_of(text) == "person").any():
         head = ballots_beside_figures(grid, contests, setting)
@@ -96,19 +99,21 @@ def _breaks(grid: Grid, head: int, contests: Sequence[Contest]) -> list[int]:
     if number is not None and not grid.text(grid.rows - 1, number).isdecimal():
         named = grid.told(lambda text: kind_of(text) == "person" or _is_candidate(text, contests))
         rows = np.union1d(rows, np.flatnonzero(named[grid.codes[number, head + 1 :]])[:1] + head + 1)
-    return [row for row in rows[rows > head].tolist() if not _goes_on(grid, row, number or 0, contests)]
+    last = last_ballot(grid, head, contests, _heads_a_table) if (rows > head).any() else head
+    return [row for row in rows[rows > last].tolist() if not _goes_on(grid, row, contests)]
 
 
-def _goes_on(grid: Grid, gap: int, number: int, contests: Sequence[Contest]) -> bool:
-    """Whether ballots with their names written out stand on both sides of a gap: each row has a `number`, and a name
-    in a cell of its own, unless the numbers run on."""
+def _heads_a_table(text: str) -> bool:
+    return kind_of(text) in _HEADS or (_LABEL.fullmatch(text) is not None and not _SIGNED.search(text))
+
+
+def _goes_on(grid: Grid, gap: int, contests: Sequence[Contest]) -> bool:
+    """Whether the rows on both sides of a gap are a number and names: ballots with a name in each cell."""
     sides = (gap - 1, gap + int(grid.codes[:, gap:].any(axis=0).argmax()))
-    above, below = (any(_is_candidate(text, contests) for text in grid.row_texts(row) if text) for row in sides)
-    for column in {0, number} if below else ():
-        last, first = (grid.text(row, column)[:9] for row in sides)
-        if last.isdecimal() and first.isdecimal() and (above or 0 < int(first) - int(last) <= sides[1] - sides[0]):
-            return True
-    return False
+    return all(
+        grid.text(row, 0).isdecimal() and any(_is_candidate(text, contests) for text in grid.row_texts(row) if text)
+        for row in sides
+    )
 
 
 def _is_candidate(text: str, contests: Sequence[Contest]) -> bool:

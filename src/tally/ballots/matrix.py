@@ -30,7 +30,7 @@ from tally.ballots.other_signs import foreign_signs, unread_marks
 from tally.ballots.remarks import DITTO, Pile, says_blank
 from tally.ballots.seen_otherwise import seen_otherwise
 from tally.ballots.singled_out import columns_put_out, greyed_reasons
-from tally.ballots.skipped_cells import skipped_cells
+from tally.ballots.skipped_cells import behind_two_signs, skipped_cells
 from tally.ballots.sums_beside import sums_that_differ
 from tally.ballots.suspicion import each, struck_beside, suspicious
 from tally.ballots.team_column import teams_of
@@ -163,6 +163,8 @@ def read_matrix(
     problems += [] if stretch else sums_that_differ(grid, headings, batch, contest.seats)
     if not stretch and (skipped := skipped_cells(grid, people, batch, method.legend)):
         batch = replace(batch, skipped=skipped)
+    if not stretch and (moved_up := behind_two_signs(grid, people, batch)):
+        batch = replace(batch, moved_up=moved_up)
     if not stretch and (teams := teams_of(grid, headings.row, batch)):
         batch = replace(batch, teams=teams)
     if not (stretch and tail):

@@ -40,6 +40,18 @@ def skipped_cells(grid: Grid, columns: Sequence[int], batch: Batch, legend: Lege
     return tuple((ballot, at) for ballot, at in np.argwhere(empty.T).tolist())
 
 
+def behind_two_signs(grid: Grid, columns: Sequence[int], batch: Batch) -> tuple[tuple[int, int], ...]:
+    """Return the ballots and candidates to the right of the few cells with one sign twice: whoever misses the Tab key
+    has all further marks one column early, and the row's end need not show it."""
+    if batch.ballots > MOST or batch.rows is None:
+        return ()
+    cells = np.argwhere(_one_sign_twice(grid, grid.codes[np.array(columns, dtype=np.int64)[:, np.newaxis], batch.rows]))
+    few = cells.tolist() if _SELDOM * len(cells) <= batch.ballots else []
+    return tuple(
+        sorted({(ballot, at) for own, ballot in few for at, column in enumerate(columns) if column > columns[own]})
+    )
+
+
 def _are_unusual(grid: Grid, codes: npt.NDArray[Any], empty: Flags, batch: Batch, legend: Legend) -> bool:
     """Whether the typist has other ways to abstain, or the few empty cells gather in one column."""
     holes = int(np.count_nonzero(empty))
@@ -57,12 +69,16 @@ def _are_unusual(grid: Grid, codes: npt.NDArray[Any], empty: Flags, batch: Batch
 
 def _beside_two_signs(grid: Grid, codes: npt.NDArray[Any], columns: Sequence[int]) -> Flags:
     """Mark the neighbours of cells with one sign twice, which counts once (c4): the cursor may not have moved on."""
-    signs = {code: fold(grid.texts[code]) for code in grid.used(codes)}
-    twice = grid.among([code for code, sign in signs.items() if sign and sign == sign[0] * 2])[codes]
+    twice = _one_sign_twice(grid, codes)
     order, beside = np.argsort(columns), np.zeros_like(twice)
     beside[order[1:]] |= twice[order[:-1]]
     beside[order[:-1]] |= twice[order[1:]]
     return np.asarray(beside)
+
+
+def _one_sign_twice(grid: Grid, codes: npt.NDArray[Any]) -> Flags:
+    signs = {code: fold(grid.texts[code]) for code in grid.used(codes)}
+    return np.asarray(grid.among([code for code, sign in signs.items() if sign and sign == sign[0] * 2])[codes])
 
 
 def _broken_off(empty: Flags, batch: Batch) -> Flags:

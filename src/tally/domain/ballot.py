@@ -124,6 +124,7 @@ class Batch:
     unlisted: int = 0
     nth: npt.NDArray[np.int64] | None = None
     skipped: tuple[tuple[int, int], ...] = ()
+    moved_up: tuple[tuple[int, int], ...] = ()  # ballots and candidates behind a sign typed twice
     teams: tuple[str, ...] = ()
     numbered_by_formula: bool = False
 
@@ -140,6 +141,7 @@ class Batch:
             rows=ballots if self.rows is None else self.rows[ballots],
             nth=None if self.nth is None else self.nth[ballots],
             skipped=(),
+            moved_up=(),
             teams=(),
         )
 

@@ -94,7 +94,8 @@ def _signed(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
     """Yield the names that stand alone right below a label that waits for one, at the end of a list."""
     for row in rows[1:][-FULL_ROWS:]:
         label = table.text(row.number - 1, row.columns["name"]).strip()
-        if is_remark(label) and _TO_BE_SIGNED.search(label) and sum(map(bool, row.values.values())) == 1:
+        alone = sum(map(bool, row.values.values())) == 1
+        if is_remark(label) and _TO_BE_SIGNED.search(label) and (alone or "空白" in label):
             found = say(
                 "“{name}”写在“{label}”的下面，像是签名，却算作了名单上的人", name=row["name"][:30], label=label[:30]
             )

@@ -18,6 +18,8 @@ _TOTAL = regex(
     rf"(?:[合共总]计|共有?|(?<![记长席])候选人)[:：\s]*{_NUMBER}[名人]"
     rf"|(?<=[单人选])[(（]{_NUMBER}[名人][)）]"
 )
+_BARE_TOTAL = regex(r"^[合共总]计[:：]?\d{1,6}$")
+_BY_SEX = regex(rf"男性?{_NUMBER}[名人][，,、\s]*女性?{_NUMBER}[名人]")
 _OUT_OF = regex(rf"(?<![\d第]){_NUMBER}\s?选\s?{_NUMBER}(?![\d年月组区号])")
 
 
@@ -64,8 +66,9 @@ def other_total(rows: Sequence[Sequence[str]], listed: Sequence[int]) -> str:
     >>> other_total([("名单（8人）", ""), ("甲一", "男")], [9]), other_total([("应选8名，共9人", "")], [9])
     ('（8人）', '')
     """
-    notes = ("".join(row) for row in rows if sum(map(bool, row)) <= 2)
+    notes = [_BARE_TOTAL.sub(r"\g<0>人", "".join(row)) for row in rows if sum(map(bool, row)) <= 2]
     said = {one[0]: _number(one[1] or one[2]) for note in notes for one in _TOTAL.finditer(note)}
+    said |= {one[0]: _number(one[1]) + _number(one[2]) for note in notes for one in _BY_SEX.finditer(note)}
     return other_seats(((words, number) for words, number in said.items() if abs(number - listed[0]) <= 2), listed)
 
 

@@ -44,6 +44,7 @@ class Why(IntEnum):
     VOID_HEAP = auto()  # void for its paper, as the other ballots of its row are (张数)
     PERHAPS = auto()  # beside another reason: whom the ballot's doubtful places may mean
     PRINTED = auto()  # a candidate's name written in: whom it would choose, were that a namesake
+    DOUBLED = auto()  # one of the few with a sign twice in one cell: those behind it, whose marks may have moved up
 
 
 OF_A_RUN = (Why.DRAGGED, Why.MISREAD, Why.INSTEAD, Why.BUNCHED)

@@ -58,7 +58,7 @@ def withheld(batch: Batch, contest: Contest, method: Method, rulings: Collection
         *_closed_by_rulings(pile, rulings),
         *_written_in(pile),
     ]
-    explained = {ballot for why, ballot, _ in found if why not in (Why.APART, Why.SHORT, Why.PRINTED)}
+    explained = {ballot for why, ballot, _ in found if why not in (Why.APART, Why.SHORT, Why.PRINTED, Why.DOUBLED)}
     for why, ballot, people in (*found, *_otherwise_filled(pile, explained)):
         if people or why is not Why.PERHAPS:
             yield Withheld(why, (batch.numbers and batch.numbers[ballot]) or str(ballot + 1), tuple(people))
@@ -133,6 +133,7 @@ def _passed_over(pile: Choices) -> _Found:
             yield Why.SKIPPED, ballot, [at]
             if moved:
                 yield Why.MOVED_UP, ballot, [at + 1]
+    yield from ((Why.DOUBLED, ballot, [at]) for ballot, at in batch.moved_up if not batch.void[ballot])
     for at in (at for ballot, at in batch.skipped if ballot == batch.ballots - 1):
         column = batch.marks[at] == int(Mark.APPROVE)
         for ballot in (np.flatnonzero(column[1:] & ~column[:-1]) + 1).tolist():

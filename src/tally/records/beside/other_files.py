@@ -18,14 +18,14 @@ from tally.domain.problem import Problem, Problems
 from tally.domain.regex import regex
 from tally.records.beside.other_candidates import is_against, short_lines
 from tally.records.beside.other_results import Record
-from tally.records.beside.workbooks import MOST_BYTES
+from tally.records.beside.workbooks import MOST_BYTES, left_with_the_congress
 from tally.records.lying_about import TEXTS, misnamed_workbooks, put_by_people, rooms
 from tally.records.paper_index import is_a_paper
 from tally.records.vote_chain import seen_from
 from tally.sheets.workbook import open_workbook
 from tally.sheets.xlsx import Spreadsheet
 
-_KINDS = TEXTS | {".pdf", ".ofd", ".jpg", ".jpeg", ".png", ".heic", ".bmp", ".rtf", ".zip", ".rar", ".7z"}
+_KINDS = TEXTS | {".pdf", ".ofd", ".jpg", ".jpeg", ".png", ".heic", ".bmp", ".rtf", ".zip", ".rar", ".7z", ".fods"}
 _OF_BALLOTS = regex("[选张号废效疑]票|[党纪]委[票0-9]|[列行]录")
 _SHORT = 400  # bytes; a longer text is a speech or a method
 _MOST, _BOOKS = 64, 16  # files; workbooks that are opened
@@ -43,7 +43,7 @@ def not_made_use_of(canvass: Canvass, said: Sequence[Problem], record: Record) -
     homes = rooms(folder)
     books = sorted(put_by_people(folder, [folder], {".xlsx"}) - read)[:_BOOKS] if election.title else ()
     files = [path for path in sorted(put_by_people(folder, homes, _KINDS)) if not is_a_paper(path.name)]
-    files += filter(_is_a_note, books)
+    files += (*filter(_is_a_note, books), *left_with_the_congress(record, folder, _KINDS | SHEETS))
     files += sorted(
         {*misnamed_workbooks(homes, read), *filter(_is_large, put_by_people(folder, homes, SHEETS))} - {*read, *files}
     )

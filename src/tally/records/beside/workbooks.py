@@ -25,6 +25,7 @@ from tally.sheets.xlsx import LARGE_GRID, Spreadsheet
 
 MOST_BYTES = 1 << 18
 LATER = regex("再次投票|另行选举|重新[投选]")
+_OF_FIGURES = regex("计票单|报告单")
 # Votes alone in a file of another name may be a box that came late.
 HAND_COUNT = regex("唱票|手工|统计|汇总|结果|当选|复[核点]|核对")
 CORRECTED = regex("(?<![未待])(更正|改正|修[改订]|最[终新]|定稿)(?!以?前)")  # in a name, whatever time its copy has
@@ -65,10 +66,16 @@ def workbooks_beside(record: Record, folder: Path, known: Collection[str], *, ou
 
 def _with_the_first_vote(record: Record, folder: Path) -> Iterator[Path]:
     """Yield the hand counts of a second vote that were saved where the day's other files are."""
+    found = (path for path in left_with_the_congress(record, folder, SHEETS) if LATER.search(path.stem))
+    return (path for path in found if HAND_COUNT.search(path.stem) or _OF_FIGURES.search(path.stem))
+
+
+def left_with_the_congress(record: Record, folder: Path, kinds: Collection[str]) -> Iterator[Path]:
+    """Yield the files in the first vote's folder, and in its `next/`, that are called after a later vote."""
     for home in ((folder / one["path"]).parent.parent for one in record["inputs"] if one["role"] == "previous"):
         if home.resolve().parent.name != "next":  # there they are that vote's own
-            found = put_by_people(folder, [home], SHEETS)
-            yield from (path for path in found if LATER.search(path.stem) and HAND_COUNT.search(path.stem))
+            found = sorted(put_by_people(folder, [home, home / "next"], kinds))
+            yield from (path for path in found if LATER.search(path.stem) or "全会" in path.stem)
 
 
 def too_wide(paths: Iterable[Path]) -> list[Path]:

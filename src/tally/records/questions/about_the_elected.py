@@ -31,7 +31,13 @@ from tally.records.questions.split_votes import split_votes
 from tally.records.questions.two_of_a_name import two_of_a_name
 from tally.records.questions.unlike_piles import too_few_approvals, unlike_piles
 from tally.records.questions.unsettled_figures import lines_again, unsettled_figures
-from tally.records.questions.withheld_approvals import lone_abstentions, seats_unused, short_ballots, withheld_approvals
+from tally.records.questions.withheld_approvals import (
+    lone_abstentions,
+    missed_tabs,
+    seats_unused,
+    short_ballots,
+    withheld_approvals,
+)
 
 _FEW = 5  # ballots
 
@@ -44,7 +50,15 @@ def about_the_elected(canvass: Canvass, record: Mapping[str, Any], *, trial: boo
     problems += (*just_over_half(read, trial=trial), *fewer_entitled(canvass), *unsettled_figures(canvass))
     problems += (*more_than_printed(canvass), *two_of_a_name(canvass))
     # From the most telling to the least: each is silent where one before it has named a slip.
-    for ask in (deciding_runs, too_few_approvals, _of_teams, other_columns, short_ballots, lone_abstentions):
+    for ask in (
+        deciding_runs,
+        too_few_approvals,
+        _of_teams,
+        other_columns,
+        short_ballots,
+        lone_abstentions,
+        missed_tabs,
+    ):
         problems += ask(read, tuple(problems))
     problems += lines_again(canvass, tuple(problems))
     problems += bundles(canvass, tuple(problems), trial=trial)

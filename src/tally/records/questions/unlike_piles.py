@@ -9,8 +9,10 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
+from functools import reduce
 from itertools import chain, islice
 from math import comb, isqrt
+from operator import add
 
 from tally.counting.canvass import Canvass, ContestResult, Pile
 from tally.counting.slips.exchanged import ONCE_IN
@@ -137,11 +139,15 @@ def _abstentions(result: ContestResult, whole: Count, pile: Pile) -> Iterator[Pr
     own, tries = pile.count.valid, _NEAR_THE_LINE * len(result.piles)
     empty, unused = sum(who.abstain for who in pile.count.candidates), _unused(result, pile.count)
     opposed = any(who.oppose for who in pile.count.candidates)
-    for at, (here, everywhere) in enumerate(zip(pile.count.candidates, whole.candidates, strict=True)):
+    # Where names are written out, all others abstain: such piles are held against their like alone.
+    alike = reduce(
+        add, (one.count for one in result.piles if any(who.oppose for who in one.count.candidates) == opposed)
+    )
+    for at, (here, everywhere) in enumerate(zip(pile.count.candidates, alike.candidates, strict=True)):
         alone = 3 * here.abstain > 2 * empty and here.abstain <= 2 * unused
         many = 2 * here.abstain >= max(0 if alone else own, everywhere.abstain) and not _LAID_ASIDE.search(pile.name)
         many &= opposed or here.abstain <= 2 * unused  # where only approvals are typed, all others abstain
-        odd = many and _is_beyond_chance(here.abstain, own, everywhere.abstain, whole.valid, tries)
+        odd = many and _is_beyond_chance(here.abstain, own, everywhere.abstain, alike.valid, tries)
         if odd and (names := decided_by(result, votes_of(whole), Counter({at: here.abstain}), singly=True)):
             found = say(
                 "对{name}弃权的{all}张票里有{count}张在这一摞，不像巧合：可能没有录；这关系到{names}是否当选",

@@ -90,6 +90,21 @@ def withheld_approvals(canvass: Canvass) -> Iterator[Problem]:
         yield from _withheld(result, votes_of(result.count), told + own) if result.count is not None else ()
 
 
+def missed_tabs(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Problem]:
+    """Ask about cells with one sign twice where the marks behind them decide (T888): moved up by a column, a ballot
+    gives to one what it takes from the next."""
+    what = say("有一格录着两个同样的符号，只算一次：要是少按了一次 Tab，后面的符号都错了一列")
+    for result, pile in ((one, pile) for one in canvass.results for pile in one.piles):
+        behind = [one for one in pile.withheld if one.why == Why.DOUBLED]
+        if behind and result.count and not is_told(pile, canvass, said):
+            votes, moved = votes_of(result.count), Counter(who for one in behind for who in one.people * 2)
+            readings = (Counter({**votes, who: votes[who] + by}) for who in moved for by in (moved[who], -moved[who]))
+            if names := tuple(sorted({name for other in readings for name in concerned(result, votes, other)})):
+                numbers = in_short([*dict.fromkeys(one.number for one in behind)])
+                found = say("票号{numbers}：{what}；这关系到{names}是否当选", numbers=numbers, what=what, names=names)
+                yield warning("T888", pile.name, found, _LOOK_AGAIN)
+
+
 def is_of_bare_names(problem: Problem) -> bool:
     """Whether a question is about names written in without a sign."""
     return problem.found.values.get("what") in [_WITHHELD[why][0] for why in (Why.UNSIGNED, Why.ONE_TOO_MANY)]

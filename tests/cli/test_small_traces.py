@@ -1,0 +1,58 @@
+"""Small traces of a slip: a sign typed twice, one word in a list, a note left in the folder above."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+
+from building import a_folder, a_whole_folder, a_workbook
+from cli.test_one_way_on import codes
+from cli.test_round_the_totals import PEOPLE
+from running import tally
+from trust.same_traces import Rows
+
+pytestmark = pytest.mark.long
+
+
+@pytest.mark.parametrize(("lead", "asked"), [(0, True), (6, False)])
+def test_a_missed_tab_in_a_row_that_was_filled_up(lead: int, asked: bool, tmp_path: Path) -> None:
+    a_whole_folder(tmp_path, [*["○○○×", "○○×○"] * 8, ("○○", "○", "×", "○"), *["○○×○"] * lead])
+    assert ("票号17：有一格录着两个同样的符号" in tally("count", "ballots.xlsx", cwd=tmp_path).err) is asked
+
+
+@pytest.mark.parametrize(
+    ("last", "said"),
+    [
+        ([[6, PEOPLE[5], "离任"]], ["T279"]),
+        ([["", "以下空白"], [6, PEOPLE[5], "留任"]], ["T278"]),
+        ([[6, PEOPLE[5], "留任"], ["合计", 5]], ["T878"]),
+        ([[6, PEOPLE[5], "留任"], ["其中男4人，女1人"]], ["T878"]),
+        ([[6, PEOPLE[5], "新进"], ["合计", 6], ["其中男4人，女2人"]], []),
+    ],
+)
+def test_the_last_of_a_list_may_be_no_candidate(last: Rows, said: list[str], tmp_path: Path) -> None:
+    rows: Rows = [["序号", "姓名", "去留"], *([at, who, "留任"] for at, who in enumerate(PEOPLE[:5], 1)), *last]
+    a_workbook(a_folder(tmp_path, seats=5) / "candidates.xlsx", {"党委委员": rows})
+    assert codes(tally("verify-margin", cwd=tmp_path)) == said
+
+
+def test_what_was_noted_of_a_revote_lies_with_the_congress(tmp_path: Path) -> None:
+    a_whole_folder(tmp_path, [*["○○○×", "○○×○"] * 4, "×○○○", "○×○○"])
+    tally("count", "ballots.xlsx", cwd=tmp_path)
+    tally("next", cwd=tmp_path)
+    revote = tmp_path / "next/revote"
+    rows: Rows = [["票号", "丙三", "丁四"], *([at, *("○×" if at % 3 else "×○")] for at in range(1, 11))]
+    a_workbook(revote / "ballots.xlsx", {"党委委员": rows})
+    sheet: Rows = [
+        ["领回", 10],
+        ["有效", 10],
+        ["无效", 0],
+        ["姓名", "赞成", "不赞成", "弃权"],
+        ["丙三", 3, 7, 0],
+        ["丁四", 7, 3, 0],
+    ]
+    a_workbook(tmp_path / "再次投票计票单.xlsx", {"党委委员": sheet})
+    (tmp_path / "再次投票说明.txt").write_text("两列录反了", "utf-8")
+    run = tally("count", "ballots.xlsx", cwd=revote)
+    assert ("T873" in codes(run), "两列录反了" in run.err + run.account) == (True, True), run

@@ -11,20 +11,32 @@ from building import a_workbook
 from running import tally
 
 PEOPLE = ("王小满", "周谷雨", "马立春", "孙惊蛰", "李清明")
-TITLES = ("第二组", "流动票箱", "补录", "第2页", "计票人：钱夏至", "第二计票组", "小计", "以下空白", "续表")
+TITLES = (
+    "第二组",
+    "流动票箱",
+    "补录",
+    "第2页",
+    "计票人：钱夏至",
+    "第二计票组",
+    "小计",
+    "以下空白",
+    "续表",
+    "第二组计票结果",
+)
 
 
 def parted(random: Random) -> tuple[list[list[object]], list[list[str]], int]:
     """Return a sheet, whom each of its ballots chooses, and the seats."""
     people = PEOPLE[: random.choice((2, 3, 5))]
     seats, first = len(people) - 1, random.randint(14, 25)
-    last = random.choice((1, seats))
+    layout = random.choice(("signs", "words", "names", "cells", "marks", "form", "ticks"))
+    last = random.choice((0, 1, seats) if layout in ("words", "names") else (1, seats))
     ballots = [
         random.sample(people, seats if at < first else last) for at in range(first + random.choice((1, 2, 4, 12)))
     ]
-    layout = random.choice(("signs", "names", "cells", "marks", "form", "ticks"))
     head = {
         "signs": people,
+        "words": people,
         "names": ("赞成的候选人",),
         "cells": tuple(f"赞成{at + 1}" for at in range(seats)),
         "form": ("提交时间", "党委委员（多选）"),
@@ -43,7 +55,8 @@ def parted(random: Random) -> tuple[list[list[object]], list[list[str]], int]:
         signs = ["○" if who in chosen else "×" for who in people]
         lines = {
             "signs": [signs],
-            "names": [["、".join(chosen)]],
+            "words": [[("赞成" if who in chosen else "不赞成") if chosen else "弃权" for who in people]],
+            "names": [["、".join(chosen) or "弃权"]],
             "cells": [[*chosen, *[""] * (seats - len(chosen))]],
             "form": [[f"2026/12/19 10:{at:02}", "┋".join(chosen)]],
             "ticks": [[int(who in chosen) for who in people]],
@@ -51,7 +64,7 @@ def parted(random: Random) -> tuple[list[list[object]], list[list[str]], int]:
         }[layout]
         number = form.format(at + 1 if at < first else start + at - first)
         rows += ([*[1 + (at >= first)] * len(team), number, *line, *[1] * len(times)] for line in lines)
-    if layout != "marks" and not random.randrange(6):  # the last ones go on to the right, without headings
+    if layout != "marks" and last and not random.randrange(6):  # the last ones go on to the right, without headings
         more, rows = rows[first - len(ballots) :], rows[: first + 1]
         rows[1 : len(more) + 1] = ([*row, "", *beside] for row, beside in zip(rows[1:], more, strict=False))
     return rows, ballots, seats

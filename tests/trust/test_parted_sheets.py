@@ -37,3 +37,45 @@ def test_no_line_of_votes_is_taken_for_a_ballot(table: Rows, beside: bool, tmp_p
     a_workbook(tmp_path / "b.xlsx", {"党委委员": [["票号", "赞成的候选人"], *rows, *(() if beside else ([], *table))]})
     run = tally("count", "b.xlsx", "--seats=2", cwd=tmp_path)
     assert "选票15张" in run.out, run
+
+
+TWO = PEOPLE[:2]
+CHOSEN = [int(digit) for digit in "001011001010010"]
+SIGNS: Rows = [["票号", *TWO, "备注"], *([at, *("○×", "×○")[who], ""] for at, who in enumerate(CHOSEN, 1))]
+NAMED: Rows = [["票号", "赞成的候选人"], *([at, TWO[who]] for at, who in enumerate(CHOSEN, 1))]
+FORM: Rows = [
+    ["提交时间", "来源", "请选择党委委员"],
+    *([f"2026/12/19 10:{at}", "微信", TWO[who]] for at, who in enumerate(CHOSEN, 10)),
+]
+HEAPS: Rows = [["票号", "赞成的候选人", "张数"], [1, TWO[0], 9], [2, TWO[1], 6]]
+SPACED: Rows = [["废票", "", "姓名", "得票"], ["是", "", TWO[0], 9], ["", "", TWO[1], 6]]
+ODD_ROWS: dict[str, tuple[Rows, str]] = {
+    "void ballots last": ([*SIGNS, [], [16, "", "", "废票"]], "T336"),
+    "heaps without numbers": ([*HEAPS, [], ["", TWO[1], 8]], "T336"),
+    "abstentions for numbers": ([*SIGNS, ["弃权票"], ["弃权票"]], "有2行在票号一列写着弃权"),
+    "a heap of them": ([*HEAPS, ["弃权", "", 6]], "写着弃权"),
+    "who has passed": ([*SIGNS, ["是否过半（8票）", *"○×"]], "T343"),
+    "who is first": ([*NAMED, ["第1名", TWO[0]]], "T343"),
+    "two who sign a form": ([*FORM, ["监票人：", "赵敏、孙立"]], "选票15张"),
+    "a form signed otherwise": ([*FORM, ["监票人：赵敏", "样板镇党委"]], "T343"),
+    "how many a ballot chose": (
+        [[*TWO, "整票无效", "备注"], *(row[1:] for row in SIGNS[1:]), ["", "", "超选", "2人"]],
+        "选票16张",
+    ),
+    "a column behind a spacer": (
+        [*([*row, "", *more] for row, more in zip(SIGNS, SPACED, strict=False)), *SIGNS[3:]],
+        "T331",
+    ),
+}
+
+
+@pytest.mark.parametrize("kind", ODD_ROWS)
+def test_what_is_a_ballot_and_what_is_none(kind: str, tmp_path: Path) -> None:
+    rows, said = ODD_ROWS[kind]
+    run = tally("count", a_workbook(tmp_path / "b.xlsx", {"党委委员": rows}), "--seats=1", cwd=tmp_path)
+    assert said in run.out + run.err, run
+
+
+def test_a_runoff_that_goes_on_in_another_sheet(tmp_path: Path) -> None:
+    a_workbook(tmp_path / "b.xlsx", {"Sheet1": NAMED[:9], "Sheet2": NAMED[9:]})
+    assert "T879" in tally("count", "b.xlsx", "--seats=1", cwd=tmp_path).err

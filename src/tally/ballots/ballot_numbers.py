@@ -19,6 +19,7 @@ from tally.sheets.grid import Grid
 
 _DATE = regex(r"\d{4}-\d\d-\d\d([ T].*)?|\d\d:\d\d:\d\d")
 _TWO_NUMBERS = regex(r"(?<=\d)\s+(?=\d)(?!\d{3})|(?<=[①-⑳])\s*(?=[①-⑳])")  # 3 5 is not 35; 1 005 is 1005
+_OF_A_RESULT = regex(r"半数|过半|[当落]选|得票|名次|排名|[第前后]\d+[名位]|[≥＞>]\s*\d+票|\d票以上")
 _NUMBERING = regex(r"[\dA-Za-z]")
 # 7号, 第7号, 7., No.7 and #7 are 7, and so is what somebody noted beside it: 7补录, 7（作废）, 7*
 _WORDED = regex(
@@ -161,8 +162,13 @@ def check_numbers(grid: Grid, column: int, rows: Rows) -> list[Problem]:
 
 
 def wordy_numbers(filled: Sequence[tuple[int, str]]) -> list[tuple[int, str]]:
-    """Return those 票号, with their rows, that have neither digit nor letter, or are signs, where others have."""
-    wordy = [cell for cell in filled if not _NUMBERING.search(cell[1]) or set(fold(cell[1])) <= set(FAMILIES)]
+    """Return those 票号, with their rows, that have neither digit nor letter, or are signs or the label of a result
+    (前4名), where others are not."""
+    wordy = [
+        (row, text)
+        for row, text in filled
+        if not _NUMBERING.search(text) or set(fold(text)) <= set(FAMILIES) or _OF_A_RESULT.search(text)
+    ]
     return wordy if len(wordy) < len(filled) else []
 
 
@@ -171,7 +177,9 @@ def wordy_number(grid: Grid, row: int, column: int, number: str) -> Problem:
     return error(
         "T343",
         grid.place(row, column),
-        say("“{number}”不像票号：别的票号里有数字或字母", number=number[:20]),
+        say("“{number}”像是选举的结果，不是票号", number=number[:20])
+        if _OF_A_RESULT.search(number) and _NUMBERING.search(number)
+        else say("“{number}”不像票号：别的票号里有数字或字母", number=number[:20]),
         with_void(say("照选票改正票号；不是选票的，删去这一行"), number),
     )
 

@@ -13,12 +13,13 @@ import numpy as np
 import numpy.typing as npt
 
 from tally.ballots.ballot_numbers import number_key, shape
+from tally.ballots.bare_labels import NO_MORE, bare_labels
 from tally.ballots.headings import folded
 from tally.ballots.remarks import says_blank, speaks_of_ballots
 from tally.ballots.suspicion import each
 from tally.domain.legend import WORDS, fold
 from tally.domain.message import say
-from tally.domain.problem import Problem, error, info, warning
+from tally.domain.problem import Problem, error, info
 from tally.domain.regex import regex
 from tally.domain.text_width import quoted
 from tally.names.normalise import normalise
@@ -36,8 +37,6 @@ _FIGURES = regex(  # what a row of results is called where a 票号 would stand
     rf"|[减扣]除?:?(无效|废)票|[上前]一?页{_ADDED_UP}"
     "|(手工|人工|电脑|黑板|唱票|复核|复点)+(合计|统计|汇总|计票|得票|结果|票数?|数)?"
 )
-_NO_MORE = regex(r"[^\w○×√]*(以下|下面)均?为?(空白|无内容)[^\w○×√]*")
-_OF_A_HEAP = regex(rf"(弃权|反对|不赞成|不同意)票?:?|复核|复点|{_NO_MORE.pattern}")
 _SHORT_LABELS = frozenset({*"○×√空", "差额", "差数"})
 CHECK_OF_TOTALS = regex("(核对|校验)(结果|情况)?[:：]?")  # right below totals
 _SENTENCE = regex(r"(?=.*[，,。；;：:！!])(?=.*[\u4e00-\u9fff\d]{8})")  # no list of names: none is that long
@@ -46,6 +45,7 @@ _OF_THE_COUNT = regex(
     r"|\d[张名]\W(有效|无效|候选人|差额|应选|实到).{0,2}\d+[张名]|全部有效|姓氏笔画|[○×√]不?赞成\W+[○×√]"
 )
 _SIGNS = regex(r"总?[监计唱记]票[人员](\(?签[字名]\)?|\(\d[人名]\))?:?")
+_SO_MANY = regex(r"\d[人名]|1\d[人名]")
 _ANSWER = regex("[赞同反弃效辨糊圈叉勾]")
 _DIGIT = regex(r"\d")
 _NUMBERED = regex(r"[\dA-Za-z]")
@@ -65,7 +65,10 @@ def without_foot(grid: Grid, rows: Rows, number: int | None, marks: Collection[i
     totals = grid.told(is_total)
     dropped = np.zeros(len(rows), dtype=bool)
     if totals.any():
-        labelled = totals[grid.codes[:, rows]].any(axis=0)
+        said = totals[grid.codes[:, rows]]
+        behind = max(marks, default=grid.columns) + 1  # there 3人 says how many one ballot chose
+        said[behind:] &= ~grid.told(_SO_MANY.fullmatch)[grid.codes[behind:, rows]]
+        labelled = said.any(axis=0)
         if number is None:
             dropped |= labelled
         else:
@@ -107,18 +110,7 @@ def without_foot(grid: Grid, rows: Rows, number: int | None, marks: Collection[i
             dropped[at - 1] |= _is_left_free(grid, int(rows[at - 1]))
             problems.append(info("T318", grid.place(int(rows[at])), say("选票中间的这一行是签名或说明，没有当作选票")))
     kept: Rows = rows[~dropped]
-    return kept, problems + _of_those_below(grid, rows, dropped, number)
-
-
-def _of_those_below(grid: Grid, rows: Rows, dropped: npt.NDArray[np.bool_], number: int | None) -> list[Problem]:
-    """Warn of a word between two ballots that might label a sum, but has none: it may head those below (T885)."""
-    lone = rows[1:-1][dropped[1:-1] & ~dropped[:-2] & ~dropped[2:]].tolist()
-    for row in lone if number is not None else ():
-        text = fold("".join(grid.row_texts(row)))
-        if _OF_A_HEAP.fullmatch(text) and np.count_nonzero(grid.codes[:, row + 1]) > 2:
-            found = say("选票中间写着“{text}”；它下面的各行已照录入的符号计入", text=text)
-            return [warning("T885", grid.place(row), found, say("对照这几张选票；录错的改正，没有错的不用改"))]
-    return []
+    return kept, problems + ([] if number is None else bare_labels(grid, rows, dropped, number, marks))
 
 
 def _is_left_free(grid: Grid, row: int) -> bool:
@@ -274,7 +266,7 @@ def unlabelled_sums(grid: Grid, rows: Rows, number: int | None, marks: Sequence[
 
 def _is_remark(grid: Grid, row: int, marks: Collection[int]) -> bool:
     texts = [text for text in grid.row_texts(row) if text.strip()]
-    if ("月" in texts and is_day("".join(texts))) or (len(texts) > 2 and _NO_MORE.fullmatch("".join(texts))):
+    if ("月" in texts and is_day("".join(texts))) or (len(texts) > 2 and NO_MORE.fullmatch("".join(texts))):
         return True  # written across the cells
     texts = [text for text in texts if text.strip() != "张"] if texts[2:3] == ["张"] else texts
     if texts and not len(texts) % 2 and all(map(is_labelled, texts[::2], texts[1::2])):
@@ -289,9 +281,10 @@ def _is_remark(grid: Grid, row: int, marks: Collection[int]) -> bool:
 
 
 def _is_signature(text: str) -> bool:
-    """Whether a cell beside 监票人： may be one more label, or a name: no sign or answer is."""
-    bare = fold(text)
-    return is_note(text) or (1 < len(bare) <= 4 and bare.isalpha() and not (bare in WORDS or _ANSWER.search(bare)))
+    """Whether a cell beside 监票人： may be one more label, or names: no sign or answer is."""
+    bare, several = fold(text), text.replace("、", " ").replace("，", " ").split()
+    one = 1 < len(bare) <= 4 and bare.isalpha() and not (bare in WORDS or _ANSWER.search(bare))
+    return is_note(text) or one or (len(several) > 1 and all(map(is_likely_name, several)))
 
 
 def is_labelled(label: str, value: str) -> bool:

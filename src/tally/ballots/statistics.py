@@ -6,11 +6,12 @@ which is said; a sheet that holds nothing but figures is a tally sheet.
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
+from functools import cache
 
 import numpy as np
 
-from tally.ballots.going_on import going_on_beside, last_ballot
+from tally.ballots.going_on import FIGURE, going_on_beside, last_ballot, last_column
 from tally.ballots.layouts.arranging import cut
 from tally.ballots.layouts.layout import WITHIN, Setting, best_contest, keys_of, kind_of
 from tally.ballots.layouts.like_figures import like_figures
@@ -28,9 +29,7 @@ from tally.names.normalise import find_person
 from tally.sheets.annotations import is_remark, is_total
 from tally.sheets.grid import Codes, Flags, Grid
 
-_FIGURE = regex(r"\d[\d,.]*%?|\d+/\d+")
 _LABEL = regex(r".{0,12}(得票|票数|统计|计票|结果|名次|排名|[应当]选|落选|过半|[赞成对同意权效]率|百分比).{0,8}")
-_SIGNED = regex("[票计][人员组]")
 _MOST_GAPS = 32
 _HEADS = frozenset({"person", "approve", "oppose", "abstain", "unclear"})
 _YES_OR_NO = frozenset({"是", "否"})
@@ -64,16 +63,24 @@ def without_statistics(grid: Grid, contests: Sequence[Contest], setting: Setting
         problems.append(_left_out(grid, grid.codes, 0, 0))
         grid, head = cut(grid, above[-1], grid.rows, range(grid.columns)), head - above[-1]
     columns = _gaps(~np.asarray(grid.codes.any(axis=1)))
-    right = next((column for column in columns if _adds_up(grid, grid.codes[column:], contests)), None)
+    tables = (column for column in columns if _adds_up(grid, grid.codes[column:], contests))
+    right = _first_behind(tables, lambda: last_column(grid, head, contests))
     if right is not None:
         problems.append(_left_out(grid, grid.codes[right:], 0, right))
         grid = cut(grid, 0, grid.rows, range(right))
-    below = next((row for row in _breaks(grid, head, contests) if _adds_up(grid, grid.codes[:, row:], contests)), None)
+    tables = (row for row in _breaks(grid, head, contests) if _adds_up(grid, grid.codes[:, row:], contests))
+    below = _first_behind(tables, lambda: last_ballot(grid, head, contests))
     if below is not None:
         problems.append(_left_out(grid, grid.codes[:, below:], below, 0))
         grid = cut(grid, 0, below, range(grid.columns))
     refuse(_with_a_tally_sheet(grid))
     return grid, problems
+
+
+def _first_behind(tables: Iterator[int], end_of_ballots: Callable[[], int]) -> int | None:
+    """Return where the first table behind the ballots begins. Most sheets have none, and their end is not sought."""
+    end = cache(end_of_ballots)
+    return next((start for start in tables if start > end()), None)
 
 
 def _with_a_tally_sheet(grid: Grid) -> Iterator[Problem]:
@@ -99,12 +106,7 @@ def _breaks(grid: Grid, head: int, contests: Sequence[Contest]) -> list[int]:
     if number is not None and not grid.text(grid.rows - 1, number).isdecimal():
         named = grid.told(lambda text: kind_of(text) == "person" or _is_candidate(text, contests))
         rows = np.union1d(rows, np.flatnonzero(named[grid.codes[number, head + 1 :]])[:1] + head + 1)
-    last = last_ballot(grid, head, contests, _heads_a_table) if (rows > head).any() else head
-    return [row for row in rows[rows > last].tolist() if not _goes_on(grid, row, contests)]
-
-
-def _heads_a_table(text: str) -> bool:
-    return kind_of(text) in _HEADS or (_LABEL.fullmatch(text) is not None and not _SIGNED.search(text))
+    return [row for row in rows[rows > head].tolist() if not _goes_on(grid, row, contests)]
 
 
 def _goes_on(grid: Grid, gap: int, contests: Sequence[Contest]) -> bool:
@@ -123,7 +125,7 @@ def _is_candidate(text: str, contests: Sequence[Contest]) -> bool:
 def _adds_up(grid: Grid, codes: Codes, contests: Sequence[Contest]) -> bool:
     """Tell whether cells hold nothing but figures and what these are of, figures in no row without such a label."""
     texts = {code: grid.texts[code].strip() for code in grid.used(codes)}
-    figures = [code for code, text in texts.items() if _FIGURE.fullmatch(text)]
+    figures = [code for code, text in texts.items() if FIGURE.fullmatch(text)]
     labels = [code for code, text in texts.items() if text and code not in figures and _is_label(text, contests)]
     if not figures or not labels or len(figures) + len(labels) < sum(map(bool, texts.values())):
         return False

@@ -233,15 +233,20 @@ def _spans_a_label(grid: Grid, block: Block, area: Area) -> bool:
 
 
 def candidates_of(grid: Grid, block: Block) -> Iterator[str]:
-    """Yield the names that have figures in a block, as far as they stand above those written in."""
+    """Yield the names that have figures in a block, as far as they stand above those written in. Approvals alone
+    make a candidate only of somebody above another one."""
+    unopposed: list[str] = []
     for row in range(block.row + 1, block.end):
         text = called(grid, block, row)
         if WRITE_INS.fullmatch(folded(text)):
             return
-        if grid.text(row, block.columns["oppose"]).strip() and not (
-            _NOBODY.fullmatch(folded(text)) or says_a_number([text])
-        ):
-            yield text
+        if _NOBODY.fullmatch(folded(text)) or says_a_number([text]):
+            continue
+        if grid.text(row, block.columns["oppose"]).strip():
+            yield from (*unopposed, text)
+            unopposed = []
+        elif is_likely_name(name_key(text)) and grid.text(row, block.columns["approve"]).strip().isdecimal():
+            unopposed.append(text)
 
 
 def _is_of_the_foot(text: str, *, votes_beside: bool) -> bool:

@@ -260,9 +260,11 @@ def headless(grid: Grid, election: Election) -> Iterator[Problem]:
 
 
 def _chosen_in_cells(grid: Grid, top: int, names: set[str]) -> bool:
-    """Whether the first rows, but for a title, are each one cell with nothing but several candidates."""
-    rows = ([text for text in grid.row_texts(row) if text.strip()] for row in range(top + 1, min(top + 4, grid.rows)))
+    """Whether the first rows, but for a title, are each one cell with nothing but several candidates, or with one
+    who comes again and again."""
+    rows = ([text for text in grid.row_texts(row) if text.strip()] for row in range(top + 1, min(top + 9, grid.rows)))
     lists = [
         re.findall(r"\w+", texts[-1]) if not "".join(texts[:-1]).strip("0123456789") else [] for texts in rows if texts
     ]
-    return len(lists) > 1 and all(len(some) > 1 and names.issuperset(some) for some in lists)
+    again = any(lists.count([name]) > 2 for name in names)
+    return again or (len(lists) > 1 and all(len(some) > 1 and names.issuperset(some) for some in lists[:3]))

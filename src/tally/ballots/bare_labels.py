@@ -1,0 +1,41 @@
+"""A word that might label a sum, and has none beside it (弃权票): it may head the ballots below, or be one itself."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+
+import numpy as np
+import numpy.typing as npt
+
+from tally.domain.legend import fold
+from tally.domain.message import say
+from tally.domain.problem import Problem, warning
+from tally.domain.regex import regex
+from tally.sheets.annotations import is_total
+from tally.sheets.grid import Flags, Grid
+
+NO_MORE = regex(r"[^\w○×√]*(以下|下面)均?为?(空白|无内容)[^\w○×√]*")
+_OF_A_HEAP = regex(rf"(弃权|反对|不赞成|不同意)票?:?|复核|复点|{NO_MORE.pattern}")
+_OF_APPROVALS = regex("(赞成|同意|得票).*")
+
+
+def bare_labels(
+    grid: Grid, rows: npt.NDArray[np.int64], dropped: Flags, number: int, marks: Collection[int]
+) -> list[Problem]:
+    """Warn of such a word between two ballots, or in the place of a 票号, among the rows that were `dropped` (T885)."""
+    for row in rows[1:-1][dropped[1:-1] & ~dropped[:-2] & ~dropped[2:]].tolist():
+        text = fold("".join(grid.row_texts(row)))
+        if _OF_A_HEAP.fullmatch(text) and np.count_nonzero(grid.codes[:, row + 1]) > 2:
+            found = say("选票中间写着“{text}”；它下面的各行已照录入的符号计入", text=text)
+            return [warning("T885", grid.place(row), found, say("对照这几张选票；录错的改正，没有错的不用改"))]
+    blank, in_signs = list[int](), any(len(grid.text(int(row), at)) == 1 for row in rows[:1] for at in marks)
+    for row in rows[dropped].tolist():
+        label = fold(grid.text(row, number))
+        if _OF_APPROVALS.fullmatch(label) or (is_total(label) and not blank):
+            break  # from here on they are totals that nobody has filled in
+        heap = in_signs and any(map(str.isdecimal, grid.row_texts(row)))  # is held against the ballots (T857)
+        if label in ("弃权", "弃权票") and not heap and not any(grid.text(row, at) for at in marks):
+            blank.append(row)
+    found = say("有{count}行在票号一列写着弃权，没有计入选票的张数", count=len(blank))
+    remedy = say("是选票的，写上票号，备注写“空白票”；不是的，不用改")
+    return [warning("T885", grid.place(row, number), found, remedy) for row in blank[:1]]

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from building import a_folder, a_whole_folder, a_workbook
+from building import NAMES, a_folder, a_whole_folder, a_workbook
 from cli.test_one_way_on import codes
 from cli.test_round_the_totals import PEOPLE
 from running import tally
@@ -56,3 +56,52 @@ def test_what_was_noted_of_a_revote_lies_with_the_congress(tmp_path: Path) -> No
     (tmp_path / "再次投票说明.txt").write_text("两列录反了", "utf-8")
     run = tally("count", "ballots.xlsx", cwd=revote)
     assert ("T873" in codes(run), "两列录反了" in run.err + run.account) == (True, True), run
+
+
+@pytest.mark.parametrize(
+    ("rest", "said"),
+    [
+        (["", "中共柳溪镇纪律检查委员会委员候选人名单", "姓名", "周小平"], ["T281"]),
+        (["后备人选名单", "周小平"], ["T278"]),
+        (["注：以下为递补人选", "周小平"], ["T278"]),
+        (["", "周小平", "2026年12月20日"], ["T278"]),
+        (["党委委员候选人名单", "姓名", "周小平", "2026年12月20日"], []),
+        (["陆一名", "周小平"], []),
+    ],
+)
+def test_those_below_another_title_prove_no_margin_unasked(rest: list[str], said: list[str], tmp_path: Path) -> None:
+    a_workbook(a_folder(tmp_path, seats=5) / "candidates.xlsx", {"党委委员": [*zip(["姓名", *PEOPLE[:5], *rest])]})
+    run = tally("verify-margin", cwd=tmp_path)
+    assert (codes(run), f"候选人{6 + ('陆一名' in rest)}名" in run.out) == (said, True)
+
+
+def a_team(*written: list[object]) -> Rows:
+    figures = [[who, got, 20 - got, 0] for who, got in zip(NAMES, (19, 17, 4, 3), strict=True)]
+    return [
+        ["领回", 20],
+        ["有效", 20],
+        ["无效", 0],
+        ["姓名", "赞成", "不赞成", "弃权", "备注"],
+        *figures,
+        ["另选他人"],
+        *written,
+    ]
+
+
+@pytest.mark.parametrize(
+    ("first", "second", "said"),
+    [
+        (["钱志刚", 12], ["钱志刚 孙立冬", 11], "不像只是一个人"),
+        (["钱伟", 12], ["钱支书", 11], "不像只是一个人"),
+        (["钱伟", 12], ["钱伟（反对）", 11], "不像只是一个人"),
+        (["钱伟", 12, "", "", "东村"], ["钱伟", 11, "", "", "西村"], "T512"),
+        (["钱伟（镇长）", 12], ["钱伟（副镇长）", 11], "T512"),
+        (["钱伟", 12], ["东村钱伟", 11], "当选人就不同"),
+        (["常海", 12], ["常海", 11, "", "", "有效票"], "常海过线当选"),
+    ],
+)
+def test_who_is_written_in_on_two_tally_sheets(
+    first: list[object], second: list[object], said: str, tmp_path: Path
+) -> None:
+    a_workbook(a_folder(tmp_path, present=40) / "b.xlsx", {"第一组": a_team(first), "第二组": a_team(second)})
+    assert said in tally("count", "b.xlsx", cwd=tmp_path).err

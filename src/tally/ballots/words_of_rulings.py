@@ -40,7 +40,7 @@ WORDS: Mapping[str, ReadAs] = {
 # Compiled when first needed. A 理由 speaks of the ballot, which may be 作废 too, unless it names the ruling.
 _NONE = r"[(（]?(本次|此次)?(无|没有)(存疑票?|裁定)?[)）。]?"
 _ANNULS = "撤[销消回]|取消|作废|删[除去]|不[算要用]|有误|改[判为]"
-_RULES_TOO = regex(r"\d\s*号(?![票投]*箱)|票号\s*\d|裁定.{0,6}(撤[销消回]|作废|取消|不算)")
+_RULES_TOO = regex(r"\d\s*号(?![票投]*箱)|票号\s*\d|第\w{1,3}张|张同上|裁定.{0,6}(撤[销消回]|作废|取消|不算)")
 _MORE_BALLOTS = regex(r"\w{0,4}(票号|张数|票数|份数|数量)|同[类样]\w{0,4}|[至到止]")  # a column of one's own
 _NUMBERS = regex(r"\d{1,3}([、，, ]+\d{1,3})*")
 _TICKS = ("√", "✓", "是", "已", "1")

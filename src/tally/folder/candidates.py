@@ -35,6 +35,10 @@ _OTHER_BODY = {
     kind: regex(rf"(.{{1,3}}[、.)）])?{other}工?委(委员)?(候选人.{{0,12}})?[:：]?")
     for kind, other in ((Kind.DW, "纪"), (Kind.JW, "党"))
 }
+_OTHER_TITLE = {
+    Kind.DW: regex("(?!.*(党委|[:：注])).{0,24}纪(律检查|检|工)?委.{0,12}(名单|候选人|人选|委员).{0,8}"),
+    Kind.JW: regex("(?!.*[纪:：注]).{0,24}(党工?委|委员会)委员.{0,8}(名单|候选人|人选).{0,8}"),
+}
 A_SHEET_EACH = say("每种选票各用一张工作表，以所选职务为名")
 DOUBTS = ("T278", "T279", "T281")
 """The warnings that somebody in a list may be no candidate."""
@@ -124,7 +128,10 @@ def _of_the_other_body(table: Table, rows: Sequence[Row], kind: Kind) -> Iterato
         for at, text in enumerate(table.rows[number]):
             sorts = table.text(rows[0].number - 1, at).endswith(("类别", "类型"))
             sorts |= posts and at == rows[0].columns["post"]
-            if _OTHER_BODY[kind].fullmatch(text.strip()) and (alone or sorts or _all_say_which(table, rows, at)):
+            titled = alone and annotates(text) and _OTHER_TITLE[kind].fullmatch(text.strip())
+            if titled or (
+                _OTHER_BODY[kind].fullmatch(text.strip()) and (alone or sorts or _all_say_which(table, rows, at))
+            ):
                 found = say("这里写着“{text}”，这张表上的人却都算作同一种选票的候选人", text=text.strip()[:20])
                 yield warning("T281", table.place(number, at), found, A_SHEET_EACH)
                 return

@@ -21,7 +21,7 @@ from tally.sheets.annotations import annotates, is_day, is_remark, is_total, say
 from tally.sheets.misleading import misleading, noted
 from tally.sheets.table import Flaw, Table
 
-_ALSO_NAMES = ("陆名", "陆位", "陆人", "伍名", "伍位", "伍人")  # six or five people, or somebody called Lu or Wu
+_ALSO_NAMES = regex("[陆伍][一二三四五六七八九]?[名位人]")  # six or five people, or somebody called Lu or Wu
 HEADER_WITHIN = 30
 UNUSED = frozenset({"", "序号", "编号", "no", "no."})  # headings of columns that number the rows
 ENTRIES = frozenset({"name", "unit"})  # the columns that say whom or what a row is about
@@ -115,7 +115,7 @@ def _annotates(table: Table, row: int, header: int, entry: int) -> bool:
         return True
     first = filled[0]
     among_people = first.isdecimal() or {"男", "女"} & {*filled} or is_likely_name(table.text(row + 1, entry))
-    if _folded(name) in _ALSO_NAMES and among_people:
+    if _ALSO_NAMES.fullmatch(_folded(name)) and among_people:
         return False
     labelled = _folded(table.text(header, texts.index(first))) in UNUSED or ":" in first or "：" in first
     if says_how_many(name) or is_remark(name) or is_day(name) or (labelled and first != name and is_remark(first)):

@@ -9,6 +9,7 @@ from tally.domain.problem import Problem, error, place, warning
 from tally.domain.regex import regex
 from tally.folder.candidate_notes import denies
 from tally.folder.columns import Column, Row, Rows, nameless, read_rows
+from tally.folder.parted_lists import TAKE_THEM_OUT, others_below
 from tally.names.misnomers import misnomers
 from tally.names.normalise import normalise
 from tally.sheets.annotations import is_remark
@@ -49,7 +50,10 @@ def read_people(table: Table, columns: Sequence[Column]) -> Rows:
             problems.append(error("T276", table.place(row.number, row.columns["name"]), wrong[at], remedy))
         else:
             named.append(row)
-    problems += [*_figures(table, named), *([*_bare(table, named)] or _signed(table, named))]
+    problems += [
+        *_figures(table, named),
+        *([*_bare(table, named)] or [*_signed(table, named)] or others_below(table, named)),
+    ]
     return Rows(tuple(named), tuple(problems))
 
 
@@ -63,8 +67,7 @@ def _lone_words(table: Table, row: Row) -> str:
 
 def _heads_others(code: str, table: Table, row: Row, heading: str) -> Problem:
     found = say("“{name}”像是小标题，不是姓名；它下面的人会当作与上面的一样", name=heading[:30])
-    remedy = say("下面的人不是候选人、没有选举权的，先把他们从名单里删去（名册也可以在“身份”一列写明），再删去这一行")
-    return error(code, table.place(row.number, row.columns["name"]), found, remedy)
+    return error(code, table.place(row.number, row.columns["name"]), found, TAKE_THEM_OUT)
 
 
 def _figures(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:

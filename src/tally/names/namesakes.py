@@ -133,4 +133,11 @@ def contrary_notes(notes: Iterable[str]) -> tuple[str, ...]:
     (('大', '小'), ('女', '男'), ())
     """
     sorts = {note: [bool(re.search(sort, note)) for sort in _SORTS] for note in sorted({*notes} - {""})[:_MOST_NOTES]}
-    return next(((a, b) for a, b in combinations(sorts, 2) if sorts[a] == sorts[b] and a not in b and b not in a), ())
+    return next(
+        ((a, b) for a, b in combinations(sorts, 2) if sorts[a] == sorts[b] and not (_within(a, b) or _within(b, a))), ()
+    )
+
+
+def _within(part: str, note: str) -> bool:
+    """Whether a note says the same as a part of it, and more; 副镇长 is no 镇长, nor 十一组 一组."""
+    return re.search(rf"(?<![副十\d]){re.escape(part)}", note) is not None

@@ -10,6 +10,7 @@ import numpy as np
 from tally.ballots.about_candidates import PERSONAL
 from tally.ballots.headings import folded
 from tally.ballots.layouts.layout import keys_of, kind_of
+from tally.ballots.layouts.tallied_names import no_one_person, units_beside
 from tally.ballots.layouts.tally_blocks import (
     FIGURES,
     NUMBERS,
@@ -93,7 +94,13 @@ def team_pile(grid: Grid, block: Block, contest: Contest, name: str, team: str) 
         cells = [grid.text(row, columns[kind]).strip() for kind in FIGURES if kind in columns]
         blank = all(cell in NOTHING for cell in cells)
         index, own = find_person(text, keys), block.own(grid.row_texts(row))
-        somebody = opens or (inside_write_ins and not blank and is_likely_name(name_key(text)))  # 有效 may stand beside
+        named = (
+            inside_write_ins
+            and not blank
+            and written_in(text, contest).key.isalpha()
+            and not says_a_number(own[: columns["person"]])
+        )
+        somebody = opens or named  # 有效 may stand beside
         of_ballots = says_a_number([text, *cells] if somebody and not block.across else own)
         if index is None and (_NOBODY.fullmatch(folded(text)) or of_ballots or (blank and text in NOTHING)):
             continue
@@ -141,7 +148,9 @@ def team_pile(grid: Grid, block: Block, contest: Contest, name: str, team: str) 
             written[key] = written.get(key, 0) + numbers.get("approve", 0)
             places[key, f"approve {row}" if key in spellings else "approve"] = grid.place(row, columns["approve"])
             spellings[key] = other.written
-            notes |= {(key, other.note)} if other.note else set()
+            beside = () if block.across else units_beside(own[columns["person"] + 1 :])
+            notes |= {(key, note) for note in ([other.note] if other.note else beside)}
+            problems += no_one_person(grid.place(row, columns["person"]), text, other)
         else:
             problems.append(_stranger(grid, row, columns["person"], text, contest))
     problems += [

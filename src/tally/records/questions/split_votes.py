@@ -39,6 +39,7 @@ def deciding_spellings(contest: Part) -> Iterator[Message]:
         alike = len(one) == len(other) == 3 and sum(map(ne, one, other)) == 2 and one[0] != other[0] and 3 * few < more
         alike |= len(one) == len(other) == 2 and {one, other} <= written and 3 * few < more
         near = one in written and few <= more and (_one_off(one, other) or (len(one) > 1 and one == other[:-2]))
+        near |= {one, other} <= written and len(one) > len(other) + 1 > 2 and other in one and one.isalpha()  # 东村钱伟
         if (
             (near or alike)
             and other in standing

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from building import a_workbook
+from building import a_folder, a_workbook
 from running import tally
 from trust.parted_sheets import PEOPLE, verdict
 from trust.same_traces import Rows
@@ -79,3 +79,31 @@ def test_what_is_a_ballot_and_what_is_none(kind: str, tmp_path: Path) -> None:
 def test_a_runoff_that_goes_on_in_another_sheet(tmp_path: Path) -> None:
     a_workbook(tmp_path / "b.xlsx", {"Sheet1": NAMED[:9], "Sheet2": NAMED[9:]})
     assert "T879" in tally("count", "b.xlsx", "--seats=1", cwd=tmp_path).err
+
+
+@pytest.mark.parametrize(("sheet", "said"), [("彩排", True), ("填写示例", True), ("重投", True), ("二组", False)])
+def test_a_sheet_that_is_no_team(sheet: str, said: bool, tmp_path: Path) -> None:
+    a_workbook(tmp_path / "b.xlsx", {"一组": SIGNS[:12], sheet: [SIGNS[0], *SIGNS[12:]]})
+    assert ("T877" in tally("count", "b.xlsx", "--seats=1", cwd=tmp_path).err) is said
+
+
+@pytest.mark.parametrize("top", [["党委委员计票表（续）"], ["序号", "1号", "2号"]])
+def test_marks_that_go_on_under_no_names(top: list[str], tmp_path: Path) -> None:
+    a_workbook(tmp_path / "b.xlsx", {"党委委员": SIGNS[:9], "Sheet2": [top, *SIGNS[9:]]})
+    assert "T879" in tally("count", "b.xlsx", "--seats=1", cwd=tmp_path).err
+
+
+@pytest.mark.parametrize(
+    ("heading", "cells", "said"),
+    [
+        ("姓名（另选他人）", ["钱夏至"], "T331"),
+        ("说明", ["钱夏至"] * 6, "T886"),
+        ("选票", [9, 4, 1, 1, 3], "改为“张数”"),
+    ],
+)
+def test_cells_that_belie_their_heading(heading: str, cells: list[object], said: str, tmp_path: Path) -> None:
+    rows = [[*row, "", *cells[at : at + 1]] for at, row in enumerate(SIGNS[1:])]
+    a_folder(tmp_path, names=TWO, seats=1, present=15)
+    assert (
+        said in tally("count", a_workbook(tmp_path / "b.xlsx", {"党委委员": [[*SIGNS[0], "状态", heading], *rows]})).err
+    )

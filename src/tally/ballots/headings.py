@@ -15,6 +15,7 @@ from tally.ballots.ballot_columns import (
     ballot_column,
     times_of,
 )
+from tally.ballots.belied_headings import holds_heaps, names_of_nobody
 from tally.ballots.form_headings import NUMBERED, noted_columns
 from tally.ballots.parted_heading import parted_heading
 from tally.ballots.strange_column import strange_column
@@ -123,7 +124,11 @@ def read_headings(grid: Grid, contest: Contest) -> tuple[Headings | None, list[P
         kind = ballot_column(heading) or ("number" if counting and not numbered else None)
         kind = "remark" if heading in NOTES and not remarked else kind
         kind = None if kind and find_person(text, keys) is not None else kind  # 张数 may be somebody
-        if heading == "提示" and _has_figures(grid, column, row):  # the entry workbook's own hints are words
+        if (
+            (heading == "提示" and _has_figures(grid, column, row))
+            or (counting and numbered and holds_heaps(grid, row, column))
+            or (column in noted and "另选" in text)
+        ):  # the entry workbook's own hints are words
             problems.append(strange_column(grid, row, column, contest))
         elif not heading or heading in NEVER_READ or (counting and numbered):
             problems += unheaded(grid, row, column) if not heading else []
@@ -141,7 +146,10 @@ def read_headings(grid: Grid, contest: Contest) -> tuple[Headings | None, list[P
             or (noted and heading in NUMBERED)
             or is_row_sum(grid, heading, column, range(row + 1, grid.rows))
         ):
-            problems.append(not_used(grid, row, column))
+            problems += (
+                not_used(grid, row, column),
+                *names_of_nobody(grid, row, [column] * (heading not in BOOKKEEPING)),
+            )
         elif heading in VERDICTS and row + 1 < grid.rows:  # of a file in columns its cells would stay unseen
             checks.append(column)
         else:

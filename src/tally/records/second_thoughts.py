@@ -9,7 +9,7 @@ from contextlib import suppress
 from functools import cache
 from typing import Any
 
-from tally.ballots.notes.other_occasion import in_other_folders
+from tally.ballots.notes.other_occasion import added_on_trial, in_other_folders
 from tally.ballots.other_team import teams_named
 from tally.ballots.versions import added_though_retyped
 from tally.counting.canvass import Canvass, Pile
@@ -81,6 +81,7 @@ def second_thoughts(
         problems += added_though_retyped([pile.name for pile in piles])
     for result in canvass.results if election.numbering == "per-file" or trial else ():
         problems += _numbered_twice(result.piles)
+        problems += added_on_trial([pile.name for pile in result.piles if pile.count.ballots]) if trial else ()
     return [*problems, *_untyped(canvass)]
 
 

@@ -12,6 +12,7 @@ from collections.abc import Mapping, Sequence
 import numpy as np
 
 from tally.ballots.ballot_columns import OF_VALIDITY
+from tally.ballots.belied_headings import names_of_nobody
 from tally.ballots.form_headings import noted_columns
 from tally.ballots.headings import folded
 from tally.ballots.layouts.asked_for import asked_for
@@ -29,7 +30,7 @@ from tally.ballots.layouts.form_numbers import number_column, plainly_headed, ri
 from tally.ballots.layouts.form_questions import Question, are_one, questions_in
 from tally.ballots.layouts.form_rows import answers_astray, no_answers
 from tally.ballots.layouts.form_ticks import is_option, nobodys, ticks, wiped
-from tally.ballots.layouts.form_write_ins import names_of_nobody, with_write_ins
+from tally.ballots.layouts.form_write_ins import with_write_ins
 from tally.ballots.layouts.layout import (
     APPROVE,
     Part,

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
 
 from tally.ballots.form_headings import UNANSWERED
@@ -13,16 +13,14 @@ from tally.ballots.layouts.form_questions import Question
 from tally.ballots.layouts.office_titles import committees_in
 from tally.ballots.remarks import NOTHING
 from tally.domain.message import say
-from tally.domain.problem import Problem, error, warning
+from tally.domain.problem import Problem, error
 from tally.domain.regex import regex
-from tally.names.titles import is_likely_name
 from tally.sheets.grid import Grid
 
 _ANOTHER_OFFICE = regex("副?书记|后备|[乡镇]长")
 _AN_INSTRUCTION = regex(
     "(不[得能可要]|勿|含)[^，,；;()（）]{0,30}|[^，,；;()（）]{0,30}(另行(选举|投票)|除外)(?=[，,；;)）])"
 )
-_A_NAME = regex("(?i)姓名|名字|名称|name")
 _FOR_A_NAME = regex(rf"(?s)(?!.*(是否|理由|原因|单位|职务|{SIGN})).*(另[选推]|另提(他人|人选)|其[他它]人选)")
 
 
@@ -66,14 +64,3 @@ def _for_another_office(grid: Grid, row: int, column: int) -> Problem:
     found = say("“{heading}”问的不是这张表所选的职务", heading=grid.text(row, column).strip()[:30])
     remedy = say("是另一种选票的，移到那种选票的工作表，那里已有的删去；确是这种选票另选的人，表头改为“另选他人1”")
     return error("T331", grid.place(row, column), found, remedy)
-
-
-def names_of_nobody(grid: Grid, row: int, unread: Collection[int]) -> Iterator[Problem]:
-    """Warn of an `unread` column 姓名 in which many answers have one name and others none: no sender's (T886)."""
-    for column in (at for at in sorted(unread) if _A_NAME.search(grid.text(row, at))):
-        cells = [text.strip() for text in grid.column_texts(column, row + 1)]
-        names = Counter(text for text in cells if text not in UNANSWERED and is_likely_name(text))
-        for name, times in names.most_common(1) if names.total() < len(cells) else ():
-            if times > 2 and 4 * times > len(cells):
-                found = say("这一列没有读，里面有{count}行写着“{name}”", count=times, name=name)
-                yield warning("T886", grid.place(row, column), found, say("是另选的人的，表头改为“另选他人1”，再计票"))

@@ -32,7 +32,9 @@ def qualified_lists(grid: Grid, row: int, columns: Mapping[int, str]) -> Iterato
         "表头只写一行，不加括号：“赞成的候选人”“不赞成的候选人”“弃权的候选人”；"
         "更正的改在原来那一格；无效票在“整票无效”一列写原因；看不清的由监票人裁定；两种选票各用一张工作表"
     )
-    explicit = any(folded(grid.text(row, column)).startswith(("赞成", "同意")) for column in columns)
+    explicit = any(
+        folded(grid.text(row, column)).startswith(("赞成", "同意", "所选", "选中", "推选")) for column in columns
+    )
     first: dict[str, str] = {}
     above = [at for at in range(max(row - _ABOVE, 0), row) if not any(map(str.isdecimal, grid.row_texts(at)))]
     for column, answer in columns.items():

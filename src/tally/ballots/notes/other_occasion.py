@@ -36,6 +36,7 @@ _NOT_MEANT = regex(
 _LATER_VOTE = regex(
     r"第[二三四234](轮(?!的?[录核复校])|次投票)|(?<![的，,则应行])(另行选举|再次投票|重新[投选][票举])(的?[选计]?票|录入|统计|[)）]|$)"
 )
+_NO_TEAM = regex(r"^(模板|填[写表]说明)$|重[投选]票?[)）]?$")
 _NOT_THE_FORM = regex("(测试|试[投填]|旧|作废|勿用)[版用]?")  # in brackets behind a question
 _GUESTS = regex(r"\s*(列席|特邀|旁听)(人员|代表团?|组|团)?的?(选?票)?\s*")
 _OF_DELEGATES = regex("^(?!.*委员).*(出席.{1,20}会议?的?代表|[县区市旗级](党|人大|党代会)代表(?!大会|团))")
@@ -89,6 +90,19 @@ def _two_votes(grid: Grid) -> list[Problem]:
             found = say("写着“{text}”的行与其余各行加在了一起", text=other[0].strip()[:30])
             return [warning("T877", grid.place(), found, say("不是同一次投票的，各存一个文件，分别计票"))]
     return []
+
+
+def added_on_trial(piles: Sequence[str]) -> Iterator[Problem]:
+    """Warn where a trial count adds a file or sheet that is called a rehearsal, an example or a draft to others."""
+    kinds = (_REHEARSED, _SOUNDED, _DISCARDED, _NOT_MEANT, _NO_TEAM)
+    steps = {pile: {PurePosixPath(step).stem for step in pile.split(" › ")} for pile in piles}
+    words = {
+        pile: sorted(step for step in own if any(kind.search(step) for kind in kinds)) for pile, own in steps.items()
+    }
+    for pile, called in words.items() if not all(words.values()) else ():
+        for text in called[:1]:
+            found = say("叫“{text}”的这一摞与其余各摞加在了一起", text=text[:30])
+            yield warning("T877", pile, found, say("不是同一次投票的，各存一个文件，分别计票"))
 
 
 def _later_on_trial(grid: Grid, file: str) -> list[Problem]:

@@ -254,9 +254,15 @@ def headless(grid: Grid, election: Election) -> Iterator[Problem]:
         signs = sum(fold(text) in legend.meanings or fold(text) == "√" for text in texts)
         coded = len(texts) > 3 and {*texts[1:]} <= {"0", "1"} and "1" in texts[1:]
         corrects = signs and texts[0].isdecimal() and not names.isdisjoint(texts)  # 34 何秋分 ○
-        if signs > 1 or coded or corrects or _chosen_in_cells(grid, row, names):
+        if signs > 1 or coded or corrects or _marks_alone(grid, row) or _chosen_in_cells(grid, row, names):
             found = say("这张工作表像是选票，却没有表头，没有读入")
             yield warning("T879", grid.place(row), found, say("是选票的，接到录入表的末尾"))
+
+
+def _marks_alone(grid: Grid, top: int) -> bool:
+    """Whether several of the first rows, under whatever words, hold nothing but a number and both kinds of marks."""
+    rows = (fold("".join(grid.row_texts(row))[:200]) for row in range(top, min(top + 9, grid.rows)))
+    return sum(re.fullmatch(r"(?=.*[○√])(?=.*×)[\d-]*[○√×]+", row) is not None for row in rows) > 2
 
 
 def _chosen_in_cells(grid: Grid, top: int, names: set[str]) -> bool:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from pathlib import Path
 
 import pytest
@@ -105,3 +106,53 @@ def test_who_is_written_in_on_two_tally_sheets(
 ) -> None:
     a_workbook(a_folder(tmp_path, present=40) / "b.xlsx", {"第一组": a_team(first), "第二组": a_team(second)})
     assert said in tally("count", "b.xlsx", cwd=tmp_path).err
+
+
+@pytest.mark.parametrize(
+    ("figures", "said"), [([*[""] * 6, 25], True), ([9, 8], True), ([9, "", "", 8, "", "", 17], False)]
+)
+def test_a_write_in_under_no_team(figures: list[object], said: bool, tmp_path: Path) -> None:
+    rows: Rows = [
+        ["", "第一组", "", "", "第二组"],
+        ["姓名", *["赞成", "不赞成", "弃权"] * 2, "合计"],
+        *(
+            [who, got, 20 - got, 0, got - 1, 21 - got, 0, 2 * got - 1]
+            for who, got in zip(NAMES, (19, 17, 4, 3), strict=True)
+        ),
+        *([label, number, "", "", number] for label, number in a_team()[:3]),
+        *(["另选他人"], ["钱夏至", *figures]),
+    ]
+    a_workbook(a_folder(tmp_path, present=40) / "b.xlsx", {"党委委员": rows})
+    run = tally("count", "b.xlsx", cwd=tmp_path)
+    assert (run.status, "T887" in codes(run)) == (3, said)
+
+
+@pytest.mark.parametrize(
+    ("labels", "said"), [(["合计", "另选他人"], True), (["另选他人", ""], True), (["另选他人"], False)]
+)
+def test_the_same_write_in_below_the_last_team(labels: list[str], said: bool, tmp_path: Path) -> None:
+    rows: Rows = [["第一组"], *a_team(["钱夏至", 12]), [], ["第二组"], *a_team()[:-1], *zip(labels), ["钱夏至", 12]]
+    a_workbook(a_folder(tmp_path, present=40) / "b.xlsx", {"党委委员": rows})
+    assert ("T887" in codes(tally("count", "b.xlsx", cwd=tmp_path))) is said
+
+
+def test_no_is_no_abstention_where_a_form_offers_both(tmp_path: Path) -> None:
+    rows = [[f"2026/12/19 10:0{at}", "是", "是", "是", "否" if at < 7 else "弃权"] for at in range(10)]
+    a_workbook(a_folder(tmp_path) / "b.xlsx", {"S": [["提交时间", *(f"党委委员：{who}" for who in NAMES)], *rows]})
+    [contest] = json.loads(tally("count", "b.xlsx", "--json", cwd=tmp_path).out)["contests"]
+    assert [(who["oppose"], who["abstain"]) for who in contest["candidates"] if not who["approve"]] == [(7, 3)]
+
+
+@pytest.mark.parametrize(
+    ("rows", "code"),
+    [
+        ([["票号", "候选人", "符号"], [1, "甲一", "○"], [1, "乙二", "×"], [1, "另选他人（钱夏至）"]], "T362"),
+        (
+            [["票号", "甲一", "", "乙二", "", "废票"], ["", *["赞成", "不赞成"] * 2, "张数"], [1, "√", "", "", "√", 1]],
+            "T331",
+        ),
+    ],
+)
+def test_half_a_label_is_not_dropped(rows: Rows, code: str, tmp_path: Path) -> None:
+    a_workbook(a_folder(tmp_path, names=NAMES[:2], seats=1, present=1) / "b.xlsx", {"党委委员": rows})
+    assert code in codes(tally("count", "b.xlsx", cwd=tmp_path))

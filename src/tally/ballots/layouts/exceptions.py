@@ -96,7 +96,7 @@ def _says_rest(text: str) -> bool:
 
 
 def _number(grid: Grid, row: int, column: int) -> int | None:
-    """Return the number in the cell, or else the only other thing in its row."""
+    """Return the number in the cell, or else the only other thing in its row, unless that is the next 票号."""
     match = REST.fullmatch("".join(grid.text(row, column).split()))
     inside = match[8] if match else None
     beside = [
@@ -107,5 +107,6 @@ def _number(grid: Grid, row: int, column: int) -> int | None:
     if inside and not beside:
         return int(inside)
     if not inside and len(beside) == 1 and beside[0].isdecimal() and int(beside[0]) <= LARGEST:
-        return int(beside[0])
+        is_its_number = column and [grid.text(row - up, 0) for up in (0, 1)] == [beside[0], str(int(beside[0]) - 1)]
+        return None if is_its_number else int(beside[0])
     return None

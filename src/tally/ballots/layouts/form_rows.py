@@ -9,12 +9,12 @@ import numpy as np
 from tally.ballots.foot import above_foot
 from tally.ballots.layouts.layout import last_filled
 from tally.ballots.matrix import blank_between, empty_row
-from tally.ballots.remarks import says_blank
 from tally.ballots.suspicion import each
 from tally.domain.election import Contest
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, warning
 from tally.domain.regex import regex
+from tally.sheets.annotations import is_remark
 from tally.sheets.grid import Grid
 
 _A_FIGURE = regex(r"[共计x×*]?\d{1,3}[票张人份名]?")
@@ -33,10 +33,10 @@ def no_answers(
     lone = zip(rows[cells == 1].tolist(), filled[:, cells == 1].argmax(axis=0).tolist(), strict=True)
     alone = [(row, at) for row, at in lone if at in noted or (noted and at == number)]
     labels = [cell for cell in alone if not any(map(str.isdecimal, grid.text(*cell)))]
-    if number is None and 0 in noted:  # words in the place of a time, and no answer
-        worded = grid.told(lambda text: text.strip()[:1].isalpha() and not says_blank(text))[grid.codes[0, rows]]
-        unasked = worded & ~filled[[*asked]].any(axis=0) & (_FEW * np.count_nonzero(worded) <= len(rows))
-        labels = sorted({*labels, *((row, 0) for row in rows[unasked].tolist() if "时间" in grid.text(heading, 0))})
+    if number is None and 0 in noted:  # a signature in the place of a time, and no answer
+        worded = grid.told(is_remark)[grid.codes[0, rows]]
+        unasked = worded & ~filled[[*asked]].any(axis=0)
+        labels = sorted({*labels, *((row, 0) for row in rows[unasked].tolist())})
     timed = 2 * np.count_nonzero(filled[[*noted]].any(axis=0)) > len(rows)
     numbered = [row for row, at in alone if timed and at == number and (row, at) not in labels]
     return [

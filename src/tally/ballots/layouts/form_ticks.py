@@ -14,6 +14,7 @@ from tally.ballots.layouts.form_questions import BEFORE_A_NAME, Question
 from tally.ballots.layouts.layout import (
     ABSTAIN,
     APPROVE,
+    OPPOSE,
     UNCLEAR,
     Part,
     keys_of,
@@ -80,6 +81,8 @@ def ticks(
         for code, sign in signs.items() if ticked else ():
             if sign in _TICKED or named.get(code, -1) == person:
                 meant[code] = matrix.code(answer)
+            elif sign == "否" and answers == [APPROVE] and ABSTAIN in signs.values():  # one of three answers
+                meant[code] = matrix.code(OPPOSE)
             elif sign in _UNTICKED:
                 meant[code] = nothing
         codes = np.where(skipped[column], matrix.code(""), meant[grid.codes[column, rows]])

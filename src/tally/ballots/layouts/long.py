@@ -29,7 +29,8 @@ from tally.domain.election import Contest, Method
 from tally.domain.legend import Mark, read_mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, warning
-from tally.names.normalise import find_person
+from tally.names.normalise import find_person, normalise
+from tally.names.titles import is_likely_name
 from tally.sheets.grid import Grid
 
 SIGNS = frozenset({"符号", "画票", "意见", "标记", "票", "选择", "mark", "sign", "vote"})
@@ -237,7 +238,8 @@ def _heading(name: str, keys: dict[str, int], contest: Contest) -> str | None:
     if index is not None:
         return contest.candidates[index].name
     bare = folded(name)
-    return bare if kind_of(bare) == "void" or bare.startswith("另选他人") else None
+    box = bare.startswith("另选他人") and not is_likely_name(normalise(name).note)  # which would be lost
+    return bare if box or kind_of(bare) == "void" else None
 
 
 def _stranger(grid: Grid, row: int, column: int, contest: Contest) -> Problem:

@@ -28,7 +28,7 @@ from tally.ballots.layouts.tally_blocks import (
 from tally.ballots.layouts.tally_cells import has_numbers
 from tally.ballots.layouts.team_pile import called, candidates_of, team_pile
 from tally.ballots.layouts.whose_figures import of_other_people
-from tally.ballots.layouts.whose_write_ins import whose_write_ins
+from tally.ballots.layouts.whose_write_ins import whose_teams, whose_write_ins
 from tally.ballots.other_team import teams_named
 from tally.ballots.suspicion import each
 from tally.domain.count import AnyPile, Count, Tallied
@@ -85,7 +85,7 @@ def tally_sheet(grid: Grid, contests: Sequence[Contest], setting: Setting) -> li
         piles += [pile] if pile else []
         said += problems or _other_sum(grid, block)
     lost = _outside(grid, blocks, [contest for contest, _, _ in found.values()])
-    lost += whose_write_ins(grid, read, setting.contests or contests)
+    lost += (*whose_write_ins(grid, read, setting.contests or contests), *whose_teams(grid, read))
     return [
         Part(contest, "tally-sheet", tallied=tuple(piles), problems=(*dict.fromkeys(said), *lost, _unseen(grid)))
         for contest, piles, said in found.values()

@@ -62,8 +62,8 @@ def whose(grid: Grid, row: int, starts: Sequence[tuple[int, Contest]], by_office
         column
         for (start, contest), (stop, _) in pairwise([*starts, (grid.columns, contests[0])])
         for column in range(start, stop)
-        for line in range(row, row + (3 if column in kinds else 1))
-        if of_another(grid.text(line, column), contest, contests)
+        for code in grid.used(grid.codes[column, row : None if column in kinds else row + 1])
+        if of_another(grid.texts[code], contest, contests)
     }
     filled = ((column, _first_filled(grid, row, column)) for column in sorted(before | behind | between | others))
     return [

@@ -103,7 +103,8 @@ def _was_read(grid: Grid, row: int, column: int, piles: Sequence[Tallied]) -> bo
     line = {grid.place(row, at) for at in range(grid.columns)}
     total = sum(pile.count.write_ins[key] for pile, key in own)
     read = (where for pile in piles for (who, _), where in pile.places.items() if name in who)
-    return beside == str(total) or not line.isdisjoint(read)
+    its_own = [grid.text(row - up, column) for up in (1, 2)] == ["", "另选他人"]  # a team's, after a line left free
+    return (beside == str(total) and not its_own) or not line.isdisjoint(read)
 
 
 def keys_written(pile: AnyPile) -> Iterable[str]:

@@ -156,3 +156,11 @@ def test_no_is_no_abstention_where_a_form_offers_both(tmp_path: Path) -> None:
 def test_half_a_label_is_not_dropped(rows: Rows, code: str, tmp_path: Path) -> None:
     a_workbook(a_folder(tmp_path, names=NAMES[:2], seats=1, present=1) / "b.xlsx", {"党委委员": rows})
     assert code in codes(tally("count", "b.xlsx", cwd=tmp_path))
+
+
+@pytest.mark.parametrize("label", ["到会人数", "发票", "缺席"])
+def test_one_more_number_of_the_count_is_nobody(label: str, tmp_path: Path) -> None:
+    rows = a_team(["钱夏至", 3], [label, 12, "", "", "有效票", 20])
+    a_workbook(a_folder(tmp_path, present=20) / "b.xlsx", {"党委委员": [rows[0], *rows[2:]]})
+    [contest] = json.loads(tally("count", "b.xlsx", "--json", cwd=tmp_path).out)["contests"]
+    assert [who["name"] for who in contest["write_ins"]] == ["钱夏至"]

@@ -44,7 +44,7 @@ def parted(random: Random) -> tuple[list[list[object]], list[list[str]], int]:
         "marks": ("候选人", "符号"),
     }[layout]
     team = random.choice(([], [], ["组别"]))
-    times = random.choice(([], [], ["张数"])) if layout != "marks" else []
+    times = random.choice(([], [], ["张数"], ["行"])) if layout != "marks" else []
     rows: list[list[object]] = [[*team, random.choice(("票号", "序号")), *head, *times]]
     start, form = random.choice((first + 1, first + 1, first + 5, 101, 1)), random.choice(("{}", "{}", "{:03}", "A{}"))
     for at, chosen in enumerate(ballots):

@@ -26,6 +26,7 @@ def test_no_ballot_is_taken_for_a_line_of_votes(tmp_path: Path) -> None:
         [[PEOPLE[0], 15], [PEOPLE[1], 10]],
         [[1, PEOPLE[0], 15], [2, PEOPLE[1], 10]],
         [["名次", "姓名"], [1, PEOPLE[0]], [2, PEOPLE[1]]],
+        [["得票", "姓名"], [15, PEOPLE[0]], [10, PEOPLE[1]]],
         [["当选名单"], [1, PEOPLE[0]], [2, PEOPLE[1]]],
     ],
 )

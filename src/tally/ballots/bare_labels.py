@@ -31,7 +31,9 @@ def bare_labels(
     blank, in_signs = list[int](), any(len(grid.text(int(row), at)) == 1 for row in rows[:1] for at in marks)
     for row in rows[dropped].tolist():
         label = fold(grid.text(row, number))
-        if _OF_APPROVALS.fullmatch(label) or (is_total(label) and not blank):
+        if _OF_APPROVALS.fullmatch(label) or (
+            not blank and (is_total(label) or any(grid.text(row, at) for at in marks))
+        ):
             break  # from here on they are totals that nobody has filled in
         heap = in_signs and any(map(str.isdecimal, grid.row_texts(row)))  # is held against the ballots (T857)
         if label in ("弃权", "弃权票") and not heap and not any(grid.text(row, at) for at in marks):

@@ -35,7 +35,7 @@ _DIGITS = regex(r"\d+")
 
 def last_ballot(grid: Grid, head: int, contests: Sequence[Contest]) -> int:
     """Return the last row that fits the headings in row `head`. A list of the elected may fit too; but it is short,
-    stands under words of its own, and its numbers begin anew."""
+    stands under words of its own, and its numbers do not run on."""
     figures = _figures(grid)
     headings = grid.row_texts(head)
     numbers = [at for at, text in enumerate(headings) if _numbers_rows(text)]
@@ -44,7 +44,7 @@ def last_ballot(grid: Grid, head: int, contests: Sequence[Contest]) -> int:
     fit = fit[~headed[fit]]  # a trial may have taken such a heading for somebody
     last, people = head, max((len(one.candidates) for one in contests), default=0)
     for stretch in _stretches(fit[fit > head])[-_MOST:]:
-        anew = all(grid.text(stretch[0], at).strip() in ("", "1") for at in numbers)
+        anew = all(_value(grid.text(stretch[0], at)) <= max(_value(grid.text(last, at)), 1) for at in numbers)
         if not (anew and len(stretch) <= people and headed[last + 1 : stretch[0]].any()):
             last = stretch[-1]
     return last
@@ -55,10 +55,11 @@ def _fitting(grid: Grid, head: int, numbers: list[int], figures: Flags, contests
     no votes: figures, totals and candidates stand only where a heading asks for them."""
     row, lists = headings_of_names(grid)
     headings, for_names = grid.row_texts(head), [*lists] if row == head else []
-    for_figures = {
-        *numbers,
-        *(at for at, text in enumerate(headings) if kind_of(text) == "times" or folded(text) in BOOKKEEPING),
-    }
+    has_figures = figures[:, head + 1 : head + 3].any(axis=1)  # as the first ballots show: 已选, 行
+    for_figures = {at for at, text in enumerate(headings) if text and has_figures[at] and not stands(text, contests)}
+    for_figures.update(
+        numbers, (at for at, text in enumerate(headings) if kind_of(text) == "times" or folded(text) in BOOKKEEPING)
+    )
     others = [at for at in range(grid.columns) if at not in for_figures]
     for_marks = [at for at in others if at not in for_names and kind_of(headings[at]) != "remark"]
     named = grid.told(lambda text: stands(text, contests))[grid.codes]
@@ -87,6 +88,10 @@ def _figures(grid: Grid) -> Flags:
     return np.asarray(np.array([FIGURE.fullmatch(text.strip()) is not None for text in grid.texts])[grid.codes])
 
 
+def _value(text: str) -> int:
+    return int(text[:9]) if text.isdecimal() else 0
+
+
 def _numbers_rows(heading: str) -> bool:
     return kind_of(heading) == "number" or folded(heading) in COUNTING
 
@@ -105,18 +110,25 @@ def going_on_beside(grid: Grid, contests: Sequence[Contest]) -> Iterator[Problem
         if number is None or number >= len(right) - 1 or len({*cells[number]} - {""}) < len(rows):
             continue
         named = any(_names_somebody(text, contests) for column in cells for text in column)
-        own = ({grid.text(row, at).strip() for row in range(rows[0], rows[0] + _MOST)} for at in left)
-        pairs = enumerate(zip(cells, own, strict=False))
-        alike = (_are_like(new, known, contests, exactly=at > number and not named) for at, (new, known) in pairs)
+        if cells[number][0] == "1" and any(
+            sorted(cells[-1]) == sorted(who.name for who in one.candidates) for one in contests if one.candidates[2:]
+        ):
+            continue  # the key to the candidates' numbers
+        own = [{grid.text(row, at).strip() for row in range(rows[0], rows[0] + _MOST)} for at in left]
+        marks = set() if named else set[str]().union(*own[number + 1 :])
+        alike = (
+            {*new} <= {"", *marks} if marks and at > number else _are_like(new, own[at], contests)
+            for at, new in enumerate(cells)
+        )
         if (named or len(right) == len(left)) and all(alike):
             yield tables_abreast(grid.place(rows[0], right[0]))
 
 
-def _are_like(cells: Sequence[str], known: set[str], contests: Sequence[Contest], *, exactly: bool) -> bool:
-    """Whether cells hold what a column is `known` to: `exactly` that, or other candidates and other digits."""
+def _are_like(cells: Sequence[str], known: set[str], contests: Sequence[Contest]) -> bool:
+    """Whether cells hold what a column is `known` to, but for other candidates and other digits."""
 
     def form(text: str) -> object:
-        return text if exactly else _names_somebody(text, contests) or _DIGITS.sub("0", text)
+        return _names_somebody(text, contests) or _DIGITS.sub("0", text)
 
     return {*map(form, cells)} <= {"", *map(form, known)}
 

@@ -68,7 +68,12 @@ def other_total(rows: Sequence[Sequence[str]], listed: Sequence[int]) -> str:
     """
     notes = [_BARE_TOTAL.sub(r"\g<0>人", "".join(row)) for row in rows if sum(map(bool, row)) <= 2]
     said = {one[0]: _number(one[1] or one[2]) for note in notes for one in _TOTAL.finditer(note)}
-    said |= {one[0]: _number(one[1]) + _number(one[2]) for note in notes for one in _BY_SEX.finditer(note)}
+    said |= {
+        one[0]: _number(one[1]) + _number(one[2])
+        for note in notes
+        for one in _BY_SEX.finditer(note)
+        if not re.search("届|现任|代表|党员", note)
+    }
     return other_seats(((words, number) for words, number in said.items() if abs(number - listed[0]) <= 2), listed)
 
 

@@ -9,9 +9,20 @@ from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
 from tally.names.normalise import Name, says_an_answer
 from tally.names.titles import are_two, ends_as_post_or_unit, is_likely_name, is_nameless, is_unit
+from tally.names.unlike_names import is_like_a_name
 
 _BETWEEN = regex(r"[\s、，,；;/]+")
+_OF_THE_COUNT = regex("[票数到选效]|.[席假额]|人[员]?$|[领收发][回出]|剩余|备用|代表|党员")
 _A_TEAM = regex(r".*(\d|[一二三四五六七八九十]|计票)小?组")
+
+
+def may_be_somebody(key: str) -> bool:
+    """Whether a word before a figure is a name rather than one more number of the count.
+
+    >>> [*map(may_be_somebody, ("常海", "钱夏至", "到会人数", "发票", "缺席"))]
+    [True, True, False, False, False]
+    """
+    return is_likely_name(key) or (key.isalpha() and is_like_a_name(key) and not _OF_THE_COUNT.search(key))
 
 
 def no_one_person(where: str, text: str, name: Name) -> Iterator[Problem]:

@@ -10,7 +10,7 @@ import numpy as np
 from tally.ballots.about_candidates import PERSONAL
 from tally.ballots.headings import folded
 from tally.ballots.layouts.layout import keys_of, kind_of
-from tally.ballots.layouts.tallied_names import no_one_person, units_beside
+from tally.ballots.layouts.tallied_names import may_be_somebody, no_one_person, units_beside
 from tally.ballots.layouts.tally_blocks import (
     FIGURES,
     NUMBERS,
@@ -97,7 +97,7 @@ def team_pile(grid: Grid, block: Block, contest: Contest, name: str, team: str) 
         named = (
             inside_write_ins
             and not blank
-            and written_in(text, contest).key.isalpha()
+            and may_be_somebody(written_in(text, contest).key)
             and not says_a_number(own[: columns["person"]])
         )
         somebody = opens or named  # 有效 may stand beside

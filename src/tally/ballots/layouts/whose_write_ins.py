@@ -72,6 +72,8 @@ def _of_all_teams(grid: Grid, teams: Sequence[Block]) -> Iterator[Problem]:
         return {text for row in rows for text in grid.row_texts(row) if is_likely_name(text)}
 
     last = _written_in(grid, teams[-1]) if teams[1:] else range(0)
+    labels = (row for row in last if write_in_label(grid.row_texts(row), teams[-1].columns["person"]) is not None)
+    last = range(max(labels, default=0), last.stop)  # the team may have a list of its own before it
     others = (_written_in(grid, block) for block in teams[:-1])
     if last and stands_apart(last) and any(people(rows) & people(last) and not stands_apart(rows) for rows in others):
         found = say("这份另选他人算作了最后一个组的，与前面各组的加在了一起")

@@ -254,7 +254,13 @@ def headless(grid: Grid, election: Election) -> Iterator[Problem]:
         signs = sum(fold(text) in legend.meanings or fold(text) == "√" for text in texts)
         coded = len(texts) > 3 and {*texts[1:]} <= {"0", "1"} and "1" in texts[1:]
         corrects = signs and texts[0].isdecimal() and not names.isdisjoint(texts)  # 34 何秋分 ○
-        if signs > 1 or coded or corrects or _marks_alone(grid, row) or _chosen_in_cells(grid, row, names):
+        if (
+            signs > 1
+            or coded
+            or corrects
+            or (not re.search("说明|示例", grid.sheet) and _marks_alone(grid, row))
+            or _chosen_in_cells(grid, row, names)
+        ):
             found = say("这张工作表像是选票，却没有表头，没有读入")
             yield warning("T879", grid.place(row), found, say("是选票的，接到录入表的末尾"))
 
@@ -272,5 +278,5 @@ def _chosen_in_cells(grid: Grid, top: int, names: set[str]) -> bool:
     lists = [
         re.findall(r"\w+", texts[-1]) if not "".join(texts[:-1]).strip("0123456789") else [] for texts in rows if texts
     ]
-    again = any(lists.count([name]) > 2 for name in names)
+    again = "得票" not in grid.sheet and any(lists.count([name]) > 2 for name in names)
     return again or (len(lists) > 1 and all(len(some) > 1 and names.issuperset(some) for some in lists[:3]))

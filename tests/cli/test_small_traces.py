@@ -128,7 +128,8 @@ def test_a_write_in_under_no_team(figures: list[object], said: bool, tmp_path: P
 
 
 @pytest.mark.parametrize(
-    ("labels", "said"), [(["合计", "另选他人"], True), (["另选他人", ""], True), (["另选他人"], False)]
+    ("labels", "said"),
+    [(["合计", "另选他人"], True), (["另选他人", ""], True), (["另选他人（全场）"], True), (["另选他人"], False)],
 )
 def test_the_same_write_in_below_the_last_team(labels: list[str], said: bool, tmp_path: Path) -> None:
     rows: Rows = [["第一组"], *a_team(["钱夏至", 12]), [], ["第二组"], *a_team()[:-1], *zip(labels), ["钱夏至", 12]]
@@ -147,6 +148,9 @@ def test_no_is_no_abstention_where_a_form_offers_both(tmp_path: Path) -> None:
     ("rows", "code"),
     [
         ([["票号", "候选人", "符号"], [1, "甲一", "○"], [1, "乙二", "×"], [1, "另选他人（钱夏至）"]], "T362"),
+        ([["票号", "甲一", "乙二", "另选他人（画×）"], [1, "○", "×", "钱夏至"]], "T331"),
+        ([["票号", "甲一", "乙二", "票数（钱夏至）"], [1, "×", "×", 1]], "T331"),
+        ([["选票（有效票）", "", "", "选票（无效票）"], ["票号", "甲一", "乙二"] * 2, [1, *"○×", 2, *"×○"]], "T332"),
         (
             [["票号", "甲一", "", "乙二", "", "废票"], ["", *["赞成", "不赞成"] * 2, "张数"], [1, "√", "", "", "√", 1]],
             "T331",
@@ -164,3 +168,10 @@ def test_one_more_number_of_the_count_is_nobody(label: str, tmp_path: Path) -> N
     a_workbook(a_folder(tmp_path, present=20) / "b.xlsx", {"党委委员": [rows[0], *rows[2:]]})
     [contest] = json.loads(tally("count", "b.xlsx", "--json", cwd=tmp_path).out)["contests"]
     assert [who["name"] for who in contest["write_ins"]] == ["钱夏至"]
+
+
+def test_a_write_in_on_one_line_is_no_row_of_headings(tmp_path: Path) -> None:
+    a_workbook(
+        a_folder(tmp_path, present=20) / "b.xlsx", {"党委委员": [*a_team()[:-1], ["另选他人", "钱夏至", "得票", 12]]}
+    )
+    assert "T372" in codes(tally("count", "b.xlsx", cwd=tmp_path))

@@ -55,7 +55,7 @@ def _fitting(grid: Grid, head: int, numbers: list[int], figures: Flags, contests
     no votes: figures, totals and candidates stand only where a heading asks for them."""
     row, lists = headings_of_names(grid)
     headings, for_names = grid.row_texts(head), [*lists] if row == head else []
-    has_figures = figures[:, head + 1 : head + 3].any(axis=1)  # as the first ballots show: 已选, 行
+    has_figures = np.count_nonzero(figures[:, head + 1 : head + 3], axis=1)  # as the first ballots show: 已选, 行
     for_figures = {at for at, text in enumerate(headings) if text and has_figures[at] and not stands(text, contests)}
     for_figures.update(
         numbers, (at for at, text in enumerate(headings) if kind_of(text) == "times" or folded(text) in BOOKKEEPING)
@@ -109,19 +109,21 @@ def going_on_beside(grid: Grid, contests: Sequence[Contest]) -> Iterator[Problem
         cells = [[grid.text(row, at).strip() for row in rows] for at in right]
         if number is None or number >= len(right) - 1 or len({*cells[number]} - {""}) < len(rows):
             continue
-        named = any(_names_somebody(text, contests) for column in cells for text in column)
-        if cells[number][0] == "1" and any(
-            sorted(cells[-1]) == sorted(who.name for who in one.candidates) for one in contests if one.candidates[2:]
-        ):
-            continue  # the key to the candidates' numbers
         own = [{grid.text(row, at).strip() for row in range(rows[0], rows[0] + _MOST)} for at in left]
-        marks = set() if named else set[str]().union(*own[number + 1 :])
-        alike = (
-            {*new} <= {"", *marks} if marks and at > number else _are_like(new, own[at], contests)
-            for at, new in enumerate(cells)
-        )
-        if (named or len(right) == len(left)) and all(alike):
+        if _made_alike(cells, own, number, contests):
             yield tables_abreast(grid.place(rows[0], right[0]))
+
+
+def _made_alike(
+    cells: Sequence[Sequence[str]], own: Sequence[set[str]], number: int, contests: Sequence[Contest]
+) -> bool:
+    """Whether columns of `cells` hold what a table's `own` do. All candidates once, from 1, are only a key."""
+    alike = [_are_like(new, known, contests) for new, known in zip(cells, own, strict=False)]
+    if any(_names_somebody(text, contests) for column in cells for text in column):
+        lists = [sorted(who.name for who in one.candidates) for one in contests if one.candidates[2:]]
+        return all(alike) and not (cells[number][0] == "1" and sorted(cells[-1]) in lists)
+    marks, known = ({""}.union(*columns[number + 1 :]) for columns in (cells, own))
+    return len(cells) == len(own) and all(alike[: number + 1]) and marks <= known
 
 
 def _are_like(cells: Sequence[str], known: set[str], contests: Sequence[Contest]) -> bool:

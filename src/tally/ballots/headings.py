@@ -25,6 +25,7 @@ from tally.domain.legend import fold
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, info, place, warning
 from tally.domain.regex import regex
+from tally.names.brackets import sets_apart
 from tally.names.namesakes import keys_of
 from tally.names.normalise import find_person, name_key, normalise
 from tally.names.titles import is_likely_name
@@ -177,9 +178,21 @@ def read_headings(grid: Grid, contest: Contest) -> tuple[Headings | None, list[P
 def _of_the_other(grid: Grid, row: int, texts: Sequence[str], contest: Contest) -> Iterator[Problem]:
     """Refuse 整票无效（纪委） beside the marks for 党委, 另选他人（不赞成）, and their like (T331)."""
     for column, text in enumerate(texts):
-        if is_write_in(text) and re.fullmatch("不赞成|不同意|反对|弃权|×", normalise(text).note):
+        if is_write_in(text) and sets_apart(text):
             found = say("“{heading}”下面的人，会当作别的另选他人一样计", heading=text.strip()[:20])
             yield error("T331", grid.place(row, column), found, say("删去括号，把所画的符号录在它后面的“符号”一列"))
+        if (
+            ballot_column(folded(text)) == "times"
+            and is_likely_name(note := normalise(text).note)
+            and not ballot_column(note)
+        ):
+            found = say("“{heading}”一列会读作同样的票有几张", heading=text.strip()[:20])
+            yield error(
+                "T331",
+                grid.place(row, column),
+                found,
+                say("是张数的，删去括号；是另选的人，把姓名逐票填在“另选他人1”一列"),
+            )
         on_the_paper = "委" in text and (ballot_column(folded(text)) in ("void", "number") or is_write_in(text))
         if on_the_paper and {normalise(text).note[:2], contest.office[:2]} == {"党委", "纪委"}:
             found = say("分不清这一列是哪一种选票的：{text}", text=text.strip()[:20])

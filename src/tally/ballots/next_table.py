@@ -44,5 +44,8 @@ def other_headings(grid: Grid, row: int, first: int) -> Problem:
 
 def tables_abreast(where: str) -> Problem:
     """Return that the same candidates' ballots go on in a second table to the right (T332)."""
-    remedy = say("是另一些选票的，把右边的各行移到左边那张表的下面，对准姓名；是第二遍录入的，移到另一个文件")
+    remedy = say(
+        "是另一些选票的，把右边的各行移到左边那张表的下面，对准姓名（无效票在“整票无效”一列写原因）；"
+        "是第二遍录入的、别的投票的，移到另一个文件"
+    )
     return error("T332", where, say("同样的候选人从这里起又排了一遍：几张表左右并排"), remedy)

@@ -21,6 +21,10 @@ _DESCRIBES = regex(
     r"|新(进|增|提名)|单选题?|必[填答]|[差等]额|另选他?人?|(中共|正式)?党员|群众|无党派|[农牧渔]民|工人|教师|本科|大[专学]|研究生|[硕博]士|高中|中专"
     r"|.*(候选人|人选|干部|负责人|[支党纪团村居]委会?|支部|总支|街道|机关|银行|商行|[队场店馆园庄屯寨员]|企业|协会|[工商]会)"
 )
+_APART = regex(
+    r"\s*([画划打]?(不赞成|不同意|反对|弃权|[×叉]|无效|作?废)[票的]?|(未画.\W?)?不计[票入]?|列席.{0,2}|第[二三23]轮|复[点计]"
+    r"|全场|.{0,3}[合累]计)\s*"
+)
 _HAPPENED = regex(
     r"^(拟?[调转](?![解研业])|[已未没不非误错待疑]|无(?!党派)|应(?!急)|改(?!革))"
     r"|[删撤]|请示|退[出选]|放弃|取消|[划涂勾][去掉改]|[多误错漏补][录选写]|[录选写]错|预备党员|不再?[参是作]|调[离往走出到]"
@@ -43,6 +47,15 @@ def describes(note: str, persons: tuple[Candidate, ...] = ()) -> bool:
         or (not _HAPPENED.search(part) and (_DESCRIBES.fullmatch(part) or ends_as_post_or_unit(part) or part in own))
         for part in filter(None, _BETWEEN.split(note[:_LONGEST]))
     )
+
+
+def sets_apart(heading: str) -> bool:
+    """Tell whether the note in a heading or title says that what stands under it does not count like the rest.
+
+    >>> [*map(sets_apart, ("另选他人（画×）", "选票（无效票）", "另选他人（全场）", "另选他人（画○或×）", "（续）"))]
+    [True, True, True, False, False]
+    """
+    return any(map(_APART.fullmatch, NOTE.findall(heading[:_LONGEST])))
 
 
 def notes_of(text: str, keys: Sequence[str]) -> Iterator[tuple[str, str]]:

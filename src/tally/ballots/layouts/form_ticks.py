@@ -75,13 +75,14 @@ def ticks(
     # Who types 0 for no tick leaves no cell empty on purpose: see `skipped_cells`.
     with_noughts = answers == [APPROVE] and legend.empty is Mark.ABSTAIN and any(_UNTICKED & {*signs.values()})
     skipped = dict(zip(columns, empty & ~empty.all(axis=0) & with_noughts, strict=True))
+    noes = _one_of_three(grid, rows) if answers == [APPROVE] else set()
     marks: dict[int, tuple[Codes, Places]] = {}
     for column, (person, answer) in columns.items():
         meant = np.arange(len(grid.texts), dtype=np.int32)
         for code, sign in signs.items() if ticked else ():
             if sign in _TICKED or named.get(code, -1) == person:
                 meant[code] = matrix.code(answer)
-            elif sign == "否" and answers == [APPROVE] and ABSTAIN in signs.values():  # one of three answers
+            elif sign in noes:
                 meant[code] = matrix.code(OPPOSE)
             elif sign in _UNTICKED:
                 meant[code] = nothing
@@ -100,6 +101,15 @@ def ticks(
         problems += _against_typed(grid, row, {*signs.values()}, legend) if answers == [APPROVE] else ()
         problems.append(info("T366", grid.place(row), say("按网上表单读入：没有勾选的候选人记作弃权")))
     return Part(contest, "form", matrix.grid(), problems=tuple(problems))
+
+
+def _one_of_three(grid: Grid, rows: Rows) -> set[str]:
+    """Return the words for no that oppose: some question of the form was also answered with 弃权."""
+    columns = (
+        np.flatnonzero(grid.told(ABSTAIN.__eq__)[grid.codes[:, rows]].any(axis=1)) if ABSTAIN in grid.texts else ()
+    )
+    words = {grid.texts[code].strip().upper() for column in columns for code in grid.used(grid.codes[column, rows])}
+    return {no for yes, no in (("是", "否"), ("Y", "N"), ("YES", "NO")) if yes in words or no in words}
 
 
 def are_votes(cells: Iterable[str]) -> bool:

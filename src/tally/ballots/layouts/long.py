@@ -29,6 +29,7 @@ from tally.domain.election import Contest, Method
 from tally.domain.legend import Mark, read_mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, warning
+from tally.names.brackets import sets_apart
 from tally.names.normalise import find_person, normalise
 from tally.names.titles import is_likely_name
 from tally.sheets.grid import Grid
@@ -238,7 +239,7 @@ def _heading(name: str, keys: dict[str, int], contest: Contest) -> str | None:
     if index is not None:
         return contest.candidates[index].name
     bare = folded(name)
-    box = bare.startswith("另选他人") and not is_likely_name(normalise(name).note)  # which would be lost
+    box = bare.startswith("另选他人") and not (is_likely_name(normalise(name).note) or sets_apart(name))
     return bare if box or kind_of(bare) == "void" else None
 
 

@@ -37,7 +37,7 @@ from tally.domain.election import Contest, Method
 from tally.domain.legend import fold, read_mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, error, info, warning
-from tally.names.brackets import describes
+from tally.names.brackets import describes, sets_apart
 from tally.names.normalise import find_person
 from tally.names.titles import is_likely_name
 from tally.sheets.grid import Grid, Texts
@@ -373,6 +373,13 @@ def _blocks(grid: Grid, row: int, contest: Contest) -> list[Sequence[int]]:
 
 def _titled_alike(grid: Grid, row: int, first: Sequence[int], other: Sequence[int]) -> bool:
     """Tell whether nothing stands above a block that does not stand above the first: it might be another election's."""
+    pairs = (
+        (grid.text(line, one), grid.text(line, at))
+        for line in range(row + 1)
+        for one, at in zip(first, other, strict=True)
+    )
+    if any(mine and sets_apart(mine) != sets_apart(theirs) for theirs, mine in pairs):
+        return False
     above = ([folded(grid.text(line, column)) for line in range(row)] for column in other)
     over_first = ([folded(grid.text(line, column)) for line in range(row)] for column in first)
     return all(not any(mine) or mine == theirs for mine, theirs in zip(above, over_first, strict=True))

@@ -7,6 +7,7 @@ from collections.abc import Iterator, Sequence
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
+from tally.names.brackets import sets_apart
 from tally.names.normalise import Name, says_an_answer
 from tally.names.titles import are_two, ends_as_post_or_unit, is_likely_name, is_nameless, is_unit
 from tally.names.unlike_names import is_like_a_name
@@ -32,6 +33,13 @@ def no_one_person(where: str, text: str, name: Name) -> Iterator[Problem]:
     if two or withheld or is_nameless(name.written):
         found = say("另选他人“{text}”不像只是一个人的姓名，这些票却都算作了一个人的赞成票", text=text[:30])
         yield warning("T885", where, found, say("对照选票：一人一行，写全姓名，只写赞成的票数"))
+
+
+def counted_all_the_same(where: str, label: str) -> Iterator[Problem]:
+    """Warn of a label such as 另选他人（全场） or （无效）: what stands below it is one team's approvals (T887)."""
+    if sets_apart(label):
+        found = say("“{label}”下面的票数，都算作了这张计票单上的赞成票", label=label[:20])
+        yield warning("T887", where, found, say("对照签了字的计票单，只写算数的得票"))
 
 
 def units_beside(cells: Sequence[str]) -> set[str]:

@@ -10,7 +10,7 @@ import numpy as np
 from tally.ballots.about_candidates import PERSONAL
 from tally.ballots.headings import folded
 from tally.ballots.layouts.layout import keys_of, kind_of
-from tally.ballots.layouts.tallied_names import may_be_somebody, no_one_person, units_beside
+from tally.ballots.layouts.tallied_names import counted_all_the_same, may_be_somebody, no_one_person, units_beside
 from tally.ballots.layouts.tally_blocks import (
     FIGURES,
     NUMBERS,
@@ -84,6 +84,7 @@ def team_pile(grid: Grid, block: Block, contest: Contest, name: str, team: str) 
     for row in rows.tolist():
         text = called(grid, block, row)
         opens = WRITE_INS.fullmatch(folded(text)) is not None
+        problems += counted_all_the_same(grid.place(row, block.columns["person"]), text) if opens else ()
         if (inside_write_ins or opens) and (table := _table_of_write_ins(grid, block, row)):
             unread_so_far = {*table.values()} - {*columns.values()}
             problems += misleading(grid, grid.flaws, range(row + 1, block.end), unread_so_far)
@@ -181,7 +182,12 @@ def _table_of_write_ins(grid: Grid, block: Block, row: int) -> dict[str, int]:
     any other row. They need not be those of the candidates."""
     headings, person = grid.row_texts(row), block.columns["person"]
     votes, label = votes_column(headings), write_in_label(headings, person)
-    if block.across or not votes or any(text[:1].isdecimal() for text in headings[:votes]):
+    if (
+        block.across
+        or not votes
+        or any(text[:1].isdecimal() for text in headings[:votes])
+        or grid.text(row, votes + 1).removesuffix("票").isdecimal()
+    ):
         return {}
     named = [at for at, text in enumerate(headings) if kind_of(text) == "person"]
     if label is not None:  # it may reach over 序号 and the names
@@ -276,12 +282,11 @@ def _announced(
 ) -> list[Problem]:
     """Refuse votes in the row 另选他人 itself that are not those of the people named below it (T372)."""
     row, numbers, problems = announced
+    remedy = say("每人一行写在“另选他人”的下面，写明姓名和票数")
     if problems or numbers.get("approve", 0) == named:
-        return problems
+        return [replace(one, remedy=remedy) for one in problems]
     found = say("另选他人写的是{told}票，下面写明姓名的共{named}票", told=numbers.get("approve", 0), named=named)
-    return [
-        error("T372", grid.place(row, columns["approve"]), found, say("每人一行写在“另选他人”的下面，写明姓名和票数"))
-    ]
+    return [error("T372", grid.place(row, columns["approve"]), found, remedy)]
 
 
 def _person(grid: Grid, row: int, column: int, found: Message) -> Problem:

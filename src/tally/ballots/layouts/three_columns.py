@@ -7,7 +7,6 @@ from collections.abc import Mapping, Sequence
 import numpy as np
 import numpy.typing as npt
 
-from tally.ballots.ballot_columns import OF_VALIDITY
 from tally.ballots.foot import ballots_above, is_note, without_foot
 from tally.ballots.headings import folded, heading_above, unheaded, without_column
 from tally.ballots.layouts.arranging import Matrix, cut, turned
@@ -35,8 +34,8 @@ from tally.domain.frozen import frozen
 from tally.domain.legend import ILLEGIBLE_WORDS, WORDS, Mark, fold, read_mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, error
-from tally.names.normalise import find_person, name_key
-from tally.names.titles import is_likely_name
+from tally.domain.regex import regex
+from tally.names.normalise import find_person
 from tally.sheets.grid import Grid
 
 WORD: Mapping[str, str] = {"approve": APPROVE, "oppose": OPPOSE, "abstain": ABSTAIN, "unclear": UNCLEAR}
@@ -48,6 +47,7 @@ MEANING: Mapping[str, Mark] = {
 }
 _TITLE = 3  # characters; fewer may be a mark over one ballot
 TICKS = frozenset({"√", "1", "是", "有"})  # say "here" and nothing else
+_OF_EQUAL_ONES = regex("同|一样|[本此这每该]|选票|票型|统计|数量|合计|信息")  # words over 张数
 NOUGHTS = frozenset({"0", "否", "无"})
 EMPTY, TICK, NOUGHT, DOUBT, FOREIGN, WRONG = range(6)
 
@@ -146,9 +146,7 @@ def _head(grid: Grid, lines: Lines, contest: Contest) -> tuple[Head, list[Proble
             heading = (
                 grid.text(lines.answer_row, column).strip() or name.strip() or heading_above(grid, lines.first, column)
             )
-            if kind_of(heading) == "times" != kind_of(name) and (
-                "另选" in name or OF_VALIDITY.search(name) or is_likely_name(name_key(name))
-            ):  # 废票 over 张数
+            if kind_of(heading) == "times" != kind_of(name) and not _OF_EQUAL_ONES.search(name):  # 废票 over 张数
                 heading = name.strip() + heading
             if heading:
                 others[column] = heading

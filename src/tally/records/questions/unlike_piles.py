@@ -139,10 +139,10 @@ def _abstentions(result: ContestResult, whole: Count, pile: Pile) -> Iterator[Pr
     own, tries = pile.count.valid, _NEAR_THE_LINE * len(result.piles)
     empty, unused = sum(who.abstain for who in pile.count.candidates), _unused(result, pile.count)
     opposed = any(who.oppose for who in pile.count.candidates)
-    # Where names are written out, all others abstain: such piles are held against their like alone.
-    alike = reduce(
-        add, (one.count for one in result.piles if any(who.oppose for who in one.count.candidates) == opposed)
-    )
+    # Where names are written out, all others abstain: such piles are held against their like alone, unless a seat is
+    # unused on every ballot.
+    likes = (one.count for one in result.piles if any(who.oppose for who in one.count.candidates) == opposed)
+    alike = reduce(add, likes) if opposed or unused < own else whole
     for at, (here, everywhere) in enumerate(zip(pile.count.candidates, alike.candidates, strict=True)):
         alone = 3 * here.abstain > 2 * empty and here.abstain <= 2 * unused
         many = 2 * here.abstain >= max(0 if alone else own, everywhere.abstain) and not _LAID_ASIDE.search(pile.name)

@@ -8,7 +8,8 @@ import numpy as np
 import numpy.typing as npt
 
 from tally.ballots.other_signs import often
-from tally.domain.legend import FAMILIES, WORDS, Legend, Mark, fold
+from tally.domain.election import Method
+from tally.domain.legend import FAMILIES, WORDS, Mark, fold
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, warning
 from tally.sheets.grid import Grid
@@ -19,7 +20,7 @@ _MANY = 5  # ballots: fewer may be those of single electors
 
 
 def doubtful_signs(
-    grid: Grid, rows: npt.NDArray[np.int64], columns: Sequence[int], used: Sequence[int], legend: Legend, seats: int
+    grid: Grid, rows: npt.NDArray[np.int64], columns: Sequence[int], used: Sequence[int], method: Method, seats: int
 ) -> list[Problem]:
     """Ask of signs that hardly any elector draws, where they stand on one ballot in ten: the sign that abstains for
     more than half of the candidates (T510), as ○ approves in other places, or no sign (T875), which does so too;
@@ -36,7 +37,7 @@ def doubtful_signs(
     def cells(signs: Collection[str]) -> npt.NDArray[np.bool_]:
         return holding([code for code in used if fold(grid.texts[code]) in signs])
 
-    problems = []
+    problems, legend = [], method.legend
     for own, drawn in legend.typed:
         both = [cells((sign,)) for sign in (own, drawn) if sign or legend.empty is Mark.APPROVE]
         mixed = both[0].any(axis=0) & both[1].any(axis=0) if len(both) > 1 and all(map(len, both)) else False
@@ -52,6 +53,8 @@ def doubtful_signs(
             problems += _noughts_and_crosses(
                 grid, rows, both[0], cells(legend.oppose), ones, same=drawn in legend.oppose
             )
+    if method.foreign_marks == "read" and "√" not in legend.meanings and len(ticks := cells(("√",))):
+        problems += _among_ticks(grid, rows, ticks, cells(legend.approve))
     if legend.empty is Mark.APPROVE and not problems:
         spelt = cells([sign for sign, means in {**WORDS, **legend.meanings}.items() if sign and means is Mark.APPROVE])
         problems += _blank_beside_approvals(grid, spelt, cells(("",)), drawn=any(legend.approve))
@@ -153,6 +156,15 @@ def _blank_beside_approvals(grid: Grid, spelt: Cells, empty: Cells, *, drawn: bo
     count = 0 if drawn or not (len(spelt) and len(empty)) else np.count_nonzero(spelt.any(axis=0) & empty.any(axis=0))
     found = say("有{count}张票写明了赞成，却还有空格；空格也读作赞成", count=int(count))
     return [warning("T874", grid.place(), found, say("对照这几张选票：空格是弃权的，写上弃权的符号"))] if count else []
+
+
+def _among_ticks(grid: Grid, rows: npt.NDArray[np.int64], ticks: Cells, prescribed: Cells) -> list[Problem]:
+    """Ask of ballots that approve mostly with √, where that is read, and have the `prescribed` approval too."""
+    few = prescribed.sum(axis=0)
+    mixed = rows[(few > 0) & (ticks.sum(axis=0) > few)].tolist()
+    found = say("从这一行起有{count}张票用 √ 表示赞成，却夹着 ○ 或空格，也读作了赞成", count=len(mixed))
+    remedy = say("对照这几张选票：那几格是弃权的，改写“弃权”")
+    return [warning("T874", grid.place(row), found, remedy) for row in mixed[:1]]
 
 
 def _circles_among_words(grid: Grid, words: Cells, circles: Cells) -> list[Problem]:

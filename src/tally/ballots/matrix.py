@@ -367,7 +367,7 @@ def _marks(
     if not any(meaning[code] == _UNREAD for code in used):
         asked = foreign_signs(grid, rows, headings.candidates, marks, method.legend)
         asked += seen_otherwise(grid, rows, headings.candidates, used)
-        return marks, folded, asked + doubtful_signs(grid, rows, headings.candidates, used, method.legend, seats)
+        return marks, folded, asked + doubtful_signs(grid, rows, headings.candidates, used, method, seats)
     cells = np.argwhere(marks.T == _UNREAD)  # by ballot, then by candidate, as people look for them
     empty = any(not grid.texts[code].strip() for code in used)
     places = [(int(rows[ballot]), headings.candidates[at]) for ballot, at in cells.tolist()]

@@ -10,18 +10,21 @@ from tally.ballots.ballot_numbers import number_key
 from tally.ballots.words_of_rulings import (
     WORDS,
 )
+from tally.ballots.written_cells import no_name
 from tally.domain.ballot import VoidReason
 from tally.domain.election import Contest, Election
 from tally.domain.legend import fold
 from tally.domain.message import say
-from tally.domain.problem import Problem, error
+from tally.domain.problem import Problem, error, warning
 from tally.domain.regex import regex
 from tally.domain.ruling import MARKS, OF_A_BALLOT, OF_A_NAME, ReadAs, Ruling, as_a_pile
+from tally.names.brackets import describes
 from tally.names.namesakes import keys_of, written_in
 from tally.names.normalise import find_person, normalise
 
 WHOLE = frozenset({"", "整票", "整票无效"})
 A_NAME = regex(r"(?:name|姓名)\s*[:：](.*)", re.IGNORECASE | re.DOTALL)
+_DIGITS = str.maketrans("一二三四五六七八九", "123456789")
 _BOX = regex(r"另选他人(\d{0,3})(符号)?")
 
 
@@ -31,9 +34,7 @@ def resolve(
     """Point a ruling at its contest and place, or say why it cannot be."""
     contest = contest_called(values["contest"], election)
     if contest is None:
-        found = say("没有“{contest}”这种选票", contest=values["contest"])
-        ids = tuple(f"{contest.id}（{contest.office}）" for contest in election.contests)
-        problems.append(error("T390", where, found, say("可以是：{contests}", contests=ids)))
+        problems.append(no_such_contest(values["contest"], where, election))
         return
     column = values.get("column", "").strip()
     candidate, position = place_called(column, contest)
@@ -44,9 +45,11 @@ def resolve(
         return
     if values.get("file") and election.numbering != "per-file":
         found = say("票号在各文件中是统一编的，不必写文件“{file}”", file=values["file"])
-        problems.append(
-            error("T393", where, found, say('删去 file；各文件分别编号的，写 [input] numbering = "per-file"'))
+        remedy = say(
+            "先核对裁定写的是这个文件票号一列里的号，不是第几张，再删去 file；"
+            '各文件分别编号的，写 [input] numbering = "per-file"',
         )
+        problems.append(error("T393", where, found, remedy))
         return
     text = values["read_as"].strip()
     named = A_NAME.fullmatch(text)
@@ -56,6 +59,9 @@ def resolve(
     if read_as not in allowed or (name is not None and not name.key) or (named and column.endswith("符号")):
         problems.append(_unfit(text, column, where, allowed))
         return
+    if named and name and (no_name(named[1].strip()) or not describes(name.note, contest.candidates)):
+        found = say("“{text}”不只是一个姓名，却按姓名计了", text=text[:30])
+        problems.append(warning("T885", where, found, say("这一条只写姓名；符号怎样算、计不计入，对符号一列另写一条")))
     rulings.append(
         Ruling(
             contest.id,
@@ -71,8 +77,15 @@ def resolve(
             VOID_WORDS.get(fold(values["reason"]), VoidReason.OTHER),
             where,
             name.note if name else "",
+            values.get("team", ""),
         )
     )
+
+
+def no_such_contest(text: str, where: str, election: Election) -> Problem:
+    """Return the problem of a ruling for a contest that the election does not have (T390)."""
+    ids = tuple(f"{contest.id}（{contest.office}）" for contest in election.contests)
+    return error("T390", where, say("没有“{contest}”这种选票", contest=text), say("可以是：{contests}", contests=ids))
 
 
 def contest_called(text: str, election: Election) -> Contest | None:
@@ -85,9 +98,10 @@ def contest_called(text: str, election: Election) -> Contest | None:
 
 def place_called(column: str, contest: Contest) -> tuple[int | None, int | None]:
     """Return the candidate, or else the box for a name (from 1), that a column means; neither, if none."""
-    match = _BOX.fullmatch("".join(normalise(column).written.split())) if column else None
-    if match:
-        return None, int(match[1] or 1)
+    called = normalise(column)
+    if match := _BOX.fullmatch("".join(called.written.split())):
+        number = match[1] or called.note.translate(_DIGITS)[:3] or "1"  # 另选他人（2）; a name there tells no box
+        return None, int(number) if number.isdecimal() else None
     return find_person(column, keys_of(contest.candidates)), None
 
 

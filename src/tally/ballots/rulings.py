@@ -9,7 +9,7 @@ from typing import Annotated
 
 from tally.ballots.ballot_numbers import number_key
 from tally.ballots.other_team import are_other_teams
-from tally.ballots.ruling_places import A_NAME, WHOLE, contest_called, doubles, place_called, resolve
+from tally.ballots.ruling_places import A_NAME, WHOLE, contest_called, doubles, no_such_contest, place_called, resolve
 from tally.ballots.words_of_rulings import (
     WORDS,
     is_foot,
@@ -19,6 +19,7 @@ from tally.ballots.words_of_rulings import (
     on_anothers_sheet,
     said_around,
     taken_back,
+    team_beside,
 )
 from tally.domain.election import Election, InputFile
 from tally.domain.frozen import frozen
@@ -267,7 +268,11 @@ def _of_sheet(table: Table, election: Election, rulings: list[Ruling], problems:
         problems += (*taken_back(table, row, election), *on_anothers_sheet(table, row, election))
         if is_foot(table, row.number):
             problems.append(info("T318", table.place(row.number), say("这一行是表下的说明，没有读入")))
-        elif _is_open(row) or (pictured and _illegible(row["read_as"]) and row["column"].strip() not in WHOLE):
+        elif _is_open(row):
+            problems += (
+                () if contest_called(row["contest"], election) else [no_such_contest(row["contest"], where, election)]
+            )
+        elif pictured and _illegible(row["read_as"]) and row["column"].strip() not in WHOLE:
             continue  # the cell says already that nobody can read it
         elif missing:
             found = say("这一行裁定没有填：{columns}", columns=tuple(missing))
@@ -275,7 +280,8 @@ def _of_sheet(table: Table, election: Election, rulings: list[Ruling], problems:
         else:
             file = table.file if election.numbering == "per-file" else ""
             problems += of_another_file(table, row, read.rows) if file and not row["file"] else ()
-            resolve({"file": file, **{k: v for k, v in row.values.items() if v}}, where, election, rulings, problems)
+            filled = {key: text for key, text in row.values.items() if text}
+            resolve({"file": file, "team": team_beside(table, row), **filled}, where, election, rulings, problems)
 
 
 def _above_the_heading(table: Table) -> Iterator[Problem]:

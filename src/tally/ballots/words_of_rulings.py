@@ -7,7 +7,7 @@ from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 
 from tally.ballots.ballot_numbers import number_key
-from tally.ballots.other_team import are_other_teams
+from tally.ballots.other_team import are_other_teams, teams_named
 from tally.ballots.remarks import names_contest, says_void
 from tally.ballots.unfollowed.harmless import is_harmless
 from tally.ballots.unfollowed.routine_words import is_routine
@@ -40,7 +40,10 @@ WORDS: Mapping[str, ReadAs] = {
 # Compiled when first needed. A 理由 speaks of the ballot, which may be 作废 too, unless it names the ruling.
 _NONE = r"[(（]?(本次|此次)?(无|没有)(存疑票?|裁定)?[)）。]?"
 _ANNULS = "撤[销消回]|取消|作废|删[除去]|不[算要用]|有误|改[判为]"
-_RULES_TOO = regex(r"\d\s*号(?![票投]*箱)|票号\s*\d|第\w{1,3}张|张同上|裁定.{0,6}(撤[销消回]|作废|取消|不算)")
+_RULES_TOO = regex(
+    r"\d\s*号(?![票投]*箱)|票号\s*\d|第\w{1,3}张|张同上|裁定.{0,6}(撤[销消回]|作废|取消|不算)"
+    r"|\d\s*(也|亦|同[样上此]|一并)|\d[、，,和]\d+\s*[两三四五]?张?[均都为]*(整票)?([有无]效|作废)"
+)
 _MORE_BALLOTS = regex(r"\w{0,4}(票号|张数|票数|份数|数量)|同[类样]\w{0,4}|[至到止]")  # a column of one's own
 _NUMBERS = regex(r"\d{1,3}([、，, ]+\d{1,3})*")
 _TICKS = ("√", "✓", "是", "已", "1")
@@ -158,6 +161,13 @@ def of_another_file(table: Table, row: Row, rows: Sequence[Row]) -> Iterator[Pro
         found = say("表里写着“{text}”，这条裁定却没有写明是哪个文件里的票", text=said.strip()[:20])
         remedy = say("在“文件”一列逐行写明票所在的文件；是这个文件里的，写 {file}", file=table.file)
         yield error("T393", table.place(row.number), found, remedy)
+
+
+def team_beside(table: Table, row: Row) -> str:
+    """Return the nearest words that say which team's ballot a line is about; nothing where none do."""
+    beside = (text for at, text in enumerate(table.rows[row.number]) if at not in row.columns.values())
+    around = () if row["file"] else (table.sheet, row["by"], table.file * ("裁定" in table.file))
+    return next((text.strip() for text in (*beside, *around) if len(teams_named(text)) == 1), "")
 
 
 def not_meant(election: Election, rulings: Sequence[Ruling]) -> Iterator[Problem]:

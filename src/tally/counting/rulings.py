@@ -6,10 +6,13 @@ import re
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
+from itertools import islice
 
 import numpy as np
 
 from tally.ballots.ballot_numbers import in_short, number_key, row_number
+from tally.ballots.headings import SIGN, WRITE_IN
+from tally.ballots.other_team import are_other_teams
 from tally.ballots.ruling_places import double
 from tally.ballots.unsigned_names import unprovided
 from tally.counting.doubt_bounds import is_open
@@ -228,6 +231,20 @@ def on_other_files(rulings: Sequence[Ruling], used: Mapping[str, frozenset[Rulin
             numbers = in_short([*dict.fromkeys(one.ballot for one, _ in hit)])
             found = say("这个文件里没有票号{numbers}，裁定用在了 {other} 的票上", numbers=numbers, other=hit[0][1])
             yield warning("T885", hit[0][0].place, found, say("写的是行号的，改成票号；确是那几张票的，不用改"))
+    yield from islice(_on_other_teams(rulings, used, most), _NAMED)
+
+
+def _on_other_teams(rulings: Sequence[Ruling], used: Mapping[str, frozenset[Ruling]], most: int) -> Iterator[Problem]:
+    """Warn, once for each team, of rulings that name one and fell on another's ballots (T885)."""
+    astray: dict[tuple[str, str], list[Ruling]] = defaultdict(list)
+    for one in (one for one in rulings if one.team):
+        if one.team != one.by or (one.ballot.isdecimal() and int(one.ballot[:9]) <= most):  # teams check each other
+            for name in (name for name in used if one in used[name] and are_other_teams(one.team, name)):
+                astray[one.team, name].append(one)
+    for (team, name), some in astray.items():
+        numbers = in_short([*dict.fromkeys(one.ballot for one in some)])
+        found = say("写着“{text}”，裁定却用在了 {other} 的票号{numbers}上", text=team[:20], other=name, numbers=numbers)
+        yield warning("T885", some[0].place, found, say("核对票在哪个文件里、票号是多少；确是那几张票的，不用改"))
 
 
 def _doubles(ruled: Sequence[Ruling]) -> list[Problem]:
@@ -254,6 +271,9 @@ def _rule_name(ruling: Ruling, names: list[WriteIn], contest: Contest, rules: Wr
     if at is None:
         found = say("票号{ballot}的“{column}”是空的", ballot=ruling.ballot, column=ruling.column)
         return [error("T396", ruling.place, found, say("核对票号和列"))]
+    if names[1:] and ruling.column in (WRITE_IN, WRITE_IN + SIGN):
+        found = say("票号{ballot}另选了不止一人，裁定没有说是哪一个", ballot=ruling.ballot)
+        return [error("T396", ruling.place, found, say("写明是另选他人1，还是另选他人2……；每个人各写一条"))]
     name = names[at]
     if ruling.read_as is ReadAs.NAME:
         meant = written_in(ruling.name, contest)

@@ -53,6 +53,7 @@ class Ruling:
     void: VoidReason = VoidReason.OTHER
     place: str = ""
     note: str = field(default="", compare=False)  # what stood beside the `name`
+    team: str = field(default="", compare=False)  # words round the ruling that name a team: 二组, 二组裁定.xlsx
 
     @property
     def whole(self) -> bool:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 
 import numpy as np
 
@@ -41,6 +41,8 @@ _OF_A_PART = (
     r"(一[栏格处]|[一1]个?人|部分|另选.{0,5})的?(符号)?(看不清|无法辨|模糊)|符号清[楚晰]|写了另选"  # voids no ballot
 )
 _OF_THE_OTHER = "两[张种]选?票[都均]|[党纪]委(委员)?的?选?票[也上]?(有|无效|作废)"
+_BEYOND_A_NAME = "[划涂擦勾][掉去]|划了.{0,2}[线杠]|(?<![未不没无])([超多]选|有标记|破损)|不是本次"
+_FURTHER = "[还又再](另选|[写有])|(另选|写)了?[两二三23][个名人]"
 _A_SIGN = "^[^没未无不]*[○√圈勾钩]"
 _UNCLEAR = "不清|模糊|涂|划[掉去]|难辨"
 
@@ -50,15 +52,16 @@ def unexplained(found: dict[Cell, str], piles: Sequence[Pile]) -> dict[Cell, str
     for pile in piles if found else ():
         in_doubt = np.asarray((pile.batch.marks >= Mark.ILLEGIBLE).any(axis=0))
         unusual = pile.void | in_doubt
-        names = {name.ballot: name.name for name in pile.batch.write_ins}
-        unusual[[*names]] = True
+        names: dict[int, list[str]] = {}
+        for name in pile.batch.write_ins:
+            names.setdefault(name.ballot, []).append(name.name)
         unsigned = {name.ballot for name in pile.batch.write_ins if name.choice is Choice.UNMARKED}
         for cell, ballots in pile.beside(found).items():
             text, reason = (
                 fold(found[cell]),
                 (pile.batch.void[ballots] == 1 + VOID_REASONS.index(VoidReason.OTHER)).any(),
             )
-            written = (names.get(ballot) for ballot in ballots)
+            written = {name for ballot in ballots for name in names.get(ballot, ())}
             explains = (
                 reason
                 or re.search(_OF_THE_PAPER, text)
@@ -77,10 +80,18 @@ def unexplained(found: dict[Cell, str], piles: Sequence[Pile]) -> dict[Cell, str
                 continue  # which stands in another sheet
             if in_doubt[ballots].any() and not pile.void[ballots].any() and re.search(_OF_THE_WHOLE, text):
                 continue  # a ruling on the cell in doubt would not answer that
+            if not unusual[ballots].any() and (not written or _says_more(text, written)):
+                continue  # a name written in explains no more than itself
             if unsigned.intersection(ballots) and re.search(_A_SIGN, text) and not pile.void[ballots].any():
                 continue  # which belongs into the column of signs
             if not names_contest(text, pile.contest) and any(names_contest(text, one.contest) for one in piles):
                 continue  # the other ballot of this row
-            if unusual[ballots].any() and explains and not re.search(f"{_OF_THE_ROW}|{_OF_OTHERS}", text):
+            if explains and not re.search(f"{_OF_THE_ROW}|{_OF_OTHERS}", text):
                 del found[cell]
     return found
+
+
+def _says_more(text: str, written: Collection[str]) -> bool:
+    """Whether words beside a valid ballot tell of more than the names `written` on it: a flaw, or further names."""
+    further = re.search(_FURTHER, text) and len(written) == 1 and not any(name in text for name in written)
+    return bool(further or re.search(f"{_OF_THE_WHOLE}|{_BEYOND_A_NAME}", text))

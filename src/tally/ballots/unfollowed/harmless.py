@@ -22,6 +22,7 @@ _HARMLESS = (
 )
 _CHECKED = r"\W?已经?核[对实查验]?[过了]?(无误|一致)?\W?"
 _WHO, _DID = r"([^\W未没不待需要重漏错误多已]{2,3})", "已?(?:录入|复核|核对)"
+_OF_FLAWS = "记号|标记|签[了名字]|盖章|破损|撕|列席|特邀|复印|存疑|待|涂|不清|模糊|预备"
 DISAGREES = "不[符对一相]|对不上|不认可|(?<!没)有([误出]|[争异]议)"
 
 
@@ -33,7 +34,8 @@ def is_harmless(text: str) -> bool:
     if who and (is_likely_name(name := who[1] or who[2]) or name[0] in "老小" or name.isascii()):
         return True
     blank = says_blank(re.sub(_CHECKED, "", text))
-    return bool(blank or is_settled(text) or several_in_remark(text) or is_commonplace(text))
+    heap = several_in_remark(text) and not re.search(_OF_FLAWS, text)
+    return bool(blank or is_settled(text) or heap or is_commonplace(text))
 
 
 def is_commonplace(text: str) -> bool:

@@ -4,13 +4,14 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Container, Iterator, Sequence
+from collections.abc import Container, Iterator, Mapping, Sequence
 from itertools import pairwise
 
 import numpy as np
 
 from tally.ballots.form_headings import NUMBERED, noted_columns
 from tally.ballots.headings import BOOKKEEPING, HEADER_WITHIN, folded
+from tally.ballots.moments import Moment, moment_in
 from tally.ballots.senders import COUNTING, ONCE, TOOK, accounts
 from tally.domain.election import Election
 from tally.domain.message import say
@@ -21,7 +22,7 @@ from tally.sheets.grid import Grid
 _NAMED = 6  # rows
 _PASTED = 3  # times that follow each other a second time
 _PAUSE = 30  # minutes
-_MOMENT = regex(r"(\d{4})\D(\d\d?)\D(\d\d?)\D+(\d\d?):(\d\d)(:\d\d)?.*")
+_VOTED_AT = "投票时间"  # a cover has that too, so it tells of no export
 _DAY = regex(r"(?:(20\d\d)[-/.年]|(?=\d\d?月))(\d\d?)[-/.月](\d\d?)(?!\d)")
 _TRIED = regex("(?i)(问卷|表单)?(预览|测试|试填|preview|test)(答卷|数据|提交|用户|账号|员)?[\\W_]*\\d*")
 _STRUCK_OFF = regex(r"(试填|误填|重[投填]|非代表|工作人员|删除?)\W?$")  # what a clerk writes behind a sender
@@ -96,13 +97,14 @@ def _is_of_time(text: str) -> bool:
 
 def _of_a_form(grid: Grid) -> Iterator[Problem]:
     headings = [*map(folded, grid.row_texts(0))]
-    if noted := noted_columns(headings):
-        yield from [*_of_one_account(grid)] or _of_one_address(grid, headings)
-        yield from _tried_out(grid, sorted(noted))
-        for column in sorted(at for at in noted if _MOMENT.fullmatch(grid.text(1, at)))[:1]:
-            moments = [*map(_MOMENT.fullmatch, grid.column_texts(column, 1))]
-            yield from [*_of_another_day(grid, column, moments)] or _of_another_hour(grid, column, moments)
-            yield from _repeated(grid, column, headings) if all(one is None or one[6] for one in moments) else ()
+    noted = noted_columns(headings) | {at for at, heading in enumerate(headings) if heading == _VOTED_AT}
+    yield from [*_of_one_account(grid)] or _of_one_address(grid, headings)
+    yield from _tried_out(grid, sorted(noted))
+    tried = (1, grid.rows // 2, grid.rows - 1)  # paper ballots may stand at either end
+    for column in sorted(at for at in noted if any(moment_in(grid.text(row, at)) for row in tried))[:1]:
+        moments = {row: one for row, text in enumerate(grid.column_texts(column, 1), 1) if (one := moment_in(text))}
+        yield from [*_of_another_day(grid, column, moments)] or _of_another_hour(grid, column, moments)
+        yield from _repeated(grid, column, headings) if all(one.to_the_second for one in moments.values()) else ()
 
 
 def _of_one_account(grid: Grid) -> Iterator[Problem]:
@@ -158,25 +160,24 @@ def _tried_out(grid: Grid, columns: Sequence[int]) -> Iterator[Problem]:
             yield from [warning("T886", grid.place(0, column), found, _REMEDY)] * (4 * len(noted) < len(texts))
 
 
-def _of_another_day(grid: Grid, column: int, moments: Sequence[re.Match[str] | None]) -> Iterator[Problem]:
-    days = {row: tuple(map(int, one.groups()[:3])) for row, one in enumerate(moments, 1) if one}
+def _of_another_day(grid: Grid, column: int, moments: Mapping[int, Moment]) -> Iterator[Problem]:
+    days = {row: one.day for row, one in moments.items()}
     day, most = Counter(days.values()).most_common(1)[0]
     others = tuple(grid.address(row) for row in days if days[row] != day)
     if others and 4 * len(others) < most:
-        shown = "{}-{:02}-{:02}".format(*day)
         found = say(
             "有{count}行不是 {day} 提交的，其余都在那一天，都已计入：{rows}",
             count=len(others),
-            day=shown,
+            day=day,
             rows=others[:_NAMED],
         )
         yield warning("T886", grid.place(0, column), found, _REMEDY)
 
 
-def _of_another_hour(grid: Grid, column: int, moments: Sequence[re.Match[str] | None]) -> Iterator[Problem]:
+def _of_another_hour(grid: Grid, column: int, moments: Mapping[int, Moment]) -> Iterator[Problem]:
     """Warn of a few answers before or after a pause that is longer than half an hour and than the vote itself."""
-    minutes = {row: 60 * int(one[4]) + int(one[5]) for row, one in enumerate(moments, 1) if one}
-    if any(one and re.search("[上下]午|[ap]m", one[0].lower()) for one in moments) or len(minutes) < 2:
+    minutes = {row: one.minute for row, one in moments.items()}
+    if len(minutes) < 2:
         return
     times = sorted(minutes.values())
     first, last = times[len(times) // 4], times[-1 - len(times) // 4]  # the middle half belongs to the vote

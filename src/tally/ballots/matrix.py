@@ -112,7 +112,7 @@ def read_matrix(
     problems += ballots_above(grid, headings.row, headings.number, people, reads)
     problems += suspicious(grid, rows, set(headings.read), headings.row)
     if not any(problem.code == "T882" for problem in problems):
-        problems += greyed_reasons(grid, rows, headings.of_ballot.get("void"))
+        problems += greyed_reasons(grid, rows, headings)
     problems += struck_beside(grid, rows, headings)
     problems += columns_put_out(grid, headings, rows, contest)
     problems += _empty_rows(grid, headings, blank, rows)

@@ -33,6 +33,15 @@ def teams_named(text: str) -> set[tuple[int, str]]:
     return {(int(number) if number.isdecimal() else int(numeric(number)), kind) for number, kind in found}
 
 
+def in_one_spelling(text: str) -> str:
+    """Return a text with its teams spelt alike.
+
+    >>> {*map(in_one_spelling, ("二组乙", "第2小组乙", "02组乙"))}
+    {'第2组乙'}
+    """
+    return _TEAM.sub(lambda team: team_called(*min(teams_named(team[0]))), text)
+
+
 def are_other_teams(one: str, other: str) -> bool:
     """Whether two texts name one team each, of one kind, and not the same.
 

@@ -67,7 +67,7 @@ def _files(paths: Iterable[str], problems: list[Problem], own: Collection[Path] 
             continue
         inside = _inside(target.file, own)
         problems += [] if inside else [_no_files(target.file, text, own)]
-        found.update(dict.fromkeys(SheetPath(path) for path in inside))
+        found.update(dict.fromkeys(SheetPath(path, target.sheet, target.area) for path in inside))
     return [one for one in found if not _is_a_list(one, own)] or list(found)
 
 

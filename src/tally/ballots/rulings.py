@@ -39,7 +39,7 @@ from tally.sheets.workbook import DELIMITED, open_workbook
 FILE = "rulings.toml"
 SHEETS = frozenset({".xlsx", ".xlsm", ".xls", ".xlsb", ".ods", ".et", ".csv"})
 SHEET = "裁定"  # also 裁定表, 存疑票裁定, 裁定 (2)
-PICTURE = "图"
+PICTURE, UNSURE = "图", "机器没有读准，看图认定"  # a heading and a reason that the reader of scans writes
 COLUMNS: Sequence[Column] = (
     Column("contest", ("选票类别", "contest")),
     Column("ballot", ("票号", "选票编号", "ballot"), required=True),
@@ -258,6 +258,7 @@ def _of_sheet(table: Table, election: Election, rulings: list[Ruling], problems:
     problems += [problem for problem in read.problems if not (pictured and problem.code == "T808")]
     if any(problem.code in ("T251", "T253") for problem in read.problems):
         return
+    boxes = {row for row, _ in table.shapes}  # a line that people have added is about a box that was read
     problems += _above_the_heading(table)
     problems += said_around(table, read.rows)
     for row in read.rows:
@@ -272,7 +273,12 @@ def _of_sheet(table: Table, election: Election, rulings: list[Ruling], problems:
             problems += (
                 () if contest_called(row["contest"], election) else [no_such_contest(row["contest"], where, election)]
             )
-        elif pictured and _illegible(row["read_as"]) and row["column"].strip() not in WHOLE:
+        elif (
+            pictured
+            and (UNSURE in row["reason"] or row.number in boxes)
+            and _illegible(row["read_as"])
+            and row["column"].strip() not in WHOLE
+        ):
             continue  # the cell says already that nobody can read it
         elif missing:
             found = say("这一行裁定没有填：{columns}", columns=tuple(missing))

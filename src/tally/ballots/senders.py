@@ -17,7 +17,8 @@ from tally.names.normalise import name_key
 from tally.sheets.grid import Grid
 
 ONCE = say("一个人交了两次的，由监票人决定算哪一次，删去另一行")
-_NOBODY = r"^\W*$|匿名|[游访]客|未登录|^微信用户$|空\W|\*|anonym"
+_NOBODY = r"^\W*$|匿名|[游访]客|未登录|^微信用户$|空\W|^(?!(\D*\d){7}).*\*|anonym"  # 138****1234 is somebody
+_SENDS = regex("提交|投票|微信|昵称|用户|手机|代表")  # 姓名 alone may head the candidates
 _A_GUEST = regex("[游访]客|未登录")
 _NAMED, _MOST = 6, 20_000  # rows
 _TYPISTS = 4  # more who each answered once are electors, however often another did
@@ -45,8 +46,10 @@ def accounts(grid: Grid) -> Iterator[tuple[int, dict[int, str]]]:
     """Yield each column of a form's export that says who answered, with the accounts by row; none where few people
     typed all of it."""
     headings = [*map(folded, grid.row_texts(0))]
-    for column, heading in enumerate(headings if noted_columns(headings) else ()):
-        texts = grid.column_texts(column, 1) if ACCOUNT.fullmatch(heading) else []
+    exported = noted_columns(headings)
+    for column, heading in enumerate(headings):
+        sends = ACCOUNT.fullmatch(heading) and (exported or _SENDS.search(heading))
+        texts = grid.column_texts(column, 1) if sends else []
         bare = enumerate(("".join(text.split()) for text in texts), 1)
         who = {row: text for row, text in bare if not re.search(_NOBODY, text)}
         if 2 * len(times := Counter(who.values())) > len(who) or [*times.values()].count(1) > _TYPISTS:

@@ -37,13 +37,14 @@ from tally.ballots.remarks import Pile, taken_back
 from tally.ballots.running_numbers import copied_with_their_numbers, deleted_with_their_numbers, perhaps_retyped
 from tally.ballots.senders import senders_of
 from tally.ballots.set_apart import set_apart
+from tally.ballots.struck_elsewhere import struck_elsewhere
 from tally.ballots.unfollowed.routine_words import own_names
 from tally.ballots.unfollowed.unread_words import unread_words
 from tally.domain.ballot import Batch
 from tally.domain.count import AnyPile, Tallied
 from tally.domain.election import Election
 from tally.domain.frozen import frozen
-from tally.domain.problem import Problem
+from tally.domain.problem import Problem, Severity
 from tally.sheets.grid import Grid
 
 
@@ -103,6 +104,9 @@ def look_over(sheet: ReadSheet, reading: Reading, *, summed: bool) -> None:
         said = {one.found.template for one in reading.problems[sheet.first_problem :]}
         noted = of_another_committee(sheet.grid, sheet.parts[0].contest)
         reading.problems += (one for one in noted if one.found.template not in said)
+    if sheet.grid.flaws and own and not sheet.skip:
+        weighty = (one for one in reading.problems[sheet.first_problem :] if one.severity is not Severity.INFO)
+        reading.problems += struck_elsewhere(sheet.grid, {one.place for one in weighty})
 
 
 def _left_unused(sheet: ReadSheet, piles: Sequence[Pile], reading: Reading, *, summed: bool) -> None:

@@ -68,12 +68,14 @@ def coloured_beside(grid: Grid, rows: npt.NDArray[np.int64], read: Collection[in
     return _warned(places)
 
 
-def greyed_reasons(grid: Grid, rows: npt.NDArray[np.int64], column: int | None) -> list[Problem]:
-    """Warn of reasons for being void that are written in grey (T882). Were all so, it would pass for the column's
-    colour; but that is how people take such a word back."""
-    filled = rows[grid.codes[column, rows] != 0].tolist() if grid.colours and column is not None else []
-    inks = ((row, grid.colours.get((row, column or 0), UNDRESSED)[1]) for row in filled)
-    return _warned([grid.place(row, column) for row, ink in inks if is_greyed((None, ink))])
+def greyed_reasons(grid: Grid, rows: npt.NDArray[np.int64], headings: Headings) -> list[Problem]:
+    """Warn of reasons for being void, and names written in, that are grey (T882). Were all so, it would pass for the
+    column's colour; but that is how people take such a word back."""
+    columns = [
+        at for at in (headings.of_ballot.get("void"), *headings.names.values()) if grid.colours and at is not None
+    ]
+    cells = ((row, at) for at in columns for row in rows[grid.codes[at, rows] != 0].tolist())
+    return _warned([grid.place(*cell) for cell in cells if is_greyed((None, grid.colours.get(cell, UNDRESSED)[1]))])
 
 
 def _are_even(rows: Sequence[int], ballots: int) -> bool:
@@ -104,11 +106,8 @@ def columns_put_out(grid: Grid, headings: Headings, rows: npt.NDArray[np.int64],
     marked = [column for column in people if is_out(column, _of_all_signs(grid, column, rows))]
     if all(is_out(column, rows[grid.codes[column, rows] != 0].tolist()) for column in people):
         marked = []  # the whole pile, which says nothing of anybody
-        if all(
-            is_put_out((grid.colours.get((row, column), UNDRESSED)[0], None))
-            for row in rows[:1].tolist()
-            for column in people
-        ):
+        dresses = (grid.colours.get((row, column), UNDRESSED) for row in rows[:1].tolist() for column in people)
+        if all(is_put_out((fill, None)) for fill, _ in dresses):
             found = say("这一摞的票都涂成了红色或灰色，颜色没有读入")
             yield warning("T882", grid.place(), found, _IF_MEANT)
     few = {column for some in (headed, marked) if len(some) <= min(2, len(people) // 3) for column in some}

@@ -16,7 +16,7 @@ from tally.ballots.singled_out import coloured_beside, singled_out
 from tally.domain.message import say
 from tally.domain.problem import Problem, error, warning
 from tally.sheets.grid import Grid
-from tally.sheets.misleading import misleading
+from tally.sheets.misleading import OF_A_BALLOT, misleading
 from tally.sheets.table import Flaw
 
 LISTED_AT_MOST = 20_000  # places of one mistake that are told one by one
@@ -69,8 +69,8 @@ def _struck_only(grid: Grid, rows: Rows, read: Collection[int], tells: Callable[
     struck = sorted(at for at, flaw in grid.flaws.items() if flaw in (Flaw.STRUCK, Flaw.CROSSED))
     untold = {*rows.tolist()} - {row for row, column in struck if column in read} if struck else ()
     cells = {row: column for row, column in struck if row in untold and tells(row, column)}
-    found, remedy = say("这一格被划掉，这一行的票却没有"), say("不算的，删去这一行；仍然算的，取消删除线")
-    return each([*cells.items()], lambda cell: error("T801", grid.place(*cell), found, remedy))
+    found = say("这一格被划掉，这一行的票却没有")
+    return each([*cells.items()], lambda cell: error("T801", grid.place(*cell), found, OF_A_BALLOT))
 
 
 def _flaw(grid: Grid, row: int, column: int, flaw: Flaw) -> Problem:

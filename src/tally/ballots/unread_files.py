@@ -28,6 +28,7 @@ _SECTION = regex(rb"(?m)^[^#\w\n]*\[ *ruling *\]")
 _LOOKED_AT = 1 << 16  # bytes
 _TEMPLATES = frozenset({".xltx", ".xltm", ".xlt", ".ett"})
 _OF_BALLOTS = regex("选票|录入|更正|ballots")
+_A_BOX = regex("流动|分会场|补[投录]")
 _OUR_ARCHIVES = (SCANNED_PICTURES, "counted.zip", "compared.zip")  # an agreed entry may lie in out/
 _PACKED = frozenset({".zip", ".rar", ".7z", ".gz", ".tgz", ".tar"})
 
@@ -81,7 +82,6 @@ def unread_ballots(election: Election, counted: Collection[str], sources: Collec
     folder, known = election.folder, {*counted, *sources}
     homes = _homes(folder, counted)
     twins = {folder / Path(file).stem for file in counted if "/" not in file} - homes
-    teams = {team for file in counted for team in teams_named(file)}
     for shown, path in _others(folder, {folder, *homes, *twins}, known):
         twin = path.suffix.lower() in SUFFIXES and (path.parent in twins or path.with_suffix("") in homes)
         packed = path.suffix.lower() in _PACKED and (path.parent != folder or bool(_OF_BALLOTS.search(path.stem)))
@@ -89,7 +89,7 @@ def unread_ballots(election: Election, counted: Collection[str], sources: Collec
         if path.suffix.lower() in _TEMPLATES and path.parent in {folder, *homes} and _is_filled(election, path):
             found = say("这个文件存成了模板，里面的选票没有读入")
             yield warning("T873", shown, found, say("要计的，另存为 .xlsx，再计票"))
-        elif teams and path.parent in homes and path.suffix.lower() not in SUFFIXES and teams_named(shown) - teams:
+        elif path.parent in homes and path.suffix.lower() not in SUFFIXES and _of_another_pile(shown, counted):
             found = say("这个组没有录入表：这个文件是快捷方式、图片一类，里面的票读不了")
             yield warning("T873", shown, found, say("向这个组要录入表本身，再计票"))
         elif not path.suffix[1:].isalpha() and _is_a_workbook(path, folder, counted):
@@ -98,6 +98,13 @@ def unread_ballots(election: Election, counted: Collection[str], sources: Collec
         elif packed or (twin and _is_filled(election, path)):
             remedy = say("核对哪一份是改好的；要计另一份的，重新计票")
             yield warning("T873", shown, say("这个文件里可能也有选票，没有读入"), remedy)
+
+
+def _of_another_pile(file: str, counted: Collection[str]) -> bool:
+    """Whether a file is called after a team, or a further box, that none of those counted is."""
+    names = " / ".join(counted)
+    teams, box = teams_named(names), _A_BOX.search(file)
+    return bool((teams and teams_named(file) - teams) or (box and box[0] not in names))
 
 
 def _is_a_workbook(path: Path, folder: Path, counted: Collection[str]) -> bool:

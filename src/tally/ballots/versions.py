@@ -12,6 +12,7 @@ from dataclasses import replace
 from filecmp import cmp
 from pathlib import Path, PurePosixPath
 
+from tally.ballots.other_team import teams_named
 from tally.ballots.paths import ballot_files_beside
 from tally.domain.election import Election
 from tally.domain.message import say
@@ -25,7 +26,7 @@ _LATER = regex(
     r"(的|后|好|过|版|稿|本)*\d{0,2}[)）]?|v\d{1,2}|toml|final|new|old|20\d{6}|\d{1,2}月\d{1,2}日)$",
     re.IGNORECASE,
 )
-_RETYPED = regex(r"(更正|改正|订正|修[改正]|勘误|重新?录入?|抽[查样]|复[核查点录])的?(选?票|表|记录)?\d?|其中.+")
+_RETYPED = regex(r"(更正|改[正过]?|订正|修[改正]|勘误|重新?录入?|抽[查样]|复[核查点录])的?(选?票|表|记录)?\d?|其中.+")
 UNDERSTOOD = "选举,出处,票号,"  # how out/ballots.csv begins
 _SETTINGS = ("rulings.toml", "election.toml")
 _UNREAD = ("rulings?*.toml", "election?*.toml", "*.toml.txt", "election.txt", "out/rulings.toml")
@@ -62,6 +63,8 @@ def other_versions(election: Election, files: Sequence[str]) -> list[Problem]:
 def added_though_retyped(piles: Sequence[str]) -> Iterator[Problem]:
     """Warn of a pile that is called a correction or a check, and is added to others that are not (T873)."""
     again = [pile for pile in piles if any(_RETYPED.fullmatch(PurePosixPath(part).stem) for part in pile.split(" › "))]
+    of_teams = [pile for pile in piles if teams_named(pile)]  # beside other teams, 二组更正 is that team's last word
+    again += of_teams if len(of_teams) == 1 and _RETYPED.search(of_teams[0]) else ()
     for pile in again[:1] if len(again) < len(piles) else ():
         found = say("名称像是又录了一遍的票，却与别的加在了一起")
         yield warning("T873", pile, found, say("是同一些票的，在原来那几行上改，不计这一份；是另一些票的，不用改"))

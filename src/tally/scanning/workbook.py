@@ -14,7 +14,7 @@ from tally.ballots.ballot_columns import NUMBER_HEADING, REMARK_HEADING, VOID_HE
 from tally.ballots.ballot_file import SCANNED_PAGES
 from tally.ballots.headings import SIGN, WRITE_IN
 from tally.ballots.remarks import BLANK_BALLOT
-from tally.ballots.rulings import PICTURE
+from tally.ballots.rulings import PICTURE, UNSURE
 from tally.ballots.rulings import SHEET as RULINGS
 from tally.documents.entry_workbook import open_entry
 from tally.documents.workbooks import fit, keep_text, workbook_bytes
@@ -29,7 +29,7 @@ if TYPE_CHECKING:
     from openpyxl.worksheet.worksheet import Worksheet
 
 ILLEGIBLE = "无法辨认"
-RULED_BY, WHY = "监票人", "机器没有读准，看图认定"
+RULED_BY = "监票人"
 WRITTEN_ON = "格子以外有笔迹，看图认定"
 PAGE_HEADINGS = ("文件", "页", "选票类别", NUMBER_HEADING, "情况", "怎么办", "笔迹相同的页", "文件指纹", PICTURE)
 _BOX_HIGH, _PAGE_HIGH, _WIDE = 62, 150, 160  # points a picture is high in its row, and pixels wide at most
@@ -85,7 +85,7 @@ def _doubts(contest: Contest, ballot: Ballot) -> Iterator[tuple[str, ...]]:
     # a name before its sign: where nobody was written in, 不计入 settles both
     for box, sign in sorted(ballot.read.signs.items(), key=lambda one: (one[0] == WHOLE, one[0].endswith(SIGN))):
         if sign == UNCLEAR:
-            why = WRITTEN_ON if box == WHOLE else WHY
+            why = WRITTEN_ON if box == WHOLE else UNSURE
             yield contest.office, str(ballot.number), columns.get(box, box), "", RULED_BY, why
 
 

@@ -5,6 +5,7 @@ Ballots and lists of people are asked the same.
 
 from __future__ import annotations
 
+import re
 from collections import Counter
 from collections.abc import Collection, Iterator, Mapping
 from typing import Protocol
@@ -22,9 +23,13 @@ _LINES = {
     Flaw.PARTLY_STRUCK: say("有一部分打了删除线"),
     Flaw.CROSSED: say("被单元格的斜线划过"),
 }
+REFUSED = frozenset(
+    {*_LINES, Flaw.UNSEEN, Flaw.ERROR_VALUE, Flaw.FORMULA_WITHOUT_VALUE}
+)  # of the others people are warned
 _OF_HEADINGS = (Flaw.STRUCK, Flaw.PARTLY_STRUCK, Flaw.WORDED, Flaw.SHOWN_OTHERWISE, Flaw.PERHAPS)
 _OF_A_PERSON = ("姓名", "候选人", "候选人姓名")  # headings
 _OF_THE_ROW = say("不算的，删去这一行；仍然算的，取消删除线")
+OF_A_BALLOT = say("{remedy}。无效票不要删：取消删除线，在“整票无效”一列写原因", remedy=_OF_THE_ROW)
 _OF_THE_WITHDRAWN = say(
     "{remedy}。退出的候选人，选票上印着的不要删：取消删除线，在 election.toml 的 [[contest]] 下写 withdrawn",
     remedy=_OF_THE_ROW,
@@ -126,14 +131,18 @@ def _struck(sheet: Sheet, looks: FlawsByCell, columns: Collection[int], heading:
     titles = {column: "".join(sheet.text(heading, column).split()) for column in columns}
     gone = {*by_row.get(heading, ())}  # with its heading, a column is one cause
     of_people = not {*titles.values()}.isdisjoint(_OF_A_PERSON) and "票号" not in titles.values()
-    of_a_row = _OF_THE_WITHDRAWN if of_people else _OF_THE_ROW
+    of_a_row = _OF_THE_WITHDRAWN if of_people else OF_A_BALLOT
     for row, struck in by_row.items():
         if 1 < len(struck) == sum(sheet.text(row, column).strip() != "" for column in {*columns}):
             yield error("T801", sheet.place(row), say("整行被划掉"), of_a_row)
             continue
         for column in struck:
             found = say("“{text}”{line}", text=_short(sheet, row, column), line=_LINES[looks[row, column]])
-            named = of_people and titles.get(column) in _OF_A_PERSON and looks[row, column] is not Flaw.PARTLY_STRUCK
+            named = (
+                of_people
+                and titles.get(column) in (*_OF_A_PERSON, *_OF_A_ROW)
+                and looks[row, column] is not Flaw.PARTLY_STRUCK
+            )
             remedy = (
                 of_a_row
                 if named
@@ -146,11 +155,15 @@ def _instead_of_a_line(flaw: Flaw, title: str, *, heads: bool) -> Message:
     """Say what to do with a struck cell under a `title`, or one that `heads` its column: an emptied cell would lose a
     corrected mark, and leave a ballot without its number or a column without its name."""
     if flaw is Flaw.PARTLY_STRUCK:
-        return say("只删去划掉的字，留下其余的；划错了的，取消删除线")
+        remedy = say("只删去划掉的字，留下其余的；划错了的，取消删除线")
+        names = re.search("^(赞成|同意).*(候选人|名单)", title)
+        return say("{remedy}。划掉是表示不赞成的，把他移到“不赞成的候选人”一列", remedy=remedy) if names else remedy
+    if heads and re.search("无效|废|另选|备注|张数", title):
+        return say("这一列不要了的，删去它；仍然算的，取消删除线")
     if heads:
         return say("取消删除线；是候选人退出了的，再在 election.toml 的 [[contest]] 下写 withdrawn")
     if title in _OF_A_ROW:
-        return _OF_THE_ROW
+        return OF_A_BALLOT
     return say("作废的，清空这一格；仍然有效的，取消删除线")
 
 

@@ -41,6 +41,7 @@ def crossed_out_instead(
     if (is_negated(heading) or _AGAINST.search(heading) or _CROSSED.search(heading)) and not _FOR.search(heading):
         return [problem]
     titles = [PurePosixPath(grid.file).stem, grid.sheet, *(text for at in range(row) for text in grid.row_texts(at))]
+    titles = [text for text in titles if not (_AGAINST.search(text) and _FOR.search(text))]  # a key to the signs
     if any(map(_AGAINST.search, titles)) and not any(map(_FOR.search, titles)):
         return [problem]
     keys, rows = keys_of(contest), range(row + 1, min(grid.rows, row + 1 + _LOOKED_AT))

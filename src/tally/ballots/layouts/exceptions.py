@@ -9,6 +9,7 @@ import numpy as np
 
 from tally.ballots.layouts.layout import Part, Setting
 from tally.ballots.layouts.table import matrix
+from tally.ballots.suspicion import suspicious
 from tally.domain.election import Contest
 from tally.domain.legend import Mark
 from tally.domain.message import say
@@ -48,6 +49,8 @@ def exceptions(grid: Grid, contests: Sequence[Contest], setting: Setting) -> lis
             for part in found
         ]
     typed = replace_row(grid, row)
+    filled = np.flatnonzero(grid.codes[:, row]).tolist()
+    looks = suspicious(replace(grid, colours={}, merged=(), hidden_columns=frozenset()), np.array([row]), filled)
     parts = []
     for part in matrix(typed, contests, setting):
         where = grid.place(row, column)
@@ -65,7 +68,9 @@ def exceptions(grid: Grid, contests: Sequence[Contest], setting: Setting) -> lis
             parts.append(Part(part.contest, "exceptions", problems=(problem,)))
         else:
             said = info("T371", where, say("其余{count}张没有逐票录入，按全部赞成计", count=number))
-            parts.append(replace(part, layout="exceptions", rest=number, rest_row=row, problems=(*part.problems, said)))
+            parts.append(
+                replace(part, layout="exceptions", rest=number, rest_row=row, problems=(*part.problems, *looks, said))
+            )
     return parts
 
 

@@ -21,7 +21,7 @@ from tally.ballots.layouts.layout import (
     kind_of,
     last_filled,
 )
-from tally.ballots.layouts.named_amiss import LOOK_THEM_UP, approved_unnamed, misnumbered
+from tally.ballots.layouts.named_amiss import LOOK_THEM_UP, approved_unnamed, misnumbered, strayed
 from tally.ballots.layouts.office_titles import titled
 from tally.ballots.suspicion import each, suspicious
 from tally.ballots.unfollowed.unread_columns import unused_columns
@@ -151,7 +151,10 @@ def _part(grid: Grid, contest: Contest, rows: np.ndarray, row: int, places: dict
             problems.append(_twice(grid, line, person, cells[first[key], heading]))
             continue
         cells[first[key], heading] = line
-    problems += _missing(grid, contest, places, order, cells, method)
+    marks = [line for (_, heading), line in cells.items() if not (heading.startswith(WRITE_IN) or kind_of(heading))]
+    problems += _missing(grid, contest, places, order, cells, method) or strayed(
+        grid, rows[np.isin(rows, marks)], number
+    )
     listed = next((at for at, text in enumerate(grid.row_texts(row)) if folded(text) in _PLACE_IN_THE_LIST), None)
     problems += (*misnumbered(grid, rows, [person], keys, listed), *_undrawn(grid, contest, sign, cells, method))
     matrix = Matrix(grid, np.array(order, dtype=np.int64), row)

@@ -8,8 +8,9 @@ from itertools import pairwise, product
 
 import numpy as np
 
+from tally.ballots.ballot_numbers import in_short
 from tally.ballots.foot import Rows
-from tally.ballots.layouts.listed_names import parted
+from tally.ballots.layouts.listed_names import ABSTAINED, parted
 from tally.domain.election import Contest
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
@@ -82,3 +83,21 @@ def approved_unnamed(grid: Grid, contest: Contest, named: Container[int]) -> Ite
         found = say("{names}已退出，表里没有一处写到；“其余赞成”却也算上了他，可能把票算成多选", names=names)
         remedy = say("选票上没有印他的，从候选人名单和 withdrawn 里都删去，再计票；印着的，不用改")
         yield warning("T885", grid.place(), found, remedy)
+
+
+def blank_in_words(grid: Grid, rows: Rows, columns: Sequence[int]) -> Iterator[Problem]:
+    """Warn of 空白 among names (T885), for a method by which an empty space approves: the word is read to abstain."""
+    blank = grid.told(lambda text: "白" in text and ABSTAINED.fullmatch(text.strip()))
+    if lines := rows[grid.marked(blank, columns, rows).any(axis=0)].tolist():
+        found = say("有{count}张票写着空白，按全部弃权计了；选举办法却规定不画符号是赞成", count=len(lines))
+        yield warning("T885", grid.place(lines[0]), found, say("票上什么也没有画的，改写“无”；都弃权的，改写“弃权”"))
+
+
+def strayed(grid: Grid, rows: Rows, number: int) -> Iterator[Problem]:
+    """Warn of a few ballots whose rows, one for each mark, do not stand together as those of the others do (T885)."""
+    cells = grid.codes[number, rows]
+    codes, stretches = np.unique(cells[np.diff(cells, prepend=-1) != 0], return_counts=True)
+    numbers = [grid.texts[code].strip() for code in codes[stretches > 1].tolist() if code]
+    if 0 < _SELDOM * len(numbers) <= len(codes) < len(rows) - len(numbers):
+        found = say("票号{numbers}的各行不在一处，已合成一张票；可能有一行写错了票号", numbers=in_short(numbers))
+        yield warning("T885", grid.place(), found, LOOK_THEM_UP)

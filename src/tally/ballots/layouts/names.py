@@ -30,7 +30,7 @@ from tally.ballots.layouts.layout import (
     last_filled,
 )
 from tally.ballots.layouts.listed_names import ABSTAINED, ALL, EXCEPT, WRITTEN_IN, Said, parted, read_names
-from tally.ballots.layouts.named_amiss import LOOK_THEM_UP, approved_unnamed, gaps, misnumbered
+from tally.ballots.layouts.named_amiss import LOOK_THEM_UP, approved_unnamed, blank_in_words, gaps, misnumbered
 from tally.ballots.layouts.qualified_lists import qualified_lists
 from tally.ballots.matrix import blank_between, empty_row, untyped_ballot
 from tally.ballots.next_table import tables_abreast
@@ -221,7 +221,8 @@ def _spread(grid: Grid, matrix: Matrix, lists: Lists) -> list[Problem]:
             if cell.rest and rest and cell.rest != rest:
                 problems.append(_unknown(grid, row, column, grid.texts[code].strip(), contest))
             rest = cell.rest or rest
-            again += [(row, column, index) for index in cell.twice]
+            earlier = (who for who in cell.words if who in mine and columns[mine[who][1]] == word)
+            again += [(row, column, index) for index in (*cell.twice, *earlier)]
             for index, each_word in cell.words.items():
                 if mine.setdefault(index, (each_word, column))[0] != each_word:
                     problems.append(_both(grid, row, column, contest.candidates[index].name))
@@ -255,6 +256,7 @@ def _traces(grid: Grid, rows: Rows, lists: Lists, said: Sequence[Said]) -> Itera
     )
     if not lists.handed_in:
         yield from gaps(grid, rows, [at for at, answer in lists.columns.items() if answer == APPROVE])
+    yield from blank_in_words(grid, rows, [*lists.columns]) if lists.undrawn else ()
     if lists.undrawn or any(cell.rest == APPROVE for cell in said):
         yield from approved_unnamed(grid, lists.contest, {who for cell in said for who in cell.words})
 

@@ -11,6 +11,7 @@ from tally.ballots.remarks import NOTHING
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, error, warning
 from tally.sheets.grid import Grid
+from tally.sheets.misleading import REFUSED, misleading
 
 MOST = 100_000_000
 
@@ -51,7 +52,10 @@ def labelled(grid: Grid, block: Block, kind: str) -> tuple[int, str] | Problem:
                 row, next_to, beside = row + 1, column, grid.text(row + 1, column).strip()  # labels over their numbers
             number = inside or beside.removesuffix("张").strip()
             if number.isdecimal() and len(number) < 20 and int(number) <= MOST:
-                return int(number), grid.place(row, column if inside else next_to)
+                at = column if inside else next_to
+                if (flaw := grid.flaws.get((row, at))) and flaw in REFUSED:
+                    return misleading(grid, {(row, at): flaw}, [row], [at])[0]
+                return int(number), grid.place(row, at)
             return _not_a_number(
                 grid, row, column if inside else max(next_to, min(start, last)), say("“{text}”", text=number[:20])
             )
@@ -105,7 +109,7 @@ def figures_of(
             continue
         if text.isdecimal() and len(text) < 20 and int(text) <= MOST:
             numbers[kind] = int(text)
-        elif (row, columns[kind]) not in grid.flaws:
+        elif grid.flaws.get((row, columns[kind])) not in REFUSED:
             problems.append(_not_a_number(grid, row, columns[kind], say("“{text}”", text=text[:20])))
     return numbers, problems
 

@@ -37,7 +37,6 @@ from tally.names.normalise import find_person, name_key
 from tally.names.titles import is_likely_name
 from tally.sheets.annotations import is_day, is_remark
 from tally.sheets.grid import Grid
-from tally.sheets.misleading import misleading
 from tally.sheets.table import Area
 
 _NOBODY = regex("[合小总共]计|(应到|实到|发出|印制|剩余)(会|代表|党员|选票)?(人数|张数|数)?[:：]?")
@@ -87,7 +86,9 @@ def team_pile(grid: Grid, block: Block, contest: Contest, name: str, team: str) 
         problems += counted_all_the_same(grid.place(row, block.columns["person"]), text) if opens else ()
         if (inside_write_ins or opens) and (table := _table_of_write_ins(grid, block, row)):
             unread_so_far = {*table.values()} - {*columns.values()}
-            problems += misleading(grid, grid.flaws, range(row + 1, block.end), unread_so_far)
+            problems += suspicious(
+                replace(grid, colours={}, merged=(), hidden_rows=frozenset()), rows[rows > row], unread_so_far
+            )
             columns, head, inside_write_ins = table, row, True
             continue
         if columns["person"] != block.columns["person"] and not (opens or _NOBODY.fullmatch(folded(text))):

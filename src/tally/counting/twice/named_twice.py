@@ -13,7 +13,7 @@ from pathlib import PurePosixPath
 
 from tally.ballots.layouts.layout import is_of
 from tally.ballots.layouts.tally_blocks import COUNTED_AGAIN
-from tally.ballots.other_team import teams_named
+from tally.ballots.other_team import in_one_spelling, teams_named
 from tally.ballots.versions import called
 from tally.counting.pieces import PileCount
 from tally.counting.seen_numbers import doubles
@@ -60,7 +60,7 @@ def _steps(name: str, contest: Contest) -> tuple[str, ...]:
     file, *inside = name.split(" › ")
     names = (*PurePosixPath(file).parent.parts, called(file), *(called(f"{one}.x") for one in inside))
     bare = (_OF_THE_SAME.sub("", one) for one in names if not is_of(one, contest))
-    return tuple(filter(None, bare))
+    return tuple(map(in_one_spelling, filter(None, bare)))
 
 
 def _team(steps: Sequence[str], pile: PileCount) -> frozenset[tuple[int, str]]:

@@ -1,0 +1,36 @@
+"""When an answer was handed in (提交时间), however a form or a spreadsheet program has written it."""
+
+from __future__ import annotations
+
+from tally.domain.frozen import frozen
+from tally.domain.regex import regex
+
+_MOMENT = regex(r"(\d{1,4}(?:\D\d{1,4}){1,2})\D+(\d\d?):(\d\d)(:\d\d)?.*")
+_HALF = regex(r"(?i)(下午|晚上|pm)|上午|am")
+_FIGURES = regex(r"\d+")
+
+
+@frozen
+class Moment:
+    """A day, its figures in the order in which they were written, and the minute of that day."""
+
+    day: str
+    minute: int
+    to_the_second: bool
+
+
+def moment_in(text: str) -> Moment | None:
+    """Read a day with a time; None where a cell holds anything else.
+
+    >>> moment_in("2027/1/2 下午1:05:09"), moment_in("纸质")
+    (Moment(day='2027-01-02', minute=785, to_the_second=True), None)
+    >>> moment_in("1/2/27 12:05 AM")
+    Moment(day='01-02-27', minute=5, to_the_second=False)
+    """
+    if not (match := _MOMENT.fullmatch(text)):
+        return None
+    hour = int(match[2])
+    if (half := _HALF.search(text)) and hour <= 12:
+        hour = hour % 12 + 12 * bool(half[1])
+    day = "-".join(figure.zfill(2) for figure in _FIGURES.findall(match[1]))
+    return Moment(day, 60 * hour + int(match[3]), bool(match[4]))

@@ -25,20 +25,35 @@ from tally.ballots.rulings import looks_like_rulings
 from tally.ballots.sheets_aside import notes_on
 from tally.ballots.unfollowed.routine_words import is_routine, own_names
 from tally.ballots.unfollowed.unread_words import not_followed, unread_words
+from tally.ballots.versions import called
 from tally.ballots.weighty_words import UNDOES, weight
 from tally.domain.ballot import Batch
 from tally.domain.count import AnyPile
 from tally.domain.election import Election
 from tally.domain.message import say
-from tally.domain.problem import Problem, Problems, Severity, warning
+from tally.domain.problem import Problem, Problems, Severity, place, warning
 from tally.sheets.grid import Grid
 from tally.sheets.parquet import COLUMNAR
-from tally.sheets.paths import area_of
+from tally.sheets.paths import SheetPath, area_of, shown_path
 from tally.sheets.stored import StoredWorkbook
 from tally.sheets.table import Area
 from tally.sheets.workbook import DELIMITED, open_workbook
 
 _A_LABEL = 4  # characters: 存疑票
+
+
+def rival_sheets(election: Election, *targets: SheetPath) -> Iterator[Problem]:
+    """Warn of sheets that are called like one that is named, with more behind: 党委委员（更正） (T879). A file that is
+    made from the one has no trace of them."""
+    named = {(target.file, target.sheet) for target in targets}
+    for target in (one for one in targets if one.sheet and one.file.is_file()):
+        book = open_workbook(target.file, shown := shown_path(target.file, election.folder))
+        found = say("这张工作表像是“{sheet}”的另一份，没有读入", sheet=target.sheet)
+        remedy = say("核对哪一份是改好的；要用它的，在 # 后面写它的名称")
+        others = (name for name in book.sheet_names if (target.file, name) not in named)
+        yield from (
+            warning("T879", place(shown, one), found, remedy) for one in others if called(f"{one}.x") == target.sheet
+        )
 
 
 def left_out(

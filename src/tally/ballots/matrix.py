@@ -50,7 +50,7 @@ from tally.domain.election import Contest, Method
 from tally.domain.frozen import frozen
 from tally.domain.legend import WORDS, Mark, fold, is_folded, read_mark
 from tally.domain.message import say
-from tally.domain.problem import Problem, error, errors_among, info, warning
+from tally.domain.problem import Problem, Severity, error, errors_among, info, warning
 from tally.sheets.grid import FEW_ROWS, Grid
 
 UNTYPED = say("末尾的这张票一个符号也没有，可能还没有录入")
@@ -131,7 +131,9 @@ def read_matrix(
     problems += unread + unread_cells(grid, headings, rows) + unexplained + misread
     numbers = _ballot_numbers(grid, headings, rows)
     problems += several_in_one(grid, headings, rows, numbers or ())
-    problems += [] if doubles else against_remarks(grid, headings, rows, marks)
+    belied = against_remarks(grid, headings, rows, marks)
+    # The other entry may put a row right; but remarks are not compared, and settling drops this one.
+    problems += (replace(one, severity=Severity.WARNING) for one in belied if one.code == "T338") if doubles else belied
     if errors_among(problems):
         # Of a pile that can be read this is asked after the rulings.
         bare = () if any(one.code == "T682" for one in misread) else unprovided(write_ins, marks, void, contest, method)

@@ -51,6 +51,7 @@ def command(
     """
     if out is not None and Path(out).suffix.lower() != ".xlsx":
         raise MisuseError(say("要写成 {endings}", endings=".xlsx"), "--out")
+    from tally.ballots.left_out import rival_sheets
     from tally.ballots.paths import open_elsewhere
     from tally.documents import reconciliation
     from tally.documents.ballot_sheets import write_new
@@ -66,6 +67,7 @@ def command(
     from tally.folder.location import find_election
     from tally.records import compared_files, journal
     from tally.records.beside.superseded import note_made
+    from tally.sheets.paths import SheetPath
 
     read = with_collected(console, read_election(find_election(election, a)), collected)
     refuse(open_elsewhere(read, (a, b, apply)) if apply else ())
@@ -73,6 +75,7 @@ def command(
     agree = not compared.differences
     copies = copied_files(read, *compared.entries, journal.converted_from(read.folder / "out"))
     remarks = [*of_the_entries(read, compared), *copies, *of_the_rulings(read, compared, settling=bool(apply))]
+    remarks += rival_sheets(read, SheetPath.parse(a), SheetPath.parse(b))
     target = Path(out) if out else None
     if apply is not None:
         settled, table = read_settled(Path(apply), read)

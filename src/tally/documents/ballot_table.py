@@ -19,6 +19,8 @@ from tally.ballots.ballot_columns import NUMBER_HEADING
 from tally.ballots.ballot_file import read_ballot_file
 from tally.ballots.by_hand.results import is_read
 from tally.ballots.headings import read_headings
+from tally.ballots.left_out import rival_sheets
+from tally.ballots.notes.other_occasion import in_other_folders
 from tally.ballots.notes.unused_text import Unused
 from tally.ballots.paths import still_open
 from tally.ballots.rulings import left_behind
@@ -61,7 +63,8 @@ def tables_of(election: Election, target: SheetPath) -> tuple[dict[str, Any], li
         for batch, grid in zip(batches, read.grids, strict=True)
     }
     rulings = left_behind(election, (sheet for _, sheet in read.sheets))
-    beside = _in_other_sheets(election, target) if target.sheet else []
+    beside = [*_in_other_sheets(election, target), *rival_sheets(election, target)] if target.sheet else []
+    beside += in_other_folders(election, [shown])
     return tables, [*read.problems, *beside, *rulings, *other_versions(election, [shown])], read.unused
 
 
@@ -101,6 +104,9 @@ def _table(grid: Grid, batch: Batch, contest: Contest) -> Any:
         names.append(name)
         columns.append(values if column == headings.number else values.dictionary_encode())
         places[name] = grid.cell_of(headings.row, column)[1]
+    if len({*batch.teams}) > 1:  # a count compares them
+        names.append("组别")
+        columns.append(texts(np.array(batch.teams)[batch.first_of_rows()].tolist()).dictionary_encode())
     names.append(ROW)
     columns.append(whole_numbers(grid.cell_of(row, headings.read[0])[0] + 1 for row in rows.tolist()))
     source = {"sheet": grid.sheet, "contest": contest.id, "columns": places}

@@ -52,15 +52,21 @@ def _of_person(election: Election, person: Candidate) -> MakeUp:
     """Look a person up in the candidate list, then on the roster where the name stands there once."""
     on_roster = (election.roster or {}).get(person.key, ())
     other = on_roster[0] if len(on_roster) == 1 else Standing(person.name)
-    gender = person.gender or other.gender
-    group = person.ethnic_group or other.ethnic_group
+    gender = _stated(person.gender) or _stated(other.gender)
+    group = _stated(person.ethnic_group) or _stated(other.ethnic_group)
     age = age_on(person.born or other.born, election.date.year, election.date.month)
     return MakeUp(
-        women=int(gender == "女"),
+        women=int(gender.startswith("女")),
         young=int(age is not None and age <= YOUNG),
         minority=int(bool(group) and group.removesuffix("族") != "汉"),
         unknown=int(not gender or not group or age is None),
     )
+
+
+def _stated(text: str) -> str:
+    """Return a cell without spaces; nothing where it only points to the row above, or holds a dash."""
+    bare = "".join(text.split())
+    return bare if bare[:1].isalpha() and bare not in ("同上", "不详", "无") else ""
 
 
 def age_on(born: str, year: int, month: int) -> int | None:

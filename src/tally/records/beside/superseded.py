@@ -55,10 +55,11 @@ def superseded(
     named = [str(problem.found.values["other"]) for problem in problems]
     with suppress(Problems, OSError, KeyError, AttributeError, TypeError):  # no journal, or not as it was written
         lines = journal.read(folder / "out")
-        problems += () if record["entry"] == "double" else _unsettled(lines, files)
+        problems += () if record["entry"] == "double" else _unsettled(lines, files, folder)
         problems += (changed := [*_changed_sources(lines, files, folder)])
         named += (str(one.found.values["other"]) for one in changed if "other" in one.found.values)
         problems += () if changed else _settled_anew(lines, files, folder)
+        problems += () if changed else _changed_copies(lines, files, folder)
         named += _kin(lines, files)
     problems += [*unread_rulings(folder, [*inputs, *named]), *typed_since(folder, files)] if more else ()
     problems += open_at_the_desk(folder, files)
@@ -109,16 +110,38 @@ def unsaved(folder: Path, files: Iterable[str]) -> Iterator[Problem]:
         yield warning("T924", problem.place, problem.found, remedy)
 
 
-def _unsettled(lines: Sequence[journal.Line], files: Mapping[str, str]) -> Iterator[Problem]:
+def _unsettled(lines: Sequence[journal.Line], files: Mapping[str, str], folder: Path) -> Iterator[Problem]:
     """Warn where an entry is counted alone just as it was when it last differed from the other one."""
     differences: dict[str, object] = {}
+    compared: dict[str, str] = {}
     for line in lines:
         if line["details"].get("what") == "entries":
             differences |= dict.fromkeys(line["inputs"].values(), line["details"]["differences"])
+            compared |= line["inputs"]
     for path, digest in files.items():
-        if differences.get(digest):
+        then = digest if digest in differences else compared.get(path, "")
+        if differences.get(then) and (then == digest or _only_saved(folder, path, then)):
             found = say("这一份核对时与另一份录入不同，此后没有改过")
             yield warning("T873", path, found, say("核定过的，改用核定后的录入表计票"))
+
+
+def _only_saved(folder: Path, file: str, digest: str) -> bool:
+    from tally.records.beside.only_saved import is_as_compared
+
+    return is_as_compared(folder / file, folder / "out", digest)
+
+
+def _changed_copies(lines: Sequence[journal.Line], files: Mapping[str, str], folder: Path) -> Iterator[Problem]:
+    """Warn where a file that was made from one of those counted was corrected since, and that one was not."""
+    made = {line["details"]["path"]: line for line in lines if line["act"] == "copied"}
+    for other, line in made.items():
+        sources, digest = [path for path in files if path in line["inputs"]], line["details"]["sha256"]
+        if sources and (folder / other).is_file() and journal.sha256(folder / other) not in (digest, *files.values()):
+            then = line["inputs"]
+            as_then = all(files[one] == then[one] or _only_saved(folder, one, then[one]) for one in sources)
+            if as_then and not _only_saved(folder, other, digest):
+                found = say("{other} 是照这一份做的，后来改过；那里的改动没有计入", other=other)
+                yield warning("T873", sources[0], found, say("核对哪一份是改好的；要计另一份的，重新计票"))
 
 
 def _settled_anew(lines: Sequence[journal.Line], files: Mapping[str, str], folder: Path) -> Iterator[Problem]:
@@ -151,11 +174,10 @@ def _changed_sources(lines: Sequence[journal.Line], files: Mapping[str, str], fo
         for source, digest in line["inputs"].items():
             file, untouched = folder / source, files[path] == line["details"]["sha256"]
             changed = file.is_file() and journal.sha256(file) not in counted
+            untouched = untouched or (changed and _only_saved(folder, path, line["details"]["sha256"]))
             if changed and (untouched or file.stat().st_mtime > (folder / path).stat().st_mtime):
-                from tally.records.beside.only_saved import is_as_compared
-
                 found = say("这一份是照 {source} 做的；那个文件后来又保存过，改动没有计入", source=source)
-                if not is_as_compared(file, folder / "out", digest):
+                if not _only_saved(folder, source, digest):
                     yield warning("T873", path, found, say("核对哪一份是改好的；要计另一份的，重新计票"))
             for later in later_versions(file.parent, [file.name]) if untouched and source[:3] == "../" else ():
                 other = file.parent / str(later.found.values["other"])

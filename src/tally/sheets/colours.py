@@ -13,6 +13,7 @@ from tally.sheets.table import column_of
 Dress = tuple[int | None, int | None]  # the colour behind the text and that of the text, None for an ordinary one
 Colours = dict[tuple[int, int], Dress]
 UNDRESSED: Dress = (None, None)
+RED = 0xFF0000  # also stands for a red border
 STRESSED = 0x0000C1  # what stands for black text that is bold, italic or underlined
 MOST_ROWS = 5_000
 _GREY = 48  # of 255: text in which red, green and blue differ by less is some kind of black

@@ -7,7 +7,7 @@ is said that nobody here can tell. Those that only colour cells are left to `pai
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from operator import eq, ge, gt, le, lt, ne
 from typing import TYPE_CHECKING, Any
 from xml.etree.ElementTree import Element, ParseError, fromstring
@@ -132,7 +132,8 @@ def _conditions(group: Element, looks: Looks) -> Iterator[Condition]:
         elif rule.get("type") == "expression":
             yield from painting(areas, looks.paints.get(number, UNDRESSED), rule.findtext("formula") or "")
         elif rule.get("type") == "cellIs" and rule.get("operator") in ("equal", "between"):
-            yield from painting(areas[:1], looks.paints.get(number, UNDRESSED), _as_picked(rule, group))
+            picked = as_picked(areas, (one.text or "" for one in rule.iter("formula")))
+            yield from painting(areas, looks.paints.get(number, UNDRESSED), picked)
 
 
 def _is_for_errors(rule: Element, first: Area) -> bool:
@@ -142,13 +143,15 @@ def _is_for_errors(rule: Element, first: Area) -> bool:
     return rule.get("type") in ("expression", "containsErrors") and rule.findtext("formula") in tests
 
 
-def _as_picked(rule: Element, group: Element) -> str:
-    """Return the formula that picks the rows which a rule of 突出显示单元格 picks by the numbers in one column."""
-    ends = [int(text) for one in rule.iter("formula") if re.fullmatch("[0-9]{1,9}", text := one.text or "")]
-    column = re.fullmatch(r"([A-Z]{1,3})[0-9]*:\1[0-9]*", group.get("sqref", ""))
-    if not (column and ends and max(ends) - min(ends) < _MOST_PICKED):
+def as_picked(areas: Sequence[Area], values: Iterable[str]) -> str:
+    """Return the formula that picks the rows which a rule of 突出显示单元格 picks by the numbers in one column: those
+    equal to one of the `values`, or between two."""
+    ends = [int(text) for text in values if re.fullmatch("[0-9]{1,9}", text)]
+    if len(areas) != 1 or areas[0].first_column != areas[0].last_column or not ends:
         return ""
-    return "OR({})".format(",".join(f"${column[1]}1={number}" for number in range(min(ends), max(ends) + 1)))
+    top, numbers = address(0, areas[0].first_column), range(min(ends), max(ends) + 1)
+    picks = areas[0].first_row < areas[0].last_row and len(numbers) <= _MOST_PICKED
+    return "OR({})".format(",".join(f"${top}={number}" for number in numbers)) if picks else ""
 
 
 def painting(areas: tuple[Area, ...], dress: Dress, formula: str) -> Iterator[Condition]:

@@ -27,6 +27,7 @@ DELIMITERS = ",\t;"
 LONGEST_FIELD = 1 << 20
 LONG_TEXT = 16 << 20  # bytes; a longer text is parsed by Arrow where it may be
 LOOKED_AT = 30
+_OF_A_BALLOT = regex(r"\s*(\w{0,4}-?\d+|[^\w\s]|[OoXx〇]|)\s*")  # a 票号 or a mark
 _FEW = 10  # whole rows for each short one; more of these, and whoever wrote them omits what is empty
 _QUOTED = regex(r'"[^"]*"')
 
@@ -62,7 +63,7 @@ def read_delimited(data: bytes, shown: str, *, quoted: bool = True) -> tuple[lis
         rows = [[*map(as_written, row)] for row in rows]
     if quoted and '"' in text and text.count("\n") > len(rows):
         remarks += tuple(islice(_swallowed(rows, delimiter_of(text), shown), 1))
-    return rows, (*remarks, *_short_rows(rows, shown)) if quoted else remarks
+    return rows, (*remarks, *_uneven_rows(rows, shown)) if quoted else remarks
 
 
 def _swallowed(rows: Sequence[Sequence[str]], delimiter: str, shown: str) -> Iterator[Problem]:
@@ -74,18 +75,22 @@ def _swallowed(rows: Sequence[Sequence[str]], delimiter: str, shown: str) -> Ite
                 yield warning("T315", place(shown, address(number, column)), found, say("用记事本删去多余的引号"))
 
 
-def _short_rows(rows: Sequence[Sequence[str]], shown: str) -> list[Problem]:
-    """Warn of a few numbered rows with fewer cells than all others (T315): where a comma was lost, what follows it
-    has moved under other names."""
+def _uneven_rows(rows: Sequence[Sequence[str]], shown: str) -> Iterator[Problem]:
+    """Warn of a few ballots' rows with fewer or more cells than the others (T315): where a comma was lost or added,
+    what follows it has moved under other names."""
     widths = Counter(map(len, rows))
     if len(widths) < 2:
-        return []
+        return
     [(usual, times)] = widths.most_common(1)
-    short = [at for at, row in enumerate(rows) if 1 < len(row) < usual and row[0].strip().isdecimal()]
-    if not short or _FEW * len(short) > times or max(widths) > usual:
-        return []
-    found = say("有{count}行比别的行少几格，缺的当作末尾空着", count=len(short))
-    return [warning("T315", place(shown, address(short[0])), found, say("核对这几行有没有漏掉逗号、错了列；补齐逗号"))]
+    odd = [at for at, row in enumerate(rows) if 1 < len(row) != usual and any(row) and _OF_A_BALLOT.fullmatch(row[0])]
+    odd = odd if _FEW * len(odd) <= times else []
+    if short := [at for at in odd if len(rows[at]) < usual]:
+        found = say("有{count}行比别的行少几格，缺的当作末尾空着", count=len(short))
+        yield warning("T315", place(shown, address(short[0])), found, say("核对这几行有没有漏掉逗号、错了列；补齐逗号"))
+    # A row that ends in words is longer for them: a remark, a name written in.
+    if long := [at for at in odd if len(rows[at]) > usual and not rows[at][-1].strip()]:
+        found = say("有{count}行比别的行多几格", count=len(long))
+        yield warning("T315", place(shown, address(long[0])), found, say("核对这几行有没有多打逗号、错了列"))
 
 
 def _rows_of(line: str, delimiter: str) -> list[list[str]]:

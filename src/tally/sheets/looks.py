@@ -12,7 +12,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import replace
 
 from tally.domain.frozen import frozen
-from tally.sheets.colours import Dress, dress_of
+from tally.sheets.colours import RED, Dress, dress_of
 from tally.sheets.number_format import adds_words, shown, tells
 from tally.sheets.table import Flaw
 
@@ -41,15 +41,16 @@ class Font:
     name: str = ""
     stressed: bool = False  # bold, italic or underlined
 
-    def dress(self, fill: int | None, *, framed: bool = False, crossed: bool = False) -> Dress:
+    def dress(self, fill: int | None, *, framed: bool = False, crossed: bool = False, ringed: bool = False) -> Dress:
         """Return the colours of a cell in this font; a size in which no table is set stands out as bold does, and
-        lines through a cell as a ground of its own: an empty one shows nothing else.
+        lines through a cell as a ground of its own: an empty one shows nothing else. A cell is `framed` by heavy lines
+        above and below, and `ringed` by any red one.
 
         >>> Font(size=14).dress(WHITE), Font(size=20).dress(WHITE) == Font(stressed=True).dress(WHITE)
         ((None, None), True)
         """
         stressed = self.stressed or framed or not _SMALL < self.size < _LARGE
-        return dress_of(None if crossed else fill, self.colour, stressed=stressed)
+        return dress_of(RED if ringed and fill == WHITE else None if crossed else fill, self.colour, stressed=stressed)
 
 
 @frozen

@@ -7,8 +7,8 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field, replace
 
 from tally.domain.regex import regex
-from tally.sheets.colours import Dress
-from tally.sheets.conditions import Condition, Test, areas_of, painting, value_of
+from tally.sheets.colours import Dress, is_red
+from tally.sheets.conditions import Condition, Test, areas_of, as_picked, painting, value_of
 from tally.sheets.looks import BLACK, PLAIN, WHITE, Font, Look, alike, look_of
 from tally.sheets.sheet_scan import LEAST_HEIGHT
 from tally.sheets.table import Flaw
@@ -20,6 +20,8 @@ _SHEET = regex(r"(?:'[^']*'|[^\s:'.]*)\.")  # before each cell of a range
 _PROPERTIES = {f"style:{of}-properties" for of in ("text", "table-cell", "table-row", "table-column", "table")}
 _LENGTH = regex(r"([0-9]*\.?[0-9]+)(pt|mm|cm|in)")
 _POINTS = {"pt": 1, "mm": 2.835, "cm": 28.35, "in": 72}
+_HEAVY = 1.5  # points of a line
+_BY_NUMBER = regex(r"=(\d+)|between\((\d+),(\d+)\)")
 MOST_PARENTS = 16
 
 
@@ -39,6 +41,7 @@ class Styles:
         self._styles: dict[str, _Style] = {}
         self._formats: dict[str, _Style] = {}  # of texts
         self._own = _Style()
+        self._fonts: dict[str, str] = {}
         self._looks: dict[str, Look] = {}
         self._dresses: dict[str, Dress] = {}
 
@@ -57,6 +60,10 @@ class Styles:
                 self._formats[attributes.get("style:name", "")] = self._own
         elif name in _PROPERTIES:
             self._own.said |= attributes
+            if family := self._fonts.get(attributes.get("style:font-name", "")):
+                self._own.said["style:font-name"] = family
+        elif name == "style:font-face":  # the second Wingdings 2 is called Wingdings 21
+            self._fonts[attributes.get("style:name", "")] = attributes.get("svg:font-family", "")
         elif name == "style:map":
             self._own.applied.append(attributes.get("style:apply-style-name", ""))
 
@@ -91,8 +98,7 @@ class Styles:
     def dress(self, name: str) -> Dress:
         """Return the colours that a style gives cells."""
         if name not in self._dresses:
-            said = self._said(name)
-            self._dresses[name] = _font(said).dress(_fill(said), crossed=_is_crossed(said))
+            self._dresses[name] = _dress(self._said(name))
         return self._dresses[name]
 
     def condition(self, ranges: str, attributes: Attributes) -> Iterator[Condition]:
@@ -103,7 +109,9 @@ class Styles:
             look = Look(Flaw.PERHAPS)
         areas = tuple(areas_of(_SHEET.sub("", ranges)))
         if look == PLAIN or not areas:
-            yield from painting(areas, self.dress(name), rule.partition("formula-is(")[2][:-1])
+            ends = _BY_NUMBER.fullmatch(rule)
+            formula = as_picked(areas, ends.groups("")) if ends else rule.partition("formula-is(")[2][:-1]
+            yield from painting(areas, self.dress(name), formula)
             return
         compared = _COMPARED.fullmatch(rule)
         value = value_of(compared[2].strip()) if compared else None
@@ -130,6 +138,13 @@ class Styles:
         hides = "fo:color" in own.said and alike(_font(own.said).colour, fill)
         code = "0;0;0;[White]@" if own.applied else "[White]@"  # figures then have formats of their own
         return look_of(_font(said), fill, code * hides, crossed=_is_crossed(said))
+
+
+def _dress(said: Mapping[str, str]) -> Dress:
+    lines = [said.get(f"fo:border-{side}", said.get("fo:border", "")) for side in ("top", "bottom", "left", "right")]
+    widths = [float(size[1]) * _POINTS[size[2]] if (size := _LENGTH.match(line[:20])) else 0 for line in lines[:2]]
+    ringed = any(is_red((_colour(line[-7:], BLACK), None)) for line in lines)
+    return _font(said).dress(_fill(said), framed=min(widths) > _HEAVY, crossed=_is_crossed(said), ringed=ringed)
 
 
 def _fill(said: Mapping[str, str]) -> int:

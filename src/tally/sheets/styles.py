@@ -11,7 +11,7 @@ from typing import TypeVar
 from xml.etree.ElementTree import Element, ParseError, fromstring
 
 from tally.domain.regex import regex
-from tally.sheets.colours import STRESSED, UNDRESSED, Dress, dress_of, is_red
+from tally.sheets.colours import RED, STRESSED, UNDRESSED, Dress, dress_of, is_red
 from tally.sheets.looks import BLACK, PLAIN, WHITE, Font, Look, alike, look_of, look_of_part, of_parts
 
 THEME = (WHITE, BLACK)  # where a workbook has no theme: background and text
@@ -26,7 +26,6 @@ PALETTE = bytes.fromhex(  # the colours that older workbooks name by number; the
 TELLING = regex(rb"strike|dings|arlett|<(?:[\w.-]+:)?color\s|<(?:[\w.-]+:)?sz\s+val=.[0-3]\b", re.IGNORECASE)
 _OF_THE_TEXT = (77, 81, 0x7FFF)  # numbers beyond the palette that stand for the system's colour of text
 _SYSTEM = {"window": WHITE, "windowText": BLACK}
-_RED = 0xFF0000  # also stands for a red border
 _IN_RED = regex(r"(?i)\[(red|红色)\]")  # at the head of a number format
 _MOST_DRESSES = 256
 _HEAVY = ("medium", "thick", "double")
@@ -116,12 +115,12 @@ def read_styles(styles: Element, colours: Colours) -> Looks:
         fill = _of(fills, cell.get("fillId"), WHITE)
         behind.append(fill)
         font = _of(fonts, cell.get("fontId"), Font())
-        ringed = fill == WHITE and _of(red, cell.get("borderId"), False)
+        ringed = _of(red, cell.get("borderId"), False)
         lines = _of(crossed, cell.get("borderId"), False)
-        ground, framed = _RED if ringed else fill, _of(heavy, cell.get("borderId"), False)
+        framed = _of(heavy, cell.get("borderId"), False)
         code = formats.get(cell.get("numFmtId"), "")
-        inked = replace(font, colour=_RED) if _IN_RED.match(code) else font
-        if (dress := inked.dress(ground, framed=framed, crossed=lines and not ringed)) != UNDRESSED:
+        inked = replace(font, colour=RED) if _IN_RED.match(code) else font
+        if (dress := inked.dress(fill, framed=framed, crossed=lines, ringed=ringed)) != UNDRESSED:
             dresses[number] = dress
         look = look_of(font, fill, code, crossed=lines)
         if look != PLAIN:

@@ -7,8 +7,8 @@ from collections.abc import Iterator
 from struct import iter_unpack, unpack_from
 from typing import TYPE_CHECKING
 
-from tally.sheets.colours import MOST_ROWS, UNDRESSED, Colours, Dress, dress_of
-from tally.sheets.conditions import Condition, painting
+from tally.sheets.colours import MOST_ROWS, UNDRESSED, Colours, Dress, dress_of, is_red
+from tally.sheets.conditions import Condition, as_picked, painting
 from tally.sheets.looks import BLACK, BOLD, PLAIN, WHITE, Cells, Font, Look, look_of, look_of_part, of_parts
 from tally.sheets.notes import Notes
 from tally.sheets.table import Area, Flaw, address
@@ -27,6 +27,7 @@ _SOME_COLOUR = dress_of(None, None)
 _ALWAYS = rb"\x1d\x01|[\x21\x41]\x22\0|\x1e\x01\0(?:\x1e\x01\0\x0b)?"
 _PICK = rb"(?s)(?:[\x22\x42\x62]\0\x08\0|[\x2c\x4c\x6c]\0\0(.)\x80)\x1e(..)\x0b"
 _JOINS = rb"(?s)(?:\x19[\x01\x40]..|[\x22\x42\x62].\x25\0)*"
+_HEAVY, _BETWEEN, _EQUAL = {2, 5, 6}, 1, 3  # lines: medium, thick, double; two ways in which a rule compares
 _SOLID, _TWIPS = 1, 20  # a fill of one colour; of a font's height a twentieth of a point
 
 
@@ -55,7 +56,7 @@ def cells_of(sheet: Sheet, looks: list[Look]) -> Cells:
 
 def dresses_of(book: Book) -> dict[int, Dress]:
     """Return the colours of the styles that have some, by number."""
-    dresses = (_font(book, one.font_index).dress(_fill(book, one), crossed=_is_crossed(one)) for one in book.xf_list)
+    dresses = (_dress(book, one) for one in book.xf_list)
     return {number: dress for number, dress in enumerate(dresses) if dress != UNDRESSED}
 
 
@@ -85,10 +86,11 @@ def condition_of(record: bytes, rules: bytes) -> Iterator[Condition]:
     if changes & _CHANGES or blackens:
         top, bottom, left, right = unpack_from("<4H", record, 4)
         yield Condition((Area(top, left, bottom, right),), Look(Flaw.PERHAPS), None)
-    elif changes & _FILLS and not compared and len(record) % 8 == 6:
+    elif changes & _FILLS and compared in (0, _BETWEEN, _EQUAL) and len(record) % 8 == 6:
         ranges = iter_unpack("<4H", record[14:][: 8 * _MOST_AREAS])
         areas = tuple(Area(top, left, bottom, right) for top, bottom, left, right in ranges)
-        yield from painting(areas, _SOME_COLOUR, _picking(rules[-length:]))
+        ends = (str(int.from_bytes(one, "little")) for one in re.findall(rb"(?s)\x1e(..)", rules[-length - second :]))
+        yield from painting(areas, _SOME_COLOUR, as_picked(areas, ends) if compared else _picking(rules[-length:]))
 
 
 def _picking(formula: bytes) -> str:
@@ -104,6 +106,14 @@ def _fill(book: Book, style: XF) -> int | None:
     if not behind.fill_pattern:
         return WHITE
     return _colour(book, behind.pattern_colour_index, BLACK) if behind.fill_pattern == _SOLID else None
+
+
+def _dress(book: Book, style: XF) -> Dress:
+    lines = {side: getattr(style.border, f"{side}_line_style") for side in ("top", "bottom", "left", "right")}
+    inks = (_colour(book, getattr(style.border, f"{side}_colour_index"), BLACK) for side in lines if lines[side])
+    framed, ringed = {lines["top"], lines["bottom"]} <= _HEAVY, any(is_red((ink, None)) for ink in inks)
+    font = _font(book, style.font_index)
+    return font.dress(_fill(book, style), framed=framed, crossed=_is_crossed(style), ringed=ringed)
 
 
 def _is_crossed(style: XF) -> bool:

@@ -27,7 +27,7 @@ from tally.ballots.headings import (
 from tally.ballots.next_table import above_next_table
 from tally.ballots.number_order import put_back, said_by_number
 from tally.ballots.other_signs import foreign_signs, unread_marks
-from tally.ballots.remarks import DITTO, Pile, says_blank
+from tally.ballots.remarks import Pile, says_blank
 from tally.ballots.seen_otherwise import seen_otherwise
 from tally.ballots.singled_out import columns_put_out, greyed_reasons
 from tally.ballots.skipped_cells import behind_two_signs, skipped_cells
@@ -48,7 +48,7 @@ from tally.ballots.written_cells import (
 from tally.domain.ballot import Batch
 from tally.domain.election import Contest, Method
 from tally.domain.frozen import frozen
-from tally.domain.legend import WORDS, Mark, fold, is_folded, read_mark
+from tally.domain.legend import DITTO, WORDS, Mark, fold, is_folded, read_mark
 from tally.domain.message import say
 from tally.domain.problem import Problem, Severity, error, errors_among, info, warning
 from tally.sheets.grid import FEW_ROWS, Grid

@@ -32,9 +32,6 @@ from tally.sheets.grid import Grid
 
 BLANK_BALLOT = "空白票"
 NOTHING = frozenset({"", "无", "没有", "（无）", "-", "—", "——", "－", "/"})
-DITTO = frozenset(
-    {"同上", "上同", "同前", "〃", "″", '"', "同上行", "同上票", "与上同", "同", "仝", "仝上", "如上", "见上", "同左"}
-)
 Flags = npt.NDArray[np.bool_]
 Places = npt.NDArray[np.int64]
 Cell = tuple[int, int]  # row and column in the sheet as it was brought

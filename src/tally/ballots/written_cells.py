@@ -19,12 +19,12 @@ from tally.ballots.bracketed import NAME_AS_MEANT
 from tally.ballots.headings import Headings
 from tally.ballots.of_one_name import counted_as_one, taken_for_the_candidate
 from tally.ballots.other_signs import unread_marks
-from tally.ballots.remarks import DITTO, says_blank
+from tally.ballots.remarks import says_blank
 from tally.ballots.suspicion import LISTED_AT_MOST, each
 from tally.ballots.unsigned_names import without_signs
 from tally.domain.ballot import VOID_REASONS, Choice, Marks, VoidReason, WriteIn
 from tally.domain.election import Contest, Method
-from tally.domain.legend import FAMILIES, ILLEGIBLE_WORDS, WORDS, Mark, fold, read_mark
+from tally.domain.legend import DITTO, FAMILIES, ILLEGIBLE_WORDS, WORDS, Mark, fold, read_mark
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, error, info
 from tally.domain.regex import regex
@@ -202,7 +202,7 @@ def _names_in_one(
     keys = {name.key for name in found}
     known = keys | {candidate.key for candidate in contest.candidates}
     two = {key for key in keys if are_two(key, known)}
-    more = {key for key in keys if holds_another(key, known)} - two
+    more = {key for key in keys if holds_another(key, known)} - two - {one.key for one in found if "·" in one.name}
     one_each = say("一格只写一个人：另一个写在下一个“另选他人”；是一个人的，中间加间隔号“·”")
 
     def problem(name: WriteIn) -> Problem:

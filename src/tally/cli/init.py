@@ -109,7 +109,7 @@ def command(
         books = hand_counts_left_behind(originals, election.contests)
         console.tell(
             (
-                *notes_left_behind(originals),
+                *notes_left_behind(originals, election.contests),
                 *(one for one in books if one.place not in {team.place for team in teams}),
                 *teams,
             )

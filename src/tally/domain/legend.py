@@ -58,6 +58,9 @@ WORDS: Mapping[str, Mark] = {
     "弃权": Mark.ABSTAIN,
 }
 LONGEST_MARK = 64  # characters; nobody draws more signs in one space
+DITTO = frozenset(
+    {"同上", "上同", "同前", "〃", "″", '"', "同上行", "同上票", "与上同", "同", "仝", "仝上", "如上", "见上", "同左"}
+)
 ILLEGIBLE_WORDS = frozenset({"?", "模糊", "无法辨认"})
 
 # What an elector put instead of the prescribed sign (c7) and, where the method lets it be read, what it says.

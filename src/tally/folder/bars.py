@@ -13,6 +13,7 @@ from tally.sheets.table import Table
 
 NO_MEMBER = regex(r"列席|特邀|旁听|预备(党员|期)|非党员|已(转出|调离)|(?<!\w)(群众|(入党)?积极分子|发展对象)(?!\w)")
 LONGEST = 200  # characters that are looked at
+SHORT = 20  # characters of a remark; longer cells tell of a life
 SURE = regex(  # in whatever list they stand; the other words are in many a life and many a post
     "留置(?!看护|场所|中心|保障|管理)|逮捕|判刑|留党察看|留察|开除党籍|双开|除名|退党|劝退|去世|病故|已故|死亡|未转正|预备党员|预备期(?![满是已])|已转出|不得当选"
     "|([无没]有?|不具[有备])被?选举权|(取消|终止|停止|暂停).{0,4}(资格|权利|党籍)|(资格|权利)已?被?(取消|终止|停止)"
@@ -44,6 +45,16 @@ def bar(text: str) -> str:
     return next((said[0] for said in found if not _is_undone(said.string[: said.start()])), "")
 
 
+def surely_bars(text: str) -> str:
+    """Return the bar in a short cell of somebody's own row, where it can hardly be part of a life or a post.
+
+    >>> [surely_bars(text) for text in ("老党员，已故", "特邀代表", "特邀监督员", "2019年调离原单位")]
+    ['已故', '特邀', '', '']
+    """
+    words = bar(text) if len(text) <= SHORT else ""
+    return words if SURE.search(words) or text.strip().removeprefix(words) in ("", "代表", "人员") else ""
+
+
 def _is_undone(before: str) -> bool:
     return any(words.search(before) for words in (_DENIED, _AT_WORK, _OF_KIN))
 
@@ -52,14 +63,14 @@ def barred_rows(sheet: Table, file: str = "") -> Iterator[tuple[int, Sequence[st
     """Yield each row with a bar, the cells that may name whom it means, and the bar: it stands in the row, in a cell
     with its heading, over the names, or in what the section, the sheet or its `file` is called."""
     titles = (sheet.sheet, *("".join(texts) for texts in sheet.rows[:2] if sum(map(bool, texts)) == 1), file)
-    called = next(filter(None, (_of_all(title) for title in titles if not _A_SECTION.match(title))), "")
+    called = next(filter(None, (bar_of_all(title) for title in titles if not _A_SECTION.match(title))), "")
     heads = next((row for row in sheet.rows[:_HEADINGS] if any(_bare(text).endswith("姓名") for text in row)), ())
     headings, section = [*map(_bare, heads)], ""
     people = [at for at, text in enumerate(headings) if text.endswith("姓名") and not _VOUCHES.search(text)]
-    over = {at: words for at in people if (words := _of_all(headings[at]))}
+    over = {at: words for at in people if (words := bar_of_all(headings[at]))}
     for number, texts in ((number, texts) for number, texts in enumerate(sheet.rows) if any(texts)):
         if _A_SECTION.match(texts[0]) and not any(texts[1:]):
-            section = _of_all(texts[0])
+            section = bar_of_all(texts[0])
         own = bar("|".join(filter(None, texts))) or next(filter(None, map(_answered, headings, texts)), "")
         if words := own or section or called:  # other columns name a father, or whoever vouches
             yield number, [name for at in people if (name := sheet.text(number, at))] or texts, words
@@ -71,7 +82,7 @@ def _bare(text: str) -> str:
     return "".join(text[:LONGEST].split())
 
 
-def _of_all(title: str) -> str:
+def bar_of_all(title: str) -> str:
     """Return the bar in what a list is called, unless it lists others too."""
     return bar(title) if all(map(bar, re.split("[及和与含]", title[:LONGEST]))) else ""
 

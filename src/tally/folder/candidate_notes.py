@@ -11,8 +11,10 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from itertools import accumulate
 
+from tally.domain.legend import DITTO
 from tally.domain.people import Candidate
 from tally.domain.regex import regex
+from tally.folder.bars import surely_bars
 from tally.folder.columns import Row
 from tally.names.brackets import describes
 from tally.names.normalise import normalise
@@ -29,10 +31,10 @@ _MAY_NOT = regex("得票无效|不再?参(选|加选举)|预备党员|留党察�
 _DENIES = regex(
     "^[否×✕✗✘╳xX?？]$|[改转][为作].{0,8}候选|取消|票无效|不[再参作列予能宜符选当是合同通]|未[通获]|无法|[撤删]|辞去|离任|暂缓|[替换拿]下|立案|了$"
     "|被差|差额?[掉下]|淘汰|非(正式)?候选|死亡|列席|备用|[替递]补|(候补|后备)人选|(权|资格|正式.{0,2}|转正)：[无没否×0]"
-    "|预备(党员|期)|非.{0,2}党员|[无没].{0,4}(权|资格)|调[离往走出]|已调(?![研解])|转[出往]|免[去职]|停[职止]|留置|逮捕|不提名|察看|开除|接受.{0,4}[审调]查"
+    "|预备(党员|期)|非.{0,2}党员|[无没].{0,4}(权|资格)|调[离往走出]|调[任至到][县市区省]|已调(?![研解])|转[出往]|免[去职]|停[职止]|留置|逮捕|不提名|察看|开除|接受.{0,4}[审调]查"
 )
 _GONE = regex(  # behind a post, or in its place
-    "([(（][^)）]{0,8}|^(?=已))(已被?[免撤停]职|调离|已调(?![研解])|不再?参[加选]|立案|留置)|被(留置|逮捕)|开除党籍"
+    "([(（][^)）]{0,8}|^(?=已))(已被?[免撤停]职|已故|调离|已调(?![研解])|不再?参[加选]|立案|留置)|^留置中?$|被(留置|逮捕)|开除党籍"
 )
 _DESCRIBES = regex(
     "[任员长族岁届村镇乡县区局办所站校男女兼]|(支部|社区)$|书记|主席|干部|人选|候选|提名|推荐|[差等]额|新[进增提]|提拔|交流|挂职|选调"
@@ -76,9 +78,9 @@ def puts_in_doubt(note: str) -> bool:
     """Whether a note is not known merely to describe a person."""
     if _CLEARS.fullmatch(note):
         return False
-    return bool(
-        _LEAVES.search(note) or _DENIES.search(note) or not (_DESCRIBES.search(note) or _ATTENDS.fullmatch(note))
-    )
+    if _LEAVES.search(note) or _DENIES.search(note) or _FAILS.fullmatch(note) or surely_bars(note):
+        return True
+    return not (_DESCRIBES.search(note) or _ATTENDS.fullmatch(note))
 
 
 def unread_notes(table: Table, rows: Sequence[Row]) -> list[tuple[str, ...]]:
@@ -88,7 +90,7 @@ def unread_notes(table: Table, rows: Sequence[Row]) -> list[tuple[str, ...]]:
     merged = sorted({area.first_column for area in table.merged})[:_MERGED]
     for at in sorted({*range(max(map(len, table.rows)))} - {*rows[0].columns.values()}) if rows else ():
         shown = table.merged_down(at, rows[0].number) if at in merged else {}
-        texts = _by_group([shown.get(row.number) or table.text(row.number, at) for row in rows])
+        texts = by_group([shown.get(row.number) or table.text(row.number, at) for row in rows])
         [(usual, times)] = Counter(texts).most_common(1)
         most = 2 * times > len(rows)
         headings = "".join(table.text(row, at) for row in range(rows[0].number))
@@ -108,18 +110,19 @@ def unread_notes(table: Table, rows: Sequence[Row]) -> list[tuple[str, ...]]:
     return notes
 
 
-def _by_group(texts: list[str]) -> list[str]:
-    """Fill a column down that names each group beside its first person alone, beginning with those who have a vote.
+def by_group(texts: list[str]) -> list[str]:
+    """Fill a column down that names each group beside its first person alone, beginning with those who have a vote;
+    and any column where it says 同上.
 
-    >>> _by_group(["正式党员", "", "预备党员", ""]), _by_group(["", "预备党员", ""])
+    >>> by_group(["正式党员", "", "预备党员", ""]), by_group(["", "预备党员", ""])
     (['正式党员', '正式党员', '预备党员', '预备党员'], ['', '预备党员', ''])
     """
     grouped = texts[0] in ("正式党员", "正式代表", "正式") and texts[1:2] == [""]
-    return [*accumulate(texts, _held)] if grouped else texts
 
+    def held(last: str, text: str) -> str:
+        return last if text.strip() in DITTO or (grouped and not text) else text
 
-def _held(last: str, text: str) -> str:
-    return text or last
+    return [*accumulate(texts, held)]
 
 
 def put_out_of_use(table: Table, rows: Sequence[Row]) -> Iterator[Row]:

@@ -8,11 +8,13 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from datetime import date
+from functools import cache
 from itertools import chain, islice
 
 from tally.domain.numerals import in_digits
 from tally.domain.regex import regex
-from tally.folder.bars import LONGEST, NO_MEMBER, bar, barred_rows
+from tally.folder.bars import LONGEST, NO_MEMBER, bar, barred_rows, surely_bars
+from tally.folder.candidate_notes import by_group
 from tally.folder.columns import Row
 from tally.names.normalise import name_key
 from tally.names.titles import is_likely_name
@@ -21,6 +23,7 @@ from tally.sheets.table import Table
 _NEIGHBOURS = regex(r"以([上下])(?:(\d{1,3})[人名位]|[均都为是])")
 _DAY = regex(r"(?!\d{5}$)(\d{4})[-./年]?(\d{1,2})(?:[-./月]?(\d{1,2}))?")
 _NO_LATER_ROSTER = regex("[签报实]到|出席|领票|座[次位]|上一?届|[旧原]|初[步稿]")
+_JOINED = "入党日期"
 _VERSIONS = 4
 _MOST = 200  # notes
 
@@ -31,7 +34,7 @@ def mentions(table: Table, rows: Sequence[Row], others: Sequence[Table], day: da
     """Return these notes for each row; `others` are the workbook's further sheets, `day` is that of the vote."""
     found: dict[int, list[str]] = defaultdict(list)
     ways = _by_name(table, rows, others), _described(rows), _beside(table, rows), _on_probation(table, rows, day)
-    for row, note in chain(*ways, _merged(table, rows)) if rows else ():
+    for row, note in chain(*ways, _merged(table, rows), _in_their_rows(table, rows)) if rows else ():
         found[row.number].append(note)
     return [tuple(found[row.number]) for row in rows]
 
@@ -48,6 +51,15 @@ def _by_name(table: Table, rows: Sequence[Row], others: Sequence[Table]) -> _Not
         whole = {*(key for _, key in named), *(cell for cell in bare.split("|") if is_likely_name(cell))}
         longer = {name[:-1] for name in whole if not name.endswith("等")}  # 白露 is not meant by 白露露
         yield from ((row, words) for row, key in named if key not in longer or bare.count(key) > 1)
+
+
+def _in_their_rows(table: Table, rows: Sequence[Row]) -> _Notes:
+    """Yield those with a bar in a cell of their own that no rule reads, or under a 身份 written once for a group."""
+    ruled = {rows[0].columns.get(key) for key in ("name", "status", "measure", "excluded", "leave")}
+    bars = cache(surely_bars)
+    for row, status in zip(rows, by_group([row["status"] for row in rows]), strict=True):
+        texts = (text for at, text in enumerate(table.rows[row.number]) if at not in ruled and not text.isascii())
+        yield from ((row, words) for text in (*texts, "" if row["status"] else status) if (words := bars(text)))
 
 
 def _merged(table: Table, rows: Sequence[Row]) -> _Notes:
@@ -80,12 +92,13 @@ def _beside(table: Table, rows: Sequence[Row]) -> _Notes:
 
 
 def _on_probation(table: Table, rows: Sequence[Row], day: date) -> _Notes:
-    """Yield those who become full members only after the `day`."""
+    """Yield those who become full members only after the `day`; where no 身份 is given, a year after 入党日期."""
     above = (cell for texts in table.rows[: rows[0].number] for cell in enumerate(texts))
     for column, heading in {
-        at: text for at, text in above if "转正" in text or ("期满" in text and "预备" in text)
+        at: text for at, text in above if "转正" in text or text == _JOINED or ("期满" in text and "预备" in text)
     }.items():
-        for row in rows:
+        joined = heading == _JOINED
+        for row in (row for row in rows if not (joined and row["status"])):
             said = _DAY.match(table.text(row.number, column))
-            if said and tuple(int(part or 1) for part in said.groups()) > (day.year, day.month, day.day):
+            if said and tuple(int(part or 1) for part in said.groups()) > (day.year - joined, day.month, day.day):
                 yield row, f"{heading.strip()}：{said[0]}"

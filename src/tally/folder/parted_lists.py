@@ -8,6 +8,7 @@ from itertools import pairwise
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.domain.regex import regex
+from tally.folder.bars import bar_of_all
 from tally.folder.columns import Row
 from tally.sheets.annotations import is_day
 from tally.sheets.table import Table
@@ -27,7 +28,8 @@ def others_below(table: Table, rows: Sequence[Row]) -> Iterator[Problem]:
     for before, row in pairwise(rows):
         for number in range(before.number + 1, row.number):
             text = "".join(table.rows[number]).strip()
-            if _OF_OTHERS.match(text[:_LONGEST]) and not text.startswith(own) and not row["status"]:
+            others = _OF_OTHERS.match(text[:_LONGEST]) or (text.endswith(("名单", "名册")) and bar_of_all(text[:-2]))
+            if others and not text.startswith(own) and not row["status"]:
                 found = say("“{name}”像是小标题，不是姓名；它下面的人会当作与上面的一样", name=text[:30])
                 yield warning("T278", table.place(number), found, TAKE_THEM_OUT)
     for before, last in pairwise(rows[-2:]):

@@ -10,6 +10,7 @@ from tally.domain.election import Contest
 from tally.domain.message import say
 from tally.domain.people import Candidate
 from tally.folder.settings_file import SettingsFile
+from tally.names.namesakes import may_be_among
 from tally.names.normalise import ADDED, name_key
 from tally.names.titles import is_likely_name
 
@@ -48,6 +49,11 @@ def withdrawn_nobody(contest: Contest, contests: Sequence[Contest], path: str, f
             remedy = say('在{office}那一节 [[contest]] 下面写 withdrawn = ["{name}"]，删去这里的', **facts)
             file.warn("T122", path, found, remedy, "M15")
             unknown = tuple(other for other in unknown if other != name)
+    for name in contest.withdrawn or ():
+        alike = tuple(who.key for who in contest.candidates if name_key(who.key) == name_key(name))
+        if alike and not may_be_among(name, alike):
+            found = say("这一行没有起作用：{name}仍是{office}的候选人", name=alike, office=contest.office)
+            file.warn("T122", path, found, say("连括号里的字，照候选人名单写"), "M15")
     standing = listed - {*map(name_key, contest.withdrawn or ())}
     if unknown and listed:
         found = say("退出的{names}不在候选人名单里", names=unknown)

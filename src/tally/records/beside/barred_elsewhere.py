@@ -14,7 +14,7 @@ from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, warning
 from tally.domain.regex import regex
-from tally.folder.bars import LONGEST, SURE, bar, barred_rows
+from tally.folder.bars import LONGEST, SHORT, SURE, bar, barred_rows
 from tally.folder.roster import ROSTER
 from tally.names.normalise import name_key
 from tally.records.beside.other_candidates import A_LIST, notes_in
@@ -26,7 +26,6 @@ from tally.sheets.workbook import open_workbook
 _OF_PEOPLE = regex(r"(?i).*(roster|名[册单]|(党员|代表|选举人).*表|人员|处分|审查|反馈).*\.(xls[xmb]?|et|ods|csv)")
 _A_ROSTER = regex("(?i)roster|名册")
 _MANY = 4  # ballots of a place for each that writes somebody in
-_SHORT = 20  # characters of a remark; beside a candidate, longer cells tell of a life
 
 _Bars = Iterator[tuple[str, str, str]]  # where, whom by key, with which words
 
@@ -84,7 +83,7 @@ def _in_lists(election: Election, people: Collection[str]) -> _Bars:
 
 def _in_a_sheet(sheet: Table, file: str, *, lives: bool) -> _Bars:
     for row, texts, words in barred_rows(sheet, file):
-        if not (lives and any(words in text and len(text) > _SHORT for text in sheet.rows[row])):
+        if not (lives and any(words in text and len(text) > SHORT for text in sheet.rows[row])):
             names = (name for text in texts for name in re.split("[、，,；;]|同志", text[:LONGEST]) if name)
             yield from ((sheet.place(row), name_key(name), words) for name in names)
 

@@ -35,6 +35,7 @@ from tally.sheets.workbook import open_workbook
 
 _ROWS, _HEADINGS = 1000, 5
 _A_RULING = regex(r"\s*ballot\s*=")  # a line of rulings.toml that has kept its #
+_A_ROSTER = regex(r"(roster|(?!.*候选).*名册).*\.xls.?")
 _NOT_TO_COUNT = regex(r"\d号.{0,20}(不算|不计|作废|无效|废票)")
 
 
@@ -65,11 +66,24 @@ def notes_beside(record: Mapping[str, Any], folder: Path) -> Iterator[Problem]:
                 yield from _in_a_list(path, elected, record["contests"] if role == "candidates" else ())
 
 
-def notes_left_behind(files: Collection[Path]) -> Iterator[Problem]:
-    """Warn of notes on single ballots beside files that are copied into a new folder: no count will see them (T885)."""
-    for path in sorted({path for file in files for path in file.parent.glob("*.txt")} - {*files})[:MOST_FILES]:
+def notes_left_behind(files: Collection[Path], contests: Sequence[Contest]) -> Iterator[Problem]:
+    """Warn of rosters, and of notes on single ballots or against candidates, beside files that are copied into a new
+    folder: no count will see them (T885)."""
+    names = [who.key for contest in contests for who in contest.candidates]
+    beside = sorted({path for file in files for path in file.parent.glob("[!~.]*")} - {*files})
+    for path in [path for path in beside if path.suffix == ".txt"][:MOST_FILES]:
         with suppress(OSError):
-            yield from _said(str(path), [*filter(of_a_ballot, short_lines(path))])
+            yield from _said(
+                str(path), [one for one in short_lines(path) if of_a_ballot(one) or is_against(one, names)]
+            )
+    for path in [path for path in beside if _A_ROSTER.fullmatch(path.name)][:1]:
+        remedy = say("要照它核对被选举权的，把它作为第一张工作表放进选举目录的 roster.xlsx")
+        yield warning("T885", str(path), say("这个文件像是名册，没有复制到选举目录"), remedy)
+    for path in [path for path in beside if A_LIST.fullmatch(path.name)][:MOST_FILES]:
+        with suppress(Problems, OSError):
+            if path.stat().st_size <= MOST_BYTES and any(_in_a_list(path, names, ())):
+                found = say("这份名单里有候选人被划掉，或注着退出一类的话；它没有复制到选举目录")
+                yield warning("T885", str(path), found, say("退出的，写 withdrawn，再计票；没有退出的，不用改"))
 
 
 def teams_left_behind(files: Collection[Path]) -> Iterator[Problem]:

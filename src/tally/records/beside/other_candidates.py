@@ -14,8 +14,10 @@ from tally.domain.election import Contest, Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, place, warning
 from tally.domain.regex import regex
+from tally.folder.bars import surely_bars
 from tally.folder.candidate_notes import speaks_against
 from tally.folder.election import FILE
+from tally.folder.roster import ROSTER
 from tally.names.normalise import name_key
 from tally.rules.candidate_surplus import contest_surplus, still_standing, surplus_is_required
 from tally.rules.rulebook import rule_book
@@ -38,7 +40,7 @@ def margin_in_doubt(election: Election, asked_about: Collection[str] = ()) -> It
         margin = contest_surplus(book, election, contest)
         if margin.holds and surplus_is_required(book, election, contest):
             spare = margin.candidates - margin.need_candidates
-            for where, names in _gone(contest, notes, lists):
+            for where, names in (*_gone(contest, notes, lists), (ROSTER, _barred(contest, election))):
                 if len(names) > spare and not any(name_key(name) in asked_about for name in names):
                     found = say("照这里，{names}不再是{office}候选人，差额就不够了", names=names, office=contest.office)
                     yield warning("T885", where, found, _REMEDY, margin.rule)
@@ -56,6 +58,13 @@ def lists_beside(ballots: Iterable[Path], election: Election) -> Iterator[Proble
                 book = open_workbook(path, str(path))
                 for sheet in book.sheet_names[:_FILES]:
                     yield from other_list(book.grid(sheet), election, path.stem)
+
+
+def _barred(contest: Contest, election: Election) -> tuple[str, ...]:
+    """Return the candidates of whom the roster notes a bar where no rule reads it; a namesake may be another."""
+    free = {who.key for who in election.people or () if not any(map(surely_bars, who.notes))}
+    barred = {who.key for who in election.people or ()} - free - {*map(name_key, contest.eligible)}
+    return tuple(who.name for who in still_standing(contest) if who.key in barred)
 
 
 def _gone(

@@ -117,3 +117,13 @@ def test_a_box_that_came_as_a_picture(tmp_path: Path) -> None:
     a_workbook(tmp_path / "票/会场.xlsx", {"党委委员": ballot_rows(TEN)})
     (tmp_path / "票/流动票箱.pdf").write_bytes(b"%PDF")
     assert "T873" in codes(tally("count", "票", "--seats", "3", cwd=tmp_path))
+
+
+@pytest.mark.parametrize("last", [0, 9])
+def test_a_sender_in_two_files_that_were_converted(last: int, tmp_path: Path) -> None:
+    head, *rows = answers("提交人", [f"代表{at}" for at in (*range(9), last)])
+    for team, own in (("一组", rows[:5]), ("二组", rows[5:])):
+        a_workbook(a_folder(tmp_path) / f"{team}.xlsx", {"党委委员": [head, *own]})
+        tally("convert", f"{team}.xlsx", f"票/{team}.parquet", cwd=tmp_path)
+    run = tally("count", "票", cwd=tmp_path)
+    assert (run.status, "里也交过" in run.err) == (0, last == 0)

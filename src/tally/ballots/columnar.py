@@ -32,7 +32,7 @@ from tally.sheets.arrow_columns import numbers_of, whole_numbers
 from tally.sheets.grid import Grid, grid_of_rows
 from tally.sheets.parquet import Block, ColumnFile
 
-LONG = 1 << 12  # rows; fewer are read as a sheet in no time, and asked all that a sheet is asked
+LONG = 1 << 12  # rows; fewer are read as a sheet in no time
 
 
 @frozen

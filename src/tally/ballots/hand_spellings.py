@@ -129,7 +129,8 @@ def without_names(grid: Grid, contest: Contest, labels: Collection[str]) -> Iter
     for column, row in np.argwhere(told[grid.codes])[:_LABELS].tolist() if told.any() else ():
         for down, right in ((0, 1), (1, 0)):
             texts = (grid.text(row + down * step, column + right * step) for step in range(1, _LINES))
-            if len(figures := [*takewhile(str.isdecimal, texts)]) == people:
+            others = "姓名" in (grid.row_texts(row) if down else ()) and grid.text(row + people + 1, column)
+            if len(figures := [*takewhile(str.isdecimal, texts)]) == people and not others:  # a longer list of names
                 yield (row + down, column + right), figures
     if grid.filled() <= 2 * people + _LABELS:  # under or beside the candidates' numbers
         for column, row in np.argwhere(grid.told(("1", "1号").__contains__)[grid.codes]).tolist():

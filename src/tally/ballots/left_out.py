@@ -21,7 +21,7 @@ from tally.ballots.notes.own_words import headless, other_cover
 from tally.ballots.notes.stray_names import stray_names
 from tally.ballots.other_sheets import like_ballots, noted_beside, parts_beside
 from tally.ballots.remarks import Pile
-from tally.ballots.rulings import looks_like_rulings
+from tally.ballots.rulings import SHEETS, looks_like_rulings
 from tally.ballots.sheets_aside import notes_on
 from tally.ballots.unfollowed.routine_words import is_routine, own_names
 from tally.ballots.unfollowed.unread_words import not_followed, unread_words
@@ -46,7 +46,7 @@ def rival_sheets(election: Election, *targets: SheetPath) -> Iterator[Problem]:
     """Warn of sheets that are called like one that is named, with more behind: 党委委员（更正） (T879). A file that is
     made from the one has no trace of them."""
     named = {(target.file, target.sheet) for target in targets}
-    for target in (one for one in targets if one.sheet and one.file.is_file()):
+    for target in (one for one in targets if one.sheet and one.file.suffix.lower() in SHEETS and one.file.is_file()):
         book = open_workbook(target.file, shown := shown_path(target.file, election.folder))
         found = say("这张工作表像是“{sheet}”的另一份，没有读入", sheet=target.sheet)
         remedy = say("核对哪一份是改好的；要用它的，在 # 后面写它的名称")

@@ -15,6 +15,7 @@ from tally.domain.problem import Problem
 from tally.domain.regex import regex
 
 _IN_A_STRETCH = 5  # ballots without the usual mark for each change of mark; mixed ones have two at most
+_LAST = "\uffff"  # where ballots without a 票号 stay: 其余全部赞成
 _DIGITS = regex(r"\d+")
 
 
@@ -26,6 +27,7 @@ def number_order(batch: Batch) -> npt.NDArray[np.int64] | None:
         number.zfill(9) if number.isdecimal() else _DIGITS.sub(lambda digits: digits[0].zfill(9), number)
         for number in batch.numbers
     ]
+    keys = [key or _LAST for key in keys]
     return None if keys == sorted(keys) else np.array(sorted(range(len(keys)), key=keys.__getitem__))
 
 

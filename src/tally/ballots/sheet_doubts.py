@@ -14,6 +14,7 @@ from tally.ballots.by_hand.outcome import by_votes_alone
 from tally.ballots.by_hand.void import more_void, other_number
 from tally.ballots.by_hand.write_in_total import write_in_total
 from tally.ballots.equal_ballots import left_empty
+from tally.ballots.for_both import meant_for_both
 from tally.ballots.form_answers import doubtful_answers
 from tally.ballots.hand_spellings import ELECTED
 from tally.ballots.layouts.form_margins import from_its_headings
@@ -99,6 +100,7 @@ def look_over(sheet: ReadSheet, reading: Reading, *, summed: bool) -> None:
         told = " ".join(str(one.found) for one in reading.problems[sheet.first_problem :] if one.code == "T885")
         lines = () if sheet.skip or sheet.exported else passed_over(sheet.grid, piles, sheet.parts[0].layout)
         reading.problems += (one for one in lines if f"“{one.found.values.get('heading')}" not in told)
+        reading.problems += meant_for_both(sheet.tables(piles), piles) if sheet.election.contests[1:] else ()
         reading.senders += senders_of(from_its_headings(sheet.grid), (pile.contest.id for pile in piles))
     if len({part.contest.id for part in sheet.parts}) == 1 and own and not sheet.exported:
         said = {one.found.template for one in reading.problems[sheet.first_problem :]}

@@ -80,7 +80,9 @@ def _flaw(grid: Grid, row: int, column: int, flaw: Flaw) -> Problem:
         "T346",
         grid.place(row, column),
         say("这一格是公式，文件里没有存下它的结果"),
-        say("用表格软件打开、重新计算并保存，或对照选票直接填写"),
+        say("用表格软件打开，另存为 .xlsx")  # some programs keep no empty result in the old format
+        if grid.file.lower().endswith(".xls")
+        else say("用表格软件打开、重新计算并保存，或对照选票直接填写"),
     )
 
 

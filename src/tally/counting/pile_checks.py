@@ -10,7 +10,8 @@ from tally.counting.cutting import Piece
 from tally.counting.duplicates import numbers_given_twice
 from tally.counting.identities import identity_problems
 from tally.counting.pieces import PileCount
-from tally.counting.rulings import not_once, on_other_files
+from tally.counting.rulings import not_once
+from tally.counting.rulings_astray import on_other_files
 from tally.counting.slips.unlike_rows import told_of_left
 from tally.counting.twice.figures_twice import figures_given_twice
 from tally.counting.twice.left_over import told_of_left_over

@@ -4,15 +4,13 @@ from __future__ import annotations
 
 import re
 from collections import Counter, defaultdict
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
-from itertools import islice
 
 import numpy as np
 
-from tally.ballots.ballot_numbers import in_short, number_key, row_number
+from tally.ballots.ballot_numbers import number_key, row_number
 from tally.ballots.headings import SIGN, WRITE_IN
-from tally.ballots.other_team import are_other_teams
 from tally.ballots.ruling_places import double
 from tally.ballots.unsigned_names import unprovided
 from tally.counting.doubt_bounds import is_open
@@ -217,34 +215,6 @@ def _in_fewest_words(piles: Sequence[str]) -> tuple[str, ...]:
     steps = [pile.split(" › ") for pile in piles]
     shared = len({file for file, *_ in steps}) < len(steps)
     return (*("#".join(one[: 1 + shared]) for one in steps[:_NAMED]), *("…" * (len(steps) > _NAMED)))
-
-
-def on_other_files(rulings: Sequence[Ruling], used: Mapping[str, frozenset[Ruling]], most: int) -> Iterator[Problem]:
-    """Warn where the rulings that a team wrote into its own workbook all fell on another file's ballots (T885): their
-    numbers may be those of rows. `used` are the rulings of each pile of a contest, by its name; none has more than
-    `most` rows."""
-    files = {name: name.partition(" › ")[0] for name in used}
-    for file in dict.fromkeys(files.values()) if rulings else ():
-        own = [one for one in rulings if one.place.startswith(f"{file} › ") and not one.file]
-        hit = [(one, files[name]) for one in own for name in used if one in used[name]]
-        if hit and all(other != file and one.ballot.isdecimal() and int(one.ballot) <= most for one, other in hit):
-            numbers = in_short([*dict.fromkeys(one.ballot for one, _ in hit)])
-            found = say("这个文件里没有票号{numbers}，裁定用在了 {other} 的票上", numbers=numbers, other=hit[0][1])
-            yield warning("T885", hit[0][0].place, found, say("写的是行号的，改成票号；确是那几张票的，不用改"))
-    yield from islice(_on_other_teams(rulings, used, most), _NAMED)
-
-
-def _on_other_teams(rulings: Sequence[Ruling], used: Mapping[str, frozenset[Ruling]], most: int) -> Iterator[Problem]:
-    """Warn, once for each team, of rulings that name one and fell on another's ballots (T885)."""
-    astray: dict[tuple[str, str], list[Ruling]] = defaultdict(list)
-    for one in (one for one in rulings if one.team):
-        if one.team != one.by or (one.ballot.isdecimal() and int(one.ballot[:9]) <= most):  # teams check each other
-            for name in (name for name in used if one in used[name] and are_other_teams(one.team, name)):
-                astray[one.team, name].append(one)
-    for (team, name), some in astray.items():
-        numbers = in_short([*dict.fromkeys(one.ballot for one in some)])
-        found = say("写着“{text}”，裁定却用在了 {other} 的票号{numbers}上", text=team[:20], other=name, numbers=numbers)
-        yield warning("T885", some[0].place, found, say("核对票在哪个文件里、票号是多少；确是那几张票的，不用改"))
 
 
 def _doubles(ruled: Sequence[Ruling]) -> list[Problem]:

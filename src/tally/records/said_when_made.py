@@ -10,11 +10,14 @@ from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from typing import Any
 
-from tally.ballots.ballot_file import read_ballot_file
+from tally.ballots.ballot_file import BallotFile, read_ballot_file
+from tally.ballots.by_hand.which_ballots import other_result
+from tally.ballots.senders import sent_twice
 from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, Severity, warning
 from tally.records import journal
+from tally.records.beside.unused_ballots import MOST_BALLOTS
 from tally.records.vote_chain import OUT
 from tally.sheets.paths import SheetPath
 
@@ -49,6 +52,15 @@ def said_when_made(election: Election, record: Mapping[str, Any], said: Sequence
                     codes=rest,
                 )
                 yield warning("T890", path, found, say("还没有查的，再核定或转换一次，看提醒的话；查过的，不用改"))
+        converted = [made for path, made in _steps(copies, files) if made["details"]["sha256"] == files.get(path)]
+        sources = dict(one for made in converted if len(made["inputs"]) == 1 for one in made["inputs"].items())
+        ballots = sum(file.get("ballots", 0) for file in record["inputs"])
+        if (
+            len({*sources.values()} - {*files.values()}) > 1
+            and len(converted) == len(files)
+            and ballots <= MOST_BALLOTS
+        ):
+            yield from (one for one in _of_all_sources(election, sources) if (one.code, str(one.found)) not in known)
 
 
 def _steps(copies: Sequence[journal.Line], files: Mapping[str, str]) -> Iterator[tuple[str, journal.Line]]:
@@ -63,7 +75,22 @@ def _steps(copies: Sequence[journal.Line], files: Mapping[str, str]) -> Iterator
 
 
 def _of_sources(election: Election, sources: Mapping[str, str]) -> Iterator[Problem]:
+    return (
+        one for read in _as_they_were(election, sources) for one in read.problems if one.severity is Severity.WARNING
+    )
+
+
+def _of_all_sources(election: Election, sources: Mapping[str, str]) -> Iterator[Problem]:
+    """Warn of what files that were converted one by one show only together: a sender in two, the hall's hand count."""
+    files = [*_as_they_were(election, sources)]
+    yield from sent_twice(column for read in files for column in read.senders)
+    if len(files) == len(sources):
+        grids = {one.grid.place(): one.grid for read in files for _, one in read.noted}
+        piles = [pile for read in files for pile in read.piles]
+        yield from (one for one in other_result([*grids.values()], piles, election) if one.code == "T857")
+
+
+def _as_they_were(election: Election, sources: Mapping[str, str]) -> Iterator[BallotFile]:
     for name, digest in sources.items():
         if (path := election.folder / name).is_file() and journal.sha256(path) == digest:
-            problems = read_ballot_file(election, SheetPath(path), entry=True).problems
-            yield from (problem for problem in problems if problem.severity is Severity.WARNING)
+            yield read_ballot_file(election, SheetPath(path), entry=True)

@@ -34,6 +34,7 @@ from tally.records.paper_index import said_before
 from tally.records.questions.about_the_elected import about_the_elected
 from tally.records.questions.other_readings import other_settings
 from tally.records.said_when_made import said_when_made
+from tally.records.short_columns import asked_as_sheets
 from tally.records.unfinished_settings import unfinished_settings, without_effect
 from tally.records.vote_chain import OUT
 from tally.sheets.paths import SheetPath
@@ -132,6 +133,7 @@ def not_counted(
     files = [file["path"] for file in record["inputs"] if file["role"] == "ballots" and file["path"] not in named]
     problems += (
         *in_other_folders(election, files),
+        *asked_as_sheets(election, files, said),
         *saved_early(election, files),
         *counted_for_another_end(election, record),
     )

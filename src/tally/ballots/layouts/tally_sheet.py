@@ -44,6 +44,7 @@ _KIT = "断电备用：手工计票用表"
 _OF_THE_OUTCOME = regex("当选|结果|过半|率|比例|备注|性别|单位|职务")  # headings beside votes
 _TICKED = 8  # columns of 1 and 0: so many teams never have one ballot each
 _BALLOTS = 3  # columns of signs
+_OF_ALL = regex("([党纪]委(委员)?|全场|计票)*(汇总|[合总累]计)表?")
 
 
 def tally_sheet(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[Part]:
@@ -280,11 +281,22 @@ def without_sums(piles: Sequence[AnyPile], contests: Sequence[Contest]) -> tuple
         counts = [other.count for other in teams if isinstance(other, Tallied) and other.contest == pile.contest]
         if not counts:
             kept.append(pile)
+            problems += _with_its_part(pile, sums)
             continue
         wrong = _differences(pile, sum(counts[1:], counts[0]), next(who for who in contests if who.id == pile.contest))
         agree = say("这是{count}个组的合计，与各组之和相同，没有再计一次", count=len(counts))
         problems += wrong or [info("T329", pile.name, agree)]
     return kept, problems
+
+
+def _with_its_part(pile: Tallied, sums: Sequence[Tallied]) -> list[Problem]:
+    """Warn of a sum of no particular team that is added to a smaller one (T322)."""
+    name = next(filter(_OF_ALL.fullmatch, pile.name.split(" › ")[1:]), "")
+    parts = [one for one in sums if one.contest == pile.contest and one.ballots < pile.ballots]
+    if not parts or not name:
+        return []
+    found = say("“{name}”像是已经含有 {other} 的票，却与它加在了一起", name=name, other=parts[0].name)
+    return [warning("T322", pile.name, found, say("含有的，只计一份，再查少了哪一组；不含的，改成这一组的名称"))]
 
 
 def _called_sum(pile: Tallied, piles: Sequence[AnyPile]) -> bool:

@@ -22,7 +22,7 @@ from tally.names.titles import is_likely_name
 from tally.sheets.grid import Grid
 
 _OF_THE_PAPER = regex(r"^\w{0,6}(票(编|序)?号|[张份]数|同票数|废票?|无效票?)$")
-_OF_BOTH = regex("[(（](两[张种]?选?票|[两二]委|[共通]用|党.{0,4}纪)")
+OF_BOTH = regex("[(（](两[张种]?选?票|[两二]委|[共通]用|党.{0,4}纪)")
 
 
 def whose(grid: Grid, row: int, starts: Sequence[tuple[int, Contest]], by_office: bool) -> list[Problem]:
@@ -58,7 +58,7 @@ def whose(grid: Grid, row: int, starts: Sequence[tuple[int, Contest]], by_office
         for column in titled
         if any(names_contest(grid.text(row, column), one) for _, one in starts[:-1]) and column > last
     }
-    between |= {at for at in kinds if any(_OF_BOTH.search(grid.text(line, at)) for line in range(row, row + 2))}
+    between |= {at for at in kinds if any(OF_BOTH.search(grid.text(line, at)) for line in range(row, row + 2))}
     contests = [contest for _, contest in starts]
     others = {
         column

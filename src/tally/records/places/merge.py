@@ -17,7 +17,8 @@ from tally.counting.duplicates import cells_named_twice
 from tally.counting.pieces import PileCount
 from tally.counting.pile_checks import contests_without_piles, not_typed_over, wrong_sums
 from tally.counting.piles import as_pile, refuse_errors
-from tally.counting.rulings import is_ruled, not_once, on_other_files
+from tally.counting.rulings import is_ruled, not_once
+from tally.counting.rulings_astray import on_other_files
 from tally.counting.seen_numbers import doubles
 from tally.counting.series import NUMERAL, value_of
 from tally.counting.shared_numbers import number_twice, what_to_mend

@@ -1,0 +1,51 @@
+"""Short Parquet and Arrow files that somebody made from a sheet, with its notes and its row of totals.
+
+They are counted stretch by stretch, as millions of ballots are, and that reader looks only at ballots. So the same
+cells are read once more as the sheet that they were.
+"""
+
+from __future__ import annotations
+
+import csv
+import io
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+
+from tally.ballots.ballot_file import BallotFile, read_workbook
+from tally.ballots.by_hand.totals import of_no_ballots
+from tally.ballots.column_grid import as_grid
+from tally.ballots.columnar import LONG
+from tally.counting.kernel import count
+from tally.domain.ballot import Batch
+from tally.domain.count import Tallied
+from tally.domain.election import Election
+from tally.domain.problem import Problem, Problems, Severity
+from tally.sheets.parquet import COLUMNAR, ColumnFile
+from tally.sheets.paths import SheetPath
+from tally.sheets.workbook import Delimited
+
+_OF_WORDS_AND_TOTALS = frozenset({"T857", "T877", "T885", "T886"})
+_MOST = 32  # files
+
+
+def asked_as_sheets(election: Election, files: Sequence[str], said: Sequence[Problem]) -> Iterator[Problem]:
+    """Warn of words and totals in such files, unless the like was `said`. What `convert` wrote was asked then."""
+    for name in [name for name in files if name.lower().endswith((*COLUMNAR,))][:_MOST]:
+        with suppress(Problems, OSError):
+            file = ColumnFile(path := election.folder / name, name)
+            if file.rows < LONG and file.source is None:
+                grid, text = as_grid(file), io.StringIO()
+                csv.writer(text).writerows(map(grid.row_texts, range(grid.rows)))
+                book = Delimited(text.getvalue().encode(), name, "", path.stem)
+                read = read_workbook(election, SheetPath(path.with_suffix(".csv")), book, frozenset())
+                new = _OF_WORDS_AND_TOTALS - {one.code for one in said if one.place.startswith(name)}
+                asked = (*read.problems, *(() if files[1:] else _against_totals(election, read)))
+                yield from (one for one in asked if one.code in new and one.severity is Severity.WARNING)
+
+
+def _against_totals(election: Election, read: BallotFile) -> Iterator[Problem]:
+    """Warn of totals that are not those of the only file's ballots; beside others they may be the hall's."""
+    for pile in (pile for pile in read.piles if read.totals and isinstance(pile, Batch)):
+        contest = election.contest(pile.contest)
+        counted = Tallied(contest.id, pile.name, count(pile, contest, election.method, election.roster))
+        yield from of_no_ballots([one for key, one in read.totals if key == contest.id], [counted], contest)

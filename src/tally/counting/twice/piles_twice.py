@@ -40,7 +40,7 @@ def ballots_given_twice(election: Election, piles: Piles) -> list[Problem]:
         copies = [*{copy.second: copy for copy in (*copies, *numbered)}.values()]
     problems = [_told_of(election, parts, copy, copies) for copy in copies]
     problems += _same_figures(election, piles, [*parts.values()], copies)
-    alone = {name: part for name, part in parts.items() if not _is_distinct(election, name)}
+    alone = {name: part for name, part in parts.items() if not is_distinct(election, name)}
     problems += in_one_pile(election, alone, piles)
     refused = any(one.severity is Severity.ERROR for one in problems)
     said = (
@@ -59,7 +59,7 @@ def _thinned(election: Election, piles: Piles) -> list[Problem]:
     """Say which piles are what a filter has left of others, once for each file or sheet whatever its contests."""
     problems: dict[str, Problem] = {}
     for key, found in piles.items():
-        single = [pile for pile in found if not (pile.patterns.heaped or _is_distinct(election, pile.name))]
+        single = [pile for pile in found if not (pile.patterns.heaped or is_distinct(election, pile.name))]
         names = [_part_of(pile, election.contest(key)) for pile in single]
         for one in thinned_copies([pile.patterns.order for pile in single], len(piles)):
             name, sources = names[one.copy], tuple(names[at] for at in one.sources)
@@ -88,7 +88,7 @@ def _of_one_name(election: Election, piles: Piles) -> list[Problem]:
     for contest in (contest for contest in election.contests if piles.get(contest.id, ())[1:]):
         for pair in named_twice(contest, piles[contest.id]):
             first, second = (_part_of(one, contest) for one in pair)
-            if not (first == second or same_team(*pair) or any(_is_distinct(election, one.name) for one in pair)):
+            if not (first == second or same_team(*pair) or any(is_distinct(election, one.name) for one in pair)):
                 found = say("按名称或标题，与 {first} 像是同一摞票；两份都已计入", first=first)
                 problems[second] = warning(COPY, second, found, _unless_distinct(election, second))
     return [*problems.values()]
@@ -137,7 +137,7 @@ def _twice_by_approvals(election: Election, parts: Parts) -> list[Problem]:
     plain = _seen_as(parts, lambda patterns: patterns.approvals)
     certain = [_told_of(election, plain, copy) for copy in _clearest_copies(election, plain) if copy.certain]
     for name, part in plain.items():
-        for pile in part.values() if not _is_distinct(election, name) else ():
+        for pile in part.values() if not is_distinct(election, name) else ():
             certain += pasted(election, name, pile)
     return [error(COPY, one.place, say("只看赞成：{found}", found=one.found), one.remedy) for one in certain]
 
@@ -161,7 +161,7 @@ def _seen_as(parts: Parts, order: Callable[[Patterns], Order]) -> Parts:
 
 def _clearest_copies(election: Election, parts: Parts) -> list[Copy]:
     """Return for each part that may be a copy of which one: it is told of once, however often it was copied."""
-    looked_at = [_is_distinct(election, name) for name in parts]
+    looked_at = [is_distinct(election, name) for name in parts]
     clearest: dict[int, Copy] = {}
     copies = [*find_copies([{key: pile.patterns for key, pile in part.items()} for part in parts.values()])]
     likes = Counter(part for pair in {(copy.first, copy.second) for copy in copies} for part in pair)
@@ -203,12 +203,12 @@ def _same_figures(
     equal = [*unchanged_copies(parts), *(pair for found in piles.values() for pair in equal_figures(found))]
     for one, other in {pair[1].name: pair for pair in equal}.values():
         if not same_team(one, other) and not any(
-            name in told or _is_distinct(election, name) for name in (one.name, other.name)
+            name in told or is_distinct(election, name) for name in (one.name, other.name)
         ):
             said = say("各人的赞成票数都与 {first} 的相同（至多一人不同），很少这样巧：可能是同一摞票", first=one.name)
             problems.append(warning(COPY, other.name, said, _unless_distinct(election, other.name)))
     for one, other, count in mostly_equal(piles.values()) if not (problems or copies) else ():
-        if not same_team(one, other) and not any(_is_distinct(election, pile.name) for pile in (one, other)):
+        if not same_team(one, other) and not any(is_distinct(election, pile.name) for pile in (one, other)):
             said = say(
                 "{count}名候选人的每个数都与 {first} 的相同，很少这样巧：可能是复制后没有改完",
                 count=count,
@@ -217,7 +217,7 @@ def _same_figures(
             problems.append(warning(COPY, other.name, said, _unless_distinct(election, other.name)))
     for key, found in piles.items() if not (problems or copies) else ():
         for one, other, first in figures_of_a_stretch(found, election.contest(key).seats, len(piles)):
-            if not any(_is_distinct(election, pile.name) for pile in (one, other)):
+            if not any(is_distinct(election, pile.name) for pile in (one, other)):
                 said = say(
                     "每个数都与 {other} 第{first}张起的{count}张票相同，很少这样巧：可能是同一摞票",
                     other=one.name,
@@ -228,7 +228,8 @@ def _same_figures(
     return problems
 
 
-def _is_distinct(election: Election, name: str) -> bool:
+def is_distinct(election: Election, name: str) -> bool:
+    """Whether people have declared a pile, or its file, to be no copy."""
     return any(f" › {known.replace('#', ' › ')} › " in f" › {name} › " for known in election.distinct)
 
 

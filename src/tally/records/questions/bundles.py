@@ -9,6 +9,8 @@ from tally.ballots.other_team import teams_named
 from tally.counting.canvass import Canvass, Pile
 from tally.counting.gaps import gaps
 from tally.counting.twice.even_deal import TEAMS
+from tally.counting.twice.piles_twice import is_distinct
+from tally.counting.twice.same_approvals import Approvals, same_approvals
 from tally.domain.message import say
 from tally.domain.problem import Problem, place, warning
 from tally.domain.regex import regex
@@ -26,7 +28,26 @@ def bundles(canvass: Canvass, said: Sequence[Problem], *, trial: bool) -> Iterat
     asks = (_overlapping, _in_a_summary, _subtotal, *((_with_a_gap, _heap_missing, _running_totals) if trial else ()))
     contests = (result.piles for result in canvass.results if len(result.piles) <= TEAMS)
     untold = (piles for piles in contests if not any(is_told(pile, canvass, said) for pile in piles))
-    return islice(chain.from_iterable(ask(piles) for piles in untold for ask in asks), 1)
+    return islice(chain(*(ask(piles) for piles in untold for ask in asks), _counted_twice(canvass, said)), 1)
+
+
+def _counted_twice(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Problem]:
+    """Ask about a pile, or a team that a column names, whose approvals are those of other ballots."""
+    for result in () if any(one.code == "T322" for one in (*said, *canvass.remarks)) else canvass.results:
+        teams = (team for pile in result.piles for team in (pile.teams.values() if len(pile.teams) > 1 else (pile,)))
+        piles = [pile for pile in teams if not is_distinct(canvass.election, pile.name)]
+        figures = [
+            Approvals(pile.count.ballots, pile.count.valid, tuple(who.approve for who in pile.count.candidates), (at,))
+            for at, pile in enumerate(piles)
+        ]
+        marks = [None if pile.marks is None else pile.marks[: len(result.contest.candidates)] for pile in piles]
+        for at, other in same_approvals(figures, marks, result.contest.seats):
+            names = tuple(piles[one].name for one in other.piles)
+            there = names if other.first is None else say("{pile}（第{first}张起）", pile=names, first=other.first + 1)
+            found = say(
+                "各人的赞成票数与 {other} 那些票的至多差一张，张数也相同，很少这样巧；两份都已计入", other=there
+            )
+            yield warning("T322", piles[at].name, found, say("核对是不是同一摞票录了两遍；是两摞的，不用改"))
 
 
 def _ranges(piles: Sequence[Pile]) -> list[tuple[int, int, Pile]]:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from itertools import chain, groupby, islice
 
 from tally.ballots.other_team import are_other_teams
@@ -12,6 +13,7 @@ from tally.counting.slips.twin_columns import columns_again
 from tally.counting.twice.counted_again import counted_again
 from tally.counting.twice.edited_copy import edited_copies
 from tally.counting.twice.equal_figures import equal_at_an_end, is_odd, nearly_equal
+from tally.counting.twice.piles_twice import is_distinct
 from tally.counting.twice.rows_twice import COPY
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, warning
@@ -25,9 +27,13 @@ _LOOK_AGAIN = say("对照这几张选票；录错的改正，没有错的不用�
 
 def like_piles(canvass: Canvass) -> Iterator[Problem]:
     """Ask about tally sheets with the same figures or nearly, and files with the same columns (T322)."""
-    if canvass.election.distinct or any(problem.code == COPY for problem in canvass.remarks):
+    if any(problem.code == COPY for problem in canvass.remarks):
         return
-    for result in canvass.results:
+    results = [
+        replace(result, piles=tuple(one for one in result.piles if not is_distinct(canvass.election, one.name)))
+        for result in canvass.results
+    ]
+    for result in results:
         known: dict[object, Pile] = {}
         for pile in result.piles:
             first = known.setdefault(pile.count.candidates, pile)
@@ -39,7 +45,7 @@ def like_piles(canvass: Canvass) -> Iterator[Problem]:
         yield from _without_its_crosses(result.piles)
         yield from islice(chain(_edited(result), _same_heaps(result, typed_singly(canvass, result))), 1)
     if not any(one.code == "T883" for one in canvass.remarks):
-        yield from islice(_column_again(canvass.results), 1)
+        yield from islice(_column_again(results), 1)
 
 
 def equal_piles(canvass: Canvass, result: ContestResult, said: Sequence[Problem]) -> Iterator[Message]:

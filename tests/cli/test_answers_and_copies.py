@@ -127,3 +127,15 @@ def test_a_sender_in_two_files_that_were_converted(last: int, tmp_path: Path) ->
         tally("convert", f"{team}.xlsx", f"票/{team}.parquet", cwd=tmp_path)
     run = tally("count", "票", cwd=tmp_path)
     assert (run.status, "里也交过" in run.err) == (0, last == 0)
+
+
+@pytest.mark.parametrize("below", [1, 4])
+def test_one_row_of_marks_below_the_totals(below: int, tmp_path: Path) -> None:
+    rows: Rows = [NAMES, *map(list, TEN[:-below]), ["合计"], *[[*"○○○×"]] * below]
+    assert ("合计下面还有一行" in counted(tmp_path, rows).err) is (below == 1)
+
+
+@pytest.mark.parametrize(("above", "heading"), [("不赞成", "另选他人1"), ("钱夏至", "票数")])
+def test_a_word_above_a_heading_changes_its_meaning(above: str, heading: str, tmp_path: Path) -> None:
+    rows: Rows = [[*[""] * 5, above], *ballot_rows(TEN, ["票号", *NAMES, heading])]
+    assert f"这里写着“{above}”，计票时没有照它改" in counted(tmp_path, rows).err

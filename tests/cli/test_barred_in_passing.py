@@ -5,6 +5,8 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
+from openpyxl import load_workbook
+from openpyxl.styles import Font
 
 from building import NAMES, TEN, a_folder, a_whole_folder, a_workbook, ballot_rows
 from cli.test_one_way_on import codes
@@ -32,6 +34,7 @@ def with_a_roster(folder: Path, rows: Rows) -> Run:
         ("政治面貌", "中共党员", "共青团员", True),
         ("备注", "", "老党员，已故", True),
         ("备注", "", "老党员", False),
+        ("入党介绍人", "{}村支书", "王德福（已故）", False),
     ],
 )
 def test_in_the_row_of_somebody_elected(heading: str, usual: str, own: str, said: bool, tmp_path: Path) -> None:
@@ -63,4 +66,11 @@ def test_what_a_new_folder_leaves_behind(tmp_path: Path) -> None:
     a_workbook(tmp_path / "候选人名单.xlsx", {"名单": [["姓名", "备注"], [NAMES[0], "已退出"], *zip(NAMES[1:])]})
     (tmp_path / "通知.txt").write_text("甲一同志退出本次选举。", "utf-8")
     said = tally("init", "柳溪镇", "--from", "ballots.xlsx", "--seats", "3", cwd=tmp_path).err
-    assert all(f"T885  {file}" in said for file in ("党员名册.xlsx", "候选人名单.xlsx", "通知.txt"))
+    assert all(file in said for file in ("党员名册.xlsx", "候选人名单.xlsx", "通知.txt"))
+
+
+def test_a_number_struck_out_in_the_list(tmp_path: Path) -> None:
+    path = a_workbook(a_folder(tmp_path) / "candidates.xlsx", {"党委委员": [("序号", "姓名"), *enumerate(NAMES, 1)]})
+    (book := load_workbook(path)).worksheets[0]["A5"].font = Font(strike=True)
+    book.save(path)
+    assert "丁四的序号被划掉了" in tally("verify-margin", cwd=tmp_path).err

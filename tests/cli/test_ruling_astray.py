@@ -54,7 +54,7 @@ def test_the_box_that_is_named(box: str, left: str, tmp_path: Path) -> None:
     ("lines", "code"),
     [
         ([["党委委员", 11, "另选他人", "不计入", "江月明", "不是党员"]], "T396"),
-        ([["党委委员", 11, "另选他人（冯小寒）", "不计入", "江月明", "不是党员"]], "T390"),
+        ([["党委委员", 11, "另选他人（冯小寒）", "不计入", "江月明", "不是党员"]], "T396"),
         ([["党委委员", 11, "另选他人1", "姓名：钱夏至（不计入）", "江月明", "看过原票"]], "T885"),
         ([["党委", 2, "", "", "江月明", "有记号"]], "T390"),
         ([VOID, ["注：4、7也有记号，同样无效"]], "T885"),
@@ -98,3 +98,10 @@ def test_the_size_of_a_heap_explains_only_itself(remark: str, said: bool, tmp_pa
 def test_a_circle_among_ticks_that_are_read(ballot: str, said: bool, tmp_path: Path) -> None:
     edit_settings(a_whole_folder(tmp_path, [*TEN, ballot]), ("[method]", '[method]\nforeign_marks = "read"'))
     assert ("T874" in codes(tally("count", "ballots.xlsx", cwd=tmp_path))) is said
+
+
+@pytest.mark.parametrize(("name", "sign"), [("钱夏至（2）", "○"), ("钱夏至", "○○"), ("钱夏至（5）", "○")])
+def test_a_name_on_some_ballots_of_a_heap(name: str, sign: str, tmp_path: Path) -> None:
+    rows = ballot_rows([*TEN, (*"○○××", name, sign, *"__5")], [*HEADER, "张数"])
+    a_workbook(a_folder(tmp_path, present=15) / "ballots.xlsx", {"党委委员": rows})
+    assert ("每一张却都算上了" in tally("count", "ballots.xlsx", cwd=tmp_path).err) is ("5" not in name)

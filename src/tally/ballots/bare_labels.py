@@ -16,6 +16,7 @@ from tally.sheets.grid import Flags, Grid
 
 NO_MORE = regex(r"[^\w○×√]*(以下|下面)均?为?(空白|无内容)[^\w○×√]*")
 _OF_A_HEAP = regex(rf"(弃权|反对|不赞成|不同意)票?:?|复核|复点|{NO_MORE.pattern}")
+_NEAR = 8  # rows
 _OF_APPROVALS = regex("(赞成|同意|得票).*")
 
 
@@ -41,3 +42,13 @@ def bare_labels(
     found = say("有{count}行在票号一列写着弃权，没有计入选票的张数", count=len(blank))
     remedy = say("是选票的，写上票号，备注写“空白票”；不是的，不用改")
     return [warning("T885", grid.place(row, number), found, remedy) for row in blank[:1]]
+
+
+def below_the_totals(grid: Grid, rows: npt.NDArray[np.int64], dropped: Flags) -> list[Problem]:
+    """Warn of a single last row of marks below the totals, where no 票号 shows it to be a ballot (T885)."""
+    filled = np.flatnonzero(~dropped & grid.codes[:, rows].any(axis=0))[-2:].tolist() if dropped.any() else []
+    between = rows[filled[0] + 1 : filled[1]][:_NEAR].tolist() if filled[1:] else []
+    if not any(is_total(text) for row in between for text in grid.row_texts(row)):
+        return []
+    found = say("合计下面还有一行符号，已计作一张票")
+    return [warning("T885", grid.place(int(rows[filled[1]])), found, say("是标出当选的，删去；是补录的选票，不用改"))]

@@ -36,3 +36,14 @@ def names_of_nobody(grid: Grid, row: int, unread: Collection[int]) -> Iterator[P
             if times > 2 and 4 * times > len(cells):
                 found = say("这一列没有读，里面有{count}行写着“{name}”", count=times, name=name)
                 yield warning("T886", grid.place(row, column), found, say("是另选的人的，表头改为“另选他人1”，再计票"))
+
+
+def headed_twice(grid: Grid, row: int, names: Collection[int], times: int | None) -> Iterator[Problem]:
+    """Warn of 不赞成 above the heading of `names` written in, and of a name above that of the `times` (T885)."""
+    above = [text.strip() for text in grid.row_texts(row - 1)] if row else []
+    for column, text in enumerate(above):
+        opposed = column in names and text in ("不赞成", "不同意", "反对", "弃权")
+        if opposed or (column == times and is_likely_name(text) and not any(above[:column])):
+            found = say("这里写着“{note}”，计票时没有照它改", note=text)
+            remedy = say("另选他人的姓名和所画的符号，录在“另选他人1”和“另选他人1符号”两列")
+            yield warning("T885", grid.place(row - 1, column), found, remedy)

@@ -11,7 +11,7 @@ import numpy as np
 from tally.ballots.ballot_columns import TIMES_HEADING, UNSURE_TIMES, times_of
 from tally.ballots.foot import Rows
 from tally.ballots.headings import BOOKKEEPING, NEVER_READ, NOTES, Headings, folded
-from tally.ballots.mixed_heaps import some_of_a_heap
+from tally.ballots.mixed_heaps import some_of_a_heap, written_on_some
 from tally.ballots.several_numbers import A_HEAP, several_numbers
 from tally.ballots.suspicion import each
 from tally.domain.ballot import Batch, Choice
@@ -84,6 +84,7 @@ def with_equal_ballots(grid: Grid, headings: Headings, rows: Rows, batch: Batch)
     said += _odd_heaps(grid, column, rows, times)
     said += (*_forgotten(grid, column, rows, times), *_heap_twice(grid, column, rows, batch, times))
     said += (*_no_heaps(grid, column, rows, times), *some_of_a_heap(grid, headings.remark, rows, times))
+    said += written_on_some(grid, headings, rows, times)
     if len(several) > _SORTED and np.array_equal(times, (batch.marks == Mark.APPROVE).sum(axis=0)):
         found = say("每一行的张数都恰是这一行赞成的人数，却当作同样的票计入了")
         said.append(warning("T857", where, found, say("是每张票选了几人的，表头改为“已选”")))

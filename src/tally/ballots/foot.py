@@ -13,7 +13,7 @@ import numpy as np
 import numpy.typing as npt
 
 from tally.ballots.ballot_numbers import number_key, shape
-from tally.ballots.bare_labels import NO_MORE, bare_labels
+from tally.ballots.bare_labels import NO_MORE, bare_labels, below_the_totals
 from tally.ballots.headings import folded
 from tally.ballots.remarks import says_blank, speaks_of_ballots
 from tally.ballots.suspicion import each
@@ -110,7 +110,9 @@ def without_foot(grid: Grid, rows: Rows, number: int | None, marks: Collection[i
             dropped[at - 1] |= _is_left_free(grid, int(rows[at - 1]))
             problems.append(info("T318", grid.place(int(rows[at])), say("选票中间的这一行是签名或说明，没有当作选票")))
     kept: Rows = rows[~dropped]
-    return kept, problems + ([] if number is None else bare_labels(grid, rows, dropped, number, marks))
+    return kept, problems + (
+        below_the_totals(grid, rows, dropped) if number is None else bare_labels(grid, rows, dropped, number, marks)
+    )
 
 
 def _is_left_free(grid: Grid, row: int) -> bool:

@@ -11,7 +11,7 @@ import numpy as np
 
 from tally.ballots.form_headings import NUMBERED, noted_columns
 from tally.ballots.headings import BOOKKEEPING, HEADER_WITHIN, folded
-from tally.ballots.moments import Moment, moment_in
+from tally.ballots.moments import Moment, is_the_day, moment_in
 from tally.ballots.senders import COUNTING, ONCE, TOOK, accounts
 from tally.domain.election import Election
 from tally.domain.message import say
@@ -104,7 +104,8 @@ def _of_a_form(grid: Grid) -> Iterator[Problem]:
     for column in sorted(at for at in noted if any(moment_in(grid.text(row, at)) for row in tried))[:1]:
         moments = {row: one for row, text in enumerate(grid.column_texts(column, 1), 1) if (one := moment_in(text))}
         yield from [*_of_another_day(grid, column, moments)] or _of_another_hour(grid, column, moments)
-        yield from _repeated(grid, column, headings) if all(one.to_the_second for one in moments.values()) else ()
+        exact = [row for row, one in moments.items() if one.to_the_second]
+        yield from _repeated(grid, column, headings, exact) if 2 * len(exact) > len(moments) else ()
 
 
 def _of_one_account(grid: Grid) -> Iterator[Problem]:
@@ -163,7 +164,7 @@ def _tried_out(grid: Grid, columns: Sequence[int]) -> Iterator[Problem]:
 def _of_another_day(grid: Grid, column: int, moments: Mapping[int, Moment]) -> Iterator[Problem]:
     days = {row: one.day for row, one in moments.items()}
     day, most = Counter(days.values()).most_common(1)[0]
-    others = tuple(grid.address(row) for row in days if days[row] != day)
+    others = tuple(grid.address(row) for row in days if not is_the_day(days[row], day))
     if others and 4 * len(others) < most:
         found = say(
             "有{count}行不是 {day} 提交的，其余都在那一天，都已计入：{rows}",
@@ -210,12 +211,11 @@ def _of_two_sittings(grid: Grid, column: int, times: Sequence[int]) -> Iterator[
         yield warning("T886", grid.place(0, column), found, _REMEDY)
 
 
-def _repeated(grid: Grid, column: int, headings: Sequence[str]) -> Iterator[Problem]:
+def _repeated(grid: Grid, column: int, headings: Sequence[str], rows: Sequence[int]) -> Iterator[Problem]:
     """Warn of rows alike to the second. In a hall people do send like ballots at once: so only where the export also
     tells how long each took, or where the clock goes back for several rows that were there before."""
     told = [at for at, heading in enumerate(headings) if heading not in (*COUNTING, "票号")]
     first: dict[bytes, int] = {}
-    rows = _from_the_form(grid, column)
     again = {row: was for row in rows if (was := first.setdefault(grid.codes[told, row].tobytes(), row)) != row}
     times = grid.codes[column]
     pasted = {times[row] for row in again if again.get(row - 1) == again[row] - 1 and times[row] != times[row - 1]}

@@ -15,7 +15,7 @@ from tally.ballots.ballot_columns import (
     ballot_column,
     times_of,
 )
-from tally.ballots.belied_headings import holds_heaps, names_of_nobody
+from tally.ballots.belied_headings import headed_twice, holds_heaps, names_of_nobody
 from tally.ballots.form_headings import NUMBERED, noted_columns
 from tally.ballots.parted_heading import parted_heading
 from tally.ballots.strange_column import strange_column
@@ -171,6 +171,7 @@ def read_headings(grid: Grid, contest: Contest) -> tuple[Headings | None, list[P
         return None, problems
     columns = tuple(people[index] for index in range(len(contest.candidates)))
     problems += _headed_otherwise(grid, row, columns, keys)
+    problems += headed_twice(grid, row, positions[False].values(), single.get("times"))
     of_ballot = {kind: single[kind] for kind in BALLOT_COLUMNS if kind in single}
     return Headings(row, columns, positions[False], positions[True], of_ballot, tuple(checks)), problems
 

@@ -2,17 +2,22 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+
 from tally.ballots.foot import Rows
+from tally.ballots.headings import Headings
 from tally.ballots.suspicion import each
 from tally.domain.message import say
 from tally.domain.numerals import number_in_words
-from tally.domain.problem import Problem, error
+from tally.domain.problem import Problem, error, warning
 from tally.domain.regex import regex
 from tally.domain.text_width import quoted
 from tally.sheets.grid import Grid
 
+_COUNTED = regex(r"[(（](\d{1,3})[张票]?[)）]|^[○〇√]{2,}$")
+_NAMED = 8  # rows
 _SOME = regex(
-    r"^(?!.*(?:已|另起|单列|见))\W*(?:其中|内?含|内)?[只仅]?有?\s*([\d一两二三四五六七八九十]{1,3})\s*[张票](?![没未不])\w{0,2}(?:另选|写[了有])"
+    r"^(?!.*(?:已|另起|单列|见))\W*(?:其中|内?含|内)?[只仅]?有?\s*([\d一两二三四五六七八九十]{1,3})\s*[张票](?![没未不])\w{0,2}(?:另选|(?<=[只仅]有.张)写了(?![“‘]))"
 )
 
 
@@ -33,3 +38,13 @@ def some_of_a_heap(grid: Grid, remarks: int | None, rows: Rows, times: Rows) -> 
 
 def _how_many(remark: str) -> int:
     return min(int(some) if some.isdecimal() else number_in_words(some) for some in _SOME.findall(remark))
+
+
+def written_on_some(grid: Grid, headings: Headings, rows: Rows, times: Rows) -> Iterator[Problem]:
+    """Warn of a heap with a smaller number beside its name written in: 钱夏至（3）, or ○○○ for its sign (T885)."""
+    for column in (*headings.names.values(), *headings.signs.values()):
+        noted = grid.told(_COUNTED.search)[grid.codes[column, rows]]
+        for row, ballots in zip(rows[noted].tolist()[:_NAMED], times[noted].tolist(), strict=False):
+            if (said := _COUNTED.search(text := grid.text(row, column))) and int(said[1] or len(said[0])) < ballots:
+                found = say("这里写着“{text}”，这一行的每一张却都算上了另选他人", text=quoted(text))
+                yield warning("T885", grid.place(row, column), found, say("把不一样的票另起一行，两行各写自己的张数"))

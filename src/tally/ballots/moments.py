@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections import Counter
+
 from tally.domain.frozen import frozen
 from tally.domain.regex import regex
 
@@ -34,3 +36,13 @@ def moment_in(text: str) -> Moment | None:
         hour = hour % 12 + 12 * bool(half[1])
     day = "-".join(figure.zfill(2) for figure in _FIGURES.findall(match[1]))
     return Moment(day, 60 * hour + int(match[3]), bool(match[4]))
+
+
+def is_the_day(one: str, other: str) -> bool:
+    """Whether two moments may be of one day: a row that was added by hand has no year, or has it elsewhere.
+
+    >>> [is_the_day(day, "2027-01-02") for day in ("01-02", "01-02-27", "01-01", "2027-02-01")]
+    [True, True, False, False]
+    """
+    fewer, more = sorted((Counter(figure[-2:] for figure in day.split("-")) for day in (one, other)), key=Counter.total)
+    return one == other or (len(one) != len(other) and fewer <= more)

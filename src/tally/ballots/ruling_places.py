@@ -25,7 +25,8 @@ from tally.names.normalise import find_person, normalise
 WHOLE = frozenset({"", "整票", "整票无效"})
 A_NAME = regex(r"(?:name|姓名)\s*[:：](.*)", re.IGNORECASE | re.DOTALL)
 _DIGITS = str.maketrans("一二三四五六七八九", "123456789")
-_BOX = regex(r"另选他人(\d{0,3})(符号)?")
+_BOX = regex(r"另选他人\d{0,3}(符号)?")
+_NUMBER = regex(r"人\W*第?(\d{1,3})")
 
 
 def resolve(
@@ -98,11 +99,19 @@ def contest_called(text: str, election: Election) -> Contest | None:
 
 def place_called(column: str, contest: Contest) -> tuple[int | None, int | None]:
     """Return the candidate, or else the box for a name (from 1), that a column means; neither, if none."""
-    called = normalise(column)
-    if match := _BOX.fullmatch("".join(called.written.split())):
-        number = match[1] or called.note.translate(_DIGITS)[:3] or "1"  # 另选他人（2）; a name there tells no box
-        return None, int(number) if number.isdecimal() else None
+    if _BOX.fullmatch("".join(normalise(column).written.split())):
+        return None, 1 if (number := box_number(column)) is None else number
     return find_person(column, keys_of(contest.candidates)), None
+
+
+def box_number(column: str) -> int | None:
+    """Return which box for a name a column says that it is.
+
+    >>> [*map(box_number, ("另选他人2符号", "另选他人（第二个）", "另选他人（王二小）", "另选他人"))]
+    [2, 2, None, None]
+    """
+    said = _NUMBER.search(column.translate(_DIGITS))
+    return int(said[1]) if said else None
 
 
 def _said(read_as: ReadAs, *, in_words: bool) -> str:

@@ -17,7 +17,7 @@ from tally.names.normalise import name_key
 from tally.sheets.grid import Grid
 
 ONCE = say("一个人交了两次的，由监票人决定算哪一次，删去另一行")
-_NOBODY = r"^\W*$|匿名|[游访]客|未登录|^微信用户$|空\W|^(?!(\D*\d){7}).*\*|anonym"  # 138****1234 is somebody
+_NOBODY = r"^\W*$|匿名|[游访]客|未登录|^微信用户$|空\W|^(?!1\d\d\*{4}\d{4}$).*\*|anonym"  # 138****1234 is somebody
 _SENDS = regex("提交|投票|微信|昵称|用户|手机|代表")  # 姓名 alone may head the candidates
 _A_GUEST = regex("[游访]客|未登录")
 _NAMED, _MOST = 6, 20_000  # rows

@@ -75,7 +75,13 @@ def greyed_reasons(grid: Grid, rows: npt.NDArray[np.int64], headings: Headings) 
         at for at in (headings.of_ballot.get("void"), *headings.names.values()) if grid.colours and at is not None
     ]
     cells = ((row, at) for at in columns for row in rows[grid.codes[at, rows] != 0].tolist())
-    return _warned([grid.place(*cell) for cell in cells if is_greyed((None, grid.colours.get(cell, UNDRESSED)[1]))])
+
+    def is_grey(row: int, column: int) -> bool:
+        return is_greyed((None, grid.colours.get((row, column), UNDRESSED)[1]))
+
+    return _warned(
+        [grid.place(row, at) for row, at in cells if is_grey(row, at) and not is_grey(row, headings.read[0])]
+    )
 
 
 def _are_even(rows: Sequence[int], ballots: int) -> bool:

@@ -28,7 +28,7 @@ _SECTION = regex(rb"(?m)^[^#\w\n]*\[ *ruling *\]")
 _LOOKED_AT = 1 << 16  # bytes
 _TEMPLATES = frozenset({".xltx", ".xltm", ".xlt", ".ett"})
 _OF_BALLOTS = regex("选票|录入|更正|ballots")
-_A_BOX = regex("流动|分会场|补[投录]")
+_A_BOX = regex(r"(流动|分会场|补[投录])(?=(票?箱|的|选?票|录入表?|计票单|\d)*[. ])")
 _OUR_ARCHIVES = (SCANNED_PICTURES, "counted.zip", "compared.zip")  # an agreed entry may lie in out/
 _PACKED = frozenset({".zip", ".rar", ".7z", ".gz", ".tgz", ".tar"})
 

@@ -46,6 +46,7 @@ _RULES_TOO = regex(
 )
 _MORE_BALLOTS = regex(r"\w{0,4}(票号|张数|票数|份数|数量)|同[类样]\w{0,4}|[至到止]")  # a column of one's own
 _NUMBERS = regex(r"\d{1,3}([、，, ]+\d{1,3})*")
+_A_TEAM = regex(r"\w{1,6}[组团箱点](的票)?")
 _TICKS = ("√", "✓", "是", "已", "1")
 _NOT_IN_FORCE = regex("作废|[旧待]|示例|样[例表]|草[稿案]|撤销|不用")
 _UPHOLDS = r"是|已?(通过|采纳|确认|签字|执行)|维持(原?裁定|原判)?|[\d\W]*"
@@ -166,6 +167,7 @@ def of_another_file(table: Table, row: Row, rows: Sequence[Row]) -> Iterator[Pro
 def team_beside(table: Table, row: Row) -> str:
     """Return the nearest words that say which team's ballot a line is about; nothing where none do."""
     beside = (text for at, text in enumerate(table.rows[row.number]) if at not in row.columns.values())
+    beside = (text for text in beside if _A_TEAM.fullmatch(text.strip()))  # 二组 张建国 has only checked the line
     around = () if row["file"] else (table.sheet, row["by"], table.file * ("裁定" in table.file))
     return next((text.strip() for text in (*beside, *around) if len(teams_named(text)) == 1), "")
 

@@ -182,7 +182,7 @@ def with_console(command: Callable[..., None]) -> Callable[..., None]:
 
     # typer reads the options from what the signature and the annotations say
     _, *own = inspect.signature(command, eval_str=True).parameters.values()
-    run.__signature__ = inspect.Signature([*own, *_SHARED])  # type: ignore[attr-defined]
+    run.__signature__ = inspect.Signature([*own, *_SHARED])  # type: ignore[attr-defined]  # typer reads it
     run.__annotations__ = {parameter.name: parameter.annotation for parameter in (*own, *_SHARED)}
     return run
 

@@ -15,7 +15,7 @@ NO_MEMBER = regex(r"列席|特邀|旁听|预备(党员|期)|非党员|已(转出
 LONGEST = 200  # characters that are looked at
 SHORT = 20  # characters of a remark; longer cells tell of a life
 SURE = regex(  # in whatever list they stand; the other words are in many a life and many a post
-    "留置(?!看护|场所|中心|保障|管理)|逮捕|判刑|留党察看|留察|开除党籍|双开|除名|退党|劝退|去世|病故|已故|死亡|未转正|预备党员|预备期(?![满是已])|已转出|不得当选"
+    "留置(?!看护|场所|中心|保障|管理|专班)|逮捕|判刑|留党察看|留察|开除党籍|双开|除名|退党|劝退|去世|病故|已故|死亡|未转正|预备党员|预备期(?![满是已])|已转出|不得当选"
     "|([无没]有?|不具[有备])被?选举权|(取消|终止|停止|暂停).{0,4}(资格|权利|党籍)|(资格|权利)已?被?(取消|终止|停止)"
 )
 _PERHAPS = regex("开除|立案|转出|调离|受.{0,6}处分|处分(人员|名单)")
@@ -23,7 +23,8 @@ _DENIED = regex(  # before such words; 因非法集资被 and 未缴党费被 de
     "((没|未|无|不存在|不是)([曾经有受到过被因和或及、]|任何|违[纪法]|发现|党纪|政务|组织|立案|[审调]查|处分|采取|留置|逮捕)*|非)$"
 )
 _AT_WORK = regex("(负责|办理|查办|牵头|主持|宣读|分管|发展|培养)[^被]*$")  # the discipline committee detains others
-_OF_KIN = regex("([父母]亲?|[家亲][属人]|爱人|配偶)(因病|已)?$")
+_OF_KIN = regex("([父母]亲?|[家亲][属人]|爱人|配偶|丈夫|妻子)(因病|已)?$")
+_OVER = regex("(?<![未待])转正$|转为正式|[已，](解除|恢复)|已满")
 _VOUCHES = regex("承办|经办|介绍|联系")  # headings
 _OF_THE_RIGHT = regex(
     "(是否|有无)?(具?有|为|已)?(被选举权|(代表|参选|候选人)资格|(资格)?审查(结果|意见)?|通过|正式党员|转正)"
@@ -51,7 +52,7 @@ def surely_bars(text: str) -> str:
     >>> [surely_bars(text) for text in ("老党员，已故", "特邀代表", "特邀监督员", "2019年调离原单位")]
     ['已故', '特邀', '', '']
     """
-    words = bar(text) if len(text) <= SHORT else ""
+    words = bar(text) if len(text) <= SHORT and not _OVER.search(text) else ""
     return words if SURE.search(words) or text.strip().removeprefix(words) in ("", "代表", "人员") else ""
 
 

@@ -19,7 +19,7 @@ from tally.domain.regex import regex
 from tally.folder.candidate_notes import doubting_notes, put_out_of_use
 from tally.folder.columns import Column, Row
 from tally.folder.people import read_people
-from tally.folder.serial_numbers import out_of_line
+from tally.folder.serial_numbers import out_of_line, struck_numbers
 from tally.names.misnomers import misnomers
 from tally.names.namesakes import told_apart
 from tally.names.normalise import normalise
@@ -108,7 +108,7 @@ def read_candidates(table: Table, leaders: Sequence[str] = (), kind: Kind = Kind
         for row in put_out_of_use(table, rows)
     ]
     said = {cell[0] for one in problems if one.severity is not Severity.INFO and (cell := addressed(one.place))}
-    problems += out_of_line(table, rows, said)
+    problems += (*out_of_line(table, rows, said), *struck_numbers(table, rows, said))
     posts = tuple(post for post in leaders if not any(holds_office(one.post, post, kind) for one in candidates))
     if candidates and posts:
         found = say("名单里没有人拟任{posts}", posts=posts)

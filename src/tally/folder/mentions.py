@@ -23,6 +23,7 @@ from tally.sheets.table import Table
 _NEIGHBOURS = regex(r"以([上下])(?:(\d{1,3})[人名位]|[均都为是])")
 _DAY = regex(r"(?!\d{5}$)(\d{4})[-./年]?(\d{1,2})(?:[-./月]?(\d{1,2}))?")
 _NO_LATER_ROSTER = regex("[签报实]到|出席|领票|座[次位]|上一?届|[旧原]|初[步稿]")
+_OF_OTHERS = regex("介绍|联系|家[庭属]|配偶|推荐|[简经]历")  # headings
 _JOINED = "入党日期"
 _VERSIONS = 4
 _MOST = 200  # notes
@@ -56,6 +57,9 @@ def _by_name(table: Table, rows: Sequence[Row], others: Sequence[Table]) -> _Not
 def _in_their_rows(table: Table, rows: Sequence[Row]) -> _Notes:
     """Yield those with a bar in a cell of their own that no rule reads, or under a 身份 written once for a group."""
     ruled = {rows[0].columns.get(key) for key in ("name", "status", "measure", "excluded", "leave")}
+    ruled |= {
+        at for texts in table.rows[: rows[0].number][-2:] for at, text in enumerate(texts) if _OF_OTHERS.search(text)
+    }
     bars = cache(surely_bars)
     for row, status in zip(rows, by_group([row["status"] for row in rows]), strict=True):
         texts = (text for at, text in enumerate(table.rows[row.number]) if at not in ruled and not text.isascii())

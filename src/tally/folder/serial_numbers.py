@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
 from tally.folder.columns import Row
-from tally.sheets.table import Table
+from tally.sheets.table import Flaw, Table
 
 _TELLING = 3  # numbered rows
 
@@ -26,3 +26,13 @@ def out_of_line(table: Table, rows: Sequence[Row], said: set[int]) -> Iterator[P
                         yield warning("T278", table.place(row.number, column), found, remedy)
                     break
             return
+
+
+def struck_numbers(table: Table, rows: Sequence[Row], said: set[int]) -> Iterator[Problem]:
+    """Warn of candidates whose number is struck out, and whose name is not (T279)."""
+    for row in (row for row in rows if table.untrusted and row.number not in said):
+        cells = ((row.number, column) for column in range(row.columns["name"]))
+        for cell in (at for at in cells if table.untrusted.get(at) is Flaw.STRUCK and table.text(*at)[:1].isdecimal()):
+            found = say("{name}的序号被划掉了，名单上仍算候选人", name=row["name"])
+            remedy = say('退出的，在 [[contest]] 写 withdrawn = ["{name}"]；没有退出的，不用改', name=row["name"])
+            yield warning("T279", table.place(*cell), found, remedy)

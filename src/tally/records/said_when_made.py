@@ -54,13 +54,15 @@ def said_when_made(election: Election, record: Mapping[str, Any], said: Sequence
                 yield warning("T890", path, found, say("还没有查的，再核定或转换一次，看提醒的话；查过的，不用改"))
         converted = [made for path, made in _steps(copies, files) if made["details"]["sha256"] == files.get(path)]
         sources = dict(one for made in converted if len(made["inputs"]) == 1 for one in made["inputs"].items())
-        ballots = sum(file.get("ballots", 0) for file in record["inputs"])
+        ballots = sum(file.get("ballots", 0) for file in record["inputs"] if file["role"] == "ballots")
         if (
             len({*sources.values()} - {*files.values()}) > 1
             and len(converted) == len(files)
             and ballots <= MOST_BALLOTS
         ):
-            yield from (one for one in _of_all_sources(election, sources) if (one.code, str(one.found)) not in known)
+            yield from (
+                one for one in _of_all_sources(election, sources, ballots) if (one.code, str(one.found)) not in known
+            )
 
 
 def _steps(copies: Sequence[journal.Line], files: Mapping[str, str]) -> Iterator[tuple[str, journal.Line]]:
@@ -80,13 +82,13 @@ def _of_sources(election: Election, sources: Mapping[str, str]) -> Iterator[Prob
     )
 
 
-def _of_all_sources(election: Election, sources: Mapping[str, str]) -> Iterator[Problem]:
+def _of_all_sources(election: Election, sources: Mapping[str, str], ballots: int) -> Iterator[Problem]:
     """Warn of what files that were converted one by one show only together: a sender in two, the hall's hand count."""
     files = [*_as_they_were(election, sources)]
-    yield from sent_twice(column for read in files for column in read.senders)
-    if len(files) == len(sources):
+    piles = [pile for read in files for pile in read.piles]
+    if sum(pile.ballots for pile in piles) == ballots:  # else only some of their sheets were converted
+        yield from sent_twice(column for read in files for column in read.senders)
         grids = {one.grid.place(): one.grid for read in files for _, one in read.noted}
-        piles = [pile for read in files for pile in read.piles]
         yield from (one for one in other_result([*grids.values()], piles, election) if one.code == "T857")
 
 

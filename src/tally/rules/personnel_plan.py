@@ -40,7 +40,7 @@ def personnel_plan(book: RuleBook, election: Election) -> PersonnelPlan:
     structure = tuple(
         Structure(RULES[finding.rule], finding.asked, finding.there) for finding in findings if finding.asked != NOTHING
     )
-    dates: Mapping[str, Moment] = election.unit_facts.get("dates") or {}  # type: ignore[assignment]
+    dates: Mapping[str, Moment] = election.unit_facts.get("dates") or {}  # type: ignore[assignment]  # read as such
     first = RECOMMENDED if RECOMMENDED.keys() & dates.keys() else {"recommended": STEPS["recommended"]}
     steps = first | {key: name for key, name in STEPS.items() if key != "recommended"}
     return PersonnelPlan(

@@ -210,8 +210,8 @@ def _whole_picture(sheet: Any) -> Image | None:
             return picture
     bitmap = only.get_bitmap(render=False)
     if only.get_metadata().bits_per_pixel == 1:
-        return bitmap.to_pil().convert("1")  # type: ignore[no-any-return]
-    return bitmap.to_pil()  # type: ignore[no-any-return]
+        return bitmap.to_pil().convert("1")  # type: ignore[no-any-return]  # pypdfium2 has no types
+    return bitmap.to_pil()  # type: ignore[no-any-return]  # the same
 
 
 def _drawn(sheet: Any) -> Image:

@@ -24,6 +24,7 @@ _BARE = regex(r"(候选人|姓名|人选|名单|投票)+\d*")
 _AGAINST = regex("(不|未|没有?)(赞成|同意|勾?选|[画划打][○圈√勾])|反对|[划画打][掉去叉×]|被差")
 _CROSSED = regex(r"[(（][×✗✘叉xX][)）]|淘汰|差掉")
 _FOR = regex("(?<![不未没])(?<!没有)(赞成|同意)")
+_A_KEY = regex(r"(赞成|同意)的?[^，,；;]{0,12}[画划打].{1,6}(不赞成|不同意|反对)")  # as the ballot has it
 _LOOKED_AT = 500  # ballots
 
 
@@ -41,7 +42,7 @@ def crossed_out_instead(
     if (is_negated(heading) or _AGAINST.search(heading) or _CROSSED.search(heading)) and not _FOR.search(heading):
         return [problem]
     titles = [PurePosixPath(grid.file).stem, grid.sheet, *(text for at in range(row) for text in grid.row_texts(at))]
-    titles = [text for text in titles if not (_AGAINST.search(text) and _FOR.search(text))]  # a key to the signs
+    titles = [text for text in titles if not _A_KEY.search(text)]
     if any(map(_AGAINST.search, titles)) and not any(map(_FOR.search, titles)):
         return [problem]
     keys, rows = keys_of(contest), range(row + 1, min(grid.rows, row + 1 + _LOOKED_AT))

@@ -22,7 +22,7 @@ from tally.names.titles import is_likely_name
 from tally.sheets.grid import Grid
 
 _OF_THE_PAPER = regex(r"^\w{0,6}(票(编|序)?号|[张份]数|同票数|废票?|无效票?)$")
-OF_BOTH = regex("[(（](两[张种]?选?票|[两二]委|[共通]用|党.{0,4}纪)")
+OF_BOTH = regex(r"(?s)^(?=.*(无效|废|另选)).{2,8}[(（](?!.*分)(两[张种]?选?票|[两二]委|[共通]用|党.{0,4}纪)")
 
 
 def whose(grid: Grid, row: int, starts: Sequence[tuple[int, Contest]], by_office: bool) -> list[Problem]:

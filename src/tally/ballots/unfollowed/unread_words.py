@@ -76,6 +76,7 @@ _AFTER_A_NUMBER = (
     r"|^(\W+|x|[作报]?废票?|删除?|无效票?|错)\W?\d+$|^\d+(\W+|x)$|^\W\d+\W$"  # struck, ringed or flagged by a sign
 )
 _ON_BOTH = r"\d号[^。]{0,30}(两[种类]|党委.{0,4}纪委)[^。，,]{0,8}(?<!部分)(无效|作废)"  # one sheet cannot show that
+_IF_NONE = r"[如若]?(没有|无)的?，?[请则可]?(填写?\W?无\W?|不填|留空|跳过)"  # what a form tells its electors
 _A_CHECK_LIST = "票号 是否已?(抽查|复核|核对|录入)"
 _SIGNED = r"(录入|复核|核对|总?[监计唱]票)[人员][:：]? \w{2,3}"
 _OF_A_ROSTER = ("身份证", "住址", "家庭住址")  # headings; the screen may be the hall's
@@ -164,7 +165,8 @@ def _notes(rows: Iterable[dict[Cell, str]], names: Sequence[str], *, wide: bool)
             ours = not private or not {*names}.isdisjoint(labels.values())
             for cell, text in row.items():
                 if cell in heads:
-                    yield from ((cell, note) for note in re.findall(r"[(（]([^()（）]{3,})", text))
+                    brackets = re.findall(r"[(（]([^()（）]{3,})", text)
+                    yield from ((cell, note) for note in brackets if not re.fullmatch(_IF_NONE, note))
                 elif len(text) > 4 and (not listed or (cell[1] in remarks and (ours or re.search(_OF_THE_VOTE, text)))):
                     yield cell, text
             remarks |= {cell[1] for cell in heads if labels[cell] == REMARK_HEADING}

@@ -73,17 +73,22 @@ def notes_left_behind(files: Collection[Path], contests: Sequence[Contest]) -> I
     beside = sorted({path for file in files for path in file.parent.glob("[!~.]*")} - {*files})
     for path in [path for path in beside if path.suffix == ".txt"][:MOST_FILES]:
         with suppress(OSError):
-            yield from _said(
-                str(path), [one for one in short_lines(path) if of_a_ballot(one) or is_against(one, names)]
-            )
+            lines = [*short_lines(path)]
+            yield from _said(str(path), [*filter(of_a_ballot, lines)])
+            if any(is_against(line, names) for line in lines):  # it may tell of an illness, so it is not quoted
+                yield _left_behind(path)
     for path in [path for path in beside if _A_ROSTER.fullmatch(path.name)][:1]:
         remedy = say("要照它核对被选举权的，把它作为第一张工作表放进选举目录的 roster.xlsx")
         yield warning("T885", str(path), say("这个文件像是名册，没有复制到选举目录"), remedy)
     for path in [path for path in beside if A_LIST.fullmatch(path.name)][:MOST_FILES]:
         with suppress(Problems, OSError):
             if path.stat().st_size <= MOST_BYTES and any(_in_a_list(path, names, ())):
-                found = say("这份名单里有候选人被划掉，或注着退出一类的话；它没有复制到选举目录")
-                yield warning("T885", str(path), found, say("退出的，写 withdrawn，再计票；没有退出的，不用改"))
+                yield _left_behind(path)
+
+
+def _left_behind(path: Path) -> Problem:
+    found = say("这个文件可能写着有候选人退出，或划掉了他；它没有复制到选举目录")
+    return warning("T885", str(path), found, say("退出的，写 withdrawn，再计票；没有退出的，不用改"))
 
 
 def teams_left_behind(files: Collection[Path]) -> Iterator[Problem]:

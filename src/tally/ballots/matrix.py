@@ -276,8 +276,8 @@ def _unmarked(
     if headings.remark is not None:
         remarks = grid.codes[headings.remark, rows]
         blank_said = grid.told(says_blank)[remarks]
-        spoken = grid.told(lambda text: fold(text) in DITTO)[remarks] if all_approved else ~blank[remarks]
-        instead = ~marked & spoken & ~blank_said
+        spoken = grid.told(_is_no_approval)[remarks] if all_approved else ~blank[remarks] & ~blank_said
+        instead = ~marked & spoken
         marked |= instead | blank_said
     last = np.flatnonzero(marked)
     end = int(last[-1]) + 1 if len(last) else 0
@@ -293,6 +293,11 @@ def _unmarked(
     if not strange and not (all_approved and len(headings.candidates) <= seats):
         problems += blank_between(grid, column, between.tolist(), all_approved=all_approved)
     return problems + strange, tail
+
+
+def _is_no_approval(remark: str) -> bool:
+    """Whether a remark beside empty cells that would approve says 同上, or that the ballot abstains."""
+    return fold(remark) in DITTO or (says_blank(remark) and "弃权" in remark)
 
 
 def _abstains_in_codes(grid: Grid, headings: Headings, rows: Rows) -> Flags:

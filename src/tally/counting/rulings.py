@@ -10,6 +10,7 @@ from dataclasses import replace
 import numpy as np
 
 from tally.ballots.ballot_numbers import number_key, row_number
+from tally.ballots.headings import WRITE_IN
 from tally.ballots.ruling_places import box_number, double
 from tally.ballots.unsigned_names import unprovided
 from tally.counting.doubt_bounds import is_open
@@ -240,7 +241,7 @@ def _rule_name(ruling: Ruling, names: list[WriteIn], contest: Contest, rules: Wr
     if at is None:
         found = say("票号{ballot}的“{column}”是空的", ballot=ruling.ballot, column=ruling.column)
         return [error("T396", ruling.place, found, say("核对票号和列"))]
-    if names[1:] and box_number(ruling.column) is None:
+    if names[1:] and ruling.column.startswith(WRITE_IN) and box_number(ruling.column) is None:
         found = say("票号{ballot}另选了不止一人，裁定没有说是哪一个", ballot=ruling.ballot)
         return [error("T396", ruling.place, found, say("写明是另选他人1，还是另选他人2……；每个人各写一条"))]
     name = names[at]

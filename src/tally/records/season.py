@@ -28,6 +28,7 @@ from tally.domain.frozen import frozen
 from tally.domain.installed import VERSION
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, Severity, error, errors_among, warning
+from tally.domain.regex import regex
 from tally.folder.election import FILE, read_election
 from tally.records import journal
 from tally.records.as_before import as_before, ballots_before
@@ -48,6 +49,7 @@ from tally.sheets.parquet import sha256_of
 
 BALLOTS = "ballots"
 OUT = "out"
+_MISNAMED = regex(r"(?i)election ?([(（]\d+[)）])?\.toml(\.txt)?")
 NOT_ENTERED = frozenset({OUT, "__pycache__"})
 WORST = ("refused", "void", "further_vote", "revote", "complete")
 A_FOLDER = 1 << 19  # bytes of ballots that take as long as all else that an election's folder takes
@@ -188,7 +190,7 @@ def _folders(root: Path) -> Iterator[Path]:
     for directory, inside, files in os.walk(
         root, followlinks=True, onerror=lambda refused: closed.append(Path(refused.filename))
     ):
-        if FILE in (*files, *inside) or f"{FILE}.txt" in files:
+        if FILE in (*files, *inside) or any(map(_MISNAMED.fullmatch, files)):
             yield Path(directory)
         inside[:] = [name for name in sorted(inside) if _is_entered(name, Path(directory), entered)]
     yield from (path for path in closed if path != root)
@@ -281,7 +283,7 @@ def count_folder(root: Path, folder: Path, second: str | None, resume: bool, tol
     try:
         if not folder.exists():
             raise Problems([error("T919", node(), say("那里看不到这个选举目录"), _SHARED)])
-        if os.path.exists(f"{folder / FILE}.txt") and (renamed := misnamed(folder / FILE)):  # noqa: PTH110 - never raises
+        if os.access(folder, os.R_OK | os.X_OK) and (renamed := misnamed(folder / FILE)):
             raise Problems([renamed])
         election = read_election(folder / FILE)
         unit = election.unit or election.title

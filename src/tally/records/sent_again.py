@@ -5,17 +5,23 @@ from __future__ import annotations
 import os
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
+from contextlib import suppress
 from itertools import islice
 from pathlib import Path
+from zipfile import ZipFile
+from zlib import crc32
 
 from tally.ballots.paths import SUFFIXES
 from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
+from tally.domain.regex import regex
 from tally.records.lying_about import TEXTS
+from tally.sheets.package import BROKEN
 
 _PACKED = (".zip", ".rar", ".7z")
 _READABLE = frozenset({*SUFFIXES, *TEXTS, ".toml"})
+_OF_AN_ELECTION = regex(r"(^|/)(ballots|rulings|裁定\W)")
 _NAMED = 5
 
 
@@ -40,17 +46,33 @@ def votes_twice(counted: Iterable[tuple[str, tuple[str, ...], str]]) -> Iterator
 def left_outside(root: Path, folders: Sequence[Path]) -> Iterator[Problem]:
     """Warn of sheets, texts, settings and archives outside the elections' folders, called after one, or as ballots and
     rulings are (T873)."""
-    homes, names = {*map(str, folders)}, {folder.name for folder in folders if not folder.name.isascii()}
+    homes, names = {*map(str, folders)}, {folder.name: folder for folder in folders if not folder.name.isascii()}
     found = []
     for directory, inside, files in os.walk(root) if str(root) not in homes else ():
         inside[:] = sorted(name for name in inside if name[0] != "." and f"{directory}{os.sep}{name}" not in homes)
         for path in (Path(directory, name).relative_to(root) for name in sorted(files) if name[0] not in "~."):
-            called = path.name.startswith(("ballots", "rulings")) or any(name in path.as_posix() for name in names)
-            packed = path.suffix.lower() in _PACKED and path.stem not in names  # as it came, and was unpacked
-            found += [path.as_posix()] if called and (packed or path.suffix.lower() in _READABLE) else []
+            called = _OF_AN_ELECTION.search(path.as_posix()) or any(name in path.as_posix() for name in names)
+            packed = path.suffix.lower() in _PACKED and (called or path.stem.endswith(("镇", "乡", "街道")))
+            later = packed and (path.stem not in names or _is_later(root / path, names[path.stem]))
+            found += [path.as_posix()] if later or (called and path.suffix.lower() in _READABLE) else []
     if found:
         shown = (*found[:_NAMED], *("…",) * (len(found) > _NAMED))
         said = say("{count}个文件不在任何选举目录里，没有读：{files}", count=len(found), files=shown)
         yield warning(
             "T873", found[0], said, say("是更正或裁定的，改进那个选举目录里的 ballots 或 rulings.toml，再计票")
         )
+
+
+def _is_later(archive: Path, folder: Path) -> bool:
+    """Whether an archive is not the one that a folder was unpacked from: it came after the folder's files were last
+    changed, and has a sheet or settings that the folder has not. Other archives than .zip are not opened."""
+    with suppress(*BROKEN), ZipFile(archive) as packed:
+        theirs = {(one.file_size, one.CRC) for one in packed.infolist() if _is_an_input(Path(one.filename))}
+        own = [path for path in folder.rglob("*") if _is_an_input(path.relative_to(folder)) and path.is_file()]
+        if all(path.stat().st_mtime < archive.stat().st_mtime for path in own):
+            return not theirs <= {(path.stat().st_size, crc32(path.read_bytes())) for path in own}
+    return False
+
+
+def _is_an_input(path: Path) -> bool:
+    return path.suffix.lower() in {".toml", ".xlsx", ".xls"} and "out" not in path.parts and path.name[0] not in "~."

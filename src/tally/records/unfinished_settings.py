@@ -9,26 +9,31 @@ from unicodedata import normalize
 
 from tally.domain.election import Election
 from tally.domain.message import say
-from tally.domain.problem import Problem, error, place, warning
+from tally.domain.problem import Problem, Problems, error, place, warning
 from tally.domain.regex import regex
 from tally.folder.election import FILE
 from tally.names.normalise import name_key
+from tally.settings.toml_file import decoded
 
 _FROM_ROWS = regex(r"\s*present\s*=\s*(\d+)\s*#.*tally init\D*\1(?!\d)")
 _NOTED = regex(r"\s*withdrawn\s*=\s*\[[^#]*#(.+)")
-_REMARKED = regex(r"\s*(?:seats|present|issued|collected)\s*=\s*(\d+)\s*[#＃](.+)")
+_REMARKED = regex(r"\s*(?:seats|entitled|present|voted|issued|collected)\s*=\s*(\d+)\s*[#＃](.+)")
 _AMENDS = regex(
     r"(?:[改减增整正][为成到]|^\W*(?:[应实][为是]|实际是?)|(?:还[差缺]|又[来到])[^\d\W]{0,6})\s?(\d+)(?![\d:：点时月年]|.*已)"
 )
 _A_NUMBER = regex(r"\W*(\d+)")  # 61张, "61"
-_BEHIND_A_HASH = regex(r"\s*[#＃]+\s*((collected|issued|withdrawn|ineligible)\s*[=＝]\s*([^#\s][^#]*))")
+_BEHIND_A_HASH = regex(  # the number may stand behind the words that ask for it
+    r"[^#＃]*[#＃]+\s*((collected|issued|withdrawn|ineligible)\s*[=＝:：]\s*(?:#\D*(?=\d+\W*张?$))?([^#\s][^#]*))"
+)
 
 
 def unfinished_settings(election: Election, record: Mapping[str, Any]) -> Iterator[Problem]:
     """Warn where those present are still the rows that `tally init` saw, and nobody counted the ballots or there are
     more of them (T872); of a number of ballots or a withdrawal behind a # that would change the count (T885)."""
     by_hand = max(max(contest.issued or 0, contest.collected or 0) for contest in election.contests)
+    section = 0
     for number, line in _lines(election):
+        section += line.lstrip().startswith("[[contest]]")
         if (rows := _FROM_ROWS.match(line)) and not 0 < by_hand <= int(rows[1]):
             found = say("实到{count}名是照录入表的张数写的，没有人核对过：少录了票也看不出来", count=int(rows[1]))
             remedy = say("照清点的人数改正 present，删去它后面的说明；收回的张数写 collected")
@@ -42,9 +47,14 @@ def unfinished_settings(election: Election, record: Mapping[str, Any]) -> Iterat
             yield warning(
                 "T885", place(FILE, f"{number}行"), found, say("要照它计的，改等号后面的数；只是记一笔的，不用改")
             )
-        elif (unread := _BEHIND_A_HASH.match(line)) and _matters(unread[2], unread[3].strip(), election, record):
-            found = say("“{line}”前面有 #，没有读入", line=unread[1].strip()[:50])
-            yield warning("T885", place(FILE, f"{number}行"), found, say("要照它计的，删去行首的 #，再计票"))
+        elif (unread := _BEHIND_A_HASH.match(line)) and _matters(
+            unread[2], unread[3].strip(), election, record, section
+        ):
+            found = say("“{line}”前面有 #，没有读入", line=" ".join(unread[1].split())[:50])
+            remedy = say("要照它计的，删去行首的 #，再计票")
+            if line.lstrip()[0] not in "#＃" or "#" in unread[1]:
+                remedy = say("要照它计的，另起一行写 {line}，再计票", line=f"{unread[2]} = {unread[3].strip()[:50]}")
+            yield warning("T885", place(FILE, f"{number}行"), found, remedy)
 
 
 def void_by_rows(election: Election, record: Mapping[str, Any]) -> Iterator[Problem]:
@@ -67,8 +77,8 @@ def unread_collected(election: Election) -> tuple[int, ...]:
 
 
 def _lines(election: Election) -> list[tuple[int, str]]:
-    with suppress(OSError):
-        return [*enumerate((election.folder / FILE).read_bytes().decode("utf-8", "replace").splitlines(), start=1)]
+    with suppress(OSError, Problems):
+        return [*enumerate(decoded((election.folder / FILE).read_bytes(), FILE)[0].splitlines(), start=1)]
     return []
 
 
@@ -87,10 +97,11 @@ def without_effect(election: Election, record: Mapping[str, Any]) -> Iterator[Pr
             yield warning("T122", place(FILE, f"{contest.id}.ineligible"), found, remedy)
 
 
-def _matters(key: str, value: str, election: Election, record: Mapping[str, Any]) -> bool:
+def _matters(key: str, value: str, election: Election, record: Mapping[str, Any], section: int = 0) -> bool:
+    """Whether a line would change the count; it stands in the `section` of a contest, from one, or above all."""
     if key in ("withdrawn", "ineligible"):
         return any(name in value for contest in record["contests"] for name in contest["outcome"]["elected"])
     unsaid = any(getattr(contest, key) is None for contest in election.contests)
-    counted = {str(contest["ballots"]["collected"]) for contest in record["contests"]}
+    own = record["contests"][section - 1 : section] if key == "collected" and section else record["contests"]
     said = _A_NUMBER.match(normalize("NFKC", value))
-    return unsaid and said is not None and said[1] not in counted
+    return unsaid and said is not None and said[1] not in {str(contest["ballots"]["collected"]) for contest in own}

@@ -47,7 +47,7 @@ def toml_text(path: Path) -> str:
     """Return a file that was read without a fault as TOML, whatever was mistyped in it."""
     from tally.settings.mistyped import mended
 
-    text, _ = _decoded(path.read_bytes(), path.name)
+    text, _ = decoded(path.read_bytes(), path.name)
     return text if _tables(text) is not None else mended(text)[0]
 
 
@@ -81,7 +81,7 @@ def _read(path: Path) -> tuple[bytes, dict[str, Any], list[Problem]]:
         reason = getattr(exception, "strerror", None) or str(exception) or type(exception).__name__
         found = say("打不开这个文件：{reason}", reason=reason)
         raise Problems([error("T102", path.name, found, say("检查文件是否存在、是否有读取权限"))]) from None
-    text, problems = _decoded(content, path.name)
+    text, problems = decoded(content, path.name)
     excessive = error("T102", path.name, say("这不像设置文件：层次、位数或重复的项多得出奇"), _ONE_A_LINE)
     if _ENDLESS_KEY.search(text):
         raise Problems([excessive])
@@ -108,7 +108,7 @@ def _tables(text: str) -> dict[str, Any] | None:
         return None
 
 
-def _decoded(content: bytes, file: str) -> tuple[str, list[Problem]]:
+def decoded(content: bytes, file: str) -> tuple[str, list[Problem]]:
     """Return the text of a file, with a warning (T129) when it is not UTF-8; Notepad has others to choose from."""
     if content.startswith(NOT_TEXT):
         found = say("这是 Word、WPS 或写字板的文件，不是纯文本")

@@ -137,12 +137,18 @@ def lone_abstentions(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Prob
         if count is None or count.valid < 2 * _HARDLY or contest.seats < 2:
             continue
         votes, everybodys = votes_of(count), sum(who.abstain for who in count.candidates)
+        unused = contest.seats * count.valid - votes.total()
+        usual = max(sorted(who.abstain for who in count.candidates)[:-1], default=0)
         for at, own in enumerate(who.abstain for who in count.candidates):
-            room = own <= contest.seats * count.valid - votes.total() or own == count.valid  # or all columns slid
+            room = own <= unused or own == count.valid  # or all columns slid
             left = has_withdrawn(contest, contest.candidates[at].name)
-            alone = room and own > 2 and 5 * own >= 4 * everybodys and not left
-            untold = alone and not any(is_told(pile, canvass, said) for pile in result.piles)
-            if untold and (names := decided_by(result, votes, Counter({at: own}), singly=True)):
+            alone = room and own > 2 and 5 * own >= 4 * everybodys
+            gain = own if room else unused
+            forgotten = 4 * gain > count.valid and own > 5 * usual  # a column, whatever others abstain on
+            untold = (
+                (alone or forgotten) and not left and not any(is_told(pile, canvass, said) for pile in result.piles)
+            )
+            if untold and (names := decided_by(result, votes, Counter({at: gain}), singly=True)):
                 found = say(
                     "全场{all}个弃权，{count}个是对{name}的：可能是漏录的格；这关系到{names}是否当选",
                     all=everybodys,

@@ -139,3 +139,9 @@ def test_one_row_of_marks_below_the_totals(below: int, tmp_path: Path) -> None:
 def test_a_word_above_a_heading_changes_its_meaning(above: str, heading: str, tmp_path: Path) -> None:
     rows: Rows = [[*[""] * 5, above], *ballot_rows(TEN, ["票号", *NAMES, heading])]
     assert f"这里写着“{above}”，计票时没有照它改" in counted(tmp_path, rows).err
+
+
+def test_a_heading_written_twice_is_nobody(tmp_path: Path) -> None:
+    rows: Rows = [["张数", "候选人"], ["张数", *NAMES], [6, *"○○○×"], [3, *"○○×○"], [1, *"×○○○"]]
+    run = counted(tmp_path, rows)
+    assert (run.status, codes(run)) == (0, [])

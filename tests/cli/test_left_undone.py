@@ -5,6 +5,7 @@ from __future__ import annotations
 import os
 import shutil
 from pathlib import Path
+from random import Random
 
 import pytest
 
@@ -18,8 +19,9 @@ pytestmark = pytest.mark.long
 @pytest.mark.parametrize("sign", ["_", "○"])
 def test_a_column_has_only_its_crosses(sign: str, tmp_path: Path) -> None:
     five = [f"○○{sign}×", "○○×○", f"×○{sign}○", f"○×{sign}○", f"○○{sign}×"]
-    a_whole_folder(tmp_path, [*five * 10, *["_○×○", "○_×○", "○○×_"] * 4])
-    assert ("个是对丙三的" in tally("count", "ballots.xlsx", cwd=tmp_path).err) is (sign == "_")
+    a_whole_folder(tmp_path, Random(1).sample([*five * 10, *["_○×○", "○_×○", "○○×_"] * 4], 62))
+    said = tally("count", "ballots.xlsx", cwd=tmp_path).err
+    assert ("已写入" in said, "个是对丙三的" in said) == (True, sign == "_")
 
 
 def test_abstaining_in_words_where_empty_cells_approve(tmp_path: Path) -> None:

@@ -48,7 +48,11 @@ def below_the_totals(grid: Grid, rows: npt.NDArray[np.int64], dropped: Flags) ->
     """Warn of a single last row of marks below the totals, where no 票号 shows it to be a ballot (T885)."""
     filled = np.flatnonzero(~dropped & grid.codes[:, rows].any(axis=0))[-2:].tolist() if dropped.any() else []
     between = rows[filled[0] + 1 : filled[1]][:_NEAR].tolist() if filled[1:] else []
-    if not any(is_total(text) for row in between for text in grid.row_texts(row)):
+
+    def has_totals(lines: list[int]) -> bool:
+        return any(is_total(text) for row in lines for text in grid.row_texts(row))
+
+    if not has_totals(between) or has_totals(rows[filled[1] :][:_NEAR].tolist()):  # the last page has its own
         return []
     found = say("合计下面还有一行符号，已计作一张票")
     return [warning("T885", grid.place(int(rows[filled[1]])), found, say("是标出当选的，删去；是补录的选票，不用改"))]

@@ -6,6 +6,7 @@ from collections import Counter
 from collections.abc import Collection, Iterator
 from itertools import pairwise
 
+from tally.ballots.ballot_columns import ballot_column
 from tally.ballots.form_headings import UNANSWERED
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
@@ -43,7 +44,9 @@ def headed_twice(grid: Grid, row: int, names: Collection[int], times: int | None
     above = [text.strip() for text in grid.row_texts(row - 1)] if row else []
     for column, text in enumerate(above):
         opposed = column in names and text in ("不赞成", "不同意", "反对", "弃权")
-        if opposed or (column == times and is_likely_name(text) and not any(above[:column])):
+        if opposed or (
+            column == times and is_likely_name(text) and not ballot_column(text) and not any(above[:column])
+        ):
             found = say("这里写着“{note}”，计票时没有照它改", note=text)
             remedy = say("另选他人的姓名和所画的符号，录在“另选他人1”和“另选他人1符号”两列")
             yield warning("T885", grid.place(row - 1, column), found, remedy)

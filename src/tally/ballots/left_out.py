@@ -45,15 +45,20 @@ _A_LABEL = 4  # characters: 存疑票
 def rival_sheets(election: Election, *targets: SheetPath) -> Iterator[Problem]:
     """Warn of sheets that are called like one that is named, with more behind: 党委委员（更正） (T879). A file that is
     made from the one has no trace of them."""
+
+    def contests_on(grid: Grid) -> set[str]:
+        return {part.contest.id for part in parts_beside(grid, election)}
+
     named = {(target.file, target.sheet) for target in targets}
     for target in (one for one in targets if one.sheet and one.file.suffix.lower() in SHEETS and one.file.is_file()):
         book = open_workbook(target.file, shown := shown_path(target.file, election.folder))
         found = say("这张工作表像是“{sheet}”的另一份，没有读入", sheet=target.sheet)
         remedy = say("核对哪一份是改好的；要用它的，在 # 后面写它的名称")
-        others = (name for name in book.sheet_names if (target.file, name) not in named)
-        yield from (
-            warning("T879", place(shown, one), found, remedy) for one in others if called(f"{one}.x") == target.sheet
-        )
+        for name in (one for one in book.sheet_names if called(f"{one}.x") == target.sheet):
+            if (target.file, name) not in named and contests_on(book.grid(name)) & contests_on(
+                book.grid(target.sheet or "")
+            ):
+                yield warning("T879", place(shown, name), found, remedy)
 
 
 def left_out(

@@ -26,7 +26,7 @@ WHOLE = frozenset({"", "整票", "整票无效"})
 A_NAME = regex(r"(?:name|姓名)\s*[:：](.*)", re.IGNORECASE | re.DOTALL)
 _DIGITS = str.maketrans("一二三四五六七八九", "123456789")
 _BOX = regex(r"另选他人\d{0,3}(符号)?")
-_NUMBER = regex(r"人\W*第?(\d{1,3})")
+_NUMBER = regex(r"人(?:符号)?\W*第?(\d{1,3})(?=[个位人栏格]?(?:符号|\W|$))")
 
 
 def resolve(
@@ -107,7 +107,7 @@ def place_called(column: str, contest: Contest) -> tuple[int | None, int | None]
 def box_number(column: str) -> int | None:
     """Return which box for a name a column says that it is.
 
-    >>> [*map(box_number, ("另选他人2符号", "另选他人（第二个）", "另选他人（王二小）", "另选他人"))]
+    >>> [*map(box_number, ("另选他人2符号", "另选他人（第二个）", "另选他人（三河村）", "另选他人"))]
     [2, 2, None, None]
     """
     said = _NUMBER.search(column.translate(_DIGITS))

@@ -32,7 +32,7 @@ from tally.domain.message import say
 from tally.domain.problem import Problem, error, warning
 from tally.domain.ruling import ReadAs, Ruling, names_pile
 from tally.names.namesakes import written_in
-from tally.names.normalise import name_key
+from tally.names.normalise import name_key, normalise
 
 _MARKS = {ReadAs.APPROVE: Mark.APPROVE, ReadAs.OPPOSE: Mark.OPPOSE, ReadAs.ABSTAIN: Mark.ABSTAIN}
 _CHOICES = {ReadAs.APPROVE: Choice.APPROVED, ReadAs.COUNT: Choice.APPROVED}
@@ -241,8 +241,9 @@ def _rule_name(ruling: Ruling, names: list[WriteIn], contest: Contest, rules: Wr
     if at is None:
         found = say("票号{ballot}的“{column}”是空的", ballot=ruling.ballot, column=ruling.column)
         return [error("T396", ruling.place, found, say("核对票号和列"))]
-    if names[1:] and ruling.column.startswith(WRITE_IN) and box_number(ruling.column) is None:
-        found = say("票号{ballot}另选了不止一人，裁定没有说是哪一个", ballot=ruling.ballot)
+    unnumbered = ruling.column.startswith(WRITE_IN) and box_number(ruling.column) is None
+    if names[1:] and unnumbered and normalise(ruling.column).note != names[at].name:
+        found = say("票号{ballot}另选了不止一人，裁定没有写是第几栏", ballot=ruling.ballot)
         return [error("T396", ruling.place, found, say("写明是另选他人1，还是另选他人2……；每个人各写一条"))]
     name = names[at]
     if ruling.read_as is ReadAs.NAME:

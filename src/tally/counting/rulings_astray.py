@@ -32,7 +32,7 @@ def _on_other_teams(rulings: Sequence[Ruling], used: Mapping[str, frozenset[Ruli
     """Warn, once for each team, of rulings that name one and fell on another's ballots (T885)."""
     astray: dict[tuple[str, str], list[Ruling]] = defaultdict(list)
     for one in (one for one in rulings if one.team):
-        if one.team != one.by or (_may_be_a_row(one, most) and (one.file or not _checks_another(one, rulings))):
+        if one.team != one.by or (_may_be_a_row(one, most) and (one.file or not _checks_another(one))):
             for name in (name for name in used if one in used[name] and are_other_teams(one.team, name)):
                 astray[one.team, name].append(one)
     for (team, name), some in astray.items():
@@ -43,12 +43,9 @@ def _on_other_teams(rulings: Sequence[Ruling], used: Mapping[str, frozenset[Ruli
         yield warning("T885", some[0].place, found, say("核对票在哪个文件里、票号是多少；确是那几张票的，不用改"))
 
 
-def _checks_another(ruling: Ruling, rulings: Sequence[Ruling]) -> bool:
-    """Whether one team's scrutineers made all the rulings in another team's workbook: teams check each other."""
-    file = ruling.place.partition(" › ")[0]
-    return are_other_teams(ruling.by, file) and all(
-        one.by == ruling.by for one in rulings if one.place.startswith(file)
-    )
+def _checks_another(ruling: Ruling) -> bool:
+    """Whether one team's scrutineers wrote a ruling into another team's workbook: teams check each other."""
+    return are_other_teams(ruling.by, ruling.place.partition(" › ")[0])
 
 
 def _may_be_a_row(ruling: Ruling, most: int) -> bool:

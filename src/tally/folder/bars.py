@@ -24,7 +24,7 @@ _DENIED = regex(  # before such words; 因非法集资被 and 未缴党费被 de
 )
 _AT_WORK = regex("(负责|办理|查办|牵头|主持|宣读|分管|发展|培养)[^被]*$")  # the discipline committee detains others
 _OF_KIN = regex("([父母]亲?|[家亲][属人]|爱人|配偶|丈夫|妻子)(因病|已)?$")
-_OVER = regex("(?<![未待])转正$|转为正式|[已，](解除|恢复)|已满")
+_OVER = regex("(?<![未待])转正$|转为正式|[已，](解除(?!.{0,4}(职务|合同))|恢复)|已满")
 _VOUCHES = regex("承办|经办|介绍|联系")  # headings
 _OF_THE_RIGHT = regex(
     "(是否|有无)?(具?有|为|已)?(被选举权|(代表|参选|候选人)资格|(资格)?审查(结果|意见)?|通过|正式党员|转正)"

@@ -21,7 +21,8 @@ from tally.sheets.package import BROKEN
 
 _PACKED = (".zip", ".rar", ".7z")
 _READABLE = frozenset({*SUFFIXES, *TEXTS, ".toml"})
-_OF_AN_ELECTION = regex(r"(^|/)(ballots|rulings|裁定\W)")
+_OF_AN_ELECTION = regex(r"(^|/)(ballots|rulings|裁定\W(?!.*(模板|空白)))")
+_AN_INPUT = regex(r"\.toml$|(ballots|candidates|roster|[票组]|录入|裁定).*\.(xlsx?|csv)$")
 _NAMED = 5
 
 
@@ -52,7 +53,9 @@ def left_outside(root: Path, folders: Sequence[Path]) -> Iterator[Problem]:
         inside[:] = sorted(name for name in inside if name[0] != "." and f"{directory}{os.sep}{name}" not in homes)
         for path in (Path(directory, name).relative_to(root) for name in sorted(files) if name[0] not in "~."):
             called = _OF_AN_ELECTION.search(path.as_posix()) or any(name in path.as_posix() for name in names)
-            packed = path.suffix.lower() in _PACKED and (called or path.stem.endswith(("镇", "乡", "街道")))
+            town = path.stem.endswith(("镇", "乡", "街道")) and "乡镇" not in path.stem
+            unopened = town and not any(path.stem in home for home in homes)
+            packed = path.suffix.lower() in _PACKED and (called or unopened)
             later = packed and (path.stem not in names or _is_later(root / path, names[path.stem]))
             found += [path.as_posix()] if later or (called and path.suffix.lower() in _READABLE) else []
     if found:
@@ -75,4 +78,4 @@ def _is_later(archive: Path, folder: Path) -> bool:
 
 
 def _is_an_input(path: Path) -> bool:
-    return path.suffix.lower() in {".toml", ".xlsx", ".xls"} and "out" not in path.parts and path.name[0] not in "~."
+    return _AN_INPUT.search(path.as_posix()) is not None and "out" not in path.parts and path.name[0] not in "~."

@@ -144,7 +144,8 @@ def lone_abstentions(canvass: Canvass, said: Sequence[Problem]) -> Iterator[Prob
             left = has_withdrawn(contest, contest.candidates[at].name)
             alone = room and own > 2 and 5 * own >= 4 * everybodys
             gain = own if room else unused
-            forgotten = 4 * gain > count.valid and own > 5 * usual  # a column, whatever others abstain on
+            # A column with hardly any approval stands out, whatever others abstain on.
+            forgotten = 4 * gain > count.valid and own > 5 * max(usual, count.candidates[at].approve)
             untold = (
                 (alone or forgotten) and not left and not any(is_told(pile, canvass, said) for pile in result.piles)
             )

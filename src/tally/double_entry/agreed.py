@@ -86,10 +86,11 @@ def second_entry(
     if copies := copied_files(election, *entries, converted):
         return (), (*problems, *copies), ()
     problems += left_behind(election, theirs.sheets, first.rulings.rulings)
+    # Marks beside 空白票 are among the differences, where there are any.
+    told = ("T338",) if compared.differences else ()
+    warned = (one for one in theirs.problems if one.severity is Severity.WARNING and one.code not in told)
     said = [(problem.code, problem.found) for problem in first.problems]
-    problems += (
-        one for one in theirs.problems if one.severity is Severity.WARNING and (one.code, one.found) not in said
-    )
+    problems += (one for one in warned if (one.code, one.found) not in said)
     return (
         tuple(replace(file, role="second", ballots=None) for file in entries[1].files),
         tuple(problems),

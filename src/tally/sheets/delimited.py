@@ -88,7 +88,7 @@ def _uneven_rows(rows: Sequence[Sequence[str]], shown: str) -> Iterator[Problem]
         found = say("有{count}行比别的行少几格，缺的当作末尾空着", count=len(short))
         yield warning("T315", place(shown, address(short[0])), found, say("核对这几行有没有漏掉逗号、错了列；补齐逗号"))
     # A row that ends in words is longer for them: a remark, a name written in.
-    if long := [at for at in odd if len(rows[at]) > usual and not rows[at][-1].strip()]:
+    if long := [at for at in odd if usual < len(rows[at]) <= usual + 2 and not rows[at][-1].strip()]:
         found = say("有{count}行比别的行多几格", count=len(long))
         yield warning("T315", place(shown, address(long[0])), found, say("核对这几行有没有多打逗号、错了列"))
 

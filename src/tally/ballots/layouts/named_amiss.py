@@ -96,6 +96,7 @@ def blank_in_words(grid: Grid, rows: Rows, columns: Sequence[int]) -> Iterator[P
 def strayed(grid: Grid, rows: Rows, number: int) -> Iterator[Problem]:
     """Warn of a few ballots whose rows, one for each mark, do not stand together as those of the others do (T885)."""
     cells = grid.codes[number, rows]
+    cells = cells[~grid.told(lambda text: not any(map(str.isdecimal, text)))[cells]]  # a word there is refused
     codes, stretches = np.unique(cells[np.diff(cells, prepend=-1) != 0], return_counts=True)
     numbers = [grid.texts[code].strip() for code in codes[stretches > 1].tolist() if code]
     if 0 < _SELDOM * len(numbers) <= len(codes) < len(rows) - len(numbers):

@@ -140,7 +140,7 @@ def make_partial(
             for contest_id, piles in counted.piles.items()
         ],
         "inputs": [_sent_on(file) for file in (*counted.rulings.inputs, *counted.inputs, *second)],
-        "rulings": [asdict(ruling) for ruling in rulings],
+        "rulings": [*map(_as_sent, rulings)],
         "problems": [problem.as_json() for problem in (*counted.problems, *remarks)],
     }
     partial |= {"by_hand": by_hand} if (by_hand := sent_along(counted)) else {}
@@ -298,6 +298,11 @@ def _partial(values: dict[str, Any], path: str) -> Partial:
         Stated(**values["stated"]),
         by_hand=values["by_hand"],
     )
+
+
+def _as_sent(ruling: Ruling) -> dict[str, Any]:
+    """Return a ruling as a partial count has it; of the team named beside it, people were asked at the place."""
+    return {key: value for key, value in asdict(ruling).items() if key != "team"}
 
 
 def _ruling(values: dict[str, Any]) -> Ruling:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
 from itertools import chain
 from pathlib import Path
@@ -22,8 +22,10 @@ from tally.ballots.notes.in_names import note_in_name
 from tally.ballots.notes.unused_text import Unused, beside_rulings, whole_sheet
 from tally.ballots.other_sheets import (
     is_a_table,
+    like_ballots,
     look_like_ballots,
     mere_lists,
+    parts_beside,
     votes_beside_ballots,
 )
 from tally.ballots.reading import Reading
@@ -51,6 +53,7 @@ AGREEMENT_HEADINGS = ("项目", "名称", "SHA-256")
 SCANNED_PAGES = "页"  # the sheet in which a workbook made from scans accounts for every page
 SCANNED_PICTURES = "pictures.zip"  # beside the workbook of a scan
 _HASH = regex("SHA-256|[0-9a-f]{64}")
+_FEW_SHEETS = 8  # each of more may be named, and would read all the others
 
 
 @frozen
@@ -164,6 +167,7 @@ def read_workbook(
         for grid in (*by_hand, *(grid for grid, _ in reading.across))
         if not is_read(grid, reading.piles)
     }
+    others |= {grid.sheet: grid for grid in _not_named(workbook, target, election)}
     unread = (whole_sheet(grid, own_names(election), a_list=is_other_list(grid)) for grid in others.values())
     return BallotFile(
         InputFile("ballots", shown, workbook.sha256, ballots, target.part),
@@ -251,6 +255,16 @@ def _beside(workbook: Workbook, target: SheetPath, problems: list[Problem]) -> t
             except Problems as refused:
                 problems += refused.problems
     return tuple(found)
+
+
+def _not_named(workbook: Workbook, target: SheetPath, election: Election) -> Iterator[Grid]:
+    """Yield the sheets without ballots beside the one that was named, to be quoted as if none had been."""
+    for name in workbook.sheet_names if target.sheet and len(workbook.sheet_names) <= _FEW_SHEETS else ():
+        with suppress(Problems):
+            of_a_contest = any(is_of(name, contest) for contest in election.contests)
+            if name != target.sheet and not of_a_contest and not accompanies(name, workbook.grid):
+                grid = workbook.grid(name)
+                yield from () if like_ballots(parts_beside(grid, election), "", name) else [grid]
 
 
 def accompanies(name: str, grid_of: Callable[[str], Grid]) -> bool:

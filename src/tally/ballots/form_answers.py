@@ -25,7 +25,9 @@ _PAUSE = 30  # minutes
 _VOTED_AT = "投票时间"  # a cover has that too, so it tells of no export
 _DAY = regex(r"(?:(20\d\d)[-/.年]|(?=\d\d?月))(\d\d?)[-/.月](\d\d?)(?!\d)")
 _TRIED = regex("(?i)(问卷|表单)?(预览|测试|试填|preview|test)(答卷|数据|提交|用户|账号|员)?[\\W_]*\\d*")
-_STRUCK_OFF = regex(r"(试填|误填|重[投填]|非代表|工作人员|删除?)\W?$")  # what a clerk writes behind a sender
+_STRUCK_OFF = regex(
+    r"(试填|误填|重[投填]|非代表|工作人员|管理员|会务组|删除?)\W?$"
+)  # what a clerk writes behind a sender
 _REMEDY = say("是试填的、重复的，由监票人决定，删去那几行")
 
 

@@ -16,6 +16,7 @@ from tally.ballots.by_hand.figures import noted_for_each
 from tally.ballots.by_hand.results import is_of_an_earlier_vote
 from tally.ballots.by_hand.which_ballots import may_state, other_result, other_statements
 from tally.ballots.headings import COVER
+from tally.ballots.layouts.layout import kind_of, stands
 from tally.ballots.notes.in_names import withdrawn_in_list
 from tally.ballots.notes.own_words import headless, other_cover
 from tally.ballots.notes.stray_names import stray_names
@@ -23,6 +24,7 @@ from tally.ballots.other_sheets import like_ballots, noted_beside, parts_beside
 from tally.ballots.remarks import Pile
 from tally.ballots.rulings import SHEETS, looks_like_rulings
 from tally.ballots.sheets_aside import notes_on
+from tally.ballots.unfollowed.harmless import is_commonplace
 from tally.ballots.unfollowed.routine_words import is_routine, own_names
 from tally.ballots.unfollowed.unread_words import not_followed, unread_words
 from tally.ballots.versions import called
@@ -32,7 +34,8 @@ from tally.domain.count import AnyPile
 from tally.domain.election import Election
 from tally.domain.message import say
 from tally.domain.problem import Problem, Problems, Severity, place, warning
-from tally.sheets.grid import Grid
+from tally.names.titles import is_likely_name
+from tally.sheets.grid import Flags, Grid
 from tally.sheets.parquet import COLUMNAR
 from tally.sheets.paths import SheetPath, area_of, shown_path
 from tally.sheets.stored import StoredWorkbook
@@ -82,7 +85,7 @@ def left_out(
                 if path.suffix.lower() in DELIMITED:
                     sheets[name] = [area for areas in ranges for area in areas]
                 if sheets.get(name):
-                    yield from _outside(workbook.grid(name), sheets[name], own_names(election))
+                    yield from _outside(workbook.grid(name), sheets[name], election)
                     beside.append(workbook.grid(name))
                 elif name not in sheets and not accompanies(name, workbook.grid) and not apart:
                     yield from (said := [*_not_named(workbook.grid(name), election, counted)])
@@ -126,7 +129,8 @@ def _notes(grid: Grid, election: Election, piles: Sequence[AnyPile]) -> Iterator
         yield replace(one, severity=Severity.WARNING) if one.severity is Severity.ERROR else one
 
 
-def _outside(grid: Grid, areas: list[Area], names: list[str]) -> Iterator[Problem]:
+def _outside(grid: Grid, areas: list[Area], election: Election) -> Iterator[Problem]:
+    names = own_names(election)
     outside = np.ones(grid.codes.shape, dtype=bool)
     for area in areas:
         outside[area.first_column : area.last_column + 1, area.first_row : area.last_row + 1] = False
@@ -135,7 +139,32 @@ def _outside(grid: Grid, areas: list[Area], names: list[str]) -> Iterator[Proble
     marks[0] = False
     notes = grid.among([code for code in grid.used(grid.codes[outside]) if not is_routine(grid.texts[code], names)])
     beyond = ~outside.all(axis=1, keepdims=True)  # above and below; to the side stand other contests, and sums
-    cells = np.argwhere((outside & (notes[grid.codes] | marks[grid.codes] & beyond)).T)
+    cells = np.argwhere(
+        (outside & (notes[grid.codes] | marks[grid.codes] & beyond | _abreast(grid, outside, election))).T
+    )
     if len(cells):
         found = say("写明的范围以外还有{count}行写着符号或文字，没有读入", count=len(np.unique(cells[:, 0])))
         yield warning("T879", grid.place(*cells[0].tolist()), found, say("是这次选举的票的，把范围扩大到这些格"))
+
+
+def _abreast(grid: Grid, outside: Flags, election: Election) -> Flags:
+    """Mark the words and signs beside a range that are of its ballots, or of more like them: under 备注, 另选他人 and
+    the like before any other contest begins, and under its own candidates once more."""
+    found, columns = np.zeros_like(outside), np.flatnonzero(~outside.all(axis=1))
+    if not len(columns):
+        return found
+    head = int((~outside).any(axis=0).argmax())
+    headings = grid.row_texts(head)
+    own = {headings[at] for at in columns if stands(headings[at], election.contests)}
+    words = grid.told(lambda text: text.strip() and not is_commonplace(text)) | grid.told(("○", "×", "√").__contains__)
+    for at in range(columns[-1] + 1, grid.columns):
+        if headings[at] not in own and sum(map(is_likely_name, headings[at : at + 3])) > 2:
+            break
+        if (
+            headings[at] in own
+            or headings[at].startswith("另选")
+            or is_likely_name(headings[at])
+            or kind_of(headings[at]) in ("void", "remark")
+        ):
+            found[at, head + 1 :] = words[grid.codes[at, head + 1 :]]
+    return found

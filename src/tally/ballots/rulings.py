@@ -133,7 +133,9 @@ def holds_rulings(name: str) -> bool:
     >>> [holds_rulings(name) for name in ("裁定", "裁定表", "存疑票裁定 (2)", "裁定说明", "党委委员")]
     [True, True, True, False, False]
     """
-    return SHEET in name and not name.strip().rstrip(")）").endswith(("说明", "办法", "流程", "裁定后", "裁定前"))
+    return SHEET in name and not name.strip().rstrip(")）").endswith(
+        ("说明", "办法", "流程", "裁定后", "裁定前", "未裁定")
+    )
 
 
 def looks_like_rulings(grid: Grid) -> bool:

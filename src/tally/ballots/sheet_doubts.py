@@ -21,6 +21,7 @@ from tally.ballots.layouts.form_margins import from_its_headings
 from tally.ballots.layouts.layout import Part, Setting
 from tally.ballots.made_up import made_up
 from tally.ballots.misplaced_names import misplaced_names, two_names
+from tally.ballots.notes.in_names import in_brackets
 from tally.ballots.notes.other_occasion import of_guests
 from tally.ballots.notes.other_people import number_skipped, other_committee
 from tally.ballots.notes.own_words import called_opposed
@@ -28,6 +29,7 @@ from tally.ballots.notes.requalified import requalified
 from tally.ballots.notes.said_mended import not_mended
 from tally.ballots.notes.spread_notes import spread_notes
 from tally.ballots.notes.stray_names import stray_names
+from tally.ballots.notes.unused_figures import unused_figures
 from tally.ballots.notes.unused_text import beside_ballots, beside_figures
 from tally.ballots.notes.void_pile import called_void
 from tally.ballots.other_tables import ballots_left_over, without_ballots
@@ -115,9 +117,11 @@ def _left_unused(sheet: ReadSheet, piles: Sequence[Pile], reading: Reading, *, s
     layout, names = sheet.parts[0].layout, own_names(sheet.election)
     if any(part.tallied for part in sheet.parts):
         reading.unused += beside_figures(sheet.grid, sheet.written_in, names)
+        reading.unused += unused_figures(sheet.grid, [pile for part in sheet.parts for pile in part.tallied])
     elif not any(part.profile or part.contest.id in sheet.skip for part in sheet.parts):
         reading.unused += beside_ballots(sheet.whole, piles, sheet.tables(piles), names)
         reading.problems += ballots_left_over(sheet.whole, piles, layout, sheet.setting)
+    reading.unused += in_brackets(sheet.grid, sheet.file.stem)
     if summed and piles and layout == "long":  # its column of names would pass for the list that has the votes
         reading.figures.append(without_ballots(sheet.whole, piles))
 

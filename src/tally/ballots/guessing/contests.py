@@ -28,7 +28,7 @@ from tally.ballots.guessing.people import (
     people_across,
     sole_contest,
 )
-from tally.ballots.guessing.tables import from_their_numbers, under_titles
+from tally.ballots.guessing.tables import from_their_numbers, under_titles, votes_to_the_right
 from tally.ballots.headings import (
     NEVER_READ,
     folded,
@@ -163,7 +163,7 @@ def _of_table(grid: Grid) -> tuple[Contest, ...]:
     headed = {kind_of(text) for text in grid.column_texts(0)[:WITHIN]}
     numbers = all(text.strip().isdecimal() for text in across) and not all(text.strip().isdecimal() for text in down)
     numbers |= are_figures(across) and 2 * sum(map(is_a_name, down)) > len(down)  # 6补 is a 票号 too
-    cornered = kind_of(grid.text(0, 0)) == "number" and all(map(is_likely_name, down))
+    cornered = "number" in headed and all(map(is_likely_name, down))
     if numbers and down and (cornered or len(down) <= len(across) + 1):  # a ballot numbered 1 looks like a sign
         return _labelled(grid, filter(may_be_person, down))
     counted = are_figures(down) and not are_figures(across)  # 序号 or times down the side, whatever they are called
@@ -209,6 +209,7 @@ def _under_answers(grid: Grid) -> Sequence[str]:
 def _without_own_columns(grid: Grid) -> Grid:
     """Leave out the columns that an entry workbook reckons for its typist: the number of the row is no 票号."""
     own = {column for column, text in enumerate(grid.row_texts(0)) if folded(text) in NEVER_READ} | row_sums(grid)
+    own |= {*votes_to_the_right(grid)}
     rest = [column for column in range(grid.columns) if column not in own]
     return cut(grid, 0, grid.rows, rest) if own and rest else grid
 

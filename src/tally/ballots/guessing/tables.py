@@ -53,3 +53,14 @@ def from_their_numbers(grid: Grid) -> list[Grid]:
         if 1 < len(starts) <= _MOST:
             return [cut(grid, row, grid.rows, range(*ends)) for ends in pairwise([*starts, grid.columns])]
     return []
+
+
+def votes_to_the_right(grid: Grid) -> range:
+    """Return the columns of a table 姓名 | 得票 that stands beside numbered ballots, beyond an empty column."""
+    for row in grid.rows_with(lambda text: kind_of(text) == "number", WITHIN, digits=False)[:1]:
+        kinds = [*map(kind_of, grid.row_texts(row))]
+        for at in range(kinds.index("number") + 2, grid.columns - 1):
+            votes = kinds[at] == "person" and grid.text(row + 1, at + 1).isdecimal()
+            if votes and not grid.codes[at - 1].any() and "number" not in kinds[at:]:
+                return range(at - 1, grid.columns)
+    return range(0)

@@ -295,6 +295,9 @@ def _person(grid: Grid, row: int, column: int, found: Message) -> Problem:
 
 
 def _stranger(grid: Grid, row: int, column: int, text: str, contest: Contest) -> Problem:
+    if not text:
+        remedy = say("写上姓名；是另一个组的，连表头、姓名一起写全")
+        return error("T377", grid.place(row, column), say("这一行有内容，却没有姓名"), remedy)
     return error(
         "T377",
         grid.place(row, column),

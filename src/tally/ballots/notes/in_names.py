@@ -7,16 +7,19 @@ from collections.abc import Iterator, Sequence
 
 import numpy as np
 
+from tally.ballots.notes.unused_text import Unused, quoted_line
 from tally.ballots.remarks import says_faulty
 from tally.ballots.unfollowed.unread_words import of_votes
 from tally.domain.election import Contest
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
+from tally.domain.regex import regex
 from tally.folder.candidate_notes import speaks_against
-from tally.names.normalise import name_key
+from tally.names.normalise import NOTE, name_key
 from tally.sheets.grid import Grid
 
 _UNFINISHED = "(?<!没)有错|待改|还没[录改]|^(?!.*已).*([列行](对调|[弄录写]?反了)|未[扣剔]除)"
+_OF_A_PILE = regex(r"(?a:[\w\s.~-]*)号?|(?!.*[含不])(.{0,2}|.{1,5}[组团箱片村页版稿遍份]|.{1,3}录入?|.*委员)")
 _LONGEST, _MOST = 20, 50  # characters of a remark; remarks that are looked at
 
 
@@ -25,6 +28,13 @@ def note_in_name(file: str, stem: str, contests: Sequence[Contest]) -> Iterator[
     if not stem.isascii() and (re.search(_UNFINISHED, stem) or says_faulty(stem) or of_votes(stem, contests, set())):
         found = say("名称里写着“{note}”，计票时没有照它改", note=stem[:50])
         yield warning("T885", file, found, say("对照这几张选票；录错的改正，没有错的不用改"))
+
+
+def in_brackets(grid: Grid, stem: str) -> Iterator[Unused]:
+    """Yield the names of a counted sheet and of its file where they have more in brackets than a team or a version."""
+    for name in (stem, grid.sheet):
+        if any(not _OF_A_PILE.fullmatch(note) for note in NOTE.findall(name)):
+            yield Unused(grid.file, (quoted_line([name]),), 1)
 
 
 def withdrawn_in_list(grid: Grid, contests: Sequence[Contest]) -> Iterator[Problem]:

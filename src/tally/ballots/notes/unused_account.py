@@ -12,6 +12,7 @@ from tally.domain.regex import regex
 from tally.names.titles import is_likely_name
 
 _SHOWN, _IN_A_LINE, _PLACES = 12, 4, 3  # texts, and places of one text
+_AMISS = regex("[反错漏废]|对调|无效")  # 何陈反 is made like a name
 _USUAL = regex(  # titles, signatures and days; this decides the order alone
     r"“(\w*([表单]|记录)([(（]\w{1,4}[)）])?|第?\w{1,2}组|\w{2,3}[人员]([(（]签[字名][)）])?[:：]\s?\w{0,3}|[-\d年月日]{8,11})"
     r"( (\w{2,3}[人员][:：]\w{0,3}|[-\d年月日]{8,11})){0,4}”"
@@ -65,12 +66,14 @@ def account(unused: Iterable[Unused], *, whole: bool = False) -> Iterator[Messag
 
 
 def _is_usual(text: str, among: Unused) -> bool:
+    if _AMISS.search(text):
+        return False
     if among.heading is None:
         return _USUAL.fullmatch(text) is not None
     words = text.rpartition("×")[0].strip("“”")
     if among.heading.endswith(("人", "员")):
         return len(words) < 3 or words.isascii() or is_likely_name(words)
-    return among.heading == REMARK_HEADING and is_commonplace(words)
+    return (among.heading == REMARK_HEADING or among.count == 1) and bool(words) and is_commonplace(words)
 
 
 def _called(some: list[Unused], *, whole: bool = False) -> tuple[str, ...]:

@@ -264,7 +264,10 @@ def _not_named(workbook: Workbook, target: SheetPath, election: Election) -> Ite
             of_a_contest = any(is_of(name, contest) for contest in election.contests)
             if name != target.sheet and not of_a_contest and not accompanies(name, workbook.grid):
                 grid = workbook.grid(name)
-                yield from () if like_ballots(parts_beside(grid, election), "", name) else [grid]
+                private = any(
+                    word in text for text in grid.words_within(3) for word in ("电话", "手机", "住址", "身份证")
+                )
+                yield from () if private or like_ballots(parts_beside(grid, election), "", name) else [grid]
 
 
 def accompanies(name: str, grid_of: Callable[[str], Grid]) -> bool:

@@ -24,7 +24,7 @@ from tally.ballots.other_sheets import like_ballots, noted_beside, parts_beside
 from tally.ballots.remarks import Pile
 from tally.ballots.rulings import SHEETS, looks_like_rulings
 from tally.ballots.sheets_aside import notes_on
-from tally.ballots.unfollowed.harmless import is_commonplace
+from tally.ballots.unfollowed.harmless import is_commonplace, is_harmless
 from tally.ballots.unfollowed.routine_words import is_routine, own_names
 from tally.ballots.unfollowed.unread_words import not_followed, unread_words
 from tally.ballots.versions import called
@@ -156,9 +156,12 @@ def _abreast(grid: Grid, outside: Flags, election: Election) -> Flags:
     head = int((~outside).any(axis=0).argmax())
     headings = grid.row_texts(head)
     own = {headings[at] for at in columns if stands(headings[at], election.contests)}
-    words = grid.told(lambda text: text.strip() and not is_commonplace(text)) | grid.told(("○", "×", "√").__contains__)
+    words = grid.told(
+        lambda text: not (is_commonplace(text) or (text.endswith(("录入", "复核")) and is_harmless(text)))
+    ) | grid.told(("○", "×", "√").__contains__)
     for at in range(columns[-1] + 1, grid.columns):
-        if headings[at] not in own and sum(map(is_likely_name, headings[at : at + 3])) > 2:
+        others = headings[at] not in own and sum(map(is_likely_name, headings[at : at + 3])) > 2
+        if others or kind_of(headings[at]) == "person":
             break
         if (
             headings[at] in own

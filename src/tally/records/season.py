@@ -190,7 +190,7 @@ def _folders(root: Path) -> Iterator[Path]:
     for directory, inside, files in os.walk(
         root, followlinks=True, onerror=lambda refused: closed.append(Path(refused.filename))
     ):
-        sent = any(map(_MISNAMED.fullmatch, files)) and any(name.startswith("candidates") for name in files)
+        sent = any(map(_MISNAMED.fullmatch, files)) and any(name.startswith(("candidates", "候选人")) for name in files)
         if FILE in (*files, *inside) or f"{FILE}.txt" in files or sent:
             yield Path(directory)
         inside[:] = [name for name in sorted(inside) if _is_entered(name, Path(directory), entered)]

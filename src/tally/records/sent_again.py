@@ -22,7 +22,7 @@ from tally.sheets.package import BROKEN
 _PACKED = (".zip", ".rar", ".7z")
 _READABLE = frozenset({*SUFFIXES, *TEXTS, ".toml"})
 _OF_AN_ELECTION = regex(r"(^|/)(ballots|rulings|裁定\W(?!.*(模板|空白)))")
-_AN_INPUT = regex(r"\.toml$|(ballots|candidates|roster|[票组]|录入|裁定).*\.(xlsx?|csv)$")
+_AN_INPUT = regex(r"\.toml$|(ballots|candidates|roster|[票组]|录入|裁定|更正|修改|补录).*\.(xlsx?|csv)$")
 _NAMED = 5
 
 

@@ -17,7 +17,9 @@ from tally.settings.toml_file import decoded
 
 _FROM_ROWS = regex(r"\s*present\s*=\s*(\d+)\s*#.*tally init\D*\1(?!\d)")
 _NOTED = regex(r"\s*withdrawn\s*=\s*\[[^#]*#(.+)")
-_REMARKED = regex(r"\s*(?:seats|entitled(?=.*[改整正][为成到])|present|voted|issued|collected)\s*=\s*(\d+)\s*[#＃](.+)")
+_REMARKED = regex(
+    r"\s*(?:seats|entitled(?=.*(?:[改整正][为成到]|应为\d+\W*$))|present|voted|issued|collected)\s*=\s*(\d+)\s*[#＃](.+)"
+)
 _AMENDS = regex(
     r"(?:[改减增整正][为成到]|^\W*(?:[应实][为是]|实际是?)|(?:还[差缺]|又[来到])[^\d\W]{0,6})\s?(\d+)(?![\d:：点时月年]|.*已)"
 )

@@ -19,7 +19,9 @@ from tally.names.normalise import NOTE, name_key
 from tally.sheets.grid import Grid
 
 _UNFINISHED = "(?<!没)有错|待改|还没[录改]|^(?!.*已).*([列行](对调|[弄录写]?反了)|未[扣剔]除)"
-_OF_A_PILE = regex(r"(?a:[\w\s.~-]*)号?|(?!.*[含不])(.{0,2}|.{1,5}[组团箱片村页版稿遍份]|.{1,3}录入?|.*委员)")
+_OF_A_PILE = regex(
+    r"(?a:[\w\s.~-]*)号?|(?!.*[含不])(.{0,2}|.{1,5}[组团箱片村镇乡页版稿遍份日]|已核对|\d+选\d+|.{1,3}录入?|.*委员)"
+)
 _LONGEST, _MOST = 20, 50  # characters of a remark; remarks that are looked at
 
 

@@ -16,7 +16,8 @@ from tally.domain.regex import regex
 from tally.domain.text_width import quoted
 from tally.sheets.grid import Grid
 
-_NO_VOTES = regex("[序编票]号|名次|排[名序]|半数|当选线|率|比例|年龄|[组箱团]$")  # teams are compared with their sum
+# Columns of teams are compared with their sum.
+_NO_VOTES = regex("[序编票]号|名次|排[名序]|半数|当选|差额|[实应]到|率|比例|百分|年龄|出生|手机|电话|[组箱团]$")
 _MOST, _KEPT = 20_000, 32  # cells of a sheet; rows that are quoted
 
 

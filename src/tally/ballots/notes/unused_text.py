@@ -44,7 +44,9 @@ _HEADINGS, _A_LINE = 3, 4  # rows: over a table, and that one line of the screen
 _FEW = 12  # ballots, among which every text may be another
 _MOST = 2000  # texts of a column that are looked at
 _LONGEST = 100  # characters of a line; of a longer one both ends are kept
-_OF_A_PERSON = regex(r"(?<!\d)(?<!0\.)\d{11,}[Xx]?|(\d{1,3}\.){3}\d{1,3}")  # telephone, identity card, IP address
+_OF_A_PERSON = regex(
+    r"(?<!\d)(?<!0\.)\d{11,}[Xx]?|(\d{1,3}\.){3}\d{1,3}|(?<!\d)(1\d\d[ -]\d{4}[ -]\d{4}|0\d{2,3}-\d{7,8})"
+)  # telephone, identity card, IP address
 _OF_A_FORM = regex("(?i)来源(详情)?|来自IP|提交(答卷)?时间")  # headings
 _OF_THE_PAGE = regex(r"[第共页\W]*|第1页，共99页|\w+\s\w+选票录入表（应选\d+名）")  # as the entry workbook is printed
 _OF_THE_COVER = regex(

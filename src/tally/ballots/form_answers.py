@@ -11,7 +11,7 @@ import numpy as np
 
 from tally.ballots.form_headings import NUMBERED, noted_columns
 from tally.ballots.headings import BOOKKEEPING, HEADER_WITHIN, folded
-from tally.ballots.moments import Moment, is_the_day, moment_in
+from tally.ballots.moments import HandedIn, is_the_day, moment_in
 from tally.ballots.senders import COUNTING, ONCE, TOOK, accounts
 from tally.domain.election import Election
 from tally.domain.message import say
@@ -163,7 +163,7 @@ def _tried_out(grid: Grid, columns: Sequence[int]) -> Iterator[Problem]:
             yield from [warning("T886", grid.place(0, column), found, _REMEDY)] * (4 * len(noted) < len(texts))
 
 
-def _of_another_day(grid: Grid, column: int, moments: Mapping[int, Moment]) -> Iterator[Problem]:
+def _of_another_day(grid: Grid, column: int, moments: Mapping[int, HandedIn]) -> Iterator[Problem]:
     days = {row: one.day for row, one in moments.items()}
     day, most = Counter(days.values()).most_common(1)[0]
     others = tuple(grid.address(row) for row in days if not is_the_day(days[row], day))
@@ -177,7 +177,7 @@ def _of_another_day(grid: Grid, column: int, moments: Mapping[int, Moment]) -> I
         yield warning("T886", grid.place(0, column), found, _REMEDY)
 
 
-def _of_another_hour(grid: Grid, column: int, moments: Mapping[int, Moment]) -> Iterator[Problem]:
+def _of_another_hour(grid: Grid, column: int, moments: Mapping[int, HandedIn]) -> Iterator[Problem]:
     """Warn of a few answers before or after a pause that is longer than half an hour and than the vote itself."""
     minutes = {row: one.minute for row, one in moments.items()}
     if len(minutes) < 2:

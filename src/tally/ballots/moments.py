@@ -13,7 +13,7 @@ _FIGURES = regex(r"\d+")
 
 
 @frozen
-class Moment:
+class HandedIn:
     """A day, its figures in the order in which they were written, and the minute of that day."""
 
     day: str
@@ -21,13 +21,13 @@ class Moment:
     to_the_second: bool
 
 
-def moment_in(text: str) -> Moment | None:
+def moment_in(text: str) -> HandedIn | None:
     """Read a day with a time; None where a cell holds anything else.
 
     >>> moment_in("2027/1/2 下午1:05:09"), moment_in("纸质")
-    (Moment(day='2027-01-02', minute=785, to_the_second=True), None)
+    (HandedIn(day='2027-01-02', minute=785, to_the_second=True), None)
     >>> moment_in("1/2/27 12:05 AM")
-    Moment(day='01-02-27', minute=5, to_the_second=False)
+    HandedIn(day='01-02-27', minute=5, to_the_second=False)
     """
     if not (match := _MOMENT.fullmatch(text)):
         return None
@@ -35,7 +35,7 @@ def moment_in(text: str) -> Moment | None:
     if (half := _HALF.search(text)) and hour <= 12:
         hour = hour % 12 + 12 * bool(half[1])
     day = "-".join(figure.zfill(2) for figure in _FIGURES.findall(match[1]))
-    return Moment(day, 60 * hour + int(match[3]), bool(match[4]))
+    return HandedIn(day, 60 * hour + int(match[3]), bool(match[4]))
 
 
 def is_the_day(one: str, other: str) -> bool:

@@ -206,5 +206,8 @@ def mangled_number(grid: Grid, row: int, column: int, number: str) -> Problem:
         "T343",
         grid.place(row, column),
         say("票号“{number}”像是被表格软件改成了日期或小数", number=number[:20]),
-        say("把这一列设为“文本”，照选票重新填写；一行代表几张同样的票（如1-6）的，另加“张数”一列"),
+        say("是“组.号”的，把这一列设为“文本”，照选票写成 1-1、1-10：小数分不清 1.1 和 1.10")
+        if re.fullmatch(r"\d\d?\.\d{1,3}", number)
+        and grid.text(row - 1, column).count(".") + grid.text(row + 1, column).count(".")
+        else say("把这一列设为“文本”，照选票重新填写；一行代表几张同样的票（如1-6）的，另加“张数”一列"),
     )

@@ -13,7 +13,7 @@ import numpy.typing as npt
 
 from tally.ballots.about_candidates import is_about
 from tally.ballots.ballot_columns import BALLOT_COLUMNS
-from tally.ballots.ballot_numbers import check_numbers, in_short, unlike_numbers
+from tally.ballots.ballot_numbers import check_numbers, in_short, number_key, unlike_numbers
 from tally.ballots.doubtful_signs import doubtful_signs
 from tally.ballots.equal_ballots import several_in_one, with_equal_ballots
 from tally.ballots.filled_down import MOST, told_of_filling
@@ -233,7 +233,7 @@ def _empty_rows(grid: Grid, headings: Headings, blank: Flags, rows: Rows) -> lis
     """Refuse empty rows, but for those that a team left free to begin in the row of its first 票号."""
     held = filled(grid, headings.read, rows, blank)
     first = int(held.argmax()) if held.any() and headings.number is not None else 0
-    free = first if first and grid.text(int(rows[first]), headings.number or 0).strip() == str(first + 1) else 0
+    free = first if first and number_key(grid.text(int(rows[first]), headings.number or 0)) == first + 1 else 0
     empty = rows[free:][~held[free:]]
     return each(empty.tolist(), lambda row: empty_row(grid, row))
 

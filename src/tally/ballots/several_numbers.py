@@ -16,6 +16,9 @@ _RANGE = regex(  # 1-6, 第1至6号, 1、2、3
     r"(?(letter)(?P=letter))(?P<last>\d{1,9})"
     r"|(?P<list>\d+(\s*[、;；+＋和]\s*\d+)+)"
 )
+_OF_ONE_SERIES = regex(
+    r"(?P<series>.{0,12}?\D|)(?P<first>\d{1,9})(?P<sign>[-—–―─~〜至到]+)(?P=series)(?P<last>\d{1,9})"
+)
 _ROUND_A_NUMBER = regex(r"(?i)(第|no\.?|#)\s?(?=\d)|(?<=\d)[号张]票?(?!\d)")
 _TEAMS = 24  # a hall has no more
 _A_SIZE = regex(r"[x×*](\d{1,7})|(\d{1,7})[人份]")
@@ -46,6 +49,8 @@ def several_numbers(numbers: Sequence[str]) -> dict[int, int]:
             found[at] = (0, len(re.findall(r"\d+", text)) - 1, True)
         elif match and int(match["first"]) <= int(match["last"]):
             found[at] = (int(match["first"]), int(match["last"]), match["sign"] not in "-－")
+        elif (ends := _OF_ONE_SERIES.fullmatch(fold(text))) and ends["sign"] in "~〜至到" and (span := _span(ends)):
+            found[at] = (span[0], span[-1], True)  # A-1至A-6
     ranges = [found[at][:2] if at in found else (0, 0) for at in range(len(numbers))]
     one_after_another = all(0 < last == first - 1 for (_, last), (first, _) in pairwise(ranges))
     named = {at: last - first + 1 for at, (first, last, sure) in found.items() if sure or plain or one_after_another}
@@ -53,6 +58,27 @@ def several_numbers(numbers: Sequence[str]) -> dict[int, int]:
     named |= _sizes_alone(numbers)
     named |= _from_to(numbers) if plain else {}
     return named | _with_commas(numbers, plain=plain) | _with_a_count(numbers)
+
+
+def numbers_named(text: str, ballots: int) -> list[str]:
+    """Return the numbers that the 票号 of a heap spells out; none unless they are as many as its `ballots`.
+
+    >>> numbers_named("1-3、7", 4), numbers_named("A-09至A-10", 2), numbers_named("1-3", 5), numbers_named("4", 2)
+    (['1', '2', '3', '7'], ['A-09', 'A-10'], [], [])
+    """
+    found: list[str] = []
+    for part in re.split("[、,;+和]", _ROUND_A_NUMBER.sub("", fold(text))):
+        if ends := _OF_ONE_SERIES.fullmatch(part):
+            found += (f"{ends['series']}{number:0{len(ends['first'])}}" for number in _span(ends)[: ballots + 1])
+        else:
+            found.append(part)
+        if len(found) > ballots:
+            break
+    return found if len(found) == ballots else []
+
+
+def _span(ends: re.Match[str]) -> range:
+    return range(int(ends["first"]), int(ends["last"]) + 1)
 
 
 def _is_of_a_team(numbers: Sequence[str], at: int, team: int, own: int) -> bool:

@@ -12,6 +12,8 @@ from tally.domain.regex import regex
 MOST_IN_A_ROW = 3  # numbers that are told one by one
 _OF_A_TEAM = regex(r"^\w\W?$|[\d组团箱]")  # before a number; the ballots that lack may then be another team's
 LAST_DIGITS = regex(r"(?s)(.*?)(\d{1,9})号?")
+_NOTED = regex(r"()(\d{1,9})\([^\d组团]+\)")  # 41（流动）
+_HUNDRED = 100
 
 _Runs = dict[str, list[tuple[int, int]]]  # first numbers and stops, by what stands before them
 
@@ -48,7 +50,9 @@ def gaps(parts: Iterable[Numbers], lacking: int, *, to_the_end: bool = False) ->
         last = max(stop for _, stop in runs[used[0]])
         between.append((used[0], range(last, last + left)))
     found: list[str] = []
-    for prefix, gap in between:
+    for prefix, whole in between:
+        first = whole[-(whole[-1] % _HUNDRED) :]  # 201 and 202, where a team begins at 203
+        gap = first if len(whole) > lacking and whole.start > 1 and len(first) <= MOST_IN_A_ROW else whole
         if len(gap) <= lacking:
             form = f"0{widths.get(prefix, 1)}"
             stretch = f"{prefix}{gap[0]:{form}}–{gap[-1]:{form}}"
@@ -82,8 +86,13 @@ def _by_prefix(parts: Iterable[Numbers]) -> tuple[_Runs, dict[str, int]]:
         starts, stops = part.runs
         runs[""] += zip(starts.tolist(), stops.tolist(), strict=True)
         for text in part.texts:
-            if ending := LAST_DIGITS.fullmatch(text):
+            if ending := LAST_DIGITS.fullmatch(text) or _NOTED.fullmatch(text):
                 series = ending[1].upper() if any(map(str.isalnum, ending[1])) else ""  # a star only points at a number
                 runs[series].append((int(ending[2]), int(ending[2]) + 1))
                 widths |= {series: len(ending[2])} if series and ending[2].startswith("0") else {}
+    plain = runs[""]
+    for series in [one for one in runs if one and len(runs[one]) <= MOST_IN_A_ROW and len(runs) <= _HUNDRED]:
+        first, stop = min(runs[series])[0], max(runs[series])[1]
+        if any(end == first for _, end in plain) and not any(at < stop and first < end for at, end in plain):
+            plain += runs.pop(series)  # F21 between 20 and 22
     return runs, widths

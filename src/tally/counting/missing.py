@@ -18,7 +18,8 @@ from tally.ballots.notes.unused_text import Unused
 from tally.ballots.paths import ballot_files_beside
 from tally.ballots.versions import called
 from tally.counting.gaps import LAST_DIGITS, MOST_IN_A_ROW, gaps, overlaps
-from tally.counting.seen_numbers import Numbers, doubles
+from tally.counting.numberings import numberings, of_every_ballot
+from tally.counting.seen_numbers import Numbers
 from tally.counting.series import (
     NUMERAL,
     ONE_TEAM,
@@ -146,7 +147,7 @@ def skipped_numbers(election: Election, contest: Contest, piles: Sequence[Entere
     """Ask about 票号 or teams that are not there although as many ballots were entered as there are (T872, a warning):
     some may be missing and others entered twice, or the number collected was taken from the rows."""
     where, entered = place("election.toml", contest.id), sum(pile.ballots for pile in piles)
-    numbered = all(pile.numbers.size == pile.ballots for pile in piles)
+    numbered = not _unnumbered(election, piles)
     if twice := overlaps(pile.numbers for pile in piles):
         found = say("{office}的票号是接着编的，两个组却都有{numbers}", office=contest.office, numbers=_listed(twice))
         return [
@@ -232,7 +233,7 @@ def seemingly_missing(
     clue = say("找不到“{names}”；", names=_listed(lacking)) if lacking else NOTHING
     clue = say("没有给出 {files}；{more}", files=_listed(beside), more=NOTHING) if beside else clue
     round_ = "0" if teams and clue is NOTHING else ("00", "50")  # teams begin at 41, or at 101
-    for parts in (group for whole in numbers for group in _numbered_together(whole)):
+    for parts in (of_every_ballot(group) for whole in numbers for group in _numbered_together(whole)):
         skipped = gaps(parts, sum(part.size for part in parts))
         stretches = [gap for gap in skipped if "–" in gap and not (gap.endswith(round_) and _may_be_teams(parts))]
         if stretches and len(skipped) <= MOST_IN_A_ROW:
@@ -280,7 +281,8 @@ def _numbered_together(parts: Sequence[Numbers]) -> list[Sequence[Numbers]]:
         return [parts]
     # One that has lost its first rows begins among the first half of the numbers of every other.
     early = [*map(str, range(1, min(*(part.size for part in from_one), _EARLY) // 2 + 1))]
-    return [[part] for part in parts if part.has("1") or any(map(part.has, early))]
+    groups = ([parts[at] for at in group] for group in numberings(parts))
+    return [group for group in groups if any(map(group[0].has, ("1", *early)))]
 
 
 def _gaps(
@@ -288,20 +290,28 @@ def _gaps(
 ) -> list[str]:
     """Return the 票号 that are not there, of each pile alone where each is numbered from one. Given their `office`,
     the last of each pile says which that is."""
-    run_on = election.numbering == "unique" or _run_on([pile.numbers for pile in piles])
-    groups = [piles] if run_on else [[pile] for pile in piles]
-    through = to_the_end and len(groups) == 1 and all(pile.numbers.size == pile.ballots for pile in piles)
+    groups = _by_numbering(election, piles)
+    through = to_the_end and len(groups) == 1 and not _unnumbered(election, piles)
     return [
-        f"{gap}（{pile_called(group[0].name, office)}）" if office and groups[1:] and nth == len(own) else gap
+        f"{gap}（{pile_called(group[0].name, office)}）" if named and nth == len(own) else gap
         for group in groups
+        for named in [office and len(groups) > 1 == len(group)]
         for own in [gaps([pile.numbers for pile in group], lacking, to_the_end=through)]
         for nth, gap in enumerate(own, 1)
     ]
 
 
-def _run_on(parts: Sequence[Numbers]) -> bool:
-    """Whether files that may each be numbered from one go on from each other instead."""
-    return len(parts) > 1 == sum(part.has("1") for part in parts) and not doubles(parts)
+def _by_numbering(election: Election, piles: Sequence[Entered]) -> list[list[Entered]]:
+    """Return the piles that share a numbering, each with the numbers that its heaps stand for."""
+    groups = [piles]
+    if election.numbering != "unique":
+        groups = [[piles[at] for at in group] for group in numberings([pile.numbers for pile in piles])]
+    spread = (zip(group, of_every_ballot([pile.numbers for pile in group]), strict=True) for group in groups)
+    return [[replace(pile, numbers=numbers) for pile, numbers in group] for group in spread]
+
+
+def _unnumbered(election: Election, piles: Sequence[Entered]) -> int:
+    return sum(pile.ballots - pile.numbers.size for group in _by_numbering(election, piles) for pile in group)
 
 
 def _clues(
@@ -332,6 +342,8 @@ def _clues(
         more = say("{sheets} 写着候选人，没有计入；{more}", sheets=_listed(sheets), more=more)
     beside -= {*others}
     more = say("没有给出 {files}；{more}", files=_listed(sorted(beside)), more=more) if beside else more
+    if numbers and (bare := _unnumbered(election, piles)):
+        more = say("已录入的有{count}张没有自己的票号，可能就在其中，不要再录一遍；{more}", count=bare, more=more)
     more = say("没有票号{numbers}；{more}", numbers=_listed(numbers), more=more) if numbers else more
     return say("已录入{files}；{more}", files=_listed(given), more=more) if given else more
 

@@ -159,8 +159,7 @@ def _count(election: Election, piece: Piece, skip: frozenset[str], rulings: Sequ
                 summed=pile.summed,
             )
         else:
-            listed = [text for _, text in pile.typed_numbers() if text]
-            numbers = Numbers.of(np.zeros(0, dtype=np.int64), listed)
+            numbers = Numbers.of_pile(pile)
             counted = replace(
                 _count_batch(election, pile, numbers, rulings, problems), grid=next(grids, None) if piece.keep else None
             )

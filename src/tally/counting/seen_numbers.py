@@ -8,13 +8,14 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable, Sequence
-from dataclasses import field
-from itertools import chain
+from dataclasses import field, replace
+from itertools import chain, pairwise
 
 import numpy as np
 import numpy.typing as npt
 
 from tally.ballots.ballot_numbers import number_key, plain_numbers
+from tally.domain.ballot import Batch
 from tally.domain.frozen import frozen
 
 MOST_TEXTS = 5_000_000
@@ -31,7 +32,8 @@ Whole = npt.NDArray[np.int64]
 class Numbers:
     """The numbers of some ballots: runs from `starts` up to `stops` (not included), `values` in order, `texts`.
 
-    `twice` are numbers that stand twice among these ballots.
+    `twice` are numbers that stand twice among these ballots; `heaps` those, as typed, of rows that stand for several
+    (张数), with how many.
     """
 
     starts: Whole = field(default_factory=lambda: np.zeros(0, dtype=np.int64))
@@ -39,6 +41,7 @@ class Numbers:
     values: Whole = field(default_factory=lambda: np.zeros(0, dtype=np.int64))
     texts: tuple[str, ...] = ()
     twice: tuple[int | str, ...] = ()
+    heaps: tuple[tuple[str, int], ...] = ()
 
     @classmethod
     def of(cls, whole: Whole, texts: Iterable[str] = ()) -> Numbers:
@@ -69,12 +72,20 @@ class Numbers:
         return cls(values=_narrowed(whole), texts=tuple(sorted(others)), twice=tuple(twice))
 
     @classmethod
+    def of_pile(cls, pile: Batch) -> Numbers:
+        """Gather the numbers of a pile's rows."""
+        numbers = cls.of(np.zeros(0, dtype=np.int64), [text for _, text in pile.typed_numbers() if text])
+        rows = pairwise([*pile.typed_numbers(), (pile.ballots, "")]) if pile.nth is not None else ()
+        return replace(numbers, heaps=tuple((text, end - at) for (at, text), (end, _) in rows if text and end - at > 1))
+
+    @classmethod
     def together(cls, parts: Sequence[Numbers]) -> Numbers:
         """Return the numbers of several parts, none of which holds a number of another one, as runs."""
         starts, stops = (np.concatenate(ends) for ends in zip(*(part.runs for part in parts), strict=True))
         order = np.argsort(starts, kind="stable")
         texts = sorted(chain.from_iterable(part.texts for part in parts))
-        return cls(starts=starts[order], stops=stops[order], texts=tuple(texts))
+        heaps = tuple(chain.from_iterable(part.heaps for part in parts))
+        return cls(starts=starts[order], stops=stops[order], texts=tuple(texts), heaps=heaps)
 
     @property
     def size(self) -> int:

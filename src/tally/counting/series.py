@@ -85,7 +85,7 @@ def lacking_in_series(names: Iterable[str]) -> list[str]:
     series: _Series = defaultdict(set)
     for name in (name.translate(PLAIN_NUMERALS) for name in one_by_one(names)):
         for found in NUMERAL.finditer(name):
-            series[name[: found.start()], name[found.end() :], found[0].isascii()].add(value_of(found[0]))
+            series[name[: found.start()], name[found.end() :], found[0].isdecimal()].add(value_of(found[0]))
     lacking = []
     for (before, behind, digits), held in sorted(_without_own_names(series).items()):
         if len(held) > 1 or _OF_TEAMS.match(behind):  # a single number may be that of a congress
@@ -111,7 +111,7 @@ def _teams_in(name: str) -> list[str]:
         return [name]
     numbers = [*map(value_of, NUMERAL.findall(shared[0]))]
     each = range(numbers[0], numbers[-1] + 1) if shared["to"] else numbers
-    spelt = (str(number) if shared[0][0].isascii() else _in_words(number) for number in each)
+    spelt = (str(number) if shared[0][0].isdecimal() else _in_words(number) for number in each)
     return [name[: shared.start()] + number + name[shared.end() :] for number in spelt] or [name]
 
 
@@ -136,7 +136,7 @@ def value_of(numeral: str) -> int:
     >>> [value_of(text) for text in ("3", "九", "十", "十二", "二十", "三十一")]
     [3, 9, 10, 12, 20, 31]
     """
-    if numeral.isascii():
+    if numeral.isdecimal():
         return int(numeral)
     tens, ten, ones = numeral.rpartition("十")
     return (_DIGITS.index(tens or "一") if ten else 0) * 10 + (_DIGITS.index(ones) if ones else 0)

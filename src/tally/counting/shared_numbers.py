@@ -15,6 +15,7 @@ from tally.domain.election import Contest
 from tally.domain.message import NOTHING, Message, say
 from tally.domain.problem import FEW, Problem, error
 
+_HUNDRED = 100  # teams begin at 1, or at 101
 EACH_BY_ITSELF = say(
     '核对是否重复录入；各文件分别编号的，写 [input] numbering = "per-file"（分点计票的，各点也要照它再计）'
 )
@@ -32,7 +33,8 @@ def what_to_mend(parts: Sequence[Numbers], twice: Sequence[int | str]) -> Messag
     shared = [sum(part.has(str(number)) for number in twice) for part in parts]
     starts = [int(part.runs[0][0]) for part, count in zip(parts, shared, strict=True) if count and part.runs[0].size]
     anew = len(twice) >= SHOWN_AT_MOST or (len(twice) > 1 and len({*starts}) < len(starts))
-    if anew or any(count and 2 * count >= part.size for part, count in zip(parts, shared, strict=True)):
+    within = any(count and 2 * count >= part.size for part, count in zip(parts, shared, strict=True))
+    if anew or (within and all(start % _HUNDRED <= FEW for start in starts)):  # 50 and 51 alone were typed again
         return EACH_BY_ITSELF
     lacking = tuple(gaps(parts, len(twice))[:FEW])
     clue = say("没有票号{numbers}；{more}", numbers=lacking, more=NOTHING) if lacking else NOTHING

@@ -12,9 +12,8 @@ from typing import Any
 from tally.ballots.notes.other_occasion import added_on_trial, in_other_folders
 from tally.ballots.other_team import teams_named
 from tally.ballots.versions import added_though_retyped
-from tally.counting.canvass import Canvass, Pile
+from tally.counting.canvass import Canvass
 from tally.counting.missing import seemingly_missing
-from tally.counting.seen_numbers import doubles
 from tally.counting.strangers import in_letters, nobodys, strangers, surnames_alone
 from tally.domain.election import Election
 from tally.domain.message import say
@@ -32,6 +31,7 @@ from tally.records.beside.workbooks import MOST_BYTES
 from tally.records.lying_about import unread_texts
 from tally.records.paper_index import said_before
 from tally.records.questions.about_the_elected import about_the_elected
+from tally.records.questions.numbered_twice import numbered_twice
 from tally.records.questions.other_readings import other_settings
 from tally.records.said_when_made import said_when_made
 from tally.records.short_columns import asked_as_sheets
@@ -80,8 +80,8 @@ def second_thoughts(
             sheets += (team for pile in piles for team in pile.teams)
         problems = _with_missing(problems, seemingly_missing(election, files, numbers, sheets))
         problems += added_though_retyped([pile.name for pile in piles])
-    for result in canvass.results if election.numbering == "per-file" or trial else ():
-        problems += _numbered_twice(result.piles)
+    for result in canvass.results:
+        problems += numbered_twice(result.piles, each_from_one=trial or election.numbering == "per-file")
         problems += added_on_trial([pile.name for pile in result.piles if pile.count.ballots]) if trial else ()
     return [*problems, *_untyped(canvass)]
 
@@ -90,15 +90,6 @@ def _with_missing(said: Sequence[Problem], missing: Sequence[Problem]) -> list[P
     """Name a team's file that was not given once: as missing, unless more is known of it than that it holds ballots."""
     named = {word for one in missing for word in re.split("[ 、；]", str(one.found))}
     return [*(one for one in said if one.code != "T873" or one.found.values or one.place not in named), *missing]
-
-
-def _numbered_twice(piles: Sequence[Pile]) -> Iterator[Problem]:
-    """Warn of 票号 in two piles that should each begin with 1, and whose numbers run on instead (T355)."""
-    parts = [pile.numbers for pile in piles]
-    if len(parts) > 1 == sum(part.has("1") for part in parts) and (twice := tuple(map(str, doubles(parts)))):
-        holding = tuple(pile.name for pile in piles if any(map(pile.numbers.has, twice)))
-        found = say("票号{numbers}在两个文件里都有，都已计入：{files}", numbers=twice, files=holding)
-        yield warning("T355", holding[0], found, say("核对是否重复录入了同一张票；票号不能重复"))
 
 
 def _untyped(canvass: Canvass) -> Iterator[Problem]:

@@ -77,7 +77,12 @@ def against_stated(grid: Grid, piles: Sequence[AnyPile], election: Election) -> 
     earlier = _EARLIER.search(title_of(grid)) or (election.title and of_another_congress(title_of(grid), election))
     if later or earlier or not (stated := [*_stated(grid, election)]):
         return
-    own = [pile for pile in piles if is_read(grid, [pile])] or piles
+    own = [pile for pile in piles if is_read(grid, [pile])]
+    if len(teams := [pile for pile in own if isinstance(pile, Tallied)]) > 1:  # read and tested as a team's own
+        read = {("有效", one.count.valid) for one in teams} | {("收回", one.ballots) for one in teams}
+        read |= {("无效", one.ballots - one.count.valid) for one in teams}
+        stated = [one for one in stated if is_total(one.whose) or (one.label, one.number) not in read]
+    own = own or [*piles]
     held = [_held(one, some) for one in election.contests if (some := [p for p in own if p.contest == one.id])]
     groups: dict[frozenset[str], list[Stated]] = defaultdict(list)
     # A figure that names no office may be of any that the sheet names.

@@ -154,6 +154,8 @@ def _of_table(grid: Grid) -> tuple[Contest, ...]:
     if listed := _under_answers(grid):
         return contest_of(grid.sheet or grid.file, listed, exported=True)
     refuse(_with_their_posts(grid))
+    if over_votes := _over_their_votes(grid):
+        return sole_contest(grid, over_votes)
     across = people_across(grid)
     if sum(not any(map(str.isdecimal, text)) for text in across) > MOST_PEOPLE:
         found = say("表头有{count}列，多得不像候选人", count=len(across))
@@ -176,6 +178,15 @@ def _of_table(grid: Grid) -> tuple[Contest, ...]:
         not counted and ("person" in headed or ("number" not in headed and len({*down}) > len(across)))
     )
     return _labelled(grid, down if down and lies else across)
+
+
+def _over_their_votes(grid: Grid) -> list[str]:
+    """Return the people of a tally sheet that lies on its side: their 1 and 0 abstentions would pass for signs."""
+    for row in range(min(grid.rows, _TITLES)):
+        if [kind_of(grid.text(row + down, 0)) for down in (1, 2)] == ["approve", "oppose"] and grid.rows <= WITHIN:
+            people = [text for at, text in enumerate(grid.row_texts(row)) if grid.text(row + 1, at).isdecimal()]
+            return people if 2 * sum(map(is_a_name, people)) > len(people) else []
+    return []
 
 
 def _with_their_posts(grid: Grid) -> Iterator[Problem]:

@@ -101,9 +101,13 @@ def is_a_spare_page(grid: Grid) -> bool:
 
 
 def _parted_heading(grid: Grid, block: Block) -> Problem | None:
-    """Refuse answers that each stand over two columns, strokes and figure (T372): all else follows from that."""
+    """Refuse answers that each stand over strokes and figure, or over the teams (T372): all else follows from that."""
     below = grid.row_texts(block.row + 1) if block.row + 1 < grid.rows else ()
     figures = tuple(grid.address(block.row, at) for at, text in enumerate(below) if text.strip() in ("票数", "得票数"))
+    teams = [text for text in below if teams_named(text)]
+    if len(teams) > len({*teams}) > 1 and not below[block.columns["person"]].strip():
+        remedy = say("改成每个组的“赞成、不赞成、弃权”挨在一起，组名写在它们上面一行；或一个组一张工作表")
+        return error("T372", grid.place(block.row), say("“{heading}”的表头分成了两行", heading="赞成"), remedy)
     if len(figures) < 2 or below[block.columns["person"]].strip():
         return None
     remedy = say(

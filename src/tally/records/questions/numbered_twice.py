@@ -1,0 +1,51 @@
+"""A 票号 that seems to be counted twice (重号), though no two cells that must differ hold the same."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+
+from tally.ballots.ballot_numbers import in_short
+from tally.counting.canvass import Pile
+from tally.counting.numberings import numberings, of_every_ballot
+from tally.counting.seen_numbers import FEW, doubles
+from tally.domain.message import say
+from tally.domain.problem import Problem, warning
+
+_REMEDY = say("核对是否重复录入了同一张票；票号不能重复")
+
+
+def numbered_twice(piles: Sequence[Pile], *, each_from_one: bool) -> Iterator[Problem]:
+    """Warn (T355) of piles that may be numbered `each_from_one`, run on instead and overlap; of a number that is also
+    within a heap's 1-12; and of A-44 beside A-044."""
+    parts = [of_every_ballot([pile.numbers])[0] for pile in piles]
+    apart = each_from_one and sum(part.has("1") for part in parts) != 1
+    for group in numberings(parts) if apart else [[*range(len(piles))]]:
+        own = [piles[at] for at in group]
+        yield from (each_from_one and [*_in_two_piles(own)]) or [*_in_heaps(own)] or _with_noughts(own)
+
+
+def _in_two_piles(piles: Sequence[Pile]) -> Iterator[Problem]:
+    if twice := tuple(map(str, doubles([pile.numbers for pile in piles]))):
+        holding = tuple(pile.name for pile in piles if any(map(pile.numbers.has, twice)))
+        found = say("票号{numbers}在两个文件里都有，都已计入：{files}", numbers=twice, files=holding)
+        yield warning("T355", holding[0], found, _REMEDY)
+
+
+def _in_heaps(piles: Sequence[Pile]) -> Iterator[Problem]:
+    parts = of_every_ballot([pile.numbers for pile in piles]) if any(pile.numbers.heaps for pile in piles) else ()
+    if twice := [*map(str, doubles(parts))]:
+        holding = tuple(pile.name for pile, part in zip(piles, parts, strict=True) if any(map(part.has, twice)))
+        found = say(
+            "票号{numbers}含在一行几张的票号里，别的行也有，都已计入：{files}", numbers=in_short(twice), files=holding
+        )
+        yield warning("T355", holding[0], found, _REMEDY)
+
+
+def _with_noughts(piles: Sequence[Pile]) -> Iterator[Problem]:
+    first: dict[str, str] = {}
+    for pile in (pile for pile in piles if len(pile.numbers.texts) <= FEW):
+        spelt = ((first.setdefault(re.sub(r"(?<!\d)0+(?=\d)", "", text), text), text) for text in pile.numbers.texts)
+        if twice := [f"{one} = {other}".upper() for one, other in spelt if one != other]:
+            found = say("这些票号只差前面的0，都已计入：{numbers}", numbers=in_short(twice))
+            yield warning("T355", pile.name, found, _REMEDY)

@@ -116,7 +116,7 @@ BALLOT_COLUMNS: Mapping[str, BallotColumn] = {
 }
 
 
-@lru_cache(maxsize=4096)
+@lru_cache(maxsize=32768)
 def ballot_column(heading: str) -> str | None:
     """Return which kind of `BALLOT_COLUMNS` a folded heading announces, or may announce.
 

@@ -369,7 +369,7 @@ def _no_row(grid: Grid, contest: Contest) -> Problem:
     )
 
 
-@lru_cache(2048)  # every layout asks this of the same first rows
+@lru_cache(32768)  # every layout asks this of the same first rows
 def folded(text: str) -> str:
     """Return a heading as it is compared: without spaces, in small letters.
 

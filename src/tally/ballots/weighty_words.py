@@ -9,6 +9,7 @@ from tally.domain.regex import regex
 _UNDOES = regex("录[反错串]|[漏错多少][录计]|剔除|作废|存疑|退出|不再[作参是]|对调|未录|未盖")
 _COUNTS = regex(r"[\d两二三四五六七八九十几]\s*(张|号?票)|另有|迟到|更正|应[为是]|^(备?注|说明)[:：]")
 _NOTHING_AMISS = regex("(无(?![效法])|没有|未发现|剩余)[^，,。；;]*")
+_OF_THE_COUNT = regex("[更纠改订]正|勘误|退[出选]|无效|废票|作废|存疑|另选|补录|取消|[更替]换")
 _CLAUSE = regex("[^，,。；; ]{1,50}")
 _LONGEST, _A_SPEECH = 200, 2000  # characters
 UNDOES = 2
@@ -25,6 +26,11 @@ def shortened(text: str, length: int) -> str:
     lost = (one[0] for one in clauses if one.end() > half and one.start() < len(text) - half)
     middle = islice((clause for clause in lost if weight(clause) == UNDOES), 2)
     return text if len(text) <= length else "…".join((text[:half], *middle, text[-half:]))
+
+
+def bears_on_the_count(name: str) -> bool:
+    """Whether a file is called after something that changes a count, be it a 名单 or a 通知 like many others."""
+    return _OF_THE_COUNT.search(name) is not None
 
 
 def weight(text: str) -> int:

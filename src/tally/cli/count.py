@@ -201,6 +201,7 @@ def count_place(
     from tally.records.count_election import nothing_given, read_entered
     from tally.records.places.partial import OF_THE_PLACE, SUFFIX, called_alike, make_partial, with_warnings
     from tally.records.second_thoughts import not_counted
+    from tally.records.store import outside
 
     if election.places and place not in election.places:
         found = say("election.toml 的 places 里没有这个计票点")
@@ -218,6 +219,7 @@ def count_place(
     record = {"inputs": inputs, "entry": made["entry"], "rulings": made["rulings"]}
     around = not_counted(election, record, said=counted.problems)
     around += barred_at_a_place(election, counted, (*election.remarks, *around))
+    around += outside({"inputs": [*map(asdict, counted.inputs)]}, election.folder)
     path = folder / f"{place}{SUFFIX}"
     partial, earlier = _in_place_of(made, path)
     partial = with_warnings(partial, around)

@@ -22,7 +22,7 @@ _SEAM = 4  # one in so many of a pile's numbers may be the next one's too
 def numberings(parts: Sequence[Numbers]) -> list[list[int]]:
     """Return which piles share a numbering, by their places in `parts`, where each may have its own.
 
-    >>> numberings([Numbers.of(np.arange(*ends)) for ends in ((1, 43), (1, 11), (40, 78), (5, 40))])
+    >>> numberings([Numbers.of(np.arange(*ends)) for ends in ((1, 43), (1, 11), (40, 78), (5, 30))])
     [[0, 2], [1], [3]]
     """
     if len(parts) > 1 == sum(part.has("1") for part in parts) and not doubles(parts):

@@ -7,6 +7,7 @@ sheet and where each column stood: problems found in a converted file still name
 from __future__ import annotations
 
 import json
+from codecs import BOM_UTF8
 from collections import Counter
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import AbstractContextManager
@@ -166,6 +167,7 @@ def _write(
         if path.suffix.lower() == ".parquet":
             writer: Any = pyarrow.parquet.ParquetWriter(file, schema, compression="zstd", write_page_checksum=True)
         elif plain:
+            file.write(BOM_UTF8)  # without it Excel takes the text for GBK
             writer = pyarrow.csv.CSVWriter(file, written)
         else:
             writer = pyarrow.ipc.new_file(file, schema)

@@ -15,6 +15,7 @@ from tally.ballots.by_hand.which_ballots import may_state, other_statements
 from tally.ballots.notes.other_seats import other_seats_in
 from tally.ballots.notes.spread_notes import lists_void
 from tally.ballots.remarks import speaks_of_ballots
+from tally.ballots.weighty_words import bears_on_the_count
 from tally.domain.count import AnyPile
 from tally.domain.election import Election
 from tally.domain.kinds import Stage
@@ -34,7 +35,7 @@ _EARLIER = regex("推荐|预选|测评|上[届次]")  # the same people had othe
 
 def is_a_usual_paper(path: Path) -> bool:
     """Whether a file is called one of the papers that every meeting has."""
-    return _OTHER_PAPERS.search(path.stem) is not None and not re.search("更正|勘误|纠正|退出", path.stem)
+    return _OTHER_PAPERS.search(path.stem) is not None and not bears_on_the_count(path.stem)
 
 
 def concerns_the_count(path: Path, election: Election) -> bool:

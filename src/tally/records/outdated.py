@@ -10,6 +10,7 @@ import json
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from dataclasses import replace
+from os.path import isfile
 from pathlib import Path
 
 from tally.domain.election import Election
@@ -39,10 +40,10 @@ def outdated(election: Election, paths: Sequence[Path], partials: Sequence[Parti
 def left_out(election: Election, paths: Sequence[Path], partials: Sequence[Partial]) -> Iterator[Problem]:
     """Warn of the results of other places of this election that lie here and are not merged, and of a place's
     ballots that differ here and seem older: a copy keeps the time of the computer that it came from (T873)."""
-    for partial in partials:
+    for path, partial in zip(paths, partials, strict=True):
         for file in (file for file in partial.inputs if file.role == "ballots"):
-            here = election.folder / file.path
-            if here.is_file() and sha256_of(here, file.path) != file.sha256:
+            copies = _copies(file.path, path, partial, election.folder)
+            if any(sha256_of(copy, file.path) != file.sha256 for copy in copies):
                 found = say("与计票点“{place}”计的那一份不同，没有读入", place=partial.place)
                 yield warning("T873", file.path, found, say("核对哪一份是改好的；要计另一份的，重新计票"))
     for below in _below(election, paths):  # there the old one may lie, too, which was put away
@@ -99,12 +100,18 @@ def _another(path: Path, partial: Partial, other: Path) -> Problem:
     return error("T626", partial.place, found, say("问计票点最后一次计票的核验码，合并那一份；旧的移到别处"))
 
 
+def _copies(name: str, path: Path, partial: Partial, here: Path) -> list[Path]:
+    """Return a place's file where it lay when it was counted, above `out` or beside the partial, and `here`. Of one
+    outside its folder only the warning (T606) has the way."""
+    home = path.absolute().parent.parent
+    outside = (home / way for way, code in partial.warned.items() if code == "T606" and Path(way).name == name)
+    return [*filter(isfile, dict.fromkeys((home / name, path.absolute().parent / name, here / name, *outside)))]
+
+
 def _changed_since(path: Path, partial: Partial, here: Path) -> Iterator[Problem]:
-    """Look at the ballots where they lay when they were counted, above `out` or beside the partial, and `here`."""
     for file in (file for file in partial.inputs if file.role != "rulings"):  # those are compared anyway
-        for folder in (path.absolute().parent.parent, path.absolute().parent, here):
-            ballots = folder / file.path
-            if not ballots.is_file() or ballots.stat().st_mtime <= path.stat().st_mtime:
+        for ballots in _copies(file.path, path, partial, here):
+            if ballots.stat().st_mtime <= path.stat().st_mtime:
                 continue
             if sha256_of(ballots, file.path) != file.sha256:
                 found = say("计票以后改过或重新保存过，{partial} 里还是那以前的", partial=path.name)

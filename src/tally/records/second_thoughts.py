@@ -70,8 +70,10 @@ def second_thoughts(
         problems += margin_in_doubt(election, asked_about=elected)
     if election.previous:
         from tally.records.beside.earlier_ballots import counted_before
+        from tally.records.beside.earlier_terms import on_other_terms
 
         problems += counted_before(canvass, record)
+        problems += on_other_terms(canvass, {one.found.values.get("name") for one in problems if one.code == "T279"})
     numbers = [[pile.numbers for pile in result.piles] for result in canvass.results]
     if trial or not any(contest.issued or contest.collected for contest in election.contests):
         piles = [pile for result in canvass.results for pile in result.piles]

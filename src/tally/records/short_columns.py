@@ -11,41 +11,43 @@ import io
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 
-from tally.ballots.ballot_file import BallotFile, read_workbook
 from tally.ballots.by_hand.totals import of_no_ballots
 from tally.ballots.column_grid import as_grid
 from tally.ballots.columnar import LONG
-from tally.counting.kernel import count
-from tally.domain.ballot import Batch
+from tally.counting.cutting import Piece
+from tally.counting.pieces import PieceCount, count_piece
 from tally.domain.count import Tallied
 from tally.domain.election import Election
 from tally.domain.problem import Problem, Problems, Severity
 from tally.sheets.parquet import COLUMNAR, ColumnFile
-from tally.sheets.paths import SheetPath
+from tally.sheets.paths import SheetPath, stamp_of
 from tally.sheets.workbook import Delimited
 
 _OF_WORDS_AND_TOTALS = frozenset({"T857", "T877", "T885", "T886"})
+_OF_A_WHOLE_PILE = frozenset({"T880", "T881", "T883"})
 _MOST = 32  # files
 
 
 def asked_as_sheets(election: Election, files: Sequence[str], said: Sequence[Problem]) -> Iterator[Problem]:
-    """Warn of words and totals in such files, unless the like was `said`. What `convert` wrote was asked then."""
+    """Warn of words, totals and slips in such files, unless the like was `said`. The words and totals of what
+    `convert` wrote were asked about then."""
     for name in [name for name in files if name.lower().endswith((*COLUMNAR,))][:_MOST]:
         with suppress(Problems, OSError):
             file = ColumnFile(path := election.folder / name, name)
-            if file.rows < LONG and file.source is None:
-                grid, text = as_grid(file), io.StringIO()
+            if file.rows < LONG:
+                grid, text, as_text = as_grid(file), io.StringIO(), path.with_suffix(".csv")
                 csv.writer(text).writerows(map(grid.row_texts, range(grid.rows)))
                 book = Delimited(text.getvalue().encode(), name, "", path.stem)
-                read = read_workbook(election, SheetPath(path.with_suffix(".csv")), book, frozenset())
-                new = _OF_WORDS_AND_TOTALS - {one.code for one in said if one.place.startswith(name)}
+                piece = Piece(SheetPath(as_text), name, stamp=stamp_of(as_text), opened=book)
+                read = count_piece(election, piece, frozenset(), ())
+                new = _OF_A_WHOLE_PILE.union(_OF_WORDS_AND_TOTALS if file.source is None else ())
+                new -= {one.code for one in said if one.place.startswith(name)}
                 asked = (*read.problems, *(() if files[1:] else _against_totals(election, read)))
                 yield from (one for one in asked if one.code in new and one.severity is Severity.WARNING)
 
 
-def _against_totals(election: Election, read: BallotFile) -> Iterator[Problem]:
+def _against_totals(election: Election, read: PieceCount) -> Iterator[Problem]:
     """Warn of totals that are not those of the only file's ballots; beside others they may be the hall's."""
-    for pile in (pile for pile in read.piles if read.totals and isinstance(pile, Batch)):
-        contest = election.contest(pile.contest)
-        counted = Tallied(contest.id, pile.name, count(pile, contest, election.method, election.roster))
-        yield from of_no_ballots([one for key, one in read.totals if key == contest.id], [counted], contest)
+    for pile in (pile for pile in read.piles if read.totals and pile.seen):
+        totals = [one for key, one in read.totals if key == pile.contest]
+        yield from of_no_ballots(totals, [Tallied(pile.contest, pile.name, pile.count)], election.contest(pile.contest))

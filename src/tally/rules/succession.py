@@ -12,6 +12,7 @@ from tally.domain.people import Candidate
 from tally.domain.previous import EarlierVote, Previous
 from tally.domain.problem import Problem, error, place, warning
 from tally.rules.book import RuleBook
+from tally.rules.candidate_surplus import has_withdrawn
 
 STAGES = {
     Stage.FORMAL: say("正式选举"),
@@ -139,13 +140,16 @@ def _revote(earlier: EarlierVote, contest: Contest) -> Iterator[Problem]:
     standing = {earlier.key_of(candidate): candidate.name for candidate in contest.candidates}
     added = tuple(name for key, name in standing.items() if key not in earlier.tied)
     missing = tuple(person.name for key, person in earlier.tied.items() if key not in standing)
-    if added or missing:
+    withdrew = not added and all(has_withdrawn(contest, name) for name in missing)
+    if (added or missing) and not (withdrew and len(standing) > contest.seats):
         yield _problem(
             "T457",
             contest,
             "candidates",
             say("再次投票只在得票相等的{tied}中进行", tied=_names(earlier.tied)),
-            say("名单里多了：{added}；少了：{missing}", added=added or say("无"), missing=missing or say("无")),
+            say("退出以后，剩下的人不多于名额；还要不要投票，规定没有写明，请主席团请示上级")
+            if withdrew
+            else say("名单里多了：{added}；少了：{missing}", added=added or say("无"), missing=missing or say("无")),
             "W6",
         )
     if contest.writein_boxes:

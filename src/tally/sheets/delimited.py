@@ -29,6 +29,7 @@ LONG_TEXT = 16 << 20  # bytes; a longer text is parsed by Arrow where it may be
 LOOKED_AT = 30
 _OF_A_BALLOT = regex(r"\s*(\w{0,4}-?\d+|[^\w\s]|[OoXx〇]|)\s*")  # a 票号 or a mark
 _FEW = 10  # whole rows for each short one; more of these, and whoever wrote them omits what is empty
+_SEP = regex(r"\Asep=[,;\t]\r?\n")  # tells Excel the delimiter, which shows no such row
 _QUOTED = regex(r'"[^"]*"')
 
 
@@ -44,11 +45,14 @@ def read_delimited(data: bytes, shown: str, *, quoted: bool = True) -> tuple[lis
     text, remarks = decode(data, shown)
     _refuse_zero_bytes(text, shown)
     csv.field_size_limit(LONGEST_FIELD)
+    # Line ends that Windows has translated twice, and the end mark of its `copy a+b`.
+    text = text.replace("\r\r\n", "\r\n").removesuffix("\x1a")
+    delimiter = delimiter_of(text)
     try:
-        rows = list(csv.reader(io.StringIO(text, newline=""), delimiter=delimiter_of(text), strict=True))
+        rows = list(csv.reader(io.StringIO(_SEP.sub("", text), newline=""), delimiter=delimiter, strict=True))
     except csv.Error as reason:
         if not quoted:
-            return [row for line in text.splitlines() for row in _rows_of(line, delimiter_of(text))], remarks
+            return [row for line in text.splitlines() for row in _rows_of(line, delimiter)], remarks
         raise Problems(
             [
                 error(
@@ -62,7 +66,7 @@ def read_delimited(data: bytes, shown: str, *, quoted: bool = True) -> tuple[lis
     if may_hold_inert(text):
         rows = [[*map(as_written, row)] for row in rows]
     if quoted and '"' in text and text.count("\n") > len(rows):
-        remarks += tuple(islice(_swallowed(rows, delimiter_of(text), shown), 1))
+        remarks += tuple(islice(_swallowed(rows, delimiter, shown), 1))
     return rows, (*remarks, *_uneven_rows(rows, shown)) if quoted else remarks
 
 
@@ -148,6 +152,10 @@ def delimiter_of(text: str) -> str:
     A single line does not tell: titles, places and lists of names have commas of their own.
     """
     lines = [_QUOTED.sub("", line) for line in text.splitlines()[:LOOKED_AT]]
+    if any("\t," in line or ",\t" in line for line in lines) and not any(
+        re.search(r"[^,\t]\t+[^,\t]", line) for line in lines
+    ):
+        return ","  # exports put a tab beside each value, so that it stays a text
     used = [[line.count(delimiter) for line in lines if delimiter in line] for delimiter in DELIMITERS]
     agreeing = [max(map(counts.count, counts), default=0) for counts in used]
     first = next((line for line in lines if any(delimiter in line for delimiter in DELIMITERS)), "")

@@ -19,7 +19,7 @@ from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, error, place
 from tally.domain.regex import regex
 from tally.sheets.cell_check import check_cells
-from tally.sheets.notes import comments_of, shapes_of
+from tally.sheets.notes import Notes, comments_of, shapes_of
 from tally.sheets.shared_texts import lengths_of_texts, volume_of_texts
 from tally.sheets.sheet_scan import CHUNK, MOST_FLAWS, CrowdedSheet, DamagedSheet, Passed, Scan, scan_sheet
 from tally.sheets.styles import Colours, Looks, read_styles, rich_texts
@@ -106,6 +106,42 @@ class Archive:
         """Return one problem of the file, to be raised."""
         return Problems([error(code, self.shown, found, remedy)])
 
+    def add_notes(self, sheet: str, scan: Scan, binary: Callable[[bytes], Notes] | None = None) -> None:
+        """Add to the scan of a sheet's part its comments, which may be `binary`, and its shapes (T306, T307)."""
+        for kind, part in self._relations(sheet).values():
+            if kind in ("comments", "threadedComment", "drawing") and part in self.names:
+                if self.size(part) > MOST_NOTES:
+                    found, remedy = say("批注或图形多得不像录入表"), say("删去批注和图形，或把选票行复制到新工作簿")
+                    raise self.refuse("T307", found, remedy)
+                if binary and kind == "comments":
+                    notes = binary(self.small(part))
+                else:
+                    notes = (shapes_of if kind == "drawing" else comments_of)(self._root(part))
+                over = scan.shapes if kind == "drawing" else scan.comments
+                over |= {at: text for at, text in notes.items() if kind != "comments" or at not in over}
+
+    def _relations(self, part: str) -> dict[str, tuple[str, str]]:
+        """Return what a part names by an id: of which kind it is, and where it stands."""
+        folder, listed = part.rpartition("/")[0], _relations_of(part)
+        found = {}
+        for relation in self._elements(listed) if listed in self.names else ():
+            target = relation.get("Target", "")
+            joined = target.lstrip("/") if target.startswith("/") else normpath(f"{folder}/{target}")
+            found[relation.get("Id", "")] = (relation.get("Type", "").rpartition("/")[2], joined)
+        return found
+
+    def _elements(self, part: str) -> Iterator[ElementTree.Element]:
+        return self._root(part).iter()
+
+    def _root(self, part: str) -> ElementTree.Element:
+        text = self.small(part)
+        if re.search(rb"<!\s*(DOCTYPE|ENTITY)", text):
+            raise self.damaged(part)
+        try:
+            return _parsed(text) if len(text) < ALIKE else ElementTree.fromstring(text)
+        except ElementTree.ParseError:
+            raise self.damaged(part) from None
+
     def _check_entries(self) -> None:
         entries = self._zip.infolist()
         names = {entry.filename.lower() for entry in entries}
@@ -179,14 +215,7 @@ class Package(Archive):
         """Scan a sheet whole, its checksum included; raises `Problems` (T306, T307, T311, T804)."""
         scan = self._through(sheet, partial(scan_sheet, looks=self.looks, passed=passed))
         scan.manual, prompts, scan.comments = self._manual, scan.comments, {}
-        for kind, part in self._relations(sheet.part).values():
-            if kind in ("comments", "threadedComment", "drawing") and part in self.names:
-                if self.size(part) > MOST_NOTES:
-                    found, remedy = say("批注或图形多得不像录入表"), say("删去批注和图形，或把选票行复制到新工作簿")
-                    raise self.refuse("T307", found, remedy)
-                notes = shapes_of(self._root(part)) if kind == "drawing" else comments_of(self._root(part))
-                over = scan.shapes if kind == "drawing" else scan.comments
-                over |= {at: text for at, text in notes.items() if kind != "comments" or at not in over}
+        self.add_notes(sheet.part, scan)
         scan.comments = prompts | scan.comments
         return scan
 
@@ -292,28 +321,6 @@ class Package(Archive):
         if len({sheet.part for sheet in sheets}) < len(sheets):  # as many times the work as names, and no more ballots
             raise self.damaged(self._main)
         return tuple(sheets)
-
-    def _relations(self, part: str) -> dict[str, tuple[str, str]]:
-        """Return what a part names by an id: of which kind it is, and where it stands."""
-        folder, listed = part.rpartition("/")[0], _relations_of(part)
-        found = {}
-        for relation in self._elements(listed) if listed in self.names else ():
-            target = relation.get("Target", "")
-            joined = target.lstrip("/") if target.startswith("/") else normpath(f"{folder}/{target}")
-            found[relation.get("Id", "")] = (relation.get("Type", "").rpartition("/")[2], joined)
-        return found
-
-    def _elements(self, part: str) -> Iterator[ElementTree.Element]:
-        return self._root(part).iter()
-
-    def _root(self, part: str) -> ElementTree.Element:
-        text = self.small(part)
-        if re.search(rb"<!\s*(DOCTYPE|ENTITY)", text):
-            raise self.damaged(part)
-        try:
-            return _parsed(text) if len(text) < ALIKE else ElementTree.fromstring(text)
-        except ElementTree.ParseError:
-            raise self.damaged(part) from None
 
 
 @lru_cache(64)

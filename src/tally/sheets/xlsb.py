@@ -18,6 +18,7 @@ from tally.sheets.colours import MOST_ROWS
 from tally.sheets.extent import too_far
 from tally.sheets.fast_reader import values_of
 from tally.sheets.looks import PLAIN
+from tally.sheets.notes import Notes
 from tally.sheets.package import MOST_SHEETS, NO_SHEETS, SAVE_AGAIN, Archive
 from tally.sheets.panics import panics_as_errors
 from tally.sheets.sheet_scan import FORMULA_ROWS, LEAST_HEIGHT, Scan
@@ -32,6 +33,7 @@ LAST_ROW, LAST_COLUMN = (1 << 20) - 1, (1 << 14) - 1
 
 ROW, BLANK, ERROR, ISST, FMLA_ERROR, COLUMN, SHEET, MERGED = 0, 1, 3, 7, 11, 60, 156, 176
 TEXT_ITEM, DATA, END_DATA, SIZE = 19, 145, 146, 148
+COMMENT, COMMENT_TEXT = 635, 637
 TEXTS_INSIDE, FORMULAS, FIGURES = (6, 8), range(8, 12), (2, 5, 9)
 LENGTHS = {1: 8, 2: 12, 3: 9, 4: 9, 5: 16, 6: 12, 7: 12, 8: 12, 9: 16, 10: 9, 11: 9}  # of cells, the least of each
 
@@ -61,6 +63,7 @@ def read_xlsb(data: bytes, shown: str) -> list[StoredSheet]:
             scan = scan_records(archive.small(part), texts, looks)
             if scan.rows * scan.columns > MOST_STORED_CELLS:
                 raise too_far(shown, name, scan.rows, scan.columns)
+            archive.add_notes(part, scan, _comments)
             scans.append((name, scan, visible))
     except DamagedRecords:
         raise Problems([error("T311", where, say("工作表的内容不合格式"), SAVE_AGAIN)]) from None
@@ -83,6 +86,20 @@ def _shared(archive: Archive) -> tuple[Looks, int]:
             number += 1
     looks.texts = texts
     return looks, number
+
+
+def _comments(data: bytes) -> Notes:
+    """Return the comments of a part: a record with author and cell, then one with the text."""
+    notes: Notes = {}
+    row = column = 0
+    for kind, body in records(data):
+        if kind == COMMENT:
+            _require(len(body) >= 20)
+            row, _, column = unpack_from("<3I", body, 4)
+            _require(row <= LAST_ROW and column <= LAST_COLUMN)
+        elif kind == COMMENT_TEXT:
+            notes[row, column] = _text(body, 1)[0].strip()
+    return notes
 
 
 def scan_records(data: bytes, texts: int, looks: Looks) -> Scan:

@@ -121,7 +121,7 @@ def is_of(name: str, contest: Contest) -> bool:
     return bool(bare) and bare in ("".join(contest.office.split()), contest.id)
 
 
-@lru_cache(maxsize=4096)
+@lru_cache(maxsize=32768)
 def kind_of(text: str) -> str:
     """Return what a heading announces: one of `BALLOT_COLUMNS`, person, contest, an answer (approve, oppose,
     abstain, unclear), or "".

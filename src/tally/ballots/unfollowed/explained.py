@@ -44,6 +44,7 @@ _OF_THE_OTHER = "两[张种]选?票[都均]|[党纪]委(委员)?的?选?票[也�
 _BEYOND_A_NAME = "[划涂擦勾][掉去]|划了.{0,2}[线杠]|(?<![未不没无])([超多]选|有标记|破损)|不是本次"
 _FURTHER = "[还又再](另选|[写有])|(另选|写)了?[两二三23][个名人]"
 _A_SIGN = "^[^没未无不]*[○√圈勾钩]"
+_LONGEST = 200  # characters; one text may stand beside thousands of ballots
 _UNCLEAR = "不清|模糊|涂|划[掉去]|难辨"
 
 
@@ -58,7 +59,7 @@ def unexplained(found: dict[Cell, str], piles: Sequence[Pile]) -> dict[Cell, str
         unsigned = {name.ballot for name in pile.batch.write_ins if name.choice is Choice.UNMARKED}
         for cell, ballots in pile.beside(found).items():
             text, reason = (
-                fold(found[cell]),
+                fold(found[cell][:_LONGEST]),
                 (pile.batch.void[ballots] == 1 + VOID_REASONS.index(VoidReason.OTHER)).any(),
             )
             written = {name for ballot in ballots for name in names.get(ballot, ())}
@@ -86,7 +87,7 @@ def unexplained(found: dict[Cell, str], piles: Sequence[Pile]) -> dict[Cell, str
                 continue  # which belongs into the column of signs
             if not names_contest(text, pile.contest) and any(names_contest(text, one.contest) for one in piles):
                 continue  # the other ballot of this row
-            if explains and not re.search(f"{_OF_THE_ROW}|{_OF_OTHERS}", text):
+            if explains and len(found[cell]) <= _LONGEST and not re.search(f"{_OF_THE_ROW}|{_OF_OTHERS}", text):
                 del found[cell]
     return found
 

@@ -181,11 +181,9 @@ def _remarks(tables: Sequence[Grid], piles: Sequence[Pile]) -> dict[Cell, str]:
             rows = rows[: len(rows) - pile.batch.unlisted]
             codes = table.codes[column, rows]
             strange = table.among([code for code in table.used(codes) if code and not is_harmless(table.texts[code])])
-            void = rows[(codes != 0) & pile.void[: len(rows)]].tolist()
-            told = [
-                *rows[strange[codes]].tolist(),
-                *(row for row in void if re.search(VALID, table.text(row, column))),
-            ]
+            void = pile.void[: len(rows)]
+            valid = table.among([code for code in table.used(codes[void]) if re.search(VALID, table.texts[code])])
+            told = [*rows[strange[codes]].tolist(), *rows[void & valid[codes]].tolist()]
             found |= {table.cell_of(row, column): table.text(row, column) for row in told}
     return found
 

@@ -12,10 +12,11 @@ from pathlib import Path
 
 from tally.ballots.notes.unused_text import Unused, quoted_line, remarks_on_candidates
 from tally.ballots.rulings import SHEETS
-from tally.ballots.weighty_words import UNDOES, weight
+from tally.ballots.weighty_words import UNDOES, bears_on_the_count, weight
 from tally.counting.canvass import Canvass
 from tally.domain.problem import Problem, Problems
 from tally.domain.regex import regex
+from tally.names.titles import is_likely_name
 from tally.records.beside.other_candidates import is_against, short_lines
 from tally.records.beside.other_results import Record
 from tally.records.beside.workbooks import MOST_BYTES, left_with_the_congress
@@ -27,6 +28,7 @@ from tally.sheets.xlsx import Spreadsheet
 
 _KINDS = TEXTS | {".pdf", ".ofd", ".jpg", ".jpeg", ".png", ".heic", ".bmp", ".rtf", ".zip", ".rar", ".7z", ".fods"}
 _OF_BALLOTS = regex("[选张号废效疑]票|[党纪]委[票0-9]|[列行]录")
+_CHANGED_TO = regex("应?(改|[更改]正)[为成]")
 _SHORT = 400  # bytes; a longer text is a speech or a method
 _MOST, _BOOKS = 64, 16  # files; workbooks that are opened
 _SMALL, _A_PAGE, _FEW = 1 << 15, 1000, 48  # bytes, cells, filled ones
@@ -98,7 +100,10 @@ def _is_a_note(path: Path) -> bool:
         return False
     most = max(map(weight, texts))
     if "票号" in texts:
-        return most == UNDOES and len(texts) <= _FEW and "认定为" not in texts
+        listed = bears_on_the_count(path.stem) or 2 * sum(map(is_likely_name, texts)) + 2 >= len(texts)  # a name each
+        return (listed or (most == UNDOES and len(texts) <= _FEW)) and "认定为" not in texts
+    if bears_on_the_count(path.stem) or any(map(_CHANGED_TO.fullmatch, texts)):
+        return True
     with suppress(Problems, OSError):
         return most == UNDOES or ((most > 0 or len(texts) <= _FEW) and not is_no_entry(path, refused=True))
     return False

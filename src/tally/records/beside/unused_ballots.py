@@ -13,6 +13,7 @@ from itertools import chain, islice, product
 from operator import attrgetter
 from pathlib import Path
 
+from tally.ballots.ballot_columns import TO_VOID
 from tally.ballots.by_hand.figures import noted_for_each
 from tally.ballots.by_hand.which_ballots import other_result
 from tally.ballots.headings import COVER, HEADER_WITHIN
@@ -280,11 +281,23 @@ class _Count:
 
     def _of_its_notes(self, other: Counted) -> Iterator[Problem]:
         """Warn of an entry that has words or colours against its marks, which the files counted have not."""
-        noted = [one for one in other.problems if one.code in _AGAINST_THE_MARKS]
+        noted = [one for one in other.problems if one.code in _AGAINST_THE_MARKS or self._sets_aside(one, other)]
         known = {(one.code, str(one.found)) for one in self.counted.problems} if noted and not self.away else set()
         for one in [one for one in noted if (one.code, str(one.found)) not in known and not self.away][:1]:
             found = say("这一份没有用到，里面却有所计的那一份没有的：{found}", found=one.found)
             yield warning("T873", one.place, found, _REMEDY)
+
+    def _sets_aside(self, said: Problem, other: Counted) -> bool:
+        """Whether copies of counted ballots are called the void or doubtful ones (T877), and not all were ruled on."""
+        if said.code != "T877" or said.remedy != TO_VOID:
+            return False
+        piles = [pile for pile in chain(*other.piles.values()) if pile.read]
+        ruled = {(one["contest"], str(one["ballot"])) for one in self.record.get("rulings", ())}
+        return any(
+            is_among(pile, self.counted.piles[pile.contest])
+            and pile.count.valid > sum(pile.numbers.has(number) for contest, number in ruled if contest == pile.contest)
+            for pile in piles
+        )
 
     def _of_other_rulings(self, other: Counted, shown: str) -> Iterator[Problem]:
         """Warn of a sheet of rulings unless all were applied: several that decide nothing alone may do so together."""

@@ -14,6 +14,7 @@ from tally.counting.canvass import Canvass, canvass_counts
 from tally.counting.missing import with_collected
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, Problems, warning
+from tally.names.namesakes import may_be_among
 from tally.records.places.hand_counts import against_the_merged
 from tally.records.places.partial import Partial
 
@@ -22,7 +23,8 @@ _NAMED = 5  # files
 
 def own_figures(canvass: Canvass, partials: Sequence[Partial]) -> Iterator[Problem]:
     """Warn of another number present that elects others, of a number collected that is neither the place's nor the
-    hall's, of places that were expected there and are not merged, and of hand counts that differ (T857)."""
+    hall's, of more ballots issued, of somebody barred there, of places that were expected there and are not merged, and
+    of hand counts that differ (T857)."""
     merged = {partial.place for partial in partials}
     remedy = say("问明哪个数对：在这里的 election.toml 改正，或补上漏的票，再合并；那个点的设置是旧的，不用改")
     for partial in partials:
@@ -33,7 +35,7 @@ def own_figures(canvass: Canvass, partials: Sequence[Partial]) -> Iterator[Probl
 
 def warned_there(partial: Partial) -> Iterator[Problem]:
     """Pass on that a place was warned of files which stayed on its computer (T873)."""
-    if files := [f"{file[:60]} {code[:4]}" for file, code in partial.warned.items()]:
+    if files := [f"{file[:60]} {code[:4]}" for file, code in partial.warned.items() if code != "T606"]:
         shown = (*files[:_NAMED], *["…"] * bool(files[_NAMED:]))
         found = say("这个点计票时，对它那里的文件有过提醒：{files}", files=shown)
         remedy = say("问那个点核对过没有（在那里再计一次就能看到原话）；有要改的，改好重新计票，再合并")
@@ -55,6 +57,17 @@ def _differences(canvass: Canvass, partial: Partial, merged: set[str]) -> Iterat
                 office=result.contest.office,
                 **figures,
             )
+        contest = result.contest
+        if contest.collected is None and (issued := stated.issued.get(contest.id, 0)) > result.collected:
+            figures = {"issued": issued, "total": result.collected}
+            yield say("这个点的设置写着{office}发出{issued}张，全场录入{total}张", office=contest.office, **figures)
+        ahead = (
+            contest.candidates[who].key if isinstance(who, int) else who
+            for who in (*result.outcome.elected, *result.outcome.tied)
+        )
+        barred = {*stated.ineligible.get(contest.id, ())} - {*contest.ineligible}
+        if names := tuple(name for name in ahead if may_be_among(name, barred)):
+            yield say("这个点的设置写着{names}不能当选（ineligible），这里的没有写", names=names)
     if lacking := tuple(place for place in stated.places if place not in merged):
         yield say("这个点的设置里还有计票点{places}，没有合并", places=lacking)
 

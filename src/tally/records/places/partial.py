@@ -55,6 +55,8 @@ class Stated:
     present: int | None = None
     collected: Mapping[str, int] = field(default_factory=dict)
     places: Sequence[str] = ()
+    issued: Mapping[str, int] = field(default_factory=dict)
+    ineligible: Mapping[str, Sequence[str]] = field(default_factory=dict)
 
 
 @frozen(eq=False)
@@ -121,7 +123,6 @@ def make_partial(
     """Return a partial count as it is written. `second` are the files of a second entry that agrees; `doubled` is
     whether the ballots stand on two entries."""
     rulings = counted.rulings.rulings
-    collected = {one.id: one.collected for one in election.contests if one.collected is not None}
     partial: dict[str, Any] = {
         "schema": SCHEMA,
         "kind": "partial",
@@ -129,7 +130,7 @@ def make_partial(
         "title": election.title,
         "rules": election.rules,
         "identity": identity(election),
-        "stated": {"present": election.attendance.present, "collected": collected, "places": [*election.places]},
+        "stated": _stated(election),
         "entry": counted.entered(doubled=doubled),
         "contests": [
             {
@@ -145,6 +146,16 @@ def make_partial(
     }
     partial |= {"by_hand": by_hand} if (by_hand := sent_along(counted)) else {}
     return {**partial, "check_code": check_code(partial)}
+
+
+def _stated(election: Election) -> dict[str, Any]:
+    collected = {one.id: one.collected for one in election.contests if one.collected is not None}
+    more = {
+        "issued": {one.id: one.issued for one in election.contests if one.issued},
+        "ineligible": {one.id: [*one.ineligible] for one in election.contests if one.ineligible},
+    }
+    always = {"present": election.attendance.present, "collected": collected, "places": [*election.places]}
+    return always | {key: said for key, said in more.items() if said}
 
 
 def with_warnings(partial: Mapping[str, Any], around: Iterable[Problem]) -> Mapping[str, Any]:
@@ -190,7 +201,7 @@ def read_partial(path: Path) -> Partial:
                 contest["piles"] = [_UNTOLD | pile for pile in contest["piles"]]
             for ruling in count["rulings"]:
                 ruling.setdefault("note", "")
-            count.setdefault("stated", {"present": None, "collected": {}, "places": []})
+            count["stated"] = asdict(Stated(places=[])) | count.get("stated", {})
             count.setdefault("by_hand", [])
             if not fits(count, PARTIAL) or not adds_up(count):
                 raise ValueError

@@ -99,7 +99,13 @@ PARTIAL: Form = {
     **dict.fromkeys(("kind", "place", "title", "rules", "identity", "check_code"), str),
     "entry": _entry,
     "schema": int,
-    "stated": {"present": (_whole, NoneType), "collected": {str: _whole}, "places": [str]},
+    "stated": {
+        "present": (_whole, NoneType),
+        "collected": {str: _whole},
+        "places": [str],
+        "issued": {str: _whole},
+        "ineligible": {str: [str]},
+    },
     "by_hand": [
         {**dict.fromkeys(("contest", "file", "sheet", "heading"), str), "total": bool, "cell": _run, "texts": [str]}
     ],

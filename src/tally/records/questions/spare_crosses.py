@@ -1,7 +1,8 @@
-"""A tally sheet with more opposed than the margin asks for (多出的不赞成).
+"""A count with more opposed than the margin asks for (多出的不赞成).
 
 Whoever writes a name in opposes one more candidate. Every candidate's line has its sum to prove it, the line of a name
-written in has none: if it is left out or miscopied, these crosses are all that remains of it.
+written in has none: if it is left out or miscopied, these crosses are all that remains of it. So they are of names
+that no typist entered.
 """
 
 from __future__ import annotations
@@ -13,16 +14,29 @@ from tally.counting.canvass import ContestResult
 from tally.domain.message import Message, say
 from tally.records.questions.at_stake import concerned, votes_of
 
+_MANY = 20  # of single ballots; fewer are named by their numbers
+
 
 def spare_crosses(result: ContestResult) -> Iterator[Message]:
     """Yield a sentence where so many more votes for a name written in would elect others. Electors may just oppose."""
     contest, whole = result.contest, result.count
-    if whole is None or not contest.writein_boxes or all(pile.seen for pile in result.piles):
+    if whole is None or not contest.writein_boxes:
         return
     due = (len(contest.candidates) - contest.seats) * whole.valid + sum(whole.write_ins.values())
     spare = sum(who.oppose for who in whole.candidates) - due
     votes, foremost = votes_of(whole), max(sorted(whole.write_ins), key=whole.write_ins.__getitem__, default="")
-    if spare > 0 and concerned(result, votes, votes + Counter({foremost: min(spare, whole.valid - votes[foremost])})):
+    gain = Counter({foremost: min(spare, whole.valid - votes[foremost])})
+    if spare <= 0 or not concerned(result, votes, votes + gain):
+        return
+    if all(pile.seen for pile in result.piles):
+        if spare >= _MANY and 3 * spare >= whole.valid:
+            yield say(
+                "看几张没有选满的原票：{office}的不赞成，除去差额和另选的，还多{count}票。"
+                "要是漏录了另选他人，或有一列误填了不赞成，当选的就可能不同。",
+                office=contest.office,
+                count=spare,
+            )
+    else:
         yield say(
             "对一下签了字的计票单：{office}的不赞成，除去差额和另选的，还多{count}票。"
             "要是另选他人漏抄、少抄了，当选的就不同。",

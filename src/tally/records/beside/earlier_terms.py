@@ -1,0 +1,71 @@
+"""What the folders of earlier votes say of method and people (此前的设置), against the vote that follows them.
+
+`tally next` copies settings and roster once. What is corrected there afterwards does not reach the copy.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import suppress
+from itertools import islice
+
+from tally.counting.canvass import Canvass
+from tally.domain.election import Contest, Election
+from tally.domain.message import Message, say
+from tally.domain.problem import Problem, Problems, warning
+from tally.folder.election import FILE, read_election
+from tally.names.namesakes import may_be_among
+from tally.records.vote_chain import OUT, seen_from
+from tally.rules.candidate_surplus import votes_count
+from tally.rules.struck_out import FOUND_UNFIT
+
+_DECIDING = ("writein_unmarked", "writein_needs_oppose", "foreign_marks", "majority_base", "valid_limit")
+_MOST_VOTES = 8
+
+
+def on_other_terms(canvass: Canvass, asked: set[object]) -> Iterator[Problem]:
+    """Warn of somebody elected or tied who could not be there (T279), unless the name is among those `asked` about,
+    and of a method that counts otherwise than in the vote before (T857)."""
+    election, named = canvass.election, {*asked}
+    for nth, earlier in enumerate(islice(_before(election), _MOST_VOTES)):
+        where, same = seen_from(earlier.folder / FILE, election.folder), {one.id: one for one in earlier.contests}
+        results = [one for one in canvass.results if one.contest.id in same]
+        for contest, who in (
+            (one.contest, who) for one in results for who in (*one.outcome.elected, *one.outcome.tied)
+        ):
+            name = contest.candidates[who].key if isinstance(who, int) else who
+            settled = name in named or may_be_among(name, (*contest.eligible, *(contest.withdrawn or ())))
+            if not settled and (reason := _against(earlier, same[contest.id], name)):
+                named.add(name)
+                found = say(
+                    "{name}在此前的这次投票里不能当选（{reason}），这一次的设置里没有写", name=name, reason=reason
+                )
+                remedy = say(
+                    "仍不能当选的，在这一次的 [[contest]] 下写 ineligible（候选人还要写 withdrawn），再计票；"
+                    "可以的，写 eligible"
+                )
+                yield warning("T279", where, found, remedy)
+        then, now = earlier.method.as_json(), election.method.as_json()
+        other = tuple(f"{key} = {then[key]}".lower() for key in _DECIDING if then[key] not in (None, now[key]))
+        if other and results and not nth:
+            found = say("上一次投票的选举办法是 {settings}，这一次不是", settings=other)
+            yield warning(
+                "T857", where, found, say("对照大会通过的选举办法，核对这一次的 election.toml；本来不同的，不用改")
+            )
+
+
+def _before(election: Election) -> Iterator[Election]:
+    """Yield the votes before one, the last first, as far as their folders are here."""
+    with suppress(Problems, OSError):
+        while record := next((file.path for file in election.inputs if file.role == "previous"), ""):
+            if (out := (election.folder / record).resolve().parent).name != OUT:
+                return
+            yield (election := read_election(out.parent / FILE))
+
+
+def _against(election: Election, contest: Contest, name: str) -> Message | str:
+    if not votes_count(contest, name):
+        return say("已经退出")
+    if may_be_among(name, contest.ineligible):
+        return FOUND_UNFIT
+    return next((person.reason for person in (election.roster or {}).get(name, ()) if person.reason), "")

@@ -145,6 +145,7 @@ def read_part(part: Part, where: str, parts: int, election: Election, reading: R
         from tally.ballots.by_hand.across import as_a_tally_sheet
 
         said = [*map(_of_a_turned_sheet, read.problems)] if part.layout == "transposed" else read.problems
+        said = [*map(_of_a_long_sheet, said)] if part.layout == "long" else said
         reading.problems += as_a_tally_sheet(part.grid, part.contest) or of_its_contest(part, parts, said)
         reading.refused.add(part.contest.id)
         return
@@ -159,6 +160,15 @@ def _of_a_turned_sheet(problem: Problem) -> Problem:
     if not re.search("[一两这该的”各][行列]", f"{problem.found}{problem.remedy}"):
         return problem
     return replace(problem, remedy=say("{remedy}（这张表一人一行，所说的行、列要对调）", remedy=problem.remedy))
+
+
+def _of_a_long_sheet(problem: Problem) -> Problem:
+    """Return the want of signs beside names (T682) for those who have a row for each mark, and can add no column."""
+    remedy = say(
+        "这张票再加一行：候选人一格写“{heading}符号”，符号一格照选票录入；票上没有画的留空",
+        heading=problem.remedy.values.get("heading"),
+    )
+    return replace(problem, remedy=remedy) if problem.code == "T682" else problem
 
 
 def _computed(grid: Grid, where: str, file: Path) -> list[Problem]:

@@ -17,6 +17,7 @@ from tally.sheets.grid import Grid, Numbers, Texts, encoded
 from tally.sheets.parquet import ROW, Block, ColumnFile, rows_of_sheet
 
 MOST_CELLS = 200_000_000
+_PROSE = 500  # bytes a text
 WORDS = (ABSTAIN, APPROVE, OPPOSE, UNCLEAR)
 """What the codes 0, 1, 2, 3 stand for; a sheet with these words reads alike."""
 
@@ -75,6 +76,9 @@ def _as_texts(values: Any) -> Any:
     fractions."""
     import pyarrow
 
+    shared = pyarrow.types.is_dictionary(values.type) and values.type.value_type == pyarrow.string()
+    if shared and not values.dictionary.null_count and values.dictionary.nbytes > _PROSE * len(values.dictionary):
+        return values  # spelt out in every row, they would fill the memory
     if pyarrow.types.is_floating(values.type):
         with suppress(pyarrow.ArrowException):
             values = values.cast(pyarrow.int64())

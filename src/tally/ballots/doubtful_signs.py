@@ -46,7 +46,7 @@ def doubtful_signs(
             problems.append(_of_one_meaning(grid, own, drawn, count))
         elif approves and own in FAMILIES and all(map(len, both)):
             problems += _drawn_by_electors(grid, rows, own, drawn, *both)
-        elif own == "0" != drawn != "○" and len(both[0]) and len(circles := cells(("○",))):
+        elif own == "0" != drawn != "○" and len(both[0]) and "○" in legend.approve and len(circles := cells(("○",))):
             problems += _nought_for_a_circle(grid, int(np.count_nonzero(both[0].any(axis=0) & circles.any(axis=0))))
         elif own == "0" != drawn != "○" and len(both[0]) and "○" in legend.approve:
             ones = cells([sign for sign, means in legend.typed if means == "○"])

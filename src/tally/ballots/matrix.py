@@ -26,7 +26,7 @@ from tally.ballots.headings import (
 )
 from tally.ballots.next_table import above_next_table
 from tally.ballots.number_order import put_back, said_by_number
-from tally.ballots.other_signs import foreign_signs, unread_marks
+from tally.ballots.other_signs import foreign_beside_names, foreign_signs, unread_marks
 from tally.ballots.remarks import Pile, says_blank
 from tally.ballots.seen_otherwise import seen_otherwise
 from tally.ballots.singled_out import columns_put_out, greyed_reasons
@@ -131,7 +131,7 @@ def read_matrix(
     problems += unread + unread_cells(grid, headings, rows) + unexplained + misread
     numbers = _ballot_numbers(grid, headings, rows)
     problems += several_in_one(grid, headings, rows, numbers or ())
-    belied = against_remarks(grid, headings, rows, marks)
+    belied = against_remarks(grid, headings, rows, marks, method.legend)
     # The other entry may put a row right; but remarks are not compared, and settling drops this one.
     problems += (replace(one, severity=Severity.WARNING) for one in belied if one.code == "T338") if doubles else belied
     if errors_among(problems):
@@ -373,6 +373,7 @@ def _marks(
     folded = sum(int(np.count_nonzero(look_alike[codes])) for codes in columns) if look_alike.any() else 0
     if not any(meaning[code] == _UNREAD for code in used):
         asked = foreign_signs(grid, rows, headings.candidates, marks, method.legend)
+        asked = asked or foreign_beside_names(grid, rows, [*headings.signs.values()], method)
         asked += seen_otherwise(grid, rows, headings.candidates, used)
         return marks, folded, asked + doubtful_signs(grid, rows, headings.candidates, used, method, seats)
     cells = np.argwhere(marks.T == _UNREAD)  # by ballot, then by candidate, as people look for them

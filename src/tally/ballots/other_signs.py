@@ -15,7 +15,8 @@ import numpy.typing as npt
 from tally.ballots.ballot_columns import times_of, with_void
 from tally.ballots.form_headings import UNANSWERED
 from tally.ballots.suspicion import LISTED_AT_MOST, each
-from tally.domain.legend import WORDS, Legend, Mark, fold
+from tally.domain.election import Method
+from tally.domain.legend import WORDS, Legend, Mark, fold, read_mark
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, error, info, warning
 from tally.domain.regex import regex
@@ -269,6 +270,20 @@ def foreign_signs(
     asked = say("是录入员用它代替的，在 election.toml 的 [input] 下写 {line}；{ruled}", line=lines, ruled=ruled)
     every = say("不是规定符号的各格：{cells}", cells=tuple(grid.address(*cell) for cell in cells[:LISTED_AT_MOST]))
     return [warning("T681", grid.place(), found, asked), *[info("T809", grid.place(), every)] * (len(cells) > _SHOWN)]
+
+
+def foreign_beside_names(
+    grid: Grid, rows: npt.NDArray[np.int64], columns: Sequence[int], method: Method
+) -> list[Problem]:
+    """Ask the same where many names are written in, all with one sign that is not prescribed."""
+    used = grid.used(*(grid.codes[column, rows] for column in columns)) if columns else ()
+    signs = {fold(grid.texts[code]) for code in used} - {""}
+    if len(signs) != 1 or read_mark(min(signs), method.legend, method.foreign_marks) is not Mark.FOREIGN:
+        return []
+    signed = ~grid.marked(grid.blank(), columns, rows)
+    some = signed.any(axis=0)
+    marks = (signed[:, some] * Mark.FOREIGN).astype(np.uint8)
+    return foreign_signs(grid, rows[some], columns, marks, method.legend) if some.sum() >= _MANY else []
 
 
 def _for_each_answer(sign: str, legend: Legend) -> tuple[Message, ...]:

@@ -24,7 +24,7 @@ from tally.ballots.suspicion import LISTED_AT_MOST, each
 from tally.ballots.unsigned_names import without_signs
 from tally.domain.ballot import VOID_REASONS, Choice, Marks, VoidReason, WriteIn
 from tally.domain.election import Contest, Method
-from tally.domain.legend import DITTO, FAMILIES, ILLEGIBLE_WORDS, WORDS, Mark, fold, read_mark
+from tally.domain.legend import DITTO, FAMILIES, ILLEGIBLE_WORDS, WORDS, Legend, Mark, fold, read_mark
 from tally.domain.message import Message, say
 from tally.domain.problem import Problem, error, info
 from tally.domain.regex import regex
@@ -52,7 +52,7 @@ _UNREADABLE = regex("不清|[看认]不[出懂]|[字笔]迹|潦草|辨认")
 _SHOWN = 3  # names that a sentence gives as examples
 
 
-def against_remarks(grid: Grid, headings: Headings, rows: Rows, marks: Marks) -> list[Problem]:
+def against_remarks(grid: Grid, headings: Headings, rows: Rows, marks: Marks, legend: Legend) -> list[Problem]:
     """Refuse ballots whose 备注 says that they are blank while they are marked (T338), and a 备注 that is a sign
     (T342): the row was typed one column too far."""
     if headings.remark is None:
@@ -77,7 +77,7 @@ def against_remarks(grid: Grid, headings: Headings, rows: Rows, marks: Marks) ->
         ),
     )
     return problems + each(
-        rows[called_blank & _typed(grid, headings, rows, marks)].tolist(),
+        rows[called_blank & _typed(grid, headings, rows, marks, legend)].tolist(),
         lambda row: error(
             "T338",
             grid.place(row, column),
@@ -87,9 +87,11 @@ def against_remarks(grid: Grid, headings: Headings, rows: Rows, marks: Marks) ->
     )
 
 
-def _typed(grid: Grid, headings: Headings, rows: Rows, marks: Marks) -> Flags:
+def _typed(grid: Grid, headings: Headings, rows: Rows, marks: Marks, legend: Legend) -> Flags:
     """Mark ballots with a name, or with a sign that says more than an empty cell or an abstention."""
     blank = grid.blank()
+    if legend.typed:
+        blank = blank | grid.among([code for code, text in enumerate(grid.texts) if legend.is_undrawn(text)])
 
     def filled(columns: Sequence[int]) -> Flags:
         cells = grid.codes[np.array(columns, dtype=np.int64)[:, np.newaxis], rows]
@@ -169,6 +171,11 @@ def read_write_ins(
             row = int(rows[ballot])
             sign = "" if sign_column is None else grid.text(row, sign_column).strip()
             written = grid.text(row, name_column).strip().removesuffix("同志")
+            # Where an empty place approves, the typists' sign for it is their only way to approve a name.
+            if method.legend.is_undrawn(sign) and not (written and method.legend.empty is Mark.APPROVE):
+                if not written:
+                    continue
+                sign = ""
             mark = read_mark(sign, method.legend, method.foreign_marks) if sign else None
             if len(problems) > LISTED_AT_MOST:
                 break

@@ -31,13 +31,16 @@ class Line:
     paths: Sequence[str]
     present: int | None = None
     legend: str | None = None
+    others: Sequence[tuple[str, object]] = ()  # options with their values
 
     def with_seats(self, seats: Sequence[int]) -> str:
         """Return the whole line."""
         option = "--from " if self.to.startswith("init") else ""
         files = " ".join(option + argument(path) for path in self.paths)
         options = {"seats": ",".join(map(str, seats)), "present": self.present, "legend": self.legend}
-        return f"tally {self.to} {files}" + "".join(f" --{name} {value}" for name, value in options.items() if value)
+        said = [f" --{name} {value}" for name, value in options.items() if value]
+        said += (f" --{name} {argument(str(value))}" for name, value in self.others if value)
+        return f"tally {self.to} {files}{''.join(said)}"
 
 
 @frozen

@@ -23,6 +23,7 @@ if TYPE_CHECKING:
     from typer._click import Context, Parameter
 
 _WITH_CODES = ("verify", "diff")
+_ONCE = ("--seats", "--present", "--entitled")  # the parser would take the last without a word
 _WITH_FILES = {"count": "--second", "init": "--from"}
 
 
@@ -43,6 +44,15 @@ class Command(TyperCommand):
     def parse_args(self, ctx: Context, args: list[str]) -> list[str]:
         """Parse as typer does; what is wrong is said of this command, and words too many are."""
         args = option_repeated(args, _WITH_FILES[self.name]) if self.name in _WITH_FILES else args
+        for option in (name for param in self.params if not param.multiple for name in param.opts if name in _ONCE):
+            if sum(word.partition("=")[0] == option for word in args) > 1 and not ctx.resilient_parsing:
+                raise MisuseError(
+                    say("只能写一次；几种选票的应选人数写在一起，如 --seats 7,5")
+                    if option == "--seats"
+                    else say("只能写一次"),
+                    option,
+                    ctx,
+                )
         with _of(ctx):
             left = super().parse_args(ctx, codes_joined(args) if self.name in _WITH_CODES else args)
         if left and not ctx.resilient_parsing:

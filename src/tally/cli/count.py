@@ -123,6 +123,9 @@ def command(
         place = check_place(place if partial else None)
     check_legend(legend)
     engine = engine_of(workers, cluster)
+    of_a_trial = "--seats" if seats else "--present" if present else "--legend" if legend else ""
+    if all_ is not None and of_a_trial:
+        raise MisuseError(say("只在没有选举目录时写；这里有 {file}，以它为准", file="election.toml"), of_a_trial)
     if all_ is not None:
         count_all(
             console,
@@ -146,9 +149,8 @@ def command(
 
         try_count(console, paths, second or [], places, present, legend, engine, missing, collected)
         return
-    if places or present or legend:
-        option = "--seats" if places else "--present" if present else "--legend"
-        raise MisuseError(say("只在没有选举目录时写；这里有 {file}，以它为准", file=file), option)
+    if of_a_trial:
+        raise MisuseError(say("只在没有选举目录时写；这里有 {file}，以它为准", file=file), of_a_trial)
     read = with_collected(console, read_election(file), collected)
     folder = Path(out) if out else read.folder / "out"
     if partial and place is not None:

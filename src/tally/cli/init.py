@@ -79,7 +79,12 @@ def command(
     if from_ and Path(folder).is_file():
         raise MisuseError(say("先写新建的目录，再写录入表：tally init 柳溪镇 --from {file}", file=argument(from_[0])))
     directory, given = Path(folder), None if seats is None else seats_of(seats)
-    found = ballots_alone(console, Line(f"init {folder}", from_, present, legend), given) if from_ else None
+    others = (("entitled", entitled), ("congress", congress), ("title", title))
+    found = (
+        ballots_alone(console, Line(f"init {argument(folder)}", from_, present, legend, others), given)
+        if from_
+        else None
+    )
     ballots = max(contest.ballots for contest in found.contests) if found else None
     election = _asked(console, directory, title, congress, entitled, present, ballots)
     copies = _copied(found.files, directory) if found else {}

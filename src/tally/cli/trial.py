@@ -60,7 +60,9 @@ def try_count(
     from tally.records.questions.withheld_approvals import is_of_bare_names
     from tally.records.second_thoughts import second_thoughts
 
-    found = ballots_alone(console, Line("count", paths, present, legend), seats, no_election.problems)
+    others = [*(("collected", one) for one in collected or ()), *(("second", one) for one in second)]
+    typed = Line("count", paths, present, legend, others)
+    found = ballots_alone(console, typed, seats, no_election.problems)
     crowded = [contest for contest in found.contests if present is not None and contest.ballots > present]
     if crowded:
         raise Problems([_too_many(paths, contest, present or 0) for contest in crowded])
@@ -87,9 +89,7 @@ def try_count(
     thoughts = second_thoughts(canvass, record, trial=True)
     later = (replace(one, remedy=_BARE_NAMES) if is_of_bare_names(one) else one for one in thoughts)
     strange += (*found.doubts, *(one for one in later if (one.code, one.found.values.get("name")) not in asked))
-    legends = (
-        [] if legend else [*_other_legends(canvass, paths[0], Line("count", paths, present).with_seats(found.seats))]
-    )
+    legends = [] if legend else [*_other_legends(canvass, paths[0], typed.with_seats(found.seats))]
     remarks = [one for one in canvass.remarks if not is_of_a_folder(one.code, one.place)]
     if any(one.remedy is _BARE_NAMES for one in strange):  # which says why nobody written in has a vote
         remarks = [one for one in remarks if one.code != "T683"]

@@ -109,6 +109,10 @@ class Legend:
         """Return what an empty cell means."""
         return self.meanings[""]
 
+    def is_undrawn(self, text: str) -> bool:
+        """Whether a text is the typists' own sign for a place where nothing was drawn."""
+        return (fold(text), "") in self.typed
+
     def as_json(self) -> dict[str, list[str]]:
         """Return the adopted signs as the election file and the record write them; `typed` stands beside them."""
         return {"approve": list(self.approve), "oppose": list(self.oppose), "abstain": list(self.abstain)}

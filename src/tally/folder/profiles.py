@@ -10,6 +10,7 @@ import tomllib
 from collections.abc import Mapping, Sequence
 from dataclasses import field
 from functools import cache, lru_cache
+from itertools import combinations
 from pathlib import Path
 from typing import Annotated, Any, Literal, TypedDict
 
@@ -202,10 +203,13 @@ def _profile(name: str, data: Mapping[str, Any], file: str = "") -> Profile:
     if values.get("form") == "columns" and not (marks.get("approve") or values.get("ranks")):
         reader.missing(MarkWords, "marks.approve")
     orders = _orders(values, reader)
-    if reader.problems:
-        raise Problems(reader.problems)
-    folded = {key: frozenset(map(fold_label, values.get(key, ()))) for key in ("nobody", "several", "write_in")}
     meanings = {key: frozenset(map(fold_label, listed)) for key, listed in marks.items()}
+    for one, other in combinations(meanings, 2):
+        if both := meanings[one] & meanings[other]:
+            found = say("“{text}”也写在 {key} 里", text=min(both), key=one)
+            reader.add("T380", f"marks.{other}", found, say("改正这一行"))
+    refuse(reader.problems)
+    folded = {key: frozenset(map(fold_label, values.get(key, ()))) for key in ("nobody", "several", "write_in")}
     return build(Profile, values, id=name, **patterns, **folded, marks=meanings, orders=orders)
 
 

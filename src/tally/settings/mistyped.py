@@ -189,6 +189,10 @@ def _statement(lines: list[str], at: int) -> tuple[str, int]:
     first = lines[at]
     if _is_toml(first) or _says_nothing(first) or first.lstrip()[0] in OPEN:
         return first, 1
+    if re.search(rf"[{EQUALS}]\s*$", first) and re.match(
+        rf"\s*[{re.escape(OPEN)}]\s*[{DOUBLE}{SINGLE}]", "".join(lines[at + 1 : at + 2])
+    ):
+        return f"{first}\n{lines[at + 1]}", 2  # a list of texts under its key
     closing = '"""' if first.count('"""') == 1 else "'''" if first.count("'''") == 1 else ""
     opened = 0
     for taken, line in enumerate(lines[at:], start=1):

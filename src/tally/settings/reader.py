@@ -49,7 +49,7 @@ LISTS: Mapping[Any, Message] = {
 _WRONG = object()
 _LONGEST = 200  # characters of a text that may have been meant as another kind of value
 _NOBODY = regex(r"(?is).?|\W*|暂?[无没].*|待定|no(ne)?|.*\s.*")  # or not for certain one person
-_BETWEEN_NAMES = regex("[、，,;；](?![^（(]*[）)])")
+_BETWEEN_NAMES = regex("[、，,;；](?![^（(]*[）)])|”\\s*“")
 
 
 class Table(dict[str, Any]):
@@ -194,6 +194,7 @@ class Reader:
         if key.setting.people and isinstance(written, str | list):
             texts = [written] if isinstance(written, str) else written
             people = [name.strip() for text in texts if isinstance(text, str) for name in _BETWEEN_NAMES.split(text)]
+            people = people if people == texts else [*filter(None, people)] or people  # 甲一、
             alone = isinstance(written, str) and not _NOBODY.fullmatch(written)
             if all(isinstance(text, str) for text in texts) and (alone or people != texts):
                 self.read_as(path, _shown(written), json.dumps(people, ensure_ascii=False))

@@ -37,9 +37,9 @@ class Choices:
 
     @property
     def blank(self) -> Flags:
-        """Ballots that approve no candidate."""
+        """Ballots that say nothing of any candidate."""
         own = np.array([who >= 0 for who in self.whose], dtype=bool)
-        blank: Flags = ~(self.values[own] > 0).any(axis=0)
+        blank: Flags = ~(self.values[own] != 0).any(axis=0)
         return blank
 
     @property

@@ -14,6 +14,7 @@ import numpy as np
 
 from tally.ballots.equal_ballots import ballots_of_rows, withheld
 from tally.ballots.exports.choices import Choices, Values, left_out, plain_choices, pool, ranked_choices, which
+from tally.ballots.exports.unprofiled import added_columns, crosses_for, untyped_rows
 from tally.ballots.foot import Rows, without_foot
 from tally.ballots.headings import without_column
 from tally.ballots.layouts.arranging import Matrix
@@ -54,7 +55,9 @@ def columns_of_marks(grid: Grid, contests: Sequence[Contest], setting: Setting, 
         return []
     groups = contest_groups(grid, profile, row)
     parts = []
-    for contest in contests:
+    people = [headed.person for headed in groups.get("", ())]
+    here = [one for one in contests if 2 * hits(people, keys_of(one)) > len(one.candidates)]  # a file for each contest
+    for contest in here or contests:
         columns = columns_of(groups, profile, contest)
         if columns is None:
             if len(contests) == 1 or not profile.names_contests:
@@ -62,11 +65,12 @@ def columns_of_marks(grid: Grid, contests: Sequence[Contest], setting: Setting, 
                     Part(contest, "columns", problems=(_untold(grid, row, contest, [*groups]),), profile=profile.id)
                 )
             continue
-        parts.append(_part(grid, profile, row, contest, columns, setting.choices or profile.count))
+        parts.append(_part(grid, profile, row, contest, columns, setting))
     return parts
 
 
-def _part(grid: Grid, profile: Profile, row: int, contest: Contest, headed: Sequence[Headed], count: str) -> Part:
+def _part(grid: Grid, profile: Profile, row: int, contest: Contest, headed: Sequence[Headed], setting: Setting) -> Part:
+    count = setting.choices or profile.count
     people, ranked = row - profile.people_row, profile.ranks or any(headed_column.rank > 1 for headed_column in headed)
     if ranked and not count:
         return Part(contest, "columns", problems=(which(grid, people, headed[0].column),), profile=profile.id)
@@ -103,6 +107,9 @@ def _part(grid: Grid, profile: Profile, row: int, contest: Contest, headed: Sequ
     blank = choices.blank & ~choices.void
     matrix.add("备注", np.where(blank, matrix.code("空白票"), matrix.code("")), places[0])
     problems += _foreign_marks(grid, profile, labels, strangers, rows)
+    if not (profile.names_contests or ranked):
+        problems += added_columns(grid, people, strangers, rows, profile, setting)
+        problems += (*untyped_rows(grid, places, rows), *crosses_for(grid, places, rows, profile, setting))
     problems += _pooled(grid, people, choices, pools, rows)
     problems += [left_out(grid, people, places[0], choices.left_out)] if choices.left_out else []
     problems += _other_seats(grid, people, contest, headed[0])

@@ -253,9 +253,15 @@ def _office_columns(grid: Grid, profile: Profile) -> tuple[int | None, ChoiceGro
     labels = [*map(fold_label, grid.row_texts(row))]
     first = max(column for column, label in enumerate(labels) if label in own)
     groups: dict[str, list[int]] = {}
+    office = ""
     for column, text in enumerate(grid.row_texts(row)):
-        if column > first and text.strip() and labels[column] not in others:
-            groups.setdefault(profile.bare(text), []).append(column)
+        # Where several may be chosen, the office heads only the first of its columns.
+        if text.strip() or 2 * np.count_nonzero(grid.codes[column, row + 1 :]) <= np.count_nonzero(
+            grid.codes[column - 1, row + 1 :]
+        ):
+            office = text.strip() if column > first and labels[column] not in others else ""
+        if office:
+            groups.setdefault(profile.bare(office), []).append(column)
     return (row, groups) if groups else (None, {})
 
 

@@ -233,7 +233,13 @@ def _spread(grid: Grid, matrix: Matrix, lists: Lists) -> list[Problem]:
                 if at_ not in mine
             ]
         if len(mine) < people:
-            words[:, ballot] = matrix.code(rest or ("" if lists.undrawn or (lists.everybody and mine) else ABSTAIN))
+            # What a blank ballot means, the legend says (b4′).
+            undrawn = (
+                lists.everybody
+                if mine
+                else any(grid.text(row, at).strip() in (BLANK_BALLOT, "空白") for at in lists.others)
+            )
+            words[:, ballot] = matrix.code(rest or ("" if lists.undrawn or undrawn else ABSTAIN))
         for index, (word, column) in mine.items():
             words[index, ballot], at[index, ballot] = matrix.code(word), column
     for index, candidate in enumerate(contest.candidates):

@@ -7,6 +7,7 @@ from collections.abc import Mapping, Sequence
 import numpy as np
 import numpy.typing as npt
 
+from tally.ballots.ballot_columns import BALLOT_COLUMNS
 from tally.ballots.foot import ballots_above, is_note, without_foot
 from tally.ballots.headings import folded, heading_above, unheaded, without_column
 from tally.ballots.layouts.arranging import Matrix, cut, turned
@@ -36,7 +37,7 @@ from tally.domain.message import say
 from tally.domain.problem import Problem, error
 from tally.domain.regex import regex
 from tally.names.normalise import find_person
-from tally.sheets.grid import Grid
+from tally.sheets.grid import Flags, Grid
 
 WORD: Mapping[str, str] = {"approve": APPROVE, "oppose": OPPOSE, "abstain": ABSTAIN, "unclear": UNCLEAR}
 MEANING: Mapping[str, Mark] = {
@@ -118,7 +119,10 @@ def _part(grid: Grid, lines: Lines, contest: Contest, setting: Setting) -> Part:
     matrix = Matrix(grid, rows, lines.name_row)
     for column, heading in sorted(head.others.items()):
         matrix.add(heading, grid.codes[column, rows], column)
-    must_tick = _approves_by_ticks(grid, head, rows, setting)
+    reasons = tuple(column for column, heading in head.others.items() if kind_of(heading) == "void")
+    voids = grid.told(BALLOT_COLUMNS["void"].meaning or bool) & ~grid.blank()
+    void = voids[grid.codes[[*reasons]][:, rows]].any(axis=0)
+    must_tick = np.asarray(_approves_by_ticks(grid, head, rows, setting) & ~void)
     for index, answers in head.people.items():
         problems += _candidate(grid, matrix, rows, contest.candidates[index].name, answers, setting, must_tick)
     return Part(contest, "three-columns", matrix.grid(), problems=tuple(problems))
@@ -183,7 +187,7 @@ def _candidate(
     name: str,
     answers: Mapping[str, int],
     setting: Setting,
-    must_tick: bool,
+    must_tick: Flags,
 ) -> list[Problem]:
     """Add one candidate's column: the answer ticked, none where that is allowed, or several of them (c5)."""
     kinds = list(answers)
@@ -207,7 +211,11 @@ def _candidate(
         (int(rows[ballot]), int(columns[int((state[:, ballot] == NOUGHT).argmax())]))
         for ballot in np.flatnonzero(mixed).tolist()
     ]
-    unticked = np.flatnonzero(~ticked.any(axis=0) & grid.codes[:, rows].any(axis=0)).tolist() if must_tick else []
+    unticked = (
+        np.flatnonzero(must_tick & ~ticked.any(axis=0) & grid.codes[:, rows].any(axis=0)).tolist()
+        if must_tick.any()
+        else []
+    )
     problems = each(sorted(wrong), lambda cell: _contradiction(grid, *cell))
     return problems + each(unticked, lambda ballot: _unticked(grid, int(rows[ballot]), answers["approve"], name))
 

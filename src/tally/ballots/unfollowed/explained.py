@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Collection, Sequence
+from functools import cache
 
 import numpy as np
 
@@ -50,6 +51,7 @@ _UNCLEAR = "不清|模糊|涂|划[掉去]|难辨"
 
 def unexplained(found: dict[Cell, str], piles: Sequence[Pile]) -> dict[Cell, str]:
     """Leave out words that describe the ballot beside them where it is void, in doubt, or has a name written in."""
+    routine = cache(is_routine)
     for pile in piles if found else ():
         in_doubt = np.asarray((pile.batch.marks >= Mark.ILLEGIBLE).any(axis=0))
         unusual = pile.void | in_doubt
@@ -66,7 +68,7 @@ def unexplained(found: dict[Cell, str], piles: Sequence[Pile]) -> dict[Cell, str
             explains = (
                 reason
                 or re.search(_OF_THE_PAPER, text)
-                or is_routine(text)
+                or routine(text)
                 or any(name and name in text for name in written)
             )
             # Nobody is asked about a void ballot, though it may only be parked, or one of its ○ too many be unclear.

@@ -92,11 +92,13 @@ def read_sheet(rows: list[list[str]], contest: Part, method: Part, file: str) ->
     boxes, remark = [*filter(BOX.fullmatch, columns)], "备注" if "备注" in columns else "说明"
     read = {*names, "票号", "整票无效", remark, *boxes, *(f"{box}符号" for box in boxes)}
     ballots, empty = [], "赞成" if method["writein_unmarked"] == "approve" else "弃权"  # 另选他人没有符号时
+    undrawn = {own for own, sign in method.get("typed", {}).items() if sign == "" not in method["legend"]["approve"]}
     for row in rows[top + 1 :]:
         cells = {heading: row[at].strip() if at < len(row) else "" for heading, at in columns.items()}
         if all(cells.get(at, "") in ("", "否" * (at == "整票无效")) for at in read) or plain(cells["票号"]) == "合计":
             continue  # 空行和合计行不是选票；整票无效写“否”，同空着一样
         void, file = (VOID | {"": "", "否": ""})[plain(cells.get("整票无效", ""))], cells.get("出处", file)
+        cells |= {f"{at}符号": "" for at in boxes if plain(cells.get(f"{at}符号", "")) in undrawn}  # 表示没有画
         times = 1 if "张数" in names else int(plain(cells.get("张数", "")).rstrip("张份") or 1)
         for nth in [f"/{one + 1}" for one in range(times)] if times > 1 else [""]:  # 7号这一行的第三张是 7/3
             others = {at: [cells[at], read_mark(cells.get(f"{at}符号") or empty, method)] for at in boxes if cells[at]}

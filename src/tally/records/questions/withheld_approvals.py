@@ -49,7 +49,7 @@ _WITHHELD = {
         say("票上一个不赞成也没有，另选的人没有算作赞成"),
         say(
             "再看原票：画了不赞成的补录（写姓名的表，加一列“不赞成的候选人”）；与原票相同的，不用改。"
-            "大会通过的办法允许不反对就另选的，在 election.toml 的 legend 下面照抄：writein_needs_oppose = false"
+            "现在是照“反对几人才能另选几人”计的（[method] 的 writein_needs_oppose），核对是否与大会通过的办法一致"
         ),
     ),
     Why.UNSIGNED: (say("另选他人只有姓名、没有符号，没有算作赞成"), _LOOK_AGAIN),

@@ -82,3 +82,13 @@ def test_no_setting_lets_ballots_typed_again_through(tmp_path: Path) -> None:
 
 def test_teams_in_full_width_digits(tmp_path: Path) -> None:
     assert "找不到“第2组”" in counted(tmp_path, {"第１组": range(1, 21), "第３组": range(21, 41)}).err
+
+
+@pytest.mark.parametrize("labels", [(3, 10, 12, 32), ("1-3", "1-4", "2-3", "2-4")])
+def test_heaps_labelled_otherwise(labels: Iterable[object], tmp_path: Path) -> None:
+    assert "T355" not in codes(counted(tmp_path, {"票": zip(labels, (3, 7, 2, 20), strict=True)}))
+
+
+def test_first_rows_lost_where_a_small_box_ends(tmp_path: Path) -> None:
+    piles = {"一组": range(1, 31), "二组": range(6, 26), "流动票箱": range(1, 6)}
+    assert "没有票号1–5（二组）" in counted(tmp_path, {**piles}, 5, PER_FILE).err

@@ -56,7 +56,7 @@ def test_one_of_the_tied_withdraws(left: int, status: int, tmp_path: Path) -> No
 
 
 @pytest.mark.parametrize(
-    ("line", "said"), [('ineligible = ["钱夏至"]', "钱夏至不能当选"), ("issued = 11", "发出11张"), ("issued = 10", "")]
+    ("line", "said"), [('ineligible = ["钱夏至"]', "钱夏至不能当选"), ('ineligible = ["冯小寒"]', "")]
 )
 def test_the_settings_of_a_place(line: str, said: str, tmp_path: Path) -> None:
     place = a_whole_folder(tmp_path / "东", WRITTEN, contest=line, present=11)

@@ -10,7 +10,7 @@ from struct import pack
 
 import pytest
 
-from building import NAMES, TEN, a_folder, a_whole_folder, a_workbook, ballot_rows
+from building import HEADER, NAMES, TEN, a_folder, a_whole_folder, a_workbook, ballot_rows, edit_settings
 from cli.test_one_way_on import codes
 from refuse.xlsb import OFFICE, RELATIONS, an_xlsb, record, wide
 from running import Run, tally
@@ -35,20 +35,23 @@ def exported(folder: Path, rows: Rows, *more: str, present: int = 10, profile: s
     return tally("count", "票.xlsx", cwd=folder)
 
 
+@pytest.mark.parametrize("usual", ["", "否", "有效"])
+def test_a_void_ballot_in_an_export(usual: str, tmp_path: Path) -> None:
+    assert codes(exported(tmp_path, [*([*row, usual] for row in ONES[:9]), [*ONES[9], "有记号"]], "整票无效")) == []
+    assert approvals(tmp_path) == [9, 9, 6, 3]
+
+
 @pytest.mark.parametrize(
-    ("heading", "usual", "odd"),
-    [
-        ("整票无效", "", "有记号"),
-        ("整票无效", 0, 1),
-        ("是否有效", "是", "否"),
-        ("另选人姓名", "", "钱夏至"),
-        ("钱夏至", 0, 1),
-    ],
+    ("heading", "usual", "odd"), [("是否有效", "是", "否"), ("另选人姓名", "", "钱夏至"), ("钱夏至", 0, 1)]
 )
 def test_a_column_that_the_profile_does_not_know(heading: str, usual: object, odd: object, tmp_path: Path) -> None:
     rows = [[*row, usual] for row in ONES]
     assert codes(exported(tmp_path / "a", rows, heading)) == []
-    assert codes(exported(tmp_path / "b", [*rows[:9], [*ONES[9], odd]], heading)) == ["T383"]
+    assert "党委委员 › F1" in exported(tmp_path / "b", [*rows[:9], [*ONES[9], odd]], heading).err
+
+
+def test_a_number_twice_beside_a_heap(tmp_path: Path) -> None:
+    assert codes(exported(tmp_path, [[*ONES[0], 8], ONES[6], ONES[6]], "张数")) == ["T344"]
 
 
 def test_heaps_in_an_export(tmp_path: Path) -> None:
@@ -103,3 +106,12 @@ def test_exchanged_columns_in_a_short_columnar_file(tmp_path: Path) -> None:
     a_whole_folder(tmp_path, [*usual[:60], *(one[3] + one[1:3] + one[0] for one in usual[60:])])
     tally("convert", "ballots.xlsx", "票.parquet", cwd=tmp_path)
     assert "T880" in codes(tally("count", "票.parquet", cwd=tmp_path))
+
+
+def test_names_typed_beside_the_ones(tmp_path: Path) -> None:
+    edit_settings(
+        a_folder(tmp_path, extra='[input]\nprofile = "zero-one"'),
+        ("ballot_order", "writein_needs_oppose = false\nballot_order"),
+    )
+    a_workbook(tmp_path / "票.xlsx", {"党委委员": [HEADER, *ONES[:9], [*ONES[9], "钱夏至", "○"]]})
+    assert tally("count", "票.xlsx", "--json", cwd=tmp_path).json["contests"][0]["write_ins"][0]["approve"] == 1

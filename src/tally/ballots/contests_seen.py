@@ -7,6 +7,7 @@ from dataclasses import replace
 from itertools import combinations
 from pathlib import PurePath
 
+from tally.ballots.guessing.people import candidates_named
 from tally.ballots.inspection import FileSeen, PartSeen
 from tally.ballots.layouts.office_titles import office_in
 from tally.ballots.layouts.tally_blocks import is_sum, sums_up
@@ -120,7 +121,7 @@ def _told_apart(parts: Sequence[tuple[str, PartSeen]]) -> list[PartSeen]:
     others = (
         part
         for part in unlike
-        if part.layout != "names" or {*part.candidates}.isdisjoint(first[part.office].candidates)
+        if part.layout != "names" or not _mostly_among(part.candidates, first[part.office].candidates)
     )
     twice = {part.office for part in others if _is_of_a_team(part)}
     paths = {file: PurePath(file) for file, part in parts if part.office in twice}
@@ -189,10 +190,12 @@ def signs_seen(parts: Sequence[PartSeen]) -> frozenset[str]:
 
 def _together(contest_id: str, office: str, parts: Sequence[PartSeen]) -> ContestSeen:
     said = [part.seats or (1 if part.ordered else 0) for part in parts]
+    spelt = tuple(dict.fromkeys(name for part in parts for name in part.candidates))
+    people = tuple(who.name for who in candidates_named(spelt))  # one team writes 王芳, another 王 芳（女）
     return ContestSeen(
         id=contest_id,
         office=office,
-        candidates=tuple(dict.fromkeys(name for part in parts for name in part.candidates)),
+        candidates=people if parts[1:] and len(people) < len(spelt) else spelt,
         ballots=sum(part.ballots or 0 for part in parts),
         seats=next((seats for seats in reversed(said) if seats), 0),
         teams=_teams_among(parts),
@@ -204,7 +207,9 @@ def _for_all_teams(office: str, found: Mapping[str, Sequence[PartSeen]]) -> str:
     """Return what a contest is called; never after a team (一组纪委), whose sheet would pass for the only one."""
     offices, (first, *others) = [*found], found[office]
     halves = _is_of_a_team(first) and first.office == office and any(part.office != office for part in others)
-    if not (teams_named(office) or _teams_among(found[office]) > 1 or halves):
+    if not (
+        teams_named(office) or (_teams_among(found[office]) > 1 and any(map(_is_of_a_team, found[office]))) or halves
+    ):
         return office
     for body in ("党委", "纪委"):
         if [other for other in offices if body in other] == [office]:
@@ -215,13 +220,19 @@ def _for_all_teams(office: str, found: Mapping[str, Sequence[PartSeen]]) -> str:
 def _teams_among(parts: Sequence[PartSeen]) -> int:
     """Return how many sheets are called after teams: by number, or each otherwise (A组, 张三, 东片)."""
     called = {part.office for part in parts if _is_of_a_team(part) and not _UNNAMED.fullmatch(part.office)}
-    numbered = sum(bool(teams_named(part.office)) for part in parts)
+    numbered = sum(bool(teams_named(part.office) or teams_named(part.place.partition(" › ")[2])) for part in parts)
     return len(called) if len(called) > max(1, numbered) else numbered
 
 
 def _mostly_the_same(people: Collection[str], others: Collection[str]) -> bool:
     mine, theirs = ({*map(name_key, some)} for some in (people, others))
     return 2 * len(mine & theirs) > len(mine | theirs)
+
+
+def _mostly_among(people: Collection[str], others: Collection[str]) -> bool:
+    """Whether half of the shorter list is in the longer. Somebody may stand for both committees."""
+    mine, theirs = ({*map(name_key, some)} for some in (people, others))
+    return 2 * len(mine & theirs) >= min(len(mine), len(theirs))
 
 
 def _is_of_a_team(part: PartSeen) -> bool:
@@ -239,5 +250,7 @@ def _office(part: PartSeen, found: Mapping[str, Collection[PartSeen]]) -> str:
     if _is_of_a_team(part):
         alike = (office for office, (first, *_) in found.items() if _mostly_the_same(people, first.candidates))
         return next(alike, part.office)
-    same = (office for office, parts in found.items() if any(people & set(other.candidates) for other in parts))
+    same = (
+        office for office, parts in found.items() if any(_mostly_among(people, other.candidates) for other in parts)
+    )
     return next(same, PurePath(part.office).stem)

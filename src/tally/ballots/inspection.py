@@ -197,10 +197,9 @@ def _parts(grid: Grid, contests: Sequence[Contest], setting: Setting) -> list[Pa
 
 def _guessed(seen: PartSeen, part: Part, sheet: Grid, seats: int | None) -> PartSeen:
     candidates = tuple(candidate.name for candidate in part.contest.candidates)
-    unsaid = ("T257", "T857")  # nobody has said how many are to be elected, nor which sign approves
+    unsaid = ("T257", "T857", "T875")  # nobody has said how many are to be elected, nor which sign approves
     problems = tuple(problem for problem in seen.problems if problem.code not in unsaid)
-    if part.grid is sheet:
-        problems = tuple(_perhaps_unopposed(problem, sheet) for problem in problems)
+    problems = tuple(_perhaps_unopposed(problem, sheet, turned=part.layout == "transposed") for problem in problems)
     if seen.mentions:
         commonest = next((fold(sign) for sign in seen.signs if sign), "")
         all_but = any(ALL.fullmatch(text) or EXCEPT.fullmatch(text) for text in map(str.strip, sheet.texts))
@@ -209,10 +208,12 @@ def _guessed(seen: PartSeen, part: Part, sheet: Grid, seats: int | None) -> Part
     return replace(seen, problems=problems, candidates=candidates, seats=seats, ordered=part.ordered)
 
 
-def _perhaps_unopposed(problem: Problem, sheet: Grid) -> Problem:
+def _perhaps_unopposed(problem: Problem, sheet: Grid, *, turned: bool) -> Problem:
     """Give the way out for a heading with nothing under it: a rare name that nobody crossed out looks like any word."""
     row, column = (addressed(problem.place) if problem.code == "T331" else None) or (0, None)
-    if column is None or sheet.origin is not None or sheet.codes[column, row + 1 :].any():
+    if column is None or sheet.origin is not None or not sheet.text(row, column):
+        return problem
+    if (sheet.codes[column + 1 :, row] if turned else sheet.codes[column, row + 1 :]).any():
         return problem
     found = say("“{heading}”下面一格也没有填，看不出是不是候选人", heading=sheet.text(row, column).strip())
     remedy = say("是候选人的，在第一张票的这一格照票面写“赞成”或“弃权”；不是的，删去这一列")

@@ -13,6 +13,7 @@ from tally.ballots.contests_seen import ContestSeen
 from tally.ballots.inspection import PartSeen
 from tally.domain.message import say
 from tally.domain.problem import Problem, warning
+from tally.names.normalise import name_key
 
 _SELDOM = 10  # a candidate is named on more than one ballot in so many
 _SHOWN = 5
@@ -20,7 +21,8 @@ _SHOWN = 5
 
 def unsure_people(contest: ContestSeen, parts: Sequence[PartSeen], where: str) -> Iterator[Problem]:
     """Warn where a contest's candidates may be others than its ballot had (T894, T281)."""
-    own = [part for part in parts if {*part.candidates} <= {*contest.candidates}]
+    keys = Counter(map(name_key, contest.candidates))
+    own = [part for part in parts if {*map(name_key, part.candidates)} <= keys.keys()]
     for name in dict.fromkeys(name for part in own for name in part.added):
         found = say("“{name}”一列常常空着，与别人不同，已算作一名候选人，也算进了差额", name=name)
         remedy = say(
@@ -30,7 +32,15 @@ def unsure_people(contest: ContestSeen, parts: Sequence[PartSeen], where: str) -
     if not all(part.mentions for part in own):  # some sheet has them as headings
         return
     remedy = say("对照一张选票：候选人不同的，建选举目录，在 candidates.xlsx 里照选票改好再计；相同的，不用改")
-    mentions = sum((Counter(part.mentions) for part in own), Counter[str]())
+    mentions, listed = Counter[str](), {name_key(name): name for name in contest.candidates}
+    for name, times in (one for part in own for one in part.mentions.items()):
+        mentions[name if name in contest.candidates else listed.get(name_key(name), name)] += times
+    for key in (key for key, bearers in keys.items() if bearers > 1):
+        alike = tuple(name for name in contest.candidates if name_key(name) == key)
+        if sum(mentions[name] for name in alike) <= contest.ballots:  # else some ballot has both
+            yield warning(
+                "T894", where, say("{names}算作了不同的候选人；是同一个人的，票就分开了", names=alike), remedy
+            )
     seldom = [name for name in contest.candidates if _SELDOM * mentions[name] <= contest.ballots]
     if any(part.by_exception for part in own):
         found = say(

@@ -12,7 +12,7 @@ from tally.domain.regex import regex
 MOST_IN_A_ROW = 3  # numbers that are told one by one
 _OF_A_TEAM = regex(r"^\w\W?$|[\d组团箱]")  # before a number; the ballots that lack may then be another team's
 LAST_DIGITS = regex(r"(?s)(.*?)(\d{1,9})号?")
-_NOTED = regex(r"()(\d{1,9})\([^\d组团]+\)")  # 41（流动）
+_NOTED = regex(r"(\d{1,9})\([^\d组团]+\)")  # 41（流动）
 _HUNDRED = 100
 
 _Runs = dict[str, list[tuple[int, int]]]  # first numbers and stops, by what stands before them
@@ -82,15 +82,20 @@ def _first_due(runs: _Runs) -> dict[str, int]:
 def _by_prefix(parts: Iterable[Numbers]) -> tuple[_Runs, dict[str, int]]:
     runs: _Runs = defaultdict(list)
     widths: dict[str, int] = {}  # of numbers that are filled up with noughts
+    noted: list[int] = []
     for part in parts:
         starts, stops = part.runs
         runs[""] += zip(starts.tolist(), stops.tolist(), strict=True)
         for text in part.texts:
-            if ending := LAST_DIGITS.fullmatch(text) or _NOTED.fullmatch(text):
+            if ending := LAST_DIGITS.fullmatch(text):
                 series = ending[1].upper() if any(map(str.isalnum, ending[1])) else ""  # a star only points at a number
                 runs[series].append((int(ending[2]), int(ending[2]) + 1))
                 widths |= {series: len(ending[2])} if series and ending[2].startswith("0") else {}
+            elif ending := _NOTED.fullmatch(text):
+                noted.append(int(ending[1]))
     plain = runs[""]
+    if len(noted) <= _HUNDRED and not any(at <= number < end for number in noted for at, end in plain):
+        plain += ((number, number + 1) for number in {*noted})  # else they have a numbering of their own
     for series in [one for one in runs if one and len(runs[one]) <= MOST_IN_A_ROW and len(runs) <= _HUNDRED]:
         first, stop = min(runs[series])[0], max(runs[series])[1]
         if any(end == first for _, end in plain) and not any(at < stop and first < end for at, end in plain):

@@ -5,6 +5,7 @@ Both are read off the numbers themselves, so they give clues and questions, and 
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
 from itertools import chain
 
@@ -35,7 +36,10 @@ def numberings(parts: Sequence[Numbers]) -> list[list[int]]:
         apart, nearest = min(((abs(span.start - end.stop), nth) for nth, end in enumerate(ends)), default=(0, 0))
         seam = ends and _SEAM * apart <= len(ends[nearest]) and ends[nearest].stop < span.stop
         beyond = ends and all(end.stop <= span.start for end in ends)
-        if span.start > MOST_IN_A_ROW and (seam or beyond):
+        # A team that has lost its first rows may begin where a small box ends; a box may go on from the hall's total.
+        lost = ends and _SEAM * ends[nearest].stop <= max(end.stop for end in ends) + span.stop
+        of_all = apart and span.start - 1 == sum(parts[one].size for group in found for one in group)
+        if span.start > MOST_IN_A_ROW and (seam or beyond) and not (lost or of_all):
             found[nearest].append(at)
         else:
             found.append([at])
@@ -44,24 +48,32 @@ def numberings(parts: Sequence[Numbers]) -> list[list[int]]:
 
 def of_every_ballot(parts: Sequence[Numbers]) -> Sequence[Numbers]:
     """Return the numbers of piles of one numbering, with all that their heaps stand for. 1-3 says which they are; a
-    heap of three with the number 1 has 2 and 3 too, unless any heap would so get another row's number.
+    heap of three with the number 1 has 2 and 3 too, unless any heap would so get another row's number, or stand apart.
 
     >>> from dataclasses import replace
     >>> [of_every_ballot([replace(Numbers.of(np.array([1, last])), heaps=(("1", 3),))])[0].size for last in (4, 2)]
     [4, 2]
     """
-    if not any(part.heaps for part in parts):
+    if not any(part.heaps for part in parts) or len(parts) > _MOST_PILES:
         return parts
     onwards = [_spread(part, onwards=True) for part in parts]
-    return [_spread(part, onwards=False) for part in parts] if doubles(onwards) else onwards
+    firsts = ((key, size) for part in parts for text, size in part.heaps if isinstance(key := number_key(text), int))
+    joined = (
+        key == 1 or any(one.has(str(key - 1)) or one.has(str(key + size)) for one in onwards) for key, size in firsts
+    )
+    return onwards if not doubles(onwards) and all(joined) else [_spread(part, onwards=False) for part in parts]
 
 
 def _spread(part: Numbers, *, onwards: bool) -> Numbers:
     if not part.heaps or part.size + sum(size for _, size in part.heaps) > FEW:
         return part
+    sizes = {str(number_key(text)): size for text, size in part.heaps}
+    hyphens = [text for text in part.texts if re.fullmatch(r"\d+-\d+", text)]
+    labels = {*hyphens} if any(not numbers_named(text, sizes.get(text, 1)) for text in hyphens) else ()  # team-heap
     heaps = {
         str(number_key(text)): numbers_named(text, size) or (_from(text, size) if onwards else [text])
         for text, size in part.heaps
+        if number_key(text) not in labels
     }
     whole = chain.from_iterable(map(range, *part.runs))
     rows = (*map(str, whole), *part.texts)

@@ -14,7 +14,15 @@ import numpy as np
 
 from tally.ballots.equal_ballots import ballots_of_rows, withheld
 from tally.ballots.exports.choices import Choices, Values, left_out, plain_choices, pool, ranked_choices, which
-from tally.ballots.exports.unprofiled import added_columns, crosses_for, untyped_rows
+from tally.ballots.exports.unprofiled import (
+    NOT_VOID,
+    crosses_for,
+    holds_names,
+    of_which_contest,
+    other_people,
+    typed_columns,
+    untyped_rows,
+)
 from tally.ballots.foot import Rows, without_foot
 from tally.ballots.headings import without_column
 from tally.ballots.layouts.arranging import Matrix
@@ -65,11 +73,13 @@ def columns_of_marks(grid: Grid, contests: Sequence[Contest], setting: Setting, 
                     Part(contest, "columns", problems=(_untold(grid, row, contest, [*groups]),), profile=profile.id)
                 )
             continue
-        parts.append(_part(grid, profile, row, contest, columns, setting))
+        parts.append(_part(grid, profile, row, contest, columns, setting, alone=len(here) < 2))
     return parts
 
 
-def _part(grid: Grid, profile: Profile, row: int, contest: Contest, headed: Sequence[Headed], setting: Setting) -> Part:
+def _part(
+    grid: Grid, profile: Profile, row: int, contest: Contest, headed: Sequence[Headed], setting: Setting, *, alone: bool
+) -> Part:
     count = setting.choices or profile.count
     people, ranked = row - profile.people_row, profile.ranks or any(headed_column.rank > 1 for headed_column in headed)
     if ranked and not count:
@@ -102,19 +112,42 @@ def _part(grid: Grid, profile: Profile, row: int, contest: Contest, headed: Sequ
     words = np.array([matrix.code(word) for word in (OPPOSE, ABSTAIN, APPROVE)], dtype=np.int32)
     for index, candidate in enumerate(contest.candidates):
         matrix.add(candidate.name, words[choices.of(index) + 1], places[whose.index(index)])
-    if choices.void.any():
-        matrix.add("整票无效", np.where(choices.void, matrix.code("超选"), matrix.code("")), places[0])
-    blank = choices.blank & ~choices.void
-    matrix.add("备注", np.where(blank, matrix.code("空白票"), matrix.code("")), places[0])
+    by_hand = not (profile.names_contests or ranked)
+    typed = typed_columns(grid, people, strangers, rows, profile) if by_hand else {}
+    if not alone:
+        problems += (of_which_contest(grid, people, column) for column, kind in typed.items() if kind != "times")
+    _add_beside(matrix, people, typed, choices, places[0])
+    problems += suspicious(grid, rows, [*typed]) if typed else ()
+    strangers = [column for column in strangers if column not in typed]
     problems += _foreign_marks(grid, profile, labels, strangers, rows)
-    if not (profile.names_contests or ranked):
-        problems += added_columns(grid, people, strangers, rows, profile, setting)
+    if by_hand:
+        problems += other_people(grid, people, strangers, rows, profile, setting)
         problems += (*untyped_rows(grid, places, rows), *crosses_for(grid, places, rows, profile, setting))
     problems += _pooled(grid, people, choices, pools, rows)
     problems += [left_out(grid, people, places[0], choices.left_out)] if choices.left_out else []
     problems += _other_seats(grid, people, contest, headed[0])
     problems.append(read_by_profile(grid, people, profile, count if ranked else ""))
     return Part(contest, "columns", matrix.grid(), problems=tuple(problems), profile=profile.id, ordered=ranked)
+
+
+def _add_beside(matrix: Matrix, row: int, typed: Mapping[int, str], choices: Choices, first: int) -> None:
+    """Add the columns that people have `typed`, and what the marks themselves tell: too many choices, or none."""
+    grid, void = matrix.source, next((column for column, kind in typed.items() if kind == "void"), None)
+    for column in (column for column in typed if column != void):
+        matrix.take(grid.text(row, column), column)
+    reasons = remarks = np.full(len(matrix.rows), matrix.code(""))
+    if void is not None:
+        valid = grid.among([code for code in grid.used(grid.codes[void]) if fold_label(grid.texts[code]) in NOT_VOID])
+        reasons = np.where(valid[grid.codes[void, matrix.rows]], reasons, grid.codes[void, matrix.rows])
+        if (remark := column_called(grid, row, ["备注"])) is not None:  # which explains 其他
+            remarks = grid.codes[remark, matrix.rows]
+    if void is not None or choices.void.any():
+        matrix.add("整票无效", np.where(choices.void, matrix.code("超选"), reasons), first if void is None else void)
+    others = [column for column in typed if "另选" in grid.text(row, column)]
+    blank = (
+        choices.blank & ~choices.void & (remarks == matrix.code("")) & ~grid.codes[others][:, matrix.rows].any(axis=0)
+    )
+    matrix.add("备注", np.where(blank, matrix.code("空白票"), remarks), first)
 
 
 def _whose(
@@ -137,7 +170,7 @@ def _whose(
         elif index is not None:
             own[headed_column.column] = index
             taken.add((index, headed_column.rank))
-        elif pooled:
+        elif pooled and (profile.names_contests or profile.ranks or not holds_names(grid, row, headed_column.column)):
             pools.append(headed_column.column)
         elif fold_label(headed_column.person) not in fields:
             strangers.append(headed_column.column)

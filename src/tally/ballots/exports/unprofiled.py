@@ -21,33 +21,52 @@ from tally.names.normalise import name_key
 from tally.names.titles import is_likely_name
 from tally.sheets.grid import Grid
 
-_AS_A_TABLE = say("要照它计的，删去 election.toml 里 profile 那一行，当作普通的录入表再计；与计票无关的，删去这一列")
+NOT_VOID = frozenset({"有效", "否", "0", "false"})
+_NOBODY = frozenset("无-—/")
 
 
-def added_columns(
+def typed_columns(grid: Grid, row: int, columns: Iterable[int], rows: Rows, profile: Profile) -> dict[int, str]:
+    """Return those `columns` that void, multiply or judge ballots or write names in, with their kinds ("" for the last
+    two). They are read as in any entry."""
+    found = {}
+    for column in columns:
+        heading = folded(grid.text(row, column))
+        kind, said = ballot_column(heading) or "", _said(grid, column, rows, profile)
+        named = (is_write_in(heading) or heading.startswith("另选")) and (heading.endswith("符号") or said - _NOBODY)
+        if named or (said and (kind in ("void", "times") or heading in VERDICTS)):
+            found[column] = kind
+    return found
+
+
+def holds_names(grid: Grid, row: int, column: int) -> bool:
+    """Whether a column 另选他人 has the names themselves, and not a machine's marks."""
+    texts = (grid.texts[code].strip() for code in grid.used(grid.codes[column, row + 1 :]))
+    return "另选" in grid.text(row, column) and any(map(is_likely_name, texts))
+
+
+def _said(grid: Grid, column: int, rows: Rows, profile: Profile) -> set[str]:
+    labels = {fold_label(grid.texts[code]) for code in grid.used(grid.codes[column, rows])}
+    return labels - {"", *profile.marks.get("abstain", ())}
+
+
+def of_which_contest(grid: Grid, row: int, column: int) -> Problem:
+    """Return the problem of such a column beside several contests (T383)."""
+    found = say("几种选票在一张表里，分不清“{heading}”一列是哪一种的", heading=grid.text(row, column).strip()[:20])
+    return error("T383", grid.place(row, column), found, say("每种选票各用一张工作表，以所选职务为名"))
+
+
+def other_people(
     grid: Grid, row: int, columns: Iterable[int], rows: Rows, profile: Profile, setting: Setting
 ) -> Iterator[Problem]:
-    """Refuse unread `columns` that void or multiply some ballots or write names in, and warn of approvals under a
-    name that is no candidate's (T383): that may be of a contest which is not counted here."""
+    """Warn of approvals under a name that is no candidate's (T383); it may be of a contest not counted here."""
     for column in columns:
-        heading = grid.text(row, column).strip()
-        labels = {fold_label(grid.texts[code]) for code in grid.used(grid.codes[column, rows])}
-        said, kind = labels - {"", "无", *profile.marks.get("abstain", ())}, ballot_column(folded(heading))
-        found = say("“{heading}”一列有内容，格式“{profile}”不读这一列", heading=heading[:20], profile=profile.id)
-        judged = folded(heading) in VERDICTS and len(labels) > 1
-        if judged or (
-            said - {"1"}
-            if kind == "times"
-            else said and (kind == "void" or is_write_in(heading) or heading.startswith("另选"))
-        ):
-            yield error("T383", grid.place(row, column), found, _AS_A_TABLE)
-        elif (
-            said & profile.marks.get("approve", frozenset())
-            and not (kind or heading.isascii())
-            and is_likely_name(name_key(heading))
-            and not stands(heading, setting.contests)
-        ):
-            yield warning("T383", grid.place(row, column), found, _AS_A_TABLE)
+        name = grid.text(row, column).strip()
+        somebody = not (name.isascii() or ballot_column(folded(name))) and is_likely_name(name_key(name))
+        chosen = somebody and not _said(grid, column, rows, profile).isdisjoint(profile.marks.get("approve", ()))
+        if chosen and not stands(name, setting.contests):
+            found = say("“{heading}”一列有内容，格式“{profile}”不读这一列", heading=name[:20], profile=profile.id)
+            remedy = say("是另选的人，逐票填在“另选他人1”“另选他人1符号”两列，再删去这一列；是别的选举的，不用改")
+            yield warning("T383", grid.place(row, column), found, remedy)
 
 
 def untyped_rows(grid: Grid, columns: Sequence[int], rows: Rows) -> Iterator[Problem]:

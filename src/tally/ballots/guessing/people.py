@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Iterator, Sequence
 from functools import lru_cache
 
@@ -31,6 +32,7 @@ from tally.sheets.annotations import is_remark, is_result, is_total
 from tally.sheets.grid import Flags, Grid
 
 MOST_PEOPLE = 1000
+_A_HANDFUL = 6  # rows; on so few ballots nobody need have a mark
 _NAMESAKES = 3  # of one name on one ballot
 _OF_THE_BALLOT = frozenset({"状态", "无效", "无效票", "废票", "作废", "空白票", "存疑", "存疑票"})
 SIGNLIKE = frozenset(
@@ -61,7 +63,7 @@ def _over_signs(grid: Grid) -> Iterator[list[str]]:
     signlike, blank = np.array([is_sign(text) for text in grid.texts], dtype=bool), grid.blank()
     signlike |= _own_signs(grid)
     coded = signlike | np.array([text in ("2", "3", "-1") for text in grid.texts], dtype=bool)
-    sparse = 2 * np.count_nonzero(grid.codes[1:, 1:]) < grid.codes[1:, 1:].size
+    sparse = grid.rows <= _A_HANDFUL or 2 * np.count_nonzero(grid.codes[1:, 1:]) < grid.codes[1:, 1:].size
     for row in range(min(grid.rows - 1, WITHIN)):
         below = grid.codes[:, row + 1 :]
         some: Flags = np.any(~blank[below], axis=1)
@@ -143,6 +145,9 @@ def candidates_named(texts: Iterable[str]) -> tuple[Candidate, ...]:
     found: list[Candidate] = []
     for key, written in notes.items():
         apart = [*filter(None, written)]
+        facts = [{*re.split("[,，、\\s]+", note)} for note in apart[: _NAMESAKES + 1]]
+        if set[str]().union(*facts) in facts:  # 女 and 女，回族 tell nobody apart
+            apart = []
         if 1 < len(apart) <= _NAMESAKES and all(map(describes, apart)):
             found += (Candidate(told_apart(key, note), told_apart(key, note), distinction=note) for note in apart)
         else:

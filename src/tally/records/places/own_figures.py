@@ -23,7 +23,7 @@ _NAMED = 5  # files
 
 def own_figures(canvass: Canvass, partials: Sequence[Partial]) -> Iterator[Problem]:
     """Warn of another number present that elects others, of a number collected that is neither the place's nor the
-    hall's, of more ballots issued, of somebody barred there, of places that were expected there and are not merged, and
+    hall's, of somebody barred there, of places that were expected there and are not merged, and
     of hand counts that differ (T857)."""
     merged = {partial.place for partial in partials}
     remedy = say("问明哪个数对：在这里的 election.toml 改正，或补上漏的票，再合并；那个点的设置是旧的，不用改")
@@ -58,9 +58,6 @@ def _differences(canvass: Canvass, partial: Partial, merged: set[str]) -> Iterat
                 **figures,
             )
         contest = result.contest
-        if contest.collected is None and (issued := stated.issued.get(contest.id, 0)) > result.collected:
-            figures = {"issued": issued, "total": result.collected}
-            yield say("这个点的设置写着{office}发出{issued}张，全场录入{total}张", office=contest.office, **figures)
         ahead = (
             contest.candidates[who].key if isinstance(who, int) else who
             for who in (*result.outcome.elected, *result.outcome.tied)

@@ -55,7 +55,6 @@ class Stated:
     present: int | None = None
     collected: Mapping[str, int] = field(default_factory=dict)
     places: Sequence[str] = ()
-    issued: Mapping[str, int] = field(default_factory=dict)
     ineligible: Mapping[str, Sequence[str]] = field(default_factory=dict)
 
 
@@ -150,12 +149,9 @@ def make_partial(
 
 def _stated(election: Election) -> dict[str, Any]:
     collected = {one.id: one.collected for one in election.contests if one.collected is not None}
-    more = {
-        "issued": {one.id: one.issued for one in election.contests if one.issued},
-        "ineligible": {one.id: [*one.ineligible] for one in election.contests if one.ineligible},
-    }
+    barred = {one.id: [*one.ineligible] for one in election.contests if one.ineligible}
     always = {"present": election.attendance.present, "collected": collected, "places": [*election.places]}
-    return always | {key: said for key, said in more.items() if said}
+    return always | {"ineligible": barred} if barred else always  # earlier programs refuse a key that is new
 
 
 def with_warnings(partial: Mapping[str, Any], around: Iterable[Problem]) -> Mapping[str, Any]:

@@ -103,7 +103,6 @@ PARTIAL: Form = {
         "present": (_whole, NoneType),
         "collected": {str: _whole},
         "places": [str],
-        "issued": {str: _whole},
         "ineligible": {str: [str]},
     },
     "by_hand": [

@@ -52,7 +52,10 @@ _WITHHELD = {
             "现在是照“反对几人才能另选几人”计的（[method] 的 writein_needs_oppose），核对是否与大会通过的办法一致"
         ),
     ),
-    Why.UNSIGNED: (say("另选他人只有姓名、没有符号，没有算作赞成"), _LOOK_AGAIN),
+    Why.UNSIGNED: (
+        say("另选他人只有姓名、没有符号，没有算作赞成"),
+        say("再看原票：符号漏录的补上；票上就没有画的，核对 writein_unmarked 是不是照大会通过的选举办法抄的"),
+    ),
     Why.ONE_TOO_MANY: (say("已经选满，另选他人只有姓名、没有符号，按有效票计；画了符号的就是超选"), _LOOK_AGAIN),
     Why.GAINSAID: (say("另选他人的符号不是赞成，没有算作赞成"), _LOOK_AGAIN),
     Why.PRINTED: (
